@@ -26,8 +26,8 @@ export interface Driver {
   on(input: Input, stamp: Stamp): readonly DriverOutcome[];
   /** What came of things without another input. */
   take(): readonly DriverOutcome[];
-  /** Awake time. */
-  wakeAt(): Micros | null;
+  /** When its timers end, in awake time. */
+  timers(): Micros[];
   checkpoint(): unknown;
   restore(checkpoint: unknown): void;
 }

@@ -10,6 +10,7 @@ import type { Micros } from "../base/units.ts";
 import type { ProcessId } from "../sim/command.ts";
 import { describeError } from "../sim/host.ts";
 import type { ConnectionId, Env, Input, Process, Stamp } from "../sim/process.ts";
+import { nearest, running } from "../sim/timers.ts";
 import { type Driver, type DriverOutcome, keepStamp } from "./driver.ts";
 import type { LabEvent, Waits } from "./events.ts";
 import type { AnyProgram, CommonLocals, Got, Here, Label, LockParams, Turn } from "./program.ts";
@@ -141,7 +142,8 @@ export class LabClient implements Process {
       for (const outcome of outcomes) this.#heard(outcome);
       this.#go();
     }
-    this.#env.out.wake(this.#wakeAt());
+    const timers = this.#timers();
+    this.#env.out.wake(nearest(timers), timers);
   }
 
   #now(stamp: Stamp): void {
@@ -446,19 +448,18 @@ export class LabClient implements Process {
     }
   }
 
-  #wakeAt(): Micros | null {
+  #timers(): Micros[] {
     const state = this.#state;
     const paused = this.#stamp.awake - this.#stamp.mono;
-    let at = this.#driver.wakeAt() ?? Number.POSITIVE_INFINITY;
-    if (state.locals === null && !state.failed) at = Math.min(at, state.startAt + paused);
-    if (state.givesUpAt !== null && !state.failed) at = Math.min(at, state.givesUpAt + paused);
+    const timers = this.#driver.timers();
+    if (state.locals === null && !state.failed) timers.push(state.startAt + paused);
+    if (state.givesUpAt !== null && !state.failed) timers.push(state.givesUpAt + paused);
     for (const { name, doing } of state.threads) {
-      if (doing.type === "ready" && (name !== MAIN || !state.held || state.passes > 0))
-        at = Math.min(at, doing.at + paused);
-      else if (doing.type === "sleep") at = Math.min(at, doing.until + paused);
-      else if (doing.type === "await" && doing.until !== null) at = Math.min(at, doing.until + paused);
+      if (doing.type === "ready" && (name !== MAIN || !state.held || state.passes > 0)) timers.push(doing.at + paused);
+      else if (doing.type === "sleep") timers.push(doing.until + paused);
+      else if (doing.type === "await" && doing.until !== null) timers.push(doing.until + paused);
     }
-    return at === Number.POSITIVE_INFINITY ? null : at;
+    return running(timers);
   }
 }
 

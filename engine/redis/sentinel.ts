@@ -97,7 +97,7 @@ export class Sentinel implements Process {
 
   flush(): void {
     const due = [...this.#conns.values()].flatMap((conn) => conn.nextDue() ?? []);
-    this.#out.wake(Math.min(this.#state.askAt, ...due));
+    this.#out.wake(Math.min(this.#state.askAt, ...due), [this.#state.askAt, ...due]);
   }
 
   checkpoint(): Checkpoint {

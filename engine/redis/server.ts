@@ -298,9 +298,9 @@ export class RedisServer implements Process, ServerView {
     const syncDue = this.#file.syncDue(this.options.text("appendfsync"));
     if (syncDue !== null) due.push(Math.max(syncDue, this.#now + MS));
     const wakeAt = due.length === 0 ? null : Math.min(...due);
-    if (wakeAt === state.wakeAt) return;
+    if (wakeAt === state.wakeAt && due.length < 2) return;
     state.wakeAt = wakeAt;
-    this.#out.wake(wakeAt);
+    this.#out.wake(wakeAt, due);
   }
 
   // ── answers and the disk ──

@@ -3,8 +3,10 @@
  *
  * It owns what the peer leaves to others: ticks are counted from the process's clock, `Persist` goes to the WAL and is
  * reported when its fsync has ended, acknowledgements leave then and not before, committed entries go to the service.
- * Several writes may be on their way to the disk at once (etcd's asynchronous storage writes); the peer is told of them
- * in order. The batch of one instant is one Ready, which is group commit.
+ *
+ * A write holds up the loop, as in etcd (server/etcdserver/raft.go): until its fsync has ended the peer hears what arrives,
+ * but nothing is taken from it, not even a heartbeat. So a leader whose disk hangs loses its place, and what gathered
+ * meanwhile is one Ready, which is group commit.
  */
 import { present } from "../base/assert.ts";
 import { type Rng, rngFromState } from "../base/rng.ts";
@@ -26,12 +28,14 @@ import {
   type Peer,
   type PeerConfig,
   type Persist,
+  type Ready,
   restorePeer,
   type Sendable,
 } from "../raft/peer.ts";
 import type { Entry, EntryId, HardState, Index, Message, NodeId, Proposal, Snapshot } from "../raft/types.ts";
 import type { ProcessId, Settings } from "../sim/command.ts";
 import type { Ask, DiskFile, Env, Input, Out, Process, Stamp } from "../sim/process.ts";
+import { running } from "../sim/timers.ts";
 import { Wal, WalCorrupt } from "../wal/wal.ts";
 import type { Command } from "./command.ts";
 import { decodeEnvelope, encodeEnvelope, type Envelope, envelopeOf, requestKey, shownOf } from "./envelope.ts";
@@ -74,6 +78,8 @@ interface Write {
   readonly held: readonly Sendable[] | null;
 }
 
+const NO_END = Number.POSITIVE_INFINITY;
+
 export type ReplicaCheckpoint = ReturnType<Replica["checkpoint"]>;
 
 export class Replica implements Process {
@@ -112,6 +118,11 @@ export class Replica implements Process {
   #settings: Settings = NO_SETTINGS;
   /** Awake time at which the service wants to be woken. */
   #serviceWakeAt: Micros | null = null;
+  #serviceTimers: readonly Micros[] = [];
+  /** The fsync that the loop waits for; 0 while it runs. */
+  #awaited = 0;
+  /** While it waits, ticks after this awake time are lost: etcd's ticker keeps one, which is a heartbeat long. */
+  #ticksEndAt: Micros = NO_END;
 
   constructor(config: ReplicaConfig, service: Service, env: Env) {
     this.#id = env.id as string as NodeId;
@@ -151,7 +162,7 @@ export class Replica implements Process {
   flush(stamp: Stamp): void {
     const peer = this.#running();
     if (this.#proposals.length > 0) this.#proposeAll(stamp);
-    for (let ready = peer.ready(); ready !== null; ready = peer.ready()) {
+    for (let ready = this.#ready(); ready !== null; ready = this.#ready()) {
       if (ready.soft !== null) this.#service.roleChanged(peer.status(), stamp);
       if (ready.persist !== null) this.#persist(ready.persist);
       if (ready.send.length > 0) this.#sendOrHold(ready.send);
@@ -160,13 +171,22 @@ export class Replica implements Process {
       // What the service made of it belongs to this batch too.
       if (this.#proposals.length > 0) this.#proposeAll(stamp);
     }
-    let wakeAt = this.#tickedAt + peer.ticksUntilDue() * this.#config.tick;
-    if (this.#askAgainAt !== null && this.#askAgainAt < wakeAt) wakeAt = this.#askAgainAt;
-    if (this.#serviceWakeAt !== null && this.#serviceWakeAt < wakeAt) wakeAt = this.#serviceWakeAt;
-    if (wakeAt !== this.#wakeAt) {
-      this.#wakeAt = wakeAt;
-      this.#out.wake(wakeAt === Number.POSITIVE_INFINITY ? null : wakeAt);
-    }
+    this.#askForWake();
+  }
+
+  #ready(): Ready | null {
+    return this.#awaited === 0 ? this.#running().ready() : null;
+  }
+
+  #askForWake(): void {
+    const due = this.#tickedAt + this.#running().ticksUntilDue() * this.#config.tick;
+    const tickAt = this.#now > this.#ticksEndAt ? NO_END : due;
+    const otherAt = Math.min(this.#askAgainAt ?? NO_END, this.#serviceWakeAt ?? NO_END);
+    const wakeAt = Math.min(tickAt, otherAt);
+    if (otherAt !== NO_END && this.#emit !== null)
+      this.#out.wake(wakeAt, running([tickAt, this.#askAgainAt, this.#serviceWakeAt, ...this.#serviceTimers]));
+    else if (wakeAt !== this.#wakeAt) this.#out.wake(wakeAt === NO_END ? null : wakeAt);
+    this.#wakeAt = wakeAt;
   }
 
   checkpoint() {
@@ -189,6 +209,9 @@ export class Replica implements Process {
       snapshotsDue: [...this.#snapshotsDue],
       settings: this.#settings,
       serviceWakeAt: this.#serviceWakeAt,
+      serviceTimers: this.#serviceTimers,
+      awaited: this.#awaited,
+      ticksEndAt: this.#ticksEndAt,
     };
   }
 
@@ -211,6 +234,9 @@ export class Replica implements Process {
     for (const [member, due] of saved.snapshotsDue) this.#snapshotsDue.set(member, due);
     this.#settings = saved.settings;
     this.#serviceWakeAt = saved.serviceWakeAt;
+    this.#serviceTimers = saved.serviceTimers;
+    this.#awaited = saved.awaited;
+    this.#ticksEndAt = saved.ticksEndAt;
     this.#peer = restorePeer(this.#peerConfig(), saved.peer);
     this.#service.start(this.#serviceHost());
   }
@@ -260,7 +286,10 @@ export class Replica implements Process {
       send: (to, data) => this.#out.send(to as string as ProcessId, { type: "service", data } satisfies ServiceMessage),
       transmit: (connection, data) => this.#out.transmit(connection, data),
       close: (connection) => this.#out.close(connection),
-      wakeAt: (awake) => void (this.#serviceWakeAt = awake),
+      wakeAt: (awake, timers = []) => {
+        this.#serviceWakeAt = awake;
+        this.#serviceTimers = timers;
+      },
       get applied() {
         return applied();
       },
@@ -309,13 +338,14 @@ export class Replica implements Process {
   #tick(stamp: Stamp): void {
     const peer = this.#running();
     const { tick } = this.#config;
-    let ticks = Math.floor((this.#now - this.#tickedAt) / tick);
+    let ticks = Math.floor((Math.min(this.#now, this.#ticksEndAt) - this.#tickedAt) / tick);
     while (ticks > 0) {
       const some = Math.min(ticks, Math.max(1, peer.ticksUntilDue()));
       this.#tickedAt += some * tick;
       peer.tick(some);
       ticks -= some;
     }
+    if (this.#now > this.#ticksEndAt) this.#tickedAt = this.#now - ((this.#now - this.#tickedAt) % tick);
     // Asked first: to walk through an empty map makes an iterator, and time passes at every input.
     if (this.#snapshotsDue.size > 0)
       for (const [member, due] of this.#snapshotsDue) if (this.#now >= due) this.#snapshotIsLate(member);
@@ -370,7 +400,8 @@ export class Replica implements Process {
   // ── the disk ──
 
   #persist(asked: Persist): void {
-    const persist = this.#settings.broken.includes("answer-before-fsync") ? this.#answeredEarly(asked) : asked;
+    const careless = this.#settings.broken.includes("answer-before-fsync");
+    const persist = careless ? this.#answeredEarly(asked) : asked;
     const { hardState, entries, snapshot, mustSync } = persist;
     if (snapshot !== null) this.#writeSnapshotFile(snapshot);
     if (hardState !== null || entries.length > 0 || snapshot !== null) {
@@ -383,6 +414,24 @@ export class Replica implements Process {
     const write = { token: syncs ? this.#sync() : this.#tokens, persist, taken: null, held };
     if (syncs || this.#writes.length > 0) this.#writes.push(write);
     else this.#written(write);
+    if (syncs && !careless && this.#service.logsAside !== true) this.#waitFor(write.token);
+  }
+
+  #waitFor(token: number): void {
+    this.#awaited = token;
+    this.#ticksEndAt = this.#now + this.#config.heartbeatTicks * this.#config.tick;
+  }
+
+  /** If ticks were lost, the peer's timer ends later than it has said. */
+  #goOn(): void {
+    const lostTicks = this.#now > this.#ticksEndAt;
+    this.#awaited = 0;
+    this.#ticksEndAt = NO_END;
+    if (!lostTicks) return;
+    const peer = this.#running();
+    const firesIn = this.#until(peer.ticksUntilDue());
+    const timer = peer.role === "leader" ? "heartbeat" : "election";
+    if (firesIn !== NO_END) this.#emit?.({ type: "timer-set", timer, firesIn });
   }
 
   /** Whether the term or the vote is another than in the write before. */
@@ -413,6 +462,7 @@ export class Replica implements Process {
   }
 
   #synced(token: number): void {
+    if (token === this.#awaited) this.#goOn();
     while (this.#writes.length > 0 && (this.#writes[0] as Write).token <= token) {
       this.#written(this.#writes.shift() as Write);
     }

@@ -61,8 +61,8 @@ export interface ServiceHost {
   send(to: NodeId, data: unknown): void;
   transmit(connection: ConnectionId, data: unknown): void;
   close(connection: ConnectionId): void;
-  /** `woke` comes when this member's awake time reaches `awake`; replaces what was asked before. */
-  wakeAt(awake: Micros | null): void;
+  /** `woke` comes when this member's awake time reaches `awake`; as `Out.wake`. */
+  wakeAt(awake: Micros | null, timers?: readonly Micros[]): void;
   /** The last entry that was applied here. */
   readonly applied: EntryId;
   /** The last that is known to be committed. */
@@ -80,6 +80,8 @@ export interface ServiceHost {
 }
 
 export interface Service {
+  /** Its real model writes the log on a thread of its own, so that a slow disk holds up nothing else. */
+  readonly logsAside?: true;
   /** Before anything else, after `restore` if the disk held a snapshot, or after `resume`. */
   start(host: ServiceHost): void;
   accepted(connection: ConnectionId, from: ProcessId): void;

@@ -6,6 +6,7 @@ import type { DiskQuality, ProcessId } from "./command.ts";
 import type { Disk } from "./disk.ts";
 import type { Link } from "./network.ts";
 import type { Input, Out, ProcessSpec } from "./process.ts";
+import type { Timers } from "./timers.ts";
 
 export const NEVER = Number.POSITIVE_INFINITY;
 
@@ -40,6 +41,7 @@ export interface Cell {
   /** The same as an instant, NEVER when none. A wake that is queued earlier is put off when it comes. */
   wakeAt: Micros;
   wakeQueuedAt: Micros;
+  timers: Timers;
   /** What arrived while it was paused. */
   waiting: Pending[];
   /** Its inputs of the present round. */
@@ -62,8 +64,8 @@ export interface Pending {
   /** A message's number, or a sync's token. */
   readonly id: number;
   readonly body: unknown;
-  /** The trace event that led to it. */
-  readonly cause: number;
+  /** The trace event that led to it; of a wake that is known when it is due. */
+  cause: number;
   /** What its process is given of it; null until its time has come. */
   input: Input | null;
   /** Cleared when it is taken back: it stays in the queue and is passed over. */

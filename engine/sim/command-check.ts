@@ -27,7 +27,7 @@ export interface Facts {
 }
 
 export const LATENCY_MAX: Micros = 10 * SECOND;
-export const FSYNC_MAX: Micros = 10 * SECOND;
+export const FSYNC_MAX: Micros = 3600 * SECOND;
 export const DRIFT_PPM_MAX = 500_000;
 export const VALUE_LENGTH_MAX = 1_000;
 

@@ -7,7 +7,7 @@
  */
 import { type Rng, rngFor, rngFromState, type RngState } from "../base/rng.ts";
 import { MS, type Micros } from "../base/units.ts";
-import { type LinkQuality, linkKey, type ProcessId } from "./command.ts";
+import { type LinkEnds, type LinkQuality, linkKey, type ProcessId } from "./command.ts";
 
 /** What TCP waits before it sends a lost segment again (RFC 6298's lower bound is 1 s; Linux uses 200 ms). */
 export const RETRANSMIT_AFTER: Micros = 200 * MS;
@@ -58,12 +58,16 @@ export interface NetworkState {
 export class Network {
   readonly #seed: number;
   readonly #links = new Map<string, Link>();
-  /** What links get that are not there yet. */
-  quality: LinkQuality;
+  readonly #members: readonly ProcessId[];
+  /** What links get that are not there yet: those of clients, and those between members. */
+  readonly #ofClients: LinkQuality;
+  #ofMembers: LinkQuality;
 
-  constructor(seed: number, quality: LinkQuality, state: NetworkState | null = null) {
+  constructor(seed: number, quality: LinkQuality, members: readonly ProcessId[], state: NetworkState | null) {
     this.#seed = seed;
-    this.quality = state?.quality ?? quality;
+    this.#members = members;
+    this.#ofClients = quality;
+    this.#ofMembers = state?.quality ?? quality;
     for (const link of state?.links ?? []) {
       const made = new Link(link.from, link.to, link.quality, rngFromState(link.rng));
       made.cut = link.cut;
@@ -76,9 +80,24 @@ export class Network {
     const key = `${from}>${to}`;
     const known = this.#links.get(key);
     if (known !== undefined) return known;
-    const made = new Link(from, to, this.quality, rngFor(this.#seed, `link/${key}`));
+    const quality = this.#joinsMembers({ from, to }) ? this.#ofMembers : this.#ofClients;
+    const made = new Link(from, to, quality, rngFor(this.#seed, `link/${key}`));
     this.#links.set(key, made);
     return made;
+  }
+
+  /** It makes no link: a command that is refused must leave nothing behind. */
+  isCut(ends: LinkEnds): boolean {
+    return this.#links.get(linkKey(ends))?.cut ?? false;
+  }
+
+  setBetweenMembers(quality: LinkQuality): void {
+    this.#ofMembers = quality;
+    for (const link of this.all()) if (this.#joinsMembers(link)) link.quality = quality;
+  }
+
+  #joinsMembers({ from, to }: LinkEnds): boolean {
+    return this.#members.includes(from) && this.#members.includes(to);
   }
 
   all(): IterableIterator<Link> {
@@ -87,7 +106,7 @@ export class Network {
 
   state(): NetworkState {
     return {
-      quality: this.quality,
+      quality: this.#ofMembers,
       links: [...this.#links.values()].map((link) => ({
         from: link.from,
         to: link.to,

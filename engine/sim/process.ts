@@ -72,8 +72,12 @@ export type Ask = Extract<
 export interface Out {
   /** A datagram: it may be lost, doubled or overtaken. */
   send(to: ProcessId, message: unknown): void;
-  /** Asks for a `wake` when its own awake time reaches `awake`; replaces what was asked before. Null: no wake. */
-  wake(awake: Micros | null): void;
+  /**
+   * Asks for a `wake` when its own awake time reaches `awake`; replaces what was asked before. Null: no wake.
+   *
+   * @param timers the ends of all its timers, if it has several: by them the trace knows which event set each
+   */
+  wake(awake: Micros | null, timers?: readonly Micros[]): void;
   /**
    * Adds bytes to a file, which is made if it was not there. Durable only after a `sync` that follows. The bytes are
    * copied: the caller may use them again.
@@ -93,7 +97,7 @@ export interface Out {
 /** One call of an `Out` method as plain data, in the order of the method's parameters: how a worker's effects travel. */
 export type Effect =
   | readonly ["send", ProcessId, unknown]
-  | readonly ["wake", Micros | null]
+  | readonly ["wake", Micros | null, (readonly Micros[] | undefined)?]
   | readonly ["append", string, Uint8Array]
   | readonly ["truncate", string, number]
   | readonly ["remove", string]
@@ -145,8 +149,8 @@ export class EffectList implements Out {
   send(to: ProcessId, message: unknown): void {
     this.effects.push(["send", to, message]);
   }
-  wake(awake: Micros | null): void {
-    this.effects.push(["wake", awake]);
+  wake(awake: Micros | null, timers?: readonly Micros[]): void {
+    this.effects.push(["wake", awake, timers]);
   }
   append(file: string, bytes: Uint8Array): void {
     this.effects.push(["append", file, bytes.slice()]);
@@ -177,7 +181,7 @@ export function carryOut(effect: Effect, out: Out): void {
     case "send":
       return out.send(effect[1], effect[2]);
     case "wake":
-      return out.wake(effect[1]);
+      return out.wake(effect[1], effect[2]);
     case "append":
       return out.append(effect[1], effect[2]);
     case "truncate":

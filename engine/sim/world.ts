@@ -41,6 +41,7 @@ import type { Lost, Segment, TraceEvent, WorldEvent } from "./events.ts";
 import { type AsyncHost, describeError, type SyncHost } from "./host.ts";
 import { type Link, Network, type NetworkState } from "./network.ts";
 import { type Ask, carryOut, type ConnectionId, type Input, type Out, type ProcessSpec } from "./process.ts";
+import { Timers, type TimersState } from "./timers.ts";
 
 /** Hears of each event when it happens. The object is the same at every call: read it, or keep a copy. */
 export type Listener = (traced: TraceEvent) => void;
@@ -70,6 +71,7 @@ interface SavedCell {
   readonly wakeAwake: Micros | null;
   readonly wakeAt: Micros;
   readonly wakeQueuedAt: Micros;
+  readonly timers: TimersState;
   readonly waiting: readonly PendingState[];
 }
 
@@ -123,7 +125,8 @@ export class World implements Facts, Carrier {
     this.config = config;
     this.#listener = listener;
     this.#now = 0;
-    this.#network = new Network(config.seed, config.network, state?.network ?? null);
+    const members = config.processes.filter(({ kind }) => kind === "member").map(({ id }) => id);
+    this.#network = new Network(config.seed, config.network, members, state?.network ?? null);
     this.#connections = new Connections(this);
     this.#settings = state?.settings ?? config.settings;
     const saved = new Map(state?.cells.map((cell) => [cell.id, cell]));
@@ -305,6 +308,7 @@ export class World implements Facts, Carrier {
         cell.wakeQueuedAt = NEVER;
         cell.wakeAt = NEVER;
         cell.wakeAwake = null;
+        event.cause = cell.timers.cause;
         return this.#arrive(cell, WAKE, event);
       case "synced":
         if (event.incarnation !== cell.incarnation || !isUp(cell)) return;
@@ -375,6 +379,7 @@ export class World implements Facts, Carrier {
       wakeAwake: saved?.wakeAwake ?? null,
       wakeAt: saved?.wakeAt ?? NEVER,
       wakeQueuedAt: saved?.wakeQueuedAt ?? NEVER,
+      timers: new Timers(saved?.timers),
       waiting: [],
       batch: [],
     };
@@ -389,7 +394,11 @@ export class World implements Facts, Carrier {
         // An address at which there is no machine: nobody will ever know.
         if (way !== undefined) this.#send(from, way, message);
       },
-      wake: (awake) => this.#setWake(self(), awake),
+      wake: (awake, timers) => {
+        const cell = self();
+        if (this.#listener !== null) cell.timers.run(awake, timers, cell.clock.state().paused, this.#cause);
+        this.#setWake(cell, awake);
+      },
       append: (file, bytes) => {
         self().disk.append(file, bytes);
         if (this.#listener !== null) this.#emit(self(), this.#cause, { type: "wrote", file, bytes: bytes.length });
@@ -484,6 +493,18 @@ export class World implements Facts, Carrier {
     cell.syncEndsAt = Math.max(this.#now, cell.syncEndsAt) + cell.diskRng.between(fsyncMin, fsyncMax);
     const cause = this.#emit(cell, this.#cause, { type: "sync-began", token, endsAt: cell.syncEndsAt });
     this.#push("synced", cell, null, token, null, cause, cell.syncEndsAt);
+  }
+
+  /** A disk that was made quicker does not go on hanging in the fsync that it had begun. */
+  #hastenSyncs(cell: Cell): void {
+    const latest = this.#now + cell.diskQuality.fsyncMax;
+    if (cell.syncEndsAt <= latest) return;
+    cell.syncEndsAt = latest;
+    const own = this.#queue.data.filter((event) => event.cell === cell && event.incarnation === cell.incarnation);
+    for (const event of own.filter(({ live, kind, at }) => live && kind === "synced" && at > latest).sort(earlier)) {
+      event.live = false;
+      this.#push("synced", cell, null, event.id, null, event.cause, latest);
+    }
   }
 
   // ── commands ──
@@ -585,10 +606,7 @@ export class World implements Facts, Carrier {
       case "heal":
         return this.#mend([...this.#network.all()].map(({ from, to }) => ({ from, to })));
       case "network":
-        this.#network.quality = command.quality;
-        for (const link of this.#network.all()) {
-          if (this.kindOf(link.from) === "member" && this.kindOf(link.to) === "member") link.quality = command.quality;
-        }
+        this.#network.setBetweenMembers(command.quality);
         this.#emit(null, this.#cause, { type: "network", quality: command.quality });
         return;
       case "link":
@@ -599,7 +617,7 @@ export class World implements Facts, Carrier {
         const cell = this.cell(command.process);
         cell.diskQuality = command.quality;
         this.#emit(cell, this.#cause, { type: "disk", quality: command.quality });
-        return;
+        return this.#hastenSyncs(cell);
       }
       case "clock": {
         const cell = this.cell(command.process);
@@ -667,6 +685,7 @@ export class World implements Facts, Carrier {
     cell.wakeAwake = null;
     cell.wakeAt = NEVER;
     cell.wakeQueuedAt = NEVER;
+    cell.timers = new Timers();
     this.#ended.push(cell.id);
     this.#connections.endDies(cell);
     return before - cell.disk.bytes;
@@ -737,7 +756,7 @@ export class World implements Facts, Carrier {
     return this.#connections.isWaiting(id) ? "on-connection" : "gone";
   }
   isCut(from: ProcessId, to: ProcessId): boolean {
-    return this.#network.link(from, to).cut;
+    return this.#network.isCut({ from, to });
   }
   anyCut(): boolean {
     return [...this.#network.all()].some((link) => link.cut);
@@ -905,6 +924,7 @@ function saveCell(cell: Cell): SavedCell {
     wakeAwake: cell.wakeAwake,
     wakeAt: cell.wakeAt,
     wakeQueuedAt: cell.wakeQueuedAt,
+    timers: cell.timers.state(),
     waiting: cell.waiting.map(savePending),
   };
 }

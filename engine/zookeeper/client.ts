@@ -15,6 +15,7 @@ import { MS, SECOND, type Micros } from "../base/units.ts";
 import { type Rng, rngFromState, type RngState } from "../base/rng.ts";
 import type { ProcessId } from "../sim/command.ts";
 import type { ConnectionId, Input, Out, Stamp } from "../sim/process.ts";
+import { running } from "../sim/timers.ts";
 import type { Answer, Call, Credentials, ToClient, ToServer, WatchEvent, WatchList, Zxid } from "./api.ts";
 import { ClientWatches } from "./client-watches.ts";
 import type { ZooKeeperClientEvent, ZooKeeperReason } from "./events.ts";
@@ -197,19 +198,19 @@ export class ZkConn {
     return notices;
   }
 
-  /** The awake time at which `step` should be given a wake; null when nothing waits. */
-  wakeAt({ mono, awake }: Stamp): Micros | null {
+  /** The awake times at which `step` should be given a wake. */
+  timers({ mono, awake }: Stamp): Micros[] {
     const { state, heardAt, sentAt, retryAt, timeout } = this.#s;
-    const due = (at: Micros): Micros => awake + Math.max(0, at - mono);
+    const due = (...ends: Micros[]): Micros[] => running(ends).map((at) => awake + Math.max(0, at - mono));
     switch (state) {
       case "connecting":
-        return due(Math.min(heardAt + this.#connectTimeout, this.#givesUpAt));
+        return due(heardAt + this.#connectTimeout, this.#givesUpAt);
       case "connected":
-        return due(Math.min(heardAt + this.#readTimeout, sentAt + Math.floor(timeout / 3)));
+        return due(heardAt + this.#readTimeout, sentAt + Math.floor(timeout / 3));
       case "disconnected":
-        return due(Math.min(retryAt, this.#givesUpAt));
+        return due(retryAt, this.#givesUpAt);
       default:
-        return null;
+        return [];
     }
   }
 

@@ -10,6 +10,7 @@
  * session; a client that has seen more than this member is turned away. Stronger than ZooKeeper: `sync` goes through
  * the log.
  */
+import { running } from "../sim/timers.ts";
 import { type Acl, allows, authenticated, type Id, idsOf, PERMS } from "./acl.ts";
 import { present, unreachable } from "../base/assert.ts";
 import { MS, type Micros } from "../base/units.ts";
@@ -220,10 +221,13 @@ export class ZooKeeperServer {
     for (const bytes of this.#outbox.again(stamp.awake, this.#config.proposeAgain)) this.#host.propose(bytes);
   }
 
-  /** The awake time at which `tick` has something to do; infinite when nothing waits. */
-  wakeAt({ mono, awake }: Stamp): Micros {
-    const due = Math.min(this.#expiry.nextAt, this.#leader === this.#id ? this.#cleanAt() : this.#touches.nextAt);
-    return Math.min(awake + Math.max(0, due - mono), this.#outbox.againAt(this.#config.proposeAgain));
+  /** The awake times at which `tick` has something to do. */
+  timers({ mono, awake }: Stamp): Micros[] {
+    const due = [this.#expiry.nextAt, this.#leader === this.#id ? this.#cleanAt() : this.#touches.nextAt];
+    return running([
+      ...due.map((at) => awake + Math.max(0, at - mono)),
+      this.#outbox.againAt(this.#config.proposeAgain),
+    ]);
   }
 
   /** On the leader, once a minute: containers and nodes with a ttl whose time is over. */

@@ -6,6 +6,7 @@ import type { Command } from "../replica/command.ts";
 import type { Applied, Service, ServiceHost } from "../replica/service.ts";
 import type { ProcessId } from "../sim/command.ts";
 import type { ConnectionId, Stamp } from "../sim/process.ts";
+import { nearest } from "../sim/timers.ts";
 import type { ToServer } from "./api.ts";
 import type { MachineCheckpoint } from "./machine.ts";
 import { type PeerMessage, type ServerCheckpoint, type ZooKeeperConfig, ZooKeeperServer } from "./server.ts";
@@ -16,6 +17,8 @@ interface ServiceCheckpoint {
 }
 
 export class ZooKeeperService implements Service {
+  /** SyncRequestProcessor. */
+  readonly logsAside = true;
   readonly #server: ZooKeeperServer;
   #host: ServiceHost | null = null;
   /** It goes on from a checkpoint, and has been booted before. */
@@ -108,7 +111,7 @@ export class ZooKeeperService implements Service {
   }
 
   #sleep(stamp: Stamp): void {
-    const at = this.#server.wakeAt(stamp);
-    present(this.#host, "a service is started before it is asked").wakeAt(at === Number.POSITIVE_INFINITY ? null : at);
+    const timers = this.#server.timers(stamp);
+    present(this.#host, "a service is started before it is asked").wakeAt(nearest(timers), timers);
   }
 }

@@ -60,7 +60,7 @@ class Program implements Process {
   }
 
   flush(stamp: Stamp): void {
-    const times = [this.#conn.wakeAt(stamp), this.#next?.[0] ?? null].filter((at) => at !== null);
+    const times = [...this.#conn.timers(stamp), this.#next?.[0] ?? null].filter((at) => at !== null);
     this.#env.out.wake(times.length === 0 ? null : Math.min(...times));
   }
 

@@ -251,11 +251,11 @@ export class Channel {
     return taken;
   }
 
-  /** The monotonic time by which `on` must be called again; null when only an input can change anything. */
-  wakeAt(): Micros | null {
-    let at = this.#connections.nextAt();
-    for (const { deadline, until } of this.#state.calls.values()) at = Math.min(at, deadline ?? at, until ?? at);
-    return at === Number.POSITIVE_INFINITY ? null : at;
+  /** The monotonic times by which `on` must be called again. */
+  timers(): (Micros | null)[] {
+    const timers: (Micros | null)[] = [this.#connections.nextAt()];
+    for (const { deadline, until } of this.#state.calls.values()) timers.push(deadline, until);
+    return timers;
   }
 
   checkpoint(): unknown {

@@ -12,6 +12,7 @@
 import { rngFromState, type RngState } from "../../base/rng.ts";
 import type { Micros } from "../../base/units.ts";
 import type { Env, Input, Stamp } from "../../sim/process.ts";
+import { nearest, running } from "../../sim/timers.ts";
 import type { Bytes } from "../api/bytes.ts";
 import type { LeaseId } from "../api/ids.ts";
 import type { RequestOf, StreamMethod, UnaryMethod } from "../api/methods.ts";
@@ -130,7 +131,13 @@ export class EtcdClient {
 
   /** The awake time by which it must be given another input; null when it waits for nothing but the network. */
   wakeAt(): Micros | null {
-    return this.awake(earliest([this.#channel.wakeAt(), this.#watcher.wakeAt(), this.#keeper.wakeAt()]));
+    return nearest(this.timers());
+  }
+
+  /** When its timers end, and its owner's (`more`, on the monotonic clock), in awake time. */
+  timers(more: readonly (Micros | null)[] = []): Micros[] {
+    const all = [...this.#channel.timers(), this.#watcher.wakeAt(), ...this.#keeper.timers(), ...more];
+    return running(all).map((mono) => mono + this.#paused);
   }
 
   /** The awake time at which a monotonic instant comes, if the process is not paused until then. */

@@ -100,11 +100,11 @@ export class LeaseKeeper {
     this.#leaveWhenEmpty();
   }
 
-  wakeAt(): Micros | null {
+  timers(): (Micros | null)[] {
     const { leases, stream, reopenAt } = this.#state;
-    let at = reopenAt ?? Number.POSITIVE_INFINITY;
-    for (const { next, deadline } of leases.values()) at = Math.min(at, deadline, stream === null ? at : next);
-    return at === Number.POSITIVE_INFINITY ? null : at;
+    const timers = [reopenAt];
+    for (const { next, deadline } of leases.values()) timers.push(deadline, stream === null ? null : next);
+    return timers;
   }
 
   outcomes(): readonly KeeperOutcome[] {

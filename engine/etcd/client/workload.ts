@@ -10,6 +10,7 @@ import { assert, unreachable } from "../../base/assert.ts";
 import { type Rng, rngFromState, type RngState } from "../../base/rng.ts";
 import { type Micros, SECOND } from "../../base/units.ts";
 import type { Env, Input, Process, Stamp } from "../../sim/process.ts";
+import { nearest } from "../../sim/timers.ts";
 import type { Bytes } from "../api/bytes.ts";
 import type { EtcdError } from "../api/errors.ts";
 import { type LeaseId, NO_LEASE } from "../api/ids.ts";
@@ -29,7 +30,7 @@ import {
 import type { RequestOf, ResponseOf, UnaryMethod } from "../api/methods.ts";
 import { create } from "../api/proto.ts";
 import type { Ticket } from "./channel.ts";
-import { type ClientOutcome, earliest, EtcdClient } from "./client.ts";
+import { type ClientOutcome, EtcdClient } from "./client.ts";
 import type { EtcdClientConfig } from "./config.ts";
 
 export interface WorkloadConfig {
@@ -153,7 +154,8 @@ export class Workload implements Process {
 
   flush(): void {
     for (const outcome of this.#client.take()) this.#heard(outcome);
-    this.#env.out.wake(earliest([this.#client.wakeAt(), this.#client.awake(this.#state.thinkUntil)]));
+    const timers = this.#client.timers([this.#state.thinkUntil]);
+    this.#env.out.wake(nearest(timers), timers);
   }
 
   checkpoint(): unknown {

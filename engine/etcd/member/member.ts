@@ -20,6 +20,7 @@ import { Seen } from "../../replica/seen.ts";
 import type { Applied, Service, ServiceHost, Ticket } from "../../replica/service.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { ConnectionId, Stamp } from "../../sim/process.ts";
+import { running } from "../../sim/timers.ts";
 import type { EtcdError } from "../api/errors.ts";
 import { type MemberId, NO_MEMBER } from "../api/ids.ts";
 import * as m from "../api/messages.ts";
@@ -440,10 +441,9 @@ export class EtcdMember implements Service, Core {
   /** After every input: asks for the next wake, and tells figures that are others now. */
   #settle(): void {
     const next = this.#nextTimer();
-    if (next !== this.#wakeAt) {
-      this.#wakeAt = next;
-      this.host.wakeAt(next);
-    }
+    if (this.emit !== null) this.host.wakeAt(next, running(Object.values(this.timers)));
+    else if (next !== this.#wakeAt) this.host.wakeAt(next);
+    this.#wakeAt = next;
     if (this.emit !== null) this.#tellFigures();
   }
 

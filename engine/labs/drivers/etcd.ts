@@ -104,10 +104,8 @@ export class EtcdDriver implements Driver {
     return this.#translate(this.#client.take());
   }
 
-  wakeAt(): Micros | null {
-    let at = this.#client.wakeAt() ?? Number.POSITIVE_INFINITY;
-    for (const { deadline } of this.#beats) at = Math.min(at, this.#client.awake(deadline) ?? at);
-    return at === Number.POSITIVE_INFINITY ? null : at;
+  timers(): Micros[] {
+    return this.#client.timers(this.#beats.map(({ deadline }) => deadline));
   }
 
   checkpoint(): unknown {

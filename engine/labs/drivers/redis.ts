@@ -7,6 +7,7 @@ import { type ConnEvent, RedisConn, type RedisConnCheckpoint } from "../../redis
 import type { Reply } from "../../redis/reply.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { Env, Input, Stamp } from "../../sim/process.ts";
+import { running } from "../../sim/timers.ts";
 import type { Driver, DriverOutcome } from "../driver.ts";
 
 export interface RedisRequest {
@@ -90,13 +91,8 @@ export class RedisDriver implements Driver {
     return NOTHING;
   }
 
-  wakeAt(): Micros | null {
-    let due: Micros | null = null;
-    for (const conn of this.#conns.values()) {
-      const next = conn.nextDue();
-      if (next !== null && (due === null || next < due)) due = next;
-    }
-    return due;
+  timers(): Micros[] {
+    return running(Array.from(this.#conns.values(), (conn) => conn.nextDue()));
   }
 
   checkpoint(): unknown {

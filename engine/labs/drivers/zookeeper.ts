@@ -167,12 +167,11 @@ export class ZkDriver implements Driver {
     return outcomes;
   }
 
-  wakeAt(): Micros | null {
-    const at = this.#conn.wakeAt(this.#stamp);
-    if (this.#deadlines.size === 0) return at;
+  timers(): Micros[] {
     const { awake, mono } = this.#stamp;
-    const due = awake - mono + Math.min(...this.#deadlines.values());
-    return at === null ? due : Math.min(at, due);
+    const timers = this.#conn.timers(this.#stamp);
+    for (const deadline of this.#deadlines.values()) timers.push(awake - mono + deadline);
+    return timers;
   }
 
   checkpoint(): unknown {

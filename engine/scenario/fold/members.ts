@@ -202,7 +202,7 @@ export class Members {
   #addElection(traced: TraceEvent, member: MemberDraft, event: ReplicaEvent): void {
     switch (event.type) {
       case "election-started": {
-        const term = event.pre ? event.term : event.term + 1;
+        const term = event.term + 1;
         const what = event.pre ? "pre-election-started" : "election-started";
         return this.#notes.add(traced, what, { term, ...reasonFigures(event.why) });
       }
