@@ -13,7 +13,8 @@ import {
 } from "../../engine/index.ts";
 import { isProcessId } from "../store/ids.ts";
 import { decodeLink, encodeLink, PACKED_BYTES_MAX, UNPACKED_BYTES_MAX } from "./link.ts";
-import { AT_MAX_US, COMMANDS_MAX, EVENTS_MAX, JUMP_MAX_US } from "./schema.ts";
+import { AT_MAX_US, COMMANDS_MAX, EVENTS_MAX } from "./link-body.ts";
+import { JUMP_MAX_US } from "./schema.ts";
 
 const HASH = "0123456789abcdef";
 const plain = { v: ENGINE_VERSION, seed: 1, config: DEFAULT_CONFIG, commands: [], at: 5, n: 2, hash: HASH };

@@ -7,7 +7,7 @@
 import * as v from "valibot";
 import { ENGINE_VERSION, type Micros, type Recorded, type Recording, type RunSpec } from "../../engine/index.ts";
 import type { LinkProblem } from "../store/problem.ts";
-import { type LinkBody, LinkBodySchema, type SharedView } from "./schema.ts";
+import { type LinkBody, LinkBodySchema, type SharedView } from "./link-body.ts";
 
 export type Outcome<T> =
   | { readonly ok: true; readonly value: T }

@@ -17,7 +17,7 @@ import type { LinkProblem, Problem } from "../store/problem.ts";
 import type { WorldState } from "../store/worlds.ts";
 import { type Engine, EngineFailure, messageOf, PICTURE_MS } from "./engine.ts";
 import { decodeLink, encodeLink, type Outcome } from "./link.ts";
-import type { SharedView } from "./schema.ts";
+import type { SharedView } from "./link-body.ts";
 
 /** What stands on the page, and where it runs. */
 export interface Shown {

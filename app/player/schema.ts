@@ -1,14 +1,12 @@
 /**
- * What a link may hold. Every object is closed, every figure has a range, every text and list a greatest length.
- * Fetched with the first link that is made or opened.
+ * The configs and commands that a link may hold. Every object is closed, every figure has a range, every text and
+ * list a greatest length. Fetched with the first link that is made or opened.
  */
 import * as v from "valibot";
 import {
   BROKEN_RULES,
   checkLab,
   type Command,
-  type CommandType,
-  type DiskQuality,
   labProblem,
   CONSOLE_TEXT_MAX,
   CONSOLE_WORDS_MAX,
@@ -16,11 +14,7 @@ import {
   FSYNC_MAX,
   LAB_CLIENTS_MAX,
   LAB_SYSTEMS,
-  type LabConfig,
   LATENCY_MAX,
-  type LinkQuality,
-  type ProcessId,
-  type Recorded,
   type Release,
   RELEASES,
   type RunConfig,
@@ -28,25 +22,20 @@ import {
   VALUE_LENGTH_MAX,
 } from "../../engine/index.ts";
 import { isProcessId } from "../store/ids.ts";
-import type { Speed } from "../store/speed.ts";
-import { integer, MembersSchema, SeedSchema, SpeedSchema, StorySchema, TimingSchema } from "./ranges.ts";
+import type { Complete } from "./complete.ts";
+import { integer, MembersSchema, TimingSchema } from "./ranges.ts";
 
 export const CLIENTS_MAX = 3;
-export const COMMANDS_MAX = 10_000;
 export const TEXT_MAX = 1_000;
-/** A virtual day: far more than anyone watches. */
-export const AT_MAX_US = 86_400_000_000;
-/** Whoever opens a link sees them replayed first: for some six seconds with Raft, twenty with etcd. */
-export const EVENTS_MAX = 2_000_000;
 export const JUMP_MAX_US = 3_600 * SECOND;
 
 const MILLION = 1_000_000;
 
 const Text = v.pipe(v.string(), v.maxLength(TEXT_MAX));
-const Id = v.pipe(v.string(), v.maxLength(16), v.guard(isProcessId));
+export const Id = v.pipe(v.string(), v.maxLength(16), v.guard(isProcessId));
 const Latency = integer(1, LATENCY_MAX);
 const Fsync = integer(1, FSYNC_MAX);
-const Message = integer(1, Number.MAX_SAFE_INTEGER);
+const Positive = integer(1, Number.MAX_SAFE_INTEGER);
 
 /** Which etcd. Links of engine 7 call it `compat`, whose "3.5" is what is usual. */
 const ReleaseEntries = {
@@ -66,7 +55,7 @@ export const ValueSchema = v.pipe(v.string(), v.minLength(1), v.maxLength(VALUE_
 
 const inOrder = (range: { readonly min: number; readonly max: number }): boolean => range.min <= range.max;
 
-export const LinkQualitySchema: v.GenericSchema<unknown, LinkQuality> = v.pipe(
+export const LinkQualitySchema = v.pipe(
   v.strictObject({
     latencyMin: Latency,
     latencyMax: Latency,
@@ -77,7 +66,7 @@ export const LinkQualitySchema: v.GenericSchema<unknown, LinkQuality> = v.pipe(
   v.check(({ latencyMin, latencyMax }) => inOrder({ min: latencyMin, max: latencyMax })),
 );
 
-export const DiskQualitySchema: v.GenericSchema<unknown, DiskQuality> = v.pipe(
+export const DiskQualitySchema = v.pipe(
   v.strictObject({ fsyncMin: Fsync, fsyncMax: Fsync, tornWrites: v.boolean() }),
   v.check(({ fsyncMin, fsyncMax }) => inOrder({ min: fsyncMin, max: fsyncMax })),
 );
@@ -87,6 +76,13 @@ const LockName = v.pipe(v.string(), v.minLength(1), v.maxLength(100), v.regex(/^
 /** How long anything of a lab may last, in microseconds. */
 const Span = integer(0, 3_600_000_000);
 const MaybeSpan = v.nullable(Span);
+
+/** What somebody at a terminal asks: the system's own client says whether it can be. */
+const OrderSchema = v.strictObject({
+  at: Span,
+  request: v.record(v.string(), v.unknown()),
+  timeout: v.exactOptional(Span),
+});
 
 const ParamEntries = {
   lock: LockName,
@@ -101,14 +97,8 @@ const ParamEntries = {
   replicas: integer(0, 9),
   servers: integer(1, 9),
   rounds: integer(1, 1_000),
+  orders: v.exactOptional(v.pipe(v.array(OrderSchema), v.maxLength(50))),
 };
-
-/** What somebody at a terminal asks: the system's own client says whether it can be. */
-const OrderSchema = v.strictObject({
-  at: Span,
-  request: v.record(v.string(), v.unknown()),
-  timeout: v.exactOptional(Span),
-});
 
 const ClientSchema = v.strictObject({
   startAt: Span,
@@ -126,7 +116,7 @@ const ClientSchema = v.strictObject({
       replicas: v.exactOptional(ParamEntries.replicas),
       servers: v.exactOptional(ParamEntries.servers),
       rounds: v.exactOptional(ParamEntries.rounds),
-      orders: v.exactOptional(v.pipe(v.array(OrderSchema), v.maxLength(50))),
+      orders: ParamEntries.orders,
     }),
   ),
   variant: v.exactOptional(v.pipe(v.string(), v.maxLength(40))),
@@ -135,7 +125,7 @@ const ClientSchema = v.strictObject({
 });
 
 /** Its figures have ranges of their own, which the lab names when one is outside (`checkLab`). */
-const LabSchema: v.GenericSchema<unknown, LabConfig> = v.pipe(
+const LabSchema = v.pipe(
   v.strictObject({
     system: v.picklist(LAB_SYSTEMS),
     variant: v.pipe(v.string(), v.maxLength(40)),
@@ -167,15 +157,16 @@ const LabSchema: v.GenericSchema<unknown, LabConfig> = v.pipe(
 const EtcdOptionsSchema = v.pipe(
   v.strictObject({
     ...ReleaseEntries,
-    quotaBytes: v.exactOptional(integer(1, Number.MAX_SAFE_INTEGER)),
-    progressEvery: v.exactOptional(integer(1, 3_600 * SECOND)),
+    quotaBytes: v.exactOptional(Positive),
+    progressEvery: v.exactOptional(Positive),
+    authTokenTtl: v.exactOptional(Positive),
     leaseCheckpoints: v.exactOptional(v.boolean()),
     console: v.exactOptional(v.boolean()),
   }),
   v.transform(withRelease),
 );
 
-export const ConfigSchema: v.GenericSchema<unknown, RunConfig> = v.strictObject({
+const AnyConfig = v.strictObject({
   members: MembersSchema,
   timing: TimingSchema,
   preVote: v.boolean(),
@@ -186,7 +177,10 @@ export const ConfigSchema: v.GenericSchema<unknown, RunConfig> = v.strictObject(
   system: v.exactOptional(v.picklist(["register", "etcd"])),
   lab: v.exactOptional(LabSchema),
   etcd: v.exactOptional(EtcdOptionsSchema),
+  snapshotEntries: v.exactOptional(Positive),
 });
+
+export const ConfigSchema: Complete<RunConfig, typeof AnyConfig> = AnyConfig;
 
 const Ends = v.strictObject({ from: Id, to: Id });
 /** Servers, clients and what else there is, with room. */
@@ -199,7 +193,7 @@ function about<const Type extends string>(type: Type) {
 }
 
 function aboutMessage<const Type extends string>(type: Type) {
-  return v.strictObject({ type: v.literal(type), message: Message });
+  return v.strictObject({ type: v.literal(type), message: Positive });
 }
 
 const SettingsSchema = v.strictObject({
@@ -242,7 +236,7 @@ const AnyCommand = v.variant("type", [
   }),
   v.strictObject({ type: v.literal("transfer"), to: Id }),
   v.strictObject({ type: v.literal("settings"), settings: SettingsSchema }),
-  v.strictObject({ type: v.literal("corrupt"), process: Id, back: integer(1, Number.MAX_SAFE_INTEGER) }),
+  v.strictObject({ type: v.literal("corrupt"), process: Id, back: Positive }),
   v.strictObject({ type: v.literal("cut"), links: LinkList }),
   v.strictObject({ type: v.literal("mend"), links: LinkList }),
   v.strictObject({
@@ -261,7 +255,7 @@ const AnyCommand = v.variant("type", [
   }),
   aboutMessage("hold"),
   aboutMessage("release"),
-  v.strictObject({ type: v.literal("drop"), message: Message, swallow: v.exactOptional(v.literal(true)) }),
+  v.strictObject({ type: v.literal("drop"), message: Positive, swallow: v.exactOptional(v.literal(true)) }),
   aboutMessage("duplicate"),
   v.strictObject({ type: v.literal("write"), client: Id, member: v.nullable(Id), value: ValueSchema }),
   v.strictObject({ type: v.literal("read"), client: Id, member: v.nullable(Id), serializable: v.boolean() }),
@@ -277,69 +271,4 @@ const AnyCommand = v.variant("type", [
   }),
 ]);
 
-type Forgotten = Exclude<CommandType, v.InferOutput<typeof AnyCommand>["type"]>;
-/** Knows every command: one that the engine learns and this does not makes the type, and so the build, fail. */
-export const CommandSchema: [Forgotten] extends [never] ? v.GenericSchema<unknown, Command> : Forgotten = AnyCommand;
-
-const Count = integer(0, EVENTS_MAX);
-const Instant = integer(0, AT_MAX_US);
-
-export const RecordedSchema: v.GenericSchema<unknown, Recorded> = v.strictObject({
-  n: Count,
-  at: Instant,
-  command: CommandSchema,
-});
-
-/** How the page looked when it was shared. */
-export interface SharedView {
-  readonly speed?: Speed | undefined;
-  readonly selected?: ProcessId | undefined;
-  /** The tab that was open. */
-  readonly tab?: string | undefined;
-  /** The story that was told, by its id. */
-  readonly story?: string | undefined;
-}
-
-export interface LinkBody {
-  /** The engine's version that made the run. */
-  readonly v: number;
-  readonly seed: number;
-  readonly config: RunConfig;
-  readonly commands: readonly Recorded[];
-  readonly at: number;
-  readonly n: number;
-  readonly hash: string;
-  readonly view?: SharedView | undefined;
-}
-
-export const LinkBodySchema: v.GenericSchema<unknown, LinkBody> = v.pipe(
-  v.strictObject({
-    v: integer(1, MILLION),
-    seed: SeedSchema,
-    config: ConfigSchema,
-    commands: v.pipe(v.array(RecordedSchema), v.maxLength(COMMANDS_MAX)),
-    at: Instant,
-    n: Count,
-    hash: v.pipe(v.string(), v.regex(/^[0-9a-f]{16}$/)),
-    view: v.optional(
-      v.strictObject({
-        speed: v.optional(SpeedSchema),
-        selected: v.optional(Id),
-        tab: v.optional(v.pipe(v.string(), v.regex(/^[a-z-]{1,20}$/))),
-        story: v.optional(StorySchema),
-      }),
-    ),
-  }),
-  v.forward(
-    v.check(({ commands }) => inSequence(commands)),
-    ["commands"],
-  ),
-);
-
-/** Commands stand in the order in which they were given. */
-function inSequence(commands: readonly Recorded[]): boolean {
-  return commands.every((command, i) => {
-    const before = commands[i - 1];
-    return before === undefined || (before.n <= command.n && before.at <= command.at);
-  });
-}
+export const CommandSchema: Complete<Command, typeof AnyCommand> = AnyCommand;

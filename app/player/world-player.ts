@@ -44,7 +44,7 @@ import {
 } from "./engine.ts";
 import type { Outcome } from "./link.ts";
 import type { LinkHost, Opened, Shown } from "./links.ts";
-import type { SharedView } from "./schema.ts";
+import type { SharedView } from "./link-body.ts";
 
 /** Draws one frame: facts, and the virtual instant to draw them at. */
 export type FrameListener = (view: Mirror, nowUs: Micros) => void;
