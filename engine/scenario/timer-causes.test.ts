@@ -26,7 +26,7 @@ function wakes(trace: readonly Traced[]) {
 const WORK = 7_777 * MS;
 const PARAMS = { ttl: 9 * SECOND, work: WORK, beatFirst: SECOND, beatEvery: SECOND };
 const LABS = (["etcd-fair", "zookeeper", "redis-token"] as const).map(
-  (system) => [system, labRunConfig(labOf(system, "hardened", [who(0)], PARAMS))] as const,
+  (system) => [system, labRunConfig(labOf(system, "published", [who(0)], PARAMS))] as const,
 );
 
 describe("a wake", () => {
