@@ -1,5 +1,5 @@
 /** The history that workload clients leave in a trace, put together from its events, and all that is judged of it. */
-import type { Event, RangeRequest, RangeResponse, WatchCreateRequest } from "../etcd/api/messages.ts";
+import type { RangeRequest, RangeResponse, WatchCreateRequest } from "../etcd/api/messages.ts";
 import type { WorkloadEvent } from "../etcd/client/workload.ts";
 import type { TraceEvent, WorldEvent } from "../sim/events.ts";
 import {
@@ -88,7 +88,8 @@ export class EtcdHistory {
     let judged = this.#judgeWith(checkLinearizable(ETCD_MODEL, history), watches);
     if (unknown > 0 && (judged.watchBreaches.length > 0 || judged.wrongLocalReads.length > 0)) {
       // Several orders may explain the answers. One that agrees with what else was seen is as good, and clears it.
-      const model = modelWith(this.#eventsSeen(watches));
+      const watched = watches.flatMap(({ responses }) => responses.flatMap(({ events }) => events));
+      const model = modelWith(watched, this.#localReads);
       const other = this.#judgeWith(checkLinearizable(model, history), watches);
       const clears = other.watchBreaches.length === 0 && other.wrongLocalReads.length === 0;
       if (other.store.result === "undecided" || (other.store.result === "linearizable" && clears)) judged = other;
@@ -112,15 +113,6 @@ export class EtcdHistory {
       wrongLocalReads: wrongLocalReads(store.state, this.#localReads),
       watchBreaches: watchBreaches(store.state, watches),
     };
-  }
-
-  /** By watches, and by local reads: a pair was put at its mod revision. */
-  #eventsSeen(watches: readonly WatchSeen[]): readonly Event[] {
-    const watched = watches.flatMap(({ responses }) => responses.flatMap(({ events }) => events));
-    const read = this.#localReads.flatMap(({ response }) =>
-      response.kvs.map((kv): Event => ({ type: "PUT", kv, prevKv: null })),
-    );
-    return [...watched, ...read];
   }
 
   #answered(client: string, at: number, output: StoreOutput): void {

@@ -72,25 +72,24 @@ export const ETCD_MODEL: Model<StoreState, StoreInput, StoreOutput> = {
 };
 
 /**
- * The same model, for histories of which more is known than the answers: events that somebody saw. Only orders in which
- * each of them happens, at its revision, are taken.
+ * The same model, for histories of which more is known than the answers: events that watches saw, and what local reads
+ * found or missed. Only orders in which each of them is so, at its revision, are taken.
  */
-export function modelWith(known: readonly Event[]): Model<StoreState, StoreInput, StoreOutput> {
-  const byRevision = new Map<number, Event[]>();
-  for (const event of known) {
-    const revision = event.kv?.modRevision ?? 0;
-    const others = byRevision.get(revision);
-    if (others === undefined) byRevision.set(revision, [event]);
-    else others.push(event);
-  }
-  const newest = Math.max(0, ...byRevision.keys());
+export function modelWith(
+  known: readonly Event[],
+  reads: readonly LocalRead[],
+): Model<StoreState, StoreInput, StoreOutput> {
+  const events = byRevision(known, ({ kv }) => kv?.modRevision ?? 0);
+  const readsAt = byRevision(reads, revisionRead);
+  const newest = Math.max(0, ...events.keys(), ...readsAt.keys());
   return {
     ...ETCD_MODEL,
     isEnough: ({ revision }) => revision >= newest,
     step(state, input, output) {
       const after = step(state, input, output);
       if (after === null || after.revision === state.revision) return after;
-      const must = byRevision.get(after.revision) ?? [];
+      if (readsAt.get(after.revision)?.some((read) => !finds(read, after)) === true) return null;
+      const must = events.get(after.revision) ?? [];
       const happens = ({ type, kv, prevKv }: Event): boolean =>
         after.events.some(
           (event) => event.type === type && sameKv(event.kv, kv) && (prevKv === null || sameKv(event.prevKv, prevKv)),
@@ -98,6 +97,12 @@ export function modelWith(known: readonly Event[]): Model<StoreState, StoreInput
       return must.every(happens) ? after : null;
     },
   };
+}
+
+function byRevision<T>(items: readonly T[], revisionOf: (item: T) => number): ReadonlyMap<number, readonly T[]> {
+  const groups = new Map<number, T[]>();
+  for (const item of items) groups.set(revisionOf(item), [...(groups.get(revisionOf(item)) ?? []), item]);
+  return groups;
 }
 
 function step(state: StoreState, input: StoreInput, output: StoreOutput | null): StoreState | null {
@@ -502,9 +507,17 @@ export interface LocalRead {
  */
 export function wrongLocalReads(last: StoreState, reads: readonly LocalRead[]): readonly LocalRead[] {
   const everything: StoreState = { ...last, compactRevision: -1 };
-  return reads.filter(({ request, response }) => {
-    const at = request.revision > 0 ? request.revision : (response.header?.revision ?? 0);
+  return reads.filter((read) => {
+    const at = revisionRead(read);
     const seen = at > 0 ? stateAt(everything, at) : null;
-    return seen === null || !sameRange(response, rangeIn(seen, request), request);
+    return seen === null || !finds(read, seen);
   });
+}
+
+function revisionRead({ request, response }: LocalRead): number {
+  return request.revision > 0 ? request.revision : (response.header?.revision ?? 0);
+}
+
+function finds({ request, response }: LocalRead, state: StoreState): boolean {
+  return sameRange(response, rangeIn(state, request), request);
 }

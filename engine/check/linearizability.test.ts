@@ -286,16 +286,16 @@ describe("what is known besides the answers", () => {
 
   it("decides which of two writes without an answer it was", () => {
     const history = [...lost, put("m", "1", 3, 5)];
-    const verdict = checkLinearizable(modelWith([event]), history);
+    const verdict = checkLinearizable(modelWith([event], []), history);
     expect(verdict).toMatchObject({ result: "linearizable", order: [{ input: { body: { key: "l" } } }, {}] });
   });
 
   it("makes the order go on until it has happened", () => {
-    const verdict = checkLinearizable(modelWith([event]), lost);
+    const verdict = checkLinearizable(modelWith([event], []), lost);
     expect(verdict).toMatchObject({ result: "linearizable", order: [{ input: { body: { key: "l" } } }] });
   });
 
   it("is not to be explained when nobody can have done it", () => {
-    expect(checkLinearizable(modelWith([{ ...event, kv: kv("z", "y", 2) }]), lost).result).toBe("not-linearizable");
+    expect(checkLinearizable(modelWith([{ ...event, kv: kv("z", "y", 2) }], []), lost).result).toBe("not-linearizable");
   });
 });

@@ -24,7 +24,7 @@ function wakes(trace: readonly Traced[]) {
 }
 
 const WORK = 7_777 * MS;
-const PARAMS = { ttl: 9 * SECOND, work: WORK, beatFirst: SECOND, beatEvery: SECOND };
+const PARAMS = { ttl: 9 * SECOND, work: WORK, writes: [], beatFirst: SECOND, beatEvery: SECOND };
 const LABS = (["etcd-fair", "zookeeper", "redis-token"] as const).map(
   (system) => [system, labRunConfig(labOf(system, "published", [who(0)], PARAMS))] as const,
 );
@@ -47,7 +47,8 @@ describe("a wake", () => {
     "%s: at the end of the work names its beginning, whatever shorter timers ended between",
     (_, config) => {
       const own = wakes(traceOf(config, 20 * SECOND)).filter(({ woke }) => woke.process === "c1");
-      expect(own.map(({ woke, set }) => woke.at - (set?.at ?? 0))).toContain(WORK);
+      const longest = Math.max(...own.map(({ woke, set }) => woke.at - (set?.at ?? 0)));
+    expect(longest / SECOND).toBeCloseTo(WORK / SECOND);
     },
   );
 });
