@@ -9,6 +9,8 @@ export interface RedisPeer {
 }
 
 export interface RedisServerConfig {
+  /** One of `RELEASES`, or that of a real server to compare with. Left out: the newest. */
+  readonly release?: string;
   /** Whom it follows from the start; null: it is a primary. */
   readonly replicaOf: ProcessId | null;
   readonly peers: readonly RedisPeer[];

@@ -36,11 +36,13 @@ import {
 import { Scripts, type ScriptsCheckpoint } from "./scripts.ts";
 import { type Blocked, newSession, type Session, subscriptions } from "./session.ts";
 import { auth, hello } from "./greeting.ts";
-import { COMMANDS, CONTAINERS } from "./table.ts";
+import { type Commands, commandsOf } from "./table.ts";
 import { arityError, inOneLine, inShort, servesStale, unknownCommand } from "./wording.ts";
+import { rulesOf } from "./releases.ts";
 
 /** What the server around it does. */
 export interface Surroundings {
+  readonly release: string;
   rng(): Rng;
   readonly options: Options;
   readonly emit: ((event: RedisEvent) => void) | null;
@@ -71,6 +73,7 @@ const UNRESTRICTED_IN_MULTI = new Set(["exec", "discard", "multi", "watch", "qui
 
 export class Executor {
   readonly keys: Keyspace;
+  readonly commands: Commands;
   readonly #around: Surroundings;
   readonly #sessions = new Map<ConnectionId, Session>();
   readonly #scripts: Scripts;
@@ -85,7 +88,9 @@ export class Executor {
 
   constructor(around: Surroundings) {
     this.#around = around;
-    this.keys = new Keyspace({
+    const rules = rulesOf(around.release);
+    this.commands = commandsOf(rules);
+    this.keys = new Keyspace(rules, {
       touched: (db, key) => this.#touched(db, key),
       notify: (kind, event, key, db) => this.#channels.notify(kind, event, key, db),
       expired: (db, key) => {
@@ -95,6 +100,8 @@ export class Executor {
     });
     this.#channels = new Channels(this.#sessions, around);
     this.#scripts = new Scripts({
+      release: around.release,
+      commands: this.commands,
       keys: this.keys,
       emit: around.emit,
       whyNoWrite: () => this.#whyNoWrite(),
@@ -205,7 +212,7 @@ export class Executor {
     for (const args of commands) {
       const name = lower(args[0] ?? "");
       if (name === "select") state.db = Number(args[1]);
-      const spec = COMMANDS.get(name);
+      const spec = this.commands.get(name);
       this.keys.selected = state.db;
       if (name === "publish") this.#channels.publish(args[1] ?? "", args[2] ?? "");
       else if (spec?.handler) this.#handle(spec, args);
@@ -242,7 +249,7 @@ export class Executor {
 
   /** Why a command is not even tried, or null. */
   #refusal(session: Session, name: string, args: readonly string[]): string | null {
-    const spec = COMMANDS.get(name);
+    const spec = this.commands.get(name);
     if (spec === undefined) return unknownCommand(args);
     const arity = arityError(spec, args);
     if (arity !== null) return arity;
@@ -265,13 +272,10 @@ export class Executor {
   #run(session: Session, n: number, args: readonly string[], mayBlock: boolean): Reply | null {
     const name = lower(args[0] ?? "");
     try {
-      const spec = present(COMMANDS.get(name), "a command that was checked");
+      const spec = present(this.commands.get(name), "a command that was checked");
       if (spec.handler !== null) return this.#handle(spec, args);
-      const [container] = [CONTAINERS[name]];
-      if (container !== undefined) {
-        const sub = container.find((one) => one.name === lower(args[1] ?? ""));
-        if (sub?.handler) return this.#handle(sub, args);
-      }
+      const sub = spec.subcommands?.find((one) => one.name === lower(args[1] ?? ""));
+      if (sub?.handler) return this.#handle(sub, args);
       return this.#special(session, name, args, n, mayBlock);
     } catch (failure) {
       if (failure instanceof Refused) return error(failure.message);
@@ -324,7 +328,7 @@ export class Executor {
         this.keys.selected = session.db;
         return OK;
       case "hello":
-        return hello(session, args, this.#around.isReplica());
+        return hello(session, args, this.#around.release, this.#around.isReplica());
       case "auth":
         return auth(args.slice(1));
       case "reset":

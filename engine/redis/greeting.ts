@@ -16,7 +16,7 @@ export function auth(args: readonly string[]): Reply {
   return args[0] === "default" ? OK : error("WRONGPASS invalid username-password pair or user is disabled.");
 }
 
-export function hello(session: Session, args: readonly string[], isReplica: boolean): Reply {
+export function hello(session: Session, args: readonly string[], release: string, isReplica: boolean): Reply {
   if (args.length > 1) {
     const version = toInt64(args[1] as string);
     if (version === null) return error("ERR Protocol version is not an integer or out of range");
@@ -41,7 +41,7 @@ export function hello(session: Session, args: readonly string[], isReplica: bool
   if (name !== null) session.name = name;
   const pairs: readonly (readonly [string, Reply])[] = [
     ["server", bulk("redis")],
-    ["version", bulk("7.0.15")],
+    ["version", bulk(release)],
     ["proto", int(2)],
     ["id", int(session.number)],
     ["mode", bulk("standalone")],

@@ -8,6 +8,7 @@
  */
 import { NO_SUCH_KEY, Refused, WRONG_TYPE } from "./reply.ts";
 import { type Collection, copyOf, emptyValue, sizeOf, type Value, type ValueType } from "./values.ts";
+import type { Rules } from "./releases.ts";
 
 export const DATABASES = 16;
 
@@ -34,6 +35,8 @@ export interface KeyspaceCheckpoint {
 }
 
 export class Keyspace {
+  /** Those of the server's release. */
+  readonly rules: Rules;
   readonly #hooks: KeyspaceHooks;
   #databases = new Map<number, Map<string, Entry>>();
   #epoch = 0;
@@ -50,7 +53,8 @@ export class Keyspace {
    */
   expiry: "remove" | "hide" | "ignore" = "remove";
 
-  constructor(hooks: KeyspaceHooks) {
+  constructor(rules: Rules, hooks: KeyspaceHooks) {
+    this.rules = rules;
     this.#hooks = hooks;
   }
 

@@ -7,10 +7,12 @@ import { toInt64 } from "./numbers.ts";
 import { array, bulk, error, int, OK, type Reply } from "./reply.ts";
 import { SCRIPT_START, ScriptEngine, type ScriptState } from "./script-engine.ts";
 import type { Session } from "./session.ts";
-import { COMMANDS } from "./table.ts";
+import type { Commands } from "./table.ts";
 import { arityError } from "./wording.ts";
 
 interface Surroundings {
+  readonly release: string;
+  readonly commands: Commands;
   readonly keys: Keyspace;
   readonly emit: ((event: RedisEvent) => void) | null;
   /** Why no write is taken here, whichever; null: it is. */
@@ -70,7 +72,7 @@ export class Scripts {
     const reply = this.#lua.run(source, args.slice(3, split), args.slice(split), {
       call: (words, isReader) => this.#call(session, words, isReadOnly || isReader),
       checkCommand: (words) => {
-        const spec = COMMANDS.get(lower(words[0] ?? ""));
+        const spec = this.#around.commands.get(lower(words[0] ?? ""));
         if (spec === undefined || arityError(spec, words) !== null)
           return "ERR Invalid command passed to redis.acl_check_cmd()";
         return null;
@@ -122,7 +124,7 @@ export class Scripts {
 
   #call(session: Session, args: readonly string[], isReadOnly: boolean): Reply {
     this.#calls += 1;
-    const spec = COMMANDS.get(lower(args[0] ?? ""));
+    const spec = this.#around.commands.get(lower(args[0] ?? ""));
     if (spec === undefined) return error("ERR Unknown Redis command called from script");
     const arity = arityError(spec, args);
     if (arity !== null) return error("ERR Wrong number of args calling Redis command from script");

@@ -10,10 +10,10 @@ import type { Options } from "./options.ts";
 import type { Link, Stream } from "./replication.ts";
 import { array, bulk, bulks, error, int, NIL, NIL_ARRAY, OK, type Reply, status, SYNTAX } from "./reply.ts";
 import { type Session, subscriptions } from "./session.ts";
-import { COMMANDS } from "./table.ts";
 
 /** What these commands see of the server, and what they may have it do. */
 export interface ServerView {
+  readonly release: string;
   readonly config: RedisServerConfig;
   readonly options: Options;
   readonly executor: Executor;
@@ -51,7 +51,9 @@ export function serverCommand(
     case "client":
       return client(server, session, args);
     case "command":
-      return lower(args[1] ?? "") === "count" ? int(COMMANDS.size) : error("ERR COMMAND is not carried out here");
+      return lower(args[1] ?? "") === "count"
+        ? int(server.executor.commands.size)
+        : error("ERR COMMAND is not carried out here");
     case "debug":
       return debug(server, args);
     case "info":
@@ -278,8 +280,8 @@ function role(server: ServerView): Reply {
 type Section = (server: ServerView) => readonly string[];
 
 const SECTIONS: Readonly<Record<string, Section>> = {
-  server: ({ now, startedAt, options }) => [
-    "redis_version:7.0.15",
+  server: ({ release, now, startedAt, options }) => [
+    `redis_version:${release}`,
     "redis_mode:standalone",
     `tcp_port:${options.text("port")}`,
     `uptime_in_seconds:${Math.floor((now - startedAt) / SECOND)}`,

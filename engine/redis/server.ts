@@ -21,6 +21,7 @@ import { int, type Reply } from "./reply.ts";
 import { serverCommand, type ServerView } from "./server-commands.ts";
 import type { Session } from "./session.ts";
 import { copyOf } from "./values.ts";
+import { NEWEST } from "./releases.ts";
 
 /** What waits for the disk: an answer must not be there before its write. */
 interface Held {
@@ -68,6 +69,7 @@ const NO_LINK_HEARD = 0;
 export class RedisServer implements Process, ServerView {
   readonly id: ProcessId;
   readonly config: RedisServerConfig;
+  readonly release: string;
   readonly options = new Options();
   readonly executor: Executor;
   readonly #out: Out;
@@ -99,6 +101,7 @@ export class RedisServer implements Process, ServerView {
   constructor(config: RedisServerConfig, env: Env) {
     this.id = env.id;
     this.config = config;
+    this.release = config.release ?? NEWEST;
     this.#out = env.out;
     this.#emit = env.out.emit;
     this.#rng = env.rng;
@@ -106,6 +109,7 @@ export class RedisServer implements Process, ServerView {
     this.#stream = new Stream("");
     this.options.read(config.options);
     this.executor = new Executor({
+      release: this.release,
       options: this.options,
       emit: this.#emit,
       rng: () => this.#rng,

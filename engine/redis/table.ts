@@ -8,6 +8,8 @@ import { setCommands } from "./commands/sets.ts";
 import { sortedSetAlgebra } from "./commands/sorted-set-algebra.ts";
 import { sortedSetCommands } from "./commands/sorted-sets.ts";
 import { stringCommands } from "./commands/strings.ts";
+import type { Rules } from "./releases.ts";
+import { conditionCommands } from "./commands/conditions.ts";
 
 /** Carried out by `executor.ts` or by the server around it. */
 const OTHERS: readonly CommandSpec[] = [
@@ -63,22 +65,21 @@ const OTHERS: readonly CommandSpec[] = [
   command("asking", 1, ""),
 ];
 
-export const COMMANDS: ReadonlyMap<string, CommandSpec> = new Map(
-  [
-    ...stringCommands,
-    ...keyCommands,
-    ...hashCommands,
-    ...listCommands,
-    ...setCommands,
-    ...sortedSetCommands,
-    ...sortedSetAlgebra,
-    ...bitCommands,
-    ...OTHERS,
-  ].map((spec) => [spec.name, spec]),
-);
+const ROWS: readonly CommandSpec[] = [
+  ...stringCommands,
+  ...conditionCommands,
+  ...keyCommands,
+  ...hashCommands,
+  ...listCommands,
+  ...setCommands,
+  ...sortedSetCommands,
+  ...sortedSetAlgebra,
+  ...bitCommands,
+  ...OTHERS,
+];
 
 /** Those whose first argument picks one of several, each with its own arity. */
-export const CONTAINERS: Readonly<Record<string, readonly CommandSpec[]>> = {
+const CONTAINERS: Readonly<Record<string, readonly CommandSpec[]>> = {
   object: objectSubcommands,
   script: [
     command("load", 3, "noscript stale"),
@@ -109,3 +110,19 @@ export const CONTAINERS: Readonly<Record<string, readonly CommandSpec[]>> = {
   acl: [command("whoami", 2, "noscript stale"), command("list", 2, "noscript stale")],
   pubsub: [command("channels", -2, ""), command("numsub", -2, ""), command("numpat", 2, "")],
 };
+
+export type Commands = ReadonlyMap<string, CommandSpec>;
+
+const made = new Map<Rules, Commands>();
+
+/** The commands of a release, by name. */
+export function commandsOf(rules: Rules): Commands {
+  const holds = ({ rule }: CommandSpec): boolean => rule === undefined || rules[rule];
+  const whole = (spec: CommandSpec): CommandSpec => {
+    const subcommands = CONTAINERS[spec.name]?.filter(holds);
+    return subcommands === undefined ? spec : { ...spec, subcommands };
+  };
+  const commands = made.get(rules) ?? new Map(ROWS.filter(holds).map((spec) => [spec.name, whole(spec)]));
+  made.set(rules, commands);
+  return commands;
+}

@@ -2,7 +2,6 @@
 import { lower, untilNul } from "./bytes.ts";
 import type { CommandSpec } from "./call.ts";
 import { type Reply, wrongArity } from "./reply.ts";
-import { CONTAINERS } from "./table.ts";
 import type { Value } from "./values.ts";
 
 export function unknownCommand(args: readonly string[]): string {
@@ -20,7 +19,7 @@ export function unknownCommand(args: readonly string[]): string {
 
 /** Null, or the error of a wrong count of arguments or an unknown subcommand. */
 export function arityError(spec: CommandSpec, args: readonly string[]): string | null {
-  const container = CONTAINERS[spec.name];
+  const container = spec.subcommands;
   if (container !== undefined && args.length >= 2) {
     const sub = container.find(({ name }) => name === lower(args[1] as string));
     if (sub === undefined)
@@ -32,7 +31,7 @@ export function arityError(spec: CommandSpec, args: readonly string[]): string |
 
 /** Whether a replica that is cut off carries it out whatever its options say. */
 export function servesStale(spec: CommandSpec, args: readonly string[]): boolean {
-  const sub = CONTAINERS[spec.name]?.find(({ name }) => name === lower(args[1] ?? ""));
+  const sub = spec.subcommands?.find(({ name }) => name === lower(args[1] ?? ""));
   return [spec, sub].some((one) => one?.flags.has("stale"));
 }
 

@@ -11,6 +11,7 @@ import type { ProcessId } from "../sim/command.ts";
 import type { Answer, Credentials, SessionId, Zxid } from "./api.ts";
 import type { Command, Pipe } from "./command.ts";
 import { type Change, Tree, type TreeCheckpoint, type TreeOptions, type TreeState } from "./tree.ts";
+import type { Rules } from "./releases.ts";
 
 export interface Session {
   readonly password: string;
@@ -71,8 +72,8 @@ export class ZooKeeperMachine {
   readonly #pipes = new Map<ProcessId, Progress>();
   #zxid: Zxid = 0;
 
-  constructor(options: TreeOptions) {
-    this.tree = new Tree(options);
+  constructor(options: TreeOptions, rules: Rules) {
+    this.tree = new Tree(options, rules);
   }
 
   /** The last that was given. */

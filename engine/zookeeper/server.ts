@@ -30,8 +30,11 @@ import { tellApplied } from "./record.ts";
 import { type Touch, TouchReport, type TouchReportState } from "./touches.ts";
 import type { Change, TreeOptions } from "./tree.ts";
 import { type Notice, type WatchSet, Watches } from "./watches.ts";
+import { NEWEST, type Rules, rulesOf } from "./releases.ts";
 
 export interface ZooKeeperConfig {
+  /** One of `RELEASES`, or that of a real server to compare with. Left out: the newest. */
+  readonly release?: string;
   /** ZooKeeper's tickTime; sessions run out at its multiples. */
   readonly tick: Micros;
   /** A session's timeout is at least this many ticks (2) … */
@@ -101,6 +104,7 @@ export interface ServerCheckpoint {
 export class ZooKeeperServer {
   readonly #id: ProcessId;
   readonly #config: ZooKeeperConfig;
+  readonly #rules: Rules;
   readonly #host: ZooKeeperHost;
   readonly #machine: ZooKeeperMachine;
   readonly #watches = new Watches();
@@ -121,7 +125,8 @@ export class ZooKeeperServer {
     this.#id = id;
     this.#config = config;
     this.#host = host;
-    this.#machine = new ZooKeeperMachine(config.tree);
+    this.#rules = rulesOf(config.release ?? NEWEST);
+    this.#machine = new ZooKeeperMachine(config.tree, this.#rules);
     this.#expiry = new ExpiryQueue(config.tick);
     this.#touches = new TouchReport(Math.floor(config.tick / 2));
   }
@@ -383,7 +388,7 @@ export class ZooKeeperServer {
       case "exists":
       case "getData":
       case "getChildren": {
-        const answer = call.call === "exists" ? tree.exists(call.path) : tree[call.call](call.path, client.ids);
+        const answer = tree[call.call](call.path, client.ids);
         // Of a node that is not there only `exists` leaves a watch: for its creation.
         const leaves = answer.err === "OK" || (call.call === "exists" && answer.err === "NoNode");
         if (call.watch && leaves)

@@ -34,6 +34,7 @@ import {
   statOf,
 } from "./node.ts";
 import { CONFIG_PATH, isValidPath, nodeKey, parentOf, sequenceSuffix, SYSTEM_PATHS } from "./path.ts";
+import { NEWEST, type Rules, rulesOf } from "./releases.ts";
 
 export interface TreeOptions {
   /**
@@ -95,6 +96,7 @@ type Outcome = Result | ErrorName;
 
 export class Tree {
   readonly #options: TreeOptions;
+  readonly #rules: Rules;
   #nodes = new Map<string, Node>();
   #epoch = 0;
   /** The last that was given, as long as nothing has changed since. */
@@ -103,7 +105,8 @@ export class Tree {
   /** Containers and nodes with a ttl. */
   readonly #transient = new Set<string>();
 
-  constructor(options: TreeOptions) {
+  constructor(options: TreeOptions, rules = rulesOf(NEWEST)) {
+    this.#rules = rules;
     this.#options = options;
     for (const path of SYSTEM_PATHS)
       this.#nodes.set(
@@ -147,9 +150,10 @@ export class Tree {
 
   // ── reads ──
 
-  exists(path: string): Answer {
+  exists(path: string, ids: readonly Id[] = []): Answer {
     if (path.includes("\0")) return { err: "BadArguments" };
-    return this.#read(path, (node) => ({ stat: statOf(node) }));
+    const show = (node: Node): Result => ({ stat: statOf(node) });
+    return this.#rules.existsGuarded ? this.#readable(path, ids, show) : this.#read(path, show);
   }
 
   getData(path: string, ids: readonly Id[]): Answer {

@@ -8,11 +8,12 @@ import { MS } from "../../base/units.ts";
 import type { Reply } from "../../redis/reply.ts";
 import type { Suite } from "../suite.ts";
 import { TraceWorld } from "./trace-world.ts";
+import { releaseIn } from "../trace-lines.ts";
 
 type WantedReply = Reply | { readonly type: "int"; readonly between: readonly [low: number, high: number] };
 
 type Line = { readonly i: number } & (
-  | { readonly op: "case"; readonly conf?: readonly string[] }
+  | { readonly op: "case"; readonly server?: string; readonly conf?: readonly string[] }
   | { readonly op: "open"; readonly conn: string; readonly node?: string }
   | { readonly op: "cmd"; readonly conn: string; readonly args: readonly string[]; readonly reply: WantedReply }
   | { readonly op: "sleep"; readonly ms: number }
@@ -43,9 +44,9 @@ function readLines(text: string): readonly Line[] {
 
 /** Null, or the lines that differ. */
 export function replay(lines: readonly Line[]): string | null {
-  const first = lines[0];
+  const first = lines[0]?.op === "case" ? lines[0] : null;
   const nodes = [...new Set(lines.flatMap((line) => (line.op === "node" ? [line.node] : [])))];
-  const world = new TraceWorld(first?.op === "case" ? (first.conf ?? []) : [], nodes);
+  const world = new TraceWorld(first?.conf ?? [], nodes, releaseIn(first?.server));
   const differences: string[] = [];
   for (const line of lines) {
     const difference = play(world, line);

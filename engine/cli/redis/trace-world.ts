@@ -15,6 +15,7 @@ import type { ProcessId } from "../../sim/command.ts";
 import { InlineHost } from "../../sim/host.ts";
 import type { ConnectionId, DiskFile, Env, Input, Out, Process, ProcessSpec, Stamp } from "../../sim/process.ts";
 import { World } from "../../sim/world.ts";
+import { NEWEST } from "../../redis/releases.ts";
 
 /** How long the world may take for one answer, in its own time. */
 const ANSWER_WITHIN: Micros = 3_600 * SECOND;
@@ -113,12 +114,14 @@ export class TraceWorld {
   readonly #files = new Map<ProcessId, Map<string, Uint8Array>>();
   readonly #peers: readonly RedisPeer[];
   readonly #options: readonly string[];
+  readonly #release: string;
   readonly #names = new Map<string, ConnectionId>();
   readonly #connections = new Map<ConnectionId, Connection>();
   #count = 0;
 
   /** @param nodes every server that the trace will name */
-  constructor(options: readonly string[], nodes: readonly string[]) {
+  constructor(options: readonly string[], nodes: readonly string[], release: string = NEWEST) {
+    this.#release = release;
     this.#options = options;
     const ids = ["main", ...nodes] as ProcessId[];
     this.#peers = ids.map((id, i) => ({ id, host: "127.0.0.1", port: PORT + i }));
@@ -223,7 +226,7 @@ export class TraceWorld {
     if (id === CLIENT) return new Wire(env.out, this.#connections);
     const files = this.#files.get(id) ?? new Map<string, Uint8Array>();
     this.#files.set(id, files);
-    return new Kept(present(this.#configs.get(id), `a config for ${id}`), env, files);
+    return new Kept({ ...present(this.#configs.get(id), `a config for ${id}`), release: this.#release }, env, files);
   }
 
   #carryOut(command: Parameters<World["command"]>[0]): void {

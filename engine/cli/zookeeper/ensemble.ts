@@ -13,6 +13,7 @@ import { World } from "../../sim/world.ts";
 import type { Call, Credentials, ToClient, ToServer } from "../../zookeeper/api.ts";
 import { DEFAULT_ZOOKEEPER } from "../../zookeeper/server.ts";
 import { ZooKeeperService } from "../../zookeeper/service.ts";
+import { NEWEST } from "../../zookeeper/releases.ts";
 
 /** Time for a request to go through the log and for all members to hear of it. */
 const SETTLE: Micros = 10 * MS;
@@ -103,7 +104,7 @@ export class Ensemble {
   readonly #host: InlineHost;
 
   /** @param tick ZooKeeper's; clients sit at the members in turn */
-  constructor(members: number, clients: readonly string[], tick: Micros) {
+  constructor(members: number, clients: readonly string[], tick: Micros, release: string = NEWEST) {
     this.#members = Array.from({ length: members }, (_, i) => `n${i + 1}` as ProcessId);
     this.#clients = clients.map((name) => `client ${name}` as ProcessId);
     const voters = this.#members.map((id) => id as string as NodeId);
@@ -111,6 +112,7 @@ export class Ensemble {
     const replica = { voters, ...raft, snapshotEntries: 50, catchUpEntries: 10 };
     const zookeeper = {
       ...DEFAULT_ZOOKEEPER,
+      release,
       tick,
       proposeAgain: 100 * MS,
       tree: { overflow: "sticks", counters: {} },

@@ -7,6 +7,7 @@ import type { Credentials, Result, Stat, WatchEvent } from "../../zookeeper/api.
 import type { Suite } from "../suite.ts";
 import { Ensemble, type Packet } from "./ensemble.ts";
 import { callOf, type Line, parseTrace, TraceError } from "./trace.ts";
+import { releaseIn } from "../trace-lines.ts";
 
 export const zookeeperSuite: Suite = {
   isCase: (path) => path.endsWith(".jsonl"),
@@ -46,7 +47,12 @@ class Replay {
   constructor(lines: readonly Line[], members: number) {
     const clients = new Set(lines.flatMap(({ client }) => (client === undefined ? [] : [client])));
     this.#lines = lines;
-    this.#ensemble = new Ensemble(members, [...clients], Number(lines[0]?.["tickTime"] ?? 2_000) * MS);
+    this.#ensemble = new Ensemble(
+      members,
+      [...clients],
+      Number(lines[0]?.["tickTime"] ?? 2_000) * MS,
+      releaseIn(lines[0]?.["server"]),
+    );
   }
 
   run(): void {

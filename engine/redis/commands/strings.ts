@@ -17,15 +17,18 @@ import {
 } from "../reply.ts";
 import { lower } from "../bytes.ts";
 import { readTime, type TimeUnit } from "./time.ts";
+import { type Condition, CONDITIONS, holds } from "./conditions.ts";
 
 const STRING_MAX = 512 * 1_024 * 1_024;
 const TOO_LONG = "ERR string exceeds maximum allowed size (proto-max-bulk-len)";
 const OVERFLOW = "ERR increment or decrement would overflow";
 
 const TIME_OPTIONS: Readonly<Record<string, TimeUnit>> = { ex: "s", px: "ms", exat: "at-s", pxat: "at-ms" };
+const SET_OPTIONS = ["nx", "xx", "get", "keepttl", ...Object.keys(TIME_OPTIONS)];
 
 interface StringOptions {
   readonly exists: "nx" | "xx" | null;
+  readonly condition: Condition | null;
   readonly get: boolean;
   readonly keep: boolean;
   readonly persist: boolean;
@@ -36,6 +39,7 @@ interface StringOptions {
 function readOptions(args: readonly string[], allowed: readonly string[]): StringOptions {
   let exists: "nx" | "xx" | null = null;
   let [get, keep, persist] = [false, false, false];
+  let condition = null as Condition | null;
   let time = null as StringOptions["time"];
   for (let i = 0; i < args.length; i += 1) {
     const word = lower(args[i] as string);
@@ -49,9 +53,17 @@ function readOptions(args: readonly string[], allowed: readonly string[]): Strin
     else if (unit !== undefined && next !== undefined && (time?.unit ?? unit) === unit && !keep && !persist) {
       time = { text: next, unit };
       i += 1;
+    } else if (
+      CONDITIONS.includes(word) &&
+      next !== undefined &&
+      exists === null &&
+      (condition?.word ?? word) === word
+    ) {
+      condition = { word, operand: next };
+      i += 1;
     } else throw new Refused(SYNTAX);
   }
-  return { exists, get, keep, persist, time };
+  return { exists, condition, get, keep, persist, time };
 }
 
 function text(call: Call, key: string): string | null {
@@ -61,19 +73,24 @@ function text(call: Call, key: string): string | null {
 function set(call: Call): Reply {
   const { keys, args } = call;
   const [, key = "", value = ""] = args;
-  const options = readOptions(args.slice(3), ["nx", "xx", "get", "keepttl", "ex", "px", "exat", "pxat"]);
-  const { exists, get, keep, time } = options;
+  const options = readOptions(
+    args.slice(3),
+    keys.rules.valueConditions ? [...SET_OPTIONS, ...CONDITIONS] : SET_OPTIONS,
+  );
+  const { exists, condition, get, keep, time } = options;
   const at = time === null ? null : readTime(time.text, time.unit, keys.now, "set");
   const old = get ? bulk(text(call, key)) : null;
   const found = keys.peek(key) !== null;
   if ((exists === "nx" && found) || (exists === "xx" && !found)) return old ?? NIL;
+  if (condition !== null && !holds(condition, keys.peekAs(key, "string")?.text ?? null)) return old ?? NIL;
   keys.putText(key, value, at ?? (keep ? keys.expireAt(key) : null));
   keys.dirty += 1;
   keys.notify("$", "set", key);
   if (at !== null) {
     keys.notify("g", "expire", key);
     call.rewrite(["SET", key, value, "PXAT", String(at)]);
-  } else if (get || exists !== null) call.rewrite(["SET", key, value, ...(keep ? ["KEEPTTL"] : [])]);
+  } else if (get || exists !== null || condition !== null)
+    call.rewrite(["SET", key, value, ...(keep ? ["KEEPTTL"] : [])]);
   return old ?? OK;
 }
 
