@@ -42,7 +42,7 @@ export interface ChecksState {
 }
 
 export class Checks {
-  readonly #cluster: Cluster;
+  #cluster: Cluster;
   /** Whose event was the last: several of one member follow each other, and a map is slower than a look at it. */
   #recent: Member | undefined;
   #violation: Violation | null;
@@ -74,6 +74,7 @@ export class Checks {
   #judge(traced: TraceEvent, event: WorldEvent | ReplicaEvent | ClientEvent): Breach | null {
     if (traced.process === null) {
       if (event.type === "command" && event.command.type === "panic") this.#panicAsked = traced.id;
+      if (event.type === "founded") [this.#cluster, this.#recent] = [new Cluster(), undefined];
       return null;
     }
     const { process } = traced;
@@ -194,6 +195,7 @@ export class Checks {
   #recovered(member: Member, event: Extract<ReplicaEvent, { type: "recovered" }>): Breach | null {
     const cluster = this.#cluster;
     const { snapshot, entries, commit, summary } = event;
+    if (cluster.confs.length === 0 && snapshot.index > 0) cluster.beginAt(snapshot);
     member.up = true;
     member.term = event.term;
     member.confFrom = { index: snapshot.index, applied: false };

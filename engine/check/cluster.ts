@@ -5,7 +5,7 @@
  * Memory is bounded: entries are forgotten once every member's disk is past them, or when too many are kept for the
  * sake of one that stays away; terms are forgotten when many newer ones have come.
  */
-import type { ConfState, Index, NodeId, Term } from "../raft/types.ts";
+import type { ConfState, EntryId, Index, NodeId, Term } from "../raft/types.ts";
 import type { ProcessId } from "../sim/command.ts";
 import { type Link, ROOT } from "./link.ts";
 import { Member, type MemberState } from "./member.ts";
@@ -62,6 +62,13 @@ export class Cluster {
 
   committedAt(index: Index): Link | undefined {
     return index === 0 ? ROOT : this.committed.at(index);
+  }
+
+  /** One that is founded from a backup: its history begins with a snapshot that no leader of its own committed. */
+  beginAt(snapshot: EntryId): void {
+    this.committed.restart(snapshot.index);
+    this.committed.push({ ...ROOT, ...snapshot });
+    this.machines.restart(snapshot.index);
   }
 
   member(id: ProcessId): Member {

@@ -47,7 +47,11 @@ export function onMachineRestored(
   summary: string | null,
 ): Breach | null {
   member.machine = index;
-  return otherState(cluster, index, mixString(0, summary ?? ""));
+  const state = mixString(0, summary ?? "");
+  const { machines } = cluster;
+  // The first word of a cluster that begins at a snapshot.
+  if (index === machines.start && machines.last < index) machines.push(state);
+  return otherState(cluster, index, state);
 }
 
 const EMPTY_STATE = mixString(0, "");

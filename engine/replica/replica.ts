@@ -243,7 +243,7 @@ export class Replica implements Process {
 
   // ── start ──
 
-  #boot({ incarnation, files, settings }: Input & { type: "boot" }): void {
+  #boot({ incarnation, files, settings, refounded }: Input & { type: "boot" }): void {
     this.#incarnation = incarnation;
     this.#settings = settings;
     const recovered = this.#wal.recover(files, (last) => hasWholeSnapshot(files, last));
@@ -265,7 +265,7 @@ export class Replica implements Process {
     });
     // Machines are not switched on at the same instant: the first tick comes after a part of a tick.
     this.#tickedAt = this.#now - this.#rng.below(this.#config.tick);
-    const conf = this.#snapshot?.conf ?? { ...NO_CONF, voters: this.#config.voters };
+    const conf = this.#snapshot?.conf ?? { ...NO_CONF, voters: refounded ? [] : this.#config.voters };
     const restored = { hardState, conf, base: snapshot, entries, applied: snapshot.index };
     this.#peer = createPeer({ ...this.#peerConfig(), restored });
     this.#service.start(this.#serviceHost());

@@ -19,6 +19,8 @@ export type WorldEvent =
   /** A machine that was not there is now, and one that was is not. */
   | { readonly type: "spawned" }
   | { readonly type: "retired" }
+  /** All machines were taken away for a new cluster, which begins on this one. */
+  | { readonly type: "founded"; readonly machine: ProcessId }
   | { readonly type: "booted"; readonly bytes: number }
   /** `lostBytes`: what its disk had not yet made durable. */
   | { readonly type: "crashed"; readonly lostBytes: number }

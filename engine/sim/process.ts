@@ -8,6 +8,7 @@
 import type { Rng } from "../base/rng.ts";
 import type { Micros } from "../base/units.ts";
 import type { Command, ProcessId, Settings } from "./command.ts";
+import type { Launch } from "./launch.ts";
 
 /** The process's own clocks at an input. The object is used again: read it, do not keep it. */
 export interface Stamp {
@@ -34,6 +35,8 @@ export type Input =
       readonly incarnation: number;
       readonly files: readonly DiskFile[];
       readonly settings: Settings;
+      /** The cluster that the run began with is gone: an empty disk makes nobody a member of it. */
+      readonly refounded?: true;
     }
   | { readonly type: "message"; readonly from: ProcessId; readonly message: unknown }
   /** The instant asked for with `Out.wake` has come. */
@@ -90,6 +93,8 @@ export interface Out {
   open(connection: ConnectionId, to: ProcessId): void;
   transmit(connection: ConnectionId, data: unknown): void;
   close(connection: ConnectionId): void;
+  /** Starts a member's machine when this round has ended. A world can; what stands in for one need not. */
+  launch?(launch: Launch): void;
   /** Null when nobody listens: then events are not even built. */
   readonly emit: ((event: object) => void) | null;
 }
@@ -105,6 +110,7 @@ export type Effect =
   | readonly ["open", ConnectionId, ProcessId]
   | readonly ["transmit", ConnectionId, unknown]
   | readonly ["close", ConnectionId]
+  | readonly ["launch", Launch]
   | readonly ["emit", object];
 
 export interface Process {
@@ -173,6 +179,9 @@ export class EffectList implements Out {
   close(connection: ConnectionId): void {
     this.effects.push(["close", connection]);
   }
+  launch(launch: Launch): void {
+    this.effects.push(["launch", launch]);
+  }
 }
 
 /** Does to `out` what was written down. */
@@ -196,6 +205,8 @@ export function carryOut(effect: Effect, out: Out): void {
       return out.transmit(effect[1], effect[2]);
     case "close":
       return out.close(effect[1]);
+    case "launch":
+      return out.launch?.(effect[1]);
     case "emit":
       return out.emit?.(effect[1]);
   }

@@ -39,6 +39,7 @@ import { type Carrier, Connections, type ConnectionsState } from "./connections.
 import { Disk, type DiskState } from "./disk.ts";
 import type { Lost, Segment, TraceEvent, WorldEvent } from "./events.ts";
 import { type AsyncHost, describeError, type SyncHost } from "./host.ts";
+import { type Founding, founds, type Launch, type Launched } from "./launch.ts";
 import { type Link, Network, type NetworkState } from "./network.ts";
 import { type Ask, carryOut, type ConnectionId, type Input, type Out, type ProcessSpec } from "./process.ts";
 import { Timers, type TimersState } from "./timers.ts";
@@ -87,6 +88,7 @@ export interface WorldState {
   readonly cells: readonly SavedCell[];
   readonly connections: ConnectionsState;
   readonly network: NetworkState;
+  readonly founding: Founding | null;
   readonly settings: Settings;
 }
 
@@ -119,6 +121,9 @@ export class World implements Facts, Carrier {
   #round: Cell[] = [];
   #started: Cell[] = [];
   #ended: ProcessId[] = [];
+  #founding: Founding | null = null;
+  /** Asked for in this round. */
+  readonly #launches: { readonly by: Cell; readonly launch: Launch; readonly cause: number }[] = [];
 
   /** With `state` it goes on from there; the caller restores the living processes at their host. */
   constructor(config: WorldConfig, listener: Listener | null, state: WorldState | null = null) {
@@ -149,6 +154,7 @@ export class World implements Facts, Carrier {
     this.#seq = state.seq;
     this.#messages = state.messages;
     this.#traced = state.traced;
+    this.#founding = state.founding;
   }
 
   /** Virtual time. */
@@ -205,6 +211,7 @@ export class World implements Facts, Carrier {
       cells: [...this.#cells.values()].map(saveCell),
       connections: this.#connections.state(),
       network: this.#network.state(),
+      founding: this.#founding,
       settings: this.#settings,
     };
   }
@@ -278,6 +285,7 @@ export class World implements Facts, Carrier {
   #endRound(host: Stopper): void {
     removeAll(this.#round);
     removeAll(this.#started);
+    if (this.#launches.length > 0) this.#launchAll();
     this.#cause = 0;
     this.#stopEnded(host);
   }
@@ -335,7 +343,8 @@ export class World implements Facts, Carrier {
   }
 
   #bootInput({ incarnation, disk }: Cell): Input {
-    return { type: "boot", incarnation, files: disk.read(), settings: this.#settings };
+    const boot = { type: "boot", incarnation, files: disk.read(), settings: this.#settings } as const;
+    return this.#founding === null ? boot : { ...boot, refounded: true };
   }
 
   #arrive(cell: Cell, input: Input, event: Pending): void {
@@ -417,6 +426,7 @@ export class World implements Facts, Carrier {
       open: (connection, to) => this.#connections.open(connection, self(), this.cell(to)),
       transmit: (connection, data) => this.#connections.transmit(connection, self(), data),
       close: (connection) => this.#connections.close(connection, self()),
+      launch: (launch) => void this.#launches.push({ by: self(), launch, cause: this.#cause }),
       emit: this.#listener === null ? null : (event) => void this.#emit(self(), this.#cause, event),
     };
   }
@@ -505,6 +515,42 @@ export class World implements Facts, Carrier {
       event.live = false;
       this.#push("synced", cell, null, event.id, null, event.cause, latest);
     }
+  }
+
+  // ── machines that a console starts ──
+
+  #launchAll(): void {
+    for (const { by, launch, cause } of this.#launches.splice(0)) {
+      this.#cause = cause;
+      const message = this.#launch(launch);
+      this.#push("thawed", by, null, 0, null, cause).input = { type: "message", from: launch.machine, message };
+    }
+  }
+
+  #launch(launch: Launch): Launched {
+    const { machine, image } = launch;
+    const cell = this.cell(machine);
+    const isFirst = founds(launch, this.#founding);
+    if (isFirst) this.#endCluster(machine);
+    else if (isUp(cell) || cell.state === "booting") return "already-running";
+    if (image !== null) {
+      if (cell.state !== "absent") this.#carryOut({ type: "retire", process: machine });
+      for (const { name, bytes } of image.files) cell.disk.append(name, bytes);
+      cell.disk.syncBegins();
+      cell.disk.syncEnds();
+      this.#founding = { cluster: image.cluster, machines: [...(this.#founding?.machines ?? []), machine] };
+    }
+    this.#carryOut({ type: cell.state === "absent" ? "spawn" : "restart", process: machine });
+    return isFirst ? "founded" : "started";
+  }
+
+  #endCluster(machine: ProcessId): void {
+    const messages = [...this.#queue.data.filter(travels), ...this.#held.values()].sort((a, b) => a.id - b.id);
+    for (const { kind, id } of messages) if (kind === "datagram") this.#carryOut({ type: "drop", message: id });
+    for (const { id, spec, state } of this.#cells.values())
+      if (spec.kind === "member" && state !== "absent") this.#carryOut({ type: "retire", process: id });
+    this.#founding = null;
+    this.#cause = this.#emit(null, this.#cause, { type: "founded", machine });
   }
 
   // ── commands ──
