@@ -1,26 +1,14 @@
 /** The timeline's arithmetic: how much time it spans, where its figures stand, what is too small to draw. */
-import type { Reign } from "../../engine/index.ts";
-
-const SECOND = 1_000_000;
-
-/** Powers of ten times 1, 2, 5: round to read, and rarely changed. */
-function roundSteps(from: number): (least: number) => number {
-  return (least) => {
-    for (let base = from; ; base *= 10) for (const times of [1, 2, 5]) if (base * times >= least) return base * times;
-  };
-}
-
-const roundSpan = roundSteps(SECOND);
-const roundTick = roundSteps(SECOND / 1_000);
+import { type Reign, SECOND } from "../../engine/index.ts";
+import { roundUp, ticksApart } from "../ui/ticks.ts";
 
 /** The least round span that holds `head` with a little room: it stands still while time runs, then doubles. */
 export function spanFor(head: number): number {
-  return roundSpan(Math.max(head * 1.04, 2 * SECOND));
+  return roundUp(Math.max(head * 1.04, 2 * SECOND));
 }
 
 export function ticksFor(span: number, width: number, apart: number): readonly number[] {
-  const step = roundTick(span / Math.max(1, Math.floor(width / apart)));
-  return Array.from({ length: Math.floor(span / step) + 1 }, (_, i) => i * step);
+  return ticksApart(0, span, span / Math.max(1, Math.floor(width / apart)));
 }
 
 export interface Band {

@@ -1,5 +1,6 @@
+import { scaleLinear } from "d3-scale";
 import { type KeyboardEvent, memo, type PointerEvent, Suspense, useEffect, useMemo, useRef } from "react";
-import type { Note, PrimarySpan, Reign } from "../../engine/index.ts";
+import { MS, type Note, type PrimarySpan, type Reign } from "../../engine/index.ts";
 import type { Language } from "../i18n/language.ts";
 import { lazyWorded } from "../i18n/lazy-worded.ts";
 import { useLanguage } from "../i18n/use-text.ts";
@@ -19,7 +20,6 @@ import css from "./timeline.module.css";
 
 const Branches = lazyWorded(() => import("./branches.tsx"));
 
-const MS = 1_000;
 /** In how many steps a span is drawn anew while time runs. */
 const COARSE = 50;
 /** How far the playhead goes before it is moved again while time runs, in CSS pixels. */
@@ -69,7 +69,7 @@ export default function Timeline() {
   const left = LEFT * scale;
   const right = RIGHT * scale;
   const width = Math.max(40, (size?.width ?? 0) - left - right);
-  const x = useMemo(() => (at: number) => (at / span) * width, [span, width]);
+  const x = useMemo(() => scaleLinear([0, span], [0, width]), [span, width]);
 
   useEffect(() => {
     const tell = paced(TELL_MS, (now: number) => {
@@ -108,7 +108,7 @@ export default function Timeline() {
       event.currentTarget.setPointerCapture(event.pointerId);
     } else if (!event.currentTarget.hasPointerCapture(event.pointerId)) return;
     const box = event.currentTarget.getBoundingClientRect();
-    seek(((event.clientX - box.left) / width) * span);
+    seek(x.invert(event.clientX - box.left));
   };
   const onKeyDown = (event: KeyboardEvent): void => {
     const { view, headAt } = readWorld(world);

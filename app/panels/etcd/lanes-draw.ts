@@ -1,7 +1,8 @@
 /** The swimlanes of the keyspace: a lane for each key, a mark for each change, a bar for each generation. */
 import type { EtcdView, KeyView } from "../../../engine/index.ts";
-import { fitEnd } from "../../ui/canvas.ts";
+import { fitEnd } from "../../ui/fit-end.ts";
 import type { Palette } from "../../ui/palette.ts";
+import { ticksApart } from "../../ui/ticks.ts";
 import { generationsOf } from "./keyspace.ts";
 
 export interface Lanes {
@@ -71,8 +72,7 @@ export function drawLanes(context: CanvasRenderingContext2D, lanes: Lanes): void
   context.font = `${10 * scale}px ${palette.font}`;
   context.fillStyle = palette["ink-3"];
   context.textAlign = "center";
-  const step = Math.max(1, Math.ceil((30 * scale) / pitch));
-  for (let rev = Math.ceil(first / step) * step; rev <= view.revision; rev += step)
+  for (const rev of ticksApart(first, view.revision, (30 * scale) / pitch))
     context.fillText(String(rev), x(rev), bottom + (AXIS * scale) / 2);
 }
 

@@ -2,8 +2,10 @@
  * Beliefs over truth: for each client a lane, in it when it believed that it holds the lock (the upper bar) over when it
  * really did (the lower one). Where two believe at once a red band goes across, hatched, from the one to the other.
  */
-import type { Hold, LabView, Micros, ProcessId } from "../../../engine/index.ts";
+import { scaleLinear } from "d3-scale";
+import { type Hold, type LabView, type Micros, type ProcessId, SECOND } from "../../../engine/index.ts";
 import type { Palette } from "../../ui/palette.ts";
+import { ticksApart } from "../../ui/ticks.ts";
 import { letterOf } from "../../store/lock-facts.ts";
 
 export type GanttFacts = Pick<LabView, "clients" | "believed" | "held" | "overlaps">;
@@ -43,15 +45,15 @@ export function ganttHeight(lanes: number, room: number, scale: number): number 
   return (lanes * laneHeight(lanes, room) + AXIS) * scale;
 }
 
+type Extent = Pick<Gantt, "from" | "to" | "width" | "palette">;
+
+function timeScale({ from, to, width, palette: { scale } }: Extent) {
+  return scaleLinear([from, to], [LEFT * scale, width - RIGHT * scale]).clamp(true);
+}
+
 /** The instant under a point, within the time shown. */
-export function instantAt(
-  x: number,
-  { from, to, width, palette }: Pick<Gantt, "from" | "to" | "width" | "palette">,
-): Micros {
-  const left = LEFT * palette.scale;
-  const right = width - RIGHT * palette.scale;
-  const part = Math.min(1, Math.max(0, (x - left) / (right - left)));
-  return Math.round(from + part * (to - from));
+export function instantAt(x: number, extent: Extent): Micros {
+  return Math.round(timeScale(extent).invert(x));
 }
 
 export function drawGantt(context: CanvasRenderingContext2D, room: number, gantt: Gantt): void {
@@ -62,7 +64,7 @@ export function drawGantt(context: CanvasRenderingContext2D, room: number, gantt
   const height = lanes.length * lane + AXIS * scale;
   const left = LEFT * scale;
   const right = width - RIGHT * scale;
-  const x = (at: Micros): number => left + ((Math.min(to, Math.max(from, at)) - from) / (to - from)) * (right - left);
+  const x = timeScale(gantt);
   const row = new Map<ProcessId | null, number>(lanes.map((id, i) => [id, i]));
   context.clearRect(0, 0, width, height);
   context.textBaseline = "middle";
@@ -156,8 +158,6 @@ function hatch(
   context.restore();
 }
 
-const STEPS = [0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 30, 60, 120, 300, 600];
-
 function axis(
   context: CanvasRenderingContext2D,
   { from, to, width, palette }: Gantt,
@@ -165,12 +165,10 @@ function axis(
   y: number,
 ): void {
   const { scale } = palette;
-  const seconds = (to - from) / 1_000_000;
   const room = (width - (LEFT + RIGHT) * scale) / (52 * scale);
-  const step = STEPS.find((size) => seconds / size <= room) ?? 600;
   context.font = `${10 * scale}px ${palette.font}`;
   context.fillStyle = palette["ink-3"];
   context.textAlign = "center";
-  for (let at = Math.ceil(from / 1_000_000 / step) * step; at <= to / 1_000_000; at += step)
-    context.fillText(`${Number(at.toFixed(1))} s`, x(at * 1_000_000), y + (AXIS * scale) / 2 + 1);
+  for (const at of ticksApart(from, to, (to - from) / Math.max(1, room)))
+    context.fillText(`${at / SECOND} s`, x(at), y + (AXIS * scale) / 2 + 1);
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { fitEnd } from "./canvas.ts";
+import { fitEnd } from "./fit-end.ts";
 
 /** Each letter six pixels wide; counts what it is asked. */
 class Ruler {
