@@ -3,7 +3,7 @@ import { useLanguage } from "../i18n/use-text.ts";
 import { usePlayer } from "../player/use.ts";
 import { Button } from "../ui/button.tsx";
 import css from "./stage.module.css";
-import { flightTitle } from "./words.ts";
+import { flightTitle } from "./flight-words.ts";
 
 /** Hold or release, drop, duplicate. */
 export function FlightActs({ flight }: { readonly flight: Flight }) {

@@ -8,7 +8,7 @@ import { arrivalWords } from "./arrival.ts";
 import { FlightActs } from "./flight-acts.tsx";
 import { GlyphIcon } from "./glyph-icon.tsx";
 import css from "./stage.module.css";
-import { flightTitle } from "./words.ts";
+import { flightTitle } from "./flight-words.ts";
 
 interface Props {
   readonly message: MessageId;

@@ -7,7 +7,7 @@ import { useView } from "../store/use.ts";
 import { flightPoint } from "./flight-point.ts";
 import type { StageLayout } from "./geometry.ts";
 import css from "./stage.module.css";
-import { flightTitle } from "./words.ts";
+import { flightTitle } from "./flight-words.ts";
 
 /** The words beside the message that is pointed at; they travel with it. */
 export default function FlightTip({ id, layout }: { readonly id: MessageId; readonly layout: StageLayout }) {

@@ -274,16 +274,6 @@ export function lane(from: Place, to: Place, aside: number): { readonly a: Point
   };
 }
 
-export function pathLength(path: readonly Point[]): number {
-  let sum = 0;
-  for (let i = 1; i < path.length; i += 1) {
-    const p = path[i - 1];
-    const q = path[i];
-    if (p !== undefined && q !== undefined) sum += Math.hypot(q.x - p.x, q.y - p.y);
-  }
-  return sum;
-}
-
 export interface Pair {
   readonly a: string;
   readonly b: string;

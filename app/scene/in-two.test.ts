@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { inTwo } from "./words.ts";
+import { inTwo } from "./in-two.ts";
 
 describe("words for a narrow place", () => {
   it.each([

@@ -13,7 +13,8 @@ import { useView, useWorldId } from "../store/use.ts";
 import type { StageLayout } from "./geometry.ts";
 import css from "./lab-marks.module.css";
 import { SpanRing } from "../ui/span-ring.tsx";
-import { inTwo, shorten } from "./words.ts";
+import { inTwo } from "./in-two.ts";
+import { shorten } from "./words.ts";
 
 const NO_ROWS: readonly Row[] = [];
 

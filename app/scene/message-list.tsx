@@ -6,7 +6,7 @@ import { arrivalWords } from "./arrival.ts";
 import { FlightActs } from "./flight-acts.tsx";
 import { GlyphIcon } from "./glyph-icon.tsx";
 import css from "./stage.module.css";
-import { flightName } from "./words.ts";
+import { flightName } from "./flight-words.ts";
 
 const LISTED = 40;
 

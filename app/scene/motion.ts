@@ -25,7 +25,6 @@ const LABELLED_MAX = 24;
 const LABELLED_IN_CROWD_MAX = 6;
 /** With more than this, shapes become plain squares of their colour: still cheap, and nobody could read them. */
 const SHAPED_MAX = 220;
-const HIT_RADIUS = 14;
 
 /** The part of the stage where members' messages and timers can be: a canvas of that size costs half of a full one. */
 export function ringBox({ places, disc, scale, width, height }: StageLayout, members: Iterable<string>): Box {
@@ -177,7 +176,7 @@ export function glyphScale(layout: StageLayout): number {
   return layout.scale * Math.min(1, Math.max(0.62, layout.disc / (38 * layout.scale)));
 }
 
-function laneAside(layout: StageLayout): number {
+export function laneAside(layout: StageLayout): number {
   return 5 * glyphScale(layout);
 }
 
@@ -254,28 +253,4 @@ function drawTimer(context: CanvasRenderingContext2D, member: MemberView, input:
   context.beginPath();
   context.arc(place.x, place.y, layout.disc + TRACK_GAP * layout.scale, -TAU / 4, -TAU / 4 + TAU * left);
   context.stroke();
-}
-
-/** The message nearest to a point, within reach of a finger. */
-export function flightAt(
-  point: Point,
-  view: Pick<View, "flights">,
-  now: number,
-  layout: StageLayout,
-  reach = HIT_RADIUS,
-): MessageId | null {
-  let best: MessageId | null = null;
-  let nearest = reach * layout.scale;
-  for (const flight of view.flights.values()) {
-    const from = layout.places.get(flight.from);
-    const to = layout.places.get(flight.to);
-    if (from === undefined || to === undefined) continue;
-    const at = flightPoint(flight, now, from, to, laneAside(layout));
-    const distance = Math.hypot(at.x - point.x, at.y - point.y);
-    if (distance < nearest) {
-      nearest = distance;
-      best = flight.id;
-    }
-  }
-  return best;
 }

@@ -1,5 +1,15 @@
 /** What a path drawn on the stage encloses and crosses: fetched when a hand comes near. */
-import { lane, type Pair, pathLength, type Place, type Point } from "./geometry.ts";
+import { lane, type Pair, type Place, type Point } from "./geometry.ts";
+
+export function pathLength(path: readonly Point[]): number {
+  let sum = 0;
+  for (let i = 1; i < path.length; i += 1) {
+    const p = path[i - 1];
+    const q = path[i];
+    if (p !== undefined && q !== undefined) sum += Math.hypot(q.x - p.x, q.y - p.y);
+  }
+  return sum;
+}
 
 /** Whether the segments ab and cd cross or touch. */
 export function segmentsCross(a: Point, b: Point, c: Point, d: Point): boolean {

@@ -3,7 +3,7 @@ import { useLanguage } from "../i18n/use-text.ts";
 import { everLed, memberIds } from "../store/selectors.ts";
 import { useView, useWorldId } from "../store/use.ts";
 import { readWorld } from "../store/worlds.ts";
-import { flightName } from "./words.ts";
+import { flightName } from "./flight-words.ts";
 
 const EVERY_MS = 3_000;
 const LISTED = 6;

@@ -14,16 +14,6 @@ export interface NamedMember {
   readonly server: ServerView["role"] | null;
 }
 
-export function flightName({ text }: Language, flight: Flight): string {
-  return flight.kind === "append" && flight.entryCount > 0
-    ? text("flight.entries", { count: flight.entryCount })
-    : text(`flight.${flight.kind}`);
-}
-
-export function flightTitle(language: Language, flight: Flight): string {
-  return language.text("flight.title", { kind: flightName(language, flight), from: flight.from, to: flight.to });
-}
-
 /** The few words that a message carries along on the stage; null for what speaks by its shape alone. */
 export function flightLabel(language: Language, flight: Flight, broken: boolean): string | null {
   const { text } = language;
@@ -114,17 +104,4 @@ export function headlineDetails({ text }: Language, head: Headline): string {
 
 export function shorten(value: string, length: number): string {
   return value.length <= length ? value : `${value.slice(0, length - 1)}…`;
-}
-
-/** For a narrow place: broken where the longer of the two lines is shortest. Chinese may be broken anywhere. */
-export function inTwo(words: string): readonly string[] {
-  const parts = words.split(" ");
-  if (parts.length === 1) {
-    const half = Math.ceil(words.length / 2);
-    const isShort = words.length <= 5 || !/^\p{Script=Han}+$/u.test(words);
-    return isShort ? [words] : [words.slice(0, half), words.slice(half)];
-  }
-  const ways = parts.slice(1).map((_, i) => [parts.slice(0, i + 1).join(" "), parts.slice(i + 1).join(" ")] as const);
-  const longer = ([a, b]: readonly [string, string]): number => Math.max(a.length, b.length);
-  return ways.reduce((best, way) => (longer(way) < longer(best) ? way : best));
 }
