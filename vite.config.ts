@@ -5,6 +5,7 @@
  * refuses module workers and workers with a URL of their own. Each runs one of two programs, which the page holds as text.
  */
 import { fileURLToPath } from "node:url";
+import { minify } from "@swc/core";
 import react from "@vitejs/plugin-react";
 import { build, defineConfig, type Plugin } from "vite";
 import { viteSingleFile } from "vite-plugin-singlefile";
@@ -19,7 +20,7 @@ export default defineConfig(({ command, mode }) => {
       // Which older engines have their page in this build. The page cannot ask: its policy lets nothing be fetched.
       "import.meta.env.LOCKSTEP_RELEASES": JSON.stringify(command === "build" ? keptReleases() : []),
     },
-    css: { modules: { generateScopedName: shortNames() } },
+    css: { modules: command === "build" ? { generateScopedName: shortNames() } : {} },
     plugins: [
       react(),
       classNamesByName(),
@@ -38,6 +39,8 @@ export default defineConfig(({ command, mode }) => {
         optimization: { inlineConst: { mode: "all", pass: 2 } },
         // The engine's modules do nothing by being imported: those that only give types away are left out.
         treeshake: { moduleSideEffects: (id) => !id.includes("/engine/") },
+        // What is needed at first packs better as one file than as several.
+        output: single ? {} : { codeSplitting: { groups: [{ name: "first", tags: ["$initial"] }] } },
       },
       copyPublicDir: !single,
       modulePreload: {
@@ -78,10 +81,11 @@ function classNamesByName(): Plugin[] {
 
 /** Class names as short as can be told apart: a hash in each would be a thousand bytes that no packing makes smaller. */
 function shortNames(): (name: string, file: string) => string {
-  const files = new Map<string, number>();
+  const names = new Map<string, string>();
   return (name, file) => {
-    if (!files.has(file)) files.set(file, files.size);
-    return `${name}_${files.get(file)}`;
+    const short = names.get(`${file} ${name}`) ?? `_${names.size.toString(36)}`;
+    names.set(`${file} ${name}`, short);
+    return short;
   };
 }
 
@@ -109,7 +113,10 @@ function workerProgram(program: "program" | "program-systems"): Plugin {
       const [chunk] = built.output;
       // What has no file of its own is made by the bundler.
       for (const file of Object.keys(chunk.modules)) if (!file.startsWith("\0")) this.addWatchFile(file);
-      return `export default ${JSON.stringify(chunk.code)};`;
+      // A second minifier finds another half kilobyte. Functions stay as they are: inlined, they pack worse.
+      const compress = { passes: 2, inline: 0, reduce_funcs: false } as const;
+      const { code } = await minify(chunk.code, { ecma: 2022, compress, mangle: true });
+      return `export default ${JSON.stringify(code)};`;
     },
   };
 }
