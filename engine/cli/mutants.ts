@@ -15,6 +15,7 @@ import { plant, runCases, runTrial } from "./mutants/plant.ts";
 import { STORE_MUTANTS } from "./mutants/store-catalogue.ts";
 import { UsageError } from "./usage.ts";
 
+const OWN_TRANSCRIPTS = join(import.meta.dirname, "raft/testdata");
 const USAGE = "usage: mutants [--system raft|etcd] [--only TEXT] [--seeds N] [--transcripts PATH] [--json]";
 
 /** One that a written case is meant to catch. */
@@ -27,7 +28,7 @@ interface Options {
   readonly system: "raft" | "etcd" | null;
   readonly only: string;
   readonly seeds: number;
-  readonly transcripts: string | null;
+  readonly transcripts: string;
   readonly json: boolean;
 }
 
@@ -45,7 +46,6 @@ export async function mutants(args: readonly string[]): Promise<number> {
   const ofEtcd = (mutants: readonly CaseMutant[]): readonly CaseMutant[] =>
     options.system === "raft" ? [] : mutants.filter(({ name }) => name.includes(options.only));
   const [ofStore, ofMember] = [ofEtcd(STORE_MUTANTS), ofEtcd(MEMBER_MUTANTS)];
-  const chosen = named.filter(({ meant }) => options.transcripts !== null || meant.some((by) => by !== "transcripts"));
   const folder = mkdtempSync(join(tmpdir(), "lockstep-mutants-"));
   try {
     const sound =
@@ -60,17 +60,12 @@ export async function mutants(args: readonly string[]): Promise<number> {
     const rows = [
       ...(await tryCases(ofStore, "store", folder, say)),
       ...(await tryCases(ofMember, "member", folder, say)),
-      ...(await tryAll(chosen, folder, options)),
+      ...(await tryAll(named, folder, options)),
     ];
     const living = rows.filter(({ caughtBy }) => caughtBy === null);
     if (options.json)
       print(JSON.stringify(rows.map(({ mutant, ...rest }) => ({ name: mutant.name, meant: mutant.meant, ...rest }))));
-    else {
-      const left = named.length - chosen.length;
-      const without =
-        left > 0 ? `, ${left} not tried: they need go.etcd.io/raft's transcripts (--transcripts PATH)` : "";
-      print(`${rows.length - living.length} caught, ${living.length} not${without}`);
-    }
+    else print(`${rows.length - living.length} caught, ${living.length} not`);
     return living.length === 0 ? 0 : 1;
   } finally {
     rmSync(folder, { recursive: true, force: true });
@@ -81,7 +76,7 @@ function parse(args: readonly string[]): Options {
   const rest = [...args];
   let [only, seeds, json] = ["", 60, false];
   let system: Options["system"] = null;
-  let transcripts: string | null = null;
+  let transcripts = OWN_TRANSCRIPTS;
   for (let name = rest.shift(); name !== undefined; name = rest.shift()) {
     if (name === "--json") json = true;
     else if (name === "--system" && (rest[0] === "raft" || rest[0] === "etcd")) {
@@ -89,7 +84,7 @@ function parse(args: readonly string[]): Options {
       rest.shift();
     } else if (name === "--only") only = rest.shift() ?? "";
     else if (name === "--seeds") seeds = Number(rest.shift());
-    else if (name === "--transcripts") transcripts = rest.shift() ?? null;
+    else if (name === "--transcripts") transcripts = rest.shift() ?? transcripts;
     else throw new UsageError(USAGE);
   }
   if (!Number.isSafeInteger(seeds) || seeds < 1) throw new UsageError(USAGE);
