@@ -12,7 +12,9 @@ import { recordStory, tellStory } from "./stories/tell.ts";
 
 /** Whether the harm is to be seen where the run stands. */
 function isDone(harm: Harm, run: Run): boolean {
-  const { members = [], clients = [], logs = {}, reigns } = run.keyframe();
+  const { members: all = [], clients = [], logs = {}, reigns } = run.keyframe();
+  // One that is down holds nothing, and would differ from everybody.
+  const members = all.filter(({ liveness }) => liveness === "running");
   const led = reigns?.reigns ?? [];
   switch (harm.type) {
     case "two-leaders-of-a-term":
@@ -46,6 +48,7 @@ describe.each(STORIES)("$id", (story) => {
     const run = await tellStory(story, "broken");
     expect(run.keyframe().violation?.rule ?? null).toBe(story.expect.violation);
     expect(isDone(story.expect.harm, run)).toBe(true);
+    expect(run.keyframe().reigns?.reigns.map(({ leader }) => leader)).toEqual(story.expect.leaders);
     expect(run.commands).toHaveLength(story.commands.length);
   });
 
@@ -80,6 +83,13 @@ describe.each(STORIES)("$id", (story) => {
     const times = story.commands.map(({ at }) => at);
     expect(times).toEqual([...times].sort((a, b) => a - b));
   });
+});
+
+it("figure-8: x is on a majority, and y is applied in its place", async () => {
+  const story = STORIES.find(({ id }) => id === "figure-8");
+  const { members = [], logs = {} } = (await tellStory(present(story, "it"), "broken")).keyframe();
+  expect(members.map(({ id }) => logs[id]?.cells[1]?.label)).toEqual(["x", "y", "x"]);
+  expect(members.map(({ value }) => value)).toEqual([null, "y", "x"]);
 });
 
 it("every rule that can be switched off has its story, and is Raft's or the replica's", () => {

@@ -41,7 +41,7 @@ export const ELECTION_STORIES = [
     ],
     kept: { broken: [] },
     endsAt: 600 * MS,
-    expect: { violation: "one-vote-a-term", harm: { type: "two-leaders-of-a-term" } },
+    expect: { leaders: [N1, N3], violation: "one-vote-a-term", harm: { type: "two-leaders-of-a-term" } },
   },
   {
     id: "short-log-wins",
@@ -58,7 +58,7 @@ export const ELECTION_STORIES = [
     ],
     kept: { broken: [] },
     endsAt: 1_500 * MS,
-    expect: { violation: "leader-completeness", harm: { type: "lost-write", value: "x" } },
+    expect: { leaders: [N1, N3], violation: "leader-completeness", harm: { type: "lost-write", value: "x" } },
   },
   {
     id: "deposed-leads-on",
@@ -76,7 +76,7 @@ export const ELECTION_STORIES = [
     ],
     kept: { broken: [] },
     endsAt: 800 * MS,
-    expect: { violation: "linearizable-read", harm: { type: "stale-read", value: "old" } },
+    expect: { leaders: [N1, N2], violation: "linearizable-read", harm: { type: "stale-read", value: "old" } },
   },
   {
     id: "all-at-once",
@@ -89,7 +89,7 @@ export const ELECTION_STORIES = [
     ],
     kept: { broken: [] },
     endsAt: 5_000 * MS,
-    expect: { violation: null, harm: { type: "no-leader" } },
+    expect: { leaders: [], violation: null, harm: { type: "no-leader" } },
   },
   {
     id: "rejoining-member",
@@ -104,6 +104,6 @@ export const ELECTION_STORIES = [
     ],
     kept: { preVote: true },
     endsAt: 2_500 * MS,
-    expect: { violation: null, harm: { type: "leader-deposed" } },
+    expect: { leaders: [N1, N3], violation: null, harm: { type: "leader-deposed" } },
   },
 ] as const satisfies readonly Story[];

@@ -27,12 +27,12 @@ export const LOG_STORIES = [
     ],
     kept: { broken: [] },
     endsAt: 800 * MS,
-    expect: { violation: "promise-before-fsync", harm: { type: "lost-write", value: "x" } },
+    expect: { leaders: [N1, N3], violation: "promise-before-fsync", harm: { type: "lost-write", value: "x" } },
   },
   {
     id: "leader-alone",
     rule: "commit-without-majority",
-    spec: cluster(10),
+    spec: cluster(27),
     commands: [
       breakRule(240, "commit-without-majority"),
       // The leader is cut off, and is asked to write.
@@ -43,13 +43,13 @@ export const LOG_STORIES = [
     ],
     kept: { broken: [] },
     endsAt: 1_000 * MS,
-    expect: { violation: "quorum-overlap", harm: { type: "lost-write", value: "x" } },
+    expect: { leaders: [N1, N2], violation: "quorum-overlap", harm: { type: "lost-write", value: "x" } },
   },
   {
     // Figure 8 of the paper, with three members.
     id: "figure-8",
     rule: "commit-old-term-by-counting",
-    spec: cluster(235),
+    spec: cluster(303),
     commands: [
       breakRule(250, "commit-old-term-by-counting"),
       // (a) n1 leads term 1 and appends x, alone; then it crashes.
@@ -69,7 +69,7 @@ export const LOG_STORIES = [
     ],
     kept: { broken: [] },
     endsAt: 1_500 * MS,
-    expect: { violation: "commit-own-term", harm: { type: "machines-differ" } },
+    expect: { leaders: [N1, N2, N1, N2], violation: "commit-own-term", harm: { type: "machines-differ" } },
   },
   {
     id: "wrong-place",
@@ -86,12 +86,12 @@ export const LOG_STORIES = [
     ],
     kept: { broken: [] },
     endsAt: 1_000 * MS,
-    expect: { violation: "log-matching", harm: { type: "machines-differ" } },
+    expect: { leaders: [N1, N2, N3], violation: "log-matching", harm: { type: "machines-differ" } },
   },
   {
     id: "stubborn-entry",
     rule: "keep-conflicting-entries",
-    spec: cluster(10),
+    spec: cluster(27),
     commands: [
       breakRule(0, "keep-conflicting-entries"),
       // The leader is cut off and appends x at index 2. At index 2 the others have what n2 begins its term with.
@@ -102,6 +102,6 @@ export const LOG_STORIES = [
     ],
     kept: { broken: [] },
     endsAt: 900 * MS,
-    expect: { violation: "state-machine-safety", harm: { type: "machines-differ" } },
+    expect: { leaders: [N1, N2], violation: "state-machine-safety", harm: { type: "machines-differ" } },
   },
 ] as const satisfies readonly Story[];

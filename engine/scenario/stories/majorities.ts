@@ -29,7 +29,7 @@ export const MAJORITY_STORIES = [
     ],
     kept: { broken: [] },
     endsAt: 1_500 * MS,
-    expect: { violation: "leader-completeness", harm: { type: "lost-write", value: "x" } },
+    expect: { leaders: [N1, N2], violation: "leader-completeness", harm: { type: "lost-write", value: "x" } },
   },
   {
     id: "learner-counts",
@@ -48,7 +48,7 @@ export const MAJORITY_STORIES = [
     ],
     kept: { broken: [] },
     endsAt: 1_200 * MS,
-    expect: { violation: "quorum-overlap", harm: { type: "lost-write", value: "x" } },
+    expect: { leaders: [N1, N2], violation: "quorum-overlap", harm: { type: "lost-write", value: "x" } },
   },
   {
     id: "reads-from-memory",
@@ -66,7 +66,7 @@ export const MAJORITY_STORIES = [
     ],
     kept: { broken: [] },
     endsAt: 1_000 * MS,
-    expect: { violation: "linearizable-read", harm: { type: "stale-read", value: "old" } },
+    expect: { leaders: [N1, N2], violation: "linearizable-read", harm: { type: "stale-read", value: "old" } },
   },
   {
     id: "paused-leader",
@@ -86,6 +86,6 @@ export const MAJORITY_STORIES = [
     ],
     kept: { readOnly: "safe" },
     endsAt: 1_200 * MS,
-    expect: { violation: "linearizable-read", harm: { type: "stale-read", value: "old" } },
+    expect: { leaders: [N1, N2], violation: "linearizable-read", harm: { type: "stale-read", value: "old" } },
   },
 ] as const satisfies readonly Story[];

@@ -20,7 +20,7 @@ export type Harm =
   | { readonly type: "leader-deposed" }
   /** A client was told that this is written, and the newest leader has never heard of it. */
   | { readonly type: "lost-write"; readonly value: string }
-  /** Two machines that have applied as many entries hold different values. */
+  /** Two machines that run and have applied as many entries hold different values. */
   | { readonly type: "machines-differ" }
   /** A client read this, after another value was written and confirmed. */
   | { readonly type: "stale-read"; readonly value: string };
@@ -47,6 +47,8 @@ export interface Story {
   readonly kept: Partial<Settings>;
   readonly endsAt: Micros;
   readonly expect: {
+    /** Who leads, one after the other, as its prose tells: harm that comes about another way is another story. */
+    readonly leaders?: readonly ProcessId[];
     /** The first rule that the checks find broken; null when it is none of theirs (`harm` is still seen). */
     readonly violation: RuleName | null;
     readonly harm: Harm;
