@@ -7,11 +7,12 @@ import { useView } from "../store/use.ts";
 import { Button } from "../ui/button.tsx";
 import { Range } from "../ui/field.tsx";
 import css from "./panels.module.css";
+import { SlowSection } from "./slow-section.tsx";
 
 /** A hand on a slider is one command, not fifty: it goes out when the hand rests. */
 const REST_MS = 180;
 /** In milliseconds. */
-const LATENCY = { min: 0, max: 300, step: 1 };
+const LATENCY = { min: 1, max: 300, step: 1 };
 /** In millionths. */
 const CHANCE = { min: 0, max: 500_000, step: 5_000 };
 const CHANCES = [
@@ -71,6 +72,7 @@ export default function NetworkPanel({ children }: { readonly children?: ReactNo
         ))}
       </div>
       <p className={css["quiet"]}>{text("network.live")}</p>
+      <SlowSection />
       <h3>{text("network.links")}</h3>
       {cuts.size === 0 ? <p className={css["quiet"]}>{text("network.whole")}</p> : null}
       <ul className={css["cuts"]}>

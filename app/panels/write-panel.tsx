@@ -4,7 +4,7 @@ import { lazyWorded } from "../i18n/lazy-worded.ts";
 import { useText } from "../i18n/use-text.ts";
 import { usePlayer } from "../player/use.ts";
 import { attentionOf, useAttention } from "../store/attention.ts";
-import { clientIds, memberIds } from "../store/selectors.ts";
+import { clientIds, leaderId, memberIds } from "../store/selectors.ts";
 import type { Mirror } from "../store/mirror.ts";
 import { useView, useWorldId } from "../store/use.ts";
 import { Button } from "../ui/button.tsx";
@@ -22,6 +22,9 @@ const nothingAsked = (view: Mirror): boolean => {
   return true;
 };
 
+const severalLead = ({ members }: Mirror): boolean =>
+  [...members.values()].filter(({ role }) => role === "leader").length > 1;
+
 /** A value goes in through a client; its way through every member's log is followed below. */
 export default function WritePanel() {
   const text = useText();
@@ -31,6 +34,10 @@ export default function WritePanel() {
   const clients = useView(clientIds);
   const attention = attentionOf(world);
   const through = useAttention((state) => state.writeThrough);
+  const leader = useView(leaderId);
+  const rivals = useView(severalLead);
+  // Without a leader the client asks whom it likes, and is told so.
+  const member = through ?? leader;
   const asked = useAttention((state) => state.writeAsked);
   const [value, setValue] = useState("");
   const [chosen, setChosen] = useState<ProcessId | null>(null);
@@ -45,7 +52,7 @@ export default function WritePanel() {
   }, [asked]);
 
   const write = async (by: ProcessId, typed: string): Promise<void> => {
-    const refused = await player.dispatch({ type: "write", client: by, member: through, value: typed });
+    const refused = await player.dispatch({ type: "write", client: by, member, value: typed });
     if (refused === null) setValue("");
   };
   const submit = (event: FormEvent): void => {
@@ -75,8 +82,11 @@ export default function WritePanel() {
         <Select
           label={text("write.through")}
           value={through ?? ANY}
-          options={[{ value: ANY, text: text("write.any") }, ...members.map((id) => ({ value: id, text: id }))]}
-          onChange={(id) => attention.setState({ writeThrough: members.find((member) => member === id) ?? null })}
+          options={[
+            { value: ANY, text: rivals && leader !== null ? text("write.newest", { leader }) : text("write.any") },
+            ...members.map((id) => ({ value: id, text: id })),
+          ]}
+          onChange={(id) => attention.setState({ writeThrough: members.find((known) => known === id) ?? null })}
         />
         {clients.length > 1 ? (
           <Select
@@ -95,7 +105,7 @@ export default function WritePanel() {
         aria-label={text("read.heading")}
         onSubmit={(event) => {
           event.preventDefault();
-          if (client !== null) void player.dispatch({ type: "read", client, member: through, serializable });
+          if (client !== null) void player.dispatch({ type: "read", client, member, serializable });
         }}
       >
         <Select

@@ -26,6 +26,7 @@ const connections = (view: Mirror): string =>
 
 /** At first every link carries. */
 const CutLink = lazy(() => import("./cut-link.tsx"));
+const SlowMarks = lazy(() => import("./slow-marks.tsx"));
 
 const CROSSED_MAX = 12;
 
@@ -41,6 +42,7 @@ export const Links = memo(function Links({ layout, marked }: Props) {
   const cuts = useView(cutsOf);
   const down = useView(downList).split(" ");
   const clients = useView(connections);
+  const anySlow = useView(({ slow }) => slow.disks.length + slow.links.length > 0);
   return (
     <g>
       {pairsOf(ids).map(({ a, b }) => {
@@ -70,6 +72,7 @@ export const Links = memo(function Links({ layout, marked }: Props) {
           const { a, b } = lane(from, to, 0);
           return <line key={connection} className={css["connection"]} x1={a.x} y1={a.y} x2={b.x} y2={b.y} />;
         })}
+      <Suspense fallback={null}>{anySlow ? <SlowMarks layout={layout} /> : null}</Suspense>
     </g>
   );
 });

@@ -5,6 +5,7 @@ import { confPlaceOf, cuts as cutsOf, leaderId, livenessOf, memberIds } from "..
 import { useView } from "../store/use.ts";
 import { MenuAt, type MenuEntry } from "../ui/menu.tsx";
 import { linksOf } from "./gesture.ts";
+import { useSlowEntries } from "./use-slow-entries.ts";
 
 type Asked = "member.menu.transfer" | "member.menu.promote" | "member.menu.remove";
 type Why = "member.menu.why.leads" | "member.menu.why.down" | "member.menu.why.no-voter" | "membership.no-leader";
@@ -31,6 +32,7 @@ export function MemberMenu({ id, x, y, byKey, onClose, onWrite }: Props) {
     const applied = view.members.get(id)?.applied ?? 0;
     return applied === 0 || (view.logs.get(id)?.firstIndex ?? 1) > applied;
   });
+  const slowEntries = useSlowEntries(id);
   const links = linksOf(id, members);
   const open = links.filter((link) => !cuts.has(linkKey(link)));
   const cut = links.filter((link) => cuts.has(linkKey(link)));
@@ -109,6 +111,7 @@ export function MemberMenu({ id, x, y, byKey, onClose, onWrite }: Props) {
     entries.push(
       entry("mend", text("member.menu.reconnect"), { type: "mend", links: cut }, { parted: open.length === 0 }),
     );
+  entries.push(...slowEntries);
   if (onWrite !== null)
     entries.push({
       id: "write",

@@ -78,8 +78,16 @@ export function answerVote(peer: PeerState, ask: RequestVote): void {
   peer.vote = ask.from;
 }
 
-function figuresOf(peer: PeerState, { from, pre, last }: RequestVote): VoteFigures {
-  return { candidate: from, pre, theirs: last, ours: peer.log.last(), voteBefore: peer.vote, term: peer.term };
+function figuresOf(peer: PeerState, { from, pre, last, term: askedTerm }: RequestVote): VoteFigures {
+  return {
+    candidate: from,
+    pre,
+    theirs: last,
+    ours: peer.log.last(),
+    voteBefore: peer.vote,
+    term: peer.term,
+    askedTerm,
+  };
 }
 
 export function refuseVote(peer: PeerState, ask: RequestVote, why: Reason): void {

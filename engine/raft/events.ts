@@ -143,7 +143,9 @@ export interface VoteFigures {
   readonly theirs: EntryId;
   readonly ours: EntryId;
   readonly voteBefore: NodeId | null;
+  /** The voter's, and the one that it is asked about: a pre-vote asks about a later one. */
   readonly term: Term;
+  readonly askedTerm: Term;
 }
 
 export type RaftEvent =

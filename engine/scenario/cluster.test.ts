@@ -467,3 +467,78 @@ it("two runs in turn do not touch each other", async () => {
   }
   expect(one.hash).toBe(alone.hash);
 });
+
+describe("a slow disk", () => {
+  const disk = (process: ProcessId, takes: number): Command => ({
+    type: "disk",
+    process,
+    quality: { fsyncMin: takes, fsyncMax: takes, tornWrites: false },
+  });
+
+  it.each(["paper", "etcd"] as const)("%s: costs a leader its place with the first write", async (timing) => {
+    const cluster = new Cluster(3, { members: 3, timing });
+    await cluster.elected();
+    const old = cluster.leader;
+    cluster.order(disk(old, 60 * SECOND));
+    await cluster.go(5_000);
+    expect(cluster.leader).toBe(old);
+    await cluster.write("x", old);
+    await cluster.go(5_000);
+    expect(cluster.leader).not.toBe(old);
+    expect(cluster.noted("disk-waits")).toMatchObject([{ process: old }]);
+    expect(cluster.violation).toBeNull();
+  });
+
+  it("of a follower disturbs nobody, and it catches up as soon as the disk is quick again", async () => {
+    const cluster = new Cluster(3, { members: 3 });
+    await cluster.elected();
+    const slow = present(cluster.followers()[0], "a follower");
+    cluster.order(disk(slow, 60 * SECOND));
+    await cluster.write("x", cluster.leader);
+    await cluster.go(5_000);
+    expect(cluster.member(slow).value).toBeNull();
+    expect(cluster.run.keyframe().slow?.disks).toEqual([{ id: slow, takes: 60 * SECOND }]);
+    cluster.order(disk(slow, MS));
+    await cluster.go(200);
+    expect(cluster.member(slow).value).toBe("x");
+    expect(cluster.run.keyframe().slow?.disks).toEqual([]);
+    expect(cluster.noted("became-leader")).toHaveLength(1);
+  });
+});
+
+describe("the picture", () => {
+  it("has a slow link until it, or the whole network, is set anew", () => {
+    const cluster = new Cluster(3);
+    const link = { from: id("n1"), to: id("n2") };
+    const quality = DEFAULT_CONFIG.network;
+    for (const anew of [
+      { type: "link", link, quality },
+      { type: "network", quality },
+    ] as const) {
+      cluster.order({ type: "link", link, quality: { ...quality, latencyMax: SECOND } });
+      expect(cluster.run.keyframe().slow?.links).toEqual([{ ...link, takes: SECOND }]);
+      cluster.order(anew);
+      expect(cluster.run.keyframe().slow?.links).toEqual([]);
+    }
+  });
+
+  it("has a member that was paused run again when it is resumed", async () => {
+    const cluster = new Cluster(3);
+    await cluster.elected();
+    cluster.order({ type: "pause", process: id("n1") });
+    await cluster.go(1);
+    expect(cluster.member("n1").liveness).toBe("paused");
+    cluster.order({ type: "resume", process: id("n1") });
+    await cluster.go(1);
+    expect(cluster.member("n1").liveness).toBe("running");
+  });
+
+  it("thesis §9.6: tells a pre-vote by the term that it asks about", async () => {
+    const cluster = new Cluster(3, { members: 4, preVote: true });
+    await cluster.elected();
+    cluster.order({ type: "crash", process: cluster.leader });
+    await cluster.go(1_000);
+    for (const what of ["pre-election-started", "became-pre-candidate", "pre-voted"])
+      expect(new Set(cluster.noted(what).map(({ figures }) => figures["term"]))).toEqual(new Set([1, 2]));
+  });
+});

@@ -48,7 +48,7 @@ describe("a wake", () => {
     (_, config) => {
       const own = wakes(traceOf(config, 20 * SECOND)).filter(({ woke }) => woke.process === "c1");
       const longest = Math.max(...own.map(({ woke, set }) => woke.at - (set?.at ?? 0)));
-    expect(longest / SECOND).toBeCloseTo(WORK / SECOND);
+      expect(longest / SECOND).toBeCloseTo(WORK / SECOND);
     },
   );
 });

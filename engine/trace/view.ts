@@ -8,7 +8,7 @@ import type { Micros } from "../base/units.ts";
 import type { EtcdDelta, EtcdView } from "./etcd-view.ts";
 import type { LabDelta, LabView } from "./lab-view.ts";
 import type { Liveness } from "./liveness.ts";
-import type { LinkQuality, MessageId, ProcessId, Settings } from "../sim/command.ts";
+import type { LinkEnds, LinkQuality, MessageId, ProcessId, Settings } from "../sim/command.ts";
 
 export type Role = "follower" | "pre-candidate" | "candidate" | "leader" | "learner";
 
@@ -174,6 +174,12 @@ export interface ViolationView {
   readonly figures: Readonly<Record<string, number | string | null | readonly string[]>>;
 }
 
+/** Disks and links that were made slower than the others, each with the longest that an fsync or a message takes. */
+export interface SlowView {
+  readonly disks: readonly { readonly id: ProcessId; readonly takes: Micros }[];
+  readonly links: readonly (LinkEnds & { readonly takes: Micros })[];
+}
+
 export interface View {
   readonly at: Micros;
   /** World events processed so far: the moment's name in links and commands. */
@@ -186,6 +192,7 @@ export interface View {
   /** Directions that are cut, as `linkKey` names them. */
   readonly cuts: ReadonlySet<string>;
   readonly network: LinkQuality;
+  readonly slow: SlowView;
   readonly settings: Settings;
   /** The first rule that was broken; null while all hold. */
   readonly violation: ViolationView | null;
@@ -234,6 +241,7 @@ export interface Delta {
   readonly landed?: readonly MessageId[];
   readonly cuts?: readonly string[];
   readonly network?: LinkQuality;
+  readonly slow?: SlowView;
   readonly settings?: Settings;
   readonly violation?: ViolationView | null;
   /** All reigns from this position on. */

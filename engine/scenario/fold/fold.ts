@@ -7,17 +7,16 @@
  * It stands here and not beside the view in `trace/`: what a picture shows needs the events of Raft, of clients and of each
  * system, and only this floor knows them all.
  */
-import { byLengthThenUnits } from "../../base/compare.ts";
 import { Tail } from "../../base/tail.ts";
 import type { Micros } from "../../base/units.ts";
 import type { ClientEvent } from "../../replica/client.ts";
 import type { ReplicaEvent } from "../../replica/events.ts";
-import { type LinkEnds, type LinkQuality, linkKey, type ProcessId, type Settings } from "../../sim/command.ts";
 import type { TraceEvent, WorldEvent } from "../../sim/events.ts";
 import type { Delta, LogCell, MemberView, Reign, ViolationView } from "../../trace/view.ts";
-import { clientIds, memberIds, startSettings } from "../build.ts";
+import { clientIds, memberIds } from "../build.ts";
 import type { RunConfig } from "../config.ts";
 import type { AnyEvent } from "../events.ts";
+import { Conditions, type ConditionsView, startConditions } from "./conditions.ts";
 import type { Parts, PartStates } from "./parts.ts";
 import { Clients, type ClientsState, newClient } from "./clients.ts";
 import { Flights, type Travelling } from "./flights.ts";
@@ -32,19 +31,12 @@ export interface Counts {
   readonly roles: number;
 }
 
-/** What holds for the world as a whole. */
-interface Whole {
-  readonly cuts: readonly string[];
-  readonly network: LinkQuality;
-  readonly settings: Settings;
-  readonly violation: ViolationView | null;
-}
-
 /** Everything that the fold knows, as plain data. */
 export interface FoldState {
   readonly at: Micros;
   readonly n: number;
-  readonly whole: Whole;
+  readonly conditions: ConditionsView;
+  readonly violation: ViolationView | null;
   readonly members: readonly MemberView[];
   readonly logs: LogsState;
   readonly clients: ClientsState;
@@ -59,9 +51,10 @@ export class Fold {
   #at: Micros = 0;
   #n = 0;
   #messages: number;
-  #whole: Whole;
+  #violation: ViolationView | null;
   /** What the page was told last; what is not the same object has changed. */
-  #told: Whole;
+  #told: Partial<Delta>;
+  readonly #conditions: Conditions;
   readonly #notes: Notes;
   readonly #reigns: Reigns;
   readonly #logs: Logs;
@@ -72,8 +65,8 @@ export class Fold {
 
   constructor(config: RunConfig, parts: Parts, state: FoldState = startState(config)) {
     this.#parts = parts;
-    this.#whole = state.whole;
-    this.#told = state.whole;
+    this.#violation = state.violation;
+    this.#told = { ...state.conditions, violation: state.violation };
     this.#messages = state.counts.messages;
     this.#notes = new Notes(state.notes);
     this.#reigns = new Reigns(state.reigns);
@@ -81,6 +74,7 @@ export class Fold {
     this.#clients = new Clients(this.#notes, state.clients);
     const seenBy = { logs: this.#logs, clients: this.#clients, reigns: this.#reigns, notes: this.#notes };
     this.#members = new Members(seenBy, state.members, state.counts.roles);
+    this.#conditions = new Conditions(config, this.#members, this.#notes, state.conditions);
     this.#flights = new Flights(parts.describe, state.travelling);
   }
 
@@ -94,7 +88,7 @@ export class Fold {
     this.#n = n;
     this.#parts.etcd?.settle(at);
     this.#parts.lab?.settle(at);
-    if (violation?.event !== this.#whole.violation?.event) this.#whole = { ...this.#whole, violation };
+    if (violation?.event !== this.#violation?.event) this.#violation = violation;
   }
 
   add(traced: TraceEvent): void {
@@ -106,7 +100,7 @@ export class Fold {
     const { process } = traced;
     const event = traced.event as AnyEvent;
     if (this.#addMessage(traced, event as WorldEvent)) return;
-    if (process === null) return this.#addWorld(traced, event as WorldEvent);
+    if (process === null) return this.#conditions.add(traced, event as WorldEvent);
     // Nine of ten of the others are a member's, so it is looked for before the clients.
     const member = this.#members.draft(process);
     if (member !== null) return this.#addMember(traced, process, member);
@@ -122,7 +116,9 @@ export class Fold {
 
   #addMember(traced: TraceEvent, process: MemberDraft["id"], member: MemberDraft): void {
     const event = traced.event as AnyEvent;
+    if (event.type === "sync-began") this.#conditions.syncBegan(traced, event.endsAt);
     if (this.#members.addFrequent(traced, member, event as WorldEvent | ReplicaEvent)) return;
+    if (event.type === "disk") return this.#conditions.add(traced, event);
     if (event.type === "retired") return this.#members.retire(traced, process);
     this.#addLife(traced, member, event as WorldEvent);
     this.#members.addWorld(traced, member, event as WorldEvent);
@@ -137,11 +133,12 @@ export class Fold {
     const clients = this.#clients.takeChanges();
     const reigns = this.#reigns.takeChanges();
     const { notes, faults } = this.#notes.takeFresh();
-    const { cuts, network, settings, violation } = this.#whole;
+    const whole = { ...this.#conditions.view, violation: this.#violation };
+    const { cuts, network, slow, settings, violation } = whole;
     const told = this.#told;
     const etcd = this.#parts.etcd?.delta() ?? null;
     const lab = this.#parts.lab?.delta() ?? null;
-    this.#told = this.#whole;
+    this.#told = whole;
     const delta: { -readonly [K in keyof Delta]: Delta[K] } = { whole: false, at: this.#at, n: this.#n };
     if (members.length > 0) delta.members = members;
     if (gone.length > 0) delta.gone = gone;
@@ -151,6 +148,7 @@ export class Fold {
     if (landed.length > 0) delta.landed = landed;
     if (cuts !== told.cuts) delta.cuts = cuts;
     if (network !== told.network) delta.network = network;
+    if (slow !== told.slow) delta.slow = slow;
     if (settings !== told.settings) delta.settings = settings;
     if (violation !== told.violation) delta.violation = violation;
     if (reigns !== null) delta.reigns = reigns;
@@ -172,7 +170,8 @@ export class Fold {
       logs: this.#logs.all(),
       clients: this.#clients.all(),
       flights: this.#flights.all(this.#at),
-      ...this.#whole,
+      ...this.#conditions.view,
+      violation: this.#violation,
       reigns: { from: 0, reigns: this.#reigns.all },
       ...this.#notes.state(),
       ...(this.#parts.etcd !== null && { etcd: this.#parts.etcd.keyframe() }),
@@ -184,7 +183,8 @@ export class Fold {
     return {
       at: this.#at,
       n: this.#n,
-      whole: this.#whole,
+      conditions: this.#conditions.view,
+      violation: this.#violation,
       members: this.#members.state(),
       logs: this.#logs.state(),
       clients: this.#clients.state(),
@@ -226,83 +226,6 @@ export class Fold {
     }
   }
 
-  #addWorld(traced: TraceEvent, event: WorldEvent): void {
-    switch (event.type) {
-      case "cut": {
-        const cuts = [...new Set([...this.#whole.cuts, ...event.links.map(linkKey)])];
-        this.#whole = { ...this.#whole, cuts };
-        return this.#noteLinks(traced, "cut", event.links, cuts);
-      }
-      case "mended": {
-        const before = this.#whole.cuts;
-        const mended = new Set(event.links.map(linkKey));
-        this.#whole = { ...this.#whole, cuts: before.filter((link) => !mended.has(link)) };
-        return this.#noteLinks(traced, "mended", event.links, [...mended]);
-      }
-      case "network":
-        this.#whole = { ...this.#whole, network: event.quality };
-        return this.#notes.add(traced, "network-changed", {});
-      case "settings": {
-        const { settings } = event;
-        const { preVote, checkQuorum, readOnly, broken } = settings;
-        this.#whole = { ...this.#whole, settings };
-        return this.#notes.add(traced, "settings-changed", {
-          preVote: String(preVote),
-          checkQuorum: String(checkQuorum),
-          readOnly,
-          broken: broken.join(" "),
-        });
-      }
-      default:
-        return;
-    }
-  }
-
-  /** @param ways all that is cut now, or all that carries again */
-  #noteLinks(traced: TraceEvent, what: "cut" | "mended", links: readonly LinkEnds[], ways: readonly string[]): void {
-    const [first] = links;
-    if (first === undefined) return;
-    const alone = [first.from, first.to].find((id) => this.#isAlone(id, links, ways));
-    if (alone !== undefined && links.length > 1)
-      return this.#notes.add({ ...traced, process: alone }, `${what}-off`, {});
-    if (what === "mended" && links.length > 2 && this.#whole.cuts.length === 0)
-      return this.#notes.add(traced, "healed", {});
-    if (links.length <= 2) return this.#notes.add(traced, what, { from: first.from, to: first.to });
-    const groups = what === "cut" ? this.#groups() : [];
-    // Members that still reach each other by another way, or of whom none was meant, are not split.
-    if (groups.length < 2) return this.#notes.add(traced, `${what}-many`, { count: links.length });
-    this.#notes.add(traced, "partitioned", { count: links.length, groups: groups.join(" | ") });
-  }
-
-  /** Whether `links` are all its own, and `ways` all that there are between it and the members. */
-  #isAlone(id: ProcessId, links: readonly LinkEnds[], ways: readonly string[]): boolean {
-    const isWay = (from: ProcessId, to: ProcessId): boolean => ways.includes(linkKey({ from, to }));
-    return (
-      links.every(({ from, to }) => from === id || to === id) &&
-      this.#members.all().every((other) => other.id === id || (isWay(id, other.id) && isWay(other.id, id)))
-    );
-  }
-
-  /** The processes that can still reach each other, both ways or one: a group is a few names apart by blanks. */
-  #groups(): string[] {
-    const cut = new Set(this.#whole.cuts);
-    const left = new Set(this.#members.all().map(({ id }) => id));
-    const groups: string[] = [];
-    for (const start of left) {
-      const group = [start];
-      left.delete(start);
-      for (const id of group) {
-        for (const other of left) {
-          if (cut.has(linkKey({ from: id, to: other })) && cut.has(linkKey({ from: other, to: id }))) continue;
-          group.push(other);
-          left.delete(other);
-        }
-      }
-      groups.push(group.sort(byLengthThenUnits).join(" "));
-    }
-    return groups;
-  }
-
   /** What happens to any process, member or client. */
   #addLife(traced: TraceEvent, process: { liveness: MemberView["liveness"] }, event: WorldEvent): void {
     switch (event.type) {
@@ -338,7 +261,8 @@ function startState(config: RunConfig): FoldState {
   return {
     at: 0,
     n: 0,
-    whole: { cuts: [], network: config.network, settings: startSettings(config), violation: null },
+    conditions: startConditions(config),
+    violation: null,
     members: members.map(newMember),
     logs: members.map((id) => [id, new Tail<LogCell>(1).state()] as const),
     clients: { clients: clientIds(config).map(newClient), owners: [] },

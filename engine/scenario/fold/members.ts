@@ -67,7 +67,8 @@ export class Members {
       if (kept.changed) members.push(viewOf(kept.draft));
       kept.changed = false;
     }
-    const gone = this.#gone;
+    // A machine may be taken away and switched on again between two pictures.
+    const gone = this.#gone.filter((id) => !this.#members.has(id));
     this.#gone = [];
     return { members, gone };
   }
@@ -216,7 +217,7 @@ export class Members {
         if (!event.pre) member.votedFor = processOf(event.candidate);
         return this.#notes.add(traced, event.pre ? "pre-voted" : "voted", {
           for: event.candidate,
-          term: event.term,
+          term: event.askedTerm,
           last: entryText(event.theirs),
           ours: entryText(event.ours),
         });
@@ -224,7 +225,7 @@ export class Members {
       case "vote-ignored":
         return this.#notes.add(traced, "vote-refused", {
           for: event.candidate,
-          term: event.term,
+          term: event.askedTerm,
           ...reasonFigures(event.why),
         });
       case "step-down":
@@ -312,7 +313,11 @@ export class Members {
       this.#reigns.begin(member.id, term, traced.at);
     }
     if (role === "follower" && from === "follower") return;
-    this.#notes.add(traced, `became-${role}`, { term, ...reasonFigures(event.why) });
+    // A pre-candidate asks about the next term, and stays in its own.
+    this.#notes.add(traced, `became-${role}`, {
+      term: role === "pre-candidate" ? term + 1 : term,
+      ...reasonFigures(event.why),
+    });
   }
 
   #append(traced: TraceEvent, member: MemberDraft, entries: readonly EntryShown[]): void {

@@ -1,0 +1,49 @@
+/** A slow disk, a slow link, and whom a write through the leader goes to. */
+import { leader, member, openCluster, openPanel, pause, progressOf, whoLeads, write } from "./cluster.ts";
+import { expect, test } from "./harness.ts";
+
+test("a leader whose disk is made slow loses its place with the next write, and catches up when it is quick", async ({
+  page,
+}) => {
+  await openCluster(page);
+  const { id } = await whoLeads(page);
+  await member(page, id).click({ button: "right" });
+  await page.getByRole("menuitem", { name: "Make its disk slow" }).click();
+  await expect(page.getByText("slow disk: 4 s")).toBeVisible();
+  await write(page, "x");
+  await expect(member(page, id)).toHaveAccessibleName(/follower/);
+  await expect(leader(page)).toHaveCount(1);
+  await openPanel(page, "Network");
+  await page.getByLabel("An fsync takes").selectOption({ label: "as usual" });
+  await expect(page.getByText("slow disk: 4 s")).toBeHidden();
+  await expect.poll(async () => (await progressOf(page, "x"))[id]).toBe("applied");
+});
+
+test("a link that is made slow says so on the stage", async ({ page }) => {
+  await openCluster(page);
+  await openPanel(page, "Network");
+  await page.getByLabel("A message takes").selectOption({ label: "100 ms" });
+  await expect(page.getByText("slow: 100 ms")).toBeVisible();
+  await page.getByLabel("A message takes").selectOption({ label: "as usual" });
+  await expect(page.getByText("slow: 100 ms")).toBeHidden();
+});
+
+test("a write through the leader goes to whom the page calls so, also when that one is cut off", async ({ page }) => {
+  await openCluster(page);
+  await pause(page);
+  const { id } = await whoLeads(page);
+  await member(page, id).click({ button: "right" });
+  await page.getByRole("menuitem", { name: "Cut off from all" }).click();
+  await write(page, "x");
+  await page.getByRole("button", { name: "Play", exact: true }).click();
+  await expect.poll(async () => (await progressOf(page, "x"))[id]).toBe("uncommitted");
+});
+
+test("with two leaders the form says which one it means", async ({ page }) => {
+  await openCluster(page);
+  const { id } = await whoLeads(page);
+  await member(page, id).click({ button: "right" });
+  await page.getByRole("menuitem", { name: "Pause" }).click();
+  await openPanel(page, "Write");
+  await expect(page.getByLabel("Through")).toContainText(new RegExp(`(?!${id})n\\d, the newest leader`));
+});

@@ -1,0 +1,154 @@
+/** The conditions under which a cluster works: what is cut, what is slow, how its members are set. */
+import { byLengthThenUnits } from "../../base/compare.ts";
+import { type Micros, MS } from "../../base/units.ts";
+import { type LinkEnds, type LinkQuality, linkKey, type ProcessId, type Settings } from "../../sim/command.ts";
+import type { TraceEvent, WorldEvent } from "../../sim/events.ts";
+import type { SlowView } from "../../trace/view.ts";
+import { MEMBER_IDS, startSettings } from "../build.ts";
+import { type RunConfig, TIMINGS } from "../config.ts";
+import type { Members } from "./members.ts";
+import type { Notes } from "./notes.ts";
+
+/** What is not the same object as before has changed. */
+export interface ConditionsView {
+  readonly cuts: readonly string[];
+  readonly network: LinkQuality;
+  readonly slow: SlowView;
+  readonly settings: Settings;
+}
+
+export function startConditions(config: RunConfig): ConditionsView {
+  return { cuts: [], network: config.network, slow: { disks: [], links: [] }, settings: startSettings(config) };
+}
+
+export class Conditions {
+  view: ConditionsView;
+  readonly #config: RunConfig;
+  readonly #heartbeat: Micros;
+  readonly #members: Members;
+  readonly #notes: Notes;
+
+  constructor(config: RunConfig, members: Members, notes: Notes, view: ConditionsView) {
+    const { tick, heartbeatTicks } = TIMINGS[config.timing];
+    this.view = view;
+    this.#config = config;
+    this.#heartbeat = tick * heartbeatTicks;
+    this.#members = members;
+    this.#notes = notes;
+  }
+
+  add(traced: TraceEvent, event: WorldEvent): void {
+    switch (event.type) {
+      case "cut": {
+        const cuts = [...new Set([...this.view.cuts, ...event.links.map(linkKey)])];
+        this.view = { ...this.view, cuts };
+        return this.#noteLinks(traced, "cut", event.links, cuts);
+      }
+      case "mended": {
+        const before = this.view.cuts;
+        const mended = new Set(event.links.map(linkKey));
+        this.view = { ...this.view, cuts: before.filter((link) => !mended.has(link)) };
+        return this.#noteLinks(traced, "mended", event.links, [...mended]);
+      }
+      case "network":
+        this.view = { ...this.view, network: event.quality };
+        this.#setSlow({ links: this.view.slow.links.filter((link) => !joinsMembers(link)) });
+        return this.#notes.add(traced, "network-changed", {});
+      case "link":
+        return this.#linkChanged(traced, event.link, event.quality.latencyMax);
+      case "disk":
+        return this.#diskChanged(traced, event.quality.fsyncMax);
+      case "settings": {
+        const { settings } = event;
+        const { preVote, checkQuorum, readOnly, broken } = settings;
+        this.view = { ...this.view, settings };
+        return this.#notes.add(traced, "settings-changed", {
+          preVote: String(preVote),
+          checkQuorum: String(checkQuorum),
+          readOnly,
+          broken: broken.join(" "),
+        });
+      }
+      default:
+        return;
+    }
+  }
+
+  /** An fsync that outlasts a heartbeat is news: it is why a leader falls silent. */
+  syncBegan(traced: TraceEvent, endsAt: Micros): void {
+    const takes = endsAt - traced.at;
+    if (takes > this.#heartbeat) this.#notes.add(traced, "disk-waits", { ms: inMs(takes) });
+  }
+
+  #linkChanged(traced: TraceEvent, link: LinkEnds, takes: Micros): void {
+    const isSlow = takes > (joinsMembers(link) ? this.view : this.#config).network.latencyMax;
+    const others = this.view.slow.links.filter((other) => linkKey(other) !== linkKey(link));
+    this.#setSlow({ links: isSlow ? [...others, { ...link, takes }] : others });
+    this.#notes.add(traced, isSlow ? "link-slow" : "link-changed", { ...link, ms: inMs(takes) });
+  }
+
+  #diskChanged(traced: TraceEvent, takes: Micros): void {
+    const id = traced.process as ProcessId;
+    const isSlow = takes > this.#config.disk.fsyncMax;
+    const others = this.view.slow.disks.filter((other) => other.id !== id);
+    this.#setSlow({ disks: isSlow ? [...others, { id, takes }] : others });
+    this.#notes.add(traced, isSlow ? "disk-slow" : "disk-changed", { ms: inMs(takes) });
+  }
+
+  #setSlow(change: Partial<SlowView>): void {
+    this.view = { ...this.view, slow: { ...this.view.slow, ...change } };
+  }
+
+  /** @param ways all that is cut now, or all that carries again */
+  #noteLinks(traced: TraceEvent, what: "cut" | "mended", links: readonly LinkEnds[], ways: readonly string[]): void {
+    const [first] = links;
+    if (first === undefined) return;
+    const alone = [first.from, first.to].find((id) => this.#isAlone(id, links, ways));
+    if (alone !== undefined && links.length > 1)
+      return this.#notes.add({ ...traced, process: alone }, `${what}-off`, {});
+    if (what === "mended" && links.length > 2 && this.view.cuts.length === 0)
+      return this.#notes.add(traced, "healed", {});
+    if (links.length <= 2) return this.#notes.add(traced, what, { from: first.from, to: first.to });
+    const groups = what === "cut" ? this.#groups() : [];
+    // Members that still reach each other by another way, or of whom none was meant, are not split.
+    if (groups.length < 2) return this.#notes.add(traced, `${what}-many`, { count: links.length });
+    this.#notes.add(traced, "partitioned", { count: links.length, groups: groups.join(" | ") });
+  }
+
+  /** Whether `links` are all its own, and `ways` all that there are between it and the members. */
+  #isAlone(id: ProcessId, links: readonly LinkEnds[], ways: readonly string[]): boolean {
+    const isWay = (from: ProcessId, to: ProcessId): boolean => ways.includes(linkKey({ from, to }));
+    return (
+      links.every(({ from, to }) => from === id || to === id) &&
+      this.#members.all().every((other) => other.id === id || (isWay(id, other.id) && isWay(other.id, id)))
+    );
+  }
+
+  /** The processes that can still reach each other, both ways or one: a group is a few names apart by blanks. */
+  #groups(): string[] {
+    const cut = new Set(this.view.cuts);
+    const left = new Set(this.#members.all().map(({ id }) => id));
+    const groups: string[] = [];
+    for (const start of left) {
+      const group = [start];
+      left.delete(start);
+      for (const id of group) {
+        for (const other of left) {
+          if (cut.has(linkKey({ from: id, to: other })) && cut.has(linkKey({ from: other, to: id }))) continue;
+          group.push(other);
+          left.delete(other);
+        }
+      }
+      groups.push(group.sort(byLengthThenUnits).join(" "));
+    }
+    return groups;
+  }
+}
+
+function joinsMembers({ from, to }: LinkEnds): boolean {
+  return MEMBER_IDS.includes(from) && MEMBER_IDS.includes(to);
+}
+
+function inMs(span: Micros): number {
+  return Math.ceil(span / MS);
+}
