@@ -19,8 +19,10 @@ const SUITES: Readonly<Record<string, () => Promise<Suite>>> = {
   redis: async () => (await import("./redis/suite.ts")).redisSuite,
 };
 
+type Run = (args: readonly string[]) => Promise<number>;
+
 /** Those that make their own cases. */
-const LIVE: Readonly<Record<string, () => Promise<{ live(args: readonly string[]): Promise<number> }>>> = {
+const LIVE: Readonly<Record<string, () => Promise<{ live: Run; record?: Run }>>> = {
   raft: () => import("./raft/live.ts"),
   zookeeper: () => import("./zookeeper/live.ts"),
   etcd: () => import("./etcd/live.ts"),
@@ -36,6 +38,11 @@ export async function conformance([name = "", ...given]: readonly string[]): Pro
     );
   const own = LIVE[name];
   if (given[0] === "--live" && own !== undefined) return (await own()).live(given.slice(1));
+  if (given[0] === "--record") {
+    const record = (await own?.())?.record;
+    if (record === undefined) throw new UsageError(`${name} has nothing to record`);
+    return record(given.slice(1));
+  }
   const suite = await load();
   const paths = given.length > 0 ? given : foldersThatHold(name as RecordedSystem);
   const files = paths.flatMap((path) => casesUnder(suite, path));

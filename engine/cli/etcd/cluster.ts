@@ -6,7 +6,7 @@ import { MS, SECOND, type Micros } from "../../base/units.ts";
 import type { EtcdError } from "../../etcd/api/errors.ts";
 import { watchBytes } from "../../etcd/api/flow.ts";
 import type { WatchResponse } from "../../etcd/api/messages.ts";
-import type { ClientFrame, ServerFrame, StreamMethod, UnaryMethod } from "../../etcd/api/methods.ts";
+import type { ClientFrame, Metadata, ServerFrame, StreamMethod, UnaryMethod } from "../../etcd/api/methods.ts";
 import { DEFAULT_CONFIG, type EtcdOptions } from "../../scenario/config.ts";
 import { Probe } from "../../scenario/etcd-probe.ts";
 import { SYSTEMS_KIT } from "../../scenario/systems.ts";
@@ -16,7 +16,6 @@ import type { Env, Input } from "../../sim/process.ts";
 import { World } from "../../sim/world.ts";
 
 const PROBE = "c1" as ProcessId;
-const METADATA = { token: null, hasLeader: false };
 /** Longer than any answer takes, a lost leader's included. */
 const PATIENCE: Micros = 60 * SECOND;
 
@@ -38,6 +37,7 @@ export class EtcdCluster {
   #connections = 0;
   #connection = "";
   #connected = false;
+  #metadata: Metadata = { token: null, hasLeader: false };
   readonly #answers = new Map<number, Answer>();
   readonly #streams = new Map<number, OpenStream>();
 
@@ -128,8 +128,18 @@ export class EtcdCluster {
   start(method: UnaryMethod, body: object): number {
     this.#calls += 1;
     const call = this.#calls;
-    this.#send({ type: "call", call, method, metadata: METADATA, body });
+    this.#send({ type: "call", call, method, metadata: this.#metadata, body });
     return call;
+  }
+
+  /** What follows is asked as this user; null: as nobody. @returns why not */
+  logIn(name: string | null, password: string): string | null {
+    this.#metadata = { ...this.#metadata, token: null };
+    if (name === null) return null;
+    const answer = this.call("Auth/Authenticate", { name, password });
+    if ("error" in answer) return answer.error.message;
+    this.#metadata = { ...this.#metadata, token: (answer.body as { readonly token: string }).token };
+    return null;
   }
 
   answerOf(call: number): Answer | null {
@@ -155,7 +165,7 @@ export class EtcdCluster {
     this.#calls += 1;
     const stream: OpenStream = { call: this.#calls, got: [], ended: false, error: null };
     this.#streams.set(stream.call, stream);
-    this.#send({ type: "open", call: stream.call, method, metadata: METADATA });
+    this.#send({ type: "open", call: stream.call, method, metadata: this.#metadata });
     return stream;
   }
 

@@ -25,13 +25,18 @@ export class GrpcStream {
   readonly #response: Descriptor<object>;
   #buffer = Buffer.alloc(0);
 
-  constructor(url: string, method: UnaryMethod | StreamMethod) {
+  constructor(url: string, method: UnaryMethod | StreamMethod, token: string | null) {
     const { request, response } = { ...UNARY, ...STREAMS }[method];
     this.#request = request;
     this.#response = response;
     this.#session = connect(url);
     this.#session.on("error", () => (this.ended = true));
-    const head = { ":method": "POST", ":path": `/etcdserverpb.${method}`, te: "trailers" };
+    const head = {
+      ":method": "POST",
+      ":path": `/etcdserverpb.${method}`,
+      te: "trailers",
+      ...(token !== null && { token }),
+    };
     this.#stream = this.#session.request({ ...head, "content-type": "application/grpc" });
     this.#stream.on("data", (data: Buffer) => this.#read(data));
     // A call that fails at once has its status in the headers.
@@ -73,8 +78,13 @@ export class GrpcStream {
   }
 }
 
-export async function callByGrpc(url: string, method: UnaryMethod, message: object): Promise<Answer> {
-  const stream = new GrpcStream(url, method);
+export async function callByGrpc(
+  url: string,
+  method: UnaryMethod,
+  message: object,
+  token: string | null,
+): Promise<Answer> {
+  const stream = new GrpcStream(url, method, token);
   stream.send(message);
   stream.halfClose();
   while (!stream.ended) await pause(2);

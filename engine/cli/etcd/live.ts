@@ -1,5 +1,5 @@
 /**
- * `conformance etcd --live COUNT [FIRST] [--topics NAMES]`: random programs, recorded from the etcd that is installed, and
+ * `conformance etcd --live COUNT [FIRST] [--topics NAMES] [--release X]`: random programs, recorded from a real etcd, and
  * played against the page's clusters of one and three. They mix everything, or are about the topics of `programs/` in turn
  * (`--topics all`, or a few: `--topics reads,users`).
  *
@@ -8,57 +8,52 @@
  * and have nothing to be compared with.
  */
 import { UsageError } from "../usage.ts";
+import { findEtcd, type InstalledEtcd } from "./installed.ts";
+import { takeOption, twoAtOnce } from "./options.ts";
 import { TOPICS } from "./programs/index.ts";
 import type { Program } from "./programs/kit.ts";
-import { installedVersion } from "./real-server.ts";
 import { recordProgram } from "./recorder.ts";
+import { releaseOf } from "./release.ts";
 import { etcdSuite } from "./suite.ts";
 
-const USAGE = "usage: conformance etcd --live COUNT [FIRST] [--topics all|NAME,…]";
-/** A program mostly waits. */
-const AT_ONCE = 2;
+const USAGE = "usage: conformance etcd --live COUNT [FIRST] [--topics all|NAME,…] [--release X]";
 
 type Outcome = { readonly type: "alike" } | { readonly type: "skipped" | "FAILED"; readonly why: string };
 
 /** @returns the exit code */
 export async function live(args: readonly string[]): Promise<number> {
   const rest = [...args];
-  const at = rest.indexOf("--topics");
-  const named = at < 0 ? ["mix"] : (rest.splice(at, 2)[1] ?? "").split(",");
+  const release = takeOption(rest, "release");
+  const named = (takeOption(rest, "topics") ?? "mix").split(",");
   const names = named.join() === "all" ? Object.keys(TOPICS) : named;
   const [count, first] = [Number(rest[0] ?? "100"), Number(rest[1] ?? "1001")];
   const isKnown = names.every((name) => name in TOPICS);
   if (!Number.isSafeInteger(count) || !Number.isSafeInteger(first) || count < 1 || !isKnown)
     throw new UsageError(USAGE);
-  const version = installedVersion();
-  if (version === null) {
-    process.stdout.write("skipped: no etcd is installed\n");
-    return 0;
-  }
-  process.stderr.write(`${count} programs for etcd ${version}, about a second each\n`);
+  const etcd = findEtcd(release);
+  if (etcd === null) return 0;
+  process.stderr.write(
+    `${count} programs for the real etcd ${etcd.version} and the page's ${releaseOf(etcd.version)}\n`,
+  );
   const programs = Array.from({ length: count }, (_, i) => {
     const make = TOPICS[names[(first + i) % names.length] as string] as (seed: number) => Program;
     return make(first + i);
   });
   const counts = { alike: 0, skipped: 0, FAILED: 0 };
-  const worker = async (): Promise<void> => {
-    for (let program = programs.shift(); program !== undefined; program = programs.shift()) {
-      // oxlint-disable-next-line no-await-in-loop -- so many at once, and no more
-      const outcome = await compare(version, program);
-      counts[outcome.type] += 1;
-      if (outcome.type !== "alike") process.stdout.write(`${outcome.type} ${program.name}: ${outcome.why}\n`);
-    }
-  };
-  await Promise.all(Array.from({ length: AT_ONCE }, worker));
+  await twoAtOnce(programs, async (program) => {
+    const outcome = await compare(etcd, program);
+    counts[outcome.type] += 1;
+    if (outcome.type !== "alike") process.stdout.write(`${outcome.type} ${program.name}: ${outcome.why}\n`);
+  });
   process.stdout.write(`${counts.skipped} skipped\n${counts.alike} passed, ${counts.FAILED} failed\n`);
   return counts.FAILED === 0 ? 0 : 1;
 }
 
-async function compare(version: string, program: Program): Promise<Outcome> {
+async function compare(etcd: InstalledEtcd, program: Program): Promise<Outcome> {
   let why = "";
   const recorded = async (): Promise<string | null> => {
     try {
-      return await recordProgram(version, program);
+      return await recordProgram(etcd, program);
     } catch (error) {
       why = error instanceof Error ? error.message : String(error);
       return null;
@@ -77,3 +72,5 @@ async function compare(version: string, program: Program): Promise<Outcome> {
 function played(text: string): Promise<string | null> {
   return etcdSuite.run("", text);
 }
+
+export { record } from "./record.ts";

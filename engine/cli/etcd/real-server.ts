@@ -1,15 +1,10 @@
 /** The etcd that is installed, as one member on loopback. */
-import { type ChildProcess, spawn, spawnSync } from "node:child_process";
+import { type ChildProcess, spawn } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { freePort, until } from "../loopback.ts";
-
-/** Null when there is none. */
-export function installedVersion(): string | null {
-  const { stdout } = spawnSync("etcd", ["--version"], { encoding: "utf8" });
-  return /^etcd Version: (\S+)/u.exec(stdout ?? "")?.[1] ?? null;
-}
+import type { InstalledEtcd } from "./installed.ts";
 
 const START_WITHIN_MS = 20_000;
 
@@ -18,22 +13,24 @@ export class RealEtcd {
   readonly url: string;
   readonly peerUrl: string;
   readonly version: string;
+  readonly #program: string;
   readonly #flags: readonly string[];
   readonly #folder = mkdtempSync(join(tmpdir(), "lockstep-etcd-"));
   #process: ChildProcess | null = null;
   #ended: Promise<void> = Promise.resolve();
 
-  private constructor(version: string, url: string, peerUrl: string, flags: readonly string[]) {
+  private constructor({ version, etcd }: InstalledEtcd, url: string, peerUrl: string, flags: readonly string[]) {
     this.version = version;
+    this.#program = etcd;
     this.url = url;
     this.peerUrl = peerUrl;
     this.#flags = flags;
   }
 
   /** @param flags as 3.4 names them */
-  static async start(version: string, flags: readonly string[] = []): Promise<RealEtcd> {
+  static async start(installed: InstalledEtcd, flags: readonly string[] = []): Promise<RealEtcd> {
     const [url = "", peerUrl = ""] = [await freePort(), await freePort()].map((port) => `http://127.0.0.1:${port}`);
-    const etcd = new RealEtcd(version, url, peerUrl, flagsOf(version, flags));
+    const etcd = new RealEtcd(installed, url, peerUrl, flagsOf(installed.version, flags));
     try {
       await etcd.#start();
     } catch (error) {
@@ -47,7 +44,7 @@ export class RealEtcd {
     const urls = ["--listen-client-urls", this.url, "--advertise-client-urls", this.url];
     const peers = ["--listen-peer-urls", this.peerUrl, "--initial-advertise-peer-urls", this.peerUrl];
     const own = ["--name", "n1", "--data-dir", join(this.#folder, "data"), "--initial-cluster", `n1=${this.peerUrl}`];
-    const process = spawn("etcd", [...own, ...urls, ...peers, ...this.#flags], { stdio: "ignore" });
+    const process = spawn(this.#program, [...own, ...urls, ...peers, ...this.#flags], { stdio: "ignore" });
     this.#process = process;
     this.#ended = new Promise((resolve) => process.once("exit", () => resolve()));
     const isUp = await until(async () => process.exitCode !== null || (await this.#answers()), START_WITHIN_MS);

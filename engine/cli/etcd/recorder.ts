@@ -12,6 +12,7 @@ import { pause, until } from "../loopback.ts";
 import { httpStatus } from "./gateway.ts";
 import { callByGrpc, GrpcStream } from "./grpc.ts";
 import { GatewayStream } from "./gateway-stream.ts";
+import type { InstalledEtcd } from "./installed.ts";
 import { fill, type Json, readMessage, writeMessage } from "./json.ts";
 import { Normaliser } from "./normalise.ts";
 import type { Program, Recorder, Told } from "./programs/kit.ts";
@@ -49,6 +50,7 @@ interface Watch {
 class RealRecorder implements Recorder {
   readonly lines: object[] = [];
   revision = 1;
+  #token: string | null = null;
   readonly #etcd: RealEtcd;
   readonly #names: Normaliser;
   readonly #calls = new Map<string, Call>();
@@ -82,6 +84,15 @@ class RealRecorder implements Recorder {
     return answer;
   }
 
+  async logIn(user: string | null, password: string): Promise<void> {
+    this.#token = null;
+    this.lines.push({ t: "log_in", user, password });
+    if (user === null) return;
+    const answer = await callByGrpc(this.#etcd.url, "Auth/Authenticate", { name: user, password }, null);
+    if ("error" in answer) throw new Error(answer.error.message);
+    this.#token = (answer.body as { readonly token: string }).token;
+  }
+
   async hashKV(revision?: number): Promise<void> {
     await this.call(HASH_KV, revision === undefined ? {} : { revision: String(revision) });
   }
@@ -89,7 +100,7 @@ class RealRecorder implements Recorder {
   async #hashKV(request: Json): Promise<Answer> {
     const { request: asked, response } = UNARY["Maintenance/HashKV"];
     const message = readMessage<object>(asked, JSON.stringify(request));
-    const answer = await callByGrpc(this.#etcd.url, "Maintenance/HashKV", message);
+    const answer = await callByGrpc(this.#etcd.url, "Maintenance/HashKV", message, this.#token);
     if ("error" in answer)
       return { status: httpStatus(answer.error, gatewayOf(this.#etcd.version)), err: answer.error };
     return { status: 200, res: this.#names.answer(HASH_KV, writeMessage(response, answer.body)) as JsonObject };
@@ -98,7 +109,8 @@ class RealRecorder implements Recorder {
   async #post(path: string, request: object | string, signal: AbortSignal | null = null): Promise<Answer> {
     if (typeof request !== "string") this.#names.noteChosen(path, request as Json);
     const body = typeof request === "string" ? request : JSON.stringify(fill(this.#names.expand(request as Json)));
-    const { status, text } = await fetch(this.#etcd.url + path, { method: "POST", body, signal }).then(
+    const headers = this.#token === null ? {} : { authorization: this.#token };
+    const { status, text } = await fetch(this.#etcd.url + path, { method: "POST", body, signal, headers }).then(
       async (response) => ({ status: response.status, text: await response.text() }),
     );
     const rows = rowsOf(text);
@@ -155,7 +167,7 @@ class RealRecorder implements Recorder {
   // ── watches ──
 
   watchOpen(id: string): void {
-    this.#watches.set(id, { stream: new GrpcStream(this.#etcd.url, "Watch/Watch"), taken: 0 });
+    this.#watches.set(id, { stream: new GrpcStream(this.#etcd.url, "Watch/Watch", this.#token), taken: 0 });
     this.lines.push({ t: "watch_open", stream: id });
   }
 
@@ -255,6 +267,7 @@ class RealRecorder implements Recorder {
     const request = req as object;
     const steps: Readonly<Record<string, () => unknown>> = {
       note: () => this.note(line.text ?? ""),
+      log_in: () => this.logIn(line.user, line.password),
       call: () => this.call(path, line.raw ?? request),
       call_async: () => this.callAsync(id, path, request),
       still_blocked: () => this.stillBlocked(id),
@@ -310,29 +323,32 @@ function known<T>(all: ReadonlyMap<string, T>, id: string): T {
   return found;
 }
 
-async function record(version: string, head: Head, run: (recorder: RealRecorder) => Promise<void>): Promise<string> {
-  const etcd = await RealEtcd.start(version, head.flags);
+async function record(
+  installed: InstalledEtcd,
+  head: Head,
+  run: (recorder: RealRecorder) => Promise<void>,
+): Promise<string> {
+  const etcd = await RealEtcd.start(installed, head.flags);
   const recorder = new RealRecorder(etcd);
   try {
     await run(recorder);
-    return writeRecording({ ...head, etcd: version }, recorder.lines);
+    return writeRecording({ ...head, etcd: installed.version }, recorder.lines);
   } finally {
     recorder.close();
     await etcd.destroy();
   }
 }
 
-/** @param version of the etcd that is installed */
-export function recordProgram(version: string, program: Program): Promise<string> {
+export function recordProgram(installed: InstalledEtcd, program: Program): Promise<string> {
   const { name, about, seed, flags } = program;
   const head = { name, about, seed, ...(flags !== undefined && { flags }) };
-  return record(version, head, (recorder) => program.run(recorder));
+  return record(installed, head, (recorder) => program.run(recorder));
 }
 
 /** The steps of a recording, with what the installed etcd answers. */
-export function recordAgain(version: string, text: string): Promise<string> {
+export function recordAgain(installed: InstalledEtcd, text: string): Promise<string> {
   const { head, steps } = readRecording(text);
-  return record(version, head, async (recorder) => {
+  return record(installed, head, async (recorder) => {
     // oxlint-disable-next-line no-await-in-loop -- that is what a program is
     for (const line of steps) await recorder.again(line);
   });

@@ -36,6 +36,8 @@ export interface Line {
   readonly got?: Json;
   readonly ended?: boolean;
   readonly lease: string;
+  readonly user: string | null;
+  readonly password: string;
   readonly mode: "graceful" | "kill";
 }
 

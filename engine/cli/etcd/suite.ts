@@ -73,6 +73,8 @@ class Replay {
     switch (line.t) {
       case "note":
         return null;
+      case "log_in":
+        return this.#cluster.logIn(line.user, line.password);
       case "call":
         if (line.status === 200 && line.path === "/v3/kv/compaction") return this.#compaction(line);
         if (line.status === 200 && line.path === "/v3/maintenance/hashkv") return this.#hash(line);

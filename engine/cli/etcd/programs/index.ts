@@ -4,6 +4,7 @@ import type { Program } from "./kit.ts";
 import { leasingProgram } from "./leasing.ts";
 import { mixProgram } from "./mix.ts";
 import { readsProgram } from "./reads.ts";
+import { rightsProgram } from "./rights.ts";
 import { servicesProgram } from "./services.ts";
 import { spellingProgram } from "./spelling.ts";
 import { txnsProgram } from "./txns.ts";
@@ -22,4 +23,5 @@ export const TOPICS: Readonly<Record<string, (seed: number) => Program>> = {
   history: historyProgram,
   spelling: spellingProgram,
   upkeep: upkeepProgram,
+  rights: rightsProgram,
 };

@@ -15,6 +15,8 @@ export interface Recorder {
   /** The highest revision that an answer has told. */
   readonly revision: number;
   call(path: string, request?: object | string): Promise<Told>;
+  /** What follows is asked as this user; null: as nobody. */
+  logIn(user: string | null, password: string): Promise<void>;
   hashKV(revision?: number): Promise<void>;
   watchOpen(id: string): void;
   watchSend(id: string, message: object): Promise<void>;

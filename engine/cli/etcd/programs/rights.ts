@@ -1,0 +1,119 @@
+/** With authentication on: what root, two ordinary users and nobody are each answered. */
+import {
+  b64,
+  Draw,
+  EVERYTHING,
+  inTurn,
+  keyOf,
+  KV,
+  LEASE,
+  prefixOf,
+  type Program,
+  type Recorder,
+  type Span,
+  spanOf,
+} from "./kit.ts";
+
+const AUTH = "/v3/auth/";
+const USERS = ["root", "ann", "bob"];
+const KEYS = ["a", "a1", "b", "c"];
+const PASSWORD = "pw";
+
+type Call = readonly [path: string, request: object];
+
+export function rightsProgram(seed: number): Program {
+  return {
+    name: `rights-${seed}`,
+    about: "what root, ordinary users and nobody may do",
+    seed,
+    flags: ["--bcrypt-cost", "4"],
+    run: async (recorder) => {
+      const draw = new Draw(seed, "rights");
+      await setUp(recorder, draw);
+      const turns = ["root", "ann", "bob", null, "root", "ann"];
+      await inTurn(turns.length, async (turn) => {
+        await recorder.logIn(turns[turn] ?? null, PASSWORD);
+        await inTurn(20, () => recorder.call(...(draw.chance(70) ? storeCall(draw) : otherCall(draw))));
+        if (turns[turn] !== "root") await watch(recorder, draw);
+      });
+    },
+  };
+}
+
+async function setUp(recorder: Recorder, draw: Draw): Promise<void> {
+  const perm = (): object => ({ ...span(draw), permType: draw.pick(["READ", "WRITE", "READWRITE"]) });
+  const calls = USERS.flatMap((name): Call[] => [
+    [`${AUTH}user/add`, { name, password: PASSWORD }],
+    [`${AUTH}role/add`, { name }],
+    [`${AUTH}user/grant`, { user: name, role: name }],
+    ...draw.many(2, 3, (): Call => [`${AUTH}role/grant`, { name, perm: perm() }]),
+  ]);
+  calls.push([`${LEASE}grant`, { ID: "1", TTL: "600" }], [`${AUTH}enable`, {}]);
+  await inTurn(calls.length, (i) => recorder.call(...(calls[i] as Call)));
+}
+
+function span(draw: Draw): Span {
+  const key = draw.pick(KEYS);
+  return draw.pick([keyOf(key), keyOf(key), keyOf(key), prefixOf(key), spanOf(key, "\0"), spanOf("a", "c")]);
+}
+
+const lease = (draw: Draw): string => draw.pick(["1", "1", "2"]);
+
+function put(draw: Draw): object {
+  return {
+    ...keyOf(draw.pick(KEYS)),
+    value: b64("v"),
+    prev_kv: draw.chance(40),
+    ...(draw.chance(40) && { lease: lease(draw) }),
+  };
+}
+
+function txn(draw: Draw): object {
+  const operation = draw.way<object>([
+    [3, () => ({ request_put: put(draw) })],
+    [1, () => ({ request_range: span(draw) })],
+    [1, () => ({ request_delete_range: { ...span(draw), prev_kv: draw.chance(50) } })],
+    [3, () => ({ request_txn: txn(draw) })],
+  ]);
+  const compare = draw.chance(25) ? [{ ...span(draw), target: "VERSION", version: "0" }] : [];
+  return { compare, [draw.chance(80) ? "success" : "failure"]: [operation] };
+}
+
+function storeCall(draw: Draw): Call {
+  return draw.way<Call>([
+    [5, () => [`${KV}put`, put(draw)]],
+    [2, () => [`${KV}range`, span(draw)]],
+    [1, () => [`${KV}deleterange`, { ...span(draw), prev_kv: draw.chance(50) }]],
+    [7, () => [`${KV}txn`, txn(draw)]],
+    [2, () => [`${LEASE}grant`, { ID: lease(draw), TTL: "600" }]],
+    [2, () => [`${LEASE}timetolive`, { ID: lease(draw), keys: draw.chance(60) }]],
+    [2, () => [`${LEASE}${draw.pick(["revoke", "keepalive"])}`, { ID: lease(draw) }]],
+    [1, () => [`${LEASE}leases`, {}]],
+  ]);
+}
+
+function otherCall(draw: Draw): Call {
+  return draw.pick<Call>([
+    [`${KV}compaction`, { revision: "1", physical: true }],
+    ["/v3/cluster/member/list", {}],
+    ["/v3/cluster/member/promote", { ID: "7" }],
+    ["/v3/cluster/member/remove", { ID: "7" }],
+    ["/v3/maintenance/status", {}],
+    ["/v3/maintenance/alarm", {}],
+    ["/v3/maintenance/alarm", { action: "DEACTIVATE", alarm: "NOSPACE" }],
+    ["/v3/maintenance/defragment", {}],
+    ["/v3/maintenance/hashkv", {}],
+    ["/v3/maintenance/transfer-leadership", { targetID: "7" }],
+    [`${AUTH}status`, {}],
+    [`${AUTH}user/list`, {}],
+    [`${AUTH}user/get`, { name: draw.pick(USERS) }],
+    [`${AUTH}role/get`, { role: draw.pick(USERS) }],
+  ]);
+}
+
+async function watch(recorder: Recorder, draw: Draw): Promise<void> {
+  recorder.watchOpen("w");
+  await inTurn(3, () => recorder.watchSend("w", { create_request: draw.chance(90) ? span(draw) : EVERYTHING }));
+  await recorder.watchDrain("w");
+  recorder.watchClose("w");
+}
