@@ -3,28 +3,29 @@
  * here by what it says, with the releases that brought it, and looked up where it applies. Another release is another
  * row of `RELEASES`, and the rules that came with it.
  */
+import { type BroughtBy, rulesFrom } from "../base/releases.ts";
+
+export { lineOf } from "../base/releases.ts";
 
 /** Each is exactly one release; servers and console are of the same. The newest is the default. */
 export const RELEASES = ["3.7.4", "3.4.23"] as const;
 export type Release = (typeof RELEASES)[number];
 export const NEWEST: Release = RELEASES[0];
 
-type Version = `${number}.${number}.${number}`;
-
-/**
- * By rule the releases that brought it, the oldest first: what reached older lines in a patch has one for each line, and
- * the last holds for all lines after it.
- */
 const BROUGHT_BY = {
   // ── calls ──
   /** MemberList asks the leader first, when its request says so. */
   linearizableMemberList: ["3.5.0"],
   /** There is a call Downgrade. */
   downgradeCall: ["3.5.0"],
+  /** There is a call RangeStream. */
+  rangeStreamCall: ["3.7.0"],
   /** An order that is none is refused. */
   sortOrderChecked: ["3.6.0"],
   /** A time limit that ended within the server has gRPC's code for that. */
   deadlineCoded: ["3.5.0"],
+  /** What a learner does not do is a failed precondition; before, it called itself unavailable. */
+  learnerRefusesForGood: ["3.6.0"],
   /** Status tells the quota, the storage's version and a downgrade as well. */
   statusTellsMore: ["3.6.0"],
   /** Alarms among Status's errors end without a blank, as Google's protobuf writes them. */
@@ -79,6 +80,10 @@ const BROUGHT_BY = {
   leaseKeysGuarded: ["3.5.9"],
   /** A put in a transaction that takes over a lease needs what it needs outside of one. */
   txnLeasesGuarded: ["3.5.30", "3.6.11"],
+  /** So does one that asks for the value before it. */
+  txnPrevKvGuarded: ["3.5.30", "3.6.11"],
+  /** What stands in a nested transaction needs the rights that it needs outside of one. */
+  nestedTxnGuarded: ["3.5.28", "3.6.9"],
   /** Moving the leader and downgrades are root's, and maintenance refuses in the words of the other services. */
   maintenanceGuarded: ["3.6.0"],
   /** A user that is gone is told so, rather than that it may not. */
@@ -95,35 +100,9 @@ const BROUGHT_BY = {
   lockReadsOwnKey: ["3.5.0"],
   /** A mutex can be unlocked once. */
   secondUnlockRefused: ["3.6.0"],
-} as const satisfies Readonly<Record<string, readonly Version[]>>;
+} as const satisfies BroughtBy;
 
 export type Rules = Readonly<Record<keyof typeof BROUGHT_BY, boolean>>;
 
-const made = new Map<string, Rules>();
-
 /** Which rules a release keeps. */
-export function rulesOf(release: string): Rules {
-  let rules = made.get(release);
-  if (rules === undefined) {
-    const rows = Object.entries(BROUGHT_BY).map(([rule, releases]) => [rule, isSince(release, releases)]);
-    rules = Object.fromEntries(rows) as Rules;
-    made.set(release, rules);
-  }
-  return rules;
-}
-
-/** The line of a release: 3.7 of 3.7.4. */
-export function lineOf(release: string): string {
-  return release.split(".").slice(0, 2).join(".");
-}
-
-function isSince(release: string, brought: readonly string[]): boolean {
-  const own = brought.find((other) => lineOf(other) === lineOf(release));
-  return order(release, own ?? (brought.at(-1) as string)) >= 0;
-}
-
-function order(a: string, b: string): number {
-  const [x, y] = [a, b].map((text) => text.split(".").map(Number)) as [number[], number[]];
-  const at = x.findIndex((part, i) => part !== y[i]);
-  return at < 0 ? 0 : (x[at] as number) - (y[at] as number);
-}
+export const rulesOf: (release: string) => Rules = /* @__PURE__ */ rulesFrom(BROUGHT_BY);

@@ -59,6 +59,7 @@ export interface EtcdCheckpoint {
   readonly alarms: readonly AlarmMember[];
   readonly guard: AlarmType;
   readonly downgrade: string | null;
+  readonly clusterVersion: string;
 }
 
 /** What etcd reckons that a key-value pair, or a lease, costs besides its bytes. */
@@ -80,6 +81,7 @@ export class EtcdState {
   #guard: AlarmType = "NONE";
   readonly #release: Release;
   #downgrade: string | null = null;
+  #clusterVersion: string;
 
   constructor({ release, minLeaseTtl, quotaBytes, members }: EtcdStateConfig) {
     this.rules = rulesOf(release);
@@ -89,11 +91,17 @@ export class EtcdState {
     this.membership = new Membership(members);
     this.#quotaBytes = quotaBytes;
     this.#release = release;
+    this.#clusterVersion = this.versionDue;
   }
 
   /** The cluster's version, which has no patch. */
   get clusterVersion(): string {
-    return `${lineOf(this.#release)}.0`;
+    return this.#clusterVersion;
+  }
+
+  /** What the leader will set it to: that of a downgrade, or else the members' own. */
+  get versionDue(): string {
+    return this.#downgrade ?? `${lineOf(this.#release)}.0`;
   }
 
   /** The version that a downgrade which was enabled leads to; null while none is under way. */
@@ -221,10 +229,14 @@ export class EtcdState {
       this.membership.setAttributes(memberId, name, clientUrls);
       return only({});
     }
+    if (r.clusterVersionSet !== null) {
+      this.#clusterVersion = r.clusterVersionSet.ver;
+      return only({});
+    }
     if (r.downgradeInfoSet !== null) {
       const { enabled, ver } = r.downgradeInfoSet;
       this.#downgrade = enabled ? ver : null;
-      return only(create(DowngradeResponse, { header: this.#header(), version: this.clusterVersion }));
+      return only(create(DowngradeResponse, { header: this.#header(), version: lineOf(this.clusterVersion) }));
     }
     if (r.authenticate !== null) {
       const { name, simpleToken } = r.authenticate;
@@ -293,7 +305,8 @@ export class EtcdState {
       out.text(alarm);
     }
     out.text(this.#guard);
-    if (this.#downgrade !== null) out.text(this.#downgrade);
+    out.text(this.#clusterVersion);
+    out.text(this.#downgrade ?? "");
     return out.take();
   }
 
@@ -307,8 +320,8 @@ export class EtcdState {
     for (let left = reader.varint(); left > 0; left -= 1)
       this.#alarms.push({ memberId: reader.text() as MemberId, alarm: reader.text() as AlarmType });
     this.#guard = reader.text() as AlarmType;
-    // Behind it a backup has nothing but the rest of its last page.
-    const downgrade = reader.left > 0 ? reader.text() : "";
+    this.#clusterVersion = reader.text();
+    const downgrade = reader.text();
     this.#downgrade = downgrade === "" ? null : downgrade;
     for (const { key, lease } of this.mvcc.live(EVERYTHING)) if (lease !== NO_LEASE) this.lessor.attach(lease, key);
   }
@@ -322,10 +335,11 @@ export class EtcdState {
       alarms: [...this.#alarms],
       guard: this.#guard,
       downgrade: this.#downgrade,
+      clusterVersion: this.#clusterVersion,
     };
   }
 
-  resume({ mvcc, lessor, auth, membership, alarms, guard, downgrade }: EtcdCheckpoint): void {
+  resume({ mvcc, lessor, auth, membership, alarms, guard, downgrade, clusterVersion }: EtcdCheckpoint): void {
     this.mvcc.resume(mvcc);
     this.lessor.resume(lessor);
     this.auth.resume(auth);
@@ -333,6 +347,7 @@ export class EtcdState {
     this.#alarms = [...alarms];
     this.#guard = guard;
     this.#downgrade = downgrade;
+    this.#clusterVersion = clusterVersion;
   }
 }
 

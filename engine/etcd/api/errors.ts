@@ -82,6 +82,8 @@ const ERRORS = {
   Unhealthy: ["Unavailable", "unhealthy cluster"],
   Corrupt: ["DataLoss", "corrupt cluster"],
   NotSupportedForLearner: ["Unavailable", "rpc not supported for learner"],
+  /** The same with the code that later releases give it. */
+  RefusedByLearner: ["FailedPrecondition", "rpc not supported for learner"],
   BadLeaderTransferee: ["FailedPrecondition", "bad leader transferee"],
 } as const satisfies Readonly<Record<string, readonly [CodeName, string]>>;
 

@@ -78,6 +78,9 @@ export const RangeResponse = message("RangeResponse", {
 });
 export type RangeResponse = Of<typeof RangeResponse>;
 
+export const RangeStreamResponse = message("RangeStreamResponse", { rangeResponse: sub(1, () => RangeResponse) });
+export type RangeStreamResponse = Of<typeof RangeStreamResponse>;
+
 export const PutRequest = message("PutRequest", {
   key: bytes(1),
   value: bytes(2),

@@ -64,6 +64,7 @@ export type UnaryMethod = keyof typeof UNARY;
 
 /** Responses keep coming; with `Watch/Watch` and `Lease/LeaseKeepAlive` requests too, with the others only the first. */
 export const STREAMS = {
+  "KV/RangeStream": unary(m.RangeRequest, m.RangeStreamResponse),
   "Watch/Watch": unary(m.WatchRequest, m.WatchResponse),
   "Lease/LeaseKeepAlive": unary(m.LeaseKeepAliveRequest, m.LeaseKeepAliveResponse),
   "Election/Observe": unary(m.LeaderRequest, m.LeaderResponse),

@@ -116,7 +116,7 @@ export class AuthStore {
     return (
       this.checkWrite(info, span) ??
       (guarded ? this.checkLease(info, lease, "WRITE") : null) ??
-      (prevKv ? this.checkRange(info, span) : null)
+      (prevKv && (!inTxn || this.#rules.txnPrevKvGuarded) ? this.checkRange(info, span) : null)
     );
   }
 
@@ -176,7 +176,7 @@ export class AuthStore {
         this.checkWrite(info, requestDeleteRange) ??
         (requestDeleteRange.prevKv ? this.checkRange(info, requestDeleteRange) : null)
       );
-    return requestTxn === null ? null : this.checkTxn(info, requestTxn);
+    return requestTxn === null || !this.#rules.nestedTxnGuarded ? null : this.checkTxn(info, requestTxn);
   }
 
   #isRoot(user: User | undefined): boolean {

@@ -75,7 +75,8 @@ export function isRepeatableStream(method: StreamMethod): boolean {
 
 /** Whether it is sent again after this error (isSafeRetry in client/v3/retry_interceptor.go). */
 export function isSafeRetry(method: UnaryMethod | StreamMethod, error: EtcdError, endpoints: number): boolean {
-  if (errorName(error) === "NotSupportedForLearner") return endpoints > 1;
+  const name = errorName(error);
+  if (name === "NotSupportedForLearner" || name === "RefusedByLearner") return endpoints > 1;
   const isRepeatable = REPEATABLE.has(method as UnaryMethod) || REPEATABLE_STREAMS.has(method as StreamMethod);
   return isRepeatable && error.code === CODES.Unavailable;
 }

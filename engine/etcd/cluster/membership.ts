@@ -26,6 +26,7 @@ export interface MemberChange {
 }
 
 export interface MembershipCheckpoint {
+  readonly clusterId: string;
   readonly members: readonly ClusterMember[];
   readonly removed: readonly MemberId[];
 }
@@ -65,9 +66,20 @@ export class Membership {
   /** By node, made when it is asked for: every call of a client's asks. */
   #byNode: ReadonlyMap<NodeId, ClusterMember> | null = null;
   readonly #removed = new Set<MemberId>();
+  #clusterId = "";
 
   constructor(initial: readonly ClusterMember[]) {
-    for (const member of initial) this.#members.set(member.id, member);
+    this.found(initial);
+  }
+
+  /** Of the members that it was founded with. */
+  get clusterId(): string {
+    return this.#clusterId;
+  }
+
+  /** A new cluster: nothing is left of the one before. */
+  found(members: readonly ClusterMember[]): void {
+    this.resume({ clusterId: clusterIdOf(members.map(({ id }) => id)), members, removed: [] });
   }
 
   /** In the order of their ids, as etcd lists them. */
@@ -181,6 +193,7 @@ export class Membership {
     }
     out.varint(this.#removed.size);
     for (const id of [...this.#removed].sort(compareIds)) out.text(id);
+    out.text(this.#clusterId);
   }
 
   restore(reader: ByteReader): void {
@@ -191,14 +204,15 @@ export class Membership {
     }
     const removed: MemberId[] = [];
     for (let left = reader.varint(); left > 0; left -= 1) removed.push(reader.text() as MemberId);
-    this.resume({ members, removed });
+    this.resume({ clusterId: reader.text(), members, removed });
   }
 
   checkpoint(): MembershipCheckpoint {
-    return { members: [...this.#members.values()], removed: [...this.#removed] };
+    return { clusterId: this.#clusterId, members: [...this.#members.values()], removed: [...this.#removed] };
   }
 
-  resume({ members, removed }: MembershipCheckpoint): void {
+  resume({ clusterId, members, removed }: MembershipCheckpoint): void {
+    this.#clusterId = clusterId;
     this.#members = new Map(members.map((member) => [member.id, member]));
     this.#byNode = null;
     this.#removed.clear();

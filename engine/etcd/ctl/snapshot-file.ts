@@ -5,6 +5,7 @@
 import { MalformedBytes } from "../../base/bytes.ts";
 import { sha256, SHA256_BYTES } from "../../base/sha256.ts";
 import { type Bytes, toArray } from "../api/bytes.ts";
+import { NEWEST, type Release } from "../releases.ts";
 import { EtcdState } from "../state.ts";
 
 export interface Inspected {
@@ -14,15 +15,21 @@ export interface Inspected {
 }
 
 /** What is in it, or what is wrong with it, in the words of the tool. */
-export function inspectSnapshot(file: Bytes): Inspected | string {
+export function stateOf(file: Bytes, release: Release): EtcdState | string {
   if (file.length < 8) return "file size too small";
-  const state = new EtcdState({ release: "3.4.23", minLeaseTtl: 1, quotaBytes: Number.MAX_SAFE_INTEGER, members: [] });
+  const state = new EtcdState({ release, minLeaseTtl: 1, quotaBytes: Number.MAX_SAFE_INTEGER, members: [] });
   try {
     state.restore(toArray(file));
   } catch (error) {
     if (error instanceof MalformedBytes) return "invalid database";
     throw error;
   }
+  return state;
+}
+
+export function inspectSnapshot(file: Bytes): Inspected | string {
+  const state = stateOf(file, NEWEST);
+  if (typeof state === "string") return state;
   // the tool takes the revision from the last version that is stored: of none it says 0
   const { revision, changeCount } = state.mvcc;
   return { revision: changeCount === 0 ? 0 : revision, totalKeys: changeCount };
@@ -35,6 +42,11 @@ export function hashProblem(file: Bytes): string | null {
   const [stored, found] = [bytes.subarray(-SHA256_BYTES), sha256(bytes.subarray(0, -SHA256_BYTES))];
   const shown = (hash: Uint8Array): string => `[${hash.join(" ")}]`;
   return shown(stored) === shown(found) ? null : `expected sha256 ${shown(stored)}, got ${shown(found)}`;
+}
+
+/** By its looks: whole pages, and a hash. */
+export function isBackup(file: Bytes): boolean {
+  return file.length > 512 && file.length % 512 === SHA256_BYTES;
 }
 
 /** Without the hash. */

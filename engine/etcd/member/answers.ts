@@ -1,5 +1,5 @@
 /** Headers and errors of answers, where etcd has more than one way. */
-import { CODES, type EtcdError } from "../api/errors.ts";
+import { CODES, type EtcdError, etcdError } from "../api/errors.ts";
 import { NO_MEMBER } from "../api/ids.ts";
 import { ResponseHeader } from "../api/messages.ts";
 import type { Metadata } from "../api/methods.ts";
@@ -24,6 +24,10 @@ export function headed(core: Core, response: object): { readonly header: Respons
 /** The maintenance service gives the errors of the auth store away as they are: of no kind that gRPC knows. */
 export function unmapped({ message }: EtcdError): EtcdError {
   return { code: CODES.Unknown, message: message.replace("etcdserver:", "auth:") };
+}
+
+export function notForLearner({ state }: Core): EtcdError {
+  return etcdError(state.rules.learnerRefusesForGood ? "RefusedByLearner" : "NotSupportedForLearner");
 }
 
 export function precondition(message: string): EtcdError {

@@ -9,6 +9,7 @@ import { NO_LEASE } from "../api/ids.ts";
 import * as m from "../api/messages.ts";
 import type { Metadata, RequestOf, UnaryMethod } from "../api/methods.ts";
 import { create } from "../api/proto.ts";
+import { notForLearner } from "./answers.ts";
 import { type Caller, type Core, isFailure, nameOf } from "./core.ts";
 import { badTarget, downgradeOf, NO_DOWNGRADES } from "./downgrade.ts";
 import type { LeaseCalls } from "./lease-calls.ts";
@@ -116,7 +117,7 @@ export class Calls {
     const { isLearner, leader, state } = this.#core;
     if (isLearner) {
       const local = method === "KV/Range" && (body as m.RangeRequest).serializable;
-      if (!local && method !== "Maintenance/Status") return etcdError("NotSupportedForLearner");
+      if (!local && method !== "Maintenance/Status") return notForLearner(this.#core);
     }
     if (metadata.hasLeader && leader === null) return etcdError("NoLeader");
     return checkCall(method, body, state.rules) ?? guarded(this.#core, method, metadata, body);

@@ -23,7 +23,16 @@ export const NOBODY: Caller = { type: "nobody" };
 export const NO_METADATA: Metadata = { token: null, hasLeader: false };
 
 /** The instants, in awake time, at which parts want to be called; one each. */
-export type TimerName = "requests" | "reads" | "sync" | "progress" | "expiry" | "forwards" | "leaderless" | "commit";
+export type TimerName =
+  | "requests"
+  | "reads"
+  | "sync"
+  | "progress"
+  | "expiry"
+  | "forwards"
+  | "leaderless"
+  | "commit"
+  | "version";
 export const TIMERS: readonly TimerName[] = [
   "requests",
   "reads",
@@ -33,6 +42,7 @@ export const TIMERS: readonly TimerName[] = [
   "forwards",
   "leaderless",
   "commit",
+  "version",
 ];
 export type Timers = Record<TimerName, Micros | null>;
 

@@ -100,9 +100,7 @@ export class Maintenance {
     const refused = guarded(this.#core, "Maintenance/Snapshot", metadata, {});
     if (refused !== null) return refused;
     state.mvcc.commit();
-    const store = state.snapshot();
-    const bytes = new Uint8Array(Math.ceil(store.length / PAGE_BYTES) * PAGE_BYTES);
-    bytes.set(store);
+    const bytes = inPages(state.snapshot());
     const version = state.rules.snapshotVersionTold ? state.clusterVersion : "";
     const parts: m.SnapshotResponse[] = [];
     for (let at = 0; at < bytes.length; at += SNAPSHOT_CHUNK) {
@@ -165,4 +163,11 @@ export class Maintenance {
 
 function hashOf(bytes: Uint8Array): number {
   return crc32c(bytes, 0, bytes.length) >>> 0;
+}
+
+/** Filled up to whole pages, as the file of a database is. */
+export function inPages(store: Uint8Array): Uint8Array {
+  const bytes = new Uint8Array(Math.ceil(store.length / PAGE_BYTES) * PAGE_BYTES);
+  bytes.set(store);
+  return bytes;
 }

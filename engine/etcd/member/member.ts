@@ -25,7 +25,6 @@ import type { EtcdError } from "../api/errors.ts";
 import { type MemberId, NO_MEMBER } from "../api/ids.ts";
 import * as m from "../api/messages.ts";
 import type { ClientFrame, Metadata, UnaryMethod } from "../api/methods.ts";
-import { clusterIdOf } from "../cluster/membership.ts";
 import type { EtcdEvent } from "../events.ts";
 import { BATCH_LIMIT } from "../mvcc/mvcc.ts";
 import { EtcdState } from "../state.ts";
@@ -33,6 +32,7 @@ import { headed } from "./answers.ts";
 import { Calls } from "./calls.ts";
 import { BATCH_INTERVAL, type EtcdMemberConfig, minLeaseTtl } from "./config.ts";
 import { type Caller, type Core, isFailure, NOBODY, sooner, type TimerName, TIMERS, type Timers } from "./core.ts";
+import { nextVersionLook } from "./downgrade.ts";
 import { LeaseCalls } from "./lease-calls.ts";
 import { type LeaseMessage, Leases } from "./leases.ts";
 import { Maintenance } from "./maintenance.ts";
@@ -52,7 +52,6 @@ export class EtcdMember implements Service, Core {
   readonly config: EtcdMemberConfig;
   readonly state: EtcdState;
   readonly timers: Timers = Object.fromEntries(TIMERS.map((name) => [name, null])) as Timers;
-  readonly #clusterId: string;
   readonly #seen = new Seen();
   #host: ServiceHost | null = null;
   #wakeAt: Micros | null = null;
@@ -81,7 +80,6 @@ export class EtcdMember implements Service, Core {
     this.config = config;
     const { release, quotaBytes, members } = config;
     this.state = new EtcdState({ release, quotaBytes, members, minLeaseTtl: minLeaseTtl(config) });
-    this.#clusterId = clusterIdOf(members.map(({ id }) => id));
     const message = (caller: Caller, response: object): void => this.#streams.message(caller, response);
     this.#proposals = new Proposals(this);
     this.#tokens = new Tokens(this);
@@ -160,7 +158,7 @@ export class EtcdMember implements Service, Core {
   header(given: m.ResponseHeader | null): m.ResponseHeader {
     const revision = given?.revision ?? 0;
     return {
-      clusterId: this.#clusterId,
+      clusterId: this.state.membership.clusterId,
       memberId: this.ownId,
       revision: revision === 0 ? this.state.mvcc.revision : revision,
       raftTerm: this.host.term,
@@ -168,7 +166,7 @@ export class EtcdMember implements Service, Core {
   }
 
   memberHeader(): m.ResponseHeader {
-    return { clusterId: this.#clusterId, memberId: this.ownId, revision: 0, raftTerm: this.host.term };
+    return { clusterId: this.state.membership.clusterId, memberId: this.ownId, revision: 0, raftTerm: this.host.term };
   }
 
   call(caller: Caller, method: UnaryMethod, metadata: Metadata, body: object, stamp: Stamp): void {
@@ -242,6 +240,7 @@ export class EtcdMember implements Service, Core {
     if (leaseRevoke !== null) this.#leases.revoked(leaseRevoke.id, stamp);
     if (authenticate !== null && "token" in outcome.response)
       this.#tokens.made(String(outcome.response.token), stamp.mono);
+    if (request.downgradeInfoSet !== null) this.timers.version = nextVersionLook(this.state, stamp.awake);
     tellApplied(this, request, applied, outcome);
     if (ticket !== null) this.#proposals.applied(ticket, outcome.response, stamp);
     else this.#proposals.appliedForOthers(outcome.response, stamp);
@@ -283,6 +282,7 @@ export class EtcdMember implements Service, Core {
       this.#leaderSince = stamp.awake;
       this.#leaderlessSince = null;
       this.timers.leaderless = null;
+      this.timers.version = nextVersionLook(this.state, stamp.awake);
       this.#reads.leaderChanged(stamp);
       this.#proposals.leaderKnown();
       this.#members.leaderKnown(stamp);
@@ -404,7 +404,15 @@ export class EtcdMember implements Service, Core {
         return this.#streams.leaderless();
       case "commit":
         return this.state.mvcc.commit();
+      case "version":
+        return this.#moveVersion(stamp);
     }
+  }
+
+  #moveVersion(stamp: Stamp): void {
+    this.timers.version = nextVersionLook(this.state, stamp.awake);
+    if (this.timers.version === null || this.#leader !== this.host.id) return;
+    this.#proposals.propose(NOBODY, "version", { clusterVersionSet: { ver: this.state.versionDue } }, null, stamp);
   }
 
   /**
@@ -433,8 +441,8 @@ export class EtcdMember implements Service, Core {
 
   #nextTimer(): Micros | null {
     // By name: it is asked after every input, and a loop over names costs four times as much.
-    const { requests, reads, sync, progress, expiry, forwards, leaderless, commit } = this.timers;
-    const streams = sooner(sooner(sync, progress), sooner(forwards, commit));
+    const { requests, reads, sync, progress, expiry, forwards, leaderless, commit, version } = this.timers;
+    const streams = sooner(sooner(sync, progress), sooner(forwards, sooner(commit, version)));
     return sooner(sooner(sooner(requests, reads), sooner(expiry, leaderless)), streams);
   }
 

@@ -25,8 +25,8 @@ const NO_SPACE = etcdError("NoSpace").message;
 const isFull = (response: object | EtcdError): response is EtcdError =>
   isFailure(response) && response.message === NO_SPACE;
 
-/** `publish`: what a member tells of itself; `checkpoint`: what is left of leases. Both are the member's own. */
-type ProposedMethod = UnaryMethod | "publish" | "checkpoint";
+/** `publish`: what a member tells of itself; `checkpoint`: what is left of leases; `version`: the cluster's. */
+type ProposedMethod = UnaryMethod | "publish" | "checkpoint" | "version";
 
 /** What is in the log for somebody. */
 interface Pending {

@@ -98,6 +98,7 @@ export function labelOf(request: InternalRaftRequest): string {
   }
   if (leaseRevoke !== null) return `revoke ${leaseHex(leaseRevoke.id)}`;
   if (request.clusterMemberAttrSet !== null) return `publish ${request.clusterMemberAttrSet.name}`;
+  if (request.clusterVersionSet !== null) return `version ${request.clusterVersionSet.ver}`;
   if (request.downgradeInfoSet !== null) {
     const { enabled, ver } = request.downgradeInfoSet;
     return enabled ? `downgrade to ${ver}` : "downgrade cancelled";

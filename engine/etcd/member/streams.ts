@@ -6,13 +6,15 @@
  */
 import type { ProcessId } from "../../sim/command.ts";
 import type { ConnectionId, Stamp } from "../../sim/process.ts";
+import { checkRange } from "../api/check.ts";
 import { type EtcdError, etcdError } from "../api/errors.ts";
 import type * as m from "../api/messages.ts";
 import type { ClientFrame, Metadata, RequestOf, ServerFrame, StreamMethod } from "../api/methods.ts";
-import { headed } from "./answers.ts";
+import { headed, notForLearner } from "./answers.ts";
 import { callId, type Caller, type Core, type IsGone, isFailure, NO_TIME } from "./core.ts";
 import type { LeaseCalls } from "./lease-calls.ts";
 import type { Maintenance } from "./maintenance.ts";
+import { partsOf, unstreamable } from "./range-stream.ts";
 import { callLabel } from "./requests.ts";
 import type { Routines } from "./routines.ts";
 import type { Tokens } from "./tokens.ts";
@@ -113,7 +115,12 @@ export class Streams {
     }
     const body = headed(this.#core, response);
     emit?.({ type: "etcd-answered", call: id, revision: body.header?.revision ?? null, error: null });
-    this.#transmit(connection, { type: "answer", call, body });
+    if (this.#streams.get(id)?.method !== "KV/RangeStream")
+      return this.#transmit(connection, { type: "answer", call, body });
+    for (const rangeResponse of partsOf(body as m.RangeResponse))
+      this.#transmit(connection, { type: "message", call, body: { rangeResponse } });
+    this.#end(id);
+    this.#transmit(connection, { type: "end", call });
   }
 
   /** One response of a stream. */
@@ -153,8 +160,7 @@ export class Streams {
     const core = this.#core;
     const metadata = this.#services.tokens.used(frame.metadata, stamp.mono);
     const caller: Caller = { type: "client", connection, call };
-    if (core.isLearner && method !== "Maintenance/Snapshot")
-      return core.answer(caller, etcdError("NotSupportedForLearner"), stamp);
+    if (core.isLearner && method !== "Maintenance/Snapshot") return core.answer(caller, notForLearner(core), stamp);
     if (metadata.hasLeader && core.leader === null) return core.answer(caller, etcdError("NoLeader"), stamp);
     const id = callId(connection, call);
     this.#streams.set(id, { method, connection, call, metadata });
@@ -172,6 +178,8 @@ export class Streams {
     const caller: Caller = { type: "client", connection, call };
     const { watches, leases, routines } = this.#services;
     switch (method) {
+      case "KV/RangeStream":
+        return this.#range(caller, metadata, body as m.RangeRequest, stamp);
       case "Watch/Watch":
         return watches.request(callId(connection, call), body as m.WatchRequest, stamp);
       case "Lease/LeaseKeepAlive":
@@ -181,6 +189,14 @@ export class Streams {
       case "Maintenance/Snapshot":
         return this.#sendSnapshot(caller, metadata, stamp);
     }
+  }
+
+  /** It is read like any range, and cut into parts when it is answered. */
+  #range(caller: Caller, metadata: Metadata, request: m.RangeRequest, stamp: Stamp): void {
+    const core = this.#core;
+    const refused = checkRange(request, core.state.rules) ?? unstreamable(request, core.state.rules);
+    if (refused === null) core.call(caller, "KV/Range", metadata, request, stamp);
+    else core.answer(caller, refused, stamp);
   }
 
   #sendSnapshot(caller: Caller & { type: "client" }, metadata: Metadata, stamp: Stamp): void {

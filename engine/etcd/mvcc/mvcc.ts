@@ -237,6 +237,12 @@ export class Mvcc {
     return null;
   }
 
+  /** So many revisions are passed over, and all before is compacted: a restore's `--bump-revision --mark-compacted`. */
+  skip(revisions: number): void {
+    this.#revision += revisions;
+    this.compact(this.#revision);
+  }
+
   /** The file shrinks to what is in use. */
   defragment(): void {
     this.#pages = this.#usedPages();

@@ -1,0 +1,38 @@
+/** RangeStream: a range that is answered in parts (etcd server/etcdserver/v3_server.go, rangeStream). */
+import { CODES, type EtcdError } from "../api/errors.ts";
+import { type RangeRequest, RangeResponse } from "../api/messages.ts";
+import { create, encode } from "../api/proto.ts";
+import type { Rules } from "../releases.ts";
+
+const FIRST_PART_KEYS = 10;
+/** What a part should come to: as much as a request may be. */
+const PART_BYTES = 1.5 * 1024 * 1024;
+
+/** What a stream cannot do, since it would have to see all keys first. */
+export function unstreamable(request: RangeRequest, rules: Rules): EtcdError | null {
+  const { sortOrder, sortTarget, minModRevision, maxModRevision, minCreateRevision, maxCreateRevision } = request;
+  if (!rules.rangeStreamCall) return unimplemented("unknown method RangeStream for service etcdserverpb.KV");
+  if (sortOrder !== "NONE" && !(sortOrder === "ASCEND" && sortTarget === "KEY"))
+    return unimplemented("RangeStream does not support custom sort orders");
+  const isFiltered = [minModRevision, maxModRevision, minCreateRevision, maxCreateRevision].some((at) => at !== 0);
+  return isFiltered ? unimplemented("RangeStream does not support revision filters") : null;
+}
+
+function unimplemented(message: string): EtcdError {
+  return { code: CODES.Unimplemented, message };
+}
+
+/** Only the last has a header and a count. Parts double while they are small, and halve while they are large. */
+export function partsOf(whole: RangeResponse): readonly RangeResponse[] {
+  const parts: RangeResponse[] = [];
+  let [at, keys] = [0, FIRST_PART_KEYS];
+  while (at + keys < whole.kvs.length) {
+    const part = create(RangeResponse, { kvs: whole.kvs.slice(at, at + keys) });
+    parts.push(part);
+    at += keys;
+    const bytes = encode(RangeResponse, part).length;
+    if (bytes < PART_BYTES / 2) keys *= 2;
+    else if (bytes > PART_BYTES * 2) keys = Math.max(1, Math.floor(keys / 2));
+  }
+  return [...parts, { ...whole, kvs: whole.kvs.slice(at) }];
+}
