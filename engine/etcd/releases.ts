@@ -16,6 +16,8 @@ const BROUGHT_BY = {
   // ── calls ──
   /** MemberList asks the leader first, when its request says so. */
   linearizableMemberList: ["3.5.0"],
+  /** There is a call AuthStatus. */
+  authStatusCall: ["3.5.0"],
   /** There is a call Downgrade. */
   downgradeCall: ["3.5.0"],
   /** There is a call RangeStream. */

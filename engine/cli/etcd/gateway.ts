@@ -1,6 +1,7 @@
 /** etcd's JSON gateway: which path is which call, and which HTTP status an error has (grpc-gateway 1.9). */
 import { CODES, type EtcdError } from "../../etcd/api/errors.ts";
 import type { StreamMethod, UnaryMethod } from "../../etcd/api/methods.ts";
+import type { Rules } from "../../etcd/releases.ts";
 
 const LEASE_CALLS = {
   revoke: "Lease/LeaseRevoke",
@@ -62,9 +63,11 @@ const PATHS: Readonly<Record<string, UnaryMethod>> = {
   "/v3/auth/role/revoke": "Auth/RoleRevokePermission",
 };
 
-/** The older gateway still has them below the name that they had before, too. */
-export function unaryAt(path: string, gateway: 1 | 2): UnaryMethod | undefined {
-  return PATHS[gateway === 1 ? path.replace(/^\/v3beta\//u, "/v3/") : path];
+/** They are still below the name that they had before, too. */
+export function unaryAt(path: string, rules: Rules): UnaryMethod | undefined {
+  const method = PATHS[path.replace(/^\/v3beta\//u, "/v3/")];
+  if (method === "Auth/AuthStatus" && !rules.authStatusCall) return undefined;
+  return method === "Maintenance/Downgrade" && !rules.downgradeCall ? undefined : method;
 }
 
 export const STREAM_PATHS: Readonly<Record<string, StreamMethod>> = {
@@ -96,8 +99,7 @@ export function httpStatus({ code }: Pick<EtcdError, "code">, gateway: 1 | 2): n
 
 /** What stands where no call is: below the gateway's paths it answers, elsewhere Go's server. */
 export function notFound(path: string, gateway: 1 | 2): object {
-  if (gateway === 2 && path.startsWith("/v3/"))
-    return { status: 404, err: { code: CODES.NotFound, message: "Not Found" } };
-  const isOurs = gateway === 1 && /^\/v3(?:beta)?\//u.test(path);
+  const isOurs = /^\/v3(?:beta)?\//u.test(path);
+  if (gateway === 2 && isOurs) return { status: 404, err: { code: CODES.NotFound, message: "Not Found" } };
   return { status: 404, text: isOurs ? "Not Found" : "404 page not found" };
 }

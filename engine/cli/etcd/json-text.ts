@@ -15,6 +15,11 @@ export interface Written {
 
 export type Value = null | boolean | string | Written | readonly Value[] | ReadonlyMap<string, Value>;
 
+/** An object, which knows the names that stood in it twice. */
+export class Fields extends Map<string, Value> {
+  readonly repeated = new Set<string>();
+}
+
 /** The first value of a text; null when there is none. What stands behind it is not looked at. */
 export function firstValue(text: string): Value | null {
   const reader = new TextReader(text);
@@ -59,12 +64,13 @@ class TextReader {
 
   /** Of two fields of one name the later counts. */
   #object(): ReadonlyMap<string, Value> {
-    const fields = new Map<string, Value>();
+    const fields = new Fields();
     if (this.#has("}")) return fields;
     do {
       this.#take(SPACE);
       const name = this.#string();
       this.#need(":");
+      if (fields.has(name)) fields.repeated.add(name);
       fields.set(name, this.value());
     } while (this.#has(","));
     this.#need("}");

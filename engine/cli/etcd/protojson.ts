@@ -6,7 +6,7 @@
 import { type Bytes, fromArray } from "../../etcd/api/bytes.ts";
 import { create, type Descriptor, enumName, type Field, protoName, UNRECOGNIZED } from "../../etcd/api/proto.ts";
 import { camel, safe, writtenOf } from "./json.ts";
-import { allValues, firstValue, JsonProblem, type Value } from "./json-text.ts";
+import { allValues, Fields, firstValue, JsonProblem, type Value } from "./json-text.ts";
 
 /** Of which at most one may be given, by message. */
 const ONE_OFS: Readonly<Record<string, readonly string[]>> = {
@@ -25,15 +25,14 @@ export function readMessages<T>(of: Descriptor<T>, text: string): readonly T[] {
   return allValues(text).map((value) => messageOf(of, value) as T);
 }
 
-function messageOf(of: Descriptor, given: Value): object {
-  if (!(given instanceof Map)) throw new JsonProblem(`${of.name} is no object`);
-  const fields = given as ReadonlyMap<string, Value>;
+function messageOf(of: Descriptor, fields: Value): object {
+  if (!(fields instanceof Fields)) throw new JsonProblem(`${of.name} is no object`);
   const value: Record<string, unknown> = { ...(create(of) as object) };
   const set = new Set<string>();
   for (const [key, field] of Object.entries(of.fields)) {
     const proto = protoName(key, field);
     const names = [...new Set([proto, camel(proto)])].filter((name) => fields.has(name));
-    if (names.length > 1) throw new JsonProblem(`${key} is given twice`);
+    if (names.length > 1 || fields.repeated.has(names[0] ?? "")) throw new JsonProblem(`${key} is given twice`);
     const item = fields.get(names[0] ?? "") ?? null;
     if (item === null) continue;
     set.add(key);
@@ -92,7 +91,9 @@ function bytesOf(given: Value): Bytes {
 function integerOf(given: Value, signed: boolean): bigint {
   if (typeof given === "string") {
     const inner = given.trim() === given && given !== "" ? firstValue(given) : null;
-    if (writtenOf(inner) === null) throw new JsonProblem(`${given} is no whole number`);
+    const digits = writtenOf(inner)?.digits;
+    if (digits === undefined || /[-+.\w]/u.test(given.charAt(digits.length)))
+      throw new JsonProblem(`${given} is no whole number`);
     return integerOf(inner, signed);
   }
   const [, minus, whole, fraction = "", exponent = "0"] =

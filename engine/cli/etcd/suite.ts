@@ -8,6 +8,7 @@ import { leaseFromHex } from "../../etcd/api/ids.ts";
 import { LeaseKeepAliveRequest, LeaseTimeToLiveRequest, WatchRequest } from "../../etcd/api/messages.ts";
 import { type StreamMethod, STREAMS, UNARY, type UnaryMethod } from "../../etcd/api/methods.ts";
 import { create, type Descriptor } from "../../etcd/api/proto.ts";
+import { type Rules, rulesOf } from "../../etcd/releases.ts";
 import type { EtcdOptions } from "../../scenario/config.ts";
 import type { Suite } from "../suite.ts";
 import { type Answer, EtcdCluster, type OpenStream } from "./cluster.ts";
@@ -51,10 +52,12 @@ class Replay {
   readonly #names = new Normaliser();
   readonly #streams = new Map<string, { readonly stream: OpenStream; readonly path: string }>();
   readonly #pending = new Map<string, { readonly call: number; readonly path: string }>();
+  readonly #rules: Rules;
   readonly #gateway: 1 | 2;
   readonly #reader: Pick<typeof jsonpb, "readMessage" | "readMessages">;
 
   constructor(members: number, head: Head) {
+    this.#rules = rulesOf(releaseOf(head.etcd));
     this.#gateway = gatewayOf(head.etcd);
     this.#reader = this.#gateway === 1 ? jsonpb : protojson;
     this.#cluster = new EtcdCluster(members, optionsOf(head));
@@ -82,7 +85,7 @@ class Replay {
         return differ(pick(line), this.#call(line.path, line.raw, line.req));
       case "call_async": {
         this.#names.noteChosen(line.path, line.req ?? {});
-        const method = unaryAt(line.path, this.#gateway);
+        const method = unaryAt(line.path, this.#rules);
         if (method === undefined) return `no call at ${line.path}`;
         const body = this.#reader.readMessage(requestOf(method), this.#textOf(line.req));
         const call = this.#cluster.start(method, body);
@@ -198,7 +201,7 @@ class Replay {
   #call(path: string, raw: string | undefined, request: Json = {}): object {
     if (raw === undefined) this.#names.noteChosen(path, request);
     const text = raw ?? this.#textOf(request);
-    const method = unaryAt(path, this.#gateway);
+    const method = unaryAt(path, this.#rules);
     const isStream = path === "/v3/lease/keepalive";
     try {
       if (isStream) return this.#keepAlive(path, text);
@@ -207,6 +210,8 @@ class Replay {
     } catch (error) {
       // A stream has begun before it is read from: what is wrong then is of an unknown kind.
       if (error instanceof JsonProblem) {
+        // The newer gateway only logs it, and ends the stream.
+        if (isStream && this.#gateway === 2) return { status: 200, stream: [] };
         const code = isStream ? CODES.Unknown : CODES.InvalidArgument;
         return { status: httpStatus({ code }, this.#gateway), err: { code, message: JSON_TEXT } };
       }
@@ -216,7 +221,7 @@ class Replay {
 
   #shown(path: string, answer: Answer): object {
     if ("error" in answer) return { status: httpStatus(answer.error, this.#gateway), err: answer.error };
-    const method = unaryAt(path, this.#gateway) as UnaryMethod;
+    const method = unaryAt(path, this.#rules) as UnaryMethod;
     return { status: 200, res: this.#names.answer(path, writeMessage(UNARY[method].response, answer.body)) };
   }
 
