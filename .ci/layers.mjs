@@ -10,6 +10,9 @@ import swc from "@swc/core";
 import { cruise } from "dependency-cruiser";
 import { forbidden, MAY, options } from "../.dependency-cruiser.mjs";
 
+/** Texts that the page shows, and no modules of the project. */
+const LISTINGS = /^engine\/labs\/locks\/[^/]+\/listings\//;
+
 // The cruiser asks swc to read TypeScript and says nothing of TSX, at which swc stops.
 const { parseFileSync } = swc;
 Object.assign(swc, {
@@ -26,6 +29,7 @@ export async function checkLayers(root) {
   const problems = parts.flatMap((part) => forgotten(root, part));
   const { output } = await cruise(parts, {
     ...options,
+    exclude: { path: LISTINGS.source },
     baseDir: root,
     ruleSet: { forbidden },
     validate: true,
@@ -58,5 +62,5 @@ function forgotten(root, part) {
 function sourceFiles(root, part) {
   return readdirSync(join(root, part), { recursive: true, encoding: "utf8" })
     .map((name) => `${part}/${name.replaceAll("\\", "/")}`)
-    .filter((name) => /\.tsx?$/.test(name) && !name.endsWith(".d.ts"));
+    .filter((name) => /\.tsx?$/.test(name) && !name.endsWith(".d.ts") && !LISTINGS.test(name));
 }

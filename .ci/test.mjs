@@ -60,6 +60,8 @@ const runners = [
   ["campaign: etcd", () => campaign(ETCD_SEEDS, ["--system", "etcd"])],
   ["campaign: lock labs", () => campaign(LAB_SEEDS, ["--labs"])],
   ["mutants", mutants],
+  ["listings", () => listings([])],
+  ["listings with planted mistakes", () => listings(["--planted"])],
   ["end-to-end tests", endToEnd],
 ];
 
@@ -181,6 +183,16 @@ async function mutants() {
   const { code, output } = await runPackage(TOOLS.tsx, ["engine/cli/main.ts", "mutants", ...more], { output: "both" });
   const [, caught = 0, living = 0] = /(\d+) caught, (\d+) not/.exec(output) ?? [];
   return counted(code, Number(caught), Number(living));
+}
+
+/**
+ * @param {readonly string[]} options
+ * @returns {Promise<Sum>}
+ */
+async function listings(options) {
+  const { code, output } = await runPackage(TOOLS.tsx, [".ci/listings.mjs", ...options], { output: "both" });
+  const [, passed = 0, failed = 0] = /(\d+) passed, (\d+) failed\s*$/.exec(output) ?? [];
+  return counted(code, Number(passed), Number(failed));
 }
 
 /** @returns {Promise<Sum>} */

@@ -1,0 +1,108 @@
+/**
+ * `npm run listings`: compiles every variant of every listing against the real libraries (docs/listings.md). Words choose
+ * languages. `--planted` puts a mistake into each listing first, and passes those that the compiler then refuses.
+ */
+import { createHash } from "node:crypto";
+import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { dirname, join, relative } from "node:path";
+import { argv } from "node:process";
+import { FILE_NAMES, sourceOf, variantsIn } from "../engine/labs/listings/listings.ts";
+import { COMPILERS } from "./listings/compilers.mjs";
+import { giveUp, ROOT, say } from "./programs.mjs";
+
+/** @typedef {import("./listings/compilers.mjs").Compiler} Compiler */
+
+const LOCKS = join(ROOT, "engine/labs/locks");
+const PINS = join(ROOT, ".ci/listings");
+const CACHE = join(ROOT, ".tmp/listings");
+
+const planted = argv.includes("--planted");
+const files = readListings();
+const total = { passed: 0, failed: 0 };
+for (const compiler of chosen(argv.slice(2).filter((word) => word !== "--planted"))) {
+  const missing = await compiler.missing();
+  if (missing !== null) {
+    say(`skipped: the listings in ${compiler.name} need ${missing}`);
+    continue;
+  }
+  const began = Date.now();
+  const { passed, failed } = await check(compiler);
+  const seconds = ((Date.now() - began) / 1_000).toFixed(1);
+  say(`${compiler.name}: ${passed} of ${passed + failed} ${planted ? "refused" : "compiled"} (${seconds} s)`);
+  total.passed += passed;
+  total.failed += failed;
+}
+say(`${total.passed} passed, ${total.failed} failed`);
+process.exitCode = total.failed > 0 ? 1 : 0;
+
+/** @param {readonly string[]} words */
+function chosen(words) {
+  const names = COMPILERS.map(({ name }) => name.toLowerCase());
+  const named = words.map(
+    (word) =>
+      COMPILERS[names.indexOf(word.toLowerCase())] ??
+      giveUp(`No language is called ${word}. There are: ${names.join(", ")}.`),
+  );
+  return named.length > 0 ? named : COMPILERS;
+}
+
+/** @returns {import("../engine/labs/listings/listings.ts").ListingFiles} */
+function readListings() {
+  const paths = readdirSync(LOCKS, { recursive: true, encoding: "utf8" })
+    .map((path) => path.replaceAll("\\", "/"))
+    .filter((path) => /^[^/]+\/listings\//.test(path) && statSync(join(LOCKS, path)).isFile());
+  return Object.fromEntries(paths.map((path) => [path, readFileSync(join(LOCKS, path), "utf8")]));
+}
+
+/** @param {Compiler} compiler */
+async function check(compiler) {
+  const folder = join(await fetchLibraries(compiler), planted ? "planted" : "locks");
+  const paths = writeSources(compiler, folder);
+  const { code, output } = await compiler.compile(folder, paths);
+  const refused = code === 0 ? [] : paths.filter((path) => output.replaceAll("\\", "/").includes(path));
+  const broken = code !== 0 && refused.length === 0;
+  if (broken || (code !== 0 && !planted)) say(`In ${relative(ROOT, folder)}:\n${output}`);
+  const failed = paths.filter((path) => broken || refused.includes(path) !== planted);
+  for (const path of failed) say(`FAILED ${path}`);
+  return { passed: paths.length - failed.length, failed: failed.length };
+}
+
+/**
+ * Fetches again only when the pins have changed.
+ *
+ * @param {Compiler} compiler
+ * @returns {Promise<string>} the folder that has them
+ */
+async function fetchLibraries({ name, pins, fetch }) {
+  const folder = join(CACHE, name.toLowerCase());
+  const stamp = join(folder, "fetched");
+  const pinned = Buffer.concat(pins.map((pin) => readFileSync(join(PINS, pin))));
+  const hash = createHash("sha256").update(pinned).digest("hex");
+  if (existsSync(stamp) && readFileSync(stamp, "utf8") === hash) return folder;
+  rmSync(folder, { recursive: true, force: true });
+  mkdirSync(folder, { recursive: true });
+  for (const pin of pins) cpSync(join(PINS, pin), join(folder, pin));
+  const ended = await fetch?.(folder);
+  if (ended !== undefined && ended.code !== 0) giveUp(`The libraries for ${name} can't be fetched:\n${ended.output}`);
+  writeFileSync(stamp, hash);
+  return folder;
+}
+
+/**
+ * Each variant as a whole file, also those that are diffs.
+ *
+ * @param {Compiler} compiler
+ * @param {string} folder
+ * @returns {readonly string[]} their paths in it
+ */
+function writeSources({ language, plant }, folder) {
+  rmSync(folder, { recursive: true, force: true });
+  const variants = [...variantsIn(files).values()];
+  const byPath = new Map(variants.map((each) => [`${each.folder}/${each.variant}/${FILE_NAMES[language]}`, each]));
+  for (const [path, variant] of byPath) {
+    const source = sourceOf(files, variant, language);
+    mkdirSync(dirname(join(folder, path)), { recursive: true });
+    writeFileSync(join(folder, path), planted ? plant(source) : source);
+  }
+  return [...byPath.keys()];
+}

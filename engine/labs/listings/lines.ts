@@ -1,0 +1,41 @@
+/**
+ * What the page shows of a listing's file. A mark is a comment that begins with `@`: at the end of a line it names the
+ * line's steps and `!notes`; `[show]` and `[hide]`, each on a line of its own, keep imports and frame off the page.
+ *
+ * @see docs/listings.md
+ */
+export interface MarkedLine {
+  readonly text: string;
+  /** None for a comment or a brace. */
+  readonly steps: readonly string[];
+  /** What is wrong with the line, or was mended in it: the page has a sentence for each, `lab.note.<name>`. */
+  readonly notes: readonly string[];
+}
+
+/** Formatters put a blank after `//`, so one may stand there. */
+const MARK = /(?:^|\s)(?:\/\/|#) ?@ (.*)$/u;
+
+/** A file without `[show]` is shown from its first line. A part loses as much indentation as its `[show]` has. */
+export function shownLines(source: string): readonly MarkedLine[] {
+  const lines = source.trimEnd().split("\n");
+  const shown: MarkedLine[] = [];
+  let margin = lines.some((line) => marksOf(line).includes("[show]")) ? null : 0;
+  for (const line of lines) {
+    const marks = marksOf(line);
+    if (marks.includes("[show]")) margin = indentOf(line);
+    else if (marks.includes("[hide]")) margin = null;
+    else if (margin !== null) shown.push(marked(line.slice(Math.min(margin, indentOf(line))), marks));
+  }
+  return shown;
+}
+
+function marked(line: string, marks: readonly string[]): MarkedLine {
+  return {
+    text: line.replace(MARK, "").trimEnd(),
+    steps: marks.filter((mark) => !mark.startsWith("!")),
+    notes: marks.filter((mark) => mark.startsWith("!")).map((mark) => mark.slice(1)),
+  };
+}
+
+const marksOf = (line: string): readonly string[] => MARK.exec(line)?.[1]?.match(/\S+/gu) ?? [];
+const indentOf = (line: string): number => line.length - line.trimStart().length;

@@ -1,0 +1,78 @@
+/**
+ * The listings of the lock programs, made of the files under `locks/NAME/listings/`. Whoever asks brings the files: the
+ * page has them from its bundler, the compilers from the disk, and a worker never has them.
+ *
+ * @see docs/listings.md
+ */
+import { applyDiff, parseDiff } from "./diff.ts";
+import { type MarkedLine, shownLines } from "./lines.ts";
+
+export const LANGUAGES = ["pseudo", "go", "java", "typescript", "cli"] as const;
+export type ListingLanguage = (typeof LANGUAGES)[number];
+
+export const FILE_NAMES: Readonly<Record<ListingLanguage, string>> = {
+  pseudo: "listing.txt",
+  go: "listing.go",
+  java: "Listing.java",
+  typescript: "listing.ts",
+  cli: "listing.sh",
+};
+
+/** Texts by their paths. */
+export type ListingFiles = Readonly<Record<string, string>>;
+
+export interface ListingLine extends MarkedLine {
+  /** The variant that this one is compared with has no such line. */
+  readonly differs: boolean;
+}
+
+/** An entry of a `programs.json`. */
+interface Entry {
+  readonly variant: string;
+  readonly against?: string;
+}
+
+export interface Variant extends Entry {
+  /** The path of its `listings`. */
+  readonly folder: string;
+}
+
+const INDEX = "/programs.json";
+
+/** By the program's id. */
+export function variantsIn(files: ListingFiles): ReadonlyMap<string, Variant> {
+  const variants = new Map<string, Variant>();
+  for (const [path, text] of Object.entries(files)) {
+    if (!path.endsWith(INDEX)) continue;
+    for (const [program, entry] of Object.entries(JSON.parse(text) as Record<string, Entry>)) {
+      if (variants.has(program)) throw new Error(`${path}: another folder has ${program} too`);
+      variants.set(program, { ...entry, folder: path.slice(0, -INDEX.length) });
+    }
+  }
+  return variants;
+}
+
+/** The whole file: the variant's own, or what its diff makes of another variant's. */
+export function sourceOf(files: ListingFiles, { folder, variant }: Variant, language: ListingLanguage): string {
+  const name = FILE_NAMES[language];
+  const read = (path: string) => files[`${folder}/${path}`]?.replaceAll("\r\n", "\n");
+  function resolve(wanted: string, passed: readonly string[]): string {
+    const own = read(`${wanted}/${name}`);
+    if (own !== undefined) return own;
+    const path = `${folder}/${wanted}.diff`;
+    if (passed.includes(wanted)) throw new Error(`${path} rests on itself`);
+    const diff = parseDiff(read(`${wanted}.diff`) ?? "").find(({ from }) => from.endsWith(`/${name}`));
+    if (diff === undefined) throw new Error(`${folder} has neither ${wanted}/${name} nor a ${wanted}.diff for it`);
+    return applyDiff(resolve(diff.from.slice(0, -name.length - 1), [...passed, wanted]), diff, path);
+  }
+  return resolve(variant, []);
+}
+
+/** Empty when the program has none. */
+export function listingIn(files: ListingFiles, program: string, language: ListingLanguage): readonly ListingLine[] {
+  const found = variantsIn(files).get(program);
+  if (found === undefined) return [];
+  const linesOf = (variant: string) => shownLines(sourceOf(files, { ...found, variant }, language));
+  const known = new Set(["", ...linesOf(found.against ?? found.variant).map(({ text }) => text.trim())]);
+  return linesOf(found.variant).map((line) => ({ ...line, differs: !known.has(line.text.trim()) }));
+}
