@@ -1,7 +1,8 @@
 /** What a lab may be made of. */
 import { describe, expect, it } from "vitest";
 import { SECOND } from "../base/units.ts";
-import { checkLab, type LabConfig, paramsOf, PROGRAM_IDS } from "./config.ts";
+import { SPEAKS_TO } from "./catalog.ts";
+import { checkLab, type LabConfig, paramsOf } from "./config.ts";
 import { LAB_STORIES } from "./stories/index.ts";
 import { PROGRAMS } from "./systems.ts";
 
@@ -9,7 +10,7 @@ const LAB = (LAB_STORIES[0] as { readonly lab: LabConfig }).lab;
 
 describe("a lab's config", () => {
   it("knows the ids of all programs, and no other", () => {
-    expect([...PROGRAM_IDS].toSorted()).toEqual(Object.keys(PROGRAMS).toSorted());
+    expect([...SPEAKS_TO.keys()].toSorted()).toEqual(Object.keys(PROGRAMS).toSorted());
   });
   it.each(LAB_STORIES.map(({ id, lab }) => [id, lab] as const))("of story %s is allowed", (_id, lab) => {
     expect(checkLab(lab)).toBeNull();

@@ -1,30 +1,12 @@
 /** What a lab starts from: which system and program, who takes part, and the figures; each has a range. */
-import { MS, type Micros, SECOND } from "../base/units.ts";
-import { type ProcessId, processIds } from "../sim/command.ts";
-import type { LockParams } from "./program.ts";
+import { type Micros, MS, SECOND } from "../base/units.ts";
 import type { Release } from "../etcd/releases.ts";
+import { type ProcessId, processIds } from "../sim/command.ts";
+import { familyOf, type LabSystem, SPEAKS_TO } from "./catalog.ts";
+import type { LockParams } from "./program.ts";
 
-export const LAB_SYSTEMS = [
-  "etcd-fair",
-  "etcd-txn",
-  "etcd-mutex",
-  "etcd-election",
-  "etcd-uses",
-  "zookeeper",
-  "redis-timestamp",
-  "redis-token",
-  "redlock",
-  "optimistic",
-] as const;
-export type LabSystem = (typeof LAB_SYSTEMS)[number];
-
-export type Family = "etcd" | "zookeeper" | "redis";
-
-/** Whose servers a system, or a program, speaks to: its name says so. */
-export function familyOf(name: string): Family {
-  if (name.startsWith("zookeeper")) return "zookeeper";
-  return name.startsWith("red") ? "redis" : "etcd";
-}
+export { familyOf, LAB_SYSTEMS, LAB_VARIANTS, type LabSystem } from "./catalog.ts";
+export type { Family } from "./lock.ts";
 
 export interface LabClientSpec {
   /** From the start of the story. */
@@ -66,27 +48,8 @@ export interface LabSetup {
   readonly sequenceFrom?: number;
 }
 
-/** The variants of each system; those of programs of another kind are named in full (`LabClientSpec.program`). */
-export const LAB_VARIANTS: Readonly<Record<LabSystem, readonly string[]>> = {
-  "etcd-fair": ["published", "mended", "guarded", "herd", "published-noting", "mended-noting"],
-  "etcd-txn": ["published", "retry", "watch"],
-  "etcd-mutex": ["3.4", "3.5", "service"],
-  "etcd-election": ["published", "mended", "observer"],
-  "etcd-uses": ["published", "mended", "follower", "publisher"],
-  zookeeper: ["published", "mended", "herd", "no-rewatch", "by-text", "takes-found", "asks-owner"],
-  "redis-timestamp": ["published", "mended", "if-live", "observer"],
-  "redis-token": ["published", "counted"],
-  redlock: ["published"],
-  optimistic: ["published"],
-};
-
-/** All programs by their ids (labs/systems.ts has them). */
-export const PROGRAM_IDS: ReadonlySet<string> = new Set([
-  ...LAB_SYSTEMS.flatMap((system) => LAB_VARIANTS[system].map((variant) => `${system}-${variant}`)),
-  "etcd-by-hand",
-  "redis-by-hand",
-  "zookeeper-by-hand",
-]);
+/** The world's calendar at its start; lock values of Redis are of it. */
+export const WALL_AT_START: Micros = 1_800_000_000_000_000;
 
 export const LAB_CLIENTS_MAX = 50;
 export const LAB_WRITES_MAX = 50;
@@ -133,7 +96,7 @@ export function checkLab(lab: LabConfig): OutOfRange | NoProgram | null {
   const { clients, servers, params, stepTime, warmUp } = lab;
   const unknown = clients
     .map((_, i) => programOf(lab, i))
-    .find((program) => !PROGRAM_IDS.has(program) || familyOf(program) !== familyOf(lab.system));
+    .find((program) => SPEAKS_TO.get(program) !== familyOf(lab.system));
   if (unknown !== undefined) return { field: "program", program: unknown };
   const figures: (readonly [string, number, number, number])[] = [
     ["clients", clients.length, 1, LAB_CLIENTS_MAX],

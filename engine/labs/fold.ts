@@ -5,10 +5,9 @@
  * Its state is plain data. With fifty clients most events concern one of them: the two maps are changed in place.
  */
 import type { Micros } from "../base/units.ts";
-import type { ProcessId } from "../sim/command.ts";
 import type { RedisEvent } from "../redis/events.ts";
+import type { ProcessId } from "../sim/command.ts";
 import type { TraceEvent, WorldEvent } from "../sim/events.ts";
-import type { Liveness } from "../trace/liveness.ts";
 import {
   type Hold,
   HOLDS_SHOWN,
@@ -24,10 +23,12 @@ import {
   type ThreadView,
   WRITES_SHOWN,
 } from "../trace/lab-view.ts";
+import type { Liveness } from "../trace/liveness.ts";
+import { isLock } from "./catalog.ts";
 import { clientIds, type LabConfig, lockOf, programOf, RESOURCE, serverIds } from "./config.ts";
 import type { LabEvent, ResourceEvent } from "./events.ts";
 import { isSmaller } from "./resource.ts";
-import { isLock, truthOf } from "./systems.ts";
+import { truthOf } from "./systems.ts";
 import type { Place, Truth } from "./truth.ts";
 
 /**

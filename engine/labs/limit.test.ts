@@ -1,11 +1,11 @@
 /** Whoever waits for a lock waits no longer than it was told to, whatever its program, and leaves nothing behind. */
 import { describe, expect, it } from "vitest";
 import { SECOND } from "../base/units.ts";
+import { isLock } from "./catalog.ts";
 import { LAB_SYSTEMS, LAB_VARIANTS } from "./config.ts";
 import { listingOf } from "./source/index.ts";
 import { A, at, B, C, labOf, SERVERS, who } from "./stories/parts.ts";
 import { type LabStory, tellStory } from "./story.ts";
-import { isLock } from "./systems.ts";
 import { LAB_KIT } from "./world.ts";
 
 const WAITS = ["not-started", "acquiring", "waiting"];

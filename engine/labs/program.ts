@@ -8,8 +8,8 @@
  *
  * Several threads (the main one, a heartbeat) share the locals.
  */
-import type { Micros } from "../base/units.ts";
 import type { Rng } from "../base/rng.ts";
+import type { Micros } from "../base/units.ts";
 import type { ProcessId } from "../sim/command.ts";
 import type { LabState } from "./events.ts";
 
@@ -111,13 +111,10 @@ export interface Program<L extends CommonLocals, Request> {
    * at. Left out: it waits for no lock, or looks at the clock itself.
    */
   readonly gaveUp?: Label;
+  /** How its system's client library is set up, where that is not as it comes. */
+  readonly library?: object;
   /** What it knows, by names of its own, in the order in which it learns them. */
   readonly knows: (locals: L) => Readonly<Record<string, string | null>>;
-}
-
-/** Steps that only some variants of a program have. */
-export function stepsIf<S>(has: boolean, steps: Readonly<Record<Label, S>>): Readonly<Record<Label, S>> {
-  return has ? steps : {};
 }
 
 export type AnyProgram = Program<CommonLocals, object>;

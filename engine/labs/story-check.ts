@@ -6,7 +6,7 @@ import { type Micros, MS, SECOND } from "../base/units.ts";
 import type { ProcessId } from "../sim/command.ts";
 import { clientIds, figure, type LabConfig, programOf, RESOURCE, serverIds } from "./config.ts";
 import type { Expectation } from "./expectation.ts";
-import type { LabStory, StoryStep, When } from "./story.ts";
+import type { LabStory, StoryStep, When } from "./story-data.ts";
 import { programNamed } from "./systems.ts";
 import { SENTINEL } from "./world.ts";
 

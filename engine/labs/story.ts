@@ -1,49 +1,17 @@
-/**
- * A lock story: a lab, what is done to it and when, and what must come of it. Plain data: it is told in the page, in the
- * tests and from a link. Its words are under `labstory.<id>`.
- *
- * Instants are virtual seconds of the story.
- */
+/** Tells a lock story, and judges what came of it. Whoever writes one imports its types from here. */
 import { assert } from "../base/assert.ts";
 import { type Micros, SECOND } from "../base/units.ts";
-import type { Command, MessageId, ProcessId, Recorded } from "../sim/command.ts";
+import type { Command, MessageId, Recorded } from "../sim/command.ts";
 import type { TraceEvent } from "../sim/events.ts";
 import type { LabView } from "../trace/lab-view.ts";
-import type { LabConfig } from "./config.ts";
-import { type Expectation, judge } from "./expectation.ts";
+import { judge } from "./expectation.ts";
 import { LabRun, type MessageMatch } from "./lab-run.ts";
 import { checkStory } from "./story-check.ts";
+import type { Deed, LabStory } from "./story-data.ts";
 import { StoryFacts } from "./story-facts.ts";
 import type { LabKit } from "./world.ts";
 
-/** When something is done: at an instant, or when something has come to pass. */
-export type When =
-  | { readonly at: number }
-  /** The client's thread is about to run this step, for the first time from `from` on. */
-  | { readonly step: string; readonly client: ProcessId; readonly from: number };
-
-export type Deed =
-  | { readonly do: "command"; readonly command: Command }
-  /** To whoever leads then. */
-  | { readonly do: "to-leader"; readonly type: "crash" | "pause" | "resume" }
-  | { readonly do: "leader-clock"; readonly driftPpm: number; readonly jumpUs: Micros }
-  /** The next message of a client in these words, or the next answer to one, is lost, or kept until an instant. */
-  | { readonly do: "lose"; readonly message: MessageMatch }
-  | { readonly do: "keep"; readonly message: MessageMatch; readonly until: number };
-
-export interface StoryStep {
-  readonly when: When;
-  readonly deed: Deed;
-}
-
-export interface LabStory {
-  readonly id: string;
-  readonly lab: LabConfig;
-  readonly seed: number;
-  readonly steps: readonly StoryStep[];
-  readonly endsAt: number;
-  readonly expect: readonly Expectation[];
-}
+export type { Deed, LabStory, StoryStep, When } from "./story-data.ts";
 
 export interface Told {
   readonly view: LabView;

@@ -1,27 +1,28 @@
 /** From a lab's config to its world: servers, clients and the resource, and how each is built. */
-import { MS, type Micros } from "../base/units.ts";
+import { type Micros, MS } from "../base/units.ts";
 import {
+  AUTH_TOKEN_TTL,
   DEFAULT_QUOTA_BYTES,
   type EtcdMemberConfig,
   memberOf,
-  AUTH_TOKEN_TTL,
   PROGRESS_EVERY,
 } from "../etcd/member/config.ts";
 import { EtcdMember } from "../etcd/member/member.ts";
+import { NEWEST } from "../etcd/releases.ts";
 import type { NodeId } from "../raft/types.ts";
 import { buildRedis, type RedisSpec } from "../redis/build.ts";
 import { Replica, type ReplicaConfig } from "../replica/replica.ts";
 import type { ProcessId } from "../sim/command.ts";
 import type { Env, Process, ProcessSpec } from "../sim/process.ts";
 import type { WorldConfig } from "../sim/world.ts";
+import { ZK_ROOT } from "../zookeeper/recipes.ts";
 import { DEFAULT_ZOOKEEPER, type ZooKeeperConfig } from "../zookeeper/server.ts";
 import { ZooKeeperService } from "../zookeeper/service.ts";
+import { lockNamed } from "./catalog.ts";
 import { clientIds, familyOf, type LabConfig, paramsOf, programOf, RESOURCE, serverIds } from "./config.ts";
 import { LabClient, type LabClientConfig } from "./lab-client.ts";
 import { Resource, type ResourceConfig } from "./resource.ts";
-import { ZK_ROOT } from "./programs/zookeeper.ts";
 import { driverOf, programNamed } from "./systems.ts";
-import { NEWEST } from "../etcd/releases.ts";
 
 /** What a lab's world is made of: what a run's kit needs of it. */
 export interface LabKit {
@@ -169,7 +170,7 @@ function redisSpecs(config: LabConfig): readonly ProcessSpec[] {
   const servers = serverIds(config);
   const peers = servers.map((id) => ({ id, host: id as string, port: 6_379 }));
   const primary = servers[0] as ProcessId;
-  const follows = config.system !== "redlock";
+  const follows = lockNamed(config.system).independent !== true;
   const specs = servers.map((id, i): ProcessSpec => {
     const replicaOf = follows && i > 0 ? primary : null;
     const options = config.setup?.durable === true ? DURABLE : [];

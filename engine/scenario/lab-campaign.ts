@@ -3,51 +3,18 @@
  * `check/locks.ts`, and held against what this lab promises. A breach of what is promised is a fault of ours; a breach of
  * what is not is what such a lock is known for, and the shortest story of it is worth keeping.
  */
-import { MS, SECOND } from "../base/units.ts";
 import { type Rng, rngFor } from "../base/rng.ts";
+import { MS, SECOND } from "../base/units.ts";
 import { type LockBreach, LockChecks, type LockRule } from "../check/locks.ts";
-import {
-  clientIds,
-  DEFAULT_PARAMS,
-  familyOf,
-  type LabConfig,
-  type LabSystem,
-  lockOf,
-  serverIds,
-} from "../labs/config.ts";
+import { type Declared, DECLARED } from "../labs/catalog.ts";
+import { clientIds, DEFAULT_PARAMS, type LabConfig, lockOf, serverIds } from "../labs/config.ts";
 import { LabRun } from "../labs/lab-run.ts";
+import type { Between } from "../labs/lock.ts";
 import type { LabStory, StoryStep } from "../labs/story.ts";
 import { LAB_KIT } from "../labs/world.ts";
 import type { Command, ProcessId } from "../sim/command.ts";
 
-interface Kind {
-  readonly system: LabSystem;
-  readonly variant: string;
-  /** Its servers agree on an order, and it takes nothing for its turn that is not. */
-  readonly fifo: boolean;
-  /** Its tokens are of that order: a fence that checks them lets no update be lost. */
-  readonly tokens: boolean;
-  /** It counts its own hold: only a pause or a clock that runs wrong makes two believe. */
-  readonly counts: boolean;
-}
-
-const KINDS: readonly Kind[] = [
-  { system: "etcd-fair", variant: "published", fifo: false, tokens: true, counts: false },
-  { system: "etcd-fair", variant: "mended", fifo: true, tokens: true, counts: true },
-  { system: "etcd-txn", variant: "retry", fifo: true, tokens: true, counts: true },
-  { system: "etcd-txn", variant: "watch", fifo: true, tokens: true, counts: true },
-  { system: "etcd-mutex", variant: "3.4", fifo: false, tokens: true, counts: false },
-  { system: "etcd-mutex", variant: "3.5", fifo: true, tokens: true, counts: false },
-  { system: "zookeeper", variant: "published", fifo: false, tokens: true, counts: false },
-  { system: "zookeeper", variant: "mended", fifo: true, tokens: true, counts: false },
-  { system: "zookeeper", variant: "herd", fifo: true, tokens: true, counts: false },
-  { system: "zookeeper", variant: "asks-owner", fifo: true, tokens: true, counts: false },
-  { system: "redis-timestamp", variant: "published", fifo: false, tokens: false, counts: false },
-  { system: "redis-timestamp", variant: "mended", fifo: false, tokens: false, counts: false },
-  { system: "redis-token", variant: "published", fifo: false, tokens: false, counts: false },
-  { system: "redis-token", variant: "counted", fifo: false, tokens: false, counts: false },
-  { system: "redlock", variant: "published", fifo: false, tokens: false, counts: false },
-];
+const KINDS = DECLARED.filter(({ promises }) => promises !== undefined);
 
 export interface LabSeedResult {
   readonly story: LabStory;
@@ -63,14 +30,14 @@ const ENDS_AT = 40;
 
 export function runLabSeed(seed: number): LabSeedResult {
   const rng = rngFor(seed, "lab-campaign");
-  const kind = KINDS[rng.below(KINDS.length)] as Kind;
+  const kind = KINDS[rng.below(KINDS.length)] as Declared;
   const lab = randomLab(kind, rng);
   const steps = randomFaults(lab, rng);
   const story: LabStory = { id: `seed-${seed}`, lab, seed, steps, endsAt: ENDS_AT, expect: [] };
   const { breaches, events, taken } = judgeLab(story);
-  const promised = promises(kind, lab, taken);
+  const promised = rulesOf(kind, lab, taken);
   const broken = breaches.filter(({ rule }) => promised.has(rule));
-  const name = `${kind.system} ${kind.variant}${lab.fenced ? " fenced" : ""}`;
+  const name = `${kind.lock.id} ${kind.variant}${lab.fenced ? " fenced" : ""}`;
   return { story: { ...story, steps: taken }, kind: name, events, breaches, broken };
 }
 
@@ -111,26 +78,30 @@ export function shorten(story: LabStory, rule: LockRule): LabStory {
   return { ...best, endsAt, steps: best.steps.filter(({ when }) => "at" in when && when.at <= endsAt) };
 }
 
-function promises(kind: Kind, lab: LabConfig, steps: readonly StoryStep[]): ReadonlySet<LockRule> {
+function rulesOf({ promises = [] }: Declared, lab: LabConfig, steps: readonly StoryStep[]): ReadonlySet<LockRule> {
   const promised = new Set<LockRule>();
-  if (kind.tokens && lab.fenced) promised.add("lost-update");
-  if (kind.fifo) promised.add("fairness");
+  if (promises.includes("fencing") && lab.fenced) promised.add("lost-update");
+  if (promises.includes("fairness")) promised.add("fairness");
   const isTroubled = steps.some(
     ({ deed }) => deed.do === "command" && (deed.command.type === "pause" || deed.command.type === "clock"),
   );
-  if (kind.counts && lab.params.ownDeadline && !isTroubled) promised.add("exclusion");
+  if (promises.includes("exclusion") && lab.params.ownDeadline && !isTroubled) promised.add("exclusion");
   return promised;
 }
 
-function randomLab({ system, variant, counts }: Kind, rng: Rng): LabConfig {
-  const family = familyOf(system);
-  const ttl = family === "zookeeper" ? 4 * SECOND : rng.between(2, 6) * SECOND;
+function draw([min, max]: Between, rng: Rng): number {
+  return min === max ? min : rng.between(min, max);
+}
+
+function randomLab({ lock, variant, params, promises = [], campaign }: Declared, rng: Rng): LabConfig {
+  const counts = promises.includes("exclusion");
+  const ttl = draw(lock.campaign?.ttlSeconds ?? [2, 6], rng) * SECOND;
   const clients = Array.from({ length: rng.between(2, 4) }, () => ({ startAt: rng.below(3 * SECOND) }));
   return {
-    system,
+    system: lock.id,
     variant,
     lock: "lock",
-    servers: system === "redlock" ? 5 : family === "redis" ? rng.between(1, 3) : 3,
+    servers: draw(lock.campaign?.servers ?? [lock.servers, lock.servers], rng),
     fenced: rng.below(2) === 0,
     params: {
       ...DEFAULT_PARAMS,
@@ -138,12 +109,11 @@ function randomLab({ system, variant, counts }: Kind, rng: Rng): LabConfig {
       ttl,
       work: rng.between(1, 12) * SECOND,
       writes: [0, 500 * MS, 2 * SECOND, 5 * SECOND, 9 * SECOND],
-      beatFirst: family === "etcd" ? 0 : null,
+      beatFirst: params.beatFirst === null ? null : 0,
       beatEvery: Math.floor(ttl / (counts ? 3 : rng.between(1, 3))),
       retry: 200 * MS,
-      limit: system === "zookeeper" && variant === "published" ? 8 * SECOND : null,
       ownDeadline: counts,
-      servers: 5,
+      ...campaign,
     },
     clients,
     stepTime: 100,

@@ -6,6 +6,9 @@
  */
 import { nameOf, parentOf } from "./path.ts";
 
+/** Where the labs keep their locks. */
+export const ZK_ROOT = "/locks";
+
 export interface LockNode {
   /** Without its parent's path. */
   readonly name: string;

@@ -3,11 +3,11 @@ import { SECOND } from "../../base/units.ts";
 import { prefixEnd } from "../../etcd/api/bytes.ts";
 import { NO_LEASE } from "../../etcd/api/ids.ts";
 import type { LabClientSpec, LabConfig } from "../config.ts";
-import { LAST_REVISION } from "../programs/by-hand.ts";
+import { LAST_REVISION } from "../locks/by-hand/programs.ts";
 import type { LabStory } from "../story.ts";
 import { call, hand, LEASE, LOCK } from "./hand.ts";
-import { serviceLab as service } from "./service.ts";
 import { A, at, B, C, D, doing, E, fairLab, LEADER_IS_N1, LONG, N1, N2, N3, seconds, who } from "./parts.ts";
+import { serviceLab as service } from "./service.ts";
 
 const PREFIX = "/lock/mylock/";
 const READ = { key: PREFIX, rangeEnd: prefixEnd(PREFIX) };

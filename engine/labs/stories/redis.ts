@@ -1,11 +1,9 @@
 /** Stories of locks in Redis (scenarios 3, 4, 13, 14, 15). */
 import { MS, SECOND } from "../../base/units.ts";
 import type { ProcessId } from "../../sim/command.ts";
-import type { LabClientSpec, LabConfig } from "../config.ts";
+import { type LabClientSpec, type LabConfig, WALL_AT_START } from "../config.ts";
 import type { HandOrder } from "../program.ts";
-import type { LabStory } from "../story.ts";
-import type { StoryStep } from "../story.ts";
-import { WALL_AT_START } from "../systems.ts";
+import type { LabStory, StoryStep } from "../story.ts";
 import { A, at, B, before, C, doing, labOf, LONG, N1, N2, N3, seconds, WARM_UP, who } from "./parts.ts";
 
 /** The calendar at the start of a story, in milliseconds. */

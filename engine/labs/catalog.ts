@@ -1,0 +1,70 @@
+/** Which locks and programs there are, by what their folders declare. */
+import { present } from "../base/assert.ts";
+import { FOUND } from "./generated/lock.ts";
+import type { Family, LabField, Lock, Variant } from "./lock.ts";
+import { TERMINALS } from "./locks/by-hand/terminals.ts";
+import type { LockParams } from "./program.ts";
+
+/** The id of a lock. Links and stories call it a lab's `system`. */
+export type LabSystem = (typeof FOUND)[keyof typeof FOUND]["id"];
+
+/** A program as it is declared: what its variant does not say, its lock does. */
+export interface Declared extends Variant {
+  readonly id: string;
+  readonly lock: Lock & { readonly id: LabSystem };
+  readonly variant: string;
+  readonly fields: readonly LabField[];
+  readonly params: Partial<LockParams>;
+}
+
+const rankOf = ({ rank = Number.MAX_SAFE_INTEGER }: Lock): number => rank;
+const RANKED = Object.entries<Declared["lock"]>(FOUND).toSorted(([, a], [, b]) => rankOf(a) - rankOf(b));
+
+export const DECLARED: readonly Declared[] = RANKED.flatMap(([, lock]) =>
+  Object.entries(lock.variants).map(([variant, own]) => ({
+    ...own,
+    id: `${lock.id}-${variant}`,
+    lock,
+    variant,
+    fields: own.fields ?? lock.fields,
+    params: { ...lock.params, ...own.params },
+  })),
+);
+
+export const LAB_SYSTEMS: readonly LabSystem[] = [...new Set(RANKED.map(([, { id }]) => id))];
+
+export const LAB_VARIANTS = Object.fromEntries<readonly string[]>(
+  LAB_SYSTEMS.map((id) => [id, DECLARED.filter(({ lock }) => lock.id === id).map(({ variant }) => variant)]),
+) as Readonly<Record<LabSystem, readonly string[]>>;
+
+/** Whose servers each program speaks to, by its id. */
+export const SPEAKS_TO: ReadonlyMap<string, Family> = new Map([
+  ...DECLARED.map(({ id, lock }) => [id, lock.system] as const),
+  ...TERMINALS.map(({ id, system }) => [id, system] as const),
+]);
+
+export function lockNamed(id: LabSystem): Lock {
+  return present(FOUND[id], `lock ${id}`);
+}
+
+export function familyOf(id: LabSystem): Family {
+  return lockNamed(id).system;
+}
+
+export function isLock(id: LabSystem): boolean {
+  return lockNamed(id).excludes ?? true;
+}
+
+/** Undefined for a terminal, and for an id that is none. */
+export function declared(program: string): Declared | undefined {
+  return DECLARED.find(({ id }) => id === program);
+}
+
+/** What was found in the locks' folders, by its path, in the order in which the locks are offered. */
+export function inOrder<Found>(found: Readonly<Record<string, Found>>): readonly Found[] {
+  return RANKED.flatMap(([folder]) =>
+    Object.entries(found)
+      .filter(([path]) => path.split("/")[0] === folder)
+      .map(([, one]) => one),
+  );
+}

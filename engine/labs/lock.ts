@@ -1,0 +1,74 @@
+/**
+ * What a folder of `locks/` declares in its `lock.ts`. Plain data that imports no program: the form and the reader of links
+ * need it, and run nothing.
+ */
+import type { LockParams } from "./program.ts";
+
+/** The systems whose servers a lock can be kept on. */
+export const FAMILIES = ["etcd", "zookeeper", "redis"] as const;
+export type Family = (typeof FAMILIES)[number];
+
+/** A control of the Lab's form, named by the parameter that it sets. `renews`: whether `beatFirst` is null. */
+export type LabField =
+  | "ttl"
+  | "work"
+  | "retry"
+  | "renews"
+  | "beatFirst"
+  | "beatEvery"
+  | "limit"
+  | "ownDeadline"
+  | "replicas"
+  | "rounds";
+
+/** What a campaign holds a program to. */
+export type Promised =
+  /** Its servers agree on an order, and it takes nothing for its turn that is not. */
+  | "fairness"
+  /** Its tokens are of that order: a fence that checks them lets no update be lost. */
+  | "fencing"
+  /** It counts its own hold: only a pause or a clock that runs wrong makes two believe. */
+  | "exclusion";
+
+/** One program of a lock. Its id is `<lock>-<variant>`. */
+export interface Variant {
+  /** In place of the lock's. */
+  readonly fields?: readonly LabField[];
+  /** Over the lock's. */
+  readonly params?: Partial<LockParams>;
+  /** Of its servers unless the lab names one; left out: the newest. */
+  readonly release?: string;
+  /** It only looks on: in a new lab the first client runs this other variant. */
+  readonly looksAt?: string;
+  /** Left out: campaigns do not run it. */
+  readonly promises?: readonly Promised[];
+  /** Over what a campaign draws. */
+  readonly campaign?: Partial<LockParams>;
+}
+
+/** Both included. */
+export type Between = readonly [min: number, max: number];
+
+export interface Lock {
+  /** The name of its folder; a folder with the id of another adds its variants to that one. */
+  readonly id: string;
+  readonly system: Family;
+  /** Its place in the page's lists; left out: behind the others. */
+  readonly rank?: number;
+  /** False: nobody holds anything, and many may work at once. */
+  readonly excludes?: boolean;
+  /** Its servers do not replicate each other. */
+  readonly independent?: boolean;
+  /** How many servers a new lab has. */
+  readonly servers: number;
+  /** The figures of a new lab, over `DEFAULT_PARAMS`. */
+  readonly params: Partial<LockParams>;
+  /** What its programs heed; the form shows these and no others. */
+  readonly fields: readonly LabField[];
+  readonly variants: Readonly<Record<string, Variant>>;
+  /** What a campaign draws from. Left out: `servers` servers, 2 to 6 s, and renewals if a new lab has them. */
+  readonly campaign?: { readonly servers?: Between; readonly ttlSeconds?: Between };
+}
+
+/** Stories that tell the same. Those of all locks under one id stand side by side, named `lab.compare.<id>`. */
+export type Comparisons = Readonly<Record<string, readonly string[]>>;

@@ -1,0 +1,50 @@
+/** What is asked by hand has the form of its system's calls, or is refused with the field that has not. */
+import { describe, expect, it } from "vitest";
+import type { ProcessId } from "../../../sim/command.ts";
+import { call, hand } from "../../stories/hand.ts";
+import { fairLab, who } from "../../stories/parts.ts";
+import { tellStory } from "../../story.ts";
+import { LAB_KIT } from "../../world.ts";
+import { orderOf } from "./orders.ts";
+
+describe("an order by hand", () => {
+  it("to etcd is made whole, also inside", () => {
+    const body = {
+      compare: [{ target: "CREATE", key: "a", createRevision: 0 }],
+      success: [{ requestPut: { key: "a", value: "b" } }],
+    };
+    expect(orderOf("etcd", { type: "call", method: "KV/Txn", body })).toMatchObject({
+      body: {
+        compare: [{ target: "CREATE", result: "EQUAL", key: "a", createRevision: 0 }],
+        success: [{ requestPut: { key: "a", value: "b", lease: "0" }, requestRange: null }],
+        failure: [],
+      },
+    });
+  });
+  it.each([
+    ["etcd", { type: "call", method: "KV/Nothing" }, "method"],
+    ["etcd", { type: "call", method: "toString" }, "method"],
+    ["etcd", { type: "call", method: "KV/Put", body: { key: null } }, "body.key"],
+    ["etcd", { type: "call", method: "KV/Put", body: { kay: "a" } }, "body.kay"],
+    ["etcd", { type: "call", method: "KV/Txn", body: { success: [{ requestPut: 7 }] } }, "body.success.0.requestPut"],
+    ["etcd", { type: "call", method: "Lease/LeaseGrant", body: { ttl: 1.5 } }, "body.ttl"],
+    ["etcd", { type: "call", method: "KV/Range", body: { sortTarget: "AGE" } }, "body.sortTarget"],
+    ["zookeeper", { type: "call", call: { call: "dance" } }, "call"],
+    ["zookeeper", { type: "call", call: { call: "create", path: 5, data: "", mode: "EPHEMERAL" } }, "call.path"],
+    ["redis", { args: ["GET", null] }, "args"],
+    ["redis", { args: [] }, "args"],
+  ] as const)("to %s that no library could send, %j, is refused for %s", (family, request, field) => {
+    expect(() => orderOf(family, request)).toThrow(`${field} must be`);
+  });
+  it("that is refused is its client's error, and nobody else's", () => {
+    const lab = fairLab("mended", [hand([call(0, "KV/Put", { key: 5 })]), who(0)]);
+    const { view } = tellStory({ id: "order", lab, seed: 1, steps: [], endsAt: 8, expect: [] }, LAB_KIT);
+    const [one, other] = view.clients;
+    expect(one).toMatchObject({
+      id: "c1" as ProcessId,
+      state: "failed",
+      error: "Error: body.key must be a text of bytes",
+    });
+    expect(other?.state).toBe("done");
+  });
+});

@@ -1,0 +1,44 @@
+/**
+ * etcd's own election (client/v3/concurrency): the mutex's queue, where each key carries its candidate's value. Campaign
+ * is to enter the queue and wait, resign to leave it, observe to follow the oldest key.
+ *
+ * As published a candidate whose session ended while it waited is elected all the same; mended, it reads its own key.
+ */
+import type { ResponseOf } from "../../../etcd/api/methods.ts";
+import { campaignTxn, resignTxn } from "../../../etcd/concurrency/election.ts";
+import { type EtcdRequest, isLeaseGone } from "../../drivers/etcd.ts";
+import { calling, revisionOf } from "../../steps/etcd.ts";
+import { workSteps } from "../../steps/work.ts";
+import { rerouted, variantOf } from "../../variant.ts";
+import { GIVE_UP, left, type Mutex, MUTEX, type MutexStep, OPEN_SESSION } from "../etcd-mutex/mutex.ts";
+import { READS_OWN_KEY } from "../etcd-mutex/own-key.ts";
+
+const CAMPAIGN: MutexStep = {
+  act: (l, { self }) => calling("KV/Txn", campaignTxn(l.params.lock, l.lease, self)),
+  then: (_l, got) => {
+    if (isLeaseGone(got)) return { to: "expired", set: { error: "requested lease not found" } };
+    if (got.type !== "answer") return { to: "campaign" };
+    const { succeeded, responses, header } = got.body as ResponseOf<"KV/Txn">;
+    const own = responses[0]?.responseRange?.kvs[0]?.createRevision ?? 0;
+    return { to: "read-before", set: { revision: succeeded ? revisionOf(header) : own, state: "waiting" } };
+  },
+};
+
+const RESIGN: MutexStep = {
+  act: ({ key, revision, lease }) => calling("KV/Txn", resignTxn({ key, revision, lease })),
+  then: left,
+};
+
+export const PUBLISHED = variantOf(MUTEX, {
+  id: "etcd-election-published",
+  without: ["txn", "unlock"],
+  steps: {
+    session: rerouted(OPEN_SESSION, "txn", "campaign"),
+    campaign: CAMPAIGN,
+    "give-up": rerouted(GIVE_UP, "unlock", "resign"),
+    ...workSteps<Mutex, EtcdRequest>({ done: "resign", lost: "expired" }),
+    resign: RESIGN,
+  },
+});
+
+export const MENDED = variantOf(PUBLISHED, { id: "etcd-election-mended", steps: READS_OWN_KEY });

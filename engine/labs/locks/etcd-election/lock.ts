@@ -1,0 +1,17 @@
+/** The election of etcd's Go client. */
+import { SECOND } from "../../../base/units.ts";
+import type { Lock } from "../../lock.ts";
+
+export const LOCK = {
+  id: "etcd-election",
+  system: "etcd",
+  rank: 40,
+  servers: 3,
+  params: { lock: "leader", ttl: 60 * SECOND, beatFirst: 0, beatEvery: 20 * SECOND },
+  fields: ["ttl", "work", "renews", "beatEvery", "limit", "ownDeadline"],
+  variants: {
+    published: {},
+    mended: {},
+    observer: { fields: [], looksAt: "mended" },
+  },
+} as const satisfies Lock;

@@ -1,0 +1,137 @@
+/** What the article's program and the corrected one have in common: their locals, the work, the timer. */
+import { type Bytes, prefixEnd } from "../../../etcd/api/bytes.ts";
+import { type LeaseId, NO_LEASE } from "../../../etcd/api/ids.ts";
+import type { ResponseOf } from "../../../etcd/api/methods.ts";
+import type { EtcdRequest } from "../../drivers/etcd.ts";
+import { type Act, type Got, type Here, hexId, NEW_LOCALS, type Program, type Step, type Turn } from "../../program.ts";
+import { calling, revisionOf } from "../../steps/etcd.ts";
+import { NO_WORK, type WorkLocals, workSteps } from "../../steps/work.ts";
+
+export interface Fair extends WorkLocals {
+  readonly key: Bytes;
+  readonly lease: LeaseId;
+  /** When the renewal, or the grant, that was answered last was sent. */
+  readonly renewed: number;
+  readonly beats: number;
+  readonly startedAt: number;
+  /** Of its own key. */
+  readonly revision: number;
+  readonly readAt: number;
+  readonly before: Bytes | null;
+  readonly watch: number | null;
+  readonly wokenBy: string | null;
+  /** What its last renewal was answered with; null: it never looks. */
+  readonly renewal: string | null;
+  /** What came of its guarded writes. */
+  readonly guard: string | null;
+}
+
+export type FairStep = Step<Fair, EtcdRequest>;
+
+export const COMMON: Program<Fair, EtcdRequest> = {
+  id: "etcd-fair",
+  threads: { main: "begin", heartbeat: "beat-first" },
+  gaveUp: "unwatch-lost",
+  begin: (params, { mono }) => ({
+    ...NEW_LOCALS,
+    ...NO_WORK,
+    params,
+    key: "",
+    lease: NO_LEASE,
+    renewed: mono,
+    beats: 0,
+    startedAt: mono,
+    revision: 0,
+    readAt: 0,
+    before: null,
+    watch: null,
+    wokenBy: null,
+    renewal: null,
+    guard: null,
+  }),
+  knows: (l) => ({
+    lease: l.lease === NO_LEASE ? null : l.lease,
+    key: l.identity,
+    revision: l.revision === 0 ? null : String(l.revision),
+    watches: l.watches,
+    woken: l.wokenBy,
+    renewal: l.renewal,
+  }),
+  steps: {
+    begin: {
+      act: () => ({ do: "decide" }),
+      then: (l, _got, here) => ({
+        to: "grant",
+        set: named(l, here),
+      }),
+    },
+    ...workSteps<Fair, EtcdRequest>({ done: "stop-heartbeat", lost: "lost" }),
+    "stop-heartbeat": {
+      act: () => ({ do: "decide" }),
+      then: () => ({ to: "give-back", set: { state: "releasing" }, stop: ["heartbeat"] }),
+    },
+    // Who held it gives up: whether work that was begun may be done again only the work knows. Who only waited has lost its
+    // place, and takes another, with another lease.
+    lost: {
+      act: () => ({ do: "decide" }),
+      then: ({ state, watch }) => ({
+        to: watch === null ? "give-back" : "unwatch-lost",
+        set: {
+          believes: false,
+          watches: null,
+          state: state === "waiting" || state === "acquiring" ? "acquiring" : "gave-up",
+        },
+        stop: ["heartbeat"],
+      }),
+    },
+
+    "beat-first": {
+      act: (l) => ({ do: "sleep", until: l.startedAt + (l.params.beatFirst ?? 0) }),
+      then: (_l, _got, here) => ({ to: "beat", set: { beats: here.mono } }),
+    },
+    "beat-sleep": {
+      act: (l) => ({ do: "sleep", until: l.beats + l.params.beatEvery }),
+      then: (l) => ({ to: "beat", set: { beats: l.beats + l.params.beatEvery } }),
+    },
+  },
+};
+
+function named({ params }: Fair, here: Here): Partial<Fair> {
+  const key = `${params.lock}/${hexId(here)}`;
+  return { state: "acquiring", renewed: here.mono, key, identity: key };
+}
+
+export function granted({ params, renewed }: Fair, body: object): Turn<Fair> {
+  const { id } = body as ResponseOf<"Lease/LeaseGrant">;
+  const deadline = params.ownDeadline ? renewed + params.ttl : null;
+  return { to: "put", set: { lease: id, deadline }, start: params.beatFirst === null ? [] : ["heartbeat"] };
+}
+
+export const putting: FairStep["act"] = ({ key, lease }, { self }) => calling("KV/Put", { key, value: self, lease });
+
+export function queued(body: object): Turn<Fair> {
+  return { to: "read", set: { revision: revisionOf((body as ResponseOf<"KV/Put">).header) } };
+}
+
+export function listing(prefix: Bytes, sortTarget: "CREATE" | "MOD"): Act<EtcdRequest> {
+  return calling("KV/Range", { key: prefix, rangeEnd: prefixEnd(prefix), sortTarget, sortOrder: "ASCEND" });
+}
+
+export function watching(watches: string | null, got: Got): Turn<Fair> {
+  return { to: "await", set: { watch: got.type === "watching" ? got.watch : null, watches, state: "waiting" } };
+}
+
+export const awaiting: FairStep["act"] = ({ watch }) => ({ do: "await", watch: watch ?? 0, until: null });
+export const unwatching: FairStep["act"] = ({ watch }) => ({ do: "unwatch", watch: watch ?? 0 });
+
+/** It ends, or queues again if it has only lost its place. */
+export function gaveBack({ state, wokenBy }: Fair, got: Got): Turn<Fair> {
+  if (state === "acquiring") return { to: "begin" };
+  const wasGone = got.type === "answer" && "deleted" in got.body && Number(got.body.deleted) === 0;
+  const set: Partial<Fair> = {
+    ...NEW_LOCALS,
+    state: state === "gave-up" ? state : "done",
+    wokenBy: wasGone ? "deleted nothing" : wokenBy,
+  };
+  return { to: null, set, stop: ["heartbeat"] };
+}

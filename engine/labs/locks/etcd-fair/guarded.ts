@@ -1,0 +1,34 @@
+/** The corrected program, with etcd itself as the resource. */
+import { Compare, PutRequest, RequestOp } from "../../../etcd/api/messages.ts";
+import type { ResponseOf } from "../../../etcd/api/methods.ts";
+import { create } from "../../../etcd/api/proto.ts";
+import { calling } from "../../steps/etcd.ts";
+import { variantOf } from "../../variant.ts";
+import type { FairStep } from "./common.ts";
+import { MENDED } from "./mended.ts";
+
+/** Into the store itself, if its own key is still the one that it made. */
+const GUARDED_WRITE: FairStep = {
+  act: ({ params, key, token, written }, { self }) =>
+    calling("KV/Txn", {
+      compare: [create(Compare, { target: "CREATE", result: "EQUAL", key, createRevision: Number(token) })],
+      success: [
+        create(RequestOp, {
+          requestPut: create(PutRequest, { key: `${params.lock}:guarded`, value: `${self}#${written + 1}` }),
+        }),
+      ],
+      failure: [],
+    }),
+  then: (l, got) => {
+    const succeeded = got.type === "answer" && (got.body as ResponseOf<"KV/Txn">).succeeded;
+    const came = got.type === "answer" ? (succeeded ? "succeeded" : "not succeeded") : "no answer";
+    const set = { written: l.written + 1, guard: l.guard === null ? came : `${l.guard}, ${came}` };
+    return { to: got.type === "answer" && !succeeded ? "lost" : "work", set };
+  },
+};
+
+export const GUARDED = variantOf(MENDED, {
+  id: "etcd-fair-guarded",
+  knows: (l) => ({ ...MENDED.knows(l), guard: l.guard }),
+  steps: { write: GUARDED_WRITE },
+});

@@ -1,0 +1,38 @@
+/** The corrected program with one watch on the whole prefix, kept until its turn: every change wakes everyone. */
+import { prefixEnd } from "../../../etcd/api/bytes.ts";
+import type { Event } from "../../../etcd/api/messages.ts";
+import type { WatchOver } from "../../drivers/etcd.ts";
+import { variantOf } from "../../variant.ts";
+import { awaiting, unwatching, watching } from "./common.ts";
+import { findPlace, MENDED, prefixOf, readingQueue, woken } from "./mended.ts";
+
+export const HERD = variantOf(MENDED, {
+  id: "etcd-fair-herd",
+  steps: {
+    read: {
+      act: readingQueue,
+      then: (l, got, here) => {
+        const turn = findPlace(l, got, here);
+        if (l.watch === null) return turn;
+        if (turn.to === "watch") return { to: "await" };
+        return turn.to === "work" ? { ...turn, to: "unwatch-first" } : turn;
+      },
+    },
+    watch: {
+      act: (l) => {
+        const key = prefixOf(l);
+        const options = { rangeEnd: prefixEnd(key), startRevision: l.revision + 1 };
+        return { do: "watch", request: { type: "watch", key, options } };
+      },
+      then: (_l, got) => watching("*", got),
+    },
+    await: {
+      act: awaiting,
+      then: (l, got) => {
+        const isDelete = got.type === "event" && (got.event as Event | WatchOver).type === "DELETE";
+        return isDelete ? { to: "read", set: { wokenBy: "DELETE" } } : woken(l, got);
+      },
+    },
+    "unwatch-first": { act: unwatching, then: () => ({ to: "work", set: { watch: null } }) },
+  },
+});

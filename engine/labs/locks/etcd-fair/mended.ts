@@ -1,0 +1,86 @@
+/** The fair lock, corrected: a key with a lease under a prefix, in order of creation, and a watch on the one before. */
+import { SECOND } from "../../../base/units.ts";
+import type { Bytes } from "../../../etcd/api/bytes.ts";
+import type { Event } from "../../../etcd/api/messages.ts";
+import type { ResponseOf } from "../../../etcd/api/methods.ts";
+import type { WatchOver } from "../../drivers/etcd.ts";
+import type { Got, Here, Turn } from "../../program.ts";
+import { granting, renewing, revisionOf, revoking } from "../../steps/etcd.ts";
+import { believing } from "../../steps/work.ts";
+import { variantOf } from "../../variant.ts";
+import {
+  awaiting,
+  COMMON,
+  type Fair,
+  type FairStep,
+  gaveBack,
+  granted,
+  listing,
+  putting,
+  queued,
+  unwatching,
+  watching,
+} from "./common.ts";
+
+export const prefixOf = ({ params }: Fair): Bytes => `${params.lock}/`;
+
+export const readingQueue: FairStep["act"] = (l) => listing(prefixOf(l), "CREATE");
+
+export function findPlace(l: Fair, got: Got, here: Here): Turn<Fair> {
+  if (got.type !== "answer") return { to: "read" };
+  const { header, kvs } = got.body as ResponseOf<"KV/Range">;
+  const at = kvs.findIndex(({ key }) => key === l.key);
+  const [before, mine] = [kvs[at - 1], kvs[at]];
+  if (mine === undefined) return { to: "lost" };
+  const readAt = revisionOf(header);
+  if (before !== undefined) return { to: "watch", set: { readAt, before: before.key } };
+  return { to: "work", set: { readAt, ...believing(here, l.params, String(mine.createRevision)) } };
+}
+
+export function woken(_l: Fair, got: Got): Turn<Fair> {
+  if (got.type !== "event") return { to: "await" };
+  const { type } = got.event as Event | WatchOver;
+  return type === "PUT" ? { to: "await" } : { to: "unwatch", set: { watches: null, wokenBy: type } };
+}
+
+export const MENDED = variantOf(COMMON, {
+  id: "etcd-fair-mended",
+  steps: {
+    grant: {
+      act: ({ params }) => granting(params),
+      then: (l, got) => (got.type === "answer" ? granted(l, got.body) : { to: "grant" }),
+    },
+    put: {
+      act: putting,
+      then: (_l, got) =>
+        got.type === "answer"
+          ? queued(got.body)
+          : { to: "give-back", set: { state: "gave-up", wokenBy: "put failed" } },
+    },
+    read: { act: readingQueue, then: findPlace },
+    watch: {
+      act: ({ before, readAt }) => ({
+        do: "watch",
+        request: { type: "watch", key: before ?? "", options: { startRevision: readAt + 1, filters: ["NOPUT"] } },
+      }),
+      then: ({ before }, got) => watching(before, got),
+    },
+    await: { act: awaiting, then: woken },
+    unwatch: { act: unwatching, then: () => ({ to: "read", set: { watch: null } }) },
+    "unwatch-lost": { act: unwatching, then: () => ({ to: "give-back", set: { watch: null, watches: null } }) },
+    "give-back": { act: ({ lease }) => revoking(lease), then: gaveBack },
+    beat: {
+      act: ({ lease }) => renewing(lease),
+      then: (l, got) => {
+        if (got.type !== "answer") return { to: "beat-sleep" };
+        const { ttl } = got.body as ResponseOf<"Lease/LeaseKeepAlive">;
+        const renewal = `TTL ${ttl}`;
+        if (ttl <= 0) return { to: null, set: { renewal, believes: false }, interrupt: { main: "lost" } };
+        return {
+          to: "beat-sleep",
+          set: { renewal, renewed: l.beats, deadline: l.params.ownDeadline ? l.beats + ttl * SECOND : null },
+        };
+      },
+    },
+  },
+});

@@ -1,0 +1,16 @@
+/** The mutex of etcd's Go client, whose session lasts 60 s and is renewed after each third. */
+import { SECOND } from "../../../base/units.ts";
+import type { Lock } from "../../lock.ts";
+
+export const LOCK = {
+  id: "etcd-mutex",
+  system: "etcd",
+  rank: 30,
+  servers: 3,
+  params: { lock: "lock", ttl: 60 * SECOND, beatFirst: 0, beatEvery: 20 * SECOND },
+  fields: ["ttl", "work", "renews", "beatEvery", "limit", "ownDeadline"],
+  variants: {
+    "3.4": { release: "3.4.23", promises: ["fencing"] },
+    "3.5": { promises: ["fairness", "fencing"] },
+  },
+} as const satisfies Lock;

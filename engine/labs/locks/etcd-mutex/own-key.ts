@@ -1,0 +1,18 @@
+/** What 3.5 added: a waiter reads its own key before it believes, since its session may have ended meanwhile. */
+import type { ResponseOf } from "../../../etcd/api/methods.ts";
+import type { Label } from "../../program.ts";
+import { calling } from "../../steps/etcd.ts";
+import { type MutexStep, owns, readBefore } from "./mutex.ts";
+
+export const READS_OWN_KEY: Readonly<Record<Label, MutexStep>> = {
+  "read-before": readBefore(() => ({ to: "read-own" })),
+  "read-own": {
+    act: ({ key }) => calling("KV/Range", { key }),
+    then: (l, got, here) => {
+      if (got.type !== "answer") return { to: "read-own" };
+      const { kvs } = got.body as ResponseOf<"KV/Range">;
+      if (kvs.length === 0) return { to: "expired", set: { error: "mutex: session is expired" } };
+      return owns(l, here);
+    },
+  },
+};

@@ -1,0 +1,105 @@
+/**
+ * etcd's Lock service: the mutex runs inside a server, on the caller's lease; the caller waits for one answer, which names
+ * the key. It is not told whether its lease is still good.
+ */
+import { leaseHex, type LeaseId, NO_LEASE } from "../../../etcd/api/ids.ts";
+import type { ResponseOf } from "../../../etcd/api/methods.ts";
+import type { EtcdRequest } from "../../drivers/etcd.ts";
+import { anyProgram, NEW_LOCALS, type Program } from "../../program.ts";
+import { beatSleep, calling, granting, renewing, revisionOf, revoking } from "../../steps/etcd.ts";
+import { believing, NO_WORK, type WorkLocals, workSteps } from "../../steps/work.ts";
+
+interface Service extends WorkLocals {
+  readonly lease: LeaseId;
+  readonly key: string;
+  /** Of the answer. */
+  readonly revision: number;
+  readonly beats: number;
+  readonly error: string | null;
+}
+
+const program: Program<Service, EtcdRequest> = {
+  id: "etcd-mutex-service",
+  threads: { main: "grant", heartbeat: "beat" },
+  // The call is cancelled: the server that waits in its name takes the key back.
+  gaveUp: "close",
+  begin: (params, { mono }) => ({
+    ...NEW_LOCALS,
+    ...NO_WORK,
+    params,
+    lease: NO_LEASE,
+    key: "",
+    revision: 0,
+    beats: mono,
+    error: null,
+  }),
+  knows: (l) => ({
+    lease: l.lease === NO_LEASE ? null : leaseHex(l.lease),
+    key: l.key === "" ? null : l.key,
+    revision: l.revision === 0 ? null : String(l.revision),
+    error: l.error,
+  }),
+  steps: {
+    grant: {
+      act: ({ params }) => granting(params),
+      then: (l, got, { mono }) => {
+        if (got.type !== "answer") return { to: "grant" };
+        const { id } = got.body as ResponseOf<"Lease/LeaseGrant">;
+        return {
+          to: "lock",
+          set: { lease: id, identity: `${l.params.lock}/${leaseHex(id)}`, state: "acquiring", beats: mono },
+          start: l.params.beatFirst === null ? [] : ["heartbeat"],
+        };
+      },
+    },
+    lock: {
+      act: ({ params, lease }) => calling("Lock/Lock", { name: params.lock, lease }, null),
+      then: (l, got, here) => {
+        if (got.type !== "answer")
+          return {
+            to: "close",
+            set: { error: got.type === "error" ? got.error : null, state: "gave-up" },
+            stop: ["heartbeat"],
+          };
+        const { key, header } = got.body as ResponseOf<"Lock/Lock">;
+        const revision = revisionOf(header);
+        return { to: "read-token", set: { key, revision, ...believing(here, l.params, null) } };
+      },
+    },
+    /** The answer has no token: the key's create revision is one, if it is still there. */
+    "read-token": {
+      act: ({ key }) => calling("KV/Range", { key }),
+      then: (_l, got) => {
+        const kvs = got.type === "answer" ? (got.body as ResponseOf<"KV/Range">).kvs : [];
+        return { to: "work", set: { token: kvs[0] === undefined ? null : String(kvs[0].createRevision) } };
+      },
+    },
+    ...workSteps<Service, EtcdRequest>({ done: "unlock", lost: "unlock" }),
+    unlock: {
+      act: ({ key }) => calling("Lock/Unlock", { key }),
+      then: () => ({
+        to: "close",
+        set: { state: "releasing", believes: false, identity: null, token: null, deadline: null },
+        stop: ["heartbeat"],
+      }),
+    },
+    close: {
+      act: ({ lease }) => revoking(lease),
+      then: ({ state }) => ({
+        to: null,
+        set: { state: state === "gave-up" ? state : "done", identity: null },
+        stop: ["heartbeat"],
+      }),
+    },
+    beat: {
+      act: ({ lease }) => renewing(lease),
+      then: (_l, got) => {
+        const isGone = got.type === "answer" && (got.body as ResponseOf<"Lease/LeaseKeepAlive">).ttl <= 0;
+        return { to: isGone ? null : "beat-sleep" };
+      },
+    },
+    "beat-sleep": beatSleep(),
+  },
+};
+
+export const PROGRAMS = [anyProgram(program)];

@@ -1,0 +1,20 @@
+/** A lock on etcd by one transaction on one key. */
+import { SECOND } from "../../../base/units.ts";
+import type { Lock } from "../../lock.ts";
+
+export const LOCK = {
+  id: "etcd-txn",
+  system: "etcd",
+  rank: 20,
+  servers: 3,
+  params: { lock: "lock", ttl: 5 * SECOND, beatFirst: 0, beatEvery: 1 * SECOND },
+  fields: ["ttl", "work", "renews", "beatEvery", "limit", "ownDeadline"],
+  variants: {
+    published: {},
+    retry: {
+      fields: ["ttl", "work", "retry", "renews", "beatEvery", "limit", "ownDeadline"],
+      promises: ["fairness", "fencing", "exclusion"],
+    },
+    watch: { promises: ["fairness", "fencing", "exclusion"] },
+  },
+} as const satisfies Lock;

@@ -1,0 +1,133 @@
+/** The transaction lock: whoever creates the key holds. A loser tries again after a while. */
+import { SECOND } from "../../../base/units.ts";
+import { type LeaseId, NO_LEASE } from "../../../etcd/api/ids.ts";
+import { Compare, PutRequest, RangeRequest, RequestOp } from "../../../etcd/api/messages.ts";
+import type { RequestOf, ResponseOf } from "../../../etcd/api/methods.ts";
+import { create } from "../../../etcd/api/proto.ts";
+import { type EtcdRequest, isLeaseGone } from "../../drivers/etcd.ts";
+import { type Got, NEW_LOCALS, type Program, type Step, type Turn } from "../../program.ts";
+import { beatSleep, calling, granting, renewing, revisionOf, revoking } from "../../steps/etcd.ts";
+import { believing, NO_WORK, type WorkLocals, workSteps } from "../../steps/work.ts";
+
+interface Txn extends WorkLocals {
+  readonly lease: LeaseId;
+  readonly renewed: number;
+  readonly beats: number;
+  /** When the library closes its channel of answers: the last answered renewal was sent, and TTL later. */
+  readonly channelUntil: number;
+  readonly readAt: number;
+  readonly holder: string | null;
+  readonly watch: number;
+}
+
+type TxnStep = Step<Txn, EtcdRequest>;
+
+function createOnce(key: string, value: string, lease: LeaseId): RequestOf<"KV/Txn"> {
+  return {
+    compare: [create(Compare, { target: "CREATE", result: "EQUAL", key, createRevision: 0 })],
+    success: [create(RequestOp, { requestPut: create(PutRequest, { key, value, lease }) })],
+    failure: [create(RequestOp, { requestRange: create(RangeRequest, { key }) })],
+  };
+}
+
+export const TRY: TxnStep = {
+  act: ({ params, lease }, { self }) => calling("KV/Txn", createOnce(params.lock, self, lease)),
+  then: (l, got, here) => {
+    // From the start, with another lease.
+    if (isLeaseGone(got)) return { to: "begin", set: { believes: false }, stop: ["heartbeat"] };
+    if (got.type !== "answer") return { to: "txn" };
+    const { succeeded, responses, header } = got.body as ResponseOf<"KV/Txn">;
+    const found = responses[0]?.responseRange?.kvs[0];
+    const revision = revisionOf(header);
+    if (succeeded) return { to: "work", set: { holder: here.self, ...believing(here, l.params, String(revision)) } };
+    // The same lease: an answer that was lost had taken it.
+    if (found?.lease === l.lease) return { to: "work", set: believing(here, l.params, String(found.createRevision)) };
+    return { to: "pause", set: { holder: found?.value ?? null, readAt: revision, state: "waiting" } };
+  },
+};
+
+/** In seconds; null: the renewal was not answered. */
+export function ttlIn(got: Got): number | null {
+  return got.type === "answer" ? (got.body as ResponseOf<"Lease/LeaseKeepAlive">).ttl : null;
+}
+
+export function renewed(l: Txn, got: Got): Turn<Txn> {
+  const ttl = ttlIn(got);
+  if (ttl === null) return { to: "beat-sleep" };
+  // A reader that only prints that the lease is gone, and the work goes on.
+  if (ttl <= 0) return l.params.ownDeadline ? { to: null, interrupt: { main: "lost" } } : { to: null };
+  const channelUntil = l.beats + ttl * SECOND;
+  return { to: "beat-sleep", set: { channelUntil, deadline: l.params.ownDeadline ? channelUntil : null } };
+}
+
+export const RETRY: Program<Txn, EtcdRequest> = {
+  id: "etcd-txn-retry",
+  threads: { main: "begin", heartbeat: "beat" },
+  gaveUp: "lost",
+  begin: (params, { mono }) => ({
+    ...NEW_LOCALS,
+    ...NO_WORK,
+    params,
+    lease: NO_LEASE,
+    renewed: mono,
+    beats: mono,
+    channelUntil: mono + params.ttl,
+    readAt: 0,
+    holder: null,
+    watch: 0,
+  }),
+  knows: (l) => ({ lease: l.lease === NO_LEASE ? null : l.lease, holder: l.holder, token: l.token }),
+  steps: {
+    begin: {
+      act: () => ({ do: "decide" }),
+      then: (_l, _got, { mono }) => ({ to: "grant", set: { state: "acquiring", renewed: mono, beats: mono } }),
+    },
+    grant: {
+      act: ({ params }) => granting(params),
+      then: (l, got) => {
+        if (got.type !== "answer") return { to: "grant" };
+        const { id } = got.body as ResponseOf<"Lease/LeaseGrant">;
+        const deadline = l.params.ownDeadline ? l.renewed + l.params.ttl : null;
+        return {
+          to: "txn",
+          set: { lease: id, identity: id, deadline },
+          start: l.params.beatFirst === null ? [] : ["heartbeat"],
+        };
+      },
+    },
+    txn: TRY,
+    pause: {
+      act: ({ params }, { mono }) => ({ do: "sleep", until: mono + params.retry }),
+      then: () => ({ to: "txn" }),
+    },
+    ...workSteps<Txn, EtcdRequest>({ done: "stop-heartbeat", lost: "lost" }),
+    lost: {
+      act: ({ watch }) => ({ do: "unwatch", watch }),
+      then: () => ({
+        to: "revoke",
+        set: { believes: false, watches: null, state: "gave-up" },
+        stop: ["heartbeat"],
+      }),
+    },
+    "stop-heartbeat": {
+      act: () => ({ do: "decide" }),
+      then: () => ({ to: "revoke", set: { state: "releasing" }, stop: ["heartbeat"] }),
+    },
+    revoke: {
+      act: ({ lease }) => revoking(lease),
+      then: ({ state }) => ({
+        to: null,
+        set: {
+          state: state === "gave-up" ? state : "done",
+          believes: false,
+          identity: null,
+          token: null,
+          deadline: null,
+        },
+        stop: ["heartbeat"],
+      }),
+    },
+    beat: { act: ({ lease }) => renewing(lease), then: renewed },
+    "beat-sleep": beatSleep(),
+  },
+};

@@ -1,0 +1,27 @@
+/** What leases and watches are for besides locks: finding services, and publishing a configuration. */
+import { SECOND } from "../../../base/units.ts";
+import type { Lock } from "../../lock.ts";
+
+const CONFIGURATION = { lock: "/config/web", work: 4 * SECOND, rounds: 5 };
+
+export const LOCK = {
+  id: "etcd-uses",
+  system: "etcd",
+  rank: 50,
+  excludes: false,
+  servers: 3,
+  params: {
+    lock: "/services/web",
+    ttl: 30 * SECOND,
+    beatFirst: 10 * SECOND,
+    beatEvery: 10 * SECOND,
+    work: 60 * SECOND,
+  },
+  fields: ["ttl", "work", "renews", "beatFirst", "beatEvery"],
+  variants: {
+    published: {},
+    mended: {},
+    follower: { fields: [], looksAt: "publisher", params: CONFIGURATION },
+    publisher: { fields: ["work", "rounds"], params: CONFIGURATION },
+  },
+} as const satisfies Lock;

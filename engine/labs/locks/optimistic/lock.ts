@@ -1,0 +1,16 @@
+/** No lock: a counter in etcd that is written only if its version is still the one that was read. */
+import { SECOND } from "../../../base/units.ts";
+import type { Lock } from "../../lock.ts";
+
+export const LOCK = {
+  id: "optimistic",
+  system: "etcd",
+  rank: 100,
+  excludes: false,
+  servers: 3,
+  params: { lock: "counter", work: 1 * SECOND },
+  fields: ["work", "rounds"],
+  variants: {
+    published: {},
+  },
+} as const satisfies Lock;

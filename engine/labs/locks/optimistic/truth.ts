@@ -1,0 +1,4 @@
+/** Nobody holds anything. */
+import { NoTruth, type Truth } from "../../truth.ts";
+
+export const truth = (): Truth => new NoTruth();

@@ -1,0 +1,20 @@
+/** Deletes the key only if its time is not over. For a late owner, that is the time of the next one. */
+import { isTimestampOver } from "../../../redis/recipes.ts";
+import { type RedisRequest, valueOf } from "../../drivers/redis.ts";
+import { workSteps } from "../../steps/work.ts";
+import { variantOf } from "../../variant.ts";
+import { DONE, PUBLISHED, type Timestamp, wallMs } from "./published.ts";
+
+export const IF_LIVE = variantOf(PUBLISHED, {
+  id: "redis-timestamp-if-live",
+  steps: {
+    ...workSteps<Timestamp, RedisRequest>({ done: "look", lost: "look" }),
+    look: {
+      act: ({ params }) => ({ do: "call", request: { args: ["GET", params.lock] } }),
+      then: (_l, got, here) => {
+        const shown = got.type === "answer" ? valueOf(got.body) : null;
+        return shown === null || isTimestampOver(String(shown), wallMs(here)) ? DONE : { to: "release" };
+      },
+    },
+  },
+});

@@ -1,0 +1,19 @@
+/** A lock on Redis by SETNX and a timestamp. */
+import { MS, SECOND } from "../../../base/units.ts";
+import type { Lock } from "../../lock.ts";
+
+export const LOCK = {
+  id: "redis-timestamp",
+  system: "redis",
+  rank: 70,
+  servers: 1,
+  params: { lock: "lock", ttl: 10 * SECOND, beatFirst: null, retry: 200 * MS },
+  fields: ["ttl", "work", "retry", "limit", "ownDeadline"],
+  variants: {
+    published: { promises: [] },
+    mended: { promises: [] },
+    "if-live": {},
+    observer: { fields: ["retry"], looksAt: "mended" },
+  },
+  campaign: { servers: [1, 3] },
+} as const satisfies Lock;

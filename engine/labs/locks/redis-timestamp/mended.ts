@@ -1,0 +1,19 @@
+/** Tries again at once when the key has gone, and deletes only what is still its own. */
+import { RELEASE_SCRIPT } from "../../../redis/recipes.ts";
+import { variantOf } from "../../variant.ts";
+import { DONE, getStep, PUBLISHED } from "./published.ts";
+
+export const MENDED = variantOf(PUBLISHED, {
+  id: "redis-timestamp-mended",
+  without: ["get-nil"],
+  steps: {
+    get: getStep({ to: "stamp" }),
+    release: {
+      act: ({ params, mine }) => ({
+        do: "call",
+        request: { args: ["EVAL", RELEASE_SCRIPT, "1", params.lock, mine ?? ""] },
+      }),
+      then: () => DONE,
+    },
+  },
+});

@@ -1,0 +1,105 @@
+/**
+ * Redis, the old way: the value says until when the lock is held, by its owner's clock, and who finds that past takes
+ * over with GETSET. It is given back with a plain DEL, whoever has it by then.
+ */
+import { MS } from "../../../base/units.ts";
+import { isTimestampOver, wonTakeover } from "../../../redis/recipes.ts";
+import { type RedisRequest, valueOf } from "../../drivers/redis.ts";
+import { type Here, NEW_LOCALS, type Program, type Step, type Turn } from "../../program.ts";
+import { believing, NO_WORK, type WorkLocals, workSteps } from "../../steps/work.ts";
+
+export interface Timestamp extends WorkLocals {
+  readonly startedAt: number;
+  /** What it wrote, or would. */
+  readonly mine: string | null;
+  readonly shown: string | null;
+  readonly tried: number;
+}
+
+export const wallMs = ({ wall }: Here): number => Math.floor(wall / MS);
+
+function stamped({ params }: Timestamp, here: Here): Partial<Timestamp> {
+  const mine = String(wallMs(here) + params.ttl / MS);
+  return { mine, identity: mine, tried: here.mono };
+}
+
+function owns({ params, tried }: Timestamp, here: Here): Turn<Timestamp> {
+  const deadline = params.ownDeadline ? tried + params.ttl : null;
+  return { to: "expire", set: { ...believing(here, params, null), deadline } };
+}
+
+/** Reads until when it is held. @param ifGone where it goes when the key has gone meanwhile */
+export function getStep(ifGone: Turn<Timestamp>): Step<Timestamp, RedisRequest> {
+  return {
+    act: (l) => ({ do: "call", request: { args: ["GET", l.params.lock] } }),
+    then: (l, got, here) => {
+      if (got.type !== "answer") return { to: "pause" };
+      const shown = valueOf(got.body);
+      if (shown === null) return ifGone;
+      const text = String(shown);
+      if (!isTimestampOver(text, wallMs(here))) return { to: "pause", set: { shown: text } };
+      return { to: "getset", set: { shown: text, ...stamped(l, here) } };
+    },
+  };
+}
+
+export const DONE: Turn<Timestamp> = {
+  to: null,
+  set: { state: "done", believes: false, identity: null, deadline: null },
+};
+
+export const PUBLISHED: Program<Timestamp, RedisRequest> = {
+  id: "redis-timestamp-published",
+  threads: { main: "stamp" },
+  begin: (params, { mono }) => ({
+    ...NEW_LOCALS,
+    ...NO_WORK,
+    state: "acquiring",
+    params,
+    startedAt: mono,
+    mine: null,
+    shown: null,
+    tried: mono,
+  }),
+  knows: (l) => ({ mine: l.mine, shown: l.shown }),
+  steps: {
+    stamp: {
+      act: () => ({ do: "decide" }),
+      then: (l, _got, here) => ({ to: "setnx", set: stamped(l, here) }),
+    },
+    setnx: {
+      act: ({ params, mine }) => ({ do: "call", request: { args: ["SETNX", params.lock, mine ?? ""] } }),
+      then: (l, got, here) => {
+        if (got.type !== "answer") return { to: "pause" };
+        return valueOf(got.body) === 1 ? owns(l, here) : { to: "get", set: { state: "waiting" } };
+      },
+    },
+    // It expects a number, and fails to parse nil.
+    get: getStep({ to: "get-nil", set: { shown: null } }),
+    "get-nil": { act: () => ({ do: "decide" }), then: () => ({ to: "pause" }) },
+    getset: {
+      act: ({ params, mine }) => ({ do: "call", request: { args: ["GETSET", params.lock, mine ?? ""] } }),
+      then: (l, got, here) => {
+        if (got.type !== "answer") return { to: "pause" };
+        const gave = valueOf(got.body);
+        return wonTakeover(l.shown ?? "", gave === null ? null : String(gave)) ? owns(l, here) : { to: "pause" };
+      },
+    },
+    pause: {
+      act: ({ params, startedAt }, { mono }) => {
+        const giveUpAt = params.limit === null ? Number.POSITIVE_INFINITY : startedAt + params.limit;
+        return { do: "sleep", until: Math.min(mono + params.retry, giveUpAt) };
+      },
+      then: (l, _got, { mono }) =>
+        l.params.limit !== null && mono >= l.startedAt + l.params.limit
+          ? { to: null, set: { state: "gave-up", identity: null } }
+          : { to: "stamp" },
+    },
+    expire: {
+      act: ({ params }) => ({ do: "call", request: { args: ["PEXPIRE", params.lock, String(params.ttl / MS)] } }),
+      then: () => ({ to: "work" }),
+    },
+    ...workSteps<Timestamp, RedisRequest>({ done: "release", lost: "release" }),
+    release: { act: ({ params }) => ({ do: "call", request: { args: ["DEL", params.lock] } }), then: () => DONE },
+  },
+};

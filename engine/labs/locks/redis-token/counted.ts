@@ -1,0 +1,15 @@
+/** With a fencing number, which a script counts up beside the lock. */
+import { MS } from "../../../base/units.ts";
+import { acquireFencedCommand } from "../../../redis/recipes.ts";
+import { variantOf } from "../../variant.ts";
+import { acquireStep, PUBLISHED } from "./published.ts";
+
+export const COUNTED = variantOf(PUBLISHED, {
+  id: "redis-token-counted",
+  steps: {
+    acquire: acquireStep(
+      ({ params: { lock, ttl }, mine }) => acquireFencedCommand(lock, `${lock}:count`, mine, ttl / MS),
+      String,
+    ),
+  },
+});

@@ -1,0 +1,17 @@
+/** A lock on Redis by SET NX PX and a random token. */
+import { MS, SECOND } from "../../../base/units.ts";
+import type { Lock } from "../../lock.ts";
+
+export const LOCK = {
+  id: "redis-token",
+  system: "redis",
+  rank: 80,
+  servers: 1,
+  params: { lock: "lock", ttl: 10 * SECOND, beatFirst: null, retry: 200 * MS, beatEvery: 3 * SECOND },
+  fields: ["ttl", "work", "retry", "renews", "beatEvery", "limit", "replicas", "ownDeadline"],
+  variants: {
+    published: { promises: [] },
+    counted: { promises: [] },
+  },
+  campaign: { servers: [1, 3] },
+} as const satisfies Lock;

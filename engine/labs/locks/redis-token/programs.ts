@@ -1,0 +1,5 @@
+import { anyProgram } from "../../program.ts";
+import { COUNTED } from "./counted.ts";
+import { PUBLISHED } from "./published.ts";
+
+export const PROGRAMS = [PUBLISHED, COUNTED].map(anyProgram);

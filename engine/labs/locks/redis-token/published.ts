@@ -1,0 +1,124 @@
+/**
+ * Redis as it is used today: SET with NX and PX and a random token, renewed and given back only while the key still holds
+ * that token. With `replicas` it believes only when so many have the write (WAIT).
+ */
+import { MS } from "../../../base/units.ts";
+import { acquireCommand, releaseCommand, renewCommand } from "../../../redis/recipes.ts";
+import { type RedisRequest, valueOf } from "../../drivers/redis.ts";
+import { type Here, hexId, NEW_LOCALS, type Program, type Step, type Turn } from "../../program.ts";
+import { believing, NO_WORK, type WorkLocals, workSteps } from "../../steps/work.ts";
+
+interface Token extends WorkLocals {
+  readonly mine: string;
+  readonly sentAt: number;
+  readonly beats: number;
+  readonly number: string | null;
+  /** What its release came to: 0 when the lock was another's by then, or nobody's. */
+  readonly released: string | null;
+}
+
+const WAIT_MS = 200;
+
+function owns({ params, sentAt }: Token, here: Here, number: string | null): Turn<Token> {
+  return {
+    to: "work",
+    set: { ...believing(here, params, number), deadline: params.ownDeadline ? sentAt + params.ttl : null },
+    start: params.beatFirst === null ? [] : ["heartbeat"],
+  };
+}
+
+/** One try, by a command that answers nil when the lock is taken. @param numberIn the fencing number in another answer */
+export function acquireStep(
+  command: (l: Token) => readonly string[],
+  numberIn: (answer: string | number) => string | null,
+): Step<Token, RedisRequest> {
+  return {
+    act: (l) => ({ do: "call", request: { args: command(l) } }),
+    then: (l, got, here) => {
+      if (got.type !== "answer") return { to: "pause" };
+      const gave = valueOf(got.body);
+      if (gave === null) return { to: "pause", set: { state: "waiting" } };
+      const number = numberIn(gave);
+      const set = { beats: here.mono, number };
+      if (l.params.replicas > 0) return { to: "wait", set };
+      const next = owns(l, here, number);
+      return { ...next, set: { ...set, ...next.set } };
+    },
+  };
+}
+
+export const PUBLISHED: Program<Token, RedisRequest> = {
+  id: "redis-token-published",
+  threads: { main: "begin", heartbeat: "beat-sleep" },
+  gaveUp: "lost",
+  begin: (params, { mono }) => ({
+    ...NEW_LOCALS,
+    ...NO_WORK,
+    params,
+    mine: "",
+    sentAt: mono,
+    beats: mono,
+    number: null,
+    released: null,
+  }),
+  knows: (l) => ({ token: l.mine === "" ? null : l.mine, number: l.number, released: l.released }),
+  steps: {
+    begin: {
+      act: () => ({ do: "decide" }),
+      then: (_l, _got, here) => {
+        const mine = hexId(here);
+        return { to: "acquire", set: { mine, identity: mine, state: "acquiring", sentAt: here.mono } };
+      },
+    },
+    acquire: acquireStep(
+      ({ params, mine }) => acquireCommand(params.lock, mine, params.ttl / MS),
+      () => null,
+    ),
+    wait: {
+      act: ({ params }) => ({ do: "call", request: { args: ["WAIT", String(params.replicas), String(WAIT_MS)] } }),
+      then: (l, got, here) =>
+        got.type === "answer" && Number(valueOf(got.body)) >= l.params.replicas
+          ? owns(l, here, l.number)
+          : { to: "release", set: { state: "gave-up" } },
+    },
+    pause: {
+      act: ({ params }, { mono }) => ({ do: "sleep", until: mono + params.retry }),
+      then: (_l, _got, { mono }) => ({ to: "acquire", set: { sentAt: mono } }),
+    },
+    ...workSteps<Token, RedisRequest>({ done: "release", lost: "lost" }),
+    lost: {
+      act: () => ({ do: "decide" }),
+      then: () => ({ to: "release", set: { believes: false, state: "gave-up" } }),
+    },
+    release: {
+      act: ({ params, mine }) => ({ do: "call", request: { args: releaseCommand(params.lock, mine) } }),
+      then: ({ state }, got) => ({
+        to: null,
+        set: {
+          released: got.type === "answer" ? String(valueOf(got.body)) : null,
+          state: state === "gave-up" ? state : "done",
+          believes: false,
+          identity: null,
+          token: null,
+          deadline: null,
+        },
+        stop: ["heartbeat"],
+      }),
+    },
+    beat: {
+      act: ({ params, mine }) => ({
+        do: "call",
+        request: { args: renewCommand(params.lock, mine, params.ttl / MS) },
+      }),
+      then: (l, got) => {
+        if (got.type !== "answer") return { to: "beat-sleep" };
+        if (valueOf(got.body) === 0) return { to: null, set: { believes: false }, interrupt: { main: "lost" } };
+        return { to: "beat-sleep", set: { deadline: l.params.ownDeadline ? l.beats + l.params.ttl : null } };
+      },
+    },
+    "beat-sleep": {
+      act: (l) => ({ do: "sleep", until: l.beats + l.params.beatEvery }),
+      then: (_l, _got, { mono }) => ({ to: "beat", set: { beats: mono } }),
+    },
+  },
+};

@@ -1,0 +1,16 @@
+/** The token lock on a majority of independent servers of Redis. */
+import { MS, SECOND } from "../../../base/units.ts";
+import type { Lock } from "../../lock.ts";
+
+export const LOCK = {
+  id: "redlock",
+  system: "redis",
+  rank: 90,
+  independent: true,
+  servers: 5,
+  params: { lock: "lock", ttl: 10 * SECOND, beatFirst: null, retry: 200 * MS },
+  fields: ["ttl", "work", "retry", "limit", "ownDeadline"],
+  variants: {
+    published: { promises: [] },
+  },
+} as const satisfies Lock;

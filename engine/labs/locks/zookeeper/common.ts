@@ -1,0 +1,139 @@
+/** What all programs of this lock have in common: their locals, how a node is made and placed, and how they end. */
+import type { Answer, Call, CreateMode, ErrorName, Result, SessionId } from "../../../zookeeper/api.ts";
+import { lockQueue, placeOf, ZK_ROOT } from "../../../zookeeper/recipes.ts";
+import type { ZkRequest, ZkTold } from "../../drivers/zookeeper.ts";
+import { type Act, type Got, type Here, hexId, NEW_LOCALS, type Program, type Step, type Turn } from "../../program.ts";
+import { believing, NO_WORK, type WorkLocals } from "../../steps/work.ts";
+
+export interface Zk extends WorkLocals {
+  readonly guid: string;
+  readonly node: string | null;
+  readonly before: string | null;
+  /** A node of its guid, and the session that it ends with. */
+  readonly found: string | null;
+  readonly owner: SessionId | null;
+  readonly watch: number;
+  /** What hears of the session. */
+  readonly session: number;
+  readonly since: number;
+  readonly wokenBy: string | null;
+  /** When what was answered last was sent. */
+  readonly renewed: number;
+}
+
+export type ZkStep = Step<Zk, ZkRequest>;
+
+/** A step that is one call. Once the session has expired nothing more can be asked. */
+export function asking(call: (l: Zk, here: Here) => Call, then: ZkStep["then"]): ZkStep {
+  return {
+    act: (l, here) => sending(call(l, here)),
+    then: (l, got, here) => (failedWith(got, "SessionExpired") ? { to: "expired" } : then(l, got, here)),
+  };
+}
+
+function sending(call: Call): Act<ZkRequest> {
+  return { do: "call", request: { type: "call", call } };
+}
+
+export function failedWith(got: Got, error: ErrorName): boolean {
+  return got.type === "error" && got.error === error;
+}
+
+export function resultOf(body: object): Result {
+  const answer = body as Answer;
+  return answer.err === "OK" ? answer.result : {};
+}
+
+export const listening = (path: string): Act<ZkRequest> => ({ do: "watch", request: { type: "listen", path } });
+export const unlistening: ZkStep["act"] = ({ watch }) => ({ do: "unwatch", watch });
+export const watchIn = (got: Got): number => (got.type === "watching" ? got.watch : 0);
+export const eventIn = (got: Got): string => (got.type === "event" ? (got.event as ZkTold).type : "timeout");
+
+export function begun(here: Here): Turn<Zk> {
+  return { to: "root", set: { state: "acquiring", guid: hexId(here), since: here.mono } };
+}
+
+export function makeRoot(mode: CreateMode): ZkStep {
+  return asking(
+    () => ({ call: "create", path: ZK_ROOT, data: "", mode }),
+    (_l, got) => ({ to: got.type === "answer" || failedWith(got, "NodeExists") ? "create" : "root" }),
+  );
+}
+
+export function creation(path: string, { self }: Here): Call {
+  return { call: "create", path, data: self, mode: "EPHEMERAL_SEQUENTIAL" };
+}
+
+/** This node is its place in the queue. */
+export function queuedAs(node: string | null = null): Turn<Zk> {
+  return { to: "children", set: { node, identity: node } };
+}
+
+/** The number of its node is its fencing token. */
+export function owns({ node, params }: Zk, here: Here): Turn<Zk> {
+  return { to: "work", set: believing(here, params, node === null ? null : String(Number(node.slice(-10)))) };
+}
+
+export interface Placing {
+  readonly order: "serial" | "text";
+  /** Whether reading the root's children also watches them. */
+  readonly watch: boolean;
+  readonly first: (l: Zk, here: Here) => Turn<Zk>;
+  readonly behind: (before: string) => Turn<Zk>;
+}
+
+/** Reads the queue, and goes on by where its node stands in it. */
+export function findPlace({ order, watch, first, behind }: Placing): ZkStep {
+  return asking(
+    () => ({ call: "getChildren", path: ZK_ROOT, watch }),
+    (l, got, here) => {
+      if (failedWith(got, "NoNode")) return { to: "expired" };
+      if (got.type !== "answer" || l.node === null) return { to: "children" };
+      const place = placeOf(l.node, lockQueue(resultOf(got.body).children ?? [], l.params.lock, order));
+      if (place.type === "lost") return { to: "expired" };
+      return place.type === "holder" ? first(l, here) : behind(place.predecessor);
+    },
+  );
+}
+
+export const COMMON: Program<Zk, ZkRequest> = {
+  id: "zookeeper",
+  threads: { main: "begin" },
+  begin: (params, { mono }) => ({
+    ...NEW_LOCALS,
+    ...NO_WORK,
+    params,
+    guid: "",
+    node: null,
+    before: null,
+    found: null,
+    owner: null,
+    watch: 0,
+    session: 0,
+    since: mono,
+    wokenBy: null,
+    renewed: mono,
+  }),
+  knows: (l) => ({ node: l.node, watches: l.watches, woken: l.wokenBy }),
+  steps: {
+    root: makeRoot("PERSISTENT"),
+    expired: {
+      act: () => ({ do: "decide" }),
+      then: () => ({
+        to: null,
+        set: { state: "gave-up", believes: false, identity: null, token: null, deadline: null },
+      }),
+    },
+    delete: {
+      act: ({ node }) => sending({ call: "delete", path: node ?? "", version: -1 }),
+      then: ({ state }) => ({
+        to: "close",
+        set: { state: state === "gave-up" ? state : "done", believes: false, identity: null, token: null },
+      }),
+    },
+    close: {
+      act: () => sending({ call: "closeSession" }),
+      then: () => ({ to: null, set: { deadline: null }, stop: ["session", "deadline"] }),
+    },
+  },
+};

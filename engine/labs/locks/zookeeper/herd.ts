@@ -1,0 +1,25 @@
+/** The corrected program with a watch on the root: every change wakes everyone. */
+import { ZK_ROOT } from "../../../zookeeper/recipes.ts";
+import { rerouted, variantOf } from "../../variant.ts";
+import { findPlace, listening, queuedAs, watchIn } from "./common.ts";
+import { awaitEvent, CREATE, findNode, MENDED, PLACING } from "./mended.ts";
+
+export const HERD = variantOf(MENDED, {
+  id: "zookeeper-herd",
+  without: ["look", "unlisten"],
+  steps: {
+    create: rerouted(CREATE, "children", "listen"),
+    find: rerouted(findNode(queuedAs), "children", "listen"),
+    listen: {
+      act: () => listening(ZK_ROOT),
+      then: (_l, got) => ({ to: "children", set: { watch: watchIn(got), watches: "*" } }),
+    },
+    children: findPlace({
+      ...PLACING,
+      watch: true,
+      behind: () => ({ to: "await", set: { state: "waiting", watches: "*" } }),
+    }),
+    // It looks at once, and thereby watches again.
+    await: awaitEvent((wokenBy) => ({ to: "children", set: { wokenBy } })),
+  },
+});

@@ -1,0 +1,27 @@
+/** ZooKeeper's lock by ephemeral sequential nodes. A new lab asks for Curator's session of 60 s. */
+import { SECOND } from "../../../base/units.ts";
+import type { Lock } from "../../lock.ts";
+
+export const LOCK = {
+  id: "zookeeper",
+  system: "zookeeper",
+  rank: 60,
+  servers: 3,
+  params: { lock: "mylock", ttl: 60 * SECOND, beatFirst: null },
+  fields: ["ttl", "work", "limit", "ownDeadline"],
+  variants: {
+    published: {
+      fields: ["ttl", "work", "limit"],
+      params: { ttl: 30 * SECOND, limit: 30 * SECOND },
+      promises: ["fencing"],
+      campaign: { limit: 8 * SECOND },
+    },
+    mended: { promises: ["fairness", "fencing"] },
+    herd: { promises: ["fairness", "fencing"] },
+    "no-rewatch": {},
+    "by-text": {},
+    "takes-found": {},
+    "asks-owner": { promises: ["fairness", "fencing"] },
+  },
+  campaign: { ttlSeconds: [4, 4] },
+} as const satisfies Lock;

@@ -1,0 +1,106 @@
+/** The lock by ephemeral sequential nodes, corrected: with Curator's guid and its watch by getData. */
+import { findByGuid, lockPath, watchFor, ZK_ROOT } from "../../../zookeeper/recipes.ts";
+import type { ZkRequest } from "../../drivers/zookeeper.ts";
+import type { Turn } from "../../program.ts";
+import { workSteps } from "../../steps/work.ts";
+import { variantOf } from "../../variant.ts";
+import {
+  asking,
+  begun,
+  COMMON,
+  creation,
+  eventIn,
+  failedWith,
+  findPlace,
+  listening,
+  owns,
+  type Placing,
+  queuedAs,
+  resultOf,
+  unlistening,
+  watchIn,
+  type Zk,
+  type ZkStep,
+} from "./common.ts";
+import { SESSION_STEPS } from "./session.ts";
+
+export const CREATE: ZkStep = asking(
+  ({ params, guid }, here) => creation(lockPath(ZK_ROOT, params.lock, guid), here),
+  (_l, got) => {
+    if (got.type === "answer") return queuedAs(resultOf(got.body).path);
+    // Unless the root has gone, it may have been done all the same.
+    return { to: failedWith(got, "NoNode") ? "root" : "find" };
+  },
+);
+
+/** Looks for the node of a create that was not answered. */
+export function findNode(found: (node: string) => Turn<Zk>): ZkStep {
+  return asking(
+    () => ({ call: "getChildren", path: ZK_ROOT, watch: false }),
+    ({ guid }, got) => {
+      if (got.type !== "answer") return { to: failedWith(got, "NoNode") ? "root" : "find" };
+      const name = findByGuid(resultOf(got.body).children ?? [], guid);
+      return name === null ? { to: "create" } : found(`${ZK_ROOT}/${name}`);
+    },
+  );
+}
+
+export const PLACING: Placing = {
+  order: "serial",
+  watch: false,
+  first: owns,
+  behind: (before) => ({ to: "listen", set: { before } }),
+};
+
+/** Waits for an event that is more than a broken connection. */
+export function awaitEvent(woken: (wokenBy: string) => Turn<Zk>): ZkStep {
+  return {
+    act: ({ watch }) => ({ do: "await", watch, until: null }),
+    then: (_l, got) => {
+      const wokenBy = eventIn(got);
+      if (wokenBy === "Expired") return { to: "expired", set: { wokenBy } };
+      return wokenBy === "Disconnected" ? { to: "await" } : woken(wokenBy);
+    },
+  };
+}
+
+export const MENDED = variantOf(COMMON, {
+  id: "zookeeper-mended",
+  threads: { main: "begin", session: "session-listen", deadline: "session-renewed" },
+  gaveUp: "give-up",
+  steps: {
+    begin: {
+      act: () => ({ do: "decide" }),
+      then: ({ params }, _got, here) => ({
+        ...begun(here),
+        start: params.ownDeadline ? ["session", "deadline"] : ["session"],
+      }),
+    },
+    create: CREATE,
+    find: findNode(queuedAs),
+    children: findPlace(PLACING),
+    listen: {
+      act: ({ before }) => listening(before ?? ""),
+      then: ({ before }, got) => ({ to: "look", set: { watch: watchIn(got), watches: before } }),
+    },
+    look: asking(
+      ({ before }) => watchFor({ type: "waiter", predecessor: before ?? "", ahead: 1 }, ZK_ROOT, "predecessor"),
+      ({ before }, got) =>
+        got.type === "answer"
+          ? { to: "await", set: { state: "waiting", watches: before } }
+          : { to: "unlisten", set: { watches: null } },
+    ),
+    await: awaitEvent((wokenBy) => ({ to: "unlisten", set: { wokenBy, watches: null } })),
+    unlisten: { act: unlistening, then: () => ({ to: "children" }) },
+    ...workSteps<Zk, ZkRequest>({ done: "delete", lost: "give-up" }),
+    "give-up": {
+      act: () => ({ do: "decide" }),
+      // Without a node that it knows of there is nothing to delete but with the session.
+      then: ({ node }) => ({
+        to: node === null ? "close" : "delete",
+        set: { state: "gave-up", believes: false, watches: null },
+      }),
+    },
+    ...SESSION_STEPS,
+  },
+});

@@ -1,0 +1,37 @@
+/** The corrected program over a library that opens a new session while the old one may still live, as Curator does. */
+import type { ZkConfig } from "../../../zookeeper/client.ts";
+import type { ZkRenewed } from "../../drivers/zookeeper.ts";
+import { variantOf } from "../../variant.ts";
+import { asking, failedWith, queuedAs, resultOf } from "./common.ts";
+import { findNode, MENDED } from "./mended.ts";
+
+export const TAKES_FOUND = variantOf(MENDED, {
+  id: "zookeeper-takes-found",
+  library: { givesUp: true } satisfies Partial<ZkConfig>,
+});
+
+/** A node that it finds may belong to the old session, and go with that one: it asks first. */
+export const ASKS_OWNER = variantOf(TAKES_FOUND, {
+  id: "zookeeper-asks-owner",
+  steps: {
+    find: findNode((found) => ({ to: "whose", set: { found } })),
+    whose: asking(
+      ({ found }) => ({ call: "exists", path: found ?? "", watch: false }),
+      (_l, got) =>
+        got.type === "answer"
+          ? { to: "own", set: { owner: resultOf(got.body).stat?.ephemeralOwner ?? null } }
+          : { to: "find" },
+    ),
+    own: {
+      act: () => ({ do: "call", request: { type: "renewed", after: -1 } }),
+      then: ({ found, owner }, got) => {
+        const isOwn = got.type === "answer" && (got.body as ZkRenewed).session === owner;
+        return isOwn ? queuedAs(found) : { to: "clear" };
+      },
+    },
+    clear: asking(
+      ({ found }) => ({ call: "delete", path: found ?? "", version: -1 }),
+      (_l, got) => ({ to: got.type === "answer" || failedWith(got, "NoNode") ? "create" : "find" }),
+    ),
+  },
+});

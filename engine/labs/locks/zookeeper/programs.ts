@@ -1,0 +1,23 @@
+/** All programs of this lock; those that differ in one line stand here. */
+import type { ZkConfig } from "../../../zookeeper/client.ts";
+import { anyProgram } from "../../program.ts";
+import { variantOf } from "../../variant.ts";
+import { findPlace } from "./common.ts";
+import { HERD } from "./herd.ts";
+import { MENDED, PLACING } from "./mended.ts";
+import { ASKS_OWNER, TAKES_FOUND } from "./new-session.ts";
+import { PUBLISHED } from "./published.ts";
+
+/** Over a library that does not set its watches again on a new connection. */
+const NO_REWATCH = variantOf(MENDED, {
+  id: "zookeeper-no-rewatch",
+  library: { watchesAgain: false } satisfies Partial<ZkConfig>,
+});
+
+/** Sorts the numbers of the nodes as text. */
+const BY_TEXT = variantOf(MENDED, {
+  id: "zookeeper-by-text",
+  steps: { children: findPlace({ ...PLACING, order: "text" }) },
+});
+
+export const PROGRAMS = [PUBLISHED, MENDED, HERD, NO_REWATCH, BY_TEXT, TAKES_FOUND, ASKS_OWNER].map(anyProgram);
