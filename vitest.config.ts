@@ -1,4 +1,7 @@
 import { defineConfig } from "vitest/config";
+import { indexLocks } from "./.ci/locks.mjs";
+
+indexLocks();
 
 export default defineConfig({
   test: {

@@ -8,15 +8,17 @@ import { existsSync, lstatSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { argv } from "node:process";
 import { pathToFileURL } from "node:url";
+import { indexLocks } from "./locks.mjs";
 import { giveUp, ROOT, run, runPackage, say, TOOLS, which } from "./programs.mjs";
 
 const NODE_MIN = [20, 19];
 
 /** @typedef {{ packages?: Record<string, { version?: string, optional?: boolean, link?: boolean }> }} Lock */
 
-/** Packages as the lock file names them; else the script ends with a sentence. */
+/** Packages as the lock file names them, and the index of the locks; else the script ends with a sentence. */
 export async function installPackages() {
   checkNode();
+  indexLocks();
   if (!isStale()) return;
   say("installing packages (npm ci) …");
   const { code } = await run("npm", ["ci", "--no-audit", "--no-fund"]);

@@ -17,7 +17,7 @@ export {
   TIMINGS,
 } from "./scenario/config.ts";
 export { ENGINE_VERSION, HASH_RECIPE } from "./scenario/version.ts";
-export { checkLab, LAB_CLIENTS_MAX, LAB_SYSTEMS, type LabConfig, labProblem } from "./labs/config.ts";
+export { checkLab, LAB_CLIENTS_MAX, LAB_SYSTEMS, type LabConfig, labProblem, serversNamed } from "./labs/config.ts";
 export { clientName } from "./labs/names.ts";
 export type { Harm, Story, StoryCommand, StoryId, Telling } from "./scenario/stories.ts";
 export type { RecordedStory } from "./scenario/stories/story.ts";

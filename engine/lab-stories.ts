@@ -4,14 +4,30 @@ export {
   DEFAULT_PARAMS,
   figure,
   LAB_CLIENTS_MAX,
+  LAB_SERVERS_MAX,
   LAB_SYSTEMS,
   LAB_VARIANTS,
   type LabClientSpec,
   type LabConfig,
+  type LabProblem,
   programOf,
+  releaseOf,
   RESOURCE,
 } from "./labs/config.ts";
 export { type Compared, COMPARISONS, type Comparison } from "./labs/compare.ts";
+export { DECLARED, familyOf } from "./labs/catalog.ts";
+export {
+  type Exception,
+  exceptionsOf,
+  fieldsOf,
+  withClients,
+  without,
+  withParams,
+  withProgram,
+  withServers,
+} from "./labs/form.ts";
+export type { LabField } from "./labs/lock.ts";
+export { SERVERS_OF } from "./labs/servers.ts";
 export type { LabStory } from "./labs/story.ts";
 export { LAB_STORIES } from "./labs/stories/index.ts";
 export { labRunConfig } from "./scenario/labs.ts";

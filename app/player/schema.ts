@@ -15,7 +15,6 @@ import {
   LAB_CLIENTS_MAX,
   LAB_SYSTEMS,
   LATENCY_MAX,
-  type Release,
   RELEASES,
   type RunConfig,
   SECOND,
@@ -43,7 +42,7 @@ const ReleaseEntries = {
   compat: v.exactOptional(v.picklist(["3.4", "3.5"])),
 };
 
-function withRelease<T extends { readonly release?: Release; readonly compat?: "3.4" | "3.5" }>({
+function withRelease<T extends { readonly release?: string; readonly compat?: "3.4" | "3.5" }>({
   compat,
   ...rest
 }: T): Omit<T, "compat"> {
@@ -97,6 +96,7 @@ const ParamEntries = {
   replicas: integer(0, 9),
   servers: integer(1, 9),
   rounds: integer(1, 1_000),
+  twice: v.exactOptional(v.boolean()),
   orders: v.exactOptional(v.pipe(v.array(OrderSchema), v.maxLength(50))),
 };
 
@@ -116,6 +116,7 @@ const ClientSchema = v.strictObject({
       replicas: v.exactOptional(ParamEntries.replicas),
       servers: v.exactOptional(ParamEntries.servers),
       rounds: v.exactOptional(ParamEntries.rounds),
+      twice: ParamEntries.twice,
       orders: ParamEntries.orders,
     }),
   ),
@@ -140,6 +141,7 @@ const LabSchema = v.pipe(
       v.pipe(
         v.strictObject({
           ...ReleaseEntries,
+          release: v.exactOptional(v.pipe(v.string(), v.maxLength(40))),
           checkpoints: v.exactOptional(v.boolean()),
           durable: v.exactOptional(v.boolean()),
           sequenceFrom: v.exactOptional(integer(0, 2_147_483_647)),

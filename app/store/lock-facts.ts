@@ -8,6 +8,7 @@ export { clientName as letterOf } from "../../engine/index.ts";
 /**
  * `holds`: believes, and really does. `deceived`: believes, and does not. `unaware`: really holds and does not know it.
  * `left`: a place that its client knows of no more. `by-hand`: made by somebody at a terminal.
+ * `second`: the place of a client's second mutex.
  */
 export type Standing =
   | "holds"
@@ -15,6 +16,7 @@ export type Standing =
   | "unaware"
   | "left"
   | "by-hand"
+  | "second"
   | "waits"
   | "idle"
   | "done"
@@ -73,7 +75,12 @@ function makeRows(lab: LabView): readonly Row[] {
   const rows = queue.map((place, i): Row => {
     const client = placed(place);
     const watches = place.watches === null ? null : (rowOf.get(place.watches) ?? null);
-    const standing = remainsOf(client, place.identity) ?? standingOf(client, i === 0 && holder !== null);
+    const isSecond =
+      i > 0 && client?.knows.some(({ name, value }) => name === "second" && value === place.identity) === true;
+    const standing =
+      isSecond && !isDown(client)
+        ? "second"
+        : (remainsOf(client, place.identity) ?? standingOf(client, i === 0 && holder !== null));
     return { client, place, standing, watches };
   });
   return [...deceived, ...rows, ...others.filter(({ standing }) => standing !== "deceived")];

@@ -1,7 +1,6 @@
 /** The same happenings with several locks: what each came to, as rows of a table. */
 import type { Micros } from "../base/units.ts";
-import type { LabStory } from "./story.ts";
-import { tellStory } from "./story.ts";
+import { type LabStory, tellStory } from "./story.ts";
 import type { LabKit } from "./world.ts";
 
 export interface Compared {
@@ -134,6 +133,8 @@ export const COMPARISONS: readonly Comparison[] = [
   },
   { id: "servers-away", stories: ["servers-away-published", "servers-away-mended"] },
   { id: "overflow", stories: ["overflow-by-text", "overflow-mended"] },
+  { id: "container", stories: ["container-number", "container-czxid"] },
+  { id: "two-mutexes", stories: ["two-mutexes", "two-mutexes-zookeeper"] },
   { id: "old-session", stories: ["old-session-taken", "old-session-asked"] },
   {
     id: "missed-delete",

@@ -1,9 +1,9 @@
 /** What a lab starts from: which system and program, who takes part, and the figures; each has a range. */
 import { type Micros, MS, SECOND } from "../base/units.ts";
-import type { Release } from "../etcd/releases.ts";
 import { type ProcessId, processIds } from "../sim/command.ts";
-import { familyOf, type LabSystem, SPEAKS_TO } from "./catalog.ts";
+import { declared, familyOf, type LabSystem, SPEAKS_TO } from "./catalog.ts";
 import type { LockParams } from "./program.ts";
+import { SERVERS_OF } from "./servers.ts";
 
 export { familyOf, LAB_SYSTEMS, LAB_VARIANTS, type LabSystem } from "./catalog.ts";
 export type { Family } from "./lock.ts";
@@ -38,8 +38,8 @@ export interface LabConfig {
 }
 
 export interface LabSetup {
-  /** Of etcd: the newest unless said, or told by the variant. */
-  readonly release?: Release;
+  /** One of its system's; the newest unless said, or told by the variant. */
+  readonly release?: string;
   /** Whether etcd tells the others what is left of long leases. */
   readonly checkpoints?: boolean;
   /** Whether a server of Redis puts each write on its disk before it answers. */
@@ -52,6 +52,7 @@ export interface LabSetup {
 export const WALL_AT_START: Micros = 1_800_000_000_000_000;
 
 export const LAB_CLIENTS_MAX = 50;
+export const LAB_SERVERS_MAX = 9;
 export const LAB_WRITES_MAX = 50;
 export const RESOURCE = "r1" as ProcessId;
 
@@ -63,7 +64,7 @@ const RANGES = {
   retry: [1 * MS, 3_600 * SECOND],
   limit: [0, 3_600 * SECOND],
   replicas: [0, 9],
-  servers: [1, 9],
+  servers: [1, LAB_SERVERS_MAX],
   rounds: [1, 1_000],
 } as const satisfies Partial<Record<keyof LockParams, readonly [number, number]>>;
 
@@ -91,16 +92,26 @@ export interface NoProgram {
   readonly program: string;
 }
 
-/** The first figure outside its range, or program that there is not; null when all is well. */
-export function checkLab(lab: LabConfig): OutOfRange | NoProgram | null {
+export interface NoRelease {
+  readonly field: "release";
+  readonly release: string;
+  readonly releases: readonly string[];
+}
+
+export type LabProblem = OutOfRange | NoProgram | NoRelease;
+
+/** The first figure outside its range, or program or release that there is not; null when all is well. */
+export function checkLab(lab: LabConfig): LabProblem | null {
   const { clients, servers, params, stepTime, warmUp } = lab;
   const unknown = clients
     .map((_, i) => programOf(lab, i))
     .find((program) => SPEAKS_TO.get(program) !== familyOf(lab.system));
   if (unknown !== undefined) return { field: "program", program: unknown };
+  const [release, { releases }] = [releaseOf(lab), SERVERS_OF[familyOf(lab.system)]];
+  if (!releases.includes(release)) return { field: "release", release, releases };
   const figures: (readonly [string, number, number, number])[] = [
     ["clients", clients.length, 1, LAB_CLIENTS_MAX],
-    ["servers", servers, 1, 9],
+    ["servers", servers, 1, LAB_SERVERS_MAX],
     ["stepTime", stepTime, 0, SECOND],
     ["warmUp", warmUp, 0, 60 * SECOND],
     ["sequenceFrom", lab.setup?.sequenceFrom ?? 0, 0, 2_147_483_647],
@@ -124,10 +135,21 @@ export function checkLab(lab: LabConfig): OutOfRange | NoProgram | null {
 }
 
 /** For a developer, or behind a link that does not open; the page says it in its own languages. */
-export function labProblem(bad: OutOfRange | NoProgram): string {
+export function labProblem(bad: LabProblem): string {
+  if ("release" in bad) return `release is ${bad.release}, and may be ${bad.releases.join(" or ")}`;
   return "program" in bad
     ? `there is no program ${bad.program} for these servers`
     : `${bad.field} is ${figure(bad.given, bad.unit)}, and may be from ${figure(bad.min, bad.unit)} to ${figure(bad.max, bad.unit)}`;
+}
+
+/** Which release its servers are. */
+export function releaseOf({ system, variant, setup }: LabConfig): string {
+  return setup?.release ?? declared(`${system}-${variant}`)?.release ?? SERVERS_OF[familyOf(system)].releases[0];
+}
+
+/** As the page names them: "Redis 8.8.0". */
+export function serversNamed(lab: LabConfig): string {
+  return `${SERVERS_OF[familyOf(lab.system)].name} ${releaseOf(lab)}`;
 }
 
 export function clientIds({ clients }: LabConfig): readonly ProcessId[] {
@@ -150,6 +172,10 @@ export function paramsOf({ params, lock, clients, servers }: LabConfig, client: 
 export function lockOf(config: LabConfig, id: ProcessId): string {
   return paramsOf(config, Number(id.slice(1)) - 1).lock;
 }
+
+/** A line of a program takes this long, unless a lab says otherwise. */
+export const STEP_TIME: Micros = 100;
+export const WARM_UP: Micros = 5 * SECOND;
 
 export const DEFAULT_PARAMS: LockParams = {
   lock: "/lock/mylock",

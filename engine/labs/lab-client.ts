@@ -15,6 +15,7 @@ import { type Driver, type DriverOutcome, keepStamp } from "./driver.ts";
 import type { LabEvent, Waits } from "./events.ts";
 import type { AnyProgram, CommonLocals, Got, Here, Label, LockParams, Turn } from "./program.ts";
 import type { WriteAnswer, WriteRequest } from "./resource.ts";
+import { twice } from "./twice.ts";
 
 export interface LabClientConfig {
   readonly kind: "lab-client";
@@ -27,6 +28,7 @@ export interface LabClientConfig {
   readonly resource: ProcessId;
   /** Where its system is. */
   readonly servers: readonly ProcessId[];
+  readonly release: string;
 }
 
 /** What a thread is at. */
@@ -34,6 +36,8 @@ type Doing =
   /** About to run its step. */
   | { readonly type: "ready"; readonly at: Micros }
   | { readonly type: "call"; readonly ticket: number }
+  /** `tickets`: those that are still open. */
+  | { readonly type: "call-all"; readonly tickets: readonly number[]; readonly bodies: readonly object[] }
   | { readonly type: "await"; readonly watch: number; readonly until: Micros | null }
   | { readonly type: "sleep"; readonly until: Micros }
   | { readonly type: "write"; readonly n: number };
@@ -90,11 +94,11 @@ export class LabClient implements Process {
 
   constructor(config: LabClientConfig, program: AnyProgram, driver: Driver, env: Env) {
     this.#config = config;
-    this.#program = program;
+    this.#program = config.params.twice === true ? twice(program) : program;
     this.#driver = driver;
     this.#env = env;
     this.#emit = env.out.emit;
-    this.#here = { mono: 0, wall: 0, rng: env.rng, self: env.id };
+    this.#here = { mono: 0, wall: 0, rng: env.rng, self: env.id, thread: MAIN, release: config.release };
     this.#state = {
       incarnation: 0,
       locals: null,
@@ -207,10 +211,14 @@ export class LabClient implements Process {
     const state = this.#state;
     const locals = { ...this.#program.begin(this.#config.params, this.#here) };
     state.locals = locals;
-    const { limit } = this.#config.params;
-    state.givesUpAt = this.#program.gaveUp === undefined || limit === null ? null : this.#stamp.mono + limit;
+    this.#startLimit();
     this.#tellChange(null, locals);
     this.#start(MAIN, this.#program.threads.main);
+  }
+
+  #startLimit(): void {
+    const { limit } = this.#config.params;
+    this.#state.givesUpAt = this.#program.gaveUp === undefined || limit === null ? null : this.#stamp.mono + limit;
   }
 
   /** Its limit is over. Who has had the lock meanwhile has waited no longer than that. */
@@ -246,6 +254,7 @@ export class LabClient implements Process {
       case "ready":
         return this.#state.held && name === MAIN ? "held" : null;
       case "call":
+      case "call-all":
       case "write":
         return "answer";
       case "await":
@@ -266,6 +275,7 @@ export class LabClient implements Process {
       case "await":
         return (state.mail.get(doing.watch)?.length ?? 0) > 0 || (doing.until !== null && doing.until <= mono);
       case "call":
+      case "call-all":
       case "write":
         return false;
     }
@@ -287,6 +297,7 @@ export class LabClient implements Process {
         return this.#then(thread, { type: "event", event });
       }
       case "call":
+      case "call-all":
       case "write":
         return;
     }
@@ -295,6 +306,7 @@ export class LabClient implements Process {
   #act(thread: Thread): void {
     const state = this.#state;
     const step = this.#stepAt(thread.step);
+    this.#here.thread = thread.name;
     const act = step.act(present(state.locals, "locals of a program that runs"), this.#here);
     switch (act.do) {
       case "call": {
@@ -302,6 +314,11 @@ export class LabClient implements Process {
         if (act.detached !== true) return this.#put({ ...thread, doing: { type: "call", ticket } });
         this.#driver.forget(ticket);
         return this.#then(thread, { type: "done" });
+      }
+      case "call-all": {
+        if (act.requests.length === 0) return this.#then(thread, { type: "answers", bodies: [] });
+        const tickets = act.requests.map((request) => this.#driver.call(request, act.timeout));
+        return this.#put({ ...thread, doing: { type: "call-all", tickets, bodies: [] } });
       }
       case "watch":
         return this.#then(thread, { type: "watching", watch: this.#driver.watch(act.request) });
@@ -326,6 +343,7 @@ export class LabClient implements Process {
 
   #then(thread: Thread, got: Got): void {
     const step = this.#stepAt(thread.step);
+    this.#here.thread = thread.name;
     // A step of a program, not a promise.
     // oxlint-disable-next-line promise/valid-params
     this.#turn(thread, step.then(present(this.#state.locals, "locals of a program that runs"), got, this.#here));
@@ -337,9 +355,10 @@ export class LabClient implements Process {
     return step;
   }
 
-  #turn(thread: Thread, { to, set, start, stop, interrupt }: Turn<CommonLocals>): void {
+  #turn(thread: Thread, { to, set, start, stop, interrupt, asksAgain }: Turn<CommonLocals>): void {
     const state = this.#state;
     if (set !== undefined) this.#change(present(state.locals, "locals of a program that runs"), set);
+    if (asksAgain === true) this.#startLimit();
     if (stop !== undefined) for (const name of stop) this.#end(name);
     if (to === null) this.#end(thread.name);
     else if (stop === undefined || !stop.includes(thread.name)) this.#start(thread.name, to);
@@ -366,7 +385,7 @@ export class LabClient implements Process {
 
   #forgetCall(name: string): void {
     const doing = this.#state.threads.find((one) => one.name === name)?.doing;
-    if (doing?.type === "call") this.#driver.cancel(doing.ticket);
+    for (const ticket of ticketsOf(doing)) this.#driver.cancel(ticket);
   }
 
   #heard(outcome: DriverOutcome): void {
@@ -378,13 +397,26 @@ export class LabClient implements Process {
       else mail.push(outcome.event);
       return;
     }
-    const thread = state.threads.find(({ doing }) => doing.type === "call" && doing.ticket === outcome.ticket);
+    const thread = state.threads.find(({ doing }) => ticketsOf(doing).includes(outcome.ticket));
     if (thread === undefined) return;
+    if (thread.doing.type === "call-all") return this.#heardOne(thread, thread.doing, outcome);
     const got: Got =
       outcome.type === "answer"
         ? { type: "answer", body: outcome.body }
         : { type: "error", error: outcome.error, unknown: outcome.unknown };
     this.#attempt(() => this.#then(thread, got));
+  }
+
+  #heardOne(
+    thread: Thread,
+    calls: Extract<Doing, { type: "call-all" }>,
+    outcome: Exclude<DriverOutcome, { type: "event" }>,
+  ): void {
+    const tickets = calls.tickets.filter((ticket) => ticket !== outcome.ticket);
+    const bodies = outcome.type === "answer" ? [...calls.bodies, outcome.body] : calls.bodies;
+    const waiting = { ...thread, doing: { ...calls, tickets, bodies } };
+    this.#state.threads = this.#state.threads.map((one) => (one === thread ? waiting : one));
+    if (tickets.length === 0) this.#attempt(() => this.#then(waiting, { type: "answers", bodies }));
   }
 
   // ── what is told ──
@@ -461,6 +493,12 @@ export class LabClient implements Process {
     }
     return running(timers);
   }
+}
+
+/** The calls that it waits for. */
+function ticketsOf(doing: Doing | undefined): readonly number[] {
+  if (doing?.type === "call") return [doing.ticket];
+  return doing?.type === "call-all" ? doing.tickets : [];
 }
 
 /** A few words for an event of a watch: its type, if it has one. */

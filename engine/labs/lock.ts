@@ -19,7 +19,8 @@ export type LabField =
   | "limit"
   | "ownDeadline"
   | "replicas"
-  | "rounds";
+  | "rounds"
+  | "twice";
 
 /** What a campaign holds a program to. */
 export type Promised =

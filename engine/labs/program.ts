@@ -45,6 +45,10 @@ export interface Here {
   readonly wall: Micros;
   readonly rng: Rng;
   readonly self: ProcessId;
+  /** Whose step it is. */
+  readonly thread: string;
+  /** Of the servers that it speaks to. */
+  readonly release: string;
 }
 
 /** A name that nobody else has, as programs draw one. */
@@ -61,6 +65,8 @@ export type Act<Request> =
       readonly timeout?: Micros | null;
       readonly detached?: boolean;
     }
+  /** Sends all at once, and waits until each is answered or has failed. */
+  | { readonly do: "call-all"; readonly requests: readonly Request[]; readonly timeout: Micros }
   /** Goes on at once with the watch's number. */
   | { readonly do: "watch"; readonly request: Request }
   /** Waits for the next event of a watch, at most until `until`. */
@@ -75,6 +81,8 @@ export type Act<Request> =
 /** What came of it. */
 export type Got =
   | { readonly type: "answer"; readonly body: object }
+  /** Of calls made at once: those that were answered, in the order in which they were. */
+  | { readonly type: "answers"; readonly bodies: readonly object[] }
   /** `unknown`: it may have been carried out all the same. */
   | { readonly type: "error"; readonly error: string; readonly unknown: boolean }
   | { readonly type: "watching"; readonly watch: number }
@@ -93,6 +101,8 @@ export interface Turn<L> {
   readonly stop?: readonly string[];
   /** Other threads that leave what they wait for, and go on at that step. */
   readonly interrupt?: Readonly<Record<string, Label>>;
+  /** It asks for the lock once more: `limit` counts from here. */
+  readonly asksAgain?: boolean;
 }
 
 export interface Step<L, Request> {
@@ -111,6 +121,13 @@ export interface Program<L extends CommonLocals, Request> {
    * at. Left out: it waits for no lock, or looks at the clock itself.
    */
   readonly gaveUp?: Label;
+  /** What two mutexes of one client have in common (`twice.ts`). Left out: nothing. */
+  readonly session?: {
+    /** The first step once the session is open, and the one that closes it. */
+    readonly opened: Label;
+    readonly closes: Label;
+    readonly shared: (locals: L) => Partial<L>;
+  };
   /** How its system's client library is set up, where that is not as it comes. */
   readonly library?: object;
   /** What it knows, by names of its own, in the order in which it learns them. */
@@ -148,6 +165,8 @@ export interface LockParams {
   readonly servers: number;
   /** How often the whole is done. */
   readonly rounds: number;
+  /** Once it holds the lock it asks for it again, through a second mutex of the same name. */
+  readonly twice?: boolean;
   /** What a client by hand asks, one after the other. */
   readonly orders?: readonly HandOrder[];
 }

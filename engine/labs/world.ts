@@ -8,18 +8,20 @@ import {
   PROGRESS_EVERY,
 } from "../etcd/member/config.ts";
 import { EtcdMember } from "../etcd/member/member.ts";
-import { NEWEST } from "../etcd/releases.ts";
+import type { Release as EtcdRelease } from "../etcd/releases.ts";
 import type { NodeId } from "../raft/types.ts";
 import { buildRedis, type RedisSpec } from "../redis/build.ts";
+import type { Release as RedisRelease } from "../redis/releases.ts";
 import { Replica, type ReplicaConfig } from "../replica/replica.ts";
 import type { ProcessId } from "../sim/command.ts";
 import type { Env, Process, ProcessSpec } from "../sim/process.ts";
 import type { WorldConfig } from "../sim/world.ts";
 import { ZK_ROOT } from "../zookeeper/recipes.ts";
+import type { Release as ZooKeeperRelease } from "../zookeeper/releases.ts";
 import { DEFAULT_ZOOKEEPER, type ZooKeeperConfig } from "../zookeeper/server.ts";
 import { ZooKeeperService } from "../zookeeper/service.ts";
 import { lockNamed } from "./catalog.ts";
-import { clientIds, familyOf, type LabConfig, paramsOf, programOf, RESOURCE, serverIds } from "./config.ts";
+import { clientIds, familyOf, type LabConfig, paramsOf, programOf, releaseOf, RESOURCE, serverIds } from "./config.ts";
 import { LabClient, type LabClientConfig } from "./lab-client.ts";
 import { Resource, type ResourceConfig } from "./resource.ts";
 import { driverOf, programNamed } from "./systems.ts";
@@ -107,7 +109,11 @@ interface ZooKeeperSpec {
 
 function zookeeperSpecs(config: LabConfig): readonly ProcessSpec[] {
   const counters = { [ZK_ROOT]: config.setup?.sequenceFrom ?? 0 };
-  const zookeeper = { ...DEFAULT_ZOOKEEPER, tree: { ...DEFAULT_ZOOKEEPER.tree, counters } };
+  const zookeeper = {
+    ...DEFAULT_ZOOKEEPER,
+    release: releaseOf(config) as ZooKeeperRelease,
+    tree: { ...DEFAULT_ZOOKEEPER.tree, counters },
+  };
   const spec: ZooKeeperSpec = { type: "zookeeper", replica: replicaConfig(config), zookeeper };
   return serverIds(config).map((id): ProcessSpec => ({ id, kind: "member", present: true, config: spec }));
 }
@@ -119,7 +125,7 @@ interface EtcdSpec {
 
 function etcdSpecs(config: LabConfig): readonly ProcessSpec[] {
   const nodes = serverIds(config).map((id) => id as string as NodeId);
-  const release = config.setup?.release ?? (config.variant === "3.4" ? "3.4.23" : NEWEST);
+  const release = releaseOf(config) as EtcdRelease;
   const spec: EtcdSpec = {
     replica: replicaConfig(config),
     etcd: {
@@ -147,6 +153,7 @@ function clientSpecs(config: LabConfig): readonly ProcessSpec[] {
       stepTime: config.stepTime,
       resource: RESOURCE,
       servers: serversFor(config, i),
+      release: releaseOf(config),
     };
     return { id, kind: "client", present: true, config: spec };
   });
@@ -174,7 +181,10 @@ function redisSpecs(config: LabConfig): readonly ProcessSpec[] {
   const specs = servers.map((id, i): ProcessSpec => {
     const replicaOf = follows && i > 0 ? primary : null;
     const options = config.setup?.durable === true ? DURABLE : [];
-    const spec: RedisSpec = { type: "redis-server", config: { replicaOf, peers, options } };
+    const spec: RedisSpec = {
+      type: "redis-server",
+      config: { replicaOf, peers, options, release: releaseOf(config) as RedisRelease },
+    };
     return { id, kind: "member", present: true, config: spec };
   });
   if (!follows || servers.length < 2) return specs;

@@ -4,6 +4,7 @@
  * The scripts are those of Redis's own page on distributed locks, with the token as value; the timestamp lock's rule is
  * that of the old SETNX page. Times are milliseconds.
  */
+import { rulesOf } from "./releases.ts";
 
 /** KEYS[1] lock, ARGV[1] token. 1: it was ours and is gone; 0: it was not. */
 export const RELEASE_SCRIPT =
@@ -35,11 +36,19 @@ export const RELEASE_REENTRANT_SCRIPT =
 export function acquireCommand(key: string, token: string, ms: number): readonly string[] {
   return ["SET", key, token, "NX", "PX", String(ms)];
 }
-export function releaseCommand(key: string, token: string): readonly string[] {
-  return ["EVAL", RELEASE_SCRIPT, "1", key, token];
+/** Answers 1, or 0 when the lock was not ours. One command where the release has it, else the script. */
+export function releaseCommand(key: string, token: string, release: string): readonly string[] {
+  return rulesOf(release).valueConditions ? ["DELEX", key, "IFEQ", token] : ["EVAL", RELEASE_SCRIPT, "1", key, token];
 }
-export function renewCommand(key: string, token: string, ms: number): readonly string[] {
-  return ["EVAL", RENEW_SCRIPT, "1", key, token, String(ms)];
+/** Its answer is for `wasRenewed`. */
+export function renewCommand(key: string, token: string, ms: number, release: string): readonly string[] {
+  return rulesOf(release).valueConditions
+    ? ["SET", key, token, "IFEQ", token, "PX", String(ms)]
+    : ["EVAL", RENEW_SCRIPT, "1", key, token, String(ms)];
+}
+/** SET says OK or nil, the script 1 or 0. */
+export function wasRenewed(answer: string | number | null): boolean {
+  return answer === "OK" || answer === 1;
 }
 export function acquireFencedCommand(key: string, counter: string, token: string, ms: number): readonly string[] {
   return ["EVAL", ACQUIRE_FENCED_SCRIPT, "2", key, counter, token, String(ms)];

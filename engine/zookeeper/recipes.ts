@@ -2,7 +2,8 @@
  * The pure parts of ZooKeeper's lock recipe: names, order, whom to watch. The programs that use them are in `labs`.
  *
  * A lock's node is `<root>/<lock>_lock_<number>`, EPHEMERAL_SEQUENTIAL; a guid may stand before it, by which a client
- * finds a node again whose creation was never answered. The lowest number holds, and is the fencing token.
+ * finds a node again whose creation was never answered. The lowest number holds. It can be the fencing token only while
+ * the root stays: a root that is made anew counts from 0 again.
  */
 import { nameOf, parentOf } from "./path.ts";
 

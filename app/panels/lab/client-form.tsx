@@ -1,13 +1,15 @@
-/** What differs for one client of a lab: when it comes, and how long it waits at most. */
+/** What differs for one client of a lab: when it comes, how long it works and waits, whether it locks twice. */
 import { useState } from "react";
-import type { LabClientSpec, LabConfig } from "../../../engine/lab-stories.ts";
+import { SECOND } from "../../../engine/index.ts";
+import { fieldsOf, type LabClientSpec, type LabConfig } from "../../../engine/lab-stories.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { letterOf } from "../../store/lock-facts.ts";
 import { Range } from "../../ui/field.tsx";
 import { Select } from "../../ui/select.tsx";
+import { Field, inSeconds } from "./fields.tsx";
 import css from "./lab.module.css";
 
-const SECOND = 1_000_000;
+const OWN = ["work", "limit", "twice"] as const;
 
 interface Props {
   readonly lab: LabConfig;
@@ -15,15 +17,15 @@ interface Props {
 }
 
 export function ClientForm({ lab, onChange }: Props) {
-  const { text, number } = useLanguage();
+  const language = useLanguage();
+  const { text } = language;
   const [chosen, setChosen] = useState(0);
   const at = Math.min(chosen, lab.clients.length - 1);
   const client = lab.clients[at] as LabClientSpec;
   const name = letterOf(`c${at + 1}`);
   const change = (part: Partial<LabClientSpec>): void =>
     onChange({ ...lab, clients: lab.clients.with(at, { ...client, ...part }) });
-  const seconds = (micros: number): string => text("lab.seconds", { seconds: number(micros / SECOND, 1) });
-  const limit = client.params?.limit === undefined ? lab.params.limit : client.params.limit;
+  const heeded = fieldsOf({ ...lab, clients: [client] });
   return (
     <fieldset className={css["one"]}>
       <legend>{text("lab.one")}</legend>
@@ -39,20 +41,18 @@ export function ClientForm({ lab, onChange }: Props) {
         min={0}
         max={60}
         step={0.1}
-        figure={seconds(client.startAt)}
+        figure={inSeconds(language, client.startAt)}
         onChange={(value) => change({ startAt: Math.round(value * SECOND) })}
       />
-      <Range
-        label={text("lab.one.limit", { id: name })}
-        value={(limit ?? 0) / SECOND}
-        min={0}
-        max={60}
-        step={0.5}
-        figure={limit === null ? text("lab.limit.none") : seconds(limit)}
-        onChange={(value) =>
-          change({ params: { ...client.params, limit: value === 0 ? null : Math.round(value * SECOND) } })
-        }
-      />
+      {OWN.filter((field) => heeded.includes(field)).map((field) => (
+        <Field
+          key={field}
+          field={field}
+          label={text(`lab.one.${field}`, { id: name })}
+          params={{ ...lab.params, ...client.params }}
+          onChange={(part) => change({ params: { ...client.params, ...part } })}
+        />
+      ))}
     </fieldset>
   );
 }

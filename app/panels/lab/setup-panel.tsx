@@ -1,15 +1,24 @@
 /** A lab of one's own: which lock, how many clients, how long things take. What is out of range is refused by its range. */
-import { type FormEvent, useMemo, useState } from "react";
+import { type FormEvent, Fragment, useMemo, useState } from "react";
 import {
   checkLab,
+  DECLARED,
+  familyOf,
+  fieldsOf,
   figure,
   LAB_CLIENTS_MAX,
-  LAB_STORIES,
-  LAB_SYSTEMS,
-  LAB_VARIANTS,
+  LAB_SERVERS_MAX,
   type LabConfig,
+  type LabProblem,
   labRunConfig,
+  releaseOf,
+  SERVERS_OF,
+  withClients,
+  withParams,
+  withProgram,
+  withServers,
 } from "../../../engine/lab-stories.ts";
+import type { Language } from "../../i18n/language.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { usePlayer } from "../../player/use.ts";
 import { specOf } from "../../store/selectors.ts";
@@ -19,23 +28,10 @@ import { Check, Range } from "../../ui/field.tsx";
 import { Select } from "../../ui/select.tsx";
 import { ClientForm } from "./client-form.tsx";
 import { Disturb } from "./disturb.tsx";
+import { Exceptions } from "./exceptions.tsx";
+import { Field } from "./fields.tsx";
 import css from "./lab.module.css";
-
-const SECOND = 1_000_000;
-const SERVERS_MAX = 7;
-/** Those whose losers try again after a while. */
-const POLLING: ReadonlySet<LabConfig["system"]> = new Set(["etcd-txn", "redis-timestamp", "redis-token", "redlock"]);
-/** What a new lab begins from: the first of each program that a story has, or else the first of its system. */
-const TEMPLATES: ReadonlyMap<string, LabConfig> = new Map(
-  LAB_SYSTEMS.flatMap((system) => {
-    const labs = LAB_STORIES.map(({ lab }) => lab).filter((lab) => lab.system === system);
-    return LAB_VARIANTS[system].flatMap((variant) => {
-      const lab = labs.find((one) => one.variant === variant) ?? labs[0];
-      return lab === undefined ? [] : [[`${system}/${variant}`, { ...lab, variant }] as const];
-    });
-  }),
-);
-const NAMES = [...TEMPLATES.keys()];
+import { programName } from "./names.ts";
 
 export default function SetupPanel() {
   const spec = useWorld(specOf);
@@ -49,18 +45,11 @@ export default function SetupPanel() {
 }
 
 function Form({ lab: present, seed }: { readonly lab: LabConfig; readonly seed: number }) {
-  const { text, find, number } = useLanguage();
+  const language = useLanguage();
+  const { text } = language;
   const player = usePlayer();
   const [lab, setLab] = useState(present);
   const bad = useMemo(() => checkLab(lab), [lab]);
-  const { params, clients } = lab;
-  const seconds = (micros: number): string =>
-    text("lab.seconds", { seconds: number(micros / SECOND, micros % SECOND === 0 ? 0 : 1) });
-  const setParams = (part: Partial<LabConfig["params"]>): void => setLab({ ...lab, params: { ...params, ...part } });
-  const choose = (name: string): void => {
-    const template = TEMPLATES.get(name);
-    if (template !== undefined) setLab({ ...template, clients: crowd(template, clients.length), fenced: lab.fenced });
-  };
   const start = (event: FormEvent): void => {
     event.preventDefault();
     if (bad !== null) return;
@@ -69,122 +58,20 @@ function Form({ lab: present, seed }: { readonly lab: LabConfig; readonly seed: 
   };
   return (
     <form className={css["setup"]} onSubmit={start}>
-      <Select
-        label={text("lab.lock")}
-        value={`${lab.system}/${lab.variant}`}
-        options={NAMES.map((name) => ({ value: name, text: nameOf(name, find) }))}
-        onChange={choose}
-      />
-      <Range
-        label={text("lab.clients")}
-        value={clients.length}
-        min={1}
-        max={LAB_CLIENTS_MAX}
-        step={1}
-        figure={String(clients.length)}
-        onChange={(count) => setLab({ ...lab, clients: crowd(lab, count) })}
-      />
-      <Range
-        label={text("lab.servers")}
-        value={lab.servers}
-        min={1}
-        max={SERVERS_MAX}
-        step={1}
-        figure={String(lab.servers)}
-        onChange={(servers) => setLab({ ...lab, servers, clients: reaching(lab.clients, servers) })}
-      />
-      <Range
-        label={text("lab.ttl")}
-        value={params.ttl / SECOND}
-        min={1}
-        max={600}
-        step={1}
-        figure={seconds(params.ttl)}
-        onChange={(value) => setParams({ ttl: value * SECOND })}
-      />
-      <Range
-        label={text("lab.work")}
-        value={params.work / SECOND}
-        min={0}
-        max={60}
-        step={0.5}
-        figure={seconds(params.work)}
-        onChange={(value) => setParams({ work: Math.round(value * SECOND) })}
-      />
-      {POLLING.has(lab.system) ? (
-        <Range
-          label={text("lab.retry")}
-          value={params.retry / SECOND}
-          min={0.1}
-          max={5}
-          step={0.1}
-          figure={seconds(params.retry)}
-          onChange={(value) => setParams({ retry: Math.round(value * SECOND) })}
-        />
-      ) : null}
-      <Check
-        label={text("lab.beats")}
-        what={text("lab.beats.what")}
-        checked={params.beatFirst !== null}
-        onChange={(on) => setParams({ beatFirst: on ? Math.min(SECOND, params.beatEvery) : null })}
-      />
-      <Range
-        label={text("lab.beat")}
-        value={params.beatEvery / SECOND}
-        min={0.5}
-        max={30}
-        step={0.5}
-        figure={seconds(params.beatEvery)}
-        onChange={(value) => setParams({ beatEvery: Math.round(value * SECOND) })}
-      />
-      <Range
-        label={text("lab.limit")}
-        value={(params.limit ?? 0) / SECOND}
-        min={0}
-        max={60}
-        step={0.5}
-        figure={params.limit === null ? text("lab.limit.none") : seconds(params.limit)}
-        onChange={(value) => setParams({ limit: value === 0 ? null : Math.round(value * SECOND) })}
-      />
-      <ClientForm lab={lab} onChange={setLab} />
-      <Check
-        label={text("lab.deadline")}
-        what={text("lab.deadline.what")}
-        checked={params.ownDeadline}
-        onChange={(ownDeadline) => setParams({ ownDeadline })}
-      />
-      {lab.system.startsWith("etcd") ? (
-        <Check
-          label={text("lab.checkpoints")}
-          what={text("lab.checkpoints.what")}
-          checked={lab.setup?.checkpoints ?? false}
-          onChange={(checkpoints) => setLab({ ...lab, setup: { ...lab.setup, checkpoints } })}
-        />
-      ) : null}
-      {lab.system.startsWith("red") ? (
-        <Check
-          label={text("lab.durable")}
-          what={text("lab.durable.what")}
-          checked={lab.setup?.durable ?? false}
-          onChange={(durable) => setLab({ ...lab, setup: { ...lab.setup, durable } })}
-        />
-      ) : null}
+      <Programs lab={lab} onChange={setLab} />
+      <Servers lab={lab} onChange={setLab} />
+      <Figures lab={lab} onChange={setLab} />
       <Check
         label={text("lab.fence")}
         what={text("lab.fence.what")}
         checked={lab.fenced}
         onChange={(fenced) => setLab({ ...lab, fenced })}
       />
+      <ClientForm lab={lab} onChange={setLab} />
+      <Exceptions lab={lab} onChange={setLab} />
       {bad === null ? null : (
         <p className={css["harm"]} role="alert">
-          {"program" in bad
-            ? text("lab.no-program", { program: bad.program })
-            : text("lab.out-of-range", {
-                field: bad.field,
-                given: figure(bad.given, bad.unit),
-                min: figure(bad.min, bad.unit),
-                max: figure(bad.max, bad.unit),
-              })}
+          {problemOf(language, bad)}
         </p>
       )}
       <div>
@@ -196,19 +83,99 @@ function Form({ lab: present, seed }: { readonly lab: LabConfig; readonly seed: 
   );
 }
 
-/** Clients that come a tenth of a second apart, each as the lab has them all. */
-function crowd(lab: LabConfig, count: number): LabConfig["clients"] {
-  return Array.from({ length: count }, (_, i) => lab.clients[i] ?? { startAt: (i * SECOND) / 10 });
+interface Props {
+  readonly lab: LabConfig;
+  readonly onChange: (lab: LabConfig) => void;
 }
 
-/** A client that talks to one server only, and that one is not there any more, talks to all. */
-function reaching(clients: LabConfig["clients"], servers: number): LabConfig["clients"] {
-  return clients.map(({ server, ...client }) =>
-    server === undefined || server >= servers ? client : { ...client, server },
+function Programs({ lab, onChange }: Props) {
+  const language = useLanguage();
+  const options = DECLARED.map(({ lock, variant }) => ({
+    value: `${lock.id}/${variant}`,
+    text: programName(language, lock.id, variant),
+  }));
+  const choose = (chosen: string): void => {
+    const program = DECLARED[options.findIndex(({ value }) => value === chosen)];
+    if (program !== undefined) onChange(withProgram(lab, program));
+  };
+  const count = lab.clients.length;
+  return (
+    <>
+      <Select
+        label={language.text("lab.lock")}
+        value={`${lab.system}/${lab.variant}`}
+        options={options}
+        onChange={choose}
+      />
+      <Range
+        label={language.text("lab.clients")}
+        value={count}
+        min={1}
+        max={LAB_CLIENTS_MAX}
+        step={1}
+        figure={String(count)}
+        onChange={(clients) => onChange(withClients(lab, clients))}
+      />
+    </>
   );
 }
 
-function nameOf(name: string, find: (key: string) => string | null): string {
-  const [system = "", variant = ""] = name.split("/");
-  return `${find(`lab.system.${system}`) ?? system} · ${find(`lab.variant.${variant}`) ?? variant}`;
+function Servers({ lab, onChange }: Props) {
+  const { text } = useLanguage();
+  const { name, releases, switches } = SERVERS_OF[familyOf(lab.system)];
+  const setUp = (part: LabConfig["setup"]): void => onChange({ ...lab, setup: { ...lab.setup, ...part } });
+  return (
+    <>
+      <Range
+        label={text("lab.servers")}
+        value={lab.servers}
+        min={1}
+        max={LAB_SERVERS_MAX}
+        step={1}
+        figure={String(lab.servers)}
+        onChange={(servers) => onChange(withServers(lab, servers))}
+      />
+      <Select
+        label={text("lab.release")}
+        value={releaseOf(lab)}
+        options={releases.map((value) => ({ value, text: `${name} ${value}` }))}
+        onChange={(release) => setUp({ release })}
+      />
+      {switches.map((one) => (
+        <Check
+          key={one}
+          label={text(`lab.${one}`)}
+          what={text(`lab.${one}.what`)}
+          checked={lab.setup?.[one] ?? false}
+          onChange={(on) => setUp({ [one]: on })}
+        />
+      ))}
+    </>
+  );
+}
+
+/** Those that its programs heed, each with what its system has to say about it. */
+function Figures({ lab, onChange }: Props) {
+  const { find } = useLanguage();
+  return fieldsOf(lab).map((field) => {
+    const note = find(`lab.field.${field}.${familyOf(lab.system)}`);
+    return (
+      <Fragment key={field}>
+        <Field field={field} params={lab.params} onChange={(part) => onChange(withParams(lab, part))} />
+        {note === null ? null : <p className={css["quiet"]}>{note}</p>}
+      </Fragment>
+    );
+  });
+}
+
+function problemOf({ text }: Language, bad: LabProblem): string {
+  if ("program" in bad) return text("lab.no-program", { program: bad.program });
+  if ("release" in bad) return text("lab.no-release", { release: bad.release });
+  const { field, given, min, max, unit } = bad;
+  return text("lab.out-of-range", {
+    field,
+    given: figure(given, unit),
+    min: figure(min, unit),
+    max: figure(max, unit),
+  });
 }

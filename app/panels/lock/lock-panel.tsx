@@ -3,9 +3,10 @@
  * stage's headline.
  */
 import { memo } from "react";
-import type { LabView } from "../../../engine/index.ts";
+import { type LabView, serversNamed } from "../../../engine/index.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { letterOf } from "../../store/lock-facts.ts";
+import { specOf } from "../../store/selectors.ts";
 import { useView, useWorld } from "../../store/use.ts";
 import { usePaced } from "../../ui/use-paced.ts";
 import { Gantt } from "./gantt.tsx";
@@ -80,12 +81,14 @@ const Waiting = memo(function Waiting({ lock, system }: { readonly lock: string;
 
 const Totals = memo(function Totals({ lab }: { readonly lab: LabView }) {
   const { text, seconds, number } = useLanguage();
+  const config = useWorld(specOf).config.lab;
   const figures: readonly (readonly [string, string])[] = [
     [text("lock.total.notifications"), number(lab.notifications)],
     [text("lock.total.without-holder"), seconds(lab.withoutHolder, 1)],
     [text("lock.total.overlaps"), number(lab.overlaps.length)],
     [text("lock.total.out-of-turn"), number(lab.outOfTurn)],
     [text("lock.total.messages"), number(lab.messages)],
+    [text("lab.servers"), config === undefined ? "" : serversNamed(config)],
   ];
   return (
     <dl className={css["totals"]}>

@@ -169,6 +169,18 @@ export const OTHER_STORIES: readonly LabStory[] = [
       { says: "tokens-rise" },
     ],
   },
+  {
+    id: "two-mutexes",
+    lab: labOf("etcd-mutex", "3.5", [who(0, { twice: true, writes: [3 * SECOND] }), who(1)], MUTEX),
+    seed: 1,
+    steps: [],
+    endsAt: 15,
+    expect: [
+      { says: "loses", client: A, within: [6, 6.3] },
+      { says: "overlap", clients: [A, B], from: [6, 6.4], to: [12, 12.4], why: "deleted" },
+      { says: "lost-updates", count: 1 },
+    ],
+  },
   expired("3.4"),
   expired("3.5"),
   {

@@ -1,7 +1,7 @@
 /** What lock stories are made of: who takes part, what is done when, and labs with the figures that most of them have. */
 import { SECOND } from "../../base/units.ts";
 import type { Command, ProcessId } from "../../sim/command.ts";
-import { DEFAULT_PARAMS, type LabClientSpec, type LabConfig } from "../config.ts";
+import { DEFAULT_PARAMS, type LabClientSpec, type LabConfig, STEP_TIME, WARM_UP } from "../config.ts";
 import type { LockParams } from "../program.ts";
 import type { Deed, StoryStep } from "../story.ts";
 
@@ -17,9 +17,7 @@ export const SERVERS: readonly ProcessId[] = [N1, N2, N3];
 
 /** A seed with which n1 wins the first election of three members. */
 export const LEADER_IS_N1 = 5;
-/** A line of a program takes this long. */
-export const STEP_TIME = 100;
-export const WARM_UP = 5 * SECOND;
+export { STEP_TIME, WARM_UP } from "../config.ts";
 /** Work that goes on while the story happens. */
 export const LONG = { work: 40 * SECOND };
 

@@ -160,7 +160,8 @@ function lateRelease(variant: "published" | "mended" | "if-live"): LabStory {
 
 function failover(waits: boolean): LabStory {
   const clients = [
-    who(1, { work: 10 * SECOND, replicas: waits ? 1 : 0 }),
+    // Its second of WAIT is over before the primary dies.
+    who(waits ? 0.2 : 1, { work: 10 * SECOND, replicas: waits ? 1 : 0 }),
     // Where A has heeded WAIT and given the lock back, it is not to have it of the dying primary.
     who(waits ? 1.6 : 1.2, { work: 12 * SECOND, writes: [500 * MS] }),
   ];
@@ -182,7 +183,7 @@ function failover(waits: boolean): LabStory {
     expect: waits
       ? [
           { says: "never-believes", client: A },
-          { says: "state", client: A, state: "gave-up" },
+          { says: "state", client: A, state: "gave-up", within: [1.2, 1.4] },
           { says: "believes", client: B, within: [2, 2.4] },
           { says: "no-overlap" },
         ]
@@ -206,7 +207,7 @@ function failover(waits: boolean): LabStory {
  */
 function majorityForgets(how: "published" | "durable" | "late"): LabStory {
   const isPublished = how === "published";
-  const lab = redis("redlock", "published", [who(0, LONG), who(2, LONG)], { ...TEN, retry: 1 * SECOND }, 5);
+  const lab = redis("redlock", "published", [who(0, LONG), who(2, LONG)], TEN, 5);
   return {
     id: `redlock-majority-forgets-${how}`,
     lab: how === "durable" ? { ...lab, setup: { durable: true } } : lab,

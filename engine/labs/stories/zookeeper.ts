@@ -7,7 +7,7 @@ import type { LabStory } from "../story.ts";
 import { A, at, B, before, C, labOf, SERVERS, who } from "./parts.ts";
 
 function zk(
-  variant: "published" | "mended" | "herd" | "no-rewatch" | "by-text" | "takes-found" | "asks-owner",
+  variant: string,
   clients: readonly LabClientSpec[],
   params: Partial<LockParams> = {},
   fenced = false,
@@ -271,6 +271,19 @@ function fiftyAtOnce(): LabStory {
   };
 }
 
+/** A and B hold in turn. The leader removes empty containers once a minute, and C comes after that. */
+function idleRoot(id: string, variant: string, expect: LabStory["expect"]): LabStory {
+  const lab = zk(variant, [who(0), who(1), who(62)], {}, true);
+  return {
+    id,
+    lab,
+    seed: 1,
+    steps: [],
+    endsAt: 70,
+    expect: [{ says: "holders", clients: [A, B, C] }, { says: "no-overlap" }, ...expect],
+  };
+}
+
 export const ZOOKEEPER_STORIES: readonly LabStory[] = [
   {
     id: "three-clients-zookeeper",
@@ -411,4 +424,27 @@ export const ZOOKEEPER_STORIES: readonly LabStory[] = [
   oldSession("old-session-asked", "asks-owner"),
   serversAway("published"),
   serversAway("mended"),
+  idleRoot("container-number", "container", [
+    { says: "same-token", clients: [A, C] },
+    { says: "refused", client: C, count: 1 },
+    { says: "value-of", client: B },
+  ]),
+  idleRoot("container-czxid", "czxid", [
+    { says: "tokens-rise" },
+    { says: "refused", count: 0 },
+    { says: "value-of", client: C },
+  ]),
+  {
+    id: "two-mutexes-zookeeper",
+    lab: zk("mended", [who(0, { twice: true }), who(1)]),
+    seed: 1,
+    steps: [],
+    endsAt: 45,
+    expect: [
+      { says: "state", client: A, state: "waiting" },
+      { says: "really-holds", client: A },
+      { says: "writes-taken", client: A, count: 0 },
+      { says: "never-believes", client: B },
+    ],
+  },
 ];

@@ -10,7 +10,7 @@ import { type EtcdRequest, isLeaseGone } from "../../drivers/etcd.ts";
 import { calling, revisionOf } from "../../steps/etcd.ts";
 import { workSteps } from "../../steps/work.ts";
 import { rerouted, variantOf } from "../../variant.ts";
-import { GIVE_UP, left, type Mutex, MUTEX, type MutexStep, OPEN_SESSION } from "../etcd-mutex/mutex.ts";
+import { GIVE_UP, left, type Mutex, MUTEX, type MutexStep, OPEN_SESSION, SESSION } from "../etcd-mutex/mutex.ts";
 import { READS_OWN_KEY } from "../etcd-mutex/own-key.ts";
 
 const CAMPAIGN: MutexStep = {
@@ -31,6 +31,7 @@ const RESIGN: MutexStep = {
 
 export const PUBLISHED = variantOf(MUTEX, {
   id: "etcd-election-published",
+  session: { ...SESSION, opened: "campaign" },
   without: ["txn", "unlock"],
   steps: {
     session: rerouted(OPEN_SESSION, "txn", "campaign"),

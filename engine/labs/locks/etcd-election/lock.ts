@@ -8,7 +8,7 @@ export const LOCK = {
   rank: 40,
   servers: 3,
   params: { lock: "leader", ttl: 60 * SECOND, beatFirst: 0, beatEvery: 20 * SECOND },
-  fields: ["ttl", "work", "renews", "beatEvery", "limit", "ownDeadline"],
+  fields: ["ttl", "work", "renews", "beatEvery", "limit", "ownDeadline", "twice"],
   variants: {
     published: {},
     mended: {},

@@ -7,7 +7,7 @@ export const LOCK = {
   rank: 10,
   servers: 3,
   params: {},
-  fields: ["ttl", "work", "renews", "beatFirst", "beatEvery", "limit", "ownDeadline"],
+  fields: ["ttl", "work", "renews", "beatFirst", "beatEvery", "limit", "ownDeadline", "twice"],
   variants: {
     published: { promises: ["fencing"] },
     mended: { params: { ownDeadline: true }, promises: ["fairness", "fencing", "exclusion"] },

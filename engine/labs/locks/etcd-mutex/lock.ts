@@ -8,7 +8,7 @@ export const LOCK = {
   rank: 30,
   servers: 3,
   params: { lock: "lock", ttl: 60 * SECOND, beatFirst: 0, beatEvery: 20 * SECOND },
-  fields: ["ttl", "work", "renews", "beatEvery", "limit", "ownDeadline"],
+  fields: ["ttl", "work", "renews", "beatEvery", "limit", "ownDeadline", "twice"],
   variants: {
     "3.4": { release: "3.4.23", promises: ["fencing"] },
     "3.5": { promises: ["fairness", "fencing"] },

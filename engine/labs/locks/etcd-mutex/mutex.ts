@@ -108,10 +108,18 @@ export const GIVE_UP: MutexStep = {
   then: () => ({ to: "unlock", set: { watches: null } }),
 };
 
+/** The session names the key: two mutexes of one name and one session are one place in the queue. */
+export const SESSION = {
+  opened: "txn",
+  closes: "close",
+  shared: ({ lease, key, identity, deadline }: Mutex) => ({ lease, key, identity, deadline }),
+};
+
 export const MUTEX: Program<Mutex, EtcdRequest> = {
   id: "etcd-mutex-3.4",
   threads: { main: "session", heartbeat: "beat" },
   gaveUp: "give-up",
+  session: SESSION,
   begin: (params, { mono }) => ({
     ...NEW_LOCALS,
     ...NO_WORK,

@@ -4,6 +4,6 @@ import { LOCK as MUTEX } from "../etcd-mutex/lock.ts";
 
 export const LOCK = {
   ...MUTEX,
-  fields: ["ttl", "work", "renews", "beatEvery", "limit"],
+  fields: ["ttl", "work", "renews", "beatEvery", "limit", "twice"],
   variants: { service: {} },
 } as const satisfies Lock;

@@ -23,6 +23,7 @@ const program: Program<Service, EtcdRequest> = {
   threads: { main: "grant", heartbeat: "beat" },
   // The call is cancelled: the server that waits in its name takes the key back.
   gaveUp: "close",
+  session: { opened: "lock", closes: "close", shared: ({ lease, identity }) => ({ lease, identity }) },
   begin: (params, { mono }) => ({
     ...NEW_LOCALS,
     ...NO_WORK,

@@ -8,11 +8,11 @@ export const LOCK = {
   rank: 20,
   servers: 3,
   params: { lock: "lock", ttl: 5 * SECOND, beatFirst: 0, beatEvery: 1 * SECOND },
-  fields: ["ttl", "work", "renews", "beatEvery", "limit", "ownDeadline"],
+  fields: ["ttl", "work", "renews", "beatEvery", "limit", "ownDeadline", "twice"],
   variants: {
     published: {},
     retry: {
-      fields: ["ttl", "work", "retry", "renews", "beatEvery", "limit", "ownDeadline"],
+      fields: ["ttl", "work", "retry", "renews", "beatEvery", "limit", "ownDeadline", "twice"],
       promises: ["fairness", "fencing", "exclusion"],
     },
     watch: { promises: ["fairness", "fencing", "exclusion"] },

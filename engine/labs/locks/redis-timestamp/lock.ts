@@ -8,7 +8,7 @@ export const LOCK = {
   rank: 70,
   servers: 1,
   params: { lock: "lock", ttl: 10 * SECOND, beatFirst: null, retry: 200 * MS },
-  fields: ["ttl", "work", "retry", "limit", "ownDeadline"],
+  fields: ["ttl", "work", "retry", "limit", "ownDeadline", "twice"],
   variants: {
     published: { promises: [] },
     mended: { promises: [] },

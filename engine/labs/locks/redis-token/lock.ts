@@ -8,7 +8,7 @@ export const LOCK = {
   rank: 80,
   servers: 1,
   params: { lock: "lock", ttl: 10 * SECOND, beatFirst: null, retry: 200 * MS, beatEvery: 3 * SECOND },
-  fields: ["ttl", "work", "retry", "renews", "beatEvery", "limit", "replicas", "ownDeadline"],
+  fields: ["ttl", "work", "retry", "renews", "beatEvery", "limit", "replicas", "ownDeadline", "twice"],
   variants: {
     published: { promises: [] },
     counted: { promises: [] },

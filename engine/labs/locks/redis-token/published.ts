@@ -3,7 +3,7 @@
  * that token. With `replicas` it believes only when so many have the write (WAIT).
  */
 import { MS } from "../../../base/units.ts";
-import { acquireCommand, releaseCommand, renewCommand } from "../../../redis/recipes.ts";
+import { acquireCommand, releaseCommand, renewCommand, wasRenewed } from "../../../redis/recipes.ts";
 import { type RedisRequest, valueOf } from "../../drivers/redis.ts";
 import { type Here, hexId, NEW_LOCALS, type Program, type Step, type Turn } from "../../program.ts";
 import { believing, NO_WORK, type WorkLocals, workSteps } from "../../steps/work.ts";
@@ -17,7 +17,8 @@ interface Token extends WorkLocals {
   readonly released: string | null;
 }
 
-const WAIT_MS = 200;
+/** As long as Redisson waits for replicas; its answer may take as long again. */
+const WAIT_MS = 1_000;
 
 function owns({ params, sentAt }: Token, here: Here, number: string | null): Turn<Token> {
   return {
@@ -75,7 +76,11 @@ export const PUBLISHED: Program<Token, RedisRequest> = {
       () => null,
     ),
     wait: {
-      act: ({ params }) => ({ do: "call", request: { args: ["WAIT", String(params.replicas), String(WAIT_MS)] } }),
+      act: ({ params }) => ({
+        do: "call",
+        request: { args: ["WAIT", String(params.replicas), String(WAIT_MS)] },
+        timeout: 2 * WAIT_MS * MS,
+      }),
       then: (l, got, here) =>
         got.type === "answer" && Number(valueOf(got.body)) >= l.params.replicas
           ? owns(l, here, l.number)
@@ -91,7 +96,10 @@ export const PUBLISHED: Program<Token, RedisRequest> = {
       then: () => ({ to: "release", set: { believes: false, state: "gave-up" } }),
     },
     release: {
-      act: ({ params, mine }) => ({ do: "call", request: { args: releaseCommand(params.lock, mine) } }),
+      act: ({ params, mine }, { release }) => ({
+        do: "call",
+        request: { args: releaseCommand(params.lock, mine, release) },
+      }),
       then: ({ state }, got) => ({
         to: null,
         set: {
@@ -106,13 +114,13 @@ export const PUBLISHED: Program<Token, RedisRequest> = {
       }),
     },
     beat: {
-      act: ({ params, mine }) => ({
+      act: ({ params, mine }, { release }) => ({
         do: "call",
-        request: { args: renewCommand(params.lock, mine, params.ttl / MS) },
+        request: { args: renewCommand(params.lock, mine, params.ttl / MS, release) },
       }),
       then: (l, got) => {
         if (got.type !== "answer") return { to: "beat-sleep" };
-        if (valueOf(got.body) === 0) return { to: null, set: { believes: false }, interrupt: { main: "lost" } };
+        if (!wasRenewed(valueOf(got.body))) return { to: null, set: { believes: false }, interrupt: { main: "lost" } };
         return { to: "beat-sleep", set: { deadline: l.params.ownDeadline ? l.beats + l.params.ttl : null } };
       },
     },

@@ -9,7 +9,7 @@ export const LOCK = {
   independent: true,
   servers: 5,
   params: { lock: "lock", ttl: 10 * SECOND, beatFirst: null, retry: 200 * MS },
-  fields: ["ttl", "work", "retry", "limit", "ownDeadline"],
+  fields: ["ttl", "work", "retry", "limit", "ownDeadline", "twice"],
   variants: {
     published: { promises: [] },
   },

@@ -1,6 +1,6 @@
 /** What all programs of this lock have in common: their locals, how a node is made and placed, and how they end. */
 import type { Answer, Call, CreateMode, ErrorName, Result, SessionId } from "../../../zookeeper/api.ts";
-import { lockQueue, placeOf, ZK_ROOT } from "../../../zookeeper/recipes.ts";
+import { lockQueue, parseLockNode, placeOf, ZK_ROOT } from "../../../zookeeper/recipes.ts";
 import type { ZkRequest, ZkTold } from "../../drivers/zookeeper.ts";
 import { type Act, type Got, type Here, hexId, NEW_LOCALS, type Program, type Step, type Turn } from "../../program.ts";
 import { believing, NO_WORK, type WorkLocals } from "../../steps/work.ts";
@@ -71,7 +71,7 @@ export function queuedAs(node: string | null = null): Turn<Zk> {
 
 /** The number of its node is its fencing token. */
 export function owns({ node, params }: Zk, here: Here): Turn<Zk> {
-  return { to: "work", set: believing(here, params, node === null ? null : String(Number(node.slice(-10)))) };
+  return { to: "work", set: believing(here, params, node === null ? null : String(parseLockNode(node)?.number)) };
 }
 
 export interface Placing {
@@ -99,6 +99,8 @@ export function findPlace({ order, watch, first, behind }: Placing): ZkStep {
 export const COMMON: Program<Zk, ZkRequest> = {
   id: "zookeeper",
   threads: { main: "begin" },
+  // The library keeps the session; each mutex makes a node of its own.
+  session: { opened: "begin", closes: "close", shared: () => ({}) },
   begin: (params, { mono }) => ({
     ...NEW_LOCALS,
     ...NO_WORK,

@@ -8,10 +8,10 @@ export const LOCK = {
   rank: 60,
   servers: 3,
   params: { lock: "mylock", ttl: 60 * SECOND, beatFirst: null },
-  fields: ["ttl", "work", "limit", "ownDeadline"],
+  fields: ["ttl", "work", "limit", "ownDeadline", "twice"],
   variants: {
     published: {
-      fields: ["ttl", "work", "limit"],
+      fields: ["ttl", "work", "limit", "twice"],
       params: { ttl: 30 * SECOND, limit: 30 * SECOND },
       promises: ["fencing"],
       campaign: { limit: 8 * SECOND },
@@ -22,6 +22,8 @@ export const LOCK = {
     "by-text": {},
     "takes-found": {},
     "asks-owner": { promises: ["fairness", "fencing"] },
+    container: {},
+    czxid: { promises: ["fairness", "fencing"] },
   },
   campaign: { ttlSeconds: [4, 4] },
 } as const satisfies Lock;

@@ -3,6 +3,7 @@ import type { ZkConfig } from "../../../zookeeper/client.ts";
 import { anyProgram } from "../../program.ts";
 import { variantOf } from "../../variant.ts";
 import { findPlace } from "./common.ts";
+import { CONTAINER, CZXID } from "./container.ts";
 import { HERD } from "./herd.ts";
 import { MENDED, PLACING } from "./mended.ts";
 import { ASKS_OWNER, TAKES_FOUND } from "./new-session.ts";
@@ -20,4 +21,6 @@ const BY_TEXT = variantOf(MENDED, {
   steps: { children: findPlace({ ...PLACING, order: "text" }) },
 });
 
-export const PROGRAMS = [PUBLISHED, MENDED, HERD, NO_REWATCH, BY_TEXT, TAKES_FOUND, ASKS_OWNER].map(anyProgram);
+export const PROGRAMS = [PUBLISHED, MENDED, HERD, NO_REWATCH, BY_TEXT, TAKES_FOUND, ASKS_OWNER, CONTAINER, CZXID].map(
+  anyProgram,
+);

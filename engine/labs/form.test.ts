@@ -1,0 +1,69 @@
+/** What the Lab's form shows is what runs. */
+import { describe, expect, it } from "vitest";
+import { present } from "../base/assert.ts";
+import { SECOND } from "../base/units.ts";
+import { declared, DECLARED, isLock } from "./catalog.ts";
+import { checkLab, type LabConfig, paramsOf, programOf, serversNamed } from "./config.ts";
+import { exceptionsOf, without, withParams, withProgram, withServers } from "./form.ts";
+import { LAB_STORIES } from "./stories/index.ts";
+import { labOf, who } from "./stories/parts.ts";
+import { tellStory } from "./story.ts";
+import { LAB_KIT } from "./world.ts";
+
+/** As a story leaves it: A works for a minute, and talks to one server only. */
+const BEFORE = labOf(
+  "zookeeper",
+  "mended",
+  [who(0, { work: 60 * SECOND }, { server: 1 }), who(9)],
+  { writes: [] },
+  { setup: { sequenceFrom: 7 } },
+);
+const chosen = (id: string, before = BEFORE): LabConfig => withProgram(before, present(declared(id), id));
+
+describe("a program that is chosen", () => {
+  it.each(DECLARED.filter(({ looksAt }) => looksAt === undefined))("$id brings no exception along", ({ id }) => {
+    expect(checkLab(chosen(id))).toBeNull();
+    expect(exceptionsOf(chosen(id))).toEqual([]);
+  });
+  it.each(DECLARED.filter(({ lock }) => isLock(lock.id)))("$id holds for the 2 s of work that are set", ({ id }) => {
+    const lab = withParams(chosen(id), { work: 2 * SECOND });
+    const { believed } = tellStory({ id, lab, seed: 1, steps: [], endsAt: 6, expect: [] }, LAB_KIT).view;
+    expect(believed).not.toEqual([]);
+    for (const { from, to } of believed) expect(((to ?? 0) - from) / SECOND).toBeCloseTo(2, 1);
+  });
+  it("keeps a chosen release only on the same system", () => {
+    const old = { ...chosen("redis-token-published"), setup: { release: "7.0.15" } };
+    expect(serversNamed(chosen("redlock-published", old))).toBe("Redis 7.0.15");
+    expect(serversNamed(chosen("zookeeper-mended", old))).toBe("ZooKeeper 3.9.6");
+    expect(serversNamed(chosen("etcd-mutex-3.4", old))).toBe("etcd 3.4.23");
+    expect(checkLab({ ...BEFORE, setup: old.setup })).toMatchObject({ field: "release", release: "7.0.15" });
+  });
+  it("waits for the replicas that are added, unless told not to", () => {
+    const three = withServers(chosen("redis-token-published"), 3);
+    expect(three.params.replicas).toBe(2);
+    expect(withServers(withParams(three, { replicas: 0 }), 5).params.replicas).toBe(0);
+  });
+});
+
+describe("the lab of a story", () => {
+  it("lists what the controls do not show", () => {
+    expect(exceptionsOf(BEFORE)).toEqual([
+      { name: "writes", value: [], clients: [] },
+      { name: "sequenceFrom", value: 7, clients: [] },
+      { name: "server", value: 1, clients: [0] },
+      { name: "work", value: 60 * SECOND, clients: [0] },
+      { name: "startAt", value: 9 * SECOND, clients: [1] },
+    ]);
+  });
+  it("gives a figure that is set for all to a client that had its own", () => {
+    expect(paramsOf(withParams(BEFORE, { work: 2 * SECOND }), 0).work).toBe(2 * SECOND);
+  });
+  it("has clients that are all alike once its exceptions are dropped", () => {
+    for (const story of LAB_STORIES) {
+      let { lab } = story;
+      for (let [one] = exceptionsOf(lab); one !== undefined; [one] = exceptionsOf(lab)) lab = without(lab, one);
+      const shown = [story.id, `${lab.system}-${lab.variant}`, paramsOf({ ...lab, clients: [] }, 0)];
+      for (const i of lab.clients.keys()) expect([story.id, programOf(lab, i), paramsOf(lab, i)]).toEqual(shown);
+    }
+  });
+});

@@ -1,0 +1,132 @@
+/**
+ * What the Lab's form does to a lab. What it shows is what runs: a new lab takes nothing from a story, a figure that is set
+ * for all holds for all, and whatever else a story or a link has set is listed as an exception.
+ */
+import { type Micros, SECOND } from "../base/units.ts";
+import { declared, type Declared, familyOf } from "./catalog.ts";
+import { DEFAULT_PARAMS, type LabClientSpec, type LabConfig, programOf, STEP_TIME, WARM_UP } from "./config.ts";
+import type { LabField } from "./lock.ts";
+import type { LockParams } from "./program.ts";
+
+/** A lab of another program, with that one's usual figures. The number of clients, the fence and a chosen release stay. */
+export function withProgram(before: LabConfig, { lock, variant, params, release, looksAt }: Declared): LabConfig {
+  const chosen = release === undefined && familyOf(before.system) === lock.system ? before.setup?.release : undefined;
+  const lab: LabConfig = {
+    system: lock.id,
+    variant,
+    lock: params.lock ?? DEFAULT_PARAMS.lock,
+    servers: lock.servers,
+    fenced: before.fenced,
+    params: { ...DEFAULT_PARAMS, ...params },
+    clients: looksAt === undefined ? [] : [{ startAt: 0, variant: looksAt }],
+    stepTime: STEP_TIME,
+    warmUp: WARM_UP,
+    ...(chosen !== undefined && { setup: { release: chosen } }),
+  };
+  return withClients(lab, Math.max(before.clients.length, lab.clients.length + 1));
+}
+
+/** Clients come a tenth of a second apart. */
+const usualStart = (client: number): Micros => (client * SECOND) / 10;
+
+export function withClients(lab: LabConfig, count: number): LabConfig {
+  return { ...lab, clients: Array.from({ length: count }, (_, i) => lab.clients[i] ?? { startAt: usualStart(i) }) };
+}
+
+/** A client whose only server is gone talks to all. Who waited for all replicas, as Redisson does, goes on doing so. */
+export function withServers(lab: LabConfig, servers: number): LabConfig {
+  const clients = lab.clients.map((client) => ((client.server ?? 0) < servers ? client : omit(client, ["server"])));
+  const waitsForAll = fieldsOf(lab).includes("replicas") && lab.params.replicas === lab.servers - 1;
+  const replicas = waitsForAll ? servers - 1 : Math.min(lab.params.replicas, servers - 1);
+  return { ...lab, servers, clients, params: { ...lab.params, replicas } };
+}
+
+/** For all clients, also those that had figures of their own. */
+export function withParams(lab: LabConfig, part: Partial<LockParams>): LabConfig {
+  const clients = lab.clients.map((client) => withoutParams(client, Object.keys(part)));
+  return { ...lab, clients, params: { ...lab.params, ...part } };
+}
+
+/** What the programs of its clients heed. */
+export function fieldsOf(lab: LabConfig): readonly LabField[] {
+  return [...new Set(lab.clients.flatMap((_, i) => declared(programOf(lab, i))?.fields ?? []))];
+}
+
+/** Something that the controls for the whole lab do not show. */
+export interface Exception {
+  readonly name:
+    | Exclude<keyof LockParams, "servers" | "orders">
+    | "program"
+    | "server"
+    | "startAt"
+    | "stepTime"
+    | "warmUp"
+    | "sequenceFrom";
+  readonly value: string | number | boolean | null | readonly number[];
+  /** By their places; none: it is the lab's. */
+  readonly clients: readonly number[];
+}
+
+type Figures = Partial<Record<Exception["name"], Exception["value"]>>;
+
+const USUAL = { writes: DEFAULT_PARAMS.writes, stepTime: STEP_TIME, warmUp: WARM_UP, sequenceFrom: 0 };
+
+/** Clients that have the same one share an entry. */
+export function exceptionsOf(lab: LabConfig): readonly Exception[] {
+  const { params, stepTime, warmUp, setup } = lab;
+  const ofClients = new Map<string, Exception>();
+  for (const [i, client] of lab.clients.entries())
+    for (const one of ownOf(lab, client, i)) {
+      const key = JSON.stringify(one);
+      ofClients.set(key, { ...one, clients: [...(ofClients.get(key)?.clients ?? []), i] });
+    }
+  const ofLab = { writes: params.writes, stepTime, warmUp, sequenceFrom: setup?.sequenceFrom ?? 0 };
+  return [...differences(ofLab, USUAL), ...ofClients.values()];
+}
+
+function ownOf(lab: LabConfig, { params = {}, startAt, server }: LabClientSpec, i: number): readonly Exception[] {
+  const program = programOf(lab, i);
+  // A terminal has its orders, and heeds no figures.
+  const heeded = declared(program) === undefined ? {} : omit(params, ["servers", "orders"]);
+  return differences(
+    { program, startAt, server: server ?? null, ...heeded },
+    {
+      twice: false,
+      ...lab.params,
+      lock: lab.lock,
+      program: `${lab.system}-${lab.variant}`,
+      startAt: usualStart(i),
+      server: null,
+    },
+  );
+}
+
+function differences(own: Figures, usual: Figures): readonly Exception[] {
+  return (Object.entries(own) as [Exception["name"], Exception["value"]][])
+    .filter(([name, value]) => JSON.stringify(value) !== JSON.stringify(usual[name]))
+    .map(([name, value]) => ({ name, value, clients: [] }));
+}
+
+export function without(lab: LabConfig, { name, clients }: Exception): LabConfig {
+  if (clients.length > 0)
+    return { ...lab, clients: lab.clients.map((client, i) => (clients.includes(i) ? reset(client, i, name) : client)) };
+  if (name === "stepTime" || name === "warmUp") return { ...lab, [name]: USUAL[name] };
+  if (name === "writes") return { ...lab, params: { ...lab.params, writes: USUAL.writes } };
+  return { ...lab, setup: omit(lab.setup ?? {}, [name]) };
+}
+
+function reset(client: LabClientSpec, i: number, name: Exception["name"]): LabClientSpec {
+  if (name === "startAt") return { ...client, startAt: usualStart(i) };
+  if (name === "server") return omit(client, [name]);
+  if (name !== "program") return withoutParams(client, [name]);
+  return omit(client, client.params?.orders === undefined ? ["program", "variant"] : ["program", "variant", "params"]);
+}
+
+function withoutParams(client: LabClientSpec, names: readonly string[]): LabClientSpec {
+  return client.params === undefined ? client : { ...client, params: omit(client.params, names) };
+}
+
+/** @param names of fields that may be left out */
+function omit<T extends object>(all: T, names: readonly string[]): T {
+  return Object.fromEntries(Object.entries(all).filter(([name]) => !names.includes(name))) as T;
+}

@@ -1,0 +1,34 @@
+/** The token lock uses the commands that its server's release has. */
+import { describe, expect, it } from "vitest";
+import { SECOND } from "../../../base/units.ts";
+import type { RedisEvent } from "../../../redis/events.ts";
+import { A, at, labOf, N1, seconds, who } from "../../stories/parts.ts";
+import { tellStory } from "../../story.ts";
+import { LAB_KIT } from "../../world.ts";
+
+describe.each([
+  ["8.8.0", ["SET", "SET", "DELEX"]],
+  ["7.0.15", ["SET", "EVAL", "EVAL"]],
+])("the token lock on Redis %s", (release, commands) => {
+  const params = { ttl: 3 * SECOND, work: seconds(3.5), beatEvery: 2 * SECOND };
+  const lab = labOf("redis-token", "published", [who(0)], params, { servers: 1, setup: { release } });
+  const story = { id: "release", lab, seed: 1, steps: [], endsAt: 5 };
+  it(`is taken, renewed and given back by ${commands.join(", ")}`, () => {
+    const sent: (string | undefined)[] = [];
+    const { broken } = tellStory(
+      { ...story, expect: [{ says: "loses", client: A, within: [3.5, 3.6] }] },
+      LAB_KIT,
+      (traced) => {
+        const event = traced.event as RedisEvent;
+        if (event.type === "redis-command") sent.push(event.args[0]);
+      },
+    );
+    expect([broken, sent]).toEqual([[], commands]);
+  });
+  it("is known to be lost at the next renewal", () => {
+    const steps = [at(1, { type: "clock", process: N1, driftPpm: 0, jumpUs: 60 * SECOND })];
+    expect(
+      tellStory({ ...story, steps, expect: [{ says: "stops", client: A, within: [2, 2.1] }] }, LAB_KIT).broken,
+    ).toEqual([]);
+  });
+});

@@ -1,0 +1,26 @@
+/** Redlock's timing. */
+import { describe, expect, it } from "vitest";
+import { MS, SECOND } from "../../../base/units.ts";
+import { A, at, labOf, N1, N2, who } from "../../stories/parts.ts";
+import { type LabStory, tellStory } from "../../story.ts";
+import { LAB_KIT } from "../../world.ts";
+
+function broken(ttl: number, expected: LabStory["expect"]): readonly string[] {
+  const lab = labOf("redlock", "published", [who(1)], { ttl }, { servers: 5 });
+  const steps = [N1, N2].map((process) => at(0, { type: "pause", process }));
+  return tellStory({ id: "silent", lab, seed: 1, steps, endsAt: 3, expect: expected }, LAB_KIT).broken;
+}
+
+describe("Redlock with two of five servers silent", () => {
+  it("asks in parallel, and so loses one timeout of 50 ms", () => {
+    expect(broken(10 * SECOND, [{ says: "believes", client: A, within: [1.05, 1.06] }])).toEqual([]);
+  });
+  it("does not take a majority for the lock when no validity is left", () => {
+    expect(
+      broken(50 * MS, [
+        { says: "learned", client: A, name: "granted", value: "3/5", within: [1, 1.1] },
+        { says: "never-believes", client: A },
+      ]),
+    ).toEqual([]);
+  });
+});
