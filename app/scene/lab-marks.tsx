@@ -7,7 +7,7 @@ import type { ProcessId } from "../../engine/index.ts";
 import type { Language } from "../i18n/language.ts";
 import { useLanguage } from "../i18n/use-text.ts";
 import { usePlayer } from "../player/use.ts";
-import { holderOf, letterOf, type Row, rowsOf, verdictOf } from "../store/lock-facts.ts";
+import { holderOf, letterOf, type Row, rowsOf, standsForClient, verdictOf } from "../store/lock-facts.ts";
 import { attentionOf } from "../store/attention.ts";
 import { useView, useWorldId } from "../store/use.ts";
 import type { StageLayout } from "./geometry.ts";
@@ -19,7 +19,7 @@ import { shorten } from "./words.ts";
 const NO_ROWS: readonly Row[] = [];
 
 export default function LabMarks({ layout }: { readonly layout: StageLayout }) {
-  const rows = useView(({ lab }) => (lab === null ? NO_ROWS : rowsOf(lab)));
+  const rows = useView(({ lab }) => (lab === null ? NO_ROWS : rowsOf(lab))).filter(standsForClient);
   const system = useView(({ lab }) => lab?.lab ?? "");
   const writer = useView(({ lab }) => (lab === null ? null : (holderOf(lab)?.client ?? null)));
   return (

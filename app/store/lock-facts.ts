@@ -53,6 +53,11 @@ export function rowsOf(lab: LabView): readonly Row[] {
 const rowsByLab = new WeakMap<LabView, readonly Row[]>();
 let latest: readonly Row[] = [];
 
+/** A client may have further places in the queue; one row is about the client itself. */
+export function standsForClient({ client, place }: Row): boolean {
+  return place === null || remainsOf(client, place.identity) === null;
+}
+
 export function keyOf({ place, client }: Row): string {
   return place?.identity ?? client?.id ?? "";
 }
@@ -96,7 +101,7 @@ export function holderOf({ held }: LabView): Hold | null {
 function remainsOf(client: LabClientView | null, identity: string | null): "left" | "by-hand" | null {
   if (client === null) return null;
   if (client.program.endsWith("-by-hand")) return "by-hand";
-  if (client.identity === identity || isDown(client)) return null;
+  if (client.identity === identity || (client.identity === null && isDown(client))) return null;
   return client.identity !== null || hasEnded(client) ? "left" : null;
 }
 

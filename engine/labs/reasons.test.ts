@@ -41,7 +41,15 @@ const HOLDS: Readonly<Record<string, (run: Run, overlap: Overlap) => boolean>> =
       "etcd-applied",
       ({ ended, changes }) => ended !== null && (changes as object[]).length > 0,
     ) || happened(run, overlap, "znode-deleted", ({ session }) => session !== null),
-  deleted: (run, overlap) => happened(run, overlap, "redis-key-gone", ({ why }) => why === "deleted"),
+  deleted: (run, overlap) =>
+    happened(run, overlap, "redis-key-gone", ({ why }) => why === "deleted") ||
+    happened(
+      run,
+      overlap,
+      "etcd-applied",
+      ({ ended, changes }) =>
+        ended === null && (changes as { tombstone: boolean }[]).some(({ tombstone }) => tombstone),
+    ),
   expired: (run, overlap) =>
     happened(run, overlap, "redis-key-gone", ({ why }) => why === "expired") ||
     // The old lock's time is in its value.

@@ -11,7 +11,6 @@ import { EtcdMember } from "../etcd/member/member.ts";
 import type { Release as EtcdRelease } from "../etcd/releases.ts";
 import type { NodeId } from "../raft/types.ts";
 import { buildRedis, type RedisSpec } from "../redis/build.ts";
-import type { Release as RedisRelease } from "../redis/releases.ts";
 import { Replica, type ReplicaConfig } from "../replica/replica.ts";
 import type { ProcessId } from "../sim/command.ts";
 import type { Env, Process, ProcessSpec } from "../sim/process.ts";
@@ -183,7 +182,7 @@ function redisSpecs(config: LabConfig): readonly ProcessSpec[] {
     const options = config.setup?.durable === true ? DURABLE : [];
     const spec: RedisSpec = {
       type: "redis-server",
-      config: { replicaOf, peers, options, release: releaseOf(config) as RedisRelease },
+      config: { replicaOf, peers, options, release: releaseOf(config) },
     };
     return { id, kind: "member", present: true, config: spec };
   });

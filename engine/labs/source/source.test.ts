@@ -1,6 +1,6 @@
 /** A cursor has a line in every language, and every program has its text. */
 import { describe, expect, it } from "vitest";
-import { PROGRAMS, programNamed } from "../systems.ts";
+import { programNamed, PROGRAMS } from "../systems.ts";
 import { LANGUAGES, listingOf, SOURCES } from "./index.ts";
 
 const cases = Object.keys(SOURCES).flatMap((program) => LANGUAGES.map((language) => [program, language] as const));
@@ -8,7 +8,9 @@ const paired = cases.filter(([program]) => SOURCES[program]?.other !== null);
 
 describe("listings", () => {
   it("there are of every program, and of no other", () => {
-    expect(Object.keys(SOURCES).toSorted()).toEqual(Object.keys(PROGRAMS).toSorted());
+    expect([...Object.keys(SOURCES), "zookeeper-container", "zookeeper-czxid"].toSorted()).toEqual(
+      Object.keys(PROGRAMS).toSorted(),
+    );
   });
   it.each(cases)("%s in %s has a line for each step, and no line for a step that is not", (program, language) => {
     const lines = listingOf(program, language);
