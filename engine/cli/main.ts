@@ -8,6 +8,7 @@ type Command = (args: readonly string[]) => Promise<number>;
 const COMMANDS: Readonly<Record<string, () => Promise<Command>>> = {
   bench: async () => (await import("./bench.ts")).bench,
   conformance: async () => (await import("./conformance.ts")).conformance,
+  golden: async () => (await import("./golden.ts")).golden,
   sim: async () => (await import("./sim.ts")).sim,
   mutants: async () => (await import("./mutants.ts")).mutants,
 };

@@ -1,0 +1,62 @@
+/**
+ * Golden runs: recordings whose facts and hash hold from release to release.
+ *
+ * `engine-8/KIND.jsonl` has the runs with their facts, which hold as long as the engine has that number;
+ * `engine-8/KIND.recipe-2.json` has their hashes, which hold as long as the recipe has its number too.
+ */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import type { Micros } from "../../base/units.ts";
+import { Run } from "../../scenario/run.ts";
+import type { RecordedStory } from "../../scenario/stories/story.ts";
+import { SYSTEMS_KIT } from "../../scenario/systems.ts";
+import { ENGINE_VERSION, HASH_RECIPE } from "../../scenario/version.ts";
+import type { Hold } from "../../trace/lab-view.ts";
+import type { Delta } from "../../trace/view.ts";
+import { RECORDINGS } from "../recordings.ts";
+
+export interface NamedRun extends RecordedStory {
+  readonly name: string;
+  readonly endsAt: Micros;
+}
+
+export interface GoldenRun extends NamedRun {
+  readonly facts: ReturnType<typeof factsOf>;
+}
+
+export const FOLDER = join(RECORDINGS, "golden", `engine-${ENGINE_VERSION}`);
+export const runsFile = (kind: string): string => join(FOLDER, `${kind}.jsonl`);
+export const hashesFile = (kind: string): string => join(FOLDER, `${kind}.recipe-${HASH_RECIPE}.json`);
+
+export function goldenRuns(kind: string): GoldenRun[] {
+  const lines = readFileSync(runsFile(kind), "utf8").trim().split("\n");
+  return lines.map((line) => JSON.parse(line) as GoldenRun);
+}
+
+export function goldenHashes(kind: string): Readonly<Record<string, string>> {
+  return JSON.parse(readFileSync(hashesFile(kind), "utf8")) as Record<string, string>;
+}
+
+export async function replay({ spec, commands, endsAt }: NamedRun) {
+  const run = new Run(spec, commands, undefined, SYSTEMS_KIT);
+  await run.advance(endsAt);
+  // A rule that breaks stops a run once.
+  await run.advance(endsAt);
+  return { facts: factsOf(run.keyframe()), hash: run.hash };
+}
+
+/** What a reader would see. No number of a trace event is among them: those move with the recipe. */
+function factsOf({ n, violation, reigns, members = [], etcd, lab }: Delta) {
+  const span = ({ client, token, from, to }: Hold): string => `${client} #${token} ${from}..${to}`;
+  return {
+    n,
+    broken: violation?.rule ?? null,
+    leaders: (reigns?.reigns ?? []).map(({ leader, term, from }) => `${leader} term ${term} at ${from}`),
+    members: members.map((m) => `${m.id} ${m.liveness} term ${m.term} commit ${m.commit} of ${m.lastIndex}`),
+    revision: etcd?.revision ?? null,
+    printed: (etcd?.console?.lines ?? []).map(({ text }) => text),
+    held: (lab?.held ?? []).map(span),
+    believed: (lab?.believed ?? []).map(span),
+    resource: lab?.resource?.value ?? null,
+  };
+}
