@@ -33,7 +33,8 @@ export const MAY = {
   "engine/lab-stories.ts": world,
   "engine/console.ts": ["engine/etcd"],
   "app/ui": ["app/styles"],
-  "app/i18n": [],
+  "engine/words.ts": world,
+  "app/i18n": ["engine/words.ts"],
   "app/styles": [],
   "app/store": door,
   "app/player": [...door, "engine/worker", "app/store"],
@@ -46,7 +47,7 @@ export const MAY = {
 };
 
 /** The packages that compute and nothing else: no clock, no chance, no I/O. */
-const PURE = ["pure-rand", "sorted-btree", "tinyqueue"];
+const PURE = ["pure-rand", "sorted-btree", "tinyqueue", "valibot"];
 
 const TESTS = "\\.test\\.tsx?$";
 

@@ -7,7 +7,7 @@
 import { fileURLToPath } from "node:url";
 import { minify } from "@swc/core";
 import react from "@vitejs/plugin-react";
-import { build, defineConfig, type Plugin } from "vite";
+import { build, defineConfig, type Plugin, Visitor } from "vite";
 import { viteSingleFile } from "vite-plugin-singlefile";
 import { keptReleases, sourceHash } from "./.ci/releases.mjs";
 
@@ -89,6 +89,32 @@ function shortNames(): (name: string, file: string) => string {
   };
 }
 
+/** Workers carry commands out. The ranges, campaign rows and words in their entries are others' business, and stay behind. */
+function deedsOnly(): Plugin {
+  const kept = new Set(["check", "carryOut", "notes"]);
+  return {
+    name: "deeds-only",
+    transform: {
+      filter: { id: /\/engine\/sim\/commands\// },
+      handler(code) {
+        const pieces: string[] = [];
+        let from = 0;
+        new Visitor({
+          ObjectExpression({ properties, start, end }) {
+            const nameOf = (field: (typeof properties)[number]): string =>
+              field.type === "Property" && field.key.type === "Identifier" ? field.key.name : "";
+            if (!properties.map(nameOf).includes("carryOut")) return;
+            const deed = properties.filter((field) => kept.has(nameOf(field)));
+            pieces.push(code.slice(from, start), `{${deed.map((field) => code.slice(field.start, field.end)).join()}}`);
+            from = end;
+          },
+        }).visit(this.parse(code));
+        return { code: pieces.join("") + code.slice(from), map: null };
+      },
+    },
+  };
+}
+
 /** `virtual:worker-…`: a program of workers, bundled into one classic script, as a string. */
 function workerProgram(program: "program" | "program-systems"): Plugin {
   const name = `virtual:worker-${program}`;
@@ -102,6 +128,7 @@ function workerProgram(program: "program" | "program-systems"): Plugin {
       const built = await build({
         configFile: false,
         logLevel: "warn",
+        plugins: [deedsOnly()],
         build: {
           write: false,
           target: "es2022",

@@ -4,7 +4,7 @@
 export { assert, AssertionError, present, unreachable } from "./base/assert.ts";
 export type { Brand } from "./base/brand.ts";
 export { byLengthThenUnits } from "./base/compare.ts";
-export { type Micros, MS, SECOND } from "./base/units.ts";
+export { HOUR, type Micros, MILLION, MS, SECOND } from "./base/units.ts";
 export { type RuleName, RULES } from "./check/violation.ts";
 export { NEWEST, type Release, RELEASES } from "./etcd/releases.ts";
 export {
@@ -27,9 +27,11 @@ export {
   type Command,
   type CommandType,
   type DiskQuality,
+  isProcessId,
   type LinkEnds,
   linkKey,
   type LinkQuality,
+  MEMBERS_MAX,
   type MembershipStep,
   type MessageId,
   type ProcessId,
@@ -37,14 +39,11 @@ export {
   type Refusal,
   type Settings,
 } from "./sim/command.ts";
-export {
-  CONSOLE_TEXT_MAX,
-  CONSOLE_WORDS_MAX,
-  DRIFT_PPM_MAX,
-  FSYNC_MAX,
-  LATENCY_MAX,
-  VALUE_LENGTH_MAX,
-} from "./sim/command-check.ts";
+export { isDown } from "./sim/cell.ts";
+export { CONSOLE_TEXT_MAX, CONSOLE_WORDS_MAX, VALUE_LENGTH_MAX } from "./sim/commands/clients.ts";
+export { DRIFT_PPM_MAX } from "./sim/commands/clocks.ts";
+export { diskQuality, FSYNC_MAX, integer, LATENCY_MAX, linkQuality, processId } from "./sim/commands/ranges.ts";
+export { CommandSchema } from "./sim/commands/schema.ts";
 export {
   type Ballot,
   type ClientView,

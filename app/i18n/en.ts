@@ -6,6 +6,7 @@
  * here: `note.<what>`, `rule.<rule>`, `refusal.<rule>`. A rule may have a second, `.plain`, for when its figures are
  * not known.
  */
+import { commandWords, type NeededKey } from "../../engine/words.ts";
 import { enEtcd } from "./en-etcd.ts";
 import { enFirst } from "./en-first.ts";
 import { enLabHazards } from "./en-lab-hazards.ts";
@@ -13,4 +14,12 @@ import { enLabNotes } from "./en-lab-notes.ts";
 import { enLabs } from "./en-labs.ts";
 import { enRest } from "./en-rest.ts";
 
-export const en = { ...enFirst, ...enRest, ...enEtcd, ...enLabs, ...enLabHazards, ...enLabNotes };
+export const en = {
+  ...enFirst,
+  ...enRest,
+  ...commandWords("en"),
+  ...enEtcd,
+  ...enLabs,
+  ...enLabHazards,
+  ...enLabNotes,
+} satisfies Record<NeededKey, unknown>;

@@ -1,4 +1,5 @@
 /** Simplified Chinese, in the words of the field: 任期, 选举, 领导者, 候选人, 跟随者, 日志条目, 提交, 应用, 心跳. */
+import { commandWords } from "../../engine/words.ts";
 import type { Dictionary } from "./dictionary.ts";
 import { zhEtcd } from "./zh-etcd.ts";
 import { zhLabNotes } from "./zh-lab-notes.ts";
@@ -76,13 +77,8 @@ const zhRaft = {
   "member.term": "任期 {term}",
   "member.value": "值 {value}",
   "member.menu.label": "对 {id} 的操作",
-  "member.menu.crash": "崩溃",
-  "member.menu.restart": "重启",
-  "member.menu.pause": "暂停",
-  "member.menu.resume": "继续运行",
   "member.menu.cut-off": "与所有成员断开",
   "member.menu.reconnect": "重新连接",
-  "member.menu.wipe": "清空磁盘",
   "member.menu.write": "在这里写入一个值…",
   "member.panic": "{id} 异常终止",
   "member.panic.stack": "调用栈",
@@ -301,8 +297,6 @@ const zhRaft = {
   "timeline.reign.long": "{leader} · 任期 {term}",
 
   "fault.restarted": "重启",
-  "fault.resumed": "继续",
-  "fault.wiped": "清空",
   "fault.partitioned": "分区",
   "fault.cut": "切断",
   "fault.mended": "恢复",
@@ -387,13 +381,8 @@ const zhRaft = {
   "note.committed": "{process} 提交到索引 {index}：多数成员已持有。",
   "note.applied": "{process} 应用索引 {index}：寄存器现在的值是 {value}。",
   "note.applied.plain": "{process} 应用索引 {index}。",
-  "note.crashed": "{process} 崩溃：内存全部丢失，只剩磁盘。",
   "note.restarted": "{process} 重启（第 {incarnation} 次启动），从磁盘恢复了 {entries} 个日志条目。",
   "note.restarted.plain": "{process} 从磁盘上的内容重启。",
-  "note.paused": "{process} 被暂停：既不接收也不答复。",
-  "note.resumed": "{process} 继续运行。",
-  "note.wiped": "{process} 的磁盘被清空：它回来时将一无所知。",
-  "note.panicked": "{process} 异常终止：{message}",
   "note.partitioned": "集群被分区：{groups}。",
   "note.partitioned.plain": "集群被分区。",
   "note.cut": "{from} 到 {to} 的连线被切断。",
@@ -417,14 +406,11 @@ const zhRaft = {
   "note.torn-record.plain": "{process} 在日志末尾发现不完整的记录并将其丢弃。",
   "note.leader-known": "{process} 在任期 {term} 跟随 {leader}。",
   "note.pre-election-started": "{process} 在计时器到时之前没有收到领导者的消息，先询问自己能否赢得选举。",
-  "note.corrupted": "{process} 的磁盘上有一位翻转。",
   "note.snapshot-taken": "{process} 生成到索引 {index} 为止的快照。",
   "note.snapshot-sent": "{process} 向 {to} 发送到索引 {index} 为止的快照。",
   "note.snapshot-installed": "{process} 安装到索引 {index} 为止的快照。",
   "note.election-started": "{process} 在计时器到时之前没有收到领导者的消息，发起任期 {term} 的选举。",
   "note.settings-changed": "成员的设置已改变。",
-  "note.spawned": "机器 {process} 启动，磁盘为空。",
-  "note.retired": "机器 {process} 连同磁盘被移走。",
   "note.conf-joint": "{process} 同时按两组成员计票：{outgoing} 与 {voters}。",
   "note.conf-joint.plain": "{process} 同时按两组成员计票。",
   "note.conf-switched": "{process} 现在按投票成员 {voters} 计票。",
@@ -454,7 +440,6 @@ const zhRaft = {
   "note.released": "{from} 到 {to} 的消息继续前进。",
   "note.dropped": "{from} 到 {to} 的一条消息被丢弃。",
   "note.duplicated": "{from} 到 {to} 的一条消息被发送两次。",
-  "note.clock-changed": "{process} 的时钟已改变。",
   "note.unknown": "{process}：{what}",
   "note.unknown.plain": "{what}",
 
@@ -671,11 +656,8 @@ const zhRaft = {
   "member.outside": "非成员",
   "member.half.old": "旧配置",
   "member.half.new": "新配置",
-  "member.menu.transfer": "把领导权移交给它",
   "member.menu.promote": "提升为投票成员",
   "member.menu.remove": "移出集群",
-  "member.menu.snapshot": "生成快照",
-  "member.menu.retire": "移走这台机器",
   "member.menu.why.leads": "它已经是领导者。",
   "member.menu.why.down": "它已停止。",
   "member.menu.why.no-voter": "只有投票成员才能当领导者。",
@@ -732,12 +714,8 @@ const zhRaft = {
   "fault.cut-off": "被隔离",
   "fault.mended-off": "恢复",
   "fault.mended-many": "恢复",
-  "fault.corrupted": "一位翻转",
-  "fault.clock-changed": "时钟改变",
   "fault.network-changed": "网络改变",
   "fault.settings-changed": "设置改变",
-  "fault.spawned": "启动",
-  "fault.retired": "移走",
   "cluster.new-run.settings": "PreVote 与 CheckQuorum 沿用上面的设置。",
   "rules.heading": "必须成立的规则",
   "rules.thesis": "博士论文",
@@ -817,4 +795,11 @@ const zhRaft = {
   "problem.link.new-run": "{why}已开始新的运行。",
 } as const;
 
-export const zh = { ...zhRaft, ...zhEtcd, ...zhLabs, ...zhLabHazards, ...zhLabNotes } satisfies Dictionary;
+export const zh = {
+  ...zhRaft,
+  ...commandWords("zh"),
+  ...zhEtcd,
+  ...zhLabs,
+  ...zhLabHazards,
+  ...zhLabNotes,
+} satisfies Dictionary;

@@ -23,25 +23,12 @@ export const NoteLine = memo(function NoteLine({ note }: { readonly note: Note }
   return <Sentence parts={noteParts(useLanguage(), note, inLab)} strong={NAMES} />;
 });
 
-/** Notes that repeat what others say better: they are listed, but never the headline. */
-const QUIET: ReadonlySet<string> = new Set([
-  "applied",
-  "appended",
-  "became-follower",
-  "leader-known",
-  "network-changed",
-  "write-asked",
-  "pre-voted",
-  "read-asked",
-  "read-answered",
-]);
-
 /** The latest notes worth a line, newest first. In a lab the lock is the subject: what Raft commits is not news there. */
 export function latestNotes(notes: readonly Note[], count: number, inLab: boolean): readonly Note[] {
   const found: Note[] = [];
   for (let i = notes.length - 1; i >= 0 && found.length < count; i -= 1) {
     const note = notes[i];
-    if (note !== undefined && !QUIET.has(note.what) && !(inLab && note.what === "committed")) found.push(note);
+    if (note !== undefined && note.means !== "quiet" && !(inLab && note.what === "committed")) found.push(note);
   }
   return found;
 }

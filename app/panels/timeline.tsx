@@ -27,18 +27,6 @@ const HEAD_STEP = 2;
 /** How often the slider says its value: for ears, not eyes. */
 const TELL_MS = 400;
 /** Faults that take something away; the others give it back. */
-const HARMS = new Set([
-  "crashed",
-  "paused",
-  "wiped",
-  "panicked",
-  "partitioned",
-  "cut",
-  "cut-many",
-  "cut-off",
-  "corrupted",
-  "retired",
-]);
 /** Room for the lanes' names, and for the last figure, at 16 px root type. */
 const LEFT = 72;
 const RIGHT = 24;
@@ -225,7 +213,7 @@ const Lanes = memo(function Lanes({ width, span, run, now, scale, x }: LanesProp
         <span
           key={fault.event}
           className={css["fault"]}
-          data-harm={HARMS.has(fault.what) ? "" : undefined}
+          data-harm={fault.means === "harm" ? "" : undefined}
           style={{ left }}
         >
           {words}
@@ -305,16 +293,11 @@ function groupSizes(groups: string): string {
 }
 
 /** The fault in two words: who, and what became of it. */
-function faultWords({ text, find }: Language, { what, process, figures }: Note, inLab: boolean): string {
+function faultWords({ find }: Language, { what, process, figures }: Note, inLab: boolean): string {
   const groups = figures["groups"];
   if (typeof groups === "string") return `${find(`fault.${what}`) ?? what} ${groupSizes(groups)}`;
   const named = process === null ? null : processName(process, inLab);
   const subject = named ?? [figures["from"], figures["to"]].filter(Boolean).join(" → ");
-  const states: Readonly<Record<string, string>> = {
-    crashed: text("liveness.crashed"),
-    paused: text("liveness.paused"),
-    panicked: text("liveness.panicked"),
-  };
-  const short = states[what] ?? find(`fault.${what}`) ?? what;
+  const short = find(`fault.${what}`) ?? what;
   return subject === "" ? short : `${subject} ${short}`;
 }

@@ -34,12 +34,12 @@ export function ClientMenu({ id, ...at }: Props) {
     ...more,
   });
   const entries = down
-    ? [entry(text("member.menu.restart"), { type: "restart", process: id })]
+    ? [entry(text("command.restart"), { type: "restart", process: id })]
     : [
         liveness === "paused"
-          ? entry(text("member.menu.resume"), { type: "resume", process: id })
-          : entry(text("member.menu.pause"), { type: "pause", process: id }),
-        entry(text("member.menu.crash"), { type: "crash", process: id }, { harm: true }),
+          ? entry(text("command.resume"), { type: "resume", process: id })
+          : entry(text("command.pause"), { type: "pause", process: id }),
+        entry(text("command.crash"), { type: "crash", process: id }, { harm: true }),
         cut.length > 0
           ? entry(text("member.menu.reconnect"), { type: "mend", links: cut }, { parted: true })
           : entry(text("member.menu.cut-off"), { type: "cut", links }, { parted: true }),

@@ -7,7 +7,7 @@ import { MenuAt, type MenuEntry } from "../ui/menu.tsx";
 import { linksOf } from "./gesture.ts";
 import { useSlowEntries } from "./use-slow-entries.ts";
 
-type Asked = "member.menu.transfer" | "member.menu.promote" | "member.menu.remove";
+type Asked = "command.transfer" | "member.menu.promote" | "member.menu.remove";
 type Why = "member.menu.why.leads" | "member.menu.why.down" | "member.menu.why.no-voter" | "membership.no-leader";
 
 interface Props {
@@ -68,21 +68,21 @@ export function MemberMenu({ id, x, y, byKey, onClose, onWrite }: Props) {
   const entries: MenuEntry[] = [];
   if (down) {
     entries.push(
-      entry("restart", text("member.menu.restart"), { type: "restart", process: id }),
-      entry("wipe", text("member.menu.wipe"), { type: "wipe", process: id }, { harm: true }),
+      entry("restart", text("command.restart"), { type: "restart", process: id }),
+      entry("wipe", text("command.wipe"), { type: "wipe", process: id }, { harm: true }),
     );
   } else {
     entries.push(
-      entry("crash", text("member.menu.crash"), { type: "crash", process: id }, { harm: true }),
+      entry("crash", text("command.crash"), { type: "crash", process: id }, { harm: true }),
       liveness === "paused"
-        ? entry("resume", text("member.menu.resume"), { type: "resume", process: id })
-        : entry("pause", text("member.menu.pause"), { type: "pause", process: id }),
+        ? entry("resume", text("command.resume"), { type: "resume", process: id })
+        : entry("pause", text("command.pause"), { type: "pause", process: id }),
     );
   }
   if (place !== "outside") {
     const votes = place === "voter" || place === "new";
     entries.push(
-      asked("transfer", "member.menu.transfer", { type: "transfer", to: id }, { parted: true }, [
+      asked("transfer", "command.transfer", { type: "transfer", to: id }, { parted: true }, [
         leader === id ? "member.menu.why.leads" : null,
         down ? "member.menu.why.down" : null,
         votes ? null : "member.menu.why.no-voter",
@@ -94,7 +94,7 @@ export function MemberMenu({ id, x, y, byKey, onClose, onWrite }: Props) {
   entries.push(
     entry(
       "snapshot",
-      text("member.menu.snapshot"),
+      text("command.snapshot"),
       { type: "snapshot", process: id },
       {
         parted: true,
@@ -104,7 +104,7 @@ export function MemberMenu({ id, x, y, byKey, onClose, onWrite }: Props) {
     ),
   );
   if (place === "outside" || down)
-    entries.push(entry("retire", text("member.menu.retire"), { type: "retire", process: id }, { harm: true }));
+    entries.push(entry("retire", text("command.retire"), { type: "retire", process: id }, { harm: true }));
   if (open.length > 0)
     entries.push(entry("cut", text("member.menu.cut-off"), { type: "cut", links: open }, { parted: true }));
   if (cut.length > 0)

@@ -28,7 +28,7 @@ function flight(message: number): Flight {
 }
 
 function note(event: number): Note {
-  return { event, at: event, process: null, what: "elected", figures: {} };
+  return { event, at: event, process: null, what: "elected", means: "news", figures: {} };
 }
 
 const cell = (term: number): LogCell => ({ term, kind: "write", label: `t${term}` });

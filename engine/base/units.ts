@@ -3,3 +3,7 @@ export type Micros = number;
 
 export const MS: Micros = 1_000;
 export const SECOND: Micros = 1_000_000;
+export const HOUR: Micros = 3_600_000_000;
+
+/** Chances and drifts are counted in millionths. */
+export const MILLION = 1_000_000;

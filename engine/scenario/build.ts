@@ -5,10 +5,10 @@ import type { NodeId } from "../raft/types.ts";
 import { type ClientConfig, RegisterClient } from "../replica/client.ts";
 import { Register } from "../replica/register.ts";
 import { Replica, type ReplicaConfig } from "../replica/replica.ts";
-import { type ProcessId, processIds, type Settings } from "../sim/command.ts";
+import { MEMBERS_MAX, type ProcessId, processIds, type Settings } from "../sim/command.ts";
 import type { Env, Process, ProcessSpec } from "../sim/process.ts";
 import type { WorldConfig } from "../sim/world.ts";
-import { MEMBERS_MAX, type RunConfig, type RunSpec, TIMINGS } from "./config.ts";
+import { type RunConfig, type RunSpec, TIMINGS } from "./config.ts";
 
 /** etcd's 10,000 and 5,000 are for a server; a page shows compaction sooner. */
 const SNAPSHOT_ENTRIES = 1_000;

@@ -25,8 +25,6 @@ export const TIMINGS: Readonly<Record<TimingProfile, Timing>> = {
   etcd: { tick: 100 * MS, electionTicks: 10, electionSpreadTicks: 10, heartbeatTicks: 1 },
 };
 
-export const MEMBERS_MAX = 9;
-
 /** What runs on the members. */
 export type SystemName = "register" | "etcd";
 

@@ -1,12 +1,13 @@
 /** What the world keeps for each process, and for each event that is still to happen. */
-import type { Rng } from "../base/rng.ts";
+import { assert } from "../base/assert.ts";
+import type { Rng, RngState } from "../base/rng.ts";
 import type { Micros } from "../base/units.ts";
-import type { Clock } from "./clock.ts";
+import type { Clock, ClockState } from "./clock.ts";
 import type { DiskQuality, ProcessId } from "./command.ts";
-import type { Disk } from "./disk.ts";
+import type { Disk, DiskState } from "./disk.ts";
 import type { Link } from "./network.ts";
 import type { Input, Out, ProcessSpec } from "./process.ts";
-import type { Timers } from "./timers.ts";
+import type { Timers, TimersState } from "./timers.ts";
 
 export const NEVER = Number.POSITIVE_INFINITY;
 
@@ -81,6 +82,50 @@ export function savePending(event: Pending): PendingState {
   return { ...event, cell: event.cell.id, from: event.from?.id ?? null };
 }
 
+/** It is there, and only its disk is left of it. */
+export function isDown(state: CellState | null | undefined): state is "crashed" | "panicked" {
+  return state === "crashed" || state === "panicked";
+}
+
 export function isUp(cell: Cell): boolean {
   return cell.state === "running" || cell.state === "paused";
+}
+
+export function earlier(a: Pending, b: Pending): number {
+  return a.at - b.at || a.seq - b.seq;
+}
+
+export interface SavedCell {
+  readonly id: ProcessId;
+  readonly state: CellState;
+  readonly incarnation: number;
+  readonly clock: ClockState;
+  readonly disk: DiskState;
+  readonly diskQuality: DiskQuality;
+  readonly diskRng: RngState;
+  readonly syncEndsAt: Micros;
+  readonly wakeAwake: Micros | null;
+  readonly wakeAt: Micros;
+  readonly wakeQueuedAt: Micros;
+  readonly timers: TimersState;
+  readonly waiting: readonly PendingState[];
+}
+
+export function saveCell(cell: Cell): SavedCell {
+  assert(cell.batch.length === 0, "a world is kept between rounds");
+  return {
+    id: cell.id,
+    state: cell.state,
+    incarnation: cell.incarnation,
+    clock: cell.clock.state(),
+    disk: cell.disk.state(),
+    diskQuality: cell.diskQuality,
+    diskRng: cell.diskRng.state(),
+    syncEndsAt: cell.syncEndsAt,
+    wakeAwake: cell.wakeAwake,
+    wakeAt: cell.wakeAt,
+    wakeQueuedAt: cell.wakeQueuedAt,
+    timers: cell.timers.state(),
+    waiting: cell.waiting.map(savePending),
+  };
 }

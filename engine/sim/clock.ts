@@ -3,10 +3,11 @@
  *
  * `mono` is piecewise linear in virtual time and never goes back; a change of drift starts a new piece.
  */
-import type { Micros } from "../base/units.ts";
+import { type Micros, MILLION } from "../base/units.ts";
 import type { Stamp } from "./process.ts";
 
-const MILLION = 1_000_000;
+/** Clients' and members' calendars start together; the figure only has to look like a date. */
+export const WALL_AT_START: Micros = 1_800_000_000_000_000;
 
 export interface ClockState {
   readonly baseAt: Micros;

@@ -17,6 +17,13 @@ export function processIds(kind: "n" | "c", count: number): ProcessId[] {
   return Array.from({ length: count }, (_, i) => Object.keys({ [kind + (i + 1)]: 0 })[0] as ProcessId);
 }
 
+/** Whether a text has the shape of a process's name. Whether there is such a process, a world says. */
+export function isProcessId(text: string): text is ProcessId {
+  return /^[a-z][a-z0-9-]{0,15}$/.test(text);
+}
+
+export const MEMBERS_MAX = 9;
+
 /** The number of a message in one run, from 1 up, in order of sending. */
 export type MessageId = number;
 
@@ -96,73 +103,12 @@ export type ConsoleInput =
   | { readonly do: "eof" }
   | { readonly do: "interrupt" };
 
-export type Command =
-  | { readonly type: "crash"; readonly process: ProcessId }
-  | { readonly type: "restart"; readonly process: ProcessId }
-  | { readonly type: "pause"; readonly process: ProcessId }
-  | { readonly type: "resume"; readonly process: ProcessId }
-  /** The disk is emptied of a member that is down: it comes back knowing nothing. */
-  | { readonly type: "wipe"; readonly process: ProcessId }
-  /** One bit of the newest file of a member that is down turns over, `back` bytes before its end. */
-  | { readonly type: "corrupt"; readonly process: ProcessId; readonly back: number }
-  /** A machine that was not there is switched on, with an empty disk. It is a member only once the members agree. */
-  | { readonly type: "spawn"; readonly process: ProcessId }
-  /** A machine is taken away, with its disk. */
-  | { readonly type: "retire"; readonly process: ProcessId }
-  /** A member is asked to propose a change of membership; no steps: to leave a joint configuration. */
-  | {
-      readonly type: "membership";
-      readonly member: ProcessId;
-      readonly transition: "auto" | "implicit" | "explicit";
-      readonly steps: readonly MembershipStep[];
-    }
-  /** A member asks the leader to hand over to it. */
-  | { readonly type: "transfer"; readonly to: ProcessId }
-  /** A member takes a snapshot now and forgets the log up to it. */
-  | { readonly type: "snapshot"; readonly process: ProcessId }
-  /** All members, from now on. */
-  | { readonly type: "settings"; readonly settings: Settings }
-  /** Cuts exactly these directions (both, when both are named). */
-  | { readonly type: "cut"; readonly links: readonly LinkEnds[] }
-  | { readonly type: "mend"; readonly links: readonly LinkEnds[] }
-  /** Cuts every link between a process of one group and one of another; links inside a group are mended. */
-  | { readonly type: "partition"; readonly groups: readonly (readonly ProcessId[])[] }
-  /** Mends every cut link. */
-  | { readonly type: "heal" }
-  /** The quality of all links between members, from now on; messages in flight keep their arrival. */
-  | { readonly type: "network"; readonly quality: LinkQuality }
-  | { readonly type: "link"; readonly link: LinkEnds; readonly quality: LinkQuality }
-  | { readonly type: "disk"; readonly process: ProcessId; readonly quality: DiskQuality }
-  /** `driftPpm`: how many millionths faster (or slower, below 0) the clock runs from now on. */
-  | { readonly type: "clock"; readonly process: ProcessId; readonly driftPpm: number; readonly jumpUs: Micros }
-  | { readonly type: "hold"; readonly message: MessageId }
-  | { readonly type: "release"; readonly message: MessageId }
-  /**
-   * Part of a connection that is lost is sent again (TCP). `swallow`: whoever stands between the two ends, a proxy, has
-   * taken it as arrived and keeps it: nobody sends it again.
-   */
-  | { readonly type: "drop"; readonly message: MessageId; readonly swallow?: true }
-  | { readonly type: "duplicate"; readonly message: MessageId }
-  /** A client is asked to write `value`, at `member`, or wherever it thinks best when null. */
-  | { readonly type: "write"; readonly client: ProcessId; readonly member: ProcessId | null; readonly value: string }
-  /** A client is asked to read the value; `serializable` takes the member's own, which may be old. */
-  | {
-      readonly type: "read";
-      readonly client: ProcessId;
-      readonly member: ProcessId | null;
-      readonly serializable: boolean;
-    }
-  | { readonly type: "console"; readonly client: ProcessId; readonly input: ConsoleInput }
-  /** A client's program stops before its next step, or goes on; its timers, library and messages go on all the while. */
-  | { readonly type: "hold-back"; readonly client: ProcessId; readonly on: boolean }
-  /** One that is held back takes one step. */
-  | { readonly type: "step-client"; readonly client: ProcessId }
-  /** Whether the shared resource refuses a token smaller than the greatest one that it has seen. */
-  | { readonly type: "fence"; readonly process: ProcessId; readonly on: boolean }
-  /** The watchdog's or a worker's own verdict: the process threw or hung. Recorded, since wall time decided it. */
-  | { readonly type: "panic"; readonly process: ProcessId; readonly message: string; readonly stack: string };
+/** The fields of each command, by its type. Each file of `commands/` adds its own, beside their entries. */
+export interface Commands {}
 
-export type CommandType = Command["type"];
+export type CommandType = keyof Commands;
+export type CommandOf<Type extends CommandType> = { readonly type: Type } & Readonly<Commands[Type]>;
+export type Command = { [Type in CommandType]: CommandOf<Type> }[CommandType];
 
 /** Why a command was not carried out. `rule` names it; the page has a sentence for each. */
 export type Refusal =

@@ -5,6 +5,7 @@
  * data. The fold (`scenario/fold/`) is the only writer; the page mirrors it with `applyDelta`.
  */
 import type { Micros } from "../base/units.ts";
+import type { Meaning } from "../sim/meaning.ts";
 import type { EtcdDelta, EtcdView } from "./etcd-view.ts";
 import type { LabDelta, LabView } from "./lab-view.ts";
 import type { Liveness } from "./liveness.ts";
@@ -147,13 +148,17 @@ export interface WriteView {
 }
 
 /** One line of what happened, for the line under the stage and for the timeline. */
-export interface Note {
+export interface Note extends Told {
   /** The id of the trace event that it tells of. */
   readonly event: number;
   readonly at: Micros;
   readonly process: ProcessId | null;
+}
+
+export interface Told {
   /** The name of a sentence, the same in every language. */
   readonly what: string;
+  readonly means: Meaning;
   readonly figures: Readonly<Record<string, string | number | null>>;
 }
 

@@ -70,7 +70,7 @@ export class Conditions {
         });
       }
       default:
-        return;
+        return this.#notes.addAsItIs(traced);
     }
   }
 

@@ -12,6 +12,7 @@ import type { Micros } from "../../base/units.ts";
 import type { ClientEvent } from "../../replica/client.ts";
 import type { ReplicaEvent } from "../../replica/events.ts";
 import type { TraceEvent, WorldEvent } from "../../sim/events.ts";
+import type { Liveness } from "../../trace/liveness.ts";
 import type { Delta, LogCell, MemberView, Reign, ViolationView } from "../../trace/view.ts";
 import { clientIds, memberIds } from "../build.ts";
 import type { RunConfig } from "../config.ts";
@@ -96,7 +97,7 @@ export class Fold {
     this.#parts.etcd?.add(traced);
     this.#parts.lab?.add(traced);
     const note = this.#parts.note?.(traced) ?? null;
-    if (note !== null) this.#notes.add(traced, note.what, note.figures);
+    if (note !== null) this.#notes.tell(traced, { ...note, means: "news" });
     const { process } = traced;
     const event = traced.event as AnyEvent;
     if (this.#addMessage(traced, event as WorldEvent)) return;
@@ -109,7 +110,8 @@ export class Fold {
     const client = this.#clients.draft(process);
     // Others have no part in the picture of the cluster: a lab's resource, a sentinel.
     if (client === null) return;
-    this.#addLife(traced, client, event as WorldEvent);
+    this.#notes.addAsItIs(traced);
+    client.liveness = LIVENESS[type] ?? client.liveness;
     if (type === "crashed" || type === "panicked") return this.#clients.wentDown(client);
     this.#clients.add(traced, client, event as ClientEvent);
   }
@@ -118,9 +120,10 @@ export class Fold {
     const event = traced.event as AnyEvent;
     if (event.type === "sync-began") this.#conditions.syncBegan(traced, event.endsAt);
     if (this.#members.addFrequent(traced, member, event as WorldEvent | ReplicaEvent)) return;
+    this.#notes.addAsItIs(traced);
     if (event.type === "disk") return this.#conditions.add(traced, event);
     if (event.type === "retired") return this.#members.retire(traced, process);
-    this.#addLife(traced, member, event as WorldEvent);
+    member.liveness = LIVENESS[event.type] ?? member.liveness;
     this.#members.addWorld(traced, member, event as WorldEvent);
     this.#members.add(traced, member, event as ReplicaEvent);
   }
@@ -225,36 +228,16 @@ export class Fold {
         return false;
     }
   }
-
-  /** What happens to any process, member or client. */
-  #addLife(traced: TraceEvent, process: { liveness: MemberView["liveness"] }, event: WorldEvent): void {
-    switch (event.type) {
-      case "booted":
-        process.liveness = "running";
-        return;
-      case "crashed":
-        process.liveness = "crashed";
-        return this.#notes.add(traced, "crashed", { bytes: event.lostBytes });
-      case "panicked":
-        process.liveness = "panicked";
-        return this.#notes.add(traced, "panicked", { message: event.message });
-      case "paused":
-        process.liveness = "paused";
-        return this.#notes.add(traced, "paused", {});
-      case "resumed":
-        process.liveness = "running";
-        return this.#notes.add(traced, "resumed", {});
-      case "wiped":
-        return this.#notes.add(traced, "wiped", {});
-      case "corrupted":
-        return this.#notes.add(traced, "corrupted", { file: event.file, offset: event.offset });
-      case "clock":
-        return this.#notes.add(traced, "clock-changed", { driftPpm: event.driftPpm, jumpUs: event.jumpUs });
-      default:
-        return;
-    }
-  }
 }
+
+/** How any process is after each of these, member or client. */
+const LIVENESS: Readonly<Partial<Record<AnyEvent["type"], Liveness>>> = {
+  booted: "running",
+  resumed: "running",
+  paused: "paused",
+  crashed: "crashed",
+  panicked: "panicked",
+};
 
 function startState(config: RunConfig): FoldState {
   const members = memberIds(config);

@@ -80,7 +80,7 @@ export class Members {
   spawn(traced: TraceEvent, id: ProcessId): void {
     this.#members.set(id, { draft: newMember(id), changed: true });
     this.#logs.reset(id, 0);
-    this.#notes.add(traced, "spawned", {});
+    this.#notes.addAsItIs(traced);
   }
 
   retire(traced: TraceEvent, id: ProcessId): void {
@@ -89,7 +89,6 @@ export class Members {
     this.#members.delete(id);
     this.#logs.remove(id);
     this.#gone.push(id);
-    this.#notes.add(traced, "retired", {});
   }
 
   /**

@@ -1,36 +1,11 @@
 /** The latest notes: one line each of what happened, named by a sentence that the page has in every language. */
-import type { Reason } from "../../raft/events.ts";
 import type { EntryId } from "../../raft/types.ts";
+import { commandNotes } from "../../sim/commands/table.ts";
 import type { TraceEvent } from "../../sim/events.ts";
-import { FAULTS_KEPT, type Note, NOTES_KEPT } from "../../trace/view.ts";
+import { FAULTS_KEPT, type Note, NOTES_KEPT, type Told } from "../../trace/view.ts";
+import { CLUSTER_NOTES } from "./cluster-notes.ts";
 
-/** What somebody or chance does to the cluster, and the end of it: the timeline has a lane for it. */
-const FAULTS: ReadonlySet<string> = new Set([
-  "crashed",
-  "restarted",
-  "panicked",
-  "paused",
-  "resumed",
-  "wiped",
-  "corrupted",
-  "partitioned",
-  "cut",
-  "cut-many",
-  "cut-off",
-  "mended",
-  "mended-many",
-  "mended-off",
-  "healed",
-  "clock-changed",
-  "disk-slow",
-  "disk-changed",
-  "link-slow",
-  "link-changed",
-  "network-changed",
-  "settings-changed",
-  "spawned",
-  "retired",
-]);
+const OF_COMMANDS = new Map(Object.entries(commandNotes()));
 
 export interface NotesState {
   readonly notes: readonly Note[];
@@ -48,11 +23,22 @@ export class Notes {
     this.#faults = [...faults];
   }
 
-  add({ id, at, process }: TraceEvent, what: string, figures: Note["figures"]): void {
-    const note: Note = { event: id, at, process, what, figures };
+  add(traced: TraceEvent, what: keyof typeof CLUSTER_NOTES, figures: Note["figures"]): void {
+    this.tell(traced, { what, means: CLUSTER_NOTES[what], figures });
+  }
+
+  /** If the event is one that its command wants told as it is. */
+  addAsItIs(traced: TraceEvent): void {
+    const event = traced.event as { readonly type: string };
+    const means = OF_COMMANDS.get(event.type);
+    if (means !== undefined) this.tell(traced, { what: event.type, means, figures: reasonFigures(event) });
+  }
+
+  tell({ id, at, process }: TraceEvent, { what, means, figures }: Told): void {
+    const note: Note = { event: id, at, process, what, means, figures };
     this.#kept.push(note);
     this.#fresh.push(note);
-    if (FAULTS.has(what)) {
+    if (means === "harm" || means === "fault") {
       this.#faults.push(note);
       this.#freshFaults.push(note);
       if (this.#faults.length > 2 * FAULTS_KEPT) this.#faults = this.#faults.slice(-FAULTS_KEPT);
@@ -79,8 +65,8 @@ export function entryText({ term, index }: EntryId): string {
   return `${term}/${index}`;
 }
 
-/** A reason as flat figures: entries become "term/index", lists are joined by blanks. */
-export function reasonFigures(why: Reason | { readonly rule: string }): Record<string, string | number | null> {
+/** A reason, or an event, as flat figures: entries become "term/index", lists are joined by blanks. */
+export function reasonFigures(why: object): Record<string, string | number | null> {
   const figures: Record<string, string | number | null> = {};
   for (const [name, value] of Object.entries(why)) {
     if (typeof value === "string" || typeof value === "number" || value === null) figures[name] = value;

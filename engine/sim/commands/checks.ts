@@ -1,0 +1,45 @@
+/** What several commands ask before they are carried out. Each gives null when it is so. */
+import { isDown, isUp } from "../cell.ts";
+import type { ProcessId, Refusal } from "../command.ts";
+import type { Insides } from "../insides.ts";
+
+export function unless(isSo: boolean, refusal: Refusal): Refusal | null {
+  return isSo ? null : refusal;
+}
+
+export function valid(isSo: boolean, field: string, problem: string): Refusal | null {
+  return unless(isSo, { rule: "invalid", field, problem });
+}
+
+export function within(field: string, value: number, min: number, max: number): Refusal | null {
+  return valid(Number.isSafeInteger(value) && value >= min && value <= max, field, "out-of-range");
+}
+
+export function each<T>(items: readonly T[], check: (item: T) => Refusal | null): Refusal | null {
+  return items.map(check).find((refusal) => refusal !== null) ?? null;
+}
+
+export function namedOnce(field: string, ids: readonly ProcessId[]): Refusal | null {
+  return valid(new Set(ids).size === ids.length, field, "named-twice");
+}
+
+export function known(process: ProcessId, { core }: Insides): Refusal | null {
+  return unless((core.cells.get(process)?.state ?? "absent") !== "absent", { rule: "unknown-process", process });
+}
+
+/** A member's, whether it is switched on or not. */
+export function machine(process: ProcessId, { core }: Insides): Refusal | null {
+  return unless(core.cells.get(process)?.spec.kind === "member", { rule: "unknown-process", process });
+}
+
+export function member(process: ProcessId, world: Insides): Refusal | null {
+  return known(process, world) ?? unless(machine(process, world) === null, { rule: "not-a-member", process });
+}
+
+export function memberThatIsUp(process: ProcessId, world: Insides): Refusal | null {
+  return member(process, world) ?? unless(!isDown(world.core.cell(process).state), { rule: "member-down", process });
+}
+
+export function up(process: ProcessId, world: Insides): Refusal | null {
+  return known(process, world) ?? unless(isUp(world.core.cell(process)), { rule: "already-down", process });
+}

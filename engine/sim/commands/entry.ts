@@ -1,0 +1,31 @@
+/** All that there is to say of one command. docs/extending.md, "A fault", has an example. */
+import type { GenericSchema } from "valibot";
+import type { Command, CommandOf, Commands, CommandType, Refusal } from "../command.ts";
+import type { WorldEvent } from "../events.ts";
+import type { Insides } from "../insides.ts";
+import type { Meaning } from "../meaning.ts";
+import type { Act, Storm } from "./storm.ts";
+
+/** What a run needs of an entry. The workers' programs hold no more (`deedsOnly` in vite.config.ts). */
+export interface Deed<Given> {
+  /** Why it makes no sense now; null when it does. It changes nothing. */
+  check(command: Given, world: Insides): Refusal | null;
+  carryOut(command: Given, world: Insides): void;
+  /** Those of its events that are told as they are: as a note of the same name, with their fields as figures. */
+  readonly notes?: { readonly [Type in WorldEvent["type"]]?: Meaning };
+}
+
+type InBoth = readonly [english: string, chinese: string];
+
+export interface Entry<Type extends CommandType> extends Deed<CommandOf<Type>> {
+  /** What a link may hold in each field. */
+  readonly range: { readonly [Field in keyof Commands[Type]]-?: GenericSchema<unknown, Commands[Type][Field]> };
+  /** How campaigns use it, by the names under which they count that; or why they do not. */
+  readonly storms: Readonly<Record<string, Act>> | string;
+  /** What puts it right when a storm ends. */
+  readonly calm?: (storm: Storm) => readonly Command[];
+  /** Its title, and the sentences of its notes, by their keys in the page's dictionaries. */
+  readonly words: Readonly<Record<`command.${Type}`, InBoth> & Record<string, InBoth>>;
+}
+
+export type Entries = { readonly [Type in CommandType]: Entry<Type> };

@@ -1,0 +1,48 @@
+/** What random campaigns (`scenario/chaos.ts`) draw commands from. One that makes no sense is refused, which is fine. */
+import type { Rng } from "../../base/rng.ts";
+import type { Micros } from "../../base/units.ts";
+import type { CellState } from "../cell.ts";
+import type { Command, DiskQuality, LinkQuality, MessageId, ProcessId, Settings } from "../command.ts";
+
+export interface StormFacts {
+  stateOf(id: ProcessId): CellState | null;
+  readonly messages: MessageId;
+}
+
+export interface Act {
+  /** How often, compared with the others, when the seed uses it. */
+  readonly weight: number;
+  /** Half of the seeds use it, or each of them does. */
+  readonly always?: true;
+  readonly commands: (storm: Storm, world: StormFacts) => readonly Command[];
+}
+
+export interface Storm {
+  readonly rng: Rng;
+  /** As the run began. */
+  readonly members: readonly ProcessId[];
+  readonly clients: readonly ProcessId[];
+  readonly settings: Settings;
+  readonly network: LinkQuality;
+  readonly disk: DiskQuality;
+  /** The shortest election timeout. */
+  readonly election: Micros;
+  readonly held: MessageId[];
+  /** Those that were switched on since; those that are to be removed, once each, never the first. */
+  readonly spawned: ProcessId[];
+  readonly removed: ProcessId[];
+  /** The last storm is over. */
+  isOver: boolean;
+}
+
+export function pick<T>(rng: Rng, items: readonly T[]): T {
+  return items[rng.below(items.length)] as T;
+}
+
+export function someMember({ rng, members }: Storm): ProcessId {
+  return pick(rng, members);
+}
+
+export function allMembers({ members, spawned }: Storm): ProcessId[] {
+  return [...members, ...spawned];
+}

@@ -1,0 +1,57 @@
+/** Carries out what `launch.ts` tells of, between two rounds. */
+import { type Cell, isUp } from "./cell.ts";
+import type { ProcessId } from "./command.ts";
+import type { Insides } from "./insides.ts";
+import { type Founding, founds, type Launch, type Launched } from "./launch.ts";
+
+export class Launcher {
+  founding: Founding | null = null;
+  readonly #world: Insides;
+  readonly #asked: { readonly by: Cell; readonly launch: Launch; readonly cause: number }[] = [];
+
+  constructor(world: Insides) {
+    this.#world = world;
+  }
+
+  ask(by: Cell, launch: Launch): void {
+    this.#asked.push({ by, launch, cause: this.#world.core.cause });
+  }
+
+  launchAll(): void {
+    if (this.#asked.length === 0) return;
+    const { core } = this.#world;
+    for (const { by, launch, cause } of this.#asked.splice(0)) {
+      core.cause = cause;
+      const message = this.#launch(launch);
+      core.push("thawed", by, null, 0, null, cause).input = { type: "message", from: launch.machine, message };
+    }
+  }
+
+  #launch(launch: Launch): Launched {
+    const { machine, image } = launch;
+    const { core, machines } = this.#world;
+    const cell = core.cell(machine);
+    const isFirst = founds(launch, this.founding);
+    if (isFirst) this.#endCluster(machine);
+    else if (isUp(cell) || cell.state === "booting") return "already-running";
+    if (image !== null) {
+      if (cell.state !== "absent") machines.retire(cell);
+      for (const { name, bytes } of image.files) cell.disk.append(name, bytes);
+      cell.disk.syncBegins();
+      cell.disk.syncEnds();
+      this.founding = { cluster: image.cluster, machines: [...(this.founding?.machines ?? []), machine] };
+    }
+    if (cell.state === "absent") machines.spawn(cell);
+    else machines.restart(cell);
+    return isFirst ? "founded" : "started";
+  }
+
+  #endCluster(machine: ProcessId): void {
+    const { core, traffic, machines } = this.#world;
+    traffic.dropDatagrams();
+    for (const cell of core.cells.values())
+      if (cell.spec.kind === "member" && cell.state !== "absent") machines.retire(cell);
+    this.founding = null;
+    core.cause = core.tell(null, { type: "founded", machine });
+  }
+}

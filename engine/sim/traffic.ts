@@ -1,0 +1,213 @@
+/** Messages on their way: datagrams and parts of connections, over links that can be cut, and hands that can hold them. */
+import { present } from "../base/assert.ts";
+import type { Micros } from "../base/units.ts";
+import { type Cell, earlier, type Pending, type PendingState, savePending, type Way } from "./cell.ts";
+import { type LinkEnds, linkKey, type MessageId, type ProcessId } from "./command.ts";
+import { type Carrier, Connections, type ConnectionsState } from "./connections.ts";
+import type { Core } from "./core.ts";
+import type { Lost, Segment } from "./events.ts";
+import type { Link, Network, NetworkState } from "./network.ts";
+import type { ConnectionId } from "./process.ts";
+
+export type MessageState = "travelling" | "held" | "data-on-connection" | "on-connection" | "gone";
+
+export interface TrafficState {
+  readonly messages: number;
+  readonly held: readonly PendingState[];
+  readonly connections: ConnectionsState;
+  readonly network: NetworkState;
+}
+
+export class Traffic implements Carrier {
+  readonly network: Network;
+  readonly connections: Connections = new Connections(this);
+  readonly held = new Map<MessageId, Pending>();
+  readonly deliver: Carrier["deliver"];
+  /** The number of the newest. */
+  messages: MessageId = 0;
+  readonly #core: Core;
+
+  constructor(core: Core, network: Network, deliver: Carrier["deliver"]) {
+    this.#core = core;
+    this.network = network;
+    this.deliver = deliver;
+  }
+
+  state(): TrafficState {
+    const held = [...this.held.values()].map(savePending);
+    return { messages: this.messages, held, connections: this.connections.state(), network: this.network.state() };
+  }
+
+  restore({ messages, held, connections }: TrafficState, load: (event: PendingState) => Pending): void {
+    this.messages = messages;
+    for (const event of held) this.held.set(event.id, load(event));
+    this.connections.restore(connections, load);
+  }
+
+  send(from: Cell, id: ProcessId, body: unknown): void {
+    const way = from.ways.get(id) ?? this.#findWay(from, id);
+    // An address at which there is no machine: nobody will ever know.
+    if (way === undefined) return;
+    const { to, link } = way;
+    const arrivesAt = link.arrival(this.#core.now);
+    const lost = link.cut ? "cut" : link.rng.chance(link.quality.lossPerMillion) ? "loss" : null;
+    const first = this.datagram(from, to, body, arrivesAt, lost, null);
+    if (lost === null && link.rng.chance(link.quality.duplicatePerMillion)) {
+      this.datagram(from, to, body, link.arrival(this.#core.now), null, first);
+    }
+  }
+
+  datagram(
+    from: Cell,
+    to: Cell,
+    body: unknown,
+    arrivesAt: Micros,
+    lost: Lost | null,
+    copyOf: MessageId | null,
+  ): MessageId {
+    this.messages += 1;
+    const message = this.messages;
+    let cause = 0;
+    if (this.#core.isHeard) {
+      cause = this.#core.tell(from, {
+        type: "sent",
+        message,
+        to: to.id,
+        arrivesAt,
+        lost,
+        copyOf,
+        body,
+        segment: null,
+      });
+    }
+    if (lost === null) this.#core.push("datagram", to, from, message, body, cause, arrivesAt);
+    return message;
+  }
+
+  #findWay(from: Cell, id: ProcessId): Way | undefined {
+    const to = this.#core.cells.get(id);
+    if (to === undefined) return undefined;
+    const way = { to, link: this.network.link(from.id, id) };
+    from.ways.set(id, way);
+    return way;
+  }
+
+  // ── by hand ──
+
+  cut(links: readonly LinkEnds[]): void {
+    const cut = links.filter((link) => !this.network.isCut(link));
+    if (cut.length === 0) return;
+    this.#core.tell(null, { type: "cut", links: cut });
+    const keys = new Set(cut.map(linkKey));
+    for (const { from, to } of cut) this.network.link(from, to).cut = true;
+    const caught = this.#core.queue.data
+      .filter((event) => travels(event) && event.from !== null && keys.has(`${event.from.id}>${event.cell.id}`))
+      .sort(earlier);
+    for (const event of caught) {
+      event.live = false;
+      if (event.kind === "datagram") this.#core.tell(event.from, { type: "lost", message: event.id, why: "cut" });
+      else this.#core.tell(event.from, { type: "stalled", message: event.id });
+    }
+    this.connections.stall(caught.filter((event) => event.kind === "segment"));
+  }
+
+  mend(links: readonly LinkEnds[]): void {
+    const mended = links.filter((link) => this.network.isCut(link));
+    if (mended.length === 0) return;
+    this.#core.tell(null, { type: "mended", links: mended });
+    for (const { from, to } of mended) {
+      const link = this.network.link(from, to);
+      link.cut = false;
+      this.connections.mended(link);
+    }
+  }
+
+  drop(id: MessageId, swallow: boolean): void {
+    const event = this.message(id);
+    this.held.delete(id);
+    event.live = false;
+    this.#core.tell(event.from, { type: "lost", message: id, why: "dropped" });
+    if (event.kind === "segment") this.connections.lost(event, swallow);
+  }
+
+  dropDatagrams(): void {
+    const messages = [...this.#core.queue.data.filter(travels), ...this.held.values()].sort((a, b) => a.id - b.id);
+    for (const { kind, id } of messages) if (kind === "datagram") this.drop(id, false);
+  }
+
+  message(id: MessageId): Pending {
+    return present(this.held.get(id) ?? this.#find(id), "checked: it travels or is held");
+  }
+
+  messageState(id: MessageId): MessageState {
+    if (this.held.has(id)) return "held";
+    const event = this.#find(id);
+    if (event !== undefined) {
+      if (event.kind !== "segment") return "travelling";
+      return (event.body as Segment).part === "data" ? "data-on-connection" : "on-connection";
+    }
+    return this.connections.isWaiting(id) ? "on-connection" : "gone";
+  }
+
+  #find(message: MessageId): Pending | undefined {
+    return this.#core.queue.data.find((event) => travels(event) && event.id === message);
+  }
+
+  // ── what `Connections` asks ──
+
+  get now(): Micros {
+    return this.#core.now;
+  }
+
+  cell(id: ProcessId): Cell {
+    return this.#core.cell(id);
+  }
+
+  link(from: Cell, to: Cell): Link {
+    const way = from.ways.get(to.id) ?? this.#findWay(from, to.id);
+    return present(way, "a process of this world").link;
+  }
+
+  segment(from: Cell, to: Cell, segment: Segment, arrivesAt: Micros | null, copyOf: MessageId | null): Pending {
+    this.messages += 1;
+    const message = this.messages;
+    const cause = this.#core.tell(from, {
+      type: "sent",
+      message,
+      to: to.id,
+      arrivesAt,
+      lost: null,
+      copyOf,
+      body: null,
+      segment,
+    });
+    if (arrivesAt !== null) return this.#core.push("segment", to, from, message, segment, cause, arrivesAt);
+    return this.#core.pending("segment", to, from, message, segment, cause, this.#core.now);
+  }
+
+  onTheWay(from: Cell, to: Cell, connection: ConnectionId): readonly Pending[] {
+    return this.#core.queue.data
+      .filter((event) => event.live && event.kind === "segment" && event.from === from && event.cell === to)
+      .filter(({ body }) => (body as Segment).connection === connection)
+      .sort(earlier);
+  }
+
+  stop(part: Pending): void {
+    part.live = false;
+    this.#core.tell(part.from, { type: "stalled", message: part.id });
+  }
+
+  release(part: Pending, arrivesAt: Micros): void {
+    this.#core.tell(part.from, { type: "released", message: part.id, arrivesAt });
+    this.#core.push(part.kind, part.cell, part.from, part.id, part.body, part.cause, arrivesAt);
+  }
+
+  ignore(event: Pending, why: Lost): void {
+    this.#core.emit(event.cell, event.cause, { type: "lost", message: event.id, why });
+  }
+}
+
+/** A message on its way; one that waited at a paused process has arrived. */
+function travels({ live, kind, from }: Pending): boolean {
+  return live && from !== null && kind !== "thawed";
+}

@@ -1,0 +1,8 @@
+/** The door to the words that stand beside what they tell of, and to the keys that the page's dictionaries must have. */
+import type { CLUSTER_NOTES } from "./scenario/fold/cluster-notes.ts";
+import type { Refusal } from "./sim/command.ts";
+import type { CommandNoteKey } from "./sim/commands/words.ts";
+import type { NoteKeys } from "./sim/meaning.ts";
+
+export { commandWords } from "./sim/commands/words.ts";
+export type NeededKey = CommandNoteKey | NoteKeys<typeof CLUSTER_NOTES> | `refusal.${Refusal["rule"]}`;
