@@ -1,6 +1,6 @@
 /**
  * `conformance SUITE [PATH…]`: runs recorded cases, prints how each failing one differs, and counts. Without a path it runs
- * the project's own recordings, of the releases that hold. With `--live`, for all suites but etcdctl, it makes its own cases
+ * the project's own recordings, of the releases that hold. With `--live` it makes its own cases
  * and asks the real library or server.
  *
  * A case is a file. A folder stands for all case files below it, in order of their paths.
@@ -26,6 +26,7 @@ const LIVE: Readonly<Record<string, () => Promise<{ live: Run; record?: Run }>>>
   raft: () => import("./raft/live.ts"),
   zookeeper: () => import("./zookeeper/live.ts"),
   etcd: () => import("./etcd/live.ts"),
+  etcdctl: () => import("./etcdctl/live.ts"),
   redis: () => import("./redis/live.ts"),
 };
 

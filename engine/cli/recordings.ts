@@ -14,7 +14,7 @@ export type RecordedSystem = "etcd" | "etcdctl" | "redis" | "zookeeper";
  */
 const HOLD: Readonly<Record<RecordedSystem, readonly string[]>> = {
   etcd: ["3.7.4", "3.4.23"],
-  etcdctl: ["3.4.23"],
+  etcdctl: ["3.7.4", "3.4.23"],
   redis: ["7.0.15"],
   zookeeper: ["3.8.0"],
 };

@@ -109,6 +109,7 @@ interface PromptProps {
 function Prompt({ console, field }: PromptProps) {
   const text = useText();
   const { busy, waiting, isOpen } = console.view;
+  const release = useWorld(({ spec }) => spec.config.etcd?.release);
   useFullSpeed(waiting);
   const [typed, setTyped] = useState("");
   const [history, setHistory] = useState<History>(EMPTY_HISTORY);
@@ -132,7 +133,7 @@ function Prompt({ console, field }: PromptProps) {
   };
   /** @returns whether there was anything to complete */
   const complete = (): boolean => {
-    const found = busy || typed.trim() === "" ? [] : completions(typed);
+    const found = busy || typed.trim() === "" ? [] : completions(typed, release);
     const common = commonStart(found);
     if (common === "") return false;
     const done = typed.slice(0, typed.search(/\S*$/)) + common;

@@ -2,6 +2,10 @@
 import type { Micros } from "../../base/units.ts";
 import type { Bytes } from "../../etcd/api/bytes.ts";
 import type { Names } from "./normaliser.ts";
+import type { Tool } from "../../etcd/ctl/tree/index.ts";
+
+/** Machines beyond the first members: for members that are added. */
+export const SPARE = 3;
 
 /** What a console has printed so far, and how its command ended; null while it runs. */
 export interface Printed {
@@ -13,9 +17,8 @@ export interface Printed {
 /** Consoles are numbered from 0; each runs one command at a time. They share their files. */
 export interface Bench {
   readonly names: Names;
-  readonly consoles: number;
   /** @param stdin what is piped in; null: it is typed with `type` */
-  run(console: number, args: readonly string[], stdin: Bytes | null): void;
+  run(console: number, args: readonly string[], stdin: Bytes | null, tool?: Tool): void;
   type(console: number, text: string): void;
   end(console: number): void;
   interrupt(console: number): void;
@@ -37,6 +40,7 @@ export interface Bench {
 
 export interface SessionHead {
   readonly session: string;
+  readonly about?: string;
   /** The release of the tool and of the server. */
   readonly etcd?: string;
   readonly members: number;

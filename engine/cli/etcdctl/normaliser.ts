@@ -25,9 +25,12 @@ const PLAIN: readonly (readonly [RegExp, string])[] = [
   [/("dbSize(?:InUse)?":|"DBSize(?:InUse)?" : |"totalSize":|"Size" : )\d+/gu, "$1<size>"],
   [/("totalKey":|"Keys" : )\d+/gu, "$1<keys>"],
   [/("(?:storageV|v)ersion":|"(?:Storage)?Version" : )"[\d.]+[^"]*"/gu, '$1"<version>"'],
-  [/(etcdctl version: |^VERSION:\n\t)\d+\.\d+\.\d+\S*/gmu, "$1<version>"],
+  [/(etcd[cu]tl version: |^VERSION:\n\t)\d+\.\d+\.\d+\S*/gmu, "$1<version>"],
   [/(API version: |^API VERSION:\n\t)\d+\.\d+/gmu, "$1<api>"],
   [/(took = |"took":"|"Took" : |\]\. took )[\d.]+[µmn]?s/gu, "$1<took>"],
+  // one blank or two, by a hash of the binary
+  [/(memberID:\d+) +(?=alarm:)/gu, "$1 "],
+  [/(marshal unsupported for type \S+) .*/gu, "$1"],
   [/remaining\(\d+s\)/gu, "remaining(<rem>s)"],
 ];
 /** It stands in usage texts, whatever the addresses of a session are. */
@@ -60,9 +63,14 @@ function simpleColumns(about: string, count: number): readonly (string | null)[]
     return [null, null, version, version, size, size, size, null, null, null, ...raft];
   if (about === "endpoint status" && count >= 9) return [null, null, version, size, null, null, ...raft];
   if (about === "endpoint hashkv" && (count === 2 || count === 3)) return [null, "HASH"];
+  if (about === "snapshot status" && count === 5) return ["HASH", null, null, "TOTAL SIZE"];
+  if (about.startsWith("hashkv ") && count === 3) return ["HASH"];
   if (about === "snapshot status" && count === 4) return ["HASH", null, "TOTAL KEYS", "TOTAL SIZE"];
   return [];
 }
+
+/** Log lines, of the Go client in JSON and of etcdutl in columns, are no part of what the tool says. */
+export const withoutLog = (text: string): string => text.replaceAll(/^(?:\{"level":"|\d{4}-\S+\t(?:info|warn)\t).*\n/gmu, "");
 
 export class Normaliser {
   /** Hexadecimal to `lease:1`, `member:2`, `cluster`. */
@@ -96,11 +104,9 @@ export class Normaliser {
     return inOrder(args, this.#replaced(args, text));
   }
 
-  /** Without the log lines of the Go client: they are no part of what the tool says. */
   stderr(args: readonly string[], text: string): string {
-    const said = text
-      .replaceAll(/^\{"level":".*\n/gmu, "")
-      .replace(/^(panic: [^\n]*\n)(?:\[signal [^\n]*\n)?\ngoroutine [^]*$/mu, "$1<go stack>\n")
+    const said = withoutLog(text)
+      .replace(/^((?:panic|fatal error): [^\n]*\n)(?:\[signal [^\n]*\n)?\ngoroutine [^]*$/mu, "$1<go stack>\n")
       .replaceAll(/^\d{4}-\d\d-\d\d \d\d:\d\d:\d\d\.\d+ /gmu, "<date> ");
     return inOrder(args, this.#replaced(args, said));
   }
@@ -224,13 +230,22 @@ function sorted(text: string, separator: RegExp, joined: string): string {
 
 const sortedJson = (list: string): string => sorted(list, /(?<=\}),(?=\{)/u, ",");
 
+/**
+ * What another recorder wrote, as it would be written here. One may leave the blanks of an alarm as they came, leave a
+ * member without a name unsorted, and take the first member's id for a line of the header.
+ */
+export function renormalised(args: readonly string[], recorded: string): string {
+const mended = recorded.replaceAll(/(memberID:\S+) +(?=alarm:)/gu, "$1 ").replace(/^("ID" : .*\n)("ID" : [^]*?\n\n)(?="Name" : )/mu, "$2$1");
+return inOrder(args, mended);
+}
+
 /** In the order of the placeholders. */
 function inOrder(args: readonly string[], text: string): string {
   const [command, sub] = words(args);
   const ordered = (command === "lease" && sub === "timetolive" ? keysInOrder(text) : text)
     .replaceAll(
       /^(ETCD_INITIAL_CLUSTER=")(.*)"$/gmu,
-      (_all, before: string, list: string) => `${before}${sorted(list, /,(?=[^,=]+=)/u, ",")}"`,
+      (_all, before: string, list: string) => `${before}${sorted(list, /,(?=[^,=]*=)/u, ",")}"`,
     )
     .replaceAll(
       /("members":\[)(\{.*?\})(\])/gu,
@@ -241,7 +256,7 @@ function inOrder(args: readonly string[], text: string): string {
     return ordered.replace(/^\[(\{.*\})\]/u, (_all, list: string) => `[${sortedJson(list)}]`);
   if (ordered.startsWith('"')) {
     // `-w fields`: blocks that end with an empty line, behind the header of a list of members
-    const head = command === "member" ? `${ordered.split("\n").slice(0, 4).join("\n")}\n` : "";
+    const head = command === "member" ? ordered.slice(0, ordered.indexOf('"ID" : ')) : "";
     return head + sorted(ordered.slice(head.length), /(?<=\n\n)/u, "");
   }
   // The rows of a table are in order already.

@@ -1,13 +1,17 @@
-/** Runs a recorded session of etcdctl on a bench, and compares what it prints with what was recorded. */
+/** Runs a session of etcdctl on a bench: to record what it prints, or to compare that with what was recorded. */
 import { MS, type Micros, SECOND } from "../../base/units.ts";
 import { type Bytes, fromArray, fromText, toArray } from "../../etcd/api/bytes.ts";
 import type { Bench, SessionHead } from "./bench.ts";
-import type { Normaliser } from "./normaliser.ts";
+import { type Normaliser, renormalised, withoutLog } from "./normaliser.ts";
+import type { Tool } from "../../etcd/ctl/tree/index.ts";
+import { words } from "./words.ts";
 
 /** Text that is not UTF-8 is in base64; a long input is a repeated word. */
 type Recorded = string | { readonly b64: string } | { readonly repeat: readonly [string, number] };
 
-interface Step {
+export interface Step {
+/** Left out: etcdctl. */
+readonly tool?: Tool;
   readonly args?: readonly string[];
   readonly stdin?: Recorded;
   readonly start?: string;
@@ -47,6 +51,10 @@ export function consolesFor({ steps }: Session): number {
 }
 
 const COMMAND_LIMIT: Micros = 60 * SECOND;
+/** As a shell tells of SIGKILL. */
+const KILLED = 137;
+/** How long a busy recorder may have taken between two steps. */
+const RECORDER_LAG: Micros = 4 * SECOND;
 const QUIET: Micros = 300 * MS;
 
 interface Running {
@@ -55,6 +63,11 @@ interface Running {
   stdout: number;
   stderr: number;
 }
+
+/** What a step printed, and how it ended. */
+type Came = Pick<Step, "stdout" | "stderr" | "exit">;
+/** Null: nothing comes of such a step. A text: why it could not be taken. */
+type Taken = Came | string | null;
 
 class Player {
   readonly #bench: Bench;
@@ -67,8 +80,7 @@ class Player {
     this.#normaliser = normaliser;
   }
 
-  /** Null, or how the step differs. */
-  async step(step: Step): Promise<string | null> {
+  async step(step: Step): Promise<Taken> {
     const bench = this.#bench;
     if (step.args !== undefined && step.start === undefined) return this.#command(step, step.args);
     if (step.start !== undefined) return this.#start(step.start, step.args ?? []);
@@ -84,26 +96,25 @@ class Player {
     return this.#about(step, name, running);
   }
 
-  async #command(step: Step, args: readonly string[]): Promise<string | null> {
+  async #command(step: Step, args: readonly string[]): Promise<Taken> {
     await this.#bench.settle();
-    const running = this.#take(args, step.stdin === undefined ? "" : this.#input(step.stdin));
+    const running = this.#take(args, step.stdin === undefined ? "" : this.#input(step.stdin), step.tool);
     const ended = await this.#bench.until(() => this.#code(running) !== null, COMMAND_LIMIT);
     return ended
-      ? this.#compare(step, running)
+      ? this.#came(step, running)
       : `does not end: ${JSON.stringify(this.#bench.printed(running.console))}`;
   }
 
   async #start(name: string, args: readonly string[]): Promise<null> {
     await this.#bench.settle();
-    const words = args.filter((word) => !word.startsWith("-"));
-    const typed = args.includes("-i") || args.includes("--interactive") || "txn".startsWith(words[0] ?? "?");
+    const typed = args.includes("-i") || args.includes("--interactive") || words(args)[0] === "txn";
     this.#running.set(name, this.#take(args, typed ? null : ""));
     // until it has taken effect: the watch is there, the lock asked for
     await this.#bench.until(() => false, QUIET);
     return null;
   }
 
-  async #about(step: Step, name: string, running: Running): Promise<string | null> {
+  async #about(step: Step, name: string, running: Running): Promise<Taken> {
     const bench = this.#bench;
     const { console } = running;
     if (step.send !== undefined) {
@@ -119,15 +130,19 @@ class Player {
       const lines = count(step.stdout) + count(step.stderr);
       await bench.until(() => this.#fresh(running) >= lines, COMMAND_LIMIT);
       await bench.until(() => false, lines === 0 ? QUIET : QUIET / 2);
-      return this.#compare(step, running);
+      return this.#came(step, running);
     }
-    if (step.stop !== undefined) bench.interrupt(console);
+if (step.stop !== undefined) {
+// a slow recorder let it print more first
+await bench.until(() => this.#fresh(running) >= count(step.stdout), RECORDER_LAG);
+bench.interrupt(console);
+}
     if (step.vanish !== undefined) {
       bench.vanish(console);
       this.#gone.add(console);
     } else if (!(await bench.until(() => this.#code(running) !== null, COMMAND_LIMIT))) return "does not end";
     this.#running.delete(name);
-    return this.#compare(step, running);
+    return this.#came(step, running);
   }
 
   async #expire(lease: string): Promise<string | null> {
@@ -140,7 +155,7 @@ class Player {
     return null;
   }
 
-  #take(args: readonly string[], stdin: Bytes | null): Running {
+  #take(args: readonly string[], stdin: Bytes | null, tool?: Tool): Running {
     const busy = new Set([...this.#running.values()].map(({ console }) => console));
     let console = 0;
     while (busy.has(console) || this.#gone.has(console)) console += 1;
@@ -148,7 +163,7 @@ class Player {
     this.#bench.run(
       console,
       args.map((word) => this.#normaliser.expand(word)),
-      stdin,
+      stdin, tool,
     );
     return { console, args, stdout: stdout.length, stderr: stderr.length };
   }
@@ -159,7 +174,7 @@ class Player {
 
   #fresh({ console, stdout, stderr }: Running): number {
     const printed = this.#bench.printed(console);
-    return count(printed.stdout.slice(stdout)) + count(printed.stderr.slice(stderr));
+    return count(printed.stdout.slice(stdout)) + count(withoutLog(printed.stderr.slice(stderr)));
   }
 
   #input(stdin: Recorded): Bytes {
@@ -169,7 +184,7 @@ class Player {
   }
 
   /** What it has printed since it was last looked at. All of it goes through the normaliser, which counts what it sees. */
-  #compare(step: Step, running: Running): string | null {
+  #came(step: Step, running: Running): Came {
     const printed = this.#bench.printed(running.console);
     const out = printed.stdout.slice(running.stdout);
     const err = text(printed.stderr.slice(running.stderr));
@@ -181,19 +196,27 @@ class Player {
         ? { b64: Buffer.from(toArray(out)).toString("base64") }
         : this.#normaliser.stdout(running.args, plain);
     const stderr = this.#normaliser.stderr(running.args, err);
-    const problems = [
-      different("stdout", step.stdout ?? "", likewise(step.stdout, stdout)),
-      different("stderr", step.stderr ?? "", likewise(step.stderr, stderr)),
-      step.vanish === undefined && step.exit !== undefined ? different("exit", step.exit, printed.code) : null,
-    ].filter((problem) => problem !== null);
-    return problems.length === 0 ? null : problems.join("\n");
-  }
+const exit = step.vanish === undefined ? printed.code : KILLED;
+return { stdout, stderr, ...(step.wait === undefined && exit !== null && { exit }) };
+}
+}
+
+function difference(step: Step, { stdout = "", stderr = "", exit }: Came): string | null {
+const recorded = typeof step.stdout === "string" ? renormalised(step.args ?? [], step.stdout) : step.stdout;
+const problems = [
+different("stdout", recorded ?? "", likewise(step.stdout, stdout)),
+different("stderr", step.stderr ?? "", likewise(step.stderr, stderr)),
+step.exit === undefined ? null : different("exit", step.exit, exit),
+].filter((problem) => problem !== null);
+return problems.length === 0 ? null : problems.join("\n");
 }
 
 /** Help texts are their authors' words: recordings that come with the project have this in their place. */
 const HELP = "<help>\n";
 
 export function withoutHelp(text: string): string {
+// cobra's own help has a description in front
+if (/^(?!Error: )[^]*\n\nUsage:\n|^The following options can/u.test(text)) return HELP;
   return text.replaceAll(/^(?:NAME|USAGE|Usage):\n[^]*?(?=^Error: |(?![^]))/gmu, HELP);
 }
 
@@ -237,13 +260,46 @@ function asked(step: Step): string {
   );
 }
 
+/**
+ * Null, or how the step differs. Whether a downgrade is refused depends on the cluster's version, which the leader moves
+ * by a timer of its own: a refusal that differs is asked for again, while that timer can still be due.
+ */
+async function played(player: Player, step: Step): Promise<string | null> {
+for (let waited = 0; ; waited += SECOND) {
+const taken = await player.step(step);
+if (taken === null || typeof taken === "string") return taken;
+const problem = difference(step, taken);
+const mayPass = words(step.args ?? [])[0] === "downgrade" && taken.exit === 1 && waited < RECORDER_LAG;
+if (problem === null || !mayPass) return problem;
+await player.step({ pass: 1 });
+}
+}
+
 /** Null when all is as it was recorded; else the first step that differs. */
 export async function playSession(session: Session, bench: Bench, normaliser: Normaliser): Promise<string | null> {
   const player = new Player(bench, normaliser);
   for (const [at, step] of session.steps.entries()) {
-    const problem = await player.step(step);
+const problem = await played(player, step);
     if (problem === null) continue;
     return `step ${at + 1}: ${asked(step).slice(0, 400)}\n${problem}`;
   }
   return null;
+}
+
+/** The steps of a session with what they give on this bench. A `wait` waits for as many lines as it has. */
+export async function recordSteps({ steps }: Session, bench: Bench, normaliser: Normaliser): Promise<readonly Step[]> {
+const player = new Player(bench, normaliser);
+const recorded: Step[] = [];
+for (const step of steps) {
+const taken = await player.step(step);
+if (typeof taken === "string") throw new Error(`${asked(step)}: ${taken}`);
+recorded.push({ ...(JSON.parse(asked(step)) as Step), ...taken });
+}
+return recorded;
+}
+
+/** As it is kept with the project: without help texts. */
+export function sessionText({ head, steps }: Session): string {
+const short = (key: string, value: unknown) => (key === "stdout" || key === "stderr") && typeof value === "string" ? withoutHelp(value) : value;
+return [head, ...steps].map((line) => `${JSON.stringify(line, short)}\n`).join("");
 }

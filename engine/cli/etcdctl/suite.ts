@@ -1,18 +1,16 @@
 /** Recorded sessions of etcdctl, replayed at consoles in a world of one or three members. */
 import type { Suite } from "../suite.ts";
 import { Normaliser } from "./normaliser.ts";
-import { consolesFor, parseSession, playSession } from "./session.ts";
+import { consolesFor, parseSession, playSession, type Session } from "./session.ts";
 import { WorldBench } from "./world-bench.ts";
 
 export const etcdctlSuite: Suite = {
   isCase: (path) => path.endsWith(".jsonl"),
-  run: async (_path, text) => {
-    const session = parseSession(text);
-    const bench = await WorldBench.start(session.head, consolesFor(session));
-    try {
-      return await playSession(session, bench, new Normaliser(bench.names));
-    } finally {
-      await bench.close();
-    }
-  },
+run: (_path, text) => playInWorld(parseSession(text)),
 };
+
+/** Null when all is as it was recorded; else the first step that differs. */
+export async function playInWorld(session: Session): Promise<string | null> {
+const bench = await WorldBench.start(session.head, consolesFor(session));
+return playSession(session, bench, new Normaliser(bench.names));
+}

@@ -14,10 +14,9 @@ import type { ProcessSpec } from "../../sim/process.ts";
 import type { WorldEvent } from "../../sim/events.ts";
 import { World } from "../../sim/world.ts";
 import { releaseOf } from "../etcd/release.ts";
-import type { Bench, Printed, SessionHead } from "./bench.ts";
+import { type Bench, type Printed, type SessionHead, SPARE } from "./bench.ts";
+import type { Tool } from "../../etcd/ctl/tree/index.ts";
 
-/** Machines beyond the first members: for members that are added. */
-const SPARE = 3;
 const LATENCY = { latencyMin: 200, latencyMax: 800, lossPerMillion: 0, duplicatePerMillion: 0, reorderPerMillion: 0 };
 const DISK = { fsyncMin: 200, fsyncMax: 900, tornWrites: false };
 /** In between the heads of two members can drift apart for no longer: commits are told at once, and with each heartbeat. */
@@ -79,10 +78,12 @@ export class WorldBench implements Bench {
     return this.#world.now;
   }
 
-  run(console: number, args: readonly string[], stdin: Bytes | null): void {
+  run(console: number, args: readonly string[], stdin: Bytes | null, tool: Tool = "etcdctl"): void {
     const id = idOf(console);
     this.#printed.set(id, { ...this.printed(console), code: null });
-    this.#ask(id, { do: "run", args, stdin });
+if (tool === "etcdctl") return this.#ask(id, { do: "run", args, stdin });
+const quoted = args.map((word) => `'${word.replaceAll("'", "'\\''")}'`);
+this.#ask(id, { do: "line", text: [tool, ...quoted].join(" ") });
   }
 
   type(console: number, text: string): void {
@@ -191,7 +192,7 @@ export class WorldBench implements Bench {
 
   #heard(process: ProcessId, event: ConsoleEvent | WorldEvent): void {
     const printed = this.#printed.get(process) ?? { stdout: "", stderr: "", code: null };
-    if (event.type === "console-output")
+    if (event.type === "console-output" && event.said === undefined)
       this.#printed.set(process, { ...printed, [event.stream]: printed[event.stream] + event.text });
     else if (event.type === "panicked") this.#panic ??= `${process} panicked: ${event.stack}`;
     else if (event.type === "console-exit") this.#printed.set(process, { ...printed, code: event.code });

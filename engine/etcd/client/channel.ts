@@ -30,6 +30,7 @@ import {
   tokenCall,
   wantsNewToken,
 } from "./policy.ts";
+import { tooLarge } from "./sizes.ts";
 
 /** Names a call or a stream of this client. */
 export type Ticket = number;
@@ -147,7 +148,7 @@ export class Channel {
       wires: 0,
       calls: new Map(),
       auth: config.user === null ? "none" : "wanted",
-      token: null,
+      token: config.token ?? null,
       tokenTurn: 0,
     };
     this.#connections = new Connections(config, env, {
@@ -345,6 +346,9 @@ export class Channel {
   }
 
   #sendTo(call: Call, member: ProcessId): void {
+    const first = call.kind === "unary" ? call.body : call.queue[0];
+    const excess = first === undefined ? null : tooLarge(this.config, "send", call.method, first);
+    if (excess !== null) return this.#giveUp(call, excess);
     const state = this.#state;
     state.wires += 1;
     call.state = "sent";
@@ -463,6 +467,8 @@ export class Channel {
     if (member === null || frame.type === "pong") return;
     const call = this.#byWire(frame.call);
     if (call === null) return; // it was given up meanwhile
+    const excess = "body" in frame ? tooLarge(this.config, "receive", call.method, frame.body) : null;
+    if (excess !== null) return this.#giveUp(call, excess);
     if (call.kind === "unary") {
       if (frame.type === "answer") return this.#answered(call, frame.body, member);
       if (frame.type === "error") return this.#failed(call, frame.error);

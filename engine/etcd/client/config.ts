@@ -22,6 +22,10 @@ export interface EtcdClientConfig {
   /** WithRequireLeader: rather an error than waiting at a member that has no leader. */
   readonly requireLeader: boolean;
   readonly user: { readonly name: string; readonly password: string } | null;
+  /** A token that was got elsewhere, instead of a user. */
+  readonly token?: string | null;
+  /** Of one message. Left out: messages are not measured. */
+  readonly bytesMax?: { readonly send: number; readonly receive: number };
   /**
    * Whose client it is. Up to 3.4 the endpoints are asked for a token in their order until one gives it, and one that
    * cannot be reached takes all of the time (etcd issue 7012); since 3.5 the call goes where the balancer says, and its

@@ -1,37 +1,63 @@
-/** What Tab would complete, and which words may stand without the tool's name in front. */
-import { inheritedFlags, localFlags, nameOf, type Path, resolve } from "./cobra/command.ts";
-import { readCommand } from "../shell/grammar.ts";
+/** What Tab would complete, which words may stand without the tool's name in front, and what another release would take. */
+import { NEWEST, type Release } from "../releases.ts";
 import { wordsOf } from "../shell/expand.ts";
-import { ETCDCTL } from "./tree.ts";
+import { readCommand } from "../shell/grammar.ts";
+import type { Said } from "../shell/sentences.ts";
+import { type CommandSpec, inheritedFlags, localFlags, nameOf, type Path, resolve } from "./cobra/command.ts";
+import { toolRulesOf } from "./rules.ts";
+import { toolsOf, treeOf } from "./tree/index.ts";
 
-/** `loosely`: a flag, or a word that resembles a command, is for the tool too: it says what is wrong with it. */
-export function whose(word: string, loosely: boolean): string | null {
-  if (ETCDCTL.commands.some((of) => nameOf(of) === word)) return "etcdctl";
+const etcdctlOf = (release: Release) => treeOf("etcdctl", toolRulesOf(release));
+
+/**
+ * `loosely`: a flag, a word that resembles a command, or a command of a later release is for the tool too: it says what is
+ * wrong with it.
+ */
+export function whose(word: string, loosely: boolean, release: Release): string | null {
+  if (etcdctlOf(release).commands.some((of) => nameOf(of) === word)) return "etcdctl";
   if (!loosely) return null;
-  const found = resolve(ETCDCTL, [word]);
-  return found.type !== "unknown" || found.error.includes("Did you mean this?") ? "etcdctl" : null;
+  const found = resolve(etcdctlOf(release), [word]);
+  return found.type !== "unknown" || found.error.includes("Did you mean this?")
+    ? "etcdctl"
+    : whose(word, false, NEWEST);
 }
 
-/** What could stand instead of the last word that is being typed: commands, or flags. Sorted. */
-export function completions(text: string): readonly string[] {
+/** Of a line that was written for another release: what to do here. The tool itself only shows its usage. */
+export function instead(tool: string, args: readonly string[], release: Release): Said | null {
+  const rules = toolRulesOf(release);
+  if (tool === "etcdutl") return rules.etcdutl ? null : { rule: "no-etcdutl", figures: { release } };
+  if (tool !== "etcdctl" || resolve(etcdctlOf(release), args).type === "run") return null;
+  const command = /\bsnapshot (?:restore|status)\b|\bdefrag(?=.* --data-dir)/.exec(args.join(" "))?.[0];
+  if (rules.filesLeftToEtcdutl && command !== undefined) return { rule: "moved", figures: { release, command } };
+  return resolve(etcdctlOf(NEWEST), args).type === "run"
+    ? { rule: "later", figures: { release, newest: NEWEST } }
+    : null;
+}
+
+/** What could stand instead of the last word that is being typed: tools, commands, or flags. Sorted. */
+export function completions(text: string, release: Release = NEWEST): readonly string[] {
   const read = readCommand(`${text}\n`);
   const last = read.type === "steps" ? read.steps.at(-1)?.pipe.at(-1) : undefined;
   if (last === undefined) return [];
   const words = wordsOf(last, () => "");
   const fresh = text === "" || /[ \t]$/.test(text);
   const typed = fresh ? "" : (words.at(-1) ?? "");
-  let path: Path = [ETCDCTL];
-  for (const word of fresh ? words : words.slice(0, -1)) {
+  const before = fresh ? words : words.slice(0, -1);
+  const rules = toolRulesOf(release);
+  const tools = toolsOf(rules);
+  const path = pathOf(treeOf(tools.find((tool) => before.includes(tool)) ?? "etcdctl", rules), before);
+  const { commands, choices } = path.at(-1) as CommandSpec;
+  const all = typed.startsWith("-")
+    ? [...localFlags(path), ...inheritedFlags(path)].map(({ name, type }) => `--${name}${type === "bool" ? "" : "="}`)
+    : [...commands.map(nameOf), ...choices, ...(before.length === 0 ? tools : [])];
+  return all.filter((name) => name.startsWith(typed)).sort();
+}
+
+function pathOf(root: CommandSpec, words: readonly string[]): Path {
+  const path = [root];
+  for (const word of words) {
     const below = path.at(-1)?.commands.find((of) => nameOf(of) === word);
-    if (below !== undefined) path = [...path, below];
+    if (below !== undefined) path.push(below);
   }
-  if (typed.startsWith("-"))
-    return [...localFlags(path), ...inheritedFlags(path)]
-      .map(({ name, type }) => `--${name}${type === "bool" ? "" : "="}`)
-      .filter((name) => name.startsWith(typed))
-      .sort();
-  return (path.at(-1)?.commands ?? [])
-    .map(nameOf)
-    .filter((name) => name.startsWith(typed))
-    .sort();
+  return path;
 }

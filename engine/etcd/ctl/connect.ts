@@ -35,14 +35,19 @@ export function refuseConflicts(ctl: Ctl, path: Path, given: readonly string[]):
   for (const of of inheritedFlags(path)) {
     const name = variable(of.name);
     if (!given.includes(of.name) || (ctl.env[name] ?? "") === "") continue;
-    const advice = "either unset environment variable or disable flag";
-    ctl.complain(
-      fromText(
-        `pkg/flags: conflicting environment variable "${name}" is shadowed by corresponding command-line flag (${advice})\n`,
-      ),
-    );
+    ctl.complain(fromText(`${conflictText(ctl, name)}\n`));
     ctl.exit(EXIT.error);
   }
+}
+
+function conflictText({ rules }: Ctl, name: string): string {
+  const why = "is shadowed by corresponding command-line flag (either unset environment variable or disable flag)";
+  if (!rules.ownModule) return `pkg/flags: conflicting environment variable "${name}" ${why}`;
+  return JSON.stringify({
+    level: "fatal",
+    msg: `conflicting environment variable ${why})`,
+    "environment-variable": name,
+  });
 }
 
 /** With `--debug`: every global flag as a variable. */
@@ -65,6 +70,7 @@ function valueText(ctl: Ctl, { type, name }: Flag): string {
       return ctl.text(name);
     case "int":
     case "int64":
+    case "uint":
       return String(ctl.number(name));
     default:
       return unreachable(type);
@@ -79,6 +85,8 @@ export function settleFormat(ctl: Ctl): void {
 
 /** Certificates are looked for and not found: there is no TLS in the page. */
 export function checkCertificates(ctl: Ctl): void {
+  for (const name of ["cert", "key", "cacert"])
+    if (ctl.given(name) && ctl.text(name) === "") ctl.fail(EXIT.badArgs, `empty string is passed to --${name} option`);
   const [cert, key, cacert] = [ctl.text("cert"), ctl.text("key"), ctl.text("cacert")];
   if ((cert === "") !== (key === ""))
     ctl.fail(EXIT.badArgs, `KeyFile and CertFile must both be present[key: ${key}, cert: ${cert}]`);
@@ -92,15 +100,24 @@ export interface Credentials {
   readonly password: string | null;
 }
 
-export const NOBODY: Credentials = { name: "", password: "" };
+const NOBODY: Credentials = { name: "", password: "" };
 
 /** From `--user` and `--password`. */
 export function credentials(ctl: Ctl): Credentials {
   const [user, password] = [ctl.text("user"), ctl.text("password")];
-  if (user === "") return NOBODY;
+  if (user === "" || ctl.text("auth-jwt-token") !== "") return NOBODY;
   if (password !== "") return { name: user, password };
   const colon = user.indexOf(":");
   return colon < 0 ? { name: user, password: null } : { name: user.slice(0, colon), password: user.slice(colon + 1) };
+}
+
+/** Why the client library makes no client; null: it does. */
+export function clientProblem(ctl: Ctl): string | null {
+  if (ctl.list("endpoints").length === 0) return "etcdclient: no available endpoints";
+  const [send, receive] = [ctl.number("max-request-bytes"), ctl.number("max-recv-bytes")];
+  if (receive > 0 && send > receive)
+    return `gRPC message recv limit (${receive} bytes) must be greater than send limit (${send} bytes)`;
+  return null;
 }
 
 export function clientConfig(
@@ -111,11 +128,14 @@ export function clientConfig(
 ): EtcdClientConfig {
   const endpoints = ctl.list("endpoints");
   const resolved = (endpoints.length === 0 ? [""] : endpoints).map((endpoint) => ctl.resolve(endpoint));
+  const limit = (name: string, usual: number) => (ctl.number(name) > 0 ? ctl.number(name) : usual);
   return etcdClientConfig([...new Set(resolved)], {
     dialTimeout: ctl.number("dial-timeout"),
     keepAlive: { time: Math.max(10_000_000, ctl.number("keepalive-time")), timeout: ctl.number("keepalive-timeout") },
     requireLeader: spec.use.startsWith("watch"),
     user,
+    token: ctl.text("auth-jwt-token") || null,
+    bytesMax: { send: limit("max-request-bytes", 2 * 1024 * 1024), receive: limit("max-recv-bytes", 2 ** 31 - 1) },
     release,
   });
 }

@@ -1,5 +1,5 @@
 /**
- * A console in the world: a client process at which a person types at a shell, whose tool is etcdctl.
+ * A console in the world: a client process at which a person types at a shell, whose tools are etcdctl and etcdutl.
  *
  * It has a small file area and variables of its own. An address that no machine has leads to its own process, where
  * nobody listens: such a connection is refused at once.
@@ -17,7 +17,10 @@ import { type Keyboard, Stdin } from "../shell/stdin.ts";
 import { type Host, Run } from "./run.ts";
 import type { Release } from "../releases.ts";
 import { typedIntoTxn } from "./transcript.ts";
-import { whose } from "./complete.ts";
+import { instead, whose } from "./complete.ts";
+import { nearest } from "../../sim/timers.ts";
+import { toolRulesOf } from "./rules.ts";
+import { type Tool, toolsOf } from "./tree/index.ts";
 
 export interface ConsoleConfig {
   readonly program: "console";
@@ -65,8 +68,8 @@ class Lines implements Out {
   send(to: ProcessId, message: unknown): void {
     this.#out.send(to, message);
   }
-  wake(awake: number | null): void {
-    this.#out.wake(awake);
+  wake(awake: number | null, timers?: readonly number[]): void {
+    this.#out.wake(awake, timers);
   }
   append(file: string, bytes: Uint8Array): void {
     this.#out.append(file, bytes);
@@ -211,10 +214,12 @@ export class Console implements Process {
   }
 
   #newShell(): Shell {
+    const { release } = this.#config;
     const tools: Tools = {
-      has: (name) => name === "etcdctl",
-      whose,
-      start: (_, args, stdin, env) => this.#start(args, stdin, env, true),
+      has: (name) => toolsOf(toolRulesOf(release)).includes(name as Tool),
+      whose: (word, loosely) => whose(word, loosely, release),
+      instead: (name, args) => instead(name, args, release),
+      start: (tool, args, stdin, env) => this.#start(tool as Tool, args, stdin, env, true),
       typedInto: typedIntoTxn,
       // documents set these to the members' addresses
       preset: (name) => (/ENDPOINTS?$/.test(name) ? (this.#config.endpoints ?? "127.0.0.1:2379") : null),
@@ -231,7 +236,7 @@ export class Console implements Process {
     switch (input.do) {
       case "run":
         if (this.#run === null)
-          this.#start(input.args, piped(input.stdin, this.#shell.keyboard), this.#shell.variables, false);
+          this.#start("etcdctl", input.args, piped(input.stdin, this.#shell.keyboard), this.#shell.variables, false);
         return;
       case "line":
         this.#shell.enter(`${input.text}\n`);
@@ -248,12 +253,12 @@ export class Console implements Process {
     }
   }
 
-  #start(args: readonly string[], stdin: Stdin, env: Variables, byShell: boolean): void {
+  #start(tool: Tool, args: readonly string[], stdin: Stdin, env: Variables, byShell: boolean): void {
     this.#emit?.({ type: "console-started", args });
     this.#byShell = byShell;
     this.#isTold = false;
     this.#variables = env;
-    this.#run = new Run(args, stdin, this.#host(env));
+    this.#run = new Run(tool, args, stdin, this.#host(env));
     this.#run.begin(this.#stamp);
   }
 
@@ -336,7 +341,8 @@ export class Console implements Process {
       this.#waiting = { lines, isOpen };
       this.#emit?.({ type: "console-waits", lines, isOpen });
     }
-    this.#env.out.wake(this.#run?.wakeAt() ?? null);
+    const timers = this.#run?.timers() ?? [];
+    this.#env.out.wake(nearest(timers), timers);
   }
 }
 

@@ -18,6 +18,10 @@ import type { Files } from "../shell/files.ts";
 import { render } from "./format/render.ts";
 import type { Format, Shown } from "./format/shown.ts";
 import type { Stdin } from "../shell/stdin.ts";
+import type { EtcdClientConfig } from "../client/config.ts";
+import type { Release } from "../releases.ts";
+import { type ToolRules, toolRulesOf } from "./rules.ts";
+import type { Tool } from "./tree/index.ts";
 
 /** How the tool ends (etcdctl/ctlv3/command/error.go). */
 export const EXIT = {
@@ -50,14 +54,15 @@ export type Outcome =
 export interface Command<S = unknown> {
   /** What is settled before there is a client. False: more input is needed. */
   readonly check?: (ctl: Ctl) => boolean | void;
-  /** `client`: it has one. `display`: only the format is settled. `none`: neither. */
-  readonly needs: "client" | "display" | "none";
+  readonly needs: "client" | "none";
   readonly start: (ctl: Ctl) => S;
   /** @returns the state after the outcome */
   readonly on?: (ctl: Ctl, state: S, outcome: Outcome) => S;
   /** False: `--debug` tells nothing of it. */
-  readonly debug?: false;
-  /** Where it is no reason to give up that the members do not know the user, or that there is no endpoint. */
+  readonly debugs?: (ctl: Ctl) => boolean;
+  /** It makes a client for each endpoint: of none it does not complain. */
+  readonly isPerEndpoint?: (ctl: Ctl) => boolean;
+  /** The user was not let in, where the command has its own way with that. */
   readonly refused?: (ctl: Ctl, error: EtcdError) => S;
   /** Ctrl-C, where the command has its own way with it; null: it ends at once. */
   readonly interrupt?: (ctl: Ctl, state: S) => S | null;
@@ -67,6 +72,10 @@ export interface Command<S = unknown> {
 export const command = <S>(of: Command<S>): Command => of as Command;
 
 export interface Surroundings {
+  readonly tool: Tool;
+  readonly release: Release;
+  readonly sleep: (span: Micros) => void;
+  readonly isAsleep: () => boolean;
   /** The words as they were typed, flags and all. */
   readonly raw: readonly string[];
   readonly flags: FlagValues;
@@ -80,10 +89,17 @@ export interface Surroundings {
 
 /** How an error reads: what a member says in words for which the client library knows no error of its own, as gRPC puts it. */
 export function errorText(error: EtcdError): string {
-  const foreign =
-    error.code === CODES.Unknown && /^auth: |^(context deadline exceeded|raft proposal dropped)$/.test(error.message);
-  return foreign ? `rpc error: code = ${codeName(error)} desc = ${error.message}` : error.message;
+  const { code, message } = error;
+  const isForeign =
+    code === CODES.Unknown
+      ? /^auth: |^(context deadline exceeded|raft proposal dropped)$/.test(message)
+      : GRPCS_OWN.has(code) && !message.startsWith("etcdserver: ");
+  return isForeign ? statusText(error) : message;
 }
+
+const GRPCS_OWN: ReadonlySet<number> = new Set([CODES.ResourceExhausted, CODES.Unimplemented, CODES.Unavailable]);
+
+export const statusText = (error: EtcdError): string => `rpc error: code = ${codeName(error)} desc = ${error.message}`;
 
 export interface CallLimits {
   /** The instant at which the caller's context ends; null: never. */
@@ -93,6 +109,9 @@ export interface CallLimits {
 }
 
 export class Ctl {
+  readonly tool: Tool;
+  readonly release: Release;
+  readonly rules: ToolRules;
   readonly raw: readonly string[];
   readonly words: readonly string[];
   readonly env: Readonly<Record<string, string>>;
@@ -101,11 +120,16 @@ export class Ctl {
   readonly #around: Surroundings;
   format: Format = "simple";
   valueOnly = false;
+  /** Who was named, whether the members want to know or not. */
+  user: EtcdClientConfig["user"] = null;
   #client: EtcdClient | null = null;
   #concurrency: Concurrency | null = null;
 
   constructor(around: Surroundings) {
     this.#around = around;
+    this.tool = around.tool;
+    this.release = around.release;
+    this.rules = toolRulesOf(around.release);
     this.raw = around.raw;
     this.words = around.flags.words;
     this.env = around.env;
@@ -131,6 +155,15 @@ export class Ctl {
   get concurrency(): Concurrency {
     if (this.#concurrency === null) throw new Error("a command that needs a client says so");
     return this.#concurrency;
+  }
+
+  /** What it does next waits so long; a program is then told to look at its input. */
+  sleep(span: Micros): void {
+    this.#around.sleep(span);
+  }
+
+  get isAsleep(): boolean {
+    return this.#around.isAsleep();
   }
 
   // ── the line ──
@@ -160,7 +193,8 @@ export class Ctl {
     return fromText(this.words[index] ?? "");
   }
 
-  resolve(endpoint: string): ProcessId {
+  resolve(given: string): ProcessId {
+    const endpoint = given.trim();
     // An address without a scheme is spoken to as the flag says.
     const isSecure = !endpoint.includes("://") && !this.bool("insecure-transport");
     return this.#around.resolve(isSecure ? `https://${endpoint}` : endpoint);
@@ -197,12 +231,15 @@ export class Ctl {
 
   /** In the format that was asked for; ends the run when this answer has none. */
   show(shown: Shown): void {
-    const style = { format: this.format, hex: this.bool("hex"), valueOnly: this.valueOnly };
+    const style = { format: this.format, hex: this.bool("hex"), valueOnly: this.valueOnly, rules: this.rules };
     const rendered = render(shown, style);
-    if (rendered.type === "text") return this.#around.write(rendered.stream, rendered.text);
+    if (rendered.type === "text") {
+      this.print(rendered.stdout);
+      return this.complain(rendered.stderr);
+    }
     if (rendered.type === "panic")
       return this.panic("runtime error: invalid memory address or nil pointer dereference");
-    return this.fail(EXIT.badFeature, `${this.format} not supported as output format`);
+    return this.fail(EXIT.badFeature, rendered.why ?? `${this.format} not supported as output format`);
   }
 
   // ── ends ──
@@ -217,8 +254,8 @@ export class Ctl {
   }
 
   /** What a Go program says when it breaks down. */
-  panic(why: string): never {
-    this.complain(fromText(`panic: ${why}\n\ngoroutine 1 [running]:\nmain.main()\n`));
+  panic(why: string, kind: "panic" | "fatal error" = "panic"): never {
+    this.complain(fromText(`${kind}: ${why}\n\ngoroutine 1 [running]:\nmain.main()\n`));
     throw new Exit(EXIT.badConnection);
   }
 }

@@ -1,8 +1,9 @@
 /**
- * One run of etcdctl from its line to its exit code: which command it is, what is settled before it has a client, and
+ * One run of etcdctl or etcdutl from its line to its exit code: which command it is, what is settled before it has a client, and
  * its program, stepped. All of it is plain data at every moment.
  *
  *     check      words and flags; `put` and its like wait for standard input
+ *     checked    it sleeps, so that it can be interrupted
  *     password   it is typed, since `--user` came without one
  *     token      the password is tried, as clientv3.New does
  *     program    the command's own steps
@@ -15,19 +16,18 @@ import type { Env, Input, Out, Stamp } from "../../sim/process.ts";
 import { type Bytes, fromText, toText } from "../api/bytes.ts";
 import { errorName } from "../api/errors.ts";
 import type { Ticket } from "../client/channel.ts";
-import { type ClientOutcome, earliest, EtcdClient } from "../client/client.ts";
+import { type ClientOutcome, EtcdClient } from "../client/client.ts";
 import type { EtcdClientConfig } from "../client/config.ts";
 import { tokenCall } from "../client/policy.ts";
 import { Concurrency } from "../concurrency/client.ts";
-import { lookUp, nameOf, type Path, pathText, resolve } from "./cobra/command.ts";
-import { usage } from "./cobra/usage.ts";
+import { nameOf, type Path, pathText, resolve } from "./cobra/command.ts";
 import { COMMANDS } from "./commands/index.ts";
 import {
   checkCertificates,
+  clientProblem,
   clientConfig,
   type Credentials,
   credentials,
-  NOBODY,
   printDebug,
   refuseConflicts,
   settleFormat,
@@ -35,7 +35,10 @@ import {
 } from "./connect.ts";
 import { type Command, Ctl, Exit, EXIT, type Outcome } from "./ctl.ts";
 import type { Files } from "../shell/files.ts";
-import { ETCDCTL } from "./tree.ts";
+import { explain } from "./explain.ts";
+import { toolRulesOf } from "./rules.ts";
+import { type Tool, treeOf } from "./tree/index.ts";
+import { running } from "../../sim/timers.ts";
 import type { Release } from "../releases.ts";
 import { type Keyboard, Stdin, type StdinState } from "../shell/stdin.ts";
 
@@ -62,6 +65,7 @@ interface Authenticating {
 
 type Phase =
   | { readonly at: "check" }
+  | { readonly at: "checked" }
   | { readonly at: "password"; readonly name: string }
   /** `turn`: see `tokenCall`. */
   | ({
@@ -78,6 +82,9 @@ interface Link {
 }
 
 interface Saved {
+  readonly tool: Tool;
+  readonly sleepsUntil: Micros | null;
+  readonly user: Ctl["user"];
   readonly args: readonly string[];
   readonly stdin: StdinState;
   readonly phase: Phase;
@@ -88,6 +95,7 @@ interface Saved {
 }
 
 export class Run {
+  readonly tool: Tool;
   readonly args: readonly string[];
   readonly stdin: Stdin;
   readonly #host: Host;
@@ -99,23 +107,30 @@ export class Run {
   #link: Link | null = null;
   #client: EtcdClient | null = null;
   #concurrency: Concurrency | null = null;
+  /** Awake time, of the input at hand. */
+  #now: Micros = 0;
+  #sleepsUntil: Micros | null = null;
   /** How it ended; null while it goes on. */
   #code: number | null = null;
 
-  constructor(args: readonly string[], stdin: Stdin, host: Host) {
+  constructor(tool: Tool, args: readonly string[], stdin: Stdin, host: Host) {
+    this.tool = tool;
     this.args = args;
     this.stdin = stdin;
     this.#host = host;
-    const found = resolve(ETCDCTL, args);
+    const found = resolve(treeOf(tool, toolRulesOf(host.release)), args);
     if (found.type !== "run" || nameOf(found.path.at(-1) as Path[number]) === "help") return;
     const { path } = found;
     this.#path = path;
     this.#given = found.flags.changed;
-    this.#command = present(COMMANDS[pathText(path.slice(1))], "each command of the tree has a program");
+    this.#command = present(COMMANDS[tool][pathText(path.slice(1))], "each command of the tree has a program");
     const preset: Readonly<Record<string, string>> =
       host.endpoints === null ? {} : { ETCDCTL_ENDPOINTS: host.endpoints };
-    const flags = withEnvironment(path, found.flags, { ...preset, ...host.env });
-    this.#ctl = new Ctl({ ...host, raw: args, flags, stdin });
+    const flags = tool === "etcdctl" ? withEnvironment(path, found.flags, { ...preset, ...host.env }) : found.flags;
+    const sleep = (span: Micros): void => {
+      this.#sleepsUntil = this.#now + span;
+    };
+    this.#ctl = new Ctl({ ...host, tool, raw: args, flags, stdin, sleep, isAsleep: () => this.#sleepsUntil !== null });
   }
 
   /** The exit code; null while it goes on. */
@@ -130,13 +145,13 @@ export class Run {
   }
 
   /** When it wants another input. */
-  wakeAt(): Micros | null {
-    if (this.#client === null || this.#code !== null) return null;
-    return earliest([this.#client.wakeAt(), this.#concurrency?.wakeAt() ?? null]);
+  timers(): readonly Micros[] {
+    if (this.#code !== null) return [];
+    return running([...(this.#client?.timers() ?? []), this.#concurrency?.wakeAt() ?? null, this.#sleepsUntil]);
   }
 
   begin(stamp: Stamp): void {
-    this.#guard(() => {
+    this.#guard(stamp, () => {
       if (this.#ctl === null) return this.#explain();
       this.#check(stamp);
     });
@@ -144,15 +159,18 @@ export class Run {
 
   /** An input of the process: it may be for the client. */
   on(input: Input, stamp: Stamp): void {
-    this.#guard(() => {
-      if (this.#client === null) return;
-      this.#deliver(this.#client.on(input, stamp), stamp);
+    this.#guard(stamp, () => {
+      if (this.#client !== null) this.#deliver(this.#client.on(input, stamp), stamp);
+      if (this.#sleepsUntil === null || stamp.awake < this.#sleepsUntil) return;
+      this.#sleepsUntil = null;
+      if (this.#phase.at === "checked") this.#prepare(stamp);
+      else this.typed(stamp);
     });
   }
 
   /** More has come on standard input, or its end. */
   typed(stamp: Stamp): void {
-    this.#guard(() => {
+    this.#guard(stamp, () => {
       if (this.#phase.at === "check") this.#check(stamp);
       else if (this.#phase.at === "password") this.#password(this.#phase.name, stamp);
       else if (this.#phase.at === "program") {
@@ -165,7 +183,7 @@ export class Run {
   }
 
   interrupt(stamp: Stamp): void {
-    this.#guard(() => {
+    this.#guard(stamp, () => {
       const phase = this.#phase;
       const ctl = this.#ctl;
       if (phase.at !== "program" || ctl === null || this.#command?.interrupt === undefined)
@@ -181,6 +199,9 @@ export class Run {
 
   checkpoint(): unknown {
     const saved: Saved = {
+      tool: this.tool,
+      sleepsUntil: this.#sleepsUntil,
+      user: this.#ctl?.user ?? null,
       args: this.args,
       stdin: this.stdin.checkpoint(),
       phase: this.#phase,
@@ -193,10 +214,14 @@ export class Run {
   }
 
   static restore(checkpoint: unknown, host: Host, keyboard: Keyboard): Run {
-    const { args, stdin, phase, format, link, client, concurrency } = checkpoint as Saved;
-    const run = new Run(args, new Stdin(stdin, stdin.isTerminal ? keyboard : null), host);
+    const { tool, sleepsUntil, user, args, stdin, phase, format, link, client, concurrency } = checkpoint as Saved;
+    const run = new Run(tool, args, new Stdin(stdin, stdin.isTerminal ? keyboard : null), host);
     run.#phase = phase;
-    if (run.#ctl !== null) run.#ctl.format = format;
+    run.#sleepsUntil = sleepsUntil;
+    if (run.#ctl !== null) {
+      run.#ctl.format = format;
+      run.#ctl.user = user;
+    }
     if (link === null) return run;
     run.#attach(link);
     run.#client?.restore(client);
@@ -204,7 +229,8 @@ export class Run {
     return run;
   }
 
-  #guard(step: () => void): void {
+  #guard({ awake }: Stamp, step: () => void): void {
+    this.#now = awake;
     if (this.#code !== null) return;
     try {
       step();
@@ -214,39 +240,28 @@ export class Run {
     }
   }
 
-  /** Lines that run no program: help, and mistakes. */
   #explain(): never {
-    const found = resolve(ETCDCTL, this.args);
-    const out = (text: string) => this.#host.write("stdout", fromText(text));
-    const err = (text: string) => this.#host.write("stderr", fromText(text));
-    switch (found.type) {
-      case "help":
-        out(usage(found.path));
-        throw new Exit(EXIT.success);
-      case "mistake":
-        out(usage(found.path));
-        err(`Error: ${found.error}\n\nError: ${found.error}\n`);
-        throw new Exit(EXIT.error);
-      case "unknown":
-        err(`Error: ${found.error}\nRun 'etcdctl --help' for usage.\nError: ${found.error}\n`);
-        throw new Exit(EXIT.error);
-      case "run": {
-        const path = lookUp(ETCDCTL, found.flags.words);
-        if (path === null) err(`Unknown help topic [${found.flags.words.map(backQuoted).join(" ")}]\n`);
-        out(path === null ? usage([ETCDCTL], false) : usage(path));
-        throw new Exit(EXIT.success);
-      }
-    }
+    const { stdout, stderr, code } = explain(this.tool, this.#host.release, this.args);
+    this.#host.write("stdout", fromText(stdout));
+    this.#host.write("stderr", fromText(stderr));
+    throw new Exit(code);
   }
 
   #check(stamp: Stamp): void {
     const [ctl, command] = [this.#ctl, this.#command];
     assert(ctl !== null && command !== null, "what is checked is a command");
     if (command.check?.(ctl) === false) return;
+    this.#phase = { at: "checked" };
+    if (!ctl.isAsleep) this.#prepare(stamp);
+  }
+
+  #prepare(stamp: Stamp): void {
+    const [ctl, command] = [this.#ctl, this.#command];
+    assert(ctl !== null && command !== null, "what was checked is a command");
     if (command.needs === "none") return this.#start(stamp);
     refuseConflicts(ctl, this.#path, this.#given);
-    if (command.debug !== false) printDebug(ctl, this.#path);
-    const user = command.needs === "client" ? credentials(ctl) : NOBODY;
+    if (command.debugs?.(ctl) !== false) printDebug(ctl, this.#path);
+    const user = credentials(ctl);
     if (user.password === null) {
       ctl.askSecretly("Password: ");
       this.#phase = { at: "password", name: user.name };
@@ -268,10 +283,10 @@ export class Run {
     const [ctl, command] = [this.#ctl, this.#command];
     assert(ctl !== null && command !== null, "who connects is a command");
     settleFormat(ctl);
-    if (command.needs !== "client") return this.#start(stamp);
     checkCertificates(ctl);
-    if (ctl.list("endpoints").length === 0 && command.refused === undefined)
-      return ctl.fail(EXIT.badConnection, "etcdclient: no available endpoints");
+    const problem = clientProblem(ctl);
+    if (problem !== null && command.isPerEndpoint?.(ctl) !== true) return ctl.fail(EXIT.badConnection, problem);
+    ctl.user = user;
     this.#open(null, stamp);
     if (user === null) return this.#start(stamp);
     this.#askForToken(user, 0, this.#clientThere().now + ctl.number("dial-timeout"));
@@ -358,5 +373,3 @@ export class Run {
     this.#start(stamp);
   }
 }
-
-const backQuoted = (word: string) => (word.includes("`") ? JSON.stringify(word) : `\`${word}\``);

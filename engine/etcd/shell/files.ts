@@ -1,13 +1,13 @@
 /**
  * The small file area of a console: where `snapshot save` leaves its files. Plain names and folders; a folder is there
- * when a file is in it.
+ * when a file is in it, or when it was made: then its name is kept, with a slash behind it.
  */
 import type { Bytes } from "../api/bytes.ts";
 
 export class Files {
   readonly #files: Map<string, Bytes>;
 
-  constructor(files: Iterable<readonly [string, Bytes]> = []) {
+  constructor(files: Iterable<readonly [string, Bytes]> = [["/tmp/", ""]]) {
     this.#files = new Map(files);
   }
 
@@ -19,22 +19,43 @@ export class Files {
   }
 
   hasFolder(path: string): boolean {
-    return path === "" || path === "." || [...this.#files.keys()].some((name) => name.startsWith(`${path}/`));
+    return clean(path) === "" || this.#within(path).length > 0;
+  }
+
+  isEmptyFolder(path: string): boolean {
+    return this.#within(path).join() === `${clean(path)}/`;
+  }
+
+  makeFolder(path: string): void {
+    this.#files.set(`${clean(path)}/`, "");
+  }
+
+  #within(folder: string): readonly string[] {
+    return [...this.#files.keys()].filter((name) => name.startsWith(`${clean(folder)}/`));
   }
 
   read(path: string): Bytes | null {
-    return this.#files.get(path.replace(/^\.\//, "")) ?? null;
+    return this.#files.get(clean(path)) ?? null;
   }
 
   write(path: string, content: Bytes): void {
-    this.#files.set(path.replace(/^\.\//, ""), content);
+    this.#files.set(clean(path), content);
   }
 
   names(): readonly string[] {
-    return [...this.#files.keys()].sort();
+    return [...this.#files.keys()].filter((name) => !name.endsWith("/")).sort();
   }
 
   checkpoint(): readonly (readonly [string, Bytes])[] {
     return [...this.#files];
   }
+}
+
+/** Without what makes no difference. The console's own folder is its home. */
+function clean(path: string): string {
+  return path
+    .replace(/^~(?=\/|$)/, ".")
+    .split("/")
+    .filter((part, at) => part !== "." && (part !== "" || at === 0))
+    .join("/");
 }

@@ -9,7 +9,7 @@ export interface Ran {
   readonly error: string | null;
 }
 
-const PROGRAMS = ["echo", "printf", "cat", "env", "printenv", "true", "false"];
+const PROGRAMS = ["echo", "printf", "cat", "mkdir", "env", "printenv", "true", "false"];
 const plainName = (name: string) => name.replace(/^(\/usr)?\/bin\//, "");
 
 export const isProgram = (name: string): boolean => PROGRAMS.includes(plainName(name));
@@ -28,6 +28,10 @@ export function runProgram(args: readonly string[], env: Readonly<Record<string,
       return { stdout: fromText(printf(rest)), error: null };
     case "cat":
       return cat(rest, from);
+    case "mkdir":
+      // always as with -p: the folders of a real machine are not here
+      for (const path of rest) if (!path.startsWith("-")) from?.files.makeFolder(path);
+      return { stdout: "", error: null };
     case "echo":
       return { stdout: fromText(echo(rest)), error: null };
     case "printenv":

@@ -8,6 +8,9 @@ export const SENTENCES = {
   unset: "${name} has no value here. {name}=… gives it one.",
   "not-found":
     "{name}: not found. The console has etcdctl, whose commands may stand alone, and echo, printf, cat, env and export.",
+  moved: "etcdctl {release} does not work on files. Type etcdutl {command} … instead.",
+  "no-etcdutl": "etcd {release} has no etcdutl. Type etcdctl in its place.",
+  later: "This is etcdctl {release}, which does not know that yet; {newest} does.",
   "no-file": "{name}: there is no such file in the console.",
   comment: "A line that begins with # is a comment: nothing ran.",
   output: "Lines without a prompt or a command are taken for output, and left out.",

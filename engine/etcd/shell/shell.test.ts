@@ -25,7 +25,8 @@ class Desk {
     this.shell = new Shell(
       {
         has: isTool,
-        whose,
+        whose: (word, loosely) => whose(word, loosely, "3.7.4"),
+        instead: () => null,
         typedInto: typedIntoTxn,
         preset: (name) => (name === "ENDPOINTS" ? "n1:2379,n2:2379" : null),
         start: (_, args, stdin, env) => {

@@ -34,6 +34,8 @@ export interface Tools {
   readonly has: (name: string) => boolean;
   /** Whose command a word is: the tool's name may be left out in front of it. `loosely`: also when it only resembles one. */
   readonly whose: (word: string, loosely: boolean) => string | null;
+  /** What to say of a line that was written for another release. */
+  readonly instead: (name: string, args: readonly string[]) => Said | null;
   /** Begins it; its end is told by `ended`. */
   readonly start: (tool: string, args: readonly string[], stdin: Stdin, env: Variables) => void;
   /** What was typed into a command, where a pasted text shows that among what it printed. */
@@ -238,6 +240,7 @@ export class Shell {
   #knows = (word: string): boolean =>
     this.#tools.has(unwrapped([word], this.#tools.has).name) ||
     this.#tools.whose(word, false) !== null ||
+    this.#tools.instead(word, []) !== null ||
     isProgram(word) ||
     [BUILTINS, CARRIERS, COMPOUND].some((words) => words.has(word)) ||
     SHELLS.test(word);
@@ -373,7 +376,8 @@ export class Shell {
       const given = own === null ? args : [name, ...args];
       return this.#tool(own ?? name, given, stdin, all);
     }
-    throw new Refused("not-found", { name });
+    const { rule, figures } = this.#tools.instead(name, args) ?? { rule: "not-found", figures: { name } };
+    throw new Refused(rule, figures);
   }
 
   #tool(tool: string, args: readonly string[], piped: Bytes | null, env: Variables): void {
@@ -382,6 +386,8 @@ export class Shell {
     const shown = piped === null && entry !== null ? this.#tools.typedInto(args, entry.text) : null;
     if (shown !== null && entry !== null) this.#typed.keep({ text: shown.typed + entry.text.slice(shown.length) });
     this.#tools.start(tool, args, piped === null ? Stdin.terminal(this.keyboard) : Stdin.pipe(piped), env);
+    const hint = this.#tools.instead(tool, args);
+    if (hint !== null) this.#screen.say(hint);
   }
 
   /** Nothing of a pipe runs when one of its programs is not there. */

@@ -25,7 +25,7 @@ const WEAK: readonly (readonly [RegExp, boolean])[] = [
   [/^(?:step|第|步骤)\s*[\d一二三四五六七八九十]+\s*步?\s*[.:：、)]?\s*/i, false],
 ];
 /** Of the root user: a comment begins like it. */
-const ROOT: typeof WEAK = [[/^#\s*(?=(?:sudo\s+)?(?:\w+=\S*\s+)*(?:\S*etcdctl|export)\s)/, true]];
+const ROOT: typeof WEAK = [[/^#\s*(?=(?:sudo\s+)?(?:\w+=\S*\s+)*(?:\S*etcd[cu]tl|export)\s)/, true]];
 
 const firstWord = (text: string): string => /^[^\s;|&<>]*/.exec(text)?.[0] ?? "";
 
@@ -70,7 +70,7 @@ export function unfenced(text: string): string {
     .replace(/(^|[\s>])\.\\(?=\w)/gm, "$1./");
 }
 
-const NAMED = /^\s*(?:sudo\s+)?(?:\w+=\S*\s+)*\S*etcdctl\s/;
+const NAMED = /^\s*(?:sudo\s+)?(?:\w+=\S*\s+)*\S*etcd[cu]tl\s/;
 
 /** What a pasted text looks like, of one line or of many. */
 export function lookOf(text: string, knows: Knows): Look {

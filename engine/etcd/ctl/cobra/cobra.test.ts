@@ -1,9 +1,16 @@
 import { describe, expect, it } from "vitest";
-import { ETCDCTL, GET, TXN_REQUESTS } from "../tree.ts";
+import { RELEASES } from "../../releases.ts";
+import { toolRulesOf } from "../rules.ts";
+import { treeOf, txnRequests } from "../tree/index.ts";
+import { get } from "../tree/keys.ts";
 import { COMMANDS } from "../commands/index.ts";
 import { type CommandSpec, localFlags, nameOf, resolve } from "./command.ts";
 import { flag, parseFlags } from "./flags.ts";
-import { align, plainUsage, usage } from "./usage.ts";
+import { align, tabbedUsage } from "./tabbed-usage.ts";
+import { usage } from "./usage.ts";
+
+const OLD = toolRulesOf("3.4.23");
+const [ETCDCTL, GET] = [treeOf("etcdctl", OLD), get(OLD)];
 
 const FLAGS = [
   flag("bool", "prefix", ""),
@@ -74,13 +81,15 @@ describe("commands", () => {
     expect(named("lease")).toBe("help");
   });
 
-  it("each command that can be run has a program, and each program a command", () => {
+  it.each(["etcdctl", "etcdutl"] as const)("each command of %s has a program, and each program a command", (tool) => {
     const names = (of: CommandSpec, above: string): string[] => [
       ...(of.runnable ? [`${above}${nameOf(of)}`] : []),
       ...of.commands.flatMap((one) => names(one, `${above}${nameOf(of)} `)),
     ];
-    const all = ETCDCTL.commands.flatMap((of) => names(of, "")).filter((name) => name !== "help");
-    expect(Object.keys(COMMANDS).sort()).toEqual(all.sort());
+    const all = RELEASES.flatMap((release) => treeOf(tool, toolRulesOf(release)).commands)
+      .flatMap((of) => names(of, ""))
+      .filter((name) => name !== "help");
+    expect(new Set(Object.keys(COMMANDS[tool]))).toEqual(new Set(all));
   });
 });
 
@@ -90,7 +99,7 @@ describe("usage", () => {
   });
 
   it("the flags that a command inherits are global options", () => {
-    const text = usage([ETCDCTL, GET]);
+    const text = tabbedUsage([ETCDCTL, GET], "3.4.23");
     expect(text).toMatch(/^NAME:\n\tget - Gets the key or a range of keys\n\nUSAGE:\n\tetcdctl get \[options\]/);
     expect(text).toContain("\n      --limit=0\t\t\t\tMaximum number of results\n");
     expect(text).toContain('\nGLOBAL OPTIONS:\n      --cacert=""\t\t\t\tverify');
@@ -98,7 +107,7 @@ describe("usage", () => {
   });
 
   it("requests of a transaction show cobra's own", () => {
-    expect(plainUsage([TXN_REQUESTS, GET])).toContain(
+    expect(usage([txnRequests(OLD), GET])).toContain(
       '      --consistency string   Linearizable(l) or Serializable(s) (default "l")\n',
     );
   });

@@ -18,8 +18,14 @@ export interface CommandSpec {
   readonly commands: readonly CommandSpec[];
   /** A family only holds commands: it can only show its usage. */
   readonly runnable: boolean;
-  /** Whether words are an error (cobra's NoArgs). */
-  readonly noArgs: boolean;
+  /** How many words it takes, where cobra sees to that. */
+  readonly wordCount: number | null;
+  /** The words that it takes; empty: any. */
+  readonly choices: readonly string[];
+  /** Empty without one. */
+  readonly example: string;
+  /** Under which titles its usage lists the commands, by their names; empty: under one. */
+  readonly groups: Readonly<Record<string, readonly string[]>>;
   /** Whether the usage line ends with `[flags]`. */
   readonly flagsInUseLine: boolean;
 }
@@ -40,7 +46,10 @@ export const command = (
   persistent: [],
   commands: [],
   runnable: true,
-  noArgs: false,
+  wordCount: null,
+  choices: [],
+  example: "",
+  groups: {},
   flagsInUseLine: true,
   ...more,
 });
@@ -63,12 +72,17 @@ function helpFlag(path: Path): Flag {
 
 /** The command's own flags, its persistent ones among them. */
 export function localFlags(path: Path): readonly Flag[] {
-  return byName([...last(path).flags, ...last(path).persistent, helpFlag(path)]);
+  const own = [...last(path).flags, ...last(path).persistent];
+  return byName(own.some(({ name }) => name === "help") ? own : [...own, helpFlag(path)]);
 }
 
 export function inheritedFlags(path: Path): readonly Flag[] {
   return byName(path.slice(0, -1).flatMap((of) => of.persistent));
 }
+
+/** The commands right below one, as usages list them. */
+export const sorted = (commands: readonly CommandSpec[]) =>
+  commands.toSorted((a, b) => (nameOf(a) < nameOf(b) ? -1 : 1));
 
 const byName = (flags: readonly Flag[]) => [...flags].sort((a, b) => (a.name < b.name ? -1 : 1));
 
@@ -90,11 +104,22 @@ export function resolve(root: CommandSpec, args: readonly string[]): Found {
   const parsed = parseFlags([...localFlags(path), ...inheritedFlags(path)], rest);
   if (!parsed.ok) return { type: "mistake", path, error: parsed.error };
   if (parsed.values["help"] === true || !spec.runnable) return { type: "help", path };
-  if (spec.noArgs && parsed.words.length > 0) {
-    const error = `unknown command ${quote(parsed.words[0] as string)} for ${quote(pathText(path))}`;
-    return { type: "mistake", path, error };
-  }
-  return { type: "run", path, flags: parsed };
+  const error = wrongWords(path, parsed.words) ?? missingFlags(path, parsed);
+  return error === null ? { type: "run", path, flags: parsed } : { type: "mistake", path, error };
+}
+
+function wrongWords(path: Path, words: readonly string[]): string | null {
+  const { wordCount, choices } = last(path);
+  const about = (word: string) => `${quote(word)} for ${quote(pathText(path))}`;
+  if (wordCount === 0 && words[0] !== undefined) return `unknown command ${about(words[0])}`;
+  if (wordCount !== null && words.length !== wordCount) return `accepts ${wordCount} arg(s), received ${words.length}`;
+  const other = words.find((word) => choices.length > 0 && !choices.includes(word));
+  return other === undefined ? null : `invalid argument ${about(other)}`;
+}
+
+function missingFlags(path: Path, { changed }: FlagValues): string | null {
+  const missing = localFlags(path).filter(({ name, isRequired }) => isRequired === true && !changed.includes(name));
+  return missing.length === 0 ? null : `required flag(s) ${missing.map(({ name }) => quote(name)).join(", ")} not set`;
 }
 
 /** For `help WORD…`: the command that the words name, or null. A word too many below the root is no matter. */

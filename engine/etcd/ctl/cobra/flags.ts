@@ -6,9 +6,9 @@
  */
 import { unreachable } from "../../../base/assert.ts";
 import { quote } from "../go/quote.ts";
-import { parseBool, type Parsed, parseDuration, parseInt64, toFigure } from "../go/strconv.ts";
+import { parseBool, type Parsed, parseDuration, parseInt64, parseUint64, toFigure } from "../go/strconv.ts";
 
-export type FlagType = "bool" | "string" | "int" | "int64" | "duration" | "stringSlice";
+export type FlagType = "bool" | "string" | "int" | "int64" | "uint" | "duration" | "stringSlice";
 
 export interface Flag {
   readonly name: string;
@@ -18,6 +18,9 @@ export interface Flag {
   /** As the usage shows it. */
   readonly default: string;
   readonly usage: string;
+  /** No usage shows it. */
+  readonly isHidden?: true;
+  readonly isRequired?: true;
 }
 
 /** Integers are safe ones (larger are cut down to that); durations are in microseconds. */
@@ -45,6 +48,7 @@ function zeroText(type: FlagType): string {
       return "false";
     case "int":
     case "int64":
+    case "uint":
       return "0";
     case "duration":
       return "0s";
@@ -76,8 +80,9 @@ function read({ type }: Flag, text: string): Parsed<FlagValue> {
     case "string":
       return { ok: true, value: text };
     case "int":
-    case "int64": {
-      const parsed = parseInt64(text, 0);
+    case "int64":
+    case "uint": {
+      const parsed = type === "uint" ? parseUint64(text, 0) : parseInt64(text, 0);
       return parsed.ok ? { ok: true, value: toFigure(parsed.value) } : parsed;
     }
     case "duration":

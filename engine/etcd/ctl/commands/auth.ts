@@ -1,4 +1,4 @@
-/** `auth enable` and `auth disable`. */
+/** `auth …`. */
 import type { Micros } from "../../../base/units.ts";
 import { errorName } from "../../api/errors.ts";
 import type { Ticket } from "../../client/channel.ts";
@@ -55,4 +55,14 @@ export const disable = unary({
     return {};
   },
   show: (ctl) => ctl.print("Authentication Disabled\n"),
+});
+
+export const status = unary({
+  method: "Auth/AuthStatus",
+  limited: true,
+  body: (ctl) => {
+    if (ctl.words.length > 0) ctl.fail(EXIT.badArgs, "auth status command does not accept any arguments");
+    return {};
+  },
+  show: (ctl, response) => ctl.show({ type: "auth-status", response }),
 });

@@ -14,9 +14,13 @@ import * as snapshot from "./snapshot.ts";
 import { txn } from "./txn.ts";
 import * as user from "./user.ts";
 import { watch } from "./watch.ts";
+import * as files from "./files.ts";
+import { restore } from "./restore.ts";
+import type { Tool } from "../tree/index.ts";
+import { health } from "./health.ts";
 
-/** By the names from below the root. */
-export const COMMANDS: Readonly<Record<string, Command>> = {
+/** By the names from below the root, of all releases. */
+const ETCDCTL: Readonly<Record<string, Command>> = {
   put: kv.put,
   get: kv.get,
   del: kv.del,
@@ -29,9 +33,12 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
   version: others.version,
   "alarm list": maintenance.alarmList,
   "alarm disarm": maintenance.alarmDisarm,
+  "downgrade validate": maintenance.downgrade("VALIDATE"),
+  "downgrade enable": maintenance.downgrade("ENABLE"),
+  "downgrade cancel": maintenance.downgrade("CANCEL"),
   "move-leader": maintenance.moveLeader,
   "endpoint status": endpoint.status,
-  "endpoint health": endpoint.health,
+  "endpoint health": health,
   "endpoint hashkv": endpoint.hashkv,
   "lease grant": lease.grant,
   "lease revoke": lease.revoke,
@@ -44,10 +51,11 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
   "member list": member.list,
   "member promote": member.promote,
   "snapshot save": snapshot.save,
-  "snapshot status": snapshot.status,
-  "snapshot restore": snapshot.restore,
+  "snapshot status": files.status,
+  "snapshot restore": restore,
   "auth enable": auth.enable,
   "auth disable": auth.disable,
+  "auth status": auth.status,
   "user add": user.add,
   "user delete": user.remove,
   "user get": user.get,
@@ -65,8 +73,22 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
   migrate: others.migrate,
   "check perf": others.checkLoad,
   "check datascale": others.checkLoad,
+  options: others.options,
+  completion: others.notHere,
   "completion bash": others.notHere,
   "completion zsh": others.notHere,
   "completion fish": others.notHere,
   "completion powershell": others.notHere,
 };
+
+const ETCDUTL: typeof ETCDCTL = {
+  "snapshot status": files.status,
+  "snapshot restore": restore,
+  hashkv: files.hashkv,
+  defrag: files.defrag,
+  migrate: others.notHere,
+  version: others.version,
+  completion: others.notHere,
+};
+
+export const COMMANDS: Readonly<Record<Tool, typeof ETCDCTL>> = { etcdctl: ETCDCTL, etcdutl: ETCDUTL };

@@ -6,9 +6,9 @@ import { LeaseKeepAliveRequest, type LeaseKeepAliveResponse } from "../../api/me
 import { create } from "../../api/proto.ts";
 import type { Ticket } from "../../client/channel.ts";
 import { isHalt } from "../../client/policy.ts";
-import { command, type Ctl, EXIT } from "../ctl.ts";
+import { command, type Ctl, errorText, EXIT } from "../ctl.ts";
 import { parseInt64, toFigure } from "../go/strconv.ts";
-import { lease16 } from "../format/simple.ts";
+import { lease16 } from "../format/ids.ts";
 import { unary } from "./unary.ts";
 
 /** The one word, as a lease. */
@@ -29,7 +29,7 @@ export const grant = unary({
   limited: true,
   body: (ctl) => ({ ttl: ttlOf(ctl) }),
   show: (ctl, response) => ctl.show({ type: "grant", response }),
-  refused: (ctl, { message }) => ctl.fail(EXIT.error, `failed to grant lease (${message})`),
+  refused: (ctl, error) => ctl.fail(EXIT.error, `failed to grant lease (${errorText(error)})`),
 });
 
 const revokedLease = (ctl: Ctl) => leaseOf(ctl, "lease revoke command needs 1 argument");
@@ -39,7 +39,7 @@ export const revoke = unary({
   limited: true,
   body: (ctl) => ({ id: revokedLease(ctl) }),
   show: (ctl, response) => ctl.show({ type: "revoke", response, id: revokedLease(ctl) }),
-  refused: (ctl, { message }) => ctl.fail(EXIT.error, `failed to revoke lease (${message})`),
+  refused: (ctl, error) => ctl.fail(EXIT.error, `failed to revoke lease (${errorText(error)})`),
 });
 
 const LOOK = "lease timetolive command needs lease ID as argument";

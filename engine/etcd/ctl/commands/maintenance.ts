@@ -1,4 +1,4 @@
-/** `alarm …` and `move-leader`. */
+/** `alarm …`, `downgrade …` and `move-leader`. */
 import type { Micros } from "../../../base/units.ts";
 import type { MemberId } from "../../api/ids.ts";
 import type { AlarmMember, AlarmResponse, StatusResponse } from "../../api/messages.ts";
@@ -14,7 +14,7 @@ export const alarmList = unary({
     if (ctl.words.length > 0) ctl.fail(EXIT.badArgs, "alarm list command accepts no arguments");
     return { action: "GET" } as const;
   },
-  show: (ctl, { alarms }) => ctl.show({ type: "alarm", alarms }),
+  show: (ctl, response) => ctl.show({ type: "alarm", response }),
 });
 
 interface Disarming {
@@ -47,7 +47,7 @@ export const alarmDisarm = command<Disarming>({
     const [first, ...left] = state.left ?? alarms;
     const disarmed = state.left === null ? [] : [...state.disarmed, ...alarms];
     if (first === undefined) {
-      ctl.show({ type: "alarm", alarms: disarmed });
+      ctl.show({ type: "alarm", response: { header: null, alarms: disarmed } });
       return ctl.exit();
     }
     const { memberId, alarm } = first;
@@ -59,6 +59,20 @@ export const alarmDisarm = command<Disarming>({
     return { ...state, ticket, left, disarmed };
   },
 });
+
+function targetVersion(ctl: Ctl): string {
+  if (ctl.words.length < 1) return ctl.fail(EXIT.badArgs, "TARGET_VERSION not provided");
+  if (ctl.words.length > 1) return ctl.fail(EXIT.badArgs, "too many arguments");
+  return ctl.words[0] || ctl.fail(EXIT.badArgs, "target version not provided");
+}
+
+export const downgrade = (action: "VALIDATE" | "ENABLE" | "CANCEL") =>
+  unary({
+    method: "Maintenance/Downgrade",
+    limited: true,
+    body: (ctl) => ({ action, version: action === "CANCEL" ? "" : targetVersion(ctl) }),
+    show: (ctl, response) => ctl.show({ type: "downgrade", action: action.toLowerCase(), response }),
+  });
 
 interface Moving {
   readonly pc: "look" | "move";

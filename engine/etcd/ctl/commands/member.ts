@@ -26,14 +26,22 @@ function peerUrls(ctl: Ctl): readonly string[] {
 
 /** The client library looks at them before it asks anybody. */
 function goodUrls(ctl: Ctl, urls: readonly string[]): readonly string[] {
-  const problem = urlsProblem(urls);
+  const problem = urlsProblem(urls, ctl.rules);
   return problem === null ? urls : ctl.fail(EXIT.error, problem);
+}
+
+function isLinearizable(ctl: Ctl): boolean {
+  if (!ctl.rules.memberConsistency) return ctl.rules.membersByQuorum;
+  const consistency = ctl.text("consistency");
+  // It names the default of `get` instead of what was typed: etcd's own slip.
+  if (consistency !== "l" && consistency !== "s") ctl.fail(EXIT.badFeature, 'unknown consistency flag "l"');
+  return consistency === "l";
 }
 
 export const list = unary({
   method: "Cluster/MemberList",
   limited: true,
-  body: () => ({}),
+  body: (ctl) => ({ linearizable: isLinearizable(ctl) }),
   show: (ctl, response) => ctl.show({ type: "member-list", response }),
 });
 
@@ -74,7 +82,7 @@ export const update = command<Ticket>({
 function newMember(ctl: Ctl): { readonly name: string; readonly urls: readonly string[] } {
   if (ctl.words.length < 1) return ctl.fail(EXIT.badArgs, "member name not provided");
   if (ctl.words.length > 1) {
-    const guesses = ctl.words.filter((word) => word.startsWith("http"));
+    const guesses = ctl.words.filter((word) => word.toLowerCase().startsWith("http"));
     const hint = guesses.map((word) => `, did you mean --peer-urls=${word}`).join("");
     return ctl.fail(EXIT.badArgs, `too many arguments${hint}`);
   }

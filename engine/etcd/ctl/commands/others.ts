@@ -1,12 +1,24 @@
-/** `version`, and the commands of which only the usage is imitated. */
+/** `version`, `options`, and the commands of which only the usage is imitated. */
 import { fromText } from "../../api/bytes.ts";
 import { command, type Ctl, EXIT } from "../ctl.ts";
-import { API_VERSION, VERSION } from "../version.ts";
+import { lineOf } from "../../../base/releases.ts";
+import { localFlags } from "../cobra/command.ts";
+import { flagUsages } from "../cobra/usage.ts";
+import { treeOf } from "../tree/index.ts";
 
 export const version = command<never>({
   needs: "none",
   start: (ctl) => {
-    ctl.print(fromText(`etcdctl version: ${VERSION}\nAPI version: ${API_VERSION}\n`));
+    ctl.print(fromText(`${ctl.tool} version: ${ctl.release}\nAPI version: ${lineOf(ctl.release)}\n`));
+    return ctl.exit();
+  },
+});
+
+export const options = command<never>({
+  needs: "none",
+  start: (ctl) => {
+    const flags = localFlags([treeOf(ctl.tool, ctl.rules)]).filter(({ name }) => name !== "help");
+    ctl.print(fromText(`The following options can be passed to any command:\n\n${flagUsages(flags)}`));
     return ctl.exit();
   },
 });

@@ -6,22 +6,24 @@ import { type Bytes, fromText, toText } from "../../api/bytes.ts";
 import { Compare, RequestOp } from "../../api/messages.ts";
 import { create } from "../../api/proto.ts";
 import { lookUp, resolve } from "../cobra/command.ts";
-import { plainUsage } from "../cobra/usage.ts";
+import { help, usage } from "../cobra/usage.ts";
 import type { FlagValues } from "../cobra/flags.ts";
 import { type Ctl, EXIT } from "../ctl.ts";
 import { quoteBytes, scanQuoted } from "../go/quote.ts";
 import { parseInt64, toFigure } from "../go/strconv.ts";
-import { TXN_REQUESTS } from "../tree.ts";
-import { delRequest, getRequest, putRequest } from "./kv.ts";
+import { txnRequests } from "../tree/index.ts";
+import { unknownTopic } from "../explain.ts";
+import { warnedDelRequest, getRequest, putRequest } from "./kv.ts";
 
 /**
- * The words of a line. Of one in single quotes the tool keeps the bytes from the second on up to the number of words
+ * The words of a line. Of one in single quotes an old tool keeps the bytes from the second on up to the number of words
  * less one: it counts the wrong thing.
  */
 export function argify(ctl: Ctl, line: Bytes): readonly Bytes[] {
   const words = line.match(/"(?:[^"\\]|\\[^\n])*"|'[^']*'|[^'"\t\n\f\r ][^\t\n\f\r ]*[^'"\t\n\f\r ]?/g) ?? [];
   return words.map((word) => {
     if (word.startsWith("'")) {
+      if (ctl.rules.singleQuotesWhole) return word.slice(1, -1);
       const end = words.length - 1;
       if (end > word.length)
         return ctl.panic(`runtime error: slice bounds out of range [:${end}] with length ${word.length}`);
@@ -90,35 +92,31 @@ function scanCompare(input: Bytes): { readonly key: Bytes; readonly operator: By
 export function parseRequest(ctl: Ctl, line: Bytes): RequestOp | null {
   const words = argify(ctl, line).map(toText);
   if (words.length < 2) return ctl.fail(EXIT.invalidInput, `invalid txn compare request: ${toText(line)}`);
-  const found = resolve(TXN_REQUESTS, words);
+  const found = resolve(txnRequests(ctl.rules), words);
   switch (found.type) {
     case "unknown":
       return ctl.fail(EXIT.invalidInput, `invalid txn request: ${toText(line)}`);
     case "mistake":
-      ctl.complain(fromText(`${plainUsage(found.path)}\n`));
+      ctl.complain(fromText(`${usage(found.path)}\n`));
       return ctl.fail(EXIT.invalidInput, `invalid txn request: ${toText(line)}`);
     case "help":
-      ctl.print(fromText(helpText(found.path.at(-1)?.long, found.path.at(-1)?.short, plainUsage(found.path))));
+      ctl.print(fromText(help(found.path)));
       return null;
     case "run":
       return request(found.path.at(-1)?.use.split(" ")[0] ?? "", found.flags, ctl);
   }
 }
 
-const helpText = (long: string | undefined, short: string | undefined, usage: string) =>
-  `${long === undefined || long === "" ? (short ?? "") : long}\n\n${usage}`;
-
 function request(name: string, flags: FlagValues, ctl: Ctl): RequestOp | null {
   const inner = ctl.withFlags(flags);
   if (name === "put") return create(RequestOp, { requestPut: putRequest(inner, "") });
   if (name === "get") return create(RequestOp, { requestRange: getRequest(inner) });
-  if (name === "del") return create(RequestOp, { requestDeleteRange: delRequest(inner) });
-  const path = lookUp(TXN_REQUESTS, flags.words);
+  if (name === "del") return create(RequestOp, { requestDeleteRange: warnedDelRequest(inner) });
+  const path = lookUp(txnRequests(ctl.rules), flags.words);
   if (path === null) {
-    const topics = flags.words.map((word) => `\`${word}\``).join(" ");
-    ctl.complain(fromText(`Unknown help topic [${topics}]\n${plainUsage([TXN_REQUESTS], false)}`));
+    ctl.complain(fromText(unknownTopic(flags.words) + usage([txnRequests(ctl.rules)], false)));
     return null;
   }
-  ctl.print(fromText(helpText(path.at(-1)?.long, path.at(-1)?.short, plainUsage(path))));
+  ctl.print(fromText(help(path)));
   return null;
 }

@@ -42,7 +42,7 @@ function prompt(ctl: Ctl, part: number): void {
 
 function read(ctl: Ctl, from: State): State {
   let state = from;
-  while (state.part < 3 && !state.stuck) {
+  while (state.part < 3 && !state.stuck && !ctl.isAsleep) {
     const line = ctl.stdin.line();
     if (line === null) return ctl.stdin.ended ? ctl.fail(EXIT.invalidInput, "EOF") : state;
     state = take(ctl, state, line.replaceAll("\r", "").replace(/^[\t\n\v\f\r ]+|[\t\n\v\f\r ]+$/g, ""));
@@ -54,7 +54,7 @@ function take(ctl: Ctl, state: State, line: Bytes): State {
   if (line !== "") {
     if (state.part === 0) return { ...state, compare: [...state.compare, parseCompare(ctl, line)] };
     const request = parseRequest(ctl, line);
-    if (request === null) return { ...state, stuck: true };
+    if (request === null) return stuck(ctl, state);
     return state.part === 1
       ? { ...state, success: [...state.success, request] }
       : { ...state, failure: [...state.failure, request] };
@@ -66,4 +66,10 @@ function take(ctl: Ctl, state: State, line: Bytes): State {
   }
   const { compare, success, failure } = state;
   return { ...state, part, ticket: ctl.call("KV/Txn", { compare, success, failure }, { deadline: null }) };
+}
+
+/** Without a connection nothing else is left to run, and Go notices. */
+function stuck(ctl: Ctl, state: State): State {
+  if (ctl.rules.connectsLazily && ctl.user === null) ctl.panic("all goroutines are asleep - deadlock!", "fatal error");
+  return { ...state, stuck: true };
 }

@@ -7,7 +7,7 @@ interface Unary<M extends UnaryMethod> {
   readonly method: M;
   /** Reads the line, and ends the run when it is wrong. Read again once there is a client. */
   readonly body: (ctl: Ctl) => Partial<RequestOf<M>>;
-  /** What is looked at before there is a client, where that is less than all of `body`. */
+  /** What is looked at before there is a client, where that is other than `body`. */
   readonly early?: (ctl: Ctl) => void;
   /** Whether more input is needed first. */
   readonly ready?: (ctl: Ctl) => boolean;

@@ -9,7 +9,7 @@ import { parseFlags } from "../cobra/flags.ts";
 import { command, type Ctl, EXIT } from "../ctl.ts";
 import { quote, quoteBytes } from "../go/quote.ts";
 import { runProgram } from "../../shell/programs.ts";
-import { WATCH } from "../tree.ts";
+import * as keys from "../tree/keys.ts";
 import { argify } from "./txn-input.ts";
 
 const BAD_NUMBER = "bad number of arguments";
@@ -21,6 +21,7 @@ interface Asked {
   readonly prefix: boolean;
   readonly revision: number;
   readonly prevKv: boolean;
+  readonly progressNotify: boolean;
   /** Empty: none is run. */
   readonly program: readonly string[];
 }
@@ -38,6 +39,9 @@ interface State {
 export const watch = command<State>({
   needs: "client",
   check: (ctl) => {
+    const { ETCDCTL_WATCH_KEY: key = "", ETCDCTL_WATCH_RANGE_END: end = "" } = ctl.env;
+    if (key === "" && end !== "")
+      ctl.fail(EXIT.badArgs, `ETCDCTL_WATCH_KEY is empty but got ETCDCTL_WATCH_RANGE_END=${quote(end)}`);
     if (!ctl.bool("interactive")) fromLine(ctl);
   },
   start: (ctl) => {
@@ -76,11 +80,18 @@ function fromLine(ctl: Ctl): Asked {
   const end = ctl.env["ETCDCTL_WATCH_RANGE_END"] ?? "";
   const words = key === "" ? own : end === "" ? [key] : [key, end];
   if (words.length < 1) return ctl.fail(EXIT.badArgs, BAD_NUMBER);
-  return { words, prefix: ctl.bool("prefix"), revision: ctl.number("rev"), prevKv: ctl.bool("prev-kv"), program };
+  return {
+    words,
+    prefix: ctl.bool("prefix"),
+    revision: ctl.number("rev"),
+    prevKv: ctl.bool("prev-kv"),
+    progressNotify: ctl.bool("progress-notify"),
+    program,
+  };
 }
 
 /** A watch, or why there cannot be one. */
-function begin(ctl: Ctl, { words, prefix, revision, prevKv, program }: Asked): Watching | string {
+function begin(ctl: Ctl, { words, prefix, revision, prevKv, progressNotify, program }: Asked): Watching | string {
   if (words.length < 1) return BAD_NUMBER;
   if (words.length === 2 && prefix) return "`range_end` and `--prefix` are mutually exclusive";
   let key: Bytes = fromText(words[0] as string);
@@ -89,7 +100,7 @@ function begin(ctl: Ctl, { words, prefix, revision, prevKv, program }: Asked): W
     rangeEnd = key === "" ? FROM_KEY : prefixEnd(key);
     if (key === "") key = "\0";
   }
-  return { watch: ctl.client.watch(key, { rangeEnd, startRevision: revision, prevKv }), program };
+  return { watch: ctl.client.watch(key, { rangeEnd, startRevision: revision, prevKv, progressNotify }), program };
 }
 
 function readLines(ctl: Ctl, from: State): State {
@@ -99,7 +110,9 @@ function readLines(ctl: Ctl, from: State): State {
     if (line === null) break;
     state = typed(ctl, state, line);
   }
-  return ctl.stdin.ended ? ctl.fail(EXIT.invalidInput, "Error reading watch request line: EOF") : state;
+  return ctl.stdin.ended
+    ? ctl.fail(EXIT.invalidInput, `${ctl.rules.ownModule ? "error" : "Error"} reading watch request line: EOF`)
+    : state;
 }
 
 function typed(ctl: Ctl, state: State, line: Bytes): State {
@@ -125,14 +138,21 @@ function typed(ctl: Ctl, state: State, line: Bytes): State {
 function fromTyped(ctl: Ctl, line: readonly string[]): Asked {
   const separator = line.indexOf("--");
   if (separator >= 0 && separator === line.length - 1) return ctl.fail(EXIT.badArgs, NO_PROGRAM);
-  const parsed = parseFlags(localFlags([WATCH]), line);
+  const parsed = parseFlags(localFlags([keys.watch(ctl.rules)]), line);
   if (!parsed.ok) return ctl.fail(EXIT.badArgs, parsed.error);
   if (parsed.values["help"] === true) return ctl.fail(EXIT.badArgs, "pflag: help requested");
   const program = separator < 0 ? [] : line.slice(separator + 1);
   const own = parsed.words.slice(0, parsed.words.length - program.length);
   if (separator < 0 && own.length === 0) return ctl.fail(EXIT.badArgs, BAD_NUMBER);
   const { prefix, rev, "prev-kv": prevKv } = parsed.values;
-  return { words: own, prefix: prefix === true, revision: Number(rev), prevKv: prevKv === true, program };
+  return {
+    words: own,
+    prefix: prefix === true,
+    revision: Number(rev),
+    prevKv: prevKv === true,
+    progressNotify: parsed.values["progress-notify"] === true,
+    program,
+  };
 }
 
 function told(ctl: Ctl, { program }: Watching, header: ResponseHeader | null, events: readonly Event[]): void {
@@ -162,5 +182,10 @@ interface Closed {
 
 function canceled(ctl: Ctl, { error, compactRevision, header = null }: Closed): void {
   ctl.complain(fromText(`watch was canceled (${error?.message ?? "context canceled"})\n`));
-  ctl.show({ type: "watch", response: create(WatchResponse, { header, compactRevision, canceled: true }) });
+  // any other end is told in an answer of the client library's own
+  const own = compactRevision === 0;
+  ctl.show({
+    type: "watch",
+    response: create(WatchResponse, { header: own ? null : header, compactRevision, canceled: true }),
+  });
 }

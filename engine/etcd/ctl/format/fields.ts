@@ -3,25 +3,31 @@ import { unreachable } from "../../../base/assert.ts";
 import { fromText } from "../../api/bytes.ts";
 import type * as m from "../../api/messages.ts";
 import { quote, quoteBytes } from "../go/quote.ts";
-import { PANIC, type Rendered, type Shown, text, UNSUPPORTED } from "./shown.ts";
+import { PANIC, type Rendered, type Shown, type Style, text, UNSUPPORTED } from "./shown.ts";
+import type { LeaseId } from "../../api/ids.ts";
+import { when } from "../rules.ts";
+import { hexId, lease16 } from "./ids.ts";
 
-export function fields(shown: Shown): Rendered {
-  const lines = linesOf(shown);
+export function fields(shown: Shown, style: Style): Rendered {
+  const lines = linesOf(shown, style);
   return "type" in lines ? lines : text(fromText(lines.map((line) => `${line}\n`).join("")));
 }
 
 const field = (name: string, value: unknown) => `"${name}" : ${String(value)}`;
 
-function header(of: m.ResponseHeader | null): readonly string[] {
+const idText = (id: string, { hex, rules }: Style) => (hex && rules.hexInFields ? hexId(id) : id);
+const leaseText = (id: LeaseId, { hex, rules }: Style) => (hex && rules.hexInFields ? lease16(id) : id);
+
+function header(of: m.ResponseHeader | null, style: Style): readonly string[] {
   return [
-    field("ClusterID", of?.clusterId ?? "0"),
-    field("MemberID", of?.memberId ?? "0"),
-    field("Revision", of?.revision ?? 0),
+    field("ClusterID", idText(of?.clusterId ?? "0", style)),
+    field("MemberID", idText(of?.memberId ?? "0", style)),
+    ...when((of?.revision ?? 0) > 0 || !style.rules.noZeroRevision, field("Revision", of?.revision ?? 0)),
     field("RaftTerm", of?.raftTerm ?? 0),
   ];
 }
 
-function keyValue(prefix: "" | "Prev", kv: m.KeyValue | null): readonly string[] {
+function keyValue(prefix: "" | "Prev", kv: m.KeyValue | null, style: Style): readonly string[] {
   if (kv === null) return [];
   return [
     field(`${prefix}Key`, quoteBytes(kv.key)),
@@ -29,46 +35,66 @@ function keyValue(prefix: "" | "Prev", kv: m.KeyValue | null): readonly string[]
     field(`${prefix}ModRevision`, kv.modRevision),
     field(`${prefix}Version`, kv.version),
     field(`${prefix}Value`, quoteBytes(kv.value)),
-    field(`${prefix}Lease`, kv.lease),
+    field(`${prefix}Lease`, leaseText(kv.lease, style)),
   ];
 }
 
-function linesOf(shown: Shown): readonly string[] | Rendered {
+function linesOf(shown: Shown, style: Style): readonly string[] | Rendered {
   switch (shown.type) {
     case "get":
-      return range(shown.response);
+      return range(shown.response, style);
     case "put":
-      return [...header(shown.response.header), ...keyValue("Prev", shown.response.prevKv)];
+      return [...header(shown.response.header, style), ...keyValue("Prev", shown.response.prevKv, style)];
     case "del":
-      return deleted(shown.response);
+      return deleted(shown.response, style);
     case "txn":
-      return txn(shown.response);
+      return txn(shown.response, style);
     case "watch":
       return [
-        ...header(shown.response.header),
+        ...header(shown.response.header, style),
         ...shown.response.events.flatMap((event) => [
           field("Type", event.type),
-          ...keyValue("Prev", event.prevKv),
-          ...keyValue("", event.kv),
+          ...keyValue("Prev", event.prevKv, style),
+          ...keyValue("", event.kv, style),
         ]),
       ];
     case "grant":
     case "keep-alive":
-      return [...header(shown.response.header), field("ID", shown.response.id), field("TTL", shown.response.ttl)];
+      return [
+        ...header(shown.response.header, style),
+        field("ID", leaseText(shown.response.id, style)),
+        field("TTL", shown.response.ttl),
+      ];
     case "revoke":
-      return header(shown.response.header);
+      return header(shown.response.header, style);
     case "time-to-live": {
       const { id, ttl, grantedTtl, keys } = shown.response;
-      const lines = [...header(shown.response.header), field("ID", id), field("TTL", ttl)];
+      const lines = [...header(shown.response.header, style), field("ID", leaseText(id, style)), field("TTL", ttl)];
       return [...lines, field("GrantedTTL", grantedTtl), ...keys.map((key) => field("Key", quoteBytes(key)))];
     }
     case "leases":
-      return [...header(shown.response.header), ...shown.response.leases.map(({ id }) => field("ID", id))];
+      return [
+        ...header(shown.response.header, style),
+        ...shown.response.leases.map(({ id }) => field("ID", leaseText(id, style))),
+      ];
     case "alarm":
-    case "member-promote":
-      return PANIC;
+      if (shown.response.header === null && !style.rules.googleProtobuf) return PANIC;
+      return [
+        ...header(shown.response.header, style),
+        ...shown.response.alarms.flatMap(({ memberId, alarm }) => [
+          field("MemberID", idText(memberId, style)),
+          field("AlarmType", alarm),
+          "",
+        ]),
+      ];
+    case "file-hash":
+      return [
+        field("Hash", shown.hash),
+        field("Hash revision", shown.revision),
+        field("Compact revision", shown.compactRevision),
+      ];
     case "member-list":
-      return [...header(shown.response.header), ...shown.response.members.flatMap(member)];
+      return [...header(shown.response.header, style), ...shown.response.members.flatMap((of) => member(of, style))];
     case "health":
       return shown.list.flatMap(({ endpoint, healthy, took, error }) => [
         field("Endpoint", quote(endpoint)),
@@ -78,23 +104,30 @@ function linesOf(shown: Shown): readonly string[] | Rendered {
         "",
       ]);
     case "status":
-      return shown.list.flatMap(({ endpoint, response }) => status(endpoint, response));
+      return shown.list.flatMap(({ endpoint, response }) => status(endpoint, response, style));
     case "hash":
       return shown.list.flatMap(({ endpoint, response }) => [
-        ...header(response.header),
+        ...header(response.header, style),
         field("Endpoint", quote(endpoint)),
         field("Hash", response.hash),
+        ...when(style.rules.moreColumns, field("HashRevision", response.hashRevision)),
         "",
       ]);
     case "snapshot": {
-      const { hash, revision, totalKeys, totalSize } = shown.status;
-      return [field("Hash", hash), field("Revision", revision), field("Keys", totalKeys), field("Size", totalSize)];
+      const { hash, revision, totalKeys, totalSize, version } = shown.status;
+      return [
+        field("Hash", hash),
+        field("Revision", revision),
+        field("Keys", totalKeys),
+        field("Size", totalSize),
+        ...when(style.rules.snapshotVersion, field("Version", version)),
+      ];
     }
     case "deed":
-      return header(shown.header);
+      return header(shown.header, style);
     case "role-get":
       return [
-        ...header(shown.response.header),
+        ...header(shown.response.header, style),
         ...shown.response.perm.flatMap((perm) => [
           `"PermType" :  ${perm.permType}`,
           field("Key", quoteBytes(perm.key)),
@@ -103,9 +136,12 @@ function linesOf(shown: Shown): readonly string[] | Rendered {
       ];
     case "role-list":
       return [
-        ...header(shown.response.header),
+        ...header(shown.response.header, style),
         `"Roles" :${shown.response.roles.map((role) => ` ${quote(role)}`).join("")}`,
       ];
+    case "auth-status":
+    case "downgrade":
+    case "member-promote":
     case "member-add":
     case "member-remove":
     case "member-update":
@@ -118,29 +154,30 @@ function linesOf(shown: Shown): readonly string[] | Rendered {
   }
 }
 
-function range(response: m.RangeResponse): readonly string[] {
+function range(response: m.RangeResponse, style: Style): readonly string[] {
   const { kvs, more, count } = response;
-  const pairs = kvs.flatMap((kv) => keyValue("", kv));
-  return [...header(response.header), ...pairs, field("More", more), field("Count", count)];
+  const pairs = kvs.flatMap((kv) => keyValue("", kv, style));
+  return [...header(response.header, style), ...pairs, field("More", more), field("Count", count)];
 }
 
-function deleted(response: m.DeleteRangeResponse): readonly string[] {
-  const pairs = response.prevKvs.flatMap((kv) => keyValue("Prev", kv));
-  return [...header(response.header), field("Deleted", response.deleted), ...pairs];
+function deleted(response: m.DeleteRangeResponse, style: Style): readonly string[] {
+  const pairs = response.prevKvs.flatMap((kv) => keyValue("Prev", kv, style));
+  return [...header(response.header, style), field("Deleted", response.deleted), ...pairs];
 }
 
-function txn(response: m.TxnResponse): readonly string[] {
+function txn(response: m.TxnResponse, style: Style): readonly string[] {
   const parts = response.responses.flatMap(({ responseRange, responsePut, responseDeleteRange }) => {
-    if (responseRange !== null) return range(responseRange);
-    if (responsePut !== null) return [...header(responsePut.header), ...keyValue("Prev", responsePut.prevKv)];
-    return responseDeleteRange === null ? [] : deleted(responseDeleteRange);
+    if (responseRange !== null) return range(responseRange, style);
+    if (responsePut !== null)
+      return [...header(responsePut.header, style), ...keyValue("Prev", responsePut.prevKv, style)];
+    return responseDeleteRange === null ? [] : deleted(responseDeleteRange, style);
   });
-  return [...header(response.header), field("Succeeded", response.succeeded), ...parts];
+  return [...header(response.header, style), field("Succeeded", response.succeeded), ...parts];
 }
 
-function member(of: m.Member): readonly string[] {
+function member(of: m.Member, style: Style): readonly string[] {
   return [
-    field("ID", of.id),
+    field("ID", idText(of.id, style)),
     field("Name", quote(of.name)),
     ...of.peerUrls.map((url) => field("PeerURL", quote(url))),
     ...of.clientUrls.map((url) => field("ClientURL", quote(url))),
@@ -149,18 +186,26 @@ function member(of: m.Member): readonly string[] {
   ];
 }
 
-function status(endpoint: string, response: m.StatusResponse): readonly string[] {
+function status(endpoint: string, response: m.StatusResponse, style: Style): readonly string[] {
+  const { moreColumns, termToldOnce } = style.rules;
   return [
-    ...header(response.header),
+    ...header(response.header, style),
     field("Version", quote(response.version)),
+    ...when(moreColumns, field("StorageVersion", quote(response.storageVersion))),
     field("DBSize", response.dbSize),
+    ...when(moreColumns, field("DBSizeInUse", response.dbSizeInUse), field("DBSizeQuota", response.dbSizeQuota)),
     field("Leader", response.leader),
     field("IsLearner", response.isLearner),
     field("RaftIndex", response.raftIndex),
-    field("RaftTerm", response.raftTerm),
+    ...when(!termToldOnce, field("RaftTerm", response.raftTerm)),
     field("RaftAppliedIndex", response.raftAppliedIndex),
     field("Errors", `[${response.errors.join(" ")}]`),
     field("Endpoint", quote(endpoint)),
+    ...when(
+      moreColumns,
+      field("DowngradeTargetVersion", quote(response.downgradeInfo?.targetVersion ?? "")),
+      field("DowngradeEnabled", response.downgradeInfo?.enabled ?? false),
+    ),
     "",
   ];
 }

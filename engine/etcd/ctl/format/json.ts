@@ -2,20 +2,22 @@
 import { unreachable } from "../../../base/assert.ts";
 import { fromText } from "../../api/bytes.ts";
 import * as m from "../../api/messages.ts";
-import type { Descriptor } from "../../api/proto.ts";
+import { when } from "../rules.ts";
+import { hexId } from "./ids.ts";
 import { base64, goJson, jsonString, members } from "./go-json.ts";
-import { PANIC, type Rendered, type Shown, text } from "./shown.ts";
+import { type Rendered, type Shown, type Style, text } from "./shown.ts";
 
-export function json(shown: Shown): Rendered {
-  const line = jsonLine(shown);
-  return line === null ? PANIC : text(fromText(`${line}\n`));
+export function json(shown: Shown, style: Style): Rendered {
+  return text(fromText(`${jsonLine(shown, style)}\n`));
 }
 
 const header = (of: m.ResponseHeader | null) => (of === null ? [] : members(m.ResponseHeader, of));
 const object = (parts: readonly string[]) => `{${parts.join(",")}}`;
 const list = <T>(items: readonly T[], each: (item: T) => string) => `[${items.map(each).join(",")}]`;
 
-function jsonLine(shown: Shown): string | null {
+function jsonLine(shown: Shown, style: Style): string {
+  const { rules } = style;
+  if ("list" in shown && shown.list.length === 0 && rules.noEndpointsAreNull) return "null";
   switch (shown.type) {
     case "get":
       return goJson(m.RangeResponse, shown.response);
@@ -24,9 +26,9 @@ function jsonLine(shown: Shown): string | null {
     case "del":
       return goJson(m.DeleteRangeResponse, shown.response);
     case "txn":
-      return goJson(m.TxnResponse, shown.response);
+      return txn(shown.response, style);
     case "watch":
-      return watch(shown.response);
+      return watch(shown.response, style);
     case "revoke":
       return goJson(m.LeaseRevokeResponse, shown.response);
     case "grant":
@@ -35,15 +37,20 @@ function jsonLine(shown: Shown): string | null {
     case "keep-alive":
       return lease(shown);
     case "alarm":
-      return goJson(m.AlarmResponse, { header: null, alarms: shown.alarms });
+      return goJson(m.AlarmResponse, shown.response);
+    case "auth-status":
+      return goJson(m.AuthStatusResponse, shown.response);
+    case "downgrade":
+      return goJson(m.DowngradeResponse, shown.response);
     case "member-add":
-      return goJson(m.MemberAddResponse, shown.response);
+      return withIds(goJson(m.MemberAddResponse, shown.response), style);
     case "member-remove":
     case "member-update":
-    case "member-list":
-      return goJson(m.MemberListResponse as Descriptor<typeof shown.response>, shown.response);
     case "member-promote":
-      return null;
+    case "member-list":
+      return withIds(goJson(m.MemberListResponse, shown.response), style);
+    case "file-hash":
+      return JSON.stringify({ hash: shown.hash, hashRevision: shown.revision, compactRevision: shown.compactRevision });
     case "health":
       return list(shown.list, ({ endpoint, healthy, took, error }) =>
         object([
@@ -59,16 +66,13 @@ function jsonLine(shown: Shown): string | null {
       );
     case "hash":
       return list(shown.list, ({ endpoint, response }) =>
-        object([
-          `"Endpoint":${jsonString(endpoint)}`,
-          `"HashKV":${goJson(m.HashKVResponse, { ...response, hashRevision: 0 })}`,
-        ]),
+        object([`"Endpoint":${jsonString(endpoint)}`, `"HashKV":${goJson(m.HashKVResponse, response)}`]),
       );
     case "move-leader":
       return "{}";
     case "snapshot": {
-      const { hash, revision, totalKeys, totalSize } = shown.status;
-      return `{"hash":${hash},"revision":${revision},"totalKey":${totalKeys},"totalSize":${totalSize}}`;
+      const { hash, revision, totalKeys: totalKey, totalSize, version } = shown.status;
+      return JSON.stringify({ hash, revision, totalKey, totalSize, ...(rules.snapshotVersion && { version }) });
     }
     case "deed":
       return goJson(m.AuthResponse, { header: shown.header });
@@ -85,13 +89,30 @@ function jsonLine(shown: Shown): string | null {
   }
 }
 
-function watch(response: m.WatchResponse): string {
+/** Ids of members and of the cluster as `--hex` says. No string can look like such a field: its quotes are escaped. */
+function withIds(line: string, { hex, rules }: Style): string {
+  if (!hex || !rules.hexInJson) return line;
+  return line.replace(
+    /([{,]"(?:cluster_id|member_id|ID)":)(\d+)/g,
+    (_, name: string, id: string) => `${name}"${hexId(id)}"`,
+  );
+}
+
+function txn(response: m.TxnResponse, { rules }: Style): string {
+  const line = goJson(m.TxnResponse, response);
+  if (!rules.txnPartsAsInProto) return line;
+  return line.replace(/"Response\w+":/g, (name) => name.replace(/\B[A-Z]/g, "_$&").toLowerCase());
+}
+
+function watch(response: m.WatchResponse, { rules }: Style): string {
+  const isNil = response.events.length === 0 && (rules.googleProtobuf || response.header === null);
   return object([
     `"Header":${object(header(response.header))}`,
-    `"Events":${list(response.events, (event) => goJson(m.Event, event))}`,
+    `"Events":${isNil ? "null" : list(response.events, (event) => goJson(m.Event, event))}`,
     `"CompactRevision":${response.compactRevision}`,
     `"Canceled":${response.canceled}`,
     `"Created":${response.created}`,
+    ...when(rules.cancelReasonShown, `"CancelReason":${jsonString(response.cancelReason)}`),
   ]);
 }
 

@@ -6,9 +6,9 @@ import { unreachable } from "../../../base/assert.ts";
 import { fromArray } from "../../api/bytes.ts";
 import * as m from "../../api/messages.ts";
 import { type Descriptor, encode } from "../../api/proto.ts";
-import { PANIC, type Rendered, type Shown, text, UNSUPPORTED } from "./shown.ts";
+import { PANIC, type Rendered, type Shown, type Style, text, UNSUPPORTED } from "./shown.ts";
 
-export function protobuf(shown: Shown): Rendered {
+export function protobuf(shown: Shown, { rules }: Style): Rendered {
   const bytes = <T>(of: Descriptor<T>, value: T) => text(fromArray(encode(of, value)));
   switch (shown.type) {
     case "get":
@@ -22,6 +22,9 @@ export function protobuf(shown: Shown): Rendered {
     case "watch":
       return bytes(m.WatchResponse, { ...shown.response, watchId: 0, cancelReason: "", fragment: false });
     case "revoke":
+      // the real tool goes on with the struct, addresses and all
+      if (rules.googleProtobuf)
+        return { type: "unsupported", why: "marshal unsupported for type *clientv3.LeaseRevokeResponse" };
       return bytes(m.LeaseRevokeResponse, shown.response);
     case "grant":
     case "time-to-live":
@@ -29,7 +32,11 @@ export function protobuf(shown: Shown): Rendered {
     case "keep-alive":
       return shown.response.header === null ? PANIC : bytes(m.ResponseHeader, shown.response.header);
     case "alarm":
-      return bytes(m.AlarmResponse, { header: null, alarms: shown.alarms });
+      return bytes(m.AlarmResponse, shown.response);
+    case "auth-status":
+      return bytes(m.AuthStatusResponse, shown.response);
+    case "downgrade":
+      return bytes(m.DowngradeResponse, shown.response);
     case "member-add":
       return bytes(m.MemberAddResponse, shown.response);
     case "member-remove":
@@ -39,7 +46,7 @@ export function protobuf(shown: Shown): Rendered {
     case "member-list":
       return bytes(m.MemberListResponse, shown.response);
     case "member-promote":
-      return PANIC;
+      return bytes(m.MemberPromoteResponse, shown.response);
     case "move-leader":
       return text("");
     case "deed":
@@ -56,6 +63,7 @@ export function protobuf(shown: Shown): Rendered {
     case "status":
     case "hash":
     case "snapshot":
+    case "file-hash":
       return UNSUPPORTED;
     default:
       return unreachable(shown);

@@ -3,6 +3,7 @@ import type { Bytes } from "../../api/bytes.ts";
 import type { LeaseId, MemberId } from "../../api/ids.ts";
 import type * as m from "../../api/messages.ts";
 import type { Of } from "../../api/proto.ts";
+import type { ToolRules } from "../rules.ts";
 
 /** Answers of the role and user calls, which have a header only. */
 export type Deed =
@@ -26,6 +27,8 @@ export interface SnapshotStatus {
   readonly revision: number;
   readonly totalKeys: number;
   readonly totalSize: number;
+  /** Of the storage. */
+  readonly version: string;
 }
 
 export type Shown =
@@ -39,7 +42,10 @@ export type Shown =
   | { readonly type: "time-to-live"; readonly response: m.LeaseTimeToLiveResponse; readonly keys: boolean }
   | { readonly type: "leases"; readonly response: m.LeaseLeasesResponse }
   | { readonly type: "keep-alive"; readonly response: m.LeaseKeepAliveResponse }
-  | { readonly type: "alarm"; readonly alarms: readonly m.AlarmMember[] }
+  | { readonly type: "alarm"; readonly response: m.AlarmResponse }
+  | { readonly type: "auth-status"; readonly response: Of<typeof m.AuthStatusResponse> }
+  | { readonly type: "downgrade"; readonly response: Of<typeof m.DowngradeResponse>; readonly action: string }
+  | { readonly type: "file-hash"; readonly hash: number; readonly revision: number; readonly compactRevision: number }
   | { readonly type: "member-add"; readonly response: Of<typeof m.MemberAddResponse> }
   | { readonly type: "member-remove"; readonly response: Of<typeof m.MemberRemoveResponse>; readonly id: MemberId }
   | { readonly type: "member-update"; readonly response: Of<typeof m.MemberUpdateResponse>; readonly id: MemberId }
@@ -67,17 +73,18 @@ export interface Style {
   readonly format: Format;
   readonly hex: boolean;
   readonly valueOnly: boolean;
+  readonly rules: ToolRules;
 }
 
 export const FORMATS = ["simple", "fields", "json", "table", "protobuf"] as const;
 export type Format = (typeof FORMATS)[number];
 
-export type Text = { readonly type: "text"; readonly stream: "stdout" | "stderr"; readonly text: Bytes };
+export type Text = { readonly type: "text"; readonly stdout: Bytes; readonly stderr: Bytes };
 
 /** Text; or the format is not there for this answer, or the tool itself breaks down over it. */
-export type Rendered = Text | { readonly type: "unsupported" } | { readonly type: "panic" };
+export type Rendered = Text | { readonly type: "unsupported"; readonly why?: string } | { readonly type: "panic" };
 
 export const UNSUPPORTED: Rendered = { type: "unsupported" };
-/** This version of the tool calls a method of nothing here. */
+/** The tool calls a method of nothing here. */
 export const PANIC: Rendered = { type: "panic" };
-export const text = (bytes: Bytes): Rendered => ({ type: "text", stream: "stdout", text: bytes });
+export const text = (stdout: Bytes, stderr: Bytes = ""): Rendered => ({ type: "text", stdout, stderr });

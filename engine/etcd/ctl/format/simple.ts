@@ -1,34 +1,27 @@
 /** `-w simple`: what people read. Keys and values are raw bytes, or with `--hex` all escaped. */
 import { unreachable } from "../../../base/assert.ts";
 import { type Bytes, fromText, prefixEnd } from "../../api/bytes.ts";
-import type { LeaseId, MemberId } from "../../api/ids.ts";
+import type { MemberId } from "../../api/ids.ts";
 import type * as m from "../../api/messages.ts";
-import type { Rendered, Shown, Style } from "./shown.ts";
-import { memberRow, statusRow } from "./table.ts";
-import { humanBytes } from "./size.ts";
+import { hexId, lease16 } from "./ids.ts";
+import { rowsOf } from "./rows.ts";
+import { type Health, type Rendered, type Shown, type Style, text } from "./shown.ts";
 
 export function simple(shown: Shown, style: Style): Rendered {
-  const stream = shown.type === "health" ? "stderr" : "stdout";
-  return {
-    type: "text",
-    stream,
-    text: linesOf(shown, style)
+  const joined = (of: Shown) =>
+    linesOf(of, style)
       .map((line) => `${line}\n`)
-      .join(""),
-  };
-}
-
-/** Go's `%016x` of a lease. */
-export function lease16(id: LeaseId): string {
-  const value = BigInt(id);
-  return value < 0n ? `-${(-value).toString(16).padStart(15, "0")}` : value.toString(16).padStart(16, "0");
+      .join("");
+  if (shown.type !== "health") return text(joined(shown));
+  const isOnStdout = ({ healthy }: Health) => healthy && style.rules.healthyOnStdout;
+  return text(
+    joined({ ...shown, list: shown.list.filter(isOnStdout) }),
+    joined({ ...shown, list: shown.list.filter((of) => !isOnStdout(of)) }),
+  );
 }
 
 /** Go's `%16x` of a member or cluster. */
-const padded16 = (id: string | undefined) =>
-  BigInt(id ?? "0")
-    .toString(16)
-    .padStart(16, " ");
+const padded16 = (id: string | undefined) => hexId(id).padStart(16, " ");
 
 function escaped(bytes: Bytes): Bytes {
   let out = "";
@@ -69,10 +62,15 @@ function linesOf(shown: Shown, style: Style): readonly Bytes[] {
     case "leases":
       return [`found ${shown.response.leases.length} leases`, ...shown.response.leases.map(({ id }) => lease16(id))];
     case "alarm":
-      return shown.alarms.map(alarmText);
+      return shown.response.alarms.map((alarm) => alarmText(alarm, style));
+    case "auth-status":
+      return [`Authentication Status: ${shown.response.enabled}`, `AuthRevision: ${shown.response.authRevision}`];
+    case "downgrade":
+      return [`Downgrade ${shown.action} success, cluster version ${shown.response.version}`];
     case "member-add": {
       const { member, header } = shown.response;
-      return [`Member ${padded16(member?.id)} added to cluster ${padded16(header?.clusterId)}`];
+      const how = member?.isLearner === true && style.rules.learnerNamed ? " as learner" : "";
+      return [`Member ${padded16(member?.id)} added${how} to cluster ${padded16(header?.clusterId)}`];
     }
     case "member-remove":
       return [memberDeed(shown.id, "removed from", shown.response.header)];
@@ -81,7 +79,11 @@ function linesOf(shown: Shown, style: Style): readonly Bytes[] {
     case "member-promote":
       return [memberDeed(shown.id, "promoted in", shown.response.header)];
     case "member-list":
-      return shown.response.members.map((of) => fromText(memberRow(of).join(", ")));
+    case "status":
+    case "hash":
+    case "snapshot":
+    case "file-hash":
+      return (rowsOf(shown, style.rules)?.rows ?? []).map((row) => fromText(row.join(", ")));
     case "health":
       return shown.list.map(({ endpoint, healthy, took, error }) =>
         fromText(
@@ -90,16 +92,8 @@ function linesOf(shown: Shown, style: Style): readonly Bytes[] {
             : `${endpoint} is unhealthy: failed to commit proposal: ${error}`,
         ),
       );
-    case "status":
-      return shown.list.map(({ endpoint, response }) => fromText(statusRow(endpoint, response).join(", ")));
-    case "hash":
-      return shown.list.map(({ endpoint, response }) => fromText(`${endpoint}, ${response.hash}`));
     case "move-leader":
-      return [`Leadership transferred from ${BigInt(shown.from).toString(16)} to ${BigInt(shown.to).toString(16)}`];
-    case "snapshot": {
-      const { hash, revision, totalKeys, totalSize } = shown.status;
-      return [[hash.toString(16), revision, totalKeys, humanBytes(totalSize)].join(", ")];
-    }
+      return [`Leadership transferred from ${hexId(shown.from)} to ${hexId(shown.to)}`];
     case "deed":
       return [deed(shown)];
     case "role-get":
@@ -133,9 +127,13 @@ function timeToLive({ id, ttl, grantedTtl, keys }: m.LeaseTimeToLiveResponse, wa
   return wanted ? `${line}, attached keys([${keys.join(" ")}])` : line;
 }
 
-/** As protocol buffers' text form has it, which ends with a space. */
-export function alarmText({ memberId, alarm }: m.AlarmMember): string {
-  return `${memberId === "0" ? "" : `memberID:${memberId} `}${alarm === "NONE" ? "" : `alarm:${alarm} `}`;
+/** In protocol buffers' text form. Google's puts one blank between fields or two, by a hash of the binary: the recorded one has two. */
+function alarmText({ memberId, alarm }: m.AlarmMember, { rules }: Style): string {
+  const parts = [
+    ...(memberId === "0" ? [] : [`memberID:${memberId}`]),
+    ...(alarm === "NONE" ? [] : [`alarm:${alarm}`]),
+  ];
+  return rules.googleProtobuf ? parts.join("  ") : parts.map((part) => `${part} `).join("");
 }
 
 function memberDeed(id: MemberId, what: string, header: m.ResponseHeader | null): string {

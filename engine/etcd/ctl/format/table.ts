@@ -1,109 +1,32 @@
 /**
  * `-w table`, as the library olekukonko/tablewriter draws it for etcdctl: headings in capitals and centred, cells to the
- * right, a cell of more than thirty columns wrapped at its spaces.
+ * right. With lines; or with `+`, `-` and `|`, and a cell of more than thirty columns wrapped at its spaces.
  */
-import { unreachable } from "../../../base/assert.ts";
 import { fromText } from "../../api/bytes.ts";
-import type * as m from "../../api/messages.ts";
-import { type Rendered, type Shown, PANIC, text, UNSUPPORTED } from "./shown.ts";
-import { humanBytes } from "./size.ts";
+import { type Rows, rowsOf } from "./rows.ts";
+import { type Rendered, type Shown, type Style, text, UNSUPPORTED } from "./shown.ts";
 
 /** Beyond so many columns a cell is wrapped. */
 const WRAP = 30;
 
-export function table(shown: Shown): Rendered {
-  switch (shown.type) {
-    case "member-list":
-      return drawn(MEMBER_HEAD, shown.response.members.map(memberRow));
-    case "status":
-      return drawn(
-        STATUS_HEAD,
-        shown.list.map(({ endpoint, response }) => statusRow(endpoint, response)),
-      );
-    case "health":
-      return drawn(
-        ["ENDPOINT", "HEALTH", "TOOK", "ERROR"],
-        shown.list.map(({ endpoint, healthy, took, error }) => [endpoint, String(healthy), took, error]),
-      );
-    case "hash":
-      return drawn(
-        ["ENDPOINT", "HASH"],
-        shown.list.map(({ endpoint, response }) => [endpoint, String(response.hash)]),
-      );
-    case "snapshot": {
-      const { hash, revision, totalKeys, totalSize } = shown.status;
-      const row = [hash.toString(16), String(revision), String(totalKeys), humanBytes(totalSize)];
-      return drawn(["HASH", "REVISION", "TOTAL KEYS", "TOTAL SIZE"], [row]);
-    }
-    case "member-promote":
-      return PANIC;
-    case "get":
-    case "put":
-    case "del":
-    case "txn":
-    case "watch":
-    case "grant":
-    case "revoke":
-    case "time-to-live":
-    case "leases":
-    case "keep-alive":
-    case "alarm":
-    case "member-add":
-    case "member-remove":
-    case "member-update":
-    case "move-leader":
-    case "deed":
-    case "role-get":
-    case "role-list":
-    case "user-get":
-    case "user-list":
-      return UNSUPPORTED;
-    default:
-      return unreachable(shown);
-  }
+export function table(shown: Shown, { rules }: Style): Rendered {
+  const rows = rowsOf(shown, rules);
+  return rows === null ? UNSUPPORTED : text(fromText(rules.linedTables ? lined(rows) : dashed(rows)));
 }
 
-const MEMBER_HEAD = ["ID", "STATUS", "NAME", "PEER ADDRS", "CLIENT ADDRS", "IS LEARNER"];
-
-/** Also a line of simple output. */
-export function memberRow(of: m.Member): readonly string[] {
-  const state = of.name === "" ? "unstarted" : "started";
-  const urls = [of.peerUrls.join(","), of.clientUrls.join(",")];
-  return [BigInt(of.id).toString(16), state, of.name, ...urls, String(of.isLearner)];
-}
-
-const STATUS_HEAD = [
-  "ENDPOINT",
-  "ID",
-  "VERSION",
-  "DB SIZE",
-  "IS LEADER",
-  "IS LEARNER",
-  "RAFT TERM",
-  "RAFT INDEX",
-  "RAFT APPLIED INDEX",
-  "ERRORS",
-];
-
-export function statusRow(endpoint: string, of: m.StatusResponse): readonly string[] {
-  const id = of.header?.memberId ?? "0";
-  return [
-    endpoint,
-    BigInt(id).toString(16),
-    of.version,
-    humanBytes(of.dbSize),
-    String(of.leader === id),
-    String(of.isLearner),
-    String(of.raftTerm),
-    String(of.raftIndex),
-    String(of.raftAppliedIndex),
-    of.errors.join(", "),
-  ];
+function lined({ head, rows }: Rows): string {
+  const widths = head.map((_, i) => Math.max(...[head, ...rows].map((row) => widthOf((row[i] as string).trim()))));
+  const rule = ([left, between, end]: string) =>
+    `${left}${widths.map((width) => "─".repeat(width + 2)).join(between)}${end}\n`;
+  const line = (cells: readonly string[], place: typeof right) =>
+    `│${cells.map((cell, i) => ` ${place(cell.trim(), widths[i] as number)} `).join("│")}│\n`;
+  const body = rows.map((row) => line(row, right)).join("");
+  return rule("┌┬┐") + line(head, centre) + (body === "" ? "" : rule("├┼┤") + body) + rule("└┴┘");
 }
 
 const widthOf = (line: string) => Array.from(line).length;
 
-function drawn(head: readonly string[], rows: readonly (readonly string[])[]): Rendered {
+function dashed({ head, rows }: Rows): string {
   const widths = head.map(widthOf);
   const wrapped = rows.map((row) =>
     row.map((cell, column) => {
@@ -122,7 +45,7 @@ function drawn(head: readonly string[], rows: readonly (readonly string[])[]): R
     ).join("");
   });
   const titles = line(head.map((title, column) => centre(title, widths[column] as number)));
-  return text(fromText(rule + titles + rule + body.join("") + rule));
+  return rule + titles + rule + body.join("") + rule;
 }
 
 const right = (cell: string, width: number) => " ".repeat(width - widthOf(cell)) + cell;

@@ -4,6 +4,7 @@ import { durationText } from "./duration.ts";
 import { quote, quoteBytes, scanQuoted } from "./quote.ts";
 import { parseBool, parseDuration, parseInt64, parseUint64 } from "./strconv.ts";
 import { urlsProblem } from "./urls.ts";
+import { toolRulesOf } from "../rules.ts";
 
 describe("Go's %q", () => {
   it("escapes what does not print, and bytes that are no UTF-8 one by one", () => {
@@ -57,11 +58,15 @@ describe("Go's numbers", () => {
 });
 
 it("peer URLs have a scheme, a host and a port, and no path", () => {
-  expect(urlsProblem(["http://a:1", "https://[::1]:2"])).toBeNull();
-  expect(urlsProblem(["nonsense"])).toBe("URL scheme must be http, https, unix, or unixs: nonsense");
-  expect(urlsProblem(["http://nonsense"])).toBe('URL address does not have the form "host:port": http://nonsense');
-  expect(urlsProblem(["127.0.0.1:2380"])).toBe(
+  expect(urlsProblem(["http://a:1", "https://[::1]:2"], toolRulesOf("3.4.23"))).toBeNull();
+  expect(urlsProblem(["nonsense"], toolRulesOf("3.4.23"))).toBe(
+    "URL scheme must be http, https, unix, or unixs: nonsense",
+  );
+  expect(urlsProblem(["http://nonsense"], toolRulesOf("3.4.23"))).toBe(
+    'URL address does not have the form "host:port": http://nonsense',
+  );
+  expect(urlsProblem(["127.0.0.1:2380"], toolRulesOf("3.4.23"))).toBe(
     'parse "127.0.0.1:2380": first path segment in URL cannot contain colon',
   );
-  expect(urlsProblem(["http://h:1/x"])).toBe("URL must not contain a path: http://h:1/x");
+  expect(urlsProblem(["http://h:1/x"], toolRulesOf("3.4.23"))).toBe("URL must not contain a path: http://h:1/x");
 });

@@ -55,7 +55,7 @@ export function toFigure(decimal: string): number {
 }
 
 /** An unsigned integer of 64 bits, as a decimal string. */
-export function parseUint64(text: string, base: 10 | 16): Parsed<string> {
+export function parseUint64(text: string, base: 0 | 10 | 16): Parsed<string> {
   const value = magnitude(text, base);
   if (value === null) return bad("ParseUint", text, "invalid syntax");
   return BigInt.asUintN(64, value) === value ? good(value.toString()) : bad("ParseUint", text, "value out of range");

@@ -1,0 +1,31 @@
+/** What commands share that turn to each endpoint: finding them with `--cluster`, and being let in at one. */
+import { type EtcdError, errorName } from "../../api/errors.ts";
+import type { ResponseOf } from "../../api/methods.ts";
+import type { Ticket } from "../../client/channel.ts";
+import { type Ctl, errorText, EXIT, type Outcome } from "../ctl.ts";
+import { clientProblem } from "../connect.ts";
+
+export type Ending = Extract<Outcome, { readonly type: "answer" | "failed" }>;
+
+export function askList(ctl: Ctl): Ticket {
+  const problem = clientProblem(ctl);
+  if (problem !== null) ctl.fail(EXIT.error, problem);
+  return ctl.call("Cluster/MemberList", { linearizable: ctl.rules.membersByQuorum }, { deadline: ctl.deadline() });
+}
+
+export function noList(ctl: Ctl, error: EtcdError): never {
+  return ctl.fail(EXIT.error, `failed to fetch endpoints from etcd cluster member list: ${errorText(error)}`);
+}
+
+export const clientUrls = (body: object): readonly string[] =>
+  (body as ResponseOf<"Cluster/MemberList">).members.flatMap((member) => member.clientUrls);
+
+/** What a client of that endpoint alone does first; null: nobody was named. */
+export function logIn(ctl: Ctl, endpoint: string): Ticket | null {
+  if (ctl.user === null) return null;
+  return ctl.call("Auth/Authenticate", ctl.user, { deadline: ctl.client.now + ctl.number("dial-timeout"), endpoint });
+}
+
+/** Of `logIn`; null: it may go on. */
+export const refusalOf = (ending: Ending): EtcdError | null =>
+  ending.type === "failed" && errorName(ending.error) !== "AuthNotEnabled" ? ending.error : null;

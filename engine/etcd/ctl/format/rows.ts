@@ -1,0 +1,95 @@
+/** Answers that have rows and columns: a table shows them under their titles, simple output between commas. */
+import type * as m from "../../api/messages.ts";
+import { type ToolRules, when } from "../rules.ts";
+import { hexId } from "./ids.ts";
+import type { Health, Shown, SnapshotStatus } from "./shown.ts";
+import { humanBytes } from "./size.ts";
+
+export interface Rows {
+  readonly head: readonly string[];
+  readonly rows: readonly (readonly string[])[];
+}
+
+type Column<T> = readonly [title: string, cell: (of: T) => string | number | boolean];
+type At<T> = T & { readonly endpoint: string };
+
+/** Null: this answer has none. */
+export function rowsOf(shown: Shown, rules: ToolRules): Rows | null {
+  if (shown.type === "member-list") return laidOut(MEMBER, shown.response.members);
+  if (shown.type === "health") return laidOut(HEALTH, shown.list);
+  if (shown.type === "status") return laidOut(status(rules), shown.list.map(flat));
+  if (shown.type === "hash") return laidOut(hash(rules), shown.list.map(flat));
+  if (shown.type === "snapshot") return laidOut(snapshot(rules), [shown.status]);
+  return shown.type === "file-hash" ? laidOut(FILE_HASH, [shown]) : null;
+}
+
+const flat = <T>({ endpoint, response }: At<{ readonly response: T }>): At<T> => ({ ...response, endpoint });
+
+function laidOut<T>(columns: readonly Column<T>[], items: readonly T[]): Rows {
+  return {
+    head: columns.map(([title]) => title),
+    rows: items.map((item) => columns.map(([, cell]) => String(cell(item)))),
+  };
+}
+
+const MEMBER: readonly Column<m.Member>[] = [
+  ["ID", (of) => hexId(of.id)],
+  ["STATUS", (of) => (of.name === "" ? "unstarted" : "started")],
+  ["NAME", (of) => of.name],
+  ["PEER ADDRS", (of) => of.peerUrls.join(",")],
+  ["CLIENT ADDRS", (of) => of.clientUrls.join(",")],
+  ["IS LEARNER", (of) => of.isLearner],
+];
+
+const HEALTH: readonly Column<Health>[] = [
+  ["ENDPOINT", (of) => of.endpoint],
+  ["HEALTH", (of) => of.healthy],
+  ["TOOK", (of) => of.took],
+  ["ERROR", (of) => of.error],
+];
+
+function status({ moreColumns }: ToolRules): readonly Column<At<m.StatusResponse>>[] {
+  const more = (...columns: readonly Column<m.StatusResponse>[]) => when(moreColumns, ...columns);
+  return [
+    ["ENDPOINT", (of) => of.endpoint],
+    ["ID", (of) => hexId(of.header?.memberId)],
+    ["VERSION", (of) => of.version],
+    ...more(["STORAGE VERSION", (of) => of.storageVersion]),
+    ["DB SIZE", (of) => humanBytes(of.dbSize)],
+    ...more(
+      ["IN USE", (of) => humanBytes(of.dbSizeInUse)],
+      ["PERCENTAGE NOT IN USE", (of) => `${100 - Math.floor((of.dbSizeInUse * 100) / of.dbSize)}%`],
+      ["QUOTA", (of) => humanBytes(of.dbSizeQuota)],
+    ),
+    ["IS LEADER", (of) => of.leader === of.header?.memberId],
+    ["IS LEARNER", (of) => of.isLearner],
+    ["RAFT TERM", (of) => of.raftTerm],
+    ["RAFT INDEX", (of) => of.raftIndex],
+    ["RAFT APPLIED INDEX", (of) => of.raftAppliedIndex],
+    ["ERRORS", (of) => of.errors.join(", ")],
+    ...more(
+      ["DOWNGRADE TARGET VERSION", (of) => of.downgradeInfo?.targetVersion ?? ""],
+      ["DOWNGRADE ENABLED", (of) => of.downgradeInfo?.enabled ?? false],
+    ),
+  ];
+}
+
+const hash = ({ moreColumns }: ToolRules): readonly Column<At<m.HashKVResponse>>[] => [
+  ["ENDPOINT", (of) => of.endpoint],
+  ["HASH", (of) => of.hash],
+  ...when<Column<m.HashKVResponse>>(moreColumns, ["HASH REVISION", (of) => of.hashRevision]),
+];
+
+const snapshot = ({ snapshotVersion }: ToolRules): readonly Column<SnapshotStatus>[] => [
+  ["HASH", (of) => of.hash.toString(16)],
+  ["REVISION", (of) => of.revision],
+  ["TOTAL KEYS", (of) => of.totalKeys],
+  ["TOTAL SIZE", (of) => humanBytes(of.totalSize)],
+  ...when<Column<SnapshotStatus>>(snapshotVersion, ["VERSION", (of) => of.version]),
+];
+
+const FILE_HASH: readonly Column<Extract<Shown, { readonly type: "file-hash" }>>[] = [
+  ["HASH", (of) => of.hash],
+  ["HASH REVISION", (of) => of.revision],
+  ["COMPACT REVISION", (of) => of.compactRevision],
+];
