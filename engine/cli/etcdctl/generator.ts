@@ -19,17 +19,67 @@ const TEXTS: Readonly<Record<string, readonly string[]>> = {
   lease: ["<lease:1>", "<lease:1>", "<lease:2>", "1234", "zz"],
   span: ["{key}", "{key}", "{key} --prefix", "{key} --from-key"],
   target: ["KEY", "create", "MODIFY", "VALUE", "VERSION", "size"],
-  getFlag: ["--limit={n}", "--rev={n}", "--keys-only", "--count-only", "--print-value-only", "--stream", "--consistency=s", "--order=DESCEND", "--sort-by={target}", "--min-mod-rev={n}", "--max-mod-rev={n}", "--min-create-rev={n}", "--max-create-rev={n}"],
-  request: ["put {key} {value} [--prev-kv] [--lease={lease}]", "put {key} {value} [--ignore-lease]", "put {key} {value}", "get {span} {getFlag} [{getFlag}]", "get {key} {key} [{getFlag}]", "del {span} [--prev-kv]", "del {key} {key} --range"],
+  getFlag: [
+    "--limit={n}",
+    "--rev={n}",
+    "--keys-only",
+    "--count-only",
+    "--print-value-only",
+    "--stream",
+    "--consistency=s",
+    "--order=DESCEND",
+    "--sort-by={target}",
+    "--min-mod-rev={n}",
+    "--max-mod-rev={n}",
+    "--min-create-rev={n}",
+    "--max-create-rev={n}",
+  ],
+  request: [
+    "put {key} {value} [--prev-kv] [--lease={lease}]",
+    "put {key} {value} [--ignore-lease]",
+    "put {key} {value}",
+    "get {span} {getFlag} [{getFlag}]",
+    "get {key} {key} [{getFlag}]",
+    "del {span} [--prev-kv]",
+    "del {key} {key} --range",
+  ],
   operator: ["=", "!=", "<", ">"],
   compare: ['value("a") {operator} "1"', 'mod("b") {operator} "{n}"', 'ver("a/1") {operator} "{n}"', 'c("c") = "0"'],
   inTxn: ["{request}", "{request}", "put 'b c' \"d\\te\""],
-  upkeep: ["lease timetolive {lease} [--keys]", "lease keep-alive --once {lease}", "lease revoke {lease}", "compaction {n} --physical", "member list [--consistency=s]", "alarm list", "alarm disarm", "defrag [--cluster]", "endpoint health [--cluster]", "snapshot save s.db", "downgrade validate 3.{n}", "auth status", "move-leader <member:1>"],
+  upkeep: [
+    "lease timetolive {lease} [--keys]",
+    "lease keep-alive --once {lease}",
+    "lease revoke {lease}",
+    "compaction {n} --physical",
+    "member list [--consistency=s]",
+    "alarm list",
+    "alarm disarm",
+    "defrag [--cluster]",
+    "endpoint health [--cluster]",
+    "snapshot save s.db",
+    "downgrade validate 3.{n}",
+    "auth status",
+    "move-leader <member:1>",
+  ],
   user: ["ann", "bob"],
   role: ["r", "s"],
   right: ["read", "write", "readwrite"],
-  users: ["user add {user}:pw", "user get {user} [--detail]", "user list", "user grant-role {user} {role}", "user revoke-role {user} {role}", "role add {role}", "role get {role}", "role list", "role grant-permission {role} {right} {span}", "role revoke-permission {role} {span}"],
-  command: treeOf("etcdctl", toolRulesOf(NEWEST)).commands.flatMap((of) => [nameOf(of), ...of.commands.map((below) => `${nameOf(of)} ${nameOf(below)}`)]),
+  users: [
+    "user add {user}:pw",
+    "user get {user} [--detail]",
+    "user list",
+    "user grant-role {user} {role}",
+    "user revoke-role {user} {role}",
+    "role add {role}",
+    "role get {role}",
+    "role list",
+    "role grant-permission {role} {right} {span}",
+    "role revoke-permission {role} {span}",
+  ],
+  command: treeOf("etcdctl", toolRulesOf(NEWEST)).commands.flatMap((of) => [
+    nameOf(of),
+    ...of.commands.map((below) => `${nameOf(of)} ${nameOf(below)}`),
+  ]),
   help: ["help {command}", "{command} -h", "{command} --frob"],
   line: ["{request}", "{request}", "{request}", "{request}", "txn", "{upkeep}", "{upkeep}", "{users}", "{help}"],
   format: ["", "", "", "-w json", "-w json", "-w fields", "-w fields", "-w table"],
@@ -37,7 +87,14 @@ const TEXTS: Readonly<Record<string, readonly string[]>> = {
 };
 
 const LEASES = ["lease grant 600", "lease grant 900"];
-const USERS = ["user add root:pw", "user add ann:pw", "role add r", "role grant-permission r readwrite a --prefix", "user grant-role ann r", "auth enable"];
+const USERS = [
+  "user add root:pw",
+  "user add ann:pw",
+  "role add r",
+  "role grant-permission r readwrite a --prefix",
+  "user grant-role ann r",
+  "auth enable",
+];
 
 export function randomSession(seed: number): Session {
   const rng = rngFor(seed, "etcdctl");
@@ -48,9 +105,15 @@ export function randomSession(seed: number): Session {
 }
 
 function stepOf(rng: Rng, line: string): Step {
-  const args = filled(rng, line).trim().split(/ +/u).map((word) => word.replace("∅", ""));
+  const args = filled(rng, line)
+    .trim()
+    .split(/ +/u)
+    .map((word) => word.replace("∅", ""));
   if (args[0] !== "txn") return { args };
-  return { args, stdin: filled(rng, "{compare}\n[{compare}\n]\n{inTxn}\n[{inTxn}\n]\n[{inTxn}\n]\n").replaceAll("∅", '""') };
+  return {
+    args,
+    stdin: filled(rng, "{compare}\n[{compare}\n]\n{inTxn}\n[{inTxn}\n]\n[{inTxn}\n]\n").replaceAll("∅", '""'),
+  };
 }
 
 function filled(rng: Rng, text: string): string {

@@ -20,16 +20,21 @@ export async function live(args: readonly string[]): Promise<number> {
     throw new UsageError("usage: conformance etcdctl --live [COUNT [FIRST]] [--release X]");
   const etcd = findTools(release);
   if (etcd === null) return 0;
-  process.stderr.write(`${count} sessions for the real etcdctl ${etcd.version} and the page's ${releaseOf(etcd.version)}\n`);
+  process.stderr.write(
+    `${count} sessions for the real etcdctl ${etcd.version} and the page's ${releaseOf(etcd.version)}\n`,
+  );
   let failed = 0;
-  await twoAtOnce(Array.from({ length: count }, (_, i) => randomSession(first + i)), async (session) => {
-    const compare = () => recordSession(etcd, session).then(playInWorld).catch(String);
-    // once more: on a busy machine a real command may run out of time
-    const difference = (await compare()) === null ? null : await compare();
-    if (difference === null) return;
-    failed += 1;
-    process.stdout.write(`FAILED ${session.head.session}: ${difference}\n`);
-  });
+  await twoAtOnce(
+    Array.from({ length: count }, (_, i) => randomSession(first + i)),
+    async (session) => {
+      const compare = () => recordSession(etcd, session).then(playInWorld).catch(String);
+      // once more: on a busy machine a real command may run out of time
+      const difference = (await compare()) === null ? null : await compare();
+      if (difference === null) return;
+      failed += 1;
+      process.stdout.write(`FAILED ${session.head.session}: ${difference}\n`);
+    },
+  );
   process.stdout.write(`${count - failed} passed, ${failed} failed\n`);
   return failed === 0 ? 0 : 1;
 }

@@ -70,7 +70,8 @@ function simpleColumns(about: string, count: number): readonly (string | null)[]
 }
 
 /** Log lines, of the Go client in JSON and of etcdutl in columns, are no part of what the tool says. */
-export const withoutLog = (text: string): string => text.replaceAll(/^(?:\{"level":"|\d{4}-\S+\t(?:info|warn)\t).*\n/gmu, "");
+export const withoutLog = (text: string): string =>
+  text.replaceAll(/^(?:\{"level":"|\d{4}-\S+\t(?:info|warn)\t).*\n/gmu, "");
 
 export class Normaliser {
   /** Hexadecimal to `lease:1`, `member:2`, `cluster`. */
@@ -235,8 +236,10 @@ const sortedJson = (list: string): string => sorted(list, /(?<=\}),(?=\{)/u, ","
  * member without a name unsorted, and take the first member's id for a line of the header.
  */
 export function renormalised(args: readonly string[], recorded: string): string {
-const mended = recorded.replaceAll(/(memberID:\S+) +(?=alarm:)/gu, "$1 ").replace(/^("ID" : .*\n)("ID" : [^]*?\n\n)(?="Name" : )/mu, "$2$1");
-return inOrder(args, mended);
+  const mended = recorded
+    .replaceAll(/(memberID:\S+) +(?=alarm:)/gu, "$1 ")
+    .replace(/^("ID" : .*\n)("ID" : [^]*?\n\n)(?="Name" : )/mu, "$2$1");
+  return inOrder(args, mended);
 }
 
 /** In the order of the placeholders. */

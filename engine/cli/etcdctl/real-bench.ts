@@ -18,12 +18,12 @@ class ShortId extends Error {}
 
 /** A server with the etcdctl of its own release. Null after a line that says why there is none. */
 export function findTools(release: string | undefined): InstalledEtcd | null {
-const found = findEtcd(release);
-if (found === null) return null;
-const { stdout } = spawnSync(found.etcdctl, ["version"], { encoding: "utf8", env: PLAIN_ENV });
-if (stdout?.startsWith(`etcdctl version: ${found.version}\n`)) return found;
-process.stdout.write(`skipped: no etcdctl ${found.version} is installed beside etcd\n`);
-return null;
+  const found = findEtcd(release);
+  if (found === null) return null;
+  const { stdout } = spawnSync(found.etcdctl, ["version"], { encoding: "utf8", env: PLAIN_ENV });
+  if (stdout?.startsWith(`etcdctl version: ${found.version}\n`)) return found;
+  process.stdout.write(`skipped: no etcdctl ${found.version} is installed beside etcd\n`);
+  return null;
 }
 
 /** The session with what the installed release gives. */
@@ -49,8 +49,8 @@ class RealBench implements Bench {
   readonly #cwd: string;
   readonly #children = new Map<number, ChildProcessWithoutNullStreams>();
   readonly #printed = new Map<number, Printed>();
-/** Why a tool could not be started. */
-#failure: string | null = null;
+  /** Why a tool could not be started. */
+  #failure: string | null = null;
 
   constructor(installed: InstalledEtcd, cluster: RealCluster) {
     this.names = cluster.names;
@@ -69,28 +69,44 @@ class RealBench implements Bench {
     const note = (news: Partial<Printed>) => this.#printed.set(console, { ...this.printed(console), ...news });
     note({ code: null });
     for (const stream of ["stdout", "stderr"] as const)
-      child[stream].setEncoding("latin1").on("data", (text: string) => note({ [stream]: this.printed(console)[stream] + text }));
+      child[stream]
+        .setEncoding("latin1")
+        .on("data", (text: string) => note({ [stream]: this.printed(console)[stream] + text }));
     child.once("close", (code) => note({ code: code ?? EXIT.signalled }));
-child.once("error", ({ message }) => { this.#failure = message; });
+    child.once("error", ({ message }) => {
+      this.#failure = message;
+    });
     // it may end without having read
     child.stdin.on("error", () => {});
     if (stdin !== null) child.stdin.end(stdin, "latin1");
     this.#children.set(console, child);
   }
 
-  type(console: number, text: string): void { this.#children.get(console)?.stdin.write(text); }
+  type(console: number, text: string): void {
+    this.#children.get(console)?.stdin.write(text);
+  }
 
-  end(console: number): void { this.#children.get(console)?.stdin.end(); }
+  end(console: number): void {
+    this.#children.get(console)?.stdin.end();
+  }
 
-  interrupt(console: number): void { this.#children.get(console)?.kill("SIGINT"); }
+  interrupt(console: number): void {
+    this.#children.get(console)?.kill("SIGINT");
+  }
 
-  vanish(console: number): void { this.#children.get(console)?.kill("SIGKILL"); }
+  vanish(console: number): void {
+    this.#children.get(console)?.kill("SIGKILL");
+  }
 
-  printed(console: number): Printed { return this.#printed.get(console) ?? { stdout: "", stderr: "", code: null }; }
+  printed(console: number): Printed {
+    return this.#printed.get(console) ?? { stdout: "", stderr: "", code: null };
+  }
 
-  async until(condition: () => boolean, limit: Micros): Promise<boolean> { const came = await until(condition, limit / MS);
-if (this.#failure !== null) throw new Error(this.#failure);
-return came; }
+  async until(condition: () => boolean, limit: Micros): Promise<boolean> {
+    const came = await until(condition, limit / MS);
+    if (this.#failure !== null) throw new Error(this.#failure);
+    return came;
+  }
 
   async settle(): Promise<void> {
     await this.#cluster.settle();
@@ -102,11 +118,17 @@ return came; }
     return (await this.#cluster.ask("lease/timetolive", { ID: BigInt(`0x${id}`).toString() })).TTL === "-1";
   }
 
-  kill(member: string): Promise<void> { return this.#cluster.kill(member); }
+  kill(member: string): Promise<void> {
+    return this.#cluster.kill(member);
+  }
 
-  restart(member: string): Promise<void> { return this.#cluster.switchOn(member); }
+  restart(member: string): Promise<void> {
+    return this.#cluster.switchOn(member);
+  }
 
-  join(member: string): Promise<void> { return this.#cluster.switchOn(member); }
+  join(member: string): Promise<void> {
+    return this.#cluster.switchOn(member);
+  }
 
   async close(): Promise<void> {
     await Promise.all([...this.#children.values()].map(killed));

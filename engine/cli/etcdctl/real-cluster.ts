@@ -44,14 +44,25 @@ export class RealCluster {
     // a member's URLs are listed in the order of their text
     const ports = (await Promise.all(Array.from({ length: 2 * count + 1 }, freePort))).sort((a, b) => a - b);
     const address = (i: number) => `127.0.0.1:${ports[i]}`;
-    const machines = Array.from({ length: count }, (_, i) => ({ name: `m${i + 1}`, client: address(i), peer: address(count + i) }));
+    const machines = Array.from({ length: count }, (_, i) => ({
+      name: `m${i + 1}`,
+      client: address(i),
+      peer: address(count + i),
+    }));
     return new RealCluster(etcd, head, machines, address(2 * count));
   }
 
   private constructor(etcd: string, { members, server = [] }: SessionHead, machines: readonly Machine[], dead: string) {
     const { token, ids, cluster } = identities(machines.slice(0, members));
-    const addresses = machines.flatMap(({ client, peer }, i) => [[`ep:${i + 1}`, client], [`peer:${i + 1}`, peer]]);
-    this.names = { cluster, members: ids.map((id) => ({ id })), addresses: { ...Object.fromEntries(addresses), "ep:dead": dead } };
+    const addresses = machines.flatMap(({ client, peer }, i) => [
+      [`ep:${i + 1}`, client],
+      [`peer:${i + 1}`, peer],
+    ]);
+    this.names = {
+      cluster,
+      members: ids.map((id) => ({ id })),
+      addresses: { ...Object.fromEntries(addresses), "ep:dead": dead },
+    };
     this.#etcd = etcd;
     this.#machines = machines;
     // the cheapest hash of passwords: a busy machine would not let users in within the dial timeout
@@ -61,18 +72,29 @@ export class RealCluster {
   /** Until m1 leads. */
   async start(): Promise<void> {
     const first = this.#machines.slice(0, this.names.members.length);
-    for (const machine of first) this.#launch(machine, first.map(({ name, peer }) => `${name}=http://${peer}`), "new");
+    for (const machine of first)
+      this.#launch(
+        machine,
+        first.map(({ name, peer }) => `${name}=http://${peer}`),
+        "new",
+      );
     await this.settle();
     const targetID = (await this.ask("maintenance/status")).header?.member_id;
     // only the leader does it
-    await Promise.all(first.slice(1).map((machine) => this.ask("maintenance/transfer-leadership", { targetID }, machine)));
+    await Promise.all(
+      first.slice(1).map((machine) => this.ask("maintenance/transfer-leadership", { targetID }, machine)),
+    );
     await this.settle();
   }
 
   /** Again, or for the first time after it was added. */
   async switchOn(name: string): Promise<void> {
     const { members = [] } = await this.ask("cluster/member/list");
-    this.#launch(this.#machine(name), members.flatMap((member) => member.peerURLs.map((url) => `${member.name ?? name}=${url}`)), "existing");
+    this.#launch(
+      this.#machine(name),
+      members.flatMap((member) => member.peerURLs.map((url) => `${member.name ?? name}=${url}`)),
+      "existing",
+    );
     await this.settle();
   }
 
@@ -82,7 +104,8 @@ export class RealCluster {
 
   /** Until those that run know the same leader, which runs, and have applied the same; or, being too few, know none. */
   async settle(): Promise<void> {
-    if (!(await until(() => this.#isSettled().catch(() => false), SETTLE_WITHIN_MS))) throw new Error("the real cluster does not settle");
+    if (!(await until(() => this.#isSettled().catch(() => false), SETTLE_WITHIN_MS)))
+      throw new Error("the real cluster does not settle");
   }
 
   async ask(path: string, body: object = {}, machine = [...this.#running.keys()][0]): Promise<Answer> {
@@ -97,25 +120,38 @@ export class RealCluster {
   }
 
   async #isSettled(): Promise<boolean> {
-    const all = await Promise.all([...this.#running.keys()].map((machine) => this.ask("maintenance/status", {}, machine)));
+    const all = await Promise.all(
+      [...this.#running.keys()].map((machine) => this.ask("maintenance/status", {}, machine)),
+    );
     // With authentication on, a member tells nobody without a name: time has to do.
-    if (all.some(({ message }) => message?.includes("user name is empty"))) return pause(all.length > 1 ? 250 : 0).then(() => true);
+    if (all.some(({ message }) => message?.includes("user name is empty")))
+      return pause(all.length > 1 ? 250 : 0).then(() => true);
     const { leader, raftIndex } = all[0] ?? {};
     if (leader === undefined) return all.length * 2 <= ((await this.ask("cluster/member/list")).members?.length ?? 0);
-    return all.some(({ header }) => header?.member_id === leader) && all.every((one) => one.leader === leader && one.raftAppliedIndex === raftIndex);
+    return (
+      all.some(({ header }) => header?.member_id === leader) &&
+      all.every((one) => one.leader === leader && one.raftAppliedIndex === raftIndex)
+    );
   }
 
   #machine(name: string): Machine {
-    return present(this.#machines.find((machine) => machine.name === name), `the machine ${name}`);
+    return present(
+      this.#machines.find((machine) => machine.name === name),
+      `the machine ${name}`,
+    );
   }
 
   #launch(machine: Machine, cluster: readonly string[], state: "new" | "existing"): void {
     const { name, client, peer } = machine;
     const flags = [
-      `--name=${name}`, `--data-dir=${join(this.folder, name)}`,
-      `--listen-client-urls=http://${client}`, `--advertise-client-urls=http://${client}`,
-      `--listen-peer-urls=http://${peer}`, `--initial-advertise-peer-urls=http://${peer}`,
-      `--initial-cluster=${cluster.join(",")}`, `--initial-cluster-state=${state}`,
+      `--name=${name}`,
+      `--data-dir=${join(this.folder, name)}`,
+      `--listen-client-urls=http://${client}`,
+      `--advertise-client-urls=http://${client}`,
+      `--listen-peer-urls=http://${peer}`,
+      `--initial-advertise-peer-urls=http://${peer}`,
+      `--initial-cluster=${cluster.join(",")}`,
+      `--initial-cluster-state=${state}`,
     ];
     const child = spawn(this.#etcd, [...flags, ...this.#flags], { stdio: "ignore", env: PLAIN_ENV });
     this.#running.set(machine, child);
@@ -133,7 +169,11 @@ export async function killed(child: ChildProcess | undefined): Promise<void> {
 const idOf = (data: string | Buffer) => createHash("sha1").update(data).digest("hex").slice(0, 16);
 
 /** etcd derives ids from peer URLs and a token. This one gives ids of sixteen digits, in the order of the names. */
-function identities(first: readonly Machine[]): { readonly token: number; readonly ids: readonly string[]; readonly cluster: string } {
+function identities(first: readonly Machine[]): {
+  readonly token: number;
+  readonly ids: readonly string[];
+  readonly cluster: string;
+} {
   for (let token = 0; ; token += 1) {
     const ids = first.map(({ peer }) => idOf(`http://${peer}${token}`));
     const cluster = idOf(Buffer.from(ids.join(""), "hex"));

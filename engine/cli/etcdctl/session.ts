@@ -10,8 +10,8 @@ import { words } from "./words.ts";
 type Recorded = string | { readonly b64: string } | { readonly repeat: readonly [string, number] };
 
 export interface Step {
-/** Left out: etcdctl. */
-readonly tool?: Tool;
+  /** Left out: etcdctl. */
+  readonly tool?: Tool;
   readonly args?: readonly string[];
   readonly stdin?: Recorded;
   readonly start?: string;
@@ -100,9 +100,7 @@ class Player {
     await this.#bench.settle();
     const running = this.#take(args, step.stdin === undefined ? "" : this.#input(step.stdin), step.tool);
     const ended = await this.#bench.until(() => this.#code(running) !== null, COMMAND_LIMIT);
-    return ended
-      ? this.#came(step, running)
-      : `does not end: ${JSON.stringify(this.#bench.printed(running.console))}`;
+    return ended ? this.#came(step, running) : `does not end: ${JSON.stringify(this.#bench.printed(running.console))}`;
   }
 
   async #start(name: string, args: readonly string[]): Promise<null> {
@@ -132,11 +130,11 @@ class Player {
       await bench.until(() => false, lines === 0 ? QUIET : QUIET / 2);
       return this.#came(step, running);
     }
-if (step.stop !== undefined) {
-// a slow recorder let it print more first
-await bench.until(() => this.#fresh(running) >= count(step.stdout), RECORDER_LAG);
-bench.interrupt(console);
-}
+    if (step.stop !== undefined) {
+      // a slow recorder let it print more first
+      await bench.until(() => this.#fresh(running) >= count(step.stdout), RECORDER_LAG);
+      bench.interrupt(console);
+    }
     if (step.vanish !== undefined) {
       bench.vanish(console);
       this.#gone.add(console);
@@ -163,7 +161,8 @@ bench.interrupt(console);
     this.#bench.run(
       console,
       args.map((word) => this.#normaliser.expand(word)),
-      stdin, tool,
+      stdin,
+      tool,
     );
     return { console, args, stdout: stdout.length, stderr: stderr.length };
   }
@@ -196,27 +195,27 @@ bench.interrupt(console);
         ? { b64: Buffer.from(toArray(out)).toString("base64") }
         : this.#normaliser.stdout(running.args, plain);
     const stderr = this.#normaliser.stderr(running.args, err);
-const exit = step.vanish === undefined ? printed.code : KILLED;
-return { stdout, stderr, ...(step.wait === undefined && exit !== null && { exit }) };
-}
+    const exit = step.vanish === undefined ? printed.code : KILLED;
+    return { stdout, stderr, ...(step.wait === undefined && exit !== null && { exit }) };
+  }
 }
 
 function difference(step: Step, { stdout = "", stderr = "", exit }: Came): string | null {
-const recorded = typeof step.stdout === "string" ? renormalised(step.args ?? [], step.stdout) : step.stdout;
-const problems = [
-different("stdout", recorded ?? "", likewise(step.stdout, stdout)),
-different("stderr", step.stderr ?? "", likewise(step.stderr, stderr)),
-step.exit === undefined ? null : different("exit", step.exit, exit),
-].filter((problem) => problem !== null);
-return problems.length === 0 ? null : problems.join("\n");
+  const recorded = typeof step.stdout === "string" ? renormalised(step.args ?? [], step.stdout) : step.stdout;
+  const problems = [
+    different("stdout", recorded ?? "", likewise(step.stdout, stdout)),
+    different("stderr", step.stderr ?? "", likewise(step.stderr, stderr)),
+    step.exit === undefined ? null : different("exit", step.exit, exit),
+  ].filter((problem) => problem !== null);
+  return problems.length === 0 ? null : problems.join("\n");
 }
 
 /** Help texts are their authors' words: recordings that come with the project have this in their place. */
 const HELP = "<help>\n";
 
 export function withoutHelp(text: string): string {
-// cobra's own help has a description in front
-if (/^(?!Error: )[^]*\n\nUsage:\n|^The following options can/u.test(text)) return HELP;
+  // cobra's own help has a description in front
+  if (/^(?!Error: )[^]*\n\nUsage:\n|^The following options can/u.test(text)) return HELP;
   return text.replaceAll(/^(?:NAME|USAGE|Usage):\n[^]*?(?=^Error: |(?![^]))/gmu, HELP);
 }
 
@@ -265,21 +264,21 @@ function asked(step: Step): string {
  * by a timer of its own: a refusal that differs is asked for again, while that timer can still be due.
  */
 async function played(player: Player, step: Step): Promise<string | null> {
-for (let waited = 0; ; waited += SECOND) {
-const taken = await player.step(step);
-if (taken === null || typeof taken === "string") return taken;
-const problem = difference(step, taken);
-const mayPass = words(step.args ?? [])[0] === "downgrade" && taken.exit === 1 && waited < RECORDER_LAG;
-if (problem === null || !mayPass) return problem;
-await player.step({ pass: 1 });
-}
+  for (let waited = 0; ; waited += SECOND) {
+    const taken = await player.step(step);
+    if (taken === null || typeof taken === "string") return taken;
+    const problem = difference(step, taken);
+    const mayPass = words(step.args ?? [])[0] === "downgrade" && taken.exit === 1 && waited < RECORDER_LAG;
+    if (problem === null || !mayPass) return problem;
+    await player.step({ pass: 1 });
+  }
 }
 
 /** Null when all is as it was recorded; else the first step that differs. */
 export async function playSession(session: Session, bench: Bench, normaliser: Normaliser): Promise<string | null> {
   const player = new Player(bench, normaliser);
   for (const [at, step] of session.steps.entries()) {
-const problem = await played(player, step);
+    const problem = await played(player, step);
     if (problem === null) continue;
     return `step ${at + 1}: ${asked(step).slice(0, 400)}\n${problem}`;
   }
@@ -288,18 +287,19 @@ const problem = await played(player, step);
 
 /** The steps of a session with what they give on this bench. A `wait` waits for as many lines as it has. */
 export async function recordSteps({ steps }: Session, bench: Bench, normaliser: Normaliser): Promise<readonly Step[]> {
-const player = new Player(bench, normaliser);
-const recorded: Step[] = [];
-for (const step of steps) {
-const taken = await player.step(step);
-if (typeof taken === "string") throw new Error(`${asked(step)}: ${taken}`);
-recorded.push({ ...(JSON.parse(asked(step)) as Step), ...taken });
-}
-return recorded;
+  const player = new Player(bench, normaliser);
+  const recorded: Step[] = [];
+  for (const step of steps) {
+    const taken = await player.step(step);
+    if (typeof taken === "string") throw new Error(`${asked(step)}: ${taken}`);
+    recorded.push({ ...(JSON.parse(asked(step)) as Step), ...taken });
+  }
+  return recorded;
 }
 
 /** As it is kept with the project: without help texts. */
 export function sessionText({ head, steps }: Session): string {
-const short = (key: string, value: unknown) => (key === "stdout" || key === "stderr") && typeof value === "string" ? withoutHelp(value) : value;
-return [head, ...steps].map((line) => `${JSON.stringify(line, short)}\n`).join("");
+  const short = (key: string, value: unknown) =>
+    (key === "stdout" || key === "stderr") && typeof value === "string" ? withoutHelp(value) : value;
+  return [head, ...steps].map((line) => `${JSON.stringify(line, short)}\n`).join("");
 }

@@ -6,11 +6,11 @@ import { WorldBench } from "./world-bench.ts";
 
 export const etcdctlSuite: Suite = {
   isCase: (path) => path.endsWith(".jsonl"),
-run: (_path, text) => playInWorld(parseSession(text)),
+  run: (_path, text) => playInWorld(parseSession(text)),
 };
 
 /** Null when all is as it was recorded; else the first step that differs. */
 export async function playInWorld(session: Session): Promise<string | null> {
-const bench = await WorldBench.start(session.head, consolesFor(session));
-return playSession(session, bench, new Normaliser(bench.names));
+  const bench = await WorldBench.start(session.head, consolesFor(session));
+  return playSession(session, bench, new Normaliser(bench.names));
 }

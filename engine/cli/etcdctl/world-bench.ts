@@ -81,13 +81,14 @@ export class WorldBench implements Bench {
   run(console: number, args: readonly string[], stdin: Bytes | null, tool: Tool = "etcdctl"): void {
     const id = idOf(console);
     this.#printed.set(id, { ...this.printed(console), code: null });
-if (tool === "etcdctl") return this.#ask(id, { do: "run", args, stdin });
-const quoted = args.map((word) => `'${word.replaceAll("'", "'\\''")}'`);
-this.#ask(id, { do: "line", text: [tool, ...quoted].join(" ") });
+    if (tool === "etcdctl") return this.#ask(id, { do: "run", args, stdin });
+    const quoted = args.map((word) => `'${word.replaceAll("'", "'\\''")}'`);
+    this.#ask(id, { do: "line", text: [tool, ...quoted].join(" ") });
   }
 
   type(console: number, text: string): void {
-    this.#ask(idOf(console), { do: "type", text });
+    // when the command has ended, the shell would take it
+    if (this.printed(console).code === null) this.#ask(idOf(console), { do: "type", text });
   }
 
   end(console: number): void {
