@@ -15,7 +15,7 @@ declare module "../command.ts" {
     cut: { links: readonly LinkEnds[] };
     mend: { links: readonly LinkEnds[] };
     /** Mends every cut link. */
-    heal: Record<never, never>;
+    heal: object;
     /** The quality of all links between members, from now on; messages in flight keep their arrival. */
     network: { quality: LinkQuality };
     link: { link: LinkEnds; quality: LinkQuality };
