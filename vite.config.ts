@@ -9,9 +9,11 @@ import { minify } from "@swc/core";
 import react from "@vitejs/plugin-react";
 import { build, defineConfig, type Plugin, Visitor } from "vite";
 import { viteSingleFile } from "vite-plugin-singlefile";
+import { indexLocks } from "./.ci/locks.mjs";
 import { keptReleases, sourceHash } from "./.ci/releases.mjs";
 
 export default defineConfig(({ command, mode }) => {
+  indexLocks();
   const single = mode === "single";
   return {
     base: "./",

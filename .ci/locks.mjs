@@ -15,6 +15,10 @@ const INDEXES = {
   lock: { files: /^([^/]+)\/lock\.ts$/, name: "LOCK" },
   programs: { files: /^([^/]+)\/programs\.ts$/, name: "PROGRAMS" },
   truth: { files: /^([^/]+)\/truth\.ts$/, name: "truth" },
+  stories: { files: /^([^/]+\/stories\/[^/]+)\.ts$/, name: "STORIES" },
+  comparisons: { files: /^([^/]+)\/comparisons\.ts$/, name: "COMPARISONS" },
+  en: { files: /^([^/]+)\/en\.ts$/, name: "EN" },
+  zh: { files: /^([^/]+)\/zh\.ts$/, name: "ZH" },
 };
 
 export function indexLocks(root = ROOT) {

@@ -4,5 +4,7 @@ import type { Refusal } from "./sim/command.ts";
 import type { CommandNoteKey } from "./sim/commands/words.ts";
 import type { NoteKeys } from "./sim/meaning.ts";
 
+export { FOUND as EN_OF_LOCKS } from "./labs/generated/en.ts";
+export { FOUND as ZH_OF_LOCKS } from "./labs/generated/zh.ts";
 export { commandWords } from "./sim/commands/words.ts";
 export type NeededKey = CommandNoteKey | NoteKeys<typeof CLUSTER_NOTES> | `refusal.${Refusal["rule"]}`;

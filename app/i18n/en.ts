@@ -9,7 +9,6 @@
 import { commandWords, type NeededKey } from "../../engine/words.ts";
 import { enEtcd } from "./en-etcd.ts";
 import { enFirst } from "./en-first.ts";
-import { enLabHazards } from "./en-lab-hazards.ts";
 import { enLabNotes } from "./en-lab-notes.ts";
 import { enLabs } from "./en-labs.ts";
 import { enRest } from "./en-rest.ts";
@@ -20,6 +19,5 @@ export const en = {
   ...commandWords("en"),
   ...enEtcd,
   ...enLabs,
-  ...enLabHazards,
   ...enLabNotes,
 } satisfies Record<NeededKey, unknown>;

@@ -3,10 +3,10 @@ import { describe, expect, it } from "vitest";
 import { SECOND } from "../base/units.ts";
 import type { ProcessId } from "../sim/command.ts";
 import type { LabView } from "../trace/lab-view.ts";
+import { longLease } from "./locks/etcd-fair/stories/leaders.ts";
+import { cancelled } from "./locks/etcd-service/stories/cancelled.ts";
+import { inLockstep } from "./locks/optimistic/stories/basics.ts";
 import { LAB_STORIES } from "./stories/index.ts";
-import { longLease } from "./stories/leaders.ts";
-import { inLockstep } from "./stories/optimistic.ts";
-import { cancelled } from "./stories/service.ts";
 import { type LabStory, tellStory } from "./story.ts";
 import { LAB_KIT } from "./world.ts";
 
@@ -25,6 +25,9 @@ function crowdOf(id: string, count: number): LabStory {
 }
 
 describe("lock stories", () => {
+  it("have ids of their own", () => {
+    expect(LAB_STORIES.filter((story) => storyOf(story.id) !== story).map(({ id }) => id)).toEqual([]);
+  });
   it.each(LAB_STORIES.map((story) => [story.id, story] as const))("%s", (_id, story) => {
     expect(tellStory(story, LAB_KIT).broken).toEqual([]);
   });

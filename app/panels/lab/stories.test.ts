@@ -2,7 +2,9 @@
 import * as v from "valibot";
 import { describe, expect, it } from "vitest";
 import { COMPARISONS, LAB_STORIES, labRunConfig } from "../../../engine/lab-stories.ts";
-import { LAB_VARIANTS } from "../../../engine/labs/config.ts";
+import { DECLARED, isLock, LAB_SYSTEMS } from "../../../engine/labs/catalog.ts";
+import { FOUND as EN } from "../../../engine/labs/generated/en.ts";
+import { FOUND as ZH } from "../../../engine/labs/generated/zh.ts";
 import { en } from "../../i18n/en.ts";
 import { zh } from "../../i18n/zh.ts";
 import { CommandSchema, ConfigSchema } from "../../player/schema.ts";
@@ -10,9 +12,9 @@ import { CommandSchema, ConfigSchema } from "../../player/schema.ts";
 const storyKeys = LAB_STORIES.flatMap(({ id }) => [`labstory.${id}`, `labstory.${id}.about`]);
 
 describe.each([
-  ["English", en],
-  ["Chinese", zh],
-] as const)("the words of lock stories, in %s", (_language, dictionary) => {
+  ["English", en, EN],
+  ["Chinese", zh, ZH],
+] as const)("the words of lock stories, in %s", (_language, dictionary, folders) => {
   const keys = Object.keys(dictionary);
   it("each story has a name and a sentence", () => {
     expect(keys.filter((key) => key.startsWith("labstory.")).toSorted()).toEqual(storyKeys.toSorted());
@@ -21,10 +23,23 @@ describe.each([
     const named = new Set(keys);
     expect(COMPARISONS.filter(({ id }) => !named.has(`lab.compare.${id}`))).toEqual([]);
   });
+  it("each lock has a name, a sentence and a duty, and says so if it is none", () => {
+    const needed = LAB_SYSTEMS.flatMap((id) => [
+      `lab.system.${id}`,
+      `lab.system.${id}.about`,
+      `lab.duty.${id}`,
+      isLock(id) ? `lock.ordered.${id}` : `lock.none.${id}`,
+    ]);
+    expect(needed.filter((key) => !keys.includes(key))).toEqual([]);
+  });
   it("each variant of a program has a name, except versions", () => {
-    const named = new Set(keys);
-    const variants = new Set(Object.values(LAB_VARIANTS).flat());
-    expect([...variants].filter((one) => !/^[0-9.]+$/u.test(one) && !named.has(`lab.variant.${one}`))).toEqual([]);
+    const needed = DECLARED.filter(
+      ({ variant }) => !/^[0-9.]+$/u.test(variant) && !keys.includes(`lab.variant.${variant}`),
+    ).map(({ lock, variant }) => `lab.variant.${lock.id}.${variant}`);
+    expect(needed.filter((key) => !keys.includes(key))).toEqual([]);
+  });
+  it("no word of a lock's folder is hidden by another with the same key", () => {
+    for (const words of Object.values(folders)) expect(dictionary).toMatchObject(words);
   });
 });
 

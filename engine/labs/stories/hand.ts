@@ -1,4 +1,4 @@
-/** What somebody asks at a terminal of etcd, at its moments. */
+/** What somebody asks at a terminal, at its moments. */
 import type { LabClientSpec } from "../config.ts";
 import type { HandOrder } from "../program.ts";
 import { seconds, who } from "./parts.ts";
@@ -6,6 +6,10 @@ import { seconds, who } from "./parts.ts";
 export function call(when: number, method: string, body: object, timeout?: number): HandOrder {
   const request = { type: "call", method, body };
   return { at: seconds(when), request, ...(timeout === undefined ? {} : { timeout: seconds(timeout) }) };
+}
+
+export function redisCli(when: number, line: string): HandOrder {
+  return { at: seconds(when), request: { args: line.split(" ") } };
 }
 
 /** Somebody at etcdctl, from the start of the story. */

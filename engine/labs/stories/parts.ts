@@ -1,5 +1,5 @@
 /** What lock stories are made of: who takes part, what is done when, and labs with the figures that most of them have. */
-import { SECOND } from "../../base/units.ts";
+import { MS, SECOND } from "../../base/units.ts";
 import type { Command, ProcessId } from "../../sim/command.ts";
 import { DEFAULT_PARAMS, type LabClientSpec, type LabConfig, STEP_TIME, WARM_UP } from "../config.ts";
 import type { LockParams } from "../program.ts";
@@ -87,4 +87,15 @@ export function fairLab(
   more: Partial<LabConfig> = {},
 ): LabConfig {
   return labOf("etcd-fair", variant, clients, { ownDeadline: variant === "mended" }, { lock: "/lock/mylock", ...more });
+}
+
+/** Clients that try again each 200 ms and do not renew, before a fence. */
+export function redisLab(
+  system: LabConfig["system"],
+  variant: string,
+  clients: readonly LabClientSpec[],
+  params: Partial<LabConfig["params"]>,
+  servers = 1,
+): LabConfig {
+  return labOf(system, variant, clients, { retry: 200 * MS, beatFirst: null, ...params }, { servers, fenced: true });
 }

@@ -1,0 +1,6 @@
+import type { Comparisons } from "../../lock.ts";
+
+export const COMPARISONS: Comparisons = {
+  "late-renewal": ["late-renewal", "late-renewal-mended"],
+  "expired-candidate": ["election-expired-published", "election-expired-mended"],
+};

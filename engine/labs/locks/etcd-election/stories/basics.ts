@@ -1,0 +1,121 @@
+/** Stories of elections. */
+import { SECOND } from "../../../../base/units.ts";
+import type { LabClientSpec, LabConfig } from "../../../config.ts";
+import type { LockParams } from "../../../program.ts";
+import { A, at, B, C, D, labOf, LONG, SERVERS, who } from "../../../stories/parts.ts";
+import type { LabStory } from "../../../story.ts";
+
+const ELECTION = { ttl: 10 * SECOND, beatFirst: 0, beatEvery: 3_333_333, work: 40 * SECOND };
+
+function lab(variant: string, lock: string, clients: readonly LabClientSpec[], params: Partial<LockParams>): LabConfig {
+  return labOf("etcd-election", variant, clients, params, { lock });
+}
+
+function expired(variant: "published" | "mended"): LabStory {
+  const clients = [
+    who(0, { work: 20 * SECOND }),
+    who(0.1, { ttl: 5 * SECOND, beatFirst: null, writes: [500_000], work: 2 * SECOND }),
+    who(0.2, { writes: [0] }),
+  ];
+  return {
+    id: `election-expired-${variant}`,
+    lab: { ...lab(variant, "leader", clients, { ...ELECTION, ttl: 60 * SECOND }), fenced: true },
+    seed: 1,
+    steps: [],
+    endsAt: 25,
+    expect:
+      variant === "published"
+        ? [
+            { says: "overlap", clients: [B, C], from: [20, 20.4] },
+            { says: "refused", client: B, count: 1 },
+            { says: "lost-updates", count: 0 },
+          ]
+        : [
+            { says: "never-believes", client: B },
+            { says: "state", client: B, state: "gave-up" },
+            { says: "believes", client: C, within: [20, 20.4] },
+            { says: "no-overlap" },
+          ],
+  };
+}
+
+const LINK = { lossPerMillion: 0, duplicatePerMillion: 0, reorderPerMillion: 0 };
+const LATE = { ttl: 10 * SECOND, beatFirst: 0, beatEvery: 3_333_333, ...LONG };
+
+/** From 3 on what A sends is on its way for eight seconds: each renewal comes when the lease is over. */
+function lateRenewal(ownDeadline: boolean): LabStory {
+  const clients = [who(0, { ownDeadline }), who(0.1)];
+  const slow = { ...LINK, latencyMin: 8 * SECOND, latencyMax: 8 * SECOND };
+  return {
+    id: ownDeadline ? "late-renewal-mended" : "late-renewal",
+    lab: labOf("etcd-election", "published", clients, { ...LATE, lock: "leader" }, { lock: "leader" }),
+    seed: 1,
+    steps: SERVERS.map((to) => at(3, { type: "link", link: { from: A, to }, quality: slow })),
+    endsAt: 45,
+    expect: [
+      { says: "believes", client: B, within: [10, 11.2] },
+      ...(ownDeadline
+        ? ([{ says: "stops", client: A, within: [10, 10.1] }, { says: "no-overlap" }] as const)
+        : ([{ says: "overlap", clients: [A, B], from: [10, 11.2], to: [40, 40.3], why: "lease-ended" }] as const)),
+    ],
+  };
+}
+
+export const STORIES: readonly LabStory[] = [
+  {
+    id: "election-leader-dies",
+    lab: lab("published", "leader", [who(0), who(0.1), who(0.2), { ...who(0.5), variant: "observer" }], ELECTION),
+    seed: 1,
+    steps: [at(3, { type: "crash", process: A })],
+    endsAt: 20,
+    expect: [
+      { says: "believes", client: A, within: [0, 0.3] },
+      // A's last renewal was at 0 or 3.3: its key goes within a second after ten more.
+      { says: "believes", client: B, within: [10, 11.2] },
+      { says: "never-believes", client: C },
+      { says: "knows", client: D, name: "leader", value: "c2" },
+      { says: "knows", client: D, name: "seen", value: "2" },
+      { says: "notifications", client: C, count: 0 },
+      { says: "no-overlap" },
+    ],
+  },
+  {
+    id: "election-resigns",
+    lab: lab("published", "leader", [who(0), who(0.1), who(0.2), { ...who(0.5), variant: "observer" }], {
+      ...ELECTION,
+      work: 3 * SECOND,
+    }),
+    seed: 1,
+    steps: [],
+    endsAt: 12,
+    expect: [
+      { says: "believes", client: B, within: [3, 3.4] },
+      { says: "believes", client: C, within: [6, 6.7] },
+      { says: "knows", client: D, name: "leader", value: null },
+      { says: "knows", client: D, name: "seen", value: "3" },
+      { says: "no-overlap" },
+      { says: "tokens-rise" },
+    ],
+  },
+  expired("published"),
+  expired("mended"),
+  {
+    id: "job-two-leaders",
+    lab: {
+      ...lab("published", "job", [who(0, { writes: [0, 20 * SECOND] }), who(0.1, { writes: [0] })], ELECTION),
+      fenced: true,
+    },
+    seed: 1,
+    steps: [at(5, { type: "pause", process: A }), at(25, { type: "resume", process: A })],
+    endsAt: 35,
+    expect: [
+      { says: "believes", client: B, within: [13.3, 15.2] },
+      { says: "overlap", clients: [A, B], from: [13.3, 15.2] },
+      { says: "refused", client: A, count: 1 },
+      { says: "value-of", client: B },
+      { says: "lost-updates", count: 0 },
+    ],
+  },
+  lateRenewal(false),
+  lateRenewal(true),
+];

@@ -1,0 +1,101 @@
+/** The fair lock when the leader dies, the holder is cut off, or a clock is wrong. */
+import { SECOND } from "../../../../base/units.ts";
+import type { ProcessId } from "../../../../sim/command.ts";
+import { A, A_WITH_N1_ALONE, at, B, doing, fairLab, LEADER_IS_N1, LONG, who } from "../../../stories/parts.ts";
+import type { LabStory } from "../../../story.ts";
+
+const R1 = "r1" as ProcessId;
+
+function cutOff(variant: "published" | "mended"): LabStory {
+  return {
+    id: `cut-off-${variant}`,
+    lab: fairLab(variant, [who(0, LONG, { server: 0 }), who(1, LONG, { server: 1 })]),
+    seed: LEADER_IS_N1,
+    steps: A_WITH_N1_ALONE,
+    endsAt: 60,
+    expect:
+      variant === "published"
+        ? [
+            { says: "believes", client: B, within: [19, 23] },
+            { says: "stops", client: A, within: [40, 40.3] },
+            { says: "overlap", clients: [A, B], from: [19, 23], to: [40, 40.3], why: "lease-ended" },
+          ]
+        : [
+            { says: "believes", client: B, within: [19, 23] },
+            { says: "stops", client: A, within: [15.9, 16.01] },
+            { says: "no-overlap" },
+          ],
+  };
+}
+
+export const STORIES: readonly LabStory[] = [
+  {
+    id: "leader-dies",
+    lab: fairLab("mended", [who(0, LONG), who(1)]),
+    seed: 2,
+    steps: [doing(9, { do: "to-leader", type: "crash" })],
+    endsAt: 48,
+    expect: [
+      { says: "new-leader", within: [10, 13] },
+      // One election timeout, for the leases of A and of B.
+      { says: "leases-extended", count: 2, by: 1 },
+      { says: "holders", clients: [A, B] },
+      { says: "leases", at: 39, count: 2 },
+      { says: "stops", client: A, within: [40, 40.5] },
+      { says: "believes", client: B, within: [40, 41] },
+      { says: "notifications", client: B, count: 1 },
+      { says: "no-overlap" },
+    ],
+  },
+  {
+    id: "leader-and-holder-die",
+    lab: fairLab("mended", [who(0, LONG), who(1)]),
+    seed: 1,
+    steps: [at(3, { type: "crash", process: A }), doing(9, { do: "to-leader", type: "crash" })],
+    endsAt: 48,
+    expect: [{ says: "believes", client: B, within: [26, 30] }, { says: "no-overlap" }],
+  },
+  cutOff("published"),
+  cutOff("mended"),
+  {
+    id: "fast-clock",
+    lab: fairLab("mended", [who(0, LONG), who(1, { beatFirst: 5 * SECOND, beatEvery: 5 * SECOND })]),
+    seed: 1,
+    steps: [doing(0, { do: "leader-clock", driftPpm: 500_000, jumpUs: 0 })],
+    endsAt: 20,
+    expect: [
+      { says: "loses", client: A, within: [11, 11.8] },
+      { says: "believes", client: B, within: [11, 11.8] },
+      { says: "overlap", clients: [A, B], from: [11, 11.8], to: [13, 13.3] },
+    ],
+  },
+  {
+    id: "wall-clock-jumps",
+    lab: fairLab("mended", [who(0, LONG), who(1)]),
+    seed: 1,
+    steps: [
+      doing(2, { do: "leader-clock", driftPpm: 0, jumpUs: 3_600 * SECOND }),
+      doing(10, { do: "leader-clock", driftPpm: 0, jumpUs: -3_600 * SECOND }),
+    ],
+    endsAt: 45,
+    expect: [
+      { says: "stops", client: A, within: [40, 40.3] },
+      { says: "believes", client: B, within: [40, 40.4] },
+      { says: "no-overlap" },
+    ],
+  },
+  {
+    id: "fence-by-hand",
+    lab: fairLab("published", [who(0, { ...LONG, writes: [30 * SECOND] }), who(1, LONG)]),
+    seed: 1,
+    steps: [
+      doing(12, { do: "lose", message: { from: A, words: "keep-alive" } }),
+      at(20, { type: "fence", process: R1, on: true }),
+    ],
+    endsAt: 48,
+    expect: [
+      { says: "refused", client: A, count: 1 },
+      { says: "value-of", client: B },
+    ],
+  },
+];

@@ -1,0 +1,122 @@
+/** The fair lock beside somebody who looks, puts or compacts by hand, and with fifty clients. */
+import { SECOND } from "../../../../base/units.ts";
+import { prefixEnd } from "../../../../etcd/api/bytes.ts";
+import type { LabClientSpec } from "../../../config.ts";
+import { call, hand } from "../../../stories/hand.ts";
+import {
+  A,
+  at,
+  B,
+  C,
+  D,
+  doing,
+  fairLab,
+  LEADER_IS_N1,
+  LONG,
+  N1,
+  N2,
+  N3,
+  seconds,
+  who,
+} from "../../../stories/parts.ts";
+import { foreignKey } from "../../../stories/plots.ts";
+import type { LabStory } from "../../../story.ts";
+import { LAST_REVISION } from "../../by-hand/programs.ts";
+
+const PREFIX = "/lock/mylock/";
+const READ = { key: PREFIX, rangeEnd: prefixEnd(PREFIX) };
+
+/** The first holds until all have arrived and looked. */
+function fifty(): readonly LabClientSpec[] {
+  return Array.from({ length: 50 }, (_, i) => who(0.1 * i, { work: i === 0 ? 10 * SECOND : SECOND / 10 }));
+}
+
+export const STORIES: readonly LabStory[] = [
+  foreignKey("foreign-key-published", fairLab("published", [who(1), who(1.1)])),
+  foreignKey("foreign-key-mended", fairLab("mended", [who(1), who(1.1)])),
+  {
+    id: "missed-delete-compacted",
+    lab: fairLab("mended", [
+      who(0),
+      who(5),
+      who(5.5),
+      hand([call(6.5, "KV/Put", { key: "/other", value: "x" }), call(6.6, "KV/Compact", { revision: LAST_REVISION })]),
+    ]),
+    seed: 1,
+    steps: [doing(5, { do: "keep", message: { from: B, words: "watch-create" }, until: 7 })],
+    endsAt: 30,
+    expect: [
+      { says: "knows", client: D, name: "2", value: "OK" },
+      { says: "told", what: "watch-over", count: 1 },
+      { says: "believes", client: B, within: [7, 7.3] },
+      { says: "believes", client: C, within: [13, 13.4] },
+      { says: "no-overlap" },
+    ],
+  },
+  {
+    id: "cut-off-guarded",
+    lab: fairLab("mended", [
+      who(
+        0,
+        { ...LONG, work: 60 * SECOND, writes: [seconds(1), seconds(30), seconds(46)], ownDeadline: false },
+        { server: 0, variant: "guarded" },
+      ),
+      who(1, { writes: [] }, { server: 1 }),
+      hand(
+        [
+          call(30, "KV/Range", { ...READ, serializable: true }, 5),
+          call(30.5, "KV/Range", READ, 5),
+          call(55, "KV/Range", { ...READ, serializable: true }, 5),
+        ],
+        0,
+      ),
+    ]),
+    seed: LEADER_IS_N1,
+    steps: [
+      at(2, {
+        type: "partition",
+        groups: [
+          [A, C, N1],
+          [N2, N3, B],
+        ],
+      }),
+      at(45, { type: "heal" }),
+    ],
+    endsAt: 60,
+    expect: [
+      { says: "steps-down", process: N1, within: [2, 4] },
+      { says: "new-leader", not: N1, within: [3, 6] },
+      { says: "believes", client: B, within: [19, 23] },
+      { says: "knows", client: C, name: "1", value: "2 keys" },
+      { says: "knows", client: C, name: "2", value: "context deadline exceeded" },
+      { says: "knows", client: C, name: "3", value: "0 keys" },
+      { says: "knows", client: A, name: "guard", value: "succeeded, no answer, not succeeded" },
+    ],
+  },
+  {
+    id: "fifty-fair",
+    lab: fairLab("mended", fifty()),
+    seed: 1,
+    steps: [],
+    endsAt: 20,
+    expect: [
+      { says: "no-overlap" },
+      { says: "tokens-rise" },
+      { says: "told", what: "DELETE", count: 49 },
+      { says: "notifications", count: 49 },
+    ],
+  },
+  {
+    id: "fifty-fair-herd",
+    lab: { ...fairLab("mended", fifty()), variant: "herd" },
+    seed: 1,
+    steps: [],
+    endsAt: 20,
+    expect: [
+      { says: "no-overlap" },
+      { says: "tokens-rise" },
+      { says: "told", what: "PUT", count: 1_176 },
+      { says: "told", what: "DELETE", count: 1_225 },
+    ],
+  },
+];

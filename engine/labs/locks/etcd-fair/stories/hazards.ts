@@ -1,0 +1,160 @@
+/** Answers that are lost, places that outlive their owner, keys that are written again, leaders that wake late. */
+import { SECOND } from "../../../../base/units.ts";
+import { NEWEST } from "../../../../etcd/releases.ts";
+import { DEFAULT_PARAMS } from "../../../config.ts";
+import { A, at, B, C, fairLab, LONG, N1, who } from "../../../stories/parts.ts";
+import { holderEnds, lostAnswer } from "../../../stories/plots.ts";
+import type { LabStory } from "../../../story.ts";
+
+/** A's put is done, and it is never told. */
+function lostPut(variant: "published" | "mended"): LabStory {
+  return {
+    id: `lost-reply-fair-${variant}`,
+    lab: fairLab(variant, [who(0), who(1)]),
+    seed: 1,
+    steps: [lostAnswer("KV/Put")],
+    endsAt: 60,
+    expect:
+      variant === "published"
+        ? [
+            // Its own key is the first of the list, and it watches that.
+            { says: "never-believes", client: A },
+            { says: "never-believes", client: B },
+            { says: "state", client: A, state: "waiting" },
+            { says: "really-holds", client: A },
+          ]
+        : [
+            { says: "state", client: A, state: "gave-up", within: [10, 10.3] },
+            { says: "believes", client: B, within: [10, 10.4] },
+            { says: "no-overlap" },
+          ],
+  };
+}
+
+function abandoned(variant: "published" | "mended"): LabStory {
+  return {
+    id: `abandoned-${variant}`,
+    lab: fairLab(variant, [who(0), who(1, { limit: 3 * SECOND }), who(2)]),
+    seed: 1,
+    steps: [],
+    endsAt: 60,
+    expect: [
+      { says: "state", client: B, state: "gave-up", within: [4, 4.3] },
+      { says: "never-believes", client: B },
+      { says: "no-overlap" },
+      ...(variant === "published"
+        ? ([
+            // Its timer still renews the lease: the lock is with one that does not want it.
+            { says: "never-believes", client: C },
+            { says: "holders", clients: [A, B] },
+            { says: "really-holds", client: B },
+          ] as const)
+        : ([
+            { says: "woken", client: C, within: [4, 4.3] },
+            { says: "believes", client: C, within: [6, 6.4] },
+            { says: "holders", clients: [A, C] },
+          ] as const)),
+    ],
+  };
+}
+
+/** A notes in its own key what it does, at 3; C comes at 4. */
+function noted(variant: "published" | "mended"): LabStory {
+  return {
+    id: `noted-in-key-${variant}`,
+    lab: fairLab(
+      variant,
+      [who(0, { work: 20 * SECOND, writes: [3 * SECOND] }), who(1, { work: 10 * SECOND }), who(4)],
+      {
+        variant: `${variant}-noting`,
+        params: { ...DEFAULT_PARAMS, writes: [], ownDeadline: variant === "mended" },
+      },
+    ),
+    seed: 1,
+    steps: [],
+    endsAt: 45,
+    expect:
+      variant === "published"
+        ? [
+            { says: "woken", client: B, within: [3, 3.3] },
+            { says: "knows", client: B, name: "woken", value: "PUT", within: [3, 3.3] },
+            { says: "overlap", clients: [A, B], from: [3, 3.3], to: [13, 13.4], why: "changed" },
+            // By mod revision A stands last: C waits for it, and believes when B deletes nothing that concerns it.
+            { says: "out-of-turn", count: 1 },
+          ]
+        : [
+            { says: "woken", client: B, within: [20, 20.3] },
+            { says: "believes", client: B, within: [20, 20.4] },
+            { says: "believes", client: C, within: [30, 30.5] },
+            { says: "told", what: "PUT", count: 0 },
+            { says: "no-overlap" },
+          ],
+  };
+}
+
+/** n1 leads, sleeps longer than the leases last, and wakes. C comes after that. */
+function oldLeader(compat: "3.4" | "3.5"): LabStory {
+  const clients = [
+    who(0, { work: 60 * SECOND }, { server: 1 }),
+    who(1, LONG, { server: 2 }),
+    who(31, LONG, { server: 1 }),
+  ];
+  return {
+    id: `old-leader-${compat}`,
+    lab: fairLab("mended", clients, { setup: { release: compat === "3.4" ? "3.4.23" : NEWEST } }),
+    seed: 1,
+    steps: [at(2, { type: "pause", process: N1 }), at(30, { type: "resume", process: N1 })],
+    endsAt: 50,
+    expect:
+      compat === "3.4"
+        ? [
+            // Both leases were renewed at the new leader, and are ended all the same: B has to queue again.
+            { says: "leases", at: 29.9, count: 2 },
+            { says: "leases", at: 30.05, count: 0 },
+            { says: "loses", client: A, within: [30, 30.3] },
+            { says: "woken", client: B, within: [30, 30.3] },
+            { says: "overlap", clients: [A, B], from: [30, 30.3], to: [37, 37.3], why: "lease-ended" },
+            { says: "learned", client: A, name: "renewal", value: "TTL 0", within: [37, 37.3] },
+            { says: "never-believes", client: C },
+          ]
+        : [
+            { says: "leases", at: 30.3, count: 2 },
+            { says: "holders", clients: [A] },
+            { says: "really-holds", client: A },
+            { says: "never-believes", client: B },
+            { says: "never-believes", client: C },
+          ],
+  };
+}
+
+export const STORIES: readonly LabStory[] = [
+  holderEnds({
+    name: "fair",
+    system: "etcd-fair",
+    variant: "mended",
+    servers: 3,
+    params: { ownDeadline: true },
+    poll: 0,
+  }),
+  lostPut("published"),
+  lostPut("mended"),
+  {
+    // A dies and is back at once: under another name, as far as the servers know, and so behind itself.
+    id: "ghost-fair",
+    lab: fairLab("mended", [who(0, { work: 10 * SECOND }), who(1)]),
+    seed: 1,
+    steps: [at(3, { type: "crash", process: A }), at(4, { type: "restart", process: A })],
+    endsAt: 40,
+    expect: [
+      { says: "believes", client: B, within: [16, 16.8] },
+      { says: "believes", client: A, within: [22, 23], nth: 1 },
+      { says: "no-overlap" },
+    ],
+  },
+  abandoned("published"),
+  abandoned("mended"),
+  noted("published"),
+  noted("mended"),
+  oldLeader("3.4"),
+  oldLeader("3.5"),
+];

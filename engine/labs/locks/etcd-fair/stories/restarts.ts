@@ -1,0 +1,41 @@
+/** All servers go down and come back; a waiter loses its place. */
+import { SECOND } from "../../../../base/units.ts";
+import { A, at, B, C, fairLab, LONG, SERVERS, who } from "../../../stories/parts.ts";
+import { outlivesPowerCut } from "../../../stories/plots.ts";
+import type { LabStory } from "../../../story.ts";
+
+/**
+ * B waits, and is cut off for longer than its lease lasts: its place is gone, and C's turn comes first. Back again, the
+ * mended one takes another place; the published one takes the next event for its turn.
+ */
+function lostPlace(variant: "published" | "mended"): LabStory {
+  return {
+    id: `lost-place-${variant}`,
+    lab: fairLab(variant, [who(0, { work: 25 * SECOND }), who(0.1), who(0.2)]),
+    seed: 1,
+    steps: [at(3, { type: "partition", groups: [[B], [...SERVERS, A, C]] }), at(20, { type: "heal" })],
+    endsAt: 45,
+    expect:
+      variant === "mended"
+        ? [
+            { says: "woken", client: C, within: [16.1, 16.9] },
+            { says: "learned", client: B, name: "renewal", value: "TTL 0", within: [25, 25.3] },
+            { says: "believes", client: C, within: [25, 25.4] },
+            { says: "believes", client: B, within: [31, 31.5] },
+            { says: "holders", clients: [A, C, B] },
+            { says: "no-overlap" },
+          ]
+        : [
+            { says: "overlap", clients: [A, C], from: [16.1, 16.9], to: [22, 23], why: "not-first" },
+            { says: "believes", client: B, within: [25, 25.3] },
+            // It has no key any more: nobody holds the lock that it believes to hold.
+            { says: "really-holds", client: null },
+          ],
+  };
+}
+
+export const STORIES: readonly LabStory[] = [
+  outlivesPowerCut("power-cut-fair", fairLab("mended", [who(0, LONG), who(1)])),
+  lostPlace("published"),
+  lostPlace("mended"),
+];

@@ -1,0 +1,192 @@
+/** Stories of etcd's own mutex. */
+import { SECOND } from "../../../../base/units.ts";
+import { A, at, B, C, D, E, labOf, LONG, who } from "../../../stories/parts.ts";
+import {
+  castOf,
+  clockJumps,
+  holderCutOff,
+  holderEnds,
+  holderPauses,
+  leaderDies,
+  lostAnswer,
+  renewalLost,
+} from "../../../stories/plots.ts";
+import type { LabStory } from "../../../story.ts";
+
+const MUTEX = { ttl: 10 * SECOND, beatFirst: 0, beatEvery: 3_333_333 };
+const QUEUE = { ttl: 60 * SECOND, beatFirst: 0, beatEvery: 20 * SECOND, work: 2 * SECOND };
+
+/** The key of B goes at 5.1, and nobody tells it. */
+const GONE: LabStory["expect"] = [
+  { says: "leases", at: 5, count: 3 },
+  { says: "leases", at: 5.9, count: 2 },
+  { says: "woken", client: B, within: [20, 20.3] },
+];
+
+function expired(compat: "3.4" | "3.5"): LabStory {
+  const clients = [
+    who(0, { work: 20 * SECOND }),
+    who(0.1, { ttl: 5 * SECOND, beatFirst: null, writes: [500_000] }),
+    who(0.2, { writes: [0] }),
+  ];
+  return {
+    id: `expired-waiter-${compat}`,
+    lab: { ...labOf("etcd-mutex", compat, clients, QUEUE), fenced: compat === "3.4" },
+    seed: 1,
+    steps: [],
+    endsAt: 25,
+    expect:
+      compat === "3.4"
+        ? [
+            ...GONE,
+            { says: "overlap", clients: [B, C], from: [20, 20.4], why: "lease-ended" },
+            { says: "refused", client: B, count: 1 },
+            { says: "value-of", client: C },
+          ]
+        : [
+            ...GONE,
+            { says: "never-believes", client: B },
+            { says: "state", client: B, state: "gave-up", within: [20, 20.4] },
+            { says: "knows", client: B, name: "error", value: "mutex: session is expired" },
+            { says: "believes", client: C, within: [20, 20.4] },
+            { says: "no-overlap" },
+          ],
+  };
+}
+
+const MUTEX_CAST = castOf("mutex", "keep-alive", ["etcd-mutex", "3.5"], MUTEX);
+
+const DRAWN = labOf(
+  "etcd-mutex",
+  "3.5",
+  [who(1.894691), who(0.922857), who(2.699228)],
+  {
+    ttl: 6 * SECOND,
+    work: 11 * SECOND,
+    writes: [0, 500_000, 2 * SECOND, 5 * SECOND, 9 * SECOND],
+    beatFirst: 0,
+    beatEvery: 2 * SECOND,
+  },
+  { fenced: true },
+);
+
+export const STORIES: readonly LabStory[] = [
+  {
+    id: "holder-dies-mutex",
+    lab: labOf("etcd-mutex", "3.5", [who(0, LONG), who(1)], MUTEX),
+    seed: 1,
+    steps: [at(3, { type: "crash", process: A })],
+    endsAt: 20,
+    expect: [
+      { says: "believes", client: B, within: [10, 10.9] },
+      { says: "no-overlap" },
+      { says: "without-holder", within: [7, 7.9] },
+    ],
+  },
+  {
+    id: "mutex-queue",
+    lab: labOf(
+      "etcd-mutex",
+      "3.5",
+      // All at the leader: elsewhere each hand-over has its reads confirmed first, and takes some hundredths longer.
+      [0, 0.1, 0.2, 0.3, 0.4].map((start) => who(start, {}, { server: 0 })),
+      QUEUE,
+    ),
+    seed: 1,
+    steps: [],
+    endsAt: 15,
+    expect: [
+      { says: "believes", client: A, within: [0, 0.3] },
+      { says: "believes", client: B, within: [2, 2.3] },
+      { says: "believes", client: C, within: [4, 4.3] },
+      { says: "believes", client: D, within: [6, 6.3] },
+      { says: "believes", client: E, within: [8, 8.4] },
+      { says: "holders", clients: [A, B, C, D, E] },
+      { says: "no-overlap" },
+      { says: "notifications", count: 4 },
+      ...[B, C, D, E].map((client) => ({ says: "notifications", client, count: 1 }) as const),
+      { says: "told", what: "DELETE", count: 4 },
+      { says: "tokens-rise" },
+    ],
+  },
+  {
+    id: "two-mutexes",
+    lab: labOf("etcd-mutex", "3.5", [who(0, { twice: true, writes: [3 * SECOND] }), who(1)], MUTEX),
+    seed: 1,
+    steps: [],
+    endsAt: 15,
+    expect: [
+      { says: "loses", client: A, within: [6, 6.3] },
+      { says: "overlap", clients: [A, B], from: [6, 6.4], to: [12, 12.4], why: "deleted" },
+      { says: "lost-updates", count: 1 },
+    ],
+  },
+  expired("3.4"),
+  expired("3.5"),
+  holderEnds({
+    name: "mutex",
+    system: "etcd-mutex",
+    variant: "3.5",
+    servers: 3,
+    params: { ttl: 10 * SECOND, beatFirst: 0, beatEvery: 3_333_333 },
+    poll: 0,
+  }),
+  {
+    // It asks again, with the same key: it has it already.
+    id: "lost-reply-mutex",
+    lab: labOf("etcd-mutex", "3.5", [who(0), who(1)], MUTEX),
+    seed: 1,
+    steps: [lostAnswer("KV/Txn")],
+    endsAt: 25,
+    expect: [
+      { says: "believes", client: A, within: [10, 10.2] },
+      { says: "believes", client: B, within: [16, 16.4] },
+      { says: "holders", clients: [A, B] },
+      { says: "no-overlap" },
+    ],
+  },
+  holderPauses(MUTEX_CAST, [10, 10.9]),
+  leaderDies(MUTEX_CAST),
+  renewalLost(MUTEX_CAST),
+  clockJumps(MUTEX_CAST),
+  holderCutOff(MUTEX_CAST, [10, 13.4], [14, 18]),
+  {
+    // Woken, it looks again: A's key is still there.
+    id: "waiter-dies-mutex",
+    lab: MUTEX_CAST.lab([who(0, { work: 25 * SECOND }), who(0.1), who(0.2)]),
+    seed: 1,
+    steps: [at(3, { type: "crash", process: B })],
+    endsAt: 35,
+    expect: [
+      { says: "woken", client: C, within: [10.1, 10.9] },
+      { says: "believes", client: C, within: [25, 25.4] },
+      { says: "notifications", client: C, count: 2 },
+      { says: "no-overlap" },
+    ],
+  },
+  {
+    id: "fifty-mutex",
+    lab: labOf(
+      "etcd-mutex",
+      "3.5",
+      Array.from({ length: 50 }, (_, i) => who(0.1 * i, { work: i === 0 ? 10 * SECOND : SECOND / 10 })),
+      { ttl: 60 * SECOND, beatFirst: 0, beatEvery: 20 * SECOND },
+    ),
+    seed: 1,
+    steps: [],
+    endsAt: 25,
+    expect: [{ says: "no-overlap" }, { says: "tokens-rise" }, { says: "told", what: "DELETE", count: 49 }],
+  },
+  {
+    // Found by a campaign, and made as short as it goes.
+    id: "found-pause-mutex",
+    lab: DRAWN,
+    seed: 92,
+    steps: [at(1.365, { type: "pause", process: B })],
+    endsAt: 8,
+    expect: [
+      { says: "overlap", clients: [A, B], from: [7.3, 7.6] },
+      { says: "lost-updates", count: 0 },
+    ],
+  },
+];

@@ -1,0 +1,7 @@
+import type { Comparisons } from "../../lock.ts";
+
+export const COMPARISONS: Comparisons = {
+  abandoned: ["abandoned-service", "cut-off-waiting"],
+  "expired-waiter": ["service-expired-3.4", "service-expired-3.5"],
+  "foreign-key": ["foreign-key-service"],
+};

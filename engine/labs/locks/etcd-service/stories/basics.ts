@@ -1,0 +1,120 @@
+/** The Lock service: its queue, one lease that locks twice, a waiter that has lost its place. */
+import { SECOND } from "../../../../base/units.ts";
+import { NO_LEASE } from "../../../../etcd/api/ids.ts";
+import { call, hand, LEASE, LOCK } from "../../../stories/hand.ts";
+import { A, B, C, D, E, who } from "../../../stories/parts.ts";
+import { foreignKey } from "../../../stories/plots.ts";
+import type { LabStory } from "../../../story.ts";
+import { serviceLab } from "../labs.ts";
+
+const SERVICE = { program: "etcd-mutex-service" };
+
+function expiredInService(compat: "3.4" | "3.5"): LabStory {
+  const clients = [
+    who(0, { work: 20 * SECOND }, SERVICE),
+    who(0.1, { ttl: 5 * SECOND, beatFirst: null }, SERVICE),
+    who(0.2, {}, SERVICE),
+  ];
+  return {
+    id: `service-expired-${compat}`,
+    lab: serviceLab(clients, compat),
+    seed: 1,
+    steps: [],
+    endsAt: 25,
+    expect:
+      compat === "3.4"
+        ? [
+            { says: "leases", at: 5, count: 3 },
+            { says: "leases", at: 5.9, count: 2 },
+            { says: "believes", client: B, within: [20, 20.3] },
+            { says: "believes", client: C, within: [20, 20.3] },
+            // Of the answer's header.
+            { says: "know-the-same", clients: [B, C], name: "revision" },
+            { says: "overlap", clients: [B, C], from: [20, 20.3], why: "lease-ended" },
+          ]
+        : [
+            { says: "never-believes", client: B },
+            { says: "state", client: B, state: "gave-up", within: [20, 20.3] },
+            { says: "knows", client: B, name: "error", value: "mutex: session is expired" },
+            { says: "believes", client: C, within: [20, 20.3] },
+            { says: "no-overlap" },
+          ],
+  };
+}
+
+export const STORIES: readonly LabStory[] = [
+  {
+    // A lock of the service without a lease of the caller's: the server grants one of its own, and nobody renews it.
+    id: "service-no-lease",
+    lab: serviceLab([hand([call(0, "Lock/Lock", { name: "q", lease: NO_LEASE })]), who(1, {}, SERVICE)]),
+    seed: 1,
+    steps: [],
+    endsAt: 66,
+    expect: [
+      { says: "believes", client: B, within: [60, 61.7] },
+      { says: "leases", at: 50, count: 2 },
+      { says: "leases", at: 65.9, count: 0 },
+    ],
+  },
+  foreignKey("foreign-key-service", serviceLab([who(1, {}, SERVICE), who(1.1, {}, SERVICE)])),
+  {
+    // All at the leader: elsewhere each hand-over has its reads confirmed first, and takes some hundredths longer.
+    id: "service-queue",
+    lab: serviceLab([0, 0.1, 0.2, 0.3, 0.4].map((start) => who(start, {}, { ...SERVICE, server: 0 }))),
+    seed: 1,
+    steps: [],
+    endsAt: 15,
+    expect: [
+      { says: "believes", client: A, within: [0, 0.3] },
+      { says: "believes", client: B, within: [2, 2.3] },
+      { says: "believes", client: C, within: [4, 4.3] },
+      { says: "believes", client: D, within: [6, 6.3] },
+      { says: "believes", client: E, within: [8, 8.3] },
+      { says: "holders", clients: [A, B, C, D, E] },
+      { says: "no-overlap" },
+    ],
+  },
+  {
+    // c1 is A, who calls twice on one lease; c2 is B.
+    id: "service-same-session",
+    lab: serviceLab([
+      hand([
+        call(0, "Lease/LeaseGrant", { ttl: 60, id: LEASE }),
+        call(0.1, "Lock/Lock", LOCK),
+        call(0.5, "Lock/Lock", LOCK),
+        call(3, "Lock/Unlock", { key: "q/1234" }),
+        call(4, "Lock/Unlock", { key: "q/1234" }),
+      ]),
+      who(1, {}, SERVICE),
+    ]),
+    seed: 1,
+    steps: [],
+    endsAt: 10,
+    expect: [
+      { says: "knows", client: A, name: "2", value: "q/1234" },
+      // At once, as it holds already.
+      { says: "knows", client: A, name: "3", value: "q/1234", within: [0.5, 0.6] },
+      { says: "believes", client: B, within: [3, 3.3] },
+      { says: "knows", client: A, name: "5", value: "OK" },
+    ],
+  },
+  {
+    // c1 holds until 2; c2 and c3 wait on one lease.
+    id: "service-two-calls",
+    lab: serviceLab([
+      who(0, {}, SERVICE),
+      hand([call(0.2, "Lease/LeaseGrant", { ttl: 60, id: LEASE }), call(0.4, "Lock/Lock", LOCK)]),
+      hand([call(0.5, "Lock/Lock", LOCK)]),
+    ]),
+    seed: 1,
+    steps: [],
+    endsAt: 5,
+    expect: [
+      { says: "stops", client: A, within: [2, 2.3] },
+      { says: "knows", client: B, name: "2", value: "q/1234", within: [2, 2.3] },
+      { says: "knows", client: C, name: "1", value: "q/1234", within: [2, 2.3] },
+    ],
+  },
+  expiredInService("3.4"),
+  expiredInService("3.5"),
+];

@@ -1,0 +1,91 @@
+/** Stories of the transaction lock. */
+import { SECOND } from "../../../../base/units.ts";
+import { A, at, B, labOf, LONG, N1, N2, N3, who } from "../../../stories/parts.ts";
+import {
+  castOf,
+  clockJumps,
+  holderCutOff,
+  holderEnds,
+  holderPauses,
+  leaderDies,
+  renewalLost,
+} from "../../../stories/plots.ts";
+import type { LabStory } from "../../../story.ts";
+
+const TXN = { ttl: 5 * SECOND, beatFirst: 0, beatEvery: 1 * SECOND, retry: 1 * SECOND };
+
+/** A is cut off from all servers from 2 on. */
+function closedChannel(id: string, variant: string, ownDeadline: boolean, expect: LabStory["expect"]): LabStory {
+  const clients = [who(0, { ...LONG, ownDeadline }, { variant }), who(1, LONG, { variant: "retry" })];
+  return {
+    id,
+    lab: labOf("etcd-txn", variant, clients, TXN),
+    seed: 1,
+    steps: [at(2.5, { type: "partition", groups: [[A], [N1, N2, N3, B]] }), at(20, { type: "heal" })],
+    endsAt: 45,
+    expect: [{ says: "believes", client: B, within: [7, 9.2] }, ...expect],
+  };
+}
+
+const TXN_CAST = castOf("txn", "keep-alive", ["etcd-txn", "retry"], TXN);
+
+export const STORIES: readonly LabStory[] = [
+  {
+    id: "holder-dies-txn",
+    lab: labOf("etcd-txn", "retry", [who(0, LONG), who(1)], TXN),
+    seed: 1,
+    steps: [at(3, { type: "crash", process: A })],
+    endsAt: 20,
+    expect: [
+      { says: "believes", client: B, within: [7, 9.7] },
+      { says: "no-overlap" },
+      { says: "without-holder", within: [4, 6.7] },
+    ],
+  },
+  {
+    id: "holder-dies-txn-published",
+    lab: labOf("etcd-txn", "published", [who(0, LONG), who(1)], TXN),
+    seed: 1,
+    steps: [at(3, { type: "crash", process: A })],
+    endsAt: 20,
+    expect: [
+      { says: "never-believes", client: B },
+      { says: "state", client: B, state: "gave-up" },
+    ],
+  },
+  {
+    id: "txn-herd",
+    lab: labOf("etcd-txn", "watch", [who(0), who(0.1), who(0.2), who(0.3)], TXN),
+    seed: 1,
+    steps: [],
+    endsAt: 30,
+    // Each release wakes all that are left.
+    expect: [{ says: "no-overlap" }, { says: "notifications", count: 6 }],
+  },
+  holderEnds({
+    name: "txn",
+    system: "etcd-txn",
+    variant: "watch",
+    servers: 3,
+    params: { ttl: 5 * SECOND, beatFirst: 0, beatEvery: 1 * SECOND },
+    poll: 0,
+  }),
+  closedChannel("closed-channel-published", "published", false, [
+    // It falls over the answer that is none, in the middle of its work.
+    { says: "state", client: A, state: "failed", within: [7, 8.2] },
+    { says: "stops", client: A, within: [7, 8.2] },
+  ]),
+  closedChannel("closed-channel-unheeded", "retry", false, [
+    { says: "overlap", clients: [A, B], from: [7, 9.2], to: [40, 40.3], why: "lease-ended" },
+  ]),
+  closedChannel("closed-channel-mended", "retry", true, [
+    { says: "stops", client: A, within: [7, 7.1] },
+    { says: "state", client: A, state: "gave-up" },
+    { says: "no-overlap" },
+  ]),
+  holderPauses(TXN_CAST, [5.9, 8.7]),
+  leaderDies(TXN_CAST),
+  renewalLost(TXN_CAST),
+  clockJumps(TXN_CAST),
+  holderCutOff(TXN_CAST, [5, 9], [9, 13]),
+];

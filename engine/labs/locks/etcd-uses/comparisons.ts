@@ -1,0 +1,5 @@
+import type { Comparisons } from "../../lock.ts";
+
+export const COMPARISONS: Comparisons = {
+  discovery: ["discovery-published", "discovery-mended"],
+};

@@ -1,0 +1,88 @@
+/** Stories of services, a configuration, and monitoring. */
+import { SECOND } from "../../../../base/units.ts";
+import type { LabClientSpec, LabConfig } from "../../../config.ts";
+import type { LockParams } from "../../../program.ts";
+import { A, at, B, C, doing, labOf, SERVERS, who } from "../../../stories/parts.ts";
+import type { LabStory } from "../../../story.ts";
+
+const SERVICE = { ttl: 30 * SECOND, beatFirst: 10 * SECOND, beatEvery: 10 * SECOND, work: 300 * SECOND };
+
+function lab(variant: string, lock: string, clients: readonly LabClientSpec[], params: Partial<LockParams>): LabConfig {
+  return labOf("etcd-uses", variant, clients, params, { lock });
+}
+
+const following = (start: number): LabClientSpec => ({ ...who(start), variant: "follower" });
+
+function discovery(variant: "published" | "mended"): LabStory {
+  const others = [...SERVERS, B, C];
+  return {
+    id: `discovery-${variant}`,
+    lab: lab(variant, "/services/web", [who(0), who(0.1), following(1)], SERVICE),
+    seed: 1,
+    // The last renewal that is answered is A's at 20: its lease ends at 50, and it is cut off until 65.
+    steps: [at(25, { type: "partition", groups: [[A], others] }), at(65, { type: "heal" })],
+    endsAt: 90,
+    expect:
+      variant === "published"
+        ? [
+            { says: "told", what: "DELETE", count: 1 },
+            { says: "told", what: "PUT", count: 0 },
+            { says: "knows", client: C, name: "known", value: "c2=c2:80" },
+            { says: "knows", client: A, name: "registered", value: "1" },
+            { says: "state", client: A, state: "working" },
+          ]
+        : [
+            { says: "told", what: "DELETE", count: 1 },
+            { says: "told", what: "PUT", count: 1 },
+            { says: "knows", client: C, name: "known", value: "c2=c2:80 c1=c1:80" },
+            { says: "knows", client: A, name: "registered", value: "2" },
+            { says: "leases", at: 60, count: 1 },
+            { says: "leases", at: 90, count: 2 },
+          ],
+  };
+}
+
+export const STORIES: readonly LabStory[] = [
+  discovery("published"),
+  discovery("mended"),
+  {
+    id: "configuration",
+    lab: lab(
+      "follower",
+      "/config/web",
+      [{ ...who(1, { work: 4 * SECOND, rounds: 5 }), variant: "publisher" }, following(0), following(0.1)],
+      {},
+    ),
+    seed: 1,
+    // C is away while three versions are published, and is told of each afterwards.
+    steps: [at(6, { type: "partition", groups: [[C], [...SERVERS, A, B]] }), at(18, { type: "heal" })],
+    endsAt: 30,
+    expect: [
+      { says: "knows", client: A, name: "version", value: "v5" },
+      { says: "knows", client: B, name: "known", value: "config=v5" },
+      { says: "knows", client: C, name: "known", value: "config=v5" },
+      { says: "notifications", client: B, count: 5 },
+      { says: "notifications", client: C, count: 5 },
+    ],
+  },
+  {
+    id: "monitoring",
+    lab: lab("published", "/alive", [who(0), who(0.1), following(1)], {
+      ...SERVICE,
+      ttl: 15 * SECOND,
+      beatFirst: 1 * SECOND,
+      beatEvery: 12 * SECOND,
+    }),
+    seed: 1,
+    steps: [doing(12, { do: "lose", message: { from: A, words: "keep-alive" } })],
+    endsAt: 24,
+    expect: [
+      { says: "notifications", client: C, count: 1 },
+      { says: "knows", client: C, name: "lost", value: "c1" },
+      { says: "knows", client: C, name: "known", value: "c2=c2:80" },
+      { says: "leases", at: 15.9, count: 2 },
+      { says: "leases", at: 17.1, count: 1 },
+      { says: "state", client: A, state: "working" },
+    ],
+  },
+];

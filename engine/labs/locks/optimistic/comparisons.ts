@@ -1,0 +1,5 @@
+import type { Comparisons } from "../../lock.ts";
+
+export const COMPARISONS: Comparisons = {
+  "no-lock": ["optimistic-pause"],
+};

@@ -1,0 +1,61 @@
+/** No lock: whoever finds the version changed reads again. Nobody waits for anybody, and a pause hurts nobody. */
+import { MS, SECOND } from "../../../../base/units.ts";
+import type { ProcessId } from "../../../../sim/command.ts";
+import type { LabClientSpec, LabConfig } from "../../../config.ts";
+import { A, at, B, before, doing, labOf, who } from "../../../stories/parts.ts";
+import type { LabStory } from "../../../story.ts";
+
+function counter(clients: readonly LabClientSpec[], work: number): LabConfig {
+  return labOf("optimistic", "published", clients, { lock: "counter", work }, { lock: "counter" });
+}
+
+/** They read at once and write at once: of those that are left one succeeds each time. */
+export function inLockstep(count: number): LabStory {
+  const clients = Array.from({ length: count }, () => who(0));
+  const sum = (count * (count + 1)) / 2;
+  return {
+    id: "optimistic-lockstep",
+    lab: counter(clients, 100 * MS),
+    seed: 1,
+    steps: [],
+    endsAt: 5,
+    expect: [
+      { says: "known-in-all", name: "attempts", sum },
+      // Each has written another value: 1, 2, 3, …
+      { says: "known-in-all", name: "value", sum },
+      ...clients.map((_, i) => ({ says: "state", client: `c${i + 1}` as ProcessId, state: "done" }) as const),
+    ],
+  };
+}
+
+export const STORIES: readonly LabStory[] = [
+  inLockstep(10),
+  {
+    id: "optimistic-pause",
+    lab: counter([who(0), who(0.2, { rounds: 3 })], 1 * SECOND),
+    seed: 1,
+    steps: [before("compare-and-put", A, 0, "pause"), at(20, { type: "resume", process: A })],
+    endsAt: 25,
+    expect: [
+      { says: "state", client: B, state: "done", within: [3, 3.6] },
+      { says: "knows", client: B, name: "attempts", value: "3" },
+      // What it had worked out is of an old version: refused, and worked out anew.
+      { says: "learned", client: A, name: "attempts", value: "1", within: [20, 20.1] },
+      { says: "knows", client: A, name: "value", value: "4", within: [21, 21.3] },
+      { says: "knows", client: A, name: "attempts", value: "2" },
+    ],
+  },
+  {
+    // Whether its write was done it cannot tell by the version alone, and does it again.
+    id: "optimistic-lost-reply",
+    lab: counter([who(0), who(15)], 1 * SECOND),
+    seed: 1,
+    steps: [doing(0.5, { do: "lose", message: { from: A, words: "KV/Txn", answer: true } })],
+    endsAt: 20,
+    expect: [
+      { says: "knows", client: A, name: "attempts", value: "2" },
+      { says: "knows", client: A, name: "value", value: "2" },
+      { says: "knows", client: B, name: "value", value: "3" },
+    ],
+  },
+];

@@ -1,0 +1,194 @@
+/** Stories of the timestamp lock. */
+import { MS, SECOND } from "../../../../base/units.ts";
+import type { ProcessId } from "../../../../sim/command.ts";
+import { WALL_AT_START } from "../../../config.ts";
+import { redisCli } from "../../../stories/hand.ts";
+import { A, at, B, before, C, doing, LONG, N1, redisLab, WARM_UP, who } from "../../../stories/parts.ts";
+import { holderEnds } from "../../../stories/plots.ts";
+import type { LabStory, StoryStep } from "../../../story.ts";
+
+/** The calendar at the start of a story, in milliseconds. */
+const WALL_MS = (WALL_AT_START + WARM_UP) / MS;
+
+const TEN = { ttl: 10 * SECOND };
+
+/** Links of a tenth of a millisecond, for a story that is told in milliseconds. */
+function quickLinks(clients: readonly ProcessId[]): readonly StoryStep[] {
+  const quality = { latencyMin: 100, latencyMax: 100, lossPerMillion: 0, duplicatePerMillion: 0, reorderPerMillion: 0 };
+  return clients.flatMap((client) => [
+    at(0, { type: "link", link: { from: client, to: N1 }, quality }),
+    at(0, { type: "link", link: { from: N1, to: client }, quality }),
+  ]);
+}
+
+/**
+ * A took it at 1 until 2, and died. B and C have both read that, B's GETSET runs before C's: C loses, and has still moved
+ * what B's value says. C looks again at 2.15, 2.35, … 3.15, 3.35.
+ */
+function loserOverwrites(variant: "published" | "mended"): LabStory {
+  const clients = [who(0.9999, LONG), who(2.0992, { work: 450_000 }), who(2.1492, { retry: 199_300 })];
+  return {
+    id: `loser-overwrites-${variant}`,
+    lab: redisLab("redis-timestamp", variant, clients, { ttl: 1 * SECOND }),
+    seed: 1,
+    steps: [
+      ...quickLinks([A, B, C]),
+      before("expire", A, 0.9, "crash"),
+      doing(2.05, { do: "keep", message: { from: B, words: "GETSET" }, until: 2.15 }),
+    ],
+    endsAt: 4,
+    expect: [
+      { says: "learned", client: B, name: "shown", value: String(WALL_MS + 2_000), within: [2.1, 2.101] },
+      { says: "learned", client: C, name: "shown", value: String(WALL_MS + 2_000), within: [2.15, 2.151] },
+      { says: "learned", client: B, name: "mine", value: String(WALL_MS + 3_100), within: [2.1, 2.101] },
+      { says: "learned", client: C, name: "mine", value: String(WALL_MS + 3_150), within: [2.15, 2.151] },
+      { says: "believes", client: B, within: [2.15, 2.152] },
+      { says: "stops", client: B, within: [2.6, 2.602] },
+      { says: "holders", clients: [A, B, C] },
+      ...(variant === "published"
+        ? ([{ says: "believes", client: C, within: [2.75, 2.753] }] as const)
+        : ([
+            // What the key says: its own GETSET of before.
+            { says: "learned", client: C, name: "shown", value: String(WALL_MS + 3_150), within: [2.35, 2.352] },
+            { says: "believes", client: C, within: [3.35, 3.353] },
+            { says: "without-holder", within: [0.75, 0.81] },
+          ] as const)),
+      { says: "no-overlap" },
+    ],
+  };
+}
+
+/** B takes over from A and dies before its own EXPIRE: GETSET has taken away what A had set. */
+const NO_EXPIRY: LabStory = {
+  id: "getset-drops-ttl",
+  lab: redisLab(
+    "redis-timestamp",
+    "published",
+    [
+      who(0, LONG),
+      who(0.9, LONG),
+      who(0, { orders: [redisCli(0.5, "PEXPIRE lock 10000"), redisCli(2, "TTL lock")] }, { program: "redis-by-hand" }),
+    ],
+    { ttl: 1 * SECOND },
+  ),
+  seed: 1,
+  steps: [
+    // A's own safety net is set longer, by hand, so that the key is there to be taken over.
+    before("expire", B, 0.9, "crash"),
+  ],
+  endsAt: 4,
+  expect: [{ says: "knows", client: C, name: "2", value: "-1" }],
+};
+
+function clockBehind(): LabStory {
+  return {
+    id: "slow-client-clock",
+    lab: redisLab("redis-timestamp", "mended", [who(1, LONG), who(1.1, LONG)], { ttl: 1 * SECOND }),
+    seed: 1,
+    steps: [
+      at(0.5, { type: "clock", process: B, driftPpm: 0, jumpUs: -1_500 * MS }),
+      before("expire", A, 0.9, "crash"),
+    ],
+    endsAt: 5,
+    expect: [{ says: "believes", client: B, within: [3.5, 3.8] }, { says: "no-overlap" }],
+  };
+}
+
+/** A took the lock for a second and works longer; B takes over; A comes back late and gives "its" lock back. */
+function lateRelease(variant: "published" | "mended" | "if-live"): LabStory {
+  const clients = [
+    who(0, { work: 1_200 * MS }),
+    who(1.05, { work: 3 * SECOND }),
+    who(1.15, { work: 1 * SECOND, retry: 20 * MS }),
+  ];
+  return {
+    id: `late-release-${variant}`,
+    lab: redisLab("redis-timestamp", variant, clients, { ttl: 1 * SECOND }),
+    seed: 1,
+    steps: [],
+    // Before the time of B is over.
+    endsAt: 2,
+    expect:
+      variant !== "mended"
+        ? [
+            { says: "overlap", clients: [A, B], from: [1, 1.2], to: [1.2, 1.3], why: "expired" },
+            { says: "overlap", clients: [B, C], from: [1.2, 1.3], why: "deleted" },
+          ]
+        : [
+            { says: "overlap", clients: [A, B], from: [1, 1.2], to: [1.2, 1.3], why: "expired" },
+            { says: "never-believes", client: C },
+            { says: "holders", clients: [A, B] },
+            { says: "really-holds", client: B },
+          ],
+  };
+}
+
+/** A takes the lock and dies; B comes when its time is over. C only tells its listeners. */
+const LISTENERS: LabStory = {
+  id: "listeners-told",
+  lab: redisLab(
+    "redis-timestamp",
+    "mended",
+    [who(0, LONG), who(2, { work: 500 * MS }), who(0, {}, { variant: "observer" })],
+    {
+      ttl: 1 * SECOND,
+    },
+  ),
+  seed: 1,
+  steps: [at(0.5, { type: "crash", process: A })],
+  endsAt: 4,
+  expect: [
+    { says: "learned", client: C, name: "told", value: "acquired", within: [0, 0.3] },
+    { says: "learned", client: C, name: "told", value: "expired", within: [1, 1.3] },
+    { says: "learned", client: C, name: "acquired", value: "2", within: [2, 2.3] },
+    { says: "learned", client: C, name: "told", value: "released", within: [2.5, 2.8] },
+    { says: "knows", client: C, name: "expired", value: "1" },
+    { says: "never-believes", client: C },
+  ],
+};
+
+const REDIS = { ttl: 10 * SECOND, beatFirst: null, retry: 200 * MS };
+
+export const STORIES: readonly LabStory[] = [
+  LISTENERS,
+  {
+    id: "holder-dies-redis-timestamp",
+    lab: redisLab("redis-timestamp", "mended", [who(0, LONG), who(1)], TEN),
+    seed: 1,
+    steps: [at(3, { type: "crash", process: A })],
+    endsAt: 15,
+    expect: [
+      { says: "believes", client: B, within: [10, 10.3] },
+      { says: "no-overlap" },
+      { says: "without-holder", within: [7, 7.3] },
+    ],
+  },
+  lateRelease("published"),
+  lateRelease("if-live"),
+  lateRelease("mended"),
+  loserOverwrites("published"),
+  loserOverwrites("mended"),
+  NO_EXPIRY,
+  clockBehind(),
+  {
+    id: "fast-client-clock",
+    lab: redisLab("redis-timestamp", "mended", [who(0.9999, { ...LONG, ownDeadline: true }), who(1.1, LONG)], {
+      ttl: 1 * SECOND,
+    }),
+    seed: 1,
+    steps: [at(0.5, { type: "clock", process: B, driftPpm: 0, jumpUs: 1_500 * MS })],
+    endsAt: 2.5,
+    expect: [
+      { says: "overlap", clients: [A, B], from: [1.1, 1.2], to: [2, 2.1] },
+      { says: "learned", client: B, name: "shown", value: String(WALL_MS + 2_000), within: [1.1, 1.2] },
+    ],
+  },
+  holderEnds({
+    name: "redis-timestamp",
+    system: "redis-timestamp",
+    variant: "mended",
+    servers: 1,
+    params: REDIS,
+    poll: 0.25,
+  }),
+];

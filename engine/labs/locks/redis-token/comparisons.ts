@@ -1,0 +1,15 @@
+import type { Comparisons } from "../../lock.ts";
+
+export const COMPARISONS: Comparisons = {
+  "holder-dies": ["holder-dies-redis-token"],
+  "holder-ends": ["holder-ends-redis-token"],
+  pause: ["pause-redis-token", "pause-redis-counted"],
+  "pause-check": ["pause-redis-token-check"],
+  timer: ["watchdog-stops", "watchdog-stops-mended", "watchdog-outlives"],
+  "lost-reply": ["lost-reply-redis"],
+  "leader-dies": ["failover-forgets"],
+  "power-cut": ["power-cut-redis", "power-cut-redis-durable"],
+  failover: ["failover-forgets", "failover-wait"],
+  clocks: ["server-clock-jumps"],
+  "clock-jumps": ["server-clock-jumps"],
+};

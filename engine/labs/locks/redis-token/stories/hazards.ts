@@ -1,0 +1,57 @@
+/** The token lock at an orderly end, with a lost answer, and over a power cut. */
+import { MS, SECOND } from "../../../../base/units.ts";
+import { A, B, labOf, who } from "../../../stories/parts.ts";
+import { holderEnds, lostAnswer, powerCut } from "../../../stories/plots.ts";
+import type { LabStory } from "../../../story.ts";
+
+const REDIS = { ttl: 10 * SECOND, beatFirst: null, retry: 200 * MS };
+const LASTING = { ttl: 30 * SECOND, beatFirst: null, retry: SECOND / 5, work: 20 * SECOND };
+
+function redisPowerCut(durable: boolean): LabStory {
+  const lab = labOf("redis-token", "published", [who(0), who(1)], LASTING, { servers: 1, setup: { durable } });
+  return {
+    id: durable ? "power-cut-redis-durable" : "power-cut-redis",
+    lab,
+    seed: 1,
+    steps: powerCut(lab),
+    endsAt: 30,
+    expect: durable
+      ? [
+          { says: "loses", client: A, within: [20, 20.1] },
+          { says: "believes", client: B, within: [20, 20.3] },
+          { says: "without-holder", within: [0, 0.3] },
+          { says: "holders", clients: [A, B] },
+          { says: "no-overlap" },
+        ]
+      : [
+          { says: "believes", client: B, within: [10, 10.7] },
+          { says: "overlap", clients: [A, B], from: [10, 10.7], to: [20, 20.3], why: "forgotten" },
+        ],
+  };
+}
+
+export const STORIES: readonly LabStory[] = [
+  holderEnds({
+    name: "redis-token",
+    system: "redis-token",
+    variant: "published",
+    servers: 1,
+    params: REDIS,
+    poll: 0.25,
+  }),
+  {
+    // Its own token is in its way until the time of that is over.
+    id: "lost-reply-redis",
+    lab: labOf("redis-token", "published", [who(0), who(1)], REDIS, { servers: 1 }),
+    seed: 1,
+    steps: [lostAnswer("SET")],
+    endsAt: 25,
+    expect: [
+      { says: "loses", client: A, within: [10, 10.1] },
+      { says: "without-holder", within: [0, 0.3] },
+      { says: "no-overlap" },
+    ],
+  },
+  redisPowerCut(false),
+  redisPowerCut(true),
+];

@@ -1,0 +1,25 @@
+export const EN = {
+  "lab.system.redlock": "Redlock over five servers",
+  "lab.system.redlock.about":
+    "A majority of independent servers, asked in parallel, within the validity time. redlock-py asks in turn; node-redlock’s acquire() does not check that validity is left.",
+  "lock.ordered.redlock": "no queue: a majority of the servers",
+  "lab.duty.redlock": "ask all at once, count the validity time, release everywhere",
+  "lab.compare.majority-forgets": "Redlock: a server forgets",
+  "labstory.redlock-majority-forgets-published": "Redlock: one of three forgets",
+  "labstory.redlock-majority-forgets-published.about":
+    "A has just three of five, and one of them comes back empty: B gets three as well.",
+  "labstory.redlock-majority-forgets-durable": "Redlock: one of three remembers",
+  "labstory.redlock-majority-forgets-durable.about":
+    "Each write is on the disk before it is answered: what comes back still has A’s lock.",
+  "labstory.redlock-majority-forgets-late": "Redlock: back when the lock is over",
+  "labstory.redlock-majority-forgets-late.about":
+    "The server stays away for longer than the lock lasts: what it forgot counts no more.",
+  "labstory.redlock-split": "Redlock: two of five each",
+  "labstory.redlock-split.about":
+    "Neither has a majority: both give back what they got, and try again at random times.",
+  "labstory.redlock-one-forgets": "Redlock: one of five forgets",
+  "labstory.redlock-one-forgets.about": "One is not a majority: A keeps the lock.",
+  "labstory.redlock-at-once": "Redlock: both ask at once",
+  "labstory.redlock-at-once.about":
+    "Only one can get three. The other releases everywhere, and tries again after 100 to 300 ms.",
+};

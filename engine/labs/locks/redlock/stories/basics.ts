@@ -1,0 +1,94 @@
+/** Stories of Redlock. */
+import { SECOND } from "../../../../base/units.ts";
+import type { ProcessId } from "../../../../sim/command.ts";
+import { A, at, B, LONG, N1, N2, N3, redisLab, who } from "../../../stories/parts.ts";
+import type { LabStory } from "../../../story.ts";
+
+const N4 = "n4" as ProcessId;
+const N5 = "n5" as ProcessId;
+const TEN = { ttl: 10 * SECOND };
+
+/**
+ * A has three of five, for it cannot reach the other two; then one of the three dies and comes back. What it took with it
+ * makes the difference: everything; nothing, as each write is on its disk first; or nothing that counts any more, as it
+ * stays away for longer than the lock lasts.
+ */
+function majorityForgets(how: "published" | "durable" | "late"): LabStory {
+  const isPublished = how === "published";
+  const lab = redisLab("redlock", "published", [who(0, LONG), who(2, LONG)], TEN, 5);
+  return {
+    id: `redlock-majority-forgets-${how}`,
+    lab: how === "durable" ? { ...lab, setup: { durable: true } } : lab,
+    seed: 1,
+    steps: [
+      at(0, {
+        type: "partition",
+        groups: [
+          [A, N1, N2, N3],
+          [B, N4, N5],
+        ],
+      }),
+      at(1, { type: "crash", process: N3 }),
+      at(1.4, { type: "heal" }),
+      at(how === "late" ? 12 : 1.5, { type: "restart", process: N3 }),
+    ],
+    endsAt: 13,
+    expect: [
+      { says: "learned", client: A, name: "granted", value: "3/5", within: [0, 0.3] },
+      { says: "believes", client: A, within: [0, 0.4] },
+      isPublished
+        ? { says: "overlap", clients: [A, B], from: [2, 2.4], why: "forgotten" }
+        : { says: "believes", client: B, within: [10, 11] },
+    ],
+  };
+}
+
+/** Each can ask two of the five servers, and one is down: both give back what they got, and try again later. */
+const SPLIT: LabStory = {
+  id: "redlock-split",
+  lab: redisLab("redlock", "published", [who(0, { work: 1 * SECOND }), who(0, { work: 1 * SECOND })], TEN, 5),
+  seed: 1,
+  steps: [at(0, { type: "partition", groups: [[A, N1, N2], [B, N4, N5], [N3]] }), at(2, { type: "heal" })],
+  endsAt: 12,
+  expect: [
+    { says: "learned", client: A, name: "granted", value: "2/5", within: [0, 0.5] },
+    { says: "learned", client: B, name: "granted", value: "2/5", within: [0, 0.5] },
+    { says: "without-holder", within: [2, 3.5] },
+    { says: "state", client: A, state: "done" },
+    { says: "state", client: B, state: "done" },
+    { says: "no-overlap" },
+  ],
+};
+
+export const STORIES: readonly LabStory[] = [
+  majorityForgets("published"),
+  majorityForgets("durable"),
+  majorityForgets("late"),
+  SPLIT,
+  {
+    id: "redlock-one-forgets",
+    lab: redisLab("redlock", "published", [who(0, { work: 8 * SECOND }), who(2)], TEN, 5),
+    seed: 1,
+    steps: [at(1, { type: "crash", process: N1 }), at(1.5, { type: "restart", process: N1 })],
+    endsAt: 7,
+    expect: [
+      { says: "believes", client: A, within: [0, 0.3] },
+      { says: "learned", client: B, name: "granted", value: "1/5", within: [2, 2.3] },
+      { says: "never-believes", client: B },
+      { says: "holders", clients: [A] },
+      { says: "really-holds", client: A },
+    ],
+  },
+  {
+    id: "redlock-at-once",
+    lab: redisLab("redlock", "published", [who(0, { work: 1 * SECOND }), who(0, { work: 1 * SECOND })], TEN, 5),
+    seed: 1,
+    steps: [],
+    endsAt: 10,
+    expect: [
+      { says: "no-overlap" },
+      { says: "state", client: A, state: "done" },
+      { says: "state", client: B, state: "done" },
+    ],
+  },
+];

@@ -1,0 +1,112 @@
+/** ZooKeeper's lock under lost answers, restarts, and the faults that every lock is put through. */
+import { SECOND } from "../../../../base/units.ts";
+import { A, at, B, doing, labOf, LONG, N2, who } from "../../../stories/parts.ts";
+import { castOf, clockJumps, holderEnds, leaderDies, outlivesPowerCut, renewalLost } from "../../../stories/plots.ts";
+import type { LabStory } from "../../../story.ts";
+
+const ZOOKEEPER = { ttl: 30 * SECOND, beatFirst: null };
+
+/** A's server dies when it has made A's node and before it says so. */
+function lostCreate(variant: "published" | "mended"): LabStory {
+  return {
+    id: `lost-reply-zookeeper-${variant}`,
+    lab: labOf("zookeeper", variant, [who(0, {}, { server: 1 }), who(1, {}, { server: 2 })], ZOOKEEPER),
+    seed: 1,
+    steps: [
+      {
+        when: { step: "create", client: A, from: 0 },
+        deed: { do: "lose", message: { from: A, words: "create", answer: true } },
+      },
+      at(0.2, { type: "crash", process: N2 }),
+      at(1, { type: "restart", process: N2 }),
+    ],
+    endsAt: 60,
+    expect:
+      variant === "published"
+        ? [
+            // It waits for the node that it made first, and does not know that this one is its own.
+            { says: "never-believes", client: A },
+            { says: "never-believes", client: B },
+            { says: "state", client: A, state: "waiting" },
+            { says: "holders", clients: [A] },
+          ]
+        : [
+            { says: "believes", client: A, within: [1, 3] },
+            { says: "believes", client: B, within: [7, 9.2] },
+            { says: "holders", clients: [A, B] },
+            { says: "no-overlap" },
+          ],
+  };
+}
+
+const ZOOKEEPER_CAST = castOf("zookeeper", "ping", ["zookeeper", "mended"], ZOOKEEPER);
+
+export const STORIES: readonly LabStory[] = [
+  holderEnds({
+    name: "zookeeper",
+    system: "zookeeper",
+    variant: "mended",
+    servers: 3,
+    params: { ttl: 30 * SECOND, beatFirst: null },
+    poll: 0,
+  }),
+  lostCreate("published"),
+  lostCreate("mended"),
+  {
+    // The number in the node's name is of one grant: whoever asks twice to delete it deletes nothing else.
+    id: "lost-release-zookeeper",
+    lab: labOf("zookeeper", "mended", [who(0, {}, { server: 1 }), who(1, {}, { server: 2 })], ZOOKEEPER),
+    seed: 1,
+    steps: [
+      doing(3, { do: "lose", message: { from: A, words: "delete", answer: true } }),
+      at(6.2, { type: "crash", process: N2 }),
+      at(8, { type: "restart", process: N2 }),
+    ],
+    endsAt: 20,
+    expect: [
+      { says: "believes", client: B, within: [6, 6.4] },
+      { says: "state", client: A, state: "done" },
+      { says: "stops", client: B, within: [12, 12.4] },
+      { says: "holders", clients: [A, B] },
+      { says: "no-overlap" },
+    ],
+  },
+  {
+    // A dies and is back at once: under another name, as far as the servers know, and so behind itself.
+    id: "ghost-zookeeper",
+    lab: labOf("zookeeper", "mended", [who(0, { work: 10 * SECOND }), who(1)], ZOOKEEPER),
+    seed: 1,
+    steps: [at(3, { type: "crash", process: A }), at(4, { type: "restart", process: A })],
+    endsAt: 60,
+    expect: [
+      { says: "believes", client: B, within: [30, 32.3] },
+      { says: "believes", client: A, within: [36, 38.6], nth: 1 },
+      { says: "no-overlap" },
+    ],
+  },
+  leaderDies(ZOOKEEPER_CAST),
+  renewalLost(ZOOKEEPER_CAST),
+  clockJumps(ZOOKEEPER_CAST),
+  outlivesPowerCut("power-cut-zookeeper", labOf("zookeeper", "mended", [who(0, LONG), who(1)], { ttl: 30 * SECOND })),
+  {
+    // Found by a campaign, and made as short as it goes.
+    id: "found-turn-zookeeper",
+    lab: labOf("zookeeper", "published", [who(2.445604), who(0.774387)], {
+      ttl: 4 * SECOND,
+      work: 11 * SECOND,
+      writes: [0, 500_000, 2 * SECOND, 5 * SECOND, 9 * SECOND],
+      beatFirst: null,
+      beatEvery: 2 * SECOND,
+      limit: 8 * SECOND,
+    }),
+    seed: 36,
+    steps: [at(9.473, { type: "crash", process: B })],
+    endsAt: 11,
+    // Its wait was over, and it took that for its turn; the dead one's node was still before it.
+    expect: [
+      { says: "no-overlap" },
+      { says: "out-of-turn", count: 1 },
+      { says: "believes", client: A, within: [10.4, 10.8] },
+    ],
+  },
+];

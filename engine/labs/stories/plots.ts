@@ -1,0 +1,163 @@
+/** Plots that several locks tell, each with its own program and figures. */
+import { MS, SECOND } from "../../base/units.ts";
+import { NO_LEASE } from "../../etcd/api/ids.ts";
+import type { LabClientSpec, LabConfig } from "../config.ts";
+import type { LockParams } from "../program.ts";
+import type { LabStory, StoryStep } from "../story.ts";
+import { call, hand } from "./hand.ts";
+import { A, A_WITH_N1_ALONE, at, B, before, C, doing, labOf, LEADER_IS_N1, LONG, SERVERS, who } from "./parts.ts";
+
+export const lostAnswer = (words: string) => doing(0, { do: "lose", message: { from: A, words, answer: true } });
+
+/** A program with its figures; its name ends the ids of its stories. */
+interface Cast {
+  readonly name: string;
+  readonly lab: (clients: readonly LabClientSpec[], more?: Partial<LabConfig>) => LabConfig;
+  /** What one of its renewals is called on the way. */
+  readonly renewal: string;
+}
+
+export function castOf(
+  name: string,
+  renewal: string,
+  [kind, variant]: readonly [LabConfig["system"], string],
+  params: Partial<LockParams>,
+): Cast {
+  return { name, renewal, lab: (clients, more = {}) => labOf(kind, variant, clients, params, more) };
+}
+
+/** Nobody has noticed anything: B has it when A is done. */
+const NOTHING: LabStory["expect"] = [
+  { says: "stops", client: A, within: [40, 40.3] },
+  { says: "believes", client: B, within: [40, 41.4] },
+  { says: "holders", clients: [A, B] },
+  { says: "no-overlap" },
+];
+
+function harmless({ name, lab }: Cast, what: string, steps: readonly StoryStep[], expect = NOTHING): LabStory {
+  return { id: `${what}-${name}`, lab: lab([who(0, LONG), who(1)]), seed: 2, steps, endsAt: 48, expect };
+}
+
+/** A has looked at its deadline, and is paused until 20 just before its write. */
+export function holderPauses({ name, lab }: Cast, taken: readonly [number, number]): LabStory {
+  const clients = [who(0, { ...LONG, writes: [1_900 * MS], ownDeadline: true }), who(1, LONG)];
+  return {
+    id: `pause-${name}`,
+    lab: lab(clients, { fenced: true }),
+    seed: 1,
+    steps: [before("write", A, 1.5, "pause"), at(20, { type: "resume", process: A })],
+    endsAt: 25,
+    expect: [
+      { says: "believes", client: B, within: taken },
+      { says: "overlap", clients: [A, B], from: taken, to: [20, 20.3], why: "lease-ended" },
+      { says: "refused", client: A, count: 1 },
+      { says: "lost-updates", count: 0 },
+      { says: "value-of", client: B },
+    ],
+  };
+}
+
+/** From 2 to 45 A sees only n1, which led. Its own deadline is that of its last renewal there. */
+export function holderCutOff(
+  { name, lab }: Cast,
+  stops: readonly [number, number],
+  taken: readonly [number, number],
+): LabStory {
+  const clients = [who(0, { ...LONG, ownDeadline: true }, { server: 0 }), who(1, LONG, { server: 1 })];
+  return {
+    id: `cut-off-${name}`,
+    lab: lab(clients),
+    seed: LEADER_IS_N1,
+    steps: A_WITH_N1_ALONE,
+    endsAt: 50,
+    expect: [
+      { says: "stops", client: A, within: stops },
+      { says: "believes", client: B, within: taken },
+      { says: "no-overlap" },
+    ],
+  };
+}
+
+export const leaderDies = (one: Cast): LabStory =>
+  harmless(
+    one,
+    "leader-dies",
+    [doing(9, { do: "to-leader", type: "crash" })],
+    [{ says: "new-leader", within: [10, 13] }, ...NOTHING],
+  );
+
+export const renewalLost = (one: Cast): LabStory =>
+  harmless(one, "lost-heartbeat", [doing(8, { do: "lose", message: { from: A, words: one.renewal } })]);
+
+export const clockJumps = (one: Cast): LabStory =>
+  harmless(one, "clock-jumps", [doing(2, { do: "leader-clock", driftPpm: 0, jumpUs: 3_600 * SECOND })]);
+
+interface Ending {
+  readonly name: string;
+  readonly system: LabConfig["system"];
+  readonly variant: string;
+  readonly servers: number;
+  readonly params: Partial<LockParams>;
+  /** How much later than the end another may come to know. */
+  readonly poll: number;
+}
+
+/** An orderly end frees the lock at once. */
+export function holderEnds({ name, system, variant, servers, params, poll }: Ending): LabStory {
+  return {
+    id: `holder-ends-${name}`,
+    lab: labOf(system, variant, [who(0, { work: 2_900 * MS }), who(1)], params, { servers }),
+    seed: 1,
+    steps: [],
+    endsAt: 10,
+    expect: [
+      { says: "believes", client: A, within: [0, 0.3] },
+      { says: "believes", client: B, within: [2.9, 3.3 + poll] },
+      { says: "no-overlap" },
+      { says: "without-holder", within: [0, 0.4 + poll] },
+    ],
+  };
+}
+
+/** Power is gone from 9 to 10. */
+export function powerCut({ servers }: LabConfig): readonly StoryStep[] {
+  const all = SERVERS.slice(0, servers);
+  return [
+    ...all.map((process) => at(9, { type: "crash", process })),
+    ...all.map((process) => at(10, { type: "restart", process })),
+  ];
+}
+
+/** The lock is still there, and nobody has noticed but by a call that took longer. */
+export function outlivesPowerCut(id: string, lab: LabConfig): LabStory {
+  return {
+    id,
+    lab,
+    seed: 1,
+    steps: powerCut(lab),
+    endsAt: 50,
+    expect: [
+      { says: "stops", client: A, within: [40, 40.4] },
+      { says: "believes", client: B, within: [40, 41] },
+      { says: "holders", clients: [A, B] },
+      { says: "notifications", client: B, count: 1 },
+      { says: "no-overlap" },
+    ],
+  };
+}
+
+export function foreignKey(id: string, lab: LabConfig): LabStory {
+  const put = call(0, "KV/Put", { key: `${lab.lock}/foreign`, value: "by hand", lease: NO_LEASE });
+  return {
+    id,
+    lab: { ...lab, clients: [hand([put]), ...lab.clients] },
+    seed: 1,
+    steps: [],
+    endsAt: 60,
+    expect: [
+      { says: "never-believes", client: B },
+      { says: "never-believes", client: C },
+      { says: "holders", clients: [A] },
+    ],
+  };
+}
