@@ -91,6 +91,48 @@ export const enEtcd = {
   "leases.state.expiring": "over; its removal is on its way",
   "leases.state.revoked": "revoked",
   "leases.state.expired": "expired",
+  "cluster.release": "Release",
+  "cluster.release.what": "Servers and console are exactly this release.",
+  "cluster.quota": "Database quota, kB",
+  "cluster.quota.what": "Empty: etcd’s 2 GiB. Try 100, then fill the database under Storage.",
+  "cluster.quota.invalid": "Enter {min} to {max} kB, or leave it empty.",
+  "storage.quota": "etcd {release}, with a quota of {kilobytes} kB.",
+  "storage.quota.default": "etcd {release}, with a quota of 2 GiB. Set a smaller one under Cluster to see it run full.",
+  "storage.fill": "Fill the database",
+  "storage.database": "Database: {size} kB, {used} kB in use",
+  "watches.ahead": "waits for revision {revision}: it is told of no change before that",
+  "fault.founded": "restored",
+  "note.founded": "A new cluster begins on {machine}, from a backup. What was written after the backup is lost.",
+  "way.heading": "The way out",
+  "way.unstarted": "{id} is a member, but was never started.",
+  "way.disk-lost":
+    "{id} has lost entries that the leader counts on, so it cannot safely come back as it was. Remove it, then add it anew.",
+  "way.disk-lost.do": "Remove {id}",
+  "way.removed": "{id} is no longer a member. As a new one it starts with an empty disk and is sent everything.",
+  "way.removed.do": "Add {id} anew",
+  "way.majority.restart":
+    "No member can be replaced without a majority. First restart those that still have their disks.",
+  "way.majority.gone":
+    "Too few members still have their disks: committed entries may be lost, and Raft cannot mend that. Go back on the timeline, or try a restore in the subject etcd.",
+  "way.majority.down":
+    "Restart the members that are down. If they are lost for good, restore a snapshot as a new cluster.",
+  "way.majority.lost": "The majority is lost for good. Restore a snapshot as a new cluster of one, then let it grow.",
+  "way.majority.nothing":
+    "There is no snapshot, and no member runs that could give one. Restart one that still has its disk, or go back on the timeline.",
+  "way.save": "Save a snapshot of {id}",
+  "way.restore": "Restore {file}",
+  "way.bump": "Bump the revision, so that watches notice",
+  "way.restored": "A restored folder is ready. The cluster that starts from it replaces the old one.",
+  "way.start": "Start from {folder}",
+  "way.small":
+    "Grow the restored cluster one member at a time. etcd refuses the next until the last has been connected for 5 s.",
+  "way.small.do": "Add and start {id}",
+  "way.full":
+    "Alarm NOSPACE: puts are refused until it is disarmed. The database has {size} kB, {used} kB in use. Make room first; if compacting frees too little, delete keys.",
+  "way.compact": "1. Compact",
+  "way.defragment": "2. Defragment",
+  "way.disarm": "3. Disarm",
+
   "watches.none": "Nobody watches anything.",
   "watches.by": "{client} at {member}",
   "watches.from.now": "from its beginning on",

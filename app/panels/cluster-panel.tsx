@@ -15,6 +15,8 @@ import { useView, useWorld } from "../store/use.ts";
 import { Button } from "../ui/button.tsx";
 import { Check, Range, TextField } from "../ui/field.tsx";
 import { Select } from "../ui/select.tsx";
+import { quotaOf, quotaText } from "./etcd/quota.ts";
+import { EtcdRunFields } from "./etcd/run-fields.tsx";
 import { MembersSection } from "./members-section.tsx";
 import css from "./panels.module.css";
 
@@ -84,6 +86,11 @@ function LiveSettings() {
   );
 }
 
+function withQuota(config: RunConfig, typed: string): RunConfig {
+  const { quotaBytes, ...others } = config.etcd ?? {};
+  return typed === quotaText(quotaBytes) ? config : { ...config, etcd: { ...others, ...quotaOf(typed) } };
+}
+
 function RunForm({ spec }: { readonly spec: RunSpec }) {
   const language = useLanguage();
   const { text } = language;
@@ -92,15 +99,19 @@ function RunForm({ spec }: { readonly spec: RunSpec }) {
   // It goes on with what is switched on above; reads and rules start as they should be.
   const preVote = useView((view) => settingsOf(view).preVote);
   const checkQuorum = useView((view) => settingsOf(view).checkQuorum);
-  const [config, setConfig] = useState<RunConfig>(spec.config);
+  const [chosen, setConfig] = useState<RunConfig>(spec.config);
+  const [quota, setQuota] = useState(quotaText(spec.config.etcd?.quotaBytes));
+  const isEtcd = chosen.system === "etcd" && chosen.lab === undefined;
+  const config = isEtcd ? withQuota(chosen, quota) : chosen;
   const [seed, setSeed] = useState(String(spec.seed));
   const valid = /^\d{1,16}$/u.test(seed) && Number.isSafeInteger(Number(seed));
+  const ready = valid && quotaOf(quota) !== null;
   const set = (part: Partial<RunConfig>): void => setConfig((before) => ({ ...before, ...part }));
   const changed = JSON.stringify(config) !== JSON.stringify(spec.config) || seed !== String(spec.seed);
 
   const start = (event: FormEvent): void => {
     event.preventDefault();
-    if (!valid) return;
+    if (!ready) return;
     void player
       .restart({ seed: Number(seed), config: { ...config, preVote, checkQuorum } })
       .then((stands) => (stands ? player.play() : undefined));
@@ -136,6 +147,14 @@ function RunForm({ spec }: { readonly spec: RunSpec }) {
         what={timingFigures(language, TIMINGS[config.timing])}
         onChange={(value) => set({ timing: PROFILES.find((profile) => profile === value) ?? config.timing })}
       />
+      {isEtcd ? (
+        <EtcdRunFields
+          release={config.etcd?.release}
+          quota={quota}
+          onRelease={(release) => set({ etcd: { ...chosen.etcd, release } })}
+          onQuota={setQuota}
+        />
+      ) : null}
       <TextField
         label={text("cluster.seed")}
         inputMode="numeric"
@@ -145,7 +164,7 @@ function RunForm({ spec }: { readonly spec: RunSpec }) {
         onChange={setSeed}
       />
       <div className={css["buttons"]}>
-        <Button type="submit" look="solid" disabled={!valid}>
+        <Button type="submit" look="solid" disabled={!ready}>
           {text(changed ? "cluster.start" : "cluster.restart")}
         </Button>
         <Button onClick={() => setSeed(String(crypto.getRandomValues(new Uint32Array(1))[0] ?? 0))}>

@@ -1,10 +1,13 @@
-import { type ReactNode, useMemo } from "react";
+import { type ReactNode, Suspense, useMemo } from "react";
+import { lazyWorded } from "../i18n/lazy-worded.ts";
 import { useLanguage } from "../i18n/use-text.ts";
 import { inPast } from "../store/selectors.ts";
 import { useView, useWorld } from "../store/use.ts";
 import { headlineSelector } from "./headline.ts";
 import css from "./stage.module.css";
 import { headlineDetails, standingWords } from "./words.ts";
+
+const Unstarted = lazyWorded(() => import("./ways-out/unstarted.tsx"));
 
 /** Who leads, or why nobody does: the first thing one reads, unless something stands above it. */
 export function HeadlineWords({ children }: { readonly children: ReactNode }) {
@@ -20,6 +23,7 @@ export function HeadlineWords({ children }: { readonly children: ReactNode }) {
         {standing.is === "starting" ? language.text("app.opening") : headlineDetails(language, head)}
         {past ? <span className={css["past"]}>{language.text("head.past")}</span> : null}
       </p>
+      <Suspense>{head.absent ? <Unstarted /> : null}</Suspense>
     </div>
   );
 }

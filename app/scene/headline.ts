@@ -30,6 +30,8 @@ export interface Headline {
   readonly up: number;
   readonly members: number;
   readonly learners: number;
+  /** Whether any of them has no machine on the stage. */
+  readonly absent: boolean;
   /** Both halves of a joint configuration, as words; null while it is not joint. */
   readonly joint: { readonly voters: string; readonly outgoing: string } | null;
   /** The highest index that anyone knew to be committed: it stays so when the one who knew has crashed. */
@@ -135,6 +137,7 @@ export function headline({ members, cuts, servers = [] }: Facts): Headline {
     up: voters.filter(isUp).length,
     members: conf.voters.length,
     learners: new Set([...conf.learners, ...conf.learnersNext]).size,
+    absent: [...conf.voters, ...conf.learners].some((id) => !members.has(id)),
     joint: conf.votersOutgoing.length > 0 ? halves(conf) : null,
     commit: Math.max(0, ...all.map((member) => member.commit)),
     groups: groups.length > 1 ? groups : [],
@@ -144,17 +147,19 @@ export function headline({ members, cuts, servers = [] }: Facts): Headline {
 const NO_SERVERS: readonly ServerView[] = [];
 
 /** Keeps the identity of a headline that says the same as the one before. */
-export function headlineSelector(): (view: Pick<Mirror, "at" | "members" | "cuts" | "lab">) => Headline {
+export function headlineSelector(): (view: Pick<Mirror, "at" | "members" | "cuts" | "lab" | "upkeep">) => Headline {
   let last: Headline | null = null;
   let seen = 0;
+  let foundings = 0;
   const make = memoLast((members: Mirror["members"], cuts: Mirror["cuts"], servers: readonly ServerView[]) =>
     headline({ members, cuts, servers }),
   );
-  return ({ at, members, cuts, lab }) => {
+  return ({ at, members, cuts, lab, upkeep }) => {
     const next = make(members, cuts, lab?.servers ?? NO_SERVERS);
     // The only one that knew of a committed entry may come back without knowing: it is committed all the same.
-    const known = at < seen ? 0 : (last?.commit ?? 0);
+    const known = at < seen || upkeep.foundings !== foundings ? 0 : (last?.commit ?? 0);
     seen = at;
+    foundings = upkeep.foundings;
     last = share(last, { ...next, commit: Math.max(next.commit, known) });
     return last;
   };

@@ -4,12 +4,23 @@ import { panicOf } from "../store/selectors.ts";
 import type { Mirror } from "../store/mirror.ts";
 import { useView } from "../store/use.ts";
 import css from "./stage.module.css";
+import { WaysOut } from "./ways-out/ways-out.tsx";
 
 const panickedIds = (view: Mirror): string =>
   view.memberIds.filter((id) => view.members.get(id)?.liveness === "panicked").join(" ");
 
+/** What has gone wrong, and what can be done about it. */
+export default function Troubles({ onTab = () => {} }: { readonly onTab?: (tab: string) => void }) {
+  return (
+    <div>
+      <Panics />
+      <WaysOut onTab={onTab} />
+    </div>
+  );
+}
+
 /** The errors of members whose code threw or hung, with their stacks. */
-export default function Panics() {
+function Panics() {
   const ids = useView(panickedIds);
   const known = useView((view) => view.memberIds).filter((id) => ids.split(" ").includes(id));
   return known.length === 0 ? null : (

@@ -6,7 +6,7 @@ import { WINDOW_BYTES } from "../etcd/api/flow.ts";
 import * as m from "../etcd/api/messages.ts";
 import type { Metadata, RequestOf } from "../etcd/api/methods.ts";
 import { create } from "../etcd/api/proto.ts";
-import { hashProblem, inspectSnapshot } from "../etcd/ctl/snapshot-file.ts";
+import { hashProblem, stateOf } from "../etcd/ctl/snapshot-file.ts";
 import type { ProcessId } from "../sim/command.ts";
 import { DEFAULT_CONFIG, type RunConfig } from "./config.ts";
 import { Cluster, eventsOf, id, lease, N1, N2, N3, PLAIN } from "./etcd-probe.ts";
@@ -512,7 +512,7 @@ it("a backup is whole pages and their SHA-256, which tells when a byte is anothe
   const file = parts.map(({ blob }) => blob).join("");
   expect(file.length % 4_096).toBe(32);
   expect(hashProblem(file)).toBeNull();
-  expect(inspectSnapshot(file)).toEqual({ revision: 51, totalKeys: 50 });
+  expect(stateOf(file, "3.7.4")).toMatchObject({ mvcc: { revision: 51, changeCount: 50 } });
   expect(hashProblem(`y${file.slice(1)}`)).toMatch(/^expected sha256 \[/u);
   expect(hashProblem(file.slice(0, -32))).toBe("snapshot missing hash but --skip-hash-check=false");
 });

@@ -166,6 +166,9 @@ export interface ConsoleView {
   readonly waiting: number;
   /** The command at the prompt is not whole yet: the next line goes on with it. */
   readonly isOpen: boolean;
+  /** Its files that are snapshots, and the restored folders that no member has started from yet. */
+  readonly backups: readonly string[];
+  readonly folders: readonly string[];
   /** The exit code of the last command; null before the first. */
   readonly code: number | null;
 }

@@ -198,6 +198,7 @@ export interface View {
   readonly cuts: ReadonlySet<string>;
   readonly network: LinkQuality;
   readonly slow: SlowView;
+  readonly upkeep: UpkeepView;
   readonly settings: Settings;
   /** The first rule that was broken; null while all hold. */
   readonly violation: ViolationView | null;
@@ -247,6 +248,7 @@ export interface Delta {
   readonly cuts?: readonly string[];
   readonly network?: LinkQuality;
   readonly slow?: SlowView;
+  readonly upkeep?: UpkeepView;
   readonly settings?: Settings;
   readonly violation?: ViolationView | null;
   /** All reigns from this position on. */
@@ -255,4 +257,11 @@ export interface Delta {
   readonly faults?: readonly Note[];
   readonly etcd?: EtcdDelta;
   readonly lab?: LabDelta;
+}
+
+export interface UpkeepView {
+  /** Machines whose disks were wiped, damaged or taken away, until they are filled again or added anew. */
+  readonly lost: readonly ProcessId[];
+  /** How often the cluster was founded anew, from a backup. */
+  readonly foundings: number;
 }

@@ -6,6 +6,7 @@ import { logOf, memberIds, memberOf } from "../../store/selectors.ts";
 import { useView } from "../../store/use.ts";
 import { DiskFiles } from "./disk-files.tsx";
 import css from "./etcd.module.css";
+import { QuotaLine } from "./quota-line.tsx";
 import { useDisks } from "./use-disks.ts";
 
 const NO_FILES: readonly DiskFileView[] = [];
@@ -18,6 +19,7 @@ export default function StoragePanel() {
   return (
     <div className={css["pad"]}>
       <p className={css["quiet"]}>{text("storage.about")}</p>
+      <QuotaLine />
       <ol className={css["cards"]}>
         {ids.map((id) => (
           <MemberDisk
@@ -42,6 +44,7 @@ const MemberDisk = memo(function MemberDisk({ id, files, bytesMax }: DiskProps) 
   const { text, number } = useLanguage();
   const member = useView(memberOf(id));
   const log = useView(logOf(id));
+  const store = useView(({ etcd }) => etcd?.members.get(id));
   if (member === null) return null;
   const { diskBytes, durable, lastIndex, applied, fsyncs, liveness } = member;
   const isDown = liveness === "crashed" || liveness === "panicked";
@@ -68,6 +71,11 @@ const MemberDisk = memo(function MemberDisk({ id, files, bytesMax }: DiskProps) 
               ? text("storage.unsynced", { count: unsynced })
               : text("storage.synced")}
       </p>
+      {store === undefined || isDown ? null : (
+        <p className={css["line"]}>
+          {text("storage.database", { size: number(store.dbSize / 1_000), used: number(store.dbSizeInUse / 1_000) })}
+        </p>
+      )}
       {files.length === 0 ? null : <DiskFiles files={files} bytesMax={bytesMax} />}
     </li>
   );

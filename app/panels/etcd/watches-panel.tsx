@@ -31,13 +31,14 @@ export default function WatchesPanel() {
 const Watch = memo(function Watch({ watch }: { readonly watch: WatchView }) {
   const { text } = useLanguage();
   const { client, member, target, startRevision, state, why, delivered, deliveredCount } = watch;
+  const isAhead = useView(({ etcd }) => state === "synced" && startRevision > (etcd?.revision ?? 0) + 1);
   return (
     <li className={css["card"]} data-state={state}>
       <p className={css["headline"]}>
         <b>
           <code>{target}</code>
         </b>
-        <span>{text(`watches.state.${state}`)}</span>
+        <span>{isAhead ? text("watches.ahead", { revision: startRevision }) : text(`watches.state.${state}`)}</span>
       </p>
       <p className={css["line"]}>
         {text("watches.by", { client, member })} ·{" "}

@@ -20,6 +20,9 @@ import { typedIntoTxn } from "./transcript.ts";
 import { instead, whose } from "./complete.ts";
 import { nearest } from "../../sim/timers.ts";
 import { toolRulesOf } from "./rules.ts";
+import type { Launched } from "../../sim/launch.ts";
+import { isServer } from "./server/start.ts";
+import { type BackupsEvent, Starter, type StarterState } from "./server/starter.ts";
 import { type Tool, toolsOf } from "./tree/index.ts";
 
 export interface ConsoleConfig {
@@ -45,6 +48,7 @@ export type ConsoleEvent =
   /** Lines that nobody has read yet, and whether a command waits for its end. */
   | { readonly type: "console-waits"; readonly lines: number; readonly isOpen: boolean }
   | { readonly type: "console-started"; readonly args: readonly string[] }
+  | BackupsEvent
   | { readonly type: "console-exit"; readonly code: number };
 
 /** An `Out` that knows which connections are open, so that a run that ends leaves none behind. */
@@ -112,6 +116,7 @@ interface Saved {
   readonly files: readonly (readonly [string, Bytes])[];
   readonly connections: readonly ConnectionId[];
   readonly shell: unknown;
+  readonly starter: StarterState;
   readonly waiting: { readonly lines: number; readonly isOpen: boolean };
   readonly run: {
     readonly byShell: boolean;
@@ -125,6 +130,7 @@ export class Console implements Process {
   readonly #config: ConsoleConfig;
   readonly #env: Env;
   readonly #emit: ((event: ConsoleEvent) => void) | null;
+  readonly #starter: Starter;
   #rng: Rng;
   #lines: Lines;
   #incarnation = 0;
@@ -148,6 +154,14 @@ export class Console implements Process {
     this.#lines = new Lines(env.out, env.id);
     this.#files = new Files();
     this.#shell = this.#newShell();
+    this.#starter = new Starter(env.out, {
+      say: (said) => this.#say(said),
+      print: (text, byShell) => (byShell ? this.#shell.print("stdout", text) : this.#write("stdout", text)),
+      exit: (code) => {
+        this.#emit?.({ type: "console-exit", code });
+        this.#shell.ended(code, false);
+      },
+    });
   }
 
   step(input: Input, stamp: Stamp): void {
@@ -163,10 +177,12 @@ export class Console implements Process {
         this.#lines.connections.delete(input.connection);
         this.#run?.on(input, stamp);
         break;
+      case "message":
+        this.#starter.answered(input.from, input.message as Launched, this.#files);
+        break;
       case "connected":
       case "received":
       case "wake":
-      case "message":
       case "synced":
       case "accepted":
         this.#run?.on(input, stamp);
@@ -186,6 +202,7 @@ export class Console implements Process {
       files: this.#files.checkpoint(),
       connections: [...this.#lines.connections],
       shell: this.#shell.checkpoint(),
+      starter: this.#starter.state,
       waiting: this.#waiting,
       run:
         run === null
@@ -196,7 +213,7 @@ export class Console implements Process {
   }
 
   restore(checkpoint: unknown): void {
-    const { rng, incarnation, clients, files, connections, shell, waiting, run } = checkpoint as Saved;
+    const { rng, incarnation, clients, files, connections, shell, starter, waiting, run } = checkpoint as Saved;
     this.#rng = rngFromState(rng);
     this.#incarnation = incarnation;
     this.#clients = clients;
@@ -204,6 +221,7 @@ export class Console implements Process {
     this.#lines = new Lines(this.#env.out, this.#env.id, connections);
     this.#shell = this.#newShell();
     this.#shell.restore(shell);
+    this.#starter.state = starter;
     this.#waiting = waiting;
     this.#run = null;
     if (run === null) return;
@@ -217,9 +235,11 @@ export class Console implements Process {
     const { release } = this.#config;
     const tools: Tools = {
       has: (name) => toolsOf(toolRulesOf(release)).includes(name as Tool),
-      whose: (word, loosely) => whose(word, loosely, release),
+      // Not among the tools, which are looked for behind `docker exec`: containers are often called etcd.
+      whose: (word, loosely) => (isServer(word) ? "etcd" : whose(word, loosely, release)),
       instead: (name, args) => instead(name, args, release),
-      start: (tool, args, stdin, env) => this.#start(tool as Tool, args, stdin, env, true),
+      start: (tool, args, stdin, env) =>
+        tool === "etcd" ? this.#startServer(args, env, true) : this.#start(tool as Tool, args, stdin, env, true),
       typedInto: typedIntoTxn,
       // documents set these to the members' addresses
       preset: (name) => (/ENDPOINTS?$/.test(name) ? (this.#config.endpoints ?? "127.0.0.1:2379") : null),
@@ -235,6 +255,7 @@ export class Console implements Process {
   #asked(input: ConsoleInput, stamp: Stamp): void {
     switch (input.do) {
       case "run":
+        if (input.args[0] === "etcd") return this.#startServer(input.args, {}, false);
         if (this.#run === null)
           this.#start("etcdctl", input.args, piped(input.stdin, this.#shell.keyboard), this.#shell.variables, false);
         return;
@@ -260,6 +281,11 @@ export class Console implements Process {
     this.#variables = env;
     this.#run = new Run(tool, args, stdin, this.#host(env));
     this.#run.begin(this.#stamp);
+  }
+
+  #startServer([, ...args]: readonly string[], env: Variables, byShell: boolean): void {
+    const { release, addresses } = this.#config;
+    this.#starter.start(args, { files: this.#files, env, release, machines: Object.values(addresses) }, byShell);
   }
 
   #host(env: Variables): Host {
@@ -333,6 +359,7 @@ export class Console implements Process {
       if (run.code === null) break;
       this.#run = null;
       this.#lines.hangUp();
+      this.#starter.tellBackups(this.#files);
       this.#emit?.({ type: "console-exit", code: run.code });
       if (this.#byShell) this.#shell.ended(run.code, run.wasWrong);
     }

@@ -5,14 +5,8 @@
 import { MalformedBytes } from "../../base/bytes.ts";
 import { sha256, SHA256_BYTES } from "../../base/sha256.ts";
 import { type Bytes, toArray } from "../api/bytes.ts";
-import { NEWEST, type Release } from "../releases.ts";
+import type { Release } from "../releases.ts";
 import { EtcdState } from "../state.ts";
-
-export interface Inspected {
-  readonly revision: number;
-  /** Stored versions of keys, tombstones among them. */
-  readonly totalKeys: number;
-}
 
 /** What is in it, or what is wrong with it, in the words of the tool. */
 export function stateOf(file: Bytes, release: Release): EtcdState | string {
@@ -25,14 +19,6 @@ export function stateOf(file: Bytes, release: Release): EtcdState | string {
     throw error;
   }
   return state;
-}
-
-export function inspectSnapshot(file: Bytes): Inspected | string {
-  const state = stateOf(file, NEWEST);
-  if (typeof state === "string") return state;
-  // the tool takes the revision from the last version that is stored: of none it says 0
-  const { revision, changeCount } = state.mvcc;
-  return { revision: changeCount === 0 ? 0 : revision, totalKeys: changeCount };
 }
 
 /** What is wrong with the hash at its end, in the words of `snapshot restore`; null when it fits. */

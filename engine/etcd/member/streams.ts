@@ -138,8 +138,8 @@ export class Streams {
   /** There was no leader for too long. */
   leaderless(): void {
     if (this.#core.leader !== null) return;
-    for (const [id, { metadata, connection, call }] of Array.from(this.#streams)) {
-      if (!metadata.hasLeader) continue;
+    for (const [id, { method, metadata, connection, call }] of Array.from(this.#streams)) {
+      if (!metadata.hasLeader || this.#awaitsStart(method)) continue;
       this.#end(id);
       this.#transmit(connection, { type: "error", call, error: etcdError("NoLeader") });
     }
@@ -161,7 +161,7 @@ export class Streams {
     const metadata = this.#services.tokens.used(frame.metadata, stamp.mono);
     const caller: Caller = { type: "client", connection, call };
     if (core.isLearner && method !== "Maintenance/Snapshot") return core.answer(caller, notForLearner(core), stamp);
-    if (metadata.hasLeader && core.leader === null) return core.answer(caller, etcdError("NoLeader"), stamp);
+    if (metadata.hasLeader && core.leader === null && !this.#awaitsStart(method)) return core.answer(caller, etcdError("NoLeader"), stamp);
     const id = callId(connection, call);
     this.#streams.set(id, { method, connection, call, metadata });
     if (method === "Watch/Watch")
@@ -172,6 +172,11 @@ export class Streams {
         metadata,
         client: this.#clientOf(connection),
       });
+  }
+
+  /** etcd serves nobody before it has first known a leader, so a watch outlasts a restart without hearing "no leader". */
+  #awaitsStart(method: StreamMethod): boolean {
+    return method === "Watch/Watch" && this.#core.leaderSince === null;
   }
 
   #request({ method, connection, call, metadata }: Stream, body: object, stamp: Stamp): void {

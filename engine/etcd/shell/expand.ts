@@ -61,6 +61,7 @@ export function unwrapped(words: readonly string[], isTool: (name: string) => bo
   const [first = ""] = words;
   const isMeant = (word: string) => isTool(lastName(word)) || /^(ba|z|da)?sh$/.test(lastName(word));
   const at = CARRIERS.has(first) ? words.findIndex(isMeant) : 0;
+  if (at < 0 && first === "sudo" && words.length > 1) return { name: words[1] as string, args: words.slice(2), env };
   if (at < 0) return { name: first, args: words.slice(1), env };
   for (const word of words.slice(0, at)) {
     const assigned = /^([A-Za-z_]\w*)=(.*)$/s.exec(word);

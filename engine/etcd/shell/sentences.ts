@@ -1,5 +1,8 @@
 /** What the shell itself says: a rule, its figures, and the English of it. Other languages go by the rule. */
+import { SERVER_SENTENCES } from "../ctl/server/sentences.ts";
+
 export const SENTENCES = {
+  ...SERVER_SENTENCES,
   background: "& is not needed here: a command runs until it ends or is stopped, and nothing runs beside it.",
   substitution: "{sign} would put what another command prints into the line; the console cannot. Copy it by hand.",
   parentheses: "{sign} means something to a shell: put the word that holds it in quotes.",
@@ -7,7 +10,7 @@ export const SENTENCES = {
   sign: "{sign} stands where a command or a word is missing.",
   unset: "${name} has no value here. {name}=… gives it one.",
   "not-found":
-    "{name}: not found. The console has etcdctl, whose commands may stand alone, and echo, printf, cat, env and export.",
+    "{name}: not found. The console has etcdctl, whose commands may stand alone, and etcd, echo, printf, cat, env and export.",
   moved: "etcdctl {release} does not work on files. Type etcdutl {command} … instead.",
   "no-etcdutl": "etcd {release} has no etcdutl. Type etcdctl in its place.",
   later: "This is etcdctl {release}, which does not know that yet; {newest} does.",

@@ -14,6 +14,7 @@ export const CLUSTER_NOTES = {
   "mended-many": "fault",
   "mended-off": "fault",
   healed: "fault",
+  founded: "fault",
   "disk-changed": "fault",
   "link-changed": "fault",
   "network-changed": "fault",

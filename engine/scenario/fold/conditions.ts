@@ -3,22 +3,31 @@ import { byLengthThenUnits } from "../../base/compare.ts";
 import { type Micros, MS } from "../../base/units.ts";
 import { type LinkEnds, type LinkQuality, linkKey, type ProcessId, type Settings } from "../../sim/command.ts";
 import type { TraceEvent, WorldEvent } from "../../sim/events.ts";
-import type { SlowView } from "../../trace/view.ts";
+import type { MemberView, SlowView, UpkeepView } from "../../trace/view.ts";
 import { MEMBER_IDS, startSettings } from "../build.ts";
 import { type RunConfig, TIMINGS } from "../config.ts";
+import type { AnyEvent } from "../events.ts";
 import type { Members } from "./members.ts";
 import type { Notes } from "./notes.ts";
+import { NO_UPKEEP, upkeepAfter } from "./upkeep.ts";
 
 /** What is not the same object as before has changed. */
 export interface ConditionsView {
   readonly cuts: readonly string[];
   readonly network: LinkQuality;
   readonly slow: SlowView;
+  readonly upkeep: UpkeepView;
   readonly settings: Settings;
 }
 
 export function startConditions(config: RunConfig): ConditionsView {
-  return { cuts: [], network: config.network, slow: { disks: [], links: [] }, settings: startSettings(config) };
+  return {
+    cuts: [],
+    network: config.network,
+    slow: { disks: [], links: [] },
+    upkeep: NO_UPKEEP,
+    settings: startSettings(config),
+  };
 }
 
 export class Conditions {
@@ -37,6 +46,12 @@ export class Conditions {
     this.#notes = notes;
   }
 
+  /** Before the member's own picture changes. */
+  addUpkeep(member: MemberView, event: AnyEvent): void {
+    const upkeep = upkeepAfter(this.view.upkeep, member, event);
+    if (upkeep !== this.view.upkeep) this.view = { ...this.view, upkeep };
+  }
+
   add(traced: TraceEvent, event: WorldEvent): void {
     switch (event.type) {
       case "cut": {
@@ -50,6 +65,9 @@ export class Conditions {
         this.view = { ...this.view, cuts: before.filter((link) => !mended.has(link)) };
         return this.#noteLinks(traced, "mended", event.links, [...mended]);
       }
+      case "founded":
+        this.view = { ...this.view, upkeep: { lost: [], foundings: this.view.upkeep.foundings + 1 } };
+        return this.#notes.add(traced, "founded", { machine: event.machine });
       case "network":
         this.view = { ...this.view, network: event.quality };
         this.#setSlow({ links: this.view.slow.links.filter((link) => !joinsMembers(link)) });

@@ -100,6 +100,13 @@ export class Keys {
     this.compactRevision = compactRevision;
   }
 
+  /** A new cluster has a log of its own, and whatever store it begins with is ahead. */
+  founded(): void {
+    this.clear(0, -1);
+    this.#applied = 0;
+    this.#entries.clear();
+  }
+
   state(): KeysState {
     const { revision, compactRevision } = this;
     return { applied: this.#applied, entries: [...this.#entries], revision, compactRevision, keys: this.kept.all() };

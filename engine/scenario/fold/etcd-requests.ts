@@ -158,6 +158,11 @@ export class Requests {
     }
   }
 
+  /** The entries of the old cluster go no further. */
+  founded(): void {
+    this.#followed.clear();
+  }
+
   /** @param members how many there are: an entry that all of them applied is followed no further */
   settle(members: number): void {
     for (const { key, call } of this.#followed.values()) {

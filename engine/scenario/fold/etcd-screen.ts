@@ -9,7 +9,7 @@ import { CONSOLE_LINES_SHOWN, type ConsoleLine, type ConsoleView } from "../../t
 const LINE_MAX = 4_000;
 
 export function emptyConsole(id: ProcessId): ConsoleView {
-  return { id, lines: [], busy: false, waiting: 0, isOpen: false, code: null };
+  return { id, lines: [], busy: false, waiting: 0, isOpen: false, backups: [], folders: [], code: null };
 }
 
 export class Screen {
@@ -46,9 +46,11 @@ export class Screen {
         return this.#write(told.stream, toText(told.text), told.said);
       case "console-exit":
         return this.#set({ busy: false, code: told.code });
+      case "console-backups":
+        return this.#set({ backups: told.backups, folders: told.folders });
       case "crashed":
       case "panicked":
-        return this.#set({ busy: false, waiting: 0, isOpen: false });
+        return this.#set({ busy: false, waiting: 0, isOpen: false, backups: [], folders: [] });
       default:
     }
   }
@@ -99,7 +101,7 @@ function echo(input: ConsoleInput): string | null {
     case "type":
       return null;
     case "run":
-      return ["etcdctl", ...input.args].join(" ");
+      return (input.args[0] === "etcd" ? input.args : ["etcdctl", ...input.args]).join(" ");
     case "interrupt":
       return "^C";
     case "eof":

@@ -74,8 +74,8 @@ export class EtcdFold implements PartFold<EtcdDelta> {
   add(traced: TraceEvent): void {
     const { process } = traced;
     this.#screen?.add(traced);
-    if (process === null) return;
     const event = traced.event as WorldEvent | ReplicaEvent | EtcdEvent;
+    if (process === null) return event.type === "founded" ? this.#founded(traced.at) : undefined;
     switch (event.type) {
       case "sent":
         return this.#requests.sent(traced, event);
@@ -163,15 +163,22 @@ export class EtcdFold implements PartFold<EtcdDelta> {
     };
   }
 
+  #founded(at: Micros): void {
+    this.#keys.founded();
+    this.#requests.founded();
+    this.#leases.replace([], at);
+    this.#changed = NOTHING.changed;
+  }
+
   #addLife(traced: TraceEvent, process: ProcessId, event: WorldEvent): void {
     switch (event.type) {
       case "crashed":
       case "panicked":
+      case "retired":
+        if (event.type === "retired") this.#members.remove(process);
         this.#leases.uncounted(process);
         this.#watches.memberDown(process, traced.at);
         return this.#requests.processDown(traced, process);
-      case "retired":
-        return this.#members.remove(process);
       case "spawned":
         return this.#leases.clockChanged(process, 0, traced.at);
       case "clock":

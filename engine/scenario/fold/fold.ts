@@ -119,6 +119,7 @@ export class Fold {
   #addMember(traced: TraceEvent, process: MemberDraft["id"], member: MemberDraft): void {
     const event = traced.event as AnyEvent;
     if (event.type === "sync-began") this.#conditions.syncBegan(traced, event.endsAt);
+    this.#conditions.addUpkeep(member, event);
     if (this.#members.addFrequent(traced, member, event as WorldEvent | ReplicaEvent)) return;
     this.#notes.addAsItIs(traced);
     if (event.type === "disk") return this.#conditions.add(traced, event);
@@ -137,7 +138,7 @@ export class Fold {
     const reigns = this.#reigns.takeChanges();
     const { notes, faults } = this.#notes.takeFresh();
     const whole = { ...this.#conditions.view, violation: this.#violation };
-    const { cuts, network, slow, settings, violation } = whole;
+    const { cuts, network, slow, upkeep, settings, violation } = whole;
     const told = this.#told;
     const etcd = this.#parts.etcd?.delta() ?? null;
     const lab = this.#parts.lab?.delta() ?? null;
@@ -151,6 +152,7 @@ export class Fold {
     if (landed.length > 0) delta.landed = landed;
     if (cuts !== told.cuts) delta.cuts = cuts;
     if (network !== told.network) delta.network = network;
+    if (upkeep !== told.upkeep) delta.upkeep = upkeep;
     if (slow !== told.slow) delta.slow = slow;
     if (settings !== told.settings) delta.settings = settings;
     if (violation !== told.violation) delta.violation = violation;

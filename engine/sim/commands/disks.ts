@@ -52,8 +52,8 @@ export const DISKS = {
     words: {
       "command.wipe": ["Wipe its disk", "清空磁盘"],
       "note.wiped": [
-        "The disk of {process} is wiped: it will come back knowing nothing.",
-        "{process} 的磁盘被清空：它回来时将一无所知。",
+        "The disk of {process} is wiped. If it restarts as the same member, it panics once the leader counts on entries that are gone.",
+        "{process} 的磁盘被清空。如果以原来的身份重启，一旦领导者用到已丢失的条目，它就会异常终止。",
       ],
       "fault.wiped": ["wiped", "清空"],
     },

@@ -95,7 +95,7 @@ export const LIFE = {
     storms: "it comes with a change of membership",
     words: {
       "command.spawn": ["Switch the machine on", "启动机器"],
-      "note.spawned": ["The machine {process} is switched on, with an empty disk.", "机器 {process} 启动，磁盘为空。"],
+      "note.spawned": ["The machine {process} is switched on.", "机器 {process} 启动。"],
       "fault.spawned": ["switched on", "启动"],
     },
   },

@@ -1,0 +1,16 @@
+/** What the console says of `etcd`, the server; part of the shell's sentences. */
+export const SERVER_SENTENCES = {
+  "server-usage":
+    "etcd --name n2 starts the member on machine n2. etcd --data-dir FOLDER starts one from a folder that snapshot restore made.",
+  "server-restored": "Restored. To start a member from it: etcd --data-dir={folder}",
+  "server-started": "{machine} is starting.",
+  "server-founded":
+    "{machine} is starting a new cluster from the backup. The old cluster's machines were taken away: the page shows one cluster.",
+  "server-already-running": "{machine} is running already: its address is in use.",
+  "server-no-machine": "No machine here is {address}. Peers are at http://n1:2380 to http://n9:2380, one member each.",
+  "server-no-folder": "The console has no restored folder {folder}. Add --name to start a machine from its own disk.",
+  "server-damaged": "No member can start from {folder}: {why}.",
+  "server-flag": "{flag} cannot be given here: the members are set up together, under Cluster, for a new run.",
+  "server-force":
+    "--force-new-cluster is not available here. Save a snapshot of the member that is left, restore it, and start from that folder.",
+} as const;
