@@ -6,7 +6,8 @@ import type { ProcessSpec } from "../sim/process.ts";
 import { build } from "./build.ts";
 import { DEFAULT_CONFIG, type RunConfig } from "./config.ts";
 import { type Kit, REGISTER_KIT } from "./kit.ts";
-import { Diverged, type RemoteHost, Run } from "./run.ts";
+import { Diverged } from "./live.ts";
+import { type RemoteHost, Run } from "./run.ts";
 
 const C1 = "c1" as ProcessId;
 
@@ -264,6 +265,39 @@ describe("a command in the past", () => {
     run.switchTo(0);
     await run.advance(3 * SECOND);
     expect(run.hash).toBe(old.hash);
+  });
+
+  /** The instants at which it is not what a run without checkpoints makes of the same record. */
+  async function falseMoments(run: Run): Promise<number[]> {
+    const found: number[] = [];
+    const straight = new Run(run.spec, run.commands);
+    for (let at = 250 * MS; at < 3 * SECOND; at += 250 * MS) {
+      run.seek(at);
+      await straight.advance(at);
+      if (run.hash !== straight.hash) found.push(at);
+    }
+    return found;
+  }
+
+  async function forked(...instantsMs: number[]): Promise<Run> {
+    const run = new Run({ seed: 4, config: config() }, [], 20);
+    await run.advance(3 * SECOND);
+    for (const ms of instantsMs) {
+      run.seek(ms * MS);
+      expect(run.command(write(`at ${ms}`))).toBeNull();
+      await run.advance(3 * SECOND);
+    }
+    return run;
+  }
+
+  it("keeps no checkpoint of the future that it left", async () => {
+    expect(await falseMoments(await forked(650))).toStrictEqual([]);
+  });
+
+  it("keeps none either on the way back to a future that was left later than this one began", async () => {
+    const run = await forked(400, 2_000, 300);
+    run.switchTo(1);
+    expect(await falseMoments(run)).toStrictEqual([]);
   });
 
   it("that is refused leaves the future as it was", async () => {

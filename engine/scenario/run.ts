@@ -10,31 +10,17 @@
  */
 import { assert } from "../base/assert.ts";
 import type { Micros } from "../base/units.ts";
-import { Checks, type ChecksState } from "../check/checks.ts";
 import { EntryPool } from "../replica/entry-pool.ts";
 import type { Command, ProcessId, Recorded, Refusal } from "../sim/command.ts";
-import { type AsyncHost, InlineHost } from "../sim/host.ts";
-import { type Stopper, World, type WorldState } from "../sim/world.ts";
-import { TraceHash, type TraceHashState } from "../trace/hash.ts";
+import type { AsyncHost } from "../sim/host.ts";
 import type { DiskView } from "../trace/disk-view.ts";
 import type { Delta } from "../trace/view.ts";
+import { Checkpoints } from "./checkpoints.ts";
 import type { RunSpec } from "./config.ts";
-import { Fold, type FoldState } from "./fold/fold.ts";
 import { type Kit, REGISTER_KIT } from "./kit.ts";
-import type { BreakpointHit, LabStepKind, LabSteps } from "./lab-steps.ts";
-
-/** A moment: after `n` world events and the first `commands` commands, with the clock at `at`. */
-export interface Position {
-  readonly n: number;
-  readonly at: Micros;
-  readonly commands: number;
-}
-
-/**
- * What a step runs to: the next event, the next sending or arrival of a message, the next change of a role; in a lab the
- * next change of who believes that it holds the lock, or the next step of a client's program (`step:c1`; `step:*`: of any).
- */
-export type StepKind = "event" | "message" | "role" | LabStepKind;
+import type { BreakpointHit } from "./lab-steps.ts";
+import { type Checkpoint, checkpointHere, Diverged, happens, Live, makeCheckpoint, type StepKind } from "./live.ts";
+import { comparePositions, isOnTheWay, NO_LIMIT, type Position } from "./position.ts";
 
 /** A future that was left for another one. */
 export interface Branch {
@@ -44,25 +30,6 @@ export interface Branch {
   readonly forkedAt: Position;
 }
 
-interface Checkpoint {
-  readonly position: Position;
-  readonly world: WorldState;
-  readonly processes: readonly (readonly [ProcessId, unknown])[];
-  readonly fold: FoldState;
-  readonly hash: TraceHashState;
-  readonly checks: ChecksState;
-}
-
-/** A recording that does not come to what it says: it was made by another version, or damaged. */
-export class Diverged extends Error {
-  override readonly name = "Diverged";
-}
-
-/** To replay as many takes some 15 ms; to take and keep a checkpoint costs as much as three hundred events. */
-const CHECKPOINT_EVENTS = 8_000;
-const CHECKPOINTS_MAX = 64;
-/** So many on either side of the newest are kept: whoever goes somewhere looks round there. */
-const CHECKPOINTS_NEAR = 4;
 /** How far a step looks for what it steps to. */
 const STEP_SPAN_MAX: Micros = 60_000_000;
 
@@ -75,96 +42,15 @@ export interface RemoteHost extends AsyncHost {
   clear(): void;
 }
 
-/** A world with what is derived from it, and how far it is in its record. */
-class Live {
-  readonly world: World;
-  readonly fold: Fold;
-  readonly hash: TraceHash;
-  readonly checks: Checks;
-  readonly labSteps: LabSteps | null;
-  readonly inline: InlineHost;
-  /** Commands of the record that are carried out. */
-  done: number;
-
-  constructor(spec: RunSpec, from: Checkpoint | null, kit: Kit) {
-    this.inline = new InlineHost(kit.build);
-    this.fold = new Fold(spec.config, kit.parts(spec.config, from?.fold.parts ?? null), from?.fold);
-    this.hash = new TraceHash(from?.hash);
-    this.checks = new Checks(from?.checks);
-    this.done = from?.position.commands ?? 0;
-    this.labSteps = kit.labSteps(spec.config);
-    const { fold, hash, checks, labSteps } = this;
-    this.world = new World(
-      kit.world(spec),
-      (event) => {
-        hash.add(event);
-        fold.add(event);
-        checks.add(event);
-        labSteps?.add(event);
-      },
-      from?.world ?? null,
-    );
-    const states = new Map(from?.processes);
-    if (from === null) return;
-    for (const living of this.world.living()) {
-      this.inline.restore(living, states.get(living.id), this.world.outOf(living.id));
-    }
-  }
-
-  get position(): Position {
-    return { n: this.world.n, at: this.world.now, commands: this.done };
-  }
-
-  /** What comes next on the way to `limit`: a command of the record, a round, or nothing. */
-  next(commands: readonly Recorded[], limit: Position): Recorded | "round" | null {
-    const { world } = this;
-    const command = commands[this.done];
-    if (command !== undefined && this.done < limit.commands && world.n >= command.n)
-      return command.at <= limit.at ? command : null;
-    return world.n < limit.n && world.nextAt <= limit.at ? "round" : null;
-  }
-
-  /** Carries out a command of the record: the world must have come to the very moment that it names. */
-  redo({ n, at, command }: Recorded, stopper: Stopper): void {
-    const { world } = this;
-    if (world.n !== n || at < world.now || at > world.nextAt) {
-      throw new Diverged(`the command after event ${n} does not fit: the world is at event ${world.n}`);
-    }
-    world.idleUntil(at);
-    const refusal = world.command(command, stopper);
-    if (refusal !== null) throw new Diverged(`the command after event ${n} was refused: ${refusal.rule}`);
-    this.done += 1;
-  }
-
-  /** One thing of the record, here. False when there is none on the way to `limit`. */
-  replayOne(commands: readonly Recorded[], limit: Position): boolean {
-    const next = this.next(commands, limit);
-    if (next === null) return false;
-    if (next === "round") this.world.runRoundHere(this.inline);
-    else this.redo(next, this.inline);
-    return true;
-  }
-
-  /** The clock goes on to `at` if nothing happens before. */
-  idleUntil(at: Micros): void {
-    if (at > this.world.now && at <= this.world.nextAt) this.world.idleUntil(at);
-  }
-}
-
 export class Run {
   readonly spec: RunSpec;
   readonly #kit: Kit;
-  readonly #checkpointEvents: number;
   #live: Live;
   /** Where the processes are; null when they are in this thread. */
   #remote: RemoteHost | null = null;
   #commands: Recorded[];
   #head: Position = { n: 0, at: 0, commands: 0 };
-  /** In order of position. */
-  #checkpoints: Checkpoint[] = [];
-  /** From a checkpoint's event on, up to another, none is due: asked after every round, the list is not looked through. */
-  #calmFrom = 0;
-  #calmUntil = 0;
+  readonly #checkpoints: Checkpoints;
   readonly #branches: Branch[] = [];
   readonly #entries = new EntryPool();
   #keyframeDue = true;
@@ -173,15 +59,10 @@ export class Run {
   #breakpoints: ReadonlySet<string> = new Set();
   #brokeAt: BreakpointHit | null = null;
 
-  constructor(
-    spec: RunSpec,
-    commands: readonly Recorded[] = [],
-    checkpointEvents = CHECKPOINT_EVENTS,
-    kit: Kit = REGISTER_KIT,
-  ) {
+  constructor(spec: RunSpec, commands: readonly Recorded[] = [], checkpointEvents?: number, kit: Kit = REGISTER_KIT) {
     this.spec = spec;
     this.#kit = kit;
-    this.#checkpointEvents = checkpointEvents;
+    this.#checkpoints = new Checkpoints(checkpointEvents);
     this.#commands = [...commands];
     this.#live = new Live(spec, null, kit);
   }
@@ -265,8 +146,10 @@ export class Run {
     const before = this.position;
     const refusal = this.#live.world.command(command, this.#remote ?? this.#live.inline);
     if (refusal !== null) return refusal;
-    if (comparePositions(before, this.#head) < 0 || before.commands < this.#commands.length) this.#fork(before);
-    this.#commands.push({ n: before.n, at: before.at, command });
+    const recorded = { n: before.n, at: before.at, command };
+    if (comparePositions(before, this.#head) < 0 || before.commands < this.#commands.length)
+      this.#fork(before, recorded);
+    else this.#commands.push(recorded);
     this.#live.done = this.#commands.length;
     this.#reached();
     return null;
@@ -285,7 +168,7 @@ export class Run {
       // oxlint-disable-next-line no-await-in-loop
       else await this.#remoteRound(this.#remote);
       // oxlint-disable-next-line no-await-in-loop
-      if (this.#checkpointDue(live)) this.#insert(await this.#checkpoint());
+      if (this.#checkpoints.isDue(live.world.n)) this.#checkpoints.add(await this.#checkpoint());
       this.#brokeAt = live.labSteps?.takeHit() ?? null;
       if (expired() || this.#brokeAt !== null || this.#mustStop(live)) return false;
     }
@@ -312,11 +195,15 @@ export class Run {
     if (comparePositions(position, this.#head) > 0) this.#head = position;
   }
 
-  #fork(at: Position): void {
+  #fork(at: Position, recorded: Recorded): void {
     this.#branches.push({ commands: this.#commands, head: this.#head, forkedAt: at });
-    this.#commands = this.#commands.slice(0, at.commands);
-    this.#keepCheckpointsUpTo(at);
-    this.#head = at;
+    this.#follow([...this.#commands.slice(0, at.commands), recorded], at);
+  }
+
+  #follow(commands: Recorded[], head: Position): void {
+    this.#checkpoints.keepShared(this.#commands, commands);
+    this.#commands = commands;
+    this.#head = head;
   }
 
   // ── any moment ──
@@ -354,7 +241,7 @@ export class Run {
     const here = this.position;
     let end = here;
     let { roles } = this.#live.fold.counts;
-    for (const start of [null, ...this.#checkpoints].toReversed()) {
+    for (const start of [null, ...this.#checkpoints.all].toReversed()) {
       if (start !== null && comparePositions(start.position, here) >= 0) continue;
       const before = start?.fold.counts.roles ?? 0;
       // A change of role may be a million events away: a stretch without any is left out.
@@ -371,14 +258,12 @@ export class Run {
     const chosen = this.#branches[branch];
     assert(chosen !== undefined, "a branch that exists");
     this.#branches[branch] = { commands: this.#commands, head: this.#head, forkedAt: chosen.forkedAt };
-    this.#commands = [...chosen.commands];
-    this.#keepCheckpointsUpTo(chosen.forkedAt);
-    this.#head = chosen.head;
+    this.#follow([...chosen.commands], chosen.head);
     this.#goTo(chosen.forkedAt);
   }
 
   #goTo(target: Position): void {
-    const start = this.#checkpoints.findLast(({ position }) => isOnTheWay(position, target)) ?? null;
+    const start = this.#checkpoints.all.findLast(({ position }) => isOnTheWay(position, target)) ?? null;
     const live = new Live(this.spec, start, this.#kit);
     this.#replayTo(target, live, never);
     this.#remote?.clear();
@@ -389,7 +274,7 @@ export class Run {
   /** False when `expired` said to give back on the way. */
   #replayTo(target: Position, live: Live, expired: () => boolean): boolean {
     while (live.replayOne(this.#commands, target)) {
-      if (this.#checkpointDue(live)) this.#insert(checkpointHere(live));
+      if (this.#checkpoints.isDue(live.world.n)) this.#checkpoints.add(checkpointHere(live));
       if (expired()) return false;
     }
     live.idleUntil(target.at);
@@ -417,7 +302,7 @@ export class Run {
     }
   }
 
-  // ── checkpoints and placement ──
+  // ── placement ──
 
   /** Moves the processes to a host elsewhere. */
   moveTo(remote: RemoteHost): void {
@@ -454,78 +339,6 @@ export class Run {
   async #checkpoint(): Promise<Checkpoint> {
     return makeCheckpoint(this.#live, await this.#processStates());
   }
-
-  #checkpointDue({ world: { n } }: Live): boolean {
-    if (n >= this.#calmFrom && n < this.#calmUntil) return false;
-    const before = this.#checkpoints.findLast((checkpoint) => checkpoint.position.n <= n);
-    this.#calmFrom = before?.position.n ?? 0;
-    this.#calmUntil = this.#calmFrom + this.#checkpointEvents;
-    return n >= this.#calmUntil;
-  }
-
-  #insert(checkpoint: Checkpoint): void {
-    const at = this.#checkpoints.findLastIndex(({ position }) => comparePositions(position, checkpoint.position) <= 0);
-    this.#checkpoints.splice(at + 1, 0, checkpoint);
-    this.#calmUntil = 0;
-    if (this.#checkpoints.length <= CHECKPOINTS_MAX) return;
-    // The one goes whose neighbours are closest together: wherever one goes, there is one not far before.
-    const gaps = this.#checkpoints.map((_, i, { [i - 1]: before, [i + 1]: after }) =>
-      after === undefined || Math.abs(i - at) < CHECKPOINTS_NEAR
-        ? NO_LIMIT
-        : after.position.n - (before?.position.n ?? 0),
-    );
-    this.#checkpoints.splice(gaps.indexOf(Math.min(...gaps)), 1);
-  }
-
-  #keepCheckpointsUpTo(end: Position): void {
-    this.#checkpoints = this.#checkpoints.filter(({ position }) => comparePositions(position, end) <= 0);
-    this.#calmUntil = 0;
-  }
-}
-
-const NO_LIMIT = Number.POSITIVE_INFINITY;
-
-function checkpointHere(live: Live): Checkpoint {
-  return makeCheckpoint(
-    live,
-    live.world.living().map(({ id }) => [id, live.inline.get(id).checkpoint()] as const),
-  );
-}
-
-function makeCheckpoint(live: Live, processes: Checkpoint["processes"]): Checkpoint {
-  const { world, fold, hash, checks, position } = live;
-  fold.settle(world.now, world.n, checks.violation);
-  return {
-    position,
-    world: world.state(),
-    processes,
-    fold: fold.state(),
-    hash: hash.state(),
-    checks: checks.state(),
-  };
-}
-
-/** Tells, from now on, whether `kind` has happened. */
-function happens(kind: StepKind, { fold, labSteps }: Live): () => boolean {
-  const { messages, roles } = fold.counts;
-  switch (kind) {
-    case "event":
-      return () => true;
-    case "message":
-      return () => fold.counts.messages > messages;
-    case "role":
-      return () => fold.counts.roles > roles;
-    default:
-      return labSteps?.happens(kind) ?? never;
-  }
-}
-
-function comparePositions(a: Position, b: Position): number {
-  return a.n - b.n || a.commands - b.commands || a.at - b.at;
-}
-
-function isOnTheWay({ n, at, commands }: Position, target: Position): boolean {
-  return n <= target.n && at <= target.at && commands <= target.commands;
 }
 
 function never(): boolean {
