@@ -48,7 +48,7 @@ test("sixty virtual seconds of chaos: Node, five workers on a busy machine, one 
     for (const child of busy) child.kill();
   }
 
-  const run = await decodeLink(played);
+  const run = decodeLink(played);
   if (!run.ok) throw new Error(run.problem.why);
   expect(run.value.commands).toHaveLength(commands.length);
 

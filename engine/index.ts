@@ -16,6 +16,8 @@ export {
   type TimingProfile,
   TIMINGS,
 } from "./scenario/config.ts";
+export type { Marked } from "./scenario/marks.ts";
+export type { LeftOut } from "./scenario/retell.ts";
 export { ENGINE_VERSION, HASH_RECIPE } from "./scenario/version.ts";
 export { checkLab, LAB_CLIENTS_MAX, LAB_SYSTEMS, type LabConfig, labProblem, serversNamed } from "./labs/config.ts";
 export { clientName } from "./labs/names.ts";

@@ -12,7 +12,7 @@ import { useText } from "../i18n/use-text.ts";
 import { Notices } from "../panels/notices.tsx";
 import { Transport } from "../panels/transport.tsx";
 import { createPlayer, type Player } from "../player/player.ts";
-import { isLink, startWorld } from "../player/start.ts";
+import { followLinks, startWorld } from "../player/start.ts";
 import { PlayerContext } from "../player/use.ts";
 import { Stage } from "../scene/stage.tsx";
 import { settings } from "../store/selectors.ts";
@@ -21,15 +21,13 @@ import { MAIN_WORLD } from "../store/worlds.ts";
 import { currentTheme } from "../ui/theme.ts";
 import css from "./embed.module.css";
 
-const RulesOff = lazyWorded(() => import("../panels/rules-off.tsx"));
+const RulesOff = /* @__PURE__ */ lazyWorded(() => import("../panels/rules-off.tsx"));
 
 export function startEmbed(root: HTMLElement): void {
   currentTheme();
   const player = createPlayer(MAIN_WORLD);
   void startWorld(player, window.location, false);
-  window.addEventListener("hashchange", () => {
-    if (isLink(window.location.hash)) void player.loadLink(window.location.hash);
-  });
+  followLinks(player);
   createRoot(root).render(<Embed player={player} />);
 }
 

@@ -10,7 +10,7 @@ import { Stage } from "../scene/stage.tsx";
 import { anyPanicked, everLed, settings } from "../store/selectors.ts";
 import { usePlayer } from "../player/use.ts";
 import { useStarted } from "../store/use-started.ts";
-import { useView } from "../store/use.ts";
+import { useView, useWorld } from "../store/use.ts";
 import { Button } from "../ui/button.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { paced } from "../ui/paced.ts";
@@ -57,6 +57,12 @@ export function Frame({ tabs: own = NO_TABS, first = "log", top }: Props) {
   const [tall, setTall] = useState(false);
   const player = usePlayer();
   const [tab, setTab] = useState<string | null>(null);
+  const linkTab = useWorld((world) => world.linkTab);
+  const [heeded, setHeeded] = useState<typeof linkTab>();
+  if (heeded !== linkTab) {
+    setHeeded(linkTab);
+    setTab(linkTab?.id ?? null);
+  }
   const started = useStarted();
   const logged = useView(everLed);
   const panicked = useView(anyPanicked);
@@ -83,7 +89,7 @@ export function Frame({ tabs: own = NO_TABS, first = "log", top }: Props) {
     },
     { id: "cluster", title: text("tab.cluster"), content: <ClusterPanel /> },
   ];
-  const wanted = [tab, player.linkTab, narrow && top !== undefined ? top.id : first];
+  const wanted = [tab, narrow && top !== undefined ? top.id : first];
   const shown = wanted.find((name) => tabs.some(({ id }) => id === name)) ?? tabs[0]?.id ?? "log";
   useEffect(() => player.tabOpened(shown), [player, shown]);
 

@@ -4,7 +4,7 @@ import { createRoot } from "react-dom/client";
 import { lazyWorded } from "../i18n/lazy-worded.ts";
 import { useText } from "../i18n/use-text.ts";
 import { createPlayer, type Player } from "../player/player.ts";
-import { isLink, startWorld } from "../player/start.ts";
+import { followLinks, startWorld } from "../player/start.ts";
 import { PlayerContext } from "../player/use.ts";
 import { hasStarted } from "../store/selectors.ts";
 import { subjectOf } from "../store/subject.ts";
@@ -18,9 +18,7 @@ export function startPage(root: HTMLElement): void {
   if (new URLSearchParams(window.location.search).has("present")) document.documentElement.dataset["present"] = "";
   const player = createPlayer(MAIN_WORLD);
   void startWorld(player, window.location);
-  window.addEventListener("hashchange", () => {
-    if (isLink(window.location.hash)) void player.loadLink(window.location.hash);
-  });
+  followLinks(player);
   createRoot(root).render(<Page player={player} />);
 }
 

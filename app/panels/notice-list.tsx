@@ -11,6 +11,7 @@ import { useView } from "../store/use.ts";
 import { Button } from "../ui/button.tsx";
 import { Icon } from "../ui/icon.tsx";
 import css from "./panels.module.css";
+import { RetoldWords } from "./retold-words.tsx";
 
 const SHOWN_MS = 8_000;
 
@@ -54,6 +55,12 @@ function ProblemNotices({ problems }: { readonly problems: readonly Problem[] })
   const language = useLanguage();
   const player = usePlayer();
   return problems.map((problem) => {
+    if (problem.kind === "retold")
+      return (
+        <Notice key={problem.kind} onClose={() => player.dismissProblem(problem)}>
+          <RetoldWords {...problem} />
+        </Notice>
+      );
     const words = problemWords(language, problem);
     return (
       <Notice key={words} harm onClose={() => player.dismissProblem(problem)}>
@@ -72,16 +79,16 @@ interface NoticeProps {
 function Notice({ harm = false, onClose, children }: NoticeProps) {
   const { text } = useLanguage();
   return (
-    <p className={css["notice"]} data-harm={harm ? "" : undefined}>
-      <span>{children}</span>
+    <div className={css["notice"]} data-harm={harm ? "" : undefined}>
+      <div>{children}</div>
       <Button look="quiet" square aria-label={text("app.dismiss")} onClick={onClose}>
         <Icon name="close" size={12} />
       </Button>
-    </p>
+    </div>
   );
 }
 
-function problemWords({ text, number }: Language, problem: Problem): string {
+function problemWords({ text, number }: Language, problem: Exclude<Problem, { kind: "retold" }>): string {
   switch (problem.kind) {
     case "engine-start":
     case "engine-failed":
@@ -106,11 +113,11 @@ function problemWords({ text, number }: Language, problem: Problem): string {
 function linkWords({ text, number }: Pick<Language, "text" | "number">, link: LinkProblem): string {
   switch (link.why) {
     case "too-large":
-      return text("problem.link.too-large", { limit: number(link.limit) });
+      return text("problem.link.too-large", { limit: text(`link.limit.${link.of}`, { limit: number(link.limit) }) });
     case "not-valid":
-      return text("problem.link.not-valid", { path: link.path });
-    case "other-version":
-      return text("problem.link.other-version", { version: link.version });
+      return link.limit === undefined
+        ? text("problem.link.not-valid", { path: link.path })
+        : text("problem.link.past-limit", { path: link.path, limit: number(link.limit) });
     case "not-replayable":
       return text("problem.link.not-replayable", { detail: link.detail });
     default:

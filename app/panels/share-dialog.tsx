@@ -1,6 +1,8 @@
 import { useEffect, useId, useRef, useState } from "react";
-import { useText } from "../i18n/use-text.ts";
+import type { Language } from "../i18n/language.ts";
+import { useLanguage, useText } from "../i18n/use-text.ts";
 import { usePlayer } from "../player/use.ts";
+import type { LinkProblem } from "../store/problem.ts";
 import { Button } from "../ui/button.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import css from "./panels.module.css";
@@ -12,17 +14,18 @@ interface Props {
 
 /** The link to the moment shown, or the frame that shows it on another page; always selectable, copied where allowed. */
 export default function ShareDialog({ what, onClose }: Props) {
-  const text = useText();
+  const language = useLanguage();
+  const { text } = language;
   const player = usePlayer();
   const [address, setAddress] = useState<string | null>(null);
-  const [failed, setFailed] = useState<"share.no-run" | "share.too-long" | null>(null);
+  const [failed, setFailed] = useState<LinkProblem | null>(null);
   useEffect(() => {
     let current = true;
     const prepare = async (): Promise<void> => {
       const outcome = await player.share();
       if (!current) return;
       if (outcome.ok) setAddress(outcome.value);
-      else setFailed(outcome.problem.why === "not-replayable" ? "share.no-run" : "share.too-long");
+      else setFailed(outcome.problem);
     };
     void prepare();
     return () => {
@@ -32,7 +35,7 @@ export default function ShareDialog({ what, onClose }: Props) {
   return (
     <Dialog title={text(`${what}.heading`)} close={text("app.close")} onClose={onClose}>
       <p>{text(`${what}.what`)}</p>
-      {failed === null ? null : <p role="alert">{text(failed)}</p>}
+      {failed === null ? null : <p role="alert">{whyNot(language, failed)}</p>}
       {address === null ? (
         failed !== null ? null : (
           <p role="status">{text("share.preparing")}</p>
@@ -51,6 +54,12 @@ export default function ShareDialog({ what, onClose }: Props) {
       )}
     </Dialog>
   );
+}
+
+function whyNot({ text, number }: Language, problem: LinkProblem): string {
+  if (problem.why === "too-large")
+    return text("share.too-long", { limit: text(`link.limit.${problem.of}`, { limit: number(problem.limit) }) });
+  return problem.why === "not-valid" ? text("share.not-valid", { path: problem.path }) : text("share.no-run");
 }
 
 /** The single-file page beside this one, in a frame that may run scripts and nothing else. */

@@ -30,7 +30,7 @@ async function connectWorker(name: ProgramName, program: string): Promise<Engine
     });
   });
   refused.catch(() => null); // after the start an error is only noted: the watch over the calls decides
-  const coordinator = wrap<Coordinator>(worker);
+  const coordinator = wrap<Required<Coordinator>>(worker);
   try {
     await Promise.race([refused, watched(firstAnswer(coordinator), () => lastError)]);
   } catch (error) {

@@ -50,6 +50,11 @@ describe("a link is found in what programs and people make of it", () => {
     expect(readFragment(text)).toStrictEqual(WHOLE);
   });
 
+  it.each([".", ">", ")", ",", "。", "%20", "...", "%0D%0A"])("%s anywhere in it is passed over", (mark) => {
+    for (let at = 4; at < LINK.length; at += 1)
+      expect(readFragment(`#${LINK.slice(0, at)}${mark}${LINK.slice(at)}`)).toStrictEqual(WHOLE);
+  });
+
   it("what a sentence puts behind it never becomes part of it", () => {
     fc.assert(
       fc.property(fc.string({ unit: "binary", maxLength: 30 }), (behind) => {

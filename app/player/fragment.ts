@@ -3,7 +3,7 @@
  * made of it, and unpacked, but not yet looked at.
  *
  * It does without a schema and without waiting: who only asks which engine made a run gets the answer before anything is
- * started. `schema.ts` says what a body may hold.
+ * started. `link-body.ts` says what a body may hold.
  */
 import { inflate } from "./inflate.ts";
 
@@ -39,12 +39,17 @@ export type Unpacked =
   | { readonly is: "cut" | "damaged"; readonly body: string; readonly link: string }
   | { readonly is: "newer"; readonly form: string; readonly link: string }
   | { readonly is: "too-large"; readonly limit: number }
-  | { readonly is: "no-link" };
+  | { readonly is: "not-a-link" };
+
+/** Whether a fragment means to be a link, whole or not. Other fragments belong to the page. */
+export function isLink(hash: string): boolean {
+  return /[#&]s=/.test(hash) || unpackFragment(hash).is !== "not-a-link";
+}
 
 /** Null when there is no link in the text. */
 export function readFragment(text: string): Fragment | null {
   const found = unpackFragment(text);
-  if (found.is === "no-link" || found.is === "too-large") return null;
+  if (found.is === "not-a-link" || found.is === "too-large") return null;
   const { link } = found;
   if (found.is === "newer") return { form: found.form, engine: null, recipe: null, run: false, link };
   // They stand first, so that they are known of a link that was cut, too.
@@ -59,21 +64,27 @@ const FIELDS_OF_7 = {
   body: "v seed config commands at n hash view",
   config: "members timing preVote checkQuorum network disk clients system lab etcd",
   etcd: "compat quotaBytes progressEvery leaseCheckpoints console",
+  view: "speed selected tab story",
 } as const;
 
 function isReadBy7(text: string): boolean {
   const knows = (fields: string, value: unknown): boolean =>
     Object.keys(Object(value)).every((key) => fields.split(" ").includes(key));
-  const body = JSON.parse(text) as { readonly config?: { readonly etcd?: unknown } } | null;
-  const { config } = body ?? {};
-  return knows(FIELDS_OF_7.body, body) && knows(FIELDS_OF_7.config, config) && knows(FIELDS_OF_7.etcd, config?.etcd);
+  const body = JSON.parse(text) as { readonly config?: { readonly etcd?: unknown }; readonly view?: unknown } | null;
+  const { config, view } = body ?? {};
+  return (
+    knows(FIELDS_OF_7.body, body) &&
+    knows(FIELDS_OF_7.config, config) &&
+    knows(FIELDS_OF_7.etcd, config?.etcd) &&
+    knows(FIELDS_OF_7.view, view)
+  );
 }
 
 /** @param text an address, its fragment with or without `#`, or text that one of them stands in */
 export function unpackFragment(text: string): Unpacked {
   if (text.length > TEXT_MAX) return { is: "too-large", limit: PACKED_BYTES_MAX };
   const plain = tidy(text);
-  let first: Unpacked = { is: "no-link" };
+  let first: Unpacked = { is: "not-a-link" };
   // `3D`: a mail's source has that for the equals sign, and an input method may have put the full stop.
   const marks = [...plain.matchAll(/(?:^|[^0-9a-z])s\s*=(?:3D)?\s*(\w{0,8})(?:\s*[.。]|(?!\w))/gi)];
   for (const { 0: mark, 1: form = "", index } of marks.slice(0, TRIES_MAX)) {
@@ -81,7 +92,7 @@ export function unpackFragment(text: string): Unpacked {
     if (!/[.。]$/.test(mark) && !/^\d*$/.test(form)) continue;
     const found = unpackFrom(form, plain.slice(index + mark.length));
     if (found.is === "whole") return found;
-    if (first.is === "no-link") first = found;
+    if (first.is === "not-a-link") first = found;
   }
   return first;
 }
@@ -120,12 +131,12 @@ function percent(codes: string): string {
 /** @param rest all that stands behind the link's full stop */
 function unpackFrom(form: string, rest: string): Unpacked {
   const letters = /^[\w-]*/.exec(rest)?.[0] ?? "";
+  if (/\D/.test(form)) return { is: "not-a-link" };
   if (form !== "" && form !== FORM) return { is: "newer", form, link: `s=${form}.${letters}` };
   const found = unpackLetters(letters);
   if (found.is !== "cut") return found;
   // A mail or a terminal has broken it, and may have put a mark before each line. Where it really ends, the data tell.
-  // Over dots that stand for what is missing nothing is joined.
-  const [whole = ""] = /^(?:[^&#.]|\.(?!\.))*/.exec(rest) ?? [];
+  const [whole = ""] = rest.split(/[&#]/, 1);
   const joined = unpackLetters(whole.replace(/[^\w-]+/g, ""));
   return joined.is === "whole" ? joined : found;
 }

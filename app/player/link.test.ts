@@ -6,13 +6,15 @@ import {
   DEFAULT_CONFIG,
   DRIFT_PPM_MAX,
   ENGINE_VERSION,
+  HASH_RECIPE,
   LATENCY_MAX,
   type Recorded,
   type RunConfig,
   VALUE_LENGTH_MAX,
 } from "../../engine/index.ts";
 import { isProcessId } from "../store/ids.ts";
-import { decodeLink, encodeLink, PACKED_BYTES_MAX, UNPACKED_BYTES_MAX } from "./link.ts";
+import { PACKED_BYTES_MAX, UNPACKED_BYTES_MAX } from "./fragment.ts";
+import { decodeLink, encodeLink } from "./link.ts";
 import { AT_MAX_US, COMMANDS_MAX, EVENTS_MAX } from "./link-body.ts";
 import { JUMP_MAX_US } from "./schema.ts";
 
@@ -109,6 +111,8 @@ const config: fc.Arbitrary<RunConfig> = fc.record({
   network: linkQuality,
   disk: diskQuality,
   clients: fc.integer({ min: 0, max: 3 }),
+  snapshotEntries: message,
+  etcd: fc.record({ authTokenTtl: message, quotaBytes: message }),
 });
 
 describe("a link", () => {
@@ -125,8 +129,8 @@ describe("a link", () => {
         async (run) => {
           const link = await encodeLink({ ...run, view: { speed: "max" } });
           if (!link.ok) throw new Error(JSON.stringify(link.problem));
-          const back = await decodeLink(`https://example.org/a/?x=1#${link.value}`);
-          const shared = { ...run, version: ENGINE_VERSION, view: { speed: "max" } };
+          const back = decodeLink(`https://example.org/a/?x=1#${link.value}`);
+          const shared = { ...run, version: ENGINE_VERSION, recipe: HASH_RECIPE, view: { speed: "max" } };
           expect(back).toEqual({ ok: true, value: shared }); // fast-check also makes objects without a prototype
         },
       ),
@@ -156,53 +160,71 @@ describe("a link", () => {
   });
 });
 
+describe("a link of a newer release", () => {
+  it.each([
+    ["a field more", { title: "x" }],
+    ["a setting more", { config: { ...DEFAULT_CONFIG, witnesses: 1 } }],
+    ["another system", { config: { ...DEFAULT_CONFIG, system: "consul" } }],
+    ["another command", { commands: [{ n: 0, at: 0, command: { type: "flood" } }] }],
+    ["a later engine and a wider range", { v: ENGINE_VERSION + 1, config: { ...DEFAULT_CONFIG, members: 11 } }],
+    ["bytes from outside", { outside: [{ n: 0, at: 0, after: 0, to: "n1", connection: 1, bytes: "UElORw==" }] }],
+  ])("with %s says so", (_, part) => {
+    expect(decodeLink(forge({ ...plain, ...part }))).toStrictEqual({ ok: false, problem: { why: "newer" } });
+  });
+
+  it("with several futures opens the one that was shown", () => {
+    const futures = [{ after: 0, commands: [crashAt(1)], n: 9, at: 9 }];
+    expect(decodeLink(forge({ ...plain, futures }))).toMatchObject({ ok: true, value: { commands: [], n: plain.n } });
+  });
+});
+
 describe("a hostile link", () => {
-  it("any text at all is answered with a problem, never with an exception", async () => {
-    await fc.assert(
-      fc.asyncProperty(fc.string({ unit: "binary" }), async (text) => {
-        expect((await decodeLink(text)).ok).toBe(false);
-        expect((await decodeLink(`#s=1.${text}`)).ok).toBe(false);
+  it("any text at all is answered with a problem, never with an exception", () => {
+    fc.assert(
+      fc.property(fc.string({ unit: "binary" }), (text) => {
+        expect(decodeLink(text).ok).toBe(false);
+        expect(decodeLink(`#s=1.${text}`).ok).toBe(false);
       }),
     );
   });
 
-  it("any JSON at all is answered with a problem, never with an exception", async () => {
-    await fc.assert(
-      fc.asyncProperty(fc.jsonValue(), async (body) => {
-        expect(await decodeLink(forge(body))).toMatchObject({ ok: false, problem: { why: "not-valid" } });
+  it("any JSON at all is answered with a problem, never with an exception", () => {
+    fc.assert(
+      fc.property(fc.jsonValue(), (body) => {
+        expect(decodeLink(forge(body))).toMatchObject({ ok: false, problem: { why: "not-valid" } });
       }),
     );
   });
 
-  it("is told from no link and from one of another form", async () => {
-    expect(await decodeLink("")).toMatchObject({ problem: { why: "not-a-link" } });
-    expect(await decodeLink("#chapter-2")).toMatchObject({ problem: { why: "not-a-link" } });
-    expect(await decodeLink("#s=2.abcd")).toMatchObject({ problem: { why: "other-version", version: "2" } });
-    expect(await decodeLink("#s=1.a")).toMatchObject({ problem: { why: "damaged" } });
-    expect(await decodeLink("#s=1.abcdefgh")).toMatchObject({ problem: { why: "damaged" } });
+  it("is told from no link and from one of another form", () => {
+    expect(decodeLink("")).toMatchObject({ problem: { why: "not-a-link" } });
+    expect(decodeLink("#chapter-2")).toMatchObject({ problem: { why: "not-a-link" } });
+    expect(decodeLink("#s=2.abcd")).toMatchObject({ problem: { why: "newer" } });
+    expect(decodeLink("#s=1.a")).toMatchObject({ problem: { why: "cut" } });
+    expect(decodeLink("#s=1.abcdefgh")).toMatchObject({ problem: { why: "damaged" } });
   });
 
-  it("cut short by a mail program is damaged", async () => {
+  it("cut short by a mail program is incomplete", () => {
     const whole = forge(plain);
-    expect(await decodeLink(whole)).toMatchObject({ ok: true });
+    expect(decodeLink(whole)).toMatchObject({ ok: true });
     for (const length of [10, 20, whole.length - 9, whole.length - 1])
-      expect((await decodeLink(whole.slice(0, length))).ok).toBe(false);
+      expect(decodeLink(whole.slice(0, length))).toMatchObject({ problem: { why: "cut" } });
   });
 
-  it("too long a text is refused before it is unpacked", async () => {
+  it("too long a text is refused before it is unpacked", () => {
     const problem = { why: "too-large", limit: PACKED_BYTES_MAX };
-    expect(await decodeLink(`#s=1.${"A".repeat(90_000)}`)).toMatchObject({ problem });
-    expect(await decodeLink("A".repeat(10_000_000))).toMatchObject({ problem });
+    expect(decodeLink(`#s=1.${"A".repeat(90_000)}`)).toMatchObject({ problem });
+    expect(decodeLink("A".repeat(10_000_000))).toMatchObject({ problem });
   });
 
-  it("a bomb is refused while it unpacks", async () => {
+  it("a bomb is refused while it unpacks", () => {
     const bomb = forgeText(`"${"a".repeat(60_000_000)}"`);
     expect(bomb.length).toBeLessThan(PACKED_BYTES_MAX * 1.4);
-    expect(await decodeLink(bomb)).toMatchObject({ problem: { why: "too-large", limit: UNPACKED_BYTES_MAX } });
+    expect(decodeLink(bomb)).toMatchObject({ problem: { why: "too-large", limit: UNPACKED_BYTES_MAX } });
   });
 
-  it("deep nesting is refused", async () => {
-    expect((await decodeLink(forgeText("[".repeat(200_000) + "]".repeat(200_000)))).ok).toBe(false);
+  it("deep nesting is refused", () => {
+    expect(decodeLink(forgeText("[".repeat(200_000) + "]".repeat(200_000))).ok).toBe(false);
   });
 
   it.each([
@@ -213,13 +235,9 @@ describe("a hostile link", () => {
     ["seed", { ...plain, seed: null }],
     ["v", { ...plain, v: 0 }],
     ["hash", { ...plain, hash: "xyz" }],
-    ["at", { ...plain, at: AT_MAX_US + 1 }],
-    ["n", { ...plain, n: EVENTS_MAX + 1 }],
-    ["extra", { ...plain, extra: 1 }],
     ["config", { ...plain, config: null }],
     ["config.members", { ...plain, config: { ...DEFAULT_CONFIG, members: 0 } }],
     ["config.members", { ...plain, config: { ...DEFAULT_CONFIG, members: 10 } }],
-    ["config.timing", { ...plain, config: { ...DEFAULT_CONFIG, timing: "toString" } }],
     ["config.preVote", { ...plain, config: { ...DEFAULT_CONFIG, preVote: 1 } }],
     ["config.clients", { ...plain, config: { ...DEFAULT_CONFIG, clients: 4 } }],
     [
@@ -234,7 +252,6 @@ describe("a hostile link", () => {
       { ...plain, config: { ...DEFAULT_CONFIG, network: { ...DEFAULT_CONFIG.network, latencyMin: 0 } } },
     ],
     ["commands", { ...plain, commands: { length: 1 } }],
-    ["commands.0.command.type", { ...plain, commands: [{ n: 0, at: 0, command: { type: "constructor" } }] }],
     [
       "commands.0.command.process",
       { ...plain, commands: [{ n: 0, at: 0, command: { type: "crash", process: "<b>" } }] },
@@ -242,30 +259,33 @@ describe("a hostile link", () => {
     ["commands.0.command.value", write("")],
     ["commands.0.command.value", write("x".repeat(VALUE_LENGTH_MAX + 1))],
     ["commands", { ...plain, commands: [crashAt(5), crashAt(4)] }],
-  ])("names %s when its value is out of range", async (path, body) => {
-    expect(await decodeLink(forge(body))).toStrictEqual({ ok: false, problem: { why: "not-valid", path } });
+  ])("names %s when its value is out of range", (path, body) => {
+    expect(decodeLink(forge(body))).toMatchObject({ ok: false, problem: { why: "not-valid", path } });
   });
 
-  it("too many commands are refused", async () => {
-    const body = { ...plain, commands: Array.from({ length: COMMANDS_MAX + 1 }, () => crashAt(0)) };
-    expect(await decodeLink(forge(body))).toMatchObject({ problem: { why: "not-valid", path: "commands" } });
+  it.each([
+    [{ of: "commands", limit: COMMANDS_MAX }, { commands: Array.from({ length: COMMANDS_MAX + 1 }, () => crashAt(0)) }],
+    [{ of: "events", limit: EVENTS_MAX }, { n: EVENTS_MAX + 1 }],
+    [{ of: "events", limit: EVENTS_MAX }, { commands: [crashAt(EVENTS_MAX + 1)] }],
+    [{ of: "seconds", limit: 86_400 }, { at: AT_MAX_US + 1 }],
+    [{ path: "config.members", limit: 9 }, { config: { ...DEFAULT_CONFIG, members: 10 } }],
+  ])("past a limit names it: %j", (problem, part) => {
+    expect(decodeLink(forge({ ...plain, ...part }))).toMatchObject({ problem });
   });
 
-  it("keys of the prototype are unknown keys, and change no prototype", async () => {
+  it("keys of the prototype are unknown keys, and change no prototype", () => {
     for (const key of ["__proto__", "constructor", "prototype"]) {
       const planted = `"${key}":{"polluted":true},`;
       const text = JSON.stringify(plain);
-      expect((await decodeLink(forgeText(text.replace("{", `{${planted}`)))).ok).toBe(false);
-      expect((await decodeLink(forgeText(text.replace('"members"', `${planted}"members"`)))).ok).toBe(false);
+      expect(decodeLink(forgeText(text.replace("{", `{${planted}`))).ok).toBe(false);
+      expect(decodeLink(forgeText(text.replace('"members"', `${planted}"members"`))).ok).toBe(false);
     }
     expect(Reflect.get({}, "polluted")).toBeUndefined();
   });
 
-  it("figures that JSON cannot say do not come through", async () => {
+  it("figures that JSON cannot say do not come through", () => {
     for (const figure of ["NaN", "Infinity", "-0.5", "1e400", "1e999", "9007199254740993"])
-      expect((await decodeLink(forgeText(JSON.stringify(plain).replace('"seed":1', `"seed":${figure}`)))).ok).toBe(
-        false,
-      );
+      expect(decodeLink(forgeText(JSON.stringify(plain).replace('"seed":1', `"seed":${figure}`))).ok).toBe(false);
   });
 });
 

@@ -1,96 +1,88 @@
 /**
- * Makes the link of a run, and opens what one describes. A link holds no picture: its run is replayed from the start,
- * which may take many seconds. The run is shown on its way, and whoever moves it meanwhile has it there. Fetched with the
- * first link.
+ * Opens what a link describes. A link holds no picture: its run is replayed from the start, which may take many seconds.
+ * The run is shown on its way, and whoever moves it meanwhile has it there. Fetched with the first link.
  */
 import {
   type Coordinator,
   ENGINE_VERSION,
-  type Goal,
+  HASH_RECIPE,
+  type LeftOut,
   type Moment,
-  type Recorded,
-  type Recording,
-  type RunSpec,
+  present,
   type WorldId,
 } from "../../engine/index.ts";
-import type { LinkProblem, Problem } from "../store/problem.ts";
-import type { WorldState } from "../store/worlds.ts";
-import { type Engine, EngineFailure, messageOf, PICTURE_MS } from "./engine.ts";
-import { decodeLink, encodeLink, type Outcome } from "./link.ts";
-import type { SharedView } from "./link-body.ts";
+import type { LinkProblem } from "../store/problem.ts";
+import { patchWorld, readWorld } from "../store/worlds.ts";
+import { EngineFailure, messageOf, PICTURE_MS } from "./engine.ts";
+import type { Host } from "./host.ts";
+import { decodeLink, type Outcome, type SharedRun } from "./link.ts";
+import { EVENTS_MAX } from "./link-body.ts";
 
-/** What stands on the page, and where it runs. */
-export interface Shown {
-  readonly engine: Engine | null;
-  readonly key: WorldId | null;
-  readonly world: Partial<WorldState>;
+/** With a record that this engine can replay. */
+interface Playable extends SharedRun {
+  /** Only of another engine's. */
+  readonly leftOut?: readonly LeftOut[];
 }
 
-/** A run that was opened, and the one that it took the place of. */
-export interface Opened {
-  readonly moment: Moment;
-  readonly before: Shown;
+/** @param ticket `runsAsked` when it was asked for */
+export async function openLink(
+  player: Host,
+  ticket: number,
+  text: string,
+  plays: boolean,
+): Promise<LinkProblem | null> {
+  const decoded = decodeLink(text);
+  const run = decoded.ok && decoded.value.version !== ENGINE_VERSION ? await toldAnew(player, decoded.value) : decoded;
+  if (ticket !== player.runsAsked) return null;
+  // What was wrong with an earlier link is not said of this one.
+  patchWorld(player.world, { problems: readWorld(player.world).problems.filter(({ kind }) => kind !== "link") });
+  const problem = run.ok ? await show(player, run.value, plays) : run.problem;
+  if (problem !== null) player.report({ kind: "link", link: problem, kept: player.line.key !== null });
+  return problem;
 }
 
-/** What a link needs of the player. */
-export interface LinkHost {
-  linkTab: string | null;
-  /** The coordinator's name of the run that is shown; null when there is none. */
-  readonly key: WorldId | null;
-  open(spec: RunSpec, commands: readonly Recorded[], goal: Goal, view: SharedView): Promise<Opened | Error>;
-  call<T>(call: (coordinator: Coordinator, key: WorldId) => Promise<T>): Promise<T | null>;
-  show(moment: Moment): void;
-  swap(shown: Shown): Shown;
-  retire(shown: Shown): void;
-  fail(error: unknown): void;
-  report(problem: Problem): void;
-  invalidate(): void;
-  play(): void;
+async function toldAnew(player: Host, run: SharedRun): Promise<Outcome<Playable>> {
+  const { spec, commands, at } = run;
+  const retold = await player.line.ask("systems", ({ coordinator }) =>
+    present(coordinator.retell?.({ spec, commands, at, eventsMax: EVENTS_MAX }), "a program that tells anew"),
+  );
+  if (retold instanceof Error) return { ok: false, problem: notReplayable(player, retold) };
+  if (retold === null) return { ok: false, problem: { why: "too-large", of: "events", limit: EVENTS_MAX } };
+  return { ok: true, value: { ...run, ...retold } };
 }
 
-/** @param address the page's, without its fragment */
-export async function makeLink(
-  address: string,
-  recording: Recording | null,
-  view: SharedView,
-): Promise<Outcome<string>> {
-  if (recording === null) return { ok: false, problem: { why: "not-replayable", detail: "no run" } };
-  const fragment = await encodeLink({ ...recording, view });
-  return fragment.ok ? { ok: true, value: `${address}#${fragment.value}` } : fragment;
-}
-
-export async function openLink(player: LinkHost, text: string, plays: boolean): Promise<LinkProblem | null> {
-  const decoded = await decodeLink(text);
-  if (!decoded.ok) return refuse(player, decoded.problem);
-  const { spec, commands, n, at, hash, version, view } = decoded.value;
-  player.linkTab = view.tab ?? null;
+async function show(player: Host, run: Playable, plays: boolean): Promise<LinkProblem | null> {
+  const { line } = player;
+  const { spec, commands, n, at, hash, version, recipe, view, leftOut } = run;
   const opened = await player.open(spec, commands, { n, at }, view);
-  if (opened instanceof EngineFailure) player.fail(opened);
-  if (opened instanceof Error) return refuse(player, { why: "not-replayable", detail: messageOf(opened) });
+  if (opened instanceof Error) return notReplayable(player, opened);
+  patchWorld(player.world, { linkTab: { id: view.tab } });
+  if (leftOut !== undefined)
+    player.report({ kind: "retold", by: version < ENGINE_VERSION ? "older" : "newer", leftOut });
   const there = await replay(player, opened.moment);
   if (there instanceof Error) {
     // The run before was kept for this, and goes on where it was.
-    player.retire(player.swap(opened.before));
+    line.retire(line.swap(opened.before));
     player.invalidate();
-    return refuse(player, { why: "not-replayable", detail: messageOf(there) });
+    return notReplayable(player, there);
   }
   // An engine that failed has taken both with it.
-  if (player.key !== null) player.retire(opened.before);
+  if (line.key !== null) line.retire(opened.before);
   if (there?.delta.n !== n) return null;
-  if (there.hash !== hash)
-    player.report({ kind: "diverged", n, expected: hash, actual: there.hash, theirs: version, ours: ENGINE_VERSION });
+  const comparable = version === ENGINE_VERSION && recipe === HASH_RECIPE;
+  if (comparable && there.hash !== hash) player.report({ kind: "diverged", n, expected: hash, actual: there.hash });
   if (plays) player.play();
   return null;
 }
 
 /** Picture after picture, until the run is at its moment or was moved elsewhere. Null when another one is shown. */
-async function replay(player: LinkHost, opened: Moment): Promise<Moment | Error | null> {
-  const { key } = player;
+async function replay(player: Host, opened: Moment): Promise<Moment | Error | null> {
+  const { key } = player.line;
   const goOn = async (coordinator: Coordinator, shown: WorldId): Promise<Moment | Error | null> =>
     shown === key ? await coordinator.replay(key, PICTURE_MS).catch((error: Error) => error) : null;
   let moment = opened;
   while (moment.goal !== null) {
-    const asking = player.call(goOn);
+    const asking = player.line.call(goOn);
     // The engine goes on while the page draws where it was. Other calls have their turn in between.
     player.show(moment);
     // oxlint-disable-next-line no-await-in-loop
@@ -103,7 +95,7 @@ async function replay(player: LinkHost, opened: Moment): Promise<Moment | Error 
   return moment;
 }
 
-function refuse(player: LinkHost, problem: LinkProblem): LinkProblem {
-  player.report({ kind: "link", link: problem, kept: player.key !== null });
-  return problem;
+function notReplayable({ line }: Host, error: Error): LinkProblem {
+  if (error instanceof EngineFailure) line.fail(error);
+  return { why: "not-replayable", detail: messageOf(error) };
 }

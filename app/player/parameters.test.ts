@@ -2,7 +2,8 @@ import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { DEFAULT_CONFIG } from "../../engine/index.ts";
 import { readParameters } from "./parameters.ts";
-import { isLink, specOf } from "./start.ts";
+import { specOf } from "./address.ts";
+import { isLink } from "./fragment.ts";
 
 it("reads what validates", () => {
   const search = "?story=pause-open-write&members=3&timing=etcd&seed=42&speed=0.01&lang=zh-CN&theme=dark&autoplay=0";

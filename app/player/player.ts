@@ -1,10 +1,11 @@
 /** A player for a world, with the browser around it. */
 import type { WorldId } from "../../engine/index.ts";
 import { connectEngine } from "./connect.ts";
+import type { Player } from "./controls.ts";
 import type { Engine, ProgramName } from "./engine.ts";
-import { type Player, type Surroundings, WorldPlayer } from "./world-player.ts";
+import { type Surroundings, WorldPlayer } from "./world-player.ts";
 
-export type { FrameListener, Player } from "./world-player.ts";
+export type { FrameListener, Player } from "./controls.ts";
 
 /** One engine of each program for all players of the page; none before the first asks for it, and after it was given up. */
 const shared = new Map<ProgramName, Promise<Engine>>();

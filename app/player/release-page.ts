@@ -4,7 +4,7 @@
  * It runs before that page's own scripts, as a classic script with nothing beside it, and knows nothing of them but the
  * names of a few colours. What is not a run of that engine is today's page's business.
  */
-import { readFragment } from "./fragment.ts";
+import { isLink, readFragment } from "./fragment.ts";
 
 const WORDS = {
   en: { label: "Release", made: "Shown by the release that made it.", anew: "Tell it with today's" },
@@ -66,11 +66,21 @@ function addLine(): void {
   word();
   point();
   new MutationObserver(word).observe(document.documentElement, { attributeFilter: ["lang"] });
-  window.addEventListener("hashchange", () => {
-    if (isOurs()) point();
-    else if (readFragment(window.location.hash) !== null) leave();
+  window.addEventListener("hashchange", point);
+}
+
+/** Engine 7 opens a link when the fragment changes, which it does not when the same link is clicked again. */
+function followLinks(): void {
+  let shown = window.location.hash;
+  window.addEventListener("popstate", () => {
+    const { hash } = window.location;
+    if (!isOurs() && isLink(hash)) leave();
+    else if (hash === shown) window.dispatchEvent(new HashChangeEvent("hashchange"));
+    shown = window.location.hash;
   });
 }
 
-if (isOurs()) document.addEventListener("DOMContentLoaded", addLine);
-else leave();
+if (isOurs()) {
+  document.addEventListener("DOMContentLoaded", addLine);
+  followLinks();
+} else leave();

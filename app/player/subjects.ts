@@ -1,11 +1,10 @@
 /** The run that each subject begins with. */
 import { DEFAULT_CONFIG, type RunSpec } from "../../engine/index.ts";
 import type { Subject } from "../store/subject.ts";
-import { DEFAULT_SEED } from "./start.ts";
+import { FIRST_SPEC } from "./first-spec.ts";
 
-const RAFT: RunSpec = { seed: DEFAULT_SEED, config: DEFAULT_CONFIG };
 const ETCD: RunSpec = {
-  seed: DEFAULT_SEED,
+  seed: FIRST_SPEC.seed,
   config: {
     ...DEFAULT_CONFIG,
     system: "etcd",
@@ -18,4 +17,4 @@ const ETCD: RunSpec = {
 };
 
 /** The labs begin with a story, not with a run of their own. */
-export const SUBJECT_SPECS: Readonly<Record<Exclude<Subject, "labs">, RunSpec>> = { raft: RAFT, etcd: ETCD };
+export const SUBJECT_SPECS: Readonly<Record<Exclude<Subject, "labs">, RunSpec>> = { raft: FIRST_SPEC, etcd: ETCD };

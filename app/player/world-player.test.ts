@@ -1,17 +1,21 @@
+import { deflateRawSync } from "node:zlib";
 import { afterEach, describe, expect, it, vi } from "vitest";
 import {
   type Coordinator,
   DEFAULT_CONFIG,
+  ENGINE_VERSION,
+  HASH_RECIPE,
   type Goal,
   type Moment,
   type ProcessId,
   type RunSpec,
 } from "../../engine/index.ts";
 import { STORIES } from "../../engine/stories.ts";
+import { inPageCoordinator } from "../../engine/worker/in-page-systems.ts";
 import { isProcessId } from "../store/ids.ts";
 import { readWorld, worldsStore } from "../store/worlds.ts";
 import { EngineFailure } from "./engine.ts";
-import { encodeLink } from "./link.ts";
+import { decodeLink, encodeLink } from "./link.ts";
 import { startWorld } from "./start.ts";
 import { type Surroundings, WorldPlayer } from "./world-player.ts";
 
@@ -485,7 +489,7 @@ describe("links", () => {
     await player.restart(SPEC);
     player.play();
     await frame();
-    expect(await player.loadLink("#s=1.AAAA")).toStrictEqual({ why: "damaged" });
+    expect(await player.loadLink("#s=1.AAAAAAAA")).toStrictEqual({ why: "damaged" });
     await frame(10);
     expect(readWorld("bad-link")).toMatchObject({ playing: true, view: { at: 1_000 } });
     expect(readWorld("bad-link").problems).toStrictEqual([{ kind: "link", link: { why: "damaged" }, kept: true }]);
@@ -500,6 +504,59 @@ describe("links", () => {
     coordinator.failing = null;
     await player.step("event");
     expect(readWorld("no-replay")).toMatchObject({ status: "open", view: { at: 1 } });
+  });
+});
+
+describe("links, with the real engine", () => {
+  const connect: Surroundings["connect"] = async (name) => ({
+    name,
+    coordinator: inPageCoordinator(),
+    inPageBecause: null,
+    lastError: () => null,
+    dispose: () => undefined,
+  });
+  const forge = (part: object): string => {
+    const body = { v: ENGINE_VERSION, ...SPEC, commands: [], at: 0, n: 0, hash: HASH, ...part };
+    return `#s=1.${deflateRawSync(JSON.stringify(body)).toString("base64url")}`;
+  };
+  const said = (world: string) => readWorld(world).problems.filter(({ kind }) => kind !== "no-workers");
+
+  it("a hash of another recipe is not compared", async () => {
+    const { player } = setup("recipe", { connect });
+    await player.loadLink(forge({ recipe: HASH_RECIPE }));
+    expect(said("recipe")).toMatchObject([{ kind: "diverged" }]);
+    await player.loadLink(forge({ recipe: HASH_RECIPE + 1 }));
+    expect(said("recipe")).toStrictEqual([]);
+  });
+
+  it("an older engine's commands are given by their time, which is said until another run is shown", async () => {
+    const { player } = setup("older", { connect });
+    const crash = { n: 999, at: 400_000, command: { type: "crash", process: N1 } };
+    expect(await player.loadLink(forge({ v: 7, commands: [crash, crash], n: 1_000, at: 500_000 }))).toBeNull();
+    const { at, members } = readWorld("older").view;
+    expect([at, members.get(n1())?.liveness]).toStrictEqual([500_000, "crashed"]);
+    expect(said("older")).toMatchObject([
+      { kind: "retold", by: "older", leftOut: [{ why: { rule: "already-down" } }] },
+    ]);
+    await player.restart(SPEC);
+    expect(said("older")).toStrictEqual([]);
+  });
+
+  it("a link says what the message was that it drops", async () => {
+    const { player } = setup("marks", { connect });
+    await player.restart(SPEC);
+    await player.step("message");
+    await player.dispatch({ type: "drop", message: 1 });
+    const link = await player.share();
+    const commands = [{ mark: { kind: "RequestVote", after: 0, count: 1 } }];
+    expect(link.ok && decodeLink(link.value)).toMatchObject({ value: { commands } });
+  });
+
+  it("a moment is shared without its future when that is past a limit", async () => {
+    const { player } = setup("future", { connect });
+    await player.restart(SPEC, [{ n: 3_000_000, at: 9e9, command: { type: "heal" } }]);
+    const link = await player.share();
+    expect(link.ok && decodeLink(link.value)).toMatchObject({ value: { commands: [] } });
   });
 });
 
@@ -640,7 +697,7 @@ describe("from an address", () => {
     if (!link.ok) throw new Error(link.problem.why);
     await startWorld(setup("linked").player, { search: "?seed=9", hash: `#${link.value}` });
     expect(readWorld("linked")).toMatchObject({ playing: false, spec: { seed: 3 }, view: { at: 5 } });
-    await startWorld(setup("unlinked").player, { search: "?seed=9", hash: "#s=1.AAAA" });
+    await startWorld(setup("unlinked").player, { search: "?seed=9", hash: "#s=1.AAAAAAAA" });
     const world = readWorld("unlinked");
     expect(world).toMatchObject({ playing: true, spec: { seed: 9 }, problems: [{ kind: "link", kept: false }] });
   });

@@ -2,19 +2,21 @@
  * What went wrong outside the simulation: a real failure, or something typed or in the address that does not validate.
  * Data only; i18n has a sentence for each `kind` (and for each `link.why`).
  */
-import type { StepKind } from "../../engine/index.ts";
+import type { LeftOut, StepKind } from "../../engine/index.ts";
 
 /** Why a link was not opened. */
 export type LinkProblem =
   | { readonly why: "not-a-link" }
-  /** `limit` in bytes; of the text itself, or of what it unpacks to. */
-  | { readonly why: "too-large"; readonly limit: number }
+  /** Bytes are those of the link itself, or of what it unpacks to. */
+  | { readonly why: "too-large"; readonly of: "bytes" | "commands" | "events" | "seconds"; readonly limit: number }
+  /** Its end is missing. */
+  | { readonly why: "cut" }
   /** It does not unpack, or what comes out is not JSON. */
   | { readonly why: "damaged" }
   /** A figure or a name in it is outside its range; `path` tells which, as in `config.members`. */
-  | { readonly why: "not-valid"; readonly path: string }
-  /** Written in a form that this version does not know. */
-  | { readonly why: "other-version"; readonly version: string }
+  | { readonly why: "not-valid"; readonly path: string; readonly limit?: number }
+  /** Its form, or something in it, is of a later release. */
+  | { readonly why: "newer" }
   /** It is well formed, and the engine could not replay it. */
   | { readonly why: "not-replayable"; readonly detail: string };
 
@@ -33,10 +35,9 @@ export type Problem =
       readonly n: number;
       readonly expected: string;
       readonly actual: string;
-      /** The engine's version that wrote the link, and ours. */
-      readonly theirs: number;
-      readonly ours: number;
     }
+  /** The link of another engine was carried out by time and meaning. */
+  | { readonly kind: "retold"; readonly by: "older" | "newer"; readonly leftOut: readonly LeftOut[] }
   /** What was stepped to does not happen within a virtual minute; nothing has moved. */
   | { readonly kind: "nothing-to-step-to"; readonly step: StepKind }
   /** A parameter of the address was left out of account. */

@@ -33,6 +33,8 @@ export interface WorldState {
   readonly spec: RunSpec;
   /** The story that is told, by its id. */
   readonly story?: string | undefined;
+  /** The tab that the last link, or the story that the address names, wants open: a new object for each. */
+  readonly linkTab?: { readonly id: string | undefined };
   readonly view: Mirror;
   /** The furthest moment reached; the view is in the past when its `n` is smaller. */
   readonly headAt: Micros;

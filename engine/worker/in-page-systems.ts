@@ -2,7 +2,8 @@
 import { SYSTEMS_KIT } from "../scenario/systems.ts";
 import { createCoordinator } from "./coordinator.ts";
 import type { Coordinator } from "./protocol.ts";
+import { createReteller } from "./reteller.ts";
 
 export function inPageCoordinator(): Coordinator {
-  return createCoordinator(SYSTEMS_KIT, null);
+  return { ...createCoordinator(SYSTEMS_KIT, null), ...createReteller(SYSTEMS_KIT) };
 }

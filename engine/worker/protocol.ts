@@ -5,7 +5,9 @@
 import type { Micros } from "../base/units.ts";
 import type { RunSpec } from "../scenario/config.ts";
 import type { BreakpointHit } from "../scenario/lab-steps.ts";
-import type { StepKind } from "../scenario/run.ts";
+import type { Marked } from "../scenario/marks.ts";
+import type { Retold, Tale } from "../scenario/retell.ts";
+import type { StepKind } from "../scenario/live.ts";
 import type { Story, Telling } from "../scenario/stories.ts";
 import type { RecordedStory } from "../scenario/stories/story.ts";
 import type { Command, Recorded, Refusal } from "../sim/command.ts";
@@ -74,7 +76,15 @@ export interface BranchInfo {
   readonly forkedAt: Micros;
 }
 
-export interface Coordinator {
+/** Only the program that knows every system has these. */
+export interface Reteller {
+  /** A record with what finds its messages again in another engine. */
+  markMessages(spec: RunSpec, commands: readonly Recorded[]): Promise<readonly Marked[]>;
+  /** Commands by time and meaning, as a record that can be opened; null when it takes too many events. */
+  retell(tale: Tale): Promise<Retold | null>;
+}
+
+export interface Coordinator extends Partial<Reteller> {
   /**
    * Starts a world, or one that a link describes, and answers with a keyframe: of the link's moment, or of where the
    * replay has come to after about `budgetMs` of wall time.

@@ -9,12 +9,13 @@ import { expose } from "comlink";
 import type { Kit } from "../scenario/kit.ts";
 import { createCoordinator } from "./coordinator.ts";
 import { runProcessThread } from "./process-thread.ts";
+import type { Reteller } from "./protocol.ts";
 
 declare const self: DedicatedWorkerGlobalScope & { readonly lockstepProgram?: string };
 
-export function runProgram(kit: Kit): void {
+export function runProgram(kit: Kit, reteller?: Reteller): void {
   if (self.name === "process") return runProcessThread(self, kit.build);
   const program = self.lockstepProgram;
   const url = program === undefined ? null : URL.createObjectURL(new Blob([program], { type: "text/javascript" }));
-  expose(createCoordinator(kit, url === null ? null : () => new Worker(url, { name: "process" })));
+  expose({ ...createCoordinator(kit, url === null ? null : () => new Worker(url, { name: "process" })), ...reteller });
 }

@@ -1,0 +1,58 @@
+/** What an address asks for: the fragment's link if it opens, else the story or the run that the parameters name. */
+import type { RunSpec } from "../../engine/index.ts";
+import { patchWorld } from "../store/worlds.ts";
+import type { Player } from "./controls.ts";
+import { FIRST_SPEC } from "./first-spec.ts";
+import { type Parameters, readParameters } from "./parameters.ts";
+
+export interface Address {
+  /** With its question mark, or empty. */
+  readonly search: string;
+  /** With its hash sign, or empty. */
+  readonly hash: string;
+}
+
+/**
+ * Opens the world, and plays it when `autoplay` says so; without that parameter a new run plays if `plays`, and a
+ * link's run waits at its moment. What does not validate is reported to the store and left out of account. A reader who
+ * was quicker, and asked for another run meanwhile, has that one.
+ */
+export async function startFrom(player: Player, { search, hash }: Address, plays: boolean): Promise<void> {
+  const { values, problems } = readParameters(search);
+  for (const problem of problems) player.report(problem);
+  const linked = hash !== "" && (await import("./fragment.ts")).isLink(hash);
+  if (player.runsAsked > 0) return;
+  if (values.speed !== undefined) player.setSpeed(values.speed);
+  const done = linked
+    ? (await player.loadLink(hash, values.autoplay)) === null
+    : await tellNamed(player, values, plays);
+  if (done || player.runsAsked > 1) return;
+  const stands = await player.restart(specOf(values, FIRST_SPEC.seed));
+  if (stands && (values.autoplay ?? plays)) player.play();
+}
+
+/** The run that the parameters ask for; `seed` where they name none. */
+export function specOf(values: Parameters, seed: number): RunSpec {
+  const { config } = FIRST_SPEC;
+  const { members = config.members, timing = config.timing } = values;
+  return { seed: values.seed ?? seed, config: { ...config, members, timing } };
+}
+
+/** One of Raft's stories, with its rule broken, or a lock story. False when none is named, or one that does not exist. */
+async function tellNamed(player: Player, { story: id, speed, autoplay }: Parameters, plays: boolean): Promise<boolean> {
+  if (id === undefined) return false;
+  const { STORIES } = await import("../../engine/stories.ts");
+  if (player.runsAsked > 0) return true;
+  const story = STORIES.find((each) => each.id === id);
+  // There it is told what the rule is for.
+  if (story !== undefined) patchWorld(player.world, { linkTab: { id: "rules" } });
+  const told = await (story === undefined ? player.tellLab(id) : player.tell(story, "broken"));
+  if (player.runsAsked > 1) return true;
+  if (!told) {
+    player.report({ kind: "parameter", name: "story", value: id });
+    return false;
+  }
+  if (speed !== undefined) player.setSpeed(speed);
+  if (!(autoplay ?? plays)) player.pause();
+  return true;
+}

@@ -1,0 +1,36 @@
+/** Makes the link of the run that is shown. Fetched when it is first shared. */
+import type { Marked, Recording } from "../../engine/index.ts";
+import { readWorld } from "../store/worlds.ts";
+import type { Host } from "./host.ts";
+import { encodeLink, type Outcome } from "./link.ts";
+import type { SharedView } from "./link-body.ts";
+
+/** @param address the page's, without its fragment */
+export async function makeLink(
+  player: Host,
+  address: string,
+  recording: Recording | null,
+  tab: string | undefined,
+): Promise<Outcome<string>> {
+  if (recording === null) return { ok: false, problem: { why: "not-replayable", detail: "no run" } };
+  const { speed, story } = readWorld(player.world);
+  const view = { speed, tab, story };
+  const whole = await encodeMarked(player, recording, view);
+  // Whoever has gone back to share less is not refused for what lies ahead.
+  const past = recording.commands.filter(({ n, at }) => n <= recording.n && at <= recording.at);
+  const link = whole.ok ? whole : await encodeMarked(player, { ...recording, commands: past }, view);
+  return link.ok ? { ok: true, value: `${address}#${link.value}` } : link;
+}
+
+/** Marks take a replay, so a run past a limit is refused before them. */
+async function encodeMarked(player: Host, recording: Recording, view: SharedView): Promise<Outcome<string>> {
+  const bare = await encodeLink({ ...recording, view });
+  if (!bare.ok || !recording.commands.some(({ command }) => "message" in command)) return bare;
+  return await encodeLink({ ...recording, commands: await marked(player, recording), view });
+}
+
+/** Where the program that marks cannot be fetched, the link goes without: its own engine needs none. */
+async function marked({ line }: Host, { spec, commands }: Recording): Promise<readonly Marked[]> {
+  const marks = await line.ask("systems", async ({ coordinator }) => await coordinator.markMessages?.(spec, commands));
+  return marks instanceof Error ? commands : (marks ?? commands);
+}

@@ -1,0 +1,74 @@
+/**
+ * Names a message by what it is. Its number holds only in the very run that gave it; "the second Heartbeat from n1 to n2
+ * since the third command" is found again where the rules, or an earlier command, are others (`retell.ts`).
+ */
+import { assert } from "../base/assert.ts";
+import type { Command, LinkEnds, MessageId, ProcessId, Recorded } from "../sim/command.ts";
+import type { TraceEvent, WorldEvent } from "../sim/events.ts";
+import { InlineHost } from "../sim/host.ts";
+import { World } from "../sim/world.ts";
+import type { RunSpec } from "./config.ts";
+import type { Kit } from "./kit.ts";
+
+export interface Sort extends LinkEnds {
+  /** Its `type` on the wire. Links hold it: a type that is renamed is not found again. */
+  readonly kind: string;
+}
+
+export interface Mark extends Sort {
+  /** How many commands had been given when it was sent. */
+  readonly after: number;
+  /** Which one of its sort it was since the last of them, from 1. */
+  readonly count: number;
+}
+
+export interface Marked extends Recorded {
+  /** Of the message that the command is about. */
+  readonly mark?: Mark;
+}
+
+export type Sent = WorldEvent & { readonly type: "sent" };
+
+/** Null for a command that is about no message. */
+export function messageIn(command: Command): MessageId | null {
+  return "message" in command && typeof command.message === "number" ? command.message : null;
+}
+
+export function sortOf({ process }: TraceEvent, { to, body, segment }: Sent): Sort {
+  const said = segment === null ? body : segment.part === "data" ? segment.data : { type: segment.part };
+  const { type = "data" } = Object(said) as { readonly type?: string };
+  return { from: process as ProcessId, to, kind: type };
+}
+
+export function sortKey({ from, to, kind }: Sort): string {
+  return `${from} ${to} ${kind}`;
+}
+
+/** The record of a run with a mark for each message that it names. The run is replayed until the last of them is sent. */
+export function markMessages(kit: Kit, spec: RunSpec, commands: readonly Recorded[]): readonly Marked[] {
+  const wanted = new Set(commands.flatMap(({ command }) => messageIn(command) ?? []));
+  const marks = new Map<MessageId | null, Mark>();
+  const counts = new Map<string, number>();
+  let after = 0;
+  const host = new InlineHost(kit.build);
+  const world = new World(kit.world(spec), (traced) => {
+    const event = traced.event as WorldEvent;
+    if (event.type !== "sent") return;
+    const sort = sortOf(traced, event);
+    const count = (counts.get(sortKey(sort)) ?? 0) + 1;
+    counts.set(sortKey(sort), count);
+    if (wanted.delete(event.message)) marks.set(event.message, { ...sort, after, count });
+  });
+  for (const { n, at, command } of commands) {
+    while (wanted.size > 0 && world.n < n) world.runRoundHere(host);
+    if (wanted.size === 0) break;
+    after += 1;
+    counts.clear();
+    world.idleUntil(at);
+    assert(world.command(command, host) === null, "a record fits its run");
+  }
+  return commands.map(({ n, at, command }) => {
+    const mark = marks.get(messageIn(command));
+    return mark === undefined ? { n, at, command } : { n, at, command, mark };
+  });
+}

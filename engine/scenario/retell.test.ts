@@ -1,0 +1,102 @@
+import { describe, expect, it } from "vitest";
+import { present } from "../base/assert.ts";
+import { MS, SECOND } from "../base/units.ts";
+import { LAB_STORIES } from "../labs/stories/index.ts";
+import type { ProcessId } from "../sim/command.ts";
+import { DEFAULT_CONFIG, type RunSpec } from "./config.ts";
+import { recordLabStory } from "./labs.ts";
+import { markMessages } from "./marks.ts";
+import { retell, type Told } from "./retell.ts";
+import { Run } from "./run.ts";
+import { SYSTEMS_KIT } from "./systems.ts";
+
+const N1 = "n1" as ProcessId;
+
+function withLatency(ms: number): RunSpec {
+  const network = { ...DEFAULT_CONFIG.network, latencyMin: ms * MS, latencyMax: ms * MS };
+  return { seed: 7, config: { ...DEFAULT_CONFIG, members: 3, network } };
+}
+
+const SPEC = withLatency(8);
+
+function anew(spec: RunSpec, commands: readonly Told[]) {
+  return present(retell(SYSTEMS_KIT, { spec, commands, at: SECOND, eventsMax: 100_000 }), "a short run");
+}
+
+/** Of two heartbeats on their way one is dropped; the other is held, copied and let go. */
+async function meddled(): Promise<Run> {
+  const run = new Run(SPEC);
+  await run.advance(500 * MS);
+  const beats = () => (run.keyframe().flights ?? []).filter(({ kind }) => kind === "heartbeat").map(({ id }) => id);
+  while (beats().length < 2) await run.step("message");
+  const [one = 0, other = 0] = beats();
+  await run.advance(run.position.at + MS);
+  run.command({ type: "drop", message: one });
+  run.command({ type: "hold", message: other });
+  await run.advance(800 * MS);
+  run.command({ type: "duplicate", message: other });
+  run.command({ type: "release", message: other });
+  await run.advance(SECOND);
+  expect(run.commands).toHaveLength(4);
+  return run;
+}
+
+describe("commands told anew", () => {
+  it("give the same record where nothing has changed, with marks and without", async () => {
+    const { commands, position } = await meddled();
+    for (const told of [commands, markMessages(SYSTEMS_KIT, SPEC, commands)])
+      expect(anew(SPEC, told)).toStrictEqual({ commands, n: position.n, leftOut: [] });
+  });
+
+  it("do so for what lock stories lose and hold on connections", () => {
+    const stories = LAB_STORIES.filter(({ steps }) => steps.some(({ deed }) => "message" in deed));
+    expect(stories.length).toBeGreaterThan(3);
+    for (const { id } of stories) {
+      const { spec, commands } = present(recordLabStory(id), id);
+      expect({ id, ...anew(spec, markMessages(SYSTEMS_KIT, spec, commands)) }).toMatchObject({
+        id,
+        commands,
+        leftOut: [],
+      });
+    }
+  }, 60_000);
+
+  it.each([
+    ["would have arrived by then", 2, -1],
+    ["is sent later", 12, 1],
+  ])("catch the same message when it %s", async (_, latency, sign) => {
+    const marked = markMessages(SYSTEMS_KIT, SPEC, (await meddled()).commands);
+    const spec = withLatency(latency);
+    const { commands, n, leftOut } = anew(spec, marked);
+    expect(leftOut).toStrictEqual([]);
+    expect(markMessages(SYSTEMS_KIT, spec, commands).map(({ mark }) => mark)).toStrictEqual(
+      marked.map(({ mark }) => mark),
+    );
+    expect(commands.map(({ at }, i) => Math.sign(at - (marked[i]?.at ?? 0)))).toStrictEqual([sign, sign, 0, 0]);
+    expect(new Run(spec, commands).replay(n, SECOND)).toBe(true);
+  });
+
+  it("do not believe a bare number once the run has gone another way", async () => {
+    const { commands } = await meddled();
+    const retold = anew(
+      SPEC,
+      commands.map((recorded) => ({ ...recorded, n: recorded.n + 1 })),
+    );
+    expect(retold).toMatchObject({ commands: [], leftOut: commands.map(() => ({ why: null })) });
+  });
+
+  it("leave out and list what is refused or not found, and go on", () => {
+    const mark = { from: N1, to: "n2" as ProcessId, kind: "TimeoutNow", after: 0, count: 1 };
+    const { commands, leftOut } = anew(SPEC, [
+      { at: 100 * MS, command: { type: "drop", message: 1 }, mark },
+      { at: 200 * MS, command: { type: "restart", process: N1 } },
+      { at: 1_500 * MS, command: { type: "crash", process: N1 } },
+    ]);
+    expect(leftOut).toMatchObject([{ mark, why: null }, { why: { rule: "already-running" } }]);
+    expect(commands).toMatchObject([{ at: 1_500 * MS, command: { type: "crash" } }]);
+  });
+
+  it("end at the limit of events", () => {
+    expect(retell(SYSTEMS_KIT, { spec: SPEC, commands: [], at: 86_400 * SECOND, eventsMax: 1_000 })).toBeNull();
+  });
+});

@@ -1,0 +1,158 @@
+/**
+ * Carries out commands by time and meaning, and writes the record that this engine replays event for event: for the link
+ * of another engine, a story, or a run with something changed.
+ *
+ * A command is given at its time. One about a message is given as near to its time as that message travels: just before
+ * it would arrive, or as soon as it is sent. What is refused, or whose message does not come, is left out and listed.
+ */
+import { type Micros, SECOND } from "../base/units.ts";
+import type { Command, MessageId, Recorded, Refusal } from "../sim/command.ts";
+import { InlineHost } from "../sim/host.ts";
+import { World } from "../sim/world.ts";
+import type { RunSpec } from "./config.ts";
+import type { Kit } from "./kit.ts";
+import { type Mark, messageIn } from "./marks.ts";
+import { MessageFinder } from "./message-finder.ts";
+
+export interface Told {
+  readonly at: Micros;
+  readonly command: Command;
+  readonly mark?: Mark;
+  /** After how many events it was first given. While that still fits, it keeps its place within its instant. */
+  readonly n?: number;
+}
+
+export interface Tale {
+  readonly spec: RunSpec;
+  /** In order of time. */
+  readonly commands: readonly Told[];
+  /** The instant that is to be shown; commands behind it are carried out too. */
+  readonly at: Micros;
+  readonly eventsMax: number;
+}
+
+export interface LeftOut extends Told {
+  /** Null: its message was not found. */
+  readonly why: Refusal | null;
+}
+
+export interface Retold {
+  readonly commands: readonly Recorded[];
+  /** Events up to the instant that is to be shown. */
+  readonly n: number;
+  readonly leftOut: readonly LeftOut[];
+}
+
+/** So long after its time a command waits for its message: the longest election timeout. */
+const PATIENCE: Micros = 2 * SECOND;
+
+/** Null when it takes more than `eventsMax` events. */
+export function retell(kit: Kit, tale: Tale): Retold | null {
+  return new Retelling(kit, tale).toTheEnd();
+}
+
+class Retelling {
+  readonly #tale: Tale;
+  readonly #host: InlineHost;
+  readonly #world: World;
+  readonly #finder = new MessageFinder();
+  /** Commands whose message is being looked for, with its number then and whether their time has come. */
+  readonly #waiting = new Map<Told, { readonly message: MessageId; due: boolean }>();
+  readonly #commands: Recorded[] = [];
+  readonly #leftOut: LeftOut[] = [];
+  #shown = 0;
+
+  constructor(kit: Kit, tale: Tale) {
+    this.#tale = tale;
+    this.#host = new InlineHost(kit.build);
+    this.#world = new World(kit.world(tale.spec), (traced) => this.#finder.add(traced));
+  }
+
+  toTheEnd(): Retold | null {
+    const { commands, at } = this.#tale;
+    const marked = commands.filter(({ mark }) => mark !== undefined);
+    this.#lookOut(marked, 0);
+    for (const [i, told] of commands.entries()) {
+      if (!this.#runTo(told.at, told.n)) return null;
+      this.#lookOut(marked, i + 1);
+      this.#itsTime(told);
+    }
+    if (!this.#runTo(Math.max(at, this.#world.now + (this.#waiting.size > 0 ? PATIENCE : 0)))) return null;
+    for (const told of this.#waiting.keys()) this.#give(told);
+    return { commands: this.#commands, n: this.#shown, leftOut: this.#leftOut.toSorted((a, b) => a.at - b.at) };
+  }
+
+  /** For the messages that were sent after so many commands. */
+  #lookOut(marked: readonly Told[], given: number): void {
+    for (const told of marked) {
+      const message = messageIn(told.command);
+      if (told.mark?.after !== given || message === null) continue;
+      this.#finder.seek(message, told.mark);
+      this.#waiting.set(told, { message, due: false });
+    }
+  }
+
+  /** False when the events run out. */
+  #runTo(at: Micros, n?: number): boolean {
+    const world = this.#world;
+    for (;;) {
+      this.#catchMessages(at);
+      if (world.nextAt > at || (world.nextAt === at && world.n === n)) break;
+      if (world.n >= this.#tale.eventsMax) return false;
+      world.runRoundHere(this.#host);
+      if (world.now <= this.#tale.at) this.#shown = world.n;
+    }
+    world.idleUntil(at);
+    return true;
+  }
+
+  /** Gives the commands that cannot wait for another round on the way to `until`. */
+  #catchMessages(until: Micros): void {
+    const world = this.#world;
+    for (const [told, { message, due }] of this.#waiting) {
+      const arrival = this.#finder.arrivalOf(message);
+      const slipsAway = arrival !== null && arrival < told.at && arrival <= Math.min(until, world.nextAt);
+      if (slipsAway || (due && (this.#finder.found.has(message) || world.nextAt > told.at + PATIENCE)))
+        this.#give(told);
+    }
+  }
+
+  #itsTime(told: Told): void {
+    const message = messageIn(told.command);
+    if (message !== null && told.mark !== undefined) {
+      const waiting = this.#waiting.get(told);
+      if (waiting !== undefined) waiting.due = true;
+      return;
+    }
+    if (message !== null && !this.#finder.found.has(message)) this.#findUnmarked(told, message);
+    this.#give(told);
+  }
+
+  /**
+   * Without a mark there is only the number, which may be another message's today. It is believed while the run has had
+   * just as many events as then. A story catches a request or an answer in the microsecond of its sending: so one that
+   * is sent in this very one is taken, if it has the number or is the only one.
+   */
+  #findUnmarked({ n, at }: Told, message: MessageId): void {
+    const fresh = this.#finder.sentAt(at).flatMap((sent) => (sent.segment?.part === "data" ? sent.message : []));
+    const [only, another] = fresh;
+    if (this.#world.n === n || fresh.includes(message)) this.#finder.found.set(message, message);
+    else if (only !== undefined && another === undefined) this.#finder.found.set(message, only);
+  }
+
+  #give(told: Told): void {
+    this.#waiting.delete(told);
+    const command = this.#today(told.command);
+    const { n, now } = this.#world;
+    const why = command === null ? null : this.#world.command(command, this.#host);
+    if (command !== null && why === null) this.#commands.push({ n, at: now, command });
+    else this.#leftOut.push({ ...told, why });
+  }
+
+  #today(command: Command): Command | null {
+    const then = messageIn(command);
+    if (then === null) return command;
+    const message = this.#finder.found.get(then);
+    return message === undefined ? null : ({ ...command, message } as Command);
+  }
+}
