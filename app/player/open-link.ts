@@ -42,9 +42,12 @@ export async function openLink(
 }
 
 async function toldAnew(player: Host, run: SharedRun): Promise<Outcome<Playable>> {
-  const { spec, commands, at } = run;
+  const { spec, commands, at, view } = run;
   const retold = await player.line.ask("systems", ({ coordinator }) =>
-    present(coordinator.retell?.({ spec, commands, at, eventsMax: EVENTS_MAX }), "a program that tells anew"),
+    present(
+      coordinator.retell?.({ spec, commands, at, story: view.story, eventsMax: EVENTS_MAX }),
+      "a program that tells anew",
+    ),
   );
   if (retold instanceof Error) return { ok: false, problem: notReplayable(player, retold) };
   if (retold === null) return { ok: false, problem: { why: "too-large", of: "events", limit: EVENTS_MAX } };

@@ -13,7 +13,6 @@ export class MessageFinder {
   readonly #counts = new Map<string, number>();
   /** By sort and count. */
   readonly #sought = new Map<string, MessageId>();
-  #latest: { readonly at: Micros; readonly sent: Sent[] } = { at: 0, sent: [] };
 
   /** Counts from here on. */
   seek(then: MessageId, mark: Mark): void {
@@ -26,10 +25,6 @@ export class MessageFinder {
     return this.#arrivals.get(this.found.get(then) ?? 0) ?? null;
   }
 
-  sentAt(now: Micros): readonly Sent[] {
-    return this.#latest.at === now ? this.#latest.sent : [];
-  }
-
   add(traced: TraceEvent): void {
     const event = traced.event as WorldEvent;
     if (event.type === "sent") this.#sent(traced, event);
@@ -39,8 +34,6 @@ export class MessageFinder {
   }
 
   #sent(traced: TraceEvent, event: Sent): void {
-    if (this.#latest.at !== traced.at) this.#latest = { at: traced.at, sent: [] };
-    this.#latest.sent.push(event);
     const sort = sortKey(sortOf(traced, event));
     const count = (this.#counts.get(sort) ?? 0) + 1;
     this.#counts.set(sort, count);

@@ -85,6 +85,14 @@ describe("commands told anew", () => {
     expect(retold).toMatchObject({ commands: [], leftOut: commands.map(() => ({ why: null })) });
   });
 
+  it("find the messages of a lock story by that story, where they have no marks", () => {
+    const story = "missed-delete-published";
+    const { spec, commands } = present(recordLabStory(story), story);
+    const tale = { spec, commands: commands.map(({ at, command }) => ({ at, command })), at: 0, eventsMax: 100_000 };
+    expect(retell(SYSTEMS_KIT, tale)?.leftOut).toHaveLength(2);
+    expect(retell(SYSTEMS_KIT, { ...tale, story })?.commands).toMatchObject(tale.commands);
+  });
+
   it("leave out and list what is refused or not found, and go on", () => {
     const mark = { from: N1, to: "n2" as ProcessId, kind: "TimeoutNow", after: 0, count: 1 };
     const { commands, leftOut } = anew(SPEC, [

@@ -11,7 +11,7 @@ import { InlineHost } from "../sim/host.ts";
 import { World } from "../sim/world.ts";
 import type { RunSpec } from "./config.ts";
 import type { Kit } from "./kit.ts";
-import { type Mark, messageIn } from "./marks.ts";
+import { type Mark, markMessages, messageIn } from "./marks.ts";
 import { MessageFinder } from "./message-finder.ts";
 
 export interface Told {
@@ -29,6 +29,8 @@ export interface Tale {
   /** The instant that is to be shown; commands behind it are carried out too. */
   readonly at: Micros;
   readonly eventsMax: number;
+  /** The story that the run began as, by its id. */
+  readonly story?: string | undefined;
 }
 
 export interface LeftOut extends Told {
@@ -48,7 +50,21 @@ const PATIENCE: Micros = 2 * SECOND;
 
 /** Null when it takes more than `eventsMax` events. */
 export function retell(kit: Kit, tale: Tale): Retold | null {
-  return new Retelling(kit, tale).toTheEnd();
+  return new Retelling(kit, { ...tale, commands: withMarksOfStory(kit, tale) }).toTheEnd();
+}
+
+/** Links of engine 7 have no marks. As far as one follows a lock story, that story knows which messages are meant. */
+function withMarksOfStory(kit: Kit, { commands, story }: Tale): readonly Told[] {
+  const lacksMark = commands.some(({ command, mark }) => mark === undefined && messageIn(command) !== null);
+  const recorded = story === undefined || !lacksMark ? null : (kit.recordLabStory?.(story) ?? null);
+  if (recorded === null) return commands;
+  const own = markMessages(kit, recorded.spec, recorded.commands);
+  let follows = true;
+  return commands.map((told, i) => {
+    const twin = own[i];
+    follows &&= twin?.command.type === told.command.type && Math.abs(twin.at - told.at) < PATIENCE;
+    return follows && twin?.mark !== undefined ? { mark: twin.mark, ...told } : told;
+  });
 }
 
 class Retelling {
@@ -124,20 +140,10 @@ class Retelling {
       if (waiting !== undefined) waiting.due = true;
       return;
     }
-    if (message !== null && !this.#finder.found.has(message)) this.#findUnmarked(told, message);
+    // A bare number may be another message's today. It is believed while the run has had just as many events as then.
+    if (message !== null && this.#world.n === told.n && !this.#finder.found.has(message))
+      this.#finder.found.set(message, message);
     this.#give(told);
-  }
-
-  /**
-   * Without a mark there is only the number, which may be another message's today. It is believed while the run has had
-   * just as many events as then. A story catches a request or an answer in the microsecond of its sending: so one that
-   * is sent in this very one is taken, if it has the number or is the only one.
-   */
-  #findUnmarked({ n, at }: Told, message: MessageId): void {
-    const fresh = this.#finder.sentAt(at).flatMap((sent) => (sent.segment?.part === "data" ? sent.message : []));
-    const [only, another] = fresh;
-    if (this.#world.n === n || fresh.includes(message)) this.#finder.found.set(message, message);
-    else if (only !== undefined && another === undefined) this.#finder.found.set(message, only);
   }
 
   #give(told: Told): void {
