@@ -1,0 +1,68 @@
+/** Links as they reach people: with a sentence around them, cut, twice, in a frame. */
+import { encodeLink } from "../../app/player/link.ts";
+import { FIRST_SPEC } from "../../app/player/first-spec.ts";
+import { SECOND } from "../../engine/index.ts";
+import { Run } from "../../engine/scenario/run.ts";
+import { leader, virtualTime } from "../cluster.ts";
+import { EMBED_FILE, expect, test } from "../harness.ts";
+import { HAS_V7, linkNamed } from "./corpus.ts";
+import { arrive } from "./page-facts.ts";
+
+const OLD = linkNamed("raft-split").address;
+const AT = 1_120_000;
+
+async function todays(): Promise<string> {
+  const run = new Run(FIRST_SPEC);
+  await run.advance(AT);
+  const link = await encodeLink({
+    spec: run.spec,
+    commands: [],
+    n: run.position.n,
+    at: AT,
+    hash: run.hash,
+    view: { tab: "events" },
+  });
+  if (!link.ok) throw new Error(link.problem.why);
+  return `#${link.value}`;
+}
+
+const NEW = await todays();
+
+for (const [whose, link] of Object.entries({ "today's": NEW, "engine 7's": OLD }))
+  test(`${whose} link opens as a chat has left it, again when it is clicked again, and cut says so`, async ({
+    page,
+  }) => {
+    await page.goto(`/#${link.slice(0, 60).replace("=", "%3D")}%0A${link.slice(60)}).`);
+    await arrive(page, AT);
+    await page.getByRole("button", { name: "Step back: event" }).click();
+    await expect.poll(() => virtualTime(page)).toBeLessThan(AT / SECOND);
+    await page.evaluate(() => Object.assign(document.createElement("a"), { href: location.href }).click());
+    await arrive(page, AT);
+    await page.evaluate((cut) => location.assign(cut), link.slice(0, 100));
+    await expect(page.getByText("The link in the address is incomplete.")).toBeVisible();
+  });
+
+test("a link that is opened again brings its tab back", async ({ page }) => {
+  await page.goto(`/${NEW}`);
+  await expect(page.getByRole("tab", { selected: true })).toHaveText("Events");
+  await page.getByRole("tab", { name: "Network" }).click();
+  await page.goto(`/${NEW}`);
+  await expect(page.getByRole("tab", { selected: true })).toHaveText("Events");
+});
+
+test("the single file on a disk tells an older link anew", async ({ page }) => {
+  await page.goto(EMBED_FILE + OLD);
+  await arrive(page, AT);
+  await expect(page.getByText("it may end otherwise")).toBeVisible();
+});
+
+test("in a sandboxed frame an older link finds its engine, and the way to today's", async ({ page, baseURL }) => {
+  test.skip(!HAS_V7, "needs npm run build -- --releases");
+  await page.setContent(
+    `<iframe sandbox="allow-scripts" width="900" height="480" src="${baseURL}/embed.html${OLD}"></iframe>`,
+  );
+  const frame = page.frameLocator("iframe");
+  await expect(leader(frame)).toHaveCount(1);
+  await frame.getByRole("link", { name: "Tell it with today's" }).click();
+  await expect(frame.getByText("it may end otherwise")).toBeVisible();
+});

@@ -1,0 +1,36 @@
+import { expect, test } from "../harness.ts";
+import { CORPUS, HAS_V7 } from "./corpus.ts";
+import { arrive, consoleOf, keysOf, lookOf, runOf, stageOf, unpack } from "./page-facts.ts";
+
+for (const { name, address, locale, shown } of CORPUS)
+  test.describe(name, () => {
+    test.use({ locale, viewport: { width: 1_360, height: 900 } });
+    const body = unpack(address);
+
+    if (body === null) {
+      test("is told by today's engine, in the same language, theme and size", async ({ page }) => {
+        await page.goto(`/${address}`);
+        await expect(page.getByRole("button", { name: /^n1\s*[:：]/ })).toBeVisible();
+        expect(shown.facts).toMatchObject(await lookOf(page));
+        expect((await stageOf(page)).warnings).toBe(0);
+      });
+      return;
+    }
+
+    test("shows what it showed", async ({ page }) => {
+      test.skip(!HAS_V7, "needs npm run build -- --releases");
+      const { keys, console: typed, run, ...stage } = shown.facts;
+      await page.goto(`/${address}`);
+      await arrive(page, body.at);
+      await expect.poll(() => stageOf(page)).toEqual(stage);
+      if (keys !== undefined) await expect.poll(() => keysOf(page)).toEqual(keys);
+      if (typed !== undefined) await expect.poll(() => consoleOf(page)).toEqual(typed);
+      if (run !== undefined) expect(await runOf(page)).toEqual(run);
+    });
+
+    test("can be told anew, with one sentence about that", async ({ page }) => {
+      await page.goto(`/${address.replace("#", "#anew&")}`);
+      await arrive(page, body.at);
+      await expect(page.getByRole("alert").filter({ hasText: /may end otherwise|结局可能不同/ })).toBeVisible();
+    });
+  });
