@@ -25,9 +25,10 @@ export function RetoldWords({ by, leftOut }: Props) {
 }
 
 function lineOf({ text, sayText, seconds }: Language, { at, command, mark, why }: LeftOut): string {
+  const title = text(`command.${command.type}`);
   return text("problem.retold.line", {
     time: seconds(at),
-    command: mark === undefined ? command.type : `${command.type} ${mark.kind} ${mark.from} → ${mark.to}`,
+    command: mark === undefined ? title : `${title} (${mark.kind}, ${mark.from} → ${mark.to})`,
     why: why === null ? text("problem.retold.not-found") : sayText("refusal", why.rule, { ...why }),
   });
 }

@@ -1,19 +1,16 @@
 /** Has the compiler hold that whatever the engine takes can be shared. */
 import type { GenericSchema, InferOutput } from "valibot";
 
-/** Every field of `T`, however deep, and every word that it may be: `.etcd.quotaBytes`, `.timing=paper`, `drop.swallow`. */
+/** Every field of `T`, however deep, and every word that it may be: `.etcd.quotaBytes`, `.timing=paper`. */
 type Paths<T> = T extends string
   ? `=${T}`
   : T extends readonly (infer Item)[]
     ? Paths<Item>
     : T extends object
-      ? { [Key in keyof T & string]-?: `${Tag<T>}.${Key}${"" | Paths<T[Key]>}` }[keyof T & string]
+      ? { [Key in keyof T & string]-?: `.${Key}${"" | Paths<T[Key]>}` }[keyof T & string]
       : T extends null
         ? "=null"
         : never;
-
-/** Tells the members of a union apart, whose fields may have the same names. */
-type Tag<T> = T extends { readonly type: infer Type extends string } ? Type : "";
 
 type Forgotten<T, Schema extends GenericSchema> = Exclude<Paths<T>, Paths<InferOutput<Schema>>>;
 

@@ -1,10 +1,18 @@
 /** The body of a link: a run, the moment of it that is shown, and how the page looked. */
 import * as v from "valibot";
-import type { Goal, Marked, ProcessId, RunConfig } from "../../engine/index.ts";
+import {
+  CommandSchema,
+  type Goal,
+  integer,
+  type Marked,
+  type ProcessId,
+  processId,
+  type RunConfig,
+} from "../../engine/index.ts";
 import type { Speed } from "../store/speed.ts";
 import { FIRST_RECIPE } from "./fragment.ts";
-import { integer, SeedSchema, SpeedSchema, StorySchema } from "./ranges.ts";
-import { CommandSchema, ConfigSchema, Id } from "./schema.ts";
+import { SeedSchema, SpeedSchema, StorySchema } from "./ranges.ts";
+import { ConfigSchema } from "./schema.ts";
 
 export const COMMANDS_MAX = 10_000;
 /** A virtual day: far more than anyone watches. */
@@ -12,6 +20,7 @@ export const AT_MAX_US = 86_400_000_000;
 /** Whoever opens a link sees them replayed first: for some six seconds with Raft, twenty with etcd. */
 export const EVENTS_MAX = 2_000_000;
 
+const Id = processId();
 const Count = integer(0, EVENTS_MAX);
 const Instant = integer(0, AT_MAX_US);
 

@@ -7,6 +7,7 @@ import {
   DRIFT_PPM_MAX,
   ENGINE_VERSION,
   HASH_RECIPE,
+  HOUR,
   LATENCY_MAX,
   type Recorded,
   type RunConfig,
@@ -16,7 +17,6 @@ import { isProcessId } from "../store/ids.ts";
 import { PACKED_BYTES_MAX, UNPACKED_BYTES_MAX } from "./fragment.ts";
 import { decodeLink, encodeLink } from "./link.ts";
 import { AT_MAX_US, COMMANDS_MAX, EVENTS_MAX } from "./link-body.ts";
-import { JUMP_MAX_US } from "./schema.ts";
 
 const HASH = "0123456789abcdef";
 const plain = { v: ENGINE_VERSION, seed: 1, config: DEFAULT_CONFIG, commands: [], at: 5, n: 2, hash: HASH };
@@ -86,7 +86,7 @@ const command: fc.Arbitrary<Command> = fc.oneof(
     type: fc.constant("clock" as const),
     process: ids,
     driftPpm: fc.integer({ min: -DRIFT_PPM_MAX, max: DRIFT_PPM_MAX }),
-    jumpUs: fc.integer({ min: -JUMP_MAX_US, max: JUMP_MAX_US }),
+    jumpUs: fc.integer({ min: -HOUR, max: HOUR }),
   }),
   fc.record({ type: fc.constant("write" as const), client: ids, member: fc.option(ids), value }),
   fc.record({ type: fc.constant("panic" as const), process: ids, message: fc.string(), stack: fc.string() }),

@@ -7,7 +7,8 @@ import { FOUND as EN } from "../../../engine/labs/generated/en.ts";
 import { FOUND as ZH } from "../../../engine/labs/generated/zh.ts";
 import { en } from "../../i18n/en.ts";
 import { zh } from "../../i18n/zh.ts";
-import { CommandSchema, ConfigSchema } from "../../player/schema.ts";
+import { CommandSchema } from "../../../engine/index.ts";
+import { ConfigSchema } from "../../player/schema.ts";
 
 const storyKeys = LAB_STORIES.flatMap(({ id }) => [`labstory.${id}`, `labstory.${id}.about`]);
 
