@@ -2,7 +2,8 @@
  * The static site, in `dist/`: `index.html` in several files, `embed.html` as one, and the pages of older engines that are
  * at hand. Then looks at the size of what is fetched before the first leader.
  *
- * `--releases` builds those of older engines first, where they are missing.
+ * `--releases` builds those of older engines first, where they are missing. With `--any-size`, scripts that are too large
+ * are no failure: another Node packs them to another size, which must not keep anybody from installing.
  */
 import { copyFileSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
@@ -70,7 +71,7 @@ function checkSize(complain) {
   const scripts = initialScripts();
   const bytes = scripts.reduce((sum, path) => sum + gzipSync(readFileSync(path), { level: 9 }).length, 0);
   const embed = gzipSync(readFileSync(join(DIST, "embed.html")), { level: 9 }).length;
-  const first = `${kilobytes(bytes)} of script in ${scripts.length} file${scripts.length === 1 ? "" : "s"}`;
+  const first = `${bytes.toLocaleString("en-US")} bytes of script in ${scripts.length} file${scripts.length === 1 ? "" : "s"}`;
   say(`dist/index.html: ${first}, of ${kilobytes(SCRIPT_BYTES_MAX)} allowed (gzip, workers included)`);
   say(`dist/embed.html: ${kilobytes(embed)} (gzip)`);
   if (scripts.length === 0) giveUp("no script was found in dist/index.html");
@@ -97,4 +98,4 @@ function kilobytes(bytes) {
 }
 
 if (argv[1] !== undefined && import.meta.url === pathToFileURL(argv[1]).href)
-  await build({ releases: argv.includes("--releases") });
+  await build({ releases: argv.includes("--releases"), strict: !argv.includes("--any-size") });

@@ -1,7 +1,8 @@
-import { type ChildProcess, spawn } from "node:child_process";
+import { spawn } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import { leader } from "./cluster.ts";
 import { expect, test } from "./harness.ts";
+import { printedAddress } from "./program.ts";
 
 const ROOT = fileURLToPath(new URL("..", import.meta.url));
 
@@ -38,15 +39,3 @@ test("before there is a leader, no script is fetched but those that the page nam
   );
   expect(first.toSorted()).toStrictEqual(named.toSorted());
 });
-
-function printedAddress(child: ChildProcess): Promise<string> {
-  return new Promise((resolve, reject) => {
-    let printed = "";
-    child.stdout?.on("data", (chunk: Buffer) => {
-      printed += chunk.toString();
-      const [, address] = /Lockstep: (\S+)/.exec(printed) ?? [];
-      if (address !== undefined) resolve(address);
-    });
-    child.on("exit", () => reject(new Error(`it ended, and printed: ${printed}`)));
-  });
-}

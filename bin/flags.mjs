@@ -1,0 +1,39 @@
+/** The flags that `lockstep` and `npm start` have in common. */
+import { parseArgs } from "node:util";
+
+export const USUAL_PORT = 4_173;
+
+/**
+ * Ends the program after `--help`, and after a sentence about a flag that is wrong.
+ *
+ * @param {string} help
+ * @param {import("node:util").ParseArgsConfig["options"]} more the program's own flags
+ */
+export function readFlags(help, more) {
+  try {
+    /** @type {Record<string, unknown>} */
+    const values = parseArgs({
+      options: {
+        help: { type: "boolean", short: "h" },
+        open: { type: "boolean", default: true },
+        port: { type: "string", short: "p" },
+        ...more,
+      },
+      allowNegative: true,
+    }).values;
+    if (values["help"] !== true) return { port: portOf(values["port"]), open: values["open"] === true, more: values };
+    process.stdout.write(`${help}\n`);
+    return process.exit(0);
+  } catch (error) {
+    const [sentence] = String(error instanceof Error ? error.message : error).split(/\.\s/, 1);
+    process.stderr.write(`${sentence}.\n\n${help}\n`);
+    return process.exit(2);
+  }
+}
+
+/** @param {unknown} given */
+function portOf(given) {
+  if (typeof given !== "string") return undefined;
+  if (/^\d+$/.test(given) && Number(given) <= 65_535) return Number(given);
+  throw new Error(`--port ${given}: a port is a number from 0 to 65535`);
+}

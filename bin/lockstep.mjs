@@ -1,0 +1,45 @@
+#!/usr/bin/env node
+/** `npx lockstep`: serves the page that the package holds, and opens it. It needs nothing but Node. */
+import { existsSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { announce } from "./browser.mjs";
+import { readFlags, USUAL_PORT } from "./flags.mjs";
+import { serve } from "./server.mjs";
+
+const HELP = `Usage: lockstep [--port N] [--no-open]
+
+Serves Lockstep's page on 127.0.0.1, and opens it in your browser.
+
+  -p, --port N    the port; 0 for any free one (default: ${USUAL_PORT}, or a free one if that is taken)
+      --no-open   only print the address
+  -v, --version   print the version
+  -h, --help      print this help`;
+
+const ROOT = fileURLToPath(new URL("..", import.meta.url));
+const SITE = join(ROOT, "dist");
+
+const flags = readFlags(HELP, { version: { type: "boolean", short: "v" } });
+if (flags.more["version"] === true) {
+  process.stdout.write(`${JSON.parse(readFileSync(join(ROOT, "package.json"), "utf8")).version}\n`);
+} else if (existsSync(join(SITE, "index.html"))) {
+  announce(await serve(SITE, flags.port ?? USUAL_PORT).catch(portRefused), flags.open);
+} else {
+  fail("The page is not built. In a clone, run npm start; from a git URL, install it with scripts allowed.");
+}
+
+/** @param {NodeJS.ErrnoException} error */
+function portRefused({ code, message }) {
+  if (flags.port === undefined) return serve(SITE, 0);
+  const why = code === "EADDRINUSE" ? "is in use" : `cannot be used (${message})`;
+  return fail(`Port ${flags.port} ${why}. Choose another, or --port 0 for any free one.`);
+}
+
+/**
+ * @param {string} sentence
+ * @returns {never}
+ */
+function fail(sentence) {
+  process.stderr.write(`${sentence}\n`);
+  process.exit(1);
+}

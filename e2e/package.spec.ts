@@ -1,0 +1,87 @@
+/** The package as a user gets it: installed into an empty folder elsewhere. */
+import { execFileSync, spawn, spawnSync } from "node:child_process";
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { fileURLToPath, pathToFileURL } from "node:url";
+import type { Page } from "@playwright/test";
+import { leader } from "./cluster.ts";
+import { expect, test } from "./harness.ts";
+import { HAS_V7, linkNamed } from "./links/corpus.ts";
+import { printedAddress } from "./program.ts";
+
+const ROOT = fileURLToPath(new URL("..", import.meta.url));
+const { version } = JSON.parse(readFileSync(join(ROOT, "package.json"), "utf8")) as { version: string };
+
+function npm(cwd: string, ...args: string[]): string {
+  return execFileSync("npm", args, {
+    cwd,
+    encoding: "utf8",
+    stdio: "pipe",
+    shell: process.platform === "win32",
+  }).trim();
+}
+
+function lockstep(...args: string[]) {
+  return spawnSync(process.execPath, ["bin/lockstep.mjs", ...args], { cwd: ROOT, encoding: "utf8", timeout: 30_000 });
+}
+
+const SOURCES = {
+  // Of the site that is built: the other tests are reading it. The git URL runs the same build as `npm pack` would.
+  "a tarball": (folder: string) =>
+    join(folder, npm(ROOT, "pack", "--silent", "--ignore-scripts", "--pack-destination", folder)),
+  "a git URL": () => `git+${pathToFileURL(ROOT).href}`,
+};
+
+for (const [name, source] of Object.entries(SOURCES))
+  test(`installed from ${name}, it brings no other package and serves the page`, async ({ page }) => {
+    test.skip(name === "a git URL" && !existsSync(join(ROOT, ".git")), "this is no clone");
+    test.setTimeout(600_000);
+    const folder = mkdtempSync(join(tmpdir(), "lockstep-user-"));
+    try {
+      writeFileSync(join(folder, "package.json"), "{}");
+      npm(folder, "install", "--no-audit", "--no-fund", "--prefer-offline", source(folder));
+      const installed = join(folder, "node_modules/lockstep");
+      expect(readdirSync(join(installed, "..")).filter((entry) => !entry.startsWith("."))).toStrictEqual(["lockstep"]);
+      expect(readdirSync(installed)).not.toContain("node_modules");
+      expect(npm(folder, "exec", "--offline", "--", "lockstep", "--version")).toBe(version);
+      await visit(page, join(installed, "bin/lockstep.mjs"));
+    } finally {
+      rmSync(folder, { recursive: true, force: true });
+    }
+  });
+
+async function visit(page: Page, program: string): Promise<void> {
+  const child = spawn(process.execPath, [program, "--no-open", "--port", "0"]);
+  try {
+    const address = await printedAddress(child);
+    await page.goto(`${address}?speed=1`);
+    await expect(leader(page)).toHaveCount(1);
+    await page.goto(address + linkNamed("raft-split").address);
+    if (HAS_V7) await expect(page).toHaveURL(/\/v7\//);
+    await expect(leader(page)).toHaveCount(1);
+    expect((await page.request.get(`${address}package.json`)).status()).toBe(404);
+    const { port } = new URL(address);
+    expect(lockstep("--no-open", "--port", port)).toMatchObject({
+      status: 1,
+      stderr: expect.stringContaining(`Port ${port} is in use`),
+    });
+  } finally {
+    child.kill();
+  }
+}
+
+test("lockstep lists its flags, and names one that is wrong", () => {
+  expect(lockstep("--help")).toMatchObject({ status: 0, stdout: expect.stringContaining("--no-open") });
+  for (const args of [["--prot"], ["--port"], ["--port", "http"], ["--port", "65536"], ["serve"]]) {
+    const { status, stderr } = lockstep(...args);
+    expect([status, stderr.split("\n")[0]]).toStrictEqual([2, expect.stringContaining(args.join(" "))]);
+  }
+});
+
+test("installing in a clone builds nothing", () => {
+  const built = (): number => statSync(join(ROOT, "dist/index.html")).mtimeMs;
+  const before = built();
+  npm(ROOT, "run", "prepare");
+  expect(built()).toBe(before);
+});
