@@ -8,7 +8,7 @@ import type { Micros } from "../base/units.ts";
 import type { Command, ProcessId } from "../sim/command.ts";
 import type { LabConfig } from "./config.ts";
 import type { Expectation } from "./expectation.ts";
-import type { MessageMatch } from "./lab-run.ts";
+import type { MessageMatch } from "./cued-run.ts";
 
 /** When something is done: at an instant, or when something has come to pass. */
 export type When =
