@@ -1,6 +1,6 @@
 /**
- * `npm run listings`: compiles every variant of every listing against the real libraries (docs/listings.md). Words choose
- * languages. `--planted` puts a mistake into each listing first, and passes those that the compiler then refuses.
+ * `npx tsx .ci/listings.mjs`: compiles every variant of every listing against the real libraries (docs/listings.md).
+ * Words choose languages. `--planted` puts a mistake into each listing, and passes those that the compiler refuses.
  */
 import { createHash } from "node:crypto";
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";

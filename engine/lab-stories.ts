@@ -31,4 +31,10 @@ export { SERVERS_OF } from "./labs/servers.ts";
 export type { LabStory } from "./labs/story.ts";
 export { LAB_STORIES } from "./labs/stories/index.ts";
 export { labRunConfig } from "./scenario/labs.ts";
-export { LANGUAGES, type ListingLanguage, type ListingLine, listingOf } from "./labs/source/index.ts";
+export {
+  LANGUAGES,
+  type ListingFiles,
+  listingIn,
+  type ListingLanguage,
+  type ListingLine,
+} from "./labs/listings/listings.ts";

@@ -58,5 +58,14 @@ export const enLabNotes = {
   "lab.note.new-session": "By its own clock the old session is over; the servers may still keep it, and its node.",
   "lab.note.takes-found": "The node may hang on the old session, and go with it, while the new session lives on.",
   "lab.note.asks-owner": "Only a node of the present session lives as long as it does.",
+  "lab.note.jetcd-on-error": "jetcd also calls this for each broken stream, and goes on renewing.",
+  "lab.note.jetcd-on-completed": "This is how jetcd says that the lease’s time is over.",
+  "lab.note.redisson-subscribes": "This one polls. Redisson waits for a message that the holder publishes.",
+  "lab.note.redisson-waits": "Redisson does this by default. It makes a lost lock rarer, not impossible.",
+  "lab.note.validity-checked": "Some of it must be left. node-redlock’s acquire() does not check that.",
+  "lab.note.container": "As Curator makes it: the server deletes a container that has become empty.",
+  "lab.note.number-begins-again":
+    "In a new container the numbers begin at 0: the resource refuses the rightful holder.",
+  "lab.note.czxid-grows": "The id of the transaction that made the node keeps growing, also in a new container.",
   "lab.note.by-guid": "Its answer was lost, perhaps not its node: it looks before it makes another.",
 } as const;

@@ -58,5 +58,13 @@ export const zhLabNotes = {
   "lab.note.new-session": "按它自己的时钟旧会话已结束；服务器也许还算它活着，节点还在。",
   "lab.note.takes-found": "节点可能属于旧会话，会随它消失，而新会话照样活着。",
   "lab.note.asks-owner": "只有属于当前会话的节点才和它同生死。",
+  "lab.note.jetcd-on-error": "每次流中断时 jetcd 也会调用它，并继续续约。",
+  "lab.note.jetcd-on-completed": "jetcd 用它来通知：租约的时间已到。",
+  "lab.note.redisson-subscribes": "这里靠轮询。Redisson 则等待持有者发布的消息。",
+  "lab.note.redisson-waits": "Redisson 默认这样做。锁丢失会更少见，但仍有可能。",
+  "lab.note.validity-checked": "有效时间必须还有剩余。node-redlock 的 acquire() 不检查这一点。",
+  "lab.note.container": "Curator 就是这样创建的：容器节点变空后会被服务器删除。",
+  "lab.note.number-begins-again": "新容器里的序号从 0 重新开始：资源会拒绝真正的持有者。",
+  "lab.note.czxid-grows": "创建节点的事务 ID 只增不减，换了新容器也一样。",
   "lab.note.by-guid": "丢的是回复，节点未必丢：先找，再建。",
 } as const;

@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { SECOND } from "../base/units.ts";
 import { isLock } from "./catalog.ts";
 import { LAB_SYSTEMS, LAB_VARIANTS } from "./config.ts";
-import { listingOf } from "./source/index.ts";
+import { listingOf } from "../../app/panels/code/listings.ts";
 import { A, at, B, C, labOf, SERVERS, who } from "./stories/parts.ts";
 import { type LabStory, tellStory } from "./story.ts";
 import { LAB_KIT } from "./world.ts";

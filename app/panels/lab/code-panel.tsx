@@ -1,12 +1,13 @@
 /** The program of the lab's clients with everybody's place in it, in a language of the reader's choice. */
 import { useMemo, useState } from "react";
 import type { LabView } from "../../../engine/index.ts";
-import { LANGUAGES, type ListingLanguage, listingOf } from "../../../engine/lab-stories.ts";
+import { LANGUAGES, type ListingLanguage } from "../../../engine/lab-stories.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { usePlayer } from "../../player/use.ts";
 import { useView } from "../../store/use.ts";
 import { Select } from "../../ui/select.tsx";
 import { CodePane, type CodeLine, type Cursor } from "../code/code-pane.tsx";
+import { listingOf } from "../code/listings.ts";
 import { ClientsKnow } from "./clients-panel.tsx";
 import css from "./lab.module.css";
 

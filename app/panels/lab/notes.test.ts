@@ -1,11 +1,12 @@
 /** Every note in a listing has its sentence, short enough to stand under the line. */
 import { describe, expect, it } from "vitest";
-import { LANGUAGES, listingOf, SOURCES } from "../../../engine/labs/source/index.ts";
+import { LANGUAGES, variantsIn } from "../../../engine/labs/listings/listings.ts";
 import { enLabNotes } from "../../i18n/en-lab-notes.ts";
 import { zhLabNotes } from "../../i18n/zh-lab-notes.ts";
+import { LISTING_FILES, listingOf } from "../code/listings.ts";
 
 const used = new Set(
-  Object.keys(SOURCES).flatMap((program) =>
+  [...variantsIn(LISTING_FILES).keys()].flatMap((program) =>
     LANGUAGES.flatMap((language) => listingOf(program, language).flatMap(({ notes }) => notes)),
   ),
 );

@@ -40,7 +40,7 @@ abstract class Listing {
       Thread.sleep(retry); //@ pause !redisson-subscribes
       if (timeLeft() <= 0) { lost(); return; }
     }
-    jedis.getConnection().setSoTimeout(1000 + 500); // for WAIT
+    jedis.getConnection().setSoTimeout(2000); // WAIT takes its time
     if (replicas > 0 && jedis.waitReplicas(replicas, 1000) < replicas) { giveUp(); return; } //@ wait !redisson-waits
     jedis.getConnection().setSoTimeout(500);
     timer.scheduleAtFixedRate(() -> heartbeat(token), period, period, MILLISECONDS);

@@ -16,7 +16,7 @@ within_limit() { ((SECONDS < LIMIT)) && timeout $((LIMIT - SECONDS)) "$@"; }
 # A command to the redis-cli that stays, and its answer.
 ask() {
   echo $(printf '"%s" ' "$@") >&${COPROC[1]}
-  read -r -t 1.5 -u ${COPROC[0]} && echo "$REPLY"
+  read -r -t 2 -u ${COPROC[0]} && echo "$REPLY"
 }
 
 main() {
