@@ -21,7 +21,7 @@ describe("how far a write has come on a member", () => {
     expect(writeStage(entry, { commit: 0, applied: 0 }, log(1, 1, 1))).toBe("none");
     expect(writeStage(entry, { commit: 2, applied: 2 }, log(1, 1, 1, 2))).toBe("appended");
     expect(writeStage(entry, { commit: 3, applied: 2 }, log(1, 1, 1, 2))).toBe("committed");
-    expect(writeStage(entry, { commit: 3, applied: 3 }, log(1, 1, 1, 2))).toBe("leader-known", "quiet");
+    expect(writeStage(entry, { commit: 3, applied: 3 }, log(1, 1, 1, 2))).toBe("applied");
   });
   it("is lost where another term's entry stands in its place", () => {
     expect(writeStage(entry, { commit: 3, applied: 3 }, log(1, 1, 1, 3))).toBe("lost");
@@ -89,7 +89,7 @@ describe("what just happened", () => {
     figures: {},
   });
   it("is the latest that matters", () => {
-    const notes = [note(1, "crashed"), note(2, "voted"), note(3, "applied"), note(4, "appended", "quiet")];
+    const notes = [note(1, "crashed"), note(2, "voted"), note(3, "leader-known", "quiet"), note(4, "appended", "quiet")];
     expect(latestNotes(notes, 2, false).map(({ what }) => what)).toEqual(["voted", "crashed"]);
   });
   it("in a lab is not what Raft commits: the lock is the subject", () => {
