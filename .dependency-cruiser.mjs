@@ -7,8 +7,14 @@
 const engine = ["engine/base"];
 const machine = [...engine, "engine/raft", "engine/wal", "engine/replica", "engine/sim"];
 const systems = [...machine, "engine/etcd", "engine/zookeeper", "engine/redis"];
-const world = [...systems, "engine/trace", "engine/check", "engine/labs", "engine/scenario"];
-const door = ["engine/index.ts", "engine/stories.ts", "engine/lab-stories.ts", "engine/console.ts"];
+const world = [...systems, "engine/trace", "engine/check", "engine/labs", "engine/scenario", "engine/story"];
+const door = [
+  "engine/telling.ts",
+  "engine/index.ts",
+  "engine/stories.ts",
+  "engine/lab-stories.ts",
+  "engine/console.ts",
+];
 const screen = [...door, "app/store", "app/player", "app/ui", "app/i18n", "app/styles"];
 const stage = [...screen, "app/scene", "app/panels"];
 
@@ -25,7 +31,9 @@ export const MAY = {
   "engine/trace": [...engine, "engine/sim"],
   "engine/check": [...machine, "engine/etcd", "engine/trace"],
   "engine/labs": [...systems, "engine/trace"],
-  "engine/scenario": world,
+  "engine/scenario": world.filter((folder) => folder !== "engine/story"),
+  "engine/story": world,
+  "engine/telling.ts": ["engine/story"],
   "engine/worker": world,
   "engine/cli": world,
   "engine/index.ts": [...world, "engine/worker/protocol.ts"],
@@ -40,10 +48,10 @@ export const MAY = {
   "app/player": [...door, "engine/worker", "app/store"],
   "app/scene": screen,
   "app/panels": screen,
-  "app/lessons": stage,
+  "app/story": [...stage, "engine/worker"],
   "app/embed": stage,
-  "app/pages": [...stage, "app/lessons"],
-  "app/main.tsx": [...stage, "app/pages", "app/embed"],
+  "app/pages": stage,
+  "app/main.tsx": [...stage, "app/pages", "app/embed", "app/story"],
 };
 
 /** The packages that compute and nothing else: no clock, no chance, no I/O. */

@@ -11,6 +11,8 @@ import type { StepKind } from "../scenario/live.ts";
 import type { Story, Telling } from "../scenario/stories.ts";
 import type { RecordedStory } from "../scenario/stories/story.ts";
 import type { Command, Recorded, Refusal } from "../sim/command.ts";
+import type { Film, ReadersDeed } from "../story/film.ts";
+import type { Plot } from "../story/story.ts";
 import type { DiskView } from "../trace/disk-view.ts";
 import type { Delta } from "../trace/view.ts";
 
@@ -82,6 +84,10 @@ export interface Reteller {
   markMessages(spec: RunSpec, commands: readonly Recorded[]): Promise<readonly Marked[]>;
   /** Commands by time and meaning, as a record that can be opened; null when it takes too many events. */
   retell(tale: Tale): Promise<Retold | null>;
+  /** A story from its start to its end, with what the reader did to it. */
+  shoot(plot: Plot, own: readonly ReadersDeed[]): Promise<Film>;
+  /** One moment of that, by the story's clock, as a link holds it. */
+  momentOf(plot: Plot, own: readonly ReadersDeed[], at: Micros): Promise<Recording>;
 }
 
 export interface Coordinator extends Partial<Reteller> {

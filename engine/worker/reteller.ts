@@ -1,12 +1,15 @@
-/** What links need of an engine. The first page's program goes without: it is not needed before the first leader. */
+/** What links and stories need of an engine. The first page's program goes without: it is not needed before the first leader. */
 import type { Kit } from "../scenario/kit.ts";
 import { markMessages } from "../scenario/marks.ts";
 import { retell } from "../scenario/retell.ts";
+import { momentOf, shoot } from "../story/shoot.ts";
 import type { Reteller } from "./protocol.ts";
 
 export function createReteller(kit: Kit): Reteller {
   return {
     markMessages: async (spec, commands) => markMessages(kit, spec, commands),
     retell: async (tale) => retell(kit, tale),
+    shoot: async (plot, own) => shoot(kit, plot, own),
+    momentOf: async (plot, own, at) => momentOf(kit, plot, own, at),
   };
 }

@@ -1,0 +1,32 @@
+/** Stories of locks and of Raft's rules are written in short forms of their own. Here they take the one shape. */
+import { present } from "../base/assert.ts";
+import { SECOND } from "../base/units.ts";
+import { RESOURCE } from "../labs/config.ts";
+import { LAB_STORIES } from "../labs/stories/index.ts";
+import { at } from "../labs/stories/parts.ts";
+import type { LabStory, StoryStep } from "../labs/story-data.ts";
+import { labRunConfig } from "../scenario/labs.ts";
+import { STORIES as RULE_STORIES } from "../scenario/stories.ts";
+import { commandsOf, type Story as RuleStory, type Telling } from "../scenario/stories/story.ts";
+import type { Story } from "./story.ts";
+
+export function ofLab({ id, lab, seed, steps, endsAt }: LabStory): Story {
+  const futures = lab.fenced ? {} : { fence: [at(0, { type: "fence", process: RESOURCE, on: true }), ...steps] };
+  return { id, spec: { seed, config: labRunConfig(lab) }, startsAt: lab.warmUp, steps, endsAt, futures };
+}
+
+export function ofRule(story: RuleStory): Story {
+  const steps = (telling: Telling): StoryStep[] =>
+    commandsOf(story, telling).map((step) => at(step.at / SECOND, step.command));
+  const { id, spec, endsAt } = story;
+  return { id, spec, startsAt: 0, steps: steps("broken"), endsAt: endsAt / SECOND, futures: { kept: steps("kept") } };
+}
+
+export const CASES: readonly Story[] = [...RULE_STORIES.map(ofRule), ...LAB_STORIES.map(ofLab)];
+
+export function caseNamed(id: string): Story {
+  return present(
+    CASES.find((story) => story.id === id),
+    `story ${id}`,
+  );
+}

@@ -1,0 +1,178 @@
+/** Every statement of every scene, held to the run that it tells of; and what becomes of a story when the reader acts. */
+import { describe, expect, it } from "vitest";
+import { SECOND } from "../base/units.ts";
+import { A, B, N1, N2 } from "../labs/stories/parts.ts";
+import { recordLabStory } from "../scenario/labs.ts";
+import { Run } from "../scenario/run.ts";
+import { STORIES } from "../scenario/stories.ts";
+import { recordStory } from "../scenario/stories/tell.ts";
+import { SYSTEMS_KIT } from "../scenario/systems.ts";
+import type { Command, ProcessId } from "../sim/command.ts";
+import { caseNamed } from "./cases.ts";
+import { ALL_STORIES, COURSE } from "./catalog.ts";
+import { layOut } from "./chapter.ts";
+import { type Fact, firstAt, heardLeader, isSo, programsAt } from "./facts.ts";
+import type { ReadersDeed } from "./film.ts";
+import { perform } from "./perform.ts";
+import { instantAt, lengthOf, rulerOf, watchedAt } from "./ruler.ts";
+import { CRASH_THE_LEADER } from "./scripts/crash-the-leader.ts";
+import { FIGURE_8 } from "./scripts/figure-8.ts";
+import { TWO_OWNERS } from "./scripts/two-owners.ts";
+import { momentOf, shoot } from "./shoot.ts";
+import { plotOf, type ScriptedStory } from "./story.ts";
+
+function told(story: ScriptedStory, index: number, ...own: ReadersDeed[]) {
+  const film = shoot(SYSTEMS_KIT, plotOf(story, story.script.scenes[index]?.future), own);
+  const chapter = layOut(story.script, index, film);
+  return {
+    film,
+    chapter,
+    ruler: rulerOf(chapter, story.script.speed),
+    titles: chapter.scenes.map(({ title }) => title[0]),
+  };
+}
+
+/** With its turn done as "Show me" does it. */
+function solved(story: ScriptedStory, index: number) {
+  const first = told(story, index);
+  const { turn, from: at = 0 } = first.chapter.scenes.at(-1) ?? {};
+  const process = heardLeader(first.film, at)?.id;
+  return turn === undefined || process === undefined
+    ? first
+    : told(story, index, { at: at + 1, command: { type: turn.solve, process } });
+}
+
+const does = (seconds: number, command: Command): ReadersDeed => ({ at: Math.round(seconds * SECOND), command });
+const crashes = (seconds: number, process: ProcessId): ReadersDeed => does(seconds, { type: "crash", process });
+
+const CHAPTERS = COURSE.flatMap((story) =>
+  story.script.scenes.flatMap(({ offer }, i) =>
+    i === 0 || offer !== undefined ? [[story.id, i + 1, story] as const] : [],
+  ),
+);
+
+describe.each(CHAPTERS)("%s, from scene %i", (_, number, story) => {
+  const { film, chapter, ruler } = solved(story, number - 1);
+
+  it("comes to every scene, and all that each says is so", () => {
+    expect({ missed: chapter.missed, waits: chapter.waits, leftOut: film.leftOut }).toEqual({
+      missed: [],
+      waits: false,
+      leftOut: [],
+    });
+    for (const { says, future } of story.script.scenes) {
+      expect(says).not.toEqual([]);
+      expect([undefined, ...Object.keys(story.futures)]).toContain(future);
+    }
+  });
+
+  it("has each scene in both languages, with every figure filled in", () => {
+    for (const [english, chinese] of chapter.scenes.flatMap(({ title, words }) => [title, words])) {
+      expect(english + chinese).not.toMatch(/[{…]/);
+      expect(chinese).toMatch(/\p{Script=Han}/u);
+    }
+  });
+
+  it("leaves time to read each scene at 200 words a minute", () => {
+    for (const [i, { title, words }] of chapter.scenes.entries()) {
+      const lasts = lengthOf(ruler.filter(({ scene }) => scene === i));
+      expect(lasts).toBeGreaterThan(`${title[0]} ${words[0]}`.split(" ").length * 0.3);
+    }
+  });
+
+  it("fits the stage: no program or two, and a film that JSON can carry", () => {
+    expect([0, 2]).toContain(film.programs.length);
+    expect(JSON.parse(JSON.stringify(film))).toEqual(film);
+  });
+});
+
+describe("the first story", () => {
+  const { film, chapter, ruler } = told(TWO_OWNERS, 0);
+
+  it("opens where two believe, and is told with its fence within a minute", () => {
+    expect(isSo({ is: "overlap" }, film, TWO_OWNERS.script.poster * SECOND)).toBe(true);
+    expect(lengthOf(ruler) + lengthOf(told(TWO_OWNERS, 4).ruler)).toBeLessThan(55);
+  });
+
+  it.each<Fact>([
+    { is: "holds", who: B },
+    { is: "lease", who: A, seconds: 10 },
+    { is: "overlap" },
+    { is: "lost-update" },
+    { is: "leaderless" },
+  ])("would not show its first scene if that said $is", (fact) => {
+    const scenes = TWO_OWNERS.script.scenes.map((scene, i) => (i === 0 ? { ...scene, says: [fact] } : scene));
+    expect(layOut({ ...TWO_OWNERS.script, scenes }, 0, film).missed).toContain(0);
+  });
+
+  it("rushes the wait and slows the expiry, and a bend that is taken out passes as the clock has it", () => {
+    expect(ruler.slice(0, 3).map(({ bend }) => bend)).toEqual([null, "fast", "slow"]);
+    const { from = 0, to = 0 } = ruler[1] ?? {};
+    expect(rulerOf(chapter, 1, [from])[1]).toMatchObject({ bend: null, lasts: (to - from) / SECOND });
+    for (const scene of chapter.scenes) expect(instantAt(ruler, watchedAt(ruler, scene.from))).toBe(scene.from);
+  });
+});
+
+describe("a reader who acts", () => {
+  it("is told of the election, sees its vote for eight seconds or more, and A still wakes", () => {
+    const { titles, chapter, ruler, film } = told(TWO_OWNERS, 0, crashes(17.3, N1));
+    expect(titles.slice(3)).toEqual([
+      "You crashed n1.",
+      "n3 asks for votes.",
+      "n3 takes over.",
+      "A wakes up, and writes.",
+    ]);
+    expect(lengthOf(ruler.filter(({ scene, bend }) => scene === 4 && bend === "slow"))).toBeGreaterThanOrEqual(8);
+    const { from = 0, words } = chapter.scenes[5] ?? {};
+    expect(words?.[0]).toMatch(/B keeps the lock.*afresh/);
+    expect(programsAt(film, from + SECOND / 10)[1]?.lease?.endsAt).toBeGreaterThan(from + 15 * SECOND);
+  });
+
+  it("leaves the path when a new leader gives A's lease more time than A sleeps", () => {
+    const { chapter, film } = told(TWO_OWNERS, 0, crashes(10, N1));
+    expect(chapter.missed).toEqual([2, 3]);
+    expect(firstAt({ is: "overlap" }, film, 0)).toBeNull();
+  });
+
+  it("is told whether a majority is left", () => {
+    const { chapter } = told(TWO_OWNERS, 0, crashes(17, N2), crashes(18, N1));
+    expect(chapter.scenes[3]?.words[0]).toBe("n1 leads. With 2 of 3 it has a majority.");
+    expect(chapter.scenes[4]?.words[0]).toMatch(/^1 of 3 is no majority/);
+  });
+
+  it("makes a deed of the story senseless, which is left out", () => {
+    expect(told(FIGURE_8, 0, crashes(0.3, N1)).film.leftOut).toMatchObject([
+      { at: 330_000, why: { rule: "already-down" } },
+    ]);
+  });
+
+  it("ends his turn any way that makes its fact so, and no other", () => {
+    const from = "n5" as ProcessId;
+    const links = ["n1", "n2", "n3", "n4"].map((to) => ({ from, to: to as ProcessId }));
+    for (const deed of [does(0.7, { type: "cut", links }), does(0.7, { type: "pause", process: from })])
+      expect(told(CRASH_THE_LEADER, 0, deed).chapter).toMatchObject({ waits: false, missed: [] });
+    expect(told(CRASH_THE_LEADER, 0, crashes(0.7, N1)).chapter.waits).toBe(true);
+  });
+
+  it("can have the moment as a link, which replays to the same hash", () => {
+    const { spec, commands, n, at, hash } = momentOf(SYSTEMS_KIT, TWO_OWNERS, [crashes(17.3, N1)], 19 * SECOND);
+    const run = new Run(spec, commands, undefined, SYSTEMS_KIT);
+    run.replay(n, at);
+    expect({ at, hash }).toEqual({ at: 24 * SECOND, hash: run.hash });
+  });
+});
+
+describe("the one shape", () => {
+  it("has each id once", () => expect(new Set(ALL_STORIES.map(({ id }) => id)).size).toBe(ALL_STORIES.length));
+
+  it.each(STORIES)("$id: comes to the same commands, both ways", async (story) => {
+    for (const way of ["broken", "kept"] as const)
+      expect(perform(SYSTEMS_KIT, plotOf(caseNamed(story.id), way), []).commands).toEqual(
+        (await recordStory(story, way)).commands,
+      );
+  });
+
+  it.each(["pause-open-write", "lost-reply-zookeeper-published"])("%s: comes to the same commands", (id) => {
+    expect(perform(SYSTEMS_KIT, caseNamed(id), []).commands).toEqual(recordLabStory(id)?.commands);
+  });
+});

@@ -1,0 +1,117 @@
+/**
+ * A whole run as a story shows it: what each server and program was from instant to instant. The picture of any moment
+ * is a look-up, so the timeline knows what lies ahead, and a build can ship one as JSON.
+ *
+ * Instants count from the story's start.
+ */
+import type { Micros } from "../base/units.ts";
+import type { LeftOut } from "../labs/director.ts";
+import type { Command, ProcessId } from "../sim/command.ts";
+import type { LabClientView, ResourceWrite } from "../trace/lab-view.ts";
+import type { Liveness } from "../trace/liveness.ts";
+import type { FlightKind, LogCell, Role } from "../trace/view.ts";
+
+/** Each value holds from its instant until the next one's; the first also before. */
+export type Track<Value> = readonly (readonly [from: Micros, value: Value])[];
+
+export interface ServerShot {
+  readonly liveness: Liveness;
+  readonly role: Role;
+  readonly term: number;
+  /** Granted so far, while it asks for them. */
+  readonly votes: number;
+  readonly commit: number;
+  /** What its state machine holds. */
+  readonly value: string | null;
+}
+
+export interface ServerFilm {
+  readonly id: ProcessId;
+  readonly shots: Track<ServerShot>;
+  /** From index 1 on. */
+  readonly log: Track<readonly LogCell[]>;
+  /** Each time that its election timer is set: for how long; null while it has none. */
+  readonly timer: readonly (readonly [setAt: Micros, span: Micros | null])[];
+}
+
+export interface ProgramShot extends Pick<LabClientView, "liveness" | "state" | "believes" | "token"> {
+  /** The step at which its main thread stands. */
+  readonly step: string | null;
+  /** As the servers have it, from 0: who is first holds the lock. Null when it is not in line. */
+  readonly place: number | null;
+  readonly lease: { readonly endsAt: Micros; readonly span: Micros } | null;
+}
+
+export interface ProgramFilm {
+  readonly id: ProcessId;
+  readonly shots: Track<ProgramShot>;
+}
+
+/** A message between two servers, or to or from the file. */
+export interface Trip {
+  readonly kind: FlightKind;
+  readonly from: ProcessId;
+  readonly to: ProcessId;
+  readonly at: Micros;
+  readonly takes: Micros;
+  /** It ends half way. */
+  readonly lost?: true;
+  /** The words of the entries that it carries. */
+  readonly carries?: string;
+}
+
+/** An entry of the servers' log that changed the line for the lock. */
+export interface LineEntry {
+  readonly at: Micros;
+  readonly index: number;
+  readonly term: number;
+  readonly who: ProcessId;
+  readonly what: "joins" | "expires" | "leaves";
+}
+
+export interface ReadersDeed {
+  readonly at: Micros;
+  readonly command: Command;
+}
+
+export interface Film {
+  readonly endsAt: Micros;
+  readonly servers: readonly ServerFilm[];
+  readonly programs: readonly ProgramFilm[];
+  /** In order of sending. */
+  readonly trips: readonly Trip[];
+  /** Directions, as `linkKey` names them. */
+  readonly cuts: Track<readonly string[]>;
+  readonly fenced: Track<boolean>;
+  readonly writes: readonly ResourceWrite[];
+  readonly line: readonly LineEntry[];
+  readonly refusals: readonly { readonly at: Micros; readonly by: ProcessId; readonly rule: string }[];
+  readonly own: readonly ReadersDeed[];
+  readonly leftOut: readonly LeftOut[];
+}
+
+export function entryAt<Value>(track: Track<Value>, at: Micros): Track<Value>[number] {
+  return (track.findLast(([from]) => from <= at) ?? track[0]) as Track<Value>[number];
+}
+
+export function valueAt<Value>(track: Track<Value>, at: Micros): Value {
+  return entryAt(track, at)[1];
+}
+
+export interface Span {
+  readonly from: Micros;
+  readonly to: Micros;
+}
+
+/** The stretches in which `keyOf` stays the same, but for those where it gives false. */
+export function spansOf<Value, Key>(
+  track: Track<Value>,
+  endsAt: Micros,
+  keyOf: (value: Value, at: Micros) => Key | false,
+): (Span & { readonly key: Key })[] {
+  const keyed = track.map(([from, value]) => ({ from, key: keyOf(value, from) }));
+  const changes = keyed.filter(({ key }, i) => i === 0 || key !== keyed[i - 1]?.key);
+  return changes.flatMap(({ from, key }, i) =>
+    key === false ? [] : [{ from, to: changes[i + 1]?.from ?? endsAt, key }],
+  );
+}

@@ -1,0 +1,72 @@
+/** An election, brought about by the reader. */
+import { DEFAULT_CONFIG } from "../../scenario/config.ts";
+import type { Fact } from "../facts.ts";
+import type { ScriptedStory } from "../story.ts";
+
+const LED: Fact = { is: "not", fact: { is: "leaderless" } };
+
+export const CRASH_THE_LEADER: ScriptedStory = {
+  id: "crash-the-leader",
+  spec: { seed: 7, config: DEFAULT_CONFIG },
+  startsAt: 0,
+  steps: [],
+  endsAt: 1.3,
+  futures: {},
+  script: {
+    title: ["What if the leader dies?", "领导者宕机了\n会怎样？"],
+    term: ["Raft’s leader election", "Raft 领导者选举"],
+    poster: 0.32,
+    speed: 0.05,
+    scenes: [
+      {
+        when: 0.32,
+        title: ["{leader} leads.", "{leader} 是领导者。"],
+        words: [
+          "It says so again and again. Each of these heartbeats refills a follower’s timer, the ring around it.",
+          "它不停地发送心跳。每收到一次心跳，跟随者的计时器（外圈）就重新装满。",
+        ],
+        says: [LED],
+        show: "servers",
+      },
+      {
+        when: 0.5,
+        title: ["Stop the leader.", "让领导者停下来。"],
+        words: ["Any way you like. Nothing can break.", "用什么办法都行，不会弄坏任何东西。"],
+        says: [LED],
+        show: "servers",
+        turn: { until: { is: "leaderless" }, hint: ["Click {leader}.", "点击 {leader}。"], solve: "crash" },
+      },
+      {
+        when: { is: "leaderless" },
+        title: ["Who takes over?", "谁来接手？"],
+        words: [
+          "Nobody tells the others. They just hear nothing, and their timers run down. Each has a length drawn by chance.",
+          "没有人通知其他服务器。它们只是收不到心跳，计时器一点点走完。每个计时器的长短都是随机的。",
+        ],
+        says: [{ is: "leaderless" }],
+        show: "servers",
+      },
+      {
+        when: { is: "asks" },
+        title: ["One timer ends first.", "总有一个计时器先到期。"],
+        words: [
+          "{asker} begins a new term, a new round of voting, and asks for votes. Each server has one vote a term.",
+          "{asker} 开启新的任期，向大家拉票。每个任期里，每台服务器只有一票。",
+        ],
+        says: [{ is: "asks" }, { is: "leaderless" }],
+        show: "servers",
+        pace: [{ to: LED, seconds: 10 }],
+      },
+      {
+        when: LED,
+        title: ["Three votes of five are enough.", "五票中拿到三票就够了。"],
+        words: [
+          "{leader} leads term {term}. Two servers cannot both get three, so no term has two leaders.",
+          "{leader} 成为任期 {term} 的领导者。不可能有两台同时拿到三票，所以一个任期不会有两个领导者。",
+        ],
+        says: [LED],
+        show: "servers",
+      },
+    ],
+  },
+};

@@ -1,0 +1,136 @@
+/** Why a leader commits only entries of its own term by counting (§5.4.2). */
+import { N1, N2, N3 } from "../../scenario/stories/story.ts";
+import { caseNamed } from "../cases.ts";
+import type { ScriptedStory } from "../story.ts";
+
+export const FIGURE_8: ScriptedStory = {
+  ...caseNamed("figure-8"),
+  script: {
+    title: ["A majority had it.\nThat was not enough.", "多数派已经存下，\n却还不够。"],
+    term: ["Figure 8 of the Raft paper", "Raft 论文图 8"],
+    poster: 1.28,
+    speed: 0.05,
+    scenes: [
+      {
+        when: 0.26,
+        title: ["Only n1 gets x.", "只有 n1 收到了 x。"],
+        words: ["It leads term 1, but it is cut off. Then it crashes.", "它是任期 1 的领导者，但已被隔离，随后宕机。"],
+        says: [
+          { is: "leads", who: N1, term: 1 },
+          { is: "leaderless" },
+          {
+            is: "all",
+            facts: [
+              { is: "down", who: N1 },
+              { is: "copies", entry: "x", index: 2, count: 1 },
+            ],
+          },
+        ],
+        show: "servers",
+      },
+      {
+        when: { is: "leads", who: N2, term: 2 },
+        title: ["Only n2 gets y.", "只有 n2 收到了 y。"],
+        words: [
+          "It leads term 2 and puts y in the place where n1 has x. It crashes too.",
+          "它是任期 2 的领导者，把 y 写在 n1 存放 x 的位置上，随后也宕机了。",
+        ],
+        says: [
+          {
+            is: "all",
+            facts: [
+              { is: "down", who: N2 },
+              { is: "copies", entry: "y", index: 2, term: 2, count: 1 },
+            ],
+          },
+        ],
+        show: "servers",
+        pace: [{ to: { is: "down", who: N2 }, seconds: 5 }],
+      },
+      {
+        when: { is: "leads", who: N1 },
+        title: ["n1 is back, and copies x to n3.", "n1 回来了，把 x 复制给 n3。"],
+        words: [
+          "Two of three have it, so n1 calls it committed. Raft forbids that for an older term’s entry; here that rule is off.",
+          "三台中有两台存下，n1 就宣布 x 已提交。对旧任期的条目，Raft 禁止这样做；这里关掉了这条规则。",
+        ],
+        says: [
+          { is: "copies", entry: "x", term: 1, count: 2 },
+          { is: "committed", who: N1, entry: "x" },
+        ],
+        show: "servers",
+        pace: [{ to: { is: "committed", who: N1, entry: "x" }, seconds: 8 }],
+      },
+      {
+        when: { is: "down", who: N1 },
+        title: ["n1 crashes, and n2 wins.", "n1 宕机，n2 当选。"],
+        words: [
+          "n3 votes for it: n2’s last entry, y, is from a newer term than x.",
+          "n3 投了它一票：n2 的最后一个条目 y，任期比 x 更新。",
+        ],
+        says: [
+          { is: "leads", who: N2, term: 5 },
+          { is: "copies", entry: "y", term: 2, count: 1 },
+        ],
+        show: "servers",
+        pace: [{ from: { is: "asks", who: N2, term: 5 }, to: { is: "leads", who: N2 }, seconds: 8 }],
+      },
+      {
+        when: { is: "applied", who: N2, entry: "y" },
+        title: ["Two truths in one place.", "同一个位置，两种结果。"],
+        words: [
+          "n3 has applied x, n2 applies y. The new leader has never heard of an entry that was committed.",
+          "n3 应用了 x，n2 却应用了 y。一个已提交的条目，新领导者竟然从未见过。",
+        ],
+        says: [
+          {
+            is: "all",
+            facts: [
+              { is: "applied", who: N3, entry: "x" },
+              { is: "applied", who: N2, entry: "y" },
+              { is: "leads", who: N2 },
+            ],
+          },
+        ],
+        show: "servers",
+        until: 1.4,
+      },
+      {
+        offer: {
+          label: ["Keep the rule", "遵守这条规则"],
+          term: ["§5.4.2 of the Raft paper", "Raft 论文 §5.4.2"],
+          heading: ["Count only entries\nof your own term.", "只对本任期的条目\n数副本。"],
+        },
+        future: "kept",
+        when: { is: "leads", who: N1, term: 4 },
+        title: ["n1 adds an entry of its own term.", "n1 先追加一个本任期的条目。"],
+        words: [
+          "It is empty. Only when two of three have that one is x, before it, committed too.",
+          "这是个空条目。等三台中有两台存下它，排在前面的 x 才随之提交。",
+        ],
+        says: [
+          { is: "copies", entry: "", term: 4, count: 2 },
+          { is: "committed", who: N1, entry: "x" },
+        ],
+        show: "servers",
+        pace: [{ to: { is: "committed", who: N1, entry: "x" }, seconds: 8 }],
+      },
+      {
+        when: { is: "down", who: N1 },
+        title: ["This time n2 cannot win.", "这一次，n2 无法当选。"],
+        words: [
+          "n3’s log ends in term 4, n2’s in term 2. So n3 refuses its vote, and x stays.",
+          "n3 的日志止于任期 4，n2 的止于任期 2。于是 n3 拒绝投票，x 保住了。",
+        ],
+        says: [
+          { is: "refuses-vote", who: N3, rule: "log-up-to-date" },
+          { is: "copies", entry: "y", term: 2, count: 1 },
+          { is: "applied", who: N3, entry: "x" },
+        ],
+        show: "servers",
+        pace: [{ from: { is: "asks", who: N2, term: 5 }, to: 1.175, seconds: 8 }],
+        until: 1.25,
+      },
+    ],
+  },
+};

@@ -1,0 +1,154 @@
+/** The story that the site opens with. */
+import { A, B } from "../../labs/stories/parts.ts";
+import { caseNamed } from "../cases.ts";
+import type { Fact } from "../facts.ts";
+import type { ScriptedStory } from "../story.ts";
+
+const A_DOUBTS: Fact = { is: "not", fact: { is: "believes", who: A } };
+
+export const TWO_OWNERS: ScriptedStory = {
+  ...caseNamed("pause-open-write"),
+  script: {
+    title: ["Two programs.\nOne lock.\nBoth think they have it.", "两个程序，一把锁，\n都认为锁在自己手里。"],
+    term: ["lease, fencing token", "租约、fencing token"],
+    poster: 17.3,
+    speed: 1,
+    scenes: [
+      {
+        when: { is: "believes", who: A },
+        title: ["A gets the lock.", "A 拿到锁。"],
+        words: [
+          "It expires after 15 seconds, unless A renews it. B has to wait.",
+          "租约 15 秒，不续约就会过期。B 只能排队等待。",
+        ],
+        says: [
+          { is: "holds", who: A },
+          { is: "lease", who: A, seconds: 15 },
+          { is: "next", who: B },
+        ],
+        show: "lock",
+      },
+      {
+        when: { is: "frozen", who: A },
+        title: ["A freezes just before it writes.", "A 正要写入，整个进程停顿了。"],
+        words: [
+          "A long garbage collection can do that. Frozen, it cannot renew.",
+          "比如一次很长的 GC。看门狗也停了，没法续约。",
+        ],
+        says: [
+          { is: "before", who: A, step: "write" },
+          { is: "holds", who: A },
+        ],
+        show: "lock",
+      },
+      {
+        when: { is: "expired", who: A },
+        title: ["The time runs out. B is next.", "租约过期，轮到 B。"],
+        words: ["B gets the lock and writes the file. A has not noticed a thing.", "B 拿到锁，写了文件。A 毫不知情。"],
+        says: [
+          {
+            is: "all",
+            facts: [{ is: "holds", who: B }, { is: "wrote", who: B }, { is: "overlap" }, { is: "frozen", who: A }],
+          },
+        ],
+        show: "lock",
+        pace: [{ to: { is: "wrote", who: B }, seconds: 5 }],
+      },
+      {
+        when: { is: "runs", who: A },
+        title: ["A wakes up, and writes.", "A 恢复运行，照样写入。"],
+        words: [
+          "It had checked the lock before it froze, so it just goes on. B’s update is lost.",
+          "它在停顿前已经检查过锁，于是接着执行下一行。B 的更新丢了。",
+        ],
+        says: [{ is: "before", who: A, step: "write" }, { is: "wrote", who: A }, { is: "lost-update" }],
+        show: "lock",
+        pace: [
+          { to: A_DOUBTS, seconds: 3 },
+          { from: A_DOUBTS, to: { is: "wrote", who: A }, seconds: 3 },
+        ],
+        until: 21.5,
+      },
+      {
+        offer: {
+          label: ["Make the file refuse A", "让文件拒绝过期的写入"],
+          term: ["Add a fence: a fencing token", "加上 fencing token"],
+          heading: ["The lock cannot stop A.\nThe file can.", "锁拦不住 A，\n文件可以。"],
+        },
+        future: "fence",
+        when: { is: "believes", who: B },
+        title: ["Again, with a fence.", "再来一次，这次文件会检查编号。"],
+        words: [
+          "Each holder gets a higher number and sends it with its write. The file has seen B’s No. 3, so it refuses A’s No. 2.",
+          "每个持锁者都拿到一个更大的编号，写入时一并带上。文件见过 B 的 3 号，就拒绝 A 的 2 号。",
+        ],
+        says: [
+          { is: "token", who: A, token: "2" },
+          { is: "token", who: B, token: "3" },
+          {
+            is: "all",
+            facts: [
+              { is: "refused", who: A },
+              { is: "wrote", who: B },
+            ],
+          },
+        ],
+        show: "lock",
+        pace: [
+          { to: { is: "wrote", who: B }, seconds: 5 },
+          { from: { is: "runs", who: A }, to: A_DOUBTS, seconds: 2 },
+          { from: A_DOUBTS, to: 20.02, seconds: 5 },
+        ],
+        until: 21.5,
+      },
+      {
+        offer: {
+          label: ["Who decided that B was next?", "是谁决定轮到 B 的？"],
+          term: ["Three servers and Raft", "三台服务器与 Raft"],
+          heading: ["Who decided that\nB was next?", "是谁决定\n轮到 B 的？"],
+        },
+        when: { is: "listed", who: B, what: "joins", count: 1 },
+        title: ["Three servers keep one list.", "三台服务器维护同一份日志。"],
+        words: [
+          "A asked first, B second. The leader writes that down and sends it round. An entry counts once two of the three have it: that is Raft.",
+          "A 先申请，B 后申请。领导者按顺序记下，再发给另外两台。三台中有两台存下，记录才算数：这就是 Raft。",
+        ],
+        says: [
+          {
+            is: "all",
+            facts: [
+              { is: "holds", who: A },
+              { is: "next", who: B },
+              { is: "listed", who: B, what: "joins", count: 2 },
+            ],
+          },
+        ],
+        show: "servers",
+        pace: [{ to: { is: "next", who: B }, seconds: 8 }],
+      },
+      {
+        when: { is: "listed", who: A, what: "expires", count: 1 },
+        title: ["The leader strikes A off the list.", "领导者把 A 移出队列。"],
+        words: [
+          "A has not renewed. That is an entry too, and once it counts, B is first in line.",
+          "A 没有续约。这同样是一条记录；它一算数，B 就排在第一位。",
+        ],
+        says: [
+          { is: "expired", who: A },
+          { is: "holds", who: B },
+        ],
+        show: "servers",
+        pace: [{ to: { is: "holds", who: B }, seconds: 6 }],
+      },
+      {
+        when: 16.4,
+        title: ["Crash the leader.", "让领导者宕机。"],
+        words: ["Is the lock still B’s then?", "那时锁还在 B 手里吗？"],
+        says: [{ is: "holds", who: B }],
+        show: "servers",
+        turn: { until: { is: "leaderless" }, hint: ["Click {leader}.", "点击 {leader}。"], solve: "crash" },
+        until: 17.5,
+      },
+    ],
+  },
+};

@@ -1,0 +1,36 @@
+/** Makes the film of a plot: the run is carried out with every check on, and its fold is looked at after each instant. */
+import type { Micros } from "../base/units.ts";
+import type { Kit } from "../scenario/kit.ts";
+import { Live } from "../scenario/live.ts";
+import { Camera } from "./camera.ts";
+import type { Film, ReadersDeed } from "./film.ts";
+import { perform } from "./perform.ts";
+import type { Plot } from "./story.ts";
+
+const ALL = Number.POSITIVE_INFINITY;
+
+export function shoot(kit: Kit, plot: Plot, deeds: readonly ReadersDeed[] = []): Film {
+  const { commands, own, leftOut, endsAt } = perform(kit, plot, shifted(deeds, plot.startsAt));
+  const live = new Live(plot.spec, null, kit);
+  const camera = new Camera(plot.startsAt);
+  for (let at = plot.startsAt; at <= endsAt; at = Math.min(live.world.nextAt, commands[live.done]?.at ?? ALL)) {
+    while (live.replayOne(commands, { n: ALL, at, commands: ALL }));
+    live.fold.settle(at, live.world.n, live.checks.violation);
+    camera.look(live.fold.keyframe());
+  }
+  const back = -plot.startsAt;
+  return { ...camera.film(), endsAt: endsAt + back, own: shifted(own, back), leftOut: shifted(leftOut, back) };
+}
+
+/** What a link to one moment of that film holds. */
+export function momentOf(kit: Kit, plot: Plot, deeds: readonly ReadersDeed[], shown: Micros) {
+  const { commands } = perform(kit, plot, shifted(deeds, plot.startsAt));
+  const at = plot.startsAt + shown;
+  const live = new Live(plot.spec, null, kit);
+  while (live.replayOne(commands, { n: ALL, at, commands: ALL }));
+  return { spec: plot.spec, commands, at, n: live.world.n, hash: live.hash.digits() };
+}
+
+function shifted<Timed extends { readonly at: Micros }>(items: readonly Timed[], by: Micros): Timed[] {
+  return items.map((item) => ({ ...item, at: item.at + by }));
+}

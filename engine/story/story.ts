@@ -1,0 +1,84 @@
+/** The one shape of all that is told: a run, its deeds, its other futures, and what is said of it. docs/stories.md has more. */
+import type { Micros } from "../base/units.ts";
+import type { StoryStep } from "../labs/story-data.ts";
+import type { RunSpec } from "../scenario/config.ts";
+import type { Fact } from "./facts.ts";
+
+/** `{leader}`, `{term}` and `{asker}` are filled in from the run, as it is when the scene begins. */
+export type InBoth = readonly [english: string, chinese: string];
+
+/** Seconds of the story, or the first time from there on that a fact is so. */
+export type Moment = number | Fact;
+
+/** A run and what is done to it. */
+export interface Plot {
+  readonly spec: RunSpec;
+  /** The run's own time at which the story's clock shows 0. */
+  readonly startsAt: Micros;
+  readonly steps: readonly StoryStep[];
+  /** In seconds of the story. */
+  readonly endsAt: number;
+}
+
+export interface Story extends Plot {
+  readonly id: string;
+  /** Other deeds for the same run, by name. */
+  readonly futures: Readonly<Record<string, readonly StoryStep[]>>;
+  /** Without one it is a case: a run with an outcome, shown in the sandbox. */
+  readonly script?: Script;
+}
+
+export interface Script {
+  /** A line break stands where one reads best. */
+  readonly title: InBoth;
+  /** What an expert would search for. */
+  readonly term: InBoth;
+  /** Its best moment, in seconds: the first picture. */
+  readonly poster: number;
+  /** Seconds of the run in a second of watching, where time is not bent. */
+  readonly speed: number;
+  readonly scenes: readonly Scene[];
+}
+
+export interface Scene {
+  readonly when: Moment;
+  readonly title: InBoth;
+  readonly words: InBoth;
+  /** For where there is room for one sentence, if not the title; and for a speaker. */
+  readonly caption?: InBoth;
+  readonly note?: InBoth;
+  /** What title and words state. Each must be so at some time while the scene lasts, or the scene is not shown. */
+  readonly says: readonly Fact[];
+  readonly show: "lock" | "servers";
+  /** What decides in it, and is slowed. The rest takes as long as its words take to read. */
+  readonly pace?: readonly Slowed[];
+  /** The reader is asked for it: it begins a chapter, which goes up to the next such scene. */
+  readonly offer?: { readonly label: InBoth; readonly term: InBoth; readonly heading: InBoth };
+  /** Of the first scene of a chapter: the future that it tells. */
+  readonly future?: string;
+  /** Of the last: it goes on at least until this second. */
+  readonly until?: number;
+  readonly turn?: Turn;
+}
+
+export interface Slowed {
+  /** Left out: from the scene's beginning. */
+  readonly from?: Moment;
+  readonly to: Moment;
+  /** Of watching. */
+  readonly seconds: number;
+}
+
+/** The reader is to act. Any way counts that makes `until` so. */
+export interface Turn {
+  readonly until: Fact;
+  readonly hint: InBoth;
+  /** What "Show me" does to the leader. */
+  readonly solve: "crash" | "pause";
+}
+
+export type ScriptedStory = Story & { readonly script: Script };
+
+export function plotOf({ spec, startsAt, steps, endsAt, futures }: Story, future?: string): Plot {
+  return { spec, startsAt, endsAt, steps: futures[future ?? ""] ?? steps };
+}
