@@ -84,6 +84,9 @@ describe.each(RELEASES)("etcd %s", (release) => {
     expect(await operator.type("alarm disarm; put a $V")).toContain("database space exceeded");
     expect(await operator.type("defrag --cluster; put a 1")).toContain("database space exceeded");
     expect(await operator.type("alarm disarm; put a $V")).toMatch(/OK\n$/u);
+    operator.order({ type: "crash", process: N2 }, { type: "restart", process: N2 });
+    await operator.settle();
+    expect(await operator.type("put b $V --endpoints=n2:2379")).toBe("OK\n");
     operator.expectSound();
   });
 

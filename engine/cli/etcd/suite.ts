@@ -81,7 +81,8 @@ class Replay {
       case "call":
         if (line.status === 200 && line.path === "/v3/kv/compaction") return this.#compaction(line);
         if (line.status === 200 && line.path === "/v3/maintenance/hashkv") return this.#hash(line);
-        if (line.path === "/v3/lease/grant") return this.#grant(line);
+        if (line.path === "/v3/lease/grant" || line.path === "/v3/lease/timetolive") return this.#ofLease(line);
+        if (line.path === "/v3/cluster/member/add") return this.#add(line);
         return differ(pick(line), this.#call(line.path, line.raw, line.req));
       case "call_async": {
         this.#names.noteChosen(line.path, line.req ?? {});
@@ -154,10 +155,19 @@ class Replay {
   }
 
   /** A recording does not say how long it took: a lease of few seconds may have run out before this line. */
-  #grant(line: Line): string | null {
+  #ofLease(line: Line): string | null {
     const difference = differ(pick(line), this.#call(line.path, line.raw, line.req));
     if (difference === null || line.status !== 200) return difference;
     this.#cluster.pass(SHORT_LEASE);
+    return differ(pick(line), this.#call(line.path, line.raw, line.req));
+  }
+
+  /** A new member's id is made of its URLs and the second: one that was removed can come again in the next. */
+  #add(line: Line): string | null {
+    const answer = this.#call(line.path, line.raw, line.req);
+    const difference = differ(pick(line), answer);
+    if (difference === null || !("err" in answer)) return difference;
+    this.#cluster.pass(1_000 * MS);
     return differ(pick(line), this.#call(line.path, line.raw, line.req));
   }
 
@@ -329,11 +339,16 @@ function splitRevision(responses: readonly Json[]): string | null {
 
 /** Null when they are alike; else both, the recorded one first. */
 function differ(expected: unknown, actual: unknown): string | null {
-  const [a, b] = [canonical(expected), canonical(actual)];
+  const [a, b] = [expected, actual].map((json) => withoutChance(canonical(json) ?? ""));
   return a === b ? null : `recorded ${a}\nanswered ${b}`;
 }
 
-function canonical(json: unknown): string {
+/** Tokens are drawn, and Google's protobuf writes one blank or two, by the hash of the binary that it is in. */
+function withoutChance(text: string): string {
+  return text.replace(/"token":"[A-Za-z]{16}\.\d+"/u, '"token":"(drawn)"').replaceAll("  alarm:", " alarm:");
+}
+
+function canonical(json: unknown): string | undefined {
   return JSON.stringify(json, (_key, value: unknown) =>
     value !== null && typeof value === "object" && !Array.isArray(value)
       ? Object.fromEntries(Object.entries(value).toSorted(([a], [b]) => (a < b ? -1 : 1)))

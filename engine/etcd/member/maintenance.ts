@@ -53,6 +53,8 @@ export class Maintenance {
     switch (method) {
       case "Maintenance/Defragment":
         mvcc.defragment();
+        // Else a restart would apply the old log again, and the file would be as large as before.
+        core.host.takeSnapshot();
         return core.answer(caller, withoutHeader(create(m.DefragmentResponse)), stamp);
       case "Maintenance/Hash":
         mvcc.commit();

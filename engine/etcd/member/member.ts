@@ -279,6 +279,8 @@ export class EtcdMember implements Service, Core {
       this.#leaderlessSince ??= stamp.awake;
       this.timers.leaderless ??= stamp.awake + 3 * this.config.electionTimeout;
     } else if (status.leader !== before) {
+      // What it has applied so far was its own log again: those compactions were in an earlier life.
+      if (this.#leaderSince === null) this.state.mvcc.forgetHashes();
       this.#leaderSince = stamp.awake;
       this.#leaderlessSince = null;
       this.timers.leaderless = null;

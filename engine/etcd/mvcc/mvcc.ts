@@ -243,6 +243,11 @@ export class Mvcc {
     this.compact(this.#revision);
   }
 
+  /** etcd has them in memory only. */
+  forgetHashes(): void {
+    this.#hashes = [];
+  }
+
   /** The file shrinks to what is in use. */
   defragment(): void {
     this.#pages = this.#usedPages();
