@@ -49,7 +49,7 @@ test("a lost majority is restored from a snapshot and grows again, and a link sh
   await page.goto("about:blank");
   await page.goto(link);
   await expect(page.getByRole("log")).toContainText(/2379\s*a\s*kept/);
-  await expect(page.getByRole("button", { name: "Play", exact: true })).toBeVisible();
+  await expect(page.getByRole("button", { name: "Play", exact: true }).last()).toBeVisible();
   expect(hashIn(await shareLink(page))).toBe(hashIn(link));
 });
 
@@ -64,7 +64,7 @@ for (const [subject, open] of [
     await member(page, id).click({ button: "right" });
     await page.getByRole("menuitem", { name: "Wipe its disk" }).click();
     await member(page, id).click();
-    await expect(page.getByRole("alert")).toContainText(`${id} panicked`);
+    await expect(page.getByRole("alert").getByText(`${id} panicked`)).toBeVisible();
     await press(page, `Remove ${id}`);
     await press(page, `Add ${id} anew`);
     await expect(wayOut(page)).toBeHidden();

@@ -7,7 +7,7 @@ import PageKeys from "../panels/page-keys.ts";
 import { Transport } from "../panels/transport.tsx";
 import Why from "../panels/why.tsx";
 import { Stage } from "../scene/stage.tsx";
-import { anyPanicked, everLed, settings } from "../store/selectors.ts";
+import { mayBeTroubled, everLed, settings } from "../store/selectors.ts";
 import { usePlayer } from "../player/use.ts";
 import { useStarted } from "../store/use-started.ts";
 import { useView, useWorld } from "../store/use.ts";
@@ -25,7 +25,7 @@ import css from "./pages.module.css";
 const ClusterPanel = lazyWorded(() => import("../panels/cluster-panel.tsx"));
 const EventsPanel = lazyWorded(() => import("../panels/events-panel.tsx"));
 const LogPanel = lazyWorded(() => import("../panels/log-panel.tsx"));
-const Panics = lazyWorded(() => import("../scene/panics.tsx"));
+const Troubles = lazyWorded(() => import("../scene/panics.tsx"));
 const RulesOff = lazyWorded(() => import("../panels/rules-off.tsx"));
 const RulesPanel = lazyWorded(() => import("../panels/rules-panel.tsx"));
 const NetworkPanel = lazyWorded(() => import("../panels/network-panel.tsx"));
@@ -65,7 +65,7 @@ export function Frame({ tabs: own = NO_TABS, first = "log", top }: Props) {
   }
   const started = useStarted();
   const logged = useView(everLed);
-  const panicked = useView(anyPanicked);
+  const troubled = useView(mayBeTroubled);
   // Where the hint has its place, the second client stands.
   const crowded = useView(({ clientIds }) => clientIds.length > 1);
   const lawless = useView((view) => settings(view).broken.length > 0);
@@ -106,7 +106,7 @@ export function Frame({ tabs: own = NO_TABS, first = "log", top }: Props) {
         </div>
         <Suspense fallback={null}>
           {lawless ? <RulesOff /> : null}
-          {panicked ? <Panics /> : null}
+          {troubled ? <Troubles onTab={setTab} /> : null}
         </Suspense>
         <PageKeys on={keys} onHelp={openHelp} />
         <Why />

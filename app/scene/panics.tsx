@@ -10,7 +10,7 @@ const panickedIds = (view: Mirror): string =>
   view.memberIds.filter((id) => view.members.get(id)?.liveness === "panicked").join(" ");
 
 /** What has gone wrong, and what can be done about it. */
-export default function Troubles({ onTab = () => {} }: { readonly onTab?: (tab: string) => void }) {
+export default function Troubles({ onTab }: { readonly onTab: (tab: string) => void }) {
   return (
     <div>
       <Panics />

@@ -80,7 +80,7 @@ export const everLed = (view: Mirror): boolean => view.reigns.length > 0;
 /** Whether there is somebody to serve: a leader was elected, or none is needed. */
 export const hasStarted = (view: Mirror): boolean => everLed(view) || (view.lab?.servers.length ?? 0) > 0;
 /** Whether there may be something to offer a way out of. */
-export const anyPanicked = (view: Mirror): boolean => {
+export const mayBeTroubled = (view: Mirror): boolean => {
   if (view.upkeep.lost.length > 0 || (view.etcd !== null && view.lab === null)) return true;
   for (const { liveness } of view.members.values()) if (liveness === "panicked") return true;
   return false;
