@@ -15,8 +15,8 @@ export type RecordedSystem = "etcd" | "etcdctl" | "redis" | "zookeeper";
 const HOLD: Readonly<Record<RecordedSystem, readonly string[]>> = {
   etcd: ["3.7.4", "3.4.23"],
   etcdctl: ["3.7.4", "3.4.23"],
-  redis: ["7.0.15"],
-  zookeeper: ["3.8.0"],
+  redis: ["8.8.0", "7.0.15"],
+  zookeeper: ["3.9.6", "3.8.0"],
 };
 
 export const RECORDINGS = join(import.meta.dirname, "../../recordings");

@@ -101,14 +101,19 @@ export class AppendOnlyFile {
    *
    * @param keepOld whether there is an old one
    */
-  rewrite(entries: Iterable<SnapshotEntry>, keepOld: boolean, now: Micros): void {
+  rewrite(
+    entries: Iterable<SnapshotEntry>,
+    libraries: readonly (readonly string[])[],
+    keepOld: boolean,
+    now: Micros,
+  ): void {
     this.write(now);
     if (this.#old !== null) this.#out.remove(this.#old);
     this.#old = null;
     const before = this.#name;
     this.#generation += 1;
     this.#db = -1;
-    this.#buffer = encodeCommand(BEGIN);
+    this.#buffer = [BEGIN, ...libraries].map(encodeCommand).join("");
     for (const { db, key, value, expireAt } of entries) {
       this.append(db, [commandFor(key, value)]);
       if (expireAt !== null) this.append(db, [["PEXPIREAT", key, String(expireAt)]]);

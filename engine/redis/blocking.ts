@@ -5,11 +5,13 @@ import type { Keyspace } from "./keyspace.ts";
 import { formatDouble, toDouble } from "./numbers.ts";
 import { popOneOf } from "./commands/sorted-sets.ts";
 import { bulk, bulks, Refused, type Reply } from "./reply.ts";
+import type { Rules } from "./releases.ts";
 
 /** Seconds; 0: for ever. */
-export function blockingTimeout(args: readonly string[]): number {
+export function blockingTimeout(args: readonly string[], rules: Rules): number {
   const seconds = toDouble(args.at(-1) ?? "");
   if (seconds === null) throw new Refused("ERR timeout is not a float or out of range");
+  if (rules.overflowsRefused && seconds * 1_000 >= 2 ** 63) throw new Refused("ERR timeout is out of range");
   // What 64 bits of milliseconds cannot hold comes out negative.
   if (seconds < 0 || seconds * 1_000 >= 2 ** 63) throw new Refused("ERR timeout is negative");
   return seconds;
@@ -36,7 +38,10 @@ export function popFrom(keys: Keyspace, args: readonly string[]): Popped | null 
     for (const key of args.slice(1, -1)) {
       const row = popOneOf({ keys }, key, name === "bzpopmax");
       if (row !== null)
-        return { reply: bulks([key, row[0], formatDouble(row[1])]), done: [name.slice(1).toUpperCase(), key] };
+        return {
+          reply: bulks([key, row[0], formatDouble(row[1], keys.rules)]),
+          done: [name.slice(1).toUpperCase(), key],
+        };
     }
     return null;
   }

@@ -63,7 +63,7 @@ export class Channels {
   notify(kind: NotifyClass, event: string, key: string, db: number): void {
     const { events } = this.#around.options;
     if (events === "") return;
-    const wanted = events.includes(kind) || (events.includes("A") && kind !== "n" && kind !== "m");
+    const wanted = events.includes(kind) || (events.includes("A") && !"nmoc".includes(kind));
     if (!wanted) return;
     if (events.includes("K")) this.publish(`__keyspace@${db}__:${key}`, event);
     if (events.includes("E")) this.publish(`__keyevent@${db}__:${event}`, key);

@@ -172,7 +172,8 @@ export class RedisConn {
   }
 
   #received(message: ServerMessage): ConnEvent[] {
-    if (message.type === "push") return [{ type: "push", message: message.message.map(bytesToText) }];
+    if (message.type === "push")
+      return [{ type: "push", message: message.message.flatMap((word) => word ?? []).map(bytesToText) }];
     const { calls } = this.#state;
     const call = calls.find(({ ticket }) => ticket === message.n);
     if (call === undefined) return [];

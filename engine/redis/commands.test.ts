@@ -7,6 +7,7 @@ import { double, formatDouble } from "./numbers.ts";
 import { judgeRedlock, quorum, validity } from "./recipes.ts";
 import { sha1 } from "../base/sha1.ts";
 import { RedisWorld } from "./testing.ts";
+import { rulesOf } from "./releases.ts";
 
 const server = (): ((...args: readonly string[]) => unknown) => {
   const world = new RedisWorld({ servers: ["a"] });
@@ -39,7 +40,7 @@ describe("small parts", () => {
   });
 
   it("scores are answered with 17 digits", () => {
-    expect([0.1, 3, -2.5, 1e21, 1e-5].map(formatDouble)).toEqual([
+    expect([0.1, 3, -2.5, 1e21, 1e-5].map((value) => formatDouble(value, rulesOf("7.0.15")))).toEqual([
       "0.10000000000000001",
       "3",
       "-2.5",

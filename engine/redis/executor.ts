@@ -2,7 +2,7 @@
  * Carries out commands for connections: arity and refusals, MULTI and WATCH, blocking pops; and says what has to be
  * passed on. Scripts and channels have their own files; sockets, disk, replication and time are the server's.
  *
- * The order of the checks is that of Redis 7.0's processCommand: it shows in which error comes first.
+ * The order of the checks is that of Redis's processCommand: it shows in which error comes first.
  */
 import { present } from "../base/assert.ts";
 import type { Rng } from "../base/rng.ts";
@@ -37,8 +37,11 @@ import { Scripts, type ScriptsCheckpoint } from "./scripts.ts";
 import { type Blocked, newSession, type Session, subscriptions } from "./session.ts";
 import { auth, hello } from "./greeting.ts";
 import { type Commands, commandsOf } from "./table.ts";
-import { arityError, inOneLine, inShort, servesStale, unknownCommand } from "./wording.ts";
+import { arityError, hasFlag, inOneLine, inShort, unknownCommand } from "./wording.ts";
 import { rulesOf } from "./releases.ts";
+import type { Mark } from "./durability.ts";
+import type { Push } from "./protocol.ts";
+import { endCaching, type Readers, Tracking } from "./tracking.ts";
 
 /** What the server around it does. */
 export interface Surroundings {
@@ -54,9 +57,9 @@ export interface Surroundings {
   /** Answers a command that is the server's; null: it answers later, by `answer`. */
   serverCommand(session: Session, name: string, args: readonly string[], n: number, mayBlock: boolean): Reply | null;
   answer(session: Session, n: number, reply: Reply): void;
-  push(session: Session, message: readonly string[]): void;
-  /** Commands for the stream and, if `file`, the append-only file. @returns the offset after them */
-  propagate(db: number, commands: readonly (readonly string[])[], file: boolean): number;
+  push(session: Session, message: Push): void;
+  /** Commands for the stream and, if `file`, the append-only file. @returns the place after them */
+  propagate(db: number, commands: readonly (readonly string[])[], file: boolean): Mark;
   closeAfterAnswer(session: Session): void;
   /** Whether enough replicas are near for a write to be taken (min-replicas-to-write). */
   enoughReplicas(): boolean;
@@ -66,6 +69,7 @@ export interface ExecutorCheckpoint {
   readonly keyspace: KeyspaceCheckpoint;
   readonly sessions: readonly Session[];
   readonly scripts: ScriptsCheckpoint;
+  readonly readers: Readers;
   readonly numbers: number;
 }
 
@@ -78,8 +82,9 @@ export class Executor {
   readonly #sessions = new Map<ConnectionId, Session>();
   readonly #scripts: Scripts;
   readonly #channels: Channels;
-  /** Of connections. A server has two of its own before anybody comes. */
-  #numbers = 2;
+  readonly #tracking: Tracking;
+  /** Of connections. A server has some of its own before anybody comes. */
+  #numbers: number;
   /** What the command at hand has to pass on. */
   #passOn: { readonly db: number; readonly args: readonly string[]; readonly file: boolean }[] = [];
   /** What it changed, to be put on record. */
@@ -89,9 +94,12 @@ export class Executor {
   constructor(around: Surroundings) {
     this.#around = around;
     const rules = rulesOf(around.release);
+    this.#numbers = rules.vectorSetModule ? 3 : 2;
+    this.#tracking = new Tracking(this.#sessions, (session, message) => around.push(session, message));
     this.commands = commandsOf(rules);
     this.keys = new Keyspace(rules, {
       touched: (db, key) => this.#touched(db, key),
+      invalidated: (key, hasExpired) => this.#tracking.invalidate(key, !hasExpired && !this.#scripts.isRunning),
       notify: (kind, event, key, db) => this.#channels.notify(kind, event, key, db),
       expired: (db, key) => {
         this.#passOn.push({ db, args: ["DEL", key], file: true });
@@ -104,6 +112,8 @@ export class Executor {
       commands: this.commands,
       keys: this.keys,
       emit: around.emit,
+      isStale: () => around.isStale(),
+      now: () => around.now(),
       whyNoWrite: () => this.#whyNoWrite(),
       run: (session, args) => this.#run(session, 0, args, false) ?? OK,
     });
@@ -114,6 +124,7 @@ export class Executor {
       keyspace: this.keys.checkpoint(),
       sessions: [...this.#sessions.values()].map((session) => ({ ...session })),
       scripts: this.#scripts.checkpoint(),
+      readers: this.#tracking.checkpoint(),
       numbers: this.#numbers,
     };
   }
@@ -122,7 +133,13 @@ export class Executor {
     this.keys.restore(saved.keyspace);
     for (const session of saved.sessions) this.#sessions.set(session.id, { ...session });
     this.#scripts.restore(saved.scripts);
+    this.#tracking.restore(saved.readers);
     this.#numbers = saved.numbers;
+  }
+
+  /** The commands that load its functions. */
+  get libraries(): readonly (readonly string[])[] {
+    return this.#scripts.functions.loadCommands();
   }
 
   // ── connections ──
@@ -150,7 +167,9 @@ export class Executor {
       session.pending = [...session.pending, { n, args }];
       return;
     }
+    this.#tracking.begin(session);
     const reply = this.#process(session, n, args);
+    endCaching(session, args);
     this.#settle(session);
     this.#around.emit?.({
       type: "redis-command",
@@ -215,11 +234,13 @@ export class Executor {
       const spec = this.commands.get(name);
       this.keys.selected = state.db;
       if (name === "publish") this.#channels.publish(args[1] ?? "", args[2] ?? "");
+      else if (name === "function") this.#scripts.functions.manage(args);
       else if (spec?.handler) this.#handle(spec, args);
     }
     this.#passOn = [];
     this.keys.expiry = expiry;
     this.#record();
+    this.#tracking.end();
     this.#serveBlocked();
   }
 
@@ -250,15 +271,15 @@ export class Executor {
   /** Why a command is not even tried, or null. */
   #refusal(session: Session, name: string, args: readonly string[]): string | null {
     const spec = this.commands.get(name);
-    if (spec === undefined) return unknownCommand(args);
+    if (spec === undefined) return unknownCommand(args, this.keys.rules);
     const arity = arityError(spec, args);
     if (arity !== null) return arity;
     if (session.queue !== null && spec.flags.has("nomulti")) return "ERR Command not allowed inside a transaction";
-    const unwritable = spec.flags.has("write") ? this.#whyNoWrite() : null;
+    const unwritable = hasFlag(spec, args, "write") ? this.#whyNoWrite() : null;
     if (unwritable !== null) return unwritable;
     if (subscriptions(session) > 0 && !spec.flags.has("pubsub"))
       return `ERR Can't execute '${spec.name}': only (P|S)SUBSCRIBE / (P|S)UNSUBSCRIBE / PING / QUIT / RESET are allowed in this context`;
-    return this.#around.isStale() && !servesStale(spec, args) ? PRIMARY_DOWN : null;
+    return this.#around.isStale() && !hasFlag(spec, args, "stale") ? PRIMARY_DOWN : null;
   }
 
   /** Why no write is taken here, whichever; null: it is. */
@@ -273,10 +294,11 @@ export class Executor {
     const name = lower(args[0] ?? "");
     try {
       const spec = present(this.commands.get(name), "a command that was checked");
-      if (spec.handler !== null) return this.#handle(spec, args);
-      const sub = spec.subcommands?.find((one) => one.name === lower(args[1] ?? ""));
-      if (sub?.handler) return this.#handle(sub, args);
-      return this.#special(session, name, args, n, mayBlock);
+      const own = spec.subcommands?.find((one) => one.name === lower(args[1] ?? "")) ?? spec;
+      if (own.handler === null) return this.#special(session, name, args, n, mayBlock);
+      const reply = this.#handle(own, args);
+      if (!own.flags.has("write")) this.#tracking.read(session, args);
+      return reply;
     } catch (failure) {
       if (failure instanceof Refused) return error(failure.message);
       throw failure;
@@ -333,7 +355,7 @@ export class Executor {
         return auth(args.slice(1));
       case "reset":
         this.#leaveMulti(session);
-        Object.assign(session, { name: "", db: 0, channels: [], patterns: [] });
+        Object.assign(session, { name: "", db: 0, channels: [], patterns: [], tracking: null });
         return status("RESET");
       case "multi":
         if (session.queue !== null) return error("ERR MULTI calls can not be nested");
@@ -358,6 +380,11 @@ export class Executor {
       case "evalsha":
       case "evalsha_ro":
         return this.#scripts.evaluate(session, name, args);
+      case "fcall":
+      case "fcall_ro":
+        return this.#scripts.callFunction(session, name, args);
+      case "function":
+        return this.#scripts.functions.manage(args, () => this.#passOn.push({ db: session.db, args, file: true }));
       case "script":
         return this.#scripts.manage(args);
       case "subscribe":
@@ -428,7 +455,7 @@ export class Executor {
   // ── blocking pops ──
 
   #blockingPop(session: Session, args: readonly string[], n: number, mayBlock: boolean): Reply | null {
-    const seconds = blockingTimeout(args);
+    const seconds = blockingTimeout(args, this.keys.rules);
     const popped = this.#pop(args);
     if (popped !== null) return popped;
     const name = lower(args[0] ?? "");
@@ -473,13 +500,16 @@ export class Executor {
     const all = this.#passOn;
     this.#passOn = [];
     this.#record();
+    this.#tracking.end();
     if (all.length === 0) return;
     if (this.#around.isReplica()) return;
-    const offset = this.#passAll(all);
-    if (session !== null) session.wrote = offset;
+    const { offset, writes } = this.#passAll(all);
+    if (session === null) return;
+    session.wrote = offset;
+    session.filed = writes;
   }
 
-  #passAll(all: readonly { readonly db: number; readonly args: readonly string[]; readonly file: boolean }[]): number {
+  #passAll(all: readonly { readonly db: number; readonly args: readonly string[]; readonly file: boolean }[]): Mark {
     const [first] = all;
     const file = all.some((one) => one.file);
     if (all.length === 1 && first !== undefined) return this.#around.propagate(first.db, [first.args], file);

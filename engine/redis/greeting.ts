@@ -3,7 +3,14 @@ import { lower } from "./bytes.ts";
 import { toInt64 } from "./numbers.ts";
 import { array, bulk, error, int, OK, type Reply, SYNTAX } from "./reply.ts";
 import type { Session } from "./session.ts";
+import { rulesOf } from "./releases.ts";
 
+const VECTOR_SETS = array([
+  ...["name", "vectorset", "ver"].map(bulk),
+  int(1),
+  ...["path", "", "args"].map(bulk),
+  array([]),
+]);
 const BAD_NAME = "ERR Client names cannot contain spaces, newlines or special characters.";
 
 /** @param args without the command's name */
@@ -46,7 +53,7 @@ export function hello(session: Session, args: readonly string[], release: string
     ["id", int(session.number)],
     ["mode", bulk("standalone")],
     ["role", bulk(isReplica ? "replica" : "master")],
-    ["modules", array([])],
+    ["modules", array(rulesOf(release).vectorSetModule ? [VECTOR_SETS] : [])],
   ];
   return array(pairs.flatMap(([key, value]) => [bulk(key), value]));
 }

@@ -13,11 +13,13 @@ import type { Rules } from "./releases.ts";
 export const DATABASES = 16;
 
 /** The class letters of `notify-keyspace-events`. */
-export type NotifyClass = "g" | "$" | "l" | "s" | "h" | "z" | "x" | "e" | "t" | "d" | "n" | "m";
+export type NotifyClass = "g" | "$" | "l" | "s" | "h" | "z" | "x" | "e" | "t" | "d" | "n" | "m" | "o" | "c";
 
 export interface KeyspaceHooks {
   /** A key was changed, or only its time: watchers of it must know. */
   touched(db: number, key: string): void;
+  /** What clients have cached of a key is out of date; null: of all keys. */
+  invalidated(key: string | null, hasExpired: boolean): void;
   notify(kind: NotifyClass, event: string, key: string, db: number): void;
   /** A key was removed because its time was over: replicas and the file are told to delete it. */
   expired(db: number, key: string): void;
@@ -160,6 +162,18 @@ export class Keyspace {
     this.touched(key);
   }
 
+  /** The same for commands whose value owes nothing to the old one: that has events of its own. */
+  replace(key: string, value: Value, expireAt: number | null = null): void {
+    this.overwritten(key, this.peek(key), value);
+    this.put(key, value, expireAt);
+  }
+
+  overwritten(key: string, old: Value | null, value: Value): void {
+    if (old === null) return;
+    this.notify("o", "overwritten", key);
+    if (old.type !== value.type) this.notify("c", "type_changed", key);
+  }
+
   putText(key: string, text: string, expireAt: number | null = null): void {
     this.put(key, { type: "string", text }, expireAt);
   }
@@ -194,6 +208,7 @@ export class Keyspace {
       }
       keys.clear();
     }
+    this.#hooks.invalidated(null, false);
     return removed;
   }
 
@@ -215,6 +230,7 @@ export class Keyspace {
 
   touched(key: string): void {
     this.#hooks.touched(this.selected, key);
+    this.#hooks.invalidated(key, false);
   }
 
   notify(kind: NotifyClass, event: string, key: string): void {
@@ -265,7 +281,8 @@ export class Keyspace {
     this.#remove(key);
     this.#hooks.expired(db, key);
     this.notify("x", "expired", key);
-    this.touched(key);
+    this.#hooks.touched(db, key);
+    this.#hooks.invalidated(key, true);
     this.selected = selected;
   }
 

@@ -1,5 +1,6 @@
 /** Numbers in and out of byte strings, as strict as Redis is: 64-bit integers, doubles, `%.17g`. */
 import { NOT_A_FLOAT, NOT_AN_INTEGER, Refused } from "./reply.ts";
+import type { Rules } from "./releases.ts";
 
 export const INT64_MAX = 9_223_372_036_854_775_807n;
 export const INT64_MIN = -9_223_372_036_854_775_808n;
@@ -91,6 +92,14 @@ function trimmed(text: string, value: number): string {
 }
 
 /** How a score is answered. */
-export function formatDouble(value: number): string {
-  return formatG(value, 17);
+export function formatDouble(value: number, rules: Rules): string {
+  if (!rules.shortestDoubles || !Number.isFinite(value) || value === 0) return formatG(value, 17);
+  if (Number.isInteger(value) && Math.abs(value) <= 2 ** 62) return String(BigInt(value));
+  // Where fpconv, which Redis uses, goes over to an exponent.
+  const text = value.toExponential();
+  const [mantissa = "", power = "0"] = text.split("e");
+  const exponent = Number(power);
+  const zeros = exponent + 1 - mantissa.replaceAll(/\D/g, "").length;
+  if (zeros >= 0) return zeros <= 7 ? mantissa.replace(".", "") + "0".repeat(zeros) : text;
+  return zeros > -7 || Math.abs(exponent) < 4 ? String(value) : text;
 }

@@ -3,7 +3,9 @@ import { globMatches } from "./glob.ts";
 import { lower } from "./bytes.ts";
 import { toInt64 } from "./numbers.ts";
 import { OK, type Reply, bulks, error } from "./reply.ts";
+import type { Rules } from "./releases.ts";
 
+type Checked = { readonly value: string } | { readonly why: string };
 type Kind = "flag" | "events" | "text" | "fsync" | readonly [least: number, most: number];
 
 interface Option {
@@ -48,21 +50,31 @@ const ALIASES: Readonly<Record<string, string>> = {
   "repl-ping-slave-period": "repl-ping-replica-period",
 };
 
-const ALL_EVENTS = "g$lshzxetd";
-
-/** The canonical form of `notify-keyspace-events`, or null for an unknown letter. */
-export function eventFlags(text: string): string | null {
-  if (!/^[Ag$lshzxetdKEmn]*$/.test(text)) return null;
-  const has = (letter: string): boolean => text.includes(letter) || (ALL_EVENTS.includes(letter) && text.includes("A"));
-  const letters = ALL_EVENTS.split("");
-  const classes = letters.every(has) ? "A" : letters.filter(has).join("");
-  const isAll = classes === "A";
-  return [classes, ...(isAll ? "KEmn" : "nKEm").split("").filter(has)].join("");
+/** The canonical form of `notify-keyspace-events`. */
+function eventFlags(text: string, rules: Rules): Checked {
+  const overwrites = rules.overwriteEvents ? "oc" : "";
+  const [arrays, fields] = rules.subkeyEventLetters ? ["a", "STIV"] : ["", ""];
+  const first = "Ag$lshzxeKEtmdn";
+  const known = `${first}${overwrites}${arrays}${fields}`;
+  if (text.split("").some((letter) => !known.includes(letter)))
+    return { why: `Invalid event class character. Use '${rules.subkeyEventLetters ? known : first}'.` };
+  const among = (letters: string): string =>
+    letters
+      .split("")
+      .filter((letter) => text.includes(letter))
+      .join("");
+  const all = `g$lshzxetd${arrays}`;
+  return { value: (text.includes("A") || among(all) === all ? "A" : among(all)) + among("nocKEmSTIV") };
 }
 
 export class Options {
   #values: ReadonlyMap<string, string> = new Map(Object.entries(OPTIONS).map(([name, { value }]) => [name, value]));
   #events = "";
+  readonly #rules: Rules;
+
+  constructor(rules: Rules) {
+    this.#rules = rules;
+  }
 
   checkpoint(): ReadonlyMap<string, string> {
     return this.#values;
@@ -93,9 +105,14 @@ export class Options {
       for (const name of [...Object.keys(OPTIONS), ...Object.keys(ALIASES)]) {
         // One that is no pattern comes back as it was written.
         const shown = lower(pattern) === name ? pattern : name;
-        if (globMatches(lower(pattern), name)) found.set(shown, this.text(ALIASES[name] ?? name));
+        if (globMatches(lower(pattern), name)) found.set(shown, this.#shown(ALIASES[name] ?? name));
       }
     return bulks([...found].flat());
+  }
+
+  /** Beside A, Redis does not show the classes that A leaves out, though they hold. */
+  #shown(name: string): string {
+    return name === "notify-keyspace-events" ? this.#events.replace(/^A[noc]+/, "A") : this.text(name);
   }
 
   /** CONFIG SET: all of them or none. */
@@ -112,7 +129,7 @@ export class Options {
       if (seen.has(name)) return failed("duplicate parameter");
       if (option.fixed === true) return failed("can't set immutable config");
       seen.add(name);
-      const checked = canonical(option.kind, value);
+      const checked = canonical(option.kind, value, this.#rules);
       if ("why" in checked) return failed(checked.why);
       next.set(name, checked.value);
     }
@@ -130,14 +147,14 @@ export class Options {
       const option = OPTIONS[name];
       const value = words[i + 1];
       if (option === undefined || value === undefined || value.startsWith("--")) continue;
-      const checked = canonical(option.kind, value);
+      const checked = canonical(option.kind, value, this.#rules);
       if ("value" in checked) next.set(name, checked.value);
     }
     this.restore(next);
   }
 }
 
-function canonical(kind: Kind, text: string): { readonly value: string } | { readonly why: string } {
+function canonical(kind: Kind, text: string, rules: Rules): Checked {
   if (kind === "text") return { value: text };
   if (kind === "flag") {
     const value = lower(text);
@@ -149,10 +166,7 @@ function canonical(kind: Kind, text: string): { readonly value: string } | { rea
       ? { value }
       : { why: "argument(s) must be one of the following: everysec, always, no" };
   }
-  if (kind === "events") {
-    const value = eventFlags(text);
-    return value === null ? { why: "Invalid event class character. Use 'Ag$lshzxeKEtmdn'." } : { value };
-  }
+  if (kind === "events") return eventFlags(text, rules);
   const number = toInt64(text);
   if (number === null) return { why: "argument couldn't be parsed into an integer" };
   const [least, most] = kind;

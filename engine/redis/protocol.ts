@@ -14,11 +14,14 @@ export interface ClientCommand {
   readonly args: readonly string[];
 }
 
+/** Words; an invalidation ends in a list of keys, or in null for all. */
+export type Push = readonly (string | readonly string[] | null)[];
+
 /** From a server to a client. */
 export type ServerMessage =
   | { readonly type: "reply"; readonly n: number; readonly reply: Reply }
   /** `message`, `pmessage`; and further answers to a SUBSCRIBE of several channels. */
-  | { readonly type: "push"; readonly message: readonly string[] };
+  | { readonly type: "push"; readonly message: Push };
 
 /** One stretch of the stream: commands that belong together. */
 export interface StreamPart {
@@ -38,7 +41,8 @@ export interface SnapshotEntry {
 /** From a replica to its primary. */
 export type ReplicaMessage =
   | { readonly type: "psync"; readonly replica: ProcessId; readonly replid: string | null; readonly offset: number }
-  | { readonly type: "ack"; readonly offset: number };
+  /** `synced`: how far its append-only file is on its disk, if it has one. */
+  | { readonly type: "ack"; readonly offset: number; readonly synced?: number };
 
 /** From a primary to its replica. */
 export type PrimaryMessage =
@@ -47,6 +51,8 @@ export type PrimaryMessage =
       readonly replid: string;
       readonly offset: number;
       readonly entries: readonly SnapshotEntry[];
+      /** The commands that load its functions. */
+      readonly libraries: readonly (readonly string[])[];
     }
   | { readonly type: "continue"; readonly replid: string }
   | { readonly type: "stream"; readonly part: StreamPart }

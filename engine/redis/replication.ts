@@ -16,6 +16,8 @@ import type { StreamPart } from "./protocol.ts";
 export interface Follower {
   readonly id: ProcessId;
   readonly acked: number;
+  /** How far its file is on its disk; -1: it has none, or has not said. */
+  readonly synced: number;
   /** Awake time of its last word. */
   readonly heardAt: Micros;
 }
@@ -177,13 +179,13 @@ export class Stream {
   follower(connection: ConnectionId): Follower | null {
     return this.#followers.get(connection) ?? null;
   }
-  acked(connection: ConnectionId, offset: number, now: Micros): void {
+  acked(connection: ConnectionId, offset: number, synced: number, now: Micros): void {
     const follower = this.#followers.get(connection);
-    if (follower !== undefined) this.#followers.set(connection, { ...follower, acked: offset, heardAt: now });
+    if (follower !== undefined) this.#followers.set(connection, { ...follower, acked: offset, synced, heardAt: now });
   }
   /** How many have at least this offset. */
-  countAt(offset: number): number {
-    return [...this.#followers.values()].filter(({ acked }) => acked >= offset).length;
+  countAt(offset: number, how: "acked" | "synced"): number {
+    return [...this.#followers.values()].filter((follower) => follower[how] >= offset).length;
   }
   /** How many were heard of within so many seconds. */
   countNear(now: Micros, lagSeconds: number): number {

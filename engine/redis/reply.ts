@@ -1,4 +1,4 @@
-/** Replies by their RESP2 kinds, and the errors that many commands share, worded as Redis 7.0 does. */
+/** Replies by their RESP2 kinds, and the errors that many commands share, worded as Redis does. */
 
 export type Reply =
   | { readonly type: "status"; readonly value: string }

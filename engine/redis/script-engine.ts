@@ -1,19 +1,18 @@
 /**
- * Runs a script of Lua: the `redis` table that it sees, and the conversions of values both ways.
+ * Runs a script or a function of Lua, with the `redis` table that it sees.
  *
- * A script runs at one instant and alone. Replicas and the file are told what it did, not the script (Redis 7 knows no
- * other way). What Redis 7.0 words for a script that fails is kept to the letter.
+ * A script runs at one instant and alone. Replicas and the file are told what it did, not the script.
+ * What Redis words for a script that fails is kept to the letter.
  */
 import { present } from "../base/assert.ts";
 import { lower } from "./bytes.ts";
 import { formatDouble } from "./numbers.ts";
-import { array, bulk, error, int, NIL, type Reply, status } from "./reply.ts";
+import { error, Refused, type Reply } from "./reply.ts";
 import { library } from "./lua/arguments.ts";
 import { installBit } from "./lua/bit.ts";
 import { installCjson } from "./lua/cjson.ts";
 import { installLibrary, opaque } from "./lua/library.ts";
-import { toInt64 } from "./lua/strings.ts";
-import { isFunction, joinable, Machine } from "./lua/machine.ts";
+import { isFunction, joinable, Machine, STEPS_MAX } from "./lua/machine.ts";
 import { installMsgpack } from "./lua/msgpack.ts";
 import { compile } from "./lua/parser.ts";
 import { type JsonSettings, jsonSettings } from "./lua/json-settings.ts";
@@ -21,11 +20,17 @@ import { RANDOM_START, type RandomState } from "./lua/random.ts";
 import { installStruct } from "./lua/struct.ts";
 import { LuaError, type LuaFunction, LuaSyntaxError, LuaTable, type LuaValue } from "./lua/value.ts";
 import { sha1 } from "../base/sha1.ts";
+import { type Micros, SECOND } from "../base/units.ts";
+import { FLAGS, type Registered, registeredBy, seal } from "./registration.ts";
+import { NEWEST, type Rules, rulesOf } from "./releases.ts";
+import { errorTable, toLua, toLua3, toReply, withoutLines } from "./script-values.ts";
 
 const CHUNK = "user_script";
-const NESTED_MAX = 100;
+const FUNCTION_CHUNK = "user_function";
 
 export interface ScriptHost {
+  /** For `os.clock`. */
+  readonly now: Micros;
   /** Carries out a command for the script; one that says of itself that it does not write may not. */
   call(args: readonly string[], isReadOnly: boolean): Reply;
   /** Whether a command is known and has as many arguments as it needs; the error otherwise. */
@@ -60,10 +65,14 @@ export class ScriptEngine {
   readonly #programs = new Map<string, Program>();
   readonly #running: Running = { host: null, isReadOnly: false, resp: 2 };
 
-  constructor() {
+  readonly #rules: Rules;
+
+  constructor(release: string = NEWEST) {
+    this.#rules = rulesOf(release);
     installLibrary(this.#machine);
-    installRedis(this.#machine, this.#running);
-    installCjson(this.#machine);
+    installRedis(this.#machine, this.#running, release);
+    if (this.#rules.osClock) installClock(this.#machine, this.#running);
+    installCjson(this.#machine, this.#rules.jsonArraysMarked);
     installBit(this.#machine);
     installMsgpack(this.#machine);
     installStruct(this.#machine);
@@ -98,15 +107,46 @@ export class ScriptEngine {
     machine.globals.set("KEYS", tableOf(keys));
     machine.globals.set("ARGV", tableOf(args));
     Object.assign(this.#running, { host, isReadOnly: program.isReadOnly, resp: 2 });
+    return this.#answer(program.main, [], () => `${sha1(source)}, on @${CHUNK}`);
+  }
+
+  /** The functions that a library's code registers. @throws Refused */
+  register(body: string): readonly Registered[] {
+    const machine = this.#machine;
+    machine.begin(FUNCTION_CHUNK);
     try {
-      return toReply(program.main.call([])[0], 0);
+      return registeredBy(compile(body, FUNCTION_CHUNK, machine), machine);
     } catch (failure) {
-      if (failure instanceof LuaError) return error(failureText(failure, sha1(source)));
-      // The interpreter's own stack is smaller than Lua's.
-      if (failure instanceof RangeError)
-        return error(failureText(new LuaError("stack overflow", machine.line), sha1(source)));
-      throw failure;
+      if (failure instanceof LuaSyntaxError) throw new Refused(`ERR Error compiling function: ${failure.message}`);
+      const why = machine.steps < 0 ? "ERR FUNCTION LOAD timeout" : failureText(this.#luaError(failure));
+      throw new Refused(`ERR Error registering functions: ${why}`);
     }
+  }
+
+  /** The library's code runs anew for each call: a checkpoint could not hold what its closures keep. */
+  runFunction(body: string, name: string, keys: readonly string[], args: readonly string[], host: ScriptHost): Reply {
+    const { callback, flags } = present(
+      this.register(body).find((one) => one.name === name),
+      "a function that was loaded",
+    );
+    Object.assign(this.#running, { host, isReadOnly: flags.includes("no-writes"), resp: 2 });
+    return this.#answer(callback, [tableOf(keys), tableOf(args)], () => `${name}, on @${FUNCTION_CHUNK}`);
+  }
+
+  #answer(main: LuaFunction, args: readonly LuaValue[], place: () => string): Reply {
+    try {
+      return toReply(main.call(args)[0], this.#rules);
+    } catch (thrown) {
+      const failure = this.#luaError(thrown);
+      return error(`${failureText(failure)} script: ${place()}:${failure.line}.`);
+    }
+  }
+
+  #luaError(thrown: unknown): LuaError {
+    if (thrown instanceof LuaError) return thrown;
+    // The interpreter's own stack is smaller than Lua's.
+    if (thrown instanceof RangeError) return new LuaError("stack overflow", this.#machine.line);
+    throw thrown;
   }
 
   #program(source: string): Program {
@@ -130,8 +170,6 @@ export class ScriptEngine {
     }
   }
 }
-
-const FLAGS = ["no-writes", "allow-oom", "allow-stale", "no-cluster", "allow-cross-slot-keys"];
 
 /** A first line `#!lua flags=…`, which says what the script does not do. Its end stays, so that lines keep their numbers. */
 function readShebang(
@@ -162,11 +200,10 @@ interface Running {
   resp: 2 | 3;
 }
 
-function failureText({ value, line }: LuaError, sha: string): string {
-  const place = ` script: ${sha}, on @${CHUNK}:${line}.`;
-  const text = value instanceof LuaTable ? value.get("err") : value;
-  if (value instanceof LuaTable && typeof text === "string") return `${withoutLines(text)}${place}`;
-  return `ERR ${withoutLines(plainText(text))}${place}`;
+function failureText({ value }: LuaError): string {
+  return withoutLines(
+    value instanceof LuaTable ? (joinable(value.get("err")) ?? "ERR unknown error") : `ERR ${plainText(value)}`,
+  );
 }
 
 function plainText(value: LuaValue): string {
@@ -179,11 +216,7 @@ function plainText(value: LuaValue): string {
 /** Globals are Redis's: reading one that is not there, and writing any, is an error. */
 function protect(machine: Machine): void {
   const { globals } = machine;
-  const meta = library(machine, {
-    __index: (args) => args.machine.fail(`Script attempted to access nonexistent global variable '${args.text(1)}'`),
-  });
-  globals.meta = meta;
-  globals.readonly = true;
+  seal(globals, machine);
   for (const value of globals.rest.values()) if (value instanceof LuaTable) value.readonly = true;
 }
 
@@ -193,20 +226,21 @@ function tableOf(texts: readonly string[]): LuaTable {
   return table;
 }
 
-function errorTable(text: string): LuaTable {
-  const table = new LuaTable();
-  table.set("err", text);
-  return table;
+/** Redis tells the processor's time. Here it is the server's, and a microsecond for each step of the script. */
+function installClock(machine: Machine, running: Running): void {
+  const clock = (): readonly LuaValue[] => [((running.host?.now ?? 0) + STEPS_MAX - machine.steps) / SECOND];
+  machine.globals.set("os", library(machine, { clock }));
 }
 
-function installRedis(machine: Machine, running: Running): void {
+function installRedis(machine: Machine, running: Running, release: string): void {
+  const rules = rulesOf(release);
   const hostOf = (): ScriptHost => present(running.host, "a script that runs has a host");
   const raise = (text: string): never => {
     throw new LuaError(errorTable(text), machine.line);
   };
   const call = (values: readonly LuaValue[]): LuaValue => {
     if (values.length === 0) return errorTable("ERR Please specify at least one argument for this redis lib call");
-    const args = values.map(argument);
+    const args = values.map((value) => argument(value, rules));
     if (args.includes(undefined)) return errorTable("ERR Lua redis lib command arguments must be strings or integers");
     const reply = hostOf().call(args as string[], running.isReadOnly);
     if (reply.type === "error") {
@@ -241,7 +275,7 @@ function installRedis(machine: Machine, running: Running): void {
       if (args.values.length < 2) return [raise("ERR redis.log() requires two arguments or more.")];
       if (typeof args.values[0] !== "number") return [raise("ERR First argument must be a number (log level).")];
       const level = args.whole(0);
-      if (level < 0 || level > 3) return [raise("ERR Invalid debug level.")];
+      if (level < 0 || level > 3) return [raise(`ERR Invalid ${rules.logLevelNamed ? "log" : "debug"} level.`)];
       return [];
     },
     setresp: ({ values }) => {
@@ -252,7 +286,8 @@ function installRedis(machine: Machine, running: Running): void {
     },
     replicate_commands: () => [true],
     set_repl: ({ values }) => {
-      if (values.length !== 1) return [raise("ERR redis.set_repl() requires two arguments.")];
+      if (values.length !== 1)
+        return [raise(`ERR redis.set_repl() requires ${rules.setReplCountsRight ? "one argument" : "two arguments"}.`)];
       const [flags] = values;
       const isKnown = typeof flags === "number" && flags >= 0 && flags <= 3;
       return isKnown
@@ -261,7 +296,7 @@ function installRedis(machine: Machine, running: Running): void {
     },
     acl_check_cmd: ({ values }) => {
       if (values.length === 0) return [raise("ERR Please specify at least one argument for this redis lib call")];
-      const args = values.map(argument);
+      const args = values.map((value) => argument(value, rules));
       if (args.includes(undefined)) return [raise("ERR Lua redis lib command arguments must be strings or integers")];
       const problem = hostOf().checkCommand(args as string[]);
       return [problem === null ? true : raise(problem)];
@@ -278,8 +313,11 @@ function installRedis(machine: Machine, running: Running): void {
     REPL_ALL: 3,
   }))
     redis.set(name, value);
-  redis.set("REDIS_VERSION", "7.0.15");
-  redis.set("REDIS_VERSION_NUM", 0x07000f);
+  redis.set("REDIS_VERSION", release);
+  redis.set(
+    "REDIS_VERSION_NUM",
+    release.split(".").reduce((sum, part) => sum * 256 + Number(part), 0),
+  );
   machine.globals.set("redis", redis);
 }
 
@@ -291,105 +329,7 @@ function withCode(text: string): string {
   return text.includes(" ") ? text : `ERR ${text}`;
 }
 
-function argument(value: LuaValue): string | undefined {
-  return typeof value === "number" ? formatDouble(value) : typeof value === "string" ? value : undefined;
-}
-
-/** A reply as a script sees it: nil is false, a status or an error a table. */
-export function toLua(reply: Reply): LuaValue {
-  switch (reply.type) {
-    case "int":
-      return reply.value;
-    case "bulk":
-      return reply.value;
-    case "nil":
-    case "nilarray":
-      return false;
-    case "error":
-      return errorTable(reply.value);
-    case "status": {
-      const table = new LuaTable();
-      table.set("ok", reply.value);
-      return table;
-    }
-    case "array": {
-      const table = new LuaTable();
-      table.items = reply.items.map(toLua);
-      return table;
-    }
-  }
-}
-
-const SETS = new Set(["smembers", "sinter", "sunion", "sdiff"]);
-const DOUBLES = new Set(["zscore", "zincrby"]);
-const MAPS = new Set(["hgetall", "config"]);
-
-/** Likewise after `redis.setresp(3)`: nil is nil, and maps, sets and doubles are tables that say so. */
-function toLua3(name: string, args: readonly string[], reply: Reply): LuaValue {
-  const wrapped = (kind: "map" | "set" | "double", value: LuaValue): LuaTable => {
-    const table = new LuaTable();
-    table.set(kind, value);
-    return table;
-  };
-  if (reply.type === "nil" || reply.type === "nilarray") return undefined;
-  if (reply.type === "bulk" && DOUBLES.has(name)) return wrapped("double", Number(reply.value));
-  if (reply.type !== "array") return toLua(reply);
-  const inner = (one: Reply): LuaValue => toLua3("", args, one);
-  if (MAPS.has(name)) {
-    const map = new LuaTable();
-    for (let i = 0; i + 1 < reply.items.length; i += 2)
-      map.set(inner(reply.items[i] as Reply), inner(reply.items[i + 1] as Reply));
-    return wrapped("map", map);
-  }
-  if (SETS.has(name)) {
-    const set = new LuaTable();
-    for (const item of reply.items) set.set(inner(item), true);
-    return wrapped("set", set);
-  }
-  const table = new LuaTable();
-  if (/^z.*range/.test(name) && args.some((word) => lower(word) === "withscores")) {
-    for (let i = 0; i + 1 < reply.items.length; i += 2) {
-      const pair = new LuaTable();
-      pair.items = [
-        inner(reply.items[i] as Reply),
-        wrapped("double", Number((reply.items[i + 1] as Reply & { readonly type: "bulk" }).value)),
-      ];
-      table.items.push(pair);
-    }
-    return table;
-  }
-  table.items = reply.items.map(inner);
-  return table;
-}
-
-/** What a script returns as a reply: numbers lose their fraction, a list ends at its first nil. */
-export function toReply(value: LuaValue, depth: number): Reply {
-  if (typeof value === "string") return bulk(value);
-  if (typeof value === "number") return int(toInt64(value));
-  if (typeof value === "boolean") return value ? int(1) : NIL;
-  if (!(value instanceof LuaTable)) return NIL;
-  if (depth > NESTED_MAX) return error("ERR reached lua stack limit");
-  const failure = value.get("err");
-  if (typeof failure === "string") return error(withoutLines(failure));
-  const fine = value.get("ok");
-  if (typeof fine === "string") return status(withoutLines(fine));
-  const number = value.get("double");
-  if (typeof number === "number") return bulk(formatDouble(number));
-  const map = value.get("map");
-  if (map instanceof LuaTable)
-    return array(map.keys().flatMap((key) => [toReply(key, depth + 1), toReply(map.get(key), depth + 1)]));
-  const set = value.get("set");
-  if (set instanceof LuaTable) return array(set.keys().map((key) => toReply(key, depth + 1)));
-  const big = value.get("big_number");
-  if (typeof big === "string") return bulk(withoutLines(big));
-  const verbatim = value.get("verbatim_string");
-  const plain = verbatim instanceof LuaTable ? verbatim.get("string") : undefined;
-  if (typeof plain === "string") return bulk(plain);
-  const items: Reply[] = [];
-  for (let i = 1; value.get(i) !== undefined; i += 1) items.push(toReply(value.get(i), depth + 1));
-  return array(items);
-}
-
-function withoutLines(text: string): string {
-  return text.replaceAll(/[\r\n]/g, " ");
+function argument(value: LuaValue, rules: Rules): string | undefined {
+  if (value === 0 && rules.shortestDoubles) return "0";
+  return typeof value === "number" ? formatDouble(value, rules) : typeof value === "string" ? value : undefined;
 }

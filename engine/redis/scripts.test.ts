@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { OK } from "./reply.ts";
 import { SCRIPT_START, ScriptEngine, type ScriptState } from "./script-engine.ts";
 
-const HOST = { call: () => OK, checkCommand: () => null };
+const HOST = { now: 0, call: () => OK, checkCommand: () => null };
 
 function run(engine: ScriptEngine, state: ScriptState, source: string) {
   engine.state = state;

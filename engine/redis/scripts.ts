@@ -3,12 +3,14 @@ import { sha1 } from "../base/sha1.ts";
 import { lower } from "./bytes.ts";
 import type { RedisEvent } from "./events.ts";
 import type { Keyspace } from "./keyspace.ts";
-import { toInt64 } from "./numbers.ts";
-import { array, bulk, error, int, OK, type Reply } from "./reply.ts";
-import { SCRIPT_START, ScriptEngine, type ScriptState } from "./script-engine.ts";
+import { integer } from "./numbers.ts";
+import { array, bulk, error, int, NOT_AN_INTEGER, OK, PRIMARY_DOWN, Refused, type Reply } from "./reply.ts";
+import { SCRIPT_START, ScriptEngine, type ScriptHost, type ScriptState } from "./script-engine.ts";
 import type { Session } from "./session.ts";
 import type { Commands } from "./table.ts";
-import { arityError } from "./wording.ts";
+import { arityError, hasFlag } from "./wording.ts";
+import type { Micros } from "../base/units.ts";
+import { Functions, type FunctionsCheckpoint } from "./functions.ts";
 
 interface Surroundings {
   readonly release: string;
@@ -17,60 +19,89 @@ interface Surroundings {
   readonly emit: ((event: RedisEvent) => void) | null;
   /** Why no write is taken here, whichever; null: it is. */
   whyNoWrite(): string | null;
+  /** Whether it is a replica that is cut off and was told to answer nothing then. */
+  isStale(): boolean;
+  now(): Micros;
   run(session: Session, args: readonly string[]): Reply;
 }
 
 export interface ScriptsCheckpoint {
   readonly known: readonly (readonly [sha: string, source: string])[];
   readonly state: ScriptState;
+  readonly functions: FunctionsCheckpoint;
 }
 
 const SHA_DIGITS = 40;
 const NO_SCRIPT = "NOSCRIPT No matching script. Please use EVAL.";
 
 export class Scripts {
+  readonly functions: Functions;
+  isRunning = false;
   readonly #around: Surroundings;
   readonly #known = new Map<string, string>();
   /** The SHA-1 of each script that was seen; worked out again after a restart. */
   readonly #shas = new Map<string, string>();
-  readonly #lua = new ScriptEngine();
+  readonly #lua: ScriptEngine;
   #state: ScriptState = SCRIPT_START;
   /** By the script at hand. */
   #calls = 0;
 
   constructor(around: Surroundings) {
     this.#around = around;
+    this.#lua = new ScriptEngine(around.release);
+    this.functions = new Functions(around.release);
   }
 
   checkpoint(): ScriptsCheckpoint {
-    return { known: [...this.#known], state: this.#state };
+    return { known: [...this.#known], state: this.#state, functions: this.functions.checkpoint() };
   }
 
-  restore({ known, state }: ScriptsCheckpoint): void {
+  restore({ known, state, functions }: ScriptsCheckpoint): void {
+    this.functions.restore(functions);
     for (const [sha, source] of known) this.#known.set(sha, source);
     this.#state = state;
   }
 
   /** EVAL, EVALSHA, and their like that only read. */
   evaluate(session: Session, name: string, args: readonly string[]): Reply {
-    const count = toInt64(args[2] ?? "");
     const bySha = name.startsWith("evalsha");
     const source = bySha ? this.#known.get(lower(args[1] ?? "")) : args[1];
     if (bySha && args[1]?.length !== SHA_DIGITS) return error(NO_SCRIPT);
-    if (count === null) return error("ERR value is not an integer or out of range");
-    if (count > BigInt(args.length - 3)) return error("ERR Number of keys can't be greater than number of args");
-    if (count < 0n) return error("ERR Number of keys can't be negative");
+    const [keys, rest] = split(args, NOT_AN_INTEGER);
     if (source === undefined) return error(NO_SCRIPT);
     const shebang = bySha ? null : this.#load(source);
     if (shebang !== null) return error(shebang);
-    const unwritable = this.#lua.isDeclaredWriter(source) ? this.#around.whyNoWrite() : null;
-    if (unwritable !== null) return error(unwritable);
-    const split = 3 + Number(count);
-    const isReadOnly = name.endsWith("_ro");
-    this.#calls = 0;
+    if (this.#lua.isDeclaredWriter(source)) this.#admitWriter(name);
     this.#lua.state = this.#state;
-    const reply = this.#lua.run(source, args.slice(3, split), args.slice(split), {
-      call: (words, isReader) => this.#call(session, words, isReadOnly || isReader),
+    const reply = this.#hosting(session, name, this.#shaOf(source), (host) => this.#lua.run(source, keys, rest, host));
+    this.#state = this.#lua.state;
+    return reply;
+  }
+
+  /** FCALL and FCALL_RO. */
+  callFunction(session: Session, name: string, args: readonly string[]): Reply {
+    const found = this.functions.find(args[1] ?? "");
+    if (found === undefined) return error("ERR Function not found");
+    const [keys, rest] = split(args, "ERR Bad number of keys provided");
+    if (!found.flags.includes("no-writes")) this.#admitWriter(name);
+    if (this.#around.isStale() && !found.flags.includes("allow-stale")) return error(PRIMARY_DOWN);
+    return this.#hosting(session, name, found.name, (host) => this.functions.run(found, keys, rest, host));
+  }
+
+  /** What does not promise `no-writes` counts as a write before it has made any. @throws Refused */
+  #admitWriter(command: string): void {
+    const unwritable = this.#around.whyNoWrite();
+    if (unwritable !== null) throw new Refused(unwritable);
+    if (command.endsWith("_ro")) throw new Refused("ERR Can not execute a script with write flag using *_ro command.");
+  }
+
+  /** @param sha of a script; of a function its name */
+  #hosting(session: Session, command: string, sha: string, run: (host: ScriptHost) => Reply): Reply {
+    this.#calls = 0;
+    this.isRunning = true;
+    const reply = run({
+      now: this.#around.now(),
+      call: (words, isReader) => this.#call(session, words, isReader || command.endsWith("_ro")),
       checkCommand: (words) => {
         const spec = this.#around.commands.get(lower(words[0] ?? ""));
         if (spec === undefined || arityError(spec, words) !== null)
@@ -78,8 +109,8 @@ export class Scripts {
         return null;
       },
     });
-    this.#state = this.#lua.state;
-    this.#around.emit?.({ type: "redis-script", connection: session.id, sha: this.#shaOf(source), calls: this.#calls });
+    this.isRunning = false;
+    this.#around.emit?.({ type: "redis-script", connection: session.id, sha, calls: this.#calls });
     return reply;
   }
 
@@ -129,6 +160,8 @@ export class Scripts {
     const arity = arityError(spec, args);
     if (arity !== null) return error("ERR Wrong number of args calling Redis command from script");
     if (spec.flags.has("noscript")) return error("ERR This Redis command is not allowed from script");
+    if (this.#around.isStale() && !hasFlag(spec, args, "stale"))
+      return error("ERR Can not execute the command on a stale replica");
     if (spec.flags.has("write")) {
       if (isReadOnly) return error("ERR Write commands are not allowed from read-only scripts.");
       const unwritable = this.#around.whyNoWrite();
@@ -143,4 +176,12 @@ export class Scripts {
     session.db = db;
     return reply;
   }
+}
+
+/** The keys of a call, and its other arguments. */
+function split([, , given = "", ...words]: readonly string[], noNumber: string): readonly [string[], string[]] {
+  const count = integer(given, noNumber);
+  if (count > words.length) throw new Refused("ERR Number of keys can't be greater than number of args");
+  if (count < 0) throw new Refused("ERR Number of keys can't be negative");
+  return [words.slice(0, count), words.slice(count)];
 }

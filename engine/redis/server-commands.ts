@@ -4,27 +4,19 @@ import type { ProcessId } from "../sim/command.ts";
 import { lower } from "./bytes.ts";
 import type { RedisServerConfig } from "./config.ts";
 import type { RoleReason } from "./events.ts";
-import type { Executor } from "./executor.ts";
 import { toDouble, toInt64 } from "./numbers.ts";
-import type { Options } from "./options.ts";
-import type { Link, Stream } from "./replication.ts";
 import { array, bulk, bulks, error, int, NIL, NIL_ARRAY, OK, type Reply, status, SYNTAX } from "./reply.ts";
 import { type Session, subscriptions } from "./session.ts";
+import { setCaching, setTracking, trackingInfo } from "./tracking-commands.ts";
+import { progress, wait, type WaitView } from "./waits.ts";
 
 /** What these commands see of the server, and what they may have it do. */
-export interface ServerView {
+export interface ServerView extends WaitView {
   readonly release: string;
   readonly config: RedisServerConfig;
-  readonly options: Options;
-  readonly executor: Executor;
-  readonly stream: Stream;
-  readonly link: Link | null;
-  /** Awake time of the command at hand. */
-  readonly now: Micros;
   readonly startedAt: Micros;
   follow(primary: ProcessId, why: RoleReason): void;
   lead(why: RoleReason): void;
-  requestAcks(): void;
   readonly isRewriting: boolean;
   rewriteFile(keepOld: boolean): void;
   removeFile(): void;
@@ -45,6 +37,7 @@ export function serverCommand(
 ): Reply | null {
   switch (name) {
     case "wait":
+    case "waitaof":
       return wait(server, session, args, n, mayBlock);
     case "config":
       return config(server, args);
@@ -70,7 +63,11 @@ export function serverCommand(
     case "slowlog":
       return lower(args[1] ?? "") === "len" ? int(0) : lower(args[1] ?? "") === "reset" ? OK : array([]);
     case "acl":
-      return lower(args[1] ?? "") === "whoami" ? bulk("default") : bulks(["user default on nopass ~* &* +@all"]);
+      return lower(args[1] ?? "") === "whoami"
+        ? bulk("default")
+        : bulks([
+            `user default on nopass ${server.executor.keys.rules.sanitizePayloadShown ? "sanitize-payload " : ""}~* &* +@all`,
+          ]);
     case "cluster":
     case "readonly":
     case "readwrite":
@@ -81,31 +78,6 @@ export function serverCommand(
     default:
       return error(`ERR ${name.toUpperCase()}: there are no snapshot files here`);
   }
-}
-
-function wait(
-  server: ServerView,
-  session: Session,
-  [, wanted = "", timeout = ""]: readonly string[],
-  n: number,
-  mayBlock: boolean,
-): Reply | null {
-  if (server.link !== null)
-    return error(
-      "ERR WAIT cannot be used with replica instances. Please also note that since Redis 4.0 if a replica is configured to be writable (which is not the default) writes to replicas are just local and are not propagated.",
-    );
-  const replicas = toInt64(wanted);
-  const ms = toInt64(timeout);
-  if (replicas === null) return error("ERR value is not an integer or out of range");
-  if (ms === null) return error("ERR timeout is not an integer or out of range");
-  if (ms < 0n) return error("ERR timeout is negative");
-  const offset = session.wrote;
-  const count = server.stream.countAt(offset);
-  if (BigInt(count) >= replicas || !mayBlock) return int(count);
-  const until = ms === 0n ? null : server.now + Number(ms) * 1_000;
-  session.blocked = { type: "wait", n, replicas: Number(replicas), offset, until };
-  server.requestAcks();
-  return null;
 }
 
 function config(server: ServerView, args: readonly string[]): Reply {
@@ -146,10 +118,19 @@ function client(server: ServerView, session: Session, args: readonly string[]): 
       return kill(server, session, args.slice(2));
     case "unblock":
       return unblock(server, args.slice(2));
+    case "tracking":
+      return setTracking(session, args.slice(2), server.executor.sessions);
+    case "caching":
+      return setCaching(session, args[2] ?? "");
     case "getredir":
-      return int(-1);
+      return int(session.tracking?.redirect ?? -1);
     case "trackinginfo":
-      return array([bulk("flags"), bulks(["off"]), bulk("redirect"), int(-1), bulk("prefixes"), array([])]);
+      return trackingInfo(session);
+    case "setinfo":
+      return checkInfo(args.slice(2));
+    case "no-evict":
+    case "no-touch":
+      return ["on", "off"].includes(lower(args[2] ?? "")) ? OK : error(SYNTAX);
     case "info":
       return bulk(line(session));
     case "list":
@@ -157,6 +138,12 @@ function client(server: ServerView, session: Session, args: readonly string[]): 
     default:
       return OK;
   }
+}
+
+/** What a library says of itself is not kept: CLIENT LIST has no such columns here. */
+function checkInfo([name = "", value = ""]: readonly string[]): Reply {
+  if (!["lib-name", "lib-ver"].includes(lower(name))) return error(`ERR Unrecognized option '${name}'`);
+  return /[^!-~]/.test(value) ? error(`ERR ${name} cannot contain spaces, newlines or special characters.`) : OK;
 }
 
 /** By number or by address, the latter in the old form too; who asks is spared unless SKIPME says otherwise. */
@@ -214,7 +201,7 @@ function unblock(server: ServerView, [number = "", how = "timeout", ...more]: re
   if (found?.blocked == null) return int(0);
   if (word === "error") server.executor.unblock(found, error("UNBLOCKED client unblocked via CLIENT UNBLOCK"));
   else if (found.blocked.type === "list") server.executor.unblock(found, NIL_ARRAY);
-  else server.executor.unblock(found, int(server.stream.countAt(found.blocked.offset)));
+  else server.executor.unblock(found, progress(server, found, found.blocked).reply);
   return int(1);
 }
 

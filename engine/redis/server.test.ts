@@ -292,12 +292,15 @@ describe("a run", () => {
     const config = { servers: ["a", "b", "c"], downAfter: 2 * SECOND, options: ["--appendonly", "yes"] };
     const play = (world: RedisWorld): void => {
       world.ask("a", "HSET", "h", "f", "2");
+      expect(world.value("a", "FCALL", "one", "0")).toBe(1);
+      world.ask("a", "WAITAOF", "1", "2", "3000");
       world.ask("a", "EVAL", RELEASE_SCRIPT, "1", "lock", "A");
       world.run(2 * SECOND);
       world.crash("a");
       world.run(10 * SECOND);
     };
     const first = new RedisWorld(config);
+    first.ask("a", "FUNCTION", "LOAD", "#!lua name=l\nredis.register_function('one', function() return 1 end)");
     first.ask("a", "HSET", "h", "f", "1");
     first.ask("a", ...acquireCommand("lock", "A", 5_000));
     const saved = structuredClone(first.state());

@@ -17,11 +17,22 @@ import { Executor, type ExecutorCheckpoint } from "./executor.ts";
 import { Options } from "./options.ts";
 import type { ClientCommand, PrimaryMessage, ReplicaMessage, ServerMessage } from "./protocol.ts";
 import { type Link, newReplid, Stream, type StreamCheckpoint } from "./replication.ts";
-import { int, type Reply } from "./reply.ts";
+import type { Reply } from "./reply.ts";
 import { serverCommand, type ServerView } from "./server-commands.ts";
 import type { Session } from "./session.ts";
 import { copyOf } from "./values.ts";
-import { NEWEST } from "./releases.ts";
+import { NEWEST, rulesOf } from "./releases.ts";
+import {
+  afterLoss,
+  afterSyncBegan,
+  afterSyncEnded,
+  afterWrite,
+  type Durability,
+  type Mark,
+  NOTHING_WRITTEN,
+  syncedOffset,
+} from "./durability.ts";
+import { progress } from "./waits.ts";
 
 /** What waits for the disk: an answer must not be there before its write. */
 interface Held {
@@ -55,6 +66,7 @@ interface State {
   /** The fsync that makes a rewritten file durable; null: none. */
   rewrites: number | null;
   tokens: number;
+  durability: Durability;
   cronAt: Micros;
   pingAt: Micros;
   startedAt: Micros;
@@ -70,7 +82,7 @@ export class RedisServer implements Process, ServerView {
   readonly id: ProcessId;
   readonly config: RedisServerConfig;
   readonly release: string;
-  readonly options = new Options();
+  readonly options: Options;
   readonly executor: Executor;
   readonly #out: Out;
   readonly #emit: ((event: RedisEvent) => void) | null;
@@ -91,6 +103,7 @@ export class RedisServer implements Process, ServerView {
     holdsFor: null,
     rewrites: null,
     tokens: 0,
+    durability: NOTHING_WRITTEN,
     cronAt: 0,
     pingAt: 0,
     startedAt: 0,
@@ -107,6 +120,7 @@ export class RedisServer implements Process, ServerView {
     this.#rng = env.rng;
     this.#file = new AppendOnlyFile(env.out);
     this.#stream = new Stream("");
+    this.options = new Options(rulesOf(this.release));
     this.options.read(config.options);
     this.executor = new Executor({
       release: this.release,
@@ -207,7 +221,8 @@ export class RedisServer implements Process, ServerView {
         this.#stream.drop(input.connection);
         return this.executor.closed(input.connection);
       case "synced":
-        return this.#synced(input.token);
+        this.#synced(input.token);
+        return this.#serveWaits();
       case "wake":
         this.#state.wakeAt = null;
         return this.#timers();
@@ -229,7 +244,7 @@ export class RedisServer implements Process, ServerView {
       case "ack": {
         const follower = this.#stream.follower(connection);
         if (follower === null) return;
-        this.#stream.acked(connection, data.offset, this.#now);
+        this.#stream.acked(connection, data.offset, data.synced ?? -1, this.#now);
         if (data.offset !== follower.acked)
           this.#emit?.({ type: "redis-acked", replica: follower.id, offset: data.offset });
         return this.#serveWaits();
@@ -340,21 +355,25 @@ export class RedisServer implements Process, ServerView {
     const due = this.#file.syncDue(policy);
     if (wrote && policy === "always") {
       state.holdsFor = this.#sync();
-    } else if (due !== null && due <= this.#now) this.#sync();
+    } else if (due !== null && due <= this.#now) this.#sync(policy !== "no");
     const outbox = this.#outbox;
     this.#outbox = [];
     if (state.holdsFor !== null) state.held.push(...outbox);
     else for (const one of outbox) this.#release(one);
   }
 
-  #sync(): number {
-    this.#state.tokens += 1;
+  /** @param isOwn false: the operating system writes back by itself, and the server does not learn of it */
+  #sync(isOwn = true): number {
+    const state = this.#state;
+    state.tokens += 1;
+    if (isOwn) state.durability = afterSyncBegan(state.durability, state.tokens, this.#stream.offset);
     this.#file.sync(this.#state.tokens);
     return this.#state.tokens;
   }
 
   #synced(token: number): void {
     const state = this.#state;
+    state.durability = afterSyncEnded(state.durability, token);
     if (token === state.rewrites) {
       this.#file.rewritten();
       state.rewrites = null;
@@ -371,19 +390,27 @@ export class RedisServer implements Process, ServerView {
     else this.#out.transmit(connection, data);
   }
 
-  #propagate(db: number, commands: readonly (readonly string[])[], file: boolean): number {
-    if (file && this.options.flag("appendonly")) this.#file.append(db, commands);
-    if (!this.#stream.isActive) return 0;
-    return this.#feed(db, commands);
+  #propagate(db: number, commands: readonly (readonly string[])[], file: boolean): Mark {
+    if (file) this.#append(db, commands);
+    return { writes: this.#state.durability.writes, offset: this.#stream.isActive ? this.#feed(db, commands) : 0 };
+  }
+
+  #append(db: number, commands: readonly (readonly string[])[]): void {
+    if (!this.options.flag("appendonly") || commands.length === 0) return;
+    this.#file.append(db, commands);
+    this.#state.durability = afterWrite(this.#state.durability);
   }
 
   /** BGREWRITEAOF, and what switching the file on does. */
   rewriteFile(keepOld: boolean): void {
-    this.#file.rewrite(this.executor.keys.entries(), keepOld, this.#now);
+    this.#file.rewrite(this.executor.keys.entries(), this.executor.libraries, keepOld, this.#now);
+    // What an old file does not hold is on no disk before the new one is.
+    if (!keepOld) this.#state.durability = afterLoss(this.#state.durability);
     this.#state.rewrites = this.#sync();
   }
   removeFile(): void {
     this.#file.remove();
+    this.#serveWaits();
   }
 
   // ── primary ──
@@ -423,11 +450,17 @@ export class RedisServer implements Process, ServerView {
       for (const part of parts) this.#send(connection, { type: "stream", part } satisfies PrimaryMessage);
     } else {
       const entries = [...this.executor.keys.entries()].map((entry) => ({ ...entry, value: copyOf(entry.value, -1) }));
-      const message: PrimaryMessage = { type: "fullresync", replid: stream.replid, offset: stream.offset, entries };
+      const message: PrimaryMessage = {
+        type: "fullresync",
+        replid: stream.replid,
+        offset: stream.offset,
+        entries,
+        libraries: this.executor.libraries,
+      };
       this.#send(connection, message);
     }
     const acked = parts === null ? stream.offset : offset;
-    stream.add(connection, { id: replica, acked: parts === null ? 0 : acked, heardAt: this.#now });
+    stream.add(connection, { id: replica, acked: parts === null ? 0 : acked, synced: -1, heardAt: this.#now });
   }
 
   /** Those whose writes enough replicas have, or whose time is over. */
@@ -435,9 +468,8 @@ export class RedisServer implements Process, ServerView {
     for (const session of this.executor.sessions) {
       const { blocked } = session;
       if (blocked?.type !== "wait") continue;
-      const count = this.#stream.countAt(blocked.offset);
-      if (count >= blocked.replicas || (blocked.until !== null && this.#now >= blocked.until))
-        this.executor.unblock(session, int(count));
+      const { isEnough, reply } = progress(this, session, blocked);
+      if (isEnough || (blocked.until !== null && this.#now >= blocked.until)) this.executor.unblock(session, reply);
     }
   }
 
@@ -542,7 +574,7 @@ export class RedisServer implements Process, ServerView {
       case "stream": {
         const { part } = message;
         this.#stream.follow(part, this.options.number("repl-backlog-size"));
-        if (this.options.flag("appendonly")) this.#file.append(this.#state.applied.db, replayable(part.commands));
+        this.#append(this.#state.applied.db, replayable(part.commands));
         this.executor.apply(this.#state.applied, part.commands);
         this.#sendOn(message);
         this.#emit?.({ type: "redis-offset", offset: part.to });
@@ -558,22 +590,25 @@ export class RedisServer implements Process, ServerView {
     this.#acknowledge(connection);
   }
 
-  #load({ replid, offset, entries }: PrimaryMessage & { type: "fullresync" }): void {
+  #load({ replid, offset, entries, libraries }: PrimaryMessage & { type: "fullresync" }): void {
     const { keys } = this.executor;
     keys.flush(true);
     for (const { db, key, value, expireAt } of entries) {
       keys.selected = db;
       keys.put(key, value, expireAt);
     }
-    this.executor.apply(this.#state.applied, []);
+    this.executor.apply(this.#state.applied, [["FUNCTION", "FLUSH"], ...libraries]);
     this.#state.applied.db = 0;
     this.#dropFollowers();
     this.#stream.resync(replid, offset);
+    this.#state.durability = afterLoss(this.#state.durability);
     if (this.options.flag("appendonly")) this.rewriteFile(true);
   }
 
   #acknowledge(connection: ConnectionId): void {
-    this.#send(connection, { type: "ack", offset: this.#stream.offset } satisfies ReplicaMessage);
+    const { offset } = this.#stream;
+    const file = this.options.flag("appendonly") ? { synced: syncedOffset(this.#state.durability, offset) } : {};
+    this.#send(connection, { type: "ack", offset, ...file } satisfies ReplicaMessage);
   }
 
   // ── what the commands of `server-commands.ts` see ──
@@ -586,6 +621,9 @@ export class RedisServer implements Process, ServerView {
   }
   get stream(): Stream {
     return this.#stream;
+  }
+  get durability(): Durability {
+    return this.#state.durability;
   }
   get isRewriting(): boolean {
     return this.#state.rewrites !== null;

@@ -16,9 +16,30 @@ export type Blocked =
       readonly n: number;
       readonly replicas: number;
       readonly offset: number;
+      /** Of WAITAOF, which counts fsyncs: whether the server's own is needed too. Null: WAIT. */
+      readonly local: boolean | null;
       readonly until: Micros | null;
     }
   | { readonly type: "list"; readonly n: number; readonly args: readonly string[]; readonly until: Micros | null };
+
+/** As CLIENT TRACKINGINFO names them, in its order. */
+export const TRACKING_FLAGS = [
+  "bcast",
+  "optin",
+  "caching-yes",
+  "optout",
+  "caching-no",
+  "noloop",
+  "broken_redirect",
+] as const;
+export type TrackingFlag = (typeof TRACKING_FLAGS)[number];
+
+export interface TrackingMode {
+  readonly flags: readonly TrackingFlag[];
+  /** The number of the connection that is told; 0: none. */
+  readonly redirect: number;
+  readonly prefixes: readonly string[];
+}
 
 export interface Session {
   readonly id: ConnectionId;
@@ -36,6 +57,9 @@ export interface Session {
   patterns: readonly string[];
   /** The offset of the stream after its last write, which WAIT waits for. */
   wrote: number;
+  /** The number of its last write among those to the file, which WAITAOF waits for. */
+  filed: number;
+  tracking: TrackingMode | null;
   blocked: Blocked | null;
   /** What it sent while it was blocked. */
   pending: readonly { readonly n: number; readonly args: readonly string[] }[];
@@ -54,6 +78,8 @@ export function newSession(id: ConnectionId, number: number): Session {
     channels: [],
     patterns: [],
     wrote: 0,
+    filed: 0,
+    tracking: null,
     blocked: null,
     pending: [],
   };

@@ -1,5 +1,5 @@
 /** All commands by name: those on data with their handlers, those on the connection or the server by their arity and flags. */
-import { command, type CommandSpec } from "./call.ts";
+import { command, type CommandSpec, since } from "./call.ts";
 import { bitCommands } from "./commands/bits.ts";
 import { hashCommands } from "./commands/hashes.ts";
 import { keyCommands, objectSubcommands } from "./commands/keys.ts";
@@ -10,6 +10,16 @@ import { sortedSetCommands } from "./commands/sorted-sets.ts";
 import { stringCommands } from "./commands/strings.ts";
 import type { Rules } from "./releases.ts";
 import { conditionCommands } from "./commands/conditions.ts";
+
+const BLOCKING: readonly CommandSpec[] = [
+  command("wait", 3, ""),
+  command("blpop", -3, "write"),
+  command("brpop", -3, "write"),
+  command("blmove", 6, "write"),
+  command("brpoplpush", 4, "write"),
+  command("bzpopmin", -3, "write"),
+  command("bzpopmax", -3, "write"),
+];
 
 /** Carried out by `executor.ts` or by the server around it. */
 const OTHERS: readonly CommandSpec[] = [
@@ -30,6 +40,9 @@ const OTHERS: readonly CommandSpec[] = [
   command("evalsha", -3, "noscript"),
   command("eval_ro", -3, "noscript"),
   command("evalsha_ro", -3, "noscript"),
+  command("fcall", -3, "noscript stale"),
+  command("fcall_ro", -3, "noscript stale"),
+  command("function", -2, "noscript"),
   command("script", -2, "noscript"),
   command("subscribe", -2, "pubsub noscript stale"),
   command("psubscribe", -2, "pubsub noscript stale"),
@@ -37,13 +50,9 @@ const OTHERS: readonly CommandSpec[] = [
   command("punsubscribe", -1, "pubsub noscript stale"),
   command("publish", 3, "stale"),
   command("pubsub", -2, "stale"),
-  command("wait", 3, "noscript"),
-  command("blpop", -3, "write noscript"),
-  command("brpop", -3, "write noscript"),
-  command("blmove", 6, "write noscript"),
-  command("brpoplpush", 4, "write noscript"),
-  command("bzpopmin", -3, "write noscript"),
-  command("bzpopmax", -3, "write noscript"),
+  ...BLOCKING.map((spec): CommandSpec => ({ ...spec, flags: new Set([...spec.flags, "noscript"]) })),
+  ...since("blockingInScripts", ...BLOCKING),
+  ...since("waitAof", command("waitaof", 4, "")),
   command("config", -2, "noscript stale"),
   command("client", -2, "noscript stale"),
   command("command", -1, "stale"),
@@ -87,6 +96,16 @@ const CONTAINERS: Readonly<Record<string, readonly CommandSpec[]>> = {
     command("flush", -2, "noscript"),
     command("kill", 2, "noscript"),
   ],
+  function: [
+    command("load", -3, "write"),
+    command("delete", 3, "write"),
+    command("flush", -2, "write"),
+    command("list", -2, ""),
+    command("stats", 2, ""),
+    command("kill", 2, ""),
+    command("dump", 2, ""),
+    command("restore", -3, "write"),
+  ],
   config: [
     command("get", -3, "noscript"),
     command("set", -4, "noscript"),
@@ -100,6 +119,9 @@ const CONTAINERS: Readonly<Record<string, readonly CommandSpec[]>> = {
     command("list", -2, "noscript"),
     command("kill", -3, "noscript"),
     command("unblock", -3, "noscript"),
+    command("tracking", -3, "noscript"),
+    command("caching", 3, "noscript"),
+    ...since("clientSetInfo", command("setinfo", 4, "noscript"), command("no-touch", 3, "noscript")),
     command("getredir", 2, "noscript"),
     command("trackinginfo", 2, "noscript"),
     command("info", 2, "noscript"),

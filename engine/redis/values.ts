@@ -74,3 +74,8 @@ export function sizeOf(value: Value): number {
       return value.scores.size;
   }
 }
+
+/** Whether it fits into one listpack of 8 kB, at about two more bytes an item. */
+export function isSmallList(items: readonly string[]): boolean {
+  return items.reduce((bytes, { length }) => bytes + length + 2, 0) <= 8_192;
+}

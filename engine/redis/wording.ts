@@ -1,20 +1,19 @@
 /** What is said of commands: why one is refused, and how answers and values look in one line. */
 import { lower, untilNul } from "./bytes.ts";
-import type { CommandSpec } from "./call.ts";
+import type { CommandFlag, CommandSpec } from "./call.ts";
 import { type Reply, wrongArity } from "./reply.ts";
 import type { Value } from "./values.ts";
+import type { Rules } from "./releases.ts";
 
-export function unknownCommand(args: readonly string[]): string {
+export function unknownCommand(args: readonly string[], rules: Rules): string {
   const SHOWN = 128;
   let list = "";
   for (const arg of args.slice(1)) {
     if (list.length >= SHOWN) break;
     list += `'${untilNul(arg.slice(0, SHOWN - list.length))}' `;
   }
-  return `ERR unknown command '${untilNul((args[0] ?? "").slice(0, SHOWN))}', with args beginning with: ${list}`.replaceAll(
-    /[\r\n]/g,
-    " ",
-  );
+  const rest = args.length < 2 && rules.bareUnknownCommand ? "" : `, with args beginning with: ${list}`;
+  return `ERR unknown command '${untilNul((args[0] ?? "").slice(0, SHOWN))}'${rest}`.replaceAll(/[\r\n]/g, " ");
 }
 
 /** Null, or the error of a wrong count of arguments or an unknown subcommand. */
@@ -29,10 +28,10 @@ export function arityError(spec: CommandSpec, args: readonly string[]): string |
   return fits(spec.arity, args.length) ? null : wrongArity(spec.name);
 }
 
-/** Whether a replica that is cut off carries it out whatever its options say. */
-export function servesStale(spec: CommandSpec, args: readonly string[]): boolean {
+/** Whether the command has it, or the subcommand that the arguments pick. */
+export function hasFlag(spec: CommandSpec, args: readonly string[], flag: CommandFlag): boolean {
   const sub = spec.subcommands?.find(({ name }) => name === lower(args[1] ?? ""));
-  return [spec, sub].some((one) => one?.flags.has("stale"));
+  return [spec, sub].some((one) => one?.flags.has(flag));
 }
 
 function fits(arity: number, count: number): boolean {

@@ -2,7 +2,7 @@
  * What goes between a ZooKeeper client and a server, as data.
  *
  * Calls, results, errors and events have the names of ZooKeeper's Java API, which are also those of the traces in
- * `conformance/zookeeper`. Data is text here: labs write text, and its length is counted in UTF-8 bytes as the server
+ * `recordings/zookeeper`. Data is text here: labs write text, and its length is counted in UTF-8 bytes as the server
  * would. Quotas are not enforced, and all clients have one address.
  */
 import type { Brand } from "../base/brand.ts";
@@ -37,6 +37,7 @@ export type ErrorName =
   | "InvalidACL"
   | "AuthFailed"
   | "NoWatcher"
+  | "MarshallingError"
   | "RuntimeInconsistency"
   | "SessionExpired"
   | "SessionMoved"
@@ -83,7 +84,7 @@ export type WriteCall =
   /** `version`: of the ACL, the Stat's aversion. */
   | { readonly call: "setACL"; readonly path: string; readonly acl: readonly Acl[]; readonly version: number };
 
-export type WatcherType = "data" | "children" | "any";
+export type WatcherType = "data" | "children" | "persistent" | "recursive" | "any";
 export type WatcherMode = "standard" | "persistent" | "recursive";
 
 /** What a client library says first on a new connection of an old session. */
@@ -116,6 +117,7 @@ export type Call =
 /** Of one part of a multi. In one that failed: OK for those before the bad one, RuntimeInconsistency for those after. */
 export type MultiResult =
   | { readonly op: "create"; readonly path: string }
+  | { readonly op: "create2"; readonly path: string; readonly stat: Stat }
   | { readonly op: "setData"; readonly stat: Stat }
   | { readonly op: "delete" | "check" }
   | { readonly err: ErrorName | "OK" };

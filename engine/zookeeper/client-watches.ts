@@ -25,7 +25,13 @@ export class ClientWatches {
     if (call.call === "getChildren" && call.watch) child.add(call.path);
     if (call.call === "addWatch") (call.mode === "persistent" ? persistent : recursive).add(call.path);
     if (call.call !== "removeWatches") return;
-    const kinds = { data: [data, exist], children: [child], any: Object.values(this.#paths) }[call.type];
+    const kinds = {
+      data: [data, exist],
+      children: [child],
+      persistent: [persistent],
+      recursive: [recursive],
+      any: Object.values(this.#paths),
+    }[call.type];
     for (const paths of kinds) paths.delete(call.path);
   }
 

@@ -5,7 +5,7 @@
  * As in the Java client: one connection at a time, servers in a drawn order, a ping after a third of the session's
  * timeout in silence, a server given up when nothing was heard for two thirds of it, a moment's wait before the next.
  * When a connection breaks, all that is unanswered ends in ConnectionLoss: it may have happened, or not. That the session
- * has expired the library hears from a server only, never from its own clock.
+ * has expired the library hears from a server only, never from its own clock: so the Java client did before 3.9.3.
  *
  * One thing is not the Java client's own but Curator's (`ConnectionState`), which makes another ZooKeeper handle when it had
  * no connection for as long as the session lasts: the session is given up by the client's clock, while at the servers it

@@ -107,7 +107,7 @@ export class ZooKeeperServer {
   readonly #rules: Rules;
   readonly #host: ZooKeeperHost;
   readonly #machine: ZooKeeperMachine;
-  readonly #watches = new Watches();
+  readonly #watches: Watches;
   readonly #clients = new Map<ConnectionId, Client>();
   /** Its own commands that are on their way. */
   readonly #outbox = new Outbox();
@@ -127,6 +127,7 @@ export class ZooKeeperServer {
     this.#host = host;
     this.#rules = rulesOf(config.release ?? NEWEST);
     this.#machine = new ZooKeeperMachine(config.tree, this.#rules);
+    this.#watches = new Watches(this.#rules);
     this.#expiry = new ExpiryQueue(config.tick);
     this.#touches = new TouchReport(Math.floor(config.tick / 2));
   }
@@ -408,7 +409,8 @@ export class ZooKeeperServer {
       case "setWatches": {
         const events = this.#watches.set(call, connection, tree);
         for (const event of events)
-          if (this.#mayHear(connection, tree.aclOf(event.path))) this.#fire({ connection, event });
+          if (!this.#rules.setWatchesGuarded || this.#mayHear(connection, tree.aclOf(event.path)))
+            this.#fire({ connection, event });
         for (const { path, kind, mode } of this.#watches.all().filter((watch) => watch.connection === connection)) {
           this.#emit?.({ type: "watch-set", client: client.id, path, kind, mode });
         }
@@ -421,6 +423,8 @@ export class ZooKeeperServer {
         }
         return OK;
       case "removeWatches":
+        if (!this.#rules.watchesRemovedByMode && (call.type === "persistent" || call.type === "recursive"))
+          return { err: "MarshallingError" };
         if (!this.#watches.remove(call.path, connection, call.type)) return { err: "NoWatcher" };
         this.#emit?.({ type: "watch-removed", client: client.id, path: call.path });
         return OK;

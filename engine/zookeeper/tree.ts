@@ -251,9 +251,27 @@ export class Tree {
         const failed = ops.map((_, i): MultiResult => ({ err: errorOfPart(i, results.length, outcome) }));
         return { answer: { err: "OK", result: { results: failed } }, changes: [] };
       }
-      results.push(multiResult(op, outcome));
+      results.push(this.#multiResult(op, outcome));
     }
     return { answer: { err: "OK", result: { results } }, changes: attempt.changes };
+  }
+
+  #multiResult(op: MultiOp, result: Result): MultiResult {
+    switch (op.call) {
+      case "create":
+      case "create2": {
+        const path = present(result.path, "a create answers its path");
+        const hasStat = (this.#rules.createInMultiTellsStat && op.call === "create2") || ttlOf(op) !== null;
+        return hasStat
+          ? { op: "create2", path, stat: present(this.stat(path), "the node just made") }
+          : { op: "create", path };
+      }
+      case "setData":
+        return { op: "setData", stat: present(result.stat, "setData answers a stat") };
+      case "delete":
+      case "check":
+        return { op: op.call };
+    }
   }
 
   #single(op: MultiOp, attempt: Attempt): Outcome {
@@ -485,18 +503,4 @@ function isOtherVersion(expected: number, actual: number): boolean {
 function errorOfPart(part: number, bad: number, error: ErrorName): ErrorName | "OK" {
   if (part < bad) return "OK";
   return part === bad ? error : "RuntimeInconsistency";
-}
-
-/** A create2 within a multi is answered as a create. */
-function multiResult(op: MultiOp, result: Result): MultiResult {
-  switch (op.call) {
-    case "create":
-    case "create2":
-      return { op: "create", path: present(result.path, "a create answers its path") };
-    case "setData":
-      return { op: "setData", stat: present(result.stat, "setData answers a stat") };
-    case "delete":
-    case "check":
-      return { op: op.call };
-  }
 }

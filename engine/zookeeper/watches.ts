@@ -2,13 +2,14 @@
  * The watches that one member keeps for its own clients (ZooKeeper's WatchManager, twice: data and children).
  *
  * They are not replicated: they live as long as the connection, on the member that the client is connected to. A
- * standard watch fires once. A client has one watch of each kind on a path, and the mode that was asked for last counts,
- * as in ZooKeeper 3.8: a plain read with a watch makes a persistent one standard.
+ * standard watch fires once. Whether it stands beside a persistent one on the same path, or takes its place, depends on
+ * the release.
  */
 import type { ConnectionId } from "../sim/process.ts";
 import type { WatcherMode, WatcherType, WatchEvent, WatchEventType, WatchList, Zxid } from "./api.ts";
 import { nodeKey, parentOf, pathAndParents } from "./path.ts";
 import type { Change, Tree } from "./tree.ts";
+import type { Rules } from "./releases.ts";
 
 /** What one client hears of one change. */
 export interface Notice {
@@ -16,7 +17,7 @@ export interface Notice {
   readonly event: WatchEvent;
 }
 
-type Watchers = Map<ConnectionId, WatcherMode>;
+type Watchers = Map<ConnectionId, readonly WatcherMode[]>;
 
 export interface WatchSet {
   readonly path: string;
@@ -28,25 +29,32 @@ export interface WatchSet {
 export class Watches {
   readonly #data = new Map<string, Watchers>();
   readonly #children = new Map<string, Watchers>();
+  readonly #rules: Rules;
+
+  constructor(rules: Rules) {
+    this.#rules = rules;
+  }
 
   watchData(path: string, connection: ConnectionId, mode: WatcherMode = "standard"): void {
-    add(this.#data, path, connection, mode);
+    this.#add(this.#data, path, connection, mode);
   }
 
   watchChildren(path: string, connection: ConnectionId, mode: WatcherMode = "standard"): void {
-    add(this.#children, path, connection, mode);
+    this.#add(this.#children, path, connection, mode);
   }
 
   /** Sees the changes of the path itself and of its children, or of all below it, until it is removed. */
   addWatch(path: string, connection: ConnectionId, mode: "persistent" | "recursive"): void {
-    this.watchChildren(path, connection, mode);
+    if (mode === "persistent" || !this.#rules.watchModesCoexist) this.watchChildren(path, connection, mode);
     this.watchData(path, connection, mode);
   }
 
   /** Whether there was one. */
   remove(path: string, connection: ConnectionId, type: WatcherType): boolean {
-    const child = type !== "data" && drop(this.#children, path, connection);
-    const data = type !== "children" && drop(this.#data, path, connection);
+    const named = type === "data" || type === "children" ? "standard" : type;
+    const mode = this.#rules.watchesRemovedByMode ? named : "any";
+    const child = type !== "data" && drop(this.#children, path, connection, mode);
+    const data = type !== "children" && drop(this.#data, path, connection, mode);
     return child || data;
   }
 
@@ -101,8 +109,14 @@ export class Watches {
 
   load(watches: readonly WatchSet[]): void {
     for (const { path, kind, connection, mode } of watches) {
-      add(kind === "data" ? this.#data : this.#children, path, connection, mode);
+      this.#add(kind === "data" ? this.#data : this.#children, path, connection, mode);
     }
+  }
+
+  #add(table: Map<string, Watchers>, path: string, connection: ConnectionId, mode: WatcherMode): void {
+    const watchers: Watchers = table.get(path) ?? new Map();
+    const kept = this.#rules.watchModesCoexist ? (watchers.get(connection) ?? []) : [];
+    table.set(path, watchers.set(connection, kept.includes(mode) ? kept : [...kept, mode]));
   }
 
   #fire(
@@ -115,13 +129,10 @@ export class Watches {
     for (const at of pathAndParents(path)) {
       const watchers = table.get(at);
       if (watchers === undefined) continue;
-      for (const [connection, mode] of watchers) {
-        if (mode === "recursive") {
-          if (type !== "NodeChildrenChanged") hearing.add(connection);
-        } else if (at === path) {
+      for (const [connection, modes] of watchers) {
+        if (modes.some((mode) => (mode === "recursive" ? type !== "NodeChildrenChanged" : at === path)))
           hearing.add(connection);
-          if (mode === "standard") drop(table, path, connection);
-        }
+        if (at === path) drop(table, path, connection, "standard");
       }
     }
     return [...hearing]
@@ -132,21 +143,24 @@ export class Watches {
 
 const NOBODY: ReadonlySet<ConnectionId> = new Set();
 
-function add(table: Map<string, Watchers>, path: string, connection: ConnectionId, mode: WatcherMode): void {
-  const watchers = table.get(path) ?? new Map<ConnectionId, WatcherMode>();
-  table.set(path, watchers);
-  watchers.set(connection, mode);
-}
-
-function drop(table: Map<string, Watchers>, path: string, connection: ConnectionId): boolean {
+function drop(
+  table: Map<string, Watchers>,
+  path: string,
+  connection: ConnectionId,
+  mode: WatcherMode | "any",
+): boolean {
   const watchers = table.get(path);
-  const was = watchers?.delete(connection) ?? false;
-  if (watchers?.size === 0) table.delete(path);
-  return was;
+  const modes = watchers?.get(connection);
+  if (watchers === undefined || modes === undefined) return false;
+  const left = mode === "any" ? [] : modes.filter((one) => one !== mode);
+  if (left.length > 0) watchers.set(connection, left);
+  else watchers.delete(connection);
+  if (watchers.size === 0) table.delete(path);
+  return left.length < modes.length;
 }
 
 function entries(table: Map<string, Watchers>, kind: "data" | "children"): WatchSet[] {
   return [...table].flatMap(([path, watchers]) =>
-    [...watchers].map(([connection, mode]) => ({ path, kind, connection, mode })),
+    [...watchers].flatMap(([connection, modes]) => modes.map((mode) => ({ path, kind, connection, mode }))),
   );
 }

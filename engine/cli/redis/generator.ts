@@ -6,6 +6,8 @@ import { type Rng, rngFor } from "../../base/rng.ts";
 import { lockProgram } from "./lock-generator.ts";
 import { luaScript } from "./lua-generator.ts";
 import type { Chooser, Step } from "./step.ts";
+import { xxh3 } from "../../redis/xxh3.ts";
+import { functionCommand } from "./function-generator.ts";
 
 const STEPS = 60;
 const KEYS = ["a", "b", "lock", "list", "list2", "hash", "set", "set2", "zset", "zset2", "n", "none"];
@@ -100,6 +102,11 @@ export class Generator implements Chooser {
     if (this.#rng.below(12) === 0) return lockProgram(this);
     const steps: Step[] = [];
     const withTime = this.#rng.below(8) === 0;
+    // What needs several commands to show comes often in some programs.
+    const theme = this.pick([null, null, functionCommand, tracking, conditional]);
+    if (theme === tracking) steps.push({ op: "cmd", conn: "A", args: trackingOn(this) });
+    if (this.#rng.below(4) === 0)
+      steps.push({ op: "cmd", conn: "A", args: ["CONFIG", "SET", "notify-keyspace-events", "KEAoc"] });
     for (let i = 0; i < STEPS; i += 1) {
       const conn = this.#rng.below(4) === 0 ? "B" : "A";
       const kind = this.#rng.below(100);
@@ -119,7 +126,8 @@ export class Generator implements Chooser {
       else if (kind < 32) steps.push({ op: "cmd", conn, args: this.setUp() });
       else if (kind < 42) steps.push({ op: "cmd", conn, args: this.script() });
       else if (kind < 48) steps.push({ op: "cmd", conn, args: this.transaction() });
-      else steps.push({ op: "cmd", conn, args: this.#bent(this.command()) });
+      else
+        steps.push({ op: "cmd", conn, args: this.#bent(theme !== null && kind < 75 ? theme(this) : this.command()) });
     }
     return steps;
   }
@@ -140,8 +148,8 @@ export class Generator implements Chooser {
   /** Now and then a word too few or too many, or another case. */
   #bent(args: string[]): string[] {
     const kind = this.#rng.below(30);
-    // Fewer words would leave it to chance what is taken, and for how long is waited.
-    if (/^(SPOP|SRANDMEMBER|ZRANDMEMBER|SCAN|B[LR])/.test(args[0] ?? "")) return args;
+    // Other words would leave it to chance what is taken, or make a timeout 0, which is for ever.
+    if (/^(SPOP|SRANDMEMBER|ZRANDMEMBER|SCAN|B[LRZ]|WAIT)/.test(args[0] ?? "")) return args;
     if (kind === 0 && args.length > 1) return args.slice(0, -1);
     if (kind === 1) return [...args, this.pick(VALUES)];
     if (kind === 2) return [(args[0] ?? "").toLowerCase(), ...args.slice(1)];
@@ -215,7 +223,81 @@ const setOption: Make = (g) =>
     ["zz"],
   ]);
 
+const TOKENS = ["x", "token-A"];
+
+const condition: Make = (g) =>
+  g.pick([
+    [g.pick(["IFEQ", "ifne"]), g.pick(TOKENS)],
+    [g.pick(["IFDEQ", "IFDNE"]), g.pick([xxh3("x"), xxh3("token-A").toUpperCase()])],
+  ]);
+
+const conditional: Make = (g) => {
+  const key = g.pick(["lock", "lock", g.key()]);
+  return g.pick([
+    ["SET", key, g.pick([...TOKENS, g.some(g.pick([10, 60, 900]), g.value).join("")])],
+    [
+      "SET",
+      key,
+      g.pick(TOKENS),
+      ...g.maybe(...setOption(g)),
+      ...condition(g),
+      ...g.maybe(...g.pick([setOption, condition])(g)),
+    ],
+    ["DELEX", key, ...condition(g)],
+    ["DELEX", key, ...g.maybe(g.pick(["IFDEQ", "zz"]), "x")],
+    ["DIGEST", key],
+    ["MSETEX", g.pick(["2", "2", g.number()]), key, "x", g.key(), "y", ...setOption(g), ...g.maybe(...setOption(g))],
+  ]);
+};
+
+const trackingOn: Make = (g) => [
+  "CLIENT",
+  "TRACKING",
+  "ON",
+  "REDIRECT",
+  "$id:S",
+  ...g.pick([[], [], ["OPTIN"], ["OPTOUT"], ["BCAST"], ["BCAST", "PREFIX", "l", "PREFIX", g.pick(["z", "li"])]]),
+  ...g.maybe("NOLOOP"),
+];
+
+const tracking: Make = (g) =>
+  g.pick([
+    trackingOn(g),
+    [
+      "CLIENT",
+      "TRACKING",
+      g.pick(["ON", "OFF", "zz"]),
+      ...g
+        .some(2, () => g.pick([["BCAST"], ["OPTIN"], ["OPTOUT"], ["PREFIX", "a"], ["REDIRECT", g.pick(["999", "x"])]]))
+        .flat(),
+    ],
+    ["CLIENT", "CACHING", g.pick(["YES", "no", "zz"])],
+    ["CLIENT", g.pick(["TRACKINGINFO", "GETREDIR"])],
+    ["MGET", ...g.some(8, () => g.key())],
+    ["EXISTS", ...g.some(8, () => g.key())],
+    ["GET", g.key()],
+  ]);
+
 const COMMAND_MAKERS: readonly Make[] = [
+  (g) => ["WAITAOF", g.pick(["0", "0", "1", "2", "x"]), g.pick(["0", "1", "-1", "x"]), g.pick(["10", "10", "x", "-1"])],
+  (g) => [
+    "HGETDEL",
+    g.pick(["hash", g.key()]),
+    g.pick(["FIELDS", "fields", "zz"]),
+    g.pick(["2", g.number()]),
+    g.field(),
+    g.field(),
+  ],
+  (g) => [g.pick(["HSCAN", "ZSCAN"]), g.pick(["hash", "zset"]), "0", "NOVALUES"],
+  (g) => [g.pick(["ZRANK", "ZREVRANK"]), g.pick(["zset", g.key()]), g.member(), "WITHSCORE"],
+  (g) => ["BITOP", g.pick(["DIFF", "diff1", "ANDOR", "ONE"]), g.key(), ...g.some(3, () => g.pick(["a", "b", "n"]))],
+  (g) => [
+    "CLIENT",
+    ...g.pick([
+      ["SETINFO", g.pick(["LIB-NAME", "lib-ver", "zz"]), g.pick(["a", "a b"])],
+      ["NO-TOUCH", g.pick(["ON", "zz"])],
+    ]),
+  ],
   (g) => ["GET", g.key()],
   (g) => [
     "SET",
@@ -403,7 +485,7 @@ const COMMAND_MAKERS: readonly Make[] = [
     g.pick(["zset2", "set", g.key()]),
     ...g.maybe("WITHSCORES"),
     ...g.maybe("WEIGHTS", g.score(), g.score()),
-    ...g.maybe("AGGREGATE", g.pick(["MIN", "max", "SUM", "x"])),
+    ...g.maybe("AGGREGATE", g.pick(["MIN", "max", "SUM", "COUNT", "x"])),
   ],
   (g) => [
     g.pick(["ZUNIONSTORE", "ZINTERSTORE", "ZDIFFSTORE"]),
@@ -412,7 +494,7 @@ const COMMAND_MAKERS: readonly Make[] = [
     g.pick(["zset", g.key()]),
     g.pick(["zset2", "set", g.key()]),
     ...g.maybe("WEIGHTS", g.pick(["2", "0.5", "x", "-1"]), g.pick(["1", "3"])),
-    ...g.maybe("AGGREGATE", g.pick(["MIN", "max", "SUM", "x"])),
+    ...g.maybe("AGGREGATE", g.pick(["MIN", "max", "SUM", "COUNT", "x"])),
   ],
   (g) => ["ZINTERCARD", g.pick(["1", "2", "0", "x", "3"]), "zset", "zset2", ...g.maybe("LIMIT", g.number())],
   (g) => ["ZRANDMEMBER", g.key(), g.pick(["0", "x"])],

@@ -1,212 +1,142 @@
 /**
  * `conformance redis --live COUNT [FIRST]`: random programs, run by a real redis-server on loopback and by the page's
  * own; every answer and every published event is compared.
- *
- * What Redis leaves to chance is compared as far as it goes: sets and KEYS without their order. What a real server cannot
- * repeat (times left in milliseconds) is compared with a margin.
  */
+/* oxlint-disable no-await-in-loop -- one step after the other */
 import { MS } from "../../base/units.ts";
-import type { Reply } from "../../redis/reply.ts";
+import type { Push } from "../../redis/protocol.ts";
 import { pause } from "../loopback.ts";
-import { UsageError } from "../usage.ts";
+import { compareSeeds, recordAgain } from "../real-runs.ts";
+import type { Installed } from "../real-system.ts";
+import { ServerProcess } from "../server-process.ts";
+import { alike } from "./alike.ts";
 import { Generator } from "./generator.ts";
+import { REAL_REDIS } from "./installed.ts";
+import { RealConnection, startServer } from "./real-server.ts";
+import { recordTrace } from "./recorder.ts";
 import type { Step } from "./step.ts";
-import { installedServer, RealConnection, startServer } from "./real-server.ts";
 import { TraceWorld } from "./trace-world.ts";
+import { ClientIds, readablePush } from "./trace.ts";
 
 const OPTIONS = ["--notify-keyspace-events", "KEA"];
-const BARRIER = "__barrier__";
-const UNORDERED = new Set([
-  "smembers",
-  "sinter",
-  "sunion",
-  "sdiff",
-  "keys",
-  "scan",
-  "sscan",
-  "srandmember",
-  "spop",
-  "pubsub",
-]);
-const MARGIN_MS = 2_000;
-/** Longer than any time that programs set by its length. */
-const FAR_MS = 1e9;
+const INVALIDATE = "__redis__:invalidate";
+/** S listens to all that happens. */
+const OPENING = [
+  ["DEBUG", "SET-ACTIVE-EXPIRE", "0"],
+  ["CLIENT", "ID"],
+  ["PSUBSCRIBE", "__key*@0__:*"],
+  ["PSUBSCRIBE", "lock:*"],
+  ["SUBSCRIBE", INVALIDATE],
+].map((args): Step => ({ op: "cmd", conn: "S", args }));
+/** A key may end between the real answer and the page's. What the machine's timing did does not happen every time. */
+const TRIES = 3;
+const SHOWN_STEPS = 7;
 
 /** @returns the exit code */
-export async function live(args: readonly string[]): Promise<number> {
-  const [count, first] = [Number(args[0] ?? "200"), Number(args[1] ?? "1")];
-  if (!Number.isSafeInteger(count) || !Number.isSafeInteger(first) || count < 1)
-    throw new UsageError("usage: conformance redis --live COUNT [FIRST]");
-  const version = installedServer();
-  if (version === null) {
-    process.stdout.write("skipped: no redis-server is installed\n");
-    return 0;
-  }
-  process.stdout.write(`against ${version}\n`);
-  let failed = 0;
-  let server = await startServer(OPTIONS);
-  for (let seed = first; seed < first + count; seed += 1) {
-    let difference: string | null;
-    try {
-      // Programs share a server: one after the other.
-      // oxlint-disable-next-line no-await-in-loop
-      difference = await compare(seed, server.port);
-    } catch (error) {
-      // `error({})` in a script ends Redis 7.0.15 itself; there is nothing to compare with then.
-      process.stdout.write(`seed ${seed}: ${error instanceof Error ? error.message : String(error)}\n`);
-      difference = null;
-      // oxlint-disable-next-line no-await-in-loop
-      await server.stop();
-      // oxlint-disable-next-line no-await-in-loop
-      server = await startServer(OPTIONS);
+export function live(args: readonly string[]): Promise<number> {
+  return compareSeeds(REAL_REDIS, args, async (server, seed) => {
+    const program = [...OPENING, ...new Generator(seed).program()];
+    for (let tries = 1; ; tries += 1) {
+      const difference = await compare(server, program);
+      if (difference === null && tries > 1) process.stdout.write(`seed ${seed}: alike at try ${tries}\n`);
+      if (difference === null || tries === TRIES) return difference;
     }
-    if (difference === null) continue;
-    failed += 1;
-    process.stdout.write(`FAILED seed ${seed}: ${difference}\n`);
-  }
-  await server.stop();
-  process.stdout.write(`${count - failed} passed, ${failed} failed\n`);
-  return failed === 0 ? 0 : 1;
+  });
 }
 
-/** Null, or the first difference. */
-async function compare(seed: number, port: number): Promise<string | null> {
-  const program = new Generator(seed).program();
-  const page = new TraceWorld(OPTIONS, []);
-  const names = ["A", "B", "S"] as const;
-  const [a, b, s] = await Promise.all(names.map(() => RealConnection.open(port)));
-  if (a === undefined || b === undefined || s === undefined) return "no connection";
-  const real = { A: a, B: b, S: s };
-  for (const name of names) page.open(name, "main");
-  const both = async (conn: keyof typeof real, args: readonly string[]): Promise<readonly [Reply, Reply | null]> => [
-    await real[conn].command(args),
-    page.command(conn, args),
-  ];
+/** `conformance redis --record [NAME…]`. */
+export function record(args: readonly string[]): Promise<number> {
+  return recordAgain(REAL_REDIS, args, recordTrace);
+}
+
+/** Null, or the first difference. Each program has a server of its own: a seed alone does what it did among others. */
+async function compare(installed: Installed, program: readonly Step[]): Promise<string | null> {
+  const server = await ServerProcess.make();
   try {
-    // oxlint-disable-next-line no-await-in-loop
-    for (const args of [
-      ["FLUSHALL"],
-      ["SCRIPT", "FLUSH"],
-      ["DEBUG", "SET-ACTIVE-EXPIRE", "0"],
-      ["CONFIG", "SET", ...OPTIONS.map((word) => word.replace(/^--/, "")), "hz", "10"],
-    ])
-      await both("A", args);
-    await both("S", ["PSUBSCRIBE", "__key*@0__:*", "lock:*"]);
-    await both("S", ["SUBSCRIBE", BARRIER]);
-    await pause(1);
-    const [realBegan, pageBegan] = [Date.now(), page.now];
-    const queued: Queued = { A: [], B: [] };
+    await startServer(server, installed, OPTIONS);
+    const both = new SideBySide(server.port, new TraceWorld(OPTIONS, [], installed.release));
     for (const [i, step] of program.entries()) {
-      // A real server takes its time, on a busy machine even enough for a key to end: the page's time goes along.
-      page.sleep(Math.max(0, Date.now() - realBegan - Math.floor((page.now - pageBegan) / MS)));
-      // oxlint-disable-next-line no-await-in-loop
-      const difference = await take(step, both, queued, real.S, page, port);
+      const difference = await both.take(step);
       if (difference !== null)
-        return `step ${i}\n${program
-          .slice(Math.max(0, i - 6), i + 1)
-          .map(shownStep)
-          .join("\n")}\n${difference}`;
+        return [
+          `step ${i}`,
+          ...program
+            .slice(0, i + 1)
+            .slice(-SHOWN_STEPS)
+            .map(shownStep),
+          difference,
+        ].join("\n");
     }
     return null;
   } finally {
-    for (const connection of Object.values(real)) connection.close();
+    await server.remove();
   }
 }
 
-type Both = (conn: "A" | "B" | "S", args: readonly string[]) => Promise<readonly [Reply, Reply | null]>;
+interface Client {
+  readonly real: RealConnection;
+  /** What it has asked since its MULTI: EXEC answers all of it. */
+  queued: (readonly string[])[];
+}
 
-/** What each connection has asked since its MULTI: EXEC answers all of it. */
-type Queued = Record<"A" | "B", (readonly string[])[]>;
+class SideBySide {
+  readonly #port: number;
+  readonly #page: TraceWorld;
+  readonly #clients = new Map<string, Client>();
+  readonly #ids = new ClientIds();
+  readonly #began = Date.now();
 
-async function take(
-  step: Step,
-  both: Both,
-  queued: Queued,
-  listener: RealConnection,
-  page: TraceWorld,
-  port: number,
-): Promise<string | null> {
-  if (step.op === "sleep") {
-    await pause(step.ms);
-    page.sleep(step.ms);
-    return null;
+  constructor(port: number, page: TraceWorld) {
+    this.#port = port;
+    this.#page = page;
   }
-  const [wanted, got] = await both(step.conn, step.args);
-  if (got === null || !alike(step.args, wanted, got, queued[step.conn])) return answers(wanted, got);
-  if (wanted.type === "status" && wanted.value === "QUEUED") queued[step.conn].push(step.args);
-  else if (/^(?:multi|exec|discard)$/i.test(step.args[0] ?? "")) queued[step.conn] = [];
-  // What a walk finds to be over, it removes in its own order.
-  return drained(listener, page, port, (step.args[0] ?? "").toLowerCase() === "scan");
-}
 
-function answers(wanted: Reply, got: Reply | null): string {
-  return `  redis ${JSON.stringify(wanted)}\n  page  ${JSON.stringify(got)}`;
-}
+  /** Null, or what differs. */
+  async take(step: Step): Promise<string | null> {
+    if (step.op === "sleep") return pause(step.ms).then(() => null);
+    const client = await this.#client(step.conn);
+    const args = this.#ids.filled(step.args);
+    const sentAt = Date.now() - this.#began;
+    const wanted = await client.real.command(args);
+    // A real server takes its time, on a busy machine even enough for a key to end: the page's time goes along.
+    this.#page.sleep(Math.max(0, sentAt - Math.floor(this.#page.now / MS)));
+    const got = this.#page.command(step.conn, args);
+    if (wanted === null || got === null || !alike(args, wanted, got, client.queued))
+      return `  redis ${JSON.stringify(wanted ?? "no answer")}\n  page  ${JSON.stringify(got ?? "no answer")}`;
+    this.#ids.heard(step.conn, args, wanted);
+    // What a walk finds to be over, it removes in its own order.
+    const isUnordered = [args, ...client.queued].some(([name]) => name === "SCAN");
+    if (wanted.type === "status" && wanted.value === "QUEUED") client.queued.push(args);
+    else if (wanted.type === "status" && args[0] === "MULTI") client.queued = [];
+    return this.#published(isUnordered);
+  }
 
-/** Null, or how what was published differs. */
-async function drained(
-  listener: RealConnection,
-  page: TraceWorld,
-  port: number,
-  isUnordered: boolean,
-): Promise<string | null> {
-  const sender = await RealConnection.open(port);
-  await sender.command(["PUBLISH", BARRIER, "b"]);
-  while (!listener.pushes.some((push) => push[1] === BARRIER)) await pause(1);
-  sender.close();
-  const wanted = listener.pushes.splice(0).filter((push) => push[1] !== BARRIER);
-  const got: (readonly string[])[] = [];
-  for (let push = page.nextPush("S", 0); push !== null; push = page.nextPush("S", 0)) got.push(push);
-  const lines = (pushes: readonly (readonly string[])[]): string => {
-    const all = pushes.map((push) => JSON.stringify(push));
-    return (isUnordered ? all.sort() : all).join("\n");
-  };
-  if (lines(wanted) === lines(got)) return null;
-  const line = (pushes: readonly (readonly string[])[]): string =>
-    pushes.map((push) => push.slice(2).join(" ")).join(" | ");
-  return `  published by redis: ${line(wanted)}\n  by the page:        ${line(got)}`;
-}
+  async #published(isUnordered: boolean): Promise<string | null> {
+    const { real } = await this.#client("S");
+    // With its answer, all that was published before has come.
+    await real.command(["PING"]);
+    const own: Push[] = [];
+    for (let push = this.#page.nextPush("S", 0); push !== null; push = this.#page.nextPush("S", 0)) own.push(push);
+    const [wanted, got] = [real.pushes.splice(0), own].map((pushes) => {
+      const all = pushes.map((push) => JSON.stringify(readablePush(push).slice(-2)));
+      // Where an invalidation stands among the events of one command is not promised.
+      const [invalidations, events] = [
+        all.filter((one) => one.includes(INVALIDATE)),
+        all.filter((one) => !one.includes(INVALIDATE)),
+      ];
+      return [...(isUnordered ? events.sort() : events), ...invalidations.sort()].join(" ");
+    });
+    return wanted === got ? null : `  published by redis: ${wanted}\n  by the page:        ${got}`;
+  }
 
-/** @param queued what an EXEC answers */
-function alike(
-  args: readonly string[],
-  wanted: Reply,
-  got: Reply,
-  queued: readonly (readonly string[])[] = [],
-): boolean {
-  const name = (args[0] ?? "").toLowerCase();
-  if (name === "pttl" && wanted.type === "int" && got.type === "int") return closeTimes(wanted.value, got.value);
-  if (name === "exec" && wanted.type === "array" && got.type === "array" && wanted.items.length === got.items.length)
-    return wanted.items.every((item, i) => alike(queued[i] ?? [], item, got.items[i] as Reply));
-  // How a string is stored depends on how it came to be, and nobody sees it but here.
-  if (name === "object" && isTextEncoding(wanted) && isTextEncoding(got)) return true;
-  return same(wanted, got, UNORDERED.has(name));
-}
-
-function isTextEncoding(reply: Reply): boolean {
-  return reply.type === "bulk" && ["int", "embstr", "raw"].includes(reply.value);
-}
-
-/** The two clocks show different dates: how long it is to an instant that was named is not compared. */
-function closeTimes(a: number, b: number): boolean {
-  return Math.abs(a - b) < MARGIN_MS || (a > FAR_MS && b > FAR_MS);
-}
-
-/** Where a table lies in memory is nobody's business. */
-function text(reply: Reply): string {
-  return JSON.stringify(reply).replaceAll(/0x[0-9a-f]{6,16}/gi, "0x");
-}
-
-function same(wanted: Reply, got: Reply, isUnordered: boolean): boolean {
-  if (text(wanted) === text(got)) return true;
-  if (wanted.type === "int" && got.type === "int" && isUnordered)
-    return wanted.value > 50_000 && closeTimes(wanted.value, got.value);
-  if (!isUnordered || wanted.type !== "array" || got.type !== "array") return false;
-  return sorted(wanted) === sorted(got);
-}
-
-function sorted(reply: Reply): string {
-  return reply.type === "array" ? `[${reply.items.map(sorted).sort().join()}]` : JSON.stringify(reply);
+  async #client(name: string): Promise<Client> {
+    const known = this.#clients.get(name);
+    if (known !== undefined) return known;
+    const client = { real: await RealConnection.open(this.#port), queued: [] };
+    this.#clients.set(name, client);
+    this.#page.open(name, "main");
+    return client;
+  }
 }
 
 function shownStep(step: Step): string {

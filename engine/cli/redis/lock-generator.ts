@@ -44,6 +44,11 @@ const RECIPES: readonly Make[] = [
     ["PUBLISH", "lock:released", token],
   ],
   () => [["DEL", "lock"]],
+  (_, token) => [["DELEX", "lock", "IFEQ", token]],
+  (g, token) => [
+    ["SET", "lock", token, "IFEQ", token, "PX", life(g)],
+    ["WAITAOF", "0", "0", "50"],
+  ],
   (g, token) => [
     ["EVAL", RENEW_OWN, "1", "lock", token, life(g)],
     ["EXISTS", "lock", "fence"],

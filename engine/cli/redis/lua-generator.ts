@@ -120,7 +120,8 @@ const STATEMENTS = [
   "x = setmetatable({}, {__index = function(_, k) return k end}).foo",
   "do local x = E end",
   "x = [[long]] .. tostring(E)",
-  "error(E)",
+  // A table without `err` ends Redis 7.0.15 itself.
+  "do local e = E error(type(e) == 'table' and {err = 'a table'} or e) end",
   "y = 1",
   "redis.call('set', 'a', E)",
   "redis.call(E)",

@@ -1,59 +1,36 @@
 /** A real redis-server on loopback and connections to it: RESP2 over a socket, bytes as strings. */
 import { Buffer } from "node:buffer";
-import { spawn, spawnSync } from "node:child_process";
-import { mkdtempSync, rmSync } from "node:fs";
 import { connect, type Socket } from "node:net";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
 import { encodeCommand } from "../../redis/bytes.ts";
+import type { Push } from "../../redis/protocol.ts";
 import type { Reply } from "../../redis/reply.ts";
-import { freePort, pause } from "../loopback.ts";
+import type { Installed } from "../real-system.ts";
+import type { ServerProcess } from "../server-process.ts";
 
-/** The version line of an installed server, or null. */
-export function installedServer(): string | null {
-  const { stdout, status } = spawnSync("redis-server", ["--version"], { encoding: "utf8" });
-  return status === 0 ? stdout.trim() : null;
+const ANSWER_WITHIN_MS = 10_000;
+
+export function startServer(server: ServerProcess, { path }: Installed, options: readonly string[]): Promise<void> {
+  const place = ["--bind", "127.0.0.1", "--port", String(server.port), "--dir", server.folder];
+  const own = ["--save", "", "--enable-debug-command", "local", "--repl-diskless-sync-delay", "0"];
+  return server.start(path, [...place, ...own, ...options], (port) =>
+    ask(port, ["PING"]).then(
+      (reply) => reply?.type === "status",
+      () => false,
+    ),
+  );
 }
 
-export interface RealServer {
-  readonly port: number;
-  stop(): Promise<void>;
-}
-
-export async function startServer(options: readonly string[]): Promise<RealServer> {
-  const port = await freePort();
-  const dir = mkdtempSync(join(tmpdir(), "lockstep-redis-"));
-  const own = ["--bind", "127.0.0.1", "--port", String(port), "--dir", dir, "--save", "", "--appendonly", "no"];
-  const child = spawn("redis-server", [...own, "--enable-debug-command", "local", ...options], { stdio: "ignore" });
-  const ended = new Promise<void>((resolve) => child.once("exit", () => resolve()));
-  const deadline = Date.now() + 10_000;
-  for (;;) {
-    try {
-      // One try after the other.
-      // oxlint-disable-next-line no-await-in-loop
-      (await RealConnection.open(port)).close();
-      break;
-    } catch (error) {
-      if (Date.now() > deadline) throw error;
-      // oxlint-disable-next-line no-await-in-loop
-      await pause(20);
-    }
-  }
-  return {
-    port,
-    stop: async () => {
-      child.kill("SIGTERM");
-      await ended;
-      rmSync(dir, { recursive: true, force: true });
-    },
-  };
+/** One command, on a connection of its own. */
+export async function ask(port: number, args: readonly string[]): Promise<Reply | null> {
+  const connection = await RealConnection.open(port);
+  return connection.command(args).finally(() => connection.close());
 }
 
 export class RealConnection {
   readonly #socket: Socket;
   #buffer = "";
-  readonly #waiting: { readonly resolve: (reply: Reply) => void; readonly reject: (error: Error) => void }[] = [];
-  readonly pushes: (readonly string[])[] = [];
+  readonly #waiting: ((reply: Reply | null) => void)[] = [];
+  readonly pushes: Push[] = [];
 
   private constructor(socket: Socket) {
     this.#socket = socket;
@@ -62,7 +39,7 @@ export class RealConnection {
       this.#read();
     });
     socket.on("close", () => {
-      for (const { reject } of this.#waiting.splice(0)) reject(new Error("the server closed the connection"));
+      for (const answer of this.#waiting.splice(0)) answer(null);
     });
     socket.on("error", () => undefined);
   }
@@ -76,9 +53,15 @@ export class RealConnection {
     });
   }
 
-  command(args: readonly string[]): Promise<Reply> {
-    return new Promise((resolve, reject) => {
-      this.#waiting.push({ resolve, reject });
+  /** Null when the connection ends instead. One that gets no answer in time is ended: nothing waits for ever. */
+  command(args: readonly string[], withinMs = ANSWER_WITHIN_MS): Promise<Reply | null> {
+    if (this.#socket.destroyed) return Promise.resolve(null);
+    return new Promise((resolve) => {
+      const timer = setTimeout(() => this.close(), withinMs);
+      this.#waiting.push((reply) => {
+        clearTimeout(timer);
+        resolve(reply);
+      });
       this.#socket.write(Buffer.from(encodeCommand(args), "latin1"));
     });
   }
@@ -93,12 +76,16 @@ export class RealConnection {
       if (read === null) return;
       this.#buffer = this.#buffer.slice(read.end);
       const { reply } = read;
-      const words =
-        reply.type === "array" ? reply.items.map((item) => ("value" in item ? String(item.value) : "")) : [];
+      const words = reply.type === "array" ? reply.items.map(wordOf) : [];
       if (words.length >= 3 && (words[0] === "message" || words[0] === "pmessage")) this.pushes.push(words);
-      else this.#waiting.shift()?.resolve(reply);
+      else this.#waiting.shift()?.(reply);
     }
   }
+}
+
+function wordOf(item: Reply): Push[number] {
+  if (item.type === "array") return item.items.map((one) => String(wordOf(one)));
+  return "value" in item ? String(item.value) : null;
 }
 
 function readReply(text: string, at: number): { readonly reply: Reply; readonly end: number } | null {

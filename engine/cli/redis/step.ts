@@ -1,7 +1,7 @@
 /** What random programs are made of, and what those who write them are given. */
 
 export type Step =
-  | { readonly op: "cmd"; readonly conn: "A" | "B"; readonly args: readonly string[] }
+  | { readonly op: "cmd"; readonly conn: "A" | "B" | "S"; readonly args: readonly string[] }
   | { readonly op: "sleep"; readonly ms: number };
 
 export interface Chooser {

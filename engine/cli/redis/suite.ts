@@ -3,59 +3,40 @@
  *
  * An answer that differs is told with its line; the rest of the trace is replayed all the same.
  */
-import { Buffer } from "node:buffer";
 import { MS } from "../../base/units.ts";
-import type { Reply } from "../../redis/reply.ts";
+import { NEWEST } from "../../redis/releases.ts";
 import type { Suite } from "../suite.ts";
 import { TraceWorld } from "./trace-world.ts";
-import { releaseIn } from "../trace-lines.ts";
-
-type WantedReply = Reply | { readonly type: "int"; readonly between: readonly [low: number, high: number] };
-
-type Line = { readonly i: number } & (
-  | { readonly op: "case"; readonly server?: string; readonly conf?: readonly string[] }
-  | { readonly op: "open"; readonly conn: string; readonly node?: string }
-  | { readonly op: "cmd"; readonly conn: string; readonly args: readonly string[]; readonly reply: WantedReply }
-  | { readonly op: "sleep"; readonly ms: number }
-  | { readonly op: "push"; readonly conn: string; readonly message: readonly string[] }
-  | { readonly op: "nopush"; readonly conn: string }
-  | { readonly op: "close"; readonly conn: string }
-  | { readonly op: "node"; readonly node: string; readonly replicaof: string }
-  | { readonly op: "cut"; readonly node: string; readonly from: string }
-  | { readonly op: "kill"; readonly node: string }
-  | { readonly op: "restart"; readonly node: string }
-  | { readonly op: "note"; readonly text: string }
-);
+import { linesOf, releasesIn } from "../trace-lines.ts";
+import { ClientIds, matches, readable, readablePush, type RedisLine, toBytes } from "./trace.ts";
 
 /** A message that is awaited may take as long as a key takes to expire. */
 const PUSH_WITHIN = 600_000 * MS;
 
 export const redisSuite: Suite = {
   isCase: (path) => path.endsWith(".jsonl"),
-  run: (_, text) => Promise.resolve(replay(readLines(text))),
+  run: (_, text) => {
+    const lines = linesOf(text) as RedisLine[];
+    const differences = releasesIn(lines[0], NEWEST).flatMap((release) => replay(lines, release));
+    return Promise.resolve(differences.length === 0 ? null : differences.join("\n"));
+  },
 };
 
-function readLines(text: string): readonly Line[] {
-  return text
-    .split("\n")
-    .filter((line) => line.trim() !== "")
-    .map((line) => JSON.parse(line) as Line);
-}
-
-/** Null, or the lines that differ. */
-export function replay(lines: readonly Line[]): string | null {
+/** The lines that differ. */
+function replay(lines: readonly RedisLine[], release: string): readonly string[] {
+  const ids = new ClientIds();
   const first = lines[0]?.op === "case" ? lines[0] : null;
   const nodes = [...new Set(lines.flatMap((line) => (line.op === "node" ? [line.node] : [])))];
-  const world = new TraceWorld(first?.conf ?? [], nodes, releaseIn(first?.server));
+  const world = new TraceWorld(first?.conf ?? [], nodes, release);
   const differences: string[] = [];
   for (const line of lines) {
-    const difference = play(world, line);
-    if (difference !== null) differences.push(`line ${line.i}: ${difference}`);
+    const difference = play(world, ids, line);
+    if (difference !== null) differences.push(`line ${line.i}: ${difference} (as ${release})`);
   }
-  return differences.length === 0 ? null : differences.join("\n");
+  return differences;
 }
 
-function play(world: TraceWorld, line: Line): string | null {
+function play(world: TraceWorld, ids: ClientIds, line: RedisLine): string | null {
   switch (line.op) {
     case "case":
     case "note":
@@ -64,7 +45,8 @@ function play(world: TraceWorld, line: Line): string | null {
       world.open(line.conn, line.node ?? "main");
       return null;
     case "cmd": {
-      const reply = world.command(line.conn, line.args.map(toBytes));
+      const reply = world.command(line.conn, ids.filled(line.args).map(toBytes));
+      ids.heard(line.conn, line.args, reply);
       const got = reply === null ? null : readable(reply);
       if (got !== null && matches(line.reply, got)) return null;
       return `${line.conn}> ${line.args.join(" ")}\n  expected ${JSON.stringify(line.reply)}\n  got      ${got === null ? "a closed connection" : JSON.stringify(got)}`;
@@ -73,7 +55,8 @@ function play(world: TraceWorld, line: Line): string | null {
       world.sleep(line.ms);
       return null;
     case "push": {
-      const got = world.nextPush(line.conn, PUSH_WITHIN)?.map(toText) ?? null;
+      const push = world.nextPush(line.conn, PUSH_WITHIN);
+      const got = push === null ? null : readablePush(push);
       if (JSON.stringify(got) === JSON.stringify(line.message)) return null;
       return `${line.conn} is sent\n  expected ${JSON.stringify(line.message)}\n  got      ${JSON.stringify(got)}`;
     }
@@ -97,31 +80,4 @@ function play(world: TraceWorld, line: Line): string | null {
       world.restart(line.node);
       return null;
   }
-}
-
-function toBytes(text: string): string {
-  return Buffer.from(text, "utf8").toString("latin1");
-}
-
-function toText(bytes: string): string {
-  return Buffer.from(bytes, "latin1").toString("utf8");
-}
-
-/** With its bytes as text, as the recorder has them. */
-export function readable(reply: Reply): Reply {
-  if (reply.type === "array") return { ...reply, items: reply.items.map(readable) };
-  return "value" in reply && typeof reply.value === "string"
-    ? ({ ...reply, value: toText(reply.value) } as Reply)
-    : reply;
-}
-
-export function matches(wanted: WantedReply, got: Reply): boolean {
-  if (wanted.type !== got.type) return false;
-  if ("between" in wanted)
-    return got.type === "int" && got.value >= wanted.between[0] && got.value <= wanted.between[1];
-  if (wanted.type === "array" && got.type === "array")
-    return (
-      wanted.items.length === got.items.length && wanted.items.every((item, i) => matches(item, got.items[i] as Reply))
-    );
-  return !("value" in wanted) || ("value" in got && wanted.value === got.value);
 }

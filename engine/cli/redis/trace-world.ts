@@ -8,7 +8,7 @@
 import { present } from "../../base/assert.ts";
 import { type Micros, MS, SECOND } from "../../base/units.ts";
 import type { Reply } from "../../redis/reply.ts";
-import type { ClientCommand, ServerMessage } from "../../redis/protocol.ts";
+import type { ClientCommand, Push, ServerMessage } from "../../redis/protocol.ts";
 import type { RedisPeer, RedisServerConfig } from "../../redis/config.ts";
 import { RedisServer } from "../../redis/server.ts";
 import type { ProcessId } from "../../sim/command.ts";
@@ -24,7 +24,7 @@ const CLIENT = "client" as ProcessId;
 
 interface Connection {
   readonly id: ConnectionId;
-  readonly pushes: (readonly string[])[];
+  readonly pushes: Push[];
   open: boolean;
   closed: boolean;
   sent: number;
@@ -167,9 +167,9 @@ export class TraceWorld {
   }
 
   /** The next message that was published to it, letting time pass for up to `within`. */
-  nextPush(name: string, within: Micros): readonly string[] | null {
+  nextPush(name: string, within: Micros): Push | null {
     const { pushes } = this.#connection(name);
-    const isMessage = (push: readonly string[]): boolean => ["message", "pmessage"].includes(push[0] ?? "");
+    const isMessage = ([kind]: Push): boolean => kind === "message" || kind === "pmessage";
     // What was published just now is there first.
     this.#settle();
     const end = this.#world.now + within;

@@ -1,56 +1,36 @@
-/** A real ZooKeeper on loopback, of the jars that Debian's libzookeeper-java installs, and connections to it. */
+/** A real ZooKeeper on loopback, and connections to it. */
 import { Buffer } from "node:buffer";
-import { spawn } from "node:child_process";
-import { existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { writeFileSync } from "node:fs";
 import { connect, type Socket } from "node:net";
-import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Call, WatchEvent, WatchEventType } from "../../zookeeper/api.ts";
-import { freePort, pause } from "../loopback.ts";
+import type { Installed } from "../real-system.ts";
+import type { ServerProcess } from "../server-process.ts";
 import { errorName, Reader, requestOf, resultOf, type WireResult, Writer } from "./wire.ts";
 
-const JARS = ["/usr/share/java/zookeeper.jar", "/usr/share/java/zookeeper-jute.jar"];
-const START_WITHIN_MS = 30_000;
-const ANSWER_WITHIN_MS = 400;
+const MODE_WITHIN_MS = 400;
+const ANSWER_WITHIN_MS = 20_000;
+/** For a short life. */
+const JAVA = ["-Xmx128m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:-UsePerfData"];
+const PROPERTIES = ["forceSync=no", "extendedTypesEnabled=true", "jmx.log4j.disable=true"].map(
+  (one) => `-Dzookeeper.${one}`,
+);
 
-export function isInstalled(): boolean {
-  return JARS.every((jar) => existsSync(jar));
-}
-
-export interface RealServer {
-  readonly port: number;
-  stop(): Promise<void>;
-}
-
-export async function startServer(tickTime: number): Promise<RealServer> {
-  const port = await freePort();
-  const dir = mkdtempSync(join(tmpdir(), "lockstep-zookeeper-"));
-  const config = join(dir, "zoo.cfg");
-  const options = { tickTime, dataDir: join(dir, "data"), clientPort: port, clientPortAddress: "127.0.0.1" };
+export function startServer(server: ServerProcess, { path }: Installed, tickTime: number): Promise<void> {
+  const config = join(server.folder, "zoo.cfg");
+  const options = {
+    tickTime,
+    dataDir: join(server.folder, "data"),
+    clientPort: server.port,
+    clientPortAddress: "127.0.0.1",
+  };
   const lines = Object.entries({ ...options, "admin.enableServer": false }).map((pair) => pair.join("="));
   writeFileSync(config, lines.join("\n"));
-  const main = "org.apache.zookeeper.server.quorum.QuorumPeerMain";
-  const java = ["-Xmx128m", "-Dzookeeper.forceSync=no", "-cp", JARS.join(":"), main, config];
-  const child = spawn("java", java, { stdio: "ignore" });
-  const ended = new Promise<void>((resolve) => child.once("exit", () => resolve()));
-  const stop = async (): Promise<void> => {
-    child.kill("SIGKILL");
-    await ended;
-    rmSync(dir, { recursive: true, force: true });
-  };
-  const deadline = Date.now() + START_WITHIN_MS;
-  // One try after the other.
-  // oxlint-disable-next-line no-await-in-loop
-  while (!(await serves(port))) {
-    if (Date.now() > deadline || child.exitCode !== null) {
-      // oxlint-disable-next-line no-await-in-loop
-      await stop();
-      throw new Error("ZooKeeper does not start");
-    }
-    // oxlint-disable-next-line no-await-in-loop
-    await pause(50);
-  }
-  return { port, stop };
+  return server.start(
+    "java",
+    [...JAVA, ...PROPERTIES, "-cp", path, "org.apache.zookeeper.server.ZooKeeperServerMain", config],
+    serves,
+  );
 }
 
 /** It listens before it serves: `srvr` tells its mode once it does. */
@@ -58,7 +38,7 @@ function serves(port: number): Promise<boolean> {
   return new Promise((resolve) => {
     const socket = connect({ host: "127.0.0.1", port }, () => socket.write("srvr"));
     // One that comes while the server loads may be left without an answer.
-    socket.setTimeout(ANSWER_WITHIN_MS, () => socket.destroy());
+    socket.setTimeout(MODE_WITHIN_MS, () => socket.destroy());
     let text = "";
     socket.on("data", (data) => (text += data.toString()));
     socket.on("error", () => resolve(false));
@@ -83,7 +63,8 @@ export type RealPacket =
 
 const EVENTS: readonly WatchEventType[] = ["NodeCreated", "NodeDeleted", "NodeDataChanged", "NodeChildrenChanged"];
 const EVENT_XID = -1;
-const SET_WATCHES_XID = -8;
+const PING_XID = -2;
+const PING = new Writer().int(PING_XID).int(11).done();
 const NO_SESSION: RealSession = { id: 0n, password: Buffer.alloc(16) };
 
 /** One connection. What reaches it is kept in the order of the wire. */
@@ -91,6 +72,7 @@ export class RealConnection {
   readonly #socket: Socket;
   #buffer = Buffer.alloc(0);
   #xid = 0;
+  #pings: NodeJS.Timeout | undefined;
   readonly #calls = new Map<number, Call>();
   #packets: RealPacket[] = [];
   #heard: () => void = () => undefined;
@@ -101,7 +83,10 @@ export class RealConnection {
     socket.setNoDelay(true);
     socket.on("data", (data) => this.#read(data));
     socket.on("error", () => undefined);
-    socket.on("close", () => this.#heard());
+    socket.on("close", () => {
+      this.stall();
+      this.#heard();
+    });
   }
 
   static async open(port: number, timeout: number, old: RealSession | null, lastZxid: number): Promise<RealConnection> {
@@ -110,6 +95,8 @@ export class RealConnection {
     const hello = new Writer().int(0).long(BigInt(lastZxid)).int(timeout).long(id).block(password).flag(false);
     connection.#send(hello.done());
     await connection.#until(() => connection.#hello !== null);
+    if (connection.timeout > 0)
+      connection.#pings = setInterval(() => connection.#send(PING), connection.timeout / 8).unref();
     return connection;
   }
 
@@ -120,17 +107,26 @@ export class RealConnection {
     return this.#hello?.session ?? NO_SESSION;
   }
 
-  /** All that reached it, up to the last answer. */
+  get isClosed(): boolean {
+    return this.#socket.destroyed;
+  }
+
+  /** No more pings. */
+  stall(): void {
+    clearInterval(this.#pings);
+  }
+
+  /** All that reached it, up to the last answer or the end of the connection. */
   async exchange(calls: readonly Call[]): Promise<{ readonly first: number; readonly packets: readonly RealPacket[] }> {
     const first = this.#xid + 1;
     for (const call of calls) {
       this.#xid += 1;
-      const xid = call.call === "setWatches" ? SET_WATCHES_XID : this.#xid;
+      const xid = this.#xid;
       const { code, body } = requestOf(call);
       this.#calls.set(xid, call);
       this.#send(new Writer().int(xid).int(code).bytes(body).done());
     }
-    await this.#until(() => this.#calls.size === 0);
+    await this.#until(() => this.#calls.size === 0 || this.isClosed);
     return { first, packets: this.#packets.splice(0) };
   }
 
@@ -143,12 +139,12 @@ export class RealConnection {
   }
 
   async #until(done: () => boolean): Promise<void> {
-    while (!done()) {
-      if (this.#socket.destroyed) throw new Error("the server closed the connection");
-      // Packets come one after the other.
-      // oxlint-disable-next-line no-await-in-loop
-      await new Promise<void>((resolve) => (this.#heard = resolve));
-    }
+    const timer = setTimeout(() => this.close(), ANSWER_WITHIN_MS);
+    // Packets come one after the other.
+    // oxlint-disable-next-line no-await-in-loop
+    while (!done() && !this.isClosed) await new Promise<void>((resolve) => (this.#heard = resolve));
+    clearTimeout(timer);
+    if (!done()) throw new Error("the server did not answer");
   }
 
   #read(data: Buffer): void {
@@ -169,6 +165,7 @@ export class RealConnection {
       return;
     }
     const [xid, zxid, err] = [from.int(), Number(from.long()), from.int()];
+    if (xid === PING_XID) return;
     if (xid === EVENT_XID) {
       const type = EVENTS[from.int() - 1] as WatchEventType;
       // the state: connected

@@ -7,7 +7,8 @@ import type { Credentials, Result, Stat, WatchEvent } from "../../zookeeper/api.
 import type { Suite } from "../suite.ts";
 import { Ensemble, type Packet } from "./ensemble.ts";
 import { callOf, type Line, parseTrace, TraceError } from "./trace.ts";
-import { releaseIn } from "../trace-lines.ts";
+import { releasesIn } from "../trace-lines.ts";
+import { NEWEST } from "../../zookeeper/releases.ts";
 
 export const zookeeperSuite: Suite = {
   isCase: (path) => path.endsWith(".jsonl"),
@@ -23,11 +24,15 @@ export function runTrace(text: string): string | null {
     if (error instanceof TraceError) return error.message;
     throw error;
   }
-  const differences = [1, 3].flatMap((members) => {
-    const replay = new Replay(lines, members);
-    replay.run();
-    return replay.differences.map((difference) => `${members} member${members === 1 ? "" : "s"}, ${difference}`);
-  });
+  const differences = releasesIn(lines[0], NEWEST).flatMap((release) =>
+    [1, 3].flatMap((members) => {
+      const replay = new Replay(lines, members, release);
+      replay.run();
+      return replay.differences.map(
+        (difference) => `${members} member${members === 1 ? "" : "s"}, ${difference} (as ${release})`,
+      );
+    }),
+  );
   return differences.length === 0 ? null : differences.join("\n");
 }
 
@@ -44,15 +49,10 @@ class Replay {
   #base: number | null = null;
   #at = 0;
 
-  constructor(lines: readonly Line[], members: number) {
+  constructor(lines: readonly Line[], members: number, release: string) {
     const clients = new Set(lines.flatMap(({ client }) => (client === undefined ? [] : [client])));
     this.#lines = lines;
-    this.#ensemble = new Ensemble(
-      members,
-      [...clients],
-      Number(lines[0]?.["tickTime"] ?? 2_000) * MS,
-      releaseIn(lines[0]?.["server"]),
-    );
+    this.#ensemble = new Ensemble(members, [...clients], Number(lines[0]?.["tickTime"] ?? 2_000) * MS, release);
   }
 
   run(): void {

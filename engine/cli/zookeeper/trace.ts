@@ -1,4 +1,4 @@
-/** A ZooKeeper trace: its lines, as conformance/zookeeper/README.md has them. */
+/** A ZooKeeper trace: its lines, as recordings/README.md has them. */
 import type { Acl } from "../../zookeeper/acl.ts";
 import type { Call, CreateMode, MultiOp, WatcherType } from "../../zookeeper/api.ts";
 
@@ -80,7 +80,7 @@ interface WatchArgs {
   readonly lastZxid: number;
 }
 
-/** Beyond the README's: a create may have `{ acl, ttl }` as its last argument. */
+/** A create may have `{ acl, ttl }` as its last argument. */
 function opOf(name: string, [path, second, third, fourth]: Args): MultiOp {
   switch (name) {
     case "create":

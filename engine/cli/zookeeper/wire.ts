@@ -1,6 +1,7 @@
 /** ZooKeeper's wire format (jute), as far as the calls of traces need it: big-endian numbers, texts behind their length. */
 import { Buffer } from "node:buffer";
 import type { Call, MultiOp } from "../../zookeeper/api.ts";
+import { type Acl, type Id, OPEN_ACL } from "../../zookeeper/acl.ts";
 
 export class Writer {
   readonly #parts: Buffer[] = [];
@@ -24,6 +25,11 @@ export class Writer {
   texts(values: readonly string[]): this {
     this.int(values.length);
     for (const value of values) this.text(value);
+    return this;
+  }
+  acl(entries: readonly Acl[]): this {
+    this.int(entries.length);
+    for (const { perms, scheme, id } of entries) this.int(perms).text(scheme).text(id);
     return this;
   }
   /** With its length in front. */
@@ -68,7 +74,10 @@ export class Reader {
     return this.block().toString("utf8");
   }
   texts(): string[] {
-    return Array.from({ length: this.int() }, () => this.text());
+    return this.list(() => this.text());
+  }
+  list<T>(one: () => T): T[] {
+    return Array.from({ length: this.int() }, one);
   }
 }
 
@@ -78,18 +87,34 @@ const CODES = {
   exists: 3,
   getData: 4,
   setData: 5,
+  getACL: 6,
+  setACL: 7,
   sync: 9,
   getChildren: 12,
   check: 13,
   multi: 14,
   create2: 15,
   removeWatches: 18,
-  setWatches: 101,
+  createContainer: 19,
+  createTTL: 21,
+  addAuth: 100,
+  getEphemerals: 103,
+  getAllChildrenNumber: 104,
+  /** setWatches2, which has the persistent ones too. */
+  setWatches: 105,
   addWatch: 106,
+  whoAmI: 107,
   closeSession: -11,
 } as const;
-const MODES = ["PERSISTENT", "EPHEMERAL", "PERSISTENT_SEQUENTIAL", "EPHEMERAL_SEQUENTIAL"];
-const ALL_PERMS = 31;
+const MODES = [
+  "PERSISTENT",
+  "EPHEMERAL",
+  "PERSISTENT_SEQUENTIAL",
+  "EPHEMERAL_SEQUENTIAL",
+  "CONTAINER",
+  "PERSISTENT_WITH_TTL",
+  "PERSISTENT_SEQUENTIAL_WITH_TTL",
+];
 
 /** The call's code and what follows the head of its request. */
 export function requestOf(call: Call): { readonly code: number; readonly body: Buffer } {
@@ -98,18 +123,30 @@ export function requestOf(call: Call): { readonly code: number; readonly body: B
   return { code: codeOf(call), body: to.done() };
 }
 
-function codeOf({ call }: Call): number {
-  if (call in CODES) return CODES[call as keyof typeof CODES];
-  throw new Error(`${call} is not sent to a real server`);
+function codeOf(call: Call): number {
+  if (call.call !== "create" && call.call !== "create2") return CODES[call.call];
+  if (call.mode === "CONTAINER") return CODES.createContainer;
+  return call.mode.endsWith("_TTL") ? CODES.createTTL : CODES[call.call];
 }
 
 function write(call: Call, to: Writer): void {
   switch (call.call) {
     case "create":
     case "create2":
-      to.text(call.path).text(call.data);
-      to.int(1).int(ALL_PERMS).text("world").text("anyone");
-      to.int(MODES.indexOf(call.mode));
+      to.text(call.path)
+        .text(call.data)
+        .acl(call.acl ?? OPEN_ACL)
+        .int(MODES.indexOf(call.mode));
+      if (codeOf(call) === CODES.createTTL) to.long(BigInt(call.ttl ?? -1));
+      return;
+    case "setACL":
+      to.text(call.path).acl(call.acl).int(call.version);
+      return;
+    case "addAuth":
+      to.int(0).text(call.scheme).text(call.auth);
+      return;
+    case "getEphemerals":
+      to.text(call.prefix);
       return;
     case "delete":
     case "check":
@@ -123,17 +160,20 @@ function write(call: Call, to: Writer): void {
     case "getChildren":
       to.text(call.path).flag(call.watch);
       return;
+    case "getACL":
+    case "getAllChildrenNumber":
     case "sync":
       to.text(call.path);
       return;
     case "removeWatches":
-      to.text(call.path).int({ children: 1, data: 2, any: 3 }[call.type]);
+      to.text(call.path).int({ children: 1, data: 2, any: 3, persistent: 4, recursive: 5 }[call.type]);
       return;
     case "addWatch":
       to.text(call.path).int(call.mode === "recursive" ? 1 : 0);
       return;
     case "setWatches":
       to.long(BigInt(call.lastZxid)).texts(call.data).texts(call.exist).texts(call.child);
+      to.texts(call.persistent).texts(call.recursive);
       return;
     case "multi":
       for (const op of call.ops) {
@@ -163,6 +203,9 @@ export interface WireResult {
   readonly path?: string;
   readonly data?: string;
   readonly children?: readonly string[];
+  readonly acl?: readonly Acl[];
+  readonly ids?: readonly Id[];
+  readonly count?: number;
   readonly stat?: WireStat;
   readonly results?: readonly ({ readonly err: string } | (WireResult & { readonly op: string }))[];
 }
@@ -174,6 +217,15 @@ export function resultOf(call: Call | MultiOp, from: Reader): WireResult {
       return { path: from.text() };
     case "create2":
       return { path: from.text(), stat: stat(from) };
+    case "getACL":
+      return { acl: from.list(() => ({ perms: from.int(), scheme: from.text(), id: from.text() })), stat: stat(from) };
+    case "whoAmI":
+      return { ids: from.list(() => ({ scheme: from.text(), id: from.text() })) };
+    case "getAllChildrenNumber":
+      return { count: from.int() };
+    case "getEphemerals":
+      return { children: from.texts().sort() };
+    case "setACL":
     case "exists":
     case "setData":
       return { stat: stat(from) };
@@ -188,13 +240,13 @@ export function resultOf(call: Call | MultiOp, from: Reader): WireResult {
   }
 }
 
-/** Of a multi; a create2 in it is answered as a create. */
+/** Of a multi; its head says whether a create comes with a stat. */
 function partOf(op: MultiOp, from: Reader): NonNullable<WireResult["results"]>[number] {
-  const failed = from.int() === -1;
+  const code = from.int();
   from.flag();
   from.int();
-  if (failed) return { err: errorName(from.int()) };
-  const call = op.call === "create2" ? "create" : op.call;
+  if (code === -1) return { err: errorName(from.int()) };
+  const call = code === CODES.create ? "create" : code === CODES.create2 ? "create2" : op.call;
   return { op: call, ...resultOf({ ...op, call } as MultiOp, from) };
 }
 
@@ -214,6 +266,8 @@ function stat(from: Reader): WireStat {
 const ERRORS: Readonly<Record<number, string>> = {
   0: "OK",
   [-2]: "RuntimeInconsistency",
+  [-5]: "MarshallingError",
+  [-6]: "Unimplemented",
   [-8]: "BadArguments",
   [-101]: "NoNode",
   [-102]: "NoAuth",
@@ -222,6 +276,8 @@ const ERRORS: Readonly<Record<number, string>> = {
   [-110]: "NodeExists",
   [-111]: "NotEmpty",
   [-112]: "SessionExpired",
+  [-114]: "InvalidACL",
+  [-115]: "AuthFailed",
   [-121]: "NoWatcher",
 };
 export const errorName = (code: number): string => ERRORS[code] ?? String(code);

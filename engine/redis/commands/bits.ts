@@ -57,22 +57,29 @@ function stretchOf(call: Call, at: number, length: number): Stretch | null {
   const unit = lower(args[at + 2] ?? "byte");
   const start = integer(arg(call, at));
   const hasEnd = args.length > at + 1;
-  const end = hasEnd ? integer(arg(call, at + 1)) : -1;
-  if (unit !== "byte" && unit !== "bit") throw new Refused(SYNTAX);
+  const isCount = lower(arg(call, 0)) === "bitcount";
+  const isUnit = unit === "byte" || unit === "bit";
+  // BITPOS reads the unit before the end, BITCOUNT after it.
+  const end = hasEnd && (isUnit || isCount) ? integer(arg(call, at + 1)) : -1;
+  if (!isUnit) throw new Refused(SYNTAX);
   const size = unit === "bit" ? length * 8 : length;
   const from = Math.max(0, start < 0 ? size + start : start);
   const last = Math.min(size - 1, Math.max(0, end < 0 ? size + end : end));
-  if ((start < 0 && end < 0 && start > end) || from > last) return null;
+  if ((isCount && start < 0 && end < 0 && start > end) || from > last) return null;
   const scale = unit === "bit" ? 1 : 8;
   return { from: from * scale, to: (last + 1) * scale, hasEnd };
 }
 
 function bitcount(call: Call): Reply {
+  const within = (length: number): Stretch | null => {
+    if (call.args.length === 3 || call.args.length > 5) throw new Refused(SYNTAX);
+    return stretchOf(call, 2, length);
+  };
+  if (call.keys.rules.bitRangeCheckedFirst) within(0);
   const text = call.keys.readAs(arg(call, 1), "string")?.text;
   // Of a key that is not there no more is read.
   if (text === undefined) return int(0);
-  if (call.args.length === 3 || call.args.length > 5) throw new Refused(SYNTAX);
-  const stretch = stretchOf(call, 2, text.length);
+  const stretch = within(text.length);
   let count = 0;
   if (stretch !== null) for (let i = stretch.from; i < stretch.to; i += 1) count += bitAt(text, i);
   return int(count);
@@ -80,28 +87,45 @@ function bitcount(call: Call): Reply {
 
 function bitpos(call: Call): Reply {
   const bit = bitOf(arg(call, 2), "ERR The bit argument must be 1 or 0.");
+  const within = (length: number): Stretch | null => {
+    if (call.args.length > 6) throw new Refused(SYNTAX);
+    return stretchOf(call, 3, length);
+  };
+  if (call.keys.rules.bitRangeCheckedFirst) within(0);
   const value = call.keys.readAs(arg(call, 1), "string");
   if (value === null) return int(bit === 1 ? -1 : 0);
-  if (call.args.length > 6) throw new Refused(SYNTAX);
-  const stretch = stretchOf(call, 3, value.text.length);
+  const stretch = within(value.text.length);
   if (stretch === null) return int(-1);
   for (let i = stretch.from; i < stretch.to; i += 1) if (bitAt(value.text, i) === bit) return int(i);
   // Behind the end of the string there are zeros, unless an end was asked for.
   return int(bit === 0 && !stretch.hasEnd ? value.text.length * 8 : -1);
 }
 
-const OPERATIONS: Readonly<Record<string, (a: number, b: number) => number>> = {
-  and: (a, b) => a & b,
-  or: (a, b) => a | b,
-  xor: (a, b) => a ^ b,
+type Operation = (first: number, rest: readonly number[]) => number;
+
+const anyOf = (bytes: readonly number[]): number => bytes.reduce((a, b) => a | b, 0);
+
+const OPERATIONS: Readonly<Record<string, Operation>> = {
+  and: (first, rest) => rest.reduce((a, b) => a & b, first),
+  or: (first, rest) => first | anyOf(rest),
+  xor: (first, rest) => rest.reduce((a, b) => a ^ b, first),
+  not: (first) => ~first,
+};
+const MORE_OPERATIONS: Readonly<Record<string, Operation>> = {
+  diff: (first, rest) => first & ~anyOf(rest),
+  diff1: (first, rest) => ~first & anyOf(rest),
+  andor: (first, rest) => first & anyOf(rest),
+  one: (first, rest) => anyOf([first, ...rest].map((byte, i, all) => byte & ~anyOf(all.toSpliced(i, 1)))),
 };
 
 function bitop(call: Call): Reply {
   const { keys, args } = call;
   const name = lower(arg(call, 1));
-  const operation = OPERATIONS[name];
-  if (operation === undefined && name !== "not") throw new Refused(SYNTAX);
+  const operation = OPERATIONS[name] ?? (keys.rules.moreBitOperations ? MORE_OPERATIONS[name] : undefined);
+  if (operation === undefined) throw new Refused(SYNTAX);
   if (name === "not" && args.length !== 4) throw new Refused("ERR BITOP NOT must be called with a single source key.");
+  if (["diff", "diff1", "andor"].includes(name) && args.length < 5)
+    throw new Refused(`ERR BITOP ${name.toUpperCase()} must be called with at least two source keys.`);
   const target = arg(call, 2);
   const texts = args.slice(3).map((key) => keys.readAs(key, "string")?.text ?? "");
   const length = Math.max(...texts.map((text) => text.length));
@@ -115,10 +139,10 @@ function bitop(call: Call): Reply {
   let out = "";
   for (let i = 0; i < length; i += 1) {
     const bytes = texts.map((text) => text.charCodeAt(i) || 0);
-    const byte = operation === undefined ? ~(bytes[0] ?? 0) : bytes.reduce(operation);
+    const byte = operation(bytes[0] ?? 0, bytes.slice(1));
     out += String.fromCharCode(byte & 255);
   }
-  keys.putText(target, out);
+  keys.replace(target, { type: "string", text: out });
   keys.dirty += 1;
   keys.notify("$", "set", target);
   return int(length);

@@ -1,5 +1,5 @@
 /** Hashes: reentrant locks count their holder in one. */
-import { arg, type Call, command, type CommandSpec } from "../call.ts";
+import { arg, type Call, command, type CommandSpec, since } from "../call.ts";
 import { addLongDouble, isLongDouble } from "../long-double.ts";
 import { INT64_MAX, INT64_MIN, int64, integer, toInt64 } from "../numbers.ts";
 import { array, bulk, bulks, EMPTY, int, NIL, OK, Refused, type Reply, SYNTAX, wrongArity } from "../reply.ts";
@@ -44,6 +44,22 @@ function hdel(call: Call): Reply {
     keys.dropIfEmpty(key);
   }
   return int(removed);
+}
+
+function hgetdel(call: Call): Reply {
+  const { keys, args } = call;
+  const [key, names] = [arg(call, 1), args.slice(4)];
+  const old = keys.peekAs(key, "hash")?.fields ?? NONE;
+  if (lower(arg(call, 2)) !== "fields")
+    throw new Refused("ERR Mandatory argument FIELDS is missing or not at the right position");
+  const count = Number(toInt64(arg(call, 3)));
+  if (count < 1) throw new Refused("ERR Number of fields must be a positive integer");
+  if (count !== names.length) throw new Refused("ERR The `numfields` parameter must match the number of arguments");
+  const values = names.map((name, i) => (names.indexOf(name) === i ? old.get(name) : null));
+  const deletion = ["HDEL", key, ...names];
+  hdel({ ...call, args: deletion });
+  call.rewrite(deletion);
+  return bulks(values);
 }
 
 function hincrby(call: Call): Reply {
@@ -103,6 +119,7 @@ export const hashCommands: readonly CommandSpec[] = [
     return bulks(call.args.slice(2).map((field) => hash.get(field)));
   }),
   command("hdel", -3, "write", hdel),
+  ...since("hgetdel", command("hgetdel", -5, "write", hgetdel)),
   command("hexists", 3, "", (call) => int(fields(call).has(arg(call, 2)))),
   command("hlen", 2, "", (call) => int(fields(call).size)),
   command("hstrlen", 3, "", (call) => int((fields(call).get(arg(call, 2)) ?? "").length)),

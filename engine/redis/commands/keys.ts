@@ -5,7 +5,7 @@ import { lower, untilNul } from "../bytes.ts";
 import { globMatches } from "../glob.ts";
 import { integer } from "../numbers.ts";
 import { array, bulk, bulks, int, NIL, OK, Refused, type Reply, status, SYNTAX } from "../reply.ts";
-import { copyOf, type Value } from "../values.ts";
+import { copyOf, isSmallList, type Value } from "../values.ts";
 import { readAnyTime, type TimeUnit } from "./time.ts";
 
 function del({ keys, args }: Call): Reply {
@@ -91,11 +91,13 @@ function rename(call: Call, onlyNew: boolean): Reply {
   if (from === to) return onlyNew ? int(0) : OK;
   if (onlyNew && keys.peek(to) !== null) return int(0);
   const at = keys.expireAt(from);
+  const old = keys.peek(to);
   keys.put(to, value, at);
   keys.delete(from);
   keys.dirty += 1;
   keys.notify("g", "rename_from", from);
   keys.notify("g", "rename_to", to);
+  keys.overwritten(to, old, value);
   return onlyNew ? int(1) : OK;
 }
 
@@ -116,11 +118,13 @@ function copy(call: Call): Reply {
   const at = keys.expireAt(from);
   const home = keys.selected;
   keys.selected = db;
-  const done = replace || keys.peek(to) === null;
+  const old = keys.peek(to);
+  const done = replace || old === null;
   if (done) {
     keys.put(to, copyOf(value, 0), at);
     keys.dirty += 1;
     keys.notify("g", "copy_to", to);
+    keys.overwritten(to, old, value);
   }
   keys.selected = home;
   return int(done);
@@ -175,23 +179,33 @@ interface ScanOptions {
   readonly match: string | null;
   readonly count: number;
   readonly type: string | null;
+  readonly withValues: boolean;
 }
 
-function scanOptions(args: readonly string[], withType: boolean): ScanOptions {
+function scanOptions(call: Call, from: number): ScanOptions {
+  const { args, keys } = call;
+  const name = lower(arg(call, 0));
+  let withValues = true;
   let [match, type]: [string | null, string | null] = [null, null];
   let count = 10;
-  for (let i = 0; i < args.length; i += 2) {
+  for (let i = from; i < args.length; i += 1) {
     const word = lower(args[i] as string);
-    const next = args[i + 1];
+    if (word === "novalues" && keys.rules.scanWithoutValues) {
+      if (name !== "hscan") throw new Refused("ERR NOVALUES option can only be used in HSCAN");
+      withValues = false;
+      continue;
+    }
+    i += 1;
+    const next = args[i];
     if (next === undefined) throw new Refused(SYNTAX);
     if (word === "match") match = next;
     else if (word === "count") {
       count = integer(next);
       if (count < 1) throw new Refused(SYNTAX);
-    } else if (word === "type" && withType) type = lower(next);
+    } else if (word === "type" && name === "scan") type = lower(next);
     else throw new Refused(SYNTAX);
   }
-  return { match, count, type };
+  return { match, count, type, withValues };
 }
 
 /** One step of a walk: names from the cursor on, `count` of them and all that share the last one's hash. */
@@ -219,7 +233,7 @@ function cursorOf(text: string): string {
 function scan(call: Call): Reply {
   const { keys } = call;
   const cursor = cursorOf(arg(call, 1));
-  const { match, count, type } = scanOptions(call.args.slice(2), true);
+  const { match, count, type } = scanOptions(call, 2);
   const { next, names } = walk(keys.allKeys(), cursor, count);
   const found = names.filter(
     (name) =>
@@ -234,15 +248,15 @@ function scan(call: Call): Reply {
 export function scanWithin(call: Call, all: readonly (readonly [string, ...string[]])[]): Reply {
   const cursor = cursorOf(arg(call, 2));
   if (all.length === 0) return array([bulk("0"), array([])]);
-  const { match, count } = scanOptions(call.args.slice(3), false);
+  const { match, count, withValues } = scanOptions(call, 3);
   const byName = new Map(all.map((row) => [row[0], row]));
   const { next, names } =
     all.length <= 128 ? { next: "0", names: [...byName.keys()] } : walk([...byName.keys()], cursor, count);
   const found = names.filter((name) => match === null || globMatches(match, name));
-  return array([bulk(next), bulks(found.flatMap((name) => byName.get(name) ?? []))]);
+  return array([bulk(next), bulks(withValues ? found.flatMap((name) => byName.get(name) ?? []) : found)]);
 }
 
-function encodingOf(value: Value): string {
+function encodingOf(value: Value, packs: boolean): string {
   const isSmall = (texts: Iterable<string>, count: number): boolean =>
     count <= 128 && [...texts].every(({ length }) => length <= 64);
   switch (value.type) {
@@ -251,11 +265,13 @@ function encodingOf(value: Value): string {
     case "hash":
       return isSmall([...value.fields].flat(), value.fields.size) ? "listpack" : "hashtable";
     case "list":
-      return "quicklist";
+      return packs && isSmallList(value.items) ? "listpack" : "quicklist";
     case "set":
       return [...value.members].every((one) => /^(0|-?[1-9]\d{0,18})$/.test(one)) && value.members.size <= 512
         ? "intset"
-        : "hashtable";
+        : packs && isSmall(value.members, value.members.size)
+          ? "listpack"
+          : "hashtable";
     case "zset":
       return isSmall(value.scores.keys(), value.scores.size) ? "listpack" : "skiplist";
   }
@@ -268,7 +284,7 @@ function object(call: Call): Reply {
   const what = lower(arg(call, 1));
   const value = call.keys.peek(arg(call, 2));
   if (value === null) return NIL;
-  if (what === "encoding") return bulk(encodingOf(value));
+  if (what === "encoding") return bulk(encodingOf(value, call.keys.rules.smallCollectionsPacked));
   if (what === "freq") throw new Refused(NO_FREQUENCY);
   return int(what === "refcount" ? 1 : 0);
 }

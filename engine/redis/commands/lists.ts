@@ -2,7 +2,7 @@
 import { arg, type Call, command, type CommandSpec } from "../call.ts";
 import { lower } from "../bytes.ts";
 import type { Keyspace } from "../keyspace.ts";
-import { int64, integer } from "../numbers.ts";
+import { int64, INT64_MAX, INT64_MIN, integer } from "../numbers.ts";
 import {
   array,
   bulk,
@@ -18,6 +18,7 @@ import {
   type Reply,
   SYNTAX,
 } from "../reply.ts";
+import { isSmallList } from "../values.ts";
 
 export type End = "left" | "right";
 
@@ -122,10 +123,17 @@ function ltrim(call: Call): Reply {
   return OK;
 }
 
+/** A number whose sign tells the direction. */
+function negatable(text: string, isChecked: boolean): number {
+  if (isChecked && int64(text) === INT64_MIN)
+    throw new Refused(`ERR value is out of range, value must between ${-INT64_MAX} and ${INT64_MAX}`);
+  return integer(text);
+}
+
 function lrem(call: Call): Reply {
   const { keys } = call;
   const [key, value] = [arg(call, 1), arg(call, 3)];
-  const count = integer(arg(call, 2));
+  const count = negatable(arg(call, 2), keys.rules.removalCountChecked);
   if (keys.peekAs(key, "list") === null) return int(0);
   const list = keys.edit(key, "list").items;
   const places = [...list.keys()].filter((i) => list[i] === value);
@@ -142,7 +150,8 @@ function lset(call: Call): Reply {
   const key = arg(call, 1);
   const found = keys.peekAs(key, "list");
   if (found === null) throw new Refused(NO_SUCH_KEY);
-  const index = integer(arg(call, 2));
+  const isPacked = keys.rules.smallCollectionsPacked && isSmallList(found.items);
+  const index = Number(BigInt.asIntN(isPacked ? 32 : 64, int64(arg(call, 2))));
   const at = index < 0 ? found.items.length + index : index;
   if (at < 0 || at >= found.items.length) throw new Refused(OUT_OF_RANGE);
   keys.edit(key, "list").items[at] = arg(call, 3);
@@ -175,7 +184,7 @@ function lpos(call: Call): Reply {
     const next = args[i + 1];
     if (next === undefined) throw new Refused(SYNTAX);
     if (word === "rank") {
-      rank = integer(next);
+      rank = negatable(next, call.keys.rules.overflowsRefused);
       if (rank === 0)
         throw new Refused(
           "ERR RANK can't be zero: use 1 to start from the first match, 2 from the second ... or use negative to start from the end of the list",

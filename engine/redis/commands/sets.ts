@@ -105,8 +105,7 @@ function stored(combine: Combine, event: string) {
       }
       return int(0);
     }
-    keys.delete(key);
-    for (const member of members) keys.edit(key, "set").members.add(member);
+    keys.replace(key, { type: "set", epoch: -1, members: new Set(members) });
     keys.changed("s", event, key);
     return int(members.length);
   };

@@ -20,11 +20,13 @@ interface Asked {
 const sum = (a: number, b: number): number => (Number.isNaN(a + b) ? 0 : a + b);
 const AGGREGATES: Readonly<Record<string, Asked["aggregate"]>> = { sum, min: Math.min, max: Math.max };
 
+const ones = (members: Iterable<string>): Scores => new Map([...members].map((member) => [member, 1]));
+
 function sourceOf({ keys }: Call, key: string): Scores {
   const value = keys.read(key);
   if (value === null) return new Map();
   if (value.type === "zset") return value.scores;
-  if (value.type === "set") return new Map([...value.members].map((member) => [member, 1]));
+  if (value.type === "set") return ones(value.members);
   throw new Refused(WRONG_TYPE);
 }
 
@@ -39,6 +41,7 @@ function asked(call: Call, at: number, kind: Kind, isStored: boolean): Asked {
   let weights = sources.map(() => 1);
   let aggregate: Asked["aggregate"] = sum;
   let withScores = false;
+  let counts = false;
   for (let i = at + 1 + count; i < args.length; i += 1) {
     const word = lower(arg(call, i));
     const left = args.length - i;
@@ -46,14 +49,15 @@ function asked(call: Call, at: number, kind: Kind, isStored: boolean): Asked {
       weights = args.slice(i + 1, i + 1 + count).map((text) => double(text, "ERR weight value is not a float"));
       i += count;
     } else if (kind !== "diff" && word === "aggregate" && left >= 2) {
-      const chosen = AGGREGATES[lower(arg(call, i + 1))];
+      counts = call.keys.rules.aggregateCount && lower(arg(call, i + 1)) === "count";
+      const chosen = counts ? sum : AGGREGATES[lower(arg(call, i + 1))];
       if (chosen === undefined) throw new Refused(SYNTAX);
       aggregate = chosen;
       i += 1;
     } else if (!isStored && word === "withscores") withScores = true;
     else throw new Refused(SYNTAX);
   }
-  return { sources, weights, aggregate, withScores };
+  return { sources: counts ? sources.map((source) => ones(source.keys())) : sources, weights, aggregate, withScores };
 }
 
 const weighted = (score: number, weight: number): number => (Number.isNaN(score * weight) ? 0 : score * weight);
@@ -76,7 +80,7 @@ function combined(kind: Kind, { sources, weights, aggregate }: Asked): Row[] {
 function answered(kind: Kind) {
   return (call: Call): Reply => {
     const wanted = asked(call, 1, kind, false);
-    return answer(ordered(combined(kind, wanted)), wanted.withScores);
+    return answer(call, ordered(combined(kind, wanted)), wanted.withScores);
   };
 }
 

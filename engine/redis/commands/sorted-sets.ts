@@ -1,8 +1,8 @@
 /** Sorted sets: fair locks queue in one by time, semaphores count their holders in one. */
-import { arg, type Call, command, type CommandSpec } from "../call.ts";
+import { arg, type Call, command, type CommandSpec, since } from "../call.ts";
 import { compareBytes, lower } from "../bytes.ts";
 import { double, formatDouble, integer, toDouble } from "../numbers.ts";
-import { array, bulk, bulks, EMPTY, int, NIL, NIL_ARRAY, Refused, type Reply, SYNTAX } from "../reply.ts";
+import { array, bulk, bulks, EMPTY, int, NIL, NIL_ARRAY, Refused, type Reply, SYNTAX, wrongArity } from "../reply.ts";
 import { drawn } from "./hashes.ts";
 import { scanWithin } from "./keys.ts";
 import { span } from "./lists.ts";
@@ -26,8 +26,8 @@ export function ordered(found: readonly Row[]): Row[] {
   return found.toSorted(([a, x], [b, y]) => (x === y ? compareBytes(a, b) : x < y ? -1 : 1));
 }
 
-export function answer(found: readonly Row[], withScores: boolean): Reply {
-  return bulks(found.flatMap(([member, score]) => (withScores ? [member, formatDouble(score)] : [member])));
+export function answer({ keys }: WithKeys, found: readonly Row[], withScores: boolean): Reply {
+  return bulks(found.flatMap(([member, score]) => (withScores ? [member, formatDouble(score, keys.rules)] : [member])));
 }
 
 function zadd(call: Call): Reply {
@@ -81,7 +81,7 @@ function addRows(
     for (const [member, score] of changes) scores.set(member, score);
     keys.changed("z", words.has("incr") ? "zincr" : "zadd", key);
   }
-  if (words.has("incr")) return result === null ? NIL : bulk(formatDouble(result));
+  if (words.has("incr")) return result === null ? NIL : bulk(formatDouble(result, keys.rules));
   return int(words.has("ch") ? added + updated : added);
 }
 
@@ -203,7 +203,7 @@ function found(call: Call, at: number, options: RangeOptions): readonly Row[] {
 function range(fixed: Partial<RangeOptions>) {
   return (call: Call): Reply => {
     const options = rangeOptions(call, 4, fixed);
-    return answer(found(call, 1, options), options.withScores);
+    return answer(call, found(call, 1, options), options.withScores);
   };
 }
 
@@ -222,9 +222,13 @@ function removeRange(event: string, choose: (call: Call) => (all: readonly Row[]
 
 function rank(reverse: boolean) {
   return (call: Call): Reply => {
+    if (call.args.length > 4) throw new Refused(wrongArity(lower(arg(call, 0))));
+    const withScore = call.args.length === 4;
+    if (withScore && lower(arg(call, 3)) !== "withscore") throw new Refused(SYNTAX);
     const all = rows(call, arg(call, 1));
     if (reverse) all.reverse();
     const at = all.findIndex(([member]) => member === arg(call, 2));
+    if (withScore) return at < 0 ? NIL_ARRAY : array([int(at), score(call, arg(call, 2))]);
     return at < 0 ? NIL : int(at);
   };
 }
@@ -244,7 +248,7 @@ function pop(most: boolean) {
       taken.map(([member]) => member),
       most ? "zpopmax" : "zpopmin",
     );
-    return answer(taken, true);
+    return answer(call, taken, true);
   };
 }
 
@@ -277,7 +281,10 @@ function mpop(call: Call): Reply {
       event,
     );
     call.rewrite([event.toUpperCase(), key, String(taken.length)]);
-    return array([bulk(key), array(taken.map(([member, value]) => bulks([member, formatDouble(value)])))]);
+    return array([
+      bulk(key),
+      array(taken.map(([member, value]) => bulks([member, formatDouble(value, call.keys.rules)]))),
+    ]);
   }
   return NIL_ARRAY;
 }
@@ -300,17 +307,19 @@ function randmember(call: Call): Reply {
   if (args.length > 4 || (args.length === 4 && !withScores)) throw new Refused(SYNTAX);
   const all = rows(call, arg(call, 1));
   if (count === null) return all.length === 0 ? NIL : bulk(drawn(call, all, 1)[0]?.[0]);
-  return answer(drawn(call, all, count), withScores);
+  return answer(call, drawn(call, all, count), withScores);
 }
 
 /** A listpack keeps whole scores as integers, and ZSCAN shows what it finds. */
-function scannedScore(value: number): string {
-  return Number.isInteger(value) && Math.abs(value) < 2 ** 62 ? String(BigInt(value)) : formatDouble(value);
+function scannedScore(call: Call, value: number): string {
+  return Number.isInteger(value) && Math.abs(value) < 2 ** 62
+    ? String(BigInt(value))
+    : formatDouble(value, call.keys.rules);
 }
 
 function score(call: Call, member: string): Reply {
   const found = call.keys.readAs(arg(call, 1), "zset")?.scores.get(member);
-  return found === undefined ? NIL : bulk(formatDouble(found));
+  return found === undefined ? NIL : bulk(formatDouble(found, call.keys.rules));
 }
 
 export const sortedSetCommands: readonly CommandSpec[] = [
@@ -326,6 +335,7 @@ export const sortedSetCommands: readonly CommandSpec[] = [
   }),
   command("zrank", 3, "", rank(false)),
   command("zrevrank", 3, "", rank(true)),
+  ...since("rankWithScore", command("zrank", -3, "", rank(false)), command("zrevrank", -3, "", rank(true))),
   command("zrange", -4, "", range({})),
   command("zrevrange", -4, "", range({ by: "index", reverse: true })),
   command("zrangebyscore", -4, "", range({ by: "score" })),
@@ -371,7 +381,7 @@ export const sortedSetCommands: readonly CommandSpec[] = [
   command("zscan", -3, "", (call) =>
     scanWithin(
       call,
-      rows(call, arg(call, 1)).map(([member, value]) => [member, scannedScore(value)]),
+      rows(call, arg(call, 1)).map(([member, value]) => [member, scannedScore(call, value)]),
     ),
   ),
 ];

@@ -16,9 +16,7 @@ export function store(
     }
     return int(0);
   }
-  keys.delete(key);
-  const { scores } = keys.edit(key, "zset");
-  for (const [member, score] of found) scores.set(member, score);
+  keys.replace(key, { type: "zset", epoch: -1, scores: new Map(found) });
   keys.changed("z", event, key);
   return int(found.length);
 }

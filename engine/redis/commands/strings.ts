@@ -1,5 +1,5 @@
 /** Strings and counters. */
-import { arg, type Call, command, type CommandSpec } from "../call.ts";
+import { arg, type Call, command, type CommandSpec, since } from "../call.ts";
 import { addLongDouble, isLongDouble } from "../long-double.ts";
 import { INT64_MAX, INT64_MIN, int64, integer } from "../numbers.ts";
 import {
@@ -21,6 +21,7 @@ import { type Condition, CONDITIONS, holds } from "./conditions.ts";
 
 const STRING_MAX = 512 * 1_024 * 1_024;
 const TOO_LONG = "ERR string exceeds maximum allowed size (proto-max-bulk-len)";
+const BAD_COUNT = "ERR invalid numkeys value";
 const OVERFLOW = "ERR increment or decrement would overflow";
 
 const TIME_OPTIONS: Readonly<Record<string, TimeUnit>> = { ex: "s", px: "ms", exat: "at-s", pxat: "at-ms" };
@@ -83,7 +84,12 @@ function set(call: Call): Reply {
   const found = keys.peek(key) !== null;
   if ((exists === "nx" && found) || (exists === "xx" && !found)) return old ?? NIL;
   if (condition !== null && !holds(condition, keys.peekAs(key, "string")?.text ?? null)) return old ?? NIL;
-  keys.putText(key, value, at ?? (keep ? keys.expireAt(key) : null));
+  if (keys.rules.pastSetDeletes && at !== null && at <= keys.now && keys.expiry === "remove") {
+    if (keys.delete(key)) keys.changed("g", "del", key);
+    call.rewrite(["DEL", key]);
+    return old ?? OK;
+  }
+  keys.replace(key, { type: "string", text: value }, at ?? (keep ? keys.expireAt(key) : null));
   keys.dirty += 1;
   keys.notify("$", "set", key);
   if (at !== null) {
@@ -99,7 +105,7 @@ function setWithTime(unit: TimeUnit) {
     const { keys } = call;
     const [key, value] = [arg(call, 1), arg(call, 3)];
     const at = readTime(arg(call, 2), unit, keys.now, lower(arg(call, 0)));
-    keys.putText(key, value, at);
+    keys.replace(key, { type: "string", text: value }, at);
     keys.dirty += 1;
     keys.notify("$", "set", key);
     keys.notify("g", "expire", key);
@@ -122,7 +128,7 @@ function getset(call: Call): Reply {
   const { keys } = call;
   const [key, value] = [arg(call, 1), arg(call, 2)];
   const old = bulk(text(call, key));
-  keys.putText(key, value);
+  keys.replace(key, { type: "string", text: value });
   keys.dirty += 1;
   keys.notify("$", "set", key);
   call.rewrite(["SET", key, value]);
@@ -182,7 +188,7 @@ function pairs(args: readonly string[]): (readonly [string, string])[] {
 
 function mset({ keys, args }: Call): Reply {
   for (const [key, value] of pairs(args)) {
-    keys.putText(key, value);
+    keys.replace(key, { type: "string", text: value });
     keys.dirty += 1;
     keys.notify("$", "set", key);
   }
@@ -192,6 +198,28 @@ function mset({ keys, args }: Call): Reply {
 function msetnx(call: Call): Reply {
   if (pairs(call.args).some(([key]) => call.keys.peek(key) !== null)) return int(0);
   mset(call);
+  return int(1);
+}
+
+function msetex(call: Call): Reply {
+  const { keys, args } = call;
+  const count = integer(arg(call, 1), BAD_COUNT);
+  if (count < 1 || count >= 2 ** 31) throw new Refused(BAD_COUNT);
+  const end = 2 + count * 2;
+  if (end > args.length) throw new Refused("ERR wrong number of key-value pairs");
+  const { exists, keep, time } = readOptions(
+    args.slice(end),
+    SET_OPTIONS.filter((word) => word !== "get"),
+  );
+  const at = time === null ? null : readTime(time.text, time.unit, keys.now, "msetex");
+  const rows = pairs(args.slice(1, end));
+  if (exists !== null && rows.some(([key]) => (keys.peek(key) === null) === (exists === "xx"))) return int(0);
+  for (const [key, value] of rows) {
+    keys.replace(key, { type: "string", text: value }, keep && keys.peek(key) !== null ? keys.expireAt(key) : at);
+    if (at !== null) keys.notify("g", "expire", key);
+    keys.changed("$", "set", key);
+  }
+  if (at !== null) call.rewrite([...args.slice(0, end), "PXAT", String(at)]);
   return int(1);
 }
 
@@ -276,6 +304,7 @@ export const stringCommands: readonly CommandSpec[] = [
   command("mget", -2, "", mget),
   command("mset", -3, "write", mset),
   command("msetnx", -3, "write", msetnx),
+  ...since("msetex", command("msetex", -4, "write", msetex)),
   command("append", 3, "write", append),
   command("strlen", 2, "", (call) => int((text(call, arg(call, 1)) ?? "").length)),
   command("setrange", 4, "write", setrange),

@@ -1,19 +1,19 @@
 /** `cjson`: JSON, as Redis has it (lua-cjson 2.1.0), with its settings, which last from script to script. */
 import { type Arguments, library } from "./arguments.ts";
 import { decodeJson } from "./json-reader.ts";
-import { type JsonSettings, jsonSettings } from "./json-settings.ts";
+import { ARRAY_MARK, type JsonSettings, jsonSettings } from "./json-settings.ts";
 import type { Machine } from "./machine.ts";
-import { LuaTable, type LuaValue, NULL, typeName } from "./value.ts";
+import { LuaTable, type LuaValue, NULL, truthy, typeName } from "./value.ts";
 import { formatG } from "../numbers.ts";
 
-export function installCjson(machine: Machine): void {
+export function installCjson(machine: Machine, canMark: boolean): void {
   machine.globals.set(
     "cjson",
-    cjsonTable(machine, () => machine.json),
+    cjsonTable(machine, canMark, () => machine.json),
   );
 }
 
-function cjsonTable(machine: Machine, settings: () => JsonSettings): LuaTable {
+function cjsonTable(machine: Machine, canMark: boolean, settings: () => JsonSettings): LuaTable {
   const whole = (args: Arguments, i: number, least: number, most: number, now: number): number => {
     if (args.values[i] === undefined) return now;
     const value = args.whole(i);
@@ -79,11 +79,17 @@ function cjsonTable(machine: Machine, settings: () => JsonSettings): LuaTable {
       settings().decodeInvalid = choice(args, 0, ON_OFF, settings().decodeInvalid);
       return [shown(settings().decodeInvalid)];
     },
+    decode_array_with_array_mt: (args) => {
+      few(args, 1);
+      settings().markArrays = choice(args, 0, ON_OFF, settings().markArrays);
+      return [shown(settings().markArrays)];
+    },
     new: () => {
       const own = jsonSettings();
-      return [cjsonTable(machine, () => own)];
+      return [cjsonTable(machine, canMark, () => own)];
     },
   });
+  if (!canMark) cjson.set("decode_array_with_array_mt", undefined);
   cjson.set("null", NULL);
   cjson.set("_NAME", "cjson");
   cjson.set("_VERSION", "2.1.0");
@@ -99,8 +105,9 @@ function encode(value: LuaValue, machine: Machine, settings: JsonSettings, depth
   if (!(value instanceof LuaTable)) return refused(machine, value, "type not supported");
   if (depth >= settings.encodeDepth) return machine.fail(`Cannot serialise, excessive nesting (${depth + 1})`);
   const keys = value.keys();
-  const length = arrayLength(keys);
-  if (length > 0 && !isSparse(machine, length, keys.length, settings)) {
+  const isMarked = truthy(value.meta?.get(ARRAY_MARK));
+  const length = isMarked ? value.length : arrayLength(keys);
+  if (isMarked || (length > 0 && !isSparse(machine, length, keys.length, settings))) {
     const items = Array.from({ length }, (_, i) => encode(value.get(i + 1), machine, settings, depth + 1));
     return `[${items.join(",")}]`;
   }

@@ -1,7 +1,7 @@
 /** Reads JSON as lua-cjson does, with its errors and with what it lets pass: numbers as C's strtod takes them. */
 import { utf8Encode } from "../../base/bytes.ts";
 import { arrayToBytes } from "../bytes.ts";
-import type { JsonSettings } from "./json-settings.ts";
+import { ARRAY_MARK, type JsonSettings } from "./json-settings.ts";
 import type { Machine } from "./machine.ts";
 import { LuaTable, type LuaValue, NULL } from "./value.ts";
 
@@ -118,6 +118,11 @@ class Reader {
 
   #array(): LuaTable {
     const table = new LuaTable();
+    if (this.#settings.markArrays === "on") {
+      table.meta = new LuaTable();
+      table.meta.set(ARRAY_MARK, true);
+      table.meta.readonly = true;
+    }
     let token = this.#next();
     if (token.type === "T_ARR_END") return table;
     for (let i = 1; ; i += 1) {

@@ -1,5 +1,8 @@
 /** How `cjson` reads and writes: its defaults, and what a script may set. */
 
+/** In the metatable of what is an array even when it is empty. */
+export const ARRAY_MARK = "__is_cjson_array";
+
 export interface JsonSettings {
   sparseConvert: boolean;
   sparseRatio: number;
@@ -10,6 +13,7 @@ export interface JsonSettings {
   keepBuffer: boolean;
   encodeInvalid: "off" | "on" | "null";
   decodeInvalid: "off" | "on";
+  markArrays: "off" | "on";
 }
 
 export function jsonSettings(): JsonSettings {
@@ -23,5 +27,6 @@ export function jsonSettings(): JsonSettings {
     keepBuffer: true,
     encodeInvalid: "off",
     decodeInvalid: "on",
+    markArrays: "off",
   };
 }

@@ -26,7 +26,7 @@ interface Place {
 }
 
 export class Machine {
-  readonly globals: LuaTable;
+  globals: LuaTable;
   readonly strings: LuaTable;
   steps = STEPS_MAX;
   /** Whose code runs, as errors name it. */

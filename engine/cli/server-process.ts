@@ -1,0 +1,45 @@
+/** A real server as a child of this program, with a free port and a folder of its own. */
+import { type ChildProcess, spawn } from "node:child_process";
+import { once } from "node:events";
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { freePort, until } from "./loopback.ts";
+
+const START_WITHIN_MS = 60_000;
+
+export class ServerProcess {
+  readonly port: number;
+  readonly folder = mkdtempSync(join(tmpdir(), "lockstep-server-"));
+  #child: ChildProcess | null = null;
+
+  private constructor(port: number) {
+    this.port = port;
+  }
+
+  /** Not started yet. Whoever makes one removes it. */
+  static async make(): Promise<ServerProcess> {
+    return new ServerProcess(await freePort());
+  }
+
+  /** One that runs is killed first; its files stay. */
+  async start(program: string, args: readonly string[], serves: (port: number) => Promise<boolean>): Promise<void> {
+    await this.kill();
+    const child = spawn(program, args, { stdio: "ignore" });
+    await once(child, "spawn");
+    this.#child = child;
+    child.once("exit", () => (this.#child = null));
+    const hasEnded = (): boolean => this.#child === null;
+    if (!(await until(() => hasEnded() || serves(this.port), START_WITHIN_MS)) || hasEnded())
+      throw new Error(`${program} does not start`);
+  }
+
+  async kill(): Promise<void> {
+    if (this.#child?.kill("SIGKILL")) await once(this.#child, "exit");
+  }
+
+  async remove(): Promise<void> {
+    await this.kill();
+    rmSync(this.folder, { recursive: true, force: true, maxRetries: 3 });
+  }
+}

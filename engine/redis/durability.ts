@@ -1,0 +1,39 @@
+/** How far the append-only file is known to be on the disk: what WAITAOF asks of a primary and of its replicas. */
+
+/** A place in the file: the writes before it, and the offset of the stream then. */
+export interface Mark {
+  readonly writes: number;
+  readonly offset: number;
+}
+
+export interface Durability {
+  readonly writes: number;
+  /** Fsyncs on their way, and what each covers. */
+  readonly syncing: readonly (Mark & { readonly token: number })[];
+  readonly synced: Mark;
+}
+
+export const NOTHING_WRITTEN: Durability = { writes: 0, syncing: [], synced: { writes: 0, offset: 0 } };
+
+export function afterWrite(old: Durability): Durability {
+  return { ...old, writes: old.writes + 1 };
+}
+
+/** The file does not hold the data any more, or not yet: nothing counts until the next fsync. */
+export function afterLoss({ writes }: Durability): Durability {
+  return { writes, syncing: [], synced: { writes: -1, offset: -1 } };
+}
+
+export function afterSyncBegan(old: Durability, token: number, offset: number): Durability {
+  return { ...old, syncing: [...old.syncing, { token, writes: old.writes, offset }] };
+}
+
+export function afterSyncEnded(old: Durability, token: number): Durability {
+  const synced = old.syncing.find((one) => one.token === token) ?? old.synced;
+  return { ...old, synced, syncing: old.syncing.filter((one) => one.token > token) };
+}
+
+/** The stream also carries what no file holds, pings for one: with all writes on the disk, all of it counts. */
+export function syncedOffset({ writes, synced }: Durability, offset: number): number {
+  return synced.writes === writes ? offset : synced.offset;
+}

@@ -1,0 +1,116 @@
+/**
+ * Client-side caching: who has read which key, and the word that it has changed. In RESP2 that word is a message to
+ * another, subscribed connection (REDIRECT); without one nothing is sent.
+ */
+import { lower } from "./bytes.ts";
+import type { Push } from "./protocol.ts";
+import { type Session, subscriptions, type TrackingFlag } from "./session.ts";
+
+/** By key the numbers of the connections that have read it since it last changed. Databases are not told apart. */
+export type Readers = ReadonlyMap<string, readonly number[]>;
+
+export class Tracking {
+  readonly #sessions: ReadonlyMap<unknown, Session>;
+  readonly #push: (session: Session, message: Push) => void;
+  #readers = new Map<string, readonly number[]>();
+  /** Keys that the command at hand has changed, and whether its connection did so itself: not a script, nor time. */
+  readonly #changed = new Map<string, boolean>();
+  /** What that connection hears only when its command is over. */
+  readonly #own: string[] = [];
+  #asker: Session | null = null;
+
+  constructor(sessions: ReadonlyMap<unknown, Session>, push: (session: Session, message: Push) => void) {
+    this.#sessions = sessions;
+    this.#push = push;
+  }
+
+  checkpoint(): Readers {
+    return new Map(this.#readers);
+  }
+  restore(readers: Readers): void {
+    this.#readers = new Map(readers);
+  }
+
+  begin(asker: Session): void {
+    this.#asker = asker;
+  }
+
+  /** A command that only reads was carried out, well or not. */
+  read(session: Session, args: readonly string[]): void {
+    if (session.tracking === null || has(session, "bcast") || has(session, "caching-no")) return;
+    if (has(session, "optin") && !has(session, "caching-yes")) return;
+    for (const key of keysRead(args)) this.#readers.set(key, [...new Set(this.#readers.get(key)).add(session.number)]);
+  }
+
+  /** @param key null: all */
+  invalidate(key: string | null, isByAsker: boolean): void {
+    if (key === null) {
+      this.#readers.clear();
+      for (const session of this.#sessions.values()) this.#tell(session, null);
+      return;
+    }
+    this.#changed.set(key, isByAsker);
+    for (const number of this.#readers.get(key) ?? []) {
+      const reader = this.#numbered(number);
+      if (reader?.tracking == null || has(reader, "bcast")) continue;
+      if (reader !== this.#asker) this.#tell(reader, [key]);
+      else if (!has(reader, "noloop")) this.#own.push(key);
+    }
+    this.#readers.delete(key);
+  }
+
+  /** The command is over: those who listen to prefixes get one message for each. */
+  end(): void {
+    const asker = this.#asker;
+    this.#asker = null;
+    if (this.#changed.size === 0) return;
+    if (asker !== null) for (const key of this.#own.splice(0)) this.#tell(asker, [key]);
+    for (const session of this.#sessions.values())
+      for (const prefix of session.tracking?.prefixes ?? []) {
+        const sparesOwn = session === asker && has(session, "noloop");
+        const keys = [...this.#changed].flatMap(([key, isOwn]) =>
+          key.startsWith(prefix) && !(sparesOwn && isOwn) ? [key] : [],
+        );
+        if (keys.length > 0) this.#tell(session, keys.sort());
+      }
+    this.#changed.clear();
+  }
+
+  #tell(session: Session, keys: readonly string[] | null): void {
+    const { tracking } = session;
+    if (tracking === null || tracking.redirect === 0) return;
+    const listener = this.#numbered(tracking.redirect);
+    if (listener === undefined) addFlag(session, "broken_redirect");
+    else if (subscriptions(listener) > 0) this.#push(listener, ["message", "__redis__:invalidate", keys]);
+  }
+
+  #numbered(number: number): Session | undefined {
+    return [...this.#sessions.values()].find((one) => one.number === number);
+  }
+}
+
+export function has({ tracking }: Session, flag: TrackingFlag): boolean {
+  return tracking?.flags.includes(flag) ?? false;
+}
+
+export function addFlag(session: Session, flag: TrackingFlag): void {
+  if (!has(session, flag)) session.tracking &&= { ...session.tracking, flags: [...session.tracking.flags, flag] };
+}
+
+/** CLIENT CACHING holds for the next command or transaction. */
+export function endCaching(session: Session, [name = ""]: readonly string[]): void {
+  const { tracking } = session;
+  if (tracking === null || session.queue !== null || lower(name) === "client") return;
+  session.tracking = { ...tracking, flags: tracking.flags.filter((flag) => !flag.startsWith("caching")) };
+}
+
+function keysRead([word = "", ...args]: readonly string[]): readonly string[] {
+  const name = lower(word);
+  if (["keys", "scan"].includes(name)) return [];
+  if (["mget", "exists", "touch", "sinter", "sunion", "sdiff"].includes(name)) return args;
+  if (["sintercard", "zunion", "zinter", "zdiff", "zintercard"].includes(name)) {
+    const count = Number(args[0]);
+    return count > 0 && count < args.length ? args.slice(1, 1 + count) : [];
+  }
+  return name === "object" ? args.slice(1) : args.slice(0, 1);
+}
