@@ -6,7 +6,8 @@
 
 const engine = ["engine/base"];
 const machine = [...engine, "engine/raft", "engine/wal", "engine/replica", "engine/sim"];
-const systems = [...machine, "engine/etcd", "engine/zookeeper", "engine/redis"];
+const servers = [...machine, "engine/etcd", "engine/zookeeper", "engine/redis"];
+const systems = [...servers, "engine/systems"];
 const world = [...systems, "engine/trace", "engine/check", "engine/labs", "engine/scenario", "engine/story"];
 const door = [
   "engine/telling.ts",
@@ -29,7 +30,8 @@ export const MAY = {
   "engine/zookeeper": machine,
   "engine/redis": [...engine, "engine/sim"],
   "engine/trace": [...engine, "engine/sim"],
-  "engine/check": [...machine, "engine/etcd", "engine/trace"],
+  "engine/check": [...machine, "engine/trace"],
+  "engine/systems": [...servers, "engine/trace", "engine/check"],
   "engine/labs": [...systems, "engine/trace"],
   "engine/scenario": world.filter((folder) => folder !== "engine/story"),
   "engine/story": world,
@@ -42,7 +44,7 @@ export const MAY = {
   "engine/console.ts": ["engine/etcd"],
   "app/ui": ["app/styles"],
   "engine/words.ts": world,
-  "app/i18n": ["engine/words.ts"],
+  "app/i18n": ["engine/words.ts", "engine/systems/all/en.ts", "engine/systems/all/zh.ts"],
   "app/styles": [],
   "app/store": door,
   "app/player": [...door, "engine/worker", "app/store"],

@@ -4,6 +4,7 @@
 export { assert, AssertionError, present, unreachable } from "./base/assert.ts";
 export type { Brand } from "./base/brand.ts";
 export { byLengthThenUnits } from "./base/compare.ts";
+export { share } from "./base/share.ts";
 export { HOUR, type Micros, MILLION, MS, SECOND } from "./base/units.ts";
 export { type RuleName, RULES } from "./check/violation.ts";
 export { NEWEST, type Release, RELEASES } from "./etcd/releases.ts";
@@ -11,13 +12,11 @@ export {
   DEFAULT_CONFIG,
   type RunConfig,
   type RunSpec,
-  type SystemName,
-  type Timing,
-  type TimingProfile,
-  TIMINGS,
 } from "./scenario/config.ts";
 export type { Marked } from "./scenario/marks.ts";
 export type { LeftOut } from "./scenario/retell.ts";
+export { SYSTEM_NAMES, type SystemName } from "./systems/all/about.ts";
+export { type Timing, type TimingProfile, TIMINGS } from "./systems/contract/config.ts";
 export { ENGINE_VERSION, HASH_RECIPE } from "./scenario/version.ts";
 export { checkLab, LAB_CLIENTS_MAX, LAB_SYSTEMS, type LabConfig, labProblem, serversNamed } from "./labs/config.ts";
 export { clientName } from "./labs/names.ts";
@@ -69,27 +68,13 @@ export {
   type ViolationView,
   type WriteView,
 } from "./trace/view.ts";
-export type {
-  ConsoleLine,
-  ConsoleView,
-  Delivered,
-  EtcdDelta,
-  EtcdMemberView,
-  EtcdView,
-  KeyChange,
-  KeyView,
-  LeaseView,
-  RequestStage,
-  RequestStep,
-  RequestView,
-  WatchView,
-} from "./trace/etcd-view.ts";
+export * from "./systems/all/views.ts";
+export { applyById, applyPart, type PartId, type PartsShown } from "./trace/part.ts";
 export type { DiskFileView, DiskView, RecordCounts } from "./trace/disk-view.ts";
 export type { Liveness } from "./trace/liveness.ts";
 export type {
   Hold,
   LabClientView,
-  LabDelta,
   LabView,
   Overlap,
   QueuePlace,

@@ -27,7 +27,7 @@ export {
   withServers,
 } from "./labs/form.ts";
 export type { LabField } from "./labs/lock.ts";
-export { SERVERS_OF } from "./labs/servers.ts";
+export { SERVERS_OF } from "./systems/all/about.ts";
 export type { LabStory } from "./labs/story.ts";
 export { LAB_STORIES } from "./labs/stories/index.ts";
 export { labRunConfig } from "./scenario/labs.ts";

@@ -6,8 +6,8 @@
  * here: `note.<what>`, `rule.<rule>`, `refusal.<rule>`. A rule may have a second, `.plain`, for when its figures are
  * not known.
  */
+import { enSystems } from "../../engine/systems/all/en.ts";
 import { commandWords, type NeededKey } from "../../engine/words.ts";
-import { enEtcd } from "./en-etcd.ts";
 import { enFirst } from "./en-first.ts";
 import { enLabNotes } from "./en-lab-notes.ts";
 import { enLabs } from "./en-labs.ts";
@@ -17,7 +17,7 @@ export const en = {
   ...enFirst,
   ...enRest,
   ...commandWords("en"),
-  ...enEtcd,
+  ...enSystems,
   ...enLabs,
   ...enLabNotes,
 } satisfies Record<NeededKey, unknown>;

@@ -1,9 +1,9 @@
 /** Simplified Chinese, in the words of the field: 任期, 选举, 领导者, 候选人, 跟随者, 日志条目, 提交, 应用, 心跳. */
+import { zhSystems } from "../../engine/systems/all/zh.ts";
 import { commandWords } from "../../engine/words.ts";
 import type { Dictionary } from "./dictionary.ts";
-import { zhEtcd } from "./zh-etcd.ts";
-import { zhLabNotes } from "./zh-lab-notes.ts";
 import { zhLabHazards } from "./zh-lab-hazards.ts";
+import { zhLabNotes } from "./zh-lab-notes.ts";
 import { zhLabs } from "./zh-labs.ts";
 
 const zhRaft = {
@@ -810,7 +810,7 @@ const zhRaft = {
 export const zh = {
   ...zhRaft,
   ...commandWords("zh"),
-  ...zhEtcd,
+  ...zhSystems,
   ...zhLabs,
   ...zhLabHazards,
   ...zhLabNotes,

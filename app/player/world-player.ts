@@ -2,24 +2,24 @@
  * Turns what the page asks of one world into calls on its `Line`, and puts what comes back into the store. `Frames` paces
  * it; links and stories are fetched with the first of them.
  */
-import type {
-  BranchInfo,
-  Command,
-  Goal,
-  DiskView,
-  Micros,
-  Moment,
-  Recorded,
-  Refusal,
-  RunSpec,
-  StepKind,
-  Story,
-  Telling,
-  WorldId,
+import {
+  type BranchInfo,
+  type Command,
+  type DiskView,
+  type Goal,
+  type Micros,
+  type Moment,
+  type Recorded,
+  type Refusal,
+  type RunSpec,
+  share,
+  type StepKind,
+  type Story,
+  type Telling,
+  type WorldId,
 } from "../../engine/index.ts";
 import { applyDelta, EMPTY_MIRROR, type Mirror } from "../store/mirror.ts";
 import type { LinkProblem, Problem } from "../store/problem.ts";
-import { share } from "../store/share.ts";
 import { isQuick, type Speed } from "../store/speed.ts";
 import { forgetWorld, patchWorld, readWorld } from "../store/worlds.ts";
 import type { FrameListener } from "./controls.ts";
@@ -27,8 +27,8 @@ import { type Connect, PICTURE_MS, programFor } from "./engine.ts";
 import { Frames, type Screen } from "./frames.ts";
 import type { Host, Opened } from "./host.ts";
 import { type Call, Line } from "./line.ts";
-import type { Outcome } from "./link.ts";
 import type { SharedView } from "./link-body.ts";
+import type { Outcome } from "./link.ts";
 import type * as Stories from "./tell.ts";
 
 /** What the player needs of the browser; tests bring their own. */

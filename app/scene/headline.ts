@@ -5,11 +5,11 @@ import {
   type MemberView,
   type ProcessId,
   type ServerView,
+  share,
   type View,
 } from "../../engine/index.ts";
 import { currentConf, isQuorum, majority } from "../store/conf.ts";
 import type { Mirror } from "../store/mirror.ts";
-import { share } from "../store/share.ts";
 import { memoLast } from "./memo-last.ts";
 
 export type Standing =

@@ -1,7 +1,6 @@
 /** What the headline of a lock lab says: facts; the words are `lock-headline.tsx`'s. */
-import type { LabView, Micros } from "../../engine/index.ts";
+import { type LabView, type Micros, share } from "../../engine/index.ts";
 import { type Verdict, verdictOf, waitingCount } from "../store/lock-facts.ts";
-import { share } from "../store/share.ts";
 import type { WorldState } from "../store/worlds.ts";
 
 export interface Said {

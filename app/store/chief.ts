@@ -8,7 +8,7 @@ export type ChiefKind = "leader" | "primary" | "none";
 
 export const chiefKind = ({ lab }: Mirror): ChiefKind => {
   if (lab === null || lab.servers.length === 0) return "leader";
-  return lab.lab === "redlock" ? "none" : "primary";
+  return lab.independent ? "none" : "primary";
 };
 
 /** Whether the servers run Raft, and its rules are judged: Redis' do not. */

@@ -1,7 +1,12 @@
 /** What the lock view says of a client, worked out of the view's facts: one state, told the same way everywhere. */
-import type { Hold, LabClientView, LabView, ProcessId, QueuePlace } from "../../engine/index.ts";
-
-import { share } from "./share.ts";
+import {
+  type Hold,
+  type LabClientView,
+  type LabView,
+  type ProcessId,
+  type QueuePlace,
+  share,
+} from "../../engine/index.ts";
 
 export { clientName as letterOf } from "../../engine/index.ts";
 

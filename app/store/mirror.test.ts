@@ -138,10 +138,13 @@ describe("applyDelta", () => {
 describe("a lock lab", () => {
   const client = (name: string, believes: boolean) => labClientView(name, { believes });
   const lab = labView({ lab: "redlock", messages: 1, clients: [client("c1", false), client("c2", false)] });
-  const before = applyDelta(two, delta({ whole: true, lab }));
+  const before = applyDelta(two, delta({ whole: true, parts: { lab: { fields: lab } } }));
 
   it("takes over the fields and the clients that changed, and keeps the others as they are", () => {
-    const after = applyDelta(before, delta({ lab: { messages: 2, clients: [client("c2", true)] } }));
+    const after = applyDelta(
+      before,
+      delta({ parts: { lab: { fields: { messages: 2 }, rows: { clients: [client("c2", true)] } } } }),
+    );
     expect(after.lab).toMatchObject({ lab: "redlock", messages: 2 });
     expect(after.lab?.clients.map(({ believes }) => believes)).toEqual([false, true]);
     expect(after.lab?.clients[0]).toBe(before.lab?.clients[0]);

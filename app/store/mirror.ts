@@ -6,28 +6,29 @@
  * selector sees a change only where there is one.
  */
 import {
+  applyById,
+  applyPart,
   assert,
   byLengthThenUnits,
   type ClientView,
   type Delta,
-  type EtcdDelta,
-  type EtcdView,
   FAULTS_KEPT,
   type Flight,
-  type LabDelta,
-  type LabView,
   type LogChange,
   type LogView,
   type MemberView,
   type MessageId,
+  NO_PARTS,
   type Note,
   NOTES_KEPT,
+  type PartId,
+  type PartsShown,
   type ProcessId,
   type Reign,
+  share,
   type View,
 } from "../../engine/index.ts";
 import { isClientId, isProcessId } from "./ids.ts";
-import { share } from "./share.ts";
 
 /** A view, and the lists of ids that the screen goes over; they change only when someone comes or goes. */
 export interface Mirror extends View {
@@ -52,8 +53,7 @@ export const EMPTY_MIRROR: Mirror = {
   reigns: [],
   notes: [],
   faults: [],
-  etcd: null,
-  lab: null,
+  ...NO_PARTS,
   memberIds: [],
   clientIds: [],
 };
@@ -70,80 +70,34 @@ export function applyDelta(before: Mirror, delta: Delta): Mirror {
     clients,
     flights: applyById<MessageId, Flight>(before.flights, delta.flights, delta.landed, whole),
     cuts: applyCuts(before.cuts, delta.cuts, whole),
-    network: delta.network === undefined ? before.network : share(before.network, delta.network),
+    network: share(before.network, delta.network ?? before.network),
     upkeep: share(before.upkeep, delta.upkeep ?? before.upkeep),
     slow: share(before.slow, delta.slow ?? before.slow),
-    settings: delta.settings === undefined ? before.settings : share(before.settings, delta.settings),
+    settings: share(before.settings, delta.settings ?? before.settings),
     violation: applyViolation(before, delta),
     reigns: applyReigns(before.reigns, delta.reigns, whole),
     notes: applyNotes(before.notes, delta.notes, whole, NOTES_KEPT),
     faults: applyNotes(before.faults, delta.faults, whole, FAULTS_KEPT),
-    etcd: applyEtcd(before.etcd, delta.etcd, whole),
-    lab: applyLab(before.lab, delta.lab, whole),
+    ...applyParts(before, delta),
     memberIds: members === before.members ? before.memberIds : share(before.memberIds, sortedIds(members)),
     clientIds:
       clients === before.clients ? before.clientIds : share(before.clientIds, sortedIds(clients).filter(isClientId)),
   };
 }
 
-/** Whole, it has every field; else those that changed, and the clients that did. */
-function applyLab(before: LabView | null, delta: LabDelta | undefined, whole: boolean): LabView | null {
-  if (delta === undefined) return whole ? null : before;
-  if (whole || before === null) return share(before, delta as LabView);
-  const changed = new Map(delta.clients?.map((client) => [client.id, client]));
-  const clients = before.clients.map((client) => share(client, changed.get(client.id) ?? client));
-  return share(before, { ...before, ...delta, clients });
+function applyParts(before: Mirror, { parts, whole }: Delta): PartsShown {
+  const after: Record<PartId, unknown> = { ...NO_PARTS };
+  for (const id of Object.keys(NO_PARTS) as PartId[]) {
+    const change = parts?.[id];
+    if (change !== undefined) after[id] = applyPart<unknown>(before[id], change, whole);
+    else if (!whole) after[id] = before[id];
+  }
+  return after as PartsShown;
 }
-
-function applyEtcd(before: EtcdView | null, delta: EtcdDelta | undefined, whole: boolean): EtcdView | null {
-  if (delta === undefined) return whole ? null : before;
-  const from = before ?? NO_ETCD;
-  return {
-    revision: delta.revision,
-    compactRevision: delta.compactRevision,
-    keys: applyById(from.keys, delta.keys, delta.keysGone, delta.whole),
-    leases: applyById(from.leases, delta.leases, delta.leasesGone, delta.whole),
-    watches: applyById(from.watches, delta.watches, delta.watchesGone, delta.whole),
-    requests: applyById(from.requests, delta.requests, delta.requestsGone, delta.whole),
-    members: applyById(from.members, delta.members, delta.membersGone, delta.whole),
-    console: delta.console === undefined ? (delta.whole ? null : from.console) : share(from.console, delta.console),
-  };
-}
-
-const NO_ETCD: EtcdView = {
-  revision: 1,
-  compactRevision: -1,
-  keys: new Map(),
-  leases: new Map(),
-  watches: new Map(),
-  requests: new Map(),
-  members: new Map(),
-  console: null,
-};
 
 function applyViolation({ violation }: Mirror, { whole, violation: told }: Delta): Mirror["violation"] {
   if (told === undefined) return whole ? null : violation;
   return share(violation, told);
-}
-
-/** Puts `changed` and takes `gone` away; gives `before` back when nothing came of it. */
-function applyById<Id, Item extends { readonly id: Id }>(
-  before: ReadonlyMap<Id, Item>,
-  changed: readonly Item[] | undefined,
-  gone: readonly Id[] | undefined,
-  whole: boolean,
-): ReadonlyMap<Id, Item> {
-  if (!whole && changed === undefined && gone === undefined) return before;
-  const after = new Map(whole ? [] : before);
-  let same = true;
-  for (const item of changed ?? []) {
-    const old = before.get(item.id);
-    const kept = share(old, item);
-    after.set(item.id, kept);
-    if (kept !== old) same = false;
-  }
-  for (const id of gone ?? []) if (after.delete(id)) same = false;
-  return same && after.size === before.size ? before : after;
 }
 
 function sortedIds(items: ReadonlyMap<ProcessId, unknown>): readonly ProcessId[] {

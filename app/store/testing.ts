@@ -49,6 +49,7 @@ export function labClientView(id: string, given: Partial<LabClientView> = {}): L
 export function labView(given: Partial<LabView> = {}): LabView {
   return {
     servers: [],
+    independent: false,
     primaries: [],
     lab: "etcd-fair",
     variant: "mended",

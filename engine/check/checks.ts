@@ -6,9 +6,8 @@
  * checkpoint and its checks go with it.
  */
 import type { Message } from "../raft/types.ts";
-import type { ClientEvent } from "../replica/client.ts";
 import type { ReplicaEvent } from "../replica/events.ts";
-import type { TraceEvent, WorldEvent } from "../sim/events.ts";
+import type { AnyEvent, TraceEvent } from "../sim/events.ts";
 import { Cluster, type ClusterState } from "./cluster.ts";
 import {
   ackTooEarly,
@@ -62,7 +61,7 @@ export class Checks {
 
   add(traced: TraceEvent): void {
     if (this.#violation !== null) return;
-    const found = this.#judge(traced, traced.event as WorldEvent | ReplicaEvent | ClientEvent);
+    const found = this.#judge(traced, traced.event);
     if (found === null) return;
     this.#violation = { ...found, event: traced.id, at: traced.at, process: traced.process };
   }
@@ -71,7 +70,7 @@ export class Checks {
     return { cluster: this.#cluster.state(), violation: this.#violation, panicAsked: this.#panicAsked };
   }
 
-  #judge(traced: TraceEvent, event: WorldEvent | ReplicaEvent | ClientEvent): Breach | null {
+  #judge(traced: TraceEvent, event: AnyEvent): Breach | null {
     if (traced.process === null) {
       if (event.type === "command" && event.command.type === "panic") this.#panicAsked = traced.id;
       if (event.type === "founded") [this.#cluster, this.#recent] = [new Cluster(), undefined];
@@ -87,7 +86,7 @@ export class Checks {
   }
 
   /** What happens at every write or heartbeat has a switch to itself: to look at an event's type is what costs most. */
-  #judgeMember(traced: TraceEvent, member: Member, event: WorldEvent | ReplicaEvent | ClientEvent): Breach | null {
+  #judgeMember(traced: TraceEvent, member: Member, event: AnyEvent): Breach | null {
     const cluster = this.#cluster;
     switch (event.type) {
       case "delivered":
@@ -122,7 +121,7 @@ export class Checks {
     }
   }
 
-  #judgeRare(traced: TraceEvent, member: Member, event: WorldEvent | ReplicaEvent | ClientEvent): Breach | null {
+  #judgeRare(traced: TraceEvent, member: Member, event: AnyEvent): Breach | null {
     const cluster = this.#cluster;
     switch (event.type) {
       case "recovered":
@@ -160,7 +159,7 @@ export class Checks {
     }
   }
 
-  #judgeMachine(member: Member, event: WorldEvent | ReplicaEvent | ClientEvent): Breach | null {
+  #judgeMachine(member: Member, event: AnyEvent): Breach | null {
     const cluster = this.#cluster;
     switch (event.type) {
       case "machine-restored":

@@ -1,7 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { type LeaseId, NO_LEASE } from "../etcd/api/ids.ts";
-import * as m from "../etcd/api/messages.ts";
 import { create } from "../etcd/api/proto.ts";
 import {
   EMPTY_STORE,
@@ -13,9 +12,10 @@ import {
   type StoreOutput,
   type StoreState,
   wrongLocalReads,
-} from "./etcd-model.ts";
+} from "../systems/etcd/check/model.ts";
+import { REGISTER_MODEL, type RegisterInput, type RegisterOutput } from "../systems/register/check/model.ts";
 import { checkByPart, checkLinearizable, type Operation } from "./linearizability.ts";
-import { REGISTER_MODEL, type RegisterInput, type RegisterOutput } from "./register-model.ts";
+import * as m from "../etcd/api/messages.ts";
 
 type StoreOp = Operation<StoreInput, StoreOutput>;
 type RegisterOp = Operation<RegisterInput, RegisterOutput>;

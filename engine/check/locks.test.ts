@@ -1,6 +1,7 @@
 /** What locks are for, judged from neutral events. */
 import { describe, expect, it } from "vitest";
 import type { ProcessId } from "../sim/command.ts";
+import type { AnyEvent } from "../sim/events.ts";
 import { LockChecks } from "./locks.ts";
 
 const A = "c1" as ProcessId;
@@ -10,7 +11,7 @@ const R = "r1" as ProcessId;
 function judge(events: readonly (readonly [ProcessId, object])[], ahead = 0) {
   const checks = new LockChecks({ lockOf: () => "lock", ahead: () => ahead });
   for (const [i, [process, event]] of events.entries())
-    checks.add({ id: i + 1, cause: 0, at: i, process, incarnation: 1, event });
+    checks.add({ id: i + 1, cause: 0, at: i, process, incarnation: 1, event: event as AnyEvent });
   return checks.breaches.map(({ rule, client, other }) => [rule, client, other]);
 }
 

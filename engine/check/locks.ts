@@ -2,7 +2,7 @@
  * What a lock is for, judged from what programs say that they believe and from what reached the resource. Nothing here stops
  * a run: no lease-based lock can promise all of it, and a story goes on to show what comes of it.
  *
- * It reads the neutral events that every lock program emits (labs/events.ts) by their names alone.
+ * It reads the neutral events that every lock program emits (labs/events.ts).
  */
 import type { Micros } from "../base/units.ts";
 import type { ProcessId } from "../sim/command.ts";
@@ -43,12 +43,6 @@ interface LocksState {
   readonly breaches: readonly LockBreach[];
 }
 
-type Told =
-  | { readonly type: "lock-believes"; readonly holds: boolean; readonly token: string | null }
-  | { readonly type: "lock-identity"; readonly identity: string | null }
-  | { readonly type: "resource-wrote"; readonly client: ProcessId; readonly token: string | null }
-  | { readonly type: "crashed" | "panicked" };
-
 /** What a checker cannot know from events alone. */
 export interface LockFacts {
   /** The lock that a client wants. */
@@ -86,7 +80,7 @@ export class LockChecks {
   add(traced: TraceEvent): void {
     const { process } = traced;
     if (process === null) return;
-    const event = traced.event as Told;
+    const { event } = traced;
     switch (event.type) {
       case "lock-identity": {
         const identities = new Map(this.#state.identities);

@@ -1,8 +1,8 @@
 /** `sim --system etcd`: random etcd clusters under random faults, and what their clients saw, judged. */
 import { SECOND } from "../base/units.ts";
-import { runEtcdSeed, type EtcdSeedResult } from "../scenario/etcd-campaign.ts";
 import { SYSTEMS_KIT } from "../scenario/systems.ts";
 import type { TraceEvent } from "../sim/events.ts";
+import { type EtcdSeedResult, runEtcdSeed } from "./etcd/campaign.ts";
 
 export interface EtcdSimOptions {
   readonly from: number;

@@ -8,11 +8,10 @@
 import { writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { RULES, type Violation } from "../check/violation.ts";
 import { SECOND } from "../base/units.ts";
+import { RULES, type Violation } from "../check/violation.ts";
 import { addCounts, type Counts, newCounts, runSeed, type SeedResult } from "../scenario/campaign.ts";
 import { ACT_NAMES } from "../scenario/chaos.ts";
-import type { AnyEvent } from "../scenario/events.ts";
 import type { TraceEvent } from "../sim/events.ts";
 import { etcdSim } from "./sim-etcd.ts";
 import { labSim } from "./sim-labs.ts";
@@ -35,9 +34,7 @@ export async function sim(args: readonly string[]): Promise<number> {
   const options = parse(args);
   if (options.labs) return labSim(options);
   if (options.system === "etcd") {
-    const listener = options.trace
-      ? { listener: (event: TraceEvent) => printEvent(event as TraceEvent<AnyEvent>) }
-      : {};
+    const listener = options.trace ? { listener: printEvent } : {};
     return etcdSim({ ...options, ...listener, replay: (seed) => replay(seed, options) });
   }
   const counts = newCounts();
@@ -153,7 +150,7 @@ function replay(seed: number, { seconds, system: of }: Options): string {
   return `npm run sim --${which} --seeds ${seed}..${seed}${length} --trace`;
 }
 
-function printEvent({ id, cause, at, process: who, incarnation, event }: TraceEvent<AnyEvent>): void {
+function printEvent({ id, cause, at, process: who, incarnation, event }: TraceEvent): void {
   const { type, ...rest } = event;
   const seconds = (at / SECOND).toFixed(6).padStart(11);
   print(`${String(id).padStart(7)} ${seconds} ${who ?? "-"}/${incarnation} ${type} <${cause} ${JSON.stringify(rest)}`);

@@ -104,4 +104,10 @@ export type EtcdEvent =
       readonly leases: readonly { readonly lease: LeaseId; readonly ttl: number }[];
     };
 
+declare module "../sim/events.ts" {
+  interface Events {
+    etcd: EtcdEvent;
+  }
+}
+
 export type MemberChanged = "added" | "learner-added" | "promoted" | "removed" | "updated";

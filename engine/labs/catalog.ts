@@ -1,7 +1,8 @@
 /** Which locks and programs there are, by what their folders declare. */
 import { present } from "../base/assert.ts";
+import type { Family } from "../systems/all/about.ts";
 import { FOUND } from "./generated/lock.ts";
-import type { Family, LabField, Lock, Variant } from "./lock.ts";
+import type { LabField, Lock, Variant } from "./lock.ts";
 import { TERMINALS } from "./locks/by-hand/terminals.ts";
 import type { LockParams } from "./program.ts";
 

@@ -1,12 +1,12 @@
 /** What a lab starts from: which system and program, who takes part, and the figures; each has a range. */
-import { type Micros, MS, SECOND } from "../base/units.ts";
-import { type ProcessId, processIds } from "../sim/command.ts";
+import { HOUR, type Micros, MS, SECOND } from "../base/units.ts";
+import { MEMBERS_MAX, type ProcessId, processIds } from "../sim/command.ts";
+import { SERVERS_OF } from "../systems/all/about.ts";
+import type { ClusterConfig, LabSetup } from "../systems/contract/config.ts";
 import { declared, familyOf, type LabSystem, SPEAKS_TO } from "./catalog.ts";
 import type { LockParams } from "./program.ts";
-import { SERVERS_OF } from "./servers.ts";
 
 export { familyOf, LAB_SYSTEMS, LAB_VARIANTS, type LabSystem } from "./catalog.ts";
-export type { Family } from "./lock.ts";
 
 export interface LabClientSpec {
   /** From the start of the story. */
@@ -37,33 +37,19 @@ export interface LabConfig {
   readonly setup?: LabSetup;
 }
 
-export interface LabSetup {
-  /** One of its system's; the newest unless said, or told by the variant. */
-  readonly release?: string;
-  /** Whether etcd tells the others what is left of long leases. */
-  readonly checkpoints?: boolean;
-  /** Whether a server of Redis puts each write on its disk before it answers. */
-  readonly durable?: boolean;
-  /** The number of the first node under ZooKeeper's root. */
-  readonly sequenceFrom?: number;
-}
-
-/** The world's calendar at its start; lock values of Redis are of it. */
-export const WALL_AT_START: Micros = 1_800_000_000_000_000;
-
 export const LAB_CLIENTS_MAX = 50;
-export const LAB_SERVERS_MAX = 9;
+export const LAB_SERVERS_MAX = MEMBERS_MAX;
 export const LAB_WRITES_MAX = 50;
 export const RESOURCE = "r1" as ProcessId;
 
 const RANGES = {
-  ttl: [1 * MS, 3_600 * SECOND],
-  work: [0, 3_600 * SECOND],
-  beatFirst: [0, 3_600 * SECOND],
-  beatEvery: [10 * MS, 3_600 * SECOND],
-  retry: [1 * MS, 3_600 * SECOND],
-  limit: [0, 3_600 * SECOND],
-  replicas: [0, 9],
+  ttl: [1 * MS, HOUR],
+  work: [0, HOUR],
+  beatFirst: [0, HOUR],
+  beatEvery: [10 * MS, HOUR],
+  retry: [1 * MS, HOUR],
+  limit: [0, HOUR],
+  replicas: [0, LAB_SERVERS_MAX],
   servers: [1, LAB_SERVERS_MAX],
   rounds: [1, 1_000],
 } as const satisfies Partial<Record<keyof LockParams, readonly [number, number]>>;
@@ -108,14 +94,14 @@ export function checkLab(lab: LabConfig): LabProblem | null {
     .find((program) => SPEAKS_TO.get(program) !== familyOf(lab.system));
   if (unknown !== undefined) return { field: "program", program: unknown };
   const [release, { releases }] = [releaseOf(lab), SERVERS_OF[familyOf(lab.system)]];
-  if (!releases.includes(release)) return { field: "release", release, releases };
+  if (!releases.some((known) => known === release)) return { field: "release", release, releases };
   const figures: (readonly [string, number, number, number])[] = [
     ["clients", clients.length, 1, LAB_CLIENTS_MAX],
     ["servers", servers, 1, LAB_SERVERS_MAX],
     ["stepTime", stepTime, 0, SECOND],
     ["warmUp", warmUp, 0, 60 * SECOND],
     ["sequenceFrom", lab.setup?.sequenceFrom ?? 0, 0, 2_147_483_647],
-    ...clients.map(({ startAt }) => ["startAt", startAt, 0, 3_600 * SECOND] as const),
+    ...clients.map(({ startAt }) => ["startAt", startAt, 0, HOUR] as const),
     ...clients.map(({ server = 0 }) => ["server", server, 0, servers - 1] as const),
   ];
   for (const one of [params, ...clients.map((client) => client.params ?? {})])
@@ -126,7 +112,7 @@ export function checkLab(lab: LabConfig): LabProblem | null {
   for (const { writes } of [params, ...clients.map((client) => client.params ?? {})]) {
     if (writes === undefined) continue;
     if (writes.length > LAB_WRITES_MAX) return { field: "writes", given: writes.length, min: 0, max: LAB_WRITES_MAX };
-    for (const write of writes) figures.push(["writes", write, 0, 3_600 * SECOND]);
+    for (const write of writes) figures.push(["writes", write, 0, HOUR]);
   }
   const bad = figures.find(([, given, min, max]) => !Number.isSafeInteger(given) || given < min || given > max);
   if (bad === undefined) return null;
@@ -150,6 +136,25 @@ export function releaseOf({ system, variant, setup }: LabConfig): string {
 /** As the page names them: "Redis 8.8.0". */
 export function serversNamed(lab: LabConfig): string {
   return `${SERVERS_OF[familyOf(lab.system)].name} ${releaseOf(lab)}`;
+}
+
+/** The conditions of every lab: even, so that a story's instants can be reckoned. */
+export function clusterOf({ servers }: LabConfig): ClusterConfig {
+  return {
+    members: servers,
+    timing: "etcd",
+    preVote: true,
+    checkQuorum: true,
+    network: {
+      latencyMin: 5 * MS,
+      latencyMax: 5 * MS,
+      lossPerMillion: 0,
+      duplicatePerMillion: 0,
+      reorderPerMillion: 0,
+    },
+    disk: { fsyncMin: 2 * MS, fsyncMax: 2 * MS, tornWrites: false },
+    clients: 0,
+  };
 }
 
 export function clientIds({ clients }: LabConfig): readonly ProcessId[] {

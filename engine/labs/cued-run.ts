@@ -4,17 +4,17 @@
  */
 import type { Micros } from "../base/units.ts";
 import type { Command, MessageId, ProcessId, Recorded, Refusal } from "../sim/command.ts";
-import type { TraceEvent, WorldEvent } from "../sim/events.ts";
-import type { Build, ConnectionId } from "../sim/process.ts";
+import type { AnyEvent, TraceEvent } from "../sim/events.ts";
 import { InlineHost } from "../sim/host.ts";
+import type { Build } from "../sim/process.ts";
 import { type Listener, World, type WorldConfig } from "../sim/world.ts";
-import type { LabEvent } from "./events.ts";
+import type { System } from "../systems/contract/system.ts";
 
 /** A message of a client that is still on its way, or the answer to one, in the words of its system. */
 export interface MessageMatch {
   /** The client that asks, or whose question is answered. */
   readonly from: ProcessId;
-  /** A part of what `messageWords` makes of it. */
+  /** A part of the name that its system gives it (`System.callIn`). */
   readonly words: string;
   /** Not the question is meant, but what a server answers. */
   readonly answer?: boolean;
@@ -24,8 +24,9 @@ interface Sent {
   readonly message: MessageId;
   readonly from: ProcessId;
   readonly to: ProcessId;
-  readonly connection: ConnectionId;
-  readonly data: unknown;
+  readonly name: string;
+  /** By what a question and its answer belong together. */
+  readonly call: string | null;
 }
 
 export class CuedRun {
@@ -35,6 +36,7 @@ export class CuedRun {
   readonly commands: Recorded[] = [];
   readonly #host: InlineHost;
   readonly #listener: Listener | null;
+  readonly #callIn: System["callIn"];
   #sent: Sent[] = [];
   /** What was asked, by connection and number: kept only where answers are to be told apart. */
   #asked: Map<string, string> | null = null;
@@ -43,7 +45,14 @@ export class CuedRun {
   #isLookedAt = false;
   events = 0;
 
-  constructor(config: WorldConfig, build: Build, startsAt: Micros, listener: Listener | null) {
+  constructor(
+    config: WorldConfig,
+    build: Build,
+    startsAt: Micros,
+    listener: Listener | null,
+    callIn: System["callIn"],
+  ) {
+    this.#callIn = callIn;
     this.startsAt = startsAt;
     this.#listener = listener;
     this.#host = new InlineHost(build);
@@ -89,7 +98,7 @@ export class CuedRun {
   justSent({ from, words, answer = false }: MessageMatch): MessageId | null {
     const found = this.#sent.find((one) => {
       if ((answer ? one.to : one.from) !== from) return false;
-      const said = answer ? this.#asked?.get(numberOf(one) ?? "") : messageWords(one.data);
+      const said = answer ? this.#asked?.get(one.call ?? "") : one.name;
       return said?.includes(words) ?? false;
     });
     return found?.message ?? null;
@@ -100,54 +109,22 @@ export class CuedRun {
 
   #took(traced: TraceEvent): void {
     this.events += 1;
-    const event = traced.event as WorldEvent | LabEvent | RoleTold;
+    const { event } = traced;
     if (event.type === "role-changed" && event.role === "leader") this.leader = traced.process;
     if (this.#isLookedAt || this.#asked !== null) this.#keep(traced, event);
     this.#listener?.(traced);
   }
 
-  #keep(traced: TraceEvent, event: WorldEvent | LabEvent | RoleTold): void {
+  #keep(traced: TraceEvent, event: AnyEvent): void {
     if (event.type === "sent" && traced.process !== null && event.segment?.part === "data") {
       const { connection, data } = event.segment;
-      const sent: Sent = { message: event.message, from: traced.process, to: event.to, connection, data };
+      const { name, number } = this.#callIn(data);
+      const call = number === null ? null : `${connection}#${number}`;
+      const sent: Sent = { message: event.message, from: traced.process, to: event.to, name, call };
       this.#sent.push(sent);
-      if (this.#asked !== null) this.#note(sent, this.#asked);
+      // A stream is known by what was asked on it last.
+      if (call !== null && sent.from.startsWith("c")) this.#asked?.set(call, name);
     } else if (event.type === "program-step" && traced.process !== null)
       this.#steps.push({ client: traced.process, step: event.step });
   }
-
-  #note(sent: Sent, asked: Map<string, string>): void {
-    const words = sent.from.startsWith("c") ? messageWords(sent.data) : "";
-    const number = words === "" ? null : numberOf(sent);
-    // A stream is known by what was asked on it last.
-    if (number !== null) asked.set(number, words);
-  }
-}
-
-/** By what a question and its answer belong together: etcd's `call`, ZooKeeper's `xid`, the count of Redis. */
-function numberOf({ connection, data }: Sent): string | null {
-  const { call, xid, n } = (data ?? {}) as Readonly<Record<string, unknown>>;
-  const number = [call, xid, n].find((one) => typeof one === "number");
-  return number === undefined ? null : `${connection}#${number}`;
-}
-
-interface RoleTold {
-  readonly type: "role-changed";
-  readonly role: string;
-}
-
-/** A few words for what goes over a connection: an etcd method, a Redis command, or the kind of a frame. */
-export function messageWords(data: unknown): string {
-  if (typeof data !== "object" || data === null) return "";
-  if ("method" in data && typeof data.method === "string") return data.method;
-  if ("args" in data && Array.isArray(data.args)) return String(data.args[0]);
-  // ZooKeeper's calls are named inside the request.
-  if ("xid" in data && "call" in data && typeof data.call === "object" && data.call !== null && "call" in data.call)
-    return String(data.call.call);
-  if ("body" in data && typeof data.body === "object" && data.body !== null) {
-    if ("createRequest" in data.body && data.body.createRequest !== null) return "watch-create";
-    if ("createRequest" in data.body) return "watch";
-    if ("type" in data && data.type === "send") return "keep-alive";
-  }
-  return "type" in data ? String(data.type) : "";
 }

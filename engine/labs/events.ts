@@ -52,3 +52,9 @@ export type ResourceEvent =
       readonly greatest: string;
     }
   | { readonly type: "resource-fence"; readonly on: boolean };
+
+declare module "../sim/events.ts" {
+  interface Events {
+    lab: LabEvent | ResourceEvent;
+  }
+}

@@ -208,13 +208,14 @@ export function judge(expectation: Expectation, view: LabView, warmUp: Micros, f
     case "out-of-turn":
       return view.outOfTurn === expectation.count ? null : say(view.outOfTurn);
     case "leases": {
-      const count = facts.leasesAt(expectation.at * SECOND + warmUp);
+      const count = facts.leases?.countAt(expectation.at * SECOND + warmUp) ?? 0;
       return count === expectation.count ? null : say(count);
     }
     case "leases-extended": {
-      const right = facts.extended.filter((more) => more === expectation.by * SECOND);
-      const isSo = right.length === expectation.count && right.length === facts.extended.length;
-      return isSo ? null : say(facts.extended);
+      const extended = facts.leases?.extended ?? [];
+      const right = extended.filter((more) => more === expectation.by * SECOND);
+      const isSo = right.length === expectation.count && right.length === extended.length;
+      return isSo ? null : say(extended);
     }
     case "told": {
       const { what, count, until = Number.POSITIVE_INFINITY } = expectation;

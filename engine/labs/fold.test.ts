@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { present } from "../base/assert.ts";
 import { SECOND } from "../base/units.ts";
-import type { LabDelta, LabView } from "../trace/lab-view.ts";
+import { applyPart } from "../trace/part.ts";
 import { LabFold } from "./fold.ts";
 import { LAB_STORIES } from "./stories/index.ts";
 import { type LabStory, tellStory } from "./story.ts";
@@ -38,17 +38,12 @@ describe("who was primary when", () => {
 });
 
 describe("what changed", () => {
-  const applied = (view: LabView, { clients = [], ...rest }: LabDelta): LabView => {
-    const changed = new Map(clients.map((client) => [client.id, client]));
-    return { ...view, ...rest, clients: view.clients.map((client) => changed.get(client.id) ?? client) };
-  };
-
   it.each(["pause-fenced-write", "failover-forgets", "waiter-dies-zookeeper-published"])(
     "adds up to the whole: %s",
     (id) => {
       const story = storyOf(id);
       const fold = new LabFold(story.lab);
-      let view = fold.keyframe();
+      let view = fold.keyframe().fields;
       let clientsTold = 0;
       let tellings = 0;
       tellStory(story, LAB_KIT, (event) => {
@@ -56,10 +51,10 @@ describe("what changed", () => {
         const delta = fold.delta();
         if (delta === null) return;
         tellings += 1;
-        clientsTold += delta.clients?.length ?? 0;
-        view = applied(view, delta);
+        clientsTold += delta.rows?.clients?.length ?? 0;
+        view = applyPart(view, delta, false);
       });
-      expect(view).toEqual(fold.keyframe());
+      expect(view).toEqual(fold.view());
       // An event concerns one client; all of them each time would be many more.
       expect(clientsTold).toBeLessThan((tellings * story.lab.clients.length) / 2);
     },

@@ -5,14 +5,15 @@
  * Its state is plain data. With fifty clients most events concern one of them: the two maps are changed in place.
  */
 import type { Micros } from "../base/units.ts";
-import type { RedisEvent } from "../redis/events.ts";
 import type { ProcessId } from "../sim/command.ts";
-import type { TraceEvent, WorldEvent } from "../sim/events.ts";
+import type { AnyEvent, TraceEvent } from "../sim/events.ts";
+import type { PartFold } from "../systems/contract/fold.ts";
+import type { LockSystem } from "../systems/contract/system.ts";
+import type { Place, Truth } from "../systems/contract/truth.ts";
 import {
   type Hold,
   HOLDS_SHOWN,
   type LabClientView,
-  type LabDelta,
   type LabView,
   type Overlap,
   type PrimarySpan,
@@ -24,12 +25,13 @@ import {
   WRITES_SHOWN,
 } from "../trace/lab-view.ts";
 import type { Liveness } from "../trace/liveness.ts";
-import { isLock } from "./catalog.ts";
+import type { PartChange } from "../trace/part.ts";
+import type { Told } from "../trace/view.ts";
+import { isLock, lockNamed } from "./catalog.ts";
 import { clientIds, type LabConfig, lockOf, programOf, RESOURCE, serverIds } from "./config.ts";
-import type { LabEvent, ResourceEvent } from "./events.ts";
+import { labNote } from "./notes.ts";
 import { isSmaller } from "./resource.ts";
-import { truthOf } from "./systems.ts";
-import type { Place, Truth } from "./truth.ts";
+import { systemOf, truthOf } from "./systems.ts";
 
 /**
  * A client as it is now, changed in place from event to event, and as it was last shown: null when it has changed since.
@@ -79,8 +81,9 @@ const EARLY: Readonly<Record<string, string>> = {
   "watch-over": "watch-over",
 };
 
-export class LabFold {
+export class LabFold implements PartFold<LabView> {
   readonly #config: LabConfig;
+  readonly #system: LockSystem;
   readonly #truth: Truth;
   #state: State;
   #changed = true;
@@ -94,6 +97,7 @@ export class LabFold {
 
   constructor(config: LabConfig, saved: unknown = null) {
     this.#config = config;
+    this.#system = systemOf(config);
     this.#truth = truthOf(config);
     this.#servers = new Set(serverIds(config));
     if (saved !== null) {
@@ -137,34 +141,34 @@ export class LabFold {
     };
   }
 
-  add(traced: TraceEvent): void {
+  add(traced: TraceEvent): Told | null {
     this.#pass(traced.at);
     const { process, event } = traced;
     if (this.#truth.add(traced)) this.#settleHolder(traced.id);
     const client = this.#clientAt(process);
-    if (client !== undefined) this.#client(client, event as LabEvent | WorldEvent, traced);
-    else if (process === RESOURCE) this.#resource(event as ResourceEvent, traced);
-    else if (process !== null) this.#server(process, event as RedisEvent | WorldEvent);
-    if ((event as WorldEvent).type !== "sent") return;
-    const { to } = event as Extract<WorldEvent, { type: "sent" }>;
-    if (client === undefined ? this.#isToClient(process, to) : this.#servers.has(to)) this.#counts();
+    if (client !== undefined) this.#client(client, event, traced);
+    else if (process === RESOURCE) this.#resource(event, traced);
+    else if (process !== null) this.#server(process, event);
+    if (event.type !== "sent") return labNote(traced);
+    if (client === undefined ? this.#isToClient(process, event.to) : this.#servers.has(event.to)) this.#counts();
+    return null;
   }
 
   settle(at: Micros): void {
     this.#pass(at);
   }
 
-  delta(): LabDelta | null {
+  delta(): PartChange<LabView> | null {
     if (!this.#changed) return null;
     const told = this.#told;
-    const view = this.keyframe();
-    return told === null ? view : changesOf(told, view);
+    const whole = this.keyframe();
+    return told === null ? whole : changesOf(told, whole.fields);
   }
 
-  keyframe(): LabView {
+  keyframe(): { readonly fields: LabView } {
     this.#changed = false;
     this.#told = this.view();
-    return this.#told;
+    return { fields: this.#told };
   }
 
   state(): unknown {
@@ -182,6 +186,7 @@ export class LabFold {
       startsAt: this.#config.warmUp,
       lock: this.#config.lock,
       servers: rest.servers,
+      independent: lockNamed(this.#config.system).independent ?? false,
       primaries: rest.primaries,
       clients: Array.from(clients.values(), shown),
       queue: this.#queue(),
@@ -225,14 +230,15 @@ export class LabFold {
 
   // ── the servers ──
 
-  #server(id: ProcessId, event: RedisEvent | WorldEvent): void {
+  #server(id: ProcessId, event: AnyEvent): void {
     if (event.type === "crashed" || event.type === "panicked") return this.#isPrimary(id, false);
-    if (event.type !== "redis-role") return;
+    const role = this.#system.roleIn?.(event) ?? null;
+    if (role === null) return;
     const { servers } = this.#state;
     const at = servers.findIndex((server) => server.id === id);
-    const server: ServerView = { id, role: event.role };
+    const server: ServerView = { id, role };
     this.#set({ servers: at < 0 ? [...servers, server] : servers.with(at, server) });
-    this.#isPrimary(id, event.role === "primary");
+    this.#isPrimary(id, role === "primary");
   }
 
   #isPrimary(server: ProcessId, is: boolean): void {
@@ -310,7 +316,7 @@ export class LabFold {
 
   // ── clients ──
 
-  #client(client: Client, event: LabEvent | WorldEvent, traced: TraceEvent): void {
+  #client(client: Client, event: AnyEvent, traced: TraceEvent): void {
     const { now } = client;
     switch (event.type) {
       case "program-step": {
@@ -450,7 +456,7 @@ export class LabFold {
 
   // ── the resource ──
 
-  #resource(event: ResourceEvent, { at, id }: TraceEvent): void {
+  #resource(event: AnyEvent, { at, id }: TraceEvent): void {
     const { resource } = this.#state;
     switch (event.type) {
       case "resource-fence":
@@ -500,16 +506,15 @@ export class LabFold {
 }
 
 /** What stands in a view is never changed: a part that is the same object says the same. The queue is made anew each time. */
-function changesOf(told: LabView, { clients, queue, ...rest }: LabView): LabDelta {
+function changesOf(told: LabView, { clients, queue, ...rest }: LabView): PartChange<LabView> {
   const before = new Map(told.clients.map((client) => [client.id, client]));
   const others = clients.filter((client) => before.get(client.id) !== client);
   const fields = Object.entries(rest).filter(([name, value]) => told[name as keyof LabView] !== value);
   const isSameQueue =
     queue.length === told.queue.length && queue.every((place, i) => isSamePlace(place, told.queue[i]));
   return {
-    ...Object.fromEntries(fields),
-    ...(others.length > 0 && { clients: others }),
-    ...(!isSameQueue && { queue }),
+    fields: { ...Object.fromEntries(fields), ...(!isSameQueue && { queue }) },
+    ...(others.length > 0 && { rows: { clients: others } }),
   };
 }
 

@@ -11,14 +11,13 @@ import type { ProcessId } from "../sim/command.ts";
 import { describeError } from "../sim/host.ts";
 import type { ConnectionId, Env, Input, Process, Stamp } from "../sim/process.ts";
 import { nearest, running } from "../sim/timers.ts";
-import { type Driver, type DriverOutcome, keepStamp } from "./driver.ts";
+import { type Driver, type DriverOutcome, keepStamp } from "../systems/contract/driver.ts";
 import type { LabEvent, Waits } from "./events.ts";
 import type { AnyProgram, CommonLocals, Got, Here, Label, LockParams, Turn } from "./program.ts";
 import type { WriteAnswer, WriteRequest } from "./resource.ts";
 import { twice } from "./twice.ts";
 
 export interface LabClientConfig {
-  readonly kind: "lab-client";
   /** Names the program. */
   readonly program: string;
   readonly params: LockParams;

@@ -1,9 +1,11 @@
 /** A lab that runs in this thread, with its fold. */
 import type { Listener } from "../sim/world.ts";
 import type { LabView } from "../trace/lab-view.ts";
-import { checkLab, labProblem, type LabConfig } from "./config.ts";
+import { checkLab, type LabConfig, labProblem } from "./config.ts";
 import { CuedRun } from "./cued-run.ts";
+import { callIn } from "./describe.ts";
 import { LabFold } from "./fold.ts";
+import { systemOf } from "./systems.ts";
 import type { LabKit } from "./world.ts";
 
 export class LabRun extends CuedRun {
@@ -21,6 +23,7 @@ export class LabRun extends CuedRun {
         fold.add(event);
         listener?.(event);
       },
+      (data) => callIn(systemOf(config), data),
     );
     this.fold = fold;
   }

@@ -2,11 +2,8 @@
  * What a folder of `locks/` declares in its `lock.ts`. Plain data that imports no program: the form and the reader of links
  * need it, and run nothing.
  */
+import type { Family } from "../systems/all/about.ts";
 import type { LockParams } from "./program.ts";
-
-/** The systems whose servers a lock can be kept on. */
-export const FAMILIES = ["etcd", "zookeeper", "redis"] as const;
-export type Family = (typeof FAMILIES)[number];
 
 /** A control of the Lab's form, named by the parameter that it sets. `renews`: whether `beatFirst` is null. */
 export type LabField =

@@ -6,9 +6,7 @@ import { LAB_STORIES } from "./stories/index.ts";
 import { tellStory } from "./story.ts";
 import { LAB_KIT } from "./world.ts";
 
-interface Traced extends TraceEvent {
-  readonly event: Told;
-}
+type Traced = TraceEvent<Told>;
 
 interface Run {
   readonly view: LabView;

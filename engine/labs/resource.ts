@@ -7,7 +7,6 @@ import type { ConnectionId, Env, Input, Process } from "../sim/process.ts";
 import type { ResourceEvent } from "./events.ts";
 
 export interface ResourceConfig {
-  readonly kind: "lab-resource";
   readonly fenced: boolean;
 }
 

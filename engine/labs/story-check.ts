@@ -4,11 +4,11 @@
  */
 import { type Micros, MS, SECOND } from "../base/units.ts";
 import type { ProcessId } from "../sim/command.ts";
-import { clientIds, figure, type LabConfig, programOf, RESOURCE, serverIds } from "./config.ts";
+import { clientIds, figure, type LabConfig, programOf, RESOURCE } from "./config.ts";
 import type { Expectation } from "./expectation.ts";
 import type { LabStory, StoryStep, When } from "./story-data.ts";
 import { programNamed } from "./systems.ts";
-import { SENTINEL } from "./world.ts";
+import { serverSpecs } from "./world.ts";
 
 const TIMES = ["ttl", "work", "beatFirst", "beatEvery", "retry", "limit"] as const;
 /** In seconds: a day. */
@@ -24,7 +24,7 @@ interface Mistakes {
 export function checkStory({ lab, steps, endsAt, expect }: LabStory): Mistakes {
   if (!(endsAt > 0 && endsAt <= LONGEST))
     return { wrong: [], never: `endsAt is ${endsAt} s, and may be up to ${LONGEST} s` };
-  const known = new Set<ProcessId>([...clientIds(lab), ...serverIds(lab), RESOURCE, SENTINEL]);
+  const known = new Set<ProcessId>([...clientIds(lab), ...serverSpecs(lab).map(({ id }) => id), RESOURCE]);
   const wrong = [
     ...figuresOf(lab, endsAt),
     ...steps.flatMap((step) => checkStep(step, endsAt)),

@@ -24,7 +24,7 @@ export interface Told {
 export function tellStory(story: LabStory, kit: LabKit, listener: ((event: TraceEvent) => void) | null = null): Told {
   const { wrong, never } = checkStory(story);
   assert(never === undefined, `story ${story.id}: ${never}`);
-  const facts = new StoryFacts();
+  const facts = new StoryFacts(story.lab);
   const run = new LabRun(story.lab, story.seed, kit, (event) => {
     facts.add(event);
     listener?.(event);

@@ -3,16 +3,15 @@ import { present } from "../base/assert.ts";
 import type { Micros } from "../base/units.ts";
 import type { ProcessId } from "../sim/command.ts";
 import type { Env } from "../sim/process.ts";
-import { SPEAKS_TO } from "./catalog.ts";
+import { LOCK_SYSTEMS } from "../systems/all/running.ts";
+import type { Driver } from "../systems/contract/driver.ts";
+import type { LockSystem } from "../systems/contract/system.ts";
+import type { Truth } from "../systems/contract/truth.ts";
+import { familyOf, SPEAKS_TO } from "./catalog.ts";
 import type { LabConfig } from "./config.ts";
-import type { Driver } from "./driver.ts";
-import { EtcdDriver } from "./drivers/etcd.ts";
-import { RedisDriver } from "./drivers/redis.ts";
-import { ZkDriver } from "./drivers/zookeeper.ts";
 import { FOUND as FOUND_PROGRAMS } from "./generated/programs.ts";
 import { FOUND as TRUTHS } from "./generated/truth.ts";
 import type { AnyProgram } from "./program.ts";
-import type { Truth } from "./truth.ts";
 
 export const PROGRAMS: Readonly<Record<string, AnyProgram>> = Object.fromEntries(
   Object.values(FOUND_PROGRAMS)
@@ -24,17 +23,13 @@ export function programNamed(id: string): AnyProgram {
   return present(PROGRAMS[id], `program ${id}`);
 }
 
-/** @param ttl how long a session of ZooKeeper asks to last in silence; the server grants it within bounds of its own */
+export function systemOf({ system }: LabConfig): LockSystem {
+  return LOCK_SYSTEMS[familyOf(system)];
+}
+
 export function driverOf(program: string, servers: readonly ProcessId[], ttl: Micros, env: Env): Driver {
-  const family = SPEAKS_TO.get(program);
-  if (family !== "zookeeper") return family === "redis" ? new RedisDriver(servers, env) : new EtcdDriver(servers, env);
-  return new ZkDriver(env, {
-    servers,
-    timeout: ttl,
-    watchesAgain: true,
-    givesUp: false,
-    ...programNamed(program).library,
-  });
+  const system = LOCK_SYSTEMS[present(SPEAKS_TO.get(program), `program ${program}`)];
+  return system.driver({ servers, ttl, library: programNamed(program).library ?? {} }, env);
 }
 
 export function truthOf(config: LabConfig): Truth {

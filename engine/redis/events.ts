@@ -61,6 +61,12 @@ export type SentinelEvent =
     }
   | { readonly type: "sentinel-gave-up"; readonly why: "no-replica" };
 
+declare module "../sim/events.ts" {
+  interface Events {
+    redis: RedisEvent | SentinelEvent;
+  }
+}
+
 export function shown(text: string): string {
   return text.length > SHOWN_MAX ? `${text.slice(0, SHOWN_MAX)}…` : text;
 }

@@ -67,6 +67,12 @@ export type ClientEvent =
     }
   | { readonly type: "read-refused" | "read-unknown"; readonly request: number; readonly why: Reason | ClientReason };
 
+declare module "../sim/events.ts" {
+  interface Events {
+    client: ClientEvent;
+  }
+}
+
 interface Task {
   readonly request: number;
   readonly body: RegisterRequest;

@@ -71,3 +71,9 @@ export type ReplicaEvent =
     }
   | { readonly type: "request-refused"; readonly client: string; readonly request: number; readonly why: Reason }
   | { readonly type: "request-answered"; readonly client: string; readonly request: number; readonly index: Index };
+
+declare module "../sim/events.ts" {
+  interface Events {
+    replica: ReplicaEvent;
+  }
+}

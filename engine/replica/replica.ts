@@ -34,6 +34,7 @@ import {
 } from "../raft/peer.ts";
 import type { Entry, EntryId, HardState, Index, Message, NodeId, Proposal, Snapshot } from "../raft/types.ts";
 import type { ProcessId, Settings } from "../sim/command.ts";
+import type { AnyEvent } from "../sim/events.ts";
 import type { Ask, DiskFile, Env, Input, Out, Process, Stamp } from "../sim/process.ts";
 import { running } from "../sim/timers.ts";
 import { Wal, WalCorrupt } from "../wal/wal.ts";
@@ -303,7 +304,7 @@ export class Replica implements Process {
       progress: () => peer.progress(),
       takeSnapshot: () => this.#takeSnapshot(this.#config.catchUpEntries),
       rng: this.#rng,
-      emit: this.#emit as ((event: object) => void) | null,
+      emit: this.#emit as ((event: AnyEvent) => void) | null,
     };
   }
 

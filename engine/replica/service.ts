@@ -15,9 +15,9 @@ import type { Micros } from "../base/units.ts";
 import type { ConfChange } from "../raft/conf-change.ts";
 import type { ProgressView, Reason } from "../raft/events.ts";
 import type { PeerStatus } from "../raft/peer.ts";
-
 import type { ConfState, EntryId, Index, NodeId, Term } from "../raft/types.ts";
 import type { ProcessId } from "../sim/command.ts";
+import type { AnyEvent } from "../sim/events.ts";
 import type { ConnectionId, Stamp } from "../sim/process.ts";
 import type { Command } from "./command.ts";
 import type { Origin } from "./envelope.ts";
@@ -76,7 +76,7 @@ export interface ServiceHost {
   /** Draws are part of the member's state. */
   readonly rng: Rng;
   /** Null when nobody listens. */
-  readonly emit: ((event: object) => void) | null;
+  readonly emit: ((event: AnyEvent) => void) | null;
 }
 
 export interface Service {

@@ -4,19 +4,18 @@
  * The processes run in this thread, without fold or hash. After the storms the run goes on until the cluster has shown
  * that it works: somebody leads, a client has its answer, and every member has applied what was committed.
  */
+import type { Micros } from "../base/units.ts";
 import { Checks } from "../check/checks.ts";
 import type { Violation } from "../check/violation.ts";
-import type { Micros } from "../base/units.ts";
 import type { ConfState, NodeId } from "../raft/types.ts";
 import type { ProcessId, Recorded } from "../sim/command.ts";
 import type { TraceEvent } from "../sim/events.ts";
-import type { Build } from "../sim/process.ts";
 import { InlineHost } from "../sim/host.ts";
+import type { Build } from "../sim/process.ts";
 import { World } from "../sim/world.ts";
 import { build, worldConfig } from "./build.ts";
 import { type Attempt, Chaos } from "./chaos.ts";
 import type { RunSpec } from "./config.ts";
-import type { AnyEvent } from "./events.ts";
 
 /** All is well again, everything is up and connected, and yet the cluster does not get on within its time. */
 export interface Stuck extends Omit<Violation, "rule"> {
@@ -60,7 +59,7 @@ export function addCounts(to: Counts, from: Counts): void {
 export interface CampaignOptions {
   readonly length: Micros;
   /** Every event as it comes, besides the checks. */
-  readonly listener?: (event: TraceEvent<AnyEvent>) => void;
+  readonly listener?: (event: TraceEvent) => void;
   /** Other programs than the product's, for a campaign that shall find something. */
   readonly build?: Build;
 }
@@ -81,7 +80,7 @@ class Watch {
     return this.#lastEvent;
   }
 
-  add({ id, process, event }: TraceEvent<AnyEvent>): void {
+  add({ id, process, event }: TraceEvent): void {
     this.#lastEvent = id;
     this.counts.events += 1;
     if (process === null) return;
@@ -153,8 +152,8 @@ export function runSeed(seed: number, { length, listener, build: make = build }:
   const watch = new Watch();
   const world = new World(worldConfig(chaos.spec), (event) => {
     checks.add(event);
-    watch.add(event as TraceEvent<AnyEvent>);
-    listener?.(event as TraceEvent<AnyEvent>);
+    watch.add(event);
+    listener?.(event);
   });
   const host = new InlineHost(make);
   const commands: Recorded[] = [];

@@ -6,16 +6,18 @@
  * and the cluster has time to get on. The last calm lasts until the cluster has shown that it still works.
  */
 import { type Rng, rngFor } from "../base/rng.ts";
-import { MS, type Micros, SECOND } from "../base/units.ts";
+import { type Micros, MS, SECOND } from "../base/units.ts";
 import type { Command, ProcessId, Recorded } from "../sim/command.ts";
 import type { Entry } from "../sim/commands/entry.ts";
 import { type Act, pick, type Storm, type StormFacts } from "../sim/commands/storm.ts";
 import { COMMANDS } from "../sim/commands/table.ts";
 import { InlineHost } from "../sim/host.ts";
 import { World } from "../sim/world.ts";
+import { clientIds, memberIds, startSettings } from "../systems/contract/cluster.ts";
+import { type TimingProfile, TIMINGS } from "../systems/contract/config.ts";
 import { TraceHash } from "../trace/hash.ts";
-import { build, clientIds, memberIds, startSettings, worldConfig } from "./build.ts";
-import { type RunConfig, type RunSpec, type TimingProfile, TIMINGS } from "./config.ts";
+import { build, worldConfig } from "./build.ts";
+import type { RunConfig, RunSpec } from "./config.ts";
 
 const ENTRIES: readonly Pick<Entry<never>, "storms" | "calm">[] = Object.values(COMMANDS);
 /** Every kind of thing that a storm may do. */

@@ -7,11 +7,12 @@
  */
 import type { Build } from "../sim/process.ts";
 import type { World, WorldConfig } from "../sim/world.ts";
+import type { PartStates } from "../systems/contract/fold.ts";
+import { REGISTER } from "../systems/register/system.ts";
 import type { DiskView } from "../trace/disk-view.ts";
 import { build, worldConfig } from "./build.ts";
 import type { RunConfig, RunSpec } from "./config.ts";
-import { describeRegister } from "./fold/describe.ts";
-import type { Parts, PartStates } from "./fold/parts.ts";
+import { type Parts, partsOf } from "./fold/parts.ts";
 import type { LabSteps } from "./lab-steps.ts";
 import type { RecordedStory } from "./stories/story.ts";
 
@@ -28,12 +29,10 @@ export interface Kit {
   readonly recordLabStory: ((id: string) => RecordedStory | null) | null;
 }
 
-const REGISTER_PARTS: Parts = { describe: describeRegister, note: null, etcd: null, lab: null };
-
 export const REGISTER_KIT: Kit = {
   build,
   world: worldConfig,
-  parts: () => REGISTER_PARTS,
+  parts: (config) => partsOf(REGISTER, config, {}),
   disks: null,
   labSteps: () => null,
   recordLabStory: null,

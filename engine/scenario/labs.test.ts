@@ -37,13 +37,13 @@ describe("a lab in a run", () => {
       const end = story.lab.warmUp + story.endsAt * SECOND;
       await run.advance(end);
       const { hash } = run;
-      expect(run.keyframe().lab).toEqual(told.view);
+      expect(run.keyframe().parts?.lab?.fields).toEqual(told.view);
       for (const at of [(story.endsAt * SECOND) / 2, 3 * SECOND]) {
         run.seek(story.lab.warmUp + at);
         // oxlint-disable-next-line no-await-in-loop -- one after the other
         await run.advance(end);
         expect(run.hash).toBe(hash);
-        expect(run.keyframe().lab).toEqual(told.view);
+        expect(run.keyframe().parts?.lab?.fields).toEqual(told.view);
       }
     },
   );

@@ -1,7 +1,7 @@
 /** Listens to a run that is told anew, and knows which of its messages stand for those of the first telling. */
 import type { Micros } from "../base/units.ts";
 import type { MessageId } from "../sim/command.ts";
-import type { TraceEvent, WorldEvent } from "../sim/events.ts";
+import type { TraceEvent } from "../sim/events.ts";
 import { type Mark, type Sent, sortKey, sortOf } from "./marks.ts";
 
 export class MessageFinder {
@@ -26,7 +26,7 @@ export class MessageFinder {
   }
 
   add(traced: TraceEvent): void {
-    const event = traced.event as WorldEvent;
+    const { event } = traced;
     if (event.type === "sent") this.#sent(traced, event);
     else if (event.type === "released") this.#arrivals.set(event.message, event.arrivesAt);
     else if (event.type === "held" || event.type === "stalled" || event.type === "lost")

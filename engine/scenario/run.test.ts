@@ -202,11 +202,15 @@ describe("in a long run", () => {
   /** Two hundred times as long as a checkpoint is due, with an election at its start only; and what it cost since. */
   async function longRun() {
     let events = 0;
-    const note = (): null => {
+    const add = (): null => {
       events += 1;
       return null;
     };
-    const kit: Kit = { ...REGISTER_KIT, parts: (...about) => ({ ...REGISTER_KIT.parts(...about), note }) };
+    const counter = { add, settle() {}, delta: () => null, keyframe: () => ({ fields: {} }), state: () => null };
+    const kit: Kit = {
+      ...REGISTER_KIT,
+      parts: (...about) => ({ ...REGISTER_KIT.parts(...about), folds: { lab: counter } }),
+    };
     const run = new Run({ seed: 4, config: config() }, [], 100, kit);
     while (run.position.n < 20_000) await run.advance(run.position.at + SECOND);
     const costOf = (move: () => void): number => {

@@ -2,53 +2,47 @@
  * The kit that knows all systems. It is for Node, for tests, and for the page's second program, which is fetched when a
  * run asks for more than the register.
  */
+import { clientIds, clusterOf, type LabConfig } from "../labs/config.ts";
+import { callIn, describeLab } from "../labs/describe.ts";
 import { LabFold } from "../labs/fold.ts";
-import { familyOf } from "../labs/config.ts";
-import { LAB_KIT } from "../labs/world.ts";
-import type { Build } from "../sim/process.ts";
+import { systemOf } from "../labs/systems.ts";
+import { LAB_KIT, LAB_PROGRAMS } from "../labs/world.ts";
+import { buildFrom } from "../sim/program.ts";
 import type { WorldConfig } from "../sim/world.ts";
-import { build, consoleId } from "./build.ts";
+import { CLUSTER_SYSTEMS } from "../systems/all/running.ts";
+import { worldOf } from "../systems/contract/cluster.ts";
+import type { PartStates } from "../systems/contract/fold.ts";
 import type { RunConfig, RunSpec } from "./config.ts";
 import { showDisks } from "./disks.ts";
-import { buildEtcd, etcdWorld } from "./etcd.ts";
-import { describeEtcd } from "./fold/describe-etcd.ts";
-import { DESCRIBE_FAMILY, describeLab, describePlainly } from "./fold/describe-lab.ts";
-import { EtcdFold } from "./fold/etcd.ts";
-import { labNote } from "./fold/lab-notes.ts";
-import type { Parts, PartStates } from "./fold/parts.ts";
-import { type Kit, REGISTER_KIT } from "./kit.ts";
+import { type Parts, partsOf } from "./fold/parts.ts";
+import type { Kit } from "./kit.ts";
 import { LabSteps } from "./lab-steps.ts";
 import { recordLabStory } from "./labs.ts";
 
-export const SYSTEMS_KIT: Kit = { build: buildAny, world, parts, disks: showDisks, labSteps, recordLabStory };
+const build = buildFrom([...Object.values(CLUSTER_SYSTEMS).flatMap(({ programs }) => programs), ...LAB_PROGRAMS]);
+
+export const SYSTEMS_KIT: Kit = { build, world, parts, disks: showDisks, labSteps, recordLabStory };
 
 function labSteps({ lab }: RunConfig): LabSteps | null {
   return lab === undefined ? null : new LabSteps();
 }
 
-/** A process's config tells whose it is. */
-function buildAny(...[spec, env]: Parameters<Build>): ReturnType<Build> {
-  const config = spec.config as object;
-  if ("kind" in config || "type" in config) return LAB_KIT.build(spec, env);
-  if ("etcd" in config || "client" in config || "program" in config) return buildEtcd(spec, env);
-  return build(spec, env);
+function world({ seed, config }: RunSpec): WorldConfig {
+  const { lab, system = "register" } = config;
+  return lab === undefined ? worldOf(seed, config, CLUSTER_SYSTEMS[system].cluster(config)) : LAB_KIT.world(lab, seed);
 }
 
-function world(spec: RunSpec): WorldConfig {
-  const { lab, system } = spec.config;
-  if (lab !== undefined) return LAB_KIT.world(lab, spec.seed);
-  return system === "etcd" ? etcdWorld(spec) : REGISTER_KIT.world(spec);
+function parts(config: RunConfig, saved: PartStates | null): Parts {
+  const { lab, system = "register" } = config;
+  return lab === undefined ? partsOf(CLUSTER_SYSTEMS[system], config, saved ?? {}) : labParts(lab, saved ?? {});
 }
 
-function parts(config: RunConfig, states: PartStates | null): Parts {
-  const { lab, system } = config;
-  if (lab !== undefined) {
-    const family = familyOf(lab.system);
-    const describe = describeLab(DESCRIBE_FAMILY[family] ?? describePlainly);
-    const etcd = family === "etcd" ? new EtcdFold(null, states?.etcd ?? null) : null;
-    return { describe, note: labNote, etcd, lab: new LabFold(lab, states?.lab ?? null) };
-  }
-  if (system !== "etcd") return REGISTER_KIT.parts(config, states);
-  const etcd = new EtcdFold(consoleId(config), states?.etcd ?? null);
-  return { describe: describeEtcd, note: () => etcd.takeNote(), etcd, lab: null };
+function labParts(lab: LabConfig, saved: PartStates): Parts {
+  const system = systemOf(lab);
+  return {
+    describe: describeLab(system.describe),
+    callIn: (data) => callIn(system, data),
+    clients: clientIds(lab),
+    folds: { ...system.folds?.(clusterOf(lab), saved), lab: new LabFold(lab, saved.lab) },
+  };
 }

@@ -4,7 +4,7 @@ import { present } from "../base/assert.ts";
 import type { Micros } from "../base/units.ts";
 import { type Cell, earlier, NEVER, type Pending, type PendingKind } from "./cell.ts";
 import type { ProcessId, Settings } from "./command.ts";
-import type { TraceEvent, WorldEvent } from "./events.ts";
+import type { AnyEvent, TraceEvent } from "./events.ts";
 
 /** Hears of each event when it happens. The object is the same at every call: read it, or keep a copy. */
 export type Listener = (traced: TraceEvent) => void;
@@ -27,7 +27,7 @@ export class Core {
   cause = 0;
   readonly #listener: Listener | null;
   /** What the listener is told, filled in anew for each event: there are a hundred of them for one write. */
-  readonly #told = { id: 0, cause: 0, at: 0, process: null as ProcessId | null, incarnation: 0, event: {} as object };
+  readonly #told = { id: 0, cause: 0, at: 0, process: null as ProcessId | null, incarnation: 0, event: {} as AnyEvent };
 
   constructor(settings: Settings, listener: Listener | null) {
     this.settings = settings;
@@ -69,12 +69,12 @@ export class Core {
   }
 
   /** Puts an event on record, as an effect of what happens now. */
-  tell(cell: Cell | null, event: WorldEvent | object): number {
+  tell(cell: Cell | null, event: AnyEvent): number {
     return this.emit(cell, this.cause, event);
   }
 
   /** @returns the event's id; 0 when nobody listens */
-  emit(cell: Cell | null, cause: number, event: WorldEvent | object): number {
+  emit(cell: Cell | null, cause: number, event: AnyEvent): number {
     if (this.#listener === null) return 0;
     this.traced += 1;
     const told = this.#told;

@@ -3,7 +3,9 @@
  */
 import type { Micros } from "../base/units.ts";
 import type { Command, DiskQuality, LinkEnds, LinkQuality, MessageId, ProcessId, Settings } from "./command.ts";
-import type { ConnectionId } from "./process.ts";
+
+/** Names a connection: its client's id, incarnation and count. */
+export type ConnectionId = string;
 
 /** What travels on a connection. `data` is the only part that processes see; the rest is TCP's. */
 export type Segment = { readonly connection: ConnectionId; readonly seq: number } & SegmentPart;
@@ -66,7 +68,13 @@ export type WorldEvent =
   | { readonly type: "disk"; readonly quality: DiskQuality }
   | { readonly type: "clock"; readonly driftPpm: number; readonly jumpUs: Micros };
 
-export interface TraceEvent<E = object> {
+/** The events of each owner, who adds them beside their type. What is not among them cannot be put on record. */
+export interface Events {
+  world: WorldEvent;
+}
+export type AnyEvent = Events[keyof Events];
+
+export interface TraceEvent<E = AnyEvent> {
   /** From 1 up, without gaps. */
   readonly id: number;
   /** The event that led to this one; 0 for what nothing in the world caused. */

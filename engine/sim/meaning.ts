@@ -11,3 +11,6 @@ export type Meanings = Readonly<Record<string, Meaning>>;
 export type NoteKeys<Notes> = {
   [Name in keyof Notes & string]: `note.${Name}` | (Notes[Name] extends "harm" | "fault" ? `fault.${Name}` : never);
 }[keyof Notes & string];
+
+/** A dictionary that has those keys, among others. */
+export type WordsFor<Notes> = Record<NoteKeys<Notes>, unknown> & Record<string, unknown>;

@@ -8,6 +8,7 @@
 import type { Rng } from "../base/rng.ts";
 import type { Micros } from "../base/units.ts";
 import type { Command, ProcessId, Settings } from "./command.ts";
+import type { AnyEvent, ConnectionId } from "./events.ts";
 import type { Launch } from "./launch.ts";
 
 /** The process's own clocks at an input. The object is used again: read it, do not keep it. */
@@ -20,8 +21,7 @@ export interface Stamp {
   awake: Micros;
 }
 
-/** Names a connection: its client's id, incarnation and count. */
-export type ConnectionId = string;
+export type { ConnectionId };
 
 export interface DiskFile {
   readonly name: string;
@@ -96,7 +96,7 @@ export interface Out {
   /** Starts a member's machine when this round has ended. A world can; what stands in for one need not. */
   launch?(launch: Launch): void;
   /** Null when nobody listens: then events are not even built. */
-  readonly emit: ((event: object) => void) | null;
+  readonly emit: ((event: AnyEvent) => void) | null;
 }
 
 /** One call of an `Out` method as plain data, in the order of the method's parameters: how a worker's effects travel. */
@@ -111,7 +111,7 @@ export type Effect =
   | readonly ["transmit", ConnectionId, unknown]
   | readonly ["close", ConnectionId]
   | readonly ["launch", Launch]
-  | readonly ["emit", object];
+  | readonly ["emit", AnyEvent];
 
 export interface Process {
   step(input: Input, stamp: Stamp): void;
@@ -123,12 +123,15 @@ export interface Process {
   restore(checkpoint: unknown): void;
 }
 
-/** How to make a process, as plain data: `kind` picks the program, `config` is the program's own. */
+/** How to make a process, as plain data. */
 export interface ProcessSpec {
   readonly id: ProcessId;
   readonly kind: "member" | "client";
   /** Whether it is there from the start; else it has to be spawned. */
   readonly present: boolean;
+  /** What it runs (`program.ts`). Left out by a test bench that builds its processes itself. */
+  readonly program?: string;
+  /** The program's own. */
   readonly config: unknown;
 }
 
@@ -144,7 +147,7 @@ export type Build = (spec: ProcessSpec, env: Env) => Process;
 /** An `Out` that writes down what it is told. */
 export class EffectList implements Out {
   effects: Effect[] = [];
-  readonly emit = (event: object): void => void this.effects.push(["emit", event]);
+  readonly emit = (event: AnyEvent): void => void this.effects.push(["emit", event]);
 
   take(): Effect[] {
     const taken = this.effects;

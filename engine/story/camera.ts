@@ -32,7 +32,7 @@ export class Camera {
 
   look(picture: Delta): void {
     const { members = [], logs = {}, flights = [], notes = [], cuts = [] } = picture;
-    const lab = picture.lab as LabView | undefined;
+    const lab = picture.parts?.lab?.fields as LabView | undefined;
     this.#now = picture.at - this.#startsAt;
     for (const member of members) this.#server(member, logs[member.id]?.cells ?? []);
     for (const flight of flights) if (this.#isShown(flight, lab?.resource?.id)) this.#trip(flight);

@@ -2,9 +2,9 @@
 import type { Micros } from "../base/units.ts";
 import { CuedRun } from "../labs/cued-run.ts";
 import { Director, inMicros, type LeftOut, type OwnDeed } from "../labs/director.ts";
-import { TIMINGS } from "../scenario/config.ts";
 import type { Kit } from "../scenario/kit.ts";
 import type { Recorded } from "../sim/command.ts";
+import { TIMINGS } from "../systems/contract/config.ts";
 import type { Plot } from "./story.ts";
 
 /** Instants are the run's own. */
@@ -22,7 +22,7 @@ export function perform(kit: Kit, { spec, startsAt, steps, endsAt }: Plot, own: 
   const { tick, electionTicks, electionSpreadTicks } = TIMINGS[spec.config.timing];
   const after = ELECTIONS_AFTER * (electionTicks + electionSpreadTicks) * tick;
   const end = Math.max(inMicros(endsAt), ...own.map(({ at }) => at - startsAt + after));
-  const run = new CuedRun(kit.world(spec), kit.build, startsAt, null);
+  const run = new CuedRun(kit.world(spec), kit.build, startsAt, null, kit.parts(spec.config, null).callIn);
   const director = new Director(run, steps, own);
   director.tell(end);
   return { commands: run.commands, own: director.done, leftOut: director.leftOut, endsAt: startsAt + end };

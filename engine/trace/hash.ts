@@ -30,7 +30,7 @@ export class TraceHash {
     this.#at = at;
   }
 
-  add({ id, cause, at, process, incarnation, event }: TraceEvent): void {
+  add({ id, cause, at, process, incarnation, event }: TraceEvent<object>): void {
     const words = this.#words;
     if (process !== this.#process || incarnation !== this.#incarnation) {
       this.#process = process;

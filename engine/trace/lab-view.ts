@@ -133,6 +133,8 @@ export interface LabView {
   readonly lock: string;
   /** Servers that have a role without an election, in order of their start; none where members elect a leader. */
   readonly servers: readonly ServerView[];
+  /** They do not replicate each other, so none is the chief. */
+  readonly independent: boolean;
   /** Who was primary when, oldest first; the last `HOLDS_SHOWN`. */
   readonly primaries: readonly PrimarySpan[];
   readonly clients: readonly LabClientView[];
@@ -151,11 +153,11 @@ export interface LabView {
   readonly outOfTurn: number;
 }
 
-/**
- * What is new in it since it was last told: the fields that changed, and of the clients those that did. A keyframe's has
- * every field and every client.
- */
-export type LabDelta = Partial<LabView>;
+declare module "./part.ts" {
+  interface PartViews {
+    lab: LabView;
+  }
+}
 
 export const HOLDS_SHOWN = 200;
 export const WRITES_SHOWN = 40;

@@ -5,11 +5,10 @@
  * data. The fold (`scenario/fold/`) is the only writer; the page mirrors it with `applyDelta`.
  */
 import type { Micros } from "../base/units.ts";
-import type { Meaning } from "../sim/meaning.ts";
-import type { EtcdDelta, EtcdView } from "./etcd-view.ts";
-import type { LabDelta, LabView } from "./lab-view.ts";
-import type { Liveness } from "./liveness.ts";
 import type { LinkEnds, LinkQuality, MessageId, ProcessId, Settings } from "../sim/command.ts";
+import type { Meaning } from "../sim/meaning.ts";
+import type { Liveness } from "./liveness.ts";
+import type { PartChanges, PartsShown } from "./part.ts";
 
 export type Role = "follower" | "pre-candidate" | "candidate" | "leader" | "learner";
 
@@ -185,7 +184,7 @@ export interface SlowView {
   readonly links: readonly (LinkEnds & { readonly takes: Micros })[];
 }
 
-export interface View {
+export interface View extends PartsShown {
   readonly at: Micros;
   /** World events processed so far: the moment's name in links and commands. */
   readonly n: number;
@@ -207,10 +206,6 @@ export interface View {
   readonly notes: readonly Note[];
   /** Those among all notes that tell of a fault or its end, at most `FAULTS_KEPT`. */
   readonly faults: readonly Note[];
-  /** Null unless the members run etcd. */
-  readonly etcd: EtcdView | null;
-  /** Null unless the run is a lock lab. */
-  readonly lab: LabView | null;
 }
 
 export interface LogView {
@@ -232,8 +227,8 @@ export interface LogChange {
 }
 
 /**
- * What changed since the last delta. Absent parts did not change. With `whole` set it is a keyframe: the receiver
- * forgets everything before it takes the parts.
+ * What changed since the last delta, as plain JSON; what is absent did not. With `whole` set it is a keyframe: the receiver
+ * forgets everything before it takes the rest.
  */
 export interface Delta {
   readonly whole: boolean;
@@ -255,8 +250,7 @@ export interface Delta {
   readonly reigns?: { readonly from: number; readonly reigns: readonly Reign[] };
   readonly notes?: readonly Note[];
   readonly faults?: readonly Note[];
-  readonly etcd?: EtcdDelta;
-  readonly lab?: LabDelta;
+  readonly parts?: PartChanges;
 }
 
 export interface UpkeepView {

@@ -142,3 +142,9 @@ export type ZooKeeperClientEvent =
   | { readonly type: "zk-event"; readonly event: WatchEventType; readonly path: string };
 
 export type ZooKeeperEvent = ZooKeeperServerEvent | ZooKeeperClientEvent;
+
+declare module "../sim/events.ts" {
+  interface Events {
+    zookeeper: ZooKeeperEvent;
+  }
+}

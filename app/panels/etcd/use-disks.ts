@@ -1,7 +1,6 @@
 import { useEffect, useState } from "react";
-import type { DiskView } from "../../../engine/index.ts";
+import { type DiskView, share } from "../../../engine/index.ts";
 import { usePlayer } from "../../player/use.ts";
-import { share } from "../../store/share.ts";
 import { paced } from "../../ui/paced.ts";
 
 /** Often enough to see a segment grow: each look costs the engine a walk over the files. */

@@ -1,15 +1,14 @@
 /** Under the stage: each trouble that needs a person, with its next step. */
 import { useMemo } from "react";
-import type { Command, MembershipStep, ProcessId } from "../../../engine/index.ts";
+import { type Command, type MembershipStep, type ProcessId, share } from "../../../engine/index.ts";
 import { useText } from "../../i18n/use-text.ts";
 import { usePlayer } from "../../player/use.ts";
 import type { Mirror } from "../../store/mirror.ts";
 import { leaderId } from "../../store/selectors.ts";
-import { share } from "../../store/share.ts";
 import { useView, useWorld } from "../../store/use.ts";
 import { Button } from "../../ui/button.tsx";
-import { Full, Grow, Recover, StartRestored } from "./typed-ways.tsx";
 import { type Trouble, troublesOf } from "./troubles.ts";
+import { Full, Grow, Recover, StartRestored } from "./typed-ways.tsx";
 import { Way } from "./way.tsx";
 import css from "./ways-out.module.css";
 

@@ -9,16 +9,17 @@ import { MS } from "../../base/units.ts";
 import { PutRequest } from "../../etcd/api/messages.ts";
 import { create } from "../../etcd/api/proto.ts";
 import { EtcdMember } from "../../etcd/member/member.ts";
-import { startSettings } from "../../scenario/build.ts";
-import { DEFAULT_CONFIG, TIMINGS } from "../../scenario/config.ts";
 import type { NodeId } from "../../raft/types.ts";
-import { etcdMemberConfig } from "../../scenario/etcd.ts";
 import { Register } from "../../replica/register.ts";
 import { Replica } from "../../replica/replica.ts";
 import type { Service } from "../../replica/service.ts";
+import { DEFAULT_CONFIG } from "../../scenario/config.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import { Disk } from "../../sim/disk.ts";
 import type { Input, Out, Stamp } from "../../sim/process.ts";
+import { startSettings } from "../../systems/contract/cluster.ts";
+import { TIMINGS } from "../../systems/contract/config.ts";
+import { etcdMemberConfig } from "../../systems/etcd/cluster.ts";
 import { type Measured, median, spread, stopwatch } from "./benchmark.ts";
 
 const IDS = ["n1", "n2", "n3"] as readonly string[] as readonly ProcessId[];
@@ -45,7 +46,7 @@ const ETCD_KEYS = 1_000;
 
 /** Over a thousand keys, so that each has a history. */
 const ETCD: Load = {
-  service: () => new EtcdMember(etcdMemberConfig({ ...DEFAULT_CONFIG, system: "etcd", timing: "etcd", members: 3 })),
+  service: () => new EtcdMember(etcdMemberConfig({ ...DEFAULT_CONFIG, timing: "etcd", members: 3 })),
   request: (call, value) => ({
     type: "call",
     call,

@@ -1,12 +1,12 @@
 /** Runs to be looked at in the page, brought there by a link. */
 import { present } from "../../base/assert.ts";
 import { MS, SECOND } from "../../base/units.ts";
-import { clientIds } from "../../scenario/build.ts";
 import { DEFAULT_CONFIG, type RunConfig, type RunSpec } from "../../scenario/config.ts";
 import { recordLabStory } from "../../scenario/labs.ts";
 import { Run } from "../../scenario/run.ts";
 import { SYSTEMS_KIT } from "../../scenario/systems.ts";
 import type { LinkQuality, ProcessId, Recorded } from "../../sim/command.ts";
+import { clientIds } from "../../systems/contract/cluster.ts";
 
 /** As a link carries it; what follows the moment is carried out when its time comes. */
 export interface RecordedRun {

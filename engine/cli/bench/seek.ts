@@ -1,9 +1,9 @@
 /** How long it takes to show any moment of a long recording. */
 import { present } from "../../base/assert.ts";
 import { MS } from "../../base/units.ts";
-import { clientIds } from "../../scenario/build.ts";
 import { DEFAULT_CONFIG } from "../../scenario/config.ts";
 import { Run } from "../../scenario/run.ts";
+import { clientIds } from "../../systems/contract/cluster.ts";
 import { type Measured, median, stopwatch } from "./benchmark.ts";
 
 const EVENTS = 100_000;

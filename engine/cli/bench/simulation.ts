@@ -1,12 +1,14 @@
 /** How fast virtual time passes: five members and a client, in one thread. */
 import { present } from "../../base/assert.ts";
 import { MS, SECOND } from "../../base/units.ts";
-import { build, clientIds, worldConfig } from "../../scenario/build.ts";
-import { DEFAULT_CONFIG, type TimingProfile } from "../../scenario/config.ts";
+import { build, worldConfig } from "../../scenario/build.ts";
+import { DEFAULT_CONFIG } from "../../scenario/config.ts";
 import { Run } from "../../scenario/run.ts";
 import type { Command } from "../../sim/command.ts";
 import { InlineHost } from "../../sim/host.ts";
 import { World } from "../../sim/world.ts";
+import { clientIds } from "../../systems/contract/cluster.ts";
+import type { TimingProfile } from "../../systems/contract/config.ts";
 import { type Measured, median, spread, stopwatch } from "./benchmark.ts";
 
 interface Setting {

@@ -2,18 +2,19 @@
  * An etcd cluster in a world of its own, spoken to directly: for conformance, where a request goes out when its line says
  * so. Time passes only when something is waited for.
  */
-import { MS, SECOND, type Micros } from "../../base/units.ts";
+import { type Micros, MS, SECOND } from "../../base/units.ts";
 import type { EtcdError } from "../../etcd/api/errors.ts";
 import { watchBytes } from "../../etcd/api/flow.ts";
 import type { WatchResponse } from "../../etcd/api/messages.ts";
 import type { ClientFrame, Metadata, ServerFrame, StreamMethod, UnaryMethod } from "../../etcd/api/methods.ts";
-import { DEFAULT_CONFIG, type EtcdOptions } from "../../scenario/config.ts";
-import { Probe } from "../../scenario/etcd-probe.ts";
+import { DEFAULT_CONFIG } from "../../scenario/config.ts";
 import { SYSTEMS_KIT } from "../../scenario/systems.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import { InlineHost } from "../../sim/host.ts";
 import type { Env, Input } from "../../sim/process.ts";
 import { World } from "../../sim/world.ts";
+import type { EtcdOptions } from "../../systems/etcd/about.ts";
+import { Probe } from "./probe.ts";
 
 const PROBE = "c1" as ProcessId;
 /** Longer than any answer takes, a lost leader's included. */

@@ -9,18 +9,18 @@ import { LeaseKeepAliveRequest, LeaseTimeToLiveRequest, WatchRequest } from "../
 import { type StreamMethod, STREAMS, UNARY, type UnaryMethod } from "../../etcd/api/methods.ts";
 import { create, type Descriptor } from "../../etcd/api/proto.ts";
 import { type Rules, rulesOf } from "../../etcd/releases.ts";
-import type { EtcdOptions } from "../../scenario/config.ts";
+import type { EtcdOptions } from "../../systems/etcd/about.ts";
 import type { Suite } from "../suite.ts";
 import { type Answer, EtcdCluster, type OpenStream } from "./cluster.ts";
 import { Compacting } from "./compacting.ts";
-import { gatewayOf, releaseOf } from "./release.ts";
 import { httpStatus, notFound, STREAM_PATHS, unaryAt } from "./gateway.ts";
-import * as jsonpb from "./json.ts";
-import { fill, type Json, writeMessage } from "./json.ts";
 import { JsonProblem } from "./json-text.ts";
+import { fill, type Json, writeMessage } from "./json.ts";
 import { Normaliser } from "./normalise.ts";
-import * as protojson from "./protojson.ts";
 import { type Head, type Line, readRecording } from "./recording.ts";
+import { gatewayOf, releaseOf } from "./release.ts";
+import * as jsonpb from "./json.ts";
+import * as protojson from "./protojson.ts";
 
 /** A stream falls quiet: so long nothing comes, beyond the loops that look after watches. */
 const QUIET = 400 * MS;

@@ -3,19 +3,20 @@
  * virtual, so that a session of minutes takes moments.
  */
 import { assert } from "../../base/assert.ts";
-import { MS, type Micros, SECOND } from "../../base/units.ts";
+import { type Micros, MS, SECOND } from "../../base/units.ts";
 import type { Bytes } from "../../etcd/api/bytes.ts";
 import { Console, type ConsoleConfig, type ConsoleEvent } from "../../etcd/ctl/console.ts";
-import { DEFAULT_CONFIG, type EtcdOptions } from "../../scenario/config.ts";
+import type { Tool } from "../../etcd/ctl/tree/index.ts";
+import { DEFAULT_CONFIG } from "../../scenario/config.ts";
 import { SYSTEMS_KIT } from "../../scenario/systems.ts";
 import type { Command, ConsoleInput, ProcessId } from "../../sim/command.ts";
+import type { WorldEvent } from "../../sim/events.ts";
 import { InlineHost } from "../../sim/host.ts";
 import type { ProcessSpec } from "../../sim/process.ts";
-import type { WorldEvent } from "../../sim/events.ts";
 import { World } from "../../sim/world.ts";
+import type { EtcdOptions } from "../../systems/etcd/about.ts";
 import { releaseOf } from "../etcd/release.ts";
 import { type Bench, type Printed, type SessionHead, SPARE } from "./bench.ts";
-import type { Tool } from "../../etcd/ctl/tree/index.ts";
 
 const LATENCY = { latencyMin: 200, latencyMax: 800, lossPerMillion: 0, duplicatePerMillion: 0, reorderPerMillion: 0 };
 const DISK = { fsyncMin: 200, fsyncMax: 900, tornWrites: false };

@@ -46,7 +46,8 @@ export async function replay({ spec, commands, endsAt }: NamedRun) {
 }
 
 /** What a reader would see. No number of a trace event is among them: those move with the recipe. */
-function factsOf({ n, violation, reigns, members = [], etcd, lab }: Delta) {
+function factsOf({ n, violation, reigns, members = [], parts }: Delta) {
+  const [etcd, lab] = [parts?.etcd?.fields, parts?.lab?.fields];
   const span = ({ client, token, from, to }: Hold): string => `${client} #${token} ${from}..${to}`;
   return {
     n,

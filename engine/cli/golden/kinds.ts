@@ -6,13 +6,13 @@ import { familyOf } from "../../labs/config.ts";
 import { LAB_STORIES } from "../../labs/stories/index.ts";
 import { chaosRun } from "../../scenario/chaos.ts";
 import { DEFAULT_CONFIG, type RunConfig } from "../../scenario/config.ts";
-import { runEtcdSeed } from "../../scenario/etcd-campaign.ts";
 import { recordLabStory } from "../../scenario/labs.ts";
 import { Run } from "../../scenario/run.ts";
 import { STORIES } from "../../scenario/stories.ts";
 import { recordStory } from "../../scenario/stories/tell.ts";
 import { SYSTEMS_KIT } from "../../scenario/systems.ts";
 import type { ProcessId } from "../../sim/command.ts";
+import { runEtcdSeed } from "../etcd/campaign.ts";
 import type { NamedRun } from "./golden.ts";
 
 const DOZEN = Array.from({ length: 12 }, (_, i) => i + 1);

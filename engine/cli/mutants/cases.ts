@@ -1,13 +1,12 @@
 /** Short plays that lead straight to what a rule forbids. Each runs a world with every check on. */
 import { assert } from "../../base/assert.ts";
 import { rngFor } from "../../base/rng.ts";
-import { MS, type Micros, SECOND } from "../../base/units.ts";
+import { type Micros, MS, SECOND } from "../../base/units.ts";
 import { Checks } from "../../check/checks.ts";
 import type { Violation } from "../../check/violation.ts";
+import type { Message } from "../../raft/types.ts";
 import { build, worldConfig } from "../../scenario/build.ts";
 import { DEFAULT_CONFIG, type RunConfig } from "../../scenario/config.ts";
-import type { AnyEvent } from "../../scenario/events.ts";
-import type { Message } from "../../raft/types.ts";
 import type { Command, MembershipStep, MessageId, ProcessId } from "../../sim/command.ts";
 import type { TraceEvent } from "../../sim/events.ts";
 import { InlineHost } from "../../sim/host.ts";
@@ -31,11 +30,11 @@ class Stage {
     this.members = Array.from({ length: spec.config.members }, (_, i) => id(`n${i + 1}`));
     this.#world = new World(worldConfig(spec), (event) => {
       this.checks.add(event);
-      this.#watch(event as TraceEvent<AnyEvent>);
+      this.#watch(event);
     });
   }
 
-  #watch({ process, event }: TraceEvent<AnyEvent>): void {
+  #watch({ process, event }: TraceEvent): void {
     if (process === null) return;
     if (event.type === "role-changed" && event.role === "leader") this.#leads.add(process);
     else if (event.type === "role-changed" || event.type === "crashed" || event.type === "panicked")

@@ -4,13 +4,13 @@
  */
 import { MS, SECOND } from "../../base/units.ts";
 import { CODES, etcdError } from "../../etcd/api/errors.ts";
-import * as m from "../../etcd/api/messages.ts";
 import { create } from "../../etcd/api/proto.ts";
 import { Bench } from "../../etcd/client/testing.ts";
 import { Concurrency } from "../../etcd/concurrency/client.ts";
-import { Cluster, eventsOf, lease, N1, N2, N3 } from "../../scenario/etcd-probe.ts";
 import type { ProcessId } from "../../sim/command.ts";
+import { Cluster, eventsOf, lease, N1, N2, N3 } from "../etcd/probe.ts";
 import { first, type Wrong } from "./wrong.ts";
+import * as m from "../../etcd/api/messages.ts";
 
 const DEMANDING = { token: null, hasLeader: true };
 const messageOf = (answer: object | null): string | null =>

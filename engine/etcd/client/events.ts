@@ -111,3 +111,9 @@ export type ConcurrencyEvent =
 export type SessionEnd = "closed" | "orphaned" | KeepAliveLoss;
 
 export type EtcdClientEvent = ChannelEvent | WatcherEvent | KeeperEvent | ConcurrencyEvent;
+
+declare module "../../sim/events.ts" {
+  interface Events {
+    etcdClient: EtcdClientEvent;
+  }
+}

@@ -68,6 +68,12 @@ export type WorkloadEvent =
       readonly events: readonly Event[];
     };
 
+declare module "../../sim/events.ts" {
+  interface Events {
+    workload: WorkloadEvent;
+  }
+}
+
 export type WorkloadMethod =
   | "KV/Range"
   | "KV/Put"

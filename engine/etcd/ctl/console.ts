@@ -51,6 +51,12 @@ export type ConsoleEvent =
   | BackupsEvent
   | { readonly type: "console-exit"; readonly code: number };
 
+declare module "../../sim/events.ts" {
+  interface Events {
+    console: ConsoleEvent;
+  }
+}
+
 /** An `Out` that knows which connections are open, so that a run that ends leaves none behind. */
 class Lines implements Out {
   readonly #out: Out;

@@ -3,7 +3,7 @@ import { type Micros, SECOND } from "../../base/units.ts";
 import type { LeaseId } from "../../etcd/api/ids.ts";
 import type { ResponseHeader } from "../../etcd/api/messages.ts";
 import type { RequestOf, UnaryMethod } from "../../etcd/api/methods.ts";
-import type { EtcdRequest } from "../drivers/etcd.ts";
+import type { EtcdRequest } from "../../systems/etcd/driver.ts";
 import type { Act, LockParams, Step } from "../program.ts";
 
 const CALL_TIMEOUT: Micros = 10 * SECOND;

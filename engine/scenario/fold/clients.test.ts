@@ -1,14 +1,15 @@
 import { expect, it } from "vitest";
 import type { ClientEvent } from "../../replica/client.ts";
 import type { ProcessId } from "../../sim/command.ts";
+import type { AnyEvent } from "../../sim/events.ts";
 import { Clients, newClient } from "./clients.ts";
 import { Notes } from "./notes.ts";
 
 const [C1] = ["c1"] as readonly string[] as readonly [ProcessId];
 
-function oneClient(): { readonly clients: Clients; readonly tell: (event: ClientEvent) => void } {
+function oneClient(): { readonly clients: Clients; readonly tell: (event: AnyEvent) => void } {
   const clients = new Clients(new Notes({ notes: [], faults: [] }), { clients: [newClient(C1)], owners: [] });
-  const tell = (event: ClientEvent): void => {
+  const tell = (event: AnyEvent): void => {
     const client = clients.draft(C1);
     if (client !== null) clients.add({ id: 1, cause: 0, at: 5, process: C1, incarnation: 1, event }, client, event);
   };

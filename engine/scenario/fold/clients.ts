@@ -1,8 +1,7 @@
 /** The clients: where their programs stand, and what became of their requests. */
-import type { ClientEvent } from "../../replica/client.ts";
 import type { ReplicaEvent, RequestKey } from "../../replica/events.ts";
 import type { ProcessId } from "../../sim/command.ts";
-import type { TraceEvent } from "../../sim/events.ts";
+import type { AnyEvent, TraceEvent } from "../../sim/events.ts";
 import type { ClientView } from "../../trace/view.ts";
 import { type Notes, reasonFigures } from "./notes.ts";
 
@@ -53,7 +52,7 @@ export class Clients {
     return null;
   }
 
-  add(traced: TraceEvent, client: ClientDraft, event: ClientEvent): void {
+  add(traced: TraceEvent, client: ClientDraft, event: AnyEvent): void {
     switch (event.type) {
       case "client-step":
         client.step = event.step;

@@ -1,12 +1,12 @@
 /** The conditions under which a cluster works: what is cut, what is slow, how its members are set. */
 import { byLengthThenUnits } from "../../base/compare.ts";
 import { type Micros, MS } from "../../base/units.ts";
-import { type LinkEnds, type LinkQuality, linkKey, type ProcessId, type Settings } from "../../sim/command.ts";
-import type { TraceEvent, WorldEvent } from "../../sim/events.ts";
+import { type LinkEnds, linkKey, type LinkQuality, type ProcessId, type Settings } from "../../sim/command.ts";
+import type { AnyEvent, TraceEvent } from "../../sim/events.ts";
+import { MEMBER_IDS, startSettings } from "../../systems/contract/cluster.ts";
+import { TIMINGS } from "../../systems/contract/config.ts";
 import type { MemberView, SlowView, UpkeepView } from "../../trace/view.ts";
-import { MEMBER_IDS, startSettings } from "../build.ts";
-import { type RunConfig, TIMINGS } from "../config.ts";
-import type { AnyEvent } from "../events.ts";
+import type { RunConfig } from "../config.ts";
 import type { Members } from "./members.ts";
 import type { Notes } from "./notes.ts";
 import { NO_UPKEEP, upkeepAfter } from "./upkeep.ts";
@@ -52,7 +52,7 @@ export class Conditions {
     if (upkeep !== this.view.upkeep) this.view = { ...this.view, upkeep };
   }
 
-  add(traced: TraceEvent, event: WorldEvent): void {
+  add(traced: TraceEvent, event: AnyEvent): void {
     switch (event.type) {
       case "cut": {
         const cuts = [...new Set([...this.view.cuts, ...event.links.map(linkKey)])];

@@ -1,23 +1,11 @@
-/** What travels, as a picture needs it: a kind for shape and colour, and a few named figures for the label. */
+/** Raft's messages and the parts of a connection, for the stage. What they carry, its system describes. */
 import { unreachable } from "../../base/assert.ts";
 import type { Message } from "../../raft/types.ts";
-import type { Request, Response } from "../../replica/protocol.ts";
-import type { RegisterAnswer, RegisterRequest } from "../../replica/register.ts";
 import type { ServiceMessage } from "../../replica/replica.ts";
 import type { Segment } from "../../sim/events.ts";
-import type { Flight, FlightKind } from "../../trace/view.ts";
-
-export type Described = Pick<Flight, "kind" | "term" | "entryTerms" | "entryCount" | "figures">;
+import { type Described, type DescribeData, plain } from "../../systems/contract/describe.ts";
 
 const SHOWN_ENTRIES = 8;
-
-/** Tells what the service of some system sends: over a connection, or to another member. */
-export type DescribeData = (data: unknown) => Described;
-
-/** One that carries no entries; of term 0 when it is of none. */
-export function plain(kind: FlightKind, term: number, figures: Described["figures"]): Described {
-  return { kind, term, entryTerms: [], entryCount: 0, figures };
-}
 
 export function describeMessage(message: Message | ServiceMessage, describeData: DescribeData): Described {
   if (message.type === "service") return describeData(message.data);
@@ -94,19 +82,4 @@ export function describeSegment(segment: Segment, describeData: DescribeData): D
     default:
       return unreachable(segment);
   }
-}
-
-/** What the register's clients and members say to each other. */
-export function describeRegister(data: unknown): Described {
-  const said = data as Request | Response;
-  if (said.type === "request") {
-    const body = said.body as RegisterRequest;
-    return plain("request", 0, {
-      request: said.request,
-      ...(body.type === "write" ? { value: body.value } : { reads: "value" }),
-    });
-  }
-  if (said.type === "answer")
-    return plain("response", 0, { request: said.request, value: (said.answer as RegisterAnswer).value ?? "" });
-  return plain("response", 0, { request: said.request, rule: said.why.rule });
 }

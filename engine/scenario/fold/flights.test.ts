@@ -4,7 +4,7 @@ import type { TraceEvent } from "../../sim/events.ts";
 import { Flights } from "./flights.ts";
 
 const [N1, N2] = ["n1", "n2"] as readonly string[] as readonly [ProcessId, ProcessId];
-const TRACED: TraceEvent = { id: 1, cause: 0, at: 0, process: N1, incarnation: 1, event: {} };
+const TRACED: TraceEvent = { id: 1, cause: 0, at: 0, process: N1, incarnation: 1, event: { type: "woke" } };
 const SENT = { type: "sent", message: 1, to: N2, arrivesAt: 100, lost: null, copyOf: null, segment: null } as const;
 const BODY = { type: "Heartbeat", from: "n1", to: "n2", term: 1, leaderCommit: 0, context: null };
 

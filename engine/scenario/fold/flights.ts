@@ -5,8 +5,9 @@ import type { Message } from "../../raft/types.ts";
 import type { ServiceMessage } from "../../replica/replica.ts";
 import type { MessageId, ProcessId } from "../../sim/command.ts";
 import type { Lost, TraceEvent, WorldEvent } from "../../sim/events.ts";
+import type { DescribeData } from "../../systems/contract/describe.ts";
 import type { Flight } from "../../trace/view.ts";
-import { type DescribeData, describeMessage, describeSegment } from "./describe.ts";
+import { describeMessage, describeSegment } from "./describe.ts";
 
 type Sent = WorldEvent & { readonly type: "sent" };
 

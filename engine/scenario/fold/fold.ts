@@ -9,21 +9,19 @@
  */
 import { Tail } from "../../base/tail.ts";
 import type { Micros } from "../../base/units.ts";
-import type { ClientEvent } from "../../replica/client.ts";
-import type { ReplicaEvent } from "../../replica/events.ts";
-import type { TraceEvent, WorldEvent } from "../../sim/events.ts";
+import type { AnyEvent, TraceEvent } from "../../sim/events.ts";
+import { memberIds } from "../../systems/contract/cluster.ts";
+import type { PartFold, PartStates } from "../../systems/contract/fold.ts";
 import type { Liveness } from "../../trace/liveness.ts";
-import type { Delta, LogCell, MemberView, Reign, ViolationView } from "../../trace/view.ts";
-import { clientIds, memberIds } from "../build.ts";
+import type { Delta, LogCell, MemberView, Reign, Told, ViolationView } from "../../trace/view.ts";
 import type { RunConfig } from "../config.ts";
-import type { AnyEvent } from "../events.ts";
-import { Conditions, type ConditionsView, startConditions } from "./conditions.ts";
-import type { Parts, PartStates } from "./parts.ts";
 import { Clients, type ClientsState, newClient } from "./clients.ts";
+import { Conditions, type ConditionsView, startConditions } from "./conditions.ts";
 import { Flights, type Travelling } from "./flights.ts";
 import { Logs, type LogsState } from "./logs.ts";
 import { type MemberDraft, Members, newMember } from "./members.ts";
 import { Notes, type NotesState } from "./notes.ts";
+import { fromEach, type Parts } from "./parts.ts";
 import { Reigns } from "./reigns.ts";
 
 /** How often what one can step to has happened. */
@@ -63,8 +61,10 @@ export class Fold {
   readonly #members: Members;
   readonly #flights: Flights;
   readonly #parts: Parts;
+  readonly #folds: readonly PartFold<unknown>[];
 
-  constructor(config: RunConfig, parts: Parts, state: FoldState = startState(config)) {
+  constructor(config: RunConfig, parts: Parts, state: FoldState = startState(config, parts)) {
+    this.#folds = Object.values<PartFold<unknown>>(parts.folds);
     this.#parts = parts;
     this.#violation = state.violation;
     this.#told = { ...state.conditions, violation: state.violation };
@@ -87,21 +87,18 @@ export class Fold {
   settle(at: Micros, n: number, violation: ViolationView | null): void {
     this.#at = at;
     this.#n = n;
-    this.#parts.etcd?.settle(at);
-    this.#parts.lab?.settle(at);
+    for (const fold of this.#folds) fold.settle(at);
     if (violation?.event !== this.#violation?.event) this.#violation = violation;
   }
 
   add(traced: TraceEvent): void {
     this.#at = traced.at;
-    this.#parts.etcd?.add(traced);
-    this.#parts.lab?.add(traced);
-    const note = this.#parts.note?.(traced) ?? null;
-    if (note !== null) this.#notes.tell(traced, { ...note, means: "news" });
-    const { process } = traced;
-    const event = traced.event as AnyEvent;
-    if (this.#addMessage(traced, event as WorldEvent)) return;
-    if (process === null) return this.#conditions.add(traced, event as WorldEvent);
+    let note: Told | null = null;
+    for (const fold of this.#folds) note = fold.add(traced);
+    if (note !== null) this.#notes.tell(traced, note);
+    const { process, event } = traced;
+    if (this.#addMessage(traced, event)) return;
+    if (process === null) return this.#conditions.add(traced, event);
     // Nine of ten of the others are a member's, so it is looked for before the clients.
     const member = this.#members.draft(process);
     if (member !== null) return this.#addMember(traced, process, member);
@@ -113,20 +110,20 @@ export class Fold {
     this.#notes.addAsItIs(traced);
     client.liveness = LIVENESS[type] ?? client.liveness;
     if (type === "crashed" || type === "panicked") return this.#clients.wentDown(client);
-    this.#clients.add(traced, client, event as ClientEvent);
+    this.#clients.add(traced, client, event);
   }
 
   #addMember(traced: TraceEvent, process: MemberDraft["id"], member: MemberDraft): void {
-    const event = traced.event as AnyEvent;
+    const { event } = traced;
     if (event.type === "sync-began") this.#conditions.syncBegan(traced, event.endsAt);
     this.#conditions.addUpkeep(member, event);
-    if (this.#members.addFrequent(traced, member, event as WorldEvent | ReplicaEvent)) return;
+    if (this.#members.addFrequent(traced, member, event)) return;
     this.#notes.addAsItIs(traced);
     if (event.type === "disk") return this.#conditions.add(traced, event);
     if (event.type === "retired") return this.#members.retire(traced, process);
     member.liveness = LIVENESS[event.type] ?? member.liveness;
-    this.#members.addWorld(traced, member, event as WorldEvent);
-    this.#members.add(traced, member, event as ReplicaEvent);
+    this.#members.addWorld(traced, member, event);
+    this.#members.add(traced, member, event);
   }
 
   /** What changed since the last call. */
@@ -137,31 +134,17 @@ export class Fold {
     const clients = this.#clients.takeChanges();
     const reigns = this.#reigns.takeChanges();
     const { notes, faults } = this.#notes.takeFresh();
-    const whole = { ...this.#conditions.view, violation: this.#violation };
-    const { cuts, network, slow, upkeep, settings, violation } = whole;
+    const parts = fromEach(this.#parts, (fold) => fold.delta());
+    const lists = { members, gone, logs, clients, flights, landed, reigns, notes, faults, parts };
     const told = this.#told;
-    const etcd = this.#parts.etcd?.delta() ?? null;
-    const lab = this.#parts.lab?.delta() ?? null;
-    this.#told = whole;
-    const delta: { -readonly [K in keyof Delta]: Delta[K] } = { whole: false, at: this.#at, n: this.#n };
-    if (members.length > 0) delta.members = members;
-    if (gone.length > 0) delta.gone = gone;
-    if (Object.keys(logs).length > 0) delta.logs = logs;
-    if (clients.length > 0) delta.clients = clients;
-    if (flights.length > 0) delta.flights = flights;
-    if (landed.length > 0) delta.landed = landed;
-    if (cuts !== told.cuts) delta.cuts = cuts;
-    if (network !== told.network) delta.network = network;
-    if (upkeep !== told.upkeep) delta.upkeep = upkeep;
-    if (slow !== told.slow) delta.slow = slow;
-    if (settings !== told.settings) delta.settings = settings;
-    if (violation !== told.violation) delta.violation = violation;
-    if (reigns !== null) delta.reigns = reigns;
-    if (notes.length > 0) delta.notes = notes;
-    if (faults.length > 0) delta.faults = faults;
-    if (etcd !== null) delta.etcd = etcd;
-    if (lab !== null) delta.lab = lab;
-    return delta;
+    this.#told = { ...this.#conditions.view, violation: this.#violation };
+    const changed = [
+      ...Object.entries(lists satisfies { [K in keyof Delta]?: Delta[K] | null }).filter(
+        ([, list]) => Object.keys(list ?? {}).length > 0,
+      ),
+      ...Object.entries(this.#told).filter(([name, value]) => value !== told[name as keyof Delta]),
+    ];
+    return { whole: false, at: this.#at, n: this.#n, ...Object.fromEntries(changed) };
   }
 
   /** Everything, for one that knows nothing. */
@@ -179,8 +162,7 @@ export class Fold {
       violation: this.#violation,
       reigns: { from: 0, reigns: this.#reigns.all },
       ...this.#notes.state(),
-      ...(this.#parts.etcd !== null && { etcd: this.#parts.etcd.keyframe() }),
-      ...(this.#parts.lab !== null && { lab: this.#parts.lab.keyframe() }),
+      parts: fromEach(this.#parts, (fold) => fold.keyframe()),
     };
   }
 
@@ -197,12 +179,12 @@ export class Fold {
       reigns: this.#reigns.all,
       notes: this.#notes.state(),
       counts: this.counts,
-      parts: { etcd: this.#parts.etcd?.state() ?? null, lab: this.#parts.lab?.state() ?? null },
+      parts: fromEach(this.#parts, (fold) => fold.state()),
     };
   }
 
   /** @returns whether the event was one of a message's coming and going */
-  #addMessage(traced: TraceEvent, event: WorldEvent): boolean {
+  #addMessage(traced: TraceEvent, event: AnyEvent): boolean {
     switch (event.type) {
       case "sent":
         this.#messages += 1;
@@ -241,7 +223,7 @@ const LIVENESS: Readonly<Partial<Record<AnyEvent["type"], Liveness>>> = {
   panicked: "panicked",
 };
 
-function startState(config: RunConfig): FoldState {
+function startState(config: RunConfig, { clients }: Parts): FoldState {
   const members = memberIds(config);
   return {
     at: 0,
@@ -250,11 +232,11 @@ function startState(config: RunConfig): FoldState {
     violation: null,
     members: members.map(newMember),
     logs: members.map((id) => [id, new Tail<LogCell>(1).state()] as const),
-    clients: { clients: clientIds(config).map(newClient), owners: [] },
+    clients: { clients: clients.map(newClient), owners: [] },
     travelling: [],
     reigns: [],
     notes: { notes: [], faults: [] },
     counts: { messages: 0, roles: 0 },
-    parts: { etcd: null, lab: null },
+    parts: {},
   };
 }

@@ -2,7 +2,7 @@
 import type { ConfState, NodeId } from "../../raft/types.ts";
 import type { EntryShown, ReplicaEvent } from "../../replica/events.ts";
 import type { ProcessId } from "../../sim/command.ts";
-import type { TraceEvent, WorldEvent } from "../../sim/events.ts";
+import type { AnyEvent, TraceEvent, WorldEvent } from "../../sim/events.ts";
 import type { Ballot, ConfView, MemberView } from "../../trace/view.ts";
 import type { Clients } from "./clients.ts";
 import type { Logs } from "./logs.ts";
@@ -97,7 +97,7 @@ export class Members {
    *
    * @returns false when it is none of these
    */
-  addFrequent(traced: TraceEvent, member: MemberDraft, event: ReplicaEvent | WorldEvent): boolean {
+  addFrequent(traced: TraceEvent, member: MemberDraft, event: AnyEvent): boolean {
     switch (event.type) {
       case "timer-set":
         if (event.timer === "election" && member.role === "leader") return true;
@@ -141,7 +141,7 @@ export class Members {
   }
 
   /** What the world does to a member, besides what it does to any process. */
-  addWorld(traced: TraceEvent, member: MemberDraft, event: WorldEvent): void {
+  addWorld(traced: TraceEvent, member: MemberDraft, event: AnyEvent): void {
     switch (event.type) {
       case "booted":
         member.incarnation = traced.incarnation;
@@ -163,7 +163,7 @@ export class Members {
     }
   }
 
-  add(traced: TraceEvent, member: MemberDraft, event: ReplicaEvent): void {
+  add(traced: TraceEvent, member: MemberDraft, event: AnyEvent): void {
     switch (event.type) {
       case "recovered":
         return this.#recovered(traced, member, event);
@@ -199,7 +199,7 @@ export class Members {
     }
   }
 
-  #addElection(traced: TraceEvent, member: MemberDraft, event: ReplicaEvent): void {
+  #addElection(traced: TraceEvent, member: MemberDraft, event: AnyEvent): void {
     switch (event.type) {
       case "election-started": {
         const term = event.term + 1;
@@ -237,7 +237,7 @@ export class Members {
   }
 
   /** What changes nothing in the picture of the member and is worth a line. */
-  #noteOnly(traced: TraceEvent, event: ReplicaEvent): void {
+  #noteOnly(traced: TraceEvent, event: AnyEvent): void {
     const notes = this.#notes;
     switch (event.type) {
       case "append-refused": {

@@ -29,7 +29,7 @@ export class Notes {
 
   /** If the event is one that its command wants told as it is. */
   addAsItIs(traced: TraceEvent): void {
-    const event = traced.event as { readonly type: string };
+    const { event } = traced;
     const means = OF_COMMANDS.get(event.type);
     if (means !== undefined) this.tell(traced, { what: event.type, means, figures: reasonFigures(event) });
   }

@@ -1,35 +1,27 @@
-/** What is folded for the page besides members, logs and messages, each in a fold of its own. */
-import type { Micros } from "../../base/units.ts";
-import type { TraceEvent } from "../../sim/events.ts";
-import type { EtcdDelta } from "../../trace/etcd-view.ts";
-import type { LabDelta } from "../../trace/lab-view.ts";
-import type { Note } from "../../trace/view.ts";
-import type { DescribeData } from "./describe.ts";
+/** What a run's system adds to the picture of members, logs and messages. */
+import type { ProcessId } from "../../sim/command.ts";
+import type { ClusterConfig } from "../../systems/contract/config.ts";
+import type { PartFold, PartFolds, PartStates } from "../../systems/contract/fold.ts";
+import type { ClusterSystem, System } from "../../systems/contract/system.ts";
 
-/** One more fold over the trace: what of it changed goes to the page with each delta. */
-export interface PartFold<Part> {
-  add(traced: TraceEvent): void;
-  /** The moment up to which it has seen everything. */
-  settle(at: Micros): void;
-  /** What changed since the last call; null when nothing did. */
-  delta(): Part | null;
-  /** Everything, whatever was told before. */
-  keyframe(): Part;
-  /** Plain data, from which another one goes on. */
-  state(): unknown;
+export interface Parts extends Pick<System, "describe" | "callIn"> {
+  /** Those that have a place on the stage. */
+  readonly clients: readonly ProcessId[];
+  /** The last is what the run is about, and only its notes are told: a lab does not tell of its servers' leases. */
+  readonly folds: PartFolds;
 }
 
-/** Which a run has depends on its config. */
-export interface Parts {
-  /** Tells what clients and members, or the services of two members, say to each other. */
-  readonly describe: DescribeData;
-  /** A note that an event is worth besides those of every cluster; null when nothing has any. */
-  readonly note: ((traced: TraceEvent) => { readonly what: string; readonly figures: Note["figures"] } | null) | null;
-  readonly etcd: PartFold<EtcdDelta> | null;
-  readonly lab: PartFold<LabDelta> | null;
+export function partsOf(
+  { describe, callIn, cluster, folds }: ClusterSystem,
+  config: ClusterConfig,
+  saved: PartStates,
+): Parts {
+  const clients = cluster(config).flatMap(({ id, kind }) => (kind === "client" ? [id] : []));
+  return { describe, callIn, clients, folds: folds?.(config, saved) ?? {} };
 }
 
-export interface PartStates {
-  readonly etcd: unknown;
-  readonly lab: unknown;
+/** What each fold gives, by its id; without those that give null. */
+export function fromEach({ folds }: Parts, take: (fold: PartFold<unknown>) => unknown): object {
+  const taken = Object.entries<PartFold<unknown>>(folds).map(([id, fold]) => [id, take(fold)] as const);
+  return Object.fromEntries(taken.filter(([, value]) => value !== null));
 }

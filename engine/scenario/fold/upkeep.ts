@@ -1,7 +1,7 @@
 /** Whose disks were lost, and how often the cluster was founded anew: what the page offers a way out of. */
 import type { ProcessId } from "../../sim/command.ts";
+import type { AnyEvent } from "../../sim/events.ts";
 import type { MemberView, UpkeepView } from "../../trace/view.ts";
-import type { AnyEvent } from "../events.ts";
 
 export const NO_UPKEEP: UpkeepView = { lost: [], foundings: 0 };
 

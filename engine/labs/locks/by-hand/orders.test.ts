@@ -1,11 +1,11 @@
 /** What is asked by hand has the form of its system's calls, or is refused with the field that has not. */
 import { describe, expect, it } from "vitest";
 import type { ProcessId } from "../../../sim/command.ts";
+import { LOCK_SYSTEMS } from "../../../systems/all/running.ts";
 import { call, hand } from "../../stories/hand.ts";
 import { fairLab, who } from "../../stories/parts.ts";
 import { tellStory } from "../../story.ts";
 import { LAB_KIT } from "../../world.ts";
-import { orderOf } from "./orders.ts";
 
 describe("an order by hand", () => {
   it("to etcd is made whole, also inside", () => {
@@ -13,7 +13,7 @@ describe("an order by hand", () => {
       compare: [{ target: "CREATE", key: "a", createRevision: 0 }],
       success: [{ requestPut: { key: "a", value: "b" } }],
     };
-    expect(orderOf("etcd", { type: "call", method: "KV/Txn", body })).toMatchObject({
+    expect(LOCK_SYSTEMS.etcd.terminal.order({ type: "call", method: "KV/Txn", body })).toMatchObject({
       body: {
         compare: [{ target: "CREATE", result: "EQUAL", key: "a", createRevision: 0 }],
         success: [{ requestPut: { key: "a", value: "b", lease: "0" }, requestRange: null }],
@@ -34,7 +34,7 @@ describe("an order by hand", () => {
     ["redis", { args: ["GET", null] }, "args"],
     ["redis", { args: [] }, "args"],
   ] as const)("to %s that no library could send, %j, is refused for %s", (family, request, field) => {
-    expect(() => orderOf(family, request)).toThrow(`${field} must be`);
+    expect(() => LOCK_SYSTEMS[family].terminal.order(request)).toThrow(`${field} must be`);
   });
   it("that is refused is its client's error, and nobody else's", () => {
     const lab = fairLab("mended", [hand([call(0, "KV/Put", { key: 5 })]), who(0)]);

@@ -1,5 +1,5 @@
 /** No lock, and so no lab of its own: a person at a terminal can join any lab of that system. */
-import { FAMILIES, type Family } from "../../lock.ts";
+import { FAMILIES, type Family } from "../../../systems/all/about.ts";
 
 export interface Terminal {
   /** Of its program. */

@@ -6,7 +6,7 @@
  */
 import type { ResponseOf } from "../../../etcd/api/methods.ts";
 import { campaignTxn, resignTxn } from "../../../etcd/concurrency/election.ts";
-import { type EtcdRequest, isLeaseGone } from "../../drivers/etcd.ts";
+import { type EtcdRequest, isLeaseGone } from "../../../systems/etcd/driver.ts";
 import { calling, revisionOf } from "../../steps/etcd.ts";
 import { workSteps } from "../../steps/work.ts";
 import { rerouted, variantOf } from "../../variant.ts";

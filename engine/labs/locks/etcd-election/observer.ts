@@ -3,7 +3,7 @@ import { prefixEnd } from "../../../etcd/api/bytes.ts";
 import type { Event } from "../../../etcd/api/messages.ts";
 import type { ResponseOf } from "../../../etcd/api/methods.ts";
 import { leaderRequest } from "../../../etcd/concurrency/election.ts";
-import type { EtcdRequest, WatchOver } from "../../drivers/etcd.ts";
+import type { EtcdRequest, WatchOver } from "../../../systems/etcd/driver.ts";
 import { type CommonLocals, type LockParams, NEW_LOCALS, type Program } from "../../program.ts";
 import { calling, revisionOf } from "../../steps/etcd.ts";
 

@@ -2,7 +2,7 @@
 import { type Bytes, prefixEnd } from "../../../etcd/api/bytes.ts";
 import { type LeaseId, NO_LEASE } from "../../../etcd/api/ids.ts";
 import type { ResponseOf } from "../../../etcd/api/methods.ts";
-import type { EtcdRequest } from "../../drivers/etcd.ts";
+import type { EtcdRequest } from "../../../systems/etcd/driver.ts";
 import { type Act, type Got, type Here, hexId, NEW_LOCALS, type Program, type Step, type Turn } from "../../program.ts";
 import { calling, revisionOf } from "../../steps/etcd.ts";
 import { NO_WORK, type WorkLocals, workSteps } from "../../steps/work.ts";

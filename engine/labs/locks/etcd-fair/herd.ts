@@ -1,7 +1,7 @@
 /** The corrected program with one watch on the whole prefix, kept until its turn: every change wakes everyone. */
 import { prefixEnd } from "../../../etcd/api/bytes.ts";
 import type { Event } from "../../../etcd/api/messages.ts";
-import type { WatchOver } from "../../drivers/etcd.ts";
+import type { WatchOver } from "../../../systems/etcd/driver.ts";
 import { variantOf } from "../../variant.ts";
 import { awaiting, unwatching, watching } from "./common.ts";
 import { findPlace, MENDED, prefixOf, readingQueue, woken } from "./mended.ts";

@@ -3,7 +3,7 @@ import { SECOND } from "../../../base/units.ts";
 import type { Bytes } from "../../../etcd/api/bytes.ts";
 import type { Event } from "../../../etcd/api/messages.ts";
 import type { ResponseOf } from "../../../etcd/api/methods.ts";
-import type { WatchOver } from "../../drivers/etcd.ts";
+import type { WatchOver } from "../../../systems/etcd/driver.ts";
 import type { Got, Here, Turn } from "../../program.ts";
 import { granting, renewing, revisionOf, revoking } from "../../steps/etcd.ts";
 import { believing } from "../../steps/work.ts";

@@ -1,5 +1,5 @@
 /** Either program, noting its progress as the value of its own key, where others may read it. */
-import type { EtcdRequest } from "../../drivers/etcd.ts";
+import type { EtcdRequest } from "../../../systems/etcd/driver.ts";
 import type { Program } from "../../program.ts";
 import { calling } from "../../steps/etcd.ts";
 import { variantOf } from "../../variant.ts";

@@ -1,7 +1,7 @@
 /** The fair lock as an article has it (the jetcd demo's way). Each comment marks a mistake. */
 import type { Event } from "../../../etcd/api/messages.ts";
 import type { ResponseOf } from "../../../etcd/api/methods.ts";
-import type { WatchOver } from "../../drivers/etcd.ts";
+import type { WatchOver } from "../../../systems/etcd/driver.ts";
 import { calling, granting, renewing } from "../../steps/etcd.ts";
 import { believing } from "../../steps/work.ts";
 import { variantOf } from "../../variant.ts";

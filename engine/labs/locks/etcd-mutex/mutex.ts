@@ -8,7 +8,7 @@ import { leaseHex, type LeaseId, NO_LEASE } from "../../../etcd/api/ids.ts";
 import type { Event } from "../../../etcd/api/messages.ts";
 import type { ResponseOf } from "../../../etcd/api/methods.ts";
 import { mutexTxn } from "../../../etcd/concurrency/mutex.ts";
-import { type EtcdRequest, isLeaseGone, type WatchOver } from "../../drivers/etcd.ts";
+import { type EtcdRequest, isLeaseGone, type WatchOver } from "../../../systems/etcd/driver.ts";
 import { type Here, NEW_LOCALS, type Program, type Step, type Turn } from "../../program.ts";
 import { beatSleep, calling, granting, renewing, revisionOf, revoking } from "../../steps/etcd.ts";
 import { believing, NO_WORK, type WorkLocals, workSteps } from "../../steps/work.ts";

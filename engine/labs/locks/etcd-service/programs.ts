@@ -4,7 +4,7 @@
  */
 import { leaseHex, type LeaseId, NO_LEASE } from "../../../etcd/api/ids.ts";
 import type { ResponseOf } from "../../../etcd/api/methods.ts";
-import type { EtcdRequest } from "../../drivers/etcd.ts";
+import type { EtcdRequest } from "../../../systems/etcd/driver.ts";
 import { anyProgram, NEW_LOCALS, type Program } from "../../program.ts";
 import { beatSleep, calling, granting, renewing, revisionOf, revoking } from "../../steps/etcd.ts";
 import { believing, NO_WORK, type WorkLocals, workSteps } from "../../steps/work.ts";

@@ -4,7 +4,7 @@ import { type LeaseId, NO_LEASE } from "../../../etcd/api/ids.ts";
 import { Compare, PutRequest, RangeRequest, RequestOp } from "../../../etcd/api/messages.ts";
 import type { RequestOf, ResponseOf } from "../../../etcd/api/methods.ts";
 import { create } from "../../../etcd/api/proto.ts";
-import { type EtcdRequest, isLeaseGone } from "../../drivers/etcd.ts";
+import { type EtcdRequest, isLeaseGone } from "../../../systems/etcd/driver.ts";
 import { type Got, NEW_LOCALS, type Program, type Step, type Turn } from "../../program.ts";
 import { beatSleep, calling, granting, renewing, revisionOf, revoking } from "../../steps/etcd.ts";
 import { believing, NO_WORK, type WorkLocals, workSteps } from "../../steps/work.ts";

@@ -3,7 +3,7 @@ import type { Micros } from "../../../base/units.ts";
 import { PutRequest } from "../../../etcd/api/messages.ts";
 import type { ResponseOf } from "../../../etcd/api/methods.ts";
 import { create } from "../../../etcd/api/proto.ts";
-import type { EtcdRequest } from "../../drivers/etcd.ts";
+import type { EtcdRequest } from "../../../systems/etcd/driver.ts";
 import { type CommonLocals, type LockParams, NEW_LOCALS, type Program } from "../../program.ts";
 import { calling, revisionOf } from "../../steps/etcd.ts";
 

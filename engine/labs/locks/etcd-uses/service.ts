@@ -4,7 +4,7 @@ import { leaseHex, type LeaseId, NO_LEASE } from "../../../etcd/api/ids.ts";
 import { PutRequest } from "../../../etcd/api/messages.ts";
 import type { ResponseOf } from "../../../etcd/api/methods.ts";
 import { create } from "../../../etcd/api/proto.ts";
-import type { EtcdRequest } from "../../drivers/etcd.ts";
+import type { EtcdRequest } from "../../../systems/etcd/driver.ts";
 import { type CommonLocals, type LockParams, NEW_LOCALS, type Program } from "../../program.ts";
 import { beatSleep, calling, granting, renewing, revoking } from "../../steps/etcd.ts";
 import { variantOf } from "../../variant.ts";

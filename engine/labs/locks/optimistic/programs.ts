@@ -3,7 +3,7 @@ import { NO_LEASE } from "../../../etcd/api/ids.ts";
 import { Compare, PutRequest, RequestOp } from "../../../etcd/api/messages.ts";
 import type { ResponseOf } from "../../../etcd/api/methods.ts";
 import { create } from "../../../etcd/api/proto.ts";
-import type { EtcdRequest } from "../../drivers/etcd.ts";
+import type { EtcdRequest } from "../../../systems/etcd/driver.ts";
 import { anyProgram, type CommonLocals, type LockParams, NEW_LOCALS, type Program } from "../../program.ts";
 import { calling, revisionOf } from "../../steps/etcd.ts";
 

@@ -1,4 +1,4 @@
 /** Nobody holds anything. */
-import { NoTruth, type Truth } from "../../truth.ts";
+import { NoTruth, type Truth } from "../../../systems/contract/truth.ts";
 
 export const truth = (): Truth => new NoTruth();

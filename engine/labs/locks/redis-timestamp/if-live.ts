@@ -1,6 +1,6 @@
 /** Deletes the key only if its time is not over. For a late owner, that is the time of the next one. */
 import { isTimestampOver } from "../../../redis/recipes.ts";
-import { type RedisRequest, valueOf } from "../../drivers/redis.ts";
+import { type RedisRequest, valueOf } from "../../../systems/redis/driver.ts";
 import { workSteps } from "../../steps/work.ts";
 import { variantOf } from "../../variant.ts";
 import { DONE, PUBLISHED, type Timestamp, wallMs } from "./published.ts";

@@ -4,7 +4,7 @@
  */
 import { MS } from "../../../base/units.ts";
 import { isTimestampOver, wonTakeover } from "../../../redis/recipes.ts";
-import { type RedisRequest, valueOf } from "../../drivers/redis.ts";
+import { type RedisRequest, valueOf } from "../../../systems/redis/driver.ts";
 import { type Here, NEW_LOCALS, type Program, type Step, type Turn } from "../../program.ts";
 import { believing, NO_WORK, type WorkLocals, workSteps } from "../../steps/work.ts";
 

@@ -1,7 +1,6 @@
 /** The token lock uses the commands that its server's release has. */
 import { describe, expect, it } from "vitest";
 import { SECOND } from "../../../base/units.ts";
-import type { RedisEvent } from "../../../redis/events.ts";
 import { A, at, labOf, N1, seconds, who } from "../../stories/parts.ts";
 import { tellStory } from "../../story.ts";
 import { LAB_KIT } from "../../world.ts";
@@ -19,7 +18,7 @@ describe.each([
       { ...story, expect: [{ says: "loses", client: A, within: [3.5, 3.6] }] },
       LAB_KIT,
       (traced) => {
-        const event = traced.event as RedisEvent;
+        const { event } = traced;
         if (event.type === "redis-command") sent.push(event.args[0]);
       },
     );

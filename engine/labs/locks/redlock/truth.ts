@@ -1,6 +1,6 @@
 /** The token that most of the servers have holds. */
-import { type LabConfig, serverIds, WALL_AT_START } from "../../config.ts";
-import { RedisTruth, type Truth } from "../../truth.ts";
+import type { Truth } from "../../../systems/contract/truth.ts";
+import { RedisTruth } from "../../../systems/redis/truth.ts";
+import { type LabConfig, serverIds } from "../../config.ts";
 
-export const truth = (config: LabConfig): Truth =>
-  new RedisTruth(config.lock, "majority", serverIds(config), WALL_AT_START);
+export const truth = (config: LabConfig): Truth => new RedisTruth(config.lock, "majority", serverIds(config));

@@ -1,5 +1,5 @@
 /** The threads beside the main one: they hear from the library that the session was renewed, or is over. */
-import type { ZkRenewed } from "../../drivers/zookeeper.ts";
+import type { ZkRenewed } from "../../../systems/zookeeper/driver.ts";
 import { eventIn, listening, watchIn, type ZkStep } from "./common.ts";
 
 export const SESSION_STEPS: Record<string, ZkStep> = {

@@ -1,7 +1,7 @@
 /** Stories of the timestamp lock. */
 import { MS, SECOND } from "../../../../base/units.ts";
+import { WALL_AT_START } from "../../../../sim/clock.ts";
 import type { ProcessId } from "../../../../sim/command.ts";
-import { WALL_AT_START } from "../../../config.ts";
 import { redisCli } from "../../../stories/hand.ts";
 import { A, at, B, before, C, doing, LONG, N1, redisLab, WARM_UP, who } from "../../../stories/parts.ts";
 import { holderEnds } from "../../../stories/plots.ts";

@@ -1,0 +1,23 @@
+/** What travels in a lock lab, as a picture needs it: words of its system, and writes to the resource. */
+import { type DescribeData, plain } from "../systems/contract/describe.ts";
+import type { CallNamed, LockSystem } from "../systems/contract/system.ts";
+import type { WriteAnswer, WriteRequest } from "./resource.ts";
+
+type ResourceSaid = WriteRequest | WriteAnswer;
+
+/** @param others of the lab's system */
+export function describeLab(others: DescribeData): DescribeData {
+  return (data) => {
+    const said = data as ResourceSaid;
+    if (said.type === "resource-write")
+      return plain("request", 0, { value: said.token === null ? said.value : `${said.value} #${said.token}` });
+    if (said.type === "resource-answer") return plain("response", 0, { value: said.taken ? "taken" : "refused" });
+    return others(data);
+  };
+}
+
+/** By which a story picks a message. */
+export function callIn(system: LockSystem, data: unknown): CallNamed {
+  const { type, n } = data as ResourceSaid;
+  return type === "resource-write" || type === "resource-answer" ? { name: type, number: n } : system.callIn(data);
+}

@@ -1,0 +1,6 @@
+/** The parts of the view, for the page. */
+import type { PartId } from "../../trace/part.ts";
+
+export type * from "../etcd/view.ts";
+
+export const NO_PARTS: Readonly<Record<PartId, null>> = { etcd: null, lab: null };

@@ -1,0 +1,46 @@
+/** What follows from a cluster's config, whatever its members run. */
+import type { Micros } from "../../base/units.ts";
+import type { NodeId } from "../../raft/types.ts";
+import type { ReplicaConfig } from "../../replica/replica.ts";
+import { MEMBERS_MAX, type ProcessId, processIds, type Settings } from "../../sim/command.ts";
+import type { ProcessSpec } from "../../sim/process.ts";
+import type { WorldConfig } from "../../sim/world.ts";
+import { type ClusterConfig, TIMINGS } from "./config.ts";
+
+/** etcd's 10,000 and 5,000 are for a server; a page shows compaction sooner. */
+const SNAPSHOT_ENTRIES = 1_000;
+
+/** All machines that there can be: those that a run does not start with can be spawned later. */
+export const MEMBER_IDS: readonly ProcessId[] = processIds("n", MEMBERS_MAX);
+
+export function memberIds(config: ClusterConfig): readonly ProcessId[] {
+  return MEMBER_IDS.slice(0, config.members);
+}
+
+export function clientIds(config: ClusterConfig): ProcessId[] {
+  return processIds("c", config.clients);
+}
+
+/** How long a client waits for an answer: time for two elections, as etcd's 7 s are for its timing. */
+export function clientTimeout(config: ClusterConfig): Micros {
+  const { tick, electionTicks, electionSpreadTicks } = TIMINGS[config.timing];
+  return 4 * (electionTicks + electionSpreadTicks) * tick;
+}
+
+export function startSettings({ preVote, checkQuorum }: ClusterConfig): Settings {
+  return { preVote, checkQuorum, readOnly: "safe", broken: [] };
+}
+
+export function replicaConfig(config: ClusterConfig): ReplicaConfig {
+  const { timing, snapshotEntries = SNAPSHOT_ENTRIES } = config;
+  return {
+    voters: memberIds(config).map((id) => id as string as NodeId),
+    ...TIMINGS[timing],
+    snapshotEntries,
+    catchUpEntries: Math.floor(snapshotEntries / 2),
+  };
+}
+
+export function worldOf(seed: number, config: ClusterConfig, processes: readonly ProcessSpec[]): WorldConfig {
+  return { seed, processes, settings: startSettings(config), network: config.network, disk: config.disk };
+}

@@ -1,0 +1,105 @@
+/** etcd's processes, and which of them a cluster or a lab has. */
+import { MS } from "../../base/units.ts";
+import { etcdClientConfig } from "../../etcd/client/config.ts";
+import { Workload, workloadClient, type WorkloadConfig } from "../../etcd/client/workload.ts";
+import { Console, type ConsoleConfig } from "../../etcd/ctl/console.ts";
+import {
+  AUTH_TOKEN_TTL,
+  DEFAULT_QUOTA_BYTES,
+  type EtcdMemberConfig,
+  memberOf,
+  PROGRESS_EVERY,
+} from "../../etcd/member/config.ts";
+import { EtcdMember } from "../../etcd/member/member.ts";
+import { NEWEST, type Release } from "../../etcd/releases.ts";
+import type { NodeId } from "../../raft/types.ts";
+import { Replica, type ReplicaConfig } from "../../replica/replica.ts";
+import { type ProcessId, processIds } from "../../sim/command.ts";
+import type { ProcessSpec } from "../../sim/process.ts";
+import { processProgram } from "../../sim/program.ts";
+import { clientIds, clientTimeout, MEMBER_IDS, memberIds, replicaConfig } from "../contract/cluster.ts";
+import { type ClusterConfig, type LabServers, TIMINGS } from "../contract/config.ts";
+
+export interface EtcdProcessConfig {
+  readonly replica: ReplicaConfig;
+  readonly etcd: EtcdMemberConfig;
+}
+
+export const MEMBER = processProgram(
+  "etcd",
+  "member",
+  ({ replica, etcd }: EtcdProcessConfig, env) => new Replica(replica, new EtcdMember(etcd), env),
+);
+export const WORKLOAD = processProgram(
+  "etcd-workload",
+  "client",
+  (config: WorkloadConfig, env) => new Workload(config, env),
+);
+export const CONSOLE = processProgram(
+  "etcd-console",
+  "client",
+  (config: ConsoleConfig, env) => new Console(config, env),
+);
+
+export function etcdMemberConfig(config: ClusterConfig): EtcdMemberConfig {
+  const { tick, electionTicks } = TIMINGS[config.timing];
+  const { release = NEWEST, quotaBytes, progressEvery, authTokenTtl, leaseCheckpoints } = config.etcd ?? {};
+  return {
+    release,
+    electionTimeout: tick * electionTicks,
+    quotaBytes: quotaBytes ?? DEFAULT_QUOTA_BYTES,
+    leaseCheckpoints: leaseCheckpoints ?? false,
+    progressEvery: progressEvery ?? PROGRESS_EVERY,
+    authTokenTtl: authTokenTtl ?? AUTH_TOKEN_TTL,
+    members: memberIds(config).map((id) => memberOf(id as string as NodeId)),
+    addresses: Object.fromEntries(MEMBER_IDS.map((id) => [`${id}:2380`, id as string as NodeId])),
+    names: Object.fromEntries(MEMBER_IDS.map((id) => [id, { name: id, clientUrls: [`http://${id}:2379`] }])),
+  };
+}
+
+export function cluster(config: ClusterConfig): readonly ProcessSpec[] {
+  const members = memberIds(config);
+  const member = { replica: replicaConfig(config), etcd: etcdMemberConfig(config) };
+  const typedAt = consoleId(config);
+  return [
+    ...MEMBER_IDS.map((id) => MEMBER.spec(id, member, members.includes(id))),
+    ...clientIds(config).map((id) => WORKLOAD.spec(id, workloadConfig(config))),
+    ...(typedAt === null ? [] : [CONSOLE.spec(typedAt, consoleConfig(config))]),
+  ];
+}
+
+/** A lab has no spare machines, so there are no addresses at which a member could be added. */
+export function servers({ cluster: config, release, setup }: LabServers): readonly ProcessSpec[] {
+  const options = { release: release as Release, leaseCheckpoints: setup.checkpoints ?? false };
+  const etcd = { ...etcdMemberConfig({ ...config, etcd: options }), addresses: {}, names: {} };
+  return memberIds(config).map((id) => MEMBER.spec(id, { replica: replicaConfig(config), etcd }));
+}
+
+/** Where a person types: the last of the clients. Null without a console. */
+export function consoleId({ clients, etcd }: ClusterConfig): ProcessId | null {
+  return etcd?.console === true ? (processIds("c", clients + 1).at(-1) ?? null) : null;
+}
+
+export function workloadConfig(config: ClusterConfig): WorkloadConfig {
+  const timeout = clientTimeout(config);
+  return {
+    client: workloadClient(etcdClientConfig(memberIds(config)), timeout),
+    keys: 4,
+    thinkMax: Math.max(5 * MS, Math.floor(timeout / 10)),
+    watches: 2,
+  };
+}
+
+/** It knows each machine by its name, and the first also as etcdctl's own default has it. */
+function consoleConfig(config: ClusterConfig): ConsoleConfig {
+  const [first] = MEMBER_IDS as readonly [ProcessId];
+  const machines = MEMBER_IDS.map((id) => [`${id}:2379`, id] as const);
+  return {
+    program: "console",
+    addresses: Object.fromEntries([...machines, ["127.0.0.1:2379", first], ["localhost:2379", first]]),
+    endpoints: memberIds(config)
+      .map((id) => `${id}:2379`)
+      .join(","),
+    release: config.etcd?.release ?? NEWEST,
+  };
+}

@@ -1,0 +1,115 @@
+/** What etcd's clients and members say to each other, as a picture needs it. */
+import { leaseHex, memberHex } from "../../etcd/api/ids.ts";
+import type {
+  LeaderResponse,
+  LeaseKeepAliveRequest,
+  LeaseKeepAliveResponse,
+  WatchRequest,
+  WatchResponse,
+} from "../../etcd/api/messages.ts";
+import type { ClientFrame, RequestOf, ServerFrame } from "../../etcd/api/methods.ts";
+import type { LeaseMessage, LeaseQuestion, LeaseReply } from "../../etcd/member/leases.ts";
+import type { MembersMessage } from "../../etcd/member/members.ts";
+import { callLabel } from "../../etcd/member/requests.ts";
+import { spanText } from "../../etcd/mvcc/span.ts";
+import { type Described, plain } from "../contract/describe.ts";
+import type { CallNamed } from "../contract/system.ts";
+import { keyText } from "./fold/text.ts";
+
+type Said = ClientFrame | ServerFrame | LeaseMessage | MembersMessage;
+
+export function describeEtcd(data: unknown): Described {
+  const said = data as Said;
+  // What a stream carries is told apart by its fields.
+  switch (said.type) {
+    case "call":
+      return plain("request", 0, { request: said.call, value: callLabel(said.method, said.body) });
+    case "open":
+      return plain("request", 0, { request: said.call, value: said.method });
+    case "send":
+      return plain("request", 0, { request: said.call, value: sentLabel(said.body) });
+    case "half-close":
+    case "window":
+    case "cancel":
+      return plain("request", 0, { request: said.call, value: FRAMES[said.type] });
+    case "message":
+      return plain("response", 0, { request: said.call, value: messageLabel(said.body) });
+    case "answer":
+    case "end":
+      return plain("response", 0, { request: said.call, value: "OK" });
+    case "error":
+      return plain("response", 0, { request: said.call, error: said.error.message });
+    case "ping":
+      return plain("request", 0, { value: "PING" });
+    case "pong":
+      return plain("response", 0, { value: "PING ACK" });
+    case "lease-ask":
+      return plain("request", 0, { value: questionLabel(said.question) });
+    case "lease-reply":
+      return plain("response", 0, { value: replyLabel(said.reply) });
+    case "promote-ask":
+      return plain("request", 0, { value: `promote ${memberHex(said.id)}` });
+    case "promote-reply":
+      return plain("response", 0, { value: "promote" });
+  }
+}
+
+/** What HTTP/2 calls them, which gRPC runs on. */
+const FRAMES = { "half-close": "END_STREAM", window: "WINDOW_UPDATE", cancel: "RST_STREAM" } as const;
+
+/** Only the leader's clock counts for leases: other members pass on what they are asked. */
+function questionLabel(question: LeaseQuestion): string {
+  return question.type === "renew"
+    ? `keep-alive ${leaseHex(question.lease)}`
+    : `time-to-live ${leaseHex(question.request.id)}`;
+}
+
+/** One that was asked and does not lead answers with null. */
+function replyLabel(reply: LeaseReply | null): string {
+  if (reply === null) return "not leader";
+  if (reply.type === "renewed") return `keep-alive ${leaseHex(reply.lease)} ${reply.ttl} s`;
+  return reply.type === "time-to-live" ? `time-to-live ${reply.response.ttl} s` : "error";
+}
+
+/** A request on a stream: watch k*, cancel 2, progress, keep-alive 7. */
+function sentLabel(body: object): string {
+  if ("createRequest" in body) {
+    const { createRequest, cancelRequest } = body as WatchRequest;
+    if (createRequest !== null) return `watch ${spanText(createRequest, keyText)}`;
+    return cancelRequest === null ? "progress" : `cancel ${cancelRequest.watchId}`;
+  }
+  if ("id" in body) return `keep-alive ${leaseHex((body as LeaseKeepAliveRequest).id)}`;
+  if ("name" in body) return `observe ${keyText((body as RequestOf<"Election/Observe">).name)}`;
+  return "send";
+}
+
+/** A response of a stream: created, put k@5 +2, progress 9, keep-alive 7 10 s, leader k. */
+function messageLabel(body: object): string {
+  if ("events" in body) {
+    const { created, canceled, events, header } = body as WatchResponse;
+    if (canceled) return "cancelled";
+    if (created) return "created";
+    const [first] = events;
+    if (first === undefined) return `progress ${header?.revision ?? 0}`;
+    const more = events.length > 1 ? ` +${events.length - 1}` : "";
+    return `${first.type.toLowerCase()} ${keyText(first.kv?.key ?? "")}@${first.kv?.modRevision ?? 0}${more}`;
+  }
+  if ("ttl" in body) {
+    const { id, ttl } = body as LeaseKeepAliveResponse;
+    return `keep-alive ${leaseHex(id)} ${ttl} s`;
+  }
+  if ("kv" in body) return `leader ${keyText((body as LeaderResponse).kv?.key ?? "")}`;
+  return "remainingBytes" in body ? "snapshot" : "message";
+}
+
+export function callIn(data: unknown): CallNamed {
+  const frame = data as ClientFrame | ServerFrame;
+  return { name: nameOf(frame), number: "call" in frame ? frame.call : null };
+}
+
+function nameOf(frame: ClientFrame | ServerFrame): string {
+  if ("method" in frame) return frame.method;
+  if (frame.type !== "send") return frame.type;
+  if (!("createRequest" in frame.body)) return "keep-alive";
+  return frame.body.createRequest === null ? "watch" : "watch-create";
+}

@@ -1,0 +1,15 @@
+/** etcd's notes, with what each means. The compiler asks `en.ts` for their sentences. */
+import type { Meanings } from "../../sim/meaning.ts";
+
+export const ETCD_NOTES = {
+  "etcd-alarm": "news",
+  "etcd-compacted": "news",
+  "etcd-lease-expired": "news",
+  "etcd-lease-extended": "news",
+  "etcd-member-added": "news",
+  "etcd-member-learner-added": "news",
+  "etcd-member-promoted": "news",
+  "etcd-member-removed": "news",
+  "etcd-member-updated": "news",
+  "etcd-watch-cancelled": "news",
+} as const satisfies Meanings;

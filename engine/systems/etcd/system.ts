@@ -1,0 +1,21 @@
+/** etcd: a cluster of its own with a console, and the servers of labs. */
+import type { ClusterSystem, LockSystem } from "../contract/system.ts";
+import { cluster, CONSOLE, consoleId, MEMBER, servers, WORKLOAD } from "./cluster.ts";
+import { callIn, describeEtcd } from "./describe.ts";
+import { EtcdDriver } from "./driver.ts";
+import { EtcdFold } from "./fold/fold.ts";
+import { EtcdLeaseFacts } from "./lease-facts.ts";
+import { TERMINAL } from "./terminal.ts";
+
+export const ETCD: ClusterSystem & LockSystem = {
+  programs: [MEMBER, WORKLOAD, CONSOLE],
+  describe: describeEtcd,
+  folds: (config, saved) => ({ etcd: new EtcdFold(consoleId(config), saved.etcd) }),
+  cluster,
+  servers,
+  anyServer: true,
+  driver: (config, env) => new EtcdDriver(config.servers, env),
+  terminal: TERMINAL,
+  callIn,
+  leases: () => new EtcdLeaseFacts(),
+};

@@ -1,0 +1,49 @@
+/** Redis, as the servers of labs: a primary with replicas and a sentinel, or servers that each stand alone. */
+import { present } from "../../base/assert.ts";
+import { MS } from "../../base/units.ts";
+import type { RedisServerConfig } from "../../redis/config.ts";
+import { Sentinel, type SentinelConfig } from "../../redis/sentinel.ts";
+import { RedisServer } from "../../redis/server.ts";
+import type { ProcessId } from "../../sim/command.ts";
+import type { ProcessSpec } from "../../sim/process.ts";
+import { processProgram } from "../../sim/program.ts";
+import { memberIds } from "../contract/cluster.ts";
+import type { LabServers } from "../contract/config.ts";
+import type { LockSystem } from "../contract/system.ts";
+import { callIn, describeRedis } from "./describe.ts";
+import { RedisDriver } from "./driver.ts";
+import { TERMINAL } from "./terminal.ts";
+
+const SERVER = processProgram("redis", "member", (config: RedisServerConfig, env) => new RedisServer(config, env));
+const SENTINEL = processProgram("redis-sentinel", "client", (config: SentinelConfig, env) => new Sentinel(config, env));
+
+/** A primary that was silent for so long is replaced by a replica. */
+const DOWN_AFTER = 450 * MS;
+const SENTINEL_PERIOD = 100 * MS;
+
+/** Every write is on the disk before it is answered. */
+const DURABLE = ["--appendonly", "yes", "--appendfsync", "always"];
+
+export const REDIS: LockSystem = {
+  programs: [SERVER, SENTINEL],
+  describe: describeRedis,
+  servers,
+  anyServer: false,
+  driver: (config, env) => new RedisDriver(config.servers, env),
+  terminal: TERMINAL,
+  callIn,
+  roleIn: (event) => (event.type === "redis-role" ? event.role : null),
+};
+
+function servers({ cluster, release, setup, independent }: LabServers): readonly ProcessSpec[] {
+  const ids = memberIds(cluster);
+  const peers = ids.map((id) => ({ id, host: id, port: 6_379 }));
+  const primary = present(ids[0], "a server");
+  const options = setup.durable === true ? DURABLE : [];
+  const specs = ids.map((id) =>
+    SERVER.spec(id, { replicaOf: independent || id === primary ? null : primary, peers, options, release }),
+  );
+  if (independent || ids.length < 2) return specs;
+  const watching = { name: "mymaster", servers: peers, primary, downAfter: DOWN_AFTER, period: SENTINEL_PERIOD };
+  return [...specs, SENTINEL.spec("s1" as ProcessId, watching)];
+}

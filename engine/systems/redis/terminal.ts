@@ -1,0 +1,16 @@
+/** Asking Redis by hand. */
+import { inOneLine } from "../../redis/wording.ts";
+import { type Given, refuse, type Terminal } from "../contract/terminal.ts";
+import type { RedisAnswer } from "./driver.ts";
+
+export const TERMINAL: Terminal = {
+  order: redisOrder,
+  inOneLine: (body) => inOneLine((body as RedisAnswer).reply) || '""',
+};
+
+function redisOrder({ args, server }: Given): object {
+  if (!Array.isArray(args) || args.length === 0 || !args.every((arg) => typeof arg === "string"))
+    return refuse("args", "texts, one at least");
+  if (server !== undefined && !Number.isSafeInteger(server)) return refuse("server", "a whole number");
+  return server === undefined ? { args } : { args, server };
+}

@@ -1,0 +1,28 @@
+/** One value on Raft: the smallest system, and the only one that the first page carries. */
+import { type ClientConfig, RegisterClient } from "../../replica/client.ts";
+import { Register } from "../../replica/register.ts";
+import { Replica, type ReplicaConfig } from "../../replica/replica.ts";
+import { processProgram } from "../../sim/program.ts";
+import { clientIds, clientTimeout, MEMBER_IDS, memberIds, replicaConfig } from "../contract/cluster.ts";
+import type { ClusterSystem } from "../contract/system.ts";
+import { callIn, describeRegister } from "./describe.ts";
+
+const MEMBER = processProgram(
+  "member",
+  "member",
+  (config: ReplicaConfig, env) => new Replica(config, new Register(), env),
+);
+const CLIENT = processProgram("client", "client", (config: ClientConfig, env) => new RegisterClient(config, env));
+
+export const REGISTER: ClusterSystem = {
+  programs: [MEMBER, CLIENT],
+  describe: describeRegister,
+  callIn,
+  cluster(config) {
+    const members = memberIds(config);
+    return [
+      ...MEMBER_IDS.map((id) => MEMBER.spec(id, replicaConfig(config), members.includes(id))),
+      ...clientIds(config).map((id) => CLIENT.spec(id, { members, timeout: clientTimeout(config) })),
+    ];
+  },
+};

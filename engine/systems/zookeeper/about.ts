@@ -1,0 +1,12 @@
+/** What forms and links know of ZooKeeper. */
+import { RELEASES } from "../../zookeeper/releases.ts";
+import type { About } from "../contract/config.ts";
+
+declare module "../contract/config.ts" {
+  interface LabSetup {
+    /** The number of the first node under the locks' root. */
+    readonly sequenceFrom?: number;
+  }
+}
+
+export const ABOUT_ZOOKEEPER = { name: "ZooKeeper", releases: RELEASES, switches: [] } as const satisfies About;

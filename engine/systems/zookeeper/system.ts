@@ -1,0 +1,38 @@
+/** ZooKeeper, as the servers of labs. */
+import { Replica, type ReplicaConfig } from "../../replica/replica.ts";
+import { processProgram } from "../../sim/program.ts";
+import { ZK_ROOT } from "../../zookeeper/recipes.ts";
+import type { Release } from "../../zookeeper/releases.ts";
+import { DEFAULT_ZOOKEEPER, type ZooKeeperConfig } from "../../zookeeper/server.ts";
+import { ZooKeeperService } from "../../zookeeper/service.ts";
+import { memberIds, replicaConfig } from "../contract/cluster.ts";
+import type { LockSystem } from "../contract/system.ts";
+import { callIn, describeZooKeeper } from "./describe.ts";
+import { ZkDriver } from "./driver.ts";
+import { TERMINAL } from "./terminal.ts";
+
+interface ServerConfig {
+  readonly replica: ReplicaConfig;
+  readonly zookeeper: ZooKeeperConfig;
+}
+
+const SERVER = processProgram(
+  "zookeeper",
+  "member",
+  ({ replica, zookeeper }: ServerConfig, env) => new Replica(replica, new ZooKeeperService(env.id, zookeeper), env),
+);
+
+export const ZOOKEEPER: LockSystem = {
+  programs: [SERVER],
+  describe: describeZooKeeper,
+  servers({ cluster, release, setup }) {
+    const tree = { ...DEFAULT_ZOOKEEPER.tree, counters: { [ZK_ROOT]: setup.sequenceFrom ?? 0 } };
+    const zookeeper = { ...DEFAULT_ZOOKEEPER, release: release as Release, tree };
+    return memberIds(cluster).map((id) => SERVER.spec(id, { replica: replicaConfig(cluster), zookeeper }));
+  },
+  anyServer: true,
+  driver: ({ servers, ttl, library }, env) =>
+    new ZkDriver(env, { servers, timeout: ttl, watchesAgain: true, givesUp: false, ...library }),
+  terminal: TERMINAL,
+  callIn,
+};
