@@ -7,8 +7,9 @@
 import { fileURLToPath } from "node:url";
 import { minify } from "@swc/core";
 import react from "@vitejs/plugin-react";
-import { build, defineConfig, type Plugin, Visitor } from "vite";
+import { build, defineConfig, minifySync, type Plugin, Visitor } from "vite";
 import { viteSingleFile } from "vite-plugin-singlefile";
+import { stylesOnlyPreload, withoutHydration } from "./.ci/lean.mjs";
 import { indexLocks } from "./.ci/locks.mjs";
 import { keptReleases, sourceHash } from "./.ci/releases.mjs";
 
@@ -25,6 +26,8 @@ export default defineConfig(({ command, mode }) => {
     css: { modules: command === "build" ? { generateScopedName: shortNames() } : {} },
     plugins: [
       react(),
+      withoutHydration(),
+      stylesOnlyPreload(),
       classNamesByName(),
       workerProgram("program"),
       workerProgram("program-systems"),
@@ -145,7 +148,8 @@ function workerProgram(program: "program" | "program-systems"): Plugin {
       // A second minifier finds another half kilobyte. Functions stay as they are: inlined, they pack worse.
       const compress = { passes: 2, inline: 0, reduce_funcs: false } as const;
       const { code } = await minify(chunk.code, { ecma: 2022, compress, mangle: true });
-      return `export default ${JSON.stringify(code)};`;
+      // The page's own has the last word: spelt alike, the two pack better together.
+      return `export default ${JSON.stringify(minifySync(`${program}.js`, code).code)};`;
     },
   };
 }

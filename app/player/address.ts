@@ -20,7 +20,7 @@ export interface Address {
 export async function startFrom(player: Player, { search, hash }: Address, plays: boolean): Promise<void> {
   const { values, problems } = readParameters(search);
   for (const problem of problems) player.report(problem);
-  const linked = hash !== "" && (await import("./fragment.ts")).isLink(hash);
+  const linked = hash !== "" && (await import("./releases.ts")).isLink(hash);
   if (player.runsAsked > 0) return;
   if (values.speed !== undefined) player.setSpeed(values.speed);
   const done = linked

@@ -8,6 +8,8 @@
 import type { Player } from "./controls.ts";
 import { isLink, readFragment } from "./fragment.ts";
 
+export { isLink };
+
 /** What this build holds, and which of its two pages this is. */
 export interface Build {
   readonly releases: readonly number[];
