@@ -30,7 +30,7 @@ var deadline time.Time
 func run() error {
 	//@ [show]
 	// each call has a context of 10 s, a renewal one of 1 s
-	extend(time.Now(), ttl)
+	setDeadline(time.Now(), ttl)
 	session, err := concurrency.NewSession(cli, concurrency.WithTTL(int(ttl))) //@ session
 	if err != nil { return err }
 	go heartbeat(session.Lease())
@@ -71,15 +71,15 @@ func heartbeat(id clientv3.LeaseID) { // listens to the session's renewals
 	answers, _ := cli.KeepAlive(cli.Ctx(), id)
 	asked := time.Now() // the next one is sent after this
 	for r := range answers { // ends with the lease, as session.Done() does //@ beat
-		extend(asked, r.TTL)
+		setDeadline(asked, r.TTL)
 		asked = time.Now() // the client sends one each TTL/3 //@ beat-sleep
 	}
 	if keepsDeadline { expired() }
 }
 //@ [hide]
 
-// extend moves the deadline: the lease lasts at least so long from when it was asked for.
-func extend(sent time.Time, seconds int64) {
+// setDeadline moves the deadline: the lease lasts at least so long from when it was asked for.
+func setDeadline(sent time.Time, seconds int64) {
 	deadline = sent.Add(time.Duration(seconds) * time.Second)
 }
 

@@ -46,7 +46,7 @@ abstract class Listing {
     //@ [show]
     // each get() waits 10 s at most, for a renewal 1 s
     String key = lock + "/" + UUID.randomUUID(); //@ begin
-    extend(System.nanoTime(), ttl);
+    setDeadline(System.nanoTime(), ttl);
     long lease = leases.grant(ttl).get().getID(); //@ grant
     timer.scheduleAtFixedRate(() -> heartbeat(lease), firstBeat, period, MILLISECONDS); //@ beat-first
     long mine = kv.put(b(key), b(me), withLease(lease)) //@ put
@@ -80,7 +80,7 @@ abstract class Listing {
   void heartbeat(long lease) {
     long sent = System.nanoTime();
     leases.keepAliveOnce(lease).whenComplete((r, error) -> { //@ beat !answer-read
-      if (error == null) extend(sent, r.getTTL());
+      if (error == null) setDeadline(sent, r.getTTL());
       else if (isLeaseGone(error)) lost();
     });
     // the next after the period //@ beat-sleep
@@ -94,7 +94,7 @@ abstract class Listing {
   long timeLeft() { return limit - System.nanoTime(); }
 
   /** The lease lasts at least so long from when it was asked for. */
-  void extend(long sent, long seconds) { deadline = sent + SECONDS.toNanos(seconds); }
+  void setDeadline(long sent, long seconds) { deadline = sent + SECONDS.toNanos(seconds); }
 
   static boolean isLeaseGone(Throwable error) {
     if (error instanceof EtcdException e && e.getErrorCode() == ErrorCode.NOT_FOUND) return true;

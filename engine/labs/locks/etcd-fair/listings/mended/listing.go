@@ -37,7 +37,7 @@ func run() error {
 	sent := time.Now()
 	lease, err := cli.Grant(ctx, ttl) //@ grant
 	if err != nil { return err }
-	extend(sent, lease.TTL)
+	setDeadline(sent, lease.TTL)
 	beating, stopHeartbeat := context.WithCancel(context.Background())
 	go heartbeat(beating, lease.ID)
 	put, err := cli.Put(ctx, key, me, clientv3.WithLease(lease.ID)) //@ put
@@ -75,14 +75,14 @@ func heartbeat(beating context.Context, id clientv3.LeaseID) {
 		sent := time.Now()
 		r, err := cli.KeepAliveOnce(ctx, id) //@ beat !answer-read
 		if err == rpctypes.ErrLeaseNotFound { lost(); return }
-		if err == nil { extend(sent, r.TTL) }
+		if err == nil { setDeadline(sent, r.TTL) }
 		time.Sleep(period) //@ beat-sleep
 	}
 }
 //@ [hide]
 
-// extend moves the deadline: the lease lasts at least so long from when it was asked for.
-func extend(sent time.Time, seconds int64) {
+// setDeadline moves the deadline: the lease lasts at least so long from when it was asked for.
+func setDeadline(sent time.Time, seconds int64) {
 	deadline = sent.Add(time.Duration(seconds) * time.Second)
 }
 

@@ -8,7 +8,7 @@ monotonic() { awk '{ printf "%.0f\n", $1 * 1000 }' /proc/uptime; } # in ms
 # The heartbeat is another process, so the deadline is the last line of a file.
 DEADLINES=$(mktemp)
 trap 'rm $DEADLINES' EXIT
-extend() { echo $(($1 + TTL * 1000)) >>$DEADLINES; }
+set_deadline() { echo $(($1 + TTL * 1000)) >>$DEADLINES; }
 past_deadline() { (($(monotonic) >= $(tail -n 1 $DEADLINES))); }
 
 within_limit() { ((SECONDS < LIMIT)) && timeout $((LIMIT - SECONDS)) "$@"; }
@@ -24,7 +24,7 @@ main() {
   #@ [show]
   export ETCDCTL_COMMAND_TIMEOUT=10s # for a renewal 1s
   KEY=$LOCK/$(uuidgen) #@ begin
-  extend $(monotonic)
+  set_deadline $(monotonic)
   LEASE=$(etcdctl lease grant $TTL | cut -d' ' -f2) #@ grant
   heartbeat & HEARTBEAT=$!
   MINE=$(etcdctl put --lease=$LEASE $KEY $ME -w json | jq .header.revision) #@ put
@@ -55,7 +55,7 @@ heartbeat() {
   sleep $FIRST_BEAT #@ beat-first
   while true; do
     SENT=$(monotonic)
-    SAID=$(etcdctl lease keep-alive --once $LEASE 2>&1) && extend $SENT #@ beat !answer-read
+    SAID=$(etcdctl lease keep-alive --once $LEASE 2>&1) && set_deadline $SENT #@ beat !answer-read
     [[ $SAID = *"not found"* ]] && lost
     sleep $PERIOD #@ beat-sleep
   done

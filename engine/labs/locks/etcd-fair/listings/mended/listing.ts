@@ -23,7 +23,7 @@ export async function run() {
   //@ [show]
   // callOptions: a deadline of 10 s, for a renewal of 1 s
   const key = lock + "/" + randomUUID(); //@ begin
-  extend(performance.now(), ttl);
+  setDeadline(performance.now(), ttl);
   const lease = etcd.lease(ttl, { autoKeepAlive: false }); //@ grant
   let beating = true;
   void heartbeat();
@@ -52,7 +52,7 @@ export async function run() {
     await sleep(firstBeat); //@ beat-first
     while (beating) {
       const sent = performance.now();
-      try { extend(sent, +(await lease.keepaliveOnce()).TTL); } //@ beat !answer-read
+      try { setDeadline(sent, +(await lease.keepaliveOnce()).TTL); } //@ beat !answer-read
       catch (error) { if (error instanceof EtcdLeaseInvalidError) return lost(); }
       await sleep(period); //@ beat-sleep
     }
@@ -61,7 +61,7 @@ export async function run() {
 }
 
 /** The lease lasts at least so long from when it was asked for. */
-function extend(sent: number, seconds: number) {
+function setDeadline(sent: number, seconds: number) {
   deadline = sent + seconds * 1000;
 }
 

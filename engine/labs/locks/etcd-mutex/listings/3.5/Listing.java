@@ -43,7 +43,7 @@ abstract class Listing {
   void run() throws Exception {
     //@ [show]
     // each get() waits 10 s at most, for a renewal 1 s
-    extend(System.nanoTime(), ttl);
+    setDeadline(System.nanoTime(), ttl);
     long lease = leases.grant(ttl).get().getID(); //@ session
     var beating = leases.keepAlive(lease, new Heartbeat());
     var key = b(name + "/" + Long.toHexString(lease));
@@ -94,13 +94,13 @@ abstract class Listing {
   long timeLeft() { return limit - System.nanoTime(); }
 
   /** The lease lasts at least so long from when it was asked for. */
-  void extend(long sent, long seconds) { deadline = sent + SECONDS.toNanos(seconds); }
+  void setDeadline(long sent, long seconds) { deadline = sent + SECONDS.toNanos(seconds); }
 
   long lastAnswer = System.nanoTime();
 
   /** jetcd does not say when it sent a renewal, but that was after the last answer. */
   void renewed(long seconds) {
-    extend(lastAnswer, seconds);
+    setDeadline(lastAnswer, seconds);
     lastAnswer = System.nanoTime();
   }
 

@@ -19,10 +19,10 @@ export async function run() {
   //@ [show]
   // callOptions: a deadline of 10 s, for a renewal of 1 s
   let sent = performance.now();
-  extend(sent, ttl);
+  setDeadline(sent, ttl);
   const lease = etcd.lease(ttl); //@ session
   lease.on("keepaliveFired", () => { sent = performance.now(); }); // each TTL/3 //@ beat-sleep
-  lease.on("keepaliveSucceeded", ({ TTL }) => extend(sent, +TTL)); //@ beat
+  lease.on("keepaliveSucceeded", ({ TTL }) => setDeadline(sent, +TTL)); //@ beat
   if (keepsDeadline) lease.on("lost", expired);
   const id = await lease.grant();
   const key = name + "/" + BigInt(id).toString(16);
@@ -55,7 +55,7 @@ export async function run() {
 }
 
 /** The lease lasts at least so long from when it was asked for. */
-function extend(sent: number, seconds: number) {
+function setDeadline(sent: number, seconds: number) {
   deadline = sent + seconds * 1000;
 }
 

@@ -36,7 +36,7 @@ abstract class Listing {
   void run() throws Exception {
     //@ [show]
     // each get() waits 10 s at most, for a renewal 1 s
-    extend(System.nanoTime(), ttl); //@ begin
+    setDeadline(System.nanoTime(), ttl); //@ begin
     long lease = leases.grant(ttl).get().getID(); //@ grant
     var beating = leases.keepAlive(lease, new Heartbeat());
     long token;
@@ -75,13 +75,13 @@ abstract class Listing {
   long timeLeft() { return limit - System.nanoTime(); }
 
   /** The lease lasts at least so long from when it was asked for. */
-  void extend(long sent, long seconds) { deadline = sent + SECONDS.toNanos(seconds); }
+  void setDeadline(long sent, long seconds) { deadline = sent + SECONDS.toNanos(seconds); }
 
   long lastAnswer = System.nanoTime();
 
   /** jetcd does not say when it sent a renewal, but that was after the last answer. */
   void renewed(long seconds) {
-    extend(lastAnswer, seconds);
+    setDeadline(lastAnswer, seconds);
     lastAnswer = System.nanoTime();
   }
 

@@ -30,7 +30,7 @@ func run() error {
 	//@ [show]
 	// each call has a context of 10 s, a renewal one of 1 s
 	beating, stopHeartbeat := context.WithCancel(context.Background()) //@ begin
-	extend(time.Now(), ttl)
+	setDeadline(time.Now(), ttl)
 	lease, err := cli.Grant(ctx, ttl) //@ grant
 	if err != nil { return err }
 	go heartbeat(beating, lease.ID)
@@ -66,13 +66,13 @@ func heartbeat(beating context.Context, id clientv3.LeaseID) {
 		if beating.Err() != nil { return }
 		if r == nil && keepsDeadline { lost() }
 		if r == nil { return } //@ !nil-check-on-answer
-		extend(asked, r.TTL) // the client sends one each TTL/3 //@ beat-sleep
+		setDeadline(asked, r.TTL) // the client sends one each TTL/3 //@ beat-sleep
 	}
 }
 //@ [hide]
 
-// extend moves the deadline: the lease lasts at least so long from when it was asked for.
-func extend(sent time.Time, seconds int64) {
+// setDeadline moves the deadline: the lease lasts at least so long from when it was asked for.
+func setDeadline(sent time.Time, seconds int64) {
 	deadline = sent.Add(time.Duration(seconds) * time.Second)
 }
 

@@ -8,7 +8,7 @@ monotonic() { awk '{ printf "%.0f\n", $1 * 1000 }' /proc/uptime; } # in ms
 # The heartbeat is another process, so the deadline is the last line of a file.
 DEADLINES=$(mktemp)
 trap 'rm $DEADLINES' EXIT
-extend() { echo $(($1 + TTL * 1000)) >>$DEADLINES; }
+set_deadline() { echo $(($1 + TTL * 1000)) >>$DEADLINES; }
 past_deadline() { (($(monotonic) >= $(tail -n 1 $DEADLINES))); }
 
 within_limit() { ((SECONDS < LIMIT)) && timeout $((LIMIT - SECONDS)) "$@"; }
@@ -16,7 +16,7 @@ within_limit() { ((SECONDS < LIMIT)) && timeout $((LIMIT - SECONDS)) "$@"; }
 main() {
   #@ [show]
   export ETCDCTL_COMMAND_TIMEOUT=10s # for a renewal 1s
-  extend $(monotonic) #@ begin
+  set_deadline $(monotonic) #@ begin
   LEASE=$(etcdctl lease grant $TTL | cut -d' ' -f2) #@ grant
   heartbeat & HEARTBEAT=$!
   while true; do
@@ -40,7 +40,7 @@ main() {
 #@ [show]
 heartbeat() {
   while SENT=$(monotonic); do
-    SAID=$(etcdctl lease keep-alive --once $LEASE 2>&1) && extend $SENT #@ beat
+    SAID=$(etcdctl lease keep-alive --once $LEASE 2>&1) && set_deadline $SENT #@ beat
     [[ $SAID = *"not found"* ]] && { ((KEEPS_DEADLINE)) && lost; return; } #@ !answer-read
     sleep $PERIOD #@ beat-sleep
   done

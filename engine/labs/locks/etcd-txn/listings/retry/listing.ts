@@ -20,7 +20,7 @@ let deadline = 0;
 export async function run() {
   //@ [show]
   // callOptions: a deadline of 10 s, for a renewal of 1 s
-  extend(performance.now(), ttl); //@ begin
+  setDeadline(performance.now(), ttl); //@ begin
   const lease = etcd.lease(ttl, { autoKeepAlive: false }); //@ grant
   let beating = true;
   void heartbeat();
@@ -45,7 +45,7 @@ export async function run() {
     while (beating && !lease.revoked()) {
       const sent = performance.now();
       const r = await lease.keepaliveOnce().catch(() => null); //@ beat
-      if (r) extend(sent, +r.TTL);
+      if (r) setDeadline(sent, +r.TTL);
       await sleep(period); //@ beat-sleep
     }
   }
@@ -53,7 +53,7 @@ export async function run() {
 }
 
 /** The lease lasts at least so long from when it was asked for. */
-function extend(sent: number, seconds: number) {
+function setDeadline(sent: number, seconds: number) {
   deadline = sent + seconds * 1000;
 }
 

@@ -8,7 +8,7 @@ monotonic() { awk '{ printf "%.0f\n", $1 * 1000 }' /proc/uptime; } # in ms
 # The heartbeat is another process, so the deadline is the last line of a file.
 DEADLINES=$(mktemp)
 trap 'rm $DEADLINES' EXIT
-extend() { echo $(($1 + TTL)) >>$DEADLINES; }
+set_deadline() { echo $(($1 + TTL)) >>$DEADLINES; }
 past_deadline() { (($(monotonic) >= $(tail -n 1 $DEADLINES))); }
 
 within_limit() { ((SECONDS < LIMIT)) && timeout $((LIMIT - SECONDS)) "$@"; }
@@ -24,7 +24,7 @@ main() {
   redis-cli() { timeout 0.5 redis-cli "$@"; } # a command ends after 500 ms
   coproc command redis-cli # for ask: WAIT counts the writes of its own connection
   TOKEN=$(uuidgen) #@ begin
-  while extend $(monotonic); do
+  while set_deadline $(monotonic); do
     [ "$(ask SET $LOCK $TOKEN NX PX $TTL)" = OK ] && break #@ acquire !no-number
     within_limit sleep $RETRY || lost #@ pause !redisson-subscribes
   done
@@ -47,7 +47,7 @@ heartbeat() { # if there is one
   while sleep $PERIOD; do #@ beat-sleep
     SENT=$(monotonic)
     SAID=$(renew) || continue #@ beat
-    case $SAID in OK | 1) extend $SENT ;; "") lost ;; esac
+    case $SAID in OK | 1) set_deadline $SENT ;; "") lost ;; esac
   done
 }
 renew() {
