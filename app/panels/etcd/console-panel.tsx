@@ -156,10 +156,11 @@ function Prompt({ console, field }: PromptProps) {
   };
   /** Several lines run at once; one can be edited first. */
   const onPaste = (event: ClipboardEvent<HTMLInputElement>): void => {
-    const text = event.clipboardData.getData("text").replace(/\s+$/, "");
-    if (!/[\r\n]/.test(text)) return;
+    const text = event.clipboardData.getData("text");
+    if (!/[\r\n]/.test(text.trimEnd())) return;
     event.preventDefault();
-    enter(typed + text);
+    // empty lines at its end stay: they end a transaction
+    enter(typed + text.replace(/\r?\n$/, ""));
   };
   const onSubmit = (event: FormEvent): void => {
     event.preventDefault();

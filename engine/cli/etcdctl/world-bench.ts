@@ -32,6 +32,8 @@ export class WorldBench implements Bench {
   /** A process threw: a bug of ours. */
   #panic: string | null = null;
   readonly #printed = new Map<ProcessId, Printed>();
+  /** Consoles whose command is a session's: what the shell says there is no part of what the tool prints. */
+  readonly #inSession = new Set<ProcessId>();
 
   /** A cluster that has m1 for its leader. */
   static async start(head: SessionHead, consoles: number): Promise<WorldBench> {
@@ -82,9 +84,16 @@ export class WorldBench implements Bench {
   run(console: number, args: readonly string[], stdin: Bytes | null, tool: Tool = "etcdctl"): void {
     const id = idOf(console);
     this.#printed.set(id, { ...this.printed(console), code: null });
+    this.#inSession.add(id);
     if (tool === "etcdctl") return this.#ask(id, { do: "run", args, stdin });
     const quoted = args.map((word) => `'${word.replaceAll("'", "'\\''")}'`);
     this.#ask(id, { do: "line", text: [tool, ...quoted].join(" ") });
+  }
+
+  /** At the prompt, as a person does. */
+  paste(console: number, text: string): void {
+    this.#inSession.delete(idOf(console));
+    this.#ask(idOf(console), { do: "line", text });
   }
 
   type(console: number, text: string): void {
@@ -194,10 +203,12 @@ export class WorldBench implements Bench {
 
   #heard(process: ProcessId, event: ConsoleEvent | WorldEvent): void {
     const printed = this.#printed.get(process) ?? { stdout: "", stderr: "", code: null };
-    if (event.type === "console-output" && event.said === undefined)
+    if (event.type === "console-output" && (event.said === undefined || !this.#inSession.has(process)))
       this.#printed.set(process, { ...printed, [event.stream]: printed[event.stream] + event.text });
     else if (event.type === "panicked") this.#panic ??= `${process} panicked: ${event.stack}`;
-    else if (event.type === "console-exit") this.#printed.set(process, { ...printed, code: event.code });
+    else if (event.type === "console-exit") {
+      this.#printed.set(process, { ...printed, code: event.code });
+    }
   }
 }
 

@@ -6,3 +6,11 @@ it("Tab completes commands, those of a family, and flags", () => {
   expect(completions("lease ")).toEqual(["grant", "keep-alive", "list", "revoke", "timetolive"]);
   expect(completions("get a --pr")).toEqual(["--prefix", "--print-value-only"]);
 });
+
+it("Tab offers what the release has", () => {
+  const both = (text: string) => [completions(text, "3.7.4"), completions(text, "3.4.23")];
+  expect(both("snapshot ")).toEqual([["save"], ["restore", "save", "status"]]);
+  expect(both("get a --cou")).toEqual([["--count-only"], []]);
+  expect(both("etcdu")).toEqual([["etcdutl"], []]);
+  expect(completions("etcdutl snapshot restore --b", "3.7.4")).toEqual(["--bump-revision="]);
+});

@@ -7,6 +7,8 @@ import { type CommandSpec, inheritedFlags, localFlags, nameOf, type Path, resolv
 import { toolRulesOf } from "./rules.ts";
 import { toolsOf, treeOf } from "./tree/index.ts";
 
+const API_2 = ["set", "ls", "mk", "mkdir", "rm", "rmdir", "update", "cluster-health", "backup"];
+
 const etcdctlOf = (release: Release) => treeOf("etcdctl", toolRulesOf(release));
 
 /**
@@ -26,6 +28,10 @@ export function whose(word: string, loosely: boolean, release: Release): string 
 export function instead(tool: string, args: readonly string[], release: Release): Said | null {
   const rules = toolRulesOf(release);
   if (tool === "etcdutl") return rules.etcdutl ? null : { rule: "no-etcdutl", figures: { release } };
+  const [verb = "", operand = ""] = tool === "etcdctl" ? args.filter((word) => !word.startsWith("-")) : [tool, ...args];
+  // `set -e` and `set A=1` are the shell's
+  const isOld = tool === "etcdctl" ? API_2.includes(verb) : verb === "set" && /^[^-+=][^=]*$/.test(operand);
+  if (isOld) return { rule: "api-2", figures: { name: verb } };
   if (tool !== "etcdctl" || resolve(etcdctlOf(release), args).type === "run") return null;
   const command = /\bsnapshot (?:restore|status)\b|\bdefrag(?=.* --data-dir)/.exec(args.join(" "))?.[0];
   if (rules.filesLeftToEtcdutl && command !== undefined) return { rule: "moved", figures: { release, command } };

@@ -165,6 +165,17 @@ describe("a console", () => {
     expect([desk.stdout, desk.code]).toEqual(["etcdctl version: 3.4.23\nAPI version: 3.4\n", 0]);
   });
 
+  it("a sleep outlasts a checkpoint, and Ctrl-C ends it with what was to follow", () => {
+    const desk = new Desk();
+    desk.line("sleep 2; echo woke; sleep 9; echo never");
+    const checkpoint = structuredClone(desk.console.checkpoint());
+    desk.console = desk.make();
+    desk.console.restore(checkpoint);
+    desk.pass(3 * SECOND);
+    desk.ask({ do: "interrupt" });
+    expect([desk.stdout, desk.code, desk.wakeAt]).toEqual(["woke\n", 130, null]);
+  });
+
   it("a password that members refuse ends it before the command", () => {
     const desk = new Desk();
     desk.line("--user=ann:wrong get k");

@@ -18,12 +18,14 @@ import { type Host, Run } from "./run.ts";
 import type { Release } from "../releases.ts";
 import { typedIntoTxn } from "./transcript.ts";
 import { instead, whose } from "./complete.ts";
-import { nearest } from "../../sim/timers.ts";
+import { nearest, running } from "../../sim/timers.ts";
 import { toolRulesOf } from "./rules.ts";
 import type { Launched } from "../../sim/launch.ts";
 import { isServer } from "./server/start.ts";
 import { type BackupsEvent, Starter, type StarterState } from "./server/starter.ts";
 import { type Tool, toolsOf } from "./tree/index.ts";
+import type { Micros } from "../../base/units.ts";
+import { EXIT } from "./ctl.ts";
 
 export interface ConsoleConfig {
   readonly program: "console";
@@ -122,6 +124,7 @@ interface Saved {
   readonly files: readonly (readonly [string, Bytes])[];
   readonly connections: readonly ConnectionId[];
   readonly shell: unknown;
+  readonly sleepsUntil: Micros | null;
   readonly starter: StarterState;
   readonly waiting: { readonly lines: number; readonly isOpen: boolean };
   readonly run: {
@@ -144,6 +147,8 @@ export class Console implements Process {
   #files: Files;
   #shell: Shell;
   #run: Run | null = null;
+  /** Of `sleep`, in awake time. */
+  #sleepsUntil: Micros | null = null;
   /** Of the run. */
   #variables: Variables = {};
   #byShell = false;
@@ -163,10 +168,7 @@ export class Console implements Process {
     this.#starter = new Starter(env.out, {
       say: (said) => this.#say(said),
       print: (text, byShell) => (byShell ? this.#shell.print("stdout", text) : this.#write("stdout", text)),
-      exit: (code) => {
-        this.#emit?.({ type: "console-exit", code });
-        this.#shell.ended(code, false);
-      },
+      exit: (code) => this.#ended(code),
     });
   }
 
@@ -208,6 +210,7 @@ export class Console implements Process {
       files: this.#files.checkpoint(),
       connections: [...this.#lines.connections],
       shell: this.#shell.checkpoint(),
+      sleepsUntil: this.#sleepsUntil,
       starter: this.#starter.state,
       waiting: this.#waiting,
       run:
@@ -219,7 +222,8 @@ export class Console implements Process {
   }
 
   restore(checkpoint: unknown): void {
-    const { rng, incarnation, clients, files, connections, shell, starter, waiting, run } = checkpoint as Saved;
+    const { rng, incarnation, clients, files, connections, shell, sleepsUntil, starter, waiting, run } =
+      checkpoint as Saved;
     this.#rng = rngFromState(rng);
     this.#incarnation = incarnation;
     this.#clients = clients;
@@ -227,6 +231,7 @@ export class Console implements Process {
     this.#lines = new Lines(this.#env.out, this.#env.id, connections);
     this.#shell = this.#newShell();
     this.#shell.restore(shell);
+    this.#sleepsUntil = sleepsUntil;
     this.#starter.state = starter;
     this.#waiting = waiting;
     this.#run = null;
@@ -246,6 +251,10 @@ export class Console implements Process {
       instead: (name, args) => instead(name, args, release),
       start: (tool, args, stdin, env) =>
         tool === "etcd" ? this.#startServer(args, env, true) : this.#start(tool as Tool, args, stdin, env, true),
+      sleep: (span) => {
+        this.#emit?.({ type: "console-started", args: ["sleep"] });
+        this.#sleepsUntil = this.#stamp.awake + span;
+      },
       typedInto: typedIntoTxn,
       // documents set these to the members' addresses
       preset: (name) => (/ENDPOINTS?$/.test(name) ? (this.#config.endpoints ?? "127.0.0.1:2379") : null),
@@ -276,6 +285,7 @@ export class Console implements Process {
         return this.#run?.typed(stamp);
       case "interrupt":
         this.#shell.interrupt();
+        if (this.#sleepsUntil !== null) this.#ended(EXIT.signalled);
         return this.#run?.interrupt(stamp);
     }
   }
@@ -294,6 +304,13 @@ export class Console implements Process {
     this.#starter.start(args, { files: this.#files, env, release, machines: Object.values(addresses) }, byShell);
   }
 
+  /** Of the shell's programs that are no `Run`. */
+  #ended(code: number): void {
+    this.#sleepsUntil = null;
+    this.#emit?.({ type: "console-exit", code });
+    this.#shell.ended(code, false);
+  }
+
   #host(env: Variables): Host {
     return {
       id: this.#env.id,
@@ -305,6 +322,7 @@ export class Console implements Process {
       release: this.#config.release,
       resolve: (endpoint) => this.#resolve(endpoint),
       write: (stream, text) => (this.#byShell ? this.#shell.print(stream, text) : this.#write(stream, text)),
+      say: this.#byShell ? (said) => this.#say(said) : null,
       number: () => this.#number(),
     };
   }
@@ -356,6 +374,7 @@ export class Console implements Process {
 
   /** What ends makes room for the next command, which may have been typed long ago. */
   #goOn(stamp: Stamp): void {
+    if (this.#sleepsUntil !== null && this.#sleepsUntil <= stamp.awake) this.#ended(EXIT.success);
     for (;;) {
       this.#refuse(stamp);
       if (this.#run === null) this.#shell.goOn();
@@ -374,7 +393,7 @@ export class Console implements Process {
       this.#waiting = { lines, isOpen };
       this.#emit?.({ type: "console-waits", lines, isOpen });
     }
-    const timers = this.#run?.timers() ?? [];
+    const timers = this.#run?.timers() ?? running([this.#sleepsUntil]);
     this.#env.out.wake(nearest(timers), timers);
   }
 }

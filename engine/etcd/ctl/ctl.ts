@@ -6,7 +6,7 @@
  * as the tool may anywhere with os.Exit. What it wrote until then counts.
  */
 import type { Micros } from "../../base/units.ts";
-import { type Bytes, fromText } from "../api/bytes.ts";
+import { type Bytes, fromText, toText } from "../api/bytes.ts";
 import { codeName, CODES, type EtcdError } from "../api/errors.ts";
 import type { RequestOf, UnaryMethod } from "../api/methods.ts";
 import type { Ticket } from "../client/channel.ts";
@@ -22,6 +22,8 @@ import type { EtcdClientConfig } from "../client/config.ts";
 import type { Release } from "../releases.ts";
 import { type ToolRules, toolRulesOf } from "./rules.ts";
 import type { Tool } from "./tree/index.ts";
+import type { Said } from "../shell/sentences.ts";
+import { misleadingIn, plainSpaces } from "../shell/signs.ts";
 
 /** How the tool ends (etcdctl/ctlv3/command/error.go). */
 export const EXIT = {
@@ -64,6 +66,8 @@ export interface Command<S = unknown> {
   readonly isPerEndpoint?: (ctl: Ctl) => boolean;
   /** The user was not let in, where the command has its own way with that. */
   readonly refused?: (ctl: Ctl, error: EtcdError) => S;
+  /** Whether lines that were meant for it are still to be read. Null: it has not started. */
+  readonly isReading?: (state: S | null) => boolean;
   /** Ctrl-C, where the command has its own way with it; null: it ends at once. */
   readonly interrupt?: (ctl: Ctl, state: S) => S | null;
 }
@@ -74,6 +78,8 @@ export const command = <S>(of: Command<S>): Command => of as Command;
 export interface Surroundings {
   readonly tool: Tool;
   readonly release: Release;
+  /** For hints to the person at the shell; null: no person typed this. */
+  readonly say: ((said: Said) => void) | null;
   readonly sleep: (span: Micros) => void;
   readonly isAsleep: () => boolean;
   /** The words as they were typed, flags and all. */
@@ -200,6 +206,16 @@ export class Ctl {
     return this.#around.resolve(isSecure ? `https://${endpoint}` : endpoint);
   }
 
+  /** The next line of input that is a command of its own. What a person pasted is read as the shell would read it. */
+  commandLine(): Bytes | null {
+    const line = this.stdin.line();
+    if (line === null || this.#around.say === null) return line;
+    const plain = plainSpaces(toText(line));
+    const found = misleadingIn(plain);
+    if (found !== null) this.hint({ rule: "look", figures: { ...found } });
+    return fromText(plain);
+  }
+
   // ── calls ──
 
   /** The end of a context that starts now and lasts as long as `--command-timeout` says. */
@@ -221,6 +237,10 @@ export class Ctl {
 
   complain(text: Bytes): void {
     this.#around.write("stderr", text);
+  }
+
+  hint(said: Said): void {
+    this.#around.say?.(said);
   }
 
   /** Asks for a password: the echo is switched off, and on again, with `stty`, which wants a terminal. */

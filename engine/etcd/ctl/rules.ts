@@ -1,4 +1,7 @@
-/** What tells the releases of etcdctl apart, as `../releases.ts` has it for the servers: by rule, who brought it. */
+/**
+ * What tells the releases of etcdctl apart, as `../releases.ts` has it for the servers: by rule, the release that brought it.
+ * Patches that took a rule back to an older line are not listed.
+ */
 import { type BroughtBy, rulesFrom } from "../../base/releases.ts";
 
 const BROUGHT_BY = {
@@ -42,13 +45,13 @@ const BROUGHT_BY = {
   /** `snapshot save` and `snapshot status` tell the version of the storage. */
   snapshotVersion: ["3.6.0"],
   /** `snapshot status` counts the keys that are there, instead of all that is stored. */
-  liveKeysCounted: ["3.7.0"],
+  liveKeysCounted: ["3.6.0"],
   /** A snapshot may be restored into a folder that is there, if that is empty. */
   restoresIntoEmpty: ["3.5.0"],
 
   // ── behaviour ──
   /** A word in single quotes is taken whole in `txn` and `watch -i`. */
-  singleQuotesWhole: ["3.5.28", "3.6.9"],
+  singleQuotesWhole: ["3.6.9"],
   /** A member is not healthy while an alarm is raised. */
   alarmIsUnhealthy: ["3.5.0"],
   /** Each endpoint is asked by a client of its own, and the list of members under the user's name. */

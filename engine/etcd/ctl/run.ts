@@ -33,7 +33,7 @@ import {
   settleFormat,
   withEnvironment,
 } from "./connect.ts";
-import { type Command, Ctl, Exit, EXIT, type Outcome } from "./ctl.ts";
+import { type Command, Ctl, Exit, EXIT, type Outcome, type Surroundings } from "./ctl.ts";
 import type { Files } from "../shell/files.ts";
 import { explain } from "./explain.ts";
 import { toolRulesOf } from "./rules.ts";
@@ -54,6 +54,7 @@ export interface Host {
   readonly release: Release;
   readonly resolve: (endpoint: string) => ProcessId;
   readonly write: (stream: "stdout" | "stderr", text: Bytes) => void;
+  readonly say: Surroundings["say"];
   /** Numbers the clients that were made in this process: their connections must not have the same names. */
   readonly number: () => number;
 }
@@ -141,6 +142,8 @@ export class Run {
   /** It ended since its line, or what was typed into it, could not be read: nobody was asked for anything. */
   get wasWrong(): boolean {
     if (this.#ctl === null) return this.#code === EXIT.error;
+    const state = this.#phase.at === "program" ? this.#phase.state : null;
+    if (this.#command?.isReading?.(state) === true) return true;
     return this.#code === EXIT.invalidInput || this.#code === EXIT.badFeature || this.#code === EXIT.badArgs;
   }
 

@@ -34,7 +34,10 @@ export interface Step {
   readonly pipe: readonly Simple[];
 }
 
-export type NotHad = "background" | "substitution" | "parentheses" | "compound" | "sign";
+/** Between words: a line that goes on as Windows has it, or a backslash whose line break was lost in copying. */
+const JOINT = /^(?:[\^`] *\n(?=[ \t-])|\\[ \u00a0]+(?=--))/;
+
+export type NotHad = "background" | "substitution" | "parentheses" | "compound" | "sign" | "placeholder";
 
 export type Read =
   | { readonly type: "steps"; readonly steps: readonly Step[]; readonly length: number }
@@ -173,7 +176,9 @@ class Reader {
         this.at = end < 0 ? this.#text.length : end;
         return;
       }
-      if (letter === "\\" && this.#continued()) this.at -= 1;
+      const joint = JOINT.exec(this.#text.slice(this.at, this.at + 80))?.[0];
+      if (joint !== undefined) this.at += joint.length - 1;
+      else if (letter === "\\" && this.#continued()) this.at -= 1;
       else if (!isSpace(letter) && !isUnseen(letter)) return;
     }
   }
@@ -193,6 +198,8 @@ class Reader {
       this.#text.slice(this.at, this.at + 4),
     )?.[0];
     if (sign === undefined) return null;
+    const placeholder = /^<[\p{L}_](?:[\p{L}\d_ -]*[\p{L}\d])?>/u.exec(this.#text.slice(this.at, this.at + 80))?.[0];
+    if (placeholder !== undefined) throw new Refused("placeholder", placeholder);
     this.at += sign.length;
     if (sign === "2>&1") return { to: "stderr-as-stdout" };
     if (sign.endsWith(">&2")) throw new Refused("sign", sign);

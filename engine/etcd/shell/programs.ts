@@ -2,6 +2,7 @@
 import { type Bytes, fromText } from "../api/bytes.ts";
 import { quote } from "../ctl/go/quote.ts";
 import type { Files } from "./files.ts";
+import { HOUR, type Micros, SECOND } from "../../base/units.ts";
 
 export interface Ran {
   readonly stdout: Bytes;
@@ -102,4 +103,17 @@ function printenv(names: readonly string[], env: Readonly<Record<string, string>
   for (const name of names) if (env[name] !== undefined) lines.push(env[name]);
   const missing = names.some((name) => env[name] === undefined);
   return { stdout: fromText(lines.map((line) => `${line}\n`).join("")), error: missing ? "exit status 1" : null };
+}
+
+const UNITS: Readonly<Record<string, Micros>> = { "": SECOND, s: SECOND, m: 60 * SECOND, h: HOUR, d: 24 * HOUR };
+
+/** How long `sleep` takes, a day at most; null: its words say no such time. */
+export function sleepSpan(words: readonly string[]): Micros | null {
+  let span = 0;
+  for (const word of words) {
+    const [, count, unit = ""] = /^(\d*\.?\d+)([smhd]?)$/.exec(word) ?? [];
+    if (count === undefined) return null;
+    span += Math.round(Number(count) * (UNITS[unit] as Micros));
+  }
+  return words.length === 0 || span > 24 * HOUR ? null : Math.max(1, span);
 }

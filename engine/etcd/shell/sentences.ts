@@ -10,10 +10,16 @@ export const SENTENCES = {
   sign: "{sign} stands where a command or a word is missing.",
   unset: "${name} has no value here. {name}=… gives it one.",
   "not-found":
-    "{name}: not found. The console has etcdctl, whose commands may stand alone, and etcd, echo, printf, cat, env and export.",
+    "{name}: not found. The console has etcdctl, whose commands may stand alone, and etcd, echo, printf, cat, mkdir, sleep, env and export.",
   moved: "etcdctl {release} does not work on files. Type etcdutl {command} … instead.",
   "no-etcdutl": "etcd {release} has no etcdutl. Type etcdctl in its place.",
   later: "This is etcdctl {release}, which does not know that yet; {newest} does.",
+  "api-2":
+    "{name} is a command of etcd's old API 2. The console speaks API 3: put, get --prefix, del, endpoint health.",
+  placeholder: "{sign} is a placeholder: type your own value in its place.",
+  sleep: "sleep takes a number of seconds, a day at most.",
+  "txn-unended":
+    "Each of a transaction's three parts ends with an empty line, the last one too. Nothing was carried out.",
   "no-file": "{name}: there is no such file in the console.",
   comment: "A line that begins with # is a comment: nothing ran.",
   output: "Lines without a prompt or a command are taken for output, and left out.",

@@ -18,12 +18,13 @@ import {
   type Step,
   type Word,
 } from "./grammar.ts";
-import { isProgram, runProgram } from "./programs.ts";
+import { isProgram, runProgram, sleepSpan } from "./programs.ts";
 import type { Figures, Rule, Said } from "./sentences.ts";
 import { misleading } from "./signs.ts";
 import { Stdin } from "./stdin.ts";
 import { commandAt, lookOf, unfenced } from "./transcript.ts";
 import { END, type Entry, type Look, Typed } from "./typed.ts";
+import type { Micros } from "../../base/units.ts";
 
 export const PASTED_LINES_MAX = 10_000;
 /** `sh -c` in `sh -c` …: a variable may hold the very line that it stands in. */
@@ -38,6 +39,8 @@ export interface Tools {
   readonly instead: (name: string, args: readonly string[]) => Said | null;
   /** Begins it; its end is told by `ended`. */
   readonly start: (tool: string, args: readonly string[], stdin: Stdin, env: Variables) => void;
+  /** Lets time pass; its end is told by `ended`, too. */
+  readonly sleep: (span: Micros) => void;
   /** What was typed into a command, where a pasted text shows that among what it printed. */
   readonly typedInto: (
     args: readonly string[],
@@ -242,6 +245,7 @@ export class Shell {
     this.#tools.whose(word, false) !== null ||
     this.#tools.instead(word, []) !== null ||
     isProgram(word) ||
+    word === "sleep" ||
     [BUILTINS, CARRIERS, COMPOUND].some((words) => words.has(word)) ||
     SHELLS.test(word);
 
@@ -362,10 +366,13 @@ export class Shell {
     const all = { ...this.#variables, ...assigned, ...env };
     const own = this.#tools.has(name) ? null : this.#tools.whose(name, true);
     if (SHELLS.test(name) && args.includes("-c")) return this.#inner(job, args[args.indexOf("-c") + 1] ?? "");
+    const hint = this.#tools.has(name) ? null : this.#tools.instead(name, args);
+    if (hint !== null) throw new Refused(hint.rule, hint.figures);
     if (BUILTINS.has(name)) {
       this.#builtin(name, args);
       return this.ended(0, false);
     }
+    if (name === "sleep") return this.#sleep(args);
     if (isProgram(name)) {
       const { stdout, error } = runProgram([name, ...args], all, { stdin: stdin ?? "", files: this.#files });
       this.print("stdout", stdout);
@@ -376,8 +383,14 @@ export class Shell {
       const given = own === null ? args : [name, ...args];
       return this.#tool(own ?? name, given, stdin, all);
     }
-    const { rule, figures } = this.#tools.instead(name, args) ?? { rule: "not-found", figures: { name } };
-    throw new Refused(rule, figures);
+    throw new Refused("not-found", { name });
+  }
+
+  #sleep(args: readonly string[]): void {
+    const span = sleepSpan(args);
+    if (span === null) throw new Refused("sleep");
+    this.#isRunning = true;
+    this.#tools.sleep(span);
   }
 
   #tool(tool: string, args: readonly string[], piped: Bytes | null, env: Variables): void {

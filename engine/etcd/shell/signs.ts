@@ -39,9 +39,27 @@ export function misleading(bare: string, isFirst: boolean): Misleading | null {
   const single = /^[‘’‚‛＇]/.exec(bare)?.[0];
   if (single !== undefined) return { sign: single, meant: "'" };
   const dash = /^-?([‐-―−－]+)-?[A-Za-z]/.exec(bare);
-  if (dash !== null) return { sign: dash[1] as string, meant: /^[－‐‑]$/.test(dash[1] as string) ? "-" : "--" };
+  if (dash !== null)
+    return { sign: dash[1] as string, meant: /^[－‐‑]$/.test(dash[1] as string) || bare.length === 2 ? "-" : "--" };
   const shell = /[；｜＆＄｀＜＞]/.exec(bare)?.[0];
   if (shell !== undefined) return { sign: shell, meant: narrow(shell) };
   const wide = isFirst || bare.startsWith("-") ? FULL_WIDTH.exec(bare)?.[0] : undefined;
   return wide === undefined ? null : { sign: wide, meant: narrow(wide) };
+}
+
+const QUOTED = /("(?:[^"\\]|\\.)*"|'[^']*')/;
+
+/** Outside quotes every space is the plain one, and what cannot be seen is gone. */
+export function plainSpaces(line: string): string {
+  const plain = (letter: string) => (isSpace(letter) ? " " : isUnseen(letter) ? "" : letter);
+  return line
+    .split(QUOTED)
+    .map((part, at) => (at % 2 === 1 ? part : part.replace(/[^ -~]/g, plain)))
+    .join("");
+}
+
+/** The first such sign of a line that no shell has read. */
+export function misleadingIn(line: string): Misleading | null {
+  const words = line.split(QUOTED).flatMap((part, at) => (at % 2 === 1 ? [] : part.split(/[ ()]/)));
+  return words.map((word, at) => misleading(word, at === 0)).find((found) => found !== null) ?? null;
 }

@@ -8,10 +8,12 @@ import type { Look } from "./typed.ts";
 export type Knows = (word: string) => boolean;
 
 const PROMPTS = [
+  // ➜  dir git:(main) ✗
+  /^➜ {2}(?!\S*etcd[cu]tl\s)\S+(?: git:\([^)]*\))?(?: ✗)? /,
   // $ % ❯ and the prompt of Windows
-  /^(?:[$%❯➜»›]\s|PS [^>]*>|[A-Za-z]:\\[^>]*>)\s*/,
+  /^(?:[$＄%❯➜»›]\s|PS [^>]*>|[A-Za-z]:\\[^>]*>)\s*/,
   // root@host:~$   user@host dir %
-  /^(?:\([\w.-]+\) )?[\w.-]+@[\w.-]+(?:[: ][^\s$#%>]*)?\s?[$#%>]\s+/,
+  /^(?:\([\w.-]+\) )?(?:[\w.-]+|I have no name!)@[\w.-]+(?:[: ][^\s$#%>]*)?\s?[$#%>]\s+/,
   // [root@host ~]#   bash-5.1$   /etc #   host:~$
   /^\[[^\]\n]*\]\s?[$#%>]\s*/,
   /^(?:ba|z|da|k)?sh-[\d.]+[$#]\s*/,
@@ -81,10 +83,13 @@ export function lookOf(text: string, knows: Knows): Look {
   return lines.some((line) => lead(line, knows, true).isPrompt) ? "root-prompts" : "plain";
 }
 
+/** What follows such a line is a command's input. Were it left out, the lines of both branches would run as commands. */
+const LEADS_INPUT = /<<-?\s*['"\w]|\stxn(?:\s+-\S+)*\s*$|^\w+\(".*"\) |^success requests/;
+
 /** Whether a line of a pasted text is what a command printed, or told about it. `command`: what stands after its lead. */
 function isLeftOut(command: string, look: Look, isPrompt: boolean, knows: Knows): boolean {
   if (look === "prompts" || look === "root-prompts") return !isPrompt;
-  return look === "names" && !command.startsWith("#") && !isCommand(command, knows);
+  return look === "names" && !command.startsWith("#") && !LEADS_INPUT.test(command) && !isCommand(command, knows);
 }
 
 /** Letters before the command of a line; null: it has none. */

@@ -20,6 +20,7 @@ interface State {
 
 export const txn = command<State>({
   needs: "client",
+  isReading: (state) => state === null || state.ticket === null,
   check: (ctl) => {
     if (ctl.words.length > 0) ctl.fail(EXIT.badArgs, "txn command does not accept argument");
   },
@@ -43,11 +44,16 @@ function prompt(ctl: Ctl, part: number): void {
 function read(ctl: Ctl, from: State): State {
   let state = from;
   while (state.part < 3 && !state.stuck && !ctl.isAsleep) {
-    const line = ctl.stdin.line();
-    if (line === null) return ctl.stdin.ended ? ctl.fail(EXIT.invalidInput, "EOF") : state;
+    const line = ctl.commandLine();
+    if (line === null) return ctl.stdin.ended ? unended(ctl) : state;
     state = take(ctl, state, line.replaceAll("\r", "").replace(/^[\t\n\v\f\r ]+|[\t\n\v\f\r ]+$/g, ""));
   }
   return state;
+}
+
+function unended(ctl: Ctl): never {
+  ctl.hint({ rule: "txn-unended", figures: {} });
+  return ctl.fail(EXIT.invalidInput, "EOF");
 }
 
 function take(ctl: Ctl, state: State, line: Bytes): State {

@@ -106,7 +106,7 @@ function begin(ctl: Ctl, { words, prefix, revision, prevKv, progressNotify, prog
 function readLines(ctl: Ctl, from: State): State {
   let state = from;
   for (;;) {
-    const line = ctl.stdin.line();
+    const line = ctl.commandLine();
     if (line === null) break;
     state = typed(ctl, state, line);
   }
