@@ -11,7 +11,7 @@ test("npm start serves the page and prints its address", async ({ page }) => {
   // It builds, and the other tests read what was built; so here it serves the sources, which is its other half.
   const child = spawn(process.execPath, [".ci/start.mjs", "--dev", "--no-open", "--port", "0"], { cwd: ROOT });
   try {
-    await page.goto(await printedAddress(child));
+    await page.goto(`${await printedAddress(child)}?sandbox`);
     await expect(page.getByRole("button", { name: /^n\d: / })).toHaveCount(5);
   } finally {
     child.kill();

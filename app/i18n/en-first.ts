@@ -9,6 +9,7 @@ export const enFirst = {
   "app.subject.raft": "Raft",
   "app.subject.etcd": "etcd",
   "app.subject.labs": "Locks",
+  "app.stories": "All stories",
   "app.run": "A real cluster, running in this page",
   "share.button": "Share",
   "embed.button": "Embed",

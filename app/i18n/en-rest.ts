@@ -460,6 +460,8 @@ export const enRest = {
   "problem.nothing-to-step-to": "The next {step} does not come within a minute of virtual time. Nothing has moved.",
   "problem.diverged":
     "This run differs from the one that was shared: the link has hash {expected}, this run has {actual} at event {n}.",
+  "problem.no-story": "There is no story called “{value}”, so a plain run is shown.",
+  "problem.no-language": "This page is not available in “{value}”, only in English and Simplified Chinese.",
   "problem.parameter": "The address has {name}={value}, which is not possible here. It was left out.",
   "problem.link.not-a-link": "The link in the address is not one of ours.",
   "problem.link.too-large": "The link in the address is too large: at most {limit}.",

@@ -1,6 +1,7 @@
 import { Suspense, useState } from "react";
 import { lazyWorded } from "../i18n/lazy-worded.ts";
 import { setLang, useLanguage } from "../i18n/use-text.ts";
+import { SiteLink } from "../panels/site-link.tsx";
 import { Subjects } from "./subjects.tsx";
 import { useStarted } from "../store/use-started.ts";
 import { useWorld } from "../store/use.ts";
@@ -34,14 +35,19 @@ export function Header({ onHelp, onRules }: Props) {
   };
   return (
     <header className={css["head"]}>
-      <h1 className={css["brand"]}>
-        <Brand />
-        {text("app.name")}
+      <h1>
+        <SiteLink to="./" className={css["brand"]}>
+          <Brand />
+          {text("app.name")}
+        </SiteLink>
       </h1>
       <Subjects />
       <p className={css["crumb"]}>
         <span>{story === undefined ? text("app.run") : (find(`labstory.${story}`) ?? find(`story.${story}`))}</span>
       </p>
+      <SiteLink to="stories/" className={css["stories"]}>
+        {text("app.stories")}
+      </SiteLink>
       <div className={css["actions"]}>
         <Suspense fallback={null}>{started ? <RulesLight onOpen={onRules} /> : null}</Suspense>
         <Button onClick={() => setDialog("share")}>{text("share.button")}</Button>

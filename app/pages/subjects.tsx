@@ -1,15 +1,13 @@
 import { useState } from "react";
 import { useText } from "../i18n/use-text.ts";
-import { SUBJECT_SPECS } from "../player/subjects.ts";
+import { SUBJECT_SPECS, FIRST_LOCK_STORY, SUBJECT_SPEEDS } from "../player/subjects.ts";
 import { usePlayer } from "../player/use.ts";
-import { DEFAULT_SPEED } from "../store/speed.ts";
 import { type Subject, subjectOf } from "../store/subject.ts";
 import { useWorld } from "../store/use.ts";
+import { showInAddress } from "../ui/site-address.ts";
 import css from "./pages.module.css";
 
 const SUBJECTS: readonly Subject[] = ["raft", "etcd", "labs"];
-/** The lock story that the page begins with. */
-const FIRST_STORY = "three-clients-mended";
 
 /** What this page can be about; choosing one starts a run of it. */
 export function Subjects() {
@@ -17,16 +15,17 @@ export function Subjects() {
   const player = usePlayer();
   const subject = useWorld(subjectOf);
   const [coming, setComing] = useState<Subject | null>(null);
-  const start = async (to: Subject): Promise<void> => {
-    if (to === "labs") return void (await player.tellLab(FIRST_STORY));
-    // etcd's timing is in seconds, the paper's in milliseconds.
-    player.setSpeed(to === "etcd" ? 1 : DEFAULT_SPEED);
-    if (await player.restart(SUBJECT_SPECS[to])) player.play();
+  const start = async (to: Subject): Promise<boolean> => {
+    if (to === "labs") return await player.tellLab(FIRST_LOCK_STORY);
+    player.setSpeed(SUBJECT_SPEEDS[to]);
+    const stands = await player.restart(SUBJECT_SPECS[to]);
+    if (stands) player.play();
+    return stands;
   };
   const open = async (to: Subject): Promise<void> => {
     if (to === subject) return;
     setComing(to);
-    await start(to);
+    if (await start(to)) showInAddress({ sandbox: to === "labs" ? "locks" : to });
     setComing(null);
   };
   return (

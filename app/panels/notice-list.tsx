@@ -12,8 +12,16 @@ import { Button } from "../ui/button.tsx";
 import { Icon } from "../ui/icon.tsx";
 import css from "./panels.module.css";
 import { RetoldWords } from "./retold-words.tsx";
+import { SiteLink } from "./site-link.tsx";
 
 const SHOWN_MS = 8_000;
+/** Parameters that name something which may not be there. */
+const MISSING: Readonly<Record<string, "problem.no-story" | "problem.no-language">> = {
+  story: "problem.no-story",
+  lang: "problem.no-language",
+};
+/** From a disk, or from inside a frame, there is no way to the other pages. */
+const HAS_SITE = location.protocol.startsWith("http") && window.top === window;
 
 /** One command that was refused, a moment that is being replayed to, or what went wrong. */
 export default function NoticeList({ shown }: { readonly shown: Refused | Goal | readonly Problem[] }) {
@@ -64,7 +72,10 @@ function ProblemNotices({ problems }: { readonly problems: readonly Problem[] })
     const words = problemWords(language, problem);
     return (
       <Notice key={words} harm onClose={() => player.dismissProblem(problem)}>
-        {words}
+        {words}{" "}
+        {HAS_SITE && problem.kind === "parameter" && problem.name in MISSING ? (
+          <SiteLink to="stories/">{language.text("app.stories")}</SiteLink>
+        ) : null}
       </Notice>
     );
   });
@@ -100,7 +111,7 @@ function problemWords({ text, number }: Language, problem: Exclude<Problem, { ki
     case "diverged":
       return text("problem.diverged", { expected: problem.expected, actual: problem.actual, n: problem.n });
     case "parameter":
-      return text("problem.parameter", { name: problem.name, value: problem.value });
+      return text(MISSING[problem.name] ?? "problem.parameter", problem);
     case "link":
       return text(problem.kept ? "problem.link.kept" : "problem.link.new-run", {
         why: linkWords({ text, number }, problem.link),

@@ -4,6 +4,7 @@ import { patchWorld } from "../store/worlds.ts";
 import type { Player } from "./controls.ts";
 import { FIRST_SPEC } from "./first-spec.ts";
 import { type Parameters, readParameters } from "./parameters.ts";
+import { FIRST_LOCK_STORY, SUBJECT_SPECS, SUBJECT_SPEEDS } from "./subjects.ts";
 
 export interface Address {
   /** With its question mark, or empty. */
@@ -27,19 +28,21 @@ export async function startFrom(player: Player, { search, hash }: Address, plays
     ? (await player.loadLink(hash, values.autoplay)) === null
     : await tellNamed(player, values, plays);
   if (done || player.runsAsked > 1) return;
+  if (values.sandbox === "etcd") player.setSpeed(values.speed ?? SUBJECT_SPEEDS.etcd);
   const stands = await player.restart(specOf(values, FIRST_SPEC.seed));
   if (stands && (values.autoplay ?? plays)) player.play();
 }
 
 /** The run that the parameters ask for; `seed` where they name none. */
 export function specOf(values: Parameters, seed: number): RunSpec {
-  const { config } = FIRST_SPEC;
+  const { config } = SUBJECT_SPECS[values.sandbox === "etcd" ? "etcd" : "raft"];
   const { members = config.members, timing = config.timing } = values;
   return { seed: values.seed ?? seed, config: { ...config, members, timing } };
 }
 
 /** One of Raft's stories, with its rule broken, or a lock story. False when none is named, or one that does not exist. */
-async function tellNamed(player: Player, { story: id, speed, autoplay }: Parameters, plays: boolean): Promise<boolean> {
+async function tellNamed(player: Player, values: Parameters, plays: boolean): Promise<boolean> {
+  const { sandbox, story: id = sandbox === "locks" ? FIRST_LOCK_STORY : undefined, speed, autoplay } = values;
   if (id === undefined) return false;
   const { STORIES } = await import("../../engine/stories.ts");
   if (player.runsAsked > 0) return true;

@@ -1,5 +1,5 @@
 /**
- * The parameters of the page's address: `?story=&members=&timing=&seed=&speed=&lang=&theme=&autoplay=`.
+ * The parameters of the page's address: `?sandbox=&story=&members=&timing=&seed=&speed=&lang=&theme=&autoplay=`.
  *
  * Unknown ones are ignored; one whose value does not validate is reported and left out of account.
  */
@@ -10,13 +10,15 @@ import type { Speed } from "../store/speed.ts";
 import { MembersSchema, SeedSchema, SpeedSchema, StorySchema, TimingSchema } from "./ranges.ts";
 
 export interface Parameters {
+  /** The subject; empty for the first. */
+  readonly sandbox?: "" | "raft" | "etcd" | "locks";
   /** A story, by its id. */
   readonly story?: string;
   readonly members?: number;
   readonly timing?: TimingProfile;
   readonly seed?: number;
   readonly speed?: Speed;
-  readonly lang?: "auto" | "en" | "zh-CN";
+  readonly lang?: string;
   readonly theme?: "auto" | "light" | "dark";
   readonly autoplay?: boolean;
 }
@@ -30,12 +32,13 @@ const Figure = v.pipe(
 );
 
 const SCHEMAS = {
+  sandbox: v.picklist(["", "raft", "etcd", "locks"]),
   story: StorySchema,
   members: v.pipe(Figure, MembersSchema),
   timing: TimingSchema,
   seed: v.pipe(Figure, SeedSchema),
   speed: v.pipe(v.union([v.literal("max"), Figure]), SpeedSchema),
-  lang: v.picklist(["auto", "en", "zh-CN"]),
+  lang: v.pipe(v.string(), v.regex(/^(?:auto$|(?:en|zh)(?:-|$))/i)),
   theme: v.picklist(["auto", "light", "dark"]),
   autoplay: v.pipe(
     v.picklist(["0", "1"]),
@@ -61,6 +64,7 @@ export function readParameters(search: string): {
     return {};
   }
   const values: Parameters = {
+    ...read("sandbox"),
     ...read("story"),
     ...read("members"),
     ...read("timing"),

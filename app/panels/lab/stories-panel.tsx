@@ -7,6 +7,7 @@ import { LAB_STORIES } from "../../../engine/lab-stories.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { usePlayer } from "../../player/use.ts";
 import { useWorld } from "../../store/use.ts";
+import { showInAddress } from "../../ui/site-address.ts";
 import css from "./lab.module.css";
 
 /** As it should go, how it goes wrong, and what saves it. */
@@ -56,7 +57,7 @@ function Stories({ ids }: { readonly ids: readonly string[] }) {
   const tell = (event: MouseEvent, id: string): void => {
     if (event.ctrlKey || event.metaKey || event.shiftKey) return;
     event.preventDefault();
-    void player.tellLab(id);
+    void player.tellLab(id).then((stands) => stands && showInAddress({ sandbox: "locks", story: id }));
   };
   return (
     <ul>

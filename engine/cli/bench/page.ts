@@ -65,7 +65,7 @@ async function firstView({ site, newPage }: Stand, network: typeof SLOW_4G | nul
     await cdp.send("Network.enable");
     if (network !== null) await cdp.send("Network.emulateNetworkConditions", network);
     await page.addInitScript(WATCH_FIRST_VIEW);
-    await page.goto(site.address);
+    await page.goto(`${site.address}?sandbox`);
     const seen = await page.waitForFunction(() => (globalThis as { firstView?: FirstView }).firstView);
     const view = (await seen.jsonValue()) as FirstView;
     times.push(view.ms);
@@ -90,7 +90,7 @@ const ONE_RENDER_MS = 50;
 async function initialScripts({ site, newPage }: Stand): Promise<Measured> {
   const { page } = await newPage();
   await page.addInitScript(WATCH_FIRST_LEADER);
-  await page.goto(site.address);
+  await page.goto(`${site.address}?sandbox`);
   await page.waitForFunction(() => (globalThis as { firstLeaderMs?: number }).firstLeaderMs);
   const addresses = await page.evaluate((render) => {
     const until = ((globalThis as { firstLeaderMs?: number }).firstLeaderMs ?? 0) - render;
@@ -165,7 +165,7 @@ const IDLE_S = 12;
 async function mainThread({ site, newPage }: Stand): Promise<Measured> {
   const { page, cdp } = await newPage();
   await cdp.send("Performance.enable", { timeDomain: "threadTicks" });
-  await page.goto(site.address);
+  await page.goto(`${site.address}?sandbox`);
   await leader(page).waitFor();
   await page.waitForTimeout(2_000);
   const shares: number[] = [];
