@@ -131,15 +131,15 @@ export const MEMBER_MUTANTS: readonly MemberMutant[] = [
   {
     name: "a stream that demands a leader is opened without one",
     file: "etcd/member/streams.ts",
-    find: 'if (metadata.hasLeader && core.leader === null) return core.answer(caller, etcdError("NoLeader"), stamp);',
-    replace: "",
+    find: "metadata.hasLeader && core.leader === null &&",
+    replace: "false &&",
     meant: "no leader",
   },
   {
     name: "streams that demand a leader outlive it",
     file: "etcd/member/streams.ts",
-    find: "      if (!metadata.hasLeader) continue;",
-    replace: "      if (metadata.hasLeader) continue;",
+    find: "      if (!metadata.hasLeader ||",
+    replace: "      if (metadata.hasLeader ||",
     meant: "no leader",
   },
   {

@@ -161,7 +161,8 @@ export class Streams {
     const metadata = this.#services.tokens.used(frame.metadata, stamp.mono);
     const caller: Caller = { type: "client", connection, call };
     if (core.isLearner && method !== "Maintenance/Snapshot") return core.answer(caller, notForLearner(core), stamp);
-    if (metadata.hasLeader && core.leader === null && !this.#awaitsStart(method)) return core.answer(caller, etcdError("NoLeader"), stamp);
+    if (metadata.hasLeader && core.leader === null && !this.#awaitsStart(method))
+      return core.answer(caller, etcdError("NoLeader"), stamp);
     const id = callId(connection, call);
     this.#streams.set(id, { method, connection, call, metadata });
     if (method === "Watch/Watch")
