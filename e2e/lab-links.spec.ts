@@ -70,3 +70,30 @@ test("a story made by hand: a client is cut off, and reconnected", async ({ page
   await page.getByRole("tab", { name: "Events" }).click();
   await expect(page.getByRole("tabpanel").getByText(/clock/i).first()).toBeVisible();
 });
+
+test("the form shows a story’s own figures; a new lab has none of them, and its link keeps its release", async ({
+  page,
+  context,
+}) => {
+  await page.goto("/?story=waiter-dies-zookeeper-published");
+  await page.getByRole("tab", { name: "Lab", exact: true }).click();
+  const exceptions = page.getByRole("group", { name: "Exceptions in this lab" });
+  await expect(exceptions).toContainText("A · Work while holding: 60 s");
+  await page.getByRole("slider", { name: "Work while holding" }).fill("2");
+  await expect(exceptions).toHaveCount(0);
+  await page.getByRole("combobox", { name: "Lock" }).selectOption("zookeeper/mended");
+  await expect(page.getByRole("combobox", { name: "Release" })).toHaveValue("3.9.6");
+  await page.getByRole("combobox", { name: "Release" }).selectOption("3.8.0");
+  await page.getByRole("checkbox", { name: "A locks twice" }).check();
+  await page.getByRole("button", { name: "Start this lab" }).click();
+  await page.getByRole("tab", { name: "Lock", exact: true }).click();
+  await expect(page.getByText("its second mutex waits")).toBeVisible();
+  await expect(page.getByRole("button", { name: /^A: / })).toHaveCount(1);
+  await pause(page);
+
+  const link = await shareLink(page);
+  const other = await context.newPage();
+  await other.goto(link);
+  await expect(other.getByText("ZooKeeper 3.8.0")).toBeVisible();
+  await expect(other.getByText("its second mutex waits")).toBeVisible();
+});
