@@ -176,7 +176,8 @@ export const enLabs = {
   "lab.field.ttl.zookeeper": "Curator asks for 60 s. A server with the usual tick of 2 s grants between 4 and 40 s.",
   "lab.field.beatFirst": "First renewal after",
   "lab.field.replicas": "Replicas to wait for",
-  "lab.field.replicas.redis": "By WAIT, for 1 s at most, as Redisson does by default.",
+  "lab.field.replicas.redis":
+    "By WAIT, for 1 s at most, as Redisson does by default. If fewer answer, the client gives up.",
   "lab.field.rounds": "Rounds",
   "lab.field.twice": "Two mutexes on one name",
   "lab.field.twice.what": "Once a client holds the lock, it asks for it again through a second mutex.",

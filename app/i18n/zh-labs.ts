@@ -176,7 +176,7 @@ export const zhLabs = {
   "lab.field.ttl.zookeeper": "Curator 请求 60 秒。tick 为常见的 2 秒时，服务器只授予 4 到 40 秒。",
   "lab.field.beatFirst": "首次续约延迟",
   "lab.field.replicas": "等待的副本数",
-  "lab.field.replicas.redis": "用 WAIT 最多等待 1 秒，与 Redisson 的默认做法相同。",
+  "lab.field.replicas.redis": "用 WAIT 最多等待 1 秒，与 Redisson 的默认做法相同。应答的副本不够，客户端就放弃。",
   "lab.field.rounds": "轮数",
   "lab.field.twice": "同名的两个互斥锁",
   "lab.field.twice.what": "客户端持有锁之后，再通过第二个互斥锁请求一次。",

@@ -4,7 +4,7 @@ import { present } from "../base/assert.ts";
 import { SECOND } from "../base/units.ts";
 import { declared, DECLARED, isLock } from "./catalog.ts";
 import { checkLab, type LabConfig, paramsOf, programOf, serversNamed } from "./config.ts";
-import { exceptionsOf, without, withParams, withProgram, withServers } from "./form.ts";
+import { exceptionsOf, fieldsOf, without, withParams, withProgram, withServers } from "./form.ts";
 import { LAB_STORIES } from "./stories/index.ts";
 import { labOf, who } from "./stories/parts.ts";
 import { tellStory } from "./story.ts";
@@ -25,18 +25,26 @@ describe("a program that is chosen", () => {
     expect(checkLab(chosen(id))).toBeNull();
     expect(exceptionsOf(chosen(id))).toEqual([]);
   });
-  it.each(DECLARED.filter(({ lock }) => isLock(lock.id)))("$id holds for the 2 s of work that are set", ({ id }) => {
-    const lab = withParams(chosen(id), { work: 2 * SECOND });
-    const { believed } = tellStory({ id, lab, seed: 1, steps: [], endsAt: 6, expect: [] }, LAB_KIT).view;
-    expect(believed).not.toEqual([]);
-    for (const { from, to } of believed) expect(((to ?? 0) - from) / SECOND).toBeCloseTo(2, 1);
-  });
+  it.each(DECLARED.filter(({ lock, fields }) => isLock(lock.id) && fields.includes("work")))(
+    "$id holds for the 2 s of work that are set",
+    ({ id }) => {
+      const lab = withParams(chosen(id), { work: 2 * SECOND });
+      const { believed } = tellStory({ id, lab, seed: 1, steps: [], endsAt: 6, expect: [] }, LAB_KIT).view;
+      expect(believed).not.toEqual([]);
+      for (const { from, to } of believed) expect(((to ?? 0) - from) / SECOND).toBeCloseTo(2, 1);
+    },
+  );
   it("keeps a chosen release only on the same system", () => {
     const old = { ...chosen("redis-token-published"), setup: { release: "7.0.15" } };
     expect(serversNamed(chosen("redlock-published", old))).toBe("Redis 7.0.15");
     expect(serversNamed(chosen("zookeeper-mended", old))).toBe("ZooKeeper 3.9.6");
     expect(serversNamed(chosen("etcd-mutex-3.4", old))).toBe("etcd 3.4.23");
     expect(checkLab({ ...BEFORE, setup: old.setup })).toMatchObject({ field: "release", release: "7.0.15" });
+  });
+  it("shows the time between renewals only while it renews", () => {
+    const lab = chosen("redis-token-published");
+    expect(fieldsOf(lab)).not.toContain("beatEvery");
+    expect(fieldsOf(withParams(lab, { beatFirst: SECOND }))).toContain("beatEvery");
   });
   it("waits for the replicas that are added, unless told not to", () => {
     const three = withServers(chosen("redis-token-published"), 3);

@@ -4,7 +4,15 @@
  */
 import { type Micros, SECOND } from "../base/units.ts";
 import { declared, type Declared, familyOf } from "./catalog.ts";
-import { DEFAULT_PARAMS, type LabClientSpec, type LabConfig, programOf, STEP_TIME, WARM_UP } from "./config.ts";
+import {
+  DEFAULT_PARAMS,
+  type LabClientSpec,
+  type LabConfig,
+  paramsOf,
+  programOf,
+  STEP_TIME,
+  WARM_UP,
+} from "./config.ts";
 import type { LabField } from "./lock.ts";
 import type { LockParams } from "./program.ts";
 
@@ -49,7 +57,12 @@ export function withParams(lab: LabConfig, part: Partial<LockParams>): LabConfig
 
 /** What the programs of its clients heed. */
 export function fieldsOf(lab: LabConfig): readonly LabField[] {
-  return [...new Set(lab.clients.flatMap((_, i) => declared(programOf(lab, i))?.fields ?? []))];
+  const heeded = lab.clients.flatMap((_, i) => {
+    const fields = declared(programOf(lab, i))?.fields ?? [];
+    const isSwitchedOff = fields.includes("renews") && paramsOf(lab, i).beatFirst === null;
+    return isSwitchedOff ? fields.filter((field) => field !== "beatFirst" && field !== "beatEvery") : fields;
+  });
+  return [...new Set(heeded)];
 }
 
 /** Something that the controls for the whole lab do not show. */

@@ -1,16 +1,15 @@
 /** Whoever waits for a lock waits no longer than it was told to, whatever its program, and leaves nothing behind. */
 import { describe, expect, it } from "vitest";
-import { SECOND } from "../base/units.ts";
-import { isLock } from "./catalog.ts";
-import { LAB_SYSTEMS, LAB_VARIANTS } from "./config.ts";
 import { listingOf } from "../../app/panels/code/listings.ts";
+import { SECOND } from "../base/units.ts";
+import { DECLARED } from "./catalog.ts";
 import { A, at, B, C, labOf, SERVERS, who } from "./stories/parts.ts";
 import { type LabStory, tellStory } from "./story.ts";
 import { LAB_KIT } from "./world.ts";
 
 const WAITS = ["not-started", "acquiring", "waiting"];
-const LOCKS = LAB_SYSTEMS.filter(isLock).flatMap((system) =>
-  LAB_VARIANTS[system].filter((variant) => variant !== "observer").map((variant) => [system, variant] as const),
+const LOCKS = DECLARED.filter(({ fields }) => fields.includes("limit")).map(
+  ({ lock, variant }) => [lock.id, variant] as const,
 );
 /** Its last question may be on its way when the limit is over. */
 const ANSWER = 0.6;

@@ -33,10 +33,10 @@ describe.each([
     ]);
     expect(needed.filter((key) => !keys.includes(key))).toEqual([]);
   });
-  it("each variant of a program has a name, except versions", () => {
-    const needed = DECLARED.filter(
-      ({ variant }) => !/^[0-9.]+$/u.test(variant) && !keys.includes(`lab.variant.${variant}`),
-    ).map(({ lock, variant }) => `lab.variant.${lock.id}.${variant}`);
+  it("each variant of a program has a name", () => {
+    const needed = DECLARED.filter(({ variant }) => !keys.includes(`lab.variant.${variant}`)).map(
+      ({ lock, variant }) => `lab.variant.${lock.id}.${variant}`,
+    );
     expect(needed.filter((key) => !keys.includes(key))).toEqual([]);
   });
   it("no word of a lock's folder is hidden by another with the same key", () => {

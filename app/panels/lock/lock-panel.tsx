@@ -68,11 +68,13 @@ const Past = memo(function Past({ overlaps }: Pick<LabView, "overlaps">) {
 
 const Waiting = memo(function Waiting({ lock, system }: { readonly lock: string; readonly system: string }) {
   const { text, find } = useLanguage();
+  const { lab } = useWorld(specOf).config;
+  const facts = [lab === undefined ? null : serversNamed(lab), find(`lock.ordered.${system}`)];
   return (
     <section aria-label={text("lock.queue")}>
       <h3>
         <code>{lock}</code>
-        <small>{find(`lock.ordered.${system}`) ?? ""}</small>
+        <small>{facts.filter((fact) => fact !== null).join(" · ")}</small>
       </h3>
       <Queue />
     </section>
@@ -81,14 +83,12 @@ const Waiting = memo(function Waiting({ lock, system }: { readonly lock: string;
 
 const Totals = memo(function Totals({ lab }: { readonly lab: LabView }) {
   const { text, seconds, number } = useLanguage();
-  const config = useWorld(specOf).config.lab;
   const figures: readonly (readonly [string, string])[] = [
     [text("lock.total.notifications"), number(lab.notifications)],
     [text("lock.total.without-holder"), seconds(lab.withoutHolder, 1)],
     [text("lock.total.overlaps"), number(lab.overlaps.length)],
     [text("lock.total.out-of-turn"), number(lab.outOfTurn)],
     [text("lock.total.messages"), number(lab.messages)],
-    [text("lab.servers"), config === undefined ? "" : serversNamed(config)],
   ];
   return (
     <dl className={css["totals"]}>

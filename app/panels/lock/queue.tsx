@@ -11,7 +11,7 @@ import { SpanRing } from "../../ui/span-ring.tsx";
 import { classes } from "../../ui/css.ts";
 import { usePalette } from "../../ui/use-palette.ts";
 import { Badge } from "./badge.tsx";
-import { keyOf, letterOf, type Row, rowsOf } from "../../store/lock-facts.ts";
+import { keyOf, letterOf, type Row, rowsOf, standsForClient } from "../../store/lock-facts.ts";
 import { useView } from "../../store/use.ts";
 import css from "./lock.module.css";
 
@@ -123,7 +123,9 @@ const QueueRow = memo(function QueueRow({
           <SpanRing frames={player} from={place.renewedAt ?? 0} until={place.expiresAt} />
         )}
       </span>
-      <span className={classes(css["token"])}>{client?.token == null ? "" : `#${client.token}`}</span>
+      <span className={classes(css["token"])}>
+        {client?.token == null || !standsForClient(row) ? "" : `#${client.token}`}
+      </span>
     </li>
   );
 });

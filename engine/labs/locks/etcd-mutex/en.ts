@@ -11,9 +11,9 @@ export const EN = {
   "labstory.two-mutexes": "Two mutexes on one session: etcd",
   "labstory.two-mutexes.about":
     "Both have the same key, so the second is granted at once. Unlocking it frees the first too: B holds while A works.",
-  "labstory.expired-waiter-3.4": "A waiter that lost its place, etcd 3.4",
+  "labstory.expired-waiter-3.4": "A waiter that lost its place, etcd 3.4.23",
   "labstory.expired-waiter-3.4.about": "It is answered OK though its lease is over: two hold. The fence refuses it.",
-  "labstory.expired-waiter-3.5": "A waiter that lost its place, etcd 3.5",
+  "labstory.expired-waiter-3.5": "A waiter that lost its place, etcd 3.7.4",
   "labstory.expired-waiter-3.5.about": "It is told that its session is expired.",
   "labstory.holder-ends-mutex": "The holder ends in order: Lock API",
   "labstory.holder-ends-mutex.about": "The unlock deletes the key that the next one watches.",
@@ -37,4 +37,6 @@ export const EN = {
   "labstory.found-pause-mutex": "Found: a pause is all it takes",
   "labstory.found-pause-mutex.about":
     "The shortest story that random tests found for the Lock API: one pause, and two believe. The fence keeps the resource whole.",
+  "lab.variant.etcd-mutex.3.4": "as in 3.4",
+  "lab.variant.etcd-mutex.3.5": "since 3.5",
 };

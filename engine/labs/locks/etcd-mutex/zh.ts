@@ -13,9 +13,9 @@ export const ZH: typeof EN = {
   "labstory.two-mutexes": "同一会话上的两个互斥锁：etcd",
   "labstory.two-mutexes.about":
     "两者是同一个键，所以第二个立即获得。解开第二个也就释放了第一个：A 还在工作，B 已经持有。",
-  "labstory.expired-waiter-3.4": "失去位置的等待者，etcd 3.4",
+  "labstory.expired-waiter-3.4": "失去位置的等待者，etcd 3.4.23",
   "labstory.expired-waiter-3.4.about": "租约已结束却仍得到成功：两个同时持有。栅栏拒绝了它。",
-  "labstory.expired-waiter-3.5": "失去位置的等待者，etcd 3.5",
+  "labstory.expired-waiter-3.5": "失去位置的等待者，etcd 3.7.4",
   "labstory.expired-waiter-3.5.about": "它被告知会话已过期。",
   "labstory.holder-ends-mutex": "持有者正常结束：Lock API",
   "labstory.holder-ends-mutex.about": "解锁删除了下一个人监视的键。",
@@ -38,4 +38,6 @@ export const ZH: typeof EN = {
   "labstory.found-pause-mutex": "发现：一次暂停就够了",
   "labstory.found-pause-mutex.about":
     "随机测试为 Lock API 找到的最短故事：一次暂停，两个都以为持有。令牌检查保住了资源。",
+  "lab.variant.etcd-mutex.3.4": "3.4 的写法",
+  "lab.variant.etcd-mutex.3.5": "3.5 起的写法",
 };

@@ -12,9 +12,9 @@ export const EN = {
     "The second call returns at once with the same key; one unlock frees it. There is no count.",
   "labstory.service-two-calls": "Two calls on one lease",
   "labstory.service-two-calls.about": "A lease is one owner: both calls are answered when it is granted.",
-  "labstory.service-expired-3.4": "The service grants an expired waiter, etcd 3.4",
+  "labstory.service-expired-3.4": "The service grants an expired waiter, etcd 3.4.23",
   "labstory.service-expired-3.4.about": "B’s key has been gone since 5 s, and yet B and C are both answered.",
-  "labstory.service-expired-3.5": "The service refuses an expired waiter, etcd 3.5",
+  "labstory.service-expired-3.5": "The service refuses an expired waiter, etcd 3.7.4",
   "labstory.service-expired-3.5.about": "B is answered with an error at its turn: its session is expired.",
   "labstory.cancelled-at-its-turn": "Cancelled at its turn",
   "labstory.cancelled-at-its-turn.about":

@@ -32,4 +32,9 @@ export const EN = {
   "labstory.clock-jumps-txn.about": "An hour ahead, and nothing happens: leases run on elapsed time.",
   "labstory.cut-off-txn": "Cut off with the old leader: transaction lock",
   "labstory.cut-off-txn.about": "A stops by its own count; B’s side gives the lease its time anew first.",
+  "lab.note.loser-gives-up": "No second try and no watch: the loser leaves.",
+  "lab.note.polls": "Nobody is told of a release, and there is no queue: whoever asks first has it.",
+  "lab.note.nil-check-on-channel": "It tests the channel, never nil, and not the answer that came out of it.",
+  "lab.note.nil-check-on-answer": "A closed channel yields nil: the lease is gone.",
+  "lab.note.nil-dereferenced": "There is no answer to print the ID of: the process ends here.",
 };

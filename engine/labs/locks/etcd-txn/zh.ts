@@ -33,4 +33,9 @@ export const ZH: typeof EN = {
   "labstory.clock-jumps-txn.about": "快了一小时，什么也没发生：租约按经过的时间计算。",
   "labstory.cut-off-txn": "与旧领导者一起被隔离：事务锁",
   "labstory.cut-off-txn.about": "A 按自己的计时停下；B 那边先给租约重新计时。",
+  "lab.note.loser-gives-up": "不再尝试，也不监视：失败者就此离开。",
+  "lab.note.polls": "释放时没有人被通知，也没有队列：谁先问到就是谁的。",
+  "lab.note.nil-check-on-channel": "检查的是永不为 nil 的通道，而不是从中取出的回复。",
+  "lab.note.nil-check-on-answer": "通道关闭后取出 nil：租约已失效。",
+  "lab.note.nil-dereferenced": "没有回复，何来 ID：进程在此崩溃。",
 };

@@ -17,4 +17,5 @@ export const EN = {
     "Five versions, two subscribers. C is cut off during three of them, and is told of each afterwards.",
   "labstory.monitoring": "Monitoring by lease",
   "labstory.monitoring.about": "One heartbeat of A is lost: its key goes with the lease, and the watcher sees it.",
+  "lab.note.registers-again": "TTL 0 means that nobody finds it any more: it registers anew.",
 };

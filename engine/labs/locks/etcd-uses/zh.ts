@@ -16,4 +16,5 @@ export const ZH: typeof EN = {
   "labstory.configuration.about": "五个版本，两个订阅者。C 断开期间有三个版本，之后逐一收到。",
   "labstory.monitoring": "用租约监控",
   "labstory.monitoring.about": "A 丢了一次心跳：键随租约消失，观察者看到了。",
+  "lab.note.registers-again": "TTL 0 说明没有人再能找到它：重新注册。",
 };

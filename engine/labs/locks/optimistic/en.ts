@@ -11,4 +11,5 @@ export const EN = {
   "labstory.optimistic-lost-reply": "The answer is lost: counted twice",
   "labstory.optimistic-lost-reply.about":
     "The version has moved on, by A’s own write. A cannot see whose it was, and adds one more.",
+  "lab.note.version-guards": "Written only if nobody wrote since the read: no pause can do harm.",
 };

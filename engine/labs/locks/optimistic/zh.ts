@@ -12,4 +12,5 @@ export const ZH: typeof EN = {
   "labstory.optimistic-pause.about": "A 带着旧版本醒来：写入被拒，于是重新计算。",
   "labstory.optimistic-lost-reply": "回复丢失：数了两次",
   "labstory.optimistic-lost-reply.about": "版本变了，正是 A 自己写的。A 看不出是谁写的，又加了一次。",
+  "lab.note.version-guards": "自读取后没人写过才写：暂停也造成不了损害。",
 };

@@ -35,4 +35,11 @@ export const EN = {
   "labstory.fast-client-clock.about": "B finds A’s time over too early, and takes the lock.",
   "labstory.holder-ends-redis-timestamp": "The holder ends in order: Redis timestamp",
   "labstory.holder-ends-redis-timestamp.about": "B’s next poll finds the lock free.",
+  "lab.note.client-clock": "The value is of the client’s own clock: one that is ahead steals locks.",
+  "lab.note.nil-unhandled": "The key may be gone by now; the program expects a number.",
+  "lab.note.nil-handled": "The key has gone meanwhile: it tries again at once.",
+  "lab.note.getset-moves-expiry": "Who loses here has still overwritten the owner’s time.",
+  "lab.note.expire-apart": "A second command: a client that dies before it leaves a key with no expiry.",
+  "lab.note.deletes-anothers-lock": "Whoever holds the lock by now, their key is deleted.",
+  "lab.note.asks-the-next-owners-time": "The time that it asks for is the next owner’s, which is never over.",
 };

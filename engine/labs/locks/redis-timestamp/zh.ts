@@ -32,4 +32,11 @@ export const ZH: typeof EN = {
   "labstory.fast-client-clock.about": "B 过早认为 A 已到期，夺走了锁。",
   "labstory.holder-ends-redis-timestamp": "持有者正常结束：Redis 时间戳",
   "labstory.holder-ends-redis-timestamp.about": "B 下一次轮询时锁已空闲。",
+  "lab.note.client-clock": "值取自客户端自己的时钟：走在前面的会抢走锁。",
+  "lab.note.nil-unhandled": "键此时可能已消失，程序却以为是数字。",
+  "lab.note.nil-handled": "键已消失：立即重试。",
+  "lab.note.getset-moves-expiry": "在这里失败的人，也已改写了所有者的时间。",
+  "lab.note.expire-apart": "这是第二条命令：在它之前死去，键就没有过期时间。",
+  "lab.note.deletes-anothers-lock": "不管现在是谁的锁，都被删掉。",
+  "lab.note.asks-the-next-owners-time": "它查的是下一个持有者的时间，而那总是没过期的。",
 };

@@ -39,4 +39,8 @@ export const EN = {
   "labstory.power-cut-redis.about": "What was only in its memory is gone: B takes the lock that A still trusts.",
   "labstory.power-cut-redis-durable": "The server comes back with its file: Redis",
   "labstory.power-cut-redis-durable.about": "Each write was on the disk before it was answered: the lock is still A’s.",
+  "lab.note.no-number": "A random token tells owners apart, but has no order to refuse the late by.",
+  "lab.note.counted": "The number grows with each grant; a failover can still give it twice.",
+  "lab.note.redisson-subscribes": "This one polls. Redisson waits for a message that the holder publishes.",
+  "lab.note.redisson-waits": "Redisson does this by default. It makes a lost lock rarer, not impossible.",
 };

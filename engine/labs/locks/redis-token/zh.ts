@@ -39,4 +39,8 @@ export const ZH: typeof EN = {
   "labstory.power-cut-redis.about": "只在内存里的东西没了：B 拿到 A 仍然信任的锁。",
   "labstory.power-cut-redis-durable": "服务器带着文件回来：Redis",
   "labstory.power-cut-redis-durable.about": "每次写入都先落盘再回复：锁仍是 A 的。",
+  "lab.note.no-number": "随机令牌能区分所有者，却没有先后，无法拒绝迟到者。",
+  "lab.note.counted": "号码随每次授予增长；但故障转移可能给出两次。",
+  "lab.note.redisson-subscribes": "这里靠轮询。Redisson 则等待持有者发布的消息。",
+  "lab.note.redisson-waits": "Redisson 默认这样做。锁丢失会更少见，但仍有可能。",
 };

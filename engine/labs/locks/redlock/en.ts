@@ -22,4 +22,9 @@ export const EN = {
   "labstory.redlock-at-once": "Redlock: both ask at once",
   "labstory.redlock-at-once.about":
     "Only one can get three. The other releases everywhere, and tries again after 100 to 300 ms.",
+  "lab.note.short-timeout": "A server that is down must not use up the lock’s time.",
+  "lab.note.majority-in-time": "Three of five, and before the first of them can expire.",
+  "lab.note.undo-everywhere": "Also where no answer came: the write may have been done.",
+  "lab.note.random-pause": "A random time, so that two who failed do not meet again.",
+  "lab.note.validity-checked": "Some of it must be left. node-redlock’s acquire() does not check that.",
 };

@@ -19,4 +19,9 @@ export const ZH: typeof EN = {
   "labstory.redlock-one-forgets.about": "一台不是多数：A 保住了锁。",
   "labstory.redlock-at-once": "Redlock：同时请求",
   "labstory.redlock-at-once.about": "只有一方能得到三台。另一方在所有服务器上释放，100 到 300 毫秒后重试。",
+  "lab.note.short-timeout": "宕机的服务器不能耗掉锁的时间。",
+  "lab.note.majority-in-time": "五台中的三台，并且在第一台过期之前。",
+  "lab.note.undo-everywhere": "没有回复的也要撤：写入可能已经完成。",
+  "lab.note.random-pause": "随机时间，让两个失败者不再相撞。",
+  "lab.note.validity-checked": "有效时间必须还有剩余。node-redlock 的 acquire() 不检查这一点。",
 };

@@ -122,4 +122,23 @@ export const EN = {
   "labstory.found-turn-zookeeper": "Found: out of turn",
   "labstory.found-turn-zookeeper.about":
     "A wait that timed out is taken for a turn, while the dead one’s node still stands first.",
+  "lab.note.no-guid": "If the answer is lost, it makes a second node and waits for its own first.",
+  "lab.note.guid": "A name of its own, by which a node can be found whose answer was lost.",
+  "lab.note.gone-is-mine": "If the one before has gone, it believes; that one may only have waited.",
+  "lab.note.latch-too-late": "The watch is set before the latch: an event in between is lost.",
+  "lab.note.listen-first": "It listens before it looks: no event falls in between.",
+  "lab.note.timeout-counts-as-success": "After 30 s it goes on as if it had been woken.",
+  "lab.note.timeout-read": "A wait that ended by itself is no lock.",
+  "lab.note.any-event-is-mine": "Any event will do, even “disconnected”, and it does not look again.",
+  "lab.note.herd": "All watch the same node: each change wakes everyone.",
+  "lab.note.no-rewatch": "After a change of servers nobody tells it of what it watched before.",
+  "lab.note.by-text": "Past 2147483647 the number is below zero: as text it comes first.",
+  "lab.note.new-session": "By its own clock the old session is over; the servers may still keep it, and its node.",
+  "lab.note.takes-found": "The node may hang on the old session, and go with it, while the new session lives on.",
+  "lab.note.asks-owner": "Only a node of the present session lives as long as it does.",
+  "lab.note.container": "As Curator makes it: the server deletes a container that has become empty.",
+  "lab.note.number-begins-again":
+    "In a new container the numbers begin at 0: the resource refuses the rightful holder.",
+  "lab.note.czxid-grows": "The id of the transaction that made the node keeps growing, also in a new container.",
+  "lab.note.by-guid": "Its answer was lost, perhaps not its node: it looks before it makes another.",
 };
