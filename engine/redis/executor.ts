@@ -99,7 +99,7 @@ export class Executor {
     this.commands = commandsOf(rules);
     this.keys = new Keyspace(rules, {
       touched: (db, key) => this.#touched(db, key),
-      invalidated: (key, hasExpired) => this.#tracking.invalidate(key, !hasExpired && !this.#scripts.isRunning),
+      invalidated: (key, hasExpired) => this.#tracking.invalidate(key, !hasExpired && this.#scripts.givenKeys === null),
       notify: (kind, event, key, db) => this.#channels.notify(kind, event, key, db),
       expired: (db, key) => {
         this.#passOn.push({ db, args: ["DEL", key], file: true });
@@ -297,7 +297,8 @@ export class Executor {
       const own = spec.subcommands?.find((one) => one.name === lower(args[1] ?? "")) ?? spec;
       if (own.handler === null) return this.#special(session, name, args, n, mayBlock);
       const reply = this.#handle(own, args);
-      if (!own.flags.has("write")) this.#tracking.read(session, args);
+      if (!own.flags.has("write"))
+        this.#tracking.read(session, args, this.keys.rules.scriptReadsTracked ? null : this.#scripts.givenKeys);
       return reply;
     } catch (failure) {
       if (failure instanceof Refused) return error(failure.message);

@@ -130,7 +130,11 @@ export class Options {
       if (option.fixed === true) return failed("can't set immutable config");
       seen.add(name);
       const checked = canonical(option.kind, value, this.#rules);
-      if ("why" in checked) return failed(checked.why);
+      if ("why" in checked) {
+        // Redis puts the old values back as it shows them.
+        this.restore(new Map([...this.#values, ...[...seen].map((one) => [one, this.#shown(one)] as const)]));
+        return failed(checked.why);
+      }
       next.set(name, checked.value);
     }
     this.restore(next);

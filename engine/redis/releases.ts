@@ -10,7 +10,7 @@ const BROUGHT_BY = {
   // ── commands ──
   /** SET and DELEX compare the value first when asked to (IFEQ, IFNE, IFDEQ, IFDNE); DIGEST gives what the last two take. */
   valueConditions: ["8.4.0"],
-  /** WAITAOF waits for fsyncs, here and on replicas. */
+  /** WAITAOF waits for fsyncs, here and on replicas. For that the offset counts commands while nobody follows. */
   waitAof: ["7.2.0"],
   /** MSETEX sets several keys with one time and one condition. */
   msetex: ["8.4.0"],
@@ -52,6 +52,8 @@ const BROUGHT_BY = {
   // ── scripts ──
   /** Scripts may call blocking pops and WAIT, which answer at once there. */
   blockingInScripts: ["7.2.0"],
+  /** Tracking remembers the keys that a script reads; before, those that it was given. */
+  scriptReadsTracked: ["7.2.0"],
   /** Scripts have `os.clock`. */
   osClock: ["7.4.0"],
   /** `cjson` can mark the arrays that it reads, so that an empty one is written as `[]` again. */

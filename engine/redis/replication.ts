@@ -120,6 +120,11 @@ export class Stream {
     return this.#isActive;
   }
 
+  /** Moves the offset of a stream that is not kept. */
+  skip(count: number): void {
+    this.#offset += count;
+  }
+
   /** A part of the primary's stream is kept as it is, and sent on. */
   follow(part: StreamPart, backlogBytes: number): void {
     assert(part.from === this.#offset, "the stream has no gap");
@@ -145,6 +150,8 @@ export class Stream {
 
   /** This server leads now: a new stream goes on where the old one ended. */
   promote(replid: string): void {
+    // Its siblings may come with the old offset, even 0, and must get what was written meanwhile.
+    this.#isActive = true;
     this.#former = { replid: this.#replid, until: this.#offset };
     this.#replid = replid;
     this.#db = -1;

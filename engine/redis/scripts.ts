@@ -36,7 +36,8 @@ const NO_SCRIPT = "NOSCRIPT No matching script. Please use EVAL.";
 
 export class Scripts {
   readonly functions: Functions;
-  isRunning = false;
+  /** Those that the running script was given; null: none runs. */
+  givenKeys: readonly string[] | null = null;
   readonly #around: Surroundings;
   readonly #known = new Map<string, string>();
   /** The SHA-1 of each script that was seen; worked out again after a restart. */
@@ -73,7 +74,9 @@ export class Scripts {
     if (shebang !== null) return error(shebang);
     if (this.#lua.isDeclaredWriter(source)) this.#admitWriter(name);
     this.#lua.state = this.#state;
-    const reply = this.#hosting(session, name, this.#shaOf(source), (host) => this.#lua.run(source, keys, rest, host));
+    const reply = this.#hosting(session, name, this.#shaOf(source), keys, (host) =>
+      this.#lua.run(source, keys, rest, host),
+    );
     this.#state = this.#lua.state;
     return reply;
   }
@@ -85,7 +88,7 @@ export class Scripts {
     const [keys, rest] = split(args, "ERR Bad number of keys provided");
     if (!found.flags.includes("no-writes")) this.#admitWriter(name);
     if (this.#around.isStale() && !found.flags.includes("allow-stale")) return error(PRIMARY_DOWN);
-    return this.#hosting(session, name, found.name, (host) => this.functions.run(found, keys, rest, host));
+    return this.#hosting(session, name, found.name, keys, (host) => this.functions.run(found, keys, rest, host));
   }
 
   /** What does not promise `no-writes` counts as a write before it has made any. @throws Refused */
@@ -96,9 +99,15 @@ export class Scripts {
   }
 
   /** @param sha of a script; of a function its name */
-  #hosting(session: Session, command: string, sha: string, run: (host: ScriptHost) => Reply): Reply {
+  #hosting(
+    session: Session,
+    command: string,
+    sha: string,
+    keys: readonly string[],
+    run: (host: ScriptHost) => Reply,
+  ): Reply {
     this.#calls = 0;
-    this.isRunning = true;
+    this.givenKeys = keys;
     const reply = run({
       now: this.#around.now(),
       call: (words, isReader) => this.#call(session, words, isReader || command.endsWith("_ro")),
@@ -109,7 +118,7 @@ export class Scripts {
         return null;
       },
     });
-    this.isRunning = false;
+    this.givenKeys = null;
     this.#around.emit?.({ type: "redis-script", connection: session.id, sha, calls: this.#calls });
     return reply;
   }

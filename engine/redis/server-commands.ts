@@ -327,7 +327,7 @@ function replication(server: ServerView): readonly string[] {
     `master_replid2:${stream.former?.replid ?? "0".repeat(40)}`,
     `master_repl_offset:${stream.offset}`,
     `second_repl_offset:${stream.former === null ? -1 : stream.former.until + 1}`,
-    `repl_backlog_active:${stream.offset > 0 ? 1 : 0}`,
+    `repl_backlog_active:${stream.isActive || (stream.offset > 0 && link !== null) ? 1 : 0}`,
     `repl_backlog_size:${server.options.text("repl-backlog-size")}`,
     `repl_backlog_first_byte_offset:${stream.backlogStart + 1}`,
     `repl_backlog_histlen:${stream.offset - stream.backlogStart}`,

@@ -314,3 +314,13 @@ describe("a run", () => {
     }
   });
 });
+
+it("a replica that is promoted before anything was written gives its sibling what it has taken since", () => {
+  const world = new RedisWorld({ servers: ["a", "b", "c"] });
+  world.run(SECOND);
+  world.ask("b", "REPLICAOF", "NO", "ONE");
+  world.ask("b", "SET", "lock", "A");
+  world.ask("c", "REPLICAOF", "b", "6379");
+  world.run(2 * SECOND);
+  expect(world.value("c", "GET", "lock")).toBe("A");
+});

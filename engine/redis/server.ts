@@ -392,6 +392,8 @@ export class RedisServer implements Process, ServerView {
 
   #propagate(db: number, commands: readonly (readonly string[])[], file: boolean): Mark {
     if (file) this.#append(db, commands);
+    if (file && !this.#stream.isActive && this.executor.keys.rules.waitAof && this.options.flag("appendonly"))
+      this.#stream.skip(commands.length);
     return { writes: this.#state.durability.writes, offset: this.#stream.isActive ? this.#feed(db, commands) : 0 };
   }
 
@@ -476,6 +478,7 @@ export class RedisServer implements Process, ServerView {
   /** WAIT asks those that have not told yet. */
   requestAcks(): void {
     if (this.#stream.isActive) this.#feed(-1, [["REPLCONF", "GETACK", "*"]]);
+    else if (this.executor.keys.rules.waitAof) this.#stream.skip(1);
   }
 
   // ── replica ──

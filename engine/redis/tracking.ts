@@ -35,11 +35,12 @@ export class Tracking {
     this.#asker = asker;
   }
 
-  /** A command that only reads was carried out, well or not. */
-  read(session: Session, args: readonly string[]): void {
+  /** A command that only reads was carried out, well or not. @param instead keys that count in place of its own */
+  read(session: Session, args: readonly string[], instead: readonly string[] | null): void {
     if (session.tracking === null || has(session, "bcast") || has(session, "caching-no")) return;
     if (has(session, "optin") && !has(session, "caching-yes")) return;
-    for (const key of keysRead(args)) this.#readers.set(key, [...new Set(this.#readers.get(key)).add(session.number)]);
+    for (const key of instead ?? keysRead(args))
+      this.#readers.set(key, [...new Set(this.#readers.get(key)).add(session.number)]);
   }
 
   /** @param key null: all */

@@ -54,9 +54,11 @@ function closeTimes(a: number, b: number): boolean {
   return Math.abs(a - b) < MARGIN_MS || (a > FAR_MS && b > FAR_MS);
 }
 
-/** Where a table lies in memory is nobody's business. */
+/** Where a table lies in memory is nobody's business, and JavaScript does not tell the sign of a NaN. */
 function text(reply: Reply): string {
-  return JSON.stringify(reply).replaceAll(/0x[0-9a-f]{6,16}/gi, "0x");
+  return JSON.stringify(reply)
+    .replaceAll(/0x[0-9a-f]{6,16}/gi, "0x")
+    .replaceAll("-nan", "nan");
 }
 
 function same(wanted: Reply, got: Reply, isUnordered: boolean): boolean {
