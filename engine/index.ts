@@ -53,6 +53,7 @@ export {
   type FlightKind,
   FAULTS_KEPT,
   LOG_WINDOW,
+  newMember,
   NOTES_KEPT,
   type LogCell,
   type LogChange,

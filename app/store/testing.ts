@@ -1,29 +1,8 @@
 /** Parts of the picture for tests: everything at rest but what is given. */
-import type { LabClientView, LabView, MemberView, ProcessId } from "../../engine/index.ts";
+import { type LabClientView, type LabView, type MemberView, newMember, type ProcessId } from "../../engine/index.ts";
 
 export function memberView(id: string, given: Partial<MemberView> = {}): MemberView {
-  return {
-    id: id as ProcessId,
-    incarnation: 1,
-    liveness: "running",
-    panic: null,
-    role: "follower",
-    term: 1,
-    votedFor: null,
-    leader: null,
-    ballots: null,
-    timer: null,
-    conf: null,
-    commit: 0,
-    applied: 0,
-    durable: 0,
-    lastIndex: 0,
-    value: null,
-    progress: null,
-    fsyncs: 0,
-    diskBytes: 0,
-    ...given,
-  };
+  return { ...newMember(id as ProcessId), term: 1, ...given };
 }
 
 export function labClientView(id: string, given: Partial<LabClientView> = {}): LabClientView {

@@ -4,7 +4,7 @@ import type { LabView } from "../trace/lab-view.ts";
 import { checkLab, type LabConfig, labProblem } from "./config.ts";
 import { CuedRun } from "./cued-run.ts";
 import { callIn } from "./describe.ts";
-import { LabFold } from "./fold.ts";
+import { LabFold } from "./fold/fold.ts";
 import { systemOf } from "./systems.ts";
 import type { LabKit } from "./world.ts";
 

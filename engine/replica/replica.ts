@@ -11,16 +11,8 @@
 import { present } from "../base/assert.ts";
 import { type Rng, rngFromState } from "../base/rng.ts";
 import type { Micros } from "../base/units.ts";
-import { type BrokenRules, isRaftRule } from "../raft/broken.ts";
-import {
-  type ConfChange,
-  confChangeProposal,
-  decodeConfChange,
-  leavesNoVoter,
-  withoutSteps,
-} from "../raft/conf-change.ts";
+import { decodeConfChange, leavesNoVoter, withoutSteps } from "../raft/conf-change.ts";
 import { NO_CONF } from "../raft/configuration.ts";
-import type { RaftEvent } from "../raft/events.ts";
 import { ZERO } from "../raft/log.ts";
 import {
   createPeer,
@@ -32,17 +24,20 @@ import {
   restorePeer,
   type Sendable,
 } from "../raft/peer.ts";
-import type { Entry, EntryId, HardState, Index, Message, NodeId, Proposal, Snapshot } from "../raft/types.ts";
+import type { Entry, EntryId, HardState, Message, NodeId, Snapshot } from "../raft/types.ts";
 import type { ProcessId, Settings } from "../sim/command.ts";
-import type { AnyEvent } from "../sim/events.ts";
 import type { Ask, DiskFile, Env, Input, Out, Process, Stamp } from "../sim/process.ts";
 import { running } from "../sim/timers.ts";
-import { Wal, WalCorrupt } from "../wal/wal.ts";
+import { Wal } from "../wal/wal.ts";
 import type { Command } from "./command.ts";
-import { decodeEnvelope, encodeEnvelope, type Envelope, envelopeOf, requestKey, shownOf } from "./envelope.ts";
-import type { ReplicaEvent, RequestKey } from "./events.ts";
-import type { Applied, Service, ServiceHost, Ticket } from "./service.ts";
-import { decodeSnapshot, encodeSnapshot, isSnapshotFile, isWholeSnapshot, snapshotFileName } from "./snapshot-file.ts";
+import { decodeEnvelope, envelopeOf, shownOf } from "./envelope.ts";
+import type { ReplicaEvent } from "./events.ts";
+import { Proposals } from "./proposals.ts";
+import { Reads } from "./reads.ts";
+import { passingOn, persistBegun } from "./record.ts";
+import type { Service, ServiceHost } from "./service.ts";
+import { brokenIn, NO_SETTINGS, takeSettings } from "./settings.ts";
+import { encodeSnapshot, hasWholeSnapshot, isSnapshotFile, readSnapshot, snapshotFileName } from "./snapshot-file.ts";
 
 export interface ReplicaConfig {
   /** The voters of a cluster that starts anew. */
@@ -55,12 +50,6 @@ export interface ReplicaConfig {
   readonly snapshotEntries: number;
   /** Entries kept in memory behind a snapshot, for followers that lag (etcd's SnapshotCatchUpEntries). */
   readonly catchUpEntries: number;
-}
-
-/** A linearizable read that waits: for its index, then for that entry to be applied. */
-interface Read {
-  readonly ticket: Ticket;
-  readonly index: Index | null;
 }
 
 /** What goes between the services of two members, beside Raft's messages. */
@@ -93,7 +82,6 @@ export class Replica implements Process {
   readonly #wal: Wal;
   #rng: Rng;
   #peer: Peer | null = null;
-  #incarnation = 0;
   /** The instant of the last tick, in awake time. */
   #tickedAt: Micros = 0;
   #wakeAt: Micros | null = null;
@@ -107,13 +95,8 @@ export class Replica implements Process {
   /** The term and the vote of the last write that had any. */
   #pledge: Pick<HardState, "term" | "vote"> = { term: 0, vote: null };
   #writes: Write[] = [];
-  #tickets: Ticket = 0;
-  /** Those of the batch at hand. */
-  #proposals: { readonly ticket: Ticket; readonly proposal: Proposal }[] = [];
-  /** By the context that the peer knows them by. */
-  readonly #reads = new Map<string, Read>();
-  /** Awake time at which reads without an index are asked for again: the message may have been lost. */
-  #askAgainAt: Micros | null = null;
+  readonly #proposals: Proposals;
+  readonly #reads: Reads;
   /** Awake time by which a snapshot on its way to a member must have been acknowledged. */
   readonly #snapshotsDue = new Map<NodeId, Micros>();
   #settings: Settings = NO_SETTINGS;
@@ -132,6 +115,8 @@ export class Replica implements Process {
     this.#out = env.out;
     this.#emit = env.out.emit;
     this.#rng = env.rng;
+    this.#proposals = new Proposals(this.#id);
+    this.#reads = new Reads(this.#proposals, config.electionTicks * config.tick);
     this.#wal = new Wal(this.#id, env.out);
   }
 
@@ -162,15 +147,16 @@ export class Replica implements Process {
 
   flush(stamp: Stamp): void {
     const peer = this.#running();
-    if (this.#proposals.length > 0) this.#proposeAll(stamp);
+    this.#proposals.flush(peer, this.#service, stamp);
     for (let ready = this.#ready(); ready !== null; ready = this.#ready()) {
       if (ready.soft !== null) this.#service.roleChanged(peer.status(), stamp);
       if (ready.persist !== null) this.#persist(ready.persist);
       if (ready.send.length > 0) this.#sendOrHold(ready.send);
       if (ready.apply.length > 0) this.#apply(ready.apply, stamp);
-      for (const { context, index } of ready.readStates) this.#readIsAt(context, index, stamp);
+      for (const { context, index } of ready.readStates)
+        if (this.#reads.place(context, index)) this.#reads.answer(this.#applied.index, this.#service, stamp);
       // What the service made of it belongs to this batch too.
-      if (this.#proposals.length > 0) this.#proposeAll(stamp);
+      this.#proposals.flush(peer, this.#service, stamp);
     }
     this.#askForWake();
   }
@@ -182,10 +168,10 @@ export class Replica implements Process {
   #askForWake(): void {
     const due = this.#tickedAt + this.#running().ticksUntilDue() * this.#config.tick;
     const tickAt = this.#now > this.#ticksEndAt ? NO_END : due;
-    const otherAt = Math.min(this.#askAgainAt ?? NO_END, this.#serviceWakeAt ?? NO_END);
+    const otherAt = Math.min(this.#reads.askAgainAt ?? NO_END, this.#serviceWakeAt ?? NO_END);
     const wakeAt = Math.min(tickAt, otherAt);
     if (otherAt !== NO_END && this.#emit !== null)
-      this.#out.wake(wakeAt, running([tickAt, this.#askAgainAt, this.#serviceWakeAt, ...this.#serviceTimers]));
+      this.#out.wake(wakeAt, running([tickAt, this.#reads.askAgainAt, this.#serviceWakeAt, ...this.#serviceTimers]));
     else if (wakeAt !== this.#wakeAt) this.#out.wake(wakeAt === NO_END ? null : wakeAt);
     this.#wakeAt = wakeAt;
   }
@@ -196,7 +182,7 @@ export class Replica implements Process {
       wal: this.#wal.checkpoint(),
       service: this.#service.checkpoint(),
       rng: this.#rng.state(),
-      incarnation: this.#incarnation,
+      incarnation: this.#proposals.incarnation,
       tickedAt: this.#tickedAt,
       wakeAt: this.#wakeAt,
       applied: this.#applied,
@@ -204,9 +190,9 @@ export class Replica implements Process {
       tokens: this.#tokens,
       pledge: this.#pledge,
       writes: [...this.#writes],
-      tickets: this.#tickets,
-      reads: [...this.#reads],
-      askAgainAt: this.#askAgainAt,
+      tickets: this.#proposals.tickets,
+      reads: [...this.#reads.waiting],
+      askAgainAt: this.#reads.askAgainAt,
       snapshotsDue: [...this.#snapshotsDue],
       settings: this.#settings,
       serviceWakeAt: this.#serviceWakeAt,
@@ -222,16 +208,16 @@ export class Replica implements Process {
     this.#snapshot = saved.snapshot;
     this.#service.resume(saved.service);
     this.#wal.restore(saved.wal);
-    this.#incarnation = saved.incarnation;
+    this.#proposals.incarnation = saved.incarnation;
     this.#tickedAt = saved.tickedAt;
     this.#wakeAt = saved.wakeAt;
     this.#applied = saved.applied;
     this.#tokens = saved.tokens;
     this.#pledge = saved.pledge;
     this.#writes = [...saved.writes];
-    this.#tickets = saved.tickets;
-    for (const [context, read] of saved.reads) this.#reads.set(context, read);
-    this.#askAgainAt = saved.askAgainAt;
+    this.#proposals.tickets = saved.tickets;
+    this.#reads.waiting = new Map(saved.reads);
+    this.#reads.askAgainAt = saved.askAgainAt;
     for (const [member, due] of saved.snapshotsDue) this.#snapshotsDue.set(member, due);
     this.#settings = saved.settings;
     this.#serviceWakeAt = saved.serviceWakeAt;
@@ -245,7 +231,7 @@ export class Replica implements Process {
   // ── start ──
 
   #boot({ incarnation, files, settings, refounded }: Input & { type: "boot" }): void {
-    this.#incarnation = incarnation;
+    this.#proposals.incarnation = incarnation;
     this.#settings = settings;
     const recovered = this.#wal.recover(files, (last) => hasWholeSnapshot(files, last));
     this.#snapshot = readSnapshot(files, recovered.snapshot);
@@ -277,12 +263,12 @@ export class Replica implements Process {
     const peer = this.#running();
     return {
       id: this.#id,
-      incarnation: this.#incarnation,
-      propose: (command) => this.#propose(command),
-      proposeConfChange: (change) => this.#proposeConfChange(change),
-      readIndex: () => this.#readIndex(),
-      forget: (ticket) => this.#forget(ticket),
-      keyOf: (ticket) => this.#keyOf(ticket),
+      incarnation: this.#proposals.incarnation,
+      propose: (command) => this.#proposals.add(command),
+      proposeConfChange: (change) => this.#proposals.addConfChange(change),
+      readIndex: () => this.#reads.begin(peer, this.#now),
+      forget: (ticket) => this.#reads.forget(ticket),
+      keyOf: (ticket) => this.#proposals.keyOf(ticket),
       transferTo: (to) => void this.#running().step({ type: "transfer-leadership", to }),
       send: (to, data) => this.#out.send(to as string as ProcessId, { type: "service", data } satisfies ServiceMessage),
       transmit: (connection, data) => this.#out.transmit(connection, data),
@@ -304,7 +290,7 @@ export class Replica implements Process {
       progress: () => peer.progress(),
       takeSnapshot: () => this.#takeSnapshot(this.#config.catchUpEntries),
       rng: this.#rng,
-      emit: this.#emit as ((event: AnyEvent) => void) | null,
+      emit: this.#out.emit,
     };
   }
 
@@ -325,7 +311,7 @@ export class Replica implements Process {
       asyncStorage: true,
       draw: (n) => this.#rng.below(n),
       snapshot: () => (this.#applied.index === 0 ? null : this.#snapshotNow()),
-      emit: this.#emit === null ? null : (event) => this.#pass(event),
+      emit: this.#emit === null ? null : passingOn(this.#emit, this.#label, (ticks) => this.#until(ticks)),
     };
   }
 
@@ -350,11 +336,16 @@ export class Replica implements Process {
     // Asked first: to walk through an empty map makes an iterator, and time passes at every input.
     if (this.#snapshotsDue.size > 0)
       for (const [member, due] of this.#snapshotsDue) if (this.#now >= due) this.#snapshotIsLate(member);
-    if (this.#askAgainAt !== null && this.#now >= this.#askAgainAt) this.#askForReads();
+    this.#reads.askAgainIfDue(peer, this.#now);
     if (this.#serviceWakeAt !== null && this.#now >= this.#serviceWakeAt) {
       this.#serviceWakeAt = null;
       this.#service.woke(stamp);
     }
+  }
+
+  /** The time until the tick that many ticks from now. */
+  #until(ticks: number): Micros {
+    return this.#tickedAt + ticks * this.#config.tick - this.#now;
   }
 
   // ── the network ──
@@ -406,7 +397,7 @@ export class Replica implements Process {
     const { hardState, entries, snapshot, mustSync } = persist;
     if (snapshot !== null) this.#writeSnapshotFile(snapshot);
     if (hardState !== null || entries.length > 0 || snapshot !== null) {
-      this.#emitPersist(persist);
+      this.#emit?.(persistBegun(persist));
       this.#wal.write({ hardState, entries, snapshot: snapshot?.last ?? null });
     }
     const held = hardState !== null && this.#isNewPledge(hardState) ? [] : null;
@@ -504,7 +495,7 @@ export class Replica implements Process {
       this.#applied = { term: entry.term, index: entry.index };
     }
     this.#advance({ type: "applied", entries });
-    this.#answerReads(stamp);
+    this.#reads.answer(this.#applied.index, this.#service, stamp);
     const since = this.#applied.index - (this.#snapshot?.last.index ?? 0);
     if (since >= this.#config.snapshotEntries) this.#takeSnapshot(this.#config.catchUpEntries);
   }
@@ -520,112 +511,17 @@ export class Replica implements Process {
     const vetoed = this.#service.vetoes?.(own) ?? false;
     this.#emit?.({ type: "conf-change-applied", index: entry.index });
     const after = peer.applyConfChange(taken && !vetoed ? change : withoutSteps(change));
-    this.#service.confApplied(own, after, this.#appliedAs(entry, envelope), stamp);
+    this.#service.confApplied(own, after, this.#proposals.appliedAs(entry, envelope), stamp);
   }
 
   #applyCommand(entry: Entry, stamp: Stamp): void {
     const envelope = envelopeOf(entry);
     const { command } = envelope;
-    this.#service.apply(command, this.#appliedAs(entry, envelope), stamp);
+    this.#service.apply(command, this.#proposals.appliedAs(entry, envelope), stamp);
     if (this.#emit !== null) {
       const { index, label } = shownOf(entry, this.#label);
       this.#emit({ type: "command-applied", index, label, summary: this.#service.summary() });
     }
-  }
-
-  #appliedAs({ term, index }: Entry, envelope: Envelope | null): Applied {
-    const own = envelope !== null && envelope.origin === this.#id && envelope.incarnation === this.#incarnation;
-    return {
-      entry: { term, index },
-      ticket: own ? envelope.serial : null,
-      origin: envelope,
-    };
-  }
-
-  // ── what the service asks for ──
-
-  #nextTicket(): Ticket {
-    this.#tickets += 1;
-    return this.#tickets;
-  }
-
-  #envelope(serial: Ticket, command: Uint8Array): Uint8Array {
-    return encodeEnvelope({ origin: this.#id, incarnation: this.#incarnation, serial }, command);
-  }
-
-  #keyOf(serial: Ticket): RequestKey {
-    return requestKey({ origin: this.#id, incarnation: this.#incarnation, serial });
-  }
-
-  #propose(command: Uint8Array): Ticket {
-    const ticket = this.#nextTicket();
-    this.#proposals.push({ ticket, proposal: { type: "normal", data: this.#envelope(ticket, command) } });
-    return ticket;
-  }
-
-  #proposeConfChange(change: ConfChange): Ticket {
-    const ticket = this.#nextTicket();
-    const context = this.#envelope(ticket, change.context);
-    this.#proposals.push({ ticket, proposal: confChangeProposal({ ...change, context }) });
-    return ticket;
-  }
-
-  /** What came in at one instant is proposed as one: one append to each follower, one write to the disk. */
-  #proposeAll(stamp: Stamp): void {
-    const proposals = this.#proposals;
-    this.#proposals = [];
-    const problem = this.#running().step({ type: "propose", proposals: proposals.map(({ proposal }) => proposal) });
-    if (problem === undefined) return;
-    for (const { ticket } of proposals) this.#service.refused(ticket, problem.why, stamp);
-  }
-
-  #readIndex(): Ticket | null {
-    if (this.#running().leader === null) return null;
-    const ticket = this.#nextTicket();
-    this.#askForRead({ ticket, index: null });
-    this.#askAgainAt ??= this.#now + this.#config.electionTicks * this.#config.tick;
-    return ticket;
-  }
-
-  #forget(ticket: Ticket): void {
-    for (const [context, read] of this.#reads) if (read.ticket === ticket) this.#reads.delete(context);
-  }
-
-  /** The read may be answered once entry `index` is applied. */
-  #readIsAt(context: string, index: Index, stamp: Stamp): void {
-    const read = this.#reads.get(context);
-    if (read === undefined || read.index !== null) return;
-    this.#reads.set(context, { ...read, index });
-    this.#answerReads(stamp);
-  }
-
-  #answerReads(stamp: Stamp): void {
-    if (this.#reads.size === 0) return;
-    for (const [context, read] of this.#reads) {
-      if (read.index === null || read.index > this.#applied.index) continue;
-      this.#reads.delete(context);
-      this.#service.readable(read.ticket, stamp);
-    }
-    if (this.#reads.size === 0) this.#askAgainAt = null;
-  }
-
-  /**
-   * Those that have no index yet: the question or its answer may be lost (etcd asks again every 500 ms). Under a new
-   * name, so that a late answer to the first question is not taken for one to the second.
-   */
-  #askForReads(): void {
-    this.#askAgainAt = this.#now + this.#config.electionTicks * this.#config.tick;
-    for (const [context, read] of Array.from(this.#reads)) {
-      if (read.index !== null) continue;
-      this.#reads.delete(context);
-      this.#askForRead(read);
-    }
-  }
-
-  #askForRead(read: Read): void {
-    const context = this.#keyOf(this.#nextTicket());
-    this.#reads.set(context, read);
-    this.#running().step({ type: "read-index", context });
   }
 
   /** A person asks this member to do something. What the peer refuses, it says itself. */
@@ -647,12 +543,7 @@ export class Replica implements Process {
         return this.#takeSnapshot(0);
       case "settings":
         this.#settings = ask.settings;
-        peer.setPreVote(ask.settings.preVote);
-        // A lease is never without the check, also not between the two.
-        peer.setReadOnly("safe");
-        peer.setCheckQuorum(ask.settings.checkQuorum);
-        peer.setReadOnly(ask.settings.readOnly);
-        peer.setBroken(brokenIn(ask.settings));
+        takeSettings(peer, ask.settings);
         this.#emit?.({ type: "settings-taken", settings: ask.settings });
         return;
       case "write":
@@ -699,64 +590,4 @@ export class Replica implements Process {
     this.#snapshot = snapshot;
     this.#wal.release(snapshot.last.index);
   }
-
-  // ── the record ──
-
-  #emitPersist({ hardState, entries, snapshot }: Persist): void {
-    if (this.#emit === null) return;
-    const [first, last] = [entries[0], entries.at(-1)];
-    const span = first === undefined || last === undefined ? null : { first: idOf(first), last: idOf(last) };
-    this.#emit({ type: "persist-begun", hardState, entries: span, snapshot: snapshot?.last ?? null });
-  }
-
-  /** Passes on what the peer says; entries get their label, timers an instant. */
-  #pass(event: RaftEvent): void {
-    const emit = this.#emit;
-    if (emit === null) return;
-    switch (event.type) {
-      case "entries-appended":
-        return emit({ type: "entries-shown", entries: event.entries.map((entry) => shownOf(entry, this.#label)) });
-      case "election-timer-reset":
-        return emit({
-          type: "timer-set",
-          timer: "election",
-          firesIn: this.#until(event.timeoutTicks - event.elapsedTicks),
-        });
-      case "heartbeat-timer-reset":
-        return emit({ type: "timer-set", timer: "heartbeat", firesIn: this.#until(event.timeoutTicks) });
-      case "apply-handed-out":
-        return;
-      default:
-        return emit(event);
-    }
-  }
-
-  /** The time until the tick that many ticks from now. */
-  #until(ticks: number): Micros {
-    return this.#tickedAt + ticks * this.#config.tick - this.#now;
-  }
-}
-
-/** Those that are Raft's; the rest are kept, or not, here. */
-function brokenIn({ broken }: Settings): BrokenRules {
-  return new Set(broken.filter(isRaftRule));
-}
-
-const NO_SETTINGS: Settings = { preVote: false, checkQuorum: false, readOnly: "safe", broken: [] };
-
-function idOf({ term, index }: EntryId): EntryId {
-  return { term, index };
-}
-
-function hasWholeSnapshot(files: readonly DiskFile[], last: EntryId): boolean {
-  const file = files.find(({ name }) => name === snapshotFileName(last));
-  return file !== undefined && isWholeSnapshot(file.bytes);
-}
-
-function readSnapshot(files: readonly DiskFile[], last: EntryId): Snapshot | null {
-  if (last.index === 0) return null;
-  const name = snapshotFileName(last);
-  const file = files.find((candidate) => candidate.name === name);
-  if (file === undefined) throw new WalCorrupt(`the log names ${name}, which is not on the disk`);
-  return decodeSnapshot(name, file.bytes);
 }

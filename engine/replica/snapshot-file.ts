@@ -4,6 +4,7 @@
  */
 import { ByteReader, ByteWriter, crc32c } from "../base/bytes.ts";
 import type { ConfState, EntryId, NodeId, Snapshot } from "../raft/types.ts";
+import type { DiskFile } from "../sim/process.ts";
 import { WalCorrupt } from "../wal/wal.ts";
 
 const HEAD_BYTES = 8;
@@ -53,4 +54,17 @@ export function decodeSnapshot(name: string, bytes: Uint8Array): Snapshot {
     autoLeave: reader.u8() === 1,
   };
   return { last, conf, data: reader.bytes().slice() };
+}
+
+export function hasWholeSnapshot(files: readonly DiskFile[], last: EntryId): boolean {
+  const file = files.find(({ name }) => name === snapshotFileName(last));
+  return file !== undefined && isWholeSnapshot(file.bytes);
+}
+
+export function readSnapshot(files: readonly DiskFile[], last: EntryId): Snapshot | null {
+  if (last.index === 0) return null;
+  const name = snapshotFileName(last);
+  const file = files.find((candidate) => candidate.name === name);
+  if (file === undefined) throw new WalCorrupt(`the log names ${name}, which is not on the disk`);
+  return decodeSnapshot(name, file.bytes);
 }

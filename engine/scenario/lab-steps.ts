@@ -1,9 +1,6 @@
 /**
  * Counts what one can step to in a lock lab: the steps of each client's program, and the changes of who believes that it
  * holds the lock; and notices when a program comes to a step that has a breakpoint.
- *
- * It reads the neutral events that every lock program emits (labs/events.ts) by their names alone, so that a run without
- * labs need not carry them.
  */
 import type { TraceEvent } from "../sim/events.ts";
 import type { ProcessId } from "../sim/command.ts";
@@ -17,12 +14,6 @@ export interface BreakpointHit {
 
 /** `step:` and a client's id, or `step:*`: a step of that client's program, of anybody's. `lock`: who believes to hold it. */
 export type LabStepKind = "lock" | `step:${string}`;
-
-interface ProgramStep {
-  readonly type: "program-step";
-  readonly step: string | null;
-  readonly waits: string | null;
-}
 
 export class LabSteps {
   readonly #steps = new Map<string, number>();
@@ -49,10 +40,10 @@ export class LabSteps {
   }
 
   add({ id, process, event }: TraceEvent): void {
-    const { type } = event as { readonly type: string };
+    const { type } = event;
     if (type === "lock-believes") this.#locks += 1;
     if (type !== "program-step" || process === null) return;
-    const { step, waits } = event as ProgramStep;
+    const { step, waits } = event;
     // A step is come to once; that it then waits is told besides.
     if (step === null || waits !== null) return;
     this.#all += 1;

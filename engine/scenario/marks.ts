@@ -52,7 +52,7 @@ export function markMessages(kit: Kit, spec: RunSpec, commands: readonly Recorde
   let after = 0;
   const host = new InlineHost(kit.build);
   const world = new World(kit.world(spec), (traced) => {
-    const event = traced.event as WorldEvent;
+    const { event } = traced;
     if (event.type !== "sent") return;
     const sort = sortOf(traced, event);
     const count = (counts.get(sortKey(sort)) ?? 0) + 1;

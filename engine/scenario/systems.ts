@@ -4,7 +4,7 @@
  */
 import { clientIds, clusterOf, type LabConfig } from "../labs/config.ts";
 import { callIn, describeLab } from "../labs/describe.ts";
-import { LabFold } from "../labs/fold.ts";
+import { LabFold } from "../labs/fold/fold.ts";
 import { systemOf } from "../labs/systems.ts";
 import { LAB_KIT, LAB_PROGRAMS } from "../labs/world.ts";
 import { buildFrom } from "../sim/program.ts";

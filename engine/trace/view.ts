@@ -259,3 +259,28 @@ export interface UpkeepView {
   /** How often the cluster was founded anew, from a backup. */
   readonly foundings: number;
 }
+
+/** Before any event of its own. */
+export function newMember(id: ProcessId): MemberView {
+  return {
+    id,
+    incarnation: 1,
+    liveness: "running",
+    panic: null,
+    role: "follower",
+    term: 0,
+    votedFor: null,
+    leader: null,
+    ballots: null,
+    timer: null,
+    conf: null,
+    commit: 0,
+    applied: 0,
+    durable: 0,
+    lastIndex: 0,
+    value: null,
+    progress: null,
+    fsyncs: 0,
+    diskBytes: 0,
+  };
+}

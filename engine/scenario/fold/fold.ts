@@ -13,13 +13,21 @@ import type { AnyEvent, TraceEvent } from "../../sim/events.ts";
 import { memberIds } from "../../systems/contract/cluster.ts";
 import type { PartFold, PartStates } from "../../systems/contract/fold.ts";
 import type { Liveness } from "../../trace/liveness.ts";
-import type { Delta, LogCell, MemberView, Reign, Told, ViolationView } from "../../trace/view.ts";
+import {
+  type Delta,
+  type LogCell,
+  type MemberView,
+  newMember,
+  type Reign,
+  type Told,
+  type ViolationView,
+} from "../../trace/view.ts";
 import type { RunConfig } from "../config.ts";
 import { Clients, type ClientsState, newClient } from "./clients.ts";
 import { Conditions, type ConditionsView, startConditions } from "./conditions.ts";
 import { Flights, type Travelling } from "./flights.ts";
 import { Logs, type LogsState } from "./logs.ts";
-import { type MemberDraft, Members, newMember } from "./members.ts";
+import { type MemberDraft, Members } from "./members.ts";
 import { Notes, type NotesState } from "./notes.ts";
 import { fromEach, type Parts } from "./parts.ts";
 import { Reigns } from "./reigns.ts";

@@ -3,7 +3,7 @@ import type { ConfState, NodeId } from "../../raft/types.ts";
 import type { EntryShown, ReplicaEvent } from "../../replica/events.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { AnyEvent, TraceEvent, WorldEvent } from "../../sim/events.ts";
-import type { Ballot, ConfView, MemberView } from "../../trace/view.ts";
+import { type Ballot, type ConfView, type MemberView, newMember } from "../../trace/view.ts";
 import type { Clients } from "./clients.ts";
 import type { Logs } from "./logs.ts";
 import { entryText, type Notes, reasonFigures } from "./notes.ts";
@@ -352,30 +352,6 @@ export class Members {
       learners: [...conf.learners, ...conf.learnersNext].join(" "),
     });
   }
-}
-
-export function newMember(id: ProcessId): MemberView {
-  return {
-    id,
-    incarnation: 1,
-    liveness: "running",
-    panic: null,
-    role: "follower",
-    term: 0,
-    votedFor: null,
-    leader: null,
-    ballots: null,
-    timer: null,
-    conf: null,
-    commit: 0,
-    applied: 0,
-    durable: 0,
-    lastIndex: 0,
-    value: null,
-    progress: null,
-    fsyncs: 0,
-    diskBytes: 0,
-  };
 }
 
 function copyOf(member: MemberView): MemberDraft {

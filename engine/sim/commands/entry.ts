@@ -1,7 +1,8 @@
 /** All that there is to say of one command. docs/extending.md, "A fault", has an example. */
 import type { GenericSchema } from "valibot";
+import type { Given } from "../../systems/contract/terminal.ts";
 import type { Command, CommandOf, Commands, CommandType, Refusal } from "../command.ts";
-import type { WorldEvent } from "../events.ts";
+import type { AnyEvent } from "../events.ts";
 import type { Insides } from "../insides.ts";
 import type { Meaning } from "../meaning.ts";
 import type { Act, Storm } from "./storm.ts";
@@ -12,7 +13,7 @@ export interface Deed<Given> {
   check(command: Given, world: Insides): Refusal | null;
   carryOut(command: Given, world: Insides): void;
   /** Those of its events that are told as they are: as a note of the same name, with their fields as figures. */
-  readonly notes?: { readonly [Type in WorldEvent["type"]]?: Meaning };
+  readonly notes?: { readonly [Type in AnyEvent["type"]]?: Meaning };
 }
 
 type InBoth = readonly [english: string, chinese: string];

@@ -3,7 +3,7 @@
  *
  * A leader counts by its own clock, so what is left of a lease is stretched by that clock's drift.
  */
-import { type Micros, SECOND } from "../../../base/units.ts";
+import { type Micros, MILLION, SECOND } from "../../../base/units.ts";
 import { leaseHex, type LeaseId } from "../../../etcd/api/ids.ts";
 import type { EtcdEvent } from "../../../etcd/events.ts";
 import type { ProcessId } from "../../../sim/command.ts";
@@ -22,7 +22,6 @@ export const NO_LEASES: LeasesState = { leases: [], attached: [], drifts: [], co
 /** An ended lease stays so long, to be seen. */
 const LINGERS: Micros = 30 * SECOND;
 const LEASES_SHOWN = 200;
-const PPM = 1_000_000;
 
 export class Leases {
   readonly kept: Kept<string, LeaseView>;
@@ -58,7 +57,7 @@ export class Leases {
     this.#counter = by;
     this.kept.put({
       ...lease,
-      expiresAt: at + Math.round((event.expiresIn * PPM) / this.#rate(by)),
+      expiresAt: at + Math.round((event.expiresIn * MILLION) / this.#rate(by)),
       renewedAt: at,
       by: event.by,
       renewals: lease.renewals + (event.by === "keep-alive" ? 1 : 0),
@@ -142,7 +141,7 @@ export class Leases {
   }
 
   #rate(process: ProcessId): number {
-    return PPM + (this.#drifts.get(process) ?? 0);
+    return MILLION + (this.#drifts.get(process) ?? 0);
   }
 }
 

@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
-import { present } from "../base/assert.ts";
-import { SECOND } from "../base/units.ts";
-import { applyPart } from "../trace/part.ts";
+import { present } from "../../base/assert.ts";
+import { SECOND } from "../../base/units.ts";
+import { applyPart } from "../../trace/part.ts";
+import { LAB_STORIES } from "../stories/index.ts";
+import { type LabStory, tellStory } from "../story.ts";
+import { LAB_KIT } from "../world.ts";
 import { LabFold } from "./fold.ts";
-import { LAB_STORIES } from "./stories/index.ts";
-import { type LabStory, tellStory } from "./story.ts";
-import { LAB_KIT } from "./world.ts";
 
 function storyOf(id: string): LabStory {
   return present(

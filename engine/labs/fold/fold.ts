@@ -4,12 +4,13 @@
  *
  * Its state is plain data. With fifty clients most events concern one of them: the two maps are changed in place.
  */
-import type { Micros } from "../base/units.ts";
-import type { ProcessId } from "../sim/command.ts";
-import type { AnyEvent, TraceEvent } from "../sim/events.ts";
-import type { PartFold } from "../systems/contract/fold.ts";
-import type { LockSystem } from "../systems/contract/system.ts";
-import type { Place, Truth } from "../systems/contract/truth.ts";
+import type { Micros } from "../../base/units.ts";
+import { isDown } from "../../sim/cell.ts";
+import type { ProcessId } from "../../sim/command.ts";
+import type { AnyEvent, TraceEvent } from "../../sim/events.ts";
+import type { PartFold } from "../../systems/contract/fold.ts";
+import type { LockSystem } from "../../systems/contract/system.ts";
+import type { Place, Truth } from "../../systems/contract/truth.ts";
 import {
   type Hold,
   HOLDS_SHOWN,
@@ -19,32 +20,18 @@ import {
   type PrimarySpan,
   type QueuePlace,
   type ResourceView,
-  type ResourceWrite,
   type ServerView,
-  type ThreadView,
-  WRITES_SHOWN,
-} from "../trace/lab-view.ts";
-import type { Liveness } from "../trace/liveness.ts";
-import type { PartChange } from "../trace/part.ts";
-import type { Told } from "../trace/view.ts";
-import { isLock, lockNamed } from "./catalog.ts";
-import { clientIds, type LabConfig, lockOf, programOf, RESOURCE, serverIds } from "./config.ts";
-import { labNote } from "./notes.ts";
-import { isSmaller } from "./resource.ts";
-import { systemOf, truthOf } from "./systems.ts";
-
-/**
- * A client as it is now, changed in place from event to event, and as it was last shown: null when it has changed since.
- * What is shown never changes.
- */
-interface Client {
-  readonly id: ProcessId;
-  readonly now: { -readonly [Key in keyof LabClientView]: LabClientView[Key] } & {
-    threads: ThreadView[];
-    knows: LabClientView["knows"][number][];
-  };
-  shown: LabClientView | null;
-}
+} from "../../trace/lab-view.ts";
+import type { PartChange } from "../../trace/part.ts";
+import type { Told } from "../../trace/view.ts";
+import { isLock, lockNamed } from "../catalog.ts";
+import { clientIds, type LabConfig, lockOf, programOf, RESOURCE, serverIds } from "../config.ts";
+import { labNote } from "../notes.ts";
+import { systemOf, truthOf } from "../systems.ts";
+import { changesOf } from "./changes.ts";
+import { type Client, clientFrom, follow, isWanted, newClient, shown } from "./client.ts";
+import { newResource, resourceAfter } from "./resource.ts";
+import { primariesAfter, withServer } from "./servers.ts";
 
 /** The fold's own: copied when it is handed out or taken. But for its maps, what stands in it is never changed. */
 interface State {
@@ -124,16 +111,7 @@ export class LabFold implements PartFold<LabView> {
       believed: [],
       held: [],
       overlaps: [],
-      resource: {
-        id: RESOURCE,
-        fenced: config.fenced,
-        value: null,
-        writer: null,
-        greatest: null,
-        writes: [],
-        lostUpdates: 0,
-        refused: 0,
-      },
+      resource: newResource(config.fenced),
       notifications: 0,
       messages: 0,
       withoutHolder: 0,
@@ -147,7 +125,7 @@ export class LabFold implements PartFold<LabView> {
     if (this.#truth.add(traced)) this.#settleHolder(traced.id);
     const client = this.#clientAt(process);
     if (client !== undefined) this.#client(client, event, traced);
-    else if (process === RESOURCE) this.#resource(event, traced);
+    else if (process === RESOURCE) this.#resource(traced);
     else if (process !== null) this.#server(process, event);
     if (event.type !== "sent") return labNote(traced);
     if (client === undefined ? this.#isToClient(process, event.to) : this.#servers.has(event.to)) this.#counts();
@@ -223,7 +201,7 @@ export class LabFold implements PartFold<LabView> {
     if (!this.#isWanted || !isLock(this.#config.system)) return;
     const holder = this.#state.held.at(-1);
     const owner = holder?.to === null && holder.client !== null ? clients.get(holder.client) : undefined;
-    if (holder?.to === null && (owner === undefined || isUp(owner.now.liveness))) return;
+    if (holder?.to === null && (owner === undefined || !isDown(owner.now.liveness))) return;
     this.#state.withoutHolder += to - at;
     this.#changed = true;
   }
@@ -231,23 +209,12 @@ export class LabFold implements PartFold<LabView> {
   // ── the servers ──
 
   #server(id: ProcessId, event: AnyEvent): void {
-    if (event.type === "crashed" || event.type === "panicked") return this.#isPrimary(id, false);
-    const role = this.#system.roleIn?.(event) ?? null;
-    if (role === null) return;
-    const { servers } = this.#state;
-    const at = servers.findIndex((server) => server.id === id);
-    const server: ServerView = { id, role };
-    this.#set({ servers: at < 0 ? [...servers, server] : servers.with(at, server) });
-    this.#isPrimary(id, role === "primary");
-  }
-
-  #isPrimary(server: ProcessId, is: boolean): void {
-    const { primaries, at } = this.#state;
-    const open = primaries.findIndex((span) => span.server === server && span.to === null);
-    const span = primaries[open];
-    if (is === (span !== undefined)) return;
-    if (span !== undefined) return this.#set({ primaries: primaries.with(open, { ...span, to: at }) });
-    this.#set({ primaries: [...primaries, { server, from: at, to: null }].slice(-HOLDS_SHOWN) });
+    if (this.#system.roleIn === undefined) return;
+    const { servers, primaries, at } = this.#state;
+    const role = this.#system.roleIn(event);
+    if (role !== null) this.#set({ servers: withServer(servers, { id, role }) });
+    if (role !== null || event.type === "crashed" || event.type === "panicked")
+      this.#set({ primaries: primariesAfter(primaries, id, role === "primary", at) });
   }
 
   #settleHolder(event: number): void {
@@ -316,62 +283,29 @@ export class LabFold implements PartFold<LabView> {
 
   // ── clients ──
 
+  /** What a client's event means for the lock. */
   #client(client: Client, event: AnyEvent, traced: TraceEvent): void {
-    const { now } = client;
+    const { state, liveness } = client.now;
+    if (follow(client, traced)) this.#touch(client);
+    if (client.now.state !== state || client.now.liveness !== liveness) this.#isWanted = null;
     switch (event.type) {
-      case "program-step": {
-        const { thread: name, step, waits } = event;
-        if (name === MAIN) this.#state.woken.delete(client.id);
-        put(now.threads, { name, step, since: traced.at, waits });
-        return this.#touch(client);
-      }
-      case "program-knows": {
-        const { name, value } = event;
-        if (value === null) now.knows = now.knows.filter((fact) => fact.name !== name);
-        else put(now.knows, { name, value });
-        return this.#touch(client);
-      }
-      case "program-state":
-        now.state = event.state;
-        return this.#wants(client);
-      case "program-failed":
-        now.error = event.error;
-        return this.#touch(client);
+      case "program-step":
+        if (event.thread === MAIN) this.#state.woken.delete(client.id);
+        return;
       case "lock-identity":
-        now.identity = event.identity;
-        this.#touch(client);
         return event.identity === null ? undefined : this.#nameHolder();
       case "lock-watches":
         this.#state.watches.set(client.id, event.identity);
         return this.#set({});
       case "lock-believes":
         return event.holds ? this.#believes(client, event.token, traced) : this.#doubts(client);
-      case "own-deadline":
-        now.deadline = event.endsIn === null ? null : traced.at + event.endsIn;
-        return this.#touch(client);
       case "notified":
         this.#state.woken.set(client.id, event.local ? "connection" : (EARLY[event.what] ?? "changed"));
-        if (event.local) return;
-        now.notifications += 1;
-        this.#state.notifications += 1;
-        return this.#touch(client);
-      case "held-back":
-        now.held = event.on;
-        return this.#touch(client);
+        if (!event.local) this.#state.notifications += 1;
+        return;
       case "crashed":
       case "panicked":
-        this.#doubts(client);
-        now.liveness = event.type;
-        now.threads = [];
-        if (event.type === "panicked") now.error = event.message;
-        return this.#wants(client);
-      case "booted":
-        Object.assign(now, newClient(client.id, now.program), { notifications: now.notifications });
-        return this.#wants(client);
-      case "paused":
-      case "resumed":
-        now.liveness = event.type === "paused" ? "paused" : "running";
-        return this.#wants(client);
+        return this.#doubts(client);
       default:
     }
   }
@@ -388,12 +322,6 @@ export class LabFold implements PartFold<LabView> {
   #touch(client: Client): void {
     client.shown = null;
     this.#changed = true;
-  }
-
-  /** Its state or its liveness may be another one: whether somebody wants the lock is to be looked up. */
-  #wants(client: Client): void {
-    this.#isWanted = null;
-    this.#touch(client);
   }
 
   #believes(client: Client, token: string | null, { at, id }: TraceEvent): void {
@@ -454,39 +382,9 @@ export class LabFold implements PartFold<LabView> {
     return main?.waits === "event" ? "timed-out" : "misread";
   }
 
-  // ── the resource ──
-
-  #resource(event: AnyEvent, { at, id }: TraceEvent): void {
-    const { resource } = this.#state;
-    switch (event.type) {
-      case "resource-fence":
-        return this.#set({ resource: { ...resource, fenced: event.on } });
-      case "resource-refused": {
-        const { client, value, token, greatest } = event;
-        const write = { client, value, token, at, event: id, taken: false, greatest, lostUpdate: false };
-        const { refused, writes } = resource;
-        return this.#set({ resource: { ...resource, refused: refused + 1, writes: lastOf(writes, write) } });
-      }
-      case "resource-wrote": {
-        const { client, value, token } = event;
-        const { writer, greatest, lostUpdates, writes } = resource;
-        const isOld = token !== null && isSmaller(token, greatest);
-        const isHolders = writer !== null && writer !== client && this.holder?.client === writer;
-        const lostUpdate = isOld || isHolders;
-        const write = { client, value, token, at, event: id, taken: true, greatest: null, lostUpdate };
-        return this.#set({
-          resource: {
-            ...resource,
-            value,
-            writer: client,
-            greatest: token === null || isOld ? greatest : token,
-            lostUpdates: lostUpdates + (lostUpdate ? 1 : 0),
-            writes: lastOf(writes, write),
-          },
-        });
-      }
-      default:
-    }
+  #resource(traced: TraceEvent): void {
+    const resource = resourceAfter(this.#state.resource, traced, this.holder?.client ?? null);
+    if (resource !== this.#state.resource) this.#set({ resource });
   }
 
   #isToClient(from: ProcessId | null, to: ProcessId): boolean {
@@ -503,80 +401,4 @@ export class LabFold implements PartFold<LabView> {
     this.#changed = true;
     Object.assign(this.#state, changes);
   }
-}
-
-/** What stands in a view is never changed: a part that is the same object says the same. The queue is made anew each time. */
-function changesOf(told: LabView, { clients, queue, ...rest }: LabView): PartChange<LabView> {
-  const before = new Map(told.clients.map((client) => [client.id, client]));
-  const others = clients.filter((client) => before.get(client.id) !== client);
-  const fields = Object.entries(rest).filter(([name, value]) => told[name as keyof LabView] !== value);
-  const isSameQueue =
-    queue.length === told.queue.length && queue.every((place, i) => isSamePlace(place, told.queue[i]));
-  return {
-    fields: { ...Object.fromEntries(fields), ...(!isSameQueue && { queue }) },
-    ...(others.length > 0 && { rows: { clients: others } }),
-  };
-}
-
-function isSamePlace(a: QueuePlace, b: QueuePlace | undefined): boolean {
-  return (
-    b !== undefined &&
-    a.identity === b.identity &&
-    a.client === b.client &&
-    a.order === b.order &&
-    a.watches === b.watches &&
-    a.expiresAt === b.expiresAt &&
-    a.renewedAt === b.renewedAt &&
-    a.span === b.span
-  );
-}
-
-/** Whether somebody who is up asks for the lock, or waits for it. */
-function isWanted(clients: ReadonlyMap<ProcessId, Client>): boolean {
-  for (const { now } of clients.values())
-    if (now.liveness === "running" && (now.state === "acquiring" || now.state === "waiting")) return true;
-  return false;
-}
-
-function clientFrom(view: LabClientView): Client {
-  return { id: view.id, now: { ...view, threads: [...view.threads], knows: [...view.knows] }, shown: view };
-}
-
-function shown(client: Client): LabClientView {
-  const { now } = client;
-  client.shown ??= { ...now, threads: [...now.threads], knows: [...now.knows] };
-  return client.shown;
-}
-
-/** In place of the one of this name, or behind all others. */
-function put<Item extends { readonly name: string }>(items: Item[], item: Item): void {
-  const at = items.findIndex(({ name }) => name === item.name);
-  if (at < 0) items.push(item);
-  else items[at] = item;
-}
-
-function lastOf(writes: readonly ResourceWrite[], write: ResourceWrite): readonly ResourceWrite[] {
-  return [...writes, write].slice(-WRITES_SHOWN);
-}
-
-function isUp(liveness: Liveness): boolean {
-  return liveness === "running" || liveness === "paused";
-}
-
-function newClient(id: ProcessId, program: string): LabClientView {
-  return {
-    id,
-    liveness: "running",
-    program,
-    threads: [],
-    state: "not-started",
-    knows: [],
-    believes: false,
-    token: null,
-    identity: null,
-    deadline: null,
-    held: false,
-    error: null,
-    notifications: 0,
-  };
 }

@@ -1,0 +1,29 @@
+/** What is new in a lab's view since it was last told. */
+import type { LabView, QueuePlace } from "../../trace/lab-view.ts";
+import type { PartChange } from "../../trace/part.ts";
+
+/** What stands in a view is never changed: a part that is the same object says the same. The queue is made anew each time. */
+export function changesOf(told: LabView, { clients, queue, ...rest }: LabView): PartChange<LabView> {
+  const before = new Map(told.clients.map((client) => [client.id, client]));
+  const others = clients.filter((client) => before.get(client.id) !== client);
+  const fields = Object.entries(rest).filter(([name, value]) => told[name as keyof LabView] !== value);
+  const isSameQueue =
+    queue.length === told.queue.length && queue.every((place, i) => isSamePlace(place, told.queue[i]));
+  return {
+    fields: { ...Object.fromEntries(fields), ...(!isSameQueue && { queue }) },
+    ...(others.length > 0 && { rows: { clients: others } }),
+  };
+}
+
+function isSamePlace(a: QueuePlace, b: QueuePlace | undefined): boolean {
+  return (
+    b !== undefined &&
+    a.identity === b.identity &&
+    a.client === b.client &&
+    a.order === b.order &&
+    a.watches === b.watches &&
+    a.expiresAt === b.expiresAt &&
+    a.renewedAt === b.renewedAt &&
+    a.span === b.span
+  );
+}

@@ -1,0 +1,105 @@
+/** One client of a lab: where its program stands and what it knows. */
+import type { ProcessId } from "../../sim/command.ts";
+import type { TraceEvent } from "../../sim/events.ts";
+import type { LabClientView, ThreadView } from "../../trace/lab-view.ts";
+
+/**
+ * A client as it is now, changed in place from event to event, and as it was last shown: null when it has changed since.
+ * What is shown never changes.
+ */
+export interface Client {
+  readonly id: ProcessId;
+  readonly now: { -readonly [Key in keyof LabClientView]: LabClientView[Key] } & {
+    threads: ThreadView[];
+    knows: LabClientView["knows"][number][];
+  };
+  shown: LabClientView | null;
+}
+
+/** @returns whether the event changed it */
+export function follow({ id, now }: Client, { at, event }: TraceEvent): boolean {
+  switch (event.type) {
+    case "program-step":
+      put(now.threads, { name: event.thread, step: event.step, since: at, waits: event.waits });
+      return true;
+    case "program-knows":
+      if (event.value === null) now.knows = now.knows.filter((fact) => fact.name !== event.name);
+      else put(now.knows, { name: event.name, value: event.value });
+      return true;
+    case "program-state":
+      now.state = event.state;
+      return true;
+    case "program-failed":
+      now.error = event.error;
+      return true;
+    case "lock-identity":
+      now.identity = event.identity;
+      return true;
+    case "own-deadline":
+      now.deadline = event.endsIn === null ? null : at + event.endsIn;
+      return true;
+    case "notified":
+      if (!event.local) now.notifications += 1;
+      return !event.local;
+    case "held-back":
+      now.held = event.on;
+      return true;
+    case "crashed":
+    case "panicked":
+      now.liveness = event.type;
+      now.threads = [];
+      if (event.type === "panicked") now.error = event.message;
+      return true;
+    case "booted":
+      Object.assign(now, newClient(id, now.program), { notifications: now.notifications });
+      return true;
+    case "paused":
+    case "resumed":
+      now.liveness = event.type === "paused" ? "paused" : "running";
+      return true;
+    default:
+      return false;
+  }
+}
+
+/** Whether somebody who is up asks for the lock, or waits for it. */
+export function isWanted(clients: ReadonlyMap<ProcessId, Client>): boolean {
+  for (const { now } of clients.values())
+    if (now.liveness === "running" && (now.state === "acquiring" || now.state === "waiting")) return true;
+  return false;
+}
+
+export function clientFrom(view: LabClientView): Client {
+  return { id: view.id, now: { ...view, threads: [...view.threads], knows: [...view.knows] }, shown: view };
+}
+
+export function shown(client: Client): LabClientView {
+  const { now } = client;
+  client.shown ??= { ...now, threads: [...now.threads], knows: [...now.knows] };
+  return client.shown;
+}
+
+export function newClient(id: ProcessId, program: string): LabClientView {
+  return {
+    id,
+    liveness: "running",
+    program,
+    threads: [],
+    state: "not-started",
+    knows: [],
+    believes: false,
+    token: null,
+    identity: null,
+    deadline: null,
+    held: false,
+    error: null,
+    notifications: 0,
+  };
+}
+
+/** In place of the one of this name, or behind all others. */
+function put<Item extends { readonly name: string }>(items: Item[], item: Item): void {
+  const at = items.findIndex(({ name }) => name === item.name);
+  if (at < 0) items.push(item);
+  else items[at] = item;
+}

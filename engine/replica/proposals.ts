@@ -1,0 +1,62 @@
+/** What a service proposes: each under a ticket, in an envelope by which its member knows it again when it is committed. */
+import { type ConfChange, confChangeProposal } from "../raft/conf-change.ts";
+import type { Peer } from "../raft/peer.ts";
+import type { Entry, NodeId, Proposal } from "../raft/types.ts";
+import type { Stamp } from "../sim/process.ts";
+import { encodeEnvelope, type Envelope, type Origin, requestKey } from "./envelope.ts";
+import type { RequestKey } from "./events.ts";
+import type { Applied, Service, Ticket } from "./service.ts";
+
+export class Proposals {
+  /** Of its member. */
+  incarnation = 0;
+  /** The last that was given out. */
+  tickets: Ticket = 0;
+  readonly #id: NodeId;
+  #batch: { readonly ticket: Ticket; readonly proposal: Proposal }[] = [];
+
+  constructor(id: NodeId) {
+    this.#id = id;
+  }
+
+  nextTicket(): Ticket {
+    this.tickets += 1;
+    return this.tickets;
+  }
+
+  keyOf(serial: Ticket): RequestKey {
+    return requestKey(this.#originOf(serial));
+  }
+
+  add(command: Uint8Array): Ticket {
+    const ticket = this.nextTicket();
+    this.#batch.push({ ticket, proposal: { type: "normal", data: encodeEnvelope(this.#originOf(ticket), command) } });
+    return ticket;
+  }
+
+  addConfChange(change: ConfChange): Ticket {
+    const ticket = this.nextTicket();
+    const context = encodeEnvelope(this.#originOf(ticket), change.context);
+    this.#batch.push({ ticket, proposal: confChangeProposal({ ...change, context }) });
+    return ticket;
+  }
+
+  /** What came in at one instant is proposed as one: one append to each follower, one write to the disk. */
+  flush(peer: Peer, service: Service, stamp: Stamp): void {
+    const batch = this.#batch;
+    if (batch.length === 0) return;
+    this.#batch = [];
+    const problem = peer.step({ type: "propose", proposals: batch.map(({ proposal }) => proposal) });
+    if (problem === undefined) return;
+    for (const { ticket } of batch) service.refused(ticket, problem.why, stamp);
+  }
+
+  appliedAs({ term, index }: Entry, envelope: Envelope | null): Applied {
+    const own = envelope !== null && envelope.origin === this.#id && envelope.incarnation === this.incarnation;
+    return { entry: { term, index }, ticket: own ? envelope.serial : null, origin: envelope };
+  }
+
+  #originOf(serial: Ticket): Origin {
+    return { origin: this.#id, incarnation: this.incarnation, serial };
+  }
+}
