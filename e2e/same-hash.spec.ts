@@ -4,12 +4,11 @@
  */
 import { type ChildProcess, spawn } from "node:child_process";
 import { decodeLink, encodeLink } from "../app/player/link.ts";
-
-import { isProcessId } from "../app/store/ids.ts";
 import { type Rng, rngFor } from "../engine/base/rng.ts";
 import {
   type Command,
   DEFAULT_CONFIG,
+  isProcessId,
   MS,
   type ProcessId,
   type Recorded,

@@ -1,4 +1,5 @@
 import { useEffect, useRef } from "react";
+import { SECOND } from "../../engine/index.ts";
 import { useLanguage } from "../i18n/use-text.ts";
 import { usePlayer } from "../player/use.ts";
 import { paced } from "../ui/paced.ts";
@@ -15,7 +16,7 @@ export function Clock() {
   const shown = useRef<HTMLOutputElement>(null);
   useEffect(() => {
     const write = paced(READABLE_MS, (now: number) => {
-      if (shown.current !== null) writeText(shown.current, language.number(now / 1_000_000, 3));
+      if (shown.current !== null) writeText(shown.current, language.number(now / SECOND, 3));
     });
     let asked = 0;
     const off = player.onFrame((_view, now) => {

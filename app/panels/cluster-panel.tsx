@@ -1,5 +1,6 @@
 import { type FormEvent, useState } from "react";
 import {
+  MEMBERS_MAX,
   type RunConfig,
   type RunSpec,
   type Settings,
@@ -22,7 +23,6 @@ import css from "./panels.module.css";
 
 const PROFILES: readonly TimingProfile[] = ["paper", "wide", "etcd"];
 const CLIENTS_MAX = 3;
-const MEMBERS_MAX = 9;
 
 function timingFigures(
   { text, millis }: Language,

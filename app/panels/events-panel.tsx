@@ -1,10 +1,10 @@
 import { memo } from "react";
-import type { Note } from "../../engine/index.ts";
+import { type Note, SECOND } from "../../engine/index.ts";
 import { useLanguage } from "../i18n/use-text.ts";
 import { usePlayer } from "../player/use.ts";
 import { notes as notesOf } from "../store/selectors.ts";
 import { useView } from "../store/use.ts";
-import { NoteLine, noteKey } from "./note-line.tsx";
+import { noteKey, NoteLine } from "./note-line.tsx";
 import css from "./panels.module.css";
 
 const LISTED = 80;
@@ -29,7 +29,7 @@ export default function EventsPanel() {
 const EventRow = memo(function EventRow({ note }: { readonly note: Note }) {
   const { text, number } = useLanguage();
   const player = usePlayer();
-  const time = number(note.at / 1_000_000, 3);
+  const time = number(note.at / SECOND, 3);
   const go = (): void => {
     player.pause();
     void player.seek(note.at);

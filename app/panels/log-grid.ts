@@ -1,5 +1,6 @@
 /** The log panel's canvas: members as rows, indexes as columns. Only the columns in sight are drawn. */
 import {
+  isDown,
   LOG_WINDOW,
   type LogCell,
   type LogView,
@@ -103,7 +104,7 @@ export function drawGrid(context: CanvasRenderingContext2D, input: Input): void 
     const member = view.members.get(id);
     if (member === undefined) return;
     const y = (HEAD + row * ROW) * scale;
-    const down = member.liveness === "crashed" || member.liveness === "panicked";
+    const down = isDown(member.liveness);
     context.globalAlpha = down ? 0.5 : 1;
     const log = view.logs.get(id) ?? null;
     if (log !== null && log.firstIndex > first) drawCompacted(context, log, { first, y, xOf, scale, palette, words });

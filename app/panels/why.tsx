@@ -1,10 +1,11 @@
 import { Suspense, useMemo } from "react";
+import { SECOND } from "../../engine/index.ts";
 import { lazyWorded } from "../i18n/lazy-worded.ts";
 import { useLanguage } from "../i18n/use-text.ts";
 import { notes as notesOf, playingOf, violation as violationOf } from "../store/selectors.ts";
 import { useView, useWorld } from "../store/use.ts";
-import { latestNotes, NoteLine, noteKey } from "./note-line.tsx";
 import { usePaced } from "../ui/use-paced.ts";
+import { latestNotes, noteKey, NoteLine } from "./note-line.tsx";
 import css from "./panels.module.css";
 
 /** What changes faster cannot be read. */
@@ -32,7 +33,7 @@ export default function Why() {
     >
       {shown === null ? null : (
         <p>
-          <time>{number(shown.at / 1_000_000, 3)}</time>
+          <time>{number(shown.at / SECOND, 3)}</time>
           <Suspense fallback={null}>
             <BreachLine violation={shown} />
           </Suspense>
@@ -41,7 +42,7 @@ export default function Why() {
       {lines.length === 0 ? <p>{text("why.nothing")}</p> : null}
       {lines.map((note) => (
         <p key={noteKey(note)}>
-          <time>{number(note.at / 1_000_000, 3)}</time>
+          <time>{number(note.at / SECOND, 3)}</time>
           <span>
             <NoteLine note={note} />
           </span>

@@ -8,15 +8,15 @@ import {
   ENGINE_VERSION,
   HASH_RECIPE,
   HOUR,
+  isProcessId,
   LATENCY_MAX,
   type Recorded,
   type RunConfig,
   VALUE_LENGTH_MAX,
 } from "../../engine/index.ts";
-import { isProcessId } from "../store/ids.ts";
 import { PACKED_BYTES_MAX, UNPACKED_BYTES_MAX } from "./fragment.ts";
-import { decodeLink, encodeLink } from "./link.ts";
 import { AT_MAX_US, COMMANDS_MAX, EVENTS_MAX } from "./link-body.ts";
+import { decodeLink, encodeLink } from "./link.ts";
 
 const HASH = "0123456789abcdef";
 const plain = { v: ENGINE_VERSION, seed: 1, config: DEFAULT_CONFIG, commands: [], at: 5, n: 2, hash: HASH };

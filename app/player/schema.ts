@@ -13,6 +13,8 @@ import {
   linkQuality,
   RELEASES,
   type RunConfig,
+  SECOND,
+  SYSTEM_NAMES,
 } from "../../engine/index.ts";
 import type { Complete } from "./complete.ts";
 import { MembersSchema, TimingSchema } from "./ranges.ts";
@@ -99,7 +101,7 @@ const LabSchema = v.pipe(
     fenced: v.boolean(),
     params: v.strictObject(ParamEntries),
     clients: v.pipe(v.array(ClientSchema), v.minLength(1), v.maxLength(LAB_CLIENTS_MAX)),
-    stepTime: integer(0, 1_000_000),
+    stepTime: integer(0, SECOND),
     warmUp: integer(0, 60_000_000),
     setup: v.exactOptional(
       v.pipe(
@@ -140,7 +142,7 @@ const AnyConfig = v.strictObject({
   network: linkQuality(),
   disk: diskQuality(),
   clients: integer(0, CLIENTS_MAX),
-  system: v.exactOptional(v.picklist(["register", "etcd"])),
+  system: v.exactOptional(v.picklist(SYSTEM_NAMES)),
   lab: v.exactOptional(LabSchema),
   etcd: v.exactOptional(EtcdOptionsSchema),
   snapshotEntries: v.exactOptional(Positive),

@@ -4,15 +4,15 @@ import {
   type Coordinator,
   DEFAULT_CONFIG,
   ENGINE_VERSION,
-  HASH_RECIPE,
   type Goal,
+  HASH_RECIPE,
+  isProcessId,
   type Moment,
   type ProcessId,
   type RunSpec,
 } from "../../engine/index.ts";
 import { STORIES } from "../../engine/stories.ts";
 import { inPageCoordinator } from "../../engine/worker/in-page-systems.ts";
-import { isProcessId } from "../store/ids.ts";
 import { readWorld, worldsStore } from "../store/worlds.ts";
 import { EngineFailure } from "./engine.ts";
 import { decodeLink, encodeLink } from "./link.ts";

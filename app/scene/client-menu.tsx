@@ -1,4 +1,4 @@
-import { type Command, linkKey, type ProcessId } from "../../engine/index.ts";
+import { type Command, isDown, linkKey, type ProcessId } from "../../engine/index.ts";
 import { useText } from "../i18n/use-text.ts";
 import { usePlayer } from "../player/use.ts";
 import { letterOf } from "../store/lock-facts.ts";
@@ -24,7 +24,7 @@ export function ClientMenu({ id, ...at }: Props) {
   const cuts = useView(cutsOf);
   if (client === null) return null;
   const { liveness, held } = client;
-  const down = liveness === "crashed" || liveness === "panicked";
+  const down = isDown(liveness);
   const links = linksOf(id, members);
   const cut = links.filter((link) => cuts.has(linkKey(link)));
   const entry = (title: string, command: Command, more: Partial<MenuEntry> = {}): MenuEntry => ({

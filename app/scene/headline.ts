@@ -1,6 +1,7 @@
 /** One glance, one answer: who leads, or why nobody does. Pure facts; the words are i18n's. */
 import {
   type ConfView,
+  isDown,
   linkKey,
   type MemberView,
   type ProcessId,
@@ -42,7 +43,7 @@ export interface Headline {
 
 type Facts = Pick<View, "members" | "cuts"> & { readonly servers?: readonly ServerView[] };
 
-const isUp = (member: MemberView): boolean => member.liveness === "running" || member.liveness === "paused";
+const isUp = (member: MemberView): boolean => !isDown(member.liveness);
 
 function linked(cuts: ReadonlySet<string>, a: ProcessId, b: ProcessId): boolean {
   return !cuts.has(linkKey({ from: a, to: b })) && !cuts.has(linkKey({ from: b, to: a }));

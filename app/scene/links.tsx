@@ -1,8 +1,8 @@
 import { lazy, memo, Suspense } from "react";
-import { linkKey, type ProcessId } from "../../engine/index.ts";
+import { isDown, linkKey, type ProcessId } from "../../engine/index.ts";
+import type { Mirror } from "../store/mirror.ts";
 import { cuts as cutsOf, memberIds } from "../store/selectors.ts";
 import { useView } from "../store/use.ts";
-import type { Mirror } from "../store/mirror.ts";
 import { lane, type Pair, pairsOf, type Place, type StageLayout } from "./geometry.ts";
 import css from "./stage.module.css";
 
@@ -11,7 +11,7 @@ const downList = (view: Mirror): string =>
   view.memberIds
     .filter((id) => {
       const liveness = view.members.get(id)?.liveness;
-      return liveness === "crashed" || liveness === "panicked";
+      return isDown(liveness);
     })
     .join(" ");
 

@@ -1,4 +1,4 @@
-import { type Command, linkKey, type MembershipStep, type ProcessId } from "../../engine/index.ts";
+import { type Command, isDown, linkKey, type MembershipStep, type ProcessId } from "../../engine/index.ts";
 import { useText } from "../i18n/use-text.ts";
 import { usePlayer } from "../player/use.ts";
 import { confPlaceOf, cuts as cutsOf, leaderId, livenessOf, memberIds } from "../store/selectors.ts";
@@ -36,7 +36,7 @@ export function MemberMenu({ id, x, y, byKey, onClose, onWrite }: Props) {
   const links = linksOf(id, members);
   const open = links.filter((link) => !cuts.has(linkKey(link)));
   const cut = links.filter((link) => cuts.has(linkKey(link)));
-  const down = liveness === "crashed" || liveness === "panicked";
+  const down = isDown(liveness);
   const entry = (name: string, title: string, command: Command, more: Partial<MenuEntry> = {}): MenuEntry => ({
     id: name,
     title,

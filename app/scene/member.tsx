@@ -1,5 +1,5 @@
 import { type KeyboardEvent, lazy, memo, type MouseEvent, Suspense } from "react";
-import type { Ballot, ProcessId } from "../../engine/index.ts";
+import { type Ballot, isDown, type ProcessId } from "../../engine/index.ts";
 import { useLanguage } from "../i18n/use-text.ts";
 import { chiefId } from "../store/chief.ts";
 import { majority } from "../store/conf.ts";
@@ -18,8 +18,8 @@ import { subjectOf } from "../store/subject.ts";
 import { useView, useWorld } from "../store/use.ts";
 import { classes } from "../ui/css.ts";
 import type { StageLayout } from "./geometry.ts";
-import css from "./stage.module.css";
 import { memberName, shorten, standRole, standWord } from "./words.ts";
+import css from "./stage.module.css";
 
 /** At first all run. */
 const LivenessMark = lazy(() => import("./liveness-mark.tsx"));
@@ -61,7 +61,7 @@ export const Member = memo(function Member({ id, layout, acts, caught }: Props) 
   if (place === undefined) return null;
 
   const { disc, scale, cell } = layout;
-  const down = liveness === "crashed" || liveness === "panicked";
+  const down = isDown(liveness);
   const runs = server === null ? standWord(language, role, stand) : language.text(`role.${server}`);
   const word = liveness === "running" ? runs : language.text(`liveness.${liveness}`);
   const name = Math.max(13 * scale, disc * 0.43);
@@ -172,7 +172,7 @@ const Ballots = memo(function Ballots({ id, layout }: { readonly id: ProcessId; 
   const role = useView(roleOf(id));
   const members = useView(votersCount);
   const campaigns = role === "candidate" || role === "pre-candidate";
-  if (ballots === null || !campaigns || liveness === "crashed" || liveness === "panicked") return null;
+  if (ballots === null || !campaigns || isDown(liveness)) return null;
   const { disc, scale } = layout;
   const votes = Object.values(ballots).sort((a, b) => RANK[a] - RANK[b]);
   const granted = votes.filter((vote) => vote === "granted").length;

@@ -1,8 +1,7 @@
 /** Ties a `Pointer` to the stage: the browser's events go in; menus, strokes and commands come out. */
-import type { MessageId, ProcessId } from "../../engine/index.ts";
+import { isProcessId, type MessageId, type ProcessId } from "../../engine/index.ts";
 import type { Player } from "../player/player.ts";
 import { attentionOf } from "../store/attention.ts";
-import { isProcessId } from "../store/ids.ts";
 import { readWorld } from "../store/worlds.ts";
 import { flightAt } from "./flight-at.ts";
 import type { Point, StageLayout } from "./geometry.ts";

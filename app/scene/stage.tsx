@@ -3,7 +3,7 @@
  * frame outside React; logs' tails a canvas drawn when they changed.
  */
 import { type ReactNode, Suspense, useCallback, useId, useMemo } from "react";
-import type { ProcessId } from "../../engine/index.ts";
+import { isDown, type ProcessId } from "../../engine/index.ts";
 import { lazyWorded } from "../i18n/lazy-worded.ts";
 import { useLanguage } from "../i18n/use-text.ts";
 import { usePlayer } from "../player/use.ts";
@@ -21,9 +21,9 @@ import type { Meaning } from "./gesture.ts";
 import { HeadlineWords } from "./headline-words.tsx";
 import { Links } from "./links.tsx";
 import { Member, type MemberActs } from "./member.tsx";
-import css from "./stage.module.css";
 import { Track } from "./track.tsx";
 import { usePointer } from "./use-pointer.ts";
+import css from "./stage.module.css";
 
 const loadMenu = () => import("./process-menu.tsx");
 const loadPopover = () => import("./flight-popover.tsx");
@@ -82,7 +82,7 @@ export function Stage({ onWrite, children }: Props) {
       toggle: (id) => {
         if (swallowsClick()) return;
         const liveness = readWorld(world).view.members.get(id)?.liveness;
-        const down = liveness === "crashed" || liveness === "panicked";
+        const down = isDown(liveness);
         void player.dispatch({ type: down ? "restart" : "crash", process: id });
       },
       menu: (id, x, y, byKey) => attention.setState({ menu: { member: id, x, y, byKey }, pointedAt: null }),

@@ -2,7 +2,7 @@
  * The end of each member's log, under its disc: the same columns for all, so that one sees who is behind. Redrawn only
  * when a log, a mark or the stage changed.
  */
-import type { LogView, MemberView, ProcessId, View } from "../../engine/index.ts";
+import { isDown, type LogView, type MemberView, type ProcessId, type View } from "../../engine/index.ts";
 import type { Palette } from "../ui/palette.ts";
 import { type StageLayout, TRACK_GAP, TRACK_WIDTH } from "./geometry.ts";
 
@@ -62,7 +62,7 @@ function drawTail(
   if (origin === null) return;
   const { x, y, pitch } = origin;
   const { cell, scale } = layout;
-  const down = member.liveness === "crashed" || member.liveness === "panicked";
+  const down = isDown(member.liveness);
   const digits = Math.max(8, cell * 0.64);
   context.globalAlpha = down ? 0.5 : 1;
   context.textAlign = "center";

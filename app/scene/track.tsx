@@ -1,5 +1,5 @@
 import { memo } from "react";
-import type { ProcessId } from "../../engine/index.ts";
+import { isDown, type ProcessId } from "../../engine/index.ts";
 import { livenessOf } from "../store/selectors.ts";
 import { useView } from "../store/use.ts";
 import { type StageLayout, TRACK_GAP, TRACK_WIDTH } from "./geometry.ts";
@@ -10,7 +10,7 @@ export const Track = memo(function Track({ id, layout }: { readonly id: ProcessI
   const liveness = useView(livenessOf(id));
   const place = layout.places.get(id);
   if (place === undefined) return null;
-  const down = liveness === "crashed" || liveness === "panicked";
+  const down = isDown(liveness);
   return (
     <circle
       className={css["track"]}

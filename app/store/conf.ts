@@ -1,5 +1,5 @@
 /** Which of the members' configurations counts now, and what a majority of it is. Pure. */
-import type { ConfView, MemberView, ProcessId } from "../../engine/index.ts";
+import { type ConfView, isDown, type MemberView, type ProcessId } from "../../engine/index.ts";
 
 export function majority(members: number): number {
   return Math.floor(members / 2) + 1;
@@ -38,6 +38,6 @@ function isAhead(a: MemberView, b: MemberView): boolean {
 }
 
 function rank({ role, liveness, term, applied }: MemberView): readonly number[] {
-  const up = liveness === "running" || liveness === "paused";
+  const up = !isDown(liveness);
   return [Number(up && role === "leader"), Number(up), term, applied];
 }

@@ -1,6 +1,7 @@
 /** What the lock view says of a client, worked out of the view's facts: one state, told the same way everywhere. */
 import {
   type Hold,
+  isDown,
   type LabClientView,
   type LabView,
   type ProcessId,
@@ -88,7 +89,7 @@ function makeRows(lab: LabView): readonly Row[] {
     const isSecond =
       i > 0 && client?.knows.some(({ name, value }) => name === "second" && value === place.identity) === true;
     const standing =
-      isSecond && !isDown(client)
+      isSecond && !isDown(client.liveness)
         ? "second"
         : (remainsOf(client, place.identity) ?? standingOf(client, i === 0 && holder !== null));
     return { client, place, standing, watches };
@@ -106,14 +107,14 @@ export function holderOf({ held }: LabView): Hold | null {
 function remainsOf(client: LabClientView | null, identity: string | null): "left" | "by-hand" | null {
   if (client === null) return null;
   if (client.program.endsWith("-by-hand")) return "by-hand";
-  if (client.identity === identity || (client.identity === null && isDown(client))) return null;
+  if (client.identity === identity || (client.identity === null && isDown(client.liveness))) return null;
   return client.identity !== null || hasEnded(client) ? "left" : null;
 }
 
 function standingOf(client: LabClientView | null, reallyHolds: boolean): Standing {
   if (client === null) return reallyHolds ? "unaware" : "waits";
   if (client.believes) return reallyHolds ? "holds" : "deceived";
-  if (isDown(client)) return "down";
+  if (isDown(client.liveness)) return "down";
   if (reallyHolds && client.state === "waiting") return "unaware";
   switch (client.state) {
     case "acquiring":
@@ -159,17 +160,13 @@ export function verdictOf(lab: LabView): Verdict {
   if (holder === null) return { is: lab.queue.length === 0 && lab.clients.every(hasEnded) ? "over" : "free" };
   const owner = lab.clients.find(({ id }) => id === holder.client);
   if (owner === undefined) return { is: "foreign" };
-  return { is: isDown(owner) ? "dead" : (remainsOf(owner, holder.identity) ?? "unaware"), id: owner.id };
+  return { is: isDown(owner.liveness) ? "dead" : (remainsOf(owner, holder.identity) ?? "unaware"), id: owner.id };
 }
 
 const ENDED: ReadonlySet<LabClientView["state"]> = new Set(["done", "gave-up", "failed"]);
 
-function isDown({ liveness }: LabClientView): boolean {
-  return liveness === "crashed" || liveness === "panicked";
-}
-
 function hasEnded(client: LabClientView): boolean {
-  return ENDED.has(client.state) || isDown(client);
+  return ENDED.has(client.state) || isDown(client.liveness);
 }
 
 const WANTS: ReadonlySet<LabClientView["state"]> = new Set(["acquiring", "waiting"]);

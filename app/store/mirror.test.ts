@@ -1,6 +1,13 @@
 import { describe, expect, it } from "vitest";
-import { type Delta, type Flight, type LogCell, type Note, NOTES_KEPT, type ProcessId } from "../../engine/index.ts";
-import { isProcessId } from "./ids.ts";
+import {
+  type Delta,
+  type Flight,
+  isProcessId,
+  type LogCell,
+  type Note,
+  NOTES_KEPT,
+  type ProcessId,
+} from "../../engine/index.ts";
 import { applyDelta, EMPTY_MIRROR, type Mirror } from "./mirror.ts";
 import { labClientView, labView, memberView } from "./testing.ts";
 

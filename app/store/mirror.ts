@@ -14,6 +14,7 @@ import {
   type Delta,
   FAULTS_KEPT,
   type Flight,
+  isProcessId,
   type LogChange,
   type LogView,
   type MemberView,
@@ -28,7 +29,7 @@ import {
   share,
   type View,
 } from "../../engine/index.ts";
-import { isClientId, isProcessId } from "./ids.ts";
+import { isClientId } from "./ids.ts";
 
 /** A view, and the lists of ids that the screen goes over; they change only when someone comes or goes. */
 export interface Mirror extends View {

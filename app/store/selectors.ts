@@ -2,22 +2,23 @@
  * Named questions to a view (`useView`) and to a world's state (`useWorld`). Each returns what the store holds or a
  * primitive, never something made on the spot, so that what did not change does not render.
  */
-import type {
-  ClientView,
-  ConfView,
-  Flight,
-  LinkQuality,
-  Liveness,
-  LogView,
-  MemberView,
-  MessageId,
-  Note,
-  ProcessId,
-  Reign,
-  Role,
-  Settings,
-  ViolationView,
-  ServerView,
+import {
+  type ClientView,
+  type ConfView,
+  type Flight,
+  isDown,
+  type LinkQuality,
+  type Liveness,
+  type LogView,
+  type MemberView,
+  type MessageId,
+  type Note,
+  type ProcessId,
+  type Reign,
+  type Role,
+  type ServerView,
+  type Settings,
+  type ViolationView,
 } from "../../engine/index.ts";
 import { currentConf } from "./conf.ts";
 import type { Mirror } from "./mirror.ts";
@@ -114,7 +115,7 @@ export const votersCount = (view: Mirror): number => confOf(view)?.voters.length
 export const leaderId = (view: Mirror): ProcessId | null => {
   let leader: MemberView | null = null;
   for (const member of view.members.values()) {
-    if (member.role !== "leader" || member.liveness === "crashed" || member.liveness === "panicked") continue;
+    if (member.role !== "leader" || isDown(member.liveness)) continue;
     if (leader === null || member.term > leader.term) leader = member;
   }
   return leader?.id ?? null;

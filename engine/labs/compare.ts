@@ -1,5 +1,5 @@
 /** The same happenings with several locks: what each came to, as rows of a table. */
-import type { Micros } from "../base/units.ts";
+import { type Micros, SECOND } from "../base/units.ts";
 import { inOrder } from "./catalog.ts";
 import { FOUND } from "./generated/comparisons.ts";
 import type { Comparisons } from "./lock.ts";
@@ -38,7 +38,7 @@ export const COMPARISONS: readonly Comparison[] = [...new Set(PARTS.flatMap((par
 export function compare(stories: readonly LabStory[], kit: LabKit): readonly Compared[] {
   return stories.map((story) => {
     const { view } = tellStory(story, kit);
-    const end = story.lab.warmUp + story.endsAt * 1_000_000;
+    const end = story.lab.warmUp + story.endsAt * SECOND;
     const lostUpdates = view.resource?.lostUpdates ?? 0;
     return {
       story: story.id,

@@ -6,12 +6,12 @@ import type { TraceEvent } from "../sim/events.ts";
 import { InlineHost } from "../sim/host.ts";
 import type { Env, Input, Process, ProcessSpec, Stamp } from "../sim/process.ts";
 import { World, type WorldState } from "../sim/world.ts";
-import { buildRedis, type RedisSpec } from "./build.ts";
 import { type ConnEvent, DEFAULT_CONN, RedisConn, type RedisConnCheckpoint } from "./client.ts";
-import type { RedisPeer } from "./config.ts";
+import type { RedisPeer, RedisServerConfig } from "./config.ts";
 import type { RedisEvent, SentinelEvent } from "./events.ts";
 import type { Reply } from "./reply.ts";
-import { SENTINEL_PERIOD } from "./sentinel.ts";
+import { Sentinel, SENTINEL_PERIOD, type SentinelConfig } from "./sentinel.ts";
+import { RedisServer } from "./server.ts";
 
 const CLIENT = "client" as ProcessId;
 const SENTINEL = "sentinel" as ProcessId;
@@ -206,5 +206,18 @@ export class RedisWorld {
       world: this.world.state(),
       processes: this.world.living().map(({ id }) => [id, this.host.get(id).checkpoint()] as const),
     };
+  }
+}
+
+type RedisSpec =
+  | { readonly type: "redis-server"; readonly config: RedisServerConfig }
+  | { readonly type: "redis-sentinel"; readonly config: SentinelConfig };
+
+function buildRedis(spec: RedisSpec, env: Env): Process {
+  switch (spec.type) {
+    case "redis-server":
+      return new RedisServer(spec.config, env);
+    case "redis-sentinel":
+      return new Sentinel(spec.config, env);
   }
 }

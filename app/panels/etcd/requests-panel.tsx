@@ -1,6 +1,6 @@
 /** One request followed: through the member's API, the log, the disks and the other members, to its answer, with its own times. */
 import { memo, useState } from "react";
-import type { RequestStep, RequestView } from "../../../engine/index.ts";
+import { type RequestStep, type RequestView, SECOND } from "../../../engine/index.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { usePlayer } from "../../player/use.ts";
 import { useView } from "../../store/use.ts";
@@ -111,7 +111,7 @@ const Line = memo(function Line({ request, shown, onChoose }: LineProps) {
   return (
     <li>
       <button type="button" aria-pressed={shown} onClick={() => onChoose(id)}>
-        <span>{number(sentAt / 1_000_000, 2)}</span>
+        <span>{number(sentAt / SECOND, 2)}</span>
         <b>{client}</b>
         <code>{label}</code>
         <small data-outcome={outcome}>{text(`requests.outcome.${outcome}`)}</small>

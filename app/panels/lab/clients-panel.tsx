@@ -1,12 +1,12 @@
 /** What each client knows, in its program's own words; and the hand of a debugger on each. */
 import { memo } from "react";
-import type { LabClientView } from "../../../engine/index.ts";
+import { isDown, type LabClientView } from "../../../engine/index.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { usePlayer } from "../../player/use.ts";
+import { letterOf } from "../../store/lock-facts.ts";
 import { useView } from "../../store/use.ts";
 import { Button } from "../../ui/button.tsx";
 import { Badge } from "../lock/badge.tsx";
-import { letterOf } from "../../store/lock-facts.ts";
 import css from "./lab.module.css";
 
 export function ClientsKnow() {
@@ -71,7 +71,7 @@ const Knows = memo(function Knows({ client }: { readonly client: LabClientView }
 function Menu({ id, liveness }: { readonly id: LabClientView["id"]; readonly liveness: LabClientView["liveness"] }) {
   const { text } = useLanguage();
   const player = usePlayer();
-  const down = liveness === "crashed" || liveness === "panicked";
+  const down = isDown(liveness);
   const paused = liveness === "paused";
   return (
     <>

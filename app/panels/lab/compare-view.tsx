@@ -3,10 +3,10 @@
  * moved together. Their members run in one thread: a dozen workers more would show nothing more.
  */
 import { type ReactNode, useEffect, useMemo } from "react";
-import { createPlayer } from "../../player/player.ts";
-import type { Player } from "../../player/player.ts";
-import { PlayerContext } from "../../player/use.ts";
+import { SECOND } from "../../../engine/index.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
+import { createPlayer, type Player } from "../../player/player.ts";
+import { PlayerContext } from "../../player/use.ts";
 import { verdictOf } from "../../store/lock-facts.ts";
 import { useView, useWorld, WorldContext } from "../../store/use.ts";
 import { readWorld } from "../../store/worlds.ts";
@@ -21,8 +21,6 @@ interface Props {
   readonly verdict: ReactNode;
   readonly onClose: () => void;
 }
-
-const SECOND = 1_000_000;
 
 let comparisons = 0;
 

@@ -1,17 +1,16 @@
 /** What the stories do to one process, for whoever makes one: it is cut off from all others, or its clock is wrong. */
 import { type FormEvent, useState } from "react";
-import type { Command, LabConfig, ProcessId } from "../../../engine/index.ts";
+import { type Command, type LabConfig, type ProcessId, SECOND } from "../../../engine/index.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { usePlayer } from "../../player/use.ts";
-import { cuts as cutsOf } from "../../store/selectors.ts";
 import { letterOf } from "../../store/lock-facts.ts";
+import { cuts as cutsOf } from "../../store/selectors.ts";
 import { useView } from "../../store/use.ts";
 import { Button } from "../../ui/button.tsx";
 import { Range } from "../../ui/field.tsx";
 import { Select } from "../../ui/select.tsx";
 import css from "./lab.module.css";
 
-const SECOND = 1_000_000;
 const DEEDS = ["cut-off", "reconnect", "clock-ahead", "clock-back", "clock-rate"] as const;
 type Deed = (typeof DEEDS)[number];
 

@@ -1,10 +1,10 @@
 import { memo } from "react";
-import type { ResourceView, ResourceWrite } from "../../../engine/index.ts";
+import { type ResourceView, type ResourceWrite, SECOND } from "../../../engine/index.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { usePlayer } from "../../player/use.ts";
+import { letterOf } from "../../store/lock-facts.ts";
 import { Check } from "../../ui/field.tsx";
 import { Badge } from "./badge.tsx";
-import { letterOf } from "../../store/lock-facts.ts";
 import css from "./lock.module.css";
 
 const SHOWN = 6;
@@ -64,13 +64,13 @@ const Write = memo(function Write({ write }: { readonly write: ResourceWrite }) 
     <li data-outcome={!taken ? "refused" : lostUpdate ? "harm" : "taken"}>
       <button
         type="button"
-        aria-label={text("events.go", { time: `${number(at / 1_000_000, 3)} s` })}
+        aria-label={text("events.go", { time: `${number(at / SECOND, 3)} s` })}
         onClick={() => {
           player.pause();
           void player.seek(at);
         }}
       >
-        {number(at / 1_000_000, 2)}
+        {number(at / SECOND, 2)}
       </button>
       <Badge id={client} small />
       <code>{value}</code>

@@ -1,6 +1,5 @@
 /** All that there is to say of one command. docs/extending.md, "A fault", has an example. */
 import type { GenericSchema } from "valibot";
-import type { Given } from "../../systems/contract/terminal.ts";
 import type { Command, CommandOf, Commands, CommandType, Refusal } from "../command.ts";
 import type { AnyEvent } from "../events.ts";
 import type { Insides } from "../insides.ts";

@@ -1,5 +1,5 @@
 /** An etcd client for lab programs: calls, one keep-alive as jetcd's `keepAliveOnce`, and watches event by event. */
-import type { Micros } from "../../base/units.ts";
+import { type Micros, SECOND } from "../../base/units.ts";
 import type { Bytes } from "../../etcd/api/bytes.ts";
 import type { LeaseId } from "../../etcd/api/ids.ts";
 import { LeaseKeepAliveRequest } from "../../etcd/api/messages.ts";
@@ -56,7 +56,7 @@ export class EtcdDriver implements Driver {
       etcdClientConfig(servers, {
         balance: "pick-first",
         backOffMin: 200_000,
-        backOffMax: 1_000_000,
+        backOffMax: SECOND,
         dialTimeout: 2_000_000,
       }),
       env,

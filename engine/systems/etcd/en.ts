@@ -12,9 +12,6 @@ export const enEtcd = {
   "storage.about":
     "Only what an fsync has made durable outlives a crash. A member starts from its snapshot and reads its write-ahead log from there.",
   "storage.bytes": "{kilobytes} kB on disk",
-  "storage.snapshot": "snapshot up to {index}",
-  "storage.wal": "log up to {last}, durable up to {durable}",
-  "storage.applied": "applied up to {index}",
   "storage.fsync": "An fsync is running: nothing that waits for it is promised yet.",
   "storage.unsynced": {
     one: "{count} entry would be lost in a crash now.",
@@ -102,7 +99,6 @@ export const enEtcd = {
   "storage.quota": "etcd {release}, with a quota of {kilobytes} kB.",
   "storage.quota.default": "etcd {release}, with a quota of 2 GiB. Set a smaller one under Cluster to see it run full.",
   "storage.fill": "Fill the database",
-  "storage.database": "Database: {size} kB, {used} kB in use",
   "watches.ahead": "waits for revision {revision}: it is told of no change before that",
   "fault.founded": "restored",
   "note.founded": "A new cluster begins on {machine}, from a backup. What was written after the backup is lost.",

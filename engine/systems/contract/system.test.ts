@@ -1,0 +1,39 @@
+import { readdirSync, readFileSync } from "node:fs";
+import { expect, expectTypeOf, it } from "vitest";
+import { LAB_PROGRAMS } from "../../labs/world.ts";
+import type { Core } from "../../sim/core.ts";
+import type { Out } from "../../sim/process.ts";
+import { FAMILIES } from "../all/about.ts";
+import { CLUSTER_SYSTEMS } from "../all/running.ts";
+
+const ROOT = new URL("../../../", import.meta.url);
+const MACHINERY = ["sim", "replica", "trace", "check", "systems/contract", "labs", "scenario", "worker"].map(
+  (folder) => `engine/${folder}/`,
+);
+/** What is about one lock or one story, and what chooses a page and its panels. */
+const MAY_NAME = /\/(locks|stories|steps|listings|generated)\/|(\.test|testing|store\/subject|store\/selectors)\.ts$/;
+/** Comments, and the timing profile that is called after etcd. */
+const NO_NAMING = /\/\*[^]*?\*\/|\/\/.*|timing: "etcd"|etcd: \{ tick|"wide"(,| \|) "etcd"/g;
+
+it.each([...MACHINERY, "app/store/"])("%s names no system", (folder) => {
+  const names = new RegExp([...FAMILIES, "redlock"].join("|"), "i");
+  const files = readdirSync(new URL(folder, ROOT), { recursive: true, encoding: "utf8" })
+    .map((name) => folder + name.replaceAll("\\", "/"))
+    .filter((file) => file.endsWith(".ts") && !MAY_NAME.test(file));
+  expect(files).not.toEqual([]);
+  expect(files.filter((file) => names.test(readFileSync(new URL(file, ROOT), "utf8").replace(NO_NAMING, "")))).toEqual(
+    [],
+  );
+});
+
+it("no two programs share a name", () => {
+  const all = new Set([...LAB_PROGRAMS, ...Object.values(CLUSTER_SYSTEMS).flatMap(({ programs }) => programs)]);
+  expect(new Set(Array.from(all, ({ name }) => name)).size).toBe(all.size);
+});
+
+it("an event that nobody declared does not compile", () => {
+  type Taken = Parameters<Core["tell"]>[1] | Parameters<NonNullable<Out["emit"]>>[0];
+  expectTypeOf<{ type: "held-back"; on: true }>().toExtend<Taken>();
+  expectTypeOf<{ type: "held-back" }>().not.toExtend<Taken>();
+  expectTypeOf<{ type: "made-up" }>().not.toExtend<Taken>();
+});
