@@ -9,7 +9,7 @@ import { minify } from "@swc/core";
 import react from "@vitejs/plugin-react";
 import { build, defineConfig, minifySync, type Plugin, Visitor } from "vite";
 import { viteSingleFile } from "vite-plugin-singlefile";
-import { stylesOnlyPreload, withoutHydration } from "./.ci/lean.mjs";
+import { course } from "./.ci/course.ts";
 import { indexLocks } from "./.ci/locks.mjs";
 import { keptReleases, sourceHash } from "./.ci/releases.mjs";
 
@@ -26,8 +26,7 @@ export default defineConfig(({ command, mode }) => {
     css: { modules: command === "build" ? { generateScopedName: shortNames() } : {} },
     plugins: [
       react(),
-      withoutHydration(),
-      stylesOnlyPreload(),
+      course(!single),
       classNamesByName(),
       workerProgram("program"),
       workerProgram("program-systems"),
@@ -50,9 +49,6 @@ export default defineConfig(({ command, mode }) => {
       copyPublicDir: !single,
       modulePreload: {
         polyfill: false, // it would fetch, and every browser that we name knows modulepreload
-        // A table of what each later chunk imports would come with the first page; styles must be there before it.
-        resolveDependencies: (_file, needed, { hostType }) =>
-          hostType === "js" ? needed.filter((name) => name.endsWith(".css")) : needed,
       },
     },
   };

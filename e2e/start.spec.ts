@@ -18,24 +18,13 @@ test("npm start serves the page and prints its address", async ({ page }) => {
   }
 });
 
-test("before there is a leader, no script is fetched but those that the page names", async ({ page }) => {
-  await page.goto("/");
-  await expect(leader(page)).toHaveCount(1);
-  const scripts = (): Promise<readonly string[]> =>
-    page.evaluate(() =>
-      performance
-        .getEntriesByType("resource")
-        .map(({ name }) => name)
-        .filter((name) => name.endsWith(".js")),
-    );
-  // What tells of failures is the first of all that comes with the leader; it is listed once it is there.
-  const isLate = (name: string): boolean => name.includes("/guarded-");
-  await expect.poll(async () => (await scripts()).some(isLate)).toBe(true);
-  const all = await scripts();
-  const first = all.slice(0, all.findIndex(isLate));
+test("the first picture needs no script but those that the page names", async ({ page }) => {
   const html = await (await page.request.get("/")).text();
-  const named = [...html.matchAll(/(?:src|href)="\.\/([^"]+\.js)"/g)].map(
-    ([, path]) => new URL(`/${path}`, page.url()).href,
+  // Any other is never answered.
+  await page.route(
+    ({ pathname }) => pathname.endsWith(".js") && !html.includes(pathname),
+    () => undefined,
   );
-  expect(first.toSorted()).toStrictEqual(named.toSorted());
+  await page.goto("/", { waitUntil: "commit" });
+  await expect(leader(page)).toHaveCount(1);
 });

@@ -7,8 +7,9 @@
  */
 import type { Dictionary, Figure, FigureArgs, Phrase, TextKey } from "./dictionary.ts";
 import { enFirst } from "./en-first.ts";
+import type { Lang } from "./pick-lang.ts";
 
-export type Lang = "en" | "zh-CN";
+export { type Lang, pickLang } from "./pick-lang.ts";
 
 /** What is here of each language: of English the first part always, the rest and other languages when asked for. */
 const dictionaries = new Map<Lang, Partial<Dictionary>>([["en", enFirst]]);
@@ -172,14 +173,4 @@ export function languageOf(lang: Lang): Language {
   const made = createLanguage(lang);
   languages.set(lang, made);
   return made;
-}
-
-/** The first of the wanted languages that we speak: "zh", "zh-CN", "zh-Hans-SG" all mean the one Chinese we have. */
-export function pickLang(wanted: readonly (string | null | undefined)[]): Lang {
-  for (const tag of wanted) {
-    const base = tag?.toLowerCase().split("-")[0];
-    if (base === "zh") return "zh-CN";
-    if (base === "en") return "en";
-  }
-  return "en";
 }

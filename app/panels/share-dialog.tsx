@@ -77,7 +77,7 @@ interface CopyableProps {
   readonly chosen?: boolean;
 }
 
-function Copyable({ label, content, chosen = false }: CopyableProps) {
+export function Copyable({ label, content, chosen = false }: CopyableProps) {
   const text = useText();
   const id = useId();
   const field = useRef<HTMLTextAreaElement>(null);

@@ -60,8 +60,17 @@ function place({ scenes }: Script, places: readonly number[], film: Film): Place
   let from = 0;
   for (const index of places) {
     const { turn, when, says, ...scene } = scenes[index] as Scene;
-    const at = instantOf(when, film, from);
-    if (at === null) break;
+    const due = instantOf(when, film, from);
+    if (due === null) break;
+    // A reader who does what a turn asks for before he is asked has done it.
+    const early = film.own.find(
+      (deed) =>
+        turn !== undefined &&
+        deed.at > from &&
+        isSo(turn.until, film, deed.at) &&
+        says.every((fact) => isSo(fact, film, deed.at - 1)),
+    );
+    const at = Math.min(due, (early?.at ?? due + 1) - 1);
     const next = places.includes(index + 1) ? scenes[index + 1] : undefined;
     const ends = (next === undefined ? null : instantOf(next.when, film, at)) ?? film.endsAt;
     if (!says.every((fact) => (firstAt(fact, film, at) ?? ends + 1) <= ends)) break;

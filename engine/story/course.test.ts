@@ -149,7 +149,11 @@ describe("a reader who acts", () => {
   it("ends his turn any way that makes its fact so, and no other", () => {
     const from = "n5" as ProcessId;
     const links = ["n1", "n2", "n3", "n4"].map((to) => ({ from, to: to as ProcessId }));
-    for (const deed of [does(0.7, { type: "cut", links }), does(0.7, { type: "pause", process: from })])
+    for (const deed of [
+      does(0.7, { type: "cut", links }),
+      does(0.7, { type: "pause", process: from }),
+      crashes(0.4, from),
+    ])
       expect(told(CRASH_THE_LEADER, 0, deed).chapter).toMatchObject({ waits: false, missed: [] });
     expect(told(CRASH_THE_LEADER, 0, crashes(0.7, N1)).chapter.waits).toBe(true);
   });

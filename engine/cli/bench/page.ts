@@ -8,15 +8,24 @@ import { type Benchmark, type Measured, median, quantile, spread } from "./bench
 import { type Stand, taskSeconds, withStand } from "./browser.ts";
 import { recordingOf } from "./engine.ts";
 import type { RecordedRun } from "./recordings.ts";
+import { firstView, initialScripts, SLOW_4G } from "./story.ts";
 import { measureWorkerSteps } from "./worker-steps.ts";
 
 type Say = (line: string) => void;
 
 export function pageBenchmarks(long: boolean): readonly Benchmark[] {
   const rows: readonly (readonly [Omit<Benchmark, "measure">, (stand: Stand, say: Say) => Promise<Measured>])[] = [
-    [{ name: "first-view", unit: "ms", budget: 1_000, better: "lower" }, (stand) => firstView(stand, null)],
-    [{ name: "first-view-slow-4g", unit: "ms", budget: 1_500, better: "lower" }, (stand) => firstView(stand, SLOW_4G)],
+    [{ name: "first-view", unit: "ms", budget: 1_000, better: "lower" }, (stand) => firstView(stand, "picture", null)],
+    [
+      { name: "first-view-slow-4g", unit: "ms", budget: 1_500, better: "lower" },
+      (stand) => firstView(stand, "picture", SLOW_4G),
+    ],
+    [
+      { name: "first-click-slow-4g", unit: "ms", budget: 3_000, better: "lower" },
+      (stand) => firstView(stand, "answer", SLOW_4G),
+    ],
     [{ name: "initial-scripts", unit: "gzip bytes", budget: 150_000, better: "lower" }, initialScripts],
+    [{ name: "frame-time-story", unit: "ms, p95", budget: 16.8, better: "lower" }, frameTimeOfStory],
     [{ name: "frame-time", unit: "ms, p95", budget: 16.8, better: "lower" }, frameTime],
     [{ name: "frame-time-locks", unit: "ms, p95", budget: 16.8, better: "lower" }, frameTimeOfLocks],
     [{ name: "main-thread-idle", unit: "% busy", budget: 10, better: "lower" }, mainThread],
@@ -32,78 +41,10 @@ export function pageBenchmarks(long: boolean): readonly Benchmark[] {
   }));
 }
 
-// ── first view ──
-
-/** 150 ms, 1.6 Mbit/s. */
-const SLOW_4G = { offline: false, latency: 150, downloadThroughput: 1_600_000 / 8, uploadThroughput: 750_000 / 8 };
-
-/** Notes the instant at which all members are painted and the clock has moved: the frame after the one that says so. */
-const WATCH_FIRST_VIEW = `{
-  let first = null;
-  const look = () => {
-    const members = document.querySelectorAll("[data-member]").length;
-    const clock = document.querySelector("output")?.textContent ?? null;
-    if (members > 0 && clock !== null) first ??= clock;
-    if (first !== null && clock !== first)
-      requestAnimationFrame(() => { globalThis.firstView = { members, ms: performance.now() }; });
-    else requestAnimationFrame(look);
-  };
-  requestAnimationFrame(look);
-}`;
-
-interface FirstView {
-  readonly members: number;
-  readonly ms: number;
-}
-
-async function firstView({ site, newPage }: Stand, network: typeof SLOW_4G | null): Promise<Measured> {
-  const times: number[] = [];
-  let members = 0;
-  for (let i = 0; i < 7; i += 1) {
-    // oxlint-disable-next-line no-await-in-loop -- one visit after the other
-    const { page, cdp, context } = await newPage();
-    await cdp.send("Network.enable");
-    if (network !== null) await cdp.send("Network.emulateNetworkConditions", network);
-    await page.addInitScript(WATCH_FIRST_VIEW);
-    await page.goto(`${site.address}?sandbox`);
-    const seen = await page.waitForFunction(() => (globalThis as { firstView?: FirstView }).firstView);
-    const view = (await seen.jsonValue()) as FirstView;
-    times.push(view.ms);
-    members = view.members;
-    await context.close();
-  }
-  return { value: median(times), note: `${members} members, clock moving; cold cache, ${spread(times)}` };
-}
-
-// ── scripts ──
-
-/** Notes when a leader first stands in the page: in the very change that put it there, not in the frame after. */
-const WATCH_FIRST_LEADER = `new MutationObserver((_, observer) => {
-  if (document.querySelector('[data-member][data-role="leader"]') === null) return;
-  globalThis.firstLeaderMs = performance.now();
-  observer.disconnect();
-}).observe(document, { subtree: true, childList: true, attributes: true, attributeFilter: ["data-role"] })`;
-
-/** What is asked for in the very rendering that shows the leader is not before it. */
-const ONE_RENDER_MS = 50;
-
-async function initialScripts({ site, newPage }: Stand): Promise<Measured> {
-  const { page } = await newPage();
-  await page.addInitScript(WATCH_FIRST_LEADER);
-  await page.goto(`${site.address}?sandbox`);
-  await page.waitForFunction(() => (globalThis as { firstLeaderMs?: number }).firstLeaderMs);
-  const addresses = await page.evaluate((render) => {
-    const until = ((globalThis as { firstLeaderMs?: number }).firstLeaderMs ?? 0) - render;
-    const entries = performance.getEntriesByType("resource") as PerformanceResourceTiming[];
-    return entries.filter((entry) => entry.name.endsWith(".js") && entry.startTime < until).map(({ name }) => name);
-  }, ONE_RENDER_MS);
-  const value = addresses.reduce((sum, address) => sum + site.bytesOf(new URL(address).pathname), 0);
-  return { value, note: `${addresses.length} files fetched before the first leader, the workers' program in them` };
-}
-
 // ── frames ──
 
 const FRAMES_MS = 12_000;
+const STORY_MS = 30_000;
 
 const frameTime = (stand: Stand, say: Say): Promise<Measured> =>
   frames(stand, say, { recording: "crowded", speed: 0.1, tab: "Log" });
@@ -129,7 +70,34 @@ async function frames({ site, newPage }: Stand, say: Say, { recording, speed, ta
   await page.getByRole("tab", { name: tab, exact: true }).click();
   await page.waitForTimeout(2_000);
   const before = await taskSeconds(cdp);
-  const intervals = await page.evaluate(
+  const intervals = await frameIntervals(page, FRAMES_MS);
+  const busy = (await taskSeconds(cdp)) - before;
+  const flights = await page.getByRole("tab", { name: /^Messages/ }).innerText();
+  const alerts = await page.getByRole("alert").allInnerTexts();
+  const late = intervals.filter((ms) => ms > 20).length;
+  return {
+    value: quantile(intervals, 0.95),
+    note:
+      `${run.note}; ${flights.replace(/\D+/g, "")} in flight at the end, page says: ${alerts.join(" ") || "nothing"}; ` +
+      `median ${median(intervals).toFixed(1)} ms, ${late} of ${intervals.length} frames over 20 ms, ` +
+      `${((busy * 1_000) / intervals.length).toFixed(1)} ms of main-thread work a frame`,
+  };
+}
+
+/** From its first picture to its fourth scene, while the engine starts beside it. */
+async function frameTimeOfStory({ site, newPage }: Stand): Promise<Measured> {
+  const { page } = await newPage();
+  await page.goto(site.address);
+  await leader(page).waitFor();
+  const intervals = await frameIntervals(page, STORY_MS);
+  return {
+    value: quantile(intervals, 0.95),
+    note: `${intervals.filter((ms) => ms > 20).length} of ${intervals.length} frames over 20 ms`,
+  };
+}
+
+function frameIntervals(page: Page, forMs: number): Promise<number[]> {
+  return page.evaluate(
     (span) =>
       new Promise<number[]>((resolve) => {
         const found: number[] = [];
@@ -143,19 +111,8 @@ async function frames({ site, newPage }: Stand, say: Say, { recording, speed, ta
         };
         requestAnimationFrame(frame);
       }),
-    FRAMES_MS,
+    forMs,
   );
-  const busy = (await taskSeconds(cdp)) - before;
-  const flights = await page.getByRole("tab", { name: /^Messages/ }).innerText();
-  const alerts = await page.getByRole("alert").allInnerTexts();
-  const late = intervals.filter((ms) => ms > 20).length;
-  return {
-    value: quantile(intervals, 0.95),
-    note:
-      `${run.note}; ${flights.replace(/\D+/g, "")} in flight at the end, page says: ${alerts.join(" ") || "nothing"}; ` +
-      `median ${median(intervals).toFixed(1)} ms, ${late} of ${intervals.length} frames over 20 ms, ` +
-      `${((busy * 1_000) / intervals.length).toFixed(1)} ms of main-thread work a frame`,
-  };
 }
 
 // ── the main thread ──

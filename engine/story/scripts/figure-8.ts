@@ -6,7 +6,7 @@ import type { ScriptedStory } from "../story.ts";
 export const FIGURE_8: ScriptedStory = {
   ...caseNamed("figure-8"),
   script: {
-    title: ["A majority had it.\nThat was not enough.", "多数派已经存下，\n却还不够。"],
+    title: ["A majority had it.\nIt was not safe.", "多数派已经存下，\n却并不安全。"],
     term: ["Figure 8 of the Raft paper", "Raft 论文图 8"],
     poster: 1.28,
     speed: 0.05,

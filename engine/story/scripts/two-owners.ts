@@ -9,7 +9,7 @@ const A_DOUBTS: Fact = { is: "not", fact: { is: "believes", who: A } };
 export const TWO_OWNERS: ScriptedStory = {
   ...caseNamed("pause-open-write"),
   script: {
-    title: ["Two programs.\nOne lock.\nBoth think they have it.", "两个程序，一把锁，\n都认为锁在自己手里。"],
+    title: ["Two programs.\nOne lock.\nBoth think\nthey have it.", "两个程序，一把锁，\n都认为锁在自己手里。"],
     term: ["lease, fencing token", "租约、fencing token"],
     poster: 17.3,
     speed: 1,
@@ -73,7 +73,7 @@ export const TWO_OWNERS: ScriptedStory = {
         offer: {
           label: ["Make the file refuse A", "让文件拒绝过期的写入"],
           term: ["Add a fence: a fencing token", "加上 fencing token"],
-          heading: ["The lock cannot stop A.\nThe file can.", "锁拦不住 A，\n文件可以。"],
+          heading: ["No lock can stop A.\nThe file can.", "锁拦不住 A，\n文件可以。"],
         },
         future: "fence",
         when: { is: "believes", who: B },
@@ -110,8 +110,8 @@ export const TWO_OWNERS: ScriptedStory = {
         when: { is: "listed", who: B, what: "joins", count: 1 },
         title: ["Three servers keep one list.", "三台服务器维护同一份日志。"],
         words: [
-          "A asked first, B second. The leader writes that down and sends it round. An entry counts once two of the three have it: that is Raft.",
-          "A 先申请，B 后申请。领导者按顺序记下，再发给另外两台。三台中有两台存下，记录才算数：这就是 Raft。",
+          "A asked first, B second. The leader writes that down and sends it round. Once it hears that two of the three have an entry, it counts. That is Raft.",
+          "A 先申请，B 后申请。领导者按顺序记下，再发给另外两台。它得知三台中有两台存下，记录才算数。这就是 Raft。",
         ],
         says: [
           {

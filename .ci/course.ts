@@ -1,0 +1,50 @@
+/** Ships the stories that have scenes with the site, each with the film that the engine makes of it at build time. */
+import { join } from "node:path";
+import type { Plugin } from "vite";
+import { giveUp, ROOT, runPackage, TOOLS } from "./programs.mjs";
+
+interface Reel {
+  readonly story: { readonly id: string; readonly script: { readonly title: unknown } };
+}
+
+const NAME = "virtual:course";
+
+/** @param wanted the single file tells its stories in the sandbox, and needs none */
+export function course(wanted: boolean): Plugin {
+  let filming: Promise<readonly Reel[]> | null = null;
+  return {
+    name: "course",
+    resolveId: (id) => (id.startsWith(NAME) ? `\0${id}` : null),
+    async load(id) {
+      if (!id.startsWith(`\0${NAME}`)) return null;
+      filming ??= wanted ? film() : Promise.resolve([]);
+      const reels = await filming;
+      const reel = reels.find(({ story }) => id === `\0${NAME}/${story.id}`);
+      return reel === undefined ? indexOf(reels) : `export default ${parsed(reel)};`;
+    },
+    hotUpdate({ file, server }) {
+      if (file.includes("/engine/story/")) void server.restart();
+    },
+  };
+}
+
+async function film(): Promise<readonly Reel[]> {
+  const { code, output } = await runPackage(TOOLS.tsx, [join(ROOT, "engine/cli/reels.ts")], { output: "keep" });
+  const line = output.split("\n").find((one) => one.startsWith("[{"));
+  if (code !== 0 || line === undefined) giveUp(`the stories could not be filmed:\n${output}`);
+  return JSON.parse(line) as Reel[];
+}
+
+function indexOf(reels: readonly Reel[]): string {
+  const rows = reels.map((reel, i) => {
+    const { id, script } = reel.story;
+    const load = i === 0 ? `async () => ({ default: ${parsed(reel)} })` : `() => import("${NAME}/${id}")`;
+    return `{ id: "${id}", title: ${JSON.stringify(script.title)}, load: ${load} }`;
+  });
+  return `export const COURSE = [${rows.join()}];`;
+}
+
+/** Browsers read JSON faster than the same as a program. */
+function parsed(value: unknown): string {
+  return `JSON.parse(${JSON.stringify(JSON.stringify(value))})`;
+}

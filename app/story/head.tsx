@@ -1,0 +1,39 @@
+import { type ReactNode, useState } from "react";
+import { Brand } from "../ui/brand.tsx";
+import { siteAddress } from "./addresses.ts";
+import css from "./page.module.css";
+import { useNarrator } from "./use.ts";
+import { switchTo, useWords } from "./words.ts";
+
+export function Head() {
+  const words = useWords();
+  const narrator = useNarrator();
+  const [dialog, setDialog] = useState<ReactNode>(null);
+  const other = words.lang === "en" ? "zh-CN" : "en";
+  const share = async (): Promise<void> => {
+    narrator.pause();
+    const { shareDialog } = await import("./share.tsx");
+    setDialog(await shareDialog(narrator, words, () => setDialog(null)));
+  };
+  return (
+    <header className={css["head"]}>
+      <a className={css["brand"]} href={siteAddress("")}>
+        <Brand />
+        <span>Lockstep</span>
+      </a>
+      <nav aria-label={words.sandboxes}>
+        <a href={siteAddress("?sandbox=raft")}>Raft</a>
+        <a href={siteAddress("?sandbox=etcd")}>etcd</a>
+        <a href={siteAddress("?sandbox=locks")}>{words.locks}</a>
+      </nav>
+      <a href={siteAddress("stories/")}>{words.stories}</a>
+      <button type="button" onClick={() => void share().catch(() => narrator.store.setState({ failed: true }))}>
+        {words.share}
+      </button>
+      <button type="button" lang={other} onClick={() => switchTo(other)}>
+        {words.other}
+      </button>
+      {dialog}
+    </header>
+  );
+}

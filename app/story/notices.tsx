@@ -1,0 +1,37 @@
+import css from "./page.module.css";
+import { useNarrator, useTelling } from "./use.ts";
+import { askedLang, instantWords, useWords } from "./words.ts";
+
+/** What is not as the story has it: each in a sentence, with the way on. */
+export function Notices() {
+  const words = useWords();
+  const narrator = useNarrator();
+  const missed = useTelling(({ chapter }) => (chapter.waits ? undefined : chapter.missed[0]));
+  const leftOut = useTelling(({ film, at }) => film.leftOut.findLast((deed) => deed.at <= at));
+  const waits = useTelling(({ asked }) => asked !== null);
+  const failed = useTelling((telling) => telling.failed);
+  const lang = askedLang() ?? "auto";
+  return (
+    <div className={css["notices"]} role="status">
+      {/^(?:en|zh|auto)(?:-|$)/i.test(lang) ? null : <p>{words.noLanguage(lang.slice(0, 20))}</p>}
+      {leftOut === undefined ? null : <p>{words.leftOut(instantWords(words, leftOut.at, 2))}</p>}
+      {missed === undefined ? null : (
+        <p>
+          {words.offPath}{" "}
+          <button type="button" onClick={() => void narrator.open(missed)}>
+            {words.backTo(missed + 1)}
+          </button>
+        </p>
+      )}
+      {waits ? <p className={css["late"]}>{words.starting}</p> : null}
+      {failed ? (
+        <p>
+          {words.failed}{" "}
+          <button type="button" onClick={() => location.reload()}>
+            {words.reload}
+          </button>
+        </p>
+      ) : null}
+    </div>
+  );
+}

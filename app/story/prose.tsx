@@ -1,0 +1,85 @@
+/** The scenes of the chapter, with the present one bright. */
+import { useEffect, useRef, useState } from "react";
+import { deedWords, heardLeader, type Shown } from "../../engine/telling.ts";
+import { Disc } from "./disc.tsx";
+import { isOver } from "./narrator.ts";
+import css from "./page.module.css";
+import { useNarrator, useTelling } from "./use.ts";
+import { useWords, type Words } from "./words.ts";
+
+export function Prose() {
+  const words = useWords();
+  const narrator = useNarrator();
+  const { first, scenes } = useTelling(({ chapter }) => chapter);
+  const now = useTelling(({ scene }) => scene);
+  const begun = useTelling(({ opening }) => opening === null);
+  const list = useRef<HTMLOListElement>(null);
+  useEffect(() => {
+    // Only the list moves: on a phone the page stays where the reader has put it.
+    const item = list.current?.children[now];
+    if (item instanceof HTMLElement)
+      list.current?.scrollTo({ top: item.offsetTop + item.offsetHeight - list.current.clientHeight * 0.85 });
+  }, [now, scenes]);
+  const told = scenes[now];
+  return (
+    <>
+      <ol ref={list} className={css["scenes"]} aria-label={words.scenes}>
+        {scenes.map((scene, i) => (
+          <li key={`${scene.index} ${scene.from}`} aria-current={i === now ? "step" : undefined}>
+            <button
+              type="button"
+              className={css["title"]}
+              tabIndex={i === now ? 0 : -1}
+              onClick={() => void narrator.show(i)}
+            >
+              <Disc n={first + i + 1} present={i === now} />
+              <span>
+                {words.of(scene.title)} {scene.turn?.doneBy === null ? <mark>{words.yourTurn}</mark> : null}
+              </span>
+            </button>
+            {i === now ? <p>{words.of(scene.words)}</p> : null}
+            {i === now && scene.turn?.doneBy === null ? <Help turn={scene.turn} /> : null}
+            {i < now && scene.turn !== undefined ? <p className={css["done"]}>{doneWords(words, scene.turn)}</p> : null}
+          </li>
+        ))}
+      </ol>
+      <p className="heard" aria-live="polite" aria-atomic>
+        {begun && told !== undefined
+          ? `${words.scene(first + now + 1, words.of(told.title))} ${words.of(told.words)}`
+          : ""}
+      </p>
+    </>
+  );
+}
+
+type Turn = NonNullable<Shown["turn"]>;
+
+function doneWords(words: Words, { doneBy, solve }: Turn): string {
+  if (doneBy === null) return "";
+  return doneBy.command.type === solve ? `✓ ${words.done}` : `✓ ${words.ownWay} ${words.of(deedWords(doneBy))}`;
+}
+
+/** The hint comes when it is asked for, or when the run has waited to its end. */
+function Help({ turn }: { readonly turn: Turn }) {
+  const words = useWords();
+  const narrator = useNarrator();
+  const [asked, setAsked] = useState(false);
+  const waited = useTelling(isOver);
+  const process = useTelling(({ film, at }) => heardLeader(film, at)?.id);
+  return (
+    <p className={css["help"]}>
+      <button type="button" className={css["button"]} aria-live="polite" onClick={() => setAsked(true)}>
+        {asked || waited ? words.of(turn.hint) : words.hint}
+      </button>
+      {process === undefined ? null : (
+        <button
+          type="button"
+          className={css["button"]}
+          onClick={() => void narrator.act({ type: turn.solve, process })}
+        >
+          {words.showMe}
+        </button>
+      )}
+    </p>
+  );
+}

@@ -1,0 +1,34 @@
+import type { ReactNode } from "react";
+import { setLang } from "../i18n/use-text.ts";
+import { Copyable, frameOf } from "../panels/share-dialog.tsx";
+import { encodeLink } from "../player/link.ts";
+import { Dialog } from "../ui/dialog.tsx";
+import { siteAddress } from "./addresses.ts";
+import type { Narrator } from "./narrator.ts";
+import { askStudio } from "./studio.ts";
+import type { Words } from "./words.ts";
+
+/** The story's address, and the link that replays the moment shown. */
+export async function shareDialog(narrator: Narrator, words: Words, onClose: () => void): Promise<ReactNode> {
+  const { story, plot, state } = narrator;
+  const [moment] = await Promise.all([
+    askStudio((studio) => studio.momentOf(plot, state.film.own, state.at)),
+    setLang(words.lang),
+  ]);
+  const fragment = await encodeLink({ ...moment, view: { story: story.id } });
+  const link = fragment.ok ? siteAddress(`#${fragment.value}`) : null;
+  return (
+    <Dialog title={words.share} close={words.close} onClose={onClose}>
+      <Copyable label={words.shareStory} content={siteAddress(`story/${story.id}/`)} chosen />
+      {link === null ? null : (
+        <>
+          <Copyable label={words.shareMoment} content={link} />
+          <details>
+            <summary>{words.embed}</summary>
+            <Copyable label="HTML" content={frameOf(link, document.title)} />
+          </details>
+        </>
+      )}
+    </Dialog>
+  );
+}

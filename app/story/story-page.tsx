@@ -1,0 +1,39 @@
+/** A story: its words on one side, its stage on the other, its time below. */
+import { useEffect } from "react";
+import { Head } from "./head.tsx";
+import { Notices } from "./notices.tsx";
+import { Offers } from "./offers.tsx";
+import css from "./page.module.css";
+import { Prose } from "./prose.tsx";
+import { Stage } from "./stage/stage.tsx";
+import { Timeline } from "./time/timeline.tsx";
+import { useNarrator, useTelling } from "./use.ts";
+import { useWords } from "./words.ts";
+
+export function StoryPage() {
+  const words = useWords();
+  const { script, spec } = useNarrator().story;
+  const first = useTelling(({ chapter }) => chapter.first);
+  useEffect(() => {
+    document.documentElement.lang = words.lang;
+    document.title = `${words.of(script.title)} · Lockstep`;
+  }, [words, script]);
+  return (
+    <div className={css["page"]}>
+      <Head />
+      <main className={css["story"]}>
+        <h1>{words.of(script.scenes[first]?.offer?.heading ?? script.title)}</h1>
+        <Stage />
+        <div className={css["words"]}>
+          <Prose />
+          <Notices />
+        </div>
+        <Offers />
+        <Timeline />
+        <p className={css["real"]}>
+          {spec.config.lab === undefined ? `${words.of(script.term)} · ${words.realRaft}` : words.realLock}
+        </p>
+      </main>
+    </div>
+  );
+}

@@ -1,0 +1,119 @@
+/** What the timeline's lanes show of a film: who believed what and whether it was so, who led, what the file held. */
+import { clientName, isDown, type Micros } from "../../../engine/index.ts";
+import {
+  asks,
+  type Film,
+  heardLeader,
+  hearersOf,
+  instantsOf,
+  majorityOf,
+  type ProgramFilm,
+  type Server,
+  serversAt,
+  type Span,
+  spansOf,
+  valueAt,
+} from "../../../engine/telling.ts";
+import type { EN } from "../en.ts";
+import { levelOf } from "../level.ts";
+
+export interface Band extends Span {
+  readonly kind:
+    | "holds"
+    | "wrong"
+    | "waits"
+    | "frozen"
+    | "leads"
+    | "asks"
+    | "down"
+    | "split"
+    | "written"
+    | "lost"
+    | "refused";
+  readonly label: string;
+  /** How far the truth fills it. */
+  readonly level?: (at: Micros) => number;
+}
+
+export interface Lane {
+  readonly name: string;
+  readonly bands: readonly Band[];
+  /** It is what the story is about. */
+  readonly main: boolean;
+}
+
+export function lanesOf(film: Film, words: typeof EN): Lane[] {
+  const servers = film.servers.map(({ id }, place) => ({
+    name: id,
+    bands: serverBands(film, place, words),
+    main: true,
+  }));
+  if (film.programs.length === 0) return servers;
+  const bands = servers.flatMap((lane) => lane.bands);
+  const crashes = bands
+    .filter(({ kind }) => kind === "down")
+    .map((band) => ({ ...band, to: band.from + 1, label: "" }));
+  const leading = ["asks", "wrong", "leads"].flatMap((shown) => bands.filter(({ kind }) => kind === shown));
+  return [
+    ...film.programs.map((program) => ({
+      name: clientName(program.id),
+      bands: programBands(film, program, words),
+      main: true,
+    })),
+    { name: words.fileLane, bands: fileBands(film, words), main: false },
+    { name: "Raft", bands: [...leading, ...crashes], main: false },
+  ];
+}
+
+function programBands({ endsAt }: Film, { id, shots }: ProgramFilm, words: typeof EN): Band[] {
+  const name = clientName(id);
+  const labels = {
+    holds: words.hasIt(name),
+    wrong: words.thinksSo(name),
+    waits: words.waits,
+    frozen: words.roles.paused,
+  };
+  const level = (at: Micros): number => levelOf(valueAt(shots, at), at);
+  return [
+    ...spansOf(shots, endsAt, ({ believes, place, state }) =>
+      believes ? (place === 0 ? "holds" : "wrong") : (state === "waiting" || state === "acquiring") && "waits",
+    ),
+    ...spansOf(shots, endsAt, ({ liveness }) => liveness === "paused" && "frozen"),
+  ].map(({ key: kind, ...span }) => ({ ...span, kind, label: labels[kind], ...(kind === "holds" && { level }) }));
+}
+
+function fileBands({ writes, endsAt }: Film, words: typeof EN): Band[] {
+  return writes.map(({ at, client, taken, lostUpdate }) => ({
+    from: at,
+    to: writes.find((next) => next.at > at && next.taken)?.at ?? endsAt,
+    kind: taken ? (lostUpdate ? "lost" : "written") : "refused",
+    label: taken ? words.update(clientName(client)) : `${clientName(client)} ${words.refused}`,
+  }));
+}
+
+function serverBands(film: Film, place: number, words: typeof EN): Band[] {
+  const track = instantsOf(film).map((at) => [at, serversAt(film, at)[place] as Server] as const);
+  const kindOf = (server: Server, at: Micros) => {
+    if (isDown(server.liveness)) return "down";
+    if (server.role === "leader") return heardLeader(film, at)?.id === server.id ? "leads" : "wrong";
+    return asks(server) && "asks";
+  };
+  const isCutOff = (server: Server, at: Micros): boolean =>
+    server.liveness === "running" &&
+    valueAt(film.cuts, at).some((link) => link.startsWith(server.id)) &&
+    hearersOf(server, film, at).length < majorityOf(film);
+  return [
+    ...spansOf(track, film.endsAt, kindOf),
+    ...spansOf(track, film.endsAt, (server, at) => isCutOff(server, at) && "split"),
+  ].map(({ key: kind, ...span }) => {
+    const { id, term } = valueAt(track, span.from);
+    const labels = {
+      down: words.roles.crashed,
+      leads: words.leads(id, term),
+      wrong: words.unheard,
+      asks: words.asksVotes(id),
+      split: words.split,
+    };
+    return { ...span, kind, label: labels[kind] };
+  });
+}

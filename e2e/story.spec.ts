@@ -1,0 +1,109 @@
+/** The first view, and the stories with scenes. With reduced motion nothing moves until it is asked to. */
+import { AxeBuilder } from "@axe-core/playwright";
+import type { Page } from "@playwright/test";
+import { leader, member } from "./cluster.ts";
+import { expect, test } from "./harness.ts";
+
+const scene = (page: Page) => page.locator("[aria-current=step]");
+const button = (page: Page, name: string | RegExp) => page.getByRole("button", { name }).first();
+const file = (page: Page) => page.getByRole("group", { name: "the file" });
+const toTheEnd = (page: Page) => page.getByRole("slider").press("End");
+
+async function openStill(page: Page, address = "/"): Promise<void> {
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await page.goto(address);
+  await expect(scene(page)).toBeVisible();
+}
+
+test("it plays before the engine is there, and a click on the leader waits for it", async ({ page }) => {
+  let arrive = (): void => undefined;
+  const late = new Promise<void>((resolve) => {
+    arrive = resolve;
+  });
+  await page.route(/worker-program/, (route) => late.then(() => route.continue()));
+  await page.goto("/", { waitUntil: "commit" });
+  await expect(page.locator("[aria-live]")).toContainText("Scene 1: A gets the lock.");
+  expect(page.workers()).toEqual([]);
+  await leader(page).click();
+  await expect(page.getByRole("status")).toContainText("One moment");
+  arrive();
+  await expect(scene(page)).toContainText("You crashed n1.");
+  await expect(page.getByText("The list they keep")).toBeVisible();
+});
+
+test("two believe, an update is lost, a fence saves it, and the lock outlives the leader", async ({ page }) => {
+  await openStill(page);
+  await expect(page.getByText("“I have the lock.”")).toHaveCount(2);
+  await expect(button(page, "Play")).toBeVisible();
+  await toTheEnd(page);
+  await expect(file(page)).toContainText("B’s update lost");
+  await button(page, "Make the file refuse A").click();
+  await expect(scene(page)).toContainText("Again, with a fence.");
+  await toTheEnd(page);
+  await expect(file(page)).toContainText(/B’s update\s*takes No. 3 or higher/);
+  await button(page, "Who decided that B was next?").click();
+  await toTheEnd(page);
+  await button(page, "Show me").click();
+  await expect(member(page, "n1")).toHaveAccessibleName(/crashed/);
+  await toTheEnd(page);
+  await expect(scene(page)).toContainText("B keeps the lock");
+});
+
+test("off the path it says so, and leads back", async ({ page }) => {
+  await openStill(page);
+  await page.getByRole("slider").fill("130");
+  await page.keyboard.press("l");
+  await expect(page.getByRole("status")).toContainText("Off the path");
+  await button(page, "Back to 3").click();
+  await expect(scene(page)).toContainText("The time runs out.");
+  await page.keyboard.press("PageDown");
+  await expect(scene(page)).toContainText("A wakes up");
+});
+
+test("a click on a bend takes it out", async ({ page }) => {
+  await openStill(page);
+  await button(page, /^fast-forward/).click();
+  await expect(button(page, /^fast-forward/)).toBeHidden();
+  await button(page, "Bend time again").click();
+  await expect(button(page, /^fast-forward/)).toBeVisible();
+});
+
+test("a turn is done the reader's own way, and his moment is a link", async ({ page }) => {
+  await openStill(page, "/?story=crash-the-leader");
+  await page.keyboard.press("ArrowRight");
+  await button(page, "Freeze it").click();
+  await expect(page.getByText("Done, your own way. You froze n5.")).toBeVisible();
+  await button(page, "Share").click();
+  await page.goto(await page.getByRole("textbox", { name: /^This moment/ }).inputValue());
+  await expect(member(page, "n5")).toHaveAccessibleName(/paused/);
+  await expect(page.getByRole("alert").filter({ hasText: /\S/ })).toHaveCount(0);
+});
+
+test("a language that is missing is named; one that is chosen goes along to the sandbox", async ({ page }) => {
+  await openStill(page, "/?lang=fr");
+  await expect(page.getByRole("status")).toContainText("“fr”");
+  await button(page, "中文").click();
+  await expect(page.getByText("“锁在我手里。”")).toHaveCount(2);
+  await page.getByRole("link", { name: "etcd" }).click();
+  await expect(page.getByRole("tab", { name: "控制台" })).toBeVisible();
+});
+
+for (const [width, height, query] of [
+  [1280, 800, "theme=light"],
+  [320, 700, "theme=dark&lang=zh-CN"],
+] as const)
+  test(`axe finds nothing, and nothing is wider than ${width} px`, async ({ page }) => {
+    await page.setViewportSize({ width, height });
+    const judge = async (): Promise<void> => {
+      const { violations } = await new AxeBuilder({ page }).analyze();
+      expect(violations.flatMap(({ id, nodes }) => nodes.map(({ html }) => `${id}: ${html}`))).toEqual([]);
+      expect(await page.locator("#root > *").evaluate((root) => root.scrollWidth)).toBeLessThanOrEqual(width);
+    };
+    await openStill(page, `/?${query}`);
+    await judge();
+    await member(page, "n1").click();
+    await expect(page.getByRole("table")).toBeVisible();
+    await judge();
+    await openStill(page, `/?story=figure-8&${query}`);
+    await judge();
+  });
