@@ -50,7 +50,7 @@ export class WorldBench implements Bench {
     const machines = Array.from({ length: head.members + SPARE }, (_, i) => `m${i + 1}` as ProcessId);
     const addresses = Object.fromEntries(machines.map((id, i) => [address(2379, i + 1), id]));
     const release = releaseOf(head.etcd);
-    const console: ConsoleConfig = { program: "console", addresses, endpoints: address(2379, 1), release };
+    const console: ConsoleConfig = { addresses, endpoints: address(2379, 1), release };
     this.names = {
       cluster: "",
       members: [],

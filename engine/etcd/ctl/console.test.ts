@@ -33,7 +33,7 @@ class Desk {
 
   make(): Console {
     const addresses = { "n1:2379": id("n1"), "n2:2379": id("n2") };
-    const config: ConsoleConfig = { program: "console", addresses, endpoints: "n1:2379", release: "3.4.23" };
+    const config: ConsoleConfig = { addresses, endpoints: "n1:2379", release: "3.4.23" };
     return new Console(config, { id: id("c1"), rng: rngFor(1, "c1"), out: this.out });
   }
 

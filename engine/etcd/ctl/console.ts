@@ -28,7 +28,6 @@ import type { Micros } from "../../base/units.ts";
 import { EXIT } from "./ctl.ts";
 
 export interface ConsoleConfig {
-  readonly program: "console";
   /** Who listens at which `host:port`. */
   readonly addresses: Readonly<Record<string, ProcessId>>;
   /** What `--endpoints` means when it is not given; null: the tool's own default. */

@@ -95,7 +95,6 @@ function consoleConfig(config: ClusterConfig): ConsoleConfig {
   const [first] = MEMBER_IDS as readonly [ProcessId];
   const machines = MEMBER_IDS.map((id) => [`${id}:2379`, id] as const);
   return {
-    program: "console",
     addresses: Object.fromEntries([...machines, ["127.0.0.1:2379", first], ["localhost:2379", first]]),
     endpoints: memberIds(config)
       .map((id) => `${id}:2379`)
