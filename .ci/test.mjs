@@ -3,7 +3,8 @@
  * `N passed, M failed`, summed over all runners; a runner that crashed, or that ran nothing, counts as one failure.
  *
  * With a word it runs only what has it in its name: `npm test transcripts`. `--clone` runs the unit tests in a clone of the
- * last commit, with nothing beside it; `--built` tests the page that is in `dist/`.
+ * last commit, with nothing beside it; `--built` tests the page that is in `dist/`. Of campaigns and comparisons with
+ * real servers it takes a sample; `--long` runs only those, at length.
  */
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync } from "node:fs";
 import { createServer } from "node:net";
@@ -24,13 +25,12 @@ const REPORTS = join(ROOT, ".tmp/test");
 const BESIDE = join(ROOT, "../shared/conformance");
 const OWN = join(ROOT, "recordings");
 
-const CAMPAIGN_SEEDS = 300;
-const ETCD_SEEDS = 60;
-/** Programs that a real etcd answers too, about a second and a half each. */
-const LIVE_PROGRAMS = 100;
-/** Scripts that go.etcd.io/raft answers too, some thirty a second. */
-const LIVE_SCRIPTS = 200;
-const LAB_SEEDS = 60;
+const LONG = argv.includes("--long");
+/** Seeds of each campaign, and random programs that each real server answers too. */
+const SEEDS = LONG ? { raft: 10_000, etcd: 1_000, labs: 1_000 } : { raft: 300, etcd: 60, labs: 60 };
+const PROGRAMS = LONG
+  ? { raft: 5_000, etcd: 220, etcdctl: 50, redis: 300, zookeeper: 300 }
+  : { raft: 200, etcd: 11, etcdctl: 3, redis: 10, zookeeper: 5 };
 const HELP = /\\nUSAGE:\\n|\\nUsage:\\n/;
 
 await installPackages();
@@ -46,19 +46,23 @@ mkdirSync(REPORTS, { recursive: true });
 const runners = [
   ["unit and world tests", argv.includes("--clone") ? () => inClone(unitTests) : () => unitTests(ROOT)],
   ["transcripts of go.etcd.io/raft", () => beside("raft", "etcd-raft", () => true)],
+  ["more programs of etcd 3.7.4", () => beside("etcd", "etcd-kv-3.7", notAmong("etcd/3.7.4"))],
+  ["more programs of etcd 3.4.23", () => beside("etcd", "etcd-kv", notAmong("etcd/3.4.23"))],
+  ["sessions of etcdctl 3.7.4", () => beside("etcdctl", "etcdctl-3.7/sessions", () => true)],
   [
-    "more programs of etcd",
-    () => beside("etcd", "etcd-kv", (path) => !existsSync(join(OWN, "etcd/3.4.23", basename(path)))),
-  ],
-  [
-    "help texts of etcdctl",
+    "help texts of etcdctl 3.4.23",
     () => beside("etcdctl", "etcdctl/sessions", (path) => HELP.test(readFileSync(path, "utf8"))),
   ],
-  ["live: raft", () => live("raft", LIVE_SCRIPTS)],
-  ["live: etcd", liveEtcd],
-  ["campaign", () => campaign(CAMPAIGN_SEEDS, [])],
-  ["campaign: etcd", () => campaign(ETCD_SEEDS, ["--system", "etcd"])],
-  ["campaign: lock labs", () => campaign(LAB_SEEDS, ["--labs"])],
+  ["live: raft", () => live("raft", [])],
+  // By its release: whichever one a machine happens to have may rightly answer otherwise.
+  ["live: etcd", () => live("etcd", ["--topics", "all", "--release", "3.7.4"])],
+  ["live: etcd 3.4.23", liveOldEtcd],
+  ["live: etcdctl", () => live("etcdctl", ["--release", "3.7.4"])],
+  ["live: redis", () => live("redis", ["--release", "8.8.0"])],
+  ["live: zookeeper", () => live("zookeeper", ["--release", "3.9.6"])],
+  ["campaign", () => campaign(SEEDS.raft, [])],
+  ["campaign: etcd", () => campaign(SEEDS.etcd, ["--system", "etcd"])],
+  ["campaign: lock labs", () => campaign(SEEDS.labs, ["--labs"])],
   ["mutants", mutants],
   ["listings", () => listings([])],
   ["listings with planted mistakes", () => listings(["--planted"])],
@@ -66,7 +70,7 @@ const runners = [
 ];
 
 const only = argv.slice(2).find((word) => !word.startsWith("--")) ?? "";
-const chosen = runners.filter(([name]) => name.includes(only));
+const chosen = runners.filter(([name]) => name.includes(only) && (!LONG || /^(?:live|campaign)/.test(name)));
 if (chosen.length === 0) giveUp(`No tests are called ${only}. There are: ${runners.map(([name]) => name).join(", ")}.`);
 const total = { passed: 0, failed: 0 };
 for (const [name, runner] of chosen) {
@@ -139,26 +143,32 @@ async function beside(suite, name, isWanted) {
   return counted(code, Number(passed), Number(failed));
 }
 
+/**
+ * @param {string} folder of the project's own recordings
+ * @returns {(path: string) => boolean}
+ */
+function notAmong(folder) {
+  return (path) => !existsSync(join(OWN, folder, basename(path)));
+}
+
 /** @returns {Promise<Sum | null>} */
-async function liveEtcd() {
-  if (!(await installEtcd())) {
-    say("skipped: no etcd is installed");
-    return null;
-  }
-  return live("etcd", LIVE_PROGRAMS);
+async function liveOldEtcd() {
+  if (LONG && (await installEtcd())) return live("etcd", ["--release", "3.4.23"]);
+  say(LONG ? "skipped: no etcd is installed" : "skipped: it is part of npm run test:long");
+  return null;
 }
 
 /**
  * Random cases, put to the real thing as well.
  *
- * @param {string} suite
- * @param {number} count
+ * @param {keyof typeof PROGRAMS} suite
+ * @param {readonly string[]} options
  * @returns {Promise<Sum | null>}
  */
-async function live(suite, count) {
-  const args = ["engine/cli/main.ts", "conformance", suite, "--live", String(count)];
+async function live(suite, options) {
+  const args = ["engine/cli/main.ts", "conformance", suite, "--live", String(PROGRAMS[suite]), ...options];
   const { code, output } = await runPackage(TOOLS.tsx, args, { output: "both" });
-  if (output.startsWith("skipped: ")) return null;
+  if (code === 0 && /^skipped: /m.test(output)) return null;
   const [, passed = 0, failed = 0] = /(\d+) passed, (\d+) failed\s*$/.exec(output) ?? [];
   return counted(code, Number(passed), Number(failed));
 }
