@@ -1,7 +1,7 @@
 /** What a reader did, and what came of it, as scenes between the story's own. Each sentence is read off the film. */
 import type { Micros } from "../base/units.ts";
 import { clientName } from "../labs/names.ts";
-import { firstAt, heardLeader, hearersOf, majorityOf, programsAt, serversAt } from "./facts.ts";
+import { firstAt, heardLeader, hearersOf, majorityOf, mostTogether, programsAt } from "./facts.ts";
 import type { Film, ReadersDeed } from "./film.ts";
 import type { InBoth, Scene } from "./story.ts";
 
@@ -31,7 +31,7 @@ export function asidesOf(deed: ReadersDeed, film: Film, before: Micros): Aside[]
       },
     ];
   }
-  const most = Math.max(...serversAt(film, at).map((server) => hearersOf(server, film, at).length));
+  const most = mostTogether(film, at);
   if (most < majorityOf(film))
     return [
       {
@@ -43,7 +43,7 @@ export function asidesOf(deed: ReadersDeed, film: Film, before: Micros): Aside[]
       },
     ];
   const words: InBoth = [
-    "No heartbeats come. Whose timer runs out first will ask for votes.",
+    "No heartbeats come. The server whose timer runs out first will ask for votes.",
     "收不到心跳了。谁的计时器先到期，谁就发起选举。",
   ];
   return [{ ...did, words }, ...election(film, at).filter((aside) => aside.at < before)];

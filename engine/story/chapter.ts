@@ -72,7 +72,9 @@ function place({ scenes }: Script, places: readonly number[], film: Film): Place
     );
     const at = Math.min(due, (early?.at ?? due + 1) - 1);
     const next = places.includes(index + 1) ? scenes[index + 1] : undefined;
-    const ends = (next === undefined ? null : instantOf(next.when, film, at)) ?? film.endsAt;
+    const nextAt = (next === undefined ? null : instantOf(next.when, film, at)) ?? film.endsAt;
+    // What the reader has only delayed is still so.
+    const ends = film.own.some((deed) => deed.at > at && deed.at < nextAt) ? film.endsAt : nextAt;
     if (!says.every((fact) => (firstAt(fact, film, at) ?? ends + 1) <= ends)) break;
     const doneBy =
       film.own.find((deed) => turn !== undefined && deed.at >= at && isSo(turn.until, film, deed.at)) ?? null;

@@ -1,5 +1,6 @@
 /** Every statement of every scene, held to the run that it tells of; and what becomes of a story when the reader acts. */
 import { describe, expect, it } from "vitest";
+import { rngFor } from "../base/rng.ts";
 import { SECOND } from "../base/units.ts";
 import { A, B, N1, N2 } from "../labs/stories/parts.ts";
 import { recordLabStory } from "../scenario/labs.ts";
@@ -8,10 +9,11 @@ import { STORIES } from "../scenario/stories.ts";
 import { recordStory } from "../scenario/stories/tell.ts";
 import { SYSTEMS_KIT } from "../scenario/systems.ts";
 import type { Command, ProcessId } from "../sim/command.ts";
+import { pick } from "../sim/commands/storm.ts";
 import { caseNamed } from "./cases.ts";
 import { ALL_STORIES, COURSE } from "./catalog.ts";
 import { layOut } from "./chapter.ts";
-import { type Fact, firstAt, heardLeader, isSo, programsAt } from "./facts.ts";
+import { type Fact, firstAt, heardLeader, isSo, programsAt, serversAt } from "./facts.ts";
 import type { ReadersDeed } from "./film.ts";
 import { perform } from "./perform.ts";
 import { instantAt, lengthOf, rulerOf, watchedAt } from "./ruler.ts";
@@ -133,6 +135,31 @@ describe("a reader who acts", () => {
     expect(chapter.missed).toEqual([2, 3]);
     expect(firstAt({ is: "overlap" }, film, 0)).toBeNull();
   });
+
+  it("in the first second only delays the story", () => {
+    expect(told(TWO_OWNERS, 0, crashes(0.6, N1)).chapter.missed).toEqual([]);
+  });
+
+  it.each(CHAPTERS)(
+    "at random in %s, from scene %i, always has a scene in whole words, on a ruler",
+    (id, number, story) => {
+      const rng = rngFor(number, id);
+      let own: ReadersDeed[] = [];
+      let { film, chapter, ruler } = told(story, number - 1);
+      for (let i = 0; i < (film.programs.length > 0 ? 5 : 40); i += 1) {
+        const at = instantAt(ruler, (lengthOf(ruler) * rng.below(101)) / 100) + 1;
+        const { id: process, liveness } = pick(rng, serversAt(film, at));
+        own = [
+          ...own.filter((deed) => deed.at < at),
+          { at, command: { type: liveness === "running" ? "crash" : "restart", process } },
+        ];
+        ({ film, chapter, ruler } = told(story, number - 1, ...own));
+        expect(chapter.scenes.filter(({ from, to }) => from <= at && at <= to)).not.toEqual([]);
+        expect(chapter.scenes.flatMap(({ title, words }) => [title, words]).join()).not.toMatch(/[{…]|undefined/);
+        expect(ruler.filter(({ from, to, lasts }) => !(lasts > 0 && to >= from))).toEqual([]);
+      }
+    },
+  );
 
   it("is told whether a majority is left", () => {
     const { chapter } = told(TWO_OWNERS, 0, crashes(17, N2), crashes(18, N1));

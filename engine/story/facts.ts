@@ -12,8 +12,8 @@ export type Fact =
   | { readonly is: "before"; readonly who: ProcessId; readonly step: string }
   | { readonly is: "lease"; readonly who: ProcessId; readonly seconds: number }
   | { readonly is: "token"; readonly who: ProcessId; readonly token: string }
-  /** Two believe at once; a write took the place of the holder's; no majority hears a leader. */
-  | { readonly is: "overlap" | "lost-update" | "leaderless" }
+  /** Two believe at once; a write took the place of the holder's; no majority hears a leader; a majority is together. */
+  | { readonly is: "overlap" | "lost-update" | "leaderless" | "majority" }
   /** Of a server; of any, when none is named. */
   | { readonly is: "leads" | "asks"; readonly who?: ProcessId; readonly term?: number }
   | { readonly is: "refuses-vote"; readonly who: ProcessId; readonly rule: string }
@@ -66,6 +66,8 @@ export function isSo(fact: Fact, film: Film, at: Micros): boolean {
       return writes.some(({ lostUpdate }) => lostUpdate);
     case "leaderless":
       return heardLeader(film, at) === null;
+    case "majority":
+      return mostTogether(film, at) >= majorityOf(film);
     case "leads":
     case "asks":
       return servers.some(
@@ -141,6 +143,10 @@ export function hearersOf({ id: from, liveness }: Server, film: Film, at: Micros
   return serversAt(film, at).filter(
     (other) => other.liveness === "running" && !cuts.includes(linkKey({ from, to: other.id })),
   );
+}
+
+export function mostTogether(film: Film, at: Micros): number {
+  return Math.max(...serversAt(film, at).map((server) => hearersOf(server, film, at).length));
 }
 
 /** The leader whom a majority hears and has not left behind. Any other only believes that it leads. */

@@ -43,7 +43,7 @@ export const CRASH_THE_LEADER: ScriptedStory = {
           "Nobody tells the others. They just hear nothing, and their timers run down. Each has a length drawn by chance.",
           "没有人通知其他服务器。它们只是收不到心跳，计时器一点点走完。每个计时器的长短都是随机的。",
         ],
-        says: [{ is: "leaderless" }],
+        says: [{ is: "leaderless" }, { is: "majority" }],
         show: "servers",
       },
       {
