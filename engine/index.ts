@@ -22,6 +22,7 @@ export { checkLab, LAB_CLIENTS_MAX, LAB_SYSTEMS, type LabConfig, labProblem, ser
 export { clientName } from "./labs/names.ts";
 export type { Harm, Story, StoryCommand, StoryId, Telling } from "./scenario/stories.ts";
 export type { RecordedStory } from "./scenario/stories/story.ts";
+export type { LeftOut as DeedLeftOut } from "./labs/director.ts";
 export {
   BROKEN_RULES,
   type BrokenRule,
@@ -96,3 +97,4 @@ export type {
   StepKind,
   WorldId,
 } from "./worker/protocol.ts";
+export type { Highlight } from "./scenario/highlights.ts";

@@ -38,3 +38,4 @@ export {
   type ListingLanguage,
   type ListingLine,
 } from "./labs/listings/listings.ts";
+export { ALL_STORIES } from "./story/catalog.ts";

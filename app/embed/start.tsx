@@ -11,12 +11,13 @@ import { lazyWorded } from "../i18n/lazy-worded.ts";
 import { useText } from "../i18n/use-text.ts";
 import { Notices } from "../panels/notices.tsx";
 import { Transport } from "../panels/transport.tsx";
+import Why from "../panels/why.tsx";
 import { createPlayer, type Player } from "../player/player.ts";
 import { followLinks, startWorld } from "../player/start.ts";
 import { PlayerContext } from "../player/use.ts";
 import { Stage } from "../scene/stage.tsx";
 import { settings } from "../store/selectors.ts";
-import { useView, WorldContext } from "../store/use.ts";
+import { useView, WorldContext, useWorld } from "../store/use.ts";
 import { MAIN_WORLD } from "../store/worlds.ts";
 import { currentTheme } from "../ui/theme.ts";
 import css from "./embed.module.css";
@@ -34,6 +35,7 @@ export function startEmbed(root: HTMLElement): void {
 function Embed({ player }: { readonly player: Player }) {
   const text = useText();
   const lawless = useView((view) => settings(view).broken.length > 0, player.world);
+  const narrated = useWorld(({ speed }) => speed === "deserved", player.world);
   useEffect(() => {
     document.title = text("app.title");
   }, [text]);
@@ -47,6 +49,7 @@ function Embed({ player }: { readonly player: Player }) {
             <Notices />
           </div>
           <Suspense fallback={null}>{lawless ? <RulesOff /> : null}</Suspense>
+          {narrated ? <Why /> : null}
           <div className={css["transport"]}>
             <Transport />
           </div>

@@ -2,6 +2,7 @@ import { Suspense, useState } from "react";
 import { lazyWorded } from "../i18n/lazy-worded.ts";
 import { setLang, useLanguage } from "../i18n/use-text.ts";
 import { SiteLink } from "../panels/site-link.tsx";
+import { Brand } from "../ui/brand.tsx";
 import { Subjects } from "./subjects.tsx";
 import { useStarted } from "../store/use-started.ts";
 import { useWorld } from "../store/use.ts";
@@ -22,6 +23,7 @@ interface Props {
 export function Header({ onHelp, onRules }: Props) {
   const { text, find, lang } = useLanguage();
   const story = useWorld((world) => world.story);
+  const title = useWorld(({ told }) => told?.title?.[lang === "en" ? 0 : 1]);
   const started = useStarted();
   const theme = useTheme();
   const roomy = useMedia("(min-width: 64rem)");
@@ -43,7 +45,9 @@ export function Header({ onHelp, onRules }: Props) {
       </h1>
       <Subjects />
       <p className={css["crumb"]}>
-        <span>{story === undefined ? text("app.run") : (find(`labstory.${story}`) ?? find(`story.${story}`))}</span>
+        <span>
+          {story === undefined ? text("app.run") : (find(`labstory.${story}`) ?? find(`story.${story}`) ?? title)}
+        </span>
       </p>
       <SiteLink to="stories/" className={css["stories"]}>
         {text("app.stories")}
@@ -88,25 +92,5 @@ export function Header({ onHelp, onRules }: Props) {
         </Suspense>
       )}
     </header>
-  );
-}
-
-/** A ring that waits for its last step: the timer, and the lock. */
-function Brand() {
-  return (
-    <svg width="20" height="20" viewBox="0 0 20 20" aria-hidden>
-      <circle
-        cx="10"
-        cy="10"
-        r="8.2"
-        fill="none"
-        stroke="currentColor"
-        strokeWidth="1.6"
-        strokeDasharray="38 14"
-        transform="rotate(-120 10 10)"
-      />
-      <rect x="6.6" y="8.6" width="6.8" height="5.4" rx="1.3" fill="currentColor" />
-      <path d="M7.9 8.6V7.3a2.1 2.1 0 0 1 4.2 0v1.3" fill="none" stroke="currentColor" strokeWidth="1.3" />
-    </svg>
   );
 }

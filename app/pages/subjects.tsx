@@ -14,10 +14,11 @@ export function Subjects() {
   const text = useText();
   const player = usePlayer();
   const subject = useWorld(subjectOf);
+  const deserved = useWorld(({ speed }) => speed === "deserved");
   const [coming, setComing] = useState<Subject | null>(null);
   const start = async (to: Subject): Promise<boolean> => {
-    if (to === "labs") return await player.tellLab(FIRST_LOCK_STORY);
-    player.setSpeed(SUBJECT_SPEEDS[to]);
+    if (to === "labs") return await player.tell(FIRST_LOCK_STORY);
+    if (!deserved) player.setSpeed(SUBJECT_SPEEDS[to]);
     const stands = await player.restart(SUBJECT_SPECS[to]);
     if (stands) player.play();
     return stands;

@@ -2,6 +2,8 @@ import { useEffect, useState } from "react";
 import type { BranchInfo } from "../../engine/index.ts";
 import { useLanguage } from "../i18n/use-text.ts";
 import { usePlayer } from "../player/use.ts";
+import { originOf } from "../store/origin.ts";
+import { useWorld } from "../store/use.ts";
 import { Button } from "../ui/button.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import css from "./panels.module.css";
@@ -9,6 +11,7 @@ import css from "./panels.module.css";
 /** The futures that were left when a command was given in the past. None is lost: each can be gone on with. */
 export default function BranchesDialog({ onClose }: { readonly onClose: () => void }) {
   const { text, seconds } = useLanguage();
+  const origin = useWorld(originOf);
   const player = usePlayer();
   const [branches, setBranches] = useState<readonly BranchInfo[]>([]);
   useEffect(() => {
@@ -31,7 +34,11 @@ export default function BranchesDialog({ onClose }: { readonly onClose: () => vo
       <p>{text("branches.what")}</p>
       <ul className={css["branches"]}>
         {branches.map(({ forkedAt, headAt, commands }, i) => {
-          const words = text("branches.one", { from: seconds(forkedAt), to: seconds(headAt), count: commands });
+          const words = text("branches.one", {
+            from: seconds(forkedAt - origin),
+            to: seconds(headAt - origin),
+            count: commands,
+          });
           return (
             <li key={`${forkedAt} ${headAt} ${commands}`}>
               <span>{words}</span>

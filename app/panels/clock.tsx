@@ -2,6 +2,8 @@ import { useEffect, useRef } from "react";
 import { SECOND } from "../../engine/index.ts";
 import { useLanguage } from "../i18n/use-text.ts";
 import { usePlayer } from "../player/use.ts";
+import { originOf } from "../store/origin.ts";
+import { useWorld } from "../store/use.ts";
 import { paced } from "../ui/paced.ts";
 import { writeText } from "../ui/write-text.ts";
 import css from "./transport.module.css";
@@ -12,13 +14,14 @@ const READABLE_MS = 110;
 /** The virtual time shown: written to the page outside React. */
 export function Clock() {
   const language = useLanguage();
+  const origin = useWorld(originOf);
   const player = usePlayer();
   const shown = useRef<HTMLOutputElement>(null);
   useEffect(() => {
     const write = paced(READABLE_MS, (now: number) => {
-      if (shown.current !== null) writeText(shown.current, language.number(now / SECOND, 3));
+      if (shown.current !== null) writeText(shown.current, language.number((now - origin) / SECOND, 3));
     });
-    let asked = 0;
+    let asked = -1;
     const off = player.onFrame((_view, now) => {
       // A clock that stands does not keep its next moment waiting.
       if (now === asked) return;
@@ -29,7 +32,7 @@ export function Clock() {
       off();
       write.cancel();
     };
-  }, [player, language]);
+  }, [player, language, origin]);
   return (
     <output ref={shown} className={css["now"]} aria-label={language.text("transport.time")} aria-live="off">
       {language.number(0, 3)}

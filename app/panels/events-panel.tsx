@@ -2,9 +2,10 @@ import { memo } from "react";
 import { type Note, SECOND } from "../../engine/index.ts";
 import { useLanguage } from "../i18n/use-text.ts";
 import { usePlayer } from "../player/use.ts";
+import { originOf } from "../store/origin.ts";
 import { notes as notesOf } from "../store/selectors.ts";
-import { useView } from "../store/use.ts";
-import { noteKey, NoteLine } from "./note-line.tsx";
+import { useView, useWorld } from "../store/use.ts";
+import { NoteLine, noteKey } from "./note-line.tsx";
 import css from "./panels.module.css";
 
 const LISTED = 80;
@@ -28,8 +29,9 @@ export default function EventsPanel() {
 
 const EventRow = memo(function EventRow({ note }: { readonly note: Note }) {
   const { text, number } = useLanguage();
+  const origin = useWorld(originOf);
   const player = usePlayer();
-  const time = number(note.at / SECOND, 3);
+  const time = number((note.at - origin) / SECOND, 3);
   const go = (): void => {
     player.pause();
     void player.seek(note.at);

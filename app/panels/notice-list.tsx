@@ -1,4 +1,5 @@
 /** What the notices say: fetched with the first of them. */
+import { originOf } from "../store/origin.ts";
 import { stepKey } from "../store/step-name.ts";
 import { type ReactNode, useEffect } from "react";
 import type { Language } from "../i18n/language.ts";
@@ -7,9 +8,10 @@ import { usePlayer } from "../player/use.ts";
 import type { Goal } from "../../engine/index.ts";
 import type { LinkProblem, Problem } from "../store/problem.ts";
 import type { Refused } from "../store/worlds.ts";
-import { useView } from "../store/use.ts";
+import { useView, useWorld } from "../store/use.ts";
 import { Button } from "../ui/button.tsx";
 import { Icon } from "../ui/icon.tsx";
+import { LeftOutWords } from "./left-out-words.tsx";
 import css from "./panels.module.css";
 import { RetoldWords } from "./retold-words.tsx";
 import { SiteLink } from "./site-link.tsx";
@@ -32,9 +34,10 @@ export default function NoticeList({ shown }: { readonly shown: Refused | Goal |
 /** How far a link's run is on its way, by events: they are what takes the time. */
 function ReplayNotice({ goal }: { readonly goal: Goal }) {
   const { text, seconds } = useLanguage();
+  const origin = useWorld(originOf);
   const player = usePlayer();
   const { n, at } = useView((view) => view);
-  const words = text("replay.to", { time: seconds(goal.at, 0) });
+  const words = text("replay.to", { time: seconds(goal.at - origin, 0) });
   return (
     <p className={css["notice"]} data-late="">
       <span>{words}</span>
@@ -63,10 +66,10 @@ function ProblemNotices({ problems }: { readonly problems: readonly Problem[] })
   const language = useLanguage();
   const player = usePlayer();
   return problems.map((problem) => {
-    if (problem.kind === "retold")
+    if (problem.kind === "retold" || problem.kind === "left-out")
       return (
         <Notice key={problem.kind} onClose={() => player.dismissProblem(problem)}>
-          <RetoldWords {...problem} />
+          {problem.kind === "retold" ? <RetoldWords {...problem} /> : <LeftOutWords deeds={problem.deeds} />}
         </Notice>
       );
     const words = problemWords(language, problem);
@@ -99,7 +102,7 @@ function Notice({ harm = false, onClose, children }: NoticeProps) {
   );
 }
 
-function problemWords({ text, number }: Language, problem: Exclude<Problem, { kind: "retold" }>): string {
+function problemWords({ text, number }: Language, problem: Exclude<Problem, { kind: "retold" | "left-out" }>): string {
   switch (problem.kind) {
     case "engine-start":
     case "engine-failed":

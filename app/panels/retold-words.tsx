@@ -1,6 +1,8 @@
 import type { LeftOut } from "../../engine/index.ts";
 import type { Language } from "../i18n/language.ts";
 import { useLanguage } from "../i18n/use-text.ts";
+import { originOf } from "../store/origin.ts";
+import { useWorld } from "../store/use.ts";
 import css from "./retold-words.module.css";
 
 interface Props {
@@ -11,13 +13,14 @@ interface Props {
 /** Says that the link of another engine may end otherwise here, and lists what could not be carried out. */
 export function RetoldWords({ by, leftOut }: Props) {
   const language = useLanguage();
+  const origin = useWorld(originOf);
   return (
     <>
       {language.text(`problem.retold.${by}`)}
       {leftOut.length === 0 ? null : (
         <details className={css["leftOut"]}>
           <summary>{language.text("problem.retold.left-out", { count: leftOut.length })}</summary>
-          {leftOut.map((told) => lineOf(language, told)).join("\n")}
+          {leftOut.map((told) => lineOf(language, { ...told, at: told.at - origin })).join("\n")}
         </details>
       )}
     </>

@@ -164,7 +164,7 @@ function StoryRow({ story }: { readonly story: Stories[number] }) {
   const tell = (telling: Telling) => {
     const how = text(story.rule === null ? `stories.${telling}.settings` : `stories.${telling}`);
     return (
-      <Button aria-label={text("stories.tell", { title, how })} onClick={() => void player.tell(story, telling)}>
+      <Button aria-label={text("stories.tell", { title, how })} onClick={() => void player.tell(story.id, telling)}>
         {how}
       </Button>
     );

@@ -1,20 +1,20 @@
 import { scaleLinear } from "d3-scale";
 import { type KeyboardEvent, memo, type PointerEvent, Suspense, useEffect, useMemo, useRef } from "react";
-import { MS, type Note, type PrimarySpan, type Reign } from "../../engine/index.ts";
-import type { Language } from "../i18n/language.ts";
+import { MS, type PrimarySpan, type Reign } from "../../engine/index.ts";
 import { lazyWorded } from "../i18n/lazy-worded.ts";
 import { useLanguage } from "../i18n/use-text.ts";
 import { usePlayer } from "../player/use.ts";
 import { chiefKind } from "../store/chief.ts";
-import { faults as faultsOf, inPast, reigns as reignsOf, violation as violationOf } from "../store/selectors.ts";
-import { letterOf } from "../store/lock-facts.ts";
+import { originOf } from "../store/origin.ts";
+import { inPast } from "../store/selectors.ts";
 import { useView, useWorld, useWorldId } from "../store/use.ts";
 import { readWorld } from "../store/worlds.ts";
 import "../ui/css.ts";
 import { paced } from "../ui/paced.ts";
 import { usePalette } from "../ui/use-palette.ts";
 import { useSize } from "../ui/use-size.ts";
-import { processName } from "./note-line.tsx";
+import { LockLane } from "./lock/lock-lane.tsx";
+import { marksOf, placeMarks } from "./timeline-marks.ts";
 import { bandsOf, spanFor, ticksFor } from "./timeline-scale.ts";
 import css from "./timeline.module.css";
 
@@ -26,7 +26,6 @@ const COARSE = 50;
 const HEAD_STEP = 2;
 /** How often the slider says its value: for ears, not eyes. */
 const TELL_MS = 400;
-/** Faults that take something away; the others give it back. */
 /** Room for the lanes' names, and for the last figure, at 16 px root type. */
 const LEFT = 72;
 const RIGHT = 24;
@@ -40,15 +39,15 @@ export default function Timeline() {
   const [box, size] = useSize();
   const head = useRef<HTMLDivElement>(null);
   const slider = useRef<HTMLDivElement>(null);
+  const origin = useWorld(originOf);
+  // What came before a story is on it only for who has stepped back there.
+  const from = useWorld(({ view }) => (view.at < origin ? 0 : origin));
   // What is drawn needs the time but roughly: the playhead itself moves outside React, and covers what is drawn ahead.
-  const span = useWorld((state) => spanFor(state.headAt));
+  const span = useWorld((state) => spanFor(state.headAt - from));
   const step = span / COARSE;
-  const run = useWorld(({ headAt, playing }) => (playing ? Math.ceil(headAt / step) * step : headAt));
-  // In the past it ends at the playhead, which covers nothing there: what came later is not known then.
-  const now = useWorld((state) => {
-    if (!inPast(state)) return run;
-    return state.playing ? Math.floor(state.view.at / step) * step : state.view.at;
-  });
+  const end = useWorld((state) =>
+    state.playing && !inPast(state) ? Math.ceil(state.headAt / step) * step : state.headAt,
+  );
   const past = useWorld(inPast);
   const inLab = useView((view) => view.lab !== null);
   const kind = useView(chiefKind);
@@ -57,14 +56,14 @@ export default function Timeline() {
   const left = LEFT * scale;
   const right = RIGHT * scale;
   const width = Math.max(40, (size?.width ?? 0) - left - right);
-  const x = useMemo(() => scaleLinear([0, span], [0, width]), [span, width]);
+  const x = useMemo(() => scaleLinear([from, from + span], [0, width]).clamp(true), [from, span, width]);
 
   useEffect(() => {
     const tell = paced(TELL_MS, (now: number) => {
       const { headAt } = readWorld(world);
       if (slider.current === null) return;
-      const [told, most] = [Math.round(now / MS), Math.round(Math.max(now, headAt) / MS)];
-      const value = text("timeline.value", { at: seconds(now), head: seconds(headAt) });
+      const [told, most] = [Math.round((now - from) / MS), Math.round((Math.max(now, headAt) - from) / MS)];
+      const value = text("timeline.value", { at: seconds(now - origin), head: seconds(headAt - origin) });
       // The end changes too where the moment does not: another future was gone to.
       if (slider.current.getAttribute("aria-valuetext") === value) return;
       slider.current.setAttribute("aria-valuenow", String(told));
@@ -84,11 +83,11 @@ export default function Timeline() {
       off();
       tell.cancel();
     };
-  }, [player, world, x, width, text, seconds]);
+  }, [player, world, x, width, text, seconds, origin, from]);
 
   const seek = (at: number): void => {
     player.pause();
-    void player.seek(Math.min(readWorld(world).headAt, Math.max(0, Math.round(at))));
+    void player.seek(Math.min(readWorld(world).headAt, Math.max(from, Math.round(at))));
   };
   const onPointer = (event: PointerEvent<HTMLDivElement>): void => {
     if (event.type === "pointerdown") {
@@ -152,7 +151,7 @@ export default function Timeline() {
         onPointerMove={onPointer}
         onKeyDown={onKeyDown}
       >
-        {size === null ? null : <Lanes {...{ width, span, x, scale, run, now }} />}
+        {size === null ? null : <Lanes {...{ width, span, x, scale, from, end }} />}
         <div ref={head} className={css["head"]} data-now={past ? undefined : ""} />
       </div>
       <Suspense fallback={null}>{forked ? <Branches /> : null}</Suspense>
@@ -163,30 +162,43 @@ export default function Timeline() {
 interface LanesProps {
   readonly width: number;
   readonly span: number;
-  /** How far the run has gone, and how far what is shown reaches. */
-  readonly run: number;
-  readonly now: number;
+  readonly from: number;
+  /** How far the run has gone. */
+  readonly end: number;
   readonly scale: number;
   readonly x: (at: number) => number;
 }
 
-const Lanes = memo(function Lanes({ width, span, run, now, scale, x }: LanesProps) {
+const Lanes = memo(function Lanes({ width, span, from, end, scale, x }: LanesProps) {
   const language = useLanguage();
   const { text } = language;
-  const elected = useView(reignsOf);
-  const primaries = useView((view) => (chiefKind(view) === "primary" ? (view.lab?.primaries ?? null) : null));
+  const elected = useWorld(({ furthest }) => furthest.reigns);
+  const primaries = useWorld(({ furthest: view }) =>
+    chiefKind(view) === "primary" ? (view.lab?.primaries ?? null) : null,
+  );
   const alone = useView((view) => chiefKind(view) === "none");
   const reigns = useMemo(() => (primaries === null ? elected : primaries.map(primaryReign)), [elected, primaries]);
-  const faults = useView(faultsOf);
-  const broken = useView(violationOf);
-  const bands = bandsOf(reigns, now, (span / width) * 3);
+  const origin = useWorld(originOf);
+  const faults = useWorld(({ furthest }) => furthest.faults);
+  const landmarks = useWorld(({ furthest }) => furthest.landmarks);
+  const held = useWorld(({ furthest }) => furthest.lab?.held);
+  const broken = useWorld(({ furthest }) => furthest.violation);
+  const bands = bandsOf(reigns, end, (span / width) * 3).filter(({ to }) => to > from);
   const ticks = ticksFor(span, width, 90 * scale);
   const digits = span <= 5_000_000 ? 1 : 0;
-  const inLab = useView((view) => view.lab !== null);
-  const placed = placeFaults(language, faults, x, width, scale, inLab);
+  const marks = marksOf(language, [...faults, ...landmarks], held).filter(({ at }) => at >= from);
+  // Elections stand in the leaders' lane, where they take no room from the words of faults.
+  const placed = [true, false].flatMap((above) =>
+    placeMarks(
+      marks.filter(({ kind }) => (kind === "election") === above),
+      x,
+      width,
+      scale,
+    ),
+  );
   return (
     <div className={css["lanes"]} aria-hidden>
-      {alone ? null : <div className={css["run"]} style={{ width: x(run) }} />}
+      {alone ? null : <div className={css["run"]} style={{ width: x(end) }} />}
       {bands.map((band) => {
         const left = x(band.from);
         const wide = Math.max(1, x(band.to) - left - 1);
@@ -209,21 +221,16 @@ const Lanes = memo(function Lanes({ width, span, run, now, scale, x }: LanesProp
           </span>
         );
       })}
-      {placed.map(({ fault, left, words }) => (
-        <span
-          key={fault.event}
-          className={css["fault"]}
-          data-harm={fault.means === "harm" ? "" : undefined}
-          style={{ left }}
-        >
-          {words}
+      {placed.map(({ key, kind, left, words, fits }) => (
+        <span key={key} className={css["mark"]} data-mark={kind} title={words} style={{ left }}>
+          {fits ? words : null}
         </span>
       ))}
-      <Locks {...{ x, now, scale }} />
-      {broken === null || broken.at > now ? null : <span className={css["breach"]} style={{ left: x(broken.at) }} />}
+      {held === undefined ? null : <LockLane {...{ width, end, x }} />}
+      {broken === null ? null : <span className={css["breach"]} style={{ left: x(broken.at) }} />}
       {ticks.map((tick) => (
-        <span key={tick} className={css["tick"]} style={{ left: x(tick) }}>
-          {language.seconds(tick, digits)}
+        <span key={tick} className={css["tick"]} style={{ left: x(from + tick) }}>
+          {language.seconds(from + tick - origin, digits)}
         </span>
       ))}
     </div>
@@ -233,71 +240,4 @@ const Lanes = memo(function Lanes({ width, span, run, now, scale, x }: LanesProp
 /** Each new primary has the next hue, as each new term has. */
 function primaryReign({ server, from, to }: PrimarySpan, i: number): Reign {
   return { leader: server, term: i + 1, from, to };
-}
-
-/** Who really held the lock of a lab, and where two believed at once. */
-function Locks({ x, now, scale }: Pick<LanesProps, "x" | "now" | "scale">) {
-  const held = useView((view) => view.lab?.held ?? null);
-  const overlaps = useView((view) => view.lab?.overlaps ?? null);
-  const bar = (from: number, to: number | null): { readonly left: number; readonly width: number } => ({
-    left: x(from),
-    width: Math.max(1.5, x(Math.min(now, to ?? now)) - x(from) - 1),
-  });
-  return (
-    <>
-      {held?.map((hold) =>
-        hold.from > now ? null : (
-          <span key={hold.from} className={css["hold"]} style={bar(hold.from, hold.to)}>
-            {hold.client === null || bar(hold.from, hold.to).width < 16 * scale ? null : letterOf(hold.client)}
-          </span>
-        ),
-      )}
-      {overlaps?.map((overlap) =>
-        overlap.from > now ? null : (
-          <span key={overlap.event} className={css["overlap"]} style={bar(overlap.from, overlap.to)}>
-            {bar(overlap.from, overlap.to).width < 40 * scale ? null : (
-              <b>
-                {letterOf(overlap.first)} {letterOf(overlap.second)}
-              </b>
-            )}
-          </span>
-        ),
-      )}
-    </>
-  );
-}
-
-/** Faults from left to right; one whose words would run into the next stays without them. */
-function placeFaults(
-  language: Language,
-  faults: readonly Note[],
-  x: (at: number) => number,
-  width: number,
-  scale: number,
-  inLab: boolean,
-) {
-  return faults.map((fault, i) => {
-    const left = x(fault.at);
-    const words = faultWords(language, fault, inLab);
-    const next = faults[i + 1];
-    const room = (next === undefined ? width : x(next.at)) - left - 18 * scale;
-    return { fault, left, words: words.length * 6.5 * scale <= room ? words : null };
-  });
-}
-
-function groupSizes(groups: string): string {
-  return groups
-    .split(" | ")
-    .map((group) => group.split(" ").length)
-    .join(" | ");
-}
-
-/** The fault in two words: who, and what became of it. */
-function faultWords({ find }: Language, { what, process, figures }: Note, inLab: boolean): string {
-  const groups = figures["groups"];
-  if (typeof groups === "string") return `${find(`fault.${what}`) ?? what} ${groupSizes(groups)}`;
-  const named = process === null ? null : processName(process, inLab);
-  const subject = named ?? [figures["from"], figures["to"]].filter(Boolean).join(" → ");
-  const short = find(`fault.${what}`) ?? what;
-  return subject === "" ? short : `${subject} ${short}`;
 }

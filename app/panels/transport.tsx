@@ -24,6 +24,7 @@ export function Transport() {
   const playing = useWorld(playingOf);
   const speed = useWorld(speedOf);
   const open = useWorld((world) => statusOf(world) === "open");
+  const bend = useWorld((world) => (world.playing ? world.bend : null));
   const past = useWorld(inPast);
   const seed = useWorld((world) => specOf(world).seed);
   const steps = useView((view) => view.lab !== null) ? LAB_STEPS : STEPS;
@@ -65,8 +66,8 @@ export function Transport() {
             options={SPEEDS.map((value) => ({
               value: String(value),
               text:
-                value === "max"
-                  ? text("transport.speed.max")
+                typeof value === "string"
+                  ? text(`transport.speed.${value}`)
                   : text("transport.speed.times", { speed: FRACTIONS[value] ?? value }),
             }))}
             onChange={(value) => player.setSpeed(speedNamed(value))}
@@ -79,7 +80,8 @@ export function Transport() {
           <PresentButton />
         ) : (
           <span className={css["seed"]}>
-            {text("transport.virtual")} · {text("transport.seed", { seed })}
+            {text("transport.virtual")} ·{" "}
+            {bend === null ? text("transport.seed", { seed }) : text(`transport.bend.${bend}`)}
           </span>
         )}
       </div>

@@ -2,6 +2,7 @@ import { Suspense, useMemo } from "react";
 import { SECOND } from "../../engine/index.ts";
 import { lazyWorded } from "../i18n/lazy-worded.ts";
 import { useLanguage } from "../i18n/use-text.ts";
+import { originOf } from "../store/origin.ts";
 import { notes as notesOf, playingOf, violation as violationOf } from "../store/selectors.ts";
 import { useView, useWorld } from "../store/use.ts";
 import { usePaced } from "../ui/use-paced.ts";
@@ -17,13 +18,21 @@ const BreachLine = lazyWorded(() => import("./breach-line.tsx"));
 /** One line under the stage: what just happened, and why. What came before it fades behind. */
 export default function Why() {
   const { text, number } = useLanguage();
+  const origin = useWorld(originOf);
   const notes = usePaced(useView(notesOf), READABLE_MS);
   const playing = useWorld(playingOf);
   const violation = useView(violationOf);
   // While it plays on, what happens next has the line; the light in the header stays red.
   const shown = playing ? null : violation;
   const inLab = useView((view) => view.lab !== null);
-  const lines = useMemo(() => latestNotes(notes, shown === null ? 2 : 1, inLab), [notes, shown, inLab]);
+  const highlight = useWorld((world) => world.highlight);
+  const lines = useMemo(() => {
+    const latest = latestNotes(notes, 2, inLab);
+    // What time was slowed for stays, until it is slowed for the next.
+    const all =
+      highlight === null ? latest : [highlight, ...latest.filter((note) => noteKey(note) !== noteKey(highlight))];
+    return all.slice(0, shown === null ? 2 : 1);
+  }, [notes, shown, inLab, highlight]);
   return (
     <section
       className={css["why"]}
@@ -33,7 +42,7 @@ export default function Why() {
     >
       {shown === null ? null : (
         <p>
-          <time>{number(shown.at / SECOND, 3)}</time>
+          <time>{number((shown.at - origin) / SECOND, 3)}</time>
           <Suspense fallback={null}>
             <BreachLine violation={shown} />
           </Suspense>
@@ -42,7 +51,7 @@ export default function Why() {
       {lines.length === 0 ? <p>{text("why.nothing")}</p> : null}
       {lines.map((note) => (
         <p key={noteKey(note)}>
-          <time>{number(note.at / SECOND, 3)}</time>
+          <time>{number((note.at - origin) / SECOND, 3)}</time>
           <span>
             <NoteLine note={note} />
           </span>

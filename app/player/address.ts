@@ -1,6 +1,6 @@
 /** What an address asks for: the fragment's link if it opens, else the story or the run that the parameters name. */
 import type { RunSpec } from "../../engine/index.ts";
-import { patchWorld } from "../store/worlds.ts";
+import { patchWorld, readWorld } from "../store/worlds.ts";
 import type { Player } from "./controls.ts";
 import { FIRST_SPEC } from "./first-spec.ts";
 import { type Parameters, readParameters } from "./parameters.ts";
@@ -40,21 +40,17 @@ export function specOf(values: Parameters, seed: number): RunSpec {
   return { seed: values.seed ?? seed, config: { ...config, members, timing } };
 }
 
-/** One of Raft's stories, with its rule broken, or a lock story. False when none is named, or one that does not exist. */
+/** False when no story is named, or one that does not exist. */
 async function tellNamed(player: Player, values: Parameters, plays: boolean): Promise<boolean> {
   const { sandbox, story: id = sandbox === "locks" ? FIRST_LOCK_STORY : undefined, speed, autoplay } = values;
   if (id === undefined) return false;
-  const { STORIES } = await import("../../engine/stories.ts");
-  if (player.runsAsked > 0) return true;
-  const story = STORIES.find((each) => each.id === id);
-  // There it is told what the rule is for.
-  if (story !== undefined) patchWorld(player.world, { linkTab: { id: "rules" } });
-  const told = await (story === undefined ? player.tellLab(id) : player.tell(story, "broken"));
+  const stands = await player.tell(id);
   if (player.runsAsked > 1) return true;
-  if (!told) {
-    player.report({ kind: "parameter", name: "story", value: id });
-    return false;
-  }
+  if (!stands) return false;
+  // There it is told what the rule is for that the story begins by switching off.
+  const first = readWorld(player.world).told?.plot.steps[0]?.deed;
+  if (first?.do === "command" && first.command.type === "settings")
+    patchWorld(player.world, { linkTab: { id: "rules" } });
   if (speed !== undefined) player.setSpeed(speed);
   if (!(autoplay ?? plays)) player.pause();
   return true;

@@ -8,8 +8,6 @@ import type {
   Refusal,
   RunSpec,
   StepKind,
-  Story,
-  Telling,
   WorldId,
 } from "../../engine/index.ts";
 import type { Mirror } from "../store/mirror.ts";
@@ -28,12 +26,10 @@ export interface Player {
   readonly runsAsked: number;
   /** Starts a run; the one before it goes on until the new one stands. Tells whether it does. */
   restart(spec: RunSpec, commands?: readonly Recorded[]): Promise<boolean>;
-  /** Starts and plays a story. Its commands lie ahead, and are carried out when their time comes. */
-  tell(story: Story, telling: Telling): Promise<boolean>;
+  /** Starts and plays a story, or one of its other futures. Its deeds stay due, whatever the reader does. */
+  tell(id: string, future?: string): Promise<boolean>;
   /** The members run in one thread from now on, until another speed moves them. */
   placeInline(): Promise<void>;
-  /** Likewise a lock story, by its id. */
-  tellLab(id: string): Promise<boolean>;
   play(): void;
   pause(): void;
   toggle(): void;

@@ -5,6 +5,7 @@
 import type { Micros, WorldId } from "../../engine/index.ts";
 import type { Speed } from "../store/speed.ts";
 import { readWorld } from "../store/worlds.ts";
+import type { Bends } from "./bends.ts";
 import type { FrameListener } from "./controls.ts";
 import { restBetween } from "./pace.ts";
 
@@ -17,6 +18,7 @@ export interface Screen {
 
 interface Paced {
   readonly world: WorldId;
+  readonly bends: Bends;
   /** Whether its engine has answered every call. */
   readonly isIdle: () => boolean;
   readonly advance: (to: Micros) => Promise<void>;
@@ -115,9 +117,12 @@ export class Frames {
       if (this.#paced.isIdle()) void this.#advance(at + HORIZON_US);
       return;
     }
-    const pace = 1_000 * speed;
+    const stretch = speed === "deserved" ? this.#paced.bends.stretchAt(at) : { speed, to: Number.POSITIVE_INFINITY };
+    if (stretch === null) return;
+    const pace = 1_000 * stretch.speed;
+    const most = Math.min(stretch.to, at + Math.max(1, FRAME_MS_MAX * pace));
     // An advance asked for at a higher speed may have come further than the clock.
-    this.#clockUs = Math.min(Math.max(this.#clockUs, at) + dtMs * pace, at + FRAME_MS_MAX * pace);
+    this.#clockUs = Math.min(Math.max(this.#clockUs, at) + dtMs * pace, most);
     const target = Math.floor(this.#clockUs);
     if (this.#paced.isIdle() && target > at) void this.#advance(target);
   }

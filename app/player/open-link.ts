@@ -12,7 +12,7 @@ import {
   type WorldId,
 } from "../../engine/index.ts";
 import type { LinkProblem } from "../store/problem.ts";
-import { patchWorld, readWorld } from "../store/worlds.ts";
+import { patchWorld, readWorld, type Told } from "../store/worlds.ts";
 import { EngineFailure, messageOf, PICTURE_MS } from "./engine.ts";
 import type { Host } from "./host.ts";
 import { decodeLink, type Outcome, type SharedRun } from "./link.ts";
@@ -20,6 +20,9 @@ import { EVENTS_MAX } from "./link-body.ts";
 
 /** With a record that this engine can replay. */
 interface Playable extends SharedRun {
+  readonly told?: Told | undefined;
+  /** Its story as it goes today. */
+  readonly today?: Told["plot"];
   /** Only of another engine's. */
   readonly leftOut?: readonly LeftOut[];
 }
@@ -31,7 +34,7 @@ export async function openLink(
   text: string,
   plays: boolean,
 ): Promise<LinkProblem | null> {
-  const decoded = decodeLink(text);
+  const decoded = await withStory(decodeLink(text));
   const run = decoded.ok && decoded.value.version !== ENGINE_VERSION ? await toldAnew(player, decoded.value) : decoded;
   if (ticket !== player.runsAsked) return null;
   // What was wrong with an earlier link is not said of this one.
@@ -41,14 +44,28 @@ export async function openLink(
   return problem;
 }
 
-async function toldAnew(player: Host, run: SharedRun): Promise<Outcome<Playable>> {
-  const { spec, commands, at, view } = run;
-  const retold = await player.line.ask("systems", ({ coordinator }) =>
-    present(
-      coordinator.retell?.({ spec, commands, at, story: view.story, eventsMax: EVENTS_MAX }),
+/** A story that is not known, or cannot be fetched, leaves a run like any other. */
+async function withStory(decoded: Outcome<SharedRun>): Promise<Outcome<Playable>> {
+  if (!decoded.ok || decoded.value.view.story === undefined) return decoded;
+  const { spec, commands, view } = decoded.value;
+  const stories = await import("./stories.ts").catch(() => null);
+  const story = stories?.storyNamed(view.story);
+  if (stories === null || story === undefined) return decoded;
+  return {
+    ok: true,
+    value: { ...decoded.value, told: stories.toldInLink(story, spec, commands), today: stories.toldOf(story).plot },
+  };
+}
+
+async function toldAnew(player: Host, run: Playable): Promise<Outcome<Playable>> {
+  const { spec, commands, at, today } = run;
+  const retold = await player.line.ask("systems", async ({ coordinator }) => {
+    const story = today && { spec: today.spec, commands: await coordinator.perform(today) };
+    return await present(
+      coordinator.retell?.({ spec, commands, at, story, eventsMax: EVENTS_MAX }),
       "a program that tells anew",
-    ),
-  );
+    );
+  });
   if (retold instanceof Error) return { ok: false, problem: notReplayable(player, retold) };
   if (retold === null) return { ok: false, problem: { why: "too-large", of: "events", limit: EVENTS_MAX } };
   return { ok: true, value: { ...run, ...retold } };
@@ -57,7 +74,7 @@ async function toldAnew(player: Host, run: SharedRun): Promise<Outcome<Playable>
 async function show(player: Host, run: Playable, plays: boolean): Promise<LinkProblem | null> {
   const { line } = player;
   const { spec, commands, n, at, hash, version, recipe, view, leftOut } = run;
-  const opened = await player.open(spec, commands, { n, at }, view);
+  const opened = await player.open(spec, commands, { n, at }, { ...view, told: run.told });
   if (opened instanceof Error) return notReplayable(player, opened);
   patchWorld(player.world, { linkTab: { id: view.tab } });
   if (leftOut !== undefined)

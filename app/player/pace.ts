@@ -18,7 +18,7 @@ const ROUTINE: ReadonlySet<FlightKind> = new Set<FlightKind>(["heartbeat", "hear
 export function restBetween(view: Pick<View, "flights" | "members" | "at">, speed: Speed): number {
   const { flights, at } = view;
   // Who comes to the page is shown at once that time passes.
-  if (speed === "max" || speed > SLOW || at === 0) return 0;
+  if (typeof speed !== "number" || speed > SLOW || at === 0) return 0;
   let still = true;
   for (const { kind, lost, arrivesAt, heldAt } of flights.values()) {
     if (heldAt !== null || arrivesAt === null || arrivesAt <= at) continue;

@@ -37,7 +37,7 @@ const SCHEMAS = {
   members: v.pipe(Figure, MembersSchema),
   timing: TimingSchema,
   seed: v.pipe(Figure, SeedSchema),
-  speed: v.pipe(v.union([v.literal("max"), Figure]), SpeedSchema),
+  speed: v.pipe(v.union([v.picklist(["max", "deserved"]), Figure]), SpeedSchema),
   lang: v.pipe(v.string(), v.regex(/^(?:auto$|(?:en|zh)(?:-|$))/i)),
   theme: v.picklist(["auto", "light", "dark"]),
   autoplay: v.pipe(

@@ -11,12 +11,12 @@ import {
   type ProcessId,
   type RunSpec,
 } from "../../engine/index.ts";
-import { STORIES } from "../../engine/stories.ts";
 import { inPageCoordinator } from "../../engine/worker/in-page-systems.ts";
 import { readWorld, worldsStore } from "../store/worlds.ts";
 import { EngineFailure } from "./engine.ts";
 import { decodeLink, encodeLink } from "./link.ts";
 import { startWorld } from "./start.ts";
+import "./tell.ts"; // with all stories: fetched by a test, it would take that one's time
 import { type Surroundings, WorldPlayer } from "./world-player.ts";
 
 const SPEC: RunSpec = { seed: 3, config: DEFAULT_CONFIG };
@@ -81,8 +81,8 @@ class Scripted implements Coordinator {
     else this.goals.delete(world);
     return this.#moment(world, at);
   }
-  async recordLabStory(): Promise<never> {
-    throw new Error("no lock stories here");
+  async foresee() {
+    return null;
   }
   async setBreakpoints(world: string, labels: readonly string[]) {
     this.asked.push(`breakpoints ${world} ${labels.join(" ")}`);
@@ -113,9 +113,9 @@ class Scripted implements Coordinator {
     this.asked.push(`step ${kind}`);
     return { found: true, moment: this.#moment(world, this.#now(world) + 1) };
   }
-  async recordStory(_story: unknown, telling: string) {
-    this.asked.push(`story ${telling}`);
-    return { spec: { ...SPEC, seed: 28 }, commands: [] };
+  async perform() {
+    this.asked.push("perform");
+    return [];
   }
   async stepBack(world: string, kind: string) {
     this.asked.push(`back ${kind}`);
@@ -211,11 +211,9 @@ describe("stories and futures", () => {
   it("a story is recorded, opened at its start, and plays", async () => {
     const { player, coordinator } = setup("story");
     await player.restart(SPEC);
-    const [story] = STORIES;
-    if (story === undefined) throw new Error("there are stories");
-    expect(await player.tell(story, "kept")).toBe(true);
-    expect(coordinator.asked).toStrictEqual(["open story.1", "story kept", "open story.2", "close story.1"]);
-    expect(readWorld("story")).toMatchObject({ playing: true, spec: { seed: 28 }, view: { at: 0 } });
+    expect(await player.tell("crash-the-leader")).toBe(true);
+    expect(coordinator.asked).toStrictEqual(["open story.1", "perform", "open story.2", "close story.1"]);
+    expect(readWorld("story")).toMatchObject({ playing: true, spec: { seed: 7 }, view: { at: 0 } });
   });
 
   it("a future that was left is gone on with, paused", async () => {
@@ -640,13 +638,11 @@ describe("from an address", () => {
   });
 
   it("a story is told by its id; one that there is not is told, and the page's own run plays", async () => {
-    const { player, coordinator } = setup("story-address");
-    coordinator.recordLabStory = async () => ({ spec: { ...SPEC, seed: 5 }, commands: [] }) as never;
-    await startWorld(player, { search: "?story=one&speed=10", hash: "" }, false);
-    expect(readWorld("story-address")).toMatchObject({ story: "one", playing: false, speed: 10, spec: { seed: 5 } });
+    const { player } = setup("story-address");
+    await startWorld(player, { search: "?story=leader-dies&speed=10", hash: "" }, false);
+    expect(readWorld("story-address")).toMatchObject({ story: "leader-dies", playing: false, speed: 10 });
 
     const lost = setup("no-story");
-    lost.coordinator.recordLabStory = async () => null as never;
     await startWorld(lost.player, { search: "?story=none", hash: "" });
     const { playing, spec, problems } = readWorld("no-story");
     expect({ playing, seed: spec?.seed }).toStrictEqual({ playing: true, seed: 7 });
@@ -656,7 +652,7 @@ describe("from an address", () => {
   it("a story of Raft's is told with its rule broken; who asks for a run meanwhile has that one", async () => {
     const { player, coordinator } = setup("raft-story");
     await startWorld(player, { search: "?story=figure-8", hash: "" });
-    expect(coordinator.asked).toStrictEqual(["story broken", "open raft-story.1"]);
+    expect(coordinator.asked).toStrictEqual(["perform", "open raft-story.1"]);
     expect(readWorld("raft-story")).toMatchObject({ story: "figure-8", playing: true });
 
     const quicker = setup("quicker-than-story");
@@ -677,9 +673,7 @@ describe("from an address", () => {
   it("who asks for a run while a story is still being recorded has that run", async () => {
     const { player } = setup("restless");
     await player.restart(SPEC);
-    const [story] = STORIES;
-    if (story === undefined) throw new Error("there are stories");
-    const telling = player.tell(story, "broken");
+    const telling = player.tell("figure-8");
     const stands = player.restart({ ...SPEC, seed: 5 });
     expect(await Promise.all([telling, stands])).toStrictEqual([false, true]);
     expect(readWorld("restless").spec?.seed).toBe(5);
@@ -756,7 +750,7 @@ describe("real failures", () => {
     await player.restart(SPEC);
     player.play();
     expect(await player.restart({ ...SPEC, config: { ...DEFAULT_CONFIG, system: "etcd" } })).toBe(false);
-    expect(await player.tellLab("any")).toBe(false);
+    expect(await player.tell("leader-dies")).toBe(false);
     expect(readWorld("unfetched")).toMatchObject({
       status: "open",
       playing: true,
@@ -773,9 +767,8 @@ describe("real failures", () => {
 
   it("closed while a story is being recorded, it does not open it", async () => {
     const { player, coordinator } = setup("closed-early");
-    coordinator.recordLabStory = async () => ({ spec: SPEC, commands: [] }) as never;
-    await Promise.all([player.tellLab("any"), player.close()]);
-    expect(coordinator.asked).toStrictEqual([]);
+    await Promise.all([player.tell("leader-dies"), player.close()]);
+    expect(coordinator.asked).toStrictEqual(["perform"]);
   });
 
   it("an engine that falls silent is found out", async () => {

@@ -5,6 +5,7 @@
 import {
   type BranchInfo,
   type Command,
+  type DeedLeftOut,
   type DiskView,
   type Goal,
   type Micros,
@@ -14,22 +15,19 @@ import {
   type RunSpec,
   share,
   type StepKind,
-  type Story,
-  type Telling,
   type WorldId,
 } from "../../engine/index.ts";
 import { applyDelta, EMPTY_MIRROR, type Mirror } from "../store/mirror.ts";
 import type { LinkProblem, Problem } from "../store/problem.ts";
 import { isQuick, type Speed } from "../store/speed.ts";
 import { forgetWorld, patchWorld, readWorld } from "../store/worlds.ts";
+import { Bends } from "./bends.ts";
 import type { FrameListener } from "./controls.ts";
 import { type Connect, PICTURE_MS, programFor } from "./engine.ts";
 import { Frames, type Screen } from "./frames.ts";
-import type { Host, Opened } from "./host.ts";
+import type { Host, Opened, Setting } from "./host.ts";
 import { type Call, Line } from "./line.ts";
-import type { SharedView } from "./link-body.ts";
 import type { Outcome } from "./link.ts";
-import type * as Stories from "./tell.ts";
 
 /** What the player needs of the browser; tests bring their own. */
 export interface Surroundings extends Screen {
@@ -48,9 +46,11 @@ export class WorldPlayer implements Host {
   readonly #around: Surroundings;
   readonly line: Line;
   readonly #frames: Frames;
+  readonly #bends: Bends;
   #runsAsked = 0;
   #opened = 0;
   #refusals = 0;
+  #leftOut: readonly DeedLeftOut[] = [];
   #tab: string | undefined;
   #seekTo: Micros | null = null;
 
@@ -58,7 +58,9 @@ export class WorldPlayer implements Host {
     this.world = world;
     this.#around = around;
     this.line = new Line(this, around.connect);
+    this.#bends = new Bends(world, this.line);
     this.#frames = new Frames(around, {
+      bends: this.#bends,
       world,
       isIdle: () => this.line.pending === 0,
       advance: (to) => this.#move((coordinator, key) => coordinator.advance(key, to, BUDGET_MS)),
@@ -75,26 +77,18 @@ export class WorldPlayer implements Host {
     return await this.start(spec, commands);
   }
 
-  async start(spec: RunSpec, commands: readonly Recorded[]): Promise<boolean> {
-    const opened = await this.open(spec, commands);
+  async start(spec: RunSpec, commands: readonly Recorded[], setting: Setting = {}): Promise<boolean> {
+    const opened = await this.open(spec, commands, null, setting);
     if (opened instanceof Error) return this.line.notStarted(opened);
     this.line.retire(opened.before);
     return true;
   }
 
-  async tell(story: Story, telling: Telling): Promise<boolean> {
-    return await this.#withStories(({ tell }, ticket) => tell(this, ticket, story, telling));
-  }
-
-  async tellLab(id: string): Promise<boolean> {
-    return await this.#withStories(({ tellLab }, ticket) => tellLab(this, ticket, id));
-  }
-
-  async #withStories(tell: (stories: typeof Stories, ticket: number) => Promise<boolean>): Promise<boolean> {
+  async tell(id: string, future?: string): Promise<boolean> {
     this.#runsAsked += 1;
     const ticket = this.#runsAsked;
     return await import("./tell.ts").then(
-      (stories) => tell(stories, ticket),
+      ({ tell }) => tell(this, ticket, id, future),
       (error: unknown) => this.line.notStarted(error),
     );
   }
@@ -123,6 +117,7 @@ export class WorldPlayer implements Host {
   setSpeed(speed: Speed): void {
     const before = readWorld(this.world).speed;
     patchWorld(this.world, { speed });
+    this.#bends.forget();
     if (this.line.key !== null && isQuick(before) !== isQuick(speed)) void this.#placeForSpeed();
   }
 
@@ -157,9 +152,13 @@ export class WorldPlayer implements Host {
   }
 
   async dispatch(command: Command): Promise<Refusal | null> {
-    const answer = await this.line.call((coordinator, key) => coordinator.dispatch(key, command));
+    const answer = await this.line.call((coordinator, key) =>
+      coordinator.dispatch(key, command, readWorld(this.world).told?.plot),
+    );
     if (answer === null) return null;
     this.show(answer.moment);
+    if (answer.refused === null) this.#bends.forget();
+    if (answer.leftOut !== undefined) this.#sayLeftOut(answer.leftOut);
     if (answer.refused !== null) {
       this.#refusals += 1;
       patchWorld(this.world, { refused: { serial: this.#refusals, command, why: answer.refused } });
@@ -167,6 +166,14 @@ export class WorldPlayer implements Host {
       patchWorld(this.world, { refused: null });
     }
     return answer.refused;
+  }
+
+  /** In place of what was said of another future. What is still the same is not said again. */
+  #sayLeftOut(deeds: readonly DeedLeftOut[]): void {
+    if (share(this.#leftOut, deeds) === this.#leftOut) return;
+    this.#leftOut = deeds;
+    patchWorld(this.world, { problems: readWorld(this.world).problems.filter(({ kind }) => kind !== "left-out") });
+    if (deeds.length > 0) this.report({ kind: "left-out", deeds });
   }
 
   dismissRefusal(): void {
@@ -194,6 +201,7 @@ export class WorldPlayer implements Host {
   async switchBranch(branch: number): Promise<void> {
     this.pause();
     await this.jump((coordinator, key) => coordinator.switchBranch(key, branch));
+    this.#sayLeftOut([]);
   }
 
   tabOpened(tab: string): void {
@@ -234,7 +242,7 @@ export class WorldPlayer implements Host {
     spec: RunSpec,
     commands: readonly Recorded[],
     goal: Goal | null = null,
-    view: SharedView = {},
+    setting: Setting = {},
   ): Promise<Opened | Error> {
     this.#opened += 1;
     const key = `${this.world}.${this.#opened}`;
@@ -247,8 +255,9 @@ export class WorldPlayer implements Host {
         world: {
           status: "open",
           spec,
-          speed: view.speed ?? speed,
-          story: view.story,
+          speed: setting.speed ?? speed,
+          story: setting.story,
+          told: setting.told,
           playing: playing && goal === null,
           view: EMPTY_MIRROR,
           refused: null,
@@ -256,7 +265,9 @@ export class WorldPlayer implements Host {
           problems: problems.filter(({ kind }) => kind !== "retold" && kind !== "diverged"),
         },
       });
+      this.#sayLeftOut([]);
       this.show(moment);
+      this.#bends.forget();
       this.#frames.setClock();
       if (isQuick(readWorld(this.world).speed)) void this.#placeForSpeed();
       return { moment, before };
@@ -277,16 +288,19 @@ export class WorldPlayer implements Host {
 
   async jump(call: Call<Moment>): Promise<void> {
     await this.#move(call);
+    this.#bends.forget();
     this.#frames.setClock();
   }
 
   show(moment: Moment): void {
-    const { delta, ...facts } = moment;
+    const { delta, furthest: ahead, ...facts } = moment;
     // It may come out only after a while: the first moments do not wait for the members' threads.
     if (!facts.workers && readWorld(this.world).workers) this.#tellInline();
-    const { view, playing } = readWorld(this.world);
+    const { view, playing, furthest: known } = readWorld(this.world);
     const after = applyDelta(view, delta);
-    patchWorld(this.world, { ...facts, view: after });
+    const isAtHead = after.n >= facts.headN && after.at >= facts.headAt;
+    const furthest = ahead === undefined ? (isAtHead ? after : known) : applyDelta(known, ahead);
+    patchWorld(this.world, { ...facts, view: after, furthest });
     if (facts.brokeAt !== null && playing) this.pause();
     // While it plays, the loop comes by itself, as often as there is something to see.
     this.#frames.invalidate(!playing);

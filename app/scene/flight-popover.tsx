@@ -1,8 +1,9 @@
 import { useState } from "react";
 import type { Flight, MessageId } from "../../engine/index.ts";
 import { useLanguage } from "../i18n/use-text.ts";
+import { originOf } from "../store/origin.ts";
 import { flightOf } from "../store/selectors.ts";
-import { useView } from "../store/use.ts";
+import { useView, useWorld } from "../store/use.ts";
 import { PopoverAt } from "../ui/popover.tsx";
 import { arrivalWords } from "./arrival.ts";
 import { FlightActs } from "./flight-acts.tsx";
@@ -42,11 +43,12 @@ const TOLD: ReadonlySet<string> = new Set(["term", "count"]);
 
 function FlightFigures({ flight }: { readonly flight: Flight }) {
   const language = useLanguage();
+  const origin = useWorld(originOf);
   const { text, seconds } = language;
   const rows: (readonly [string, string])[] = [];
   if (flight.term > 0) rows.push([text("flight.term"), String(flight.term)]);
-  rows.push([text("flight.sent"), seconds(flight.sentAt)]);
-  rows.push([text("flight.arrives"), arrivalWords(language, flight)]);
+  rows.push([text("flight.sent"), seconds(flight.sentAt - origin)]);
+  rows.push([text("flight.arrives"), arrivalWords(language, flight, origin)]);
   if (flight.lost !== null) rows.push([text("flight.lost"), text(`flight.lost.${flight.lost}`)]);
   if (flight.entryCount > 0) rows.push([text("flight.entries.label"), String(flight.entryCount)]);
   if (flight.copyOf !== null) rows.push([text("flight.copy-of"), `#${flight.copyOf}`]);

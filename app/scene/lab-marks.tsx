@@ -1,11 +1,12 @@
 /**
- * The clients of a lock lab beside the ring, as many as there are, and what they fight for: who holds in green, who only
- * believes so in red, arrows to whom each waits for.
+ * The clients of a lock lab beside the ring, as many as there are, and what they fight for: a belief as an outline that the
+ * truth fills, red and hatched when it is false, arrows to whom each waits for.
  */
 import { type KeyboardEvent, memo, type MouseEvent } from "react";
 import type { ProcessId } from "../../engine/index.ts";
 import type { Language } from "../i18n/language.ts";
 import { useLanguage } from "../i18n/use-text.ts";
+import { useLevel } from "../player/use-level.ts";
 import { usePlayer } from "../player/use.ts";
 import { holderOf, letterOf, type Row, rowsOf, standsForClient, verdictOf } from "../store/lock-facts.ts";
 import { attentionOf } from "../store/attention.ts";
@@ -31,6 +32,17 @@ export default function LabMarks({ layout }: { readonly layout: StageLayout }) {
               <Arrow key={client.id} from={client.id} to={watches.client} layout={layout} />
             ),
           )}
+      <pattern
+        id="believed-hatch"
+        className={css["hatch"]}
+        width={7}
+        height={7}
+        patternUnits="userSpaceOnUse"
+        patternTransform="rotate(45)"
+      >
+        <rect width={7} height={7} />
+        <path d="M1 0v7" />
+      </pattern>
       <Resource layout={layout} writer={writer} />
       {rows
         .toSorted(byClient)
@@ -81,6 +93,7 @@ const Mark = memo(function Mark({
   const player = usePlayer();
   const attention = attentionOf(useWorldId());
   const { client, standing, watches, place: queued } = row;
+  const level = useLevel<SVGRectElement>(row.holds === true ? queued : null);
   const place = client === null ? undefined : layout.places.get(client.id);
   if (client === null || place === undefined) return null;
   const { clientScale: scale, clientLook, clientBox, clientsBelow } = layout;
@@ -97,6 +110,7 @@ const Mark = memo(function Mark({
   const tag = isSquare ? width : 26 * scale;
   const pad = isSquare ? 0 : (clientsBelow ? 6 : 10) * scale;
   const left = pad + tag + (clientsBelow ? 6 : 9) * scale;
+  const radius = (isSquare ? 7 : 9) * scale;
   const middle = height / 2;
   const more = clientsBelow ? "" : moreOf(row, find(`lock.order.${lab}`) ?? text("lock.order.plain"), text);
   const line = (more === "" ? 0 : 8) * scale;
@@ -130,8 +144,11 @@ const Mark = memo(function Mark({
       transform={`translate(${place.x - width / 2} ${place.y - middle})`}
     >
       <title>{`${letter}: ${says}`}</title>
-      {isSquare ? null : <rect className={css["box"]} width={width} height={height} rx={9 * scale} />}
-      <rect className={css["tag"]} x={pad} y={middle - tag / 2} width={tag} height={tag} rx={7 * scale} />
+      <rect className={css["box"]} width={width} height={height} rx={radius} fill="url(#believed-hatch)" />
+      <rect ref={level} className={css["level"]} width={width} height={height} rx={radius} />
+      {isSquare ? null : (
+        <rect className={css["tag"]} x={pad} y={middle - tag / 2} width={tag} height={tag} rx={7 * scale} />
+      )}
       <text className={css["letter"]} x={pad + tag / 2} y={middle} fontSize={(letter.length > 1 ? 10.5 : 13) * scale}>
         {letter}
       </text>

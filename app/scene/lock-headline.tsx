@@ -13,8 +13,6 @@ import { Button } from "../ui/button.tsx";
 import { type Said, saidSelector } from "./lock-said.ts";
 import css from "./stage.module.css";
 
-/** So long before the first client comes. */
-const LEAD = 300_000;
 /** Two hold at once, and the resource takes what both write; and the same with a resource that looks at tokens. */
 const HARM_STORY = "pause-open-write";
 const FENCE_STORY = "pause-fenced-write";
@@ -93,7 +91,7 @@ function Next({ harmed, fenced }: { readonly harmed: boolean; readonly fenced: b
   const player = usePlayer();
   const world = useWorldId();
   const again = async (): Promise<void> => {
-    await player.seek(Math.max(0, (readWorld(world).view.lab?.startsAt ?? 0) - LEAD));
+    await player.seek(readWorld(world).view.lab?.startsAt ?? 0);
     player.play();
   };
   const saved = harmed && !fenced;
@@ -102,7 +100,7 @@ function Next({ harmed, fenced }: { readonly harmed: boolean; readonly fenced: b
       <Button look="solid" onClick={() => void again()}>
         {text("lock.next.again")}
       </Button>
-      <Button onClick={() => void player.tellLab(saved ? FENCE_STORY : HARM_STORY)}>
+      <Button onClick={() => void player.tell(saved ? FENCE_STORY : HARM_STORY)}>
         {text(saved ? "lock.next.fence" : "lock.next.harm")}
       </Button>
     </div>

@@ -23,7 +23,7 @@ const FASTEST = 10;
 
 /**
  * Keeps its identity while it says the same: the lab changes with every message. While time runs, what passes before it
- * can be read is left out; step by step, all of it is told.
+ * can be read is left out; step by step, or slowed for it, all of it is told.
  */
 export function saidSelector(): (world: Pick<WorldState, "view" | "playing" | "speed">) => Said | null {
   let last: Said | null = null;
@@ -39,7 +39,7 @@ export function saidSelector(): (world: Pick<WorldState, "view" | "playing" | "s
       lab: lab.lab,
     };
     const isNews = said !== null && last !== null && said.verdict.is !== last.verdict.is;
-    if (playing && isNews && PASSING.has(said.verdict.is)) {
+    if (playing && speed !== "deserved" && isNews && PASSING.has(said.verdict.is)) {
       since ??= at;
       const lasted = (at - since) / (speed === "max" ? FASTEST : speed);
       if (lasted >= 0 && lasted < READABLE) return last;

@@ -1,7 +1,8 @@
 import type { Flight } from "../../engine/index.ts";
 import { useLanguage } from "../i18n/use-text.ts";
 import { attentionOf } from "../store/attention.ts";
-import { useView, useWorldId } from "../store/use.ts";
+import { originOf } from "../store/origin.ts";
+import { useView, useWorldId, useWorld } from "../store/use.ts";
 import { arrivalWords } from "./arrival.ts";
 import { FlightActs } from "./flight-acts.tsx";
 import { GlyphIcon } from "./glyph-icon.tsx";
@@ -13,6 +14,7 @@ const LISTED = 40;
 /** Every message in flight as a row: the stage's canvas for keyboard and ear. */
 export default function MessageList() {
   const language = useLanguage();
+  const origin = useWorld(originOf);
   const { text } = language;
   const flights = useView((view) => view.flights);
   const attention = attentionOf(useWorldId());
@@ -35,7 +37,7 @@ export default function MessageList() {
                 {flightName(language, flight)}
                 <small>
                   {flight.from} → {flight.to} · {text("member.term", { term: flight.term })} ·{" "}
-                  {arrivalWords(language, flight)}
+                  {arrivalWords(language, flight, origin)}
                 </small>
               </span>
               <FlightActs flight={flight} />

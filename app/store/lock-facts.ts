@@ -34,6 +34,8 @@ export interface Row {
   readonly client: LabClientView | null;
   readonly place: QueuePlace | null;
   readonly standing: Standing;
+  /** Its place has the lock, whatever its client believes. */
+  readonly holds?: boolean;
   /** The row that it watches, and whose that is; null when it watches none of them. */
   readonly watches: { readonly row: number; readonly client: ProcessId | null } | null;
 }
@@ -80,7 +82,14 @@ function makeRows(lab: LabView): readonly Row[] {
   );
   const others = clients
     .filter(({ id }) => !queued.has(id))
-    .map((client): Row => ({ client, place: null, standing: standingOf(client, false), watches: null }));
+    .map(
+      (client): Row => ({
+        client,
+        place: null,
+        standing: standingOf(client, hasOtherLock(lab, client.id)),
+        watches: null,
+      }),
+    );
   const deceived = others.filter(({ standing }) => standing === "deceived");
   const rowOf = new Map(queue.map(({ identity, client }, i) => [identity, { row: deceived.length + i, client }]));
   const rows = queue.map((place, i): Row => {
@@ -92,9 +101,13 @@ function makeRows(lab: LabView): readonly Row[] {
       isSecond && !isDown(client.liveness)
         ? "second"
         : (remainsOf(client, place.identity) ?? standingOf(client, i === 0 && holder !== null));
-    return { client, place, standing, watches };
+    return { client, place, standing, watches, holds: i === 0 && holder !== null };
   });
   return [...deceived, ...rows, ...others.filter(({ standing }) => standing !== "deceived")];
+}
+
+function hasOtherLock({ believed }: LabView, id: ProcessId): boolean {
+  return believed.some(({ client, to, otherLock }) => otherLock === true && client === id && to === null);
 }
 
 /** Who really holds the lock now. */
@@ -151,7 +164,7 @@ export function verdictOf(lab: LabView): Verdict {
   const overlap = lab.overlaps.findLast(({ to }) => to === null);
   if (overlap !== undefined) return { is: "overlap", first: overlap.first, second: overlap.second, why: overlap.why };
   const holder = holderOf(lab);
-  const believer = lab.clients.find(({ believes }) => believes);
+  const believer = lab.clients.find(({ id, believes }) => believes && !hasOtherLock(lab, id));
   if (believer !== undefined) {
     const { id, liveness } = believer;
     if (holder?.client !== id) return { is: "deceived", id, taken: holder !== null };
@@ -176,4 +189,9 @@ export function waitingCount(lab: LabView): number {
   const holder = holderOf(lab)?.client;
   return lab.clients.filter(({ id, state, liveness }) => id !== holder && WANTS.has(state) && liveness === "running")
     .length;
+}
+
+/** How much of a lease is left, from 1 down to 0. What nothing ends is full. */
+export function levelAt({ expiresAt, span }: Pick<QueuePlace, "expiresAt" | "span">, at: number): number {
+  return expiresAt === null || span === null ? 1 : Math.max(0, Math.min(1, (expiresAt - at) / Math.max(1, span)));
 }

@@ -54,6 +54,7 @@ export const EMPTY_MIRROR: Mirror = {
   reigns: [],
   notes: [],
   faults: [],
+  landmarks: [],
   ...NO_PARTS,
   memberIds: [],
   clientIds: [],
@@ -79,6 +80,7 @@ export function applyDelta(before: Mirror, delta: Delta): Mirror {
     reigns: applyReigns(before.reigns, delta.reigns, whole),
     notes: applyNotes(before.notes, delta.notes, whole, NOTES_KEPT),
     faults: applyNotes(before.faults, delta.faults, whole, FAULTS_KEPT),
+    landmarks: applyNotes(before.landmarks, delta.landmarks, whole, FAULTS_KEPT),
     ...applyParts(before, delta),
     memberIds: members === before.members ? before.memberIds : share(before.memberIds, sortedIds(members)),
     clientIds:

@@ -1,11 +1,10 @@
 import { expect, it } from "vitest";
-import { DEFAULT_CONFIG, type Delta, MS, present, type RecordedStory, SECOND } from "../../engine/index.ts";
-import { recordLabStory } from "../../engine/scenario/labs.ts";
+import { DEFAULT_CONFIG, type Delta, MS, type RecordedStory, SECOND } from "../../engine/index.ts";
 import { Run } from "../../engine/scenario/run.ts";
 import { SYSTEMS_KIT } from "../../engine/scenario/systems.ts";
+import { recordOf } from "../../engine/story/record.ts";
 import { applyDelta, EMPTY_MIRROR } from "./mirror.ts";
 
-const story = (id: string): RecordedStory => present(recordLabStory(id), id);
 const cluster: RecordedStory = {
   spec: { seed: 3, config: { ...DEFAULT_CONFIG, system: "etcd", members: 3, etcd: { console: true } } },
   commands: [],
@@ -19,9 +18,9 @@ function throughJson(delta: Delta): Delta {
 
 it.each([
   ["an etcd cluster", cluster],
-  ["a lab on etcd", story("pause-fenced-write")],
-  ["a lab on ZooKeeper", story("pause-zookeeper")],
-  ["a lab on Redis", story("failover-forgets")],
+  ["a lab on etcd", recordOf("pause-fenced-write")],
+  ["a lab on ZooKeeper", recordOf("pause-zookeeper")],
+  ["a lab on Redis", recordOf("failover-forgets")],
 ])("the deltas of %s are plain JSON, and add up to its keyframe", async (_, { spec, commands }) => {
   const run = new Run(spec, commands, undefined, SYSTEMS_KIT);
   let view = applyDelta(EMPTY_MIRROR, throughJson(run.keyframe()));

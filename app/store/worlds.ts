@@ -8,12 +8,14 @@ import {
   DEFAULT_CONFIG,
   type Goal,
   type Micros,
+  type Note,
   type Placement,
   type Refusal,
   type RunSpec,
   type WorldId,
   type BreakpointHit,
 } from "../../engine/index.ts";
+import type { InBoth, Plot } from "../../engine/telling.ts";
 import { EMPTY_MIRROR, type Mirror } from "./mirror.ts";
 import type { Problem } from "./problem.ts";
 import { DEFAULT_SPEED, type Speed } from "./speed.ts";
@@ -26,6 +28,13 @@ export interface Refused {
   readonly why: Refusal;
 }
 
+/** What the sandbox needs of a story. */
+export interface Told {
+  readonly plot: Plot;
+  /** Of one with scenes; those of cases are in the dictionaries. */
+  readonly title: InBoth | undefined;
+}
+
 export interface WorldState {
   readonly id: WorldId;
   /** `opening` until the first keyframe; `failed` when the engine stands still. */
@@ -33,9 +42,12 @@ export interface WorldState {
   readonly spec: RunSpec;
   /** The story that is told, by its id. */
   readonly story?: string | undefined;
+  readonly told?: Told | undefined;
   /** The tab that the last link, or the story that the address names, wants open: a new object for each. */
   readonly linkTab?: { readonly id: string | undefined };
   readonly view: Mirror;
+  /** The view at the furthest moment reached: it has the whole run. */
+  readonly furthest: Mirror;
   /** The furthest moment reached; the view is in the past when its `n` is smaller. */
   readonly headAt: Micros;
   readonly headN: number;
@@ -51,6 +63,9 @@ export interface WorldState {
   readonly goal: Goal | null;
   readonly playing: boolean;
   readonly speed: Speed;
+  /** At the speed that it deserves: how time goes, and what it was last slowed for. */
+  readonly bend: "slowed" | "rushed" | null;
+  readonly highlight: Note | null;
   /** The last refusal that was not yet dismissed or overtaken by a command that went through. */
   readonly refused: Refused | null;
   /** Oldest first, none twice. */
@@ -70,6 +85,7 @@ export function emptyWorld(id: WorldId): WorldState {
     status: "opening",
     spec: { seed: 0, config: DEFAULT_CONFIG },
     view: EMPTY_MIRROR,
+    furthest: EMPTY_MIRROR,
     headAt: 0,
     headN: 0,
     hash: "",
@@ -80,6 +96,8 @@ export function emptyWorld(id: WorldId): WorldState {
     goal: null,
     playing: false,
     speed: DEFAULT_SPEED,
+    bend: null,
+    highlight: null,
     refused: null,
     problems: [],
   };

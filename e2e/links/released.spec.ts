@@ -30,7 +30,8 @@ for (const { name, address, locale, shown } of CORPUS)
 
     test("can be told anew, with one sentence about that", async ({ page }) => {
       await page.goto(`/${address.replace("#", "#anew&")}`);
-      await arrive(page, body.at);
+      // The clock of a story counts from its start.
+      await arrive(page, body.at - (body.view?.story === undefined ? 0 : (body.config.lab?.warmUp ?? 0)));
       await expect(page.getByRole("alert").filter({ hasText: /may end otherwise|结局可能不同/ })).toBeVisible();
     });
   });

@@ -14,7 +14,6 @@ import { build, worldConfig } from "./build.ts";
 import type { RunConfig, RunSpec } from "./config.ts";
 import { type Parts, partsOf } from "./fold/parts.ts";
 import type { LabSteps } from "./lab-steps.ts";
-import type { RecordedStory } from "./stories/story.ts";
 
 export interface Kit {
   readonly build: Build;
@@ -25,8 +24,6 @@ export interface Kit {
   readonly disks: ((world: World) => readonly DiskView[]) | null;
   /** Counts what one can step to in a lock lab; null where there is none. */
   readonly labSteps: (config: RunConfig) => LabSteps | null;
-  /** Tells a lock story by its id, and records it, if there is one; null where there are none. */
-  readonly recordLabStory: ((id: string) => RecordedStory | null) | null;
 }
 
 export const REGISTER_KIT: Kit = {
@@ -35,5 +32,4 @@ export const REGISTER_KIT: Kit = {
   parts: (config) => partsOf(REGISTER, config, {}),
   disks: null,
   labSteps: () => null,
-  recordLabStory: null,
 };

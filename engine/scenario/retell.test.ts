@@ -3,8 +3,8 @@ import { present } from "../base/assert.ts";
 import { MS, SECOND } from "../base/units.ts";
 import { LAB_STORIES } from "../labs/stories/index.ts";
 import type { ProcessId } from "../sim/command.ts";
+import { recordOf } from "../story/record.ts";
 import { DEFAULT_CONFIG, type RunSpec } from "./config.ts";
-import { recordLabStory } from "./labs.ts";
 import { markMessages } from "./marks.ts";
 import { retell, type Told } from "./retell.ts";
 import { Run } from "./run.ts";
@@ -52,7 +52,7 @@ describe("commands told anew", () => {
     const stories = LAB_STORIES.filter(({ steps }) => steps.some(({ deed }) => "message" in deed));
     expect(stories.length).toBeGreaterThan(3);
     for (const { id } of stories) {
-      const { spec, commands } = present(recordLabStory(id), id);
+      const { spec, commands } = recordOf(id);
       expect({ id, ...anew(spec, markMessages(SYSTEMS_KIT, spec, commands)) }).toMatchObject({
         id,
         commands,
@@ -86,8 +86,8 @@ describe("commands told anew", () => {
   });
 
   it("find the messages of a lock story by that story, where they have no marks", () => {
-    const story = "missed-delete-published";
-    const { spec, commands } = present(recordLabStory(story), story);
+    const story = recordOf("missed-delete-published");
+    const { spec, commands } = story;
     const tale = { spec, commands: commands.map(({ at, command }) => ({ at, command })), at: 0, eventsMax: 100_000 };
     expect(retell(SYSTEMS_KIT, tale)?.leftOut).toHaveLength(2);
     expect(retell(SYSTEMS_KIT, { ...tale, story })?.commands).toMatchObject(tale.commands);

@@ -13,6 +13,7 @@ import type { RunSpec } from "./config.ts";
 import type { Kit } from "./kit.ts";
 import { type Mark, markMessages, messageIn } from "./marks.ts";
 import { MessageFinder } from "./message-finder.ts";
+import type { RecordedStory } from "./stories/story.ts";
 
 export interface Told {
   readonly at: Micros;
@@ -29,8 +30,8 @@ export interface Tale {
   /** The instant that is to be shown; commands behind it are carried out too. */
   readonly at: Micros;
   readonly eventsMax: number;
-  /** The story that the run began as, by its id. */
-  readonly story?: string | undefined;
+  /** The story that the run began as, as it goes today. */
+  readonly story?: RecordedStory | undefined;
 }
 
 export interface LeftOut extends Told {
@@ -56,9 +57,8 @@ export function retell(kit: Kit, tale: Tale): Retold | null {
 /** Links of engine 7 have no marks. As far as one follows a lock story, that story knows which messages are meant. */
 function withMarksOfStory(kit: Kit, { commands, story }: Tale): readonly Told[] {
   const lacksMark = commands.some(({ command, mark }) => mark === undefined && messageIn(command) !== null);
-  const recorded = story === undefined || !lacksMark ? null : (kit.recordLabStory?.(story) ?? null);
-  if (recorded === null) return commands;
-  const own = markMessages(kit, recorded.spec, recorded.commands);
+  if (story === undefined || !lacksMark) return commands;
+  const own = markMessages(kit, story.spec, story.commands);
   let follows = true;
   return commands.map((told, i) => {
     const twin = own[i];

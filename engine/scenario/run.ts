@@ -53,6 +53,8 @@ export class Run {
   readonly #checkpoints: Checkpoints;
   readonly #branches: Branch[] = [];
   readonly #entries = new EntryPool();
+  /** The record as `plan` last made it: what lies ahead in it can be made again. */
+  #planned: readonly Recorded[] | null = null;
   #keyframeDue = true;
   /** The event of the violation that the run has met; 0 before any. */
   #stoppedAt = 0;
@@ -131,7 +133,7 @@ export class Run {
     const happened = happens(kind, this.#live);
     if (kind !== "event" && kind !== "message") {
       // It may never come: look for it in a copy first.
-      const scout = new Live(this.spec, await this.#checkpoint(), this.#kit);
+      const scout = await this.scout();
       const found = happens(kind, scout);
       const end = { n: NO_LIMIT, at: limit, commands: NO_LIMIT };
       while (!found()) if (!scout.replayOne(this.#commands, end)) return false;
@@ -141,18 +143,31 @@ export class Run {
     return !ended;
   }
 
+  /** A copy at this moment, to look ahead in. */
+  async scout(): Promise<Live> {
+    return new Live(this.spec, await this.#checkpoint(), this.#kit);
+  }
+
   /** Carries out a command at the present moment. */
   command(command: Command): Refusal | null {
     const before = this.position;
     const refusal = this.#live.world.command(command, this.#remote ?? this.#live.inline);
     if (refusal !== null) return refusal;
     const recorded = { n: before.n, at: before.at, command };
-    if (comparePositions(before, this.#head) < 0 || before.commands < this.#commands.length)
+    const hasFuture = before.commands < this.#commands.length;
+    if (comparePositions(before, this.#head) < 0 || (hasFuture && this.#commands !== this.#planned))
       this.#fork(before, recorded);
-    else this.#commands.push(recorded);
+    else this.#commands.splice(before.commands, NO_LIMIT, recorded);
     this.#live.done = this.#commands.length;
     this.#reached();
     return null;
+  }
+
+  /** Right after a command: these are to follow it, when their time comes. */
+  plan(commands: readonly Recorded[]): void {
+    assert(this.#live.done === this.#commands.length, "nothing lies ahead");
+    this.#commands.push(...commands);
+    this.#planned = this.#commands;
   }
 
   /** @returns true when it came to `to`, false when it was stopped before */
@@ -262,10 +277,22 @@ export class Run {
     this.#goTo(chosen.forkedAt);
   }
 
-  #goTo(target: Position): void {
+  /** The picture at the head; the moment shown stays. */
+  furthest(): Delta {
+    const { fold, world, checks } = this.#liveAt(this.#head);
+    fold.settle(world.now, world.n, checks.violation);
+    return fold.keyframe();
+  }
+
+  #liveAt(target: Position): Live {
     const start = this.#checkpoints.all.findLast(({ position }) => isOnTheWay(position, target)) ?? null;
     const live = new Live(this.spec, start, this.#kit);
     this.#replayTo(target, live, never);
+    return live;
+  }
+
+  #goTo(target: Position): void {
+    const live = this.#liveAt(target);
     this.#remote?.clear();
     this.#remote = null;
     this.#cameTo(live);

@@ -4,11 +4,15 @@ import { describe, expect, it } from "vitest";
 import { MS, SECOND } from "../base/units.ts";
 import { RAFT_RULES } from "../raft/broken.ts";
 import { BROKEN_RULES, type BrokenRule, type ProcessId } from "../sim/command.ts";
+import { ofRule } from "../story/cases.ts";
+import { perform } from "../story/perform.ts";
+import { recordOf } from "../story/record.ts";
+import { plotOf } from "../story/story.ts";
 import { DEFAULT_CONFIG } from "./config.ts";
+import { REGISTER_KIT } from "./kit.ts";
 import { Run } from "./run.ts";
-import { STORIES } from "./stories.ts";
+import { STORIES, type Story, type Telling } from "./stories.ts";
 import { commandsOf, type Harm } from "./stories/story.ts";
-import { recordStory, tellStory } from "./stories/tell.ts";
 
 /** Whether the harm is to be seen where the run stands. */
 function isDone(harm: Harm, run: Run): boolean {
@@ -61,7 +65,7 @@ describe.each(STORIES)("$id", (story) => {
 
   it("as a recording: opened at the start it comes to the same hash, also from a checkpoint on the way", async () => {
     const told = await tellStory(story, "broken");
-    const { spec, commands } = await recordStory(story, "broken");
+    const { spec, commands } = recordOf(story.id);
     const opened = new Run(spec, commands, 20);
     opened.replay(0, 0);
     // A violation of a rule that nobody switched off stops it once.
@@ -126,13 +130,7 @@ describe("a switch", () => {
   });
 
   it("holds for a member that starts after it, and for one that a checkpoint brings back", async () => {
-    const { spec, commands } = await recordStory(
-      present(
-        STORIES.find(({ id }) => id === "second-vote"),
-        "a story of ours",
-      ),
-      "broken",
-    );
+    const { spec, commands } = recordOf("second-vote");
     const run = new Run(spec, commands, 10);
     await run.advance(600 * MS);
     run.seek(210 * MS);
@@ -153,3 +151,10 @@ describe("a switch", () => {
     expect(ends().size).toBeGreaterThan(2);
   });
 });
+
+async function tellStory(story: Story, telling: Telling): Promise<Run> {
+  const run = new Run(story.spec, perform(REGISTER_KIT, plotOf(ofRule(story), telling), []).commands);
+  // A violation of a rule that is kept stops a run once on the way.
+  for (let i = 0; i < 2; i += 1) await run.advance(story.endsAt);
+  return run;
+}

@@ -17,11 +17,10 @@ import { showDisks } from "./disks.ts";
 import { type Parts, partsOf } from "./fold/parts.ts";
 import type { Kit } from "./kit.ts";
 import { LabSteps } from "./lab-steps.ts";
-import { recordLabStory } from "./labs.ts";
 
 const build = buildFrom([...Object.values(CLUSTER_SYSTEMS).flatMap(({ programs }) => programs), ...LAB_PROGRAMS]);
 
-export const SYSTEMS_KIT: Kit = { build, world, parts, disks: showDisks, labSteps, recordLabStory };
+export const SYSTEMS_KIT: Kit = { build, world, parts, disks: showDisks, labSteps };
 
 function labSteps({ lab }: RunConfig): LabSteps | null {
   return lab === undefined ? null : new LabSteps();

@@ -3,19 +3,14 @@ import { describe, expect, it } from "vitest";
 import { rngFor } from "../base/rng.ts";
 import { SECOND } from "../base/units.ts";
 import { A, B, N1, N2 } from "../labs/stories/parts.ts";
-import { recordLabStory } from "../scenario/labs.ts";
 import { Run } from "../scenario/run.ts";
-import { STORIES } from "../scenario/stories.ts";
-import { recordStory } from "../scenario/stories/tell.ts";
 import { SYSTEMS_KIT } from "../scenario/systems.ts";
 import type { Command, ProcessId } from "../sim/command.ts";
 import { pick } from "../sim/commands/storm.ts";
-import { caseNamed } from "./cases.ts";
 import { ALL_STORIES, COURSE } from "./catalog.ts";
 import { layOut } from "./chapter.ts";
 import { type Fact, firstAt, heardLeader, isSo, programsAt, serversAt } from "./facts.ts";
 import type { ReadersDeed } from "./film.ts";
-import { perform } from "./perform.ts";
 import { instantAt, lengthOf, rulerOf, watchedAt } from "./ruler.ts";
 import { CRASH_THE_LEADER } from "./scripts/crash-the-leader.ts";
 import { FIGURE_8 } from "./scripts/figure-8.ts";
@@ -195,15 +190,4 @@ describe("a reader who acts", () => {
 
 describe("the one shape", () => {
   it("has each id once", () => expect(new Set(ALL_STORIES.map(({ id }) => id)).size).toBe(ALL_STORIES.length));
-
-  it.each(STORIES)("$id: comes to the same commands, both ways", async (story) => {
-    for (const way of ["broken", "kept"] as const)
-      expect(perform(SYSTEMS_KIT, plotOf(caseNamed(story.id), way), []).commands).toEqual(
-        (await recordStory(story, way)).commands,
-      );
-  });
-
-  it.each(["pause-open-write", "lost-reply-zookeeper-published"])("%s: comes to the same commands", (id) => {
-    expect(perform(SYSTEMS_KIT, caseNamed(id), []).commands).toEqual(recordLabStory(id)?.commands);
-  });
 });

@@ -69,6 +69,19 @@ export interface Hold {
   /** Null while it lasts. */
   readonly to: Micros | null;
   readonly event: number;
+  /** Of a belief: it is about another lock than the lab's, whose truth is not followed. */
+  readonly otherLock?: boolean;
+  /** Of a real hold: the time that it had left, from each renewal on. The last `LEASES_SHOWN`. */
+  readonly leases?: readonly HoldLease[];
+  /** It ended because that time was up. */
+  readonly expired?: boolean;
+}
+
+export interface HoldLease {
+  readonly from: Micros;
+  /** Null while nothing ends it. */
+  readonly expiresAt: Micros | null;
+  readonly span: Micros | null;
 }
 
 /** Two believed at once. */
@@ -159,5 +172,6 @@ declare module "./part.ts" {
   }
 }
 
+export const LEASES_SHOWN = 64;
 export const HOLDS_SHOWN = 200;
 export const WRITES_SHOWN = 40;

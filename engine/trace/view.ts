@@ -206,6 +206,8 @@ export interface View extends PartsShown {
   readonly notes: readonly Note[];
   /** Those among all notes that tell of a fault or its end, at most `FAULTS_KEPT`. */
   readonly faults: readonly Note[];
+  /** Likewise those of elections and expiries. */
+  readonly landmarks: readonly Note[];
 }
 
 export interface LogView {
@@ -250,6 +252,7 @@ export interface Delta {
   readonly reigns?: { readonly from: number; readonly reigns: readonly Reign[] };
   readonly notes?: readonly Note[];
   readonly faults?: readonly Note[];
+  readonly landmarks?: readonly Note[];
   readonly parts?: PartChanges;
 }
 

@@ -6,10 +6,12 @@
  */
 import { present } from "../base/assert.ts";
 import type { RunSpec } from "../scenario/config.ts";
+import { nextHighlight } from "../scenario/highlights.ts";
 import type { Kit } from "../scenario/kit.ts";
 import { Run } from "../scenario/run.ts";
-import { recordStory } from "../scenario/stories/tell.ts";
 import type { Command, Recorded } from "../sim/command.ts";
+import { perform } from "../story/perform.ts";
+import { resume } from "../story/resume.ts";
 import type {
   BranchInfo,
   Coordinator,
@@ -129,12 +131,16 @@ export function createCoordinator(kit: Kit, makeWorker: (() => Worker) | null): 
         return moment(opened);
       }),
 
-    dispatch: (world, command: Command): Promise<Dispatched> =>
+    dispatch: (world, command: Command, plot): Promise<Dispatched> =>
       moveInTurn(world, async (opened) => {
-        const refused = opened.run.command(command);
+        const { run } = opened;
+        const refused = run.command(command);
+        if (refused !== null) return { refused, moment: moment(opened) };
+        const { commands = [], leftOut = [] } = plot === undefined ? {} : resume(kit, plot, run.commands);
+        run.plan(commands);
         // What happens at this very instant is shown at once, also while time stands still.
-        if (refused === null) await opened.run.advance(opened.run.position.at);
-        return { refused, moment: moment(opened) };
+        await run.advance(run.position.at);
+        return { refused, leftOut, moment: moment(opened) };
       }),
 
     step: (world, kind: StepKind): Promise<Stepped> =>
@@ -143,6 +149,9 @@ export function createCoordinator(kit: Kit, makeWorker: (() => Worker) | null): 
         const found = await opened.run.step(kind);
         return { found, moment: moment(opened) };
       }),
+
+    foresee: (world, until, last) =>
+      inTurn(world, async ({ run }) => nextHighlight(await run.scout(), run.commands, until, last)),
 
     setBreakpoints: (world, labels) =>
       inTurn(world, ({ run }) => {
@@ -180,11 +189,10 @@ export function createCoordinator(kit: Kit, makeWorker: (() => Worker) | null): 
     switchBranch: (world, branch) =>
       moveInTurn(world, (opened) => {
         opened.run.switchTo(branch);
-        return moment(opened);
+        return { ...moment(opened), furthest: opened.run.furthest() };
       }),
 
-    recordStory,
-    recordLabStory: async (id) => present(kit.recordLabStory, "a program with lock stories")(id),
+    perform: async (plot) => perform(kit, plot, []).commands,
 
     recording: (world): Promise<Recording> =>
       inTurn(world, ({ run }) => {

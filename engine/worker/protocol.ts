@@ -3,18 +3,18 @@
  * Several worlds can be open at once; each call names its own.
  */
 import type { Micros } from "../base/units.ts";
+import type { LeftOut } from "../labs/director.ts";
 import type { RunSpec } from "../scenario/config.ts";
+import type { Highlight } from "../scenario/highlights.ts";
 import type { BreakpointHit } from "../scenario/lab-steps.ts";
 import type { Marked } from "../scenario/marks.ts";
 import type { Retold, Tale } from "../scenario/retell.ts";
 import type { StepKind } from "../scenario/live.ts";
-import type { Story, Telling } from "../scenario/stories.ts";
-import type { RecordedStory } from "../scenario/stories/story.ts";
 import type { Command, Recorded, Refusal } from "../sim/command.ts";
 import type { Film, ReadersDeed } from "../story/film.ts";
 import type { Plot } from "../story/story.ts";
 import type { DiskView } from "../trace/disk-view.ts";
-import type { Delta } from "../trace/view.ts";
+import type { Delta, Note } from "../trace/view.ts";
 
 export type { BreakpointHit, StepKind };
 
@@ -48,6 +48,8 @@ export interface Moment {
   /** The furthest moment that was reached: where "now" is when the past is shown. */
   readonly headAt: Micros;
   readonly headN: number;
+  /** The picture there, when the page cannot have seen it: that of another future. */
+  readonly furthest?: Delta;
   readonly placement: Placement;
   /** False once it is known that workers cannot be had here. */
   readonly workers: boolean;
@@ -62,6 +64,8 @@ export interface Moment {
 export interface Dispatched {
   /** Why the command was not carried out; null when it was. */
   readonly refused: Refusal | null;
+  /** Deeds of the story that will make no sense after it. */
+  readonly leftOut?: readonly LeftOut[];
   readonly moment: Moment;
 }
 
@@ -106,8 +110,14 @@ export interface Coordinator extends Partial<Reteller> {
   replay(world: WorldId, budgetMs: number): Promise<Moment>;
   /** Runs until virtual time `to`, but gives back after about `budgetMs` of wall time, wherever it is then. */
   advance(world: WorldId, to: Micros, budgetMs: number): Promise<Moment>;
-  /** Carries out a command at the present moment. In the past it starts a new future; the old one stays as a branch. */
-  dispatch(world: WorldId, command: Command): Promise<Dispatched>;
+  /**
+   * Carries out a command at the present moment. In the past it starts a new future; the old one stays as a branch.
+   *
+   * @param plot of the story that is told: its remaining deeds stay due
+   */
+  dispatch(world: WorldId, command: Command, plot?: Plot): Promise<Dispatched>;
+  /** What next deserves slow motion, up to `until`, if `last` was shown before. Nothing moves. */
+  foresee(world: WorldId, until: Micros, last: Note | null): Promise<Highlight | null>;
   step(world: WorldId, kind: StepKind): Promise<Stepped>;
   /** Steps of lab programs, by label, at which time stops from now on. */
   setBreakpoints(world: WorldId, labels: readonly string[]): Promise<void>;
@@ -123,9 +133,7 @@ export interface Coordinator extends Partial<Reteller> {
   recording(world: WorldId): Promise<Recording>;
   /** What lies on the members' disks now: read when it is asked for, so ask a few times a second at most. */
   disks(world: WorldId): Promise<readonly DiskView[]>;
-  /** A story as a run that can be opened, with what it breaks or, as the control, without. */
-  recordStory(story: Story, telling: Telling): Promise<RecordedStory>;
-  /** Likewise a lock story, by its id; null when there is no such story. */
-  recordLabStory(id: string): Promise<RecordedStory | null>;
+  /** The commands with which a run tells this plot by itself. */
+  perform(plot: Plot): Promise<readonly Recorded[]>;
   close(world: WorldId): Promise<void>;
 }

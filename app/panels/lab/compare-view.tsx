@@ -8,6 +8,7 @@ import { useLanguage } from "../../i18n/use-text.ts";
 import { createPlayer, type Player } from "../../player/player.ts";
 import { PlayerContext } from "../../player/use.ts";
 import { verdictOf } from "../../store/lock-facts.ts";
+import { originOf } from "../../store/origin.ts";
 import { useView, useWorld, WorldContext } from "../../store/use.ts";
 import { readWorld } from "../../store/worlds.ts";
 import { Button } from "../../ui/button.tsx";
@@ -85,7 +86,7 @@ function isOver({ world }: Player): boolean {
 }
 
 async function openIn(player: Player, story: string): Promise<boolean> {
-  const stands = await player.tellLab(story);
+  const stands = await player.tell(story);
   player.pause();
   await player.placeInline();
   return stands;
@@ -113,8 +114,8 @@ function Speeds({ players }: { readonly players: readonly Player[] }) {
 function Moment({ players }: { readonly players: readonly Player[] }) {
   const { text, seconds } = useLanguage();
   const world = players[0]?.world ?? "";
-  const at = useWorld((state) => state.view.at, world);
-  const head = useWorld((state) => state.headAt, world);
+  const at = useWorld((state) => state.view.at - originOf(state), world);
+  const head = useWorld((state) => state.headAt - originOf(state), world);
   const whole = Math.max(1, Math.ceil(head / SECOND));
   return (
     <Range
@@ -127,7 +128,7 @@ function Moment({ players }: { readonly players: readonly Player[] }) {
       onChange={(to) => {
         for (const player of players) {
           player.pause();
-          void player.seek(to * SECOND);
+          void player.seek(originOf(readWorld(player.world)) + to * SECOND);
         }
       }}
     />

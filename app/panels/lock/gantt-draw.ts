@@ -1,18 +1,18 @@
-/**
- * Beliefs over truth: for each client a lane, in it when it believed that it holds the lock (the upper bar) over when it
- * really did (the lower one). Where two believe at once a red band goes across, hatched, from the one to the other.
- */
+/** A lane for each client, with its beliefs and the truth. Where two believe at once, a red band joins their lanes. */
 import { scaleLinear } from "d3-scale";
-import { type Hold, type LabView, type Micros, type ProcessId, SECOND } from "../../../engine/index.ts";
+import { type LabView, type Micros, type ProcessId, SECOND } from "../../../engine/index.ts";
 import type { Palette } from "../../ui/palette.ts";
 import { ticksApart } from "../../ui/ticks.ts";
 import { letterOf } from "../../store/lock-facts.ts";
+import { drawHolds } from "./holds-draw.ts";
 
 export type GanttFacts = Pick<LabView, "clients" | "believed" | "held" | "overlaps">;
 
 export interface Gantt {
   readonly lab: GanttFacts;
   readonly now: Micros;
+  /** How far the run has gone. */
+  readonly end: Micros;
   readonly from: Micros;
   readonly to: Micros;
   readonly width: number;
@@ -57,7 +57,7 @@ export function instantAt(x: number, extent: Extent): Micros {
 }
 
 export function drawGantt(context: CanvasRenderingContext2D, room: number, gantt: Gantt): void {
-  const { lab, now, from, to, width, palette } = gantt;
+  const { lab, now, end, width, palette } = gantt;
   const { scale } = palette;
   const lanes = lanesOf(lab);
   const lane = laneHeight(lanes.length, room) * scale;
@@ -86,36 +86,27 @@ export function drawGantt(context: CanvasRenderingContext2D, room: number, gantt
     for (const [i, id] of lanes.entries()) context.fillText(letterOf(id), left / 2, i * lane + lane / 2);
   }
 
-  const bar = (hold: Hold, place: number, size: number, fill: string): void => {
-    const i = row.get(hold.client);
-    if (i === undefined) return;
-    const end = hold.to ?? now;
-    if (end < from || hold.from > to) return;
-    const x0 = x(hold.from);
-    context.fillStyle = fill;
-    context.fillRect(x0, i * lane + place, Math.max(1.5, x(end) - x0), size);
-  };
-  const pad = Math.max(0.5 * scale, lane * 0.16);
-  const half = (lane - 2 * pad) / 2;
-  context.globalAlpha = 0.5;
-  for (const hold of lab.believed) bar(hold, pad, half, palette.keeping);
-  context.globalAlpha = 1;
-  for (const hold of lab.held) bar(hold, pad + half, half, palette.keeping);
-
-  for (const overlap of lab.overlaps) {
-    const [a, b] = [row.get(overlap.first), row.get(overlap.second)];
-    if (a === undefined || b === undefined) continue;
-    const end = overlap.to ?? now;
-    if (end < from || overlap.from > to) continue;
-    hatch(
-      context,
-      x(overlap.from),
-      Math.min(a, b) * lane,
-      Math.max(2, x(end) - x(overlap.from)),
-      (Math.abs(a - b) + 1) * lane,
-      palette,
-    );
+  context.fillStyle = palette.harm;
+  context.globalAlpha = 0.1;
+  for (const { first, second, from, to } of lab.overlaps) {
+    const [a, b] = [row.get(first), row.get(second)];
+    if (a !== undefined && b !== undefined)
+      context.fillRect(
+        x(from),
+        Math.min(a, b) * lane,
+        Math.max(2, x(to ?? end) - x(from)),
+        (Math.abs(a - b) + 1) * lane,
+      );
   }
+  const pad = Math.max(0.5 * scale, lane * 0.16);
+  const top = (client: ProcessId | null): number | null =>
+    row.has(client) ? (row.get(client) ?? 0) * lane + pad : null;
+  drawHolds(context, lab, { end, x, top, height: lane - 2 * pad, words: () => [], palette });
+  // What lies ahead is paler.
+  context.fillStyle = palette.raised;
+  context.globalAlpha = 0.55;
+  context.fillRect(x(now), 0, width, lanes.length * lane);
+  context.globalAlpha = 1;
 
   axis(context, gantt, x, lanes.length * lane);
   const nowX = Math.round(x(now)) + 0.5;
@@ -124,38 +115,6 @@ export function drawGantt(context: CanvasRenderingContext2D, room: number, gantt
   context.moveTo(nowX, 0);
   context.lineTo(nowX, lanes.length * lane);
   context.stroke();
-}
-
-/** Red lines at a slant within a red frame: seen without colour too. */
-function hatch(
-  context: CanvasRenderingContext2D,
-  x: number,
-  y: number,
-  w: number,
-  h: number,
-  { harm, scale }: Palette,
-): void {
-  context.save();
-  context.beginPath();
-  context.rect(x, y, w, h);
-  context.clip();
-  context.strokeStyle = harm;
-  context.globalAlpha = 0.14;
-  context.fillStyle = harm;
-  context.fillRect(x, y, w, h);
-  context.globalAlpha = 0.75;
-  context.lineWidth = 1.2 * scale;
-  const step = 6 * scale;
-  for (let at = x - h; at < x + w; at += step) {
-    context.beginPath();
-    context.moveTo(at, y + h);
-    context.lineTo(at + h, y);
-    context.stroke();
-  }
-  context.globalAlpha = 1;
-  context.lineWidth = 2 * scale;
-  context.strokeRect(x, y, w, h);
-  context.restore();
 }
 
 function axis(
@@ -169,6 +128,6 @@ function axis(
   context.font = `${10 * scale}px ${palette.font}`;
   context.fillStyle = palette["ink-3"];
   context.textAlign = "center";
-  for (const at of ticksApart(from, to, (to - from) / Math.max(1, room)))
-    context.fillText(`${at / SECOND} s`, x(at), y + (AXIS * scale) / 2 + 1);
+  for (const at of ticksApart(0, to - from, (to - from) / Math.max(1, room)))
+    context.fillText(`${at / SECOND} s`, x(from + at), y + (AXIS * scale) / 2 + 1);
 }

@@ -2,7 +2,9 @@ import { memo, type PointerEvent, useEffect, useMemo, useRef, useState } from "r
 import type { LabView } from "../../../engine/index.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { usePlayer } from "../../player/use.ts";
+import { originOf } from "../../store/origin.ts";
 import { useWorld } from "../../store/use.ts";
+import { readWorld } from "../../store/worlds.ts";
 import { prepareCanvas } from "../../ui/canvas.ts";
 import { usePalette } from "../../ui/use-palette.ts";
 import { useSize } from "../../ui/use-size.ts";
@@ -18,32 +20,35 @@ function sameHolds(a: LabView, b: LabView): boolean {
   return a.believed === b.believed && a.held === b.held && a.overlaps === b.overlaps;
 }
 
-/** Who believed that it held the lock, over who really did. */
+/** Who believed that it held the lock, and who really did. */
 export const Gantt = memo(function Gantt(lab: GanttFacts) {
   const { text, seconds } = useLanguage();
+  const origin = useWorld(originOf);
   const player = usePlayer();
   const palette = usePalette();
   const [box, size] = useSize();
   const canvas = useRef<HTMLCanvasElement>(null);
   const [pointed, setPointed] = useState<number | null>(null);
-  const to = useWorld((state) => Math.max(10_000_000, spanFor(state.headAt)));
+  const span = useWorld((state) => Math.max(10_000_000, spanFor(state.headAt - origin)));
   const width = size?.width ?? 0;
-  const range = useMemo(() => ({ from: 0, to }), [to]);
-  const height = ganttHeight(lanesOf(lab).length, ROOM, palette.scale);
+  const range = useMemo(() => ({ from: origin, to: origin + span }), [origin, span]);
+  const lanes = useWorld(({ furthest }) => lanesOf(furthest.lab ?? lab).length);
+  const height = ganttHeight(lanes, ROOM, palette.scale);
 
   useEffect(() => {
     if (canvas.current === null || width === 0) return undefined;
     const context = prepareCanvas(canvas.current, width, height);
     if (context === null) return undefined;
     let drawn: LabView | null = null;
-    let drawnX = -1;
-    return player.onFrame((view, now) => {
-      if (view.lab === null) return;
-      const x = Math.round(((now - range.from) / (range.to - range.from)) * width);
-      if (x === drawnX && drawn !== null && sameHolds(view.lab, drawn)) return;
-      drawn = view.lab;
+    let drawnX = "";
+    return player.onFrame((_view, now) => {
+      const { furthest } = readWorld(player.world);
+      if (furthest.lab === null) return;
+      const x = [now, furthest.at].map((at) => Math.round((at / (range.to - range.from)) * width)).join();
+      if (x === drawnX && drawn !== null && sameHolds(furthest.lab, drawn)) return;
+      drawn = furthest.lab;
       drawnX = x;
-      drawGantt(context, ROOM, { lab: view.lab, now, ...range, width, palette });
+      drawGantt(context, ROOM, { lab: furthest.lab, now, end: furthest.at, ...range, width, palette });
     });
   }, [player, palette, width, height, range]);
 
@@ -60,8 +65,8 @@ export const Gantt = memo(function Gantt(lab: GanttFacts) {
     text("lock.overlap.told", {
       first: letterOf(first),
       second: letterOf(second),
-      from: seconds(from, 1),
-      to: end === null ? text("lock.now") : seconds(end, 1),
+      from: seconds(from - origin, 1),
+      to: end === null ? text("lock.now") : seconds(end - origin, 1),
     }),
   );
   return (

@@ -6,6 +6,7 @@
  */
 import { memo } from "react";
 import { useLanguage } from "../../i18n/use-text.ts";
+import { useLevel } from "../../player/use-level.ts";
 import { usePlayer } from "../../player/use.ts";
 import { SpanRing } from "../../ui/span-ring.tsx";
 import { classes } from "../../ui/css.ts";
@@ -74,6 +75,7 @@ const QueueRow = memo(function QueueRow({
   const { text, find } = useLanguage();
   const player = usePlayer();
   const { client, place, standing } = row;
+  const level = useLevel<HTMLLIElement>(row.holds === true ? place : null);
   const watched = place?.watches ?? null;
   const order = place?.order ?? null;
   const ahead = row.watches?.client ?? null;
@@ -93,6 +95,7 @@ const QueueRow = memo(function QueueRow({
   const orderWord = find(`lock.order.${lab}`) ?? text("lock.order.plain");
   return (
     <li
+      ref={level}
       className={css["row"]}
       data-standing={standing}
       data-ahead={ahead === null ? undefined : ""}

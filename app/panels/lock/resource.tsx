@@ -3,6 +3,8 @@ import { type ResourceView, type ResourceWrite, SECOND } from "../../../engine/i
 import { useLanguage } from "../../i18n/use-text.ts";
 import { usePlayer } from "../../player/use.ts";
 import { letterOf } from "../../store/lock-facts.ts";
+import { originOf } from "../../store/origin.ts";
+import { useWorld } from "../../store/use.ts";
 import { Check } from "../../ui/field.tsx";
 import { Badge } from "./badge.tsx";
 import css from "./lock.module.css";
@@ -53,6 +55,7 @@ export const Resource = memo(function Resource({ resource }: { readonly resource
 
 const Write = memo(function Write({ write }: { readonly write: ResourceWrite }) {
   const { text, number } = useLanguage();
+  const origin = useWorld(originOf);
   const player = usePlayer();
   const { client, value, token, at, taken, greatest, lostUpdate } = write;
   const outcome = !taken
@@ -64,13 +67,13 @@ const Write = memo(function Write({ write }: { readonly write: ResourceWrite }) 
     <li data-outcome={!taken ? "refused" : lostUpdate ? "harm" : "taken"}>
       <button
         type="button"
-        aria-label={text("events.go", { time: `${number(at / SECOND, 3)} s` })}
+        aria-label={text("events.go", { time: `${number((at - origin) / SECOND, 3)} s` })}
         onClick={() => {
           player.pause();
           void player.seek(at);
         }}
       >
-        {number(at / SECOND, 2)}
+        {number((at - origin) / SECOND, 2)}
       </button>
       <Badge id={client} small />
       <code>{value}</code>

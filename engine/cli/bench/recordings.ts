@@ -2,10 +2,10 @@
 import { present } from "../../base/assert.ts";
 import { MS, SECOND } from "../../base/units.ts";
 import { DEFAULT_CONFIG, type RunConfig, type RunSpec } from "../../scenario/config.ts";
-import { recordLabStory } from "../../scenario/labs.ts";
 import { Run } from "../../scenario/run.ts";
 import { SYSTEMS_KIT } from "../../scenario/systems.ts";
 import type { LinkQuality, ProcessId, Recorded } from "../../sim/command.ts";
+import { recordOf } from "../../story/record.ts";
 import { clientIds } from "../../systems/contract/cluster.ts";
 
 /** As a link carries it; what follows the moment is carried out when its time comes. */
@@ -82,7 +82,7 @@ const LEAD = 300 * MS;
 
 /** Fifty clients that come for one lock within seconds, each waking all who wait when it lets go; the story lies ahead. */
 async function contending(): Promise<RecordedRun> {
-  const { spec, commands } = present(recordLabStory("fifty-herd"), "the story");
+  const { spec, commands } = recordOf("fifty-herd");
   const lab = present(spec.config.lab, "the story's lab");
   const run = new Run(spec, commands, undefined, SYSTEMS_KIT);
   await run.advance(lab.warmUp - LEAD);

@@ -1,17 +1,15 @@
 /** What golden runs are made of, a dozen or more of each kind. Once written, they depend on none of this. */
-import { present } from "../../base/assert.ts";
 import { SECOND } from "../../base/units.ts";
 import { RELEASES } from "../../etcd/releases.ts";
 import { familyOf } from "../../labs/config.ts";
 import { LAB_STORIES } from "../../labs/stories/index.ts";
 import { chaosRun } from "../../scenario/chaos.ts";
 import { DEFAULT_CONFIG, type RunConfig } from "../../scenario/config.ts";
-import { recordLabStory } from "../../scenario/labs.ts";
 import { Run } from "../../scenario/run.ts";
 import { STORIES } from "../../scenario/stories.ts";
-import { recordStory } from "../../scenario/stories/tell.ts";
 import { SYSTEMS_KIT } from "../../scenario/systems.ts";
 import type { ProcessId } from "../../sim/command.ts";
+import { recordOf } from "../../story/record.ts";
 import { runEtcdSeed } from "../etcd/campaign.ts";
 import type { NamedRun } from "./golden.ts";
 
@@ -28,8 +26,7 @@ const TYPED = {
 
 export const KINDS: Readonly<Record<string, () => (NamedRun | Promise<NamedRun>)[]>> = {
   "raft-faults": () => DOZEN.map((seed) => ofSeed(chaosRun(seed, 3))),
-  "raft-stories": () =>
-    STORIES.map(async (story) => ({ name: story.id, endsAt: story.endsAt, ...(await recordStory(story, "broken")) })),
+  "raft-stories": () => STORIES.map((story) => ({ name: story.id, endsAt: story.endsAt, ...recordOf(story.id) })),
   "etcd-faults": () => DOZEN.map((seed) => ofSeed(runEtcdSeed(seed, { length: 3 * SECOND, kit: SYSTEMS_KIT }))),
   "etcd-console": () =>
     RELEASES.flatMap((release) =>
@@ -71,6 +68,6 @@ function lockStories(system: string): NamedRun[] {
   return Array.from(chosen, ({ id, lab, endsAt }) => ({
     name: id,
     endsAt: lab.warmUp + Math.round(endsAt * SECOND),
-    ...present(recordLabStory(id), "a story of ours"),
+    ...recordOf(id),
   }));
 }

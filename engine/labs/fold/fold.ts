@@ -30,6 +30,7 @@ import { labNote } from "../notes.ts";
 import { systemOf, truthOf } from "../systems.ts";
 import { changesOf } from "./changes.ts";
 import { type Client, clientFrom, follow, isWanted, newClient, shown } from "./client.ts";
+import { ended, renewed } from "./leases.ts";
 import { newResource, resourceAfter } from "./resource.ts";
 import { primariesAfter, withServer } from "./servers.ts";
 
@@ -224,8 +225,13 @@ export class LabFold implements PartFold<LabView> {
     const [first] = this.#truth.queue(at);
     const last = held.at(-1);
     const open = last?.to === null ? last : null;
-    if ((open?.identity ?? null) === (first?.identity ?? null)) return this.#nameHolder();
-    const closed = open === null ? held : [...held.slice(0, -1), { ...open, to: at }];
+    if ((open?.identity ?? null) === (first?.identity ?? null)) {
+      const hold = open && first && renewed(open, first, at);
+      if (hold && hold !== open) this.#set({ held: held.with(held.length - 1, hold) });
+      return this.#nameHolder();
+    }
+    const closed =
+      open === null ? held : [...held.slice(0, -1), ended(open, this.#truth.whyGone(open.identity ?? ""), at)];
     if (first === undefined) return this.#set({ held: closed });
     const hold: Hold = {
       client: this.#clientOf(first),
@@ -235,7 +241,7 @@ export class LabFold implements PartFold<LabView> {
       to: null,
       event,
     };
-    this.#set({ held: [...closed, hold].slice(-HOLDS_SHOWN) });
+    this.#set({ held: [...closed, renewed(hold, first, at)].slice(-HOLDS_SHOWN) });
   }
 
   /** An identity is told after the servers know of it, in some systems. */
@@ -338,7 +344,15 @@ export class LabFold implements PartFold<LabView> {
     const queue = this.#truth.queue(at);
     const place = queue.findIndex(({ identity }) => identity === now.identity);
     const isEarly = place > 0 && queue[0]?.order !== null;
-    const hold: Hold = { client: client.id, identity: now.identity, token, from: at, to: null, event: id };
+    const hold: Hold = {
+      client: client.id,
+      identity: now.identity,
+      token,
+      from: at,
+      to: null,
+      event: id,
+      ...(lock !== this.#config.lock && { otherLock: true }),
+    };
     now.believes = true;
     now.token = token;
     this.#touch(client);

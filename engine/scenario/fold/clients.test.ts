@@ -8,7 +8,10 @@ import { Notes } from "./notes.ts";
 const [C1] = ["c1"] as readonly string[] as readonly [ProcessId];
 
 function oneClient(): { readonly clients: Clients; readonly tell: (event: AnyEvent) => void } {
-  const clients = new Clients(new Notes({ notes: [], faults: [] }), { clients: [newClient(C1)], owners: [] });
+  const clients = new Clients(new Notes({ notes: [], faults: [], landmarks: [] }), {
+    clients: [newClient(C1)],
+    owners: [],
+  });
   const tell = (event: AnyEvent): void => {
     const client = clients.draft(C1);
     if (client !== null) clients.add({ id: 1, cause: 0, at: 5, process: C1, incarnation: 1, event }, client, event);

@@ -141,9 +141,9 @@ export class Fold {
     const logs = this.#logs.takeChanges();
     const clients = this.#clients.takeChanges();
     const reigns = this.#reigns.takeChanges();
-    const { notes, faults } = this.#notes.takeFresh();
+    const { notes, faults, landmarks } = this.#notes.takeFresh();
     const parts = fromEach(this.#parts, (fold) => fold.delta());
-    const lists = { members, gone, logs, clients, flights, landed, reigns, notes, faults, parts };
+    const lists = { members, gone, logs, clients, flights, landed, reigns, notes, faults, landmarks, parts };
     const told = this.#told;
     this.#told = { ...this.#conditions.view, violation: this.#violation };
     const changed = [
@@ -243,7 +243,7 @@ function startState(config: RunConfig, { clients }: Parts): FoldState {
     clients: { clients: clients.map(newClient), owners: [] },
     travelling: [],
     reigns: [],
-    notes: { notes: [], faults: [] },
+    notes: { notes: [], faults: [], landmarks: [] },
     counts: { messages: 0, roles: 0 },
     parts: {},
   };

@@ -7,20 +7,26 @@ import { CLUSTER_NOTES } from "./cluster-notes.ts";
 
 const OF_COMMANDS = new Map(Object.entries(commandNotes()));
 
+const LANDMARKS: ReadonlySet<string> = new Set(["election-started", "etcd-lease-expired"]);
+
 export interface NotesState {
   readonly notes: readonly Note[];
   readonly faults: readonly Note[];
+  readonly landmarks: readonly Note[];
 }
 
 export class Notes {
   #kept: Note[];
   #faults: Note[];
+  #landmarks: readonly Note[];
   #fresh: Note[] = [];
   #freshFaults: Note[] = [];
+  #freshLandmarks: readonly Note[] = [];
 
-  constructor({ notes, faults }: NotesState) {
+  constructor({ notes, faults, landmarks }: NotesState) {
     this.#kept = [...notes];
     this.#faults = [...faults];
+    this.#landmarks = landmarks;
   }
 
   add(traced: TraceEvent, what: keyof typeof CLUSTER_NOTES, figures: Note["figures"]): void {
@@ -43,20 +49,25 @@ export class Notes {
       this.#freshFaults.push(note);
       if (this.#faults.length > 2 * FAULTS_KEPT) this.#faults = this.#faults.slice(-FAULTS_KEPT);
     }
+    if (LANDMARKS.has(what)) {
+      this.#landmarks = [...this.#landmarks, note].slice(-FAULTS_KEPT);
+      this.#freshLandmarks = [...this.#freshLandmarks, note].slice(-FAULTS_KEPT);
+    }
     // Cut now and then, not at each note: an array that is shifted is copied.
     if (this.#kept.length > 2 * NOTES_KEPT) this.#kept = this.#kept.slice(-NOTES_KEPT);
     if (this.#fresh.length > 2 * NOTES_KEPT) this.#fresh = this.#fresh.slice(-NOTES_KEPT);
   }
 
   state(): NotesState {
-    return { notes: [...this.#kept], faults: [...this.#faults] };
+    return { notes: [...this.#kept], faults: [...this.#faults], landmarks: this.#landmarks };
   }
 
   /** Those since the last call. */
   takeFresh(): NotesState {
-    const fresh = { notes: this.#fresh, faults: this.#freshFaults };
+    const fresh = { notes: this.#fresh, faults: this.#freshFaults, landmarks: this.#freshLandmarks };
     this.#fresh = [];
     this.#freshFaults = [];
+    this.#freshLandmarks = [];
     return fresh;
   }
 }

@@ -1,0 +1,30 @@
+/** Finds the story that an address or a link names. Fetched with the first story, and all stories with it. */
+import { type Recorded, type RunSpec, SECOND, share } from "../../engine/index.ts";
+import { ALL_STORIES } from "../../engine/lab-stories.ts";
+import { plotOf, type Story } from "../../engine/telling.ts";
+import type { Told } from "../store/worlds.ts";
+
+export function storyNamed(id: string | undefined): Story | undefined {
+  return ALL_STORIES.find((story) => story.id === id);
+}
+
+export function toldOf(story: Story, future?: string): Told {
+  return { plot: plotOf(story, future), title: story.script?.title };
+}
+
+/** Today's deeds of the story, for the run of a link: that may be from a release in which it had another seed. */
+export function toldInLink(story: Story, spec: RunSpec, commands: readonly Recorded[]): Told {
+  return toldOf({ ...story, spec, startsAt: spec.config.lab?.warmUp ?? 0 }, futureIn(story, commands));
+}
+
+/** A future is known by the deeds that it alone has: the record has them all, at their instants. */
+function futureIn({ steps, futures, startsAt }: Story, commands: readonly Recorded[]): string | undefined {
+  const done = commands.map(({ at, command }) => ({
+    when: { at: (at - startsAt) / SECOND },
+    deed: { do: "command", command },
+  }));
+  const known: readonly unknown[] = [...steps, ...done];
+  return Object.keys(futures).find((name) =>
+    futures[name]?.every((step) => known.some((other) => share(other, step) === other)),
+  );
+}

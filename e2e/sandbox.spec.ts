@@ -1,0 +1,49 @@
+/** The sandbox among the stories: its addresses, a story that the reader takes part in, and time as it deserves. */
+import { AxeBuilder } from "@axe-core/playwright";
+import { pause, shareLink, virtualTime } from "./cluster.ts";
+import { EMBED_FILE, expect, test } from "./harness.ts";
+
+test("the subject outlasts a reload and a link, and the ways out keep the looks", async ({ page }) => {
+  await page.goto("/?sandbox&story=crash-the-leader&theme=dark");
+  await expect(page.getByRole("banner")).toContainText("What if the leader dies?");
+  const etcd = page.getByRole("button", { name: "etcd", exact: true });
+  await etcd.click();
+  await expect(page).toHaveURL("/?sandbox=etcd&theme=dark");
+  await page.reload();
+  await expect(page.getByRole("tab", { name: "Console" })).toBeVisible();
+  const link = await shareLink(page);
+  await page.goto("about:blank");
+  await page.goto(link);
+  await expect(page.getByRole("tab", { name: "Console" })).toBeVisible();
+  await page.getByRole("button", { name: /^中文/ }).click();
+  await expect(page.getByRole("link", { name: "全部故事" })).toHaveAttribute("href", "stories/?lang=zh-CN&theme=dark");
+  await expect(page.getByRole("link", { name: "Lockstep" })).toHaveAttribute("href", "./?lang=zh-CN&theme=dark");
+});
+
+test("a story and a language that are not there are said, with the way on", async ({ page }) => {
+  await page.goto("/?story=nothing&lang=fr");
+  const alert = page.getByRole("alert").filter({ hasText: "no story called “nothing”" });
+  await expect(alert).toContainText("not available in “fr”");
+  await expect(alert.getByRole("link", { name: "All stories" })).toHaveCount(2);
+});
+
+test("a lock story counts from its start, keeps what lies ahead, and says what it leaves out", async ({ page }) => {
+  await page.goto("/?sandbox&story=pause-open-write&speed=10");
+  await expect(page.getByRole("heading", { name: "Two thought they held the lock" })).toBeVisible();
+  const slider = page.getByRole("slider", { name: "Shown moment" });
+  await slider.press("Home");
+  await expect.poll(() => virtualTime(page)).toBe(0);
+  await expect(slider.getByTitle("expired")).toHaveCount(1);
+  await slider.press("PageUp");
+  await page.getByRole("button", { name: "A: holds the lock" }).click();
+  await page.getByRole("menuitem", { name: "Crash" }).click();
+  await expect(page.getByRole("alert").filter({ hasText: "leaves out" })).toContainText("20 s");
+  expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
+});
+
+test("as it deserves, an election is slowed and its sentence stays, in the embed too", async ({ page }) => {
+  await page.goto(`${EMBED_FILE}?story=crash-the-leader&speed=deserved&autoplay=1`);
+  await expect(page.getByRole("region", { name: "What just happened" })).toContainText("calls an election");
+  await pause(page);
+  expect(await virtualTime(page)).toBeLessThan(0.25);
+});

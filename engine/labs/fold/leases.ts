@@ -1,0 +1,16 @@
+/** How much time a real hold had left, as it went on. */
+import type { Micros } from "../../base/units.ts";
+import type { Gone, Place } from "../../systems/contract/truth.ts";
+import { type Hold, LEASES_SHOWN } from "../../trace/lab-view.ts";
+
+/** The same hold, if it ends when it did before. */
+export function renewed(hold: Hold, { expiresAt, span }: Place, from: Micros): Hold {
+  const { leases = [] } = hold;
+  if (leases.at(-1)?.expiresAt === expiresAt) return hold;
+  return { ...hold, leases: [...leases, { from, expiresAt, span }].slice(-LEASES_SHOWN) };
+}
+
+export function ended(hold: Hold, why: Gone | null, to: Micros): Hold {
+  const expiresAt = hold.leases?.findLast((lease) => lease.expiresAt !== null)?.expiresAt ?? null;
+  return { ...hold, to, expired: why === "expired" || (why !== "deleted" && expiresAt !== null && expiresAt <= to) };
+}

@@ -1,0 +1,71 @@
+/** What deserves to be watched slowly, found before it happens. */
+import type { Micros } from "../base/units.ts";
+import { clientName } from "../labs/names.ts";
+import type { Recorded } from "../sim/command.ts";
+import type { Delta, Note } from "../trace/view.ts";
+import type { Live } from "./live.ts";
+import { NO_LIMIT } from "./position.ts";
+
+/** Notes that decide something, with the seconds that their sentence takes to read. Faults count too. */
+export const HIGHLIGHTS: Readonly<Record<string, number>> = {
+  "election-started": 6,
+  voted: 8,
+  "vote-refused": 9,
+  "became-leader": 4,
+  "stepped-down": 6,
+  committed: 3,
+  "etcd-lease-expired": 4,
+  "lab-expired": 4,
+  "lab-believes": 3,
+  "lab-believes-token": 3,
+  "lab-lets-go": 3,
+  "lab-wrote": 2,
+  "lab-refused": 5,
+};
+const FAULT_SECONDS = 4;
+
+export interface Highlight {
+  readonly note: Note;
+  readonly seconds: number;
+}
+
+/**
+ * The next one after this instant; null when there is none up to `until`.
+ *
+ * @param scout a copy of the run, which is used up
+ * @param last the one before
+ */
+export function nextHighlight(
+  scout: Live,
+  commands: readonly Recorded[],
+  until: Micros,
+  last: Note | null,
+): Highlight | null {
+  const { now } = scout.world;
+  const inLab = scout.labSteps !== null;
+  while (scout.replayOne(commands, { n: NO_LIMIT, at: until, commands: NO_LIMIT })) {
+    const delta = scout.fold.delta();
+    for (const note of [...expiriesIn(delta), ...(delta.notes ?? [])]) {
+      const seconds = note.means === "harm" || note.means === "fault" ? FAULT_SECONDS : HIGHLIGHTS[note.what];
+      if (seconds !== undefined && note.at > now && isNews(note, last, inLab)) return { note, seconds };
+    }
+  }
+  return null;
+}
+
+function isNews({ what, figures }: Note, last: Note | null, inLab: boolean): boolean {
+  // In a lab the lock is the subject.
+  if (what === "committed") return !inLab;
+  if (what !== "voted" && what !== "vote-refused") return true;
+  // One answer stands for those like it, and one that comes after the count decides nothing.
+  return last?.figures["term"] !== figures["term"] || (last?.what !== what && last?.what !== "became-leader");
+}
+
+/** A hold may run out with no event to tell of it, as a key of Redis does. */
+function expiriesIn({ parts }: Delta): readonly Note[] {
+  return (parts?.lab?.fields.held ?? []).flatMap(({ expired, to, client, identity, event }): Note[] => {
+    if (expired !== true || to === null) return [];
+    const who = client === null ? identity : clientName(client);
+    return [{ what: "lab-expired", means: "news", event, at: to, process: client, figures: { who } }];
+  });
+}
