@@ -42,7 +42,8 @@ export class EtcdCluster {
   readonly #answers = new Map<number, Answer>();
   readonly #streams = new Map<number, OpenStream>();
 
-  constructor(members: number, etcd: EtcdOptions, seed = 1) {
+  /** @param isQuick its network is as quick as loopback */
+  constructor(members: number, etcd: EtcdOptions, isQuick = false) {
     const config = {
       ...DEFAULT_CONFIG,
       system: "etcd",
@@ -51,8 +52,9 @@ export class EtcdCluster {
       clients: 0,
       preVote: true,
       etcd,
+      ...(isQuick && { network: { ...DEFAULT_CONFIG.network, latencyMin: 100, latencyMax: 300 } }),
     } as const;
-    const world = SYSTEMS_KIT.world({ seed, config });
+    const world = SYSTEMS_KIT.world({ seed: 1, config });
     const heard = (input: Input): void => this.#heard(input);
     this.#host = new InlineHost((spec, env: Env) =>
       spec.id === PROBE ? new Probe(heard) : SYSTEMS_KIT.build(spec, env),

@@ -79,7 +79,10 @@ class RealRecorder implements Recorder {
   /** @param request text is sent as it is */
   async call(path: string, request: object | string = {}): Promise<Told> {
     const asked = typeof request === "string" ? { raw: request } : { req: request };
-    const answer = path === HASH_KV ? await this.#hashKV(request as Json) : await this.#post(path, request);
+    const call = path === HASH_KV ? this.#hashKV(request as Json) : this.#post(path, request);
+    const answer = await call.catch((cause: unknown) => {
+      throw new Error(`no answer to ${path} ${JSON.stringify(request).slice(0, 1_000)}`, { cause });
+    });
     this.lines.push({ t: "call", path, ...asked, ...answer });
     return answer;
   }

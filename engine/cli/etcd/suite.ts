@@ -36,8 +36,10 @@ export const etcdSuite: Suite = {
       ({ t, path }) => t === "restart" || /\/v3\/(?:cluster|maintenance\/status)/u.test(path ?? ""),
     );
     for (const members of alone ? [1] : [1, 3]) {
-      const failure = new Replay(members, head).run(steps);
-      if (failure !== null) return `with ${members === 1 ? "one member" : `${members} members`}: ${failure}`;
+      const failure = new Replay(members, head, false).run(steps);
+      // A recording does not say how long it took: on an idle machine a short lease outlives many more steps.
+      if (failure !== null && new Replay(members, head, true).run(steps) !== null)
+        return `with ${members === 1 ? "one member" : `${members} members`}: ${failure}`;
     }
     return null;
   },
@@ -56,11 +58,11 @@ class Replay {
   readonly #gateway: 1 | 2;
   readonly #reader: Pick<typeof jsonpb, "readMessage" | "readMessages">;
 
-  constructor(members: number, head: Head) {
+  constructor(members: number, head: Head, isQuick: boolean) {
     this.#rules = rulesOf(releaseOf(head.etcd));
     this.#gateway = gatewayOf(head.etcd);
     this.#reader = this.#gateway === 1 ? jsonpb : protojson;
-    this.#cluster = new EtcdCluster(members, optionsOf(head));
+    this.#cluster = new EtcdCluster(members, optionsOf(head), isQuick);
     this.#compacting = new Compacting(this.#cluster);
   }
 
