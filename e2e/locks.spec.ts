@@ -95,3 +95,12 @@ test("on a phone the panels take the place of the stage, and give it back", asyn
   await larger.click();
   await expect(member(page, "n1")).toBeVisible();
 });
+
+test("at its end a story names each reason why two believed at once", async ({ page }) => {
+  await page.goto("/?story=disconnected-published");
+  await expect(page.getByRole("button", { name: /^A: holds/ })).toBeVisible();
+  await page.getByRole("combobox", { name: "Speed" }).selectOption({ label: "10×" });
+  await expect(page.getByRole("heading", { name: "Two thought they held the lock" })).toBeVisible();
+  await expect(page.getByText(/^A and B both believed.*news of its connection/)).toBeVisible();
+  await expect(page.getByText(/^A and C both believed.*another’s end/)).toBeVisible();
+});

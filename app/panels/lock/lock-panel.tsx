@@ -49,20 +49,21 @@ function Told() {
   );
 }
 
-/** What went wrong before, once it is over: a story is often looked at from its end. */
+/** The last overlap for each reason, once it is over: a story is often looked at from its end. */
 const Past = memo(function Past({ overlaps }: Pick<LabView, "overlaps">) {
   const { text, seconds, find } = useLanguage();
-  const last = overlaps.at(-1);
-  if (last === undefined || last.to === null) return null;
-  return (
-    <p className={css["past"]}>
-      {text("lock.past", {
-        first: letterOf(last.first),
-        second: letterOf(last.second),
-        span: seconds(last.to - last.from, 1),
-      })}{" "}
-      <small>{find(`lock.why.${last.why}`) ?? ""}</small>
-    </p>
+  const byReason = new Map(overlaps.map((overlap) => [overlap.why, overlap]));
+  return [...byReason.values()].map((last) =>
+    last.to === null ? null : (
+      <p key={last.why} className={css["past"]}>
+        {text("lock.past", {
+          first: letterOf(last.first),
+          second: letterOf(last.second),
+          span: seconds(last.to - last.from, 1),
+        })}{" "}
+        <small>{find(`lock.why.${last.why}`) ?? ""}</small>
+      </p>
+    ),
   );
 });
 

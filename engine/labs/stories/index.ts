@@ -5,5 +5,6 @@ import type { LabStory } from "../story.ts";
 
 export const LAB_STORIES: readonly LabStory[] = [
   // Those in the locks' folders are found by themselves. Stories that lie elsewhere are added to this list.
+  // oxlint-disable-next-line unicorn/no-useless-spread
   ...inOrder(FOUND).flat(),
 ];

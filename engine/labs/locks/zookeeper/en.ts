@@ -57,7 +57,7 @@ export const EN = {
   "labstory.cut-off-zookeeper-published.about": "A works on behind the cut, and B holds.",
   "labstory.cut-off-zookeeper-told-late": "Cut off: ZooKeeper, told on reconnect",
   "labstory.cut-off-zookeeper-told-late.about":
-    "The servers can tell A that its session is over only once they reach it.",
+    "The servers can tell A that its session is over only once they reach it. Java’s client since 3.9.3 gives up by itself after 4/3 of the timeout, which is still too late.",
   "labstory.cut-off-zookeeper-mended": "Cut off: ZooKeeper, with its own deadline",
   "labstory.cut-off-zookeeper-mended.about":
     "A counts from the last answered ping, and stops before the servers give the lock away.",

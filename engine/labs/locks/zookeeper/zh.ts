@@ -55,7 +55,8 @@ export const ZH: typeof EN = {
   "labstory.cut-off-zookeeper-published": "被隔离：ZooKeeper（文章中的程序）",
   "labstory.cut-off-zookeeper-published.about": "A 被隔离后继续工作，而 B 已持有。",
   "labstory.cut-off-zookeeper-told-late": "被隔离：ZooKeeper，重连才得知",
-  "labstory.cut-off-zookeeper-told-late.about": "服务器要等连得上，才能告诉 A 会话已结束。",
+  "labstory.cut-off-zookeeper-told-late.about":
+    "服务器只有重新联系上 A，才能告诉它会话已结束。Java 客户端自 3.9.3 起会在超时时间的 4/3 后自行放弃，但那也已经晚了。",
   "labstory.cut-off-zookeeper-mended": "被隔离：ZooKeeper，有自己的期限",
   "labstory.cut-off-zookeeper-mended.about": "A 从上次得到回复的 ping 算起，在服务器放出锁之前停下。",
   "labstory.disconnected-published": "“断开连接”也是事件（文章中的程序）",
