@@ -2,7 +2,6 @@
 import { zhSystems } from "../../engine/systems/all/zh.ts";
 import { commandWords } from "../../engine/words.ts";
 import type { Dictionary } from "./dictionary.ts";
-import { zhLabHazards } from "./zh-lab-hazards.ts";
 import { zhLabNotes } from "./zh-lab-notes.ts";
 import { zhLabs } from "./zh-labs.ts";
 
@@ -822,6 +821,5 @@ export const zh = {
   ...commandWords("zh"),
   ...zhSystems,
   ...zhLabs,
-  ...zhLabHazards,
   ...zhLabNotes,
 } satisfies Dictionary;

@@ -1,2 +1,0 @@
-/** Its words are in zh-labs.ts and in the folders of the locks. */
-export const zhLabHazards = {};
