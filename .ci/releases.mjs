@@ -20,9 +20,24 @@ export const COMMITS = {
   7: "ee24db1954eb607b863342c715c0945913f19106",
 };
 
+/**
+ * Constants that get another value before a page is built. Only waits by the wall clock, which no run depends on: with its
+ * own, engine 7 takes a busy machine for one without workers.
+ *
+ * @type {Readonly<Record<number, readonly (readonly [file: string, constant: string, seconds: number])[]>>}
+ */
+const WAITS = {
+  7: [
+    ["app/player/connect.ts", "START_LIMIT_S", 120],
+    ["app/player/world-player.ts", "CALL_LIMIT_S", 120],
+    ["engine/worker/worker-host.ts", "UP_WITHIN", 3_600],
+    ["engine/worker/worker-host.ts", "ANSWER_WITHIN", 60],
+  ],
+};
+
 /** Where they are kept between builds; git ignores it. */
 const KEPT = join(ROOT, ".releases");
-/** Beside a kept page: the commit that it was built from. */
+/** Beside a kept page: what it was built from. */
 const MADE_FROM = "commit";
 /** Whether a release lies beside a page can only be asked with a picture: the policy lets nothing else be fetched. */
 const SIGN = "here.gif";
@@ -36,7 +51,12 @@ export function keptReleases() {
 /** @param {number} engine */
 function isKept(engine) {
   const made = join(KEPT, `v${engine}`, MADE_FROM);
-  return existsSync(made) && readFileSync(made, "utf8") === COMMITS[engine];
+  return existsSync(made) && readFileSync(made, "utf8") === madeFrom(engine);
+}
+
+/** @param {number} engine */
+function madeFrom(engine) {
+  return JSON.stringify([COMMITS[engine], WAITS[engine]]);
 }
 
 /** Builds the pages that are missing. What stands in the way is told in a line, and is no failure: today's page is whole. */
@@ -62,7 +82,12 @@ async function buildRelease(engine, commit) {
   say(`building the page of engine ${engine} from commit ${commit.slice(0, 7)}, once …`);
   const folder = mkdtempSync(join(tmpdir(), `lockstep-v${engine}-`));
   try {
-    return (await checkOut(commit, folder)) ?? (await buildIn(folder)) ?? keep(engine, commit, join(folder, "dist"));
+    return (
+      (await checkOut(commit, folder)) ??
+      lengthenWaits(engine, folder) ??
+      (await buildIn(folder)) ??
+      keep(engine, join(folder, "dist"))
+    );
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
@@ -87,6 +112,20 @@ async function checkOut(commit, folder) {
   return null;
 }
 
+/**
+ * @param {number} engine
+ * @param {string} folder
+ */
+function lengthenWaits(engine, folder) {
+  for (const [file, constant, seconds] of WAITS[engine] ?? []) {
+    const source = readFileSync(join(folder, file), "utf8");
+    const value = new RegExp(`(?<=const ${constant} = )\\d+`);
+    if (!value.test(source)) return `its ${file} has no ${constant}`;
+    writeFileSync(join(folder, file), source.replace(value, String(seconds)));
+  }
+  return null;
+}
+
 /** @param {string} folder */
 async function buildIn(folder) {
   // The settings of an npm that called us must not reach this one.
@@ -101,15 +140,14 @@ async function buildIn(folder) {
 
 /**
  * @param {number} engine
- * @param {string} commit
  * @param {string} built
  */
-function keep(engine, commit, built) {
+function keep(engine, built) {
   const to = join(KEPT, `v${engine}`);
   rmSync(to, { recursive: true, force: true });
   mkdirSync(KEPT, { recursive: true });
   cpSync(built, to, { recursive: true });
-  writeFileSync(join(to, MADE_FROM), commit); // last: without it, what stands there does not count
+  writeFileSync(join(to, MADE_FROM), madeFrom(engine)); // last: without it, what stands there does not count
   return null;
 }
 

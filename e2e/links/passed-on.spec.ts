@@ -42,6 +42,28 @@ for (const [whose, link] of Object.entries({ "today's": NEW, "engine 7's": OLD }
     await expect(page.getByText("The link in the address is incomplete.")).toBeVisible();
   });
 
+for (const [whose, link] of Object.entries({ "today's": NEW, "engine 7's": OLD }))
+  test(`${whose} link waits a minute for a worker without calling the machine broken`, async ({ page }) => {
+    await page.clock.install();
+    // What the page says to its worker gets there only after the minute.
+    await page.addInitScript(() => {
+      const up = new Promise((resolve) => addEventListener("up", resolve));
+      window.Worker = class extends Worker {
+        override postMessage(message: unknown): void {
+          document.documentElement.dataset["asked"] = "";
+          void up.then(() => super.postMessage(message));
+        }
+      };
+    });
+    await page.goto(`/${link}`);
+    await expect(page.locator("html[data-asked]")).toBeAttached();
+    await page.clock.runFor(60_000);
+    await page.evaluate(() => dispatchEvent(new Event("up")));
+    await arrive(page, AT);
+    await expect(page.getByRole("slider", { name: "Shown moment" })).toBeVisible();
+    await expect(page.getByText("Workers do not start here")).toHaveCount(0);
+  });
+
 test("a link that is opened again brings its tab back", async ({ page }) => {
   await page.goto(`/${NEW}`);
   await expect(page.getByRole("tab", { selected: true })).toHaveText("Events");
