@@ -15,8 +15,6 @@ export class Tracking {
   #readers = new Map<string, readonly number[]>();
   /** Keys that the command at hand has changed, and whether its connection did so itself: not a script, nor time. */
   readonly #changed = new Map<string, boolean>();
-  /** What that connection hears only when its command is over. */
-  readonly #own: string[] = [];
   #asker: Session | null = null;
 
   constructor(sessions: ReadonlyMap<unknown, Session>, push: (session: Session, message: Push) => void) {
@@ -54,8 +52,7 @@ export class Tracking {
     for (const number of this.#readers.get(key) ?? []) {
       const reader = this.#numbered(number);
       if (reader?.tracking == null || has(reader, "bcast")) continue;
-      if (reader !== this.#asker) this.#tell(reader, [key]);
-      else if (!has(reader, "noloop")) this.#own.push(key);
+      if (reader !== this.#asker || !has(reader, "noloop")) this.#tell(reader, [key]);
     }
     this.#readers.delete(key);
   }
@@ -65,7 +62,6 @@ export class Tracking {
     const asker = this.#asker;
     this.#asker = null;
     if (this.#changed.size === 0) return;
-    if (asker !== null) for (const key of this.#own.splice(0)) this.#tell(asker, [key]);
     for (const session of this.#sessions.values())
       for (const prefix of session.tracking?.prefixes ?? []) {
         const sparesOwn = session === asker && has(session, "noloop");
