@@ -55,7 +55,7 @@ function isKept(engine) {
 }
 
 /** @param {number} engine */
-function madeFrom(engine) {
+export function madeFrom(engine) {
   return JSON.stringify([COMMITS[engine], WAITS[engine]]);
 }
 

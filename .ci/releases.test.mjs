@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { ENGINE_VERSION } from "../engine/scenario/version.ts";
 import { ROOT } from "./programs.mjs";
-import { COMMITS } from "./releases.mjs";
+import { COMMITS, madeFrom } from "./releases.mjs";
 
 describe("the engines that were released", () => {
   it("each from 7 to the one before today's has its commit", () => {
@@ -58,7 +58,7 @@ describe("the pages of older engines", () => {
     for (const name of ["index.html", "embed.html"]) writeFileSync(join(kept, name), `<head>${policy}</head>`);
     expect(runs("console.log(releases.keptReleases());").lines).toStrictEqual(["[]"]);
 
-    writeFileSync(join(kept, "commit"), COMMITS[7] ?? "");
+    writeFileSync(join(kept, "commit"), madeFrom(7));
     mkdirSync(join(folder, "dist"));
     runs('releases.takeReleases("dist", "line()");');
     const page = (/** @type {string} */ name) => readFileSync(join(folder, "dist/v7", name), "utf8");
