@@ -13,7 +13,7 @@ type Traced = TraceEvent<{ readonly type: string }>;
 
 function traceOf(config: RunConfig, until: Micros): Traced[] {
   const trace: Traced[] = [];
-  const world = new World(SYSTEMS_KIT.world({ seed: 7, config }), (traced) => trace.push({ ...traced } as Traced));
+  const world = new World(SYSTEMS_KIT.world({ seed: 7, config }), (traced) => trace.push({ ...traced }));
   world.runHere(new InlineHost(SYSTEMS_KIT.build), until);
   return trace;
 }

@@ -107,6 +107,7 @@ export class Clients {
         set(client, "reads", event.request, { outcome, why: event.why.rule });
         return this.#notes.add(traced, event.type, reasonFigures(event.why));
       }
+      default:
     }
   }
 

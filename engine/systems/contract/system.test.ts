@@ -32,7 +32,8 @@ it("no two programs share a name", () => {
 });
 
 it("an event that nobody declared does not compile", () => {
-  type Taken = Parameters<Core["tell"]>[1] | Parameters<NonNullable<Out["emit"]>>[0];
+  type Taken = Parameters<Core["tell"]>[1];
+  expectTypeOf<Parameters<NonNullable<Out["emit"]>>[0]>().toEqualTypeOf<Taken>();
   expectTypeOf<{ type: "held-back"; on: true }>().toExtend<Taken>();
   expectTypeOf<{ type: "held-back" }>().not.toExtend<Taken>();
   expectTypeOf<{ type: "made-up" }>().not.toExtend<Taken>();

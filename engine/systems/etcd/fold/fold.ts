@@ -221,6 +221,7 @@ export class EtcdFold implements PartFold<EtcdView> {
       case "etcd-restored":
         this.#watches.restored(process, event.revision, at);
         return this.#restored(at, event);
+      default:
     }
   }
 
