@@ -101,9 +101,7 @@ export class Fold {
 
   add(traced: TraceEvent): void {
     this.#at = traced.at;
-    let note: Told | null = null;
-    for (const fold of this.#folds) note = fold.add(traced);
-    if (note !== null) this.#notes.tell(traced, note);
+    if (this.#folds.length > 0) this.#addToParts(traced);
     const { process, event } = traced;
     if (this.#addMessage(traced, event)) return;
     if (process === null) return this.#conditions.add(traced, event);
@@ -119,6 +117,12 @@ export class Fold {
     client.liveness = LIVENESS[type] ?? client.liveness;
     if (type === "crashed" || type === "panicked") return this.#clients.wentDown(client);
     this.#clients.add(traced, client, event);
+  }
+
+  #addToParts(traced: TraceEvent): void {
+    let note: Told | null = null;
+    for (const fold of this.#folds) note = fold.add(traced);
+    if (note !== null) this.#notes.tell(traced, note);
   }
 
   #addMember(traced: TraceEvent, process: MemberDraft["id"], member: MemberDraft): void {
@@ -146,13 +150,12 @@ export class Fold {
     const lists = { members, gone, logs, clients, flights, landed, reigns, notes, faults, landmarks, parts };
     const told = this.#told;
     this.#told = { ...this.#conditions.view, violation: this.#violation };
-    const changed = [
-      ...Object.entries(lists satisfies { [K in keyof Delta]?: Delta[K] | null }).filter(
-        ([, list]) => Object.keys(list ?? {}).length > 0,
-      ),
-      ...Object.entries(this.#told).filter(([name, value]) => value !== told[name as keyof Delta]),
-    ];
-    return { whole: false, at: this.#at, n: this.#n, ...Object.fromEntries(changed) };
+    const delta: Delta & Record<string, unknown> = { whole: false, at: this.#at, n: this.#n };
+    for (const [name, list] of Object.entries(lists satisfies { [K in keyof Delta]?: Delta[K] | null }))
+      if ((Array.isArray(list) ? list : Object.keys(list ?? {})).length > 0) delta[name] = list;
+    for (const [name, value] of Object.entries(this.#told))
+      if (value !== told[name as keyof Delta]) delta[name] = value;
+    return delta;
   }
 
   /** Everything, for one that knows nothing. */

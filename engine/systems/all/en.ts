@@ -1,4 +1,6 @@
 /** The systems' words in English. */
 import { enEtcd } from "../etcd/en.ts";
+import { enRedis } from "../redis/en.ts";
+import { enZooKeeper } from "../zookeeper/en.ts";
 
-export const enSystems = { ...enEtcd };
+export const enSystems = { ...enEtcd, ...enRedis, ...enZooKeeper };

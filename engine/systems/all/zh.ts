@@ -1,4 +1,6 @@
 /** The systems' words in Chinese. */
 import { zhEtcd } from "../etcd/zh.ts";
+import { zhRedis } from "../redis/zh.ts";
+import { zhZooKeeper } from "../zookeeper/zh.ts";
 
-export const zhSystems = { ...zhEtcd };
+export const zhSystems = { ...zhEtcd, ...zhRedis, ...zhZooKeeper };

@@ -161,4 +161,8 @@ export const enEtcd = {
   "requests.stage.answered": "answers",
   "requests.stage.refused": "refuses it",
   "requests.stage.lost": "loses it",
+
+  "lab.field.ttl.etcd": "etcd grants 2 s at least.",
+  "lab.checkpoints": "Lease checkpoints",
+  "lab.checkpoints.what": "The leader tells the others now and then what is left of long leases.",
 } as const satisfies WordsFor<typeof ETCD_NOTES>;

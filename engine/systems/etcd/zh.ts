@@ -144,4 +144,8 @@ export const zhEtcd = {
   "requests.stage.answered": "回复",
   "requests.stage.refused": "拒绝",
   "requests.stage.lost": "丢失",
+
+  "lab.field.ttl.etcd": "etcd 至少授予 2 秒。",
+  "lab.checkpoints": "租约检查点",
+  "lab.checkpoints.what": "领导者不时告诉其他成员长租约还剩多少。",
 } as const;
