@@ -6,7 +6,7 @@ import type { Delta, Note } from "../trace/view.ts";
 import type { Live } from "./live.ts";
 import { NO_LIMIT } from "./position.ts";
 
-/** Notes that decide something, with the seconds that their sentence takes to read. Faults count too. */
+/** Notes that decide something, with the seconds that their sentence takes to read. Faults and landmarks count too. */
 export const HIGHLIGHTS: Readonly<Record<string, number>> = {
   "election-started": 6,
   voted: 8,
@@ -14,7 +14,6 @@ export const HIGHLIGHTS: Readonly<Record<string, number>> = {
   "became-leader": 4,
   "stepped-down": 6,
   committed: 3,
-  "etcd-lease-expired": 4,
   "lab-expired": 4,
   "lab-believes": 3,
   "lab-believes-token": 3,
@@ -22,7 +21,7 @@ export const HIGHLIGHTS: Readonly<Record<string, number>> = {
   "lab-wrote": 2,
   "lab-refused": 5,
 };
-const FAULT_SECONDS = 4;
+const MARKED_SECONDS = 4;
 
 export interface Highlight {
   readonly note: Note;
@@ -46,7 +45,8 @@ export function nextHighlight(
   while (scout.replayOne(commands, { n: NO_LIMIT, at: until, commands: NO_LIMIT })) {
     const delta = scout.fold.delta();
     for (const note of [...expiriesIn(delta), ...(delta.notes ?? [])]) {
-      const seconds = note.means === "harm" || note.means === "fault" ? FAULT_SECONDS : HIGHLIGHTS[note.what];
+      const isMarked = note.means === "harm" || note.means === "fault" || delta.landmarks?.includes(note) === true;
+      const seconds = HIGHLIGHTS[note.what] ?? (isMarked ? MARKED_SECONDS : undefined);
       if (seconds !== undefined && note.at > now && isNews(note, last, inLab)) return { note, seconds };
     }
   }

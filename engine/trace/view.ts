@@ -147,7 +147,7 @@ export interface WriteView {
 }
 
 /** One line of what happened, for the line under the stage and for the timeline. */
-export interface Note extends Told {
+export interface Note extends Omit<Told, "landmark"> {
   /** The id of the trace event that it tells of. */
   readonly event: number;
   readonly at: Micros;
@@ -158,6 +158,8 @@ export interface Told {
   /** The name of a sentence, the same in every language. */
   readonly what: string;
   readonly means: Meaning;
+  /** It decides something: the timeline marks it, and it is watched slowly. */
+  readonly landmark?: true;
   readonly figures: Readonly<Record<string, string | number | null>>;
 }
 

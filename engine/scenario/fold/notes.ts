@@ -7,8 +7,6 @@ import { CLUSTER_NOTES } from "./cluster-notes.ts";
 
 const OF_COMMANDS = new Map(Object.entries(commandNotes()));
 
-const LANDMARKS: ReadonlySet<string> = new Set(["election-started", "etcd-lease-expired"]);
-
 export interface NotesState {
   readonly notes: readonly Note[];
   readonly faults: readonly Note[];
@@ -40,7 +38,7 @@ export class Notes {
     if (means !== undefined) this.tell(traced, { what: event.type, means, figures: reasonFigures(event) });
   }
 
-  tell({ id, at, process }: TraceEvent, { what, means, figures }: Told): void {
+  tell({ id, at, process }: TraceEvent, { what, means, figures, landmark }: Told): void {
     const note: Note = { event: id, at, process, what, means, figures };
     this.#kept.push(note);
     this.#fresh.push(note);
@@ -49,7 +47,7 @@ export class Notes {
       this.#freshFaults.push(note);
       if (this.#faults.length > 2 * FAULTS_KEPT) this.#faults = this.#faults.slice(-FAULTS_KEPT);
     }
-    if (LANDMARKS.has(what)) {
+    if (landmark === true || what === "election-started") {
       this.#landmarks = [...this.#landmarks, note].slice(-FAULTS_KEPT);
       this.#freshLandmarks = [...this.#freshLandmarks, note].slice(-FAULTS_KEPT);
     }

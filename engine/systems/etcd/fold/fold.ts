@@ -203,7 +203,7 @@ export class EtcdFold implements PartFold<EtcdView> {
           this.#note = note("etcd-lease-extended", { lease: leaseHex(event.lease), ttl: event.ttl });
         return this.#leases.counted(process, at, event);
       case "etcd-lease-expired":
-        this.#note = note("etcd-lease-expired", { lease: leaseHex(event.lease) });
+        this.#note = { ...note("etcd-lease-expired", { lease: leaseHex(event.lease) }), landmark: true };
         return this.#leases.expired(event.lease);
       case "etcd-leases-uncounted":
         return this.#leases.uncounted(process);
