@@ -1,7 +1,7 @@
 /** Who really holds a lock on Redis: by the present primary, or by most of the servers. */
 import { type Micros, MS } from "../../base/units.ts";
 import type { RedisEvent } from "../../redis/events.ts";
-import { WALL_AT_START } from "../../sim/clock.ts";
+import { Clock, type ClockState, WALL_AT_START } from "../../sim/clock.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { TraceEvent } from "../../sim/events.ts";
 import { clientOf, type Gone, type Place, type Truth } from "../contract/truth.ts";
@@ -17,6 +17,8 @@ interface RedisFacts {
   shown: ReadonlyMap<string, string | null>;
   /** Who wrote each value. */
   writers: ReadonlyMap<string, ProcessId>;
+  /** Those that were changed: a key expires by its server's calendar. */
+  clocks: ReadonlyMap<ProcessId, ClockState>;
 }
 
 /**
@@ -34,13 +36,28 @@ export class RedisTruth implements Truth {
     this.#mode = mode;
     this.#servers = servers;
     const primary = servers[0] as ProcessId;
-    this.#facts = { primary, values: new Map(), gone: new Map(), owner: null, shown: new Map(), writers: new Map() };
+    this.#facts = {
+      primary,
+      values: new Map(),
+      gone: new Map(),
+      owner: null,
+      shown: new Map(),
+      writers: new Map(),
+      clocks: new Map(),
+    };
   }
 
   add(traced: TraceEvent): boolean {
     const { process } = traced;
     const told = traced.event;
     if (process === null) return false;
+    if (told.type === "clock") {
+      const clock = this.#clockOf(process);
+      clock.drift(traced.at, told.driftPpm);
+      clock.jump(told.jumpUs);
+      this.#facts.clocks = new Map(this.#facts.clocks).set(process, clock.state());
+      return true;
+    }
     if (told.type === "redis-role") {
       if (told.role !== "primary" || told.why.rule === "configured" || this.#mode === "majority") return false;
       const before = this.#facts.values.get(this.#facts.primary);
@@ -123,7 +140,13 @@ export class RedisTruth implements Truth {
 
   #endOf(held: { readonly expireAt: number | null } | undefined): Micros | null {
     const wall = held?.expireAt ?? null;
-    return wall === null ? null : wall * MS - WALL_AT_START;
+    const clock = this.#clockOf(this.#facts.primary);
+    return wall === null ? null : clock.instantOf(wall * MS - clock.state().wallOffset);
+  }
+
+  #clockOf(server: ProcessId): Clock {
+    const state = this.#facts.clocks.get(server);
+    return state === undefined ? Clock.started(0, WALL_AT_START) : new Clock(state);
   }
 
   /** A command is told after what it has changed. @returns whether it is news whose value that is */
