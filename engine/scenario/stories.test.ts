@@ -12,40 +12,8 @@ import { DEFAULT_CONFIG } from "./config.ts";
 import { REGISTER_KIT } from "./kit.ts";
 import { Run } from "./run.ts";
 import { STORIES, type Story, type Telling } from "./stories.ts";
-import { commandsOf, type Harm } from "./stories/story.ts";
-
-/** Whether the harm is to be seen where the run stands. */
-function isDone(harm: Harm, run: Run): boolean {
-  const { members: all = [], clients = [], logs = {}, reigns } = run.keyframe();
-  // One that is down holds nothing, and would differ from everybody.
-  const members = all.filter(({ liveness }) => liveness === "running");
-  const led = reigns?.reigns ?? [];
-  switch (harm.type) {
-    case "two-leaders-of-a-term":
-      return led.some(({ leader, term }) => led.some((other) => other.term === term && other.leader !== leader));
-    case "no-leader":
-      return led.length === 0;
-    case "leader-deposed":
-      return led.length > 1;
-    case "lost-write": {
-      const newest = members.filter(({ role }) => role === "leader").sort((a, b) => b.term - a.term)[0];
-      const cells = newest === undefined ? [] : (logs[newest.id]?.cells ?? []);
-      const done = clients.some(({ writes }) =>
-        writes.some(({ value, outcome }) => value === harm.value && outcome === "done"),
-      );
-      return done && newest !== undefined && !cells.some(({ label }) => label === harm.value);
-    }
-    case "machines-differ":
-      return members.some((one) => members.some((other) => one.applied === other.applied && one.value !== other.value));
-    case "stale-read":
-      return clients.some(({ reads, writes }) =>
-        reads.some(({ request, outcome, value }) => {
-          const before = writes.filter((write) => write.outcome === "done" && write.request < request);
-          return outcome === "done" && value === harm.value && before.at(-1)?.value !== value;
-        }),
-      );
-  }
-}
+import { isDone } from "./stories/harm.ts";
+import { commandsOf } from "./stories/story.ts";
 
 describe.each(STORIES)("$id", (story) => {
   it("without the rule: the check meant for it finds it, and the harm is seen", async () => {

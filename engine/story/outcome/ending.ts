@@ -1,0 +1,78 @@
+/** How a lab's run ended: of all that is true of it, the gravest. */
+import { declared, isLock } from "../../labs/catalog.ts";
+import { type LabConfig, paramsOf } from "../../labs/config.ts";
+import { clientName } from "../../labs/names.ts";
+import type { LabClientView, LabView, ResourceWrite } from "../../trace/lab-view.ts";
+import { covers, waits } from "./lanes.ts";
+import type { Ending, ProgramLane } from "./outcome.ts";
+
+export function endingOf(lab: LabConfig, view: LabView, lanes: readonly ProgramLane[]): Ending {
+  if (!isLock(lab.system)) return ofRegistry(view) ?? ofCounter(lab, view) ?? ofWork(view);
+  return ofWrites(view) ?? ofBeliefs(view, lanes) ?? ofProgress(view);
+}
+
+function ofWrites({ resource, held, overlaps }: LabView): Ending | null {
+  const writes = resource?.writes ?? [];
+  const isHolders = ({ client, at }: ResourceWrite): boolean =>
+    held.some((hold) => hold.client === client && covers(hold, at));
+  // A holder that writes in its turn loses nothing, even if its token is the smaller one.
+  if (writes.some((write) => write.lostUpdate && (overlaps.length > 0 || !isHolders(write))))
+    return { is: "lost-update" };
+  const refused = writes.filter(({ taken }) => !taken);
+  const write = refused.find(isHolders) ?? refused[0];
+  if (write === undefined) return null;
+  return { is: isHolders(write) ? "holder-refused" : "fenced", who: clientName(write.client) };
+}
+
+function ofBeliefs({ overlaps, believed, startsAt }: LabView, lanes: readonly ProgramLane[]): Ending | null {
+  const counts = overlaps.map(({ from }) => Math.max(2, believed.filter((hold) => covers(hold, from)).length));
+  const count = Math.max(...counts);
+  const worst = overlaps[counts.indexOf(count)];
+  if (worst !== undefined) return { is: "overlap", count, from: worst.from - startsAt };
+  const mistaken = lanes
+    .flatMap(({ name, bands }) => bands.map((band) => ({ name, ...band })))
+    .find(({ kind }) => kind === "wrong");
+  return mistaken === undefined ? null : { is: "without-lock", who: mistaken.name, from: mistaken.from };
+}
+
+function ofProgress({ clients, believed, withoutHolder }: LabView): Ending {
+  const failed = clients.find(({ state }) => state === "failed");
+  if (failed !== undefined) return { is: "fails", who: clientName(failed.id) };
+  const rivals = clients.filter(
+    ({ liveness, program }) => liveness === "running" && declared(program)?.looksAt === undefined,
+  );
+  const waiter = rivals.find(({ state }) => waits(state));
+  if (waiter !== undefined && rivals.every(({ state }) => state !== "working"))
+    return { is: "stuck", who: clientName(waiter.id) };
+  if (believed.length === 0) return { is: "nobody-holds" };
+  const gaveUp = clients.filter(({ state }) => state === "gave-up").map(({ id }) => clientName(id));
+  return { is: "in-turn", unused: withoutHolder, gaveUp };
+}
+
+// Without a lock, the ending is in what the programs know.
+
+function known({ knows }: LabClientView, fact: string): string | undefined {
+  return knows.find(({ name }) => name === fact)?.value;
+}
+
+function ofRegistry({ clients }: LabView): Ending | null {
+  const lists = clients.flatMap((client) => known(client, "known") ?? []);
+  const missing = clients
+    .filter((client) => client.state === "working" && known(client, "registered") !== undefined)
+    .find(({ id }) => lists.some((list) => !list.includes(`${id}=`)));
+  if (missing !== undefined) return { is: "not-found", who: clientName(missing.id) };
+  const versions = clients.flatMap((client) => known(client, "version") ?? []);
+  const isCurrent = (list: string): boolean => versions.every((version) => list.endsWith(`=${version}`));
+  return lists.length > 0 && lists.every(isCurrent) ? { is: "all-found" } : null;
+}
+
+function ofCounter(lab: LabConfig, { clients }: LabView): Ending | null {
+  const value = Math.max(...clients.map((client) => Number(known(client, "value"))));
+  if (!Number.isFinite(value) || clients.some(({ state }) => state !== "done")) return null;
+  const meant = clients.reduce((sum, _, i) => sum + paramsOf(lab, i).rounds, 0);
+  return { is: value === meant ? "counted" : "miscounted", value, meant };
+}
+
+function ofWork({ clients }: LabView): Ending {
+  return { is: "finished", count: clients.filter(({ state }) => state === "done").length, of: clients.length };
+}

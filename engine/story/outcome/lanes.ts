@@ -1,0 +1,67 @@
+/** What each program of a lab did when, and whether what it believed was so. */
+import type { Micros } from "../../base/units.ts";
+import { isLock } from "../../labs/catalog.ts";
+import { type LabConfig, lockOf } from "../../labs/config.ts";
+import { clientName } from "../../labs/names.ts";
+import type { ProcessId } from "../../sim/command.ts";
+import type { TraceEvent } from "../../sim/events.ts";
+import type { Hold, LabClientView, LabView } from "../../trace/lab-view.ts";
+import { spansOf } from "../film.ts";
+import type { Doing, ProgramLane } from "./outcome.ts";
+
+interface Change<Value> {
+  readonly at: Micros;
+  readonly process: ProcessId | null;
+  readonly value: Value;
+}
+
+export const covers = ({ from, to }: Hold, at: Micros): boolean => from <= at && (to === null || at < to);
+export const waits = (state?: LabClientView["state"]): boolean => state === "waiting" || state === "acquiring";
+
+export class ProgramLanes {
+  readonly #lab: LabConfig;
+  readonly #states: Change<LabClientView["state"]>[] = [];
+  readonly #faults: Change<"frozen" | "down" | false>[] = [];
+
+  constructor(lab: LabConfig) {
+    this.#lab = lab;
+  }
+
+  add({ at, process, event }: TraceEvent): void {
+    if (event.type === "program-state") this.#states.push({ at, process, value: event.state });
+    else if (event.type === "paused") this.#faults.push({ at, process, value: "frozen" });
+    else if (event.type === "resumed" || event.type === "booted") this.#faults.push({ at, process, value: false });
+    else if (event.type === "crashed" || event.type === "panicked") {
+      this.#faults.push({ at, process, value: "down" });
+      this.#states.push({ at, process, value: "not-started" });
+    }
+  }
+
+  lanes(view: LabView, endsAt: Micros): ProgramLane[] {
+    return view.clients.map(({ id }) => ({
+      name: clientName(id),
+      bands: [this.#doings(id, view), this.#faults.filter(({ process }) => process === id)]
+        .map((changes) => changes.map(({ at, value }) => [Math.max(0, at - view.startsAt), value] as const))
+        .flatMap((track) => spansOf<Doing | false, Doing>(track, endsAt, (kind) => kind))
+        .map(({ key: kind, ...span }) => ({ kind, ...span })),
+    }));
+  }
+
+  #doings(id: ProcessId, view: LabView): Change<Doing | false>[] {
+    const states = this.#states.filter(({ process }) => process === id);
+    const believed = view.believed.filter(({ client }) => client === id);
+    const held = view.held.filter(({ client }) => client === id);
+    // The truth is known of the lab's own lock only.
+    const isJudged = isLock(this.#lab.system) && lockOf(this.#lab, id) === view.lock;
+    const doingAt = (at: Micros): Doing | false => {
+      const holds = held.some((hold) => covers(hold, at));
+      if (isJudged && believed.some((hold) => covers(hold, at))) return holds ? "holds" : "wrong";
+      const state = states.findLast((change) => change.at <= at)?.value;
+      if (holds) return "unaware";
+      return waits(state) ? "waits" : !isJudged && state === "working" && "works";
+    };
+    return [...states.map(({ at }) => at), ...[...believed, ...held].flatMap(({ from, to }) => [from, to ?? from])]
+      .sort((a, b) => a - b)
+      .map((at) => ({ at, process: id, value: doingAt(at) }));
+  }
+}

@@ -1,0 +1,63 @@
+import { expect, it } from "vitest";
+import { SECOND } from "../../base/units.ts";
+import { A, at } from "../../labs/stories/parts.ts";
+import { caseNamed } from "../cases.ts";
+import { COURSE } from "../catalog.ts";
+import { plotOf, type Story } from "../story.ts";
+import type { CaseOutcome, Ending, StoryOutcome } from "./outcome.ts";
+import { outcomeOf } from "./run.ts";
+
+const run = (story: Story) => outcomeOf(story) as Promise<CaseOutcome>;
+
+it.each<[string, Partial<Ending>]>([
+  ["pause-open-write", { is: "lost-update" }],
+  ["pause-fenced-write", { is: "fenced", who: "A" }],
+  ["container-number", { is: "holder-refused", who: "C" }],
+  ["lost-heartbeat-published", { is: "overlap", count: 2 }],
+  ["lost-heartbeat-mended", { is: "in-turn", gaveUp: ["A"] }],
+  ["no-heartbeat", { is: "without-lock", who: "C" }],
+  ["closed-channel-published", { is: "fails", who: "A" }],
+  ["watchdog-outlives", { is: "stuck", who: "B" }],
+  // Who waits behind one that works is not stuck, nor is an observer; another lock is no false belief.
+  ["redlock-one-forgets", { is: "in-turn" }],
+  ["election-resigns", { is: "in-turn" }],
+  ["neighbour-mended", { is: "in-turn" }],
+  ["overflow-mended", { is: "in-turn" }],
+  ["server-clock-back", { is: "in-turn" }],
+  ["discovery-published", { is: "not-found", who: "A" }],
+  ["discovery-mended", { is: "all-found" }],
+  ["optimistic-pause", { is: "counted", value: 4 }],
+  ["optimistic-lost-reply", { is: "miscounted", value: 3, meant: 2 }],
+  ["paused-leader", { is: "stale-read" }],
+])("%s ends as its text says: %o", async (id, ending) => {
+  expect((await run(caseNamed(id))).ending).toMatchObject(ending);
+});
+
+it("the ending is the run's: other deeds in the same lab give another", async () => {
+  const story = caseNamed("pause-open-write");
+  expect((await run({ ...story, steps: [] })).ending.is).toBe("in-turn");
+  expect((await run({ ...story, ...plotOf(story, "fence") })).ending.is).toBe("fenced");
+  const rule = caseNamed("paused-leader");
+  expect((await run({ ...rule, ...plotOf(rule, "kept") })).ending.is).toBe("no-harm");
+  const steps = [at(0.5, { type: "crash", process: A })];
+  expect((await run({ ...story, steps, endsAt: 10 })).ending).toEqual({ is: "stuck", who: "B" });
+  expect((await run({ ...caseNamed("configuration"), endsAt: 15 })).ending.is).not.toBe("all-found");
+});
+
+it("a lane turns wrong when the lock goes to the other", async () => {
+  const { seen } = await run(caseNamed("lost-heartbeat-heeded"));
+  const long = ("lanes" in seen ? seen.lanes : []).map(({ bands }) =>
+    bands.filter(({ from, to }) => to - from > SECOND).map(({ kind, to }) => `${kind} to ${Math.round(to / SECOND)}`),
+  );
+  expect(long).toEqual([
+    ["holds to 16", "wrong to 25"],
+    ["waits to 16", "holds to 48"],
+  ]);
+});
+
+it.each(COURSE)("$id: comes to every scene, also behind the reader's turn", async (story) => {
+  const { chapters } = (await outcomeOf(story)) as StoryOutcome;
+  expect(chapters.flatMap(({ scenes }) => scenes.flatMap(({ index }) => index ?? []))).toEqual([
+    ...story.script.scenes.keys(),
+  ]);
+});

@@ -1,0 +1,50 @@
+/** What came of a story's run, as plain data for the list of stories. Instants count from the story's start. */
+import type { Micros } from "../../base/units.ts";
+import type { Harm } from "../../scenario/stories/story.ts";
+import type { Chapter } from "../chapter.ts";
+import type { Film, Span } from "../film.ts";
+import type { Script } from "../story.ts";
+
+/** `wrong`: it believes that it holds the lock, and does not. `unaware`: the other way round. */
+export type Doing = "holds" | "wrong" | "unaware" | "works" | "waits" | "frozen" | "down";
+
+export interface ProgramLane {
+  readonly name: string;
+  readonly bands: readonly (Span & { readonly kind: Doing })[];
+}
+
+/** `who` is a program's name. */
+export type Ending =
+  | { readonly is: Harm["type"] | "no-harm" | "lost-update" | "nobody-holds" | "all-found" }
+  | { readonly is: "overlap"; readonly count: number; readonly from: Micros }
+  | {
+      readonly is: "fenced" | "holder-refused" | "fails" | "stuck" | "not-found";
+      readonly who: string;
+    }
+  | { readonly is: "without-lock"; readonly who: string; readonly from: Micros }
+  | { readonly is: "in-turn"; readonly unused: Micros; readonly gaveUp: readonly string[] }
+  | { readonly is: "counted" | "miscounted"; readonly value: number; readonly meant: number }
+  | { readonly is: "finished"; readonly count: number; readonly of: number };
+
+interface Run {
+  readonly id: string;
+  readonly subject: "lock" | "raft" | "etcd";
+  readonly program: { readonly lock: string; readonly variant: string; readonly system: string } | null;
+  readonly endsAt: Micros;
+}
+
+export interface CaseOutcome extends Run {
+  /** A film takes far longer to make than a lab's lanes, and there are many labs. */
+  readonly seen: { readonly lanes: readonly ProgramLane[] } | { readonly film: Film };
+  readonly ending: Ending;
+}
+
+export interface StoryOutcome extends Run {
+  readonly script: Script;
+  /** Of its first chapter. */
+  readonly seen: { readonly film: Film };
+  /** With every turn done as "Show me" does it. */
+  readonly chapters: readonly Chapter[];
+}
+
+export type Outcome = CaseOutcome | StoryOutcome;
