@@ -10,6 +10,7 @@ import react from "@vitejs/plugin-react";
 import { build, defineConfig, minifySync, type Plugin, Visitor } from "vite";
 import { viteSingleFile } from "vite-plugin-singlefile";
 import { course } from "./.ci/course.ts";
+import { listPages } from "./.ci/list.mjs";
 import { indexLocks } from "./.ci/locks.mjs";
 import { keptReleases, sourceHash } from "./.ci/releases.mjs";
 
@@ -27,6 +28,7 @@ export default defineConfig(({ command, mode }) => {
     plugins: [
       react(),
       course(!single),
+      listPages(),
       classNamesByName(),
       workerProgram("program"),
       workerProgram("program-systems"),

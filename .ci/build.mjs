@@ -11,6 +11,7 @@ import { argv } from "node:process";
 import { pathToFileURL } from "node:url";
 import { gzipSync } from "node:zlib";
 import { installPackages } from "./install.mjs";
+import { preparePages, writePages } from "./list.mjs";
 import { giveUp, ROOT, runPackage, say, TOOLS } from "./programs.mjs";
 import { buildReleases, keptReleases, takeReleases } from "./releases.mjs";
 
@@ -27,6 +28,8 @@ const SCRIPT_BYTES_MAX = 150_000;
 export async function build({ strict = true, releases = false } = {}) {
   await installPackages();
   if (releases) await buildReleases();
+  // The stories run while the site is bundled.
+  const pages = preparePages().catch((error) => giveUp(String(error)));
   for (const args of [["build"], ["build", "--mode", "single"]]) {
     const { code } = await runPackage(TOOLS.vite, [...args, "--logLevel", "warn"]);
     if (code !== 0) giveUp("the build failed: see above");
@@ -35,6 +38,7 @@ export async function build({ strict = true, releases = false } = {}) {
   if (extra.length > 0) giveUp(`the single file is not single: ${extra.join(", ")}`);
   copyFileSync(join(SINGLE, "index.html"), join(DIST, "embed.html"));
   rmSync(SINGLE, { recursive: true });
+  writePages(DIST, await pages);
   if (keptReleases().length > 0) {
     takeReleases(DIST, await releaseScript());
     say(

@@ -3,6 +3,7 @@ import { once } from "node:events";
 import { readdirSync, readFileSync, statSync } from "node:fs";
 import { createServer } from "node:http";
 import { extname, join, sep } from "node:path";
+import { unescape } from "node:querystring";
 
 const PLAIN = "text/plain; charset=utf-8";
 const TYPES = new Map([
@@ -21,14 +22,34 @@ const TYPES = new Map([
  */
 export async function serve(folder, port) {
   const files = filesIn(folder);
-  const server = createServer(({ url = "/" }, response) => {
-    const path = url.replace(/\?.*/, "").replace(/\/$/, "/index.html");
-    const file = files.get(path);
-    if (file === undefined) response.writeHead(404, { "content-type": PLAIN }).end("There is no such page.\n");
-    else response.writeHead(200, { "content-type": TYPES.get(extname(path)) ?? PLAIN }).end(file);
-  });
+  const server = createServer(({ url = "/" }, response) => answer((path) => files.get(path), url, response));
   await once(server.listen(port, "127.0.0.1"), "listening");
   return `http://127.0.0.1:${/** @type {import("node:net").AddressInfo} */ (server.address()).port}/`;
+}
+
+/**
+ * As a static host does: with a file, with the way to a folder that lacks its slash, or with the site's 404 page.
+ *
+ * @param {(path: string) => Buffer | string | undefined} read
+ * @param {string} url
+ * @param {import("node:http").ServerResponse} response
+ */
+export function answer(read, url, response) {
+  const path = fileAt(url);
+  const file = read(path);
+  if (file !== undefined) {
+    response.writeHead(200, { "content-type": TYPES.get(extname(path)) ?? PLAIN }).end(file);
+  } else if (read(`${path}/index.html`) === undefined) {
+    response.writeHead(404, { "content-type": TYPES.get(".html") }).end(read("/404.html") ?? "There is no such page.");
+  } else {
+    // Relative, so that it holds behind a proxy's prefix too.
+    response.writeHead(302, { location: url.replace(/^[^?]*\/([^?]*)/, "./$1/") }).end();
+  }
+}
+
+/** @param {string} url */
+export function fileAt(url) {
+  return unescape(url.replace(/\?.*/, "")).replace(/\/$/, "/index.html");
 }
 
 /** @param {string} folder */

@@ -1,0 +1,77 @@
+/** The list's search: the rows that the page holds are its index, and copies of them its results. */
+import { axisFor, percent, ticksOf } from "../axis.ts";
+import { all, asked, one, putInAddress } from "./document.ts";
+import { search, type Searchable } from "./search.ts";
+
+interface Entry extends Searchable {
+  readonly row: HTMLElement;
+  readonly span: number;
+  readonly tone: string | undefined;
+}
+
+export function followSearch(): void {
+  const entries = all(".row").map(entryOf);
+  const field = one("#q") as HTMLInputElement;
+  const refresh = (ending: string): void => {
+    show(entries, field.value, ending);
+    putInAddress({ q: field.value, ending: ending === "all" ? "" : ending });
+  };
+  // What was typed while the page came stays.
+  field.value ||= asked("q");
+  refresh(asked("ending"));
+  // Pinyin is no query yet. Phones compose English words too, and those are.
+  field.addEventListener("input", ({ isComposing }) => (isComposing && field.matches(":lang(zh)")) || refresh("all"));
+  field.addEventListener("compositionend", () => refresh("all"));
+  one("fieldset").addEventListener("change", ({ target }) => refresh((target as HTMLInputElement).value));
+  addEventListener("keydown", (event) => {
+    const [key, next] = event.target === field ? ["Enter", all(".rows a")[0]] : ["/", field];
+    if (event.key !== key || event.isComposing || event.ctrlKey || event.metaKey) return;
+    event.preventDefault();
+    next?.focus();
+  });
+}
+
+function entryOf(row: HTMLElement): Entry {
+  const { id = "", span, more = "" } = row.dataset;
+  const textIn = (selector: string): string =>
+    all(selector, row)
+      .map(({ textContent }) => textContent)
+      .join(" ");
+  const { tone } = one(".ending", row).dataset;
+  return { id, row, tone, span: Number(span), name: textIn("a, .term"), text: `${textIn(".text, .ending")} ${more}` };
+}
+
+function show(entries: readonly Entry[], query: string, ending: string): void {
+  const found = search(entries, query);
+  const ended = (how?: string): Entry[] => found.filter(({ tone }) => how === "all" || tone === how);
+  const chosen = ended(ending).length > 0 ? ending : "all";
+  document.documentElement.dataset["search"] = query.trim() === "" ? "idle" : found.length > 0 ? "found" : "none";
+  for (const count of all("[data-count]")) count.textContent = String(ended(count.dataset["count"]).length);
+  for (const radio of all<HTMLInputElement>("[name=ending]")) {
+    radio.checked = radio.value === chosen;
+    radio.disabled = ended(radio.value).length === 0;
+  }
+  draw(ended(chosen));
+}
+
+function draw(entries: readonly Entry[]): void {
+  const axis = axisFor(entries.map(({ span }) => span));
+  const [rows, ruler] = [one(".rows"), one(".results .axis > svg")];
+  rows.replaceChildren(
+    ...entries.map(({ row, span }) => {
+      const copy = row.cloneNode(true) as Element;
+      one(".run", copy).toggleAttribute("data-cut", span > axis);
+      one(".run > svg", copy).setAttribute("width", percent(span / axis));
+      return copy;
+    }),
+  );
+  ruler.replaceChildren(
+    ...ticksOf(axis).map(({ x, label }) => {
+      const tick = one("svg", ruler).cloneNode(true) as Element;
+      tick.setAttribute("x", x);
+      one("text", tick).textContent = label;
+      return tick;
+    }),
+  );
+  for (const key of all(".results [data-kind]")) key.hidden = rows.querySelector(`.${key.dataset["kind"]}`) === null;
+}

@@ -1,0 +1,105 @@
+/** The built pages: `stories/`, `story/ID/`, and the one for what is not there. */
+import { AxeBuilder } from "@axe-core/playwright";
+import { test as withErrors } from "@playwright/test";
+import { ALL_STORIES, COURSE } from "../engine/story/catalog.ts";
+import { expect, test } from "./harness.ts";
+
+test("the list is one small answer, and every story and case has its page", async ({ page, request }) => {
+  const asked: string[] = [];
+  page.on("request", (one) => asked.push(new URL(one.url()).pathname));
+  const response = await page.goto("/stories/");
+  expect(asked).toEqual(["/stories/"]);
+  expect((await response?.request().sizes())?.responseBodySize).toBeLessThan(70_000);
+  const pages = await page
+    .locator(".row a")
+    .evaluateAll((links: HTMLAnchorElement[]) => links.map(({ pathname }) => pathname));
+  expect(pages.toSorted()).toEqual(ALL_STORIES.map(({ id }) => `/story/${id}/`).sort());
+  for (const path of pages) expect((await request.head(path)).status(), path).toBe(200);
+});
+
+test("by keyboard: a search lays its cases on one axis, tells their endings, and stays in the address", async ({
+  page,
+}) => {
+  await page.goto("/stories");
+  await page.keyboard.type("/lost heartbeat");
+  const row = (id: string) => page.locator(`.rows [data-id="lost-heartbeat-${id}"]`);
+  await expect(row("published")).toContainText("two at once");
+  await expect(row("mended")).toContainText("one at a time");
+  // Runs of 48 s and of 40 s, in both of which A stops at 16 s.
+  const held = async (id: string) => (await row(id).locator(".holds").first().boundingBox())?.width ?? Number.NaN;
+  expect(await held("answered")).toBeCloseTo(await held("mended"), 0);
+  await page.keyboard.press("Tab");
+  await page.keyboard.press("ArrowRight");
+  await page.reload();
+  await expect(row("published")).toBeVisible();
+  await expect(row("mended")).toHaveCount(0);
+  await page.getByRole("searchbox").fill("paxos");
+  await expect(page.getByRole("status")).toContainText(`${COURSE.length} stories and`);
+  for (const q of await page.locator(".search a").allTextContents()) {
+    await page.getByRole("searchbox").fill(q);
+    await expect(page.locator(".rows a").first(), q).toBeVisible();
+  }
+});
+
+test("under a prefix, language and theme go along to a case and to a story", async ({ page }) => {
+  await page.route("**/*", async (route) => {
+    const url = route.request().url();
+    if (!url.includes("/a/b/")) return route.abort();
+    return route.fulfill({ response: await route.fetch({ url: url.replace("/a/b/", "/") }) });
+  });
+  await page.goto("/a/b/stories/?theme=dark&q=old-leader-3.4");
+  await page.getByRole("link", { name: "中文" }).click();
+  await page.locator(".rows a").first().click();
+  await expect(page.getByRole("link", { name: "运行这个案例" })).toHaveAttribute(
+    "href",
+    /\/a\/b\/\?story=old-leader-3\.4&lang=zh-CN&theme=dark$/,
+  );
+  await page.getByRole("link", { name: "全部场景" }).click();
+  await page.locator('.card a[href*="figure-8"]').click();
+  await expect(page.getByRole("button", { name: "分享" })).toBeVisible();
+  await expect(page.getByRole("heading", { level: 1 })).toContainText("多数派");
+  await expect(page.locator("html")).toHaveAttribute("data-theme", "dark");
+  await expect(page.locator('meta[property="og:description"]')).toHaveAttribute("content", /Figure 8/);
+  await page.unrouteAll({ behavior: "ignoreErrors" });
+});
+
+// A browser reports a 404 on its console.
+withErrors("an id that is not there is said to be so, and can be searched for", async ({ page }) => {
+  expect((await page.goto("/story/redlock"))?.status()).toBe(404);
+  await expect(page.getByRole("heading", { name: "There is no such story." })).toBeVisible();
+  expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
+  await page.getByRole("link", { name: /Search for/ }).click();
+  await expect(page.locator(".rows .term").first()).toContainText("Redlock");
+});
+
+test.describe("without JavaScript", () => {
+  test.use({ javaScriptEnabled: false });
+
+  test("cases and scenes can be read, in both languages", async ({ page }) => {
+    await page.goto("/stories/");
+    await page.locator("#redlock summary").click();
+    await expect(page.locator("#redlock .row .ending").first()).toBeVisible();
+    await page.getByRole("link", { name: "Start here" }).click();
+    await expect(page.locator("ol li")).toHaveCount(COURSE[0]?.script.scenes.length ?? 0);
+    await expect(page.locator('ol [lang="zh-CN"]').first()).toBeHidden();
+    await page.locator('a[lang="zh-CN"]').click();
+    await expect(page.locator('ol [lang="zh-CN"]').first()).toBeVisible();
+  });
+});
+
+for (const [looks, width] of [
+  ["lang=en&theme=light", 320],
+  ["lang=zh-CN&theme=dark", 1_920],
+] as const)
+  test(`axe finds nothing, and nothing is wider than the window: ${looks}, ${width} px`, async ({ page }) => {
+    await page.setViewportSize({ width, height: 1_080 });
+    for (const path of [
+      `/stories/?${looks}#optimistic`,
+      `/stories/?q=fencing&${looks}`,
+      `/story/old-leader-3.4?${looks}`,
+    ]) {
+      await page.goto(path);
+      expect((await new AxeBuilder({ page }).analyze()).violations, path).toEqual([]);
+      expect(await page.evaluate(() => document.documentElement.scrollWidth), path).toBeLessThanOrEqual(width);
+    }
+  });
