@@ -59,7 +59,7 @@ export const MAY = {
 };
 
 /** The packages that compute and nothing else: no clock, no chance, no I/O. */
-const PURE = ["pure-rand", "sorted-btree", "tinyqueue", "valibot"];
+const PURE = ["@noble/hashes", "pure-rand", "sorted-btree", "tinyqueue", "valibot"];
 
 const TESTS = "\\.test\\.tsx?$";
 

@@ -5,7 +5,6 @@ import { globMatches } from "./glob.ts";
 import { addLongDouble } from "./long-double.ts";
 import { double, formatDouble } from "./numbers.ts";
 import { judgeRedlock, quorum, validity } from "./recipes.ts";
-import { sha1 } from "../base/sha1.ts";
 import { RedisWorld } from "./testing.ts";
 import { rulesOf } from "./releases.ts";
 
@@ -15,15 +14,6 @@ const server = (): ((...args: readonly string[]) => unknown) => {
 };
 
 describe("small parts", () => {
-  it("SHA-1 of FIPS 180's examples", () => {
-    expect(sha1("")).toBe("da39a3ee5e6b4b0d3255bfef95601890afd80709");
-    expect(sha1("abc")).toBe("a9993e364706816aba3e25717850c26c9cd0d89d");
-    expect(sha1("abcdbcdecdefdefgefghfghighijhijkijkljklmklmnlmnomnopnopq")).toBe(
-      "84983e441c3bd26ebaae4aa1f95129e5e54670f1",
-    );
-    expect(sha1("a".repeat(1_000))).toBe("291e9a6c66994949b57ba5e650361e98fc36b1ba");
-  });
-
   it("patterns: classes, ranges, escapes; many stars cost no more than pattern × text", () => {
     expect(globMatches("h[^e]llo*", "hallo")).toBe(true);
     expect(globMatches("h[a-b]?", "hbx")).toBe(true);

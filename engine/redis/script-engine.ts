@@ -4,8 +4,10 @@
  * A script runs at one instant and alone. Replicas and the file are told what it did, not the script.
  * What Redis words for a script that fails is kept to the letter.
  */
+import { sha1 } from "@noble/hashes/legacy.js";
+import { bytesToHex } from "@noble/hashes/utils.js";
 import { present } from "../base/assert.ts";
-import { lower } from "./bytes.ts";
+import { bytesToArray, lower } from "./bytes.ts";
 import { formatDouble } from "./numbers.ts";
 import { error, Refused, type Reply } from "./reply.ts";
 import { library } from "./lua/arguments.ts";
@@ -19,7 +21,6 @@ import { type JsonSettings, jsonSettings } from "./lua/json-settings.ts";
 import { RANDOM_START, type RandomState } from "./lua/random.ts";
 import { installStruct } from "./lua/struct.ts";
 import { LuaError, type LuaFunction, LuaSyntaxError, LuaTable, type LuaValue } from "./lua/value.ts";
-import { sha1 } from "../base/sha1.ts";
 import { type Micros, SECOND } from "../base/units.ts";
 import { FLAGS, type Registered, registeredBy, seal } from "./registration.ts";
 import { NEWEST, type Rules, rulesOf } from "./releases.ts";
@@ -107,7 +108,7 @@ export class ScriptEngine {
     machine.globals.set("KEYS", tableOf(keys));
     machine.globals.set("ARGV", tableOf(args));
     Object.assign(this.#running, { host, isReadOnly: program.isReadOnly, resp: 2 });
-    return this.#answer(program.main, [], () => `${sha1(source)}, on @${CHUNK}`);
+    return this.#answer(program.main, [], () => `${sha1Hex(source)}, on @${CHUNK}`);
   }
 
   /** The functions that a library's code registers. @throws Refused */
@@ -220,6 +221,11 @@ function protect(machine: Machine): void {
   for (const value of globals.rest.values()) if (value instanceof LuaTable) value.readonly = true;
 }
 
+/** What names a script. */
+export function sha1Hex(bytes: string): string {
+  return bytesToHex(sha1(bytesToArray(bytes)));
+}
+
 function tableOf(texts: readonly string[]): LuaTable {
   const table = new LuaTable();
   table.items = [...texts];
@@ -269,7 +275,7 @@ function installRedis(machine: Machine, running: Running, release: string): void
     status_reply: ({ values }) => [single(values, "ok")],
     sha1hex: ({ values }) => {
       if (values.length !== 1) return [raise("ERR wrong number of arguments")];
-      return [sha1(joinable(values[0]) ?? "")];
+      return [sha1Hex(joinable(values[0]) ?? "")];
     },
     log: (args) => {
       if (args.values.length < 2) return [raise("ERR redis.log() requires two arguments or more.")];

@@ -1,11 +1,10 @@
 /** The scripts that a server knows, the commands that run and manage them, and what a script may call. */
-import { sha1 } from "../base/sha1.ts";
 import { lower } from "./bytes.ts";
 import type { RedisEvent } from "./events.ts";
 import type { Keyspace } from "./keyspace.ts";
 import { integer } from "./numbers.ts";
 import { array, bulk, error, int, NOT_AN_INTEGER, OK, PRIMARY_DOWN, Refused, type Reply } from "./reply.ts";
-import { SCRIPT_START, ScriptEngine, type ScriptHost, type ScriptState } from "./script-engine.ts";
+import { SCRIPT_START, ScriptEngine, type ScriptHost, type ScriptState, sha1Hex } from "./script-engine.ts";
 import type { Session } from "./session.ts";
 import type { Commands } from "./table.ts";
 import { arityError, hasFlag } from "./wording.ts";
@@ -148,7 +147,7 @@ export class Scripts {
   }
 
   #shaOf(source: string): string {
-    const sha = this.#shas.get(source) ?? sha1(source);
+    const sha = this.#shas.get(source) ?? sha1Hex(source);
     this.#shas.set(source, sha);
     return sha;
   }

@@ -2,9 +2,10 @@
  * Who may do what with a node: ACLs, and the ids that a connection has shown (ZooKeeper's PrepRequestProcessor and its
  * authentication providers world, auth, digest and ip).
  */
+import { sha1 } from "@noble/hashes/legacy.js";
+import { bytesToHex } from "@noble/hashes/utils.js";
 import { utf8Encode } from "../base/bytes.ts";
 import { hashCode } from "./java-set.ts";
-import { sha1 } from "../base/sha1.ts";
 
 /** Bits of `perms`. */
 export const PERMS = { read: 1, write: 2, create: 4, delete: 8, admin: 16, all: 31 } as const;
@@ -32,9 +33,7 @@ export function authenticated(scheme: string, auth: string): Id | null {
 
 /** `user:password` as `user:` and the hash of the whole, in base64. */
 function digestId(auth: string): string {
-  const bytes = utf8Encode(auth);
-  const text = Array.from(bytes, (byte) => String.fromCharCode(byte)).join("");
-  return `${auth.split(":")[0] ?? ""}:${base64(sha1(text))}`;
+  return `${auth.split(":")[0] ?? ""}:${base64(bytesToHex(sha1(utf8Encode(auth))))}`;
 }
 
 const LETTERS = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";

@@ -1,6 +1,6 @@
 /** The Maintenance service (etcd v3rpc/maintenance.go), but for alarms, which go through the log. */
 import { crc32c } from "../../base/bytes.ts";
-import { sha256 } from "../../base/sha256.ts";
+import { sha256 } from "@noble/hashes/sha2.js";
 import type { Micros } from "../../base/units.ts";
 import type { NodeId } from "../../raft/types.ts";
 import type { Stamp } from "../../sim/process.ts";

@@ -1,5 +1,5 @@
 /** `snapshot restore`: from a snapshot, the folder of one member of a new cluster. */
-import { SHA256_BYTES } from "../../../base/sha256.ts";
+import { sha256 } from "@noble/hashes/sha2.js";
 import type { Bytes } from "../../api/bytes.ts";
 import { command, type Ctl, EXIT } from "../ctl.ts";
 import { clusterProblem } from "../go/initial-cluster.ts";
@@ -55,7 +55,7 @@ function folderOf(ctl: Ctl): string {
 function checkedFile(ctl: Ctl): Bytes {
   const path = ctl.words[0] as string;
   const file = ctl.files.read(path) ?? ctl.fail(EXIT.error, `open ${path}: no such file or directory`);
-  if (file.length < SHA256_BYTES) ctl.fail(EXIT.error, `seek ${path}: invalid argument`);
+  if (file.length < sha256.outputLen) ctl.fail(EXIT.error, `seek ${path}: invalid argument`);
   const problem = ctl.bool("skip-hash-check") ? null : hashProblem(file);
   return problem === null ? file : ctl.fail(EXIT.error, problem);
 }
