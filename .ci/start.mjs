@@ -2,7 +2,7 @@
  * `npm start`: installs what is missing, builds, serves the page, prints its address and opens it.
  *
  * What is served is the built site, which is the page as everybody gets it: same policy, same workers; building takes
- * two seconds.
+ * some seconds, more when the engine has changed and every story is run again.
  */
 import { announce } from "../bin/browser.mjs";
 import { readFlags, USUAL_PORT } from "../bin/flags.mjs";
