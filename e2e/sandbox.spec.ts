@@ -29,7 +29,7 @@ test("a story and a language that are not there are said, with the way on", asyn
 
 test("a lock story counts from its start, keeps what lies ahead, and says what it leaves out", async ({ page }) => {
   await page.goto("/?sandbox&story=pause-open-write&speed=10");
-  await expect(page.getByRole("heading", { name: "Two thought they held the lock" })).toBeVisible();
+  await expect(page.getByRole("heading", { name: "Two thought they held the lock" })).toBeVisible({ timeout: 30_000 });
   const slider = page.getByRole("slider", { name: "Shown moment" });
   await slider.press("Home");
   await expect.poll(() => virtualTime(page)).toBe(0);

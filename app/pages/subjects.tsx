@@ -4,7 +4,7 @@ import { SUBJECT_SPECS, FIRST_LOCK_STORY, SUBJECT_SPEEDS } from "../player/subje
 import { usePlayer } from "../player/use.ts";
 import { type Subject, subjectOf } from "../store/subject.ts";
 import { useWorld } from "../store/use.ts";
-import { showInAddress } from "../ui/site-address.ts";
+import { showInAddress } from "../ui/show-in-address.ts";
 import css from "./pages.module.css";
 
 const SUBJECTS: readonly Subject[] = ["raft", "etcd", "labs"];

@@ -1,11 +1,13 @@
 import type { ComponentProps } from "react";
 import { useLanguage } from "../i18n/use-text.ts";
-import { siteAddress } from "../ui/site-address.ts";
 import { useTheme } from "../ui/theme.ts";
 
+/** To another page of the site, in the language and the theme that this one is read in. */
 export function SiteLink({ to, children, ...rest }: { readonly to: string } & ComponentProps<"a">) {
+  const theme = useTheme();
+  const looks = new URLSearchParams({ lang: useLanguage().lang, ...(theme !== "auto" && { theme }) });
   return (
-    <a href={siteAddress(to, useLanguage().lang, useTheme())} {...rest}>
+    <a href={`${to}?${looks.toString()}`} {...rest}>
       {children}
     </a>
   );

@@ -6,7 +6,7 @@ import { Run } from "../../engine/scenario/run.ts";
 import { leader, virtualTime } from "../cluster.ts";
 import { EMBED_FILE, expect, test } from "../harness.ts";
 import { HAS_V7, linkNamed } from "./corpus.ts";
-import { arrive } from "./page-facts.ts";
+import { arrive } from "./page-facts.mjs";
 
 const OLD = linkNamed("raft-split").address;
 const AT = 1_120_000;

@@ -1,6 +1,6 @@
 import { expect, test } from "../harness.ts";
 import { CORPUS, HAS_V7 } from "./corpus.ts";
-import { arrive, consoleOf, keysOf, lookOf, runOf, stageOf, unpack } from "./page-facts.ts";
+import { arrive, consoleOf, keysOf, lookOf, runOf, stageOf, unpack } from "./page-facts.mjs";
 
 for (const { name, address, locale, shown } of CORPUS)
   test.describe(name, () => {
@@ -30,8 +30,7 @@ for (const { name, address, locale, shown } of CORPUS)
 
     test("can be told anew, with one sentence about that", async ({ page }) => {
       await page.goto(`/${address.replace("#", "#anew&")}`);
-      // The clock of a story counts from its start.
-      await arrive(page, body.at - (body.view?.story === undefined ? 0 : (body.config.lab?.warmUp ?? 0)));
+      await arrive(page, body.at);
       await expect(page.getByRole("alert").filter({ hasText: /may end otherwise|结局可能不同/ })).toBeVisible();
     });
   });

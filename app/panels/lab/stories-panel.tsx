@@ -7,7 +7,7 @@ import { LAB_STORIES } from "../../../engine/lab-stories.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { usePlayer } from "../../player/use.ts";
 import { useWorld } from "../../store/use.ts";
-import { showInAddress } from "../../ui/site-address.ts";
+import { showInAddress } from "../../ui/show-in-address.ts";
 import css from "./lab.module.css";
 
 /** As it should go, how it goes wrong, and what saves it. */

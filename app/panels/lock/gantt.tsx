@@ -70,7 +70,7 @@ export const Gantt = memo(function Gantt(lab: GanttFacts) {
     }),
   );
   return (
-    <section className={css["gantt"]} aria-label={text("lock.gantt")}>
+    <section role="group" className={css["gantt"]} aria-label={text("lock.gantt")}>
       <h3>
         {text("lock.believes")} <small>{text("lock.over")}</small>
       </h3>

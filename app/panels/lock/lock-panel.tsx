@@ -72,7 +72,7 @@ const Waiting = memo(function Waiting({ lock, system }: { readonly lock: string;
   const { lab } = useWorld(specOf).config;
   const facts = [lab === undefined ? null : serversNamed(lab), find(`lock.ordered.${system}`)];
   return (
-    <section aria-label={text("lock.queue")}>
+    <section role="group" aria-label={text("lock.queue")}>
       <h3>
         <code>{lock}</code>
         <small>{facts.filter((fact) => fact !== null).join(" · ")}</small>

@@ -17,7 +17,7 @@ export const Resource = memo(function Resource({ resource }: { readonly resource
   const player = usePlayer();
   const { fenced, greatest, value, writer } = resource;
   return (
-    <section aria-label={text("lock.resource")}>
+    <section role="group" aria-label={text("lock.resource")}>
       <h3>
         {text("lock.resource")}
         <small>

@@ -1,0 +1,188 @@
+/** What a page shows, as facts that do not hang on wording: read from its accessible names, English or Chinese. */
+import { inflateRawSync } from "node:zlib";
+import { expect } from "@playwright/test";
+
+/** @typedef {import("@playwright/test").Page} Page */
+/** @typedef {import("../../app/player/link-body.ts").LinkBody} LinkBody */
+
+const STATES = { crashed: /crashed|崩溃|已停机|宕机/, panicked: /panic|异常终止/i, paused: /paused|暂停/ };
+const ROLES = {
+  leader: /leader|领导者/,
+  "pre-candidate": /pre-candidate|预候选/,
+  candidate: /candidate|候选/,
+  learner: /learner|学习者/,
+  follower: /follower|跟随者/,
+};
+const OF_THE_MACHINE = /^(Workers do not start here|Worker 在这里无法启动)/;
+/** By then the summaries for screen readers are written. */
+const SUMMARY_MS = 3_600;
+const HOLDS = /holds the lock|believes that it holds|持有锁|持有该锁|认为自己持有/;
+
+/**
+ * Null for an address without a run in it.
+ * @param {string} address
+ * @returns {LinkBody | null}
+ */
+export function unpack(address) {
+  const [, packed] = /[#&]s=1\.([\w-]+)/.exec(address) ?? [];
+  return packed === undefined ? null : JSON.parse(inflateRawSync(Buffer.from(packed, "base64url")).toString());
+}
+
+/**
+ * Waits until the clock shows this instant of the run and no replay is on its way.
+ * @param {Page} page
+ * @param {number} at
+ */
+export async function arrive(page, at) {
+  const clock = page.getByRole("status", { name: /^(Virtual time|虚拟时间)$/ });
+  await clock.waitFor({ timeout: 50_000 });
+  // The clock of a story counts from its start; engine 7's page shows the run's own time.
+  const body = page.url().includes("/v7/") ? null : unpack(page.url());
+  const origin = body?.view?.story === undefined ? 0 : (body.config.lab?.warmUp ?? 0);
+  const seconds = ((at - origin) / 1e6).toLocaleString("en-US", { minimumFractionDigits: 3 });
+  await expect(clock).toHaveText(seconds, { timeout: 50_000 });
+  await expect(page.getByRole("progressbar")).toHaveCount(0);
+  return true;
+}
+
+/**
+ * Stops at the start, and goes on by so many steps of a kind. The story view has no steps: there they are scenes.
+ * @param {Page} page
+ * @param {{ kind: number; count: number }} stand
+ */
+export async function standAt(page, stand) {
+  const slider = page.getByRole("slider").last();
+  await slider.press("End", { timeout: 50_000 });
+  await slider.press("Home");
+  if (await isStoryView(page)) {
+    const scenes = page.getByRole("region").filter({ has: slider }).locator("button[tabindex='-1']:has(+ small)");
+    await scenes.nth(Math.min(stand.count, await scenes.count()) - 1).click();
+    await slider.press("ArrowRight");
+    return;
+  }
+  await page.locator("input[name=step]").nth(stand.kind).check({ force: true });
+  await page.getByRole("button", { name: /^(Step forward|前进)/ }).click({ clickCount: stand.count });
+}
+
+/** @param {Page} page */
+async function isStoryView(page) {
+  return (await page.getByRole("timer").count()) > 0;
+}
+
+/**
+ * All at once, for a checker that knows no better than to look once: what must stay, and how it is said.
+ * @param {Page} page
+ * @param {boolean} embed
+ */
+export async function shownOn(page, embed) {
+  await page.waitForTimeout(SUMMARY_MS);
+  const stage = await stageOf(page);
+  const alerts = await texts(page, "[role=alert]");
+  const machine = alerts.filter((alert) => OF_THE_MACHINE.test(alert));
+  const words = { heads: await texts(page, "main :is(h1, h2)"), alerts, notes: await texts(page, "main [role=note]") };
+  const panels = embed || (await isStoryView(page)) ? {} : await panelsOf(page);
+  return { facts: { ...stage, warnings: alerts.length - machine.length, ...panels }, words, machine };
+}
+
+/** @param {Page} page */
+async function panelsOf(page) {
+  const isEtcd = (await page.getByRole("tab", { name: /^(Keys|键)$/ }).count()) > 0;
+  return { ...(isEtcd && { keys: await keysOf(page), console: await consoleOf(page) }), run: await runOf(page) };
+}
+
+/**
+ * @param {Page} page
+ * @param {RegExp} name
+ */
+async function openTab(page, name) {
+  await page.getByRole("tab", { name }).click();
+  await expect(page.getByRole("tabpanel", { name })).toHaveText(/\S/, { useInnerText: true });
+}
+
+/** @param {Page} page */
+export function lookOf(page) {
+  return page.evaluate(() => {
+    const { lang, dataset } = document.documentElement;
+    return { lang, theme: dataset["theme"] ?? null, present: "present" in dataset };
+  });
+}
+
+/**
+ * Summaries for screen readers are written once in a while: ask until they fit.
+ * @param {Page} page
+ */
+export async function stageOf(page) {
+  const labelled = page.locator("main svg [aria-label], main :is(button, [role=button])[aria-label]");
+  const names = [
+    ...new Set(await labelled.evaluateAll((all) => all.map(({ ariaLabel }) => ariaLabel ?? ""))),
+  ].toSorted();
+  const members = names
+    .filter((name) => /^n\d\s*[:：]/.test(name))
+    .map((name) => /** @type {const} */ ([name.slice(0, 2), standing(name)]));
+  const clients = names.filter((name) => /^[A-Z]{1,2}\s*[:：]/.test(name));
+  const details = (await texts(page, "main h2 + *")).join("\n");
+  const logs = (await texts(page, "main .heard p:not([hidden])")).filter((line) => /^\D*?n\d\D/.test(line));
+  return {
+    leaders: members.filter(([, is]) => is.startsWith("leader")).map(([id, is]) => is.replace("leader", id)),
+    members: Object.fromEntries(members),
+    committed: /(?:committed up to|提交到(?:索引)?)\s*(\d+)/.exec(details)?.[1] ?? null,
+    logs: logs.map((line) => line.match(/\d+/g)?.join(" ")),
+    warnings: (await texts(page, "[role=alert]")).length,
+    rulesOff: (await texts(page, "main [role=note]")).length,
+    holders:
+      clients.length === 0
+        ? undefined
+        : clients.filter((name) => HOLDS.test(name)).map((name) => name.split(/[:：]/)[0]),
+    ...(await lookOf(page)),
+  };
+}
+
+/** @param {Page} page */
+export async function keysOf(page) {
+  await openTab(page, /^(Keys|键)$/);
+  const rows = page.getByRole("tabpanel").locator("table tr");
+  return await rows.evaluateAll((all) =>
+    all.slice(1).map((row) => [...row.children].map((cell) => cell.textContent.trim()).join(" | ")),
+  );
+}
+
+/** @param {Page} page */
+export async function consoleOf(page) {
+  await openTab(page, /^(Console|控制台)$/);
+  return await texts(page, "[role=tabpanel] [role=log] > div");
+}
+
+/**
+ * By sharing it again.
+ * @param {Page} page
+ */
+export async function runOf(page) {
+  await page
+    .getByRole("button", { name: /^(Share|分享)$/ })
+    .first()
+    .click();
+  const body = unpack(await page.getByRole("textbox", { name: /^(Link|链接)$/ }).inputValue());
+  if (body === null) return null;
+  const { seed, n, at, hash, commands, config, view } = body;
+  return { seed, n, at, hash, commands: commands.length, config, speed: view?.speed, story: view?.story };
+}
+
+/**
+ * As in `paused leader t2`.
+ * @param {string} name
+ */
+function standing(name) {
+  const first = (/** @type {Record<string, RegExp>} */ words) =>
+    Object.entries(words).find(([, word]) => word.test(name))?.[0];
+  const term = /(?:term|任期)\s*(\d+)|第\s*(\d+)\s*任期/.exec(name);
+  return [first(STATES), first(ROLES), term === null ? "" : `t${term[1] ?? term[2]}`].filter(Boolean).join(" ");
+}
+
+/**
+ * @param {Page} page
+ * @param {string} selector
+ */
+async function texts(page, selector) {
+  const all = await page.locator(selector).allTextContents();
+  return all.map((text) => text.replace(/\s+/g, " ").trim()).filter(Boolean);
+}
