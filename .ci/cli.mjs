@@ -1,5 +1,5 @@
 /**
- * `npm run conformance | sim | mutants | bench -- …`: installs what is missing, then hands over to `engine/cli/`.
+ * `npm run conformance | sim | mutants | golden | bench -- …`: installs what is missing, then hands over to `engine/cli/`.
  * On standard output stands nothing but what the program says; the exit code is its own.
  */
 import { argv } from "node:process";
