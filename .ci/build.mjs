@@ -1,6 +1,6 @@
 /**
  * The static site, in `dist/`: `index.html` in several files, `embed.html` as one, and the pages of older engines that are
- * at hand. Then looks at the size of what is fetched before the first leader.
+ * at hand. Then looks at the size of what is fetched before the first picture.
  *
  * `--releases` builds those of older engines first, where they are missing. With `--any-size`, scripts that are too large
  * are no failure: another Node packs them to another size, which must not keep anybody from installing.
@@ -17,7 +17,7 @@ import { buildReleases, keptReleases, takeReleases } from "./releases.mjs";
 
 const DIST = join(ROOT, "dist");
 const SINGLE = join(ROOT, "dist-single");
-/** Gzip bytes of every script fetched before the first leader, workers included. */
+/** Gzip bytes of every script fetched before the first picture. */
 const SCRIPT_BYTES_MAX = 150_000;
 
 /**
@@ -76,7 +76,7 @@ function checkSize(complain) {
   const bytes = scripts.reduce((sum, path) => sum + gzipSync(readFileSync(path), { level: 9 }).length, 0);
   const embed = gzipSync(readFileSync(join(DIST, "embed.html")), { level: 9 }).length;
   const first = `${bytes.toLocaleString("en-US")} bytes of script in ${scripts.length} file${scripts.length === 1 ? "" : "s"}`;
-  say(`dist/index.html: ${first}, of ${kilobytes(SCRIPT_BYTES_MAX)} allowed (gzip, workers included)`);
+  say(`dist/index.html: ${first}, of ${kilobytes(SCRIPT_BYTES_MAX)} allowed (gzip)`);
   say(`dist/embed.html: ${kilobytes(embed)} (gzip)`);
   if (scripts.length === 0) giveUp("no script was found in dist/index.html");
   if (bytes > SCRIPT_BYTES_MAX) complain("the scripts fetched at first are too large");

@@ -75,9 +75,10 @@ if (chosen.length === 0) giveUp(`No tests are called ${only}. There are: ${runne
 const total = { passed: 0, failed: 0 };
 for (const [name, runner] of chosen) {
   say(`\n── ${name}`);
+  const began = Date.now();
   const sum = await runner();
   if (sum === null) continue;
-  say(`── ${name}: ${line(sum)}`);
+  say(`── ${name} (${Math.round((Date.now() - began) / 1_000)} s): ${line(sum)}`);
   total.passed += sum.passed;
   total.failed += sum.failed;
 }

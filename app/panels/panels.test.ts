@@ -89,7 +89,12 @@ describe("what just happened", () => {
     figures: {},
   });
   it("is the latest that matters", () => {
-    const notes = [note(1, "crashed"), note(2, "voted"), note(3, "leader-known", "quiet"), note(4, "appended", "quiet")];
+    const notes = [
+      note(1, "crashed"),
+      note(2, "voted"),
+      note(3, "leader-known", "quiet"),
+      note(4, "appended", "quiet"),
+    ];
     expect(latestNotes(notes, 2, false).map(({ what }) => what)).toEqual(["voted", "crashed"]);
   });
   it("in a lab is not what Raft commits: the lock is the subject", () => {

@@ -19,7 +19,7 @@ export function Prose() {
     const item = list.current?.children[now];
     if (item instanceof HTMLElement)
       list.current?.scrollTo({ top: item.offsetTop + item.offsetHeight - list.current.clientHeight * 0.85 });
-  }, [now, scenes]);
+  }, [now]);
   const told = scenes[now];
   return (
     <>
