@@ -21,7 +21,7 @@ export default defineConfig({
     baseURL: `http://127.0.0.1:${port}`,
     viewport: { width: 1_280, height: 800 },
     locale: "en-US",
-    trace: "retain-on-failure",
+    trace: "off", // filming a page that always moves costs much of a core; --trace on asks for it
     screenshot: "only-on-failure",
     launchOptions: {
       ...(executablePath === undefined ? {} : { executablePath }),

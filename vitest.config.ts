@@ -7,6 +7,7 @@ export default defineConfig({
   test: {
     include: ["engine/**/*.test.ts", "app/**/*.test.{ts,tsx}", ".ci/*.test.mjs"],
     environment: "node",
+    maxWorkers: "100%", // by itself it leaves a core idle, which on two is half
     testTimeout: 60_000,
   },
 });

@@ -169,7 +169,7 @@ test("a command that makes no sense now is answered with the reason", async ({ p
 test("a bad address is told, and the page runs all the same", async ({ page }) => {
   await page.goto(`/?seed=${SEED}&members=99&speed=1#s=1.AAAA`);
   await expect(page.getByRole("alert").filter({ hasText: "members=99" })).toBeVisible();
-  await expect(page.getByRole("alert").filter({ hasText: "damaged" })).toBeVisible();
+  await expect(page.getByRole("alert").filter({ hasText: "incomplete" })).toBeVisible();
   await expect(leader(page)).toHaveCount(1);
 });
 

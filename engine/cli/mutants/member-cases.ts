@@ -234,6 +234,7 @@ const CASES = {
     cluster.order({ type: "restart", process: N2 });
     cluster.pass(6 * SECOND);
     return first(
+      ["proposed, and never committed", uncommitted(), "etcdserver: request timed out"],
       ["after the request timeout", late, "context deadline exceeded"],
       ["the other", (cluster.answer(put) as m.PutResponse | null)?.header?.revision, 2],
     );
@@ -452,4 +453,14 @@ export function playMemberCase(name: MemberCase): Wrong {
   } catch (error) {
     return `${name} ended: ${error instanceof Error ? error.message : String(error)}`;
   }
+}
+
+/** What a leader says of a write that it took just before it lost its majority. */
+function uncommitted(): string | null {
+  const cluster = new Cluster(3);
+  const leader = cluster.leader as ProcessId;
+  for (const process of [N1, N2, N3]) if (process !== leader) cluster.order({ type: "crash", process });
+  const put = cluster.start(leader, "KV/Put", { key: "a" });
+  cluster.pass(7_100 * MS);
+  return messageOf(cluster.answer(put));
 }

@@ -207,8 +207,8 @@ export const STORE_MUTANTS: readonly StoreMutant[] = [
   {
     name: "a transaction puts on a lease that is not there",
     file: "etcd/mvcc/txn.ts",
-    find: "(missing ?? unknownLease)",
-    replace: "missing",
+    find: "lease !== NO_LEASE && !leases.has(lease) ?",
+    replace: "false ?",
     meant: "txn-checks",
   },
   {
