@@ -38,9 +38,9 @@ test("two believe, an update is lost, a fence saves it, and the lock outlives th
   await toTheEnd(page);
   await expect(file(page)).toContainText("B’s update lost");
   await button(page, "Make the file refuse A").click();
-  await expect(scene(page)).toContainText("Again, with a fence.");
+  await expect(scene(page)).toContainText("Again, with a fencing token.");
   await toTheEnd(page);
-  await expect(file(page)).toContainText(/B’s update\s*takes No. 3 or higher/);
+  await expect(file(page)).toContainText(/B’s update\s*takes token 3 and up/);
   await button(page, "Who decided that B was next?").click();
   await toTheEnd(page);
   await button(page, "Show me").click();

@@ -77,8 +77,8 @@ describe("a deed", () => {
 
 it.each([
   [9, "“I have the lock.” Yes, for 8 s more.", "“I am waiting.” Next in line."],
-  [17.3, "“I have the lock.” No. It expired 1 s ago.", "“I have the lock.” Yes. 12 s left, and it can renew."],
-  [21, "“I lost the lock.” Too late: the write was sent.", "“I have the lock.” Yes. 9 s left, and it can renew."],
+  [17.3, "“I have the lock.” No. It expired 1 s ago.", "“I have the lock.” Yes. Renewed 3 s ago."],
+  [21, "“I lost the lock.” Too late: the write was sent.", "“I have the lock.” Yes. Renewed 6 s ago."],
 ])("at %d s the cards say what each believes, and what is so", (seconds, ...cards) => {
   const at = seconds * SECOND;
   expect(programsAt(film, at).map((program) => cardWords(EN, program, film, at).join(" "))).toEqual(cards);

@@ -18,7 +18,7 @@ export function Prose() {
     // Only the list moves: on a phone the page stays where the reader has put it.
     const item = list.current?.children[now];
     if (item instanceof HTMLElement)
-      list.current?.scrollTo({ top: item.offsetTop + item.offsetHeight - list.current.clientHeight * 0.85 });
+      list.current?.scrollTo({ top: item.offsetTop + item.offsetHeight - list.current.clientHeight * 0.92 });
   }, [now]);
   const told = scenes[now];
   return (
@@ -37,7 +37,7 @@ export function Prose() {
                 {words.of(scene.title)} {scene.turn?.doneBy === null ? <mark>{words.yourTurn}</mark> : null}
               </span>
             </button>
-            {i === now ? <p>{words.of(scene.words)}</p> : null}
+            {i === now || (i < now && begun) ? <p>{words.of(scene.words)}</p> : null}
             {i === now && scene.turn?.doneBy === null ? <Help turn={scene.turn} /> : null}
             {i < now && scene.turn !== undefined ? <p className={css["done"]}>{doneWords(words, scene.turn)}</p> : null}
           </li>
@@ -68,8 +68,8 @@ function Help({ turn }: { readonly turn: Turn }) {
   const process = useTelling(({ film, at }) => heardLeader(film, at)?.id);
   return (
     <p className={css["help"]}>
-      <button type="button" className={css["button"]} aria-live="polite" onClick={() => setAsked(true)}>
-        {asked || waited ? words.of(turn.hint) : words.hint}
+      <button type="button" className={css["button"]} onClick={() => setAsked(true)}>
+        {words.hint}
       </button>
       {process === undefined ? null : (
         <button
@@ -80,6 +80,7 @@ function Help({ turn }: { readonly turn: Turn }) {
           {words.showMe}
         </button>
       )}
+      <span aria-live="polite">{asked || waited ? words.of(turn.hint) : null}</span>
     </p>
   );
 }

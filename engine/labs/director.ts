@@ -7,10 +7,9 @@ import type { Command, MessageId, Refusal } from "../sim/command.ts";
 import type { CuedRun, MessageMatch } from "./cued-run.ts";
 import type { Deed, StoryStep } from "./story-data.ts";
 
-/** What a reader did, in the run's own time: after event `n`, or without it after all events of that instant. */
+/** What a reader did, in the run's own time, after all events of that instant. */
 export interface OwnDeed {
   readonly at: Micros;
-  readonly n?: number;
   readonly command: Command;
 }
 
@@ -51,7 +50,7 @@ export class Director {
   tell(end: Micros): void {
     for (;;) {
       const due = Math.min(this.#keptDue, this.#stepDue, this.#ownDue);
-      const watches = this.#armed.length + this.#own.length > 0 || "step" in (this.#steps[0]?.when ?? {});
+      const watches = this.#armed.length > 0 || "step" in (this.#steps[0]?.when ?? {});
       if (this.#run.runTo(Math.max(this.#run.now, Math.min(due, end)), watches ? () => this.#look() : null)) continue;
       if (due > end) break;
       if (due === this.#keptDue) this.#release();
@@ -78,20 +77,12 @@ export class Director {
 
   /** After a round. @returns whether something was done, so that another may be due sooner */
   #look(): boolean {
-    const run = this.#run;
-    let acted = this.#catchMessage();
+    const caught = this.#catchMessage();
     const [step] = this.#steps;
-    if (step !== undefined && this.#isCued(step)) {
-      this.#steps.shift();
-      this.#act(step.deed);
-      acted = true;
-    }
-    // Between two rounds of one instant; after its last, the story's deeds come first.
-    while (this.#ownDue === run.now && this.#own[0]?.n === run.world.n && run.world.nextAt === run.world.now) {
-      this.#nextOwn();
-      acted = true;
-    }
-    return acted;
+    if (step === undefined || !this.#isCued(step)) return caught;
+    this.#steps.shift();
+    this.#act(step.deed);
+    return true;
   }
 
   #isCued({ when }: StoryStep): boolean {

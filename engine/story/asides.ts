@@ -2,7 +2,7 @@
 import type { Micros } from "../base/units.ts";
 import { clientName } from "../labs/names.ts";
 import { firstAt, heardLeader, hearersOf, majorityOf, mostTogether, programsAt } from "./facts.ts";
-import type { Film, ReadersDeed } from "./film.ts";
+import { type Film, type ReadersDeed, spansOf, valueAt } from "./film.ts";
 import type { InBoth, Scene } from "./story.ts";
 
 export interface Aside extends Pick<Scene, "title" | "words" | "show" | "pace"> {
@@ -47,6 +47,27 @@ export function asidesOf(deed: ReadersDeed, film: Film, before: Micros): Aside[]
     "收不到心跳了。谁的计时器先到期，谁就发起选举。",
   ];
   return [{ ...did, words }, ...election(film, at).filter((aside) => aside.at < before)];
+}
+
+/** Off the story's path, a frozen holder may wake with the lock still its own. */
+export function luckyWakes(film: Film): Aside[] {
+  if (film.writes.some(({ lostUpdate }) => lostUpdate)) return [];
+  return film.programs.flatMap(({ id, shots }) =>
+    spansOf(shots, film.endsAt, ({ liveness }) => liveness === "paused")
+      .filter(({ to }) => to < film.endsAt && valueAt(shots, to).place === 0)
+      .map(
+        ({ to: at }): Aside => ({
+          at,
+          title: [`${clientName(id)} wakes up in time.`, `${clientName(id)} 及时恢复了。`],
+          words: [
+            "The servers had not ended its lease yet, so no update is lost. That was luck.",
+            "服务器还没有让它的租约过期，所以没有更新丢失。这只是运气。",
+          ],
+          show: "lock",
+          pace: [{ to: { is: "wrote", who: id }, seconds: 5 }],
+        }),
+      ),
+  );
 }
 
 export function deedWords({ command }: ReadersDeed): InBoth {
@@ -102,7 +123,9 @@ function election(film: Film, from: Micros): Aside[] {
 }
 
 function outcome(film: Film, from: Micros, wonAt: Micros): InBoth {
-  const [before, after] = [from, wonAt].map((at) => programsAt(film, at).find(({ place }) => place === 0));
+  const [before, after] = [from, wonAt].map((at) =>
+    programsAt(film, at).find(({ place, believes }) => place === 0 && believes),
+  );
   if (after === undefined || before?.id !== after.id)
     return ["A majority voted for it. It leads term {term}.", "多数服务器投了它的票。它是任期 {term} 的领导者。"];
   const name = clientName(after.id);

@@ -1,6 +1,6 @@
 /** A story's scenes, laid on a film: when each begins, what it says there, and which of them that run does not bear out. */
 import { type Micros, SECOND } from "../base/units.ts";
-import { type Aside, asidesOf } from "./asides.ts";
+import { type Aside, asidesOf, luckyWakes } from "./asides.ts";
 import { asks, firstAt, heardLeader, isSo, serversAt } from "./facts.ts";
 import type { Film, ReadersDeed, Span } from "./film.ts";
 import type { InBoth, Moment, Scene, Script } from "./story.ts";
@@ -38,7 +38,8 @@ export function layOut(script: Script, index: number, film: Film): Chapter {
   const own = place(script, places, film);
   const missed = places.slice(own.length);
   const waits = own.at(-1)?.turn?.doneBy === null;
-  const all = [...own, ...asides(film, own, missed.length > 0)].sort((a, b) => a.at - b.at);
+  const lucky = missed.length > 0 ? luckyWakes(film).map((aside) => ({ ...aside, index: null })) : [];
+  const all = [...own, ...asides(film, own, missed.length > 0), ...lucky].sort((a, b) => a.at - b.at);
   const until = script.scenes[places.at(-1) ?? 0]?.until;
   const planned = until === undefined ? (waits ? film.endsAt : 0) : until * SECOND;
   const tail = waits ? 1 : TAIL_SECONDS * script.speed * SECOND;

@@ -128,6 +128,7 @@ describe("a reader who acts", () => {
   it("leaves the path when a new leader gives A's lease more time than A sleeps", () => {
     const { chapter, film } = told(TWO_OWNERS, 0, crashes(10, N1));
     expect(chapter.missed).toEqual([2, 3]);
+    expect(chapter.scenes.at(-1)).toMatchObject({ from: 20 * SECOND, show: "lock", index: null });
     expect(firstAt({ is: "overlap" }, film, 0)).toBeNull();
   });
 

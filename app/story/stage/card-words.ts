@@ -40,5 +40,9 @@ function verdict(words: typeof EN, { id, place, lease, liveness }: Program, film
   if (lease === null) return words.yes;
   const left = Math.ceil((lease.endsAt - at) / SECOND);
   if (left <= 0) return words.timeUp;
-  return liveness === "paused" ? words.yesFor(left) : words.yesRenewable(left);
+  const countedAt = lease.endsAt - lease.span;
+  const joinedAt = film.line.find(({ who }) => who === id)?.at ?? at;
+  // A new leader counts from a little ahead, which is no renewal.
+  const isRenewed = liveness === "running" && countedAt > joinedAt && countedAt <= at;
+  return isRenewed ? words.yesRenewed(Math.floor((at - countedAt) / SECOND)) : words.yesFor(left);
 }

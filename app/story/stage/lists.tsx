@@ -56,7 +56,9 @@ export function Line() {
       </table>
       <p>
         <b>{holder === undefined ? words.nobodyInLine : words.firstInLine(clientName(holder.id))}</b>
-        {words.running(servers.filter(({ liveness }) => liveness === "running").length, servers.length)}
+        {rows.some((row) => row.at > at)
+          ? words.notCounted
+          : words.running(servers.filter(({ liveness }) => liveness === "running").length, servers.length)}
       </p>
     </div>
   );

@@ -29,6 +29,7 @@ function Transport() {
   const words = useWords();
   const narrator = useNarrator();
   const playing = useTelling((telling) => telling.playing);
+  const opens = useTelling((telling) => telling.playing && telling.opening !== null);
   const straight = useTelling((telling) => telling.straight.length > 0);
   const { from, to, lasts, bend } = useTelling(({ ruler, watched }) => stretchAt(ruler, watched));
   // As many digits as change slowly enough to be read.
@@ -45,7 +46,7 @@ function Transport() {
         <Icon name={playing ? "pause" : "play"} />
       </button>
       <b role="timer">{shown}</b>
-      <span data-bend={bend}>{bend === null ? null : words.bends[bend]}</span>
+      {opens ? <span>{words.howCome}</span> : <span data-bend={bend}>{bend === null ? null : words.bends[bend]}</span>}
       {straight ? (
         <button type="button" className={css["again"]} onClick={() => narrator.straighten([])}>
           {words.bendAgain}

@@ -13,7 +13,7 @@ export const CRASH_THE_LEADER: ScriptedStory = {
   endsAt: 1.3,
   futures: {},
   script: {
-    title: ["What if the leader dies?", "领导者宕机了\n会怎样？"],
+    title: ["What if the leader dies?", "领导者宕机了会怎样？"],
     term: ["Raft’s leader election", "Raft 领导者选举"],
     poster: 0.32,
     speed: 0.05,
@@ -40,7 +40,7 @@ export const CRASH_THE_LEADER: ScriptedStory = {
         when: { is: "leaderless" },
         title: ["Who takes over?", "谁来接手？"],
         words: [
-          "Nobody tells the others. They just hear nothing, and their timers run down. Each has a length drawn by chance.",
+          "Nobody tells the others. They just hear nothing, and their timers run down. Each timer has a random length.",
           "没有人通知其他服务器。它们只是收不到心跳，计时器一点点走完。每个计时器的长短都是随机的。",
         ],
         says: [{ is: "leaderless" }, { is: "majority" }],

@@ -13,7 +13,7 @@ export const FIGURE_8: ScriptedStory = {
     scenes: [
       {
         when: 0.26,
-        title: ["Only n1 gets x.", "只有 n1 收到了 x。"],
+        title: ["One rule of Raft is off. A write, x, reaches only n1.", "关掉 Raft 的一条规则。写入 x 只到达了 n1。"],
         words: ["It leads term 1, but it is cut off. Then it crashes.", "它是任期 1 的领导者，但已被隔离，随后宕机。"],
         says: [
           { is: "leads", who: N1, term: 1 },
@@ -30,7 +30,7 @@ export const FIGURE_8: ScriptedStory = {
       },
       {
         when: { is: "leads", who: N2, term: 2 },
-        title: ["Only n2 gets y.", "只有 n2 收到了 y。"],
+        title: ["Another, y, reaches only n2.", "另一个写入 y 只到达了 n2。"],
         words: [
           "It leads term 2 and puts y in the place where n1 has x. It crashes too.",
           "它是任期 2 的领导者，把 y 写在 n1 存放 x 的位置上，随后也宕机了。",
@@ -51,8 +51,8 @@ export const FIGURE_8: ScriptedStory = {
         when: { is: "leads", who: N1 },
         title: ["n1 is back, and copies x to n3.", "n1 回来了，把 x 复制给 n3。"],
         words: [
-          "Two of three have it, so n1 calls it committed. Raft forbids that for an older term’s entry; here that rule is off.",
-          "三台中有两台存下，n1 就宣布 x 已提交。对旧任期的条目，Raft 禁止这样做；这里关掉了这条规则。",
+          "Two of three have it, so n1 calls it committed: it counts for good. The missing rule forbids that for an older term’s entry.",
+          "三台中有两台存下，n1 就宣布 x 已提交。被关掉的那条规则，正是禁止这样提交旧任期的条目。",
         ],
         says: [
           { is: "copies", entry: "x", term: 1, count: 2 },
@@ -63,7 +63,7 @@ export const FIGURE_8: ScriptedStory = {
       },
       {
         when: { is: "down", who: N1 },
-        title: ["n1 crashes, and n2 wins.", "n1 宕机，n2 当选。"],
+        title: ["n1 crashes. n2 is back, and wins.", "n1 宕机，n2 回来并当选。"],
         words: [
           "n3 votes for it: n2’s last entry, y, is from a newer term than x.",
           "n3 投了它一票：n2 的最后一个条目 y，任期比 x 更新。",
@@ -79,8 +79,8 @@ export const FIGURE_8: ScriptedStory = {
         when: { is: "applied", who: N2, entry: "y" },
         title: ["Two truths in one place.", "同一个位置，两种结果。"],
         words: [
-          "n3 has applied x, n2 applies y. The new leader has never heard of an entry that was committed.",
-          "n3 应用了 x，n2 却应用了 y。一个已提交的条目，新领导者竟然从未见过。",
+          "n3 reports that place as committed, and means x. n2 has never heard of x, and applies y.",
+          "n3 报告这个位置已提交，指的是 x。n2 从未见过 x，于是应用了 y。",
         ],
         says: [
           {
@@ -97,7 +97,7 @@ export const FIGURE_8: ScriptedStory = {
       },
       {
         offer: {
-          label: ["Keep the rule", "遵守这条规则"],
+          label: ["Again, with the rule kept", "打开规则，再来一次"],
           term: ["§5.4.2 of the Raft paper", "Raft 论文 §5.4.2"],
           heading: ["Count only entries\nof your own term.", "只对本任期的条目\n数副本。"],
         },

@@ -16,10 +16,10 @@ export const TWO_OWNERS: ScriptedStory = {
     scenes: [
       {
         when: { is: "believes", who: A },
-        title: ["A gets the lock.", "A 拿到锁。"],
+        title: ["A gets the lock. B waits.", "A 拿到锁，B 排队等待。"],
         words: [
-          "It expires after 15 seconds, unless A renews it. B has to wait.",
-          "租约 15 秒，不续约就会过期。B 只能排队等待。",
+          "Three servers keep it. In case its holder dies, it expires after 15 seconds unless renewed.",
+          "锁由三台服务器保管。为防持有者宕机，租约只有 15 秒，不续约就会过期。",
         ],
         says: [
           { is: "holds", who: A },
@@ -33,7 +33,7 @@ export const TWO_OWNERS: ScriptedStory = {
         title: ["A freezes just before it writes.", "A 正要写入，整个进程停顿了。"],
         words: [
           "A long garbage collection can do that. Frozen, it cannot renew.",
-          "比如一次很长的 GC。看门狗也停了，没法续约。",
+          "比如一次很长的 GC。续约线程（看门狗）也停了，没法续约。",
         ],
         says: [
           { is: "before", who: A, step: "write" },
@@ -73,14 +73,14 @@ export const TWO_OWNERS: ScriptedStory = {
         offer: {
           label: ["Make the file refuse A", "让文件拒绝过期的写入"],
           term: ["Add a fence: a fencing token", "加上 fencing token"],
-          heading: ["No lock can stop A.\nThe file can.", "锁拦不住 A，\n文件可以。"],
+          heading: ["No lock can stop\u00a0A.\nThe\u00a0file\u00a0can.", "锁拦不住 A，\n文件可以。"],
         },
         future: "fence",
         when: { is: "believes", who: B },
-        title: ["Again, with a fence.", "再来一次，这次文件会检查编号。"],
+        title: ["Again, with a fencing token.", "再来一次，这次带上 fencing token。"],
         words: [
-          "Each holder gets a higher number and sends it with its write. The file has seen B’s No. 3, so it refuses A’s No. 2.",
-          "每个持锁者都拿到一个更大的编号，写入时一并带上。文件见过 B 的 3 号，就拒绝 A 的 2 号。",
+          "The servers give each holder a higher number, a token, to send with its writes. The file’s storage has seen B’s 3, so it refuses A’s 2.",
+          "服务器给每个持锁者发一个递增的编号，写入时一并带上。存储端见过 B 的 3 号，就拒绝 A 的 2 号。",
         ],
         says: [
           { is: "token", who: A, token: "2" },
@@ -131,7 +131,7 @@ export const TWO_OWNERS: ScriptedStory = {
         title: ["The leader strikes A off the list.", "领导者把 A 移出队列。"],
         words: [
           "A has not renewed. That is an entry too, and once it counts, B is first in line.",
-          "A 没有续约。这同样是一条记录；它一算数，B 就排在第一位。",
+          "A 没有续约。这同样是一条记录；记录一旦提交，B 就排在第一位。",
         ],
         says: [
           { is: "expired", who: A },

@@ -21,7 +21,7 @@ export const EN = {
   "labstory.late-release-mended.about": "The value is compared first: B keeps its lock.",
   "labstory.loser-overwrites-published": "GETSET by the loser (program from an article)",
   "labstory.loser-overwrites-published.about":
-    "C has lost, and has still moved what the key says. Plain DEL frees it all the same.",
+    "C has lost, and has still moved what the key says. Plain DEL frees it all the same. The red at the end has another cause: a holder works longer than its lock lasts.",
   "labstory.loser-overwrites-mended": "GETSET by the loser (corrected program)",
   "labstory.loser-overwrites-mended.about":
     "B finds another’s value and leaves it: nobody holds until that time is over.",
@@ -30,7 +30,7 @@ export const EN = {
     "B takes over and dies before its own EXPIRE: the key has no time to live any more.",
   "labstory.slow-client-clock": "A client’s clock is behind",
   "labstory.slow-client-clock.about":
-    "A is dead, and B waits until its slow clock says that the time is over: safe, but late.",
+    "A is dead, and B waits until its slow clock says that the time is over: safe, but late. The red at the end has another cause: a holder works longer than its lock lasts.",
   "labstory.fast-client-clock": "A client’s clock is ahead",
   "labstory.fast-client-clock.about": "B finds A’s time over too early, and takes the lock.",
   "labstory.holder-ends-redis-timestamp": "The holder ends in order: Redis timestamp",

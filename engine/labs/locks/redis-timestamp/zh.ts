@@ -21,13 +21,15 @@ export const ZH: typeof EN = {
   "labstory.late-release-mended": "迟到的 DEL（修正后的程序）",
   "labstory.late-release-mended.about": "先比较值：B 保住了锁。",
   "labstory.loser-overwrites-published": "输家的 GETSET（文章中的程序）",
-  "labstory.loser-overwrites-published.about": "C 输了，却仍改动了键的值。普通的 DEL 照样释放了它。",
+  "labstory.loser-overwrites-published.about":
+    "C 输了，却仍改动了键的值。普通的 DEL 照样释放了它。末尾的红色另有原因：持锁者的工作时间超过了锁的有效期。",
   "labstory.loser-overwrites-mended": "输家的 GETSET（修正后的程序）",
   "labstory.loser-overwrites-mended.about": "B 看到别人的值便不动它：在那个时间过去之前没有人持有。",
   "labstory.getset-drops-ttl": "GETSET 去掉了过期时间",
   "labstory.getset-drops-ttl.about": "B 接管后在自己的 EXPIRE 之前死去：键不再有存活时间。",
   "labstory.slow-client-clock": "客户端的时钟慢了",
-  "labstory.slow-client-clock.about": "A 已死，B 等到自己的慢钟说时间到了：安全，但晚了。",
+  "labstory.slow-client-clock.about":
+    "A 已死，B 等到自己的慢钟说时间到了：安全，但晚了。末尾的红色另有原因：持锁者的工作时间超过了锁的有效期。",
   "labstory.fast-client-clock": "客户端时钟超前",
   "labstory.fast-client-clock.about": "B 过早认为 A 已到期，夺走了锁。",
   "labstory.holder-ends-redis-timestamp": "持有者正常结束：Redis 时间戳",

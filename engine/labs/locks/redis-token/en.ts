@@ -13,7 +13,8 @@ export const EN = {
   "labstory.watchdog-stops": "The watchdog stops",
   "labstory.watchdog-stops.about": "Nothing renews A’s lock while it works: after ten seconds two hold.",
   "labstory.watchdog-stops-mended": "The watchdog stops, and A counts",
-  "labstory.watchdog-stops-mended.about": "A stops by its own count, before B starts.",
+  "labstory.watchdog-stops-mended.about":
+    "A stops by its own count, before B starts. The red at the end has another cause: a holder works longer than its lock lasts.",
   "labstory.no-expiry": "SETNX without an expiry",
   "labstory.no-expiry.about": "Its client dies before EXPIRE: the lock stays for ever, and B polls in vain.",
   "labstory.holder-dies-redis-token": "The holder dies: Redis token",
@@ -30,7 +31,7 @@ export const EN = {
   "labstory.failover-forgets.about": "The replica never heard of it: A and B hold, with the same number.",
   "labstory.failover-wait": "Redis fails over, and WAIT is heeded",
   "labstory.failover-wait.about":
-    "After a second WAIT answers 0, so A does not believe: no overlap. Redisson checks this by default.",
+    "After a second WAIT answers 0, so A does not believe: no overlap. Redisson checks this by default. The red at the end has another cause: a holder works longer than its lock lasts.",
   "labstory.holder-ends-redis-token": "The holder ends in order: Redis token",
   "labstory.holder-ends-redis-token.about": "Compare and delete, and B’s next poll takes it.",
   "labstory.lost-reply-redis": "The answer is lost: Redis",

@@ -14,7 +14,8 @@ export const ZH: typeof EN = {
   "labstory.watchdog-stops": "看门狗停了",
   "labstory.watchdog-stops.about": "A 工作时没有人续期：十秒后两个同时持有。",
   "labstory.watchdog-stops-mended": "看门狗停了，A 自己计时",
-  "labstory.watchdog-stops-mended.about": "A 按自己的计时停下，在 B 开始之前。",
+  "labstory.watchdog-stops-mended.about":
+    "A 按自己的计时停下，在 B 开始之前。末尾的红色另有原因：持锁者的工作时间超过了锁的有效期。",
   "labstory.no-expiry": "没有过期时间的 SETNX",
   "labstory.no-expiry.about": "客户端在 EXPIRE 之前死亡：锁永远留下，B 徒劳轮询。",
   "labstory.holder-dies-redis-token": "持有者死亡：Redis 令牌",
@@ -30,7 +31,8 @@ export const ZH: typeof EN = {
   "labstory.failover-forgets": "Redis 故障转移，忘记了锁",
   "labstory.failover-forgets.about": "副本从未收到它：A 与 B 同时持有，号码相同。",
   "labstory.failover-wait": "Redis 故障转移，听从 WAIT",
-  "labstory.failover-wait.about": "一秒后 WAIT 返回 0，A 不认为持有：没有重叠。Redisson 默认就做这项检查。",
+  "labstory.failover-wait.about":
+    "一秒后 WAIT 返回 0，A 不认为持有：没有重叠。Redisson 默认就做这项检查。末尾的红色另有原因：持锁者的工作时间超过了锁的有效期。",
   "labstory.holder-ends-redis-token": "持有者正常结束：Redis 令牌",
   "labstory.holder-ends-redis-token.about": "先比较再删除，B 下一次轮询得到它。",
   "labstory.lost-reply-redis": "回复丢失：Redis",

@@ -10,10 +10,10 @@ export const EN = {
     "A has just three of five, and one of them comes back empty: B gets three as well.",
   "labstory.redlock-majority-forgets-durable": "Redlock: one of three remembers",
   "labstory.redlock-majority-forgets-durable.about":
-    "Each write is on the disk before it is answered: what comes back still has A’s lock.",
+    "Each write is on the disk before it is answered: what comes back still has A’s lock. The red at the end has another cause: a holder works longer than its lock lasts.",
   "labstory.redlock-majority-forgets-late": "Redlock: back when the lock is over",
   "labstory.redlock-majority-forgets-late.about":
-    "The server stays away for longer than the lock lasts: what it forgot counts no more.",
+    "The server stays away for longer than the lock lasts: what it forgot counts no more. The red at the end has another cause: a holder works longer than its lock lasts.",
   "labstory.redlock-split": "Redlock: two of five each",
   "labstory.redlock-split.about":
     "Neither has a majority: both give back what they got, and try again at random times.",
