@@ -20,7 +20,6 @@ import {
   type Peer,
   type PeerConfig,
   type Persist,
-  type Ready,
   restorePeer,
   type Sendable,
 } from "../raft/peer.ts";
@@ -148,7 +147,9 @@ export class Replica implements Process {
   flush(stamp: Stamp): void {
     const peer = this.#running();
     this.#proposals.flush(peer, this.#service, stamp);
-    for (let ready = this.#ready(); ready !== null; ready = this.#ready()) {
+    while (this.#awaited === 0) {
+      const ready = peer.ready();
+      if (ready === null) break;
       if (ready.soft !== null) this.#service.roleChanged(peer.status(), stamp);
       if (ready.persist !== null) this.#persist(ready.persist);
       if (ready.send.length > 0) this.#sendOrHold(ready.send);
@@ -161,18 +162,21 @@ export class Replica implements Process {
     this.#askForWake();
   }
 
-  #ready(): Ready | null {
-    return this.#awaited === 0 ? this.#running().ready() : null;
-  }
-
   #askForWake(): void {
     const due = this.#tickedAt + this.#running().ticksUntilDue() * this.#config.tick;
     const tickAt = this.#now > this.#ticksEndAt ? NO_END : due;
-    const otherAt = Math.min(this.#reads.askAgainAt ?? NO_END, this.#serviceWakeAt ?? NO_END);
-    const wakeAt = Math.min(tickAt, otherAt);
-    if (otherAt !== NO_END && this.#emit !== null)
-      this.#out.wake(wakeAt, running([tickAt, this.#reads.askAgainAt, this.#serviceWakeAt, ...this.#serviceTimers]));
-    else if (wakeAt !== this.#wakeAt) this.#out.wake(wakeAt === NO_END ? null : wakeAt);
+    if (this.#reads.askAgainAt !== null || this.#serviceWakeAt !== null) return this.#askForNearest(tickAt);
+    if (tickAt === this.#wakeAt) return;
+    this.#wakeAt = tickAt;
+    this.#out.wake(tickAt === NO_END ? null : tickAt);
+  }
+
+  #askForNearest(tickAt: Micros): void {
+    const { askAgainAt } = this.#reads;
+    const wakeAt = Math.min(tickAt, askAgainAt ?? NO_END, this.#serviceWakeAt ?? NO_END);
+    if (this.#emit !== null)
+      this.#out.wake(wakeAt, running([tickAt, askAgainAt, this.#serviceWakeAt, ...this.#serviceTimers]));
+    else if (wakeAt !== this.#wakeAt) this.#out.wake(wakeAt);
     this.#wakeAt = wakeAt;
   }
 

@@ -271,12 +271,12 @@ export class World {
     const at = this.nextAt;
     assert(at !== NEVER, "a round needs an event");
     this.#core.now = at;
-    const limit = this.#core.seq;
-    let next = this.#core.queue.peek();
+    const { queue, seq: limit } = this.#core;
+    let next = queue.peek();
     while (next !== undefined && next.at === at && next.seq <= limit) {
-      this.#core.queue.pop();
+      queue.pop();
       if (next.live) this.#admit(next);
-      next = this.#core.queue.peek();
+      next = queue.peek();
     }
   }
 
