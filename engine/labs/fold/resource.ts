@@ -29,7 +29,8 @@ export function resourceAfter(
       const { writer, greatest, lostUpdates, writes } = resource;
       const isOld = token !== null && isSmaller(token, greatest);
       const isHolders = writer !== null && writer !== client && holder === writer;
-      const lostUpdate = isOld || isHolders;
+      // A holder that writes in its turn loses nothing, even if its token is the smaller one.
+      const lostUpdate = (isOld && holder !== client) || isHolders;
       const write = { client, value, token, at, event: id, taken: true, greatest: null, lostUpdate };
       return {
         ...resource,

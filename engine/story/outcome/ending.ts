@@ -11,13 +11,11 @@ export function endingOf(lab: LabConfig, view: LabView, lanes: readonly ProgramL
   return ofWrites(view) ?? ofBeliefs(view, lanes) ?? ofProgress(view);
 }
 
-function ofWrites({ resource, held, overlaps }: LabView): Ending | null {
+function ofWrites({ resource, held }: LabView): Ending | null {
   const writes = resource?.writes ?? [];
   const isHolders = ({ client, at }: ResourceWrite): boolean =>
     held.some((hold) => hold.client === client && covers(hold, at));
-  // A holder that writes in its turn loses nothing, even if its token is the smaller one.
-  if (writes.some((write) => write.lostUpdate && (overlaps.length > 0 || !isHolders(write))))
-    return { is: "lost-update" };
+  if (writes.some(({ lostUpdate }) => lostUpdate)) return { is: "lost-update" };
   const refused = writes.filter(({ taken }) => !taken);
   const write = refused.find(isHolders) ?? refused[0];
   if (write === undefined) return null;

@@ -190,6 +190,7 @@ function overflow(id: string, variant: "mended" | "by-text"): LabStory {
             { says: "holders", clients: [A, B, C] },
             { says: "believes", client: C, within: [16, 16.7] },
             { says: "no-overlap" },
+            { says: "lost-updates", count: 0 },
           ]
         : [
             // A minus sorts before every digit.
