@@ -73,6 +73,16 @@ it.each([
   expect([subjectOf(world()), world().speed, problems()]).toEqual([subject, speed, []]);
 });
 
+it("a speed chosen while a lock story loads is kept, one from before gives way to the story's", async () => {
+  const { player, world } = await open("?sandbox");
+  const telling = player.tell("pause-open-write");
+  player.setSpeed(0.01);
+  await telling;
+  expect(world().speed).toBe(0.01);
+  await player.tell("pause-open-write");
+  expect(world().speed).toBe(1);
+});
+
 describe("a story in which the reader acts", () => {
   it("still wakes A: at once, after going back, and from a link", async () => {
     const first = await open("?story=pause-open-write");

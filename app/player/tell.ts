@@ -1,4 +1,5 @@
 /** Has a story performed, opens it at its start and plays it. */
+import type { Speed } from "../store/speed.ts";
 import { readWorld } from "../store/worlds.ts";
 import { programFor } from "./engine.ts";
 import type { Host } from "./host.ts";
@@ -7,12 +8,14 @@ import { storyNamed, toldOf } from "./stories.ts";
 /** What comes before a lock story is not worth a longer wait: from there on it is seen. */
 const LEAD_BUDGET_MS = 60_000;
 
-/**
- * False when there is no such story, when it does not stand, and when something else was asked for meanwhile.
- *
- * @param ticket `runsAsked` when it was asked for
- */
-export async function tell(player: Host, ticket: number, id: string, future?: string): Promise<boolean> {
+/** The player's `runsAsked` and speed when the story was asked for. */
+interface Asked {
+  readonly ticket: number;
+  readonly speed: Speed;
+}
+
+/** False when there is no such story, when it does not stand, and when something else was asked for meanwhile. */
+export async function tell(player: Host, { ticket, speed }: Asked, id: string, future?: string): Promise<boolean> {
   const { line } = player;
   const story = storyNamed(id);
   if (story === undefined) {
@@ -27,7 +30,8 @@ export async function tell(player: Host, ticket: number, id: string, future?: st
   if (!(await player.start(spec, commands, { story: id, told })) || ticket !== player.runsAsked) return false;
   // The cluster finds its leader before a lock story begins: nobody need wait for that.
   if (startsAt > 0) await player.jump((coordinator, key) => coordinator.advance(key, startsAt, LEAD_BUDGET_MS));
-  if (spec.config.lab !== undefined && readWorld(player.world).speed !== "deserved") player.setSpeed(1);
+  const isChosen = speed === "deserved" || readWorld(player.world).speed !== speed;
+  if (spec.config.lab !== undefined && !isChosen) player.setSpeed(1);
   player.play();
   return true;
 }

@@ -86,9 +86,9 @@ export class WorldPlayer implements Host {
 
   async tell(id: string, future?: string): Promise<boolean> {
     this.#runsAsked += 1;
-    const ticket = this.#runsAsked;
+    const asked = { ticket: this.#runsAsked, speed: readWorld(this.world).speed };
     return await import("./tell.ts").then(
-      ({ tell }) => tell(this, ticket, id, future),
+      ({ tell }) => tell(this, asked, id, future),
       (error: unknown) => this.line.notStarted(error),
     );
   }
