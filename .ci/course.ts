@@ -1,7 +1,6 @@
 /** Ships the stories that have scenes with the site, each with the film that the engine makes of it at build time. */
-import { join } from "node:path";
 import type { Plugin } from "vite";
-import { giveUp, ROOT, runPackage, TOOLS } from "./programs.mjs";
+import { resultOf } from "./bundled.mjs";
 
 interface Reel {
   readonly story: { readonly id: string; readonly script: { readonly title: unknown } };
@@ -17,8 +16,9 @@ export function course(wanted: boolean): Plugin {
     resolveId: (id) => (id.startsWith(NAME) ? `\0${id}` : null),
     async load(id) {
       if (!id.startsWith(`\0${NAME}`)) return null;
-      filming ??= wanted ? film() : Promise.resolve([]);
-      const reels = await filming;
+      if (!wanted) return indexOf([]);
+      // The server of the sources films only what is opened.
+      const reels = await (this.environment.mode === "dev" ? film(id.split("/")[1] ?? "first") : (filming ??= film()));
       const reel = reels.find(({ story }) => id === `\0${NAME}/${story.id}`);
       return reel === undefined ? indexOf(reels) : `export default ${parsed(reel)};`;
     },
@@ -28,12 +28,7 @@ export function course(wanted: boolean): Plugin {
   };
 }
 
-async function film(): Promise<readonly Reel[]> {
-  const { code, output } = await runPackage(TOOLS.tsx, [join(ROOT, "engine/cli/reels.ts")], { output: "keep" });
-  const line = output.split("\n").find((one) => one.startsWith("[{"));
-  if (code !== 0 || line === undefined) giveUp(`the stories could not be filmed:\n${output}`);
-  return JSON.parse(line) as Reel[];
-}
+const film = (...ids: readonly string[]): Promise<readonly Reel[]> => resultOf("engine/cli/reels.ts", ...ids);
 
 function indexOf(reels: readonly Reel[]): string {
   const rows = reels.map((reel, i) => {

@@ -1,18 +1,12 @@
-/**
- * The built pages: `stories/`, `story/ID/` and `404.html`, which `app/list` draws from the engine's runs.
- *
- * Running every story takes some seconds, so what came of them is kept under the hash of the program that ran them.
- */
-import { createHash } from "node:crypto";
-import { existsSync, mkdirSync, readFileSync, renameSync, statSync, writeFileSync } from "node:fs";
-import { dirname, join } from "node:path";
+/** The built pages: `stories/`, `story/ID/` and `404.html`, which `app/list` draws from the engine's runs. */
+import { existsSync, readFileSync, statSync } from "node:fs";
+import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { answer, fileAt } from "../bin/server.mjs";
+import { bundle, nodeProgram, resultOf, write } from "./bundled.mjs";
 import { indexLocks } from "./locks.mjs";
-import { ROOT, run } from "./programs.mjs";
+import { ROOT } from "./programs.mjs";
 import { sourceHash } from "./releases.mjs";
-
-const KEPT = join(ROOT, ".tmp/list");
 
 /** @typedef {(index: string) => ReadonlyMap<string, string>} Pages from the site's index.html to the files, by path */
 
@@ -21,7 +15,7 @@ export async function preparePages() {
   indexLocks();
   const hadMode = "NODE_ENV" in process.env;
   const [outcomes, script, program] = await Promise.all([
-    runStories(),
+    resultOf("engine/cli/outcomes.ts"),
     bundle("app/list/browser/start.ts", false),
     nodeProgram("app/list/pages.tsx"),
   ]);
@@ -73,63 +67,4 @@ export function listPages() {
       );
     },
   };
-}
-
-async function runStories() {
-  const program = await nodeProgram("engine/cli/outcomes.ts");
-  const [file, unfinished] = [`${program}.json`, `${program}.${process.hrtime.bigint()}`];
-  if (!existsSync(file)) {
-    const { code, output } = await run(process.execPath, [program, unfinished], { output: "keep" });
-    if (code !== 0) throw new Error(`the stories could not be run:\n${output}`);
-    renameSync(unfinished, file);
-  }
-  return JSON.parse(readFileSync(file, "utf8"));
-}
-
-/**
- * @param {string} entry
- * @returns {Promise<string>} a file that is named by what it holds
- */
-async function nodeProgram(entry) {
-  const code = await bundle(entry, true);
-  const file = join(KEPT, `${createHash("sha256").update(code).digest("hex").slice(0, 16)}.mjs`);
-  if (!existsSync(file)) write(file, code);
-  return file;
-}
-
-/**
- * @param {string} entry
- * @param {boolean} forNode
- */
-async function bundle(entry, forNode) {
-  const { build } = await import("vite");
-  const built = await build({
-    configFile: false,
-    root: ROOT,
-    logLevel: "warn",
-    ssr: { noExternal: true, external: ["react", "react-dom"] },
-    build: {
-      write: false,
-      ssr: forNode,
-      target: "es2022",
-      modulePreload: false,
-      rolldownOptions: {
-        input: join(ROOT, entry),
-        checks: { pluginTimings: false },
-        treeshake: { moduleSideEffects: false },
-        output: { format: forNode ? "es" : "iife", codeSplitting: false },
-      },
-    },
-  });
-  if (!("output" in built)) throw new Error(`${entry} was not built`);
-  return built.output[0].code;
-}
-
-/**
- * @param {string} file
- * @param {string} text
- */
-function write(file, text) {
-  mkdirSync(dirname(file), { recursive: true });
-  writeFileSync(file, text);
 }

@@ -5,3 +5,4 @@ export * from "./story/facts.ts";
 export * from "./story/film.ts";
 export * from "./story/ruler.ts";
 export * from "./story/story.ts";
+export * from "./story/turn.ts";

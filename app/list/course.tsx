@@ -30,7 +30,7 @@ export function FirstStory({ story }: { readonly story: StoryOutcome }) {
 export function Course({ stories }: { readonly stories: readonly StoryOutcome[] }) {
   return (
     <div className="course">
-      {[...new Set(stories.map(({ subject }) => subject))].map((subject) => (
+      {[...new Set(stories.map(({ script }) => script.part))].map((subject) => (
         <section key={subject}>
           <h2>
             <Both say={({ subjects }) => subjects[subject][0]} />
@@ -40,7 +40,7 @@ export function Course({ stories }: { readonly stories: readonly StoryOutcome[] 
           </h2>
           <ul>
             {stories
-              .filter((story) => story.subject === subject)
+              .filter((story) => story.script.part === subject)
               .map((story) => (
                 <Card key={story.id} story={story} />
               ))}

@@ -43,6 +43,7 @@ export const EN = {
     lock: ["Locks", "Who may write?"],
     raft: ["Raft", "Who decides?"],
     etcd: ["etcd", "What is built on it?"],
+    today: ["At work", "What do teams run?"],
   },
   story: "A story",
   cases: (count: number) => `${count} cases`,

@@ -6,7 +6,12 @@ export const ZH: typeof EN = {
   about: "Raft、etcd 和分布式锁的场景与案例，每张图都来自实际运行。",
   start: "从这里开始",
   minutes: (count) => `${count} 分钟`,
-  subjects: { lock: ["锁", "谁可以写？"], raft: ["Raft", "谁说了算？"], etcd: ["etcd", "能用它做什么？"] },
+  subjects: {
+    lock: ["锁", "谁可以写？"],
+    raft: ["Raft", "谁说了算？"],
+    etcd: ["etcd", "能用它做什么？"],
+    today: ["生产环境", "大家实际在用什么？"],
+  },
   story: "场景",
   cases: (count) => `${count} 个案例`,
   casesAbout: "各种边界情况，以及各自的结局。",

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { type ProcessId, SECOND } from "../../engine/index.ts";
 import { SYSTEMS_KIT } from "../../engine/scenario/systems.ts";
-import { TWO_OWNERS } from "../../engine/story/scripts/two-owners.ts";
+import { TWO_OWNERS } from "../../engine/story/scripts/locks/two-owners.ts";
 import { shoot } from "../../engine/story/shoot.ts";
 import { programsAt } from "../../engine/telling.ts";
 import { storyAt } from "./addresses.ts";

@@ -1,6 +1,6 @@
 /** The scenes of the chapter, with the present one bright. */
 import { useEffect, useRef, useState } from "react";
-import { deedWords, heardLeader, type Shown } from "../../engine/telling.ts";
+import { deedWords, isAsMeant, type Shown, solutionOf } from "../../engine/telling.ts";
 import { Disc } from "./disc.tsx";
 import { isOver } from "./narrator.ts";
 import css from "./page.module.css";
@@ -54,9 +54,10 @@ export function Prose() {
 
 type Turn = NonNullable<Shown["turn"]>;
 
-function doneWords(words: Words, { doneBy, solve }: Turn): string {
+function doneWords(words: Words, turn: Turn): string {
+  const { doneBy } = turn;
   if (doneBy === null) return "";
-  return doneBy.command.type === solve ? `✓ ${words.done}` : `✓ ${words.ownWay} ${words.of(deedWords(doneBy))}`;
+  return isAsMeant(turn, doneBy.command) ? `✓ ${words.done}` : `✓ ${words.ownWay} ${words.of(deedWords(doneBy))}`;
 }
 
 /** The hint comes when it is asked for, or when the run has waited to its end. */
@@ -65,18 +66,18 @@ function Help({ turn }: { readonly turn: Turn }) {
   const narrator = useNarrator();
   const [asked, setAsked] = useState(false);
   const waited = useTelling(isOver);
-  const process = useTelling(({ film, at }) => heardLeader(film, at)?.id);
+  const canShow = useTelling(({ film, at }) => solutionOf(turn, film, at) !== null);
+  const show = (): void => {
+    const command = solutionOf(turn, narrator.state.film, narrator.state.at);
+    if (command !== null) void narrator.act(command);
+  };
   return (
     <p className={css["help"]}>
       <button type="button" className={css["button"]} onClick={() => setAsked(true)}>
         {words.hint}
       </button>
-      {process === undefined ? null : (
-        <button
-          type="button"
-          className={css["button"]}
-          onClick={() => void narrator.act({ type: turn.solve, process })}
-        >
+      {!canShow ? null : (
+        <button type="button" className={css["button"]} onClick={show}>
           {words.showMe}
         </button>
       )}

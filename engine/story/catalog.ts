@@ -1,12 +1,12 @@
 /** Every story there is. */
 import { CASES } from "./cases.ts";
-import { CRASH_THE_LEADER } from "./scripts/crash-the-leader.ts";
-import { FIGURE_8 } from "./scripts/figure-8.ts";
-import { TWO_OWNERS } from "./scripts/two-owners.ts";
+import { LOCK_STORIES, USE_STORIES } from "./scripts/locks/index.ts";
+import { RAFT_STORIES } from "./scripts/raft/index.ts";
+import { TODAY_STORIES } from "./scripts/today/index.ts";
 import type { ScriptedStory, Story } from "./story.ts";
 
 /** Those with scenes, in the order in which one learns by them. The site opens with the first. */
-export const COURSE: readonly ScriptedStory[] = [TWO_OWNERS, CRASH_THE_LEADER, FIGURE_8];
+export const COURSE: readonly ScriptedStory[] = [...LOCK_STORIES, ...RAFT_STORIES, ...USE_STORIES, ...TODAY_STORIES];
 
 export const ALL_STORIES: readonly Story[] = [
   ...COURSE,

@@ -77,8 +77,8 @@ function place({ scenes }: Script, places: readonly number[], film: Film): Place
     // What the reader has only delayed is still so.
     const ends = film.own.some((deed) => deed.at > at && deed.at < nextAt) ? film.endsAt : nextAt;
     if (!says.every((fact) => (firstAt(fact, film, at) ?? ends + 1) <= ends)) break;
-    const doneBy =
-      film.own.find((deed) => turn !== undefined && deed.at >= at && isSo(turn.until, film, deed.at)) ?? null;
+    const doneAt = turn === undefined ? null : firstAt(turn.until, film, at);
+    const doneBy = film.own.findLast((deed) => doneAt !== null && deed.at >= at && deed.at <= doneAt) ?? null;
     placed.push({ ...scene, at, index, ...(turn !== undefined && { turn: { ...turn, doneBy } }) });
     if (turn !== undefined && doneBy === null) break;
     from = doneBy?.at ?? at;

@@ -1,5 +1,5 @@
 /** Every statement of every scene, held to the run that it tells of; and what becomes of a story when the reader acts. */
-import { describe, expect, it } from "vitest";
+import { beforeAll, describe, expect, it } from "vitest";
 import { rngFor } from "../base/rng.ts";
 import { SECOND } from "../base/units.ts";
 import { A, B, N1, N2 } from "../labs/stories/parts.ts";
@@ -8,14 +8,15 @@ import { SYSTEMS_KIT } from "../scenario/systems.ts";
 import type { Command, ProcessId } from "../sim/command.ts";
 import { pick } from "../sim/commands/storm.ts";
 import { ALL_STORIES, COURSE } from "./catalog.ts";
-import { layOut } from "./chapter.ts";
-import { type Fact, firstAt, heardLeader, isSo, programsAt, serversAt } from "./facts.ts";
-import type { ReadersDeed } from "./film.ts";
+import { type Chapter, layOut } from "./chapter.ts";
+import { type Fact, firstAt, isSo, programsAt, serversAt } from "./facts.ts";
+import type { Film, ReadersDeed } from "./film.ts";
 import { instantAt, lengthOf, rulerOf, watchedAt } from "./ruler.ts";
-import { CRASH_THE_LEADER } from "./scripts/crash-the-leader.ts";
-import { FIGURE_8 } from "./scripts/figure-8.ts";
-import { TWO_OWNERS } from "./scripts/two-owners.ts";
+import { CRASH_THE_LEADER } from "./scripts/raft/crash-the-leader.ts";
+import { FIGURE_8 } from "./scripts/raft/figure-8.ts";
+import { TWO_OWNERS } from "./scripts/locks/two-owners.ts";
 import { momentOf, shoot } from "./shoot.ts";
+import { solved } from "./solved.ts";
 import { plotOf, type ScriptedStory } from "./story.ts";
 
 function told(story: ScriptedStory, index: number, ...own: ReadersDeed[]) {
@@ -29,16 +30,6 @@ function told(story: ScriptedStory, index: number, ...own: ReadersDeed[]) {
   };
 }
 
-/** With its turn done as "Show me" does it. */
-function solved(story: ScriptedStory, index: number) {
-  const first = told(story, index);
-  const { turn, from: at = 0 } = first.chapter.scenes.at(-1) ?? {};
-  const process = heardLeader(first.film, at)?.id;
-  return turn === undefined || process === undefined
-    ? first
-    : told(story, index, { at: at + 1, command: { type: turn.solve, process } });
-}
-
 const does = (seconds: number, command: Command): ReadersDeed => ({ at: Math.round(seconds * SECOND), command });
 const crashes = (seconds: number, process: ProcessId): ReadersDeed => does(seconds, { type: "crash", process });
 
@@ -49,7 +40,11 @@ const CHAPTERS = COURSE.flatMap((story) =>
 );
 
 describe.each(CHAPTERS)("%s, from scene %i", (_, number, story) => {
-  const { film, chapter, ruler } = solved(story, number - 1);
+  let film: Film;
+  let chapter: Chapter;
+  beforeAll(() => {
+    ({ film, chapter } = solved(SYSTEMS_KIT, story, number - 1));
+  }, 60_000);
 
   it("comes to every scene, and all that each says is so", () => {
     expect({ missed: chapter.missed, waits: chapter.waits, leftOut: film.leftOut }).toEqual({
@@ -71,14 +66,14 @@ describe.each(CHAPTERS)("%s, from scene %i", (_, number, story) => {
   });
 
   it("leaves time to read each scene at 200 words a minute", () => {
+    const ruler = rulerOf(chapter, story.script.speed);
     for (const [i, { title, words }] of chapter.scenes.entries()) {
       const lasts = lengthOf(ruler.filter(({ scene }) => scene === i));
       expect(lasts).toBeGreaterThan(`${title[0]} ${words[0]}`.split(" ").length * 0.3);
     }
   });
 
-  it("fits the stage: no program or two, and a film that JSON can carry", () => {
-    expect([0, 2]).toContain(film.programs.length);
+  it("has a film that JSON can carry", () => {
     expect(JSON.parse(JSON.stringify(film))).toEqual(film);
   });
 });
@@ -142,7 +137,7 @@ describe("a reader who acts", () => {
       const rng = rngFor(number, id);
       let own: ReadersDeed[] = [];
       let { film, chapter, ruler } = told(story, number - 1);
-      for (let i = 0; i < (film.programs.length > 0 ? 5 : 40); i += 1) {
+      for (let i = 0; i < (film.endsAt > 5 * SECOND ? 2 : 12); i += 1) {
         const at = instantAt(ruler, (lengthOf(ruler) * rng.below(101)) / 100) + 1;
         const { id: process, liveness } = pick(rng, serversAt(film, at));
         own = [

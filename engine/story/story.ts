@@ -2,6 +2,7 @@
 import type { Micros } from "../base/units.ts";
 import type { StoryStep } from "../labs/story-data.ts";
 import type { RunSpec } from "../scenario/config.ts";
+import type { Command } from "../sim/command.ts";
 import type { Fact } from "./facts.ts";
 
 /** `{leader}`, `{term}` and `{asker}` are filled in from the run, as it is when the scene begins. */
@@ -29,6 +30,8 @@ export interface Story extends Plot {
 }
 
 export interface Script {
+  /** Its column in the list. */
+  readonly part: "lock" | "raft" | "etcd" | "today";
   /** A line break stands where one reads best. */
   readonly title: InBoth;
   /** What an expert would search for. */
@@ -38,6 +41,8 @@ export interface Script {
   /** Seconds of the run in a second of watching, where time is not bent. */
   readonly speed: number;
   readonly scenes: readonly Scene[];
+  /** Where it leads whoever wants more: cases or stories, by id, each with a few words. */
+  readonly cases?: Readonly<Record<string, InBoth>>;
 }
 
 export interface Scene {
@@ -73,8 +78,8 @@ export interface Slowed {
 export interface Turn {
   readonly until: Fact;
   readonly hint: InBoth;
-  /** What "Show me" does to the leader. */
-  readonly solve: "crash" | "pause";
+  /** What "Show me" does: to the leader, or as it is given. */
+  readonly solve: "crash" | "pause" | "cut-off" | Command;
 }
 
 export type ScriptedStory = Story & { readonly script: Script };

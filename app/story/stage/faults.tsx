@@ -1,5 +1,5 @@
 import { type Command, isDown } from "../../../engine/index.ts";
-import { heardLeader, type Server, serversAt, valueAt } from "../../../engine/telling.ts";
+import { cutOff, heardLeader, type Server, serversAt, valueAt } from "../../../engine/telling.ts";
 import page from "../page.module.css";
 import { useMoment, useNarrator } from "../use.ts";
 import { useWords } from "../words.ts";
@@ -35,7 +35,7 @@ export function Faults({ open }: { readonly open: boolean }) {
       {button(leader === null && another !== undefined ? words.crashMore : words.crashLeader, victim && toggle(victim))}
       {film.programs.length > 0 ? null : (
         <>
-          {button(words.cutOff, leader && cutOff(leader, servers))}
+          {button(words.cutOff, leader && cutOff(leader.id, film))}
           {button(words.freeze, leader && { type: "pause", process: leader.id })}
         </>
       )}
@@ -44,15 +44,4 @@ export function Faults({ open }: { readonly open: boolean }) {
       <small>{words.clickServer}</small>
     </div>
   );
-}
-
-function cutOff({ id }: Server, servers: readonly Server[]): Command {
-  const others = servers.map((other) => other.id).filter((other) => other !== id);
-  return {
-    type: "cut",
-    links: others.flatMap((other) => [
-      { from: id, to: other },
-      { from: other, to: id },
-    ]),
-  };
 }

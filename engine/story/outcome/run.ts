@@ -9,12 +9,10 @@ import { Run } from "../../scenario/run.ts";
 import { STORIES } from "../../scenario/stories.ts";
 import { isDone } from "../../scenario/stories/harm.ts";
 import { SYSTEMS_KIT } from "../../scenario/systems.ts";
-import { type Chapter, layOut } from "../chapter.ts";
-import { heardLeader } from "../facts.ts";
-import type { Film, ReadersDeed } from "../film.ts";
 import { perform } from "../perform.ts";
 import { shoot } from "../shoot.ts";
-import { plotOf, type Script, type Story } from "../story.ts";
+import { solved } from "../solved.ts";
+import type { Story } from "../story.ts";
 import { endingOf } from "./ending.ts";
 import { ProgramLanes } from "./lanes.ts";
 import type { CaseOutcome, Outcome } from "./outcome.ts";
@@ -32,7 +30,7 @@ export async function outcomeOf(story: Story): Promise<Outcome> {
   } as const;
   if (script === undefined) return { ...run, ...(lab === undefined ? await ofRule(story) : ofLab(story, lab)) };
   const told = script.scenes.flatMap(({ offer }, i) =>
-    i === 0 || offer !== undefined ? solved(story, script, i) : [],
+    i === 0 || offer !== undefined ? solved(SYSTEMS_KIT, { ...story, script }, i) : [],
   );
   const { film } = present(told[0], `a scene of ${id}`);
   return { ...run, script, seen: { film }, chapters: told.map(({ chapter }) => chapter) };
@@ -60,18 +58,4 @@ async function ofRule(story: Story): Promise<Came> {
   await run.advance(endsAt);
   const is = isDone(harm, run) ? harm.type : "no-harm";
   return { seen: { film: shoot(SYSTEMS_KIT, story) }, ending: { is } };
-}
-
-function solved(
-  story: Story,
-  script: Script,
-  first: number,
-  own: readonly ReadersDeed[] = [],
-): { film: Film; chapter: Chapter } {
-  const film = shoot(SYSTEMS_KIT, plotOf(story, script.scenes[first]?.future), own);
-  const chapter = layOut(script, first, film);
-  const { turn, from = 0 } = chapter.scenes.find((scene) => scene.turn?.doneBy === null) ?? {};
-  const process = heardLeader(film, from)?.id;
-  if (turn === undefined || process === undefined || own.some(({ at }) => at > from)) return { film, chapter };
-  return solved(story, script, first, [...own, { at: from + 1, command: { type: turn.solve, process } }]);
 }

@@ -1,14 +1,15 @@
 /** The story that the site opens with. */
-import { A, B } from "../../labs/stories/parts.ts";
-import { caseNamed } from "../cases.ts";
-import type { Fact } from "../facts.ts";
-import type { ScriptedStory } from "../story.ts";
+import { A, B } from "../../../labs/stories/parts.ts";
+import { caseNamed } from "../../cases.ts";
+import type { Fact } from "../../facts.ts";
+import type { ScriptedStory } from "../../story.ts";
 
 const A_DOUBTS: Fact = { is: "not", fact: { is: "believes", who: A } };
 
 export const TWO_OWNERS: ScriptedStory = {
   ...caseNamed("pause-open-write"),
   script: {
+    part: "lock",
     title: ["Two programs.\nOne lock.\nBoth think\nthey have it.", "两个程序，一把锁，\n都认为锁在自己手里。"],
     term: ["lease, fencing token", "租约、fencing token"],
     poster: 17.3,

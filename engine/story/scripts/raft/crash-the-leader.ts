@@ -1,7 +1,7 @@
 /** An election, brought about by the reader. */
-import { DEFAULT_CONFIG } from "../../scenario/config.ts";
-import type { Fact } from "../facts.ts";
-import type { ScriptedStory } from "../story.ts";
+import { DEFAULT_CONFIG } from "../../../scenario/config.ts";
+import type { Fact } from "../../facts.ts";
+import type { ScriptedStory } from "../../story.ts";
 
 const LED: Fact = { is: "not", fact: { is: "leaderless" } };
 
@@ -13,6 +13,7 @@ export const CRASH_THE_LEADER: ScriptedStory = {
   endsAt: 1.3,
   futures: {},
   script: {
+    part: "raft",
     title: ["What if the leader dies?", "领导者宕机了会怎样？"],
     term: ["Raft’s leader election", "Raft 领导者选举"],
     poster: 0.32,

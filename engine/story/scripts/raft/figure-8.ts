@@ -1,11 +1,12 @@
 /** Why a leader commits only entries of its own term by counting (§5.4.2). */
-import { N1, N2, N3 } from "../../scenario/stories/story.ts";
-import { caseNamed } from "../cases.ts";
-import type { ScriptedStory } from "../story.ts";
+import { N1, N2, N3 } from "../../../scenario/stories/story.ts";
+import { caseNamed } from "../../cases.ts";
+import type { ScriptedStory } from "../../story.ts";
 
 export const FIGURE_8: ScriptedStory = {
   ...caseNamed("figure-8"),
   script: {
+    part: "raft",
     title: ["A majority had it.\nIt was not safe.", "多数派已经存下，\n却并不安全。"],
     term: ["Figure 8 of the Raft paper", "Raft 论文图 8"],
     poster: 1.28,

@@ -1,0 +1,72 @@
+/** Parts of the project that the build runs. Running every story takes a while, so results are kept under the hash of their program. */
+import { createHash } from "node:crypto";
+import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { ROOT, run } from "./programs.mjs";
+
+const KEPT = join(ROOT, ".tmp/bundled");
+
+/**
+ * Runs a program that writes JSON to the file that it is given, unless the same program did so before.
+ *
+ * @param {string} entry
+ * @param {readonly string[]} args words that can stand in a file's name
+ */
+export async function resultOf(entry, ...args) {
+  const program = await nodeProgram(entry);
+  const [file, unfinished] = [[program, ...args, "json"].join("."), `${program}.${process.hrtime.bigint()}`];
+  if (!existsSync(file)) {
+    const { code, output } = await run(process.execPath, [program, unfinished, ...args], { output: "keep" });
+    if (code !== 0) throw new Error(`${entry} failed:\n${output}`);
+    renameSync(unfinished, file);
+  }
+  return JSON.parse(readFileSync(file, "utf8"));
+}
+
+/**
+ * @param {string} entry
+ * @returns {Promise<string>} a file that is named by what it holds
+ */
+export async function nodeProgram(entry) {
+  const code = await bundle(entry, true);
+  const file = join(KEPT, `${createHash("sha256").update(code).digest("hex").slice(0, 16)}.mjs`);
+  if (!existsSync(file)) write(file, code);
+  return file;
+}
+
+/**
+ * @param {string} entry
+ * @param {boolean} forNode
+ */
+export async function bundle(entry, forNode) {
+  const { build } = await import("vite");
+  const built = await build({
+    configFile: false,
+    root: ROOT,
+    logLevel: "warn",
+    ssr: { noExternal: true, external: ["react", "react-dom"] },
+    build: {
+      write: false,
+      ssr: forNode,
+      target: "es2022",
+      modulePreload: false,
+      rolldownOptions: {
+        input: join(ROOT, entry),
+        checks: { pluginTimings: false },
+        treeshake: { moduleSideEffects: false },
+        output: { format: forNode ? "es" : "iife", codeSplitting: false },
+      },
+    },
+  });
+  if (!("output" in built)) throw new Error(`${entry} was not built`);
+  return built.output[0].code;
+}
+
+/**
+ * @param {string} file
+ * @param {string} text
+ */
+export function write(file, text) {
+  mkdirSync(dirname(file), { recursive: true });
+  writeFileSync(file, text);
+}

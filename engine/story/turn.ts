@@ -1,0 +1,30 @@
+/** A reader's turn, done for him. */
+import type { Micros } from "../base/units.ts";
+import type { Command, ProcessId } from "../sim/command.ts";
+import { heardLeader } from "./facts.ts";
+import type { Film } from "./film.ts";
+import type { Turn } from "./story.ts";
+
+/** What "Show me" does at this instant; null while there is no leader to do it to. */
+export function solutionOf({ solve }: Turn, film: Film, at: Micros): Command | null {
+  if (typeof solve !== "string") return solve;
+  const process = heardLeader(film, at)?.id;
+  if (process === undefined) return null;
+  return solve === "cut-off" ? cutOff(process, film) : { type: solve, process };
+}
+
+export function isAsMeant({ solve }: Turn, { type }: Command): boolean {
+  return type === (typeof solve !== "string" ? solve.type : solve === "cut-off" ? "cut" : solve);
+}
+
+/** From every other server, both ways. */
+export function cutOff(id: ProcessId, { servers }: Film): Command {
+  const others = servers.map((other) => other.id).filter((other) => other !== id);
+  return {
+    type: "cut",
+    links: others.flatMap((other) => [
+      { from: id, to: other },
+      { from: other, to: id },
+    ]),
+  };
+}
