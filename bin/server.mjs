@@ -53,7 +53,7 @@ export function fileAt(url) {
 }
 
 /** @param {string} folder */
-function filesIn(folder) {
+export function filesIn(folder) {
   return new Map(
     readdirSync(folder, { recursive: true, encoding: "utf8" })
       .filter((name) => statSync(join(folder, name)).isFile())

@@ -2,17 +2,33 @@
  * What every end-to-end test stands on: a page on which nothing may go wrong unseen. An error on the console (which is
  * where a broken policy shows), an exception, or a request to anywhere else than the page's own server fails the test.
  */
+import { once } from "node:events";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { expect, type FrameLocator, type Page, test as base } from "@playwright/test";
+import { answer, filesIn } from "../bin/server.mjs";
 
 export { expect };
 
-export const test = base.extend<{ readonly faultless: void }>({
+export const test = base.extend<{ readonly faultless: void }, { readonly prefixed: string }>({
+  /** The address of the site on a server that has it under `/a/b/`, and nothing else. It outlasts every page that uses it. */
+  prefixed: [
+    async ({ browserName: _ }, use) => {
+      const files = filesIn(fileURLToPath(new URL("../dist", import.meta.url)));
+      const read = (path: string) => (path.startsWith("/a/b/") ? files.get(path.slice("/a/b".length)) : undefined);
+      const server = createServer(({ url = "/" }, response) => answer(read, url, response));
+      await once(server.listen(0, "127.0.0.1"), "listening");
+      await use(`${OWN_SERVERS}${(server.address() as AddressInfo).port}/a/b/`);
+      server.close();
+    },
+    { scope: "worker" },
+  ],
   faultless: [
     async ({ page }, use) => {
       const faults: string[] = [];
       page.on("console", (message) => {
-        if (message.type() === "error") faults.push(`console: ${message.text()}`);
+        if (message.type() === "error") faults.push(`console: ${message.text()} (${message.location().url})`);
       });
       page.on("pageerror", (error) => faults.push(`exception: ${error.stack ?? error.message}`));
       page.on("request", (request) => {

@@ -41,13 +41,8 @@ test("by keyboard: a search lays its cases on one axis, tells their endings, and
   }
 });
 
-test("under a prefix, language and theme go along to a case and to a story", async ({ page }) => {
-  await page.route("**/*", async (route) => {
-    const url = route.request().url();
-    if (!url.includes("/a/b/")) return route.abort();
-    return route.fulfill({ response: await route.fetch({ url: url.replace("/a/b/", "/") }) });
-  });
-  await page.goto("/a/b/stories/?theme=dark&q=old-leader-3.4");
+test("under a prefix, language and theme go along to a case and to a story", async ({ page, prefixed }) => {
+  await page.goto(`${prefixed}stories/?theme=dark&q=old-leader-3.4`);
   await page.getByRole("link", { name: "中文" }).click();
   await page.locator(".rows a").first().click();
   await expect(page.getByRole("link", { name: "运行这个案例" })).toHaveAttribute(
@@ -60,7 +55,6 @@ test("under a prefix, language and theme go along to a case and to a story", asy
   await expect(page.getByRole("heading", { level: 1 })).toContainText("多数派");
   await expect(page.locator("html")).toHaveAttribute("data-theme", "dark");
   await expect(page.locator('meta[property="og:description"]')).toHaveAttribute("content", /Figure 8/);
-  await page.unrouteAll({ behavior: "ignoreErrors" });
 });
 
 // A browser reports a 404 on its console.
