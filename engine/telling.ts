@@ -6,3 +6,4 @@ export * from "./story/film.ts";
 export * from "./story/ruler.ts";
 export * from "./story/story.ts";
 export * from "./story/turn.ts";
+export type * from "./story/store-film.ts";

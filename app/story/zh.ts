@@ -71,7 +71,7 @@ export const ZH: typeof EN = {
     leader: "领导者",
     follower: "跟随者",
     learner: "学习者",
-    candidate: "候选人",
+    candidate: "候选者",
     "pre-candidate": "预投票",
     crashed: "已宕机",
     panicked: "已宕机",

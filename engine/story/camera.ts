@@ -2,9 +2,11 @@
 import type { Micros } from "../base/units.ts";
 import type { MessageId, ProcessId } from "../sim/command.ts";
 import type { LabView } from "../trace/lab-view.ts";
-import type { Delta, Flight, LogCell, MemberView } from "../trace/view.ts";
+import type { Delta, Flight, LogCell, LogView, MemberView } from "../trace/view.ts";
+import { CallsCamera } from "./camera/calls.ts";
 import { ProgramsCamera } from "./camera/programs.ts";
 import { keep, type Reel } from "./camera/reel.ts";
+import { StoreCamera } from "./camera/store.ts";
 import type { Film, ServerShot, Trip } from "./film.ts";
 
 interface ServerReels {
@@ -18,6 +20,8 @@ export class Camera {
   readonly #startsAt: Micros;
   readonly #servers = new Map<ProcessId, ServerReels>();
   readonly #programs: ProgramsCamera;
+  readonly #calls = new CallsCamera();
+  readonly #store = new StoreCamera();
   readonly #trips = new Map<MessageId, Trip>();
   readonly #cuts: Reel<readonly string[]> = [];
   readonly #refusals: Film["refusals"][number][] = [];
@@ -32,19 +36,24 @@ export class Camera {
     const { members = [], logs = {}, flights = [], notes = [], cuts = [] } = picture;
     const lab = picture.parts?.lab?.fields as LabView | undefined;
     this.#now = picture.at - this.#startsAt;
-    for (const member of members) this.#server(member, logs[member.id]?.cells ?? []);
-    for (const flight of flights) if (this.#isShown(flight, lab?.resource?.id)) this.#trip(flight);
+    for (const member of members) this.#server(member, fromFirst(logs[member.id]));
+    for (const flight of flights) if (this.#isShown(flight, lab)) this.#trip(flight);
     for (const { what, at, process: by, figures } of notes)
       if (at === picture.at && what === "vote-refused" && by !== null)
         this.#refusals.push({ at: this.#now, by, rule: String(figures["rule"]) });
     keep(this.#cuts, this.#now, cuts);
     this.#programs.look(picture);
+    if (lab !== undefined) return;
+    this.#calls.look(picture, this.#now);
+    this.#store.look(picture, this.#now);
   }
 
   film(): Omit<Film, "endsAt" | "own" | "leftOut"> {
     return {
       servers: [...this.#servers.values()],
       ...this.#programs.film(),
+      ...this.#calls.film(),
+      ...this.#store.film(),
       trips: [...this.#trips.values()],
       cuts: this.#cuts,
       refusals: this.#refusals,
@@ -62,8 +71,9 @@ export class Camera {
     if (setAt > (reels.timer.at(-1)?.[0] ?? setAt - 1)) reels.timer.push([setAt, timer.firesAt - timer.setAt]);
   }
 
-  #isShown({ kind, from, to }: Flight, file: ProcessId | undefined): boolean {
-    if (from === file || to === file) return kind === "request" || kind === "response";
+  #isShown({ kind, from, to }: Flight, lab: LabView | undefined): boolean {
+    if (kind === "request" || kind === "response")
+      return lab === undefined || from === lab.resource?.id || to === lab.resource?.id;
     return kind !== "heartbeat-ok" && this.#servers.has(from) && this.#servers.has(to);
   }
 
@@ -85,4 +95,10 @@ export class Camera {
     };
     this.#trips.set(id, { ...trip, takes: arrivesAt - sentAt, ...(lost !== null && { lost: true }) });
   }
+}
+
+const IN_SNAPSHOT: LogCell = { term: 0, kind: "no-op", label: "" };
+
+function fromFirst({ firstIndex, cells }: LogView = { firstIndex: 1, cells: [] }): readonly LogCell[] {
+  return [...Array.from({ length: firstIndex - 1 }, () => IN_SNAPSHOT), ...cells];
 }

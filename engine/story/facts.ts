@@ -6,14 +6,17 @@ import type { Liveness } from "../trace/liveness.ts";
 import type { Judges } from "./facts/judges.ts";
 import { PROGRAM_JUDGES, type ProgramFact, programInstants, programsAt } from "./facts/programs.ts";
 import { SERVER_JUDGES, type ServerFact, serverInstants, serversAt } from "./facts/servers.ts";
+import { STORE_JUDGES, type StoreFact, storeInstants } from "./facts/store.ts";
 import type { Film } from "./film.ts";
 
 export * from "./facts/programs.ts";
 export * from "./facts/servers.ts";
+export * from "./facts/store.ts";
 
 export type Fact =
   | ProgramFact
   | ServerFact
+  | StoreFact
   /** Of any process. */
   | { readonly is: "runs" | "frozen" | "down"; readonly who: ProcessId }
   | { readonly is: "not"; readonly fact: Fact }
@@ -22,6 +25,7 @@ export type Fact =
 const JUDGES: Judges<Fact> = {
   ...PROGRAM_JUDGES,
   ...SERVER_JUDGES,
+  ...STORE_JUDGES,
   runs: ({ who }, film, at) => livenessOf(who, film, at) === "running",
   frozen: ({ who }, film, at) => livenessOf(who, film, at) === "paused",
   down: ({ who }, film, at) => isDown(livenessOf(who, film, at) ?? "running"),
@@ -44,7 +48,9 @@ export function firstAt(fact: Fact, film: Film, from: Micros): Micros | null {
 
 /** All at which a fact can change, in order. */
 export function instantsOf(film: Film): Micros[] {
-  return [...new Set([...serverInstants(film), ...programInstants(film)])].sort((a, b) => a - b);
+  return [...new Set([...serverInstants(film), ...programInstants(film), ...storeInstants(film)])].sort(
+    (a, b) => a - b,
+  );
 }
 
 function livenessOf(who: ProcessId, film: Film, at: Micros): Liveness | undefined {

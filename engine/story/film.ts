@@ -9,7 +9,8 @@ import type { LeftOut } from "../labs/director.ts";
 import type { Command, ProcessId } from "../sim/command.ts";
 import type { LabClientView, ResourceWrite } from "../trace/lab-view.ts";
 import type { Liveness } from "../trace/liveness.ts";
-import type { FlightKind, LogCell, Role } from "../trace/view.ts";
+import type { FlightKind, LogCell, Role, WriteView } from "../trace/view.ts";
+import type { StoreFilm } from "./store-film.ts";
 
 /** Each value holds from its instant until the next one's; the first also before. */
 export type Track<Value> = readonly (readonly [from: Micros, value: Value])[];
@@ -28,7 +29,7 @@ export interface ServerShot {
 export interface ServerFilm {
   readonly id: ProcessId;
   readonly shots: Track<ServerShot>;
-  /** From index 1 on. */
+  /** From index 1 on. An entry that it has only in a snapshot is of term 0. */
   readonly log: Track<readonly LogCell[]>;
   /** Each time that its election timer is set: for how long; null while it has none. */
   readonly timer: readonly (readonly [setAt: Micros, span: Micros | null])[];
@@ -69,6 +70,16 @@ export interface LineEntry {
   readonly what: "joins" | "expires" | "leaves";
 }
 
+/** What a client asked of Raft's register. */
+export interface Call extends Span {
+  readonly does: "write" | "read";
+  readonly member: ProcessId | null;
+  /** Written, or read. */
+  readonly value: string | null;
+  /** From `to` on. */
+  readonly outcome: WriteView["outcome"];
+}
+
 export interface ReadersDeed {
   readonly at: Micros;
   readonly command: Command;
@@ -86,6 +97,8 @@ export interface Film {
   readonly writes: readonly ResourceWrite[];
   readonly line: readonly LineEntry[];
   readonly refusals: readonly { readonly at: Micros; readonly by: ProcessId; readonly rule: string }[];
+  readonly calls?: readonly Call[];
+  readonly store?: StoreFilm;
   readonly own: readonly ReadersDeed[];
   readonly leftOut: readonly LeftOut[];
 }

@@ -4,9 +4,10 @@ import { programsAt } from "../../../engine/telling.ts";
 import { Disc } from "../disc.tsx";
 import { useNarrator, useTelling } from "../use.ts";
 import { useWords } from "../words.ts";
+import { Kept } from "./cluster/kept.tsx";
 import { Faults } from "./faults.tsx";
 import { SharedFile } from "./file.tsx";
-import { Line, Logs } from "./lists.tsx";
+import { Line } from "./lists.tsx";
 import { ProgramCard } from "./program-card.tsx";
 import { Servers } from "./servers.tsx";
 import css from "./stage.module.css";
@@ -14,12 +15,11 @@ import css from "./stage.module.css";
 export function Stage() {
   const words = useWords();
   const narrator = useNarrator();
-  const { programs, servers } = useTelling(({ film }) => film);
+  const { programs } = useTelling(({ film }) => film);
   const { first, scenes } = useTelling(({ chapter }) => chapter);
   const now = useTelling(({ scene }) => scene);
   const holder = useTelling(({ film, at }) => programsAt(film, at).find(({ place }) => place === 0)?.id);
   const open = scenes[now]?.show === "servers";
-  const hasLogs = servers.some(({ log }) => log.some(([, cells]) => cells.some(({ kind }) => kind === "write")));
   return (
     <section className={css["stage"]} aria-label={words.stage} data-open={open ? "" : undefined}>
       <button type="button" className={css["number"]} tabIndex={-1} onClick={() => void narrator.show(now)}>
@@ -39,7 +39,7 @@ export function Stage() {
         )}
         <Servers open={open} />
         {open && programs.length > 0 ? <Line /> : null}
-        {open && programs.length === 0 && hasLogs ? <Logs /> : null}
+        {open && programs.length === 0 ? <Kept /> : null}
       </div>
       <Faults open={open} />
       {open ? null : (

@@ -1,15 +1,25 @@
 /** What can be said of Raft's servers and their logs. */
-import type { Micros } from "../../base/units.ts";
+import { type Micros, MS } from "../../base/units.ts";
 import { linkKey, type ProcessId } from "../../sim/command.ts";
-import type { LogCell } from "../../trace/view.ts";
-import { type Film, type ServerShot, valueAt } from "../film.ts";
+import type { FlightKind, LogCell, Role } from "../../trace/view.ts";
+import { type Call, type Film, type ServerShot, valueAt } from "../film.ts";
 import type { Judges } from "./judges.ts";
 
 export type ServerFact =
-  /** No majority hears a leader; a majority is together. */
-  | { readonly is: "leaderless" | "majority" }
+  /** No majority hears a leader; a majority is together; all logs are alike. */
+  | { readonly is: "leaderless" | "majority" | "same-logs" }
+  /** So many that run have this role. */
+  | { readonly is: "roles"; readonly role: Role; readonly count: number; readonly term?: number }
+  /** It has so many votes; so many hear it, itself included. */
+  | { readonly is: "votes" | "reaches"; readonly who: ProcessId; readonly count: number }
+  /** The election timers that run have so many lengths, all within these bounds. */
+  | { readonly is: "timers"; readonly lengths: number; readonly fromMs: number; readonly toMs: number }
+  /** Such a message has left, at any time so far. */
+  | { readonly is: "sent"; readonly kind: FlightKind; readonly from?: ProcessId; readonly to?: ProcessId }
+  /** What has come of a client's write or read. */
+  | { readonly is: "call"; readonly does: Call["does"]; readonly value?: string; readonly outcome: Call["outcome"] }
   /** Of a server; of any, when none is named. */
-  | { readonly is: "leads" | "asks"; readonly who?: ProcessId; readonly term?: number }
+  | { readonly is: "leads" | "asks" | "follows"; readonly who?: ProcessId; readonly term?: number }
   | { readonly is: "refuses-vote"; readonly who: ProcessId; readonly rule: string }
   | { readonly is: "committed" | "applied"; readonly who: ProcessId; readonly entry: string }
   /** So many servers have an entry with these words in their logs. */
@@ -24,6 +34,28 @@ export type ServerFact =
 export const SERVER_JUDGES: Judges<ServerFact> = {
   leaderless: (_, film, at) => heardLeader(film, at) === null,
   majority: (_, film, at) => mostTogether(film, at) >= majorityOf(film),
+  "same-logs": (_, { servers }, at) => new Set(servers.map(({ log }) => JSON.stringify(valueAt(log, at)))).size === 1,
+  roles: (fact, film, at) =>
+    meant(fact, film, at).filter(({ role, liveness }) => role === fact.role && liveness === "running").length ===
+    fact.count,
+  votes: (fact, film, at) => meant(fact, film, at).some(({ votes }) => votes === fact.count),
+  reaches: (fact, film, at) =>
+    meant(fact, film, at).some((server) => hearersOf(server, film, at).length === fact.count),
+  timers({ lengths, fromMs, toMs }, { servers }, at) {
+    const spans = servers.flatMap(({ timer }) => valueAt(timer, at) ?? []).map((span) => Math.round(span / MS));
+    return new Set(spans).size === lengths && spans.every((span) => fromMs <= span && span <= toMs);
+  },
+  sent: (fact, { trips }, at) =>
+    trips.some(
+      ({ kind, from, to, at: left }) =>
+        left <= at && kind === fact.kind && from === (fact.from ?? from) && to === (fact.to ?? to),
+    ),
+  call: (fact, film, at) =>
+    callsAt(film, at).some(
+      ({ does, value, outcome }) => does === fact.does && value === (fact.value ?? value) && outcome === fact.outcome,
+    ),
+  follows: (fact, film, at) =>
+    meant(fact, film, at).some(({ role, liveness }) => role === "follower" && liveness === "running"),
   leads: (fact, film, at) => meant(fact, film, at).some(({ role }) => role === "leader"),
   asks: (fact, film, at) => meant(fact, film, at).some(asks),
   "refuses-vote": ({ who, rule }, { refusals }, at) =>
@@ -43,9 +75,15 @@ export const SERVER_JUDGES: Judges<ServerFact> = {
 };
 
 /** All at which one of these facts can change. */
-export function serverInstants({ servers, cuts, refusals }: Film): Micros[] {
+export function serverInstants({ servers, cuts, refusals, trips, calls = [] }: Film): Micros[] {
   const tracks = [cuts, ...servers.flatMap(({ shots, log }) => [shots, log])];
-  return [...tracks.flat().map(([at]) => at), ...refusals.map(({ at }) => at)];
+  const firstSent = new Map(trips.toReversed().map(({ kind, from, to, at }) => [kind + from + to, at]));
+  return [
+    ...tracks.flat().map(([at]) => at),
+    ...firstSent.values(),
+    ...calls.flatMap(({ from, to }) => [from, to]),
+    ...refusals.map(({ at }) => at),
+  ];
 }
 
 function meant(fact: { readonly who?: ProcessId; readonly term?: number }, film: Film, at: Micros): Server[] {
@@ -91,4 +129,26 @@ export function heardLeader(film: Film, at: Micros): Server | null {
   return (
     serversAt(film, at).find((server) => server.role === "leader" && followers(server) >= majorityOf(film)) ?? null
   );
+}
+
+/** Those that were made by then, as they stand then. */
+export function callsAt({ calls = [] }: Film, at: Micros): Call[] {
+  return calls.filter(({ from }) => from <= at).map((call) => (at < call.to ? { ...call, outcome: "pending" } : call));
+}
+
+/** A read that gave another value than the last write that was confirmed before it, with none under way. */
+export function isStale({ does, value, outcome, from, to }: Call, film: Film): boolean {
+  const writes = callsAt(film, to).filter((call) => call.does === "write");
+  const settled = writes.findLastIndex((write) => write.outcome === "done" && write.to <= from);
+  const possible = writes.filter((write, i) => i >= settled || write.outcome !== "done");
+  return does === "read" && outcome === "done" && settled >= 0 && possible.every((write) => write.value !== value);
+}
+
+/** The groups that the network is split into; one while it is whole. */
+export function sidesOf(film: Film, at: Micros): Server[][] {
+  const cuts = valueAt(film.cuts, at);
+  return serversAt(film, at).reduce<Server[][]>((sides, server) => {
+    const joined = sides.filter((side) => side.some(({ id }) => !cuts.includes(linkKey({ from: id, to: server.id }))));
+    return [...sides.filter((side) => !joined.includes(side)), [...joined.flat(), server]];
+  }, []);
 }
