@@ -10,6 +10,9 @@ export {
   type LabClientSpec,
   type LabConfig,
   type LabProblem,
+  labProblem,
+  optionsOf,
+  serverOptionsOf,
   programOf,
   releaseOf,
   RESOURCE,
@@ -21,12 +24,14 @@ export {
   exceptionsOf,
   fieldsOf,
   withClients,
+  withOptions,
   without,
   withParams,
   withProgram,
   withServers,
 } from "./labs/form.ts";
 export type { LabField } from "./labs/lock.ts";
+export type { Option, Options, OptionValue, OptionValues } from "./systems/contract/options.ts";
 export { SERVERS_OF } from "./systems/all/about.ts";
 export type { LabStory } from "./labs/story.ts";
 export { LAB_STORIES } from "./labs/stories/index.ts";

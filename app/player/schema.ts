@@ -49,6 +49,10 @@ const OrderSchema = v.strictObject({
   timeout: v.exactOptional(Span),
 });
 
+const Word = v.pipe(v.string(), v.maxLength(40));
+/** Which there are, and their ranges, is for `checkLab` to say. */
+const OptionValues = v.exactOptional(v.record(Word, v.union([v.boolean(), v.number(), Word])));
+
 const ParamEntries = {
   lock: LockName,
   ttl: Span,
@@ -63,6 +67,7 @@ const ParamEntries = {
   servers: integer(1, 9),
   rounds: integer(1, 1_000),
   twice: v.exactOptional(v.boolean()),
+  options: OptionValues,
   orders: v.exactOptional(v.pipe(v.array(OrderSchema), v.maxLength(50))),
 };
 
@@ -83,6 +88,7 @@ const ClientSchema = v.strictObject({
       servers: v.exactOptional(ParamEntries.servers),
       rounds: v.exactOptional(ParamEntries.rounds),
       twice: ParamEntries.twice,
+      options: OptionValues,
       orders: ParamEntries.orders,
     }),
   ),
@@ -108,6 +114,7 @@ const LabSchema = v.pipe(
         v.strictObject({
           ...ReleaseEntries,
           release: v.exactOptional(v.pipe(v.string(), v.maxLength(40))),
+          options: OptionValues,
           checkpoints: v.exactOptional(v.boolean()),
           durable: v.exactOptional(v.boolean()),
           sequenceFrom: v.exactOptional(integer(0, 2_147_483_647)),

@@ -1,6 +1,7 @@
 /** Which locks and programs there are, by what their folders declare. */
 import { present } from "../base/assert.ts";
 import type { Family } from "../systems/all/about.ts";
+import type { Options } from "../systems/contract/options.ts";
 import { FOUND } from "./generated/lock.ts";
 import type { LabField, Lock, Variant } from "./lock.ts";
 import { TERMINALS } from "./locks/by-hand/terminals.ts";
@@ -15,6 +16,7 @@ export interface Declared extends Variant {
   readonly lock: Lock & { readonly id: LabSystem };
   readonly variant: string;
   readonly fields: readonly LabField[];
+  readonly options: Options;
   readonly params: Partial<LockParams>;
 }
 
@@ -28,6 +30,7 @@ export const DECLARED: readonly Declared[] = RANKED.flatMap(([, lock]) =>
     lock,
     variant,
     fields: own.fields ?? lock.fields,
+    options: own.options ?? lock.options ?? {},
     params: { ...lock.params, ...own.params },
   })),
 );

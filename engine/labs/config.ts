@@ -2,8 +2,9 @@
 import { HOUR, type Micros, MS, SECOND } from "../base/units.ts";
 import { MEMBERS_MAX, type ProcessId, processIds } from "../sim/command.ts";
 import { SERVERS_OF } from "../systems/all/about.ts";
-import type { ClusterConfig, LabSetup } from "../systems/contract/config.ts";
-import { declared, familyOf, type LabSystem, SPEAKS_TO } from "./catalog.ts";
+import type { About, ClusterConfig, LabSetup } from "../systems/contract/config.ts";
+import { type BadOption, badOption, type Options } from "../systems/contract/options.ts";
+import { DECLARED, declared, familyOf, type LabSystem, SPEAKS_TO } from "./catalog.ts";
 import type { LockParams } from "./program.ts";
 
 export { familyOf, LAB_SYSTEMS, LAB_VARIANTS, type LabSystem } from "./catalog.ts";
@@ -84,7 +85,7 @@ export interface NoRelease {
   readonly releases: readonly string[];
 }
 
-export type LabProblem = OutOfRange | NoProgram | NoRelease;
+export type LabProblem = OutOfRange | NoProgram | NoRelease | BadOption;
 
 /** The first figure outside its range, or program or release that there is not; null when all is well. */
 export function checkLab(lab: LabConfig): LabProblem | null {
@@ -115,13 +116,39 @@ export function checkLab(lab: LabConfig): LabProblem | null {
     for (const write of writes) figures.push(["writes", write, 0, HOUR]);
   }
   const bad = figures.find(([, given, min, max]) => !Number.isSafeInteger(given) || given < min || given > max);
-  if (bad === undefined) return null;
+  if (bad === undefined) return checkOptions(lab);
   const [field, given, min, max] = bad;
   return { field, min, max, given, ...(COUNTS.has(field) ? {} : { unit: "µs" }) };
 }
 
+/** Any variant's will do: a lab may keep an option that its present clients do not heed. */
+function checkOptions(lab: LabConfig): BadOption | null {
+  const variants = DECLARED.filter(({ lock }) => lock.id === lab.system);
+  const known = { ...merged(variants), ...optionsOf(lab) };
+  const ofClients = [lab, ...lab.clients].map(({ params }) => badOption(known, params?.options));
+  return ofClients.find((bad) => bad !== null) ?? badOption(serverOptionsOf(lab), lab.setup?.options);
+}
+
+/** Those that the programs of its clients heed. */
+export function optionsOf(lab: LabConfig): Options {
+  return merged(lab.clients.flatMap((_, i) => declared(programOf(lab, i)) ?? []));
+}
+
+function merged(programs: readonly { readonly options: Options }[]): Options {
+  return Object.fromEntries(programs.flatMap(({ options }) => Object.entries(options)));
+}
+
+export function serverOptionsOf({ system }: LabConfig): Options {
+  const about: About = SERVERS_OF[familyOf(system)];
+  return about.options ?? {};
+}
+
 /** For a developer, or behind a link that does not open; the page says it in its own languages. */
 export function labProblem(bad: LabProblem): string {
+  if ("option" in bad)
+    return bad.may === null
+      ? `there is no option ${bad.option}`
+      : `${bad.option} is ${bad.value}, and may be ${bad.may}`;
   if ("release" in bad) return `release is ${bad.release}, and may be ${bad.releases.join(" or ")}`;
   return "program" in bad
     ? `there is no program ${bad.program} for these servers`
@@ -171,7 +198,9 @@ export function programOf({ system, variant, clients }: LabConfig, client: numbe
 
 /** How many servers there are is the lab's, whatever its parameters say. */
 export function paramsOf({ params, lock, clients, servers }: LabConfig, client: number): LockParams {
-  return { ...params, lock, ...clients[client]?.params, servers };
+  const own = clients[client]?.params;
+  const options = own?.options !== undefined && { options: { ...params.options, ...own.options } };
+  return { ...params, lock, ...own, ...options, servers };
 }
 
 export function lockOf(config: LabConfig, id: ProcessId): string {

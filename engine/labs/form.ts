@@ -3,6 +3,7 @@
  * for all holds for all, and whatever else a story or a link has set is listed as an exception.
  */
 import { type Micros, SECOND } from "../base/units.ts";
+import type { OptionValues } from "../systems/contract/options.ts";
 import { declared, type Declared, familyOf } from "./catalog.ts";
 import {
   DEFAULT_PARAMS,
@@ -17,7 +18,10 @@ import type { LabField } from "./lock.ts";
 import type { LockParams } from "./program.ts";
 
 /** A lab of another program, with that one's usual figures. The number of clients, the fence and a chosen release stay. */
-export function withProgram(before: LabConfig, { lock, variant, params, release, looksAt }: Declared): LabConfig {
+export function withProgram(
+  before: LabConfig,
+  { lock, variant, params, release, looksAt, setup }: Declared,
+): LabConfig {
   const chosen = release === undefined && familyOf(before.system) === lock.system ? before.setup?.release : undefined;
   const lab: LabConfig = {
     system: lock.id,
@@ -29,7 +33,8 @@ export function withProgram(before: LabConfig, { lock, variant, params, release,
     clients: looksAt === undefined ? [] : [{ startAt: 0, variant: looksAt }],
     stepTime: STEP_TIME,
     warmUp: WARM_UP,
-    ...(chosen !== undefined && { setup: { release: chosen } }),
+    ...(setup !== undefined && { setup }),
+    ...(chosen !== undefined && { setup: { ...setup, release: chosen } }),
   };
   return withClients(lab, Math.max(before.clients.length, lab.clients.length + 1));
 }
@@ -55,6 +60,17 @@ export function withParams(lab: LabConfig, part: Partial<LockParams>): LabConfig
   return { ...lab, clients, params: { ...lab.params, ...part } };
 }
 
+/** Likewise. */
+export function withOptions(lab: LabConfig, part: OptionValues): LabConfig {
+  const clients = lab.clients.map((client) => {
+    const options = omit(client.params?.options ?? {}, Object.keys(part));
+    return Object.keys(options).length === 0
+      ? withoutParams(client, ["options"])
+      : { ...client, params: { ...client.params, options } };
+  });
+  return { ...lab, clients, params: { ...lab.params, options: { ...lab.params.options, ...part } } };
+}
+
 /** What the programs of its clients heed. */
 export function fieldsOf(lab: LabConfig): readonly LabField[] {
   const heeded = lab.clients.flatMap((_, i) => {
@@ -75,7 +91,7 @@ export interface Exception {
     | "stepTime"
     | "warmUp"
     | "sequenceFrom";
-  readonly value: string | number | boolean | null | readonly number[];
+  readonly value: string | number | boolean | null | readonly number[] | OptionValues;
   /** By their places; none: it is the lab's. */
   readonly clients: readonly number[];
 }

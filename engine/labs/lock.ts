@@ -3,6 +3,8 @@
  * need it, and run nothing.
  */
 import type { Family } from "../systems/all/about.ts";
+import type { LabSetup } from "../systems/contract/config.ts";
+import type { Options } from "../systems/contract/options.ts";
 import type { LockParams } from "./program.ts";
 
 /** A control of the Lab's form, named by the parameter that it sets. `renews`: whether `beatFirst` is null. */
@@ -32,6 +34,10 @@ export type Promised =
 export interface Variant {
   /** In place of the lock's. */
   readonly fields?: readonly LabField[];
+  /** In place of the lock's. */
+  readonly options?: Options;
+  /** How the servers of a new lab are set up. */
+  readonly setup?: LabSetup;
   /** Over the lock's. */
   readonly params?: Partial<LockParams>;
   /** Of its servers unless the lab names one; left out: the newest. */
@@ -42,6 +48,8 @@ export interface Variant {
   readonly promises?: readonly Promised[];
   /** Over what a campaign draws. */
   readonly campaign?: Partial<LockParams>;
+  /** A campaign draws one; left out: `setup`. What it promises must hold with each. */
+  readonly campaignSetups?: readonly LabSetup[];
 }
 
 /** Both included. */
@@ -63,6 +71,8 @@ export interface Lock {
   readonly params: Partial<LockParams>;
   /** What its programs heed; the form shows these and no others. */
   readonly fields: readonly LabField[];
+  /** Parameters of its own, which its programs find in `params.options`. */
+  readonly options?: Options;
   readonly variants: Readonly<Record<string, Variant>>;
   /** What a campaign draws from. Left out: `servers` servers, 2 to 6 s, and renewals if a new lab has them. */
   readonly campaign?: { readonly servers?: Between; readonly ttlSeconds?: Between };

@@ -11,6 +11,7 @@
 import type { Rng } from "../base/rng.ts";
 import type { Micros } from "../base/units.ts";
 import type { ProcessId } from "../sim/command.ts";
+import type { OptionValues } from "../systems/contract/options.ts";
 import type { LabState } from "./events.ts";
 
 /** Names a step within its program. */
@@ -167,6 +168,8 @@ export interface LockParams {
   readonly rounds: number;
   /** Once it holds the lock it asks for it again, through a second mutex of the same name. */
   readonly twice?: boolean;
+  /** Of those that its lock declares. */
+  readonly options?: OptionValues;
   /** What a client by hand asks, one after the other. */
   readonly orders?: readonly HandOrder[];
 }

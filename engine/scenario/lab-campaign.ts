@@ -93,7 +93,8 @@ function draw([min, max]: Between, rng: Rng): number {
   return min === max ? min : rng.between(min, max);
 }
 
-function randomLab({ lock, variant, params, promises = [], campaign }: Declared, rng: Rng): LabConfig {
+function randomLab({ lock, variant, params, promises = [], campaign, ...own }: Declared, rng: Rng): LabConfig {
+  const setup = own.campaignSetups?.[rng.below(own.campaignSetups.length)] ?? own.setup;
   const counts = promises.includes("exclusion");
   const ttl = draw(lock.campaign?.ttlSeconds ?? [2, 6], rng) * SECOND;
   const clients = Array.from({ length: rng.between(2, 4) }, () => ({ startAt: rng.below(3 * SECOND) }));
@@ -113,11 +114,13 @@ function randomLab({ lock, variant, params, promises = [], campaign }: Declared,
       beatEvery: Math.floor(ttl / (counts ? 3 : rng.between(1, 3))),
       retry: 200 * MS,
       ownDeadline: counts,
+      ...(params.options !== undefined && { options: params.options }),
       ...campaign,
     },
     clients,
     stepTime: 100,
     warmUp: 5 * SECOND,
+    ...(setup !== undefined && { setup }),
   };
 }
 

@@ -1,5 +1,13 @@
 /** What a lab has that the controls for all do not show, each with a way to drop it. */
-import { DECLARED, type Exception, exceptionsOf, type LabConfig, without } from "../../../engine/lab-stories.ts";
+import {
+  DECLARED,
+  type Exception,
+  exceptionsOf,
+  type LabConfig,
+  optionsOf,
+  type OptionValues,
+  without,
+} from "../../../engine/lab-stories.ts";
 import type { Language } from "../../i18n/language.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { letterOf } from "../../store/lock-facts.ts";
@@ -7,6 +15,7 @@ import { Button } from "../../ui/button.tsx";
 import { figureOf, inSeconds } from "./fields.tsx";
 import css from "./lab.module.css";
 import { variantName } from "./names.ts";
+import { optionName, optionValue } from "./options.tsx";
 
 interface Props {
   readonly lab: LabConfig;
@@ -22,7 +31,7 @@ export function Exceptions({ lab, onChange }: Props) {
     <fieldset className={css["one"]}>
       <legend>{text("lab.exceptions")}</legend>
       {exceptions.map((one) => {
-        const what = sentenceOf(language, one);
+        const what = sentenceOf(language, lab, one);
         return (
           <p key={what} className={css["exception"]}>
             {what}
@@ -36,10 +45,19 @@ export function Exceptions({ lab, onChange }: Props) {
   );
 }
 
-function sentenceOf(language: Language, one: Exception): string {
+function sentenceOf(language: Language, lab: LabConfig, one: Exception): string {
   const { text, list } = language;
   const who =
     one.clients.length === 0 ? text("lab.exception.all") : list(one.clients.map((i) => letterOf(`c${i + 1}`)));
+  if (one.name === "options") {
+    const own = Object.entries(one.value as OptionValues);
+    const values = own.map(([name, value]) => optionValue(language, name, optionsOf(lab)[name], value));
+    return text("lab.exception", {
+      who,
+      name: list(own.map(([name]) => optionName(language, name))),
+      value: list(values),
+    });
+  }
   return text("lab.exception", { who, name: text(`lab.field.${one.name}`), value: valueOf(language, one) });
 }
 
@@ -53,5 +71,6 @@ function valueOf(language: Language, { name, value }: Exception): string {
   if (typeof value === "string") return value;
   if (typeof value === "boolean") return text(value ? "lab.yes" : "lab.no");
   if (typeof value === "number" || value === null) return figureOf(language, name, value);
-  return value.length === 0 ? text("lab.never") : list(value.map((at) => inSeconds(language, at)));
+  const writes = value as readonly number[];
+  return writes.length === 0 ? text("lab.never") : list(writes.map((at) => inSeconds(language, at)));
 }

@@ -10,10 +10,14 @@ import {
   LAB_SERVERS_MAX,
   type LabConfig,
   type LabProblem,
+  labProblem,
   labRunConfig,
+  optionsOf,
+  serverOptionsOf,
   releaseOf,
   SERVERS_OF,
   withClients,
+  withOptions,
   withParams,
   withProgram,
   withServers,
@@ -32,6 +36,7 @@ import { Exceptions } from "./exceptions.tsx";
 import { Field } from "./fields.tsx";
 import css from "./lab.module.css";
 import { programName } from "./names.ts";
+import { OptionFields } from "./options.tsx";
 
 export default function SetupPanel() {
   const spec = useWorld(specOf);
@@ -61,6 +66,11 @@ function Form({ lab: present, seed }: { readonly lab: LabConfig; readonly seed: 
       <Programs lab={lab} onChange={setLab} />
       <Servers lab={lab} onChange={setLab} />
       <Figures lab={lab} onChange={setLab} />
+      <OptionFields
+        options={optionsOf(lab)}
+        values={lab.params.options}
+        onChange={(part) => setLab(withOptions(lab, part))}
+      />
       <Check
         label={text("lab.fence")}
         what={text("lab.fence.what")}
@@ -150,6 +160,11 @@ function Servers({ lab, onChange }: Props) {
           onChange={(on) => setUp({ [one]: on })}
         />
       ))}
+      <OptionFields
+        options={serverOptionsOf(lab)}
+        values={lab.setup?.options}
+        onChange={(part) => setUp({ options: { ...lab.setup?.options, ...part } })}
+      />
     </>
   );
 }
@@ -169,6 +184,8 @@ function Figures({ lab, onChange }: Props) {
 }
 
 function problemOf({ text }: Language, bad: LabProblem): string {
+  // No control can set such a one, and no link with it opens.
+  if ("option" in bad) return labProblem(bad);
   if ("program" in bad) return text("lab.no-program", { program: bad.program });
   if ("release" in bad) return text("lab.no-release", { release: bad.release });
   const { field, given, min, max, unit } = bad;

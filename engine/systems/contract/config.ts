@@ -1,6 +1,7 @@
 /** What a system is told of the run that it takes part in. */
 import { type Micros, MS } from "../../base/units.ts";
 import type { DiskQuality, LinkQuality } from "../../sim/command.ts";
+import type { Options, OptionValues } from "./options.ts";
 
 /** Timing of a Raft member. One tick is the unit in which Raft counts. */
 export interface Timing {
@@ -40,6 +41,8 @@ export interface ClusterConfig {
 export interface LabSetup {
   /** One of its system's; the newest unless said, or told by the variant. */
   readonly release?: string;
+  /** Of those that its `About` declares. */
+  readonly options?: OptionValues;
 }
 
 /** The servers that a lab asks for. */
@@ -58,4 +61,5 @@ export interface About {
   readonly releases: readonly [string, ...string[]];
   /** Those fields of `LabSetup` that the form offers as switches. */
   readonly switches: readonly (keyof LabSetup)[];
+  readonly options?: Options;
 }

@@ -1,0 +1,63 @@
+/**
+ * What one lock, or one system's servers, can be told besides what all can. The form, links and the ranges follow from
+ * the declaration; its words are `lab.option.<name>`.
+ */
+
+export type Option =
+  | { readonly kind: "switch"; readonly usual: boolean }
+  | { readonly kind: "choice"; readonly of: readonly string[]; readonly usual: string }
+  /** A time is in microseconds. `step` is the form's: a story may say any whole number in the range. */
+  | {
+      readonly kind: "time" | "count";
+      readonly min: number;
+      readonly max: number;
+      readonly step: number;
+      readonly usual: number;
+    };
+
+export type Options = Readonly<Record<string, Option>>;
+export type OptionValue = Option["usual"];
+/** By name; what is left out is as usual. */
+export type OptionValues = Readonly<Record<string, OptionValue>>;
+
+export type Chosen<All extends Options> = {
+  readonly [Name in keyof All]: All[Name] extends { readonly of: readonly (infer Word)[] }
+    ? Word
+    : All[Name]["kind"] extends "switch"
+      ? boolean
+      : number;
+};
+
+export function chosen<All extends Options>(options: All, given: OptionValues = {}): Chosen<All> {
+  const values = Object.entries(options).map(([name, { usual }]) => [name, given[name] ?? usual]);
+  return Object.fromEntries(values) as Chosen<All>;
+}
+
+export interface BadOption {
+  readonly field: "option";
+  readonly option: string;
+  readonly value: OptionValue;
+  /** Null: there is none of that name. */
+  readonly may: string | null;
+}
+
+export function badOption(options: Options = {}, given: OptionValues = {}): BadOption | null {
+  for (const [option, value] of Object.entries(given)) {
+    const known = Object.hasOwn(options, option) ? options[option] : undefined;
+    if (known === undefined || !allows(known, value))
+      return { field: "option", option, value, may: known === undefined ? null : rangeOf(known) };
+  }
+  return null;
+}
+
+function allows(option: Option, value: OptionValue): boolean {
+  if (option.kind === "switch") return typeof value === "boolean";
+  if (option.kind === "choice") return option.of.some((word) => word === value);
+  return typeof value === "number" && Number.isSafeInteger(value) && value >= option.min && value <= option.max;
+}
+
+function rangeOf(option: Option): string {
+  if (option.kind === "switch") return "true or false";
+  if (option.kind === "choice") return option.of.join(" or ");
+  return `from ${option.min} to ${option.max}${option.kind === "time" ? " µs" : ""}`;
+}
