@@ -40,7 +40,7 @@ export function layOut(script: Script, index: number, film: Film): Chapter {
   const waits = own.at(-1)?.turn?.doneBy === null;
   const lucky = missed.length > 0 ? luckyWakes(film).map((aside) => ({ ...aside, index: null })) : [];
   const all = [...own, ...asides(film, own, missed.length > 0), ...lucky].sort((a, b) => a.at - b.at);
-  const until = script.scenes[places.at(-1) ?? 0]?.until;
+  const until = script.scenes[places.at(waits ? own.length - 1 : -1) ?? 0]?.until;
   const planned = until === undefined ? (waits ? film.endsAt : 0) : until * SECOND;
   const tail = waits ? 1 : TAIL_SECONDS * script.speed * SECOND;
   const to = Math.round(Math.min(film.endsAt, Math.max(planned, (all.at(-1)?.at ?? 0) + tail)));

@@ -61,7 +61,7 @@ export interface Scene {
   readonly offer?: { readonly label: InBoth; readonly term: InBoth; readonly heading: InBoth };
   /** Of the first scene of a chapter: the future that it tells. */
   readonly future?: string;
-  /** Of the last: it goes on at least until this second. */
+  /** Of the last: it goes on at least until this second. Of a turn: the run waits until then, and stands. */
   readonly until?: number;
   readonly turn?: Turn;
 }

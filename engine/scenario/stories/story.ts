@@ -72,7 +72,8 @@ export const N2 = "n2" as ProcessId;
 export const N3 = "n3" as ProcessId;
 export const N4 = "n4" as ProcessId;
 export const N5 = "n5" as ProcessId;
-const C1 = "c1" as ProcessId;
+export const C1 = "c1" as ProcessId;
+export const C2 = "c2" as ProcessId;
 
 /** Three members, one client, the paper's timing. */
 export function cluster(seed: number, config: Partial<RunConfig> = {}): RunSpec {
@@ -95,12 +96,12 @@ export function breakRule(ms: number, rule: BrokenRule, settings: Partial<Settin
   return settle(ms, { ...settings, broken: [rule] });
 }
 
-export function write(ms: number, value: string, member: ProcessId | null): StoryCommand {
-  return at(ms, { type: "write", client: C1, member, value });
+export function write(ms: number, value: string, member: ProcessId | null, client = C1): StoryCommand {
+  return at(ms, { type: "write", client, member, value });
 }
 
-export function read(ms: number, member: ProcessId): StoryCommand {
-  return at(ms, { type: "read", client: C1, member, serializable: false });
+export function read(ms: number, member: ProcessId, client = C1): StoryCommand {
+  return at(ms, { type: "read", client, member, serializable: false });
 }
 
 export function split(ms: number, ...groups: (readonly ProcessId[])[]): StoryCommand {

@@ -16,7 +16,7 @@ export class StoreCamera {
     if (fields?.console === undefined || fields.console === null) return;
     const { compactRevision = -1 } = fields;
     for (const { n, stream, text } of fields.console.lines)
-      if (text !== "") this.#note("lines", [n], { at, stream, text });
+      this.#note("lines", [n], { at, stream, text: text.trimEnd() });
     if (compactRevision > 0) this.#note("compactions", [compactRevision], { at, revision: compactRevision });
     for (const { id: key, changes } of tables.keys?.changed ?? [])
       for (const { type, revision, value, lease } of changes)

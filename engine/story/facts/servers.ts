@@ -6,14 +6,14 @@ import { type Call, type Film, type ServerShot, valueAt } from "../film.ts";
 import type { Judges } from "./judges.ts";
 
 export type ServerFact =
-  /** No majority hears a leader; a majority is together; all logs are alike. */
-  | { readonly is: "leaderless" | "majority" | "same-logs" }
+  /** No majority hears a leader; a majority is together; no link is cut; all logs are alike. */
+  | { readonly is: "leaderless" | "majority" | "connected" | "same-logs" }
   /** So many that run have this role. */
   | { readonly is: "roles"; readonly role: Role; readonly count: number; readonly term?: number }
   /** It has so many votes; so many hear it, itself included. */
   | { readonly is: "votes" | "reaches"; readonly who: ProcessId; readonly count: number }
-  /** The election timers that run have so many lengths, all within these bounds. */
-  | { readonly is: "timers"; readonly lengths: number; readonly fromMs: number; readonly toMs: number }
+  /** The election timers that run are all within these bounds. */
+  | { readonly is: "timers"; readonly fromMs: number; readonly toMs: number }
   /** Such a message has left, at any time so far. */
   | { readonly is: "sent"; readonly kind: FlightKind; readonly from?: ProcessId; readonly to?: ProcessId }
   /** What has come of a client's write or read. */
@@ -34,6 +34,7 @@ export type ServerFact =
 export const SERVER_JUDGES: Judges<ServerFact> = {
   leaderless: (_, film, at) => heardLeader(film, at) === null,
   majority: (_, film, at) => mostTogether(film, at) >= majorityOf(film),
+  connected: (_, { cuts }, at) => valueAt(cuts, at).length === 0,
   "same-logs": (_, { servers }, at) => new Set(servers.map(({ log }) => JSON.stringify(valueAt(log, at)))).size === 1,
   roles: (fact, film, at) =>
     meant(fact, film, at).filter(({ role, liveness }) => role === fact.role && liveness === "running").length ===
@@ -41,9 +42,9 @@ export const SERVER_JUDGES: Judges<ServerFact> = {
   votes: (fact, film, at) => meant(fact, film, at).some(({ votes }) => votes === fact.count),
   reaches: (fact, film, at) =>
     meant(fact, film, at).some((server) => hearersOf(server, film, at).length === fact.count),
-  timers({ lengths, fromMs, toMs }, { servers }, at) {
+  timers({ fromMs, toMs }, { servers }, at) {
     const spans = servers.flatMap(({ timer }) => valueAt(timer, at) ?? []).map((span) => Math.round(span / MS));
-    return new Set(spans).size === lengths && spans.every((span) => fromMs <= span && span <= toMs);
+    return spans.length > 0 && spans.every((span) => fromMs <= span && span <= toMs);
   },
   sent: (fact, { trips }, at) =>
     trips.some(

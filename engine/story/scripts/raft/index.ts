@@ -1,5 +1,22 @@
 import type { ScriptedStory } from "../../story.ts";
 import { CRASH_THE_LEADER } from "./crash-the-leader.ts";
 import { FIGURE_8 } from "./figure-8.ts";
+import { FIRST_ELECTION } from "./first-election.ts";
+import { LOG_REPAIR } from "./log-repair.ts";
+import { MINORITY } from "./minority.ts";
+import { PRE_VOTE } from "./pre-vote.ts";
+import { SPLIT_VOTE } from "./split-vote.ts";
+import { STALE_READ } from "./stale-read.ts";
+import { VOTE_REFUSED } from "./vote-refused.ts";
 
-export const RAFT_STORIES: readonly ScriptedStory[] = [CRASH_THE_LEADER, FIGURE_8];
+export const RAFT_STORIES: readonly ScriptedStory[] = [
+  FIRST_ELECTION,
+  CRASH_THE_LEADER,
+  MINORITY,
+  SPLIT_VOTE,
+  VOTE_REFUSED,
+  LOG_REPAIR,
+  FIGURE_8,
+  PRE_VOTE,
+  STALE_READ,
+];

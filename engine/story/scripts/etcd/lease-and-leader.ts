@@ -1,0 +1,93 @@
+/** A lease: granted, renewed, counted anew by another leader, and ended. */
+import { stepsOf } from "../../cases.ts";
+import { all, not } from "../../facts.ts";
+import type { ScriptedStory } from "../../story.ts";
+import { ETCD, etcdctl } from "./parts.ts";
+
+/** The id that this run gives it. */
+const LEASE = "3498000100000001";
+
+export const LEASE_AND_LEADER: ScriptedStory = {
+  ...ETCD,
+  steps: stepsOf([
+    etcdctl(100, "lease grant 10"),
+    etcdctl(500, `put worker up --lease=${LEASE}`),
+    etcdctl(4_000, `lease keep-alive --once ${LEASE}`),
+  ]),
+  endsAt: 28,
+  id: "lease-and-leader",
+  script: {
+    part: "etcd",
+    title: ["Leader dead,\nlease alive.", "领导者没了，\n租约还在。"],
+    term: ["Leases across a change of leader", "租约与领导者切换"],
+    poster: 6,
+    speed: 0.5,
+    scenes: [
+      {
+        when: { is: "typed", text: "grant" },
+        title: ["A key with ten seconds to live.", "一个只能活十秒的键。"],
+        words: [
+          "A lease is a countdown that etcd keeps. This key is tied to one of 10 seconds. When the lease ends, the key goes with it.",
+          "租约是 etcd 维护的一个倒计时。这个键绑定了一个 10 秒的租约。租约到期，键就跟着消失。",
+        ],
+        says: [
+          { is: "lease-set", by: "grant", seconds: 10 },
+          { is: "key", key: "worker", value: "up" },
+        ],
+        show: "servers",
+      },
+      {
+        when: { is: "typed", text: "keep-alive" },
+        title: ["A renewal fills it again.", "续约，把它重新装满。"],
+        words: [
+          "Only the leader counts, in its memory. Renewals do not go into the log, so no follower knows how much time is left.",
+          "只有领导者在自己的内存里计时。续约不写日志，所以跟随者都不知道还剩多少时间。",
+        ],
+        says: [{ is: "lease-set", by: "keep-alive", seconds: 10 }],
+        show: "servers",
+      },
+      {
+        when: 7,
+        title: ["Stop the leader.", "让领导者停下来。"],
+        words: [
+          "Nobody will renew again. Will the key go early, on time, or late?",
+          "不会再有人续约了。这个键会提前消失、准时消失，还是推迟消失？",
+        ],
+        says: [not({ is: "leaderless" }), { is: "key", key: "worker", value: "up" }],
+        show: "servers",
+        turn: { until: { is: "leaderless" }, hint: ["Click {leader}.", "点击 {leader}。"], solve: "crash" },
+        until: 10,
+      },
+      {
+        when: { is: "leaderless" },
+        title: ["Without a leader, nothing expires.", "没有领导者，什么都不会过期。"],
+        words: [
+          "Ending a lease is a write like any other. It needs a leader and a majority. The other two hold an election.",
+          "让租约过期也是一次写入，同样需要领导者和多数派。另外两台开始选举。",
+        ],
+        says: [all({ is: "leaderless" }, { is: "key", key: "worker", value: "up" }), { is: "asks" }],
+        show: "servers",
+      },
+      {
+        when: { is: "lease-set", by: "leader-change", seconds: 11 },
+        title: ["{leader} starts counting afresh.", "{leader} 重新开始计时。"],
+        words: [
+          "It cannot know what was left. So it gives the full 10 seconds, plus one election timeout: 11 in all.",
+          "它不知道还剩多少，于是给足 10 秒，再加一个选举超时，一共 11 秒。",
+        ],
+        says: [all({ is: "lease-set", by: "leader-change", seconds: 11 }, { is: "key", key: "worker", value: "up" })],
+        show: "servers",
+      },
+      {
+        when: { is: "key", key: "worker", value: null },
+        title: ["The key goes late.", "这个键推迟消失了。"],
+        words: [
+          "A change of leader makes a lease longer. So a dead program’s key, or its lock, can stay well past its time.",
+          "领导者切换会让租约变长。所以程序死掉之后，它的键或它的锁可能会多留好一阵。",
+        ],
+        says: [{ is: "key", key: "worker", value: null, revision: 3 }],
+        show: "servers",
+      },
+    ],
+  },
+};

@@ -1,0 +1,13 @@
+import { SECOND } from "../../../base/units.ts";
+import { at, C1, cluster, type StoryCommand } from "../../../scenario/stories/story.ts";
+
+/** Three members with etcd's defaults, and a console. n1 leads when the story begins. */
+export const ETCD = {
+  spec: cluster(5, { system: "etcd", timing: "etcd", preVote: true, clients: 0, etcd: { console: true } }),
+  startsAt: 4 * SECOND,
+  futures: {},
+};
+
+export function etcdctl(ms: number, words: string): StoryCommand {
+  return at(ms, { type: "console", client: C1, input: { do: "line", text: `etcdctl ${words}` } });
+}

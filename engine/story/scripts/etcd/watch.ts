@@ -1,0 +1,107 @@
+/** A watch on a prefix, from a past revision, on a server that lags. */
+import { heal, N1, N2, N3, split } from "../../../scenario/stories/story.ts";
+import { stepsOf } from "../../cases.ts";
+import { all } from "../../facts.ts";
+import type { ScriptedStory } from "../../story.ts";
+import { ETCD, etcdctl } from "./parts.ts";
+
+export const WATCH: ScriptedStory = {
+  ...ETCD,
+  steps: stepsOf([
+    etcdctl(100, "put app/mode day"),
+    etcdctl(300, "put app/size 8"),
+    etcdctl(500, "put other 1"),
+    split(700, [N1, N2], [N3]),
+    etcdctl(710, "put app/mode night"),
+    etcdctl(900, "del app/size"),
+    etcdctl(1_100, "watch app/ --prefix --rev=3 --endpoints=n3:2379"),
+    heal(1_500),
+  ]),
+  endsAt: 1.9,
+  id: "watch",
+  script: {
+    part: "etcd",
+    title: ["Told late,\ntold everything.", "通知会迟到，\n但不会漏。"],
+    term: ["Prefix and watch, configuration", "前缀、监听与配置订阅"],
+    poster: 1.4,
+    speed: 0.04,
+    scenes: [
+      {
+        when: { is: "typed", text: "put" },
+        title: ["Settings live under one prefix.", "配置放在同一个前缀下。"],
+        words: [
+          "etcd has no folders. Keys are sorted, so all that begin with app/ stand together. The key “other” is not among them.",
+          "etcd 没有目录。键是有序的，所以 app/ 开头的键都排在一起。“other”不在其中。",
+        ],
+        says: [
+          all(
+            { is: "key", key: "app/mode", value: "day", revision: 2 },
+            { is: "key", key: "app/size", value: "8", revision: 3 },
+            { is: "key", key: "other", value: "1", revision: 4 },
+          ),
+        ],
+        show: "servers",
+      },
+      {
+        when: { is: "reaches", who: N3, count: 1 },
+        title: ["n3 misses two changes.", "n3 错过了两次修改。"],
+        words: [
+          "It is cut off. n1 and n2 are a majority, and go on: revision 5 changes the mode, revision 6 deletes the size.",
+          "它被隔离了。n1 和 n2 是多数派，照常工作：revision 5 修改了 mode，revision 6 删除了 size。",
+        ],
+        says: [
+          all(
+            { is: "reaches", who: N3, count: 1 },
+            { is: "key", key: "app/mode", value: "night", revision: 5 },
+            { is: "key", key: "app/size", value: null, revision: 6 },
+          ),
+        ],
+        show: "servers",
+      },
+      {
+        when: { is: "typed", text: "watch" },
+        title: ["A watch can begin in the past.", "监听可以从过去开始。"],
+        words: [
+          "Say your program last saw revision 2. It asks n3 for all changes under app/ from 3 on. It gets 3, but not 4: that is another key.",
+          "假设你的程序上次看到的是 revision 2。它向 n3 监听 app/ 下从 3 开始的所有修改。它收到了 3，没有 4：那是别的键。",
+        ],
+        says: [all({ is: "watched", revisions: [3] }, { is: "printed", lines: ["PUT", "app/size", "8"] })],
+        show: "servers",
+      },
+      {
+        when: 1.35,
+        title: ["Silence is not “nothing changed”.", "没有通知，不等于没有变化。"],
+        words: [
+          "n3 cannot tell of what it does not have. The mode is already “night”, and the watcher does not know.",
+          "n3 自己都没有的东西，自然无法通知。mode 已经是“night”了，监听的一方却还不知道。",
+        ],
+        says: [all({ is: "watched", revisions: [3] }, { is: "key", key: "app/mode", value: "night" })],
+        show: "servers",
+      },
+      {
+        when: { is: "connected" },
+        title: ["n3 is back, and catches up.", "n3 回来了，追上了进度。"],
+        words: [
+          "The leader sends it the missing entries. The watcher need not ask again.",
+          "领导者把缺的条目发给它。监听的一方不用重新请求。",
+        ],
+        says: [
+          { is: "sent", kind: "append", to: N3 },
+          { is: "watched", revisions: [3, 5, 6] },
+        ],
+        show: "servers",
+      },
+      {
+        when: { is: "printed", lines: ["DELETE"] },
+        title: ["Every change, once, in order.", "不漏，不重，不乱序。"],
+        words: [
+          "Revisions 5 and 6 arrive. That is how programs follow their configuration. Only if the past was compacted must they read it all again.",
+          "revision 5 和 6 都到了。程序就是这样订阅配置的。只有当历史已被压缩时，才需要重新读一遍。",
+        ],
+        says: [all({ is: "watched", revisions: [3, 5, 6] }, { is: "printed", lines: ["night", "DELETE"] })],
+        show: "servers",
+        until: 1.85,
+      },
+    ],
+  },
+};

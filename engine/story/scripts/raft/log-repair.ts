@@ -1,0 +1,150 @@
+/** How a leader mends a follower’s log (§5.3), and when it sends a snapshot instead (§7). */
+import { at, C2, cluster, crash, heal, N1, N2, N3, restart, split, write } from "../../../scenario/stories/story.ts";
+import { stepsOf } from "../../cases.ts";
+import { all, not } from "../../facts.ts";
+import type { ScriptedStory } from "../../story.ts";
+
+export const LOG_REPAIR: ScriptedStory = {
+  id: "log-repair",
+  spec: cluster(10, { clients: 2, snapshotEntries: 6 }),
+  startsAt: 0,
+  steps: stepsOf([
+    write(260, "a", N1),
+    split(350, [N1], [N2, N3]),
+    write(360, "b", N1),
+    crash(420, N1),
+    heal(421),
+    write(700, "c", null, C2),
+    at(820, { type: "transfer", to: N3 }),
+    restart(1_000, N1),
+  ]),
+  endsAt: 1.2,
+  futures: {
+    "far-behind": stepsOf([
+      crash(260, N3),
+      ...["a", "b", "c", "d", "e"].map((value, i) => write(270 + 100 * i, value, N1)),
+      restart(850, N3),
+    ]),
+  },
+  script: {
+    part: "raft",
+    title: ["A page torn out.", "撕掉的一页。"],
+    term: ["Log repair, snapshots", "日志修复与快照"],
+    poster: 1.07,
+    speed: 0.02,
+    scenes: [
+      {
+        when: 0.35,
+        title: ["n1 writes “b”, and crashes.", "n1 写下“b”，随即宕机。"],
+        words: [
+          "It was the leader, but cut off. So “b” is in its own log and in no other. The client never gets an OK.",
+          "它是领导者，但已被隔离。所以“b”只在它自己的日志里。客户端始终没有收到成功的回复。",
+        ],
+        says: [
+          all({ is: "leads", who: N1 }, { is: "reaches", who: N1, count: 1 }),
+          all(
+            { is: "down", who: N1 },
+            { is: "copies", entry: "b", count: 1 },
+            { is: "call", does: "write", value: "b", outcome: "unknown" },
+          ),
+        ],
+        show: "servers",
+      },
+      {
+        when: { is: "asks", who: N2 },
+        title: ["The others go on without it.", "其他两台继续前进。"],
+        words: [
+          "n2 leads and commits “c”. Then it hands over to n3. Where n1 has “b”, they have an entry of term 2.",
+          "n2 当选并提交了“c”，随后把领导权交给 n3。在 n1 存放“b”的位置上，它们存的是任期 2 的条目。",
+        ],
+        says: [
+          all({ is: "leads", who: N2 }, { is: "call", does: "write", value: "c", outcome: "done" }),
+          all(
+            { is: "leads", who: N3 },
+            { is: "copies", entry: "b", count: 1, index: 3 },
+            { is: "copies", entry: "", count: 2, term: 2, index: 3 },
+          ),
+        ],
+        show: "servers",
+      },
+      {
+        when: { is: "runs", who: N1 },
+        title: ["n1 is back, with “b” on its disk.", "n1 回来了，磁盘上还有“b”。"],
+        words: [
+          "The leader sends new entries, and names the one before them by place and term. A follower must have that very entry.",
+          "领导者发来新条目时，会注明前一个条目的位置和任期。跟随者必须正好有那个条目才行。",
+        ],
+        says: [
+          { is: "copies", entry: "b", count: 1 },
+          { is: "sent", kind: "append", from: N3, to: N1 },
+        ],
+        show: "servers",
+      },
+      {
+        when: { is: "sent", kind: "append-refused", from: N1 },
+        title: ["“That does not fit.”", "“对不上。”"],
+        words: [
+          "n1 refuses, and says where its log ends. The leader goes back to the last entry that both share, “a”, and sends all that follows.",
+          "n1 拒绝了，并告知自己的日志止于何处。领导者退回到双方最后一个相同的条目“a”，把之后的全部发来。",
+        ],
+        says: [
+          { is: "copies", entry: "a", count: 3, index: 2 },
+          { is: "copies", entry: "c", count: 3 },
+        ],
+        show: "servers",
+        pace: [{ to: { is: "copies", entry: "b", count: 0 }, seconds: 11 }],
+      },
+      {
+        when: { is: "copies", entry: "b", count: 0 },
+        title: ["“b” is torn out.", "“b”被撕掉了。"],
+        words: [
+          "All three logs are the same again. Only an entry that was never committed can go this way.",
+          "三份日志又一致了。只有从未提交的条目才会这样被丢掉。",
+        ],
+        says: [{ is: "same-logs" }, not({ is: "call", does: "write", value: "b", outcome: "done" })],
+        show: "servers",
+      },
+      {
+        offer: {
+          label: ["What if it missed too much?", "如果落后太多呢？"],
+          term: ["Snapshots", "快照"],
+          heading: ["Too far behind\nfor the log.", "落后太多，\n日志补不上了。"],
+        },
+        future: "far-behind",
+        when: 0.26,
+        title: ["n3 is down for five writes.", "n3 宕机期间，错过了五次写入。"],
+        words: [
+          "A log cannot grow for ever. The others save their state as a snapshot, and throw the oldest entries away.",
+          "日志不能无限增长。另外两台把当前状态存成快照，再丢掉最旧的条目。",
+        ],
+        says: [
+          all(
+            { is: "down", who: N3 },
+            { is: "call", does: "write", value: "e", outcome: "done" },
+            { is: "copies", entry: "a", count: 0 },
+          ),
+        ],
+        show: "servers",
+      },
+      {
+        when: { is: "runs", who: N3 },
+        title: ["It gets the snapshot instead.", "那就直接发快照。"],
+        words: [
+          "The entries that n3 needs are gone. So the leader sends their result: the value is “e”.",
+          "n3 需要的条目已经不在了。于是领导者直接发送结果：当前的值是“e”。",
+        ],
+        says: [
+          { is: "sent", kind: "snapshot", to: N3 },
+          all({ is: "applied", who: N3, entry: "e" }, { is: "copies", entry: "e", count: 2 }),
+        ],
+        show: "servers",
+        pace: [{ from: { is: "sent", kind: "snapshot" }, to: { is: "applied", who: N3, entry: "e" }, seconds: 5 }],
+        until: 0.97,
+      },
+    ],
+    cases: {
+      "wrong-place": ["Without the check that it fits", "不检查是否对得上"],
+      "stubborn-entry": ["A follower that keeps its entry", "不肯丢掉条目的跟随者"],
+    },
+  },
+};

@@ -1,0 +1,138 @@
+/** When an entry is committed, and what the smaller side of a split can do (§5.3). */
+import { C2, cluster, N1, N2, N3, N4, N5, split, write } from "../../../scenario/stories/story.ts";
+import { stepsOf } from "../../cases.ts";
+import { all, not } from "../../facts.ts";
+import type { ScriptedStory } from "../../story.ts";
+
+export const MINORITY: ScriptedStory = {
+  id: "minority",
+  spec: cluster(7, { members: 5, clients: 2 }),
+  startsAt: 0,
+  steps: stepsOf([
+    write(400, "a", N5),
+    split(550, [N5, N1], [N2, N3, N4]),
+    write(560, "b", N5),
+    write(900, "c", N2, C2),
+  ]),
+  endsAt: 1.4,
+  futures: {},
+  script: {
+    part: "raft",
+    title: ["Two of five\ndecide nothing.", "五台中的两台，\n什么也定不了。"],
+    term: ["Majority, commit, network partition", "多数派、提交与网络分区"],
+    poster: 0.76,
+    speed: 0.03,
+    scenes: [
+      {
+        when: 0.42,
+        title: ["A client writes “a”.", "客户端写入“a”。"],
+        words: [
+          "The leader, n5, adds it to its log, the list of all writes. It sends a copy to each follower. So far “a” does not count.",
+          "领导者 n5 把它追加到日志里，日志就是所有写入的清单。它给每个跟随者发一份副本。此时“a”还不算数。",
+        ],
+        says: [
+          all(
+            { is: "leads", who: N5 },
+            { is: "copies", entry: "a", count: 1 },
+            { is: "call", does: "write", value: "a", outcome: "pending" },
+            not({ is: "committed", who: N5, entry: "a" }),
+          ),
+        ],
+        show: "servers",
+        pace: [{ to: { is: "committed", who: N5, entry: "a" }, seconds: 11 }],
+      },
+      {
+        when: { is: "committed", who: N5, entry: "a" },
+        title: ["Three of five have it: committed.", "五台中三台存下，即为提交。"],
+        words: [
+          "Once a majority has it on disk, it counts for good. Only then is the client told: OK.",
+          "多数派把它写入磁盘之后，它就永远算数了。这时客户端才会收到成功的回复。",
+        ],
+        says: [
+          { is: "committed", who: N5, entry: "a" },
+          { is: "call", does: "write", value: "a", outcome: "done" },
+        ],
+        show: "servers",
+        pace: [{ to: 0.48, seconds: 5 }],
+      },
+      {
+        when: { is: "reaches", who: N5, count: 2 },
+        title: ["The network splits.", "网络分区了。"],
+        words: [
+          "n5 still thinks it leads, and takes a write, “b”. It reaches only n1. Two copies are too few, so that client waits.",
+          "n5 还以为自己是领导者，收下了写入“b”。可它只联系得上 n1。两份副本不够，这个客户端只能等。",
+        ],
+        says: [
+          all(
+            { is: "leads", who: N5 },
+            { is: "reaches", who: N1, count: 2 },
+            { is: "copies", entry: "b", count: 2 },
+            { is: "call", does: "write", value: "b", outcome: "pending" },
+          ),
+        ],
+        show: "servers",
+        pace: [{ to: 0.61, seconds: 7 }],
+      },
+      {
+        when: { is: "asks", who: N2 },
+        title: ["The other three elect n2.", "另外三台选出了 n2。"],
+        words: [
+          "For a moment, two servers call themselves leader. That does no harm: only one side can have a majority.",
+          "有那么一会儿，两台服务器都自称领导者。这并无害处：多数派只可能在一边。",
+        ],
+        says: [all({ is: "leads", who: N5 }, { is: "leads", who: N2 }, { is: "reaches", who: N2, count: 3 })],
+        show: "servers",
+        pace: [{ to: 0.8, seconds: 9 }],
+      },
+      {
+        when: 0.92,
+        title: ["Their side carries on.", "这一边照常工作。"],
+        words: [
+          "Another client writes “c”, and three copies commit it. n5 has noticed that no majority answers, and has stepped down.",
+          "另一个客户端写入“c”，三份副本让它得以提交。n5 发现多数派不再回应，已经退位。",
+        ],
+        says: [
+          all({ is: "copies", entry: "c", count: 3 }, { is: "call", does: "write", value: "c", outcome: "done" }),
+          not({ is: "leads", who: N5 }),
+        ],
+        show: "servers",
+      },
+      {
+        when: 1,
+        title: ["Join the two sides.", "把两边接回去。"],
+        words: ["One side has “b”, the other “c”. Which will stay?", "一边有“b”，一边有“c”。哪个会留下？"],
+        says: [
+          { is: "copies", entry: "b", count: 2 },
+          { is: "copies", entry: "c", count: 3 },
+        ],
+        show: "servers",
+        turn: { until: { is: "connected" }, hint: ["Click “Reconnect”.", "点击“恢复网络”。"], solve: { type: "heal" } },
+      },
+      {
+        when: { is: "connected" },
+        title: ["The majority’s log wins.", "以多数派的日志为准。"],
+        words: [
+          "n1 and n5 hear of the newer term. They drop “b” and take the leader’s entries.",
+          "n1 和 n5 得知了更新的任期。它们丢掉“b”，换上领导者的条目。",
+        ],
+        says: [all({ is: "copies", entry: "b", count: 0 }, { is: "copies", entry: "c", count: 5 })],
+        show: "servers",
+      },
+      {
+        when: { is: "copies", entry: "c", count: 5 },
+        title: ["No promise was broken.", "没有违背任何承诺。"],
+        words: [
+          "Nobody was ever told that “b” is written. That is what a majority is for: two sides can never both decide.",
+          "从来没有人被告知“b”已写入。这就是多数派的用处：两边不可能各自做出决定。",
+        ],
+        says: [{ is: "copies", entry: "b", count: 0 }, not({ is: "call", does: "write", value: "b", outcome: "done" })],
+        show: "servers",
+      },
+    ],
+    cases: {
+      "leader-alone": ["A leader that commits alone", "独自提交的领导者"],
+      "two-majorities": ["Changing members: two majorities", "成员变更：两个多数派"],
+      "learner-counts": ["Changing members: a learner", "成员变更：学习者"],
+    },
+  },
+};

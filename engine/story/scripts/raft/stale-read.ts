@@ -1,0 +1,122 @@
+/** Why a leader asks a majority before it answers a read (§8). */
+import { breakRule, C2, cluster, N1, N2, N3, read, split, write } from "../../../scenario/stories/story.ts";
+import { stepsOf } from "../../cases.ts";
+import { all } from "../../facts.ts";
+import type { ScriptedStory } from "../../story.ts";
+
+const DEEDS = [write(300, "old", N1), split(400, [N1], [N2, N3]), write(800, "new", N2), read(900, N1)];
+
+export const STALE_READ: ScriptedStory = {
+  id: "stale-read",
+  spec: cluster(10, { clients: 2, checkQuorum: false }),
+  startsAt: 0,
+  steps: stepsOf([breakRule(0, "read-without-quorum", { checkQuorum: false }), ...DEEDS]),
+  endsAt: 1.3,
+  futures: { kept: stepsOf([...DEEDS, read(1_100, N2, C2)]) },
+  script: {
+    part: "raft",
+    title: ["An answer\nfrom the past.", "来自过去的回答。"],
+    term: ["Stale read, ReadIndex", "过期读与 ReadIndex"],
+    poster: 0.97,
+    speed: 0.03,
+    scenes: [
+      {
+        when: 0.32,
+        title: ["The value is “old”.", "当前的值是“old”。"],
+        words: [
+          "n1 leads, and all three servers apply the write. One rule is off here: the leader answers reads from its own memory.",
+          "n1 是领导者，三台服务器都应用了这次写入。这里关掉了一条规则：领导者直接用自己内存里的值回答读请求。",
+        ],
+        says: [
+          all(
+            { is: "leads", who: N1 },
+            { is: "applied", who: N1, entry: "old" },
+            { is: "applied", who: N2, entry: "old" },
+            { is: "applied", who: N3, entry: "old" },
+          ),
+        ],
+        show: "servers",
+      },
+      {
+        when: { is: "reaches", who: N1, count: 1 },
+        title: ["n1 is cut off, and replaced.", "n1 被隔离，也被取代了。"],
+        words: [
+          "The other two elect n2. Nobody can tell n1, so it still thinks it leads.",
+          "另外两台选出了 n2。没人能通知 n1，它还以为自己是领导者。",
+        ],
+        says: [all({ is: "leads", who: N1 }, { is: "leads", who: N2 })],
+        show: "servers",
+      },
+      {
+        when: 0.81,
+        title: ["The client writes “new”.", "客户端写入“new”。"],
+        words: [
+          "n2 and n3 store it, and the client is told: OK. From here on, no read should give “old”.",
+          "n2 和 n3 存下了它，客户端收到成功的回复。从这一刻起，任何读都不该再返回“old”。",
+        ],
+        says: [
+          all({ is: "copies", entry: "new", count: 2 }, { is: "call", does: "write", value: "new", outcome: "done" }),
+        ],
+        show: "servers",
+      },
+      {
+        when: { is: "call", does: "read", outcome: "pending" },
+        title: ["It asks n1, and reads “old”.", "它去问 n1，读到了“old”。"],
+        words: [
+          "The client can still reach n1. The answer comes at once, from a leader, and it is wrong.",
+          "客户端仍然连得上 n1。回答来得很快，出自一个领导者，却是错的。",
+        ],
+        says: [
+          all(
+            { is: "leads", who: N1 },
+            { is: "call", does: "read", outcome: "done", value: "old" },
+            { is: "call", does: "write", value: "new", outcome: "done" },
+          ),
+        ],
+        show: "servers",
+        until: 1.02,
+      },
+      {
+        offer: {
+          label: ["Again, with the rule kept", "打开规则，再来一次"],
+          term: ["ReadIndex: etcd’s default read", "ReadIndex：etcd 默认的读法"],
+          heading: ["A read needs\na majority too.", "读，也需要多数派。"],
+        },
+        future: "kept",
+        when: { is: "call", does: "read", outcome: "pending" },
+        title: ["n1 checks: “Do I still lead?”", "n1 先确认：“我还是领导者吗？”"],
+        words: [
+          "Before it answers, a majority must confirm a heartbeat. None does, so the client gets no answer. That is better than a wrong one.",
+          "回答之前，必须有多数派确认一次心跳。没人确认，客户端就得不到回答。这总比答错好。",
+        ],
+        says: [
+          all(
+            { is: "leads", who: N1 },
+            { is: "reaches", who: N1, count: 1 },
+            { is: "call", does: "read", outcome: "pending" },
+          ),
+        ],
+        show: "servers",
+      },
+      {
+        when: 1.1,
+        title: ["n2 checks too, and may answer.", "n2 同样先确认，然后回答。"],
+        words: [
+          "Another client asks n2. n3 confirms it, and the answer is “new”. The price is one round trip; nothing goes into the log.",
+          "另一个客户端去问 n2。n3 确认之后，回答是“new”。代价只是一次往返，不用写日志。",
+        ],
+        says: [
+          all(
+            { is: "call", does: "read", outcome: "done", value: "new" },
+            { is: "call", does: "read", outcome: "pending" },
+          ),
+        ],
+        show: "servers",
+        until: 1.24,
+      },
+    ],
+    cases: {
+      "paused-leader": ["Reads by lease, and a frozen leader", "租约读遇上停顿的领导者"],
+    },
+  },
+};

@@ -1,0 +1,119 @@
+/** Why a candidate needs a log that is up to date (§5.4.1). */
+import { breakRule, cluster, crash, heal, N1, N2, N3, split, write } from "../../../scenario/stories/story.ts";
+import { stepsOf } from "../../cases.ts";
+import { all } from "../../facts.ts";
+import type { ScriptedStory } from "../../story.ts";
+
+const DEEDS = [split(290, [N1, N2], [N3]), write(300, "x", N1), crash(410, N1), heal(411)];
+
+export const VOTE_REFUSED: ScriptedStory = {
+  id: "vote-refused",
+  spec: cluster(32),
+  startsAt: 0,
+  steps: stepsOf(DEEDS),
+  endsAt: 0.9,
+  futures: { unchecked: stepsOf([breakRule(0, "vote-without-log-check"), ...DEEDS]) },
+  script: {
+    part: "raft",
+    title: ["“Not you.”", "“不能选你。”"],
+    term: ["When a vote is refused", "什么时候拒绝投票"],
+    poster: 0.595,
+    speed: 0.02,
+    scenes: [
+      {
+        when: 0.29,
+        title: ["n3 misses a write.", "n3 错过了一次写入。"],
+        words: [
+          "It is cut off when a client writes x. n1 and n2 store x. Two of three are enough, so the client is told: OK.",
+          "客户端写入 x 时，它正被隔离。n1 和 n2 存下了 x。三台中有两台就够了，于是客户端收到成功的回复。",
+        ],
+        says: [
+          { is: "reaches", who: N3, count: 1 },
+          all({ is: "copies", entry: "x", count: 2 }, { is: "call", does: "write", value: "x", outcome: "done" }),
+        ],
+        show: "servers",
+      },
+      {
+        when: { is: "down", who: N1 },
+        title: ["The leader crashes. n3 is back.", "领导者宕机，n3 回来了。"],
+        words: [
+          "Two servers are left, and only n2 has x. Whoever leads next makes its own log everybody’s.",
+          "只剩两台，其中只有 n2 有 x。接下来谁当领导者，大家就以谁的日志为准。",
+        ],
+        says: [
+          all(
+            { is: "leaderless" },
+            { is: "reaches", who: N3, count: 2 },
+            { is: "copies", entry: "x", count: 2 },
+            { is: "applied", who: N2, entry: "x" },
+          ),
+        ],
+        show: "servers",
+      },
+      {
+        when: { is: "asks", who: N3 },
+        title: ["The wrong one asks first.", "不该当选的先来拉票了。"],
+        words: [
+          "n3 does not know what it missed. Its request says where its log ends: in which term, and at which place.",
+          "n3 不知道自己错过了什么。它在请求里写明自己的日志止于哪个任期、哪个位置。",
+        ],
+        says: [{ is: "sent", kind: "vote-request", from: N3, to: N2 }],
+        show: "servers",
+        pace: [{ to: { is: "refuses-vote", who: N2, rule: "log-up-to-date" }, seconds: 9 }],
+      },
+      {
+        when: { is: "refuses-vote", who: N2, rule: "log-up-to-date" },
+        title: ["n2 says no.", "n2 拒绝了。"],
+        words: [
+          "It compares last entries: the newer term wins, then the longer log. Here the terms are equal, and n2’s log is longer.",
+          "它比较双方的最后一个条目：先比任期，再比日志长度。这里任期相同，而 n2 的日志更长。",
+        ],
+        says: [
+          { is: "sent", kind: "vote-refused", from: N2, to: N3 },
+          { is: "copies", entry: "x", count: 2, term: 1, index: 2 },
+        ],
+        show: "servers",
+        pace: [{ to: 0.605, seconds: 7 }],
+      },
+      {
+        when: { is: "asks", who: N2 },
+        title: ["n2 wins, and x is safe.", "n2 当选，x 保住了。"],
+        words: [
+          "A majority stored x, and a majority must vote. Any two majorities share a server, and that one votes for nobody who lacks x.",
+          "存下 x 的是多数派，当选也要多数派。任意两个多数派至少有一台重合，而这一台不会投给缺少 x 的候选者。",
+        ],
+        says: [all({ is: "leads", who: N2 }, { is: "copies", entry: "x", count: 3 })],
+        show: "servers",
+        pace: [{ to: { is: "copies", entry: "x", count: 3 }, seconds: 10 }],
+        until: 0.84,
+      },
+      {
+        offer: {
+          label: ["What if n2 said yes?", "如果 n2 同意了呢？"],
+          term: ["Without §5.4.1 of the Raft paper", "去掉 Raft 论文 §5.4.1 的规则"],
+          heading: ["A confirmed write\nis lost.", "已确认的写入\n丢了。"],
+        },
+        future: "unchecked",
+        when: { is: "asks", who: N3 },
+        title: ["n3 wins without x.", "n3 没有 x，却当选了。"],
+        words: [
+          "With the rule off, n2 does not compare logs. The client was told that x is written, and the new leader has never heard of it.",
+          "关掉这条规则，n2 就不再比较日志。客户端已被告知 x 写入成功，新领导者却从没见过它。",
+        ],
+        says: [
+          all(
+            { is: "leads", who: N3 },
+            { is: "call", does: "write", value: "x", outcome: "done" },
+            { is: "copies", entry: "", count: 1, term: 2, index: 2 },
+          ),
+        ],
+        show: "servers",
+        pace: [{ to: { is: "leads", who: N3 }, seconds: 8 }],
+        until: 0.66,
+      },
+    ],
+    cases: {
+      "promise-in-memory": ["An answer before the disk has it", "还没落盘就回复"],
+    },
+  },
+};
