@@ -35,7 +35,7 @@ test("by keyboard: a search lays its cases on one axis, tells their endings, and
   await expect(row("mended")).toHaveCount(0);
   await page.getByRole("searchbox").fill("paxos");
   await expect(page.getByRole("status")).toContainText(`${COURSE.length} stories and`);
-  for (const q of await page.locator(".search a").allTextContents()) {
+  for (const q of await page.locator('.search a[href*="q="]').allTextContents()) {
     await page.getByRole("searchbox").fill(q);
     await expect(page.locator(".rows a").first(), q).toBeVisible();
   }

@@ -5,6 +5,8 @@ import { Legend, StoryPicture } from "./picture.tsx";
 import { Length, pageOf } from "./rows.tsx";
 import { Both } from "./words.tsx";
 
+const PARTS = ["lock", "raft", "etcd", "today"] as const;
+
 export function FirstStory({ story }: { readonly story: StoryOutcome }) {
   return (
     <section className="first">
@@ -30,8 +32,8 @@ export function FirstStory({ story }: { readonly story: StoryOutcome }) {
 export function Course({ stories }: { readonly stories: readonly StoryOutcome[] }) {
   return (
     <div className="course">
-      {[...new Set(stories.map(({ script }) => script.part))].map((subject) => (
-        <section key={subject}>
+      {PARTS.map((subject) => (
+        <section key={subject} data-part={subject}>
           <h2>
             <Both say={({ subjects }) => subjects[subject][0]} />
             <small>
@@ -61,9 +63,9 @@ function Card({ story }: { readonly story: StoryOutcome }) {
         </a>
         <p>
           <Both say={(words) => termOf(story, words)} />
-        </p>
-        <p className="term">
-          <Length story={story} />
+          <span className="term">
+            · <Length story={story} />
+          </span>
         </p>
       </div>
     </li>

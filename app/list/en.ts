@@ -52,6 +52,9 @@ export const EN = {
   rulesAbout: "Take one safeguard away, and see what breaks.",
   search: "Search stories and cases",
   examples: ["Figure 8", "Redlock", "lost heartbeat"],
+  own: "My own program",
+  ownHow:
+    "Start Lockstep on your machine, and point any etcd client at 127.0.0.1:2379. Your program stands on the stage, and you can crash the leader under it.",
   found: "Found:",
   byEnding: "By ending",
   tones: { all: "all", wrong: "went wrong", well: "stayed safe" },
@@ -62,6 +65,8 @@ export const EN = {
     leads: "leads",
     wrong: "only thinks so",
     unaware: "the lock is still in its name",
+    value: "a value",
+    stored: "on disk",
     works: "works",
     asks: "asks for votes",
     waits: "waits",

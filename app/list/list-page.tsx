@@ -25,6 +25,15 @@ export function ListPage({ outcomes }: { readonly outcomes: readonly Outcome[] }
         <ul className="rows" />
       </div>
       <Course stories={others} />
+      <section className="own" id="own-program">
+        <h2>
+          <Both say={({ own }) => own} />
+        </h2>
+        <p>
+          <Both say={({ ownHow }) => ownHow} />
+        </p>
+        <code>npm start -- --gateway</code>
+      </section>
       <ul hidden>
         {stories.map((story) => (
           <Row key={story.id} outcome={story} axis={story.endsAt} />
@@ -64,6 +73,11 @@ function Search() {
             ))
           }
         />
+      </p>
+      <p>
+        <a href="#own-program">
+          <Both say={({ own }) => own} />
+        </a>
       </p>
     </div>
   );

@@ -25,13 +25,13 @@ export const ENGLISH: Words = {
   ...EN,
   view: EN_OF_STORY,
   sandbox: await whole("en"),
-  of: ([text]) => text.replaceAll("\n", " "),
+  of: ([english, chinese]) => (english || chinese).replaceAll("\n", " "),
 };
 export const CHINESE: Words = {
   ...ZH,
   view: ZH_OF_STORY,
   sandbox: await whole("zh-CN"),
-  of: ([, text]) => text.replaceAll("\n", ""),
+  of: ([english, chinese]) => (chinese || english).replaceAll("\n", ""),
 };
 
 export function Both({ say }: { readonly say: Said<ReactNode> }) {

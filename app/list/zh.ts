@@ -19,6 +19,9 @@ export const ZH: typeof EN = {
   rulesAbout: "去掉一项保护，看看哪里会出错。",
   search: "搜索场景和案例",
   examples: ["图 8", "Redlock", "心跳丢失"],
+  own: "我自己的程序",
+  ownHow:
+    "在本机启动 Lockstep，把任意 etcd 客户端指向 127.0.0.1:2379。你的程序就会出现在画面上，你可以随时让领导者宕机。",
   found: "找到：",
   byEnding: "按结局筛选",
   tones: { all: "全部", wrong: "出错", well: "安全" },
@@ -29,6 +32,8 @@ export const ZH: typeof EN = {
     leads: "担任领导者",
     wrong: "只是自以为如此",
     unaware: "锁还记在它名下",
+    value: "一个值",
+    stored: "已落盘",
     works: "工作中",
     asks: "拉票",
     waits: "等待",

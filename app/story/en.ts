@@ -1,4 +1,6 @@
 /** English of the story view. A story's own sentences stand in its script. */
+import { CLUSTER_EN } from "./stage/cluster/en.ts";
+
 export const EN = {
   other: "中文",
   stories: "All stories",
@@ -21,6 +23,8 @@ export const EN = {
   scene: (n: number, title: string) => `Scene ${n}: ${title}`,
   nextScene: "Next scene",
   nextStory: "Next story",
+  more: "More:",
+  onlyOther: "Parts of this story are not in English yet, and are told in Chinese.",
   fromStart: "From the start",
   yourTurn: "Your turn",
   hint: "Hint",
@@ -92,6 +96,11 @@ export const EN = {
     "vote-request": "Your vote?",
     "vote-granted": "Yes.",
     "vote-refused": "No.",
+    "append-refused": "Does not fit.",
+    snapshot: "snapshot",
+    forward: "For you.",
+    request: "request",
+    response: "answer",
     "append-ok": "Got it.",
   },
   theList: "The list they keep",
@@ -102,6 +111,7 @@ export const EN = {
   firstInLine: (who: string) => `${who} is first in line: the lock is ${who}’s.`,
   nobodyInLine: "Nobody is in line.",
   running: (up: number, of: number) => `${up} of ${of} servers are up.`,
+  cluster: CLUSTER_EN,
   logs: "Their logs",
   applied: "applied",
   uncommitted: "not committed",

@@ -11,9 +11,14 @@ export function Notices() {
   const waits = useTelling(({ asked }) => asked !== null);
   const failed = useTelling((telling) => telling.failed);
   const lang = askedLang() ?? "auto";
+  const { title, scenes } = narrator.story.script;
+  const lacks = [title, ...scenes.flatMap((scene) => [scene.title, scene.words])].some(
+    (both) => both[words.lang === "en" ? 0 : 1] === "",
+  );
   return (
     <div className={css["notices"]} role="status">
       {/^(?:en|zh|auto)(?:-|$)/i.test(lang) ? null : <p>{words.noLanguage(lang.slice(0, 20))}</p>}
+      {lacks ? <p>{words.onlyOther}</p> : null}
       {leftOut === undefined ? null : <p>{words.leftOut(instantWords(words, leftOut.at, 2))}</p>}
       {missed === undefined ? null : (
         <p>

@@ -1,5 +1,6 @@
 /** A story: its words on one side, its stage on the other, its time below. */
 import { useEffect } from "react";
+import { Further } from "./further.tsx";
 import { Head } from "./head.tsx";
 import { Notices } from "./notices.tsx";
 import { Offers } from "./offers.tsx";
@@ -26,6 +27,7 @@ export function StoryPage() {
         <Stage />
         <div className={css["words"]}>
           <Prose />
+          <Further />
           <Notices />
         </div>
         <Offers />

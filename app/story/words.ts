@@ -9,8 +9,8 @@ import { ZH } from "./zh.ts";
 export type Words = typeof EN & { readonly lang: Lang; readonly of: (both: InBoth) => string };
 
 const WORDS: Readonly<Record<Lang, Words>> = {
-  en: { ...EN, lang: "en", of: ([english]) => english },
-  "zh-CN": { ...ZH, lang: "zh-CN", of: ([, chinese]) => chinese },
+  en: { ...EN, lang: "en", of: ([english, chinese]) => english || chinese },
+  "zh-CN": { ...ZH, lang: "zh-CN", of: ([english, chinese]) => chinese || english },
 };
 
 export const askedLang = (): string | null => new URLSearchParams(location.search).get("lang");

@@ -1,5 +1,6 @@
 /** Chinese of the story view. */
 import type { EN } from "./en.ts";
+import { CLUSTER_ZH } from "./stage/cluster/zh.ts";
 
 export const ZH: typeof EN = {
   other: "English",
@@ -22,6 +23,8 @@ export const ZH: typeof EN = {
   scene: (n, title) => `第 ${n} 步：${title}`,
   nextScene: "下一步",
   nextStory: "下一个场景",
+  more: "延伸：",
+  onlyOther: "这个场景有些部分还没有中文，暂用英文讲述。",
   fromStart: "从头再看",
   yourTurn: "轮到你了",
   hint: "提示",
@@ -93,6 +96,11 @@ export const ZH: typeof EN = {
     "vote-request": "请投我一票",
     "vote-granted": "同意",
     "vote-refused": "拒绝",
+    "append-refused": "对不上",
+    snapshot: "快照",
+    forward: "转给你",
+    request: "请求",
+    response: "回复",
     "append-ok": "已存下",
   },
   theList: "它们维护的日志",
@@ -103,6 +111,7 @@ export const ZH: typeof EN = {
   firstInLine: (who) => `${who} 排在第一位，锁归 ${who}。`,
   nobodyInLine: "没有人排队。",
   running: (up, of) => `${of} 台服务器中有 ${up} 台在运行。`,
+  cluster: CLUSTER_ZH,
   logs: "各自的日志",
   applied: "已应用",
   uncommitted: "未提交",

@@ -5,7 +5,7 @@ import type { RunSpec } from "../scenario/config.ts";
 import type { Command } from "../sim/command.ts";
 import type { Fact } from "./facts.ts";
 
-/** `{leader}`, `{term}` and `{asker}` are filled in from the run, as it is when the scene begins. */
+/** `{leader}`, `{term}` and `{asker}` are filled in from the run, as it is when the scene begins. An empty one is told in the other language. */
 export type InBoth = readonly [english: string, chinese: string];
 
 /** Seconds of the story, or the first time from there on that a fact is so. */

@@ -10,7 +10,7 @@ export interface Ring {
   readonly radius: number;
   readonly middle: number;
   placeOf(id: string): Point;
-  /** So much of the way from rim to rim; null when one of the two is no server. */
+  /** So much of the way from rim to rim; a client stands beyond the upper right corner. Null when neither is a server. */
   between(from: string, to: string, way: number): (Point & { readonly angle: number }) | null;
 }
 
@@ -29,6 +29,7 @@ export function ringOf(ids: readonly string[], { width, height }: Size, large: b
   const wide = Math.min(width - 2 * radius, isRow ? width : tall * WIDE_MAX);
   const placeOf = (id: string): Point => {
     const i = ids.indexOf(id);
+    if (i < 0) return { x: width + 1.5 * radius, y: 0 };
     return { x: width / 2 + (xs[i] ?? 0) * wide, y: height / 2 + (ys[i] ?? 0) * tall };
   };
   return {
@@ -36,7 +37,7 @@ export function ringOf(ids: readonly string[], { width, height }: Size, large: b
     middle: height * 0.6,
     placeOf,
     between(from, to, way) {
-      if (!ids.includes(from) || !ids.includes(to)) return null;
+      if (!ids.includes(from) && !ids.includes(to)) return null;
       const [a, b] = [placeOf(from), placeOf(to)];
       const angle = Math.atan2(b.y - a.y, b.x - a.x);
       const far = radius + way * (Math.hypot(b.x - a.x, b.y - a.y) - 2 * radius);

@@ -16,6 +16,7 @@ import { useSize } from "../../ui/use-size.ts";
 import type { Telling } from "../narrator.ts";
 import { useMoment, useNarrator } from "../use.ts";
 import { useWords } from "../words.ts";
+import { Sides } from "./cluster/sides.tsx";
 import { toggle } from "./faults.tsx";
 import { type Ring, ringOf } from "./ring.ts";
 import css from "./servers.module.css";
@@ -43,6 +44,7 @@ export function Servers({ open }: { readonly open: boolean }) {
     <div ref={ref} className={css["servers"]} data-small={open ? undefined : ""}>
       {ring === null ? null : (
         <>
+          {open ? <Sides ring={ring} /> : null}
           <Links ring={ring} servers={servers} />
           {trips.map((trip) => (
             <Message key={film.trips.indexOf(trip)} trip={trip} ring={ring} />
@@ -100,9 +102,17 @@ function Message({ trip, ring }: { readonly trip: Trip; readonly ring: Ring }) {
   const says: Readonly<Record<string, string>> = useWords().trips;
   const { at, film } = useMoment();
   const point = ring.between(trip.from, trip.to, part(at - trip.at, trip.takes));
-  if (point === null) return null;
+  if (point === null || (film.programs.length > 0 && (trip.kind === "request" || trip.kind === "response")))
+    return null;
   // A lock's entries are in the servers' own terms; the list beside them has the words.
-  const entry = trip.carries === undefined ? undefined : film.programs.length > 0 ? "≡" : trip.carries;
+  const entry =
+    trip.carries === undefined
+      ? undefined
+      : film.programs.length > 0
+        ? "≡"
+        : film.store === undefined
+          ? trip.carries
+          : trip.carries.split(" ")[0];
   return (
     <span
       className={css["message"]}

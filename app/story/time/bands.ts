@@ -16,6 +16,7 @@ import {
 } from "../../../engine/telling.ts";
 import type { EN } from "../en.ts";
 import { levelOf } from "../level.ts";
+import { storeLanes } from "./store-lanes.ts";
 
 export interface Band extends Span {
   readonly kind:
@@ -27,6 +28,8 @@ export interface Band extends Span {
     | "asks"
     | "down"
     | "split"
+    | "value"
+    | "stored"
     | "written"
     | "lost"
     | "refused";
@@ -48,12 +51,14 @@ export function lanesOf(film: Film, words: typeof EN): Lane[] {
     bands: serverBands(film, place, words),
     main: true,
   }));
-  if (film.programs.length === 0) return servers;
+  if (film.programs.length === 0 && film.store === undefined) return servers;
   const bands = servers.flatMap((lane) => lane.bands);
   const crashes = bands
     .filter(({ kind }) => kind === "down")
     .map((band) => ({ ...band, to: band.from + 1, label: "" }));
   const leading = ["asks", "wrong", "leads"].flatMap((shown) => bands.filter(({ kind }) => kind === shown));
+  const raft = { name: "Raft", bands: [...leading, ...crashes], main: false };
+  if (film.store !== undefined) return [...storeLanes(film, film.store, words.cluster), raft];
   return [
     ...film.programs.map((program) => ({
       name: clientName(program.id),
@@ -61,7 +66,7 @@ export function lanesOf(film: Film, words: typeof EN): Lane[] {
       main: true,
     })),
     { name: words.fileLane, bands: fileBands(film, words), main: false },
-    { name: "Raft", bands: [...leading, ...crashes], main: false },
+    raft,
   ];
 }
 

@@ -1,25 +1,26 @@
-import { isDown } from "../../../../engine/index.ts";
-import { serversAt, valueAt } from "../../../../engine/telling.ts";
+import { isDown, type LogCell } from "../../../../engine/index.ts";
+import { logOf, serversAt } from "../../../../engine/telling.ts";
 import "../../../ui/css.ts";
 import { useMoment } from "../../use.ts";
 import { useWords } from "../../words.ts";
-import css from "../lists.module.css";
+import css from "./kept.module.css";
 
-/** The last so many entries of a log are shown. */
-const ENTRIES_SHOWN = 4;
+/** The last so many places are shown. */
+const PLACES_MAX = 6;
 
+/** A column for each place in the log, so that entries that contradict each other stand one above the other. */
 export function Logs() {
   const words = useWords();
   const { film, at } = useMoment();
   const servers = serversAt(film, at);
-  const logs = film.servers.map(({ log }) => valueAt(log, at));
-  const skipped = Math.max(0, ...logs.map(({ length }) => length - ENTRIES_SHOWN));
+  const places = Math.min(PLACES_MAX, Math.max(4, ...film.servers.map(({ log }) => log.at(-1)?.[1].length ?? 0)));
+  const skipped = Math.max(0, ...servers.map((server) => logOf(server, film, at).length - places));
   const differ = servers.some((a) =>
     servers.some((b) => a.value !== null && b.value !== null && a.commit === b.commit && a.value !== b.value),
   );
   return (
-    <div className={css["list"]}>
-      <table>
+    <>
+      <table className={css["logs"]}>
         <thead>
           <tr>
             <th colSpan={2}>{words.logs}</th>
@@ -27,31 +28,56 @@ export function Logs() {
           </tr>
         </thead>
         <tbody>
-          {servers.map(({ id, liveness, place, commit, value }) => (
-            <tr key={id} data-struck={isDown(liveness) ? "" : undefined}>
-              <th scope="row">{id}</th>
-              <td className={css["log"]}>
-                {logs[place]?.slice(skipped).map(({ term, label }, i) => (
-                  <span
-                    key={skipped + i}
-                    className={css["entry"]}
-                    data-term=""
-                    data-counts={skipped + i < commit ? "" : undefined}
-                    style={{ "--term": term }}
-                  >
-                    <b>{label || "·"}</b> <small>{words.term(term)}</small>
-                    {skipped + i < commit ? null : <span className="heard">{words.uncommitted}</span>}
-                  </span>
-                ))}
+          {servers.map((server) => (
+            <tr key={server.id}>
+              <th scope="row">{isDown(server.liveness) ? <s>{server.id}</s> : server.id}</th>
+              <td>
+                <Log cells={logOf(server, film, at).slice(skipped)} commit={server.commit - skipped} places={places} />
               </td>
               <td className={css["value"]} data-harm={differ ? "" : undefined}>
-                {value}
+                {server.value}
               </td>
             </tr>
           ))}
         </tbody>
       </table>
-      <p>{words.logLegend}</p>
+      <p className={css["legend"]}>{words.logLegend}</p>
+    </>
+  );
+}
+
+interface LogProps {
+  readonly cells: readonly LogCell[];
+  readonly commit: number;
+  readonly places: number;
+}
+
+function Log({ cells, commit, places }: LogProps) {
+  const words = useWords();
+  const gone = cells.filter(({ term }) => term === 0).length;
+  return (
+    <div
+      className={css["log"]}
+      data-long={places > 4 ? "" : undefined}
+      style={{ gridTemplateColumns: `repeat(${places}, minmax(0, 1fr))` }}
+    >
+      {gone > 0 ? (
+        <span className={css["snapshot"]} style={{ gridColumn: `span ${gone}` }}>
+          {words.cluster.snapshot}
+        </span>
+      ) : null}
+      {cells.slice(gone).map(({ term, label }, i) => (
+        <span
+          key={gone + i}
+          className={css["entry"]}
+          data-term=""
+          data-counts={gone + i < commit ? "" : undefined}
+          style={{ "--term": term }}
+        >
+          <b>{label || "·"}</b> <small>{words.term(term)}</small>
+          {gone + i < commit ? null : <span className="heard">{words.uncommitted}</span>}
+        </span>
+      ))}
     </div>
   );
 }

@@ -1,0 +1,24 @@
+import { siteAddress } from "./addresses.ts";
+import css from "./page.module.css";
+import { useNarrator, useTelling } from "./use.ts";
+import { useWords } from "./words.ts";
+
+/** With a chapter's last scene: the cases that go deeper. */
+export function Further() {
+  const words = useWords();
+  const { cases } = useNarrator().story.script;
+  const isDue = useTelling(
+    ({ chapter, scene, opening }) => opening === null && !chapter.waits && scene === chapter.scenes.length - 1,
+  );
+  if (cases === undefined || !isDue) return null;
+  return (
+    <p className={css["further"]}>
+      {words.more}
+      {Object.entries(cases).map(([id, title]) => (
+        <a key={id} href={siteAddress(`?story=${id}`)}>
+          {words.of(title)}
+        </a>
+      ))}
+    </p>
+  );
+}

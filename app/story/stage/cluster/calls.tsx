@@ -1,0 +1,33 @@
+import { type Call, callsAt, type Film, isStale } from "../../../../engine/telling.ts";
+import { useMoment } from "../../use.ts";
+import { useWords, type Words } from "../../words.ts";
+import css from "./kept.module.css";
+
+const CALLS_SHOWN = 2;
+
+/** What clients asked last, and what they were told. */
+export function Calls() {
+  const { cluster: words } = useWords();
+  const { film, at } = useMoment();
+  return (
+    <ul className={css["calls"]} aria-label={words.client}>
+      {callsAt(film, at)
+        .slice(-CALLS_SHOWN)
+        .map((call) => (
+          <li key={call.from} data-outcome={isStale(call, film) ? "stale" : call.outcome}>
+            <small>
+              {words.client}
+              {call.member === null ? "" : ` → ${call.member}`}
+            </small>
+            <span>{call.does === "write" ? words.write(call.value ?? "") : words.read}</span>
+            <b>{answerOf(call, film, words)}</b>
+          </li>
+        ))}
+    </ul>
+  );
+}
+
+function answerOf(call: Call, film: Film, words: Words["cluster"]): string {
+  if (call.does === "write" || call.outcome !== "done") return words.outcomes[call.outcome];
+  return `“${call.value ?? ""}”${isStale(call, film) ? ` · ${words.stale}` : ""}`;
+}

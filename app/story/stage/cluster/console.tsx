@@ -1,0 +1,27 @@
+import { storeAt } from "../../../../engine/telling.ts";
+import { useTelling } from "../../use.ts";
+import { useWords } from "../../words.ts";
+import css from "./kept.module.css";
+
+/** The commands of the present scene, or the last one before it. The cursor stays until the answer is there. */
+export function Console() {
+  const words = useWords();
+  const all = useTelling(({ film }) => film.store?.lines) ?? [];
+  const lines = all.slice(
+    0,
+    useTelling(({ film, at }) => storeAt(film, "lines", at).length),
+  );
+  const begins = useTelling(({ chapter, scene }) => chapter.scenes[scene]?.from ?? 0);
+  const typed = lines.filter(({ stream }) => stream === "typed");
+  const first = typed.find(({ at }) => at >= begins) ?? typed.at(-1);
+  return (
+    <div className={css["console"]} role="group" aria-label={words.cluster.console}>
+      {lines.slice(first === undefined ? 0 : lines.indexOf(first)).map((line) => (
+        <samp key={lines.indexOf(line)} data-stream={line.stream}>
+          {line.stream === "typed" ? `$ ${line.text}` : line.text}
+        </samp>
+      ))}
+      {lines.at(-1)?.stream.startsWith("std") === true ? null : <i />}
+    </div>
+  );
+}

@@ -1,0 +1,23 @@
+/** English of a story without programs: clients' calls, sides of a split, etcd's store. */
+export const CLUSTER_EN = {
+  side: (has: number, of: number, decides: boolean) => `${has} of ${of}: ${decides ? "a majority" : "too few"}`,
+  snapshot: "snapshot",
+  client: "client",
+  write: (value: string) => `write “${value}”`,
+  read: "read",
+  outcomes: { pending: "waiting…", done: "OK", refused: "refused", unknown: "no answer" },
+  stale: "stale",
+  console: "Console",
+  way: { proposed: "in its log", durable: "on its disk", applied: "in its store" },
+  thePut: "The put is",
+  yes: "yes",
+  notYet: "not yet",
+  deleted: "deleted",
+  compacted: "compacted",
+  watcher: "watch",
+  told: "told",
+  lease: (seconds: number) => `Lease of ${seconds} s`,
+  left: (seconds: string) => `${seconds} s left`,
+  uncounted: "no leader counts",
+  ended: "ended",
+};

@@ -1,0 +1,24 @@
+import type { CLUSTER_EN } from "./en.ts";
+
+export const CLUSTER_ZH: typeof CLUSTER_EN = {
+  side: (has, of, decides) => `${of} 台中的 ${has} 台：${decides ? "多数派" : "不够"}`,
+  snapshot: "快照",
+  client: "客户端",
+  write: (value) => `写入“${value}”`,
+  read: "读取",
+  outcomes: { pending: "等待中…", done: "成功", refused: "被拒绝", unknown: "没有回复" },
+  stale: "已过期",
+  console: "控制台",
+  way: { proposed: "写入日志", durable: "已落盘", applied: "写入存储" },
+  thePut: "这次 put",
+  yes: "是",
+  notYet: "还没有",
+  deleted: "已删除",
+  compacted: "已压缩",
+  watcher: "监听",
+  told: "已通知",
+  lease: (seconds) => `${seconds} 秒的租约`,
+  left: (seconds) => `还剩 ${seconds} 秒`,
+  uncounted: "没有领导者在计时",
+  ended: "已到期",
+};
