@@ -13,6 +13,8 @@ export {
   type RunConfig,
   type RunSpec,
 } from "./scenario/config.ts";
+export * from "./scenario/futures.ts";
+export * from "./scenario/run-file.ts";
 export type { Marked } from "./scenario/marks.ts";
 export type { LeftOut } from "./scenario/retell.ts";
 export { SYSTEM_NAMES, type SystemName } from "./systems/all/about.ts";

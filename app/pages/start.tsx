@@ -10,6 +10,7 @@ import { hasStarted } from "../store/selectors.ts";
 import { subjectOf } from "../store/subject.ts";
 import { useView, useWorld, WorldContext } from "../store/use.ts";
 import { MAIN_WORLD } from "../store/worlds.ts";
+import { onDroppedFile } from "../ui/dropped-files.ts";
 import { currentTheme } from "../ui/theme.ts";
 import { RaftPage } from "./raft-page.tsx";
 
@@ -19,6 +20,7 @@ export function startPage(root: HTMLElement): void {
   const player = createPlayer(MAIN_WORLD);
   void startWorld(player, window.location);
   followLinks(player);
+  onDroppedFile((file) => void player.loadLink(file));
   createRoot(root).render(<Page player={player} />);
 }
 

@@ -11,6 +11,7 @@ import type { Refused } from "../store/worlds.ts";
 import { useView, useWorld } from "../store/use.ts";
 import { Button } from "../ui/button.tsx";
 import { Icon } from "../ui/icon.tsx";
+import { fileWords } from "./file-words.ts";
 import { LeftOutWords } from "./left-out-words.tsx";
 import css from "./panels.module.css";
 import { RetoldWords } from "./retold-words.tsx";
@@ -102,7 +103,10 @@ function Notice({ harm = false, onClose, children }: NoticeProps) {
   );
 }
 
-function problemWords({ text, number }: Language, problem: Exclude<Problem, { kind: "retold" | "left-out" }>): string {
+function problemWords(
+  { lang, text, number }: Language,
+  problem: Exclude<Problem, { kind: "retold" | "left-out" }>,
+): string {
   switch (problem.kind) {
     case "engine-start":
     case "engine-failed":
@@ -117,7 +121,7 @@ function problemWords({ text, number }: Language, problem: Exclude<Problem, { ki
       return text(MISSING[problem.name] ?? "problem.parameter", problem);
     case "link":
       return text(problem.kept ? "problem.link.kept" : "problem.link.new-run", {
-        why: linkWords({ text, number }, problem.link),
+        why: problem.file ? fileWords({ lang, text, number }, problem.link) : linkWords({ text, number }, problem.link),
       });
     default:
       return text("problem.unknown", { detail: JSON.stringify(problem) });

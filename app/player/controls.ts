@@ -56,10 +56,10 @@ export interface Player {
   /** The address that replays this run up to the moment shown. */
   share(): Promise<Outcome<string>>;
   /**
-   * Opens what a link describes, and at its moment waits or plays. `link`: an address, a fragment or the bare text. When
+   * Opens what a link describes, and at its moment waits or plays. `link`: an address, a fragment or a run file. When
    * it cannot be opened, the problem is in the store too, and the running world is untouched.
    */
-  loadLink(link: string, plays?: boolean): Promise<LinkProblem | null>;
+  loadLink(link: string | Blob, plays?: boolean): Promise<LinkProblem | null>;
   /** Calls back on each animation frame for which something changed, and once soon after being added. */
   onFrame(listener: FrameListener): () => void;
   /** Asks for one more frame though no fact changed: a size, a theme, a language did. */

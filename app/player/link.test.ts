@@ -7,6 +7,7 @@ import {
   DRIFT_PPM_MAX,
   ENGINE_VERSION,
   HASH_RECIPE,
+  LINK_LIMITS,
   HOUR,
   isProcessId,
   LATENCY_MAX,
@@ -15,9 +16,10 @@ import {
   VALUE_LENGTH_MAX,
 } from "../../engine/index.ts";
 import { PACKED_BYTES_MAX, UNPACKED_BYTES_MAX } from "./fragment.ts";
-import { AT_MAX_US, COMMANDS_MAX, EVENTS_MAX } from "./link-body.ts";
+import { AT_MAX_US } from "./link-body.ts";
 import { decodeLink, encodeLink } from "./link.ts";
 
+const { commands: COMMANDS_MAX, events: EVENTS_MAX } = LINK_LIMITS;
 const HASH = "0123456789abcdef";
 const plain = { v: ENGINE_VERSION, seed: 1, config: DEFAULT_CONFIG, commands: [], at: 5, n: 2, hash: HASH };
 

@@ -6,23 +6,25 @@
  */
 import * as v from "valibot";
 import {
-  ENGINE_VERSION,
-  HASH_RECIPE,
+  bodyOf,
+  type Futures,
+  LINK_LIMITS,
   type Marked,
   type Micros,
   type Recording,
+  type RunLimits,
   type RunSpec,
 } from "../../engine/index.ts";
 import type { LinkProblem } from "../store/problem.ts";
 import { FORM, PACKED_BYTES_MAX, toBase64Url, UNPACKED_BYTES_MAX, unpackFragment } from "./fragment.ts";
-import { type LinkBody, LinkBodySchema, type SharedView } from "./link-body.ts";
+import { bodySchema, inSequence, type SharedView } from "./link-body.ts";
 import { problemOf } from "./link-problem.ts";
 
 export type Outcome<T> =
   | { readonly ok: true; readonly value: T }
   | { readonly ok: false; readonly problem: LinkProblem };
 
-export interface SharedRun {
+export interface SharedRun extends Futures {
   readonly spec: RunSpec;
   readonly commands: readonly Marked[];
   readonly at: Micros;
@@ -36,20 +38,10 @@ export interface SharedRun {
 }
 
 export async function encodeLink(run: Recording & { readonly view?: SharedView }): Promise<Outcome<string>> {
-  const { spec, commands, at, n, hash, view } = run;
-  const body: LinkBody = {
-    v: ENGINE_VERSION,
-    recipe: HASH_RECIPE,
-    ...spec,
-    commands,
-    at,
-    n,
-    hash,
-    ...(view === undefined ? {} : { view }),
-  };
+  const body = bodyOf(run);
   // What we could not open again we do not hand out.
-  const checked = v.safeParse(LinkBodySchema, body, { abortEarly: true });
-  if (!checked.success) return refuse(problemOf(body, checked.issues[0]));
+  const checked = runIn(body, LINK_LIMITS);
+  if (!checked.ok) return checked;
   const json = new Blob([JSON.stringify(body)]);
   if (json.size > UNPACKED_BYTES_MAX) return tooLarge(UNPACKED_BYTES_MAX);
   const packed = await new Response(json.stream().pipeThrough(new CompressionStream("deflate-raw"))).arrayBuffer();
@@ -62,19 +54,27 @@ export function decodeLink(text: string): Outcome<SharedRun> {
   const found = unpackFragment(text);
   if (found.is === "too-large") return tooLarge(found.limit);
   if (found.is !== "whole") return refuse({ why: found.is });
-  const body: unknown = JSON.parse(found.body);
-  const checked = v.safeParse(LinkBodySchema, body, { abortEarly: true });
-  if (!checked.success) return refuse(problemOf(body, checked.issues[0]));
-  const { v: version, recipe, seed, config, commands, at, n, hash, view = {}, outside = [] } = checked.output;
-  // Without other futures the one that is shown is the same. Without these it would be another.
-  if (outside.length > 0) return refuse({ why: "newer" });
-  return { ok: true, value: { spec: { seed, config }, commands, at, n, hash, version, recipe, view } };
+  return runIn(JSON.parse(found.body), LINK_LIMITS);
 }
 
-function tooLarge(limit: number): Outcome<never> {
+export function runIn(body: unknown, limits: RunLimits): Outcome<SharedRun> {
+  const checked = v.safeParse(bodySchema(limits), body, { abortEarly: true });
+  if (!checked.success) return refuse(problemOf(body, checked.issues[0]));
+  const { v: version, seed, config, view = {}, futures: others, ...rest } = checked.output;
+  const run = { ...rest, spec: { seed, config }, version, view };
+  if (others === undefined) return { ok: true, value: run };
+  const futures = others.map(({ after, ...future }) => ({
+    ...future,
+    commands: run.commands.slice(0, after).concat(future.commands),
+  }));
+  if (!futures.every(({ commands }) => inSequence(commands))) return refuse({ why: "not-valid", path: "futures" });
+  return { ok: true, value: { ...run, futures } };
+}
+
+export function tooLarge(limit: number): Outcome<never> {
   return refuse({ why: "too-large", of: "bytes", limit });
 }
 
-function refuse(problem: LinkProblem): Outcome<never> {
+export function refuse(problem: LinkProblem): Outcome<never> {
   return { ok: false, problem };
 }

@@ -1,5 +1,5 @@
 /**
- * Opens what a link describes. A link holds no picture: its run is replayed from the start, which may take many seconds.
+ * Opens what a link or a run file describes. A link holds no picture: its run is replayed from the start, which may take many seconds.
  * The run is shown on its way, and whoever moves it meanwhile has it there. Fetched with the first link.
  */
 import {
@@ -7,6 +7,7 @@ import {
   ENGINE_VERSION,
   HASH_RECIPE,
   type LeftOut,
+  LINK_LIMITS,
   type Moment,
   present,
   type WorldId,
@@ -16,7 +17,7 @@ import { patchWorld, readWorld, type Told } from "../store/worlds.ts";
 import { EngineFailure, messageOf, PICTURE_MS } from "./engine.ts";
 import type { Host } from "./host.ts";
 import { decodeLink, type Outcome, type SharedRun } from "./link.ts";
-import { EVENTS_MAX } from "./link-body.ts";
+import { decodeFile } from "./run-file.ts";
 
 /** With a record that this engine can replay. */
 interface Playable extends SharedRun {
@@ -31,16 +32,18 @@ interface Playable extends SharedRun {
 export async function openLink(
   player: Host,
   ticket: number,
-  text: string,
+  source: string | Blob,
   plays: boolean,
 ): Promise<LinkProblem | null> {
-  const decoded = await withStory(decodeLink(text));
+  const file = typeof source !== "string";
+  const decoded = await withStory(file ? await decodeFile(source) : decodeLink(source));
   const run = decoded.ok && decoded.value.version !== ENGINE_VERSION ? await toldAnew(player, decoded.value) : decoded;
   if (ticket !== player.runsAsked) return null;
   // What was wrong with an earlier link is not said of this one.
   patchWorld(player.world, { problems: readWorld(player.world).problems.filter(({ kind }) => kind !== "link") });
   const problem = run.ok ? await show(player, run.value, plays) : run.problem;
-  if (problem !== null) player.report({ kind: "link", link: problem, kept: player.line.key !== null });
+  if (problem !== null)
+    player.report({ kind: "link", link: problem, kept: player.line.key !== null, ...(file && { file }) });
   return problem;
 }
 
@@ -62,12 +65,12 @@ async function toldAnew(player: Host, run: Playable): Promise<Outcome<Playable>>
   const retold = await player.line.ask("systems", async ({ coordinator }) => {
     const story = today && { spec: today.spec, commands: await coordinator.perform(today) };
     return await present(
-      coordinator.retell?.({ spec, commands, at, story, eventsMax: EVENTS_MAX }),
+      coordinator.retell?.({ spec, commands, at, story, eventsMax: LINK_LIMITS.events }),
       "a program that tells anew",
     );
   });
   if (retold instanceof Error) return { ok: false, problem: notReplayable(player, retold) };
-  if (retold === null) return { ok: false, problem: { why: "too-large", of: "events", limit: EVENTS_MAX } };
+  if (retold === null) return { ok: false, problem: { why: "too-large", of: "events", limit: LINK_LIMITS.events } };
   return { ok: true, value: { ...run, ...retold } };
 }
 

@@ -213,7 +213,7 @@ export class WorldPlayer implements Host {
     return await (await import("./make-link.ts")).makeLink(this, this.#around.address(), recording, this.#tab);
   }
 
-  async loadLink(link: string, plays = false): Promise<LinkProblem | null> {
+  async loadLink(link: string | Blob, plays = false): Promise<LinkProblem | null> {
     this.#runsAsked += 1;
     const ticket = this.#runsAsked;
     return await (await import("./open-link.ts")).openLink(this, ticket, link, plays);

@@ -4,7 +4,7 @@
  */
 import type { DeedLeftOut, LeftOut, StepKind } from "../../engine/index.ts";
 
-/** Why a link was not opened. */
+/** Why a link or a run file was not opened. */
 export type LinkProblem =
   | { readonly why: "not-a-link" }
   /** Bytes are those of the link itself, or of what it unpacks to. */
@@ -28,7 +28,7 @@ export type Problem =
   /** Workers are not allowed here: everything runs in the page's own thread, and may be less smooth. */
   | { readonly kind: "no-workers"; readonly detail: string }
   /** `kept`: a run was shown, and goes on. */
-  | { readonly kind: "link"; readonly link: LinkProblem; readonly kept: boolean }
+  | { readonly kind: "link"; readonly link: LinkProblem; readonly kept: boolean; readonly file?: true }
   /** The replayed run differs from the one that was shared, from this moment or from an earlier one. */
   | {
       readonly kind: "diverged";

@@ -1,0 +1,12 @@
+/** Takes a file that is dropped anywhere on the page, which the browser would else leave for it. */
+export function onDroppedFile(take: (file: File) => void): void {
+  addEventListener("dragover", (event) => {
+    if (event.dataTransfer?.types.includes("Files") === true) event.preventDefault();
+  });
+  addEventListener("drop", (event) => {
+    const file = event.dataTransfer?.files[0];
+    if (file === undefined) return;
+    event.preventDefault();
+    take(file);
+  });
+}
