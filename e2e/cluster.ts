@@ -33,10 +33,42 @@ export async function whoLeads(root: Root): Promise<{ readonly id: string; reado
   return { id, term: Number(term) };
 }
 
-/** Brings a panel to the front, where the page is too narrow to show all. */
-export async function openPanel(page: Page, name: string): Promise<void> {
-  const tab = page.getByRole("tab", { name, exact: true });
-  if ((await tab.count()) > 0) await tab.click();
+/** The tab of each panel, and its id. */
+const PANELS = {
+  Scenes: ["Story", "scenes"],
+  Stories: ["Story", "stories"],
+  Compare: ["Story", "compare"],
+  Cases: ["Story", "cases"],
+  Events: ["Story", "events"],
+  Write: ["State", "write"],
+  Log: ["State", "log"],
+  Lock: ["State", "lock"],
+  Keys: ["State", "keys"],
+  Leases: ["State", "leases"],
+  Watches: ["State", "watches"],
+  Storage: ["State", "storage"],
+  Messages: ["State", "messages"],
+  Rules: ["State", "rules"],
+  Code: ["Code", "code"],
+  Console: ["Code", "console"],
+  Requests: ["Code", "requests"],
+  Raft: ["Code", "raft"],
+  Lab: ["Set-up", "setup"],
+  Network: ["Set-up", "network"],
+  Cluster: ["Set-up", "cluster"],
+} as const;
+
+/** Opens a panel's tab, and unfolds it. While another subject is on its way, the tabs are still those of the last. */
+export async function openPanel(page: Page, name: keyof typeof PANELS): Promise<Locator> {
+  const [tab, id] = PANELS[name];
+  const panel = page.locator(`[data-panel=${id}]`);
+  await expect(async () => {
+    if (!(await panel.isVisible())) await page.getByRole("tab", { name: tab, exact: true }).click();
+    expect(await panel.isVisible()).toBe(true);
+  }).toPass({ intervals: [100], timeout: 30_000 });
+  const folded = panel.locator("> h2 > [aria-expanded=false]");
+  if (await folded.isVisible()) await folded.click();
+  return panel;
 }
 
 /** @param through the member that the client asks; whoever leads when left out */

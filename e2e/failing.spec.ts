@@ -1,6 +1,6 @@
 /** What fails, fails alone. Errors are wanted on the console here, so this is Playwright's own test, not the harness's. */
 import { expect, test } from "@playwright/test";
-import { leader, openCluster } from "./cluster.ts";
+import { leader, openCluster, openPanel } from "./cluster.ts";
 
 test("a panel that cannot be drawn says so, and the cluster runs on", async ({ page }) => {
   await page.route("**/assets/events-panel-*.js", (route) =>
@@ -10,12 +10,12 @@ test("a panel that cannot be drawn says so, and the cluster runs on", async ({ p
     }),
   );
   await openCluster(page);
-  await page.getByRole("tab", { name: "Events" }).click();
+  await openPanel(page, "Events");
   const panel = page.getByRole("tabpanel");
   await expect(panel.getByRole("alert")).toContainText("This part of the page has failed: out of ink");
   await expect(panel.getByRole("button", { name: "Try again" })).toBeVisible();
   await page.getByRole("button", { name: "Crash the leader" }).click();
   await expect(leader(page)).toHaveCount(1);
-  await page.getByRole("tab", { name: "Log" }).click();
+  await openPanel(page, "Log");
   await expect(panel.getByRole("table")).toBeVisible();
 });

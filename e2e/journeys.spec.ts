@@ -13,6 +13,7 @@ import {
   virtualTime,
   whoLeads,
   write,
+  openPanel,
 } from "./cluster.ts";
 import { expect, test } from "./harness.ts";
 
@@ -101,7 +102,7 @@ test("a path drawn round a member splits it off, one drawn across a link cuts th
     [middle[0], middle[1] + 30],
   ]);
   await expect(heal).toBeEnabled();
-  await page.getByRole("tab", { name: "Network" }).click();
+  await openPanel(page, "Network");
   await expect(page.getByRole("button", { name: "Mend n4 to n3" })).toBeVisible();
 });
 
@@ -210,7 +211,7 @@ test("where workers are forbidden, the cluster runs in the page and says so", as
 test("a machine is added as a learner, catches up, is promoted, and counts", async ({ page }) => {
   await openCluster(page);
   await write(page, "apples");
-  await page.getByRole("tab", { name: "Cluster" }).click();
+  await openPanel(page, "Cluster");
   const region = page.getByRole("region", { name: "Members" });
   await region.getByRole("button", { name: "Add n6 as learner" }).click();
   await expect(member(page, "n6")).toHaveAccessibleName(/^n6: learner/);
@@ -238,7 +239,7 @@ test("leadership is handed over to a member, and a snapshot takes the place of i
 
 test("a story with its rule broken stops where the rule is, and the list leads back there", async ({ page }) => {
   await openCluster(page);
-  await page.getByRole("button", { name: /rules hold/ }).click();
+  await openPanel(page, "Cases");
   const stories = page.getByRole("region", { name: "Stories" });
   await stories.getByText("Two leaders of one term").click();
   await stories.getByRole("button", { name: "Two leaders of one term: Rule broken" }).click();
@@ -247,6 +248,7 @@ test("a story with its rule broken stops where the rule is, and the list leads b
   await expect(page.getByRole("button", { name: /^Rule broken/ })).toBeVisible();
   await expect(page.getByRole("button", { name: "Play", exact: true })).toBeVisible();
   await expect(page.getByRole("region", { name: "What just happened" })).toContainText("n1 had the vote");
+  await page.getByRole("button", { name: /^Rule broken/ }).click();
   const jump = page.getByRole("button", { name: /^Go to event \d+/ });
   const at = Number(/at ([\d.]+) s/.exec(await jump.innerText())?.[1]);
   await page.getByRole("button", { name: "Play", exact: true }).click();
@@ -254,6 +256,7 @@ test("a story with its rule broken stops where the rule is, and the list leads b
   await jump.click();
   await expect.poll(() => virtualTime(page)).toBe(at);
 
+  await openPanel(page, "Cases");
   await stories.getByRole("button", { name: "Two leaders of one term: Rule kept" }).click();
   await expect.poll(() => virtualTime(page)).toBeGreaterThan(0.6);
   await expect(page.getByRole("button", { name: /rules hold/ })).toBeVisible();
@@ -261,7 +264,7 @@ test("a story with its rule broken stops where the rule is, and the list leads b
 
 test("PreVote is switched on while it runs; a read is answered with the value", async ({ page }) => {
   await openCluster(page);
-  await page.getByRole("tab", { name: "Cluster" }).click();
+  await openPanel(page, "Cluster");
   const setting = page.getByRole("checkbox", { name: "PreVote" });
   await setting.click();
   await expect(setting).toBeChecked();
@@ -319,18 +322,18 @@ test("etcd: a key put at the console is seen under Keys; the leader is crashed, 
   await line.fill("put greeting hello");
   await line.press("Enter");
   await expect(output).toContainText("OK");
-  await page.getByRole("tab", { name: "Keys" }).click();
+  await openPanel(page, "Keys");
   await expect(page.getByRole("row", { name: /^greeting hello/ })).toBeVisible();
   const { id } = await whoLeads(page);
   await member(page, id).click();
   await expect(member(page, id)).toHaveAccessibleName(/crashed/);
   // A put that is asked for while nobody leads may run into etcdctl's deadline, as with etcd.
   await expect(leader(page)).toHaveCount(1);
-  await page.getByRole("tab", { name: "Console" }).click();
+  await openPanel(page, "Console");
   await line.fill("put greeting again");
   await line.press("Enter");
   await expect(output).toContainText(/OK[\s\S]*put greeting again[\s\S]*OK/);
-  await page.getByRole("tab", { name: "Keys" }).click();
+  await openPanel(page, "Keys");
   await expect(page.getByRole("row", { name: /^greeting again/ })).toBeVisible();
   await page.screenshot({ path: ".tmp/shots/etcd-failover.png" });
 });
@@ -338,12 +341,12 @@ test("etcd: a key put at the console is seen under Keys; the leader is crashed, 
 test("locks: a holder that was paused goes on believing, and its late write is told", async ({ page }) => {
   await page.goto(`/?seed=${SEED}`);
   await page.getByRole("button", { name: "Locks", exact: true }).click();
-  await page.getByRole("tab", { name: "Stories" }).click();
+  await openPanel(page, "Stories");
   await page.getByText("Redis: SET NX PX with a token").click();
   await page.getByRole("link", { name: "The pause: Redis token" }).click();
   await expect(page.getByRole("heading", { name: /is the primary$/ })).toBeVisible();
   await page.getByRole("combobox", { name: "Speed" }).selectOption({ label: "10×" });
-  await page.getByRole("tab", { name: "Lock", exact: true }).click();
+  await openPanel(page, "Lock");
   await expect(page.getByRole("tabpanel").getByText(/^A and B both believed/)).toBeVisible();
   await expect(page.getByRole("tabpanel").getByText("1 update was lost")).toBeVisible();
   await page.screenshot({ path: ".tmp/shots/lock-overlap.png" });

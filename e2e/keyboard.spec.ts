@@ -35,9 +35,9 @@ test("etcd: a command is typed, its key looked at, and the member that served it
   await expect(page.getByRole("log")).toContainText("OK");
 
   // Tabs are one stop; arrows go between them.
-  await page.getByRole("tab", { name: "Console" }).focus();
-  await page.keyboard.press("ArrowRight");
-  await expect(page.getByRole("tab", { name: "Keys" })).toBeFocused();
+  await page.getByRole("tab", { name: "Code" }).focus();
+  await page.keyboard.press("ArrowLeft");
+  await expect(page.getByRole("tab", { name: "State" })).toBeFocused();
   await expect(page.getByRole("row", { name: /^greeting hello/ })).toBeVisible();
 
   const { id } = await whoLeads(page);
@@ -54,13 +54,13 @@ test("locks: a client is held back and stepped, and the resource made to check t
   await expect(leader(page)).toHaveCount(1);
   await tabTo(page, "button", "Locks");
   await page.keyboard.press("Enter");
-  await expect(page.getByRole("tab", { name: "Lock", exact: true })).toBeVisible();
+  await expect(page.getByRole("checkbox", { name: "Check tokens" })).toBeVisible();
 
   await tabTo(page, "checkbox", "Check tokens");
   await page.keyboard.press("Space");
   await expect(page.getByRole("checkbox", { name: "Check tokens" })).toBeChecked();
 
-  await page.getByRole("tab", { name: "Lock", exact: true }).focus();
+  await page.getByRole("tab", { name: "State" }).focus();
   await page.keyboard.press("ArrowRight");
   await expect(page.getByRole("tab", { name: "Code" })).toBeFocused();
   const hold = page.getByRole("button", { name: "Hold back A before its next line" });

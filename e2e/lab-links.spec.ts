@@ -1,13 +1,13 @@
 /** A lock lab from a link: its story, its seed, its moment and the tab that was open; in a page, from a disk, in a frame. */
 import type { Page } from "@playwright/test";
-import { hashIn, member, pause, SEED, shareLink, virtualTime } from "./cluster.ts";
+import { hashIn, member, pause, SEED, shareLink, virtualTime, openPanel } from "./cluster.ts";
 import { EMBED_FILE, expect, openSandboxed, test } from "./harness.ts";
 
 /** Tells a story until two believe, and stands there. */
 async function toOverlap(page: Page): Promise<void> {
   await page.goto("/?story=disconnected-published");
   await page.getByRole("combobox", { name: "Speed" }).selectOption({ label: "1×" });
-  await page.getByRole("tab", { name: "Lock", exact: true }).click();
+  await openPanel(page, "Lock");
   await expect(page.getByText("A and B both believe that they hold the lock")).toBeVisible({ timeout: 30_000 });
   await pause(page);
 }
@@ -17,7 +17,7 @@ test("a lab opens from a link at its moment, with the tab that was open, and goe
   context,
 }) => {
   await toOverlap(page);
-  await page.getByRole("tab", { name: "Code" }).click();
+  await openPanel(page, "Code");
   const link = await shareLink(page);
   expect(hashIn(link)).toMatch(/^[0-9a-f]{16}$/);
 
@@ -31,7 +31,7 @@ test("a lab opens from a link at its moment, with the tab that was open, and goe
   await expect.poll(() => virtualTime(other)).toBe(at);
   await expect(other.getByRole("alert").filter({ hasText: "differs" })).toHaveCount(0);
   expect(hashIn(await shareLink(other))).toBe(hashIn(link));
-  await other.getByRole("tab", { name: "Lock", exact: true }).click();
+  await openPanel(other, "Lock");
   await expect(other.getByText("“Disconnected” is an event too (program from an article)")).toBeVisible();
   await expect(other.getByText("A and B both believe that they hold the lock")).toBeVisible();
 });
@@ -57,7 +57,7 @@ test("a lab’s link opens in the single file from a disk, and in a sandboxed fr
 test("a story made by hand: a client is cut off, and reconnected", async ({ page }) => {
   await page.goto(`/?seed=${SEED}`);
   await page.getByRole("button", { name: "Locks", exact: true }).click();
-  await page.getByRole("tab", { name: "Lab", exact: true }).click();
+  await openPanel(page, "Lab");
   const form = page.getByRole("form", { name: "Disturb" });
   await form.getByRole("combobox", { name: "Process" }).selectOption({ label: "A" });
   await form.getByRole("button", { name: "Do it" }).click();
@@ -67,7 +67,7 @@ test("a story made by hand: a client is cut off, and reconnected", async ({ page
   await expect(form.getByRole("button", { name: "Do it" })).toBeDisabled();
   await form.getByRole("combobox", { name: "Disturb" }).selectOption({ label: "its wall clock jumps ahead" });
   await form.getByRole("button", { name: "Do it" }).click();
-  await page.getByRole("tab", { name: "Events" }).click();
+  await openPanel(page, "Events");
   await expect(page.getByRole("tabpanel").getByText(/clock/i).first()).toBeVisible();
 });
 
@@ -76,7 +76,7 @@ test("the form shows a story’s own figures; a new lab has none of them, and it
   context,
 }) => {
   await page.goto("/?story=waiter-dies-zookeeper-published");
-  await page.getByRole("tab", { name: "Lab", exact: true }).click();
+  await openPanel(page, "Lab");
   const exceptions = page.getByRole("group", { name: "Exceptions in this lab" });
   await expect(exceptions).toContainText("A · Work while holding: 60 s");
   await page.getByRole("slider", { name: "Work while holding" }).fill("2");
@@ -86,7 +86,7 @@ test("the form shows a story’s own figures; a new lab has none of them, and it
   await page.getByRole("combobox", { name: "Release" }).selectOption("3.8.0");
   await page.getByRole("checkbox", { name: "A locks twice" }).check();
   await page.getByRole("button", { name: "Start this lab" }).click();
-  await page.getByRole("tab", { name: "Lock", exact: true }).click();
+  await openPanel(page, "Lock");
   await expect(page.getByText("its second mutex waits")).toBeVisible();
   await expect(page.getByRole("button", { name: /^A: / })).toHaveCount(1);
   await pause(page);

@@ -1,13 +1,13 @@
 /** The Locks page: its servers, and how it stands on a phone. */
 import type { Page } from "@playwright/test";
 import { expect, test } from "./harness.ts";
-import { member, SEED } from "./cluster.ts";
+import { member, SEED, openPanel } from "./cluster.ts";
 
 /** Opens the first lock story, and from it a lab of one's own. */
 async function openLab(page: Page, lock: string): Promise<void> {
   await page.goto(`/?seed=${SEED}`);
   await page.getByRole("button", { name: "Locks", exact: true }).click();
-  await page.getByRole("tab", { name: "Lab", exact: true }).click();
+  await openPanel(page, "Lab");
   await page.getByRole("combobox", { name: "Lock" }).selectOption({ label: lock });
   await page.getByRole("button", { name: "Start" }).click();
 }
@@ -68,7 +68,7 @@ test("the same story on several systems, side by side: each says who holds, and 
 }) => {
   await page.goto(`/?seed=${SEED}`);
   await page.getByRole("button", { name: "Locks", exact: true }).click();
-  await page.getByRole("tab", { name: "Compare" }).click();
+  await openPanel(page, "Compare");
   await page.getByRole("button", { name: "Side by side" }).first().click();
   const dialog = page.getByRole("dialog");
   await expect(dialog.getByRole("heading", { name: "A holds the lock" })).toHaveCount(3);
@@ -82,16 +82,13 @@ test("on a phone the panels take the place of the stage, and give it back", asyn
   await page.setViewportSize({ width: 360, height: 780 });
   await page.goto(`/?seed=${SEED}`);
   await page.getByRole("button", { name: "Locks", exact: true }).click();
-  await page.getByRole("tab", { name: "Code" }).click();
+  await openPanel(page, "Code");
   const panel = page.getByRole("tabpanel");
   await expect(panel.getByText("start heartbeat")).toBeVisible();
-  const height = async (): Promise<number> => (await panel.boundingBox())?.height ?? 0;
-  const before = await height();
-  expect(before).toBeGreaterThan(200);
   const larger = page.getByRole("button", { name: "Panels in place of the stage" });
   await larger.click();
   await expect(member(page, "n1")).toBeHidden();
-  expect(await height()).toBeGreaterThan(before + 200);
+  await expect(panel.getByRole("listitem").nth(3)).toBeInViewport();
   await larger.click();
   await expect(member(page, "n1")).toBeVisible();
 });

@@ -1,13 +1,14 @@
 /** The network goes while the page is open. Its errors on the console are the browser's own, so this page is not watched. */
-import { leader, openCluster } from "./cluster.ts";
+import { leader, openCluster, openPanel } from "./cluster.ts";
 import { expect, test } from "./harness.ts";
 
 test("a panel that cannot be fetched says so and can be asked for again; the run goes on", async ({ context }) => {
   const page = await context.newPage();
   await openCluster(page);
-  await expect(page.getByRole("region", { name: "Write" })).toBeVisible();
+  await page.waitForLoadState("networkidle");
+  await expect(page.getByRole("button", { name: "Split…" })).toBeVisible();
   await context.setOffline(true);
-  await page.getByRole("tab", { name: "Rules" }).click();
+  await openPanel(page, "Cases");
   const again = page.getByRole("button", { name: "Fetch it again" });
   await expect(again).toBeVisible();
   await expect(leader(page)).toHaveCount(1);

@@ -17,7 +17,7 @@ import {
 } from "../engine/index.ts";
 import { REGISTER_KIT } from "../engine/scenario/kit.ts";
 import { createCoordinator } from "../engine/worker/coordinator.ts";
-import { hashIn, pause, shareLink, virtualTime } from "./cluster.ts";
+import { hashIn, pause, shareLink, virtualTime, openPanel } from "./cluster.ts";
 import { expect, test } from "./harness.ts";
 
 const SPEC: RunSpec = { seed: 1_789, config: { ...DEFAULT_CONFIG, clients: 2 } };
@@ -40,7 +40,7 @@ test("sixty virtual seconds of chaos: Node, five workers on a busy machine, one 
     await page.getByRole("button", { name: "Play", exact: true }).click();
     await expect.poll(() => virtualTime(page), { timeout: 200_000 }).toBeGreaterThan(SPAN / SECOND);
     await pause(page);
-    await page.getByRole("tab", { name: "Cluster" }).click();
+    await openPanel(page, "Cluster");
     await expect(page.getByText("one Web Worker for each member")).toBeVisible();
     played = await shareLink(page);
   } finally {

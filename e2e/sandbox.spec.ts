@@ -10,11 +10,11 @@ test("the subject outlasts a reload and a link, and the ways out keep the looks"
   await etcd.click();
   await expect(page).toHaveURL("/?sandbox=etcd&theme=dark");
   await page.reload();
-  await expect(page.getByRole("tab", { name: "Console" })).toBeVisible();
+  await expect(page.getByRole("log")).toBeVisible();
   const link = await shareLink(page);
   await page.goto("about:blank");
   await page.goto(link);
-  await expect(page.getByRole("tab", { name: "Console" })).toBeVisible();
+  await expect(page.getByRole("log")).toBeVisible();
   await page.getByRole("button", { name: /^中文/ }).click();
   await expect(page.getByRole("link", { name: "全部故事" })).toHaveAttribute("href", "stories/?lang=zh-CN&theme=dark");
   await expect(page.getByRole("link", { name: "Lockstep" })).toHaveAttribute("href", "./?lang=zh-CN&theme=dark");

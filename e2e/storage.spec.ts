@@ -1,6 +1,6 @@
 /** The Storage tab of the etcd page: the files on each member's disk. */
 import { expect, test } from "./harness.ts";
-import { leader, member, SEED, whoLeads } from "./cluster.ts";
+import { leader, member, SEED, whoLeads, openPanel } from "./cluster.ts";
 
 test("each member's segment is listed with its records; a snapshot taken by hand becomes a file beside it", async ({
   page,
@@ -12,7 +12,7 @@ test("each member's segment is listed with its records; a snapshot taken by hand
   await page.keyboard.press("Enter");
   await expect(page.getByRole("log")).toContainText("OK");
 
-  await page.getByRole("tab", { name: "Storage" }).click();
+  await openPanel(page, "Storage");
   const disks = page.getByRole("list", { name: "Files" });
   await expect(disks).toHaveCount(3);
   for (const i of [0, 1, 2]) {

@@ -85,7 +85,7 @@ test("a language that is missing is named; one that is chosen goes along to the 
   await button(page, "中文").click();
   await expect(page.getByText("“锁在我手里。”")).toHaveCount(2);
   await page.getByRole("link", { name: "etcd" }).click();
-  await expect(page.getByRole("tab", { name: "控制台" })).toBeVisible();
+  await expect(page.getByRole("tab", { name: "代码", selected: true })).toBeVisible();
 });
 
 for (const [width, height, query] of [

@@ -38,10 +38,8 @@ export const enFirst = {
 
   "stage.label": "The cluster",
   "stage.canvas": "Messages on their way",
-  "stage.hint":
-    "Click a member to crash it, again to restart it. Draw across links to cut them, round members to split them off.",
-  "stage.hint.touch":
-    "Tap a member to crash it, hold for more. Draw across links to cut them, round members to split them off.",
+  "stage.hint": "Click a server: it crashes. Draw across links: they are cut. Draw round servers: they split off.",
+  "stage.hint.touch": "Tap a server: it crashes. Hold it for more.",
 
   "member.label.running": "{id}: {role}, term {term}",
   "member.hint.crash": "Press to crash it, M for more",
@@ -66,13 +64,19 @@ export const enFirst = {
   "entry.none": "index 0 (empty)",
   "entry.place": "term {term}, index {index}",
 
+  "tabs.story": "Story",
+  "tabs.state": "State",
+  "tabs.code": "Code",
+  "tabs.setup": "Set-up",
+  "tab.cases": "What Raft's rules are for",
+  "tab.raft": "Raft's code",
+  "tab.coming": "Loading…",
+  "rules.hold": "All {count} rules hold",
   "tab.log": "Log",
-  "tab.rules": "Rules",
   "tab.messages": "Messages",
   "tab.events": "Events",
   "tab.network": "Network",
   "tab.cluster": "Cluster",
-  "tab.write": "Write",
   "tab.list": "Panels",
   "tab.taller": "Panels in place of the stage",
 

@@ -3,7 +3,6 @@ import { EN_OF_LOCKS } from "../../engine/words.ts";
 
 export const enLabs = {
   ...Object.fromEntries(Object.values(EN_OF_LOCKS).flatMap((words) => Object.entries<string>(words))),
-  "tab.locks": "Lock",
   "lock.queue": "The queue for the lock",
   "lock.queue.none": "Nobody has asked for the lock yet.",
   "lock.foreign": "a key of unknown origin",
@@ -79,7 +78,6 @@ export const enLabs = {
   "code.breakpoint": "Stop at line {line}",
   "transport.step.lock": "belief",
   "transport.step.client": "line",
-  "tab.code": "Code",
   "tab.stories": "Stories",
   "lab.stories.about": "Each story is a real run of real servers and clients: stop it anywhere, change it, go on.",
   "lab.stories.all": "All stories",

@@ -3,7 +3,6 @@ import { ZH_OF_LOCKS } from "../../engine/words.ts";
 
 export const zhLabs = {
   ...Object.fromEntries(Object.values(ZH_OF_LOCKS).flatMap((words) => Object.entries<string>(words))),
-  "tab.locks": "锁",
   "lock.queue": "等锁的队列",
   "lock.queue.none": "还没有人申请这把锁。",
   "lock.foreign": "来历不明的键",
@@ -79,7 +78,6 @@ export const zhLabs = {
   "code.breakpoint": "在第 {line} 行停下",
   "transport.step.lock": "持锁判断",
   "transport.step.client": "程序行",
-  "tab.code": "代码",
   "tab.stories": "故事",
   "lab.stories.about": "每个故事都是真实服务器与客户端的一次真实运行：可以随时停下、改变、继续。",
   "lab.stories.all": "所有故事",

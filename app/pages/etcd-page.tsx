@@ -2,8 +2,8 @@
 import { useMemo } from "react";
 import { lazyWorded } from "../i18n/lazy-worded.ts";
 import { useText } from "../i18n/use-text.ts";
-import type { Tab } from "../ui/tabs.tsx";
 import { Frame } from "./frame.tsx";
+import type { Panel } from "./panel.ts";
 
 const ConsolePanel = lazyWorded(() => import("../panels/etcd/console-panel.tsx"));
 const KeysPanel = lazyWorded(() => import("../panels/etcd/keys-panel.tsx"));
@@ -14,16 +14,16 @@ const RequestsPanel = lazyWorded(() => import("../panels/etcd/requests-panel.tsx
 
 export default function EtcdPage() {
   const text = useText();
-  const tabs = useMemo(
-    (): readonly Tab[] => [
-      { id: "console", title: text("tab.console"), content: <ConsolePanel /> },
-      { id: "keys", title: text("tab.keys"), content: <KeysPanel /> },
-      { id: "requests", title: text("tab.requests"), content: <RequestsPanel /> },
-      { id: "leases", title: text("tab.leases"), content: <LeasesPanel /> },
-      { id: "watches", title: text("tab.watches"), content: <WatchesPanel /> },
-      { id: "storage", title: text("tab.storage"), content: <StoragePanel /> },
+  const panels = useMemo(
+    (): readonly Panel[] => [
+      { id: "console", tab: "code", content: <ConsolePanel /> },
+      { id: "keys", tab: "state", title: text("tab.keys"), open: true, content: <KeysPanel /> },
+      { id: "requests", tab: "code", title: text("tab.requests"), content: <RequestsPanel /> },
+      { id: "leases", tab: "state", title: text("tab.leases"), content: <LeasesPanel /> },
+      { id: "watches", tab: "state", title: text("tab.watches"), content: <WatchesPanel /> },
+      { id: "storage", tab: "state", title: text("tab.storage"), content: <StoragePanel /> },
     ],
     [text],
   );
-  return <Frame tabs={tabs} first="console" />;
+  return <Frame panels={panels} first="console" writesIn="console" />;
 }

@@ -4,7 +4,6 @@ import { setLang, useLanguage } from "../i18n/use-text.ts";
 import { SiteLink } from "../panels/site-link.tsx";
 import { Brand } from "../ui/brand.tsx";
 import { Subjects } from "./subjects.tsx";
-import { useStarted } from "../store/use-started.ts";
 import { useWorld } from "../store/use.ts";
 import { Button } from "../ui/button.tsx";
 import { Icon } from "../ui/icon.tsx";
@@ -12,19 +11,16 @@ import { setTheme, THEMES, useTheme } from "../ui/theme.ts";
 import { useMedia } from "../ui/use-media.ts";
 import css from "./pages.module.css";
 
-const RulesLight = lazyWorded(() => import("../panels/rules-light.tsx"));
 const ShareDialog = lazyWorded(() => import("../panels/share-dialog.tsx"));
 
 interface Props {
   readonly onHelp: () => void;
-  readonly onRules: () => void;
 }
 
-export function Header({ onHelp, onRules }: Props) {
+export function Header({ onHelp }: Props) {
   const { text, find, lang } = useLanguage();
   const story = useWorld((world) => world.story);
   const title = useWorld(({ told }) => told?.title?.[lang === "en" ? 0 : 1]);
-  const started = useStarted();
   const theme = useTheme();
   const roomy = useMedia("(min-width: 64rem)");
   const [dialog, setDialog] = useState<"share" | "embed" | null>(null);
@@ -53,9 +49,14 @@ export function Header({ onHelp, onRules }: Props) {
         {text("app.stories")}
       </SiteLink>
       <div className={css["actions"]}>
-        <Suspense fallback={null}>{started ? <RulesLight onOpen={onRules} /> : null}</Suspense>
-        <Button onClick={() => setDialog("share")}>{text("share.button")}</Button>
-        {roomy ? <Button onClick={() => setDialog("embed")}>{text("embed.button")}</Button> : null}
+        <Button look="quiet" onClick={() => setDialog("share")}>
+          {text("share.button")}
+        </Button>
+        {roomy ? (
+          <Button look="quiet" onClick={() => setDialog("embed")}>
+            {text("embed.button")}
+          </Button>
+        ) : null}
         {roomy ? (
           <Button look="quiet" square aria-label={text("app.present")} aria-pressed={present} onClick={togglePresent}>
             <Icon name="present" />

@@ -3,8 +3,8 @@ import { useMemo } from "react";
 import { lazyWorded } from "../i18n/lazy-worded.ts";
 import { useText } from "../i18n/use-text.ts";
 import { LockVerdict } from "../scene/lock-headline.tsx";
-import type { Tab } from "../ui/tabs.tsx";
 import { Frame } from "./frame.tsx";
+import type { Panel } from "./panel.ts";
 
 const LockPanel = lazyWorded(() => import("../panels/lock/lock-panel.tsx"));
 const CodePanel = lazyWorded(() => import("../panels/lab/code-panel.tsx"));
@@ -14,15 +14,20 @@ const StoriesPanel = lazyWorded(() => import("../panels/lab/stories-panel.tsx"))
 
 export default function LabPage() {
   const text = useText();
-  const tabs = useMemo(
-    (): readonly Tab[] => [
-      { id: "lock", title: text("tab.locks"), content: <LockPanel /> },
-      { id: "code", title: text("tab.code"), content: <CodePanel /> },
-      { id: "stories", title: text("tab.stories"), content: <StoriesPanel /> },
-      { id: "compare", title: text("tab.compare"), content: <ComparePanel verdict={<LockVerdict heading="h4" />} /> },
-      { id: "setup", title: text("tab.setup"), content: <SetupPanel /> },
+  const panels = useMemo(
+    (): readonly Panel[] => [
+      { id: "lock", tab: "state", content: <LockPanel /> },
+      { id: "code", tab: "code", content: <CodePanel /> },
+      { id: "stories", tab: "story", title: text("tab.stories"), content: <StoriesPanel /> },
+      {
+        id: "compare",
+        tab: "story",
+        title: text("tab.compare"),
+        content: <ComparePanel verdict={<LockVerdict heading="h4" />} />,
+      },
+      { id: "setup", tab: "setup", title: text("tab.setup"), open: true, content: <SetupPanel /> },
     ],
     [text],
   );
-  return <Frame tabs={tabs} first="lock" />;
+  return <Frame panels={panels} first="lock" />;
 }

@@ -1,4 +1,4 @@
-import { type ReactNode, useEffect, useRef, useState } from "react";
+import { useEffect, useRef, useState } from "react";
 import { type LinkQuality, MS, type ProcessId } from "../../engine/index.ts";
 import { useLanguage } from "../i18n/use-text.ts";
 import { usePlayer } from "../player/use.ts";
@@ -22,7 +22,7 @@ const CHANCES = [
 ] as const;
 
 /** How messages between members fare, live; and which links are cut. */
-export default function NetworkPanel({ children }: { readonly children?: ReactNode }) {
+export default function NetworkPanel() {
   const language = useLanguage();
   const { text } = language;
   const player = usePlayer();
@@ -43,8 +43,6 @@ export default function NetworkPanel({ children }: { readonly children?: ReactNo
   };
   return (
     <div className={css["pad"]}>
-      {children}
-      <h3>{text("network.heading")}</h3>
       <div className={css["sliders"]}>
         <Range
           label={text("network.latency-min")}

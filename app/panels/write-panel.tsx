@@ -48,8 +48,10 @@ export default function WritePanel() {
   const client = clients.find((id) => id === chosen) ?? clients[0] ?? null;
 
   useEffect(() => {
-    if (asked > 0) field.current?.focus();
-  }, [asked]);
+    if (asked === 0) return;
+    field.current?.focus();
+    attention.setState({ writeAsked: 0 });
+  }, [asked, attention]);
 
   const write = async (by: ProcessId, typed: string): Promise<void> => {
     const refused = await player.dispatch({ type: "write", client: by, member, value: typed });
@@ -122,7 +124,6 @@ export default function WritePanel() {
           {text("read.send")}
         </Button>
       </form>
-      {none ? <p className={css["quiet"]}>{text("write.none")}</p> : null}
       <Suspense fallback={null}>{none ? null : <WriteResults clients={clients} members={members} />}</Suspense>
     </section>
   );

@@ -50,7 +50,7 @@ async function tellNamed(player: Player, values: Parameters, plays: boolean): Pr
   // There it is told what the rule is for that the story begins by switching off.
   const first = readWorld(player.world).told?.plot.steps[0]?.deed;
   if (first?.do === "command" && first.command.type === "settings")
-    patchWorld(player.world, { linkTab: { id: "rules" } });
+    patchWorld(player.world, { linkTab: { id: "cases" } });
   if (speed !== undefined) player.setSpeed(speed);
   if (!(autoplay ?? plays)) player.pause();
   return true;

@@ -10,14 +10,13 @@ import css from "./stage.module.css";
 
 const PartitionDialog = lazyWorded(() => import("./partition-dialog.tsx"));
 
-/** The faults that a talk needs at hand, and the way to those that are told. */
-export default function StageTools({ onTab }: { readonly onTab: (tab: string) => void }) {
+/** The faults that a talk needs at hand. */
+export default function StageTools() {
   const text = useText();
   const player = usePlayer();
   const kind = useView(chiefKind);
   const chief = useView(chiefId);
   const whole = useView((view) => cuts(view).size === 0);
-  const inLab = useView((view) => view.lab !== null);
   const [splitting, setSplitting] = useState(false);
   return (
     <div className={css["tools"]} role="group" aria-label={text("stage.tools")}>
@@ -31,9 +30,6 @@ export default function StageTools({ onTab }: { readonly onTab: (tab: string) =>
         </Button>
       )}
       <Button onClick={() => setSplitting(true)}>{text("stage.partition")}</Button>
-      <span className={css["stories"]}>
-        <Button onClick={() => onTab(inLab ? "stories" : "rules")}>{text("stories.heading")}</Button>
-      </span>
       {whole ? null : (
         <Button aria-keyshortcuts="H" onClick={() => void player.dispatch({ type: "heal" })}>
           {text("stage.heal")}

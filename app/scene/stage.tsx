@@ -2,7 +2,7 @@
  * The animated cluster. Members and clients are SVG and take the focus; messages and timers are a canvas drawn once a
  * frame outside React; logs' tails a canvas drawn when they changed.
  */
-import { type ReactNode, Suspense, useCallback, useId, useMemo } from "react";
+import { Suspense, useCallback, useId, useMemo } from "react";
 import { isDown, type ProcessId } from "../../engine/index.ts";
 import { lazyWorded } from "../i18n/lazy-worded.ts";
 import { useLanguage } from "../i18n/use-text.ts";
@@ -43,15 +43,13 @@ const NOTHING: Meaning = { is: "nothing" };
 
 interface Props {
   /** Goes to the field where values are written; without it, what leads there is left out. */
-  readonly onWrite?: () => void;
-  /** Stands over the stage's upper right corner. */
-  readonly children?: ReactNode;
+  readonly onWrite?: (() => void) | undefined;
 }
 
 const caughtBy = (meaning: Meaning, id: string): boolean =>
   meaning.is === "split" && meaning.inside.some((m) => m === id);
 
-export function Stage({ onWrite, children }: Props) {
+export function Stage({ onWrite }: Props) {
   const { text, list } = useLanguage();
   const world = useWorldId();
   const player = usePlayer();
@@ -154,7 +152,6 @@ export function Stage({ onWrite, children }: Props) {
           </Suspense>
         ) : null}
       </HeadlineWords>
-      {children === undefined ? null : <div className={css["corner"]}>{children}</div>}
       {stroke === null || stroke.meaning.is === "nothing" ? null : (
         <p className={css["meaning"]}>
           {stroke.meaning.is === "split"

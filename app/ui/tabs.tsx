@@ -4,7 +4,6 @@ import css from "./controls.module.css";
 export interface Tab {
   readonly id: string;
   readonly title: string;
-  readonly badge?: ReactNode;
   readonly content: ReactNode;
 }
 
@@ -12,8 +11,6 @@ interface Props {
   readonly label: string;
   readonly tabs: readonly Tab[];
   readonly value: string;
-  /** So many are the page's own; the others stand in a quiet row below them, where there is room for rows. */
-  readonly own?: number;
   readonly onChange: (id: string) => void;
 }
 
@@ -22,7 +19,7 @@ interface Props {
  *
  * Only the open one is in the page: what nobody sees costs nothing, and may be fetched when it is opened.
  */
-export function Tabs({ label, tabs, value, own, onChange }: Props) {
+export function Tabs({ label, tabs, value, onChange }: Props) {
   const base = useId();
   const open = tabs.find(({ id }) => id === value) ?? tabs[0];
   if (open === undefined) return null;
@@ -42,14 +39,13 @@ export function Tabs({ label, tabs, value, own, onChange }: Props) {
   return (
     <div className={css["tabs"]}>
       <div className={css["list"]} role="tablist" aria-label={label} tabIndex={-1} onKeyDown={onKeyDown}>
-        {tabs.map(({ id, title, badge }, i) => (
+        {tabs.map(({ id, title }) => (
           <button
             key={id}
             type="button"
             role="tab"
             id={tabId(id)}
             className={css["tab"]}
-            data-also={own && i >= own ? "" : undefined}
             data-state={id === open.id ? "active" : "inactive"}
             aria-selected={id === open.id}
             aria-controls={id === open.id ? panelId : undefined}
@@ -57,7 +53,6 @@ export function Tabs({ label, tabs, value, own, onChange }: Props) {
             onClick={() => onChange(id)}
           >
             {title}
-            {badge}
           </button>
         ))}
       </div>

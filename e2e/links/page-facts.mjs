@@ -86,17 +86,19 @@ export async function shownOn(page, embed) {
 
 /** @param {Page} page */
 async function panelsOf(page) {
-  const isEtcd = (await page.getByRole("tab", { name: /^(Keys|键)$/ }).count()) > 0;
+  const isEtcd = (await page.locator("nav [aria-current]").textContent()) === "etcd";
   return { ...(isEtcd && { keys: await keysOf(page), console: await consoleOf(page) }), run: await runOf(page) };
 }
 
 /**
+ * Engine 7's page has a tab for each panel.
  * @param {Page} page
  * @param {RegExp} name
  */
 async function openTab(page, name) {
   await page.getByRole("tab", { name }).click();
   await expect(page.getByRole("tabpanel", { name })).toHaveText(/\S/, { useInnerText: true });
+  await expect(page.getByText(/^(Loading|加载中)…$/)).toHaveCount(0);
 }
 
 /** @param {Page} page */
@@ -139,8 +141,8 @@ export async function stageOf(page) {
 
 /** @param {Page} page */
 export async function keysOf(page) {
-  await openTab(page, /^(Keys|键)$/);
-  const rows = page.getByRole("tabpanel").locator("table tr");
+  await openTab(page, /^(State|状态|Keys|键)$/);
+  const rows = page.locator(page.url().includes("/v7/") ? "[role=tabpanel]" : "[data-panel=keys]").locator("table tr");
   return await rows.evaluateAll((all) =>
     all.slice(1).map((row) => [...row.children].map((cell) => cell.textContent.trim()).join(" | ")),
   );
@@ -148,7 +150,7 @@ export async function keysOf(page) {
 
 /** @param {Page} page */
 export async function consoleOf(page) {
-  await openTab(page, /^(Console|控制台)$/);
+  await openTab(page, /^(Code|代码|Console|控制台)$/);
   return await texts(page, "[role=tabpanel] [role=log] > div");
 }
 

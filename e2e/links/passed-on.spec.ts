@@ -66,10 +66,10 @@ for (const [whose, link] of Object.entries({ "today's": NEW, "engine 7's": OLD }
 
 test("a link that is opened again brings its tab back", async ({ page }) => {
   await page.goto(`/${NEW}`);
-  await expect(page.getByRole("tab", { selected: true })).toHaveText("Events");
-  await page.getByRole("tab", { name: "Network" }).click();
+  await expect(page.getByRole("button", { name: "Events", expanded: true })).toBeInViewport();
+  await page.getByRole("tab", { name: "Set-up" }).click();
   await page.goto(`/${NEW}`);
-  await expect(page.getByRole("tab", { selected: true })).toHaveText("Events");
+  await expect(page.getByRole("button", { name: "Events", expanded: true })).toBeInViewport();
 });
 
 test("the single file on a disk tells an older link anew", async ({ page }) => {

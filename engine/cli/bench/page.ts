@@ -47,32 +47,30 @@ const FRAMES_MS = 12_000;
 const STORY_MS = 30_000;
 
 const frameTime = (stand: Stand, say: Say): Promise<Measured> =>
-  frames(stand, say, { recording: "crowded", speed: 0.1, tab: "Log" });
+  frames(stand, say, { recording: "crowded", speed: 0.1 });
 
 /** The lock view: queue, beliefs over truth, the resource; beside it the stage with all clients, and the timeline. */
 const frameTimeOfLocks = (stand: Stand, say: Say): Promise<Measured> =>
-  frames(stand, say, { recording: "contending", speed: 1, tab: "Lock" });
+  frames(stand, say, { recording: "contending", speed: 1 });
 
 interface Shown {
   readonly recording: "crowded" | "contending";
   readonly speed: number;
-  /** The panel that is open. */
-  readonly tab: string;
 }
 
-async function frames({ site, newPage }: Stand, say: Say, { recording, speed, tab }: Shown): Promise<Measured> {
+async function frames({ site, newPage }: Stand, say: Say, { recording, speed }: Shown): Promise<Measured> {
   say("making the recording …");
   const run = await recordingOf(recording);
   say(run.note);
   const { page, cdp } = await newPage();
   await cdp.send("Performance.enable", { timeDomain: "threadTicks" });
   await play(page, site, speed, run);
-  await page.getByRole("tab", { name: tab, exact: true }).click();
+  await page.getByRole("tab", { name: "State" }).click();
   await page.waitForTimeout(2_000);
   const before = await taskSeconds(cdp);
   const intervals = await frameIntervals(page, FRAMES_MS);
   const busy = (await taskSeconds(cdp)) - before;
-  const flights = await page.getByRole("tab", { name: /^Messages/ }).innerText();
+  const flights = await page.getByRole("button", { name: /^Messages/ }).innerText();
   const alerts = await page.getByRole("alert").allInnerTexts();
   const late = intervals.filter((ms) => ms > 20).length;
   return {

@@ -7,7 +7,6 @@ export const enEtcd = {
   "tab.leases": "Leases",
   "tab.watches": "Watches",
   "tab.requests": "Requests",
-  "tab.console": "Console",
   "tab.storage": "Storage",
   "storage.about":
     "Only what an fsync has made durable outlives a crash. A member starts from its snapshot and reads its write-ahead log from there.",

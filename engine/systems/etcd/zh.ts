@@ -4,7 +4,6 @@ export const zhEtcd = {
   "tab.leases": "租约",
   "tab.watches": "监视",
   "tab.requests": "请求",
-  "tab.console": "控制台",
   "tab.storage": "存储",
   "storage.about": "只有 fsync 之后的数据才能在崩溃后留存。成员从快照启动，再从那里读取预写日志。",
   "storage.bytes": "磁盘上 {kilobytes} kB",

@@ -1,0 +1,46 @@
+/** The panels that every cluster has. In each tab they follow the subject's own. */
+import { lazyWorded } from "../i18n/lazy-worded.ts";
+import { useText } from "../i18n/use-text.ts";
+import { RulesLight } from "../panels/rules-light.tsx";
+import { runsRaft } from "../store/chief.ts";
+import { subjectOf } from "../store/subject.ts";
+import { useView, useWorld } from "../store/use.ts";
+import { FlightCount } from "./flight-count.tsx";
+import type { Panel } from "./panel.ts";
+
+const ClusterPanel = lazyWorded(() => import("../panels/cluster-panel.tsx"));
+const EventsPanel = lazyWorded(() => import("../panels/events-panel.tsx"));
+const LogPanel = lazyWorded(() => import("../panels/log-panel.tsx"));
+const MessageList = lazyWorded(() => import("../scene/message-list.tsx"));
+const NetworkPanel = lazyWorded(() => import("../panels/network-panel.tsx"));
+const RaftCode = lazyWorded(() => import("../panels/raft/raft-code.tsx"));
+const RuleCases = lazyWorded(() => import("../panels/rule-cases.tsx"));
+const RulesPanel = lazyWorded(() => import("../panels/rules-panel.tsx"));
+
+/** Servers that run no Raft have none of these. */
+const OF_RAFT = new Set(["log", "rules", "raft"]);
+
+export function usePanels(own: readonly Panel[]): readonly Panel[] {
+  const text = useText();
+  const subject = useWorld(subjectOf);
+  const raft = useView(runsRaft);
+  const broken = useView(({ violation }) => violation !== null);
+  const open = subject === "raft";
+  const messages = (
+    <>
+      {text("tab.messages")} <FlightCount />
+    </>
+  );
+  const panels: readonly Panel[] = [
+    ...own,
+    { id: "cases", tab: "story", title: text("tab.cases"), content: <RuleCases /> },
+    { id: "events", tab: "story", title: text("tab.events"), content: <EventsPanel /> },
+    { id: "log", tab: "state", title: text("tab.log"), open, content: <LogPanel /> },
+    { id: "rules", tab: "state", title: <RulesLight />, open: broken, content: <RulesPanel /> },
+    { id: "messages", tab: "state", title: messages, content: <MessageList /> },
+    { id: "raft", tab: "code", title: open ? undefined : text("tab.raft"), content: <RaftCode /> },
+    { id: "network", tab: "setup", title: text("tab.network"), content: <NetworkPanel /> },
+    { id: "cluster", tab: "setup", title: text("tab.cluster"), open: subject !== "labs", content: <ClusterPanel /> },
+  ];
+  return panels.filter(({ id }) => raft || !OF_RAFT.has(id));
+}
