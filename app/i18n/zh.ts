@@ -178,7 +178,7 @@ const zhRaft = {
   "entry.none": "索引 0（空）",
   "entry.place": "任期 {term}、索引 {index}",
 
-  "tabs.story": "故事",
+  "tabs.story": "场景",
   "tabs.state": "状态",
   "tabs.code": "代码",
   "tabs.setup": "设置",
