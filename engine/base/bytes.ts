@@ -288,6 +288,7 @@ export function utf8Decode(bytes: Uint8Array): string {
       if (next === undefined || (next & 0xc0) !== 0x80) throw new MalformedBytes("not UTF-8");
       code = (code << 6) | (next & 63);
     }
+    if (code > 0x10ffff) throw new MalformedBytes("not UTF-8");
     text += length === 4 ? String.fromCodePoint(code) : String.fromCharCode(code);
     i += length;
   }

@@ -554,6 +554,7 @@ export class Replica implements Process {
       case "read":
       case "console":
       case "hold-back":
+      case "outside":
       case "step-client":
       case "fence":
         return;

@@ -3,7 +3,7 @@ import type { Micros } from "../base/units.ts";
 import { Checks, type ChecksState } from "../check/checks.ts";
 import type { ProcessId, Recorded } from "../sim/command.ts";
 import { InlineHost } from "../sim/host.ts";
-import { type Stopper, World, type WorldState } from "../sim/world.ts";
+import { type Listener, type Stopper, World, type WorldState } from "../sim/world.ts";
 import { TraceHash, type TraceHashState } from "../trace/hash.ts";
 import type { RunSpec } from "./config.ts";
 import { Fold, type FoldState } from "./fold/fold.ts";
@@ -41,6 +41,7 @@ export class Live {
   readonly inline: InlineHost;
   /** Commands of the record that are carried out. */
   done: number;
+  listener: Listener | null = null;
 
   constructor(spec: RunSpec, from: Checkpoint | null, kit: Kit) {
     this.inline = new InlineHost(kit.build);
@@ -57,6 +58,7 @@ export class Live {
         fold.add(event);
         checks.add(event);
         labSteps?.add(event);
+        this.listener?.(event);
       },
       from?.world ?? null,
     );

@@ -89,6 +89,17 @@ export class Run {
     return this.#remote !== null;
   }
 
+  get nextAt(): Micros {
+    return this.#live.world.nextAt;
+  }
+  /** Hears each event, until the run is taken to another moment: then there is none. */
+  get listener(): Live["listener"] {
+    return this.#live.listener;
+  }
+  set listener(listener: Live["listener"]) {
+    this.#live.listener = listener;
+  }
+
   /** What lies on the members' disks at this moment. */
   disks(): readonly DiskView[] {
     return this.#kit.disks?.(this.#live.world) ?? [];

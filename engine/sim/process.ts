@@ -61,6 +61,7 @@ export type Ask = Extract<
       | "write"
       | "read"
       | "console"
+      | "outside"
       | "hold-back"
       | "step-client"
       | "fence"

@@ -39,12 +39,20 @@ interface Opened {
   busy: Promise<unknown>;
 }
 
+export type Turns = <T>(world: WorldId, call: (opened: { readonly run: Run }) => T | Promise<T>) => Promise<T>;
+
 /**
  * @param kit what the runs of this coordinator may be made of
  * @param makeWorker starts the thread of a process; null where there are no workers
+ * @param lend is given a way to take turns with the page
  */
-export function createCoordinator(kit: Kit, makeWorker: (() => Worker) | null): Coordinator {
+export function createCoordinator(
+  kit: Kit,
+  makeWorker: (() => Worker) | null,
+  lend?: (turns: Turns) => void,
+): Coordinator {
   const worlds = new Map<WorldId, Opened>();
+  lend?.(inTurn);
 
   /** The page need not wait for the threads: the first moments run here. */
   function openWith(run: Run, wanted: Placement, host: WorkerHost | null, goal: Goal | null): Opened {

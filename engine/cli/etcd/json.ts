@@ -12,6 +12,7 @@ import {
   enumName,
   type Field,
   protoName,
+  safe,
   UNRECOGNIZED,
   zeroOf,
 } from "../../etcd/api/proto.ts";
@@ -86,12 +87,6 @@ function bytesOf(given: Value): Bytes {
   if (!/^(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?$/u.test(text))
     throw new JsonProblem("illegal base64 data");
   return fromArray(Buffer.from(text, "base64"));
-}
-
-/** Revisions, limits and times beyond what a figure holds mean the same as the largest: more than there can be. */
-export function safe(value: bigint): number {
-  const most = BigInt(Number.MAX_SAFE_INTEGER);
-  return Number(value > most ? most : value < -most ? -most : value);
 }
 
 function byteOf(given: Value): number {

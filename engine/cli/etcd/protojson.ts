@@ -4,8 +4,8 @@
  * padding or without; names of enums that it does not know count as not given. `json.ts` is what older ones do.
  */
 import { type Bytes, fromArray } from "../../etcd/api/bytes.ts";
-import { create, type Descriptor, enumName, type Field, protoName, UNRECOGNIZED } from "../../etcd/api/proto.ts";
-import { camel, safe, writtenOf } from "./json.ts";
+import { create, type Descriptor, enumName, type Field, protoName, safe, UNRECOGNIZED } from "../../etcd/api/proto.ts";
+import { camel, writtenOf } from "./json.ts";
 import { allValues, Fields, firstValue, JsonProblem, type Value } from "./json-text.ts";
 
 /** Of which at most one may be given, by message. */

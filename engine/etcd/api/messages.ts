@@ -112,10 +112,10 @@ export interface RequestOp {
   readonly requestTxn: TxnRequest | null;
 }
 export const RequestOp: Descriptor<RequestOp> = message("RequestOp", {
-  requestRange: sub(1, () => RangeRequest),
-  requestPut: sub(2, () => PutRequest),
-  requestDeleteRange: sub(3, () => DeleteRangeRequest),
-  requestTxn: sub(4, () => TxnRequest),
+  requestRange: maybe(sub(1, () => RangeRequest)),
+  requestPut: maybe(sub(2, () => PutRequest)),
+  requestDeleteRange: maybe(sub(3, () => DeleteRangeRequest)),
+  requestTxn: maybe(sub(4, () => TxnRequest)),
 });
 
 export interface ResponseOp {
@@ -189,9 +189,9 @@ export const WatchCancelRequest = message("WatchCancelRequest", { watchId: int(1
 export const WatchProgressRequest = message("WatchProgressRequest", {});
 /** One of them is there. */
 export const WatchRequest = message("WatchRequest", {
-  createRequest: sub(1, () => WatchCreateRequest),
-  cancelRequest: sub(2, () => WatchCancelRequest),
-  progressRequest: sub(3, () => WatchProgressRequest),
+  createRequest: maybe(sub(1, () => WatchCreateRequest)),
+  cancelRequest: maybe(sub(2, () => WatchCancelRequest)),
+  progressRequest: maybe(sub(3, () => WatchProgressRequest)),
 });
 export type WatchRequest = Of<typeof WatchRequest>;
 export const WatchResponse = message("WatchResponse", {

@@ -72,6 +72,17 @@ export const STREAMS = {
 } as const satisfies Readonly<Record<string, Method>>;
 export type StreamMethod = keyof typeof STREAMS;
 
+export type AnyMethod = UnaryMethod | StreamMethod;
+export const METHODS: Readonly<Record<AnyMethod, Method>> = { ...UNARY, ...STREAMS };
+
+export function isMethod(name: string): name is AnyMethod {
+  return Object.hasOwn(METHODS, name);
+}
+
+export function isStream(name: string): name is StreamMethod {
+  return Object.hasOwn(STREAMS, name);
+}
+
 export type RequestOf<M extends UnaryMethod | StreamMethod> = Of<(typeof UNARY & typeof STREAMS)[M]["request"]>;
 export type ResponseOf<M extends UnaryMethod | StreamMethod> = Of<(typeof UNARY & typeof STREAMS)[M]["response"]>;
 

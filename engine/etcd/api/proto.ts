@@ -8,7 +8,7 @@
  *
  * A library for this would hold every 64-bit integer as a BigInt, need generated code, and weigh 20 kB in each member.
  */
-import { ByteReader, type ByteWriter, MalformedBytes, utf8Decode } from "../../base/bytes.ts";
+import { ByteReader, type ByteWriter, MalformedBytes } from "../../base/bytes.ts";
 import { NestedWriter } from "../../base/nested-writer.ts";
 import { type Bytes, fromArray } from "./bytes.ts";
 
@@ -35,6 +35,8 @@ export interface Field<T = unknown> {
   readonly repeated: boolean;
   /** Null when absent, instead of zero. */
   readonly nullable: boolean;
+  /** Of the message's oneof: the last that is read takes the place of the others. */
+  readonly isChoice: boolean;
   /** As the .proto file has it, when that is not the name in snake_case. */
   readonly protoName: string | null;
   /** Only in the type. */
@@ -66,6 +68,7 @@ const field = (number: number, kind: Field["kind"], more: Partial<Field> = {}): 
     message: null,
     repeated: false,
     nullable: false,
+    isChoice: false,
     protoName: null,
     ...more,
   }) as Field<never>;
@@ -84,8 +87,8 @@ export const sub = <T>(n: number, of: () => Descriptor<T>): Field<T | null> =>
   field(n, "message", { message: of, nullable: true });
 export const many = <T>(of: Field<T>): Field<readonly Exclude<T, null>[]> =>
   ({ ...of, repeated: true, nullable: false }) as Field<never>;
-/** A scalar of a oneof: null when it is not the one. */
-export const maybe = <T>(of: Field<T>): Field<T | null> => ({ ...of, nullable: true });
+/** A member of a oneof: null when it is not the one. */
+export const maybe = <T>(of: Field<T>): Field<T | null> => ({ ...of, nullable: true, isChoice: true });
 export const named = <T>(name: string, of: Field<T>): Field<T> => ({ ...of, protoName: name });
 
 export function protoName(key: string, { protoName: given }: Field): string {
@@ -171,7 +174,10 @@ const NONE: readonly never[] = Object.freeze([]);
 // ── binary ──
 
 const VARINT = 0;
+const FIXED_64 = 1;
 const LENGTH_DELIMITED = 2;
+const GROUP = 3;
+const FIXED_32 = 5;
 
 /** A field with what its coding needs, worked out once. */
 interface Coded {
@@ -341,7 +347,7 @@ function writeBig(value: bigint, out: ByteWriter): void {
   out.varint(high);
 }
 
-/** The message that bytes of our own say; fields that are not in the table are skipped. */
+/** Of any bytes: it throws nothing but `MalformedBytes`. Fields that are not in the table, or not laid out so, are skipped. */
 export function decode<T>(of: Descriptor<T>, data: Uint8Array): T {
   return read(of, new ByteReader(data), data.length) as T;
 }
@@ -352,36 +358,52 @@ export function decodeFrom<T>(of: Descriptor<T>, reader: ByteReader): T {
   return read(of, reader, reader.at + length) as T;
 }
 
-function read(of: Descriptor, reader: ByteReader, end: number): object {
+/** Deeper than any transaction that etcd takes. Where the stack ends differs between engines, and must not show. */
+const DEPTH_MAX = 300;
+
+function read(of: Descriptor, reader: ByteReader, end: number, depth = 0): object {
+  if (depth > DEPTH_MAX) throw new MalformedBytes(`${of.name} is nested too deeply`);
   const coding = codingOf(of);
   const value = coding.make();
   while (reader.at < end) {
     const tag = reader.varint();
-    const coded = coding.byNumber.get(tag >>> 3);
-    if ((tag & 7) === VARINT) {
-      const raw = readBig(reader);
-      if (coded !== undefined) value[coded.key] = scalar(coded.field, raw);
-      continue;
-    }
-    const length = reader.varint();
-    if (coded === undefined) reader.raw(length);
-    else if (!coded.field.repeated) value[coded.key] = delimited(coded, reader, length);
-    else {
+    const coded = coding.byNumber.get(Math.floor(tag / 8));
+    if (coded === undefined || (tag !== coded.tag && !(coded.packed && (tag & 7) === VARINT))) skip(tag, reader, depth);
+    else if (!coded.field.repeated) {
+      if (coded.field.isChoice) for (const other of coding.fields) if (other.field.isChoice) value[other.key] = null;
+      value[coded.key] = readOne(coded, reader, depth);
+    } else {
       // The zero is shared: the first item makes a list of its own.
       const items = value[coded.key] === NONE ? [] : (value[coded.key] as unknown[]);
       value[coded.key] = items;
-      if (!coded.packed) items.push(delimited(coded, reader, length));
-      else for (const last = reader.at + length; reader.at < last; ) items.push(scalar(coded.field, readBig(reader)));
+      if (!coded.packed || tag !== coded.tag) items.push(readOne(coded, reader, depth));
+      else for (const last = reader.varint() + reader.at; reader.at < last; ) items.push(readOne(coded, reader, depth));
     }
   }
   if (reader.at !== end) throw new MalformedBytes(`${of.name} is longer than it says`);
   return value;
 }
 
-function delimited({ kind, message: of }: Coded, reader: ByteReader, length: number): unknown {
-  if (kind === "bytes") return fromArray(reader.raw(length));
-  if (kind === "string") return utf8Decode(reader.raw(length));
-  return read(of as Descriptor, reader, reader.at + length);
+function readOne({ kind, field: f, message: of }: Coded, reader: ByteReader, depth: number): unknown {
+  if (kind === "bytes") return fromArray(reader.bytes());
+  if (kind === "string") return reader.text();
+  return of === null ? scalar(f, readBig(reader)) : read(of, reader, reader.varint() + reader.at, depth + 1);
+}
+
+function skip(tag: number, reader: ByteReader, depth: number): void {
+  const layout = tag & 7;
+  if (tag < 8 || tag >= 2 ** 32 || depth > DEPTH_MAX) throw new MalformedBytes("no field has this tag");
+  if (layout === VARINT) readBig(reader);
+  else if (layout === LENGTH_DELIMITED) reader.bytes();
+  else if (layout === FIXED_64 || layout === FIXED_32) reader.raw(layout === FIXED_64 ? 8 : 4);
+  else if (layout !== GROUP) throw new MalformedBytes("no field is laid out so");
+  else for (let inner = reader.varint(); inner !== tag + 1; inner = reader.varint()) skip(inner, reader, depth + 1);
+}
+
+/** Revisions, limits and times beyond what a figure holds mean the same as the largest: more than there can be. */
+export function safe(value: bigint): number {
+  const most = BigInt(Number.MAX_SAFE_INTEGER);
+  return Number(value > most ? most : value < -most ? -most : value);
 }
 
 /** A number while it has at most seven groups of seven bits, which most have. */
@@ -421,7 +443,7 @@ function scalar(f: Field, raw: number | bigint): unknown {
     case "uint32":
       return Number(raw);
     case "int":
-      return typeof raw === "number" ? raw : Number(BigInt.asIntN(64, raw));
+      return typeof raw === "number" ? raw : safe(BigInt.asIntN(64, raw));
     case "uint64":
       return String(raw);
     default:

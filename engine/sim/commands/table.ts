@@ -9,6 +9,7 @@ import { LIFE } from "./life.ts";
 import { LINKS } from "./links.ts";
 import { MEMBERS } from "./members.ts";
 import { MESSAGES } from "./messages.ts";
+import { OUTSIDE } from "./outside.ts";
 
 export const COMMANDS = {
   ...LIFE,
@@ -18,6 +19,7 @@ export const COMMANDS = {
   ...CLOCKS,
   ...MESSAGES,
   ...MEMBERS,
+  ...OUTSIDE,
 } as const satisfies Entries;
 
 export function deedOf({ type }: Command): Deed<Command> {

@@ -15,6 +15,8 @@ export interface EtcdOptions {
   readonly leaseCheckpoints?: boolean;
   /** Whether a person's console stands beside the clients; it is the last of them. */
   readonly console?: boolean;
+  /** Real programs take part. They reach n1, n2 … at these ports of loopback. */
+  readonly outside?: { readonly ports: readonly number[] };
 }
 
 declare module "../contract/config.ts" {

@@ -1,6 +1,7 @@
 /** etcd's processes, and which of them a cluster or a lab has. */
 import { MS } from "../../base/units.ts";
 import { etcdClientConfig } from "../../etcd/client/config.ts";
+import { Relay } from "../../etcd/client/relay.ts";
 import { Workload, workloadClient, type WorkloadConfig } from "../../etcd/client/workload.ts";
 import { Console, type ConsoleConfig } from "../../etcd/ctl/console.ts";
 import {
@@ -19,6 +20,7 @@ import type { ProcessSpec } from "../../sim/process.ts";
 import { processProgram } from "../../sim/program.ts";
 import { clientIds, clientTimeout, MEMBER_IDS, memberIds, replicaConfig } from "../contract/cluster.ts";
 import { type ClusterConfig, type LabServers, TIMINGS } from "../contract/config.ts";
+import { SEATS } from "./outside/view.ts";
 
 export interface EtcdProcessConfig {
   readonly replica: ReplicaConfig;
@@ -40,10 +42,18 @@ export const CONSOLE = processProgram(
   "client",
   (config: ConsoleConfig, env) => new Console(config, env),
 );
+export const RELAY = processProgram("etcd-relay", "client", (_: null, env) => new Relay(env));
+
+/** Where a member says that it listens. */
+function addressOf(id: ProcessId, { etcd }: ClusterConfig): string {
+  const port = etcd?.outside?.ports[MEMBER_IDS.indexOf(id)];
+  return port === undefined ? `${id}:2379` : `127.0.0.1:${port}`;
+}
 
 export function etcdMemberConfig(config: ClusterConfig): EtcdMemberConfig {
   const { tick, electionTicks } = TIMINGS[config.timing];
   const { release = NEWEST, quotaBytes, progressEvery, authTokenTtl, leaseCheckpoints } = config.etcd ?? {};
+  const published = (id: ProcessId) => ({ name: id, clientUrls: [`http://${addressOf(id, config)}`] });
   return {
     release,
     electionTimeout: tick * electionTicks,
@@ -51,9 +61,9 @@ export function etcdMemberConfig(config: ClusterConfig): EtcdMemberConfig {
     leaseCheckpoints: leaseCheckpoints ?? false,
     progressEvery: progressEvery ?? PROGRESS_EVERY,
     authTokenTtl: authTokenTtl ?? AUTH_TOKEN_TTL,
-    members: memberIds(config).map((id) => memberOf(id as string as NodeId)),
+    members: memberIds(config).map((id) => ({ ...memberOf(id as string as NodeId), ...published(id) })),
     addresses: Object.fromEntries(MEMBER_IDS.map((id) => [`${id}:2380`, id as string as NodeId])),
-    names: Object.fromEntries(MEMBER_IDS.map((id) => [id, { name: id, clientUrls: [`http://${id}:2379`] }])),
+    names: Object.fromEntries(MEMBER_IDS.map((id) => [id, published(id)])),
   };
 }
 
@@ -65,6 +75,7 @@ export function cluster(config: ClusterConfig): readonly ProcessSpec[] {
     ...MEMBER_IDS.map((id) => MEMBER.spec(id, member, members.includes(id))),
     ...clientIds(config).map((id) => WORKLOAD.spec(id, workloadConfig(config))),
     ...(typedAt === null ? [] : [CONSOLE.spec(typedAt, consoleConfig(config))]),
+    ...(config.etcd?.outside === undefined ? [] : SEATS.map((id) => RELAY.spec(id, null))),
   ];
 }
 
@@ -93,7 +104,7 @@ export function workloadConfig(config: ClusterConfig): WorkloadConfig {
 /** It knows each machine by its name, and the first also as etcdctl's own default has it. */
 function consoleConfig(config: ClusterConfig): ConsoleConfig {
   const [first] = MEMBER_IDS as readonly [ProcessId];
-  const machines = MEMBER_IDS.map((id) => [`${id}:2379`, id] as const);
+  const machines = MEMBER_IDS.flatMap((id) => [`${id}:2379`, addressOf(id, config)].map((at) => [at, id] as const));
   return {
     addresses: Object.fromEntries([...machines, ["127.0.0.1:2379", first], ["localhost:2379", first]]),
     endpoints: memberIds(config)

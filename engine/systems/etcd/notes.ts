@@ -12,4 +12,8 @@ export const ETCD_NOTES = {
   "etcd-member-removed": "news",
   "etcd-member-updated": "news",
   "etcd-watch-cancelled": "news",
+  "outside-came": "news",
+  "outside-holds": "news",
+  "outside-lost": "news",
+  "outside-over": "news",
 } as const satisfies Meanings;

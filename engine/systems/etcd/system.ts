@@ -1,6 +1,6 @@
 /** etcd: a cluster of its own with a console, and the servers of labs. */
 import type { ClusterSystem, LockSystem } from "../contract/system.ts";
-import { cluster, CONSOLE, consoleId, MEMBER, servers, WORKLOAD } from "./cluster.ts";
+import { cluster, CONSOLE, consoleId, MEMBER, RELAY, servers, WORKLOAD } from "./cluster.ts";
 import { callIn, describeEtcd } from "./describe.ts";
 import { EtcdDriver } from "./driver.ts";
 import { EtcdFold } from "./fold/fold.ts";
@@ -8,9 +8,9 @@ import { EtcdLeaseFacts } from "./lease-facts.ts";
 import { TERMINAL } from "./terminal.ts";
 
 export const ETCD: ClusterSystem & LockSystem = {
-  programs: [MEMBER, WORKLOAD, CONSOLE],
+  programs: [MEMBER, WORKLOAD, CONSOLE, RELAY],
   describe: describeEtcd,
-  folds: (config, saved) => ({ etcd: new EtcdFold(consoleId(config), saved.etcd) }),
+  folds: (config, saved) => ({ etcd: new EtcdFold(consoleId(config), saved.etcd, config.etcd?.outside !== undefined) }),
   cluster,
   servers,
   anyServer: true,

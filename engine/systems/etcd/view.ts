@@ -7,6 +7,9 @@
  */
 import type { Micros } from "../../base/units.ts";
 import type { ProcessId } from "../../sim/command.ts";
+import type { ClaimView, ProgramView } from "./outside/view.ts";
+
+export type { Asked, ClaimView, ProgramView } from "./outside/view.ts";
 
 /** One change of a key: a put, or the tombstone of a delete. */
 export interface KeyChange {
@@ -187,6 +190,9 @@ export interface EtcdView {
   readonly members: ReadonlyMap<ProcessId, EtcdMemberView>;
   /** Null where there is none. */
   readonly console: ConsoleView | null;
+  /** Only where real programs take part. */
+  readonly programs?: ReadonlyMap<ProcessId, ProgramView>;
+  readonly claims?: ReadonlyMap<string, ClaimView>;
 }
 
 declare module "../../trace/part.ts" {

@@ -15,6 +15,7 @@ import type { PartChange } from "../../../trace/part.ts";
 import type { Told } from "../../../trace/view.ts";
 import { notesOf, type PartFold } from "../../contract/fold.ts";
 import { ETCD_NOTES } from "../notes.ts";
+import { OutsideFold, type OutsideState } from "../outside/fold.ts";
 import type { ConsoleView, EtcdMemberView, EtcdView } from "../view.ts";
 import { Keys, type KeysState, NO_KEYS } from "./keys.ts";
 import { Leases, type LeasesState, NO_LEASES } from "./leases.ts";
@@ -34,6 +35,7 @@ interface EtcdFoldState {
   /** The last change of membership that was told, and of whom: one entry may change several. */
   readonly changed: { readonly index: number; readonly members: readonly string[] };
   readonly console: ConsoleView | null;
+  readonly outside?: OutsideState | undefined;
 }
 
 const NOTHING: EtcdFoldState = {
@@ -53,6 +55,7 @@ export class EtcdFold implements PartFold<EtcdView> {
   readonly #requests: Requests;
   readonly #members: Kept<ProcessId, EtcdMemberView>;
   readonly #screen: Screen | null;
+  readonly #outside: OutsideFold | null;
   #changed: EtcdFoldState["changed"];
   #toldRevision = -1;
   #toldCompact = -1;
@@ -63,7 +66,7 @@ export class EtcdFold implements PartFold<EtcdView> {
    * @param console where a person types; null without one
    * @param state of another one that goes on here; null at the start of a run
    */
-  constructor(console: ProcessId | null, state: unknown = null) {
+  constructor(console: ProcessId | null, state: unknown = null, hasOutside = false) {
     const known = (state as EtcdFoldState | null) ?? NOTHING;
     const { keys, leases, watches, requests, members, console: screen } = known;
     this.#keys = new Keys(keys);
@@ -72,6 +75,7 @@ export class EtcdFold implements PartFold<EtcdView> {
     this.#requests = new Requests(requests);
     this.#members = new Kept(members);
     this.#changed = known.changed;
+    this.#outside = hasOutside ? new OutsideFold((told) => (this.#note = told), known.outside) : null;
     this.#screen = console === null ? null : new Screen(screen ?? emptyConsole(console));
   }
 
@@ -84,6 +88,7 @@ export class EtcdFold implements PartFold<EtcdView> {
   #add(traced: TraceEvent): void {
     const { process } = traced;
     this.#screen?.add(traced);
+    this.#outside?.add(traced);
     const { event } = traced;
     if (process === null) return event.type === "founded" ? this.#founded(traced.at) : undefined;
     switch (event.type) {
@@ -144,6 +149,7 @@ export class EtcdFold implements PartFold<EtcdView> {
       watches: this.#watches.kept,
       requests: this.#requests.kept,
       members: this.#members,
+      ...this.#outside?.tables,
     });
   }
 
@@ -155,6 +161,7 @@ export class EtcdFold implements PartFold<EtcdView> {
       requests: this.#requests.state(),
       members: this.#members.all(),
       changed: this.#changed,
+      outside: this.#outside?.state(),
       console: this.#screen?.view ?? null,
     };
   }
@@ -255,6 +262,7 @@ export class EtcdFold implements PartFold<EtcdView> {
   #change(change: Change, at: Micros, client: ProcessId | null): void {
     const lease = this.#keys.put(change, at, client).lease;
     this.#leases.attach(keyText(change.kv.key), lease);
+    this.#outside?.changed(change, at);
   }
 
   #restored(at: Micros, event: EtcdEvent & { type: "etcd-restored" }): void {

@@ -1,0 +1,86 @@
+/**
+ * Takes values and passwords out of what programs sent. A mask is as long as its value, and two are equal only if the
+ * values were; those of one length also keep their order. Keys and names stay.
+ */
+import { MalformedBytes } from "../base/bytes.ts";
+import { type Bytes, fromArray, fromText, toArray } from "../etcd/api/bytes.ts";
+import { isMethod, METHODS } from "../etcd/api/methods.ts";
+import { decode, type Descriptor, encode, type Field } from "../etcd/api/proto.ts";
+import type { Recorded } from "../sim/command.ts";
+
+const SECRET_FIELDS = new Set(["value", "password", "hashedPassword"]);
+/** One that a member gave out. It follows from the seed, and the replay needs it. */
+const OWN_TOKEN = /^[A-Za-z]{16}\.\d+$/;
+
+type Swap = (secret: Bytes) => Bytes;
+
+export function maskValues<One extends Recorded>(commands: readonly One[]): One[] {
+  const secrets = new Set<Bytes>();
+  swapAll(commands, (secret) => {
+    secrets.add(secret);
+    return "";
+  });
+  const masks = masksOf(secrets);
+  return swapAll(commands, (secret) => masks.get(secret) ?? "");
+}
+
+/** By rank among those of its length: nothing of a value goes into its mask. */
+function masksOf(secrets: ReadonlySet<Bytes>): Map<Bytes, Bytes> {
+  const counts = new Map<number, number>();
+  const ranked = [...secrets].sort().map((secret) => {
+    const rank = counts.get(secret.length) ?? 0;
+    counts.set(secret.length, rank + 1);
+    return { secret, rank };
+  });
+  return new Map(
+    ranked.map(({ secret, rank }) => [secret, spell(rank, counts.get(secret.length) ?? 0, secret.length)]),
+  );
+}
+
+/** In letters behind stars, unless there are more values than letters can tell apart. */
+function spell(rank: number, count: number, length: number): Bytes {
+  const digitsIn = (base: number): number => (count - 1).toString(base).length;
+  if (length === 0) return "";
+  if (digitsIn(36) <= length) return rank.toString(36).padStart(digitsIn(36), "0").padStart(length, "*");
+  return String.fromCharCode(...Array.from({ length }, (_, i) => (rank >>> (8 * (length - 1 - i))) & 0xff));
+}
+
+function swapAll<One extends Recorded>(commands: readonly One[], swap: Swap): One[] {
+  const methods = new Map<string, string>();
+  return commands.map((recorded) => {
+    const { command } = recorded;
+    if (command.type !== "outside" || !("bytes" in command.input)) return recorded;
+    const input = { ...command.input };
+    const call = `${input.connection}/${input.call}`;
+    if (input.do === "call") {
+      methods.set(call, input.method);
+      if (input.token !== null && !OWN_TOKEN.test(input.token)) input.token = swap(fromText(input.token));
+    }
+    if (input.bytes !== null) input.bytes = swapInBytes(methods.get(call) ?? "", input.bytes, swap);
+    return { ...recorded, command: { ...command, input } };
+  });
+}
+
+/** What cannot be read may hold anything, and becomes other bytes that cannot. */
+function swapInBytes(method: string, bytes: Bytes, swap: Swap): Bytes {
+  const unreadable = "\xff".repeat(bytes.length);
+  if (!isMethod(method)) return unreadable;
+  const { request } = METHODS[method];
+  try {
+    return fromArray(encode(request, swapInMessage(request, decode(request, toArray(bytes)), swap)));
+  } catch (error) {
+    if (error instanceof MalformedBytes) return unreadable;
+    throw error;
+  }
+}
+
+function swapInMessage({ fields }: Descriptor, message: unknown, swap: Swap): object {
+  const swapped = (key: string, field: Field, item: unknown): unknown => {
+    if (Array.isArray(item)) return item.map((one) => swapped(key, field, one));
+    if (item !== null && field.message !== null) return swapInMessage(field.message(), item, swap);
+    if (typeof item !== "string" || !SECRET_FIELDS.has(key)) return item;
+    return swap(field.kind === "string" ? fromText(item) : item);
+  };
+  const values = message as Readonly<Record<string, unknown>>;
+  return Object.fromEntries(Object.entries(fields).map(([key, field]) => [key, swapped(key, field, values[key])]));
+}

@@ -1,0 +1,34 @@
+/** What passes between the ports and the world, in one process or as JSON over the page's socket. */
+import type { Bytes } from "../etcd/api/bytes.ts";
+import type { EtcdError } from "../etcd/api/errors.ts";
+import type { Release } from "../etcd/releases.ts";
+import type { CommandOf } from "../sim/command.ts";
+
+export type Said = CommandOf<"outside">;
+
+export type Heard =
+  /** The first pong of a connection says that the member serves it. */
+  | { readonly is: "pong" | "closed"; readonly connection: number }
+  /** `weight`: what it takes of a watch's window. */
+  | {
+      readonly is: "message";
+      readonly connection: number;
+      readonly call: number;
+      readonly bytes: Bytes;
+      readonly weight: number;
+    }
+  | { readonly is: "end"; readonly connection: number; readonly call: number; readonly error: EtcdError | null }
+  /** So many of the things that were said are dealt with: the ports read on. */
+  | { readonly is: "taken"; readonly count: number }
+  /** Which etcd answers from here on. */
+  | { readonly is: "release"; readonly release: Release };
+
+export interface SessionStatus {
+  /** Of real programs, now; the view also has those that are replayed. */
+  readonly connections: number;
+  /** `past`: it stands still at an earlier moment. `full`: the record takes no more. */
+  readonly door: "open" | "past" | "full";
+}
+
+/** WebSocket's code for the page whose place a newer one has taken. */
+export const REPLACED = 4_000;

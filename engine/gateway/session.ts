@@ -1,0 +1,160 @@
+/**
+ * A run with real programs in it: it follows a clock, takes what they say between its rounds, and gives back what they
+ * hear. Whoever has the clock calls `turn`: Node's timers, or those of the page's worker.
+ */
+import * as v from "valibot";
+import { type Micros, MS } from "../base/units.ts";
+import { fromArray } from "../etcd/api/bytes.ts";
+import { watchBytes } from "../etcd/api/flow.ts";
+import type { WatchResponse } from "../etcd/api/messages.ts";
+import { METHODS } from "../etcd/api/methods.ts";
+import { encode } from "../etcd/api/proto.ts";
+import type { RelayEvent } from "../etcd/client/relay.ts";
+import { NEWEST } from "../etcd/releases.ts";
+import { comparePositions } from "../scenario/position.ts";
+import type { Run } from "../scenario/run.ts";
+import type { ProcessId } from "../sim/command.ts";
+import { outsideInput } from "../sim/commands/outside.ts";
+import type { TraceEvent } from "../sim/events.ts";
+import { SEATS } from "../systems/etcd/outside/view.ts";
+import type { Heard, Said, SessionStatus } from "./protocol.ts";
+
+/** A machine that slept has not let leases run out: the programs slept too. */
+const GAP_MS_MAX = 1_000;
+const TURN_MS_MAX = 50;
+export const RECORD_MAX = { commands: 1_000_000, bytes: 256 * 1024 * 1024 };
+/** Of answers in one turn: whoever asks for more at once is hung up on. */
+const ANSWER_BYTES_MAX = 80 * 1024 * 1024;
+
+export class Session {
+  readonly #run: Run;
+  readonly #nowMs: () => number;
+  readonly #input = outsideInput();
+  readonly #connections = new Map<number, ProcessId>();
+  readonly #listener = (traced: TraceEvent): void => this.#hear(traced);
+  #inbox: Said[] = [];
+  #outbox: Heard[];
+  #speed = 1;
+  #turnedMs: number;
+  /** What the clock is ahead of the run. */
+  #owed: Micros = 0;
+  #recordBytes = 0;
+  #answerBytes = 0;
+  /** The run was taken to another moment, and has connections whose programs are not there. */
+  #hasMoved = false;
+
+  constructor(run: Run, nowMs: () => number) {
+    this.#run = run;
+    this.#nowMs = nowMs;
+    this.#turnedMs = nowMs();
+    this.#outbox = [{ is: "release", release: run.spec.config.etcd?.release ?? NEWEST }];
+    run.listener = this.#listener;
+  }
+
+  /** 0 stands still. */
+  set speed(speed: number) {
+    this.#speed = speed;
+    this.#turnedMs = this.#nowMs();
+    this.#owed = 0;
+  }
+
+  get status(): SessionStatus {
+    const isFull = this.#run.commands.length >= RECORD_MAX.commands || this.#recordBytes >= RECORD_MAX.bytes;
+    const door = isFull ? "full" : this.#speed === 0 && this.#isInPast ? "past" : "open";
+    return { connections: this.#connections.size, door };
+  }
+
+  /** Until the next turn is due. */
+  get restMs(): number {
+    if (this.#inbox.length > 0) return 0;
+    const ahead = (this.#run.nextAt - this.#run.position.at - this.#owed) / MS;
+    return this.#speed === 0 ? TURN_MS_MAX : Math.max(0, Math.min(TURN_MS_MAX, ahead / this.#speed));
+  }
+
+  say(said: readonly Said[]): void {
+    this.#inbox = this.#inbox.concat(said);
+  }
+
+  async turn(): Promise<readonly Heard[]> {
+    const run = this.#run;
+    if (run.listener !== this.#listener) this.hangUp();
+    await this.#keepTime();
+    if (!this.#isInPast) this.#clearSeats();
+    const inbox = this.#inbox.splice(0);
+    for (const said of inbox) this.#take(said);
+    if (inbox.length > 0) this.#outbox.push({ is: "taken", count: inbox.length });
+    if (inbox.length > 0 && !this.#isInPast) await run.advance(run.position.at);
+    this.#answerBytes = 0;
+    return this.#outbox.splice(0);
+  }
+
+  hangUp(): void {
+    for (const connection of this.#connections.keys()) this.#closed(connection);
+    this.#run.listener = this.#listener;
+    this.#hasMoved = true;
+  }
+
+  get #isInPast(): boolean {
+    return comparePositions(this.#run.position, this.#run.head) < 0;
+  }
+
+  async #keepTime(): Promise<void> {
+    const nowMs = this.#nowMs();
+    const pace = MS * this.#speed;
+    this.#owed = Math.min(GAP_MS_MAX * pace, this.#owed + (nowMs - this.#turnedMs) * pace);
+    this.#turnedMs = nowMs;
+    if (pace === 0) return;
+    const from = this.#run.position.at;
+    await this.#run.advance(from + Math.floor(this.#owed), () => this.#nowMs() > nowMs + TURN_MS_MAX);
+    this.#owed -= this.#run.position.at - from;
+  }
+
+  #clearSeats(): void {
+    if (!this.#hasMoved) return;
+    this.#hasMoved = false;
+    const { commands } = this.#run;
+    const used = SEATS.filter((seat) => commands.some(({ command }) => "client" in command && command.client === seat));
+    for (const client of used) this.#run.command({ type: "outside", client, input: { do: "hang-up" } });
+  }
+
+  #take({ client, input: given }: Said): void {
+    if (given.do === "hang-up") return;
+    const { connection } = given;
+    if (given.do !== "open" && !this.#connections.has(connection)) return;
+    this.#connections.set(connection, client);
+    // As a link will have it, field by field: the hash goes by their order.
+    const { success, output: input } = v.safeParse(this.#input, given);
+    if (!success || this.status.door !== "open") return this.#closed(connection);
+    this.#clearSeats();
+    if (this.#run.command({ type: "outside", client, input }) !== null) return this.#closed(connection);
+    if ("bytes" in input) this.#recordBytes += input.bytes?.length ?? 0;
+    if ("token" in input) this.#recordBytes += input.token?.length ?? 0;
+  }
+
+  #hear({ process, event }: TraceEvent): void {
+    if (event.type === "outside-heard") this.#answer(event);
+    else if (event.type === "outside-closed") this.#closed(event.connection);
+    else if (event.type === "outside-pong") this.#outbox.push({ is: "pong", connection: event.connection });
+    else if (event.type === "crashed" || event.type === "panicked")
+      for (const [connection, client] of this.#connections) if (client === process) this.#closed(connection);
+  }
+
+  #answer({ connection, method, frame }: RelayEvent & { type: "outside-heard" }): void {
+    if (!this.#connections.has(connection)) return;
+    // The ports answer this with a `close`, by which it ends in the world.
+    if (this.#answerBytes > ANSWER_BYTES_MAX) return void this.#outbox.push({ is: "closed", connection });
+    const { call } = frame;
+    if ("body" in frame) {
+      const bytes = fromArray(encode(METHODS[method].response, frame.body));
+      const weight = method === "Watch/Watch" ? watchBytes(frame.body as WatchResponse) : 0;
+      this.#answerBytes += bytes.length;
+      this.#outbox.push({ is: "message", connection, call, bytes, weight });
+    }
+    if (frame.type !== "message")
+      this.#outbox.push({ is: "end", connection, call, error: frame.type === "error" ? frame.error : null });
+  }
+
+  #closed(connection: number): void {
+    if (this.#connections.delete(connection)) this.#outbox.push({ is: "closed", connection });
+  }
+}

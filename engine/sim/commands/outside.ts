@@ -1,0 +1,60 @@
+/** What a real program said to the gateway. It cannot be derived, so it is on record; a client of the world says it again. */
+import * as v from "valibot";
+import { machine, unless, up } from "./checks.ts";
+import type { Entries } from "./entry.ts";
+import { integer, processId, text } from "./ranges.ts";
+
+declare module "../command.ts" {
+  interface Commands {
+    outside: { client: ProcessId; input: OutsideInput };
+  }
+}
+
+/** What etcd's gRPC server takes in one message. */
+export const MESSAGE_BYTES_MAX = 2 * 1024 * 1024;
+export const NAME_LENGTH_MAX = 80;
+export const TOKEN_LENGTH_MAX = 4_096;
+
+export type OutsideInput = v.InferOutput<ReturnType<typeof outsideInput>>;
+
+export function outsideInput() {
+  const [connection, call, name] = [integer(1), integer(1), text(NAME_LENGTH_MAX)];
+  /** A message as it came, one character a byte. */
+  const bytes = v.pipe(
+    text(MESSAGE_BYTES_MAX),
+    v.check((given) => !/[\u0100-\uffff]/.test(given)),
+  );
+  return v.variant("do", [
+    v.strictObject({
+      do: v.literal("call"),
+      connection,
+      call,
+      method: name,
+      token: v.nullable(text(TOKEN_LENGTH_MAX)),
+      hasLeader: v.boolean(),
+      // Null: it is a stream, and its messages follow.
+      bytes: v.nullable(bytes),
+    }),
+    v.strictObject({ do: v.literal("send"), connection, call, bytes }),
+    v.strictObject({ do: v.picklist(["half-close", "cancel"]), connection, call }),
+    v.strictObject({ do: v.literal("window"), connection, call, taken: integer(1) }),
+    v.strictObject({ do: v.literal("open"), connection, to: processId(), name }),
+    v.strictObject({ do: v.literal("agent"), connection, agent: name }),
+    v.strictObject({ do: v.picklist(["ping", "close"]), connection }),
+    // All its connections end: the program is not in this future.
+    v.strictObject({ do: v.literal("hang-up") }),
+  ]);
+}
+
+export const OUTSIDE = {
+  outside: {
+    range: { client: processId(), input: outsideInput() },
+    check: ({ client, input }, world) =>
+      up(client, world) ??
+      unless(machine(client, world) !== null, { rule: "not-a-client", process: client }) ??
+      (input.do === "open" ? machine(input.to, world) : null),
+    carryOut: (command, { machines }) => machines.ask(command.client, command),
+    storms: "real clients and random bytes are put to the gateway instead",
+    words: { "command.outside": ["From a program outside", "来自外部程序"] },
+  },
+} as const satisfies Partial<Entries>;
