@@ -16,17 +16,18 @@ export interface Ring {
 
 /** Half of what a finger needs. */
 const RADIUS_MIN = 22;
-/** A ring is at most so much wider than high. */
+/** A ring is at most so much wider than high, unless it is so flat that it needs all the width. */
 const WIDE_MAX = 1.7;
+const FLAT = 110;
 
 export function ringOf(ids: readonly string[], { width, height }: Size, large: boolean): Ring {
   const isRow = height < 4 * RADIUS_MIN;
   const radius = Math.max(RADIUS_MIN, Math.min(width, height) * (large ? (ids.length > 3 ? 0.135 : 0.175) : 0.21));
   const turns = ids.map((_, i) => (2 * Math.PI * i) / ids.length);
-  const xs = spread(isRow ? turns : turns.map((turn) => -Math.sin(turn)));
+  const xs = spread(isRow && !(large && ids.length === 3) ? turns : turns.map((turn) => -Math.sin(turn)));
   const ys = spread(turns.map((turn) => (isRow ? 0 : -Math.cos(turn))));
   const tall = height - 2 * radius;
-  const wide = Math.min(width - 2 * radius, isRow ? width : tall * WIDE_MAX);
+  const wide = Math.min(width - 2 * radius, isRow || (large && tall < FLAT) ? width : tall * WIDE_MAX);
   const placeOf = (id: string): Point => {
     const i = ids.indexOf(id);
     if (i < 0) return { x: width + 1.5 * radius, y: 0 };

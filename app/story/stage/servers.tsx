@@ -8,6 +8,7 @@ import {
   part,
   type Server,
   serversAt,
+  sidesOf,
   stretchAt,
   type Trip,
   valueAt,
@@ -23,6 +24,8 @@ import css from "./servers.module.css";
 
 /** What would be seen for less would flicker: a message becomes the grain on its link, a timer stays full. */
 const SEEN_SECONDS_MIN = 0.15;
+/** The words of more messages would cover each other. */
+const WORDED_MAX = 8;
 
 export function Servers({ open }: { readonly open: boolean }) {
   const [ref, size] = useSize();
@@ -41,7 +44,13 @@ export function Servers({ open }: { readonly open: boolean }) {
     (trip) => trip.at <= at && at < trip.at + trip.takes / (trip.lost ? 2 : 1) && isSeen(trip.takes, moment),
   );
   return (
-    <div ref={ref} className={css["servers"]} data-small={open ? undefined : ""}>
+    <div
+      ref={ref}
+      className={css["servers"]}
+      data-small={open ? undefined : ""}
+      data-crowded={trips.length > WORDED_MAX ? "" : undefined}
+      data-split={open && sidesOf(film, at).length > 1 ? "" : undefined}
+    >
       {ring === null ? null : (
         <>
           {open ? <Sides ring={ring} /> : null}

@@ -118,7 +118,13 @@ function SceneMarks() {
           >
             <Disc n={first + i + 1} present={i === now} />
           </button>
-          <small>{instantWords(words, from, narrator.story.script.speed < 1 ? 2 : 1)}</small>
+          <small>
+            {instantWords(
+              words,
+              from,
+              narrator.story.script.speed < 0.025 ? 3 : narrator.story.script.speed < 1 ? 2 : 1,
+            )}
+          </small>
         </div>
       ))}
     </div>

@@ -153,3 +153,9 @@ export function sidesOf(film: Film, at: Micros): Server[][] {
     return [...sides.filter((side) => !joined.includes(side)), [...joined.flat(), server]];
   }, []);
 }
+
+/** Two servers take different entries for committed at one place. */
+export function commitsDiffer(film: Film, at: Micros): boolean {
+  const logs = serversAt(film, at).map((server) => logOf(server, film, at).slice(0, server.commit));
+  return logs.some((a) => logs.some((b) => a.some(({ term }, i) => term > 0 && term < (b[i]?.term ?? 0))));
+}

@@ -3,7 +3,7 @@ import { useTelling } from "../../use.ts";
 import { useWords } from "../../words.ts";
 import css from "./kept.module.css";
 
-/** The commands of the present scene, or the last one before it. The cursor stays until the answer is there. */
+/** The commands of the present scene stand out, or the last one before it. The cursor stays until the answer is there. */
 export function Console() {
   const words = useWords();
   const all = useTelling(({ film }) => film.store?.lines) ?? [];
@@ -16,8 +16,12 @@ export function Console() {
   const first = typed.find(({ at }) => at >= begins) ?? typed.at(-1);
   return (
     <div className={css["console"]} role="group" aria-label={words.cluster.console}>
-      {lines.slice(first === undefined ? 0 : lines.indexOf(first)).map((line) => (
-        <samp key={lines.indexOf(line)} data-stream={line.stream}>
+      {lines.map((line) => (
+        <samp
+          key={lines.indexOf(line)}
+          data-stream={line.stream}
+          data-past={line.at < (first?.at ?? 0) ? "" : undefined}
+        >
           {line.stream === "typed" ? `$ ${line.text}` : line.text}
         </samp>
       ))}

@@ -1,5 +1,5 @@
 import { isDown, type LogCell } from "../../../../engine/index.ts";
-import { logOf, serversAt } from "../../../../engine/telling.ts";
+import { commitsDiffer, logOf, serversAt } from "../../../../engine/telling.ts";
 import "../../../ui/css.ts";
 import { useMoment } from "../../use.ts";
 import { useWords } from "../../words.ts";
@@ -15,9 +15,7 @@ export function Logs() {
   const servers = serversAt(film, at);
   const places = Math.min(PLACES_MAX, Math.max(4, ...film.servers.map(({ log }) => log.at(-1)?.[1].length ?? 0)));
   const skipped = Math.max(0, ...servers.map((server) => logOf(server, film, at).length - places));
-  const differ = servers.some((a) =>
-    servers.some((b) => a.value !== null && b.value !== null && a.commit === b.commit && a.value !== b.value),
-  );
+  const differ = commitsDiffer(film, at);
   return (
     <>
       <table className={css["logs"]}>
@@ -56,11 +54,7 @@ function Log({ cells, commit, places }: LogProps) {
   const words = useWords();
   const gone = cells.filter(({ term }) => term === 0).length;
   return (
-    <div
-      className={css["log"]}
-      data-long={places > 4 ? "" : undefined}
-      style={{ gridTemplateColumns: `repeat(${places}, minmax(0, 1fr))` }}
-    >
+    <div className={css["log"]} style={{ gridTemplateColumns: `repeat(${places}, minmax(0, 1fr))` }}>
       {gone > 0 ? (
         <span className={css["snapshot"]} style={{ gridColumn: `span ${gone}` }}>
           {words.cluster.snapshot}
@@ -75,6 +69,7 @@ function Log({ cells, commit, places }: LogProps) {
           style={{ "--term": term }}
         >
           <b>{label || "·"}</b> <small>{words.term(term)}</small>
+          <sub aria-hidden>{term}</sub>
           {gone + i < commit ? null : <span className="heard">{words.uncommitted}</span>}
         </span>
       ))}

@@ -5,7 +5,7 @@ import type { Ring } from "../ring.ts";
 import css from "./sides.module.css";
 
 /** A ground is so much wider than a server. */
-const GROUND = 1.24;
+const GROUND = 1.16;
 
 /** While the network is split, each side stands on a ground of its own, which says whether it can decide. */
 export function Sides({ ring }: { readonly ring: Ring }) {

@@ -19,7 +19,7 @@ export function Way() {
       ? writes(server, at) > writes(server, 0)
       : way.some((step) => step.stage === stage && step.process === server.id);
   return (
-    <table className={css["grid"]}>
+    <table className={css["grid"]} data-way="">
       <thead>
         <tr>
           <th>{words.thePut}</th>

@@ -15,7 +15,7 @@ export const ONE_PUT: ScriptedStory = {
     title: ["One put,\nthree disks.", "一次 put，\n三块磁盘。"],
     term: ["The path of a request", "一个请求的完整路径"],
     poster: 0.065,
-    speed: 0.002,
+    speed: 0.005,
     scenes: [
       {
         when: { is: "typed", text: "put" },

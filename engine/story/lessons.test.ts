@@ -1,0 +1,89 @@
+/** The course as a whole, its turns, and facts that must not be found where they are not so. */
+import { describe, expect, it } from "vitest";
+import { SECOND } from "../base/units.ts";
+import { N1, N2, N3, N5 } from "../scenario/stories/story.ts";
+import { SYSTEMS_KIT } from "../scenario/systems.ts";
+import type { Command } from "../sim/command.ts";
+import { ALL_STORIES, COURSE } from "./catalog.ts";
+import { layOut } from "./chapter.ts";
+import { commitsDiffer, type Fact, firstAt, instantsOf, isStale, sidesOf } from "./facts.ts";
+import { readingSeconds } from "./ruler.ts";
+import { LEASE_AND_LEADER } from "./scripts/etcd/lease-and-leader.ts";
+import { REVISIONS } from "./scripts/etcd/revisions.ts";
+import { FIGURE_8 } from "./scripts/raft/figure-8.ts";
+import { LOG_REPAIR } from "./scripts/raft/log-repair.ts";
+import { MINORITY } from "./scripts/raft/minority.ts";
+import { STALE_READ } from "./scripts/raft/stale-read.ts";
+import { shoot } from "./shoot.ts";
+import { plotOf, type ScriptedStory } from "./story.ts";
+
+describe.each(COURSE)("$id", ({ script: { scenes, cases = {} } }) => {
+  it("has four to eight scenes, which are read within two minutes", () => {
+    expect([4, 5, 6, 7, 8]).toContain(scenes.length);
+    expect(scenes.reduce((sum, scene) => sum + readingSeconds(scene), 0)).toBeLessThan(120);
+  });
+
+  it("speaks of the same servers in both languages", () => {
+    const named = (text: string) => new Set(text.match(/\bn\d\b|\{\w+\}/g));
+    for (const { title, words } of scenes)
+      expect(named(`${title[1]} ${words[1]}`), title[0]).toEqual(named(`${title[0]} ${words[0]}`));
+  });
+
+  it("leads only to cases that there are", () => {
+    expect(ALL_STORIES.map(({ id }) => id)).toEqual(expect.arrayContaining(Object.keys(cases)));
+  });
+});
+
+describe("a turn, done early or late and any way, leads to every scene", () => {
+  it.each<[ScriptedStory, number[], Command]>([
+    [MINORITY, [1.01, 1.1, 1.2, 1.3, 1.4], { type: "heal" }],
+    [LEASE_AND_LEADER, [5, 10], { type: "crash", process: N1 }],
+    [LEASE_AND_LEADER, [7.5, 10], { type: "pause", process: N1 }],
+    [LEASE_AND_LEADER, [7.5, 10], { type: "partition", groups: [[N1], [N2, N3]] }],
+  ])("$0.id by $2.type", (story, instants, command) => {
+    for (const seconds of instants) {
+      const film = shoot(SYSTEMS_KIT, story, [{ at: Math.round(seconds * SECOND), command }]);
+      expect(layOut(story.script, 0, film), `at ${seconds}`).toMatchObject({ waits: false, missed: [] });
+    }
+  });
+});
+
+describe("what is never so is never found", () => {
+  const split = shoot(SYSTEMS_KIT, MINORITY);
+  const store = shoot(SYSTEMS_KIT, REVISIONS);
+
+  it.each<Fact>([
+    { is: "call", does: "write", value: "b", outcome: "done" },
+    { is: "committed", who: N5, entry: "b" },
+    { is: "copies", entry: "b", count: 3 },
+    { is: "roles", role: "leader", term: 1, count: 2 },
+    { is: "reaches", who: N5, count: 3 },
+    { is: "votes", who: N1, count: 3 },
+    { is: "sent", kind: "snapshot" },
+    { is: "timers", fromMs: 0, toMs: 100 },
+  ])("in a split: $is", (fact) => expect(firstAt(fact, split, 0)).toBeNull());
+
+  it.each<Fact>([
+    { is: "typed", text: "watch" },
+    { is: "printed", lines: ["price", "12"] },
+    { is: "key", key: "price", value: "12", revision: 2 },
+    { is: "compacted", revision: 3 },
+    { is: "watched", revisions: [2] },
+    { is: "reached", stage: "proposed", who: N2 },
+    { is: "lease-set", by: "grant", seconds: 10 },
+  ])("in a store: $is", (fact) => expect(firstAt(fact, store, 0)).toBeNull());
+
+  it("a network has two sides only once it is split", () => {
+    expect([0, SECOND].map((at) => sidesOf(split, at).map(({ length }) => length))).toEqual([[5], [3, 2]]);
+  });
+
+  it("a read is stale only with the rule off", () => {
+    const films = [undefined, "kept"].map((future) => shoot(SYSTEMS_KIT, plotOf(STALE_READ, future)));
+    expect(films.map((film) => film.calls?.some((call) => isStale(call, film)))).toEqual([true, false]);
+  });
+
+  it("commits differ in Figure 8, and at no moment of a log's repair", () => {
+    const films = [FIGURE_8, LOG_REPAIR].map((story) => shoot(SYSTEMS_KIT, story));
+    expect(films.map((film) => instantsOf(film).some((at) => commitsDiffer(film, at)))).toEqual([true, false]);
+  });
+});
