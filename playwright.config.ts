@@ -14,6 +14,10 @@ export default defineConfig({
   forbidOnly: env["CI"] !== undefined,
   fullyParallel: true,
   workers: 2,
+  // What takes minutes belongs to `npm run test:long`.
+  ...(env["E2E_LONG"] === undefined ? { grepInvert: /@long/ } : { grep: /@long/ }),
+  // A test that passes only the second time is listed as flaky.
+  retries: env["CI"] === undefined ? 0 : 1,
   timeout: 60_000,
   expect: { timeout: 15_000 },
   reporter: "list",

@@ -4,7 +4,7 @@
  *
  * With a word it runs only what has it in its name: `npm test transcripts`. `--clone` runs the unit tests in a clone of the
  * last commit, with nothing beside it; `--built` tests the page that is in `dist/`. Of campaigns and comparisons with
- * real servers it takes a sample; `--long` runs only those, at length.
+ * real servers it takes a sample; `--long` runs only those, at length, and the browser tests that are tagged `@long`.
  */
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync } from "node:fs";
 import { createServer } from "node:net";
@@ -70,7 +70,7 @@ const runners = [
 ];
 
 const only = argv.slice(2).find((word) => !word.startsWith("--")) ?? "";
-const chosen = runners.filter(([name]) => name.includes(only) && (!LONG || /^(?:live|campaign)/.test(name)));
+const chosen = runners.filter(([name]) => name.includes(only) && (!LONG || /^(?:live|campaign|end-to-end)/.test(name)));
 if (chosen.length === 0) giveUp(`No tests are called ${only}. There are: ${runners.map(([name]) => name).join(", ")}.`);
 const total = { passed: 0, failed: 0 };
 for (const [name, runner] of chosen) {
@@ -215,6 +215,7 @@ async function endToEnd() {
     env: {
       CHROMIUM_PATH: chromium,
       ...(firefox !== null && { FIREFOX_PATH: firefox }),
+      ...(LONG && { E2E_LONG: "1" }),
       E2E_PORT: String(await freePort()),
       PLAYWRIGHT_JSON_OUTPUT_NAME: report,
     },

@@ -34,7 +34,9 @@ const SOURCES = {
 };
 
 for (const [name, source] of Object.entries(SOURCES))
-  test(`installed from ${name}, it brings no other package and serves the page`, async ({ page }) => {
+  test(`installed from ${name}, it brings no other package and serves the page`, {
+    tag: name === "a git URL" ? ["@long"] : [],
+  }, async ({ page }) => {
     test.skip(name === "a git URL" && !existsSync(join(ROOT, ".git")), "this is no clone");
     test.setTimeout(600_000);
     const folder = mkdtempSync(join(tmpdir(), "lockstep-user-"));

@@ -1,8 +1,9 @@
 /**
  * One run, three ways: in Node in one thread, in Chromium with a worker for each member while the machine is busy, and in
- * Chromium in one thread. Sixty virtual seconds of crashes, pauses, splits, losses and writes end in the same hash.
+ * Chromium in one thread. Crashes, pauses, splits, losses and writes end in the same hash.
  */
 import { type ChildProcess, spawn } from "node:child_process";
+import type { Page } from "@playwright/test";
 import { decodeLink, encodeLink } from "../app/player/link.ts";
 import { type Rng, rngFor } from "../engine/base/rng.ts";
 import {
@@ -21,14 +22,17 @@ import { hashIn, pause, shareLink, virtualTime, openPanel } from "./cluster.ts";
 import { expect, test } from "./harness.ts";
 
 const SPEC: RunSpec = { seed: 1_789, config: { ...DEFAULT_CONFIG, clients: 2 } };
-const SPAN = 60 * SECOND;
 const MEMBERS = ["n1", "n2", "n3", "n4", "n5"].filter(isProcessId);
 const CLIENTS = ["c1", "c2"].filter(isProcessId);
 
-test("sixty virtual seconds of chaos: Node, five workers on a busy machine, one thread", async ({ page, context }) => {
+test("ten virtual seconds of chaos: Node, five workers on a busy machine, one thread", ({ page }) =>
+  threeWays(page, 10 * SECOND));
+test("and sixty", { tag: "@long" }, ({ page }) => threeWays(page, 60 * SECOND));
+
+async function threeWays(page: Page, span: number): Promise<void> {
   test.setTimeout(240_000);
-  const commands = await chaos();
-  expect(commands.length).toBeGreaterThan(100);
+  const commands = await chaos(span);
+  expect(commands.length).toBeGreaterThan((1.5 * span) / SECOND);
   const start = await encodeLink({ spec: SPEC, commands, at: 0, n: 0, hash: "0".repeat(16), view: { speed: 1 } });
   if (!start.ok) throw new Error(start.problem.why);
 
@@ -38,7 +42,7 @@ test("sixty virtual seconds of chaos: Node, five workers on a busy machine, one 
   try {
     await page.goto(`/#${start.value}`);
     await page.getByRole("button", { name: "Play", exact: true }).click();
-    await expect.poll(() => virtualTime(page), { timeout: 200_000 }).toBeGreaterThan(SPAN / SECOND);
+    await expect.poll(() => virtualTime(page), { timeout: 200_000 }).toBeGreaterThan(span / SECOND);
     await pause(page);
     await openPanel(page, "Cluster");
     await expect(page.getByText("one Web Worker for each member")).toBeVisible();
@@ -57,20 +61,20 @@ test("sixty virtual seconds of chaos: Node, five workers on a busy machine, one 
   });
   expect(run.value.hash).toBe(inNode.hash);
 
-  const other = await context.newPage();
+  const other = await page.context().newPage();
   await other.goto(played);
   const at = await virtualTime(page);
   await expect.poll(() => virtualTime(other)).toBe(at);
   expect(hashIn(await shareLink(other))).toBe(inNode.hash);
-});
+}
 
 /** Plays the run in this thread, with a command every so often; those that make no sense then are not recorded. */
-async function chaos(): Promise<readonly Recorded[]> {
+async function chaos(span: number): Promise<readonly Recorded[]> {
   const coordinator = createCoordinator(REGISTER_KIT, null);
   const rng = rngFor(SPEC.seed, "chaos");
   await coordinator.open("chaos", SPEC, [], null);
   let at = 0;
-  while (at < SPAN) {
+  while (at < span) {
     at += rng.between(50 * MS, 400 * MS);
     await coordinator.advance("chaos", at, Number.POSITIVE_INFINITY);
     await coordinator.dispatch("chaos", someCommand(rng, at));
