@@ -127,7 +127,11 @@ export class Narrator {
     const { script } = this.story;
     const { future } = script.scenes[chapterOf(script, index)[0] ?? 0] ?? {};
     const film = future === undefined ? this.#film : await this.#ask(plotOf(this.story, future), []);
-    if (film === null) return;
+    if (film !== null) this.lay(film, index);
+  }
+
+  /** To a scene of the script, in a film that is at hand. */
+  lay(film: Film, index: number): void {
     this.#take(film, index, ({ scenes }) => scenes.findLastIndex((scene) => (scene.index ?? 0) <= index));
   }
 

@@ -22,6 +22,10 @@ export function switchTo(lang: Lang): void {
   const address = new URL(location.href);
   address.searchParams.set("lang", lang);
   history.replaceState(null, "", address);
+  speak(lang);
+}
+
+export function speak(lang: Lang): void {
   useWords.setState(WORDS[lang], true);
 }
 

@@ -6,7 +6,7 @@ import type { Film, ReadersDeed, Span } from "./film.ts";
 import type { InBoth, Moment, Scene, Script } from "./story.ts";
 
 /** A scene as it is shown. */
-export interface Shown extends Span, Pick<Scene, "title" | "words" | "show"> {
+export interface Shown extends Span, Pick<Scene, "title" | "words" | "show" | "caption" | "note"> {
   /** Its place among the script's scenes; null for one that tells of the reader's own deed. */
   readonly index: number | null;
   readonly turn?: NonNullable<Scene["turn"]> & { readonly doneBy: ReadersDeed | null };
@@ -22,7 +22,7 @@ export interface Chapter extends Span {
   readonly waits: boolean;
 }
 
-type Placed = Aside & Pick<Shown, "index" | "turn">;
+type Placed = Aside & Pick<Shown, "index" | "turn" | "caption" | "note">;
 
 /** The last scene goes on for at least so many seconds of unbent watching. */
 const TAIL_SECONDS = 1.5;
@@ -98,7 +98,7 @@ function asides(film: Film, own: readonly Placed[], isOffPath: boolean): Placed[
   });
 }
 
-function shown({ at, title, words, show, index, turn }: Placed, to: Micros, film: Film): Shown {
+function shown({ at, title, words, show, index, turn, caption, note }: Placed, to: Micros, film: Film): Shown {
   const leader = heardLeader(film, at);
   const figures: Readonly<Record<string, string | number | undefined>> = {
     leader: leader?.id,
@@ -115,6 +115,8 @@ function shown({ at, title, words, show, index, turn }: Placed, to: Micros, film
     words: both(words),
     show,
     index,
+    ...(caption !== undefined && { caption: both(caption) }),
+    ...(note !== undefined && { note: both(note) }),
     ...(turn !== undefined && { turn: { ...turn, hint: both(turn.hint) } }),
   };
 }
