@@ -3,16 +3,16 @@
  * Words choose languages. `--planted` puts a mistake into each listing, and passes those that the compiler refuses.
  */
 import { createHash } from "node:crypto";
-import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
 import { argv } from "node:process";
-import { FILE_NAMES, sourceOf, variantsIn } from "../engine/labs/listings/listings.ts";
+import { readListings } from "../engine/cli/listing-files.ts";
+import { FILE_NAMES, languagesOf, sourceOf, variantsIn } from "../engine/labs/listings/listings.ts";
 import { COMPILERS } from "./listings/compilers.mjs";
 import { giveUp, ROOT, say } from "./programs.mjs";
 
 /** @typedef {import("./listings/compilers.mjs").Compiler} Compiler */
 
-const LOCKS = join(ROOT, "engine/labs/locks");
 const PINS = join(ROOT, ".ci/listings");
 const CACHE = join(ROOT, ".tmp/listings");
 
@@ -44,14 +44,6 @@ function chosen(words) {
       giveUp(`No language is called ${word}. There are: ${names.join(", ")}.`),
   );
   return named.length > 0 ? named : COMPILERS;
-}
-
-/** @returns {import("../engine/labs/listings/listings.ts").ListingFiles} */
-function readListings() {
-  const paths = readdirSync(LOCKS, { recursive: true, encoding: "utf8" })
-    .map((path) => path.replaceAll("\\", "/"))
-    .filter((path) => /^[^/]+\/listings\//.test(path) && statSync(join(LOCKS, path)).isFile());
-  return Object.fromEntries(paths.map((path) => [path, readFileSync(join(LOCKS, path), "utf8")]));
 }
 
 /** @param {Compiler} compiler */
@@ -97,7 +89,9 @@ async function fetchLibraries({ name, pins, fetch }) {
  */
 function writeSources({ language, plant }, folder) {
   rmSync(folder, { recursive: true, force: true });
-  const variants = [...variantsIn(files).values()];
+  const variants = [...variantsIn(files).values()].filter(
+    (each) => languagesOf(each).includes(language) && each.heavy?.includes(language) !== true,
+  );
   const byPath = new Map(variants.map((each) => [`${each.folder}/${each.variant}/${FILE_NAMES[language]}`, each]));
   for (const [path, variant] of byPath) {
     const source = sourceOf(files, variant, language);

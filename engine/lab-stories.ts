@@ -37,10 +37,11 @@ export type { LabStory } from "./labs/story.ts";
 export { LAB_STORIES } from "./labs/stories/index.ts";
 export { labRunConfig } from "./scenario/labs.ts";
 export {
-  LANGUAGES,
+  languagesOf,
   type ListingFiles,
   listingIn,
   type ListingLanguage,
   type ListingLine,
+  variantsIn,
 } from "./labs/listings/listings.ts";
 export { ALL_STORIES } from "./story/catalog.ts";

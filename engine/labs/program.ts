@@ -11,6 +11,8 @@
 import type { Rng } from "../base/rng.ts";
 import type { Micros } from "../base/units.ts";
 import type { ProcessId } from "../sim/command.ts";
+import type { Env } from "../sim/process.ts";
+import type { Driver, DriverConfig } from "../systems/contract/driver.ts";
 import type { OptionValues } from "../systems/contract/options.ts";
 import type { LabState } from "./events.ts";
 
@@ -131,6 +133,8 @@ export interface Program<L extends CommonLocals, Request> {
   };
   /** How its system's client library is set up, where that is not as it comes. */
   readonly library?: object;
+  /** A client library of its own, in place of its system's. */
+  readonly driver?: (config: DriverConfig, env: Env) => Driver;
   /** What it knows, by names of its own, in the order in which it learns them. */
   readonly knows: (locals: L) => Readonly<Record<string, string | null>>;
 }

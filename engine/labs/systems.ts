@@ -29,7 +29,8 @@ export function systemOf({ system }: LabConfig): LockSystem {
 
 export function driverOf(program: string, servers: readonly ProcessId[], ttl: Micros, env: Env): Driver {
   const system = LOCK_SYSTEMS[present(SPEAKS_TO.get(program), `program ${program}`)];
-  return system.driver({ servers, ttl, library: programNamed(program).library ?? {} }, env);
+  const { driver = system.driver, library = {} } = programNamed(program);
+  return driver({ servers, ttl, library }, env);
 }
 
 export function truthOf(config: LabConfig): Truth {

@@ -1,11 +1,13 @@
 /** A cursor has a line in every language, and every program has its text. */
 import { describe, expect, it } from "vitest";
 import { PROGRAMS, programNamed } from "../../../engine/labs/systems.ts";
-import { FILE_NAMES, LANGUAGES, variantsIn } from "../../../engine/labs/listings/listings.ts";
-import { LISTING_FILES, listingOf } from "./listings.ts";
+import { FILE_NAMES, variantsIn } from "../../../engine/labs/listings/listings.ts";
+import { languagesFor, LISTING_FILES, listingOf } from "./listings.ts";
 
 const variants = variantsIn(LISTING_FILES);
-const cases = [...variants.keys()].flatMap((program) => LANGUAGES.map((language) => [program, language] as const));
+const cases = [...variants.keys()].flatMap((program) =>
+  languagesFor(program).map((language) => [program, language] as const),
+);
 const paired = cases.filter(([program]) => variants.get(program)?.against !== undefined);
 
 describe("listings", () => {

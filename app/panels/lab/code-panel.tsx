@@ -1,13 +1,13 @@
 /** The program of the lab's clients with everybody's place in it, in a language of the reader's choice. */
 import { useMemo, useState } from "react";
 import type { LabView } from "../../../engine/index.ts";
-import { LANGUAGES, type ListingLanguage } from "../../../engine/lab-stories.ts";
+import type { ListingLanguage } from "../../../engine/lab-stories.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { usePlayer } from "../../player/use.ts";
 import { useView } from "../../store/use.ts";
 import { Select } from "../../ui/select.tsx";
 import { CodePane, type CodeLine, type Cursor } from "../code/code-pane.tsx";
-import { listingOf } from "../code/listings.ts";
+import { languagesFor, listingOf } from "../code/listings.ts";
 import { ClientsKnow } from "./clients-panel.tsx";
 import css from "./lab.module.css";
 
@@ -19,11 +19,13 @@ export default function CodePanel() {
 function Code({ lab }: { readonly lab: LabView }) {
   const { text, find } = useLanguage();
   const player = usePlayer();
-  const [language, setLanguage] = useState<ListingLanguage>("pseudo");
+  const [wanted, setLanguage] = useState<ListingLanguage>("pseudo");
   const [breakpoints, setBreakpoints] = useState<ReadonlySet<string>>(new Set());
   const programs = useMemo(() => [...new Set(lab.clients.map(({ program }) => program))], [lab.clients]);
   const [chosen, setChosen] = useState<string | null>(null);
   const program = programs.find((id) => id === chosen) ?? programs[0] ?? "";
+  const languages = languagesFor(program);
+  const language = languages.includes(wanted) ? wanted : "pseudo";
   const lines = useMemo(
     (): readonly CodeLine[] =>
       listingOf(program, language).map(({ text: line, steps, differs, notes }) => ({
@@ -61,8 +63,8 @@ function Code({ lab }: { readonly lab: LabView }) {
           bare
           label={text("code.language")}
           value={language}
-          options={LANGUAGES.map((id) => ({ value: id, text: text(`code.language.${id}`) }))}
-          onChange={(id) => setLanguage(LANGUAGES.find((known) => known === id) ?? "pseudo")}
+          options={languages.map((id) => ({ value: id, text: text(`code.language.${id}`) }))}
+          onChange={(id) => setLanguage(languages.find((known) => known === id) ?? "pseudo")}
         />
       </div>
       {lines.length === 0 ? (

@@ -30,6 +30,10 @@ export interface ListingLine extends MarkedLine {
 interface Entry {
   readonly variant: string;
   readonly against?: string;
+  /** Those in which people write this lock; left out: all. */
+  readonly languages?: readonly ListingLanguage[];
+  /** Those whose library takes minutes to build: only the lock's live comparison compiles them. */
+  readonly heavy?: readonly ListingLanguage[];
 }
 
 export interface Variant extends Entry {
@@ -52,6 +56,10 @@ export function variantsIn(files: ListingFiles): ReadonlyMap<string, Variant> {
   return variants;
 }
 
+export function languagesOf(variant: Variant | undefined): readonly ListingLanguage[] {
+  return variant?.languages ?? LANGUAGES;
+}
+
 /** The whole file: the variant's own, or what its diff makes of another variant's. */
 export function sourceOf(files: ListingFiles, { folder, variant }: Variant, language: ListingLanguage): string {
   const name = FILE_NAMES[language];
@@ -71,7 +79,7 @@ export function sourceOf(files: ListingFiles, { folder, variant }: Variant, lang
 /** Empty when the program has none. */
 export function listingIn(files: ListingFiles, program: string, language: ListingLanguage): readonly ListingLine[] {
   const found = variantsIn(files).get(program);
-  if (found === undefined) return [];
+  if (found === undefined || !languagesOf(found).includes(language)) return [];
   const linesOf = (variant: string) => shownLines(sourceOf(files, { ...found, variant }, language));
   const known = new Set(["", ...linesOf(found.against ?? found.variant).map(({ text }) => text.trim())]);
   return linesOf(found.variant).map((line) => ({ ...line, differs: !known.has(line.text.trim()) }));
