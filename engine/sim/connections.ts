@@ -29,6 +29,8 @@ export interface Carrier {
   /** Puts a waiting part on its way. */
   release(part: Pending, arrivesAt: Micros): void;
   deliver(cell: Cell, input: Input, event: Pending): void;
+  /** It has arrived, and is not for the process. */
+  takenByKernel(event: Pending): void;
   /** A part that nobody waits for any more has arrived. */
   ignore(event: Pending, why: Lost): void;
 }
@@ -100,6 +102,11 @@ export class Connections {
     if (half?.open) this.#send(half, id, { part: "data", data });
   }
 
+  probe(id: ConnectionId, from: Cell): void {
+    const half = this.#halfFrom(id, from);
+    if (half?.open) this.#send(half, id, { part: "keep-alive" });
+  }
+
   close(id: ConnectionId, from: Cell): void {
     const half = this.#halfFrom(id, from);
     if (half?.open) this.#end(id, from, "close");
@@ -134,6 +141,14 @@ export class Connections {
           { type: "accepted", connection: segment.connection, from: half.from.id },
           event,
         );
+      case "keep-alive":
+        this.#carrier.takenByKernel(event);
+        return this.#send(
+          half === connection.toServer ? connection.toClient : connection.toServer,
+          segment.connection,
+          { part: "ack" },
+        );
+      case "ack":
       case "accept":
         return this.#carrier.deliver(half.to, { type: "connected", connection: segment.connection }, event);
       case "data":

@@ -10,7 +10,7 @@ export type ConnectionId = string;
 /** What travels on a connection. `data` is the only part that processes see; the rest is TCP's. */
 export type Segment = { readonly connection: ConnectionId; readonly seq: number } & SegmentPart;
 export type SegmentPart =
-  | { readonly part: "open" | "accept" | "refuse" | "close" | "reset" }
+  | { readonly part: "open" | "accept" | "refuse" | "close" | "reset" | "keep-alive" | "ack" }
   | { readonly part: "data"; readonly data: unknown };
 
 /** `closed`: its connection has ended. */

@@ -30,6 +30,7 @@ export function outOf(self: () => Cell, { core, traffic, machines }: Insides, la
     open: (connection, to) => traffic.connections.open(connection, self(), core.cell(to)),
     transmit: (connection, data) => traffic.connections.transmit(connection, self(), data),
     close: (connection) => traffic.connections.close(connection, self()),
+    probe: (connection) => traffic.connections.probe(connection, self()),
     launch: (launch) => launcher.ask(self(), launch),
     emit: core.isHeard ? (event) => void core.tell(self(), event) : null,
   };

@@ -94,6 +94,8 @@ export interface Out {
   open(connection: ConnectionId, to: ProcessId): void;
   transmit(connection: ConnectionId, data: unknown): void;
   close(connection: ConnectionId): void;
+  /** A keep-alive of TCP. The other end's kernel answers, also for a paused process; that comes as `connected`. */
+  probe?(connection: ConnectionId): void;
   /** Starts a member's machine when this round has ended. A world can; what stands in for one need not. */
   launch?(launch: Launch): void;
   /** Null when nobody listens: then events are not even built. */
@@ -111,6 +113,7 @@ export type Effect =
   | readonly ["open", ConnectionId, ProcessId]
   | readonly ["transmit", ConnectionId, unknown]
   | readonly ["close", ConnectionId]
+  | readonly ["probe", ConnectionId]
   | readonly ["launch", Launch]
   | readonly ["emit", AnyEvent];
 
@@ -183,6 +186,9 @@ export class EffectList implements Out {
   close(connection: ConnectionId): void {
     this.effects.push(["close", connection]);
   }
+  probe(connection: ConnectionId): void {
+    this.effects.push(["probe", connection]);
+  }
   launch(launch: Launch): void {
     this.effects.push(["launch", launch]);
   }
@@ -209,6 +215,8 @@ export function carryOut(effect: Effect, out: Out): void {
       return out.transmit(effect[1], effect[2]);
     case "close":
       return out.close(effect[1]);
+    case "probe":
+      return out.probe?.(effect[1]);
     case "launch":
       return out.launch?.(effect[1]);
     case "emit":

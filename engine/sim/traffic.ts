@@ -202,6 +202,10 @@ export class Traffic implements Carrier {
     this.#core.push(part.kind, part.cell, part.from, part.id, part.body, part.cause, arrivesAt);
   }
 
+  takenByKernel({ cell, cause, id, from }: Pending): void {
+    this.#core.cause = this.#core.emit(cell, cause, { type: "delivered", message: id, from: (from as Cell).id });
+  }
+
   ignore(event: Pending, why: Lost): void {
     this.#core.emit(event.cell, event.cause, { type: "lost", message: event.id, why });
   }

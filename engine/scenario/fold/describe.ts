@@ -72,6 +72,8 @@ export function describeSegment(segment: Segment, describeData: DescribeData): D
   switch (segment.part) {
     case "open":
     case "accept":
+    case "keep-alive":
+    case "ack":
       return plain("connect", 0, { part: segment.part });
     case "close":
     case "reset":
