@@ -3,6 +3,7 @@ export { deedWords } from "./story/asides.ts";
 export * from "./story/chapter.ts";
 export * from "./story/facts.ts";
 export * from "./story/film.ts";
+export * from "./story/lab-film.ts";
 export * from "./story/ruler.ts";
 export * from "./story/story.ts";
 export * from "./story/turn.ts";

@@ -1,5 +1,6 @@
 /** English of the story view. A story's own sentences stand in its script. */
 import { CLUSTER_EN } from "./stage/cluster/en.ts";
+import { LAB_EN } from "./stage/en.ts";
 
 export const EN = {
   other: "中文",
@@ -36,6 +37,7 @@ export const EN = {
   leftOut: (when: string) => `What the story meant to do at ${when} makes no sense any more, and was left out.`,
 
   stage: "Stage",
+  lab: LAB_EN,
   theLock: "the lock",
   lockOf: (who: string) => `is ${who}’s`,
   lockFree: "is free",

@@ -1,6 +1,7 @@
 /** A story: its words on one side, its stage on the other, its time below. */
 import { useEffect } from "react";
 import { Further } from "./further.tsx";
+import { COURSE } from "virtual:course";
 import { Head } from "./head.tsx";
 import { Notices } from "./notices.tsx";
 import { Offers } from "./offers.tsx";
@@ -13,7 +14,8 @@ import { useWords } from "./words.ts";
 
 export function StoryPage() {
   const words = useWords();
-  const { script, spec } = useNarrator().story;
+  const { id, script } = useNarrator().story;
+  const system = useTelling(({ film }) => film.lab?.system);
   const first = useTelling(({ chapter }) => chapter.first);
   useEffect(() => {
     document.documentElement.lang = words.lang;
@@ -33,7 +35,9 @@ export function StoryPage() {
         <Offers />
         <Timeline />
         <p className={css["real"]}>
-          {spec.config.lab === undefined ? `${words.of(script.term)} · ${words.realRaft}` : words.realLock}
+          {id === COURSE[0]?.id
+            ? words.realLock
+            : `${words.of(script.term)} · ${system === undefined ? words.realRaft : words.lab.real(system)}`}
         </p>
       </main>
     </div>

@@ -1,6 +1,7 @@
 /** Chinese of the story view. */
 import type { EN } from "./en.ts";
 import { CLUSTER_ZH } from "./stage/cluster/zh.ts";
+import { LAB_ZH } from "./stage/zh.ts";
 
 export const ZH: typeof EN = {
   other: "English",
@@ -36,6 +37,7 @@ export const ZH: typeof EN = {
   leftOut: (when) => `原定在 ${when}发生的操作已无意义，已跳过。`,
 
   stage: "舞台",
+  lab: LAB_ZH,
   theLock: "锁",
   lockOf: (who) => `在 ${who} 手里`,
   lockFree: "无人持有",

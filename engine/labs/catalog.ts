@@ -3,7 +3,7 @@ import { present } from "../base/assert.ts";
 import type { Family } from "../systems/all/about.ts";
 import type { Options } from "../systems/contract/options.ts";
 import { FOUND } from "./generated/lock.ts";
-import type { LabField, Lock, Variant } from "./lock.ts";
+import type { LabField, Lock, Prize, Variant } from "./lock.ts";
 import { TERMINALS } from "./locks/by-hand/terminals.ts";
 import type { LockParams } from "./program.ts";
 
@@ -57,6 +57,10 @@ export function familyOf(id: LabSystem): Family {
 
 export function isLock(id: LabSystem): boolean {
   return lockNamed(id).excludes ?? true;
+}
+
+export function prizeOf(id: LabSystem): Prize {
+  return lockNamed(id).prize ?? "lock";
 }
 
 /** Undefined for a terminal, and for an id that is none. */

@@ -32,7 +32,7 @@ export interface Comparison {
 const PARTS = inOrder<Comparisons>(FOUND);
 
 export const COMPARISONS: readonly Comparison[] = [...new Set(PARTS.flatMap((part) => Object.keys(part)))].map(
-  (id) => ({ id, stories: PARTS.flatMap((part) => part[id] ?? []) }),
+  (id) => ({ id, stories: PARTS.flatMap((part) => part[id] ?? []).flat() }),
 );
 
 export function compare(stories: readonly LabStory[], kit: LabKit): readonly Compared[] {

@@ -44,6 +44,8 @@ export interface Variant {
   readonly release?: string;
   /** It only looks on: in a new lab the first client runs this other variant. */
   readonly looksAt?: string;
+  /** Of such a one: the name by which it knows what it sees. */
+  readonly sees?: string;
   /** Left out: campaigns do not run it. */
   readonly promises?: readonly Promised[];
   /** Over what a campaign draws. */
@@ -51,6 +53,12 @@ export interface Variant {
   /** A campaign draws one; left out: `setup`. What it promises must hold with each. */
   readonly campaignSetups?: readonly LabSetup[];
 }
+
+/**
+ * What the programs are after, and so what a stage lets them say. `listing`: to be in the servers' list, with any number of
+ * others. `version`: to write a row that has not changed since their step `read`; they know its `value` and `version`.
+ */
+export type Prize = "lock" | "lead" | "listing" | "version";
 
 /** Both included. */
 export type Between = readonly [min: number, max: number];
@@ -63,6 +71,8 @@ export interface Lock {
   readonly rank?: number;
   /** False: nobody holds anything, and many may work at once. */
   readonly excludes?: boolean;
+  /** Left out: a lock. */
+  readonly prize?: Prize;
   /** Its servers do not replicate each other. */
   readonly independent?: boolean;
   /** How many servers a new lab has. */
@@ -78,5 +88,8 @@ export interface Lock {
   readonly campaign?: { readonly servers?: Between; readonly ttlSeconds?: Between };
 }
 
-/** Stories that tell the same. Those of all locks under one id stand side by side, named `lab.compare.<id>`. */
-export type Comparisons = Readonly<Record<string, readonly string[]>>;
+/**
+ * Cases that tell the same. Those of all locks under one id are the rows of one comparison, named `lab.compare.<id>`.
+ * A pair is one row with two verdicts.
+ */
+export type Comparisons = Readonly<Record<string, readonly (string | readonly [open: string, fenced: string])[]>>;

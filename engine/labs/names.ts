@@ -6,3 +6,6 @@ export function clientName(id: string): string {
   for (; n > 0; n = Math.floor((n - 1) / 26)) letters = String.fromCharCode(65 + ((n - 1) % 26)) + letters;
   return letters;
 }
+
+/** A server goes by its id. */
+export const processName = (id: string): string => (id.startsWith("c") ? clientName(id) : id);

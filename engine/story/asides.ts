@@ -1,8 +1,9 @@
 /** What a reader did, and what came of it, as scenes between the story's own. Each sentence is read off the film. */
 import type { Micros } from "../base/units.ts";
-import { clientName } from "../labs/names.ts";
-import { firstAt, heardLeader, hearersOf, majorityOf, mostTogether, programsAt } from "./facts.ts";
+import { clientName, processName } from "../labs/names.ts";
+import { firstAt, hasFile, heardLeader, hearersOf, majorityOf, mostTogether, programsAt } from "./facts.ts";
 import { type Film, type ReadersDeed, spansOf, valueAt } from "./film.ts";
+import { labAsides, targetOf } from "./lab-asides.ts";
 import type { InBoth, Scene } from "./story.ts";
 
 export interface Aside extends Pick<Scene, "title" | "words" | "show" | "pace"> {
@@ -17,6 +18,8 @@ const VOTE_SECONDS = 9;
 export function asidesOf(deed: ReadersDeed, film: Film, before: Micros): Aside[] {
   const { at } = deed;
   const did = { at, title: deedWords(deed), show: "servers" } as const;
+  const ofLab = labAsides(deed, did.title, film, before);
+  if (ofLab !== null) return ofLab;
   const leader = heardLeader(film, at);
   const all = film.servers.length;
   if (leader !== null) {
@@ -51,7 +54,7 @@ export function asidesOf(deed: ReadersDeed, film: Film, before: Micros): Aside[]
 
 /** Off the story's path, a frozen holder may wake with the lock still its own. */
 export function luckyWakes(film: Film): Aside[] {
-  if (film.writes.some(({ lostUpdate }) => lostUpdate)) return [];
+  if (!hasFile(film) || film.writes.some(({ lostUpdate }) => lostUpdate)) return [];
   return film.programs.flatMap(({ id, shots }) =>
     spansOf(shots, film.endsAt, ({ liveness }) => liveness === "paused")
       .filter(({ to }) => to < film.endsAt && valueAt(shots, to).place === 0)
@@ -71,16 +74,17 @@ export function luckyWakes(film: Film): Aside[] {
 }
 
 export function deedWords({ command }: ReadersDeed): InBoth {
+  const name = processName(targetOf(command) ?? "");
   switch (command.type) {
     case "crash":
-      return [`You crashed ${command.process}.`, `你让 ${command.process} 宕机了。`];
+      return [`You crashed ${name}.`, `你让 ${name} 宕机了。`];
     case "pause":
-      return [`You froze ${command.process}.`, `你让 ${command.process} 停顿了。`];
+      return [`You froze ${name}.`, `你让 ${name} 停顿了。`];
     case "restart":
     case "resume":
-      return [`You brought ${command.process} back.`, `你让 ${command.process} 恢复了。`];
+      return [`You brought ${name} back.`, `你让 ${name} 恢复了。`];
     case "cut":
-      return [`You cut ${command.links[0]?.from} off.`, `你隔离了 ${command.links[0]?.from}。`];
+      return [`You cut ${name} off.`, `你隔离了 ${name}。`];
     case "heal":
       return ["You reconnected them.", "你恢复了网络。"];
     default:
@@ -126,7 +130,7 @@ function outcome(film: Film, from: Micros, wonAt: Micros): InBoth {
   const [before, after] = [from, wonAt].map((at) =>
     programsAt(film, at).find(({ place, believes }) => place === 0 && believes),
   );
-  if (after === undefined || before?.id !== after.id)
+  if (film.lab?.prize !== "lock" || after === undefined || before?.id !== after.id)
     return ["A majority voted for it. It leads term {term}.", "多数服务器投了它的票。它是任期 {term} 的领导者。"];
   const name = clientName(after.id);
   return [

@@ -4,6 +4,7 @@ import type { MessageId, ProcessId } from "../sim/command.ts";
 import type { LabView } from "../trace/lab-view.ts";
 import type { Delta, Flight, LogCell, LogView, MemberView } from "../trace/view.ts";
 import { CallsCamera } from "./camera/calls.ts";
+import { isCrowded } from "./camera/program-shot.ts";
 import { ProgramsCamera } from "./camera/programs.ts";
 import { keep, type Reel } from "./camera/reel.ts";
 import { StoreCamera } from "./camera/store.ts";
@@ -36,7 +37,7 @@ export class Camera {
     const { members = [], logs = {}, flights = [], notes = [], cuts = [] } = picture;
     const lab = picture.parts?.lab?.fields as LabView | undefined;
     this.#now = picture.at - this.#startsAt;
-    for (const member of members) this.#server(member, fromFirst(logs[member.id]));
+    for (const member of members) this.#server(member, isCrowded(lab) ? [] : fromFirst(logs[member.id]));
     for (const flight of flights) if (this.#isShown(flight, lab)) this.#trip(flight);
     for (const { what, at, process: by, figures } of notes)
       if (at === picture.at && what === "vote-refused" && by !== null)
@@ -72,6 +73,7 @@ export class Camera {
   }
 
   #isShown({ kind, from, to }: Flight, lab: LabView | undefined): boolean {
+    if (isCrowded(lab) && kind !== "heartbeat" && !kind.includes("vote")) return false;
     if (kind === "request" || kind === "response")
       return lab === undefined || from === lab.resource?.id || to === lab.resource?.id;
     return kind !== "heartbeat-ok" && this.#servers.has(from) && this.#servers.has(to);
@@ -93,7 +95,7 @@ export class Camera {
       at: sentAt - this.#startsAt,
       ...(carries !== "" && { carries }),
     };
-    this.#trips.set(id, { ...trip, takes: arrivesAt - sentAt, ...(lost !== null && { lost: true }) });
+    this.#trips.set(id, { ...trip, takes: arrivesAt - this.#startsAt - trip.at, ...(lost !== null && { lost: true }) });
   }
 }
 

@@ -54,7 +54,7 @@ describe.each(CHAPTERS)("%s, from scene %i", (_, number, story) => {
     });
     for (const { says, future } of story.script.scenes) {
       expect(says).not.toEqual([]);
-      expect([undefined, ...Object.keys(story.futures)]).toContain(future);
+      expect([undefined, ...Object.keys({ ...story.futures, ...story.reruns })]).toContain(future);
     }
   });
 

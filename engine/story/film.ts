@@ -7,9 +7,10 @@
 import type { Micros } from "../base/units.ts";
 import type { LeftOut } from "../labs/director.ts";
 import type { Command, ProcessId } from "../sim/command.ts";
-import type { LabClientView, ResourceWrite } from "../trace/lab-view.ts";
+import type { ResourceWrite } from "../trace/lab-view.ts";
 import type { Liveness } from "../trace/liveness.ts";
 import type { FlightKind, LogCell, Role, WriteView } from "../trace/view.ts";
+import type { LabFilm, ProgramFilm } from "./lab-film.ts";
 import type { StoreFilm } from "./store-film.ts";
 
 /** Each value holds from its instant until the next one's; the first also before. */
@@ -33,19 +34,6 @@ export interface ServerFilm {
   readonly log: Track<readonly LogCell[]>;
   /** Each time that its election timer is set: for how long; null while it has none. */
   readonly timer: readonly (readonly [setAt: Micros, span: Micros | null])[];
-}
-
-export interface ProgramShot extends Pick<LabClientView, "liveness" | "state" | "believes" | "token"> {
-  /** The step at which its main thread stands. */
-  readonly step: string | null;
-  /** As the servers have it, from 0: who is first holds the lock. Null when it is not in line. */
-  readonly place: number | null;
-  readonly lease: { readonly endsAt: Micros; readonly span: Micros } | null;
-}
-
-export interface ProgramFilm {
-  readonly id: ProcessId;
-  readonly shots: Track<ProgramShot>;
 }
 
 /** A message between two servers, or to or from the file. */
@@ -98,6 +86,7 @@ export interface Film {
   readonly line: readonly LineEntry[];
   readonly refusals: readonly { readonly at: Micros; readonly by: ProcessId; readonly rule: string }[];
   readonly calls?: readonly Call[];
+  readonly lab?: LabFilm;
   readonly store?: StoreFilm;
   readonly own: readonly ReadersDeed[];
   readonly leftOut: readonly LeftOut[];

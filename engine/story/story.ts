@@ -2,7 +2,7 @@
 import type { Micros } from "../base/units.ts";
 import type { StoryStep } from "../labs/story-data.ts";
 import type { RunSpec } from "../scenario/config.ts";
-import type { Command } from "../sim/command.ts";
+import type { Command, ProcessId } from "../sim/command.ts";
 import type { Fact } from "./facts.ts";
 
 /** `{leader}`, `{term}` and `{asker}` are filled in from the run, as it is when the scene begins. An empty one is told in the other language. */
@@ -25,6 +25,8 @@ export interface Story extends Plot {
   readonly id: string;
   /** Other deeds for the same run, by name. */
   readonly futures: Readonly<Record<string, readonly StoryStep[]>>;
+  /** Other runs that a chapter may tell as it would a future: another program, other servers. */
+  readonly reruns?: Readonly<Record<string, Plot>>;
   /** Without one it is a case: a run with an outcome, shown in the sandbox. */
   readonly script?: Script;
 }
@@ -41,8 +43,19 @@ export interface Script {
   /** Seconds of the run in a second of watching, where time is not bent. */
   readonly speed: number;
   readonly scenes: readonly Scene[];
+  readonly staging?: Staging;
   /** Where it leads whoever wants more: cases or stories, by id, each with a few words. */
   readonly cases?: Readonly<Record<string, InBoth>>;
+}
+
+/** What the stage shows of a lab's programs, beyond the usual. */
+export interface Staging {
+  /** Their program in up to six short lines, each with the steps that it stands for. */
+  readonly lines?: readonly { readonly words: InBoth; readonly steps: readonly string[] }[];
+  /** What the number is called that orders the line. The line is then shown, for three programs or more. */
+  readonly order?: InBoth;
+  /** The buttons strike this program, not the leader. */
+  readonly victim?: ProcessId;
 }
 
 export interface Scene {
@@ -84,6 +97,6 @@ export interface Turn {
 
 export type ScriptedStory = Story & { readonly script: Script };
 
-export function plotOf({ spec, startsAt, steps, endsAt, futures }: Story, future?: string): Plot {
-  return { spec, startsAt, endsAt, steps: futures[future ?? ""] ?? steps };
+export function plotOf({ spec, startsAt, steps, endsAt, futures, reruns }: Story, future?: string): Plot {
+  return reruns?.[future ?? ""] ?? { spec, startsAt, endsAt, steps: futures[future ?? ""] ?? steps };
 }

@@ -136,6 +136,13 @@ export interface PrimarySpan {
   readonly to: Micros | null;
 }
 
+/** What programs without a lock read, and write if its version is still the same. */
+export interface VersionedRow {
+  readonly value: string;
+  readonly version: number;
+  readonly writer: ProcessId | null;
+}
+
 export interface LabView {
   /** Which lab: `etcd-fair`, `etcd-txn`, `etcd-mutex`, `etcd-election`, `zookeeper`, `redis-timestamp`, `redis-token`, `redlock`, `optimistic` … */
   readonly lab: string;
@@ -152,6 +159,9 @@ export interface LabView {
   readonly primaries: readonly PrimarySpan[];
   readonly clients: readonly LabClientView[];
   readonly queue: readonly QueuePlace[];
+  /** Where servers can differ on it: whose the lock is by each that has it. */
+  readonly copies?: Readonly<Record<ProcessId, ProcessId>>;
+  readonly row?: VersionedRow;
   /** Both oldest first; the last `HOLDS_SHOWN` of each. */
   readonly believed: readonly Hold[];
   readonly held: readonly Hold[];

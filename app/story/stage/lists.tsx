@@ -1,24 +1,28 @@
 /** What the servers keep: the line for the lock in words. */
 import { clientName, isDown } from "../../../engine/index.ts";
-import { programsAt, serversAt, valueAt } from "../../../engine/telling.ts";
+import { serversAt, valueAt } from "../../../engine/telling.ts";
 import { useMoment } from "../use.ts";
 import { useWords } from "../words.ts";
+import { holderNames, wordsFor } from "./card-words.ts";
 import css from "./lists.module.css";
 
+const ROWS_MAX = 4;
+
 export function Line() {
-  const words = useWords();
   const { film, at } = useMoment();
+  const words = wordsFor(useWords(), film);
   const servers = serversAt(film, at);
   const rows = film.line
     .map((entry) => ({
       ...entry,
       copies: film.servers.map(({ log }) => valueAt(log, at)[entry.index - 1]?.term === entry.term),
     }))
-    .filter(({ copies }) => copies.includes(true));
-  const holder = programsAt(film, at).find(({ place }) => place === 0);
+    .filter(({ copies }) => copies.includes(true))
+    .slice(-ROWS_MAX);
+  const holder = holderNames(words, film, at);
   return (
     <div className={css["list"]}>
-      <table>
+      <table hidden={rows.length === 0}>
         <thead>
           <tr>
             <th>{words.theList}</th>
@@ -30,7 +34,7 @@ export function Line() {
         <tbody>
           {rows.map(({ index, who, what, copies, at: counts }) => (
             <tr
-              key={index}
+              key={index + who}
               data-struck={
                 rows.some((later) => later.who === who && later.index > index && later.at <= at) ? "" : undefined
               }
@@ -51,7 +55,7 @@ export function Line() {
         </tbody>
       </table>
       <p>
-        <b>{holder === undefined ? words.nobodyInLine : words.firstInLine(clientName(holder.id))}</b>
+        <b>{holder === "" ? words.nobodyInLine : words.firstInLine(holder)}</b>
         {rows.some((row) => row.at > at)
           ? words.notCounted
           : words.running(servers.filter(({ liveness }) => liveness === "running").length, servers.length)}

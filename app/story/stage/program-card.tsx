@@ -1,16 +1,18 @@
 /** One program: what it believes, whether that is so, where it stands, and its ways to the lock and to the file. */
-import { clientName, SECOND } from "../../../engine/index.ts";
-import { isSo, part, type ProgramFilm, spansOf, valueAt } from "../../../engine/telling.ts";
+import { clientName, isDown } from "../../../engine/index.ts";
+import { hasFile, isSo, knownAt, part, type ProgramFilm, valueAt } from "../../../engine/telling.ts";
 import "../../ui/css.ts";
 import { levelOf } from "../level.ts";
 import { useMoment } from "../use.ts";
 import { useWords } from "../words.ts";
 import { cardWords } from "./card-words.ts";
+import { ProgramLines } from "./program-lines.tsx";
 import css from "./programs.module.css";
+import { Wire } from "./wire.tsx";
 
 interface Props {
   readonly program: ProgramFilm;
-  readonly side: "left" | "right";
+  readonly side: "left" | "right" | "row";
 }
 
 export function ProgramCard({ program, side }: Props) {
@@ -23,41 +25,27 @@ export function ProgramCard({ program, side }: Props) {
   const token = valueAt(film.fenced, at)
     ? (program.shots.findLast(([from, was]) => from <= at && was.token !== null)?.[1].token ?? null)
     : null;
+  const version = film.lab?.prize === "version" && shot.believes ? knownAt(film, program.id, at)["version"] : undefined;
   return (
     <div className={css["program"]} data-side={side}>
-      <div className={css["toLock"]} data-holds={shot.place === 0 ? "" : undefined} />
-      <div className={css["card"]} role="group" aria-label={words.program(name)} data-belief={belief}>
-        <div className={css["level"]} style={{ scale: `1 ${shot.believes ? levelOf(shot, at) : 0}` }} />
+      <Wire program={program} />
+      <div
+        className={css["card"]}
+        role="group"
+        aria-label={words.program(name)}
+        data-belief={belief}
+        data-down={isDown(shot.liveness) ? "" : undefined}
+      >
+        <div className={css["level"]} style={{ scale: `1 ${levelOf(shot, at)}` }} />
         <b className={css["name"]}>{name}</b>
-        <Lines program={program} />
+        <ProgramLines program={program} />
         <p className={css["says"]}>{says}</p>
         <p className={css["verdict"]}>{verdict}</p>
         {token === null ? null : <b className={css["ticket"]}>{words.ticket(token)}</b>}
+        {version === undefined ? null : <b className={css["ticket"]}>{words.lab.version(version)}</b>}
       </div>
-      <WayToFile program={program} token={token} />
+      {hasFile(film) ? <WayToFile program={program} token={token} /> : null}
     </div>
-  );
-}
-
-/** Its program in two lines, and where between them it froze. */
-function Lines({ program: { id, shots } }: Pick<Props, "program">) {
-  const words = useWords();
-  const { film, at } = useMoment();
-  const got = shots.some(([from, { believes }]) => from <= at && believes);
-  const write = film.writes.findLast((one) => one.client === id && one.at <= at);
-  const frozen = spansOf(shots, Number.POSITIVE_INFINITY, ({ liveness }) => liveness === "paused").find(
-    ({ from, to }) => from <= at && at < to,
-  );
-  return (
-    <ol className={css["lines"]}>
-      <li data-mark={got ? "✓" : "→"}>{words.getLock}</li>
-      {frozen === undefined ? null : (
-        <li data-mark="‖" className={css["frozen"]}>
-          {words.frozenHere(Math.floor((at - frozen.from) / SECOND))}
-        </li>
-      )}
-      <li data-mark={write === undefined ? (got ? "→" : "·") : write.taken ? "✓" : "✕"}>{words.writeFile}</li>
-    </ol>
   );
 }
 
@@ -68,7 +56,7 @@ function WayToFile({ program: { id, shots }, token }: Pick<Props, "program"> & {
   const trip = film.trips.findLast((one) => (one.from === id || one.to === id) && one.at <= at);
   const gone = trip === undefined ? 0 : part(at - trip.at, trip.takes);
   const refused = isSo({ is: "refused", who: id }, film, at);
-  const shown = refused || (trip === undefined ? valueAt(shots, at).step === "write" : trip.from === id);
+  const shown = refused || (trip === undefined ? valueAt(shots, at).step === "write" : trip.from === id && gone < 1);
   return (
     <div className={css["toFile"]} data-used={trip !== undefined && !refused ? "" : undefined} aria-hidden>
       {shown ? (

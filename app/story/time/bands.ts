@@ -1,5 +1,5 @@
 /** What the timeline's lanes show of a film: who believed what and whether it was so, who led, what the file held. */
-import { clientName, isDown, type Micros } from "../../../engine/index.ts";
+import { isDown, type Micros } from "../../../engine/index.ts";
 import {
   asks,
   type Film,
@@ -7,7 +7,6 @@ import {
   hearersOf,
   instantsOf,
   majorityOf,
-  type ProgramFilm,
   type Server,
   serversAt,
   type Span,
@@ -15,13 +14,15 @@ import {
   valueAt,
 } from "../../../engine/telling.ts";
 import type { EN } from "../en.ts";
-import { levelOf } from "../level.ts";
+import { labLanes } from "./lab-bands.ts";
 import { storeLanes } from "./store-lanes.ts";
 
 export interface Band extends Span {
   readonly kind:
     | "holds"
     | "wrong"
+    | "unaware"
+    | "woken"
     | "waits"
     | "frozen"
     | "leads"
@@ -43,6 +44,8 @@ export interface Lane {
   readonly bands: readonly Band[];
   /** It is what the story is about. */
   readonly main: boolean;
+  /** One of a crowd: there is no room for words. */
+  readonly thin?: boolean;
 }
 
 export function lanesOf(film: Film, words: typeof EN): Lane[] {
@@ -59,41 +62,7 @@ export function lanesOf(film: Film, words: typeof EN): Lane[] {
   const leading = ["asks", "wrong", "leads"].flatMap((shown) => bands.filter(({ kind }) => kind === shown));
   const raft = { name: "Raft", bands: [...leading, ...crashes], main: false };
   if (film.store !== undefined) return [...storeLanes(film, film.store, words.cluster), raft];
-  return [
-    ...film.programs.map((program) => ({
-      name: clientName(program.id),
-      bands: programBands(film, program, words),
-      main: true,
-    })),
-    { name: words.fileLane, bands: fileBands(film, words), main: false },
-    raft,
-  ];
-}
-
-function programBands({ endsAt }: Film, { id, shots }: ProgramFilm, words: typeof EN): Band[] {
-  const name = clientName(id);
-  const labels = {
-    holds: words.hasIt(name),
-    wrong: words.thinksSo(name),
-    waits: words.waits,
-    frozen: words.roles.paused,
-  };
-  const level = (at: Micros): number => levelOf(valueAt(shots, at), at);
-  return [
-    ...spansOf(shots, endsAt, ({ believes, place, state }) =>
-      believes ? (place === 0 ? "holds" : "wrong") : (state === "waiting" || state === "acquiring") && "waits",
-    ),
-    ...spansOf(shots, endsAt, ({ liveness }) => liveness === "paused" && "frozen"),
-  ].map(({ key: kind, ...span }) => ({ ...span, kind, label: labels[kind], ...(kind === "holds" && { level }) }));
-}
-
-function fileBands({ writes, endsAt }: Film, words: typeof EN): Band[] {
-  return writes.map(({ at, client, taken, lostUpdate }) => ({
-    from: at,
-    to: writes.find((next) => next.at > at && next.taken)?.at ?? endsAt,
-    kind: taken ? (lostUpdate ? "lost" : "written") : "refused",
-    label: taken ? words.update(clientName(client)) : `${clientName(client)} ${words.refused}`,
-  }));
+  return labLanes(film, words, raft);
 }
 
 function serverBands(film: Film, place: number, words: typeof EN): Band[] {

@@ -16,8 +16,14 @@ export function Lanes() {
   const corners = [...instantsOf(film), ...ruler.map((stretch) => stretch.from)].toSorted((a, b) => a - b);
   return (
     <div className={css["lanes"]} aria-hidden>
-      {lanes.map(({ name, bands, main }) => (
-        <div key={name} className={css["lane"]} data-main={main ? "" : undefined} data-name={name}>
+      {lanes.map(({ name, bands, main, thin }) => (
+        <div
+          key={name}
+          className={css["lane"]}
+          data-main={main ? "" : undefined}
+          data-thin={thin === true ? "" : undefined}
+          data-name={name}
+        >
           {bands
             .filter((band) => band.to > from && band.from < to)
             .map((band) => (
@@ -28,9 +34,11 @@ export function Lanes() {
                 style={placed(ruler, band)}
               >
                 {band.level === undefined ? null : <i style={{ clipPath: filled(band, corners, ruler) }} />}
-                <span>
-                  <b>{band.label}</b>
-                </span>
+                {thin === true || band.label === "" ? null : (
+                  <span>
+                    <b>{band.label}</b>
+                  </span>
+                )}
               </div>
             ))}
         </div>

@@ -4,6 +4,7 @@
  *
  * Its state is plain data. With fifty clients most events concern one of them: the two maps are changed in place.
  */
+import { share } from "../../base/share.ts";
 import type { Micros } from "../../base/units.ts";
 import { isDown } from "../../sim/cell.ts";
 import type { ProcessId } from "../../sim/command.ts";
@@ -169,6 +170,8 @@ export class LabFold implements PartFold<LabView> {
       primaries: rest.primaries,
       clients: Array.from(clients.values(), shown),
       queue: this.#queue(),
+      ...(this.#truth.copies && { copies: share(this.#told?.copies, this.#truth.copies()) }),
+      ...(this.#truth.row && { row: share(this.#told?.row, this.#truth.row()) }),
       believed,
       held,
       overlaps: rest.overlaps,

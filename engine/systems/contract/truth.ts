@@ -2,6 +2,7 @@
 import type { Micros } from "../../base/units.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { TraceEvent } from "../../sim/events.ts";
+import type { VersionedRow } from "../../trace/lab-view.ts";
 
 /** One place in the queue, as the servers have it. */
 export interface Place {
@@ -25,6 +26,10 @@ export interface Truth {
   /** When the queue changes by itself; null: it does not. */
   endsAt(now: Micros): Micros | null;
   whyGone(identity: string): Gone | null;
+  /** Where servers can differ on it: whose the lock is by each that has it. */
+  copies?(): Readonly<Record<ProcessId, ProcessId>>;
+  /** Where a version takes the place of a lock. */
+  row?(): VersionedRow;
   state(): unknown;
   restore(state: unknown): void;
 }

@@ -11,6 +11,7 @@ import { clientOf, type Counted, type Gone, type Place, type Truth } from "../co
 interface EtcdKey {
   readonly owner: ProcessId | null;
   readonly created: number;
+  readonly modified: number;
   readonly lease: LeaseId;
   readonly value: string;
 }
@@ -85,7 +86,13 @@ export class EtcdTruth implements Truth {
 
   /** Whose lease it hangs on; without one, who wrote it. */
   #keyOf({ createRevision, lease, value }: Change["kv"], main: number, asker: ProcessId | null): EtcdKey {
-    return { owner: this.#facts.lessees.get(lease) ?? asker, created: createRevision || main, lease, value };
+    return {
+      owner: this.#facts.lessees.get(lease) ?? asker,
+      created: createRevision || main,
+      modified: main,
+      lease,
+      value,
+    };
   }
 
   /** A member starts from a snapshot: news only when it is ahead of all that was told before. */
@@ -108,6 +115,11 @@ export class EtcdTruth implements Truth {
   queue(): readonly Place[] {
     this.#queue ??= this.#sorted();
     return this.#queue;
+  }
+
+  /** The one of that very name. */
+  protected key(): EtcdKey | undefined {
+    return this.#facts.keys.get(this.#name);
   }
 
   #sorted(): readonly Place[] {

@@ -120,6 +120,16 @@ export class RedisTruth implements Truth {
     return [this.#place(held.value, { order: null, expiresAt, renewedAt: held.at, span })];
   }
 
+  copies(): Readonly<Record<ProcessId, ProcessId>> {
+    const { values, writers } = this.#facts;
+    return Object.fromEntries(
+      [...values].flatMap(([server, { value }]) => {
+        const writer = writers.get(value);
+        return writer === undefined ? [] : [[server, writer]];
+      }),
+    );
+  }
+
   endsAt(now: Micros): Micros | null {
     if (this.#mode !== "timestamp") return null;
     const end = this.#ownersEnd();

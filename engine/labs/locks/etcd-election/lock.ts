@@ -6,12 +6,13 @@ export const LOCK = {
   id: "etcd-election",
   system: "etcd",
   rank: 40,
+  prize: "lead",
   servers: 3,
   params: { lock: "leader", ttl: 60 * SECOND, beatFirst: 0, beatEvery: 20 * SECOND },
   fields: ["ttl", "work", "renews", "beatEvery", "limit", "ownDeadline", "twice"],
   variants: {
     published: {},
     mended: {},
-    observer: { fields: [], looksAt: "mended" },
+    observer: { fields: [], looksAt: "mended", sees: "leader" },
   },
 } as const satisfies Lock;

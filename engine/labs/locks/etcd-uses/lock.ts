@@ -9,6 +9,7 @@ export const LOCK = {
   system: "etcd",
   rank: 50,
   excludes: false,
+  prize: "listing",
   servers: 3,
   params: {
     lock: "/services/web",
@@ -21,7 +22,7 @@ export const LOCK = {
   variants: {
     published: {},
     mended: {},
-    follower: { fields: [], looksAt: "publisher", params: CONFIGURATION },
+    follower: { fields: [], looksAt: "publisher", sees: "known", params: CONFIGURATION },
     publisher: { fields: ["work", "rounds"], params: CONFIGURATION },
   },
 } as const satisfies Lock;

@@ -7,6 +7,7 @@ export const LOCK = {
   system: "etcd",
   rank: 100,
   excludes: false,
+  prize: "version",
   servers: 3,
   params: { lock: "counter", work: 1 * SECOND },
   fields: ["work", "rounds"],

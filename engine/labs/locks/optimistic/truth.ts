@@ -1,4 +1,18 @@
-/** Nobody holds anything. */
-import { NoTruth, type Truth } from "../../../systems/contract/truth.ts";
+/** Nobody holds anything. What is so is the counter's value and version. */
+import type { Place, Truth } from "../../../systems/contract/truth.ts";
+import { EtcdTruth } from "../../../systems/etcd/truth.ts";
+import type { VersionedRow } from "../../../trace/lab-view.ts";
+import type { LabConfig } from "../../config.ts";
 
-export const truth = (): Truth => new NoTruth();
+class CounterTruth extends EtcdTruth {
+  override queue(): readonly Place[] {
+    return [];
+  }
+
+  row(): VersionedRow {
+    const { value = "0", modified = 0, owner = null } = this.key() ?? {};
+    return { value, version: modified, writer: owner };
+  }
+}
+
+export const truth = (config: LabConfig): Truth => new CounterTruth(config.lock, "key");

@@ -1,8 +1,27 @@
 /** The stories of lab programs, in the order in which one learns by them. */
 import type { ScriptedStory } from "../../story.ts";
+import { FAILURE_DETECTION } from "./failure-detection.ts";
+import { FAIR_LOCK } from "./fair-lock.ts";
+import { FENCING_TOKEN } from "./fencing-token.ts";
+import { JOB_ELECTION } from "./job-election.ts";
+import { LEASE } from "./lease.ts";
+import { REDIS_LOCK } from "./redis-lock.ts";
+import { SERVICE_DISCOVERY } from "./service-discovery.ts";
+import { THUNDERING_HERD } from "./thundering-herd.ts";
+import { TRANSACTION_LOCK } from "./transaction-lock.ts";
 import { TWO_OWNERS } from "./two-owners.ts";
+import { VERSION_COLUMN } from "./version-column.ts";
 
-export const LOCK_STORIES: readonly ScriptedStory[] = [TWO_OWNERS];
+export const LOCK_STORIES: readonly ScriptedStory[] = [
+  TWO_OWNERS,
+  FENCING_TOKEN,
+  LEASE,
+  FAIR_LOCK,
+  TRANSACTION_LOCK,
+  THUNDERING_HERD,
+  REDIS_LOCK,
+  VERSION_COLUMN,
+];
 
 /** What else programs do with etcd. */
-export const USE_STORIES: readonly ScriptedStory[] = [];
+export const USE_STORIES: readonly ScriptedStory[] = [SERVICE_DISCOVERY, FAILURE_DETECTION, JOB_ELECTION];

@@ -1,0 +1,123 @@
+/** A monitor that is wrong both ways. */
+import { SECOND } from "../../../base/units.ts";
+import { A, at, B, C, doing, labOf, LONG, who } from "../../../labs/stories/parts.ts";
+import { all, type Fact, not } from "../../facts.ts";
+import type { Plot, ScriptedStory } from "../../story.ts";
+import { called, expired, holds, labPlot, onlyThinks, sees } from "./parts.ts";
+
+function monitored(beatEvery: number): Plot {
+  const clients = [who(0), who(0.1), who(0.5, {}, { variant: "follower" })];
+  const lab = labOf(
+    "etcd-uses",
+    "published",
+    clients,
+    { ...LONG, ttl: 6 * SECOND, beatFirst: beatEvery, beatEvery },
+    { lock: "/alive" },
+  );
+  return labPlot(lab, 17, [
+    doing(3.5, { do: "lose", message: { from: A, words: "keep-alive" } }),
+    at(9, { type: "crash", process: B }),
+  ]);
+}
+
+const LOST: Fact = { is: "called", who: A, word: "keep-alive", lost: true };
+const B_DOWN: Fact = { is: "down", who: B };
+
+export const FAILURE_DETECTION: ScriptedStory = {
+  id: "failure-detection",
+  ...monitored(4 * SECOND),
+  futures: {},
+  reruns: { often: monitored(1.5 * SECOND) },
+  script: {
+    part: "etcd",
+    title: ["Alive, and\ndeclared dead", "明明活着，\n却被判了死亡"],
+    term: ["monitoring, heartbeats", "存活监控、心跳"],
+    poster: 11,
+    speed: 1,
+    staging: { victim: A },
+    scenes: [
+      {
+        when: sees(C, A, B),
+        title: ["A key means “I am alive”.", "键在，就表示“我还活着”。"],
+        words: [
+          "A and B each keep one, on a lease of 6 seconds, and renew it every 4. The monitor, C, only watches those keys.",
+          "A 和 B 各有一个键，租约 6 秒，每 4 秒续约一次。监控程序 C 只需监听这些键。",
+        ],
+        says: [all(sees(C, A, B), { is: "lease", who: A, seconds: 6 }, { is: "lease", who: B, seconds: 6 })],
+        show: "lock",
+      },
+      {
+        when: LOST,
+        title: ["One heartbeat gets lost.", "丢了一次心跳。"],
+        words: [
+          "A’s renewal never arrives. The next is due in 4 seconds, but the lease has only 2 left.",
+          "A 的续约没有送到。下一次在 4 秒之后，租约却只剩 2 秒。",
+        ],
+        says: [all(LOST, { is: "renewed", who: B }, not({ is: "renewed", who: A }))],
+        show: "lock",
+      },
+      {
+        when: expired(A),
+        title: ["A is declared dead.", "A 被判定为死亡。"],
+        words: [
+          "etcd deletes its key and tells C. All the while, A works on as if nothing had happened.",
+          "etcd 删除它的键，并通知 C。而 A 一直在照常工作。",
+        ],
+        says: [all(onlyThinks(A), { is: "runs", who: A }, sees(C, B))],
+        show: "lock",
+        pace: [{ to: sees(C, B), seconds: 3 }],
+      },
+      {
+        when: B_DOWN,
+        title: ["B really dies, and looks fine.", "B 真的宕机了，看起来却没事。"],
+        words: [
+          "Its lease still has 5 seconds to run. For that long, C is wrong about both of them.",
+          "它的租约还剩 5 秒。这段时间里，C 对两个程序的判断都是错的。",
+        ],
+        says: [all(B_DOWN, holds(B), sees(C, B), { is: "runs", who: A })],
+        show: "lock",
+      },
+      {
+        when: expired(B),
+        title: ["Both look the same to C.", "在 C 看来，两者一模一样。"],
+        words: [
+          "A missing key does not mean “dead”. It means “not heard from lately”. Whatever you do about it must be safe if the program still runs.",
+          "键消失不代表“已死”，只代表“最近没有消息”。无论怎么处置，都要考虑到它可能还在运行。",
+        ],
+        says: [all(sees(C), { is: "woken", who: C, count: 2 }, { is: "runs", who: A })],
+        show: "lock",
+      },
+      {
+        offer: {
+          label: ["Renew more often", "续约勤一些"],
+          term: ["Four heartbeats to a lease", "每个租约期四次心跳"],
+          heading: ["Leave room for\na lost heartbeat.", "给丢失的心跳\n留出余地"],
+        },
+        future: "often",
+        when: LOST,
+        title: ["The same loss does no harm.", "同样丢一次，这回没事。"],
+        words: [
+          "Now they renew every 1.5 seconds. A’s next heartbeat comes in time, and C notices nothing.",
+          "现在每 1.5 秒续约一次。A 的下一次心跳及时赶到，C 毫无察觉。",
+        ],
+        says: [all(LOST, called(A, "keep-alive", 4), holds(A), { is: "woken", count: 0 })],
+        show: "lock",
+      },
+      {
+        when: B_DOWN,
+        title: ["A real death still takes time.", "真的宕机，仍要过一阵才知道。"],
+        words: [
+          "C learns of B’s only when the lease ends. More heartbeats mean fewer false alarms; a shorter lease means earlier news.",
+          "要等租约过期，C 才知道 B 宕机了。心跳越勤，误报越少；租约越短，发现越早。",
+        ],
+        says: [all(B_DOWN, sees(C, A, B)), all(expired(B), sees(C, A))],
+        show: "lock",
+        until: 17,
+      },
+    ],
+    cases: {
+      "lost-heartbeat-published": ["The same loss, under a lock", "持锁时丢了心跳"],
+      "third-forgives": ["Renewing at a third of the lease", "每三分之一租期续约一次"],
+    },
+  },
+};

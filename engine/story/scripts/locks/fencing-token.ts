@@ -1,0 +1,118 @@
+/** A lock that does all it promises, and a write that outlives it. */
+import { SECOND } from "../../../base/units.ts";
+import { RESOURCE } from "../../../labs/config.ts";
+import { A, at, B, doing, labOf, LONG, who } from "../../../labs/stories/parts.ts";
+import { all, type Fact, not } from "../../facts.ts";
+import type { ScriptedStory } from "../../story.ts";
+import { atStep, believes, expired, holds, labPlot, NEVER_TWO, waits, wrote } from "./parts.ts";
+
+const LAB = labOf("etcd-fair", "mended", [who(0, { writes: [1.5 * SECOND] }), who(0.5)], {
+  ...LONG,
+  ttl: 5 * SECOND,
+  beatEvery: 2 * SECOND,
+  ownDeadline: true,
+});
+const STEPS = [
+  doing(1, { do: "keep", message: { from: A, words: "resource-write" }, until: 9 }),
+  at(2.5, { type: "crash", process: A }),
+];
+const ON_ITS_WAY: Fact = { is: "writing", who: A };
+
+export const FENCING_TOKEN: ScriptedStory = {
+  id: "fencing-token",
+  ...labPlot(LAB, 11, STEPS),
+  futures: { fence: [at(0, { type: "fence", process: RESOURCE, on: true }), ...STEPS] },
+  script: {
+    part: "lock",
+    title: ["The write that\ncame too late", "迟到的写入"],
+    term: ["fencing token", "fencing token"],
+    poster: 8,
+    speed: 1,
+    scenes: [
+      {
+        when: believes(A),
+        title: ["A has the lock, and is careful.", "A 持有锁，而且很小心。"],
+        words: [
+          "Before each write it checks that its time has not run out. Is that enough?",
+          "每次写入之前，它都先确认租约没有过期。这样够了吗？",
+        ],
+        says: [all(holds(A), waits(B)), atStep(A, "check")],
+        show: "lock",
+      },
+      {
+        when: ON_ITS_WAY,
+        title: ["Its write gets stuck on the way.", "写入堵在了路上。"],
+        words: [
+          "A sends it in good time, and then crashes. But a network can hold a message back for seconds.",
+          "A 及时发出了写入，随后宕机。可是消息可能在网络里耽搁好几秒。",
+        ],
+        says: [all(ON_ITS_WAY, holds(A)), all(ON_ITS_WAY, { is: "down", who: A })],
+        show: "lock",
+      },
+      {
+        when: expired(A),
+        title: ["The lock goes to B.", "锁交给了 B。"],
+        words: [
+          "A’s time is up, and B writes the file. The lock has done its job: there were never two owners.",
+          "A 的租约过期，B 写了文件。锁没有失职：从未出现过两个持有者。",
+        ],
+        says: [all(holds(B), wrote(B), NEVER_TWO)],
+        show: "lock",
+        pace: [{ to: wrote(B), seconds: 4 }],
+      },
+      {
+        when: wrote(A),
+        title: ["Then A’s write arrives.", "这时，A 的写入到了。"],
+        words: [
+          "The file knows nothing of locks, and takes it. B’s update is lost. No check inside A could have stopped that.",
+          "文件不知道锁的存在，照单全收。B 的更新丢了。A 自己再怎么检查也拦不住。",
+        ],
+        says: [all({ is: "lost-update" }, { is: "down", who: A }, NEVER_TWO)],
+        show: "lock",
+      },
+      {
+        offer: {
+          label: ["Let the file check", "让文件来把关"],
+          term: ["The same run, with a fencing token", "同一次运行，加上 fencing token"],
+          heading: ["The last word\nis the file’s.", "最后一关，\n由文件来把。"],
+        },
+        future: "fence",
+        when: believes(A),
+        title: ["Each holder gets a number.", "每个持有者都领到一个编号。"],
+        words: [
+          "It comes with the lock, and only ever goes up. A has 2, and puts it on its write. That is a fencing token.",
+          "编号随锁一起发放，只增不减。A 是 2 号，写入时一并带上。这就是 fencing token。",
+        ],
+        says: [all({ is: "token", who: A, token: "2" }, ON_ITS_WAY)],
+        show: "lock",
+      },
+      {
+        when: believes(B),
+        title: ["The file remembers the highest.", "文件记住见过的最大编号。"],
+        words: [
+          "B writes with 3. From now on the file takes nothing lower.",
+          "B 带着 3 号写入。从此，更小的编号文件一概不收。",
+        ],
+        says: [all({ is: "token", who: B, token: "3" }, wrote(B))],
+        show: "lock",
+        pace: [{ to: wrote(B), seconds: 3 }],
+      },
+      {
+        when: { is: "refused", who: A },
+        title: ["A’s write is turned away.", "A 的写入被拒绝。"],
+        words: [
+          "2 is less than 3, so B’s update stays. It takes no clock, only storage that compares two numbers as it writes.",
+          "2 小于 3，B 的更新保住了。这不依赖任何时钟，只要存储端在写入的同时比较两个数。",
+        ],
+        says: [all({ is: "refused", who: A }, wrote(B), not({ is: "lost-update" }))],
+        show: "lock",
+        pace: [{ to: 9.01, seconds: 5 }],
+      },
+    ],
+    cases: {
+      "pause-redis-token": ["Redis’ random token is no fence", "Redis 的随机 token 起不到这个作用"],
+      "container-number": ["A number that starts again", "编号从头再来"],
+      "cut-off-guarded": ["When the data is in etcd itself", "数据就在 etcd 里时"],
+    },
+  },
+};

@@ -1,0 +1,119 @@
+/** An election among programs is a lock by another name. */
+import { SECOND } from "../../../base/units.ts";
+import { A, at, B, labOf, LONG, SERVERS, who } from "../../../labs/stories/parts.ts";
+import { all, type Fact, not } from "../../facts.ts";
+import type { ScriptedStory } from "../../story.ts";
+import { believes, cut, expired, holds, labPlot, NEVER_TWO, onlyThinks, waits, wrote } from "./parts.ts";
+
+function candidates(ownDeadline: boolean) {
+  const figures = { ...LONG, ttl: 5 * SECOND, beatFirst: 0, beatEvery: 1.5 * SECOND, ownDeadline };
+  const writes = Array.from({ length: 12 }, (_, i) => i * 3 * SECOND);
+  return labOf("etcd-election", "mended", [who(0), who(1)], { ...figures, writes }, { lock: "job" });
+}
+
+const CUT_OFF: Fact = { is: "unreachable", who: A };
+const SILENCED = all(believes(A), { is: "any", facts: [CUT_OFF, { is: "frozen", who: A }] });
+
+export const JOB_ELECTION: ScriptedStory = {
+  id: "job-election",
+  ...labPlot(candidates(false), 10),
+  futures: {},
+  reruns: { deadline: labPlot(candidates(true), 10, [at(2, cut(A, SERVERS))]) },
+  script: {
+    part: "etcd",
+    title: ["One job,\ntwo bosses", "一个任务，\n两个主"],
+    term: ["electing a leader for a job", "应用选主"],
+    poster: 2,
+    speed: 1,
+    staging: { victim: A },
+    scenes: [
+      {
+        when: believes(A),
+        title: ["One copy should run the job.", "任务只该由一个实例来跑。"],
+        words: [
+          "It writes a report every 3 seconds. To be elected, a program puts a key with a lease into etcd. The oldest key wins: A’s.",
+          "任务每 3 秒写一次报表。参选的程序向 etcd 写入一个带租约的键，最早的键当选，也就是 A。",
+        ],
+        says: [all(holds(A), wrote(A), { is: "lease", who: A, seconds: 5 })],
+        show: "lock",
+      },
+      {
+        when: waits(B),
+        title: ["B stands by.", "B 随时待命。"],
+        words: [
+          "It watches A’s key. Nobody votes here, as the servers do for their own leader. This election is a lock by another name.",
+          "它监听 A 的键。这和服务器选领导者不同，没有人投票：选主其实就是一把锁。",
+        ],
+        says: [all({ is: "watches", who: B, whom: A }, { is: "next", who: B })],
+        show: "lock",
+      },
+      {
+        when: 3.5,
+        title: ["Make both think they are in charge.", "让两个程序都认为自己是主。"],
+        words: ["Do something to A. Not every fault will do.", "对 A 做点什么。不是每种故障都管用。"],
+        says: [all(believes(A), holds(A))],
+        show: "lock",
+        turn: {
+          until: SILENCED,
+          hint: [
+            "A must stay alive, but unheard. Freeze it, or cut it off.",
+            "要让 A 活着，却发不出消息：让它停顿，或者隔离它。",
+          ],
+          solve: cut(A, SERVERS),
+        },
+      },
+      {
+        when: SILENCED,
+        title: ["etcd hears nothing from A.", "etcd 收不到 A 的消息了。"],
+        words: [
+          "No renewal arrives, and the lease drains. To the servers, this is just what a crash looks like.",
+          "续约不再送达，租约一点点耗尽。在服务器看来，这和宕机没有两样。",
+        ],
+        says: [all(SILENCED, holds(A)), expired(A)],
+        show: "lock",
+      },
+      {
+        when: believes(B),
+        title: ["B is elected. A has not heard.", "B 当选了，A 却不知道。"],
+        words: [
+          "etcd knows only one boss at any time. But it cannot stop the old one, so the job can run twice.",
+          "任何时刻，etcd 都只认一个主。但它无法叫停原来的那个，任务就可能跑两份。",
+        ],
+        says: [all({ is: "overlap" }, holds(B), onlyThinks(A))],
+        show: "lock",
+      },
+      {
+        offer: {
+          label: ["Let A step down in time", "让 A 及时退位"],
+          term: ["A deadline of its own", "自己记一个截止时间"],
+          heading: ["No answer?\nStep down.", "没有答复，\n就主动退位"],
+        },
+        future: "deadline",
+        when: CUT_OFF,
+        title: ["A counts the seconds itself.", "A 自己计时。"],
+        words: [
+          "It is cut off. Its lease lasts 5 seconds, and it counts them from when it sent the last renewal that was answered.",
+          "它被隔离了。租约是 5 秒，它从最后一次得到答复的续约发出时算起。",
+        ],
+        says: [all(CUT_OFF, believes(A), { is: "lease", who: A, seconds: 5 })],
+        show: "lock",
+      },
+      {
+        when: not(believes(A)),
+        title: ["A stops before B starts.", "A 先停下，B 才开始。"],
+        words: [
+          "For a moment nobody runs the job, and never both. A frozen program cannot stop itself, though. Against that, writes still need a fencing token.",
+          "有一小会儿没人跑任务，但从未同时跑。不过停顿的程序没法叫停自己，所以写入仍然需要 fencing token。",
+        ],
+        says: [all(not(believes(A)), not(believes(B))), all(believes(B), NEVER_TWO)],
+        show: "lock",
+        pace: [{ to: believes(B), seconds: 5 }],
+      },
+    ],
+    cases: {
+      "job-two-leaders": ["A frozen boss, and a fence", "停顿的主与 fencing token"],
+      "election-resigns": ["Handing over in order", "主动交接"],
+      "election-leader-dies": ["The boss crashes", "主宕机"],
+    },
+  },
+};

@@ -1,0 +1,119 @@
+/** Why a lock expires, and what its length costs either way. */
+import { MS, SECOND } from "../../../base/units.ts";
+import { A, at, B, labOf, LONG, who } from "../../../labs/stories/parts.ts";
+import { all, type Fact, not } from "../../facts.ts";
+import type { ScriptedStory } from "../../story.ts";
+import { believes, called, expired, holds, labPlot, NEVER_TWO, onlyThinks, waits, wrote } from "./parts.ts";
+
+const lab = (ttl: number, beatEvery: number) =>
+  labOf("etcd-fair", "mended", [who(0), who(1)], { ...LONG, ttl, beatFirst: beatEvery, beatEvery });
+const DEAD: Fact = { is: "down", who: A };
+
+export const LEASE: ScriptedStory = {
+  id: "lease",
+  ...labPlot(lab(10 * SECOND, 3 * SECOND), 19, [at(7, { type: "crash", process: A })]),
+  futures: {},
+  reruns: {
+    short: labPlot(lab(2 * SECOND, 600 * MS), 6, [
+      at(2, { type: "pause", process: A }),
+      at(5, { type: "resume", process: A }),
+    ]),
+  },
+  script: {
+    part: "lock",
+    title: ["Dead, and\nstill the owner", "已经宕机，\n却还占着锁"],
+    term: ["lease, TTL", "租约、TTL"],
+    poster: 11,
+    speed: 1,
+    staging: { victim: A },
+    scenes: [
+      {
+        when: believes(A),
+        title: ["The lock is only lent.", "锁只是借给 A 的。"],
+        words: [
+          "A gets it for 10 seconds. That is a lease. The green level in its card is the time that is left.",
+          "A 可以用 10 秒，这就是租约。卡片里的绿色水位是剩余的时间。",
+        ],
+        says: [all(holds(A), { is: "lease", who: A, seconds: 10 })],
+        show: "lock",
+      },
+      {
+        when: called(A, "keep-alive"),
+        title: ["A keeps asking for more.", "A 不断续约。"],
+        words: [
+          "Every 3 seconds it tells the servers that it is alive. Each time, the 10 seconds start again.",
+          "它每 3 秒告诉服务器自己还活着。每说一次，10 秒就重新算起。",
+        ],
+        says: [{ is: "renewed", who: A }, called(A, "keep-alive", 2)],
+        show: "lock",
+        pace: [{ to: { is: "renewed", who: A }, seconds: 2 }],
+      },
+      {
+        when: DEAD,
+        title: ["A crashes, and the lock stays A’s.", "A 宕机了，锁却还是 A 的。"],
+        words: [
+          "It had no chance to give the lock back. Without a lease, B would wait for ever.",
+          "它来不及释放锁。要是没有租约，B 就得永远等下去。",
+        ],
+        says: [all(DEAD, holds(A), waits(B))],
+        show: "lock",
+      },
+      {
+        when: 11,
+        title: ["The servers can only wait.", "服务器只能等。"],
+        words: [
+          "They hear nothing from A. Is it dead, slow or cut off? From outside, all three look the same.",
+          "它们收不到 A 的消息。是宕机、变慢，还是断网？从外面看，三者没有区别。",
+        ],
+        says: [all(DEAD, holds(A), not(called(A, "keep-alive", 3)))],
+        show: "lock",
+      },
+      {
+        when: expired(A),
+        title: ["The lease ends. B takes over.", "租约到期，B 接手。"],
+        words: [
+          "The servers free the lock by themselves. But for some 9 seconds, no work was done.",
+          "服务器自行释放了锁。但有大约 9 秒，谁也没在干活。",
+        ],
+        says: [all(expired(A), holds(B), wrote(B), NEVER_TWO)],
+        show: "lock",
+        pace: [{ to: believes(B), seconds: 3 }],
+      },
+      {
+        offer: {
+          label: ["Why not a short lease?", "租约短一点不行吗？"],
+          term: ["2 seconds instead of 10", "把 10 秒改成 2 秒"],
+          heading: ["Alive, and\nno longer the owner", "明明活着，\n锁却没了"],
+        },
+        future: "short",
+        when: believes(A),
+        title: ["This time, 2 seconds.", "这次只给 2 秒。"],
+        words: [
+          "A crash would now cost little. But A does not crash. It only freezes for 3 seconds.",
+          "这样宕机的代价就小了。可 A 并没有宕机，只是停顿了 3 秒。",
+        ],
+        says: [
+          { is: "lease", who: A, seconds: 2 },
+          { is: "frozen", who: A },
+        ],
+        show: "lock",
+      },
+      {
+        when: believes(B),
+        title: ["A hiccup costs A the lock.", "一次小停顿，A 就丢了锁。"],
+        words: [
+          "Now both think they have it. A long lease means long waits; a short one, more false alarms. No length replaces a fence.",
+          "现在两个程序都认为锁在自己手里。租约长，等得久；租约短，误判多。无论多长，都代替不了 fencing token。",
+        ],
+        says: [all({ is: "overlap" }, onlyThinks(A)), { is: "runs", who: A }],
+        show: "lock",
+        pace: [{ to: 5, seconds: 9 }],
+      },
+    ],
+    cases: {
+      "no-expiry": ["A lock without a lease", "没有租约的锁"],
+      "lost-heartbeat-published": ["One renewal gets lost", "丢了一次续约"],
+      "watchdog-outlives": ["Renewed for ever, by a program that hangs", "程序卡死，续约却不停"],
+    },
+  },
+};

@@ -1,0 +1,33 @@
+/** What the stories of programs are written with. */
+import type { LabConfig } from "../../../labs/config.ts";
+import type { StoryStep } from "../../../labs/story-data.ts";
+import { labRunConfig } from "../../../scenario/labs.ts";
+import type { Command, ProcessId } from "../../../sim/command.ts";
+import { all, type Fact, not } from "../../facts.ts";
+import type { Plot } from "../../story.ts";
+
+export function labPlot(lab: LabConfig, endsAt: number, steps: readonly StoryStep[] = []): Plot {
+  return { spec: { seed: 1, config: labRunConfig(lab) }, startsAt: lab.warmUp, steps, endsAt };
+}
+
+export function cut(one: ProcessId, others: readonly ProcessId[]): Command {
+  return {
+    type: "cut",
+    links: others.flatMap((other) => [
+      { from: one, to: other },
+      { from: other, to: one },
+    ]),
+  };
+}
+
+export const believes = (who: ProcessId): Fact => ({ is: "believes", who });
+export const holds = (who: ProcessId): Fact => ({ is: "holds", who });
+export const wrote = (who: ProcessId): Fact => ({ is: "wrote", who });
+export const expired = (who: ProcessId): Fact => ({ is: "expired", who });
+export const waits = (who: ProcessId): Fact => ({ is: "state", who, state: "waiting" });
+export const done = (who: ProcessId): Fact => ({ is: "state", who, state: "done" });
+export const atStep = (who: ProcessId, step: string): Fact => ({ is: "before", who, step });
+export const called = (who: ProcessId, word: string, count = 1): Fact => ({ is: "called", who, word, count });
+export const sees = (who: ProcessId, ...whom: ProcessId[]): Fact => ({ is: "sees", who, whom });
+export const onlyThinks = (who: ProcessId): Fact => all(believes(who), not(holds(who)));
+export const NEVER_TWO: Fact = not({ is: "overlapped" });

@@ -1,0 +1,125 @@
+/** Fifty in ZooKeeper's line, who watch all or one. */
+import { MS, SECOND } from "../../../base/units.ts";
+import { A, at, B, C, labOf, who } from "../../../labs/stories/parts.ts";
+import { processIds } from "../../../sim/command.ts";
+import { all, type Fact, not } from "../../facts.ts";
+import type { Plot, ScriptedStory } from "../../story.ts";
+import { believes, holds, labPlot, NEVER_TWO, waits } from "./parts.ts";
+
+const FIFTY = processIds("c", 50);
+
+/** They come to one server in turn, and all nodes are there before anybody looks: nobody is woken by one who comes. */
+function fifty(variant: string): Plot {
+  const clients = FIFTY.map((_, i) => who(0, { work: (i < 2 ? 500 : 20) * MS }, { server: 0 }));
+  const hold = (when: number, on: boolean) => FIFTY.map((client) => at(when, { type: "hold-back", client, on }));
+  const lab = labOf("zookeeper", variant, clients, { ttl: 30 * SECOND, beatFirst: null, writes: [] });
+  return labPlot(lab, 4.4, [...hold(0.04, true), ...hold(0.2, false)]);
+}
+
+const woken = (count: number): Fact => ({ is: "woken", count });
+const B_LEAVES: Fact = { is: "state", who: B, state: "releasing" };
+const ALL_SERVED: Fact = { is: "served", order: FIFTY };
+
+export const THUNDERING_HERD: ScriptedStory = {
+  id: "thundering-herd",
+  ...fifty("herd"),
+  futures: {},
+  reruns: { neighbour: fifty("mended") },
+  script: {
+    part: "lock",
+    title: ["All wake up.\nOne may go.", "叫醒一群，\n只放行一个"],
+    term: ["ZooKeeper, herd effect", "ZooKeeper、惊群效应"],
+    poster: 0.743,
+    speed: 0.25,
+    staging: { order: ["No.", "序号"] },
+    scenes: [
+      {
+        when: { is: "in-line", count: 50 },
+        title: ["Fifty programs take a number.", "五十个程序各取一个号。"],
+        words: [
+          "Each creates a node under the lock’s name, and ZooKeeper numbers them. A node lasts only as long as its program’s session.",
+          "各自在锁的路径下创建一个临时顺序节点，由 ZooKeeper 编号。会话结束，节点就消失。",
+        ],
+        says: [
+          all({ is: "in-line", count: 50 }, { is: "numbered", who: A, order: 0 }, { is: "numbered", who: B, order: 1 }),
+        ],
+        show: "lock",
+      },
+      {
+        when: believes(A),
+        title: ["The lowest number has the lock.", "号最小的持有锁。"],
+        words: [
+          "That is A. The other 49 do the obvious thing: they ask to be told whenever the list changes.",
+          "也就是 A。其余 49 个用了最直接的办法：监听整个列表，一有变化就通知自己。",
+        ],
+        says: [all(holds(A), ...FIFTY.slice(1).map((one): Fact => ({ is: "watches", who: one, whom: "all" })))],
+        show: "lock",
+      },
+      {
+        when: not(believes(A)),
+        title: ["A leaves, and all 49 wake up.", "A 一走，49 个全醒了。"],
+        words: [
+          "Each reads the whole list again. B finds that it is first. The other 48 go back to sleep.",
+          "每个都把整个列表重读一遍。B 发现自己排第一，其余 48 个接着等。",
+        ],
+        says: [all(woken(49), believes(B), ...FIFTY.slice(2).map((one) => waits(one)))],
+        show: "lock",
+        pace: [{ to: believes(B), seconds: 5 }],
+      },
+      {
+        when: B_LEAVES,
+        title: ["And again, at every handover.", "每次交接，都要再来一遍。"],
+        words: [
+          "48 wake up, then 47, then 46. The servers answer them all, and each time only one answer matters.",
+          "先是 48 个，然后 47 个、46 个。服务器要一一答复，可每次只有一个答复有用。",
+        ],
+        says: [woken(49 + 48), woken(49 + 48 + 47), woken(49 + 48 + 47 + 46)],
+        show: "lock",
+        pace: [{ to: ALL_SERVED, seconds: 12 }],
+      },
+      {
+        when: ALL_SERVED,
+        title: ["1,225 wake-ups for 49 handovers.", "49 次交接，1,225 次唤醒。"],
+        words: [
+          "The lock was right throughout, only wasteful. Twice the programs would make four times the wake-ups. That is the herd effect.",
+          "锁始终没有出错，只是太浪费。程序多一倍，唤醒就是四倍。这就是惊群效应。",
+        ],
+        says: [all(woken(1_225), NEVER_TWO)],
+        show: "lock",
+      },
+      {
+        offer: {
+          label: ["Watch only the one before", "只监听前一个"],
+          term: ["ZooKeeper’s own recipe", "ZooKeeper 官方的做法"],
+          heading: ["One leaves.\nOne wakes up.", "走一个，\n醒一个"],
+        },
+        future: "neighbour",
+        when: believes(A),
+        title: ["Each watches a single node.", "每个程序只监听一个节点。"],
+        words: [
+          "B watches A’s, C watches B’s, and so on. When A leaves, only B wakes up.",
+          "B 监听 A 的，C 监听 B 的，依此类推。A 离开时，只有 B 被唤醒。",
+        ],
+        says: [{ is: "watches", who: B, whom: A }, { is: "watches", who: C, whom: B }, all(believes(B), woken(1))],
+        show: "lock",
+      },
+      {
+        when: B_LEAVES,
+        title: ["49 wake-ups in all.", "总共只有 49 次唤醒。"],
+        words: [
+          "The same fifty get the lock in the same order, and nobody is woken in vain.",
+          "还是这五十个，还是这个顺序，没有谁被白白叫醒。",
+        ],
+        says: [all(ALL_SERVED, woken(49), NEVER_TWO)],
+        show: "lock",
+        pace: [{ to: ALL_SERVED, seconds: 9 }],
+        until: 3.8,
+      },
+    ],
+    cases: {
+      "holder-dies-zookeeper": ["A session ends", "会话结束"],
+      "waiter-dies-zookeeper-published": ["The one before you dies", "前一个宕机了"],
+      "lost-reply-zookeeper-published": ["Waiting behind your own node", "排在自己的节点后面"],
+    },
+  },
+};

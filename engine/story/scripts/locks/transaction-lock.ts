@@ -1,0 +1,115 @@
+/** One key, made by whoever finds it missing. */
+import { SECOND } from "../../../base/units.ts";
+import { A, B, C, labOf, who } from "../../../labs/stories/parts.ts";
+import { all, not } from "../../facts.ts";
+import type { ScriptedStory } from "../../story.ts";
+import { atStep, believes, called, done, holds, labPlot, NEVER_TWO, waits } from "./parts.ts";
+
+const LAB = labOf("etcd-txn", "retry", [who(0), who(0.003, {}, { server: 0 }), who(3.4)], {
+  work: 3 * SECOND,
+  ttl: 5 * SECOND,
+  beatFirst: 0,
+  beatEvery: 1 * SECOND,
+  retry: 2 * SECOND,
+});
+
+export const TRANSACTION_LOCK: ScriptedStory = {
+  id: "transaction-lock",
+  ...labPlot(LAB, 11),
+  futures: {},
+  script: {
+    part: "lock",
+    title: ["No queue:\nwhoever is quickest", "不排队，\n谁快归谁"],
+    term: ["lock by transaction", "事务锁"],
+    poster: 5,
+    speed: 1,
+    staging: {
+      lines: [
+        { words: ["get a lease", "申请租约"], steps: ["grant"] },
+        { words: ["create, or retry", "创建，不成就重试"], steps: ["txn"] },
+        { words: ["work, release", "干活，释放"], steps: ["work"] },
+      ],
+    },
+    scenes: [
+      {
+        when: atStep(A, "grant"),
+        title: ["The lock is a single key.", "锁就是一个键。"],
+        words: [
+          "Whoever creates it has the lock. If A and B first looked and then wrote, both could find it missing, and both would write.",
+          "谁创建了它，锁就归谁。如果 A 和 B 先查再写，就可能都发现键不存在，于是都去写。",
+        ],
+        says: [all({ is: "free" }, atStep(A, "grant"), atStep(B, "grant"))],
+        show: "lock",
+        pace: [{ to: called(A, "txn"), seconds: 9 }],
+      },
+      {
+        when: called(A, "txn"),
+        title: ["So they look and write in one step.", "所以，查和写要一步完成。"],
+        words: [
+          "Each sends a transaction: “If the key does not exist, create it with my lease. Otherwise tell me whose it is.”",
+          "各自发送一个事务：“如果键不存在，就带上我的租约创建它；否则告诉我它是谁的。”",
+        ],
+        says: [all(called(A, "txn"), called(B, "txn"), { is: "free" })],
+        show: "lock",
+        pace: [{ to: holds(A), seconds: 9 }],
+      },
+      {
+        when: holds(A),
+        title: ["Only one can win.", "赢家只有一个。"],
+        words: [
+          "etcd runs transactions one after the other. A’s creates the key. B’s comes a moment later, and finds it there.",
+          "etcd 逐个执行事务。A 的事务创建了键；B 的晚了一瞬，发现键已经存在。",
+        ],
+        says: [all(believes(A), waits(B), { is: "knows", who: B, name: "holder", value: A })],
+        show: "lock",
+        pace: [{ to: waits(B), seconds: 7 }],
+      },
+      {
+        when: 1,
+        title: ["B has to keep trying.", "B 只能不断重试。"],
+        words: [
+          "It sleeps for 2 seconds and asks again. Nothing in etcd says that B is waiting.",
+          "它休眠 2 秒，再问一次。etcd 里没有任何记录表明 B 在等。",
+        ],
+        says: [all(called(B, "txn", 2), waits(B), { is: "in-line", count: 1 })],
+        show: "lock",
+      },
+      {
+        when: { is: "free" },
+        title: ["A is done, and B is asleep.", "A 用完了，B 还在休眠。"],
+        words: [
+          "A ends its lease, and the key goes with it. The lock is free, but nobody tells B.",
+          "A 撤销租约，键随之删除。锁空出来了，却没有人通知 B。",
+        ],
+        says: [all({ is: "free" }, done(A), atStep(B, "pause"), { is: "woken", count: 0 })],
+        show: "lock",
+      },
+      {
+        when: called(C, "txn"),
+        title: ["C walks in and takes it.", "C 刚来就把锁拿走了。"],
+        words: [
+          "B has waited for 3 seconds, C not at all. With enough newcomers, B might never get its turn.",
+          "B 等了 3 秒，C 一点没等。如果不断有新来的，B 可能永远轮不上。",
+        ],
+        says: [all(holds(C), waits(B), not(called(C, "txn", 2)))],
+        show: "lock",
+        pace: [{ to: believes(C), seconds: 4 }],
+      },
+      {
+        when: believes(B),
+        title: ["One at a time, but not fair.", "互斥做到了，公平没有。"],
+        words: [
+          "B gets the lock at its fifth try. Take this lock when rivals are few, or when a loser can simply skip the job.",
+          "B 试到第五次才拿到锁。竞争不多，或者没抢到就可以不做时，用这种锁正合适。",
+        ],
+        says: [all({ is: "served", order: [A, C, B] }, NEVER_TWO, called(B, "txn", 5), not(called(B, "txn", 6)))],
+        show: "lock",
+      },
+    ],
+    cases: {
+      "txn-herd": ["Watching instead of sleeping", "用监听代替休眠"],
+      "holder-dies-txn": ["Its holder dies", "持有者宕机"],
+      "closed-channel-unheeded": ["Its holder is cut off", "持有者被隔离"],
+    },
+  },
+};

@@ -1,0 +1,102 @@
+/** Two count up one number, and neither locks it. */
+import { SECOND } from "../../../base/units.ts";
+import { A, at, B, before, labOf, who } from "../../../labs/stories/parts.ts";
+import type { ProcessId } from "../../../sim/command.ts";
+import { all, type Fact } from "../../facts.ts";
+import type { ScriptedStory } from "../../story.ts";
+import { atStep, believes, called, done, holds, labPlot, onlyThinks } from "./parts.ts";
+
+const LAB = labOf("optimistic", "published", [who(0), who(0.5)], { work: 1 * SECOND }, { lock: "counter" });
+const knows = (one: ProcessId, name: string, value: string): Fact => ({ is: "knows", who: one, name, value });
+
+export const VERSION_COLUMN: ScriptedStory = {
+  id: "version-column",
+  ...labPlot(LAB, 7, [before("compare-and-put", A, 0, "pause"), at(4, { type: "resume", process: A })]),
+  futures: {},
+  script: {
+    part: "lock",
+    title: ["No lock at all", "根本不用锁"],
+    term: ["version column, optimistic locking", "版本号、乐观锁"],
+    poster: 3,
+    speed: 1,
+    staging: {
+      lines: [
+        { words: ["read", "读取"], steps: ["read"] },
+        { words: ["add one", "加一"], steps: ["think"] },
+        { words: ["write if unchanged", "没变才写入"], steps: ["compare-and-put"] },
+      ],
+      victim: A,
+    },
+    scenes: [
+      {
+        when: atStep(A, "read"),
+        title: ["Both want to add one.", "两个程序都想加一。"],
+        words: [
+          "Nobody locks anything. A and B each read the count, 0, and note its version: a number that grows with every write.",
+          "谁也不加锁。A 和 B 都读到计数是 0，并记下它的版本号。每写一次，版本号就会变大。",
+        ],
+        says: [all({ is: "row", value: "0", version: 0 }, holds(A), holds(B))],
+        show: "lock",
+        pace: [{ to: believes(A), seconds: 3 }],
+      },
+      {
+        when: { is: "frozen", who: A },
+        title: ["A freezes just before it writes.", "A 正要写入，停顿了。"],
+        words: [
+          "With a lock, B would now have to wait for A’s lease to end. Here B just carries on.",
+          "如果用锁，B 现在就得等 A 的租约过期。这里 B 只管继续。",
+        ],
+        says: [all(atStep(A, "compare-and-put"), atStep(B, "think"))],
+        show: "lock",
+      },
+      {
+        when: called(B, "txn"),
+        title: ["B writes, on one condition.", "B 写入，但附带一个条件。"],
+        words: [
+          "“Make it 1, if the version is still 0.” It is. The store checks and writes in one step, and the version moves on.",
+          "“如果版本还是 0，就改成 1。”条件成立。存储端一步完成检查和写入，版本号随之改变。",
+        ],
+        says: [all({ is: "row", value: "1", version: 2 }, done(B))],
+        show: "lock",
+        pace: [{ to: done(B), seconds: 9 }],
+      },
+      {
+        when: { is: "runs", who: A },
+        title: ["A wakes up with old news.", "A 恢复了，手里的数据已经过时。"],
+        words: [
+          "It also sends “Make it 1, if the version is still 0.” Without that condition, one of the two increments would be lost.",
+          "它也发出“如果版本还是 0，就改成 1”。要是没有这个条件，两次加一就会丢掉一次。",
+        ],
+        says: [all(onlyThinks(A), knows(A, "version", "0"), called(A, "txn"))],
+        show: "lock",
+        pace: [{ to: atStep(A, "read"), seconds: 9 }],
+      },
+      {
+        when: atStep(A, "read"),
+        title: ["Refused. A starts again.", "被拒绝，A 重新来过。"],
+        words: [
+          "The version has changed, so nothing is written. A reads the new count, and does its work once more.",
+          "版本变了，所以什么也没写。A 读取新的计数，重新计算。",
+        ],
+        says: [all({ is: "row", value: "1", version: 2 }, knows(A, "attempts", "1"), knows(A, "value", "1"))],
+        show: "lock",
+        pace: [{ to: believes(A), seconds: 4 }],
+      },
+      {
+        when: { is: "row", value: "2" },
+        title: ["The count is 2, as it should be.", "计数是 2，分毫不差。"],
+        words: [
+          "In SQL this is a version column in the WHERE clause. Take it when the data is in one place, clashes are rare, and work can be redone.",
+          "在 SQL 里，就是在 WHERE 中带上版本号字段。数据在一处、冲突不多、计算可以重做时，就用它。",
+        ],
+        says: [all({ is: "row", value: "2" }, done(A), done(B))],
+        show: "lock",
+        pace: [{ to: done(A), seconds: 3 }],
+      },
+    ],
+    cases: {
+      "optimistic-lockstep": ["Ten at once: 55 tries", "十个同时来：共试 55 次"],
+      "optimistic-lost-reply": ["A lost answer counts twice", "答复丢失，多加了一次"],
+    },
+  },
+};
