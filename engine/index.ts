@@ -2,6 +2,7 @@
  * The engine's front door: what the app may import. `app/player` alone also reaches into `worker/`, to start it.
  */
 export { assert, AssertionError, present, unreachable } from "./base/assert.ts";
+export { type Both, both } from "./base/both.ts";
 export type { Brand } from "./base/brand.ts";
 export { byLengthThenUnits } from "./base/compare.ts";
 export { share } from "./base/share.ts";
@@ -89,7 +90,6 @@ export type {
   ThreadView,
 } from "./trace/lab-view.ts";
 export type {
-  BranchInfo,
   BreakpointHit,
   Coordinator,
   Goal,

@@ -4,6 +4,8 @@ export * from "./story/chapter.ts";
 export * from "./story/facts.ts";
 export * from "./story/film.ts";
 export * from "./story/lab-film.ts";
+export type { Excerpt } from "./story/excerpt.ts";
+export type { Fork } from "./story/fork.ts";
 export * from "./story/ruler.ts";
 export * from "./story/story.ts";
 export * from "./story/turn.ts";

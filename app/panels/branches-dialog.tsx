@@ -1,5 +1,5 @@
 import { useEffect, useState } from "react";
-import type { BranchInfo } from "../../engine/index.ts";
+import type { Future } from "../../engine/index.ts";
 import { useLanguage } from "../i18n/use-text.ts";
 import { usePlayer } from "../player/use.ts";
 import { originOf } from "../store/origin.ts";
@@ -13,11 +13,11 @@ export default function BranchesDialog({ onClose }: { readonly onClose: () => vo
   const { text, seconds } = useLanguage();
   const origin = useWorld(originOf);
   const player = usePlayer();
-  const [branches, setBranches] = useState<readonly BranchInfo[]>([]);
+  const [branches, setBranches] = useState<readonly Future[]>([]);
   useEffect(() => {
     let current = true;
     const ask = async (): Promise<void> => {
-      const found = await player.branches();
+      const found = (await player.recording())?.futures ?? [];
       if (current) setBranches(found);
     };
     void ask();
@@ -33,7 +33,8 @@ export default function BranchesDialog({ onClose }: { readonly onClose: () => vo
     <Dialog title={text("branches.heading")} close={text("app.close")} onClose={onClose}>
       <p>{text("branches.what")}</p>
       <ul className={css["branches"]}>
-        {branches.map(({ forkedAt, headAt, commands }, i) => {
+        {branches.map(({ at: headAt, commands: all }, i) => {
+          const [commands, forkedAt] = [all.length, all.at(-1)?.at ?? origin];
           const words = text("branches.one", {
             from: seconds(forkedAt - origin),
             to: seconds(headAt - origin),

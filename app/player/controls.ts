@@ -1,10 +1,12 @@
 /** What the page may do with a world. */
 import type {
-  BranchInfo,
   Command,
+  Coordinator,
   DiskView,
+  Futures,
   Micros,
   Recorded,
+  Recording,
   Refusal,
   RunSpec,
   StepKind,
@@ -47,8 +49,16 @@ export interface Player {
   dismissRefusal(): void;
   dismissProblem(problem: Problem): void;
   report(problem: Problem): void;
-  /** The futures that were left for others, in the order in which they were. */
-  branches(): Promise<readonly BranchInfo[]>;
+  /** The whole run, with its other futures; null when there is none. */
+  recording(): Promise<Recording | null>;
+  /** Names, adds or deletes futures. */
+  setFutures(futures: Futures): Promise<void>;
+  /** Shows another future beside this one, or none. */
+  compare(branch: number | undefined): void;
+  /** Makes one, and compares it: without what was done at an instant, or the story's future of that name. */
+  whatIf(change: Micros | string): Promise<void>;
+  /** Of an engine that knows every system. What goes wrong is given back, and harms no run. */
+  askStudio<Answer>(ask: (studio: Required<Coordinator>) => Promise<Answer>): Promise<Answer | Error>;
   /** What lies on each member's disk at the moment shown; those without a file, and the register's, are left out. */
   disks(): Promise<readonly DiskView[]>;
   /** Goes to where this future was left, paused, with all of it ahead. */

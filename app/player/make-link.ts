@@ -16,9 +16,9 @@ export async function makeLink(
   const { speed, story } = readWorld(player.world);
   const view = { speed, tab, story };
   const whole = await encodeMarked(player, recording, view);
-  // Whoever has gone back to share less is not refused for what lies ahead.
+  // Whoever has gone back to share less is not refused for what lies ahead, or in other futures.
   const past = recording.commands.filter(({ n, at }) => n <= recording.n && at <= recording.at);
-  const link = whole.ok ? whole : await encodeMarked(player, { ...recording, commands: past }, view);
+  const link = whole.ok ? whole : await encodeMarked(player, { ...recording, commands: past, futures: [] }, view);
   return link.ok ? { ok: true, value: `${address}#${link.value}` } : link;
 }
 

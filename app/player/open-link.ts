@@ -79,6 +79,9 @@ async function show(player: Host, run: Playable, plays: boolean): Promise<LinkPr
   const { spec, commands, n, at, hash, version, recipe, view, leftOut } = run;
   const opened = await player.open(spec, commands, { n, at }, { ...view, told: run.told });
   if (opened instanceof Error) return notReplayable(player, opened);
+  // Records of another engine fit no run of this one.
+  if (leftOut === undefined && (run.futures ?? run.name) !== undefined)
+    await player.setFutures({ name: run.name, futures: run.futures });
   patchWorld(player.world, { linkTab: { id: view.tab } });
   if (leftOut !== undefined)
     player.report({ kind: "retold", by: version < ENGINE_VERSION ? "older" : "newer", leftOut });

@@ -131,8 +131,8 @@ class Scripted implements Coordinator {
     this.placement = placement;
     return this.#moment(world, this.#now(world));
   }
-  async branches() {
-    return [{ commands: 2, headAt: 900, forkedAt: 400 }];
+  async setFutures(world: string) {
+    return this.#moment(world, this.#now(world));
   }
   async switchBranch(world: string, branch: number) {
     this.asked.push(`branch ${branch}`);
@@ -220,7 +220,6 @@ describe("stories and futures", () => {
     const { player, coordinator } = setup("futures");
     await player.restart(SPEC);
     player.play();
-    expect(await player.branches()).toHaveLength(1);
     await player.switchBranch(0);
     expect(coordinator.asked.at(-1)).toBe("branch 0");
     expect(readWorld("futures").playing).toBe(false);

@@ -3,14 +3,16 @@
  * it; links and stories are fetched with the first of them.
  */
 import {
-  type BranchInfo,
   type Command,
+  type Coordinator,
   type DeedLeftOut,
   type DiskView,
+  type Futures,
   type Goal,
   type Micros,
   type Moment,
   type Recorded,
+  type Recording,
   type Refusal,
   type RunSpec,
   share,
@@ -190,8 +192,26 @@ export class WorldPlayer implements Host {
     patchWorld(this.world, { problems: [...problems, problem] });
   }
 
-  async branches(): Promise<readonly BranchInfo[]> {
-    return (await this.line.call((coordinator, key) => coordinator.branches(key))) ?? [];
+  async recording(): Promise<Recording | null> {
+    return await this.line.call((coordinator, key) => coordinator.recording(key));
+  }
+
+  async setFutures(futures: Futures): Promise<void> {
+    await this.#move((coordinator, key) => coordinator.setFutures(key, futures));
+  }
+
+  compare(branch: number | undefined): void {
+    this.pause();
+    patchWorld(this.world, { compared: branch });
+  }
+
+  async whatIf(change: Micros | string): Promise<void> {
+    this.pause();
+    await (await import("./what-if.ts")).whatIf(this, change);
+  }
+
+  async askStudio<Answer>(ask: (studio: Required<Coordinator>) => Promise<Answer>): Promise<Answer | Error> {
+    return await this.line.ask("systems", ({ coordinator }) => ask(coordinator as Required<Coordinator>));
   }
 
   async disks(): Promise<readonly DiskView[]> {
@@ -209,7 +229,7 @@ export class WorldPlayer implements Host {
   }
 
   async share(): Promise<Outcome<string>> {
-    const recording = await this.line.call((coordinator, key) => coordinator.recording(key));
+    const recording = await this.recording();
     return await (await import("./make-link.ts")).makeLink(this, this.#around.address(), recording, this.#tab);
   }
 
@@ -258,6 +278,7 @@ export class WorldPlayer implements Host {
           speed: setting.speed ?? speed,
           story: setting.story,
           told: setting.told,
+          compared: undefined,
           playing: playing && goal === null,
           view: EMPTY_MIRROR,
           refused: null,

@@ -57,6 +57,8 @@ export interface WorldState {
   readonly workers: boolean;
   /** How many futures were left for others. */
   readonly branches: number;
+  /** The one of them that is shown beside this one. */
+  readonly compared?: number | undefined;
   /** The breakpoint at which time stopped; null when it goes on, or stopped for another reason. */
   readonly brokeAt: BreakpointHit | null;
   /** The moment of a link that is being replayed to; null once it is there, or something else was asked for. */

@@ -1,5 +1,6 @@
 /** The checkpoints of one future: when another is due, and which of them are kept. */
 import type { Recorded } from "../sim/command.ts";
+import { partingOf } from "./futures.ts";
 import type { Checkpoint } from "./live.ts";
 import { comparePositions, isOnTheWay, NO_LIMIT } from "./position.ts";
 
@@ -49,11 +50,8 @@ export class Checkpoints {
 
   /** One record takes the place of another: only what lies before the first command in which they differ holds for both. */
   keepShared(one: readonly Recorded[], other: readonly Recorded[]): void {
-    let commands = 0;
-    while (commands < one.length && one[commands] === other[commands]) commands += 1;
-    for (const parting of [one[commands], other[commands]])
-      if (parting !== undefined)
-        this.#kept = this.#kept.filter(({ position }) => isOnTheWay(position, { ...parting, commands }));
+    const parting = partingOf(one, other);
+    if (parting !== null) this.#kept = this.#kept.filter(({ position }) => isOnTheWay(position, parting));
     this.#calmUntil = 0;
   }
 }

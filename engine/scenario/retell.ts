@@ -21,6 +21,8 @@ export interface Told {
   readonly mark?: Mark;
   /** After how many events it was first given. While that still fits, it keeps its place within its instant. */
   readonly n?: number;
+  /** It is not given, and keeps its place for the marks that count from it. */
+  readonly skipped?: boolean;
 }
 
 export interface Tale {
@@ -91,7 +93,7 @@ class Retelling {
     for (const [i, told] of commands.entries()) {
       if (!this.#runTo(told.at, told.n)) return null;
       this.#lookOut(marked, i + 1);
-      this.#itsTime(told);
+      if (told.skipped !== true) this.#itsTime(told);
     }
     if (!this.#runTo(Math.max(at, this.#world.now + (this.#waiting.size > 0 ? PATIENCE : 0)))) return null;
     for (const told of this.#waiting.keys()) this.#give(told);

@@ -265,7 +265,7 @@ describe("a command in the past", () => {
     expect(run.commands).toHaveLength(3);
     await run.advance(3 * SECOND);
     expect(run.hash).not.toBe(old.hash);
-    expect(run.branches).toMatchObject([{ head: old.head }]);
+    expect(run.branches).toMatchObject([{ n: old.head.n, at: old.head.at }]);
     run.switchTo(0);
     await run.advance(3 * SECOND);
     expect(run.hash).toBe(old.hash);

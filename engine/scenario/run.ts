@@ -17,18 +17,11 @@ import type { DiskView } from "../trace/disk-view.ts";
 import type { Delta } from "../trace/view.ts";
 import { Checkpoints } from "./checkpoints.ts";
 import type { RunSpec } from "./config.ts";
+import { type Future, partingOf, positionOf } from "./futures.ts";
 import { type Kit, REGISTER_KIT } from "./kit.ts";
 import type { BreakpointHit } from "./lab-steps.ts";
 import { type Checkpoint, checkpointHere, Diverged, happens, Live, makeCheckpoint, type StepKind } from "./live.ts";
 import { comparePositions, isOnTheWay, NO_LIMIT, type Position } from "./position.ts";
-
-/** A future that was left for another one. */
-export interface Branch {
-  readonly commands: readonly Recorded[];
-  readonly head: Position;
-  /** Where the other one left it. */
-  readonly forkedAt: Position;
-}
 
 /** How far a step looks for what it steps to. */
 const STEP_SPAN_MAX: Micros = 60_000_000;
@@ -44,6 +37,9 @@ export interface RemoteHost extends AsyncHost {
 
 export class Run {
   readonly spec: RunSpec;
+  /** Of this future, if the reader gave it one; and the futures that were left. */
+  name: string | undefined;
+  branches: readonly Future[] = [];
   readonly #kit: Kit;
   #live: Live;
   /** Where the processes are; null when they are in this thread. */
@@ -51,7 +47,6 @@ export class Run {
   #commands: Recorded[];
   #head: Position = { n: 0, at: 0, commands: 0 };
   readonly #checkpoints: Checkpoints;
-  readonly #branches: Branch[] = [];
   readonly #entries = new EntryPool();
   /** The record as `plan` last made it: what lies ahead in it can be made again. */
   #planned: readonly Recorded[] | null = null;
@@ -78,9 +73,6 @@ export class Run {
   }
   get commands(): readonly Recorded[] {
     return this.#commands;
-  }
-  get branches(): readonly Branch[] {
-    return this.#branches;
   }
   get hash(): string {
     return this.#live.hash.digits();
@@ -222,7 +214,8 @@ export class Run {
   }
 
   #fork(at: Position, recorded: Recorded): void {
-    this.#branches.push({ commands: this.#commands, head: this.#head, forkedAt: at });
+    this.branches = [...this.branches, this.#future];
+    this.name = undefined;
     this.#follow([...this.#commands.slice(0, at.commands), recorded], at);
   }
 
@@ -249,8 +242,7 @@ export class Run {
    */
   replay(n: number, at: Micros, expired: () => boolean = never): boolean {
     assert(this.#remote === null, "the run is here");
-    const future = this.#commands.findIndex((recorded) => recorded.n > n || recorded.at > at);
-    const target = { n, at, commands: future < 0 ? this.#commands.length : future };
+    const target = positionOf({ commands: this.#commands, n, at });
     const there = this.#replayTo(target, this.#live, expired);
     this.#cameTo(this.#live);
     if (there && comparePositions(this.position, target) !== 0) {
@@ -279,13 +271,20 @@ export class Run {
     this.#goTo({ n: 0, at: 0, commands: 0 });
   }
 
-  /** Leaves this future for one that was left before; it becomes a branch in its place. */
+  /** Goes to where another future parts from this one, which becomes a branch in its place. */
   switchTo(branch: number): void {
-    const chosen = this.#branches[branch];
+    const chosen = this.branches[branch];
     assert(chosen !== undefined, "a branch that exists");
-    this.#branches[branch] = { commands: this.#commands, head: this.#head, forkedAt: chosen.forkedAt };
-    this.#follow([...chosen.commands], chosen.head);
-    this.#goTo(chosen.forkedAt);
+    const head = positionOf(chosen);
+    const parting = partingOf(this.#commands, chosen.commands) ?? head;
+    this.branches = this.branches.with(branch, this.#future);
+    this.name = chosen.name;
+    this.#follow([...chosen.commands], head);
+    this.#goTo(isOnTheWay(parting, head) ? parting : head);
+  }
+
+  get #future(): Future {
+    return { name: this.name, commands: this.#commands, n: this.#head.n, at: this.#head.at };
   }
 
   /** The picture at the head; the moment shown stays. */

@@ -13,7 +13,6 @@ import type { Command, Recorded } from "../sim/command.ts";
 import { perform } from "../story/perform.ts";
 import { resume } from "../story/resume.ts";
 import type {
-  BranchInfo,
   Coordinator,
   Dispatched,
   Goal,
@@ -185,14 +184,12 @@ export function createCoordinator(
         return moment(opened);
       }),
 
-    branches: (world): Promise<readonly BranchInfo[]> =>
-      inTurn(world, ({ run }) =>
-        run.branches.map(({ commands, head, forkedAt }) => ({
-          commands: commands.length,
-          headAt: head.at,
-          forkedAt: forkedAt.at,
-        })),
-      ),
+    setFutures: (world, { name, futures = [] }) =>
+      inTurn(world, (opened) => {
+        opened.run.name = name;
+        opened.run.branches = futures;
+        return moment(opened);
+      }),
 
     switchBranch: (world, branch) =>
       moveInTurn(world, (opened) => {
@@ -205,7 +202,7 @@ export function createCoordinator(
     recording: (world): Promise<Recording> =>
       inTurn(world, ({ run }) => {
         const { n, at } = run.position;
-        return { spec: run.spec, commands: run.commands, at, n, hash: run.hash };
+        return { spec: run.spec, commands: run.commands, at, n, hash: run.hash, name: run.name, futures: run.branches };
       }),
 
     disks: (world) => inTurn(world, ({ run }) => run.disks()),

@@ -2,16 +2,21 @@
  * What the page may ask of the coordinator worker, through Comlink. Once a frame: `advance`, and a `Delta` comes back.
  * Several worlds can be open at once; each call names its own.
  */
+import type { Both } from "../base/both.ts";
 import type { Micros } from "../base/units.ts";
 import type { LeftOut } from "../labs/director.ts";
 import type { RunSpec } from "../scenario/config.ts";
+import type { Futures } from "../scenario/futures.ts";
 import type { Highlight } from "../scenario/highlights.ts";
 import type { BreakpointHit } from "../scenario/lab-steps.ts";
 import type { Marked } from "../scenario/marks.ts";
 import type { Retold, Tale } from "../scenario/retell.ts";
 import type { StepKind } from "../scenario/live.ts";
+import type { RecordedStory } from "../scenario/stories/story.ts";
 import type { Command, Recorded, Refusal } from "../sim/command.ts";
 import type { Film, ReadersDeed } from "../story/film.ts";
+import type { Excerpt } from "../story/excerpt.ts";
+import type { Fork } from "../story/fork.ts";
 import type { Plot } from "../story/story.ts";
 import type { DiskView } from "../trace/disk-view.ts";
 import type { Delta, Note } from "../trace/view.ts";
@@ -24,7 +29,7 @@ export type WorldId = string;
 export type Placement = "workers" | "inline";
 
 /** Everything that a run is, and where in it one stands. */
-export interface Recording {
+export interface Recording extends Futures {
   readonly spec: RunSpec;
   /** Those behind the moment too: they are its future. */
   readonly commands: readonly Recorded[];
@@ -75,13 +80,6 @@ export interface Stepped {
   readonly moment: Moment;
 }
 
-/** A future that was left: how many commands it has, how far it went, where it was left. */
-export interface BranchInfo {
-  readonly commands: number;
-  readonly headAt: Micros;
-  readonly forkedAt: Micros;
-}
-
 /** Only the program that knows every system has these. */
 export interface Reteller {
   /** A record with what finds its messages again in another engine. */
@@ -92,6 +90,9 @@ export interface Reteller {
   shoot(plot: Plot, own: readonly ReadersDeed[]): Promise<Film>;
   /** One moment of that, by the story's clock, as a link holds it. */
   momentOf(plot: Plot, own: readonly ReadersDeed[], at: Micros): Promise<Recording>;
+  filmOf(run: RecordedStory, excerpt: Excerpt): Promise<Film>;
+  /** Two futures compared up to `until`, on a clock that shows 0 at `origin`. */
+  forkOf(runs: Both<RecordedStory>, origin: Micros, until: Micros): Promise<Fork>;
 }
 
 export interface Coordinator extends Partial<Reteller> {
@@ -127,7 +128,8 @@ export interface Coordinator extends Partial<Reteller> {
   seek(world: WorldId, at: Micros): Promise<Moment>;
   /** Moves the members between workers and the coordinator's own thread. The hash does not change. */
   place(world: WorldId, placement: Placement): Promise<Moment>;
-  branches(world: WorldId): Promise<readonly BranchInfo[]>;
+  /** Names, adds or deletes futures. Nothing moves. */
+  setFutures(world: WorldId, futures: Futures): Promise<Moment>;
   /** Goes to where this branch was left, with its future ahead; the present future becomes the branch. */
   switchBranch(world: WorldId, branch: number): Promise<Moment>;
   recording(world: WorldId): Promise<Recording>;

@@ -2,6 +2,8 @@
 import type { Kit } from "../scenario/kit.ts";
 import { markMessages } from "../scenario/marks.ts";
 import { retell } from "../scenario/retell.ts";
+import { filmOf } from "../story/excerpt.ts";
+import { forkOf } from "../story/fork.ts";
 import { momentOf, shoot } from "../story/shoot.ts";
 import type { Reteller } from "./protocol.ts";
 
@@ -9,6 +11,8 @@ export function createReteller(kit: Kit): Reteller {
   return {
     markMessages: async (spec, commands) => markMessages(kit, spec, commands),
     retell: async (tale) => retell(kit, tale),
+    filmOf: async (run, excerpt) => filmOf(kit, run, excerpt),
+    forkOf: async (runs, origin, until) => forkOf(kit, runs, origin, until),
     shoot: async (plot, own) => shoot(kit, plot, own),
     momentOf: async (plot, own, at) => momentOf(kit, plot, own, at),
   };

@@ -2,16 +2,15 @@ import { clientName } from "../../../engine/index.ts";
 import { valueAt } from "../../../engine/telling.ts";
 import { useTelling } from "../use.ts";
 import { useWords } from "../words.ts";
+import { fileAt } from "./file-state.ts";
 import css from "./programs.module.css";
 
 /** What the lock is there to protect. */
 export function SharedFile() {
   const words = useWords();
   const fenced = useTelling(({ film, at }) => valueAt(film.fenced, at));
-  const last = useTelling(({ film, at }) => film.writes.findLast((write) => write.taken && write.at <= at));
-  const lost = useTelling(({ film }) =>
-    last?.lostUpdate === true ? film.writes.findLast((write) => write.taken && write.at < last.at) : undefined,
-  );
+  const last = useTelling(({ film, at }) => fileAt(film, at).last);
+  const lost = useTelling(({ film, at }) => fileAt(film, at).lost);
   const token = last?.token ?? null;
   return (
     <div

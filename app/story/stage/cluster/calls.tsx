@@ -1,6 +1,7 @@
-import { type Call, callsAt, type Film, isStale } from "../../../../engine/telling.ts";
+import { callsAt, isStale } from "../../../../engine/telling.ts";
 import { useMoment } from "../../use.ts";
-import { useWords, type Words } from "../../words.ts";
+import { useWords } from "../../words.ts";
+import { answerOf } from "./call-words.ts";
 import css from "./kept.module.css";
 
 const CALLS_SHOWN = 2;
@@ -25,9 +26,4 @@ export function Calls() {
         ))}
     </ul>
   );
-}
-
-function answerOf(call: Call, film: Film, words: Words["cluster"]): string {
-  if (call.does === "write" || call.outcome !== "done") return words.outcomes[call.outcome];
-  return `“${call.value ?? ""}”${isStale(call, film) ? ` · ${words.stale}` : ""}`;
 }

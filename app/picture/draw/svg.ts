@@ -1,0 +1,68 @@
+/** Plain SVG as text: shapes and attributes only, which a browser, a slide program and resvg all read alike. */
+
+export interface Box {
+  readonly x: number;
+  readonly y: number;
+  readonly width: number;
+  readonly height: number;
+}
+
+export type Attributes = Readonly<Record<string, string | number | false | undefined>>;
+/** Markup. Words get into it through `text` and `escaped` alone. */
+export type Shapes = string | false | undefined | null | readonly Shapes[];
+
+export function escaped(words: string): string {
+  return words
+    .replaceAll(/[\p{Cc}\p{Cs}\uFFFE\uFFFF]/gu, " ")
+    .replaceAll(/[<>&"]/g, (sign) => `&#${sign.charCodeAt(0)};`);
+}
+
+export const rounded = (figure: number): number => Math.round(figure * 10) / 10;
+
+export function joined(shapes: Shapes): string {
+  return typeof shapes === "string" ? shapes : shapes ? shapes.map(joined).join("") : "";
+}
+
+export function tag(name: string, attributes: Attributes, ...inside: readonly Shapes[]): string {
+  const written = Object.entries(attributes).map(([key, value]) =>
+    value === undefined || value === false
+      ? ""
+      : ` ${key}="${typeof value === "number" ? rounded(value) : escaped(value)}"`,
+  );
+  return `<${name}${written.join("")}${inside.length === 0 ? "/>" : `>${joined(inside)}</${name}>`}`;
+}
+
+export function stroke(color: string, width = 1.5, dashes?: string | false): Attributes {
+  return { stroke: color, "stroke-width": width, "stroke-dasharray": dashes };
+}
+
+export function rect({ x, y, width, height }: Box, rx: number, fill: string, more: Attributes = {}): string {
+  return tag("rect", { x, y, width: Math.max(0, width), height: Math.max(0, height), rx, fill, ...more });
+}
+
+export function circle(cx: number, cy: number, r: number, fill: string, more: Attributes = {}): string {
+  return tag("circle", { cx, cy, r, fill, ...more });
+}
+
+export function path(d: string, more: Attributes): string {
+  return tag("path", {
+    d: d.replaceAll(/-?\d+\.\d+(?:e-\d+)?/g, (long) => String(rounded(Number(long)))),
+    fill: "none",
+    ...more,
+  });
+}
+
+export function cross(x: number, y: number, r: number, color: string): string {
+  return path(`M${x - r} ${y - r}L${x + r} ${y + r}M${x + r} ${y - r}L${x - r} ${y + r}`, stroke(color, 2));
+}
+
+/** The cell with this number, in a grid of equal ones. */
+export function cellOf(box: Box, i: number, columns: number, rows: number, gap: number): Box {
+  const [across, down] = [(box.width + gap) / columns, (box.height + gap) / rows];
+  return {
+    x: box.x + (i % columns) * across,
+    y: box.y + Math.floor(i / columns) * down,
+    width: across - gap,
+    height: down - gap,
+  };
+}

@@ -1,0 +1,63 @@
+/** Words that fit their room. The typeface is the reader's and cannot be measured, so a wide one is reckoned with. */
+import { escaped, tag } from "./svg.ts";
+
+export interface Type {
+  readonly size: number;
+  readonly fill: string;
+  readonly bold?: boolean;
+  readonly mono?: boolean;
+  readonly anchor?: "middle" | "end";
+  /** Longer words are set smaller, and at last cut short. */
+  readonly room?: number;
+}
+
+const SMALLEST = 0.7;
+const WIDTHS: readonly (readonly [RegExp, number])[] = [
+  [/[\u2E80-\u{10FFFF}…]/u, 1],
+  [/[ ijlI.,:;'’!|·]/, 0.31],
+  [/[frt()/-]/, 0.39],
+  [/[mwMW]/, 0.92],
+  [/[A-Z]/, 0.7],
+];
+
+export function widthOf(words: string, { size, bold, mono }: Omit<Type, "fill">): number {
+  let ems = 0;
+  for (const sign of words) {
+    const em = WIDTHS.find(([kind]) => kind.test(sign))?.[1] ?? 0.62;
+    ems += em === 1 ? em : mono ? 0.61 : em * (bold ? 1.13 : 1);
+  }
+  return ems * size;
+}
+
+/** @param y of the middle of its line */
+export function text(words: string, x: number, y: number, type: Type): string {
+  if (words === "") return "";
+  const { room = Number.POSITIVE_INFINITY, fill, bold, mono, anchor } = type;
+  const size = type.size * Math.max(SMALLEST, Math.min(1, room / widthOf(words, type)));
+  let shown = words.slice(0, 400);
+  while (shown.length > 2 && widthOf(shown, { ...type, size }) > room + 1) shown = `${shown.slice(0, -2)}…`;
+  const face = {
+    "font-size": size,
+    "font-weight": bold === true && 700,
+    "font-family": mono === true && "Menlo, Consolas, 'DejaVu Sans Mono', monospace",
+  };
+  return tag("text", { x, y: y + size * 0.35, fill, ...face, "text-anchor": anchor }, escaped(shown));
+}
+
+/** In at most two lines of like length, around `y`. */
+export function twoLines(words: string, x: number, y: number, type: Type & { readonly room: number }): string {
+  const whole = widthOf(words, type);
+  if (whole <= type.room) return text(words, x, y, type);
+  const breaks = [...words.matchAll(/[.:,?] |[，。：；？]| |\p{Script=Han}(?=\p{Script=Han})/gu)].map(
+    ({ index, 0: sign }) => {
+      const at = index + sign.length;
+      const longer = whole / 2 + Math.abs(widthOf(words.slice(0, at), type) - whole / 2);
+      return { at, longer, cost: longer * (/\p{P}/u.test(sign) ? 0.8 : 1) };
+    },
+  );
+  const [best] = breaks.toSorted((a, b) => a.cost - b.cost);
+  if (best === undefined) return text(words, x, y, type);
+  const size = type.size * Math.max(0.85, Math.min(1, type.room / best.longer));
+  const lines = [words.slice(0, best.at).trim(), words.slice(best.at)];
+  return lines.map((line, i) => text(line, x, y + (i - 0.5) * size * 1.25, { ...type, size })).join("");
+}

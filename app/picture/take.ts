@@ -1,0 +1,43 @@
+/** Pictures of what a page shows: a story, or the run of a sandbox. */
+import { present } from "../../engine/index.ts";
+import type { Span } from "../../engine/telling.ts";
+import type { Player } from "../player/controls.ts";
+import { originOf } from "../store/origin.ts";
+import { readWorld } from "../store/worlds.ts";
+import type { Narrator } from "../story/narrator.ts";
+import { stillOf } from "./canvas.ts";
+import type { Looks } from "./draw/pen.ts";
+import { runTitle } from "./run-title.ts";
+import { pictureAt, plainScenery, type Scenery, sceneryOf, STILL_SECONDS } from "./scenery.ts";
+
+export interface Wanted extends Looks {
+  readonly as: "svg" | "png";
+  /** Of a PNG. */
+  readonly width?: number | undefined;
+}
+
+export function sceneryOfStory({ story, state }: Narrator): Scenery {
+  return { ...sceneryOf(story.script, state.film, state.chapter), ruler: state.ruler };
+}
+
+/** @param span by the page's clock */
+export async function sceneryOfRun(player: Player, span: Span, { lang }: Looks, seconds?: number): Promise<Scenery> {
+  const world = readWorld(player.world);
+  const { spec, commands } = present(await player.recording(), "a run");
+  const film = await player.askStudio((studio) =>
+    studio.filmOf({ spec, commands }, { ...span, origin: originOf(world) }),
+  );
+  if (film instanceof Error) throw film;
+  return plainScenery(world.told?.title ?? (await runTitle(spec, world.story, lang)), film, span, seconds);
+}
+
+export async function pictureOfStory(narrator: Narrator, wanted: Wanted): Promise<Blob> {
+  return await stillOf(pictureAt(sceneryOfStory(narrator), narrator.state.at, wanted), wanted.as, wanted.width);
+}
+
+export async function pictureOfRun(player: Player, wanted: Wanted): Promise<Blob> {
+  const world = readWorld(player.world);
+  const at = world.view.at - originOf(world);
+  const scenery = await sceneryOfRun(player, { from: Math.min(0, at), to: at }, wanted, STILL_SECONDS);
+  return await stillOf(pictureAt(scenery, at, wanted), wanted.as, wanted.width);
+}

@@ -1,0 +1,103 @@
+/**
+ * Two futures, side by side. They are compared by what each process sends, to whom and when: numbers of events and
+ * messages shift with every command, and say nothing.
+ */
+import { type Both, both } from "../base/both.ts";
+import type { Micros } from "../base/units.ts";
+import { partingOf } from "../scenario/futures.ts";
+import type { Kit } from "../scenario/kit.ts";
+import { Live } from "../scenario/live.ts";
+import { NO_LIMIT } from "../scenario/position.ts";
+import type { RecordedStory } from "../scenario/stories/story.ts";
+import type { ProcessId } from "../sim/command.ts";
+import type { TraceEvent } from "../sim/events.ts";
+import { filmOf, grainOf } from "./excerpt.ts";
+import type { Film, Span } from "./film.ts";
+
+/** Instants are by the page's clock. */
+export interface Fork extends Span {
+  readonly films: Both<Film>;
+  readonly grain: Micros;
+  /** They were too long to be compared up to the instant that was asked for. */
+  readonly isCut: boolean;
+  /** When the first message differs; null when none does. */
+  readonly partsAt: Micros | null;
+  /** How many messages each has from `from` on, and how many of them both have. */
+  readonly messages: Both<number>;
+  readonly same: number;
+  /** Who sends anything else in one than in the other. */
+  readonly differing: readonly ProcessId[];
+  /** The first rule that each breaks. */
+  readonly broken: Both<{ readonly rule: string; readonly at: Micros } | null>;
+}
+
+/** Of each future, behind their parting: a reader waits for it. */
+export const FORK_EVENTS_MAX = 200_000;
+
+interface Message {
+  readonly at: Micros;
+  readonly from: ProcessId;
+  readonly whole: string;
+}
+
+/** @param until the run's own time, as `origin` is */
+export function forkOf(
+  kit: Kit,
+  runs: Both<RecordedStory>,
+  origin: Micros,
+  until: Micros,
+  eventsMax = FORK_EVENTS_MAX,
+): Fork {
+  const parting = partingOf(runs[0].commands, runs[1].commands) ?? { n: 0, at: 0 };
+  const forksAt = Math.min(parting.at, until);
+  // Of a long past, twice as much as of the futures; and no more than so many events hold.
+  const lead = Math.min(2 * (until - forksAt), (forksAt * eventsMax) / (parting.n + 1));
+  const start = Math.min(until - 1, Math.max(origin, Math.floor(forksAt - lead)));
+  const heard = both(runs, (run) => listen(kit, run, { from: start, to: until }, parting.n + eventsMax));
+  const end = Math.max(start + 1, Math.min(...heard.map(({ to }) => to)));
+  const sent = both(heard, ({ messages }) => messages.filter(({ at }) => at <= end));
+  const alone = [lacking(sent[0], sent[1]), lacking(sent[1], sent[0])] as const;
+  const first = Math.min(...alone.map(([message]) => message?.at ?? NO_LIMIT));
+  const span = { from: start - origin, to: end - origin };
+  return {
+    ...span,
+    films: both(runs, (run) => filmOf(kit, run, { ...span, origin })),
+    grain: grainOf(span),
+    isCut: end < until,
+    partsAt: first === NO_LIMIT ? null : first - origin,
+    messages: both(sent, ({ length }) => length),
+    same: sent[0].length - alone[0].length,
+    differing: [...new Set(alone.flat().map(({ from }) => from))].toSorted(),
+    broken: both(heard, ({ broken }) =>
+      broken && broken.at <= end ? { rule: broken.rule, at: broken.at - origin } : null,
+    ),
+  };
+}
+
+function listen(kit: Kit, { spec, commands }: RecordedStory, { from, to }: Span, n: number) {
+  const live = new Live(spec, null, kit);
+  const messages: Message[] = [];
+  live.listener = ({ at, process, event }: TraceEvent) => {
+    if (event.type !== "sent" || process === null || at < from) return;
+    messages.push({
+      at,
+      from: process,
+      whole: JSON.stringify([at, process, event.to, event.body, event.segment], plain),
+    });
+  };
+  while (live.replayOne(commands, { n, at: to, commands: NO_LIMIT }));
+  return { messages, to: live.world.n < n ? to : live.world.now - 1, broken: live.checks.violation };
+}
+
+const plain = (_: string, value: unknown): unknown => (typeof value === "bigint" ? String(value) : value);
+
+/** Those of `some` that `others` lack; a copy counts by itself. */
+function lacking(some: readonly Message[], others: readonly Message[]): Message[] {
+  const left = new Map<string, number>();
+  for (const { whole } of others) left.set(whole, (left.get(whole) ?? 0) + 1);
+  return some.filter(({ whole }) => {
+    const count = left.get(whole) ?? 0;
+    left.set(whole, count - 1);
+    return count <= 0;
+  });
+}
