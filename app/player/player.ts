@@ -28,7 +28,7 @@ async function sharedEngine(name: ProgramName): Promise<Engine> {
   }
 }
 
-const browser: Surroundings = {
+export const browser: Surroundings = {
   connect: sharedEngine,
   requestFrame: (callback, restMs) => {
     let frame = 0;

@@ -3,15 +3,13 @@ import { flushSync } from "react-dom";
 import { createRoot } from "react-dom/client";
 import { currentTheme } from "../ui/theme.ts";
 import { siteAddress } from "./addresses.ts";
+import { keepTime } from "./keep-time.ts";
 import { followKeys } from "./keys.ts";
 import { Narrator, type Shoot } from "./narrator.ts";
 import type { Reel } from "./reel.ts";
 import { StoryPage } from "./story-page.tsx";
 import { askStudio } from "./studio.ts";
 import { NarratorContext } from "./use.ts";
-
-/** A frame that came late, or after the tab was hidden, skips no words. */
-const FRAME_SECONDS_MAX = 0.25;
 
 const shoot: Shoot = (plot, own) => askStudio((studio) => studio.shoot(plot, own));
 
@@ -32,23 +30,6 @@ export function startStory(root: HTMLElement, reel: Reel): void {
   addEventListener("hashchange", () => void followLink());
   // After the first picture. If it fails, that is said when somebody needs it.
   requestAnimationFrame(() => setTimeout(() => void askStudio(async () => null).catch(() => null)));
-}
-
-/** Frames are asked for only while it plays. */
-function keepTime(narrator: Narrator): void {
-  let last: number | null = null;
-  const frame = (now: number): void => {
-    narrator.pass(Math.min(FRAME_SECONDS_MAX, Math.max(0, now - (last ?? now)) / 1_000));
-    last = narrator.state.playing ? now : null;
-    if (last !== null) requestAnimationFrame(frame);
-  };
-  const begin = (): void => {
-    if (last !== null || !narrator.state.playing) return;
-    last = performance.now();
-    requestAnimationFrame(frame);
-  };
-  narrator.store.subscribe(begin);
-  begin();
 }
 
 /** The link of a run that is pasted into the address bar changes only the fragment. */

@@ -34,11 +34,11 @@ export function currentTheme(): Theme {
   return current;
 }
 
-export function setTheme(theme: Theme): void {
+export function setTheme(theme: Theme, { remember = true } = {}): void {
   current = theme;
   apply(theme);
   try {
-    localStorage.setItem(KEY, theme);
+    if (remember) localStorage.setItem(KEY, theme);
   } catch {
     // Without storage the choice lasts as long as the page.
   }

@@ -88,6 +88,8 @@ export interface Film {
   readonly calls?: readonly Call[];
   readonly lab?: LabFilm;
   readonly store?: StoreFilm;
+  /** The first rule that the run broke. */
+  readonly broken?: { readonly at: Micros; readonly rule: string };
   readonly own: readonly ReadersDeed[];
   readonly leftOut: readonly LeftOut[];
 }

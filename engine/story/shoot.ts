@@ -19,7 +19,15 @@ export function shoot(kit: Kit, plot: Plot, deeds: readonly ReadersDeed[] = []):
     camera.look(live.fold.keyframe());
   }
   const back = -plot.startsAt;
-  return { ...camera.film(), endsAt: endsAt + back, own: shifted(own, back), leftOut: shifted(leftOut, back) };
+  const { violation } = live.checks;
+  const broken = violation && { broken: { at: violation.at + back, rule: violation.rule } };
+  return {
+    ...camera.film(),
+    ...broken,
+    endsAt: endsAt + back,
+    own: shifted(own, back),
+    leftOut: shifted(leftOut, back),
+  };
 }
 
 /** What a link to one moment of that film holds. */

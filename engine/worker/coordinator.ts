@@ -29,8 +29,8 @@ interface Opened {
   readonly run: Run;
   /** Where the members shall run while time passes. */
   wanted: Placement;
-  /** The members' threads: coming up, up, or not to be had here. Until they are up, the run is in this thread. */
-  threads: "coming" | "up" | "none";
+  /** The members' threads: coming up, up, not to be had here, or not wanted. Unless they are up, the run is here. */
+  threads: "coming" | "up" | "none" | "forgone";
   readonly host: WorkerHost | null;
   /** The moment of a link that is still to be replayed to. */
   goal: Goal | null;
@@ -51,11 +51,12 @@ export function createCoordinator(
   lend?: (turns: Turns) => void,
 ): Coordinator {
   const worlds = new Map<WorldId, Opened>();
+  let forgone = false;
   lend?.(inTurn);
 
   /** The page need not wait for the threads: the first moments run here. */
   function openWith(run: Run, wanted: Placement, host: WorkerHost | null, goal: Goal | null): Opened {
-    const threads = host === null ? "none" : "coming";
+    const threads = forgone ? "forgone" : host === null ? "none" : "coming";
     const opened: Opened = { run, wanted, threads, host, goal, busy: Promise.resolve() };
     void host?.warm(run.spec.config.members).then((up) => {
       opened.threads = up ? "up" : "none";
@@ -103,6 +104,10 @@ export function createCoordinator(
   }
 
   return {
+    async forgoThreads() {
+      forgone = true;
+    },
+
     async open(
       world: WorldId,
       spec: RunSpec,
@@ -115,7 +120,7 @@ export function createCoordinator(
       const before = worlds.get(world);
       await before?.busy;
       before?.host?.clear();
-      const host = before?.host ?? (makeWorker === null ? null : new WorkerHost(makeWorker, kit.build));
+      const host = before?.host ?? (makeWorker === null || forgone ? null : new WorkerHost(makeWorker, kit.build));
       const opened = openWith(run, before?.wanted ?? "workers", host, there ? null : goal);
       worlds.set(world, opened);
       return moment(opened);

@@ -107,6 +107,8 @@ export interface Coordinator extends Partial<Reteller> {
     goal: Goal | null,
     budgetMs?: number,
   ): Promise<Moment>;
+  /** Runs that are opened from here on keep their members in this thread: a frame has little memory to spend. */
+  forgoThreads?(): Promise<void>;
   /** Goes on to the moment of the world's link, and gives back likewise. Any other call that moves the run ends that. */
   replay(world: WorldId, budgetMs: number): Promise<Moment>;
   /** Runs until virtual time `to`, but gives back after about `budgetMs` of wall time, wherever it is then. */

@@ -33,7 +33,7 @@ export function Faults({ open }: { readonly open: boolean }) {
   const victim = programsAt(film, at).find(({ id }) => id === narrator.story.script.staging?.victim);
   const faults = open || victim === undefined ? ofServers(words, film, at, open) : ofProgram(words, victim, film, at);
   return (
-    <div className={css["faults"]}>
+    <div className={css["faults"]} data-aside="faults">
       {faults.map(([label, command], place) => (
         <button
           key={place}

@@ -31,7 +31,13 @@ export function Stage() {
       data-open={open ? "" : undefined}
       data-layout={open ? undefined : layout}
     >
-      <button type="button" className={css["number"]} tabIndex={-1} onClick={() => void narrator.show(now)}>
+      <button
+        type="button"
+        className={css["number"]}
+        data-aside="number"
+        tabIndex={-1}
+        onClick={() => void narrator.show(now)}
+      >
         <Disc n={first + now + 1} present />
       </button>
       <div className={css["capsule"]} data-hosts={hasHosts ? "" : undefined}>
