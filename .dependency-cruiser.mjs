@@ -11,12 +11,13 @@ const systems = [...servers, "engine/systems"];
 const world = [...systems, "engine/trace", "engine/check", "engine/labs", "engine/scenario", "engine/story"];
 const door = [
   "engine/telling.ts",
+  "engine/causes.ts",
   "engine/index.ts",
   "engine/stories.ts",
   "engine/lab-stories.ts",
   "engine/console.ts",
 ];
-const screen = [...door, "app/store", "app/player", "app/ui", "app/i18n", "app/styles"];
+const screen = [...door, "app/store", "app/player", "app/ui", "app/i18n", "app/styles", "app/why"];
 const stage = [...screen, "app/scene", "app/panels"];
 
 /** @type {Readonly<Record<string, readonly string[]>>} */
@@ -38,7 +39,10 @@ export const MAY = {
   "engine/telling.ts": ["engine/story"],
   "engine/outcomes.ts": ["engine/story"],
   "engine/gateway": world,
-  "engine/worker": [...world, "engine/gateway"],
+  "engine/chart": world,
+  "engine/why": [...engine, "engine/trace", "engine/chart"],
+  "engine/causes.ts": ["engine/chart", "engine/why"],
+  "engine/worker": [...world, "engine/chart", "engine/gateway"],
   "engine/cli": [...world, "engine/gateway"],
   "engine/index.ts": [...world, "engine/worker/protocol.ts"],
   "engine/stories.ts": ["engine/scenario"],
@@ -51,6 +55,7 @@ export const MAY = {
   "app/store": door,
   "app/player": [...door, "engine/worker", "app/store"],
   "app/scene": screen,
+  "app/why": [...screen, "app/scene/glyphs.ts", "engine/worker"],
   "app/panels": screen,
   "app/story": [...stage, "engine/worker"],
   "app/list": [...stage, "app/story", "engine/outcomes.ts"],

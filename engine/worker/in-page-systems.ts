@@ -1,9 +1,10 @@
 /** The coordinator of `program-systems.ts`, in the page's own thread. */
 import { SYSTEMS_KIT } from "../scenario/systems.ts";
+import { createCharting } from "./charting.ts";
 import { createCoordinator } from "./coordinator.ts";
 import type { Coordinator } from "./protocol.ts";
 import { createReteller } from "./reteller.ts";
 
 export function inPageCoordinator(): Coordinator {
-  return { ...createCoordinator(SYSTEMS_KIT, null), ...createReteller(SYSTEMS_KIT) };
+  return { ...createCoordinator(SYSTEMS_KIT, null), ...createReteller(SYSTEMS_KIT), ...createCharting() };
 }

@@ -25,7 +25,12 @@ export interface System {
 export interface ClusterSystem extends System {
   /** All machines, also those that can be switched on later, and the clients. */
   readonly cluster: (config: ClusterConfig) => readonly ProcessSpec[];
+  /** What this event does to a lease, for the space-time diagram. */
+  readonly leaseIn?: (event: AnyEvent) => LeaseNews | null;
 }
+
+/** A lease is counted anew and has so much `left`, or it is over. */
+export type LeaseNews = { readonly name: string } & ({ readonly left: Micros } | { readonly expired: boolean });
 
 /** One that locks can be kept on. */
 export interface LockSystem extends System {

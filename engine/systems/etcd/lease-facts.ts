@@ -1,7 +1,8 @@
 /** How many leases there were when, and what new leaders added to them: for stories to be judged by. */
 import { type Micros, SECOND } from "../../base/units.ts";
-import type { TraceEvent } from "../../sim/events.ts";
-import type { LeaseFacts } from "../contract/system.ts";
+import { leaseHex } from "../../etcd/api/ids.ts";
+import type { AnyEvent, TraceEvent } from "../../sim/events.ts";
+import type { LeaseFacts, LeaseNews } from "../contract/system.ts";
 
 export class EtcdLeaseFacts implements LeaseFacts {
   readonly extended: Micros[] = [];
@@ -21,4 +22,10 @@ export class EtcdLeaseFacts implements LeaseFacts {
   countAt(at: Micros): number {
     return this.#counts.findLast((one) => one.at <= at)?.count ?? 0;
   }
+}
+
+export function leaseIn(event: AnyEvent): LeaseNews | null {
+  if (event.type === "etcd-lease-counted") return { name: leaseHex(event.lease), left: event.expiresIn };
+  if (event.type === "etcd-lease-expired") return { name: leaseHex(event.lease), expired: true };
+  return event.type === "etcd-applied" && event.ended !== null ? { name: leaseHex(event.ended), expired: false } : null;
 }

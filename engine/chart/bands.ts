@@ -1,0 +1,101 @@
+/** What each process was, from when to when, and which links were cut. */
+import type { LinkEnds } from "../sim/command.ts";
+import type { TraceEvent } from "../sim/events.ts";
+import type { LockSystem } from "../systems/contract/system.ts";
+import { type Band, type Cut, OPEN } from "./chart.ts";
+import type { Lanes } from "./lanes.ts";
+
+/** A lane has at most one band of each at a time. */
+type Slot = "role" | "life" | "wish" | "belief" | "reach";
+type Begun = Pick<Band, "kind" | "term" | "others">;
+
+export class Bands {
+  readonly all: Band[] = [];
+  readonly cuts: Cut[] = [];
+  readonly #lanes: Lanes;
+  readonly #roleIn: LockSystem["roleIn"];
+  /** The places in `all` and in `cuts` of those that last. */
+  readonly #open = new Map<`${number} ${Slot}`, number>();
+  readonly #cut = new Map<string, number>();
+
+  constructor(lanes: Lanes, roleIn: LockSystem["roleIn"]) {
+    this.#lanes = lanes;
+    this.#roleIn = roleIn;
+  }
+
+  add(traced: TraceEvent, lane: number): void {
+    const { event } = traced;
+    const role = this.#roleIn?.(event) ?? null;
+    if (role !== null) this.#set(traced, lane, "role", role === "primary" && { kind: role });
+    switch (event.type) {
+      case "role-changed": {
+        const term = event.role === "pre-candidate" ? event.term + 1 : event.term;
+        const kind = event.role === "leader" ? "leads" : "asks";
+        return this.#set(traced, lane, "role", event.role !== "follower" && { kind, term });
+      }
+      case "crashed":
+      case "panicked":
+      case "retired":
+        for (const slot of ["role", "wish", "belief"] as const) this.#set(traced, lane, slot, false);
+        return this.#set(traced, lane, "life", { kind: "down" });
+      case "paused":
+      case "booted":
+      case "resumed":
+        return this.#set(traced, lane, "life", event.type === "paused" && { kind: "paused" });
+      case "program-state":
+        return this.#set(traced, lane, "wish", event.state === "waiting" && { kind: "waits" });
+      case "lock-believes":
+        return this.#set(traced, lane, "belief", event.holds && { kind: "believes" });
+      case "cut":
+      case "mended":
+        for (const link of event.links) this.#link(traced, link, event.type === "cut");
+        return this.#reach(traced);
+      default:
+    }
+  }
+
+  #set({ id, at }: TraceEvent, lane: number, slot: Slot, next: Begun | false): void {
+    const key = `${lane} ${slot}` as const;
+    const place = this.#open.get(key) ?? -1;
+    const last = this.all[place];
+    if (last !== undefined) {
+      if (next && isSame(last, next)) return;
+      this.all[place] = { ...last, to: at, ended: id };
+    }
+    if (next) this.#open.set(key, this.all.push({ ...next, lane, from: at, to: OPEN, began: id, ended: 0 }) - 1);
+    else this.#open.delete(key);
+  }
+
+  #link({ id, at }: TraceEvent, { from, to }: LinkEnds, isCut: boolean): void {
+    const key = `${from} ${to}`;
+    const place = this.#cut.get(key) ?? -1;
+    const last = this.cuts[place];
+    if (isCut && last === undefined) {
+      const ends = { sender: this.#lanes.of(from), receiver: this.#lanes.of(to) };
+      this.#cut.set(key, this.cuts.push({ ...ends, from: at, to: OPEN, began: id, ended: 0 }) - 1);
+    } else if (!isCut && last !== undefined) {
+      this.cuts[place] = { ...last, to: at, ended: id };
+      this.#cut.delete(key);
+    }
+  }
+
+  /** A cut is told on the smaller side: that of the end which has lost more. */
+  #reach(traced: TraceEvent): void {
+    const lanes = this.#lanes.all;
+    const lost = lanes.map(() => new Set<number>());
+    for (const { sender, receiver } of [...this.#cut.values()].flatMap((place) => this.cuts[place] ?? [])) {
+      if (lanes[sender]?.used !== true || lanes[receiver]?.used !== true) continue;
+      lost[sender]?.add(receiver);
+      lost[receiver]?.add(sender);
+    }
+    for (const [lane, set] of lost.entries()) {
+      const others = [...set].sort((a, b) => a - b);
+      const isSmaller = others.some((other) => (set.size - (lost[other]?.size ?? 0) || other - lane) > 0);
+      this.#set(traced, lane, "reach", isSmaller && { kind: "cut", others });
+    }
+  }
+}
+
+function isSame(a: Begun, b: Begun): boolean {
+  return a.kind === b.kind && a.term === b.term && a.others?.join() === b.others?.join();
+}

@@ -1,0 +1,191 @@
+/** Every event, message, timer, fsync and log entry of a stretch of a run. */
+import type { Micros } from "../base/units.ts";
+import type { Message } from "../raft/types.ts";
+import type { EntryShown } from "../replica/events.ts";
+import { describeMessage, describeSegment } from "../scenario/fold/describe.ts";
+import type { TraceEvent, WorldEvent } from "../sim/events.ts";
+import type { Described, DescribeData } from "../systems/contract/describe.ts";
+import { type Chart, COLUMNS, OPEN, type Tables } from "./chart.ts";
+import type { Lanes } from "./lanes.ts";
+import { cell, firstRow, Rows, Texts } from "./table.ts";
+
+type Sent = WorldEvent & { readonly type: "sent" };
+
+export function describeSent({ segment, body }: Sent, describe: DescribeData): Described {
+  return segment === null ? describeMessage(body as Message, describe) : describeSegment(segment, describe);
+}
+
+export class Detail {
+  first = 0;
+  readonly #lanes: Lanes;
+  readonly #describe: DescribeData;
+  readonly #texts = new Texts();
+  readonly #events = new Rows(COLUMNS.events);
+  readonly #messages = new Rows(COLUMNS.messages);
+  readonly #timers = new Rows(COLUMNS.timers);
+  readonly #syncs = new Rows(COLUMNS.syncs);
+  readonly #entries = new Rows(COLUMNS.entries);
+  /** By lane: the row of its running timer, and the rows of its log. */
+  readonly #timerOf = new Map<number, number>();
+  readonly #logs: number[][] = [];
+  /** A leader's election timer starts no election. The last is kept: it is set just before its leader steps down. */
+  readonly #leaders = new Map<number, Micros>();
+  /** By "term/index". */
+  readonly #labels = new Map<string, string>();
+
+  constructor(lanes: Lanes, describe: DescribeData) {
+    this.#lanes = lanes;
+    this.#describe = describe;
+  }
+
+  get size(): number {
+    return this.#events.size;
+  }
+
+  add(traced: TraceEvent, lane: number): void {
+    const { id, at, cause, event } = traced;
+    this.first ||= id;
+    this.#events.add({ at, cause, lane, type: this.#texts.numberOf(event.type) });
+    this.#addMessage(traced, lane);
+    this.#addWait(traced, lane);
+    this.#addLog(traced, lane);
+  }
+
+  tables(): Tables & Pick<Chart, "first" | "texts"> {
+    return {
+      first: this.first,
+      texts: [...this.#texts.all],
+      events: this.#events.table(),
+      messages: this.#messages.table(),
+      timers: this.#timers.table(),
+      syncs: this.#syncs.table(),
+      entries: this.#entries.table(),
+    };
+  }
+
+  #addMessage({ id, at, event }: TraceEvent, lane: number): void {
+    const { ended, leftAt, endsAt, lost } = this.#messages.columns;
+    switch (event.type) {
+      case "sent":
+        return this.#sent(id, at, lane, event);
+      case "held":
+      case "stalled":
+        return this.#change(event.message, (row) => (leftAt[row] = endsAt[row] = OPEN));
+      case "released":
+        return this.#change(event.message, (row) => ([leftAt[row], endsAt[row]] = [at, event.arrivesAt]));
+      case "buffered":
+      case "delivered":
+      case "lost":
+        return this.#change(event.message, (row) => {
+          // What a paused process takes up later has arrived before.
+          if (ended[row] === 0) [leftAt[row], endsAt[row]] = [Math.min(cell(leftAt, row), at), at];
+          if (event.type === "lost") lost[row] = this.#texts.numberOf(event.why);
+          ended[row] = id;
+        });
+      default:
+    }
+  }
+
+  #change(message: number, change: (row: number) => unknown): void {
+    const { size, columns } = this.#messages;
+    const row = firstRow(size, (one) => cell(columns.id, one) >= message);
+    if (columns.id[row] === message) change(row);
+  }
+
+  #sent(sent: number, sentAt: Micros, from: number, event: Sent): void {
+    const { kind, figures, entryTerms } = describeSent(event, this.#describe);
+    const carried = entryTerms.map((term, i) => this.#labels.get(`${term}/${Number(figures["prevIndex"]) + 1 + i}`));
+    const label = figures["error"] ?? figures["value"] ?? carried.filter(Boolean).join(", ");
+    this.#messages.add({
+      id: event.message,
+      sent,
+      ended: 0,
+      from,
+      to: this.#lanes.of(event.to),
+      sentAt,
+      leftAt: event.arrivesAt === null ? OPEN : sentAt,
+      endsAt: event.arrivesAt ?? OPEN,
+      kind: this.#texts.numberOf(kind),
+      label: this.#texts.numberOf(String(label)),
+      term: entryTerms.at(-1) ?? 0,
+      lost: this.#texts.numberOf(event.lost ?? ""),
+    });
+  }
+
+  #addWait({ id, at, event }: TraceEvent, lane: number): void {
+    switch (event.type) {
+      case "sync-began":
+        return void this.#syncs.add({ lane, from: at, to: event.endsAt, began: id });
+      case "timer-set":
+        if (event.timer === "heartbeat") return this.#lead(lane, at);
+        if (this.#leaders.has(lane)) return void this.#leaders.set(lane, at + event.firesIn);
+        return this.#setTimer(lane, at, at + event.firesIn);
+      case "role-changed":
+        if (event.role === "leader") return this.#lead(lane, at);
+        if (event.from === "leader") this.#setTimer(lane, at, this.#leaders.get(lane) ?? at);
+        return void this.#leaders.delete(lane);
+      case "crashed":
+      case "panicked":
+      case "retired":
+        this.#leaders.delete(lane);
+        return this.#stopTimer(lane, at);
+      case "paused":
+        return this.#stopTimer(lane, at);
+      default:
+    }
+  }
+
+  #lead(lane: number, at: Micros): void {
+    this.#leaders.set(lane, at);
+    this.#stopTimer(lane, at);
+  }
+
+  #setTimer(lane: number, from: Micros, firesAt: Micros): void {
+    this.#stopTimer(lane, from);
+    this.#timerOf.set(lane, this.#timers.add({ lane, from, to: firesAt, firesAt }));
+  }
+
+  #stopTimer(lane: number, at: Micros): void {
+    const [row, { to }] = [this.#timerOf.get(lane), this.#timers.columns];
+    if (row !== undefined) to[row] = Math.min(cell(to, row), at);
+  }
+
+  #addLog(traced: TraceEvent, lane: number): void {
+    const { event } = traced;
+    switch (event.type) {
+      case "entries-shown":
+        return this.#append(traced, lane, event.entries);
+      case "entries-truncated":
+        return this.#cutLog(traced, lane, event.from);
+      case "wiped":
+      case "retired":
+      case "snapshot-restored":
+        return this.#cutLog(traced, lane, 0);
+      case "recovered": {
+        this.#cutLog(traced, lane, (event.entries.at(-1) ?? event.snapshot).index + 1);
+        const last = this.#entries.columns.index[this.#logs[lane]?.at(-1) ?? -1] ?? 0;
+        return this.#append(
+          traced,
+          lane,
+          event.entries.filter(({ index }) => index > last),
+        );
+      }
+      default:
+    }
+  }
+
+  #append({ id, at }: TraceEvent, lane: number, entries: readonly EntryShown[]): void {
+    const log = (this.#logs[lane] ??= []);
+    for (const { index, term, label } of entries) {
+      this.#labels.set(`${term}/${index}`, label);
+      const text = this.#texts.numberOf(label);
+      log.push(this.#entries.add({ lane, from: at, to: OPEN, began: id, ended: 0, index, term, label: text }));
+    }
+  }
+
+  #cutLog({ id, at }: TraceEvent, lane: number, from: number): void {
+    const [log = [], { index, to, ended }] = [this.#logs[lane], this.#entries.columns];
+    const gone = log.splice(log.findLastIndex((row) => cell(index, row) < from) + 1);
+    for (const row of gone) [to[row], ended[row]] = [at, id];
+  }
+}

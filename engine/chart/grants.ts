@@ -1,0 +1,61 @@
+/** What the servers granted in a whole run, and what came of it. A lab's view has the latest only: here they add up. */
+import type { TraceEvent } from "../sim/events.ts";
+import type { LeaseNews } from "../systems/contract/system.ts";
+import type { Hold, HoldLease, LabView, Overlap, ResourceWrite } from "../trace/lab-view.ts";
+import { type Grant, OPEN } from "./chart.ts";
+import { type Lanes, LEASES } from "./lanes.ts";
+
+type Growing = Grant & { readonly leases: HoldLease[] };
+
+export class Grants {
+  overlaps: readonly Overlap[] = [];
+  readonly writes: ResourceWrite[] = [];
+  /** The events with which beliefs in other locks began. */
+  readonly unjudged = new Set<number>();
+  readonly #lanes: Lanes;
+  readonly #lasting = new Map<string, Growing>();
+  readonly #over: Grant[] = [];
+  readonly #seen = new WeakSet<Hold>();
+
+  constructor(lanes: Lanes) {
+    this.#lanes = lanes;
+  }
+
+  get all(): Grant[] {
+    return [...this.#over, ...this.#lasting.values()].sort((a, b) => a.from - b.from);
+  }
+
+  addLab({ held = [], believed = [], overlaps = this.overlaps, resource }: Partial<LabView>): void {
+    this.overlaps = overlaps;
+    for (const hold of held) if (!this.#seen.has(hold)) this.#addHold(hold);
+    for (const { event, otherLock } of believed) if (otherLock === true) this.unjudged.add(event);
+    const last = this.writes.at(-1)?.event ?? 0;
+    this.writes.push(...(resource?.writes.filter(({ event }) => event > last) ?? []));
+  }
+
+  addLease({ id, at }: TraceEvent, news: LeaseNews): void {
+    const { name } = news;
+    const known = this.#lasting.get(name);
+    if ("left" in news) {
+      const lane = this.#lanes.of(LEASES);
+      const lease: Growing = known ?? { lane, name, from: at, to: OPEN, began: id, leases: [], expired: false };
+      lease.leases.push({ from: at, expiresAt: at + news.left, span: news.left });
+      this.#lasting.set(name, lease);
+      this.#lanes.use(lane);
+    } else if (known !== undefined) {
+      this.#over.push({ ...known, to: at, expired: news.expired });
+      this.#lasting.delete(name);
+    }
+  }
+
+  #addHold(hold: Hold): void {
+    const { client, identity, from, to, event, expired = false } = hold;
+    const key = `${from} ${identity}`;
+    const leases = this.#lasting.get(key)?.leases ?? [];
+    const last = leases.at(-1);
+    leases.push(...(hold.leases?.slice(last === undefined ? 0 : hold.leases.indexOf(last) + 1) ?? []));
+    const lane = this.#lanes.of(client);
+    this.#lasting.set(key, { lane, name: identity ?? "", from, to: to ?? OPEN, began: event, leases, expired });
+    this.#seen.add(hold);
+  }
+}

@@ -1,0 +1,38 @@
+/** One order for every run and zoom: clients, what they guard, leases, servers. */
+import { RESOURCE } from "../labs/config.ts";
+import { clientName } from "../labs/names.ts";
+import type { ProcessId } from "../sim/command.ts";
+import type { ProcessSpec } from "../sim/process.ts";
+import { type Lane, NO_LANE } from "./chart.ts";
+
+export const LEASES = "leases";
+const ORDER: readonly Lane["kind"][] = ["client", "resource", "leases", "server"];
+
+export class Lanes {
+  all: readonly Lane[];
+  readonly #places: ReadonlyMap<string | null, number>;
+
+  /** @param programs the clients of a lab; null outside one */
+  constructor(processes: readonly ProcessSpec[], programs: readonly ProcessId[] | null) {
+    const leases: Lane = { id: LEASES, name: LEASES, kind: "leases", used: false };
+    const lanes = [...processes.map((process) => laneOf(process, programs)), leases];
+    this.all = ORDER.flatMap((kind) => lanes.filter((lane) => lane.kind === kind));
+    this.#places = new Map(this.all.map(({ id }, place) => [id, place]));
+  }
+
+  of(id: string | null): number {
+    return this.#places.get(id) ?? NO_LANE;
+  }
+
+  use(place: number, name?: string): void {
+    const lane = this.all[place];
+    if (lane !== undefined && (!lane.used || name !== undefined))
+      this.all = this.all.with(place, { ...lane, used: true, name: name ?? lane.name });
+  }
+}
+
+function laneOf({ id, kind, present }: ProcessSpec, programs: readonly ProcessId[] | null): Lane {
+  if (programs === null && kind === "client") return { id, name: id, kind, used: false };
+  if (programs?.includes(id) === true) return { id, name: clientName(id), kind: "client", used: true };
+  return { id, name: id, kind: id === RESOURCE ? "resource" : "server", used: present };
+}

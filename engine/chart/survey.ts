@@ -1,0 +1,106 @@
+/** One pass through a record that makes its chart. It can be broken off, and goes on when the run has. */
+import type { Micros } from "../base/units.ts";
+import { isLock } from "../labs/catalog.ts";
+import { systemOf } from "../labs/systems.ts";
+import type { RunSpec } from "../scenario/config.ts";
+import { Live } from "../scenario/live.ts";
+import { NO_LIMIT } from "../scenario/position.ts";
+import { SYSTEMS_KIT } from "../scenario/systems.ts";
+import type { Recorded } from "../sim/command.ts";
+import type { TraceEvent } from "../sim/events.ts";
+import { CLUSTER_SYSTEMS } from "../systems/all/running.ts";
+import type { ClusterSystem } from "../systems/contract/system.ts";
+import type { Note } from "../trace/view.ts";
+import { Bands } from "./bands.ts";
+import { type Band, type Chart, covers, isFault, OPEN, type Stretch } from "./chart.ts";
+import { Detail } from "./detail.ts";
+import { Grants } from "./grants.ts";
+import { Lanes } from "./lanes.ts";
+
+/** The fold keeps only its latest notes, holds and writes: it is asked before it can have dropped one. */
+const FOLD_EVERY = 80;
+
+export class Survey {
+  /** It ends where the detail is full. */
+  detailed: Stretch;
+  readonly live: Live;
+  readonly #most: number;
+  readonly #lanes: Lanes;
+  readonly #detail: Detail;
+  readonly #bands: Bands;
+  readonly #grants: Grants;
+  readonly #notes: Note[] = [];
+  /** Null in a lab, which shows its locks and names its programs. */
+  readonly #system: ClusterSystem | null;
+  readonly #isJudged: boolean;
+  #unfolded = 0;
+
+  /** @param most so many events are kept in detail, from the instant `from` on */
+  constructor(spec: RunSpec, from: Micros, most: number) {
+    const { lab, system = "register" } = spec.config;
+    const { clients, describe } = SYSTEMS_KIT.parts(spec.config, null);
+    this.detailed = { from, to: OPEN };
+    this.#most = most;
+    this.#system = lab === undefined ? CLUSTER_SYSTEMS[system] : null;
+    this.#isJudged = lab !== undefined && isLock(lab.system);
+    this.#lanes = new Lanes(SYSTEMS_KIT.world(spec).processes, lab === undefined ? null : clients);
+    this.#detail = new Detail(this.#lanes, describe);
+    this.#bands = new Bands(this.#lanes, lab && systemOf(lab).roleIn);
+    this.#grants = new Grants(this.#lanes);
+    this.live = new Live(spec, null, SYSTEMS_KIT);
+    this.live.listener = (traced) => this.#add(traced);
+  }
+
+  /** @returns whether it came to `until`, and was not told to stop before */
+  run(commands: readonly Recorded[], until: Micros, stops: () => boolean): boolean {
+    const limit = { n: NO_LIMIT, at: until, commands: NO_LIMIT };
+    while (this.live.replayOne(commands, limit)) {
+      if (this.#unfolded < FOLD_EVERY) continue;
+      this.#fold();
+      if (stops()) return false;
+    }
+    this.live.idleUntil(until);
+    this.#fold();
+    return true;
+  }
+
+  chart(): Chart {
+    const { all, writes, overlaps, unjudged } = this.#grants;
+    const isUnjudged = ({ kind, began }: Band): boolean =>
+      kind === "believes" && (!this.#isJudged || unjudged.has(began));
+    return {
+      ...this.#detail.tables(),
+      endsAt: this.live.world.now,
+      detail: this.detailed,
+      lanes: this.#lanes.all,
+      bands: this.#bands.all.map((band) => (isUnjudged(band) ? { ...band, unjudged: true } : band)),
+      cuts: [...this.#bands.cuts],
+      notes: [...this.#notes],
+      grants: all,
+      writes: [...writes],
+      overlaps,
+    };
+  }
+
+  #add(traced: TraceEvent): void {
+    const { at, event, process } = traced;
+    const lane = this.#lanes.of(process);
+    this.#unfolded += 1;
+    if (event.type === "sent" || event.type === "spawned") this.#lanes.use(lane);
+    this.#bands.add(traced, lane);
+    const lease = this.#system?.leaseIn?.(event);
+    if (lease) this.#grants.addLease(traced, lease);
+    if (!covers(this.detailed, at)) return;
+    this.#detail.add(traced, lane);
+    if (this.#detail.size === this.#most) this.detailed = { ...this.detailed, to: at + 1 };
+  }
+
+  #fold(): void {
+    const { fold, world } = this.live;
+    fold.settle(world.now, world.n, null);
+    const { notes = [], parts } = fold.delta();
+    for (const note of notes) if (isFault(note) || covers(this.detailed, note.at)) this.#notes.push(note);
+    if (parts?.lab !== undefined) this.#grants.addLab(parts.lab.fields);
+    this.#unfolded = 0;
+  }
+}

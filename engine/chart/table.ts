@@ -1,0 +1,66 @@
+/** Rows of numbers, kept by column: half a million of them cross to the page in a few milliseconds. */
+export type Table<Name extends string> = { readonly [N in Name]: Float64Array } & { readonly size: number };
+
+export class Rows<Name extends string> {
+  size = 0;
+  readonly columns: Record<Name, Float64Array>;
+  readonly #names: readonly Name[];
+  #room = 256;
+
+  constructor(names: readonly Name[]) {
+    this.#names = names;
+    this.columns = this.#each(() => new Float64Array(this.#room));
+  }
+
+  /** @returns the row's number */
+  add(row: Readonly<Record<Name, number>>): number {
+    if (this.size === this.#room) this.#grow();
+    for (const name of this.#names) this.columns[name][this.size] = row[name];
+    return this.size++;
+  }
+
+  table(): Table<Name> {
+    return { ...this.#each((name) => this.columns[name].slice(0, this.size)), size: this.size };
+  }
+
+  #grow(): void {
+    this.#room *= 2;
+    for (const name of this.#names) {
+      const column = new Float64Array(this.#room);
+      column.set(this.columns[name]);
+      this.columns[name] = column;
+    }
+  }
+
+  #each(make: (name: Name) => Float64Array): Record<Name, Float64Array> {
+    return Object.fromEntries(this.#names.map((name) => [name, make(name)])) as Record<Name, Float64Array>;
+  }
+}
+
+/** NaN outside the table, so that no comparison holds of a row that is not there. */
+export function cell(column: Float64Array, row: number): number {
+  return column[row] ?? Number.NaN;
+}
+
+/** The first of `size` rows that `isPast`, where all behind it are too; `size` if none is. */
+export function firstRow(size: number, isPast: (row: number) => boolean): number {
+  let [low, high] = [0, size];
+  while (low < high) {
+    const middle = (low + high) >>> 1;
+    if (isPast(middle)) high = middle;
+    else low = middle + 1;
+  }
+  return low;
+}
+
+/** Texts by number, for the cells of tables. The empty one is 0. */
+export class Texts {
+  readonly all = [""];
+  readonly #numbers = new Map([["", 0]]);
+
+  numberOf(text: string): number {
+    const number = this.#numbers.get(text) ?? this.all.push(text) - 1;
+    this.#numbers.set(text, number);
+    return number;
+  }
+}

@@ -1,0 +1,71 @@
+/** The trace for other tools, straight from the world: a chart has no part in it, and so can be checked against it. */
+import { Live } from "../scenario/live.ts";
+import { NO_LIMIT } from "../scenario/position.ts";
+import { SYSTEMS_KIT } from "../scenario/systems.ts";
+import type { TraceEvent } from "../sim/events.ts";
+import type { DescribeData } from "../systems/contract/describe.ts";
+import type { Stretch, Wanted } from "./chart.ts";
+import { describeSent } from "./detail.ts";
+
+export type TraceFormat = "jsonl" | "shiviz";
+
+/** A file for ShiViz begins with the pattern of its events, and a line for what parts executions: there is only one. */
+const SHIVIZ_HEAD = String.raw`(?<host>\S+) (?<clock>\{[^}]*\}) (?<id>\d+) (?<micros>\d+) (?<event>.*)`;
+
+/** The events of a stretch, both ends included, a line each. */
+export function traceText(
+  { spec, commands }: Pick<Wanted, "spec" | "commands">,
+  { from, to }: Stretch,
+  format: TraceFormat,
+): string {
+  const lines = format === "shiviz" ? [SHIVIZ_HEAD, ""] : [];
+  const lineOf = format === "shiviz" ? shivizLines(SYSTEMS_KIT.parts(spec.config, null).describe) : jsonLine;
+  const live = new Live(spec, null, SYSTEMS_KIT);
+  live.listener = (traced) => {
+    if (traced.at >= from) lines.push(lineOf(traced));
+  };
+  while (live.replayOne(commands, { n: NO_LIMIT, at: to, commands: NO_LIMIT }));
+  return [...lines, ""].join("\n");
+}
+
+function jsonLine(traced: TraceEvent): string {
+  return JSON.stringify(traced, (_, value: unknown) => {
+    if (value instanceof Uint8Array)
+      return { hex: Array.from(value, (byte) => byte.toString(16).padStart(2, "0")).join("") };
+    if (value instanceof Map || value instanceof Set) return [...value];
+    return typeof value === "bigint" ? String(value) : value;
+  });
+}
+
+type Clock = Readonly<Record<string, number>>;
+
+/** Vector clocks: a host counts its own events from 1, and learns those of others from the messages that it takes. */
+function shivizLines(describe: DescribeData): (traced: TraceEvent) => string {
+  const clocks = new Map<string, Clock>();
+  const travelling = new Map<number, Clock>();
+  return (traced) => {
+    const { id, at, process, event } = traced;
+    const host = process ?? "world";
+    const clock = { ...clocks.get(host) };
+    if (event.type === "delivered") {
+      const heard = Object.entries(travelling.get(event.message) ?? {});
+      for (const [other, time] of heard) clock[other] = Math.max(clock[other] ?? 0, time);
+      travelling.delete(event.message);
+    }
+    clock[host] = (clock[host] ?? 0) + 1;
+    clocks.set(host, clock);
+    if (event.type === "sent") travelling.set(event.message, clock);
+    return `${host} ${JSON.stringify(clock)} ${id} ${at} ${wordsOf(traced, describe)}`;
+  };
+}
+
+function wordsOf({ event }: TraceEvent, describe: DescribeData): string {
+  const { type, ...own } = event;
+  const sent = event.type === "sent" ? describeSent(event, describe) : null;
+  const figures = {
+    ...(sent && { kind: sent.kind, ...sent.figures }),
+    ...(event.type === "command" ? event.command : own),
+  };
+  const plain = Object.entries(figures).filter(([, value]) => typeof value !== "object" && value !== undefined);
+  return [type, ...plain.map((figure) => figure.join("="))].join(" ").replaceAll(/\s+/gu, " ");
+}

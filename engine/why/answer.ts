@@ -1,0 +1,127 @@
+/** Questions and answers as data. The words are the page's. */
+import type { Micros } from "../base/units.ts";
+import type { Note } from "../trace/view.ts";
+import type { Reader, Spot } from "./reader.ts";
+
+/** `at` is the moment that it is asked of: the one that is shown, when left out. */
+export type Question = { readonly at?: Micros } & (
+  | { readonly about: "event"; readonly event: number }
+  | { readonly about: "message"; readonly id: number }
+  | { readonly about: "process"; readonly id: string }
+  | { readonly about: "entry"; readonly id: string; readonly index: number }
+  /** `leader`: why this one leads, or why none does. The others ask of the latest. */
+  | { readonly about: "leader" | "holder" | "lost-write" | "refused-vote" }
+  | { readonly about: "expiry"; readonly name?: string }
+);
+
+type Who = { readonly who: string };
+type Two = Who & { readonly other: string };
+type Timed = Who & { readonly span: Micros };
+type Termed = Who & { readonly term: number };
+type Entry = { readonly entry: string };
+type None = Record<never, never>;
+
+/** Every sentence with its figures. `who` and `other` are ids of lanes, several apart by blanks. */
+export interface Sentences {
+  whyThis: None;
+  whyWon: Termed;
+  whyNoLeader: None;
+  whyRefused: Two;
+  whySteppedDown: Who;
+  whyEntryLost: Entry;
+  whyUpdateLost: Who;
+  whyWriteRefused: Who;
+  whyHolds: Who;
+  whyBelieves: Who;
+  whyWaits: Who;
+  whyLockExpired: Who;
+  whyLeaseExpired: None;
+  whyPrimary: Who;
+
+  wonFirst: None;
+  wonFirstNewer: None;
+  wonLater: None;
+  noTimerYet: None;
+  noMajorityYet: None;
+  noMajorityLeft: { readonly count: number; readonly of: number };
+  neverCommitted: None;
+  committedYetLost: None;
+  staleWrite: Two;
+  staleToken: Who;
+  afterExpiry: Who;
+  afterOther: Who;
+  wasFree: None;
+  notGranted: None;
+  notRenewed: None;
+  fromOutside: None;
+
+  crashes: Who;
+  freezes: Timed;
+  frozen: Who;
+  wakes: Who;
+  cutFrom: Two;
+  messagesLost: Two & { readonly count: number };
+  starts: Who;
+  silence: Timed;
+  silenceFirst: Timed;
+  triesAgain: Timed;
+  asks: Termed;
+  votes: Termed;
+  wins: Termed & { readonly count: number };
+  hasVotes: Who & { readonly count: number };
+  timerLeft: Timed;
+  appends: Termed & Entry;
+  reachesOnly: Who & Entry & { readonly count: number };
+  commits: Who & Entry;
+  winsWithout: Termed & Entry;
+  overwrites: Two & Entry;
+  lastRenewal: Timed;
+  leaseCounted: { readonly span: Micros };
+  lockExpires: Who;
+  leaseExpires: None;
+  letsGo: Who;
+  lockGone: Who;
+  asksForLock: Who;
+  getsLock: Who;
+  getsAndWrites: Who;
+  writesOver: Two;
+  wakesAndWrites: Two;
+  timerEnds: Timed;
+  diskTakes: Timed;
+  travels: Two & { readonly span: Micros };
+  becomesPrimary: Who;
+}
+
+export type Phrase =
+  | { [Says in keyof Sentences]: { readonly says: Says } & Sentences[Says] }[keyof Sentences]
+  /** What there is to say of any event; the rule that a note names; why two believed at once. */
+  | { readonly says: "event"; readonly event: number }
+  | { readonly says: "rule"; readonly note: Note }
+  | { readonly says: "overlap"; readonly why: string };
+
+/** A sentence where it happened. */
+export interface Step extends Spot {
+  readonly phrase: Phrase;
+}
+
+export interface Reasons {
+  readonly title: Phrase;
+  /** All of it in one sentence. */
+  readonly gist: Phrase;
+  readonly steps: readonly (Step | undefined)[];
+  /** The events whose chains are lit, and how far back if not to the first step. Two chains are a race. */
+  readonly ends: readonly (readonly [event: number, since?: Micros])[];
+}
+
+export interface Answer extends Pick<Reasons, "title" | "gist"> {
+  /** In the order of time. */
+  readonly steps: readonly Step[];
+  /** Each event is followed by its cause, as the trace names it. */
+  readonly chains: readonly (readonly number[])[];
+}
+
+export function stepAt(reader: Reader, event: number, phrase: Phrase = { says: "event", event }): Step | undefined {
+  const note = reader.note(event);
+  if (note !== undefined) return { at: note.at, lane: reader.laneOf(note.process), phrase };
+  return reader.has(event) ? { ...reader.spot(event), phrase } : undefined;
+}

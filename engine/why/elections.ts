@@ -1,0 +1,207 @@
+/** Why one leads, why none does, why a vote was refused. */
+import type { Micros } from "../base/units.ts";
+import { type Band, covers } from "../chart/chart.ts";
+import { cell } from "../chart/table.ts";
+import type { Note } from "../trace/view.ts";
+import { type Phrase, type Reasons, type Step, stepAt } from "./answer.ts";
+import { cutStep, obstacle, outageStep, reunion, serversOf } from "./obstacles.ts";
+import type { Reader } from "./reader.ts";
+
+const isTimeout = ({ what, figures }: Note): boolean =>
+  what.endsWith("election-started") && figures["rule"] === "election-timeout";
+/** Of a place in a log, "term/index". */
+const termIn = (place: unknown): number => Number.parseInt(String(place), 10);
+
+interface Timeout {
+  readonly silencer: Step | undefined;
+  readonly step: Step | undefined;
+  readonly isFirst: boolean;
+  /** When the last message that was heard set out. */
+  readonly since: Micros;
+}
+
+/** The election timer whose end led to this event, if the nearest timer on its chain is one. */
+export function timeoutBefore(reader: Reader, event: number): Timeout | undefined {
+  const woke = reader.chain(event).find((link) => reader.type(link) === "woke") ?? 0;
+  const { at, lane } = reader.spot(woke);
+  if (!reader.notesIn(at, at).some((note) => isTimeout(note) && reader.cause(note.event) === woke)) return undefined;
+  const { timers, bands } = reader.chart;
+  const from = timers.from.findLast((set, row) => set < at && timers.lane[row] === lane) ?? at;
+  const reign = bands.findLast((band) => band.kind === "leads" && band.from < at);
+  const retries = reader.bandsAt(at - 1, "asks").some((band) => band.lane === lane);
+  const isFirst = !reader.notesIn(Math.min(from, reign?.to ?? 0), at - 1).some(isTimeout);
+  const says = retries ? "triesAgain" : isFirst ? "silenceFirst" : "silence";
+  return {
+    isFirst,
+    since: reader.messageOf(reader.cause(woke))?.sentAt ?? from,
+    step: stepAt(reader, woke, { says, who: reader.id(lane), span: at - from }),
+    silencer: reign && silencerOf(reader, reign, lane, from, at),
+  };
+}
+
+function silencerOf(reader: Reader, reign: Band, lane: number, from: Micros, to: Micros): Step | undefined {
+  const found = obstacle(reader, reign.lane, [lane], { from, to });
+  return found ?? (reign.to <= to ? endOf(reader, reign) : undefined);
+}
+
+function endOf(reader: Reader, { ended, to }: Band): Step | undefined {
+  const down = reader.chart.bands.find((band) => band.kind === "down" && band.began === ended);
+  const told = reader.notesIn(to, to).find(({ what }) => what === "stepped-down" || what === "higher-term");
+  return down === undefined ? stepAt(reader, told?.event ?? ended) : outageStep(reader, down);
+}
+
+export function whyWon(reader: Reader, { event, process, figures }: Note): Reasons {
+  const [who, term] = [process ?? "", Number(figures["term"])];
+  const timeout = timeoutBefore(reader, event);
+  const along = reader.notesAlong(reader.chain(event, timeout?.step?.at));
+  const vote = along.findLast((note) => note.what === "voted" && note.figures["term"] === term);
+  const [theirs, ours] = [termIn(vote?.figures["last"]), termIn(vote?.figures["ours"])];
+  const title = { says: "whyWon", who, term } as const;
+  const wins = stepAt(reader, event, { says: "wins", who, term, count: Number(figures["granted"]) });
+  if (timeout === undefined) {
+    const told = along.findLast(({ what }) => what === "timeout-now-received")?.event ?? event;
+    const steps = [told === event ? undefined : stepAt(reader, told), wins];
+    return { title, gist: { says: "event", event: told }, steps, ends: [[event]] };
+  }
+  // Logs that end alike decide nothing.
+  const logs =
+    vote === undefined || theirs === ours
+      ? []
+      : [
+          stepAt(reader, reader.cause(reader.cause(vote.event)), { says: "asks", who, term: theirs }),
+          stepAt(reader, vote.event, { says: "votes", who: vote.process ?? "", term: ours }),
+        ];
+  const rival = reader
+    .notesIn(timeout.since, reader.at(event))
+    .findLast((note) => note.what === "vote-refused" && note.figures["for"] !== who);
+  return {
+    title,
+    gist: { says: timeout.isFirst ? (theirs > ours ? "wonFirstNewer" : "wonFirst") : "wonLater" },
+    steps: [
+      timeout.silencer,
+      timeout.step,
+      ...(rival && !timeout.isFirst ? [stepAt(reader, rival.event)] : logs),
+      wins,
+    ],
+    ends: [[event, timeout.since]],
+  };
+}
+
+export function whyRefused(reader: Reader, note: Note): Reasons {
+  const { event, process, figures } = note;
+  const timeout = timeoutBefore(reader, event);
+  const grounds = groundsOf(reader, note);
+  return {
+    title: { says: "whyRefused", who: process ?? "", other: String(figures["for"]) },
+    gist: { says: "rule", note },
+    steps: [...(grounds.length > 0 ? grounds : [timeout?.silencer]), timeout?.step, stepAt(reader, event)],
+    ends: [[event, timeout?.since ?? note.at]],
+  };
+}
+
+/** How the voter came by what it judged by: its vote, or the entry that the candidate lacks. */
+function groundsOf(reader: Reader, { at, process, figures }: Note): (Step | undefined)[] {
+  if (figures["rule"] === "one-vote-a-term") {
+    const isVote = (note: Note): boolean => note.what === "voted" || note.what === "became-candidate";
+    const vote = reader
+      .notesIn(0, at)
+      .findLast((note) => isVote(note) && note.process === process && note.figures["term"] === figures["term"]);
+    return vote === undefined ? [] : [stepAt(reader, vote.event)];
+  }
+  const [last] = reader.logAt(reader.laneOf(process), at, 1);
+  if (figures["rule"] !== "log-up-to-date" || last === undefined) return [];
+  const origin = reader.copies("index", last.index).find(({ term }) => term === last.term) ?? last;
+  return [
+    obstacle(reader, reader.laneOf(figures["for"]), [origin.lane], { from: origin.from, to: at }),
+    stepAt(reader, last.began, { says: "appends", who: process ?? "", term: last.term, entry: last.label }),
+  ];
+}
+
+export function whySteppedDown(reader: Reader, note: Note): Reasons {
+  const { at, lane } = reader.spot(note.event);
+  const from = reader.bandsAt(at - 1, "leads").find((band) => band.lane === lane)?.from ?? at;
+  const heir = reader.bandsAt(at, "leads").findLast((band) => band.lane !== lane);
+  const others = serversOf(reader, lane);
+  const hindered =
+    obstacle(reader, lane, others, { from: at - 1, to: at }) ?? obstacle(reader, lane, others, { from, to: at });
+  const news = reader.messageOf(reader.cause(note.event));
+  const told =
+    news === undefined ? [] : [heir && stepAt(reader, heir.began), reunion(reader, news.from, lane, { from, to: at })];
+  return {
+    title: { says: "whySteppedDown", who: reader.id(lane) },
+    gist: { says: "rule", note },
+    steps: [hindered, ...told, stepAt(reader, note.event)],
+    ends: [news === undefined ? [note.event] : [note.event, news.sentAt]],
+  };
+}
+
+export function whyNoLeader(reader: Reader, at: Micros): Reasons {
+  const reign = reader.chart.bands.findLast((band) => band.kind === "leads" && band.from <= at);
+  const notes = reader.notesIn(Math.min(reign?.to ?? 0, at), at);
+  const stood = notes.findLast(({ what }) => what === "became-candidate" || what === "became-pre-candidate");
+  const servers = serversOf(reader);
+  const outages = reader.bandsAt(at, "down", "paused").filter(({ lane }) => servers.includes(lane));
+  const cuts = reader.chart.cuts.filter(
+    (cut) => covers(cut, at) && servers.includes(cut.sender) && servers.includes(cut.receiver),
+  );
+  const up = servers.filter((lane) => outages.every((band) => band.lane !== lane));
+  const reach = (a: number): number =>
+    up.filter(
+      (b) => !cuts.some((cut) => (cut.sender === a && cut.receiver === b) || (cut.sender === b && cut.receiver === a)),
+    ).length;
+  const count = Math.max(0, ...up.map(reach));
+  const isHopeless = 2 * count <= servers.length;
+  const gist: Phrase = isHopeless
+    ? { says: "noMajorityLeft", count, of: servers.length }
+    : { says: stood ? "noMajorityYet" : "noTimerYet" };
+  const faults = [
+    ...outages.map((band) => outageStep(reader, band)),
+    ...cuts.slice(-1).map((cut) => cutStep(reader, cut, cut.sender)),
+  ];
+  const { steps, ends } = stood === undefined ? nextTimer(reader, at) : ballot(reader, stood, at);
+  const end = reign && reign.to <= at ? endOf(reader, reign) : undefined;
+  return {
+    title: { says: "whyNoLeader" },
+    gist,
+    steps: [end, ...(isHopeless || !end ? faults.slice(-3) : []), ...steps],
+    ends,
+  };
+}
+
+/** How an election stands. */
+function ballot(reader: Reader, stood: Note, at: Micros): Pick<Reasons, "steps" | "ends"> {
+  const who = stood.process ?? "";
+  const answers = reader
+    .notesIn(stood.at, at)
+    .filter(({ figures }) => figures["for"] === who && figures["term"] === stood.figures["term"]);
+  const count =
+    1 + answers.filter(({ what }) => what === (stood.what === "became-candidate" ? "voted" : "pre-voted")).length;
+  const refusal = answers.findLast(({ what }) => what === "vote-refused");
+  const tally: Step = { at, lane: reader.laneOf(who), phrase: { says: "hasVotes", who, count } };
+  const steps = [timeoutBefore(reader, stood.event)?.step, refusal && stepAt(reader, refusal.event), tally];
+  return { steps, ends: [[(refusal ?? answers.at(-1) ?? stood).event]] };
+}
+
+function nextTimer(reader: Reader, at: Micros): Pick<Reasons, "steps" | "ends"> {
+  const { lane, from, to, firesAt, size } = reader.chart.timers;
+  let next = -1;
+  for (let row = 0; row < size && cell(from, row) <= at; row += 1)
+    if (cell(to, row) > at && !(cell(firesAt, next) <= cell(firesAt, row))) next = row;
+  if (next < 0) return { steps: [], ends: [] };
+  const phrase = { says: "timerLeft", who: reader.id(cell(lane, next)), span: cell(firesAt, next) - at } as const;
+  return {
+    steps: [{ at, lane: cell(lane, next), phrase }],
+    ends: [[reader.serverEventAt(cell(from, next)), cell(from, next) - 1]],
+  };
+}
+
+export function whyPrimary(reader: Reader, { lane, began, from }: Band): Reasons {
+  const who = reader.id(lane);
+  const before = reader.chart.bands.findLast((band) => band.kind === "primary" && band.from < from);
+  const hindered =
+    before && obstacle(reader, before.lane, serversOf(reader, before.lane), { from: from - 1, to: from });
+  const order = reader.messageOf(reader.cause(began));
+  const becomes = { says: "becomesPrimary", who } as const;
+  const steps = [hindered, stepAt(reader, order?.sent ?? reader.cause(began)), stepAt(reader, began, becomes)];
+  return { title: { says: "whyPrimary", who }, gist: hindered?.phrase ?? becomes, steps, ends: [[began]] };
+}

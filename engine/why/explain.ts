@@ -1,0 +1,129 @@
+/** From a question to its answer. */
+import type { Micros } from "../base/units.ts";
+import { type Band, covers } from "../chart/chart.ts";
+import type { Answer, Question, Reasons, Step } from "./answer.ts";
+import { whyAny } from "./any-event.ts";
+import { whyNoLeader, whyPrimary, whyRefused, whySteppedDown, whyWon } from "./elections.ts";
+import { entryLostBy, whyEntryLost } from "./entries.ts";
+import { grantAt, whyBelieves, whyExpired, whyTooLate, whyWaits } from "./locks.ts";
+import type { Reader } from "./reader.ts";
+
+/** Null when the run has no such thing by the moment `now`, or the chart's detail does not reach it. */
+export function explain(reader: Reader, question: Question, now: Micros): Answer | null {
+  const reasons = reasonsFor(reader, question, question.at ?? now);
+  if (reasons === undefined) return null;
+  const told = reasons.steps.filter((step) => step !== undefined);
+  const steps = [...new Map<string, Step>(told.map((step) => [JSON.stringify(step), step])).values()].sort(
+    (a, b) => a.at - b.at,
+  );
+  const chains = reasons.ends.map(([event, since]) => reader.chain(event, since ?? steps[0]?.at));
+  return { title: reasons.title, gist: reasons.gist, steps, chains: chains.filter((chain) => chain.length > 0) };
+}
+
+function reasonsFor(reader: Reader, question: Question, at: Micros): Reasons | undefined {
+  if (question.about === "expiry") {
+    const ended = reader.chart.grants.filter(
+      ({ expired, to, name }) => expired && to <= at && name === (question.name ?? name),
+    );
+    const grant = ended.sort((a, b) => a.to - b.to).at(-1);
+    return grant && whyExpired(reader, grant);
+  }
+  const subject = subjectOf(reader, question, at);
+  if (subject === undefined) return question.about === "leader" ? whyNoLeader(reader, at) : undefined;
+  return reader.has(subject.event) ? (whyKnown(reader, subject.event, at) ?? whyAny(reader, subject.event)) : undefined;
+}
+
+interface Subject {
+  readonly event: number;
+  readonly at: Micros;
+}
+
+const beginningOf = (span?: Pick<Band, "began" | "from">): Subject | undefined =>
+  span && { event: span.began, at: span.from };
+
+/** The event that a question is about. It may lie outside the detail. */
+export function subjectOf(reader: Reader, question: Question, at: Micros): Subject | undefined {
+  const { messages, writes } = reader.chart;
+  const latest = (what: string): Subject | undefined => reader.notesIn(0, at).findLast((note) => note.what === what);
+  switch (question.about) {
+    case "event":
+      return { event: question.event, at };
+    case "message": {
+      const message = reader.message(messages.id.indexOf(question.id));
+      return message && { event: message.ended || message.sent, at: message.sentAt };
+    }
+    case "entry":
+      return beginningOf(
+        reader
+          .copies("index", question.index)
+          .findLast((copy) => reader.id(copy.lane) === question.id && copy.from <= at),
+      );
+    case "process": {
+      const bands = reader.chart.bands.filter((band) => reader.id(band.lane) === question.id && covers(band, at));
+      return (
+        beginningOf(bands.at(-1)) ??
+        reader.notesIn(0, at).findLast(({ process }) => process === question.id) ??
+        lastOn(reader, question.id, at)
+      );
+    }
+    case "leader": {
+      const paused = reader.bandsAt(at, "paused").map(({ lane }) => lane);
+      return beginningOf(
+        reader
+          .bandsAt(at, "leads", "primary")
+          .findLast(({ lane, kind }) => kind === "primary" || !paused.includes(lane)),
+      );
+    }
+    case "holder": {
+      const beliefs = reader.bandsAt(at, "believes");
+      return beginningOf(beliefs.findLast(({ lane }) => grantAt(reader, lane, at)) ?? beliefs.at(-1));
+    }
+    case "lost-write":
+      return writes.findLast((write) => write.at <= at && (write.lostUpdate || !write.taken)) ?? latest("truncated");
+    case "refused-vote":
+      return latest("vote-refused");
+    default:
+      return undefined;
+  }
+}
+
+function lastOn(reader: Reader, id: string, at: Micros): Subject | undefined {
+  const { events, first } = reader.chart;
+  const row = events.lane.subarray(0, reader.eventFrom(at + 1) - first).lastIndexOf(reader.laneOf(id));
+  return row < 0 || reader.laneOf(id) < 0 ? undefined : { event: first + row, at: reader.at(first + row) };
+}
+
+/** Events of which more can be said than their chain. */
+function whyKnown(reader: Reader, event: number, at: Micros): Reasons | undefined {
+  const { bands, writes, grants } = reader.chart;
+  const band = bands.findLast(({ began }) => began === event);
+  if (band?.kind === "believes") return whyBelieves(reader, band);
+  if (band?.kind === "primary") return whyPrimary(reader, band);
+  if (band?.kind === "waits") return whyWaits(reader, band, covers(band, at) ? at : band.from);
+  const write = writes.find((one) => one.event === event && (one.lostUpdate || !one.taken));
+  if (write !== undefined) return whyTooLate(reader, write);
+  const note = reader.note(event);
+  switch (note?.what) {
+    case undefined:
+      return undefined;
+    case "became-leader":
+      return whyWon(reader, note);
+    case "vote-refused":
+      return whyRefused(reader, note);
+    case "stepped-down":
+      return whySteppedDown(reader, note);
+    case "became-follower":
+      return bands.some(({ kind, ended }) => kind === "leads" && ended === event)
+        ? whySteppedDown(reader, note)
+        : undefined;
+    case "truncated": {
+      const lost = entryLostBy(reader, event);
+      return lost && whyEntryLost(reader, lost);
+    }
+    default: {
+      const named = Object.values(note?.figures ?? {});
+      const grant = grants.find(({ expired, to, name }) => expired && to === note?.at && named.includes(name));
+      return grant && whyExpired(reader, grant);
+    }
+  }
+}

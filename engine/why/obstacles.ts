@@ -1,0 +1,99 @@
+/**
+ * Why something did not happen. A chain of causes cannot tell that: the crash of a leader is no link in the chain of
+ * the election, yet without it there would have been none.
+ */
+import { type Band, type Cut, meet, OPEN, type Stretch } from "../chart/chart.ts";
+import { cell } from "../chart/table.ts";
+import { type Step, stepAt } from "./answer.ts";
+import type { Reader } from "./reader.ts";
+
+/** What kept a lane and `others` from hearing each other: of crashes, pauses and cuts, the one that did so longest. */
+export function obstacle(reader: Reader, lane: number, others: readonly number[], during: Stretch): Step | undefined {
+  const { bands, cuts } = reader.chart;
+  const joins = (a: number, b: number): boolean =>
+    (a === lane && others.includes(b)) || (b === lane && others.includes(a));
+  const outages = bands.filter((band) => isOutage(band) && meet(band, during));
+  const own = [
+    ...outages.filter((band) => band.lane === lane),
+    ...cuts.filter((cut) => joins(cut.sender, cut.receiver) && meet(cut, during)),
+  ];
+  const length = ({ from, to }: Stretch): number => Math.min(to, during.to) - Math.max(from, during.from);
+  const found = own.length > 0 ? own : outages.filter((band) => others.includes(band.lane));
+  const [longest] = found.sort((a, b) => length(b) - length(a));
+  if (longest !== undefined) return "kind" in longest ? outageStep(reader, longest) : cutStep(reader, longest, lane);
+  return losses(reader, joins, during) ?? slowness(reader, [lane, ...others], during);
+}
+
+export function isOutage({ kind }: Band): boolean {
+  return kind === "down" || kind === "paused";
+}
+
+export function outageStep(reader: Reader, { kind, lane, from, to, began }: Band): Step | undefined {
+  const who = reader.id(lane);
+  if (kind === "paused")
+    return stepAt(reader, began, to === OPEN ? { says: "frozen", who } : { says: "freezes", who, span: to - from });
+  return stepAt(reader, began, reader.note(began)?.what === "crashed" ? { says: "crashes", who } : undefined);
+}
+
+/** Told of its smaller side, where the diagram marks it. */
+export function cutStep(reader: Reader, { began, from, sender, receiver }: Cut, near: number): Step {
+  const sides = reader.chart.bands.filter((band) => band.kind === "cut" && band.began === began);
+  const far = near === sender ? receiver : sender;
+  const { lane = near, others = [far] } =
+    sides.find((side) => side.lane === near) ?? sides.find((side) => side.lane === far) ?? {};
+  const together = sides.filter((side) => side.others?.join() === others.join()).map((side) => side.lane);
+  const who = idsOf(reader, together.length > 0 ? together : [lane]);
+  return { at: from, lane, phrase: { says: "cutFrom", who, other: idsOf(reader, others) } };
+}
+
+export function idsOf(reader: Reader, lanes: readonly number[]): string {
+  return lanes.map((lane) => reader.id(lane)).join(" ");
+}
+
+export function serversOf({ chart }: Reader, but = -1): number[] {
+  return chart.lanes.flatMap(({ kind, used }, lane) => (kind === "server" && used && lane !== but ? [lane] : []));
+}
+
+/** The end of the cut, crash or pause that kept two apart, if it ended in this stretch. */
+export function reunion(reader: Reader, sender: number, receiver: number, { from, to }: Stretch): Step | undefined {
+  const { cuts, bands } = reader.chart;
+  const ended = (one: Stretch): boolean => from <= one.to && one.to <= to;
+  const cut = cuts.findLast((one) => one.sender === sender && one.receiver === receiver && ended(one));
+  const outage = bands.findLast((band) => band.lane === receiver && isOutage(band) && ended(band));
+  if (outage !== undefined && outage.to > (cut?.to ?? 0))
+    return stepAt(reader, outage.ended, {
+      says: outage.kind === "down" ? "starts" : "wakes",
+      who: reader.id(receiver),
+    });
+  return cut && { at: cut.to, lane: receiver, phrase: { says: "event", event: cut.ended } };
+}
+
+/** Messages that were lost, or were still held when the stretch was over. */
+function losses(reader: Reader, joins: (a: number, b: number) => boolean, during: Stretch): Step | undefined {
+  const { size, lost, from, to, sentAt, leftAt } = reader.chart.messages;
+  const rows: number[] = [];
+  for (let row = 0; row < size && cell(sentAt, row) < during.to; row += 1) {
+    const fails = lost[row] !== 0 || cell(leftAt, row) > during.to;
+    if (fails && cell(sentAt, row) >= during.from && joins(cell(from, row), cell(to, row))) rows.push(row);
+  }
+  const first = reader.message(rows[0] ?? -1);
+  if (first === undefined) return undefined;
+  const count = rows.filter((row) => from[row] === first.from && to[row] === first.to).length;
+  return stepAt(reader, first.sent, {
+    says: "messagesLost",
+    who: reader.id(first.from),
+    other: reader.id(first.to),
+    count,
+  });
+}
+
+/** A disk that was waited for, a clock that was changed, or a link that was slow. */
+function slowness(reader: Reader, lanes: readonly number[], { from, to }: Stretch): Step | undefined {
+  const isOurs = (id: unknown): boolean => lanes.includes(reader.laneOf(id));
+  const note = reader.notesIn(0, to).findLast(({ what, at, process, figures }) => {
+    if (what === "disk-waits") return at + Number(figures["ms"]) * 1_000 > from && isOurs(process);
+    if (what === "clock") return at >= from && isOurs(process);
+    return (what === "link-slow" || what === "link-changed") && isOurs(figures["from"]) && isOurs(figures["to"]);
+  });
+  return note === undefined || note.what === "link-changed" ? undefined : stepAt(reader, note.event);
+}

@@ -1,0 +1,82 @@
+/** The questions that a run raises. */
+import type { Micros } from "../base/units.ts";
+import type { Band } from "../chart/chart.ts";
+import type { Phrase, Question } from "./answer.ts";
+import { entryLostBy } from "./entries.ts";
+import { grantAt, writeBefore } from "./locks.ts";
+import type { Reader } from "./reader.ts";
+
+export interface Offer {
+  readonly title: Phrase;
+  readonly question: Question;
+}
+
+/** One of each kind, the gravest first: the last up to the moment `now`, or else the next. None from before `since`. */
+export function offersAt(reader: Reader, now: Micros, since: Micros = 0): Offer[] {
+  const { bands, writes, grants, notes, lanes, timers } = reader.chart;
+  const near = <Item>(items: readonly Item[], atOf: (item: Item) => Micros): Item | undefined =>
+    items.findLast((item) => atOf(item) <= now && atOf(item) >= since) ?? items.find((item) => atOf(item) > now);
+  const noted = (what: string) =>
+    near(
+      notes.filter((note) => note.what === what),
+      ({ at }) => at,
+    );
+  const begun = (kind: Band["kind"]) =>
+    near(
+      bands.filter((band) => band.kind === kind),
+      ({ from }) => from,
+    );
+  const of = (event: number, at: Micros, title: Phrase): Offer => ({ title, question: { about: "event", event, at } });
+
+  const late = near(
+    writes.filter(({ lostUpdate, taken }) => lostUpdate || !taken),
+    ({ at }) => at,
+  );
+  const expired = near(
+    grants.filter((grant) => grant.expired && grant.lane >= 0),
+    ({ to }) => to,
+  );
+  const [cut, refusal, resigned] = [noted("truncated"), noted("vote-refused"), noted("stepped-down")];
+  const [belief, reign, primary] = [begun("believes"), begun("leads"), begun("primary")];
+  const victim = late && writeBefore(reader, late);
+  const lost = cut && entryLostBy(reader, cut.event);
+  const offers: (Offer | false | undefined)[] = [
+    late &&
+      victim &&
+      of(
+        late.event,
+        late.at,
+        late.taken ? { says: "whyUpdateLost", who: victim.client } : { says: "whyWriteRefused", who: late.client },
+      ),
+    lost && of(lost.ended, lost.to, { says: "whyEntryLost", entry: lost.label }),
+    timers.size > 0 &&
+      reader.bandsAt(now, "leads").length === 0 && {
+        title: { says: "whyNoLeader" },
+        question: { about: "leader", at: now },
+      },
+    belief &&
+      of(belief.began, belief.from, {
+        says: grantAt(reader, belief.lane, belief.from) ? "whyHolds" : "whyBelieves",
+        who: reader.id(belief.lane),
+      }),
+    expired && {
+      title:
+        lanes[expired.lane]?.kind === "leases"
+          ? { says: "whyLeaseExpired" }
+          : { says: "whyLockExpired", who: reader.id(expired.lane) },
+      question: { about: "expiry", at: expired.to, name: expired.name },
+    },
+    reign && of(reign.began, reign.from, { says: "whyWon", who: reader.id(reign.lane), term: reign.term ?? 0 }),
+    primary &&
+      primary.from > 0 &&
+      of(primary.began, primary.from, { says: "whyPrimary", who: reader.id(primary.lane) }),
+    refusal &&
+      of(refusal.event, refusal.at, {
+        says: "whyRefused",
+        who: refusal.process ?? "",
+        other: String(refusal.figures["for"]),
+      }),
+    resigned && of(resigned.event, resigned.at, { says: "whySteppedDown", who: resigned.process ?? "" }),
+  ];
+  return offers.filter((offer) => typeof offer === "object");
+}
