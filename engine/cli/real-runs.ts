@@ -12,12 +12,14 @@ const COUNT = "100";
 
 /**
  * @param compare null, or what differs
+ * @param atOnce for programs that mostly sleep
  * @returns the exit code
  */
 export async function compareSeeds(
   system: RealSystem,
   args: readonly string[],
   compare: (server: Installed, seed: number) => Promise<string | null>,
+  atOnce = 1,
 ): Promise<number> {
   const { release, rest } = releaseAmong(args);
   const [count, first] = [Number(rest[0] ?? COUNT), Number(rest[1] ?? "1")];
@@ -26,11 +28,14 @@ export async function compareSeeds(
   const server = findServer(system, release);
   if (server === null) return 0;
   let failed = 0;
-  for (let seed = first; seed < first + count; seed += 1) {
-    const difference = await compare(server, seed).catch(String);
-    if (difference === null) continue;
-    failed += 1;
-    process.stdout.write(`FAILED seed ${seed}: ${difference}\n`);
+  for (let from = first; from < first + count; from += atOnce) {
+    const seeds = Array.from({ length: Math.min(atOnce, first + count - from) }, (_, i) => from + i);
+    const differences = await Promise.all(seeds.map((seed) => compare(server, seed).catch(String)));
+    for (const [i, difference] of differences.entries()) {
+      if (difference === null) continue;
+      failed += 1;
+      process.stdout.write(`FAILED seed ${from + i}: ${difference}\n`);
+    }
   }
   process.stdout.write(`${count - failed} passed, ${failed} failed\n`);
   return failed === 0 ? 0 : 1;

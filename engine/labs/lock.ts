@@ -52,6 +52,8 @@ export interface Variant {
   readonly campaign?: Partial<LockParams>;
   /** A campaign draws one; left out: `setup`. What it promises must hold with each. */
   readonly campaignSetups?: readonly LabSetup[];
+  /** In place of the lock's, where it promises something of these only. */
+  readonly campaignServers?: Between;
 }
 
 /**
@@ -84,8 +86,8 @@ export interface Lock {
   /** Parameters of its own, which its programs find in `params.options`. */
   readonly options?: Options;
   readonly variants: Readonly<Record<string, Variant>>;
-  /** What a campaign draws from. Left out: `servers` servers, 2 to 6 s, and renewals if a new lab has them. */
-  readonly campaign?: { readonly servers?: Between; readonly ttlSeconds?: Between };
+  /** What a campaign draws from. Left out: `servers` servers, 2 to 6 s, no drift, and renewals if a new lab has them. */
+  readonly campaign?: { readonly servers?: Between; readonly ttlSeconds?: Between; readonly driftPpm?: Between };
 }
 
 /**

@@ -32,7 +32,7 @@ export function runLabSeed(seed: number): LabSeedResult {
   const rng = rngFor(seed, "lab-campaign");
   const kind = KINDS[rng.below(KINDS.length)] as Declared;
   const lab = randomLab(kind, rng);
-  const steps = randomFaults(lab, rng);
+  const steps = randomFaults(lab, kind.lock.campaign?.driftPpm ?? [0, 0], rng);
   const story: LabStory = { id: `seed-${seed}`, lab, seed, steps, endsAt: ENDS_AT, expect: [] };
   const { breaches, events, taken } = judgeLab(story);
   const promised = rulesOf(kind, lab, taken);
@@ -102,7 +102,7 @@ function randomLab({ lock, variant, params, promises = [], campaign, ...own }: D
     system: lock.id,
     variant,
     lock: "lock",
-    servers: draw(lock.campaign?.servers ?? [lock.servers, lock.servers], rng),
+    servers: draw(own.campaignServers ?? lock.campaign?.servers ?? [lock.servers, lock.servers], rng),
     fenced: rng.below(2) === 0,
     params: {
       ...DEFAULT_PARAMS,
@@ -125,7 +125,7 @@ function randomLab({ lock, variant, params, promises = [], campaign, ...own }: D
 }
 
 /** Some faults at instants, each undone a while later. */
-function randomFaults(lab: LabConfig, rng: Rng): readonly StoryStep[] {
+function randomFaults(lab: LabConfig, drifts: Between, rng: Rng): readonly StoryStep[] {
   const clients = clientIds(lab);
   const servers = serverIds(lab);
   const steps: { readonly at: number; readonly command: Command }[] = [];
@@ -162,7 +162,7 @@ function randomFaults(lab: LabConfig, rng: Rng): readonly StoryStep[] {
       default: {
         const process = rng.below(2) === 0 ? client : server;
         const jumpUs = rng.between(-5_000, 5_000) * MS;
-        steps.push({ at, command: { type: "clock", process, driftPpm: 0, jumpUs } });
+        steps.push({ at, command: { type: "clock", process, driftPpm: draw(drifts, rng), jumpUs } });
       }
     }
   }
