@@ -56,7 +56,10 @@ export function toneOf(ending: Ending): "well" | "wrong" {
   return good.includes(ending.is) ? "well" : "wrong";
 }
 
-export function endingWords(ending: Ending, { endings }: Words): { readonly verdict: string; readonly more: string } {
+export function endingWords(
+  ending: Ending,
+  { endings }: Pick<Words, "endings">,
+): { readonly verdict: string; readonly more: string } {
   const say = endings[ending.is] as (of: Ending) => ReturnType<(typeof endings)["no-harm"]>;
   const [verdict, ...more] = say(ending);
   return { verdict, more: more.filter(Boolean).join(" · ") };

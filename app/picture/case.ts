@@ -3,18 +3,26 @@ import type { CaseOutcome } from "../../engine/outcomes.ts";
 import { lanesOf } from "../story/time/bands.ts";
 import { framed, type Lettering, WIDE } from "./draw/frame.ts";
 import { drawLanes, drawTicks, evenAxis } from "./draw/lanes.ts";
-import { type Looks, type Pen, penOf } from "./draw/pen.ts";
+import { type Looks, type Pen, penOf, sheet } from "./draw/pen.ts";
+import type { Box, Shapes } from "./draw/svg.ts";
 
 type Seen = Pick<CaseOutcome, "seen" | "endsAt">;
 
 export function pictureOfCase({ seen, endsAt }: Seen, lettering: Lettering, looks: Looks, frame = WIDE): string {
   const pen = penOf(looks);
-  const box = { ...frame.inside, height: frame.inside.height - 26 };
+  return framed(pen, frame, lettering, drawRun(pen, { seen, endsAt }, frame.inside));
+}
+
+/** Without title and caption, for a frame that has them as text. */
+export function lanesOfCase(run: Seen, looks: Looks, { width, height }: Pick<Box, "width" | "height">): string {
+  const pen = penOf(looks);
+  return sheet(pen, width, height, "", drawRun(pen, run, { x: 0, y: 0, width: width - 12, height }));
+}
+
+function drawRun(pen: Pen, { seen, endsAt }: Seen, inside: Box): Shapes {
+  const box = { ...inside, height: inside.height - 26 };
   const axis = evenAxis({ from: 0, to: endsAt }, box.x + 32, box.width - 32);
-  return framed(pen, frame, lettering, [
-    drawLanes(pen, lanesIn(seen, pen), box, axis),
-    drawTicks(pen, axis, box.y + box.height + 4),
-  ]);
+  return [drawLanes(pen, lanesIn(seen, pen), box, axis), drawTicks(pen, axis, box.y + box.height + 4)];
 }
 
 function lanesIn(seen: Seen["seen"], { words }: Pen) {
