@@ -4,12 +4,15 @@
  *
  * `--releases` builds those of older engines first, where they are missing. With `--any-size`, scripts that are too large
  * are no failure: another Node packs them to another size, which must not keep anybody from installing.
+ * `--url ADDRESS` says where the site will stand, and gives its pages previews for chats.
  */
 import { copyFileSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { argv } from "node:process";
 import { pathToFileURL } from "node:url";
+import { parseArgs } from "node:util";
 import { gzipSync } from "node:zlib";
+import { fitForHosts, siteUrl } from "./hosting.mjs";
 import { installPackages } from "./install.mjs";
 import { preparePages, writePages } from "./list.mjs";
 import { giveUp, ROOT, runPackage, say, TOOLS } from "./programs.mjs";
@@ -24,12 +27,13 @@ const SCRIPT_BYTES_MAX = 150_000;
  * @param {object} [how]
  * @param {boolean} [how.strict] else scripts that are too large are told of, and served
  * @param {boolean} [how.releases] builds the pages of older engines that are missing
+ * @param {string | undefined} [how.url]
  */
-export async function build({ strict = true, releases = false } = {}) {
+export async function build({ strict = true, releases = false, url } = {}) {
   await installPackages();
   if (releases) await buildReleases();
   // The stories run while the site is bundled.
-  const pages = preparePages().catch((error) => giveUp(String(error)));
+  const pages = preparePages(url).catch((error) => giveUp(String(error)));
   for (const args of [["build"], ["build", "--mode", "single"]]) {
     const { code } = await runPackage(TOOLS.vite, [...args, "--logLevel", "warn"]);
     if (code !== 0) giveUp("the build failed: see above");
@@ -38,7 +42,7 @@ export async function build({ strict = true, releases = false } = {}) {
   if (extra.length > 0) giveUp(`the single file is not single: ${extra.join(", ")}`);
   copyFileSync(join(SINGLE, "index.html"), join(DIST, "embed.html"));
   rmSync(SINGLE, { recursive: true });
-  writePages(DIST, await pages);
+  await writePages(DIST, await pages);
   if (keptReleases().length > 0) {
     takeReleases(DIST, await releaseScript());
     say(
@@ -47,6 +51,7 @@ export async function build({ strict = true, releases = false } = {}) {
         .join(", ")}`,
     );
   }
+  fitForHosts(DIST);
   checkSize(strict ? giveUp : say);
 }
 
@@ -101,5 +106,11 @@ function kilobytes(bytes) {
   return `${(bytes / 1_000).toFixed(1)} kB`;
 }
 
+function askedUrl() {
+  const { url } = parseArgs({ options: { url: { type: "string" } }, strict: false }).values;
+  if (url === undefined) return undefined;
+  return siteUrl(String(url)) ?? giveUp("--url takes the site's whole address, such as https://example.org/lockstep/");
+}
+
 if (argv[1] !== undefined && import.meta.url === pathToFileURL(argv[1]).href)
-  await build({ releases: argv.includes("--releases"), strict: !argv.includes("--any-size") });
+  await build({ releases: argv.includes("--releases"), strict: !argv.includes("--any-size"), url: askedUrl() });

@@ -79,7 +79,7 @@ export async function installBrowser() {
 }
 
 /** @returns {Promise<string | null>} */
-async function findBrowser() {
+export async function findBrowser() {
   const named = process.env["CHROMIUM_PATH"];
   if (named !== undefined && named !== "") {
     if (await works(named)) return named;

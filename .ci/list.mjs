@@ -10,8 +10,11 @@ import { sourceHash } from "./releases.mjs";
 
 /** @typedef {(index: string) => ReadonlyMap<string, string>} Pages from the site's index.html to the files, by path */
 
-/** @returns {Promise<Pages>} */
-export async function preparePages() {
+/**
+ * @param {string} [url] where the site will stand: then its pages have previews
+ * @returns {Promise<Pages>}
+ */
+export async function preparePages(url) {
   indexLocks();
   const hadMode = "NODE_ENV" in process.env;
   const [outcomes, script, program] = await Promise.all([
@@ -23,15 +26,18 @@ export async function preparePages() {
   const { pagesOf } = await import(pathToFileURL(program).href);
   // Vite has set it, and what is started after a build, such as tests or npm, would inherit it.
   if (!hadMode) delete process.env["NODE_ENV"];
-  return (index) => pagesOf(outcomes, { index, script, hash: sourceHash });
+  return (index) => pagesOf(outcomes, { index, script, hash: sourceHash, url });
 }
 
 /**
  * @param {string} site the folder of a built site
  * @param {Pages} pages
  */
-export function writePages(site, pages) {
-  for (const [path, text] of pages(readFileSync(join(site, "index.html"), "utf8"))) write(join(site, path), text);
+export async function writePages(site, pages) {
+  const files = [...pages(readFileSync(join(site, "index.html"), "utf8"))];
+  const previews = files.filter(([path]) => path.endsWith(".png"));
+  for (const [path, text] of files) if (!path.endsWith(".png")) write(join(site, path), text);
+  if (previews.length > 0) await (await import("./raster.mjs")).writePreviews(site, previews);
 }
 
 /**

@@ -8,13 +8,15 @@ import type { ReactNode } from "react";
 import { renderToStaticMarkup } from "react-dom/server";
 import { assert } from "../../engine/index.ts";
 import type { Outcome, StoryOutcome } from "../../engine/outcomes.ts";
+import { storyPath } from "../story/addresses.ts";
 import { isStory, termOf, textOf, titleOf } from "./entry.ts";
 import { Head } from "./head.tsx";
 import { ListPage } from "./list-page.tsx";
 import { Shapes } from "./picture.tsx";
+import { postersOf, previewPath, previewsOf, verdictOf } from "./posters.ts";
 import { CasePage, MissingPage, ScenesPage, UP } from "./story-pages.tsx";
 import style from "./styles/page.css?inline";
-import { CHINESE, ENGLISH, type Said } from "./words.tsx";
+import { CHINESE, ENGLISH, type Said, type Words } from "./words.tsx";
 
 export interface Site {
   /** The text of its index.html. */
@@ -22,6 +24,8 @@ export interface Site {
   readonly script: string;
   /** How a policy names an inline source. */
   readonly hash: (source: string) => string;
+  /** Its address, where that is known. The files named `.png` then hold the SVG that they are to be made of. */
+  readonly url?: string | undefined;
 }
 
 /** For a story's page, whose policy is that of index.html. */
@@ -43,17 +47,38 @@ export function pagesOf(outcomes: readonly Outcome[], site: Site): ReadonlyMap<s
       lightPage(
         site,
         tags(({ noPage }) => noPage, ENGLISH.wayOn),
-        body(<MissingPage />),
+        body(<MissingPage root={site.url && new URL(site.url).pathname} />),
       ),
     ],
     [`/${STYLE_FILE}`, style],
-    ...outcomes.map((outcome): [string, string] => [
-      `/story/${outcome.id}/index.html`,
-      isStory(outcome)
-        ? storyPage(site, outcome)
-        : lightPage(site, tagsOf(outcome), body(<CasePage outcome={outcome} />)),
+    ...outcomes.flatMap((outcome) => [
+      pageOf(site, outcome, ENGLISH),
+      pageOf(site, outcome, CHINESE),
+      ...postersOf(outcome),
+      ...(site.url === undefined ? [] : previewsOf(outcome)),
     ]),
+    ...homeOf(site, outcomes),
   ]);
+}
+
+/** A chat runs no script and names no language, so each language has a page of its own. */
+function pageOf(site: Site, outcome: Outcome, words: Words): [string, string] {
+  const named = tagsOf(outcome, words, site.url);
+  const page = isStory(outcome)
+    ? storyPage(site, outcome, named)
+    : lightPage(site, named, body(<CasePage outcome={outcome} />));
+  return [
+    `/${storyPath(outcome.id, words.sandbox.lang).replace(/\/$/, "/index.html")}`,
+    page.replace('lang="en"', `lang="${words.sandbox.lang}"`),
+  ];
+}
+
+/** The site's own address shows the first story. Links of runs lead there too, so it has no `og:url` to cut them short. */
+function homeOf({ index, url }: Site, outcomes: readonly Outcome[]): [string, string][] {
+  const first = outcomes.find(isStory);
+  if (url === undefined || first === undefined) return [];
+  const preview = metas({ "og:title": "Lockstep", ...pictureTags(first, ENGLISH, url) });
+  return [["/index.html", index.replace("</head>", () => `${preview}</head>`)]];
 }
 
 function lightPage({ index, script, hash }: Site, named: string, content: string): string {
@@ -67,10 +92,10 @@ ${shared.join("")}${named}
 `;
 }
 
-function storyPage({ index }: Site, story: StoryOutcome): string {
+function storyPage({ index }: Site, story: StoryOutcome, named: string): string {
   const changes: readonly (readonly [RegExp, string])[] = [
     [/<html/, `<html data-story="${story.id}"`],
-    [/<title>[^<]*<\/title>/, tagsOf(story)],
+    [/<title>[^<]*<\/title>/, named],
     [/<\/head>/, `<noscript><link rel="stylesheet" href="${UP}${STYLE_FILE}"></noscript></head>`],
     [/<\/body>/, `<noscript>${body(<ScenesPage story={story} />)}</noscript></body>`],
   ];
@@ -93,23 +118,49 @@ function body(main: ReactNode, root = UP): string {
   );
 }
 
-function tagsOf(outcome: Outcome): string {
-  return tags((words) => titleOf(outcome, words), `${textOf(outcome, ENGLISH)} (${termOf(outcome, ENGLISH)})`);
+function tagsOf(outcome: Outcome, own: Words, url: string | undefined): string {
+  const preview =
+    url === undefined
+      ? {}
+      : { "og:url": url + storyPath(outcome.id, own.sandbox.lang), ...pictureTags(outcome, own, url) };
+  return tags((words) => titleOf(outcome, words), `${textOf(outcome, own)} (${termOf(outcome, own)})`, own, preview);
 }
 
-function tags(title: Said, description: string): string {
-  const [en, zh] = [ENGLISH, CHINESE].map((words) => `${title(words)} · Lockstep`);
+type Tags = Readonly<Record<string, string>>;
+
+function pictureTags(outcome: Outcome, words: Words, url: string): Tags {
+  return {
+    "og:image": url + previewPath(outcome, words),
+    "og:image:width": "1200",
+    "og:image:height": "630",
+    "og:image:alt": verdictOf(outcome, words),
+    "twitter:card": "summary_large_image",
+  };
+}
+
+function tags(title: Said, description: string, own = ENGLISH, more: Tags = {}): string {
+  const [en, zh, shown] = [ENGLISH, CHINESE, own].map((words) => `${title(words)} · Lockstep`);
+  const heading = renderToStaticMarkup(
+    <title data-en={en} data-zh-cn={zh}>
+      {shown}
+    </title>,
+  );
+  const usual = {
+    description,
+    "og:type": "website",
+    "og:site_name": "Lockstep",
+    "og:locale": own === ENGLISH ? "en_US" : "zh_CN",
+    "og:title": title(own),
+    "og:description": description,
+    "twitter:card": "summary",
+  };
+  return heading + metas({ ...usual, ...more });
+}
+
+function metas(all: Tags): string {
   return renderToStaticMarkup(
-    <>
-      <title data-en={en} data-zh-cn={zh}>
-        {en}
-      </title>
-      <meta name="description" content={description} />
-      <meta property="og:type" content="website" />
-      <meta property="og:site_name" content="Lockstep" />
-      <meta property="og:title" content={title(ENGLISH)} />
-      <meta property="og:description" content={description} />
-      <meta name="twitter:card" content="summary" />
-    </>,
+    Object.entries(all).map(([name, content]) => (
+      <meta key={name} {...(name.startsWith("og:") ? { property: name } : { name })} content={content} />
+    )),
   );
 }

@@ -62,9 +62,9 @@ export function ScenesPage({ story }: { readonly story: StoryOutcome }) {
 }
 
 /** `browser/missing.ts` fits it to the address at which it is served. */
-export function MissingPage() {
+export function MissingPage({ root }: { readonly root: string | undefined }) {
   return (
-    <main className="single missing">
+    <main className="single missing" data-root={root}>
       <h1 data-swap>
         <Both say={({ noPage }) => noPage} />
       </h1>

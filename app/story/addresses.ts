@@ -24,3 +24,8 @@ export function siteAddress(path: string): string {
     if (name === "lang" || name === "theme") address.searchParams.set(name, value);
   return address.href;
 }
+
+/** From the site's root to the page of a story whose preview in a chat is in this language. */
+export function storyPath(id: string, lang: string): string {
+  return `story/${id}/${lang === "en" ? "" : "zh.html"}`;
+}

@@ -76,7 +76,7 @@ export function drawStore(pen: Pen, { film, at }: Watched, box: Box): Shapes {
     facts.push([cluster.lease(lease.ttl), cluster.left((left / SECOND).toFixed(1))]);
   const screen = { ...box, height: box.height - 24 * Math.max(2, facts.length) - 4 };
   const lines = storeAt(film, "lines", at).flatMap((line) =>
-    (line.stream === "typed" ? `$ ${line.text}` : line.text).split("\n"),
+    (line.stream === "typed" ? `$ ${line.text}` : line.text).split("\n").filter(Boolean),
   );
   const mono = { size: 13, mono: true, fill: pen.ink, room: box.width - 20 };
   return [

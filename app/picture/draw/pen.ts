@@ -75,11 +75,10 @@ function rgbOf(lightDark: string, theme: Looks["theme"]): string {
   return serializeHex(convertOklabToRgb({ l: percent / 100, a: chroma * Math.cos(hue), b: chroma * Math.sin(hue) }));
 }
 
-/** resvg knows no `system-ui`, and takes whatever has a sign that the first face lacks. */
+/** resvg knows no `system-ui`, misreads quoted names, and takes whatever has a sign that the first face lacks. */
 const FACES: Readonly<Record<Lang, string>> = {
-  en: "system-ui, 'Segoe UI', 'Helvetica Neue', Roboto, 'Noto Sans', 'DejaVu Sans', 'Liberation Sans', sans-serif",
-  "zh-CN":
-    "system-ui, 'PingFang SC', 'Hiragino Sans GB', 'Microsoft YaHei', 'Noto Sans CJK SC', 'DejaVu Sans', sans-serif",
+  en: "system-ui, Segoe UI, Helvetica Neue, Roboto, Noto Sans, DejaVu Sans, Liberation Sans, sans-serif",
+  "zh-CN": "system-ui, PingFang SC, Hiragino Sans GB, Microsoft YaHei, Noto Sans CJK SC, DejaVu Sans, sans-serif",
 };
 
 /** A whole document. */

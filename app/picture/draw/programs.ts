@@ -104,7 +104,8 @@ function factsOf(pen: Pen, { film, at }: Watched): Fact[] {
   const facts: Fact[] = [
     { name: words.theLock, is: rowAt(film, at)?.value ?? (holders === "" ? words.lockFree : words.lockOf(holders)) },
   ];
-  if (film.programs.length > CARDS_MAX) return [...facts, { name: words.lab.wakeUps, is: String(wakeUpsAt(film, at)) }];
+  if (film.programs.length > CARDS_MAX)
+    return [...facts, { name: words.lab.programs(film.programs.length), is: words.lab.woken(wakeUpsAt(film, at)) }];
   const { last, lost, refused } = fileAt(film, at);
   const update = ({ client }: NonNullable<typeof last>): string => words.update(clientName(client));
   const remark = lost ? ` · ${update(lost)} ${words.lost}` : refused ? ` · ${update(refused)} ${words.refused}` : "";

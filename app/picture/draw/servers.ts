@@ -68,7 +68,7 @@ function disc(pen: Pen, server: Server, ring: Ring, moment: Watched): Shapes {
   const { stand, look, remark } = standOf(server, moment, pen.words);
   const [edge, wash, word, dashes] = DISCS[look] ?? ["following", "raised", "ink-2"];
   const { x, y } = ring.placeOf(server.id);
-  const r = ring.radius * (moment.film.servers.length > 5 ? 0.9 : 1.25);
+  const r = ring.radius * ([4, 5].includes(moment.film.servers.length) ? 1.2 : 1);
   const left = look === "leader" ? 1 : timerLeft(server, moment);
   const type = { size: r * 0.3, fill: pen[word], anchor: "middle", room: r * 1.6 } as const;
   return [
@@ -94,10 +94,13 @@ function message(pen: Pen, trip: Trip, ring: Ring, { film, at }: Watched, isWord
   if (entry !== undefined) return pill(entry.slice(0, 12), x, y, pen.paper, pen.accent);
   if (trip.kind === "heartbeat") return circle(x, y, 3.5, pen.leading);
   const says = (pen.words.trips as Readonly<Record<string, string>>)[trip.kind];
+  const isClear = film.servers.every(
+    ({ id }) => Math.hypot((ring.placeOf(id).x - x) / 1.5, ring.placeOf(id).y - y + 14) > 1.3 * ring.radius,
+  );
   const fill = trip.kind.endsWith("refused") ? pen.harm : /granted|ok/.test(trip.kind) ? pen.keeping : pen.asking;
   const transform = `translate(${x.toFixed(1)} ${y.toFixed(1)}) rotate(${Math.round((angle * 180) / Math.PI)})`;
   return [
-    isWorded && says !== undefined && pill(says, x, y - 14, pen.ink, pen.paper),
+    isWorded && isClear && says !== undefined && pill(says, x, y - 14, pen.ink, pen.paper),
     path("M-7-6 7 0-7 6-3 0Z", { fill, transform }),
   ];
 }

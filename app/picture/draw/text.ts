@@ -39,7 +39,7 @@ export function text(words: string, x: number, y: number, type: Type): string {
   const face = {
     "font-size": size,
     "font-weight": bold === true && 700,
-    "font-family": mono === true && "Menlo, Consolas, 'DejaVu Sans Mono', monospace",
+    "font-family": mono === true && "Menlo, Consolas, DejaVu Sans Mono, monospace",
   };
   return tag("text", { x, y: y + size * 0.35, fill, ...face, "text-anchor": anchor }, escaped(shown));
 }
