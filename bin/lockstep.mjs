@@ -4,6 +4,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { announce } from "./browser.mjs";
+import { loadEngine } from "./engine.mjs";
 import { readFlags, USUAL_PORT } from "./flags.mjs";
 import { serve } from "./server.mjs";
 
@@ -18,6 +19,8 @@ Serves Lockstep's page on 127.0.0.1, and opens it in your browser.
 
 const ROOT = fileURLToPath(new URL("..", import.meta.url));
 const SITE = join(ROOT, "dist");
+
+if (process.argv[2] === "etcd") process.exit(await (await loadEngine()).etcdCommand(process.argv.slice(3)));
 
 const flags = readFlags(HELP, { version: { type: "boolean", short: "v" } });
 if (flags.more["version"] === true) {

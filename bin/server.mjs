@@ -1,4 +1,5 @@
 /** Serves a built site to this machine. Its files are listed once, so no path that is asked for reaches the disk. */
+import { createHash } from "node:crypto";
 import { once } from "node:events";
 import { readdirSync, readFileSync, statSync } from "node:fs";
 import { createServer } from "node:http";
@@ -38,7 +39,9 @@ export function answer(read, url, response) {
   const path = fileAt(url);
   const file = read(path);
   if (file !== undefined) {
-    response.writeHead(200, { "content-type": TYPES.get(extname(path)) ?? PLAIN }).end(file);
+    const etag = `"${createHash("sha1").update(file).digest("base64url")}"`;
+    if (response.req.headers["if-none-match"] === etag) response.writeHead(304, { etag }).end();
+    else response.writeHead(200, { "content-type": TYPES.get(extname(path)) ?? PLAIN, etag }).end(file);
   } else if (read(`${path}/index.html`) === undefined) {
     response.writeHead(404, { "content-type": TYPES.get(".html") }).end(read("/404.html") ?? "There is no such page.");
   } else {

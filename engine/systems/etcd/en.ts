@@ -101,6 +101,7 @@ export const enEtcd = {
   "watches.ahead": "waits for revision {revision}: it is told of no change before that",
   "fault.founded": "restored",
   "note.outside-came": "{name} connects.",
+  "note.outside-dropped": "{name} has lost a place in the line for {lock}.",
   "note.outside-holds": "{name} has the lock {lock}.",
   "note.outside-lost": "{name} has lost {lock} without letting go of it.",
   "note.outside-over": "{name} is done with {lock}.",

@@ -13,6 +13,7 @@ export const ETCD_NOTES = {
   "etcd-member-updated": "news",
   "etcd-watch-cancelled": "news",
   "outside-came": "news",
+  "outside-dropped": "news",
   "outside-holds": "news",
   "outside-lost": "news",
   "outside-over": "news",

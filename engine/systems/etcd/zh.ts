@@ -89,6 +89,7 @@ export const zhEtcd = {
   "watches.ahead": "等待修订号 {revision}：此前的变更都不会通知它",
   "fault.founded": "恢复",
   "note.outside-came": "{name} 连上了。",
+  "note.outside-dropped": "{name} 在 {lock} 的队列里失去了一个位置。",
   "note.outside-holds": "{name} 拿到了锁 {lock}。",
   "note.outside-lost": "{name} 还没释放，就失去了 {lock}。",
   "note.outside-over": "{name} 不再使用 {lock}。",

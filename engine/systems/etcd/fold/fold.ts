@@ -252,6 +252,7 @@ export class EtcdFold implements PartFold<EtcdView> {
     const client = this.#requests.ownerOf(key);
     if (granted !== null) this.#leases.granted(granted.lease, granted.ttl, at, client);
     for (const change of changes) this.#change(change, at, client);
+    for (const change of changes) this.#outside?.changed(change, at, ended !== null);
     if (ended !== null) this.#leases.ended(ended, at);
     if (compacted !== null) {
       this.#keys.compact(compacted);
@@ -262,7 +263,6 @@ export class EtcdFold implements PartFold<EtcdView> {
   #change(change: Change, at: Micros, client: ProcessId | null): void {
     const lease = this.#keys.put(change, at, client).lease;
     this.#leases.attach(keyText(change.kv.key), lease);
-    this.#outside?.changed(change, at);
   }
 
   #restored(at: Micros, event: EtcdEvent & { type: "etcd-restored" }): void {

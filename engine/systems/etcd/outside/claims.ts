@@ -75,12 +75,12 @@ export class Claims {
     this.#endLost((one) => one.client === client, at);
   }
 
-  changed({ tombstone, kv: { key, lease }, main }: Change, at: Micros, isThere: (owner: Owner) => boolean): void {
+  changed({ tombstone, kv: { key, lease }, main }: Change, at: Micros, mayMiss: (claim: ClaimView) => boolean): void {
     const { leased, owners } = this.#facts;
     const before = leased.get(key);
     if (before !== undefined) {
       if (!tombstone && before.lease === lease) return;
-      this.#gone(before, main, at, isThere(before));
+      this.#gone(before, main, at, mayMiss);
     }
     const owner = owners.get(lease);
     if (tombstone || owner === undefined) return;
@@ -129,14 +129,14 @@ export class Claims {
     this.kept.put({ id, client, name, lock, lease: leaseHex(lease), state: "waits", ...times });
   }
 
-  #gone(one: Leased, revision: number, at: Micros, isThere: boolean): void {
+  #gone(one: Leased, revision: number, at: Micros, mayMiss: (claim: ClaimView) => boolean): void {
     const { leased, lost } = this.#facts;
     leased.delete(one.key);
     const claim = this.kept.get(one.id);
     if (claim === undefined) return;
     for (const other of leased.values())
       if (this.kept.get(other.id)?.lock === claim.lock) leased.set(other.key, { ...other, movedAt: revision });
-    if (claim.state !== "holds" || one.isLetGo || !isThere || lost.size >= FACTS_KEPT)
+    if (one.isLetGo || !mayMiss(claim) || lost.size >= FACTS_KEPT)
       return this.#put({ ...claim, state: "over", goneAt: at, overAt: at });
     lost.set(one.id, one);
     this.#put({ ...claim, state: "lost", goneAt: at });

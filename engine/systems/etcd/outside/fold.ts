@@ -29,6 +29,7 @@ export class OutsideFold {
     this.#programs = new Programs(state?.programs);
     this.#claims = new Claims(({ state: now, heldAt, name, lock }) => {
       if (now !== "waits" && heldAt !== null) tell({ ...note(`outside-${now}`, { name, lock }), landmark: true });
+      else if (now === "lost") tell({ ...note("outside-dropped", { name, lock }), landmark: true });
     }, state?.claims);
   }
 
@@ -41,11 +42,11 @@ export class OutsideFold {
     else if (process !== null && event.type.startsWith("outside-")) this.#addRelay(process, at, event as RelayEvent);
   }
 
-  /** As the first member applies it. */
-  changed(change: Change, at: Micros): void {
-    this.#claims.changed(change, at, ({ client, name }) => {
+  /** As the first member applies it. The Lock service deletes the key of a waiter that gave up: that is no loss. */
+  changed(change: Change, at: Micros, byLease: boolean): void {
+    this.#claims.changed(change, at, ({ client, name, state }) => {
       const program = this.#programs.kept.get(client);
-      return program?.name === name && program.connections > 0;
+      return program?.name === name && program.connections > 0 && (byLease || state === "holds");
     });
   }
 

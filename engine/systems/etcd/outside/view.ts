@@ -40,7 +40,7 @@ export interface ClaimView {
   /** Hexadecimal. */
   readonly lease: string;
   /**
-   * `holds`: it is first, and the program has been answered since. `lost`: it held, its key is gone, and the program has
+   * `holds`: it is first, and the program has been answered since. `lost`: its key is gone, whether it held or waited, and the program has
    * neither let go nor left.
    */
   readonly state: "waits" | "holds" | "lost" | "over";

@@ -1,0 +1,37 @@
+/** What both forms of the gateway are told, checked. */
+import * as v from "valibot";
+import type { EtcdOptions } from "../../../bin/etcd.mjs";
+import { RELEASES } from "../../etcd/releases.ts";
+import { MEMBERS_MAX } from "../../sim/command.ts";
+import { integer } from "../../sim/commands/ranges.ts";
+import { UsageError } from "../usage.ts";
+
+const Options = v.strictObject(
+  {
+    seed: v.optional(v.message(integer(0), "A seed is a whole number, 0 or more."), 1),
+    members: v.optional(v.message(integer(1, MEMBERS_MAX), `A cluster has 1 to ${MEMBERS_MAX} members.`)),
+    ports: v.optional(
+      v.message(
+        v.pipe(v.array(integer(0, 65_535)), v.minLength(1), v.maxLength(MEMBERS_MAX)),
+        `Ports are 1 to ${MEMBERS_MAX} numbers from 0 to 65535, one for each member.`,
+      ),
+    ),
+    release: v.optional(v.picklist(RELEASES, `The releases are ${RELEASES.join(" and ")}.`)),
+    faults: v.optional(v.string("Faults are the text of a faults file."), ""),
+    onStrike: v.optional(v.function("onStrike is a function.")),
+  },
+  ({ received }) => `There is no option ${received}.`,
+);
+
+export function checkOptions(given: EtcdOptions) {
+  const checked = v.safeParse(Options, given);
+  if (!checked.success) throw new UsageError(checked.issues[0].message);
+  const { members, ports = Array.from({ length: members ?? 3 }, () => 0) } = checked.output;
+  if (ports.length !== (members ?? ports.length)) throw new UsageError(`${members} members need ${members} ports.`);
+  return { ...checked.output, ports };
+}
+
+/** Of a flag. `Number` alone would take "" and "0x10". */
+export function numberIn(text: string): number {
+  return /^\d+$/.test(text) ? Number(text) : Number.NaN;
+}

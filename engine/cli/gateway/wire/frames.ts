@@ -1,0 +1,77 @@
+/** HTTP/2's frames (RFC 9113 §4, §6), and header blocks as a server may write them: all literal (RFC 7541 §6.2.2). */
+export const PREFACE = Buffer.from("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n");
+export const HEAD_BYTES = 9;
+export const PAYLOAD_BYTES_MAX = 16_384;
+
+export const TYPE = { data: 0, headers: 1, reset: 3, settings: 4, push: 5, ping: 6, goAway: 7, window: 8, more: 9 };
+export const FLAG = { endStream: 1, ack: 1, endHeaders: 4, padded: 8, priority: 32 };
+export const ERROR = { none: 0, protocol: 1, flow: 3, frameSize: 6, refused: 7, compression: 9, calm: 11 };
+
+export interface Frame {
+  readonly type: number;
+  readonly flags: number;
+  readonly stream: number;
+  readonly payload: Buffer;
+}
+
+/** What ends a connection, with GOAWAY's code. */
+export class Breach extends Error {
+  override readonly name = "Breach";
+  readonly code: number;
+
+  constructor(code: number) {
+    super(`HTTP/2 error ${code}`);
+    this.code = code;
+  }
+}
+
+export function demand(isSo: boolean, code = ERROR.protocol): asserts isSo {
+  if (!isSo) throw new Breach(code);
+}
+
+/** Null while it is not whole. */
+export function firstFrame(bytes: Buffer): Frame | null {
+  if (bytes.length < HEAD_BYTES) return null;
+  const length = bytes.readUIntBE(0, 3);
+  demand(length <= PAYLOAD_BYTES_MAX, ERROR.frameSize);
+  if (bytes.length < HEAD_BYTES + length) return null;
+  const payload = bytes.subarray(HEAD_BYTES, HEAD_BYTES + length);
+  return { type: bytes.readUInt8(3), flags: bytes.readUInt8(4), stream: bytes.readUInt32BE(5) & 0x7fffffff, payload };
+}
+
+/** Of DATA and HEADERS: without padding and priority. */
+export function contentOf({ type, flags, payload }: Frame): Buffer {
+  const isPadded = (flags & FLAG.padded) !== 0;
+  const from = (isPadded ? 1 : 0) + (type === TYPE.headers && flags & FLAG.priority ? 5 : 0);
+  const to = payload.length - (isPadded ? (payload[0] ?? 0) : 0);
+  demand(from <= to);
+  return payload.subarray(from, to);
+}
+
+export function frame(type: number, flags: number, stream: number, payload: Buffer = Buffer.alloc(0)): Buffer {
+  const bytes = Buffer.allocUnsafe(HEAD_BYTES + payload.length);
+  bytes.writeUIntBE(payload.length, 0, 3);
+  bytes[3] = type;
+  bytes[4] = flags;
+  bytes.writeUInt32BE(stream, 5);
+  payload.copy(bytes, HEAD_BYTES);
+  return bytes;
+}
+
+export function words(...values: readonly number[]): Buffer {
+  const bytes = Buffer.allocUnsafe(4 * values.length);
+  for (const [i, value] of values.entries()) bytes.writeUInt32BE(value, 4 * i);
+  return bytes;
+}
+
+export function headerBlock(headers: Readonly<Record<string, string>>): Buffer {
+  const fields = Object.entries(headers).map(([name, value]) => `\0${literal(name)}${literal(value)}`);
+  return Buffer.from(fields.join(""), "latin1");
+}
+
+/** Of at most 16,000 bytes. */
+function literal(text: string): string {
+  const over = text.length - 127;
+  const length = over < 0 ? [text.length] : over < 128 ? [127, over] : [127, 128 | (over & 127), over >> 7];
+  return String.fromCharCode(...length) + text;
+}

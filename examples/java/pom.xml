@@ -1,0 +1,34 @@
+<!-- `mvn -q` fetches jetcd and runs MyLock.java. -->
+<project xmlns="http://maven.apache.org/POM/4.0.0">
+  <modelVersion>4.0.0</modelVersion>
+  <groupId>lockstep</groupId>
+  <artifactId>mylock</artifactId>
+  <version>0</version>
+  <dependencies>
+    <dependency>
+      <groupId>io.etcd</groupId>
+      <artifactId>jetcd-core</artifactId>
+      <version>0.8.7</version>
+    </dependency>
+  </dependencies>
+  <build>
+    <defaultGoal>exec:exec</defaultGoal>
+    <plugins>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <version>3.5.0</version>
+        <configuration>
+          <executable>java</executable>
+          <arguments>
+            <argument>-XX:TieredStopAtLevel=1</argument>
+            <argument>-Dslf4j.internal.verbosity=ERROR</argument>
+            <argument>-classpath</argument>
+            <classpath/>
+            <argument>MyLock.java</argument>
+          </arguments>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
+</project>
