@@ -90,7 +90,8 @@ export async function progressOf(page: Page, value: string): Promise<Record<stri
 
 /** What the table of logs says of each member, its name left out: equal rows are equal logs. */
 export async function logRows(page: Page): Promise<readonly string[]> {
-  await openPanel(page, "Log");
+  const figures = (await openPanel(page, "Log")).locator("details");
+  if ((await figures.getAttribute("open")) === null) await figures.locator("summary").click();
   const rows = page.getByRole("table", { name: "Logs in figures" }).getByRole("row");
   const texts = await rows.allInnerTexts();
   return texts.slice(1).map((text) => text.replace(/^\s*n\d\s*/, "").replaceAll(/\s+/g, " "));

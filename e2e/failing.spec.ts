@@ -17,5 +17,5 @@ test("a panel that cannot be drawn says so, and the cluster runs on", async ({ p
   await page.getByRole("button", { name: "Crash the leader" }).click();
   await expect(leader(page)).toHaveCount(1);
   await openPanel(page, "Log");
-  await expect(panel.getByRole("table")).toBeVisible();
+  await expect(panel.getByRole("application")).toBeVisible();
 });

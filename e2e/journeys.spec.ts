@@ -68,7 +68,7 @@ test("split: a write on the minority's side is never committed; healed, the logs
     Object.values(await progressOf(page, "lost")).filter((stage) => /^(?:committed|applied)$/.test(stage)),
   ).toEqual([]);
 
-  await page.getByRole("button", { name: "Heal all" }).click();
+  await page.getByRole("button", { name: "Reconnect all" }).click();
   await expect.poll(async () => new Set(await logRows(page)).size, { timeout: 30_000 }).toBe(1);
   await page.screenshot({ path: ".tmp/shots/healed.png" });
   const stages = Object.values(await progressOf(page, "lost"));
@@ -79,7 +79,7 @@ test("split: a write on the minority's side is never committed; healed, the logs
 test("a path drawn round a member splits it off, one drawn across a link cuts that", async ({ page }) => {
   await openCluster(page);
   await pause(page);
-  const heal = page.getByRole("button", { name: "Heal all" });
+  const heal = page.getByRole("button", { name: "Reconnect all" });
   await expect(heal).toHaveCount(0);
 
   const box = (await member(page, "n3").boundingBox()) ?? { x: 0, y: 0, width: 0, height: 0 };
@@ -94,6 +94,7 @@ test("a path drawn round a member splits it off, one drawn across a link cuts th
   await expect(page.getByText(/up .* split 4 \| 1/)).toBeVisible();
   await heal.click();
   await expect(heal).toHaveCount(0);
+  await expect(page.getByRole("region", { name: "The cluster" })).not.toHaveAttribute("aria-busy");
 
   const [a, b] = [await centre(page, "n4"), await centre(page, "n3")];
   const middle = [(a[0] + b[0]) / 2, (a[1] + b[1]) / 2] as const;

@@ -72,6 +72,8 @@ export {
   type ConfView,
   type ViolationView,
   type WriteView,
+  type RunScene,
+  SCENES_KEPT,
 } from "./trace/view.ts";
 export * from "./systems/all/views.ts";
 export { applyById, applyPart, type PartId, type PartsShown } from "./trace/part.ts";

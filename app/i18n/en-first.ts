@@ -28,9 +28,9 @@ export const enFirst = {
   "role.leader": "leader",
 
   "head.leads": "{leader} leads term {term}",
-  "head.campaign": "{candidate} asks for votes in term {term}",
+  "head.campaign": "Nobody leads. {candidate} asks for votes",
   "head.campaigns": "{count} candidates ask for votes",
-  "head.waiting": "No leader: timers are running",
+  "head.waiting": "Nobody leads. Timers are running",
   "head.starting": "Starting",
   "head.up": "{up} of {members} up",
   "head.committed": "committed up to {index}",
@@ -61,6 +61,7 @@ export const enFirst = {
   "flight.heartbeat-ok": "heartbeat reply",
   "flight.entries": { one: "append 1 entry", other: "append {count} entries" },
   "flight.title": "{kind}, {from} to {to}",
+  "entry.leads": "{leader} leads",
   "entry.none": "index 0 (empty)",
   "entry.place": "term {term}, index {index}",
 

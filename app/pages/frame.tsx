@@ -28,6 +28,7 @@ const RulesOff = lazyWorded(() => import("../panels/rules-off.tsx"));
 /** Before the first leader there is nothing on it. */
 const Timeline = lazyWorded(() => import("../panels/timeline.tsx"));
 const StageTools = lazyWorded(() => import("../scene/stage-tools.tsx"));
+const Announcer = lazyWorded(() => import("../panels/scenes/announcer.tsx"));
 const HelpDialog = lazyWorded(() => import("./help-dialog.tsx"));
 
 /** As in the style sheets: below this, one column. */
@@ -93,6 +94,7 @@ export function Frame({ panels: own, first, writesIn }: Props) {
         <ShowPanel value={show}>
           <Side {...{ panels, first, choice, choose }} />
         </ShowPanel>
+        <Suspense fallback={null}>{started ? <Announcer /> : null}</Suspense>
       </aside>
       <footer className={css["foot"]}>
         <Transport />

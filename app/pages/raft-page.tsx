@@ -8,5 +8,11 @@ const WritePanel = lazyWorded(() => import("../panels/write-panel.tsx"));
 const PANELS: readonly Panel[] = [{ id: "write", tab: "state", content: <WritePanel /> }];
 
 export function RaftPage() {
-  return <Frame panels={PANELS} first="write" writesIn="write" />;
+  return (
+    <Frame
+      panels={PANELS}
+      first={"present" in document.documentElement.dataset ? "write" : "scenes"}
+      writesIn="write"
+    />
+  );
 }

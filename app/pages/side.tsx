@@ -49,7 +49,7 @@ export function Side({ panels, first, choice, choose }: Props) {
       label={text("tab.list")}
       tabs={TABS.map((id) => ({ id, title: text(`tabs.${id}`), content }))}
       value={tab}
-      onChange={(to) => choose(topOf(to), "hand", {})}
+      onChange={(to) => choose(topOf(to), "page", {})}
     />
   );
 }

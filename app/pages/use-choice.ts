@@ -1,10 +1,13 @@
-import { useCallback, useState } from "react";
+import { useCallback, useLayoutEffect } from "react";
+import { create } from "zustand";
+import { type Subject, subjectOf } from "../store/subject.ts";
 import { useWorld } from "../store/use.ts";
+import type { WorldState } from "../store/worlds.ts";
 
 /** The panel that was last asked for. Its tab is the open one. */
 export interface Choice {
   readonly id: string | undefined;
-  /** `hand`: at its own tab or title, so it is in sight. `page`: by a button elsewhere. */
+  /** `hand`: at its own title, so it is in sight. `page`: by its tab, or a button elsewhere. */
   readonly by: "hand" | "page" | "link";
   /** What was folded and unfolded, by id. */
   readonly open: Readonly<Record<string, boolean>>;
@@ -12,18 +15,23 @@ export interface Choice {
 
 export type Choose = (id: string | undefined, by: Choice["by"], open?: Choice["open"]) => void;
 
+const NONE: Choice = { id: undefined, by: "hand", open: {} };
+
+/** Not in a page's state: a subject's page comes a little after its run, and the reader may have chosen by then. */
+const useChoices = create<Partial<Record<Subject, Choice>> & { heeded?: WorldState["linkTab"] }>(() => ({}));
+
 export function useChoice(): readonly [Choice, Choose] {
-  const [choice, setChoice] = useState<Choice>({ id: undefined, by: "hand", open: {} });
+  const subject = useWorld(subjectOf);
   const choose = useCallback<Choose>(
     (id, by, open = id === undefined ? {} : { [id]: true }) =>
-      setChoice((before) => ({ id, by, open: { ...before.open, ...open } })),
-    [],
+      useChoices.setState((before) => ({ [subject]: { id, by, open: { ...before[subject]?.open, ...open } } })),
+    [subject],
   );
   const linked = useWorld((world) => world.linkTab);
-  const [heeded, setHeeded] = useState<typeof linked>();
-  if (heeded !== linked) {
-    setHeeded(linked);
+  useLayoutEffect(() => {
+    if (useChoices.getState().heeded === linked) return;
+    useChoices.setState({ heeded: linked });
     choose(linked?.id, "link");
-  }
-  return [choice, choose];
+  }, [linked, choose]);
+  return [useChoices((choices) => choices[subject] ?? NONE), choose];
 }

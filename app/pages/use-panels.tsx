@@ -16,6 +16,7 @@ const NetworkPanel = lazyWorded(() => import("../panels/network-panel.tsx"));
 const RaftCode = lazyWorded(() => import("../panels/raft/raft-code.tsx"));
 const RuleCases = lazyWorded(() => import("../panels/rule-cases.tsx"));
 const RulesPanel = lazyWorded(() => import("../panels/rules-panel.tsx"));
+const ScenesPanel = lazyWorded(() => import("../panels/scenes/scenes-panel.tsx"));
 
 /** Servers that run no Raft have none of these. */
 const OF_RAFT = new Set(["log", "rules", "raft"]);
@@ -32,6 +33,7 @@ export function usePanels(own: readonly Panel[]): readonly Panel[] {
     </>
   );
   const panels: readonly Panel[] = [
+    { id: "scenes", tab: "story", content: <ScenesPanel /> },
     ...own,
     { id: "cases", tab: "story", title: text("tab.cases"), content: <RuleCases /> },
     { id: "events", tab: "story", title: text("tab.events"), content: <EventsPanel /> },

@@ -1,233 +1,131 @@
-import { type KeyboardEvent, type PointerEvent, useCallback, useEffect, useMemo, useRef, useState } from "react";
-import type { LogView, ProcessId } from "../../engine/index.ts";
-import type { Language } from "../i18n/language.ts";
+/** Every member's log, entry by entry, with the words that each holds. Only a few rows are in the page at a time. */
+import { Fragment, type KeyboardEvent, type PointerEvent, useState } from "react";
+import { isDown } from "../../engine/index.ts";
 import { useLanguage } from "../i18n/use-text.ts";
-import { usePlayer } from "../player/use.ts";
-import { logOf, memberIds, memberOf } from "../store/selectors.ts";
-import type { Mirror } from "../store/mirror.ts";
-import { useView, useWorldId } from "../store/use.ts";
-import { readWorld } from "../store/worlds.ts";
-import { prepareCanvas } from "../ui/canvas.ts";
-import { usePalette } from "../ui/use-palette.ts";
-import { useSize } from "../ui/use-size.ts";
-import {
-  cellAt,
-  cellState,
-  type Cursor,
-  cursorAt,
-  drawGrid,
-  gridFacts,
-  gridHeight,
-  isCutShort,
-  lastIndexOf,
-  namesWidth,
-  pitchOf,
-} from "./log-grid.ts";
+import { sidesOf } from "../store/sides.ts";
+import "../ui/css.ts";
+import { Range } from "../ui/field.tsx";
+import grid from "./log.module.css";
+import { type Box, cellWords, openWords, rowOf } from "./log-rows.ts";
+import { LogTable } from "./log-table.tsx";
 import css from "./panels.module.css";
+import { usePacedView } from "./use-paced-view.ts";
 
-const lastIndex = (view: Mirror): number => lastIndexOf(view.members.values());
-/** Steps in which the scrolled width grows: not with every entry. */
-const GROW_BY = 8;
+interface Cursor {
+  readonly column: number;
+  readonly index: number;
+}
 
-/** Every member's log, entry by entry. */
+const ROWS = 7;
+const FAR = Number.POSITIVE_INFINITY;
+const MOVES: Readonly<Record<string, readonly [columns: number, rows: number]>> = {
+  ArrowLeft: [-1, 0],
+  ArrowRight: [1, 0],
+  ArrowUp: [0, -1],
+  ArrowDown: [0, 1],
+  Home: [0, -FAR],
+  End: [0, FAR],
+};
+
+const within = (value: number, least: number, most: number): number => Math.max(least, Math.min(most, value));
+const flag = (on: boolean): "" | undefined => (on ? "" : undefined);
+
 export default function LogPanel() {
   const language = useLanguage();
   const { text } = language;
-  const world = useWorldId();
-  const player = usePlayer();
-  const palette = usePalette();
-  const members = useView(memberIds);
-  const columns = useView((view) => Math.ceil((lastIndex(view) + 1) / GROW_BY) * GROW_BY);
-  const [box, size] = useSize();
-  const scroller = useRef<HTMLDivElement | null>(null);
-  const canvas = useRef<HTMLCanvasElement>(null);
+  const view = usePacedView();
   const [cursor, setCursor] = useState<Cursor | null>(null);
-  const following = useRef(true);
-  const { scale } = palette;
-  const shape = useMemo(() => ({ members, scale }), [members, scale]);
-  const width = size?.width ?? 0;
-  const words = useCallback(
-    (log: LogView) =>
-      text(isCutShort(log) ? "log.older.short" : "log.compacted.short", { index: String(log.firstIndex - 1) }),
-    [text],
-  );
-  const inner = Math.max(width, namesWidth(scale) + columns * pitchOf(scale));
+  const [upTo, setUpTo] = useState(FAR);
+  const [figures, setFigures] = useState(false);
+  const sides = sidesOf(view);
+  const ids = sides.length === 0 ? view.memberIds : sides.flat();
+  const last = Math.max(0, ...Array.from(view.members.values(), ({ lastIndex }) => lastIndex));
+  const end = Math.min(last, upTo);
+  const first = Math.max(1, end - ROWS + 1);
+  const rows = Array.from({ length: end - first + 1 }, (_, i) => rowOf(language, view, ids, first + i));
+  const pointed = ids[cursor?.column ?? -1];
 
-  useEffect(() => {
-    if (canvas.current === null || width === 0) return undefined;
-    const context = prepareCanvas(canvas.current, width, gridHeight(shape));
-    const element = scroller.current;
-    if (context === null || element === null) return undefined;
-    let drawn: readonly unknown[] = [];
-    // Asked once and then told by the scroll itself: to ask each frame makes the browser lay the page out each frame.
-    let scrolled = element.scrollLeft;
-    const off = player.onFrame((view) => {
-      const facts = gridFacts(view, scrolled);
-      if (facts.length === drawn.length && facts.every((fact, i) => fact === drawn[i])) return;
-      const pitch = pitchOf(scale);
-      const wanted = Math.max(0, namesWidth(scale) + lastIndex(view) * pitch - width + pitch / 2);
-      if (following.current && Math.abs(scrolled - wanted) > 1) {
-        element.scrollLeft = wanted;
-        scrolled = element.scrollLeft;
-      }
-      drawn = gridFacts(view, scrolled);
-      drawGrid(context, { view, shape, width, scrolled, cursor, palette, words });
-    });
-    const onScroll = (): void => {
-      scrolled = element.scrollLeft;
-      const end = namesWidth(scale) + lastIndex(readWorld(world).view) * pitchOf(scale);
-      following.current = scrolled + width >= end - pitchOf(scale) || end <= width;
-      player.invalidate();
+  /** At the end, it follows what is written. */
+  const show = (index: number): void => setUpTo(index >= last ? FAR : index);
+  const apart = (id: string) => flag(sides.slice(1).some(([head]) => head === id));
+  const covers = ({ id, span }: Box, column: number): boolean =>
+    ids.indexOf(id) <= column && column < ids.indexOf(id) + span;
+  const point =
+    ({ id, span }: Box, index: number) =>
+    (event: PointerEvent<HTMLElement>) => {
+      const across = Math.floor((event.nativeEvent.offsetX / event.currentTarget.offsetWidth) * span);
+      setCursor({ column: ids.indexOf(id) + within(across, 0, span - 1), index });
     };
-    element.addEventListener("scroll", onScroll, { passive: true });
-    return () => {
-      off();
-      element.removeEventListener("scroll", onScroll);
-    };
-  }, [player, world, shape, scale, width, cursor, palette, words]);
-
-  const onPointer = (event: PointerEvent<HTMLCanvasElement>): void => {
-    const area = event.currentTarget.getBoundingClientRect();
-    const found = cursorAt(
-      event.clientX - area.left,
-      event.clientY - area.top,
-      scroller.current?.scrollLeft ?? 0,
-      shape,
-    );
-    setCursor((before) => (before?.row === found?.row && before?.index === found?.index ? before : found));
-  };
   const onKeyDown = (event: KeyboardEvent): void => {
-    const last = Math.max(1, lastIndex(readWorld(world).view));
-    const from = cursor ?? { row: 0, index: last + 1 };
-    const moves: Readonly<Record<string, Cursor>> = {
-      ArrowLeft: { ...from, index: from.index - 1 },
-      ArrowRight: { ...from, index: from.index + 1 },
-      ArrowUp: { row: from.row - 1, index: Math.min(from.index, last) },
-      ArrowDown: { row: from.row + 1, index: Math.min(from.index, last) },
-      Home: { ...from, index: 1 },
-      End: { ...from, index: last },
-    };
-    const to = moves[event.key];
-    if (to === undefined) return;
+    const move = MOVES[event.key];
+    if (move === undefined) return;
     event.preventDefault();
-    event.stopPropagation();
-    const index = Math.min(last, Math.max(1, to.index));
-    setCursor({ row: Math.min(members.length - 1, Math.max(0, to.row)), index });
-    const element = scroller.current;
-    const x = (index - 1) * pitchOf(scale);
-    if (element === null) return;
-    if (x < element.scrollLeft) element.scrollLeft = x;
-    const over = x + pitchOf(scale) + namesWidth(scale) - width;
-    if (over > element.scrollLeft) element.scrollLeft = over;
+    const index = within((cursor?.index ?? end + 1) + move[1], 1, last);
+    setCursor({ column: within((cursor?.column ?? -1) + move[0], 0, ids.length - 1), index });
+    show(within(end, index, index + ROWS - 1));
   };
 
   return (
     <div className={css["pad"]}>
-      {/* A canvas of cells that arrow keys walk over: no native element is that, and the focus must come here. */}
+      {/* Arrow keys walk over a log of any length: no native element is that, and the focus must come here. */}
       {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions */}
       <div
-        ref={(element) => {
-          scroller.current = element;
-          return box(element);
-        }}
-        className={css["logs"]}
+        className={grid["logs"]}
+        style={{ "--members": ids.length }}
         role="application"
         // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex
         tabIndex={0}
         aria-label={text("log.canvas")}
         onKeyDown={onKeyDown}
+        onMouseLeave={() => setCursor(null)}
       >
-        <div style={{ width: inner, height: gridHeight(shape) }}>
-          <canvas
-            ref={canvas}
-            style={{ width, height: gridHeight(shape) }}
-            onPointerMove={onPointer}
-            onPointerDown={onPointer}
-            onPointerLeave={() => setCursor(null)}
-          />
-        </div>
-      </div>
-      <Entry cursor={cursor} members={members} />
-      <LogTable members={members} />
-    </div>
-  );
-}
-
-function entryWords(language: Language, view: Mirror, cursor: Cursor | null, members: readonly ProcessId[]): string {
-  const { text } = language;
-  const id = cursor === null ? undefined : members[cursor.row];
-  if (cursor === null || id === undefined) return text(lastIndex(view) === 0 ? "log.empty" : "log.hint");
-  const member = view.members.get(id);
-  const cell = cellAt(view.logs.get(id), cursor.index);
-  const log = view.logs.get(id);
-  if (member !== undefined && log !== undefined && cursor.index < log.firstIndex)
-    return text(isCutShort(log) ? "log.older" : "log.compacted", { member: id, index: log.firstIndex - 1 });
-  if (member === undefined || cell === undefined) return text("log.none", { member: id, index: cursor.index });
-  const what = cell.kind === "no-op" ? text("log.kind.no-op") : text(`log.kind.${cell.kind}`, { label: cell.label });
-  const state = text(`log.state.${cellState(member, cursor.index)}`);
-  return text("log.entry", { member: id, index: cursor.index, what, term: cell.term, state });
-}
-
-function Entry({ cursor, members }: { readonly cursor: Cursor | null; readonly members: readonly ProcessId[] }) {
-  const language = useLanguage();
-  const words = useView((view) => entryWords(language, view, cursor, members));
-  return (
-    <p className={css["entry"]} aria-live={cursor === null ? "off" : "polite"}>
-      {words}
-    </p>
-  );
-}
-
-/** The same in figures, for eyes and ears alike. */
-function LogTable({ members }: { readonly members: readonly ProcessId[] }) {
-  const { text } = useLanguage();
-  const compacted = useView(anyCompacted);
-  return (
-    <table className={css["table"]}>
-      <caption className="heard">{text("log.table")}</caption>
-      <thead>
-        <tr>
-          <th scope="col">{text("log.column.member")}</th>
-          {compacted ? <th scope="col">{text("log.column.snapshot")}</th> : null}
-          <th scope="col">{text("log.column.last")}</th>
-          <th scope="col">{text("log.column.durable")}</th>
-          <th scope="col">{text("log.column.commit")}</th>
-          <th scope="col">{text("log.column.applied")}</th>
-          <th scope="col">{text("log.column.value")}</th>
-        </tr>
-      </thead>
-      <tbody>
-        {members.map((id) => (
-          <LogRow key={id} id={id} compacted={compacted} />
+        <span />
+        {ids.map((id) => (
+          <b key={id} data-apart={apart(id)} data-down={flag(isDown(view.members.get(id)?.liveness))}>
+            {id}
+          </b>
         ))}
-      </tbody>
-    </table>
-  );
-}
-
-const anyCompacted = (view: Mirror): boolean => {
-  for (const { firstIndex } of view.logs.values()) if (firstIndex > 1) return true;
-  return false;
-};
-
-function LogRow({ id, compacted }: { readonly id: ProcessId; readonly compacted: boolean }) {
-  const { text } = useLanguage();
-  const member = useView(memberOf(id));
-  const lastTerm = useView((view) => logOf(id)(view)?.cells.at(-1)?.term ?? 0);
-  const before = useView((view) => (logOf(id)(view)?.firstIndex ?? 1) - 1);
-  if (member === null) return null;
-  return (
-    <tr>
-      <th scope="row">{id}</th>
-      {compacted ? <td>{before === 0 ? "–" : text("log.up-to", { index: before })}</td> : null}
-      <td>
-        {member.lastIndex}
-        {lastTerm > 0 ? <small> {text("member.term", { term: lastTerm })}</small> : null}
-      </td>
-      <td>{member.durable}</td>
-      <td>{member.commit}</td>
-      <td>{member.applied}</td>
-      <td className={css["valueCell"]}>{member.value ?? "–"}</td>
-    </tr>
+        {rows.map((row, i) => (
+          <Fragment key={first + i}>
+            <small>{first + i}</small>
+            {row.map((box) => (
+              <span
+                key={box.id}
+                className={grid["box"]}
+                data-is={box.is}
+                data-term=""
+                data-apart={apart(box.id)}
+                data-pointed={flag(cursor?.index === first + i && covers(box, cursor.column))}
+                style={{ "--term": box.term, gridColumn: `span ${box.span}` }}
+                onPointerMove={point(box, first + i)}
+                onPointerDown={point(box, first + i)}
+              >
+                {box.words}
+              </span>
+            ))}
+          </Fragment>
+        ))}
+      </div>
+      <p className={css["entry"]} aria-live={cursor === null ? "off" : "polite"}>
+        {cursor === null || pointed === undefined
+          ? (openWords(language, rows) ?? text(last === 0 ? "log.empty" : "log.hint"))
+          : cellWords(language, view, pointed, cursor.index)}
+      </p>
+      {last > ROWS ? (
+        <Range
+          label={text("log.window")}
+          min={ROWS}
+          max={last}
+          step={1}
+          value={end}
+          figure={`${first}–${end}`}
+          onChange={show}
+        />
+      ) : null}
+      <details className={css["figures"]} onToggle={(event) => setFigures(event.currentTarget.open)}>
+        <summary>{text("log.table")}</summary>
+        {figures ? <LogTable members={view.memberIds} /> : null}
+      </details>
+    </div>
   );
 }

@@ -2,7 +2,7 @@ import { beforeAll, describe, expect, it } from "vitest";
 import { type LogView, type Note, type ProcessId, type Reign, RULES, type ViolationView } from "../../engine/index.ts";
 import { languageOf, loadLang } from "../i18n/language.ts";
 import { breachWords } from "./breach.ts";
-import { cellState, cursorAt } from "./log-grid.ts";
+import { cellState } from "./log-rows.ts";
 import { latestNotes } from "./note-line.tsx";
 import { frameOf } from "./share-dialog.tsx";
 import { bandsOf, spanFor, ticksFor } from "./timeline-scale.ts";
@@ -61,13 +61,6 @@ describe("the timeline", () => {
 });
 
 describe("the log's grid", () => {
-  const shape = { members: ["n1", "n2"] as ProcessId[], scale: 1 };
-  it("finds the cell under a point, scrolled or not", () => {
-    expect(cursorAt(40, 25, 0, shape)).toEqual({ row: 0, index: 1 });
-    expect(cursorAt(40, 60, 230, shape)).toEqual({ row: 1, index: 11 });
-    expect(cursorAt(10, 25, 0, shape)).toBeNull();
-    expect(cursorAt(40, 500, 0, shape)).toBeNull();
-  });
   it("tells an entry's state by the marks of its member", () => {
     const marks = { applied: 1, commit: 2, durable: 3 };
     expect([1, 2, 3, 4].map((index) => cellState(marks, index))).toEqual([

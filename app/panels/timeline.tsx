@@ -14,8 +14,10 @@ import { paced } from "../ui/paced.ts";
 import { usePalette } from "../ui/use-palette.ts";
 import { useSize } from "../ui/use-size.ts";
 import { LockLane } from "./lock/lock-lane.tsx";
+import { forksOf, piecesOf } from "./timeline-forks.ts";
 import { marksOf, placeMarks } from "./timeline-marks.ts";
 import { bandsOf, spanFor, ticksFor } from "./timeline-scale.ts";
+import { TimelineScenes } from "./timeline-scenes.tsx";
 import css from "./timeline.module.css";
 
 const Branches = lazyWorded(() => import("./branches.tsx"));
@@ -92,6 +94,8 @@ export default function Timeline() {
   const onPointer = (event: PointerEvent<HTMLDivElement>): void => {
     if (event.type === "pointerdown") {
       if (event.button !== 0) return;
+      const scene = event.target instanceof HTMLElement ? event.target.dataset["at"] : undefined;
+      if (scene !== undefined) return seek(Number(scene));
       event.currentTarget.setPointerCapture(event.pointerId);
     } else if (!event.currentTarget.hasPointerCapture(event.pointerId)) return;
     const box = event.currentTarget.getBoundingClientRect();
@@ -183,7 +187,11 @@ const Lanes = memo(function Lanes({ width, span, from, end, scale, x }: LanesPro
   const landmarks = useWorld(({ furthest }) => furthest.landmarks);
   const held = useWorld(({ furthest }) => furthest.lab?.held);
   const broken = useWorld(({ furthest }) => furthest.violation);
-  const bands = bandsOf(reigns, end, (span / width) * 3).filter(({ to }) => to > from);
+  const members = useWorld(({ furthest }) => furthest.memberIds);
+  const forks = alone ? [] : forksOf(faults, members, end).filter((fork) => x(fork.to) - x(fork.from) > 2);
+  const bands = bandsOf(reigns, end, (span / width) * 3)
+    .flatMap((band) => piecesOf(band, forks))
+    .filter(({ to }) => to > from);
   const ticks = ticksFor(span, width, 90 * scale);
   const digits = span <= 5_000_000 ? 1 : 0;
   const marks = marksOf(language, [...faults, ...landmarks], held).filter(({ at }) => at >= from);
@@ -199,6 +207,14 @@ const Lanes = memo(function Lanes({ width, span, from, end, scale, x }: LanesPro
   return (
     <div className={css["lanes"]} aria-hidden>
       {alone ? null : <div className={css["run"]} style={{ width: x(end) }} />}
+      {forks.map((fork) => (
+        <span
+          key={fork.from}
+          className={css["fork"]}
+          data-open={fork.to === end ? "" : undefined}
+          style={{ left: x(fork.from), width: x(fork.to) - x(fork.from) }}
+        />
+      ))}
       {bands.map((band) => {
         const left = x(band.from);
         const wide = Math.max(1, x(band.to) - left - 1);
@@ -207,6 +223,7 @@ const Lanes = memo(function Lanes({ width, span, from, end, scale, x }: LanesPro
             key={`${band.term} ${band.from}`}
             className={css["reign"]}
             data-term=""
+            data-side={band.side}
             data-mixed={band.leader === null ? "" : undefined}
             style={{ "--term": band.term, left, width: wide }}
           >
@@ -223,11 +240,12 @@ const Lanes = memo(function Lanes({ width, span, from, end, scale, x }: LanesPro
       })}
       {placed.map(({ key, kind, left, words, fits }) => (
         <span key={key} className={css["mark"]} data-mark={kind} title={words} style={{ left }}>
-          {fits ? words : null}
+          {fits && kind !== "election" ? words : null}
         </span>
       ))}
       {held === undefined ? null : <LockLane {...{ width, end, x }} />}
       {broken === null ? null : <span className={css["breach"]} style={{ left: x(broken.at) }} />}
+      <TimelineScenes x={x} scale={scale} />
       {ticks.map((tick) => (
         <span key={tick} className={css["tick"]} style={{ left: x(from + tick) }}>
           {language.seconds(from + tick - origin, digits)}

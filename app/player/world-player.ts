@@ -42,6 +42,8 @@ export interface Surroundings extends Screen {
 const BUDGET_MS = 12;
 /** A fast run is stopped a little behind the event that broke a rule; further than this, it goes back to it. */
 const OVERSHOT_MAX: Micros = 20_000;
+/** Far more deeds than the page tells scenes of. */
+const ACTED_KEPT = 1_000;
 
 export class WorldPlayer implements Host {
   readonly world: WorldId;
@@ -158,6 +160,9 @@ export class WorldPlayer implements Host {
       coordinator.dispatch(key, command, readWorld(this.world).told?.plot),
     );
     if (answer === null) return null;
+    const { acted } = readWorld(this.world);
+    if (answer.refused === null)
+      patchWorld(this.world, { acted: [...acted.slice(-ACTED_KEPT), answer.moment.delta.at] });
     this.show(answer.moment);
     if (answer.refused === null) this.#bends.forget();
     if (answer.leftOut !== undefined) this.#sayLeftOut(answer.leftOut);
@@ -280,6 +285,7 @@ export class WorldPlayer implements Host {
           told: setting.told,
           compared: undefined,
           playing: playing && goal === null,
+          acted: [],
           view: EMPTY_MIRROR,
           refused: null,
           // What was said of the run before goes with it.

@@ -11,7 +11,7 @@ import { usePalette } from "../ui/use-palette.ts";
 import type { StageLayout } from "./geometry.ts";
 import { clientFlights, drawClientMotion, type Drawn, drawMotion, looksTheSame, ringBox } from "./motion.ts";
 import css from "./stage.module.css";
-import { flightLabel } from "./words.ts";
+import { carriedWords, cellWords, flightLabel } from "./words.ts";
 
 /** Before the first leader no log has an entry. */
 const loadTails = () => import("./tails.ts");
@@ -49,7 +49,15 @@ export function Canvases({ layout }: { readonly layout: StageLayout }) {
       if (looksTheSame(drawn, view, now, pointedAt, layout)) return;
       drawn = { flights: view.flights, members: view.members, now, pointedAt };
       const label = (flight: Flight, broken: boolean): string | null => flightLabel(language, flight, broken);
-      const input = { view, now, layout, palette, pointedAt, label };
+      const input = {
+        view,
+        now,
+        layout,
+        palette,
+        pointedAt,
+        label,
+        carried: (flight: Flight) => carriedWords(language, view, flight),
+      };
       drawMotion(context, box, input);
       const idle = clientFlights(view).length === 0;
       if (!idle || !wasIdle) drawClientMotion(wide, input);
@@ -80,19 +88,20 @@ export function Canvases({ layout }: { readonly layout: StageLayout }) {
         const facts = tailFacts(view);
         if (facts.length === drawn.length && facts.every((fact, i) => fact === drawn[i])) return;
         drawn = facts;
-        drawTails(context, { view, layout, palette });
+        drawTails(context, { view, layout, palette, words: (cell) => cellWords(language, view, cell) });
       });
     });
     return () => {
       left = true;
       off?.();
     };
-  }, [layout, palette, player, logged]);
+  }, [layout, palette, player, logged, language]);
 
   const whole = { width: layout.width, height: layout.height };
   const part = { left: box.x, top: box.y, width: box.width, height: box.height };
   return (
     <>
+      <canvas ref={tails} className={css["layer"]} style={whole} hidden={!logged} aria-hidden />
       <canvas ref={traffic} className={css["layer"]} style={whole} hidden aria-hidden />
       <canvas
         ref={motion}
@@ -101,7 +110,6 @@ export function Canvases({ layout }: { readonly layout: StageLayout }) {
         role="img"
         aria-label={language.text("stage.canvas")}
       />
-      <canvas ref={tails} className={css["layer"]} style={whole} hidden={!logged} aria-hidden />
       <Suspense fallback={null}>{pointedAt === null ? null : <FlightTip id={pointedAt} layout={layout} />}</Suspense>
     </>
   );

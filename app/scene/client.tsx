@@ -7,6 +7,9 @@ import type { StageLayout } from "./geometry.ts";
 import css from "./stage.module.css";
 import { shorten } from "./words.ts";
 
+/** `else`: a transaction whose failure branch ran. */
+type Asked = Omit<WriteView, "outcome"> & { readonly outcome: WriteView["outcome"] | "else" };
+
 interface Props {
   readonly id: ProcessId;
   readonly layout: StageLayout;
@@ -19,11 +22,12 @@ export const Client = memo(function Client({ id, layout, onWrite }: Props) {
   const { text } = useLanguage();
   const client = useView(clientOf(id));
   const requests = useView((view) => view.etcd?.requests ?? null);
+  const isReaders = useView((view) => view.etcd?.console?.id === id);
   const place = layout.places.get(id);
   if (client === null || place === undefined) return null;
   const { scale, clientsBelow } = layout;
   const { width, height } = layout.clientBox;
-  const writes = requests === null ? client.writes : callsOf(requests, id);
+  const writes: readonly Asked[] = requests === null ? client.writes : callsOf(requests, id);
   const waits = requests !== null && writes.at(-1)?.outcome === "pending";
   const step = text(`client.step.${waits ? "await" : client.step}`);
   const label =
@@ -51,7 +55,7 @@ export const Client = memo(function Client({ id, layout, onWrite }: Props) {
   return (
     <g
       className={css["client"]}
-      data-step={client.step}
+      data-step={waits ? "await" : client.step}
       transform={`translate(${place.x - width / 2} ${place.y - height / 2})`}
       aria-label={heard === "" ? label : `${label}; ${heard}`}
       {...acts}
@@ -77,7 +81,11 @@ export const Client = memo(function Client({ id, layout, onWrite }: Props) {
             {step}
           </text>
           <text className={css["quiet"]} x={left} y={35 * scale} fontSize={11 * scale}>
-            {client.member === null ? "" : text("client.at", { member: client.member })}
+            {client.member === null
+              ? isReaders
+                ? text("client.yours")
+                : ""
+              : text("client.at", { member: client.member })}
           </text>
           {latest.length === 0 ? (
             <text className={css["quiet"]} x={pad} y={56 * scale} fontSize={11 * scale}>
@@ -86,7 +94,7 @@ export const Client = memo(function Client({ id, layout, onWrite }: Props) {
           ) : null}
           {latest.map((write, i) => (
             <g key={`${write.request} ${write.askedAt}`} transform={`translate(${pad} ${(51 + i * 15) * scale})`}>
-              <Outcome write={write} scale={scale} letters={11} />
+              <Outcome write={write} scale={scale} letters={write.outcome === "done" ? 20 : 15} />
             </g>
           ))}
         </>
@@ -96,22 +104,23 @@ export const Client = memo(function Client({ id, layout, onWrite }: Props) {
 });
 
 /** What a client of etcd asked for, as writes of the register are shown. */
-function callsOf(requests: ReadonlyMap<string, RequestView>, id: ProcessId): readonly WriteView[] {
+function callsOf(requests: ReadonlyMap<string, RequestView>, id: ProcessId): readonly Asked[] {
   const own = [...requests.values()].filter(({ client }) => client === id).slice(-3);
-  return own.map(({ label, member, sentAt, outcome, error, entry, id: call }) => ({
+  return own.map(({ label, member, sentAt, outcome, error, entry, otherwise, id: call }) => ({
     request: Number(call.split("#")[1]),
     value: label,
     member,
     askedAt: sentAt,
-    outcome: outcome === "failed" ? "refused" : outcome,
+    outcome: otherwise ? "else" : outcome === "failed" ? "refused" : outcome,
     why: error,
     entry,
   }));
 }
 
-const MARKS: Readonly<Record<WriteView["outcome"], string>> = {
+const MARKS: Readonly<Record<Asked["outcome"], string>> = {
   pending: "M0-3.6a3.6 3.6 0 1 0 .01 0",
   done: "M-4 .2-1.2 3 4.2-3",
+  else: "M-3-4v5h7M1.5-1.5 4 1 1.5 3.5",
   refused: "M-3.2-3.2 3.2 3.2M3.2-3.2-3.2 3.2",
   unknown: "M-2.2-2.2a2.3 2.3 0 1 1 2.8 2.3Q0 .6 0 1.6M0 3.8v.2",
 };
@@ -121,7 +130,7 @@ function Outcome({
   scale,
   letters,
 }: {
-  readonly write: WriteView;
+  readonly write: Asked;
   readonly scale: number;
   readonly letters: number;
 }) {

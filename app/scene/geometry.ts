@@ -11,6 +11,16 @@ export interface Place extends Point {
   readonly rim: number;
 }
 
+export interface Box extends Point {
+  readonly width: number;
+  readonly height: number;
+}
+
+/** One side of a split, and who stands on it. */
+export interface Ground extends Box {
+  readonly ids: readonly string[];
+}
+
 export interface StageLayout {
   readonly width: number;
   readonly height: number;
@@ -18,11 +28,17 @@ export interface StageLayout {
   readonly scale: number;
   readonly center: Point;
   readonly ring: number;
+  /** What the headline and the clients leave to the members. */
+  readonly area: Box;
+  /** None while the cluster is whole. */
+  readonly grounds: readonly Ground[];
+  /** Members are on their way to other places. */
+  readonly moving?: true;
   /** Radius of a member's disc; its timer runs just outside. */
   readonly disc: number;
-  /** Side of one cell of a log's tail. */
+  /** Height of an entry in a log's tail. */
   readonly cell: number;
-  /** How many cells a tail shows. */
+  /** How wide a tail may be; 0 where there is no room for one. */
   readonly tail: number;
   readonly clientBox: { readonly width: number; readonly height: number };
   /** As `scale`, of a client and what it fights for: before an audience they are what the stage is about. */
@@ -71,9 +87,9 @@ export function layoutStage(
 ): StageLayout {
   const narrow = width < 540 * scale;
   const tiny = height < 360 * scale;
-  const tailCells = narrow ? TAIL_CELLS_NARROW : TAIL_CELLS;
+  const tailOf = (radius: number): number => radius * (narrow ? 3.6 : 4);
   const clientsBelow = narrow;
-  const head = (narrow ? (tiny ? 40 : 48) : resource === null ? 30 : 56) * scale;
+  const head = (narrow ? (tiny ? 40 : 48) : resource === null ? 44 : 56) * scale;
   const margin = (narrow ? 8 : 18) * scale;
   const lock = resource !== null && !narrow;
   const presented = scale > 1;
@@ -106,7 +122,7 @@ export function layoutStage(
   let ring = 0;
   for (; disc > smallest; disc -= 1) {
     const reach = disc + (TRACK_GAP + TRACK_WIDTH) * scale;
-    const sideways = Math.max(reach, tailWidth(disc, scale, tailCells) / 2);
+    const sideways = Math.max(reach, tailOf(disc) / 2);
     const tall = usableHeight - disc * (2 + ROOM_ABOVE + ROOM_BELOW) - (TRACK_GAP + TRACK_WIDTH) * 2 * scale;
     const wide = usableWidth - sideways * 2;
     const fits = count <= 1 ? Math.min(tall, wide) : Math.min(tall / (bottom - top), spanX === 0 ? wide : wide / spanX);
@@ -127,7 +143,7 @@ export function layoutStage(
     y: (freeTop + freeBottom) / 2 - (contentTop + contentBottom) / 2,
   };
 
-  const rim = disc + (TRACK_GAP + TRACK_WIDTH + 3) * scale;
+  const rim = rimOf(disc, scale);
   const places = new Map<string, Place>();
   members.forEach((id, i) => {
     const d = directions[i] ?? { x: 0, y: 0 };
@@ -161,6 +177,7 @@ export function layoutStage(
       });
     }
   }
+  const areaTop = Math.max(clientsTop, (narrow ? 62 : 80) * scale);
   const cell = cellSize(disc, scale);
   return {
     width,
@@ -168,9 +185,11 @@ export function layoutStage(
     scale,
     center,
     ring,
+    area: { x: left + margin, y: areaTop, width: usableWidth, height: freeBottom - areaTop },
+    grounds: [],
     disc,
     cell,
-    tail: tailFor(members, places, disc, cell, scale, tailCells),
+    tail: tailFor(members, places, disc, cell, scale, tailOf(disc)),
     clientBox,
     clientScale,
     clientLook: crowd.look,
@@ -218,11 +237,12 @@ function squares(count: number, columns: number): Crowd {
   return { look: "square", width: SQUARE, height: SQUARE, gap: SQUARE_GAP, columns, rows: Math.ceil(count / columns) };
 }
 
-const TAIL_CELLS = 7;
-const TAIL_CELLS_NARROW = 5;
+export function rimOf(disc: number, scale: number): number {
+  return disc + (TRACK_GAP + TRACK_WIDTH + 3) * scale;
+}
 
-/** As many cells as leave neighbours' tails, discs and disks apart; none where there is no room for a few. */
-function tailFor(
+/** As wide as leaves neighbours' tails and discs apart. */
+export function tailFor(
   members: readonly string[],
   places: ReadonlyMap<string, Place>,
   disc: number,
@@ -240,21 +260,12 @@ function tailFor(
     if (dy < cell * 2) room = Math.min(room, dx);
     else if (dy < band + disc) room = Math.min(room, Math.max(0, (dx - disc) * 2));
   }
-  const cells = Math.floor((room - DISK_ROOM * scale) / (cell + 1.5 * scale));
-  return cells < CELLS_LEAST ? 0 : Math.min(most, cells);
+  const width = Math.min(most, room - 14 * scale);
+  return width < cell * 2 ? 0 : width;
 }
-
-const CELLS_LEAST = 2;
-
-/** Left of a tail, for the mark of its disk. */
-const DISK_ROOM = 18;
 
 function cellSize(disc: number, scale: number): number {
-  return Math.max(9 * scale, Math.min(16 * scale, Math.round(disc * 0.36)));
-}
-
-function tailWidth(disc: number, scale: number, cells: number): number {
-  return cells * (cellSize(disc, scale) + 1);
+  return Math.max(16 * scale, Math.min(20 * scale, Math.round(disc / 2)));
 }
 
 /** The stretch of the straight way between two places that lies outside both, moved a little to its right-hand side. */

@@ -5,7 +5,7 @@ import { inPast } from "../store/selectors.ts";
 import { useView, useWorld } from "../store/use.ts";
 import { headlineSelector } from "./headline.ts";
 import css from "./stage.module.css";
-import { headlineDetails, standingWords } from "./words.ts";
+import { headlineDetails, newsWords, standingWords } from "./words.ts";
 
 const Unstarted = lazyWorded(() => import("./ways-out/unstarted.tsx"));
 
@@ -15,10 +15,15 @@ export function HeadlineWords({ children }: { readonly children: ReactNode }) {
   const head = useView(useMemo(() => headlineSelector(), []));
   const past = useWorld(inPast);
   const { standing } = head;
+  const news = useWorld(({ view, playing, speed }) =>
+    standing.is === "leads"
+      ? newsWords(language, view, standing.leader, !playing || speed === "deserved" || Number(speed) < 0.1)
+      : null,
+  );
   return (
     <div className={css["headline"]} data-standing={standing.is} data-second={children === null ? undefined : ""}>
       {children}
-      <h2>{standingWords(language, standing)}</h2>
+      <h2>{news || standingWords(language, standing)}</h2>
       <p>
         {standing.is === "starting" ? language.text("app.opening") : headlineDetails(language, head)}
         {past ? <span className={css["past"]}>{language.text("head.past")}</span> : null}

@@ -11,6 +11,7 @@ import {
 } from "../../engine/index.ts";
 import { currentConf, isQuorum, majority } from "../store/conf.ts";
 import type { Mirror } from "../store/mirror.ts";
+import { groupsOf } from "../store/sides.ts";
 import { memoLast } from "./memo-last.ts";
 
 export type Standing =
@@ -51,21 +52,7 @@ function linked(cuts: ReadonlySet<string>, a: ProcessId, b: ProcessId): boolean 
 
 /** Members in sets that reach each other, directly or through others, both ways. */
 export function reachGroups(ids: readonly ProcessId[], cuts: ReadonlySet<string>): readonly (readonly ProcessId[])[] {
-  const left = new Set(ids);
-  const groups: ProcessId[][] = [];
-  for (const id of ids) {
-    if (!left.delete(id)) continue;
-    const group = [id];
-    for (const from of group) {
-      for (const to of left) {
-        if (!linked(cuts, from, to)) continue;
-        left.delete(to);
-        group.push(to);
-      }
-    }
-    groups.push(group.sort((a, b) => ids.indexOf(a) - ids.indexOf(b)));
-  }
-  return groups.sort((a, b) => b.length - a.length);
+  return groupsOf(ids, (a, b) => linked(cuts, a, b)).toSorted((a, b) => b.length - a.length);
 }
 
 function standingOf(all: readonly MemberView[], conf: ConfView, cuts: ReadonlySet<string>): Standing {

@@ -48,7 +48,10 @@ export const Links = memo(function Links({ layout, marked }: Props) {
       {pairsOf(ids).map(({ a, b }) => {
         const from = layout.places.get(a);
         const to = layout.places.get(b);
-        if (from === undefined || to === undefined) return null;
+        const isMarked = marked.some((pair) => pair.a === a && pair.b === b);
+        // The gap between two grounds says it for all links across.
+        const isAcross = layout.grounds.some((ground) => ground.ids.includes(a) !== ground.ids.includes(b));
+        if (from === undefined || to === undefined || (isAcross && !isMarked)) return null;
         return (
           <Link
             key={`${a} ${b}`}
@@ -57,7 +60,7 @@ export const Links = memo(function Links({ layout, marked }: Props) {
             back={!cuts.has(linkKey({ from: b as ProcessId, to: a as ProcessId }))}
             down={down.includes(a) || down.includes(b)}
             crossed={cuts.size <= CROSSED_MAX}
-            marked={marked.some((pair) => pair.a === a && pair.b === b)}
+            marked={isMarked}
           />
         );
       })}

@@ -60,20 +60,7 @@ const DRAWN: Readonly<Record<Mark, ReactNode>> = {
     />
   ),
   committed: (
-    <>
-      <rect
-        data-term=""
-        style={{ "--term": 2 }}
-        className={css["swatch"]}
-        x="-6"
-        y="-9"
-        width="12"
-        height="12"
-        rx="2"
-      />
-      <path d="M-7 7H7" stroke="var(--ink)" strokeWidth="1.6" />
-      <circle cy="7" r="2.6" fill="var(--ink)" />
-    </>
+    <rect data-term="" style={{ "--term": 1 }} className={css["swatch"]} x="-7" y="-7" width="14" height="14" rx="2" />
   ),
 };
 

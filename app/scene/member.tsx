@@ -141,7 +141,7 @@ export const Member = memo(function Member({ id, layout, acts, caught }: Props) 
       {value === null || down || disc < ROOMY_DISC * scale ? null : (
         <text
           className={css["value"]}
-          y={disc + cell + 29 * scale}
+          y={disc + cell + 25 * scale}
           fontSize={Math.max(9 * scale, Math.min(11 * scale, cell * 0.78))}
         >
           {plain ? shorten(value, 18) : language.text("member.value", { value: shorten(value, 14) })}

@@ -1,7 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { layoutStage } from "./geometry.ts";
 import { looksTheSame, timerLeft } from "./motion.ts";
-import { tailStart } from "./tails.ts";
 
 describe("what is left of a timer", () => {
   it("drains from one to nothing", () => {
@@ -22,13 +21,5 @@ describe("a frame that would show nothing new", () => {
     expect(looksTheSame(drawn, view, 5_000, null, layout)).toBe(true);
     expect(looksTheSame(drawn, { ...view, flights: new Map() }, 0, null, layout)).toBe(false);
     expect(looksTheSame(drawn, view, 0, 7, layout)).toBe(false);
-  });
-});
-
-describe("the columns that tails share", () => {
-  it("begin at 1 and move on when the longest log outgrows them", () => {
-    expect(tailStart([{ lastIndex: 0 }], 7)).toBe(1);
-    expect(tailStart([{ lastIndex: 7 }, { lastIndex: 2 }], 7)).toBe(1);
-    expect(tailStart([{ lastIndex: 12 }, { lastIndex: 2 }], 7)).toBe(6);
   });
 });

@@ -4,8 +4,9 @@
  */
 import type { Flight, MemberView, MessageId, View } from "../../engine/index.ts";
 import type { Palette } from "../ui/palette.ts";
+import { drawChip, fitChip } from "./chip.ts";
 import { flightPoint } from "./flight-point.ts";
-import { type Point, type StageLayout, TRACK_GAP, TRACK_WIDTH } from "./geometry.ts";
+import { type Box, type StageLayout, TRACK_GAP, TRACK_WIDTH } from "./geometry.ts";
 import { drawEntries, drawGlyph, GLYPHS, LOST, RESPONSE_REFUSED } from "./glyphs.ts";
 
 export interface MotionInput {
@@ -16,6 +17,8 @@ export interface MotionInput {
   readonly pointedAt: MessageId | null;
   /** Words beside a message, or null for none. */
   readonly label: (flight: Flight, broken: boolean) => string | null;
+  /** What an append says of its entries; null when its sender has them no more. */
+  readonly carried: (flight: Flight) => string | null;
 }
 
 const TAU = Math.PI * 2;
@@ -27,7 +30,9 @@ const LABELLED_IN_CROWD_MAX = 6;
 const SHAPED_MAX = 220;
 
 /** The part of the stage where members' messages and timers can be: a canvas of that size costs half of a full one. */
-export function ringBox({ places, disc, scale, width, height }: StageLayout, members: Iterable<string>): Box {
+export function ringBox({ places, disc, scale, width, height, moving }: StageLayout, members: Iterable<string>): Box {
+  // A canvas that changes its size is blank for a frame.
+  if (moving) return { x: 0, y: 0, width, height };
   const reach = disc + (TRACK_GAP + TRACK_WIDTH + 6) * scale;
   let [left, top, right, bottom] = [width, height, 0, 0];
   for (const id of members) {
@@ -46,11 +51,6 @@ export function ringBox({ places, disc, scale, width, height }: StageLayout, mem
     width: Math.max(1, Math.min(width, Math.ceil(right + LABEL_ROOM * scale)) - x),
     height: Math.max(1, Math.min(height, Math.ceil(bottom)) - y),
   };
-}
-
-export interface Box extends Point {
-  readonly width: number;
-  readonly height: number;
 }
 
 /** Right of the ring, for the words beside a message. */
@@ -153,7 +153,11 @@ function drawFlights(
     const pointed = flight.id === pointedAt;
     const held = flight.heldAt !== null;
     if (pointed || held) drawHalo(context, held, palette);
+    const carried = unlabelled || flight.kind !== "append" ? null : input.carried(flight);
     if (broken) drawGlyph(context, LOST, palette);
+    else if (carried !== null) drawCarried(context, carried, palette);
+    else if (flight.kind.endsWith("vote-request"))
+      drawAsking(context, flight, Math.atan2(to.y - from.y, to.x - from.x), palette);
     else if (flight.kind === "append" && flight.entryTerms.length > 0)
       drawEntries(context, flight.entryTerms, flight.entryCount, palette);
     else if (flight.kind === "response" && flight.figures["rule"] !== undefined)
@@ -170,6 +174,23 @@ function drawFlights(
     labelled.add(group);
     drawLabel(context, words, x, y, size, right, layout.scale, palette);
   }
+}
+
+/** A message that carries an entry is the entry. */
+function drawCarried(context: CanvasRenderingContext2D, words: string, palette: Palette): void {
+  const chip = fitChip(context, words, 20, 110, palette);
+  drawChip(context, chip, -chip.width / 2, -chip.height / 2, {
+    fill: palette.raised,
+    ink: palette.ink,
+    line: palette["leading-ink"],
+  });
+}
+
+/** It decides much, so it is large; and it points at whom it asks. */
+function drawAsking(context: CanvasRenderingContext2D, { kind }: Flight, towards: number, palette: Palette): void {
+  context.rotate(towards + TAU / 4);
+  context.scale(1.1, 1.6);
+  drawGlyph(context, GLYPHS[kind], palette);
 }
 
 export function glyphScale(layout: StageLayout): number {

@@ -9,6 +9,7 @@ import { useLanguage } from "../i18n/use-text.ts";
 import { usePlayer } from "../player/use.ts";
 import { attentionOf, useAttention } from "../store/attention.ts";
 import { clientIds, hasStarted, memberIds } from "../store/selectors.ts";
+import { sidesOf } from "../store/sides.ts";
 import { useView, useWorldId } from "../store/use.ts";
 import { readWorld } from "../store/worlds.ts";
 import { classes } from "../ui/css.ts";
@@ -21,7 +22,9 @@ import type { Meaning } from "./gesture.ts";
 import { HeadlineWords } from "./headline-words.tsx";
 import { Links } from "./links.tsx";
 import { Member, type MemberActs } from "./member.tsx";
+import { layoutSplit } from "./split-layout.ts";
 import { Track } from "./track.tsx";
+import { useMoving } from "./use-moving.ts";
 import { usePointer } from "./use-pointer.ts";
 import css from "./stage.module.css";
 
@@ -30,6 +33,8 @@ const loadPopover = () => import("./flight-popover.tsx");
 const ProcessMenu = lazyWorded(loadMenu);
 const StageSummary = lazyWorded(() => import("./stage-summary.tsx"));
 const FlightPopover = lazyWorded(loadPopover);
+const Grounds = lazyWorded(() => import("./grounds.tsx"));
+const LifeMarks = lazyWorded(() => import("./life-marks.tsx"));
 const LabMarks = lazyWorded(() => import("./lab-marks.tsx"));
 const LockHeadline = lazyWorded(() => import("./lock-headline.tsx"));
 
@@ -65,13 +70,16 @@ export function Stage({ onWrite }: Props) {
   const opened = useAttention((attention) => attention.opened);
   const attention = attentionOf(world);
 
-  const layout = useMemo(
+  const sides = useView(sidesOf);
+  const typed = useView(({ etcd }) => (etcd?.console ?? null) !== null);
+  const whole = useMemo(
     () =>
       size === null
         ? null
         : layoutStage(members, clients, Math.max(1, size.width), Math.max(1, size.height), palette.scale, resource),
     [members, clients, size, palette.scale, resource],
   );
+  const layout = useMoving(useMemo(() => whole && layoutSplit(whole, sides), [whole, sides]));
 
   const [stroke, onPointer, swallowsClick] = usePointer(layout);
 
@@ -107,6 +115,7 @@ export function Stage({ onWrite }: Props) {
       ref={field}
       className={css["stage"]}
       aria-label={text("stage.label")}
+      aria-busy={layout?.moving}
       data-drawing={stroke === null ? undefined : ""}
       onPointerEnter={fetchMenus}
       onPointerDown={onPointer}
@@ -117,6 +126,7 @@ export function Stage({ onWrite }: Props) {
     >
       {layout === null ? null : (
         <>
+          <Suspense fallback={null}>{layout.grounds.length === 0 ? null : <Grounds layout={layout} />}</Suspense>
           <svg className={css["layer"]} width={layout.width} height={layout.height} aria-hidden>
             {members.map((id) => (
               <Track key={id} id={id} layout={layout} />
@@ -135,6 +145,7 @@ export function Stage({ onWrite }: Props) {
             {members.map((id) => (
               <Member key={id} id={id} layout={layout} acts={acts} caught={caughtBy(stroke?.meaning ?? NOTHING, id)} />
             ))}
+            <Suspense fallback={null}>{typed ? <LifeMarks layout={layout} /> : null}</Suspense>
             {stroke === null ? null : (
               <polyline
                 className={css["stroke"]}

@@ -1,6 +1,10 @@
 /** What the stage says of messages, members and standings, in the page's language. */
-import type { Flight, Liveness, Role, ServerView } from "../../engine/index.ts";
+import type { Flight, Liveness, LogCell, Role, ServerView, View } from "../../engine/index.ts";
 import type { Language } from "../i18n/language.ts";
+import { cellAt, entryWords } from "../store/entries.ts";
+import { isOver, lifeOf } from "../store/life.ts";
+import type { Mirror } from "../store/mirror.ts";
+import { sidesOf } from "../store/sides.ts";
 import type { ConfPlace } from "../store/selectors.ts";
 import type { Headline, Standing } from "./headline.ts";
 
@@ -41,6 +45,46 @@ export function flightLabel(language: Language, flight: Flight, broken: boolean)
   }
 }
 
+/** Without a cell: of the snapshot that has taken its place. */
+export function cellWords({ text }: Language, view: View, cell: LogCell | undefined): string {
+  return cell === undefined
+    ? text("flight.snapshot")
+    : entryWords(cell, view, (leader) => text("entry.leads", { leader }));
+}
+
+/** The first entry of an append, and how many follow. */
+export function carriedWords(
+  language: Language,
+  view: View,
+  { from, figures, entryTerms, entryCount }: Flight,
+): string | null {
+  const cell = cellAt(view.logs.get(from), Number(figures["prevIndex"]) + 1);
+  if (cell === undefined || cell.term !== entryTerms[0]) return null;
+  const words = cellWords(language, view, cell);
+  return entryCount > 1 ? `${shorten(words, 10)} +${entryCount - 1}` : words;
+}
+
+/**
+ * What is more of a headline than that somebody leads: a split, or the reader's request on its way.
+ *
+ * @param slow whether a request lasts long enough for its words to be read
+ */
+export function newsWords({ text }: Language, view: Mirror, leader: string, slow: boolean): string | null {
+  const sides = sidesOf(view);
+  if (sides.length === 2) {
+    const rival = sides
+      .find((side) => !side.some((id) => id === leader))
+      ?.find((id) => view.members.get(id)?.role === "leader");
+    return rival === undefined ? text("head.sides", { leader }) : text("head.rivals", { leader, rival });
+  }
+  const life = slow ? lifeOf(view.scenes) : [];
+  const last = life.at(-1);
+  if (last === undefined || isOver(life)) return null;
+  const figures = { call: String(last.figures["label"]).split(" ")[0] ?? "", member: String(last.figures["member"]) };
+  if (last.what === "call-proposed" || last.what === "call-committed") return text(`head.${last.what}`, figures);
+  return text("head.call-sent", figures);
+}
+
 /** What it is to the others: one that does not know yet that it only learns is told from a follower all the same. */
 export function standRole(role: Role, place: ConfPlace): Role {
   return place === "learner" && role === "follower" ? "learner" : role;
@@ -69,7 +113,7 @@ export function standingWords({ text }: Language, standing: Standing): string {
       return text(`head.${standing.is}`, { leader: standing.leader, term: standing.term });
     case "campaign":
     case "pre-campaign":
-      return text(`head.${standing.is}`, { candidate: standing.candidate, term: standing.term });
+      return text(`head.${standing.is}`, standing);
     case "campaigns":
       return text("head.campaigns", { count: standing.count });
     case "majority-down":

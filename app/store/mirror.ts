@@ -26,6 +26,7 @@ import {
   type PartsShown,
   type ProcessId,
   type Reign,
+  SCENES_KEPT,
   share,
   type View,
 } from "../../engine/index.ts";
@@ -55,6 +56,7 @@ export const EMPTY_MIRROR: Mirror = {
   notes: [],
   faults: [],
   landmarks: [],
+  scenes: [],
   ...NO_PARTS,
   memberIds: [],
   clientIds: [],
@@ -81,6 +83,7 @@ export function applyDelta(before: Mirror, delta: Delta): Mirror {
     notes: applyNotes(before.notes, delta.notes, whole, NOTES_KEPT),
     faults: applyNotes(before.faults, delta.faults, whole, FAULTS_KEPT),
     landmarks: applyNotes(before.landmarks, delta.landmarks, whole, FAULTS_KEPT),
+    scenes: applyNotes(before.scenes, delta.scenes, whole, SCENES_KEPT),
     ...applyParts(before, delta),
     memberIds: members === before.members ? before.memberIds : share(before.memberIds, sortedIds(members)),
     clientIds:
@@ -146,12 +149,12 @@ function applyReigns(before: readonly Reign[], change: Delta["reigns"], whole: b
   return share(before, whole ? change.reigns : [...before.slice(0, change.from), ...change.reigns]);
 }
 
-function applyNotes(
-  before: readonly Note[],
-  notes: readonly Note[] | undefined,
+function applyNotes<Kind extends Note>(
+  before: readonly Kind[],
+  notes: readonly Kind[] | undefined,
   whole: boolean,
   kept: number,
-): readonly Note[] {
+): readonly Kind[] {
   if (whole) return share(before, notes ?? []);
   if (notes === undefined || notes.length === 0) return before;
   return [...before, ...notes].slice(-kept);

@@ -45,6 +45,8 @@ export interface WorldState {
   readonly told?: Told | undefined;
   /** The tab that the last link, or the story that the address names, wants open: a new object for each. */
   readonly linkTab?: { readonly id: string | undefined };
+  /** The instants at which the reader acted. A story's deeds and a link's are not among them. */
+  readonly acted: readonly Micros[];
   readonly view: Mirror;
   /** The view at the furthest moment reached: it has the whole run. */
   readonly furthest: Mirror;
@@ -86,6 +88,7 @@ export function emptyWorld(id: WorldId): WorldState {
     id,
     status: "opening",
     spec: { seed: 0, config: DEFAULT_CONFIG },
+    acted: [],
     view: EMPTY_MIRROR,
     furthest: EMPTY_MIRROR,
     headAt: 0,

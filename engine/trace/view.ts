@@ -163,6 +163,22 @@ export interface Told {
   readonly figures: Readonly<Record<string, string | number | null>>;
 }
 
+/** A note that changes the course of the run, with its number among those. */
+export interface RunScene extends Note {
+  readonly n: number;
+  /** After a fault of the cluster; of a campaign, the candidate's side. */
+  readonly quorum: Quorum | null;
+}
+
+/** In voters. */
+export interface Quorum {
+  /** The one that reaches a majority. Any other only believes that it leads. */
+  readonly leader: ProcessId | null;
+  readonly together: number;
+  readonly all: number;
+  readonly needs: number;
+}
+
 /** A term's leader in time, for the timeline; `to` is null while it leads. */
 export interface Reign {
   readonly leader: ProcessId;
@@ -210,6 +226,8 @@ export interface View extends PartsShown {
   readonly faults: readonly Note[];
   /** Likewise those of elections and expiries. */
   readonly landmarks: readonly Note[];
+  /** The last `SCENES_KEPT`, oldest first. */
+  readonly scenes: readonly RunScene[];
 }
 
 export interface LogView {
@@ -222,6 +240,7 @@ export const LOG_WINDOW = 512;
 /** A view keeps this many notes, and this many faults. */
 export const NOTES_KEPT = 200;
 export const FAULTS_KEPT = 500;
+export const SCENES_KEPT = 100;
 
 /** Cells from index `from` on replace what stood there and behind it. */
 export interface LogChange {
@@ -255,6 +274,7 @@ export interface Delta {
   readonly notes?: readonly Note[];
   readonly faults?: readonly Note[];
   readonly landmarks?: readonly Note[];
+  readonly scenes?: readonly RunScene[];
   readonly parts?: PartChanges;
 }
 

@@ -29,6 +29,7 @@ import { isQuick, type Speed } from "../../store/speed.ts";
 import { useView, useWorld } from "../../store/use.ts";
 import { Button } from "../../ui/button.tsx";
 import { Select } from "../../ui/select.tsx";
+import { Life } from "../scenes/life.tsx";
 import css from "./console.module.css";
 import { SHELL_ZH } from "./shell-zh.ts";
 import { TryCommands } from "./try-commands.tsx";
@@ -72,14 +73,22 @@ function Screen({ console }: { readonly console: ConsoleActs }) {
   return (
     <div className={css["console"]}>
       {/* What scrolls takes the focus, so that keys can scroll it. */}
-      {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex */}
-      <div ref={output} className={css["output"]} role="log" tabIndex={0} aria-label={text("console.output")}>
+      <div
+        ref={output}
+        className={css["output"]}
+        data-busy={view.busy ? "" : undefined}
+        role="log"
+        // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex
+        tabIndex={0}
+        aria-label={text("console.output")}
+      >
         {view.lines.length === 0 ? <p className={css["hint"]}>{text("console.hint")}</p> : null}
         {view.lines.map((line) => (
           <Line key={line.n} line={line} />
         ))}
       </div>
       <Prompt console={console} field={field} />
+      <Life />
       <StandsStill />
       <TryCommands commands={TO_TRY.filter((command) => !typed.has(command)).slice(0, OFFERED)} />
       <Endpoint console={console} />

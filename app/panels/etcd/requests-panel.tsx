@@ -52,7 +52,9 @@ function Journey({ request }: { readonly request: RequestView }) {
         <b>
           <code>{label}</code>
         </b>
-        <span data-outcome={outcome}>{text(`requests.outcome.${outcome}`)}</span>
+        <span data-outcome={outcome}>
+          {text(request.otherwise ? "write.outcome.else" : `requests.outcome.${outcome}`)}
+        </span>
       </p>
       <p className={css["line"]}>
         {method} · {client} → {member}
@@ -114,7 +116,9 @@ const Line = memo(function Line({ request, shown, onChoose }: LineProps) {
         <span>{number(sentAt / SECOND, 2)}</span>
         <b>{client}</b>
         <code>{label}</code>
-        <small data-outcome={outcome}>{text(`requests.outcome.${outcome}`)}</small>
+        <small data-outcome={outcome}>
+          {text(request.otherwise ? "write.outcome.else" : `requests.outcome.${outcome}`)}
+        </small>
       </button>
     </li>
   );

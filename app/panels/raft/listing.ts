@@ -1,14 +1,18 @@
 /** Raft as a member runs it, in short (Figure 2 of the paper), and the line that each member ran last. */
-import { type BrokenRule, isDown, type Note, type ProcessId, type View } from "../../../engine/index.ts";
+import { type BrokenRule, isDown, type ProcessId, type View } from "../../../engine/index.ts";
 import type { InBoth } from "../../../engine/telling.ts";
 
 export interface Line {
   readonly code: string;
   /** The mistake of leaving it out. */
   readonly rule?: BrokenRule;
-  /** What tells that a member ran it: a note's name, alone or with its reason or the member's role. */
+  /** What tells that a member ran it: a note's name, alone or with its reason. */
   readonly told?: readonly string[];
 }
+
+const FOLLOW: Line = { code: "follow it; restart my timer", told: ["leader-known"] };
+const APPEND: Line = { code: "append the new ones" };
+const APPLY: Line = { code: "apply what is committed" };
 
 export const LISTING: readonly { readonly when: InBoth; readonly lines: readonly Line[] }[] = [
   {
@@ -36,21 +40,21 @@ export const LISTING: readonly { readonly when: InBoth; readonly lines: readonly
   {
     when: ["I lead, and have a new entry", "领导者有了新条目"],
     lines: [
-      { code: "append it; send it to all", told: ["appended leader"] },
+      { code: "append it; send it to all", told: ["appended"] },
       { code: "count only the voters' copies", rule: "count-learners" },
       { code: "wait until a majority has it", rule: "commit-without-majority" },
       { code: "if it is of an older term: wait", rule: "commit-old-term-by-counting" },
-      { code: "commit it and all before; apply", told: ["committed", "applied leader"] },
+      { code: "commit it and all before; apply", told: ["committed"] },
     ],
   },
   {
     when: ["The leader sends entries", "收到领导者的条目"],
     lines: [
-      { code: "follow it; restart my timer", told: ["leader-known"] },
+      FOLLOW,
       { code: "if the entry before differs: refuse", rule: "append-without-matching", told: ["append-refused"] },
       { code: "delete my entries that conflict", rule: "keep-conflicting-entries", told: ["truncated"] },
-      { code: "append the new ones", told: ["appended"] },
-      { code: "apply what is committed", told: ["applied"] },
+      APPEND,
+      APPLY,
     ],
   },
   {
@@ -91,19 +95,17 @@ const LINE_OF = new Map(
   LISTING.flatMap(({ lines }) => lines.flatMap((line) => (line.told ?? []).map((told) => [told, line]))),
 );
 
-export function lastLines({
-  notes,
-  members,
-  reigns,
-}: Pick<View, "notes" | "members" | "reigns">): Map<ProcessId, Line> {
-  const led = ({ process, at }: Note): boolean =>
-    reigns.some(({ leader, from, to }) => leader === process && from <= at && (to === null || at < to));
+export function lastLines({ notes, members, logs }: Pick<View, "notes" | "members" | "logs">): Map<ProcessId, Line> {
   const lines = new Map<ProcessId, Line>();
-  for (const note of notes.toReversed()) {
-    const { process, what, figures } = note;
-    if (process === null || lines.has(process) || isDown(members.get(process)?.liveness ?? "crashed")) continue;
-    const line = LINE_OF.get(`${what} ${figures["rule"] ?? (led(note) ? "leader" : "")}`) ?? LINE_OF.get(what);
-    if (line !== undefined) lines.set(process, line);
+  for (const { process, what, figures } of notes) {
+    const line = LINE_OF.get(`${what} ${figures["rule"]}`) ?? LINE_OF.get(what);
+    if (process !== null && line !== undefined) lines.set(process, line);
+  }
+  for (const { id, liveness, role, leader, term, applied, lastIndex } of members.values()) {
+    if (isDown(liveness)) lines.delete(id);
+    // A follower's daily work has no notes: its log tells, once it has an entry of its leader's.
+    else if (role !== "leader" && leader !== null && logs.get(id)?.cells.at(-1)?.term === term)
+      lines.set(id, applied < lastIndex ? APPEND : APPLY);
   }
   return lines;
 }

@@ -24,7 +24,7 @@ import {
   type ServerView,
 } from "../../trace/lab-view.ts";
 import type { PartChange } from "../../trace/part.ts";
-import type { Told } from "../../trace/view.ts";
+import type { Note, Told } from "../../trace/view.ts";
 import { isLock, lockNamed } from "../catalog.ts";
 import { clientIds, type LabConfig, lockOf, programOf, RESOURCE, serverIds } from "../config.ts";
 import { labNote } from "../notes.ts";
@@ -33,6 +33,7 @@ import { changesOf } from "./changes.ts";
 import { type Client, clientFrom, follow, isWanted, newClient, shown } from "./client.ts";
 import { ended, renewed } from "./leases.ts";
 import { newResource, resourceAfter } from "./resource.ts";
+import { labScenes } from "./scenes.ts";
 import { primariesAfter, withServer } from "./servers.ts";
 
 /** The fold's own: copied when it is handed out or taken. But for its maps, what stands in it is never changed. */
@@ -83,6 +84,7 @@ export class LabFold implements PartFold<LabView> {
   readonly #servers: ReadonlySet<ProcessId>;
   #lastProcess: ProcessId | null = null;
   #lastClient: Client | undefined;
+  #onScene: ((scene: Note) => void) | null = null;
 
   constructor(config: LabConfig, saved: unknown = null) {
     this.#config = config;
@@ -132,6 +134,10 @@ export class LabFold implements PartFold<LabView> {
     if (event.type !== "sent") return labNote(traced);
     if (client === undefined ? this.#isToClient(process, event.to) : this.#servers.has(event.to)) this.#counts();
     return null;
+  }
+
+  tellScenes(listener: (scene: Note) => void): void {
+    this.#onScene = listener;
   }
 
   settle(at: Micros): void {
@@ -416,6 +422,8 @@ export class LabFold implements PartFold<LabView> {
 
   #set(changes: Partial<State>): void {
     this.#changed = true;
+    const runs = (id: ProcessId): boolean => this.#state.clients.get(id)?.now.liveness === "running";
+    if (this.#onScene !== null) for (const scene of labScenes(this.#state, changes, runs)) this.#onScene(scene);
     Object.assign(this.#state, changes);
   }
 }

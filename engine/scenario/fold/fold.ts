@@ -23,6 +23,7 @@ import {
   type ViolationView,
 } from "../../trace/view.ts";
 import type { RunConfig } from "../config.ts";
+import { Chronicle, type ChronicleState } from "./chronicle.ts";
 import { Clients, type ClientsState, newClient } from "./clients.ts";
 import { Conditions, type ConditionsView, startConditions } from "./conditions.ts";
 import { Flights, type Travelling } from "./flights.ts";
@@ -50,6 +51,7 @@ export interface FoldState {
   readonly travelling: readonly Travelling[];
   readonly reigns: readonly Reign[];
   readonly notes: NotesState;
+  readonly chronicle: ChronicleState;
   readonly counts: Counts;
   readonly parts: PartStates;
 }
@@ -63,6 +65,7 @@ export class Fold {
   #told: Partial<Delta>;
   readonly #conditions: Conditions;
   readonly #notes: Notes;
+  readonly #chronicle: Chronicle;
   readonly #reigns: Reigns;
   readonly #logs: Logs;
   readonly #clients: Clients;
@@ -77,7 +80,10 @@ export class Fold {
     this.#violation = state.violation;
     this.#told = { ...state.conditions, violation: state.violation };
     this.#messages = state.counts.messages;
-    this.#notes = new Notes(state.notes);
+    const cluster = () => ({ members: this.#members.all(), cuts: this.#conditions.view.cuts });
+    this.#chronicle = new Chronicle(state.chronicle, config, cluster);
+    this.#folds.at(-1)?.tellScenes?.((scene) => this.#chronicle.tell(scene));
+    this.#notes = new Notes(state.notes, (note) => this.#chronicle.hear(note));
     this.#reigns = new Reigns(state.reigns);
     this.#logs = new Logs(state.logs);
     this.#clients = new Clients(this.#notes, state.clients);
@@ -96,10 +102,16 @@ export class Fold {
     this.#at = at;
     this.#n = n;
     for (const fold of this.#folds) fold.settle(at);
+    this.#chronicle.settle();
     if (violation?.event !== this.#violation?.event) this.#violation = violation;
   }
 
   add(traced: TraceEvent): void {
+    this.#add(traced);
+    this.#chronicle.settle();
+  }
+
+  #add(traced: TraceEvent): void {
     this.#at = traced.at;
     if (this.#folds.length > 0) this.#addToParts(traced);
     const { process, event } = traced;
@@ -114,6 +126,7 @@ export class Fold {
     // Others have no part in the picture of the cluster: a lab's resource, a sentinel.
     if (client === null) return;
     this.#notes.addAsItIs(traced);
+    this.#chronicle.see(traced);
     client.liveness = LIVENESS[type] ?? client.liveness;
     if (type === "crashed" || type === "panicked") return this.#clients.wentDown(client);
     this.#clients.add(traced, client, event);
@@ -131,6 +144,7 @@ export class Fold {
     this.#conditions.addUpkeep(member, event);
     if (this.#members.addFrequent(traced, member, event)) return;
     this.#notes.addAsItIs(traced);
+    this.#chronicle.see(traced);
     if (event.type === "disk") return this.#conditions.add(traced, event);
     if (event.type === "retired") return this.#members.retire(traced, process);
     member.liveness = LIVENESS[event.type] ?? member.liveness;
@@ -147,7 +161,8 @@ export class Fold {
     const reigns = this.#reigns.takeChanges();
     const { notes, faults, landmarks } = this.#notes.takeFresh();
     const parts = fromEach(this.#parts, (fold) => fold.delta());
-    const lists = { members, gone, logs, clients, flights, landed, reigns, notes, faults, landmarks, parts };
+    const scenes = this.#chronicle.takeFresh();
+    const lists = { members, gone, logs, clients, flights, landed, reigns, notes, faults, landmarks, scenes, parts };
     const told = this.#told;
     this.#told = { ...this.#conditions.view, violation: this.#violation };
     const delta: Delta & Record<string, unknown> = { whole: false, at: this.#at, n: this.#n };
@@ -173,6 +188,7 @@ export class Fold {
       violation: this.#violation,
       reigns: { from: 0, reigns: this.#reigns.all },
       ...this.#notes.state(),
+      scenes: this.#chronicle.state().scenes,
       parts: fromEach(this.#parts, (fold) => fold.keyframe()),
     };
   }
@@ -189,6 +205,7 @@ export class Fold {
       travelling: this.#flights.state(),
       reigns: this.#reigns.all,
       notes: this.#notes.state(),
+      chronicle: this.#chronicle.state(),
       counts: this.counts,
       parts: fromEach(this.#parts, (fold) => fold.state()),
     };
@@ -247,6 +264,7 @@ function startState(config: RunConfig, { clients }: Parts): FoldState {
     travelling: [],
     reigns: [],
     notes: { notes: [], faults: [], landmarks: [] },
+    chronicle: { scenes: [], said: [] },
     counts: { messages: 0, roles: 0 },
     parts: {},
   };

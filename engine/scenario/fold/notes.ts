@@ -20,8 +20,10 @@ export class Notes {
   #fresh: Note[] = [];
   #freshFaults: Note[] = [];
   #freshLandmarks: readonly Note[] = [];
+  readonly #listener: ((note: Note) => void) | undefined;
 
-  constructor({ notes, faults, landmarks }: NotesState) {
+  constructor({ notes, faults, landmarks }: NotesState, listener?: (note: Note) => void) {
+    this.#listener = listener;
     this.#kept = [...notes];
     this.#faults = [...faults];
     this.#landmarks = landmarks;
@@ -40,6 +42,7 @@ export class Notes {
 
   tell({ id, at, process }: TraceEvent, { what, means, figures, landmark }: Told): void {
     const note: Note = { event: id, at, process, what, means, figures };
+    this.#listener?.(note);
     this.#kept.push(note);
     this.#fresh.push(note);
     if (means === "harm" || means === "fault") {

@@ -3,11 +3,13 @@ import type { Micros } from "../../base/units.ts";
 import type { TraceEvent } from "../../sim/events.ts";
 import type { Meaning } from "../../sim/meaning.ts";
 import type { PartChange, PartId, PartViews } from "../../trace/part.ts";
-import type { Told } from "../../trace/view.ts";
+import type { Note, Told } from "../../trace/view.ts";
 
 export interface PartFold<Shown> {
   /** @returns the note that the event is worth, if any */
   add(traced: TraceEvent): Told | null;
+  /** Of the part that the run is about: whom it tells what changes the course of the run. */
+  tellScenes?(listener: (scene: Note) => void): void;
   /** The moment up to which it has seen everything. */
   settle(at: Micros): void;
   /** What changed since the last call; null when nothing did. */

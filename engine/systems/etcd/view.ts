@@ -131,6 +131,8 @@ export interface RequestView {
   /** etcd's text of an error; the header's revision of an answer. */
   readonly error: string | null;
   readonly revision: number | null;
+  /** Of a transaction: a comparison was false, and its failure branch ran. */
+  readonly otherwise?: true;
 }
 
 export const REQUESTS_SHOWN = 60;

@@ -12,7 +12,7 @@ import type { ProcessId } from "../../../sim/command.ts";
 import type { AnyEvent, TraceEvent } from "../../../sim/events.ts";
 import { Kept } from "../../../trace/kept.ts";
 import type { PartChange } from "../../../trace/part.ts";
-import type { Told } from "../../../trace/view.ts";
+import type { Note, Told } from "../../../trace/view.ts";
 import { notesOf, type PartFold } from "../../contract/fold.ts";
 import { ETCD_NOTES } from "../notes.ts";
 import { OutsideFold, type OutsideState } from "../outside/fold.ts";
@@ -20,6 +20,7 @@ import type { ConsoleView, EtcdMemberView, EtcdView } from "../view.ts";
 import { Keys, type KeysState, NO_KEYS } from "./keys.ts";
 import { Leases, type LeasesState, NO_LEASES } from "./leases.ts";
 import { NO_REQUESTS, Requests, type RequestsState } from "./requests.ts";
+import { requestScene } from "./scenes.ts";
 import { emptyConsole, Screen } from "./screen.ts";
 import { keyText } from "./text.ts";
 import { NO_WATCHES, Watches, type WatchesState } from "./watches.ts";
@@ -61,6 +62,7 @@ export class EtcdFold implements PartFold<EtcdView> {
   #toldCompact = -1;
   /** What the event at hand is worth telling. */
   #note: Told | null = null;
+  #onScene: ((scene: Note) => void) | null = null;
 
   /**
    * @param console where a person types; null without one
@@ -77,6 +79,16 @@ export class EtcdFold implements PartFold<EtcdView> {
     this.#changed = known.changed;
     this.#outside = hasOutside ? new OutsideFold((told) => (this.#note = told), known.outside) : null;
     this.#screen = console === null ? null : new Screen(screen ?? emptyConsole(console));
+  }
+
+  /** Of what the reader asks for at the console: other clients are the background. */
+  tellScenes(listener: (scene: Note) => void): void {
+    const reader = this.#screen?.view.id;
+    this.#onScene = listener;
+    this.#requests.onTurn = (traced, request, turn) => {
+      const scene = request.client === reader ? requestScene(traced, request, turn) : null;
+      if (scene !== null) listener(scene);
+    };
   }
 
   add(traced: TraceEvent): Told | null {
@@ -211,6 +223,8 @@ export class EtcdFold implements PartFold<EtcdView> {
         return this.#leases.counted(process, at, event);
       case "etcd-lease-expired":
         this.#note = { ...note("etcd-lease-expired", { lease: leaseHex(event.lease) }), landmark: true };
+        if (this.#screen !== null && this.#leases.kept.get(leaseHex(event.lease))?.grantedTo === this.#screen.view.id)
+          this.#onScene?.({ ...this.#note, event: traced.id, at, process });
         return this.#leases.expired(event.lease);
       case "etcd-leases-uncounted":
         return this.#leases.uncounted(process);

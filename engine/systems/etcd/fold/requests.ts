@@ -3,7 +3,7 @@
  * Raft says of the entry that stands for it.
  */
 import { CODES } from "../../../etcd/api/errors.ts";
-import type { ClientFrame } from "../../../etcd/api/methods.ts";
+import type { ClientFrame, ServerFrame } from "../../../etcd/api/methods.ts";
 import type { CallId, EtcdEvent } from "../../../etcd/events.ts";
 import { callId } from "../../../etcd/member/core.ts";
 import { callLabel } from "../../../etcd/member/requests.ts";
@@ -12,6 +12,7 @@ import type { MessageId, ProcessId } from "../../../sim/command.ts";
 import type { TraceEvent, WorldEvent } from "../../../sim/events.ts";
 import { Kept } from "../../../trace/kept.ts";
 import { REQUESTS_SHOWN, type RequestStage, type RequestView } from "../view.ts";
+import type { Turn } from "./scenes.ts";
 
 /** A request whose entry is followed. */
 interface Followed {
@@ -33,6 +34,7 @@ type Sent = WorldEvent & { readonly type: "sent" };
 
 export class Requests {
   readonly kept: Kept<CallId, RequestView>;
+  onTurn: ((traced: TraceEvent, request: RequestView, turn: Turn) => void) | null = null;
   readonly #followed: Map<RequestKey, Followed>;
   /** Calls on their way to a member, by the message that carries each. */
   readonly #travelling: Map<MessageId, CallId>;
@@ -51,14 +53,17 @@ export class Requests {
 
   // ── on the way ──
 
-  sent({ at, process }: TraceEvent, { message, to, segment, lost }: Sent): void {
+  sent(traced: TraceEvent, { message, to, segment, lost }: Sent): void {
+    const { at, process } = traced;
     if (process === null || segment === null) return;
     if (segment.part !== "data") return;
-    const frame = segment.data as ClientFrame;
+    const frame = segment.data as ClientFrame | ServerFrame;
+    if (frame.type === "answer") return this.#told(traced, callId(segment.connection, frame.call), frame.body);
+    if (frame.type === "cancel") return this.#givenUp(traced, callId(segment.connection, frame.call));
     if (frame.type !== "call") return;
     const id = callId(segment.connection, frame.call);
     if (this.kept.get(id) !== undefined) return;
-    this.kept.put({
+    const request: RequestView = {
       id,
       client: process,
       member: to,
@@ -70,9 +75,26 @@ export class Requests {
       outcome: "pending",
       error: null,
       revision: null,
-    });
+    };
+    this.kept.put(request);
+    this.onTurn?.(traced, request, "sent");
     if (lost === null) this.#travelling.set(message, id);
     this.#limit();
+  }
+
+  /** Only the answer itself says which branch of a transaction ran. */
+  #told(traced: TraceEvent, id: CallId, body: object): void {
+    const request = this.kept.get(id);
+    if (request === undefined) return;
+    const told: RequestView =
+      "succeeded" in body && body.succeeded === false ? { ...request, otherwise: true } : request;
+    if (told !== request) this.kept.put(told);
+    this.onTurn?.(traced, told, "told");
+  }
+
+  #givenUp(traced: TraceEvent, id: CallId): void {
+    const request = this.kept.get(id);
+    if (request?.outcome === "pending") this.onTurn?.(traced, request, "given-up");
   }
 
   delivered(message: MessageId): void {
@@ -205,9 +227,12 @@ export class Requests {
     if (request !== undefined) this.#step(traced, request, stage, {});
   }
 
-  #step({ id, at, process }: TraceEvent, request: RequestView, stage: RequestStage, told: Partial<RequestView>): void {
+  #step(traced: TraceEvent, request: RequestView, stage: RequestStage, told: Partial<RequestView>): void {
+    const { id, at, process } = traced;
     const step = { stage, at, process: process ?? request.member, event: id };
-    this.kept.put({ ...request, ...told, steps: [...request.steps, step] });
+    const after = { ...request, ...told, steps: [...request.steps, step] };
+    this.kept.put(after);
+    this.onTurn?.(traced, after, stage);
   }
 
   #limit(): void {

@@ -1,0 +1,59 @@
+/** A split cluster stands on grounds with a gap between them, each side in a ring of its own. */
+import { type Ground, type Place, pairsOf, type Point, rimOf, type StageLayout, tailFor } from "./geometry.ts";
+
+/** At 16 px root type. */
+const DISC_LEAST = 18;
+const COLUMN_LEAST = 66;
+
+/** @param whole it stays so where the stage has no room for so many grounds: there the cut links tell it */
+export function layoutSplit(whole: StageLayout, sides: readonly (readonly string[])[]): StageLayout {
+  const { scale, cell } = whole;
+  const grounds = groundsOf(whole, sides);
+  if (sides.length < 2 || grounds.some(({ width }) => width < COLUMN_LEAST * scale)) return whole;
+  const members = sides.flat();
+  const column = Math.min(...grounds.map(({ width, ids }) => width / columnsOf(ids)));
+  for (let disc = whole.disc; disc >= DISC_LEAST * scale; disc -= 1) {
+    const places = new Map([...whole.places, ...grounds.flatMap((ground) => placesOn(ground, disc, whole))]);
+    const least = 2 * disc + 18 * scale + (disc > 24 * scale ? cell + 14 * scale : 0);
+    if (pairsOf(members).some(({ a, b }) => distance(places.get(a), places.get(b)) < least)) continue;
+    return { ...whole, disc, places, grounds, tail: tailFor(members, places, disc, cell, scale, column - 12 * scale) };
+  }
+  return whole;
+}
+
+const columnsOf = ({ length }: readonly string[]): number => (length <= 2 ? 1 : length <= 4 ? 2 : 3);
+const distance = (p?: Point, q?: Point): number => (p && q ? Math.hypot(p.x - q.x, p.y - q.y) : 0);
+
+function groundsOf({ area, scale, clientsBelow }: StageLayout, sides: readonly (readonly string[])[]): Ground[] {
+  const gap = (clientsBelow ? 14 : 40) * scale;
+  const weights = sides.map((ids) => columnsOf(ids) + 0.3);
+  const sum = (count: number): number => weights.slice(0, count).reduce((a, b) => a + b, 0);
+  const unit = (area.width - gap * (sides.length - 1)) / sum(sides.length);
+  return sides.map((ids, i) => ({
+    ...area,
+    ids,
+    x: area.x + sum(i) * unit + i * gap,
+    width: (weights[i] ?? 0) * unit,
+  }));
+}
+
+/** Clockwise in their order, under the ground's words. */
+function placesOn({ ids, x, y, width, height }: Ground, disc: number, whole: StageLayout): [string, Place][] {
+  const { scale, cell, clientsBelow } = whole;
+  const top = y + disc + (clientsBelow ? 48 : 76) * scale;
+  const bottom = y + height - disc - cell - (clientsBelow ? 32 : 48) * scale;
+  const wide = Math.min(width - width / columnsOf(ids), 420 * scale);
+  const tall = Math.max(0, Math.min(bottom - top, 360 * scale));
+  const angles = ids.map((_, i) => ((i - (ids.length === 4 ? 0.5 : 0)) / ids.length) * 2 * Math.PI);
+  const [xs, ys] = [spread(angles.map(Math.sin)), spread(angles.map(Math.cos))];
+  return ids.map((id, i) => [
+    id,
+    { x: x + width / 2 + (xs[i] ?? 0) * wide, y: (top + bottom) / 2 - (ys[i] ?? 0) * tall, rim: rimOf(disc, scale) },
+  ]);
+}
+
+/** From -½ to ½. */
+function spread(values: readonly number[]): number[] {
+  const [least, most] = [Math.min(...values), Math.max(...values)];
+  return values.map((value) => (most - least < 0.01 ? 0 : (value - least) / (most - least) - 0.5));
+}

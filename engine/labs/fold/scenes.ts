@@ -1,0 +1,64 @@
+/** Which changes of a lab's picture are scenes of its run. */
+import type { Micros } from "../../base/units.ts";
+import type { ProcessId } from "../../sim/command.ts";
+import type { Hold, LabView, ResourceWrite } from "../../trace/lab-view.ts";
+import type { Note } from "../../trace/view.ts";
+
+type Facts = Pick<LabView, "believed" | "held" | "overlaps" | "resource" | "primaries"> & { readonly at: Micros };
+type Told = readonly [what: string, who: ProcessId | null, event: number, figures?: Note["figures"]];
+
+/** @param runs whether a client does: one that crashed does not let go, it just believes nothing */
+export function labScenes(before: Facts, changes: Partial<Facts>, runs: (id: ProcessId) => boolean): Note[] {
+  const { believed, held, overlaps, resource, primaries } = changes;
+  const told: Told[] = [];
+  if (held !== undefined) told.push(...lost(before, held));
+  if (believed !== undefined) {
+    told.push(...taken(before, believed.at(-1), overlaps?.[before.overlaps.length]));
+    for (const { client, event } of ended(before.believed, believed))
+      if (client !== null && runs(client)) told.push(["lock-let-go", client, event]);
+  }
+  const write = resource?.writes.at(-1);
+  if (write !== undefined) told.push(...written(write, before.resource?.writes.at(-1)));
+  const primary = primaries?.at(-1);
+  if (primary?.to === null && primary !== before.primaries.at(-1)) told.push(["became-primary", primary.server, 0]);
+  return told.map(([what, process, event, figures = {}]) => ({
+    what,
+    process,
+    event,
+    figures,
+    at: before.at,
+    means: "news",
+  }));
+}
+
+function ended(before: readonly Hold[], after: readonly Hold[]): Hold[] {
+  return before
+    .filter(({ to }) => to === null)
+    .flatMap((open) => after.findLast(({ from, event }) => from === open.from && event === open.event) ?? [])
+    .filter(({ to }) => to !== null);
+}
+
+/** A hold that ends by itself, or behind its holder's back. */
+function lost({ held, believed }: Facts, after: readonly Hold[]): Told[] {
+  return ended(held, after).flatMap(({ client, expired, event }): Told[] => {
+    const believes = believed.some((belief) => belief.client === client && belief.to === null);
+    if (client === null || !(expired === true || believes)) return [];
+    return [[expired === true ? "lock-expired" : "lock-gone", client, event, { believes: Number(believes) }]];
+  });
+}
+
+function taken(before: Facts, belief: Hold | undefined, overlap: Facts["overlaps"][number] | undefined): Told[] {
+  if (belief?.to !== null || belief === before.believed.at(-1)) return [];
+  const { client, event, token } = belief;
+  if (overlap !== undefined) return [["lock-overlap", client, event, { first: overlap.first, why: overlap.why }]];
+  const hold = before.held.at(-1);
+  return [[hold?.to === null && hold.client === client ? "lock-taken" : "lock-believed", client, event, { token }]];
+}
+
+/** One that goes on writing is told of once. */
+function written(write: ResourceWrite, last: ResourceWrite | undefined): Told[] {
+  const { client, event, taken: isTaken, lostUpdate, value, token, greatest } = write;
+  if (last?.client === client && last.taken === isTaken && last.token === token) return [];
+  const what = isTaken ? (lostUpdate ? "update-lost" : "resource-written") : "resource-refuses";
+  return [[what, client, event, { value, token, greatest }]];
+}

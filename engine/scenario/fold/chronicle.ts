@@ -1,0 +1,160 @@
+/**
+ * The scenes of a run that nobody scripted: the few notes that change its course, numbered from its start. They are part
+ * of the fold, so they are the same however the run was played, replayed or gone back in.
+ */
+import { type Micros, MS } from "../../base/units.ts";
+import { linkKey, type ProcessId } from "../../sim/command.ts";
+import type { TraceEvent } from "../../sim/events.ts";
+import { TIMINGS } from "../../systems/contract/config.ts";
+import { type MemberView, type Note, type Quorum, type RunScene, SCENES_KEPT } from "../../trace/view.ts";
+import type { RunConfig } from "../config.ts";
+
+export interface ChronicleState {
+  readonly scenes: readonly RunScene[];
+  /** What was told, and is no news again until somebody acts or is elected. */
+  readonly said: readonly string[];
+}
+
+interface Cluster {
+  readonly members: readonly MemberView[];
+  readonly cuts: readonly string[];
+}
+
+/** Beside every fault and its end. */
+const HEARD = new Set([
+  ...["write", "read"].flatMap((call) => ["asked", "done", "refused", "unknown"].map((how) => `${call}-${how}`)),
+  "became-leader",
+  "stepped-down",
+  "higher-term",
+  "truncated",
+  "snapshot-installed",
+  "conf-joint",
+  "conf-switched",
+  "transfer-started",
+]);
+const CAMPAIGNS = new Set(["election-started", "pre-election-started"]);
+const IN_VAIN = "in vain";
+
+const isFault = ({ means }: Note): boolean => means === "harm" || means === "fault";
+const isBehind = ({ what, figures }: Note): boolean => what === "vote-refused" && figures["rule"] === "log-up-to-date";
+
+export class Chronicle {
+  #scenes: readonly RunScene[];
+  #said: readonly string[];
+  #heard: Note[] = [];
+  #fresh = 0;
+  /** What comes before only sets the stage. */
+  readonly #from: Micros;
+  readonly #tick: Micros;
+  readonly #cluster: () => Cluster;
+
+  constructor({ scenes, said }: ChronicleState, { lab, timing }: RunConfig, cluster: () => Cluster) {
+    this.#scenes = scenes;
+    this.#said = said;
+    this.#from = lab?.warmUp ?? 0;
+    this.#tick = TIMINGS[timing].tick;
+    this.#cluster = cluster;
+  }
+
+  /** Any note. Most are no scene. */
+  hear(note: Note): void {
+    if (isFault(note) || HEARD.has(note.what) || CAMPAIGNS.has(note.what) || isBehind(note)) this.tell(note);
+  }
+
+  /** Only a process that recovers a log has a note of its restart. */
+  see({ id, at, process, event, incarnation }: TraceEvent): void {
+    if (event.type === "booted" && incarnation > 1)
+      this.tell({ event: id, at, process, what: "restarted", means: "fault", figures: {} });
+  }
+
+  tell(note: Note): void {
+    if (note.at >= this.#from) this.#heard.push(note);
+  }
+
+  /** Once the event has changed the picture: a scene says how the cluster stands after it. */
+  settle(): void {
+    if (this.#heard.length === 0) return;
+    for (const note of this.#heard) this.#judge(note);
+    this.#heard = [];
+  }
+
+  #judge(note: Note): void {
+    if (isFault(note)) return this.#fault(note);
+    if (CAMPAIGNS.has(note.what)) return this.#campaign(note);
+    if (isBehind(note) && !this.#isNews(`behind ${note.figures["for"]}`)) return;
+    if (note.what === "higher-term" && !this.#leads(note.process)) return;
+    if (note.what === "became-leader") this.#said = this.#said.filter((said) => said.startsWith(IN_VAIN));
+    this.#add(note);
+  }
+
+  #fault(note: Note): void {
+    const last = this.#scenes.at(-1);
+    // A start is told by the machine that is switched on, by its process, and by the log that it recovers.
+    if (note.what === "restarted" && last?.process === note.process && /^(restarted|spawned)$/.test(last.what)) return;
+    this.#said = [];
+    const cluster = this.#cluster();
+    const isOfCluster = note.process === null || cluster.members.some(({ id }) => id === note.process);
+    this.#add(note, isOfCluster ? quorumOf(cluster) : null);
+  }
+
+  /** One that cannot win asks for ever, and is told of once. */
+  #campaign(note: Note): void {
+    const quorum = quorumOf(this.#cluster(), note.process);
+    if (quorum !== null && quorum.together < quorum.needs) {
+      if (this.#isNews(`${IN_VAIN} ${note.process}`)) this.#add({ ...note, what: "asks-in-vain" }, quorum);
+    } else if (this.#isNews(`${note.what} ${note.process}`)) {
+      const waited = (Number(note.figures["ticks"] ?? 0) * this.#tick) / MS;
+      this.#add({ ...note, figures: { ...note.figures, waited } }, quorum);
+    } else if (this.#isNews("again")) this.#add({ ...note, what: "asks-again" }, quorum);
+  }
+
+  #leads(who: ProcessId | null): boolean {
+    return this.#cluster().members.some(({ id, role }) => id === who && role === "leader");
+  }
+
+  #isNews(said: string): boolean {
+    if (this.#said.includes(said)) return false;
+    this.#said = [...this.#said, said];
+    return true;
+  }
+
+  #add({ event, at, process, what, means, figures }: Note, quorum: Quorum | null = null): void {
+    const scenes = this.#scenes.slice(1 - SCENES_KEPT);
+    scenes.push({ event, at, process, what, means, figures, quorum, n: (scenes.at(-1)?.n ?? 0) + 1 });
+    this.#scenes = scenes;
+    this.#fresh += 1;
+  }
+
+  /** Those since the last call. */
+  takeFresh(): readonly RunScene[] {
+    const fresh = this.#fresh === 0 ? [] : this.#scenes.slice(-this.#fresh);
+    this.#fresh = 0;
+    return fresh;
+  }
+
+  state(): ChronicleState {
+    return { scenes: this.#scenes, said: this.#said };
+  }
+}
+
+/**
+ * Null where one count says nothing: servers that do not vote, and two majorities at once.
+ *
+ * @param around whose side is counted; left out, the leader's or else the largest
+ */
+function quorumOf({ members, cuts }: Cluster, around: ProcessId | null = null): Quorum | null {
+  const conf = members.toSorted((a, b) => b.applied - a.applied).find((member) => member.conf?.voters[0])?.conf;
+  if (!conf || conf.votersOutgoing.length > 0) return null;
+  const running = members.filter(({ liveness }) => liveness === "running");
+  const carries = (from: ProcessId, to: ProcessId): boolean => !cuts.includes(linkKey({ from, to }));
+  const reached = (from: ProcessId) =>
+    running.filter(({ id }) => conf.voters.includes(id) && carries(from, id) && carries(id, from));
+  const all = conf.voters.length;
+  const needs = Math.floor(all / 2) + 1;
+  const leader = running.find(
+    ({ id, role, term }) => role === "leader" && reached(id).filter((other) => other.term <= term).length >= needs,
+  );
+  const centre = around ?? leader?.id;
+  const sides = centre === undefined ? running.map(({ id }) => reached(id)) : [reached(centre)];
+  return { leader: leader?.id ?? null, together: Math.max(0, ...sides.map(({ length }) => length)), all, needs };
+}
