@@ -58,7 +58,10 @@ export const OF_RAFT: Tellers = {
   }),
   "higher-term": ({ name, who, figures: { from, term } }) => ({
     title: [`${name} steps down.`, `${name} 退为跟随者。`],
-    words: [`It hears of term ${term} from ${from}. That is newer than its own.`, `它从 ${from} 得知任期 ${term}，比自己的任期新。`],
+    words: [
+      `It hears of term ${term} from ${from}. That is newer than its own.`,
+      `它从 ${from} 得知任期 ${term}，比自己的任期新。`,
+    ],
     says: [{ is: "not", fact: { is: "leads", who } }],
     like: ["pre-vote", "minority"],
     why: WHY,

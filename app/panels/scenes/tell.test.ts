@@ -100,9 +100,12 @@ describe("a run that nobody scripted", () => {
         "You restarted n5.",
       ]
     `);
-    expect(told(endOf(RUNS.crash).scenes[3] as RunScene, RUNS.crash).words).toMatchInlineSnapshot(`"Its timer ran out after 0 ms without a leader. It needs 3 votes of 5."`);
+    expect(told(endOf(RUNS.crash).scenes[3] as RunScene, RUNS.crash).words).toMatchInlineSnapshot(
+      `"Its timer ran out after 156 ms without a heartbeat. It needs 3 votes of 5."`,
+    );
   });
-  it("tells a write that the minority loses", () => expect(titles(RUNS.split)).toMatchInlineSnapshot(`
+  it("tells a write that the minority loses", () =>
+    expect(titles(RUNS.split)).toMatchInlineSnapshot(`
     [
       "n5 asks for votes.",
       "n5 leads.",
@@ -117,6 +120,7 @@ describe("a run that nobody scripted", () => {
       "n5 asks for votes, in vain.",
       "No answer for “fig”.",
       "You reconnected them.",
+      "n2 steps down.",
       "n5 asks for votes.",
       "n2 refuses n5 its vote.",
       "n4 asks for votes.",
@@ -160,9 +164,9 @@ describe("a run that nobody scripted", () => {
         "B says “I have the lock.” So does A.",
         "B writes to the resource.",
         "A wakes up.",
-        "A lets go.",
+        "A no longer claims the lock.",
         "A writes, and an update is lost.",
-        "B lets go.",
+        "B no longer claims the lock.",
       ]
     `));
 
