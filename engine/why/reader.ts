@@ -1,6 +1,6 @@
 /** Looks things up in a chart. */
 import type { Micros } from "../base/units.ts";
-import { type Band, type Chart, covers, NO_LANE } from "../chart/chart.ts";
+import { type Band, type Chart, covers, isFault, NO_LANE } from "../chart/chart.ts";
 import { cell, firstRow } from "../chart/table.ts";
 import type { FlightKind, Note } from "../trace/view.ts";
 
@@ -14,9 +14,11 @@ export type Copy = ReturnType<Reader["copy"]>;
 
 export class Reader {
   readonly chart: Chart;
+  readonly faults: readonly Note[];
 
   constructor(chart: Chart) {
     this.chart = chart;
+this.faults = chart.notes.filter(isFault);
   }
 
   /** Whether the event is in the detail. */

@@ -1,0 +1,44 @@
+/** How any part of the sandbox asks "why?". The diagram is fetched when somebody does. */
+import type { ReactNode } from "react";
+import type { Question } from "../../engine/causes.ts";
+import { currentLang, useLanguage } from "../i18n/use-text.ts";
+import type { Player } from "../player/controls.ts";
+import { messageOf } from "../player/engine.ts";
+import { usePlayer } from "../player/use.ts";
+import { originOf } from "../store/origin.ts";
+import { readWorld, worldsStore } from "../store/worlds.ts";
+import css from "./ask.module.css";
+import type { Source } from "./source.ts";
+import { ASKING } from "./words/asking.ts";
+
+/** Without a question it opens on the whole run. */
+export function askWhy(player: Player, question?: Question): void {
+  player.pause();
+  import("./open.tsx")
+    .then(({ openDiagram }) => openDiagram(sourceOf(player), currentLang(), question))
+    .catch((error: unknown) => player.report({ kind: "engine-start", detail: messageOf(error) }));
+}
+
+export function WhyButton({ question, children }: { readonly question?: Question; readonly children?: ReactNode }) {
+  const player = usePlayer();
+  const words = ASKING[useLanguage().lang];
+  return (
+    <button type="button" className={css["ask"]} aria-haspopup="dialog" onClick={() => askWhy(player, question)}>
+      {children ?? (question === undefined ? words.diagram : words.why)}
+    </button>
+  );
+}
+
+function sourceOf(player: Player): Source {
+  return {
+    origin: originOf(readWorld(player.world)),
+    record: () => player.recording(),
+    moment() {
+      const { view, headAt, playing } = readWorld(player.world);
+      return { at: view.at, head: headAt, playing };
+    },
+    subscribe: worldsStore.subscribe,
+    seek: (at) => void player.seek(at),
+    toggle: () => player.toggle(),
+  };
+}

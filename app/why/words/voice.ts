@@ -1,0 +1,100 @@
+/** Puts what a chart holds into words. */
+import type { Phrase, Reader } from "../../../engine/causes.ts";
+import { type Micros, MS, type Note, SECOND } from "../../../engine/index.ts";
+import type { Language } from "../../i18n/language.ts";
+import type { Lang } from "../../i18n/pick-lang.ts";
+import { EN } from "./en.ts";
+import { ZH } from "./zh.ts";
+
+export type Words = typeof EN;
+export const WORDS: Readonly<Record<Lang, Words>> = { en: EN, "zh-CN": ZH };
+
+const NAMES_MAX = 5;
+const OF_MESSAGES = new Set(["sent", "delivered", "buffered", "lost"]);
+
+export class Voice {
+  readonly words: Words;
+  readonly origin: Micros;
+  readonly #reader: Reader;
+  readonly #language: Language;
+
+  constructor(reader: Reader, language: Language, origin: Micros) {
+    this.words = WORDS[language.lang];
+    this.origin = origin;
+    this.#reader = reader;
+    this.#language = language;
+  }
+
+  name(lane: number): string {
+    const { kind, name = "" } = this.#reader.chart.lanes[lane] ?? {};
+    return kind === "resource" || kind === "leases" ? this.words[kind] : name;
+  }
+
+  names(lanes: readonly number[]): string {
+    const names = lanes.map((lane) => this.name(lane));
+    if (names.length > NAMES_MAX) return this.words.many(names.length);
+    return this.words === ZH ? names.join("、") : this.#language.list(names);
+  }
+
+  instant(at: Micros, digits = 3): string {
+    return this.#language.seconds(at - this.origin, digits);
+  }
+
+  span(span: Micros): string {
+    const [value, unit] = span < SECOND ? [span / MS, "ms"] : [span / SECOND, "s"];
+    return `${value < 10 ? Number(value.toPrecision(2)) : Math.round(value)}\u00a0${unit}`;
+  }
+
+  say(phrase: Phrase): string {
+    const { sayText, find } = this.#language;
+    if (phrase.says === "event") return this.event(phrase.event);
+    if (phrase.says === "overlap") return find(`lock.why.${phrase.why}`) ?? this.words.says.notGranted({});
+    if (phrase.says === "rule") return this.words.because(sayText("rule", String(phrase.note.figures["rule"]), phrase.note.figures));
+    const named = (ids: string): string => this.names(ids.split(" ").map((id) => this.#reader.laneOf(id)));
+    return (this.words.says[phrase.says] as (figures: object) => string)({
+      ...phrase,
+      ...("who" in phrase && { who: named(phrase.who) }),
+      ...("other" in phrase && { other: named(phrase.other) }),
+      ...("span" in phrase && { span: this.span(phrase.span) }),
+      ...("entry" in phrase && { entry: this.words.entry(phrase.entry) }),
+    });
+  }
+
+  /** Whether there is a sentence for it. Each instant at which anything happens has such an event. */
+  tells(event: number): boolean {
+    const type = this.#reader.type(event);
+    return OF_MESSAGES.has(type) || type in this.words.events || this.#reader.note(event) !== undefined;
+  }
+
+  event(event: number): string {
+    const [note, type] = [this.#reader.note(event), this.#reader.type(event)];
+    if (note !== undefined) return this.#note(note);
+    const who = this.name(this.#reader.lane(event));
+    if (type in this.words.events) return this.words.events[type as keyof Words["events"]](who);
+    return this.#message(event, type) ?? `${who}: ${type}`;
+  }
+
+  /** A word or two. */
+  fault({ what, process }: Note): string {
+    return `${this.name(this.#reader.laneOf(process))} ${this.#language.find(`fault.${what}`) ?? what}`.trim();
+  }
+
+  #note({ what, figures, process }: Note): string {
+    const named = (id: Note["figures"][string] | undefined) => this.name(this.#reader.laneOf(id)) || id;
+    const names = { process: named(process), from: named(figures["from"]), to: named(figures["to"]) };
+    return this.#language.sayText("note", what, { ...figures, ...names });
+  }
+
+  #message(event: number, type: string): string | undefined {
+    const message = this.#reader.messageOf(event);
+    if (message === undefined) return undefined;
+    const [{ words }, { find }, { kind, label, lost }] = [this, this.#language, message];
+    const [from, to] = [this.name(message.from), this.name(message.to)];
+    const name = label !== "" && (kind === "request" || kind === "response") ? "" : (find(`flight.${kind}`) ?? kind);
+    const what = `${name} ${label}`.trim();
+    if (type === "delivered") return words.gets(to, what, from);
+    if (type === "buffered") return words.buffers(to, what, from);
+    const isEnd = type === "lost" || (lost !== "" && message.ended === 0);
+    return isEnd ? words.loses(from, what, to, find(`flight.lost.${lost}`) ?? lost) : words.sends(from, what, to);
+  }
+}
