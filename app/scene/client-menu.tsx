@@ -5,6 +5,7 @@ import { letterOf } from "../store/lock-facts.ts";
 import { cuts as cutsOf, memberIds } from "../store/selectors.ts";
 import { useView } from "../store/use.ts";
 import { MenuAt, type MenuEntry } from "../ui/menu.tsx";
+import { whyEntry } from "../why/ask.tsx";
 import { linksOf } from "./gesture.ts";
 
 interface Props {
@@ -50,7 +51,7 @@ export function ClientMenu({ id, ...at }: Props) {
       {...at}
       label={text("member.menu.label", { id: letterOf(id) })}
       title={letterOf(id)}
-      entries={entries}
+      entries={[...entries, whyEntry(player, id)]}
       returnTo={document.querySelector<SVGElement>(`[data-client="${id}"]`)}
     />
   );

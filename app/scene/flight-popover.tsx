@@ -5,6 +5,7 @@ import { originOf } from "../store/origin.ts";
 import { flightOf } from "../store/selectors.ts";
 import { useView, useWorld } from "../store/use.ts";
 import { PopoverAt } from "../ui/popover.tsx";
+import { WhyButton } from "../why/ask.tsx";
 import { arrivalWords } from "./arrival.ts";
 import { FlightActs } from "./flight-acts.tsx";
 import { GlyphIcon } from "./glyph-icon.tsx";
@@ -34,6 +35,7 @@ export default function FlightPopover({ message, x, y, onClose }: Props) {
       </h3>
       <FlightFigures flight={shown} />
       {flight === null ? <p className={css["quiet"]}>{text("flight.gone")}</p> : <FlightActs flight={flight} />}
+      <WhyButton question={{ about: "message", id: message }} />
     </PopoverAt>
   );
 }

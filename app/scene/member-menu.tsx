@@ -4,6 +4,7 @@ import { usePlayer } from "../player/use.ts";
 import { confPlaceOf, cuts as cutsOf, leaderId, livenessOf, memberIds } from "../store/selectors.ts";
 import { useView } from "../store/use.ts";
 import { MenuAt, type MenuEntry } from "../ui/menu.tsx";
+import { whyEntry } from "../why/ask.tsx";
 import { linksOf } from "./gesture.ts";
 import { useSlowEntries } from "./use-slow-entries.ts";
 
@@ -125,7 +126,7 @@ export function MemberMenu({ id, x, y, byKey, onClose, onWrite }: Props) {
     <MenuAt
       label={text("member.menu.label", { id })}
       title={id}
-      entries={entries}
+      entries={[...entries, whyEntry(player, id)]}
       x={x}
       y={y}
       byKey={byKey}

@@ -7,6 +7,7 @@ import { messageOf } from "../player/engine.ts";
 import { usePlayer } from "../player/use.ts";
 import { originOf } from "../store/origin.ts";
 import { readWorld, worldsStore } from "../store/worlds.ts";
+import type { MenuEntry } from "../ui/menu.tsx";
 import css from "./ask.module.css";
 import type { Source } from "./source.ts";
 import { ASKING } from "./words/asking.ts";
@@ -27,6 +28,16 @@ export function WhyButton({ question, children }: { readonly question?: Question
       {children ?? (question === undefined ? words.diagram : words.why)}
     </button>
   );
+}
+
+/** For the menu of a process: why it is as it is. */
+export function whyEntry(player: Player, id: string): MenuEntry {
+  return {
+    id: "why",
+    title: ASKING[currentLang()].why,
+    parted: true,
+    onSelect: () => askWhy(player, { about: "process", id }),
+  };
 }
 
 function sourceOf(player: Player): Source {

@@ -45,6 +45,9 @@ function bent(shown: Stretch, rushed: readonly Stretch[]): Axis {
   const all = [outside, 1, ...slopes.flatMap((slope) => [slope, 1]), outside];
   let paper = 0;
   const scale = scaleLinear(times, [0, ...pairs(times).map(([from, to], i) => (paper += (to - from) * (all[i] ?? 1)))]);
-  const [before, after] = [{ from: -Infinity, to: shown.from }, { from: shown.to, to: Infinity }];
+  const [before, after] = [
+    { from: -Infinity, to: shown.from },
+    { from: shown.to, to: Infinity },
+  ];
   return { paper: scale, instant: (place) => scale.invert(place), knots, rushed: [before, ...rushed, after] };
 }

@@ -8,7 +8,9 @@ import type { RunRecord } from "./source.ts";
 const PROGRESS_MS = 200;
 
 export class Charts {
-  readonly #engine = import("virtual:worker-program-systems").then((program) => connectProgram("systems", program.default));
+  readonly #engine = import("virtual:worker-program-systems").then((program) =>
+    connectProgram("systems", program.default),
+  );
   #isClosed = false;
 
   async chart(wanted: Wanted, onProgress?: (part: number) => void): Promise<Chart> {
@@ -24,7 +26,10 @@ export class Charts {
 
   close(): void {
     this.#isClosed = true;
-    this.#engine.then((engine) => engine.dispose(), () => null);
+    this.#engine.then(
+      (engine) => engine.dispose(),
+      () => null,
+    );
   }
 
   async #ask<Answer>(ask: (charting: Charting) => Promise<Answer>): Promise<Answer> {

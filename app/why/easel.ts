@@ -51,8 +51,14 @@ export class Easel {
     const { clientWidth, clientHeight } = this.#canvas;
     const context = prepareCanvas(this.#canvas, clientWidth, clientHeight);
     if (charted === null || context === null || clientWidth === 0) return;
-    this.#scale = Math.max(1, Math.min(1.35, clientWidth / 1400, clientHeight / Math.max(560, heightFor(charted.reader.chart))));
-    const [ink, frame] = [palette(), { x: 0, y: 0, width: clientWidth / this.#scale, height: clientHeight / this.#scale }];
+    this.#scale = Math.max(
+      1,
+      Math.min(1.35, clientWidth / 1400, clientHeight / Math.max(560, heightFor(charted.reader.chart))),
+    );
+    const [ink, frame] = [
+      palette(),
+      { x: 0, y: 0, width: clientWidth / this.#scale, height: clientHeight / this.#scale },
+    ];
     context.clearRect(0, 0, clientWidth, clientHeight);
     context.scale(this.#scale, this.#scale);
     this.#sheet = drawDiagram({ ...charted, ...look }, canvasPen(context, ink.font), ink, frame);
@@ -72,7 +78,8 @@ export class Easel {
       .on("zoom", ({ transform }: D3ZoomEvent<HTMLCanvasElement, unknown>) => {
         const [factor, shift] = [transform.k / last.k, transform.applyX(last.invertX(0))];
         // The point that stays where it is; at the end of the zoom's range nothing may drift.
-        const still = Math.abs(factor - 1) > 1e-3 ? Math.max(0, Math.min(shift / (1 - factor), this.#canvas.clientWidth)) : 0;
+        const still =
+          Math.abs(factor - 1) > 1e-3 ? Math.max(0, Math.min(shift / (1 - factor), this.#canvas.clientWidth)) : 0;
         this.#inquiry.move(factor, this.#partOf(still), this.#partOf(still * factor + shift));
         last = transform;
       })

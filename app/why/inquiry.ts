@@ -1,6 +1,16 @@
 /** One look at a run: its chart, the question that is answered, the window on it, and the event that is picked. */
 import { createStore } from "zustand/vanilla";
-import { type Answer, covers, explain, type Offer, offersAt, type Question, Reader, type Stretch, subjectOf } from "../../engine/causes.ts";
+import {
+  type Answer,
+  covers,
+  explain,
+  type Offer,
+  offersAt,
+  type Question,
+  Reader,
+  type Stretch,
+  subjectOf,
+} from "../../engine/causes.ts";
 import { type Micros, MS, present } from "../../engine/index.ts";
 import type { Language } from "../i18n/language.ts";
 import { type Axis, axisFor, STRAIGHT } from "./axis.ts";
@@ -42,7 +52,17 @@ const REST_MS = 100;
 export class Inquiry {
   readonly source: Source;
   readonly store = createStore<Look>(() => ({
-    charted: null, progress: 0, trouble: null, answer: null, offers: [], axis: STRAIGHT, bends: false, window: { from: 0, to: 1 }, picked: 0, now: 0, playing: false,
+    charted: null,
+    progress: 0,
+    trouble: null,
+    answer: null,
+    offers: [],
+    axis: STRAIGHT,
+    bends: false,
+    window: { from: 0, to: 1 },
+    picked: 0,
+    now: 0,
+    playing: false,
   }));
   readonly #charts: Pick<Charts, "chart">;
   readonly #language: Language;
@@ -191,7 +211,11 @@ export class Inquiry {
       const voice = new Voice(reader, this.#language, this.source.origin);
       // An answer names events, which another stretch of detail may not have.
       const answer = reader.chart.first === this.state.charted?.reader.chart.first ? this.state.answer : null;
-      this.store.setState({ charted: { reader, voice, ribbons: ribbonsOf(reader.chart, voice) }, answer, progress: null });
+      this.store.setState({
+        charted: { reader, voice, ribbons: ribbonsOf(reader.chart, voice) },
+        answer,
+        progress: null,
+      });
     };
     this.#turn = this.#turn.then(make).catch(() => this.store.setState({ trouble: "failed", progress: null }));
     await this.#turn;

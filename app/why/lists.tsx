@@ -31,7 +31,9 @@ export function Lists({ inquiry, charted }: Props) {
   const to = useStore(inquiry.store, ({ axis, window }) => axis.instant(window.to));
   const events = useMemo(() => {
     const first = reader.eventFrom(from);
-    return Array.from({ length: reader.eventFrom(to) - first }, (_, i) => first + i).filter((event) => voice.tells(event));
+    return Array.from({ length: reader.eventFrom(to) - first }, (_, i) => first + i).filter((event) =>
+      voice.tells(event),
+    );
   }, [reader, voice, from, to]);
   const ofEvent = (event: number): Row => ({ event, at: reader.at(event), what: voice.event(event) });
   const shared = { inquiry, charted };
@@ -51,7 +53,12 @@ export function Lists({ inquiry, charted }: Props) {
           what: `${kind === "cut" ? voice.name(lane) : ""} ${label} (${voice.span(Math.min(to, reader.chart.endsAt) - from)})`,
         })}
       />
-      <Table {...shared} title={`${words.happened}, ${voice.instant(from)} – ${voice.instant(to)}`} items={events} rowOf={ofEvent} />
+      <Table
+        {...shared}
+        title={`${words.happened}, ${voice.instant(from)} – ${voice.instant(to)}`}
+        items={events}
+        rowOf={ofEvent}
+      />
     </div>
   );
 }
@@ -64,7 +71,13 @@ interface Row {
 
 const PAGE = 40;
 
-function Table<Item>({ inquiry, charted: { voice }, title, items, rowOf }: Props & { readonly title: string; readonly items: readonly Item[]; readonly rowOf: (item: Item) => Row }) {
+function Table<Item>({
+  inquiry,
+  charted: { voice },
+  title,
+  items,
+  rowOf,
+}: Props & { readonly title: string; readonly items: readonly Item[]; readonly rowOf: (item: Item) => Row }) {
   const { words } = voice;
   const [wanted, setPage] = useState(0);
   const pages = Math.ceil(items.length / PAGE);
@@ -80,20 +93,35 @@ function Table<Item>({ inquiry, charted: { voice }, title, items, rowOf }: Props
           </tr>
         </thead>
         <tbody>
-          {items.slice(page * PAGE, (page + 1) * PAGE).map(rowOf).map(({ event, at, what }, place) => (
-            <tr key={place}>
-              <td><Button look="quiet" onClick={() => inquiry.go(at, event)}>{voice.instant(at, 4)}</Button></td>
-              <th scope="row">{what}</th>
-              <td><Button look="quiet" onClick={() => void inquiry.ask({ about: "event", event, at })}>{words.why}</Button></td>
-            </tr>
-          ))}
+          {items
+            .slice(page * PAGE, (page + 1) * PAGE)
+            .map(rowOf)
+            .map(({ event, at, what }, place) => (
+              <tr key={place}>
+                <td>
+                  <Button look="quiet" onClick={() => inquiry.go(at, event)}>
+                    {voice.instant(at, 4)}
+                  </Button>
+                </td>
+                <th scope="row">{what}</th>
+                <td>
+                  <Button look="quiet" onClick={() => void inquiry.ask({ about: "event", event, at })}>
+                    {words.why}
+                  </Button>
+                </td>
+              </tr>
+            ))}
         </tbody>
       </table>
       {pages === 1 ? null : (
         <p>
-          <Button aria-disabled={page === 0} onClick={() => setPage(page - 1)}>{words.earlier}</Button>{" "}
+          <Button aria-disabled={page === 0} onClick={() => setPage(page - 1)}>
+            {words.earlier}
+          </Button>{" "}
           {page + 1} / {pages}{" "}
-          <Button aria-disabled={page === pages - 1} onClick={() => setPage(page + 1)}>{words.later}</Button>
+          <Button aria-disabled={page === pages - 1} onClick={() => setPage(page + 1)}>
+            {words.later}
+          </Button>
         </p>
       )}
     </div>

@@ -39,17 +39,29 @@ export function Plot({ inquiry, charted }: { readonly inquiry: Inquiry; readonly
     <>
       <Steps inquiry={inquiry} charted={charted} unseen={hasCaptions} />
       <div className={css["plot"]} style={{ minHeight: heightFor(reader.chart) }}>
-        <canvas ref={canvas} role="application" tabIndex={0} aria-label={voice.words.diagram} aria-describedby={keys} onKeyDown={onKeyDown} />
+        <canvas
+          ref={canvas}
+          // oxlint-disable-next-line jsx-a11y/no-interactive-element-to-noninteractive-role -- it has keys of its own
+          role="application"
+          tabIndex={0}
+          aria-label={voice.words.diagram}
+          aria-describedby={keys}
+          onKeyDown={onKeyDown}
+        />
         <div ref={tip} className={css["tip"]} aria-live="polite" aria-atomic>
           {reader.has(picked) ? (
             <p>
               <time>{voice.instant(reader.at(picked), 4)}</time> <span>{voice.event(picked)}</span>
-              <Button look="solid" onClick={ask}>{voice.words.why}</Button>
+              <Button look="solid" onClick={ask}>
+                {voice.words.why}
+              </Button>
             </p>
           ) : null}
         </div>
       </div>
-      <p id={keys} className={css["keys"]}>{voice.words.keys}</p>
+      <p id={keys} className={css["keys"]}>
+        {voice.words.keys}
+      </p>
     </>
   );
 }

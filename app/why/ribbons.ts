@@ -37,7 +37,10 @@ function reignRibbons(reign: Band, next: Band | undefined, voice: Voice): Ribbon
   const [who, term] = [voice.name(reign.lane), reign.term ?? 0];
   const leads = { ...reign, label: voice.words.leads(who, term) };
   if (next === undefined || (next.term ?? 0) <= term || next.from + NEWS_TAKES >= reign.to) return [leads];
-  return [{ ...leads, to: next.from }, { ...reign, from: next.from, kind: "wrong", label: voice.words.stillLeads(who) }];
+  return [
+    { ...leads, to: next.from },
+    { ...reign, from: next.from, kind: "wrong", label: voice.words.stillLeads(who) },
+  ];
 }
 
 function beliefRibbons(belief: Band, grants: readonly Grant[], voice: Voice): Ribbon[] {

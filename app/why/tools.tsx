@@ -24,22 +24,41 @@ export function Tools({ inquiry, charted, isList, onList }: Props) {
   const isBent = useStore(store, ({ axis }) => axis !== STRAIGHT);
   const canBend = useStore(store, ({ answer, bends }) => answer !== null && bends);
   const save = async (format: (typeof FORMATS)[number]): Promise<void> => {
-    if (format === "svg" || format === "png") saveFile(await pictureOf({ ...charted, ...inquiry.state }, format), `lockstep-space-time.${format}`);
+    if (format === "svg" || format === "png")
+      saveFile(await pictureOf({ ...charted, ...inquiry.state }, format), `lockstep-space-time.${format}`);
     else await saveTrace({ ...present(await source.record(), "a run"), at: chart.endsAt }, format, chart);
   };
   return (
     <div className={css["tools"]}>
-      <Button square aria-label={words[playing]} onClick={source.toggle}><Icon name={playing} /></Button>
-      <Button square aria-label={words.zoomOut} onClick={() => inquiry.zoom(0.5)}>−</Button>
-      <Button square aria-label={words.zoomIn} onClick={() => inquiry.zoom(2)}>+</Button>
-      <Button look="quiet" onClick={() => inquiry.showWhole()}>{words.whole}</Button>
-      {canBend ? <Button look="quiet" aria-pressed={isBent} onClick={() => inquiry.bend(!isBent)}>{words.bend}</Button> : null}
-      <Button look="quiet" aria-pressed={isList} onClick={onList}>{words.list}</Button>
+      <Button square aria-label={words[playing]} onClick={source.toggle}>
+        <Icon name={playing} />
+      </Button>
+      <Button square aria-label={words.zoomOut} onClick={() => inquiry.zoom(0.5)}>
+        −
+      </Button>
+      <Button square aria-label={words.zoomIn} onClick={() => inquiry.zoom(2)}>
+        +
+      </Button>
+      <Button look="quiet" onClick={() => inquiry.showWhole()}>
+        {words.whole}
+      </Button>
+      {canBend ? (
+        <Button look="quiet" aria-pressed={isBent} onClick={() => inquiry.bend(!isBent)}>
+          {words.bend}
+        </Button>
+      ) : null}
+      <Button look="quiet" aria-pressed={isList} onClick={onList}>
+        {words.list}
+      </Button>
       <details>
         <summary>{words.save}</summary>
         <div>
           {FORMATS.map((format) => (
-            <Button key={format} look="quiet" onClick={() => void save(format).catch(() => store.setState({ trouble: "unsaved" }))}>
+            <Button
+              key={format}
+              look="quiet"
+              onClick={() => void save(format).catch(() => store.setState({ trouble: "unsaved" }))}
+            >
               {words.formats[format]}
             </Button>
           ))}

@@ -5,7 +5,11 @@ import { Charts } from "./charts.ts";
 import type { RunRecord } from "./source.ts";
 
 /** The trace up to `at`. Of a run that is too long, the stretch that its chart has in detail: the file's name says which. */
-export async function saveTrace({ spec, commands, at }: RunRecord & { readonly at: Micros }, format: TraceFormat, chart?: Chart): Promise<void> {
+export async function saveTrace(
+  { spec, commands, at }: RunRecord & { readonly at: Micros },
+  format: TraceFormat,
+  chart?: Chart,
+): Promise<void> {
   const charts = new Charts();
   try {
     const { detail } = chart ?? (await charts.chart({ spec, commands, until: at, around: at }));

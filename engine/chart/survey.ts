@@ -87,6 +87,8 @@ export class Survey {
     const lane = this.#lanes.of(process);
     this.#unfolded += 1;
     if (event.type === "sent" || event.type === "spawned") this.#lanes.use(lane);
+    const name = this.#system?.nameIn?.(event);
+    if (name) this.#lanes.use(lane, name);
     this.#bands.add(traced, lane);
     const lease = this.#system?.leaseIn?.(event);
     if (lease) this.#grants.addLease(traced, lease);

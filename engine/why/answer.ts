@@ -19,7 +19,7 @@ type Two = Who & { readonly other: string };
 type Timed = Who & { readonly span: Micros };
 type Termed = Who & { readonly term: number };
 type Entry = { readonly entry: string };
-type None = Record<never, never>;
+type None = object;
 
 /** Every sentence with its figures. `who` and `other` are ids of lanes, several apart by blanks. */
 export interface Sentences {

@@ -18,7 +18,7 @@ export class Reader {
 
   constructor(chart: Chart) {
     this.chart = chart;
-this.faults = chart.notes.filter(isFault);
+    this.faults = chart.notes.filter(isFault);
   }
 
   /** Whether the event is in the detail. */

@@ -5,6 +5,7 @@ import { Icon } from "../../ui/icon.tsx";
 import { Disc } from "../disc.tsx";
 import { useMoment, useNarrator, useTelling } from "../use.ts";
 import { instantWords, useWords } from "../words.ts";
+import { WhyOffer } from "../why-offer.tsx";
 import { Bends } from "./bends.tsx";
 import { Lanes } from "./lanes.tsx";
 import css from "./timeline.module.css";
@@ -52,6 +53,7 @@ function Transport() {
           {words.bendAgain}
         </button>
       ) : null}
+      <WhyOffer />
     </div>
   );
 }

@@ -23,7 +23,9 @@ export function lineOf(sheet: Sheet, chain: readonly number[]): Point[] {
 /** @returns the boxes that the line runs through */
 export function drawChain(sheet: Sheet, chain: readonly number[]): Box[] {
   const { reader, pen, ink, shown, plot, x } = sheet;
-  const line = lineOf(sheet, chain).filter((point, i, all) => point[1] !== all[i - 1]?.[1] || point[1] !== all[i + 1]?.[1]);
+  const line = lineOf(sheet, chain).filter(
+    (point, i, all) => point[1] !== all[i - 1]?.[1] || point[1] !== all[i + 1]?.[1],
+  );
   const seen = chain.filter((link) => covers(shown, reader.at(link)));
   for (const link of seen.filter((one) => reader.type(one) === "woke")) {
     const [from, { at: to, lane }] = [reader.at(reader.cause(link)), reader.spot(link)];
@@ -41,7 +43,9 @@ export function drawChain(sheet: Sheet, chain: readonly number[]): Box[] {
   return pairs(line).flatMap(([[x1, y1], [x2, y2]]) => {
     const count = Math.ceil(Math.abs(y2 - y1) / 12) || 1;
     const [dx, dy] = [(x2 - x1) / count, (y2 - y1) / count];
-    const boxes = Array.from({ length: count }, (_, i) => around([x1 + dx * (i + 0.5), y1 + dy * (i + 0.5)], Math.abs(dx) + 6, 12));
+    const boxes = Array.from({ length: count }, (_, i) =>
+      around([x1 + dx * (i + 0.5), y1 + dy * (i + 0.5)], Math.abs(dx) + 6, 12),
+    );
     return boxes.filter((box) => overlap(box, plot) > 0);
   });
 }
@@ -51,7 +55,9 @@ export function wrapped(pen: Pick<Pen, "measure">, text: string, room: number, t
   const lines = [""];
   for (const word of text.split(/(?<= )|(?<=[\p{sc=Han}，。：；、])(?![，。：；、？”])/u)) {
     const line = lines.pop() ?? "";
-    lines.push(...(line !== "" && pen.measure((line + word).trim(), type) > room ? [line.trim(), word] : [line + word]));
+    lines.push(
+      ...(line !== "" && pen.measure((line + word).trim(), type) > room ? [line.trim(), word] : [line + word]),
+    );
   }
   return lines;
 }
@@ -69,7 +75,9 @@ export function drawSteps(sheet: Sheet, avoided: readonly Box[]): void {
   const type = { fill: ink.ink, size: 14 };
   const steps = (answer?.steps ?? []).flatMap((step, i) => {
     const spot = pointOf(sheet, step);
-    return covers(shown, step.at) ? [{ count: i + 1, spot, places: placesFor(sheet, spot, hasCaptions ? voice.say(step.phrase) : "", type) }] : [];
+    return covers(shown, step.at)
+      ? [{ count: i + 1, spot, places: placesFor(sheet, spot, hasCaptions ? voice.say(step.phrase) : "", type) }]
+      : [];
   });
   const spots = steps.map(({ spot }) => around(spot, 16));
   const placed: (Caption | undefined)[] = [];
@@ -81,7 +89,14 @@ export function drawSteps(sheet: Sheet, avoided: readonly Box[]): void {
       const outside = box.width * box.height - overlap(box, plot);
       const leader = around([(number[0] + spot[0]) / 2, (number[1] + spot[1]) / 2], 2, Math.abs(number[1] - spot[1]));
       const far = Math.hypot(number[0] - spot[0], number[1] - spot[1]);
-      return 40 * outside + 12 * (covered(box, others) + covered(leader, others)) + 4 * covered(box, sheet.taken) + covered(box, avoided) + 5 * far + 30 * lines.length;
+      return (
+        40 * outside +
+        12 * (covered(box, others) + covered(leader, others)) +
+        4 * covered(box, sheet.taken) +
+        covered(box, avoided) +
+        5 * far +
+        30 * lines.length
+      );
     });
   }
   for (const [i, { spot }] of steps.entries()) {
@@ -99,8 +114,18 @@ function placesFor({ pen, band }: Sheet, [x, y]: Point, text: string, type: Type
     const tops = [4, 22, 46, 72, 100, 135].flatMap((gap) => [y - band / 2 - gap - height, y + band / 2 + gap]);
     return tops.flatMap((top) =>
       [0, 30].flatMap((aside): Caption[] => [
-        { lines, box: { x: x + aside - DISC, y: top, width, height }, number: [x + aside, top + DISC], left: x + aside + DISC + 6 },
-        { lines, box: { x: x - aside + DISC - width, y: top, width, height }, number: [x - aside, top + DISC], left: x - aside + DISC - width + 6 },
+        {
+          lines,
+          box: { x: x + aside - DISC, y: top, width, height },
+          number: [x + aside, top + DISC],
+          left: x + aside + DISC + 6,
+        },
+        {
+          lines,
+          box: { x: x - aside + DISC - width, y: top, width, height },
+          number: [x - aside, top + DISC],
+          left: x - aside + DISC - width + 6,
+        },
       ]),
     );
   });

@@ -32,17 +32,39 @@ export function placeRibbons(ribbons: readonly Ribbon[], shown: Stretch, x: (at:
 
 /** The ink of each kind, and where its words stand: in the band, above it or below. */
 const LOOKS: Readonly<Record<Ribbon["kind"], readonly [Token, side: number]>> = {
-  leads: ["on-term", 0], primary: ["on-term", 0], asks: ["asking", 0], believes: ["ink", 0], lease: ["ink", 0], wrong: ["harm", 0],
-  down: ["ink-3", -0.5], waits: ["ink-2", -0.5], paused: ["ink-2", -1], cut: ["harm", 1],
-  written: ["ink", -0.5], overwritten: ["harm", -0.5], refused: ["keeping", 0.6],
+  leads: ["on-term", 0],
+  primary: ["on-term", 0],
+  asks: ["asking", 0],
+  believes: ["ink", 0],
+  lease: ["ink", 0],
+  wrong: ["harm", 0],
+  down: ["ink-3", -0.5],
+  waits: ["ink-2", -0.5],
+  paused: ["ink-2", -1],
+  cut: ["harm", 1],
+  written: ["ink", -0.5],
+  overwritten: ["harm", -0.5],
+  refused: ["keeping", 0.6],
 };
 
 export function drawBand(sheet: Sheet, { ribbon, left, right }: Placed): void {
   const { pen, ink, band } = sheet;
   const [y, [token, side]] = [sheet.y(ribbon.lane), LOOKS[ribbon.kind]];
   const level = y + Math.trunc(side) * (band / 2 + 3);
-  const rule = (paint: Paint): void => pen.line([[left, level], [right, level]], { stroke: ink[token], ...paint });
-  sheet.targets.push({ from: [left, level], to: [ribbon.kind === "refused" ? left : right, level], event: ribbon.began, rank: 3 });
+  const rule = (paint: Paint): void =>
+    pen.line(
+      [
+        [left, level],
+        [right, level],
+      ],
+      { stroke: ink[token], ...paint },
+    );
+  sheet.targets.push({
+    from: [left, level],
+    to: [ribbon.kind === "refused" ? left : right, level],
+    event: ribbon.began,
+    rank: 3,
+  });
   switch (ribbon.kind) {
     case "down":
       rule({ stroke: ink.paper, width: 3 });
@@ -76,7 +98,13 @@ export function drawBar({ pen, ink }: Sheet, { kind, term = 1 }: Ribbon, box: Bo
   if (kind !== "wrong") return;
   pen.clipped(box, () => {
     for (let x = box.x - box.height; x < box.x + box.width; x += 8)
-      pen.line([[x, box.y + box.height], [x + box.height, box.y]], { stroke, alpha: 0.3 });
+      pen.line(
+        [
+          [x, box.y + box.height],
+          [x + box.height, box.y],
+        ],
+        { stroke, alpha: 0.3 },
+      );
   });
 }
 

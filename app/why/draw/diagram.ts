@@ -22,11 +22,16 @@ export function drawDiagram(scene: Scene, pen: Pen, ink: Palette, frame: Box): S
 function drawLanes(sheet: Sheet): void {
   const { pen, ink, plot, lanes, answer, shown, band, y } = sheet;
   const [start, end] = [within(sheet, 0), within(sheet, Infinity)];
-  pen.boxes(lanes.map((lane) => ({ x: start, y: y(lane) - 0.5, width: end - start, height: 1 })), { fill: ink["line-strong"] });
+  pen.boxes(
+    lanes.map((lane) => ({ x: start, y: y(lane) - 0.5, width: end - start, height: 1 })),
+    { fill: ink["line-strong"] },
+  );
   drawTimers(sheet);
   drawMessages(sheet);
   drawGrants(sheet);
-  const ribbons = placeRibbons(sheet.ribbons, shown, (at) => within(sheet, at)).filter(({ ribbon }) => lanes.includes(ribbon.lane));
+  const ribbons = placeRibbons(sheet.ribbons, shown, (at) => within(sheet, at)).filter(({ ribbon }) =>
+    lanes.includes(ribbon.lane),
+  );
   for (const placed of ribbons) drawBand(sheet, placed);
   drawSyncs(sheet);
   drawNotes(sheet);
@@ -34,7 +39,9 @@ function drawLanes(sheet: Sheet): void {
   const lit = answer?.chains.flatMap((chain) => drawChain(sheet, chain)) ?? [];
   sheet.taken.push(...(answer?.steps.map((step) => around(pointOf(sheet, step), 8)) ?? []));
   for (const placed of ribbons) nameBand(sheet, placed, lit);
-  const bars = ribbons.filter(({ left, right }) => right - left > 12).map(({ ribbon, left, right }) => around([(left + right) / 2, y(ribbon.lane)], right - left, band));
+  const bars = ribbons
+    .filter(({ left, right }) => right - left > 12)
+    .map(({ ribbon, left, right }) => around([(left + right) / 2, y(ribbon.lane)], right - left, band));
   drawSteps(sheet, [...lit, ...bars]);
   drawPicked(sheet);
 }

@@ -10,7 +10,11 @@ export function drawNames(sheet: Sheet): void {
     const [at, kind] = [[frame.x + 1 + room / 2, sheet.y(lane)] as const, reader.chart.lanes[lane]?.kind];
     const name = shortened(sheet, voice.name(lane), room - 8, type);
     if (pitch >= 34 && (kind === "server" || kind === "client"))
-      pen.box(around(at, Math.max(30, pen.measure(name, type) + 10), 30), { fill: ink.raised, stroke: ink.following, width: 1.5 }, kind === "server" ? 15 : 7);
+      pen.box(
+        around(at, Math.max(30, pen.measure(name, type) + 10), 30),
+        { fill: ink.raised, stroke: ink.following, width: 1.5 },
+        kind === "server" ? 15 : 7,
+      );
     pen.text(name, at, type);
   }
 }
@@ -42,7 +46,11 @@ function drawLog(sheet: Sheet, lane: number, left: number, at: number): boolean 
   let x = left;
   for (const { text, width, term, to, began, ended } of cells) {
     const [middle, goes] = [[x + width / 2, y] as const, to <= shown.to];
-    pen.box(around(middle, width, band), { fill: ink.series(term), ...(goes && { stroke: ink.harm, width: 2, dash: [3, 2] }) }, 4);
+    pen.box(
+      around(middle, width, band),
+      { fill: ink.series(term), ...(goes && { stroke: ink.harm, width: 2, dash: [3, 2] }) },
+      4,
+    );
     pen.text(text, middle, type);
     sheet.targets.push({ from: middle, to: middle, event: goes ? ended : began, rank: 0 });
     x += width + 2;

@@ -22,7 +22,9 @@ export function drawMessages(sheet: Sheet): void {
   }
   if (wide.length * SLANT.room > plot.width) for (const row of wide.splice(0)) grain.add(row, x(cell(sentAt, row)));
   grain.draw(answer ? 0.16 : 0.3);
-  const slanted = wide.flatMap((row) => reader.message(row) ?? []).map((message) => ({ message, ...wayOf(sheet, message) }));
+  const slanted = wide
+    .flatMap((row) => reader.message(row) ?? [])
+    .map((message) => ({ message, ...wayOf(sheet, message) }));
   for (const { message, from, to } of slanted) {
     pen.line([from, to], { stroke: ink.mark, alpha: answer ? 0.3 : 0.6 });
     sheet.targets.push({ from, to, event: message.ended || message.sent, rank: 4 });
@@ -41,7 +43,11 @@ export function drawMessages(sheet: Sheet): void {
 export function wayOf(sheet: Sheet, { from, to, sentAt, leftAt, endsAt, lost }: Passage): { from: Point; to: Point } {
   const { x, y, reader } = sheet;
   const rise = y(to) - y(from);
-  if (leftAt === OPEN) return { from: [within(sheet, sentAt), y(from)], to: [within(sheet, sentAt) + 6, y(from) + Math.sign(rise) * 2 * SHORT] };
+  if (leftAt === OPEN)
+    return {
+      from: [within(sheet, sentAt), y(from)],
+      to: [within(sheet, sentAt) + 6, y(from) + Math.sign(rise) * 2 * SHORT],
+    };
   const come = endsAt > reader.chart.endsAt ? (reader.chart.endsAt - leftAt) / (endsAt - leftAt) : 1;
   const part = Math.min(come, lost === "" ? 1 : Math.max(0.5, 1 - (SHORT + sheet.band / 4) / Math.abs(rise)));
   return { from: [x(leftAt), y(from)], to: [x(leftAt) + (x(endsAt) - x(leftAt)) * part, y(from) + rise * part] };
@@ -63,9 +69,20 @@ export function drawCargo(sheet: Sheet, message: Passage, scale: number, alpha: 
   return at;
 }
 
-export function drawGlyph({ pen, ink }: Sheet, strokes: readonly Stroke[], at: Point, scale: number, alpha: number): void {
+export function drawGlyph(
+  { pen, ink }: Sheet,
+  strokes: readonly Stroke[],
+  at: Point,
+  scale: number,
+  alpha: number,
+): void {
   for (const { d, paint, ink: token } of strokes) {
-    const outline = { stroke: ink[token], width: 1.7, ...(paint !== "line" && { fill: ink.paper }), ...(paint === "dashed" && { dash: [2.4, 2.4] }) };
+    const outline = {
+      stroke: ink[token],
+      width: 1.7,
+      ...(paint !== "line" && { fill: ink.paper }),
+      ...(paint === "dashed" && { dash: [2.4, 2.4] }),
+    };
     pen.shape(d, at, scale, { ...(paint === "solid" ? { fill: ink[token] } : outline), alpha });
   }
 }
@@ -102,8 +119,16 @@ class Grain {
 
   draw(alpha: number): void {
     const { pen, ink, plot } = this.#sheet;
-    const strokes = Array.from(this.#tops, (y, column) => ({ x: Math.round(plot.x) + column * COLUMN, y, width: 1, height: cell(this.#bottoms, column) - y }));
-    pen.boxes(strokes.filter(({ height }) => height > 0), { fill: ink.mark, alpha });
+    const strokes = Array.from(this.#tops, (y, column) => ({
+      x: Math.round(plot.x) + column * COLUMN,
+      y,
+      width: 1,
+      height: cell(this.#bottoms, column) - y,
+    }));
+    pen.boxes(
+      strokes.filter(({ height }) => height > 0),
+      { fill: ink.mark, alpha },
+    );
     pen.boxes([...this.#lost.values()], { fill: ink.harm, alpha: 2.5 * alpha });
   }
 }

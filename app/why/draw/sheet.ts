@@ -55,13 +55,25 @@ export function sheetOf(scene: Scene, pen: Pen, ink: Palette, frame: Box): Sheet
   const logs = hasLogs ? LOG_WIDTH : 0;
   const names = Math.max(...lanes.map((lane) => pen.measure(voice.name(lane), { fill: "", size: 13, bold: true })));
   const left = Math.min(120, Math.max(32, names + 12)) + 10 + logs;
-  const plot = { x: frame.x + left, y: frame.y, width: frame.width - left - logs - 2, height: frame.height - RULER - OVERVIEW };
+  const plot = {
+    x: frame.x + left,
+    y: frame.y,
+    width: frame.width - left - logs - 2,
+    height: frame.height - RULER - OVERVIEW,
+  };
   const pitch = Math.min(170, (plot.height - ABOVE - BELOW) / Math.max(1, lanes.length - 1));
   const top = plot.y + (plot.height + ABOVE - BELOW - pitch * (lanes.length - 1)) / 2;
   const ys = chart.lanes.map((_, lane) => Math.round(top + pitch * Math.max(0, lanes.indexOf(lane))) + 0.5);
   const scale = plot.width / (window.to - window.from);
   return {
-    ...scene, pen, ink, frame, plot, lanes, pitch, hasLogs,
+    ...scene,
+    pen,
+    ink,
+    frame,
+    plot,
+    lanes,
+    pitch,
+    hasLogs,
     overview: { ...plot, y: plot.y + plot.height + RULER, height: OVERVIEW },
     shown: { from: axis.instant(window.from), to: axis.instant(window.to) },
     band: Math.min(24, pitch - 4),

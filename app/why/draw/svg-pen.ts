@@ -6,7 +6,9 @@ const short = (value: number): number => Math.round(value * 100) / 100;
 
 /** Labels hold what a reader typed. XML has no way to write a control character or half a pair. */
 function escaped(text: string): string {
-  return text.replaceAll(/[\p{Cc}\p{Cs}\ufffe\uffff]/gu, " ").replaceAll(/[&<>"]/gu, (mark) => `&#${mark.codePointAt(0)};`);
+  return text
+    .replaceAll(/[\p{Cc}\p{Cs}\ufffe\uffff]/gu, " ")
+    .replaceAll(/[&<>"]/gu, (mark) => `&#${mark.codePointAt(0)};`);
 }
 
 function element(name: string, attributes: Attributes, content = ""): string {
@@ -34,9 +36,14 @@ export function svgOf({ width, height, title, family, measure }: Document, draw:
     line: (points, paint) => add("polyline", { points: points.flat().map(short).join(" "), ...painted(paint) }),
     box: (box, paint, rx) => add("rect", { ...box, rx, ...painted(paint) }),
     boxes: (boxes, paint) => add("g", painted(paint), boxes.map((box) => element("rect", { ...box })).join("")),
-    shape: (d, at, scale, paint) => add("path", { d, transform: `translate(${at.map(short).join(" ")}) scale(${scale})`, ...painted(paint) }),
+    shape: (d, at, scale, paint) =>
+      add("path", { d, transform: `translate(${at.map(short).join(" ")}) scale(${scale})`, ...painted(paint) }),
     text(text, [x, y], { fill, size, bold, centred }) {
-      const type = { "font-size": size, "font-weight": bold ? 600 : undefined, "text-anchor": centred ? "middle" : undefined };
+      const type = {
+        "font-size": size,
+        "font-weight": bold ? 600 : undefined,
+        "text-anchor": centred ? "middle" : undefined,
+      };
       add("text", { x, y: y + BASELINE * size, fill, ...type }, escaped(text));
     },
     clipped(box, inside) {

@@ -8,7 +8,12 @@ import { type Sheet, within } from "./sheet.ts";
 const [TIMER_MIN, SYNC_MIN, TOOTH_MIN] = [14, 1.5, 3];
 
 /** The upper edge of a level above `floor`, as far as it is in sight; it bends where the axis does. */
-function edgeOf({ axis, shown, reader, x }: Sheet, stretch: Stretch, floor: number, level: (at: Micros) => number): Point[] {
+function edgeOf(
+  { axis, shown, reader, x }: Sheet,
+  stretch: Stretch,
+  floor: number,
+  level: (at: Micros) => number,
+): Point[] {
   const [from, to] = [Math.max(stretch.from, shown.from), Math.min(stretch.to, shown.to, reader.chart.endsAt)];
   if (from >= to) return [];
   return [from, ...axis.knots.filter((at) => from < at && at < to), to].map((at) => [x(at), floor - level(at)]);
@@ -40,7 +45,11 @@ export function drawSyncs(sheet: Sheet): void {
   const bars: Box[] = [];
   for (let row = 0; row < size && cell(from, row) <= shown.to; row += 1) {
     if (cell(to, row) < shown.from || x(cell(to, row)) - x(cell(from, row)) < SYNC_MIN) continue;
-    const [left, right, top] = [within(sheet, cell(from, row)), within(sheet, cell(to, row)), y(cell(lane, row)) + band / 4];
+    const [left, right, top] = [
+      within(sheet, cell(from, row)),
+      within(sheet, cell(to, row)),
+      y(cell(lane, row)) + band / 4,
+    ];
     bars.push({ x: left, y: top, width: right - left, height: 4 });
     sheet.targets.push({ from: [left, top + 2], to: [right, top + 2], event: cell(began, row), rank: 3 });
   }

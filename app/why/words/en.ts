@@ -3,9 +3,11 @@ import { ASKING } from "./asking.ts";
 
 /** Names, spans and entries come in words. */
 export type Sayings = {
-  readonly [Says in keyof Sentences]: (figures: {
-    readonly [Name in keyof Sentences[Says]]: Name extends "span" ? string : Sentences[Says][Name];
-  }) => string;
+  readonly [Says in keyof Sentences]: (
+    figures: {
+      readonly [Name in keyof Sentences[Says]]: Name extends "span" ? string : Sentences[Says][Name];
+    },
+  ) => string;
 };
 
 const says: Sayings = {
@@ -29,10 +31,13 @@ const says: Sayings = {
   wonLater: () => "An earlier try found no majority. This one did.",
   noTimerYet: () => "Nobody asks for votes until an election timer ends.",
   noMajorityYet: () => "No candidate has heard yes from a majority yet.",
-  noMajorityLeft: ({ count, of }) => (count === 0 ? "No server is running." : `At most ${count} of ${of} servers can work together. That is no majority.`),
+  noMajorityLeft: ({ count, of }) =>
+    count === 0 ? "No server is running." : `At most ${count} of ${of} servers can work together. That is no majority.`,
   neverCommitted: () => "It was never committed, and the new leader did not have it.",
-  committedYetLost: () => "It counted as committed, yet the new leader did not have it. Raft’s rules are there to prevent this.",
-  staleWrite: ({ who, other }) => `${who} did not have the lock when its write came in over ${other}’s, and the file took it.`,
+  committedYetLost: () =>
+    "It counted as committed, yet the new leader did not have it. Raft’s rules are there to prevent this.",
+  staleWrite: ({ who, other }) =>
+    `${who} did not have the lock when its write came in over ${other}’s, and the file took it.`,
   staleToken: ({ who }) => `The lock was not ${who}’s any more, and the file had seen a newer token.`,
   afterExpiry: ({ who }) => `${who}’s lock expired, so it was free for the next.`,
   afterOther: ({ who }) => `The lock was no longer ${who}’s, so it was free for the next.`,
@@ -46,15 +51,20 @@ const says: Sayings = {
   frozen: ({ who }) => `${who} freezes. It can send nothing.`,
   wakes: ({ who }) => `${who} wakes up.`,
   cutFrom: ({ who, other }) => `The network cuts ${who} off from ${other}.`,
-  messagesLost: ({ who, other, count }) => (count === 1 ? `A message from ${who} does not reach ${other}.` : `${count} messages from ${who} do not reach ${other}.`),
+  messagesLost: ({ who, other, count }) =>
+    count === 1
+      ? `A message from ${who} does not reach ${other}.`
+      : `${count} messages from ${who} do not reach ${other}.`,
   starts: ({ who }) => `${who} starts.`,
   silence: ({ who, span }) => `${who} hears no leader for ${span}, and asks for votes.`,
   silenceFirst: ({ who, span }) => `${who} hears no leader for ${span}. Its timer ends first.`,
   triesAgain: ({ who, span }) => `${who} has not won after ${span}, and asks again.`,
   asks: ({ who, term }) => `${who} asks for votes. Its last entry is from term ${term}.`,
-  votes: ({ who, term }) => `${who} says yes: ${term === 0 ? "its own log is empty" : `its own last entry is from term ${term}`}.`,
+  votes: ({ who, term }) =>
+    `${who} says yes: ${term === 0 ? "its own log is empty" : `its own last entry is from term ${term}`}.`,
   wins: ({ who, term, count }) => `With ${count === 1 ? "its own vote" : `${count} votes`}, ${who} leads term ${term}.`,
-  hasVotes: ({ who, count }) => (count === 1 ? `${who} has only its own vote.` : `${count} have said yes to ${who}, itself included.`),
+  hasVotes: ({ who, count }) =>
+    count === 1 ? `${who} has only its own vote.` : `${count} have said yes to ${who}, itself included.`,
   timerLeft: ({ who, span }) => `${who}’s timer is the next to end, in ${span}.`,
   appends: ({ who, entry, term }) => `${who} stores ${entry}, of term ${term}.`,
   reachesOnly: ({ who, entry, count }) => `${who} ${count === 1 ? "alone has" : "have"} ${entry}. It is not committed.`,
@@ -87,7 +97,7 @@ const events = {
   "sync-began": (who: string) => `${who} waits for its disk.`,
   synced: (who: string) => `The disk of ${who} has stored it.`,
   "entries-shown": (who: string) => `${who} adds to its log.`,
-  command: (_: string) => "A command comes from outside.",
+  command: () => "A command comes from outside.",
 };
 
 export const EN = {

@@ -49,7 +49,8 @@ export class Voice {
     const { sayText, find } = this.#language;
     if (phrase.says === "event") return this.event(phrase.event);
     if (phrase.says === "overlap") return find(`lock.why.${phrase.why}`) ?? this.words.says.notGranted({});
-    if (phrase.says === "rule") return this.words.because(sayText("rule", String(phrase.note.figures["rule"]), phrase.note.figures));
+    if (phrase.says === "rule")
+      return this.words.because(sayText("rule", String(phrase.note.figures["rule"]), phrase.note.figures));
     const named = (ids: string): string => this.names(ids.split(" ").map((id) => this.#reader.laneOf(id)));
     return (this.words.says[phrase.says] as (figures: object) => string)({
       ...phrase,

@@ -23,7 +23,8 @@ export const ZH: typeof EN = {
     wonLater: () => "之前的竞选没凑够多数派，这一次凑够了。",
     noTimerYet: () => "选举计时器到时之前，谁也不会拉票。",
     noMajorityYet: () => "还没有候选者收到多数派的选票。",
-    noMajorityLeft: ({ count, of }) => (count === 0 ? "没有一台服务器在运行。" : `${of} 台服务器里最多只有 ${count} 台能协作，不够多数派。`),
+    noMajorityLeft: ({ count, of }) =>
+      count === 0 ? "没有一台服务器在运行。" : `${of} 台服务器里最多只有 ${count} 台能协作，不够多数派。`,
     neverCommitted: () => "它从未提交，新领导者的日志里也没有它。",
     committedYetLost: () => "它已被当作提交，新领导者却没有它。Raft 的规则正是为了防止这种事。",
     staleWrite: ({ who, other }) => `${who} 的写入到达时，锁并不在它手里；文件照单全收，盖掉了 ${other} 的更新。`,
@@ -122,7 +123,12 @@ export const ZH: typeof EN = {
   bend: "压缩等待",
   list: "列表",
   save: "保存…",
-  formats: { svg: "时空图（SVG）", png: "时空图（PNG）", jsonl: "事件记录（JSON Lines）", shiviz: "事件记录（ShiViz）" },
+  formats: {
+    svg: "时空图（SVG）",
+    png: "时空图（PNG）",
+    jsonl: "事件记录（JSON Lines）",
+    shiviz: "事件记录（ShiViz）",
+  },
   questions: "问题",
   causes: "因果链，从早到晚",
   happened: "事件",
@@ -135,5 +141,6 @@ export const ZH: typeof EN = {
   failed: "时空图没能生成，运行本身不受影响。",
   unsaved: "文件没能生成。",
   unanswered: "到此刻为止，还没发生这样的事。",
-  summary: (from, to) => `这次运行太长，无法全部画出。消息、起因和保存的事件记录只涵盖 ${from} 到 ${to}，其余是概要；点击那里可查看细节。`,
+  summary: (from, to) =>
+    `这次运行太长，无法全部画出。消息、起因和保存的事件记录只涵盖 ${from} 到 ${to}，其余是概要；点击那里可查看细节。`,
 };

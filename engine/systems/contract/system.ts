@@ -27,6 +27,8 @@ export interface ClusterSystem extends System {
   readonly cluster: (config: ClusterConfig) => readonly ProcessSpec[];
   /** What this event does to a lease, for the space-time diagram. */
   readonly leaseIn?: (event: AnyEvent) => LeaseNews | null;
+  /** The name that a client goes by from this event on, for its lane. */
+  readonly nameIn?: (event: AnyEvent) => string | null;
 }
 
 /** A lease is counted anew and has so much `left`, or it is over. */

@@ -18,5 +18,6 @@ export const ETCD: ClusterSystem & LockSystem = {
   terminal: TERMINAL,
   callIn,
   leaseIn,
+  nameIn: (event) => (event.type === "outside-opened" ? event.name : null),
   leases: () => new EtcdLeaseFacts(),
 };
