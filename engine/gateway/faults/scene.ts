@@ -74,6 +74,12 @@ export class Scene {
 function programOf(claim: ClaimView, claims: readonly ClaimView[]): Film["programs"][number] {
   const place = claims.filter(({ lock, state }) => lock === claim.lock && state !== "lost").indexOf(claim);
   const believes = claim.heldAt !== null;
-  const rest = { liveness: "running", state: "running", token: null, step: null, lease: null } as const;
+  const rest = {
+    liveness: "running",
+    state: believes ? "working" : "waiting",
+    token: null,
+    step: null,
+    lease: null,
+  } as const;
   return { id: claim.id as ProcessId, shots: [[0, { ...rest, believes, place: place < 0 ? null : place }]] };
 }
