@@ -1,4 +1,4 @@
-/** The built pages: `stories/`, `story/ID/` and `404.html`, which `app/list` draws from the engine's runs. */
+/** The built pages: `stories/`, `story/ID/`, `compare/` and `404.html`, which `app/list` draws from the engine's runs. */
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
@@ -56,7 +56,7 @@ export function listPages() {
     configureServer(server) {
       const index = () => server.transformIndexHtml("/", readFileSync(join(ROOT, "index.html"), "utf8"));
       server.middlewares.use(({ url = "/" }, response, next) => {
-        if (!/^\/stor(?:y|ies)(?:[/?]|$)/.test(url)) return next();
+        if (!/^\/(?:story|stories|compare)(?:[/?]|$)/.test(url)) return next();
         made ??= preparePages().then(async (pages) => pages(await index()));
         made
           .then((files) => answer((path) => files.get(path), url, response))

@@ -63,19 +63,10 @@ test("the holder is paused by hand, where it stands, and another takes the lock"
   await expect(page.getByRole("button", { name: "A: believes, wrongly" })).toBeVisible();
 });
 
-test("the same story on several systems, side by side: each says who holds, and a table what came of it", async ({
-  page,
-}) => {
-  await page.goto(`/?seed=${SEED}`);
-  await page.getByRole("button", { name: "Locks", exact: true }).click();
+test("a case leads to the comparisons that it is in", async ({ page }) => {
+  await page.goto("/?story=holder-dies-zookeeper&autoplay=0");
   await openPanel(page, "Compare");
-  await page.getByRole("button", { name: "Side by side" }).first().click();
-  const dialog = page.getByRole("dialog");
-  await expect(dialog.getByRole("heading", { name: "A holds the lock" })).toHaveCount(3);
-  await dialog.getByRole("button", { name: "10×" }).click();
-  await expect(dialog.getByRole("heading", { name: "All clients have ended" })).toHaveCount(3);
-  await expect(dialog.getByRole("button", { name: "Play" })).toBeVisible();
-  await expect(dialog.getByRole("table").getByRole("row")).toHaveCount(4);
+  await expect(page.locator('a[href^="compare/"]')).toHaveText(["etcd, ZooKeeper or Redis?", /^The holder/]);
 });
 
 test("on a phone the panels take the place of the stage, and give it back", async ({ page }) => {

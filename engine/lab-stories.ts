@@ -17,7 +17,7 @@ export {
   releaseOf,
   RESOURCE,
 } from "./labs/config.ts";
-export { type Compared, COMPARISONS, type Comparison } from "./labs/compare.ts";
+export { COMPARISONS, type Comparison } from "./labs/compare.ts";
 export { DECLARED, familyOf } from "./labs/catalog.ts";
 export {
   type Exception,

@@ -1,6 +1,7 @@
 /** English of the list of stories and of the pages beside it. */
 import type { Ending } from "../../engine/outcomes.ts";
 import { seconds } from "./axis.ts";
+import { COMPARE_EN } from "./compare/en.ts";
 
 /** The verdict, and what there is to add. */
 export type EndingWords = {
@@ -17,14 +18,22 @@ const ENDINGS: EndingWords = {
   "no-harm": () => ["no harm done"],
   "lost-update": () => ["an update is lost"],
   "nobody-holds": () => ["nobody takes the lock"],
-  overlap: ({ count, from }) => [`${["two", "three"][count - 2] ?? count} at once`, `from ${seconds(from)} s`],
+  overlap: ({ count, from, times }) => [
+    `${["two", "three"][count - 2] ?? count} at once`,
+    `from ${seconds(from)} s`,
+    times > 1 && `${times} times`,
+  ],
+  "own-lock": ({ who, span }) => [`${who} waits for its own lock`, `for ${seconds(span)} s`],
+  "no-heir": () => ["nobody takes over"],
+  "runs-out": () => ["the lock expires unnoticed"],
   fenced: ({ who }) => ["saved by the fence", `${who}’s write is refused`],
   "holder-refused": ({ who }) => ["the holder is refused", `${who} has the lock, and cannot write`],
   fails: ({ who }) => [`${who}’s program fails`],
   stuck: ({ who }) => [`${who} is left waiting`],
   "without-lock": ({ who, from }) => [`${who} works without the lock`, `from ${seconds(from)} s; never two at once`],
-  "in-turn": ({ unused, gaveUp }) => [
+  "in-turn": ({ unused, gaveUp, herd }) => [
     "one at a time",
+    herd !== null && `but ${herd.toLocaleString("en")} wake-ups`,
     gaveUp.length > 0 && (gaveUp.length > 1 ? `${gaveUp.length} give up` : `${gaveUp.join()} gives up`),
     seconds(unused) >= 1 && `${seconds(unused)} s with no live holder`,
   ],
@@ -74,6 +83,7 @@ export const EN = {
     down: "crashed",
   },
   endings: ENDINGS,
+  compare: COMPARE_EN,
   run: "Run this case",
   alike: "More cases like it",
   noScript: "With JavaScript this story plays, and you can change what happens. These are its scenes.",

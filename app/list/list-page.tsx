@@ -75,6 +75,9 @@ function Search() {
         />
       </p>
       <p>
+        <a href="../compare/">
+          <Both say={({ sandbox }) => sandbox.text("lab.compare.all")} />
+        </a>
         <a href="#own-program">
           <Both say={({ own }) => own} />
         </a>

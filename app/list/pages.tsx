@@ -9,6 +9,7 @@ import { renderToStaticMarkup } from "react-dom/server";
 import { assert } from "../../engine/index.ts";
 import type { Outcome, StoryOutcome } from "../../engine/outcomes.ts";
 import { storyPath } from "../story/addresses.ts";
+import { comparePages } from "./compare/compare-pages.tsx";
 import { isStory, termOf, textOf, titleOf } from "./entry.ts";
 import { Head } from "./head.tsx";
 import { ListPage } from "./list-page.tsx";
@@ -32,7 +33,7 @@ export interface Site {
 const STYLE_FILE = "stories/plain.css";
 
 export function pagesOf(outcomes: readonly Outcome[], site: Site): ReadonlyMap<string, string> {
-  const list = body(<ListPage outcomes={outcomes} />, "../");
+  const list = body(<ListPage outcomes={outcomes} />, "../", true);
   return new Map([
     [
       "/stories/index.html",
@@ -51,6 +52,10 @@ export function pagesOf(outcomes: readonly Outcome[], site: Site): ReadonlyMap<s
       ),
     ],
     [`/${STYLE_FILE}`, style],
+    ...comparePages(outcomes).map(({ path, root, title, description, main }): [string, string] => [
+      `${path}index.html`,
+      lightPage(site, tags(title, description), body(main, root)),
+    ]),
     ...outcomes.flatMap((outcome) => [
       pageOf(site, outcome, ENGLISH),
       pageOf(site, outcome, CHINESE),
@@ -108,10 +113,10 @@ function storyPage({ index }: Site, story: StoryOutcome, named: string): string 
   }, bare);
 }
 
-function body(main: ReactNode, root = UP): string {
+function body(main: ReactNode, root = UP, isList = false): string {
   return renderToStaticMarkup(
     <>
-      <Head root={root} isList={root !== UP} />
+      <Head root={root} isList={isList} />
       <Shapes />
       {main}
     </>,

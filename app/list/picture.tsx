@@ -6,7 +6,11 @@ import { type Band as FilmBand, lanesOf } from "../story/time/bands.ts";
 import { percent, seconds, ticksOf } from "./axis.ts";
 import { Both, ENGLISH, type Words } from "./words.tsx";
 
-type Band = Omit<FilmBand, "kind" | "label"> & { readonly kind: FilmBand["kind"] | Doing };
+type Band = Omit<FilmBand, "kind" | "label"> & {
+  readonly kind: FilmBand["kind"] | Doing;
+  /** Where its level jumps. */
+  readonly renewals?: readonly Micros[];
+};
 type Kind = keyof Words["legend"];
 /** From an instant to its place, from 0 to 1. */
 type Scale = (at: Micros) => number;
@@ -89,7 +93,7 @@ function Picture({ lanes, scale, width, end }: PictureProps) {
   );
 }
 
-function Mark({ band, scale }: { readonly band: Band; readonly scale: Scale }) {
+export function Mark({ band, scale }: { readonly band: Band; readonly scale: Scale }) {
   const { kind, from, to, level } = band;
   const x = percent(scale(from));
   if (kind === "waits" || kind === "frozen" || kind === "down")
@@ -112,9 +116,10 @@ function Mark({ band, scale }: { readonly band: Band; readonly scale: Scale }) {
   );
 }
 
-function levelPoints({ from, to, level }: Band, scale: Scale): string {
+function levelPoints({ from, to, level, renewals = [] }: Band, scale: Scale): string {
   const instants = Array.from({ length: LEVEL_POINTS + 1 }, (_, i) => from + ((to - 1 - from) * i) / LEVEL_POINTS);
-  const top = instants.flatMap((at) => [scale(at), 1 - (level?.(at) ?? 0)]);
+  const jumps = renewals.filter((at) => at > from && at < to).flatMap((at) => [at - 1, at]);
+  const top = [...instants, ...jumps].sort((a, b) => a - b).flatMap((at) => [scale(at), 1 - (level?.(at) ?? 0)]);
   return [scale(from), 1, ...top, scale(to), 1].map((place) => place.toFixed(3)).join(" ");
 }
 

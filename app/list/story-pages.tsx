@@ -1,4 +1,5 @@
 /** What stands at `story/ID/`: a case, a story's words for who has no JavaScript, or that there is none. */
+import { COMPARISONS } from "../../engine/lab-stories.ts";
 import type { CaseOutcome, Outcome, StoryOutcome } from "../../engine/outcomes.ts";
 import { scenesOf, termOf, textOf, titleOf } from "./entry.ts";
 import { groupOf } from "./list-page.tsx";
@@ -29,6 +30,11 @@ export function CasePage({ outcome }: { readonly outcome: CaseOutcome }) {
         <a href={`${UP}stories/#${groupOf(outcome)}`}>
           <Both say={({ alike }) => alike} />
         </a>
+        {COMPARISONS.filter(({ stories }) => stories.includes(outcome.id)).map(({ id }) => (
+          <a key={id} href={`${UP}compare/${id}/`}>
+            <Both say={({ compare, sandbox }) => compare.within + sandbox.find(`lab.compare.${id}`)} />
+          </a>
+        ))}
       </p>
     </main>
   );

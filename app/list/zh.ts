@@ -1,5 +1,6 @@
 /** Chinese of the list of stories and of the pages beside it. */
 import { seconds } from "./axis.ts";
+import { COMPARE_ZH } from "./compare/zh.ts";
 import type { EN } from "./en.ts";
 
 export const ZH: typeof EN = {
@@ -50,14 +51,22 @@ export const ZH: typeof EN = {
     "no-harm": () => ["没有造成损害"],
     "lost-update": () => ["更新丢失"],
     "nobody-holds": () => ["没有程序拿到锁"],
-    overlap: ({ count, from }) => [`${count} 个程序都认为持锁`, `从第 ${seconds(from)} 秒起`],
+    overlap: ({ count, from, times }) => [
+      `${count} 个程序都认为持锁`,
+      `从第 ${seconds(from)} 秒起`,
+      times > 1 && `共 ${times} 次`,
+    ],
+    "own-lock": ({ who, span }) => [`${who} 在等自己名下的锁`, `白等 ${seconds(span)} 秒`],
+    "no-heir": () => ["没有程序接手"],
+    "runs-out": () => ["锁悄悄过期了"],
     fenced: ({ who }) => ["被 fencing token 挡住", `${who} 的写入被拒绝`],
     "holder-refused": ({ who }) => ["持锁者反被拒绝", `${who} 持有锁，却写不进去`],
     fails: ({ who }) => [`${who} 的程序异常退出`],
     stuck: ({ who }) => [`${who} 到最后还在等`],
     "without-lock": ({ who, from }) => [`${who} 没有锁却还在工作`, `从第 ${seconds(from)} 秒起；没有两个同时工作`],
-    "in-turn": ({ unused, gaveUp }) => [
+    "in-turn": ({ unused, gaveUp, herd }) => [
       "始终互斥",
+      herd !== null && `但唤醒了 ${herd.toLocaleString("en")} 次`,
       gaveUp.length > 0 && (gaveUp.length > 1 ? `${gaveUp.length} 个程序放弃` : `${gaveUp.join()} 放弃`),
       seconds(unused) >= 1 && `${seconds(unused)} 秒没有存活的持锁者`,
     ],
@@ -67,6 +76,7 @@ export const ZH: typeof EN = {
     miscounted: ({ value, meant }) => ["计数错误", `递增 ${meant} 次，结果是 ${value}`],
     finished: ({ count, of }) => [`${of} 个程序中 ${count} 个完成`],
   },
+  compare: COMPARE_ZH,
   run: "运行这个案例",
   alike: "更多同类案例",
   noScript: "启用 JavaScript 后可以播放这个场景，并改变它的走向。下面是它的各个步骤。",

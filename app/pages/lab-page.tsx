@@ -2,7 +2,6 @@
 import { useMemo } from "react";
 import { lazyWorded } from "../i18n/lazy-worded.ts";
 import { useText } from "../i18n/use-text.ts";
-import { LockVerdict } from "../scene/lock-headline.tsx";
 import { Frame } from "./frame.tsx";
 import type { Panel } from "./panel.ts";
 
@@ -23,7 +22,7 @@ export default function LabPage() {
         id: "compare",
         tab: "story",
         title: text("tab.compare"),
-        content: <ComparePanel verdict={<LockVerdict heading="h4" />} />,
+        content: <ComparePanel />,
       },
       { id: "setup", tab: "setup", title: text("tab.setup"), open: true, content: <SetupPanel /> },
     ],

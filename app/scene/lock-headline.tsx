@@ -26,19 +26,19 @@ export default function LockHeadline() {
   }, [over, player]);
   return (
     <>
-      <LockVerdict heading="h2" />
+      <LockVerdict />
       {over ? <Next harmed={said.overlap !== null} fenced={said.fenced} /> : null}
     </>
   );
 }
 
 /** Who holds, in two lines. */
-export function LockVerdict({ heading: Heading }: { readonly heading: "h2" | "h4" }) {
+function LockVerdict() {
   const language = useLanguage();
   const said = useWorld(useMemo(() => saidSelector(), []));
   return said === null ? null : (
     <div role="status" className={css["verdict"]} data-verdict={wentWrong(said) ? "overlap" : said.verdict.is}>
-      <Heading>{verdictWords(language, said)}</Heading>
+      <h2>{verdictWords(language, said)}</h2>
       <p>{moreWords(language, said)}</p>
     </div>
   );

@@ -45,7 +45,7 @@ export const ZH: typeof EN = {
   says: {
     has: "“锁在我手里。”",
     wants: "“我要这把锁。”",
-    waits: "“我在排队。”",
+    waits: "“我在等锁。”",
     lost: "“我的锁丢了。”",
     done: "“我用完了。”",
     nothing: "……",

@@ -2,7 +2,7 @@
 const quoted = (text: string): string => `“${text}.”`;
 
 export const LAB_EN = {
-  real: (system: string) => `Real programs and ${system}, running in this page.`,
+  real: (system: string) => `Real programs, and servers that answer as ${system} does, all in this page.`,
   names: (names: readonly string[]) => new Intl.ListFormat("en").format(names),
   gaveUp: quoted("I give up"),
   failed: quoted("I got an error"),

@@ -4,13 +4,13 @@ import type { LAB_EN } from "./en.ts";
 const quoted = (text: string): string => `“${text}。”`;
 
 export const LAB_ZH: typeof LAB_EN = {
-  real: (system) => `真实的程序和 ${system}，就运行在这个页面里。`,
+  real: (system) => `真实的程序，以及行为与 ${system} 一致的服务器，都运行在这个页面里。`,
   names: (names) => names.join("、"),
   gaveUp: quoted("我放弃"),
   failed: quoted("我出错了"),
   crashed: "已宕机。",
   stillHas: (left) => (left === null ? "仍记在它名下。" : `仍在它名下，还剩 ${left} 秒。`),
-  forgotten: "其实服务器上已经没有了。",
+  forgotten: "其实服务器已经不认了。",
   watches: (who) => `正在监听 ${who}。`,
   looksOn: "监听变化",
   sees: (what) => quoted(what === "" ? "我谁也没看到" : `我看到 ${what}`),
@@ -48,7 +48,7 @@ export const LAB_ZH: typeof LAB_EN = {
       lockOf: (who) => `由 ${who} 负责`,
       firstInLine: (who) => `${who} 是主。`,
       says: {
-        has: quoted("任务在我手里"),
+        has: quoted("任务由我负责"),
         wants: quoted("我要参选"),
         waits: quoted("我在待命"),
         lost: quoted("我退位"),

@@ -41,7 +41,11 @@ export function labLanes(film: Film, usual: Words, servers: Lane): Lane[] {
   return [
     ...programs,
     ...(file ? [{ name: words.fileLane, bands: kept, main: false }] : []),
-    { ...servers, name: words.lab.hostsLane, bands: [...primaryBands(film, words), ...servers.bands] },
+    {
+      ...servers,
+      name: film.servers.length > 1 ? `n1–${film.servers.length}` : "n1",
+      bands: [...primaryBands(film, words), ...servers.bands],
+    },
   ];
 }
 

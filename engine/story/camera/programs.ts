@@ -1,4 +1,5 @@
 /** Films a lab: its programs, their line for the lock, and their file. */
+import { share } from "../../base/share.ts";
 import type { Micros } from "../../base/units.ts";
 import { declared, familyOf, type LabSystem, prizeOf } from "../../labs/catalog.ts";
 import type { MessageId, ProcessId } from "../../sim/command.ts";
@@ -31,6 +32,7 @@ export class ProgramsCamera {
   readonly #row: Reel<VersionedRow | null> = [];
   readonly #line: LineEntry[] = [];
   #lock: LabSystem | null = null;
+  #seen: unknown = null;
   #now: Micros = 0;
 
   constructor(startsAt: Micros) {
@@ -45,7 +47,10 @@ export class ProgramsCamera {
     this.#lock = lab.lab as LabSystem;
     keep(this.#hosts, this.#now, hostsOf(lab));
     keep(this.#row, this.#now, lab.row ?? null);
-    for (const client of lab.clients) this.#program(client, lab, picture);
+    // Most instants are heartbeats between servers.
+    const seen = share(this.#seen, [lab.clients, lab.queue, lab.row]);
+    if (seen !== this.#seen) for (const client of lab.clients) this.#program(client, lab, picture);
+    this.#seen = seen;
     for (const write of lab.resource?.writes ?? [])
       this.#writes.set(write.event, { ...write, at: write.at - this.#startsAt });
     if (isCrowded(lab)) return;

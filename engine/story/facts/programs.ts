@@ -37,6 +37,10 @@ export type ProgramFact =
       readonly count?: number;
       readonly lost?: true;
     }
+  /** Its last two such messages were so far apart, to a tenth of a second. */
+  | { readonly is: "repeats"; readonly who: ProcessId; readonly word: string; readonly seconds: number }
+  /** Its lease has so many seconds left, rounded. */
+  | { readonly is: "left"; readonly who: ProcessId; readonly seconds: number }
   /** Of an onlooker. */
   | { readonly is: "sees"; readonly who: ProcessId; readonly whom: readonly ProcessId[] }
   /** Cut off from this process; from every server, when none is named. */
@@ -84,6 +88,12 @@ export const PROGRAM_JUDGES: Judges<ProgramFact> = {
   called: ({ who, word, count = 1, lost }, film, at) =>
     (filmOf(film, who)?.wire ?? []).filter((one) => one.at <= at && one.asks === word && one.lost === lost).length >=
     count,
+  repeats({ who, word, seconds }, film, at) {
+    const [one, next] = (filmOf(film, who)?.wire ?? []).filter((sent) => sent.at <= at && sent.asks === word).slice(-2);
+    return one !== undefined && next !== undefined && Math.abs(next.at - one.at - seconds * SECOND) < 100 * MS;
+  },
+  left: ({ who, seconds }, film, at) =>
+    Math.round(((programAt(film, who, at)?.lease?.endsAt ?? at) - at) / SECOND) === seconds,
   sees: ({ who, whom }, film, at) => sightOf(film, who, at).whom.join() === whom.join(),
   unreachable: ({ who, from }, { servers, cuts }, at) =>
     (from === undefined ? servers.map(({ id }) => id) : [from]).every(

@@ -1,14 +1,25 @@
 /** How a lab's run ended: of all that is true of it, the gravest. */
+import { SECOND } from "../../base/units.ts";
 import { declared, isLock } from "../../labs/catalog.ts";
 import { type LabConfig, paramsOf } from "../../labs/config.ts";
 import { clientName } from "../../labs/names.ts";
 import type { LabClientView, LabView, ResourceWrite } from "../../trace/lab-view.ts";
-import { covers, waits } from "./lanes.ts";
+import { covers, type InVain, waits } from "./lanes.ts";
 import type { Ending, ProgramLane } from "./outcome.ts";
 
-export function endingOf(lab: LabConfig, view: LabView, lanes: readonly ProgramLane[]): Ending {
+/** News of one's turn may take a while to come. */
+const IN_VAIN_MIN = 2 * SECOND;
+/** Wake-ups for each turn, among more than three programs. */
+const HERD_MIN = 1.5;
+
+export function endingOf(
+  lab: LabConfig,
+  view: LabView,
+  lanes: readonly ProgramLane[],
+  inVain: readonly InVain[],
+): Ending {
   if (!isLock(lab.system)) return ofRegistry(view) ?? ofCounter(lab, view) ?? ofWork(view);
-  return ofWrites(view) ?? ofBeliefs(view, lanes) ?? ofProgress(view);
+  return ofWrites(view) ?? ofBeliefs(view, lanes) ?? ofProgress(view) ?? ofWaste(view, inVain) ?? inTurn(view);
 }
 
 function ofWrites({ resource, held }: LabView): Ending | null {
@@ -26,14 +37,20 @@ function ofBeliefs({ overlaps, believed, startsAt }: LabView, lanes: readonly Pr
   const counts = overlaps.map(({ from }) => Math.max(2, believed.filter((hold) => covers(hold, from)).length));
   const count = Math.max(...counts);
   const worst = overlaps[counts.indexOf(count)];
-  if (worst !== undefined) return { is: "overlap", count, from: worst.from - startsAt };
+  if (worst !== undefined)
+    return {
+      is: "overlap",
+      count,
+      from: worst.from - startsAt,
+      times: new Set(overlaps.filter((_, i) => counts[i] === count).map(({ from }) => from)).size,
+    };
   const mistaken = lanes
     .flatMap(({ name, bands }) => bands.map((band) => ({ name, ...band })))
     .find(({ kind }) => kind === "wrong");
   return mistaken === undefined ? null : { is: "without-lock", who: mistaken.name, from: mistaken.from };
 }
 
-function ofProgress({ clients, believed, withoutHolder }: LabView): Ending {
+function ofProgress({ clients, believed }: LabView): Ending | null {
   const failed = clients.find(({ state }) => state === "failed");
   if (failed !== undefined) return { is: "fails", who: clientName(failed.id) };
   const rivals = clients.filter(
@@ -42,9 +59,23 @@ function ofProgress({ clients, believed, withoutHolder }: LabView): Ending {
   const waiter = rivals.find(({ state }) => waits(state));
   if (waiter !== undefined && rivals.every(({ state }) => state !== "working"))
     return { is: "stuck", who: clientName(waiter.id) };
-  if (believed.length === 0) return { is: "nobody-holds" };
+  return believed.length === 0 ? { is: "nobody-holds" } : null;
+}
+
+/** Never two at once, and still not what anybody wanted. */
+function ofWaste({ clients, held }: LabView, inVain: readonly InVain[]): Ending | null {
+  const wait = inVain.find(({ span }) => span >= IN_VAIN_MIN);
+  if (wait !== undefined) return { is: "own-lock", ...wait };
+  // Taken by hand: no program's belief tells of it.
+  if (held.some(({ client, expired }) => client === null && expired === true)) return { is: "runs-out" };
+  const last = clients.find(({ id }) => id === held.at(-1)?.client);
+  return last?.liveness === "crashed" && clients.some(({ state }) => state === "gave-up") ? { is: "no-heir" } : null;
+}
+
+function inTurn({ clients, believed, withoutHolder, notifications }: LabView): Ending {
+  const herd = believed.length > 3 && notifications >= HERD_MIN * believed.length ? notifications : null;
   const gaveUp = clients.filter(({ state }) => state === "gave-up").map(({ id }) => clientName(id));
-  return { is: "in-turn", unused: withoutHolder, gaveUp };
+  return { is: "in-turn", unused: withoutHolder, gaveUp, herd };
 }
 
 // Without a lock, the ending is in what the programs know.

@@ -1,13 +1,13 @@
 /** What each program of a lab did when, and whether what it believed was so. */
 import type { Micros } from "../../base/units.ts";
 import { isLock } from "../../labs/catalog.ts";
-import { type LabConfig, lockOf } from "../../labs/config.ts";
+import { type LabConfig, lockOf, serverIds } from "../../labs/config.ts";
 import { clientName } from "../../labs/names.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { TraceEvent } from "../../sim/events.ts";
 import type { Hold, LabClientView, LabView } from "../../trace/lab-view.ts";
-import { spansOf } from "../film.ts";
-import type { Doing, ProgramLane } from "./outcome.ts";
+import { type Span, spansOf } from "../film.ts";
+import type { Doing, LabCourse, ProgramLane } from "./outcome.ts";
 
 interface Change<Value> {
   readonly at: Micros;
@@ -17,6 +17,12 @@ interface Change<Value> {
 
 export const covers = ({ from, to }: Hold, at: Micros): boolean => from <= at && (to === null || at < to);
 export const waits = (state?: LabClientView["state"]): boolean => state === "waiting" || state === "acquiring";
+
+/** For so long a program waited for its turn while the lock was in its own name. */
+export interface InVain {
+  readonly who: string;
+  readonly span: Micros;
+}
 
 export class ProgramLanes {
   readonly #lab: LabConfig;
@@ -45,6 +51,28 @@ export class ProgramLanes {
         .flatMap((track) => spansOf<Doing | false, Doing>(track, endsAt, (kind) => kind))
         .map(({ key: kind, ...span }) => ({ kind, ...span })),
     }));
+  }
+
+  outages(endsAt: Micros): LabCourse["outages"] {
+    return serverIds(this.#lab).flatMap((server) =>
+      this.#while(this.#faults, server, "down", endsAt).map(({ from, to }) => ({ server, from, to })),
+    );
+  }
+
+  inVain({ held, startsAt }: LabView, endsAt: Micros): InVain[] {
+    return held.flatMap(({ client, from, to }) =>
+      this.#while(this.#states, client, "waiting", endsAt).map((wait) => ({
+        who: clientName(client ?? ""),
+        span: Math.min(wait.to, to === null ? endsAt : to - startsAt) - Math.max(wait.from, from - startsAt),
+      })),
+    );
+  }
+
+  #while<Value>(changes: readonly Change<Value>[], id: ProcessId | null, wanted: Value, endsAt: Micros): Span[] {
+    const track = changes
+      .filter(({ process }) => process === id)
+      .map(({ at, value }) => [at - this.#lab.warmUp, value] as const);
+    return spansOf(track, endsAt, (value) => value === wanted);
   }
 
   #doings(id: ProcessId, view: LabView): Change<Doing | false>[] {

@@ -1,6 +1,7 @@
 /** Runs a story to its end, for its outcome. */
 import { present } from "../../base/assert.ts";
 import { familyOf } from "../../labs/catalog.ts";
+import { COMPARISONS } from "../../labs/compare.ts";
 import type { LabConfig } from "../../labs/config.ts";
 import { Director, inMicros } from "../../labs/director.ts";
 import { LabRun } from "../../labs/lab-run.ts";
@@ -13,11 +14,12 @@ import { perform } from "../perform.ts";
 import { shoot } from "../shoot.ts";
 import { solved } from "../solved.ts";
 import type { Story } from "../story.ts";
+import { courseOf } from "./course.ts";
 import { endingOf } from "./ending.ts";
 import { ProgramLanes } from "./lanes.ts";
 import type { CaseOutcome, Outcome } from "./outcome.ts";
 
-type Came = Pick<CaseOutcome, "seen" | "ending">;
+type Came = Pick<CaseOutcome, "seen" | "ending" | "course">;
 
 export async function outcomeOf(story: Story): Promise<Outcome> {
   const { id, script } = story;
@@ -33,7 +35,14 @@ export async function outcomeOf(story: Story): Promise<Outcome> {
     i === 0 || offer !== undefined ? solved(SYSTEMS_KIT, { ...story, script }, i) : [],
   );
   const { film } = present(told[0], `a scene of ${id}`);
-  return { ...run, script, seen: { film }, chapters: told.map(({ chapter }) => chapter) };
+  const isCompared = lab !== undefined && COMPARISONS.some(({ stories }) => stories.includes(id));
+  return {
+    ...run,
+    ...(isCompared && { asCase: { ...run, ...ofLab(story, lab) } }),
+    script,
+    seen: { film },
+    chapters: told.map(({ chapter }) => chapter),
+  };
 }
 
 function ofLab({ spec, steps, endsAt }: Story, lab: LabConfig): Came {
@@ -42,7 +51,11 @@ function ofLab({ spec, steps, endsAt }: Story, lab: LabConfig): Came {
   new Director(run, steps).tell(inMicros(endsAt));
   const view = run.view();
   const lanes = programs.lanes(view, inMicros(endsAt));
-  return { seen: { lanes }, ending: endingOf(lab, view, lanes) };
+  return {
+    seen: { lanes },
+    ending: endingOf(lab, view, lanes, programs.inVain(view, inMicros(endsAt))),
+    course: courseOf(lab, view, programs.outages(inMicros(endsAt))),
+  };
 }
 
 async function ofRule(story: Story): Promise<Came> {

@@ -3,6 +3,8 @@ export const EN = {
   "lab.system.etcd-election.about": "The same queue, with a value for each candidate.",
   "lock.order.etcd-election": "rev",
   "lock.ordered.etcd-election": "ordered by create revision",
+  "lab.take.etcd-election":
+    "When one copy of a service is to be in charge for a long time, and others need to know which.",
   "lab.duty.etcd-election": "keep the session alive, heed its end",
   "lab.variant.etcd-election.observer": "observes",
   "lab.compare.late-renewal": "Renewals come too late",
@@ -17,7 +19,8 @@ export const EN = {
   "labstory.election-expired-published.about":
     "B’s session ended while it waited, and yet it is elected at A’s end, together with C. The fence refuses it.",
   "labstory.election-expired-mended": "An expired candidate notices",
-  "labstory.election-expired-mended.about": "It reads its own key before it believes: gone. Only C leads.",
+  "labstory.election-expired-mended.about":
+    "B’s session ends while it waits. Before it takes charge it reads its own key, and finds it gone. Only C leads.",
   "labstory.job-two-leaders": "Two leaders of one job",
   "labstory.job-two-leaders.about":
     "A pauses for longer than its session. B leads the job; what A writes on waking is refused.",

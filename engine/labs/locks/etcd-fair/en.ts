@@ -4,6 +4,8 @@ export const EN = {
     "Each client puts a key with its lease; the lowest revision holds, everyone else watches the key just before.",
   "lock.order.etcd-fair": "rev",
   "lock.ordered.etcd-fair": "ordered by revision",
+  "lab.take.etcd-fair":
+    "When your etcd client has no lock of its own. Otherwise take that one: it is the same idea, with the traps removed.",
   "lab.duty.etcd-fair": "renew, count its own deadline, read again after each event",
   "lab.variant.etcd-fair.herd": "watching all (herd)",
   "lab.variant.etcd-fair.guarded": "writes guarded in the store",
@@ -35,12 +37,13 @@ export const EN = {
   "labstory.lost-heartbeat-mended.about":
     "A counts its own deadline from the last answered renewal, and stops before B starts.",
   "labstory.third-forgives": "A third of the lease",
-  "labstory.third-forgives.about": "Renewals every 5 s: one loss does nothing.",
+  "labstory.third-forgives.about": "A lease of 15 s is renewed every 5 s, so one lost renewal does no harm.",
   "labstory.pause-open-write": "The holder pauses: an update is lost",
   "labstory.pause-open-write.about":
     "A is paused just before its write and wakes after B has written: an update is lost.",
   "labstory.pause-fenced-write": "The holder pauses: the fence refuses it",
-  "labstory.pause-fenced-write.about": "The same pause, but the resource refuses A’s smaller token.",
+  "labstory.pause-fenced-write.about":
+    "A freezes just before its write, and its lease ends. The file has seen B’s higher token, and refuses A’s.",
   "labstory.pause-open-check": "The pause, before the check",
   "labstory.pause-open-check.about":
     "Paused before it looks at its own deadline, A stops by itself: the window is narrower, not closed.",
@@ -49,7 +52,8 @@ export const EN = {
   "labstory.waiter-dies-published": "A waiter in the middle dies (program from an article)",
   "labstory.waiter-dies-published.about": "Any DELETE counts as the lock: C believes while A works.",
   "labstory.waiter-dies-published-fenced": "A waiter dies, fenced",
-  "labstory.waiter-dies-published-fenced.about": "C’s token is greater: it is A, the true holder, who is refused.",
+  "labstory.waiter-dies-published-fenced.about":
+    "B dies in line, and C takes that for its turn. C’s token is higher than that of A, the true holder, so a fence does not stop it.",
   "labstory.waiter-dies-mended": "A waiter in the middle dies (corrected program)",
   "labstory.waiter-dies-mended.about": "C reads again after the DELETE, finds A, and waits on.",
   "labstory.missed-delete-published": "The missed DELETE (program from an article)",
@@ -60,7 +64,7 @@ export const EN = {
   "labstory.neighbour-published": "A neighbour’s lock (program from an article)",
   "labstory.neighbour-published.about": "Without the slash, /lock/mylock finds /lock/mylock2/… as well.",
   "labstory.neighbour-mended": "A neighbour’s lock (corrected program)",
-  "labstory.neighbour-mended.about": "With the slash they are two locks.",
+  "labstory.neighbour-mended.about": "The prefix ends in a slash, so /lock/mylock and /lock/mylock2 are two locks.",
   "labstory.leader-dies": "The leader dies while the lock is held",
   "labstory.leader-dies.about": "A new leader gives every lease its full time anew: nobody notices.",
   "labstory.leader-and-holder-die": "The leader dies, and the holder is dead",
@@ -74,13 +78,14 @@ export const EN = {
   "labstory.wall-clock-jumps": "The wall clock jumps",
   "labstory.wall-clock-jumps.about": "Nothing happens: leases run on elapsed time.",
   "labstory.fence-by-hand": "Switch the fence on",
-  "labstory.fence-by-hand.about": "The same overlap, with and without tokens checked.",
+  "labstory.fence-by-hand.about":
+    "Two think they have the lock. The file begins to check tokens during the run, and from then on refuses A.",
   "labstory.foreign-key-published": "A foreign key (program from an article)",
   "labstory.foreign-key-published.about":
     "A key put by hand under the lock’s prefix, without a lease, blocks everybody for ever.",
   "labstory.foreign-key-mended": "A foreign key (corrected program)",
   "labstory.foreign-key-mended.about":
-    "The corrected program waits for it too: it cannot know that nobody stands behind it.",
+    "A key without a lease is put under the lock’s prefix by hand. Even a correct program waits behind it for ever.",
   "labstory.missed-delete-compacted": "The missed DELETE, compacted",
   "labstory.missed-delete-compacted.about":
     "The watch is refused: the store has forgotten where it was to begin. B reads again.",
@@ -90,7 +95,8 @@ export const EN = {
   "labstory.fifty-fair": "Fifty in the queue of etcd",
   "labstory.fifty-fair.about": "Each watches the key before its own: 49 events in all.",
   "labstory.fifty-fair-herd": "Fifty who watch the prefix",
-  "labstory.fifty-fair-herd.about": "1,176 PUT and 1,225 DELETE events for the same fifty turns.",
+  "labstory.fifty-fair-herd.about":
+    "Whoever comes or goes wakes all who wait: 1,176 PUT and 1,225 DELETE events for fifty turns.",
   "labstory.holder-ends-fair": "The holder ends in order: fair lock",
   "labstory.holder-ends-fair.about": "It revokes its lease, and B is told at once.",
   "labstory.lost-reply-fair-published": "The answer to the put is lost (program from an article)",
@@ -108,19 +114,21 @@ export const EN = {
   "labstory.noted-in-key-published.about":
     "A writes its progress into its own key: any event will do for B, and by mod revision A is last.",
   "labstory.noted-in-key-mended": "A note in the key (corrected program)",
-  "labstory.noted-in-key-mended.about": "Only a DELETE counts, and the create revision never changes.",
+  "labstory.noted-in-key-mended.about":
+    "A writes its progress into its own key. B waits on: only a DELETE counts, and the create revision never changes.",
   "labstory.old-leader-3.4": "The leader that slept, before etcd 3.5.13",
   "labstory.old-leader-3.4.about":
     "It wakes, finds leases over by its own clock, and ends those that its successor has renewed.",
   "labstory.old-leader-3.5": "The leader that slept, since etcd 3.5.13",
   "labstory.old-leader-3.5.about":
-    "It makes sure first that it still leads, and ends nothing. 3.4 does so since 3.4.31.",
+    "A frozen leader wakes and finds leases overdue. It first checks that it still leads, and ends none. 3.4 does so since 3.4.31.",
   "labstory.leader-dies-watched": "The leader dies at which B watches",
   "labstory.leader-dies-watched.about": "The watch goes on at another member, from where it was.",
   "labstory.long-lease": "A lease that never ends",
   "labstory.long-lease.about": "A is dead, and each new leader gives its lease of ten minutes all of its time anew.",
   "labstory.long-lease-checkpoints": "A long lease with checkpoints",
-  "labstory.long-lease-checkpoints.about": "Half of it was left when the others were told: it ends, and B holds.",
+  "labstory.long-lease-checkpoints.about":
+    "A is dead, and leaders keep changing. Checkpoints tell each how much of A’s ten minutes is left, so the lease ends and B gets the lock.",
   "labstory.member-leaves": "A member leaves while the lock is held",
   "labstory.member-leaves.about": "The lease, the keys and the watch live on with the two that stay.",
   "labstory.timer-stuck-published": "The timer hangs (program from an article)",
@@ -133,7 +141,8 @@ export const EN = {
   "labstory.lost-place-published.about":
     "B was cut off for longer than its lease. The next event is its turn, it thinks, and it has no key any more.",
   "labstory.lost-place-mended": "A waiter loses its place (corrected program)",
-  "labstory.lost-place-mended.about": "TTL 0 tells B that its key is gone: it takes another place, behind C.",
+  "labstory.lost-place-mended.about":
+    "B is cut off for longer than its lease. TTL 0 then tells it that its key is gone, and it gets in line again, behind C.",
   "lab.note.prefix-without-slash": "Without a slash at its end, it finds /lock/mylock2/… too.",
   "lab.note.prefix-with-slash": "The slash keeps the locks of neighbours out.",
   "lab.note.order-by-mod": "A second put of the holder would move it to the tail.",

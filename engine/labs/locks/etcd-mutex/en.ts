@@ -3,6 +3,8 @@ export const EN = {
   "lab.system.etcd-mutex.about": "Callers queue by create revision; each watches the key before its own.",
   "lock.order.etcd-mutex": "rev",
   "lock.ordered.etcd-mutex": "ordered by create revision",
+  "lab.take.etcd-mutex":
+    "When you run etcd, and the lock must outlive a server. It is fair, and its revision is a fencing token. Start here.",
   "lab.duty.etcd-mutex": "keep the session alive, heed its end",
   "labstory.holder-dies-mutex": "The holder dies: Lock API",
   "labstory.holder-dies-mutex.about": "The session’s lease runs out, and the next in the queue is answered.",
@@ -14,7 +16,8 @@ export const EN = {
   "labstory.expired-waiter-3.4": "A waiter that lost its place, etcd 3.4.23",
   "labstory.expired-waiter-3.4.about": "It is answered OK though its lease is over: two hold. The fence refuses it.",
   "labstory.expired-waiter-3.5": "A waiter that lost its place, etcd 3.7.4",
-  "labstory.expired-waiter-3.5.about": "It is told that its session is expired.",
+  "labstory.expired-waiter-3.5.about":
+    "B’s lease ends while it waits. At its turn it is told that its session has expired, and does not take the lock.",
   "labstory.holder-ends-mutex": "The holder ends in order: Lock API",
   "labstory.holder-ends-mutex.about": "The unlock deletes the key that the next one watches.",
   "labstory.lost-reply-mutex": "The answer is lost: Lock API",

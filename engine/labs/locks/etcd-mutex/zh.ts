@@ -5,6 +5,8 @@ export const ZH: typeof EN = {
   "lab.system.etcd-mutex.about": "调用者按创建修订号排队，各自监视前一个键。",
   "lock.order.etcd-mutex": "修订",
   "lock.ordered.etcd-mutex": "按创建修订号排队",
+  "lab.take.etcd-mutex":
+    "已经在用 etcd，而且服务器宕机也不能丢锁。它是公平锁，revision 可以直接当 fencing token。首选。",
   "lab.duty.etcd-mutex": "维持会话，留意其结束",
   "labstory.holder-dies-mutex": "持有者死亡：Lock API",
   "labstory.holder-dies-mutex.about": "会话的租约到期，队列中的下一个得到回复。",
@@ -16,7 +18,7 @@ export const ZH: typeof EN = {
   "labstory.expired-waiter-3.4": "失去位置的等待者，etcd 3.4.23",
   "labstory.expired-waiter-3.4.about": "租约已结束却仍得到成功：两个同时持有。栅栏拒绝了它。",
   "labstory.expired-waiter-3.5": "失去位置的等待者，etcd 3.7.4",
-  "labstory.expired-waiter-3.5.about": "它被告知会话已过期。",
+  "labstory.expired-waiter-3.5.about": "B 的租约在等待时过期。轮到它时，它得知会话已过期，不会拿锁。",
   "labstory.holder-ends-mutex": "持有者正常结束：Lock API",
   "labstory.holder-ends-mutex.about": "解锁删除了下一个人监视的键。",
   "labstory.lost-reply-mutex": "回复丢失：Lock API",

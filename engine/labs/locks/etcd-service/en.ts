@@ -4,7 +4,8 @@ export const EN = {
   "labstory.service-no-lease.about":
     "Asked with lease 0, the server grants one of 60 s that nobody renews: the lock goes by itself.",
   "labstory.foreign-key-service": "A foreign key, Lock API",
-  "labstory.foreign-key-service.about": "etcd’s own service queues behind it as well.",
+  "labstory.foreign-key-service.about":
+    "A key without a lease is put under the lock’s prefix by hand. etcd’s own Lock service waits behind it for ever.",
   "labstory.service-queue": "Five in the queue of the Lock service",
   "labstory.service-queue.about": "The mutex runs in the servers; each caller waits for one answer.",
   "labstory.service-same-session": "One lease locks twice",

@@ -5,7 +5,8 @@ export const ZH: typeof EN = {
   "labstory.service-no-lease": "没有租约的锁",
   "labstory.service-no-lease.about": "以租约 0 请求时，服务器授予一个 60 秒、无人续期的租约：锁会自行消失。",
   "labstory.foreign-key-service": "外来的键，Lock API",
-  "labstory.foreign-key-service.about": "etcd 自己的服务也会排在它后面。",
+  "labstory.foreign-key-service.about":
+    "有人在锁的前缀下手动写入了一个不带租约的键。etcd 自带的 Lock 服务会永远排在它后面。",
   "labstory.service-queue": "Lock 服务里的五个排队者",
   "labstory.service-queue.about": "互斥锁在服务器里运行；每个调用者只等一个回答。",
   "labstory.service-same-session": "同一租约加锁两次",

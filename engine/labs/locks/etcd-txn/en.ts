@@ -3,6 +3,8 @@ export const EN = {
   "lab.system.etcd-txn.about": "Whoever creates the key holds the lock.",
   "lock.order.etcd-txn": "rev",
   "lock.ordered.etcd-txn": "one key, one owner",
+  "lab.take.etcd-txn":
+    "When rivals are few, or a loser can skip the job. It is the simplest lock on etcd, and not fair.",
   "lab.duty.etcd-txn": "renew, try again or watch",
   "lab.variant.etcd-txn.retry": "retries",
   "lab.variant.etcd-txn.watch": "watches",

@@ -5,6 +5,7 @@ export const ZH: typeof EN = {
   "lab.system.etcd-txn.about": "谁创建了键，谁就持有锁。",
   "lock.order.etcd-txn": "修订",
   "lock.ordered.etcd-txn": "一个键，一个所有者",
+  "lab.take.etcd-txn": "竞争不多，或者没抢到就可以不做。它是 etcd 上最简单的锁，但不公平。",
   "lab.duty.etcd-txn": "续约，重试或监视",
   "lab.variant.etcd-txn.retry": "重试",
   "lab.variant.etcd-txn.watch": "监视",

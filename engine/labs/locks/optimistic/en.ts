@@ -3,6 +3,8 @@ export const EN = {
   "lab.system.optimistic.about": "Read a version, write if it is still that one, else read again.",
   "lock.ordered.optimistic": "no lock: compare and set",
   "lock.none.optimistic": "No lock: whoever still has the right version writes",
+  "lab.take.optimistic":
+    "When the data is in one store, clashes are rare, and work can be redone. Nobody waits, and a pause does no harm.",
   "lab.duty.optimistic": "read again on each conflict",
   "labstory.optimistic-lockstep": "Ten write at once",
   "labstory.optimistic-lockstep.about": "One succeeds each time, the others read again: 55 attempts, no update lost.",

@@ -5,6 +5,7 @@ export const ZH: typeof EN = {
   "lab.system.optimistic.about": "读出版本，未变才写，否则重读。",
   "lock.ordered.optimistic": "没有锁：比较并设置",
   "lock.none.optimistic": "没有锁：谁的版本仍然正确，谁就写入",
+  "lab.take.optimistic": "数据在同一个存储里，冲突不多，计算可以重做。谁也不用等，停顿也无害。",
   "lab.duty.optimistic": "每次冲突后重读",
   "labstory.optimistic-lockstep": "十个同时写",
   "labstory.optimistic-lockstep.about": "每次只有一个成功，其余重读：55 次尝试，没有丢失更新。",

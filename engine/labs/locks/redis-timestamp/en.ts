@@ -2,6 +2,8 @@ export const EN = {
   "lab.system.redis-timestamp": "Redis: SETNX with a timestamp",
   "lab.system.redis-timestamp.about": "The value says until when; GETSET takes an expired lock over.",
   "lock.ordered.redis-timestamp": "one key; this program polls",
+  "lab.take.redis-timestamp":
+    "Not for new code. It trusts every client’s clock, and SET NX PX does the same job without that.",
   "lab.duty.redis-timestamp": "poll, have a right clock, compare before it deletes",
   "lab.variant.redis-timestamp.observer": "observes",
   "lab.variant.redis-timestamp.if-live": "DEL if not expired",
@@ -18,10 +20,11 @@ export const EN = {
   "labstory.late-release-if-live.about":
     "The much-copied test is the wrong way round: it is the next owner’s time that has not expired.",
   "labstory.late-release-mended": "A late DEL (corrected program)",
-  "labstory.late-release-mended.about": "The value is compared first: B keeps its lock.",
+  "labstory.late-release-mended.about":
+    "A works past its time, and B takes over. A compares the value before it deletes, so B keeps its lock and C stays out.",
   "labstory.loser-overwrites-published": "GETSET by the loser (program from an article)",
   "labstory.loser-overwrites-published.about":
-    "C has lost, and has still moved what the key says. Plain DEL frees it all the same. The red at the end has another cause: a holder works longer than its lock lasts.",
+    "C has lost, and has still moved what the key says. Plain DEL frees it all the same.",
   "labstory.loser-overwrites-mended": "GETSET by the loser (corrected program)",
   "labstory.loser-overwrites-mended.about":
     "B finds another’s value and leaves it: nobody holds until that time is over.",
@@ -30,7 +33,7 @@ export const EN = {
     "B takes over and dies before its own EXPIRE: the key has no time to live any more.",
   "labstory.slow-client-clock": "A client’s clock is behind",
   "labstory.slow-client-clock.about":
-    "A is dead, and B waits until its slow clock says that the time is over: safe, but late. The red at the end has another cause: a holder works longer than its lock lasts.",
+    "A is dead, and B takes over late, by its slow clock. The deadline that B writes is already past for everybody else.",
   "labstory.fast-client-clock": "A client’s clock is ahead",
   "labstory.fast-client-clock.about": "B finds A’s time over too early, and takes the lock.",
   "labstory.holder-ends-redis-timestamp": "The holder ends in order: Redis timestamp",

@@ -3,7 +3,7 @@ import type { Comparisons } from "../../lock.ts";
 export const COMPARISONS: Comparisons = {
   "holder-dies": ["holder-dies-redis-token"],
   "holder-ends": ["holder-ends-redis-token"],
-  pause: ["pause-redis-token", "pause-redis-counted"],
+  pause: [["pause-redis-token", "pause-redis-counted"]],
   "pause-check": ["pause-redis-token-check"],
   timer: ["watchdog-stops", "watchdog-stops-mended", "watchdog-outlives"],
   "lost-reply": ["lost-reply-redis"],

@@ -3,6 +3,8 @@ export const EN = {
   "lab.system.redis-token.about":
     "A random token, given back by DELEX IFEQ (by a script before Redis 8.4). This program polls; Redisson waits on publish/subscribe, and its fair lock keeps a queue.",
   "lock.ordered.redis-token": "one key; this program polls",
+  "lab.take.redis-token":
+    "When the lock only saves double work. It takes one round trip, but a failover can lose it, and a fence needs an extra counter.",
   "lab.duty.redis-token": "poll, stop in time, compare before it deletes",
   "lab.variant.redis-token.counted": "with a counter",
   "labstory.pause-redis-counted": "The pause: Redis with a counter",
@@ -13,14 +15,14 @@ export const EN = {
   "labstory.watchdog-stops": "The watchdog stops",
   "labstory.watchdog-stops.about": "Nothing renews A’s lock while it works: after ten seconds two hold.",
   "labstory.watchdog-stops-mended": "The watchdog stops, and A counts",
-  "labstory.watchdog-stops-mended.about":
-    "A stops by its own count, before B starts. The red at the end has another cause: a holder works longer than its lock lasts.",
+  "labstory.watchdog-stops-mended.about": "A stops by its own count, before B starts.",
   "labstory.no-expiry": "SETNX without an expiry",
   "labstory.no-expiry.about": "Its client dies before EXPIRE: the lock stays for ever, and B polls in vain.",
   "labstory.holder-dies-redis-token": "The holder dies: Redis token",
   "labstory.holder-dies-redis-token.about": "The key expires after PX, and the next poll takes it.",
   "labstory.pause-redis-token": "The pause: Redis token",
-  "labstory.pause-redis-token.about": "The lock has no token of its own by which to refuse.",
+  "labstory.pause-redis-token.about":
+    "A freezes just before its write, and its key expires. A random token has no order, so the file cannot tell that A’s write is stale.",
   "labstory.pause-redis-token-check": "The pause before the check: Redis token",
   "labstory.pause-redis-token-check.about": "On waking A looks at its own deadline first, and does not write.",
   "labstory.server-clock-jumps": "The server’s clock jumps ahead",
@@ -31,7 +33,7 @@ export const EN = {
   "labstory.failover-forgets.about": "The replica never heard of it: A and B hold, with the same number.",
   "labstory.failover-wait": "Redis fails over, and WAIT is heeded",
   "labstory.failover-wait.about":
-    "After a second WAIT answers 0, so A does not believe: no overlap. Redisson checks this by default. The red at the end has another cause: a holder works longer than its lock lasts.",
+    "After a second WAIT answers 0, so A does not believe: no overlap. Redisson checks this by default.",
   "labstory.holder-ends-redis-token": "The holder ends in order: Redis token",
   "labstory.holder-ends-redis-token.about": "Compare and delete, and B’s next poll takes it.",
   "labstory.lost-reply-redis": "The answer is lost: Redis",

@@ -5,6 +5,8 @@ export const ZH: typeof EN = {
   "lab.system.redis-token.about":
     "随机令牌，用 DELEX IFEQ 释放（Redis 8.4 之前用脚本）。此程序靠轮询；Redisson 则通过发布/订阅等待，它的公平锁还维护队列。",
   "lock.ordered.redis-token": "只有一个键；此程序靠轮询",
+  "lab.take.redis-token":
+    "锁只是为了避免重复干活。一次往返就能加锁，但主从切换可能丢锁；要做 fencing，还得另加计数器。",
   "lab.duty.redis-token": "轮询，按时停下，删除前比较",
   "lab.variant.redis-token.counted": "带计数器",
   "labstory.pause-redis-counted": "暂停：带计数器的 Redis",
@@ -14,14 +16,14 @@ export const ZH: typeof EN = {
   "labstory.watchdog-stops": "看门狗停了",
   "labstory.watchdog-stops.about": "A 工作时没有人续期：十秒后两个同时持有。",
   "labstory.watchdog-stops-mended": "看门狗停了，A 自己计时",
-  "labstory.watchdog-stops-mended.about":
-    "A 按自己的计时停下，在 B 开始之前。末尾的红色另有原因：持锁者的工作时间超过了锁的有效期。",
+  "labstory.watchdog-stops-mended.about": "A 按自己的计时停下，在 B 开始之前。",
   "labstory.no-expiry": "没有过期时间的 SETNX",
   "labstory.no-expiry.about": "客户端在 EXPIRE 之前死亡：锁永远留下，B 徒劳轮询。",
   "labstory.holder-dies-redis-token": "持有者死亡：Redis 令牌",
   "labstory.holder-dies-redis-token.about": "键在 PX 后过期，下一次轮询取得它。",
   "labstory.pause-redis-token": "暂停：Redis 令牌",
-  "labstory.pause-redis-token.about": "这种锁没有可用来拒绝的序号令牌。",
+  "labstory.pause-redis-token.about":
+    "A 在写入前停顿，键过期了。随机 token 没有先后之分，文件看不出 A 的写入已经过时。",
   "labstory.pause-redis-token-check": "检查前的暂停：Redis 令牌",
   "labstory.pause-redis-token-check.about": "A 醒来先看自己的期限，于是不写。",
   "labstory.server-clock-jumps": "服务器时钟向前跳",
@@ -31,8 +33,7 @@ export const ZH: typeof EN = {
   "labstory.failover-forgets": "Redis 故障转移，忘记了锁",
   "labstory.failover-forgets.about": "副本从未收到它：A 与 B 同时持有，号码相同。",
   "labstory.failover-wait": "Redis 故障转移，听从 WAIT",
-  "labstory.failover-wait.about":
-    "一秒后 WAIT 返回 0，A 不认为持有：没有重叠。Redisson 默认就做这项检查。末尾的红色另有原因：持锁者的工作时间超过了锁的有效期。",
+  "labstory.failover-wait.about": "一秒后 WAIT 返回 0，A 不认为持有：没有重叠。Redisson 默认就做这项检查。",
   "labstory.holder-ends-redis-token": "持有者正常结束：Redis 令牌",
   "labstory.holder-ends-redis-token.about": "先比较再删除，B 下一次轮询得到它。",
   "labstory.lost-reply-redis": "回复丢失：Redis",

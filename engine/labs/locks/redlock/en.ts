@@ -3,6 +3,8 @@ export const EN = {
   "lab.system.redlock.about":
     "A majority of independent servers, asked in parallel, within the validity time. redlock-py asks in turn; node-redlock’s acquire() does not check that validity is left.",
   "lock.ordered.redlock": "no queue: a majority of the servers",
+  "lab.take.redlock":
+    "When you have only Redis, and the lock must outlive one server. It needs independent servers and steady clocks, and gives no fencing token.",
   "lab.duty.redlock": "ask all at once, count the validity time, release everywhere",
   "lab.compare.majority-forgets": "Redlock: a server forgets",
   "labstory.redlock-majority-forgets-published": "Redlock: one of three forgets",
@@ -10,15 +12,16 @@ export const EN = {
     "A has just three of five, and one of them comes back empty: B gets three as well.",
   "labstory.redlock-majority-forgets-durable": "Redlock: one of three remembers",
   "labstory.redlock-majority-forgets-durable.about":
-    "Each write is on the disk before it is answered: what comes back still has A’s lock. The red at the end has another cause: a holder works longer than its lock lasts.",
+    "Each write is on the disk before it is answered: what comes back still has A’s lock.",
   "labstory.redlock-majority-forgets-late": "Redlock: back when the lock is over",
   "labstory.redlock-majority-forgets-late.about":
-    "The server stays away for longer than the lock lasts: what it forgot counts no more. The red at the end has another cause: a holder works longer than its lock lasts.",
+    "The server stays away for longer than the lock lasts: what it forgot counts no more.",
   "labstory.redlock-split": "Redlock: two of five each",
   "labstory.redlock-split.about":
     "Neither has a majority: both give back what they got, and try again at random times.",
   "labstory.redlock-one-forgets": "Redlock: one of five forgets",
-  "labstory.redlock-one-forgets.about": "One is not a majority: A keeps the lock.",
+  "labstory.redlock-one-forgets.about":
+    "A has all five, and one restarts empty. B gets only that one, so A keeps the lock.",
   "labstory.redlock-at-once": "Redlock: both ask at once",
   "labstory.redlock-at-once.about":
     "Only one can get three. The other releases everywhere, and tries again after 100 to 300 ms.",

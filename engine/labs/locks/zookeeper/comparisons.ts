@@ -4,7 +4,7 @@ export const COMPARISONS: Comparisons = {
   "three-clients": ["three-clients-zookeeper"],
   "holder-dies": ["holder-dies-zookeeper"],
   "holder-ends": ["holder-ends-zookeeper"],
-  pause: ["pause-zookeeper-open", "pause-zookeeper"],
+  pause: [["pause-zookeeper-open", "pause-zookeeper"]],
   "pause-check": ["pause-zookeeper-check"],
   "lost-heartbeat-each": ["lost-heartbeat-zookeeper"],
   "waiter-dies": ["waiter-dies-zookeeper-published", "waiter-dies-zookeeper-mended"],

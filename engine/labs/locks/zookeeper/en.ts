@@ -3,6 +3,8 @@ export const EN = {
   "lab.system.zookeeper.about": "The node with the lowest number holds. Replicated by Raft here, in place of ZAB.",
   "lock.order.zookeeper": "seq",
   "lock.ordered.zookeeper": "ordered by sequence number",
+  "lab.take.zookeeper":
+    "When you already run ZooKeeper. It is fair and outlives a server, as etcd’s lock does. Use a library’s recipe, and czxid as the token.",
   "lab.duty.zookeeper": "ping, heed the state of its session, look again after each event",
   "lab.variant.zookeeper.herd": "watching all (herd)",
   "lab.variant.zookeeper.container": "container root, number as token",
@@ -28,20 +30,23 @@ export const EN = {
   "labstory.pause-zookeeper.about":
     "A sleeps through the end of its session; its late write has the smaller number, and is refused.",
   "labstory.pause-zookeeper-open": "The pause: ZooKeeper, open",
-  "labstory.pause-zookeeper-open.about": "The same with a resource that takes every write: B’s update is lost.",
+  "labstory.pause-zookeeper-open.about":
+    "A freezes just before its write, and its session ends. The file takes every write, so B’s update is lost.",
   "labstory.pause-zookeeper-check": "The pause: ZooKeeper, before the check",
   "labstory.pause-zookeeper-check.about": "A counts from the last answered ping: it wakes, looks, and does not write.",
   "labstory.waiter-dies-zookeeper-published": "A waiter dies: ZooKeeper (program from an article)",
   "labstory.waiter-dies-zookeeper-published.about": "C takes the end of B’s node for the lock, while A works.",
   "labstory.waiter-dies-zookeeper-mended": "A waiter dies: ZooKeeper (corrected program)",
-  "labstory.waiter-dies-zookeeper-mended.about": "C looks again, finds A, and waits on.",
+  "labstory.waiter-dies-zookeeper-mended.about":
+    "B dies in line, which wakes C. C looks again, finds A ahead of it, and waits on.",
   "labstory.timed-out-wait-published": "A timeout taken for the lock (program from an article)",
   "labstory.timed-out-wait-published.about":
     "Nobody reads whether the wait was woken: after half a minute three hold at once.",
   "labstory.timed-out-wait-mended": "A timeout is no lock (corrected program)",
   "labstory.timed-out-wait-mended.about": "B and C give up after their half a minute, and delete their nodes.",
-  "labstory.timed-out-wait-patient": "Without a limit",
-  "labstory.timed-out-wait-patient.about": "B and C wait for as long as it takes, and hold in turn.",
+  "labstory.timed-out-wait-patient": "Waiting without a time limit",
+  "labstory.timed-out-wait-patient.about":
+    "A works for a minute. B and C wait for as long as it takes, and hold in turn.",
   "labstory.fifty-mended": "Fifty in the queue: each watches one",
   "labstory.fifty-mended.about": "49 events for 49 waiters, and none while they arrive.",
   "labstory.fifty-herd": "Fifty in the queue: all watch the root",
@@ -71,7 +76,8 @@ export const EN = {
   "labstory.event-before-latch-published.about":
     "The watch fires before there is a latch: B waits for half a minute, and then believes all the same.",
   "labstory.event-before-latch-mended": "The event after the latch (corrected program)",
-  "labstory.event-before-latch-mended.about": "It listens before it looks: the event is kept for it.",
+  "labstory.event-before-latch-mended.about":
+    "The lock is freed just as B begins to wait. B listens before it looks, so the event is not lost.",
   "labstory.overflow-mended": "Past 2147483647, as numbers on a circle",
   "labstory.overflow-mended.about":
     "The count goes on below zero, as ZooKeeper’s guide says, and the order stays. Real 3.8 and 3.9 servers stick at the last number.",
@@ -86,9 +92,10 @@ export const EN = {
     "A asks whose session its node is of, deletes it, and stands behind B with another.",
   "labstory.servers-away-published": "A limit that does not hold (program from an article)",
   "labstory.servers-away-published.about":
-    "It is for the wait only: while the servers are away, the call never returns.",
+    "B’s time limit covers only its wait in line. While the servers are away, its call never returns.",
   "labstory.servers-away-mended": "A limit for all of it (corrected program)",
-  "labstory.servers-away-mended.about": "Whatever it waits for, after two seconds B gives up.",
+  "labstory.servers-away-mended.about":
+    "The servers are away. B’s time limit covers every call, so it gives up after two seconds.",
   "labstory.container-number": "The numbers begin again: the fence refuses the holder",
   "labstory.container-number.about":
     "Curator makes the lock’s parent a container, which goes when idle. A minute later C gets number 0, and its write is refused.",
@@ -109,7 +116,8 @@ export const EN = {
   "labstory.lost-release-zookeeper.about":
     "A node’s number is of one grant: asking twice to delete it deletes nothing else.",
   "labstory.ghost-zookeeper": "Behind its own ghost: ZooKeeper",
-  "labstory.ghost-zookeeper.about": "The same with a session of thirty seconds.",
+  "labstory.ghost-zookeeper.about":
+    "A crashes and restarts at once. Its old node keeps the lock until that session of 30 s ends, and A waits in line behind it.",
   "labstory.leader-dies-zookeeper": "The leader dies: ZooKeeper",
   "labstory.leader-dies-zookeeper.about":
     "The sessions move to the next leader, each with its whole time, and the watches are set again.",

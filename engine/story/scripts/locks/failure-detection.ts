@@ -53,7 +53,9 @@ export const FAILURE_DETECTION: ScriptedStory = {
           "A’s renewal never arrives. The next is due in 4 seconds, but the lease has only 2 left.",
           "A 的续约没有送到。下一次在 4 秒之后，租约却只剩 2 秒。",
         ],
-        says: [all(LOST, { is: "renewed", who: B }, not({ is: "renewed", who: A }))],
+        says: [
+          all(LOST, { is: "left", who: A, seconds: 2 }, { is: "renewed", who: B }, not({ is: "renewed", who: A })),
+        ],
         show: "lock",
       },
       {
@@ -74,7 +76,10 @@ export const FAILURE_DETECTION: ScriptedStory = {
           "Its lease still has 5 seconds to run. For that long, C is wrong about both of them.",
           "它的租约还剩 5 秒。这段时间里，C 对两个程序的判断都是错的。",
         ],
-        says: [all(B_DOWN, holds(B), sees(C, B), { is: "runs", who: A })],
+        says: [
+          { is: "repeats", who: B, word: "keep-alive", seconds: 4 },
+          all(B_DOWN, { is: "left", who: B, seconds: 5 }, sees(C, B), { is: "runs", who: A }),
+        ],
         show: "lock",
       },
       {
@@ -100,7 +105,10 @@ export const FAILURE_DETECTION: ScriptedStory = {
           "Now they renew every 1.5 seconds. A’s next heartbeat comes in time, and C notices nothing.",
           "现在每 1.5 秒续约一次。A 的下一次心跳及时赶到，C 毫无察觉。",
         ],
-        says: [all(LOST, called(A, "keep-alive", 4), holds(A), { is: "woken", count: 0 })],
+        says: [
+          { is: "repeats", who: A, word: "keep-alive", seconds: 1.5 },
+          all(LOST, called(A, "keep-alive", 4), holds(A), { is: "woken", count: 0 }),
+        ],
         show: "lock",
       },
       {

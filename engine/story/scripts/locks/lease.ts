@@ -44,7 +44,10 @@ export const LEASE: ScriptedStory = {
           "Every 3 seconds it tells the servers that it is alive. Each time, the 10 seconds start again.",
           "它每 3 秒告诉服务器自己还活着。每说一次，10 秒就重新算起。",
         ],
-        says: [{ is: "renewed", who: A }, called(A, "keep-alive", 2)],
+        says: [
+          { is: "renewed", who: A },
+          { is: "repeats", who: A, word: "keep-alive", seconds: 3 },
+        ],
         show: "lock",
         pace: [{ to: { is: "renewed", who: A }, seconds: 2 }],
       },
@@ -55,7 +58,7 @@ export const LEASE: ScriptedStory = {
           "It had no chance to give the lock back. Without a lease, B would wait for ever.",
           "它来不及释放锁。要是没有租约，B 就得永远等下去。",
         ],
-        says: [all(DEAD, holds(A), waits(B))],
+        says: [all(DEAD, holds(A), waits(B), { is: "left", who: A, seconds: 9 })],
         show: "lock",
       },
       {

@@ -75,7 +75,7 @@ export const THUNDERING_HERD: ScriptedStory = {
         ],
         says: [woken(49 + 48), woken(49 + 48 + 47), woken(49 + 48 + 47 + 46)],
         show: "lock",
-        pace: [{ to: ALL_SERVED, seconds: 12 }],
+        pace: [{ to: ALL_SERVED, seconds: 9.5 }],
       },
       {
         when: ALL_SERVED,

@@ -71,7 +71,7 @@ export const TRANSACTION_LOCK: ScriptedStory = {
           "It sleeps for 2 seconds and asks again. Nothing in etcd says that B is waiting.",
           "它休眠 2 秒，再问一次。etcd 里没有任何记录表明 B 在等。",
         ],
-        says: [all(called(B, "txn", 2), waits(B), { is: "in-line", count: 1 })],
+        says: [all({ is: "repeats", who: B, word: "txn", seconds: 2 }, waits(B), { is: "in-line", count: 1 })],
         show: "lock",
       },
       {

@@ -32,8 +32,8 @@ export const VERSION_COLUMN: ScriptedStory = {
         when: atStep(A, "read"),
         title: ["Both want to add one.", "两个程序都想加一。"],
         words: [
-          "Nobody locks anything. A and B each read the count, 0, and note its version: a number that grows with every write.",
-          "谁也不加锁。A 和 B 都读到计数是 0，并记下它的版本号。每写一次，版本号就会变大。",
+          "Nobody locks anything. A and B each read the count, 0, and note its version: a number that every write raises. Here it is etcd’s revision.",
+          "谁也不加锁。A 和 B 都读到计数是 0，并记下它的版本号。每写一次，版本号就会变大；这里用的是 etcd 的 revision。",
         ],
         says: [all({ is: "row", value: "0", version: 0 }, holds(A), holds(B))],
         show: "lock",

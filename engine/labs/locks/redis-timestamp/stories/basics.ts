@@ -26,7 +26,7 @@ function quickLinks(clients: readonly ProcessId[]): readonly StoryStep[] {
  * what B's value says. C looks again at 2.15, 2.35, … 3.15, 3.35.
  */
 function loserOverwrites(variant: "published" | "mended"): LabStory {
-  const clients = [who(0.9999, LONG), who(2.0992, { work: 450_000 }), who(2.1492, { retry: 199_300 })];
+  const clients = [who(0.9999, LONG), who(2.0992, { work: 450_000 }), who(2.1492, { retry: 199_300, work: 900 * MS })];
   return {
     id: `loser-overwrites-${variant}`,
     lab: redisLab("redis-timestamp", variant, clients, { ttl: 1 * SECOND }),

@@ -31,7 +31,7 @@ function failover(waits: boolean): LabStory {
     // Its second of WAIT is over before the primary dies.
     who(waits ? 0.2 : 1, { work: 10 * SECOND, replicas: waits ? 1 : 0 }),
     // Where A has heeded WAIT and given the lock back, it is not to have it of the dying primary.
-    who(waits ? 1.6 : 1.2, { work: 12 * SECOND, writes: [500 * MS] }),
+    who(waits ? 1.6 : 1.2, { work: (waits ? 8 : 12) * SECOND, writes: [500 * MS] }),
   ];
   return {
     id: waits ? "failover-wait" : "failover-forgets",
@@ -84,7 +84,7 @@ const WATCHDOG_OF_THE_DEAD: LabStory = {
 
 /** A's timer is gone and its work is not: as when the thread of the watchdog has died. */
 function watchdogStops(heeded: boolean): LabStory {
-  const clients = [who(0, { ...LONG, ownDeadline: heeded, beatFirst: null }), who(1, LONG)];
+  const clients = [who(0, { ...LONG, ownDeadline: heeded, beatFirst: null }), who(1, heeded ? {} : LONG)];
   return {
     id: heeded ? "watchdog-stops-mended" : "watchdog-stops",
     lab: redisLab("redis-token", "published", clients, TEN),

@@ -15,7 +15,7 @@ const TEN = { ttl: 10 * SECOND };
  */
 function majorityForgets(how: "published" | "durable" | "late"): LabStory {
   const isPublished = how === "published";
-  const lab = redisLab("redlock", "published", [who(0, LONG), who(2, LONG)], TEN, 5);
+  const lab = redisLab("redlock", "published", [who(0, { ...LONG, ownDeadline: !isPublished }), who(2, LONG)], TEN, 5);
   return {
     id: `redlock-majority-forgets-${how}`,
     lab: how === "durable" ? { ...lab, setup: { durable: true } } : lab,

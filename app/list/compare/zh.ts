@@ -1,0 +1,37 @@
+/** Chinese of the comparisons. */
+import { seconds } from "../axis.ts";
+import type { COMPARE_EN } from "./en.ts";
+
+export const COMPARE_ZH: typeof COMPARE_EN = {
+  about: "同样的故障，各种锁放在同一条时间轴上，以及如何选型。",
+  pauseAbout: "每一行里，A 都在写入前一步停顿，很久之后才恢复。",
+  oneAxis: "每一行是一次独立的运行，共用同一条时间轴。",
+  fence: (lost, saved, of) =>
+    saved === of
+      ? "哪种锁都保不住文件，fencing token 可以。"
+      : `${of} 种里有 ${lost} 种丢了更新，加上 fencing token 后${saved < lost ? `有 ${saved} 种` : "就"}不丢了。`,
+  wrong: (count, of, where, how) =>
+    `${of} 种${count === of ? "全部" : `里有 ${count} 种`}出错${where && `（${where}）`}${how && `：${how}`}。`,
+  idle: (least, most) => `都安全，但锁会闲置 ${seconds(least)} 到 ${seconds(most)} 秒。`,
+  wakeUps: (least, most) => `都安全，但唤醒次数从 ${least} 到 ${most.toLocaleString("en")} 不等。`,
+  safe: (of) => `${of} 种都安全。`,
+  expires: (span) => `${seconds(span)} 秒过期`,
+  open: "不检查 token",
+  fenced: "检查 token",
+  lost: "更新丢失",
+  kept: "更新保住",
+  asTable: "以表格查看",
+  columns: ["运行", "经过（秒）", "没有存活的持锁者", "消息数", "唤醒次数"],
+  faults: "还会出什么事",
+  faultsAbout:
+    "每个结论都来自一次运行，点击即可打开。换一种配置，结局可能不同，详见各列标题。等多久取决于各自的过期时间。",
+  lock: "锁",
+  notRun: "未运行",
+  which: "什么时候用哪种",
+  whichAbout:
+    "先想清楚出现两个持有者的代价。如果只是重复干活，手头有什么就用什么；如果会损坏数据，那么无论用哪种锁，存储端都必须检查 token 或版本号。",
+  duty: "程序要做到：",
+  within: "对比：",
+  others: "全部对比",
+  play: "点开任意一行，可以亲手运行。",
+};

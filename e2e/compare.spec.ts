@@ -1,0 +1,27 @@
+/** The built comparisons. */
+import { AxeBuilder } from "@axe-core/playwright";
+import { expect, test } from "./harness.ts";
+
+test("from the list: the locks on one axis, a verdict for each, and which to take", async ({ page }) => {
+  await page.goto("/stories/");
+  await page.getByRole("link", { name: "etcd, ZooKeeper or Redis?" }).click();
+  const row = (id: string) => page.locator(`.chart [data-id="${id}"]`);
+  await expect(row("pause-redis-token").getByRole("link", { name: "update lost no fence" })).toBeVisible();
+  await expect(row("pause-redis-token").getByRole("link", { name: "update kept with a fence" })).toBeVisible();
+  // A has it for 31 s in one run and for 10 s in the other, and the runs differ in length.
+  const held = async (id: string) => (await row(id).locator(".holds").first().boundingBox())?.width ?? Number.NaN;
+  expect((await held("pause-zookeeper-open")) / (await held("pause-redis-token"))).toBeCloseTo(3.1, 0);
+  await expect(page.getByRole("term").filter({ hasText: "Redlock" })).toBeVisible();
+  await page.locator("summary").press("Enter");
+  await expect(page.getByRole("cell", { name: /only thinks so 16–20/ }).first()).toBeVisible();
+  await page.setViewportSize({ width: 320, height: 700 });
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(320);
+  expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
+});
+
+test("a comparison has an address of its own, keeps its language, and leads to its cases", async ({ page }) => {
+  await page.goto("/compare/majority-forgets/?lang=zh-CN");
+  await expect(page.getByText("4 种里有 1 种出错")).toBeVisible();
+  await page.locator(".chart [data-id] a").first().click();
+  await expect(page.getByRole("link", { name: "运行这个案例" })).toBeVisible();
+});

@@ -1,0 +1,31 @@
+/** The stages of lab programs: a pair on servers without elections, a row, a crowd. */
+import { AxeBuilder } from "@axe-core/playwright";
+import { expect, test } from "./harness.ts";
+
+test.beforeEach(({ page }) => page.emulateMedia({ reducedMotion: "reduce" }));
+
+test("the reader crashes the primary, and then five servers forget as well", async ({ page }) => {
+  const scene = page.locator("[aria-current=step]");
+  await page.goto("/?story=redis-lock");
+  await page.getByRole("slider").press("End");
+  await page.getByRole("button", { name: "n1: primary, has A’s lock" }).click();
+  await expect(scene).toContainText("The replica takes over.");
+  await page.getByRole("slider").press("End");
+  await expect(page.getByText("“I have the lock.”")).toHaveCount(2);
+  await page.getByRole("button", { name: "Would five servers help?" }).click();
+  await expect(scene).toContainText("Redlock asks five servers.");
+  await page.getByRole("slider").press("End");
+  await expect(page.getByRole("button", { name: "has B’s lock" })).toHaveCount(3);
+});
+
+for (const [id, says] of [
+  ["failure-detection", "But B has crashed."],
+  ["thundering-herd", "49 wake-ups"],
+] as const)
+  test(`${id} shows its point on a phone, and to a screen reader`, async ({ page }) => {
+    await page.setViewportSize({ width: 320, height: 700 });
+    await page.goto(`/?story=${id}`);
+    await expect(page.getByRole("region", { name: "Stage" })).toContainText(says);
+    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(320);
+    expect((await new AxeBuilder({ page }).include("[data-layout]").analyze()).violations).toEqual([]);
+  });

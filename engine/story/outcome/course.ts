@@ -1,0 +1,26 @@
+/** What a comparison shows of a lab's run, beside its programs' lanes. */
+import type { Micros } from "../../base/units.ts";
+import { familyOf, type LabConfig } from "../../labs/config.ts";
+import { clientName } from "../../labs/names.ts";
+import { SERVERS_OF } from "../../systems/all/about.ts";
+import type { LabView } from "../../trace/lab-view.ts";
+import type { LabCourse } from "./outcome.ts";
+
+export function courseOf(lab: LabConfig, view: LabView, outages: LabCourse["outages"]): LabCourse {
+  const since = (at: Micros): Micros => at - view.startsAt;
+  return {
+    system: SERVERS_OF[familyOf(lab.system)].name,
+    leases: view.held
+      .flatMap(({ leases = [] }) => leases)
+      .map(({ from, expiresAt, span }) => ({ from: since(from), expiresAt: expiresAt && since(expiresAt), span })),
+    writes: (view.resource?.writes ?? []).map(({ at, client, taken, lostUpdate }) => ({
+      at: since(at),
+      who: clientName(client),
+      came: lostUpdate ? "lost" : taken ? "taken" : "refused",
+    })),
+    outages,
+    unused: view.withoutHolder,
+    messages: view.messages,
+    wakeUps: view.notifications,
+  };
+}

@@ -1,0 +1,79 @@
+/** What the stories of programs do beyond their own path. `course.test.ts` holds that path. */
+import { describe, expect, it } from "vitest";
+import { SECOND } from "../../../base/units.ts";
+import { A, B, C, N1, N2 } from "../../../labs/stories/parts.ts";
+import { SYSTEMS_KIT } from "../../../scenario/systems.ts";
+import type { Command } from "../../../sim/command.ts";
+import { layOut } from "../../chapter.ts";
+import { type Fact, firstAt } from "../../facts.ts";
+import { shoot } from "../../shoot.ts";
+import type { ScriptedStory } from "../../story.ts";
+import { FAILURE_DETECTION } from "./failure-detection.ts";
+import { FAIR_LOCK } from "./fair-lock.ts";
+import { JOB_ELECTION } from "./job-election.ts";
+import { called, onlyThinks, sees } from "./parts.ts";
+import { REDIS_LOCK } from "./redis-lock.ts";
+import { THUNDERING_HERD } from "./thundering-herd.ts";
+import { VERSION_COLUMN } from "./version-column.ts";
+
+/** The reader acts every two seconds, from the fourth on. */
+function told(story: ScriptedStory, ...commands: Command[]) {
+  const own = commands.map((command, i) => ({ at: (4 + 2 * i) * SECOND, command }));
+  const { waits, missed, scenes } = layOut(story.script, 0, shoot(SYSTEMS_KIT, story, own));
+  return { waits, missed, said: scenes.flatMap(({ title, words }) => [title[0], words[0]]).join(" ") };
+}
+
+describe("a reader", () => {
+  it("makes two bosses by freezing A too, but not by crashing it", () => {
+    expect(told(JOB_ELECTION, { type: "pause", process: A })).toMatchObject({ waits: false, missed: [] });
+    expect(told(JOB_ELECTION, { type: "crash", process: A })).toMatchObject({
+      waits: true,
+      said: expect.stringContaining("You crashed A."),
+    });
+  });
+
+  it("who lets the replica catch up first is told that the lock outlives the primary", () => {
+    const { missed, said } = told(REDIS_LOCK, { type: "heal" }, { type: "crash", process: N1 });
+    expect(missed).toEqual([3, 4]);
+    expect(said).toContain("n2 takes over. It knows that the lock is A’s.");
+  });
+
+  it("hears of no votes where servers hold none", () => {
+    const { said } = told(REDIS_LOCK, { type: "crash", process: N2 });
+    expect(said).toContain("n1 is the primary.");
+    expect(said).not.toMatch(/vote|majority/);
+  });
+});
+
+it.each<[string, ScriptedStory, Fact[]]>([
+  [
+    "a line",
+    FAIR_LOCK,
+    [
+      { is: "served", order: [A, C] },
+      { is: "watches", who: C, whom: A },
+      { is: "woken", count: 3 },
+      { is: "numbered", who: B, order: 2 },
+      called(A, "put", 2),
+    ],
+  ],
+  [
+    "a replica",
+    REDIS_LOCK,
+    [
+      { is: "kept", who: A, on: [N1, N2] },
+      { is: "primary", who: N2 },
+      { is: "renewed", who: A },
+      { is: "unreachable", who: A },
+    ],
+  ],
+  ["a list", FAILURE_DETECTION, [{ is: "overlap" }, sees(C, A), onlyThinks(B), { is: "writing", who: A }]],
+  ["a count", VERSION_COLUMN, [{ is: "overlapped" }, { is: "row", value: "2", version: 2 }, onlyThinks(B)]],
+])("what is not so of %s is never found", (_, story, facts) => {
+  const film = shoot(SYSTEMS_KIT, story);
+  expect(facts.filter((fact) => firstAt(fact, film, 0) !== null)).toEqual([]);
+});
+
+it("the film of fifty programs stays small", () => {
+  expect(JSON.stringify(shoot(SYSTEMS_KIT, THUNDERING_HERD)).length).toBeLessThan(200_000);
+});
