@@ -23,24 +23,27 @@ for (const page_ of ["", "embed.html"]) {
   }
 }
 
-const SUBJECTS = [
-  { name: "etcd", en: "etcd", zh: "etcd", shows: "log" },
-  { name: "locks", en: "Locks", zh: "锁", shows: "tabpanel" },
-] as const;
-
-for (const { name, en, zh, shows } of SUBJECTS) {
-  for (const { theme, lang } of LOOKS) {
-    test(`axe finds nothing: ${name}, ${theme}, ${lang}`, async ({ page }) => {
-      await page.goto(`/?seed=${SEED}&theme=${theme}&lang=${lang}`);
-      await page.getByRole("button", { name: lang === "en" ? en : zh, exact: true }).click();
-      await expect(page.getByRole(shows)).toBeVisible();
-      for (const width of WIDTHS) {
-        await page.setViewportSize({ width, height: 800 });
+/** Each subject in one look; the others are left to the long run. */
+for (const [i, subject] of ["raft", "etcd", "locks"].entries()) {
+  for (const [j, { theme, lang }] of LOOKS.entries()) {
+    const tag = (i + 2) % LOOKS.length === j ? [] : ["@long"];
+    test(`axe finds nothing in any panel: ${subject}, ${theme}, ${lang}`, { tag }, async ({ page }) => {
+      test.slow();
+      await page.setViewportSize({ width: lang === "en" ? 1_280 : 360, height: 800 });
+      await page.goto(`/?sandbox=${subject}&speed=1&theme=${theme}&lang=${lang}`);
+      await expect(page.locator("[data-role=leader]")).toBeVisible();
+      await page
+        .locator("footer")
+        .getByRole("button", { name: /^(Pause|暂停)$/ })
+        .click();
+      await expect(page.locator(`[data-panel=${["scenes", "console", "lock"][i]}]`)).toBeVisible();
+      const folded = page.locator("[data-panel] > h2 > [aria-expanded=false]");
+      for (const tab of await page.getByRole("tab").all()) {
+        await tab.click();
+        while ((await folded.count()) > 0) await folded.first().press("Enter");
+        await expect(page.getByText(/^(Loading|加载中)…$/)).toHaveCount(0);
         const { violations } = await new AxeBuilder({ page }).analyze();
-        expect(
-          violations.map(({ id, nodes }) => `${width}: ${id}: ${nodes.map(({ html }) => html).join("; ")}`),
-        ).toEqual([]);
-        await page.screenshot({ path: `.tmp/shots/${name}-${theme}-${lang}-${width}.png` });
+        expect(violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html).join("; ")}`)).toEqual([]);
       }
     });
   }

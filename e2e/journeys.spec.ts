@@ -104,7 +104,7 @@ test("a path drawn round a member splits it off, one drawn across a link cuts th
   ]);
   await expect(heal).toBeEnabled();
   await openPanel(page, "Network");
-  await expect(page.getByRole("button", { name: "Mend n4 to n3" })).toBeVisible();
+  await expect(page.getByRole("button", { name: "Reconnect n4 to n3" })).toBeVisible();
 });
 
 test("a member's menu, by keyboard: pause and resume", async ({ page }) => {

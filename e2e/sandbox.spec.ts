@@ -16,7 +16,7 @@ test("the subject outlasts a reload and a link, and the ways out keep the looks"
   await page.goto(link);
   await expect(page.getByRole("log")).toBeVisible();
   await page.getByRole("button", { name: /^中文/ }).click();
-  await expect(page.getByRole("link", { name: "全部故事" })).toHaveAttribute("href", "stories/?lang=zh-CN&theme=dark");
+  await expect(page.getByRole("link", { name: "全部场景" })).toHaveAttribute("href", "stories/?lang=zh-CN&theme=dark");
   await expect(page.getByRole("link", { name: "Lockstep" })).toHaveAttribute("href", "./?lang=zh-CN&theme=dark");
 });
 

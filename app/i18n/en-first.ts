@@ -3,6 +3,7 @@
  * `en-rest.ts` follows when something asks for one of its keys, or once the first leader is there.
  */
 export const enFirst = {
+  "app.skip": "Skip to the stage",
   "app.name": "Lockstep",
   "app.title": "Lockstep: Raft, etcd and locks, running",
   "app.subject": "Subject",
@@ -50,9 +51,9 @@ export const enFirst = {
   "client.label": "Client {id}: {step}",
   "client.step.idle": "idle",
 
-  "write.none": "Nothing was written yet.",
+  "write.none": "Nothing written yet.",
 
-  "flight.vote-request": "vote?",
+  "flight.vote-request": "your vote?",
   "flight.vote-granted": "granted",
   "flight.vote-refused": "refused",
   "flight.append": "append",
@@ -101,10 +102,10 @@ export const enFirst = {
   "transport.seed": "seed {seed}",
 
   "why.label": "What just happened",
-  "why.nothing": "Members start as followers. The first whose election timer runs out asks for votes.",
+  "why.nothing": "All start as followers. The first whose timer runs out asks for votes.",
   "note.became-candidate": "{process} becomes a candidate in term {term}, votes for itself and asks the others.",
   "note.became-leader": "{process} has the votes of a majority and leads term {term}.",
-  "note.voted": "{process} votes for {for} in term {term}: the log of {for} ends at {last}, its own at {ours}.",
+  "note.voted": "{process} votes for {for} in term {term}. That log ends at {last}, its own at {ours}.",
   "note.higher-term": "{process} hears of term {term} from {from} and adopts it.",
   "note.election-started":
     "{process} heard from no leader until its timer ran out: it calls an election for term {term}.",

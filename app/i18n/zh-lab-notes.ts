@@ -1,10 +1,10 @@
 /** Chinese of the notes that the listings of several locks have: what is wrong with a line, or was mended in it. */
 export const zhLabNotes = {
-  "lab.note.watch-from-read": "监视紧接在读到的修订号之后：不会错过。",
-  "lab.note.read-again": "被唤醒不等于队首：先重读，再相信。",
+  "lab.note.watch-from-read": "监听紧接在读到的 revision 之后：不会错过。",
+  "lab.note.read-again": "被唤醒不等于队首：先重读，再确认。",
   "lab.note.answer-not-read": "TTL 0 的回复说明租约已失效，却没有人读它。",
   "lab.note.answer-read": "TTL 0 就是丢了锁；否则自己的期限顺延。",
-  "lab.note.all-wake": "每次释放都唤醒所有监视者，只有一个成功。",
+  "lab.note.all-wake": "每次释放都唤醒所有监听者，只有一个成功。",
   "lab.note.own-key-not-read": "等待时租约若已结束，它仍会以为持有。",
   "lab.note.own-key-read": "自己的键还在，说明租约撑过了等待。",
   "lab.note.compare-and-delete": "比较与删除一次完成：只会删自己的。",

@@ -33,6 +33,11 @@ export function Header({ onHelp }: Props) {
   };
   return (
     <header className={css["head"]}>
+      <span className={css["skip"]}>
+        <Button look="solid" onClick={() => document.querySelector<SVGElement>("[data-member]")?.focus()}>
+          {text("app.skip")}
+        </Button>
+      </span>
       <h1>
         <SiteLink to="./" className={css["brand"]}>
           <Brand />
@@ -62,19 +67,17 @@ export function Header({ onHelp }: Props) {
             <Icon name="present" />
           </Button>
         ) : null}
-        <span className={css["theme"]}>
-          <Button
-            look="quiet"
-            square
-            aria-label={text("app.theme.label", {
-              theme: text(`app.theme.${theme}`),
-              next: text(`app.theme.${next}`),
-            })}
-            onClick={() => setTheme(next)}
-          >
-            <Icon name={theme} />
-          </Button>
-        </span>
+        <Button
+          look="quiet"
+          square
+          aria-label={text("app.theme.label", {
+            theme: text(`app.theme.${theme}`),
+            next: text(`app.theme.${next}`),
+          })}
+          onClick={() => setTheme(next)}
+        >
+          <Icon name={theme} />
+        </Button>
         <Button look="quiet" square aria-label={text("app.keys.label")} aria-keyshortcuts="?" onClick={onHelp}>
           ?
         </Button>

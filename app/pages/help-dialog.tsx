@@ -41,6 +41,7 @@ export default function HelpDialog({ keys, onKeys, onClose }: Props) {
     [[`${alt} ←`, `${alt} →`], text("help.key.role")],
     [["L"], text("help.key.leader")],
     [["H"], text("help.key.heal")],
+    [["1", "2", "3", "4"], text("help.key.tabs")],
     [["?"], text("help.key.help")],
     [[text("key.enter")], text("help.key.member")],
     [["M"], text("help.key.menu")],

@@ -23,6 +23,13 @@ export function keyIsTaken(target: EventTarget | null, key: string): boolean {
   return key === " " && target.closest(PRESSED) !== null;
 }
 
+function openTab(place: number): boolean {
+  const tab = document.querySelectorAll<HTMLElement>("aside [role=tab]")[place];
+  tab?.focus();
+  tab?.click();
+  return tab !== undefined;
+}
+
 interface Props {
   readonly on: boolean;
   readonly onHelp: () => void;
@@ -59,7 +66,7 @@ export default function PageKeys({ on, onHelp }: Props) {
           void player.dispatch({ type: "heal" });
           return true;
         default:
-          return false;
+          return /^[1-4]$/.test(event.key) && openTab(Number(event.key) - 1);
       }
     };
     const onKeyDown = (event: KeyboardEvent): void => {

@@ -5,7 +5,7 @@ import { expect } from "@playwright/test";
 /** @typedef {import("@playwright/test").Page} Page */
 /** @typedef {import("../../app/player/link-body.ts").LinkBody} LinkBody */
 
-const STATES = { crashed: /crashed|崩溃|已停机|宕机/, panicked: /panic|异常终止/i, paused: /paused|暂停/ };
+const STATES = { crashed: /crashed|崩溃|已停机|宕机/, panicked: /panic|异常终止/i, paused: /paused|暂停|停顿/ };
 const ROLES = {
   leader: /leader|领导者/,
   "pre-candidate": /pre-candidate|预候选/,

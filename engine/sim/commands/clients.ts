@@ -90,7 +90,7 @@ export const CLIENTS = {
     check: ({ process }, world) => canBeAsked(process, null, world),
     carryOut: (command, { machines }) => machines.ask(command.process, command),
     storms: "only lock labs have a resource",
-    words: { "command.fence": ["Switch the fence", "开关防护令牌检查"] },
+    words: { "command.fence": ["Switch the fence", "开关防护 token 检查"] },
   },
 } as const satisfies Partial<Entries>;
 

@@ -35,12 +35,12 @@ export const LIFE = {
     },
     calm: (storm) => [...allMembers(storm), ...storm.clients].map((process) => ({ type: "restart", process })),
     words: {
-      "command.crash": ["Crash", "崩溃"],
+      "command.crash": ["Crash", "宕机"],
       "note.crashed": [
         "{process} crashed: its memory is gone, its disk is left.",
-        "{process} 崩溃：内存全部丢失，只剩磁盘。",
+        "{process} 宕机：内存全部丢失，只剩磁盘。",
       ],
-      "fault.crashed": ["crashed", "已崩溃"],
+      "fault.crashed": ["crashed", "已宕机"],
     },
   },
   restart: {
@@ -65,9 +65,9 @@ export const LIFE = {
     storms: { pause: { weight: 3, commands: (storm) => [{ type: "pause", process: someMember(storm) }] } },
     calm: (storm) => allMembers(storm).map((process) => ({ type: "resume", process })),
     words: {
-      "command.pause": ["Pause", "暂停"],
-      "note.paused": ["{process} is paused: it neither hears nor answers.", "{process} 被暂停：既不接收也不答复。"],
-      "fault.paused": ["paused", "已暂停"],
+      "command.pause": ["Pause", "停顿"],
+      "note.paused": ["{process} is paused: it neither hears nor answers.", "{process} 停顿：既不接收也不答复。"],
+      "fault.paused": ["paused", "已停顿"],
     },
   },
   resume: {

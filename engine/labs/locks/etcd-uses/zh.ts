@@ -2,7 +2,7 @@ import type { EN } from "./en.ts";
 
 export const ZH: typeof EN = {
   "lab.system.etcd-uses": "etcd：服务、配置、监控",
-  "lab.system.etcd-uses.about": "锁之外，租约与监视还有什么用。",
+  "lab.system.etcd-uses.about": "锁之外，租约与监听还有什么用。",
   "lock.none.etcd-uses": "没有锁：它们注册、发布、订阅",
   "lab.duty.etcd-uses": "续约，租约没了就重新注册",
   "lab.variant.etcd-uses.follower": "跟随",

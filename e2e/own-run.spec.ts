@@ -1,0 +1,66 @@
+/** The reader's own run: its scenes, its split, its code, and the places that links name. */
+import type { Page } from "@playwright/test";
+import { encodeLink } from "../app/player/link.ts";
+import { SUBJECT_SPECS } from "../app/player/subjects.ts";
+import { leader, member, openCluster, openPanel, pause } from "./cluster.ts";
+import { expect, test } from "./harness.ts";
+
+const press = (page: Page, name: string | RegExp) => page.getByRole("button", { name, exact: true }).click();
+
+test("a crash is told and announced; a scene leads back to its moment; a rule is struck out in its code", async ({
+  page,
+}) => {
+  await openCluster(page);
+  await member(page, "n5").click();
+  await expect(page.locator("aside > [aria-live]")).toHaveText(/^\d+\. n[1-4] leads\.$/);
+  await press(page, /^3 You crashed n5\./);
+  await expect(leader(page)).toHaveCount(0);
+  await expect(page.getByRole("button", { name: "What if n5 lived?" })).toBeVisible();
+  await expect(page.getByRole("tabpanel").getByRole("link").first()).toHaveAttribute(
+    "href",
+    /^story\/crash-the-leader\//,
+  );
+
+  await page.keyboard.press("3");
+  await page.getByRole("checkbox", { name: "wait until a majority has it" }).click();
+  await expect(page.getByRole("note")).toContainText("Commit without a majority");
+});
+
+test("on a phone the cluster is split into two sides, and reconnected", async ({ page }) => {
+  await page.setViewportSize({ width: 360, height: 740 });
+  await openCluster(page);
+  await pause(page);
+  await expect(page.getByRole("button", { name: "Crash the leader" })).toBeInViewport();
+  await press(page, "Split…");
+  await press(page, "Split");
+  const sides = page.getByRole("group", { name: /^n\d n\d/ });
+  await expect(sides).toHaveText(["2 of 5 can decide nothing", "3 of 5 can carry on"]);
+  await press(page, "Reconnect all");
+  await expect(sides).toHaveCount(0);
+});
+
+test("a put has four scenes under the console, and a link that names a panel opens it in its tab", async ({ page }) => {
+  const link = await encodeLink({
+    spec: SUBJECT_SPECS.etcd,
+    commands: [],
+    at: 0,
+    n: 0,
+    hash: "0".repeat(16),
+    view: { speed: 1, tab: "storage" },
+  });
+  await page.goto(`/#${link.ok ? link.value : ""}`);
+  await expect(page.getByRole("button", { name: "Storage", expanded: true })).toBeInViewport();
+  await press(page, "Play");
+  await expect(leader(page)).toHaveCount(1);
+  await openPanel(page, "Console");
+  await press(page, "put greeting hello");
+  const life = page.getByRole("list", { name: "Your last request" }).getByRole("button");
+  await expect(life).toHaveText([
+    /You ask n\d: put greeting=hello/,
+    /the log/,
+    /disks have it: it counts/,
+    /tells you: OK/,
+  ]);
+  await life.nth(1).click();
+  await expect(page.getByRole("heading", { name: "Your put is on its way to the disks" })).toBeVisible();
+});
