@@ -6,7 +6,7 @@
 
 const engine = ["engine/base"];
 const machine = [...engine, "engine/raft", "engine/wal", "engine/replica", "engine/sim"];
-const servers = [...machine, "engine/etcd", "engine/zookeeper", "engine/redis"];
+const servers = [...machine, "engine/etcd", "engine/zookeeper", "engine/redis", "engine/postgres"];
 const systems = [...servers, "engine/systems"];
 const world = [...systems, "engine/trace", "engine/check", "engine/labs", "engine/scenario", "engine/story"];
 const door = [
@@ -30,6 +30,7 @@ export const MAY = {
   "engine/etcd": machine,
   "engine/zookeeper": machine,
   "engine/redis": [...engine, "engine/sim"],
+  "engine/postgres": [...engine, "engine/sim"],
   "engine/trace": [...engine, "engine/sim"],
   "engine/check": [...machine, "engine/trace"],
   "engine/systems": [...servers, "engine/trace", "engine/check"],

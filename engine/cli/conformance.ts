@@ -13,6 +13,7 @@ import { UsageError } from "./usage.ts";
 
 const SUITES: Readonly<Record<string, () => Promise<Suite>>> = {
   raft: async () => (await import("./raft/suite.ts")).raftSuite,
+  postgres: async () => (await import("./postgres/suite.ts")).postgresSuite,
   zookeeper: async () => (await import("./zookeeper/suite.ts")).zookeeperSuite,
   etcd: async () => (await import("./etcd/suite.ts")).etcdSuite,
   etcdctl: async () => (await import("./etcdctl/suite.ts")).etcdctlSuite,
@@ -24,6 +25,7 @@ type Run = (args: readonly string[]) => Promise<number>;
 /** Those that make their own cases. */
 const LIVE: Readonly<Record<string, () => Promise<{ live: Run; record?: Run }>>> = {
   raft: () => import("./raft/live.ts"),
+  postgres: () => import("./postgres/live.ts"),
   zookeeper: () => import("./zookeeper/live.ts"),
   etcd: () => import("./etcd/live.ts"),
   etcdctl: () => import("./etcdctl/live.ts"),

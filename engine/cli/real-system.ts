@@ -1,5 +1,5 @@
 /**
- * Finds a real Redis or ZooKeeper: the one that is installed, or else one that is fetched, once, and kept in the user's
+ * Finds a real server: the one that is installed, or else one that is fetched, once, and kept in the user's
  * cache.
  */
 import { spawnSync } from "node:child_process";
@@ -15,12 +15,14 @@ export interface Installed {
 }
 
 export interface RealSystem {
-  readonly name: "redis" | "zookeeper";
+  readonly name: "postgres" | "redis" | "zookeeper";
   readonly newest: string;
   /** The variable of the environment that may name a path. */
   readonly variable: string;
   /** Where a package installs it. */
   readonly usualPath: string;
+  /** In place of the user's. */
+  readonly cache?: string;
   pathIn(folder: string): string;
   /** Undefined: there is none that runs. */
   releaseAt(path: string): string | undefined;
@@ -35,7 +37,7 @@ export function releaseAmong(args: readonly string[]): { readonly release?: stri
   const at = args.indexOf("--release");
   if (at < 0) return { rest: args };
   const release = args[at + 1] ?? "";
-  if (!/^\d+\.\d+\.\d+$/.test(release)) throw new UsageError("--release takes three numbers, such as 1.2.3");
+  if (!/^\d+(\.\d+){1,2}$/.test(release)) throw new UsageError("--release takes a release, such as 1.2.3 or 18.6");
   return { release, rest: args.toSpliced(at, 2) };
 }
 
@@ -61,7 +63,7 @@ function installed(system: RealSystem, release: string | undefined): Installed |
 
 function kept(system: RealSystem, release: string): Installed | string {
   const folder = join(
-    process.env["XDG_CACHE_HOME"] ?? join(homedir(), ".cache"),
+    system.cache ?? process.env["XDG_CACHE_HOME"] ?? join(homedir(), ".cache"),
     "lockstep",
     `${system.name}-${release}`,
   );

@@ -6,7 +6,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join, relative } from "node:path";
 
-export type RecordedSystem = "etcd" | "etcdctl" | "redis" | "zookeeper";
+export type RecordedSystem = "etcd" | "etcdctl" | "postgres" | "redis" | "zookeeper";
 
 /**
  * The releases that hold: the tests fail when anything there comes out otherwise. What else is recorded can be looked at with
@@ -15,6 +15,7 @@ export type RecordedSystem = "etcd" | "etcdctl" | "redis" | "zookeeper";
 const HOLD: Readonly<Record<RecordedSystem, readonly string[]>> = {
   etcd: ["3.7.4", "3.4.23"],
   etcdctl: ["3.7.4", "3.4.23"],
+  postgres: ["18.6"],
   redis: ["8.8.0", "7.0.15"],
   zookeeper: ["3.9.6", "3.8.0"],
 };

@@ -1,5 +1,5 @@
 /** A real server as a child of this program, with a free port and a folder of its own. */
-import { type ChildProcess, spawn } from "node:child_process";
+import { type ChildProcess, spawn, type SpawnOptions } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -11,21 +11,28 @@ const START_WITHIN_MS = 60_000;
 export class ServerProcess {
   readonly port: number;
   readonly folder = mkdtempSync(join(tmpdir(), "lockstep-server-"));
+  readonly #endsBy: NodeJS.Signals;
   #child: ChildProcess | null = null;
 
-  private constructor(port: number) {
+  private constructor(port: number, endsBy: NodeJS.Signals) {
+    this.#endsBy = endsBy;
     this.port = port;
   }
 
   /** Not started yet. Whoever makes one removes it. */
-  static async make(): Promise<ServerProcess> {
-    return new ServerProcess(await freePort());
+  static async make(endsBy: NodeJS.Signals = "SIGKILL"): Promise<ServerProcess> {
+    return new ServerProcess(await freePort(), endsBy);
   }
 
   /** One that runs is killed first; its files stay. */
-  async start(program: string, args: readonly string[], serves: (port: number) => Promise<boolean>): Promise<void> {
+  async start(
+    program: string,
+    args: readonly string[],
+    serves: (port: number) => Promise<boolean>,
+    options: SpawnOptions = {},
+  ): Promise<void> {
     await this.kill();
-    const child = spawn(program, args, { stdio: "ignore" });
+    const child = spawn(program, args, { ...options, stdio: "ignore" });
     await once(child, "spawn");
     this.#child = child;
     child.once("exit", () => (this.#child = null));
@@ -35,7 +42,7 @@ export class ServerProcess {
   }
 
   async kill(): Promise<void> {
-    if (this.#child?.kill("SIGKILL")) await once(this.#child, "exit");
+    if (this.#child?.kill(this.#endsBy)) await once(this.#child, "exit");
   }
 
   async remove(): Promise<void> {

@@ -1,0 +1,70 @@
+/** `conformance postgres --live COUNT [FIRST]`, `--live listings` and `--record [NAME…]`. */
+/* oxlint-disable no-await-in-loop -- one step after the other */
+import { compareSeeds, recordAgain } from "../real-runs.ts";
+import type { Installed } from "../real-system.ts";
+import type { Line } from "../trace-lines.ts";
+import { type Program, randomProgram } from "./generator.ts";
+import { pgbouncerRelease, REAL_POSTGRES } from "./installed.ts";
+import { Model } from "./model.ts";
+import { RealCluster } from "./real-cluster.ts";
+import { Recorder } from "./recorder.ts";
+import { differenceOf, shownStep } from "./suite.ts";
+import type { Setup, Step } from "./trace.ts";
+
+/** On a busy machine a lock_timeout may come before the check for a deadlock. That does not happen every time. */
+const TRIES = 3;
+
+/** The model is of one release, whichever is installed. */
+const ofRelease = (args: readonly string[]) =>
+  args.includes("--release") ? args : [...args, "--release", REAL_POSTGRES.newest];
+
+export function live(args: readonly string[]): Promise<number> {
+  const pool = pgbouncerRelease();
+  process.stdout.write(
+    pool === undefined
+      ? "no program has a pool: PgBouncer is not installed\n"
+      : `every fourth through PgBouncer ${pool}\n`,
+  );
+  return RealCluster.with((cluster) =>
+    compareSeeds(REAL_POSTGRES, ofRelease(args), async (server, seed) => {
+      const program = randomProgram(seed, pool !== undefined);
+      for (let tries = 1; ; tries += 1) {
+        const difference = await compare(cluster, server, program);
+        if (difference === null && tries > 1) process.stdout.write(`seed ${seed}: alike at try ${tries}\n`);
+        if (difference === null || tries === TRIES) return difference;
+      }
+    }),
+  );
+}
+
+async function compare(cluster: RealCluster, server: Installed, { setup, steps }: Program): Promise<string | null> {
+  await cluster.prepare(server, setup);
+  const recorder = new Recorder(cluster, setup);
+  try {
+    for (const [i, step] of steps.entries()) {
+      const difference = differenceOf(await recorder.take(step, step), step);
+      if (difference !== null)
+        return [JSON.stringify(setup), ...steps.slice(0, i + 1).map(shownStep), difference].join("\n");
+    }
+    return null;
+  } finally {
+    recorder.close();
+  }
+}
+
+export function record(args: readonly string[]): Promise<number> {
+  return RealCluster.with((cluster) =>
+    recordAgain(REAL_POSTGRES, ofRelease(args), async (server, program) => {
+      const [setup, ...steps] = program as [Line & Setup, ...Step[]];
+      await cluster.prepare(server, setup);
+      const [model, recorder] = [new Model(setup), new Recorder(cluster, setup)];
+      const lines: Line[] = [{ ...setup, pgbouncer: setup.pool && pgbouncerRelease() }];
+      try {
+        for (const step of steps) lines.push({ ...step, ...(await recorder.take(step, model.take(step))) });
+        return lines;
+      } finally {
+        recorder.close();
+      }
+    }),
+  );
+}

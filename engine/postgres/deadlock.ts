@@ -1,0 +1,65 @@
+/**
+ * A session looks for a deadlock once in each wait, after `deadlock_timeout`, and is itself the victim. A circle that
+ * runs through a place in a queue, and not through held locks alone, is undone by letting somebody go first.
+ */
+import { error } from "./errors.ts";
+import { blockersOf, clash, type LockRequest, type Locks, moveUp, overtaken, type Pid, waitOf } from "./locks.ts";
+import type { Notice } from "./protocol.ts";
+
+type Edge = readonly [waiter: LockRequest, blocker: LockRequest];
+
+/** Bounds the search, which is exponential. */
+const MOVES_MAX = 4;
+
+export function checkDeadlock(locks: Locks, pid: Pid): Notice | null {
+  const circle = circleFrom(locks, pid);
+  if (circle === null) return null;
+  const waiting = untangled(locks, [pid], MOVES_MAX);
+  if (waiting === null) return report(circle);
+  locks.waiting = waiting;
+  moveUp(locks);
+  return null;
+}
+
+/** Two who share a lock and both want more of it are told without any wait. */
+export function deadlockAtOnce(locks: Locks, request: LockRequest): Notice | null {
+  const other = overtaken(locks, request);
+  if (other === undefined || !locks.held.some((lock) => lock.pid === other.pid && clash(lock, request))) return null;
+  return report([
+    [request, other],
+    [other, request],
+  ]);
+}
+
+function circleFrom(locks: Locks, start: Pid, pid = start, seen = new Set<Pid>()): readonly Edge[] | null {
+  const waiter = waitOf(locks, pid);
+  if (waiter === undefined || seen.has(pid)) return null;
+  seen.add(pid);
+  for (const blocker of blockersOf(locks, waiter)) {
+    const rest = blocker.pid === start ? [] : circleFrom(locks, start, blocker.pid, seen);
+    if (rest !== null) return [[waiter, blocker], ...rest];
+  }
+  return null;
+}
+
+/** An order of the queues in which none of `concerned` is in a circle. */
+function untangled(locks: Locks, concerned: readonly Pid[], moves: number): Locks["waiting"] | null {
+  const circle = concerned.map((pid) => circleFrom(locks, pid)).find((found) => found !== null);
+  if (circle === undefined) return locks.waiting;
+  for (const [waiter, blocker] of circle.toReversed()) {
+    const place = locks.waiting.indexOf(blocker);
+    if (place < 0 || moves === 0) continue;
+    const waiting = locks.waiting.filter((one) => one !== waiter).toSpliced(place, 0, waiter);
+    const found = untangled({ ...locks, waiting }, [...concerned, waiter.pid, blocker.pid], moves - 1);
+    if (found !== null) return found;
+  }
+  return null;
+}
+
+function report(circle: readonly Edge[]): Notice {
+  const lines = circle.map(
+    ([{ pid, mode, tag }, blocker]) =>
+      `Process ${pid} waits for ${mode}Lock on ${tag}; blocked by process ${blocker.pid}.`,
+  );
+  return error("40P01", "deadlock detected", { detail: lines.join("\n"), hint: "See server log for query details." });
+}

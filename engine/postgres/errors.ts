@@ -1,0 +1,32 @@
+/** An error leaves its statement from any depth, as `ereport` does. `database.ts` makes an answer of it. */
+import type { Notice } from "./protocol.ts";
+
+type More = Pick<Notice, "detail" | "hint">;
+
+export class SqlError extends Error {
+  readonly notice: Notice;
+
+  constructor(notice: Notice) {
+    super(notice.message);
+    this.notice = notice;
+  }
+}
+
+export function error(code: string, message: string, more: More = {}): Notice {
+  return { severity: "ERROR", code, message, ...more };
+}
+
+export function fatal(code: string, message: string): Notice {
+  return { severity: "FATAL", code, message };
+}
+
+export function fail(code: string, message: string, more: More = {}): never {
+  throw new SqlError(error(code, message, more));
+}
+
+/** PostgreSQL has it, and this model has not: that must not look like the user's mistake. */
+export function leftOut(what: string): never {
+  return fail("0A000", `Lockstep's PostgreSQL leaves out ${what}`);
+}
+
+export const TERMINATED = fatal("57P01", "terminating connection due to administrator command");

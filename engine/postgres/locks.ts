@@ -1,0 +1,91 @@
+/**
+ * The lock manager: tables, advisory locks, and what a wait for a row is made of. It lives in memory, so none of it
+ * outlasts a restart or reaches a replica. A session never conflicts with itself.
+ */
+import { conflicts, type LockMode } from "./modes.ts";
+
+export type Pid = number;
+
+export interface LockRequest {
+  readonly kind: "relation" | "tuple" | "transactionid" | "advisory";
+  /** As a deadlock's report names it: `transaction 731`. */
+  readonly tag: string;
+  readonly mode: LockMode;
+  readonly pid: Pid;
+  /** `instant`: it only waits until it could have it. */
+  readonly scope: "session" | "transaction" | "instant";
+  /** The session's application_name when it asked: behind a pool, another client may have the session by now. */
+  readonly by: string;
+}
+
+export interface Locks {
+  /** Once for each time that it was taken. */
+  held: LockRequest[];
+  /** All queues in one list, each in its order. */
+  waiting: readonly LockRequest[];
+}
+
+export function clash(a: LockRequest, b: LockRequest): boolean {
+  return a.pid !== b.pid && a.tag === b.tag && conflicts(a.mode, b.mode);
+}
+
+export function holds({ held }: Locks, { pid, tag, mode }: LockRequest): boolean {
+  return held.some((one) => one.pid === pid && one.tag === tag && one.mode === mode);
+}
+
+/** The first who waits for a lock that the asker has: the asker goes before that one. */
+export function overtaken({ held, waiting }: Locks, { pid, tag }: LockRequest): LockRequest | undefined {
+  return waiting.find((waiter) => waiter.tag === tag && held.some((own) => own.pid === pid && clash(own, waiter)));
+}
+
+function placeOf(locks: Locks, request: LockRequest): number {
+  const behind = overtaken(locks, request);
+  return behind === undefined ? locks.waiting.length : locks.waiting.indexOf(behind);
+}
+
+export function tryLock(locks: Locks, request: LockRequest): boolean {
+  return grant(locks, request, holds(locks, request) ? [] : locks.waiting.slice(0, placeOf(locks, request)));
+}
+
+function grant({ held }: Locks, request: LockRequest, ahead: readonly LockRequest[]): boolean {
+  const isInTheWay = (other: LockRequest): boolean => clash(other, request);
+  if (ahead.some(isInTheWay) || held.some(isInTheWay)) return false;
+  if (request.scope !== "instant") held.push(request);
+  return true;
+}
+
+export function enqueue(locks: Locks, request: LockRequest): void {
+  locks.waiting = locks.waiting.toSpliced(placeOf(locks, request), 0, request);
+}
+
+/** Those of one session. It also leaves the queue in which it stands. */
+export function release(locks: Locks, pid: Pid, which: (lock: LockRequest) => boolean): void {
+  locks.held = locks.held.filter((lock) => lock.pid !== pid || !which(lock));
+  locks.waiting = locks.waiting.filter((waiter) => waiter.pid !== pid);
+  moveUp(locks);
+}
+
+export function moveUp(locks: Locks): void {
+  const still: LockRequest[] = [];
+  for (const waiter of locks.waiting) if (!grant(locks, waiter, still)) still.push(waiter);
+  locks.waiting = still;
+}
+
+export function waitOf({ waiting }: Locks, pid: Pid): LockRequest | undefined {
+  return waiting.find((waiter) => waiter.pid === pid);
+}
+
+/** Holders first, then who stands before it. */
+export function blockersOf({ held, waiting }: Locks, waiter: LockRequest): readonly LockRequest[] {
+  return [...held, ...waiting.slice(0, waiting.indexOf(waiter))].filter((other) => clash(other, waiter));
+}
+
+/** Oids of the one database, and of its first table. */
+export const DATABASE = 5;
+export const FIRST_OID = 16_384;
+
+/** One number of 64 bits and two of 32 never name the same lock. */
+export function advisoryTag([first = 0n, second]: readonly bigint[]): string {
+  const parts = second === undefined ? [first >> 32n, first, 1n] : [first, second, 2n];
+  return `advisory lock [${DATABASE},${parts.map((part) => BigInt.asUintN(32, part)).join(",")}]`;
+}

@@ -1,0 +1,30 @@
+/** Which locks exclude which: the two tables of the manual's chapter "Explicit Locking". */
+
+/** Columns are in the order of the rows. */
+const CONFLICTS = {
+  AccessShare: ".......X",
+  RowShare: "......XX",
+  RowExclusive: "....XXXX",
+  ShareUpdateExclusive: "...XXXXX",
+  Share: "..XX.XXX",
+  ShareRowExclusive: "..XXXXXX",
+  Exclusive: ".XXXXXXX",
+  AccessExclusive: "XXXXXXXX",
+};
+
+export type LockMode = keyof typeof CONFLICTS;
+export const LOCK_MODES = Object.keys(CONFLICTS) as readonly LockMode[];
+
+export function conflicts(a: LockMode, b: LockMode): boolean {
+  return CONFLICTS[a][LOCK_MODES.indexOf(b)] === "X";
+}
+
+/** Locks of rows conflict as these do, and whoever waits for a row queues in this mode. */
+export const ROW_MODES = {
+  "key share": "AccessShare",
+  share: "RowShare",
+  "no key update": "Exclusive",
+  update: "AccessExclusive",
+} as const satisfies Record<string, LockMode>;
+
+export type RowMode = keyof typeof ROW_MODES;

@@ -1,0 +1,41 @@
+/** Answers as psql prints them. An error has its code, as under `\set VERBOSITY verbose`. */
+import { type Answer, errorIn, type Notice, type Result, resultIn } from "./protocol.ts";
+
+const NUMBERS: ReadonlySet<string> = new Set(["integer", "bigint", "numeric"]);
+
+export function printed({ said }: Answer): string {
+  return said.flatMap((one) => ("tag" in one ? table(one) : notice(one))).join("\n");
+}
+
+function notice({ severity, code, message, detail, hint }: Notice): string[] {
+  return [
+    `${severity}:  ${code}: ${message}`,
+    ...(detail ? [`DETAIL:  ${detail}`] : []),
+    ...(hint ? [`HINT:  ${hint}`] : []),
+  ];
+}
+
+function table({ tag, columns, rows = [] }: Result): string[] {
+  if (columns === undefined) return [tag];
+  const laid = columns.map(([name, type], i) => ({
+    name,
+    type,
+    width: rows.reduce((most, row) => Math.max(most, row[i]?.length ?? 0), name.length),
+  }));
+  const line = (cells: readonly string[]): string => ` ${cells.join(" | ")}`.trimEnd();
+  return [
+    line(laid.map(({ name, width }) => name.padStart(Math.floor((width + name.length) / 2)).padEnd(width))),
+    laid.map(({ width }) => "-".repeat(width + 2)).join("+"),
+    ...rows.map((row) =>
+      line(laid.map(({ type, width }, i) => (row[i] ?? "")[NUMBERS.has(type) ? "padStart" : "padEnd"](width))),
+    ),
+    `(${rows.length} ${rows.length === 1 ? "row" : "rows"})`,
+    ...(/^(SELECT|SHOW)/.test(tag) ? [] : ["", tag]),
+  ];
+}
+
+/** Its error, or its rows as `psql -At` has them, or its tag. */
+export function inOneLine(answer: Answer): string {
+  const result = resultIn(answer);
+  return errorIn(answer)?.message ?? (result?.rows?.map((row) => row.join("|")).join(", ") || (result?.tag ?? ""));
+}

@@ -1,0 +1,60 @@
+/**
+ * What clients and servers say to each other: PostgreSQL's simple query protocol, with all that answers one query in one
+ * message. Values travel as text, as they do there.
+ */
+
+export const RELEASE = "18.6";
+
+export interface Notice {
+  readonly severity: "NOTICE" | "WARNING" | "ERROR" | "FATAL";
+  /** SQLSTATE. */
+  readonly code: string;
+  readonly message: string;
+  readonly detail?: string;
+  readonly hint?: string;
+}
+
+export type TextRow = readonly (string | null)[];
+
+export interface Result {
+  /** Of CommandComplete: `UPDATE 1`. */
+  readonly tag: string;
+  readonly columns?: readonly (readonly [name: string, type: string])[];
+  readonly rows?: readonly TextRow[];
+}
+
+export interface Answer {
+  readonly said: readonly (Result | Notice)[];
+  /** Of ReadyForQuery: idle, in a transaction, in a failed one. Null: the connection ends. */
+  readonly status: "I" | "T" | "E" | null;
+}
+
+export interface Login {
+  /** application_name. */
+  readonly name: string;
+  /** To the server's own port, past the pool if there is one. */
+  readonly direct: boolean;
+}
+
+export type ClientMessage =
+  | ({ readonly type: "pg-startup" } & Login)
+  | { readonly type: "pg-query"; readonly n: number; readonly sql: string }
+  /** A real one takes a connection of its own. */
+  | { readonly type: "pg-cancel" };
+
+export type ServerMessage =
+  | { readonly type: "pg-ready"; readonly standby: boolean }
+  | ({ readonly type: "pg-answer"; readonly n: number } & Answer);
+
+export function errorIn({ said }: Answer): Notice | undefined {
+  return said.find((one): one is Notice => "code" in one && (one.severity === "ERROR" || one.severity === "FATAL"));
+}
+
+/** Of its last statement. */
+export function resultIn({ said }: Answer): Result | undefined {
+  return said.findLast((one) => "tag" in one);
+}
+
+export function quoted(text: string): string {
+  return `'${text.replaceAll("'", "''")}'`;
+}

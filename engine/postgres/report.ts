@@ -1,0 +1,78 @@
+/** From a server's state to its events. */
+import { rowName, type ToldRow, type ToldSession } from "./events.ts";
+import { isVisible, type Table } from "./heap.ts";
+import type { Client } from "./listener.ts";
+import { waitOf } from "./locks.ts";
+import type { Pooled } from "./pool.ts";
+import type { DatabaseState, Session } from "./state.ts";
+import { timeoutsOf } from "./timeouts.ts";
+import { type Row, rowText } from "./values.ts";
+import { stateOf } from "./views.ts";
+
+const nameOf = (table: Table, values: Row): string => rowName(table.name, String(values[0]));
+
+export function rowsOf({ heap }: DatabaseState): ToldRow[] {
+  const tables = heap.tables.filter((table) => isVisible(table, null, heap.commits));
+  return tables.flatMap((table) =>
+    table.versions
+      .filter((version) => isVisible(version, null, heap.commits))
+      .map(({ values }) => ({ row: nameOf(table, values), values: rowText(values, table.columns) })),
+  );
+}
+
+export function sessionsOf(db: DatabaseState, clients: readonly Client[], pooled: readonly Pooled[]): ToldSession[] {
+  return db.sessions.map((session) => {
+    const { pid } = session;
+    const timeout = timeoutsOf(session).find(({ notice }) => notice?.severity === "FATAL");
+    return {
+      pid,
+      connection: clients.find((one) => one.pid === pid)?.connection ?? null,
+      name: session.settings.application_name,
+      isPooled: pooled.some((one) => one.pid === pid),
+      state: stateOf(session),
+      holds: heldBy(db, session),
+      waits: awaitedBy(db, session),
+      timeout: timeout === undefined ? null : { at: timeout.at, span: timeout.span },
+    };
+  });
+}
+
+/** Of rows, those that it has to itself FOR UPDATE: a plain UPDATE's short hold is nobody's lock. */
+function heldBy(db: DatabaseState, { pid, transaction, settings }: Session): ToldSession["holds"] {
+  const advisory = db.locks.held.filter((lock) => lock.pid === pid && lock.kind === "advisory");
+  const rows = db.heap.tables.flatMap(({ rowLocks }) =>
+    rowLocks.filter(({ xid, mode }) => xid === transaction?.xid && mode === "update"),
+  );
+  return [
+    ...advisory.map(({ tag, by }) => ({ lock: tag, by })),
+    ...rows.map(({ row }) => ({ lock: rowCalled(db, row), by: settings.application_name })),
+  ];
+}
+
+function awaitedBy(db: DatabaseState, { pid, query }: Session): ToldSession["waits"] {
+  const request = waitOf(db.locks, pid);
+  if (request === undefined || query?.wait?.on !== "lock") return null;
+  const { row } = query.wait;
+  return { lock: row === null ? request.tag : rowCalled(db, row), by: request.by, since: query.cameAt };
+}
+
+function rowCalled({ heap }: DatabaseState, row: number): string {
+  for (const table of heap.tables) {
+    const version = table.versions.find((one) => one.row === row);
+    if (version !== undefined) return nameOf(table, version.values);
+  }
+  return "";
+}
+
+/** Null when they say the same. */
+export function difference<Item, Key>(
+  before: readonly Item[],
+  after: readonly Item[],
+  keyOf: (item: Item) => Key,
+): { changed: Item[]; gone: Key[] } | null {
+  const known = new Set(before.map((item) => JSON.stringify(item)));
+  const keys = new Set(after.map(keyOf));
+  const changed = after.filter((item) => !known.has(JSON.stringify(item)));
+  const gone = before.map(keyOf).filter((key) => !keys.has(key));
+  return changed.length + gone.length === 0 ? null : { changed, gone };
+}

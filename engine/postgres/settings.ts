@@ -1,0 +1,92 @@
+/** The configuration parameters that bear on locks. Times are kept in their own unit, and 0 switches one off. */
+import { fail } from "./errors.ts";
+
+const UNITS = {
+  lock_timeout: "ms",
+  statement_timeout: "ms",
+  transaction_timeout: "ms",
+  idle_in_transaction_session_timeout: "ms",
+  idle_session_timeout: "ms",
+  deadlock_timeout: "ms",
+  client_connection_check_interval: "ms",
+  tcp_user_timeout: "ms",
+  tcp_keepalives_idle: "s",
+  tcp_keepalives_interval: "s",
+  tcp_keepalives_count: "",
+} as const;
+
+export type Figure = keyof typeof UNITS;
+export type Settings = Readonly<Record<Figure, number> & Record<"application_name" | "synchronous_commit", string>>;
+
+/** The keep-alives are Linux's. */
+export const DEFAULTS: Settings = {
+  lock_timeout: 0,
+  statement_timeout: 0,
+  transaction_timeout: 0,
+  idle_in_transaction_session_timeout: 0,
+  idle_session_timeout: 0,
+  deadlock_timeout: 1_000,
+  client_connection_check_interval: 0,
+  tcp_user_timeout: 0,
+  tcp_keepalives_idle: 7_200,
+  tcp_keepalives_interval: 75,
+  tcp_keepalives_count: 9,
+  application_name: "",
+  synchronous_commit: "on",
+};
+
+const INT_MAX = 2_147_483_647;
+const IN_MS = new Map([
+  ["d", 86_400_000],
+  ["h", 3_600_000],
+  ["min", 60_000],
+  ["s", 1_000],
+  ["ms", 1],
+  ["us", 0.001],
+]);
+const COMMIT_LEVELS = ["local", "remote_write", "remote_apply", "on", "off"];
+
+export function settingNamed(name: string): keyof Settings {
+  return Object.hasOwn(DEFAULTS, name)
+    ? (name as keyof Settings)
+    : fail("42704", `unrecognized configuration parameter "${name}"`);
+}
+
+function invalid(name: string, text: string, hint?: string): never {
+  return fail("22023", `invalid value for parameter "${name}": "${text}"`, hint === undefined ? {} : { hint });
+}
+
+export function settingFrom(name: keyof Settings, text: string): string | number {
+  if (name === "application_name") return text;
+  if (name !== "synchronous_commit") return figureFrom(name, text) || DEFAULTS[name];
+  const level = text
+    .toLowerCase()
+    .replace(/^(true|yes|1)$/, "on")
+    .replace(/^(false|no|0)$/, "off");
+  return COMMIT_LEVELS.includes(level) ? level : invalid(name, text, `Available values: ${COMMIT_LEVELS.join(", ")}.`);
+}
+
+function figureFrom(name: Figure, text: string): number {
+  const own = UNITS[name];
+  const [, digits, unit = ""] = /^([-+]?(?:\d+\.?\d*|\.\d+))\s*([^]*)$/.exec(text.trim()) ?? invalid(name, text);
+  if (unit !== "" && own === "") invalid(name, text);
+  if (unit !== "" && !IN_MS.has(unit))
+    invalid(name, text, 'Valid units for this parameter are "us", "ms", "s", "min", "h", and "d".');
+  const exact = (Number(digits) * (IN_MS.get(unit || own) ?? 1)) / (IN_MS.get(own) ?? 1);
+  // A half goes to the even neighbour.
+  const value = exact % 2 === 0.5 ? Math.floor(exact) : Math.round(exact);
+  if (Math.abs(value) > INT_MAX) invalid(name, text, "Value exceeds integer range.");
+  const least = name === "deadlock_timeout" ? 1 : 0;
+  const [given, min, max] = [value, least, INT_MAX].map((n) => `${n} ${own}`.trim());
+  return value >= least
+    ? value
+    : fail("22023", `${given} is outside the valid range for parameter "${name}" (${min} .. ${max})`);
+}
+
+/** In the greatest unit that leaves no rest. Those of TCP are read back from the socket, without one. */
+export function settingText(settings: Settings, name: keyof Settings): string {
+  const value = settings[name];
+  if (typeof value === "string" || value === 0 || name.startsWith("tcp_")) return String(value);
+  const [unit, ms] = [...IN_MS].find(([, size]) => value % size === 0) ?? ["ms", 1];
+  return `${value / ms}${unit}`;
+}
