@@ -29,6 +29,7 @@ const RulesOff = lazyWorded(() => import("../panels/rules-off.tsx"));
 const Timeline = lazyWorded(() => import("../panels/timeline.tsx"));
 const StageTools = lazyWorded(() => import("../scene/stage-tools.tsx"));
 const Announcer = lazyWorded(() => import("../panels/scenes/announcer.tsx"));
+const WhyOffer = lazyWorded(() => import("../why/offer.tsx"));
 const HelpDialog = lazyWorded(() => import("./help-dialog.tsx"));
 
 /** As in the style sheets: below this, one column. */
@@ -74,6 +75,7 @@ export function Frame({ panels: own, first, writesIn }: Props) {
         <div className={css["hands"]}>
           <Suspense fallback={null}>{started ? <StageTools /> : null}</Suspense>
           <HintLine />
+          <Suspense fallback={null}>{started ? <WhyOffer /> : null}</Suspense>
         </div>
         <Why />
       </main>

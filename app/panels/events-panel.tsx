@@ -5,6 +5,7 @@ import { usePlayer } from "../player/use.ts";
 import { originOf } from "../store/origin.ts";
 import { notes as notesOf } from "../store/selectors.ts";
 import { useView, useWorld } from "../store/use.ts";
+import { WhyButton } from "../why/ask.tsx";
 import { NoteLine, noteKey } from "./note-line.tsx";
 import css from "./panels.module.css";
 
@@ -44,6 +45,7 @@ const EventRow = memo(function EventRow({ note }: { readonly note: Note }) {
       <span>
         <NoteLine note={note} />
       </span>
+      <WhyButton question={{ about: "event", event: note.event, at: note.at }} />
     </li>
   );
 });

@@ -2,9 +2,11 @@
 import { Fragment, type KeyboardEvent, type PointerEvent, useState } from "react";
 import { isDown } from "../../engine/index.ts";
 import { useLanguage } from "../i18n/use-text.ts";
+import { usePlayer } from "../player/use.ts";
 import { sidesOf } from "../store/sides.ts";
 import "../ui/css.ts";
 import { Range } from "../ui/field.tsx";
+import { askWhy, WhyButton } from "../why/ask.tsx";
 import grid from "./log.module.css";
 import { type Box, cellWords, openWords, rowOf } from "./log-rows.ts";
 import { LogTable } from "./log-table.tsx";
@@ -44,6 +46,10 @@ export default function LogPanel() {
   const first = Math.max(1, end - ROWS + 1);
   const rows = Array.from({ length: end - first + 1 }, (_, i) => rowOf(language, view, ids, first + i));
   const pointed = ids[cursor?.column ?? -1];
+  const player = usePlayer();
+  const isEntry =
+    cursor !== null && pointed !== undefined && cursor.index <= (view.members.get(pointed)?.lastIndex ?? 0);
+  const question = isEntry ? ({ about: "entry", id: pointed, index: cursor.index } as const) : null;
 
   /** At the end, it follows what is written. */
   const show = (index: number): void => setUpTo(index >= last ? FAR : index);
@@ -57,6 +63,7 @@ export default function LogPanel() {
       setCursor({ column: ids.indexOf(id) + within(across, 0, span - 1), index });
     };
   const onKeyDown = (event: KeyboardEvent): void => {
+    if (event.key === "Enter" && question !== null) return askWhy(player, question);
     const move = MOVES[event.key];
     if (move === undefined) return;
     event.preventDefault();
@@ -66,7 +73,7 @@ export default function LogPanel() {
   };
 
   return (
-    <div className={css["pad"]}>
+    <div className={css["pad"]} onPointerLeave={({ pointerType }) => pointerType === "mouse" && setCursor(null)}>
       {/* Arrow keys walk over a log of any length: no native element is that, and the focus must come here. */}
       {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions */}
       <div
@@ -77,7 +84,9 @@ export default function LogPanel() {
         tabIndex={0}
         aria-label={text("log.canvas")}
         onKeyDown={onKeyDown}
-        onMouseLeave={() => setCursor(null)}
+        onPointerUp={({ pointerType, button }) =>
+          pointerType === "mouse" && button === 0 && question && askWhy(player, question)
+        }
       >
         <span />
         {ids.map((id) => (
@@ -110,6 +119,7 @@ export default function LogPanel() {
         {cursor === null || pointed === undefined
           ? (openWords(language, rows) ?? text(last === 0 ? "log.empty" : "log.hint"))
           : cellWords(language, view, pointed, cursor.index)}
+        {question === null ? null : <WhyButton question={question} />}
       </p>
       {last > ROWS ? (
         <Range

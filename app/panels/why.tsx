@@ -6,6 +6,7 @@ import { originOf } from "../store/origin.ts";
 import { notes as notesOf, playingOf, violation as violationOf } from "../store/selectors.ts";
 import { useView, useWorld } from "../store/use.ts";
 import { usePaced } from "../ui/use-paced.ts";
+import { WhyButton } from "../why/ask.tsx";
 import { latestNotes, noteKey, NoteLine } from "./note-line.tsx";
 import css from "./panels.module.css";
 
@@ -55,6 +56,7 @@ export default function Why() {
           <span>
             <NoteLine note={note} />
           </span>
+          {note === lines[0] ? <WhyButton question={{ about: "event", event: note.event, at: note.at }} /> : null}
         </p>
       ))}
     </section>

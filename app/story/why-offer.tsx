@@ -39,6 +39,7 @@ export function WhyOffer() {
 function raisedBy({ film, at, chapter, scene }: Telling, words: typeof ASKING.en): readonly [string, Question] | null {
   const late = film.writes.findLast((write) => write.at <= at && (write.lostUpdate || !write.taken));
   if (late !== undefined) return [late.taken ? words.lostWrite : words.refusedWrite, { about: "lost-write" }];
+  if (film.broken !== undefined && film.broken.at <= at) return [words.breach, { about: "breach" }];
   const since = chapter.scenes[scene]?.from ?? at;
   if (film.refusals.some((refusal) => since <= refusal.at && refusal.at <= at))
     return [words.refusedVote, { about: "refused-vote" }];

@@ -25,7 +25,11 @@ const RECENT = 12;
 
 type About = Exclude<Question, { id: unknown } | { event: unknown } | { about: "expiry" }>["about"];
 
-function raisedBy({ lab, members, notes }: Mirror, words: typeof ASKING.en): readonly [string, About] | null {
+function raisedBy(
+  { lab, members, notes, violation }: Mirror,
+  words: typeof ASKING.en,
+): readonly [string, About] | null {
+  if (violation !== null) return [words.breach, "breach"];
   const running = [...members.values()].filter(({ liveness }) => liveness === "running");
   const elects = lab === null || lab.servers.length === 0;
   if (elects && running.every(({ role }) => role !== "leader")) return [words.noLeader, "leader"];

@@ -8,7 +8,7 @@ import type { Micros } from "../base/units.ts";
 import type { RunSpec } from "../scenario/config.ts";
 import type { Recorded } from "../sim/command.ts";
 import type { HoldLease, Overlap, ResourceWrite } from "../trace/lab-view.ts";
-import type { Note } from "../trace/view.ts";
+import type { Note, ViolationView } from "../trace/view.ts";
 import type { Table } from "./table.ts";
 
 /** The end of what still lasts. */
@@ -90,6 +90,7 @@ export interface Chart extends Tables {
   readonly overlaps: readonly Overlap[];
   /** By event. Outside the detail, only faults. */
   readonly notes: readonly Note[];
+  readonly violation: ViolationView | null;
   readonly detail: Stretch;
   /** The id of the first row of `events`. */
   readonly first: number;

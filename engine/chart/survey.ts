@@ -71,6 +71,7 @@ export class Survey {
     return {
       ...this.#detail.tables(),
       endsAt: this.live.world.now,
+      violation: this.live.checks.violation,
       detail: this.detailed,
       lanes: this.#lanes.all,
       bands: this.#bands.all.map((band) => (isUnjudged(band) ? { ...band, unjudged: true } : band)),

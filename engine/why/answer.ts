@@ -1,6 +1,6 @@
 /** Questions and answers as data. The words are the page's. */
 import type { Micros } from "../base/units.ts";
-import type { Note } from "../trace/view.ts";
+import type { Note, ViolationView } from "../trace/view.ts";
 import type { Reader, Spot } from "./reader.ts";
 
 /** `at` is the moment that it is asked of: the one that is shown, when left out. */
@@ -10,7 +10,7 @@ export type Question = { readonly at?: Micros } & (
   | { readonly about: "process"; readonly id: string }
   | { readonly about: "entry"; readonly id: string; readonly index: number }
   /** `leader`: why this one leads, or why none does. The others ask of the latest. */
-  | { readonly about: "leader" | "holder" | "lost-write" | "refused-vote" }
+  | { readonly about: "leader" | "holder" | "lost-write" | "refused-vote" | "breach" }
   | { readonly about: "expiry"; readonly name?: string }
 );
 
@@ -37,6 +37,7 @@ export interface Sentences {
   whyLockExpired: Who;
   whyLeaseExpired: None;
   whyPrimary: Who;
+  whyBreach: None;
 
   wonFirst: None;
   wonFirstNewer: None;
@@ -74,6 +75,7 @@ export interface Sentences {
   reachesOnly: Who & Entry & { readonly count: number };
   commits: Who & Entry;
   winsWithout: Termed & Entry;
+  winsByNewer: Termed & Entry;
   overwrites: Two & Entry;
   lastRenewal: Timed;
   leaseCounted: { readonly span: Micros };
@@ -90,13 +92,17 @@ export interface Sentences {
   diskTakes: Timed;
   travels: Two & { readonly span: Micros };
   becomesPrimary: Who;
+  ruleOff: None;
+  mistakes: Who;
+  fenceRefuses: Who & { readonly token: string; readonly greatest: string };
 }
 
 export type Phrase =
   | { [Says in keyof Sentences]: { readonly says: Says } & Sentences[Says] }[keyof Sentences]
-  /** What there is to say of any event; the rule that a note names; why two believed at once. */
+  /** What there is to say of any event; the rule that a note names, or that broke; why two believed at once. */
   | { readonly says: "event"; readonly event: number }
   | { readonly says: "rule"; readonly note: Note }
+  | { readonly says: "breach"; readonly violation: ViolationView }
   | { readonly says: "overlap"; readonly why: string };
 
 /** A sentence where it happened. */

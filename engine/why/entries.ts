@@ -1,5 +1,5 @@
 /** Why an entry that stood in a log is gone. */
-import { covers } from "../chart/chart.ts";
+import { type Band, covers } from "../chart/chart.ts";
 import { type Reasons, stepAt } from "./answer.ts";
 import { idsOf, obstacle, reunion, serversOf } from "./obstacles.ts";
 import type { Copy, Reader } from "./reader.ts";
@@ -10,10 +10,29 @@ export function entryLostBy(reader: Reader, event: number): Copy | undefined {
   return gone.find(({ label }) => label !== "") ?? gone[0];
 }
 
+/** If a rule broke as a leader won without an entry that counted as committed: that entry, as lost there and then. */
+export function entryLostInBreach(reader: Reader): Copy | undefined {
+  const reign = reader.chart.bands.find(({ kind, from }) => kind === "leads" && from === reader.chart.violation?.at);
+  const commit = reign && reader.notesIn(0, reign.from - 1).findLast(({ what }) => what === "committed");
+  if (reign === undefined || commit === undefined) return undefined;
+  const copies = reader.copies("index", Number(commit.figures["index"]));
+  const theirs = copies.find((copy) => reader.id(copy.lane) === commit.process && covers(copy, commit.at));
+  const isKept = copies.some(
+    (copy) => copy.lane === reign.lane && copy.term === theirs?.term && covers(copy, reign.from),
+  );
+  return theirs === undefined || isKept ? undefined : { ...theirs, to: reign.from, ended: reign.began };
+}
+
+/** The reign that began with this event, or whose message led to it. */
+function reignBehind(reader: Reader, event: number): Band | undefined {
+  const append = reader.messageOf(reader.cause(event));
+  const begun = reader.chart.bands.find(({ began }) => began === event);
+  return begun ?? (append && reader.bandsAt(append.sentAt, "leads").find((band) => band.lane === append.from));
+}
+
 export function whyEntryLost(reader: Reader, lost: Copy): Reasons | undefined {
   const { index, term, label: entry, lane, ended, to } = lost;
-  const append = reader.messageOf(reader.cause(ended));
-  const reign = append && reader.bandsAt(append.sentAt, "leads").find((band) => band.lane === append.from);
+  const reign = reignBehind(reader, ended);
   if (reign === undefined) return undefined;
   const copies = reader.copies("index", index).filter((copy) => copy.term === term && copy.from <= to);
   const [origin = lost] = copies;
@@ -35,10 +54,12 @@ export function whyEntryLost(reader: Reader, lost: Copy): Reasons | undefined {
   const rival = reader
     .copies("index", index)
     .find((copy) => copy.lane === reign.lane && copy.term > term && copy.from < reign.from);
-  const hindered = obstacle(reader, origin.lane, [reign.lane], {
-    from: origin.from,
-    to: Math.max(origin.from, reign.from),
-  });
+  const hindered =
+    obstacle(reader, origin.lane, [reign.lane], { from: origin.from, to: origin.from }) ??
+    obstacle(reader, origin.lane, [reign.lane], {
+      from: origin.from,
+      to: Math.max(origin.from, reign.from),
+    });
   return {
     title: { says: "whyEntryLost", entry },
     gist: { says: commit ? "committedYetLost" : "neverCommitted" },
@@ -50,9 +71,16 @@ export function whyEntryLost(reader: Reader, lost: Copy): Reasons | undefined {
         ? stepAt(reader, rival.began, { says: "appends", who: leader, term: rival.term, entry: rival.label })
         : hindered,
       spread,
-      stepAt(reader, reign.began, { says: "winsWithout", who: leader, term: reign.term ?? 0, entry }),
+      stepAt(reader, reign.began, {
+        says: isOnMost && rival ? "winsByNewer" : "winsWithout",
+        who: leader,
+        term: reign.term ?? 0,
+        entry,
+      }),
       reunion(reader, reign.lane, lane, { from: reign.from, to }),
-      stepAt(reader, ended, { says: "overwrites", who: reader.id(lane), other: leader, entry }),
+      ended === reign.began
+        ? undefined
+        : stepAt(reader, ended, { says: "overwrites", who: reader.id(lane), other: leader, entry }),
     ],
     ends: [
       [ended, reader.bandsAt(reign.from - 1, "asks").find((band) => band.lane === reign.lane)?.from ?? reign.from],

@@ -1,10 +1,10 @@
 /** From a question to its answer. */
 import type { Micros } from "../base/units.ts";
 import { type Band, covers } from "../chart/chart.ts";
-import type { Answer, Question, Reasons, Step } from "./answer.ts";
+import { type Answer, type Question, type Reasons, type Step, stepAt } from "./answer.ts";
 import { whyAny } from "./any-event.ts";
 import { whyNoLeader, whyPrimary, whyRefused, whySteppedDown, whyWon } from "./elections.ts";
-import { entryLostBy, whyEntryLost } from "./entries.ts";
+import { entryLostBy, entryLostInBreach, whyEntryLost } from "./entries.ts";
 import { grantAt, whyBelieves, whyExpired, whyTooLate, whyWaits } from "./locks.ts";
 import type { Reader } from "./reader.ts";
 
@@ -28,9 +28,28 @@ function reasonsFor(reader: Reader, question: Question, at: Micros): Reasons | u
     const grant = ended.sort((a, b) => a.to - b.to).at(-1);
     return grant && whyExpired(reader, grant);
   }
+  // A lock that ends by the clock alone has no event.
+  if (question.about === "event" && question.event === 0) return reasonsFor(reader, { about: "expiry" }, at);
   const subject = subjectOf(reader, question, at);
   if (subject === undefined) return question.about === "leader" ? whyNoLeader(reader, at) : undefined;
-  return reader.has(subject.event) ? (whyKnown(reader, subject.event, at) ?? whyAny(reader, subject.event)) : undefined;
+  if (!reader.has(subject.event)) return undefined;
+  const reasons = whyKnown(reader, subject.event, at) ?? whyAny(reader, subject.event);
+  return question.about === "breach" ? whyBreach(reader, reasons) : reasons;
+}
+
+/** @param reasons those of the event at which it broke */
+function whyBreach(reader: Reader, reasons: Reasons): Reasons | undefined {
+  const { violation } = reader.chart;
+  if (violation === null) return undefined;
+  const settled = reader.faults.findLast(({ what, at }) => what === "settings-changed" && at <= violation.at);
+  const off = settled?.figures["broken"] ? stepAt(reader, settled.event, { says: "ruleOff" }) : undefined;
+  const lost = entryLostInBreach(reader);
+  const told: Reasons = (lost && whyEntryLost(reader, lost)) ?? {
+    ...reasons,
+    title: { says: "whyBreach" },
+    gist: { says: "breach", violation },
+  };
+  return { ...told, steps: [off, ...told.steps] };
 }
 
 interface Subject {
@@ -80,6 +99,8 @@ export function subjectOf(reader: Reader, question: Question, at: Micros): Subje
     }
     case "lost-write":
       return writes.findLast((write) => write.at <= at && (write.lostUpdate || !write.taken)) ?? latest("truncated");
+    case "breach":
+      return reader.chart.violation ?? undefined;
     case "refused-vote":
       return latest("vote-refused");
     default:
@@ -104,8 +125,6 @@ function whyKnown(reader: Reader, event: number, at: Micros): Reasons | undefine
   if (write !== undefined) return whyTooLate(reader, write);
   const note = reader.note(event);
   switch (note?.what) {
-    case undefined:
-      return undefined;
     case "became-leader":
       return whyWon(reader, note);
     case "vote-refused":
@@ -122,7 +141,10 @@ function whyKnown(reader: Reader, event: number, at: Micros): Reasons | undefine
     }
     default: {
       const named = Object.values(note?.figures ?? {});
-      const grant = grants.find(({ expired, to, name }) => expired && to === note?.at && named.includes(name));
+      const isUntold = note === undefined && reader.messageOf(event) === undefined;
+      const grant = grants.find(
+        ({ expired, to, name }) => expired && to === reader.at(event) && (isUntold || named.includes(name)),
+      );
       return grant && whyExpired(reader, grant);
     }
   }

@@ -3,7 +3,7 @@ import type { Micros } from "../base/units.ts";
 import { type Band, covers, type Grant } from "../chart/chart.ts";
 import type { ResourceWrite } from "../trace/lab-view.ts";
 import { type Phrase, type Reasons, type Step, stepAt } from "./answer.ts";
-import { obstacle, serversOf } from "./obstacles.ts";
+import { losses, obstacle, outageStep, serversOf } from "./obstacles.ts";
 import type { Reader } from "./reader.ts";
 
 /** The last time that a client asked for what led to this event; 0 if a timer came between. */
@@ -15,17 +15,52 @@ function requestBefore(reader: Reader, event: number): number {
 
 /** How a grant ended, after what kept its holder from keeping it. */
 function endOf(reader: Reader, grant: Grant): (Step | undefined)[] {
-  const { lane, from, to, expired, leases } = grant;
+  const { lane, to, expired } = grant;
   const who = reader.id(lane);
   const request = requestBefore(reader, reader.serverEventAt(to));
   const isUp = reader.bandsAt(to, "down").every((band) => band.lane !== lane);
   if (!expired && reader.lane(request) === lane && isUp) return [stepAt(reader, request, { says: "letsGo", who })];
-  const hindered = obstacle(reader, lane, serversOf(reader), {
-    from: expired ? (leases.at(-1)?.from ?? from) : from,
-    to,
-  });
-  const because = expired ? (hindered ?? lastRenewal(reader, grant)) : (stepAt(reader, isUp ? request : 0) ?? hindered);
-  return [because, { at: to, lane, phrase: { says: expired ? "lockExpires" : "lockGone", who } }];
+  if (expired) {
+    const found = timerBefore(reader, to);
+    const spot = found === 0 ? { at: to, lane } : reader.spot(found);
+    return [unrenewed(reader, grant) ?? lastRenewal(reader, grant), { ...spot, phrase: { says: "lockExpires", who } }];
+  }
+  const heir = reader.chart.bands.find((band) => band.kind === "primary" && band.from === to);
+  const gone = { says: "lockGone", who } as const;
+  const because = stepAt(reader, isUp ? request : 0) ?? undoing(reader, grant);
+  return [
+    because,
+    heir && stepAt(reader, heir.began, { says: "becomesPrimary", who: reader.id(heir.lane) }),
+    { at: to, lane, phrase: gone },
+  ];
+}
+
+/** The timer that set off what a server did at this instant; 0 if none did, or it was a client's. */
+function timerBefore(reader: Reader, at: Micros): number {
+  const woke = reader.chain(reader.serverEventAt(at)).find((link) => reader.type(link) === "woke") ?? 0;
+  return reader.chart.lanes[reader.lane(woke)]?.kind === "server" ? woke : 0;
+}
+
+/** What kept a holder from renewing. A fault that it had lived with counts only if it cost a message. */
+function unrenewed(reader: Reader, { lane, from, to, leases }: Grant): Step | undefined {
+  const during = { from: leases.at(-1)?.from ?? from, to };
+  const step = obstacle(reader, lane, serversOf(reader), during);
+  const isCut = step?.phrase.says === "cutFrom";
+  if (step === undefined || step.at >= (isCut ? from : during.from) || step.lane === lane || step.lane < 0) return step;
+  return losses(reader, (sender) => sender === lane, during) && step;
+}
+
+/** What made the servers lose or end a grant before its time: a crash while it lasted, or a clock that goes wrong. */
+function undoing(reader: Reader, { lane, from, to }: Grant): Step | undefined {
+  const servers = serversOf(reader);
+  const down = reader.chart.bands.findLast(
+    (band) => band.kind === "down" && from <= band.from && band.from <= to && [lane, ...servers].includes(band.lane),
+  );
+  if (down !== undefined) return outageStep(reader, down);
+  const clock = reader.faults.findLast(
+    ({ what, at, process }) => what === "clock" && at <= to && servers.includes(reader.laneOf(process)),
+  );
+  return clock ? stepAt(reader, clock.event) : obstacle(reader, lane, servers, { from, to });
 }
 
 function lastRenewal(reader: Reader, { lane, leases }: Grant): Step | undefined {
@@ -90,7 +125,16 @@ export function whyBelieves(reader: Reader, belief: Band): Reasons {
     const woken = reader
       .notesAlong(reader.chain(began))
       .findLast((note) => note.what === "lab-woken" && note.process === who);
-    const steps = [woken ? stepAt(reader, woken.event) : asks, stepAt(reader, began)];
+    const neighbour = reader.bandsAt(from, "down", "paused").findLast((band) => !serversOf(reader).includes(band.lane));
+    const fault =
+      why === "not-first"
+        ? neighbour && outageStep(reader, neighbour)
+        : obstacle(reader, lane, serversOf(reader), { from: asks?.at ?? from, to: from });
+    const steps = [
+      fault,
+      woken ? stepAt(reader, woken.event) : asks,
+      stepAt(reader, began, belief.unjudged ? undefined : { says: "mistakes", who }),
+    ];
     return {
       title: { says: "whyBelieves", who },
       gist: belief.unjudged ? { says: "event", event: began } : wrong,
@@ -107,13 +151,7 @@ export function whyBelieves(reader: Reader, belief: Band): Reasons {
     return { title, gist: { says: "wasFree" }, steps: [asks, gets], ends };
   const steps = endOf(reader, before);
   const gist = { says: before.expired ? "afterExpiry" : "afterOther", who: reader.id(before.lane) } as const;
-  return { title, gist, steps: [...steps, gets], ends: [[began, endingOf(reader, before, steps)]] };
-}
-
-/** When the end of a grant was set off: by a request, or by the timer that found it over. */
-function endingOf(reader: Reader, { to }: Grant, steps: readonly (Step | undefined)[]): Micros {
-  const woke = reader.chain(reader.serverEventAt(to)).find((link) => reader.type(link) === "woke");
-  return Math.max(steps[0]?.at ?? 0, woke === undefined ? to : reader.at(woke));
+  return { title, gist, steps: [...steps, gets], ends: [[began, steps.at(-1)?.at ?? from]] };
 }
 
 export function whyWaits(reader: Reader, { lane, began }: Band, at: Micros): Reasons | undefined {
@@ -143,7 +181,7 @@ export function whyTooLate(reader: Reader, write: ResourceWrite): Reasons | unde
     (band) => band.lane === lane && band.kind === "believes" && band.from <= at,
   );
   const hadIt = lost !== undefined && lost.to >= (belief?.from ?? 0);
-  const before = hadIt ? endOf(reader, lost) : belief ? whyBelieves(reader, belief).steps.slice(-2) : [];
+  const before = hadIt ? endOf(reader, lost) : belief ? whyBelieves(reader, belief).steps.slice(-3) : [];
   const sentAt = reader.messageOf(reader.cause(event))?.sentAt ?? at;
   const pause = reader.chart.bands.findLast(
     (band) => band.lane === lane && band.kind === "paused" && victim.at <= band.to && band.to <= sentAt,
@@ -154,16 +192,17 @@ export function whyTooLate(reader: Reader, write: ResourceWrite): Reasons | unde
     phrase: { says: "travels", who, other: reader.id(reader.lane(event)), span: at - sentAt },
   };
   const hasIt = grantAt(reader, reader.laneOf(other), victim.at) !== undefined;
+  const refusal = { says: "fenceRefuses", who, token: write.token ?? "", greatest: write.greatest ?? "" } as const;
   const isStale = grantAt(reader, lane, at) === undefined;
   return {
     title: taken ? { says: "whyUpdateLost", who: other } : { says: "whyWriteRefused", who },
-    gist: taken ? { says: "staleWrite", who, other } : isStale ? { says: "staleToken", who } : { says: "event", event },
+    gist: taken ? { says: "staleWrite", who, other } : isStale ? { says: "staleToken", who } : refusal,
     steps: [
       ...before,
       sentAt < victim.at ? delayed : undefined,
       stepAt(reader, victim.event, hasIt ? { says: "getsAndWrites", who: other } : undefined),
-      stepAt(reader, event, taken ? { says: pause ? "wakesAndWrites" : "writesOver", who, other } : undefined),
+      stepAt(reader, event, taken ? { says: pause ? "wakesAndWrites" : "writesOver", who, other } : refusal),
     ],
-    ends: [[event], [victim.event, hadIt ? Math.min(endingOf(reader, lost, before), victim.at - 1) : victim.at - 1]],
+    ends: [[event], [victim.event, hadIt ? Math.min(before.at(-1)?.at ?? at, victim.at - 1) : victim.at - 1]],
   };
 }

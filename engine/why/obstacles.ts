@@ -19,7 +19,7 @@ export function obstacle(reader: Reader, lane: number, others: readonly number[]
   ];
   const length = ({ from, to }: Stretch): number => Math.min(to, during.to) - Math.max(from, during.from);
   const found = own.length > 0 ? own : outages.filter((band) => others.includes(band.lane));
-  const [longest] = found.sort((a, b) => length(b) - length(a));
+  const [longest] = found.sort((a, b) => length(b) - length(a) || b.from - a.from);
   if (longest !== undefined) return "kind" in longest ? outageStep(reader, longest) : cutStep(reader, longest, lane);
   return losses(reader, joins, during) ?? slowness(reader, [lane, ...others], during);
 }
@@ -69,7 +69,7 @@ export function reunion(reader: Reader, sender: number, receiver: number, { from
 }
 
 /** Messages that were lost, or were still held when the stretch was over. */
-function losses(reader: Reader, joins: (a: number, b: number) => boolean, during: Stretch): Step | undefined {
+export function losses(reader: Reader, joins: (a: number, b: number) => boolean, during: Stretch): Step | undefined {
   const { size, lost, from, to, sentAt, leftAt } = reader.chart.messages;
   const rows: number[] = [];
   for (let row = 0; row < size && cell(sentAt, row) < during.to; row += 1) {

@@ -2,7 +2,7 @@
 import type { Micros } from "../base/units.ts";
 import type { Band } from "../chart/chart.ts";
 import type { Phrase, Question } from "./answer.ts";
-import { entryLostBy } from "./entries.ts";
+import { entryLostBy, entryLostInBreach } from "./entries.ts";
 import { grantAt, writeBefore } from "./locks.ts";
 import type { Reader } from "./reader.ts";
 
@@ -13,7 +13,7 @@ export interface Offer {
 
 /** One of each kind, the gravest first: the last up to the moment `now`, or else the next. None from before `since`. */
 export function offersAt(reader: Reader, now: Micros, since: Micros = 0): Offer[] {
-  const { bands, writes, grants, notes, lanes, timers } = reader.chart;
+  const { bands, writes, grants, notes, lanes, timers, violation } = reader.chart;
   const near = <Item>(items: readonly Item[], atOf: (item: Item) => Micros): Item | undefined =>
     items.findLast((item) => atOf(item) <= now && atOf(item) >= since) ?? items.find((item) => atOf(item) > now);
   const noted = (what: string) =>
@@ -39,8 +39,13 @@ export function offersAt(reader: Reader, now: Micros, since: Micros = 0): Offer[
   const [cut, refusal, resigned] = [noted("truncated"), noted("vote-refused"), noted("stepped-down")];
   const [belief, reign, primary] = [begun("believes"), begun("leads"), begun("primary")];
   const victim = late && writeBefore(reader, late);
-  const lost = cut && entryLostBy(reader, cut.event);
+  const forgotten = entryLostInBreach(reader);
+  const lost = !forgotten && cut && entryLostBy(reader, cut.event);
   const offers: (Offer | false | undefined)[] = [
+    violation !== null && {
+      title: forgotten ? { says: "whyEntryLost", entry: forgotten.label } : { says: "whyBreach" },
+      question: { about: "breach" },
+    },
     late &&
       victim &&
       of(

@@ -2,6 +2,7 @@
 import type { RunScene } from "../../../engine/index.ts";
 import { useBoth } from "../../i18n/use-both.ts";
 import { usePlayer } from "../../player/use.ts";
+import { WhyButton } from "../../why/ask.tsx";
 import css from "./scenes.module.css";
 import { useTell } from "./use-scenes.ts";
 
@@ -15,8 +16,12 @@ export function Questions({ scenes }: { readonly scenes: readonly RunScene[] }) 
   const tell = useTell();
   const recent = scenes.slice(-RECENT).map((scene) => ({ ...scene, ...tell(scene) }));
   const deed = recent.findLast(({ whatIf }) => whatIf !== undefined);
+  const last = recent.at(-1);
   return (
     <div className={css["links"]}>
+      {last?.why === undefined ? null : (
+        <WhyButton question={{ about: "event", event: last.event, at: last.at }}>{of(last.why)}</WhyButton>
+      )}
       {deed?.whatIf === undefined ? null : (
         <button type="button" onClick={() => void player.whatIf(deed.at)}>
           {of(deed.whatIf)}

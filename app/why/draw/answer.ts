@@ -30,7 +30,7 @@ export function drawChain(sheet: Sheet, chain: readonly number[]): Box[] {
   for (const link of seen.filter((one) => reader.type(one) === "woke")) {
     const [from, { at: to, lane }] = [reader.at(reader.cause(link)), reader.spot(link)];
     const isClients = reader.chart.lanes[lane]?.kind === "client";
-    if (isClients && x(to) - x(from) > 30 && sheet.hasLogs) drawWedge(sheet, lane, { from, to }, to, true);
+    if (isClients && x(to) - x(from) > 30 && sheet.showsEntries) drawWedge(sheet, lane, { from, to }, to, true);
   }
   pen.line(line, { stroke: ink.ink, width: 2.4 });
   for (const message of seen.flatMap((link) => (reader.type(link) === "sent" && reader.messageOf(link)) || [])) {

@@ -1,4 +1,5 @@
 /** Bands stay at every zoom: one that is narrower than a pixel is drawn wider. */
+import { cross } from "d3-array";
 import { meet, type Stretch } from "../../../engine/causes.ts";
 import type { Micros } from "../../../engine/index.ts";
 import type { Token } from "../../ui/palette.ts";
@@ -42,7 +43,7 @@ const LOOKS: Readonly<Record<Ribbon["kind"], readonly [Token, side: number]>> = 
   waits: ["ink-2", -0.5],
   paused: ["ink-2", -1],
   cut: ["harm", 1],
-  written: ["ink", -0.5],
+  written: ["accent", -0.5],
   overwritten: ["harm", -0.5],
   refused: ["keeping", 0.6],
 };
@@ -112,17 +113,30 @@ export function drawBar({ pen, ink }: Sheet, { kind, term = 1 }: Ribbon, box: Bo
 export function nameBand(sheet: Sheet, { ribbon, left, right }: Placed, lit: readonly Box[]): void {
   const { pen, ink, band, plot, pitch, taken } = sheet;
   const [token, side] = LOOKS[ribbon.kind];
-  const [start, end] = [Math.max(left, plot.x) + 6, Math.min(right, plot.x + plot.width)];
+  const [start, end] = [Math.max(left, plot.x) + (side === 0 ? 2 : 7), Math.min(right, plot.x + plot.width)];
   if (band < 12 || end - start < 30 || (side !== 0 && pitch < 36)) return;
   const type = { fill: ink[token], size: band < 20 ? 11 : 13, bold: side === 0 || ribbon.kind === "overwritten" };
-  const width = pen.measure(ribbon.label, type) + 6;
-  for (const level of side === 0 && ribbon.kind !== "lease" && pitch >= 36 ? [0, -1, 1] : [side]) {
-    const y = sheet.y(ribbon.lane) + level * (band / 2 + 12);
-    for (let x = start; x + width <= end; x += 16) {
+  const levels = side === 0 && ribbon.kind !== "lease" && pitch >= 36 ? [0, -1, 1] : [side];
+  for (const [text, level] of cross(namesOf(sheet, ribbon), levels)) {
+    const [y, width] = [sheet.y(ribbon.lane) + level * (band / 2 + 12), pen.measure(text, type) + 6];
+    for (let x = start; x + width <= end; x += 12) {
       const box = { x, y: y - 6, width, height: 12 };
       if (!isFree(box, taken) || !isFree(box, lit)) continue;
       taken.push(box);
-      return pen.text(ribbon.label, [x + 3, y], level !== 0 && token === "on-term" ? { ...type, fill: ink.ink } : type);
+      if (level !== 0) pen.box({ ...box, y: y - 8, height: 16 }, { fill: ink.paper, alpha: 0.9 }, 4);
+      return pen.text(text, [x + 3, y], level !== 0 && token === "on-term" ? { ...type, fill: ink.ink } : type);
     }
   }
+}
+
+/** The longest first. */
+function namesOf({ voice: { words } }: Sheet, { kind, label, term = 0 }: Ribbon): string[] {
+  if (kind === "leads") return [label, words.term(term)];
+  return kind in words.short ? [label, words.short[kind as keyof typeof words.short]] : [label];
+}
+
+/** An outline is filled by the truth, so the lane's own line must not run through it. */
+export function clearBand({ pen, ink, y, band }: Sheet, { ribbon: { kind, lane }, left, right }: Placed): void {
+  if (kind === "believes" || kind === "wrong" || kind === "lease")
+    pen.boxes([{ x: left, y: y(lane) - band / 2, width: right - left, height: band }], { fill: ink.paper });
 }

@@ -1,8 +1,9 @@
 /** The whole drawing, from the back to the front. */
+import { covers } from "../../../engine/causes.ts";
 import type { Palette } from "../../ui/palette.ts";
 import { drawChain, drawSteps } from "./answer.ts";
-import { drawBand, nameBand, placeRibbons } from "./bands.ts";
-import { drawLogs, drawNames } from "./margins.ts";
+import { clearBand, drawBand, nameBand, type Placed, placeRibbons } from "./bands.ts";
+import { drawEntries, drawLogs, drawNames } from "./margins.ts";
 import { drawMessages, wayOf } from "./messages.ts";
 import { around, type Box, disc, type Pen } from "./pen.ts";
 import { drawOverview, drawRuler } from "./rulers.ts";
@@ -28,16 +29,18 @@ function drawLanes(sheet: Sheet): void {
   );
   drawTimers(sheet);
   drawMessages(sheet);
-  drawGrants(sheet);
   const ribbons = placeRibbons(sheet.ribbons, shown, (at) => within(sheet, at)).filter(({ ribbon }) =>
     lanes.includes(ribbon.lane),
   );
+  for (const placed of ribbons) clearBand(sheet, placed);
+  drawGrants(sheet);
   for (const placed of ribbons) drawBand(sheet, placed);
   drawSyncs(sheet);
-  drawNotes(sheet);
+  drawNotes(sheet, ribbons);
   pen.boxes([{ ...plot, x: within(sheet, sheet.now) - 0.75, width: 1.5 }], { fill: ink.accent });
   const lit = answer?.chains.flatMap((chain) => drawChain(sheet, chain)) ?? [];
   sheet.taken.push(...(answer?.steps.map((step) => around(pointOf(sheet, step), 8)) ?? []));
+  if (sheet.showsEntries) drawEntries(sheet);
   for (const placed of ribbons) nameBand(sheet, placed, lit);
   const bars = ribbons
     .filter(({ left, right }) => right - left > 12)
@@ -47,7 +50,7 @@ function drawLanes(sheet: Sheet): void {
 }
 
 /** A dot for each thing that was told, while there is room for them. */
-function drawNotes(sheet: Sheet): void {
+function drawNotes(sheet: Sheet, ribbons: readonly Placed[]): void {
   const { reader, shown, plot, pen, ink, answer } = sheet;
   const notes = reader.notesIn(shown.from, shown.to);
   if (notes.length * 6 > plot.width) return;
@@ -55,7 +58,8 @@ function drawNotes(sheet: Sheet): void {
     const lane = reader.laneOf(process);
     if (lane < 0 || means === "quiet") continue;
     const point = pointOf(sheet, { at, lane });
-    if (answer === null) disc(pen, point, 2, { fill: ink["ink-2"] });
+    const isBare = !ribbons.some(({ ribbon }) => ribbon.lane === lane && covers(ribbon, at));
+    if (answer === null && isBare) disc(pen, point, 2, { fill: ink["ink-2"] });
     sheet.targets.push({ from: point, to: point, event, rank: 0 });
   }
 }

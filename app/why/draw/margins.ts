@@ -1,6 +1,7 @@
-/** Beside the lanes: who each is, and how its log ends where the window begins and where it ends. */
+/** Who each lane is, and its log: how it ends before the window and after, and what came and went between. */
+import { cell, covers } from "../../../engine/causes.ts";
 import { around } from "./pen.ts";
-import { LOG_WIDTH, type Sheet, shortened } from "./sheet.ts";
+import { isFree, LOG_WIDTH, type Sheet, shortened } from "./sheet.ts";
 
 export function drawNames(sheet: Sheet): void {
   const { pen, ink, lanes, reader, voice, frame, plot, pitch, hasLogs } = sheet;
@@ -56,4 +57,43 @@ function drawLog(sheet: Sheet, lane: number, left: number, at: number): boolean 
     x += width + 2;
   }
   return cells.length > 0;
+}
+
+/** Pixels of width that each needs to itself. */
+const ENTRY_ROOM = 40;
+
+/** Above a lane, each write where it was stored, and struck out where it was dropped. */
+export function drawEntries(sheet: Sheet): void {
+  const { pen, ink, reader, shown, plot, band, pitch, taken } = sheet;
+  const { size, from, to, label } = reader.chart.entries;
+  const rows: number[] = [];
+  for (let row = 0; row < size && rows.length * ENTRY_ROOM <= plot.width; row += 1)
+    if (label[row] !== 0 && (covers(shown, cell(from, row)) || covers(shown, cell(to, row)))) rows.push(row);
+  if (rows.length * ENTRY_ROOM > plot.width || pitch < 44) return;
+  const type = { fill: ink["on-term"], size: 12, bold: true, centred: true };
+  for (const copy of rows.map((row) => reader.copy(row))) {
+    const text = shortened(sheet, copy.label, 60, type);
+    const width = Math.max(18, pen.measure(text, type) + 8);
+    for (const event of reader.type(copy.ended) === "entries-truncated" ? [copy.began, copy.ended] : [copy.began]) {
+      const isEnd = event === copy.ended;
+      const at = [
+        sheet.x(reader.at(event)) + (isEnd ? -1 : 1) * (width / 2 + 1),
+        sheet.y(copy.lane) - band / 2 - 10,
+      ] as const;
+      const box = around(at, width, 16);
+      if (!isFree(box, taken)) continue;
+      pen.box(box, { fill: ink.series(copy.term), ...(isEnd && { stroke: ink.harm, width: 1.5 }) }, 4);
+      pen.text(text, at, type);
+      if (isEnd)
+        pen.line(
+          [
+            [box.x, box.y + box.height],
+            [box.x + width, box.y],
+          ],
+          { stroke: ink.harm, width: 1.5 },
+        );
+      taken.push(box);
+      sheet.targets.push({ from: at, to: at, event, rank: 0 });
+    }
+  }
 }

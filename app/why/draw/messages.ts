@@ -2,13 +2,15 @@
 import { cell, OPEN, type Passage } from "../../../engine/causes.ts";
 import { GLYPHS, LOST, type Stroke } from "../../scene/glyphs.ts";
 import { around, type Box, type Point } from "./pen.ts";
-import { type Sheet, shortened, within } from "./sheet.ts";
+import { isFree, type Sheet, shortened, within } from "./sheet.ts";
 
 /** In pixels: how wide a message must be for each, and how much of the diagram's width each needs to itself. */
 const SLANT = { width: 3, room: 2.5 };
 const GLYPH = { width: 16, room: 9 };
 /** A lost one ends so far short of its lane. */
 const SHORT = 13;
+/** Standing still, a request needs its flap to be read as a letter. */
+const LETTER: readonly Stroke[] = [...GLYPHS.request, { d: "M-7-4.5 0 1.5 7-4.5", paint: "line", ink: "paper" }];
 
 export function drawMessages(sheet: Sheet): void {
   const { reader, plot, pen, ink, answer, x, shown } = sheet;
@@ -26,7 +28,7 @@ export function drawMessages(sheet: Sheet): void {
     .flatMap((row) => reader.message(row) ?? [])
     .map((message) => ({ message, ...wayOf(sheet, message) }));
   for (const { message, from, to } of slanted) {
-    pen.line([from, to], { stroke: ink.mark, alpha: answer ? 0.3 : 0.6 });
+    pen.line([from, to], { stroke: ink.mark, alpha: answer || message.kind.startsWith("heartbeat") ? 0.3 : 0.7 });
     sheet.targets.push({ from, to, event: message.ended || message.sent, rank: 4 });
   }
   const isRoomy = ({ sentAt, endsAt }: Passage): boolean => !(x(endsAt) - x(sentAt) < GLYPH.width);
@@ -55,17 +57,24 @@ export function wayOf(sheet: Sheet, { from, to, sentAt, leftAt, endsAt, lost }: 
 
 /** Its glyph, between two lanes. One that carries entries is those entries. */
 export function drawCargo(sheet: Sheet, message: Passage, scale: number, alpha: number): Point {
-  const { pen, ink, pitch, hasLogs } = sheet;
+  const { pen, ink, pitch, showsEntries } = sheet;
   const { from, to } = wayOf(sheet, message);
   const rise = Math.abs(to[1] - from[1]) || 1;
   const part = Math.min(0.5, (pitch * (Math.max(0, Math.ceil(Math.round(rise / pitch) / 2) - 1) + 0.5)) / rise);
   const at: Point = [from[0] + (to[0] - from[0]) * part, from[1] + (to[1] - from[1]) * part];
-  if (message.kind === "append" && message.label !== "" && hasLogs) {
+  if (
+    message.kind === "append" &&
+    message.label !== "" &&
+    showsEntries &&
+    (scale > 1 || isFree(around(at, 50, 16), sheet.taken))
+  ) {
     const type = { fill: alpha < 1 ? ink["ink-2"] : ink["on-term"], size: 12, bold: true, centred: true };
     const text = shortened(sheet, message.label, 70, type);
-    pen.box(around(at, pen.measure(text, type) + 10, 18), { fill: ink.series(message.term), alpha }, 4);
+    const box = around(at, pen.measure(text, type) + 10, 18);
+    sheet.taken.push(box);
+    pen.box(box, { fill: ink.series(message.term), alpha }, 4);
     pen.text(text, at, type);
-  } else drawGlyph(sheet, GLYPHS[message.kind], at, scale, alpha);
+  } else drawGlyph(sheet, message.kind === "request" ? LETTER : GLYPHS[message.kind], at, scale, alpha);
   return at;
 }
 

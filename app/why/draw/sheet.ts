@@ -27,6 +27,8 @@ export interface Sheet extends Scene {
   readonly lanes: readonly number[];
   readonly pitch: number;
   readonly band: number;
+  /** In a lab the lock is the subject, and the log is not. The logs beside the lanes need room besides. */
+  readonly showsEntries: boolean;
   readonly hasLogs: boolean;
   /** Whether sentences stand where they happened; else only their numbers do. */
   readonly hasCaptions: boolean;
@@ -51,7 +53,8 @@ export function sheetOf(scene: Scene, pen: Pen, ink: Palette, frame: Box): Sheet
   const [{ chart }, { axis, window, voice }] = [scene.reader, scene];
   const lanes = chart.lanes.flatMap(({ used }, lane) => (used ? [lane] : []));
   const isWide = frame.width >= 760;
-  const hasLogs = isWide && chart.entries.size > 0 && chart.lanes.every(({ kind }) => kind !== "resource");
+  const showsEntries = chart.entries.size > 0 && chart.lanes.every(({ kind }) => kind !== "resource");
+  const hasLogs = isWide && showsEntries;
   const logs = hasLogs ? LOG_WIDTH : 0;
   const names = Math.max(...lanes.map((lane) => pen.measure(voice.name(lane), { fill: "", size: 13, bold: true })));
   const left = Math.min(120, Math.max(32, names + 12)) + 10 + logs;
@@ -73,13 +76,14 @@ export function sheetOf(scene: Scene, pen: Pen, ink: Palette, frame: Box): Sheet
     plot,
     lanes,
     pitch,
+    showsEntries,
     hasLogs,
     overview: { ...plot, y: plot.y + plot.height + RULER, height: OVERVIEW },
     shown: { from: axis.instant(window.from), to: axis.instant(window.to) },
     band: Math.min(24, pitch - 4),
     hasCaptions: isWide,
     x: (at) => plot.x + (axis.paper(at) - window.from) * scale,
-    y: (lane) => ys[lane] ?? top - 24,
+    y: (lane) => ys[lane] ?? plot.y + 8,
     instant: (x) => axis.instant(window.from + (x - plot.x) / scale),
     targets: [],
     taken: [],

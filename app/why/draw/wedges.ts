@@ -2,7 +2,7 @@
 import { cell, type Grant, meet, type Stretch } from "../../../engine/causes.ts";
 import type { Micros } from "../../../engine/index.ts";
 import type { Box, Point } from "./pen.ts";
-import { type Sheet, within } from "./sheet.ts";
+import { label, type Sheet, within } from "./sheet.ts";
 
 /** Narrower ones are left out, in pixels. */
 const [TIMER_MIN, SYNC_MIN, TOOTH_MIN] = [14, 1.5, 3];
@@ -26,7 +26,7 @@ function closed(edge: readonly Point[], floor: number): Point[] {
 export function drawWedge(sheet: Sheet, lane: number, stretch: Stretch, firesAt: Micros, isLoud: boolean): void {
   const { pen, ink, y, band } = sheet;
   const edge = edgeOf(sheet, stretch, y(lane), (at) => (0.7 * band * (firesAt - at)) / (firesAt - stretch.from));
-  pen.line(closed(edge, y(lane)), isLoud ? { fill: ink.asking, alpha: 0.28 } : { fill: ink.following, alpha: 0.12 });
+  pen.line(closed(edge, y(lane)), isLoud ? { fill: ink.asking, alpha: 0.28 } : { fill: ink.following, alpha: 0.14 });
 }
 
 export function drawTimers(sheet: Sheet): void {
@@ -34,8 +34,14 @@ export function drawTimers(sheet: Sheet): void {
   const { size, lane, from, to, firesAt } = reader.chart.timers;
   for (let row = 0; row < size && cell(from, row) <= shown.to; row += 1) {
     if (cell(to, row) < shown.from || x(cell(to, row)) - x(cell(from, row)) < TIMER_MIN) continue;
+    // One that a heartbeat sets anew while it is nearly full tells nothing.
+    if (2 * (cell(to, row) - cell(from, row)) < cell(firesAt, row) - cell(from, row)) continue;
     const ranOut = to[row] === firesAt[row] && cell(to, row) <= reader.chart.endsAt;
     drawWedge(sheet, cell(lane, row), { from: cell(from, row), to: cell(to, row) }, cell(firesAt, row), ranOut);
+    const [left, right] = [within(sheet, cell(from, row)) + 10, within(sheet, cell(to, row))];
+    const above = sheet.y(cell(lane, row)) - sheet.band + 2;
+    if (ranOut && sheet.pitch >= 44)
+      label(sheet, [sheet.voice.words.timer], [left, above], right - left, { fill: sheet.ink.asking, size: 11 });
   }
 }
 
@@ -51,6 +57,12 @@ export function drawSyncs(sheet: Sheet): void {
       y(cell(lane, row)) + band / 4,
     ];
     bars.push({ x: left, y: top, width: right - left, height: 4 });
+    if (right - left > 12 && sheet.pitch >= 44)
+      label(sheet, [sheet.voice.words.disk], [(left + right) / 2, top + 13], 60, {
+        fill: ink["ink-3"],
+        size: 10,
+        centred: true,
+      });
     sheet.targets.push({ from: [left, top + 2], to: [right, top + 2], event: cell(began, row), rank: 3 });
   }
   pen.boxes(bars, { fill: ink["ink-2"], alpha: answer ? 0.45 : 0.8 });

@@ -10,6 +10,7 @@ const EN = {
   lostWrite: "Why was this write lost?",
   refusedWrite: "Why was this write refused?",
   refusedVote: "Why was this vote refused?",
+  breach: "Why did it go wrong?",
   expired: "Why did it expire?",
 };
 
@@ -22,6 +23,7 @@ const ZH: typeof EN = {
   lostWrite: "这次写入为什么丢了？",
   refusedWrite: "这次写入为什么被拒绝？",
   refusedVote: "这一票为什么被拒绝？",
+  breach: "为什么会出错？",
   expired: "为什么会过期？",
 };
 

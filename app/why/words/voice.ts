@@ -3,6 +3,7 @@ import type { Phrase, Reader } from "../../../engine/causes.ts";
 import { type Micros, MS, type Note, SECOND } from "../../../engine/index.ts";
 import type { Language } from "../../i18n/language.ts";
 import type { Lang } from "../../i18n/pick-lang.ts";
+import { breachWords } from "../../panels/breach.ts";
 import { EN } from "./en.ts";
 import { ZH } from "./zh.ts";
 
@@ -46,11 +47,11 @@ export class Voice {
   }
 
   say(phrase: Phrase): string {
-    const { sayText, find } = this.#language;
+    const { find } = this.#language;
     if (phrase.says === "event") return this.event(phrase.event);
     if (phrase.says === "overlap") return find(`lock.why.${phrase.why}`) ?? this.words.says.notGranted({});
-    if (phrase.says === "rule")
-      return this.words.because(sayText("rule", String(phrase.note.figures["rule"]), phrase.note.figures));
+    if (phrase.says === "rule") return this.#rule(phrase.note);
+    if (phrase.says === "breach") return breachWords(this.#language, phrase.violation);
     const named = (ids: string): string => this.names(ids.split(" ").map((id) => this.#reader.laneOf(id)));
     return (this.words.says[phrase.says] as (figures: object) => string)({
       ...phrase,
@@ -78,6 +79,11 @@ export class Voice {
   /** A word or two. */
   fault({ what, process }: Note): string {
     return `${this.name(this.#reader.laneOf(process))} ${this.#language.find(`fault.${what}`) ?? what}`.trim();
+  }
+
+  #rule({ figures }: Note): string {
+    const [rule, { rules, because }] = [String(figures["rule"]), this.words];
+    return rule in rules ? rules[rule as keyof typeof rules] : because(this.#language.sayText("rule", rule, figures));
   }
 
   #note({ what, figures, process }: Note): string {
