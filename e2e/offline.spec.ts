@@ -5,11 +5,12 @@ import { expect, test } from "./harness.ts";
 test("a panel that cannot be fetched says so and can be asked for again; the run goes on", async ({ context }) => {
   const page = await context.newPage();
   await openCluster(page);
-  await page.waitForLoadState("networkidle");
+  await expect(page.getByRole("list", { name: "This run" })).toBeVisible();
+  await expect(page.getByRole("slider")).toBeVisible();
   await expect(page.getByRole("button", { name: "Split…" })).toBeVisible();
   await context.setOffline(true);
-  await openPanel(page, "Cases");
-  const again = page.getByRole("button", { name: "Fetch it again" });
+  const panel = await openPanel(page, "Cases");
+  const again = panel.getByRole("button", { name: "Fetch it again" });
   await expect(again).toBeVisible();
   await expect(leader(page)).toHaveCount(1);
   await context.setOffline(false);

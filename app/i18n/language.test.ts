@@ -20,10 +20,17 @@ describe("the dictionaries", () => {
       expect([key, names(zh[key])]).toEqual([key, wanted]);
     }
   });
+  it("use none of the Chinese words for which the glossary has another", () => {
+    expect(
+      Object.values<Phrase>(zh)
+        .flatMap(forms)
+        .filter((form) => /监视|修订号|候选人/u.test(form)),
+    ).toEqual([]);
+  });
   it("leave nothing untranslated", () => {
     // Names that both languages share.
     const shared =
-      /^(?:app\.(?:name|subject\.(?:raft|etcd))|member\.fsync|cluster\.timing\.etcd|key\.(?:shift|alt|enter|tab)|embed\.code)$/u;
+      /^(?:app\.(?:name|subject\.(?:raft|etcd))|member\.fsync|requests\.revision|lock\.order\..*|cluster\.timing\.etcd|key\.(?:shift|alt|enter|tab)|embed\.code)$/u;
     const wordless = (phrase: Phrase): boolean => !/[a-z]/iu.test((forms(phrase)[0] ?? "").replaceAll(/\{\w+\}/gu, ""));
     for (const key of Object.keys(en) as TextKey[]) {
       if (shared.test(key) || wordless(en[key])) continue;

@@ -10,7 +10,7 @@ export interface Chip {
 
 const LETTERS_MAX = 16;
 
-/** Sets the context's type, and shortens the words to the room. Of a put, key and value say enough. */
+/** Sets the context's type, and shortens the words to the room. Of a put, key and value say enough; of an id, its end. */
 export function fitChip(
   context: CanvasRenderingContext2D,
   said: string,
@@ -19,8 +19,9 @@ export function fitChip(
   palette: Palette,
 ): Chip {
   context.font = `600 ${height * 0.58}px ${palette.font}`;
+  const gist = said.replace(/^put (?=.*=)/, "").replaceAll(/[\da-f]{12}(?=[\da-f]{4})/g, "…");
   for (let letters = LETTERS_MAX; ; letters -= 1) {
-    const words = shorten(said.replace(/^put (?=.*=)/, ""), letters);
+    const words = shorten(gist, letters);
     const width = Math.max(height, context.measureText(words).width + height / 2);
     if (width <= room || letters === 2) return { words, width, height };
   }

@@ -92,7 +92,7 @@ export function layoutStage(
   const head = (narrow ? (tiny ? 40 : 48) : resource === null ? 44 : 56) * scale;
   const margin = (narrow ? 8 : 18) * scale;
   const lock = resource !== null && !narrow;
-  const presented = scale > 1;
+  const presented = scale >= 1.5;
   /** Below the headline, which is higher where there is a lock to speak of. */
   const clientsTop = lock ? (presented ? 78 : LOCK_HEAD) * scale : head;
   const under = lock && height > LOW * scale ? RESOURCE_HEIGHT + RESOURCE_GAP : 0;
@@ -144,10 +144,12 @@ export function layoutStage(
   };
 
   const rim = rimOf(disc, scale);
+  // A stage is wider than high, and so is the ring where it can be: the tails need the room.
+  const across = Math.max(ring, Math.min(ring * 1.4, (usableWidth - tailOf(disc)) / Math.max(1, spanX)));
   const places = new Map<string, Place>();
   members.forEach((id, i) => {
     const d = directions[i] ?? { x: 0, y: 0 };
-    places.set(id, { x: center.x + d.x * ring, y: center.y + d.y * ring, rim });
+    places.set(id, { x: center.x + d.x * across, y: center.y + d.y * ring, rim });
   });
   if (showClients) {
     const stepX = (crowd.width + (crowd.look === "square" ? crowd.gap : 8)) * clientScale;

@@ -36,6 +36,9 @@ export interface Palette extends Readonly<Record<Token, string>> {
   readonly scale: number;
 }
 
+/** As in the sandbox's style sheet: from here on its type is larger. */
+const LARGE = "(min-width: 106rem) and (min-height: 56rem)";
+
 let cached: Palette | null = null;
 const listeners = new Set<() => void>();
 let watching = false;
@@ -79,7 +82,7 @@ function changed(): void {
 function watch(): void {
   if (watching) return;
   watching = true;
-  for (const query of ["(prefers-color-scheme: dark)", "(forced-colors: active)", "(prefers-contrast: more)"])
+  for (const query of ["(prefers-color-scheme: dark)", "(forced-colors: active)", "(prefers-contrast: more)", LARGE])
     window.matchMedia(query).addEventListener("change", changed);
   new MutationObserver(changed).observe(document.documentElement, {
     attributes: true,

@@ -3,9 +3,9 @@ import { seconds } from "../axis.ts";
 import type { COMPARE_EN } from "./en.ts";
 
 export const COMPARE_ZH: typeof COMPARE_EN = {
-  about: "同样的故障，各种锁放在同一条时间轴上，以及如何选型。",
+  about: "同样的故障，各种锁放在同一条时间线上，以及如何选型。",
   pauseAbout: "每一行里，A 都在写入前一步停顿，很久之后才恢复。",
-  oneAxis: "每一行是一次独立的运行，共用同一条时间轴。",
+  oneAxis: "每一行是一次独立的运行，共用同一条时间线。",
   fence: (lost, saved, of) =>
     saved === of
       ? "哪种锁都保不住文件，fencing token 可以。"

@@ -22,12 +22,12 @@ export default function RaftCode() {
           {lines.map((line) => {
             const here = view.memberIds.filter((id) => last.get(id) === line);
             return (
-              <div key={line.code} className={css["line"]} data-here={here.length > 0 ? "" : undefined}>
+              <div key={line.code[0]} className={css["line"]} data-here={here.length > 0 ? "" : undefined}>
                 <b title={here.join(" ")}>{here.length > 2 ? `${here[0]} +${here.length - 1}` : here.join(" ")}</b>
                 {line.rule === undefined ? (
-                  <code lang="en">{line.code}</code>
+                  <code>{of(line.code)}</code>
                 ) : (
-                  <Rule code={line.code} rule={line.rule} />
+                  <Rule code={of(line.code)} rule={line.rule} />
                 )}
               </div>
             );
@@ -50,7 +50,7 @@ function Rule({ code, rule }: { readonly code: string; readonly rule: BrokenRule
   return (
     <>
       <label title={text(`broken.${rule}.about`)}>
-        <code lang="en">{code}</code>
+        <code>{code}</code>
         <input type="checkbox" checked={!off} aria-description={text(`broken.${rule}.about`)} onChange={toggle} />
       </label>
       {off ? <small>{text(`broken.${rule}.about`)}</small> : null}

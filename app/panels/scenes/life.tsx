@@ -39,10 +39,11 @@ async function watchSlowly(player: Player, from: Micros, to: Micros): Promise<vo
   const { speed, spec } = readWorld(player.world);
   player.pause();
   await player.seek(from);
+  document.querySelector("main")?.scrollIntoView({ block: "nearest" });
   player.setSpeed(SLOW);
   player.play();
   const off = player.onFrame(({ at }) => {
-    if (at >= from && at <= to + spec.config.network.latencyMax) return;
+    if (readWorld(player.world).spec === spec && at >= from && at <= to + spec.config.network.latencyMax) return;
     off();
     if (readWorld(player.world).speed === SLOW) player.setSpeed(speed);
   });

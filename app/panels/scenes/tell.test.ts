@@ -191,7 +191,7 @@ describe("a run that nobody scripted", () => {
 
   it("puts each member that runs at its line of Raft's code", () => {
     const lines = lastLines(endOf(plot(RAFT, 1.5, [1, crash("n5")])));
-    expect(ids("n1 n2 n5").map((member) => lines.get(member)?.code)).toEqual([
+    expect(ids("n1 n2 n5").map((member) => lines.get(member)?.code[0])).toEqual([
       "apply what is committed",
       "commit it and all before; apply",
       undefined,

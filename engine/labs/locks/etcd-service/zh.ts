@@ -3,7 +3,7 @@ import type { EN } from "./en.ts";
 export const ZH: typeof EN = {
   "lab.variant.etcd-mutex.service": "Lock 服务",
   "labstory.service-no-lease": "没有租约的锁",
-  "labstory.service-no-lease.about": "以租约 0 请求时，服务器授予一个 60 秒、无人续期的租约：锁会自行消失。",
+  "labstory.service-no-lease.about": "以租约 0 请求时，服务器授予一个 60 秒、无人续约的租约：锁会自行消失。",
   "labstory.foreign-key-service": "外来的键，Lock API",
   "labstory.foreign-key-service.about":
     "有人在锁的前缀下手动写入了一个不带租约的键。etcd 自带的 Lock 服务会永远排在它后面。",
