@@ -5,7 +5,7 @@ import { judgeLab, runLabSeed, shorten } from "./lab-campaign.ts";
 const SEEDS = Array.from({ length: 24 }, (_, i) => i + 1);
 
 describe("lab campaign", () => {
-  const results = SEEDS.map(runLabSeed);
+  const results = SEEDS.map((seed) => runLabSeed(seed));
   it("breaks nothing that a lab promises", () => {
     expect(results.filter(({ broken }) => broken.length > 0)).toEqual([]);
   });
@@ -21,8 +21,11 @@ describe("lab campaign", () => {
     expect(judgeLab(short).breaches.some((one) => one.rule === rule)).toBe(true);
   });
   // Of ZooKeeper and of the Lock API: their session, or their lease, was over while they asked for something.
-  it.each([1338, 944])("of seed %i nobody asks again and again for what cannot be had any more", (seed) => {
-    expect(runLabSeed(seed).events).toBeLessThan(20_000);
+  it.each([
+    [1338, "zookeeper-published"],
+    [944, "etcd-mutex-service"],
+  ])("of seed %i with %s nobody asks again and again for what cannot be had any more", (seed, program) => {
+    expect(runLabSeed(seed, program).events).toBeLessThan(20_000);
   });
   it("a seed comes out the same twice", () => {
     expect(runLabSeed(3)).toEqual(results[2]);

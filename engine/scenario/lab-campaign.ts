@@ -3,10 +3,11 @@
  * `check/locks.ts`, and held against what this lab promises. A breach of what is promised is a fault of ours; a breach of
  * what is not is what such a lock is known for, and the shortest story of it is worth keeping.
  */
+import { present } from "../base/assert.ts";
 import { type Rng, rngFor } from "../base/rng.ts";
 import { MS, SECOND } from "../base/units.ts";
 import { type LockBreach, LockChecks, type LockRule } from "../check/locks.ts";
-import { type Declared, DECLARED } from "../labs/catalog.ts";
+import { declared, type Declared, DECLARED } from "../labs/catalog.ts";
 import { clientIds, DEFAULT_PARAMS, type LabConfig, lockOf, serverIds } from "../labs/config.ts";
 import { LabRun } from "../labs/lab-run.ts";
 import type { Between } from "../labs/lock.ts";
@@ -28,9 +29,11 @@ export interface LabSeedResult {
 
 const ENDS_AT = 40;
 
-export function runLabSeed(seed: number): LabSeedResult {
+/** @param program in place of the one that is drawn, which is another with each lock that is added */
+export function runLabSeed(seed: number, program?: string): LabSeedResult {
   const rng = rngFor(seed, "lab-campaign");
-  const kind = KINDS[rng.below(KINDS.length)] as Declared;
+  const drawn = KINDS[rng.below(KINDS.length)];
+  const kind = present(program === undefined ? drawn : declared(program), "a program of that name");
   const lab = randomLab(kind, rng);
   const steps = randomFaults(lab, kind.lock.campaign?.driftPpm ?? [0, 0], rng);
   const story: LabStory = { id: `seed-${seed}`, lab, seed, steps, endsAt: ENDS_AT, expect: [] };

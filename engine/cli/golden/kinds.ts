@@ -1,8 +1,9 @@
 /** What golden runs are made of, a dozen or more of each kind. Once written, they depend on none of this. */
 import { SECOND } from "../../base/units.ts";
 import { RELEASES } from "../../etcd/releases.ts";
-import { familyOf } from "../../labs/config.ts";
+import { familyOf, type LabConfig } from "../../labs/config.ts";
 import { LAB_STORIES } from "../../labs/stories/index.ts";
+import { programNamed } from "../../labs/systems.ts";
 import { chaosRun } from "../../scenario/chaos.ts";
 import { DEFAULT_CONFIG, type RunConfig } from "../../scenario/config.ts";
 import { Run } from "../../scenario/run.ts";
@@ -33,7 +34,7 @@ export const KINDS: Readonly<Record<string, () => (NamedRun | Promise<NamedRun>)
       Object.entries(TYPED).map(([name, text]) => typed(`${name} ${release}`, { release }, text)),
     ),
   ...Object.fromEntries(
-    LAB_STORIES.map(({ lab }) => familyOf(lab.system)).map((system) => [`locks-${system}`, () => lockStories(system)]),
+    LAB_STORIES.map(({ lab }) => libraryOf(lab)).map((system) => [`locks-${system}`, () => lockStories(system)]),
   ),
 };
 
@@ -56,9 +57,14 @@ async function typed(name: string, etcd: RunConfig["etcd"], text: string): Promi
   return { name, endsAt: 15 * SECOND, spec: run.spec, commands: run.commands };
 }
 
+/** A lock that brings its own client library is a kind of its own. */
+function libraryOf({ system, variant }: LabConfig): string {
+  return programNamed(`${system}-${variant}`).driver === undefined ? familyOf(system) : system;
+}
+
 /** Of each program the story in which most is done, and further ones up to a dozen. */
 function lockStories(system: string): NamedRun[] {
-  const stories = LAB_STORIES.filter(({ lab }) => familyOf(lab.system) === system && lab.clients.length <= 10).toSorted(
+  const stories = LAB_STORIES.filter(({ lab }) => libraryOf(lab) === system && lab.clients.length <= 10).toSorted(
     (a, b) => b.steps.length - a.steps.length,
   );
   const chosen = new Set(
