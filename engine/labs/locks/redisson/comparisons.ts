@@ -1,0 +1,11 @@
+import type { Comparisons } from "../../lock.ts";
+
+export const COMPARISONS: Comparisons = {
+  "holder-dies": ["holder-dies-redisson"],
+  pause: [["pause-redisson", "pause-redisson-fenced"]],
+  "leader-dies": ["redisson-failover-single"],
+  "power-cut": ["power-cut-redisson"],
+  "redisson-failover": ["redisson-failover-single", "redisson-failover-checked", "redisson-failover-no-replica"],
+  "redisson-waiters": ["redisson-wakes-all", "redisson-fair", "redisson-fair-waiter-dies"],
+  "late-unlock": ["redisson-lease-time", "late-unlock-delex", "late-unlock-script"],
+};

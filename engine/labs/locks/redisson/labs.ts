@@ -1,0 +1,14 @@
+import type { LabClientSpec, LabConfig } from "../../config.ts";
+import type { LockParams } from "../../program.ts";
+import { labOf } from "../../stories/parts.ts";
+import { LOCK } from "./lock.ts";
+
+/** With Redisson's own figures, on one server. */
+export function redissonLab(
+  variant: keyof typeof LOCK.variants,
+  clients: readonly LabClientSpec[],
+  params: Partial<LockParams> = {},
+  more: Partial<LabConfig> = {},
+): LabConfig {
+  return labOf(LOCK.id, variant, clients, { ...LOCK.params, ...params }, { servers: LOCK.servers, ...more });
+}

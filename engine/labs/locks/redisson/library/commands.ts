@@ -1,0 +1,149 @@
+/**
+ * How Redisson sends a command: again after a failure, and with a WAIT behind it where it knows of replicas.
+ *
+ * It waits for those that the primary counts as connected, and is content with one. When none is, it waits for nothing.
+ */
+import { type Micros, MS } from "../../../../base/units.ts";
+import type { ConnEvent, RedisConn, Ticket } from "../../../../redis/client.ts";
+import type { Reply } from "../../../../redis/reply.ts";
+import { inOneLine } from "../../../../redis/wording.ts";
+import type { DriverOutcome } from "../../../../systems/contract/driver.ts";
+import {
+  NO_RESPONSE,
+  NOT_SYNCED,
+  NOT_WRITTEN,
+  RETRY_ATTEMPTS,
+  RETRY_DELAY,
+  SLAVES_SYNC_TIMEOUT,
+  TIMEOUT,
+} from "./settings.ts";
+
+export interface Command {
+  readonly args: readonly string[];
+  /** Left out: it does not wait for replicas. */
+  readonly sync?: "checked" | "unchecked";
+  /** Whether it is sent again though it may have been carried out. */
+  readonly repeats: boolean;
+}
+
+type Stage =
+  | { readonly is: "unsent"; readonly retryAt: Micros }
+  | { readonly is: "counting"; readonly ticket: Ticket }
+  | { readonly is: "sent"; readonly ticket: Ticket; readonly wait: Ticket | null }
+  | { readonly is: "syncing"; readonly ticket: Ticket; readonly reply: Reply };
+
+interface Call extends Command {
+  readonly number: number;
+  readonly attempts: number;
+}
+
+export interface CommandsCheckpoint {
+  readonly open: ReadonlyMap<number, Call & { readonly stage: Stage }>;
+  readonly replicas: number | null;
+}
+
+export class Commands {
+  readonly #conn: RedisConn;
+  readonly #tell: (outcome: DriverOutcome) => void;
+  #open = new Map<number, Call & { readonly stage: Stage }>();
+  /** Null: to be counted anew. */
+  #replicas: number | null = null;
+
+  constructor(conn: RedisConn, tell: (outcome: DriverOutcome) => void) {
+    this.#conn = conn;
+    this.#tell = tell;
+  }
+
+  call(number: number, command: Command, now: Micros): void {
+    this.#send({ ...command, number, attempts: 0 }, now);
+  }
+
+  forget(number: number): void {
+    this.#open.delete(number);
+  }
+
+  on(events: readonly ConnEvent[], now: Micros): void {
+    for (const event of events)
+      for (const call of this.#open.values()) {
+        const { stage } = call;
+        if (stage.is === "unsent") {
+          if (event.type === "connected") this.#send(call, now);
+        } else if (event.type === "reply" && event.ticket === stage.ticket)
+          this.#replied(call, stage, event.reply, now);
+        else if (event.type === "lost" && event.ticket === stage.ticket) this.#lost(call, now);
+      }
+    for (const call of this.#open.values())
+      if (call.stage.is === "unsent" && call.stage.retryAt <= now) this.#send(call, now);
+  }
+
+  timers(): Micros[] {
+    return [...this.#open.values()].flatMap(({ stage }) => (stage.is === "unsent" ? [stage.retryAt] : []));
+  }
+
+  checkpoint(): CommandsCheckpoint {
+    return { open: new Map(this.#open), replicas: this.#replicas };
+  }
+
+  restore({ open, replicas }: CommandsCheckpoint): void {
+    this.#open = new Map(open);
+    this.#replicas = replicas;
+  }
+
+  #send(call: Call, now: Micros): void {
+    const conn = this.#conn;
+    if (!conn.isOpen) return this.#retry(call, NOT_WRITTEN, now);
+    const replicas = call.sync === undefined ? 0 : this.#replicas;
+    if (replicas === null) return this.#put(call, { is: "counting", ticket: conn.call(["INFO", "replication"], now) });
+    if (call.sync === undefined) return this.#put(call, { is: "sent", ticket: conn.call(call.args, now), wait: null });
+    const ticket = conn.call(call.args, now, TIMEOUT + SLAVES_SYNC_TIMEOUT);
+    const wait = conn.call(
+      ["WAIT", String(replicas), String(SLAVES_SYNC_TIMEOUT / MS)],
+      now,
+      TIMEOUT + SLAVES_SYNC_TIMEOUT,
+    );
+    this.#put(call, { is: "sent", ticket, wait });
+  }
+
+  #replied(call: Call, stage: Exclude<Stage, { is: "unsent" }>, reply: Reply, now: Micros): void {
+    const text = inOneLine(reply);
+    if (reply.type === "error") return this.#fail(call, `RedisException: ${text}`);
+    switch (stage.is) {
+      case "counting":
+        this.#replicas = Number(/connected_slaves:(\d+)/.exec(text)?.[1] ?? 0);
+        return this.#send(call, now);
+      case "sent":
+        return stage.wait === null
+          ? this.#answer(call, reply)
+          : this.#put(call, { is: "syncing", ticket: stage.wait, reply });
+      case "syncing": {
+        const isAlone = text === "0" && this.#replicas !== 0;
+        if (Number(text) !== this.#replicas) this.#replicas = null;
+        return isAlone && call.sync === "checked" ? this.#fail(call, NOT_SYNCED) : this.#answer(call, stage.reply);
+      }
+    }
+  }
+
+  #lost(call: Call, now: Micros): void {
+    if (call.repeats) this.#retry(call, NO_RESPONSE, now);
+    else this.#fail(call, NO_RESPONSE);
+  }
+
+  #retry(call: Call, error: string, now: Micros): void {
+    if (call.attempts >= RETRY_ATTEMPTS) return this.#fail(call, error);
+    this.#put({ ...call, attempts: call.attempts + 1 }, { is: "unsent", retryAt: now + RETRY_DELAY });
+  }
+
+  #put(call: Call, stage: Stage): void {
+    this.#open.set(call.number, { ...call, stage });
+  }
+
+  #answer({ number }: Call, reply: Reply): void {
+    this.forget(number);
+    this.#tell({ type: "answer", ticket: number, body: { reply } });
+  }
+
+  #fail({ number }: Call, error: string): void {
+    this.forget(number);
+    this.#tell({ type: "error", ticket: number, error, unknown: true });
+  }
+}

@@ -1,0 +1,102 @@
+/** lock() and tryLock(): try, subscribe, try again, and sleep until a message comes or the holder's time is over. */
+import { present } from "../../../base/assert.ts";
+import { type Micros, MS } from "../../../base/units.ts";
+import { type Here, hexId, type Label, type Turn } from "../../program.ts";
+import { believing } from "../../steps/work.ts";
+import { NOT_SYNCED, RETRY_ATTEMPTS, RETRY_DELAY } from "./library/settings.ts";
+import { askingOf, type Locker, numbersIn, running, settingsOf, type Steps } from "./locals.ts";
+import type { Scripts } from "./scripts.ts";
+
+/** What tells Redisson's locks apart. */
+export interface Kind {
+  readonly scripts: Scripts;
+  readonly hasWatchdog: boolean;
+  /** Whether a lock that reached no replica is given back and tried again. */
+  readonly undoes: boolean;
+  /** Where tryLock goes when its time is over. */
+  readonly timedOut: Label;
+}
+
+const timeLeft = ({ givesUpAt }: Locker, { wall }: Here): Micros => (givesUpAt ?? Number.POSITIVE_INFINITY) - wall;
+const throwing = (exception: string): Turn<Locker> => ({ to: "unsubscribe", set: { exception, retries: 0 } });
+
+export function lockingSteps(kind: Kind): Steps {
+  const inTime = (l: Locker, here: Here, to: Label): Label => (timeLeft(l, here) > 0 ? to : kind.timedOut);
+  return {
+    acquire: {
+      act: running(kind.scripts.acquire),
+      then: (l, got, here) => {
+        if (got.type === "error") return got.error === NOT_SYNCED && kind.undoes ? { to: "undo" } : throwing(got.error);
+        const [left, token] = got.type === "answer" ? numbersIn(got.body) : [];
+        if (left === undefined || (token !== undefined && left === -1)) return entered(l, kind, token);
+        return {
+          to: inTime(l, here, l.subscription === null ? "subscribe" : "wait"),
+          set: { state: "waiting", left, retries: 0 },
+        };
+      },
+    },
+    subscribe: {
+      act: (l, here) => ({ do: "call", request: { channel: kind.scripts.channel(askingOf(l, here)) } }),
+      then: (l, got, here) => {
+        if (got.type === "answer")
+          return { to: inTime(l, here, "acquire"), set: { subscription: (got.body as { watch: number }).watch } };
+        return got.type === "error" && l.givesUpAt === null ? throwing(got.error) : { to: kind.timedOut };
+      },
+    },
+    wait: {
+      act: (l, here) => {
+        const span = Math.min(l.left < 0 ? Number.POSITIVE_INFINITY : l.left * MS, timeLeft(l, here));
+        return {
+          do: "await",
+          watch: present(l.subscription, "a subscription"),
+          until: Number.isFinite(span) ? here.mono + span : null,
+        };
+      },
+      then: (l, _got, here) => ({ to: inTime(l, here, "acquire") }),
+    },
+    unsubscribe: {
+      act: ({ subscription }) => (subscription === null ? { do: "decide" } : { do: "unwatch", watch: subscription }),
+      then: (l, _got, here) => returned(l, here),
+    },
+    reenter: {
+      act: () => ({ do: "decide" }),
+      then: () => ({ to: "acquire", set: { subscription: null, givesUpAt: null } }),
+    },
+    ...(kind.undoes && undoSteps(kind.scripts)),
+  };
+}
+
+function entered(l: Locker, { hasWatchdog }: Kind, token: number | undefined): Turn<Locker> {
+  const entries = l.entries + 1;
+  const unlocks = settingsOf(l).reentry === "forgotten" ? 1 : entries;
+  return {
+    to: "unsubscribe",
+    set: { entries, unlocks, watched: l.watched + 1, retries: 0, token: token?.toString() ?? null },
+    start: hasWatchdog && l.watched === 0 ? ["watchdog"] : [],
+  };
+}
+
+/** Back in the application. */
+function returned(l: Locker, here: Here): Turn<Locker> {
+  if (l.entries === 0) return { to: null, set: { state: "gave-up" } };
+  if (l.exception !== null) return { to: "release" };
+  if (l.entries === 1 && settingsOf(l).reentry !== "none") return { to: "reenter" };
+  return { to: "work", set: believing(here, l.params, l.token) };
+}
+
+function undoSteps({ release }: Scripts): Steps {
+  return {
+    undo: {
+      act: running(release),
+      then: ({ retries }, _got, here) => {
+        const turn =
+          retries < RETRY_ATTEMPTS ? { to: "back-off", set: { retries: retries + 1 } } : throwing(NOT_SYNCED);
+        return { ...turn, set: { ...turn.set, request: hexId(here) } };
+      },
+    },
+    "back-off": {
+      act: (_l, { mono }) => ({ do: "sleep", until: mono + RETRY_DELAY }),
+      then: () => ({ to: "acquire" }),
+    },
+  };
+}

@@ -1,0 +1,57 @@
+/** One thread of an application around each of Redisson's locks. */
+import { anyProgram, type AnyProgram } from "../../program.ts";
+import { workSteps } from "../../steps/work.ts";
+import { RedissonDriver, type RedissonRequest } from "./library/driver.ts";
+import { type Locker, newLocker, numbersIn, running, type Steps } from "./locals.ts";
+import { type Kind, lockingSteps } from "./locking.ts";
+import { FAIR, FENCED, leaveQueue, PLAIN, renew } from "./scripts.ts";
+import { unlockingSteps } from "./unlocking.ts";
+
+/** It goes on after an error, and ends when the lock is gone. The working thread hears of neither. */
+const WATCHDOG: Steps = {
+  "beat-sleep": {
+    act: ({ params }, { mono }) => ({ do: "sleep", until: mono + Math.floor(params.ttl / 3) }),
+    then: () => ({ to: "beat" }),
+  },
+  beat: {
+    act: running(renew, true),
+    then: ({ watched }, got) =>
+      got.type === "answer" && numbersIn(got.body)[0] === 0
+        ? { to: watched > 1 ? "beat-sleep" : null, set: { watched: watched - 1 } }
+        : { to: "beat-sleep" },
+  },
+};
+
+function programOf(variant: string, differs: Partial<Kind>, further: Steps = {}): AnyProgram {
+  const kind: Kind = { scripts: PLAIN, hasWatchdog: true, undoes: true, timedOut: "unsubscribe", ...differs };
+  return anyProgram<Locker, RedissonRequest>({
+    id: `redisson-${variant}`,
+    driver: ({ servers }, env) => new RedissonDriver(servers, env),
+    threads: { main: "acquire", ...(kind.hasWatchdog && { watchdog: "beat-sleep" }) },
+    begin: newLocker,
+    knows: ({ identity, entries, token, exception }) => ({
+      field: identity,
+      holdCount: String(entries),
+      token,
+      exception,
+    }),
+    steps: {
+      ...lockingSteps(kind),
+      ...workSteps<Locker, RedissonRequest>({ done: "release", lost: "release" }),
+      ...unlockingSteps(kind.scripts),
+      ...(kind.hasWatchdog && WATCHDOG),
+      ...further,
+    },
+  });
+}
+
+export const PROGRAMS = [
+  programOf("watchdog", {}),
+  programOf("lease-time", { hasWatchdog: false }),
+  programOf(
+    "fair",
+    { scripts: FAIR, timedOut: "leave" },
+    { leave: { act: running(leaveQueue, true), then: () => ({ to: "unsubscribe" }) } },
+  ),
+  programOf("fenced", { scripts: FENCED, undoes: false }),
+];

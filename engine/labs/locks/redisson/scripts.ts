@@ -1,0 +1,147 @@
+/**
+ * What Redisson has Redis do. Keys, arguments and effects are Redisson's; the Lua is written anew.
+ *
+ * The lock is a hash of one field, "client:thread", whose value counts the entries. Times are milliseconds.
+ */
+import { ACQUIRE_REENTRANT_SCRIPT } from "../../../redis/recipes.ts";
+
+export interface Asking {
+  readonly lock: string;
+  readonly owner: string;
+  readonly lease: number;
+  /** How long the fair lock keeps a waiter's place after its turn should have come. */
+  readonly patience: number;
+  /** By the client's calendar. */
+  readonly now: number;
+  /** Keeps an unlock's answer, so that one that is sent again counts down only once. */
+  readonly latch: string;
+}
+
+type Command = (asking: Asking) => readonly string[];
+
+export interface Scripts {
+  /** Answers nil, or how long to wait. */
+  readonly acquire: Command;
+  /** Answers 1: free; 0: held still; nil: not the owner's. */
+  readonly release: Command;
+  readonly channel: (asking: Asking) => string;
+}
+
+/** Redisson reckons it from its timeouts and retries. */
+const LATCH_MS = 18_000;
+const UNLOCKED = 0;
+
+/** In the lock's slot of a cluster. */
+export const beside = (prefix: string, lock: string): string =>
+  `redisson_${prefix}:${lock.includes("{") ? lock : `{${lock}}`}`;
+export const queueOf = (lock: string): string => beside("lock_queue", lock);
+const channelOf = (lock: string): string => beside("lock__channel", lock);
+const waitersOf = (lock: string): readonly string[] => [queueOf(lock), beside("lock_timeout", lock)];
+
+function evaluating(script: string, keys: readonly string[], ...args: readonly (string | number)[]): readonly string[] {
+  return ["EVAL", script, String(keys.length), ...keys, ...args.map(String)];
+}
+
+const RENEW = `if redis.call('hexists', KEYS[1], ARGV[2]) == 0 then return {0} end
+return {redis.call('pexpire', KEYS[1], ARGV[1])}`;
+
+export const renew: Command = ({ lock, lease, owner }) => evaluating(RENEW, [lock], lease, owner);
+
+const COUNT_DOWN = `local function countDown()
+  if redis.call('hexists', KEYS[1], ARGV[3]) == 0 then return nil end
+  if redis.call('hincrby', KEYS[1], ARGV[3], -1) <= 0 then return redis.call('del', KEYS[1]) end
+  redis.call('pexpire', KEYS[1], ARGV[2])
+  return 0
+end
+local known = redis.call('get', KEYS[#KEYS])
+if known then return tonumber(known) end`;
+
+const LATCH = `if free then redis.call('set', KEYS[#KEYS], free, 'px', ARGV[#ARGV]) end
+return free`;
+
+const RELEASE = `${COUNT_DOWN}
+local free = countDown()
+if free == 1 then redis.call(ARGV[4], KEYS[2], ARGV[1]) end
+${LATCH}`;
+
+export const PLAIN: Scripts = {
+  acquire: ({ lock, lease, owner }) => evaluating(ACQUIRE_REENTRANT_SCRIPT, [lock], lease, owner),
+  release: ({ lock, latch, lease, owner }) =>
+    evaluating(RELEASE, [lock, channelOf(lock), latch], UNLOCKED, lease, owner, "PUBLISH", LATCH_MS),
+  channel: ({ lock }) => channelOf(lock),
+};
+
+const ACQUIRE_FENCED = `local left = (function() ${ACQUIRE_REENTRANT_SCRIPT} end)()
+if left then return {left, -1} end
+return {-1, redis.call('incr', KEYS[2])}`;
+
+/** Its `acquire` answers how long to wait and the token, one of them -1. */
+export const FENCED: Scripts = {
+  ...PLAIN,
+  acquire: ({ lock, lease, owner }) => evaluating(ACQUIRE_FENCED, [lock, beside("lock_token", lock)], lease, owner),
+};
+
+/** A list has the waiters' order, a sorted set the instant at which each is taken for dead. */
+const FIND_FIRST = `local queue, ends, now = KEYS[2], KEYS[3], tonumber(ARGV[4])
+local function endOf(waiter) return waiter and tonumber(redis.call('zscore', ends, waiter)) end
+local function dropFirst() redis.call('zrem', ends, redis.call('lpop', queue)) end
+local first = redis.call('lindex', queue, 0)
+while endOf(first) and endOf(first) <= now do
+  dropFirst()
+  first = redis.call('lindex', queue, 0)
+end`;
+
+const ACQUIRE_FAIR = `${FIND_FIRST}
+local me, patience = ARGV[2], tonumber(ARGV[3])
+local myTurn = redis.call('exists', KEYS[1]) == 0 and (first or me) == me
+if myTurn then
+  if first then dropFirst() end
+  for _, waiter in ipairs(redis.call('zrange', ends, 0, -1)) do redis.call('zincrby', ends, -patience, waiter) end
+end
+if myTurn or redis.call('hexists', KEYS[1], me) == 1 then
+  redis.call('hincrby', KEYS[1], me, 1)
+  redis.call('pexpire', KEYS[1], ARGV[1])
+  return nil
+end
+local left = redis.call('pttl', KEYS[1])
+if endOf(me) then return math.max(left, 0) end
+local before = endOf(redis.call('lindex', queue, -1))
+if before then left = before - now end
+redis.call('zadd', ends, now + left + patience, me)
+redis.call('rpush', queue, me)
+return left`;
+
+const RELEASE_FAIR = `${COUNT_DOWN}
+${FIND_FIRST}
+local free = redis.call('exists', KEYS[1]) == 0 and 1 or countDown()
+if free == 1 and first then redis.call(ARGV[5], KEYS[4] .. ':' .. first, ARGV[1]) end
+${LATCH}`;
+
+const LEAVE_QUEUE = `local behind = false
+for _, waiter in ipairs(redis.call('lrange', KEYS[1], 0, -1)) do
+  if behind then redis.call('zincrby', KEYS[2], -tonumber(ARGV[2]), waiter) end
+  behind = behind or waiter == ARGV[1]
+end
+redis.call('lrem', KEYS[1], 0, ARGV[1])
+redis.call('zrem', KEYS[2], ARGV[1])`;
+
+/** Each waiter has a channel of its own, so only the first is woken. */
+export const FAIR: Scripts = {
+  acquire: ({ lock, lease, owner, patience, now }) =>
+    evaluating(ACQUIRE_FAIR, [lock, ...waitersOf(lock)], lease, owner, patience, now),
+  release: ({ lock, latch, lease, owner, now }) =>
+    evaluating(
+      RELEASE_FAIR,
+      [lock, ...waitersOf(lock), channelOf(lock), latch],
+      UNLOCKED,
+      lease,
+      owner,
+      now,
+      "PUBLISH",
+      LATCH_MS,
+    ),
+  channel: ({ lock, owner }) => `${channelOf(lock)}:${owner}`,
+};
+
+export const leaveQueue: Command = ({ lock, owner, patience }) =>
+  evaluating(LEAVE_QUEUE, waitersOf(lock), owner, patience);

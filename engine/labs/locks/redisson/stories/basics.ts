@@ -1,0 +1,113 @@
+/** What Redisson's locks do for whom nothing fails but a client. */
+import { A, at, B, C, D, redisLab, seconds, who } from "../../../stories/parts.ts";
+import type { LabStory } from "../../../story.ts";
+import { redissonLab } from "../labs.ts";
+import { NOT_MINE } from "../library/settings.ts";
+
+const FOUR = [who(0, { work: seconds(5) }), who(1), who(2), who(3)];
+const OVERRUNS = [who(0, { work: seconds(14) }), who(1, { work: seconds(8) })];
+const TEN = { ttl: seconds(10) };
+/** A's late unlock leaves B's lock alone. */
+const OVERRUN: LabStory["expect"] = [
+  { says: "overlap", clients: [A, B], from: [10, 10.3], to: [14, 14.1], why: "expired" },
+  { says: "loses", client: B, within: [18, 18.4] },
+];
+
+function withoutRedisson(id: string, release: string): LabStory {
+  return {
+    id,
+    lab: { ...redisLab("redis-token", "published", OVERRUNS, TEN), fenced: false, setup: { release } },
+    seed: 1,
+    steps: [],
+    endsAt: 20,
+    expect: [...OVERRUN, { says: "knows", client: A, name: "released", value: "0" }],
+  };
+}
+
+export const STORIES: readonly LabStory[] = [
+  {
+    id: "redisson-renews",
+    lab: redissonLab("watchdog", [who(0), who(1)]),
+    seed: 1,
+    steps: [],
+    endsAt: 45,
+    expect: [
+      { says: "woken", client: B, within: [40, 40.1] },
+      { says: "believes", client: B, within: [40, 40.1] },
+      { says: "no-overlap" },
+    ],
+  },
+  {
+    id: "redisson-lease-time",
+    lab: redissonLab("lease-time", OVERRUNS, TEN),
+    seed: 1,
+    steps: [],
+    endsAt: 20,
+    expect: [...OVERRUN, { says: "knows", client: A, name: "exception", value: NOT_MINE }],
+  },
+  withoutRedisson("late-unlock-delex", "8.8.0"),
+  withoutRedisson("late-unlock-script", "7.0.15"),
+  {
+    id: "holder-dies-redisson",
+    lab: redissonLab("watchdog", [who(0), who(1)]),
+    seed: 1,
+    steps: [at(3, { type: "crash", process: A })],
+    endsAt: 35,
+    expect: [
+      { says: "believes", client: B, within: [30, 30.1] },
+      { says: "notifications", count: 0 },
+      { says: "no-overlap" },
+    ],
+  },
+  {
+    id: "redisson-reenters",
+    lab: redissonLab("watchdog", [who(0), who(1)], { work: seconds(5), options: { reentry: "balanced" } }),
+    seed: 1,
+    steps: [],
+    endsAt: 12,
+    expect: [
+      { says: "learned", client: A, name: "holdCount", value: "2", within: [0, 0.1] },
+      { says: "holders", clients: [A, B] },
+      { says: "no-overlap" },
+    ],
+  },
+  {
+    id: "redisson-unlock-forgotten",
+    lab: redissonLab("watchdog", [who(0), who(1)], { work: seconds(5), options: { reentry: "forgotten" } }),
+    seed: 1,
+    steps: [],
+    endsAt: 70,
+    expect: [
+      { says: "state", client: A, state: "done", within: [5, 5.1] },
+      { says: "really-holds", client: A },
+      { says: "never-believes", client: B },
+    ],
+  },
+  {
+    id: "redisson-wakes-all",
+    lab: redissonLab("watchdog", FOUR, { work: seconds(2) }),
+    seed: 1,
+    steps: [],
+    endsAt: 13,
+    expect: [{ says: "notifications", count: 6 }, { says: "no-overlap" }],
+  },
+  {
+    id: "redisson-fair",
+    lab: redissonLab("fair", FOUR, { work: seconds(2) }),
+    seed: 1,
+    steps: [],
+    endsAt: 13,
+    expect: [{ says: "notifications", count: 3 }, { says: "holders", clients: [A, B, C, D] }, { says: "no-overlap" }],
+  },
+  {
+    id: "redisson-fair-waiter-dies",
+    lab: redissonLab("fair", FOUR.slice(0, 3), { options: { fairLockWaitTimeout: seconds(5) } }),
+    seed: 1,
+    steps: [at(3, { type: "crash", process: B })],
+    endsAt: 40,
+    expect: [
+      { says: "believes", client: C, within: [35, 35.1] },
+      { says: "without-holder", within: [29.9, 30.2] },
+    ],
+  },
+];

@@ -1,0 +1,55 @@
+/** The field of the primary's hash holds, whatever its count. Behind it stand those in the fair lock's list. */
+import type { Micros } from "../../../base/units.ts";
+import type { TraceEvent } from "../../../sim/events.ts";
+import type { Place, Truth } from "../../../systems/contract/truth.ts";
+import { RedisTruth } from "../../../systems/redis/truth.ts";
+import { type LabConfig, serverIds } from "../../config.ts";
+import { queueOf } from "./scripts.ts";
+
+class RedissonTruth extends RedisTruth {
+  /** Its one place is named by the whole list, as far as the trace shows that. */
+  readonly #list: Truth;
+
+  constructor(config: LabConfig) {
+    super(config.lock, "value", serverIds(config));
+    this.#list = new RedisTruth(queueOf(config.lock), "value", serverIds(config));
+  }
+
+  override add(traced: TraceEvent): boolean {
+    const { event } = traced;
+    const isHash = event.type === "redis-key" && event.kind === "hash";
+    const changed = super.add(
+      isHash ? { ...traced, event: { ...event, value: event.value.replace(/=\d+$/, "") } } : traced,
+    );
+    return this.#list.add(traced) || changed;
+  }
+
+  override queue(now: Micros): readonly Place[] {
+    const [holder] = super.queue(now);
+    if (holder === undefined) return [];
+    const listed = this.#list.queue(now)[0]?.identity.split(", ") ?? [];
+    const waiters = listed.filter((identity) => identity !== holder.identity && !identity.endsWith("…"));
+    return [
+      holder,
+      ...waiters.map((identity) => ({
+        identity,
+        owner: null,
+        order: null,
+        expiresAt: null,
+        renewedAt: null,
+        span: null,
+      })),
+    ];
+  }
+
+  override state(): unknown {
+    return [super.state(), this.#list.state()];
+  }
+
+  override restore([hash, list]: readonly unknown[]): void {
+    super.restore(hash);
+    this.#list.restore(list);
+  }
+}
+
+export const truth = (config: LabConfig): Truth => new RedissonTruth(config);

@@ -1,0 +1,46 @@
+/** unlock(): only here does a holder learn that it had lost the lock. */
+import { type Got, type Here, hexId, type Turn } from "../../program.ts";
+import { NOT_MINE, NOT_SYNCED, RETRY_ATTEMPTS, RETRY_DELAY } from "./library/settings.ts";
+import { askingOf, type Locker, numbersIn, running, type Steps } from "./locals.ts";
+import type { Scripts } from "./scripts.ts";
+
+export function unlockingSteps({ release }: Scripts): Steps {
+  return {
+    release: {
+      act: running(release),
+      // Whatever came of it, the watchdog's count goes down.
+      then: (l, got, here) => {
+        const { to, set } = released(l, got, here);
+        return { to, set: { ...set, watched: Math.max(0, l.watched - 1) }, stop: l.watched > 1 ? [] : ["watchdog"] };
+      },
+    },
+    "release-again": {
+      act: (_l, { mono }) => ({ do: "sleep", until: mono + RETRY_DELAY }),
+      then: () => ({ to: "release" }),
+    },
+    tidy: {
+      act: (l, here) => ({
+        do: "call",
+        request: { args: ["DEL", askingOf(l, here).latch], repeats: true },
+        detached: true,
+      }),
+      then: (l, _got, here) => returned(l, here, l.exception),
+    },
+  };
+}
+
+function released(l: Locker, got: Got, here: Here): Turn<Locker> {
+  if (got.type !== "error")
+    return {
+      to: "tidy",
+      set: got.type === "answer" && numbersIn(got.body).length === 0 ? { exception: NOT_MINE } : {},
+    };
+  if (got.error === NOT_SYNCED && l.retries < RETRY_ATTEMPTS)
+    return { to: "release-again", set: { retries: l.retries + 1 } };
+  return returned(l, here, got.error);
+}
+
+function returned({ entries, unlocks, held }: Locker, here: Here, exception: string | null): Turn<Locker> {
+  const set = { entries: entries - 1, unlocks: unlocks - 1, retries: 0, request: hexId(here), exception };
+  return unlocks > 1 ? { to: "release", set } : { to: null, set: { ...set, state: held > 0 ? "done" : "gave-up" } };
+}
