@@ -1,5 +1,6 @@
 /** Why two believed at once is told as it was: each reason is held to what the servers and programs did before it. */
 import { describe, expect, it } from "vitest";
+import type { Change } from "../etcd/mvcc/history.ts";
 import type { TraceEvent } from "../sim/events.ts";
 import type { LabView, Overlap } from "../trace/lab-view.ts";
 import { LAB_STORIES } from "./stories/index.ts";
@@ -54,7 +55,10 @@ const HOLDS: Readonly<Record<string, (run: Run, overlap: Overlap) => boolean>> =
     (run.view.lab === "redis-timestamp" &&
       happened(run, overlap, "redis-command", ({ args }) => String(args).startsWith("GETSET"))),
   overwritten: (run, overlap) =>
-    happened(run, overlap, "redis-command", ({ args }) => String(args).startsWith("GETSET")),
+    happened(run, overlap, "etcd-applied", ({ changes }) => {
+      const second = run.view.believed.find(({ event }) => event === overlap.event)?.identity;
+      return (changes as Change[]).some(({ kv }) => kv.version > 1 && kv.value.includes(`"${second}"`));
+    }) || happened(run, overlap, "redis-command", ({ args }) => String(args).startsWith("GETSET")),
   forgotten: (run, overlap) =>
     run.trace.filter(({ id, event }) => id < overlap.event && event.type === "redis-started").length >
       new Set(run.trace.filter(({ event }) => event.type === "redis-started").map(({ process }) => process)).size ||

@@ -1,0 +1,25 @@
+/** Leader election by a Lease of Kubernetes, as client-go does it. `ttl` is its LeaseDuration, `retry` its RetryPeriod. */
+import { MS, SECOND } from "../../../base/units.ts";
+import type { Lock } from "../../lock.ts";
+
+/** Shorter than 15 / 10 / 2 s, so that a campaign sees several leaders. */
+const campaign = { retry: 500 * MS, options: { renewDeadline: 2 * SECOND } };
+
+export const LOCK = {
+  id: "kube-lease",
+  system: "kubernetes",
+  prize: "lead",
+  servers: 3,
+  params: { lock: "leader", ttl: 15 * SECOND, retry: 2 * SECOND, work: 60 * SECOND },
+  fields: ["ttl", "work", "retry"],
+  options: {
+    renewDeadline: { kind: "time", min: SECOND, max: 120 * SECOND, step: SECOND, usual: 10 * SECOND },
+    releaseOnCancel: { kind: "switch", usual: false },
+  },
+  variants: {
+    published: { promises: ["exclusion"], campaign },
+    "carries-on": { promises: [], campaign },
+    fenced: { promises: ["exclusion", "fencing"], campaign },
+  },
+  campaign: { ttlSeconds: [5, 7], driftPpm: [-500_000, 500_000] },
+} as const satisfies Lock;

@@ -1,0 +1,28 @@
+import { anyProgram } from "../../program.ts";
+import { believing } from "../../steps/work.ts";
+import { variantOf } from "../../variant.ts";
+import { requestTimeout, responseIn } from "./elector.ts";
+import { deciding, PUBLISHED } from "./published.ts";
+
+/** OnStoppedLeading only logs, and the work does not look at its context. */
+const CARRIES_ON = variantOf(PUBLISHED, {
+  id: "kube-lease-carries-on",
+  steps: { stopped: deciding(({ held }) => ({ to: null, set: held > 0 ? { state: "done" } : { run: "returned" } })) },
+});
+
+/** Each write carries the count of transitions. client-go does not tell it, so the new leader reads its Lease once more. */
+const FENCED = variantOf(PUBLISHED, {
+  id: "kube-lease-fenced",
+  steps: {
+    lead: {
+      act: (l) => ({ do: "call", request: { method: "GET", name: l.params.lock }, timeout: requestTimeout(l) }),
+      then: ({ identity, params }, got, here) => {
+        const { holderIdentity, leaseTransitions = 0 } = responseIn(got).lease?.spec ?? {};
+        if (holderIdentity !== identity) return { to: "cancel" };
+        return { to: "work", set: believing(here, params, String(leaseTransitions)) };
+      },
+    },
+  },
+});
+
+export const PROGRAMS = [PUBLISHED, CARRIES_ON, FENCED].map((program) => anyProgram(program));

@@ -1,0 +1,160 @@
+/**
+ * Leader election as kube-controller-manager has it: who stops leading exits.
+ *
+ * A try is the same steps in a candidate's main thread and in a leader's thread `renew`, which runs beside the work.
+ */
+import { type ApiRequest, NAMESPACE } from "../../../systems/kubernetes/api.ts";
+import type { Got, Here, Label, Program, Step, Turn } from "../../program.ts";
+import { believing, workSteps } from "../../steps/work.ts";
+import {
+  afterReading,
+  asking,
+  type Elector,
+  following,
+  isLeader,
+  isValid,
+  JITTER_FACTOR,
+  newElector,
+  newRecord,
+  responseIn,
+  roundEnd,
+  settingsOf,
+  updating,
+} from "./elector.ts";
+
+type Steps = Readonly<Record<Label, Step<Elector, ApiRequest>>>;
+
+export const deciding = (then: (l: Elector, here: Here) => Turn<Elector>): Step<Elector, ApiRequest> => ({
+  act: () => ({ do: "decide" }),
+  then: (l, _got, here) => then(l, here),
+});
+
+const getting = (l: Elector, here: Here) => asking(l, here, { method: "GET", name: l.params.lock });
+const afterFailure = ({ roundAt }: Elector): Label => (roundAt === null ? "pause" : "retry");
+
+/** @param failed where it goes if the write did not succeed */
+function afterWriting(l: Elector, got: Got, { mono }: Here, failed: Turn<Elector>): Turn<Elector> {
+  const { lease, message = l.error } = responseIn(got);
+  if (lease === undefined) return { ...failed, set: { ...failed.set, error: message } };
+  const set = { lease, observed: lease.spec, observedAt: mono, error: null };
+  return l.roundAt === null ? { to: "lead", set, start: ["renew"] } : { to: "rest", set };
+}
+
+/** Run returns. It releases first, also when the lead was lost, and the work is told only after that. */
+function leaving({ params }: Elector, { mono }: Here): Turn<Elector> {
+  return { to: settingsOf(params).releaseOnCancel ? "release-get" : "stopped", set: { roundAt: mono, run: "leaving" } };
+}
+
+/** tryAcquireOrRenew */
+const TRY: Steps = {
+  try: deciding((l, here) => {
+    const set = { triedAt: here.mono, record: newRecord(l, here) };
+    const trying = { ...l, ...set };
+    if (!isLeader(l) || !isValid(trying)) return { to: "get", set };
+    return { to: "renew", set: { ...set, record: following(trying, l.observed) } };
+  }),
+  renew: {
+    act: (l, here) => updating(l, here, l.record),
+    then: (l, got, here) => afterWriting(l, got, here, { to: "get" }),
+  },
+  get: {
+    act: getting,
+    then: (l, got, here) => {
+      const { code, lease, message = l.error } = responseIn(got);
+      if (lease !== undefined) return { to: "judge", set: afterReading(l, lease, here) };
+      return code === 404 ? { to: "create" } : { to: afterFailure(l), set: { error: message } };
+    },
+  },
+  create: {
+    act: (l, here) =>
+      asking(l, here, {
+        method: "POST",
+        lease: { metadata: { name: l.params.lock, namespace: NAMESPACE }, spec: l.record },
+      }),
+    then: (l, got, here) => afterWriting(l, got, here, { to: afterFailure(l), set: { lease: null } }),
+  },
+  judge: deciding((l) => {
+    const isTaken = (l.lease?.spec.holderIdentity ?? "") !== "" && isValid(l) && !isLeader(l);
+    if (!isTaken) return { to: "update" };
+    return { to: afterFailure(l), set: l.roundAt === null ? { state: "waiting" } : {} };
+  }),
+  update: {
+    act: (l, here) => updating(l, here, following(l, l.lease?.spec)),
+    then: (l, got, here) => afterWriting(l, got, here, { to: afterFailure(l) }),
+  },
+};
+
+/** A leader that reads another's name goes on trying, and leading, until its deadline. */
+const RENEW: Steps = {
+  round: deciding((_l, { mono }) => ({ to: "try", set: { roundAt: mono } })),
+  retry: {
+    act: (l) => {
+      const sinceTick = (l.triedAt - (l.roundAt ?? 0)) % l.params.retry;
+      return { do: "sleep", until: Math.min(l.triedAt - sinceTick + l.params.retry, roundEnd(l)) };
+    },
+    then: (l, _got, here) => (here.mono < roundEnd(l) ? { to: "try" } : leaving(l, here)),
+  },
+  rest: {
+    act: ({ params }, { mono }) => ({ do: "sleep", until: mono + params.retry }),
+    then: () => ({ to: "round" }),
+  },
+};
+
+/** Whether it leads is judged by what it observed before, not by what it reads here. */
+const RELEASE: Steps = {
+  "release-get": {
+    act: getting,
+    then: (l, got) => {
+      const { lease } = responseIn(got);
+      return lease !== undefined && isLeader(l) ? { to: "release", set: { lease } } : { to: "stopped" };
+    },
+  },
+  release: {
+    act: (l, here) => {
+      const leaseTransitions = l.lease?.spec.leaseTransitions ?? 0;
+      return updating(l, here, {
+        ...newRecord(l, here),
+        holderIdentity: "",
+        leaseDurationSeconds: 1,
+        leaseTransitions,
+      });
+    },
+    then: (l, got) => ({ to: "stopped", set: { lease: responseIn(got).lease ?? l.lease } }),
+  },
+};
+
+export const PUBLISHED: Program<Elector, ApiRequest> = {
+  id: "kube-lease-published",
+  threads: { main: "try", renew: "round" },
+  begin: newElector,
+  knows: ({ identity, lease, error }) => ({
+    identity,
+    holderIdentity: lease?.spec.holderIdentity || null,
+    resourceVersion: lease?.metadata.resourceVersion ?? null,
+    leaseTransitions: lease?.spec.leaseTransitions?.toString() ?? null,
+    error,
+  }),
+  steps: {
+    ...TRY,
+    pause: {
+      act: ({ params: { retry } }, { mono, rng }) => ({
+        do: "sleep",
+        until: mono + rng.between(retry, Math.ceil((1 + JITTER_FACTOR) * retry)),
+      }),
+      then: () => ({ to: "try" }),
+    },
+    lead: deciding(({ params }, here) => ({ to: "work", set: believing(here, params, null) })),
+    ...workSteps<Elector, ApiRequest>({ done: "cancel", lost: "cancel" }),
+    cancel: deciding((l, here) => {
+      if (l.run === "running") return { ...leaving(l, here), stop: ["renew"] };
+      return { to: l.run === "returned" ? "stopped" : null };
+    }),
+    ...RENEW,
+    ...RELEASE,
+    stopped: deciding(({ held }) => ({
+      to: null,
+      set: { believes: false, state: held > 0 ? "done" : "gave-up" },
+      stop: ["main"],
+    })),
+  },
+};

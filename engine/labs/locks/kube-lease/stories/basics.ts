@@ -1,0 +1,120 @@
+/** What an election by a Lease withstands, and what it does not promise. */
+import { HOUR } from "../../../../base/units.ts";
+import type { LabConfig } from "../../../config.ts";
+import { A, at, B, before, doing, seconds, SERVERS, who } from "../../../stories/parts.ts";
+import { powerCut } from "../../../stories/plots.ts";
+import type { LabStory, StoryStep } from "../../../story.ts";
+import { leaseLab } from "../labs.ts";
+
+/** With it, B’s jitter lets it look soon after its count is over. */
+const SEED = 10;
+const TWO = [who(0), who(1)];
+const PAIR = leaseLab("published", TWO);
+const RELEASES = { options: { releaseOnCancel: true } };
+const CUT_OFF = at(3, { type: "partition", groups: [[A], SERVERS] });
+const NEVER_TWO = { says: "no-overlap" } as const;
+const UNDISTURBED = [
+  { says: "state", client: A, state: "working" },
+  { says: "holders", clients: [A] },
+  NEVER_TWO,
+] as const;
+const DELETES = who(
+  0,
+  { orders: [{ at: seconds(2.3), request: { method: "DELETE", name: PAIR.lock } }], lock: "by hand" },
+  { program: "kubernetes-by-hand" },
+);
+const CONFLICT =
+  'Operation cannot be fulfilled on leases.coordination.k8s.io "leader": the object has been modified; please apply your changes to the latest version and try again';
+
+function told(id: string, lab: LabConfig, steps: readonly StoryStep[], ...expect: LabStory["expect"]): LabStory {
+  return { id, lab, seed: SEED, steps, endsAt: 28, expect };
+}
+
+function paused(id: string, variant: "published" | "fenced"): LabStory {
+  return {
+    ...told(
+      id,
+      leaseLab(variant, [who(0, { writes: [seconds(1.9)] }), who(1)]),
+      [before("write", A, 1.5, "pause"), at(22, { type: "resume", process: A })],
+      { says: "overlap", clients: [A, B], from: [16, 20.5], to: [32, 32.1], why: "overwritten" },
+      { says: "lost-updates", count: variant === "fenced" ? 0 : 1 },
+    ),
+    endsAt: 35,
+  };
+}
+
+export const STORIES: readonly LabStory[] = [
+  told(
+    "holder-dies-kube",
+    PAIR,
+    [at(3, { type: "crash", process: A })],
+    { says: "believes", client: B, within: [17, 26] },
+    NEVER_TWO,
+  ),
+  told(
+    "kube-hands-over",
+    leaseLab("published", [who(0, { work: seconds(3) }), who(1)], RELEASES),
+    [],
+    { says: "believes", client: B, within: [3, 7.5] },
+    NEVER_TWO,
+  ),
+  told(
+    "kube-conflict",
+    leaseLab("published", [who(0, { work: seconds(1) }), who(3.001), who(3)], RELEASES),
+    [],
+    { says: "learned", client: B, name: "error", value: CONFLICT, within: [3, 3.2] },
+    { says: "never-believes", client: B },
+  ),
+  paused("pause-kube", "published"),
+  paused("pause-kube-fenced", "fenced"),
+  told(
+    "kube-cut-off",
+    PAIR,
+    [CUT_OFF],
+    { says: "stops", client: A, within: [14, 14.2] },
+    { says: "believes", client: B, within: [17, 26] },
+    NEVER_TWO,
+  ),
+  told("kube-carries-on", leaseLab("carries-on", TWO), [CUT_OFF], {
+    says: "overlap",
+    clients: [A, B],
+    from: [17, 26],
+    why: "overwritten",
+  }),
+  told("kube-release-delays", leaseLab("published", [who(0), who(2.2)], RELEASES), [CUT_OFF], {
+    says: "overlap",
+    clients: [A, B],
+    from: [17, 19],
+    to: [19, 19.2],
+    why: "overwritten",
+  }),
+  told(
+    "kube-fast-clock",
+    leaseLab("published", [who(0), who(2.2)]),
+    [at(2.2, { type: "clock", process: B, driftPpm: 500_000, jumpUs: 0 }), CUT_OFF],
+    { says: "overlap", clients: [A, B], from: [12, 14], to: [14, 14.2], why: "overwritten" },
+  ),
+  told("kube-clock-jumps", PAIR, [at(2, { type: "clock", process: B, driftPpm: 0, jumpUs: HOUR })], ...UNDISTURBED),
+  told("kube-deleted", leaseLab("published", [who(0), who(3), DELETES]), [], {
+    says: "overlap",
+    clients: [A, B],
+    from: [3, 3.2],
+    to: [14, 14.2],
+    why: "deleted",
+  }),
+  told(
+    "leader-dies-kube",
+    PAIR,
+    [doing(9, { do: "to-leader", type: "crash" })],
+    { says: "new-leader", within: [10, 13] },
+    ...UNDISTURBED,
+  ),
+  told("power-cut-kube", PAIR, powerCut(PAIR), ...UNDISTURBED),
+  told(
+    "kube-etcd-stalls",
+    PAIR,
+    [at(3, { type: "partition", groups: SERVERS.map((one) => [one]) }), at(16, { type: "heal" })],
+    { says: "state", client: A, state: "gave-up", within: [14, 14.2] },
+    NEVER_TWO,
+  ),
+];

@@ -1,0 +1,51 @@
+/** The Lease of `coordination.k8s.io/v1`, and what is said about one over HTTP. There is one namespace. */
+
+export const NAMESPACE = "default";
+export const METHODS = ["GET", "POST", "PUT", "DELETE"] as const;
+
+export interface LeaseSpec {
+  readonly holderIdentity?: string;
+  readonly leaseDurationSeconds?: number;
+  readonly acquireTime?: string;
+  readonly renewTime?: string;
+  readonly leaseTransitions?: number;
+}
+
+/** Which object, and which state of it. The version is etcd's mod revision of its key. */
+export interface Version {
+  readonly uid?: string;
+  readonly resourceVersion?: string;
+}
+
+export interface Lease {
+  readonly metadata: Version & { readonly name?: string; readonly namespace?: string };
+  readonly spec: LeaseSpec;
+}
+
+/** `name` is that of the URL. */
+export type ApiRequest =
+  | { readonly method: "GET"; readonly name: string }
+  | { readonly method: "POST"; readonly lease: Lease }
+  | { readonly method: "PUT"; readonly name: string; readonly lease: Lease }
+  | { readonly method: "DELETE"; readonly name: string; readonly preconditions?: Version };
+
+/** The object, or what a Status says of a failure; a deletion has neither. */
+export interface ApiResponse {
+  readonly code: number;
+  readonly lease?: Lease;
+  readonly reason?: string;
+  readonly message?: string;
+}
+
+export type ApiFrame =
+  | { readonly type: "http-request"; readonly stream: number; readonly request: ApiRequest }
+  | { readonly type: "http-response"; readonly stream: number; readonly response: ApiResponse }
+  /** HTTP/2's RST_STREAM: the client waits no longer. */
+  | { readonly type: "http-reset"; readonly stream: number };
+
+export function nameIn(request: ApiRequest): string {
+  return request.method === "POST" ? (request.lease.metadata.name ?? "") : request.name;
+}
+
+/** In etcd. */
+export const keyOf = (name: string): string => `/registry/leases/${NAMESPACE}/${name}`;

@@ -1,0 +1,76 @@
+/**
+ * A node of the control plane, stacked as kubeadm sets one up: an API server, and the etcd member that it speaks to over
+ * loopback. Clients' connections go to the first, all else to the second; a fault meets both.
+ */
+import type { ServerFrame } from "../../etcd/api/methods.ts";
+import type { ProcessId } from "../../sim/command.ts";
+import type { ConnectionId, Env, Input, Out, Process, Stamp } from "../../sim/process.ts";
+import { type EtcdProcessConfig, MEMBER } from "../etcd/cluster.ts";
+import { ApiServer, type ApiServerCheckpoint } from "./api-server.ts";
+import type { ApiFrame } from "./api.ts";
+
+interface Saved {
+  readonly member: unknown;
+  readonly api: ApiServerCheckpoint;
+  readonly loopback: ConnectionId;
+}
+
+export class ControlPlaneNode implements Process {
+  readonly #id: ProcessId;
+  readonly #member: Process;
+  readonly #api: ApiServer;
+  #loopback: ConnectionId = "";
+  /** What is on the loopback. It takes no time, so both are empty after a flush. */
+  readonly #toEtcd: Input[] = [];
+  readonly #fromEtcd: ServerFrame[] = [];
+
+  constructor(config: EtcdProcessConfig, { id, rng, out }: Env) {
+    this.#id = id;
+    this.#member = MEMBER.make(config, { id, rng, out: answeringInto(this.#fromEtcd, out) });
+    this.#api = new ApiServer(out, (data) => this.#toEtcd.push({ type: "received", connection: this.#loopback, data }));
+  }
+
+  step(input: Input, stamp: Stamp): void {
+    if (input.type === "received") this.#api.fromClient(input.connection, input.data as ApiFrame);
+    else if (input.type === "closed") this.#api.giveUp(input.connection, null);
+    else if (input.type !== "accepted") this.#member.step(input, stamp);
+    if (input.type !== "boot") return;
+    this.#loopback = `${this.#id}/${input.incarnation}/apiserver`;
+    this.#toEtcd.push({ type: "accepted", connection: this.#loopback, from: this.#id });
+  }
+
+  flush(stamp: Stamp): void {
+    do {
+      for (const input of this.#toEtcd.splice(0)) this.#member.step(input, stamp);
+      this.#member.flush(stamp);
+      for (const frame of this.#fromEtcd.splice(0)) this.#api.fromEtcd(frame);
+    } while (this.#toEtcd.length > 0);
+  }
+
+  checkpoint(): Saved {
+    return { member: this.#member.checkpoint(), api: this.#api.checkpoint(), loopback: this.#loopback };
+  }
+
+  restore(checkpoint: unknown): void {
+    const { member, api, loopback } = checkpoint as Saved;
+    this.#member.restore(member);
+    this.#api.restore(api);
+    this.#loopback = loopback;
+  }
+}
+
+/** The member's only connection is the loopback, which the world does not know. */
+function answeringInto(frames: ServerFrame[], out: Out): Out {
+  return {
+    send: out.send.bind(out),
+    wake: out.wake.bind(out),
+    append: out.append.bind(out),
+    truncate: out.truncate.bind(out),
+    remove: out.remove.bind(out),
+    sync: out.sync.bind(out),
+    open: out.open.bind(out),
+    emit: out.emit,
+    transmit: (_, data) => void frames.push(data as ServerFrame),
+    close: () => undefined,
+  };
+}

@@ -1,0 +1,31 @@
+/** What clients and API servers say to each other. Between nodes only Raft travels. */
+import { type Described, plain } from "../contract/describe.ts";
+import type { CallNamed } from "../contract/system.ts";
+import { type ApiFrame, type Lease, nameIn } from "./api.ts";
+
+export function describeKubernetes(data: unknown): Described {
+  const frame = data as ApiFrame;
+  switch (frame.type) {
+    case "http-request": {
+      const { request } = frame;
+      const what = "lease" in request ? inShort(request.lease) : nameIn(request);
+      return plain("request", 0, { value: `${request.method} ${what}` });
+    }
+    case "http-response": {
+      const { code, lease, reason, message } = frame.response;
+      if (message !== undefined) return plain("response", 0, { error: `${code} ${reason ?? message}` });
+      return plain("response", 0, { value: `${code} ${lease === undefined ? "OK" : inShort(lease)}` });
+    }
+    case "http-reset":
+      return plain("request", 0, { value: "RST_STREAM" });
+  }
+}
+
+export function inShort({ metadata: { resourceVersion }, spec }: Lease): string {
+  return `holder=${spec.holderIdentity || '""'}${resourceVersion === undefined ? "" : ` rv=${resourceVersion}`}`;
+}
+
+export function callIn(data: unknown): CallNamed {
+  const frame = data as ApiFrame;
+  return { name: frame.type === "http-request" ? frame.request.method : frame.type, number: frame.stream };
+}

@@ -1,0 +1,26 @@
+/** Kubernetes, as the servers of labs: a control plane whose every node has an API server and a member of etcd. */
+import { NEWEST } from "../../etcd/releases.ts";
+import { processProgram } from "../../sim/program.ts";
+import type { LockSystem } from "../contract/system.ts";
+import { type EtcdProcessConfig, servers } from "../etcd/cluster.ts";
+import { ControlPlaneNode } from "./control-plane.ts";
+import { callIn, describeKubernetes } from "./describe.ts";
+import { KubernetesDriver } from "./driver.ts";
+import { TERMINAL } from "./terminal.ts";
+
+const NODE = processProgram(
+  "kubernetes",
+  "member",
+  (config: EtcdProcessConfig, env) => new ControlPlaneNode(config, env),
+);
+
+export const KUBERNETES: LockSystem = {
+  programs: [NODE],
+  describe: describeKubernetes,
+  servers: (wanted) =>
+    servers({ ...wanted, release: NEWEST }).map(({ id, config }) => NODE.spec(id, config as EtcdProcessConfig)),
+  anyServer: true,
+  driver: (config, env) => new KubernetesDriver(config.servers, env),
+  terminal: TERMINAL,
+  callIn,
+};
