@@ -5,6 +5,7 @@ import {
   expiredAt,
   type Film,
   hasBelieved,
+  hostsAt,
   isSo,
   knownAt,
   type Program,
@@ -71,7 +72,8 @@ function verdict(words: Words, { id, place, lease, liveness }: Program, film: Fi
     const since = expiredAt(film, id, at);
     if (since !== null) return words.expired(Math.floor((at - since) / SECOND));
     const hadIt = place === null && film.line.some((entry) => entry.who === id && entry.at <= at);
-    return hadIt ? words.lab.forgotten : words.no;
+    // Servers that elect a leader lose nothing: there, somebody has taken it away.
+    return hadIt && hostsAt(film, at).length > 0 ? words.lab.forgotten : words.no;
   }
   if (lease === null) return words.yes;
   const left = Math.ceil((lease.endsAt - at) / SECOND);

@@ -1,0 +1,116 @@
+/** Whether Redisson's lock outlives a failover depends on a line of its configuration, and on luck. */
+import { redissonLab } from "../../../labs/locks/redisson/labs.ts";
+import { A, at, B, N1, N2, who } from "../../../labs/stories/parts.ts";
+import { caseNamed } from "../../cases.ts";
+import { all, not } from "../../facts.ts";
+import { plotOf, type ScriptedStory } from "../../story.ts";
+import { atStep, believes, called, cut, holds, labPlot, NEVER_TWO, onlyThinks, waits } from "../locks/parts.ts";
+
+const ONE_ADDRESS = redissonLab(
+  "watchdog",
+  [who(0.5), who(7)],
+  { options: { redissonServers: "single" } },
+  { servers: 2 },
+);
+const NO_PRIMARY = not({ is: "primary" });
+
+export const REDISSON_REPLICA: ScriptedStory = {
+  id: "redisson-replica",
+  ...labPlot(ONE_ADDRESS, 10, [at(0, cut(N1, [N2]))]),
+  futures: {},
+  reruns: {
+    checked: plotOf(caseNamed("redisson-failover-checked")),
+    alone: plotOf(caseNamed("redisson-failover-no-replica")),
+  },
+  script: {
+    part: "today",
+    title: ["Did the replica\nget it?", "副本收到了吗？"],
+    term: ["Redisson, failover, WAIT", "Redisson、主从切换、WAIT"],
+    poster: 1.5,
+    speed: 1,
+    scenes: [
+      {
+        when: believes(A),
+        title: ["One address, two servers.", "一个地址，两台服务器。"],
+        words: [
+          "A hosted Redis often hides its replica. With useSingleServer, Redisson waits for none. Just now, n2 is not keeping up.",
+          "云上的 Redis 常把副本藏在一个地址后面。用 useSingleServer 时，Redisson 不等副本，而 n2 此刻正好没跟上。",
+        ],
+        says: [all({ is: "kept", who: A, on: [N1] }, not(called(A, "WAIT")))],
+        show: "lock",
+      },
+      {
+        when: 2,
+        title: ["Cause a failover.", "来一次主从切换。"],
+        words: ["B will ask for the lock in a moment.", "B 马上就要来申请锁了。"],
+        says: [holds(A), { is: "primary", who: N1 }],
+        show: "lock",
+        turn: { until: NO_PRIMARY, hint: ["Click n1.", "点击 n1。"], solve: { type: "crash", process: N1 } },
+        until: 4.5,
+      },
+      {
+        when: NO_PRIMARY,
+        title: ["The lock is gone with n1.", "锁随 n1 一起没了。"],
+        words: ["n2 takes over, and gives it to B. A works on.", "n2 接任主节点，把锁给了 B。A 还在继续工作。"],
+        says: [all({ is: "primary", who: N2 }, holds(B), onlyThinks(A))],
+        show: "lock",
+        until: 8.5,
+      },
+      {
+        offer: {
+          label: ["Let Redisson check the replica", "让 Redisson 检查副本"],
+          term: ["checkLockSyncedSlaves", "checkLockSyncedSlaves"],
+          heading: ["No copy,\nno lock.", "没同步，\n就不算加锁"],
+        },
+        future: "checked",
+        when: called(A, "WAIT"),
+        title: ["lock() does not return yet.", "lock() 暂不返回。"],
+        words: [
+          "Connected through Sentinel, Redisson sends WAIT after the script. No replica confirms within a second, so it gives the lock back.",
+          "哨兵模式下，Redisson 会在脚本之后发送 WAIT。一秒内没有副本确认，它就把锁退回去。",
+        ],
+        says: [all(holds(A), not(believes(A))), all(atStep(A, "undo"), { is: "free" })],
+        show: "lock",
+      },
+      {
+        when: NO_PRIMARY,
+        title: ["The same failover, one owner.", "同样的切换，只有一个持有者。"],
+        words: ["A tries again, and gets the lock from n2. B waits.", "A 重试，从 n2 拿到锁。B 只能等待。"],
+        says: [all({ is: "primary", who: N2 }, believes(A), waits(B), NEVER_TWO)],
+        show: "lock",
+        until: 8.5,
+      },
+      {
+        offer: {
+          label: ["Is it safe now?", "这样就安全了吗？"],
+          term: ["No replica connected", "没有副本在线"],
+          heading: ["Rarer.\nNot impossible.", "更少见，\n但仍会发生"],
+        },
+        future: "alone",
+        when: believes(A),
+        title: ["There is nobody to wait for.", "没有副本可等。"],
+        words: [
+          "n2 is down. Redisson counts only connected replicas, so its check passes.",
+          "n2 宕机了。Redisson 只统计在线的副本，于是检查直接通过。",
+        ],
+        says: [all({ is: "down", who: N2 }, called(A, "WAIT"), holds(A))],
+        show: "lock",
+      },
+      {
+        when: NO_PRIMARY,
+        title: ["n2 returns, and takes over.", "n2 恢复，接任主节点。"],
+        words: [
+          "B gets the lock, and even the same fencing token. If that must never happen, keep the lock where a majority confirms each write.",
+          "B 拿到了锁，连 fencing token 都和 A 的一样。如果绝不能接受，就把锁放到每次写入都经多数派确认的系统里。",
+        ],
+        says: [all({ is: "overlap" }, { is: "token", who: A, token: "1" }, { is: "token", who: B, token: "1" })],
+        show: "lock",
+        until: 8.5,
+      },
+    ],
+    cases: {
+      "power-cut-redisson": ["One server restarts", "单台服务器重启"],
+      "redis-lock": ["Would Redlock help?", "Redlock 行不行？"],
+    },
+  },
+};

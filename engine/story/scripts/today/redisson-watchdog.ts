@@ -1,0 +1,149 @@
+/** What Redisson's watchdog does, and two ways in which it does not. */
+import { redissonLab } from "../../../labs/locks/redisson/labs.ts";
+import { NOT_MINE } from "../../../labs/locks/redisson/library/settings.ts";
+import { A, B, seconds, who } from "../../../labs/stories/parts.ts";
+import { caseNamed } from "../../cases.ts";
+import { all, type Fact, not } from "../../facts.ts";
+import { plotOf, type ScriptedStory } from "../../story.ts";
+import { believes, called, expired, holds, labPlot, onlyThinks, waits, wrote } from "../locks/parts.ts";
+
+const RENEWED: Fact = { is: "renewed", who: A };
+const SILENCED = all(believes(A), {
+  is: "any",
+  facts: [
+    { is: "frozen", who: A },
+    { is: "unreachable", who: A },
+  ],
+});
+
+export const REDISSON_WATCHDOG: ScriptedStory = {
+  id: "redisson-watchdog",
+  ...labPlot(redissonLab("watchdog", [who(0), who(2)], { work: seconds(90) }), 45),
+  futures: {},
+  reruns: { leaseTime: plotOf(caseNamed("redisson-lease-time")), fenced: plotOf(caseNamed("pause-redisson-fenced")) },
+  script: {
+    part: "today",
+    title: ["The watchdog\nthat slept", "睡着的看门狗"],
+    term: ["Redisson, watchdog, leaseTime", "Redisson、看门狗、leaseTime"],
+    poster: 11,
+    speed: 1,
+    staging: { victim: A },
+    scenes: [
+      {
+        when: believes(A),
+        title: ["A calls lock().", "A 调用 lock()。"],
+        words: [
+          "Redisson puts a hash into Redis for 30 seconds. It names A’s thread, and counts how often that thread has locked.",
+          "Redisson 在 Redis 里写入一个 30 秒后过期的哈希，记下 A 的线程和它的重入次数。",
+        ],
+        says: [
+          all(holds(A), { is: "lease", who: A, seconds: 30 }, { is: "knows", who: A, name: "holdCount", value: "1" }),
+        ],
+        show: "lock",
+      },
+      {
+        when: called(B, "EVAL"),
+        title: ["B subscribes, and sleeps.", "B 订阅频道，然后等待。"],
+        words: [
+          "It does not poll. It asks again when an unlock is published, or when the lock’s time should be over.",
+          "它不轮询：收到解锁消息，或者锁该到期了，才再来申请。",
+        ],
+        says: [all(waits(B), called(B, "SUBSCRIBE"))],
+        show: "lock",
+        pace: [{ to: 2.04, seconds: 5 }],
+      },
+      {
+        when: RENEWED,
+        title: ["The watchdog renews.", "看门狗续约。"],
+        words: [
+          "Every 10 seconds a timer in A’s process sets the lock back to 30. So the work may take as long as it needs.",
+          "A 的进程里有个定时器，每 10 秒把锁续回 30 秒。所以工作要做多久都可以。",
+        ],
+        says: [all(RENEWED, holds(A))],
+        show: "lock",
+      },
+      {
+        when: 12,
+        title: ["Get past the watchdog.", "让看门狗失灵。"],
+        words: ["Make A lose the lock without knowing it.", "让 A 丢了锁，自己却不知道。"],
+        says: [all(believes(A), holds(A))],
+        show: "lock",
+        turn: {
+          until: SILENCED,
+          hint: [
+            "The watchdog lives in A’s process. Freeze A, or cut it off.",
+            "看门狗就在 A 的进程里。让 A 停顿，或者隔离它。",
+          ],
+          solve: { type: "pause", process: A },
+        },
+        until: 19,
+      },
+      {
+        when: SILENCED,
+        title: ["No renewal, and no warning.", "没有续约，也没有警告。"],
+        words: [
+          "The lock runs out, and B takes it. Nothing interrupts A’s thread. It will find out when it unlocks.",
+          "锁到期，被 B 拿走。A 的线程不会被打断，要到解锁时才会发现。",
+        ],
+        says: [all(expired(A), believes(B), holds(B), onlyThinks(A))],
+        show: "lock",
+        pace: [{ from: expired(A), to: wrote(B), seconds: 4 }],
+        until: 42,
+      },
+      {
+        offer: {
+          label: ["And with a lease time?", "传了 leaseTime 呢？"],
+          term: ["lock(10, SECONDS)", "lock(10, SECONDS)"],
+          heading: ["One argument,\nno watchdog.", "多传一个参数，\n看门狗就没了"],
+        },
+        future: "leaseTime",
+        when: believes(A),
+        title: ["A asks for 10 seconds.", "A 申请了 10 秒。"],
+        words: [
+          "That looks careful, but it switches the watchdog off. Today the work takes 14.",
+          "看似谨慎，却关掉了看门狗。而这次的工作要做 14 秒。",
+        ],
+        says: [{ is: "lease", who: A, seconds: 10 }, all(expired(A), not(called(A, "EVAL", 2)))],
+        show: "lock",
+      },
+      {
+        when: believes(B),
+        title: ["Two owners, without any fault.", "没出任何故障，却有两个持有者。"],
+        words: [
+          "At the end A’s unlock() throws IllegalMonitorStateException. If you see that in a log, two may have worked at once.",
+          "最后，A 的 unlock() 抛出 IllegalMonitorStateException。日志里见到它，就可能有两个程序同时工作过。",
+        ],
+        says: [{ is: "overlap" }, { is: "knows", who: A, name: "exception", value: NOT_MINE }],
+        show: "lock",
+        until: 15,
+      },
+      {
+        offer: {
+          label: ["What protects the file?", "怎样保护文件？"],
+          term: ["RFencedLock", "RFencedLock"],
+          heading: ["Take the lock\nwith a number.", "换一把\n带编号的锁"],
+        },
+        future: "fenced",
+        when: believes(B),
+        title: ["The file refuses A.", "文件拒绝了 A。"],
+        words: [
+          "A froze with token 1, and B got 2. RFencedLock hands out the numbers; your storage has to check them.",
+          "A 带着 1 号 token 停顿，B 拿到了 2 号。RFencedLock 只管发号，检查要靠你的存储端。",
+        ],
+        says: [
+          { is: "token", who: A, token: "1" },
+          { is: "token", who: B, token: "2" },
+          all({ is: "refused", who: A }, wrote(B)),
+        ],
+        show: "lock",
+        pace: [{ from: { is: "runs", who: A }, to: 35.03, seconds: 5 }],
+        until: 36,
+      },
+    ],
+    cases: {
+      "redisson-unlock-forgotten": ["Re-entry, and one unlock too few", "重入之后少解一次锁"],
+      "redisson-fair-waiter-dies": ["The fair lock, and a dead waiter", "公平锁与宕机的等待者"],
+      "late-unlock-delex": ["Without scripts: DELEX IFEQ", "不用脚本：DELEX IFEQ"],
+    },
+  },
+};
