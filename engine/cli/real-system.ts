@@ -15,7 +15,8 @@ export interface Installed {
 }
 
 export interface RealSystem {
-  readonly name: "postgres" | "redis" | "zookeeper";
+  /** Of its suite, and of its folder of recordings. */
+  readonly name: string;
   readonly newest: string;
   /** The variable of the environment that may name a path. */
   readonly variable: string;

@@ -41,6 +41,10 @@ export class ServerProcess {
       throw new Error(`${program} does not start`);
   }
 
+  signal(signal: NodeJS.Signals): void {
+    this.#child?.kill(signal);
+  }
+
   async kill(): Promise<void> {
     if (this.#child?.kill(this.#endsBy)) await once(this.#child, "exit");
   }
