@@ -37,13 +37,15 @@ export async function nodeProgram(entry) {
 /**
  * @param {string} entry
  * @param {boolean} forNode
+ * @param {import("vite").Plugin[]} plugins
  */
-export async function bundle(entry, forNode) {
+export async function bundle(entry, forNode, plugins = []) {
   const { build } = await import("vite");
   const built = await build({
     configFile: false,
     root: ROOT,
     logLevel: "warn",
+    plugins,
     ssr: { noExternal: true, external: ["react", "react-dom"] },
     build: {
       write: false,

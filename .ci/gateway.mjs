@@ -18,3 +18,44 @@ export async function buildGatewayProgram() {
   write(`${NODE}.${process.pid}`, await bundle("engine/cli/gateway/index.ts", true));
   renameSync(`${NODE}.${process.pid}`, NODE);
 }
+
+/** All in which its page differs from the site's. */
+const SWAPS = new Map([
+  ["app/main.tsx", "app/gateway/main.tsx"],
+  ["engine/worker/coordinator.ts", "engine/worker/gateway-coordinator.ts"],
+]);
+
+export async function buildGateway() {
+  await buildGatewayProgram();
+  const { build, normalizePath } = await import("vite");
+  const whole = (/** @type {string} */ path) => normalizePath(join(ROOT, path));
+  /** @type {import("vite").Plugin} */
+  const swaps = {
+    name: "gateway-swaps",
+    enforce: "pre",
+    resolveId: {
+      filter: { id: /\/(?:main\.tsx|coordinator\.ts)$/ },
+      async handler(id, importer) {
+        const found = await this.resolve(id, importer);
+        const [, own] = [...SWAPS].find(([usual]) => whole(usual) === found?.id) ?? [];
+        return own === undefined || whole(own) === importer ? null : whole(own);
+      },
+    },
+  };
+  /** @type {import("vite").Plugin} */
+  const worker = {
+    name: "gateway-worker",
+    enforce: "pre",
+    load: {
+      filter: { id: /virtual:worker-program-systems$/ },
+      handler: async () =>
+        `export default ${JSON.stringify(await bundle("engine/worker/program-systems.ts", false, [swaps]))};`,
+    },
+  };
+  await build({
+    root: ROOT,
+    logLevel: "warn",
+    plugins: [swaps, worker],
+    build: { outDir: join(OUT, "page"), assetsDir: "gateway", copyPublicDir: false },
+  });
+}

@@ -6,20 +6,27 @@
  */
 import { announce } from "../bin/browser.mjs";
 import { readFlags, USUAL_PORT } from "../bin/flags.mjs";
+import { USUAL_PORTS } from "../bin/gateway.mjs";
 import { build } from "./build.mjs";
 import { installPackages } from "./install.mjs";
 import { giveUp, ROOT } from "./programs.mjs";
 
-const HELP = `Usage: npm start -- [--port N] [--no-open] [--dev]
+const HELP = `Usage: npm start -- [--port N] [--no-open] [--dev] [--gateway [--ports A,B,C]]
 
   --port N    the port, or the next free one (default: ${USUAL_PORT})
   --no-open   only print the address
-  --dev       serve the sources, and reload as they change`;
+  --dev       serve the sources, and reload as they change
+  --gateway   let real etcd clients connect to the page's cluster
+  --ports …   of its members; 0 for a free one (default: ${USUAL_PORTS})`;
 
-const { port = USUAL_PORT, open, more } = readFlags(HELP, { dev: { type: "boolean" } });
+const { port = USUAL_PORT, open, gateway, more } = readFlags(HELP, { dev: { type: "boolean" } });
 
+if (gateway && more["dev"] === true) giveUp("--gateway serves a built page: leave out --dev.");
 await installPackages();
-announce(more["dev"] === true ? await serveSources() : await serveBuilt(), open);
+if (gateway) {
+  await build({ strict: false });
+  await import("../bin/lockstep.mjs"); // it reads the same flags
+} else announce(more["dev"] === true ? await serveSources() : await serveBuilt(), open);
 
 async function serveSources() {
   const { createServer } = await import("vite");
@@ -29,7 +36,7 @@ async function serveSources() {
 }
 
 async function serveBuilt() {
-  await build({ strict: false });
+  await build({ strict: false, gateway: false });
   const { preview } = await import("vite");
   return addressOf((await preview({ root: ROOT, preview: { host: "127.0.0.1", port } })).resolvedUrls);
 }

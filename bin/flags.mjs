@@ -17,11 +17,16 @@ export function readFlags(help, more) {
         help: { type: "boolean", short: "h" },
         open: { type: "boolean", default: true },
         port: { type: "string", short: "p" },
+        gateway: { type: "boolean" },
+        ports: { type: "string" },
         ...more,
       },
       allowNegative: true,
     }).values;
-    if (values["help"] !== true) return { port: portOf(values["port"]), open: values["open"] === true, more: values };
+    const [gateway, ports] = [values["gateway"] === true, /** @type {string | undefined} */ (values["ports"])];
+    if (ports !== undefined && !gateway) throw new Error(`--ports ${ports}: that needs --gateway`);
+    if (values["help"] !== true)
+      return { gateway, ports, port: portOf(values["port"]), open: values["open"] === true, more: values };
     process.stdout.write(`${help}\n`);
     return process.exit(0);
   } catch (error) {

@@ -6,14 +6,18 @@ import { fileURLToPath } from "node:url";
 import { announce } from "./browser.mjs";
 import { loadEngine } from "./engine.mjs";
 import { readFlags, USUAL_PORT } from "./flags.mjs";
-import { serve } from "./server.mjs";
+import { openGateway, USUAL_PORTS } from "./gateway.mjs";
+import { serve as serveSite } from "./server.mjs";
 
-const HELP = `Usage: lockstep [--port N] [--no-open]
+const HELP = `Usage: lockstep [--port N] [--no-open] [--gateway [--ports A,B,C]]
+       lockstep etcd [flags] -- COMMAND …     a cluster for tests; see lockstep etcd --help
 
 Serves Lockstep's page on 127.0.0.1, and opens it in your browser.
 
   -p, --port N    the port; 0 for any free one (default: ${USUAL_PORT}, or a free one if that is taken)
       --no-open   only print the address
+      --gateway   let real etcd clients connect to the page's cluster
+      --ports …   of its members; 0 for a free one (default: ${USUAL_PORTS})
   -v, --version   print the version
   -h, --help      print this help`;
 
@@ -25,15 +29,23 @@ if (process.argv[2] === "etcd") process.exit(await (await loadEngine()).etcdComm
 const flags = readFlags(HELP, { version: { type: "boolean", short: "v" } });
 if (flags.more["version"] === true) {
   process.stdout.write(`${JSON.parse(readFileSync(join(ROOT, "package.json"), "utf8")).version}\n`);
-} else if (existsSync(join(SITE, "index.html"))) {
-  announce(await serve(SITE, flags.port ?? USUAL_PORT).catch(portRefused), flags.open);
+} else if (existsSync(join(SITE, "index.html")) && (!flags.gateway || existsSync(join(ROOT, "dist-gateway/page")))) {
+  const serve = flags.gateway
+    ? await openGateway(flags.ports ?? USUAL_PORTS).catch(({ message }) => fail(message))
+    : serveSite;
+  const address = serve(SITE, flags.port ?? USUAL_PORT);
+  announce(
+    await address.catch((error) => (flags.port === undefined ? serve(SITE, 0) : portRefused(error))),
+    flags.open,
+  );
 } else {
-  fail("The page is not built. In a clone, run npm start; from a git URL, install it with scripts allowed.");
+  fail(
+    `The page is not built. In a clone, run npm start${flags.gateway ? " -- --gateway" : ""}; from a git URL, install it with scripts allowed.`,
+  );
 }
 
 /** @param {NodeJS.ErrnoException} error */
 function portRefused({ code, message }) {
-  if (flags.port === undefined) return serve(SITE, 0);
   const why = code === "EADDRINUSE" ? "is in use" : `cannot be used (${message})`;
   return fail(`Port ${flags.port} ${why}. Choose another, or --port 0 for any free one.`);
 }

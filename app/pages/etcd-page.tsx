@@ -2,6 +2,11 @@
 import { useMemo } from "react";
 import { lazyWorded } from "../i18n/lazy-worded.ts";
 import { useText } from "../i18n/use-text.ts";
+import { AskedPanel } from "../outside/asked.tsx";
+import { LocksLane } from "../outside/lane.tsx";
+import { useOutsideWing } from "../outside/use-wing.ts";
+import { OwnLane } from "../panels/own-lane.ts";
+import { StageWing } from "../scene/wing.ts";
 import { Frame } from "./frame.tsx";
 import type { Panel } from "./panel.ts";
 
@@ -12,8 +17,12 @@ const WatchesPanel = lazyWorded(() => import("../panels/etcd/watches-panel.tsx")
 const StoragePanel = lazyWorded(() => import("../panels/etcd/storage-panel.tsx"));
 const RequestsPanel = lazyWorded(() => import("../panels/etcd/requests-panel.tsx"));
 
+const OUTSIDE = { Lane: LocksLane };
+const ASKED: Panel = { id: "asked", tab: "story", content: <AskedPanel /> };
+
 export default function EtcdPage() {
   const text = useText();
+  const wing = useOutsideWing();
   const panels = useMemo(
     (): readonly Panel[] => [
       { id: "console", tab: "code", content: <ConsolePanel /> },
@@ -25,5 +34,11 @@ export default function EtcdPage() {
     ],
     [text],
   );
-  return <Frame panels={panels} first="console" writesIn="console" />;
+  return (
+    <StageWing value={wing}>
+      <OwnLane value={wing && OUTSIDE}>
+        <Frame panels={wing ? [ASKED, ...panels] : panels} first={wing ? "scenes" : "console"} writesIn="console" />
+      </OwnLane>
+    </StageWing>
+  );
 }

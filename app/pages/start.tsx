@@ -1,5 +1,5 @@
 /** Puts the page into the document and starts its world. */
-import { Suspense, useDeferredValue, useEffect } from "react";
+import { type ReactNode, Suspense, useDeferredValue, useEffect } from "react";
 import { createRoot } from "react-dom/client";
 import { lazyWorded } from "../i18n/lazy-worded.ts";
 import { useText } from "../i18n/use-text.ts";
@@ -14,14 +14,18 @@ import { onDroppedFile } from "../ui/dropped-files.ts";
 import { currentTheme } from "../ui/theme.ts";
 import { RaftPage } from "./raft-page.tsx";
 
-export function startPage(root: HTMLElement): void {
+export function startPage(root: HTMLElement, player = createPlayer(MAIN_WORLD), beside?: ReactNode): void {
   currentTheme();
   if (new URLSearchParams(window.location.search).has("present")) document.documentElement.dataset["present"] = "";
-  const player = createPlayer(MAIN_WORLD);
   void startWorld(player, window.location);
   followLinks(player);
   onDroppedFile((file) => void player.loadLink(file));
-  createRoot(root).render(<Page player={player} />);
+  createRoot(root).render(
+    <>
+      <Page player={player} />
+      {beside}
+    </>,
+  );
 }
 
 const loadLabPage = () => import("./lab-page.tsx");

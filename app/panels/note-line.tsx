@@ -3,7 +3,8 @@ import { clientName, type Note } from "../../engine/index.ts";
 import type { Language } from "../i18n/language.ts";
 import { Sentence } from "../i18n/sentence.tsx";
 import { useLanguage } from "../i18n/use-text.ts";
-import { useView } from "../store/use.ts";
+import { withProgramNames } from "../store/program-names.ts";
+import { useView, useWorldId } from "../store/use.ts";
 
 const NAMES: ReadonlySet<string> = new Set(["process", "for", "from", "to", "leader", "member", "value"]);
 
@@ -20,7 +21,7 @@ function noteParts(language: Language, note: Note, inLab: boolean) {
 /** One note in words, with its reason. */
 export const NoteLine = memo(function NoteLine({ note }: { readonly note: Note }) {
   const inLab = useView((view) => view.lab !== null);
-  return <Sentence parts={noteParts(useLanguage(), note, inLab)} strong={NAMES} />;
+  return <Sentence parts={noteParts(useLanguage(), withProgramNames(note, useWorldId()), inLab)} strong={NAMES} />;
 });
 
 /** The latest notes worth a line, newest first. In a lab the lock is the subject: what Raft commits is not news there. */

@@ -1,11 +1,12 @@
 import { scaleLinear } from "d3-scale";
-import { type KeyboardEvent, memo, type PointerEvent, Suspense, useEffect, useMemo, useRef } from "react";
+import { type KeyboardEvent, memo, type PointerEvent, Suspense, useContext, useEffect, useMemo, useRef } from "react";
 import { MS, type PrimarySpan, type Reign } from "../../engine/index.ts";
 import { lazyWorded } from "../i18n/lazy-worded.ts";
 import { useLanguage } from "../i18n/use-text.ts";
 import { usePlayer } from "../player/use.ts";
 import { chiefKind } from "../store/chief.ts";
 import { originOf } from "../store/origin.ts";
+import { withProgramNames } from "../store/program-names.ts";
 import { inPast } from "../store/selectors.ts";
 import { useView, useWorld, useWorldId } from "../store/use.ts";
 import { readWorld } from "../store/worlds.ts";
@@ -14,6 +15,7 @@ import { paced } from "../ui/paced.ts";
 import { usePalette } from "../ui/use-palette.ts";
 import { useSize } from "../ui/use-size.ts";
 import { LockLane } from "./lock/lock-lane.tsx";
+import { OwnLane } from "./own-lane.ts";
 import { forksOf, piecesOf } from "./timeline-forks.ts";
 import { marksOf, placeMarks } from "./timeline-marks.ts";
 import { bandsOf, spanFor, ticksFor } from "./timeline-scale.ts";
@@ -52,6 +54,7 @@ export default function Timeline() {
   );
   const past = useWorld(inPast);
   const inLab = useView((view) => view.lab !== null);
+  const own = useContext(OwnLane);
   const kind = useView(chiefKind);
   const forked = useWorld((state) => state.branches > 0);
   const { scale } = usePalette();
@@ -137,7 +140,7 @@ export default function Timeline() {
       <span className={css["lane"]} data-lane="faults">
         {text("timeline.lane.faults")}
       </span>
-      {inLab ? (
+      {inLab || own ? (
         <span className={css["lane"]} data-lane="lock">
           {text("timeline.lane.lock")}
         </span>
@@ -176,6 +179,8 @@ interface LanesProps {
 const Lanes = memo(function Lanes({ width, span, from, end, scale, x }: LanesProps) {
   const language = useLanguage();
   const { text } = language;
+  const own = useContext(OwnLane);
+  const world = useWorldId();
   const elected = useWorld(({ furthest }) => furthest.reigns);
   const primaries = useWorld(({ furthest: view }) =>
     chiefKind(view) === "primary" ? (view.lab?.primaries ?? null) : null,
@@ -194,7 +199,9 @@ const Lanes = memo(function Lanes({ width, span, from, end, scale, x }: LanesPro
     .filter(({ to }) => to > from);
   const ticks = ticksFor(span, width, 90 * scale);
   const digits = span <= 5_000_000 ? 1 : 0;
-  const marks = marksOf(language, [...faults, ...landmarks], held).filter(({ at }) => at >= from);
+  const marks = marksOf(language, [...faults.map((note) => withProgramNames(note, world)), ...landmarks], held).filter(
+    ({ at }) => at >= from,
+  );
   // Elections stand in the leaders' lane, where they take no room from the words of faults.
   const placed = [true, false].flatMap((above) =>
     placeMarks(
@@ -244,6 +251,7 @@ const Lanes = memo(function Lanes({ width, span, from, end, scale, x }: LanesPro
         </span>
       ))}
       {held === undefined ? null : <LockLane {...{ width, end, x }} />}
+      {own && <own.Lane x={x} end={end} />}
       {broken === null ? null : <span className={css["breach"]} style={{ left: x(broken.at) }} />}
       <TimelineScenes x={x} scale={scale} />
       {ticks.map((tick) => (

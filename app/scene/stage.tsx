@@ -2,7 +2,7 @@
  * The animated cluster. Members and clients are SVG and take the focus; messages and timers are a canvas drawn once a
  * frame outside React; logs' tails a canvas drawn when they changed.
  */
-import { Suspense, useCallback, useId, useMemo } from "react";
+import { Suspense, useCallback, useContext, useId, useMemo } from "react";
 import { isDown, type ProcessId } from "../../engine/index.ts";
 import { lazyWorded } from "../i18n/lazy-worded.ts";
 import { useLanguage } from "../i18n/use-text.ts";
@@ -26,6 +26,7 @@ import { layoutSplit } from "./split-layout.ts";
 import { Track } from "./track.tsx";
 import { useMoving } from "./use-moving.ts";
 import { usePointer } from "./use-pointer.ts";
+import { StageWing } from "./wing.ts";
 import css from "./stage.module.css";
 
 const loadMenu = () => import("./process-menu.tsx");
@@ -70,14 +71,16 @@ export function Stage({ onWrite }: Props) {
   const opened = useAttention((attention) => attention.opened);
   const attention = attentionOf(world);
 
+  const wing = useContext(StageWing);
   const sides = useView(sidesOf);
   const typed = useView(({ etcd }) => (etcd?.console ?? null) !== null);
   const whole = useMemo(
     () =>
       size === null
         ? null
-        : layoutStage(members, clients, Math.max(1, size.width), Math.max(1, size.height), palette.scale, resource),
-    [members, clients, size, palette.scale, resource],
+        : (wing?.arrange(members, { ...size, scale: palette.scale }) ??
+          layoutStage(members, clients, Math.max(1, size.width), Math.max(1, size.height), palette.scale, resource)),
+    [members, clients, size, palette.scale, resource, wing],
   );
   const layout = useMoving(useMemo(() => whole && layoutSplit(whole, sides), [whole, sides]));
 
@@ -154,6 +157,7 @@ export function Stage({ onWrite }: Props) {
               />
             )}
           </svg>
+          {wing && <wing.Layer layout={layout} />}
         </>
       )}
       <HeadlineWords>
@@ -161,6 +165,8 @@ export function Stage({ onWrite }: Props) {
           <Suspense fallback={null}>
             <LockHeadline />
           </Suspense>
+        ) : wing ? (
+          <wing.Headline />
         ) : null}
       </HeadlineWords>
       {stroke === null || stroke.meaning.is === "nothing" ? null : (

@@ -23,11 +23,11 @@ export type Heard =
   /** Which etcd answers from here on. */
   | { readonly is: "release"; readonly release: Release };
 
-export interface SessionStatus {
+export interface DoorStatus {
   /** Of real programs, now; the view also has those that are replayed. */
   readonly connections: number;
-  /** `past`: it stands still at an earlier moment. `full`: the record takes no more. */
-  readonly door: "open" | "past" | "full";
+  /** `past`: it stands still at an earlier moment. `full`: the record takes no more. The others are of the page's socket. */
+  readonly door: "open" | "past" | "full" | "opening" | "replaced" | "ended";
 }
 
 /** WebSocket's code for the page whose place a newer one has taken. */

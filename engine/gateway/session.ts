@@ -17,7 +17,7 @@ import type { ProcessId } from "../sim/command.ts";
 import { outsideInput } from "../sim/commands/outside.ts";
 import type { TraceEvent } from "../sim/events.ts";
 import { SEATS } from "../systems/etcd/outside/view.ts";
-import type { Heard, Said, SessionStatus } from "./protocol.ts";
+import type { DoorStatus, Heard, Said } from "./protocol.ts";
 
 /** A machine that slept has not let leases run out: the programs slept too. */
 const GAP_MS_MAX = 1_000;
@@ -52,13 +52,16 @@ export class Session {
   }
 
   /** 0 stands still. */
+  get speed(): number {
+    return this.#speed;
+  }
   set speed(speed: number) {
     this.#speed = speed;
     this.#turnedMs = this.#nowMs();
     this.#owed = 0;
   }
 
-  get status(): SessionStatus {
+  get status(): DoorStatus {
     const isFull = this.#run.commands.length >= RECORD_MAX.commands || this.#recordBytes >= RECORD_MAX.bytes;
     const door = isFull ? "full" : this.#speed === 0 && this.#isInPast ? "past" : "open";
     return { connections: this.#connections.size, door };

@@ -38,7 +38,7 @@ interface Opened {
   busy: Promise<unknown>;
 }
 
-export type Turns = <T>(world: WorldId, call: (opened: { readonly run: Run }) => T | Promise<T>) => Promise<T>;
+export type Turns = <T>(world: WorldId, call: (opened: Pick<Opened, "run" | "wanted">) => T | Promise<T>) => Promise<T>;
 
 /**
  * @param kit what the runs of this coordinator may be made of

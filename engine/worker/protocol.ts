@@ -84,6 +84,8 @@ export interface Stepped {
 export interface Reteller {
   /** A record with what finds its messages again in another engine. */
   markMessages(spec: RunSpec, commands: readonly Recorded[]): Promise<readonly Marked[]>;
+  /** The future that is shown, with masks for the values and passwords that real programs sent. */
+  mask(run: Recording): Promise<Recording>;
   /** Commands by time and meaning, as a record that can be opened; null when it takes too many events. */
   retell(tale: Tale): Promise<Retold | null>;
   /** A story from its start to its end, with what the reader did to it. */

@@ -1,4 +1,5 @@
 /** What links and stories need of an engine. The first page's program goes without: it is not needed before the first leader. */
+import { maskedRun } from "../gateway/masked-run.ts";
 import type { Kit } from "../scenario/kit.ts";
 import { markMessages } from "../scenario/marks.ts";
 import { retell } from "../scenario/retell.ts";
@@ -10,6 +11,7 @@ import type { Reteller } from "./protocol.ts";
 export function createReteller(kit: Kit): Reteller {
   return {
     markMessages: async (spec, commands) => markMessages(kit, spec, commands),
+    mask: async (run) => maskedRun(kit, run),
     retell: async (tale) => retell(kit, tale),
     filmOf: async (run, excerpt) => filmOf(kit, run, excerpt),
     forkOf: async (runs, origin, until) => forkOf(kit, runs, origin, until),

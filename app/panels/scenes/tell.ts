@@ -5,10 +5,11 @@ import { processName } from "../note-line.tsx";
 import { OF_CALLS } from "./of-calls.ts";
 import { OF_DEEDS, WITHOUT_IT } from "./of-deeds.ts";
 import { OF_LOCKS } from "./of-locks.ts";
+import { OF_PROGRAMS } from "./of-programs.ts";
 import { OF_RAFT } from "./of-raft.ts";
 import type { Tellers, Telling } from "./telling.ts";
 
-const TELLERS: Tellers = { ...OF_DEEDS, ...OF_RAFT, ...OF_CALLS, ...OF_LOCKS };
+const TELLERS: Tellers = { ...OF_DEEDS, ...OF_RAFT, ...OF_CALLS, ...OF_LOCKS, ...OF_PROGRAMS };
 
 export type Told = Telling & { readonly title: string; readonly words: string };
 

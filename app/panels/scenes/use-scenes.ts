@@ -1,7 +1,8 @@
 import { useCallback, useMemo } from "react";
 import type { RunScene } from "../../../engine/index.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
-import { useView, useWorld } from "../../store/use.ts";
+import { withProgramNames } from "../../store/program-names.ts";
+import { useView, useWorld, useWorldId } from "../../store/use.ts";
 import { usePaced } from "../../ui/use-paced.ts";
 import { type Told, tell } from "./tell.ts";
 
@@ -21,7 +22,11 @@ export function useScenes(): { readonly shown: readonly RunScene[]; readonly all
 
 export function useTell(): (scene: RunScene) => Told {
   const language = useLanguage();
+  const world = useWorldId();
   const acted = useWorld((world) => world.acted);
   const inLab = useView(({ lab }) => lab !== null);
-  return useCallback((scene) => tell(scene, language, acted.includes(scene.at), inLab), [language, acted, inLab]);
+  return useCallback(
+    (scene) => tell(withProgramNames(scene, world), language, acted.includes(scene.at), inLab),
+    [world, language, acted, inLab],
+  );
 }

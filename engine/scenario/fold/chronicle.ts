@@ -23,6 +23,7 @@ interface Cluster {
 /** Beside every fault and its end. */
 const HEARD = new Set([
   ...["write", "read"].flatMap((call) => ["asked", "done", "refused", "unknown"].map((how) => `${call}-${how}`)),
+  ...["came", "holds", "lost", "dropped", "over"].map((how) => `outside-${how}`),
   "became-leader",
   "stepped-down",
   "higher-term",

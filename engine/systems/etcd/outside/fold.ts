@@ -28,7 +28,8 @@ export class OutsideFold {
     this.#tell = tell;
     this.#programs = new Programs(state?.programs);
     this.#claims = new Claims(({ state: now, heldAt, name, lock }) => {
-      if (now !== "waits" && heldAt !== null) tell({ ...note(`outside-${now}`, { name, lock }), landmark: true });
+      if (now !== "waits" && heldAt !== null)
+        tell({ ...note(`outside-${now}`, { name, lock }), ...(now === "lost" && { landmark: true }) });
       else if (now === "lost") tell({ ...note("outside-dropped", { name, lock }), landmark: true });
     }, state?.claims);
   }

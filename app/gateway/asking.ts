@@ -1,0 +1,61 @@
+/** What would harm the programs that are connected waits until the reader has been told how. */
+import { create } from "zustand";
+import type { Player } from "../player/player.ts";
+import type { Speed } from "../store/speed.ts";
+import { readWorld } from "../store/worlds.ts";
+import type { GatewayPlayer } from "./player.ts";
+
+/** The worst last: one click may ask for several. */
+const HARMS = ["pause", "slower", "faster", "back", "leave"] as const;
+export type Harm = (typeof HARMS)[number];
+
+interface Question {
+  readonly harm: Harm;
+  readonly answers: readonly ((yes: boolean) => void)[];
+}
+
+export const useQuestion = create<{ readonly question: Question | null }>(() => ({ question: null }));
+
+export function answer(yes: boolean): void {
+  const { question } = useQuestion.getState();
+  useQuestion.setState({ question: null });
+  for (const one of question?.answers ?? []) one(yes);
+}
+
+function ask(harm: Harm): Promise<boolean> {
+  return new Promise((resolve) =>
+    useQuestion.setState(({ question }) => ({
+      question: {
+        harm: HARMS.findLast((one) => one === harm || one === question?.harm) ?? harm,
+        answers: [...(question?.answers ?? []), resolve],
+      },
+    })),
+  );
+}
+
+/** Around the player, not in it: where it stops by itself, at a broken rule, it asks nobody. */
+export function asking(player: GatewayPlayer): Player {
+  const stops = (): Harm | null => (readWorld(player.world).playing ? "pause" : null);
+  const harms: { readonly [Name in keyof Player]?: (first: never) => Harm | null } = {
+    pause: stops,
+    toggle: stops,
+    step: stops,
+    setSpeed: (speed: Speed) => (speed === 1 ? null : Number(speed) < 1 ? "slower" : "faster"),
+    seek: () => "back",
+    stepBack: () => "back",
+    switchBranch: () => "back",
+    restart: () => "leave",
+    tell: () => "leave",
+    loadLink: () => "leave",
+  };
+  return new Proxy(player, {
+    get(_, name: keyof Player) {
+      const member: unknown = Reflect.get(player, name);
+      if (typeof member !== "function") return member;
+      return (...args: never[]): unknown => {
+        const harm = player.hasPrograms ? (harms[name]?.(args[0] as never) ?? null) : null;
+        return harm === null ? member.apply(player, args) : ask(harm).then((yes) => yes && member.apply(player, args));
+      };
+    },
+  });
+}

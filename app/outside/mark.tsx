@@ -1,0 +1,10 @@
+import css from "./outside.module.css";
+
+/** An arrow into a wall: the one mark for all that came from outside. */
+export function OutsideMark() {
+  return (
+    <svg className={css["mark"]} viewBox="0 0 16 16" aria-hidden>
+      <path d="M1 8h9M6.5 4l4 4-4 4M14 2v12" />
+    </svg>
+  );
+}

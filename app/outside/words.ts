@@ -1,0 +1,137 @@
+import { useBoth } from "../i18n/use-both.ts";
+
+type Three = readonly [title: string, says: string, deed: string];
+
+const EN = {
+  yourMachine: "Your machine",
+  recorded: "From the record",
+  clock: { real: "by your clock", still: "time stands still", other: "not by your clock" },
+  point: "Point your etcd client at:",
+  orTry: "Or try:",
+  door: {
+    opening: "Connecting to the gateway …",
+    past: "Programs are turned away in the past. Play to let them in from here.",
+    full: "The record is full. Start a new run under Set-up.",
+    replaced: "A newer tab has the programs. Reload to take them back.",
+    ended: "No gateway answers. Open the address that it printed.",
+  },
+  waiting: "Waiting for your program.",
+  nobodyYet: "No program has connected yet.",
+  connected: (names: string, count: number) => `${names} ${count === 1 ? "is" : "are"} connected.`,
+  allLeft: "No program is connected.",
+  holds: (name: string, lock: string) => `${name} has ${lock}.`,
+  holdsOn: (name: string) => `Nobody leads. ${name} keeps its lock.`,
+  holdsCut: (name: string) => `${name} is cut off. Its lease is running out.`,
+  lost: (name: string) => `${name} has lost its lock, and has not let go.`,
+  lostTo: (name: string, other: string) => `${other} has the lock. ${name} has not let go.`,
+  dropped: (name: string) => `${name} has lost its place in line.`,
+  card: { holds: "Has the lock", waits: "Waits for the lock", lost: "Its lock is gone", dropped: "Its place is gone" },
+  atLeast: (time: string) => `for ${time} at least`,
+  uncounted: "nobody counts its lease",
+  notLetGo: "It has not let go.",
+  inLine: (count: number) => `${count} more in line`,
+  left: "not connected",
+  open: (count: number) => (count === 0 ? "connected" : `${count} open ${count === 1 ? "call" : "calls"}`),
+  requests: (count: number) => `${count} ${count === 1 ? "request" : "requests"}`,
+  cut: "Cut",
+  mend: "Mend",
+  slow: "Slow",
+  quick: "Quick",
+  ofLine: (deed: string, name: string) => `${deed}: the line of ${name}`,
+  asked: (name: string) => `What ${name} asked`,
+  more: (count: number) => `${count} more`,
+  onRecord: (names: string) => `All of it is in the record. A link replays it without ${names}.`,
+  close: "Close",
+  cancel: "Cancel",
+  harms: {
+    pause: [
+      "Pause the cluster?",
+      "Your programs run on. They get no answers, so their calls time out, and they may give their leases up. No lease expires while the cluster stands still.",
+      "Pause",
+    ] as Three,
+    slower: [
+      "Slow the cluster down?",
+      "Your programs keep their own time. Answers and elections take longer, so their calls may time out. Leases last longer than they asked.",
+      "Slow down",
+    ] as Three,
+    faster: [
+      "Speed the cluster up?",
+      "Your programs keep their own time. Leases run out before they are renewed, and the locks go with them.",
+      "Speed up",
+    ] as Three,
+    back: [
+      "Go back, and hang up?",
+      "Your programs cannot go back: their connections are closed. Play on, and they can connect again. They then find the keys and leases of that moment.",
+      "Go back",
+    ] as Three,
+    leave: [
+      "End this run, and hang up?",
+      "Your programs lose their connections. All keys and leases go with the run.",
+      "End it",
+    ] as Three,
+  },
+};
+
+const ZH: typeof EN = {
+  yourMachine: "你的电脑",
+  recorded: "来自记录",
+  clock: { real: "按真实时间", still: "时间已暂停", other: "未按真实时间" },
+  point: "把你的 etcd 客户端指向：",
+  orTry: "或者试试：",
+  door: {
+    opening: "正在连接网关……",
+    past: "停在过去时，程序连不进来。播放后，它们可以从这里接入。",
+    full: "记录已满。请在“设置”里开始新的运行。",
+    replaced: "程序已由新的标签页接管。刷新即可收回。",
+    ended: "网关没有应答。请打开它打印出的地址。",
+  },
+  waiting: "等待你的程序连接。",
+  nobodyYet: "还没有程序连进来。",
+  connected: (names) => `${names} 已连接。`,
+  allLeft: "现在没有程序连着。",
+  holds: (name, lock) => `${name} 持有 ${lock}。`,
+  holdsOn: (name) => `没有领导者，${name} 的锁还在。`,
+  holdsCut: (name) => `${name} 被隔离，租约正在耗尽。`,
+  lost: (name) => `${name} 的锁已失效，它却还没释放。`,
+  lostTo: (name, other) => `锁已归 ${other}，${name} 却还没释放。`,
+  dropped: (name) => `${name} 失去了队列里的位置。`,
+  card: { holds: "持有锁", waits: "正在等锁", lost: "锁已失效", dropped: "排队已失效" },
+  atLeast: (time) => `至少还有 ${time}`,
+  uncounted: "租约暂时无人计时",
+  notLetGo: "它还没释放。",
+  inLine: (count) => `另有 ${count} 个在排队`,
+  left: "未连接",
+  open: (count) => (count === 0 ? "已连接" : `${count} 个调用进行中`),
+  requests: (count) => `${count} 个请求`,
+  cut: "切断",
+  mend: "接通",
+  slow: "拖慢",
+  quick: "恢复",
+  ofLine: (deed, name) => `${deed} ${name} 的线路`,
+  asked: (name) => `${name} 的请求`,
+  more: (count) => `另有 ${count} 个`,
+  onRecord: (names) => `这些都已记录。没有 ${names}，链接也能重放。`,
+  close: "关闭",
+  cancel: "取消",
+  harms: {
+    pause: [
+      "暂停集群？",
+      "你的程序还会继续运行。它们得不到答复，调用会超时，也可能自行放弃租约。集群暂停期间，租约不会过期。",
+      "暂停",
+    ],
+    slower: ["放慢集群？", "你的程序仍按真实时间运行。答复和选举都会变慢，调用可能超时；租约会比申请的更长。", "放慢"],
+    faster: ["加快集群？", "你的程序仍按真实时间运行。租约来不及续约就会过期，锁也随之失效。", "加快"],
+    back: [
+      "回到过去并断开连接？",
+      "你的程序回不到过去，它们的连接会被关闭。继续播放后可以重新连接，看到的是那一刻的键和租约。",
+      "回到过去",
+    ],
+    leave: ["结束这次运行并断开连接？", "你的程序会断开连接，所有的键和租约都随这次运行消失。", "结束"],
+  },
+};
+
+export type Words = typeof EN;
+
+export function useWords(): Words {
+  return useBoth()([EN, ZH]);
+}

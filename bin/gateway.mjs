@@ -1,0 +1,40 @@
+/** `--gateway`: the site, and beside it a page whose cluster real programs reach. */
+import { once } from "node:events";
+import { createServer } from "node:http";
+import { fileURLToPath } from "node:url";
+import { loadEngine } from "./engine.mjs";
+import { answer, filesIn } from "./server.mjs";
+
+export const USUAL_PORTS = "2379,22379,32379";
+const PAGE = "/gateway.html";
+
+const say = (/** @type {string} */ line) => void process.stdout.write(`  ${line}\n`);
+
+/**
+ * Opens the members' ports.
+ *
+ * @param {string} ports as `--ports` has them
+ * @returns {Promise<typeof import("./server.mjs").serve>} what serves the site and the page, and gives the page's address
+ */
+export async function openGateway(ports) {
+  const bridge = await (await loadEngine()).Bridge.open(ports, say);
+  const own = filesIn(fileURLToPath(new URL("../dist-gateway/page", import.meta.url)));
+  return async (site, port) => {
+    const files = new Map([...own, ...filesIn(site)]);
+    const server = createServer().on("upgrade", (request, socket, head) => bridge.upgrade(request, socket, head));
+    await once(server.listen(port, "127.0.0.1"), "listening");
+    const host = `127.0.0.1:${/** @type {import("node:net").AddressInfo} */ (server.address()).port}`;
+    const page = String(own.get("/index.html"))
+      .replace("<html", `<html data-ports="${bridge.ports.numbers.join()}"`)
+      .replace("default-src 'none'", `default-src 'none'; connect-src ws://${host}`);
+    files.set(PAGE, Buffer.from(page));
+    server.on("request", ({ url = "/", headers }, response) => {
+      if (headers.host !== host || (headers.origin ?? `http://${host}`) !== `http://${host}`)
+        response.writeHead(403).end(`Open the address that was printed: http://${host}/…\n`);
+      else
+        answer((path) => files.get(path), url, response.setHeader("content-security-policy", "frame-ancestors 'self'"));
+    });
+    process.stdout.write(`\n  etcd: ${bridge.ports.endpoints.join()}, while this page is open:\n`);
+    return `http://${host}${PAGE}#token=${bridge.token}`;
+  };
+}

@@ -1,0 +1,111 @@
+/**
+ * The coordinator of the gateway's page, whose build puts it in the place of the usual one. It holds the socket and keeps
+ * time itself: a tab that is not looked at has no frames, but its workers' timers go on.
+ */
+import { type DoorStatus, type Heard, REPLACED, type Said } from "../gateway/protocol.ts";
+import { Session } from "../gateway/session.ts";
+import type { Kit } from "../scenario/kit.ts";
+import { createCoordinator as createUsual, type Turns } from "./coordinator.ts";
+import type { Coordinator, WorldId } from "./protocol.ts";
+
+export interface GatewayCoordinator extends Coordinator {
+  /** Lets real programs into this world, until it is closed. `tell` hears of each change, and once a second. */
+  attach(world: WorldId, url: string, tell: (status: DoorStatus) => unknown): Promise<void>;
+  /** By the wall clock; at 0 only the page moves it. */
+  pace(world: WorldId, speed: number): Promise<void>;
+}
+
+const TELLS_EVERY_MS = 1_000;
+const LARGE_BYTES = 65_536;
+
+export function createCoordinator(kit: Kit, makeWorker: (() => Worker) | null): GatewayCoordinator {
+  const doors = new Map<WorldId, Door>();
+  let inTurn: Turns;
+  const usual = createUsual(kit, makeWorker, (turns) => (inTurn = turns));
+  return {
+    ...usual,
+    async attach(world, url, tell) {
+      // No thread stands between a request and its answer.
+      const session = await inTurn(world, async (opened) => {
+        opened.wanted = "inline";
+        await opened.run.moveHere();
+        return new Session(opened.run, () => performance.now());
+      });
+      session.speed = 0;
+      doors.set(world, new Door(url, session, () => inTurn(world, () => session.turn()), tell));
+    },
+    async pace(world, speed) {
+      const door = doors.get(world);
+      if (door !== undefined) await inTurn(world, () => (door.session.speed = speed));
+    },
+    advance: (world, to, budgetMs) =>
+      usual.advance(world, (doors.get(world)?.session.speed ?? 0) > 0 ? 0 : to, budgetMs),
+    place: (world, placement) => usual.place(world, doors.has(world) ? "inline" : placement),
+    async close(world) {
+      doors.get(world)?.close();
+      doors.delete(world);
+      await usual.close(world);
+    },
+  };
+}
+
+class Door {
+  readonly session: Session;
+  readonly #socket: WebSocket;
+  #lost: "replaced" | "ended" | null = null;
+  #isClosed = false;
+  #wake = (): void => undefined;
+
+  constructor(
+    url: string,
+    session: Session,
+    turn: () => Promise<readonly Heard[]>,
+    tell: (status: DoorStatus) => unknown,
+  ) {
+    this.session = session;
+    this.#socket = new WebSocket(url);
+    this.#socket.onmessage = ({ data }: MessageEvent<string>) => {
+      session.say(JSON.parse(data) as readonly Said[]);
+      this.#wake();
+    };
+    this.#socket.onopen = () => this.#wake();
+    this.#socket.onclose = ({ code }) => {
+      this.#lost = code === REPLACED ? "replaced" : "ended";
+      session.hangUp();
+      this.#wake();
+    };
+    this.#wake = () => {
+      this.#wake = () => undefined;
+      void this.#keepTurning(turn, tell);
+    };
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    this.#socket.close();
+  }
+
+  async #keepTurning(turn: () => Promise<readonly Heard[]>, tell: (status: DoorStatus) => unknown): Promise<void> {
+    let told = "";
+    while (!this.#isClosed) {
+      this.#send(await turn());
+      const { connections, door } = this.session.status;
+      const news = `${connections > 0} ${this.#lost ?? door} ${Math.floor(performance.now() / TELLS_EVERY_MS)}`;
+      if (news !== told) tell({ connections, door: this.#lost ?? door });
+      told = news;
+      let timer: ReturnType<typeof setTimeout> | undefined;
+      await new Promise<void>((resolve) => {
+        this.#wake = resolve;
+        timer = setTimeout(resolve, Math.ceil(this.session.restMs));
+      });
+      clearTimeout(timer);
+    }
+  }
+
+  /** Large answers go one by one: together they could be longer than a string can be. */
+  #send(heard: readonly Heard[]): void {
+    if (heard.length === 0 || this.#socket.readyState !== WebSocket.OPEN) return;
+    const hasLarge = heard.some((one) => one.is === "message" && one.bytes.length > LARGE_BYTES);
+    for (const batch of hasLarge ? heard.map((one) => [one]) : [heard]) this.#socket.send(JSON.stringify(batch));
+  }
+}
