@@ -61,7 +61,9 @@ export const MAY = {
   "app/story": [...stage, "engine/worker"],
   "app/list": [...stage, "app/story", "engine/outcomes.ts"],
   "app/embed": stage,
-  "app/pages": stage,
+  "app/outside": [...stage, "engine/gateway/protocol.ts"],
+  "app/gateway": [...stage, "app/outside", "app/pages", "engine/gateway", "engine/worker"],
+  "app/pages": [...stage, "app/outside"],
   "app/main.tsx": [...stage, "app/pages", "app/embed", "app/story"],
 };
 

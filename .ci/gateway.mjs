@@ -1,6 +1,7 @@
 /** The gateway, in `dist-gateway/`: apart from the site, which is for publishing and must not be able to open a socket. */
 import { readdirSync, renameSync, statSync } from "node:fs";
 import { join } from "node:path";
+import { pathToFileURL } from "node:url";
 import { bundle, write } from "./bundled.mjs";
 import { installPackages } from "./install.mjs";
 import { ROOT } from "./programs.mjs";
@@ -59,3 +60,5 @@ export async function buildGateway() {
     build: { outDir: join(OUT, "page"), assetsDir: "gateway", copyPublicDir: false },
   });
 }
+
+if (import.meta.url === pathToFileURL(process.argv[1] ?? "").href) await buildGateway();

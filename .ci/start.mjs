@@ -4,10 +4,15 @@
  * What is served is the built site, which is the page as everybody gets it: same policy, same workers; building takes
  * some seconds, more when the engine has changed and every story is run again.
  */
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { constants, setPriority } from "node:os";
+import { join } from "node:path";
 import { announce } from "../bin/browser.mjs";
 import { readFlags, USUAL_PORT } from "../bin/flags.mjs";
-import { USUAL_PORTS } from "../bin/gateway.mjs";
+import { openGateway, USUAL_PORTS } from "../bin/gateway.mjs";
 import { build } from "./build.mjs";
+import { buildGateway } from "./gateway.mjs";
 import { installPackages } from "./install.mjs";
 import { giveUp, ROOT } from "./programs.mjs";
 
@@ -19,14 +24,24 @@ const HELP = `Usage: npm start -- [--port N] [--no-open] [--dev] [--gateway [--p
   --gateway   let real etcd clients connect to the page's cluster
   --ports …   of its members; 0 for a free one (default: ${USUAL_PORTS})`;
 
-const { port = USUAL_PORT, open, gateway, more } = readFlags(HELP, { dev: { type: "boolean" } });
+const { port = USUAL_PORT, open, gateway, ports = USUAL_PORTS, more } = readFlags(HELP, { dev: { type: "boolean" } });
 
 if (gateway && more["dev"] === true) giveUp("--gateway serves a built page: leave out --dev.");
 await installPackages();
-if (gateway) {
-  await build({ strict: false });
-  await import("../bin/lockstep.mjs"); // it reads the same flags
-} else announce(more["dev"] === true ? await serveSources() : await serveBuilt(), open);
+announce(await (gateway ? serveGateway() : more["dev"] === true ? serveSources() : serveBuilt()), open);
+
+/** The site, to which links and "All stories" lead, is built while the gateway already serves. */
+async function serveGateway() {
+  await buildGateway();
+  const building = spawn(process.execPath, [".ci/build.mjs", "--any-size"], {
+    cwd: ROOT,
+    stdio: ["ignore", "ignore", "inherit"],
+  });
+  if (building.pid !== undefined) setPriority(building.pid, constants.priority.PRIORITY_LOW);
+  process.on("exit", () => building.kill());
+  const serve = await openGateway(ports, once(building, "exit")).catch(({ message }) => giveUp(message));
+  return await serve(join(ROOT, "dist"), port).catch(() => serve(join(ROOT, "dist"), 0));
+}
 
 async function serveSources() {
   const { createServer } = await import("vite");
@@ -36,7 +51,7 @@ async function serveSources() {
 }
 
 async function serveBuilt() {
-  await build({ strict: false, gateway: false });
+  await build({ strict: false });
   const { preview } = await import("vite");
   return addressOf((await preview({ root: ROOT, preview: { host: "127.0.0.1", port } })).resolvedUrls);
 }

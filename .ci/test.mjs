@@ -12,6 +12,7 @@ import { tmpdir } from "node:os";
 import { basename, join, relative } from "node:path";
 import { argv } from "node:process";
 import { build } from "./build.mjs";
+import { buildGateway } from "./gateway.mjs";
 import { installBrowser, installEtcd, installFirefox, installPackages } from "./install.mjs";
 import { giveUp, ROOT, run, runPackage, say, TOOLS } from "./programs.mjs";
 
@@ -209,6 +210,7 @@ async function listings(options) {
 /** @returns {Promise<Sum>} */
 async function endToEnd() {
   if (!argv.includes("--built")) await build();
+  await buildGateway();
   const report = join(REPORTS, "playwright.json");
   const firefox = await installFirefox();
   const { code } = await runPackage(TOOLS.playwright, ["test", "--reporter=list,json"], {

@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { createServer } from "node:http";
 import { fileURLToPath } from "node:url";
 import { loadEngine } from "./engine.mjs";
-import { answer, filesIn } from "./server.mjs";
+import { answer, fileAt, filesIn } from "./server.mjs";
 
 export const USUAL_PORTS = "2379,22379,32379";
 const PAGE = "/gateway.html";
@@ -14,25 +14,28 @@ const say = (/** @type {string} */ line) => void process.stdout.write(`  ${line}
  * Opens the members' ports.
  *
  * @param {string} ports as `--ports` has them
+ * @param {Promise<unknown>} siteBuilt the page does not wait for it
  * @returns {Promise<typeof import("./server.mjs").serve>} what serves the site and the page, and gives the page's address
  */
-export async function openGateway(ports) {
+export async function openGateway(ports, siteBuilt = Promise.resolve()) {
   const bridge = await (await loadEngine()).Bridge.open(ports, say);
   const own = filesIn(fileURLToPath(new URL("../dist-gateway/page", import.meta.url)));
   return async (site, port) => {
-    const files = new Map([...own, ...filesIn(site)]);
+    const others = siteBuilt.then(() => filesIn(site)).catch(() => new Map());
     const server = createServer().on("upgrade", (request, socket, head) => bridge.upgrade(request, socket, head));
     await once(server.listen(port, "127.0.0.1"), "listening");
     const host = `127.0.0.1:${/** @type {import("node:net").AddressInfo} */ (server.address()).port}`;
     const page = String(own.get("/index.html"))
       .replace("<html", `<html data-ports="${bridge.ports.numbers.join()}"`)
       .replace("default-src 'none'", `default-src 'none'; connect-src ws://${host}`);
-    files.set(PAGE, Buffer.from(page));
+    own.delete("/index.html");
+    own.set(PAGE, Buffer.from(page));
     server.on("request", ({ url = "/", headers }, response) => {
       if (headers.host !== host || (headers.origin ?? `http://${host}`) !== `http://${host}`)
         response.writeHead(403).end(`Open the address that was printed: http://${host}/…\n`);
-      else
-        answer((path) => files.get(path), url, response.setHeader("content-security-policy", "frame-ancestors 'self'"));
+      else if (own.has(fileAt(url)))
+        answer((path) => own.get(path), url, response.setHeader("x-frame-options", "DENY"));
+      else void others.then((files) => answer((path) => files.get(path), url, response));
     });
     process.stdout.write(`\n  etcd: ${bridge.ports.endpoints.join()}, while this page is open:\n`);
     return `http://${host}${PAGE}#token=${bridge.token}`;

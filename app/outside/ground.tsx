@@ -28,15 +28,6 @@ export function Ground({ layout }: { readonly layout: StageLayout }) {
       data-narrow={narrow ? "" : undefined}
       onPointerDown={(event) => event.stopPropagation()}
     >
-      <svg className={css["lines"]} width={layout.width} height={layout.height} aria-hidden>
-        {guests.map(({ id, member, connections, isCut }) => {
-          const [from, to] = [layout.places.get(id), layout.places.get(member)];
-          if (from === undefined || to === undefined || connections === 0) return null;
-          const { a, b } = lane(from, to, 0);
-          const state = isCut ? "cut" : isDown(view.members.get(member)?.liveness) ? "dead" : "open";
-          return <path key={id} data-line={state} d={`M${narrow ? a.x : ground.x} ${a.y}H${a.x}L${b.x} ${b.y}`} />;
-        })}
-      </svg>
       <div className={css["ground"]} style={styleOf(ground)}>
         <h3>
           <OutsideMark /> {door === null ? words.recorded : words.yourMachine}
@@ -44,6 +35,21 @@ export function Ground({ layout }: { readonly layout: StageLayout }) {
         </h3>
         {guests.length === 0 && door === "open" ? <Invitation /> : null}
       </div>
+      <svg className={css["lines"]} width={layout.width} height={layout.height} aria-hidden>
+        {guests.map(({ id, member, connections, isCut }) => {
+          const [from, to] = [layout.places.get(id), layout.places.get(member)];
+          if (from === undefined || to === undefined || connections === 0) return null;
+          const { a, b } = lane(from, to, 0);
+          const state = isCut ? "cut" : isDown(view.members.get(member)?.liveness) ? "dead" : "open";
+          return (
+            <path
+              key={id}
+              data-line={state}
+              d={`M${narrow ? a.x : ground.x + ground.width / 2} ${a.y}H${a.x}L${b.x} ${b.y}`}
+            />
+          );
+        })}
+      </svg>
       {guests.map((guest, i) => (
         <Card key={guest.id} guest={guest} view={view} style={styleOf(cardOf(layout, i, guests.length))} />
       ))}

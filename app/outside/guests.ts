@@ -28,7 +28,7 @@ const LANGUAGES = [
 
 export function guestsOf(view: Mirror): Guest[] {
   const programs = [...(view.etcd?.programs?.values() ?? [])];
-  const all = programs.map((program) => guestOf(program, programs, view));
+  const all = programs.map((program) => guestOf(program, view));
   const gone = all.filter(({ connections, claims }) => connections + claims.length === 0);
   const hidden = gone.sort((a, b) => lastAsked(a) - lastAsked(b)).slice(0, Math.max(0, all.length - ROOM));
   return all.filter((guest) => !hidden.includes(guest));
@@ -42,9 +42,8 @@ export function lastAsked({ asked }: ProgramView): number {
   return asked.at(-1)?.at ?? 0;
 }
 
-function guestOf(program: ProgramView, all: readonly ProgramView[], { etcd, memberIds, cuts, slow }: Mirror): Guest {
+function guestOf(program: ProgramView, { etcd, memberIds, cuts, slow }: Mirror): Guest {
   const { id, name } = program;
-  const nth = all.filter((other) => other.name === name).indexOf(program) + 1;
   const claims = [...(etcd?.claims?.values() ?? [])].flatMap((claim) =>
     claim.client !== id || claim.name !== name || claim.state === "over"
       ? []
@@ -52,7 +51,6 @@ function guestOf(program: ProgramView, all: readonly ProgramView[], { etcd, memb
   );
   return {
     ...program,
-    name: nth === 1 ? name : `${name} ${nth}`,
     claims: claims.sort((a, b) => BY_WEIGHT.indexOf(a.standing) - BY_WEIGHT.indexOf(b.standing)),
     isCut: memberIds.every((to) => cuts.has(linkKey({ from: id, to }))),
     isSlow: slow.links.some(({ from }) => from === id),

@@ -34,7 +34,9 @@ export function layoutWithGuests(members: readonly string[], guests: readonly st
     const card = cardOf(size, i, guests.length);
     return [
       id,
-      narrow ? { x: card.x + card.width / 2, y: card.y, rim: 0 } : { x: left, y: card.y + card.height / 2, rim: 0 },
+      narrow
+        ? { x: card.x + card.width / 2, y: card.y, rim: 0 }
+        : { x: left + MARGIN * scale, y: card.y + card.height / 2, rim: 0 },
     ];
   });
   const places = new Map([...Array.from(cluster.places, ([id, place]) => [id, moved(place)] as const), ...plugs]);

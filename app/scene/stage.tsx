@@ -130,6 +130,7 @@ export function Stage({ onWrite }: Props) {
       {layout === null ? null : (
         <>
           <Suspense fallback={null}>{layout.grounds.length === 0 ? null : <Grounds layout={layout} />}</Suspense>
+          {wing && <wing.Layer layout={layout} />}
           <svg className={css["layer"]} width={layout.width} height={layout.height} aria-hidden>
             {members.map((id) => (
               <Track key={id} id={id} layout={layout} />
@@ -157,7 +158,6 @@ export function Stage({ onWrite }: Props) {
               />
             )}
           </svg>
-          {wing && <wing.Layer layout={layout} />}
         </>
       )}
       <HeadlineWords>

@@ -48,7 +48,12 @@ class Bench {
   }
 
   get recording() {
-    const { spec, commands, position: { n, at }, hash } = this.run;
+    const {
+      spec,
+      commands,
+      position: { n, at },
+      hash,
+    } = this.run;
     return { spec, commands, n, at, hash };
   }
 
@@ -75,7 +80,15 @@ class Bench {
   /** @returns the bytes of the answer, if it has come */
   async send(connection: number, method: AnyMethod, bytes: string, token: string | null = null): Promise<string> {
     const call = (this.calls += 1);
-    await this.say({ bytes: isStream(method) ? null : bytes, do: "call", connection, call, method, token, hasLeader: false });
+    await this.say({
+      bytes: isStream(method) ? null : bytes,
+      do: "call",
+      connection,
+      call,
+      method,
+      token,
+      hasLeader: false,
+    });
     if (isStream(method)) await this.say({ do: "send", connection, call, bytes });
     return this.heard.flatMap((one) => (one.is === "message" && one.call === call ? [one.bytes] : [])).join("");
   }
@@ -196,7 +209,12 @@ describe("faults", () => {
   });
 
   it("count from the first connection; each kind strikes, and replays", async () => {
-    const filled = (form: string) => form.replace(/MEMBER|WHO/, "n3").replace("WHO", "every client").replace("TIME", "5ms").replace("N%", "9%");
+    const filled = (form: string) =>
+      form
+        .replace(/MEMBER|WHO/, "n3")
+        .replace("WHO", "every client")
+        .replace("TIME", "5ms")
+        .replace("N%", "9%");
     const lines = vocabulary()["FAULT"]?.map((form, i) => `at ${i + 1}s, ${filled(form)}`) ?? [];
     const bench = await Bench.start([...lines, "every 5500ms, heal"].join("\n"));
     expect(bench.striker.strikes).toEqual([]);
@@ -219,14 +237,19 @@ describe("faults", () => {
 
   it("are all in the docs", () => {
     const docs = readFileSync(new URL("../../docs/faults.md", import.meta.url), "utf8");
-    expect(Object.values(vocabulary()).flat().filter((form) => !docs.includes(`\`${form}\``))).toEqual([]);
+    expect(
+      Object.values(vocabulary())
+        .flat()
+        .filter((form) => !docs.includes(`\`${form}\``)),
+    ).toEqual([]);
   });
 });
 
 it("masks keep lengths and equality: comparisons and logins go as they went, with another hash", async () => {
   const bench = await Bench.start();
   await bench.ask(1, "KV/Put", { key: "k", value: "secret-1" }, "Basic secret");
-  for (const value of ["secret-2", "secret-1"]) await bench.putIf(1, { key: "k", target: "VALUE", value }, { key: `if ${value.at(-1)}`, value });
+  for (const value of ["secret-2", "secret-1"])
+    await bench.putIf(1, { key: "k", target: "VALUE", value }, { key: `if ${value.at(-1)}`, value });
   await bench.send(1, "KV/Put", "\xffsecret");
   await bench.ask(1, "Auth/UserAdd", { name: "root", password: "secret-密" });
   await bench.ask(1, "Auth/UserGrantRole", { user: "root", role: "root" });
@@ -245,22 +268,28 @@ it("masks keep lengths and equality: comparisons and logins go as they went, wit
 describe("any bytes", () => {
   it("are read as protobuf reads them: unknown fields skipped, lists unpacked, the last of a oneof", () => {
     const unknown = "\x79........\x7d....\x7b\x08\x01\x7c\x08\x05";
-    expect(decode(m.WatchCreateRequest, toArray(`\n\x01k${unknown}\x28\x01\x28\x00`))).toMatchObject({ key: "k", filters: ["NODELETE", "NOPUT"] });
+    expect(decode(m.WatchCreateRequest, toArray(`\n\x01k${unknown}\x28\x01\x28\x00`))).toMatchObject({
+      key: "k",
+      filters: ["NODELETE", "NOPUT"],
+    });
     expect(decode(m.RequestOp, toArray("\n\0\x12\0"))).toMatchObject({ requestRange: null, requestPut: {} });
   });
 
-  it.each(Array.from({ length: Number(process.env["GATEWAY_SEEDS"] ?? 3) }, (_, i) => i))("end no process, and break no rule: seed %i", async (seed) => {
-    const rng = rngFor(seed, "requests");
-    const bench = await Bench.start();
-    for (let i = 0; i < 400; i += 1) {
-      const method = pick(rng, Object.keys(METHODS) as AnyMethod[]);
-      const bytes = encode(METHODS[method].request, oddMessage(METHODS[method].request, rng, 0));
-      if (rng.below(6) === 0) bytes[rng.below(bytes.length + 1)] = rng.below(256);
-      await bench.send(1, method, fromArray(bytes));
-    }
-    expect(bench.scene.violation).toBeNull();
-    expect(bench.session.status.connections).toBe(2);
-  });
+  it.each(Array.from({ length: Number(process.env["GATEWAY_SEEDS"] ?? 3) }, (_, i) => i))(
+    "end no process, and break no rule: seed %i",
+    async (seed) => {
+      const rng = rngFor(seed, "requests");
+      const bench = await Bench.start();
+      for (let i = 0; i < 400; i += 1) {
+        const method = pick(rng, Object.keys(METHODS) as AnyMethod[]);
+        const bytes = encode(METHODS[method].request, oddMessage(METHODS[method].request, rng, 0));
+        if (rng.below(6) === 0) bytes[rng.below(bytes.length + 1)] = rng.below(256);
+        await bench.send(1, method, fromArray(bytes));
+      }
+      expect(bench.scene.violation).toBeNull();
+      expect(bench.session.status.connections).toBe(2);
+    },
+  );
 });
 
 function pick<T>(rng: Rng, items: readonly T[]): T {
@@ -270,10 +299,19 @@ function pick<T>(rng: Rng, items: readonly T[]): T {
 function oddMessage(of: Descriptor, rng: Rng, depth: number): unknown {
   const one = ({ kind, names, message }: Field): unknown => {
     if (message !== null) return oddMessage(message(), rng, depth + 1);
-    if (kind === "bytes" || kind === "string") return pick(rng, ["a", "a", "a/1", "b", "\0", "\xff", "__proto__", "http://n4:2380", "3.6"]);
+    if (kind === "bytes" || kind === "string")
+      return pick(rng, ["a", "a", "a/1", "b", "\0", "\xff", "__proto__", "http://n4:2380", "3.6"]);
     if (kind === "int") return pick(rng, [1, 2, 9, -1, 9e9, 2 ** 53 - 1, -(2 ** 53)]);
     return kind === "bool" ? rng.below(2) === 0 : pick(rng, names ?? ["1", "2", "-1", "9223372036854775807"]);
   };
   const given = Object.entries(of.fields).filter(() => depth < 6 && rng.below(3) > 0);
-  return create(of, Object.fromEntries(given.map(([key, field]) => [key, field.repeated ? Array.from({ length: 1 + rng.below(2) }, () => one(field)) : one(field)])));
+  return create(
+    of,
+    Object.fromEntries(
+      given.map(([key, field]) => [
+        key,
+        field.repeated ? Array.from({ length: 1 + rng.below(2) }, () => one(field)) : one(field),
+      ]),
+    ),
+  );
 }

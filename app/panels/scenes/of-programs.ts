@@ -7,14 +7,12 @@ const loss = ({ sentence }: Subject): Telling => ({
     "Its key is gone. Whether it knows, only the program can tell.",
     "它的键已被删除。它是否知情，只有程序自己知道。",
   ],
-  like: ["pause-open-write", "fencing-token"],
   why: ["What led to it?", "这是怎么来的？"],
 });
 
 export const OF_PROGRAMS: Tellers = {
   "outside-holds": ({ sentence }) => ({
     title: sentence(),
-    like: ["transaction-lock", "fair-lock"],
     why: ["Why?", "为什么？"],
   }),
   "outside-lost": loss,

@@ -3,6 +3,7 @@ import { COURSE } from "virtual:course";
 import { useState } from "react";
 import type { RunScene } from "../../../engine/index.ts";
 import { useBoth } from "../../i18n/use-both.ts";
+import { useView } from "../../store/use.ts";
 import { SiteLink } from "../site-link.tsx";
 import { NextDeeds } from "./next-deeds.tsx";
 import { Questions } from "./questions.tsx";
@@ -19,6 +20,8 @@ export default function ScenesPanel() {
   const of = useBoth();
   const { shown, all } = useScenes();
   const [whole, setWhole] = useState(false);
+  // What real programs asked stands in the place of the offers.
+  const offers = useView(({ etcd }) => etcd?.programs === undefined);
   const listed = whole ? all : all.slice(0, Math.max(LISTED, shown.length + AHEAD)).slice(-LISTED);
   return (
     <>
@@ -35,8 +38,8 @@ export default function ScenesPanel() {
           <Questions scenes={shown} />
         </SceneList>
       </div>
-      <NextDeeds />
-      <Like scenes={shown} />
+      {offers ? <NextDeeds /> : null}
+      {offers ? <Like scenes={shown} /> : null}
     </>
   );
 }

@@ -45,7 +45,10 @@ export class Client {
     });
   }
 
-  async call<Method extends AnyMethod>(method: Method, fields: Partial<RequestOf<Method>>): Promise<ResponseOf<Method>> {
+  async call<Method extends AnyMethod>(
+    method: Method,
+    fields: Partial<RequestOf<Method>>,
+  ): Promise<ResponseOf<Method>> {
     const { code, message, body } = await this.send(pathOf(method), framed(bytesOf(method, fields)));
     if (code !== 0) throw new Error(`${code}: ${message}`);
     return decode(METHODS[method].response, body) as ResponseOf<Method>;

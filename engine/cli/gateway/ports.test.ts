@@ -60,19 +60,25 @@ describe("gRPC", () => {
     expect(new Set(answers.map(({ header }) => header?.revision)).size).toBe(300);
   });
 
-  it.each([["gzip", gzipSync], ["deflate", deflateSync]])("unpacks %s", async (encoding, pack) => {
+  it.each([
+    ["gzip", gzipSync],
+    ["deflate", deflateSync],
+  ])("unpacks %s", async (encoding, pack) => {
     await client.send(PUT, packed(pack(Buffer.from(put(encoding), "latin1"))), { "grpc-encoding": encoding });
     expect((await client.call("KV/Range", { key: "k" })).kvs[0]?.value).toBe(encoding);
   });
 
   it("takes an :authority that is a list of URLs", async () => {
-    expect(await readUntil(raw(PREFACE, call(`http://${at},http://${at}`)), "grpc-message")).toContain("grpc-status\x010");
+    expect(await readUntil(raw(PREFACE, call(`http://${at},http://${at}`)), "grpc-message")).toContain(
+      "grpc-status\x010",
+    );
   });
 
   it("goes on with a watch far beyond its window, after the client's last request", async () => {
     const watch = client.open(pathOf("Watch/Watch")).end(framed("\n\x03\n\x01w"));
     await once(watch, "response");
-    for (const end of ["a", "b", "c", "last"]) await client.call("KV/Put", { key: "w", value: "x".repeat(100_000) + end });
+    for (const end of ["a", "b", "c", "last"])
+      await client.call("KV/Put", { key: "w", value: "x".repeat(100_000) + end });
     expect((await readUntil(watch, "xlast")).length).toBeGreaterThan(400_000);
   });
 
@@ -101,7 +107,10 @@ describe("gRPC", () => {
     ["failed to decompress", 13, PUT, packed(Buffer.from("no gzip"))],
   ])("answers as etcd does: %s", async (message, code, path, bytes) => {
     const own = new Client(at);
-    expect(await own.send(path, bytes, { "grpc-encoding": "gzip" })).toMatchObject({ code, message: expect.stringContaining(message) });
+    expect(await own.send(path, bytes, { "grpc-encoding": "gzip" })).toMatchObject({
+      code,
+      message: expect.stringContaining(message),
+    });
     own.session.destroy();
   });
 });
@@ -140,7 +149,9 @@ describe("HTTP/1", () => {
   it("puts, and watches, in JSON", async () => {
     expect((await post("/v3/kv/put", '{"key":"ag==","value":"djE="}')).status).toBe(200);
     const { body } = await post("/v3/watch", '{"create_request":{"key":"ag==","start_revision":1}}');
-    expect(await readUntil(body as unknown as AsyncIterable<Uint8Array>, "djE=")).toContain('"events":[{"kv":{"key":"ag=="');
+    expect(await readUntil(body as unknown as AsyncIterable<Uint8Array>, "djE=")).toContain(
+      '"events":[{"kv":{"key":"ag=="',
+    );
   });
 
   it.each([
@@ -152,10 +163,13 @@ describe("HTTP/1", () => {
     [405, "/health", ""],
   ])("refuses with %i at %s", async (status, path, body) => expect((await post(path, body)).status).toBe(status));
 
-  it.each([{ origin: "https://elsewhere.example" }, { host: "elsewhere.example" }, { "sec-fetch-site": "cross-site" }])("turns a page away: %o", async (headers) => {
-    const [response] = await once(get(`http://${at}/version`, { headers, agent: false }), "response");
-    expect(response.resume().statusCode).toBe(403);
-  });
+  it.each([{ origin: "https://elsewhere.example" }, { host: "elsewhere.example" }, { "sec-fetch-site": "cross-site" }])(
+    "turns a page away: %o",
+    async (headers) => {
+      const [response] = await once(get(`http://${at}/version`, { headers, agent: false }), "response");
+      expect(response.resume().statusCode).toBe(403);
+    },
+  );
 
   it("is healthy only without an alarm", async () => {
     const health = async (): Promise<unknown> => await (await fetch(`http://${at}/health`)).json();

@@ -31,7 +31,7 @@ export async function programAt(from: number, to: number): Promise<Program> {
 export function nameOf([path = "", ...args]: readonly string[]): string {
   const own = basename(path);
   const at = args.findIndex((arg, i) => !/^(?:-|@|run$)/.test(arg) && !FLAGS_WITH_VALUE.test(args[i - 1] ?? ""));
-  const isInline = args.slice(0, at).some((arg) => /^(?:-[ecp]{1,2}|--eval|--print)$/.test(arg));
+  const isInline = args.slice(0, at).some((arg) => /^(?:-[ecp]|-pe|--eval|--print)$/.test(arg));
   const script = basename(args[at] ?? "").replace(/\.(?:[cm]?[jt]s|py|rb|pl|php|jar|java|dll)$/, "");
   const name = INTERPRETERS.test(own) && !isInline ? script.replace(/^(?:[a-z]\w*\.)+(?=[A-Z])/, "") : "";
   return (name || own || UNKNOWN.name).slice(0, NAME_LENGTH_MAX);

@@ -81,5 +81,12 @@ function programOf(claim: ClaimView, claims: readonly ClaimView[]): Film["progra
     step: null,
     lease: null,
   } as const;
-  return { id: claim.id as ProcessId, shots: [[0, { ...rest, believes, place: place < 0 ? null : place }]] };
+  return {
+    id: claim.id as ProcessId,
+    shots: [[0, { ...rest, believes, place: place < 0 ? null : place }]],
+    sees: null,
+    knows: [[0, {}]],
+    woken: [],
+    wire: [],
+  };
 }

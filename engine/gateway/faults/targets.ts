@@ -40,5 +40,5 @@ export const CLIENT_PHRASES: Phrases<Target> = {
   "client NAME":
     (name) =>
     ({ programs }) =>
-      programs.flatMap((one) => (one.name === name ? [one.id] : [])),
+      programs.flatMap((one) => (one.program === name || one.name === name ? [one.id] : [])),
 };

@@ -44,12 +44,14 @@ export class Programs {
     return { programs: this.kept.all(), lines: copyOf(this.#lines) };
   }
 
-  #opened(id: ProcessId, { connection, member, name }: RelayEvent & { type: "outside-opened" }): void {
+  #opened(id: ProcessId, { connection, member, name: program }: RelayEvent & { type: "outside-opened" }): void {
     this.#lines.set(connection, { member, calls: new Map() });
     const known = this.kept.get(id);
-    if (known !== undefined && (known.name === name || known.connections > 0))
-      this.kept.put({ ...known, connections: known.connections + 1 });
-    else this.kept.put({ id, name, agent: "", connections: 1, member, waiting: 0, streams: 0, asked: [] });
+    if (known !== undefined && (known.program === program || known.connections > 0))
+      return this.kept.put({ ...known, connections: known.connections + 1 });
+    let name = program;
+    for (let n = 2; this.kept.all().some((other) => other.name === name); n += 1) name = `${program} ${n}`;
+    this.kept.put({ id, program, name, agent: "", connections: 1, member, waiting: 0, streams: 0, asked: [] });
   }
 }
 

@@ -17,6 +17,8 @@ export interface Asked {
 
 export interface ProgramView {
   readonly id: ProcessId;
+  /** As its machine calls it; and with a number, where that name is taken. */
+  readonly program: string;
   readonly name: string;
   /** What its library calls itself; empty before its first call. */
   readonly agent: string;
