@@ -24,6 +24,7 @@ interface Lane {
 
 const KINDS = Object.keys(ENGLISH.legend) as Kind[];
 const NAMES_MAX = 5;
+/** Over the whole width. */
 const LEVEL_POINTS = 40;
 /** Every grant is preceded by a round trip of waiting and of not knowing yet. Below this part of the run it is left out. */
 const TOO_SHORT = 0.008;
@@ -117,7 +118,8 @@ export function Mark({ band, scale }: { readonly band: Band; readonly scale: Sca
 }
 
 function levelPoints({ from, to, level, renewals = [] }: Band, scale: Scale): string {
-  const instants = Array.from({ length: LEVEL_POINTS + 1 }, (_, i) => from + ((to - 1 - from) * i) / LEVEL_POINTS);
+  const count = Math.max(1, Math.ceil(LEVEL_POINTS * (scale(to) - scale(from))));
+  const instants = Array.from({ length: count + 1 }, (_, i) => from + ((to - 1 - from) * i) / count);
   const jumps = renewals.filter((at) => at > from && at < to).flatMap((at) => [at - 1, at]);
   const top = [...instants, ...jumps].sort((a, b) => a - b).flatMap((at) => [scale(at), 1 - (level?.(at) ?? 0)]);
   return [scale(from), 1, ...top, scale(to), 1].map((place) => place.toFixed(3)).join(" ");

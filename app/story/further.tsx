@@ -6,7 +6,7 @@ import { useWords } from "./words.ts";
 /** With a chapter's last scene: the cases that go deeper. */
 export function Further() {
   const words = useWords();
-  const { cases } = useNarrator().story.script;
+  const { cases, part } = useNarrator().story.script;
   const isDue = useTelling(
     ({ chapter, scene, opening }) => opening === null && !chapter.waits && scene === chapter.scenes.length - 1,
   );
@@ -19,6 +19,7 @@ export function Further() {
           {words.of(title)}
         </a>
       ))}
+      {part === "lock" || part === "today" ? <a href={siteAddress("compare/")}>{words.lab.which}</a> : null}
     </p>
   );
 }

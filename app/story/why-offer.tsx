@@ -1,7 +1,7 @@
 /** The question that the shown moment raises, and the way to the space-time diagram. */
 import type { Question } from "../../engine/causes.ts";
 import { clientName, type Micros } from "../../engine/index.ts";
-import { type Film, serversAt, valueAt, watchedAt } from "../../engine/telling.ts";
+import { type Film, hasFile, serversAt, valueAt, watchedAt } from "../../engine/telling.ts";
 import css from "../why/ask.module.css";
 import type { Source } from "../why/source.ts";
 import { ASKING } from "../why/words/asking.ts";
@@ -48,7 +48,7 @@ function raisedBy({ film, at, chapter, scene }: Telling, words: typeof ASKING.en
   const elects = film.servers.some(({ timer }) => timer.some(([, span]) => span !== null));
   if (elects && leader === undefined) return [words.noLeader, { about: "leader" }];
   const holder = film.programs.find(({ shots }) => valueAt(shots, at).believes && valueAt(shots, at).place === 0);
-  if (holder !== undefined) return [words.holds(clientName(holder.id)), { about: "holder" }];
+  if (holder !== undefined && hasFile(film)) return [words.holds(clientName(holder.id)), { about: "holder" }];
   if (film.store?.leases.some((lease) => lease.at <= at && lease.state === "expired"))
     return [words.expired, { about: "expiry" }];
   if (film.programs.length > 0 || leader === undefined) return null;

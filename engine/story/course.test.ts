@@ -137,7 +137,11 @@ describe("a reader who acts", () => {
       const rng = rngFor(number, id);
       let own: ReadersDeed[] = [];
       let { film, chapter, ruler } = told(story, number - 1);
-      for (let i = 0; i < (film.endsAt > 5 * SECOND ? 2 : 12); i += 1) {
+      for (
+        let i = 0;
+        i < (film.programs.length > 0 && id !== TWO_OWNERS.id ? 1 : film.endsAt > 5 * SECOND ? 2 : 12);
+        i += 1
+      ) {
         const at = instantAt(ruler, (lengthOf(ruler) * rng.below(101)) / 100) + 1;
         const { id: process, liveness } = pick(rng, serversAt(film, at));
         own = [

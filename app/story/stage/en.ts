@@ -32,6 +32,7 @@ export const LAB_EN = {
   crashServer: "Crash a server",
   freeze: (who: string) => `Freeze ${who}`,
   cutOff: (who: string) => `Cut ${who} off`,
+  which: "Which lock to take when",
   hostsLane: "servers",
   isPrimary: (id: string) => `${id} is primary`,
   inItsName: "still in its name",
@@ -49,7 +50,7 @@ export const LAB_EN = {
       says: {
         has: quoted("I am in charge"),
         wants: quoted("Elect me"),
-        waits: quoted("I am on standby"),
+        waits: quoted("I stand by"),
         lost: quoted("I step down"),
       },
     },

@@ -34,6 +34,7 @@ export const LAB_ZH: typeof LAB_EN = {
   crashServer: "让一台服务器宕机",
   freeze: (who) => `让 ${who} 停顿`,
   cutOff: (who) => `隔离 ${who}`,
+  which: "什么时候用哪种锁",
   hostsLane: "服务器",
   isPrimary: (id) => `主节点 ${id}`,
   inItsName: "仍记在它名下",

@@ -57,7 +57,7 @@ function beliefOf({ believes, place, state, liveness }: ProgramShot) {
   return state === "waiting" || state === "acquiring" ? "waits" : place === 0 && state !== "releasing" && "unaware";
 }
 
-function beliefBands({ endsAt, lab }: Film, { id, shots }: ProgramFilm, words: Words): Band[] {
+function beliefBands({ endsAt, lab, programs }: Film, { id, shots }: ProgramFilm, words: Words): Band[] {
   const name = clientName(id);
   const waits = lab?.prize === "version" ? words.getLock : words.waits;
   const labels = { holds: words.hasIt(name), wrong: words.thinksSo(name), unaware: words.lab.inItsName, waits };
@@ -66,7 +66,7 @@ function beliefBands({ endsAt, lab }: Film, { id, shots }: ProgramFilm, words: W
     ...span,
     kind,
     label: labels[kind],
-    ...((kind === "holds" || kind === "unaware") && { level }),
+    ...((kind === "holds" || kind === "unaware") && programs.length <= CARDS_MAX && { level }),
   }));
 }
 

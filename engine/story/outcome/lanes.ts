@@ -1,6 +1,6 @@
 /** What each program of a lab did when, and whether what it believed was so. */
 import type { Micros } from "../../base/units.ts";
-import { isLock } from "../../labs/catalog.ts";
+import { isLock, prizeOf } from "../../labs/catalog.ts";
 import { type LabConfig, lockOf, serverIds } from "../../labs/config.ts";
 import { clientName } from "../../labs/names.ts";
 import type { ProcessId } from "../../sim/command.ts";
@@ -86,6 +86,7 @@ export class ProgramLanes {
       if (isJudged && believed.some((hold) => covers(hold, at))) return holds ? "holds" : "wrong";
       const state = states.findLast((change) => change.at <= at)?.value;
       if (holds) return "unaware";
+      if (state === "acquiring" && prizeOf(this.#lab.system) === "version") return "works";
       return waits(state) ? "waits" : !isJudged && state === "working" && "works";
     };
     return [...states.map(({ at }) => at), ...[...believed, ...held].flatMap(({ from, to }) => [from, to ?? from])]

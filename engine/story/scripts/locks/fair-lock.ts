@@ -5,11 +5,11 @@ import { all, type Fact, not } from "../../facts.ts";
 import type { ScriptedStory } from "../../story.ts";
 import { atStep, believes, called, holds, labPlot, NEVER_TWO, wrote } from "./parts.ts";
 
-/** Each line takes a while, so that the three go through them together. */
+/** Each line takes a while, so that the three go through them together. A, who talks to the leader, starts last. */
 const LAB = labOf(
   "etcd-fair",
   "mended",
-  [0, 0.003, 0.006].map((start) => who(start, {}, { server: 0 })),
+  [who(0.012), who(0), who(0.003)],
   { work: 3 * SECOND, ttl: 6 * SECOND, beatFirst: 0, beatEvery: 2 * SECOND },
   { stepTime: 10 * MS },
 );

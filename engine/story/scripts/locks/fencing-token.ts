@@ -58,7 +58,7 @@ export const FENCING_TOKEN: ScriptedStory = {
         ],
         says: [all(holds(B), wrote(B), NEVER_TWO)],
         show: "lock",
-        pace: [{ to: wrote(B), seconds: 4 }],
+        pace: [{ to: wrote(B), seconds: 7 }],
       },
       {
         when: wrote(A),
@@ -106,7 +106,7 @@ export const FENCING_TOKEN: ScriptedStory = {
         ],
         says: [all({ is: "refused", who: A }, wrote(B), not({ is: "lost-update" }))],
         show: "lock",
-        pace: [{ to: 9.01, seconds: 5 }],
+        pace: [{ to: 9.01, seconds: 7 }],
       },
     ],
     cases: {

@@ -41,7 +41,7 @@ export const JOB_ELECTION: ScriptedStory = {
         when: waits(B),
         title: ["B stands by.", "B 随时待命。"],
         words: [
-          "It watches A’s key. Nobody votes here, as the servers do for their own leader. This election is a lock by another name.",
+          "It watches A’s key. Servers vote for their leader, but programs only queue. This election is a lock by another name.",
           "它监听 A 的键。这和服务器选领导者不同，没有人投票：选主其实就是一把锁。",
         ],
         says: [all({ is: "watches", who: B, whom: A }, { is: "next", who: B })],

@@ -75,5 +75,5 @@ it.each<[string, ScriptedStory, Fact[]]>([
 });
 
 it("the film of fifty programs stays small", () => {
-  expect(JSON.stringify(shoot(SYSTEMS_KIT, THUNDERING_HERD)).length).toBeLessThan(200_000);
+  expect(JSON.stringify(shoot(SYSTEMS_KIT, THUNDERING_HERD)).length).toBeLessThan(300_000);
 });

@@ -8,12 +8,17 @@ import { believes, holds, labPlot, NEVER_TWO, waits } from "./parts.ts";
 
 const FIFTY = processIds("c", 50);
 
-/** They come to one server in turn, and all nodes are there before anybody looks: nobody is woken by one who comes. */
+/** Seconds between two arrivals. */
+const APART = 0.02;
+
+/** Each is held back once it has asked for its node, until all are there: nobody is woken by one who comes. */
 function fifty(variant: string): Plot {
-  const clients = FIFTY.map((_, i) => who(0, { work: (i < 2 ? 500 : 20) * MS }, { server: 0 }));
-  const hold = (when: number, on: boolean) => FIFTY.map((client) => at(when, { type: "hold-back", client, on }));
+  const clients = FIFTY.map((_, i) => who(i * APART, { work: (i < 2 ? 500 : 20) * MS }));
   const lab = labOf("zookeeper", variant, clients, { ttl: 30 * SECOND, beatFirst: null, writes: [] });
-  return labPlot(lab, 4.4, [...hold(0.04, true), ...hold(0.2, false)]);
+  return labPlot(lab, 5.8, [
+    ...FIFTY.map((client, i) => at(i * APART + 0.043, { type: "hold-back", client, on: true })),
+    ...FIFTY.map((client) => at(1.2, { type: "hold-back", client, on: false })),
+  ]);
 }
 
 const woken = (count: number): Fact => ({ is: "woken", count });
@@ -29,12 +34,12 @@ export const THUNDERING_HERD: ScriptedStory = {
     part: "lock",
     title: ["All wake up.\nOne may go.", "叫醒一群，\n只放行一个"],
     term: ["ZooKeeper, herd effect", "ZooKeeper、惊群效应"],
-    poster: 0.743,
+    poster: 1.76,
     speed: 0.25,
     staging: { order: ["No.", "序号"] },
     scenes: [
       {
-        when: { is: "in-line", count: 50 },
+        when: 0,
         title: ["Fifty programs take a number.", "五十个程序各取一个号。"],
         words: [
           "Each creates a node under the lock’s name, and ZooKeeper numbers them. A node lasts only as long as its program’s session.",
@@ -113,7 +118,7 @@ export const THUNDERING_HERD: ScriptedStory = {
         says: [all(ALL_SERVED, woken(49), NEVER_TWO)],
         show: "lock",
         pace: [{ to: ALL_SERVED, seconds: 9 }],
-        until: 3.8,
+        until: 5.3,
       },
     ],
     cases: {

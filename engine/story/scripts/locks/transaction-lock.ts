@@ -5,7 +5,7 @@ import { all, not } from "../../facts.ts";
 import type { ScriptedStory } from "../../story.ts";
 import { atStep, believes, called, done, holds, labPlot, NEVER_TWO, waits } from "./parts.ts";
 
-const LAB = labOf("etcd-txn", "retry", [who(0), who(0.003, {}, { server: 0 }), who(3.4)], {
+const LAB = labOf("etcd-txn", "retry", [who(0.008), who(0), who(3.4)], {
   work: 3 * SECOND,
   ttl: 5 * SECOND,
   beatFirst: 0,
