@@ -12,6 +12,7 @@ export default defineConfig({
       { extends: true, test: { name: "engine", include: ["engine/**/*.test.ts"], exclude: OUTWARD, isolate: false } },
       { extends: true, test: { name: "outward", include: [...OUTWARD, "app/**/*.test.{ts,tsx}", ".ci/*.test.mjs"] } },
     ],
+    css: { include: [/\?raw$/] }, // pictures read their colours from the tokens
     environment: "node",
     maxWorkers: "100%", // by itself it leaves a core idle, which on two is half
     testTimeout: 60_000,

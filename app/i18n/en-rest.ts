@@ -168,7 +168,7 @@ export const enRest = {
   "share.preparing": "Preparing the link…",
   "share.no-run": "There is no run to share.",
   "share.too-long":
-    "This run is too long for a link, which holds at most {limit}. Go back to an earlier moment, and share that.",
+    "This run is too long for a link, which holds at most {limit}. Go back to an earlier moment, and share that. Or save it as a file.",
   "share.not-valid": "A link cannot hold this run: {path} is out of range.",
   "embed.heading": "Put this run on your page",
   "embed.what": "The stage with its transport, in a sandboxed frame.",
@@ -684,14 +684,6 @@ export const enRest = {
   "stories.broken.settings": "The risky way",
   "stories.kept.settings": "The safe way",
   "stories.tell": "{title}: {how}",
-  "branches.button": { one: "1 other future", other: "{count} other futures" },
-  "branches.heading": "Other futures",
-  "branches.what": "A command given in the past starts a new future. Those that were left are kept.",
-  "branches.one": {
-    one: "left at {from}, ran to {to}, 1 command",
-    other: "left at {from}, ran to {to}, {count} commands",
-  },
-  "branches.go": "Go there",
   "check.election-safety": "A term has at most one leader",
   "check.leader-append-only": "A leader only appends to its log",
   "check.log-matching": "Logs that share an entry are equal up to it",

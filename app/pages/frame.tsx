@@ -30,6 +30,7 @@ const Timeline = lazyWorded(() => import("../panels/timeline.tsx"));
 const StageTools = lazyWorded(() => import("../scene/stage-tools.tsx"));
 const Announcer = lazyWorded(() => import("../panels/scenes/announcer.tsx"));
 const WhyOffer = lazyWorded(() => import("../why/offer.tsx"));
+const Futures = lazyWorded(() => import("../futures/sandbox-offers.tsx"));
 const HelpDialog = lazyWorded(() => import("./help-dialog.tsx"));
 
 /** As in the style sheets: below this, one column. */
@@ -74,6 +75,7 @@ export function Frame({ panels: own, first, writesIn }: Props) {
         <PageKeys on={keys} onHelp={openHelp} />
         <div className={css["hands"]}>
           <Suspense fallback={null}>{started ? <StageTools /> : null}</Suspense>
+          <Suspense fallback={null}>{started ? <Futures /> : null}</Suspense>
           <HintLine />
           <Suspense fallback={null}>{started ? <WhyOffer /> : null}</Suspense>
         </div>

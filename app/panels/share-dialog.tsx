@@ -2,6 +2,9 @@ import { useEffect, useId, useRef, useState } from "react";
 import type { Language } from "../i18n/language.ts";
 import { useLanguage, useText } from "../i18n/use-text.ts";
 import { usePlayer } from "../player/use.ts";
+import { Save } from "../share/save.tsx";
+import { ofSandbox } from "../share/source.ts";
+import { useStoryAddress } from "../share/use-story-address.ts";
 import type { LinkProblem } from "../store/problem.ts";
 import { Button } from "../ui/button.tsx";
 import { Dialog } from "../ui/dialog.tsx";
@@ -17,6 +20,7 @@ export default function ShareDialog({ what, onClose }: Props) {
   const language = useLanguage();
   const { text } = language;
   const player = usePlayer();
+  const story = useStoryAddress();
   const [address, setAddress] = useState<string | null>(null);
   const [failed, setFailed] = useState<LinkProblem | null>(null);
   useEffect(() => {
@@ -43,6 +47,7 @@ export default function ShareDialog({ what, onClose }: Props) {
       ) : what === "share" ? (
         <>
           <Copyable label={text("share.link")} content={address} chosen />
+          {story === null ? null : <Copyable {...story} />}
           <details className={css["more"]}>
             <summary>{text("embed.heading")}</summary>
             <p>{text("embed.what")}</p>
@@ -52,6 +57,7 @@ export default function ShareDialog({ what, onClose }: Props) {
       ) : (
         <Copyable label={text("embed.code")} content={frameOf(address, text("app.title"))} chosen />
       )}
+      {what === "share" ? <Save source={ofSandbox(player, onClose)} /> : null}
     </Dialog>
   );
 }
@@ -97,7 +103,7 @@ export function Copyable({ label, content, chosen = false }: CopyableProps) {
   return (
     <div className={css["copy"]}>
       <label htmlFor={id}>{label}</label>
-      <textarea ref={field} id={id} readOnly rows={4} value={content} onFocus={(event) => event.target.select()} />
+      <textarea ref={field} id={id} readOnly rows={2} value={content} onFocus={(event) => event.target.select()} />
       <Button look="solid" onClick={() => void copy()}>
         {text("share.copy")}
       </Button>

@@ -1,9 +1,9 @@
 /** The picture of a case: its whole run as lanes. It needs no engine. */
 import type { CaseOutcome } from "../../engine/outcomes.ts";
-import { lanesOf } from "../story/time/bands.ts";
 import { framed, type Lettering, WIDE } from "./draw/frame.ts";
 import { drawLanes, drawTicks, evenAxis } from "./draw/lanes.ts";
 import { type Looks, type Pen, penOf, sheet } from "./draw/pen.ts";
+import { keptLanes } from "./kept-lanes.ts";
 import type { Box, Shapes } from "./draw/svg.ts";
 
 type Seen = Pick<CaseOutcome, "seen" | "endsAt">;
@@ -25,8 +25,9 @@ function drawRun(pen: Pen, { seen, endsAt }: Seen, inside: Box): Shapes {
   return [drawLanes(pen, lanesIn(seen, pen), box, axis), drawTicks(pen, axis, box.y + box.height + 4)];
 }
 
-function lanesIn(seen: Seen["seen"], { words }: Pen) {
-  if ("film" in seen) return lanesOf(seen.film, words);
+function lanesIn(seen: Seen["seen"], pen: Pen) {
+  const { words } = pen;
+  if ("film" in seen) return keptLanes(seen.film, pen);
   return seen.lanes.map(({ name, bands }) => {
     const labels = {
       holds: words.hasIt(name),

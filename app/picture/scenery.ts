@@ -21,7 +21,6 @@ import {
   watchedAt,
 } from "../../engine/telling.ts";
 import type { Watched } from "../story/stage/server-looks.ts";
-import { lanesOf } from "../story/time/bands.ts";
 import { type Frame, framed, WIDE } from "./draw/frame.ts";
 import { drawLogs, drawStore } from "./draw/kept.ts";
 import { type Axis, drawLanes, drawPlayhead } from "./draw/lanes.ts";
@@ -29,6 +28,7 @@ import { type Looks, type Pen, penOf } from "./draw/pen.ts";
 import { drawPrograms } from "./draw/programs.ts";
 import { drawServers } from "./draw/servers.ts";
 import { type Box, cellOf, joined, type Shapes } from "./draw/svg.ts";
+import { keptLanes } from "./kept-lanes.ts";
 
 export interface Scenery {
   readonly title: InBoth;
@@ -76,7 +76,7 @@ export function framesOf(scenery: Scenery, span: Span, looks: Looks, count: numb
 function painterOf({ title, film, ruler, scenes }: Scenery, looks: Looks, frame: Frame) {
   const pen = penOf(looks);
   const { inside, isNarrow } = frame;
-  const all = lanesOf(film, pen.words);
+  const all = keptLanes(film, pen);
   const lanes = all.length > 3 && film.programs.length > 0 ? all.filter(({ main }) => main) : all;
   const isFull = isNarrow && (film.calls ?? film.store) !== undefined;
   const height = isFull ? 0 : Math.min(78, 29 * lanes.length);

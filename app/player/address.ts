@@ -21,11 +21,12 @@ export interface Address {
 export async function startFrom(player: Player, { search, hash }: Address, plays: boolean): Promise<void> {
   const { values, problems } = readParameters(search);
   for (const problem of problems) player.report(problem);
-  const linked = hash !== "" && (await import("./releases.ts")).isLink(hash);
+  const file = hash === "#file" ? await (await import("./handed-file.ts")).takeOver() : null;
+  const linked = file !== null || (hash !== "" && (await import("./releases.ts")).isLink(hash));
   if (player.runsAsked > 0) return;
   if (values.speed !== undefined) player.setSpeed(values.speed);
   const done = linked
-    ? (await player.loadLink(hash, values.autoplay)) === null
+    ? (await player.loadLink(file ?? hash, values.autoplay)) === null
     : await tellNamed(player, values, plays);
   if (done || player.runsAsked > 1) return;
   if (values.sandbox === "etcd") player.setSpeed(values.speed ?? SUBJECT_SPEEDS.etcd);

@@ -31,6 +31,8 @@ export interface SharedView {
   readonly tab?: string | undefined;
   /** The story that was told, by its id. */
   readonly story?: string | undefined;
+  /** The future that stood beside this one. */
+  readonly compared?: number | undefined;
 }
 
 export interface LinkBody {
@@ -55,6 +57,7 @@ const ViewSchema = v.strictObject({
   speed: v.optional(SpeedSchema),
   selected: v.optional(Id),
   tab: v.optional(v.pipe(v.string(), v.regex(/^[a-z-]{1,20}$/))),
+  compared: v.optional(integer(0)),
   story: v.optional(StorySchema),
 });
 

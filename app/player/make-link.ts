@@ -1,6 +1,7 @@
 /** Makes the link of the run that is shown. Fetched when it is first shared. */
 import type { Marked, Recording } from "../../engine/index.ts";
 import { readWorld } from "../store/worlds.ts";
+import type { Player } from "./controls.ts";
 import type { Host } from "./host.ts";
 import { encodeLink, type Outcome } from "./link.ts";
 import type { SharedView } from "./link-body.ts";
@@ -25,12 +26,13 @@ export async function makeLink(
 /** Marks take a replay, so a run past a limit is refused before them. */
 async function encodeMarked(player: Host, recording: Recording, view: SharedView): Promise<Outcome<string>> {
   const bare = await encodeLink({ ...recording, view });
-  if (!bare.ok || !recording.commands.some(({ command }) => "message" in command)) return bare;
+  if (!bare.ok) return bare;
   return await encodeLink({ ...recording, commands: await marked(player, recording), view });
 }
 
 /** Where the program that marks cannot be fetched, the link goes without: its own engine needs none. */
-async function marked({ line }: Host, { spec, commands }: Recording): Promise<readonly Marked[]> {
-  const marks = await line.ask("systems", async ({ coordinator }) => await coordinator.markMessages?.(spec, commands));
-  return marks instanceof Error ? commands : (marks ?? commands);
+export async function marked(player: Player, { spec, commands }: Recording): Promise<readonly Marked[]> {
+  if (!commands.some(({ command }) => "message" in command)) return commands;
+  const marks = await player.askStudio((studio) => studio.markMessages(spec, commands));
+  return marks instanceof Error ? commands : marks;
 }

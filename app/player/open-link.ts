@@ -97,7 +97,8 @@ async function show(player: Host, run: Playable, plays: boolean): Promise<LinkPr
   if (there?.delta.n !== n) return null;
   const comparable = version === ENGINE_VERSION && recipe === HASH_RECIPE;
   if (comparable && there.hash !== hash) player.report({ kind: "diverged", n, expected: hash, actual: there.hash });
-  if (plays) player.play();
+  if (view.compared !== undefined && view.compared < readWorld(player.world).branches) player.compare(view.compared);
+  else if (plays) player.play();
   return null;
 }
 

@@ -9,7 +9,7 @@ export function storyNamed(id: string | undefined): Story | undefined {
 }
 
 export function toldOf(story: Story, future?: string): Told {
-  return { plot: plotOf(story, future), title: story.script?.title };
+  return { plot: plotOf(story, future), futures: Object.keys(story.futures), title: story.script?.title };
 }
 
 /** Today's deeds of the story, for the run of a link: that may be from a release in which it had another seed. */

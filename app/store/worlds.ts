@@ -31,6 +31,8 @@ export interface Refused {
 /** What the sandbox needs of a story. */
 export interface Told {
   readonly plot: Plot;
+  /** The names of its other futures. */
+  readonly futures?: readonly string[];
   /** Of one with scenes; those of cases are in the dictionaries. */
   readonly title: InBoth | undefined;
 }

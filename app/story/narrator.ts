@@ -43,6 +43,8 @@ export interface Telling {
   /** The deeds of the film that the engine is making; null when nothing is waited for. */
   readonly asked: readonly ReadersDeed[] | null;
   readonly failed: boolean;
+  /** What the reader had done before he went back and acted otherwise. */
+  readonly undone: readonly ReadersDeed[] | null;
 }
 
 /** The best moment stands so long, and then the playhead runs back. */
@@ -137,12 +139,22 @@ export class Narrator {
 
   /** Does something just after the moment that is shown. What the reader had done later is undone. */
   async act(command: Command): Promise<void> {
-    const { film, asked, at: shown, chapter } = this.state;
+    const { film, asked, at: shown } = this.state;
     if (asked?.length === 0) return; // another chapter is on its way
     const before = asked ?? film.own.filter((deed) => deed.at <= shown);
     const at = Math.max(shown, before.at(-1)?.at ?? shown) + 1;
-    const next = await this.#ask(this.plot, [...before, { at, command }]);
-    if (next !== null) this.#take(next, chapter.first, ({ scenes }) => scenes.findLastIndex(({ from }) => from <= at));
+    await this.redo([...before, { at, command }]);
+  }
+
+  /** With these deeds in place of the reader's; it goes on at the one that is new, or gone. */
+  async redo(own: readonly ReadersDeed[]): Promise<void> {
+    const { film, chapter, undone } = this.state;
+    const dropped = film.own.find((deed) => !own.includes(deed));
+    const at = (own.findLast((deed) => !film.own.includes(deed)) ?? dropped)?.at ?? 0;
+    const next = await this.#ask(this.plot, own);
+    if (next === null) return;
+    this.#take(next, chapter.first, ({ scenes }) => scenes.findLastIndex(({ from }) => from <= at));
+    this.store.setState({ undone: dropped === undefined ? undone : film.own });
   }
 
   /** Takes bends out; with none, puts them all back. */
@@ -183,6 +195,7 @@ export class Narrator {
       straight: [],
       asked: null,
       failed: false,
+      undone: null,
     };
   }
 

@@ -2,8 +2,10 @@ import type { ReactNode } from "react";
 import { setLang } from "../i18n/use-text.ts";
 import { Copyable, frameOf } from "../panels/share-dialog.tsx";
 import { encodeLink } from "../player/link.ts";
+import { Save } from "../share/save.tsx";
+import { ofStory } from "../share/source.ts";
 import { Dialog } from "../ui/dialog.tsx";
-import { siteAddress } from "./addresses.ts";
+import { siteAddress, storyPath } from "./addresses.ts";
 import type { Narrator } from "./narrator.ts";
 import { askStudio } from "./studio.ts";
 import type { Words } from "./words.ts";
@@ -17,18 +19,20 @@ export async function shareDialog(narrator: Narrator, words: Words, onClose: () 
   ]);
   const fragment = await encodeLink({ ...moment, view: { story: story.id } });
   const link = fragment.ok ? siteAddress(`#${fragment.value}`) : null;
+  const isUnchanged = state.film.own.length === 0;
   return (
     <Dialog title={words.share} close={words.close} onClose={onClose}>
-      <Copyable label={words.shareStory} content={siteAddress(`story/${story.id}/`)} chosen />
+      <Copyable label={words.shareStory} content={siteAddress(storyPath(story.id, words.lang))} chosen={isUnchanged} />
       {link === null ? null : (
         <>
-          <Copyable label={words.shareMoment} content={link} />
+          <Copyable label={words.shareMoment} content={link} chosen={!isUnchanged} />
           <details>
             <summary>{words.embed}</summary>
             <Copyable label="HTML" content={frameOf(link, document.title)} />
           </details>
         </>
       )}
+      <Save source={ofStory(narrator, moment)} />
     </Dialog>
   );
 }

@@ -1,6 +1,7 @@
 /** Puts a story into the document, and keeps its time going. */
 import { flushSync } from "react-dom";
 import { createRoot } from "react-dom/client";
+import { onDroppedFile } from "../ui/dropped-files.ts";
 import { currentTheme } from "../ui/theme.ts";
 import { siteAddress } from "./addresses.ts";
 import { keepTime } from "./keep-time.ts";
@@ -27,6 +28,7 @@ export function startStory(root: HTMLElement, reel: Reel): void {
   );
   keepTime(narrator);
   followKeys(narrator);
+  onDroppedFile((file) => void import("./open-file.ts").then(({ openInSandbox }) => openInSandbox(file)));
   addEventListener("hashchange", () => void followLink());
   // After the first picture. If it fails, that is said when somebody needs it.
   requestAnimationFrame(() => setTimeout(() => void askStudio(async () => null).catch(() => null)));

@@ -9,6 +9,7 @@ import css from "./page.module.css";
 import { Prose } from "./prose.tsx";
 import { Stage } from "./stage/stage.tsx";
 import { Timeline } from "./time/timeline.tsx";
+import { useFutures } from "./use-futures.tsx";
 import { useNarrator, useTelling } from "./use.ts";
 import { useWords } from "./words.ts";
 
@@ -17,6 +18,7 @@ export function StoryPage() {
   const { id, script } = useNarrator().story;
   const system = useTelling(({ film }) => film.lab?.system);
   const first = useTelling(({ chapter }) => chapter.first);
+  const futures = useFutures();
   useEffect(() => {
     document.documentElement.lang = words.lang;
     document.title = `${words.of(script.title)} · Lockstep`;
@@ -26,14 +28,15 @@ export function StoryPage() {
       <Head />
       <main className={css["story"]}>
         <h1>{words.of(script.scenes[first]?.offer?.heading ?? script.title)}</h1>
-        <Stage />
+        {futures.view ?? <Stage />}
         <div className={css["words"]}>
           <Prose />
+          {futures.offers}
           <Further />
           <Notices />
         </div>
         <Offers />
-        <Timeline />
+        {futures.view === null ? <Timeline /> : null}
         <p className={css["real"]}>
           {id === COURSE[0]?.id
             ? words.realLock

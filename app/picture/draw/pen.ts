@@ -62,8 +62,13 @@ export function penOf({ lang, theme }: Looks): Pen {
   };
 }
 
+const TOKENS = new Map(
+  Array.from(tokens.matchAll(/--([\w-]+):\s*([^;]+)/g), ([, name, value]) => [name, value] as const).toReversed(),
+);
+
+/** As it is first: later rules are for forced colours. */
 function declared(name: string): string {
-  const value = present(new RegExp(`--${name}:\\s*([^;]+)`).exec(tokens)?.[1], `the token --${name}`);
+  const value = present(TOKENS.get(name), `the token --${name}`);
   const other = /^var\(--([\w-]+)\)$/.exec(value)?.[1];
   return other === undefined ? value : declared(other);
 }

@@ -1,0 +1,72 @@
+/** What Share saves, opened again by the browser itself. */
+import { readFileSync } from "node:fs";
+import type { Page } from "@playwright/test";
+import { hashIn, shareLink } from "./cluster.ts";
+import { expect, test } from "./harness.ts";
+
+async function saved(page: Page, row: string, name: string): Promise<Buffer> {
+  const coming = page.waitForEvent("download");
+  await page.getByRole("group", { name: row }).getByRole("button", { name }).click();
+  return readFileSync(await (await coming).path());
+}
+
+async function open(page: Page, buffer: Buffer): Promise<void> {
+  await page.locator("input[type=file]").setInputFiles({ name: "run.json", mimeType: "application/json", buffer });
+}
+
+/** Of its last frame. */
+async function decoded(page: Page, file: Buffer, type: string) {
+  return await page.evaluate(
+    async (given) => {
+      const decoder = new ImageDecoder({
+        type: given.type,
+        data: Uint8Array.from(atob(given.file), (sign) => sign.charCodeAt(0)),
+      });
+      await Promise.all([decoder.completed, decoder.tracks.ready]);
+      const frames = decoder.tracks.selectedTrack?.frameCount ?? 0;
+      const { image } = await decoder.decode({ frameIndex: frames - 1 });
+      const [pixels, width] = [new Uint32Array(image.allocationSize() / 4), image.displayWidth];
+      await image.copyTo(pixels);
+      image.close();
+      return { frames, width, isDrawn: new Set(pixels).size > 100 };
+    },
+    { file: file.toString("base64"), type },
+  );
+}
+
+test("a story is saved as pictures, a video and a file, which opens as the same run", async ({ page, context }) => {
+  await page.goto("/?story=figure-8&autoplay=0");
+  await page.getByRole("button", { name: "Share" }).click();
+  const hash = hashIn(await page.getByRole("textbox", { name: /^This moment/ }).inputValue());
+  expect(await decoded(page, await saved(page, "as a picture", "PNG"), "image/png")).toEqual({
+    frames: 1,
+    width: 1_600,
+    isDrawn: true,
+  });
+  expect(await decoded(page, await saved(page, "as it is shown", "PNG"), "image/png")).toMatchObject({ isDrawn: true });
+
+  await page.getByLabel("plays for").fill("-1");
+  await page.getByRole("button", { name: "GIF" }).click();
+  await expect(page.getByRole("dialog")).toContainText("Choose a stretch between");
+  await page.getByLabel("plays for").fill("0.4");
+  expect(await decoded(page, await saved(page, "stretch", "GIF"), "image/gif")).toEqual({
+    frames: 4,
+    width: 800,
+    isDrawn: true,
+  });
+  const webm = await saved(page, "stretch", "WebM");
+  const player = await context.newPage();
+  await player.setContent(`<video src="data:video/webm;base64,${webm.toString("base64")}"></video>`);
+  await expect(player.locator("video")).toHaveJSProperty("duration", 0.4);
+  await player.close();
+
+  const file = await saved(page, "as a file", "Save");
+  await open(page, file);
+  await expect(page.getByRole("button", { name: "Keep the rule", exact: true }).first()).toBeVisible();
+  await page.getByRole("button", { name: "Share" }).click();
+  await expect(page.getByRole("textbox", { name: /^This story/ })).toHaveValue(/\/story\/figure-8\/$/);
+  expect(String(await saved(page, "as a picture", "SVG"))).toContain("n2 leads term");
+  await open(page, file.subarray(0, 200));
+  await expect(page.getByText(/The file is cut short.*The run goes on as it was/)).toBeVisible();
+  expect(hashIn(await shareLink(page))).toBe(hash);
+});
