@@ -31,6 +31,8 @@ export class Director {
   readonly leftOut: LeftOut[] = [];
   /** Those of the reader's that were carried out. */
   readonly done: OwnDeed[] = [];
+  /** Why the last of the reader's was not. */
+  refused: Refusal | null = null;
   readonly #run: CuedRun;
   /** What is still to do, the next first. */
   readonly #steps: StoryStep[];
@@ -116,7 +118,8 @@ export class Director {
 
   #nextOwn(): void {
     const own = this.#own.shift() as OwnDeed;
-    if (this.#run.command(own.command) === null) this.done.push(own);
+    this.refused = this.#run.command(own.command);
+    if (this.refused === null) this.done.push(own);
   }
 
   #act(deed: Deed): void {

@@ -6,7 +6,7 @@
  */
 import type { Micros } from "../base/units.ts";
 import type { LeftOut } from "../labs/director.ts";
-import type { Command, ProcessId } from "../sim/command.ts";
+import type { Command, ProcessId, Refusal } from "../sim/command.ts";
 import type { ResourceWrite } from "../trace/lab-view.ts";
 import type { Liveness } from "../trace/liveness.ts";
 import type { FlightKind, LogCell, Role, WriteView } from "../trace/view.ts";
@@ -91,6 +91,8 @@ export interface Film {
   /** The first rule that the run broke. */
   readonly broken?: { readonly at: Micros; readonly rule: string };
   readonly own: readonly ReadersDeed[];
+  /** Why the last deed that was asked for is not among them. */
+  readonly refused?: Refusal;
   readonly leftOut: readonly LeftOut[];
 }
 

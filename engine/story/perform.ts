@@ -3,7 +3,7 @@ import type { Micros } from "../base/units.ts";
 import { CuedRun } from "../labs/cued-run.ts";
 import { Director, inMicros, type LeftOut, type OwnDeed } from "../labs/director.ts";
 import type { Kit } from "../scenario/kit.ts";
-import type { Recorded } from "../sim/command.ts";
+import type { Recorded, Refusal } from "../sim/command.ts";
 import { TIMINGS } from "../systems/contract/config.ts";
 import type { Plot } from "./story.ts";
 
@@ -11,6 +11,7 @@ import type { Plot } from "./story.ts";
 export interface Performance {
   readonly commands: readonly Recorded[];
   readonly own: readonly OwnDeed[];
+  readonly refused: Refusal | null;
   readonly leftOut: readonly LeftOut[];
   readonly endsAt: Micros;
 }
@@ -25,5 +26,11 @@ export function perform(kit: Kit, { spec, startsAt, steps, endsAt }: Plot, own: 
   const run = new CuedRun(kit.world(spec), kit.build, startsAt, null, kit.parts(spec.config, null).callIn);
   const director = new Director(run, steps, own);
   director.tell(end);
-  return { commands: run.commands, own: director.done, leftOut: director.leftOut, endsAt: startsAt + end };
+  return {
+    commands: run.commands,
+    own: director.done,
+    refused: director.refused,
+    leftOut: director.leftOut,
+    endsAt: startsAt + end,
+  };
 }

@@ -10,7 +10,7 @@ import type { Plot } from "./story.ts";
 const ALL = Number.POSITIVE_INFINITY;
 
 export function shoot(kit: Kit, plot: Plot, deeds: readonly ReadersDeed[] = []): Film {
-  const { commands, own, leftOut, endsAt } = perform(kit, plot, shifted(deeds, plot.startsAt));
+  const { commands, own, refused, leftOut, endsAt } = perform(kit, plot, shifted(deeds, plot.startsAt));
   const live = new Live(plot.spec, null, kit);
   const camera = new Camera(plot.startsAt);
   for (let at = plot.startsAt; at <= endsAt; at = Math.min(live.world.nextAt, commands[live.done]?.at ?? ALL)) {
@@ -24,6 +24,7 @@ export function shoot(kit: Kit, plot: Plot, deeds: readonly ReadersDeed[] = []):
   return {
     ...camera.film(),
     ...broken,
+    ...(refused && { refused }),
     endsAt: endsAt + back,
     own: shifted(own, back),
     leftOut: shifted(leftOut, back),
