@@ -1,0 +1,53 @@
+/** One scene for a hall: title, stage, time, caption. */
+import { useStore } from "zustand";
+import page from "../story/page.module.css";
+import { Stage } from "../story/stage/stage.tsx";
+import { NarratorContext } from "../story/use.ts";
+import { useWords } from "../story/words.ts";
+import { classes } from "../ui/css.ts";
+import { type Guide, sceneIndex } from "./guide.ts";
+import { RunLanes } from "./run-lanes.tsx";
+import css from "./slide.module.css";
+import { useTalkWords } from "./words.ts";
+
+interface Props {
+  readonly guide: Guide;
+  readonly notice?: string | null;
+  readonly inert?: boolean;
+}
+
+export function Slide({ guide, notice, inert = false }: Props) {
+  const [words, talk] = [useWords(), useTalkWords()];
+  const scene = useStore(guide.store, ({ chapter, scene }) => chapter.scenes[scene]);
+  const index = useStore(guide.store, sceneIndex);
+  const failed = useStore(guide.store, (telling) => telling.failed);
+  const busy = useStore(guide.store, ({ playing, asked }) => playing || asked !== null);
+  const { off, stop } = useStore(guide.way);
+  const { scenes } = guide.story.script;
+  if (scene === undefined) return null;
+  return (
+    <NarratorContext value={guide}>
+      <main className={classes(page["page"], css["slide"])} data-stands={busy || off ? undefined : stop + 1}>
+        <h1 aria-live="polite">{words.of(scene.title)}</h1>
+        <div className={css["stage"]} inert={inert}>
+          <Stage />
+        </div>
+        {scene.show === "lock" ? <RunLanes /> : null}
+        <p className={css["caption"]} aria-live="polite">
+          {words.of(scene.caption ?? scene.words)}
+        </p>
+        <p className={css["count"]}>
+          <span aria-hidden>
+            {scenes.map((_, i) => (
+              <i key={i} data-past={i <= index ? "" : undefined} />
+            ))}
+          </span>
+          {talk.count(index + 1, scenes.length)}
+        </p>
+        <p className={css["notice"]} role="status">
+          {failed ? words.failed : off ? talk.off : notice}
+        </p>
+      </main>
+    </NarratorContext>
+  );
+}
