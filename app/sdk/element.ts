@@ -1,0 +1,146 @@
+/**
+ * `<lockstep-story>`: the story's picture, and with the click its frame. What stands inside is for readers without scripts.
+ * The frame is a child of the element, not of its shadow: only there do frames find one another.
+ */
+import {
+  addressIn,
+  type EventOf,
+  type Events,
+  lookOf,
+  mount,
+  type Placing,
+  SITE,
+  type Stage,
+  type Verbs,
+} from "./embed.ts";
+
+export interface StoryElement extends HTMLElement, Omit<Verbs, "until"> {
+  /** Asking for it makes the frame. */
+  readonly ready: Promise<Stage>;
+}
+
+type Bubbling = { [Type in keyof Events as `lockstep-${Type}`]: CustomEvent<EventOf<Type>> };
+
+declare global {
+  interface HTMLElementTagNameMap {
+    "lockstep-story": StoryElement;
+  }
+  interface GlobalEventHandlersEventMap extends Bubbling {}
+}
+
+const NAME = "lockstep-story";
+const ATTRIBUTES = "site story s at until start show act keys size speed theme sandbox seed members timing".split(" ");
+const VERBS = "play pause next back link seek do step open set picture".split(" ");
+const STYLE =
+  ":host{display:block}img,button{display:block;width:100%;border-radius:12px}" +
+  "button{padding:0;border:1px solid #8885;background:none;color:inherit;font:inherit;cursor:pointer}" +
+  "b{display:inline-block;margin:12px;padding:12px 2em;border-radius:2em;background:#234;color:#fff}@media print{b{display:none}}";
+const NARROW_PX = 480;
+
+/** A page may have the script once for each story, and a server that renders it has no elements. */
+export function define(): void {
+  if (!globalThis.customElements || customElements.get(NAME)) return;
+  class Story extends HTMLElement {
+    static observedAttributes = ATTRIBUTES;
+    readonly #shadow = this.attachShadow({ mode: "open" });
+    #stage: Promise<Stage> | undefined;
+    #leave: (() => void) | undefined;
+    #look = "";
+
+    get ready(): Promise<Stage> {
+      return (this.#stage ??= this.#mount());
+    }
+
+    get #options(): Placing {
+      return Object.fromEntries(ATTRIBUTES.map((name) => [name, this.getAttribute(name)]).filter(([, value]) => value));
+    }
+
+    connectedCallback(): void {
+      const sheet = new CSSStyleSheet();
+      sheet.replaceSync(STYLE);
+      this.#shadow.adoptedStyleSheets = [sheet];
+      const fit = (): void => this.#fit();
+      const fitIfAround = ({ target }: Event | MutationRecord): unknown => (target as Node).contains(this) && fit();
+      const changes = new MutationObserver((records) => records.map(fitIfAround));
+      const listening = new AbortController();
+      changes.observe(document, { subtree: true, attributeFilter: ["lang", "class", "data-theme"] });
+      changes.observe(this, { childList: true }); // the parser brings the fallback later
+      matchMedia("(prefers-color-scheme:dark)").addEventListener("change", fit, listening);
+      addEventListener("transitionend", fitIfAround, listening);
+      addEventListener("resize", fit, listening);
+      this.#leave = () => {
+        changes.disconnect();
+        listening.abort();
+      };
+      fit();
+    }
+
+    disconnectedCallback(): void {
+      this.#leave?.();
+      this.querySelector("iframe")?.remove();
+      this.#stage = this.#leave = undefined;
+      this.#look = "";
+    }
+
+    attributeChangedCallback(): void {
+      if (!this.#leave) return;
+      this.disconnectedCallback();
+      this.connectedCallback();
+    }
+
+    #fit(): void {
+      const { site = SITE, story, at, start = "poster", lang, theme } = { ...lookOf(this), ...this.#options };
+      const look = `${lang}.${theme}${this.clientWidth < NARROW_PX ? ".narrow" : ""}`;
+      const alt = this.querySelector("img")?.alt ?? story;
+      if (look + alt === this.#look) return;
+      this.#look = look + alt;
+      // Only a story's best moment has a file. Any other the frame draws, and it says what is wrong with a name.
+      const inFrame = (): unknown => this.ready.then((stage) => stage.set({ lang, theme })).catch(() => {});
+      if (this.#stage || !story || at || start !== "poster") return void inFrame();
+      const src = addressIn(site, `story/${story}/poster.${look}.svg`);
+      const button = make("button", { onclick: () => this.ready.then(play).catch(() => {}) });
+      button.append(
+        make("img", { src, alt, onerror: inFrame }),
+        make("b", { textContent: lang === "en" ? "► Play" : "► 播放" }),
+      );
+      this.#shadow.replaceChildren(button);
+    }
+
+    async #mount(): Promise<Stage> {
+      const slot = make("slot", { name: "frame" });
+      const tell = (detail: { type: string; why?: string }): unknown =>
+        this.dispatchEvent(new CustomEvent(`lockstep-${detail.type}`, { detail, bubbles: true }));
+      this.#shadow.replaceChildren(slot);
+      try {
+        const stage = await mount(this, this.#options);
+        stage.on("*", tell);
+        tell(stage.ready);
+        return stage;
+      } catch (error) {
+        const why = (error as Error).message;
+        if (slot.isConnected) tell({ type: "failed", why });
+        slot.replaceWith(make("slot", {}), make("p", { role: "alert", textContent: why }));
+        throw error;
+      }
+    }
+  }
+  // Vue and React would write an attribute into a property of its name, so `until` stays the attribute's.
+  for (const verb of VERBS)
+    Object.assign(Story.prototype, {
+      async [verb](this: Story, ...given: []) {
+        return (await this.ready)[verb as "play"](...given);
+      },
+    });
+  customElements.define(NAME, Story);
+}
+
+function play(stage: Stage): unknown {
+  stage.frame.focus();
+  return stage.play();
+}
+
+function make(tag: string, properties: object): HTMLElement {
+  return Object.assign(document.createElement(tag), properties);
+}
+
+define();

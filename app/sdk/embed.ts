@@ -1,0 +1,204 @@
+/** The host's side of the protocol. It goes into other people's pages: no dependency, and 3 kB with the element. */
+import {
+  type Answer,
+  type Command,
+  type EventOf,
+  type Events,
+  type Mark,
+  type Options,
+  type Position,
+  type Request,
+  type Settings,
+  VERSION,
+} from "./protocol.ts";
+
+export type * from "./protocol.ts";
+
+type Fields<Type> = Omit<Extract<Request, { type: Type }>, "type">;
+type AnyEvent = { [Type in keyof Events]: EventOf<Type> }[keyof Events];
+
+/** What is refused rejects, with an error that has the `rule` and its `figures`. */
+export interface Verbs {
+  play(): Promise<Position>;
+  pause(): Promise<Position>;
+  next(): Promise<Position>;
+  back(): Promise<Position>;
+  /** @param play plays the scene that leads there */
+  seek(to: Mark, play?: boolean): Promise<Position>;
+  step(how?: Fields<"step">): Promise<Position>;
+  open(what: Fields<"open">): Promise<Position>;
+  set(settings: Settings): Promise<Position>;
+  do(command: Command): Promise<Position>;
+  link(): Promise<string>;
+  picture(how: Fields<"picture">): Promise<Blob>;
+  /** Plays until such an event comes. Rejects when the run stops first, or after `within` of its seconds. */
+  until<Type extends keyof Events>(
+    type: Type,
+    test?: (event: EventOf<Type>) => boolean,
+    limit?: { readonly within?: number },
+  ): Promise<EventOf<Type>>;
+}
+
+export interface Stage extends Verbs {
+  readonly frame: HTMLIFrameElement;
+  /** What the frame said when it opened its story, and where it was when it last spoke. */
+  ready: EventOf<"ready">;
+  now: Position;
+  /** @returns what ends it */
+  on<Type extends keyof Events>(type: Type, listener: (event: EventOf<Type>) => unknown): () => void;
+  on(type: "*", listener: (event: AnyEvent) => unknown): () => void;
+  /** Removes the frame too. */
+  close(): void;
+}
+
+export interface Placing extends Options {
+  /** Where the built site is published, with its last slash. */
+  readonly site?: string;
+}
+
+/** That of the script tag; else the page's own folder. */
+export const SITE = (globalThis.document?.currentScript as HTMLScriptElement | null)?.src || "";
+const PATIENCE_MS = 10_000;
+const stages = new WeakMap<HTMLIFrameElement, Promise<Stage>>();
+
+export const addressIn = (site: string, path: string): string => new URL(path, new URL(site, document.baseURI)).href;
+
+/** Light ink means a dark page, whether or not it names a `color-scheme`. A canvas reads any notation of a colour. */
+export function lookOf(place: Element): { lang: string; theme: "light" | "dark" } {
+  const pen = document.createElement("canvas").getContext("2d") as CanvasRenderingContext2D;
+  pen.fillStyle = getComputedStyle(place).color;
+  pen.fillRect(0, 0, 1, 1);
+  return {
+    lang: /^zh/i.test(place.closest<HTMLElement>("[lang]")?.lang || navigator.language) ? "zh-CN" : "en",
+    theme: (pen.getImageData(0, 0, 1, 1).data[1] as number) > 150 ? "dark" : "light",
+  };
+}
+
+/** Puts a frame at the end of `where`, in its language and colours, and as high as it needs. */
+export async function mount(where: string | Element, { site = SITE, ...options }: Placing): Promise<Stage> {
+  const place = typeof where === "string" ? document.querySelector(where) : where;
+  if (!place) throw new Error(`Lockstep: no ${where as string}`);
+  const frame = document.createElement("iframe");
+  const given = new URLSearchParams({ ...lookOf(place), ...options } as unknown as Record<string, string>);
+  frame.setAttribute("sandbox", "allow-scripts");
+  frame.title = "Lockstep";
+  frame.slot = "frame";
+  frame.style.cssText = "display:block;width:100%;height:480px;border:0";
+  // `anew`: the page of an older engine would not answer.
+  frame.src = addressIn(site, `embed.html#anew&${given}`);
+  place.append(frame);
+  const stage = await connect(frame);
+  stage.on("title", ({ title }) => (frame.title = title));
+  stage.on("height", ({ px }) => (frame.style.height = `${px}px`));
+  stage.on("page", ({ address }) => address.startsWith(addressIn(site, ".")) && open(address, "", "noopener"));
+  return stage;
+}
+
+/** To a frame that is there, loaded or not. */
+export function connect(frame: HTMLIFrameElement): Promise<Stage> {
+  const stage = stages.get(frame) ?? greet(frame);
+  stages.set(frame, stage);
+  stage.catch(() => stages.delete(frame));
+  return stage;
+}
+
+function greet(frame: HTMLIFrameElement): Promise<Stage> {
+  const greeting = new AbortController();
+  return new Promise<Stage>((resolve, reject) => {
+    const { origin } = new URL(frame.src);
+    const fail = (): void => {
+      const chinese = lookOf(frame).lang !== "en";
+      reject(
+        new Error(
+          chinese
+            ? `Lockstep 未能加载。请检查地址，允许 frame-src ${origin}，并去掉该站的 X-Frame-Options。`
+            : `Lockstep did not load. Check its address, allow frame-src ${origin}, and send no X-Frame-Options there.`,
+        ),
+      );
+    };
+    const hello = (): void => {
+      const { port1, port2 } = new MessageChannel();
+      port1.onmessage = ({ data }) => resolve(stageOf(frame, port1, data));
+      frame.contentWindow?.postMessage({ lockstep: VERSION, type: "hello" }, "*", [port2]);
+    };
+    // A slow download is no failure: the time counts from its end.
+    const loaded = (): void => {
+      hello();
+      setTimeout(fail, PATIENCE_MS);
+    };
+    frame.addEventListener("load", loaded, greeting);
+    addEventListener(
+      "securitypolicyviolation",
+      (event) =>
+        event.disposition === "enforce" &&
+        event.effectiveDirective === "frame-src" &&
+        event.blockedURI.startsWith(origin) &&
+        fail(),
+      greeting,
+    );
+    setTimeout(fail, 6 * PATIENCE_MS);
+    hello();
+  }).finally(() => greeting.abort());
+}
+
+function stageOf(frame: HTMLIFrameElement, port: MessagePort, ready: EventOf<"ready">): Stage {
+  const listeners = new Set<(event: AnyEvent) => unknown>();
+  const waiting = new Map<unknown, (answer: Answer) => void>();
+  let serial = 0;
+  const refused = (why: { rule: string }): Error => Object.assign(new Error(`Lockstep: ${why.rule}`), why);
+  const ask = <Value>(request: Request): Promise<Value> =>
+    new Promise((resolve, reject) => {
+      if (!frame.isConnected) throw refused({ rule: "closed" });
+      port.postMessage({ ...request, id: ++serial });
+      waiting.set(serial, (answer) =>
+        answer.type === "done" ? resolve((answer.value ?? answer) as Value) : reject(refused(answer)),
+      );
+    });
+  const stage: Stage = {
+    frame,
+    ready,
+    now: ready,
+    play: () => ask({ type: "play" }),
+    pause: () => ask({ type: "pause" }),
+    next: () => ask({ type: "next" }),
+    back: () => ask({ type: "back" }),
+    link: () => ask({ type: "link" }),
+    seek: (to, play = false) => ask({ type: "seek", to, play }),
+    do: (command) => ask({ type: "do", command }),
+    step: (fields) => ask({ type: "step", ...fields }),
+    open: (fields) => ask({ type: "open", ...fields }),
+    set: (fields) => ask({ type: "set", ...fields }),
+    picture: (fields) => ask({ type: "picture", ...fields }),
+    on(type: string, listener: (event: never) => unknown) {
+      const hear = (event: AnyEvent): unknown => (type === "*" || type === event.type) && listener(event as never);
+      listeners.add(hear);
+      return () => listeners.delete(hear);
+    },
+    until(type, test = () => true, { within = Infinity } = {}) {
+      let [limit, off] = [Infinity, (): void => {}];
+      return new Promise<never>((resolve, reject) => {
+        off = stage.on("*", (event) => {
+          if (event.at <= limit && event.type === type && test(event as never)) resolve(event as never);
+          if (event.at > limit || (event.type === "paused" && !/asked|hidden/.test(event.why)))
+            reject(refused({ rule: "not-within" }));
+        });
+        stage.set({ ticks: true }).catch(reject);
+        stage.play().then(({ at }) => (limit = at + within), reject);
+      }).finally(off);
+    },
+    close() {
+      for (const settle of waiting.values()) settle({ rule: "closed" } as never);
+      port.close();
+      frame.remove();
+    },
+  };
+  port.onmessage = ({ data }: MessageEvent<Answer | AnyEvent>) => {
+    if (data.type !== "refused") stage.now = data;
+    if (data.type === "ready") stage.ready = data;
+    if (data.type === "done" || data.type === "refused") {
+      waiting.get(data.id)?.(data);
+      waiting.delete(data.id);
+    } else for (const listener of listeners) listener(data);
+  };
+  return stage;
+}

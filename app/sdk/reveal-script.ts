@@ -1,0 +1,22 @@
+/** `lockstep-reveal.js`: joins the page's deck by itself, wherever its tag stands and however often. */
+import lockstep, { type Deck } from "./reveal.ts";
+
+interface PageDeck extends Deck {
+  navigateFragment(index: number): void;
+}
+
+const page = globalThis as { Reveal?: Partial<PageDeck>; RevealLockstep?: typeof lockstep };
+/** The deck drops from its address a fragment that is not there yet. */
+const [, fragment] = /^#\/(?:\d+\/\d+|\D[^/]*)\/(\d+)$/.exec(location.hash) ?? [];
+
+async function join(): Promise<void> {
+  const deck = page.Reveal as PageDeck | undefined;
+  if (deck?.isReady?.() !== true || document.querySelector("[data-lockstep] > [slot=frame]") !== null) return;
+  const first = deck.getCurrentSlide();
+  await lockstep().init(deck);
+  if (fragment !== undefined && deck.getCurrentSlide() === first) deck.navigateFragment(Number(fragment));
+}
+
+page.RevealLockstep = lockstep;
+addEventListener("ready", () => void join());
+void join();

@@ -1,0 +1,82 @@
+/**
+ * A plugin for reveal.js: `<section data-lockstep="figure-8">` gets the story, and a fragment for each of its scenes.
+ * The deck alone says where the talk is; the frame is told the scene, so no way through the deck can put them apart.
+ */
+import { mount, type Placing, SITE, type Stage } from "./embed.ts";
+
+/** As much of reveal.js as is used. */
+export interface Deck {
+  getRevealElement(): HTMLElement | null;
+  getCurrentSlide(): HTMLElement | undefined;
+  getComputedSlideSize(): { readonly height: number; readonly presentationWidth: number };
+  getScale(): number;
+  isReady(): boolean;
+  on(type: string, listener: () => void): void;
+  triggerKey(keyCode: number): void;
+  sync(): void;
+  layout(): void;
+}
+
+export default function lockstep({ site = SITE }: Pick<Placing, "site"> = {}) {
+  return {
+    id: "lockstep",
+    async init(deck: Deck): Promise<void> {
+      const slides = deck.getRevealElement()?.querySelectorAll<HTMLElement>("section[data-lockstep]") ?? [];
+      await Promise.all([...slides].map((slide) => fill(deck, slide, site)));
+    },
+  };
+}
+
+async function fill(deck: Deck, slide: HTMLElement, site: string): Promise<void> {
+  const named = slide.dataset["lockstep"] ?? "";
+  const options = named.includes("=") ? Object.fromEntries(new URLSearchParams(named)) : { story: named };
+  try {
+    const stage = await mount(slide, { site, size: "talk", start: "still", ...options });
+    slide.querySelector("[data-lockstep-fallback]")?.remove();
+    stage.on("key", ({ keyCode }) => deck.triggerKey(keyCode));
+    follow(deck, slide, stage);
+  } catch (error) {
+    const said = Object.assign(document.createElement("p"), { role: "alert", textContent: (error as Error).message });
+    slide.querySelector("iframe[slot=frame]")?.replaceWith(said);
+  }
+}
+
+function follow(deck: Deck, slide: HTMLElement, stage: Stage): void {
+  const { steps } = stage.ready;
+  const className = slide.closest(".past") === null ? "fragment" : "fragment visible";
+  const fragments = steps.slice(1).map(() => Object.assign(document.createElement("span"), { className }));
+  slide.append(...fragments);
+  /** The place among `steps`; -1 while another slide is shown. */
+  let shown = -1;
+  const show = (): void => {
+    const before = shown;
+    shown = deck.getCurrentSlide() === slide ? fragments.filter((one) => one.matches(".visible")).length : -1;
+    if (shown >= 0) fit(deck, stage.frame);
+    if (shown === before) return;
+    // A hidden frame would keep the keys.
+    if (shown < 0 && document.activeElement === stage.frame) window.focus();
+    const step = steps[shown];
+    const going =
+      step !== undefined ? stage.seek(step, shown === before + 1) : shown < 0 ? stage.pause() : stage.play();
+    going.catch(() => null); // the frame says what failed
+  };
+  for (const type of ["ready", "slidechanged", "fragmentshown", "fragmenthidden", "resize"])
+    deck.on(type, () => queueMicrotask(show));
+  if (!deck.isReady()) return;
+  deck.sync();
+  show();
+}
+
+/** All that is left of the slide's height, and the screen's width: a deck of 4:3 has room beside it. */
+function fit(deck: Deck, frame: HTMLIFrameElement): void {
+  const { height, presentationWidth } = deck.getComputedSlideSize();
+  const width = presentationWidth / deck.getScale();
+  Object.assign(frame.style, {
+    maxWidth: "none",
+    maxHeight: "none",
+    width: `${width}px`,
+    height: `${height - frame.offsetTop}px`,
+    margin: `0 calc(50% - ${width / 2}px)`,
+  });
+  deck.layout();
+}
