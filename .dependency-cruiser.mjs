@@ -17,7 +17,7 @@ const door = [
   "engine/lab-stories.ts",
   "engine/console.ts",
 ];
-const screen = [...door, "app/store", "app/player", "app/ui", "app/i18n", "app/styles", "app/why"];
+const screen = [...door, "app/store", "app/player", "app/ui", "app/i18n", "app/styles", "app/why", "app/snippet"];
 const stage = [...screen, "app/scene", "app/panels"];
 
 /** @type {Readonly<Record<string, readonly string[]>>} */
@@ -60,11 +60,14 @@ export const MAY = {
   "app/panels": screen,
   "app/story": [...stage, "engine/worker"],
   "app/list": [...stage, "app/story", "engine/outcomes.ts"],
-  "app/embed": stage,
+  "app/sdk": ["engine/index.ts"],
+  "app/snippet": ["app/sdk", "app/ui"],
+  "app/talk": [...stage, "app/story"],
+  "app/embed": [...stage, "app/story", "app/talk", "app/sdk", "app/picture", "app/list", "engine/outcomes.ts"],
   "app/outside": [...stage, "engine/gateway/protocol.ts"],
   "app/gateway": [...stage, "app/outside", "app/pages", "engine/gateway", "engine/worker"],
   "app/pages": [...stage, "app/outside"],
-  "app/main.tsx": [...stage, "app/pages", "app/embed", "app/story"],
+  "app/main.tsx": [...stage, "app/pages", "app/talk", "app/story"],
 };
 
 /** The packages that compute and nothing else: no clock, no chance, no I/O. */

@@ -1,5 +1,5 @@
 /**
- * One configuration, two outputs: the site in several files, and with `--mode single` the same page as one file.
+ * One configuration, two outputs: the site in several files, and with `--mode single` the frame and the talk as one each.
  *
  * Workers are classic and come from a blob, so that they run from file:// and in a sandboxed frame too, where a browser
  * refuses module workers and workers with a URL of their own. Each runs one of two programs, which the page holds as text.
@@ -8,11 +8,21 @@ import { fileURLToPath } from "node:url";
 import { minify } from "@swc/core";
 import react from "@vitejs/plugin-react";
 import { build, defineConfig, minifySync, type Plugin, Visitor } from "vite";
-import { viteSingleFile } from "vite-plugin-singlefile";
 import { course } from "./.ci/course.ts";
 import { listPages } from "./.ci/list.mjs";
 import { indexLocks } from "./.ci/locks.mjs";
-import { keptReleases, sourceHash } from "./.ci/releases.mjs";
+import { keptReleases } from "./.ci/releases.mjs";
+import { cases } from "./.ci/single/cases.ts";
+import { pack, SINGLE_OUTPUT } from "./.ci/single/pack.ts";
+import { stageStyles } from "./.ci/stage-styles.ts";
+
+const ALWAYS = [
+  "default-src 'none'",
+  "base-uri 'none'",
+  "form-action 'none'",
+  "img-src 'self' data:",
+  "worker-src blob:",
+];
 
 export default defineConfig(({ command, mode }) => {
   indexLocks();
@@ -27,26 +37,28 @@ export default defineConfig(({ command, mode }) => {
     css: { modules: command === "build" ? { generateScopedName: shortNames() } : {} },
     plugins: [
       react(),
-      course(!single),
+      course(),
+      stageStyles(single),
       listPages(),
       classNamesByName(),
       workerProgram("program"),
       workerProgram("program-systems"),
-      ...(single ? [viteSingleFile()] : []),
-      contentSecurityPolicy(single),
+      ...(single ? [cases(), pack(ALWAYS)] : [contentSecurityPolicy()]),
     ],
     build: {
       target: "es2022",
-      outDir: single ? "dist-single" : "dist",
+      emptyOutDir: !single,
+      cssCodeSplit: !single,
       assetsInlineLimit: single ? Number.MAX_SAFE_INTEGER : 4_096,
       chunkSizeWarningLimit: 2_000, // in kB, unpacked; .ci/build.mjs looks at what counts
       rolldownOptions: {
-        checks: { pluginTimings: false },
+        ...(single && { input: "app/embed/main.ts", platform: "browser" }),
+        checks: { pluginTimings: false, emptyImportMeta: false }, // only preloading reads it, and one file has none
         optimization: { inlineConst: { mode: "all", pass: 2 } },
         // The engine's modules do nothing by being imported: those that only give types away are left out.
         treeshake: { moduleSideEffects: (id) => !id.includes("/engine/") },
         // What is needed at first packs better as one file than as several.
-        output: single ? {} : { codeSplitting: { groups: [{ name: "first", tags: ["$initial"] }] } },
+        output: single ? SINGLE_OUTPUT : { codeSplitting: { groups: [{ name: "first", tags: ["$initial"] }] } },
       },
       copyPublicDir: !single,
       modulePreload: {
@@ -158,7 +170,7 @@ function workerProgram(program: "program" | "program-systems"): Plugin {
  * The site's scripts are its own files; the single file's are named by their hashes. Workers are blobs that the page
  * makes, and inherit the policy. There is no connect-src: nothing is sent anywhere, and nothing fetched.
  */
-function contentSecurityPolicy(single: boolean): Plugin {
+function contentSecurityPolicy(): Plugin {
   return {
     name: "content-security-policy",
     apply: "build",
@@ -169,7 +181,7 @@ function contentSecurityPolicy(single: boolean): Plugin {
         for (const file of Object.values(bundle)) {
           if (file.type !== "asset" || !file.fileName.endsWith(".html")) continue;
           const html = String(file.source);
-          const policy = single ? policyOfSingle(html) : policyOfSite();
+          const policy = [...ALWAYS, "script-src 'self'", "style-src 'self'", "frame-src 'self'"].join("; ");
           const meta = `<meta http-equiv="Content-Security-Policy" content="${policy}">`;
           const charset = /<meta charset="?utf-8"?\s*\/?>/i; // first of all, and the policy next
           if (!charset.test(html)) throw new Error(`${file.fileName} names no charset to put the policy after`);
@@ -178,22 +190,4 @@ function contentSecurityPolicy(single: boolean): Plugin {
       },
     },
   };
-}
-
-const ALWAYS = ["default-src 'none'", "base-uri 'none'", "form-action 'none'"];
-
-function policyOfSite(): string {
-  return [...ALWAYS, "script-src 'self'", "style-src 'self'", "img-src 'self' data:", "worker-src blob:"].join("; ");
-}
-
-function policyOfSingle(html: string): string {
-  const scripts = hashes(html, /<script[^>]*>([\s\S]*?)<\/script>/g);
-  const styles = hashes(html, /<style[^>]*>([\s\S]*?)<\/style>/g);
-  const own = [`script-src ${scripts}`, `style-src ${styles}`, "img-src 'self' data:", "worker-src blob:"];
-  return [...ALWAYS, ...own].join("; ");
-}
-
-function hashes(html: string, element: RegExp): string {
-  const found = [...html.matchAll(element)].map(([, content = ""]) => sourceHash(content));
-  return found.length === 0 ? "'none'" : found.join(" ");
 }

@@ -6,20 +6,21 @@
  * are no failure: another Node packs them to another size, which must not keep anybody from installing.
  * `--url ADDRESS` says where the site will stand, and gives its pages previews for chats.
  */
-import { copyFileSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { argv } from "node:process";
 import { pathToFileURL } from "node:url";
 import { parseArgs } from "node:util";
 import { gzipSync } from "node:zlib";
 import { fitForHosts, siteUrl } from "./hosting.mjs";
+import { writeExamples } from "./examples.mjs";
 import { installPackages } from "./install.mjs";
 import { preparePages, writePages } from "./list.mjs";
 import { giveUp, ROOT, runPackage, say, TOOLS } from "./programs.mjs";
 import { buildReleases, keptReleases, takeReleases } from "./releases.mjs";
+import { writeSdk } from "./sdk.mjs";
 
 const DIST = join(ROOT, "dist");
-const SINGLE = join(ROOT, "dist-single");
 /** Gzip bytes of every script fetched before the first picture. */
 const SCRIPT_BYTES_MAX = 150_000;
 
@@ -34,15 +35,9 @@ export async function build({ strict = true, releases = false, url } = {}) {
   if (releases) await buildReleases();
   // The stories run while the site is bundled.
   const pages = preparePages(url).catch((error) => giveUp(String(error)));
-  for (const args of [["build"], ["build", "--mode", "single"]]) {
-    const { code } = await runPackage(TOOLS.vite, [...args, "--logLevel", "warn"]);
-    if (code !== 0) giveUp("the build failed: see above");
-  }
-  const extra = readdirSync(SINGLE, { recursive: true }).filter((name) => /\.(?:js|css)$/.test(String(name)));
-  if (extra.length > 0) giveUp(`the single file is not single: ${extra.join(", ")}`);
-  copyFileSync(join(SINGLE, "index.html"), join(DIST, "embed.html"));
-  rmSync(SINGLE, { recursive: true });
+  await vite();
   await writePages(DIST, await pages);
+  await Promise.all([vite("--mode", "single"), writeForHosts(strict ? giveUp : say)]);
   if (keptReleases().length > 0) {
     takeReleases(DIST, await releaseScript());
     say(
@@ -53,6 +48,20 @@ export async function build({ strict = true, releases = false, url } = {}) {
   }
   fitForHosts(DIST);
   checkSize(strict ? giveUp : say);
+}
+
+/** @param {readonly string[]} flags */
+async function vite(...flags) {
+  const { code } = await runPackage(TOOLS.vite, ["build", ...flags, "--logLevel", "warn"]);
+  if (code !== 0) giveUp("the build failed: see above");
+}
+
+/** @param {(words: string) => void} complain */
+async function writeForHosts(complain) {
+  const hadMode = "NODE_ENV" in process.env;
+  await writeSdk(DIST, complain);
+  await writeExamples(DIST);
+  if (!hadMode) delete process.env["NODE_ENV"]; // Vite has set it
 }
 
 /** What the pages of older engines are given on their way into a build, as one classic script. */

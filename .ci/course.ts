@@ -8,15 +8,13 @@ interface Reel {
 
 const NAME = "virtual:course";
 
-/** @param wanted the single file tells its stories in the sandbox, and needs none */
-export function course(wanted: boolean): Plugin {
+export function course(): Plugin {
   let filming: Promise<readonly Reel[]> | null = null;
   return {
     name: "course",
     resolveId: (id) => (id.startsWith(NAME) ? `\0${id}` : null),
     async load(id) {
       if (!id.startsWith(`\0${NAME}`)) return null;
-      if (!wanted) return indexOf([]);
       // The server of the sources films only what is opened.
       const reels = await (this.environment.mode === "dev" ? film(id.split("/")[1] ?? "first") : (filming ??= film()));
       const reel = reels.find(({ story }) => id === `\0${NAME}/${story.id}`);

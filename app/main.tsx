@@ -1,4 +1,4 @@
-/** Which page this is: the single file is the embed; the site is a story, or the sandbox, which is fetched for that. */
+/** Which page this is: a story, or a talk or the sandbox, which are fetched for that. */
 import "./styles/base.css";
 import { COURSE } from "virtual:course";
 import { storyAt } from "./story/addresses.ts";
@@ -14,7 +14,7 @@ async function start(): Promise<void> {
     own === undefined && location.hash !== "" && (await import("./player/fragment.ts")).isLink(location.hash);
   // A link may belong to the page of an older engine: then nothing is drawn here.
   if (linked && (await (await import("./player/releases.ts")).goesToRelease())) return;
-  if (import.meta.env.MODE === "single") return (await worded(import("./embed/start.tsx"))).startEmbed(root);
+  if (!linked && isTalk(own)) return await (await import("./talk/start.tsx")).startTalk(root);
   const id = linked
     ? null
     : storyAt(
@@ -25,6 +25,13 @@ async function start(): Promise<void> {
   const story = COURSE.find((each) => each.id === id);
   if (story === undefined) (await worded(import("./pages/start.tsx"))).startPage(root);
   else startStory(root, (await story.load()).default as Reel);
+}
+
+/** A case has no scenes: its `?present` is the sandbox in large type. */
+function isTalk(own: string | undefined): boolean {
+  const given = new URLSearchParams(location.search);
+  const named = given.get("story") ?? own;
+  return given.has("present") && !given.has("sandbox") && COURSE.some(({ id }) => named?.split(",").includes(id));
 }
 
 /** With the words that it begins in. */

@@ -1,60 +1,40 @@
-/**
- * What `embed.html` shows: the stage with its transport, and nothing else. It runs in a frame that may run scripts and
- * do nothing more, or from a disk; it remembers nothing and never takes the focus.
- *
- * Query: `theme`, `lang`, `seed`, `members`, `timing`, `speed`, `autoplay` (0 unless it says 1: the host page decides
- * when something moves). Fragment: the link of a run, which then stands at its moment.
- */
-import { Suspense, useEffect } from "react";
+/** `embed.html`. It runs in a frame that may run scripts and nothing more, or from a disk; it remembers nothing and never takes the focus. */
 import { createRoot } from "react-dom/client";
-import { lazyWorded } from "../i18n/lazy-worded.ts";
-import { useText } from "../i18n/use-text.ts";
-import { Notices } from "../panels/notices.tsx";
-import { Transport } from "../panels/transport.tsx";
-import Why from "../panels/why.tsx";
-import { createPlayer, type Player } from "../player/player.ts";
-import { followLinks, startWorld } from "../player/start.ts";
-import { PlayerContext } from "../player/use.ts";
-import { Stage } from "../scene/stage.tsx";
-import { settings } from "../store/selectors.ts";
-import { useView, WorldContext, useWorld } from "../store/use.ts";
-import { MAIN_WORLD } from "../store/worlds.ts";
-import { currentTheme } from "../ui/theme.ts";
-import css from "./embed.module.css";
+import { isLink } from "../player/fragment.ts";
+import { goesToRelease } from "../player/releases.ts";
+import { readAddress } from "./address.ts";
+import { engine } from "./engine.ts";
+import { Frame } from "./frame.tsx";
+import { followView } from "./in-view.ts";
+import { followKeys } from "./keys.ts";
+import { openAsked } from "./open.ts";
+import { hello } from "./port.ts";
+import { watchSeat } from "./seat.ts";
+import { hold, useFrame } from "./state.ts";
 
-const RulesOff = /* @__PURE__ */ lazyWorded(() => import("../panels/rules-off.tsx"));
-
-export function startEmbed(root: HTMLElement): void {
-  currentTheme();
-  const player = createPlayer(MAIN_WORLD);
-  void startWorld(player, window.location, false);
-  followLinks(player);
-  createRoot(root).render(<Embed player={player} />);
+export async function startEmbed(root: HTMLElement): Promise<void> {
+  // Before anything is waited for: a host greets when the frame has loaded.
+  const greeted = hello();
+  watchSeat(giveWay);
+  followKeys();
+  if (!(await openAddress())) return;
+  createRoot(root).render(<Frame />);
+  followView();
+  addEventListener("popstate", () => void openAddress());
+  const port = await greeted;
+  (await import("./host.ts")).serve(port);
 }
 
-function Embed({ player }: { readonly player: Player }) {
-  const text = useText();
-  const lawless = useView((view) => settings(view).broken.length > 0, player.world);
-  const narrated = useWorld(({ speed }) => speed === "deserved", player.world);
-  useEffect(() => {
-    document.title = text("app.title");
-  }, [text]);
-  return (
-    <WorldContext value={player.world}>
-      <PlayerContext value={player}>
-        <main className={css["embed"]}>
-          <h1 className="heard">{text("app.title")}</h1>
-          <div className={css["stage"]}>
-            <Stage />
-            <Notices />
-          </div>
-          <Suspense fallback={null}>{lawless ? <RulesOff /> : null}</Suspense>
-          {narrated ? <Why /> : null}
-          <div className={css["transport"]}>
-            <Transport />
-          </div>
-        </main>
-      </PlayerContext>
-    </WorldContext>
-  );
+/** False when it is for the page of an older engine. */
+async function openAddress(): Promise<boolean> {
+  if (await goesToRelease()) return false;
+  const { asked, mistakes } = readAddress(location, isLink(location.hash));
+  await openAsked(asked, mistakes);
+  return true;
+}
+
+/** A film plays on without its engine. */
+function giveWay(): void {
+  if (useFrame.getState().show?.sight().position.event !== null) hold("crowded");
+  void engine.sleep();
 }

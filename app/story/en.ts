@@ -11,7 +11,7 @@ export const EN = {
   close: "Close",
   shareStory: "This story, from its start",
   shareMoment: "This moment, with all that you did; it opens in the sandbox",
-  embed: "The same, for a page of your own",
+  embed: "Embed",
   realLock:
     "Real programs and a real etcd cluster, running in this page. Locks on ZooKeeper and Redis fail the same way.",
   realRaft: "A real Raft cluster, running in this page.",

@@ -1,5 +1,6 @@
 import { type ReactNode, useState } from "react";
 import { Brand } from "../ui/brand.tsx";
+import { useMedia } from "../ui/use-media.ts";
 import { siteAddress } from "./addresses.ts";
 import css from "./page.module.css";
 import { useNarrator } from "./use.ts";
@@ -15,6 +16,13 @@ export function Head() {
     const { shareDialog } = await import("./share.tsx");
     setDialog(await shareDialog(narrator, words, () => setDialog(null)));
   };
+  const embed = async (): Promise<void> => {
+    narrator.pause();
+    const { embedDialog } = await import("./embed.tsx");
+    setDialog(await embedDialog(narrator, words, () => setDialog(null)));
+  };
+  const fail = (): void => narrator.store.setState({ failed: true });
+  const roomy = useMedia("(min-width: 56rem)");
   return (
     <header className={css["head"]}>
       <a className={css["brand"]} href={siteAddress("")}>
@@ -27,9 +35,14 @@ export function Head() {
         <a href={siteAddress("?sandbox=locks")}>{words.locks}</a>
       </nav>
       <a href={siteAddress("stories/")}>{words.stories}</a>
-      <button type="button" onClick={() => void share().catch(() => narrator.store.setState({ failed: true }))}>
+      <button type="button" onClick={() => void share().catch(fail)}>
         {words.share}
       </button>
+      {roomy ? (
+        <button type="button" onClick={() => void embed().catch(fail)}>
+          {words.embed}
+        </button>
+      ) : null}
       <button type="button" lang={other} onClick={() => switchTo(other)}>
         {words.other}
       </button>

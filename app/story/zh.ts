@@ -12,7 +12,7 @@ export const ZH: typeof EN = {
   close: "关闭",
   shareStory: "这个场景，从头播放",
   shareMoment: "此刻，连同你做过的操作；在沙盒中打开",
-  embed: "嵌入你自己的页面",
+  embed: "嵌入",
   realLock: "真实的程序和 etcd 集群，就运行在这个页面里。ZooKeeper 和 Redis 的锁也有同样的问题。",
   realRaft: "真实的 Raft 集群，就运行在这个页面里。",
   noLanguage: (asked) => `还没有“${asked}”版本，目前提供中文和英文。`,

@@ -1,5 +1,5 @@
-import { leader, member, members, openCluster, pause, SEED, shareLink, virtualTime, whoLeads } from "./cluster.ts";
-import { EMBED_FILE, expect, openSandboxed, test } from "./harness.ts";
+import { leader, member, members, openCluster, pause, SEED, shareLink, virtualTime, whoLeads } from "../cluster.ts";
+import { EMBED_FILE, expect, openSandboxed, test } from "../harness.ts";
 
 const QUERY = `?seed=${SEED}&speed=1&autoplay=1`;
 

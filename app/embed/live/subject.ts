@@ -1,0 +1,48 @@
+/** What is known of a run before it runs, and what the frame calls it. */
+import { CASES } from "virtual:cases";
+import { COURSE } from "virtual:course";
+import type { RunSpec } from "../../../engine/index.ts";
+import type { CaseOutcome } from "../../../engine/outcomes.ts";
+import { languageOf } from "../../i18n/language.ts";
+import { EN } from "../../list/en.ts";
+import { endingWords } from "../../list/entry.ts";
+import { ZH } from "../../list/zh.ts";
+import { specOf } from "../../player/address.ts";
+import { FIRST_SPEC } from "../../player/first-spec.ts";
+import { FIRST_LOCK_STORY } from "../../player/subjects.ts";
+import type { Words } from "../../story/words.ts";
+import { oneLine } from "../../talk/words.ts";
+import type { Asked } from "../address.ts";
+import { frameWords } from "../words.ts";
+
+export interface Subject {
+  readonly story: string | undefined;
+  /** Of a run that has no story. */
+  readonly spec: RunSpec;
+  /** Of a case that runs as it is written. */
+  readonly outcome: CaseOutcome | null;
+}
+
+/** Null when it names a story that there is not. */
+export async function subjectOf(asked: Asked): Promise<Subject | null> {
+  const linked = asked.link === undefined ? null : (await import("../../player/link.ts")).decodeLink(asked.link);
+  if (linked?.ok) return { story: linked.value.view.story, spec: linked.value.spec, outcome: null };
+  const { story = asked.sandbox === "locks" ? FIRST_LOCK_STORY : undefined } = asked;
+  if (story !== undefined && !CASES.has(story) && COURSE.every(({ id }) => id !== story)) return null;
+  return { story, spec: specOf(asked, FIRST_SPEC.seed), outcome: JSON.parse(CASES.get(story ?? "") ?? "null") };
+}
+
+export function wordsOf({ story, spec: { seed, config }, outcome }: Subject, words: Words) {
+  const { find } = languageOf(words.lang);
+  const ofCase = (part: string): string | null => find(`labstory.${story}${part}`) ?? find(`story.${story}${part}`);
+  const told = COURSE.find(({ id }) => id === story)?.title;
+  const system = find(`lab.system.${config.lab?.system}`) ?? (config.system === "etcd" ? "etcd" : "Raft");
+  const ending = outcome && endingWords(outcome.ending, words.lang === "en" ? EN : ZH);
+  return {
+    title: told
+      ? oneLine(words.of(told))
+      : (ofCase("") ?? frameWords(words).cluster(system, config.lab?.servers ?? config.members, seed)),
+    about: ofCase(".about") ?? "",
+    verdict: ending && [ending.verdict, ending.more].filter(Boolean).join(" · "),
+  };
+}

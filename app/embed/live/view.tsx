@@ -1,0 +1,90 @@
+import { lazy, Suspense, useEffect } from "react";
+import { setLang } from "../../i18n/use-text.ts";
+import { lanesOfCase } from "../../picture/case.ts";
+import type { Player } from "../../player/player.ts";
+import { PlayerContext } from "../../player/use.ts";
+import { useWorld, WorldContext } from "../../store/use.ts";
+import { useWords } from "../../story/words.ts";
+import { useMedia } from "../../ui/use-media.ts";
+import { useSize } from "../../ui/use-size.ts";
+import css from "../frame.module.css";
+import { Card, PlayButton, Room, Stopped, WayOut } from "../frame.tsx";
+import { shownTheme } from "../looks.ts";
+import type { Show } from "../show.ts";
+import { useFrame, useShows } from "../state.ts";
+import { useFrameWords } from "../words.ts";
+import { type Subject, wordsOf } from "./subject.ts";
+
+// A poster unpacks none of these.
+const Running = lazy(() => import("./running.tsx"));
+const Transport = lazy(async () => ({ default: (await import("../../panels/transport.tsx")).Transport }));
+const RulesOff = lazy(() => import("../../panels/rules-off.tsx"));
+const Why = lazy(() => import("../../panels/why.tsx"));
+
+interface Props {
+  readonly player: Player;
+  readonly subject: Subject;
+  readonly show: Show;
+}
+
+export function LiveView({ player, subject, show }: Props) {
+  const words = useWords();
+  const { begun, asked } = useFrame();
+  const playing = useWorld((world) => world.playing, player.world);
+  const replays = useWorld((world) => world.goal !== null, player.world);
+  const transport = useShows("transport") && begun && asked.act !== "none";
+  useEffect(() => void setLang(words.lang), [words]);
+  const named = ["story", "sandbox", "seed", "members", "timing"] as const;
+  const query = named.flatMap((name) => (name in asked ? `${name}=${asked[name]}` : [])).join("&");
+  return (
+    <WorldContext value={player.world}>
+      <PlayerContext value={player}>
+        <Card>
+          <Room grows>
+            <Suspense>{begun || replays ? <Running /> : <Poster subject={subject} />}</Suspense>
+          </Room>
+          {useShows("caption") ? <Caption subject={subject} show={show} /> : null}
+          <div className={css["bar"]}>
+            <Suspense>{transport ? <Transport /> : <PlayButton playing={playing} />}</Suspense>
+            <WayOut path={asked.link?.replace(/^[^#]*#?/, "#") ?? `?${query || "sandbox"}`} />
+          </div>
+        </Card>
+      </PlayerContext>
+    </WorldContext>
+  );
+}
+
+function Poster({ subject }: Pick<Props, "subject">) {
+  const words = useWords();
+  const [measure, size] = useSize();
+  useMedia("(prefers-color-scheme: dark)");
+  if (subject.outcome === null) return null;
+  const svg = size && lanesOfCase(subject.outcome, { lang: words.lang, theme: shownTheme() }, size);
+  return (
+    <div ref={measure} className={css["poster"]}>
+      {svg && <img src={`data:image/svg+xml,${encodeURIComponent(svg)}`} alt={wordsOf(subject, words).verdict ?? ""} />}
+    </div>
+  );
+}
+
+/** What it is about, and why it has stopped. */
+function Caption({ subject, show }: Omit<Props, "player">) {
+  const said = useFrameWords();
+  const { about } = wordsOf(subject, useWords());
+  const lawless = useWorld(({ view }) => view.settings.broken.length > 0);
+  const narrated = useWorld(({ speed }) => speed === "deserved");
+  const verdict = useWorld(() => show.sight().verdict);
+  const why = useWorld(({ playing }) => (playing ? null : show.sight().stopped));
+  const broken = useWorld(({ view }) => view.violation && show.factsAt(view.at).broken?.why);
+  return (
+    <div className={css["about"]}>
+      <Suspense>
+        {lawless ? <RulesOff /> : null}
+        {narrated ? <Why /> : <p>{about}</p>}
+      </Suspense>
+      <Stopped why={why}>
+        <b>{broken ? `${said.broken} ${broken}` : verdict}</b>
+      </Stopped>
+    </div>
+  );
+}

@@ -1,0 +1,107 @@
+import { AxeBuilder } from "@axe-core/playwright";
+import { COURSE } from "../../engine/story/catalog.ts";
+import { leader, members } from "../cluster.ts";
+import { eventsOf, expect, test } from "./host.ts";
+
+const POSTER = { name: /^Play: / };
+const PAUSE = { name: "Pause", exact: true };
+
+test("ten plain frames are one download, ten posters with their own titles, and no engine", async ({ page, hosts }) => {
+  const ids = [...COURSE.slice(0, 9).map(({ id }) => id), "three-clients-mended"];
+  let workers = 0;
+  page.on("worker", () => (workers += 1));
+  await page.goto(hosts.page(ids.map((id) => hosts.frame(`story=${id}`)).join("")));
+  const frames = page.frames().slice(1);
+  for (const frame of frames) await expect(frame.getByRole("button", POSTER)).toBeVisible();
+  await expect.poll(async () => new Set(await Promise.all(frames.map((frame) => frame.title()))).size).toBe(10);
+  expect({ fetched: hosts.fetched, workers }).toEqual({ fetched: ["/lab/embed.html"], workers: 0 });
+});
+
+test("a poster has two Tab stops, lets the wheel through, and plays with one key", async ({ page, hosts }) => {
+  await page.goto(
+    hosts.page(
+      `<a href="#">before</a>${hosts.frame("story=pause-open-write", 320)}<a href="#">after</a><p style="height:3000px">`,
+    ),
+  );
+  const frame = page.frameLocator("iframe");
+  await expect(frame.getByText("“I have the lock.”")).toHaveCount(2);
+  await page.getByText("before").focus();
+  for (const stop of [frame.getByRole("button", POSTER), frame.getByRole("link"), page.getByText("after")]) {
+    await page.keyboard.press("Tab");
+    await expect(stop).toBeFocused();
+  }
+  await frame.getByRole("button", POSTER).press("Enter");
+  await expect(frame.getByRole("button", PAUSE)).toBeFocused();
+  await expect(frame.getByRole("button", PAUSE)).toBeInViewport({ ratio: 1 });
+  await page.mouse.move(200, 250);
+  await page.mouse.wheel(0, 200);
+  await expect.poll(() => page.evaluate(() => scrollY)).toBeGreaterThan(0);
+});
+
+test("the fourth engine on a page ends the first, whose frame says why", async ({ page, hosts }) => {
+  await page.goto(
+    hosts.page(
+      [1, 2, 3, 4].map((seed) => hosts.frame(`seed=${seed}&members=1&speed=0.001&start=poster`, 300, 420)).join(""),
+    ),
+  );
+  const frames = [0, 1, 2, 3].map((i) => page.locator("iframe").nth(i).contentFrame());
+  for (const frame of frames) {
+    await frame.getByRole("button", POSTER).press("Enter");
+    await expect(frame.getByRole("button", PAUSE)).toBeVisible();
+  }
+  await expect(page.locator("iframe").first().contentFrame().getByText("three others on this page")).toBeVisible();
+  await expect.poll(() => page.workers().length).toBe(3);
+});
+
+test("out of view the engine is dropped, and comes back to the same event", async ({ page, hosts }) => {
+  await hosts.mount(page, { seed: 7, start: "poster" });
+  const link = await page.evaluate(async () => {
+    await mounted.seek(1);
+    await mounted.do({ type: "crash", process: "leader" });
+    return await mounted.link();
+  });
+  await expect.poll(() => page.workers().length).toBe(1);
+  await page.evaluate(() => scrollTo(0, 3_000));
+  await expect.poll(() => page.workers().length).toBe(0);
+  await page.evaluate(() => scrollTo(0, 0));
+  expect(await page.evaluate(() => mounted.link())).toBe(link);
+  await page.evaluate(() => mounted.seek(2));
+  await expect(leader(page.frameLocator("iframe"))).toHaveCount(1);
+});
+
+test("a run that stops at a broken rule says which", async ({ page, hosts }) => {
+  await hosts.mount(page, { story: "figure-8", speed: 10 });
+  await page.evaluate(() => mounted.until("rule-broken"));
+  await expect(page.frameLocator("iframe").getByText(/^A rule is broken: \w/)).toBeVisible();
+  await expect.poll(() => eventsOf(page, "paused")).toMatchObject([{ why: "rule" }]);
+});
+
+test("wrong parameters name the allowed ones, in a frame that axe finds nothing in", async ({ page, hosts }) => {
+  await page.goto(`${hosts.site}embed.html#story=<b>&start=soon&at=step:99&colour=red&theme=dark`);
+  await expect(page.getByRole("alert").locator("p")).toHaveText([
+    /start=soon .* poster, still, visible, now/,
+    /colour=red .* story, s, at/,
+    /story=<b> .* figure-8/,
+    /at=step:99 .* overlap, verdict, step:1/,
+  ]);
+  await page.getByRole("button", POSTER).click();
+  await page.getByRole("button", PAUSE).click();
+  expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
+});
+
+// The browser reports what a policy blocks, so these pages are not watched.
+test("hosts that block frames or workers are told the cure", async ({ context, hosts }) => {
+  const page = await context.newPage();
+  const policy = `<meta http-equiv="Content-Security-Policy" content="frame-src 'none'">`;
+  await page.goto(
+    hosts.page(
+      `${policy}<script src="${hosts.site}lockstep.js"></script><lockstep-story story="figure-8"></lockstep-story>`,
+    ),
+  );
+  await page.getByRole("button").click();
+  await expect(page.getByRole("alert")).toContainText(`frame-src ${new URL(hosts.site).origin}`);
+  hosts.headers["content-security-policy"] = "worker-src 'none'";
+  await page.goto(hosts.page(hosts.frame("seed=7")));
+  await expect(page.frameLocator("iframe").getByText("worker-src blob:")).toBeVisible();
+  await expect(members(page.frameLocator("iframe"))).toHaveCount(5);
+});

@@ -1,0 +1,94 @@
+/** Somebody else's site beside ours: two real servers, so two origins, and a browser's real cache. */
+import { once } from "node:events";
+import { existsSync, readFileSync, statSync } from "node:fs";
+import { createServer, type RequestListener } from "node:http";
+import type { AddressInfo } from "node:net";
+import { fileURLToPath } from "node:url";
+import type { Page } from "@playwright/test";
+import type { connect, mount, Options, Stage } from "../../app/sdk/embed.ts";
+import { answer } from "../../bin/server.mjs";
+import { test as base } from "../harness.ts";
+
+export { expect } from "../harness.ts";
+
+declare global {
+  const Lockstep: { readonly mount: typeof mount; readonly connect: typeof connect };
+  var mounted: Stage;
+  var heard: { readonly type: string; readonly at: number }[];
+}
+
+export const DIST = new URL("../../dist/", import.meta.url);
+
+interface Hosts {
+  /** Ours, under a sub-path. */
+  readonly site: string;
+  /** The paths that it was asked for. */
+  readonly fetched: string[];
+  /** What it sends besides. */
+  readonly headers: Record<string, string>;
+  /** The stranger's: it has the examples, which there name our site. */
+  readonly examples: string;
+  /** The address of a page of his with this body. */
+  page(body: string, lang?: string): string;
+  frame(fragment: string, width?: number, height?: number): string;
+  /** On such a page, as `mounted`, with its events in `heard`. */
+  mount(page: Page, options: Options): Promise<void>;
+}
+
+export const test = base.extend<{ readonly hosts: Hosts }>({
+  hosts: async ({ browserName: _browser }, use) => {
+    const [fetched, headers, pages] = [[] as string[], {}, new Map<string, string>()];
+    const ours = await listen(({ url = "/" }, response) => {
+      fetched.push(url);
+      response.setHeaders(new Map(Object.entries({ "cache-control": "max-age=600", ...headers })));
+      answer((path) => built(path.slice("/lab".length)), url, response);
+    });
+    const site = `${ours}/lab/`;
+    const example = (path: string) => built(path)?.toString().replaceAll("../../", site);
+    const theirs = await listen(({ url = "/" }, response) =>
+      answer((path) => pages.get(path) ?? example(path), url, response),
+    );
+    const hosts: Hosts = {
+      site,
+      fetched,
+      headers,
+      examples: `${theirs}/examples/`,
+      page(body, lang = "en") {
+        const path = `/${pages.size}.html`;
+        pages.set(
+          path,
+          `<!doctype html><html lang="${lang}"><title>Host</title><link rel="icon" href="data:,">${body}`,
+        );
+        return theirs + path;
+      },
+      frame: (fragment, width = 700, height = 600) =>
+        `<iframe title="Story" sandbox="allow-scripts" src="${site}embed.html#${fragment}" width="${width}" height="${height}"></iframe>`,
+      async mount(page, options) {
+        await page.goto(
+          hosts.page(`<script src="${site}lockstep.js"></script><main style="width:700px;height:4000px"></main>`),
+        );
+        await page.evaluate(async (given) => {
+          globalThis.heard = [];
+          globalThis.mounted = await Lockstep.mount("main", given);
+          mounted.on("*", (event) => heard.push(event));
+        }, options);
+      },
+    };
+    await use(hosts);
+  },
+});
+
+/** It ends with the worker, so after every page that may still fetch from it. */
+async function listen(listener: RequestListener): Promise<string> {
+  const server = createServer(listener).unref();
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  return `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+}
+
+function built(path: string): Buffer | undefined {
+  const file = fileURLToPath(new URL(`.${path}`, DIST));
+  return existsSync(file) && statSync(file).isFile() ? readFileSync(file) : undefined;
+}
+
+export const eventsOf = (page: Page, type: string) =>
+  page.evaluate((wanted) => heard.filter((event) => event.type === wanted), type);

@@ -1,0 +1,102 @@
+import { leader } from "../cluster.ts";
+import { eventsOf, expect, test } from "./host.ts";
+
+for (const [kind, options] of [
+  ["a story's film", { story: "crash-the-leader" }],
+  ["a live run", { seed: 7 }],
+] as const) {
+  test(`${kind} obeys every verb, and tells who did what`, async ({ page, hosts }) => {
+    await page.emulateMedia({ reducedMotion: "reduce" });
+    await hosts.mount(page, options);
+    const seen = await page.evaluate(async () => {
+      const rule = (asking: Promise<unknown>) => asking.catch((error: { rule: string }) => error.rule);
+      const there = await mounted.seek(0.6);
+      const stepped = await mounted.step({ kind: "message" });
+      const unknown = await rule(mounted.do({ type: "crash", process: "n9" }));
+      await mounted.do({ type: "crash", process: "leader" });
+      const again = await rule(mounted.do({ type: "crash", process: "leader" }));
+      await mounted.set({ speed: mounted.ready.steps.length > 0 ? "max" : 1 });
+      const { term } = await mounted.until("leader", ({ id }) => id !== null, { within: 30 });
+      const { playing } = await mounted.pause();
+      const pictures = [await mounted.picture({ as: "svg" }), await mounted.picture({ as: "png", width: 400 })];
+      const types = pictures.map(({ type }) => type);
+      return { at: there.at, moved: stepped.at > there.at, unknown, again, later: (term ?? 0) > 1, playing, types };
+    });
+    expect(seen).toEqual({
+      at: 0.6,
+      moved: true,
+      unknown: "unknown-process",
+      again: "no-leader",
+      later: true,
+      playing: false,
+      types: ["image/svg+xml", "image/png"],
+    });
+    await leader(page.frameLocator("iframe")).click();
+    await expect
+      .poll(() => eventsOf(page, "acted"))
+      .toMatchObject([{ by: "host" }, { by: "reader", command: { type: "crash" } }]);
+    const [before, after] = await page.evaluate(async () => [
+      await mounted.pause(),
+      await mounted.open({ s: await mounted.link() }),
+    ]);
+    expect(after?.at).toBe(before?.at);
+  });
+}
+
+for (const [kind, story] of [
+  ["story", "pause-open-write"],
+  ["case", "pause-fenced-write"],
+] as const) {
+  test(`a lock ${kind} tells of its holders, their overlap and its verdict`, async ({ page, hosts }) => {
+    await hosts.mount(page, { story });
+    const { says } = await page.evaluate(() => mounted.set({ speed: "max" }).then(() => mounted.until("verdict")));
+    expect(says).toMatch(kind === "story" ? /lost/ : /refuse|fence/i);
+    expect(await eventsOf(page, "overlap")).toMatchObject([{ who: ["A", "B"] }]);
+    expect(await eventsOf(page, "lock")).toContainEqual(expect.objectContaining({ holds: "B", believes: ["A", "B"] }));
+    await expect(page.frameLocator("iframe").getByText("The end.")).toBeVisible();
+  });
+}
+
+test("only the parent is answered; what is malformed or a flood is refused, and the frame goes on", async ({
+  page,
+  hosts,
+}) => {
+  await page.goto(hosts.page(`${hosts.frame("story=figure-8")}<iframe name="sibling"></iframe>`));
+  await page.frame("sibling")?.evaluate(() => {
+    const { port1, port2 } = new MessageChannel();
+    port1.onmessage = () => (parent.document.title = "answered");
+    parent.frames[0]?.postMessage({ lockstep: 1, type: "hello" }, "*", [port2]);
+  });
+  const answers = await page.evaluate(async () => {
+    const { port1, port2 } = new MessageChannel();
+    const asked = [
+      null,
+      { type: "constructor" },
+      { type: "play", more: 1 },
+      { type: "seek", to: Number.NaN },
+      { type: "seek", to: "step:77" },
+      { type: "open", story: "none" },
+      { type: "open", s: "1.AAAA" },
+      { type: "do", command: { type: "eval" } },
+      { type: "seek", to: "step:2" },
+      ...Array.from({ length: 1_500 }, () => ({ type: "pause" })),
+    ];
+    const rules: string[] = [];
+    frames[0]?.postMessage({ lockstep: 9, type: "hello" }, "*", [port2]);
+    asked.forEach((message, id) => port1.postMessage(message && { ...message, id }));
+    let open = asked.length;
+    return await new Promise<string[]>((resolve) => {
+      port1.onmessage = ({ data }) => {
+        if (!("id" in data) || data.type === "leader") return;
+        rules[data.id ?? 0] = data.rule ?? data.type;
+        if (--open === 0) resolve(rules);
+      };
+    });
+  });
+  expect(answers.slice(0, 9).join(" ")).toBe(
+    "unknown-message unknown-message invalid invalid unknown-mark unknown-story bad-link invalid done",
+  );
+  expect(answers).toContain("too-many");
+  await expect(page.frameLocator("[title=Story]").getByText(/^2 of \d/)).toBeVisible();
+  await expect(page).toHaveTitle("Host");
+});
