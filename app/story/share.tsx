@@ -1,11 +1,13 @@
 import type { ReactNode } from "react";
 import { setLang } from "../i18n/use-text.ts";
-import { Copyable, frameOf } from "../panels/share-dialog.tsx";
+import { Copyable } from "../panels/share-dialog.tsx";
 import { encodeLink } from "../player/link.ts";
 import { Save } from "../share/save.tsx";
 import { ofStory } from "../share/source.ts";
+import { EmbedButton } from "../snippet/button.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { siteAddress, storyPath } from "./addresses.ts";
+import { embedded } from "./embed.tsx";
 import type { Narrator } from "./narrator.ts";
 import { askStudio } from "./studio.ts";
 import type { Words } from "./words.ts";
@@ -23,15 +25,8 @@ export async function shareDialog(narrator: Narrator, words: Words, onClose: () 
   return (
     <Dialog title={words.share} close={words.close} onClose={onClose}>
       <Copyable label={words.shareStory} content={siteAddress(storyPath(story.id, words.lang))} chosen={isUnchanged} />
-      {link === null ? null : (
-        <>
-          <Copyable label={words.shareMoment} content={link} chosen={!isUnchanged} />
-          <details>
-            <summary>{words.embed}</summary>
-            <Copyable label="HTML" content={frameOf(link, document.title)} />
-          </details>
-        </>
-      )}
+      {link === null ? null : <Copyable label={words.shareMoment} content={link} chosen={!isUnchanged} />}
+      <EmbedButton {...embedded(narrator, words)} link={link} />
       <Save source={ofStory(narrator, moment)} />
     </Dialog>
   );
