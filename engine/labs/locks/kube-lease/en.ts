@@ -4,8 +4,7 @@ export const EN = {
     "client-go’s leader election. The lease lasts LeaseDuration; a new try comes after RetryPeriod. Each server is an API server with its etcd member.",
   "lock.ordered.kube-lease": "one object; candidates poll",
   "lab.duty.kube-lease": "exit when it stops leading, bear a second leader",
-  "lab.take.kube-lease":
-    "Take it when you run on Kubernetes, and one of several pods should do work that is safe to repeat.",
+  "lab.take.kube-lease": "When you run on Kubernetes, and one of several pods should do work that is safe to repeat.",
   "lab.variant.kube-lease.carries-on": "only logs when the lead is lost",
   "lab.variant.kube-lease.fenced": "with leaseTransitions as a token",
   "lab.option.renewDeadline": "Tries to renew for",

@@ -4,7 +4,7 @@ export const EN = {
     "Java’s RLock. A hash counts its holder’s entries, a watchdog renews it, and waiters are woken by publish/subscribe.",
   "lock.ordered.redisson": "one hash; only the fair lock keeps a line",
   "lab.duty.redisson": "give no lease time, unlock as often as it locks",
-  "lab.take.redisson": "Take it when you have Java and Redis, and a rare double run does no harm.",
+  "lab.take.redisson": "When you have Java and Redis, and a rare double run does no harm.",
   "lab.variant.redisson.watchdog": "lock(), with the watchdog",
   "lab.variant.redisson.lease-time": "lock(leaseTime), no watchdog",
   "lab.variant.redisson.fair": "the fair lock",

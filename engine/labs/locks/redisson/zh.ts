@@ -5,7 +5,7 @@ export const ZH: typeof EN = {
   "lab.system.redisson.about": "Java 的 RLock：用哈希记录重入次数，由看门狗续约，靠发布/订阅唤醒等待者。",
   "lock.ordered.redisson": "只有一个哈希；公平锁才排队",
   "lab.duty.redisson": "不传 leaseTime，加锁几次就解锁几次",
-  "lab.take.redisson": "已经在用 Java 和 Redis，偶尔重复执行也无妨时，选它。",
+  "lab.take.redisson": "已经在用 Java 和 Redis，偶尔重复执行也无妨。",
   "lab.variant.redisson.watchdog": "lock()，带看门狗",
   "lab.variant.redisson.lease-time": "lock(leaseTime)，没有看门狗",
   "lab.variant.redisson.fair": "公平锁",

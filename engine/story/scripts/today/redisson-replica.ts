@@ -93,7 +93,7 @@ export const REDISSON_REPLICA: ScriptedStory = {
           "n2 is down. Redisson counts only connected replicas, so its check passes.",
           "n2 宕机了。Redisson 只统计在线的副本，于是检查直接通过。",
         ],
-        says: [all({ is: "down", who: N2 }, called(A, "WAIT"), holds(A))],
+        says: [all({ is: "down", who: N2 }, not(called(A, "WAIT")), holds(A))],
         show: "lock",
       },
       {

@@ -1,7 +1,7 @@
 /**
  * How Redisson sends a command: again after a failure, and with a WAIT behind it where it knows of replicas.
  *
- * It waits for those that the primary counts as connected, and is content with one. When none is, it waits for nothing.
+ * It waits for those that the primary counts as connected, and is content with one. When none is, it stops waiting.
  */
 import { type Micros, MS } from "../../../../base/units.ts";
 import type { ConnEvent, RedisConn, Ticket } from "../../../../redis/client.ts";
@@ -94,7 +94,7 @@ export class Commands {
     if (!conn.isOpen) return this.#retry(call, NOT_WRITTEN, now);
     const replicas = call.sync === undefined ? 0 : this.#replicas;
     if (replicas === null) return this.#put(call, { is: "counting", ticket: conn.call(["INFO", "replication"], now) });
-    if (call.sync === undefined) return this.#put(call, { is: "sent", ticket: conn.call(call.args, now), wait: null });
+    if (replicas === 0) return this.#put(call, { is: "sent", ticket: conn.call(call.args, now), wait: null });
     const ticket = conn.call(call.args, now, TIMEOUT + SLAVES_SYNC_TIMEOUT);
     const wait = conn.call(
       ["WAIT", String(replicas), String(SLAVES_SYNC_TIMEOUT / MS)],
@@ -115,11 +115,9 @@ export class Commands {
         return stage.wait === null
           ? this.#answer(call, reply)
           : this.#put(call, { is: "syncing", ticket: stage.wait, reply });
-      case "syncing": {
-        const isAlone = text === "0" && this.#replicas !== 0;
+      case "syncing":
         if (Number(text) !== this.#replicas) this.#replicas = null;
-        return isAlone && call.sync === "checked" ? this.#fail(call, NOT_SYNCED) : this.#answer(call, stage.reply);
-      }
+        return text === "0" && call.sync === "checked" ? this.#fail(call, NOT_SYNCED) : this.#answer(call, stage.reply);
     }
   }
 

@@ -16,7 +16,7 @@ import { NOT_SUBSCRIBED, RECONNECTION_DELAY, SCAN_INTERVAL, SUBSCRIPTION_TIMEOUT
 /** A subscription is answered with `{ watch }`, under which its messages come. */
 export type RedissonRequest = Command | { readonly channel: string };
 
-const SENTINEL = "s1" as ProcessId;
+export const SENTINEL = "s1" as ProcessId;
 const WHO_IS_PRIMARY = ["SENTINEL", "get-master-addr-by-name", "mymaster"];
 
 interface State {

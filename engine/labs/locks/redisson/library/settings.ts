@@ -10,7 +10,7 @@ export const RETRY_ATTEMPTS = 4;
 export const RETRY_DELAY: Micros = 1_500 * MS;
 export const RECONNECTION_DELAY: Micros = 500 * MS;
 
-export const NOT_SYNCED = "NoSyncedSlavesException: None of slaves were synced";
+export const NOT_SYNCED = "RedisException: caused by NoSyncedSlavesException: None of slaves were synced";
 export const NOT_MINE = "IllegalMonitorStateException: attempt to unlock lock, not locked by current thread";
 export const NO_RESPONSE = "RedisResponseTimeoutException: Redis server response timeout";
 export const NOT_WRITTEN = "WriteRedisConnectionException: Unable to write command into connection";

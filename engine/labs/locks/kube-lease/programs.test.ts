@@ -1,0 +1,40 @@
+import { describe, expect, it } from "vitest";
+import { runLabSeed } from "../../../scenario/lab-campaign.ts";
+import type { LabConfig } from "../../config.ts";
+import { A, at, B, LEADER_IS_N1, N2, seconds, who } from "../../stories/parts.ts";
+import { type LabStory, type StoryStep, tellStory } from "../../story.ts";
+import { LAB_KIT } from "../../world.ts";
+import { leaseLab } from "./labs.ts";
+
+function told(lab: LabConfig, steps: readonly StoryStep[], endsAt: number, ...expected: LabStory["expect"]) {
+  return tellStory({ id: "lease", lab, seed: LEADER_IS_N1, steps, endsAt, expect: expected }, LAB_KIT);
+}
+
+describe("a candidate", () => {
+  const lab = leaseLab("published", [who(0, { work: seconds(3) }), who(1)], { options: { releaseOnCancel: true } });
+  it.each([
+    ["crash", "at once", [3, 8]],
+    ["pause", "when its health check fails", [46, 60]],
+  ] as const)("whose API server meets a %s goes to another %s", (type, _, within) => {
+    expect(
+      told(lab, [at(2, { type, process: N2 })], within[1], { says: "believes", client: B, within }).broken,
+    ).toEqual([]);
+  });
+
+  it("that comes back after a crash waits out its own old Lease", () => {
+    const steps = [at(1, { type: "crash", process: A }), at(2, { type: "restart", process: A })];
+    expect(
+      told(leaseLab("published", [who(0)]), steps, 22, { says: "believes", client: A, nth: 1, within: [17, 22] })
+        .broken,
+    ).toEqual([]);
+  });
+});
+
+describe("a campaign of elections", () => {
+  const seeds = [1, 2, 3, 4, 5, 47];
+  it("finds two leaders, but only where none is promised to be alone, and no lost update behind a fence", () => {
+    const results = seeds.map((seed) => runLabSeed(seed, "kube-lease-fenced"));
+    expect(results.flatMap(({ broken }) => broken)).toEqual([]);
+    expect(results.flatMap(({ breaches }) => breaches)).not.toEqual([]);
+  });
+});

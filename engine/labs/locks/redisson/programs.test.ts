@@ -1,0 +1,38 @@
+import { describe, expect, it } from "vitest";
+import { runLabSeed } from "../../../scenario/lab-campaign.ts";
+import type { LabConfig } from "../../config.ts";
+import { A, at, B, C, N1, seconds, who } from "../../stories/parts.ts";
+import { type LabStory, type StoryStep, tellStory } from "../../story.ts";
+import { LAB_KIT } from "../../world.ts";
+import { redissonLab } from "./labs.ts";
+import { NOT_WRITTEN } from "./library/settings.ts";
+
+function told(lab: LabConfig, steps: readonly StoryStep[], endsAt: number, ...expected: LabStory["expect"]) {
+  return tellStory({ id: "redisson", lab, seed: 1, steps, endsAt, expect: expected }, LAB_KIT);
+}
+
+describe("Redisson", () => {
+  const crash = [at(2, { type: "crash", process: N1 })];
+  it("renews at the new primary after a failover, and its waiter is woken there", () => {
+    const lab = redissonLab("watchdog", [who(0), who(1)], { ttl: seconds(9), work: seconds(14) }, { servers: 3 });
+    expect(
+      told(lab, crash, 15, { says: "woken", client: B, within: [14, 14.1] }, { says: "no-overlap" }).broken,
+    ).toEqual([]);
+  });
+
+  it("throws when its retries are used up and no server is there", () => {
+    const thrown = { says: "knows", client: A, name: "exception", value: NOT_WRITTEN, within: [9, 9.1] } as const;
+    expect(told(redissonLab("watchdog", [who(3)]), crash, 10, thrown).broken).toEqual([]);
+  });
+
+  it("has the fair lock's waiters in line behind the holder", () => {
+    const { queue } = told(redissonLab("fair", [who(0), who(2), who(1)]), [], 3).view;
+    expect(queue.map(({ client }) => client)).toEqual([A, C, B]);
+  });
+
+  it("in a campaign has two holders, but loses no update behind a fence on one durable server", () => {
+    const results = Array.from({ length: 30 }, (_, i) => runLabSeed(i + 1, "redisson-fenced"));
+    expect(results.flatMap(({ broken }) => broken)).toEqual([]);
+    expect(results.flatMap(({ breaches }) => breaches)).not.toEqual([]);
+  });
+});
