@@ -18,6 +18,8 @@ const SUITES: Readonly<Record<string, () => Promise<Suite>>> = {
   etcd: async () => (await import("./etcd/suite.ts")).etcdSuite,
   etcdctl: async () => (await import("./etcdctl/suite.ts")).etcdctlSuite,
   redis: async () => (await import("./redis/suite.ts")).redisSuite,
+  redisson: async () => (await import("./redisson/suite.ts")).redissonSuite,
+  kubernetes: async () => (await import("./kubernetes/suite.ts")).kubernetesSuite,
 };
 
 type Run = (args: readonly string[]) => Promise<number>;
@@ -30,6 +32,8 @@ const LIVE: Readonly<Record<string, () => Promise<{ live: Run; record?: Run }>>>
   etcd: () => import("./etcd/live.ts"),
   etcdctl: () => import("./etcdctl/live.ts"),
   redis: () => import("./redis/live.ts"),
+  redisson: () => import("./redisson/live.ts"),
+  kubernetes: () => import("./kubernetes/live.ts"),
 };
 
 export async function conformance([name = "", ...given]: readonly string[]): Promise<number> {

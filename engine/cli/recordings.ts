@@ -6,7 +6,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join, relative } from "node:path";
 
-export type RecordedSystem = "etcd" | "etcdctl" | "postgres" | "redis" | "zookeeper";
+export type RecordedSystem = "etcd" | "etcdctl" | "kubernetes" | "postgres" | "redis" | "redisson" | "zookeeper";
 
 /**
  * The releases that hold: the tests fail when anything there comes out otherwise. What else is recorded can be looked at with
@@ -15,8 +15,10 @@ export type RecordedSystem = "etcd" | "etcdctl" | "postgres" | "redis" | "zookee
 const HOLD: Readonly<Record<RecordedSystem, readonly string[]>> = {
   etcd: ["3.7.4", "3.4.23"],
   etcdctl: ["3.7.4", "3.4.23"],
+  kubernetes: ["1.34.3"],
   postgres: ["18.6"],
   redis: ["8.8.0", "7.0.15"],
+  redisson: ["4.8.0"],
   zookeeper: ["3.9.6", "3.8.0"],
 };
 

@@ -1,0 +1,58 @@
+/** The `kubernetes` suite: the page's API server must answer the same, and its electors do the same at the same microsecond. */
+import { isDeepStrictEqual } from "node:util";
+import type { Suite } from "../suite.ts";
+import { linesOf } from "../trace-lines.ts";
+import { type Done, ownDeeds } from "./own-elector.ts";
+import { ownResponses } from "./own-server.ts";
+import type { ElectorLine, KubeLine } from "./recording.ts";
+
+export const kubernetesSuite: Suite = {
+  isCase: (path) => path.endsWith(".jsonl"),
+  run: (_, text) => Promise.resolve(differenceIn(linesOf(text) as KubeLine[])),
+};
+
+export function differenceIn(lines: readonly KubeLine[]): string | null {
+  const electors = lines.filter((line) => line.op === "elector");
+  return [ofServer(lines), ...electors.map((one) => ofElector(one, lines))].find((one) => one !== null) ?? null;
+}
+
+function ofServer(lines: readonly KubeLine[]): string | null {
+  const served = lines
+    .filter((line) => "request" in line)
+    .filter(({ op, response }) => op === "call" || response !== undefined);
+  const requests = served.map(({ request }) => request);
+  return firstDifference(
+    served.map(({ response }) => response),
+    ownResponses(requests),
+    (i) => JSON.stringify(requests[i]),
+  );
+}
+
+function ofElector(elector: ElectorLine, lines: readonly KubeLine[]): string | null {
+  const its = lines.filter((line) => "by" in line).filter(({ by }) => by === elector.id);
+  const real = its.map((line) => ({ at: line.at, what: line.op === "says" ? line.what : line.request }));
+  const endsAt = lines.find((line) => line.op === "case")?.endsAt ?? 0;
+  const own = ownDeeds(
+    elector,
+    its.filter((line) => line.op === "request"),
+    endsAt,
+  );
+  return firstDifference(inOrder(real), inOrder(own), () => `elector ${elector.id}`);
+}
+
+/** What two goroutines do at one instant has no order. */
+function inOrder(deeds: readonly Done[]): readonly Done[] {
+  const name = ({ what }: Done): string => (typeof what === "string" ? what : what.method);
+  return deeds.toSorted((a, b) => a.at - b.at || name(a).localeCompare(name(b)));
+}
+
+function firstDifference(
+  real: readonly unknown[],
+  own: readonly unknown[],
+  where: (i: number) => string,
+): string | null {
+  for (let i = 0; i < Math.max(real.length, own.length); i += 1)
+    if (!isDeepStrictEqual(real[i], own[i]))
+      return `${where(i)}\n  expected ${JSON.stringify(real[i])}\n  got      ${JSON.stringify(own[i])}`;
+  return null;
+}
