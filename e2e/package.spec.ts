@@ -5,6 +5,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import type { Page } from "@playwright/test";
+import { Client } from "../engine/cli/gateway/client.ts";
+import { launch, WITH_PAGE } from "../engine/cli/gateway/launch.ts";
 import { leader } from "./cluster.ts";
 import { expect, test } from "./harness.ts";
 import { HAS_V7, linkNamed } from "./links/corpus.ts";
@@ -47,6 +49,9 @@ for (const [name, source] of Object.entries(SOURCES))
       expect(readdirSync(join(installed, "..")).filter((entry) => !entry.startsWith("."))).toStrictEqual(["lockstep"]);
       expect(readdirSync(installed)).not.toContain("node_modules");
       expect(npm(folder, "exec", "--offline", "--", "lockstep", "--version")).toBe(version);
+      await putThroughGateway(page, join(installed, "bin/lockstep.mjs"));
+      const script = 'import("lockstep/etcd").then((it) => it.startEtcd()).then((etcd) => etcd.stop())';
+      execFileSync(process.execPath, ["-e", script], { cwd: folder });
       await visit(page, join(installed, "bin/lockstep.mjs"));
     } finally {
       rmSync(folder, { recursive: true, force: true });
@@ -69,6 +74,19 @@ async function visit(page: Page, program: string): Promise<void> {
       stderr: expect.stringContaining(`Port ${port} is in use`),
     });
   } finally {
+    child.kill();
+  }
+}
+
+async function putThroughGateway(page: Page, program: string): Promise<void> {
+  const { child, endpoints, address } = await launch(WITH_PAGE, program);
+  const own = await page.context().newPage();
+  try {
+    await own.goto(address);
+    await leader(own).waitFor();
+    expect((await new Client(endpoints[0] ?? "").call("KV/Put", { key: "k" })).header?.revision).toBe(2);
+  } finally {
+    await own.close();
     child.kill();
   }
 }

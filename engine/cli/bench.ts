@@ -6,6 +6,7 @@
  */
 import { type Benchmark, type Measured, type Result, resultOf, rounded } from "./bench/benchmark.ts";
 import { engineBenchmarks } from "./bench/engine.ts";
+import { gatewayBenchmarks } from "./bench/gateway.ts";
 import { pageBenchmarks } from "./bench/page.ts";
 import { UsageError } from "./usage.ts";
 
@@ -18,7 +19,7 @@ interface Options {
 
 export async function bench(args: readonly string[]): Promise<number> {
   const { json, long, only } = readOptions(args);
-  const all = [...pageBenchmarks(long), ...engineBenchmarks()];
+  const all = [...pageBenchmarks(long), ...engineBenchmarks(), ...gatewayBenchmarks()];
   const unknown = only.filter((name) => all.every((benchmark) => benchmark.name !== name));
   if (unknown.length > 0)
     throw new UsageError(

@@ -17,7 +17,7 @@ import (
 
 const key = "/jobs/invoice"
 
-var work = flag.Duration("work", 10*time.Second, "how long the lock is held")
+var work = flag.Duration("hold", 10*time.Second, "how long the lock is held")
 
 func TestLockIsHeldForTheWholeWork(t *testing.T) {
 	must := func(err error) {

@@ -1,0 +1,106 @@
+/** Real clients against both forms of the gateway. */
+import { mkdirSync, readFileSync } from "node:fs";
+import { LOCKSTEP } from "../../engine/cli/gateway/launch.ts";
+import { hashIn, leader, shareLink } from "../cluster.ts";
+import { expect } from "../harness.ts";
+import { type Ended, installed, test } from "./fixtures.ts";
+
+// One after the other: the first of each language fetches and compiles its libraries.
+test.describe.configure({ mode: "default", timeout: 600_000 });
+
+const tsx = (file: string) => [process.execPath, "--import", "tsx", file];
+// As the listings are compiled, so that Go's cache serves both.
+const go = (work: string) => [
+  installed("go"),
+  "test",
+  "-C",
+  "examples/go",
+  "-trimpath",
+  "-vet=off",
+  "-v",
+  "-hold",
+  work,
+];
+const java = () => [installed("mvn"), "-B", "-q", "-f", "examples/java"];
+
+const CLIENTS = [
+  ["etcdctl", "all answered", () => [installed("bash"), "e2e/gateway/etcdctl.sh", installed("etcdctl")]],
+  ["etcd3", "all answered", () => tsx("e2e/gateway/etcd3.ts")],
+  ["lock.test", "--- PASS", () => go("10ms")],
+  ["MyLock", "Each worked alone.", java],
+] as const;
+const QUICK = { WORK_SECONDS: "0" };
+
+const runFile = (): string => test.info().outputPath("run.lockstep.json");
+
+function lockstepEtcd(...args: readonly string[]): string[] {
+  mkdirSync(test.info().outputDir, { recursive: true });
+  return [process.execPath, LOCKSTEP, "etcd", "--seed", "7", "--out", runFile(), ...args];
+}
+
+const ended = (code: number, words: string): Ended => ({ code, output: expect.stringContaining(words) as never });
+
+for (const [name, says, command] of CLIENTS) {
+  test(`${name} passes against the cluster in Node`, async ({ start }) => {
+    expect(await start(lockstepEtcd("--", ...command()), QUICK)).toEqual(ended(0, says));
+  });
+
+  test(`${name} passes against the page, and stands on its stage`, async ({ page, gateway }) => {
+    expect(await gateway.start(command(), QUICK)).toEqual(ended(0, says));
+    if (process.platform === "linux") await expect(page.getByRole("group", { name }).first()).toBeVisible();
+  });
+}
+
+test("the Go lock outlasts the leader, and the printed link replays that on the site", async ({
+  start,
+  page,
+  baseURL,
+}) => {
+  const done = await start(
+    lockstepEtcd("--fault", "while a client holds the lock, crash the leader", "--page", baseURL ?? "", "--", ...go("2s")),
+  );
+  expect(done).toEqual(ended(0, "s: crash the leader (n2)"));
+  await page.goto(/replay: (\S+)/.exec(done.output)?.[1] ?? "");
+  await expect(leader(page)).toHaveAccessibleName(/^n[13]/);
+  await expect(page.getByText("From the record")).toBeVisible();
+  expect(hashIn(await shareLink(page))).toBe(JSON.parse(readFileSync(runFile(), "utf8")).hash);
+});
+
+test("lockstep etcd ends with its command's code, or says what is wrong", async ({ start }) => {
+  const exits = lockstepEtcd("--fault", "at 1s, heal", "--", process.execPath, "-e", "process.exit(5)");
+  expect(await start(exits)).toEqual(ended(5, "never struck: at 1s, heal"));
+  expect(await start(lockstepEtcd("--", "./no-such-program"))).toEqual(ended(127, "command not found"));
+  expect(await start(lockstepEtcd("--fault", "at 1s, crash n7"))).toEqual(ended(2, "line 1: There is no n7"));
+});
+
+test("the example in TypeScript passes", async ({ start }) => {
+  expect(await start(tsx("examples/typescript/lock.test.ts"))).toEqual(ended(0, "pass 1"));
+});
+
+for (const [name, command, faults, code, says] of [
+  ["Java", java, "crash-the-leader", 0, "Each worked alone."],
+  ["Java", java, "cut-off-the-holder", 1, "Two worked at once."],
+  ["Go", () => go("10s"), "cut-off-the-holder", 1, "lost /jobs/invoice without letting go"],
+] as const)
+  test(`${name}, ${faults}: ${says}`, { tag: "@long" }, async ({ start }) => {
+    expect(await start(lockstepEtcd("--faults", `examples/faults/${faults}.txt`, "--", ...command()))).toEqual(
+      ended(code, says),
+    );
+  });
+
+for (const [name, command, seen, says] of [
+  ["Java", java, "Its place is gone", "Two worked at once."],
+  ["Go", () => go("10s"), "Its lock is gone", "the lock was gone"],
+] as const)
+  test(`${name}, cut off on the stage: ${says}`, { tag: "@long" }, async ({ page, gateway }) => {
+    const done = gateway.start(command());
+    await page.getByText(name === "Go" ? "Has the lock" : "2 more in line", { exact: true }).waitFor();
+    await page
+      .getByText(name === "Go" ? "Txn" : "Watch", { exact: true })
+      .nth(name === "Go" ? 0 : 1)
+      .waitFor();
+    await page.getByRole("button", { name: /^Cut: / }).click();
+    await page.getByText(seen).waitFor();
+    await page.getByRole("button", { name: /^Mend: / }).click();
+    expect(await done).toEqual(ended(1, says));
+  });

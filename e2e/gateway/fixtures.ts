@@ -1,0 +1,52 @@
+/** The gateway's page with real programs beside it. Needs `node .ci/gateway.mjs` first; `npm test` does that. */
+import { type ChildProcess, spawn } from "node:child_process";
+import { ROOT, which } from "../../.ci/programs.mjs";
+import { findEtcd } from "../../engine/cli/etcd/installed.ts";
+import { launch, type Launched, WITH_PAGE } from "../../engine/cli/gateway/launch.ts";
+import { NEWEST } from "../../engine/index.ts";
+import { leader } from "../cluster.ts";
+import { expect, test as base } from "../harness.ts";
+
+export interface Ended {
+  readonly code: number | null;
+  readonly output: string;
+}
+
+type Start = (command: readonly string[], env?: Readonly<Record<string, string>>) => Promise<Ended>;
+
+export const test = base.extend<{ start: Start; gateway: Launched & { readonly start: Start } }, { served: Launched }>({
+  /** It outlasts every page that uses it. Each page has a cluster of its own. */
+  served: [
+    async ({ browserName: _any }, use) => {
+      const served = await launch(WITH_PAGE);
+      await use(served);
+      served.child.kill();
+    },
+    { scope: "worker" },
+  ],
+  async start({ browserName: _any }, use) {
+    const children: ChildProcess[] = [];
+    await use(([program = "", ...args], env) => {
+      const child = spawn(program, args, { cwd: ROOT, env: { ...process.env, ...env } });
+      children.push(child);
+      let output = "";
+      for (const stream of [child.stdout, child.stderr])
+        stream.on("data", (chunk: Buffer) => (output += chunk.toString()));
+      return new Promise((resolve) => child.on("close", (code) => resolve({ code, output })));
+    });
+    for (const child of children) child.kill("SIGKILL");
+  },
+  async gateway({ page, served, start }, use) {
+    await page.goto(served.address);
+    await expect(leader(page)).toHaveCount(1, { timeout: 40_000 });
+    const [bare, urls] = [served.endpoints.join(), served.endpoints.map((one) => `http://${one}`).join()];
+    const env = { ETCDCTL_ENDPOINTS: bare, ETCD_ENDPOINTS: bare, ETCD_URLS: urls };
+    await use({ ...served, start: (command, more) => start(command, { ...env, ...more }) });
+  },
+});
+
+export function installed(program: string): string {
+  const path = program === "etcdctl" ? findEtcd(NEWEST)?.etcdctl : which(program);
+  test.skip(!path, `${program} is not installed`);
+  return path ?? "";
+}

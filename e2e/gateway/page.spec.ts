@@ -1,0 +1,95 @@
+/** The gateway's page: time, sharing, and who may reach it. */
+import { once } from "node:events";
+import { get, type IncomingMessage } from "node:http";
+import { join } from "node:path";
+import { inflateRawSync } from "node:zlib";
+import { AxeBuilder } from "@axe-core/playwright";
+import { ROOT } from "../../.ci/programs.mjs";
+import { filesIn } from "../../bin/server.mjs";
+import { Client } from "../../engine/cli/gateway/client.ts";
+import { hashIn, leader, shareLink } from "../cluster.ts";
+import { expect } from "../harness.ts";
+import { test } from "./fixtures.ts";
+
+test.describe.configure({ mode: "default", timeout: 120_000 });
+
+const bodyOf = (link: string): string =>
+  inflateRawSync(Buffer.from(link.split("#s=1.")[1] ?? "", "base64url")).toString();
+
+test("a lock outlasts the leader; going back asks first, hangs up, and lets programs in again", async ({
+  page,
+  gateway,
+}) => {
+  const [follower = ""] = gateway.endpoints;
+  const client = new Client(follower);
+  const hungUp = new Promise((resolve) => client.session.on("close", resolve));
+  const { id: lease } = await client.call("Lease/LeaseGrant", { ttl: 600 });
+  const { key } = await client.call("Lock/Lock", { name: "job", lease });
+  await page.getByRole("button", { name: "Crash the leader" }).first().click();
+  await expect(leader(page)).toHaveAccessibleName(/^n[13]/);
+  await expect(page.getByText("Has the lock", { exact: true })).toBeVisible();
+
+  await page.getByRole("button", { name: "Pause", exact: true }).click();
+  await page.getByRole("dialog", { name: "Pause the cluster?" }).getByRole("button", { name: "Cancel" }).click();
+  await client.call("Lock/Unlock", { key });
+
+  await page.getByRole("button", { name: /has the lock job/ }).click();
+  await page.getByRole("dialog", { name: "Go back, and hang up?" }).getByRole("button", { name: "Go back" }).click();
+  await hungUp;
+  await expect(page.getByText("Programs are turned away in the past.")).toBeVisible();
+  expect((await new AxeBuilder({ page }).include("main").analyze()).violations).toEqual([]);
+
+  await page.getByRole("button", { name: "Play", exact: true }).click();
+  await expect(page.getByText("by your clock", { exact: true })).toBeVisible();
+  await expect(async () => void (await new Client(follower).call("KV/Range", { key, serializable: true }))).toPass();
+});
+
+test("time goes on without frames; a shared run warns, masks, and replays without a socket", async ({
+  page,
+  gateway,
+}) => {
+  const hide = (value: boolean) =>
+    page.evaluate((hidden) => {
+      Object.defineProperty(document, "hidden", { value: hidden, configurable: true });
+      document.dispatchEvent(new Event("visibilitychange"));
+    }, value);
+  await hide(true);
+  await new Client(gateway.endpoints[0] ?? "").call("KV/Put", { key: "pin", value: "hunter2" });
+  await hide(false);
+
+  await page.getByRole("button", { name: "Share" }).first().click();
+  const dialog = page.getByRole("dialog");
+  const field = dialog.getByRole("textbox", { name: "Link", exact: true });
+  await expect(dialog).toContainText("passwords too");
+  expect(bodyOf(await field.inputValue())).toContain("hunter2");
+  await dialog.getByRole("checkbox", { name: "Mask values and passwords" }).check();
+  const link = await field.inputValue();
+  expect(bodyOf(link)).toContain("******0");
+  expect(bodyOf(link)).not.toContain("hunter2");
+  expect(link).toMatch(/^http:\/\/127\.0\.0\.1:\d+\/#s=1\./);
+
+  // Even in the gateway's own tab, which has the token.
+  await page.goto(link.replace("/#", "/gateway.html#"));
+  await expect(page.getByText("From the record")).toBeVisible();
+  await expect(new Client(gateway.endpoints[0] ?? "").call("KV/Range", { key: "pin" })).rejects.toThrow();
+  expect(hashIn(await shareLink(page))).toBe(hashIn(link));
+});
+
+test("the socket takes one origin and its token, and the site has none", async ({ served }) => {
+  const { origin, hash } = new URL(served.address);
+  const socket = `/gateway/${hash.replace("#token=", "")}`;
+  const upgrade = { connection: "upgrade", upgrade: "websocket" };
+  for (const [path, headers] of [
+    [socket, { ...upgrade, origin: "https://elsewhere.example" }],
+    [socket, upgrade],
+    [`/gateway/${"0".repeat(32)}`, { ...upgrade, origin }],
+    ["/gateway.html", { host: "elsewhere.example" }],
+  ] as const) {
+    const [response] = (await once(get(origin + path, { headers, agent: false }), "response")) as [IncomingMessage];
+    expect(response.resume().statusCode).toBe(403);
+  }
+  const opens = (folder: string) =>
+    [...filesIn(join(ROOT, folder))].flatMap(([name, file]) => (file.includes("new WebSocket") ? [name] : []));
+  expect(opens("dist-gateway/page")).not.toEqual([]);
+  expect(opens("dist")).toEqual([]);
+});
