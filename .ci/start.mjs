@@ -10,21 +10,21 @@ import { constants, setPriority } from "node:os";
 import { join } from "node:path";
 import { announce } from "../bin/browser.mjs";
 import { readFlags, USUAL_PORT } from "../bin/flags.mjs";
-import { openGateway, USUAL_PORTS } from "../bin/gateway.mjs";
+import { GATEWAY_HELP, openGateway } from "../bin/gateway.mjs";
 import { build } from "./build.mjs";
 import { buildGateway } from "./gateway.mjs";
 import { installPackages } from "./install.mjs";
 import { giveUp, ROOT } from "./programs.mjs";
 
-const HELP = `Usage: npm start -- [--port N] [--no-open] [--dev] [--gateway [--ports A,B,C]]
+const HELP = `Usage: npm start -- [--port N] [--no-open] [--dev] [--gateway]
 
   --port N    the port, or the next free one (default: ${USUAL_PORT})
   --no-open   only print the address
   --dev       serve the sources, and reload as they change
-  --gateway   let real etcd clients connect to the page's cluster
-  --ports …   of its members; 0 for a free one (default: ${USUAL_PORTS})`;
 
-const { port = USUAL_PORT, open, gateway, ports = USUAL_PORTS, more } = readFlags(HELP, { dev: { type: "boolean" } });
+${GATEWAY_HELP}`;
+
+const { port = USUAL_PORT, open, gateway, more } = readFlags(HELP, { dev: { type: "boolean" } });
 
 if (gateway && more["dev"] === true) giveUp("--gateway serves a built page: leave out --dev.");
 await installPackages();
@@ -39,7 +39,7 @@ async function serveGateway() {
   });
   if (building.pid !== undefined) setPriority(building.pid, constants.priority.PRIORITY_LOW);
   process.on("exit", () => building.kill());
-  const serve = await openGateway(ports, once(building, "exit")).catch(({ message }) => giveUp(message));
+  const serve = await openGateway(more, once(building, "exit")).catch(({ message }) => giveUp(message));
   return await serve(join(ROOT, "dist"), port).catch(() => serve(join(ROOT, "dist"), 0));
 }
 

@@ -7,6 +7,8 @@ export interface EtcdOptions {
   readonly members?: number | undefined;
   /** One for each member; free ones unless said. */
   readonly ports?: readonly number[] | undefined;
+  /** In PEM. The ports then take TLS as well; no client is asked for a certificate. */
+  readonly tls?: { readonly cert: string; readonly key: string } | undefined;
   readonly release?: "3.7.4" | "3.4.23" | undefined;
   /** The text of a faults file. */
   readonly faults?: string | undefined;

@@ -2,6 +2,7 @@
 import { parseArgs } from "node:util";
 
 export const USUAL_PORT = 4_173;
+const OF_GATEWAY = ["ports", "cert-file", "key-file"];
 
 /**
  * Ends the program after `--help`, and after a sentence about a flag that is wrong.
@@ -18,15 +19,16 @@ export function readFlags(help, more) {
         open: { type: "boolean", default: true },
         port: { type: "string", short: "p" },
         gateway: { type: "boolean" },
-        ports: { type: "string" },
+        ...Object.fromEntries(OF_GATEWAY.map((flag) => [flag, { type: "string" }])),
         ...more,
       },
       allowNegative: true,
     }).values;
-    const [gateway, ports] = [values["gateway"] === true, /** @type {string | undefined} */ (values["ports"])];
-    if (ports !== undefined && !gateway) throw new Error(`--ports ${ports}: that needs --gateway`);
+    const gateway = values["gateway"] === true;
+    const stray = OF_GATEWAY.find((flag) => flag in values && !gateway);
+    if (stray !== undefined) throw new Error(`--${stray} needs --gateway`);
     if (values["help"] !== true)
-      return { gateway, ports, port: portOf(values["port"]), open: values["open"] === true, more: values };
+      return { gateway, port: portOf(values["port"]), open: values["open"] === true, more: values };
     process.stdout.write(`${help}\n`);
     return process.exit(0);
   } catch (error) {

@@ -5,7 +5,11 @@ import { fileURLToPath } from "node:url";
 import { loadEngine } from "./engine.mjs";
 import { answer, fileAt, filesIn } from "./server.mjs";
 
-export const USUAL_PORTS = "2379,22379,32379";
+const USUAL_PORTS = "2379,22379,32379";
+export const GATEWAY_HELP = `With --gateway, real etcd clients can connect to the page's cluster:
+
+  --ports A,B,C                one for each member; 0 for a free one (default: ${USUAL_PORTS})
+  --cert-file F --key-file F   those ports take TLS as well`;
 const PAGE = "/gateway.html";
 
 const say = (/** @type {string} */ line) => void process.stdout.write(`  ${line}\n`);
@@ -13,12 +17,12 @@ const say = (/** @type {string} */ line) => void process.stdout.write(`  ${line}
 /**
  * Opens the members' ports.
  *
- * @param {string} ports as `--ports` has them
+ * @param {import("../engine/cli/gateway/options.ts").PortFlags} flags
  * @param {Promise<unknown>} siteBuilt the page does not wait for it
  * @returns {Promise<typeof import("./server.mjs").serve>} what serves the site and the page, and gives the page's address
  */
-export async function openGateway(ports, siteBuilt = Promise.resolve()) {
-  const bridge = await (await loadEngine()).Bridge.open(ports, say);
+export async function openGateway(flags, siteBuilt = Promise.resolve()) {
+  const bridge = await (await loadEngine()).Bridge.open({ ports: USUAL_PORTS, ...flags }, say);
   const own = filesIn(fileURLToPath(new URL("../dist-gateway/page", import.meta.url)));
   return async (site, port) => {
     const others = siteBuilt.then(() => filesIn(site)).catch(() => new Map());

@@ -6,20 +6,20 @@ import { fileURLToPath } from "node:url";
 import { announce } from "./browser.mjs";
 import { loadEngine } from "./engine.mjs";
 import { readFlags, USUAL_PORT } from "./flags.mjs";
-import { openGateway, USUAL_PORTS } from "./gateway.mjs";
+import { GATEWAY_HELP, openGateway } from "./gateway.mjs";
 import { serve as serveSite } from "./server.mjs";
 
-const HELP = `Usage: lockstep [--port N] [--no-open] [--gateway [--ports A,B,C]]
+const HELP = `Usage: lockstep [--port N] [--no-open] [--gateway]
        lockstep etcd [flags] -- COMMAND …     a cluster for tests; see lockstep etcd --help
 
 Serves Lockstep's page on 127.0.0.1, and opens it in your browser.
 
   -p, --port N    the port; 0 for any free one (default: ${USUAL_PORT}, or a free one if that is taken)
       --no-open   only print the address
-      --gateway   let real etcd clients connect to the page's cluster
-      --ports …   of its members; 0 for a free one (default: ${USUAL_PORTS})
   -v, --version   print the version
-  -h, --help      print this help`;
+  -h, --help      print this help
+
+${GATEWAY_HELP}`;
 
 const ROOT = fileURLToPath(new URL("..", import.meta.url));
 const SITE = join(ROOT, "dist");
@@ -30,9 +30,7 @@ const flags = readFlags(HELP, { version: { type: "boolean", short: "v" } });
 if (flags.more["version"] === true) {
   process.stdout.write(`${JSON.parse(readFileSync(join(ROOT, "package.json"), "utf8")).version}\n`);
 } else if (existsSync(join(SITE, "index.html")) && (!flags.gateway || existsSync(join(ROOT, "dist-gateway/page")))) {
-  const serve = flags.gateway
-    ? await openGateway(flags.ports ?? USUAL_PORTS).catch(({ message }) => fail(message))
-    : serveSite;
+  const serve = flags.gateway ? await openGateway(flags.more).catch(({ message }) => fail(message)) : serveSite;
   const address = serve(SITE, flags.port ?? USUAL_PORT);
   announce(
     await address.catch((error) => (flags.port === undefined ? serve(SITE, 0) : portRefused(error))),

@@ -29,10 +29,10 @@ export function Ground({ layout }: { readonly layout: StageLayout }) {
       onPointerDown={(event) => event.stopPropagation()}
     >
       <div className={css["ground"]} style={styleOf(ground)}>
-        <h3>
+        <h2>
           <OutsideMark /> {door === null ? words.recorded : words.yourMachine}
           {door === "open" ? <small>{words.clock[clock]}</small> : null}
-        </h3>
+        </h2>
         {guests.length === 0 && door === "open" ? <Invitation /> : null}
       </div>
       <svg className={css["lines"]} width={layout.width} height={layout.height} aria-hidden>

@@ -2,8 +2,10 @@ import { useEffect, useId, useRef, useState } from "react";
 import type { Language } from "../i18n/language.ts";
 import { useLanguage, useText } from "../i18n/use-text.ts";
 import { usePlayer } from "../player/use.ts";
+import { MaskChoice } from "../share/mask-choice.tsx";
 import { Save } from "../share/save.tsx";
 import { ofSandbox } from "../share/source.ts";
+import { useLink } from "../share/use-link.ts";
 import { useStoryAddress } from "../share/use-story-address.ts";
 import type { LinkProblem } from "../store/problem.ts";
 import { Button } from "../ui/button.tsx";
@@ -21,24 +23,13 @@ export default function ShareDialog({ what, onClose }: Props) {
   const { text } = language;
   const player = usePlayer();
   const story = useStoryAddress();
-  const [address, setAddress] = useState<string | null>(null);
-  const [failed, setFailed] = useState<LinkProblem | null>(null);
-  useEffect(() => {
-    let current = true;
-    const prepare = async (): Promise<void> => {
-      const outcome = await player.share();
-      if (!current) return;
-      if (outcome.ok) setAddress(outcome.value);
-      else setFailed(outcome.problem);
-    };
-    void prepare();
-    return () => {
-      current = false;
-    };
-  }, [player]);
+  const link = useLink();
+  const address = link?.ok ? link.value : null;
+  const failed = link?.ok === false ? link.problem : null;
   return (
     <Dialog title={text(`${what}.heading`)} close={text("app.close")} onClose={onClose}>
       <p>{text(`${what}.what`)}</p>
+      <MaskChoice />
       {failed === null ? null : <p role="alert">{whyNot(language, failed)}</p>}
       {address === null ? (
         failed !== null ? null : (

@@ -198,7 +198,10 @@ export class WorldPlayer implements Host {
   }
 
   async recording(): Promise<Recording | null> {
-    return await this.line.call((coordinator, key) => coordinator.recording(key));
+    const { masked } = readWorld(this.world);
+    const run = await this.line.call((coordinator, key) => coordinator.recording(key));
+    const given = run !== null && masked ? await this.askStudio((studio) => studio.mask(run)) : run;
+    return given instanceof Error ? null : given;
   }
 
   async setFutures(futures: Futures): Promise<void> {

@@ -67,6 +67,8 @@ export interface WorldState {
   readonly brokeAt: BreakpointHit | null;
   /** The moment of a link that is being replayed to; null once it is there, or something else was asked for. */
   readonly goal: Goal | null;
+  /** The run is being shared without the values that real programs sent. */
+  readonly masked?: boolean;
   readonly playing: boolean;
   readonly speed: Speed;
   /** At the speed that it deserves: how time goes, and what it was last slowed for. */

@@ -57,7 +57,14 @@ test("the Go lock outlasts the leader, and the printed link replays that on the 
   baseURL,
 }) => {
   const done = await start(
-    lockstepEtcd("--fault", "while a client holds the lock, crash the leader", "--page", baseURL ?? "", "--", ...go("2s")),
+    lockstepEtcd(
+      "--fault",
+      "while a client holds the lock for 300ms, crash the leader",
+      "--page",
+      baseURL ?? "",
+      "--",
+      ...go("2s"),
+    ),
   );
   expect(done).toEqual(ended(0, "s: crash the leader (n2)"));
   await page.goto(/replay: (\S+)/.exec(done.output)?.[1] ?? "");
@@ -71,6 +78,15 @@ test("lockstep etcd ends with its command's code, or says what is wrong", async 
   expect(await start(exits)).toEqual(ended(5, "never struck: at 1s, heal"));
   expect(await start(lockstepEtcd("--", "./no-such-program"))).toEqual(ended(127, "command not found"));
   expect(await start(lockstepEtcd("--fault", "at 1s, crash n7"))).toEqual(ended(2, "line 1: There is no n7"));
+});
+
+test("with a certificate, the ports take TLS too", async ({ start }) => {
+  const [cert, key] = [test.info().outputPath("cert.pem"), test.info().outputPath("key.pem")];
+  const request = "req -x509 -newkey rsa:2048 -nodes -subj /CN=etcd -addext subjectAltName=IP:127.0.0.1".split(" ");
+  const put = [installed("etcdctl"), "--cacert", cert, "--dial-timeout=60s", "--command-timeout=60s", "put", "k", "v"];
+  const command = lockstepEtcd("--cert-file", cert, "--key-file", key, "--", ...put);
+  await start([installed("openssl"), ...request, "-out", cert, "-keyout", key]);
+  expect(await start(command)).toEqual(ended(0, "OK"));
 });
 
 test("the example in TypeScript passes", async ({ start }) => {

@@ -33,7 +33,7 @@ test("a lock outlasts the leader; going back asks first, hangs up, and lets prog
   await page.getByRole("dialog", { name: "Pause the cluster?" }).getByRole("button", { name: "Cancel" }).click();
   await client.call("Lock/Unlock", { key });
 
-  await page.getByRole("button", { name: /has the lock job/ }).click();
+  await page.getByRole("button", { name: /is done with job/ }).click();
   await page.getByRole("dialog", { name: "Go back, and hang up?" }).getByRole("button", { name: "Go back" }).click();
   await hungUp;
   await expect(page.getByText("Programs are turned away in the past.")).toBeVisible();
@@ -63,8 +63,8 @@ test("time goes on without frames; a shared run warns, masks, and replays withou
   await expect(dialog).toContainText("passwords too");
   expect(bodyOf(await field.inputValue())).toContain("hunter2");
   await dialog.getByRole("checkbox", { name: "Mask values and passwords" }).check();
+  await expect.poll(async () => bodyOf(await field.inputValue())).toContain("******0");
   const link = await field.inputValue();
-  expect(bodyOf(link)).toContain("******0");
   expect(bodyOf(link)).not.toContain("hunter2");
   expect(link).toMatch(/^http:\/\/127\.0\.0\.1:\d+\/#s=1\./);
 

@@ -88,7 +88,11 @@ async function onRealEtcd(): Promise<Load | null> {
   const installed = findEtcd(NEWEST);
   if (installed === null) return null;
   const etcd = await RealEtcd.start(installed);
-  try { return await load([new URL(etcd.url).host]); } finally { await etcd.destroy(); }
+  try {
+    return await load([new URL(etcd.url).host]);
+  } finally {
+    await etcd.destroy();
+  }
 }
 
 /** The session as the page's worker has it, with checkpoints, by a clock that is turned by hand. */

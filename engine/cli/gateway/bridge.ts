@@ -4,7 +4,7 @@ import type { IncomingMessage } from "node:http";
 import type { Duplex } from "node:stream";
 import { type WebSocket, WebSocketServer } from "ws";
 import { type Heard, REPLACED } from "../../gateway/protocol.ts";
-import { checkOptions, numberIn } from "./options.ts";
+import { checkOptions, type PortFlags, portOptions } from "./options.ts";
 import { Ports } from "./ports.ts";
 import { Switchboard } from "./switchboard.ts";
 
@@ -17,9 +17,9 @@ export class Bridge {
   readonly #say: (line: string) => void;
   readonly #sockets = new WebSocketServer({ noServer: true, maxPayload: PAYLOAD_BYTES_MAX });
 
-  /** @param ports as the flag has them */
-  static async open(ports: string, say: (line: string) => void): Promise<Bridge> {
-    return new Bridge(await Ports.listen(checkOptions({ ports: ports.split(",").map(numberIn) }).ports), say);
+  static async open(flags: PortFlags, say: (line: string) => void): Promise<Bridge> {
+    const { ports, tls } = checkOptions(portOptions(flags));
+    return new Bridge(await Ports.listen(ports, tls), say);
   }
 
   private constructor(ports: Ports, say: (line: string) => void) {

@@ -23,9 +23,9 @@ const WITHIN_MS = 30_000;
 const LOOKS_EVERY = 50 * MS;
 
 export async function startEtcd(options: EtcdOptions = {}): Promise<Etcd> {
-  const { seed, ports: wanted, release, faults: file, onStrike } = checkOptions(options);
+  const { seed, ports: wanted, tls, release, faults: file, onStrike } = checkOptions(options);
   const faults = readFaults(file, gatewaySpec(seed, wanted).config);
-  const ports = await Ports.listen(wanted);
+  const ports = await Ports.listen(wanted, tls);
   // Nobody goes back in it, so it keeps no checkpoints.
   const run = new Run(gatewaySpec(seed, ports.numbers, release), [], NO_LIMIT, SYSTEMS_KIT);
   const scene = new Scene();

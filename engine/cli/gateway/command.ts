@@ -11,7 +11,7 @@ import { FaultProblem } from "../../gateway/faults/phrases.ts";
 import { vocabulary } from "../../gateway/faults/vocabulary.ts";
 import { RUN_FILE_ENDING } from "../../scenario/run-file.ts";
 import { startEtcd } from "./cluster.ts";
-import { numberIn } from "./options.ts";
+import { numberIn, portOptions } from "./options.ts";
 
 const HELP = `Usage: lockstep etcd [flags] [-- COMMAND …]
 
@@ -25,6 +25,7 @@ ETCD_ENDPOINTS (host:port,…) and in ETCD_URLS (http://host:port,…).
   --seed N        fixes the cluster's timeouts, delays and ids (default: 1)
   --members N     1 to 9 (default: 3)
   --ports A,B,C   one for each member (default: free ones)
+  --cert-file F, --key-file F   the ports take TLS as well
   --release R     ${RELEASES.join(" (default) or ")}
   --out FILE      where the run file goes (default: a temporary folder)
   --page URL      print a link to this Lockstep page, if the run fits one
@@ -39,6 +40,8 @@ const FLAGS = {
   seed: TEXT,
   members: TEXT,
   ports: TEXT,
+  "cert-file": TEXT,
+  "key-file": TEXT,
   release: TEXT,
   out: TEXT,
   page: TEXT,
@@ -71,14 +74,14 @@ export async function etcdCommand(args: readonly string[]): Promise<number> {
   return code === 0 && report.broken !== null ? 1 : code;
 }
 
-function optionsOf({ seed, members, ports, release, faults, fault = [], page, out }: Flags): EtcdOptions {
+function optionsOf({ seed, members, release, faults, fault = [], page, out, ...rest }: Flags): EtcdOptions {
   if (page !== undefined && !(/^https?:/.test(page) && URL.canParse(page)))
     throw new Error(`--page ${page}: an address begins with http:// or https://.`);
   if (out !== undefined) accessSync(dirname(out), files.W_OK);
   return {
     seed: seed === undefined ? undefined : numberIn(seed),
     members: members === undefined ? undefined : numberIn(members),
-    ports: ports?.split(",").map(numberIn),
+    ...portOptions(rest),
     release: release as EtcdOptions["release"],
     faults: [...(faults === undefined ? [] : [readFileSync(faults, "utf8").trimEnd()]), ...fault].join("\n"),
     onStrike: (strike) => say(`${strike.seconds.toFixed(3)} s: ${strike.fault} (${strike.struck.join(", ")})`),

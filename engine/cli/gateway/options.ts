@@ -1,4 +1,5 @@
 /** What both forms of the gateway are told, checked. */
+import { readFileSync } from "node:fs";
 import * as v from "valibot";
 import type { EtcdOptions } from "../../../bin/etcd.mjs";
 import { RELEASES } from "../../etcd/releases.ts";
@@ -18,6 +19,9 @@ const Options = v.strictObject(
     ),
     release: v.optional(v.picklist(RELEASES, `The releases are ${RELEASES.join(" and ")}.`)),
     faults: v.optional(v.string("Faults are the text of a faults file."), ""),
+    tls: v.optional(
+      v.message(v.strictObject({ cert: v.string(), key: v.string() }), "tls is { cert, key }, as PEM text."),
+    ),
     onStrike: v.optional(v.function("onStrike is a function.")),
   },
   ({ received }) => `There is no option ${received}.`,
@@ -34,4 +38,13 @@ export function checkOptions(given: EtcdOptions) {
 /** Of a flag. `Number` alone would take "" and "0x10". */
 export function numberIn(text: string): number {
   return /^\d+$/.test(text) ? Number(text) : Number.NaN;
+}
+
+export type PortFlags = Readonly<Partial<Record<"ports" | "cert-file" | "key-file", string>>>;
+
+/** Of the flags that both forms have. */
+export function portOptions({ ports, "cert-file": cert, "key-file": key }: PortFlags): EtcdOptions {
+  if (!cert !== !key) throw new UsageError("--cert-file and --key-file go together.");
+  const tls = cert && key ? { cert: readFileSync(cert, "utf8"), key: readFileSync(key, "utf8") } : undefined;
+  return { ports: ports?.split(",").map(numberIn), tls };
 }

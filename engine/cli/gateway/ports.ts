@@ -1,6 +1,8 @@
 /** The members' ports, on loopback only. A connection reaches the world once it has begun to speak HTTP. */
 import { once } from "node:events";
 import { type AddressInfo, createServer, type Server, type Socket } from "node:net";
+import { createSecureContext, type SecureContext, TLSSocket } from "node:tls";
+import type { EtcdOptions } from "../../../bin/etcd.mjs";
 import type { ProcessId } from "../../sim/command.ts";
 import { MEMBER_IDS } from "../../systems/contract/cluster.ts";
 import { UsageError } from "../usage.ts";
@@ -15,17 +17,20 @@ const SILENT_MAX = 500;
 /** For a connection's first words, and for the member to take it up. */
 const OPENS_WITHIN_MS = 30_000;
 const SNIFFED_BYTES = 4;
+const TLS_HANDSHAKE = 0x16;
 
 export class Ports {
   /** Null while there is no world: connections are closed. */
   board: Switchboard | null = null;
+  #tls: SecureContext | undefined;
   readonly #servers: Server[] = [];
   /** Those that are not on the board yet, the oldest first. */
   readonly #silent = new Set<Socket>();
 
   /** @param wanted one for each member; 0 for any free one */
-  static async listen(wanted: readonly number[]): Promise<Ports> {
+  static async listen(wanted: readonly number[], tls: EtcdOptions["tls"]): Promise<Ports> {
     const ports = new Ports();
+    ports.#tls = tls && contextOf(tls);
     for (const [i, port] of wanted.entries()) {
       const server = createServer({ noDelay: true }, (socket) => ports.#accept(socket, MEMBER_IDS[i] as ProcessId));
       server.maxConnections = CONNECTIONS_MAX;
@@ -66,8 +71,16 @@ export class Ports {
       socket.pause().removeAllListeners("data").unshift(first);
       const word = first.toString("latin1", 0, SNIFFED_BYTES);
       if (/^[A-Z]{3}[A-Z ]$/.test(word)) void this.#plugIn(socket, member, word === "PRI ");
+      else if (first[0] === TLS_HANDSHAKE && this.#tls && !(socket instanceof TLSSocket)) this.#secure(socket, member);
       else end(socket);
     });
+  }
+
+  #secure(socket: Socket, member: ProcessId): void {
+    this.#silent.delete(socket.setTimeout(0));
+    // gRPC offers only HTTP/2. Whoever offers both wants JSON.
+    const options = { isServer: true, secureContext: this.#tls, ALPNProtocols: ["http/1.1", "h2"] };
+    this.#accept(new TLSSocket(socket, options), member);
   }
 
   async #plugIn(socket: Socket, member: ProcessId, isHttp2: boolean): Promise<void> {
@@ -79,5 +92,13 @@ export class Ports {
       else serveHttp1(socket, line);
       socket.resume();
     });
+  }
+}
+
+function contextOf(tls: NonNullable<EtcdOptions["tls"]>): SecureContext {
+  try {
+    return createSecureContext(tls);
+  } catch (error) {
+    throw new UsageError(`The certificate and its key cannot be used (${(error as Error).message}).`);
   }
 }

@@ -24,7 +24,9 @@ function isFromAPage({
   headers: { origin, host = "localhost", "sec-fetch-site": site = "none" },
 }: IncomingMessage): boolean {
   return (
-    origin !== undefined || site !== "none" || !/^(?:127\.0\.0\.1|localhost|\[::1\]|0\.0\.0\.0)(?::\d+)?$/i.test(host)
+    origin !== undefined ||
+    site !== "none" ||
+    !/^(?:127\.0\.0\.1|(?:[\w-]+\.)*localhost|\[::1\]|0\.0\.0\.0)(?::\d+)?$/i.test(host)
   );
 }
 
