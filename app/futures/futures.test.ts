@@ -86,6 +86,10 @@ it.each([
   expect(click(id, label).difference.headline).toBe(headline);
 });
 
+it("a rule names both futures, whatever else is set with it", () => {
+  expect(click("figure-8", "Keep the rule").names).toEqual(["Without the rule", "With the rule"]);
+});
+
 it("futures that are too long are compared up to one instant, and the cut makes no difference", () => {
   const run = { spec: { seed: 1, config: DEFAULT_CONFIG }, commands: [] };
   const fork = forkOf(SYSTEMS_KIT, [run, run], 0, 86_400 * SECOND, 500);

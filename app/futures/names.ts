@@ -43,7 +43,9 @@ export function nameOf(future: Named, other: Named, origin: Micros, words: Words
       "{}",
       "process" in command ? processName(String(command.process), isLab) : "",
     ) ?? "";
-  if (own !== undefined && isSetting(own)) return say(own, 0);
+  // Settings come as a whole: beside a rule that is off, the others are the same in both.
+  const [ownRule, theirs] = [own, lacks].map((deed) => deed !== undefined && kindOf(deed.command) === "rule");
+  if (own !== undefined && (ownRule || !theirs) && isSetting(own)) return say(own, 0);
   if (lacks !== undefined && (own === undefined || isSetting(lacks))) return say(lacks, 1);
   return own === undefined ? words.sameDeeds : words.deed(say(own, 0), when(words, own.at - origin));
 }

@@ -10,14 +10,15 @@ import { assert } from "../../engine/index.ts";
 import type { Outcome, StoryOutcome } from "../../engine/outcomes.ts";
 import { storyPath } from "../story/addresses.ts";
 import { comparePages } from "./compare/compare-pages.tsx";
-import { isStory, termOf, textOf, titleOf } from "./entry.ts";
+import { isStory } from "./entry.ts";
 import { Head } from "./head.tsx";
 import { ListPage } from "./list-page.tsx";
 import { Shapes } from "./picture.tsx";
-import { postersOf, previewPath, previewsOf, verdictOf } from "./posters.ts";
+import { postersOf, previewsOf } from "./posters.ts";
 import { CasePage, MissingPage, ScenesPage, UP } from "./story-pages.tsx";
 import style from "./styles/page.css?inline";
-import { CHINESE, ENGLISH, type Said, type Words } from "./words.tsx";
+import { metas, pictureTags, tags, tagsOf } from "./tags.tsx";
+import { CHINESE, ENGLISH, type Words } from "./words.tsx";
 
 export interface Site {
   /** The text of its index.html. */
@@ -120,52 +121,5 @@ function body(main: ReactNode, root = UP, isList = false): string {
       <Shapes />
       {main}
     </>,
-  );
-}
-
-function tagsOf(outcome: Outcome, own: Words, url: string | undefined): string {
-  const preview =
-    url === undefined
-      ? {}
-      : { "og:url": url + storyPath(outcome.id, own.sandbox.lang), ...pictureTags(outcome, own, url) };
-  return tags((words) => titleOf(outcome, words), `${textOf(outcome, own)} (${termOf(outcome, own)})`, own, preview);
-}
-
-type Tags = Readonly<Record<string, string>>;
-
-function pictureTags(outcome: Outcome, words: Words, url: string): Tags {
-  return {
-    "og:image": url + previewPath(outcome, words),
-    "og:image:width": "1200",
-    "og:image:height": "630",
-    "og:image:alt": verdictOf(outcome, words),
-    "twitter:card": "summary_large_image",
-  };
-}
-
-function tags(title: Said, description: string, own = ENGLISH, more: Tags = {}): string {
-  const [en, zh, shown] = [ENGLISH, CHINESE, own].map((words) => `${title(words)} · Lockstep`);
-  const heading = renderToStaticMarkup(
-    <title data-en={en} data-zh-cn={zh}>
-      {shown}
-    </title>,
-  );
-  const usual = {
-    description,
-    "og:type": "website",
-    "og:site_name": "Lockstep",
-    "og:locale": own === ENGLISH ? "en_US" : "zh_CN",
-    "og:title": title(own),
-    "og:description": description,
-    "twitter:card": "summary",
-  };
-  return heading + metas({ ...usual, ...more });
-}
-
-function metas(all: Tags): string {
-  return renderToStaticMarkup(
-    Object.entries(all).map(([name, content]) => (
-      <meta key={name} {...(name.startsWith("og:") ? { property: name } : { name })} content={content} />
-    )),
   );
 }

@@ -22,7 +22,7 @@ import { bandsOf, spanFor, ticksFor } from "./timeline-scale.ts";
 import { TimelineScenes } from "./timeline-scenes.tsx";
 import css from "./timeline.module.css";
 
-const Branches = lazyWorded(() => import("./branches.tsx"));
+const Futures = lazyWorded(() => import("../futures/strip.tsx"));
 
 /** In how many steps a span is drawn anew while time runs. */
 const COARSE = 50;
@@ -161,7 +161,7 @@ export default function Timeline() {
         {size === null ? null : <Lanes {...{ width, span, x, scale, from, end }} />}
         <div ref={head} className={css["head"]} data-now={past ? undefined : ""} />
       </div>
-      <Suspense fallback={null}>{forked ? <Branches /> : null}</Suspense>
+      <Suspense fallback={null}>{forked ? <Futures {...{ x, left, width }} /> : null}</Suspense>
     </section>
   );
 }

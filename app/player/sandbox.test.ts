@@ -203,3 +203,33 @@ describe("the whole run", () => {
     },
   );
 });
+
+describe("what if", () => {
+  it("leaves one deed out and keeps the later ones; that future is the same from a link", async () => {
+    const { player, world, runTo, link, instant } = await open("?seed=7&autoplay=0");
+    await runTo(1);
+    await player.dispatch(crash("n5"));
+    await runTo(2);
+    await player.dispatch(crash("n1"));
+    await runTo(3);
+    await player.whatIf(instant(1));
+    await player.whatIf(instant(1));
+    expect(world()).toMatchObject({ branches: 1, compared: 0 });
+    const other = await open("", await link());
+    for (const one of [player, other.player]) {
+      await one.switchBranch(0);
+      await one.seek(instant(3));
+    }
+    expect((await player.recording())?.commands).toMatchObject([{ at: instant(2), command: crash("n1") }]);
+    expect(other.world().hash).toBe(world().hash);
+  });
+
+  it("a future that fits no run cannot be compared, and the run goes on", async () => {
+    const { player, world, runTo } = await open("?seed=7&autoplay=0");
+    const run = { spec: world().spec, commands: [] };
+    const unfit = { ...run, commands: [{ n: 40, at: 1, command: crash("n1") }] };
+    expect(await player.askStudio((studio) => studio.forkOf([run, unfit], 0, SECOND))).toBeInstanceOf(Error);
+    await runTo(1);
+    expect(world().view.at).toBe(SECOND);
+  });
+});

@@ -27,7 +27,7 @@ export interface RunToShare extends Future, Futures {
 
 /** The versions stand first, so that they are known of one that was cut short. */
 export function bodyOf({ spec, commands, at, n, hash, view, name, futures = [] }: RunToShare): object {
-  const others = futures.map((future) => {
+  const others = futures.slice(-LINK_LIMITS.futures).map((future) => {
     const after = partingOf(commands, future.commands)?.commands ?? commands.length;
     return { name: future.name, after, commands: future.commands.slice(after), n: future.n, at: future.at };
   });

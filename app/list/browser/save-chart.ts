@@ -1,0 +1,22 @@
+import { stillOf } from "../../picture/canvas.ts";
+import { snapshotOf } from "../../picture/snapshot.ts";
+import { saveFile } from "../../ui/save-file.ts";
+import { currentTheme } from "../../ui/theme.ts";
+
+/** Buttons that save a comparison as it is shown. Without a script they would do nothing, so they are made here. */
+export function offerSaving(chart: HTMLElement): void {
+  const buttons = (["svg", "png"] as const).map((as) =>
+    Object.assign(document.createElement("button"), {
+      textContent: `↓ ${as.toUpperCase()}`,
+      onclick: async () => saveFile(await stillOf(snapshotOf(chart, shownTheme()), as), `comparison.${as}`),
+    }),
+  );
+  const row = Object.assign(document.createElement("p"), { className: "saves" });
+  row.append(...buttons);
+  chart.after(row);
+}
+
+function shownTheme(): "light" | "dark" {
+  const chosen = currentTheme();
+  return chosen !== "auto" ? chosen : matchMedia("(prefers-color-scheme: dark)").matches ? "dark" : "light";
+}
