@@ -81,6 +81,8 @@ export class Easel {
         const still =
           Math.abs(factor - 1) > 1e-3 ? Math.max(0, Math.min(shift / (1 - factor), this.#canvas.clientWidth)) : 0;
         this.#inquiry.move(factor, this.#partOf(still), this.#partOf(still * factor + shift));
+        // With many lanes the page is taller than the screen: the lane that was grasped stays under the hand.
+        if (transform.k === 1) this.#canvas.closest("dialog")?.scrollBy(0, -transform.y);
         last = transform;
       })
       .on("end", () => select(this.#canvas).property("__zoom", (last = zoomIdentity)));

@@ -27,7 +27,7 @@ export function Lists({ inquiry, charted }: Props) {
   const { reader, voice, ribbons } = charted;
   const { words } = voice;
   const answer = useStore(inquiry.store, (look) => look.answer);
-  const from = useStore(inquiry.store, ({ axis, window }) => axis.instant(window.from));
+  const from = useStore(inquiry.store, ({ axis, window }) => Math.max(0, axis.instant(window.from)));
   const to = useStore(inquiry.store, ({ axis, window }) => axis.instant(window.to));
   const events = useMemo(() => {
     const first = reader.eventFrom(from);

@@ -13,7 +13,7 @@ export default function WhyOffer() {
   const label = useView((view) => raisedBy(view, words)?.[0]);
   const about = useView((view) => raisedBy(view, words)?.[1]);
   return (
-    <div className={css["offer"]}>
+    <div className={css["offer"]} data-stacked="">
       {about === undefined ? null : <WhyButton question={{ about }}>{label}</WhyButton>}
       <WhyButton />
     </div>

@@ -3,6 +3,7 @@ import { MS } from "../base/units.ts";
 import type { Note } from "../trace/view.ts";
 import { type Reasons, type Step, stepAt } from "./answer.ts";
 import { timeoutBefore } from "./elections.ts";
+import { expiryAlong, requestBefore } from "./locks.ts";
 import { obstacle, outageStep, serversOf } from "./obstacles.ts";
 import type { Reader } from "./reader.ts";
 
@@ -16,33 +17,47 @@ export function whyAny(reader: Reader, event: number): Reasons {
   const waitAt = (link: number): number => reader.at(link) - reader.at(reader.cause(link));
   const start = whole.findIndex((link) => reader.type(link) === "woke" && waitAt(link) >= WAIT_MIN);
   const chain = start < 0 ? whole : whole.slice(0, start + 1);
-  const root = chain.at(-1) ?? event;
-  const [title, gist] = [{ says: "whyThis" }, { says: "event", event }] as const;
-  if (reader.type(root) === "command" && chain.length <= 2 && reader.type(event) !== "lost")
+  const [root = event, title] = [chain.at(-1), { says: "whyThis" } as const];
+  const takes = reader.at(event) - reader.at(root);
+  if (reader.type(root) === "command" && takes === 0 && reader.messageOf(event) === undefined)
     return { title, gist: { says: "fromOutside" }, steps: [stepAt(reader, event)], ends: [[event]] };
-  const notes = reader
-    .notesAlong(chain)
-    .filter((note) => note.at > reader.at(root) && note.at < reader.at(event) && note.means !== "quiet");
-  const decided = [...new Map<number, Note>(notes.map((note) => [note.at, note])).values()].slice(-NOTES_TOLD);
-  const slowest = chain.slice(0, -1).find((link) => 2 * waitAt(link) > reader.at(event) - reader.at(root));
+  const notes = reader.notesAlong(chain).filter(({ at, means }) => at < reader.at(event) && means !== "quiet");
+  // An election has an answer of its own: this one begins with who won.
+  const won = notes.findLast(({ what }) => what === "became-leader");
+  const decided = [...new Map<number, Note>(notes.map((note) => [note.at, note])).values()].filter(
+    ({ at }) => at > (won?.at ?? 0),
+  );
+  const slowest = chain.slice(0, -1).find((link) => 2 * waitAt(link) > takes);
   const steps = [
-    ...originOf(reader, chain),
-    ...decided.map((note) => stepAt(reader, note.event)),
-    slowest === undefined ? undefined : delayAt(reader, slowest),
     failureOf(reader, event, root),
-    event === root && start >= 0 ? undefined : stepAt(reader, event),
+    ...(won ? [stepAt(reader, won.event)] : (expiryAlong(reader, chain) ?? originOf(reader, chain))),
+    stepAt(reader, event),
+    slowest === undefined ? undefined : delayAt(reader, slowest),
+    ...decided.slice(-NOTES_TOLD).map((note) => stepAt(reader, note.event)),
+    quorumOf(reader, chain),
   ];
-  return { title, gist, steps, ends: [[event, reader.at(root) - 1]] };
+  const onePerSpot = steps.filter(
+    (step, i) => i === steps.findIndex((other) => other?.at === step?.at && other?.lane === step?.lane),
+  );
+  return { title, gist: { says: "event", event }, steps: onePerSpot, ends: [[event, won?.at ?? reader.at(root) - 1]] };
+}
+
+/** Of a commit: the disk that it had waited for. */
+function quorumOf(reader: Reader, chain: readonly number[]): Step | undefined {
+  if (reader.note(chain[0] ?? 0)?.what !== "committed") return undefined;
+  return stepAt(reader, chain.slice(0, 4).find((link) => reader.type(link) === "synced") ?? 0);
 }
 
 function originOf(reader: Reader, chain: readonly number[]): (Step | undefined)[] {
   const root = chain.at(-1) ?? 0;
   const timeout = timeoutBefore(reader, root);
   if (timeout !== undefined) return [timeout.silencer, timeout.step];
+  const asked = requestBefore(reader, chain[0] ?? 0);
   const span = reader.at(root) - reader.at(reader.cause(root));
   if (reader.type(root) === "woke" && span > 0)
     return [
       delayAt(reader, root) ?? stepAt(reader, root, { says: "timerEnds", who: reader.id(reader.lane(root)), span }),
+      reader.messageOf(asked)?.label ? stepAt(reader, asked) : undefined,
     ];
   if (reader.type(root) !== "command") return [stepAt(reader, root)];
   const told = reader.notesAlong(chain).find(({ at }) => at === reader.at(root))?.event;
@@ -62,13 +77,22 @@ function delayAt(reader: Reader, link: number): Step | undefined {
   return stepAt(reader, message.sent, { says: "travels", who: reader.id(message.from), other: who, span });
 }
 
-/** What stood in the way of a message that was lost, or of a call that got no answer. */
+/** What stood in the way of a message that was lost, of an entry that is missing, or of a call that got no answer. */
 function failureOf(reader: Reader, event: number, root: number): Step | undefined {
   const { at, lane } = reader.spot(event);
   const message = reader.messageOf(event);
   if (message?.lost === "cut") return obstacle(reader, message.from, [message.to], { from: at, to: message.endsAt });
   if (message?.lost === "receiver-down") return obstacle(reader, message.to, [], { from: at, to: message.endsAt });
   const note = reader.note(event);
+  if (note?.what === "append-refused") {
+    const [missed] = reader
+      .copies("index", Number(note.figures["index"]))
+      .filter((copy) => reader.id(copy.lane) === note.figures["from"])
+      .slice(-1);
+    return missed && missed.from <= at
+      ? obstacle(reader, lane, [missed.lane], { from: missed.from, to: missed.from })
+      : undefined;
+  }
   if (note?.what.endsWith("-unknown") !== true) return undefined;
   const member = reader.laneOf(note.figures["member"]);
   return obstacle(reader, member, [lane, ...serversOf(reader, member)], {

@@ -10,16 +10,19 @@ export function entryLostBy(reader: Reader, event: number): Copy | undefined {
   return gone.find(({ label }) => label !== "") ?? gone[0];
 }
 
-/** If a rule broke as a leader won without an entry that counted as committed: that entry, as lost there and then. */
+/** If a rule broke and the next leader won without an entry that counted as committed: that entry, as lost there and then. */
 export function entryLostInBreach(reader: Reader): Copy | undefined {
-  const reign = reader.chart.bands.find(({ kind, from }) => kind === "leads" && from === reader.chart.violation?.at);
+  const reign = reader.chart.bands.find(
+    ({ kind, from }) => kind === "leads" && from >= (reader.chart.violation?.at ?? Infinity),
+  );
   const commit = reign && reader.notesIn(0, reign.from - 1).findLast(({ what }) => what === "committed");
   if (reign === undefined || commit === undefined) return undefined;
   const copies = reader.copies("index", Number(commit.figures["index"]));
   const theirs = copies.find((copy) => reader.id(copy.lane) === commit.process && covers(copy, commit.at));
-  const isKept = copies.some(
-    (copy) => copy.lane === reign.lane && copy.term === theirs?.term && covers(copy, reign.from),
-  );
+  const own = copies.find((copy) => copy.lane === reign.lane && covers(copy, reign.from - 1));
+  // A log that begins behind it has it in a snapshot.
+  const [last] = reader.logAt(reign.lane, reign.from - 1, 1);
+  const isKept = own === undefined ? (last?.index ?? Infinity) > (theirs?.index ?? 0) : own.term === theirs?.term;
   return theirs === undefined || isKept ? undefined : { ...theirs, to: reign.from, ended: reign.began };
 }
 

@@ -145,7 +145,7 @@ function whyKnown(reader: Reader, event: number, at: Micros): Reasons | undefine
       const grant = grants.find(
         ({ expired, to, name }) => expired && to === reader.at(event) && (isUntold || named.includes(name)),
       );
-      return grant && whyExpired(reader, grant);
+      return grant && whyExpired(reader, grant, event);
     }
   }
 }

@@ -7,7 +7,7 @@ import { losses, obstacle, outageStep, serversOf } from "./obstacles.ts";
 import type { Reader } from "./reader.ts";
 
 /** The last time that a client asked for what led to this event; 0 if a timer came between. */
-function requestBefore(reader: Reader, event: number): number {
+export function requestBefore(reader: Reader, event: number): number {
   const isClients = (link: number): boolean => reader.chart.lanes[reader.lane(link)]?.kind === "client";
   const link = reader.chain(event).find((one) => isClients(one) || reader.type(one) === "woke") ?? 0;
   return isClients(link) ? link : 0;
@@ -33,6 +33,15 @@ function endOf(reader: Reader, grant: Grant): (Step | undefined)[] {
     heir && stepAt(reader, heir.began, { says: "becomesPrimary", who: reader.id(heir.lane) }),
     { at: to, lane, phrase: gone },
   ];
+}
+
+/** The end of a lock or a lease whose expiry lies on this chain. */
+export function expiryAlong(reader: Reader, chain: readonly number[]): readonly (Step | undefined)[] | undefined {
+  const [from, to] = [reader.at(chain.at(-1) ?? 0), reader.at(chain[0] ?? 0)];
+  const grant = reader.chart.grants.find(
+    (one) => one.expired && from <= one.to && one.to <= to && timerBefore(reader, one.to) === chain.at(-1),
+  );
+  return grant && whyExpired(reader, grant).steps.slice(-2);
 }
 
 /** The timer that set off what a server did at this instant; 0 if none did, or it was a client's. */
@@ -71,10 +80,10 @@ function lastRenewal(reader: Reader, { lane, leases }: Grant): Step | undefined 
   );
 }
 
-export function whyExpired(reader: Reader, grant: Grant): Reasons {
+export function whyExpired(reader: Reader, grant: Grant, end = reader.serverEventAt(grant.to)): Reasons {
   const { lane, began, to } = grant;
   const renewal = lastRenewal(reader, grant);
-  const [from, end] = [renewal?.at ?? grant.from, reader.serverEventAt(to)];
+  const from = renewal?.at ?? grant.from;
   const renewed = reader.serverEventAt(from);
   const request = requestBefore(reader, renewed);
   const both = {

@@ -47,7 +47,10 @@ export function cutStep(reader: Reader, { began, from, sender, receiver }: Cut, 
 }
 
 export function idsOf(reader: Reader, lanes: readonly number[]): string {
-  return lanes.map((lane) => reader.id(lane)).join(" ");
+  return lanes
+    .toSorted((a, b) => a - b)
+    .map((lane) => reader.id(lane))
+    .join(" ");
 }
 
 export function serversOf({ chart }: Reader, but = -1): number[] {

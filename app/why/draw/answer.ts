@@ -84,14 +84,21 @@ export function drawSteps(sheet: Sheet, avoided: readonly Box[]): void {
   const covered = (box: Box, others: readonly Box[]): number => sum(others, (other) => overlap(box, other));
   // The second round lets the first make room for the last.
   for (const [i, { spot, places }] of [...steps.entries(), ...steps.entries()]) {
-    const others = [...spots, ...placed.flatMap((other, j) => (other && j !== i ? [other.box] : []))];
+    const captions = placed.flatMap((other, j) => (other && j !== i ? [other.box] : []));
+    const [others, marks] = [[...spots, ...captions], sheet.taken.filter((box) => overlap(box, around(spot, 2)) === 0)];
     placed[i] = least(places, ({ box, number, lines }) => {
       const outside = box.width * box.height - overlap(box, plot);
-      const leader = around([(number[0] + spot[0]) / 2, (number[1] + spot[1]) / 2], 2, Math.abs(number[1] - spot[1]));
+      const leader = around(
+        [(number[0] + spot[0]) / 2, (number[1] + spot[1]) / 2],
+        Math.abs(number[0] - spot[0]) / 3 + 2,
+        Math.abs(number[1] - spot[1]),
+      );
       const far = Math.hypot(number[0] - spot[0], number[1] - spot[1]);
       return (
         40 * outside +
-        12 * (covered(box, others) + covered(leader, others)) +
+        12 * covered(box, others) +
+        4 * covered(leader, captions) +
+        3 * covered(leader, marks) +
         4 * covered(box, sheet.taken) +
         covered(box, avoided) +
         5 * far +

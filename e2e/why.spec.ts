@@ -1,0 +1,58 @@
+/** The space-time diagram, from a story and from the sandbox. */
+import { readFile } from "node:fs/promises";
+import { AxeBuilder } from "@axe-core/playwright";
+import { leader, openCluster, pause, virtualTime, whoLeads } from "./cluster.ts";
+import { expect, test } from "./harness.ts";
+
+test.use({ contextOptions: { reducedMotion: "reduce" } });
+
+test("a story's question opens its answer, which can be read as a list and saved", async ({ page }) => {
+  await page.goto("/");
+  await page.getByRole("button", { name: "Why does B hold the lock?" }).click();
+  const view = page.getByRole("dialog", { name: "Space-time" });
+  await expect(view.getByRole("heading")).toHaveText("Why does B hold the lock?");
+  await view.getByRole("button", { name: "Why was B’s update lost?" }).click();
+  await expect(view.getByRole("listitem")).toHaveText([/A freezes/, /time is up/, /B has the lock/, /writes over/]);
+  expect((await new AxeBuilder({ page }).include("dialog").analyze()).violations).toEqual([]);
+
+  await view.getByText("Save…").click();
+  const files = { SVG: /^<svg.*A wakes up/s, PNG: /^.PNG/, "JSON Lines": /^\{"id":1,"cause":0/, ShiViz: /^\(\?<host>/ };
+  for (const [name, begins] of Object.entries(files)) {
+    const [file] = await Promise.all([page.waitForEvent("download"), view.getByRole("button", { name }).click()]);
+    expect(await readFile(await file.path(), "utf8")).toMatch(begins);
+  }
+
+  await view.getByRole("button", { name: "As a list" }).click();
+  await expect(view.getByRole("table", { name: "Who was what" })).toContainText("A thinks it has it");
+  await page.keyboard.press("Escape");
+  await expect(page.getByRole("button", { name: "Why does B hold the lock?" })).toBeFocused();
+});
+
+test("the sandbox asks why there is no leader; keys and a click move the run, the wheel the window", async ({
+  page,
+}) => {
+  await openCluster(page, { autoplay: "1" });
+  await pause(page);
+  const [{ id }, crashedAt] = [await whoLeads(page), await virtualTime(page)];
+  await leader(page).click();
+  await page.getByRole("main").getByRole("button", { name: "Why is there no leader?" }).click();
+  const view = page.getByRole("dialog", { name: "Space-time" });
+  await expect(view.getByRole("listitem").first()).toHaveText(`${id} crashes.`);
+
+  const diagram = view.getByRole("application");
+  await diagram.press("0");
+  await diagram.press("Home");
+  await diagram.press("PageDown");
+  await diagram.press("Enter");
+  await expect(view.getByRole("listitem").first()).toContainText("Its timer ends first.");
+
+  await diagram.press("0");
+  await diagram.click({ position: { x: 600, y: 4 } });
+  await diagram.dispatchEvent("wheel", { deltaY: -1_000, clientX: 640, clientY: 300 });
+  await view.getByRole("button", { name: "As a list" }).click();
+  await expect(view.getByRole("table", { name: /^Events, 0\.000 s/ })).toHaveCount(0);
+  await view.getByRole("button", { name: "Whole run" }).click();
+  await expect(view.getByRole("table", { name: /^Events, 0\.000 s/ })).toBeVisible();
+  await view.getByRole("button", { name: "Back to the stage" }).click();
+  await expect.poll(() => virtualTime(page)).toBeLessThan(crashedAt);
+});

@@ -1,0 +1,53 @@
+import { describe, expect, it } from "vitest";
+import { SECOND } from "../base/units.ts";
+import { covers, isFault } from "./chart.ts";
+import { Charter } from "./charter.ts";
+import { chartOf, runOf, traceOf } from "./testing.ts";
+
+const RUN = runOf("pause-open-write");
+const WHOLE = chartOf(RUN);
+
+describe("a chart", () => {
+  it("has programs, then what they guard, then servers, and no lane for a machine that is off", () => {
+    expect(WHOLE.lanes.filter(({ used }) => used).map(({ name }) => name)).toEqual(["A", "B", "r1", "n1", "n2", "n3"]);
+  });
+
+  it("ends each message where it arrived, also at a process that takes it up later", () => {
+    const arrivals = new Map<number, number>();
+    for (const { event, at } of traceOf(RUN).toReversed())
+      if (event.type === "delivered" || event.type === "buffered") arrivals.set(event.message, at);
+    const { id, endsAt } = WHOLE.messages;
+    expect(arrivals.size).toBeGreaterThan(1_000);
+    expect([...arrivals].filter(([message, at]) => endsAt[id.indexOf(message)] !== at)).toEqual([]);
+  });
+
+  it("is the same when it was broken off, and when the run went on meanwhile", () => {
+    const charter = new Charter();
+    expect(charter.chart(RUN, () => true)).toBeTypeOf("number");
+    chartOf({ ...RUN, until: 12 * SECOND }, charter);
+    expect(chartOf(RUN, charter)).toEqual(WHOLE);
+  });
+
+  it("is made anew when the past is another", () => {
+    const charter = new Charter();
+    chartOf({ ...RUN, commands: [] }, charter);
+    expect(chartOf(RUN, charter).bands).toEqual(WHOLE.bands);
+    expect(chartOf({ ...RUN, commands: [] }, charter).notes.filter(isFault)).toEqual([]);
+  });
+
+  it.each([0, 21 * SECOND, RUN.until])(
+    "of a run that is too long has the whole summary, and the detail around %i µs",
+    (around) => {
+      const { detail, events, first, bands, grants, writes, notes } = chartOf({ ...RUN, around }, new Charter(500));
+      expect(covers(detail, around)).toBe(true);
+      expect(events.size).toBeLessThan(550);
+      expect(events.cause).toEqual(WHOLE.events.cause.slice(first - 1, first - 1 + events.size));
+      expect([bands, grants, writes, notes.filter(isFault)]).toEqual([
+        WHOLE.bands,
+        WHOLE.grants,
+        WHOLE.writes,
+        WHOLE.notes.filter(isFault),
+      ]);
+    },
+  );
+});

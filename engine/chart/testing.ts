@@ -1,0 +1,37 @@
+/** For tests: a story's run, its chart, and its trace as the world told it. */
+import { assert, present } from "../base/assert.ts";
+import { Live } from "../scenario/live.ts";
+import { NO_LIMIT } from "../scenario/position.ts";
+import { SYSTEMS_KIT } from "../scenario/systems.ts";
+import type { TraceEvent } from "../sim/events.ts";
+import { ALL_STORIES } from "../story/catalog.ts";
+import type { ReadersDeed } from "../story/film.ts";
+import { perform } from "../story/perform.ts";
+import { plotOf } from "../story/story.ts";
+import type { Chart, Wanted } from "./chart.ts";
+import { Charter } from "./charter.ts";
+
+export function runOf(id: string, future?: string, own: readonly ReadersDeed[] = []): Wanted {
+  const plot = plotOf(
+    present(
+      ALL_STORIES.find((story) => story.id === id),
+      `story ${id}`,
+    ),
+    future,
+  );
+  const { commands, endsAt } = perform(SYSTEMS_KIT, plot, own);
+  return { spec: plot.spec, commands, until: endsAt, around: 0 };
+}
+
+export function chartOf(wanted: Wanted, charter = new Charter()): Chart {
+  const chart = charter.chart(wanted);
+  assert(typeof chart !== "number", "nobody told it to give back");
+  return chart;
+}
+
+export function traceOf({ spec, commands, until }: Wanted): TraceEvent[] {
+  const [live, trace] = [new Live(spec, null, SYSTEMS_KIT), [] as TraceEvent[]];
+  live.listener = (traced) => void trace.push({ ...traced });
+  while (live.replayOne(commands, { n: NO_LIMIT, at: until, commands: NO_LIMIT }));
+  return trace;
+}

@@ -1,0 +1,109 @@
+/** The space-time diagram of a long run, in the built page: its frames, and its answers. */
+import type { Page } from "@playwright/test";
+import { present } from "../../base/assert.ts";
+import { MS, SECOND } from "../../base/units.ts";
+import { DEFAULT_CONFIG } from "../../scenario/config.ts";
+import { Run } from "../../scenario/run.ts";
+import { clientIds, memberIds } from "../../systems/contract/cluster.ts";
+import { type Benchmark, type Measured, median, quantile } from "./benchmark.ts";
+import { type Opened, type Stand, taskSeconds, withStand } from "./browser.ts";
+import { linkTo } from "./page.ts";
+import type { RecordedRun } from "./recordings.ts";
+
+const EVENTS = 100_000;
+
+export const SPACE_TIME: readonly Benchmark[] = [
+  {
+    name: "frame-time-diagram",
+    unit: "ms, p95",
+    budget: 16.8,
+    better: "lower",
+    measure: (say) => withStand(say, frames),
+  },
+  { name: "why", unit: "ms, p95", budget: 50, better: "lower", measure: (say) => withStand(say, answers) },
+];
+
+/** Ten writes a second, and every ten seconds the next member is down for one. */
+async function longRun(): Promise<RecordedRun> {
+  const run = new Run({ seed: 7, config: DEFAULT_CONFIG });
+  const [client, members] = [present(clientIds(DEFAULT_CONFIG)[0], "a client"), memberIds(DEFAULT_CONFIG)];
+  for (let i = 0; run.position.n < EVENTS; i += 1) {
+    const process = present(members[Math.floor(i / 100) % members.length], "a member");
+    if (i % 100 === 50 || i % 100 === 60) run.command({ type: i % 100 === 50 ? "crash" : "restart", process });
+    run.command({ type: "write", client, member: null, value: `v${i}` });
+    await run.advance(run.position.at + 100 * MS);
+  }
+  return { ...run.position, spec: run.spec, commands: run.commands, hash: run.hash, note: `${run.position.n} events` };
+}
+
+async function opened({ site, newPage }: Stand): Promise<Opened & { readonly note: string }> {
+  const [run, tab] = [await longRun(), await newPage()];
+  const { page, cdp } = tab;
+  await cdp.send("Performance.enable", { timeDomain: "threadTicks" });
+  await page.goto(`${site.address}${linkTo(run)}`);
+  await page.waitForFunction(
+    (seconds) => Number(document.querySelector("output")?.textContent) >= seconds,
+    run.at / SECOND,
+    { timeout: 180_000 },
+  );
+  const began = performance.now();
+  await page.getByRole("button", { name: "Space-time" }).click();
+  await diagram(page).waitFor();
+  return { ...tab, note: `${run.note}, opened in ${Math.round(performance.now() - began)} ms` };
+}
+
+const diagram = (page: Page) => page.getByRole("application", { name: "Space-time" });
+
+/** With each frame it is dragged and zoomed: from the whole run to some 40 ms and back, three times. */
+async function frames(stand: Stand): Promise<Measured> {
+  const { page, cdp, note } = await opened(stand);
+  const before = await taskSeconds(cdp);
+  const intervals = await diagram(page).evaluate(async (canvas) => {
+    const at = (clientX: number) => ({ clientX, clientY: 400, view: window, bubbles: true, cancelable: true });
+    const times: number[] = [];
+    for (let frame = 0; frame < 720; frame += 1) {
+      const to = 640 + 30 * Math.sin(frame / 10);
+      for (const [type, x] of [
+        ["mousedown", 640],
+        ["mousemove", to],
+        ["mouseup", to],
+      ] as const)
+        canvas.dispatchEvent(new MouseEvent(type, at(x)));
+      canvas.dispatchEvent(new WheelEvent("wheel", { ...at(640), deltaY: frame % 240 < 120 ? -54 : 54 }));
+      times.push(await new Promise(requestAnimationFrame));
+    }
+    return times.slice(1).map((time, i) => time - (times[i] ?? 0));
+  });
+  const work = (((await taskSeconds(cdp)) - before) * 1_000) / intervals.length;
+  const late = `${intervals.filter((ms) => ms > 20).length} of ${intervals.length} frames over 20 ms`;
+  return {
+    value: quantile(intervals, 0.95),
+    note: `${note}; ${late}, ${work.toFixed(1)} ms of main-thread work a frame`,
+  };
+}
+
+/** From the key or the click until the answer is drawn: events all over the run, and the questions offered there. */
+async function answers(stand: Stand): Promise<Measured> {
+  const { page, note } = await opened(stand);
+  const times: number[] = [];
+  for (let i = 0; i < 60; i += 1) {
+    await diagram(page).press("0");
+    await diagram(page).click({ position: { x: 160 + 16 * i, y: 4 } });
+    await diagram(page).press(i % 4 === 0 ? "ArrowRight" : "PageDown");
+    await page.waitForTimeout(300); // the stage behind it goes to that moment
+    const asks =
+      i % 2 === 0
+        ? page.getByRole("dialog").getByRole("button", { name: "Why?" })
+        : page.getByRole("group", { name: "Questions" }).getByRole("button").first();
+    times.push(
+      await asks.evaluate(async (button: HTMLElement) => {
+        const began = performance.now();
+        button.click();
+        await new Promise(requestAnimationFrame);
+        if (document.querySelector("dialog li") === null) throw new Error("no answer");
+        return performance.now() - began;
+      }),
+    );
+  }
+  return { value: quantile(times, 0.95), note: `${note}; median ${median(times).toFixed(1)} ms of ${times.length}` };
+}
