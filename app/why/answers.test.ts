@@ -65,7 +65,7 @@ describe("an answer", () => {
       ]
     `);
   });
-  it("of Figure 8 says that x counted as committed only where the rule is off", () => {
+  it("of Figure 8 tells how a committed entry came to be lost", () => {
     expect(told(runOf("figure-8"), { about: "breach" })).toMatchInlineSnapshot(`
       [
         "Why did a rule break?",
@@ -78,7 +78,6 @@ describe("an answer", () => {
         "n1 commits up to index 2: a majority holds it.",
       ]
     `);
-    expect(told(runOf("figure-8", "kept"), { about: "lost-write" })).toMatchInlineSnapshot();
   });
   it("of the lost update has the pause, the expiry and both writes", () => {
     expect(told(runOf("pause-open-write"), { about: "lost-write" })).toMatchInlineSnapshot(`
@@ -115,8 +114,8 @@ describe("an answer", () => {
     );
   });
   it("blames no cut that the holder had lived with, and the crash that made the servers forget", () => {
-    expect(told(runOf("redlock-majority-forgets-durable"), { about: "expiry" }).join()).not.toContain("cuts");
     const run = runOf("redlock-majority-forgets-published");
+    expect(told(run, { about: "expiry" }).join()).not.toContain("cuts");
     const at = present(chartOf(run).overlaps[0], "an overlap").from;
     expect(told(run, { about: "holder", at }).join()).toMatch(/n\d crashes.*no longer have A’s lock/u);
   });

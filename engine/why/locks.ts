@@ -55,7 +55,8 @@ function unrenewed(reader: Reader, { lane, from, to, leases }: Grant): Step | un
   const during = { from: leases.at(-1)?.from ?? from, to };
   const step = obstacle(reader, lane, serversOf(reader), during);
   const isCut = step?.phrase.says === "cutFrom";
-  if (step === undefined || step.at >= (isCut ? from : during.from) || step.lane === lane || step.lane < 0) return step;
+  if (step === undefined || step.at >= (isCut ? from : during.from) || (step.lane === lane && !isCut) || step.lane < 0)
+    return step;
   return losses(reader, (sender) => sender === lane, during) && step;
 }
 
