@@ -68,14 +68,13 @@ describe("an answer", () => {
   it("of Figure 8 tells how a committed entry came to be lost", () => {
     expect(told(runOf("figure-8"), { about: "breach" })).toMatchInlineSnapshot(`
       [
-        "Why did a rule break?",
-        "n1, the leader of term 4, commits the older entry at term 1, index 2 by counting its copies alone.",
+        "Why was “x” lost?",
+        "It counted as committed, yet the new leader did not have it. Raft’s rules are there to prevent this.",
         "A rule of Raft is switched off.",
-        "n2 crashes.",
-        "n1 hears no leader for …, and asks for votes.",
-        "n1 has the votes of a majority and leads term 4.",
-        "n3 refuses entries from n1 at index 2: the entry before them would be term 1, index 2, and there its log has nothing (§5.3).",
-        "n1 commits up to index 2: a majority holds it.",
+        "n1 stores “x”, of term 1.",
+        "n2 stores “y”, of term 2.",
+        "n1 counts “x” as committed.",
+        "n2 wins term 5 without “x”: its last entry is from a newer term.",
       ]
     `);
   });
@@ -83,9 +82,9 @@ describe("an answer", () => {
     expect(told(runOf("pause-open-write"), { about: "lost-write" })).toMatchInlineSnapshot(`
       [
         "Why was B’s update lost?",
-        "A wrote after B, without having the lock. The file did not check.",
+        "A wrote after B, without having the lock. The file took the write.",
         "A freezes for …. It can send nothing.",
-        "A’s time is up. The servers drop its lock.",
+        "A’s time is up. It loses the lock.",
         "B has the lock now, and writes.",
         "A wakes up, and writes over B’s update.",
       ]

@@ -51,6 +51,7 @@ export interface Sentences {
   staleToken: Who;
   afterExpiry: Who;
   afterOther: Who;
+  tookOver: Who;
   wasFree: None;
   notGranted: None;
   notRenewed: None;

@@ -203,5 +203,18 @@ export function whyPrimary(reader: Reader, { lane, began, from }: Band): Reasons
   const order = reader.messageOf(reader.cause(began));
   const becomes = { says: "becomesPrimary", who } as const;
   const steps = [hindered, stepAt(reader, order?.sent ?? reader.cause(began)), stepAt(reader, began, becomes)];
-  return { title: { says: "whyPrimary", who }, gist: hindered?.phrase ?? becomes, steps, ends: [[began]] };
+  return {
+    title: { says: "whyPrimary", who },
+    gist: hindered && before.lane !== lane ? { says: "tookOver", who: reader.id(before.lane) } : becomes,
+    steps,
+    ends: [[began]],
+  };
+}
+
+/** How a leader came to be out of date without knowing; nothing if it is not. */
+export function deposition(reader: Reader, lane: number, at: Micros): (Step | undefined)[] {
+  const reigns = reader.bandsAt(at, "leads");
+  const heir = reigns.at(-1);
+  if (heir === undefined || heir.lane === lane || reigns.every((reign) => reign.lane !== lane)) return [];
+  return [obstacle(reader, lane, [heir.lane], { from: heir.from, to: at }), stepAt(reader, heir.began)];
 }

@@ -3,7 +3,7 @@ import type { Micros } from "../base/units.ts";
 import { type Band, covers } from "../chart/chart.ts";
 import { type Answer, type Question, type Reasons, type Step, stepAt } from "./answer.ts";
 import { whyAny } from "./any-event.ts";
-import { whyNoLeader, whyPrimary, whyRefused, whySteppedDown, whyWon } from "./elections.ts";
+import { deposition, whyNoLeader, whyPrimary, whyRefused, whySteppedDown, whyWon } from "./elections.ts";
 import { entryLostBy, entryLostInBreach, whyEntryLost } from "./entries.ts";
 import { grantAt, whyBelieves, whyExpired, whyTooLate, whyWaits } from "./locks.ts";
 import type { Reader } from "./reader.ts";
@@ -44,12 +44,12 @@ function whyBreach(reader: Reader, reasons: Reasons): Reasons | undefined {
   const settled = reader.faults.findLast(({ what, at }) => what === "settings-changed" && at <= violation.at);
   const off = settled?.figures["broken"] ? stepAt(reader, settled.event, { says: "ruleOff" }) : undefined;
   const lost = entryLostInBreach(reader);
-  const told: Reasons = (lost && whyEntryLost(reader, lost)) ?? {
-    ...reasons,
-    title: { says: "whyBreach" },
-    gist: { says: "breach", violation },
-  };
-  return { ...told, steps: [off, ...told.steps] };
+  const loss = lost && whyEntryLost(reader, lost);
+  if (loss !== undefined) return { ...loss, steps: [off, ...loss.steps] };
+  const [{ event, at }, gist] = [violation, { says: "breach", violation } as const];
+  const before = reasons.steps.filter((step) => step?.at !== at);
+  const steps = [off, ...deposition(reader, reader.lane(event), at), ...before, stepAt(reader, event, gist)];
+  return { title: { says: "whyBreach" }, gist, steps, ends: reasons.ends };
 }
 
 interface Subject {

@@ -50,14 +50,14 @@ function timerBefore(reader: Reader, at: Micros): number {
   return reader.chart.lanes[reader.lane(woke)]?.kind === "server" ? woke : 0;
 }
 
-/** What kept a holder from renewing. A fault that it had lived with counts only if it cost a message. */
+/** What kept a holder from renewing. Of faults that it had lived with, only a cut that cost a message counts. */
 function unrenewed(reader: Reader, { lane, from, to, leases }: Grant): Step | undefined {
   const during = { from: leases.at(-1)?.from ?? from, to };
   const step = obstacle(reader, lane, serversOf(reader), during);
   const isCut = step?.phrase.says === "cutFrom";
   if (step === undefined || step.at >= (isCut ? from : during.from) || (step.lane === lane && !isCut) || step.lane < 0)
     return step;
-  return losses(reader, (sender) => sender === lane, during) && step;
+  return isCut && losses(reader, (sender) => sender === lane, during) ? step : undefined;
 }
 
 /** What made the servers lose or end a grant before its time: a crash while it lasted, or a clock that goes wrong. */

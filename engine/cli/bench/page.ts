@@ -1,13 +1,13 @@
 /** The benchmarks of the product as people meet it: the built page, in Chromium. */
 import { readFileSync } from "node:fs";
-import { deflateRawSync } from "node:zlib";
 import type { Page } from "@playwright/test";
 import { SECOND } from "../../base/units.ts";
-import { ENGINE_VERSION } from "../../scenario/version.ts";
 import { type Benchmark, type Measured, median, quantile, spread } from "./benchmark.ts";
 import { type Stand, taskSeconds, withStand } from "./browser.ts";
 import { recordingOf } from "./engine.ts";
+import { linkTo } from "./link.ts";
 import type { RecordedRun } from "./recordings.ts";
+import { diagramAnswers, diagramFrames } from "./space-time.ts";
 import { firstView, initialScripts, SLOW_4G } from "./story.ts";
 import { measureWorkerSteps } from "./worker-steps.ts";
 
@@ -28,6 +28,8 @@ export function pageBenchmarks(long: boolean): readonly Benchmark[] {
     [{ name: "frame-time-story", unit: "ms, p95", budget: 16.8, better: "lower" }, frameTimeOfStory],
     [{ name: "frame-time", unit: "ms, p95", budget: 16.8, better: "lower" }, frameTime],
     [{ name: "frame-time-locks", unit: "ms, p95", budget: 16.8, better: "lower" }, frameTimeOfLocks],
+    [{ name: "frame-time-diagram", unit: "ms, p95", budget: 16.8, better: "lower" }, diagramFrames],
+    [{ name: "why", unit: "ms, p95", budget: 50, better: "lower" }, diagramAnswers],
     [{ name: "main-thread-idle", unit: "% busy", budget: 10, better: "lower" }, mainThread],
     [{ name: "worker-steps", unit: "steps/s", budget: 7_000, better: "higher" }, measureWorkerSteps],
     [
@@ -207,10 +209,4 @@ async function play(page: Page, site: Stand["site"], speed: number, run: Recorde
     run.at / SECOND,
     { timeout: 180_000 },
   );
-}
-
-/** The fragment that brings a page to the moment of a recording, as `app/player/link.ts` reads it. */
-function linkTo({ spec, commands, at, n, hash }: RecordedRun): string {
-  const body = JSON.stringify({ v: ENGINE_VERSION, ...spec, commands, at, n, hash, view: {} });
-  return `#s=1.${deflateRawSync(body, { level: 9 }).toString("base64url")}`;
 }

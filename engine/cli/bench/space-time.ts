@@ -5,23 +5,12 @@ import { MS, SECOND } from "../../base/units.ts";
 import { DEFAULT_CONFIG } from "../../scenario/config.ts";
 import { Run } from "../../scenario/run.ts";
 import { clientIds, memberIds } from "../../systems/contract/cluster.ts";
-import { type Benchmark, type Measured, median, quantile } from "./benchmark.ts";
-import { type Opened, type Stand, taskSeconds, withStand } from "./browser.ts";
-import { linkTo } from "./page.ts";
+import { type Measured, median, quantile } from "./benchmark.ts";
+import { type Opened, type Stand, taskSeconds } from "./browser.ts";
+import { linkTo } from "./link.ts";
 import type { RecordedRun } from "./recordings.ts";
 
 const EVENTS = 100_000;
-
-export const SPACE_TIME: readonly Benchmark[] = [
-  {
-    name: "frame-time-diagram",
-    unit: "ms, p95",
-    budget: 16.8,
-    better: "lower",
-    measure: (say) => withStand(say, frames),
-  },
-  { name: "why", unit: "ms, p95", budget: 50, better: "lower", measure: (say) => withStand(say, answers) },
-];
 
 /** Ten writes a second, and every ten seconds the next member is down for one. */
 async function longRun(): Promise<RecordedRun> {
@@ -55,7 +44,7 @@ async function opened({ site, newPage }: Stand): Promise<Opened & { readonly not
 const diagram = (page: Page) => page.getByRole("application", { name: "Space-time" });
 
 /** With each frame it is dragged and zoomed: from the whole run to some 40 ms and back, three times. */
-async function frames(stand: Stand): Promise<Measured> {
+export async function diagramFrames(stand: Stand): Promise<Measured> {
   const { page, cdp, note } = await opened(stand);
   const before = await taskSeconds(cdp);
   const intervals = await diagram(page).evaluate(async (canvas) => {
@@ -83,7 +72,7 @@ async function frames(stand: Stand): Promise<Measured> {
 }
 
 /** From the key or the click until the answer is drawn: events all over the run, and the questions offered there. */
-async function answers(stand: Stand): Promise<Measured> {
+export async function diagramAnswers(stand: Stand): Promise<Measured> {
   const { page, note } = await opened(stand);
   const times: number[] = [];
   for (let i = 0; i < 60; i += 1) {
