@@ -56,7 +56,7 @@ export const MAY = {
   "app/store": door,
   "app/player": [...door, "engine/worker", "app/store"],
   "app/scene": screen,
-  "app/why": [...screen, "app/scene/glyphs.ts", "engine/worker"],
+  "app/why": [...screen, "app/scene/glyphs.ts", "app/panels/breach.ts", "engine/worker"],
   "app/panels": screen,
   "app/story": [...stage, "engine/worker"],
   "app/list": [...stage, "app/story", "engine/outcomes.ts"],
