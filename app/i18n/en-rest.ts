@@ -171,8 +171,6 @@ export const enRest = {
     "This run is too long for a link, which holds at most {limit}. Go back to an earlier moment, and share that. Or save it as a file.",
   "share.not-valid": "A link cannot hold this run: {path} is out of range.",
   "embed.heading": "Put this run on your page",
-  "embed.what": "The stage with its transport, in a sandboxed frame.",
-  "embed.code": "HTML",
 
   "help.key.tabs": "Story, State, Code, Set-up",
   "help.heading": "How to use it",

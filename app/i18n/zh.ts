@@ -348,8 +348,6 @@ const zhRaft = {
   "share.not-valid": "这次运行无法放进链接：{path} 超出范围。",
   "embed.button": "嵌入",
   "embed.heading": "把这次运行放到你的网页上",
-  "embed.what": "画面与播放控制，放在沙盒框架中。",
-  "embed.code": "HTML",
 
   "help.key.tabs": "场景、状态、代码、设置",
   "help.heading": "使用方法",

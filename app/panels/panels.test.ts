@@ -4,7 +4,6 @@ import { languageOf, loadLang } from "../i18n/language.ts";
 import { breachWords } from "./breach.ts";
 import { cellState } from "./log-rows.ts";
 import { latestNotes } from "./note-line.tsx";
-import { frameOf } from "./share-dialog.tsx";
 import { bandsOf, spanFor, ticksFor } from "./timeline-scale.ts";
 import { writeStage } from "./write-stage.ts";
 
@@ -94,14 +93,6 @@ describe("what just happened", () => {
     const notes = [note(1, "lock-believed"), note(2, "committed")];
     expect(latestNotes(notes, 1, true).map(({ what }) => what)).toEqual(["lock-believed"]);
     expect(latestNotes(notes, 1, false).map(({ what }) => what)).toEqual(["committed"]);
-  });
-});
-
-describe("the frame to embed", () => {
-  it("shows the single-file page beside ours, and may run scripts only", () => {
-    const frame = frameOf("https://example.org/lab/index.html#s=1.abc", "Raft");
-    expect(frame).toContain('src="https://example.org/lab/embed.html#s=1.abc"');
-    expect(frame).toContain('sandbox="allow-scripts"');
   });
 });
 

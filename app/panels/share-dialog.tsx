@@ -7,6 +7,9 @@ import { Save } from "../share/save.tsx";
 import { ofSandbox } from "../share/source.ts";
 import { useLink } from "../share/use-link.ts";
 import { useStoryAddress } from "../share/use-story-address.ts";
+import { useEmbedded } from "../share/use-embedded.ts";
+import { EmbedButton } from "../snippet/button.tsx";
+import EmbedDialog from "../snippet/dialog.tsx";
 import type { LinkProblem } from "../store/problem.ts";
 import { Button } from "../ui/button.tsx";
 import { Dialog } from "../ui/dialog.tsx";
@@ -26,27 +29,28 @@ export default function ShareDialog({ what, onClose }: Props) {
   const link = useLink();
   const address = link?.ok ? link.value : null;
   const failed = link?.ok === false ? link.problem : null;
+  const embedded = useEmbedded();
+  if (what === "embed" && address !== null)
+    return (
+      <EmbedDialog {...embedded} link={address} onClose={onClose}>
+        <MaskChoice />
+      </EmbedDialog>
+    );
   return (
     <Dialog title={text(`${what}.heading`)} close={text("app.close")} onClose={onClose}>
-      <p>{text(`${what}.what`)}</p>
+      {what === "share" ? <p>{text("share.what")}</p> : null}
       <MaskChoice />
       {failed === null ? null : <p role="alert">{whyNot(language, failed)}</p>}
       {address === null ? (
         failed !== null ? null : (
           <p role="status">{text("share.preparing")}</p>
         )
-      ) : what === "share" ? (
+      ) : (
         <>
           <Copyable label={text("share.link")} content={address} chosen />
           {story === null ? null : <Copyable {...story} />}
-          <details className={css["more"]}>
-            <summary>{text("embed.heading")}</summary>
-            <p>{text("embed.what")}</p>
-            <Copyable label={text("embed.code")} content={frameOf(address, text("app.title"))} />
-          </details>
+          <EmbedButton {...embedded} link={address} />
         </>
-      ) : (
-        <Copyable label={text("embed.code")} content={frameOf(address, text("app.title"))} chosen />
       )}
       {what === "share" ? <Save source={ofSandbox(player, onClose)} /> : null}
     </Dialog>
@@ -57,14 +61,6 @@ function whyNot({ text, number }: Language, problem: LinkProblem): string {
   if (problem.why === "too-large")
     return text("share.too-long", { limit: text(`link.limit.${problem.of}`, { limit: number(problem.limit) }) });
   return problem.why === "not-valid" ? text("share.not-valid", { path: problem.path }) : text("share.no-run");
-}
-
-/** The single-file page beside this one, in a frame that may run scripts and nothing else. */
-export function frameOf(address: string, title: string): string {
-  const url = new URL(address);
-  url.pathname = url.pathname.replace(/[^/]*$/u, "embed.html");
-  const source = url.href.replaceAll("&", "&amp;").replaceAll('"', "&quot;");
-  return `<iframe src="${source}" title="${title}" loading="lazy" sandbox="allow-scripts" width="100%" height="480" frameborder="0"></iframe>`;
 }
 
 interface CopyableProps {

@@ -1,5 +1,5 @@
 /** Embed: two decisions and the line on one side, the real thing on the other. */
-import { createElement, useId, useRef, useState } from "react";
+import { createElement, type ReactNode, useId, useRef, useState } from "react";
 import "../sdk/element.ts";
 import { Button } from "../ui/button.tsx";
 import { Dialog } from "../ui/dialog.tsx";
@@ -13,6 +13,8 @@ export interface Props extends Omit<Embedded, "named"> {
   readonly scene?: number;
   /** To the moment shown. */
   readonly link: string | null;
+  /** What must be decided before the link is handed on. */
+  readonly children?: ReactNode;
   readonly onClose: () => void;
 }
 
@@ -37,6 +39,7 @@ export default function EmbedDialog(props: Props) {
         <div className={css["decisions"]}>
           <Choice label={words.opens} among={openings.map(({ label }) => label)} chosen={opening} choose={setOpening} />
           <Choice label={words.written} among={KINDS} chosen={place} choose={setPlace} />
+          {props.children}
           <Line key={line} line={line} lang={lang} />
           {/^(?:localhost|127\.|\[::1])/.test(new URL(site).hostname) ? <p>{words.local}</p> : null}
           <p>

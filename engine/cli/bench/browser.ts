@@ -1,5 +1,5 @@
 /** A Chromium, and the page in it as a person would have it. */
-import { existsSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { env } from "node:process";
 import { type Browser, type BrowserContext, type CDPSession, chromium, type Page } from "@playwright/test";
 import { openSite, type Site } from "./site.ts";
@@ -62,4 +62,11 @@ async function newPage(browser: Browser): Promise<Opened> {
 export async function taskSeconds(cdp: CDPSession): Promise<number> {
   const { metrics } = await cdp.send("Performance.getMetrics");
   return metrics.find(({ name }) => name === "TaskDuration")?.value ?? Number.NaN;
+}
+
+/** Linux's own account of what a process shares with nobody. */
+export function privateMb(pid: number): number {
+  const text = readFileSync(`/proc/${pid}/smaps_rollup`, "utf8");
+  const kb = [...text.matchAll(/^Private_(?:Clean|Dirty):\s+(\d+) kB/gm)].map(([, figure]) => Number(figure));
+  return kb.reduce((sum, one) => sum + one, 0) / 1_000;
 }

@@ -1,9 +1,9 @@
 /** The benchmarks of the product as people meet it: the built page, in Chromium. */
-import { readFileSync } from "node:fs";
 import type { Page } from "@playwright/test";
 import { SECOND } from "../../base/units.ts";
 import { type Benchmark, type Measured, median, quantile, spread } from "./benchmark.ts";
-import { type Stand, taskSeconds, withStand } from "./browser.ts";
+import { privateMb, type Stand, taskSeconds, withStand } from "./browser.ts";
+import { article } from "./embed.ts";
 import { recordingOf } from "./engine.ts";
 import { linkTo } from "./link.ts";
 import type { RecordedRun } from "./recordings.ts";
@@ -25,6 +25,9 @@ export function pageBenchmarks(long: boolean): readonly Benchmark[] {
       (stand) => firstView(stand, "answer", SLOW_4G),
     ],
     [{ name: "initial-scripts", unit: "gzip bytes", budget: 150_000, better: "lower" }, initialScripts],
+    [{ name: "embed-click", unit: "ms", budget: 1_000, better: "lower" }, (stand) => article(stand, "wait")],
+    [{ name: "embed-processor", unit: "ms", budget: 1_000, better: "lower" }, (stand) => article(stand, "processor")],
+    [{ name: "embed-memory", unit: "MB", budget: 100, better: "lower" }, (stand) => article(stand, "memory")],
     [{ name: "frame-time-story", unit: "ms, p95", budget: 16.8, better: "lower" }, frameTimeOfStory],
     [{ name: "frame-time", unit: "ms, p95", budget: 16.8, better: "lower" }, frameTime],
     [{ name: "frame-time-locks", unit: "ms, p95", budget: 16.8, better: "lower" }, frameTimeOfLocks],
@@ -186,13 +189,6 @@ async function memory({ site, browser, newPage }: Stand, say: Say, spanS: number
       `${before.toFixed(0)} MB, and ${after.toFixed(0)} MB ${(spanS / 3).toFixed(0)} s later` +
       (spanS < 3_600 ? "; extrapolated to the hour" : ""),
   };
-}
-
-/** Linux's own account of what a process shares with nobody. */
-function privateMb(pid: number): number {
-  const text = readFileSync(`/proc/${pid}/smaps_rollup`, "utf8");
-  const kb = [...text.matchAll(/^Private_(?:Clean|Dirty):\s+(\d+) kB/gm)].map(([, figure]) => Number(figure));
-  return kb.reduce((sum, one) => sum + one, 0) / 1_000;
 }
 
 // ── in common ──

@@ -1,0 +1,37 @@
+/** The example article with its ten stories, while the first is clicked and plays. */
+import { type Measured, median, spread } from "./benchmark.ts";
+import { privateMb, type Stand } from "./browser.ts";
+
+const VISITS = 5;
+const PLAYS_MS = 3_000;
+
+/** From the click to the frame after the one in which it plays. */
+const CLICK = `new Promise((resolve) => {
+  const from = performance.now();
+  addEventListener("lockstep-playing", () => requestAnimationFrame(() => resolve(performance.now() - from)));
+  document.querySelector("lockstep-story").shadowRoot.querySelector("button").click();
+})`;
+
+async function visit({ site, browser, newPage }: Stand) {
+  const { page, context } = await newPage();
+  const cdp = await browser.newBrowserCDPSession();
+  const total = async (of: (process: { id: number; cpuTime: number }) => number): Promise<number> => {
+    const { processInfo } = await cdp.send("SystemInfo.getProcessInfo");
+    return processInfo.filter(({ type }) => type === "renderer").reduce((sum, one) => sum + of(one), 0);
+  };
+  const emptyMb = await total(({ id }) => privateMb(id));
+  await page.goto(`${site.address}examples/article/index.html`, { waitUntil: "networkidle" });
+  const before = await total(({ cpuTime }) => cpuTime);
+  const wait = await page.evaluate<number>(CLICK);
+  const processor = 1_000 * ((await total(({ cpuTime }) => cpuTime)) - before);
+  await page.waitForTimeout(PLAYS_MS);
+  const memory = (await total(({ id }) => privateMb(id))) - emptyMb;
+  await context.close();
+  return { wait, processor, memory };
+}
+
+export async function article(stand: Stand, what: "wait" | "processor" | "memory"): Promise<Measured> {
+  const values: number[] = [];
+  for (let i = 0; i < VISITS; i += 1) values.push((await visit(stand))[what]);
+  return { value: median(values), note: `ten stories, one clicked; cold cache, ${spread(values)}` };
+}
