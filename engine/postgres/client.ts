@@ -10,7 +10,7 @@ import { type Answer, type ClientMessage, errorIn, type Login, type ServerMessag
 
 export interface Asked {
   readonly sql: string;
-  /** If there is no connection, one is made. Left out: the query fails then. */
+  /** If there is no connection, one is made; without a name, as psql. Left out: the query fails then. */
   readonly login?: Login;
   /** For that: this host, by its place, even if it is a replica. */
   readonly server?: number;
@@ -44,6 +44,7 @@ export interface ClientState {
 }
 
 const CONNECT_TIMEOUT: Micros = 2 * SECOND;
+const CLOSED = "server closed the connection unexpectedly";
 const NO_CONNECTION = "no connection to the server";
 
 export class PostgresClient {
@@ -102,10 +103,10 @@ export class PostgresClient {
     if (input.type === "wake") this.#timeOut();
     if ("connection" in input && input.connection === state.connection) {
       const login = state.calls[0]?.login;
-      if (input.type === "connected" && login !== undefined) this.#send({ type: "pg-startup", ...login });
+      if (input.type === "connected" && login !== undefined)
+        this.#send({ type: "pg-startup", ...login, name: login.name || `${this.#env.id}/psql` });
       if (input.type === "received") this.#received(input.data as ServerMessage);
-      if (input.type === "closed")
-        this.#broken(state.phase === "connecting" ? "Connection refused" : "server closed the connection unexpectedly");
+      if (input.type === "closed") this.#broken(state.phase === "connecting" ? "Connection refused" : CLOSED);
     }
     this.#goOn();
   }
@@ -127,8 +128,10 @@ export class PostgresClient {
     if (message.type === "pg-ready") {
       if (message.standby && state.calls[0]?.server === undefined) this.#broken("session is read-only");
       else state.phase = "idle";
-    } else if (message.status === null) this.#broken(`FATAL:  ${errorIn(message)?.message}`);
-    else {
+    } else if (message.status === null) {
+      const last = errorIn(message);
+      this.#broken(last === undefined ? CLOSED : `FATAL:  ${last.message}`);
+    } else {
       state.phase = "idle";
       this.#finish({ n: message.n, answer: { said: message.said, status: message.status } });
     }

@@ -36,6 +36,11 @@ const NOT_REPLICATED: Notice = {
   message: "canceling wait for synchronous replication due to user request",
   detail: "The transaction has already committed locally, but might not have been replicated to the standby.",
 };
+const ENDED_NOT_REPLICATED: Notice = {
+  ...NOT_REPLICATED,
+  code: "57P01",
+  message: "canceling the wait for synchronous replication and terminating connection due to administrator command",
+};
 
 export class Database {
   state: DatabaseState;
@@ -176,13 +181,14 @@ export class Database {
   /** Until then it keeps its locks, and nobody sees what it wrote. It cannot be taken back, only not waited for. */
   #awaitCommit(session: Session, query: Query, { lsn, needsReplica }: Wait & { on: "commit" }): boolean {
     if (this.#around.flushed() < lsn) return false;
-    if (needsReplica && this.#around.replicated() < lsn) {
-      if (session.signal === null) return false;
-      if (session.signal === "cancel") query.said.splice(-1, 0, NOT_REPLICATED);
-    }
-    if (session.signal === "cancel") session.signal = null;
+    const { signal } = session;
+    const isUnconfirmed = needsReplica && this.#around.replicated() < lsn;
+    if (isUnconfirmed && signal === null) return false;
     query.wait = null;
     this.#end(session, true);
+    if (signal === "cancel") session.signal = null;
+    if (isUnconfirmed && signal === "cancel") query.said.splice(-1, 0, NOT_REPLICATED);
+    else if (isUnconfirmed) this.#close(session, query.said.with(-1, ENDED_NOT_REPLICATED));
     return true;
   }
 
@@ -197,18 +203,20 @@ export class Database {
 
   /** The transaction's locks go at the error, not at the ROLLBACK after it. Those of the session go only with the session. */
   #fail(session: Session, notice: Notice): void {
-    const { transaction, query, pid } = session;
+    const { transaction, query } = session;
     this.#end(session, false);
-    if (query === null || notice.severity === "FATAL") {
-      release(this.state.locks, pid, () => true);
-      this.state.sessions = this.state.sessions.filter((one) => one !== session);
-      return this.#around.answer(pid, { said: [...(query?.said ?? []), notice], status: null });
-    }
+    if (query === null || notice.severity === "FATAL") return this.#close(session, [...(query?.said ?? []), notice]);
     if (transaction !== null && transaction.block !== "implicit")
       session.transaction = { ...transaction, block: "failed", xid: null, snapshot: null };
     query.said.push(notice);
     query.statements = [];
     query.wait = null;
+  }
+
+  #close({ pid }: Session, said: Answer["said"]): void {
+    release(this.state.locks, pid, () => true);
+    this.state.sessions = this.state.sessions.filter((one) => one.pid !== pid);
+    this.#around.answer(pid, { said, status: null });
   }
 
   #answer(session: Session, { said }: Query): void {

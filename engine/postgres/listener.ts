@@ -78,7 +78,9 @@ export class Listener {
     if (answer.status === null) this.#pool?.forget(pid);
     if (client === undefined) return this.#pool?.takeBack(pid);
     const { connection, n, isPooled } = client;
-    this.#send(connection, { type: "pg-answer", n, ...answer });
+    const said =
+      isPooled && answer.status === null ? [...answer.said, fatal("08P01", "server conn crashed?")] : answer.said;
+    this.#send(connection, { type: "pg-answer", n, said, status: answer.status });
     if (answer.status === null || (isPooled && answer.status === "I" && this.#pool?.config.mode === "transaction")) {
       client.pid = null;
       this.#pool?.takeBack(pid);

@@ -42,7 +42,7 @@ function tokensOf(sql: string): Token[] {
     if (UNTERMINATED.has(typed))
       fail("42601", `unterminated ${UNTERMINATED.get(typed)} at or near "${sql.slice(index)}"`);
     if (typed === '""') fail("42601", 'zero-length delimited identifier at or near """"');
-    if (kind === "number" && /[a-z_]/i.test(sql.charAt(index + typed.length))) leftOut("numbers with letters in them");
+    if (kind === "number") refuseJunk(typed, sql.slice(index + typed.length));
     const quote = kind === "name" ? '"' : "'";
     tokens.push({
       kind: kind as Token["kind"],
@@ -52,6 +52,13 @@ function tokensOf(sql: string): Token[] {
     if (tokens.length > TOKENS_MAX) leftOut(`queries of more than ${TOKENS_MAX} tokens`);
   }
   return tokens;
+}
+
+function refuseJunk(digits: string, rest: string): void {
+  const [junk] = /^[a-z_]\w*/i.exec(rest) ?? [];
+  if (junk === undefined) return;
+  if (/^([e_ob]\d|x[\da-f])/i.test(junk)) leftOut("numbers that are not plain digits");
+  fail("42601", `trailing junk after numeric literal at or near "${digits}${junk}"`);
 }
 
 export class Tokens {
