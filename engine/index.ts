@@ -21,7 +21,15 @@ export type { LeftOut } from "./scenario/retell.ts";
 export { SYSTEM_NAMES, type SystemName } from "./systems/all/about.ts";
 export { type Timing, type TimingProfile, TIMINGS } from "./systems/contract/config.ts";
 export { ENGINE_VERSION, HASH_RECIPE } from "./scenario/version.ts";
-export { checkLab, LAB_CLIENTS_MAX, LAB_SYSTEMS, type LabConfig, labProblem, serversNamed } from "./labs/config.ts";
+export {
+  checkLab,
+  LAB_CLIENTS_MAX,
+  LAB_SYSTEMS,
+  type LabConfig,
+  labProblem,
+  consoleOf,
+  serversNamed,
+} from "./labs/config.ts";
 export { clientName } from "./labs/names.ts";
 export type { Harm, Story, StoryCommand, StoryId, Telling } from "./scenario/stories.ts";
 export type { RecordedStory } from "./scenario/stories/story.ts";
@@ -102,3 +110,5 @@ export type {
   WorldId,
 } from "./worker/protocol.ts";
 export type { Highlight } from "./scenario/highlights.ts";
+export type { LabConsole } from "./systems/contract/config.ts";
+export type { SessionView } from "./trace/lab-view.ts";

@@ -13,6 +13,8 @@ export type LockRule =
   | "exclusion"
   /** No write is taken of one whose turn was before that of who wrote last. */
   | "lost-update"
+  /** A counter has each addition once: see `counter.ts`. */
+  | "count"
   /** Nobody believes while another stands before it in the servers' queue. */
   | "fairness";
 

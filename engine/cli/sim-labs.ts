@@ -18,7 +18,7 @@ interface Row {
   readonly caught: Map<LockRule, number>;
 }
 
-const RULES: readonly LockRule[] = ["exclusion", "lost-update", "fairness"];
+const RULES: readonly LockRule[] = ["exclusion", "lost-update", "fairness", "count"];
 /** Stories of each kind and rule that are made shorter, to find the shortest: those with the fewest commands. */
 const SHORTENED = 3;
 

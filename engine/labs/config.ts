@@ -2,7 +2,7 @@
 import { HOUR, type Micros, MS, SECOND } from "../base/units.ts";
 import { MEMBERS_MAX, type ProcessId, processIds } from "../sim/command.ts";
 import { SERVERS_OF } from "../systems/all/about.ts";
-import type { About, ClusterConfig, LabSetup } from "../systems/contract/config.ts";
+import type { About, ClusterConfig, LabConsole, LabSetup } from "../systems/contract/config.ts";
 import { type BadOption, badOption, type Options } from "../systems/contract/options.ts";
 import { DECLARED, declared, familyOf, type LabSystem, SPEAKS_TO } from "./catalog.ts";
 import type { LockParams } from "./program.ts";
@@ -141,6 +141,11 @@ function merged(programs: readonly { readonly options: Options }[]): Options {
 export function serverOptionsOf({ system }: LabConfig): Options {
   const about: About = SERVERS_OF[familyOf(system)];
   return about.options ?? {};
+}
+
+export function consoleOf({ system }: LabConfig): LabConsole | undefined {
+  const about: About = SERVERS_OF[familyOf(system)];
+  return about.console;
 }
 
 /** For a developer, or behind a link that does not open; the page says it in its own languages. */

@@ -27,6 +27,8 @@ export type Promised =
   | "fairness"
   /** Its tokens are of that order: a fence that checks them lets no update be lost. */
   | "fencing"
+  /** It adds to a counter, and each addition is in it once. */
+  | "count"
   /** It counts its own hold: only a pause or a clock that runs wrong makes two believe. */
   | "exclusion";
 
@@ -77,6 +79,8 @@ export interface Lock {
   readonly prize?: Prize;
   /** Its servers do not replicate each other. */
   readonly independent?: boolean;
+  /** What its programs need to find on the servers, in their system's language: tables, for one. */
+  readonly prepared?: readonly string[];
   /** How many servers a new lab has. */
   readonly servers: number;
   /** The figures of a new lab, over `DEFAULT_PARAMS`. */

@@ -53,6 +53,8 @@ export function serverSpecs(config: LabConfig): readonly ProcessSpec[] {
     release: releaseOf(config),
     setup: config.setup ?? {},
     independent: lockNamed(config.system).independent ?? false,
+    prepared: lockNamed(config.system).prepared ?? [],
+    locks: [...new Set([config.lock, ...config.clients.map((_, i) => paramsOf(config, i).lock)])],
   });
 }
 

@@ -6,6 +6,7 @@
 import { present } from "../base/assert.ts";
 import { type Rng, rngFor } from "../base/rng.ts";
 import { MS, SECOND } from "../base/units.ts";
+import { CounterCheck } from "../check/counter.ts";
 import { type LockBreach, LockChecks, type LockRule } from "../check/locks.ts";
 import { declared, type Declared, DECLARED } from "../labs/catalog.ts";
 import { clientIds, DEFAULT_PARAMS, type LabConfig, lockOf, serverIds } from "../labs/config.ts";
@@ -53,7 +54,11 @@ export interface Judged {
 
 /** Tells a story of commands at instants, with every check. */
 export function judgeLab({ lab, seed, steps, endsAt }: LabStory): Judged {
-  const run: LabRun = new LabRun(lab, seed, LAB_KIT, (event) => checks.add(event));
+  const counter = new CounterCheck();
+  const run: LabRun = new LabRun(lab, seed, LAB_KIT, (event) => {
+    checks.add(event);
+    counter.add(event);
+  });
   const checks = new LockChecks({
     lockOf: (client) => lockOf(lab, client),
     ahead: (identity) => run.fold.ahead(identity),
@@ -65,7 +70,9 @@ export function judgeLab({ lab, seed, steps, endsAt }: LabStory): Judged {
     if (run.command(step.deed.command) === null) taken.push(step);
   }
   run.runTo(endsAt * SECOND);
-  return { breaches: checks.breaches, events: run.events, taken };
+  const { row } = run.view();
+  const miscounted = row === undefined ? [] : counter.breaches(Number(row.value));
+  return { breaches: [...checks.breaches, ...miscounted], events: run.events, taken };
 }
 
 /** As few commands as still break the rule, and no more time than that takes. */
@@ -84,6 +91,7 @@ export function shorten(story: LabStory, rule: LockRule): LabStory {
 function rulesOf({ promises = [] }: Declared, lab: LabConfig, steps: readonly StoryStep[]): ReadonlySet<LockRule> {
   const promised = new Set<LockRule>();
   if (promises.includes("fencing") && lab.fenced) promised.add("lost-update");
+  if (promises.includes("count")) promised.add("count");
   if (promises.includes("fairness")) promised.add("fairness");
   const isTroubled = steps.some(
     ({ deed }) => deed.do === "command" && (deed.command.type === "pause" || deed.command.type === "clock"),

@@ -143,6 +143,24 @@ export interface VersionedRow {
   readonly writer: ProcessId | null;
 }
 
+export interface SessionView {
+  readonly id: number;
+  /** Who has it now. */
+  readonly client: ProcessId | null;
+  readonly isPooled: boolean;
+  /** In its server's words. */
+  readonly state: string;
+  /** For whom it holds the lock, in the order in which they took it; null: for somebody at a terminal. */
+  readonly takenBy: readonly (ProcessId | null)[];
+  readonly waits: boolean;
+}
+
+export interface TerminalView {
+  /** Null while it waits for an answer. */
+  readonly prompt: string | null;
+  readonly lines: readonly { readonly event: number; readonly text: string; readonly isEcho: boolean }[];
+}
+
 export interface LabView {
   /** Which lab: `etcd-fair`, `etcd-txn`, `etcd-mutex`, `etcd-election`, `zookeeper`, `redis-timestamp`, `redis-token`, `redlock`, `optimistic` … */
   readonly lab: string;
@@ -162,6 +180,9 @@ export interface LabView {
   /** Where servers can differ on it: whose the lock is by each that has it. */
   readonly copies?: Readonly<Record<ProcessId, ProcessId>>;
   readonly row?: VersionedRow;
+  readonly sessions?: readonly SessionView[];
+  /** Those that have been used. */
+  readonly terminals?: Readonly<Record<ProcessId, TerminalView>>;
   /** Both oldest first; the last `HOLDS_SHOWN` of each. */
   readonly believed: readonly Hold[];
   readonly held: readonly Hold[];

@@ -13,6 +13,7 @@ import { Gantt } from "./gantt.tsx";
 import css from "./lock.module.css";
 import { Queue } from "./queue.tsx";
 import { Resource } from "./resource.tsx";
+import { Sessions } from "./sessions.tsx";
 
 /** Figures that change faster cannot be read, and each change costs a layout. */
 const READABLE_MS = 200;
@@ -28,6 +29,7 @@ export default function LockPanel() {
       <Told />
       <Past overlaps={lab.overlaps} />
       <Waiting lock={lab.lock} system={lab.lab} />
+      <Sessions />
       {hasLock ? <Gantt clients={lab.clients} believed={lab.believed} held={lab.held} overlaps={lab.overlaps} /> : null}
       {lab.resource === null ? null : <Resource resource={lab.resource} />}
       <Totals lab={figures ?? lab} />

@@ -26,7 +26,7 @@ import {
 import type { PartChange } from "../../trace/part.ts";
 import type { Note, Told } from "../../trace/view.ts";
 import { isLock, lockNamed } from "../catalog.ts";
-import { clientIds, type LabConfig, lockOf, programOf, RESOURCE, serverIds } from "../config.ts";
+import { clientIds, consoleOf, type LabConfig, lockOf, programOf, RESOURCE, serverIds } from "../config.ts";
 import { labNote } from "../notes.ts";
 import { systemOf, truthOf } from "../systems.ts";
 import { changesOf } from "./changes.ts";
@@ -35,6 +35,7 @@ import { ended, renewed } from "./leases.ts";
 import { newResource, resourceAfter } from "./resource.ts";
 import { labScenes } from "./scenes.ts";
 import { primariesAfter, withServer } from "./servers.ts";
+import { withPrinted } from "./terminals.ts";
 
 /** The fold's own: copied when it is handed out or taken. But for its maps, what stands in it is never changed. */
 interface State {
@@ -55,6 +56,7 @@ interface State {
   messages: number;
   withoutHolder: Micros;
   outOfTurn: number;
+  terminals: NonNullable<LabView["terminals"]>;
 }
 
 /** As a checkpoint keeps it. */
@@ -120,6 +122,7 @@ export class LabFold implements PartFold<LabView> {
       messages: 0,
       withoutHolder: 0,
       outOfTurn: 0,
+      terminals: {},
     };
   }
 
@@ -130,6 +133,8 @@ export class LabFold implements PartFold<LabView> {
     const client = this.#clientAt(process);
     if (client !== undefined) this.#client(client, event, traced);
     else if (process === RESOURCE) this.#resource(traced);
+    else if (process !== null && event.type === "terminal-printed")
+      this.#set({ terminals: withPrinted(this.#state.terminals, process, traced.id, event) });
     else if (process !== null) this.#server(process, event);
     if (event.type !== "sent") return labNote(traced);
     if (client === undefined ? this.#isToClient(process, event.to) : this.#servers.has(event.to)) this.#counts();
@@ -177,6 +182,8 @@ export class LabFold implements PartFold<LabView> {
       clients: Array.from(clients.values(), shown),
       queue: this.#queue(),
       ...(this.#truth.copies && { copies: share(this.#told?.copies, this.#truth.copies()) }),
+      ...(this.#truth.sessions && { sessions: share(this.#told?.sessions, this.#truth.sessions()) }),
+      ...(consoleOf(this.#config) && { terminals: rest.terminals }),
       ...(this.#truth.row && { row: share(this.#told?.row, this.#truth.row()) }),
       believed,
       held,

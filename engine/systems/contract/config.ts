@@ -1,6 +1,6 @@
 /** What a system is told of the run that it takes part in. */
 import { type Micros, MS } from "../../base/units.ts";
-import type { DiskQuality, LinkQuality } from "../../sim/command.ts";
+import type { DiskQuality, LinkQuality, ProcessId } from "../../sim/command.ts";
 import type { Options, OptionValues } from "./options.ts";
 
 /** Timing of a Raft member. One tick is the unit in which Raft counts. */
@@ -52,6 +52,9 @@ export interface LabServers {
   readonly setup: LabSetup;
   /** They do not replicate each other. */
   readonly independent: boolean;
+  /** What its lock needs to find there, and the names under which the clients lock. */
+  readonly prepared: readonly string[];
+  readonly locks: readonly string[];
 }
 
 /** What forms and links know of a system: plain data that imports nothing that runs. */
@@ -62,4 +65,13 @@ export interface About {
   /** Those fields of `LabSetup` that the form offers as switches. */
   readonly switches: readonly (keyof LabSetup)[];
   readonly options?: Options;
+  readonly console?: LabConsole;
+}
+
+/** Terminals that stand beside a lab: they take `console` commands, and emit `Printed`. Its words are `lab.console.<name>`. */
+export interface LabConsole {
+  readonly name: string;
+  readonly prompt: string;
+  readonly terminals: readonly ProcessId[];
+  readonly examples: readonly string[];
 }

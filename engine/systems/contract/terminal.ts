@@ -18,3 +18,18 @@ export function refuse(field: string, must: string): never {
 export function isRecord(value: unknown): value is Given {
   return typeof value === "object" && value !== null && !Array.isArray(value);
 }
+
+export interface Printed {
+  readonly type: "terminal-printed";
+  readonly text: string;
+  /** Of what was typed. */
+  readonly isEcho: boolean;
+  /** From now on; null while it waits for an answer. */
+  readonly prompt: string | null;
+}
+
+declare module "../../sim/events.ts" {
+  interface Events {
+    terminal: Printed;
+  }
+}

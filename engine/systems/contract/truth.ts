@@ -2,7 +2,7 @@
 import type { Micros } from "../../base/units.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { TraceEvent } from "../../sim/events.ts";
-import type { VersionedRow } from "../../trace/lab-view.ts";
+import type { SessionView, VersionedRow } from "../../trace/lab-view.ts";
 
 /** One place in the queue, as the servers have it. */
 export interface Place {
@@ -16,7 +16,15 @@ export interface Place {
 }
 
 /** Why an identity is in no queue any more. */
-export type Gone = "deleted" | "lease-ended" | "expired" | "overwritten" | "forgotten";
+export type Gone =
+  | "deleted"
+  | "lease-ended"
+  | "expired"
+  | "overwritten"
+  | "forgotten"
+  | "released"
+  | "session-ended"
+  | "same-session";
 
 export interface Truth {
   /** @returns whether the queue may be another one now */
@@ -30,6 +38,8 @@ export interface Truth {
   copies?(): Readonly<Record<ProcessId, ProcessId>>;
   /** Where a version takes the place of a lock. */
   row?(): VersionedRow;
+  /** Where a session holds the lock, and a pool may pass that session on. */
+  sessions?(): readonly SessionView[];
   state(): unknown;
   restore(state: unknown): void;
 }

@@ -1,0 +1,21 @@
+/** What the terminals beside a lab have printed. */
+import type { ProcessId } from "../../sim/command.ts";
+import type { Printed } from "../../systems/contract/terminal.ts";
+import type { LabView } from "../../trace/lab-view.ts";
+
+type Terminals = NonNullable<LabView["terminals"]>;
+
+const SHOWN = 100;
+
+export function withPrinted(
+  terminals: Terminals,
+  process: ProcessId,
+  event: number,
+  { text, isEcho, prompt }: Printed,
+): Terminals {
+  const before = terminals[process]?.lines ?? [];
+  return {
+    ...terminals,
+    [process]: { prompt, lines: text === "" ? before : [...before, { event, text, isEcho }].slice(-SHOWN) },
+  };
+}
