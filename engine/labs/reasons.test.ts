@@ -3,6 +3,7 @@ import { describe, expect, it } from "vitest";
 import type { Change } from "../etcd/mvcc/history.ts";
 import type { TraceEvent } from "../sim/events.ts";
 import type { LabView, Overlap } from "../trace/lab-view.ts";
+import { familyOf } from "./catalog.ts";
 import { LAB_STORIES } from "./stories/index.ts";
 import { tellStory } from "./story.ts";
 import { LAB_KIT } from "./world.ts";
@@ -72,6 +73,22 @@ const HOLDS: Readonly<Record<string, (run: Run, overlap: Overlap) => boolean>> =
   misread: (run, overlap) => heard(run, overlap) === null && run.view.variant === "by-text",
 };
 
+const holdsOf = ({ changed }: Told): number[] => (changed as { holds: object[] }[]).map(({ holds }) => holds.length);
+const hasGone = ({ gone }: Told): boolean => (gone as unknown[]).length > 0;
+/** From the last change of a row before the takeover: a lock table's time to live is 10 s in every story. */
+const wasLeftAlone = ({ trace }: Run, { event, from }: Overlap): boolean =>
+  from - (trace.filter((one) => one.id < event && one.event.type === "pg-rows").at(-2)?.at ?? from) > 9_900_000;
+
+const IN_SQL: typeof HOLDS = {
+  "same-session": (run, overlap) => happened(run, overlap, "pg-sessions", (told) => holdsOf(told).includes(2)),
+  "session-ended": (run, overlap) => happened(run, overlap, "pg-sessions", hasGone),
+  released: (run, overlap) => !happened(run, overlap, "pg-sessions", hasGone) && run.view.variant === "autocommit",
+  forgotten: ({ view }, { from }) => (view.primaries[1]?.from ?? from) < from,
+  deleted: (run, overlap) => happened(run, overlap, "pg-rows", hasGone),
+  expired: wasLeftAlone,
+  overwritten: (run, overlap) => !wasLeftAlone(run, overlap),
+};
+
 describe("why two believed at once", () => {
   it("is what had happened, in every story", () => {
     const seen = new Set<string>();
@@ -79,11 +96,12 @@ describe("why two believed at once", () => {
       if (!story.expect.some(({ says }) => says === "overlap")) continue;
       const trace: Traced[] = [];
       const { view } = tellStory(story, LAB_KIT, (event) => trace.push({ ...event } as Traced));
+      const holds = familyOf(story.lab.system) === "postgres" ? IN_SQL : HOLDS;
       for (const overlap of view.overlaps) {
         seen.add(overlap.why);
-        expect(HOLDS[overlap.why]?.({ view, trace }, overlap), `${story.id}: ${overlap.why}`).toBe(true);
+        expect(holds[overlap.why]?.({ view, trace }, overlap), `${story.id}: ${overlap.why}`).toBe(true);
       }
     }
-    expect([...seen].toSorted()).toEqual(Object.keys(HOLDS).toSorted());
+    expect([...seen].toSorted()).toEqual(Object.keys({ ...HOLDS, ...IN_SQL }).toSorted());
   });
 });

@@ -4,6 +4,7 @@
  */
 import { ABOUT_ETCD } from "../etcd/about.ts";
 import { ABOUT_KUBERNETES } from "../kubernetes/about.ts";
+import { ABOUT_POSTGRES } from "../postgres/about.ts";
 import { ABOUT_REDIS } from "../redis/about.ts";
 import { ABOUT_ZOOKEEPER } from "../zookeeper/about.ts";
 
@@ -16,6 +17,7 @@ export const SERVERS_OF = {
   etcd: ABOUT_ETCD,
   zookeeper: ABOUT_ZOOKEEPER,
   redis: ABOUT_REDIS,
+  postgres: ABOUT_POSTGRES,
   kubernetes: ABOUT_KUBERNETES,
 };
 export type Family = keyof typeof SERVERS_OF;

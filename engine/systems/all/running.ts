@@ -2,6 +2,7 @@
 import type { ClusterSystem, LockSystem } from "../contract/system.ts";
 import { ETCD } from "../etcd/system.ts";
 import { KUBERNETES } from "../kubernetes/system.ts";
+import { POSTGRES } from "../postgres/system.ts";
 import { REDIS } from "../redis/system.ts";
 import { REGISTER } from "../register/system.ts";
 import { ZOOKEEPER } from "../zookeeper/system.ts";
@@ -12,5 +13,6 @@ export const LOCK_SYSTEMS: Readonly<Record<Family, LockSystem>> = {
   etcd: ETCD,
   zookeeper: ZOOKEEPER,
   redis: REDIS,
+  postgres: POSTGRES,
   kubernetes: KUBERNETES,
 };

@@ -1,0 +1,10 @@
+import type { Comparisons } from "../../lock.ts";
+
+export const COMPARISONS: Comparisons = {
+  pause: [["pg-advisory-pause", "pg-advisory-pause-fenced"]],
+  "holder-dies": ["pg-advisory-holder-dies"],
+  "leader-dies": ["pg-advisory-failover"],
+  "power-cut": ["pg-advisory-power-cut"],
+  pool: ["pg-pool-shared", "pg-pool-leak", "pg-pool-no-reset", "pg-pool-session", "pg-pool-xact"],
+  "silent-holder": ["pg-advisory-cut-off", "pg-advisory-hangs", "pg-advisory-keepalives", "pg-advisory-cut-off-mended"],
+};

@@ -1,0 +1,31 @@
+/** PostgreSQL's advisory lock: a number that a session, or a transaction, holds in the server's memory. */
+import { MS, SECOND } from "../../../base/units.ts";
+import { withEachPool } from "../../../systems/postgres/about.ts";
+import type { Lock } from "../../lock.ts";
+
+export const LOCK = {
+  id: "pg-advisory",
+  system: "postgres",
+  rank: 92,
+  servers: 1,
+  prepared: [
+    "CREATE TABLE jobs (name text PRIMARY KEY, token bigint NOT NULL DEFAULT 0)",
+    "INSERT INTO jobs VALUES ($1)",
+  ],
+  params: { lock: "job", ttl: 10 * SECOND, beatEvery: 3 * SECOND, retry: 500 * MS },
+  fields: ["work", "retry", "limit"],
+  options: { tryLock: { kind: "switch", usual: false } },
+  campaign: { servers: [1, 3] },
+  variants: {
+    published: { promises: [], campaignSetups: withEachPool({ keepalives: true }) },
+    xact: { promises: [], campaignSetups: withEachPool({}) },
+    mended: {
+      fields: ["ttl", "work", "retry", "beatEvery", "limit", "ownDeadline"],
+      params: { ownDeadline: true },
+      setup: { options: { synchronous: true } },
+      promises: ["fencing"],
+      campaign: { ownDeadline: true },
+      campaignSetups: withEachPool({ synchronous: true }),
+    },
+  },
+} as const satisfies Lock;

@@ -1,0 +1,85 @@
+import { quoted, type TextRow } from "../../../postgres/protocol.ts";
+import { chosen } from "../../../systems/contract/options.ts";
+import { anyProgram } from "../../program.ts";
+import {
+  asking,
+  connecting,
+  heartbeatSteps,
+  holding,
+  holdingFor,
+  holdingSteps,
+  inSession,
+  SQL_PROGRAM,
+  type SqlLocals,
+  type SqlProgram,
+  startingOver,
+  ttlMs,
+} from "../../steps/postgres.ts";
+import { variantOf } from "../../variant.ts";
+import { LOCK } from "./lock.ts";
+
+const keyOf = ({ params }: SqlLocals): string => `hashtext(${quoted(params.lock)})`;
+/** The function that waits answers with nothing at all. */
+const isGranted = (row: TextRow | undefined): boolean => row?.[0] !== "f";
+
+function locking(l: SqlLocals, scope: "" | "_xact"): string {
+  return `SELECT pg${chosen(LOCK.options, l.params.options).tryLock ? "_try" : ""}_advisory${scope}_lock(${keyOf(l)})`;
+}
+
+const PUBLISHED: SqlProgram = {
+  ...SQL_PROGRAM,
+  id: "pg-advisory-published",
+  threads: { main: "lock" },
+  begin: (params, here) => ({ ...SQL_PROGRAM.begin(params, here), state: "waiting" }),
+  steps: {
+    lock: asking(
+      (l) => connecting(l.identity, locking(l, "")),
+      (l, row, here) => (isGranted(row) ? holding(l, here) : null),
+    ),
+    ...startingOver("lock"),
+    ...holdingSteps((l) => inSession(`SELECT pg_advisory_unlock(${keyOf(l)})`)),
+  },
+};
+
+/** A pool keeps a transaction on one session. */
+const XACT = variantOf(PUBLISHED, {
+  id: "pg-advisory-xact",
+  threads: { main: "begin" },
+  steps: {
+    begin: asking(
+      (l) => connecting(l.identity, "BEGIN"),
+      () => ({ to: "lock" }),
+    ),
+    lock: asking(
+      (l) => inSession(locking(l, "_xact")),
+      (l, row, here) => (isGranted(row) ? holding(l, here) : null),
+    ),
+    ...startingOver("begin"),
+    ...holdingSteps(() => inSession("COMMIT")),
+  },
+});
+
+/** The token is drawn in the session that holds the lock, so nobody draws one without it. */
+const MENDED = variantOf(PUBLISHED, {
+  id: "pg-advisory-mended",
+  threads: { main: "begin", heartbeat: "beat-sleep" },
+  steps: {
+    begin: asking(
+      (l) => connecting(l.identity, `SET idle_session_timeout = ${ttlMs(l.params)}`, true),
+      () => ({ to: "lock" }),
+    ),
+    lock: asking(
+      (l) => inSession(locking(l, "")),
+      (_l, row) => (isGranted(row) ? { to: "token" } : null),
+    ),
+    token: asking(
+      ({ params }) =>
+        inSession(`UPDATE jobs SET token = token + 1 WHERE name = ${quoted(params.lock)} RETURNING token`),
+      (l, row, here) => (row === undefined ? null : holdingFor(l, row[0] ?? null, here)),
+    ),
+    ...startingOver("begin"),
+    ...heartbeatSteps(() => inSession("SELECT 1"), true),
+  },
+});
+
+export const PROGRAMS = [PUBLISHED, XACT, MENDED].map(anyProgram);

@@ -1,0 +1,9 @@
+import type { Comparisons } from "../../lock.ts";
+
+export const COMPARISONS: Comparisons = {
+  pause: [["pg-row-pause", "pg-row-pause-fenced"]],
+  "holder-dies": ["pg-row-holder-dies"],
+  "leader-dies": ["pg-row-failover"],
+  "power-cut": ["pg-row-power-cut"],
+  "silent-holder": ["pg-row-hangs", "pg-row-idle"],
+};

@@ -1,0 +1,32 @@
+/** A row of PostgreSQL that a transaction has selected FOR UPDATE. */
+import { MS, SECOND } from "../../../base/units.ts";
+import { withEachPool } from "../../../systems/postgres/about.ts";
+import type { Lock } from "../../lock.ts";
+
+export const LOCK = {
+  id: "pg-row",
+  system: "postgres",
+  rank: 91,
+  servers: 1,
+  prepared: [
+    "CREATE TABLE jobs (name text PRIMARY KEY, token bigint NOT NULL DEFAULT 0)",
+    "INSERT INTO jobs VALUES ($1)",
+  ],
+  params: { lock: "job", ttl: 10 * SECOND, beatEvery: 3 * SECOND, retry: 500 * MS },
+  fields: ["work", "retry", "limit"],
+  options: { ifLocked: { kind: "choice", of: ["wait", "NOWAIT", "SKIP LOCKED"], usual: "wait" } },
+  campaign: { servers: [1, 3] },
+  variants: {
+    published: { promises: [], campaignSetups: withEachPool({ keepalives: true }) },
+    autocommit: { fields: ["work", "retry"], promises: [] },
+    mended: {
+      fields: ["ttl", "work", "retry", "beatEvery", "limit", "ownDeadline"],
+      options: {},
+      params: { ownDeadline: true },
+      setup: { options: { synchronous: true } },
+      promises: ["fencing"],
+      campaign: { ownDeadline: true },
+      campaignSetups: withEachPool({ synchronous: true }),
+    },
+  },
+} as const satisfies Lock;

@@ -1,0 +1,86 @@
+import { quoted } from "../../../postgres/protocol.ts";
+import { chosen } from "../../../systems/contract/options.ts";
+import { anyProgram } from "../../program.ts";
+import {
+  asking,
+  connecting,
+  heartbeatSteps,
+  holding,
+  holdingFor,
+  holdingSteps,
+  inSession,
+  SQL_PROGRAM,
+  type SqlLocals,
+  type SqlProgram,
+  startingOver,
+  ttlMs,
+} from "../../steps/postgres.ts";
+import { variantOf } from "../../variant.ts";
+import { LOCK } from "./lock.ts";
+
+const byName = ({ params }: SqlLocals): string => `WHERE name = ${quoted(params.lock)}`;
+
+function locking(l: SqlLocals): string {
+  const { ifLocked } = chosen(LOCK.options, l.params.options);
+  return `SELECT name FROM jobs ${byName(l)} FOR UPDATE${ifLocked === "wait" ? "" : ` ${ifLocked}`}`;
+}
+
+const PUBLISHED: SqlProgram = {
+  ...SQL_PROGRAM,
+  id: "pg-row-published",
+  threads: { main: "begin" },
+  begin: (params, here) => ({ ...SQL_PROGRAM.begin(params, here), state: "waiting" }),
+  steps: {
+    begin: asking(
+      (l) => connecting(l.identity, "BEGIN"),
+      () => ({ to: "lock" }),
+    ),
+    lock: asking(
+      (l) => inSession(locking(l)),
+      (l, row, here) => (row === undefined ? null : holding(l, here)),
+    ),
+    ...startingOver("begin"),
+    ...holdingSteps(() => inSession("COMMIT")),
+  },
+};
+
+const AUTOCOMMIT = variantOf(PUBLISHED, {
+  id: "pg-row-autocommit",
+  threads: { main: "lock" },
+  without: ["begin"],
+  steps: {
+    lock: asking(
+      (l) => connecting(l.identity, locking(l)),
+      (l, row, here) => (row === undefined ? null : holding(l, here)),
+    ),
+    ...startingOver("lock"),
+    ...holdingSteps(() => ({ do: "decide" })),
+  },
+});
+
+/**
+ * A token that is drawn inside the transaction would be rolled back with it, and drawn again by the next. So it is
+ * committed first, and the row is locked only if nobody has drawn a later one.
+ */
+const MENDED = variantOf(PUBLISHED, {
+  id: "pg-row-mended",
+  threads: { main: "token", heartbeat: "beat-sleep" },
+  steps: {
+    token: asking(
+      (l) => connecting(l.identity, `UPDATE jobs SET token = token + 1 ${byName(l)} RETURNING token`),
+      (_l, row) => (row === undefined ? null : { to: "begin", set: { token: row[0] ?? null } }),
+    ),
+    begin: asking(
+      ({ params }) => inSession(`BEGIN; SET LOCAL idle_in_transaction_session_timeout = ${ttlMs(params)}`),
+      () => ({ to: "lock" }),
+    ),
+    lock: asking(
+      (l) => inSession(`SELECT name FROM jobs ${byName(l)} AND token = ${l.token} FOR UPDATE`),
+      (l, row, here) => (row === undefined ? null : holdingFor(l, l.token, here)),
+    ),
+    ...startingOver("token"),
+    ...heartbeatSteps(() => inSession("SELECT 1"), true),
+  },
+});
+
+export const PROGRAMS = [PUBLISHED, AUTOCOMMIT, MENDED].map(anyProgram);

@@ -1,0 +1,10 @@
+import type { Comparisons } from "../../lock.ts";
+
+export const COMPARISONS: Comparisons = {
+  pause: [["pg-table-pause", "pg-table-pause-fenced"]],
+  "holder-dies": ["pg-table-holder-dies"],
+  "leader-dies": ["pg-table-failover"],
+  "power-cut": ["pg-table-power-cut"],
+  failover: ["pg-table-lost-commit", "pg-table-synchronous"],
+  clocks: ["pg-table-clock", "pg-table-clock-mended"],
+};

@@ -1,0 +1,27 @@
+/** A row of PostgreSQL that names an owner, and says until when. It needs no session and no open transaction. */
+import { MS, SECOND } from "../../../base/units.ts";
+import { withEachPool } from "../../../systems/postgres/about.ts";
+import type { Lock } from "../../lock.ts";
+
+export const LOCK = {
+  id: "pg-table",
+  system: "postgres",
+  rank: 93,
+  servers: 1,
+  prepared: [
+    "CREATE TABLE locks (name text PRIMARY KEY, owner text, until timestamptz NOT NULL, token bigint DEFAULT 1)",
+  ],
+  params: { lock: "job", ttl: 10 * SECOND, beatEvery: 3 * SECOND, retry: 500 * MS },
+  fields: ["ttl", "work", "retry", "limit"],
+  campaign: { servers: [1, 3] },
+  variants: {
+    published: { promises: [] },
+    mended: {
+      fields: ["ttl", "work", "retry", "beatEvery", "limit", "ownDeadline"],
+      params: { ownDeadline: true },
+      setup: { options: { synchronous: true } },
+      promises: ["fencing", "exclusion"],
+      campaignSetups: withEachPool({ synchronous: true }),
+    },
+  },
+} as const satisfies Lock;

@@ -1,0 +1,67 @@
+import { quoted } from "../../../postgres/protocol.ts";
+import { instantText } from "../../../postgres/time.ts";
+import { anyProgram } from "../../program.ts";
+import {
+  anySession,
+  asking,
+  heartbeatSteps,
+  holding,
+  holdingFor,
+  holdingSteps,
+  sleeping,
+  SQL_PROGRAM,
+  type SqlLocals,
+  type SqlProgram,
+  ttlMs,
+} from "../../steps/postgres.ts";
+import { variantOf } from "../../variant.ts";
+
+const instant = (wall: number): string => quoted(instantText(BigInt(wall)));
+const byName = ({ params }: SqlLocals): string => `WHERE name = ${quoted(params.lock)}`;
+const ifMine = (l: SqlLocals): string => `${byName(l)} AND owner = ${quoted(l.identity)}`;
+const later = ({ params }: SqlLocals): string => `now() + interval '${ttlMs(params)} ms'`;
+
+function upsert({ params, identity }: SqlLocals, until: string): string {
+  return `INSERT INTO locks VALUES (${quoted(params.lock)}, ${quoted(identity)}, ${until}) ON CONFLICT (name) DO UPDATE SET owner = excluded.owner, until = excluded.until`;
+}
+
+const PUBLISHED: SqlProgram = {
+  ...SQL_PROGRAM,
+  id: "pg-table-published",
+  threads: { main: "lock" },
+  steps: {
+    lock: asking(
+      (l, { wall }) =>
+        anySession(
+          l.identity,
+          `${upsert(l, instant(wall + l.params.ttl))} WHERE locks.until < ${instant(wall)} RETURNING owner`,
+        ),
+      (l, row, here) => (row === undefined ? null : holding(l, here)),
+    ),
+    again: sleeping("retry", "lock"),
+    ...holdingSteps((l) => anySession(l.identity, `DELETE FROM locks ${byName(l)}`)),
+  },
+};
+
+/** The row stays, since its token must never begin again. */
+const MENDED = variantOf(PUBLISHED, {
+  id: "pg-table-mended",
+  threads: { main: "lock", heartbeat: "beat-sleep" },
+  steps: {
+    lock: asking(
+      (l) =>
+        anySession(
+          l.identity,
+          `${upsert(l, later(l))}, token = locks.token + 1 WHERE locks.until < now() RETURNING token`,
+        ),
+      (l, row, here) => (row === undefined ? null : holdingFor(l, row[0] ?? null, here)),
+    ),
+    ...holdingSteps((l) => anySession(l.identity, `UPDATE locks SET owner = NULL, until = now() ${ifMine(l)}`)),
+    ...heartbeatSteps(
+      (l) => anySession(l.identity, `UPDATE locks SET until = ${later(l)} ${ifMine(l)} RETURNING token`),
+      false,
+    ),
+  },
+});
+
+export const PROGRAMS = [PUBLISHED, MENDED].map(anyProgram);

@@ -1,0 +1,48 @@
+/** Whom the primary's row names, until its time is over by that server's calendar. */
+import type { Micros } from "../../../base/units.ts";
+import { rowName } from "../../../postgres/events.ts";
+import { Clock } from "../../../sim/clock.ts";
+import { instantFrom } from "../../../postgres/time.ts";
+import type { Gone, Place, Truth } from "../../../systems/contract/truth.ts";
+import { ownerOf, PostgresTruth, type Server } from "../../../systems/postgres/truth.ts";
+import type { LabConfig } from "../../config.ts";
+
+/** Somebody at psql may have made another table of that name. */
+function wallIn(until: string | null | undefined): Micros {
+  try {
+    return Number(instantFrom(until ?? ""));
+  } catch {
+    return 0;
+  }
+}
+
+class TableTruth extends PostgresTruth {
+  override queue(now: Micros): readonly Place[] {
+    return this.facts.places.filter(({ expiresAt }) => (expiresAt ?? 0) > now);
+  }
+
+  override endsAt(now: Micros): Micros | null {
+    return this.queue(now)[0]?.expiresAt ?? null;
+  }
+
+  override whyGone(identity: string): Gone | null {
+    return this.facts.places[0]?.identity === identity ? "expired" : super.whyGone(identity);
+  }
+
+  protected placesOn({ row, clock }: Server, now: Micros): readonly Place[] {
+    const [, identity = null, until] = row ?? [];
+    if (identity === null) return [];
+    const expiresAt = new Clock(clock).instantOf(wallIn(until) - clock.wallOffset);
+    const same = this.facts.places.find((place) => place.identity === identity && place.expiresAt === expiresAt);
+    return [
+      same ?? { identity, owner: ownerOf(identity), order: null, expiresAt, renewedAt: now, span: expiresAt - now },
+    ];
+  }
+
+  protected whyLost({ expiresAt }: Place, _before: Server, now: Micros): Gone {
+    if ((expiresAt ?? 0) <= now) return "expired";
+    return this.primary.row?.[1] ? "overwritten" : "deleted";
+  }
+}
+
+export const truth = ({ lock }: LabConfig): Truth => new TableTruth(rowName("locks", lock));

@@ -1,0 +1,28 @@
+/** No lock: a row of PostgreSQL that is updated only if its version column is still what was read. */
+import { MS, SECOND } from "../../../base/units.ts";
+import { withEachPool } from "../../../systems/postgres/about.ts";
+import type { Lock } from "../../lock.ts";
+
+/** So busy that a fault finds a query on its way. */
+const campaign = { work: 50 * MS, rounds: 40 };
+
+export const LOCK = {
+  id: "pg-version",
+  system: "postgres",
+  rank: 101,
+  excludes: false,
+  prize: "version",
+  servers: 1,
+  prepared: [
+    "CREATE TABLE counters (name text PRIMARY KEY, value int DEFAULT 0, version int DEFAULT 0, writer text)",
+    "CREATE TABLE done (id text PRIMARY KEY)",
+    "INSERT INTO counters VALUES ($1)",
+  ],
+  params: { lock: "counter", work: 1 * SECOND, retry: 500 * MS },
+  fields: ["work", "retry", "rounds"],
+  variants: {
+    published: { promises: [], campaign },
+    unchecked: { promises: [], campaign },
+    mended: { promises: ["count"], campaign, campaignSetups: withEachPool({}) },
+  },
+} as const satisfies Lock;

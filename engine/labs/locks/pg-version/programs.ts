@@ -1,0 +1,123 @@
+import { SECOND } from "../../../base/units.ts";
+import { quoted } from "../../../postgres/protocol.ts";
+import type { PostgresRequest } from "../../../systems/postgres/driver.ts";
+import {
+  anyProgram,
+  type CommonLocals,
+  hexId,
+  type LockParams,
+  NEW_LOCALS,
+  type Program,
+  type Step,
+  type Turn,
+} from "../../program.ts";
+import { anySession, closing, firstRow, inSession } from "../../steps/postgres.ts";
+import { variantOf } from "../../variant.ts";
+
+interface Locals extends CommonLocals {
+  readonly params: LockParams;
+  readonly name: string;
+  readonly value: number;
+  readonly version: number;
+  readonly attempts: number;
+  readonly added: number;
+}
+
+type CounterStep = Step<Locals, PostgresRequest>;
+
+const ENDS_WITHIN = 3 * SECOND;
+const byName = ({ params }: Locals): string => `WHERE name = ${quoted(params.lock)}`;
+/** The same in every attempt at one addition. */
+const idOf = ({ name, added }: Locals): string => quoted(`${name}#${added + 1}`);
+const update = (l: Locals): string =>
+  `UPDATE counters SET value = ${l.value + 1}, version = version + 1, writer = ${quoted(l.name)} ${byName(l)}`;
+const ifUnchanged = (l: Locals): string => `${update(l)} AND version = ${l.version}`;
+
+function oneMore({ added, params }: Locals): Turn<Locals> {
+  return { to: added + 1 < params.rounds ? "read" : "close", set: { added: added + 1 } };
+}
+
+/** A third column says that this addition is done already. */
+function reading(columns: (locals: Locals) => string): CounterStep {
+  return {
+    act: (l) => anySession(l.name, `SELECT ${columns(l)} FROM counters ${byName(l)}`),
+    then: (l, got) => {
+      const [value, version, isDone] = firstRow(got) ?? [];
+      if (value === undefined) return { to: "again" };
+      const turn = isDone === "t" ? oneMore(l) : { to: "think" };
+      return { ...turn, set: { ...turn.set, value: Number(value), version: Number(version) } };
+    },
+  };
+}
+
+function updating(sql: (locals: Locals) => string, won: (locals: Locals) => Turn<Locals>, lost: string): CounterStep {
+  return {
+    act: (l) => anySession(l.name, `${sql(l)} RETURNING version`),
+    then: (l, got) => {
+      const [row, attempts] = [firstRow(got), l.attempts + 1];
+      if (row === undefined) return { to: got.type === "error" ? "again" : lost, set: { attempts } };
+      const { to, set } = won(l);
+      return { to, set: { ...set, attempts, value: l.value + 1, version: Number(row[0]) } };
+    },
+  };
+}
+
+const PUBLISHED: Program<Locals, PostgresRequest> = {
+  id: "pg-version-published",
+  threads: { main: "read" },
+  begin: (params, here) => ({
+    ...NEW_LOCALS,
+    state: "acquiring",
+    params,
+    name: `${here.self}/${hexId(here)}`,
+    value: 0,
+    version: 0,
+    attempts: 0,
+    added: 0,
+  }),
+  knows: (l) => ({
+    version: String(l.version),
+    value: String(l.value),
+    attempts: String(l.attempts),
+    added: l.added === 0 ? null : String(l.added),
+  }),
+  steps: {
+    read: reading(() => "value, version"),
+    think: {
+      act: ({ params }, { mono }) => ({ do: "sleep", until: mono + params.work }),
+      then: () => ({ to: "update" }),
+    },
+    update: updating(ifUnchanged, oneMore, "read"),
+    again: { act: closing, then: () => ({ to: "pause" }) },
+    pause: {
+      act: ({ params }, { mono }) => ({ do: "sleep", until: mono + params.retry }),
+      then: () => ({ to: "read" }),
+    },
+    close: { act: closing, then: () => ({ to: null, set: { state: "done" } }) },
+  },
+};
+
+const UNCHECKED = variantOf(PUBLISHED, {
+  id: "pg-version-unchecked",
+  steps: { update: updating(update, oneMore, "read") },
+});
+
+/** Each addition leaves its id in the same transaction, so one whose answer was lost can be looked up. */
+const MENDED = variantOf(PUBLISHED, {
+  id: "pg-version-mended",
+  steps: {
+    read: reading((l) => `value, version, EXISTS (SELECT FROM done WHERE id = ${idOf(l)})`),
+    update: updating(
+      (l) => `BEGIN; ${ifUnchanged(l)}`,
+      () => ({ to: "commit" }),
+      "rollback",
+    ),
+    rollback: { act: () => inSession("ROLLBACK", ENDS_WITHIN), then: () => ({ to: "read" }) },
+    commit: {
+      act: (l) => inSession(`INSERT INTO done VALUES (${idOf(l)}); COMMIT`, ENDS_WITHIN),
+      then: (l, got) => (got.type === "answer" ? oneMore(l) : { to: "again" }),
+    },
+  },
+});
+
+export const PROGRAMS = [PUBLISHED, UNCHECKED, MENDED].map(anyProgram);

@@ -1,0 +1,23 @@
+/** Nobody holds anything. What is so is the counter's row. */
+import { rowName } from "../../../postgres/events.ts";
+import type { Gone, Place, Truth } from "../../../systems/contract/truth.ts";
+import { ownerOf, PostgresTruth } from "../../../systems/postgres/truth.ts";
+import type { VersionedRow } from "../../../trace/lab-view.ts";
+import type { LabConfig } from "../../config.ts";
+
+class CounterTruth extends PostgresTruth {
+  row(): VersionedRow {
+    const [, value, version, writer] = this.primary.row ?? [];
+    return { value: value ?? "0", version: Number(version) || 0, writer: ownerOf(writer ?? "") };
+  }
+
+  protected placesOn(): readonly Place[] {
+    return [];
+  }
+
+  protected whyLost(): Gone {
+    return "overwritten";
+  }
+}
+
+export const truth = ({ lock }: LabConfig): Truth => new CounterTruth(rowName("counters", lock));

@@ -1,0 +1,149 @@
+/** What programs on PostgreSQL share: a query as a step, and the life of a lock that a session holds. */
+import { type Micros, MS, SECOND } from "../../base/units.ts";
+import { type Answer, resultIn, type TextRow } from "../../postgres/protocol.ts";
+import type { PostgresRequest } from "../../systems/postgres/driver.ts";
+import {
+  type Act,
+  type Got,
+  type Here,
+  hexId,
+  type Label,
+  type LockParams,
+  NEW_LOCALS,
+  type Program,
+  type Step,
+  type Turn,
+} from "../program.ts";
+import { believing, NO_WORK, type WorkLocals, workSteps } from "./work.ts";
+
+export interface SqlLocals extends WorkLocals {
+  readonly identity: string;
+  /** No later than when its present query went out. */
+  readonly sentAt: Micros;
+  /** The last error or warning. */
+  readonly told: string | null;
+}
+
+export type SqlStep = Step<SqlLocals, PostgresRequest>;
+export type SqlProgram = Program<SqlLocals, PostgresRequest>;
+
+const QUERY_TIMEOUT: Micros = 3 * SECOND;
+
+/** Its application_name. */
+export const nameFor = (here: Here): string => `${here.self}/${hexId(here).slice(0, 4)}`;
+export const ttlMs = ({ ttl }: LockParams): number => Math.ceil(ttl / MS);
+
+export const SQL_PROGRAM = {
+  begin: (params, here) => ({
+    ...NEW_LOCALS,
+    ...NO_WORK,
+    params,
+    state: "acquiring",
+    identity: nameFor(here),
+    sentAt: here.mono,
+    told: null,
+  }),
+  knows: ({ identity, token, told }) => ({ name: identity, token, told }),
+  gaveUp: "close",
+} as const satisfies Partial<SqlProgram>;
+
+/** The first of a session. It waits as long as it takes, as client libraries do unless told otherwise. */
+export function connecting(name: string, sql: string, direct = false): Act<PostgresRequest> {
+  return { do: "call", request: { sql, login: { name, direct } } };
+}
+
+/** It fails when the session has ended. */
+export function inSession(sql: string, timeout: Micros | null = null): Act<PostgresRequest> {
+  return { do: "call", request: { sql }, timeout };
+}
+
+/** For what any session can do. */
+export function anySession(name: string, sql: string): Act<PostgresRequest> {
+  return { do: "call", request: { sql, login: { name, direct: false } }, timeout: QUERY_TIMEOUT };
+}
+
+export function firstRow(got: Got): TextRow | undefined {
+  return got.type === "answer" ? resultIn(got.body as Answer)?.rows?.[0] : undefined;
+}
+
+export function noted({ told }: SqlLocals, got: Got, { mono }: Here): Partial<SqlLocals> {
+  const warning = got.type === "answer" ? (got.body as Answer).said.find((one) => "code" in one)?.message : undefined;
+  return { sentAt: mono, told: got.type === "error" ? got.error : (warning ?? told) };
+}
+
+type Next = (locals: SqlLocals, row: TextRow | undefined, here: Here) => Turn<SqlLocals> | null;
+
+/** A step on the way to the lock. After an error, or when `next` gives null, it goes to `again`. */
+export function asking(act: SqlStep["act"], next: Next): SqlStep {
+  return {
+    act,
+    then: (l, got, here) => {
+      const turn = (got.type === "answer" ? next(l, firstRow(got), here) : null) ?? {
+        to: "again",
+        set: { state: "waiting" },
+      };
+      return { ...turn, set: { ...noted(l, got, here), ...turn.set } };
+    },
+  };
+}
+
+export function holding({ params }: SqlLocals, here: Here): Turn<SqlLocals> {
+  return { to: "work", set: believing(here, params, null) as Partial<SqlLocals> };
+}
+
+/** With a token, a deadline and a heartbeat. Null if the answer took so long that the hold may be over. */
+export function holdingFor({ params, sentAt }: SqlLocals, token: string | null, here: Here): Turn<SqlLocals> | null {
+  const deadline = sentAt + params.ttl;
+  if (deadline <= here.mono) return null;
+  return {
+    to: "work",
+    set: { ...(believing(here, params, token) as Partial<SqlLocals>), deadline },
+    start: ["heartbeat"],
+  };
+}
+
+export function sleeping(span: "retry" | "beatEvery", to: Label): SqlStep {
+  return {
+    act: ({ params }, { mono }) => ({ do: "sleep", until: mono + params[span] }),
+    then: (_l, _got, { mono }) => ({ to, set: { sentAt: mono } }),
+  };
+}
+
+export const closing = (): Act<PostgresRequest> => ({ do: "call", request: { close: true } });
+
+/** From the work to the end. */
+export function holdingSteps(release: SqlStep["act"]): Readonly<Record<Label, SqlStep>> {
+  return {
+    ...workSteps<SqlLocals, PostgresRequest>({ done: "release", lost: "close" }),
+    release: { act: release, then: (l, got, here) => ({ to: "close", set: noted(l, got, here), stop: ["heartbeat"] }) },
+    close: {
+      act: closing,
+      then: ({ state }) => ({
+        to: null,
+        stop: ["heartbeat"],
+        set: { state: state === "releasing" ? "done" : "gave-up", believes: false, deadline: null },
+      }),
+    },
+  };
+}
+
+/** A new session is the one sure way to hold nothing. */
+export function startingOver(first: Label): Readonly<Record<Label, SqlStep>> {
+  return { again: { act: closing, then: () => ({ to: "pause" }) }, pause: sleeping("retry", first) };
+}
+
+/** @param needsSession whether an error means that the lock is gone; an answer without a row always does */
+export function heartbeatSteps(beat: SqlStep["act"], needsSession: boolean): Readonly<Record<Label, SqlStep>> {
+  return {
+    "beat-sleep": sleeping("beatEvery", "beat"),
+    beat: {
+      act: (l, here) => (l.believes ? beat(l, here) : { do: "decide" }),
+      then: (l, got, here) => {
+        if (!l.believes) return { to: null };
+        if (firstRow(got) !== undefined) return { to: "beat-sleep", set: { deadline: l.sentAt + l.params.ttl } };
+        if (got.type === "error" && !needsSession) return { to: "beat-sleep" };
+        return { to: null, set: { ...noted(l, got, here), believes: false }, interrupt: { main: "close" } };
+      },
+    },
+  };
+}

@@ -1,0 +1,79 @@
+/** What the cases of the locks on PostgreSQL are made of. */
+import { present } from "../../base/assert.ts";
+import type { ProcessId } from "../../sim/command.ts";
+import type { PostgresOptions } from "../../systems/postgres/about.ts";
+import { declared } from "../catalog.ts";
+import type { LabClientSpec, LabConfig } from "../config.ts";
+import type { LabStory, StoryStep } from "../story.ts";
+import { A, at, B, before, labOf, LONG, N1, seconds, who } from "./parts.ts";
+
+type More = PostgresOptions & { readonly servers?: number; readonly fenced?: boolean };
+
+/** With the figures of a new lab of that program, on one server unless said. */
+export function sqlLab(
+  program: string,
+  clients: readonly LabClientSpec[],
+  { servers = 1, fenced = false, ...options }: More = {},
+): LabConfig {
+  const { lock, variant, params } = present(declared(program), `program ${program}`);
+  return labOf(lock.id, variant, clients, params, { lock: params.lock ?? "", servers, fenced, setup: { options } });
+}
+
+export function sqlCase(
+  id: string,
+  lab: LabConfig,
+  steps: readonly StoryStep[],
+  endsAt: number,
+  expect: LabStory["expect"],
+): LabStory {
+  return { id, lab, seed: 1, steps, endsAt, expect };
+}
+
+/** Somebody at a terminal: what is typed, and at which second. */
+export function psql(...typed: readonly (readonly [at: number, sql: string])[]): LabClientSpec {
+  const orders = typed.map(([when, sql]) => ({ at: seconds(when), request: { sql } }));
+  return who(0, { orders }, { program: "postgres-by-hand" });
+}
+
+export const cutOff = (when: number, process: ProcessId): StoryStep =>
+  at(when, { type: "partition", groups: [[process], [N1]] });
+export const crash = (when: number, process: ProcessId): StoryStep => at(when, { type: "crash", process });
+
+export const A_HOLDS_B_WAITS = [who(0, LONG), who(1, LONG)];
+/** For `A_PAUSES`. */
+export const A_WRITES_LATE = [who(0, { ...LONG, writes: [seconds(1.9)] }), who(1, LONG)];
+export const A_PAUSES = [before("write", A, 1.5, "pause"), at(20, { type: "resume", process: A })];
+
+/** The pause, before an open resource and a fenced one. */
+export function pauseCases(lock: string, why: string): LabStory[] {
+  return [false, true].map((fenced) =>
+    sqlCase(
+      `${lock}-pause${fenced ? "-fenced" : ""}`,
+      sqlLab(`${lock}-mended`, A_WRITES_LATE, { fenced }),
+      A_PAUSES,
+      25,
+      [
+        { says: "overlap", clients: [A, B], from: [10, 10.6], to: [20, 20.1], why },
+        { says: "lost-updates", count: fenced ? 0 : 1 },
+        { says: "value-of", client: fenced ? B : A },
+      ],
+    ),
+  );
+}
+
+/** What becomes of any lock that a session holds when its client dies, or its server. */
+export function sessionCases(lock: string): LabStory[] {
+  const lab = (servers: number) => sqlLab(`${lock}-published`, A_HOLDS_B_WAITS, { servers, synchronous: servers > 1 });
+  return [
+    sqlCase(`${lock}-holder-dies`, lab(1), [crash(3, A)], 8, [
+      { says: "believes", client: B, within: [3, 3.1] },
+      { says: "no-overlap" },
+    ]),
+    sqlCase(`${lock}-failover`, lab(3), [crash(9, N1)], 20, [
+      { says: "overlap", clients: [A, B], from: [11, 13], why: "forgotten" },
+    ]),
+    sqlCase(`${lock}-power-cut`, lab(1), [crash(9, N1), at(10, { type: "restart", process: N1 })], 20, [
+      { says: "overlap", clients: [A, B], from: [10, 10.6], why: "forgotten" },
+    ]),
+  ];
+}

@@ -1,0 +1,67 @@
+/** One connection for a lab program. An answer's body is an `Answer`; one with an error in it comes as that error. */
+import type { Micros } from "../../base/units.ts";
+import { type Asked, type Came, type ClientState, PostgresClient } from "../../postgres/client.ts";
+import { errorIn } from "../../postgres/protocol.ts";
+import type { ProcessId } from "../../sim/command.ts";
+import type { Env, Input, Stamp } from "../../sim/process.ts";
+import type { Driver, DriverOutcome } from "../contract/driver.ts";
+
+export type PostgresRequest = Asked | { readonly close: true };
+
+export class PostgresDriver implements Driver {
+  readonly #client: PostgresClient;
+  /** Set by each input, before any timer is asked for. */
+  #paused: Micros = 0;
+
+  constructor(servers: readonly ProcessId[], env: Env) {
+    this.#client = new PostgresClient(servers, env);
+  }
+
+  call(request: object, timeout: Micros | null): number {
+    return "close" in request ? this.#client.close() : this.#client.query(request as Asked, timeout);
+  }
+
+  watch(): number {
+    throw new Error("PostgreSQL has no such watch");
+  }
+
+  unwatch(): void {}
+
+  /** An answer that no thread waits for is passed over. */
+  forget(): void {}
+
+  cancel(ticket: number): void {
+    this.#client.cancel(ticket);
+  }
+
+  on(input: Input, stamp: Stamp): readonly DriverOutcome[] {
+    this.#paused = stamp.mono - stamp.awake;
+    this.#client.on(input, stamp);
+    return this.take();
+  }
+
+  take(): readonly DriverOutcome[] {
+    return this.#client.take().map(outcomeOf);
+  }
+
+  timers(): Micros[] {
+    return this.#client.timers().map((at) => at - this.#paused);
+  }
+
+  checkpoint(): unknown {
+    return { ...this.#client.state };
+  }
+
+  restore(checkpoint: unknown): void {
+    this.#client.state = { ...(checkpoint as ClientState) };
+  }
+}
+
+function outcomeOf(came: Came): DriverOutcome {
+  const ticket = came.n;
+  if ("failure" in came) return { type: "error", ticket, error: came.failure, unknown: came.wasSent };
+  const error = errorIn(came.answer)?.message;
+  return error === undefined
+    ? { type: "answer", ticket, body: came.answer }
+    : { type: "error", ticket, error, unknown: false };
+}

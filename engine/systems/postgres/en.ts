@@ -1,0 +1,27 @@
+/** English of PostgreSQL in the Lab. */
+export const enPostgres = {
+  "lab.option.pool": "Pool",
+  "lab.option.pool.what": "PgBouncer, on each server’s machine.",
+  "lab.option.pool.none": "none",
+  "lab.option.pool.session": "session mode",
+  "lab.option.pool.no-reset": "no reset, as in an application’s own pool",
+  "lab.option.pool.transaction": "transaction mode",
+  "lab.option.poolSize": "Sessions in the pool",
+  "lab.option.synchronous": "Synchronous replication",
+  "lab.option.synchronous.what":
+    "A commit waits until a replica has it. Needs two servers, and three to go on after a failover.",
+  "lab.option.keepalives": "Short keep-alives",
+  "lab.option.keepalives.what": "A client that is cut off is given up after 8 s. Linux takes 2 h 11 min.",
+  "lab.option.lockTimeout": "lock_timeout",
+  "lab.option.lockTimeout.0": "off",
+  "lab.option.statementTimeout": "statement_timeout",
+  "lab.option.statementTimeout.0": "off",
+  "lab.option.idleTimeout": "Idle in a transaction",
+  "lab.option.idleTimeout.what": "idle_in_transaction_session_timeout: then the server ends the session.",
+  "lab.option.idleTimeout.0": "off",
+  "lab.console.psql":
+    "Two sessions of your own, with the SQL that locks need: no joins, few types and functions. \\? shows how to go through the pool.",
+  "lock.why.same-session": "The pool had lent both the same session.",
+  "lock.why.session-ended": "The server had ended a session, unnoticed.",
+  "lock.why.released": "The lock had been given back, unnoticed.",
+} as const;

@@ -1,0 +1,127 @@
+/** What no recording shows: silence on the network, the monitor, and the terminals. */
+import { describe, expect, it } from "vitest";
+import { SECOND } from "../../base/units.ts";
+import { LabRun } from "../../labs/lab-run.ts";
+import { A, at, B, C, N1, N2, N3, who } from "../../labs/stories/parts.ts";
+import { A_HOLDS_B_WAITS, crash, cutOff, psql, sqlCase, sqlLab } from "../../labs/stories/postgres.ts";
+import { tellStory } from "../../labs/story.ts";
+import { LAB_KIT } from "../../labs/world.ts";
+import { runLabSeed } from "../../scenario/lab-campaign.ts";
+import type { ProcessId } from "../../sim/command.ts";
+
+const ADVISORY = "pg-advisory-published";
+type Case = Parameters<typeof sqlCase> extends [string, ...infer Rest] ? Rest : never;
+const brokenIn = (...rest: Case) => tellStory(sqlCase("test", ...rest), LAB_KIT).broken;
+
+describe("a client that is cut off", () => {
+  it("keeps its lock for 7200 + 9 × 75 s", () => {
+    const run = new LabRun(sqlLab(ADVISORY, A_HOLDS_B_WAITS), 1, LAB_KIT, () => {});
+    run.runTo(2 * SECOND);
+    run.command({ type: "partition", groups: [[A], [N1]] });
+    run.runTo(8_000 * SECOND);
+    const [hold] = run.view().held;
+    expect((Number(hold?.to) - Number(hold?.from)) / SECOND).toBe(7_875);
+  });
+  it("while it waits is granted the lock, until TCP stops sending the answer again", () => {
+    expect(
+      brokenIn(sqlLab(ADVISORY, [who(0), who(1), who(2)]), [cutOff(3, B)], 940, [
+        { says: "believes", client: C, within: [930, 931] },
+      ]),
+    ).toEqual([]);
+  });
+  it.each(["none", "session"] as const)(
+    "is found by keep-alives that it has set, but not through a pool: %s",
+    (pool) => {
+      const holder = psql([
+        0,
+        "SET tcp_keepalives_idle = 2; SET tcp_keepalives_interval = 1; SELECT pg_advisory_lock(hashtext('job'))",
+      ]);
+      const outcome =
+        pool === "none"
+          ? ({ says: "believes", client: B, within: [11, 11.1] } as const)
+          : ({ says: "never-believes", client: B } as const);
+      expect(brokenIn(sqlLab(ADVISORY, [holder, who(1)], { pool }), [cutOff(1, A)], 20, [outcome])).toEqual([]);
+    },
+  );
+});
+
+it("a query that the pool has no session for ends after 120 s", () => {
+  const lab = sqlLab(ADVISORY, [psql([0, "BEGIN"]), psql([1, "SELECT 1"])], { pool: "transaction", poolSize: 1 });
+  expect(
+    brokenIn(lab, [], 125, [{ says: "knows", client: B, name: "1", value: "no answer", within: [121, 121.1] }]),
+  ).toEqual([]);
+});
+
+it("an old primary is rewound, and its lost commit does not come back when it leads again", () => {
+  const clients = [
+    psql([1, "UPDATE jobs SET token = 7"]),
+    psql([8, "INSERT INTO jobs VALUES ('new')"]),
+    psql([20, "SELECT * FROM jobs ORDER BY 1"]),
+  ];
+  const steps = [
+    at(0.5, { type: "partition", groups: [[N1], [N2, N3]] }),
+    crash(2, N1),
+    at(9, { type: "heal" }),
+    at(9, { type: "restart", process: N1 }),
+    crash(12, N2),
+    crash(12, N3),
+  ];
+  expect(
+    brokenIn(sqlLab(ADVISORY, clients, { servers: 3 }), steps, 22, [
+      { says: "knows", client: A, name: "1", value: "UPDATE 1" },
+      { says: "knows", client: C, name: "1", value: "job|0, new|0" },
+    ]),
+  ).toEqual([]);
+});
+
+describe("psql", () => {
+  const T1 = "t1" as ProcessId;
+  function typed(...lines: readonly string[]): string {
+    const run = new LabRun(
+      sqlLab(ADVISORY, A_HOLDS_B_WAITS.slice(0, 1), { pool: "transaction" }),
+      1,
+      LAB_KIT,
+      () => {},
+    );
+    for (const [i, text] of lines.entries()) {
+      run.runTo((i + 1) * SECOND);
+      run.command({ type: "console", client: T1, input: text === "^C" ? { do: "interrupt" } : { do: "line", text } });
+    }
+    run.runTo(10 * SECOND);
+    const terminal = run.view().terminals?.[T1];
+    return `${terminal?.lines.at(-1)?.text}\n${terminal?.prompt}`;
+  }
+  it("lays out rows as the real one does", () => {
+    expect(typed("BEGIN", "SELECT * FROM jobs")).toBe(
+      " name | token\n------+-------\n job  |     0\n(1 row)\npostgres=*#",
+    );
+  });
+  it("waits for a program's lock until it is cancelled, and walks into it through the pool", () => {
+    const lock = "SELECT pg_advisory_lock(hashtext('job'))";
+    expect(typed(lock)).toMatch(/null$/);
+    expect(typed("BEGIN", lock, "^C")).toBe("ERROR:  57014: canceling statement due to user request\npostgres=!#");
+    expect(typed("\\c - - - 6432", lock)).toContain("(1 row)");
+  });
+  it.each([
+    ["a join", "SELECT * FROM jobs JOIN jobs b USING (name)"],
+    ["a savepoint", "SAVEPOINT a"],
+    ["deep brackets", `SELECT ${"(".repeat(900)}`],
+    ["a long sum", `SELECT ${"1+".repeat(9_000)}1`],
+    ["a long text", `SELECT '${"x".repeat(200_000)}'`],
+  ])("says that it leaves out %s", (_, sql) => {
+    expect(typed(sql)).toContain("0A000: Lockstep's PostgreSQL leaves out");
+  });
+});
+
+describe.each([
+  ["pg-row", "published"],
+  ["pg-advisory", "published"],
+  ["pg-table", "published"],
+  ["pg-version", "unchecked"],
+])("campaigns of %s", (lock, unsafe) => {
+  const seeds = (count: number) => Array.from({ length: count }, (_, i) => i + 1);
+  it("hold the mended program to its promises, and catch an unsafe one", () => {
+    expect(seeds(4).flatMap((seed) => runLabSeed(seed, `${lock}-mended`).broken)).toEqual([]);
+    expect(seeds(200).some((seed) => runLabSeed(seed, `${lock}-${unsafe}`).breaches.length > 0)).toBe(true);
+  });
+});

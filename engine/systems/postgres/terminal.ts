@@ -1,0 +1,13 @@
+/** Asking PostgreSQL by hand, in a story. */
+import { inOneLine } from "../../postgres/printing.ts";
+import type { Answer } from "../../postgres/protocol.ts";
+import { type Given, refuse, type Terminal } from "../contract/terminal.ts";
+import type { PostgresRequest } from "./driver.ts";
+
+export const TERMINAL: Terminal = { order, inOneLine: (body) => inOneLine(body as Answer) };
+
+function order({ sql, server }: Given): PostgresRequest {
+  if (typeof sql !== "string") return refuse("sql", "a text");
+  if (server !== undefined && !Number.isSafeInteger(server)) return refuse("server", "a whole number");
+  return { sql, login: { name: "", direct: false }, ...(typeof server === "number" && { server }) };
+}

@@ -1,0 +1,26 @@
+/** Chinese of PostgreSQL in the Lab. */
+export const zhPostgres = {
+  "lab.option.pool": "连接池",
+  "lab.option.pool.what": "每台服务器上各有一个 PgBouncer。",
+  "lab.option.pool.none": "无",
+  "lab.option.pool.session": "会话模式",
+  "lab.option.pool.no-reset": "不重置，同应用自带的连接池",
+  "lab.option.pool.transaction": "事务模式",
+  "lab.option.poolSize": "池中的会话数",
+  "lab.option.synchronous": "同步复制",
+  "lab.option.synchronous.what": "提交要等到一个副本收到为止。需要两台服务器；故障转移后还要能写，则需要三台。",
+  "lab.option.keepalives": "缩短 TCP 保活时间",
+  "lab.option.keepalives.what": "客户端断网 8 秒后即被放弃。Linux 默认要 2 小时 11 分。",
+  "lab.option.lockTimeout": "lock_timeout",
+  "lab.option.lockTimeout.0": "关闭",
+  "lab.option.statementTimeout": "statement_timeout",
+  "lab.option.statementTimeout.0": "关闭",
+  "lab.option.idleTimeout": "事务内空闲上限",
+  "lab.option.idleTimeout.what": "idle_in_transaction_session_timeout：到时服务器结束该会话。",
+  "lab.option.idleTimeout.0": "关闭",
+  "lab.console.psql":
+    "两个归你用的会话，支持锁所需的 SQL：没有连接查询，类型和函数也不多。输入 \\? 查看如何经过连接池。",
+  "lock.why.same-session": "连接池把同一个会话借给了两者。",
+  "lock.why.session-ended": "服务器已结束一个会话，却无人察觉。",
+  "lock.why.released": "锁已经释放，却无人察觉。",
+} as const;
