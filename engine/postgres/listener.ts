@@ -19,6 +19,8 @@ export interface Client {
   askedAt: Micros;
   /** That query, while it waits for a session. */
   queued: string | null;
+  /** Its connection has ended. The pool does not look until its turn comes. */
+  isGone?: true;
   liveness: Liveness;
 }
 
@@ -60,6 +62,12 @@ export class Listener {
   }
 
   closed(connection: ConnectionId): void {
+    const queued = this.state.find((one) => one.connection === connection && one.queued !== null);
+    if (queued === undefined) this.#remove(connection);
+    else queued.isGone = true;
+  }
+
+  #remove(connection: ConnectionId): void {
     const client = this.state.find((one) => one.connection === connection);
     this.state = this.state.filter((other) => other !== client);
     if (client === undefined || client.pid === null) return;
@@ -130,7 +138,8 @@ export class Listener {
     if (client.queued === null) return false;
     client.pid ??= this.#pool?.lend(client.name) ?? null;
     if (client.pid === null) return false;
-    this.#database.ask(client.pid, client.queued);
+    if (client.isGone) this.#remove(client.connection);
+    else this.#database.ask(client.pid, client.queued);
     client.queued = null;
     return true;
   }
@@ -154,7 +163,7 @@ export class Listener {
 
   #hangUp(connection: ConnectionId): void {
     this.#out.close(connection);
-    this.closed(connection);
+    this.#remove(connection);
   }
 
   #send(connection: ConnectionId, message: ServerMessage): void {

@@ -21,6 +21,9 @@ export type Health = {
   readonly lsn: number;
 };
 
+/** What is not Raft's travels between machines in this envelope. */
+export const datagram = (data: Check | Health) => ({ type: "service", data });
+
 export interface MonitorConfig {
   readonly servers: readonly ProcessId[];
   /** A commit is then on two servers, so all but one must be heard to find it. */
@@ -63,7 +66,7 @@ export class Monitor implements Process {
 
   step(input: Input): void {
     if (input.type !== "message") return;
-    const health = input.message as Health;
+    const { data: health } = input.message as { data: Health };
     const { regime, missed, heard } = this.#state;
     if (isNewer(regime, health.regime)) return;
     this.#state = {
@@ -79,8 +82,7 @@ export class Monitor implements Process {
       const regime = this.#decide();
       const missed = regime === this.#state.regime ? this.#state.missed + 1 : 0;
       this.#state = { regime, missed, checksAt: awake + PERIOD, heard: new Map() };
-      for (const server of this.#config.servers)
-        this.#env.out.send(server, { type: "pg-check", regime } satisfies Check);
+      for (const server of this.#config.servers) this.#env.out.send(server, datagram({ type: "pg-check", regime }));
     }
     this.#env.out.wake(this.#state.checksAt);
   }

@@ -75,6 +75,8 @@ function take(
     if (!own.some((lock) => lock.mode === mode)) table.rowLocks.push({ row, xid: run.xid(), mode });
     return true;
   }
+  // It passes an update that keeps the key. On its way through the newer versions, PostgreSQL forgets NOWAIT.
+  if (mode === "key share" && writer === null && removed !== null && !version.keyGone) run.awaitEndOf(blocker.xid, row);
   if (patience === "skip") return false;
   if (patience === "nowait") fail("55P03", `could not obtain lock on row in relation "${table.name}"`);
   const place: Wanted = {

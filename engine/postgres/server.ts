@@ -8,7 +8,7 @@ import type { ToldRow, ToldSession } from "./events.ts";
 import { replay } from "./heap.ts";
 import { Listener } from "./listener.ts";
 import { Log } from "./log.ts";
-import { type Check, type Health, isNewer, type Regime } from "./monitor.ts";
+import { type Check, datagram, isNewer, type Regime } from "./monitor.ts";
 import { Pool, type PoolConfig } from "./pool.ts";
 import type { ClientMessage } from "./protocol.ts";
 import { Replication, type StreamMessage } from "./replication.ts";
@@ -116,7 +116,7 @@ export class PostgresServer implements Process {
         this.#startAnew();
         return this.#config.isAlone ? this.#obey({ timeline: 1, primary: this.#env.id }) : this.#tellRole();
       case "message":
-        return this.#checked(input.from, input.message as Check);
+        return this.#checked(input.from, (input.message as { data: Check }).data);
       case "synced":
         this.#log.synced();
         return this.#replication.flushed();
@@ -168,12 +168,15 @@ export class PostgresServer implements Process {
     if (regime.primary !== null && regime.primary !== id && this.#replication.state.upstream === null)
       this.#replication.follow(regime.primary, regime.timeline, `${id}/${incarnation}/${++this.#own.connections}`);
     const { commits, flushed } = this.#log.state;
-    out.send(monitor, {
-      type: "pg-health",
-      regime,
-      timeline: commits[flushed - 1]?.timeline ?? 0,
-      lsn: flushed,
-    } satisfies Health);
+    out.send(
+      monitor,
+      datagram({
+        type: "pg-health",
+        regime,
+        timeline: commits[flushed - 1]?.timeline ?? 0,
+        lsn: flushed,
+      }),
+    );
   }
 
   /** Sessions outlast a promotion. The other way there is only a restart. */

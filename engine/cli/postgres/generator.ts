@@ -93,18 +93,16 @@ export function randomProgram(seed: number, hasPool: boolean): Program {
   return { setup, steps: setup.pool === undefined ? steps : untilRace(steps) };
 }
 
-/** Two sessions that come back to a pool at once do so in either order, and the next client gets the later one. */
+/** Sessions that come back to a pool at once do so in either order, and the next client gets the later one. */
 function untilRace(steps: Program["steps"]): Program["steps"] {
-  const waiting = (step: Outcome | undefined): number =>
-    step?.sessions.filter((state) => state.startsWith("waits")).length ?? 0;
-  const race = steps.findIndex(
-    (step, i) =>
-      waiting(steps[i - 1]) > 1 ||
-      (waiting(steps[i - 1]) > 0 &&
-        (steps[i - 1]?.sessions.includes("queued") ||
-          Object.values(step.heard)
-            .flat()
-            .filter(({ status }) => status === "I").length > 1)),
-  );
+  const count = (state: string, step?: Outcome): number =>
+    step?.sessions.filter((one) => one.startsWith(state)).length ?? 0;
+  const race = steps.findIndex((step, i) => {
+    const [waiting, queued] = [count("waits", steps[i - 1]), count("queued", steps[i - 1])];
+    const returned = Object.values(step.heard)
+      .flat()
+      .filter(({ status }) => status === "I").length;
+    return waiting > 1 || (waiting > 0 && (queued > 0 || returned > 1));
+  });
   return race < 0 ? steps : steps.slice(0, race);
 }

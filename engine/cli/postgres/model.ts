@@ -1,7 +1,7 @@
 /** The page's servers in a world of their own, taking the steps of a recording. */
 import { present } from "../../base/assert.ts";
 import { MS, SECOND } from "../../base/units.ts";
-import type { Check } from "../../postgres/monitor.ts";
+import { datagram } from "../../postgres/monitor.ts";
 import { type Answer, type ClientMessage, resultIn, type ServerMessage } from "../../postgres/protocol.ts";
 import { PostgresServer, type ServerConfig } from "../../postgres/server.ts";
 import type { Command, ProcessId } from "../../sim/command.ts";
@@ -122,7 +122,7 @@ export class Model {
   #appoint(primary: ProcessId, timeline: number): void {
     this.#primary = primary;
     for (const server of [MAIN, REPLICA])
-      this.#out.send(server, { type: "pg-check", regime: { timeline, primary } } satisfies Check);
+      this.#out.send(server, datagram({ type: "pg-check", regime: { timeline, primary } }));
   }
 
   #send(conn: string, message: ClientMessage): void {
