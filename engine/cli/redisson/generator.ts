@@ -17,7 +17,7 @@ export function programOf(seed: number): Recording {
   const variant = pick(rng, ...VARIANTS);
   for (;;) {
     const program = drawn(rng, variant);
-    if (isSteady(program)) return program;
+    if (!hasRace(program) && isSteady(program)) return program;
   }
 }
 
@@ -68,6 +68,12 @@ function mishap(rng: Rng): readonly (FaultLine | HandLine)[] {
     [{ op: "hand", at, args }],
     faults,
   );
+}
+
+/** The first unlock of a fair lock that is lost wakes a waiter, whose try then races the second unlock. */
+function hasRace([{ variant }, ...lines]: Recording): boolean {
+  const unlocksTwice = lines.some((line) => line.op === "client" && line.reentry === "balanced");
+  return variant === "fair" && unlocksTwice && lines.some(({ op }) => op === "hand");
 }
 
 function isSteady(program: Recording): boolean {

@@ -5,6 +5,7 @@ export const EN = {
   "lock.ordered.kube-lease": "one object; candidates poll",
   "lab.duty.kube-lease": "exit when it stops leading, bear a second leader",
   "lab.take.kube-lease": "When you run on Kubernetes, and one of several pods should do work that is safe to repeat.",
+  "lab.variant.kube-lease.published": "exits when the lead is lost",
   "lab.variant.kube-lease.carries-on": "only logs when the lead is lost",
   "lab.variant.kube-lease.fenced": "with leaseTransitions as a token",
   "lab.option.renewDeadline": "Tries to renew for",

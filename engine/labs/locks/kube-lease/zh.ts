@@ -7,6 +7,7 @@ export const ZH: typeof EN = {
   "lock.ordered.kube-lease": "只有一个对象；候选者靠轮询",
   "lab.duty.kube-lease": "不再是主就退出，并能容忍双主",
   "lab.take.kube-lease": "跑在 Kubernetes 上，想让多个 Pod 中的一个去做可重复执行的工作。",
+  "lab.variant.kube-lease.published": "失去主的身份后退出",
   "lab.variant.kube-lease.carries-on": "失去主的身份后只打日志",
   "lab.variant.kube-lease.fenced": "用 leaseTransitions 作 token",
   "lab.option.renewDeadline": "续约最多尝试",
