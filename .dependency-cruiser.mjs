@@ -17,7 +17,18 @@ const door = [
   "engine/lab-stories.ts",
   "engine/console.ts",
 ];
-const screen = [...door, "app/store", "app/player", "app/ui", "app/i18n", "app/styles", "app/why", "app/snippet"];
+const screen = [
+  ...door,
+  "app/store",
+  "app/player",
+  "app/ui",
+  "app/i18n",
+  "app/styles",
+  "app/why",
+  "app/snippet",
+  "app/share",
+  "app/futures",
+];
 const stage = [...screen, "app/scene", "app/panels"];
 
 /** @type {Readonly<Record<string, readonly string[]>>} */
@@ -57,9 +68,12 @@ export const MAY = {
   "app/player": [...door, "engine/worker", "app/store"],
   "app/scene": screen,
   "app/why": [...screen, "app/scene/glyphs.ts", "app/panels/breach.ts", "engine/worker"],
+  "app/picture": [...screen, "app/story", "engine/outcomes.ts"],
+  "app/futures": [...screen, "app/story", "app/picture"],
+  "app/share": [...screen, "app/story", "app/picture"],
   "app/panels": screen,
   "app/story": [...stage, "engine/worker"],
-  "app/list": [...stage, "app/story", "engine/outcomes.ts"],
+  "app/list": [...stage, "app/story", "app/picture", "engine/outcomes.ts"],
   "app/sdk": ["engine/index.ts"],
   "app/snippet": ["app/sdk", "app/ui"],
   "app/talk": [...stage, "app/story"],

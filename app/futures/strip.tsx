@@ -42,8 +42,14 @@ export default function Strip({ x, left, width }: Props) {
     <div className={css["strip"]} style={{ left, width }}>
       {lines.map(({ i, name, from, to }) => (
         <button key={i} type="button" onClick={() => player.compare(i)}>
-          <i style={{ left: x(from), width: Math.max(12, x(to) - x(from)) }} />
-          <span style={x(from) < width / 2 ? { left: x(from) + 16 } : { right: width - x(from) + 8 }}>
+          <i style={{ left: x(from), width: Math.max(28, x(to) - x(from)) }} />
+          <span
+            style={
+              x(from) < width / 2
+                ? { left: x(from) + 28, maxWidth: width - x(from) - 28 }
+                : { right: width - x(from) + 8, maxWidth: x(from) }
+            }
+          >
             {name} · <u>{words.compare}</u>
           </span>
         </button>

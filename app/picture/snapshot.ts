@@ -4,19 +4,24 @@
  * The whole document is copied, and the picture is a window on it: what a part looks like depends on all around it.
  */
 import { addressOf } from "./canvas.ts";
-import { escaped, tag } from "./draw/svg.ts";
+import { type Box, escaped, tag } from "./draw/svg.ts";
 
-export function snapshotOf(part: Element, theme: "light" | "dark"): string {
-  const { x, y, width, height } = part.getBoundingClientRect();
+export function snapshotOf({ x, y, width, height }: Box, theme: "light" | "dark"): string {
   const size = { width: Math.ceil(width), height: Math.ceil(height) };
   // A picture within the picture, so that queries of the width get the window's.
   const page = { width: innerWidth, height: Math.max(innerHeight, Math.ceil(y + scrollY + height)) };
   const rules = ownRules();
-  const copy = new XMLSerializer().serializeToString(copyOf(document.body, part, rules));
+  const copy = new XMLSerializer().serializeToString(copyOf(document.body, rules));
   const root = Object.fromEntries([...document.documentElement.attributes].map(({ name, value }) => [name, value]));
   const whole = tag(
     "svg",
-    { ...root, xmlns: SVG, ...page, "data-theme": theme },
+    {
+      ...root,
+      xmlns: SVG,
+      ...page,
+      "data-theme": theme,
+      style: `font-size: ${getComputedStyle(document.documentElement).fontSize}`,
+    },
     tag(
       "style",
       {},
@@ -39,13 +44,13 @@ function ownRules(): CSSRule[] {
   return own.flatMap(({ cssRules }) => [...cssRules]);
 }
 
-function copyOf(body: HTMLElement, part: Element, rules: readonly CSSRule[]): Element {
+function copyOf(body: HTMLElement, rules: readonly CSSRule[]): Element {
   const unwritten = rules.flatMap(unwrittenIn);
   const copy = body.cloneNode(true) as HTMLElement;
   const twins = [copy, ...copy.querySelectorAll<HTMLElement>("*")];
   for (const [i, shown] of [body, ...body.querySelectorAll("*")].entries()) {
     const twin = twins[i] as HTMLElement;
-    if (shown.matches("script, noscript, dialog") && !shown.contains(part)) twin.remove();
+    if (shown.matches("script, noscript, dialog")) twin.remove();
     else carryState(shown, twin);
     for (const { selector, names } of unwritten)
       if (shown.matches(selector))

@@ -85,7 +85,7 @@ async function show(player: Host, run: Playable, plays: boolean): Promise<LinkPr
   patchWorld(player.world, { linkTab: { id: view.tab } });
   if (leftOut !== undefined)
     player.report({ kind: "retold", by: version < ENGINE_VERSION ? "older" : "newer", leftOut });
-  const there = await replay(player, opened.moment);
+  const there = await replay(player, { ...opened.moment, branches: readWorld(player.world).branches });
   if (there instanceof Error) {
     // The run before was kept for this, and goes on where it was.
     line.retire(line.swap(opened.before));

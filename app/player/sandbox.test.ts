@@ -216,6 +216,7 @@ describe("what if", () => {
     await player.whatIf(instant(1));
     expect(world()).toMatchObject({ branches: 1, compared: 0 });
     const other = await open("", await link());
+    expect(other.world().branches).toBe(1);
     for (const one of [player, other.player]) {
       await one.switchBranch(0);
       await one.seek(instant(3));

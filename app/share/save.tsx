@@ -50,7 +50,9 @@ export function Save({ source }: { readonly source: Source }) {
       </Row>
       <Row label={words.page}>
         {STILLS.map((as) =>
-          button(as.toUpperCase(), `-page.${as}`, () => stillOf(snapshotOf(document.body, looks.theme), as)),
+          button(as.toUpperCase(), `-page.${as}`, () =>
+            stillOf(snapshotOf(document.body.getBoundingClientRect(), looks.theme), as),
+          ),
         )}
       </Row>
       <StretchRow {...{ source, words }} onSave={film} onWrong={stop} />

@@ -2,18 +2,25 @@ import { stillOf } from "../../picture/canvas.ts";
 import { snapshotOf } from "../../picture/snapshot.ts";
 import { saveFile } from "../../ui/save-file.ts";
 import { currentTheme } from "../../ui/theme.ts";
+import { one } from "./document.ts";
 
 /** Buttons that save a comparison as it is shown. Without a script they would do nothing, so they are made here. */
 export function offerSaving(chart: HTMLElement): void {
   const buttons = (["svg", "png"] as const).map((as) =>
     Object.assign(document.createElement("button"), {
       textContent: `↓ ${as.toUpperCase()}`,
-      onclick: async () => saveFile(await stillOf(snapshotOf(chart, shownTheme()), as), `comparison.${as}`),
+      onclick: async () =>
+        saveFile(await stillOf(snapshotOf(withHeading(chart), shownTheme()), as), `comparison.${as}`),
     }),
   );
   const row = Object.assign(document.createElement("p"), { className: "saves" });
   row.append(...buttons);
   chart.after(row);
+}
+
+function withHeading(chart: HTMLElement): DOMRect {
+  const { x, y, width } = one("main").getBoundingClientRect();
+  return new DOMRect(x, y, width, chart.getBoundingClientRect().bottom - y);
 }
 
 function shownTheme(): "light" | "dark" {
