@@ -1,4 +1,5 @@
 /** The built pages: `stories/`, `story/ID/`, and the one for what is not there. */
+import { gzipSync } from "node:zlib";
 import { AxeBuilder } from "@axe-core/playwright";
 import { test as withErrors } from "@playwright/test";
 import { ALL_STORIES, COURSE } from "../engine/story/catalog.ts";
@@ -9,7 +10,10 @@ test("the list is one small answer, and every story and case has its page", asyn
   page.on("request", (one) => asked.push(new URL(one.url()).pathname));
   const response = await page.goto("/stories/");
   expect(asked).toEqual(["/stories/"]);
-  expect((await response?.request().sizes())?.responseBodySize).toBeLessThan(70_000);
+  expect((await response?.request().sizes())?.responseBodySize).toBeLessThan(140_000);
+  // A browser draws what it has: the stories come first, and the many cases behind them.
+  const html = (await response?.text()) ?? "";
+  expect(gzipSync(html.slice(0, html.indexOf('id="own-program"'))).length).toBeLessThan(25_000);
   const pages = await page
     .locator(".row a")
     .evaluateAll((links: HTMLAnchorElement[]) => links.map(({ pathname }) => pathname));

@@ -59,12 +59,12 @@ function Card({ story }: { readonly story: StoryOutcome }) {
       <StoryPicture story={story} />
       <div>
         <a href={pageOf(story)}>
-          <Both say={(words) => titleOf(story, words)} />
+          <Both say={(words) => titleOf(story, words).replace(/^([^.。]*)[.。]$/, "$1")} />
         </a>
         <p>
           <Both say={(words) => termOf(story, words)} />
           <span className="term">
-            · <Length story={story} />
+            <Length story={story} />
           </span>
         </p>
       </div>

@@ -19,7 +19,7 @@ export const LEASE_AND_LEADER: ScriptedStory = {
   script: {
     part: "etcd",
     title: ["Leader dead,\nlease alive.", "领导者没了，\n租约还在。"],
-    term: ["Leases across a change of leader", "租约与领导者切换"],
+    term: ["leases", "租约与领导者切换"],
     poster: 6,
     speed: 0.5,
     scenes: [

@@ -22,7 +22,7 @@ export const WATCH: ScriptedStory = {
   script: {
     part: "etcd",
     title: ["Told late,\ntold everything.", "通知会迟到，\n但不会漏。"],
-    term: ["Prefix and watch, configuration", "前缀、监听与配置订阅"],
+    term: ["prefix, watch", "前缀、监听与配置订阅"],
     poster: 1.4,
     speed: 0.04,
     scenes: [

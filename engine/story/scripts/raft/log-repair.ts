@@ -29,7 +29,7 @@ export const LOG_REPAIR: ScriptedStory = {
   script: {
     part: "raft",
     title: ["A page torn out.", "撕掉的一页。"],
-    term: ["Log repair, snapshots", "日志修复与快照"],
+    term: ["log repair, snapshots", "日志修复与快照"],
     poster: 1.07,
     speed: 0.02,
     scenes: [

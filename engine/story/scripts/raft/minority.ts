@@ -19,7 +19,7 @@ export const MINORITY: ScriptedStory = {
   script: {
     part: "raft",
     title: ["Two of five\ndecide nothing.", "五台中的两台，\n什么也定不了。"],
-    term: ["Majority, commit, network partition", "多数派、提交与网络分区"],
+    term: ["majority, partition", "多数派、提交与网络分区"],
     poster: 0.76,
     speed: 0.03,
     scenes: [

@@ -13,7 +13,7 @@ export const SPLIT_VOTE: ScriptedStory = {
   script: {
     part: "raft",
     title: ["All ask for votes.\nNobody wins.", "都在拉票，\n谁也赢不了。"],
-    term: ["Split vote", "选票瓜分（split vote）"],
+    term: ["split vote", "选票瓜分（split vote）"],
     poster: 0.154,
     speed: 0.03,
     scenes: [

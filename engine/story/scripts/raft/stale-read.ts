@@ -16,7 +16,7 @@ export const STALE_READ: ScriptedStory = {
   script: {
     part: "raft",
     title: ["An answer\nfrom the past.", "来自过去的回答。"],
-    term: ["Stale read, ReadIndex", "过期读与 ReadIndex"],
+    term: ["stale read, ReadIndex", "过期读与 ReadIndex"],
     poster: 0.97,
     speed: 0.03,
     scenes: [

@@ -16,7 +16,7 @@ export const VOTE_REFUSED: ScriptedStory = {
   script: {
     part: "raft",
     title: ["“Not you.”", "“不能选你。”"],
-    term: ["When a vote is refused", "什么时候拒绝投票"],
+    term: ["a vote refused", "什么时候拒绝投票"],
     poster: 0.595,
     speed: 0.02,
     scenes: [
