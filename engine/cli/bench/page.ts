@@ -6,6 +6,7 @@ import { privateMb, type Stand, taskSeconds, withStand } from "./browser.ts";
 import { article } from "./embed.ts";
 import { recordingOf } from "./engine.ts";
 import { linkTo } from "./link.ts";
+import { fromTheList } from "./list.ts";
 import type { RecordedRun } from "./recordings.ts";
 import { diagramAnswers, diagramFrames } from "./space-time.ts";
 import { firstView, initialScripts, SLOW_4G } from "./story.ts";
@@ -24,6 +25,8 @@ export function pageBenchmarks(long: boolean): readonly Benchmark[] {
       { name: "first-click-slow-4g", unit: "ms", budget: 3_000, better: "lower" },
       (stand) => firstView(stand, "answer", SLOW_4G),
     ],
+    [{ name: "list-slow-4g", unit: "ms", budget: 1_000, better: "lower" }, (stand) => fromTheList(stand, "list")],
+    [{ name: "story-from-list", unit: "ms", budget: 1_000, better: "lower" }, (stand) => fromTheList(stand, "story")],
     [{ name: "initial-scripts", unit: "gzip bytes", budget: 150_000, better: "lower" }, initialScripts],
     [{ name: "embed-click", unit: "ms", budget: 1_000, better: "lower" }, (stand) => article(stand, "wait")],
     [{ name: "embed-processor", unit: "ms", budget: 1_000, better: "lower" }, (stand) => article(stand, "processor")],

@@ -40,7 +40,7 @@ export async function openSite(say: (line: string) => void): Promise<Site> {
   }
   const server = createServer(({ url = "/" }, response) => {
     const { pathname } = new URL(url, "http://localhost");
-    const file = files.get(pathname === "/" ? "/index.html" : pathname);
+    const file = files.get(pathname.replace(/\/$/, "/index.html"));
     if (file === undefined) return void response.writeHead(404).end();
     response.writeHead(200, {
       "content-type": file.type,

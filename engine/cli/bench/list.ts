@@ -1,0 +1,32 @@
+/** The list of stories: how soon it stands, and how soon a story that is chosen there. */
+import type { Page } from "@playwright/test";
+import { type Measured, median, spread } from "./benchmark.ts";
+import type { Stand } from "./browser.ts";
+import { SLOW_4G } from "./story.ts";
+
+const VISITS = 5;
+
+/** Milliseconds from the navigation to a frame that has it. */
+async function shown(page: Page, selector: string): Promise<number> {
+  return Number(
+    await (await page.waitForFunction(`document.querySelector('${selector}') && performance.now()`)).jsonValue(),
+  );
+}
+
+export async function fromTheList({ site, newPage }: Stand, what: "list" | "story"): Promise<Measured> {
+  const times: number[] = [];
+  for (let i = 0; i < VISITS; i += 1) {
+    const { page, cdp, context } = await newPage();
+    await cdp.send("Network.enable");
+    if (what === "list") await cdp.send("Network.emulateNetworkConditions", SLOW_4G);
+    await page.goto(`${site.address}stories/`, { waitUntil: "commit" });
+    if (what === "story")
+      await page
+        .locator(".card a")
+        .nth(4 * i)
+        .click();
+    times.push(await shown(page, what === "list" ? "#own-program" : "[aria-current=step]"));
+    await context.close();
+  }
+  return { value: median(times), note: `cold cache, ${spread(times)}` };
+}
