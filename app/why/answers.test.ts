@@ -69,11 +69,11 @@ describe("an answer", () => {
     expect(told(runOf("figure-8"), { about: "breach" })).toMatchInlineSnapshot(`
       [
         "Why was “x” lost?",
-        "It counted as committed, yet the new leader did not have it. Raft’s rules are there to prevent this.",
+        "It counted as committed, yet the new leader did not have it.",
         "A rule of Raft is switched off.",
         "n1 stores “x”, of term 1.",
         "n2 stores “y”, of term 2.",
-        "n1 counts “x” as committed.",
+        "n1 counts “x” as committed, though it is from an older term.",
         "n2 wins term 5 without “x”: its last entry is from a newer term.",
       ]
     `);
@@ -90,12 +90,15 @@ describe("an answer", () => {
       ]
     `);
   });
-  it("of a split that heals has the cut, the other leader and the mending", () => {
-    const run = runOf("minority", undefined, [{ at: SECOND, command: { type: "heal" } }]);
-    expect(told(run, { about: "lost-write" }).slice(2).join("|")).toMatch(
-      /^The network cuts n1 and n5 off[^|]*\|n1 and n5 have “b”[^|]*\|n2 wins term 2 without “b”\.\|[^|]+\|n\d takes n2’s log/u,
-    );
-  });
+  it.each([SECOND, 1_400 * MS])(
+    "of a split that heals at %i µs has the cut, the other leader and the mending",
+    (at) => {
+      const run = runOf("minority", undefined, [{ at, command: { type: "heal" } }]);
+      expect(told(run, { about: "lost-write" }).slice(2).join("|")).toMatch(
+        /^The network cuts n1 and n5 off[^|]*\|n1 and n5 have “b”[^|]*\|n2 wins term 2 without “b”\.\|[^|]+\|n\d takes n\d’s log/u,
+      );
+    },
+  );
   it("of no leader tells whether a timer or a majority is missing", () => {
     expect(told(runOf("figure-8"), { about: "leader", at: SECOND })).toMatchInlineSnapshot(`
       [

@@ -20,6 +20,7 @@ export class Easel {
   #frame = 0;
 
   constructor(canvas: HTMLCanvasElement, inquiry: Inquiry, onDrawn: (sheet: Sheet, scale: number) => void) {
+    canvas.getContext("2d", { alpha: false }); // an opaque one is copied to the screen, not blended
     this.#canvas = canvas;
     this.#inquiry = inquiry;
     this.#onDrawn = onDrawn;
@@ -36,6 +37,7 @@ export class Easel {
       .on("wheel.easel", (event: WheelEvent) => this.#slide(event), { passive: false })
       .on("click.easel", (event: MouseEvent) => this.#click(event))
       .on("pointermove.easel", (event: PointerEvent) => this.#hover(event));
+    this.#draw();
     sizes.observe(this.#canvas);
     return () => {
       for (const off of offs) off();
@@ -59,7 +61,9 @@ export class Easel {
       palette(),
       { x: 0, y: 0, width: clientWidth / this.#scale, height: clientHeight / this.#scale },
     ];
-    context.clearRect(0, 0, clientWidth, clientHeight);
+    context.globalAlpha = 1;
+    context.fillStyle = ink.paper;
+    context.fillRect(0, 0, clientWidth + 1, clientHeight + 1);
     context.scale(this.#scale, this.#scale);
     this.#sheet = drawDiagram({ ...charted, ...look }, canvasPen(context, ink.font), ink, frame);
     this.#onDrawn(this.#sheet, this.#scale);

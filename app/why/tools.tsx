@@ -62,6 +62,7 @@ export function Tools({ inquiry, charted, isList, onList }: Props) {
               {words.formats[format]}
             </Button>
           ))}
+          <small>{words.unmasked}</small>
         </div>
       </details>
     </div>

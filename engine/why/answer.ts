@@ -75,6 +75,7 @@ export interface Sentences {
   appends: Termed & Entry;
   reachesOnly: Who & Entry & { readonly count: number };
   commits: Who & Entry;
+  commitsOld: Who & Entry;
   winsWithout: Termed & Entry;
   winsByNewer: Termed & Entry;
   overwrites: Two & Entry;

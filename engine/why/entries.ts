@@ -1,6 +1,7 @@
 /** Why an entry that stood in a log is gone. */
 import { type Band, covers } from "../chart/chart.ts";
 import { type Reasons, stepAt } from "./answer.ts";
+import { timeoutBefore } from "./elections.ts";
 import { idsOf, obstacle, reunion, serversOf } from "./obstacles.ts";
 import type { Copy, Reader } from "./reader.ts";
 
@@ -37,56 +38,58 @@ export function whyEntryLost(reader: Reader, lost: Copy): Reasons | undefined {
   const { index, term, label: entry, lane, ended, to } = lost;
   const reign = reignBehind(reader, ended);
   if (reign === undefined) return undefined;
-  const copies = reader.copies("index", index).filter((copy) => copy.term === term && copy.from <= to);
+  const all = reader.copies("index", index).filter(({ from }) => from <= to);
+  const copies = all.filter((copy) => copy.term === term);
   const [origin = lost] = copies;
-  const holders = [...new Set(copies.map((copy) => copy.lane))];
-  const commit = reader
-    .notesIn(origin.from, to)
-    .find(
-      ({ what, figures, at, process }) =>
-        what === "committed" &&
-        Number(figures["index"]) >= index &&
-        copies.some((copy) => reader.id(copy.lane) === process && covers(copy, at)),
-    );
-  const [leader, last = lost] = [reader.id(reign.lane), copies.at(-1)];
-  const spread = commit
-    ? stepAt(reader, commit.event, { says: "commits", who: commit.process ?? "", entry })
-    : stepAt(reader, last.began, { says: "reachesOnly", who: idsOf(reader, holders), count: holders.length, entry });
-  const isOnMost = 2 * holders.length > serversOf(reader).length;
+  const { spread, isCommitted, isOnMost } = spreadOf(reader, lost, copies);
+  const rival = all.find((copy) => copy.lane === reign.lane && copy.term > term && copy.from < reign.from);
   // An entry that most servers hold gives way only to one of a newer term: Figure 8 of the Raft paper.
-  const rival = reader
-    .copies("index", index)
-    .find((copy) => copy.lane === reign.lane && copy.term > term && copy.from < reign.from);
-  const hindered =
-    obstacle(reader, origin.lane, [reign.lane], { from: origin.from, to: origin.from }) ??
-    obstacle(reader, origin.lane, [reign.lane], {
-      from: origin.from,
-      to: Math.max(origin.from, reign.from),
-    });
+  const isOutranked = isOnMost && rival !== undefined;
+  const decisive =
+    reader.chart.bands.find((band) => !isOutranked && band.kind === "leads" && band.term === rival?.term) ?? reign;
+  const stores = ({ began, lane, term, label }: Copy) =>
+    stepAt(reader, began, { says: "appends", who: reader.id(lane), term, entry: label });
+  const hindered = (until: number) =>
+    obstacle(reader, origin.lane, [decisive.lane], { from: origin.from, to: Math.max(origin.from, until) });
+  const says = isOutranked ? "winsByNewer" : "winsWithout";
+  const overwritten = [
+    reunion(reader, reign.lane, lane, { from: decisive.from, to }),
+    stepAt(reader, ended, { says: "overwrites", who: reader.id(lane), other: reader.id(reign.lane), entry }),
+  ];
   return {
     title: { says: "whyEntryLost", entry },
-    gist: { says: commit ? "committedYetLost" : "neverCommitted" },
+    gist: { says: isCommitted ? "committedYetLost" : "neverCommitted" },
     steps: [
-      isOnMost || commit
-        ? stepAt(reader, origin.began, { says: "appends", who: reader.id(origin.lane), term, entry })
-        : undefined,
-      isOnMost && rival
-        ? stepAt(reader, rival.began, { says: "appends", who: leader, term: rival.term, entry: rival.label })
-        : hindered,
+      isOnMost || isCommitted ? stores(origin) : undefined,
+      isOutranked ? stores(rival) : (hindered(origin.from) ?? hindered(decisive.from)),
       spread,
-      stepAt(reader, reign.began, {
-        says: isOnMost && rival ? "winsByNewer" : "winsWithout",
-        who: leader,
-        term: reign.term ?? 0,
-        entry,
-      }),
-      reunion(reader, reign.lane, lane, { from: reign.from, to }),
-      ended === reign.began
-        ? undefined
-        : stepAt(reader, ended, { says: "overwrites", who: reader.id(lane), other: leader, entry }),
+      stepAt(reader, decisive.began, { says, who: reader.id(decisive.lane), term: decisive.term ?? 0, entry }),
+      ...(ended === reign.began ? [] : overwritten),
     ],
-    ends: [
-      [ended, reader.bandsAt(reign.from - 1, "asks").find((band) => band.lane === reign.lane)?.from ?? reign.from],
-    ],
+    ends: [[ended, decisive === reign ? (timeoutBefore(reader, reign.began)?.since ?? reign.from - 1) : reign.from]],
+  };
+}
+
+/** How far it had come. */
+function spreadOf(reader: Reader, lost: Copy, copies: readonly Copy[]) {
+  const { index, term, label: entry, to } = lost;
+  const holders = [...new Set(copies.map(({ lane }) => lane))];
+  const isOnMost = 2 * holders.length > serversOf(reader).length;
+  const commits = reader
+    .notesIn(copies[0]?.from ?? 0, to)
+    .filter(({ what, figures }) => what === "committed" && Number(figures["index"]) >= index);
+  const commit = commits.find(({ at, process }) =>
+    copies.some((copy) => reader.id(copy.lane) === process && covers(copy, at)),
+  );
+  if (commit === undefined) {
+    const phrase = { says: "reachesOnly", who: idsOf(reader, holders), count: holders.length, entry } as const;
+    return { isOnMost, isCommitted: false, spread: stepAt(reader, (copies.at(-1) ?? lost).began, phrase) };
+  }
+  const who = commit.process ?? "";
+  const isOld = reader.bandsAt(commit.at, "leads").some((band) => reader.id(band.lane) === who && band.term !== term);
+  return {
+    isOnMost,
+    isCommitted: true,
+    spread: stepAt(reader, commit.event, { says: isOld ? "commitsOld" : "commits", who, entry }),
   };
 }

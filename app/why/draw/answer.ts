@@ -10,7 +10,7 @@ import { drawWedge } from "./wedges.ts";
 const [DISC, LEADING] = [11, 18];
 
 /** Oldest first. A message adds where it left and where it came to, since it may have waited at either end. */
-export function lineOf(sheet: Sheet, chain: readonly number[]): Point[] {
+function lineOf(sheet: Sheet, chain: readonly number[]): Point[] {
   const { reader } = sheet;
   return chain.toReversed().flatMap((link) => {
     const type = reader.type(link);
@@ -76,7 +76,14 @@ export function drawSteps(sheet: Sheet, avoided: readonly Box[]): void {
   const steps = (answer?.steps ?? []).flatMap((step, i) => {
     const spot = pointOf(sheet, step);
     return covers(shown, step.at)
-      ? [{ count: i + 1, spot, places: placesFor(sheet, spot, hasCaptions ? voice.say(step.phrase) : "", type) }]
+      ? [
+          {
+            count: i + 1,
+            hasMark: step.phrase.says === "crashes",
+            spot,
+            places: placesFor(sheet, spot, hasCaptions ? voice.say(step.phrase) : "", type),
+          },
+        ]
       : [];
   });
   const spots = steps.map(({ spot }) => around(spot, 16));
@@ -102,19 +109,20 @@ export function drawSteps(sheet: Sheet, avoided: readonly Box[]): void {
         4 * covered(box, sheet.taken) +
         covered(box, avoided) +
         5 * far +
-        30 * lines.length
+        30 * lines.length +
+        (box.width * box.height) / 40
       );
     });
   }
-  for (const [i, { spot }] of steps.entries()) {
+  for (const [i, { spot, hasMark }] of steps.entries()) {
     pen.line([spot, placed[i]?.number ?? spot], { stroke: ink.ink, dash: [2, 2] });
-    disc(pen, spot, 4, { fill: ink.paper, stroke: ink.ink, width: 2 });
+    if (!hasMark) disc(pen, spot, 4, { fill: ink.paper, stroke: ink.ink, width: 2 });
   }
   for (const [i, caption] of placed.entries()) if (caption) drawCaption(sheet, caption, steps[i]?.count ?? 0, type);
 }
 
 function placesFor({ pen, band }: Sheet, [x, y]: Point, text: string, type: Type): Caption[] {
-  return (text === "" ? [0] : [400, 250, 160]).flatMap((room) => {
+  return (text === "" ? [0] : [400, 280, 170]).flatMap((room) => {
     const lines = wrapped(pen, text, room, type);
     const words = Math.max(...lines.map((line) => pen.measure(line, type)));
     const [width, height] = [2 * DISC + (words && words + 12), lines.length * LEADING + 4];

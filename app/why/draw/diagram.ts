@@ -23,10 +23,10 @@ export function drawDiagram(scene: Scene, pen: Pen, ink: Palette, frame: Box): S
 function drawLanes(sheet: Sheet): void {
   const { pen, ink, plot, lanes, answer, shown, band, y } = sheet;
   const [start, end] = [within(sheet, 0), within(sheet, Infinity)];
-  pen.boxes(
-    lanes.map((lane) => ({ x: start, y: y(lane) - 0.5, width: end - start, height: 1 })),
-    { fill: ink["line-strong"] },
-  );
+  const lineOf = (lane: number): Box => ({ x: start, y: y(lane) - 0.5, width: end - start, height: 1 });
+  pen.boxes(lanes.map(lineOf), { fill: ink["line-strong"] });
+  const folded = sheet.reader.chart.lanes.flatMap(({ used }, lane) => (used && !lanes.includes(lane) ? [lane] : []));
+  pen.boxes(folded.map(lineOf), { fill: ink.line, alpha: 0.6 });
   drawTimers(sheet);
   drawMessages(sheet);
   const ribbons = placeRibbons(sheet.ribbons, shown, (at) => within(sheet, at)).filter(({ ribbon }) =>

@@ -6,7 +6,7 @@ import { isFree, LOG_WIDTH, type Sheet, shortened } from "./sheet.ts";
 export function drawNames(sheet: Sheet): void {
   const { pen, ink, lanes, reader, voice, frame, plot, pitch, hasLogs } = sheet;
   const room = plot.x - frame.x - 10 - (hasLogs ? LOG_WIDTH : 0);
-  const type = { fill: ink.ink, size: pitch < 20 ? 11 : 13, bold: true, centred: true };
+  const type = { fill: ink.ink, size: Math.min(13, Math.round(pitch) + 1), bold: true, centred: true };
   for (const lane of lanes) {
     const [at, kind] = [[frame.x + 1 + room / 2, sheet.y(lane)] as const, reader.chart.lanes[lane]?.kind];
     const name = shortened(sheet, voice.name(lane), room - 8, type);

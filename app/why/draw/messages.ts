@@ -5,7 +5,7 @@ import { around, type Box, type Point } from "./pen.ts";
 import { isFree, type Sheet, shortened, within } from "./sheet.ts";
 
 /** In pixels: how wide a message must be for each, and how much of the diagram's width each needs to itself. */
-const SLANT = { width: 3, room: 2.5 };
+const SLANT = { width: 3, room: 3.5 };
 const GLYPH = { width: 16, room: 9 };
 /** A lost one ends so far short of its lane. */
 const SHORT = 13;
@@ -128,16 +128,23 @@ class Grain {
 
   draw(alpha: number): void {
     const { pen, ink, plot } = this.#sheet;
-    const strokes = Array.from(this.#tops, (y, column) => ({
-      x: Math.round(plot.x) + column * COLUMN,
-      y,
-      width: 1,
-      height: cell(this.#bottoms, column) - y,
-    }));
-    pen.boxes(
-      strokes.filter(({ height }) => height > 0),
-      { fill: ink.mark, alpha },
-    );
+    // Neighbours that are alike become one tone, which is many times cheaper to fill than its strokes.
+    const [strokes, tones] = [[] as Box[], [] as Box[]];
+    for (let column = 0, end = 1; column < this.#tops.length; column = end++) {
+      const [top, bottom] = [cell(this.#tops, column), cell(this.#bottoms, column)];
+      while (this.#tops[end] === top && this.#bottoms[end] === bottom) end += 1;
+      const box = {
+        x: plot.x + column * COLUMN,
+        y: Math.round(top),
+        width: (end - column) * COLUMN,
+        height: Math.round(bottom - top),
+      };
+      if (box.height <= 0) continue;
+      if (end - column > 1) tones.push(box);
+      else strokes.push({ ...box, width: 1 });
+    }
+    pen.boxes(strokes, { fill: ink.mark, alpha });
+    pen.boxes(tones, { fill: ink.mark, alpha: alpha / COLUMN });
     pen.boxes([...this.#lost.values()], { fill: ink.harm, alpha: 2.5 * alpha });
   }
 }

@@ -1,4 +1,5 @@
 /** One drawing of the diagram: where things go, and what is there already. */
+import { cumsum, sum } from "d3-array";
 import type { Chart, Spot, Stretch } from "../../../engine/causes.ts";
 import type { Micros } from "../../../engine/index.ts";
 import type { Palette } from "../../ui/palette.ts";
@@ -23,7 +24,7 @@ export interface Sheet extends Scene {
   readonly plot: Box;
   readonly overview: Box;
   readonly shown: Stretch;
-  /** The lanes that are drawn, the distance between them, and the height of a band. */
+  /** The lanes that are drawn in full, the distance between them, and the height of a band. */
   readonly lanes: readonly number[];
   readonly pitch: number;
   readonly band: number;
@@ -41,7 +42,9 @@ export interface Sheet extends Scene {
 }
 
 export const LOG_WIDTH = 96;
-const PITCH_MIN = 14;
+const PITCH_MIN = 8;
+/** Among more clients than this, those that an answer is not about are folded to a part of a lane's height. */
+const [CROWD, FOLDED] = [8, 0.04];
 const [ABOVE, BELOW, RULER, OVERVIEW] = [56, 44, 46, 58];
 
 export function heightFor({ lanes }: Chart): number {
@@ -49,24 +52,35 @@ export function heightFor({ lanes }: Chart): number {
   return Math.max(Math.min(count, 8) * 32, count * PITCH_MIN) + ABOVE + BELOW + RULER + OVERVIEW;
 }
 
+function sharesOf({ reader, answer }: Scene): number[] {
+  const { lanes } = reader.chart;
+  const folds = answer !== null && lanes.filter(({ used, kind }) => used && kind === "client").length > CROWD;
+  const spots = folds ? [...answer.steps, ...answer.chains.flat().map((link) => reader.spot(link))] : [];
+  const about = new Set(spots.map(({ lane }) => lane));
+  return lanes.map(({ used, kind }, lane) =>
+    used && folds && kind === "client" && !about.has(lane) ? FOLDED : Number(used),
+  );
+}
+
 export function sheetOf(scene: Scene, pen: Pen, ink: Palette, frame: Box): Sheet {
   const [{ chart }, { axis, window, voice }] = [scene.reader, scene];
-  const lanes = chart.lanes.flatMap(({ used }, lane) => (used ? [lane] : []));
+  const shares = sharesOf(scene);
+  const lanes = shares.flatMap((share, lane) => (share === 1 ? [lane] : []));
   const isWide = frame.width >= 760;
   const showsEntries = chart.entries.size > 0 && chart.lanes.every(({ kind }) => kind !== "resource");
   const hasLogs = isWide && showsEntries;
   const logs = hasLogs ? LOG_WIDTH : 0;
   const names = Math.max(...lanes.map((lane) => pen.measure(voice.name(lane), { fill: "", size: 13, bold: true })));
-  const left = Math.min(120, Math.max(32, names + 12)) + 10 + logs;
+  const left = Math.min(120, Math.max(32, Math.ceil(names) + 16)) + 10 + logs;
   const plot = {
     x: frame.x + left,
     y: frame.y,
     width: frame.width - left - logs - 2,
     height: frame.height - RULER - OVERVIEW,
   };
-  const pitch = Math.min(170, (plot.height - ABOVE - BELOW) / Math.max(1, lanes.length - 1));
-  const top = plot.y + (plot.height + ABOVE - BELOW - pitch * (lanes.length - 1)) / 2;
-  const ys = chart.lanes.map((_, lane) => Math.round(top + pitch * Math.max(0, lanes.indexOf(lane))) + 0.5);
+  const pitch = Math.min(170, (plot.height - ABOVE - BELOW) / Math.max(1, sum(shares) - 1));
+  const top = plot.y + (plot.height + ABOVE - BELOW - pitch * (sum(shares) - 1)) / 2;
+  const ys = cumsum(shares).map((end, lane) => Math.round(top + pitch * (end - (1 + (shares[lane] ?? 0)) / 2)) + 0.5);
   const scale = plot.width / (window.to - window.from);
   return {
     ...scene,
@@ -80,7 +94,7 @@ export function sheetOf(scene: Scene, pen: Pen, ink: Palette, frame: Box): Sheet
     hasLogs,
     overview: { ...plot, y: plot.y + plot.height + RULER, height: OVERVIEW },
     shown: { from: axis.instant(window.from), to: axis.instant(window.to) },
-    band: Math.min(24, pitch - 4),
+    band: Math.min(24, pitch - 2),
     hasCaptions: isWide,
     x: (at) => plot.x + (axis.paper(at) - window.from) * scale,
     y: (lane) => ys[lane] ?? plot.y + 8,

@@ -73,7 +73,7 @@ export function drawGrants(sheet: Sheet): void {
   const { reader, shown, pen, ink, y, band } = sheet;
   const reached: number[] = [];
   for (const grant of reader.chart.grants) {
-    if (grant.lane < 0 || !meet(grant, shown)) continue;
+    if (!meet(grant, shown) || !sheet.lanes.includes(grant.lane)) continue;
     const right = within(sheet, grant.to);
     if (right - within(sheet, grant.from) < TOOTH_MIN && right < (reached[grant.lane] ?? 0)) continue;
     reached[grant.lane] = right + TOOTH_MIN;

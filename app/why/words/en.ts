@@ -35,8 +35,7 @@ const says: Sayings = {
   noMajorityLeft: ({ count, of }) =>
     count === 0 ? "No server is running." : `At most ${count} of ${of} servers can work together. That is no majority.`,
   neverCommitted: () => "It was never committed, and the new leader did not have it.",
-  committedYetLost: () =>
-    "It counted as committed, yet the new leader did not have it. Raft’s rules are there to prevent this.",
+  committedYetLost: () => "It counted as committed, yet the new leader did not have it.",
   staleWrite: ({ who, other }) => `${who} wrote after ${other}, without having the lock. The file took the write.`,
   staleToken: ({ who }) => `${who} did not have the lock, and the file had seen a newer token.`,
   afterExpiry: ({ who }) => `${who}’s lock expired, so it was free for the next.`,
@@ -70,6 +69,7 @@ const says: Sayings = {
   appends: ({ who, entry, term }) => `${who} stores ${entry}, of term ${term}.`,
   reachesOnly: ({ who, entry, count }) => `${who} ${count === 1 ? "alone has" : "have"} ${entry}. It is not committed.`,
   commits: ({ who, entry }) => `${who} counts ${entry} as committed.`,
+  commitsOld: ({ who, entry }) => `${who} counts ${entry} as committed, though it is from an older term.`,
   winsWithout: ({ who, term, entry }) => `${who} wins term ${term} without ${entry}.`,
   winsByNewer: ({ who, term, entry }) =>
     `${who} wins term ${term} without ${entry}: its last entry is from a newer term.`,
@@ -163,6 +163,7 @@ export const EN = {
   list: "As a list",
   save: "Save…",
   formats: { svg: "Diagram as SVG", png: "Diagram as PNG", jsonl: "Trace as JSON Lines", shiviz: "Trace for ShiViz" },
+  unmasked: "A trace holds every key and value, unmasked.",
   questions: "Questions",
   causes: "The chain of causes, oldest first",
   happened: "Events",
