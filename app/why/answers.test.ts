@@ -121,6 +121,9 @@ describe("an answer", () => {
     const at = present(chartOf(run).overlaps[0], "an overlap").from;
     expect(told(run, { about: "holder", at }).join()).toMatch(/n\d crashes.*no longer have A’s lock/u);
   });
+  it("has a name for the owner of a key that is no program's", () => {
+    expect(told(runOf("service-no-lease"), { about: "expiry" }).join()).toContain("An unknown owner’s time is up.");
+  });
   it("is none for what the run does not have", () => {
     const reader = new Reader(chartOf(runOf("figure-8")));
     const questions: Question[] = [

@@ -1,5 +1,6 @@
 /** What can be said of an event of any kind: what set it off, what decided on the way, and what held it up. */
 import { MS } from "../base/units.ts";
+import { NO_LANE } from "../chart/chart.ts";
 import type { Note } from "../trace/view.ts";
 import { type Reasons, type Step, stepAt } from "./answer.ts";
 import { timeoutBefore } from "./elections.ts";
@@ -37,7 +38,9 @@ export function whyAny(reader: Reader, event: number): Reasons {
     quorumOf(reader, chain),
   ];
   const onePerSpot = steps.filter(
-    (step, i) => i === steps.findIndex((other) => other?.at === step?.at && other?.lane === step?.lane),
+    (step, i) =>
+      i ===
+      steps.findIndex((other) => other?.at === step?.at && (other?.lane === step?.lane || step?.lane === NO_LANE)),
   );
   return { title, gist: { says: "event", event }, steps: onePerSpot, ends: [[event, won?.at ?? reader.at(root) - 1]] };
 }

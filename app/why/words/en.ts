@@ -125,6 +125,8 @@ export const EN = {
   entry: (label: string) => (label === "" ? "an empty entry" : `“${label}”`),
   resource: "file",
   leases: "leases",
+  /** The owner of a key that no program of the lab goes by. */
+  stranger: "An unknown owner",
   many: (count: number) => `${count} others`,
 
   leads: (who: string, term: number) => `${who} leads term ${term}`,

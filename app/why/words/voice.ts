@@ -32,7 +32,7 @@ export class Voice {
   }
 
   names(lanes: readonly number[]): string {
-    const names = lanes.map((lane) => this.name(lane));
+    const names = lanes.map((lane) => this.name(lane) || this.words.stranger);
     if (names.length > NAMES_MAX) return this.words.many(names.length);
     return this.words === ZH ? names.join("、") : this.#language.list(names);
   }

@@ -104,6 +104,7 @@ export const ZH: typeof EN = {
   entry: (label) => (label === "" ? "一条空日志" : `“${label}”`),
   resource: "文件",
   leases: "租约",
+  stranger: "未知的持有者",
   many: (count) => `${count} 个进程`,
 
   leads: (who, term) => `${who} 领导任期 ${term}`,
