@@ -1,7 +1,7 @@
 /** `conformance postgres --live COUNT [FIRST]`, `--live listings` and `--record [NAME…]`. */
 /* oxlint-disable no-await-in-loop -- one step after the other */
 import { compareSeeds, recordAgain } from "../real-runs.ts";
-import type { Installed } from "../real-system.ts";
+import { findServer, type Installed } from "../real-system.ts";
 import type { Line } from "../trace-lines.ts";
 import { type Program, randomProgram } from "./generator.ts";
 import { pgbouncerRelease, REAL_POSTGRES } from "./installed.ts";
@@ -19,6 +19,7 @@ const ofRelease = (args: readonly string[]) =>
   args.includes("--release") ? args : [...args, "--release", REAL_POSTGRES.newest];
 
 export function live(args: readonly string[]): Promise<number> {
+  if (args[0] === "listings") return listings();
   const pool = pgbouncerRelease();
   process.stdout.write(
     pool === undefined
@@ -35,6 +36,12 @@ export function live(args: readonly string[]): Promise<number> {
       }
     }),
   );
+}
+
+async function listings(): Promise<number> {
+  const { runListings } = await import("./listings.ts");
+  const server = findServer(REAL_POSTGRES, REAL_POSTGRES.newest);
+  return server === null ? 0 : RealCluster.with((cluster) => runListings(cluster, server));
 }
 
 async function compare(cluster: RealCluster, server: Installed, { setup, steps }: Program): Promise<string | null> {

@@ -124,9 +124,13 @@ export class RealCluster {
     this.primary = "replica";
   }
 
+  log(): string {
+    return readFileSync(join(this.servers[this.primary].folder, "log"), "latin1");
+  }
+
   /** Whether that session has looked for a deadlock in its present wait, and found none. */
   hasChecked(pid: string): boolean {
-    const log = readFileSync(join(this.servers[this.primary].folder, "log"), "latin1");
+    const log = this.log();
     const start = `LOG:  process ${pid} `;
     return log.startsWith(`${start}still waiting`, log.lastIndexOf(start));
   }
