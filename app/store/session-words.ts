@@ -3,6 +3,7 @@ import { clientName, type SessionView } from "../../engine/index.ts";
 
 const EN = {
   title: "Sessions of the server",
+  session: (id: number) => `session ${id}`,
   free: "in the pool",
   orphaned: "its client is gone",
   terminal: "a terminal",
@@ -14,6 +15,7 @@ const EN = {
 
 const ZH: typeof EN = {
   title: "服务器上的会话",
+  session: (id) => `会话 ${id}`,
   free: "在池中",
   orphaned: "客户端已离开",
   terminal: "终端",

@@ -2,7 +2,7 @@
 import type { Micros } from "../base/units.ts";
 import type { Prize } from "../labs/lock.ts";
 import type { ProcessId } from "../sim/command.ts";
-import type { LabClientView, ServerView, VersionedRow } from "../trace/lab-view.ts";
+import type { LabClientView, ServerView, SessionView, VersionedRow } from "../trace/lab-view.ts";
 import type { Track } from "./film.ts";
 
 /** More programs are a crowd. Its film grows with the square of their number, so it has only what a crowd's stage shows. */
@@ -23,6 +23,8 @@ export interface HostShot {
   readonly role: ServerView["role"] | "alone";
   /** Whose the lock is by this server; left out where that is not followed. */
   readonly keeps?: ProcessId | null;
+  /** Of an only server whose sessions hold the lock: the first two. */
+  readonly sessions?: readonly SessionView[];
 }
 
 export interface ProgramShot extends Pick<LabClientView, "liveness" | "state" | "token"> {

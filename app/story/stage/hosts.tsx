@@ -4,12 +4,14 @@ import { useMoment, useNarrator } from "../use.ts";
 import { useWords } from "../words.ts";
 import { toggle } from "./faults.tsx";
 import css from "./hosts.module.css";
+import { Sessions } from "./sessions.tsx";
 
 /** Servers that elect no leader, each with the lock as it has it. A click crashes one. */
 export function Hosts() {
   const words = useWords();
   const narrator = useNarrator();
   const { film, at } = useMoment();
+  const sessions = hostsAt(film, at)[0]?.sessions;
   return (
     <div className={css["hosts"]}>
       {hostsAt(film, at).map((host, i, all) => {
@@ -41,6 +43,7 @@ export function Hosts() {
           </button>
         );
       })}
+      {sessions && <Sessions sessions={sessions} />}
     </div>
   );
 }

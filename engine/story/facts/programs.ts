@@ -48,6 +48,8 @@ export type ProgramFact =
   /** Where no leader is elected: this server, or any, runs as the primary; just these have a program's lock. */
   | { readonly is: "primary"; readonly who?: ProcessId }
   | { readonly is: "kept"; readonly who: ProcessId; readonly on: readonly ProcessId[] }
+  /** This program has a session now (null: nobody has it), which holds the lock for just these. */
+  | { readonly is: "session"; readonly client: ProcessId | null; readonly takenBy: readonly ProcessId[] }
   | { readonly is: "row"; readonly value: string; readonly version?: number }
   /** So many servers have the entry that changes the line so. */
   | { readonly is: "listed"; readonly count: number; readonly who: ProcessId; readonly what: "joins" | "expires" };
@@ -104,6 +106,9 @@ export const PROGRAM_JUDGES: Judges<ProgramFact> = {
     hostsAt(film, at)
       .flatMap(({ id, keeps }) => (keeps === who ? id : []))
       .join() === on.join(),
+  session: ({ client, takenBy }, film, at) =>
+    hostsAt(film, at)[0]?.sessions?.some((one) => one.client === client && one.takenBy.join() === takenBy.join()) ===
+    true,
   row: ({ value, version }, film, at) =>
     rowAt(film, at)?.value === value && (version === undefined || rowAt(film, at)?.version === version),
   "lost-update": (_, { writes }, at) => writes.some((write) => write.at <= at && write.lostUpdate),

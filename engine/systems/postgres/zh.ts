@@ -8,7 +8,7 @@ export const zhPostgres = {
   "lab.option.pool.transaction": "事务模式",
   "lab.option.poolSize": "池中的会话数",
   "lab.option.synchronous": "同步复制",
-  "lab.option.synchronous.what": "提交要等到一个副本收到为止。需要两台服务器；故障转移后还要能写，则需要三台。",
+  "lab.option.synchronous.what": "提交要等到一个副本收到为止。需要两台服务器；主从切换后还要能写，则需要三台。",
   "lab.option.keepalives": "缩短 TCP 保活时间",
   "lab.option.keepalives.what": "客户端断网 8 秒后即被放弃。Linux 默认要 2 小时 11 分。",
   "lab.option.lockTimeout": "lock_timeout",

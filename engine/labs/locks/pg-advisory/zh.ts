@@ -41,7 +41,7 @@ export const ZH: typeof EN = {
   "labstory.pg-advisory-pause-fenced.about": "A 的 token 比 B 的小，迟到的写入被拒绝。",
   "labstory.pg-advisory-holder-dies": "持有者宕机：咨询锁",
   "labstory.pg-advisory-holder-dies.about": "它的连接被重置，B 立刻得到锁。",
-  "labstory.pg-advisory-failover": "故障转移：咨询锁",
+  "labstory.pg-advisory-failover": "主从切换：咨询锁",
   "labstory.pg-advisory-failover.about": "副本都不知道这把锁，同步副本也一样。A 还在工作，B 就拿到了锁。",
   "labstory.pg-advisory-power-cut": "重启：咨询锁",
   "labstory.pg-advisory-power-cut.about": "锁只在内存里。A 此时没有用连接，毫无察觉。",

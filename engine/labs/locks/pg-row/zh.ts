@@ -32,7 +32,7 @@ export const ZH: typeof EN = {
   "labstory.pg-row-pause-fenced.about": "A 的 token 比 B 的小，迟到的写入被拒绝。",
   "labstory.pg-row-holder-dies": "持有者宕机：行锁",
   "labstory.pg-row-holder-dies.about": "它的事务被回滚，B 立刻得到这一行。",
-  "labstory.pg-row-failover": "故障转移：行锁",
+  "labstory.pg-row-failover": "主从切换：行锁",
   "labstory.pg-row-failover.about": "未结束的事务随服务器消失。A 还在工作，B 就锁住了这一行。",
   "labstory.pg-row-power-cut": "重启：行锁",
   "labstory.pg-row-power-cut.about": "行还在，锁没了。",

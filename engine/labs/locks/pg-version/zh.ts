@@ -24,7 +24,7 @@ export const ZH: typeof EN = {
   "labstory.pg-version-pause.about": "A 带着旧版本醒来，一行也没改成，于是重读。",
   "labstory.pg-version-holder-dies": "写入者宕机：版本列",
   "labstory.pg-version-holder-dies.about": "它什么也没持有，所以没有人要等。",
-  "labstory.pg-version-failover": "故障转移：版本列",
+  "labstory.pg-version-failover": "主从切换：版本列",
   "labstory.pg-version-failover.about": "副本上的版本相同，B 在那里写入。",
   "labstory.pg-version-power-cut": "重启：版本列",
   "labstory.pg-version-power-cut.about": "版本在磁盘上。B 重新连接并写入。",

@@ -1,0 +1,94 @@
+/** A lock that is a committed row outlasts a failover just as far as the commit does. */
+import { A, at, B, LONG, N1, N2, N3, seconds, who } from "../../../labs/stories/parts.ts";
+import { crash, sqlLab } from "../../../labs/stories/postgres.ts";
+import { all, not } from "../../facts.ts";
+import type { ScriptedStory } from "../../story.ts";
+import { believes, cut, holds, labPlot, NEVER_TWO, onlyThinks, waits } from "../locks/parts.ts";
+
+const SLOW = { ...LONG, ttl: seconds(30), beatEvery: seconds(10) };
+const lab = (synchronous: boolean) =>
+  sqlLab("pg-table-mended", [who(0.5, SLOW), who(5, SLOW)], { servers: 3, synchronous });
+const LAGGING = at(0, cut(N1, [N2, N3]));
+const NO_PRIMARY = not({ is: "primary" });
+
+export const POSTGRES_LOCK_TABLE: ScriptedStory = {
+  id: "postgres-lock-table",
+  ...labPlot(lab(false), 10, [LAGGING]),
+  futures: {},
+  reruns: { synchronous: labPlot(lab(true), 15, [LAGGING, at(3, { type: "heal" }), crash(6, N1)]) },
+  script: {
+    part: "today",
+    title: ["Committed,\nand gone.", "提交了，\n却没了"],
+    term: ["Lock table, PostgreSQL failover", "锁表、PostgreSQL 主从切换"],
+    poster: 1.5,
+    speed: 1,
+    scenes: [
+      {
+        when: believes(A),
+        title: ["This lock is a row.", "这把锁是一行数据。"],
+        words: [
+          "A has inserted its name and an expiry, and n1 has committed. The replicas lag behind.",
+          "A 插入了自己的名字和到期时间，n1 已经提交。副本还没跟上。",
+        ],
+        says: [all(holds(A), { is: "kept", who: A, on: [N1] })],
+        show: "lock",
+      },
+      {
+        when: 2,
+        title: ["Take the primary away.", "拿掉主库。"],
+        words: ["A replica will be promoted.", "会有一个副本被提升为主库。"],
+        says: [{ is: "primary", who: N1 }],
+        show: "lock",
+        turn: { until: NO_PRIMARY, hint: ["Click n1.", "点击 n1。"], solve: { type: "crash", process: N1 } },
+        until: 4,
+      },
+      {
+        when: NO_PRIMARY,
+        title: ["n2 has never seen the row.", "n2 从没见过这一行。"],
+        words: [
+          "So B inserts its own, and even draws the same token. No fence can tell the two apart.",
+          "于是 B 插入了自己的一行，连 token 都一样。任何防护都分不出这两者。",
+        ],
+        says: [
+          all(
+            { is: "primary", who: N2 },
+            onlyThinks(A),
+            { is: "token", who: A, token: "1" },
+            { is: "token", who: B, token: "1" },
+          ),
+        ],
+        show: "lock",
+        until: 10,
+      },
+      {
+        offer: {
+          label: ["Make the commit wait", "让提交等一等"],
+          term: ["Synchronous replication", "同步复制"],
+          heading: ["Two disks,\nthen an answer.", "两处落盘，\n才给答复"],
+        },
+        future: "synchronous",
+        when: 0.6,
+        title: ["A’s INSERT does not return.", "A 的 INSERT 迟迟不返回。"],
+        words: ["n1 answers only when a replica has the commit too.", "要等副本也收到这次提交，n1 才会答复。"],
+        says: [not(believes(A)), all(believes(A), { is: "kept", who: A, on: [N1, N2, N3] })],
+        show: "lock",
+      },
+      {
+        when: NO_PRIMARY,
+        title: ["The lock outlasts the failover.", "锁挺过了主从切换。"],
+        words: [
+          "A renews on n2, and B waits. A row lock or an advisory lock would be gone even now.",
+          "A 在 n2 上续约，B 继续等。换成行锁或咨询锁，即便如此也保不住。",
+        ],
+        says: [all({ is: "primary", who: N2 }, holds(A), { is: "left", who: A, seconds: 30 }, waits(B), NEVER_TWO)],
+        show: "lock",
+        until: 15,
+      },
+    ],
+    cases: {
+      "pg-table-late": ["A late DELETE", "迟到的 DELETE"],
+      "pg-table-clock": ["A client’s clock is ahead", "客户端时钟偏快"],
+      "pg-row-failover": ["A row lock in a failover", "主从切换中的行锁"],
+    },
+  },
+};

@@ -1,0 +1,124 @@
+/** A row lock has no time to live: a holder that hangs keeps it, until a timeout makes a lease of it. */
+import { A, at, B, before, LONG, seconds, who } from "../../../labs/stories/parts.ts";
+import { sqlLab } from "../../../labs/stories/postgres.ts";
+import { all, type Fact, not } from "../../facts.ts";
+import type { ScriptedStory } from "../../story.ts";
+import { believes, holds, labPlot, NEVER_TWO, onlyThinks, waits, wrote } from "../locks/parts.ts";
+
+const CLIENTS = [who(0.3, { ...LONG, writes: [seconds(2.5)] }), who(1, LONG)];
+const FREEZES = before("write", A, 2, "pause");
+const WAKES = [FREEZES, at(14, { type: "resume", process: A })];
+const FROZEN: Fact = { is: "frozen", who: A };
+
+export const POSTGRES_ROW_LOCK: ScriptedStory = {
+  id: "postgres-row-lock",
+  ...labPlot(sqlLab("pg-row-published", CLIENTS), 20, [FREEZES]),
+  futures: {},
+  reruns: {
+    timeout: labPlot(sqlLab("pg-row-published", CLIENTS, { idleTimeout: seconds(10) }), 16, WAKES),
+    fenced: labPlot(sqlLab("pg-row-mended", CLIENTS, { fenced: true }), 16, WAKES),
+  },
+  script: {
+    part: "today",
+    title: ["Idle\nin transaction.", "事务开着，\n人却不动"],
+    term: ["SELECT … FOR UPDATE", "SELECT … FOR UPDATE"],
+    poster: 8,
+    speed: 1,
+    staging: { victim: A },
+    scenes: [
+      {
+        when: believes(A),
+        title: ["A locks a row.", "A 锁住一行。"],
+        words: [
+          "BEGIN, then SELECT FOR UPDATE. B sends the same, and its query does not return.",
+          "先 BEGIN，再 SELECT FOR UPDATE。B 发出同样的查询，却迟迟不返回。",
+        ],
+        says: [all(holds(A), { is: "next", who: B })],
+        show: "lock",
+      },
+      {
+        when: FROZEN,
+        title: ["A hangs.", "A 卡住了。"],
+        words: [
+          "This lock never runs out. A’s connection is fine, so PostgreSQL waits, and so does B.",
+          "这把锁永不过期。A 的连接完好，所以 PostgreSQL 一直等，B 也一直等。",
+        ],
+        says: [all(FROZEN, holds(A), waits(B))],
+        show: "lock",
+      },
+      {
+        when: 12,
+        title: ["Get B the lock.", "让 B 拿到锁。"],
+        words: ["What ends A’s transaction?", "怎样才能结束 A 的事务？"],
+        says: [holds(A)],
+        show: "lock",
+        turn: { until: holds(B), hint: ["Crash A.", "让 A 宕机。"], solve: { type: "crash", process: A } },
+        until: 16,
+      },
+      {
+        when: holds(B),
+        title: ["No session, no lock.", "会话没了，锁也就没了。"],
+        words: ["The transaction is rolled back, and B’s query returns.", "事务被回滚，B 的查询随即返回。"],
+        says: [all(believes(B), not(holds(A)))],
+        show: "lock",
+        until: 18,
+      },
+      {
+        offer: {
+          label: ["Let the server end it", "让服务器来结束它"],
+          term: ["A timeout for idle transactions", "事务空闲超时"],
+          heading: ["Now it is\na lease.", "这就成了\n一份租约"],
+        },
+        future: "timeout",
+        when: FROZEN,
+        title: ["Ten idle seconds are allowed.", "最多空闲十秒。"],
+        words: [
+          "Then the server ends A’s session, and B gets the row.",
+          "时间一到，服务器就结束 A 的会话，B 得到这一行。",
+        ],
+        says: [all({ is: "lease", who: A, seconds: 10 }, NEVER_TWO), all(holds(B), onlyThinks(A))],
+        show: "lock",
+      },
+      {
+        when: 14,
+        title: ["A wakes up, and writes.", "A 醒来，接着写。"],
+        words: [
+          "A write in its transaction would fail now. But the file is outside the database, and takes it.",
+          "若写在它的事务里，此时就会失败。可文件在数据库之外，照单全收。",
+        ],
+        says: [all(wrote(A), { is: "lost-update" })],
+        show: "lock",
+        until: 16,
+      },
+      {
+        offer: {
+          label: ["Protect the file too", "把文件也保护起来"],
+          term: ["Fencing token", "fencing token"],
+          heading: ["Draw a number\nfirst.", "先取一个号"],
+        },
+        future: "fenced",
+        when: believes(A),
+        title: ["A has token 1.", "A 的 token 是 1。"],
+        words: [
+          "It counts up a column, commits, and then locks the row. After the timeout B draws 2.",
+          "它先把一列加一并提交，再锁住这一行。超时之后，B 取到 2。",
+        ],
+        says: [{ is: "token", who: A, token: "1" }, all({ is: "token", who: B, token: "2" }, wrote(B))],
+        show: "lock",
+      },
+      {
+        when: 14,
+        title: ["The late write is refused.", "迟到的写入被拒绝。"],
+        words: ["The file has seen 2, and takes nothing smaller.", "文件已经见过 2，不再接受更小的号。"],
+        says: [all({ is: "refused", who: A }, not({ is: "lost-update" }))],
+        show: "lock",
+        until: 16,
+      },
+    ],
+    cases: {
+      "pg-row-no-begin": ["Forget the BEGIN", "忘了 BEGIN"],
+      "pg-row-deadlock": ["A deadlock", "死锁"],
+      "pg-row-pool-full": ["Waiters use up the pool", "等待者占满连接池"],
+    },
+  },
+};

@@ -1,0 +1,110 @@
+/** The lost update of READ COMMITTED, the version column against it, and what that leaves open. */
+import { A, B, seconds, who } from "../../../labs/stories/parts.ts";
+import { lostAnswer } from "../../../labs/stories/plots.ts";
+import { sqlLab } from "../../../labs/stories/postgres.ts";
+import { all, type Fact } from "../../facts.ts";
+import type { ScriptedStory } from "../../story.ts";
+import { atStep, called, done, labPlot } from "../locks/parts.ts";
+
+const BOTH = [who(0.3, { work: seconds(3) }), who(1.5, { work: seconds(3) })];
+const counter = (value: number): Fact => ({ is: "row", value: String(value) });
+
+export const POSTGRES_VERSION: ScriptedStory = {
+  id: "postgres-version",
+  ...labPlot(sqlLab("pg-version-unchecked", BOTH), 6),
+  futures: {},
+  reruns: {
+    checked: labPlot(sqlLab("pg-version-published", BOTH), 9),
+    lost: labPlot(sqlLab("pg-version-mended", BOTH), 9, [lostAnswer("COMMIT")]),
+  },
+  script: {
+    part: "today",
+    title: ["One plus one\nis one.", "一加一\n等于一"],
+    term: ["Lost update, optimistic locking in SQL", "丢失更新、SQL 乐观锁"],
+    poster: 4,
+    speed: 1,
+    staging: {
+      lines: [
+        { words: ["SELECT", "SELECT"], steps: ["read", "again", "pause"] },
+        { words: ["add one", "加一"], steps: ["think"] },
+        { words: ["UPDATE", "UPDATE"], steps: ["update", "commit", "rollback"] },
+      ],
+      victim: A,
+    },
+    scenes: [
+      {
+        when: atStep(A, "think"),
+        title: ["Both read 0.", "两者都读到 0。"],
+        words: [
+          "Each wants to add one to a row. A plain SELECT locks no row.",
+          "它们都想给同一行加一。普通的 SELECT 不锁行。",
+        ],
+        says: [all(atStep(A, "think"), atStep(B, "think"), counter(0))],
+        show: "lock",
+      },
+      {
+        when: counter(1),
+        title: ["Both write 1.", "两者都写入 1。"],
+        words: ["PostgreSQL commits both, and one addition is lost.", "PostgreSQL 两次都提交了，结果少加了一次。"],
+        says: [all(done(A), done(B), counter(1))],
+        show: "lock",
+        until: 6,
+      },
+      {
+        offer: {
+          label: ["Check the version", "检查版本"],
+          term: ["WHERE version = …", "WHERE version = …"],
+          heading: ["UPDATE 0.", "UPDATE 0"],
+        },
+        future: "checked",
+        when: counter(1),
+        title: ["B’s update finds no row.", "B 的更新一行也没找到。"],
+        words: [
+          "It asks for version 0, which is gone. That is no error: B has to count the rows.",
+          "它要找版本 0，可那已经不在了。这不算错误，B 得自己检查行数。",
+        ],
+        says: [all(called(B, "SELECT", 2), { is: "row", value: "1", version: 1 })],
+        show: "lock",
+      },
+      {
+        when: 5.5,
+        title: ["B starts over.", "B 从头再来。"],
+        words: ["It has read 1, and writes 2.", "这次它读到 1，写入 2。"],
+        says: [all(done(B), counter(2))],
+        show: "lock",
+        until: 9,
+      },
+      {
+        offer: {
+          label: ["Lose the answer to COMMIT", "丢掉 COMMIT 的回应"],
+          term: ["Idempotency key", "幂等键"],
+          heading: ["Did it\nhappen?", "到底\n生效了没有？"],
+        },
+        future: "lost",
+        when: counter(1),
+        title: ["A hears nothing.", "A 没有收到回应。"],
+        words: [
+          "Its addition is in. If A simply started over, it would count twice.",
+          "它的加法已经生效。如果直接重来，就会算两遍。",
+        ],
+        says: [all(atStep(A, "commit"), counter(1))],
+        show: "lock",
+      },
+      {
+        when: atStep(A, "pause"),
+        title: ["A looks it up.", "A 去查一下。"],
+        words: [
+          "It had inserted an id in the same transaction. The id is there, so A is done.",
+          "它在同一个事务里插入过一个 id。id 还在，所以 A 已经完成。",
+        ],
+        says: [all(done(A), done(B), counter(2))],
+        show: "lock",
+        until: 9,
+      },
+    ],
+    cases: {
+      "pg-version-lost-reply": ["Without the id", "没有 id 时"],
+      "pg-version-pause": ["A pause does no harm", "停顿无害"],
+    },
+  },
+};
