@@ -1,5 +1,6 @@
 /** Who really holds a lock on Redis: by the present primary, or by most of the servers. */
 import { type Micros, MS } from "../../base/units.ts";
+import { textToBytes } from "../../redis/bytes.ts";
 import type { RedisEvent } from "../../redis/events.ts";
 import { Clock, type ClockState, WALL_AT_START } from "../../sim/clock.ts";
 import type { ProcessId } from "../../sim/command.ts";
@@ -32,7 +33,7 @@ export class RedisTruth implements Truth {
   #facts: RedisFacts;
 
   constructor(key: string, mode: "value" | "timestamp" | "majority", servers: readonly ProcessId[]) {
-    this.#key = key;
+    this.#key = textToBytes(key);
     this.#mode = mode;
     this.#servers = servers;
     const primary = servers[0] as ProcessId;

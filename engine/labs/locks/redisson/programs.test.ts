@@ -25,8 +25,8 @@ describe("Redisson", () => {
     expect(told(redissonLab("watchdog", [who(3)]), crash, 10, thrown).broken).toEqual([]);
   });
 
-  it("has the fair lock's waiters in line behind the holder", () => {
-    const { queue } = told(redissonLab("fair", [who(0), who(2), who(1)]), [], 3).view;
+  it("has the fair lock's waiters in line behind the holder, whatever letters its name has", () => {
+    const { queue } = told(redissonLab("fair", [who(0), who(2), who(1)], {}, { lock: "订单{7}" }), [], 3).view;
     expect(queue.map(({ client }) => client)).toEqual([A, C, B]);
   });
 
