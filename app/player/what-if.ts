@@ -27,7 +27,9 @@ export async function whatIf(player: Host, change: Micros | string): Promise<voi
 
 async function without(studio: Studio, { spec, commands }: Recording, at: Micros) {
   const marked = await studio.markMessages(spec, commands);
-  return marked.map((told) => (told.at === at ? { at, command: told.command, skipped: true } : told));
+  return marked.map((told) =>
+    told.at === at && told.command.type !== "outside" ? { at, command: told.command, skipped: true } : told,
+  );
 }
 
 async function ofStory(studio: Studio, { spec, commands }: Recording, id: string | undefined, future: string) {

@@ -41,6 +41,8 @@ export class Line {
   readonly #pings: (() => void)[];
   #count = 0;
   #heardMs = 0;
+  /** Since then. */
+  #pinged = 0;
   #isIntroduced = false;
 
   /** @param onOpen when the member serves it */
@@ -75,9 +77,10 @@ export class Line {
   }
 
   ping(pong: () => void): void {
+    this.#pinged += 1;
+    if (this.#pinged > PINGS_MAX) return this.#exchange.drop();
     if (performance.now() - this.#heardMs < FRESH_MS) return pong();
     if (this.#pings.push(pong) === 1) this.#exchange.say({ do: "ping", connection: this.#connection });
-    if (this.#pings.length > PINGS_MAX) this.#exchange.drop();
   }
 
   /** @param request null for a stream */
@@ -98,7 +101,7 @@ export class Line {
   }
 
   hear(heard: Heard): void {
-    this.#heardMs = performance.now();
+    [this.#heardMs, this.#pinged] = [performance.now(), 0];
     if (heard.is === "pong") for (const pong of this.#pings.splice(0)) pong();
     else if (heard.is === "closed") this.#exchange.drop();
     else if (heard.is === "message") {

@@ -56,8 +56,8 @@ async function readUntil(chunks: AsyncIterable<Uint8Array>, wanted: string): Pro
 
 describe("gRPC", () => {
   it("gives each of many calls at once its own answer", async () => {
-    const answers = await Promise.all(Array.from({ length: 300 }, (_, i) => client.call("KV/Put", { key: `k${i}` })));
-    expect(new Set(answers.map(({ header }) => header?.revision)).size).toBe(300);
+    const answers = await Promise.all(Array.from({ length: 1_500 }, (_, i) => client.call("KV/Put", { key: `k${i}` })));
+    expect(new Set(answers.map(({ header }) => header?.revision)).size).toBe(1_500);
   });
 
   it.each([
@@ -125,6 +125,7 @@ describe("a hostile connection", () => {
     ["headers that are none", [PREFACE, frame(TYPE.headers, FLAG.endHeaders, 1, Buffer.alloc(9, 0xff))]],
     ["headers without end", [PREFACE, frame(TYPE.headers, 0, 1), ...endless]],
     ["a window too wide", [PREFACE, frame(TYPE.window, 0, 0, words(2 ** 31 - 1))]],
+    ["a flood of pings", [PREFACE, ...Array.from({ length: 20_000 }, () => frame(TYPE.ping, 0, 0, Buffer.alloc(8)))]],
     ["broken HTTP/1", [Buffer.from("POST \0\r\n\r\n")]],
   ])("is closed, and others go on: %s", async (_, parts) => {
     await closed(raw(...parts));

@@ -6,14 +6,15 @@ import { serveJson } from "./json.ts";
 import { PROBES } from "./probes.ts";
 
 const IDLE_MS = 120_000;
-/** About what the objects of a request take. */
-const REQUEST_BYTES = 16_384;
+const PIPELINED_MAX = 32;
 
 export function serveHttp1(socket: Socket, line: Line): void {
+  let open = 0;
   const server = createServer({ keepAliveTimeout: IDLE_MS }, (request, response) => {
+    open += 1;
+    if (open > PIPELINED_MAX) return void socket.destroy();
     request.on("end", () => response.writableEnded || socket.setTimeout(0)); // a watch or a lock may say nothing for long
-    line.hold(REQUEST_BYTES);
-    response.on("close", () => line.hold(-REQUEST_BYTES));
+    response.on("close", () => (open -= 1));
     serve(line, request, response).catch(() => socket.destroy());
   });
   server.emit("connection", socket);

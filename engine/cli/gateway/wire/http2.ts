@@ -74,7 +74,7 @@ export class Http2Connection {
 
   #read(): void {
     try {
-      while (!this.#socket.destroyed && !this.#line.isCrowded) if (!this.#readOne()) return;
+      while (!this.#line.isCrowded) if (this.#socket.destroyed || !this.#readOne()) return;
     } catch (error) {
       if (!(error instanceof Breach)) throw error;
       this.#replies.write(frame(TYPE.goAway, 0, 0, words(this.#lastStream, error.code)));

@@ -6,7 +6,7 @@ import type { RelayEvent } from "../../../etcd/client/relay.ts";
 import type { ProcessId } from "../../../sim/command.ts";
 import { Kept } from "../../../trace/kept.ts";
 import { shortText } from "../fold/text.ts";
-import type { ProgramView } from "./view.ts";
+import type { Asked, ProgramView } from "./view.ts";
 
 type Counter = "waiting" | "streams";
 
@@ -20,7 +20,7 @@ export interface ProgramsState {
   readonly lines: ReadonlyMap<number, Line>;
 }
 
-const [FIRST_SHOWN, LAST_SHOWN] = [2, 5];
+const ASKED_SHOWN = 6;
 const ABOUT_SHOWN = 40;
 
 export class Programs {
@@ -88,8 +88,14 @@ function afterAsking(
   calls.set(call, counter);
   const n = (program.asked.at(-1)?.n ?? 0) + 1;
   const asked = [...program.asked, { n, at, method: method.slice(method.indexOf("/") + 1), about: aboutOf(body) }];
-  if (asked.length > FIRST_SHOWN + LAST_SHOWN) asked.splice(FIRST_SHOWN, 1);
+  // Repetitions go first: renewals would else push out the request that took the lock.
+  const repeated = asked.findIndex((one, i) => asked.findLastIndex((other) => isSame(one, other)) > i);
+  if (asked.length > ASKED_SHOWN) asked.splice(Math.max(0, repeated), 1);
   return { ...program, member, [counter]: open, asked };
+}
+
+function isSame(one: Asked, other: Asked): boolean {
+  return one.method === other.method && one.about === other.about;
 }
 
 function aboutOf(body: Partial<m.LeaderKey & m.TxnRequest & m.WatchRequest & m.LeaseGrantRequest>): string {

@@ -28,7 +28,7 @@ export interface ProgramView {
   /** Calls that wait for their one answer, and streams. */
   readonly waiting: number;
   readonly streams: number;
-  /** Its first requests and its last. */
+  /** Its last requests, with fewer of those that it repeats. */
   readonly asked: readonly Asked[];
 }
 
