@@ -5,8 +5,7 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { LAB_STORIES } from "../engine/lab-stories.ts";
-import { STORIES } from "../engine/stories.ts";
+import { ALL_STORIES } from "../engine/lab-stories.ts";
 import { ROOT } from "./programs.mjs";
 
 const PAGES = ["README.md", "ARCHITECTURE.md", ...readdirSync(join(ROOT, "docs")).map((name) => `docs/${name}`)];
@@ -14,7 +13,7 @@ const TOP = /^(?:app|engine|e2e|docs|public|recordings|\.ci)\//;
 /** @type {{ scripts: Record<string, string> }} */
 const { scripts } = JSON.parse(read("package.json"));
 /** The last is the example of a story that somebody writes. */
-const stories = new Set([...[...STORIES, ...LAB_STORIES].map(({ id }) => id), "my-pause"]);
+const stories = new Set([...ALL_STORIES.map(({ id }) => id), "my-pause"]);
 
 describe.each(PAGES)("%s", (page) => {
   const text = read(page);
