@@ -58,6 +58,8 @@ test("off the path it says so, and leads back", async ({ page }) => {
   await expect(scene(page)).toContainText("The time runs out.");
   await page.keyboard.press("PageDown");
   await expect(scene(page)).toContainText("A wakes up");
+  // Standing still, the stage shows what the words say.
+  await expect(file(page)).toContainText("B’s update lost");
 });
 
 test("a click on a bend takes it out", async ({ page }) => {

@@ -77,7 +77,7 @@ export const EN = {
     follower: "follower",
     learner: "learner",
     candidate: "candidate",
-    "pre-candidate": "polling",
+    "pre-candidate": "pre-vote",
     crashed: "crashed",
     panicked: "crashed",
     paused: "frozen",

@@ -121,7 +121,8 @@ export class Narrator {
     const other = chapter.first + (scene < 0 ? -1 : chapterOf(script, chapter.first).length);
     if (stretch === undefined && other in script.scenes) return await this.open(other);
     this.store.setState({ playing: playing || (this.#moves && isOver(this.state)) });
-    this.seek(stretch?.starts ?? (scene < 0 ? 0 : lengthOf(ruler)));
+    if (stretch === undefined) this.seek(scene < 0 ? 0 : lengthOf(ruler));
+    else this.seek(entrance(this.state, scene, this.state.playing));
   }
 
   /** To a scene of the script, as it is without anything that the reader did. */
@@ -177,11 +178,12 @@ export class Narrator {
   #take(film: Film, index: number, sceneIn: (chapter: Chapter) => number): void {
     const laid = this.#laid(film, index);
     const scene = sceneIn(laid.chapter);
-    const watched = laid.ruler.find((stretch) => stretch.scene === scene)?.starts ?? 0;
+    const playing = this.#moves || this.state.playing;
+    const watched = entrance(laid, scene, playing);
     this.store.setState({
       ...laid,
       ...playhead(laid.ruler, watched),
-      playing: this.#moves || this.state.playing,
+      playing,
       opening: null,
     });
   }
@@ -206,6 +208,14 @@ export class Narrator {
 
 export function isOver({ watched, ruler }: Telling): boolean {
   return watched >= lengthOf(ruler);
+}
+
+/** A scene plays from its beginning. Standing still, it shows the moment at which its words are true. */
+function entrance({ chapter, ruler }: Pick<Telling, "chapter" | "ruler">, scene: number, playing: boolean): number {
+  const { from = 0, soAt = 0 } = chapter.scenes[scene] ?? {};
+  // Half a microsecond on, so that rounding does not show the instant before.
+  if (!playing && soAt > from) return watchedAt(ruler, soAt + 0.5);
+  return ruler.find((stretch) => stretch.scene === scene)?.starts ?? 0;
 }
 
 function playhead(ruler: Ruler, wanted: number): Pick<Telling, "watched" | "at" | "scene"> {

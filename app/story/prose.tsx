@@ -16,10 +16,15 @@ export function Prose() {
   const list = useRef<HTMLOListElement>(null);
   useEffect(() => {
     // Only the list moves: on a phone the page stays where the reader has put it.
-    const item = list.current?.children[now];
-    if (item instanceof HTMLElement)
-      list.current?.scrollTo({ top: item.offsetTop + item.offsetHeight - list.current.clientHeight * 0.92 });
-  }, [now]);
+    const [box, item] = [list.current, list.current?.children[now]];
+    if (box === null || !(item instanceof HTMLElement)) return undefined;
+    // Also when what stands below takes some of its room.
+    const observer = new ResizeObserver(() =>
+      box.scrollTo({ top: item.offsetTop + item.offsetHeight - box.clientHeight * 0.92 }),
+    );
+    observer.observe(box);
+    return () => observer.disconnect();
+  }, [now, scenes]);
   const told = scenes[now];
   return (
     <>

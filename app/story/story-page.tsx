@@ -1,7 +1,7 @@
 /** A story: its words on one side, its stage on the other, its time below. */
 import { useEffect } from "react";
-import { Further } from "./further.tsx";
 import { COURSE } from "virtual:course";
+import { Further } from "./further.tsx";
 import { Head } from "./head.tsx";
 import { Notices } from "./notices.tsx";
 import { Offers } from "./offers.tsx";

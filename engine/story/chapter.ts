@@ -9,6 +9,8 @@ import type { InBoth, Moment, Scene, Script } from "./story.ts";
 export interface Shown extends Span, Pick<Scene, "title" | "words" | "show" | "caption" | "note"> {
   /** Its place among the script's scenes; null for one that tells of the reader's own deed. */
   readonly index: number | null;
+  /** The instant in it at which what it says has come true: the picture for whoever steps from scene to scene. */
+  readonly soAt: Micros;
   readonly turn?: NonNullable<Scene["turn"]> & { readonly doneBy: ReadersDeed | null };
 }
 
@@ -22,7 +24,7 @@ export interface Chapter extends Span {
   readonly waits: boolean;
 }
 
-type Placed = Aside & Pick<Shown, "index" | "turn" | "caption" | "note">;
+type Placed = Aside & Pick<Shown, "index" | "turn" | "caption" | "note"> & { readonly comeTrue?: readonly Micros[] };
 
 /** The last scene goes on for at least so many seconds of unbent watching. */
 const TAIL_SECONDS = 1.5;
@@ -76,10 +78,11 @@ function place({ scenes }: Script, places: readonly number[], film: Film): Place
     const nextAt = (next === undefined ? null : instantOf(next.when, film, at)) ?? film.endsAt;
     // What the reader has only delayed is still so.
     const ends = film.own.some((deed) => deed.at > at && deed.at < nextAt) ? film.endsAt : nextAt;
-    if (!says.every((fact) => (firstAt(fact, film, at) ?? ends + 1) <= ends)) break;
+    const comeTrue = says.map((fact) => firstAt(fact, film, at) ?? ends + 1);
+    if (comeTrue.some((instant) => instant > ends)) break;
     const doneAt = turn === undefined ? null : firstAt(turn.until, film, at);
     const doneBy = film.own.findLast((deed) => doneAt !== null && deed.at >= at && deed.at <= doneAt) ?? null;
-    placed.push({ ...scene, at, index, ...(turn !== undefined && { turn: { ...turn, doneBy } }) });
+    placed.push({ ...scene, at, index, comeTrue, ...(turn !== undefined && { turn: { ...turn, doneBy } }) });
     if (turn !== undefined && doneBy === null) break;
     from = doneBy?.at ?? at;
   }
@@ -98,7 +101,11 @@ function asides(film: Film, own: readonly Placed[], isOffPath: boolean): Placed[
   });
 }
 
-function shown({ at, title, words, show, index, turn, caption, note }: Placed, to: Micros, film: Film): Shown {
+function shown(
+  { at, title, words, show, index, turn, caption, note, comeTrue = [] }: Placed,
+  to: Micros,
+  film: Film,
+): Shown {
   const leader = heardLeader(film, at);
   const figures: Readonly<Record<string, string | number | undefined>> = {
     leader: leader?.id,
@@ -111,6 +118,7 @@ function shown({ at, title, words, show, index, turn, caption, note }: Placed, t
   return {
     from: at,
     to,
+    soAt: Math.max(at, ...comeTrue.filter((instant) => turn === undefined && instant < to)),
     title: both(title),
     words: both(words),
     show,

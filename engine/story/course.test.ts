@@ -58,6 +58,12 @@ describe.each(CHAPTERS)("%s, from scene %i", (_, number, story) => {
     }
   });
 
+  it("does not end before what its last scene says has happened", () => {
+    const { index = null, from = 0 } = chapter.scenes.at(-1) ?? {};
+    for (const fact of story.script.scenes[index ?? -1]?.says ?? [])
+      expect(firstAt(fact, film, from), JSON.stringify(fact)).toBeLessThanOrEqual(chapter.to);
+  });
+
   it("has each scene in both languages, with every figure filled in", () => {
     for (const [english, chinese] of chapter.scenes.flatMap(({ title, words }) => [title, words])) {
       expect(english + chinese).not.toMatch(/[{…]/);

@@ -36,7 +36,7 @@ describe.each(COURSE)("$id", ({ script: { scenes, cases = {} } }) => {
 
 describe("a turn, done early or late and any way, leads to every scene", () => {
   it.each<[ScriptedStory, number[], Command]>([
-    [MINORITY, [1.01, 1.1, 1.2, 1.3, 1.4], { type: "heal" }],
+    [MINORITY, [1.01, 1.04, 1.07, 1.1], { type: "heal" }],
     [LEASE_AND_LEADER, [5, 10], { type: "crash", process: N1 }],
     [LEASE_AND_LEADER, [7.5, 10], { type: "pause", process: N1 }],
     [LEASE_AND_LEADER, [7.5, 10], { type: "partition", groups: [[N1], [N2, N3]] }],

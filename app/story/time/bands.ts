@@ -86,7 +86,7 @@ function serverBands(film: Film, place: number, words: typeof EN): Band[] {
       leads: words.leads(id, term),
       wrong: words.unheard,
       asks: words.asksVotes(id),
-      split: words.split,
+      split: `${id} ${words.split}`,
     };
     return { ...span, kind, label: labels[kind] };
   });

@@ -14,7 +14,7 @@ export const MINORITY: ScriptedStory = {
     write(560, "b", N5),
     write(900, "c", N2, C2),
   ]),
-  endsAt: 1.4,
+  endsAt: 1.1, // cut off for longer, the two would bring back a higher term, and with it an election
   futures: {},
   script: {
     part: "raft",
@@ -112,10 +112,16 @@ export const MINORITY: ScriptedStory = {
         when: { is: "connected" },
         title: ["The majority’s log wins.", "以多数派的日志为准。"],
         words: [
-          "n1 and n5 hear of the newer term. They drop “b” and take the leader’s entries.",
-          "n1 和 n5 得知了更新的任期。它们丢掉“b”，换上领导者的条目。",
+          "n1 and n5 hear from n2, and follow it. They drop “b” and take its entries.",
+          "n1 和 n5 收到了 n2 的消息，转而跟随它。它们丢掉“b”，换上 n2 的条目。",
         ],
-        says: [all({ is: "copies", entry: "b", count: 0 }, { is: "copies", entry: "c", count: 5 })],
+        says: [
+          all(
+            { is: "leads", who: N2, term: 2 },
+            { is: "copies", entry: "b", count: 0 },
+            { is: "copies", entry: "c", count: 5 },
+          ),
+        ],
         show: "servers",
       },
       {
