@@ -60,7 +60,7 @@ async function vite(...flags) {
 async function writeForHosts(complain) {
   const hadMode = "NODE_ENV" in process.env;
   await writeSdk(DIST, complain);
-  await writeExamples(DIST);
+  await writeExamples(DIST).catch((error) => complain(`the examples were not built: ${String(error)}`));
   if (!hadMode) delete process.env["NODE_ENV"]; // Vite has set it
 }
 

@@ -71,7 +71,7 @@ async function fromVitePress(source) {
     const { code, output } = await runPackage("vitepress/bin/vitepress.js", ["build", folder, "--base", BASE], {
       output: "keep",
     });
-    if (code !== 0) giveUp(`VitePress failed:\n${output}`);
+    if (code !== 0) throw new Error(`VitePress failed:\n${output}`);
     renameSync(join(folder, ".vitepress/dist"), built);
   }
   const movable = (/** @type {string} */ path) =>

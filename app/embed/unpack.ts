@@ -27,10 +27,15 @@ function unpacked(name: string): string {
   const block = document.getElementById(name);
   if (block === null) throw new Error(`the file has no ${name}`);
   block.remove();
-  const letters = atob(block.textContent);
-  const packed = new Uint8Array(letters.length);
-  for (let i = 0; i < packed.length; i += 1) packed[i] = letters.charCodeAt(i);
+  const packed = bytesOf(block.textContent);
   return new TextDecoder().decode(inflate(packed, Number(block.dataset["bytes"])).bytes);
+}
+
+function bytesOf(base64: string): Uint8Array {
+  const { fromBase64 } = Uint8Array as { fromBase64?: (text: string) => Uint8Array };
+  if (fromBase64 !== undefined) return fromBase64(base64);
+  const letters = atob(base64);
+  return new Uint8Array(letters.length).map((_, i) => letters.charCodeAt(i));
 }
 
 load("./main.js");

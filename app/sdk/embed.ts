@@ -79,7 +79,7 @@ export async function mount(where: string | Element, { site = SITE, ...options }
   const place = typeof where === "string" ? document.querySelector(where) : where;
   if (!place) throw new Error(`Lockstep: no ${where as string}`);
   const frame = document.createElement("iframe");
-  const given = new URLSearchParams({ ...lookOf(place), ...options } as unknown as Record<string, string>);
+  const given = new URLSearchParams({ ...lookOf(place), ...JSON.parse(JSON.stringify(options)) }); // without what is undefined
   frame.setAttribute("sandbox", "allow-scripts");
   frame.title = "Lockstep";
   frame.slot = "frame";

@@ -21,13 +21,13 @@ export function Slide({ guide, notice, inert = false }: Props) {
   const scene = useStore(guide.store, ({ chapter, scene }) => chapter.scenes[scene]);
   const index = useStore(guide.store, sceneIndex);
   const failed = useStore(guide.store, (telling) => telling.failed);
-  const busy = useStore(guide.store, ({ playing, asked }) => playing || asked !== null);
-  const { off, stop } = useStore(guide.way);
+  const { off, stop, limit } = useStore(guide.way);
+  const stands = useStore(guide.store, ({ watched, asked }) => watched === limit && asked === null);
   const { scenes } = guide.story.script;
   if (scene === undefined) return null;
   return (
     <NarratorContext value={guide}>
-      <main className={classes(page["page"], css["slide"])} data-stands={busy || off ? undefined : stop + 1}>
+      <main className={classes(page["page"], css["slide"])} data-stands={stands ? stop + 1 : undefined}>
         <h1 aria-live="polite">{words.of(scene.title)}</h1>
         <div className={css["stage"]} inert={inert}>
           <Stage />

@@ -34,8 +34,7 @@ test("a poster has two Tab stops, lets the wheel through, and plays with one key
   await expect(frame.getByRole("button", PAUSE)).toBeFocused();
   await expect(frame.getByRole("button", PAUSE)).toBeInViewport({ ratio: 1 });
   await page.mouse.move(200, 250);
-  await page.mouse.wheel(0, 200);
-  await expect.poll(() => page.evaluate(() => scrollY)).toBeGreaterThan(0);
+  await expect.poll(() => page.mouse.wheel(0, 50).then(() => page.evaluate(() => scrollY))).toBeGreaterThan(0);
 });
 
 test("the fourth engine on a page ends the first, whose frame says why", async ({ page, hosts }) => {

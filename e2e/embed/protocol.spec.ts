@@ -100,3 +100,11 @@ test("only the parent is answered; what is malformed or a flood is refused, and 
   await expect(page.frameLocator("[title=Story]").getByText(/^2 of \d/)).toBeVisible();
   await expect(page).toHaveTitle("Host");
 });
+
+test("an excerpt plays from its scene to its end, and says so", async ({ page, hosts }) => {
+  await hosts.mount(page, { story: "pause-open-write", at: "step:2", until: "overlap" });
+  const stop = await page.evaluate(() => mounted.set({ speed: "max" }).then(() => mounted.until("paused")));
+  expect(stop).toMatchObject({ why: "until", step: 3 });
+  expect(await eventsOf(page, "overlap")).toMatchObject([{ at: stop.at }]);
+  await expect(page.frameLocator("iframe").getByText("This excerpt ends here.")).toBeVisible();
+});

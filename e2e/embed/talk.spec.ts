@@ -7,6 +7,8 @@ import { DIST, expect, test } from "./host.ts";
 /** Waits until the slide stands at this stop, and gives all that it says. */
 async function standing(slide: Locator, stop: number): Promise<string | null> {
   await expect(slide).toHaveAttribute("data-stands", String(stop));
+  // A stage that has just come into view is drawn again for its size.
+  if (stop === 1) await expect(slide.getByRole("button", { name: /^n1/ })).toBeInViewport();
   return await slide.textContent();
 }
 

@@ -30,7 +30,9 @@ export class FrameGuide extends Guide {
       throw new Refused({ rule: "unknown-mark", allowed: this.marks });
     const place = this.#placeOf(mark);
     if (typeof mark === "string") await this.go(place, plays && place >= 0);
-    if (place < 0) this.seek(this.#watchedAt(mark));
+    if (place >= 0) return;
+    this.pause();
+    this.seek(this.#watchedAt(mark));
   }
 
   /** Back to where the way to its stop begins. */
