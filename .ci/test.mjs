@@ -30,8 +30,8 @@ const LONG = argv.includes("--long");
 /** Seeds of each campaign, and random programs that each real server answers too. */
 const SEEDS = LONG ? { raft: 10_000, etcd: 1_000, labs: 1_000 } : { raft: 300, etcd: 60, labs: 60 };
 const PROGRAMS = LONG
-  ? { raft: 5_000, etcd: 220, etcdctl: 50, redis: 300, zookeeper: 300, redisson: 100, kubernetes: 300 }
-  : { raft: 200, etcd: 11, etcdctl: 3, redis: 10, zookeeper: 5, redisson: 0, kubernetes: 0 };
+  ? { raft: 5_000, etcd: 220, etcdctl: 50, redis: 300, zookeeper: 300, redisson: 100, kubernetes: 300, postgres: 300 }
+  : { raft: 200, etcd: 11, etcdctl: 3, redis: 10, zookeeper: 5, redisson: 0, kubernetes: 0, postgres: 0 };
 const HELP = /\\nUSAGE:\\n|\\nUsage:\\n/;
 
 await installPackages();
@@ -63,6 +63,8 @@ const runners = [
   ["live: zookeeper", () => live("zookeeper", ["--release", "3.9.6"])],
   ["live: redisson", () => live("redisson", ["--release", "4.8.0"])],
   ["live: kubernetes", () => live("kubernetes", ["--release", "1.34.3"])],
+  ["live: postgres", () => live("postgres", [])],
+  ["live: listings on postgres", () => live("postgres", [], "listings")],
   ["campaign", () => campaign(SEEDS.raft, [])],
   ["campaign: etcd", () => campaign(SEEDS.etcd, ["--system", "etcd"])],
   ["campaign: lock labs", () => campaign(SEEDS.labs, ["--labs"])],
@@ -169,12 +171,12 @@ async function liveOldEtcd() {
  * @param {readonly string[]} options
  * @returns {Promise<Sum | null>}
  */
-async function live(suite, options) {
+async function live(suite, options, what = String(PROGRAMS[suite])) {
   if (PROGRAMS[suite] === 0) {
     say("skipped: it is part of npm run test:long");
     return null;
   }
-  const args = ["engine/cli/main.ts", "conformance", suite, "--live", String(PROGRAMS[suite]), ...options];
+  const args = ["engine/cli/main.ts", "conformance", suite, "--live", what, ...options];
   const { code, output } = await runPackage(TOOLS.tsx, args, { output: "both" });
   if (code === 0 && /^skipped: /m.test(output)) return null;
   const [, passed = 0, failed = 0] = /(\d+) passed, (\d+) failed\s*$/.exec(output) ?? [];

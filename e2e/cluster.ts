@@ -51,6 +51,7 @@ const PANELS = {
   Rules: ["State", "rules"],
   Code: ["Code", "code"],
   Console: ["Code", "console"],
+  psql: ["Code", "terminals"],
   Requests: ["Code", "requests"],
   Raft: ["Code", "raft"],
   Lab: ["Set-up", "setup"],

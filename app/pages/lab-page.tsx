@@ -23,7 +23,7 @@ export default function LabPage() {
     (): readonly Panel[] => [
       { id: "lock", tab: "state", content: <LockPanel /> },
       ...(tool
-        ? [{ id: "terminals", tab: "state", title: tool.name, content: <TerminalsPanel tool={tool} /> } as const]
+        ? [{ id: "terminals", tab: "code", title: tool.name, content: <TerminalsPanel tool={tool} /> } as const]
         : []),
       { id: "code", tab: "code", content: <CodePanel /> },
       { id: "stories", tab: "story", title: text("tab.stories"), content: <StoriesPanel /> },

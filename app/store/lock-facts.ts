@@ -170,10 +170,16 @@ export function verdictOf(lab: LabView): Verdict {
     if (holder?.client !== id) return { is: "deceived", id, taken: holder !== null };
     return { is: liveness === "paused" ? "paused" : "holds", id };
   }
-  if (holder === null) return { is: lab.queue.length === 0 && lab.clients.every(hasEnded) ? "over" : "free" };
+  if (holder === null)
+    return { is: lab.queue.length === 0 && lab.clients.every(hasEnded) && !awaitsAnswer(lab) ? "over" : "free" };
   const owner = lab.clients.find(({ id }) => id === holder.client);
   if (owner === undefined) return { is: "foreign" };
   return { is: isDown(owner.liveness) ? "dead" : (remainsOf(owner, holder.identity) ?? "unaware"), id: owner.id };
+}
+
+/** A run that is over stands still, and a terminal would wait for ever. */
+function awaitsAnswer({ terminals = {} }: LabView): boolean {
+  return Object.values(terminals).some(({ prompt }) => prompt === null);
 }
 
 const ENDED: ReadonlySet<LabClientView["state"]> = new Set(["done", "gave-up", "failed"]);

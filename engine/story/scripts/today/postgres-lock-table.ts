@@ -35,8 +35,8 @@ export const POSTGRES_LOCK_TABLE: ScriptedStory = {
       },
       {
         when: 2,
-        title: ["Take the primary away.", "拿掉主库。"],
-        words: ["A replica will be promoted.", "会有一个副本被提升为主库。"],
+        title: ["Take the primary away.", "拿掉主节点。"],
+        words: ["A replica will be promoted.", "会有一个副本被提升为主节点。"],
         says: [{ is: "primary", who: N1 }],
         show: "lock",
         turn: { until: NO_PRIMARY, hint: ["Click n1.", "点击 n1。"], solve: { type: "crash", process: N1 } },

@@ -1,0 +1,24 @@
+/** One's own set-up on PostgreSQL: broken from the form, and looked into at psql. */
+import { openPanel, SEED } from "./cluster.ts";
+import { expect, test } from "./harness.ts";
+
+test("a pool in transaction mode lets all in, and psql answers in the server's words", { tag: "@long" }, async ({
+  page,
+}) => {
+  await page.goto(`/?seed=${SEED}`);
+  await page.getByRole("button", { name: "Locks", exact: true }).click();
+  await openPanel(page, "Lab");
+  await page.getByRole("combobox", { name: "Lock" }).selectOption("pg-advisory/published");
+  await page.getByRole("combobox", { name: "Pool" }).selectOption("transaction");
+  await page.getByRole("button", { name: "Start" }).click();
+  await expect(page.getByRole("heading", { name: "n1 is the primary" })).toBeVisible();
+  await openPanel(page, "Lock");
+  await expect(
+    page.getByText("The pool had lent both the same session.").filter({ visible: true }).first(),
+  ).toBeVisible();
+
+  await openPanel(page, "psql");
+  await page.getByRole("textbox", { name: "psql 1" }).fill("SELECT pg_advisory_lock('job')");
+  await page.keyboard.press("Enter");
+  await expect(page.getByRole("log", { name: "psql 1" })).toContainText("22P02: invalid input syntax for type bigint");
+});
