@@ -2,7 +2,7 @@
 import type { Page } from "@playwright/test";
 import { encodeLink } from "../app/player/link.ts";
 import { SUBJECT_SPECS } from "../app/player/subjects.ts";
-import { leader, member, openCluster, openPanel, pause } from "./cluster.ts";
+import { leader, member, openCluster, openPanel, pause, virtualTime } from "./cluster.ts";
 import { expect, test } from "./harness.ts";
 
 const press = (page: Page, name: string | RegExp) => page.getByRole("button", { name, exact: true }).click();
@@ -11,7 +11,11 @@ test("a crash is told and announced; a scene leads back to its moment; a rule is
   page,
 }) => {
   await openCluster(page);
+  // At a known instant, so that the same election follows each time.
+  await press(page, /^2 n5 leads\./);
+  await expect.poll(() => virtualTime(page)).toBe(0.214);
   await member(page, "n5").click();
+  await press(page, "Play");
   await expect(page.locator("aside > [aria-live]")).toHaveText(/^\d+\. n[1-4] leads\.$/);
   await press(page, /^3 You crashed n5\./);
   await expect(leader(page)).toHaveCount(0);

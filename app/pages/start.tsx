@@ -16,6 +16,7 @@ import { RaftPage } from "./raft-page.tsx";
 
 export function startPage(root: HTMLElement, player = createPlayer(MAIN_WORLD), beside?: ReactNode): void {
   currentTheme();
+  document.documentElement.dataset["view"] = "sandbox";
   if (new URLSearchParams(window.location.search).has("present")) document.documentElement.dataset["present"] = "";
   void startWorld(player, window.location);
   followLinks(player);

@@ -145,7 +145,7 @@ export function layoutStage(
 
   const rim = rimOf(disc, scale);
   // A stage is wider than high, and so is the ring where it can be: the tails need the room.
-  const across = Math.max(ring, Math.min(ring * 1.4, (usableWidth - tailOf(disc)) / Math.max(1, spanX)));
+  const across = Math.max(ring, Math.min(ring * (tiny ? 2 : 1.4), (usableWidth - tailOf(disc)) / Math.max(1, spanX)));
   const places = new Map<string, Place>();
   members.forEach((id, i) => {
     const d = directions[i] ?? { x: 0, y: 0 };

@@ -14,7 +14,7 @@ export function layoutSplit(whole: StageLayout, sides: readonly (readonly string
   const column = Math.min(...grounds.map(({ width, ids }) => width / columnsOf(ids)));
   for (let disc = whole.disc; disc >= DISC_LEAST * scale; disc -= 1) {
     const places = new Map([...whole.places, ...grounds.flatMap((ground) => placesOn(ground, disc, whole))]);
-    const least = 2 * disc + 18 * scale + (disc > 24 * scale ? cell + 14 * scale : 0);
+    const least = 2 * disc + 18 * scale + (disc > 24 * scale ? cell + disc * 0.7 : 0);
     if (pairsOf(members).some(({ a, b }) => distance(places.get(a), places.get(b)) < least)) continue;
     return { ...whole, disc, places, grounds, tail: tailFor(members, places, disc, cell, scale, column - 12 * scale) };
   }

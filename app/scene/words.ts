@@ -146,6 +146,7 @@ export function headlineDetails({ text }: Language, head: Headline): string {
   return parts.join(" · ");
 }
 
+/** Never in the middle of a character. */
 export function shorten(value: string, length: number): string {
-  return value.length <= length ? value : `${value.slice(0, length - 1)}…`;
+  return value.length <= length ? value : `${value.slice(0, length - 1).replace(/[\ud800-\udbff]$/, "")}…`;
 }
