@@ -26,7 +26,7 @@ export function axisFor(reader: Reader, { steps, chains }: Answer, now: Micros):
   const flight = Math.max(MS / 10, median(messages, ({ leftAt, endsAt }) => endsAt - leftAt) ?? 10 * MS);
   const links = chains.flatMap((chain) => chain.filter((link, i) => i === 0 || reader.type(link) !== "woke"));
   const instants = [...steps.map(({ at }) => at), ...links.map((link) => reader.at(link))].sort((a, b) => a - b);
-  const shown = { from: (instants[0] ?? now) - flight, to: (instants.at(-1) ?? now) + 3 * flight };
+  const shown = { from: (instants[0] ?? now) - flight, to: (instants.at(-1) ?? now) + 4 * flight };
   const waits = pairs(instants).filter(([from, to]) => to - from > WAIT_FLIGHTS * flight);
   const rushed = waits.map(([from, to]) => ({ from: from + flight, to: to - flight }));
   return { axis: rushed.length === 0 ? STRAIGHT : bent(shown, rushed), shown };

@@ -104,6 +104,7 @@ class Grain {
   readonly #tops: Float64Array;
   readonly #bottoms: Float64Array;
   readonly #lost = new Map<number, Box>();
+  #burst = -Infinity;
 
   constructor(sheet: Sheet) {
     this.#sheet = sheet;
@@ -114,7 +115,9 @@ class Grain {
   add(row: number, left: number): void {
     const { reader, y, plot, pitch } = this.#sheet;
     const { from, to, lost } = reader.chart.messages;
-    const column = Math.floor((left - plot.x) / COLUMN);
+    // A heartbeat and its replies keep to one column, or a steady beat would show as waves.
+    if (Math.abs(left - this.#burst) > COLUMN / 2) this.#burst = left;
+    const column = Math.floor((this.#burst - plot.x) / COLUMN);
     const start = y(cell(from, row));
     let end = y(cell(to, row));
     if (lost[row] !== 0) {
@@ -128,7 +131,7 @@ class Grain {
 
   draw(alpha: number): void {
     const { pen, ink, plot } = this.#sheet;
-    // Neighbours that are alike become one tone, which is many times cheaper to fill than its strokes.
+    // Neighbours that are alike become one tone.
     const [strokes, tones] = [[] as Box[], [] as Box[]];
     for (let column = 0, end = 1; column < this.#tops.length; column = end++) {
       const [top, bottom] = [cell(this.#tops, column), cell(this.#bottoms, column)];
