@@ -5,7 +5,7 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { ALL_STORIES } from "../engine/lab-stories.ts";
+import { ALL_STORIES } from "../engine/story/catalog.ts";
 import { ROOT } from "./programs.mjs";
 
 const PAGES = ["README.md", "ARCHITECTURE.md", ...readdirSync(join(ROOT, "docs")).map((name) => `docs/${name}`)];

@@ -14,7 +14,8 @@ export { expect };
 export const test = base.extend<{ readonly faultless: void }, { readonly prefixed: string }>({
   /** The address of the site on a server that has it under `/a/b/`, and nothing else. It outlasts every page that uses it. */
   prefixed: [
-    async ({ browserName: _ }, use) => {
+    // oxlint-disable-next-line no-empty-pattern -- Playwright reads what a fixture needs from this pattern
+    async ({}, use) => {
       const files = filesIn(fileURLToPath(new URL("../dist", import.meta.url)));
       const read = (path: string) => (path.startsWith("/a/b/") ? files.get(path.slice("/a/b".length)) : undefined);
       const server = createServer(({ url = "/" }, response) => answer(read, url, response));

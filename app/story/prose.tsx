@@ -16,15 +16,17 @@ export function Prose() {
   const list = useRef<HTMLOListElement>(null);
   useEffect(() => {
     // Only the list moves: on a phone the page stays where the reader has put it.
-    const [box, item] = [list.current, list.current?.children[now]];
-    if (box === null || !(item instanceof HTMLElement)) return undefined;
+    const box = list.current;
+    if (box === null) return undefined;
     // Also when what stands below takes some of its room.
-    const observer = new ResizeObserver(() =>
-      box.scrollTo({ top: item.offsetTop + item.offsetHeight - box.clientHeight * 0.92 }),
-    );
+    const observer = new ResizeObserver(() => {
+      const item = box.children[now];
+      if (item instanceof HTMLElement)
+        box.scrollTo({ top: item.offsetTop + item.offsetHeight - box.clientHeight * 0.92 });
+    });
     observer.observe(box);
     return () => observer.disconnect();
-  }, [now, scenes]);
+  }, [now]);
   const told = scenes[now];
   return (
     <>

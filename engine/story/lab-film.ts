@@ -3,7 +3,7 @@ import type { Micros } from "../base/units.ts";
 import type { Prize } from "../labs/lock.ts";
 import type { ProcessId } from "../sim/command.ts";
 import type { LabClientView, ServerView, SessionView, VersionedRow } from "../trace/lab-view.ts";
-import type { Track } from "./film.ts";
+import type { Track } from "./track.ts";
 
 /** More programs are a crowd. Its film grows with the square of their number, so it has only what a crowd's stage shows. */
 export const CARDS_MAX = 4;

@@ -9,44 +9,15 @@ import {
   majorityOf,
   type Server,
   serversAt,
-  type Span,
   spansOf,
   valueAt,
 } from "../../../engine/telling.ts";
 import type { EN } from "../en.ts";
 import { labLanes } from "./lab-bands.ts";
+import type { Band, Lane } from "./lane.ts";
 import { storeLanes } from "./store-lanes.ts";
 
-export interface Band extends Span {
-  readonly kind:
-    | "holds"
-    | "wrong"
-    | "unaware"
-    | "woken"
-    | "waits"
-    | "frozen"
-    | "leads"
-    | "asks"
-    | "down"
-    | "split"
-    | "value"
-    | "stored"
-    | "written"
-    | "lost"
-    | "refused";
-  readonly label: string;
-  /** How far the truth fills it. */
-  readonly level?: (at: Micros) => number;
-}
-
-export interface Lane {
-  readonly name: string;
-  readonly bands: readonly Band[];
-  /** It is what the story is about. */
-  readonly main: boolean;
-  /** One of a crowd: there is no room for words. */
-  readonly thin?: boolean;
-}
+export type { Band, Lane };
 
 export function lanesOf(film: Film, words: typeof EN): Lane[] {
   const servers = film.servers.map(({ id }, place) => ({

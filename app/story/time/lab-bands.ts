@@ -16,7 +16,7 @@ import {
 import type { EN } from "../en.ts";
 import { levelOf } from "../level.ts";
 import { sightWords, wordsFor } from "../stage/card-words.ts";
-import type { Band, Lane } from "./bands.ts";
+import type { Band, Lane } from "./lane.ts";
 
 type Words = typeof EN;
 

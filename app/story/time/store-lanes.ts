@@ -2,7 +2,7 @@
 import { type Micros, SECOND } from "../../../engine/index.ts";
 import { type Film, leaseLeft, part, type StoreFilm } from "../../../engine/telling.ts";
 import type { CLUSTER_EN } from "../stage/cluster/en.ts";
-import type { Band, Lane } from "./bands.ts";
+import type { Band, Lane } from "./lane.ts";
 
 export function storeLanes(film: Film, store: StoreFilm, words: typeof CLUSTER_EN): Lane[] {
   const { changes, leases, told } = store;

@@ -67,7 +67,7 @@ export const REDIS_LOCK: ScriptedStory = {
         when: NO_PRIMARY,
         title: ["The replica takes over.", "副本接任主节点。"],
         words: [
-          "A sentinel notices the silence, and promotes n2. As far as n2 knows, the lock is free.",
+          "A sentinel notices that n1 is silent, and promotes n2. As far as n2 knows, the lock is free.",
           "哨兵发现 n1 没有响应，把 n2 提升为主节点。在 n2 看来，锁无人持有。",
         ],
         says: [all({ is: "primary", who: N2 }, { is: "free" })],
