@@ -49,7 +49,10 @@ function raisedBy({ film, at, chapter, scene }: Telling, words: typeof ASKING.en
   if (elects && leader === undefined) return [words.noLeader, { about: "leader" }];
   const holder = film.programs.find(({ shots }) => valueAt(shots, at).believes && valueAt(shots, at).place === 0);
   if (holder !== undefined && hasFile(film)) return [words.holds(clientName(holder.id)), { about: "holder" }];
-  if (film.store?.leases.some((lease) => lease.at <= at && lease.state === "expired"))
+  const hasExpired =
+    hasFile(film) &&
+    film.line.some((entry) => entry.at <= at && entry.what === "expires" && entry.who === film.line[0]?.who);
+  if (hasExpired || film.store?.leases.some((lease) => lease.at <= at && lease.state === "expired"))
     return [words.expired, { about: "expiry" }];
   if (film.programs.length > 0 || leader === undefined) return null;
   return isOverwritten(film, at)

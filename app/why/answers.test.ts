@@ -68,11 +68,12 @@ describe("an answer", () => {
   it("of Figure 8 tells how a committed entry came to be lost", () => {
     expect(told(runOf("figure-8"), { about: "breach" })).toMatchInlineSnapshot(`
       [
-        "Why was “x” lost?",
+        "Why does the new leader lack “x”?",
         "It counted as committed, yet the new leader did not have it.",
-        "A rule of Raft is switched off.",
+        "Raft is broken on purpose: “Commit old entries by counting”.",
         "n1 stores “x”, of term 1.",
         "n2 stores “y”, of term 2.",
+        "n3 gets “x” too: a majority has it.",
         "n1 counts “x” as committed, though it is from an older term.",
         "n2 wins term 5 without “x”: its last entry is from a newer term.",
       ]

@@ -50,7 +50,15 @@ export function Tools({ inquiry, charted, isList, onList }: Props) {
       <Button look="quiet" aria-pressed={isList} onClick={onList}>
         {words.list}
       </Button>
-      <details>
+      <details name="why-tools">
+        <summary>{words.legend}</summary>
+        <div>
+          {words.marks.map((mark) => (
+            <small key={mark}>{mark}</small>
+          ))}
+        </div>
+      </details>
+      <details name="why-tools">
         <summary>{words.save}</summary>
         <div>
           {FORMATS.map((format) => (

@@ -107,7 +107,7 @@ export class Detail {
       endsAt: event.arrivesAt ?? OPEN,
       kind: this.#texts.numberOf(kind),
       label: this.#texts.numberOf(String(label)),
-      term: entryTerms.at(-1) ?? 0,
+      term: entryTerms.at(carried.findLastIndex(Boolean)) ?? 0,
       lost: this.#texts.numberOf(event.lost ?? ""),
     });
   }

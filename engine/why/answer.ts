@@ -94,7 +94,9 @@ export interface Sentences {
   diskTakes: Timed;
   travels: Two & { readonly span: Micros };
   becomesPrimary: Who;
-  ruleOff: None;
+  ruleOff: { readonly rules: string };
+  spreads: Who & Entry;
+  whyLeaderLacks: Entry;
   mistakes: Who;
   fenceRefuses: Who & { readonly token: string; readonly greatest: string };
 }

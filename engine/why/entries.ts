@@ -40,7 +40,7 @@ export function whyEntryLost(reader: Reader, lost: Copy): Reasons | undefined {
   if (reign === undefined) return undefined;
   const all = reader.copies("index", index).filter(({ from }) => from <= to);
   const copies = all.filter((copy) => copy.term === term);
-  const [origin = lost] = copies;
+  const [origin = lost, last = lost] = [copies[0], copies.at(-1)];
   const { spread, isCommitted, isOnMost } = spreadOf(reader, lost, copies);
   const rival = all.find((copy) => copy.lane === reign.lane && copy.term > term && copy.from < reign.from);
   // An entry that most servers hold gives way only to one of a newer term: Figure 8 of the Raft paper.
@@ -57,11 +57,14 @@ export function whyEntryLost(reader: Reader, lost: Copy): Reasons | undefined {
     stepAt(reader, ended, { says: "overwrites", who: reader.id(lane), other: reader.id(reign.lane), entry }),
   ];
   return {
-    title: { says: "whyEntryLost", entry },
+    title: { says: ended === reign.began ? "whyLeaderLacks" : "whyEntryLost", entry },
     gist: { says: isCommitted ? "committedYetLost" : "neverCommitted" },
     steps: [
       isOnMost || isCommitted ? stores(origin) : undefined,
       isOutranked ? stores(rival) : (hindered(origin.from) ?? hindered(decisive.from)),
+      isOutranked && isCommitted
+        ? stepAt(reader, last.began, { says: "spreads", who: reader.id(last.lane), entry })
+        : undefined,
       spread,
       stepAt(reader, decisive.began, { says, who: reader.id(decisive.lane), term: decisive.term ?? 0, entry }),
       ...(ended === reign.began ? [] : overwritten),

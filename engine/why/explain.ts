@@ -42,7 +42,9 @@ function whyBreach(reader: Reader, reasons: Reasons): Reasons | undefined {
   const { violation } = reader.chart;
   if (violation === null) return undefined;
   const settled = reader.faults.findLast(({ what, at }) => what === "settings-changed" && at <= violation.at);
-  const off = settled?.figures["broken"] ? stepAt(reader, settled.event, { says: "ruleOff" }) : undefined;
+  const off = settled?.figures["broken"]
+    ? stepAt(reader, settled.event, { says: "ruleOff", rules: String(settled.figures["broken"]) })
+    : undefined;
   const lost = entryLostInBreach(reader);
   const loss = lost && whyEntryLost(reader, lost);
   if (loss !== undefined) return { ...loss, steps: [off, ...loss.steps] };

@@ -43,7 +43,7 @@ export function offersAt(reader: Reader, now: Micros, since: Micros = 0): Offer[
   const lost = !forgotten && cut && entryLostBy(reader, cut.event);
   const offers: (Offer | false | undefined)[] = [
     violation !== null && {
-      title: forgotten ? { says: "whyEntryLost", entry: forgotten.label } : { says: "whyBreach" },
+      title: forgotten ? { says: "whyLeaderLacks", entry: forgotten.label } : { says: "whyBreach" },
       question: { about: "breach" },
     },
     late &&

@@ -44,6 +44,7 @@ function drawLog(sheet: Sheet, lane: number, left: number, at: number): boolean 
     return { ...copy, text, width: Math.max(20, pen.measure(text, type) + 8) };
   });
   while (cells.reduce((all, { width }) => all + width + 2, 0) > room) cells.shift();
+  if ((cells[0]?.index ?? 1) > 1) pen.text("‹", [left - 4, y], { ...type, fill: ink["ink-2"] });
   let x = left;
   for (const { text, width, term, to, began, ended } of cells) {
     const [middle, goes] = [[x + width / 2, y] as const, to <= shown.to];

@@ -55,6 +55,12 @@ export class Voice {
     const named = (ids: string): string => this.names(ids.split(" ").map((id) => this.#reader.laneOf(id)));
     return (this.words.says[phrase.says] as (figures: object) => string)({
       ...phrase,
+      ...("rules" in phrase && {
+        rules: phrase.rules
+          .split(" ")
+          .map((rule) => find(`broken.${rule}`) ?? rule)
+          .join(" · "),
+      }),
       ...("who" in phrase && { who: named(phrase.who) }),
       ...("other" in phrase && { other: named(phrase.other) }),
       ...("span" in phrase && { span: this.span(phrase.span) }),
