@@ -31,10 +31,12 @@ describe("the dictionaries", () => {
     // Names that both languages share.
     const shared =
       /^(?:app\.(?:name|subject\.(?:raft|etcd))|member\.fsync|requests\.revision|lock\.order\..*|cluster\.timing\.etcd|key\.(?:shift|alt|enter|tab))$/u;
-    const wordless = (phrase: Phrase): boolean => !/[a-z]/iu.test((forms(phrase)[0] ?? "").replaceAll(/\{\w+\}/gu, ""));
+    // Figures, and the names of a server's settings, are no words.
+    const wordless = (phrase: Phrase): boolean =>
+      !/[a-z]/iu.test((forms(phrase)[0] ?? "").replaceAll(/\{\w+\}|\w+_\w+/gu, ""));
     for (const key of Object.keys(en) as TextKey[]) {
       if (shared.test(key) || wordless(en[key])) continue;
-      expect([key, forms(zh[key])[0]]).not.toEqual([key, forms(en[key])[0]]);
+      expect.soft([key, forms(zh[key])[0]]).not.toEqual([key, forms(en[key])[0]]);
     }
   });
 });

@@ -14,7 +14,7 @@ export const ZH: typeof EN = {
   "lab.note.pg-leaves-id": "id 与更新一起提交，下次读取就知道它是否已生效。",
   "labstory.pg-version-none": "先读，再算，再写",
   "labstory.pg-version-none.about": "两者都读到 0、写入 1。少加了一次。",
-  "labstory.pg-version-conflict": "UPDATE 0",
+  "labstory.pg-version-conflict": "UPDATE 0：版本冲突",
   "labstory.pg-version-conflict.about": "B 的版本过时了。它重读一次，计数器最终为 2。",
   "labstory.pg-version-lost-reply": "UPDATE 的回应丢了",
   "labstory.pg-version-lost-reply.about": "A 从头再来，一次加法算了两遍。",
