@@ -188,7 +188,7 @@ export class Database {
     this.#end(session, true);
     if (signal === "cancel") session.signal = null;
     if (isUnconfirmed && signal === "cancel") query.said.splice(-1, 0, NOT_REPLICATED);
-    else if (isUnconfirmed) this.#close(session, query.said.with(-1, ENDED_NOT_REPLICATED));
+    else if (isUnconfirmed) this.#close(session, [...query.said.slice(0, -1), ENDED_NOT_REPLICATED]);
     return true;
   }
 

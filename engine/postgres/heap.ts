@@ -34,6 +34,8 @@ export interface Version extends Versioned {
 
 export interface RowLock {
   readonly row: number;
+  /** It holds for this version, and for all later ones. */
+  readonly since: number;
   readonly xid: Xid;
   readonly mode: RowMode;
 }

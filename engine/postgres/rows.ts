@@ -49,7 +49,11 @@ export function lockRow(run: Execution, table: Table, from: Seen, claim: Claim):
 function newest(run: Execution, table: Table, from: Seen, { mode, by }: Claim): Version | null {
   const chain = table.versions.filter(({ row, id }) => row === from.row && id >= from.id);
   const matters = chain.some((version) => isOutdated(version) && (mode !== "key share" || version.keyGone));
-  if (!matters) return versionOf(table, from);
+  // A lock FOR KEY SHARE outlasts an update, and is met first.
+  const isShared = table.rowLocks.some(
+    ({ row, since, xid }) => row === from.row && since <= from.id && xid !== run.transaction.xid,
+  );
+  if (!matters || (mode === "update" && isShared)) return versionOf(table, from);
   if (run.keepsSnapshot) cannotSerialize(chain.length === 1 && by !== "select" ? "delete" : "update");
   return by === "upsert" ? null : (chain.find((version) => !isOutdated(version)) ?? null);
 }
@@ -72,7 +76,7 @@ function take(
   const blocker =
     writer ?? onRow.find((lock) => !own.includes(lock) && conflicts(ROW_MODES[lock.mode], ROW_MODES[mode]));
   if (blocker === undefined) {
-    if (!own.some((lock) => lock.mode === mode)) table.rowLocks.push({ row, xid: run.xid(), mode });
+    if (!own.some((lock) => lock.mode === mode)) table.rowLocks.push({ row, since: id, xid: run.xid(), mode });
     return true;
   }
   // It passes an update that keeps the key. On its way through the newer versions, PostgreSQL forgets NOWAIT.
