@@ -30,6 +30,7 @@ export {
   consoleOf,
   serversNamed,
 } from "./labs/config.ts";
+export { lockNamed } from "./labs/catalog.ts";
 export { clientName } from "./labs/names.ts";
 export type { Harm, Story, StoryCommand, StoryId, Telling } from "./scenario/stories.ts";
 export type { RecordedStory } from "./scenario/stories/story.ts";

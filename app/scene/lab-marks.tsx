@@ -15,6 +15,7 @@ import type { StageLayout } from "./geometry.ts";
 import css from "./lab-marks.module.css";
 import { SpanRing } from "../ui/span-ring.tsx";
 import { inTwo } from "./in-two.ts";
+import { SessionMarks } from "./session-marks.tsx";
 import { shorten } from "./words.ts";
 
 const NO_ROWS: readonly Row[] = [];
@@ -43,6 +44,7 @@ export default function LabMarks({ layout }: { readonly layout: StageLayout }) {
         <rect width={7} height={7} />
         <path d="M1 0v7" />
       </pattern>
+      <SessionMarks layout={layout} />
       <Resource layout={layout} writer={writer} />
       {rows
         .toSorted(byClient)

@@ -3,6 +3,7 @@
  * more, time stops and the page offers what to do next.
  */
 import { useEffect, useMemo } from "react";
+import { lockNamed } from "../../engine/index.ts";
 import type { Language } from "../i18n/language.ts";
 import { useLanguage } from "../i18n/use-text.ts";
 import { usePlayer } from "../player/use.ts";
@@ -94,13 +95,18 @@ function Next({ harmed, fenced }: { readonly harmed: boolean; readonly fenced: b
     await player.seek(readWorld(world).view.lab?.startsAt ?? 0);
     player.play();
   };
+  const remedy = (): string => {
+    const { spec, view } = readWorld(world);
+    const savedBy = spec.config.lab && lockNamed(spec.config.lab.system).savedBy;
+    return savedBy?.[view.lab?.overlaps.at(-1)?.why ?? ""] ?? FENCE_STORY;
+  };
   const saved = harmed && !fenced;
   return (
     <div className={css["next"]}>
       <Button look="solid" onClick={() => void again()}>
         {text("lock.next.again")}
       </Button>
-      <Button onClick={() => void player.tell(saved ? FENCE_STORY : HARM_STORY)}>
+      <Button onClick={() => void player.tell(saved ? remedy() : HARM_STORY)}>
         {text(saved ? "lock.next.fence" : "lock.next.harm")}
       </Button>
     </div>

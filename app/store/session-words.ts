@@ -9,7 +9,7 @@ const EN = {
   terminal: "a terminal",
   lent: (who: string) => `lent to ${who}`,
   own: (who: string) => `used by ${who}`,
-  holds: (who: readonly string[]) => `locked for ${who.join(" and ")}`,
+  holds: (who: readonly string[]) => `locked for ${who.join(who.length > 2 ? ", " : " and ")}`,
   waits: "waits for the lock",
 };
 

@@ -34,5 +34,10 @@ export class Lanes {
 function laneOf({ id, kind, present }: ProcessSpec, programs: readonly ProcessId[] | null): Lane {
   if (programs === null && kind === "client") return { id, name: id, kind, used: false };
   if (programs?.includes(id) === true) return { id, name: clientName(id), kind: "client", used: true };
-  return { id, name: id, kind: id === RESOURCE ? "resource" : "server", used: present };
+  return {
+    id,
+    name: id,
+    kind: id === RESOURCE ? "resource" : "server",
+    used: present && (kind === "member" || id === RESOURCE),
+  };
 }

@@ -81,6 +81,8 @@ export interface Lock {
   readonly independent?: boolean;
   /** What its programs need to find on the servers, in their system's language: tables, for one. */
   readonly prepared?: readonly string[];
+  /** The case that "See what saves it" opens, by why two believed at once. Left out: that of the fencing token. */
+  readonly savedBy?: Readonly<Record<string, string>>;
   /** How many servers a new lab has. */
   readonly servers: number;
   /** The figures of a new lab, over `DEFAULT_PARAMS`. */

@@ -3,6 +3,7 @@ import { describe, expect, it } from "vitest";
 import { SECOND } from "../base/units.ts";
 import type { ProcessId } from "../sim/command.ts";
 import type { LabView } from "../trace/lab-view.ts";
+import { DECLARED } from "./catalog.ts";
 import { longLease } from "./locks/etcd-fair/stories/leaders.ts";
 import { cancelled } from "./locks/etcd-service/stories/cancelled.ts";
 import { inLockstep } from "./locks/optimistic/stories/basics.ts";
@@ -25,6 +26,11 @@ function crowdOf(id: string, count: number): LabStory {
 }
 
 describe("lock stories", () => {
+  it("that are said to save a lock are its own, and lose no update", () => {
+    for (const { id, savedBy = {} } of new Set(DECLARED.map(({ lock }) => lock)))
+      for (const story of Object.values(savedBy))
+        expect(tellStory(storyOf(story), LAB_KIT).view).toMatchObject({ lab: id, resource: { lostUpdates: 0 } });
+  });
   it("have ids of their own", () => {
     expect(LAB_STORIES.filter((story) => storyOf(story.id) !== story).map(({ id }) => id)).toEqual([]);
   });

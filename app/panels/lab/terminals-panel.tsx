@@ -53,12 +53,12 @@ function Terminal({ id, name, tool, examples }: Props) {
   };
   return (
     <div className={css["terminal"]}>
-      {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- it scrolls */}
       <div
         ref={output}
         className={shared["output"]}
         role="log"
         aria-label={`${name}: ${words.output}`}
+        // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- it scrolls
         tabIndex={0}
         data-busy={prompt === null ? "" : undefined}
       >

@@ -16,6 +16,11 @@ export const LOCK = {
   fields: ["work", "retry", "limit"],
   options: { tryLock: { kind: "switch", usual: false } },
   campaign: { servers: [1, 3] },
+  savedBy: {
+    "same-session": "pg-pool-xact",
+    "session-ended": "pg-advisory-pause-fenced",
+    forgotten: "pg-advisory-restart-mended",
+  },
   variants: {
     published: { promises: [], campaignSetups: withEachPool({ keepalives: true }) },
     xact: { promises: [], campaignSetups: withEachPool({}) },

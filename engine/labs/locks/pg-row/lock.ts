@@ -16,6 +16,7 @@ export const LOCK = {
   fields: ["work", "retry", "limit"],
   options: { ifLocked: { kind: "choice", of: ["wait", "NOWAIT", "SKIP LOCKED"], usual: "wait" } },
   campaign: { servers: [1, 3] },
+  savedBy: { released: "pg-row-queue", "session-ended": "pg-row-pause-fenced", forgotten: "pg-row-pause-fenced" },
   variants: {
     published: { promises: [], campaignSetups: withEachPool({ keepalives: true }) },
     autocommit: { fields: ["work", "retry"], promises: [] },

@@ -14,6 +14,12 @@ export const LOCK = {
   params: { lock: "job", ttl: 10 * SECOND, beatEvery: 3 * SECOND, retry: 500 * MS },
   fields: ["ttl", "work", "retry", "limit"],
   campaign: { servers: [1, 3] },
+  savedBy: {
+    expired: "pg-table-pause-fenced",
+    deleted: "pg-table-late-mended",
+    overwritten: "pg-table-clock-mended",
+    forgotten: "pg-table-synchronous",
+  },
   variants: {
     published: { promises: [] },
     mended: {

@@ -33,7 +33,7 @@ export const STORIES: readonly LabStory[] = [
     { says: "loses", client: A, within: [0, 0.1] },
     { says: "overlap", clients: [A, B], from: [1, 1.1], why: "released" },
   ]),
-  sqlCase("pg-row-hangs", sqlLab(PUBLISHED, A_WRITES_LATE), A_PAUSES, 25, [
+  sqlCase("pg-row-hangs", sqlLab(PUBLISHED, A_WRITES_LATE), A_PAUSES.slice(0, 1), 25, [
     { says: "never-believes", client: B },
     { says: "really-holds", client: A },
   ]),
