@@ -24,6 +24,26 @@ export async function resultOf(entry, ...args) {
 }
 
 /**
+ * What `make` gives, or gave last time if `inputs` are the same. One result is kept under each name.
+ *
+ * @template Result
+ * @param {string} name
+ * @param {unknown} inputs
+ * @param {() => Result} make
+ * @returns {Result}
+ */
+export function lastResult(name, inputs, make) {
+  const [file, unfinished] = [join(KEPT, name), join(KEPT, `${name}.${process.hrtime.bigint()}`)];
+  const key = createHash("sha256").update(JSON.stringify(inputs)).digest("hex");
+  const last = existsSync(file) ? readFileSync(file, "utf8") : "";
+  if (last.startsWith(key)) return JSON.parse(last.slice(key.length));
+  const result = make();
+  write(unfinished, key + JSON.stringify(result));
+  renameSync(unfinished, file);
+  return result;
+}
+
+/**
  * @param {string} entry
  * @returns {Promise<string>} a file that is named by what it holds
  */

@@ -3,7 +3,7 @@ import { existsSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { answer, fileAt } from "../bin/server.mjs";
-import { bundle, nodeProgram, resultOf, write } from "./bundled.mjs";
+import { bundle, lastResult, nodeProgram, resultOf, write } from "./bundled.mjs";
 import { indexLocks } from "./locks.mjs";
 import { ROOT } from "./programs.mjs";
 import { sourceHash } from "./releases.mjs";
@@ -26,7 +26,10 @@ export async function preparePages(url) {
   const { pagesOf } = await import(pathToFileURL(program).href);
   // Vite has set it, and what is started after a build, such as tests or npm, would inherit it.
   if (!hadMode) delete process.env["NODE_ENV"];
-  return (index) => pagesOf(outcomes, { index, script, hash: sourceHash, url });
+  return (index) => {
+    const site = { index, script, hash: sourceHash, url };
+    return new Map(lastResult("pages", [program, outcomes, site], () => [...pagesOf(outcomes, site)]));
+  };
 }
 
 /**

@@ -15,8 +15,15 @@ export type Study = ReturnType<typeof studyOf>;
 
 export function studyOf(fork: Fork, words: Words) {
   const lanes = forkedLanes(fork, words);
+  // A film rounds up: the look before is the last at which both are known to agree.
   const first = Math.min(fork.partsAt ?? fork.to, ...lanes.flatMap(({ forksAt }) => forksAt ?? []));
-  return { fork, words, lanes, difference: differenceOf(fork, words), sameUntil: Math.max(fork.from, first - 1) };
+  return {
+    fork,
+    words,
+    lanes,
+    difference: differenceOf(fork, words),
+    sameUntil: Math.max(fork.from, Math.floor((first - 1) / fork.grain) * fork.grain),
+  };
 }
 
 const moved = (x: number, y: number, shapes: Shapes): string => tag("g", { transform: `translate(${x} ${y})` }, shapes);
