@@ -10,7 +10,7 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { checkLayers } from "./layers.mjs";
 import { ROOT, TOOLS } from "./programs.mjs";
 
-const COPIED = ["engine", "app", ".oxlintrc.json", "tsconfig.base.json"];
+const COPIED = ["engine", "app", "bin", ".oxlintrc.json", "tsconfig.base.json"];
 const copy = mkdtempSync(join(tmpdir(), "lockstep-guards-"));
 /** @type {Set<string>} */
 const planted = new Set();

@@ -1,4 +1,5 @@
 import { Suspense, useState } from "react";
+import { create } from "zustand";
 import { lazyWorded } from "../i18n/lazy-worded.ts";
 import { setLang, useLanguage } from "../i18n/use-text.ts";
 import { SiteLink } from "../panels/site-link.tsx";
@@ -13,6 +14,11 @@ import css from "./pages.module.css";
 
 const ShareDialog = lazyWorded(() => import("../panels/share-dialog.tsx"));
 
+type Dialog = "share" | "embed" | null;
+/** Not in the head's state: another subject's page brings a new head, and what the reader has opened stays. */
+const useOpen = create<{ dialog: Dialog }>(() => ({ dialog: null }));
+const setDialog = (dialog: Dialog): void => useOpen.setState({ dialog });
+
 interface Props {
   readonly onHelp: () => void;
 }
@@ -23,7 +29,7 @@ export function Header({ onHelp }: Props) {
   const title = useWorld(({ told }) => told?.title?.[lang === "en" ? 0 : 1]);
   const theme = useTheme();
   const roomy = useMedia("(min-width: 64rem)");
-  const [dialog, setDialog] = useState<"share" | "embed" | null>(null);
+  const { dialog } = useOpen();
   const [present, setPresent] = useState(() => document.documentElement.dataset["present"] !== undefined);
   const next = THEMES[(THEMES.indexOf(theme) + 1) % THEMES.length] ?? "auto";
   const togglePresent = (): void => {

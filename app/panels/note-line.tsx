@@ -3,7 +3,7 @@ import { clientName, type Note } from "../../engine/index.ts";
 import type { Language } from "../i18n/language.ts";
 import { Sentence } from "../i18n/sentence.tsx";
 import { useLanguage } from "../i18n/use-text.ts";
-import { withProgramNames } from "../store/program-names.ts";
+import { withProgramNames } from "./program-names.ts";
 import { useView, useWorldId } from "../store/use.ts";
 
 const NAMES: ReadonlySet<string> = new Set(["process", "for", "from", "to", "leader", "member", "value"]);

@@ -6,7 +6,7 @@ import { useLanguage } from "../i18n/use-text.ts";
 import { usePlayer } from "../player/use.ts";
 import { chiefKind } from "../store/chief.ts";
 import { originOf } from "../store/origin.ts";
-import { withProgramNames } from "../store/program-names.ts";
+import { withProgramNames } from "./program-names.ts";
 import { inPast } from "../store/selectors.ts";
 import { useView, useWorld, useWorldId } from "../store/use.ts";
 import { readWorld } from "../store/worlds.ts";

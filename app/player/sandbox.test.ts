@@ -187,7 +187,8 @@ describe("the whole run", () => {
     expect(rowsOf(lab).find(({ client }) => client?.id === A)?.standing).toBe("holds");
   });
 
-  it.each(COMPARISONS.find(({ id }) => id === "pause")?.stories ?? [""])(
+  // A version column takes no lock, so it has no hold.
+  it.each(COMPARISONS.find(({ id }) => id === "pause")?.stories.filter((id) => !id.includes("version")) ?? [""])(
     "%s: A's hold drains and expires, and its belief is false from then on",
     async (id) => {
       const { runTo, world } = await open(`?story=${id}`);

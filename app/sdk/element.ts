@@ -67,9 +67,12 @@ export function define(): void {
       changes.observe(this, { childList: true }); // the parser brings the fallback later
       matchMedia("(prefers-color-scheme:dark)").addEventListener("change", fit, listening);
       addEventListener("transitionend", fitIfAround, listening);
-      addEventListener("resize", fit, listening);
+      // It may be made in a closed dialog or tab. A frame later, since another picture changes its size again.
+      const sizes = new ResizeObserver(() => requestAnimationFrame(() => this.#leave && fit()));
+      sizes.observe(this);
       this.#leave = () => {
         changes.disconnect();
+        sizes.disconnect();
         listening.abort();
       };
       fit();

@@ -53,6 +53,8 @@ test("the dialog's line plays on a dark Chinese page that has just the policy th
   await page.getByRole("button", { name: "Embed" }).click();
   const dialog = page.getByRole("dialog");
   const [line, policy] = [await dialog.getByRole("textbox").inputValue(), await dialog.locator("code").innerText()];
+  // Made while the dialog was closed, the element has found its width since.
+  await expect(dialog.locator("button img")).toHaveAttribute("src", /poster\.en\.light\.svg$/);
   expect((await new AxeBuilder({ page }).include("dialog").analyze()).violations).toEqual([]);
   await playFirst(page);
   const strict = `<meta http-equiv="Content-Security-Policy" content="default-src 'none'; ${policy.replace("img-src", "img-src data:")}">`;

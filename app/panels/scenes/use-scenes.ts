@@ -1,7 +1,7 @@
 import { useCallback, useMemo } from "react";
 import type { RunScene } from "../../../engine/index.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
-import { withProgramNames } from "../../store/program-names.ts";
+import { withProgramNames } from "../program-names.ts";
 import { useView, useWorld, useWorldId } from "../../store/use.ts";
 import { usePaced } from "../../ui/use-paced.ts";
 import { type Told, tell } from "./tell.ts";

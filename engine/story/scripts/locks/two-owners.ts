@@ -22,6 +22,10 @@ export const TWO_OWNERS: ScriptedStory = {
           "Three servers keep it. In case its holder dies, it expires after 15 seconds unless renewed.",
           "锁由三台服务器保管。为防持有者宕机，租约只有 15 秒，不续约就会过期。",
         ],
+        note: [
+          "Point at the green level: it is the time that A has left. Without an expiry, a dead holder would block everybody for ever.",
+          "指一下绿色的液面：那是 A 剩下的时间。如果锁不会过期，持有者一死，所有人就得永远等下去。",
+        ],
         says: [
           { is: "holds", who: A },
           { is: "lease", who: A, seconds: 15 },
@@ -36,6 +40,10 @@ export const TWO_OWNERS: ScriptedStory = {
           "A long garbage collection can do that. Frozen, it cannot renew.",
           "比如一次很长的 GC。续约线程（看门狗）也停了，没法续约。",
         ],
+        note: [
+          "Ask the room: how could the servers tell a frozen program from a dead one? They cannot.",
+          "问问听众：服务器怎么区分停顿的程序和已经死掉的程序？分不清。",
+        ],
         says: [
           { is: "before", who: A, step: "write" },
           { is: "holds", who: A },
@@ -46,6 +54,10 @@ export const TWO_OWNERS: ScriptedStory = {
         when: { is: "expired", who: A },
         title: ["The time runs out. B is next.", "租约过期，轮到 B。"],
         words: ["B gets the lock and writes the file. A has not noticed a thing.", "B 拿到锁，写了文件。A 毫不知情。"],
+        note: [
+          "Read both cards aloud: they say the same. Nothing here has a bug.",
+          "把两张卡片都念一遍：说的是同一句话。这里没有任何 bug。",
+        ],
         says: [
           {
             is: "all",
@@ -61,6 +73,10 @@ export const TWO_OWNERS: ScriptedStory = {
         words: [
           "It had checked the lock before it froze, so it just goes on. B’s update is lost.",
           "它在停顿前已经检查过锁，于是接着执行下一行。B 的更新丢了。",
+        ],
+        note: [
+          "Somebody will say: check the lock again before writing. The pause can come right after that check, too.",
+          "会有人说：写之前再检查一次锁。可停顿同样可能发生在那次检查之后。",
         ],
         says: [{ is: "before", who: A, step: "write" }, { is: "wrote", who: A }, { is: "lost-update" }],
         show: "lock",
@@ -82,6 +98,10 @@ export const TWO_OWNERS: ScriptedStory = {
         words: [
           "The servers give each holder a higher number, a token, to send with its writes. The file’s storage has seen B’s 3, so it refuses A’s 2.",
           "服务器给每个持锁者发一个递增的编号，写入时一并带上。存储端见过 B 的 3 号，就拒绝 A 的 2 号。",
+        ],
+        note: [
+          "The lock is unchanged. Only the storage can refuse a late write, so the cure belongs there.",
+          "锁没有任何改动。只有存储端能拒绝迟到的写入，所以办法要落在存储端。",
         ],
         says: [
           { is: "token", who: A, token: "2" },

@@ -1,5 +1,5 @@
 import type { Note, ProcessId, WorldId } from "../../engine/index.ts";
-import { readWorld } from "./worlds.ts";
+import { readWorld } from "../store/worlds.ts";
 
 /** To be shown: a real program goes by its own name, not by that of the process that stands for it. */
 export function withProgramNames<Some extends Note>(note: Some, world: WorldId): Some {
