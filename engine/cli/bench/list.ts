@@ -8,9 +8,8 @@ const VISITS = 5;
 
 /** Milliseconds from the navigation to a frame that has it. */
 async function shown(page: Page, selector: string): Promise<number> {
-  return Number(
-    await (await page.waitForFunction(`document.querySelector('${selector}') && performance.now()`)).jsonValue(),
-  );
+  const found = await page.waitForFunction((wanted) => document.querySelector(wanted) && performance.now(), selector);
+  return Number(await found.jsonValue());
 }
 
 export async function fromTheList({ site, newPage }: Stand, what: "list" | "story"): Promise<Measured> {
