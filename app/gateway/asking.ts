@@ -40,6 +40,7 @@ export function asking(player: GatewayPlayer): Player {
     pause: stops,
     toggle: stops,
     step: stops,
+    whatIf: stops,
     setSpeed: (speed: Speed) => (speed === 1 ? null : Number(speed) < 1 ? "slower" : "faster"),
     seek: () => "back",
     stepBack: () => "back",

@@ -159,6 +159,7 @@ export const enRest = {
   "app.unfetched": "This part could not be fetched. The run goes on.",
   "app.fetch-again": "Fetch it again",
   "share.heading": "A link to this moment",
+  "share.local": "This address is your computer’s. The part from # on opens behind any other Lockstep’s address.",
   "share.what":
     "It holds the seed, the settings, every command and the moment shown. Whoever opens it gets the same run.",
   "share.copy": "Copy",

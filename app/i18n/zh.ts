@@ -337,6 +337,7 @@ const zhRaft = {
   "app.fetch-again": "重新获取",
   "share.button": "分享",
   "share.heading": "指向此刻的链接",
+  "share.local": "这是本机的地址。把从 # 开始的部分接在任何一个 Lockstep 的地址后面，都能打开。",
   "share.what": "链接包含种子、设置、每一个操作以及当前显示的时刻。打开它的人会得到完全相同的运行。",
   "share.copy": "复制",
   "share.copied": "已复制。",

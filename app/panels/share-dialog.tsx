@@ -13,6 +13,7 @@ import EmbedDialog from "../snippet/dialog.tsx";
 import type { LinkProblem } from "../store/problem.ts";
 import { Button } from "../ui/button.tsx";
 import { Dialog } from "../ui/dialog.tsx";
+import { isLocal } from "../ui/is-local.ts";
 import css from "./panels.module.css";
 
 interface Props {
@@ -48,6 +49,7 @@ export default function ShareDialog({ what, onClose }: Props) {
       ) : (
         <>
           <Copyable label={text("share.link")} content={address} chosen />
+          {isLocal(address) ? <p>{text("share.local")}</p> : null}
           {story === null ? null : <Copyable {...story} />}
           <EmbedButton {...embedded} link={address} />
         </>

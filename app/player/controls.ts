@@ -24,6 +24,8 @@ export interface Player {
   /** The page has this tab open: it is shared along with the run. */
   tabOpened(tab: string): void;
   readonly world: WorldId;
+  /** Real programs are connected, and would suffer if the run stood still. */
+  readonly hasPrograms?: boolean;
   /** How often a run, a story or a link was asked for: what still prepares one sees whether another was, meanwhile. */
   readonly runsAsked: number;
   /** Starts a run; the one before it goes on until the new one stands. Tells whether it does. */

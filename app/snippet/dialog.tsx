@@ -3,6 +3,7 @@ import { createElement, type ReactNode, useId, useRef, useState } from "react";
 import "../sdk/element.ts";
 import { Button } from "../ui/button.tsx";
 import { Dialog } from "../ui/dialog.tsx";
+import { isLocal } from "../ui/is-local.ts";
 import css from "./dialog.module.css";
 import { type Embedded, KINDS, lineFor, policyFor } from "./lines.ts";
 import { WORDS } from "./words.ts";
@@ -41,7 +42,7 @@ export default function EmbedDialog(props: Props) {
           <Choice label={words.written} among={KINDS} chosen={place} choose={setPlace} />
           {props.children}
           <Line key={line} line={line} lang={lang} />
-          {/^(?:localhost|127\.|\[::1])/.test(new URL(site).hostname) ? <p>{words.local}</p> : null}
+          {isLocal(site) ? <p>{words.local}</p> : null}
           <p>
             {words.policy} <code>{policyFor(kind, site).replaceAll("; ", ";\n")}</code>
           </p>

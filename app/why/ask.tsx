@@ -9,14 +9,17 @@ import { originOf } from "../store/origin.ts";
 import { readWorld, worldsStore } from "../store/worlds.ts";
 import type { MenuEntry } from "../ui/menu.tsx";
 import css from "./ask.module.css";
+import { detached } from "./detached.ts";
 import type { Source } from "./source.ts";
 import { ASKING } from "./words/asking.ts";
 
 /** Without a question it opens on the whole run. */
 export function askWhy(player: Player, question?: Question): void {
-  player.pause();
+  const goesOn = player.hasPrograms === true;
+  if (!goesOn) player.pause();
+  const source = goesOn ? detached(sourceOf(player)) : sourceOf(player);
   import("./open.tsx")
-    .then(({ openDiagram }) => openDiagram(sourceOf(player), currentLang(), question))
+    .then(({ openDiagram }) => openDiagram(source, currentLang(), question))
     .catch((error: unknown) => player.report({ kind: "engine-start", detail: messageOf(error) }));
 }
 

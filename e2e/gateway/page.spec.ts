@@ -29,8 +29,18 @@ test("a lock outlasts the leader; going back asks first, hangs up, and lets prog
   await expect(leader(page)).toHaveAccessibleName(/^n[13]/);
   await expect(page.getByText("Has the lock", { exact: true })).toBeVisible();
 
-  await page.getByRole("button", { name: "Pause", exact: true }).click();
-  await page.getByRole("dialog", { name: "Pause the cluster?" }).getByRole("button", { name: "Cancel" }).click();
+  // Asking why leaves the cluster running.
+  await page.getByRole("button", { name: /^Why n[13]\?/ }).click();
+  await expect(page.getByRole("dialog").getByRole("listitem").first()).toContainText("n2");
+  await page.getByRole("application").press("Home");
+  await client.call("KV/Range", { key, serializable: true });
+  await page.getByRole("button", { name: "Back to the stage" }).click();
+  await expect(page.getByRole("dialog")).toHaveCount(0);
+
+  for (const name of [/^Pause$/, /^What if n2/]) {
+    await page.getByRole("button", { name }).click();
+    await page.getByRole("dialog", { name: "Pause the cluster?" }).getByRole("button", { name: "Cancel" }).click();
+  }
   await client.call("Lock/Unlock", { key });
 
   await page.getByRole("button", { name: /is done with job/ }).click();
