@@ -1,7 +1,8 @@
 /** The player with the real engine, and frames that come when the test says so. */
 import { assert, describe, expect, it } from "vitest";
 import { type Command, type ProcessId, SECOND } from "../../engine/index.ts";
-import { COMPARISONS } from "../../engine/lab-stories.ts";
+import { COMPARISONS, LAB_STORIES } from "../../engine/lab-stories.ts";
+import { isLock } from "../../engine/labs/catalog.ts";
 import { inPageCoordinator } from "../../engine/worker/in-page-systems.ts";
 import { languageOf, loadLang } from "../i18n/language.ts";
 import { beliefsOf, levelsOf } from "../panels/lock/beliefs.ts";
@@ -187,8 +188,9 @@ describe("the whole run", () => {
     expect(rowsOf(lab).find(({ client }) => client?.id === A)?.standing).toBe("holds");
   });
 
-  // A version column takes no lock, so it has no hold.
-  it.each(COMPARISONS.find(({ id }) => id === "pause")?.stories.filter((id) => !id.includes("version")) ?? [""])(
+  // A program that takes no lock has no hold.
+  const takesLock = (id: string): boolean => LAB_STORIES.some((story) => story.id === id && isLock(story.lab.system));
+  it.each(COMPARISONS.find(({ id }) => id === "pause")?.stories.filter(takesLock) ?? [""])(
     "%s: A's hold drains and expires, and its belief is false from then on",
     async (id) => {
       const { runTo, world } = await open(`?story=${id}`);
