@@ -1,5 +1,5 @@
 /**
- * `npm test`: installs what is missing, Chromium too, and runs every test there is. The last line is always
+ * `npm test`: installs what is missing, Chromium too, and runs all but the long tests. The last line is always
  * `N passed, M failed`, summed over all runners; a runner that crashed, or that ran nothing, counts as one failure.
  *
  * With a word it runs only what has it in its name: `npm test transcripts`. `--clone` runs the unit tests in a clone of the

@@ -68,7 +68,7 @@ export const EN = {
   byEnding: "By ending",
   tones: { all: "all", wrong: "went wrong", well: "stayed safe" },
   noHit: (stories: number, cases: number) =>
-    `Nothing has all of these words. Try fewer, or look through what there is: ${stories} stories and ${cases} cases of Raft, etcd, ZooKeeper and Redis.`,
+    `Nothing has all of these words. Try fewer, or look through what there is: ${stories} stories and ${cases} cases of Raft, etcd, ZooKeeper, Redis, PostgreSQL and Kubernetes.`,
   legend: {
     holds: "has the lock",
     leads: "leads",

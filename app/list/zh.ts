@@ -27,7 +27,7 @@ export const ZH: typeof EN = {
   byEnding: "按结局筛选",
   tones: { all: "全部", wrong: "出错", well: "安全" },
   noHit: (stories, cases) =>
-    `没有同时包含这些词的内容。可以少用几个词，或浏览下面的 ${stories} 个场景和 ${cases} 个案例，涵盖 Raft、etcd、ZooKeeper 和 Redis。`,
+    `没有同时包含这些词的内容。可以少用几个词，或浏览下面的 ${stories} 个场景和 ${cases} 个案例，涵盖 Raft、etcd、ZooKeeper、Redis、PostgreSQL 和 Kubernetes。`,
   legend: {
     holds: "持有锁",
     leads: "担任领导者",
