@@ -55,23 +55,3 @@ export interface Counted {
 export function clientOf(connection: string): ProcessId {
   return connection.slice(0, connection.indexOf("/")) as ProcessId;
 }
-
-/** Nobody holds anything: there is no lock. */
-export class NoTruth implements Truth {
-  add(): boolean {
-    return false;
-  }
-  queue(): readonly Place[] {
-    return [];
-  }
-  endsAt(): null {
-    return null;
-  }
-  whyGone(): null {
-    return null;
-  }
-  state(): null {
-    return null;
-  }
-  restore(): void {}
-}
