@@ -10,6 +10,7 @@ const executablePath = env["CHROMIUM_PATH"];
 
 export default defineConfig({
   testDir: "e2e",
+  testMatch: "*.spec.ts",
   outputDir: ".tmp/e2e",
   forbidOnly: env["CI"] !== undefined,
   fullyParallel: true,

@@ -1,20 +1,59 @@
 /** Links that released pages gave out, with what they showed. None is ever recorded again to make it pass. */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { deflateRawSync } from "node:zlib";
+import { present } from "../../engine/base/assert.ts";
+
+/** The state of a run at one moment, as the embed protocol reported it. */
+export interface Observed {
+  readonly seconds: number;
+  readonly n: number;
+  readonly hash: string;
+}
+
+/** The shared moment, five seconds later, and the end of each other branch. */
+export interface Observations {
+  readonly moment: Observed;
+  readonly later: Observed;
+  readonly futures?: readonly Observed[];
+}
 
 export interface Released {
+  readonly kept?: Observations;
   readonly name: string;
   readonly address: string;
   readonly locale: string;
   readonly shown: { readonly facts: Readonly<Record<string, unknown>> };
 }
 
-const FOLDER = new URL("corpus/", import.meta.url);
+const read = (path: string): string => readFileSync(new URL(path, import.meta.url), "utf8");
 
-export function linkNamed(name: string): Released {
-  return JSON.parse(readFileSync(new URL(`${name}.json`, FOLDER), "utf8")) as Released;
-}
+export const CORPUS = ["corpus", "corpus-8"].flatMap((folder) =>
+  readdirSync(new URL(folder, import.meta.url))
+    .filter((file) => file.endsWith(".json"))
+    .map((file) => JSON.parse(read(`${folder}/${file}`)) as Released),
+);
 
-export const CORPUS = readdirSync(FOLDER).map((file) => linkNamed(file.replace(/\.json$/, "")));
+export const linkNamed = (name: string): Released =>
+  present(
+    CORPUS.find((link) => link.name === name),
+    name,
+  );
+
+export const RUN_FILES = Object.entries<Observations>(JSON.parse(read("corpus-8/files/kept.json"))).map(
+  ([name, kept]) => ({ name, kept, text: read(`corpus-8/files/${name}`) }),
+);
+
+/** The runs of engine 8 in link form (`1.…`), whether they were released as links or as files. */
+export const RUNS_8 = [
+  ...CORPUS.flatMap(({ name, address, kept }) => {
+    const [, packed] = /[#&]s=(1\.[\w-]+)/.exec(address) ?? [];
+    return packed === undefined || kept === undefined ? [] : [{ name, kept, packed }];
+  }),
+  ...RUN_FILES.map(({ name, kept, text }) => {
+    const body = JSON.stringify({ ...JSON.parse(text), lockstep: undefined });
+    return { name, kept, packed: `1.${deflateRawSync(body).toString("base64url")}` };
+  }),
+];
 
 /** After `npm run build -- --releases`. */
 export const HAS_V7 = existsSync(new URL("../../dist/v7", import.meta.url));

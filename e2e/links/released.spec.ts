@@ -1,3 +1,4 @@
+import { ENGINE_VERSION } from "../../engine/scenario/version.ts";
 import { expect, test } from "../harness.ts";
 import { CORPUS, HAS_V7 } from "./corpus.ts";
 import { arrive, consoleOf, keysOf, lookOf, runOf, stageOf, unpack } from "./page-facts.mjs";
@@ -18,7 +19,7 @@ for (const { name, address, locale, shown } of CORPUS)
     }
 
     test("shows what it showed", async ({ page }) => {
-      test.skip(!HAS_V7, "needs npm run build -- --releases");
+      test.skip(body.v === 7 && !HAS_V7, "needs npm run build -- --releases");
       const { keys, console: typed, run, ...stage } = shown.facts;
       await page.goto(`/${address}`);
       await arrive(page, body.at);
@@ -27,6 +28,8 @@ for (const { name, address, locale, shown } of CORPUS)
       if (typed !== undefined) await expect.poll(() => consoleOf(page)).toEqual(typed);
       if (run !== undefined) expect(await runOf(page)).toEqual(run);
     });
+
+    if (body.v === ENGINE_VERSION) return;
 
     test("can be told anew, with one sentence about that", async ({ page }) => {
       await page.goto(`/${address.replace("#", "#anew&")}`);

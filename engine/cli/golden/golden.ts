@@ -7,6 +7,9 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Micros } from "../../base/units.ts";
+import { METHODS } from "../../etcd/api/methods.ts";
+import { encode } from "../../etcd/api/proto.ts";
+import type { RelayEvent } from "../../etcd/client/relay.ts";
 import { Run } from "../../scenario/run.ts";
 import type { RecordedStory } from "../../scenario/stories/story.ts";
 import { SYSTEMS_KIT } from "../../scenario/systems.ts";
@@ -21,7 +24,7 @@ export interface NamedRun extends RecordedStory {
 }
 
 export interface GoldenRun extends NamedRun {
-  readonly facts: ReturnType<typeof factsOf>;
+  readonly facts: Awaited<ReturnType<typeof replay>>["facts"];
 }
 
 export const FOLDER = join(RECORDINGS, "golden", `engine-${ENGINE_VERSION}`);
@@ -39,10 +42,20 @@ export function goldenHashes(kind: string): Readonly<Record<string, string>> {
 
 export async function replay({ spec, commands, endsAt }: NamedRun) {
   const run = new Run(spec, commands, undefined, SYSTEMS_KIT);
+  const responses: string[] = [];
+  run.listener = ({ at, event }) => {
+    if (event.type === "outside-heard") responses.push(`${at} ${describeResponse(event)}`);
+  };
   await run.advance(endsAt);
   // A rule that breaks stops a run once.
   await run.advance(endsAt);
-  return { facts: factsOf(run.keyframe()), hash: run.hash };
+  return { facts: { ...factsOf(run.keyframe()), ...(responses.length > 0 && { responses }) }, hash: run.hash };
+}
+
+/** A response to an external client, with its bytes on the wire. */
+function describeResponse({ method, frame }: RelayEvent & { type: "outside-heard" }): string {
+  if (!("body" in frame)) return `${method} ${JSON.stringify(frame)}`;
+  return `${method} ${Buffer.from(encode(METHODS[method].response, frame.body)).toString("hex")}`;
 }
 
 /** What a reader would see. No number of a trace event is among them: those move with the recipe. */

@@ -12,6 +12,7 @@ import { SYSTEMS_KIT } from "../../scenario/systems.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import { recordOf } from "../../story/record.ts";
 import { runEtcdSeed } from "../etcd/campaign.ts";
+import { gatewayRuns } from "./gateway-runs.ts";
 import type { NamedRun } from "./golden.ts";
 
 const DOZEN = Array.from({ length: 12 }, (_, i) => i + 1);
@@ -33,6 +34,7 @@ export const KINDS: Readonly<Record<string, () => (NamedRun | Promise<NamedRun>)
     RELEASES.flatMap((release) =>
       Object.entries(TYPED).map(([name, text]) => typed(`${name} ${release}`, { release }, text)),
     ),
+  gateway: gatewayRuns,
   ...Object.fromEntries(
     LAB_STORIES.map(({ lab }) => libraryOf(lab)).map((system) => [`locks-${system}`, () => lockStories(system)]),
   ),

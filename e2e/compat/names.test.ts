@@ -1,0 +1,135 @@
+/** Released names that can be checked without a build. */
+import { existsSync } from "node:fs";
+import { describe, expect, it } from "vitest";
+import { readAddress } from "../../app/embed/address.ts";
+import { readRequest } from "../../app/embed/requests.ts";
+import { readParameters } from "../../app/player/parameters.ts";
+import { readFaults } from "../../engine/gateway/faults/file.ts";
+import { gatewaySpec } from "../../engine/gateway/spec.ts";
+import { COMMANDS } from "../../engine/sim/commands/table.ts";
+import { ALL_STORIES, COURSE } from "../../engine/story/catalog.ts";
+import manifest from "../../package.json";
+import { COMMAND_TYPES, LOCK_FOLDERS, SCENE_COUNTS, STORY_IDS, words } from "./surface.ts";
+
+// The type check fails if a documented type moves.
+export type { Lock } from "../../engine/labs/lock.ts";
+export type { Program } from "../../engine/labs/program.ts";
+export type { WorkLocals } from "../../engine/labs/steps/work.ts";
+export type { LabStory } from "../../engine/labs/story.ts";
+export type { Story } from "../../engine/story/story.ts";
+export type { RedisRequest } from "../../engine/systems/redis/driver.ts";
+
+const missing = (released: readonly string[], current: readonly string[]) =>
+  released.filter((name) => !current.includes(name));
+
+it("story ids and scene numbers", () => {
+  expect(STORY_IDS).toHaveLength(299);
+  expect(
+    missing(
+      STORY_IDS,
+      ALL_STORIES.map(({ id }) => id),
+    ),
+  ).toEqual([]);
+  expect(Object.fromEntries(COURSE.map(({ id, script }) => [id, script.scenes.length]))).toMatchObject(SCENE_COUNTS);
+});
+
+it("command types", () => expect(missing(COMMAND_TYPES, Object.keys(COMMANDS))).toEqual([]));
+
+it("npm scripts", () => {
+  const released =
+    "start build picture sim conformance mutants test test:long check golden bench e2e format types lint";
+  expect(missing([...words(released), "prepare", "prepack"], Object.keys(manifest.scripts))).toEqual([]);
+});
+
+describe("URL parameters", () => {
+  const PAGE = {
+    sandbox: "raft etcd locks",
+    story: "figure-8",
+    members: "1 9",
+    timing: "paper wide etcd",
+    seed: "0 42",
+    speed: "0.001 0.01 0.0333 0.1 1 10 max deserved",
+    lang: "en zh-CN auto",
+    theme: "light dark auto",
+    autoplay: "0 1",
+  };
+  const MARKS = "1.5 start poster overlap verdict step:2 step:2+";
+  const EMBED = {
+    ...PAGE,
+    at: MARKS,
+    until: MARKS,
+    start: "poster still visible now",
+    show: "title,caption,play,timeline,steps,transport,open none",
+    act: "all play none",
+    size: "auto talk",
+    keys: "host own",
+  };
+
+  it.each(Object.entries(PAGE))("of the page: %s", (name, values) => {
+    for (const value of words(values))
+      expect(readParameters(`?${name}=${value}`)).toEqual({ values: { [name]: expect.anything() }, problems: [] });
+  });
+
+  it.each(Object.entries(EMBED))("of an embed: %s", (name, values) => {
+    for (const url of words(values).flatMap((value) => [`?${name}=${value}`, `#anew&${name}=${value}`]))
+      expect(readAddress(new URL(url, "https://a.example"), false)).toEqual({
+        asked: { [name]: expect.anything() },
+        mistakes: [],
+      });
+  });
+});
+
+it("requests of protocol 1", () => {
+  const requests = [
+    ...words("play pause next back link").map((type) => ({ type })),
+    ...words("event message role lock step:put").map((kind) => ({ type: "step", kind, back: true })),
+    { type: "seek", to: "verdict", play: true },
+    { type: "open", story: "lease", s: "1.AAAA" },
+    { type: "set", theme: "dark", speed: "deserved", lang: "zh-CN", size: "talk", ticks: true },
+    { type: "do", command: { type: "heal" } },
+    { type: "picture", as: "png", width: 400 },
+  ];
+  expect(requests.map(readRequest)).toEqual(requests);
+});
+
+it("the grammar of fault files", () => {
+  const file = `at 1s, crash the leader for 2s # a comment
+    every 2min, restart every member
+    200ms later, pause a follower
+    when a client holds the lock for 1.5s, resume the followers
+    while a client holds /job, cut off the holder
+    while a client waits for the lock for 1s, cut every client from n1
+    whenever a client waits for /job, heal
+    whenever a client has lost the lock for 1s, slow the line of client worker to 200ms
+    when nobody holds the lock and key a exists and key b is missing and key c is 1, slow the disk of n2 to 1s
+    when there is a leader and there is no leader and there is no majority, lose 10% of messages
+    when a member asks for votes and n1 leads and n2 follows, hand over to n3
+    when n1 runs and n2 is paused and n3 is down, heal`;
+  expect(readFaults(file, gatewaySpec(1, [1, 2, 3]).config)).toHaveLength(12);
+});
+
+describe("documented source paths", () => {
+  it.each([
+    ["labs/stories/parts.ts", "A B C at who seconds fairLab redisLab"],
+    ["base/units.ts", "SECOND MS"],
+    ["labs/program.ts", "anyProgram hexId NEW_LOCALS"],
+    ["labs/steps/work.ts", "believing NO_WORK workSteps"],
+    ["systems/redis/driver.ts", "valueOf"],
+    ["labs/locks/redis-token/truth.ts", "truth"],
+    ["scenario/run-file.ts", "runFileOf"],
+    ["scenario/retell.ts", "retell"],
+  ])("engine/%s exports %s", async (path, names) => {
+    const module = await import(/* @vite-ignore */ `../../engine/${path}`);
+    expect(missing(words(names), Object.keys(module))).toEqual([]);
+  });
+
+  it("extension points", () => {
+    const paths = [
+      ...LOCK_FOLDERS.map((lock) => `engine/labs/locks/${lock}`),
+      ...words("en-labs zh-labs en-rest zh").map((name) => `app/i18n/${name}.ts`),
+      ...words(`engine/labs/stories/index.ts engine/scenario/stories engine/story/scripts engine/sim/commands
+        engine/systems/all app/scene/member-menu.tsx app/panels/etcd/member-figures.ts`),
+    ];
+    expect(paths.filter((path) => !existsSync(new URL(`../../${path}`, import.meta.url)))).toEqual([]);
+  });
+});

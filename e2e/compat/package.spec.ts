@@ -1,0 +1,76 @@
+/** Released exports, types and command-line flags. */
+import { mkdirSync, writeFileSync } from "node:fs";
+import { expect, test } from "@playwright/test";
+import { run, runPackage, TOOLS } from "../../.ci/programs.mjs";
+import { words } from "./surface.ts";
+
+for (const [specifier, names] of Object.entries({
+  "lockstep/embed": "mount connect SITE addressIn lookOf",
+  "lockstep/embed/element": "define",
+  "lockstep/embed/reveal": "default",
+  "lockstep/etcd": "startEtcd",
+  "lockstep/dist/sdk/protocol.js": "VERSION",
+}))
+  test(`${specifier} exports ${names}`, async () => {
+    const script = `import("${specifier}").then((module) => console.log(...Object.keys(module)))`;
+    const { output } = await run(process.execPath, ["-e", script], { output: "keep" });
+    expect(words(output)).toEqual(expect.arrayContaining(words(names)));
+  });
+
+const FIELDS = {
+  EtcdOptions: "seed members ports tls release faults onStrike",
+  Etcd: "endpoints env leader strike until stop",
+  Report: "broken strikes unstruck lost isFull hash runFile link",
+  Strike: "seconds fault struck",
+  Position: "at step playing event",
+  Refusal: "rule figures",
+  Events: "playing tick",
+  'Events["ready"]': "version title steps marks endsAt",
+  'Events["title"]': "title",
+  'Events["height"]': "px",
+  'Record<Events["paused"]["why"], 0>': "end asked scene turn until rule hidden crowded",
+  'Events["step"]': "n of title caption",
+  'Events["leader"]': "id term",
+  'Events["lock"]': "holds believes",
+  'Events["overlap"]': "who",
+  'Events["committed"]': "index value",
+  'Events["rule-broken"]': "rule why",
+  'Events["verdict"]': "says",
+  'Events["acted"]': "command by",
+  'Events["key"]': "key keyCode",
+  'Events["page"]': "address",
+  'Events["failed"]': "why",
+};
+
+test("a program that uses every released type still compiles", async () => {
+  const source = `
+    import type { Stage, Verbs, Placing, Options, Settings, Mark, Request, Position } from "lockstep/embed";
+    import type { Refusal, Events, EventOf, News, Answer, Command } from "lockstep/embed";
+    import type { StoryElement } from "lockstep/embed/element";
+    import type { Deck } from "lockstep/embed/reveal";
+    import type { EtcdOptions, Etcd, Strike, Report } from "lockstep/etcd";`;
+  const uses = Object.entries(FIELDS).map(
+    ([type, names]) => `${JSON.stringify(words(names))} satisfies (keyof ${type})[];`,
+  );
+  mkdirSync(test.info().outputDir, { recursive: true });
+  const file = test.info().outputPath("user.ts");
+  writeFileSync(file, [source, ...uses].join("\n"));
+  const flags = ["--ignoreConfig", "--noEmit", "--strict", "--module", "nodenext", file];
+  expect(await runPackage(TOOLS.tsc, flags, { output: "keep" })).toEqual({ code: 0, output: "" });
+});
+
+// These parsers reject an unknown flag before they act on --help.
+const GATEWAY = "--no-open --gateway --ports 0 --cert-file c --key-file k";
+for (const command of [
+  `node bin/lockstep.mjs -p 0 --port 0 ${GATEWAY} -v --version -h --help`,
+  `node bin/lockstep.mjs etcd --faults f --fault f --list-faults --seed 1 --members 3 --ports 0 --cert-file c
+    --key-file k --release 3.7.4 --out o --page p --mask -h`,
+  `npm start -- --dev --port 0 ${GATEWAY} --help`,
+  "npm run picture -- --at 1 --from 1 --to 2 --seconds 1 --width 400 --lang en --theme dark --help",
+  "npm run sim -- --seeds 1..1 --system etcd --seconds 1 --trace --json",
+  "npm run sim -- --seeds 1..1 --labs",
+].map(words))
+  test(`flags are accepted: ${command.join(" ")}`, async () => {
+    const [program = "", ...args] = command;
+    expect(await run(program, args, { output: "keep" })).toMatchObject({ code: 0 });
+  });

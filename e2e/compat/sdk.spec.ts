@@ -1,0 +1,65 @@
+/** Released runs and names, as a host page sees them. */
+import { expect, test } from "../embed/host.ts";
+import { type Observed, RUNS_8 } from "../links/corpus.ts";
+import { unpack } from "../links/page-facts.mjs";
+import { words } from "./surface.ts";
+
+const METHODS = words("play pause next back link seek do step open set picture");
+
+for (const { name, packed, kept } of RUNS_8)
+  test(`${name} reports the same state at its moment and five seconds later`, async ({ page, hosts }) => {
+    await hosts.mount(page, { s: packed });
+    const reaches = (expected: Observed) =>
+      expect
+        .poll(async () => {
+          const { link, ...state } = await page.evaluate(observe);
+          return { ...state, n: unpack(link)?.n, hash: unpack(link)?.hash };
+        })
+        .toEqual(expected);
+    await reaches(kept.moment);
+    await page.evaluate((seconds) => mounted.seek(seconds), kept.later.seconds);
+    await reaches(kept.later);
+  });
+
+/** Runs in the host page. */
+async function observe() {
+  const link = await mounted.link();
+  const latest = (type: string, field: string) =>
+    Reflect.get(heard.findLast((event) => event.type === type) ?? {}, field) ?? null;
+  return {
+    link,
+    seconds: mounted.now.at,
+    leader: latest("leader", "id"),
+    term: latest("leader", "term"),
+    holds: latest("lock", "holds"),
+    believes: latest("lock", "believes")?.toSorted() ?? [],
+    committed: latest("committed", "index"),
+    broken: latest("rule-broken", "rule"),
+  };
+}
+
+test("the element, the stage and the globals keep their members", async ({ page, hosts }) => {
+  await hosts.mount(page, { story: "lease" });
+  await page.addScriptTag({ url: `${hosts.site}lockstep-reveal.js` });
+  const found = await page.evaluate(() => {
+    const element = Object(customElements.get("lockstep-story"));
+    return {
+      attributes: element.observedAttributes,
+      element: Object.getOwnPropertyNames(element.prototype),
+      stage: Object.keys(mounted),
+      ready: Object.keys(mounted.ready),
+      globals: Object.keys(Lockstep),
+      plugin: Reflect.get(globalThis, "RevealLockstep")().id,
+    };
+  });
+  expect(found).toEqual({
+    attributes: expect.arrayContaining(
+      words("site story s at until start show act keys size speed theme sandbox seed members timing"),
+    ),
+    element: expect.arrayContaining([...METHODS, "ready"]),
+    stage: expect.arrayContaining([...METHODS, ...words("on until close ready now frame")]),
+    ready: expect.arrayContaining(words("version title steps marks endsAt at step playing event")),
+    globals: expect.arrayContaining(["mount", "connect"]),
+    plugin: "lockstep",
+  });
+});

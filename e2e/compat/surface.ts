@@ -1,0 +1,77 @@
+/**
+ * The public names of release bf6303c. Users' programs depend on them, so nothing is removed or renamed in this folder:
+ * a renamed name keeps its old form as an alias.
+ */
+import { readFileSync } from "node:fs";
+
+export const words = (text: string): string[] => text.trim().split(/\s+/);
+
+export const STORY_IDS = words(readFileSync(new URL("../links/corpus-8/story-ids.txt", import.meta.url), "utf8"));
+
+export const COMPARISON_IDS = words(`
+  abandoned clock-jumps clocks closed-channel container cut-off cut-off-zookeeper disconnected discovery
+  event-before-latch expired-candidate expired-waiter failover fifty foreign-key ghost holder-dies holder-ends
+  kube-cut-off late-release late-renewal late-unlock leader-changes leader-dies long-lease loser-overwrites
+  lost-heartbeat lost-heartbeat-each lost-place lost-reply majority-forgets missed-delete neighbour no-lock
+  noted-in-key old-leader old-session overflow pause pause-check pool power-cut redisson-failover redisson-waiters
+  servers-away session-lost silent-holder three-clients timed-out timer two-mutexes waiter-dies
+`);
+
+export const COMMAND_TYPES = words(`
+  crash restart pause resume spawn retire panic write read console hold-back step-client fence partition cut mend
+  heal network link disk wipe corrupt clock hold release drop duplicate transfer snapshot settings membership
+  outside
+`);
+
+export const LOCK_FOLDERS = words(`
+  by-hand etcd-election etcd-fair etcd-mutex etcd-service etcd-txn etcd-uses kube-lease optimistic pg-advisory
+  pg-row pg-table pg-version redis-timestamp redis-token redisson redlock zookeeper
+`);
+
+/** Embeds and talks address scenes by number. */
+export const SCENE_COUNTS = {
+  "pause-open-write": 8,
+  "fencing-token": 7,
+  "first-election": 6,
+  "crash-the-leader": 5,
+  minority: 8,
+  "split-vote": 6,
+  "vote-refused": 6,
+  "log-repair": 7,
+  "figure-8": 7,
+  "pre-vote": 6,
+  "stale-read": 6,
+  "one-put": 6,
+  revisions: 6,
+  "lease-and-leader": 6,
+  watch: 6,
+  lease: 7,
+  "fair-lock": 8,
+  "transaction-lock": 7,
+  "thundering-herd": 7,
+  "redis-lock": 8,
+  "version-column": 6,
+  "service-discovery": 7,
+  "failure-detection": 7,
+  "job-election": 7,
+  "postgres-pool": 8,
+  "postgres-row-lock": 8,
+  "postgres-lock-table": 5,
+  "postgres-version": 6,
+  "redisson-watchdog": 8,
+  "redisson-replica": 7,
+  "kubernetes-lease": 8,
+};
+
+const POSTERS = ["en", "zh-CN"].flatMap((lang) =>
+  words("light dark light.narrow dark.narrow").map((style) => `poster.${lang}.${style}.svg`),
+);
+
+export const SITE_PATHS = [
+  "",
+  ...words("index.html embed.html talk.html lockstep.js lockstep-reveal.js stories/ compare/ 404.html"),
+  ...words("embed element reveal protocol").map((name) => `sdk/${name}.js`),
+  ...words("article mdx vitepress deck sdk").map((name) => `examples/${name}/`),
+  ...COMPARISON_IDS.map((id) => `compare/${id}/`),
+  ...STORY_IDS.flatMap((id) => ["", "zh.html", ...POSTERS].map((file) => `story/${id}/${file}`)),
+];
