@@ -19,6 +19,16 @@ export function share(before: unknown, after: unknown): unknown {
   return same ? before : shared;
 }
 
+/** Deep equality of plain data. Unlike `share`, it copies nothing and stops at the first difference. */
+export function isEqual(a: unknown, b: unknown): boolean {
+  if (Object.is(a, b)) return true;
+  if (!isObject(a) || !isObject(b) || Array.isArray(a) !== Array.isArray(b)) return false;
+  if (Array.isArray(a)) return a.length === b["length"] && a.every((item, i) => isEqual(item, b[i]));
+  for (const key in a) if (!isEqual(a[key], b[key])) return false;
+  for (const key in b) if (a[key] === undefined && b[key] !== undefined) return false;
+  return true;
+}
+
 /** A list counts as an object whose keys are its places. */
 function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
   return typeof value === "object" && value !== null;

@@ -1,5 +1,5 @@
 /** Futures of one run: records that begin alike. */
-import { share } from "../base/share.ts";
+import { isEqual } from "../base/share.ts";
 import type { Micros } from "../base/units.ts";
 import type { Recorded } from "../sim/command.ts";
 import { comparePositions, type Position } from "./position.ts";
@@ -32,7 +32,7 @@ export function partingOf(one: readonly Recorded[], other: readonly Recorded[]):
 }
 
 function isSame(a: Recorded | undefined, b: Recorded | undefined): boolean {
-  return a !== undefined && a.n === b?.n && a.at === b.at && share(a.command, b.command) === a.command;
+  return a !== undefined && a.n === b?.n && a.at === b.at && isEqual(a.command, b.command);
 }
 
 /** After `n` events and the commands up to there. */

@@ -8,7 +8,7 @@ import { CuedRun } from "../labs/cued-run.ts";
 import { Director, inMicros, type LeftOut } from "../labs/director.ts";
 import type { Kit } from "../scenario/kit.ts";
 import type { Command, Recorded, Refusal } from "../sim/command.ts";
-import { share } from "../base/share.ts";
+import { isEqual } from "../base/share.ts";
 import type { Plot } from "./story.ts";
 
 export interface Sequel {
@@ -52,7 +52,7 @@ class ResumedRun extends CuedRun {
       // It was not done then. Any reason will do: what was left out in the past is not told.
       if (next.n !== this.world.n || next.at !== this.world.now) return { rule: "no-leader" };
       this.#redo(next);
-      if (share(command, next.command) === command) return null;
+      if (isEqual(command, next.command)) return null;
     }
     return super.command(command);
   }

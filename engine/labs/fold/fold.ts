@@ -280,10 +280,11 @@ export class LabFold implements PartFold<LabView> {
     const byIdentity = new Map<string | null, ProcessId>();
     for (const { id, now } of this.#state.clients.values())
       if (!byIdentity.has(now.identity)) byIdentity.set(now.identity, id);
-    return this.#truth.queue(this.#state.at).map(({ owner, ...place }) => {
-      const known = byIdentity.get(place.identity) ?? null;
+    return this.#truth.queue(this.#state.at).map(({ owner, identity, order, expiresAt, renewedAt, span }) => {
+      const known = byIdentity.get(identity) ?? null;
       const client = known ?? (owner !== null && this.#state.clients.has(owner) ? owner : null);
-      return { ...place, client, watches: known === null ? null : (this.#state.watches.get(known) ?? null) };
+      const watches = known === null ? null : (this.#state.watches.get(known) ?? null);
+      return { identity, order, expiresAt, renewedAt, span, client, watches };
     });
   }
 

@@ -1,5 +1,5 @@
 /** Films a lab: its programs, their line for the lock, and their file. */
-import { share } from "../../base/share.ts";
+import { isEqual } from "../../base/share.ts";
 import type { Micros } from "../../base/units.ts";
 import { declared, familyOf, type LabSystem, prizeOf } from "../../labs/catalog.ts";
 import type { MessageId, ProcessId } from "../../sim/command.ts";
@@ -48,8 +48,8 @@ export class ProgramsCamera {
     keep(this.#hosts, this.#now, hostsOf(lab));
     keep(this.#row, this.#now, lab.row ?? null);
     // Most instants are heartbeats between servers.
-    const seen = share(this.#seen, [lab.clients, lab.queue, lab.row]);
-    if (seen !== this.#seen) for (const client of lab.clients) this.#program(client, lab, picture);
+    const seen = [lab.clients, lab.queue, lab.row];
+    if (!isEqual(seen, this.#seen)) for (const client of lab.clients) this.#program(client, lab, picture);
     this.#seen = seen;
     for (const write of lab.resource?.writes ?? [])
       this.#writes.set(write.event, { ...write, at: write.at - this.#startsAt });

@@ -1,3 +1,4 @@
+import { isEqual } from "../../base/share.ts";
 import type { Micros } from "../../base/units.ts";
 
 /** A track that is being filmed. */
@@ -5,5 +6,5 @@ export type Reel<Value> = (readonly [Micros, Value])[];
 
 /** If it is another than the last. */
 export function keep<Value>(reel: Reel<Value>, at: Micros, value: Value): void {
-  if (JSON.stringify(reel.at(-1)?.[1]) !== JSON.stringify(value)) reel.push([at, value]);
+  if (!isEqual(reel.at(-1)?.[1], value)) reel.push([at, value]);
 }
