@@ -8,7 +8,7 @@
 import { type Rng, rngFor } from "../base/rng.ts";
 import { type Micros, MS, SECOND } from "../base/units.ts";
 import type { Command, ProcessId, Recorded } from "../sim/command.ts";
-import type { Entry } from "../sim/commands/entry.ts";
+import type { Metadata } from "../sim/commands/entry.ts";
 import { type Act, pick, type Storm, type StormFacts } from "../sim/commands/storm.ts";
 import { COMMANDS } from "../sim/commands/table.ts";
 import { InlineHost } from "../sim/host.ts";
@@ -19,7 +19,7 @@ import { TraceHash } from "../trace/hash.ts";
 import { build, worldConfig } from "./build.ts";
 import type { RunConfig, RunSpec } from "./config.ts";
 
-const ENTRIES: readonly Pick<Entry<never>, "storms" | "calm">[] = Object.values(COMMANDS);
+const ENTRIES: readonly Pick<Metadata<never>, "storms" | "calm">[] = Object.values(COMMANDS);
 /** Every kind of thing that a storm may do. */
 const ACTS = ENTRIES.flatMap(({ storms }) => (typeof storms === "string" ? [] : Object.entries(storms)));
 

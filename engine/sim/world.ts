@@ -23,7 +23,7 @@ import {
 } from "./cell.ts";
 import { Clock, WALL_AT_START } from "./clock.ts";
 import type { Command, DiskQuality, LinkQuality, MessageId, ProcessId, Refusal, Settings } from "./command.ts";
-import { deedOf } from "./commands/table.ts";
+import { handlerOf } from "./commands/handlers.ts";
 import { Core, type Listener } from "./core.ts";
 import { Disk, type DiskState } from "./disk.ts";
 import type { WorldEvent } from "./events.ts";
@@ -147,11 +147,11 @@ export class World {
 
   /** Carries out a command now, or says why not and changes nothing. */
   command(command: Command, host: Stopper): Refusal | null {
-    const deed = deedOf(command);
-    const refusal = deed.check(command, this.#insides);
+    const handler = handlerOf(command);
+    const refusal = handler.check(command, this.#insides);
     if (refusal !== null) return refusal;
     this.#core.cause = this.#core.emit(null, 0, { type: "command", command });
-    deed.carryOut(command, this.#insides);
+    handler.carryOut(command, this.#insides);
     this.#core.cause = 0;
     this.#machines.stopEnded(host);
     return null;

@@ -1,6 +1,6 @@
 /** The latest notes: one line each of what happened, named by a sentence that the page has in every language. */
 import type { EntryId } from "../../raft/types.ts";
-import { commandNotes } from "../../sim/commands/table.ts";
+import { commandNotes } from "../../sim/commands/handlers.ts";
 import type { TraceEvent } from "../../sim/events.ts";
 import { FAULTS_KEPT, type Note, NOTES_KEPT, type Told } from "../../trace/view.ts";
 import { CLUSTER_NOTES } from "./cluster-notes.ts";

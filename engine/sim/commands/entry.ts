@@ -1,4 +1,4 @@
-/** All that there is to say of one command. docs/extending.md, "A fault", has an example. */
+/** A command is a handler and its metadata. docs/extending.md, "A fault", has an example. */
 import type { GenericSchema } from "valibot";
 import type { Command, CommandOf, Commands, CommandType, Refusal } from "../command.ts";
 import type { AnyEvent } from "../events.ts";
@@ -6,8 +6,8 @@ import type { Insides } from "../insides.ts";
 import type { Meaning } from "../meaning.ts";
 import type { Act, Storm } from "./storm.ts";
 
-/** What a run needs of an entry. The workers' programs hold no more (`deedsOnly` in vite.config.ts). */
-export interface Deed<Given> {
+/** The part of a command that a simulation runs. */
+export interface Handler<Given> {
   /** Why it makes no sense now; null when it does. It changes nothing. */
   check(command: Given, world: Insides): Refusal | null;
   carryOut(command: Given, world: Insides): void;
@@ -17,7 +17,8 @@ export interface Deed<Given> {
 
 type InBoth = readonly [english: string, chinese: string];
 
-export interface Entry<Type extends CommandType> extends Deed<CommandOf<Type>> {
+/** The part that links, fuzz runs and the UI use. */
+export interface Metadata<Type extends CommandType> {
   /** What a link may hold in each field. */
   readonly range: { readonly [Field in keyof Commands[Type]]-?: GenericSchema<unknown, Commands[Type][Field]> };
   /** How campaigns use it, by the names under which they count that; or why they do not. */
@@ -28,4 +29,6 @@ export interface Entry<Type extends CommandType> extends Deed<CommandOf<Type>> {
   readonly words: Readonly<Record<`command.${Type}`, InBoth> & Record<string, InBoth>>;
 }
 
-export type Entries = { readonly [Type in CommandType]: Entry<Type> };
+/** Metadata may also be written inline with its handler. It is then bundled into the workers. */
+export type Handlers = { readonly [Type in CommandType]: Handler<CommandOf<Type>> & Partial<Metadata<Type>> };
+export type MetadataTable = { readonly [Type in CommandType]: Metadata<Type> };

@@ -1,19 +1,8 @@
 /** What members are asked to do. The world only passes it on. */
-import * as v from "valibot";
 import { isUp } from "../cell.ts";
-import {
-  BROKEN_RULES,
-  type Command,
-  MEMBERS_MAX,
-  type MembershipStep,
-  type ProcessId,
-  processIds,
-  type Settings,
-} from "../command.ts";
+import { BROKEN_RULES } from "../command.ts";
 import { each, machine, memberThatIsUp, namedOnce, valid } from "./checks.ts";
-import type { Entries } from "./entry.ts";
-import { list, processId } from "./ranges.ts";
-import { pick, someMember, type Storm } from "./storm.ts";
+import type { Handlers } from "./entry.ts";
 
 declare module "../command.ts" {
   interface Commands {
@@ -28,33 +17,19 @@ declare module "../command.ts" {
   }
 }
 
-const TRANSITIONS = ["auto", "implicit", "explicit"] as const;
-type Transition = (typeof TRANSITIONS)[number];
+export const TRANSITIONS = ["auto", "implicit", "explicit"] as const;
+export type Transition = (typeof TRANSITIONS)[number];
 
 export const MEMBERS = {
   transfer: {
-    range: { to: processId() },
     check: ({ to }, world) => memberThatIsUp(to, world),
     carryOut: (command, { machines }) => machines.ask(command.to, command),
-    storms: { transfer: { weight: 3, commands: (storm) => [{ type: "transfer", to: someMember(storm) }] } },
-    words: { "command.transfer": ["Hand leadership over to it", "把领导权移交给它"] },
   },
   snapshot: {
-    range: { process: processId() },
     check: ({ process }, world) => memberThatIsUp(process, world),
     carryOut: (command, { machines }) => machines.ask(command.process, command),
-    storms: { snapshot: { weight: 2, commands: (storm) => [{ type: "snapshot", process: someMember(storm) }] } },
-    words: { "command.snapshot": ["Take a snapshot", "生成快照"] },
   },
   settings: {
-    range: {
-      settings: v.strictObject({
-        preVote: v.boolean(),
-        checkQuorum: v.boolean(),
-        readOnly: v.picklist(["safe", "lease-based"]),
-        broken: list(v.picklist(BROKEN_RULES), BROKEN_RULES.length),
-      }),
-    },
     check: ({ settings: { readOnly, checkQuorum, broken } }) =>
       // A lease is renewed by the quorum check.
       valid(readOnly === "safe" || (readOnly === "lease-based" && checkQuorum), "readOnly", "unknown") ??
@@ -65,88 +40,12 @@ export const MEMBERS = {
       for (const cell of core.cells.values())
         if (cell.spec.kind === "member" && isUp(cell)) machines.ask(cell.id, command);
     },
-    storms: {
-      settings: {
-        weight: 1,
-        commands: ({ rng, settings }) => [{ type: "settings", settings: { ...settings, preVote: rng.below(2) === 0 } }],
-      },
-    },
-    calm: (storm) => [{ type: "settings", settings: calmSettings(storm) }],
-    words: { "command.settings": ["Change the members' settings", "更改成员设置"] },
   },
   membership: {
-    range: {
-      member: processId(),
-      transition: v.picklist(TRANSITIONS),
-      steps: list(
-        v.strictObject({ operation: v.picklist(["add-voter", "add-learner", "remove"]), id: processId() }),
-        16,
-      ),
-    },
     check({ member, steps }, world) {
       const ids = steps.map(({ id }) => id);
       return memberThatIsUp(member, world) ?? each(ids, (id) => machine(id, world)) ?? namedOnce("steps", ids);
     },
     carryOut: (command, { machines }) => machines.ask(command.member, command),
-    storms: {
-      "add-member": { weight: 2, commands: addMember },
-      promote: {
-        weight: 2,
-        commands: (storm) => storm.spawned.map((id) => membership(someMember(storm), [{ operation: "add-voter", id }])),
-      },
-      "remove-member": { weight: 1, commands: removeMember },
-      replace: { weight: 2, commands: replaceMember },
-      "leave-joint": { weight: 2, commands: (storm) => [membership(someMember(storm), [])] },
-    },
-    words: { "command.membership": ["Change the membership", "变更成员"] },
   },
-} as const satisfies Partial<Entries>;
-
-/**
- * The settings of the start. In the last calm pre-vote is on where a member was removed and nothing else guards the
- * leader: one that does not know that it was removed stands for ever, and no leader would last (thesis §4.2.3).
- */
-function calmSettings({ settings, removed, isOver }: Storm): Settings {
-  const unguarded = removed.length > 0 && !settings.preVote && !settings.checkQuorum;
-  return unguarded && isOver ? { ...settings, preVote: true } : settings;
-}
-
-function membership(member: ProcessId, steps: readonly MembershipStep[], transition: Transition = "auto"): Command {
-  return { type: "membership", member, transition, steps };
-}
-
-/** A new machine joins, as a learner first or at once as a voter. */
-function addMember({ rng, members, spawned }: Storm): readonly Command[] {
-  const id = processIds("n", MEMBERS_MAX)[members.length + spawned.length];
-  if (id === undefined || spawned.length >= 2) return [];
-  spawned.push(id);
-  const operation = rng.below(2) === 0 ? "add-learner" : "add-voter";
-  return [{ type: "spawn", process: id }, membership(pick(rng, members), [{ operation, id }])];
-}
-
-/** One of those that were there from the start, but the first: somebody stays. */
-function removable({ rng, members, removed }: Storm): ProcessId | null {
-  const left = members.slice(1).filter((id) => !removed.includes(id));
-  if (left.length === 0) return null;
-  const id = pick(rng, left);
-  removed.push(id);
-  return id;
-}
-
-function removeMember(storm: Storm): readonly Command[] {
-  const id = removable(storm);
-  return id === null ? [] : [membership(pick(storm.rng, storm.members), [{ operation: "remove", id }])];
-}
-
-/** Two changes at once go through a joint configuration, which is left by itself, or when `leave-joint` comes. */
-function replaceMember(storm: Storm): readonly Command[] {
-  const { rng, members, spawned } = storm;
-  const joins = spawned.at(-1);
-  const leaves = joins === undefined ? null : removable(storm);
-  if (joins === undefined || leaves === null) return [];
-  const steps: readonly MembershipStep[] = [
-    { operation: "add-voter", id: joins },
-    { operation: rng.below(3) === 0 ? "add-learner" : "remove", id: leaves },
-  ];
-  return [membership(pick(rng, members), steps, pick(rng, TRANSITIONS))];
-}
+} as const satisfies Partial<Handlers>;

@@ -1,13 +1,10 @@
 /** One message is held, dropped or doubled. Data on a connection that is held or lost stalls what is behind it, as with TCP. */
-import * as v from "valibot";
 import type { Micros } from "../../base/units.ts";
 import type { Cell, Pending } from "../cell.ts";
-import type { Command, MessageId, Refusal } from "../command.ts";
+import type { MessageId, Refusal } from "../command.ts";
 import type { Insides } from "../insides.ts";
 import { unless } from "./checks.ts";
-import type { Entries } from "./entry.ts";
-import { integer } from "./ranges.ts";
-import type { Storm, StormFacts } from "./storm.ts";
+import type { Handlers } from "./entry.ts";
 
 declare module "../command.ts" {
   interface Commands {
@@ -24,7 +21,6 @@ declare module "../command.ts" {
 
 export const MESSAGES = {
   hold: {
-    range: { message: integer(1) },
     check: ({ message }, world) =>
       inReach(message, world) ?? unless(!world.traffic.held.has(message), { rule: "message-is-held", message }),
     carryOut({ message }, { core, traffic }) {
@@ -34,12 +30,8 @@ export const MESSAGES = {
       core.tell(event.from, { type: "held", message });
       if (event.kind === "segment") traffic.connections.held(event);
     },
-    storms: { hold: { weight: 2, commands: holdSome } },
-    calm: ({ held }) => held.splice(0).map((message) => ({ type: "release", message })),
-    words: { "command.hold": ["Hold a message", "扣住消息"] },
   },
   release: {
-    range: { message: integer(1) },
     check: ({ message }, world) =>
       inReach(message, world) ?? unless(world.traffic.held.has(message), { rule: "message-not-held", message }),
     carryOut({ message }, world) {
@@ -49,23 +41,12 @@ export const MESSAGES = {
       if (event.kind === "segment") traffic.connections.letGo(event);
       else traffic.release(event, arrival(event, world));
     },
-    storms: {
-      release: {
-        weight: 2,
-        commands: ({ rng, held }) => held.splice(0, 1 + rng.below(3)).map((message) => ({ type: "release", message })),
-      },
-    },
-    words: { "command.release": ["Let a message go on", "放行消息"] },
   },
   drop: {
-    range: { message: integer(1), swallow: v.exactOptional(v.literal(true)) },
     check: ({ message }, world) => inReach(message, world),
     carryOut: ({ message, swallow }, { traffic }) => traffic.drop(message, swallow === true),
-    storms: { drop: { weight: 2, commands: (storm, world) => [{ type: "drop", message: recent(storm, world) }] } },
-    words: { "command.drop": ["Drop a message", "丢弃消息"] },
   },
   duplicate: {
-    range: { message: integer(1) },
     check: ({ message }, world) =>
       inReach(message, world) ??
       unless(world.traffic.message(message).kind === "datagram", { rule: "message-on-connection", message }),
@@ -73,12 +54,8 @@ export const MESSAGES = {
       const event = world.traffic.message(message);
       world.traffic.datagram(event.from as Cell, event.cell, event.body, arrival(event, world), null, message);
     },
-    storms: {
-      duplicate: { weight: 2, commands: (storm, world) => [{ type: "duplicate", message: recent(storm, world) }] },
-    },
-    words: { "command.duplicate": ["Send a message twice", "复制消息"] },
   },
-} as const satisfies Partial<Entries>;
+} as const satisfies Partial<Handlers>;
 
 /** Of a connection only data may be kept from arriving, as if somebody between the two ends had taken it out. */
 function inReach(message: MessageId, { traffic }: Insides): Refusal | null {
@@ -90,14 +67,4 @@ function inReach(message: MessageId, { traffic }: Insides): Refusal | null {
 /** If it sets out now. */
 function arrival({ from, cell }: Pending, { core, traffic }: Insides): Micros {
   return core.now + traffic.link(from as Cell, cell).latency();
-}
-
-function recent({ rng }: Storm, world: StormFacts): MessageId {
-  return Math.max(1, world.messages - rng.below(10));
-}
-
-function holdSome(storm: Storm, world: StormFacts): readonly Command[] {
-  const message = recent(storm, world);
-  storm.held.push(message);
-  return [{ type: "hold", message }];
 }

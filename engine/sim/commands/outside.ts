@@ -1,7 +1,7 @@
 /** What a real program said to the gateway. It cannot be derived, so it is on record; a client of the world says it again. */
 import * as v from "valibot";
 import { machine, unless, up } from "./checks.ts";
-import type { Entries } from "./entry.ts";
+import type { Handlers } from "./entry.ts";
 import { integer, processId, text } from "./ranges.ts";
 
 declare module "../command.ts" {
@@ -48,13 +48,10 @@ export function outsideInput() {
 
 export const OUTSIDE = {
   outside: {
-    range: { client: processId(), input: outsideInput() },
     check: ({ client, input }, world) =>
       up(client, world) ??
       unless(machine(client, world) !== null, { rule: "not-a-client", process: client }) ??
       (input.do === "open" ? machine(input.to, world) : null),
     carryOut: (command, { machines }) => machines.ask(command.client, command),
-    storms: "real clients and random bytes are put to the gateway instead",
-    words: { "command.outside": ["From a program outside", "来自外部程序"] },
   },
-} as const satisfies Partial<Entries>;
+} as const satisfies Partial<Handlers>;

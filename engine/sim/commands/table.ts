@@ -1,32 +1,35 @@
-/** Every command has one entry. Their order is that in which campaigns draw them, so seeds depend on it. */
-import type { Command } from "../command.ts";
-import type { Meanings } from "../meaning.ts";
-import { CLIENTS } from "./clients.ts";
-import { CLOCKS } from "./clocks.ts";
-import { DISKS } from "./disks.ts";
-import type { Deed, Entries } from "./entry.ts";
-import { LIFE } from "./life.ts";
-import { LINKS } from "./links.ts";
-import { MEMBERS } from "./members.ts";
-import { MESSAGES } from "./messages.ts";
-import { OUTSIDE } from "./outside.ts";
+/** Every command with its metadata. A simulation needs only `handlers.ts`, which keeps the workers small. */
+import type { CommandType } from "../command.ts";
+import type { MetadataTable } from "./entry.ts";
+import { HANDLERS } from "./handlers.ts";
+import { CLIENTS_METADATA } from "./metadata/clients.ts";
+import { CLOCKS_METADATA } from "./metadata/clocks.ts";
+import { DISKS_METADATA } from "./metadata/disks.ts";
+import { LIFE_METADATA } from "./metadata/life.ts";
+import { LINKS_METADATA } from "./metadata/links.ts";
+import { MEMBERS_METADATA } from "./metadata/members.ts";
+import { MESSAGES_METADATA } from "./metadata/messages.ts";
+import { OUTSIDE_METADATA } from "./metadata/outside.ts";
 
-export const COMMANDS = {
-  ...LIFE,
-  ...CLIENTS,
-  ...LINKS,
-  ...DISKS,
-  ...CLOCKS,
-  ...MESSAGES,
-  ...MEMBERS,
-  ...OUTSIDE,
-} as const satisfies Entries;
+const METADATA = {
+  ...LIFE_METADATA,
+  ...CLIENTS_METADATA,
+  ...LINKS_METADATA,
+  ...DISKS_METADATA,
+  ...CLOCKS_METADATA,
+  ...MESSAGES_METADATA,
+  ...MEMBERS_METADATA,
+  ...OUTSIDE_METADATA,
+};
 
-export function deedOf({ type }: Command): Deed<Command> {
-  return COMMANDS[type];
-}
+type Merged = {
+  readonly [Type in CommandType]: (typeof HANDLERS)[Type] &
+    (typeof METADATA extends Record<Type, infer Own> ? Own : unknown);
+};
 
-/** What the events mean that are told as they are. */
-export function commandNotes(): Meanings {
-  return Object.fromEntries(Object.values<Deed<Command>>(COMMANDS).flatMap(({ notes = {} }) => Object.entries(notes)));
-}
+export const COMMANDS = Object.fromEntries<object>(
+  Object.entries<object>(HANDLERS).map(([type, handler]) => [
+    type,
+    { ...handler, ...METADATA[type as keyof typeof METADATA] },
+  ]),
+) as Merged satisfies MetadataTable;

@@ -1,0 +1,57 @@
+/** Schemas, fuzz generators and UI strings for client requests. */
+import * as v from "valibot";
+import type { MetadataTable } from "../entry.ts";
+import { list, processId, text } from "../ranges.ts";
+import { pick } from "../storm.ts";
+import { VALUE_LENGTH_MAX, CONSOLE_TEXT_MAX, CONSOLE_WORDS_MAX } from "../clients.ts";
+
+export const CLIENTS_METADATA = {
+  write: {
+    range: {
+      client: processId(),
+      member: v.nullable(processId()),
+      value: v.pipe(text(VALUE_LENGTH_MAX), v.minLength(1)),
+    },
+    // Campaigns write all the time; in a storm a writer may die before it is answered.
+    storms: {
+      "client-crash": { weight: 1, commands: ({ rng, clients }) => [{ type: "crash", process: pick(rng, clients) }] },
+    },
+    words: { "command.write": ["Write", "写入"] },
+  },
+  read: {
+    range: { client: processId(), member: v.nullable(processId()), serializable: v.boolean() },
+    storms: "campaigns read all the time",
+    words: { "command.read": ["Read", "读取"] },
+  },
+  console: {
+    range: {
+      client: processId(),
+      input: v.variant("do", [
+        v.strictObject({ do: v.picklist(["line", "type"]), text: text(CONSOLE_TEXT_MAX) }),
+        v.strictObject({
+          do: v.literal("run"),
+          args: list(text(CONSOLE_TEXT_MAX), CONSOLE_WORDS_MAX),
+          stdin: v.nullable(text(CONSOLE_TEXT_MAX)),
+        }),
+        v.strictObject({ do: v.picklist(["eof", "interrupt"]) }),
+      ]),
+    },
+    storms: "random sessions are compared with a real console instead",
+    words: { "command.console": ["Type at the console", "在控制台输入"] },
+  },
+  "hold-back": {
+    range: { client: processId(), on: v.boolean() },
+    storms: "only lock labs have programs",
+    words: { "command.hold-back": ["Hold a program back, or let it go", "拦住或放行程序"] },
+  },
+  "step-client": {
+    range: { client: processId() },
+    storms: "only lock labs have programs",
+    words: { "command.step-client": ["Take one step of a program", "单步执行程序"] },
+  },
+  fence: {
+    range: { process: processId(), on: v.boolean() },
+    storms: "only lock labs have a resource",
+    words: { "command.fence": ["Switch the fence", "开关防护 token 检查"] },
+  },
+} as const satisfies Partial<MetadataTable>;

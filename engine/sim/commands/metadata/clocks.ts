@@ -1,0 +1,33 @@
+/** Schemas, fuzz generators and UI strings for clock faults. */
+import { HOUR, type Micros, SECOND } from "../../../base/units.ts";
+import type { Command, ProcessId } from "../../command.ts";
+import type { MetadataTable } from "../entry.ts";
+import { integer, processId } from "../ranges.ts";
+import { allMembers, someMember } from "../storm.ts";
+import { DRIFT_PPM_MAX } from "../clocks.ts";
+
+export const CLOCKS_METADATA = {
+  clock: {
+    range: { process: processId(), driftPpm: integer(-DRIFT_PPM_MAX, DRIFT_PPM_MAX), jumpUs: integer(-HOUR, HOUR) },
+    storms: {
+      "clock-drift": {
+        weight: 2,
+        commands: (storm) => [clock(someMember(storm), storm.rng.between(-200_000, 200_000), 0)],
+      },
+      "clock-jump": {
+        weight: 1,
+        commands: (storm) => [clock(someMember(storm), 0, storm.rng.between(-60, 60) * SECOND)],
+      },
+    },
+    calm: (storm) => allMembers(storm).map((process) => clock(process, 0, 0)),
+    words: {
+      "command.clock": ["Change its clock", "更改时钟"],
+      "note.clock": ["The clock of {process} was changed.", "{process} 的时钟已改变。"],
+      "fault.clock": ["clock changed", "时钟改变"],
+    },
+  },
+} as const satisfies Partial<MetadataTable>;
+
+function clock(process: ProcessId, driftPpm: number, jumpUs: Micros): Command {
+  return { type: "clock", process, driftPpm, jumpUs };
+}

@@ -1,0 +1,44 @@
+/** Schemas, fuzz generators and UI strings for disk faults. */
+import { MS } from "../../../base/units.ts";
+import type { DiskQuality } from "../../command.ts";
+import type { MetadataTable } from "../entry.ts";
+import { diskQuality, integer, processId } from "../ranges.ts";
+import { allMembers, someMember, type Storm } from "../storm.ts";
+
+export const DISKS_METADATA = {
+  disk: {
+    range: { process: processId(), quality: diskQuality() },
+    storms: {
+      disk: { weight: 3, commands: (storm) => [{ type: "disk", process: someMember(storm), quality: badDisk(storm) }] },
+    },
+    calm: (storm) =>
+      allMembers(storm).map((process) => ({ type: "disk", process, quality: { ...storm.disk, tornWrites: true } })),
+    words: { "command.disk": ["Change its disk's speed", "更改磁盘速度"] },
+  },
+  wipe: {
+    range: { process: processId() },
+    storms: "Raft promises nothing where a disk forgets",
+    words: {
+      "command.wipe": ["Wipe its disk", "清空磁盘"],
+      "note.wiped": [
+        "The disk of {process} is wiped. If it restarts as the same member, it panics once the leader counts on entries that are gone.",
+        "{process} 的磁盘被清空。如果以原来的身份重启，一旦领导者用到已丢失的条目，它就会异常终止。",
+      ],
+      "fault.wiped": ["wiped", "清空"],
+    },
+  },
+  corrupt: {
+    range: { process: processId(), back: integer(1) },
+    storms: "Raft promises nothing where a disk lies",
+    words: {
+      "command.corrupt": ["Flip a bit on its disk", "翻转磁盘上的一个比特"],
+      "note.corrupted": ["A bit on the disk of {process} turned over.", "{process} 的磁盘上有一位翻转。"],
+      "fault.corrupted": ["bit flipped", "一位翻转"],
+    },
+  },
+} as const satisfies Partial<MetadataTable>;
+
+function badDisk({ rng, election }: Storm): DiskQuality {
+  const fsyncMax = rng.between(1 * MS, election);
+  return { fsyncMin: rng.between(1, fsyncMax), fsyncMax, tornWrites: rng.below(3) > 0 };
+}

@@ -1,0 +1,82 @@
+/** Schemas, fuzz generators and UI strings for process lifecycle commands. */
+import { isDown } from "../../cell.ts";
+import type { Command } from "../../command.ts";
+import type { MetadataTable } from "../entry.ts";
+import { processId, text } from "../ranges.ts";
+import { allMembers, pick, someMember, type Storm, type StormFacts } from "../storm.ts";
+
+export const LIFE_METADATA = {
+  crash: {
+    range: { process: processId() },
+    storms: {
+      crash: { weight: 4, always: true, commands: (storm) => [{ type: "crash", process: someMember(storm) }] },
+    },
+    calm: (storm) => [...allMembers(storm), ...storm.clients].map((process) => ({ type: "restart", process })),
+    words: {
+      "command.crash": ["Crash", "宕机"],
+      "note.crashed": [
+        "{process} crashed: its memory is gone, its disk is left.",
+        "{process} 宕机：内存全部丢失，只剩磁盘。",
+      ],
+      "fault.crashed": ["crashed", "已宕机"],
+    },
+  },
+  restart: {
+    range: { process: processId() },
+    storms: { restart: { weight: 6, always: true, commands: restartSome } },
+    words: { "command.restart": ["Restart", "重启"] },
+  },
+  pause: {
+    range: { process: processId() },
+    storms: { pause: { weight: 3, commands: (storm) => [{ type: "pause", process: someMember(storm) }] } },
+    calm: (storm) => allMembers(storm).map((process) => ({ type: "resume", process })),
+    words: {
+      "command.pause": ["Pause", "停顿"],
+      "note.paused": ["{process} is paused: it neither hears nor answers.", "{process} 停顿：既不接收也不答复。"],
+      "fault.paused": ["paused", "已停顿"],
+    },
+  },
+  resume: {
+    range: { process: processId() },
+    storms: {
+      resume: { weight: 4, always: true, commands: (storm) => [{ type: "resume", process: someMember(storm) }] },
+    },
+    words: {
+      "command.resume": ["Resume", "继续运行"],
+      "note.resumed": ["{process} runs again.", "{process} 继续运行。"],
+      "fault.resumed": ["resumed", "继续"],
+    },
+  },
+  spawn: {
+    range: { process: processId() },
+    storms: "it comes with a change of membership",
+    words: {
+      "command.spawn": ["Switch the machine on", "启动机器"],
+      "note.spawned": ["The machine {process} is switched on.", "机器 {process} 启动。"],
+      "fault.spawned": ["switched on", "启动"],
+    },
+  },
+  retire: {
+    range: { process: processId() },
+    storms: "no calm could bring its disk back",
+    words: {
+      "command.retire": ["Take the machine away", "移走这台机器"],
+      "note.retired": ["The machine {process} is taken away, with its disk.", "机器 {process} 连同磁盘被移走。"],
+      "fault.retired": ["taken away", "移走"],
+    },
+  },
+  panic: {
+    range: { process: processId(), message: text(1_000), stack: text(20_000) },
+    storms: "a panic is what campaigns look for",
+    words: {
+      "command.panic": ["End a process that hangs", "终止无响应的进程"],
+      "note.panicked": ["{process} panicked: {message}", "{process} 异常终止：{message}"],
+      "fault.panicked": ["panicked", "异常终止"],
+    },
+  },
+} as const satisfies Partial<MetadataTable>;
+
+function restartSome({ rng, members, clients }: Storm, world: StormFacts): readonly Command[] {
+  const down = [...members, ...clients].filter((id) => isDown(world.stateOf(id)));
+  return down.length === 0 ? [] : [{ type: "restart", process: pick(rng, down) }];
+}

@@ -1,0 +1,84 @@
+/** Schemas, fuzz generators and UI strings for network faults. */
+import { MS } from "../../../base/units.ts";
+import type { Command, LinkEnds, LinkQuality, ProcessId } from "../../command.ts";
+import type { MetadataTable } from "../entry.ts";
+import { linkEnds, linkQuality, list, processId } from "../ranges.ts";
+import { pick, someMember, type Storm } from "../storm.ts";
+import { between } from "../links.ts";
+
+/** Servers, clients and what else there is, with room; and both directions of every pair of a server and another. */
+const PROCESSES_MAX = 64;
+const LINKS_MAX = 1_024;
+
+export const LINKS_METADATA = {
+  partition: {
+    range: { groups: list(list(processId(), PROCESSES_MAX), 16) },
+    storms: {
+      partition: { weight: 3, commands: (storm) => [{ type: "partition", groups: twoGroups(storm) }] },
+      "partition-one-way": { weight: 2, commands: (storm) => [{ type: "cut", links: between(...twoGroups(storm)) }] },
+      isolate: { weight: 2, commands: isolate },
+    },
+    words: { "command.partition": ["Split the cluster", "分割集群"] },
+  },
+  cut: {
+    range: { links: list(linkEnds(), LINKS_MAX) },
+    storms: { cut: { weight: 3, commands: (storm) => [{ type: "cut", links: [someLink(storm)] }] } },
+    calm: () => [{ type: "heal" }],
+    words: { "command.cut": ["Cut links", "切断链路"] },
+  },
+  mend: {
+    range: { links: list(linkEnds(), LINKS_MAX) },
+    storms: { mend: { weight: 2, commands: (storm) => [{ type: "mend", links: [someLink(storm)] }] } },
+    words: { "command.mend": ["Mend links", "修复链路"] },
+  },
+  heal: {
+    range: {},
+    storms: { heal: { weight: 2, always: true, commands: () => [{ type: "heal" }] } },
+    words: { "command.heal": ["Mend every link", "修复所有链路"] },
+  },
+  network: {
+    range: { quality: linkQuality() },
+    storms: { network: { weight: 3, commands: (storm) => [{ type: "network", quality: badNetwork(storm) }] } },
+    calm: ({ network }) => [{ type: "network", quality: { ...network, lossPerMillion: 0 } }],
+    words: { "command.network": ["Change the network", "更改网络"] },
+  },
+  link: {
+    range: { link: linkEnds(), quality: linkQuality() },
+    storms: {
+      link: {
+        weight: 2,
+        commands: (storm) => [
+          { type: "link", link: { from: someMember(storm), to: someMember(storm) }, quality: badNetwork(storm) },
+        ],
+      },
+    },
+    words: { "command.link": ["Change one link", "更改一条链路"] },
+  },
+} as const satisfies Partial<MetadataTable>;
+
+function isolate(storm: Storm): readonly Command[] {
+  const alone = someMember(storm);
+  return [{ type: "partition", groups: [[alone], [...storm.members, ...storm.clients].filter((id) => id !== alone)] }];
+}
+
+function twoGroups({ rng, members, clients }: Storm): [ProcessId[], ProcessId[]] {
+  const groups: [ProcessId[], ProcessId[]] = [[], []];
+  for (const id of [...members, ...clients]) groups[rng.below(2) as 0 | 1].push(id);
+  return groups;
+}
+
+function someLink({ rng, members, clients }: Storm): LinkEnds {
+  const all = [...members, ...clients];
+  return { from: pick(rng, all), to: pick(rng, all) };
+}
+
+function badNetwork({ rng, election }: Storm): LinkQuality {
+  const latencyMax = rng.between(1 * MS, Math.max(2 * MS, Math.floor(election / 2)));
+  return {
+    latencyMin: rng.between(1, latencyMax),
+    latencyMax,
+    lossPerMillion: pick(rng, [0, 50_000, 200_000, 500_000]),
+    duplicatePerMillion: pick(rng, [0, 50_000, 300_000]),
+    reorderPerMillion: pick(rng, [0, 100_000, 800_000]),
+  };
+}

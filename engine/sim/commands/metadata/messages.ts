@@ -1,0 +1,47 @@
+/** Schemas, fuzz generators and UI strings for faults on single messages. */
+import * as v from "valibot";
+import type { Command, MessageId } from "../../command.ts";
+import type { MetadataTable } from "../entry.ts";
+import { integer } from "../ranges.ts";
+import type { Storm, StormFacts } from "../storm.ts";
+
+export const MESSAGES_METADATA = {
+  hold: {
+    range: { message: integer(1) },
+    storms: { hold: { weight: 2, commands: holdSome } },
+    calm: ({ held }) => held.splice(0).map((message) => ({ type: "release", message })),
+    words: { "command.hold": ["Hold a message", "扣住消息"] },
+  },
+  release: {
+    range: { message: integer(1) },
+    storms: {
+      release: {
+        weight: 2,
+        commands: ({ rng, held }) => held.splice(0, 1 + rng.below(3)).map((message) => ({ type: "release", message })),
+      },
+    },
+    words: { "command.release": ["Let a message go on", "放行消息"] },
+  },
+  drop: {
+    range: { message: integer(1), swallow: v.exactOptional(v.literal(true)) },
+    storms: { drop: { weight: 2, commands: (storm, world) => [{ type: "drop", message: recent(storm, world) }] } },
+    words: { "command.drop": ["Drop a message", "丢弃消息"] },
+  },
+  duplicate: {
+    range: { message: integer(1) },
+    storms: {
+      duplicate: { weight: 2, commands: (storm, world) => [{ type: "duplicate", message: recent(storm, world) }] },
+    },
+    words: { "command.duplicate": ["Send a message twice", "复制消息"] },
+  },
+} as const satisfies Partial<MetadataTable>;
+
+function recent({ rng }: Storm, world: StormFacts): MessageId {
+  return Math.max(1, world.messages - rng.below(10));
+}
+
+function holdSome(storm: Storm, world: StormFacts): readonly Command[] {
+  const message = recent(storm, world);
+  storm.held.push(message);
+  return [{ type: "hold", message }];
+}

@@ -1,0 +1,12 @@
+/** Schemas, fuzz generators and UI strings for input from external clients. */
+import type { MetadataTable } from "../entry.ts";
+import { processId } from "../ranges.ts";
+import { outsideInput } from "../outside.ts";
+
+export const OUTSIDE_METADATA = {
+  outside: {
+    range: { client: processId(), input: outsideInput() },
+    storms: "real clients and random bytes are put to the gateway instead",
+    words: { "command.outside": ["From a program outside", "来自外部程序"] },
+  },
+} as const satisfies Partial<MetadataTable>;
