@@ -1,6 +1,6 @@
 /**
  * Which folder may import which: the one table, the same that ARCHITECTURE.md draws. Every folder of engine/ and app/
- * stands in it; `.ci/layers.mjs` sees to that. A folder may always import from itself. Tests stand outside: they may
+ * stands in it; `scripts/check/layers.mjs` sees to that. A folder may always import from itself. Tests stand outside: they may
  * put together what they like.
  */
 

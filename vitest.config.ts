@@ -1,25 +1,39 @@
 import { defineConfig } from "vitest/config";
-import { indexLocks } from "./.ci/locks.mjs";
+import { indexLocks } from "./scripts/lib/lock-index.mjs";
 
 indexLocks();
 
-const OUTWARD = ["engine/{cli,worker}/**/*.test.ts"];
+/** These use module-level stores or replace globals. */
+const STATEFUL = [
+  "app/player/{sandbox,world-player}.test.ts",
+  "app/scene/pointer.test.ts",
+  "app/store/worlds.test.ts",
+  "app/why/answers.test.ts",
+  "engine/worker/worker-host.test.ts",
+];
+/** These compile a copy of the sources, and belong to the full tier. */
+const TUTORIALS = ["scripts/check/tutorials.test.mjs"];
 
 export default defineConfig({
   test: {
     projects: [
-      // The engine keeps no state in its modules, so its tests share them: loading them for each file takes a minute in all.
-      { extends: true, test: { name: "engine", include: ["engine/**/*.test.ts"], exclude: OUTWARD, isolate: false } },
       {
         extends: true,
         test: {
-          name: "outward",
-          include: [...OUTWARD, "app/**/*.test.{ts,tsx}", "e2e/**/*.test.ts", ".ci/*.test.mjs"],
+          name: "shared",
+          include: ["{app,e2e,engine,scripts}/**/*.test.{ts,tsx,mjs}"],
+          exclude: [...STATEFUL, ...TUTORIALS, "**/node_modules/**"],
+          // Loading the engine again for each file would take longer than most tests.
+          isolate: false,
         },
       },
+      { extends: true, test: { name: "isolated", include: STATEFUL } },
+      { extends: true, test: { name: "tutorials", include: TUTORIALS } },
     ],
     css: { include: [/\?raw$/] }, // pictures read their colours from the tokens
     environment: "node",
+    // Simulations allocate many short-lived objects.
+    execArgv: ["--max-semi-space-size=64"],
     maxWorkers: "100%", // by itself it leaves a core idle, which on two is half
     testTimeout: 60_000,
   },

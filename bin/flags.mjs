@@ -1,19 +1,20 @@
 /** The flags that `lockstep` and `npm start` have in common. */
 import { parseArgs } from "node:util";
 
-export const USUAL_PORT = 4_173;
 const OF_GATEWAY = ["ports", "cert-file", "key-file"];
 
 /**
  * Ends the program after `--help`, and after a sentence about a flag that is wrong.
  *
+ * @param {string[]} args
  * @param {string} help
  * @param {import("node:util").ParseArgsConfig["options"]} more the program's own flags
  */
-export function readFlags(help, more) {
+export function readFlags(args, help, more) {
   try {
     /** @type {Record<string, unknown>} */
     const values = parseArgs({
+      args,
       options: {
         help: { type: "boolean", short: "h" },
         open: { type: "boolean", default: true },

@@ -1,9 +1,7 @@
 /** `--gateway`: the site, and beside it a page whose cluster real programs reach. */
-import { once } from "node:events";
-import { createServer } from "node:http";
-import { fileURLToPath } from "node:url";
-import { loadEngine } from "./engine.mjs";
-import { answer, fileAt, filesIn } from "./server.mjs";
+import { loadGateway } from "./artifacts.mjs";
+import { UserError } from "./errors.mjs";
+import { answer, fileAt, filesIn, siteHandler } from "./server.mjs";
 
 const USUAL_PORTS = "2379,22379,32379";
 export const GATEWAY_HELP = `With --gateway, real etcd clients can connect to the page's cluster:
@@ -15,33 +13,36 @@ const PAGE = "/gateway.html";
 const say = (/** @type {string} */ line) => void process.stdout.write(`  ${line}\n`);
 
 /**
- * Opens the members' ports.
+ * Opens the members' ports, and serves the gateway's page in front of the site.
  *
+ * @param {import("./artifacts.mjs").Artifacts} artifacts
  * @param {import("../engine/cli/gateway/options.ts").PortFlags} flags
- * @param {Promise<unknown>} siteBuilt the page does not wait for it
- * @returns {Promise<typeof import("./server.mjs").serve>} what serves the site and the page, and gives the page's address
+ * @param {import("node:http").Server} server
+ * @param {string} host
+ * @returns {Promise<{ handler: import("node:http").RequestListener, path: string }>}
  */
-export async function openGateway(flags, siteBuilt = Promise.resolve()) {
-  const bridge = await (await loadEngine()).Bridge.open({ ports: USUAL_PORTS, ...flags }, say);
-  const own = filesIn(fileURLToPath(new URL("../dist-gateway/page", import.meta.url)));
-  return async (site, port) => {
-    const others = siteBuilt.then(() => filesIn(site)).catch(() => new Map());
-    const server = createServer().on("upgrade", (request, socket, head) => bridge.upgrade(request, socket, head));
-    await once(server.listen(port, "127.0.0.1"), "listening");
-    const host = `127.0.0.1:${/** @type {import("node:net").AddressInfo} */ (server.address()).port}`;
-    const page = String(own.get("/index.html"))
-      .replace("<html", `<html data-ports="${bridge.ports.numbers.join()}"`)
-      .replace("default-src 'none'", `default-src 'none'; connect-src ws://${host}`);
-    own.delete("/index.html");
-    own.set(PAGE, Buffer.from(page));
-    server.on("request", ({ url = "/", headers }, response) => {
+export async function gatewayHandler(artifacts, flags, server, host) {
+  const { Bridge } = await loadGateway(artifacts);
+  const bridge = await Bridge.open({ ports: USUAL_PORTS, ...flags }, say).catch(({ message }) => {
+    throw new UserError(message);
+  });
+  server.on("upgrade", (request, socket, head) => bridge.upgrade(request, socket, head));
+  const own = filesIn(await artifacts.gatewayPage());
+  const page = String(own.get(PAGE))
+    .replace("<html", `<html data-ports="${bridge.ports.numbers.join()}"`)
+    .replace("default-src 'none'", `default-src 'none'; connect-src ws://${host}`);
+  own.set(PAGE, Buffer.from(page));
+  const serveSite = siteHandler(await artifacts.site());
+  process.stdout.write(`\n  etcd: ${bridge.ports.endpoints.join()}, while this page is open:\n`);
+  return {
+    path: `${PAGE}#token=${bridge.token}`,
+    handler(request, response) {
+      const { url = "/", headers } = request;
       if (headers.host !== host || (headers.origin ?? `http://${host}`) !== `http://${host}`)
         response.writeHead(403).end(`Open the address that was printed: http://${host}/…\n`);
       else if (own.has(fileAt(url)))
         answer((path) => own.get(path), url, response.setHeader("x-frame-options", "DENY"));
-      else void others.then((files) => answer((path) => files.get(path), url, response));
-    });
-    process.stdout.write(`\n  etcd: ${bridge.ports.endpoints.join()}, while this page is open:\n`);
-    return `http://${host}${PAGE}#token=${bridge.token}`;
+      else serveSite(request, response);
+    },
   };
 }

@@ -5,6 +5,7 @@ import { readdirSync, readFileSync, statSync } from "node:fs";
 import { createServer } from "node:http";
 import { extname, join, sep } from "node:path";
 import { unescape } from "node:querystring";
+import { UserError } from "./errors.mjs";
 
 const PLAIN = "text/plain; charset=utf-8";
 const TYPES = new Map([
@@ -16,16 +17,47 @@ const TYPES = new Map([
   [".gif", "image/gif"],
 ]);
 
+/** @typedef {(path: string) => Promise<ReadonlyMap<string, Buffer>>} Site the files needed to answer a request for a path */
+
+export const DEFAULT_PORT = 4_173;
+
+/**
+ * @param {number} [port] Default: `DEFAULT_PORT`, or a free port if that is taken
+ * @returns {Promise<{ server: import("node:http").Server, host: string }>}
+ */
+export async function listen(port) {
+  const server = createServer();
+  try {
+    await once(server.listen(port ?? DEFAULT_PORT, "127.0.0.1"), "listening");
+  } catch (error) {
+    const { code, message } = /** @type {NodeJS.ErrnoException} */ (error);
+    const problem = `Port ${port ?? DEFAULT_PORT} ${code === "EADDRINUSE" ? "is in use" : `cannot be used (${message})`}`;
+    if (port !== undefined) throw new UserError(`${problem}. Choose another, or --port 0 for any free one.`);
+    console.error(`${problem}, so a free port is used instead. Choose one with --port.`);
+    return await listen(0);
+  }
+  return { server, host: `127.0.0.1:${/** @type {import("node:net").AddressInfo} */ (server.address()).port}` };
+}
+
 /**
  * @param {string} folder
- * @param {number} port 0 for any free one
- * @returns {Promise<string>} its address
+ * @returns {Site}
  */
-export async function serve(folder, port) {
+export function folderSite(folder) {
   const files = filesIn(folder);
-  const server = createServer(({ url = "/" }, response) => answer((path) => files.get(path), url, response));
-  await once(server.listen(port, "127.0.0.1"), "listening");
-  return `http://127.0.0.1:${/** @type {import("node:net").AddressInfo} */ (server.address()).port}/`;
+  return async () => files;
+}
+
+/**
+ * @param {Site} site
+ * @returns {import("node:http").RequestListener}
+ */
+export function siteHandler(site) {
+  return ({ url = "/" }, response) => {
+    site(fileAt(url))
+      .then((files) => answer((path) => files.get(path), url, response))
+      .catch(({ message }) => response.writeHead(503, { "content-type": PLAIN }).end(`${message}\n`));
+  };
 }
 
 /**

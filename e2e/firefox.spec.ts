@@ -12,12 +12,11 @@ import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { extname, join } from "node:path";
 import { env } from "node:process";
-import { fileURLToPath } from "node:url";
 import { hashIn, leader, member, openCluster, pause, shareLink, whoLeads, write } from "./cluster.ts";
 import { expect, test } from "./harness.ts";
+import { SITE } from "./site.ts";
 
 const FIREFOX = env["FIREFOX_PATH"];
-const DIST = fileURLToPath(new URL("../dist/", import.meta.url));
 /** A cold start on a busy machine takes ten seconds. */
 const PATIENCE_MS = 40_000;
 const TYPES: Readonly<Record<string, string>> = { ".html": "text/html", ".js": "text/javascript", ".css": "text/css" };
@@ -30,9 +29,6 @@ interface Seen {
   /** Exceptions, and what the page's policy blocked. */
   readonly faults: readonly string[];
 }
-
-// A browser that is started cold on a busy machine may need another try; a hash that differs differs each time.
-test.describe.configure({ retries: 2 });
 
 test("a run that was shared in Chromium is the same run in Firefox, and goes on there", async ({ page }) => {
   test.skip(FIREFOX === undefined, "FIREFOX_PATH names no Firefox");
@@ -87,7 +83,7 @@ async function inFirefox(program: string, { search, hash }: URL): Promise<Seen> 
 /** A file of the built site; the page has the journey's script put in. */
 async function servedAs(file: string): Promise<string | Buffer> {
   if (file === "journey.js") return `(${journey.toString()})()`;
-  const body = await readFile(join(DIST, file)).catch(() => Buffer.of());
+  const body = await readFile(join(SITE, file)).catch(() => Buffer.of());
   return file === "index.html" ? body.toString().replace("</head>", '<script src="journey.js"></script></head>') : body;
 }
 

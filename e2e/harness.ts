@@ -5,9 +5,11 @@
 import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
-import { fileURLToPath, pathToFileURL } from "node:url";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
 import { expect, type FrameLocator, type Page, test as base } from "@playwright/test";
 import { answer, filesIn } from "../bin/server.mjs";
+import { SITE } from "./site.ts";
 
 export { expect };
 
@@ -16,7 +18,7 @@ export const test = base.extend<{ readonly faultless: void }, { readonly prefixe
   prefixed: [
     // oxlint-disable-next-line no-empty-pattern -- Playwright reads what a fixture needs from this pattern
     async ({}, use) => {
-      const files = filesIn(fileURLToPath(new URL("../dist", import.meta.url)));
+      const files = filesIn(SITE);
       const read = (path: string) => (path.startsWith("/a/b/") ? files.get(path.slice("/a/b".length)) : undefined);
       const server = createServer(({ url = "/" }, response) => answer(read, url, response));
       await once(server.listen(0, "127.0.0.1"), "listening");
@@ -52,7 +54,7 @@ function isOurs(url: string): boolean {
   );
 }
 
-const EMBED_PATH = fileURLToPath(new URL("../dist/embed.html", import.meta.url));
+const EMBED_PATH = join(SITE, "embed.html");
 /** The single file as somebody has it on a disk. */
 export const EMBED_FILE = pathToFileURL(EMBED_PATH).href;
 

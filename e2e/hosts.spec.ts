@@ -4,12 +4,11 @@ import { existsSync, readFileSync, statSync } from "node:fs";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { extname, join } from "node:path";
-import { fileURLToPath } from "node:url";
 // Not our harness: a browser guesses at files before the page has mended its address, and says that it missed them.
 import { expect, test } from "@playwright/test";
 import { leader } from "./cluster.ts";
+import { SITE } from "./site.ts";
 
-const DIST = fileURLToPath(new URL("../dist", import.meta.url));
 const TYPES: Readonly<Record<string, string>> = {
   ".html": "text/html",
   ".js": "application/javascript",
@@ -27,7 +26,7 @@ const HEADERS = {
 const server = createServer(({ url = "" }, response) => {
   const [, path] = /^\/x\/y([^?]*)/.exec(url) ?? [];
   const file = [path, `${path}/index.html`, `${path}.html`]
-    .map((name) => join(DIST, `${name}`))
+    .map((name) => join(SITE, `${name}`))
     .find((name) => existsSync(name) && statSync(name).isFile());
   if (file === undefined) response.writeHead(404).end();
   else response.writeHead(200, { ...HEADERS, "content-type": TYPES[extname(file)] ?? "" }).end(readFileSync(file));
@@ -42,7 +41,7 @@ test("a story in each language, the sandbox and an older engine run there", asyn
   await expect(page.getByRole("link", { name: "All stories" }).first()).toHaveAttribute("href", `${site()}/stories/`);
   await page.goto(`${site()}/story/figure-8/zh?autoplay=0`);
   await expect(page.getByRole("button", { name: "分享" })).toBeVisible();
-  for (const folder of existsSync(join(DIST, "v7")) ? ["", "/v7"] : [""]) {
+  for (const folder of existsSync(join(SITE, "v7")) ? ["", "/v7"] : [""]) {
     await page.goto(`${site()}${folder}?members=1&speed=1`);
     await expect(leader(page)).toHaveCount(1);
   }

@@ -24,9 +24,9 @@ test("a fresh page elects a leader, and virtual time advances", async ({ page })
   await expect.poll(() => virtualTime(page)).toBeGreaterThan(before);
 });
 
-test("the leader is crashed with one click, and another rises in a higher term; a click brings the first back", async ({
-  page,
-}) => {
+test("the leader is crashed with one click, and another rises in a higher term; a click brings the first back", {
+  tag: "@quick",
+}, async ({ page }) => {
   await openCluster(page);
   const first = await whoLeads(page);
   await member(page, first.id).click();
@@ -121,7 +121,7 @@ test("a member's menu, by keyboard: pause and resume", async ({ page }) => {
   await expect(member(page, id)).toHaveAccessibleName(/follower/);
 });
 
-test("a shared link replays to the same hash", async ({ page, context }) => {
+test("a shared link replays to the same hash", { tag: "@quick" }, async ({ page, context }) => {
   await openCluster(page);
   await member(page, (await whoLeads(page)).id).click();
   await expect(leader(page)).toHaveCount(1);

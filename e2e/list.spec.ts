@@ -10,9 +10,9 @@ test("the list is one small answer, and every story and case has its page", asyn
   page.on("request", (one) => asked.push(new URL(one.url()).pathname));
   const response = await page.goto("/stories/");
   expect(asked).toEqual(["/stories/"]);
-  expect((await response?.request().sizes())?.responseBodySize).toBeLessThan(140_000);
-  // A browser draws what it has: the stories come first, and the many cases behind them.
   const html = (await response?.text()) ?? "";
+  expect(gzipSync(html).length).toBeLessThan(140_000);
+  // A browser draws what it has: the stories come first, and the many cases behind them.
   expect(gzipSync(html.slice(0, html.indexOf('id="own-program"'))).length).toBeLessThan(25_000);
   const pages = await page
     .locator(".row a")

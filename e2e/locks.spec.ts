@@ -53,7 +53,9 @@ test("a story that is over stands still and says so; it can be told again, or go
   await expect(page.getByRole("tabpanel").getByText("The holder pauses: the fence refuses it")).toBeVisible();
 });
 
-test("the holder is paused by hand, where it stands, and another takes the lock", async ({ page }) => {
+test("the holder is paused by hand, where it stands, and another takes the lock", { tag: "@quick" }, async ({
+  page,
+}) => {
   await page.goto(`/?seed=${SEED}`);
   await page.getByRole("button", { name: "Locks", exact: true }).click();
   await page.getByRole("button", { name: "A: holds the lock" }).click();

@@ -1,27 +1,25 @@
 /** The package as a user gets it: installed into an empty folder elsewhere. */
-import { execFileSync, spawn, spawnSync } from "node:child_process";
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { execFileSync, spawnSync } from "node:child_process";
+import { existsSync, mkdtempSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { fileURLToPath, pathToFileURL } from "node:url";
+import { pathToFileURL } from "node:url";
 import type { Page } from "@playwright/test";
+import spawn from "cross-spawn";
 import { Client } from "../engine/cli/gateway/client.ts";
 import { launch, WITH_PAGE } from "../engine/cli/gateway/launch.ts";
+import { remove, ROOT } from "../scripts/lib/files.mjs";
 import { leader } from "./cluster.ts";
 import { expect, test } from "./harness.ts";
 import { HAS_V7, linkNamed } from "./links/corpus.ts";
 import { printedAddress } from "./program.ts";
 
-const ROOT = fileURLToPath(new URL("..", import.meta.url));
 const { version } = JSON.parse(readFileSync(join(ROOT, "package.json"), "utf8")) as { version: string };
 
 function npm(cwd: string, ...args: string[]): string {
-  return execFileSync("npm", args, {
-    cwd,
-    encoding: "utf8",
-    stdio: "pipe",
-    shell: process.platform === "win32",
-  }).trim();
+  const { status, stdout, stderr } = spawn.sync("npm", args, { cwd, encoding: "utf8" });
+  expect(status, stderr).toBe(0);
+  return stdout.trim();
 }
 
 function lockstep(...args: string[]) {
@@ -44,7 +42,7 @@ for (const [name, source] of Object.entries(SOURCES))
     const folder = mkdtempSync(join(tmpdir(), "lockstep-user-"));
     try {
       writeFileSync(join(folder, "package.json"), "{}");
-      npm(folder, "install", "--no-audit", "--no-fund", "--prefer-offline", source(folder));
+      npm(folder, "install", "--no-audit", "--no-fund", "--prefer-offline", "--allow-git=root", source(folder));
       const installed = join(folder, "node_modules/lockstep");
       expect(readdirSync(join(installed, "..")).filter((entry) => !entry.startsWith("."))).toStrictEqual(["lockstep"]);
       expect(readdirSync(installed)).not.toContain("node_modules");
@@ -53,10 +51,25 @@ for (const [name, source] of Object.entries(SOURCES))
       const script = 'import("lockstep/etcd").then((it) => it.startEtcd()).then((etcd) => etcd.stop())';
       execFileSync(process.execPath, ["-e", script], { cwd: folder });
       await visit(page, join(installed, "bin/lockstep.mjs"));
+      expect(readdirSync(installed)).toEqual(expect.arrayContaining(["LICENSE", "NOTICE"]));
+      expect(readFileSync(join(installed, "dist-gateway/LICENSES.txt"), "utf8")).toMatch(/^hpack\.js \d[^]*^ws \d/m);
+      await expectRemedyWithoutBuild(installed);
     } finally {
-      rmSync(folder, { recursive: true, force: true });
+      await remove(folder);
     }
   });
+
+/** npm leaves the package in this state if it is not allowed to run a git dependency's prepare script. */
+async function expectRemedyWithoutBuild(installed: string): Promise<void> {
+  for (const folder of ["dist", "dist-gateway"]) await remove(join(installed, folder));
+  for (const args of [["--port", "0"], ["etcd"], WITH_PAGE])
+    expect(
+      spawnSync(process.execPath, [join(installed, "bin/lockstep.mjs"), ...args], { encoding: "utf8" }),
+    ).toMatchObject({
+      status: 1,
+      stderr: expect.stringMatching(/^This copy.*install the tarball.*\n$/),
+    });
+}
 
 async function visit(page: Page, program: string): Promise<void> {
   const child = spawn(process.execPath, [program, "--no-open", "--port", "0"]);

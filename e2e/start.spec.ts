@@ -1,21 +1,74 @@
-import { spawn } from "node:child_process";
-import { fileURLToPath } from "node:url";
-import { leader } from "./cluster.ts";
+import { cp, mkdtemp, readdir, symlink } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { listFiles, remove, ROOT } from "../scripts/lib/files.mjs";
+import { run, start } from "../scripts/lib/process.mjs";
+import { leader, member, members, whoLeads } from "./cluster.ts";
 import { expect, test } from "./harness.ts";
 import { printedAddress } from "./program.ts";
+import { SITE } from "./site.ts";
 
-const ROOT = fileURLToPath(new URL("..", import.meta.url));
+test.describe.configure({ timeout: 180_000 });
 
-test("npm start serves the page and prints its address", async ({ page }) => {
-  test.setTimeout(180_000); // the development server bundles on the first visit
-  // It builds, and the other tests read what was built; so here it serves the sources, which is its other half.
-  const child = spawn(process.execPath, [".ci/start.mjs", "--dev", "--no-open", "--port", "0"], { cwd: ROOT });
+const START = ["scripts/run.mjs", "start", "--no-open"];
+
+/** @returns the server's output */
+async function withServer(cwd: string, flags: string[], visit: (url: string) => Promise<unknown>): Promise<string> {
+  const { child, exit } = start(process.execPath, [...START, "--port", "0", ...flags], { cwd, output: "keep" });
+  await printedAddress(child)
+    .then(visit)
+    .finally(() => child.kill());
+  return (await exit).output;
+}
+
+test("npm start without git history warns, builds only the page, and a click crashes the leader", async ({ page }) => {
+  const folder = await mkdtemp(join(tmpdir(), "lockstep 锁-"));
+  // A parent folder called "engine" must not make the bundler take every module for a part of the engine.
+  const copy = join(folder, "engine/lockstep");
   try {
-    await page.goto(`${await printedAddress(child)}?sandbox`);
-    await expect(page.getByRole("button", { name: /^n\d: / })).toHaveCount(5);
+    for (const name of await readdir(ROOT))
+      if (!/^(?:\.|dist|node_modules|recordings)/.test(name))
+        await cp(join(ROOT, name), join(copy, name), { recursive: true });
+    await symlink(join(ROOT, "node_modules"), join(copy, "node_modules"), "junction");
+    const output = await withServer(copy, [], async (url) => {
+      await page.goto(url);
+      const { id } = await whoLeads(page);
+      await member(page, id).click();
+      await expect(member(page, id)).toHaveAccessibleName(/crashed/);
+      await expect(page.locator("body")).toHaveCSS("margin", "0px");
+      await page.close();
+    });
+    expect(output).toMatch(/^Warning: Engine 7 .*\nBuilding the page …\n(?:Built the page.*)?\s+Lockstep: /);
   } finally {
-    child.kill();
+    await remove(folder);
   }
+});
+
+test("npm start serves every file of the site, rebuilds nothing the second time, and explains a taken port", async () => {
+  const paths = listFiles(SITE).filter((path) => !/^assets\/|\/preview\./.test(path));
+  await withServer(ROOT, [], async (url) => {
+    const dead = [];
+    for (const path of [...paths, "stories", "examples/mdx", "nowhere"])
+      if (!(await fetch(url + path, { method: "HEAD" })).ok) dead.push(path);
+    expect(dead).toEqual(["nowhere"]);
+    const { port } = new URL(url);
+    expect(await run(process.execPath, [...START, "--port", port], { output: "keep" })).toEqual({
+      code: 1,
+      output: `Port ${port} is in use. Choose another, or --port 0 for any free one.\n`,
+    });
+  });
+  // The notices depend on every bundle.
+  expect(await withServer(ROOT, [], (url) => fetch(`${url}LICENSES.txt`))).not.toContain("Building");
+});
+
+test("npm start --dev serves the sandbox and the stories from source", async ({ page }) => {
+  await withServer(ROOT, ["--dev"], async (url) => {
+    for (const query of ["?sandbox", "?story=figure-8"]) {
+      await page.goto(url + query);
+      await expect(members(page)).toHaveCount(5, { timeout: 90_000 });
+    }
+    await page.close();
+  });
 });
 
 test("the first picture needs no script but those that the page names", async ({ page }) => {

@@ -15,7 +15,9 @@ async function openStill(page: Page, address = "/"): Promise<void> {
   await expect(scene(page)).toBeVisible();
 }
 
-test("it plays before the engine is there, and a click on the leader waits for it", async ({ page }) => {
+test("it plays before the engine is there, and a click on the leader waits for it", { tag: "@quick" }, async ({
+  page,
+}) => {
   let arrive = (): void => undefined;
   const late = new Promise<void>((resolve) => {
     arrive = resolve;
@@ -31,7 +33,9 @@ test("it plays before the engine is there, and a click on the leader waits for i
   await expect(page.getByText("The list they keep")).toBeVisible();
 });
 
-test("two believe, an update is lost, a fence saves it, and the lock outlives the leader", async ({ page }) => {
+test("two believe, an update is lost, a fence saves it, and the lock outlives the leader", { tag: "@quick" }, async ({
+  page,
+}) => {
   await openStill(page);
   await expect(page.getByText("“I have the lock.”")).toHaveCount(2);
   await expect(button(page, "Play")).toBeVisible();

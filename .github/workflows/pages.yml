@@ -14,25 +14,23 @@ concurrency: pages
 jobs:
   publish:
     runs-on: ubuntu-latest
+    container: node:24-bookworm # runs as root, so it can install the fonts for previews
     environment:
       name: github-pages
       url: ${{ steps.deploy.outputs.page_url }}
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v6
         with:
           fetch-depth: 0 # older engines are built from their commits
-      - uses: actions/setup-node@v4
-        with:
-          node-version: 22
-          cache: npm
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - id: pages
-        uses: actions/configure-pages@v5
-      - run: sudo apt-get update && sudo apt-get install -y fonts-dejavu-core fonts-noto-cjk
+        uses: actions/configure-pages@v6
+      - run: apt-get update && apt-get install -y fonts-dejavu-core fonts-noto-cjk
       - run: npm run build -- --releases --url "$SITE"
         env:
           SITE: ${{ steps.pages.outputs.base_url }}
-      - uses: actions/upload-pages-artifact@v3
+      - uses: actions/upload-pages-artifact@v5
         with:
           path: dist
       - id: deploy
-        uses: actions/deploy-pages@v4
+        uses: actions/deploy-pages@v5

@@ -21,5 +21,9 @@ export function shownTheme(): "light" | "dark" {
 
 /** On the site that this file stands in. In another page's text it stands in none. */
 export function pageAddress(path: string): string {
-  return URL.canParse("./", location.href) ? new URL(`./${path}`, location.href).href : path;
+  try {
+    return new URL(`./${path}`, location.href).href;
+  } catch {
+    return path;
+  }
 }

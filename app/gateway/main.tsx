@@ -1,11 +1,12 @@
-/** The gateway's page: etcd's sandbox, with real programs in it. Its build has this in the place of `app/main.tsx`. */
+/** The gateway's page: etcd's sandbox, with real programs in it. */
 import "../styles/base.css";
 import { present } from "../../engine/index.ts";
 import { prepareLang } from "../i18n/use-text.ts";
 import { startPage } from "../pages/start.tsx";
-import { browser } from "../player/player.ts";
+import { browser, shareEngines } from "../player/player.ts";
 import { MAIN_WORLD } from "../store/worlds.ts";
 import { asking } from "./asking.ts";
+import { connectGateway } from "./connect.ts";
 import { GatewayPlayer } from "./player.ts";
 import { QuestionDialog } from "./question-dialog.tsx";
 
@@ -24,7 +25,11 @@ async function start(): Promise<void> {
   const ports = (document.documentElement.dataset["ports"] ?? "").split(",").map(Number);
   const token = takeToken();
   // Links lead to the site, which cannot open a socket.
-  const around = { ...browser, address: () => new URL("./", location.href).href };
+  const around = {
+    ...browser,
+    connect: shareEngines(connectGateway),
+    address: () => new URL("./", location.href).href,
+  };
   const player = new GatewayPlayer(MAIN_WORLD, around, ports, token && `ws://${location.host}/gateway/${token}`);
   // Browsers freeze tabs that are not looked at, unless they hold a lock.
   void navigator.locks.request("gateway", { mode: "shared" }, () => new Promise(() => undefined));

@@ -177,6 +177,7 @@ export const enRest = {
   "help.heading": "How to use it",
   "help.pointer": "With the pointer",
   "help.keys": "With keys",
+  "help.licences": "Licence and third-party notices",
   "help.marks": "What the marks mean",
   "help.keys.on": "Keys act on the whole page",
   "help.key.space": "play, pause",

@@ -354,6 +354,7 @@ const zhRaft = {
   "help.heading": "使用方法",
   "help.pointer": "指针操作",
   "help.keys": "按键操作",
+  "help.licences": "许可证与第三方声明",
   "help.marks": "图例",
   "help.keys.on": "按键在整个页面生效",
   "help.key.space": "播放、暂停",

@@ -50,6 +50,11 @@ export function ListPage({ outcomes }: { readonly outcomes: readonly Outcome[] }
           <Group key={name} name={name} cases={cases.filter((one) => groupOf(one) === name)} />
         ))}
       </section>
+      <p>
+        <a href="../LICENSES.txt">
+          <Both say={({ view }) => view.licences} />
+        </a>
+      </p>
     </main>
   );
 }

@@ -1,9 +1,4 @@
-/**
- * The built pages as files, for `.ci/list.mjs`. Only `browser/` of this folder runs in a browser.
- *
- * A page holds its style and script, named in its policy by their hashes: it is drawn from one answer, and the 404 page at
- * whatever address it is served.
- */
+/** The catalogue's files, for `scripts/build/catalogue.mjs`. Only `browser/` of this folder runs in a browser. */
 import type { ReactNode } from "react";
 import { renderToStaticMarkup } from "react-dom/server";
 import { assert } from "../../engine/index.ts";
@@ -30,8 +25,8 @@ export interface Site {
   readonly url?: string | undefined;
 }
 
-/** For a story's page, whose policy is that of index.html. */
 const STYLE_FILE = "stories/plain.css";
+const SCRIPT_FILE = "stories/plain.js";
 
 export function pagesOf(outcomes: readonly Outcome[], site: Site): ReadonlyMap<string, string> {
   const list = body(<ListPage outcomes={outcomes} />, "../", true);
@@ -53,9 +48,10 @@ export function pagesOf(outcomes: readonly Outcome[], site: Site): ReadonlyMap<s
       ),
     ],
     [`/${STYLE_FILE}`, style],
+    [`/${SCRIPT_FILE}`, site.script],
     ...comparePages(outcomes).map(({ path, root, title, description, main }): [string, string] => [
       `${path}index.html`,
-      lightPage(site, tags(title, description), body(main, root)),
+      lightPage(site, tags(title, description), body(main, root), root),
     ]),
     ...outcomes.flatMap((outcome) => [
       pageOf(site, outcome, ENGLISH),
@@ -72,7 +68,7 @@ function pageOf(site: Site, outcome: Outcome, words: Words): [string, string] {
   const named = tagsOf(outcome, words, site.url);
   const page = isStory(outcome)
     ? storyPage(site, outcome, named)
-    : lightPage(site, named, body(<CasePage outcome={outcome} />));
+    : lightPage(site, named, body(<CasePage outcome={outcome} />), UP);
   return [
     `/${storyPath(outcome.id, words.sandbox.lang).replace(/\/$/, "/index.html")}`,
     page.replace('lang="en"', `lang="${words.sandbox.lang}"`),
@@ -87,13 +83,22 @@ function homeOf({ index, url }: Site, outcomes: readonly Outcome[]): [string, st
   return [["/index.html", index.replace("</head>", () => `${preview}</head>`)]];
 }
 
-function lightPage({ index, script, hash }: Site, named: string, content: string): string {
-  const policy = `default-src 'none'; base-uri 'none'; form-action 'none'; script-src ${hash(script)}; style-src ${hash(style)}; img-src data:`;
+/**
+ * @param root the relative path to the shared style and script. Without it they are inlined: the list renders from a
+ * single response, and the 404 page is served at any depth.
+ */
+function lightPage({ index, script, hash }: Site, named: string, content: string, root?: string): string {
+  const source = (inline: string): string => (root === undefined ? hash(inline) : "'self'");
+  const assets =
+    root === undefined
+      ? `<style>${style}</style><script>${script}</script>`
+      : `<link rel="stylesheet" href="${root}${STYLE_FILE}"><script src="${root}${SCRIPT_FILE}"></script>`;
+  const policy = `default-src 'none'; base-uri 'none'; form-action 'none'; script-src ${source(script)}; style-src ${source(style)}; img-src data:`;
   const shared = index.match(/<(?:meta\s+name="(?:viewport|color-scheme)"|link\s+rel="icon")[^>]*>/g) ?? [];
   return `<!doctype html>
 <html lang="en"><head><meta charset="utf-8"><meta http-equiv="Content-Security-Policy" content="${policy}">
 ${shared.join("")}${named}
-<style>${style}</style><script>${script}</script>
+${assets}
 </head><body>${content}</body></html>
 `;
 }

@@ -102,6 +102,11 @@ export default function HelpDialog({ keys, onKeys, onClose }: Props) {
           </ul>
         </Part>
       </div>
+      <p>
+        <a href="LICENSES.txt" target="_blank">
+          {text("help.licences")}
+        </a>
+      </p>
     </Dialog>
   );
 }

@@ -9,11 +9,12 @@ import type { Coordinator } from "../../engine/index.ts";
 import { startCoordinatorWorker } from "../../engine/worker/start.ts";
 import { type Engine, EngineFailure, messageOf, type ProgramName, watched } from "./engine.ts";
 
-export async function connectProgram(name: ProgramName, program: string): Promise<Engine> {
+export async function connectProgram(name: ProgramName, program: string, fallback = loadInPage): Promise<Engine> {
   try {
     return await connectWorker(name, program);
   } catch (error) {
-    return await connectInPage(name, messageOf(error));
+    const coordinator = await fallback(name);
+    return { name, coordinator, inPageBecause: messageOf(error), lastError: () => null, dispose: () => undefined };
   }
 }
 
@@ -53,16 +54,10 @@ async function firstAnswer(coordinator: Pick<Coordinator, "close">): Promise<voi
   }
 }
 
-/** Fetched only where it is needed: most pages run it in the worker. */
-async function connectInPage(name: ProgramName, because: string): Promise<Engine> {
+/** Loaded on demand, because nearly every page can start a worker. */
+async function loadInPage(name: ProgramName): Promise<Coordinator> {
   const { inPageCoordinator } = await (name === "register"
     ? import("../../engine/worker/in-page.ts")
     : import("../../engine/worker/in-page-systems.ts"));
-  return {
-    name,
-    coordinator: inPageCoordinator(),
-    inPageBecause: because,
-    lastError: () => null,
-    dispose: () => undefined,
-  };
+  return inPageCoordinator();
 }

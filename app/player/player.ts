@@ -2,34 +2,35 @@
 import type { WorldId } from "../../engine/index.ts";
 import { connectEngine } from "./connect.ts";
 import type { Player } from "./controls.ts";
-import type { Engine, ProgramName } from "./engine.ts";
+import type { Connect, Engine, ProgramName } from "./engine.ts";
 import { type Surroundings, WorldPlayer } from "./world-player.ts";
 
 export type { FrameListener, Player } from "./controls.ts";
 
-/** One engine of each program for all players of the page; none before the first asks for it, and after it was given up. */
-const shared = new Map<ProgramName, Promise<Engine>>();
-
-async function sharedEngine(name: ProgramName): Promise<Engine> {
-  const starting = shared.get(name) ?? connectEngine(name);
-  shared.set(name, starting);
-  try {
-    const engine = await starting;
-    return {
-      ...engine,
-      dispose: () => {
-        engine.dispose();
-        if (shared.get(name) === starting) shared.delete(name);
-      },
-    };
-  } catch (error) {
-    if (shared.get(name) === starting) shared.delete(name);
-    throw error;
-  }
+/** Keeps one engine per program for all players of the page. It starts on first use, and again after it was disposed. */
+export function shareEngines(connect: Connect): Connect {
+  const shared = new Map<ProgramName, Promise<Engine>>();
+  return async (name) => {
+    const starting = shared.get(name) ?? connect(name);
+    shared.set(name, starting);
+    try {
+      const engine = await starting;
+      return {
+        ...engine,
+        dispose: () => {
+          engine.dispose();
+          if (shared.get(name) === starting) shared.delete(name);
+        },
+      };
+    } catch (error) {
+      if (shared.get(name) === starting) shared.delete(name);
+      throw error;
+    }
+  };
 }
 
 export const browser: Surroundings = {
-  connect: sharedEngine,
+  connect: shareEngines(connectEngine),
   requestFrame: (callback, restMs) => {
     let frame = 0;
     const ask = (): void => {

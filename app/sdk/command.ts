@@ -1,4 +1,4 @@
-/** The package has this type spelt out, from the engine's schema (`.ci/sdk.mjs`). */
+/** The package has this type spelt out, from the engine's schema (`scripts/build/sdk.mjs`). */
 import type { Command as EngineCommand, ProcessId } from "../../engine/index.ts";
 
 /** A host names processes by plain strings. */

@@ -5,6 +5,7 @@ import { LAB_EN } from "./stage/en.ts";
 export const EN = {
   other: "中文",
   stories: "All stories",
+  licences: "Licences",
   locks: "Locks",
   sandboxes: "Sandboxes",
   share: "Share",

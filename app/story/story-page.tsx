@@ -1,6 +1,7 @@
 /** A story: its words on one side, its stage on the other, its time below. */
 import { useEffect } from "react";
 import { COURSE } from "virtual:course";
+import { siteAddress } from "./addresses.ts";
 import { Further } from "./further.tsx";
 import { Head } from "./head.tsx";
 import { Notices } from "./notices.tsx";
@@ -40,7 +41,8 @@ export function StoryPage() {
         <p className={css["real"]}>
           {id === COURSE[0]?.id
             ? words.realLock
-            : `${words.of(script.term)} · ${system === undefined ? words.realRaft : words.lab.real(system)}`}
+            : `${words.of(script.term)} · ${system === undefined ? words.realRaft : words.lab.real(system)}`}{" "}
+          <a href={siteAddress("LICENSES.txt")}>{words.licences}</a>
         </p>
       </main>
     </div>

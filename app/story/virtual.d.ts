@@ -1,4 +1,4 @@
-/** Made by the build (`.ci/course.ts`): the stories that have scenes, in order. The first comes with the page. */
+/** Made by the build (`scripts/vite/story-data.mjs`): the stories that have scenes, in order. The first comes with the page. */
 declare module "virtual:course" {
   export const COURSE: readonly {
     readonly id: string;

@@ -6,6 +6,7 @@ import { LAB_ZH } from "./stage/zh.ts";
 export const ZH: typeof EN = {
   other: "English",
   stories: "全部场景",
+  licences: "许可证",
   locks: "锁",
   sandboxes: "沙盒",
   share: "分享",

@@ -1,7 +1,7 @@
 /** Released exports, types and command-line flags. */
 import { mkdirSync, writeFileSync } from "node:fs";
 import { expect, test } from "@playwright/test";
-import { run, runPackage, TOOLS } from "../../.ci/programs.mjs";
+import { run, runPackage, TOOLS } from "../../scripts/lib/process.mjs";
 import { words } from "./surface.ts";
 
 for (const [specifier, names] of Object.entries({

@@ -10,7 +10,7 @@ import { RUN_FILES, RUNS_8 } from "../links/corpus.ts";
 it("the corpus of engine 8 is complete", () => expect([RUNS_8.length, RUN_FILES.length]).toEqual([18, 4]));
 
 it.each(RUNS_8)("$name replays, with its branches", async ({ packed, kept }) => {
-  const decoded = await decodeLink(`#s=${packed}`);
+  const decoded = decodeLink(`#s=${packed}`);
   assert(decoded.ok);
   const { spec, commands, at, futures = [] } = decoded.value;
   const later = { commands, at: at + Math.round((kept.later.seconds - kept.moment.seconds) * SECOND) };

@@ -104,3 +104,9 @@ test("hosts that block frames or workers are told the cure", async ({ context, h
   await expect(page.frameLocator("iframe").getByText("worker-src blob:")).toBeVisible();
   await expect(members(page.frameLocator("iframe"))).toHaveCount(5);
 });
+
+test("an embed plays in a browser without URL.canParse, such as Safari 16", async ({ page }) => {
+  await page.addInitScript(() => Reflect.deleteProperty(URL, "canParse"));
+  await page.goto("/embed.html#story=figure-8&start=now");
+  await expect(page.getByRole("button", { name: "Pause", exact: true })).toBeVisible();
+});

@@ -3,11 +3,12 @@ import { once } from "node:events";
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { createServer, type RequestListener } from "node:http";
 import type { AddressInfo } from "node:net";
-import { fileURLToPath } from "node:url";
+import { fileURLToPath, pathToFileURL } from "node:url";
 import type { Page } from "@playwright/test";
 import type { connect, mount, Options, Stage } from "../../app/sdk/embed.ts";
 import { answer } from "../../bin/server.mjs";
 import { test as base } from "../harness.ts";
+import { SITE } from "../site.ts";
 
 export { expect } from "../harness.ts";
 
@@ -17,7 +18,7 @@ declare global {
   var heard: { readonly type: string; readonly at: number }[];
 }
 
-export const DIST = new URL("../../dist/", import.meta.url);
+export const DIST = pathToFileURL(`${SITE}/`);
 
 interface Hosts {
   /** Ours, under a sub-path. */

@@ -45,10 +45,9 @@ test("the SDK's page crashes the leader", async ({ page, hosts }) => {
   await expect(page.frameLocator("iframe").getByRole("button", { name: /^n\d: crashed/ })).toHaveCount(1);
 });
 
-test("the dialog's line plays on a dark Chinese page that has just the policy that it names", async ({
-  page,
-  hosts,
-}) => {
+test("the dialog's line plays on a dark Chinese page that has just the policy that it names", {
+  tag: "@quick",
+}, async ({ page, hosts }) => {
   await page.goto(`${hosts.site}?story=figure-8&autoplay=0`);
   await page.getByRole("button", { name: "Embed" }).click();
   const dialog = page.getByRole("dialog");

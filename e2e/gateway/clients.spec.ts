@@ -41,11 +41,12 @@ function lockstepEtcd(...args: readonly string[]): string[] {
 const ended = (code: number, words: string): Ended => ({ code, output: expect.stringContaining(words) as never });
 
 for (const [name, says, command] of CLIENTS) {
-  test(`${name} passes against the cluster in Node`, async ({ start }) => {
+  const tag = name === "etcd3" ? ["@quick"] : [];
+  test(`${name} passes against the cluster in Node`, { tag }, async ({ start }) => {
     expect(await start(lockstepEtcd("--", ...command()), QUICK)).toEqual(ended(0, says));
   });
 
-  test(`${name} passes against the page, and stands on its stage`, async ({ page, gateway }) => {
+  test(`${name} passes against the page, and stands on its stage`, { tag }, async ({ page, gateway }) => {
     expect(await gateway.start(command(), QUICK)).toEqual(ended(0, says));
     if (process.platform === "linux") await expect(page.getByRole("group", { name }).first()).toBeVisible();
   });
@@ -73,11 +74,20 @@ test("the Go lock outlasts the leader, and the printed link replays that on the 
   expect(hashIn(await shareLink(page))).toBe(JSON.parse(readFileSync(runFile(), "utf8")).hash);
 });
 
-test("lockstep etcd ends with its command's code, or says what is wrong", async ({ start }) => {
+test("lockstep etcd ends with its command's code, or says what is wrong", { tag: "@quick" }, async ({ start }) => {
   const exits = lockstepEtcd("--fault", "at 1s, heal", "--", process.execPath, "-e", "process.exit(5)");
   expect(await start(exits)).toEqual(ended(5, "never struck: at 1s, heal"));
   expect(await start(lockstepEtcd("--", "./no-such-program"))).toEqual(ended(127, "command not found"));
   expect(await start(lockstepEtcd("--fault", "at 1s, crash n7"))).toEqual(ended(2, "line 1: There is no n7"));
+});
+
+test("lockstep etcd passes arguments unchanged, with or without the separator", { tag: "@quick" }, async ({
+  start,
+}) => {
+  const args = ["TestA|TestB", String.raw`C:\Program Files\锁`, '"%PATH%" ^&', "", "--seed"];
+  const echo = [process.execPath, "-p", "JSON.stringify(process.argv.slice(1))", ...args];
+  for (const command of [["--", ...echo], echo])
+    expect(await start(lockstepEtcd(...command))).toEqual(ended(0, JSON.stringify(args)));
 });
 
 test("with a certificate, the ports take TLS too", async ({ start }) => {

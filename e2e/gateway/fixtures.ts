@@ -1,6 +1,6 @@
-/** The gateway's page with real programs beside it. Needs `node .ci/gateway.mjs` first; `npm test` does that. */
-import { type ChildProcess, spawn } from "node:child_process";
-import { ROOT, which } from "../../.ci/programs.mjs";
+/** The gateway's page with real programs beside it. */
+import type { ChildProcess } from "node:child_process";
+import { start as spawn, which } from "../../scripts/lib/process.mjs";
 import { findEtcd } from "../../engine/cli/etcd/installed.ts";
 import { launch, type Launched, WITH_PAGE } from "../../engine/cli/gateway/launch.ts";
 import { NEWEST } from "../../engine/index.ts";
@@ -26,13 +26,10 @@ export const test = base.extend<{ start: Start; gateway: Launched & { readonly s
   ],
   async start({ browserName: _any }, use) {
     const children: ChildProcess[] = [];
-    await use(([program = "", ...args], env) => {
-      const child = spawn(program, args, { cwd: ROOT, env: { ...process.env, ...env } });
+    await use(([program = "", ...args], env = {}) => {
+      const { child, exit } = spawn(program, args, { env, output: "keep" });
       children.push(child);
-      let output = "";
-      for (const stream of [child.stdout, child.stderr])
-        stream.on("data", (chunk: Buffer) => (output += chunk.toString()));
-      return new Promise((resolve) => child.on("close", (code) => resolve({ code, output })));
+      return exit;
     });
     for (const child of children) child.kill("SIGKILL");
   },

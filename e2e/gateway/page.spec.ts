@@ -4,7 +4,7 @@ import { get, type IncomingMessage } from "node:http";
 import { join } from "node:path";
 import { inflateRawSync } from "node:zlib";
 import { AxeBuilder } from "@axe-core/playwright";
-import { ROOT } from "../../.ci/programs.mjs";
+import { ROOT } from "../../scripts/lib/files.mjs";
 import { filesIn } from "../../bin/server.mjs";
 import { Client } from "../../engine/cli/gateway/client.ts";
 import { hashIn, leader, shareLink } from "../cluster.ts";

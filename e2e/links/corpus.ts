@@ -2,6 +2,7 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { deflateRawSync } from "node:zlib";
 import { present } from "../../engine/base/assert.ts";
+import { SITE } from "../site.ts";
 
 /** The state of a run at one moment, as the embed protocol reported it. */
 export interface Observed {
@@ -55,5 +56,5 @@ export const RUNS_8 = [
   }),
 ];
 
-/** After `npm run build -- --releases`. */
-export const HAS_V7 = existsSync(new URL("../../dist/v7", import.meta.url));
+export const HAS_V7 = existsSync(`${SITE}/v7`);
+export const NO_V7 = "engine 7 is not built: it needs the git history and npm run build -- --releases";

@@ -5,7 +5,7 @@ import { SECOND } from "../../engine/index.ts";
 import { Run } from "../../engine/scenario/run.ts";
 import { leader, virtualTime } from "../cluster.ts";
 import { EMBED_FILE, expect, test } from "../harness.ts";
-import { HAS_V7, linkNamed } from "./corpus.ts";
+import { HAS_V7, linkNamed, NO_V7 } from "./corpus.ts";
 import { arrive } from "./page-facts.mjs";
 
 const OLD = linkNamed("raft-split").address;
@@ -79,7 +79,7 @@ test("the single file on a disk tells an older link anew", async ({ page }) => {
 });
 
 test("in a sandboxed frame an older link finds its engine, and the way to today's", async ({ page, baseURL }) => {
-  test.skip(!HAS_V7, "needs npm run build -- --releases");
+  test.skip(!HAS_V7, NO_V7);
   await page.setContent(
     `<iframe sandbox="allow-scripts" width="900" height="480" src="${baseURL}/embed.html${OLD}"></iframe>`,
   );

@@ -1,6 +1,6 @@
 import { ENGINE_VERSION } from "../../engine/scenario/version.ts";
 import { expect, test } from "../harness.ts";
-import { CORPUS, HAS_V7 } from "./corpus.ts";
+import { CORPUS, HAS_V7, NO_V7 } from "./corpus.ts";
 import { arrive, consoleOf, keysOf, lookOf, runOf, stageOf, unpack } from "./page-facts.mjs";
 
 for (const { name, address, locale, shown } of CORPUS)
@@ -19,7 +19,7 @@ for (const { name, address, locale, shown } of CORPUS)
     }
 
     test("shows what it showed", async ({ page }) => {
-      test.skip(body.v === 7 && !HAS_V7, "needs npm run build -- --releases");
+      test.skip(body.v === 7 && !HAS_V7, NO_V7);
       const { keys, console: typed, run, ...stage } = shown.facts;
       await page.goto(`/${address}`);
       await arrive(page, body.at);

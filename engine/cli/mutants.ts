@@ -4,7 +4,8 @@
  * First the engine as it is must pass what the mutants fail. Ends with 1 when a mutant lives, or only something else
  * than what was meant to has caught it.
  */
-import { mkdtempSync, rmSync } from "node:fs";
+import { mkdtempSync } from "node:fs";
+import { rm } from "node:fs/promises";
 import { availableParallelism, tmpdir } from "node:os";
 import { join } from "node:path";
 import { CASE_NAMES } from "./mutants/cases.ts";
@@ -68,7 +69,7 @@ export async function mutants(args: readonly string[]): Promise<number> {
     else print(`${rows.length - living.length} caught, ${living.length} not`);
     return living.length === 0 ? 0 : 1;
   } finally {
-    rmSync(folder, { recursive: true, force: true });
+    await rm(folder, { recursive: true, force: true });
   }
 }
 

@@ -1,4 +1,5 @@
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { mkdtempSync, readdirSync, readFileSync } from "node:fs";
+import { rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it, onTestFinished, vi } from "vitest";
@@ -41,7 +42,7 @@ it("a comparison that breaks counts as failed, and the others go on", async () =
 
 it("a release has a file of its own only while it answers otherwise", () => {
   const root = mkdtempSync(join(tmpdir(), "lockstep-recordings-"));
-  onTestFinished(() => rmSync(root, { recursive: true }));
+  onTestFinished(() => rm(root, { recursive: true }));
   const record = (release: string, reply: number) => keep(root, "a", release, [{ op: "case" }, { op: "cmd", reply }]);
   const sharing = () => releasesIn(linesOf(readFileSync(join(root, "1.0.0/a.jsonl"), "utf8"))[0], "");
   record("1.0.0", 1);

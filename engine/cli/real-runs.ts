@@ -1,8 +1,9 @@
 /** `--live` and `--record` as far as they are alike for Redis and ZooKeeper. */
 /* oxlint-disable no-await-in-loop -- one server at a time */
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
+import { removeSync } from "./remove.ts";
 import { findServer, type Installed, type RealSystem, releaseAmong } from "./real-system.ts";
 import { RECORDINGS } from "./recordings.ts";
 import { type Line, linesOf, releasesIn, textOf } from "./trace-lines.ts";
@@ -91,7 +92,7 @@ export function keep(root: string, name: string, release: string, [head, ...step
     writeFileSync(own, text);
     return "written";
   }
-  if (twin !== own) rmSync(own, { force: true });
+  if (twin !== own) removeSync(own);
   return `the same as ${basename(dirname(twin))}`;
 }
 

@@ -2,9 +2,9 @@
  * Finds a real server: the one that is installed, or else one that is fetched, once, and kept in the user's
  * cache.
  */
-import { spawnSync } from "node:child_process";
 import { homedir } from "node:os";
 import { join } from "node:path";
+import spawn from "cross-spawn";
 import { UsageError } from "./usage.ts";
 
 export interface Installed {
@@ -75,10 +75,10 @@ function kept(system: RealSystem, release: string): Installed | string {
 
 /** Runs the first of these package managers that is there. @returns what went wrong */
 export function fetchWith(tools: readonly string[], args: readonly string[]): string | null {
-  const tool = tools.find((one) => spawnSync(one, ["--version"]).status === 0);
+  const tool = tools.find((one) => spawn.sync(one, ["--version"]).status === 0);
   if (tool === undefined) return `fetching it needs ${tools.join(" or ")}`;
   process.stderr.write(`fetching it, once: ${tool} ${args.join(" ")}\n`);
-  return spawnSync(tool, args, { stdio: "ignore", timeout: FETCH_WITHIN_MS }).status === 0
+  return spawn.sync(tool, args, { stdio: "ignore", timeout: FETCH_WITHIN_MS }).status === 0
     ? null
     : `${tool} could not fetch it`;
 }

@@ -1,11 +1,11 @@
 /**
- * The coordinator of the gateway's page, whose build puts it in the place of the usual one. It holds the socket and keeps
- * time itself: a tab that is not looked at has no frames, but its workers' timers go on.
+ * The coordinator of the gateway's page. It holds the socket and keeps time itself: a hidden tab gets no animation
+ * frames, but its workers' timers go on.
  */
 import { type DoorStatus, type Heard, REPLACED, type Said } from "../gateway/protocol.ts";
 import { Session } from "../gateway/session.ts";
 import type { Kit } from "../scenario/kit.ts";
-import { createCoordinator as createUsual, type Turns } from "./coordinator.ts";
+import { createCoordinator, type Turns } from "./coordinator.ts";
 import type { Coordinator, WorldId } from "./protocol.ts";
 
 export interface GatewayCoordinator extends Coordinator {
@@ -18,10 +18,10 @@ export interface GatewayCoordinator extends Coordinator {
 const TELLS_EVERY_MS = 1_000;
 const LARGE_BYTES = 65_536;
 
-export function createCoordinator(kit: Kit, makeWorker: (() => Worker) | null): GatewayCoordinator {
+export function createGatewayCoordinator(kit: Kit, makeWorker: (() => Worker) | null): GatewayCoordinator {
   const doors = new Map<WorldId, Door>();
   let inTurn: Turns;
-  const usual = createUsual(kit, makeWorker, (turns) => (inTurn = turns));
+  const usual = createCoordinator(kit, makeWorker, (turns) => (inTurn = turns));
   return {
     ...usual,
     async attach(world, url, tell) {

@@ -5,6 +5,6 @@ import { createCoordinator } from "./coordinator.ts";
 import type { Coordinator } from "./protocol.ts";
 import { createReteller } from "./reteller.ts";
 
-export function inPageCoordinator(): Coordinator {
-  return { ...createCoordinator(SYSTEMS_KIT, null), ...createReteller(SYSTEMS_KIT), ...createCharting() };
+export function inPageCoordinator(create = createCoordinator): Coordinator {
+  return { ...create(SYSTEMS_KIT, null), ...createReteller(SYSTEMS_KIT), ...createCharting() };
 }

@@ -13,9 +13,9 @@ import type { Reteller } from "./protocol.ts";
 
 declare const self: DedicatedWorkerGlobalScope & { readonly lockstepProgram?: string };
 
-export function runProgram(kit: Kit, reteller?: Reteller): void {
+export function runProgram(kit: Kit, reteller?: Reteller, create = createCoordinator): void {
   if (self.name === "process") return runProcessThread(self, kit.build);
   const program = self.lockstepProgram;
   const url = program === undefined ? null : URL.createObjectURL(new Blob([program], { type: "text/javascript" }));
-  expose({ ...createCoordinator(kit, url === null ? null : () => new Worker(url, { name: "process" })), ...reteller });
+  expose({ ...create(kit, url === null ? null : () => new Worker(url, { name: "process" })), ...reteller });
 }

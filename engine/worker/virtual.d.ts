@@ -1,11 +1,5 @@
-/** Made by the build (`vite.config.ts`): `program.ts` with all that it imports, as the text of a classic script. */
-declare module "virtual:worker-program" {
-  const program: string;
-  export default program;
-}
-
-/** Likewise `program-systems.ts`. */
-declare module "virtual:worker-program-systems" {
+/** `virtual:worker-NAME` is `NAME.ts` of this folder, bundled into a classic script by `scripts/vite/workers.mjs`. */
+declare module "virtual:worker-*" {
   const program: string;
   export default program;
 }

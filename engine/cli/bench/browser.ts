@@ -18,7 +18,7 @@ export interface Stand {
   readonly newPage: () => Promise<Opened>;
 }
 
-/** `.ci/cli.mjs` names the browser; where nobody does, it is Debian's, or Playwright's own. */
+/** `scripts/cli.mjs` names the browser; where nobody does, it is Debian's, or Playwright's own. */
 const DEBIANS = "/usr/bin/chromium";
 
 export async function withStand<T>(say: (line: string) => void, work: (stand: Stand) => Promise<T>): Promise<T> {

@@ -1,6 +1,4 @@
 /** Real connections to the gateway, in both forms, and to a real etcd of one member in the same run. */
-import { execFileSync } from "node:child_process";
-import { join } from "node:path";
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import type { LeaseId } from "../../etcd/api/ids.ts";
@@ -14,7 +12,7 @@ import type { OutsideInput } from "../../sim/commands/outside.ts";
 import { findEtcd } from "../etcd/installed.ts";
 import { RealEtcd } from "../etcd/real-server.ts";
 import { bytesOf, Client } from "../gateway/client.ts";
-import { launch, LOCKSTEP, WITH_PAGE } from "../gateway/launch.ts";
+import { launch, WITH_PAGE } from "../gateway/launch.ts";
 import { type Benchmark, type Measured, median, stopwatch } from "./benchmark.ts";
 import { withBrowser } from "./browser.ts";
 
@@ -74,7 +72,6 @@ async function inNode(): Promise<Load> {
 }
 
 async function inPage(): Promise<Load> {
-  execFileSync(process.execPath, [join(LOCKSTEP, "../../.ci/gateway.mjs")]);
   const { child, endpoints, address } = await launch(WITH_PAGE);
   return await withBrowser(async (browser) => {
     const page = await browser.newPage({ viewport: { width: 1_280, height: 800 }, locale: "en-US" });

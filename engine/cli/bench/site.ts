@@ -1,6 +1,6 @@
 /** The built site, served as a static host would: compressed, from memory. */
 import { execFile } from "node:child_process";
-import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
+import { readdirSync, readFileSync, statSync } from "node:fs";
 import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { extname, join } from "node:path";
@@ -30,7 +30,9 @@ export interface Site {
 }
 
 export async function openSite(say: (line: string) => void): Promise<Site> {
-  if (isStale()) await build(say);
+  say("building the site …");
+  // An exceeded size budget is a result of the benchmark, not a reason to stop it.
+  await promisify(execFile)(process.execPath, [join(ROOT, "scripts/run.mjs"), "build", "--any-size"]);
   const files = new Map<string, File>();
   for (const name of readdirSync(DIST, { recursive: true, encoding: "utf8" })) {
     const path = join(DIST, name);
@@ -63,29 +65,4 @@ function listen(server: Server): Promise<number> {
     server.once("error", reject);
     server.listen(0, "127.0.0.1", () => resolve((server.address() as AddressInfo).port));
   });
-}
-
-/** Older than some source that it is made from. */
-function isStale(): boolean {
-  const built = join(DIST, "index.html");
-  if (!existsSync(built)) return true;
-  const at = statSync(built).mtimeMs;
-  const sources = ["app", "engine"].flatMap((folder) =>
-    readdirSync(join(ROOT, folder), { recursive: true, encoding: "utf8" })
-      .map((name) => join(folder, name))
-      .filter((name) => /\.(?:tsx?|css)$/.test(name) && !/\.test\.|^engine.cli/.test(name)),
-  );
-  return [...sources, "index.html", "vite.config.ts", "package-lock.json"].some(
-    (name) => statSync(join(ROOT, name)).mtimeMs > at,
-  );
-}
-
-/** A build that is over its size has still been made: here that is a figure like the others. */
-async function build(say: (line: string) => void): Promise<void> {
-  say("building the site …");
-  try {
-    await promisify(execFile)(process.execPath, [join(ROOT, ".ci/build.mjs")]);
-  } catch (error) {
-    if (isStale()) throw error;
-  }
 }

@@ -1,7 +1,8 @@
-import { mkdtempSync, rmSync } from "node:fs";
+import { mkdtempSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it, onTestFinished, vi } from "vitest";
+import { removeSync } from "../remove.ts";
 import { live } from "./live.ts";
 
 it("without etcd and without Go a live comparison is skipped with a line, and does not fail", async () => {
@@ -11,7 +12,7 @@ it("without etcd and without Go a live comparison is skipped with a line, and do
   onTestFinished(() => {
     vi.unstubAllEnvs();
     write.mockRestore();
-    rmSync(empty, { recursive: true });
+    removeSync(empty);
   });
   expect(await live(["1"])).toBe(0);
   expect(write.mock.calls).toEqual([["skipped: etcd 3.7.4 is not installed, and building it needs Go\n"]]);

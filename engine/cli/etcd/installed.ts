@@ -3,9 +3,10 @@
  * user's cache.
  */
 import { spawnSync } from "node:child_process";
-import { existsSync, mkdirSync, mkdtempSync, renameSync, rmSync } from "node:fs";
+import { existsSync, mkdirSync, mkdtempSync, renameSync } from "node:fs";
 import { homedir } from "node:os";
 import { dirname, join } from "node:path";
+import { removeSync } from "../remove.ts";
 import { NEWEST } from "../../etcd/releases.ts";
 import { UsageError } from "../usage.ts";
 
@@ -76,6 +77,6 @@ function build(release: string, folder: string): string | null {
     for (const [name] of programs) renameSync(join(cwd, name), join(folder, name));
     return null;
   } finally {
-    rmSync(cwd, { recursive: true, force: true });
+    removeSync(cwd);
   }
 }

@@ -1,6 +1,7 @@
 /** The etcd that is installed, as one member on loopback. */
 import { type ChildProcess, spawn } from "node:child_process";
-import { mkdtempSync, rmSync } from "node:fs";
+import { mkdtempSync } from "node:fs";
+import { rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { freePort, until } from "../loopback.ts";
@@ -74,7 +75,7 @@ export class RealEtcd {
 
   async destroy(): Promise<void> {
     await this.#stop("SIGKILL");
-    rmSync(this.#folder, { recursive: true, force: true });
+    await rm(this.#folder, { recursive: true, force: true });
   }
 }
 

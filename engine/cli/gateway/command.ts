@@ -1,9 +1,9 @@
 /** `lockstep etcd`: a cluster for as long as a command runs. Its own lines go to standard error. */
-import { spawn } from "node:child_process";
-import { accessSync, constants as files, mkdtempSync, readFileSync, writeFileSync } from "node:fs";
+import { accessSync, constants as files, mkdtempSync, writeFileSync } from "node:fs";
 import { constants, tmpdir } from "node:os";
 import { dirname, join, resolve as absolute } from "node:path";
 import { parseArgs } from "node:util";
+import spawn from "cross-spawn";
 import type { Etcd, EtcdOptions, Report } from "../../../bin/etcd.mjs";
 import { RULES } from "../../check/violation.ts";
 import { RELEASES } from "../../etcd/releases.ts";
@@ -12,6 +12,7 @@ import { vocabulary } from "../../gateway/faults/vocabulary.ts";
 import { RUN_FILE_ENDING } from "../../scenario/run-file.ts";
 import { startEtcd } from "./cluster.ts";
 import { numberIn, portOptions } from "./options.ts";
+import { readTextFile } from "./text-file.ts";
 
 const HELP = `Usage: lockstep etcd [flags] [-- COMMAND …]
 
@@ -54,11 +55,11 @@ type Flags = ReturnType<typeof parseArgs<{ options: typeof FLAGS }>>["values"];
 
 /** @returns the exit code */
 export async function etcdCommand(args: readonly string[]): Promise<number> {
-  const end = args.includes("--") ? args.indexOf("--") : args.length;
+  const { own, command } = splitArguments(args);
   let flags: Flags = {};
   let etcd: Etcd;
   try {
-    flags = parseArgs({ args: args.slice(0, end), options: FLAGS }).values;
+    flags = parseArgs({ args: own, options: FLAGS }).values;
     if (flags.help || flags["list-faults"]) return print(flags.help ? HELP : listOfFaults());
     etcd = await startEtcd(optionsOf(flags));
   } catch (error) {
@@ -67,11 +68,19 @@ export async function etcdCommand(args: readonly string[]): Promise<number> {
     return 2;
   }
   say(`etcd at ${etcd.endpoints.join()}`);
-  const code = await run(args.slice(end + 1), etcd.env);
+  const code = await run(command, etcd.env);
   const report = await etcd.stop();
   tell(report);
   keep(report, flags);
   return code === 0 && report.broken !== null ? 1 : code;
+}
+
+/** The command starts after `--`, or at the first word that is not a flag, because PowerShell can drop the `--`. */
+function splitArguments(args: readonly string[]): { own: string[]; command: string[] } {
+  const { tokens } = parseArgs({ args: [...args], options: FLAGS, strict: false, tokens: true });
+  const first = tokens.find(({ kind }) => kind !== "option")?.index ?? args.length;
+  const end = args.includes("--") ? args.indexOf("--") : first;
+  return { own: args.slice(0, end), command: args.slice(args[end] === "--" ? end + 1 : end) };
 }
 
 function optionsOf({ seed, members, release, faults, fault = [], page, out, ...rest }: Flags): EtcdOptions {
@@ -83,7 +92,7 @@ function optionsOf({ seed, members, release, faults, fault = [], page, out, ...r
     members: members === undefined ? undefined : numberIn(members),
     ...portOptions(rest),
     release: release as EtcdOptions["release"],
-    faults: [...(faults === undefined ? [] : [readFileSync(faults, "utf8").trimEnd()]), ...fault].join("\n"),
+    faults: [...(faults === undefined ? [] : [readTextFile(faults).trimEnd()]), ...fault].join("\n"),
     onStrike: (strike) => say(`${strike.seconds.toFixed(3)} s: ${strike.fault} (${strike.struck.join(", ")})`),
   };
 }
@@ -92,8 +101,7 @@ function optionsOf({ seed, members, release, faults, fault = [], page, out, ...r
 function run([program, ...args]: readonly string[], env: Etcd["env"]): Promise<number> {
   return new Promise((resolve) => {
     if (program === undefined) return SIGNALS.forEach((signal) => process.once(signal, () => resolve(0)));
-    const shell = process.platform === "win32"; // npm and mvn are .cmd files there
-    const child = spawn(program, args, { stdio: "inherit", env: { ...process.env, ...env }, shell });
+    const child = spawn(program, args, { stdio: "inherit", env: { ...process.env, ...env } });
     for (const signal of SIGNALS) process.once(signal, () => child.kill(signal));
     child.on("exit", (code, signal) => resolve(code ?? 128 + constants.signals[signal ?? "SIGKILL"]));
     child.on("error", ({ code, message }: NodeJS.ErrnoException) => {

@@ -1,6 +1,6 @@
 /** What both forms of the gateway are told, checked. */
-import { readFileSync } from "node:fs";
 import * as v from "valibot";
+import { readTextFile } from "./text-file.ts";
 import type { EtcdOptions } from "../../../bin/etcd.mjs";
 import { RELEASES } from "../../etcd/releases.ts";
 import { MEMBERS_MAX } from "../../sim/command.ts";
@@ -45,6 +45,6 @@ export type PortFlags = Readonly<Partial<Record<"ports" | "cert-file" | "key-fil
 /** Of the flags that both forms have. */
 export function portOptions({ ports, "cert-file": cert, "key-file": key }: PortFlags): EtcdOptions {
   if (!cert !== !key) throw new UsageError("--cert-file and --key-file go together.");
-  const tls = cert && key ? { cert: readFileSync(cert, "utf8"), key: readFileSync(key, "utf8") } : undefined;
+  const tls = cert && key ? { cert: readTextFile(cert), key: readTextFile(key) } : undefined;
   return { ports: ports?.split(",").map(numberIn), tls };
 }

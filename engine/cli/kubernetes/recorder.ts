@@ -2,7 +2,7 @@
 /* oxlint-disable no-await-in-loop -- one request after the other */
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
-import { cpSync, mkdirSync, writeFileSync } from "node:fs";
+import { copyFileSync, mkdirSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { LOCK } from "../../labs/locks/kube-lease/lock.ts";
@@ -12,7 +12,9 @@ import { ELECTED, type KubeLine, Placeholders } from "./recording.ts";
 
 /** Not optimised, which is quicker to build. @returns the program */
 export function buildElectors(folder: string): string {
-  cpSync(join(import.meta.dirname, "electors"), folder, { recursive: true });
+  const sources = join(import.meta.dirname, "electors");
+  mkdirSync(folder, { recursive: true });
+  for (const name of readdirSync(sources)) copyFileSync(join(sources, name), join(folder, name));
   for (const variant of Object.keys(LOCK.variants)) {
     mkdirSync(join(folder, variant));
     writeFileSync(join(folder, variant, "listing.go"), listingSource(`${LOCK.id}-${variant}`, "go"));

@@ -1,4 +1,5 @@
-import { mkdtempSync, rmSync } from "node:fs";
+import { mkdtempSync } from "node:fs";
+import { rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
@@ -30,7 +31,7 @@ describe("a planted mutant", () => {
   beforeAll(() => {
     folder = mkdtempSync(join(tmpdir(), "lockstep-mutants-"));
   });
-  afterAll(() => rmSync(folder, { recursive: true, force: true }));
+  afterAll(() => rm(folder, { recursive: true, force: true }));
 
   for (const name of ["answers before the fsync", "counts learners in the quorum (thesis §4.2.1)"])
     it(`${name}: is caught by the check that is meant to`, async () => {

@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { execPath } from "node:process";
 import { fileURLToPath } from "node:url";
-import { build, type Plugin } from "vite";
+import { build, normalizePath, type Plugin } from "vite";
 import type { Change } from "./change.ts";
 import type { TrialRequest, TrialResult } from "./trial.ts";
 
@@ -24,7 +24,7 @@ export function matches(mutant: Change): number {
 }
 
 function plugin(mutant: Change): Plugin {
-  const path = join(ENGINE, mutant.file);
+  const path = normalizePath(join(ENGINE, mutant.file));
   return {
     name: "mutant",
     enforce: "pre",

@@ -2,9 +2,9 @@
  * Makes programs of the listings, by giving each what it says that an application brings. Its job is the lines of its input;
  * it prints the token of each write, and each value that it thinks about until the next line.
  */
-import { execFileSync } from "node:child_process";
-import { cpSync, mkdirSync, writeFileSync } from "node:fs";
+import { copyFileSync, mkdirSync, writeFileSync } from "node:fs";
 import { delimiter, dirname, join } from "node:path";
+import spawn from "cross-spawn";
 import type { ListingLanguage } from "../../labs/listings/listings.ts";
 
 export interface Host {
@@ -14,7 +14,7 @@ export interface Host {
   build(folder: string, sources: readonly string[]): (readonly [string, ...string[]])[];
 }
 
-const PINS = join(import.meta.dirname, "../../../.ci/listings");
+const PINS = join(import.meta.dirname, "../../../scripts/listings");
 const PGX = "github.com/jackc/pgx/v5@v5.7.6";
 const JDBC = "org.postgresql:postgresql:42.7.8";
 
@@ -23,8 +23,10 @@ function write(folder: string, path: string, text: string): void {
   writeFileSync(join(folder, path), text);
 }
 
-const run = (cwd: string, tool: string, ...args: string[]): void =>
-  void execFileSync(tool, args, { cwd, stdio: "pipe" });
+const run = (cwd: string, tool: string, ...args: string[]): void => {
+  const { status, stdout, stderr } = spawn.sync(tool, args, { cwd, encoding: "utf8" });
+  if (status !== 0) throw new Error(`${tool} failed:\n${stdout}${stderr}`);
+};
 
 /** Those of the lines whose names the listing declares. */
 function brought(source: string, lines: Readonly<Record<string, string>>): string {
@@ -95,7 +97,7 @@ export const HOSTS: readonly Host[] = [
     language: "typescript",
     needs: "npm",
     build(folder, sources) {
-      for (const pin of ["package.json", "package-lock.json"]) cpSync(join(PINS, pin), join(folder, pin));
+      for (const pin of ["package.json", "package-lock.json"]) copyFileSync(join(PINS, pin), join(folder, pin));
       run(folder, "npm", "ci", "--ignore-scripts", "--no-audit", "--no-fund");
       for (const [i, source] of sources.entries()) write(folder, `l${i}.ts`, source + NODE_HOST);
       return sources.map((_, i) => [process.execPath, "--import", import.meta.resolve("tsx"), `l${i}.ts`]);

@@ -1,9 +1,10 @@
 /** Two processes run each listing against the real server: B comes while A works. It must end as that lab does. */
 /* oxlint-disable no-await-in-loop -- one server */
-import { spawn, spawnSync } from "node:child_process";
+import { spawn } from "node:child_process";
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
+import crossSpawn from "cross-spawn";
 import { type Declared, DECLARED } from "../../labs/catalog.ts";
 import { who } from "../../labs/stories/parts.ts";
 import { sqlCase, sqlLab } from "../../labs/stories/postgres.ts";
@@ -32,8 +33,8 @@ export async function runListings(cluster: RealCluster, server: Installed): Prom
   const verdicts: boolean[] = [];
   const pooled = pgbouncerRelease() === undefined ? [] : POOLED;
   for (const host of HOSTS) {
-    if (spawnSync(host.needs, ["--version"]).error !== undefined) {
-      process.stdout.write(`left out: ${host.language} needs ${host.needs}\n`);
+    if (crossSpawn.sync(host.needs, ["--version"]).error) {
+      process.stdout.write(`skipped: ${host.language} needs ${host.needs}\n`);
       continue;
     }
     const folder = join(cluster.servers.main.folder, host.language);

@@ -1,6 +1,7 @@
 /** A real primary on loopback, with a replica and a PgBouncer when a program asks for them. */
 import { spawnSync, type SpawnOptions } from "node:child_process";
-import { chownSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { chownSync, readFileSync, writeFileSync } from "node:fs";
+import { rm } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import type { PoolConfig } from "../../postgres/pool.ts";
 import { until } from "../loopback.ts";
@@ -166,7 +167,7 @@ export class RealCluster {
 
   async #startReplica(): Promise<void> {
     const { port } = this.servers.main;
-    rmSync(this.#data("replica"), { recursive: true, force: true });
+    await rm(this.#data("replica"), { recursive: true, force: true });
     this.#run("pg_basebackup", [
       "-D",
       this.#data("replica"),

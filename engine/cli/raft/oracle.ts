@@ -2,9 +2,10 @@
  * go.etcd.io/raft itself, asked through the small Go program in `oracle/`.
  */
 import { spawnSync } from "node:child_process";
-import { mkdtempSync, rmSync } from "node:fs";
+import { mkdtempSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { removeSync } from "../remove.ts";
 
 /** A command of a script, and its input. */
 export interface Line {
@@ -41,9 +42,9 @@ export class Oracle {
         encoding: "utf8",
       },
     );
-    rmSync(packages, { recursive: true, force: true });
+    removeSync(packages);
     if (status === 0) return new Oracle(folder);
-    rmSync(folder, { recursive: true, force: true });
+    removeSync(folder);
     return `go.etcd.io/raft can't be built here: ${stderr.trim().split("\n").at(-1)}`;
   }
 
@@ -59,7 +60,7 @@ export class Oracle {
   }
 
   remove(): void {
-    rmSync(this.#folder, { recursive: true, force: true });
+    removeSync(this.#folder);
   }
 }
 

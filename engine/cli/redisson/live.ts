@@ -1,6 +1,7 @@
 /** `conformance redisson --live COUNT [FIRST]` and `--record [NAME…]`. */
 import { spawnSync } from "node:child_process";
-import { mkdtempSync, rmSync } from "node:fs";
+import { mkdtempSync } from "node:fs";
+import { rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { compareSeeds, recordAgain } from "../real-runs.ts";
@@ -53,6 +54,6 @@ async function withRecorder(work: (recorder: Recorder) => Promise<number>): Prom
     });
   } finally {
     bench?.jvm.signal("SIGKILL");
-    rmSync(folder, { recursive: true, force: true });
+    await rm(folder, { recursive: true, force: true });
   }
 }

@@ -1,0 +1,53 @@
+/** Size budgets of the built site. pako compresses the same on every Node version, which Node's own zlib does not. */
+import { readFileSync, statSync } from "node:fs";
+import { join } from "node:path";
+import { gzip } from "pako";
+import { listFiles, readText } from "../lib/files.mjs";
+
+/**
+ * @param {string} site
+ * @returns {{ line: string, exceeded: boolean }[]}
+ */
+export function measureBudgets(site) {
+  const compressed = (/** @type {string} */ file) => gzip(readFileSync(file), { level: 9 }).length;
+  const current = listFiles(site).filter((name) => !/^v\d+\/|\/preview\.[\w-]+\.png$/.test(name));
+  return [
+    budget("Initial scripts, gzip", initialScripts(site).map(compressed), 150_000),
+    budget("lockstep.js, gzip", [compressed(join(site, "lockstep.js"))], 3_000),
+    budget(
+      "Site without older engines and previews",
+      current.map((name) => statSync(join(site, name)).size),
+      30_000_000,
+    ),
+  ];
+}
+
+/**
+ * @param {string} name
+ * @param {readonly number[]} sizes
+ * @param {number} limit
+ */
+function budget(name, sizes, limit) {
+  if (sizes.length === 0) throw new Error(`${name}: no file was found.`);
+  const bytes = sizes.reduce((sum, size) => sum + size);
+  return {
+    line: `${name}: ${bytes.toLocaleString("en-US")} of ${limit.toLocaleString("en-US")} bytes`,
+    exceeded: bytes > limit,
+  };
+}
+
+/**
+ * The scripts that index.html names, and their static imports.
+ *
+ * @param {string} site
+ */
+function initialScripts(site) {
+  const named = readText(site, "index.html").matchAll(/(?:src|href)="\.\/([^"]+\.js)"/g);
+  const found = new Set([...named].map(([, path = ""]) => join(site, path)));
+  for (const path of found)
+    for (const [, name = ""] of readText(path).matchAll(
+      /(?:^|[;}\n])import(?:[^"'();]*?from)?\s*["']\.\/([^"']+\.js)["']/g,
+    ))
+      found.add(join(path, "..", name));
+  return [...found];
+}

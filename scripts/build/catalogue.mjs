@@ -1,0 +1,24 @@
+/** `stories/`, `story/ID/`, `compare/` and `404.html`, which `app/list` renders from the stories' outcomes. */
+import { join } from "node:path";
+import { readText, write } from "../lib/files.mjs";
+import { bundleScript, importSource } from "../vite/bundle.mjs";
+import { sourceHash } from "../vite/policy.mjs";
+import { fitForHosts } from "./hosting.mjs";
+import { readOutcomes } from "./stories.mjs";
+
+/**
+ * @param {import("./targets.mjs").Job} job
+ * @param {string | undefined} url
+ * @param {string | undefined} devIndex
+ */
+export async function buildCatalogue({ files, folderOf }, url, devIndex) {
+  /** @type {typeof import("../../app/list/pages.tsx")} */
+  const { pagesOf } = await importSource("app/list/pages.tsx");
+  const index = devIndex ?? readText(folderOf("app"), "template.html");
+  const script = await bundleScript("app/list/browser/start.ts");
+  const pages = [...pagesOf(readOutcomes(folderOf("outcomes")), { index, script, hash: sourceHash, url })];
+  for (const [path, text] of pages)
+    if (!path.endsWith(".png")) write(join(files, path), devIndex === undefined ? fitForHosts(path, text) : text);
+  const previews = pages.filter(([path]) => path.endsWith(".png"));
+  if (previews.length > 0) await (await import("../picture/raster.mjs")).writePreviews(files, previews);
+}

@@ -1,0 +1,40 @@
+/** The site's `examples/`. In their sources, `PASTE kind story` marks where a writer pastes the Embed dialog's snippet. */
+import { basename, join } from "node:path";
+import { UserError } from "../../bin/errors.mjs";
+import { readText, ROOT, write } from "../lib/files.mjs";
+import { importSource } from "../vite/bundle.mjs";
+import { recordPackage } from "./notices.mjs";
+import { readReplays } from "./stories.mjs";
+
+/** Snippets need an absolute URL. This placeholder is made relative in the output, so the site can be hosted anywhere. */
+const SITE = "https://site.invalid/";
+
+/** @param {import("./targets.mjs").Job} job */
+export async function buildExamples(job) {
+  const { source, save } = await exampleFiles(job);
+  for (const path of ["index.html", "page.css", "article/index.html", "deck/index.html", "sdk/index.html"])
+    save(path, source(path));
+  const reveal = join(ROOT, "node_modules/reveal.js");
+  recordPackage(reveal);
+  for (const path of ["dist/reveal.js", "dist/reveal.css", "LICENSE"])
+    save(`deck/reveal/${basename(path)}`, readText(reveal, path));
+}
+
+/**
+ * @param {import("./targets.mjs").Job} job
+ * @returns {Promise<{ source: (path: string) => string, save: (path: string, text: string) => void }>}
+ */
+export async function exampleFiles({ files, folderOf }) {
+  /** @type {typeof import("../../app/snippet/lines.ts")} */
+  const { lineFor } = await importSource("app/snippet/lines.ts");
+  const titles = new Map(readReplays(folderOf("replays")).map(({ story }) => [story.id, story.script.title[0]]));
+  return {
+    source: (path) =>
+      readText(ROOT, "examples/embed", path).replaceAll(/PASTE (\S+) (\S+)/g, (_, kind, story) => {
+        const title = titles.get(story)?.replaceAll("\n", " ");
+        if (title === undefined) throw new UserError(`examples/embed/${path} names an unknown story: ${story}.`);
+        return lineFor(kind, { site: SITE, title, lang: "en", named: { story } });
+      }),
+    save: (path, text) => write(join(files, "examples", path), text.replaceAll(SITE, "../../")),
+  };
+}

@@ -1,0 +1,17 @@
+/** Builds one target for `builder.mjs`. A separate process keeps the server responsive and uses another core. */
+import { constants, setPriority } from "node:os";
+import { join } from "node:path";
+import { exitWith } from "../../bin/errors.mjs";
+import { savePackages } from "./notices.mjs";
+import { targetsFor } from "./targets.mjs";
+
+const { name, out, folders, options, lowPriority } = JSON.parse(process.argv[2] ?? "");
+const { build, needs = [] } = /** @type {import("./targets.mjs").Target} */ (targetsFor(options)[name]);
+
+// The pipe closes when the parent ends, however it ends.
+process.stdin.on("end", () => process.exit(1)).resume();
+if (lowPriority) setPriority(constants.priority.PRIORITY_LOW);
+
+await build({ out, files: join(out, "files"), folderOf: (need) => folders[needs.indexOf(need)] }).catch(exitWith);
+savePackages(out);
+process.exit(0);

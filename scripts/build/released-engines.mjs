@@ -1,0 +1,30 @@
+/** A link names the engine that recorded it, and later releases show it with that engine, built from git history. */
+import { UserError } from "../../bin/errors.mjs";
+import { log } from "../lib/log.mjs";
+import { run } from "../lib/process.mjs";
+
+/**
+ * The last commit of each released engine. Add one whenever ENGINE_VERSION is raised. Engines before 7 were not released.
+ *
+ * @type {Readonly<Record<number, string>>}
+ */
+export const COMMITS = {
+  7: "ee24db1954eb607b863342c715c0945913f19106",
+};
+
+/**
+ * @param {{ required?: boolean }} [how] whether missing history is an error or a warning
+ * @returns {Promise<number[]>} the engines that this checkout can build
+ */
+export async function availableReleases({ required = false } = {}) {
+  const available = [];
+  for (const [engine, commit] of Object.entries(COMMITS)) {
+    const { code } = await run("git", ["cat-file", "-e", commit], { output: "keep" });
+    const problem = `Engine ${engine} needs commit ${commit.slice(0, 7)}, which git cannot find here`;
+    const remedy = "Use a full clone, or run git fetch --unshallow.";
+    if (code === 0) available.push(Number(engine));
+    else if (required) throw new UserError(`${problem}. ${remedy}`);
+    else log(`Warning: ${problem}, so its links will replay on the current engine. ${remedy}`);
+  }
+  return available;
+}

@@ -1,0 +1,61 @@
+/** What hosts load: `lockstep.js` and `lockstep-reveal.js` for a script tag, and `sdk/` with its types for the package's exports. */
+import { join } from "node:path";
+import { UserError } from "../../bin/errors.mjs";
+import { ROOT, write } from "../lib/files.mjs";
+import { runPackage, TOOLS } from "../lib/process.mjs";
+import { bundleScript, importSource } from "../vite/bundle.mjs";
+
+const MODULES = ["protocol", "embed", "element", "reveal"];
+
+/** @param {import("./targets.mjs").Job} job */
+export async function buildSdk({ files }) {
+  write(join(files, "lockstep.js"), await classic("app/sdk/script.ts"));
+  write(join(files, "lockstep-reveal.js"), await classic("app/sdk/reveal-script.ts"));
+  await writeModules(join(files, "sdk"));
+}
+
+/**
+ * The byte order mark keeps its Chinese whole in a page of another encoding, whatever the host's headers say.
+ *
+ * @param {string} entry
+ */
+async function classic(entry) {
+  return `\uFEFF${await bundleScript(entry)}`;
+}
+
+/** @param {string} folder */
+async function writeModules(folder) {
+  const flags =
+    "--ignoreConfig --noResolve --noCheck --declaration --rewriteRelativeImportExtensions --target es2022 --module esnext";
+  const sources = MODULES.map((name) => join(ROOT, `app/sdk/${name}.ts`));
+  const { code, output } = await runPackage(TOOLS.tsc, [...flags.split(" "), "--outDir", folder, ...sources], {
+    output: "keep",
+  });
+  if (code !== 0) throw new UserError(output);
+  const { CommandSchema } = await importSource("engine/sim/commands/schema.ts");
+  write(
+    join(folder, "command.d.ts"),
+    `export type Command =\n  ${CommandSchema.options.map(typeOf).join("\n  | ")};\n`,
+  );
+}
+
+/**
+ * A schema as a type, so that the SDK's types need neither the engine nor valibot.
+ *
+ * @typedef {{ type: string, entries: Record<string, Schema>, options: Schema[], item: Schema, wrapped: Schema, literal: unknown }} Schema
+ * @param {Schema} schema
+ * @returns {string}
+ */
+function typeOf({ type, entries, options, item, wrapped, literal }) {
+  if (["string", "number", "boolean"].includes(type)) return type;
+  if (type === "literal") return JSON.stringify(literal);
+  if (type === "picklist") return options.map((option) => JSON.stringify(option)).join(" | ");
+  if (type === "variant" || type === "union") return options.map(typeOf).join(" | ");
+  if (type === "array") return `ReadonlyArray<${typeOf(item)}>`;
+  if (wrapped !== undefined) return typeOf(wrapped) + (type === "nullable" ? " | null" : "");
+  if (entries === undefined) return "unknown";
+  const fields = Object.entries(entries).map(
+    ([name, field]) => `${name}${field.type.endsWith("optional") ? "?" : ""}: ${typeOf(field)}`,
+  );
+  return `{ ${fields.join("; ")} }`;
+}

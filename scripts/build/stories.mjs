@@ -1,0 +1,38 @@
+/** Runs the stories, and stores the results for the targets that display them. */
+import { join } from "node:path";
+import { readJson, write } from "../lib/files.mjs";
+import { importSource } from "../vite/bundle.mjs";
+
+/** @typedef {typeof import("../../engine/cli/story-data.ts")} StoryData */
+
+/** @returns {Promise<StoryData>} */
+export const loadStories = () => importSource("engine/cli/story-data.ts");
+
+/** @param {import("./targets.mjs").Job} job */
+export async function buildReplays({ out, files }) {
+  const { COURSE, replayOf } = await loadStories();
+  const replays = COURSE.map(replayOf);
+  write(join(out, "replays.json"), JSON.stringify(replays));
+  for (const replay of replays)
+    write(join(files, `replays/${replay.story.id}.js`), `export default ${literal(replay)};`);
+}
+
+/**
+ * Browsers parse JSON faster than an object literal. Single quotes save escaping every key.
+ *
+ * @param {unknown} value
+ */
+export function literal(value) {
+  return `JSON.parse('${JSON.stringify(value).replaceAll(/['\\]/g, "\\$&")}')`;
+}
+
+/** @param {import("./targets.mjs").Job} job */
+export async function buildOutcomes({ out }) {
+  write(join(out, "outcomes.json"), JSON.stringify(await (await loadStories()).outcomes()));
+}
+
+/** @type {(folder: string) => import("../../engine/cli/story-data.ts").Replay[]} */
+export const readReplays = (folder) => readJson(folder, "replays.json");
+
+/** @type {(folder: string) => Awaited<ReturnType<StoryData["outcomes"]>>} */
+export const readOutcomes = (folder) => readJson(folder, "outcomes.json");

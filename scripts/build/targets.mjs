@@ -1,0 +1,150 @@
+/** Everything that can be built. A target writes its published files to `files/` in its folder, and other data beside that. */
+import { COMMITS } from "./released-engines.mjs";
+
+/**
+ * @typedef {object} Options
+ * @property {readonly number[]} [releases] the older engines that the site contains
+ * @property {string | undefined} [url] the site's public URL, which link previews need
+ * @property {string} [devIndex] the development server's index.html
+ *
+ * @typedef {object} Job
+ * @property {string} out the target's folder
+ * @property {string} files its `files/`
+ * @property {(target: string) => string} folderOf the result of a target in `needs`
+ *
+ * @typedef {object} Target
+ * @property {string} title
+ * @property {readonly string[]} sources
+ * @property {readonly string[]} [needs]
+ * @property {unknown} [settings] the options that affect the result
+ * @property {RegExp} [serves] its URL paths on the site; the first match in the table wins
+ * @property {boolean} [downloads] whether it needs the network, and so is never built in the background
+ * @property {(job: Job) => Promise<void>} build runs in a process of its own
+ */
+
+const TOOLING = ["scripts/build", "scripts/vite", "scripts/lib", "package.json", "package-lock.json"];
+const ENGINE = [
+  ...TOOLING,
+  "engine",
+  "tsconfig.json",
+  "tsconfig.base.json",
+  "tsconfig.tools.json",
+  "LICENSE",
+  "NOTICE",
+];
+const APP = [...ENGINE, "app", "index.html", "tsconfig.app.json"];
+const EXAMPLES = [...APP, "examples/embed"];
+
+/** The targets whose third-party code the site's notices cover. The others carry their own. */
+const BUNDLES = ["app", "catalogue", "single-file", "sdk", "examples"];
+
+/**
+ * @param {Options} options
+ * @returns {Readonly<Record<string, Target>>}
+ */
+export function targetsFor({ releases = [], url, devIndex }) {
+  return {
+    replays: {
+      title: "story replays",
+      sources: ENGINE,
+      serves: /^\/replays\//,
+      build: async (job) => (await import("./stories.mjs")).buildReplays(job),
+    },
+    outcomes: {
+      title: "story outcomes",
+      sources: ENGINE,
+      build: async (job) => (await import("./stories.mjs")).buildOutcomes(job),
+    },
+    app: {
+      title: "the page",
+      sources: [...APP, "public"],
+      settings: releases,
+      build: async (job) => (await import("./pages.mjs")).buildApp(job, releases),
+    },
+    catalogue: {
+      title: "catalogue pages and posters",
+      sources: [...APP, "scripts/picture"],
+      needs: devIndex === undefined ? ["app", "outcomes"] : ["outcomes"],
+      settings: [url, devIndex],
+      serves: /^\/(?:story|stories|compare|404\.html)(?:\/|$)/,
+      build: async (job) => (await import("./catalogue.mjs")).buildCatalogue(job, url, devIndex),
+    },
+    sdk: {
+      title: "the embed SDK",
+      sources: APP,
+      serves: /^\/(?:lockstep(?:-reveal)?\.js$|sdk\/)/,
+      build: async (job) => (await import("./sdk.mjs")).buildSdk(job),
+    },
+    "single-file": {
+      title: "embed.html and talk.html",
+      sources: APP,
+      needs: ["replays", "outcomes"],
+      settings: releases,
+      serves: /^\/(?:embed|talk)\.html$/,
+      build: async (job) => (await import("./pages.mjs")).buildSingleFile(job, releases),
+    },
+    "example-tools": {
+      title: "VitePress and MDX (download)",
+      sources: ["examples/embed/package-lock.json"],
+      settings: [process.platform, process.arch],
+      build: async (job) => (await import("./tool-examples.mjs")).installTools(job),
+    },
+    "tool-examples": {
+      title: "the VitePress and MDX examples",
+      sources: EXAMPLES,
+      needs: ["example-tools", "replays"],
+      serves: /^\/examples\/(?:mdx|vitepress)(?:\/|$)/,
+      downloads: true,
+      build: async (job) => (await import("./tool-examples.mjs")).buildToolExamples(job),
+    },
+    examples: {
+      title: "examples",
+      sources: EXAMPLES,
+      needs: ["replays"],
+      serves: /^\/examples(?:\/|$)/,
+      build: async (job) => (await import("./examples.mjs")).buildExamples(job),
+    },
+    notices: {
+      title: "licence notices",
+      sources: ENGINE,
+      needs: BUNDLES,
+      serves: /^\/LICENSES\.txt$/,
+      build: async ({ files, folderOf }) => (await import("./notices.mjs")).writeNotices(files, BUNDLES.map(folderOf)),
+    },
+    "gateway-host": {
+      title: "the gateway",
+      sources: ENGINE,
+      build: async (job) => (await import("./gateway-host.mjs")).buildGatewayHost(job),
+    },
+    "gateway-page": {
+      title: "the gateway's page",
+      sources: [...APP, "gateway.html"],
+      settings: releases,
+      build: async (job) => (await import("./pages.mjs")).buildGatewayPage(job, releases),
+    },
+    ...Object.assign({}, ...releases.map(releaseTargets)),
+  };
+}
+
+/**
+ * @param {number} engine
+ * @returns {Record<string, Target>}
+ */
+function releaseTargets(engine) {
+  return {
+    [`engine-${engine}`]: {
+      title: `engine ${engine} from git history (download)`,
+      sources: ["scripts/build/old-engine.mjs", "scripts/build/notices.mjs"],
+      settings: COMMITS[engine],
+      build: async (job) => (await import("./old-engine.mjs")).buildOldEngine(job, engine),
+    },
+    [`v${engine}`]: {
+      title: `the pages for links of engine ${engine}`,
+      sources: APP,
+      needs: [`engine-${engine}`],
+      serves: new RegExp(`^/v${engine}(?:/|$)`),
+      downloads: true,
+      build: async (job) => (await import("./releases.mjs")).buildReleasePages(job, engine),
+    },
+  };
+}

@@ -1,0 +1,104 @@
+/**
+ * Checks the guards that keep the engine deterministic and the imports layered. Each violation is planted in a small tree
+ * that has the project's real configuration. `npm run check` applies the same guards to the real sources.
+ */
+import { symlinkSync } from "node:fs";
+import { join } from "node:path";
+import { describe, expect, it } from "vitest";
+import { readText, ROOT, write } from "../lib/files.mjs";
+import { runPackage, TOOLS } from "../lib/process.mjs";
+import { tempFolder } from "../test/temp.mjs";
+import { checkLayers } from "./layers.mjs";
+
+const CONFIG = [".oxlintrc.json", "tsconfig.base.json", "engine/tsconfig.json"];
+const MODULES = ["app/store/speed.ts", "app/player/schema.ts", "engine/sim/command.ts", "engine/trace/view.ts"];
+const PLANTED = "engine/raft/planted.ts";
+
+/** @param {Record<string, string>} files */
+function treeWith(files) {
+  const tree = tempFolder(files);
+  symlinkSync(join(ROOT, "node_modules"), join(tree, "node_modules"), "junction");
+  for (const path of CONFIG) write(join(tree, path), readText(ROOT, path));
+  for (const path of MODULES) write(join(tree, path), "export const one = 1;\n");
+  return tree;
+}
+
+const compile = (/** @type {string} */ code) =>
+  runPackage(TOOLS.tsc, ["-p", "engine/tsconfig.json"], { cwd: treeWith({ [PLANTED]: code }), output: "keep" });
+const lint = (/** @type {string} */ code, path = PLANTED) =>
+  runPackage(TOOLS.oxlint, ["--disable-nested-config", path], { cwd: treeWith({ [path]: code }), output: "keep" });
+
+describe("the engine does not look outside", () => {
+  it.each([
+    ["document", "export const title = document.title;"],
+    ["window", "export const width = window.innerWidth;"],
+    ["performance", "export const now = performance.now();"],
+    ["setTimeout", "setTimeout(() => undefined, 1);"],
+    ["Worker", "export const worker = new Worker('x');"],
+    ["process", "export const home = process.env;"],
+  ])("types: %s does not compile", async (name, source) => {
+    const { code, output } = await compile(source);
+    expect(output).toContain(name);
+    expect(code).not.toBe(0);
+  });
+
+  it("types: without an offence it compiles", async () => {
+    expect(await compile("export const one = 1;")).toStrictEqual({ code: 0, output: "" });
+  });
+
+  it.each([
+    ["Date.now", "export const now = Date.now();"],
+    ["new Date", "export const now = new Date().getTime();"],
+    ["Math.random", "export const chance = Math.random();"],
+    ["Math.log", "export const bits = Math.log(8);"],
+    ["Math.pow", "export const eight = Math.pow(2, 3);"],
+    ["Intl", "export const format = new Intl.NumberFormat();"],
+    ["localeCompare", 'export const order = "a".localeCompare("b");'],
+    ["console", 'console.log("here");'],
+  ])("lint: %s is refused", async (_name, source) => {
+    expect(await lint(source)).toEqual({
+      code: 1,
+      output: expect.stringMatching(/no-restricted-(?:globals|properties)/),
+    });
+  });
+
+  it("lint: without an offence it passes, and the app may ask for the time", async () => {
+    expect(await lint("export const one = 1;")).toMatchObject({ code: 0 });
+    expect(await lint("export const now = Date.now();", "app/player/planted.ts")).toMatchObject({ code: 0 });
+  });
+});
+
+describe("imports point one way", () => {
+  it("without an offence there is no problem", async () => {
+    const tree = treeWith({ "app/player/planted.ts": 'export * from "../store/speed.ts";' });
+    expect(await checkLayers(tree)).toEqual({ code: 0, modules: 5, problems: [] });
+  });
+
+  it.each([
+    ["the engine imports the app", "engine/raft/planted.ts", "../../app/store/speed.ts", "layer: engine/raft"],
+    ["raft imports sim, if only a type", "engine/raft/planted.ts", "../sim/command.ts", "layer: engine/raft"],
+    ["the store goes past the front door", "app/store/planted.ts", "../../engine/trace/view.ts", "layer: app/store"],
+    ["the store imports the player", "app/store/planted.ts", "../player/schema.ts", "layer: app/store"],
+    ["the engine imports a package that is not pure", "engine/raft/planted.ts", "comlink", "pure packages"],
+    ["the engine imports Node", "engine/raft/planted.ts", "node:fs", "node"],
+    ["an import of nothing", "app/store/planted.ts", "./nowhere.ts", "resolvable"],
+  ])("%s: refused", async (_name, path, from, rule) => {
+    const { code, problems } = await checkLayers(treeWith({ [path]: `export type * from "${from}";` }));
+    expect(problems.join("\n")).toContain(`: ${rule}`);
+    expect(code).toBe(1);
+  });
+
+  it("a folder that the table does not name: refused", async () => {
+    const { code, problems } = await checkLayers(treeWith({ "engine/paxos/types.ts": "export const one = 1;" }));
+    expect(problems).toContain("engine/paxos is not in the table of .dependency-cruiser.mjs");
+    expect(code).toBe(1);
+  });
+
+  it("two modules that import each other: refused", async () => {
+    const tree = treeWith({
+      "app/store/one.ts": 'import "./two.ts"; export const one = 1;',
+      "app/store/two.ts": 'import "./one.ts"; export const two = 2;',
+    });
+    expect((await checkLayers(tree)).problems.join("\n")).toContain(": no cycle");
+  });
+});

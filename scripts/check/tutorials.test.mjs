@@ -1,0 +1,114 @@
+/** What the docs tell a newcomer to write is written into a copy of the sources, compiled, and told. */
+import { mkdirSync, mkdtempSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
+import { cp } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { indexLocks } from "../lib/lock-index.mjs";
+import { remove, ROOT } from "../lib/files.mjs";
+import { runPackage, TOOLS } from "../lib/process.mjs";
+
+/** From the README of the first release, word for word. People have copied it: it must not be adapted. */
+const RELEASED = `// engine/labs/stories/mine.ts
+import type { LabStory } from "../story.ts";
+import { A, at, B, fairLab, who } from "./parts.ts";
+
+export const MY_STORIES: readonly LabStory[] = [
+  {
+    id: "my-pause",
+    lab: fairLab("published", [who(0), who(1)]), // two clients; the second asks a second later
+    seed: 1,
+    steps: [at(3, { type: "pause", process: A }), at(25, { type: "resume", process: A })], // virtual seconds
+    endsAt: 40,
+    expect: [{ says: "overlap", clients: [A, B], from: [15, 17] }],
+  },
+];
+`;
+
+/** A command as docs/extending.md of release bf6303c adds one: the handler and its metadata in one entry. */
+const INLINE_COMMAND = {
+  declaration: 'declare module "../command.ts" { interface Commands { nudge: object } }\n',
+  entry:
+    'nudge: { range: {}, check: () => null, carryOut() {}, storms: "no", words: { "command.nudge": ["Nudge", "推"] } }',
+};
+
+const TELL = `
+import { en } from "./app/i18n/en.ts";
+import { zh } from "./app/i18n/zh.ts";
+import { COMPARISONS, LAB_STORIES } from "./engine/lab-stories.ts";
+import { tellStory } from "./engine/labs/story.ts";
+import { LAB_KIT } from "./engine/labs/world.ts";
+
+const told = LAB_STORIES.filter(({ id }) => process.argv.includes(id)).map((story) => [story.id, {
+  broken: tellStory(story, LAB_KIT).broken,
+  isWorded: [en, zh].every((words) => Object.hasOwn(words, "labstory." + story.id)),
+  compared: COMPARISONS.filter(({ stories }) => stories.includes(story.id)).map(({ id }) => id),
+}]);
+console.log(JSON.stringify({ ...Object.fromEntries(told), command: en["command.nudge"] }));
+`;
+
+const copy = mkdtempSync(join(tmpdir(), "lockstep-locks-"));
+
+/** @param {string} source its first line is a comment that names its file */
+function save(source) {
+  const file = join(copy, source.slice("// ".length, source.indexOf("\n")).trim());
+  mkdirSync(dirname(file), { recursive: true });
+  writeFileSync(file, source);
+}
+
+/**
+ * Adds a line to the list or the dictionary that a file exports, unless whoever followed the docs has done so.
+ *
+ * @param {string} path
+ * @param {string} line
+ * @param {string} imports
+ */
+function add(path, line, imports = "") {
+  const text = readFileSync(join(copy, path), "utf8");
+  if (text.includes(line.replace(/:.*/, ""))) return;
+  writeFileSync(join(copy, path), imports + text.replace(/^export const .* = [[{]/m, `$&\n${line},`));
+}
+
+beforeAll(async () => {
+  for (const name of ["engine", "app", "package.json", "tsconfig.base.json"])
+    await cp(join(ROOT, name), join(copy, name), { recursive: true });
+  symlinkSync(join(ROOT, "node_modules"), join(copy, "node_modules"), "junction");
+  for (const page of ["docs/adding-a-lock.md", "docs/stories.md"])
+    for (const [, source = ""] of readFileSync(join(ROOT, page), "utf8").matchAll(
+      /```ts\s+(\/\/ engine\/labs\/[^`]+)```/g,
+    ))
+      save(source);
+  save(RELEASED);
+  add("engine/sim/commands/clocks.ts", INLINE_COMMAND.entry, INLINE_COMMAND.declaration);
+  add("engine/labs/stories/index.ts", "...MY_STORIES", 'import { MY_STORIES } from "./mine.ts";\n');
+  for (const language of ["en", "zh"]) {
+    add(`app/i18n/${language}-labs.ts`, '"labstory.my-pause": "Mine"');
+    add(`engine/labs/locks/etcd-fair/${language}.ts`, '"labstory.my-story": "Mine"');
+  }
+  writeFileSync(join(copy, "tell.ts"), TELL);
+  const config = { extends: "./tsconfig.base.json", compilerOptions: { types: ["node"] }, files: ["tell.ts"] };
+  writeFileSync(join(copy, "tsconfig.json"), JSON.stringify(config));
+  indexLocks(copy);
+}, 60_000);
+
+afterAll(() => remove(copy));
+
+describe("a new lock, story and command, and the story of the released README", () => {
+  it("compile", async () => {
+    expect(await runPackage(TOOLS.tsc, [], { cwd: copy, output: "keep" })).toEqual({ code: 0, output: "" });
+  });
+  it("are found with their words, and come out as they say", async () => {
+    const { code, output } = await runPackage(
+      TOOLS.tsx,
+      ["--no-warnings", "tell.ts", "plain-del-late", "my-story", "my-pause"],
+      { cwd: copy, output: "keep" },
+    );
+    expect({ code, output }).toMatchObject({ code: 0 });
+    expect(JSON.parse(output)).toEqual({
+      command: "Nudge",
+      "plain-del-late": { broken: [], isWorded: true, compared: ["late-release"] },
+      "my-story": { broken: [], isWorded: true, compared: [] },
+      "my-pause": { broken: [], isWorded: true, compared: [] },
+    });
+  });
+});

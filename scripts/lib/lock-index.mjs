@@ -1,0 +1,50 @@
+/**
+ * Finds the folders of `engine/labs/locks/`, and writes their indexes to `engine/labs/generated/`, which git ignores.
+ *
+ * Node and the compiler know no `import.meta.glob`, hence files. There is one for each kind, so that a worker gets no words
+ * and a link's reader no programs. Run by `npm install`, the npm scripts, Vite and vitest; by hand: `npm run prepare`.
+ */
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { ROOT } from "./files.mjs";
+
+/** By index: which files it lists, each under the key in brackets, and what they export. */
+const INDEXES = {
+  lock: { files: /^([^/]+)\/lock\.ts$/, name: "LOCK" },
+  programs: { files: /^([^/]+)\/programs\.ts$/, name: "PROGRAMS" },
+  truth: { files: /^([^/]+)\/truth\.ts$/, name: "truth" },
+  stories: { files: /^([^/]+\/stories\/[^/]+)\.ts$/, name: "STORIES" },
+  comparisons: { files: /^([^/]+)\/comparisons\.ts$/, name: "COMPARISONS" },
+  en: { files: /^([^/]+)\/en\.ts$/, name: "EN" },
+  zh: { files: /^([^/]+)\/zh\.ts$/, name: "ZH" },
+};
+
+/** @param {string} root */
+export function indexLocks(root = ROOT) {
+  const generated = join(root, "engine/labs/generated");
+  const paths = readdirSync(join(root, "engine/labs/locks"), { recursive: true, encoding: "utf8" })
+    .map((path) => path.replaceAll("\\", "/"))
+    .filter((path) => !path.endsWith(".test.ts"))
+    .sort();
+  mkdirSync(generated, { recursive: true });
+  for (const [kind, index] of Object.entries(INDEXES)) {
+    const [file, text] = [join(generated, `${kind}.ts`), textOf(index, paths)];
+    // A file that is written again would reload whoever watches it.
+    if (!existsSync(file) || readFileSync(file, "utf8") !== text) writeFileSync(file, text);
+  }
+}
+
+/**
+ * @param {{ files: RegExp, name: string }} index
+ * @param {readonly string[]} paths
+ */
+function textOf({ files, name }, paths) {
+  const found = paths.filter((path) => files.test(path));
+  return [
+    "// Written by scripts/lib/lock-index.mjs from the folders of ../locks. Do not edit.",
+    ...found.map((path, i) => `import { ${name} as found${i} } from ${JSON.stringify(`../locks/${path}`)};`),
+    "export const FOUND = {",
+    ...found.map((path, i) => `  ${JSON.stringify(path.replace(files, "$1"))}: found${i},`),
+    "};\n",
+  ].join("\n");
+}

@@ -1,0 +1,22 @@
+/** Progress goes to stderr, so that stdout carries only a command's result. */
+
+/** @param {string} line */
+export function log(line) {
+  process.stderr.write(`${line}\n`);
+}
+
+/** @returns {() => string} formats the time since this call */
+export function stopwatch() {
+  const start = performance.now();
+  return () => `${((performance.now() - start) / 1_000).toFixed(1)} s`;
+}
+
+/**
+ * Picks the line that names the cause from the output of npm, git or a build.
+ *
+ * @param {string} output
+ */
+export function causeIn(output) {
+  const [, cause] = /^(?:npm (?:error|ERR!) (?!code |errno |syscall )|fatal: |\S*Error: )(.+)$/m.exec(output) ?? [];
+  return cause ?? output.trim().split("\n").at(-1) ?? "";
+}

@@ -1,0 +1,103 @@
+/**
+ * `npx --no-install tsx scripts/listings.mjs`: compiles every variant of every listing against the real libraries (docs/listings.md).
+ * Words choose languages. `--planted` puts a mistake into each listing, and passes those that the compiler refuses.
+ */
+import { copyFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { dirname, join, relative } from "node:path";
+import { argv } from "node:process";
+import { exitWith, UserError } from "../bin/errors.mjs";
+import { readListings } from "../engine/cli/listing-files.ts";
+import { FILE_NAMES, languagesOf, sourceOf, variantsIn } from "../engine/labs/listings/listings.ts";
+import { COMPILERS } from "./listings/compilers.mjs";
+import { digest, remove, ROOT } from "./lib/files.mjs";
+
+/** @typedef {import("./listings/compilers.mjs").Compiler} Compiler */
+
+const PINS = join(ROOT, "scripts/listings");
+const CACHE = join(ROOT, ".tmp/listings");
+
+const planted = argv.includes("--planted");
+const files = readListings();
+const total = { passed: 0, failed: 0 };
+for (const compiler of chosen(argv.slice(2).filter((word) => word !== "--planted"))) {
+  const missing = await compiler.missing();
+  if (missing !== null) {
+    console.log(`skipped: the listings in ${compiler.name} need ${missing}`);
+    continue;
+  }
+  const began = Date.now();
+  const { passed, failed } = await check(compiler);
+  const seconds = ((Date.now() - began) / 1_000).toFixed(1);
+  console.log(`${compiler.name}: ${passed} of ${passed + failed} ${planted ? "refused" : "compiled"} (${seconds} s)`);
+  total.passed += passed;
+  total.failed += failed;
+}
+console.log(`${total.passed} passed, ${total.failed} failed`);
+process.exitCode = total.failed > 0 ? 1 : 0;
+
+/** @param {readonly string[]} words */
+function chosen(words) {
+  const names = COMPILERS.map(({ name }) => name.toLowerCase());
+  const named = words.map(
+    (word) =>
+      COMPILERS[names.indexOf(word.toLowerCase())] ??
+      exitWith(new UserError(`No language is called ${word}. There are: ${names.join(", ")}.`)),
+  );
+  return named.length > 0 ? named : COMPILERS;
+}
+
+/** @param {Compiler} compiler */
+async function check(compiler) {
+  const folder = join(await fetchLibraries(compiler), planted ? "planted" : "locks");
+  await remove(folder);
+  const paths = writeSources(compiler, folder);
+  const { code, output } = await compiler.compile(folder, paths);
+  const refused = code === 0 ? [] : paths.filter((path) => output.replaceAll("\\", "/").includes(path));
+  const broken = code !== 0 && refused.length === 0;
+  if (broken || (code !== 0 && !planted)) console.log(`In ${relative(ROOT, folder)}:\n${output}`);
+  const failed = paths.filter((path) => broken || refused.includes(path) !== planted);
+  for (const path of failed) console.log(`FAILED ${path}`);
+  return { passed: paths.length - failed.length, failed: failed.length };
+}
+
+/**
+ * Fetches again only when the pins have changed.
+ *
+ * @param {Compiler} compiler
+ * @returns {Promise<string>} the folder that has them
+ */
+async function fetchLibraries({ name, pins, fetch }) {
+  const folder = join(CACHE, name.toLowerCase());
+  const stamp = join(folder, "fetched");
+  const pinned = Buffer.concat(pins.map((pin) => readFileSync(join(PINS, pin))));
+  const hash = digest(pinned);
+  if (existsSync(stamp) && readFileSync(stamp, "utf8") === hash) return folder;
+  await remove(folder);
+  mkdirSync(folder, { recursive: true });
+  for (const pin of pins) copyFileSync(join(PINS, pin), join(folder, pin));
+  const ended = await fetch?.(folder);
+  if (ended !== undefined && ended.code !== 0)
+    exitWith(new UserError(`The libraries for ${name} can't be fetched:\n${ended.output}`));
+  writeFileSync(stamp, hash);
+  return folder;
+}
+
+/**
+ * Each variant as a whole file, also those that are diffs.
+ *
+ * @param {Compiler} compiler
+ * @param {string} folder
+ * @returns {readonly string[]} their paths in it
+ */
+function writeSources({ language, plant }, folder) {
+  const variants = [...variantsIn(files).values()].filter(
+    (each) => languagesOf(each).includes(language) && each.heavy?.includes(language) !== true,
+  );
+  const byPath = new Map(variants.map((each) => [`${each.folder}/${each.variant}/${FILE_NAMES[language]}`, each]));
+  for (const [path, variant] of byPath) {
+    const source = sourceOf(files, variant, language);
+    mkdirSync(dirname(join(folder, path)), { recursive: true });
+    writeFileSync(join(folder, path), planted ? plant(source) : source);
+  }
+  return [...byPath.keys()];
+}

@@ -1,0 +1,114 @@
+/** How each language fetches its libraries, which the files beside this one pin, and compiles all listings at once. */
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { run, runPackage, TOOLS, which } from "../lib/process.mjs";
+
+/**
+ * @typedef {import("../lib/process.mjs").Exit} Exit
+ *
+ * @typedef {object} Compiler
+ * @property {string} name
+ * @property {import("../../engine/labs/listings/listings.ts").ListingLanguage} language
+ * @property {() => Promise<string | null>} missing what would have to be installed
+ * @property {readonly string[]} pins
+ * @property {(cwd: string) => Promise<Exit>} [fetch] in a folder that has the pins
+ * @property {(cwd: string, files: readonly string[]) => Promise<Exit>} compile in a folder below that one
+ * @property {(source: string) => string} plant makes a mistake that it must find
+ */
+
+const CLASSPATH = "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:build-classpath";
+const kept = (/** @type {string} */ cwd) => /** @type {const} */ ({ cwd, output: "keep" });
+
+/** @type {readonly Compiler[]} */
+export const COMPILERS = [
+  {
+    name: "Go",
+    language: "go",
+    // From 1.21 on, Go fetches the release that go.mod asks for.
+    missing: async () => ((await versionOf("go", "version", /go1\.(\d+)/)) >= 21 ? null : "Go 1.21 or later"),
+    pins: ["go.mod", "go.sum"],
+    compile: (cwd) => run("go", ["build", "-trimpath", "./..."], kept(cwd)),
+    plant: misspellCalls,
+  },
+  {
+    name: "Java",
+    language: "java",
+    missing: async () =>
+      (await versionOf("javac", "-version", /javac (\d+)/)) >= 17 ? unlessOnPath("mvn") : "JDK 17 or later",
+    pins: ["pom.xml"],
+    fetch: (cwd) => run("mvn", ["-B", "-q", CLASSPATH, "-Dmdep.outputFile=classpath"], kept(cwd)),
+    compile: javac,
+    plant: misspellCalls,
+  },
+  {
+    name: "TypeScript",
+    language: "typescript",
+    missing: async () => unlessOnPath("npm"),
+    pins: ["package.json", "package-lock.json", "compiler-options.json"],
+    // Only types are needed, and ZooKeeper's package would build its C client.
+    fetch: (cwd) => run("npm", ["ci", "--ignore-scripts", "--no-audit", "--no-fund"], kept(cwd)),
+    compile: tsc,
+    plant: misspellCalls,
+  },
+  {
+    name: "shell",
+    language: "cli",
+    missing: async () => unlessOnPath("bash"),
+    pins: [],
+    compile: bash,
+    plant: (source) => source.replace("\n", "\nif true; then\n"),
+  },
+];
+
+/** @type {Compiler["compile"]} */
+function javac(cwd, files) {
+  // Every class is called Listing, so each gets a package: on its first line, which keeps the lines' numbers.
+  for (const [i, file] of files.entries())
+    writeFileSync(join(cwd, file), `package listing${i}; ${readFileSync(join(cwd, file), "utf8")}`);
+  const env = { CLASSPATH: readFileSync(join(cwd, "../classpath"), "utf8") };
+  const options = ["--release", "17", "-encoding", "UTF-8", "-proc:none", "-Xmaxerrs", "10000"];
+  return run("javac", [...options, "-Xlint:deprecation", "-Werror", ...files], { ...kept(cwd), env });
+}
+
+/** @type {Compiler["compile"]} */
+function tsc(cwd, files) {
+  writeFileSync(join(cwd, "tsconfig.json"), JSON.stringify({ extends: "../compiler-options.json", files }));
+  return runPackage(TOOLS.tsc, ["--pretty", "false"], kept(cwd));
+}
+
+/**
+ * Bash reads one file a run. Of a here-document without an end it only warns, so whatever it says counts.
+ *
+ * @type {Compiler["compile"]}
+ */
+async function bash(cwd, files) {
+  const ends = await Promise.all(files.map((file) => run("bash", ["-n", file], kept(cwd))));
+  const output = ends.map((ended) => ended.output).join("");
+  return { code: output === "" && ends.every(({ code }) => code === 0) ? 0 : 1, output };
+}
+
+/**
+ * Of methods, on the lines of steps: the syntax stays right, and only types can tell.
+ *
+ * @param {string} source
+ */
+function misspellCalls(source) {
+  return source.replaceAll(/\.(\w+)\((?=.*@ )/g, ".$1Misspelt(");
+}
+
+/** @param {string} program */
+function unlessOnPath(program) {
+  return which(program) === null ? program : null;
+}
+
+/**
+ * 0 when the program is not there.
+ *
+ * @param {string} program
+ * @param {string} flag
+ * @param {RegExp} pattern
+ */
+async function versionOf(program, flag, pattern) {
+  const { output } = await run(program, [flag], { output: "keep" });
+  return Number(pattern.exec(output)?.[1] ?? 0);
+}

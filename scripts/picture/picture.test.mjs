@@ -1,0 +1,82 @@
+/** Pictures in Node: what the command finds and draws, and what the build puts beside a story's page. */
+import { join } from "node:path";
+import { describe, expect, it } from "vitest";
+import { postersOf, previewsOf } from "../../app/list/posters.ts";
+import { tagsOf } from "../../app/list/tags.tsx";
+import { CHINESE } from "../../app/list/words.tsx";
+import { encodeLink } from "../../app/player/link.ts";
+import { storyNamed } from "../../app/player/stories.ts";
+import { present, SECOND } from "../../engine/index.ts";
+import { SYSTEMS_KIT } from "../../engine/scenario/systems.ts";
+import { outcomeOf } from "../../engine/story/outcome/run.ts";
+import { momentOf } from "../../engine/story/shoot.ts";
+import { siteUrl } from "../build/hosting.mjs";
+import { find, framesOf, pictureAt } from "./source.ts";
+import { ROOT } from "../lib/files.mjs";
+import { raster } from "./raster.mjs";
+
+const LOOKS = /** @type {const} */ ({ lang: "en", theme: "dark" });
+const story = (/** @type {string} */ id) => present(storyNamed(id), id);
+
+describe("the command", () => {
+  it("draws a link's moment, in the theme's own colours, whatever signs its words have", async () => {
+    const link = await encodeLink(momentOf(SYSTEMS_KIT, story("crash-the-leader"), [], SECOND));
+    const { scenery, span } = await find({ ...LOOKS, source: link.ok ? `#${link.value}` : "", still: true });
+    const svg = pictureAt({ ...scenery, title: ['</text>&"\0\ud800', ""] }, span.to, LOOKS);
+    expect(svg).toContain("n5 leads term 1");
+    const { height, pixels } = await raster(svg, 1_200);
+    expect([height, Math.max(...pixels.subarray(0, 3)) < 40]).toEqual([630, true]);
+  });
+
+  it("films a scene from its start to its end", async () => {
+    const { scenery, span } = await find({
+      ...LOOKS,
+      source: "figure-8",
+      still: false,
+      from: "scene:2",
+      to: "scene:2",
+    });
+    const frames = framesOf(scenery, span, LOOKS, 5);
+    expect(new Set(frames).size).toBe(5);
+    for (const frame of frames) expect(frame).toContain(scenery.scenes[1]?.title[0]);
+  });
+
+  it.each([
+    [{ source: "no-such" }, /no story, no link and no file/],
+    [{ source: join(ROOT, "LICENSE") }, /not a run file/],
+    [{ to: "99" }, /no moment here. There are the seconds .* poster, scene:1/],
+    [{ to: "scene:99" }, /has the scenes 1 to/],
+    [{ from: "verdict", to: "start" }, /must come before/],
+  ])("refuses what it cannot find with a sentence: %#", async (wrong, sentence) => {
+    await expect(find({ ...LOOKS, source: "figure-8", still: false, ...wrong })).rejects.toThrow(sentence);
+  });
+});
+
+describe("the build", async () => {
+  const outcome = await outcomeOf(story("pause-open-write"));
+  const files = new Map([...postersOf(outcome), ...previewsOf(outcome)]);
+
+  it("shows the best moment on a poster, and the verdict on a preview", () => {
+    expect(files.get("/story/pause-open-write/poster.en.dark.narrow.svg")?.match(/I have the lock/g)).toHaveLength(2);
+    expect(files.get("/story/pause-open-write/preview.en.png")).toContain("B’s update lost");
+    expect([...files.values()].join()).not.toMatch(/NaN|undefined|Infinity/);
+  });
+
+  it("names a preview in the page's language, and none without an address", () => {
+    const [, path = ""] =
+      /"og:image" content="https:\/\/a.example\/b([^"]+)/.exec(tagsOf(outcome, CHINESE, "https://a.example/b/")) ?? [];
+    expect(files.get(path)).toContain("两个程序");
+    expect(tagsOf(outcome, CHINESE, undefined)).not.toContain("og:image");
+  });
+
+  it("takes only a whole address", () => {
+    const given = [
+      "https://a.example/b",
+      "https://a.example/index.html",
+      "/b/",
+      "ftp://a.example",
+      "https://a.example/?b",
+    ];
+    expect(given.map(siteUrl)).toEqual(["https://a.example/b/", "https://a.example/", null, null, null]);
+  });
+});

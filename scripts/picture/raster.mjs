@@ -1,0 +1,66 @@
+/** From SVG to pixels in Node, with the fonts of this machine. */
+import { copyFileSync, existsSync, mkdirSync, renameSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { renderAsync } from "@resvg/resvg-js";
+import { UserError } from "../../bin/errors.mjs";
+import { digest, ROOT } from "../lib/files.mjs";
+
+const KEPT = join(ROOT, ".tmp/previews");
+const PREVIEW_WIDTH = 1_200;
+
+/**
+ * @param {string} svg
+ * @param {number} width
+ */
+export function raster(svg, width) {
+  return renderAsync(svg, { fitTo: { mode: "width", value: width }, logLevel: "off" });
+}
+
+const FONTS = {
+  en: { signs: ["A", "B"], name: "English", debian: "fonts-dejavu-core" },
+  "zh-CN": { signs: ["锁", "约"], name: "Chinese", debian: "fonts-noto-cjk" },
+};
+
+/**
+ * Without a font all signs come out alike: as nothing, or as a box.
+ *
+ * @param {keyof typeof FONTS} lang
+ * @param {string} svg a picture in that language, which names its fonts
+ */
+export async function needFont(lang, svg) {
+  const { signs, name, debian } = FONTS[lang];
+  const head = svg.slice(0, svg.indexOf(">") + 1);
+  const drawn = await Promise.all(
+    signs.map((sign) => raster(`${head}<text y="300" font-size="300">${sign}</text></svg>`, 64)),
+  );
+  if (new Set(drawn.map(({ pixels }) => pixels.toString("hex"))).size === 1)
+    throw new UserError(
+      `This machine has no font for pictures in ${name}. On Debian or Ubuntu: apt-get install ${debian}`,
+    );
+}
+
+/**
+ * Each is drawn once, and kept under the hash of its SVG.
+ *
+ * @param {string} site the folder of a built site
+ * @param {readonly (readonly [path: string, svg: string])[]} previews
+ */
+export async function writePreviews(site, previews) {
+  for (const lang of /** @type {const} */ (["en", "zh-CN"]))
+    await needFont(lang, previews.find(([path]) => path.includes(`.${lang}.`))?.[1] ?? "");
+  mkdirSync(KEPT, { recursive: true });
+  const queue = previews.values();
+  const work = async () => {
+    for (const [path, svg] of queue) {
+      const kept = join(KEPT, `${digest(svg)}.png`);
+      if (!existsSync(kept)) {
+        // The rename keeps a half-written image out of the cache.
+        const partial = `${kept}.${process.pid}`;
+        writeFileSync(partial, (await raster(svg, PREVIEW_WIDTH)).asPng());
+        renameSync(partial, kept);
+      }
+      copyFileSync(kept, join(site, path));
+    }
+  };
+  await Promise.all([work(), work(), work()]);
+}

@@ -1,0 +1,42 @@
+/** `npm start`: builds and serves the production page, then builds the rest of the site in the background. */
+import { announce } from "../bin/browser.mjs";
+import { UserError } from "../bin/errors.mjs";
+import { readFlags } from "../bin/flags.mjs";
+import { GATEWAY_HELP } from "../bin/gateway.mjs";
+import { serve } from "../bin/serve.mjs";
+import { DEFAULT_PORT, listen } from "../bin/server.mjs";
+import { onDemand } from "./build/on-demand.mjs";
+import { ROOT } from "./lib/files.mjs";
+import { restoreFlags } from "./lib/flags.mjs";
+import { log } from "./lib/log.mjs";
+
+const USAGE = `Usage: npm start -- [--port N] [--no-open] [--dev] [--gateway]
+
+  --port N    the port; 0 for any free one (default: ${DEFAULT_PORT}, or a free one if that is taken)
+  --no-open   only print the URL
+  --dev       serve the sources, and reload as they change
+
+${GATEWAY_HELP}`;
+
+const NAMES = { switches: ["gateway", "no-open", "dev"], options: ["port", "ports", "cert-file", "key-file"] };
+
+/** @param {string[]} args */
+export async function main(args) {
+  const flags = readFlags(restoreFlags(args, NAMES), USAGE, { dev: { type: "boolean" } });
+  if (flags.more["dev"] === true) return await serveSources(flags);
+  const artifacts = onDemand();
+  await serve(artifacts, flags);
+  await artifacts.buildRest().catch(({ message }) => log(message));
+}
+
+/** @param {ReturnType<typeof readFlags>} flags */
+async function serveSources({ gateway, port, open }) {
+  if (gateway) throw new UserError("--gateway serves a built page: leave out --dev.");
+  // Vite reopens its port on each restart, so it needs a server of its own.
+  const { server, host } = await listen(port);
+  server.close();
+  const { createServer } = await import("vite");
+  const options = { host: "127.0.0.1", port: Number(host.split(":")[1]), strictPort: true };
+  await (await createServer({ root: ROOT, server: options })).listen();
+  announce(`http://${host}/`, open);
+}

@@ -1,0 +1,73 @@
+/** `npm test`, `npm run test:full` and `npm run test:long`: one line per stage, and a stage's output if it fails. */
+import { join } from "node:path";
+import { UserError } from "../bin/errors.mjs";
+import { remove, ROOT } from "./lib/files.mjs";
+import { parseFlags } from "./lib/flags.mjs";
+import { stopwatch } from "./lib/log.mjs";
+import { format, hasFailures, result, sum, summarize } from "./test/results.mjs";
+import { selectStages, STAGES } from "./test/stages.mjs";
+
+const USAGE = `Usage: npm test -- [WORD] [--verbose]
+
+Runs the quick tier, or the stages with WORD in their name. See also npm run test:full and npm run test:long.
+
+${STAGES.map((stage) => `  ${stage.name.padEnd(34)}${["quick", "full", "long"].filter((tier) => tier in stage).join(", ")}`).join("\n")}`;
+
+const SWITCH = /** @type {const} */ ({ type: "boolean" });
+
+/** @param {string[]} args */
+export async function main(args) {
+  const { values, positionals } = parseFlags(
+    { args, allowPositionals: true, options: { full: SWITCH, long: SWITCH, verbose: SWITCH } },
+    USAGE,
+  );
+  const stages = selectStages(values.long ? "long" : values.full ? "full" : "quick", positionals);
+  if (stages.length === 0) throw new UserError(`No stage matches "${positionals.join(" ")}".\n\n${USAGE}`);
+  // Vitest and the development server would otherwise inherit NODE_ENV=production from the user's shell.
+  delete process.env["NODE_ENV"];
+  const verbose = Boolean(values.verbose || values.long);
+  console.log(`Stages to run: ${stages.length}. Each reports when it ends; --verbose shows their progress.`);
+  // Most stages use one core, so two workers take them from one queue.
+  const queue = stages.filter(({ alone }) => !alone).values();
+  const results = await Promise.all(Array.from({ length: verbose ? 1 : 2 }, () => runStages(queue, verbose)));
+  results.push(
+    await runStages(
+      stages.filter(({ alone }) => alone),
+      verbose,
+    ),
+  );
+  const { text, exitCode } = summarize(sum(results));
+  console.log(`\n${text}`);
+  process.exitCode = exitCode;
+}
+
+/**
+ * @param {Iterable<ReturnType<typeof selectStages>[number]>} stages
+ * @param {boolean} verbose
+ */
+async function runStages(stages, verbose) {
+  const results = [];
+  for (const { name, run } of stages) results.push(await runStage(name, run, verbose));
+  return sum(results);
+}
+
+/**
+ * @param {string} name
+ * @param {import("./test/runners.mjs").Runner} run
+ * @param {boolean} verbose
+ */
+async function runStage(name, run, verbose) {
+  const report = join(ROOT, ".tmp/test", `${name.replaceAll(/\W+/g, "-")}.json`);
+  await remove(report);
+  if (verbose) console.log(`...  ${name}`);
+  const elapsed = stopwatch();
+  /** @type {import("./test/runners.mjs").Outcome} */
+  const outcome = await run({ report, output: verbose ? "both" : "keep" }).catch((error) => {
+    console.error(error instanceof UserError ? error.message : error);
+    return result({ failed: 1 });
+  });
+  if (hasFailures(outcome) && outcome.output !== undefined) console.log(outcome.output);
+  const status = hasFailures(outcome) ? "FAIL" : outcome.passed === 0 ? "skip" : "ok  ";
+  console.log(`${status} ${name}: ${format(outcome)} (${elapsed()})`);
+  return outcome;
+}

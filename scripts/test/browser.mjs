@@ -1,0 +1,50 @@
+/** The stages that need a built site. */
+import { join } from "node:path";
+import { measureBudgets } from "../build/budgets.mjs";
+import { Builder } from "../build/builder.mjs";
+import { DIST, writeGateway, writeSite } from "../build/dist.mjs";
+import { availableReleases } from "../build/released-engines.mjs";
+import { optionalProgram } from "../lib/apt.mjs";
+import { ensureChromium } from "../lib/browsers.mjs";
+import { ROOT } from "../lib/files.mjs";
+import { result } from "./results.mjs";
+import { playwright } from "./runners.mjs";
+
+/** @typedef {import("./runners.mjs").Runner} Runner */
+
+const quietBuilder = async () => new Builder({ releases: await availableReleases() }, () => undefined);
+
+/** @type {Promise<unknown> | undefined} */
+let whole;
+const buildEverything = () =>
+  (whole ??= quietBuilder().then((builder) => writeSite(builder).then(() => writeGateway(builder))));
+
+/** @type {Runner} The quick tier downloads nothing, so its site is incomplete and stays out of `dist/`. */
+export const journeys = async (context) => {
+  const env = { CHROMIUM_PATH: await ensureChromium(), E2E_SITE: join(ROOT, ".tmp/quick-site") };
+  const builder = await quietBuilder();
+  await Promise.all([
+    writeSite(builder, { folder: env.E2E_SITE, downloads: false }),
+    builder.build("gateway-host"),
+    builder.build("gateway-page"),
+  ]);
+  return await playwright(["--grep", "@quick"], env)(context);
+};
+
+/** @type {(tier: "full" | "long") => Runner} */
+export const endToEnd = (tier) => async (context) => {
+  await buildEverything();
+  // A sandboxed `firefox`, such as the snap, cannot read the test's profile.
+  const FIREFOX_PATH =
+    process.env["FIREFOX_PATH"] ?? (await optionalProgram("firefox-esr", "firefox-esr")) ?? undefined;
+  const env = { CHROMIUM_PATH: await ensureChromium(), FIREFOX_PATH, E2E_LONG: tier === "long" ? "1" : undefined };
+  return await playwright(["--grep-invert", "@quick"], env)(context);
+};
+
+/** @type {Runner} */
+export const sizeBudgets = async () => {
+  await buildEverything();
+  const budgets = measureBudgets(DIST);
+  const failed = budgets.filter(({ exceeded }) => exceeded).length;
+  return { ...result({ passed: budgets.length - failed, failed }), output: budgets.map(({ line }) => line).join("\n") };
+};

@@ -1,0 +1,116 @@
+/** The stages of the three test tiers. The quick and full tiers do not overlap. */
+import { existsSync } from "node:fs";
+import { basename, join } from "node:path";
+import { optionalProgram } from "../lib/apt.mjs";
+import { readText, ROOT } from "../lib/files.mjs";
+import { endToEnd, journeys, sizeBudgets } from "./browser.mjs";
+import { result } from "./results.mjs";
+import { actionlint, cli, external, externalData, fuzz, script, vitest } from "./runners.mjs";
+
+/**
+ * @typedef {import("./runners.mjs").Runner} Runner
+ * @typedef {"quick" | "full" | "long"} Tier
+ * @typedef {{ name: string, alias?: string, alone?: boolean } & { [T in Tier]?: Runner }} Stage
+ * `alias` is a released name that still selects the stage. A stage runs `alone` if it depends on real time, or shares
+ * files with another stage.
+ */
+
+/** @type {(recordings: string) => (file: string) => boolean} The unit tests already run our own recordings. */
+const notIn = (recordings) => (file) => !existsSync(join(ROOT, "recordings", recordings, basename(file)));
+const hasHelpText = (/** @type {string} */ file) => /\\n(?:USAGE|Usage):\\n/.test(readText(file));
+const transcripts = externalData("etcd-raft");
+
+/** @type {readonly Stage[]} */
+export const STAGES = [
+  { name: "unit tests", alias: "unit and world tests", quick: vitest("--project=!tutorials") },
+  { name: "transcripts of go.etcd.io/raft", quick: external("raft", "etcd-raft") },
+  { name: "more programs of etcd 3.7.4", quick: external("etcd", "etcd-kv-3.7", notIn("etcd/3.7.4")) },
+  { name: "more programs of etcd 3.4.23", quick: external("etcd", "etcd-kv", notIn("etcd/3.4.23")) },
+  { name: "sessions of etcdctl 3.7.4", quick: external("etcdctl", "etcdctl-3.7/sessions") },
+  { name: "help texts of etcdctl 3.4.23", quick: external("etcdctl", "etcdctl/sessions", hasHelpText) },
+  live("raft", { full: 200, long: 5_000 }),
+  // Releases are pinned, because whichever one is installed may rightly answer differently.
+  live("etcd", { full: 11, long: 220 }, "--topics", "all", "--release", "3.7.4"),
+  { name: "live: etcd 3.4.23", alone: true, long: liveOldEtcd },
+  live("etcdctl", { full: 3, long: 50 }, "--release", "3.7.4"),
+  live("redis", { full: 10, long: 300 }, "--release", "8.8.0"),
+  live("zookeeper", { full: 5, long: 300 }, "--release", "3.9.6"),
+  live("redisson", { long: 100 }, "--release", "4.8.0"),
+  live("kubernetes", { long: 300 }, "--release", "1.34.3"),
+  live("postgres", { long: 300 }),
+  { name: "live: listings on postgres", alone: true, long: cli("conformance", "postgres", "--live", "listings") },
+  fuzzing("raft", { quick: 50, full: 300, long: 10_000 }),
+  fuzzing("etcd", { quick: 10, full: 60, long: 1_000 }, "--system", "etcd"),
+  fuzzing("lock labs", { quick: 10, full: 60, long: 1_000 }, "--labs"),
+  { name: "mutants", full: cli("mutants", ...(transcripts === null ? [] : ["--transcripts", transcripts])) },
+  { name: "tutorials", full: vitest("--project=tutorials") },
+  { name: "workflows", full: actionlint },
+  { name: "listings", full: script("scripts/listings.mjs") },
+  { name: "listings with planted mistakes", alone: true, full: script("scripts/listings.mjs", "--planted") },
+  { name: "build and size budgets", full: sizeBudgets },
+  { name: "browser journeys", alias: "end-to-end tests", alone: true, quick: journeys },
+  { name: "end-to-end tests", alone: true, full: endToEnd("full"), long: endToEnd("long") },
+];
+
+/**
+ * A word selects from the quick and full tiers, or from the long tier if only that has a match.
+ *
+ * @param {Tier} tier
+ * @param {readonly string[]} words
+ * @returns {(Stage & { run: Runner })[]}
+ */
+export function selectStages(tier, words) {
+  /** @type {(word: string, ...tiers: Tier[]) => (Stage & { run: Runner })[]} */
+  const matching = (word, ...tiers) =>
+    STAGES.filter(({ name, alias = "" }) => name.includes(word) || alias.includes(word)).flatMap((stage) =>
+      tiers.flatMap((each) => (stage[each] === undefined ? [] : [{ ...stage, run: stage[each] }])),
+    );
+  const word = words.join(" ");
+  if (tier !== "quick" || word === "") return matching(word, tier);
+  const usual = matching(word, "quick", "full");
+  return usual.length > 0 ? usual : matching(word, "long");
+}
+
+/**
+ * Compares random programs with the real server.
+ *
+ * @param {string} suite
+ * @param {{ full?: number, long: number }} programs
+ * @param {string[]} flags
+ * @returns {Stage}
+ */
+function live(suite, { full, long }, ...flags) {
+  const compare = (/** @type {number} */ count) => cli("conformance", suite, "--live", String(count), ...flags);
+  return {
+    name: `live: ${suite}`,
+    alone: true,
+    long: compare(long),
+    ...(full !== undefined && { full: compare(full) }),
+  };
+}
+
+/** @param {import("./runners.mjs").Context} context */
+async function liveOldEtcd(context) {
+  if ((await optionalProgram("etcd", "etcd-server")) === null) return result({ skipped: ["etcd is not installed"] });
+  return await cli("conformance", "etcd", "--live", "220", "--release", "3.4.23")(context);
+}
+
+/**
+ * Seeds start at 1001, after those of `npm run check`. The full tier continues where the quick tier stops.
+ *
+ * @param {string} system
+ * @param {Record<Tier, number>} counts
+ * @param {string[]} flags
+ * @returns {Stage}
+ */
+function fuzzing(system, { quick, full, long }, ...flags) {
+  /** @type {(after: number, upTo: number) => Runner} */
+  const seeds = (after, upTo) => fuzz(...flags, "--seeds", `${1_001 + after}..${1_000 + upTo}`);
+  return {
+    name: `fuzz: ${system}`,
+    alias: `campaign: ${system}`,
+    quick: seeds(0, quick),
+    full: seeds(quick, full),
+    long: seeds(0, long),
+  };
+}

@@ -1,0 +1,64 @@
+/** The pages' Content-Security-Policy. Workers are blobs and inherit it. There is no connect-src: nothing is fetched or sent. */
+import { createHash } from "node:crypto";
+
+const BASE = "default-src 'none'; base-uri 'none'; form-action 'none'; img-src 'self' data:; worker-src blob:";
+const POLICY_TAG = /<meta http-equiv="Content-Security-Policy"[^>]*>/;
+
+/**
+ * The development server needs inline scripts, so only builds get the policy.
+ *
+ * @returns {import("vite").Plugin}
+ */
+export function sitePolicy() {
+  return {
+    name: "content-security-policy",
+    apply: "build",
+    transformIndexHtml: (html) => withPolicy(html, "script-src 'self'; style-src 'self'; frame-src 'self'"),
+  };
+}
+
+/**
+ * @param {string} html
+ * @param {string} directives added to those of every page
+ */
+export function withPolicy(html, directives) {
+  const tag = `<meta http-equiv="Content-Security-Policy" content="${BASE}; ${directives}">`;
+  return insertAfter(html, /<meta charset[^>]*>/, tag);
+}
+
+/**
+ * @param {string} html
+ * @param {string} markup
+ */
+export function afterPolicy(html, markup) {
+  return insertAfter(html, POLICY_TAG, markup);
+}
+
+/**
+ * Adds a script before all others, and allows it in the policy.
+ *
+ * @param {string} html
+ * @param {string} script
+ * @param {string} attributes
+ */
+export function withInlineScript(html, script, attributes = "") {
+  if (script.includes("</script")) throw new Error("An inline script cannot contain a closing script tag.");
+  const allowed = insertAfter(html, /script-src /, `${sourceHash(script)} `);
+  return afterPolicy(allowed, `<script${attributes}>${script}</script>`);
+}
+
+/** @param {string} content */
+export function sourceHash(content) {
+  // HTML reads CR LF as LF before anything is hashed.
+  return `'sha256-${createHash("sha256").update(content.replaceAll("\r\n", "\n")).digest("base64")}'`;
+}
+
+/**
+ * @param {string} html
+ * @param {RegExp} place
+ * @param {string} text
+ */
+function insertAfter(html, place, text) {
+  if (!place.test(html)) throw new Error(`The page has no ${place.source}.`);
+  return html.replace(place, (found) => found + text);
+}

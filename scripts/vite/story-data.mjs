@@ -1,0 +1,68 @@
+/** Virtual modules with the results of running the stories at build time. */
+import { hashSources } from "../build/sources.mjs";
+import { literal, loadStories } from "../build/stories.mjs";
+import { virtualModule } from "./virtual-module.mjs";
+
+/**
+ * `virtual:course` lists the stories that have scenes. The first replay is inlined. The others are imported from the
+ * site's `replays/`, so the page can be built without running them.
+ *
+ * @returns {import("vite").Plugin}
+ */
+export function course() {
+  return {
+    ...virtualModule("course", async () => {
+      const { COURSE, replayOf } = await loadStories();
+      // The query keeps a browser from using a cached replay of another version.
+      const url = `new URL(/* @vite-ignore */ "../replays/" + id + ".js?${hashSources(["engine"])}", import.meta.url)`;
+      const index = indexOf(COURSE, (story, i) =>
+        i === 0 ? `({ default: ${literal(replayOf(story))} })` : `load("${story.id}")`,
+      );
+      return `const load = (id) => import(/* @vite-ignore */ ${url}.href);\n${index}`;
+    }),
+    hotUpdate({ file, server }) {
+      if (file.startsWith(`${server.config.root}/engine/story/`)) void server.restart();
+    },
+  };
+}
+
+/**
+ * `virtual:course` for the single-file pages, with each replay as a chunk.
+ *
+ * @param {readonly import("../../engine/cli/story-data.ts").Replay[]} replays
+ */
+export function bundledCourse(replays) {
+  return virtualModule("course", (id) => {
+    const replay = replays.find(({ story }) => id.endsWith(`/${story.id}`));
+    if (replay !== undefined) return `export default ${literal(replay)};`;
+    return indexOf(
+      replays.map(({ story }) => story),
+      (story) => `import("virtual:course/${story.id}")`,
+    );
+  });
+}
+
+/**
+ * @param {readonly import("../../engine/story/story.ts").ScriptedStory[]} stories
+ * @param {(story: (typeof stories)[number], index: number) => string} loader an expression for the story's replay module
+ */
+function indexOf(stories, loader) {
+  const rows = stories.map(
+    (story, i) =>
+      `{ id: "${story.id}", title: ${JSON.stringify(story.script.title)}, load: async () => ${loader(story, i)} }`,
+  );
+  return `export const COURSE = [${rows.join()}];`;
+}
+
+/**
+ * `virtual:cases` lets an embed draw a case's poster and state its verdict without starting an engine.
+ *
+ * @param {readonly import("../../engine/outcomes.ts").Outcome[]} outcomes
+ * @returns {import("vite").Plugin}
+ */
+export function cases(outcomes) {
+  /** @type {(key: string, value: unknown) => unknown} Messages and timers are most of a replay, and no poster shows them. */
+  const lean = (key, value) => (key === "trips" || key === "timer" ? [] : value);
+  const rows = outcomes.flatMap((one) => ("script" in one ? [] : [[one.id, JSON.stringify(one, lean)]]));
+  return virtualModule("cases", () => `export const CASES = new Map(${JSON.stringify(rows)});`);
+}
