@@ -3,16 +3,10 @@ import { indexLocks } from "./scripts/lib/lock-index.mjs";
 
 indexLocks();
 
-/** These use module-level stores or replace globals. */
-const STATEFUL = [
-  "app/player/{sandbox,world-player}.test.ts",
-  "app/scene/pointer.test.ts",
-  "app/store/worlds.test.ts",
-  "app/why/answers.test.ts",
-  "engine/worker/worker-host.test.ts",
-];
-/** These compile a copy of the sources, and belong to the full tier. */
-const TUTORIALS = ["scripts/check/tutorials.test.mjs"];
+/** These depend on the contents of a module-level store. */
+const STATEFUL = ["app/player/world-player.test.ts", "app/store/worlds.test.ts"];
+/** These run compilers, linters and test runners on temporary projects, and belong to the full tier. */
+const TOOLING = ["scripts/check/{tutorials,guards}.test.mjs", "scripts/test/runners.test.mjs"];
 
 export default defineConfig({
   test: {
@@ -22,13 +16,13 @@ export default defineConfig({
         test: {
           name: "shared",
           include: ["{app,e2e,engine,scripts}/**/*.test.{ts,tsx,mjs}"],
-          exclude: [...STATEFUL, ...TUTORIALS, "**/node_modules/**"],
+          exclude: [...STATEFUL, ...TOOLING, "**/node_modules/**"],
           // Loading the engine again for each file would take longer than most tests.
           isolate: false,
         },
       },
       { extends: true, test: { name: "isolated", include: STATEFUL } },
-      { extends: true, test: { name: "tutorials", include: TUTORIALS } },
+      { extends: true, test: { name: "tooling", include: TOOLING } },
     ],
     css: { include: [/\?raw$/] }, // pictures read their colours from the tokens
     environment: "node",

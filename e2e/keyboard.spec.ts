@@ -49,9 +49,7 @@ test("etcd: a command is typed, its key looked at, and the member that served it
   await expect(member(page, id)).toHaveAccessibleName(/follower|leader/);
 });
 
-test("locks: a client is held back and stepped, and the resource made to check tokens", { tag: "@quick" }, async ({
-  page,
-}) => {
+test("locks: a client is held back and stepped, and the resource made to check tokens", async ({ page }) => {
   await page.goto(`/?seed=${SEED}`);
   await expect(leader(page)).toHaveCount(1);
   await tabTo(page, "button", "Locks");

@@ -94,3 +94,14 @@ test("at its end a story names each reason why two believed at once", async ({ p
   await expect(page.getByText(/^A and B both believed.*news of its connection/)).toBeVisible();
   await expect(page.getByText(/^A and C both believed.*another’s end/)).toBeVisible();
 });
+
+test("a client is stepped line by line until it holds the lock", { tag: "@quick" }, async ({ page }) => {
+  await page.goto("/?sandbox=locks&autoplay=0");
+  await expect(page.getByRole("heading", { name: "Nobody holds the lock" })).toBeVisible();
+  const code = await openPanel(page, "Code");
+  for (const line of ["grant(ttl)", "put(key", "range(lock", "I hold the lock"]) {
+    await page.getByRole("button", { name: "Run to the next line of A" }).click();
+    await expect(code.locator("[data-here]").first()).toContainText(line);
+  }
+  await expect(page.getByRole("heading", { name: "A holds the lock", exact: true })).toBeVisible();
+});

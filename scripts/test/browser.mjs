@@ -6,7 +6,7 @@ import { DIST, writeGateway, writeSite } from "../build/dist.mjs";
 import { availableReleases } from "../build/released-engines.mjs";
 import { optionalProgram } from "../lib/apt.mjs";
 import { ensureChromium } from "../lib/browsers.mjs";
-import { ROOT } from "../lib/files.mjs";
+import { listFiles, readText, ROOT } from "../lib/files.mjs";
 import { result } from "./results.mjs";
 import { playwright } from "./runners.mjs";
 
@@ -28,7 +28,9 @@ export const journeys = async (context) => {
     builder.build("gateway-host"),
     builder.build("gateway-page"),
   ]);
-  return await playwright(["--grep", "@quick"], env)(context);
+  // Playwright compiles every file that it is given, and some import the whole engine.
+  const files = listFiles(join(ROOT, "e2e")).filter((file) => readText(ROOT, "e2e", file).includes('"@quick"'));
+  return await playwright([...files, "--grep", "@quick"], env)(context);
 };
 
 /** @type {(tier: "full" | "long") => Runner} */

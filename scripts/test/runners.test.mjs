@@ -57,7 +57,7 @@ it("npm test fails if everything that it selects is skipped", async () => {
 });
 
 it.each([
-  ["world", ["unit tests"]],
+  ["world", ["unit tests", "tooling"]],
   ["mutants", ["mutants"]],
   ["campaign: etcd", ["fuzz: etcd", "fuzz: etcd"]],
   ["end-to-end", ["browser journeys", "end-to-end tests"]],

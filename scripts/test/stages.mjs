@@ -22,7 +22,7 @@ const transcripts = externalData("etcd-raft");
 
 /** @type {readonly Stage[]} */
 export const STAGES = [
-  { name: "unit tests", alias: "unit and world tests", quick: vitest("--project=!tutorials") },
+  { name: "unit tests", alias: "unit and world tests", quick: vitest("--project=!tooling") },
   { name: "transcripts of go.etcd.io/raft", quick: external("raft", "etcd-raft") },
   { name: "more programs of etcd 3.7.4", quick: external("etcd", "etcd-kv-3.7", notIn("etcd/3.7.4")) },
   { name: "more programs of etcd 3.4.23", quick: external("etcd", "etcd-kv", notIn("etcd/3.4.23")) },
@@ -43,7 +43,7 @@ export const STAGES = [
   fuzzing("etcd", { quick: 10, full: 60, long: 1_000 }, "--system", "etcd"),
   fuzzing("lock labs", { quick: 10, full: 60, long: 1_000 }, "--labs"),
   { name: "mutants", full: cli("mutants", ...(transcripts === null ? [] : ["--transcripts", transcripts])) },
-  { name: "tutorials", full: vitest("--project=tutorials") },
+  { name: "tooling", alias: "unit and world tests", full: vitest("--project=tooling") },
   { name: "workflows", full: actionlint },
   { name: "listings", full: script("scripts/listings.mjs") },
   { name: "listings with planted mistakes", alone: true, full: script("scripts/listings.mjs", "--planted") },
