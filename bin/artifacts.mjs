@@ -1,7 +1,7 @@
 /** The built files that the commands need. An installed package contains them; a checkout builds them on demand. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { fileURLToPath, pathToFileURL } from "node:url";
+import { fileURLToPath } from "node:url";
 import { UserError } from "./errors.mjs";
 import { folderSite } from "./server.mjs";
 
@@ -25,14 +25,6 @@ export async function findArtifacts() {
     gatewayPage: async () => packaged("dist-gateway/page"),
     gatewayHost: async () => packaged("dist-gateway"),
   };
-}
-
-/**
- * @param {Artifacts} artifacts
- * @returns {Promise<typeof import("../engine/cli/gateway/index.ts")>}
- */
-export async function loadGateway(artifacts) {
-  return await import(pathToFileURL(join(await artifacts.gatewayHost(), "node.mjs")).href);
 }
 
 /** @param {string} folder */

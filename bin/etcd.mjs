@@ -1,7 +1,7 @@
 /** `lockstep/etcd`; etcd.d.mts says what it does. */
-import { findArtifacts, loadGateway } from "./artifacts.mjs";
+import { loadEngine } from "./engine.mjs";
 
 /** @param {import("./etcd.d.mts").EtcdOptions} [options] */
 export async function startEtcd(options) {
-  return await (await loadGateway(await findArtifacts())).startEtcd(options);
+  return await (await loadEngine()).startEtcd(options);
 }

@@ -1,5 +1,5 @@
 /** `--gateway`: the site, and beside it a page whose cluster real programs reach. */
-import { loadGateway } from "./artifacts.mjs";
+import { loadEngine } from "./engine.mjs";
 import { UserError } from "./errors.mjs";
 import { answer, fileAt, filesIn, siteHandler } from "./server.mjs";
 
@@ -22,7 +22,7 @@ const say = (/** @type {string} */ line) => void process.stdout.write(`  ${line}
  * @returns {Promise<{ handler: import("node:http").RequestListener, path: string }>}
  */
 export async function gatewayHandler(artifacts, flags, server, host) {
-  const { Bridge } = await loadGateway(artifacts);
+  const { Bridge } = await loadEngine();
   const bridge = await Bridge.open({ ports: USUAL_PORTS, ...flags }, say).catch(({ message }) => {
     throw new UserError(message);
   });

@@ -1,7 +1,8 @@
 #!/usr/bin/env node
 /** The `lockstep` command. Once installed, it needs nothing but Node. */
 import { readFileSync } from "node:fs";
-import { findArtifacts, loadGateway } from "./artifacts.mjs";
+import { findArtifacts } from "./artifacts.mjs";
+import { loadEngine } from "./engine.mjs";
 import { exitWith } from "./errors.mjs";
 import { readFlags } from "./flags.mjs";
 import { GATEWAY_HELP } from "./gateway.mjs";
@@ -26,7 +27,7 @@ await main(process.argv.slice(2)).catch(exitWith);
 /** @param {string[]} args */
 async function main(args) {
   checkNode();
-  if (args[0] === "etcd") process.exit(await (await loadGateway(await findArtifacts())).etcdCommand(args.slice(1)));
+  if (args[0] === "etcd") process.exit(await (await loadEngine()).etcdCommand(args.slice(1)));
   const flags = readFlags(args, HELP, { version: { type: "boolean", short: "v" } });
   if (flags.more["version"] !== true) return await serve(await findArtifacts(), flags);
   console.log(JSON.parse(readFileSync(new URL("../package.json", import.meta.url), "utf8")).version);

@@ -9,8 +9,8 @@ const EVERYWHERE = [
 
 test("the page links to notices that say where MPL-2.0 source is", async ({ page }) => {
   await page.goto("/story/lease/?autoplay=0");
-  await page.getByRole("link", { name: "Licences" }).click();
-  const text = await page.locator("pre").innerText();
+  const href = await page.getByRole("link", { name: "Licences" }).getAttribute("href");
+  const text = await (await page.request.get(href ?? "")).text();
   const mpl = /^mediabunny [\d.]+ \(MPL-2\.0\)\nSource code: .*https:.*\n\nMozilla Public License/m;
   for (const notice of [...EVERYWHERE, mpl, /^reveal\.js /m]) expect(text).toMatch(notice);
   expect(await (await page.request.get("/examples/vitepress/LICENSES.txt")).text()).toMatch(/^@vue\/runtime-core /m);

@@ -63,7 +63,7 @@ test("npm start serves every file of the site, rebuilds nothing the second time,
 
 test("npm start --dev serves the sandbox and the stories from source", async ({ page }) => {
   await withServer(ROOT, ["--dev"], async (url) => {
-    for (const query of ["?sandbox", "?story=figure-8"]) {
+    for (const query of ["?sandbox", "?story=crash-the-leader"]) {
       await page.goto(url + query);
       await expect(members(page)).toHaveCount(5, { timeout: 90_000 });
     }
