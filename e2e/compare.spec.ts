@@ -1,4 +1,5 @@
 /** The built comparisons. */
+import { readFileSync } from "node:fs";
 import { AxeBuilder } from "@axe-core/playwright";
 import { expect, test } from "./harness.ts";
 
@@ -24,4 +25,13 @@ test("a comparison has an address of its own, keeps its language, and leads to i
   await expect(page.getByText("4 种里有 1 种出错")).toBeVisible();
   await page.locator(".chart [data-id] a").first().click();
   await expect(page.getByRole("link", { name: "运行这个案例" })).toBeVisible();
+});
+
+test("a saved comparison includes the shared style sheet", async ({ page }) => {
+  await page.goto("/compare/pause/");
+  const [download] = await Promise.all([
+    page.waitForEvent("download"),
+    page.getByRole("button", { name: "SVG" }).click(),
+  ]);
+  expect(readFileSync(await download.path(), "utf8")).toContain(".chart");
 });

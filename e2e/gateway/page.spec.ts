@@ -103,3 +103,11 @@ test("the socket takes one origin and its token, and the site has none", async (
   expect(opens("dist-gateway/page")).not.toEqual([]);
   expect(opens("dist")).toEqual([]);
 });
+
+test("without workers, the page's own thread serves the clients", async ({ page, served }) => {
+  await page.addInitScript(() => Reflect.deleteProperty(globalThis, "Worker"));
+  await page.goto(served.address);
+  await expect(leader(page)).toHaveCount(1, { timeout: 40_000 });
+  expect((await new Client(served.endpoints[0] ?? "").call("KV/Put", { key: "k" })).header?.revision).toBe(2);
+  expect(page.workers()).toEqual([]);
+});

@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
-import { share } from "./share.ts";
+import { isEqual, share } from "./share.ts";
 
 it("what equals its counterpart is the counterpart, at any depth", () => {
   const before = { a: { x: [1, 2, { y: 3 }] }, b: { z: 1 } };
@@ -25,4 +25,9 @@ it("never changes what is said: the answer equals `after`, whatever was before",
       expect(share(before, structuredClone(before))).toBe(before);
     }),
   );
+});
+
+it("isEqual tells plain values apart by content", () => {
+  const values = [null, 0, "0", [], {}, [1], [1, 2], { 0: 1 }, { a: null }, { a: [{ b: 1 }] }, { a: [{ b: 1, c: 2 }] }];
+  for (const a of values) for (const b of values) expect(isEqual(a, structuredClone(b))).toBe(a === b);
 });
