@@ -63,6 +63,14 @@ export const fuzz =
   async ({ output }) =>
     oneTest(await runSource("engine/cli/main.ts", ["sim", ...args], { output }));
 
+/** @type {(suite: string, programs: number, ...flags: string[]) => Runner} Fuzzing against a real server is one test too. */
+export const liveFuzz =
+  (suite, programs, ...flags) =>
+  async (context) => {
+    const all = await cli("conformance", suite, "--live", String(programs), ...flags)(context);
+    return { ...all, passed: all.failed > 0 ? 0 : Math.min(all.passed, 1), failed: Math.min(all.failed, 1) };
+  };
+
 /** @type {Runner} */
 export const actionlint = async ({ output }) => {
   if (which("actionlint") === null) return result({ skipped: ["actionlint is not installed"] });

@@ -5,7 +5,7 @@ import { optionalProgram } from "../lib/apt.mjs";
 import { readText, ROOT } from "../lib/files.mjs";
 import { endToEnd, journeys, sizeBudgets } from "./browser.mjs";
 import { result } from "./results.mjs";
-import { actionlint, cli, external, externalData, fuzz, script, vitest } from "./runners.mjs";
+import { actionlint, cli, external, externalData, fuzz, liveFuzz, script, vitest } from "./runners.mjs";
 
 /**
  * @typedef {import("./runners.mjs").Runner} Runner
@@ -80,7 +80,7 @@ export function selectStages(tier, words) {
  * @returns {Stage}
  */
 function live(suite, { full, long }, ...flags) {
-  const compare = (/** @type {number} */ count) => cli("conformance", suite, "--live", String(count), ...flags);
+  const compare = (/** @type {number} */ count) => liveFuzz(suite, count, ...flags);
   return {
     name: `live: ${suite}`,
     alone: true,
@@ -92,7 +92,7 @@ function live(suite, { full, long }, ...flags) {
 /** @param {import("./runners.mjs").Context} context */
 async function liveOldEtcd(context) {
   if ((await optionalProgram("etcd", "etcd-server")) === null) return result({ skipped: ["etcd is not installed"] });
-  return await cli("conformance", "etcd", "--live", "220", "--release", "3.4.23")(context);
+  return await liveFuzz("etcd", 220, "--release", "3.4.23")(context);
 }
 
 /**
