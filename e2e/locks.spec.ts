@@ -46,6 +46,8 @@ test("a story that is over stands still and says so; it can be told again, or go
 
   await page.getByRole("button", { name: "Let it go wrong" }).click();
   await expect(page.getByRole("tabpanel").getByText("The holder pauses: an update is lost")).toBeVisible();
+  // The title appears first. The case resets the speed once its cluster has a leader.
+  await expect(speed).toHaveValue("1");
   await speed.selectOption({ label: "10×" });
   await expect(page.getByRole("heading", { name: "Two thought they held the lock" })).toBeVisible();
   await expect(page.getByText("A and B, for 3.8 s: 1 update was lost.")).toBeVisible();
