@@ -8,7 +8,15 @@ const engine = ["engine/base"];
 const machine = [...engine, "engine/raft", "engine/wal", "engine/replica", "engine/sim"];
 const servers = [...machine, "engine/etcd", "engine/zookeeper", "engine/redis", "engine/postgres"];
 const systems = [...servers, "engine/systems"];
-const world = [...systems, "engine/trace", "engine/check", "engine/labs", "engine/scenario", "engine/story"];
+const world = [
+  ...systems,
+  "engine/trace",
+  "engine/check",
+  "engine/labs",
+  "engine/scenario",
+  "engine/verify",
+  "engine/story",
+];
 const door = [
   "engine/telling.ts",
   "engine/causes.ts",
@@ -46,7 +54,8 @@ export const MAY = {
   "engine/check": [...machine, "engine/trace"],
   "engine/systems": [...servers, "engine/trace", "engine/check"],
   "engine/labs": [...systems, "engine/trace"],
-  "engine/scenario": world.filter((folder) => folder !== "engine/story"),
+  "engine/scenario": world.filter((folder) => folder !== "engine/story" && folder !== "engine/verify"),
+  "engine/verify": world.filter((folder) => folder !== "engine/story"),
   "engine/story": world,
   "engine/telling.ts": ["engine/story"],
   "engine/outcomes.ts": ["engine/story"],

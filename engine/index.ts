@@ -20,7 +20,7 @@ export type { Marked } from "./scenario/marks.ts";
 export type { LeftOut } from "./scenario/retell.ts";
 export { SYSTEM_NAMES, type SystemName } from "./systems/all/about.ts";
 export { type Timing, type TimingProfile, TIMINGS } from "./systems/contract/config.ts";
-export { ENGINE_VERSION, HASH_RECIPE } from "./scenario/version.ts";
+export { ENGINE_VERSION, HASH_RECIPE, replaysExactly } from "./scenario/version.ts";
 export {
   checkLab,
   LAB_CLIENTS_MAX,

@@ -7,11 +7,13 @@
 import * as v from "valibot";
 import {
   bodyOf,
+  ENGINE_VERSION,
   type Futures,
   LINK_LIMITS,
   type Marked,
   type Micros,
   type Recording,
+  replaysExactly,
   type RunLimits,
   type RunSpec,
 } from "../../engine/index.ts";
@@ -61,7 +63,8 @@ export function runIn(body: unknown, limits: RunLimits): Outcome<SharedRun> {
   const checked = v.safeParse(bodySchema(limits), body, { abortEarly: true });
   if (!checked.success) return refuse(problemOf(body, checked.issues[0]));
   const { v: version, seed, config, view = {}, futures: others, ...rest } = checked.output;
-  const run = { ...rest, spec: { seed, config }, version, view };
+  const isOlder = version < ENGINE_VERSION && replaysExactly(version);
+  const run = { ...rest, spec: { seed, config, ...(isOlder && { engine: version }) }, version, view };
   if (others === undefined) return { ok: true, value: run };
   const futures = others.map(({ after, ...future }) => ({
     ...future,

@@ -10,6 +10,7 @@ import {
   LINK_LIMITS,
   type Moment,
   present,
+  replaysExactly,
   type WorldId,
 } from "../../engine/index.ts";
 import type { LinkProblem } from "../store/problem.ts";
@@ -37,7 +38,7 @@ export async function openLink(
 ): Promise<LinkProblem | null> {
   const file = typeof source !== "string";
   const decoded = await withStory(file ? await decodeFile(source) : decodeLink(source));
-  const run = decoded.ok && decoded.value.version !== ENGINE_VERSION ? await toldAnew(player, decoded.value) : decoded;
+  const run = decoded.ok && !replaysExactly(decoded.value.version) ? await toldAnew(player, decoded.value) : decoded;
   if (ticket !== player.runsAsked) return null;
   // What was wrong with an earlier link is not said of this one.
   patchWorld(player.world, { problems: readWorld(player.world).problems.filter(({ kind }) => kind !== "link") });
@@ -95,7 +96,7 @@ async function show(player: Host, run: Playable, plays: boolean): Promise<LinkPr
   // An engine that failed has taken both with it.
   if (line.key !== null) line.retire(opened.before);
   if (there?.delta.n !== n) return null;
-  const comparable = version === ENGINE_VERSION && recipe === HASH_RECIPE;
+  const comparable = replaysExactly(version) && recipe === HASH_RECIPE;
   if (comparable && there.hash !== hash) player.report({ kind: "diverged", n, expected: hash, actual: there.hash });
   if (view.compared !== undefined && view.compared < readWorld(player.world).branches) player.compare(view.compared);
   else if (plays) player.play();

@@ -1,4 +1,4 @@
-import { ENGINE_VERSION } from "../../engine/scenario/version.ts";
+import { replaysExactly } from "../../engine/scenario/version.ts";
 import { expect, test } from "../harness.ts";
 import { CORPUS, HAS_V7, NO_V7 } from "./corpus.ts";
 import { arrive, consoleOf, keysOf, lookOf, runOf, stageOf, unpack } from "./page-facts.mjs";
@@ -29,7 +29,7 @@ for (const { name, address, locale, shown } of CORPUS)
       if (run !== undefined) expect(await runOf(page)).toEqual(run);
     });
 
-    if (body.v === ENGINE_VERSION) return;
+    if (replaysExactly(body.v)) return;
 
     test("can be told anew, with one sentence about that", async ({ page }) => {
       await page.goto(`/${address.replace("#", "#anew&")}`);

@@ -1,13 +1,13 @@
 /** `golden`: writes the golden files that the present numbers lack. One that is there is never written again. */
 import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { relative } from "node:path";
-import { FOLDER, goldenRuns, hashesFile, replay, runsFile } from "./golden/golden.ts";
+import { folderOf, goldenRuns, hashesFile, replay, runsFile } from "./golden/golden.ts";
 import { KINDS } from "./golden/kinds.ts";
 import { UsageError } from "./usage.ts";
 
 export async function golden(args: readonly string[]): Promise<number> {
   if (args.length > 0) throw new UsageError("usage: golden");
-  mkdirSync(FOLDER, { recursive: true });
+  mkdirSync(folderOf(), { recursive: true });
   await Promise.all(
     Object.entries(KINDS).map(async ([kind, make]) => {
       await writeOnce(runsFile(kind), async () => {

@@ -28,4 +28,6 @@ export interface RunSpec {
   /** An integer of [0, 2^53). */
   readonly seed: number;
   readonly config: RunConfig;
+  /** Set only for a run that an older engine recorded. The run and all its branches keep that engine's rules. */
+  readonly engine?: number;
 }

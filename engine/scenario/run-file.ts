@@ -31,7 +31,8 @@ export function bodyOf({ spec, commands, at, n, hash, view, name, futures = [] }
     const after = partingOf(commands, future.commands)?.commands ?? commands.length;
     return { name: future.name, after, commands: future.commands.slice(after), n: future.n, at: future.at };
   });
-  const run = { v: ENGINE_VERSION, recipe: HASH_RECIPE, ...spec, commands, at, n, hash, view, name };
+  const { engine = ENGINE_VERSION, seed, config } = spec;
+  const run = { v: engine, recipe: HASH_RECIPE, seed, config, commands, at, n, hash, view, name };
   return others.length === 0 ? run : { ...run, futures: others };
 }
 

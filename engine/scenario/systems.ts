@@ -12,6 +12,7 @@ import type { WorldConfig } from "../sim/world.ts";
 import { CLUSTER_SYSTEMS } from "../systems/all/running.ts";
 import { worldOf } from "../systems/contract/cluster.ts";
 import type { PartStates } from "../systems/contract/fold.ts";
+import { withEngine } from "./build.ts";
 import type { RunConfig, RunSpec } from "./config.ts";
 import { showDisks } from "./disks.ts";
 import { type Parts, partsOf } from "./fold/parts.ts";
@@ -26,9 +27,11 @@ function labSteps({ lab }: RunConfig): LabSteps | null {
   return lab === undefined ? null : new LabSteps();
 }
 
-function world({ seed, config }: RunSpec): WorldConfig {
+function world({ seed, config, engine }: RunSpec): WorldConfig {
   const { lab, system = "register" } = config;
-  return lab === undefined ? worldOf(seed, config, CLUSTER_SYSTEMS[system].cluster(config)) : LAB_KIT.world(lab, seed);
+  const current =
+    lab === undefined ? worldOf(seed, config, CLUSTER_SYSTEMS[system].cluster(config)) : LAB_KIT.world(lab, seed);
+  return withEngine(current, engine);
 }
 
 function parts(config: RunConfig, saved: PartStates | null): Parts {

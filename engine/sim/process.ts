@@ -137,6 +137,8 @@ export interface ProcessSpec {
   readonly program?: string;
   /** The program's own. */
   readonly config: unknown;
+  /** The older engine whose rules the process follows. Default: the current engine. */
+  readonly engine?: number;
 }
 
 export interface Env {
@@ -144,6 +146,16 @@ export interface Env {
   /** The process's own; its state is part of the process's checkpoint. */
   readonly rng: Rng;
   readonly out: Out;
+  /** From the process's spec. Read it with `predates`. */
+  readonly engine?: number;
+}
+
+/**
+ * Whether the run was recorded before engine `version`. Stored runs must replay exactly, so every change to a process's
+ * behaviour, messages or trace events keeps the old rule behind this test.
+ */
+export function predates(version: number, { engine = version }: Pick<Env, "engine">): boolean {
+  return engine < version;
 }
 
 export type Build = (spec: ProcessSpec, env: Env) => Process;

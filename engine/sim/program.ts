@@ -22,8 +22,8 @@ export function processProgram<Config>(
 }
 
 export function buildFrom(programs: readonly ProcessProgram[]): Build {
-  return ({ program, config }, env) => {
+  return ({ program, config, engine }, env) => {
     const found = programs.find(({ name }) => name === program);
-    return present(found, `program ${program}`).make(config as never, env);
+    return present(found, `program ${program}`).make(config as never, engine === undefined ? env : { ...env, engine });
   };
 }

@@ -1,10 +1,10 @@
-/** A link names the engine that recorded it, and later releases show it with that engine, built from git history. */
+/** A link that the current engine cannot replay exactly is shown by the engine that recorded it, built from git history. */
 import { UserError } from "../../bin/errors.mjs";
 import { log } from "../lib/log.mjs";
 import { run } from "../lib/process.mjs";
 
 /**
- * The last commit of each released engine. Add one whenever ENGINE_VERSION is raised. Engines before 7 were not released.
+ * The last commit of each released engine before OLDEST_EXACT_ENGINE. Engines before 7 were not released.
  *
  * @type {Readonly<Record<number, string>>}
  */

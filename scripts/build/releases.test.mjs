@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { ENGINE_VERSION } from "../../engine/scenario/version.ts";
+import { OLDEST_EXACT_ENGINE } from "../../engine/scenario/version.ts";
 import { readText } from "../lib/files.mjs";
 import { run } from "../lib/process.mjs";
 import { tempFolder } from "../test/temp.mjs";
@@ -9,8 +9,8 @@ import { Builder } from "./builder.mjs";
 import { COMMITS } from "./released-engines.mjs";
 import { buildReleasePages } from "./releases.mjs";
 
-it("every released engine before the current one has a commit", () => {
-  const before = Array.from({ length: ENGINE_VERSION - 7 }, (_, i) => String(7 + i));
+it("every released engine that the current one cannot replay has a commit", () => {
+  const before = Array.from({ length: OLDEST_EXACT_ENGINE - 7 }, (_, i) => String(7 + i));
   expect(Object.keys(COMMITS)).toStrictEqual(before);
   for (const commit of Object.values(COMMITS)) expect(commit).toMatch(/^[0-9a-f]{40}$/);
 });

@@ -8,7 +8,7 @@ import { isLink } from "../../app/player/fragment.ts";
 import { decodeLink } from "../../app/player/link.ts";
 import { decodeFile } from "../../app/player/run-file.ts";
 import { storyNamed } from "../../app/player/stories.ts";
-import { ENGINE_VERSION, FILE_LIMITS, type Micros, present, type RecordedStory, SECOND } from "../../engine/index.ts";
+import { FILE_LIMITS, type Micros, present, type RecordedStory, replaysExactly, SECOND } from "../../engine/index.ts";
 import { retell } from "../../engine/scenario/retell.ts";
 import { SYSTEMS_KIT } from "../../engine/scenario/systems.ts";
 import { filmOf } from "../../engine/story/excerpt.ts";
@@ -81,8 +81,9 @@ async function read(source: string): Promise<Plain> {
       isFile ? fileWords(languageOf("en"), run.problem) : `The link cannot be read (${run.problem.why}).`,
     );
   const { spec, at, version, view } = run.value;
-  const told =
-    version === ENGINE_VERSION ? run.value : retell(SYSTEMS_KIT, { ...run.value, eventsMax: FILE_LIMITS.events });
+  const told = replaysExactly(version)
+    ? run.value
+    : retell(SYSTEMS_KIT, { ...run.value, eventsMax: FILE_LIMITS.events });
   if (told !== run.value)
     process.stderr.write("It is from another release and told by today's rules, so it may end otherwise.\n");
   return {

@@ -4,8 +4,8 @@ import { goldenHashes, goldenRuns, replay } from "./golden.ts";
 import { KINDS } from "./kinds.ts";
 
 describe.each(Object.keys(KINDS))("golden runs: %s", (kind) => {
-  const runs = goldenRuns(kind);
-  const hashes = goldenHashes(kind);
+  const runs = goldenRuns(kind, 8);
+  const hashes = goldenHashes(kind, 8);
 
   it("are a dozen or more", () => expect(runs.length).toBeGreaterThanOrEqual(12));
 

@@ -27,17 +27,19 @@ export interface GoldenRun extends NamedRun {
   readonly facts: Awaited<ReturnType<typeof replay>>["facts"];
 }
 
-export const FOLDER = join(RECORDINGS, "golden", `engine-${ENGINE_VERSION}`);
-export const runsFile = (kind: string): string => join(FOLDER, `${kind}.jsonl`);
-export const hashesFile = (kind: string): string => join(FOLDER, `${kind}.recipe-${HASH_RECIPE}.json`);
+export const folderOf = (engine = ENGINE_VERSION): string => join(RECORDINGS, "golden", `engine-${engine}`);
+export const runsFile = (kind: string, engine?: number): string => join(folderOf(engine), `${kind}.jsonl`);
+export const hashesFile = (kind: string, engine?: number): string =>
+  join(folderOf(engine), `${kind}.recipe-${HASH_RECIPE}.json`);
 
-export function goldenRuns(kind: string): GoldenRun[] {
-  const lines = readFileSync(runsFile(kind), "utf8").trim().split("\n");
-  return lines.map((line) => JSON.parse(line) as GoldenRun);
+export function goldenRuns(kind: string, engine = ENGINE_VERSION): GoldenRun[] {
+  const lines = readFileSync(runsFile(kind, engine), "utf8").trim().split("\n");
+  const runs = lines.map((line) => JSON.parse(line) as GoldenRun);
+  return engine === ENGINE_VERSION ? runs : runs.map((run) => ({ ...run, spec: { ...run.spec, engine } }));
 }
 
-export function goldenHashes(kind: string): Readonly<Record<string, string>> {
-  return JSON.parse(readFileSync(hashesFile(kind), "utf8")) as Record<string, string>;
+export function goldenHashes(kind: string, engine?: number): Readonly<Record<string, string>> {
+  return JSON.parse(readFileSync(hashesFile(kind, engine), "utf8")) as Record<string, string>;
 }
 
 export async function replay({ spec, commands, endsAt }: NamedRun) {
