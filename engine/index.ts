@@ -34,7 +34,8 @@ export { lockNamed } from "./labs/catalog.ts";
 export { clientName } from "./labs/names.ts";
 export type { Harm, Story, StoryCommand, StoryId, Telling } from "./scenario/stories.ts";
 export type { RecordedStory } from "./scenario/stories/story.ts";
-export type { LeftOut as DeedLeftOut } from "./labs/director.ts";
+export { mainCommand } from "./verify/fault.ts";
+export type { SkippedFault } from "./verify/injector.ts";
 export {
   BROKEN_RULES,
   type BrokenRule,

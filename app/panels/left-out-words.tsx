@@ -1,4 +1,4 @@
-import { type DeedLeftOut, SECOND } from "../../engine/index.ts";
+import { mainCommand, SECOND, type SkippedFault } from "../../engine/index.ts";
 import type { Language } from "../i18n/language.ts";
 import { useLanguage } from "../i18n/use-text.ts";
 import { originOf } from "../store/origin.ts";
@@ -6,7 +6,7 @@ import { useView, useWorld } from "../store/use.ts";
 import { processName } from "./note-line.tsx";
 
 /** Says which deeds of the story will not be done, and why. */
-export function LeftOutWords({ deeds }: { readonly deeds: readonly DeedLeftOut[] }) {
+export function LeftOutWords({ deeds }: { readonly deeds: readonly SkippedFault[] }) {
   const language = useLanguage();
   const origin = useWorld(originOf);
   const inLab = useView(({ lab }) => lab !== null);
@@ -23,17 +23,17 @@ export function LeftOutWords({ deeds }: { readonly deeds: readonly DeedLeftOut[]
   );
 }
 
-const COMMANDS = { "leader-clock": "clock", lose: "drop", keep: "hold" } as const;
-
-function lineOf({ text, sayText, seconds }: Language, { at, deed, why }: DeedLeftOut, inLab: boolean): string {
-  const type = deed.do === "command" ? deed.command.type : deed.do === "to-leader" ? deed.type : COMMANDS[deed.do];
-  const id = deed.do === "command" && "process" in deed.command ? deed.command.process : null;
+function lineOf({ text, sayText, seconds }: Language, { at, fault, why }: SkippedFault, inLab: boolean): string {
+  const { type, process: id = null } = mainCommand(fault.action);
   const process = id === null ? null : processName(id, inLab);
   const command = text(`command.${type}`) + (process === null ? "" : ` (${process})`);
-  if (why.rule === "no-cue") return text("problem.left-out.no-cue", { command });
+  if (why.rule === "no-trigger" || why.rule === "no-message") return text("problem.left-out.no-cue", { command });
   return text("problem.retold.line", {
     time: seconds(at, at % SECOND === 0 ? 0 : 3),
     command,
-    why: sayText("refusal", why.rule, { ...why, ...(process !== null && { process }) }),
+    why: sayText("refusal", why.rule === "no-target" ? "no-leader" : why.rule, {
+      ...why,
+      ...(process !== null && { process }),
+    }),
   });
 }

@@ -5,7 +5,7 @@
 import {
   type Command,
   type Coordinator,
-  type DeedLeftOut,
+  type SkippedFault,
   type DiskView,
   type Futures,
   type Goal,
@@ -54,7 +54,7 @@ export class WorldPlayer implements Host {
   #runsAsked = 0;
   #opened = 0;
   #refusals = 0;
-  #leftOut: readonly DeedLeftOut[] = [];
+  #leftOut: readonly SkippedFault[] = [];
   #tab: string | undefined;
   #seekTo: Micros | null = null;
 
@@ -176,7 +176,7 @@ export class WorldPlayer implements Host {
   }
 
   /** In place of what was said of another future. What is still the same is not said again. */
-  #sayLeftOut(deeds: readonly DeedLeftOut[]): void {
+  #sayLeftOut(deeds: readonly SkippedFault[]): void {
     if (share(this.#leftOut, deeds) === this.#leftOut) return;
     this.#leftOut = deeds;
     patchWorld(this.world, { problems: readWorld(this.world).problems.filter(({ kind }) => kind !== "left-out") });

@@ -2,7 +2,7 @@
  * What went wrong outside the simulation: a real failure, or something typed or in the address that does not validate.
  * Data only; i18n has a sentence for each `kind` (and for each `link.why`).
  */
-import type { DeedLeftOut, LeftOut, StepKind } from "../../engine/index.ts";
+import type { SkippedFault, LeftOut, StepKind } from "../../engine/index.ts";
 
 /** Why a link or a run file was not opened. */
 export type LinkProblem =
@@ -39,7 +39,7 @@ export type Problem =
   /** The link of another engine was carried out by time and meaning. */
   | { readonly kind: "retold"; readonly by: "older" | "newer"; readonly leftOut: readonly LeftOut[] }
   /** After what the reader did, these deeds of the story make no sense. */
-  | { readonly kind: "left-out"; readonly deeds: readonly DeedLeftOut[] }
+  | { readonly kind: "left-out"; readonly deeds: readonly SkippedFault[] }
   /** What was stepped to does not happen within a virtual minute; nothing has moved. */
   | { readonly kind: "nothing-to-step-to"; readonly step: StepKind }
   /** A parameter of the address was left out of account. */

@@ -7,3 +7,7 @@ export const HOUR: Micros = 3_600_000_000;
 
 /** Chances and drifts are counted in millionths. */
 export const MILLION = 1_000_000;
+
+export function inMicros(seconds: number): Micros {
+  return Math.round(seconds * SECOND);
+}

@@ -32,7 +32,8 @@ import {
   onRequest,
 } from "./machines.ts";
 import type { Member } from "./member.ts";
-import { type Breach, breach, type Violation } from "./violation.ts";
+import { onProposed, onStoreAnswered, onStoreApplied } from "./store.ts";
+import { type Breach, breach, type RuleName, type Violation } from "./violation.ts";
 
 export interface ChecksState {
   readonly cluster: ClusterState;
@@ -48,7 +49,11 @@ export class Checks {
   /** The event of the newest command by which somebody ended a process as panicked. */
   #panicAsked: number;
 
-  constructor(state: ChecksState | null = null) {
+  readonly #only: RuleName | undefined;
+
+  /** @param only ignores the other invariants, to show that this one detects a bug by itself */
+  constructor(state: ChecksState | null = null, only?: RuleName) {
+    this.#only = only;
     this.#cluster = state === null ? new Cluster() : Cluster.from(state.cluster);
     this.#violation = state?.violation ?? null;
     this.#panicAsked = state?.panicAsked ?? 0;
@@ -62,7 +67,7 @@ export class Checks {
   add(traced: TraceEvent): void {
     if (this.#violation !== null) return;
     const found = this.#judge(traced, traced.event);
-    if (found === null) return;
+    if (found === null || found.rule !== (this.#only ?? found.rule)) return;
     this.#violation = { ...found, event: traced.id, at: traced.at, process: traced.process };
   }
 
@@ -180,6 +185,13 @@ export class Checks {
         return null;
       case "request-answered":
         return onAnswered(cluster, member, event);
+      case "etcd-proposed":
+        onProposed(member, event);
+        return null;
+      case "etcd-applied":
+        return onStoreApplied(cluster, member, event);
+      case "etcd-answered":
+        return onStoreAnswered(member, event);
       case "read-index-asked":
       case "read-index-waits":
         onReadAsked(cluster, member, event.context);

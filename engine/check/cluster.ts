@@ -32,6 +32,7 @@ export interface ClusterState {
   readonly members: readonly MemberState[];
   readonly committed: TailState<Link>;
   readonly machines: TailState<number>;
+  readonly changes: TailState<number>;
   readonly made: readonly (readonly [Term, TailState<Link>])[];
   readonly leaders: readonly (readonly [Term, Leadership])[];
   readonly votes: readonly (readonly [Term, readonly (readonly [ProcessId, NodeId])[]])[];
@@ -46,6 +47,8 @@ export class Cluster {
   committed = new Tail<Link>(1);
   /** A hash of the machine's state behind each entry, from whoever applied it first. */
   machines = new Tail<number>(1);
+  /** A digest of what each entry changed in etcd's store, from the member that applied it first. */
+  changes = new Tail<number>(1);
   /** The entries that each term's leader made, by index: one leader makes them, in order. */
   readonly made = new Map<Term, Tail<Link>>();
   readonly leaders = new Map<Term, Leadership>();
@@ -69,6 +72,7 @@ export class Cluster {
     this.committed.restart(snapshot.index);
     this.committed.push({ ...ROOT, ...snapshot });
     this.machines.restart(snapshot.index);
+    this.changes.restart(snapshot.index);
   }
 
   member(id: ProcessId): Member {
@@ -116,6 +120,7 @@ export class Cluster {
 
   #forget(index: Index): void {
     this.committed.forget(index);
+    this.changes.forget(Math.min(index, this.changes.last - 1));
     this.machines.forget(Math.min(index, this.machines.last - 1));
     for (const [term, tail] of this.made) {
       tail.forget(index);
@@ -129,6 +134,7 @@ export class Cluster {
     return {
       members: [...this.members.values()].map((member) => member.state()),
       committed: this.committed.state(),
+      changes: this.changes.state(),
       machines: this.machines.state(),
       made: [...this.made].map(([term, tail]) => [term, tail.state()] as const),
       leaders: [...this.leaders],
@@ -143,6 +149,7 @@ export class Cluster {
     const cluster = new Cluster();
     for (const member of state.members) cluster.members.set(member.id, Member.from(member));
     cluster.committed = Tail.from(state.committed);
+    cluster.changes = Tail.from(state.changes);
     cluster.machines = Tail.from(state.machines);
     for (const [term, tail] of state.made) cluster.made.set(term, Tail.from(tail));
     for (const [term, leadership] of state.leaders) cluster.leaders.set(term, leadership);

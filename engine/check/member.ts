@@ -105,6 +105,7 @@ export interface MemberState extends Readonly<MemberFields> {
   readonly writing: readonly Writing[];
   readonly requests: readonly Asked[];
   readonly reads: readonly (readonly [string, Index])[];
+  readonly proposals: readonly (readonly [string, string])[];
 }
 
 export class Member implements MemberFields {
@@ -133,6 +134,8 @@ export class Member implements MemberFields {
   readonly requests: Asked[] = [];
   /** Reads that are not confirmed: what was committed, anywhere, when they came. */
   readonly reads = new Map<string, Index>();
+  /** The request key of each etcd call that was proposed here and is not yet applied. */
+  readonly proposals = new Map<string, string>();
 
   constructor(id: ProcessId) {
     this.id = id;
@@ -146,6 +149,7 @@ export class Member implements MemberFields {
     this.term = this.diskTerm;
     this.requests.length = 0;
     this.reads.clear();
+    this.proposals.clear();
   }
 
   /** Mostly there are one or two: looking is faster than a map, and leaves less behind. */
@@ -187,10 +191,11 @@ export class Member implements MemberFields {
       writing: this.writing.map((write) => ({ ...write })),
       requests: this.requests.map((asked) => ({ ...asked })),
       reads: [...this.reads],
+      proposals: [...this.proposals],
     };
   }
 
-  static from({ id, log, disk, writing, requests, reads, ...fields }: MemberState): Member {
+  static from({ id, log, disk, writing, requests, reads, proposals, ...fields }: MemberState): Member {
     const member = new Member(id);
     Object.assign(member, fields);
     member.log = CheckedLog.from(log);
@@ -198,6 +203,7 @@ export class Member implements MemberFields {
     member.writing.push(...writing.map((write) => ({ ...write })));
     member.requests.push(...requests.map((asked) => ({ ...asked })));
     for (const [context, index] of reads) member.reads.set(context, index);
+    for (const [call, key] of proposals) member.proposals.set(call, key);
     return member;
   }
 }

@@ -18,10 +18,12 @@ export function replayOf(story: ScriptedStory): Replay {
   return { story, film: shoot(SYSTEMS_KIT, story) };
 }
 
-export function outcomes(): Promise<Outcome[]> {
-  return Promise.all(
-    ALL_STORIES.map((story) =>
-      outcomeOf(story).catch((cause: unknown) => Promise.reject(new Error(`Story ${story.id} failed.`, { cause }))),
-    ),
-  );
+export function outcomes(): Outcome[] {
+  return ALL_STORIES.map((story) => {
+    try {
+      return outcomeOf(story);
+    } catch (cause) {
+      throw new Error(`Story ${story.id} failed.`, { cause });
+    }
+  });
 }

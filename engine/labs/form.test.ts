@@ -7,8 +7,7 @@ import { checkLab, type LabConfig, paramsOf, programOf, serversNamed } from "./c
 import { exceptionsOf, fieldsOf, without, withParams, withProgram, withServers } from "./form.ts";
 import { LAB_STORIES } from "./stories/index.ts";
 import { labOf, who } from "./stories/parts.ts";
-import { tellStory } from "./story.ts";
-import { LAB_KIT } from "./world.ts";
+import { runLabStory } from "../verify/lab-story.ts";
 
 /** As a story leaves it: A works for a minute, and talks to one server only. */
 const BEFORE = labOf(
@@ -29,7 +28,7 @@ describe("a program that is chosen", () => {
     "$id holds for the 2 s of work that are set",
     ({ id }) => {
       const lab = withParams(chosen(id), { work: 2 * SECOND });
-      const { believed } = tellStory({ id, lab, seed: 1, steps: [], endsAt: 6, expect: [] }, LAB_KIT).view;
+      const { believed } = runLabStory({ id, lab, seed: 1, steps: [], endsAt: 6, expect: [] }).view;
       expect(believed).not.toEqual([]);
       for (const { from, to } of believed) expect(((to ?? 0) - from) / SECOND).toBeCloseTo(2, 1);
     },

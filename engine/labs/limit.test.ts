@@ -4,8 +4,8 @@ import { listingOf } from "../../app/panels/code/listings.ts";
 import { SECOND } from "../base/units.ts";
 import { DECLARED } from "./catalog.ts";
 import { A, at, B, C, labOf, SERVERS, who } from "./stories/parts.ts";
-import { type LabStory, tellStory } from "./story.ts";
-import { LAB_KIT } from "./world.ts";
+import type { LabStory } from "./story.ts";
+import { runLabStory } from "../verify/lab-story.ts";
 
 const WAITS = ["not-started", "acquiring", "waiting"];
 const LOCKS = DECLARED.filter(({ fields }) => fields.includes("limit")).map(
@@ -19,12 +19,12 @@ describe("a client that waits 3 s at most while another works for 20 s", () => {
     const params = { ttl: 30 * SECOND, work: 20 * SECOND, beatFirst: SECOND, beatEvery: 5 * SECOND, limit: 3 * SECOND };
     const lab = labOf(system, variant, [who(0), who(1), who(2, { limit: null, work: SECOND })], params);
     const story: LabStory = { id: "limit", lab, seed: 5, steps: [], endsAt: 4 + ANSWER, expect: [] };
-    const { view } = tellStory(story, LAB_KIT);
+    const { view } = runLabStory(story);
     const state = view.clients.find(({ id }) => id === B)?.state;
     expect(WAITS).not.toContain(state);
     // An article's program for ZooKeeper does not look at what its wait came to.
     expect(state === "working").toBe(system === "zookeeper" && variant === "published");
-    const later = tellStory({ ...story, endsAt: 40 }, LAB_KIT).view;
+    const later = runLabStory({ ...story, endsAt: 40 }).view;
     // An article's program for etcd goes on renewing what it has given up (story abandoned-published).
     const leaves = system === "etcd-fair" && variant.startsWith("published") ? [B, C] : [];
     expect(later.queue.map(({ client }) => client)).toEqual(leaves);
@@ -42,7 +42,7 @@ describe("a holder that is cut off before it gives the lock back", () => {
     const cut = { type: "partition", groups: [[A], [...SERVERS]] } as const;
     const ends = { says: "state", client: A, within: [5 + waits, 5 + waits + 0.1], state: "done" } as const;
     const story: LabStory = { id: "cut-off", lab, seed: 5, steps: [at(3, cut)], endsAt: 40, expect: [ends] };
-    expect(tellStory(story, LAB_KIT).broken).toEqual([]);
+    expect(runLabStory(story).broken).toEqual([]);
     expect(listingOf(`${system}-${variant}`, "pseudo")[0]?.text).toContain(says);
   });
 });

@@ -5,8 +5,7 @@ import type { TraceEvent } from "../sim/events.ts";
 import type { LabView, Overlap } from "../trace/lab-view.ts";
 import { familyOf } from "./catalog.ts";
 import { LAB_STORIES } from "./stories/index.ts";
-import { tellStory } from "./story.ts";
-import { LAB_KIT } from "./world.ts";
+import { runLabStory } from "../verify/lab-story.ts";
 
 type Traced = TraceEvent<Told>;
 
@@ -95,7 +94,7 @@ describe("why two believed at once", () => {
     for (const story of LAB_STORIES) {
       if (!story.expect.some(({ says }) => says === "overlap")) continue;
       const trace: Traced[] = [];
-      const { view } = tellStory(story, LAB_KIT, (event) => trace.push({ ...event } as Traced));
+      const { view } = runLabStory(story, (event) => trace.push({ ...event } as Traced));
       const holds = familyOf(story.lab.system) === "postgres" ? IN_SQL : HOLDS;
       for (const overlap of view.overlaps) {
         seen.add(overlap.why);

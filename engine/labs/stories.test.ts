@@ -8,8 +8,8 @@ import { longLease } from "./locks/etcd-fair/stories/leaders.ts";
 import { cancelled } from "./locks/etcd-service/stories/cancelled.ts";
 import { inLockstep } from "./locks/optimistic/stories/basics.ts";
 import { LAB_STORIES } from "./stories/index.ts";
-import { type LabStory, tellStory } from "./story.ts";
-import { LAB_KIT } from "./world.ts";
+import type { LabStory } from "./story.ts";
+import { runLabStory } from "../verify/lab-story.ts";
 
 const storyOf = (id: string): LabStory => LAB_STORIES.find((story) => story.id === id) as LabStory;
 const knowsOf = (view: LabView, id: string, name: string): string | undefined =>
@@ -29,13 +29,13 @@ describe("lock stories", () => {
   it("that are said to save a lock are its own, and lose no update", () => {
     for (const { id, savedBy = {} } of new Set(DECLARED.map(({ lock }) => lock)))
       for (const story of Object.values(savedBy))
-        expect(tellStory(storyOf(story), LAB_KIT).view).toMatchObject({ lab: id, resource: { lostUpdates: 0 } });
+        expect(runLabStory(storyOf(story)).view).toMatchObject({ lab: id, resource: { lostUpdates: 0 } });
   });
   it("have ids of their own", () => {
     expect(LAB_STORIES.filter((story) => storyOf(story.id) !== story).map(({ id }) => id)).toEqual([]);
   });
   it.each(LAB_STORIES.map((story) => [story.id, story] as const))("%s", (_id, story) => {
-    expect(tellStory(story, LAB_KIT).broken).toEqual([]);
+    expect(runLabStory(story).broken).toEqual([]);
   });
 });
 
@@ -45,10 +45,10 @@ describe("a story that cannot be told", () => {
     ({ when: { at }, deed: { do: "command", command: { type: "pause", process: "c1" as ProcessId } } }) as const;
   it("says which figure of its lab is outside its range", () => {
     const lab = { ...story.lab, clients: Array.from({ length: 51 }, () => ({ startAt: 0 })) };
-    expect(() => tellStory({ ...story, lab }, LAB_KIT)).toThrow("clients is 51, and may be from 1 to 50");
+    expect(() => runLabStory({ ...story, lab })).toThrow("clients is 51, and may be from 1 to 50");
   });
   it("says which step comes before the one that it follows", () => {
-    expect(() => tellStory({ ...story, steps: [pause(9), pause(3)] }, LAB_KIT)).toThrow("3 s comes after a later step");
+    expect(() => runLabStory({ ...story, steps: [pause(9), pause(3)] })).toThrow("3 s comes after a later step");
   });
 });
 
@@ -56,7 +56,7 @@ describe("the queue", () => {
   it.each([2, 5, 12])("of %i at ZooKeeper: n - 1 events, or n(n - 1)/2, or (n - 1)², and the same order", (n) => {
     const ids = Array.from({ length: n }, (_, i) => `c${i + 1}` as ProcessId);
     const counts = ["fifty-mended", "fifty-herd-at-once", "fifty-herd"].map((id) => {
-      const { view } = tellStory(crowdOf(id, n), LAB_KIT);
+      const { view } = runLabStory(crowdOf(id, n));
       expect(view.overlaps).toEqual([]);
       const holders = view.held.map(({ client }) => client);
       // Those who come one by one come in order; of those who come at once each has some number.
@@ -69,14 +69,11 @@ describe("the queue", () => {
   });
   it("none is woken at ZooKeeper while others arrive, when each watches the one before", () => {
     const story = storyOf("fifty-mended");
-    const told = tellStory(
-      { ...story, expect: [{ says: "told", what: "NodeDeleted", count: 0, until: 9.9 }] },
-      LAB_KIT,
-    );
+    const told = runLabStory({ ...story, expect: [{ says: "told", what: "NodeDeleted", count: 0, until: 9.9 }] });
     expect(told.broken).toEqual([]);
   });
   it("of the Lock service has keys that are named by the lock and the lease in hex", () => {
-    const { view } = tellStory({ ...storyOf("service-queue"), endsAt: 7 }, LAB_KIT);
+    const { view } = runLabStory({ ...storyOf("service-queue"), endsAt: 7 });
     // The fifth has not been answered yet.
     for (const { id } of view.clients.slice(0, 4)) {
       const lease = knowsOf(view, id, "lease");
@@ -93,7 +90,7 @@ describe("a leader that takes over gives each lease its whole time and a second"
     const believed = [false, true].map((checkpoints) => {
       const lab = { ...story.lab, setup: { checkpoints } };
       const leads: number[] = [];
-      const { view } = tellStory({ ...story, lab, seed, expect: [] }, LAB_KIT, ({ at, event }) => {
+      const { view } = runLabStory({ ...story, lab, seed, expect: [] }, ({ at, event }) => {
         if ("role" in event && event.role === "leader") leads.push(at);
       });
       return ((view.believed.at(-1)?.from ?? 0) - (leads.at(-1) ?? 0)) / SECOND;
@@ -108,7 +105,7 @@ describe("a leader that takes over gives each lease its whole time and a second"
 
 describe("writers in lockstep, without a lock", () => {
   it.each([2, 5, 20])("%i of them need n(n + 1)/2 attempts, and lose no update", (n) => {
-    expect(tellStory(inLockstep(n), LAB_KIT).broken).toEqual([]);
+    expect(runLabStory(inLockstep(n)).broken).toEqual([]);
   });
 });
 
@@ -116,16 +113,16 @@ describe("a time to live that is no whole number of seconds", () => {
   it("is rounded up for etcd, which knows no others", () => {
     const story = storyOf("holder-ends-fair");
     const lab = { ...story.lab, params: { ...story.lab.params, ttl: 1.5 * SECOND, beatFirst: 0.5 * SECOND } };
-    expect(
-      tellStory({ ...story, lab: { ...lab, params: { ...lab.params, beatEvery: SECOND / 2 } } }, LAB_KIT).broken,
-    ).toEqual([]);
+    expect(runLabStory({ ...story, lab: { ...lab, params: { ...lab.params, beatEvery: SECOND / 2 } } }).broken).toEqual(
+      [],
+    );
   });
 });
 
 describe("a call that is cancelled about the moment of its turn", () => {
   const limits = Array.from({ length: 25 }, (_, i) => 1.9 * SECOND + i * 10_000);
   it.each(limits)("after %i µs leaves the lock with it or with the next, and nothing behind", (limit) => {
-    const { view, broken } = tellStory(cancelled(limit), LAB_KIT);
+    const { view, broken } = runLabStory(cancelled(limit));
     expect(broken).toEqual([]);
     const [b] = view.believed.filter(({ client }) => client === "c2");
     const [c] = view.believed.filter(({ client }) => client === "c3");
@@ -143,7 +140,7 @@ describe("a long lease whose leader changes", () => {
         { says: "never-believes", client: "c2" as ProcessId },
         { says: "really-holds", client: "c1" as ProcessId },
       ]);
-      expect(tellStory({ ...story, endsAt: 1_000 }, LAB_KIT).broken).toEqual([]);
+      expect(runLabStory({ ...story, endsAt: 1_000 }).broken).toEqual([]);
     }
   });
 });

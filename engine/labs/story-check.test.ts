@@ -3,8 +3,8 @@ import { describe, expect, it } from "vitest";
 import { LAB_STORIES } from "./stories/index.ts";
 import { A, at, B, doing, fairLab, who } from "./stories/parts.ts";
 import { checkStory } from "./story-check.ts";
-import { type LabStory, tellStory } from "./story.ts";
-import { LAB_KIT } from "./world.ts";
+import type { LabStory } from "./story.ts";
+import { runLabStory } from "../verify/lab-story.ts";
 
 const MINE: LabStory = {
   id: "my-pause",
@@ -18,7 +18,7 @@ const NOBODY = "c9" as typeof A;
 
 describe("a story", () => {
   it("as the README has it comes out", () => {
-    expect(tellStory(MINE, LAB_KIT).broken).toEqual([]);
+    expect(runLabStory(MINE).broken).toEqual([]);
   });
   it("of ours has no such mistake", () => {
     expect(LAB_STORIES.flatMap((story) => checkStory(story).wrong.map((line) => [story.id, line]))).toEqual([]);
@@ -46,13 +46,13 @@ describe("a story", () => {
     ["a step after the end", { steps: [at(50, { type: "pause", process: A })] }, "a step at 50 s comes after the end"],
   ];
   it.each(cases)("with %s says so", (_what, part, says) => {
-    const { broken } = tellStory({ ...MINE, steps: [], expect: [], ...part }, LAB_KIT);
+    const { broken } = runLabStory({ ...MINE, steps: [], expect: [], ...part });
     expect(broken).toHaveLength(1);
     expect(broken[0]).toContain(says);
   });
   it("that ends in microseconds, or waits for a step that there is not, is not begun", () => {
-    expect(() => tellStory({ ...MINE, endsAt: 40_000_000 }, LAB_KIT)).toThrow("endsAt is 40000000 s");
+    expect(() => runLabStory({ ...MINE, endsAt: 40_000_000 })).toThrow("endsAt is 40000000 s");
     const steps = [{ when: { step: "wrok", client: A, from: 0 }, deed: MINE.steps[0]!.deed }];
-    expect(() => tellStory({ ...MINE, steps }, LAB_KIT)).toThrow("the program of c1 has no step wrok");
+    expect(() => runLabStory({ ...MINE, steps })).toThrow("the program of c1 has no step wrok");
   });
 });

@@ -8,7 +8,16 @@ import type { Micros } from "../base/units.ts";
 import type { Command, ProcessId } from "../sim/command.ts";
 import type { LabConfig } from "./config.ts";
 import type { Expectation } from "./expectation.ts";
-import type { MessageMatch } from "./cued-run.ts";
+
+/** Selects a client's request, or the response to it. */
+export interface MessageMatch {
+  /** The client that sends the request. */
+  readonly from: ProcessId;
+  /** Part of the request's name in its system (`System.callIn`). */
+  readonly words: string;
+  /** Selects the response. */
+  readonly answer?: boolean;
+}
 
 /** When something is done: at an instant, or when something has come to pass. */
 export type When =

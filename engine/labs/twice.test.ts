@@ -4,13 +4,13 @@ import { SECOND } from "../base/units.ts";
 import type { LabSystem } from "./catalog.ts";
 import type { LockParams } from "./program.ts";
 import { A, at, B, labOf, who } from "./stories/parts.ts";
-import { type StoryStep, tellStory } from "./story.ts";
-import { LAB_KIT } from "./world.ts";
+import type { StoryStep } from "./story.ts";
+import { runLabStory } from "../verify/lab-story.ts";
 
 function told(system: LabSystem, variant: string, own: Partial<LockParams>, steps: readonly StoryStep[] = []) {
   const params = { ttl: 20 * SECOND, work: 2 * SECOND, beatFirst: SECOND, beatEvery: SECOND };
   const lab = labOf(system, variant, [who(0, { twice: true, ...own }), who(1)], params);
-  return tellStory({ id: "twice", lab, seed: 1, steps, endsAt: 12, expect: [] }, LAB_KIT).view;
+  return runLabStory({ id: "twice", lab, seed: 1, steps, endsAt: 12, expect: [] }).view;
 }
 
 describe("a second mutex of the same name", () => {

@@ -2,8 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { SECOND } from "../base/units.ts";
 import { LAB_STORIES } from "../labs/stories/index.ts";
-import { tellStory } from "../labs/story.ts";
-import { LAB_KIT } from "../labs/world.ts";
+import { runLabStory } from "../verify/lab-story.ts";
 import { labRunConfig } from "./labs.ts";
 import { Run } from "./run.ts";
 import { SYSTEMS_KIT } from "./systems.ts";
@@ -31,7 +30,7 @@ describe("a lab in a run", () => {
   it.each(LAB_STORIES.filter(({ id }) => stories.has(id)).map((story) => [story.id, story] as const))(
     "%s replays from its commands to the same view and hash, and so does going on from a checkpoint",
     async (_id, story) => {
-      const told = tellStory(story, LAB_KIT);
+      const told = runLabStory(story);
       const spec = { seed: story.seed, config: labRunConfig(story.lab) };
       const run = new Run(spec, told.commands, 500, SYSTEMS_KIT);
       const end = story.lab.warmUp + story.endsAt * SECOND;

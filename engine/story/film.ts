@@ -5,7 +5,7 @@
  * Instants count from the story's start.
  */
 import type { Micros } from "../base/units.ts";
-import type { LeftOut } from "../labs/director.ts";
+import type { SkippedFault } from "../verify/injector.ts";
 import type { Command, ProcessId, Refusal } from "../sim/command.ts";
 import type { ResourceWrite } from "../trace/lab-view.ts";
 import type { Liveness } from "../trace/liveness.ts";
@@ -93,5 +93,5 @@ export interface Film {
   readonly own: readonly ReadersDeed[];
   /** Why the last deed that was asked for is not among them. */
   readonly refused?: Refusal;
-  readonly leftOut: readonly LeftOut[];
+  readonly leftOut: readonly SkippedFault[];
 }

@@ -1,19 +1,20 @@
 /**
  * What is still to come of a plot, after a past that is on record. The record does not say which of its commands were the
- * story's, nor need it: it may come from a link. The director goes through that past too, to know what is left to do.
+ * story's, nor need it: it may come from a link. The injector goes through that past too, to know what is left to do.
  */
 import { assert } from "../base/assert.ts";
-import type { Micros } from "../base/units.ts";
-import { CuedRun } from "../labs/cued-run.ts";
-import { Director, inMicros, type LeftOut } from "../labs/director.ts";
+import { inMicros, type Micros } from "../base/units.ts";
 import type { Kit } from "../scenario/kit.ts";
 import type { Command, Recorded, Refusal } from "../sim/command.ts";
 import { isEqual } from "../base/share.ts";
+import type { SkippedFault } from "../verify/injector.ts";
+import { Simulation } from "../verify/simulation.ts";
+import { faultsOf } from "../verify/story-steps.ts";
 import type { Plot } from "./story.ts";
 
 export interface Sequel {
   readonly commands: readonly Recorded[];
-  readonly leftOut: readonly LeftOut[];
+  readonly leftOut: readonly SkippedFault[];
 }
 
 /** @param past up to and with what the reader has just done */
@@ -22,9 +23,9 @@ export function resume(kit: Kit, plot: Plot, past: readonly Recorded[]): Sequel 
   const end = lastDue(plot);
   if (now > plot.startsAt + end) return { commands: [], leftOut: [] };
   const run = new ResumedRun(kit, plot, past);
-  const director = new Director(run, plot.steps);
-  director.tell(end);
-  return { commands: run.commands.slice(past.length), leftOut: director.leftOut.filter(({ at }) => at >= now) };
+  run.runUntil(plot.startsAt + end);
+  run.injector.finish();
+  return { commands: run.commands.slice(past.length), leftOut: run.injector.skipped.filter(({ at }) => at >= now) };
 }
 
 /** A reader waits for this, so the run goes no further than a deed can come. */
@@ -35,11 +36,11 @@ function lastDue({ steps, endsAt }: Plot): Micros {
 }
 
 /** Until its past is used up, just that happens, whatever it is told. */
-class ResumedRun extends CuedRun {
+class ResumedRun extends Simulation {
   readonly #past: readonly Recorded[];
 
-  constructor(kit: Kit, { spec, startsAt }: Plot, past: readonly Recorded[]) {
-    super(kit.world(spec), kit.build, startsAt, null, kit.parts(spec.config, null).callIn);
+  constructor(kit: Kit, { spec, startsAt, steps }: Plot, past: readonly Recorded[]) {
+    super(kit, { spec, startsAt, faults: faultsOf(steps) });
     this.#past = past;
   }
 
@@ -57,25 +58,13 @@ class ResumedRun extends CuedRun {
     return super.command(command);
   }
 
-  override runTo(to: Micros, stop: (() => boolean) | null = null): boolean {
-    const end = this.startsAt + to;
-    for (let next = this.#next; next !== undefined && next.at <= end; next = this.#next) {
-      if (this.#stopsBefore(next, stop)) return true;
-      // This one may be the very deed that the director is coming for.
-      if (next.at === end && this.world.nextAt > end) break;
+  protected override advance(limit: Micros): boolean {
+    for (let next = this.#next; next !== undefined && next.at <= limit && next.n <= this.world.n; next = this.#next) {
+      // The injector may be about to issue this very command.
+      if (next.at === limit && this.world.nextAt > limit) break;
       this.#redo(next);
     }
-    return super.runTo(to, stop);
-  }
-
-  #stopsBefore({ n, at }: Recorded, stop: (() => boolean) | null): boolean {
-    let stopped = false;
-    const isThere = (): boolean => {
-      stopped = stop?.() ?? false;
-      return stopped || this.world.n >= n;
-    };
-    if (this.world.n < n) super.runTo(at - this.startsAt, isThere);
-    return stopped;
+    return super.advance(limit);
   }
 
   #redo({ n, at, command }: Recorded): void {

@@ -71,6 +71,12 @@ export interface Hold {
   readonly event: number;
   /** Of a belief: it is about another lock than the lab's, whose truth is not followed. */
   readonly otherLock?: boolean;
+  /** Of a belief: when the servers granted the lock that it rests on. Absent if they had not. */
+  readonly grantedAt?: Micros;
+  /** Of a belief: another client was ahead in the servers' queue. */
+  readonly outOfTurn?: true;
+  /** Of a real hold: a client deleted the lock's key or node. */
+  readonly deleted?: true;
   /** Of a real hold: the time that it had left, from each renewal on. The last `LEASES_SHOWN`. */
   readonly leases?: readonly HoldLease[];
   /** It ended because that time was up. */
@@ -105,7 +111,7 @@ export interface ResourceWrite {
   readonly taken: boolean;
   /** The greatest token that it had seen, when it refused. */
   readonly greatest: string | null;
-  /** It was taken, and wiped out what the one who really held the lock had written. */
+  /** See `isLostUpdate` in `labs/fold/resource.ts`. */
   readonly lostUpdate: boolean;
 }
 

@@ -4,7 +4,7 @@
  */
 import type { Both } from "../base/both.ts";
 import type { Micros } from "../base/units.ts";
-import type { LeftOut } from "../labs/director.ts";
+import type { SkippedFault } from "../verify/injector.ts";
 import type { RunSpec } from "../scenario/config.ts";
 import type { Futures } from "../scenario/futures.ts";
 import type { Highlight } from "../scenario/highlights.ts";
@@ -70,7 +70,7 @@ export interface Dispatched {
   /** Why the command was not carried out; null when it was. */
   readonly refused: Refusal | null;
   /** Deeds of the story that will make no sense after it. */
-  readonly leftOut?: readonly LeftOut[];
+  readonly leftOut?: readonly SkippedFault[];
   readonly moment: Moment;
 }
 

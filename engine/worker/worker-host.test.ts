@@ -2,8 +2,7 @@
 import { afterEach, describe, expect, it, vi } from "vitest";
 import { SECOND } from "../base/units.ts";
 import { LAB_STORIES } from "../labs/stories/index.ts";
-import { tellStory } from "../labs/story.ts";
-import { LAB_KIT } from "../labs/world.ts";
+import { runLabStory } from "../verify/lab-story.ts";
 import { DEFAULT_CONFIG, type RunSpec } from "../scenario/config.ts";
 import { labRunConfig } from "../scenario/labs.ts";
 import { Run } from "../scenario/run.ts";
@@ -57,7 +56,7 @@ function ofStory(id: string): Recording {
   const story = LAB_STORIES.find((one) => one.id === id);
   if (story === undefined) throw new Error(`no story ${id}`);
   const spec = { seed: story.seed, config: labRunConfig(story.lab) };
-  return { spec, commands: tellStory(story, LAB_KIT).commands, end: story.lab.warmUp + story.endsAt * SECOND };
+  return { spec, commands: runLabStory(story).commands, end: story.lab.warmUp + story.endsAt * SECOND };
 }
 
 /** A member that crashes and comes back while clients ask for this and that. */

@@ -36,11 +36,10 @@ const TELL = `
 import { en } from "./app/i18n/en.ts";
 import { zh } from "./app/i18n/zh.ts";
 import { COMPARISONS, LAB_STORIES } from "./engine/lab-stories.ts";
-import { tellStory } from "./engine/labs/story.ts";
-import { LAB_KIT } from "./engine/labs/world.ts";
+import { runLabStory } from "./engine/verify/lab-story.ts";
 
 const told = LAB_STORIES.filter(({ id }) => process.argv.includes(id)).map((story) => [story.id, {
-  broken: tellStory(story, LAB_KIT).broken,
+  broken: runLabStory(story).broken,
   isWorded: [en, zh].every((words) => Object.hasOwn(words, "labstory." + story.id)),
   compared: COMPARISONS.filter(({ stories }) => stories.includes(story.id)).map(({ id }) => id),
 }]);

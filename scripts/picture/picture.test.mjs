@@ -52,8 +52,8 @@ describe("the command", () => {
   });
 });
 
-describe("the build", async () => {
-  const outcome = await outcomeOf(story("pause-open-write"));
+describe("the build", () => {
+  const outcome = outcomeOf(story("pause-open-write"));
   const files = new Map([...postersOf(outcome), ...previewsOf(outcome)]);
 
   it("shows the best moment on a poster, and the verdict on a preview", () => {

@@ -4,9 +4,9 @@ import { ALL_STORIES, COMPARISONS, LAB_STORIES } from "../../../engine/lab-stori
 import { outcomeOf } from "../../../engine/story/outcome/run.ts";
 import { comparedOf, upshotOf } from "./compared.ts";
 
-async function upshot(...rows: ([string] | [string, string])[]) {
+function upshot(...rows: ([string] | [string, string])[]) {
   const stories = rows.flat();
-  const outcomes = await Promise.all(ALL_STORIES.filter(({ id }) => stories.includes(id)).map(outcomeOf));
+  const outcomes = ALL_STORIES.filter(({ id }) => stories.includes(id)).map(outcomeOf);
   return upshotOf(comparedOf({ id: "tried", rows, stories }, outcomes));
 }
 
@@ -15,26 +15,29 @@ it.each(COMPARISONS)("$id compares cases that there are, two at least", ({ stori
   expect(stories.length).toBeGreaterThanOrEqual(2);
 });
 
-it("a write that the fence refused counts as kept, also where the case has become a story", async () => {
-  expect(
-    await upshot(["pause-open-write", "pause-fenced-write"], ["pause-redis-token", "pause-redis-counted"]),
-  ).toEqual({ is: "fence", lost: 2, saved: 2, of: 2 });
+it("a write that the fence refused counts as kept, also where the case has become a story", () => {
+  expect(upshot(["pause-open-write", "pause-fenced-write"], ["pause-redis-token", "pause-redis-counted"])).toEqual({
+    is: "fence",
+    lost: 2,
+    saved: 2,
+    of: 2,
+  });
 });
 
-it("a fence that does not help is not said to", async () => {
-  expect(await upshot(["waiter-dies-published", "waiter-dies-published-fenced"], ["waiter-dies-mended"])).toEqual({
+it("a fence that does not help is not said to", () => {
+  expect(upshot(["waiter-dies-published", "waiter-dies-published-fenced"], ["waiter-dies-mended"])).toEqual({
     is: "wrong",
     count: 1,
     of: 2,
   });
 });
 
-it("where all are safe, it names what differs: idle time, wake-ups, or nothing", async () => {
-  expect(await upshot(["holder-dies-redis-token"], ["holder-dies-zookeeper"])).toEqual({
+it("where all are safe, it names what differs: idle time, wake-ups, or nothing", () => {
+  expect(upshot(["holder-dies-redis-token"], ["holder-dies-zookeeper"])).toEqual({
     is: "idle",
     least: expect.closeTo(7 * SECOND, -6),
     most: expect.closeTo(28 * SECOND, -6),
   });
-  expect(await upshot(["txn-herd"], ["mutex-queue"])).toEqual({ is: "wake-ups", least: 4, most: 6 });
-  expect(await upshot(["holder-ends-fair"], ["holder-ends-redis-token"])).toEqual({ is: "safe", of: 2 });
+  expect(upshot(["txn-herd"], ["mutex-queue"])).toEqual({ is: "wake-ups", least: 4, most: 6 });
+  expect(upshot(["holder-ends-fair"], ["holder-ends-redis-token"])).toEqual({ is: "safe", of: 2 });
 });

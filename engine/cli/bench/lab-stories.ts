@@ -6,8 +6,8 @@
  * them. Then again, when the engine is warm: after two more rounds V8 has compiled what it is going to compile.
  */
 import { LAB_STORIES } from "../../labs/stories/index.ts";
-import { type LabStory, tellStory } from "../../labs/story.ts";
-import { LAB_KIT } from "../../labs/world.ts";
+import type { LabStory } from "../../labs/story.ts";
+import { runLabStory } from "../../verify/lab-story.ts";
 import { type Measured, median, stopwatch } from "./benchmark.ts";
 
 const WARMING_ROUNDS = 2;
@@ -41,6 +41,6 @@ export function measureLabStories(what: "median" | "worst" | "first"): Measured 
 /** Milliseconds for a minute of the story, or for all of a shorter one. */
 function timeOf(story: LabStory): number {
   const spent = stopwatch();
-  tellStory(story, LAB_KIT);
+  runLabStory(story);
   return spent() / Math.max(1, story.endsAt / 60);
 }

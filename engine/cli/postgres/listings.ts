@@ -8,9 +8,8 @@ import crossSpawn from "cross-spawn";
 import { type Declared, DECLARED } from "../../labs/catalog.ts";
 import { who } from "../../labs/stories/parts.ts";
 import { sqlCase, sqlLab } from "../../labs/stories/postgres.ts";
-import { tellStory } from "../../labs/story.ts";
+import { runLabStory } from "../../verify/lab-story.ts";
 import { PROGRAMS } from "../../labs/systems.ts";
-import { LAB_KIT } from "../../labs/world.ts";
 import { preparing } from "../../systems/postgres/system.ts";
 import { listingSource } from "../listing-files.ts";
 import { until } from "../loopback.ts";
@@ -62,7 +61,7 @@ export async function runListings(cluster: RealCluster, server: Installed): Prom
 
 function inLab({ id }: Declared, hasPool: boolean): Ending {
   const lab = sqlLab(id, [who(0), who(0.5)], { pool: hasPool ? "transaction" : "none" });
-  const { row, overlaps, believed } = tellStory(sqlCase(id, lab, [], 20, []), LAB_KIT).view;
+  const { row, overlaps, believed } = runLabStory(sqlCase(id, lab, [], 20, [])).view;
   return row
     ? { counter: row.value }
     : { overlap: overlaps.length > 0, tokens: believed.map(({ token }) => token ?? "") };

@@ -4,8 +4,7 @@ import type { LabConfig } from "../../labs/config.ts";
 import { redissonLab } from "../../labs/locks/redisson/labs.ts";
 import { SENTINEL } from "../../labs/locks/redisson/library/driver.ts";
 import { at as doneAt } from "../../labs/stories/parts.ts";
-import { tellStory } from "../../labs/story.ts";
-import { LAB_KIT } from "../../labs/world.ts";
+import { runLabStory } from "../../verify/lab-story.ts";
 import type { AnyEvent } from "../../sim/events.ts";
 import { clientOf } from "../../systems/contract/truth.ts";
 import type { Suite } from "../suite.ts";
@@ -62,9 +61,8 @@ export function ownRun(recording: Recording): readonly Seen[] {
   if (lab.servers > 1) steps.unshift(doneAt(0, { type: "pause", process: SENTINEL }));
   const seen: Seen[] = [];
   const thrown = new Map<string, string>();
-  tellStory(
+  runLabStory(
     { id: "recorded", lab, seed: 1, steps, endsAt: recording[0].endsAt / 1_000, expect: [] },
-    LAB_KIT,
     ({ at, process, event }) => {
       const by = event.type === "redis-command" ? clientOf(event.connection) : (process ?? "");
       if (event.type === "program-knows" && event.name === "exception")

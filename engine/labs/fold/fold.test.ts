@@ -3,8 +3,8 @@ import { present } from "../../base/assert.ts";
 import { SECOND } from "../../base/units.ts";
 import { applyPart } from "../../trace/part.ts";
 import { LAB_STORIES } from "../stories/index.ts";
-import { type LabStory, tellStory } from "../story.ts";
-import { LAB_KIT } from "../world.ts";
+import type { LabStory } from "../story.ts";
+import { runLabStory } from "../../verify/lab-story.ts";
 import { LabFold } from "./fold.ts";
 
 function storyOf(id: string): LabStory {
@@ -15,7 +15,7 @@ function storyOf(id: string): LabStory {
 }
 
 function primariesIn(id: string): readonly (readonly [string, number, number | null])[] {
-  const { primaries, startsAt } = tellStory(storyOf(id), LAB_KIT).view;
+  const { primaries, startsAt } = runLabStory(storyOf(id)).view;
   const seconds = (at: number): number => Math.round((at - startsAt) / SECOND);
   return primaries.map(({ server, from, to }) => [server, seconds(from), to === null ? null : seconds(to)]);
 }
@@ -46,7 +46,7 @@ describe("what changed", () => {
       let view = fold.keyframe().fields;
       let clientsTold = 0;
       let tellings = 0;
-      tellStory(story, LAB_KIT, (event) => {
+      runLabStory(story, (event) => {
         fold.add(event);
         const delta = fold.delta();
         if (delta === null) return;

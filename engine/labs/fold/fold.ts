@@ -22,6 +22,7 @@ import {
   type QueuePlace,
   type ResourceView,
   type ServerView,
+  WRITES_SHOWN,
 } from "../../trace/lab-view.ts";
 import type { PartChange } from "../../trace/part.ts";
 import type { Note, Told } from "../../trace/view.ts";
@@ -52,6 +53,9 @@ interface State {
   held: readonly Hold[];
   overlaps: readonly Overlap[];
   resource: ResourceView;
+  /** When each client's latest tenure began, and the latest of those that has written. */
+  tenures: Readonly<Record<ProcessId, Micros>>;
+  writtenTenure: Micros;
   notifications: number;
   messages: number;
   withoutHolder: Micros;
@@ -65,6 +69,8 @@ interface Saved {
   readonly truth: unknown;
 }
 
+/** How much history the page keeps. Checkers keep all of it. */
+const SHOWN = { holds: HOLDS_SHOWN, writes: WRITES_SHOWN };
 const MAIN = "main";
 /** What it means to take this event of a watch for one's turn; all others are changes of another's key. */
 const EARLY: Readonly<Record<string, string>> = {
@@ -77,6 +83,7 @@ export class LabFold implements PartFold<LabView> {
   readonly #config: LabConfig;
   readonly #system: LockSystem;
   readonly #truth: Truth;
+  readonly #kept: typeof SHOWN;
   #state: State;
   #changed = true;
   /** What was told last. */
@@ -88,7 +95,8 @@ export class LabFold implements PartFold<LabView> {
   #lastClient: Client | undefined;
   #onScene: ((scene: Note) => void) | null = null;
 
-  constructor(config: LabConfig, saved: unknown = null) {
+  constructor(config: LabConfig, saved: unknown = null, kept = SHOWN) {
+    this.#kept = kept;
     this.#config = config;
     this.#system = systemOf(config);
     this.#truth = truthOf(config);
@@ -118,6 +126,8 @@ export class LabFold implements PartFold<LabView> {
       held: [],
       overlaps: [],
       resource: newResource(config.fenced),
+      tenures: {},
+      writtenTenure: 0,
       notifications: 0,
       messages: 0,
       withoutHolder: 0,
@@ -257,7 +267,7 @@ export class LabFold implements PartFold<LabView> {
       to: null,
       event,
     };
-    this.#set({ held: [...closed, renewed(hold, first, at)].slice(-HOLDS_SHOWN) });
+    this.#set({ held: [...closed, renewed(hold, first, at)].slice(-this.#kept.holds) });
   }
 
   /** An identity is told after the servers know of it, in some systems. */
@@ -286,16 +296,6 @@ export class LabFold implements PartFold<LabView> {
       const watches = known === null ? null : (this.#state.watches.get(known) ?? null);
       return { identity, order, expiresAt, renewedAt, span, client, watches };
     });
-  }
-
-  /** How many stand before it in the servers' queue; 0 when it is first, or in none. */
-  ahead(identity: string): number {
-    const queue = this.#truth.queue(this.#state.at);
-    if (queue[0]?.order === null) return 0;
-    return Math.max(
-      0,
-      queue.findIndex((place) => place.identity === identity),
-    );
   }
 
   /** The present holder, as the servers have it. */
@@ -361,6 +361,7 @@ export class LabFold implements PartFold<LabView> {
     const queue = this.#truth.queue(at);
     const place = queue.findIndex(({ identity }) => identity === now.identity);
     const isEarly = place > 0 && queue[0]?.order !== null;
+    const grant = this.#grantTo(now);
     const hold: Hold = {
       client: client.id,
       identity: now.identity,
@@ -369,15 +370,25 @@ export class LabFold implements PartFold<LabView> {
       to: null,
       event: id,
       ...(lock !== this.#config.lock && { otherLock: true }),
+      ...(grant !== undefined && { grantedAt: grant.from }),
+      ...(isEarly && { outOfTurn: true }),
     };
     now.believes = true;
     now.token = token;
     this.#touch(client);
     this.#set({
-      believed: [...believed, hold].slice(-HOLDS_SHOWN),
+      believed: [...believed, hold].slice(-this.#kept.holds),
+      tenures: { ...this.#state.tenures, [client.id]: grant?.from ?? at },
       overlaps: [...overlaps, ...found],
       outOfTurn: outOfTurn + (isEarly ? 1 : 0),
     });
+  }
+
+  /** The hold that a client's new belief rests on. It has already ended if the response was delayed. */
+  #grantTo({ id, identity }: Client["now"]): Hold | undefined {
+    const { held, tenures } = this.#state;
+    const hold = held.findLast((one) => (identity === null ? one.client === id : one.identity === identity));
+    return hold !== undefined && (hold.to === null || hold.from > (tenures[id] ?? -1)) ? hold : undefined;
   }
 
   #doubts(client: Client): void {
@@ -414,7 +425,11 @@ export class LabFold implements PartFold<LabView> {
   }
 
   #resource(traced: TraceEvent): void {
-    const resource = resourceAfter(this.#state.resource, traced, this.holder?.client ?? null);
+    const { tenures, writtenTenure: written } = this.#state;
+    const writer = traced.event.type === "resource-wrote" ? (tenures[traced.event.client] ?? written) : written;
+    const owner = this.holder?.client ?? null;
+    const resource = resourceAfter(this.#state.resource, traced, { owner, writer, written }, this.#kept.writes);
+    this.#state.writtenTenure = Math.max(writer, written);
     if (resource !== this.#state.resource) this.#set({ resource });
   }
 

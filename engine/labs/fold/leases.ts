@@ -12,5 +12,10 @@ export function renewed(hold: Hold, { expiresAt, span }: Place, from: Micros): H
 
 export function ended(hold: Hold, why: Gone | null, to: Micros): Hold {
   const expiresAt = hold.leases?.findLast((lease) => lease.expiresAt !== null)?.expiresAt ?? null;
-  return { ...hold, to, expired: why === "expired" || (why !== "deleted" && expiresAt !== null && expiresAt <= to) };
+  return {
+    ...hold,
+    to,
+    expired: why === "expired" || (why !== "deleted" && expiresAt !== null && expiresAt <= to),
+    ...(why === "deleted" && { deleted: true }),
+  };
 }

@@ -1,7 +1,8 @@
 /** What became of the resource that a lock protects. */
+import type { Micros } from "../../base/units.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { TraceEvent } from "../../sim/events.ts";
-import { type ResourceView, type ResourceWrite, WRITES_SHOWN } from "../../trace/lab-view.ts";
+import type { ResourceView } from "../../trace/lab-view.ts";
 import { RESOURCE } from "../config.ts";
 import { isSmaller } from "../resource.ts";
 
@@ -9,11 +10,30 @@ export function newResource(fenced: boolean): ResourceView {
   return { id: RESOURCE, fenced, value: null, writer: null, greatest: null, writes: [], lostUpdates: 0, refused: 0 };
 }
 
-/** The same object if the event changes nothing. @param holder who really holds the lock */
+/** Who owns the lock, and since when each client has or had it. */
+export interface Tenures {
+  /** According to the servers. */
+  readonly owner: ProcessId | null;
+  /** When the writer's latest tenure began: at the servers' grant, or else when it assumed one. */
+  readonly writer: Micros;
+  /** The same for the latest tenure that has written. */
+  readonly written: Micros;
+}
+
+/**
+ * A write is a lost update if its client does not own the lock, and it overwrites the owner's value or arrives after a
+ * write from a later tenure. Fencing tokens play no part in this, because they are what is being tested.
+ */
+function isLostUpdate(client: ProcessId, lastWriter: ProcessId | null, { owner, writer, written }: Tenures): boolean {
+  return client !== owner && lastWriter !== null && (lastWriter === owner || writer < written);
+}
+
+/** Returns the same object if the event changes nothing. */
 export function resourceAfter(
   resource: ResourceView,
   { at, id, event }: TraceEvent,
-  holder: ProcessId | null,
+  tenures: Tenures,
+  writesKept: number,
 ): ResourceView {
   switch (event.type) {
     case "resource-fence":
@@ -22,15 +42,13 @@ export function resourceAfter(
       const { client, value, token, greatest } = event;
       const write = { client, value, token, at, event: id, taken: false, greatest, lostUpdate: false };
       const { refused, writes } = resource;
-      return { ...resource, refused: refused + 1, writes: lastOf(writes, write) };
+      return { ...resource, refused: refused + 1, writes: [...writes, write].slice(-writesKept) };
     }
     case "resource-wrote": {
       const { client, value, token } = event;
       const { writer, greatest, lostUpdates, writes } = resource;
       const isOld = token !== null && isSmaller(token, greatest);
-      const isHolders = writer !== null && writer !== client && holder === writer;
-      // A holder that writes in its turn loses nothing, even if its token is the smaller one.
-      const lostUpdate = (isOld && holder !== client) || isHolders;
+      const lostUpdate = isLostUpdate(client, writer, tenures);
       const write = { client, value, token, at, event: id, taken: true, greatest: null, lostUpdate };
       return {
         ...resource,
@@ -38,14 +56,10 @@ export function resourceAfter(
         writer: client,
         greatest: token === null || isOld ? greatest : token,
         lostUpdates: lostUpdates + (lostUpdate ? 1 : 0),
-        writes: lastOf(writes, write),
+        writes: [...writes, write].slice(-writesKept),
       };
     }
     default:
       return resource;
   }
-}
-
-function lastOf(writes: readonly ResourceWrite[], write: ResourceWrite): readonly ResourceWrite[] {
-  return [...writes, write].slice(-WRITES_SHOWN);
 }

@@ -25,6 +25,10 @@ export const CLOCKS = {
       if (cell.state === "running") machines.setWake(cell, cell.wakeAwake);
       core.tell(cell, { type: "clock", driftPpm, jumpUs });
     },
+    combine(active, process) {
+      const [largest] = active.toSorted((a, b) => Math.abs(b.driftPpm) - Math.abs(a.driftPpm));
+      return { type: "clock", process, driftPpm: largest?.driftPpm ?? 0, jumpUs: 0 };
+    },
     notes: { clock: "fault" },
   },
 } as const satisfies Partial<Handlers>;

@@ -29,6 +29,8 @@ export const DISKS = {
       core.tell(cell, { type: "disk", quality });
       machines.hastenSyncs(cell);
     },
+    combine: (active, process, quality) =>
+      active.toSorted((a, b) => b.quality.fsyncMax - a.quality.fsyncMax)[0] ?? { type: "disk", process, quality },
   },
   wipe: {
     check: ({ process }, world) => memberThatIsDown(process, world),

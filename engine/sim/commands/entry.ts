@@ -1,6 +1,6 @@
 /** A command is a handler and its metadata. docs/extending.md, "A fault", has an example. */
 import type { GenericSchema } from "valibot";
-import type { Command, CommandOf, Commands, CommandType, Refusal } from "../command.ts";
+import type { Command, CommandOf, Commands, CommandType, DiskQuality, ProcessId, Refusal } from "../command.ts";
 import type { AnyEvent } from "../events.ts";
 import type { Insides } from "../insides.ts";
 import type { Meaning } from "../meaning.ts";
@@ -11,9 +11,18 @@ export interface Handler<Given> {
   /** Why it makes no sense now; null when it does. It changes nothing. */
   check(command: Given, world: Insides): Refusal | null;
   carryOut(command: Given, world: Insides): void;
+  /**
+   * For a lasting fault on one process: returns the command that puts all the `active` faults of this type into effect,
+   * or that repairs the process if there are none. Scenarios use it to stack faults and to end them.
+   */
+  combine?(active: readonly Given[], process: ProcessId, usualDisk: DiskQuality): Command;
   /** Those of its events that are told as they are: as a note of the same name, with their fields as figures. */
   readonly notes?: { readonly [Type in AnyEvent["type"]]?: Meaning };
 }
+
+type WithoutProcess<Given> = Given extends { readonly process: ProcessId } ? Omit<Given, "process"> : never;
+/** A command for a process that is chosen later. */
+export type CommandTemplate = WithoutProcess<Command> | { readonly type: "transfer" };
 
 type InBoth = readonly [english: string, chinese: string];
 
@@ -21,6 +30,8 @@ type InBoth = readonly [english: string, chinese: string];
 export interface Metadata<Type extends CommandType> {
   /** What a link may hold in each field. */
   readonly range: { readonly [Field in keyof Commands[Type]]-?: GenericSchema<unknown, Commands[Type][Field]> };
+  /** Its forms in a fault file, such as "crash MEMBER". Alternative spellings follow after " | ". */
+  readonly phrases?: Readonly<Record<string, CommandTemplate>>;
   /** How campaigns use it, by the names under which they count that; or why they do not. */
   readonly storms: Readonly<Record<string, Act>> | string;
   /** What puts it right when a storm ends. */

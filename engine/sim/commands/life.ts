@@ -25,6 +25,7 @@ export const LIFE = {
       const cell = core.cell(process);
       core.tell(cell, { type: "crashed", lostBytes: machines.goDown(cell, "crashed") });
     },
+    combine: (active, process) => active[0] ?? { type: "restart", process },
     notes: { crashed: "harm" },
   },
   restart: {
@@ -41,6 +42,7 @@ export const LIFE = {
       cell.clock.pause(core.now);
       core.tell(cell, { type: "paused" });
     },
+    combine: (active, process) => active[0] ?? { type: "resume", process },
     notes: { paused: "harm" },
   },
   resume: {

@@ -29,7 +29,7 @@ export const LINKS = {
       valid(groups.length >= 2 && groups.every((group) => group.length > 0), "groups", "too-few"),
     carryOut({ groups }, { traffic }) {
       traffic.mend(groups.flatMap((group) => between(group, group)));
-      traffic.cut(groups.flatMap((group) => groups.flatMap((other) => (other === group ? [] : between(group, other)))));
+      traffic.cut(linksAcross(groups));
     },
   },
   cut: {
@@ -67,6 +67,10 @@ export const LINKS = {
 
 export function between(some: readonly ProcessId[], others: readonly ProcessId[]): LinkEnds[] {
   return some.flatMap((from) => others.map((to) => ({ from, to })));
+}
+
+export function linksAcross(groups: readonly (readonly ProcessId[])[]): LinkEnds[] {
+  return groups.flatMap((group) => groups.flatMap((other) => (other === group ? [] : between(group, other))));
 }
 
 function exist(links: readonly LinkEnds[], { core: { cells } }: Insides): Refusal | null {

@@ -1,4 +1,4 @@
-/** What random campaigns (`scenario/chaos.ts`) draw commands from. One that makes no sense is refused, which is fine. */
+/** What random campaigns (`verify/fuzz`) draw commands from. One that makes no sense is refused, which is fine. */
 import type { Rng } from "../../base/rng.ts";
 import type { Micros } from "../../base/units.ts";
 import type { CellState } from "../cell.ts";
@@ -14,6 +14,8 @@ export interface Act {
   readonly weight: number;
   /** Half of the seeds use it, or each of them does. */
   readonly always?: true;
+  /** Lock fuzzing skips it: it repairs a fault, needs Raft, or picks a message by its number. */
+  readonly clusterOnly?: true;
   readonly commands: (storm: Storm, world: StormFacts) => readonly Command[];
 }
 
@@ -27,6 +29,9 @@ export interface Storm {
   readonly disk: DiskQuality;
   /** The shortest election timeout. */
   readonly election: Micros;
+  readonly driftPpm: readonly [min: number, max: number];
+  /** The largest clock jump, in seconds. */
+  readonly jumpMax: number;
   readonly held: MessageId[];
   /** Those that were switched on since; those that are to be removed, once each, never the first. */
   readonly spawned: ProcessId[];

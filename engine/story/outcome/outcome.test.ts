@@ -7,7 +7,7 @@ import { plotOf, type Story } from "../story.ts";
 import type { CaseOutcome, Ending, StoryOutcome } from "./outcome.ts";
 import { outcomeOf } from "./run.ts";
 
-const run = (story: Story) => outcomeOf(story) as Promise<CaseOutcome>;
+const run = (story: Story) => outcomeOf(story) as CaseOutcome;
 
 it.each<[string, Partial<Ending>]>([
   ["pause-open-write", { is: "lost-update" }],
@@ -42,23 +42,23 @@ it.each<[string, Partial<Ending>]>([
   ["optimistic-pause", { is: "counted", value: 4 }],
   ["optimistic-lost-reply", { is: "miscounted", value: 3, meant: 2 }],
   ["paused-leader", { is: "stale-read" }],
-])("%s ends as its text says: %o", async (id, ending) => {
-  expect((await run(caseNamed(id))).ending).toMatchObject(ending);
+])("%s ends as its text says: %o", (id, ending) => {
+  expect(run(caseNamed(id)).ending).toMatchObject(ending);
 });
 
-it("the ending is the run's: other deeds in the same lab give another", async () => {
+it("the ending is the run's: other deeds in the same lab give another", () => {
   const story = caseNamed("pause-open-write");
-  expect((await run({ ...story, steps: [] })).ending.is).toBe("in-turn");
-  expect((await run({ ...story, ...plotOf(story, "fence") })).ending.is).toBe("fenced");
+  expect(run({ ...story, steps: [] }).ending.is).toBe("in-turn");
+  expect(run({ ...story, ...plotOf(story, "fence") }).ending.is).toBe("fenced");
   const rule = caseNamed("paused-leader");
-  expect((await run({ ...rule, ...plotOf(rule, "kept") })).ending.is).toBe("no-harm");
+  expect(run({ ...rule, ...plotOf(rule, "kept") }).ending.is).toBe("no-harm");
   const steps = [at(0.5, { type: "crash", process: A })];
-  expect((await run({ ...story, steps, endsAt: 10 })).ending).toEqual({ is: "stuck", who: "B" });
-  expect((await run({ ...caseNamed("configuration"), endsAt: 15 })).ending.is).not.toBe("all-found");
+  expect(run({ ...story, steps, endsAt: 10 }).ending).toEqual({ is: "stuck", who: "B" });
+  expect(run({ ...caseNamed("configuration"), endsAt: 15 }).ending.is).not.toBe("all-found");
 });
 
-it("a lane turns wrong when the lock goes to the other", async () => {
-  const { seen } = await run(caseNamed("lost-heartbeat-heeded"));
+it("a lane turns wrong when the lock goes to the other", () => {
+  const { seen } = run(caseNamed("lost-heartbeat-heeded"));
   const long = ("lanes" in seen ? seen.lanes : []).map(({ bands }) =>
     bands.filter(({ from, to }) => to - from > SECOND).map(({ kind, to }) => `${kind} to ${Math.round(to / SECOND)}`),
   );
@@ -68,8 +68,8 @@ it("a lane turns wrong when the lock goes to the other", async () => {
   ]);
 });
 
-it.each(COURSE)("$id: comes to every scene, also behind the reader's turn", async (story) => {
-  const { chapters } = (await outcomeOf(story)) as StoryOutcome;
+it.each(COURSE)("$id: comes to every scene, also behind the reader's turn", (story) => {
+  const { chapters } = outcomeOf(story) as StoryOutcome;
   expect(chapters.flatMap(({ scenes }) => scenes.flatMap(({ index }) => index ?? []))).toEqual([
     ...story.script.scenes.keys(),
   ]);

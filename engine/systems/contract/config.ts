@@ -1,5 +1,6 @@
 /** What a system is told of the run that it takes part in. */
 import { type Micros, MS } from "../../base/units.ts";
+import type { RuleName } from "../../check/violation.ts";
 import type { DiskQuality, LinkQuality, ProcessId } from "../../sim/command.ts";
 import type { Options, OptionValues } from "./options.ts";
 
@@ -66,6 +67,8 @@ export interface About {
   readonly switches: readonly (keyof LabSetup)[];
   readonly options?: Options;
   readonly console?: LabConsole;
+  /** Set if its servers run Raft. `unchecked` lists the invariants that its trace cannot violate. */
+  readonly raft?: { readonly unchecked: readonly RuleName[] };
 }
 
 /** Terminals that stand beside a lab: they take `console` commands, and emit `Printed`. Its words are `lab.console.<name>`. */

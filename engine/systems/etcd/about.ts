@@ -30,4 +30,9 @@ declare module "../contract/config.ts" {
   }
 }
 
-export const ABOUT_ETCD = { name: "etcd", releases: RELEASES, switches: ["checkpoints"] } as const satisfies About;
+export const ABOUT_ETCD = {
+  name: "etcd",
+  releases: RELEASES,
+  raft: { unchecked: [] },
+  switches: ["checkpoints"],
+} as const satisfies About;

@@ -4,18 +4,17 @@ import { SECOND } from "../../base/units.ts";
 import { LabRun } from "../../labs/lab-run.ts";
 import { A, at, B, C, N1, N2, N3, who } from "../../labs/stories/parts.ts";
 import { A_HOLDS_B_WAITS, crash, cutOff, psql, sqlCase, sqlLab } from "../../labs/stories/postgres.ts";
-import { tellStory } from "../../labs/story.ts";
-import { LAB_KIT } from "../../labs/world.ts";
+import { runLabStory } from "../../verify/lab-story.ts";
 import { runLabSeed } from "../../scenario/lab-campaign.ts";
 import type { ProcessId } from "../../sim/command.ts";
 
 const ADVISORY = "pg-advisory-published";
 type Case = Parameters<typeof sqlCase> extends [string, ...infer Rest] ? Rest : never;
-const brokenIn = (...rest: Case) => tellStory(sqlCase("test", ...rest), LAB_KIT).broken;
+const brokenIn = (...rest: Case) => runLabStory(sqlCase("test", ...rest)).broken;
 
 describe("a client that is cut off", () => {
   it("keeps its lock for 7200 + 9 × 75 s", () => {
-    const run = new LabRun(sqlLab(ADVISORY, A_HOLDS_B_WAITS), 1, LAB_KIT, () => {});
+    const run = new LabRun(sqlLab(ADVISORY, A_HOLDS_B_WAITS), 1, () => {});
     run.runTo(2 * SECOND);
     run.command({ type: "partition", groups: [[A], [N1]] });
     run.runTo(8_000 * SECOND);
@@ -77,12 +76,7 @@ it("an old primary is rewound, and its lost commit does not come back when it le
 describe("psql", () => {
   const T1 = "t1" as ProcessId;
   function typed(...lines: readonly string[]): string {
-    const run = new LabRun(
-      sqlLab(ADVISORY, A_HOLDS_B_WAITS.slice(0, 1), { pool: "transaction" }),
-      1,
-      LAB_KIT,
-      () => {},
-    );
+    const run = new LabRun(sqlLab(ADVISORY, A_HOLDS_B_WAITS.slice(0, 1), { pool: "transaction" }), 1, () => {});
     for (const [i, text] of lines.entries()) {
       run.runTo((i + 1) * SECOND);
       run.command({ type: "console", client: T1, input: text === "^C" ? { do: "interrupt" } : { do: "line", text } });

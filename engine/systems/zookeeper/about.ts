@@ -9,4 +9,9 @@ declare module "../contract/config.ts" {
   }
 }
 
-export const ABOUT_ZOOKEEPER = { name: "ZooKeeper", releases: RELEASES, switches: [] } as const satisfies About;
+export const ABOUT_ZOOKEEPER = {
+  name: "ZooKeeper",
+  releases: RELEASES,
+  raft: { unchecked: [] },
+  switches: [],
+} as const satisfies About;

@@ -4,8 +4,7 @@ import type { ProcessId } from "../../../sim/command.ts";
 import { LOCK_SYSTEMS } from "../../../systems/all/running.ts";
 import { call, hand } from "../../stories/hand.ts";
 import { fairLab, who } from "../../stories/parts.ts";
-import { tellStory } from "../../story.ts";
-import { LAB_KIT } from "../../world.ts";
+import { runLabStory } from "../../../verify/lab-story.ts";
 
 describe("an order by hand", () => {
   it("to etcd is made whole, also inside", () => {
@@ -38,7 +37,7 @@ describe("an order by hand", () => {
   });
   it("that is refused is its client's error, and nobody else's", () => {
     const lab = fairLab("mended", [hand([call(0, "KV/Put", { key: 5 })]), who(0)]);
-    const { view } = tellStory({ id: "order", lab, seed: 1, steps: [], endsAt: 8, expect: [] }, LAB_KIT);
+    const { view } = runLabStory({ id: "order", lab, seed: 1, steps: [], endsAt: 8, expect: [] });
     const [one, other] = view.clients;
     expect(one).toMatchObject({
       id: "c1" as ProcessId,

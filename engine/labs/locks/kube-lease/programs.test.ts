@@ -2,12 +2,12 @@ import { describe, expect, it } from "vitest";
 import { runLabSeed } from "../../../scenario/lab-campaign.ts";
 import type { LabConfig } from "../../config.ts";
 import { A, at, B, LEADER_IS_N1, N2, seconds, who } from "../../stories/parts.ts";
-import { type LabStory, type StoryStep, tellStory } from "../../story.ts";
-import { LAB_KIT } from "../../world.ts";
+import type { LabStory, StoryStep } from "../../story.ts";
+import { runLabStory } from "../../../verify/lab-story.ts";
 import { leaseLab } from "./labs.ts";
 
 function told(lab: LabConfig, steps: readonly StoryStep[], endsAt: number, ...expected: LabStory["expect"]) {
-  return tellStory({ id: "lease", lab, seed: LEADER_IS_N1, steps, endsAt, expect: expected }, LAB_KIT);
+  return runLabStory({ id: "lease", lab, seed: LEADER_IS_N1, steps, endsAt, expect: expected });
 }
 
 describe("a candidate", () => {

@@ -2,8 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { SECOND } from "../../../base/units.ts";
 import { A, at, labOf, N1, seconds, who } from "../../stories/parts.ts";
-import { tellStory } from "../../story.ts";
-import { LAB_KIT } from "../../world.ts";
+import { runLabStory } from "../../../verify/lab-story.ts";
 
 describe.each([
   ["8.8.0", ["SET", "SET", "DELEX"]],
@@ -14,9 +13,8 @@ describe.each([
   const story = { id: "release", lab, seed: 1, steps: [], endsAt: 5 };
   it(`is taken, renewed and given back by ${commands.join(", ")}`, () => {
     const sent: (string | undefined)[] = [];
-    const { broken } = tellStory(
+    const { broken } = runLabStory(
       { ...story, expect: [{ says: "loses", client: A, within: [3.5, 3.6] }] },
-      LAB_KIT,
       (traced) => {
         const { event } = traced;
         if (event.type === "redis-command") sent.push(event.args[0]);
@@ -26,8 +24,8 @@ describe.each([
   });
   it("is known to be lost at the next renewal", () => {
     const steps = [at(1, { type: "clock", process: N1, driftPpm: 0, jumpUs: 60 * SECOND })];
-    expect(
-      tellStory({ ...story, steps, expect: [{ says: "stops", client: A, within: [2, 2.1] }] }, LAB_KIT).broken,
-    ).toEqual([]);
+    expect(runLabStory({ ...story, steps, expect: [{ says: "stops", client: A, within: [2, 2.1] }] }).broken).toEqual(
+      [],
+    );
   });
 });

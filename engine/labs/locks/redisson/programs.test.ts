@@ -2,13 +2,13 @@ import { describe, expect, it } from "vitest";
 import { runLabSeed } from "../../../scenario/lab-campaign.ts";
 import type { LabConfig } from "../../config.ts";
 import { A, at, B, C, N1, seconds, who } from "../../stories/parts.ts";
-import { type LabStory, type StoryStep, tellStory } from "../../story.ts";
-import { LAB_KIT } from "../../world.ts";
+import type { LabStory, StoryStep } from "../../story.ts";
+import { runLabStory } from "../../../verify/lab-story.ts";
 import { redissonLab } from "./labs.ts";
 import { NOT_WRITTEN } from "./library/settings.ts";
 
 function told(lab: LabConfig, steps: readonly StoryStep[], endsAt: number, ...expected: LabStory["expect"]) {
-  return tellStory({ id: "redisson", lab, seed: 1, steps, endsAt, expect: expected }, LAB_KIT);
+  return runLabStory({ id: "redisson", lab, seed: 1, steps, endsAt, expect: expected });
 }
 
 describe("Redisson", () => {

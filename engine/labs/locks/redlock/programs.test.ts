@@ -2,13 +2,13 @@
 import { describe, expect, it } from "vitest";
 import { MS, SECOND } from "../../../base/units.ts";
 import { A, at, labOf, N1, N2, who } from "../../stories/parts.ts";
-import { type LabStory, tellStory } from "../../story.ts";
-import { LAB_KIT } from "../../world.ts";
+import type { LabStory } from "../../story.ts";
+import { runLabStory } from "../../../verify/lab-story.ts";
 
 function broken(ttl: number, expected: LabStory["expect"]): readonly string[] {
   const lab = labOf("redlock", "published", [who(1)], { ttl }, { servers: 5 });
   const steps = [N1, N2].map((process) => at(0, { type: "pause", process }));
-  return tellStory({ id: "silent", lab, seed: 1, steps, endsAt: 3, expect: expected }, LAB_KIT).broken;
+  return runLabStory({ id: "silent", lab, seed: 1, steps, endsAt: 3, expect: expected }).broken;
 }
 
 describe("Redlock with two of five servers silent", () => {

@@ -12,11 +12,11 @@ export const CLOCKS_METADATA = {
     storms: {
       "clock-drift": {
         weight: 2,
-        commands: (storm) => [clock(someMember(storm), storm.rng.between(-200_000, 200_000), 0)],
+        commands: (storm) => [clock(someMember(storm), storm.rng.between(...storm.driftPpm), 0)],
       },
       "clock-jump": {
         weight: 1,
-        commands: (storm) => [clock(someMember(storm), 0, storm.rng.between(-60, 60) * SECOND)],
+        commands: (storm) => [clock(someMember(storm), 0, storm.rng.between(-storm.jumpMax, storm.jumpMax) * SECOND)],
       },
     },
     calm: (storm) => allMembers(storm).map((process) => clock(process, 0, 0)),

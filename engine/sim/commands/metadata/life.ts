@@ -23,7 +23,7 @@ export const LIFE_METADATA = {
   },
   restart: {
     range: { process: processId() },
-    storms: { restart: { weight: 6, always: true, commands: restartSome } },
+    storms: { restart: { weight: 6, clusterOnly: true, always: true, commands: restartSome } },
     words: { "command.restart": ["Restart", "重启"] },
   },
   pause: {
@@ -39,7 +39,12 @@ export const LIFE_METADATA = {
   resume: {
     range: { process: processId() },
     storms: {
-      resume: { weight: 4, always: true, commands: (storm) => [{ type: "resume", process: someMember(storm) }] },
+      resume: {
+        weight: 4,
+        clusterOnly: true,
+        always: true,
+        commands: (storm) => [{ type: "resume", process: someMember(storm) }],
+      },
     },
     words: {
       "command.resume": ["Resume", "继续运行"],

@@ -28,12 +28,14 @@ export const LINKS_METADATA = {
   },
   mend: {
     range: { links: list(linkEnds(), LINKS_MAX) },
-    storms: { mend: { weight: 2, commands: (storm) => [{ type: "mend", links: [someLink(storm)] }] } },
+    storms: {
+      mend: { weight: 2, clusterOnly: true, commands: (storm) => [{ type: "mend", links: [someLink(storm)] }] },
+    },
     words: { "command.mend": ["Mend links", "修复链路"] },
   },
   heal: {
     range: {},
-    storms: { heal: { weight: 2, always: true, commands: () => [{ type: "heal" }] } },
+    storms: { heal: { weight: 2, clusterOnly: true, always: true, commands: () => [{ type: "heal" }] } },
     words: { "command.heal": ["Mend every link", "修复所有链路"] },
   },
   network: {

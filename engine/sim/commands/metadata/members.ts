@@ -17,12 +17,20 @@ import { type Transition, TRANSITIONS } from "../members.ts";
 export const MEMBERS_METADATA = {
   transfer: {
     range: { to: processId() },
-    storms: { transfer: { weight: 3, commands: (storm) => [{ type: "transfer", to: someMember(storm) }] } },
+    storms: {
+      transfer: { weight: 3, clusterOnly: true, commands: (storm) => [{ type: "transfer", to: someMember(storm) }] },
+    },
     words: { "command.transfer": ["Hand leadership over to it", "把领导权移交给它"] },
   },
   snapshot: {
     range: { process: processId() },
-    storms: { snapshot: { weight: 2, commands: (storm) => [{ type: "snapshot", process: someMember(storm) }] } },
+    storms: {
+      snapshot: {
+        weight: 2,
+        clusterOnly: true,
+        commands: (storm) => [{ type: "snapshot", process: someMember(storm) }],
+      },
+    },
     words: { "command.snapshot": ["Take a snapshot", "生成快照"] },
   },
   settings: {
@@ -37,6 +45,7 @@ export const MEMBERS_METADATA = {
     storms: {
       settings: {
         weight: 1,
+        clusterOnly: true,
         commands: ({ rng, settings }) => [{ type: "settings", settings: { ...settings, preVote: rng.below(2) === 0 } }],
       },
     },
@@ -53,14 +62,15 @@ export const MEMBERS_METADATA = {
       ),
     },
     storms: {
-      "add-member": { weight: 2, commands: addMember },
+      "add-member": { weight: 2, clusterOnly: true, commands: addMember },
       promote: {
         weight: 2,
+        clusterOnly: true,
         commands: (storm) => storm.spawned.map((id) => membership(someMember(storm), [{ operation: "add-voter", id }])),
       },
-      "remove-member": { weight: 1, commands: removeMember },
-      replace: { weight: 2, commands: replaceMember },
-      "leave-joint": { weight: 2, commands: (storm) => [membership(someMember(storm), [])] },
+      "remove-member": { weight: 1, clusterOnly: true, commands: removeMember },
+      replace: { weight: 2, clusterOnly: true, commands: replaceMember },
+      "leave-joint": { weight: 2, clusterOnly: true, commands: (storm) => [membership(someMember(storm), [])] },
     },
     words: { "command.membership": ["Change the membership", "变更成员"] },
   },

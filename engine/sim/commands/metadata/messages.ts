@@ -8,7 +8,7 @@ import type { Storm, StormFacts } from "../storm.ts";
 export const MESSAGES_METADATA = {
   hold: {
     range: { message: integer(1) },
-    storms: { hold: { weight: 2, commands: holdSome } },
+    storms: { hold: { weight: 2, clusterOnly: true, commands: holdSome } },
     calm: ({ held }) => held.splice(0).map((message) => ({ type: "release", message })),
     words: { "command.hold": ["Hold a message", "扣住消息"] },
   },
@@ -17,6 +17,7 @@ export const MESSAGES_METADATA = {
     storms: {
       release: {
         weight: 2,
+        clusterOnly: true,
         commands: ({ rng, held }) => held.splice(0, 1 + rng.below(3)).map((message) => ({ type: "release", message })),
       },
     },
@@ -24,13 +25,23 @@ export const MESSAGES_METADATA = {
   },
   drop: {
     range: { message: integer(1), swallow: v.exactOptional(v.literal(true)) },
-    storms: { drop: { weight: 2, commands: (storm, world) => [{ type: "drop", message: recent(storm, world) }] } },
+    storms: {
+      drop: {
+        weight: 2,
+        clusterOnly: true,
+        commands: (storm, world) => [{ type: "drop", message: recent(storm, world) }],
+      },
+    },
     words: { "command.drop": ["Drop a message", "丢弃消息"] },
   },
   duplicate: {
     range: { message: integer(1) },
     storms: {
-      duplicate: { weight: 2, commands: (storm, world) => [{ type: "duplicate", message: recent(storm, world) }] },
+      duplicate: {
+        weight: 2,
+        clusterOnly: true,
+        commands: (storm, world) => [{ type: "duplicate", message: recent(storm, world) }],
+      },
     },
     words: { "command.duplicate": ["Send a message twice", "复制消息"] },
   },

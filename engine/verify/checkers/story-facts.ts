@@ -1,10 +1,10 @@
 /** What a story may be judged by besides its last view: told as it happened, by the servers and the programs. */
-import type { Micros } from "../base/units.ts";
-import type { ProcessId } from "../sim/command.ts";
-import type { TraceEvent } from "../sim/events.ts";
-import type { LeaseFacts } from "../systems/contract/system.ts";
-import type { LabConfig } from "./config.ts";
-import { systemOf } from "./systems.ts";
+import type { Micros } from "../../base/units.ts";
+import type { ProcessId } from "../../sim/command.ts";
+import type { TraceEvent } from "../../sim/events.ts";
+import type { LeaseFacts } from "../../systems/contract/system.ts";
+import type { LabConfig } from "../../labs/config.ts";
+import { systemOf } from "../../labs/systems.ts";
 
 export interface RoleChange {
   readonly at: Micros;

@@ -1,0 +1,52 @@
+/** The invariants on answers and state machines, for members that run etcd's store. */
+import { mixString } from "../base/hash.ts";
+import type { AnyEvent } from "../sim/events.ts";
+import type { Cluster } from "./cluster.ts";
+import type { Member } from "./member.ts";
+import { type Breach, breach } from "./violation.ts";
+
+type EventOf<Type extends AnyEvent["type"]> = Extract<AnyEvent, { type: Type }>;
+
+/** A proposal that is lost after its client has disconnected is never answered. */
+const PROPOSALS_KEPT = 1_000;
+/** The digest of an entry that the store does not apply, such as a new leader's no-op. */
+const NO_CHANGES = 0;
+
+export function onProposed({ proposals }: Member, { call, key }: EventOf<"etcd-proposed">): void {
+  proposals.set(call, key);
+  if (proposals.size > PROPOSALS_KEPT) proposals.delete(proposals.keys().next().value ?? "");
+}
+
+/** Every member makes the same changes to its keys and leases at the same log index. */
+export function onStoreApplied(
+  { changes }: Cluster,
+  { proposals }: Member,
+  event: EventOf<"etcd-applied">,
+): Breach | null {
+  for (const [call, key] of proposals) if (key === event.key && proposals.delete(call)) break;
+  const { index } = event;
+  const digest = digestOf(event);
+  while (changes.last < index) changes.push(changes.last === index - 1 ? digest : NO_CHANGES);
+  return (changes.at(index) ?? digest) === digest
+    ? null
+    : breach("state-machine-safety", { index, entry: null, states: ["differ"] });
+}
+
+/** A member reports a write as successful only after applying it. */
+export function onStoreAnswered(
+  { proposals, commit }: Member,
+  { call, error }: EventOf<"etcd-answered">,
+): Breach | null {
+  if (!proposals.delete(call) || error !== null) return null;
+  return breach("acknowledged-write", { client: call.slice(0, call.indexOf("/")), request: call, commit });
+}
+
+function digestOf({ changes, granted, ended, compacted }: EventOf<"etcd-applied">): number {
+  let digest = mixString(0, `${granted?.lease} ${granted?.ttl} ${ended} ${compacted}`);
+  for (const { tombstone, kv } of changes)
+    digest = mixString(
+      mixString(digest, `${tombstone} ${kv.lease} ${kv.createRevision} ${kv.version} ${kv.key}`),
+      kv.value,
+    );
+  return digest;
+}

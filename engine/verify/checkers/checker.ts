@@ -1,0 +1,15 @@
+import type { Micros } from "../../base/units.ts";
+import type { TraceEvent } from "../../sim/events.ts";
+import type { PropertyViolation } from "../scenario.ts";
+
+export type CheckResult = PropertyViolation | "holds" | "undecided";
+
+/** Checks one property during one run. */
+export interface Checker {
+  add?(traced: TraceEvent): void;
+  /** Called whenever the state may have changed. Returns true if there is no point in running on. */
+  observe?(now: Micros): boolean;
+  result(end: Micros): CheckResult;
+  /** How much was checked, for a report. Read after `result`. */
+  readonly counts?: Readonly<Record<string, number>>;
+}

@@ -1,0 +1,46 @@
+/** Liveness of a lock. A client that is paused, crashed, finished or has given up is not waiting. */
+import type { Micros } from "../../base/units.ts";
+import type { ProcessId } from "../../sim/command.ts";
+import type { TraceEvent } from "../../sim/events.ts";
+import type { Injector } from "../injector.ts";
+import type { PropertyViolation } from "../scenario.ts";
+import type { Checker, CheckResult } from "./checker.ts";
+
+export class ProgressChecker implements Checker {
+  readonly #injector: Injector;
+  readonly #within: Micros;
+  /** Ordered by time, so the first client has waited longest. */
+  readonly #waitingSince = new Map<ProcessId, Micros>();
+  /** The violation that occurs if nothing changes before its time. */
+  #next: PropertyViolation | null = null;
+
+  constructor(injector: Injector, within: Micros) {
+    this.#injector = injector;
+    this.#within = within;
+  }
+
+  add({ at, process, event }: TraceEvent): void {
+    if (process === null || (event.type !== "program-state" && event.type !== "crashed" && event.type !== "panicked"))
+      return;
+    if (event.type !== "program-state" || (event.state !== "acquiring" && event.state !== "waiting"))
+      this.#waitingSince.delete(process);
+    else if (!this.#waitingSince.has(process)) this.#waitingSince.set(process, at);
+  }
+
+  observe(now: Micros): boolean {
+    if (this.#next !== null && this.#next.at < now) return false;
+    const [first] = this.#waitingSince;
+    const { healedAt } = this.#injector;
+    const within = this.#within;
+    this.#next =
+      first === undefined || healedAt === null
+        ? null
+        : { rule: "progress", process: first[0], at: Math.max(first[1], healedAt) + within, figures: { within } };
+    return false;
+  }
+
+  result(end: Micros): CheckResult {
+    if (this.#next !== null && this.#next.at <= end) return this.#next;
+    return this.#waitingSince.size === 0 ? "holds" : "undecided";
+  }
+}

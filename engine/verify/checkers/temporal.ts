@@ -1,0 +1,32 @@
+import type { Micros } from "../../base/units.ts";
+import { NEVER } from "../../sim/cell.ts";
+import { holds } from "../predicate.ts";
+import type { TemporalProperty } from "../scenario.ts";
+import type { State } from "../state.ts";
+import { Monitor } from "../temporal.ts";
+import type { Checker } from "./checker.ts";
+
+export function temporalChecker(property: TemporalProperty, state: State, startsAt: Micros): Checker {
+  const from = startsAt + (property.from ?? 0);
+  const until = startsAt + (property.until ?? NEVER);
+  const monitor = new Monitor(property.is);
+  /** The value that the interval starts with, unless an event falls on its first instant. */
+  let initial: boolean | null = null;
+  const observe = (now: Micros): boolean => {
+    if (monitor.decidedAt !== null) return false;
+    if (initial !== null && now > from) monitor.observe(from, initial);
+    const value = holds(property.predicate, state);
+    initial = now < from ? value : null;
+    if (from <= now && now <= until) monitor.observe(now, value);
+    return false;
+  };
+  return {
+    observe,
+    result(end) {
+      observe(end);
+      const isCovered = from <= Math.min(end, until) && (until <= end || until === NEVER);
+      if (monitor.decidedAt === null && !isCovered) return "undecided";
+      return monitor.holds ? "holds" : { rule: property.is, at: monitor.decidedAt ?? Math.min(end, until) };
+    },
+  };
+}

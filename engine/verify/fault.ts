@@ -1,0 +1,70 @@
+/** The fault model. A fault is plain JSON: a trigger, an action and an optional duration. */
+import type { Micros } from "../base/units.ts";
+import type { MessageMatch } from "../labs/story-data.ts";
+import type { Command, ProcessId } from "../sim/command.ts";
+import type { CommandTemplate } from "../sim/commands/entry.ts";
+import type { Predicate } from "./predicate.ts";
+import type { Target } from "./target.ts";
+
+/** Times count from the start of the scenario. */
+export type Trigger =
+  /** Fires after every event of that instant. */
+  | { readonly on: "time"; readonly at: Micros }
+  | { readonly on: "interval"; readonly every: Micros }
+  /** Fires once for each injection of the preceding fault. */
+  | { readonly on: "previous"; readonly delay: Micros }
+  /** With `repeats`, fires again each time the predicate goes from false to true. */
+  | { readonly on: "state"; readonly predicate: Predicate; readonly heldFor?: Micros; readonly repeats?: boolean }
+  /** Fires when a lock client is about to run this step, for the first time after `from`. */
+  | { readonly on: "step"; readonly client: ProcessId; readonly step: string; readonly from: Micros };
+
+export type Action =
+  /** Without a duration, these commands run as given: `heal` ends every cut, and `disk` replaces the disk's speed. */
+  | { readonly do: "commands"; readonly commands: readonly Command[] }
+  | { readonly do: "each"; readonly target: Target; readonly command: CommandTemplate }
+  /** Starts the targets that are down. If none is down, crashes them first. */
+  | { readonly do: "restart"; readonly target: Target }
+  | { readonly do: "cut"; readonly target: Target; readonly from: Target }
+  | { readonly do: "slow-links"; readonly target: Target; readonly latency: Micros }
+  | MessageAction;
+
+/** These wait for the next matching message after the trigger. */
+export type MessageAction =
+  | { readonly do: "drop-message"; readonly message: MessageMatch }
+  | { readonly do: "hold-message"; readonly message: MessageMatch; readonly until: Micros };
+
+export interface Fault {
+  readonly trigger: Trigger;
+  readonly action: Action;
+  /** Default: the fault lasts until another one repairs it. */
+  readonly duration?: Micros;
+  /** Retry while the action is impossible, such as crashing the leader during an election. Default: skip it. */
+  readonly waits?: true;
+  /**
+   * A step of a story. It is armed after the preceding scripted fault, and skipped if it has not fired when a later one
+   * is due. Without a duration, its commands run as given.
+   */
+  readonly scripted?: true;
+  /** `shrink` keeps this fault, because a property assumes it. */
+  readonly pinned?: true;
+  /** The name to use in reports. */
+  readonly label?: string;
+}
+
+export function commandsAt(at: Micros, ...commands: readonly Command[]): Fault {
+  return { trigger: { on: "time", at }, action: { do: "commands", commands } };
+}
+
+/** The command that stands for an action in a report. */
+export function mainCommand(action: Action): { readonly type: Command["type"]; readonly process?: ProcessId } {
+  if (action.do === "commands") return action.commands[0] ?? { type: "heal" };
+  if (action.do === "each") return action.command;
+  const types = {
+    restart: "restart",
+    cut: "cut",
+    "slow-links": "link",
+    "drop-message": "drop",
+    "hold-message": "hold",
+  } as const;
+  return { type: types[action.do] };
+}

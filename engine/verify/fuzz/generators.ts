@@ -1,0 +1,46 @@
+/** The fault generators that commands declare in their metadata. Every fuzzer draws from this list. */
+import type { Rng } from "../../base/rng.ts";
+import type { RunConfig } from "../../scenario/config.ts";
+import type { Command } from "../../sim/command.ts";
+import type { Metadata } from "../../sim/commands/entry.ts";
+import type { Act, Storm } from "../../sim/commands/storm.ts";
+import { COMMANDS } from "../../sim/commands/table.ts";
+import { clientIds, memberIds, startSettings } from "../../systems/contract/cluster.ts";
+import { TIMINGS } from "../../systems/contract/config.ts";
+
+export type FaultGenerator = Act & { readonly name: string };
+
+const METADATA: readonly Pick<Metadata<never>, "storms" | "calm">[] = Object.values(COMMANDS);
+
+export const GENERATORS: readonly FaultGenerator[] = METADATA.flatMap(({ storms }) =>
+  typeof storms === "string" ? [] : Object.entries(storms).map(([name, act]) => ({ name, ...act })),
+);
+
+export function drawGenerator(rng: Rng, generators: readonly FaultGenerator[]): FaultGenerator {
+  let left = rng.below(generators.reduce((sum, { weight }) => sum + weight, 0));
+  return generators.find(({ weight }) => (left -= weight) < 0) as FaultGenerator;
+}
+
+export function generatorContext(rng: Rng, config: RunConfig): Storm {
+  const { tick, electionTicks } = TIMINGS[config.timing];
+  return {
+    rng,
+    members: memberIds(config),
+    clients: clientIds(config),
+    settings: startSettings(config),
+    network: config.network,
+    disk: config.disk,
+    election: electionTicks * tick,
+    driftPpm: [-200_000, 200_000],
+    jumpMax: 60,
+    held: [],
+    spawned: [],
+    removed: [],
+    isOver: false,
+  };
+}
+
+/** The commands that repair everything the generators can break. */
+export function repairs(context: Storm): readonly Command[] {
+  return METADATA.flatMap(({ calm }) => calm?.(context) ?? []);
+}

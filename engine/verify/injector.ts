@@ -1,0 +1,255 @@
+/**
+ * Injects faults into a running simulation.
+ *
+ * The driver passes every trace event to `add`, calls `afterRound` after each round, and stops the clock at `nextAt` to
+ * call `fireNext`. Faults therefore land on exact events and instants, whatever paces the run.
+ */
+import TinyQueue from "tinyqueue";
+import type { Micros } from "../base/units.ts";
+import { NEVER } from "../sim/cell.ts";
+import type { Command, ProcessId, Refusal } from "../sim/command.ts";
+import type { TraceEvent } from "../sim/events.ts";
+import type { WorldConfig } from "../sim/world.ts";
+import type { System } from "../systems/contract/system.ts";
+import { resolveAction } from "./action.ts";
+import type { Fault, MessageAction } from "./fault.ts";
+import { Layers } from "./layers.ts";
+import { SentMessages } from "./messages.ts";
+import { isStateBoundary, type State } from "./state.ts";
+import { ArmedTrigger } from "./triggers.ts";
+
+export interface FaultHost {
+  readonly config: WorldConfig;
+  /** Receives each event before the injector does. */
+  readonly state: State;
+  readonly now: Micros;
+  readonly callIn: System["callIn"];
+  command(command: Command): Refusal | null;
+}
+
+/** The start or the end of an injected fault, in simulation time. */
+export interface FaultEvent {
+  readonly phase: "start" | "end";
+  readonly at: Micros;
+  readonly fault: Fault;
+  readonly targets: readonly ProcessId[];
+}
+
+export interface SkippedFault {
+  readonly at: Micros;
+  readonly fault: Fault;
+  readonly why: Refusal | { readonly rule: "no-target" | "no-trigger" | "no-message" };
+}
+
+interface Armed {
+  readonly index: number;
+  readonly fault: Fault;
+  readonly trigger: ArmedTrigger;
+  /** The due time for which a timer is queued. */
+  queuedFor: Micros;
+}
+
+interface Timer {
+  readonly at: Micros;
+  /** Within an instant, faults end first, and then start in the order of the list. */
+  readonly rank: number;
+  readonly run: () => void;
+}
+
+export class Injector {
+  readonly faults: Fault[];
+  readonly events: FaultEvent[] = [];
+  readonly skipped: SkippedFault[] = [];
+  listener: ((event: FaultEvent) => void) | null = null;
+  readonly #host: FaultHost;
+  readonly #layers: Layers;
+  readonly #timers = new TinyQueue<Timer>([], (a, b) => a.at - b.at || a.rank - b.rank);
+  /** Faults that wait for an event, or for their action to become possible. */
+  readonly #watching = new Set<Armed>();
+  readonly #intercepting = new Map<Fault, MessageAction>();
+  #messages: SentMessages | null = null;
+  #origin: Micros | null = null;
+
+  constructor(host: FaultHost, faults: readonly Fault[]) {
+    this.#host = host;
+    this.#layers = new Layers(host.config, (command) => host.command(command));
+    this.faults = [...faults];
+    // A response is recognized by its request, which may precede the trigger.
+    if (faults.some(({ action }) => "message" in action)) this.#messages = new SentMessages(host.callIn);
+  }
+
+  /** The time that triggers count from. Null before `start`. */
+  get origin(): Micros | null {
+    return this.#origin;
+  }
+
+  get nextAt(): Micros {
+    return this.#timers.peek()?.at ?? NEVER;
+  }
+
+  /** When a fault last started or ended, or null while one is active. */
+  get healedAt(): Micros | null {
+    return this.#layers.isHealed ? (this.events.at(-1)?.at ?? 0) : null;
+  }
+
+  get untriggered(): Fault[] {
+    const seen = new Set([...this.events, ...this.skipped].map(({ fault }) => fault));
+    return this.faults.filter((fault) => !seen.has(fault));
+  }
+
+  start(origin: Micros): void {
+    this.#origin = origin;
+    for (const [index, { scripted, trigger }] of this.faults.entries())
+      if (!scripted && trigger.on !== "previous") this.#arm(index, origin);
+    this.#armScript(0);
+  }
+
+  add(traced: TraceEvent): void {
+    this.#messages?.add(traced);
+    if (this.#watching.size === 0) return;
+    if (isStateBoundary(traced)) this.#observe();
+    else if (traced.event.type === "program-step") for (const { trigger } of this.#watching) trigger.step(traced);
+  }
+
+  afterRound(): void {
+    this.#layers.afterRound();
+    if (this.#messages !== null) this.#intercept(this.#messages);
+    this.#settle();
+  }
+
+  /** Call at `nextAt`, after all rounds of that instant. */
+  fireNext(): void {
+    this.#timers.pop()?.run();
+    this.#settle();
+  }
+
+  /** Injects a fault now, ignoring its trigger. Returns null on success. */
+  inject(fault: Fault): SkippedFault["why"] | null {
+    const { action, duration } = fault;
+    if ("message" in action) {
+      this.#messages ??= new SentMessages(this.#host.callIn);
+      this.#intercepting.set(fault, action);
+      return null;
+    }
+    const { targets, commands } = resolveAction(action, this.#host.state, this.#host.config.network);
+    return this.#apply(fault, targets, commands, this.#host.now + (duration ?? NEVER));
+  }
+
+  /** Records the faults that are still waiting as skipped. Those scheduled for after the end are not. */
+  finish(): void {
+    for (const fault of this.untriggered) {
+      if (this.#intercepting.has(fault)) this.#skip(fault, { rule: "no-message" });
+      else if (fault.trigger.on !== "time" || fault.waits) this.#skip(fault, { rule: "no-trigger" });
+    }
+  }
+
+  #apply(
+    fault: Fault,
+    targets: readonly ProcessId[],
+    commands: readonly Command[],
+    endsAt: Micros,
+  ): SkippedFault["why"] | null {
+    const owner = endsAt === NEVER ? null : {};
+    const isLiteral = owner === null && !fault.waits && (fault.scripted ?? fault.action.do === "commands");
+    const refusals = commands.map((one) => (isLiteral ? this.#layers.replace(one) : this.#layers.add(owner, one)));
+    if (!refusals.includes(null)) return refusals[0] ?? { rule: "no-target" };
+    const affected = fault.action.do === "each" ? targets.filter((_, i) => refusals[i] === null) : targets;
+    this.#emit("start", fault, affected);
+    if (owner === null) return null;
+    const run = (): void => {
+      if (this.#layers.remove(owner)) this.#emit("end", fault, affected);
+    };
+    this.#timers.push({ at: endsAt, rank: Number.MIN_SAFE_INTEGER + this.events.length, run });
+    return null;
+  }
+
+  #arm(index: number, origin: Micros): Armed {
+    const fault = this.faults[index] as Fault;
+    const armed = { index, fault, trigger: new ArmedTrigger(fault.trigger, origin), queuedFor: NEVER };
+    if (armed.trigger.isEventDriven) this.#watching.add(armed);
+    else this.#queue(armed);
+    return armed;
+  }
+
+  /** Arms the next scripted fault. If it waits for an event, the next timed one is its deadline. */
+  #armScript(from: number): void {
+    const index = this.faults.findIndex(({ scripted }, i) => i >= from && scripted);
+    if (index < 0 || this.#origin === null) return;
+    const armed = this.#arm(index, this.#origin);
+    const next = this.faults.find(
+      ({ scripted, trigger }, i) => i > index && scripted && trigger.on === "time",
+    )?.trigger;
+    if (!armed.trigger.isEventDriven || next?.on !== "time") return;
+    const run = (): void => {
+      if (!this.#watching.delete(armed)) return;
+      this.#skip(armed.fault, { rule: "no-trigger" });
+      this.#armScript(index + 1);
+    };
+    this.#timers.push({ at: this.#origin + next.at, rank: index, run });
+  }
+
+  #queue(armed: Armed): void {
+    const at = armed.trigger.dueAt;
+    if (at === NEVER || at === armed.queuedFor) return;
+    armed.queuedFor = at;
+    this.#timers.push({ at, rank: armed.index, run: () => void (armed.trigger.dueAt === at && this.#fire(armed)) });
+  }
+
+  #observe(): void {
+    for (const { trigger } of this.#watching) trigger.observe(this.#host.state, this.#host.now);
+  }
+
+  /** Fires the watched faults that are due. One fault can trigger or unblock another. */
+  #settle(): void {
+    for (let again = this.#watching.size > 0; again; ) {
+      again = false;
+      this.#observe();
+      for (const armed of this.#watching) {
+        if (armed.trigger.dueAt > this.#host.now) this.#queue(armed);
+        else if (this.#fire(armed)) again = true;
+      }
+    }
+  }
+
+  #fire(armed: Armed): boolean {
+    const { index, fault, trigger } = armed;
+    const why = this.inject(fault);
+    if (why !== null && fault.waits) {
+      trigger.blocked();
+      this.#watching.add(armed);
+      return false;
+    }
+    trigger.fired(this.#host.now);
+    if (trigger.isSpent || !trigger.isEventDriven) this.#watching.delete(armed);
+    this.#queue(armed);
+    if (why !== null) this.#skip(fault, why);
+    else if (this.faults[index + 1]?.trigger.on === "previous") this.#arm(index + 1, this.#host.now);
+    if (fault.scripted) this.#armScript(index + 1);
+    return true;
+  }
+
+  #intercept(messages: SentMessages): void {
+    for (const [fault, action] of this.#intercepting) {
+      const message = messages.take(action.message);
+      if (message === null) continue;
+      this.#intercepting.delete(fault);
+      const targets = [action.message.from];
+      const why =
+        action.do === "drop-message"
+          ? this.#apply(fault, targets, [{ type: "drop", message, swallow: true }], NEVER)
+          : this.#apply(fault, targets, [{ type: "hold", message }], (this.#origin ?? 0) + action.until);
+      if (why !== null) this.#skip(fault, why);
+    }
+    messages.endRound();
+  }
+
+  #emit(phase: FaultEvent["phase"], fault: Fault, targets: readonly ProcessId[]): void {
+    const event = { phase, at: this.#host.now, fault, targets };
+    this.events.push(event);
+    this.listener?.(event);
+  }
+
+  #skip(fault: Fault, why: SkippedFault["why"]): void {
+    this.skipped.push({ at: this.#host.now, fault, why });
+  }
+}

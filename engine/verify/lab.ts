@@ -1,0 +1,49 @@
+/** Follows a lock lab for the checkers, with its complete history. */
+import type { Micros } from "../base/units.ts";
+import { checkLab, clientIds, type LabConfig, labProblem } from "../labs/config.ts";
+import { LabFold } from "../labs/fold/fold.ts";
+import { isDown } from "../sim/cell.ts";
+import type { ProcessId } from "../sim/command.ts";
+import type { TraceEvent } from "../sim/events.ts";
+import type { LabView } from "../trace/lab-view.ts";
+import { StoryFacts } from "./checkers/story-facts.ts";
+import type { LockClaim, LockClients } from "./state.ts";
+
+export class LabObserver implements LockClients {
+  readonly ids: readonly ProcessId[];
+  readonly facts: StoryFacts;
+  readonly #fold: LabFold;
+
+  constructor(lab: LabConfig) {
+    const problem = checkLab(lab);
+    if (problem !== null) throw new RangeError(labProblem(problem));
+    this.ids = clientIds(lab);
+    this.facts = new StoryFacts(lab);
+    this.#fold = new LabFold(lab, null, { holds: Number.POSITIVE_INFINITY, writes: Number.POSITIVE_INFINITY });
+  }
+
+  add(traced: TraceEvent): void {
+    this.#fold.add(traced);
+    this.facts.add(traced);
+  }
+
+  history(until: Micros): LabView {
+    this.#fold.settle(until);
+    return this.#fold.view();
+  }
+
+  named(name: string): readonly ProcessId[] {
+    return this.ids.filter((id) => id === name);
+  }
+
+  claims(): readonly LockClaim[] {
+    const { clients, believed, lock } = this.#fold.view();
+    const { holder } = this.#fold;
+    return clients.flatMap(({ id: client, state, liveness }): LockClaim[] => {
+      const belief = believed.findLast((hold) => hold.client === client && hold.to === null && !hold.otherLock);
+      if (holder?.client === client) return [{ client, lock, state: "holds", heldAt: holder.from }];
+      if (belief !== undefined) return [{ client, lock, state: "lost", heldAt: belief.grantedAt ?? null }];
+      return state === "waiting" && !isDown(liveness) ? [{ client, lock, state: "waits", heldAt: null }] : [];
+    });
+  }
+}

@@ -1,0 +1,18 @@
+/** Parses a story about a Raft rule into a scenario, with the rule switched off or kept. */
+import { commandsOf, type Story, type Telling } from "../scenario/stories/story.ts";
+import { commandsAt } from "./fault.ts";
+import type { Scenario } from "./scenario.ts";
+
+export function ruleScenario(story: Story, telling: Telling): Scenario {
+  const { spec, endsAt, expect } = story;
+  const violated = telling === "broken" && ({ expect: "violated" } as const);
+  return {
+    spec,
+    endsAt,
+    faults: commandsOf(story, telling).map(({ at, command }) => commandsAt(at, command)),
+    properties: [
+      { is: "no-anomaly", anomaly: expect.harm, ...violated },
+      { is: "invariants", ...(expect.violation !== null && violated) },
+    ],
+  };
+}

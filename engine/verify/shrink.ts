@@ -1,0 +1,46 @@
+/** Reduces a failing scenario by delta debugging (Zeller and Hildebrandt, 2002). */
+import { SECOND } from "../base/units.ts";
+import type { Fault } from "./fault.ts";
+import { run, type RunOptions } from "./run.ts";
+import type { PropertyViolation, Scenario } from "./scenario.ts";
+
+/**
+ * Returns a scenario that still violates `rule`, from which no single fault can be removed, and which ends soon after the
+ * violation.
+ *
+ * @throws RangeError if the scenario does not violate the rule
+ */
+export function shrink(scenario: Scenario, rule: string, options: Pick<RunOptions, "kit"> = {}): Scenario {
+  const { verdicts, failures } = run(scenario, options);
+  const verdict = [...failures, ...verdicts].find(({ violation }) => violation?.rule === rule);
+  if (verdict === undefined) throw new RangeError(`The scenario does not violate "${rule}", so it cannot be shrunk.`);
+  const violationIn = (changes: Partial<Scenario>): PropertyViolation | null => {
+    const violation = run({ ...scenario, ...changes }, options).verdicts[verdicts.indexOf(verdict)]?.violation;
+    return violation?.rule === rule ? violation : null;
+  };
+  const faults = minimize(scenario.faults, (fewer) => violationIn({ faults: fewer }) !== null);
+  const at = (violationIn({ faults })?.at ?? 0) - (scenario.startsAt ?? 0);
+  const endsAt = Math.min(scenario.endsAt, Math.ceil(at / SECOND) * SECOND);
+  return violationIn({ faults, endsAt }) === null ? { ...scenario, faults } : { ...scenario, faults, endsAt };
+}
+
+function minimize(all: readonly Fault[], fails: (faults: readonly Fault[]) => boolean): readonly Fault[] {
+  let best = all;
+  for (let size = Math.max(1, all.length); ; size = Math.ceil(size / 2)) {
+    const before = best;
+    for (let end = best.length; end > 0; end -= size) {
+      const fewer = without(best, end - size, end);
+      if (fewer.length < best.length && fails(fewer)) best = fewer;
+    }
+    if (size === 1 && best === before) return best;
+  }
+}
+
+/** A fault that follows a removed one goes with it, or it would follow a different fault. */
+function without(faults: readonly Fault[], from: number, to: number): Fault[] {
+  let isRemoved = false;
+  return faults.filter(({ trigger, pinned }, i) => {
+    isRemoved = !pinned && ((from <= i && i < to) || (isRemoved && trigger.on === "previous"));
+    return !isRemoved;
+  });
+}

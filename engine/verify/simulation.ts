@@ -1,0 +1,88 @@
+/** Runs a world in this thread as fast as possible, injects faults, and records the resulting commands. */
+import type { Micros } from "../base/units.ts";
+import type { RunSpec } from "../scenario/config.ts";
+import type { Kit } from "../scenario/kit.ts";
+import type { Command, Recorded, Refusal } from "../sim/command.ts";
+import { InlineHost } from "../sim/host.ts";
+import { type Listener, World, type WorldConfig } from "../sim/world.ts";
+import type { Fault } from "./fault.ts";
+import { type FaultHost, Injector } from "./injector.ts";
+import { type LockClients, State } from "./state.ts";
+
+export interface Schedule {
+  readonly spec: RunSpec;
+  /** The simulation time at which the scenario's clock shows 0, such as the end of a warm-up. Default: 0. */
+  readonly startsAt?: Micros;
+  readonly faults: readonly Fault[];
+}
+
+export interface Observers {
+  /** Receives each event after `state` and before the injector. */
+  readonly listener?: Listener | undefined;
+  readonly clients?: LockClients | undefined;
+  /** Called after each round, before a fault can change the state that the round left. */
+  readonly onRound?: () => void;
+}
+
+export class Simulation implements FaultHost {
+  readonly config: WorldConfig;
+  readonly world: World;
+  readonly state: State;
+  readonly injector: Injector;
+  readonly callIn: FaultHost["callIn"];
+  readonly commands: Recorded[] = [];
+  readonly #host: InlineHost;
+  readonly #onRound: Observers["onRound"];
+
+  constructor(kit: Kit, { spec, startsAt = 0, faults }: Schedule, { listener, clients, onRound }: Observers = {}) {
+    this.config = kit.world(spec);
+    this.callIn = kit.parts(spec.config, null).callIn;
+    this.state = new State(this.config, clients);
+    this.injector = new Injector(this, faults);
+    this.#onRound = onRound;
+    this.#host = new InlineHost(kit.build);
+    this.world = new World(this.config, (traced) => {
+      this.state.add(traced);
+      listener?.(traced);
+      this.injector.add(traced);
+    });
+    this.injector.start(startsAt);
+  }
+
+  get now(): Micros {
+    return this.world.now;
+  }
+
+  command(command: Command): Refusal | null {
+    const { n, now: at } = this.world;
+    const refusal = this.world.command(command, this.#host);
+    if (refusal === null) this.commands.push({ n, at, command });
+    return refusal;
+  }
+
+  /**
+   * Runs up to and including the simulation time `end`.
+   *
+   * @param stop called after each round and each timed fault
+   * @returns false if `stop` ended the run early
+   */
+  runUntil(end: Micros, stop?: () => boolean): boolean {
+    const { injector } = this;
+    for (;;) {
+      if (this.advance(Math.max(this.now, Math.min(end, injector.nextAt)))) {
+        this.#onRound?.();
+        injector.afterRound();
+      } else if (injector.nextAt <= end) injector.fireNext();
+      else return true;
+      if (stop?.() === true) return false;
+    }
+  }
+
+  /** Runs one round if there is one by `limit`. Otherwise moves the clock there and returns false. */
+  protected advance(limit: Micros): boolean {
+    const hasRound = this.world.nextAt <= limit;
+    if (hasRound) this.world.runRoundHere(this.#host);
+    else this.world.idleUntil(limit);
+    return hasRound;
+  }
+}

@@ -1,0 +1,133 @@
+/** The simulation state that predicates and targets read. It is derived from the trace and has no display limits. */
+import type { Bytes } from "../etcd/api/bytes.ts";
+import type { Micros } from "../base/units.ts";
+import { hasQuorum } from "../check/cluster.ts";
+import type { ConfState, Role } from "../raft/types.ts";
+import { linkKey, type ProcessId } from "../sim/command.ts";
+import type { TraceEvent } from "../sim/events.ts";
+import type { WorldConfig } from "../sim/world.ts";
+
+export type ProcessStatus = "running" | "paused" | "down";
+
+export interface ProcessState {
+  readonly id: ProcessId;
+  readonly kind: "member" | "client";
+  status: ProcessStatus | "absent";
+  /** Null for a process that is down or does not run Raft. */
+  role: Role | null;
+  term: number;
+  conf: ConfState | null;
+}
+
+export interface LockClaim {
+  readonly client: ProcessId;
+  readonly lock: string;
+  /** `lost`: the servers no longer list the client, which has not released the lock. */
+  readonly state: "waits" | "holds" | "lost";
+  readonly heldAt: Micros | null;
+}
+
+/** The lock clients of a run: a lab's programs, or external programs. */
+export interface LockClients {
+  readonly ids: readonly ProcessId[];
+  named(name: string): readonly ProcessId[];
+  claims(): readonly LockClaim[];
+}
+
+export class State {
+  readonly processes: ReadonlyMap<ProcessId, Readonly<ProcessState>>;
+  readonly clients: LockClients;
+  /** The winner of the latest election, even if it has crashed since. */
+  lastElected: ProcessId | null = null;
+  readonly #machines: readonly ProcessState[];
+  readonly #cuts = new Set<string>();
+  readonly #keys = new Map<Bytes, Bytes>();
+  #revision = 0;
+
+  constructor({ processes }: WorldConfig, clients?: LockClients) {
+    const all = processes.map(
+      ({ id, kind }): ProcessState => ({ id, kind, status: "absent", role: null, term: 0, conf: null }),
+    );
+    const ids = all.filter(({ kind }) => kind === "client").map(({ id }) => id);
+    this.processes = new Map(all.map((process) => [process.id, process]));
+    this.#machines = all.filter(({ kind }) => kind === "member");
+    this.clients = clients ?? { ids, named: (name) => ids.filter((id) => id === name), claims: () => [] };
+  }
+
+  get members(): readonly Readonly<ProcessState>[] {
+    return this.#machines.filter(({ status }) => status !== "absent");
+  }
+
+  /** The leader that reaches a quorum in its term. A deposed or isolated leader does not count. */
+  get leader(): ProcessId | null {
+    return this.#machines.find((one) => one.role === "leader" && this.#reachesQuorum(one, one.term))?.id ?? null;
+  }
+
+  get hasQuorum(): boolean {
+    return this.#machines.some((member) => this.#reachesQuorum(member, Number.POSITIVE_INFINITY));
+  }
+
+  /** The value at the highest revision that any etcd member has applied. */
+  value(key: Bytes): Bytes | undefined {
+    return this.#keys.get(key);
+  }
+
+  add({ process, event }: TraceEvent): void {
+    switch (event.type) {
+      case "cut":
+        return event.links.forEach((link) => this.#cuts.add(linkKey(link)));
+      case "mended":
+        return event.links.forEach((link) => this.#cuts.delete(linkKey(link)));
+      case "booted":
+      case "resumed":
+        return this.#update(process, { status: "running" });
+      case "paused":
+        return this.#update(process, { status: "paused" });
+      case "crashed":
+      case "panicked":
+        return this.#update(process, { status: "down", role: null });
+      case "retired":
+        return this.#update(process, { status: "absent", role: null });
+      case "recovered":
+        return this.#update(process, { role: "follower", term: event.term });
+      case "role-changed":
+        if (event.role === "leader") this.lastElected = process;
+        return this.#update(process, { role: event.role, term: event.term });
+      case "conf-switched":
+        return this.#update(process, { conf: event.conf });
+      case "founded":
+        this.#revision = 0;
+        return;
+      case "etcd-restored":
+      case "etcd-applied":
+        if (event.revision <= this.#revision) return;
+        this.#revision = event.revision;
+        if (event.type === "etcd-restored") this.#keys.clear();
+        for (const { tombstone, kv } of event.changes) {
+          if (tombstone) this.#keys.delete(kv.key);
+          else this.#keys.set(kv.key, kv.value);
+        }
+        return;
+      default:
+    }
+  }
+
+  #update(id: ProcessId | null, changes: Partial<ProcessState>): void {
+    const process = id === null ? undefined : this.processes.get(id);
+    if (process !== undefined) Object.assign(process, changes);
+  }
+
+  #reachesQuorum({ id, status, conf }: ProcessState, termMax: number): boolean {
+    if (status !== "running" || conf === null || conf.voters.length === 0) return false;
+    return hasQuorum(conf, (voter) => {
+      const peer = this.processes.get(voter as string as ProcessId);
+      if (peer?.status !== "running" || peer.term > termMax) return false;
+      return !this.#cuts.has(linkKey({ from: id, to: peer.id })) && !this.#cuts.has(linkKey({ from: peer.id, to: id }));
+    });
+  }
+}
+
+/** Predicates are evaluated after each round, and after these events, because one round can apply several entries. */
+export function isStateBoundary({ event }: TraceEvent): boolean {
+  return event.type === "etcd-applied";
+}
