@@ -98,6 +98,7 @@ export class LabClient implements Process {
     this.#env = env;
     this.#emit = env.out.emit;
     this.#here = { mono: 0, wall: 0, rng: env.rng, self: env.id, thread: MAIN, release: config.release };
+    if (env.engine !== undefined) this.#here.engine = env.engine;
     this.#state = {
       incarnation: 0,
       locals: null,

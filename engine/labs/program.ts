@@ -52,6 +52,8 @@ export interface Here {
   readonly thread: string;
   /** Of the servers that it speaks to. */
   readonly release: string;
+  /** Read it with `predates`. */
+  readonly engine?: number;
 }
 
 /** A name that nobody else has, as programs draw one. */

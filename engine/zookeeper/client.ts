@@ -28,6 +28,8 @@ export interface ZkConfig {
   readonly timeout: Micros;
   /** Whether watches are said again on a new connection. Every real library does; a story needs one that does not. */
   readonly watchesAgain: boolean;
+  /** False in runs of engine 8, where a close that reached no server left the session alive. */
+  readonly closesUnheard?: boolean;
   /** Whether a session is given up, and another asked for, after its timeout without a connection. */
   readonly givesUp: boolean;
 }
@@ -303,6 +305,9 @@ export class ZkConn {
     s.lostAt ??= mono;
     s.retryAt = mono + this.#rng.below(RETRY_MAX / MS) * MS;
     if (s.server !== null) this.#emit({ type: "zk-disconnected", member: s.server, session: this.session, why });
+    const isClosing = [...s.unanswered, ...s.queue].some(({ call }) => call.call === "closeSession");
+    // Java's close() ends the client even if no server heard it, and the session then expires.
+    if (isClosing && this.#config.closesUnheard !== false) s.state = "closed";
     // The program is told the state first, then what became of its calls.
     if (wasConnected) this.#notices.push({ type: "state", state: "Disconnected" });
     this.#endAll("ConnectionLoss");

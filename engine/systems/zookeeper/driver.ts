@@ -4,7 +4,7 @@
  */
 import { rngFromState } from "../../base/rng.ts";
 import type { Micros } from "../../base/units.ts";
-import type { Env, Input, Stamp } from "../../sim/process.ts";
+import { type Env, type Input, predates, type Stamp } from "../../sim/process.ts";
 import type { Answer, Call, SessionId } from "../../zookeeper/api.ts";
 import { type ZkCheckpoint, type ZkConfig, ZkConn } from "../../zookeeper/client.ts";
 import { type Driver, type DriverOutcome, keepStamp, NO_OUTCOMES } from "../contract/driver.ts";
@@ -62,7 +62,7 @@ export class ZkDriver implements Driver {
 
   constructor(env: Env, config: ZkConfig) {
     const rng = rngFromState(env.rng.state().map((word, i) => (i === 0 ? word ^ 0x5bd1e995 : word)));
-    this.#conn = new ZkConn(env.id, config, env.out, rng);
+    this.#conn = new ZkConn(env.id, { ...config, closesUnheard: !predates(9, env) }, env.out, rng);
   }
 
   call(asked: object, timeout: Micros | null): number {

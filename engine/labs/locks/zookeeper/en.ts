@@ -5,11 +5,12 @@ export const EN = {
   "lock.ordered.zookeeper": "ordered by sequence number",
   "lab.take.zookeeper":
     "When you already run ZooKeeper. It is fair and outlives a server, as etcd’s lock does. Use a library’s recipe, and czxid as the token.",
-  "lab.duty.zookeeper": "ping, heed the state of its session, look again after each event",
+  "lab.duty.zookeeper": "ping, stop on Disconnected, re-check after each event",
   "lab.variant.zookeeper.herd": "watching all (herd)",
   "lab.variant.zookeeper.container": "container root, number as token",
   "lab.variant.zookeeper.czxid": "container root, czxid as token",
   "lab.variant.zookeeper.no-rewatch": "does not watch again",
+  "lab.variant.zookeeper.expired-only": "ignores Disconnected",
   "lab.variant.zookeeper.by-text": "in order of text",
   "lab.variant.zookeeper.takes-found": "new session, takes what it finds",
   "lab.variant.zookeeper.asks-owner": "new session, asks whose node it is",
@@ -57,15 +58,16 @@ export const EN = {
   "labstory.session-lost-published.about":
     "A does not listen to its session: it works on under a belief of thirty seconds ago.",
   "labstory.session-lost-mended": "The session is over (corrected program)",
-  "labstory.session-lost-mended.about": "A is told when it is connected again, and stops; it could not know sooner.",
+  "labstory.session-lost-mended.about":
+    "A is paused for longer than its session. It stops as soon as it resumes and finds itself disconnected.",
   "labstory.cut-off-zookeeper-published": "Cut off: ZooKeeper (program from an article)",
   "labstory.cut-off-zookeeper-published.about": "A works on behind the cut, and B holds.",
-  "labstory.cut-off-zookeeper-told-late": "Cut off: ZooKeeper, told on reconnect",
+  "labstory.cut-off-zookeeper-told-late": "Cut off: ZooKeeper, ignoring Disconnected",
   "labstory.cut-off-zookeeper-told-late.about":
-    "The servers can tell A that its session is over only once they reach it. Java’s client since 3.9.3 gives up by itself after 4/3 of the timeout, which is still too late.",
-  "labstory.cut-off-zookeeper-mended": "Cut off: ZooKeeper, with its own deadline",
+    "A ignores Disconnected and waits for Expired, which no server can deliver. B gets the lock while A still works.",
+  "labstory.cut-off-zookeeper-mended": "Cut off: ZooKeeper, stopping on Disconnected",
   "labstory.cut-off-zookeeper-mended.about":
-    "A counts from the last answered ping, and stops before the servers give the lock away.",
+    "After two thirds of the session timeout the client reports Disconnected. A stops before its session expires.",
   "labstory.disconnected-published": "“Disconnected” is an event too (program from an article)",
   "labstory.disconnected-published.about": "B’s server dies: the latch opens on any event, and B believes.",
   "labstory.disconnected-mended": "“Disconnected” is no lock (corrected program)",
@@ -120,13 +122,15 @@ export const EN = {
     "A crashes and restarts at once. Its old node keeps the lock until that session of 30 s ends, and A waits in line behind it.",
   "labstory.leader-dies-zookeeper": "The leader dies: ZooKeeper",
   "labstory.leader-dies-zookeeper.about":
-    "The sessions move to the next leader, each with its whole time, and the watches are set again.",
+    "Every client is disconnected during the election. A cannot know that its session will survive, so it gives up the lock.",
   "labstory.lost-heartbeat-zookeeper": "One ping lost: ZooKeeper",
-  "labstory.lost-heartbeat-zookeeper.about": "A ping each third of the session’s time: one loss does nothing.",
+  "labstory.lost-heartbeat-zookeeper.about":
+    "The unanswered ping makes the client report Disconnected. The session survives, but A cannot know that and gives up the lock.",
   "labstory.clock-jumps-zookeeper": "The wall clock jumps: ZooKeeper",
   "labstory.clock-jumps-zookeeper.about": "An hour ahead, and the sessions live on: they are counted in elapsed time.",
   "labstory.power-cut-zookeeper": "All servers go down at once: ZooKeeper",
-  "labstory.power-cut-zookeeper.about": "The nodes are on their disks, and every session has its whole time anew.",
+  "labstory.power-cut-zookeeper.about":
+    "A stops on Disconnected. Its node survives on disk, so B waits until A’s session has expired.",
   "labstory.found-turn-zookeeper": "Found: out of turn",
   "labstory.found-turn-zookeeper.about":
     "A wait that timed out is taken for a turn, while the dead one’s node still stands first.",
@@ -138,6 +142,8 @@ export const EN = {
   "lab.note.timeout-counts-as-success": "After 30 s it goes on as if it had been woken.",
   "lab.note.timeout-read": "A wait that ended by itself is no lock.",
   "lab.note.any-event-is-mine": "Any event will do, even “disconnected”, and it does not look again.",
+  "lab.note.stop-on-disconnect": "Disconnected comes before the session can expire. Curator calls it SUSPENDED.",
+  "lab.note.expired-only": "Expired arrives only after a reconnect, when another client may already hold the lock.",
   "lab.note.herd": "All watch the same node: each change wakes everyone.",
   "lab.note.no-rewatch": "After a change of servers nobody tells it of what it watched before.",
   "lab.note.by-text": "Past 2147483647 the number is below zero: as text it comes first.",

@@ -8,6 +8,7 @@ import { HERD } from "./herd.ts";
 import { MENDED, PLACING } from "./mended.ts";
 import { ASKS_OWNER, TAKES_FOUND } from "./new-session.ts";
 import { PUBLISHED } from "./published.ts";
+import { awaitSession } from "./session.ts";
 
 /** Over a library that does not set its watches again on a new connection. */
 const NO_REWATCH = variantOf(MENDED, {
@@ -21,6 +22,21 @@ const BY_TEXT = variantOf(MENDED, {
   steps: { children: findPlace({ ...PLACING, order: "text" }) },
 });
 
-export const PROGRAMS = [PUBLISHED, MENDED, HERD, NO_REWATCH, BY_TEXT, TAKES_FOUND, ASKS_OWNER, CONTAINER, CZXID].map(
-  anyProgram,
-);
+/** Works on after Disconnected, and stops only on Expired. */
+const EXPIRED_ONLY = variantOf(MENDED, {
+  id: "zookeeper-expired-only",
+  steps: { "session-await": awaitSession(false) },
+});
+
+export const PROGRAMS = [
+  PUBLISHED,
+  MENDED,
+  HERD,
+  NO_REWATCH,
+  BY_TEXT,
+  EXPIRED_ONLY,
+  TAKES_FOUND,
+  ASKS_OWNER,
+  CONTAINER,
+  CZXID,
+].map(anyProgram);

@@ -80,15 +80,14 @@ function sessionLost(variant: "published" | "mended"): LabStory {
     expect: [
       { says: "believes", client: B, within: [30, 32.3] },
       { says: "overlap", clients: [A, B], from: [30, 32.3], to: variant === "published" ? [80, 80.3] : [60, 61.5] },
-      // Mended, it is told when it is connected again, and no sooner.
       { says: "stops", client: A, within: variant === "published" ? [80, 80.3] : [60, 61.5] },
     ],
   };
 }
 
 /** A is cut off from 2 to 60, and runs on. */
-function cutOffZk(id: string, variant: "published" | "mended", ownDeadline: boolean): LabStory {
-  const clients = [who(0, { work: 50 * SECOND, ownDeadline }), who(1, SIXTY)];
+function cutOffZk(id: string, variant: "published" | "expired-only" | "mended"): LabStory {
+  const clients = [who(0, { work: 50 * SECOND }), who(1, SIXTY)];
   return {
     id,
     lab: zk(variant, clients, variant === "published" ? { limit: 100 * SECOND } : {}),
@@ -97,9 +96,9 @@ function cutOffZk(id: string, variant: "published" | "mended", ownDeadline: bool
     endsAt: 70,
     expect: [
       { says: "believes", client: B, within: [30, 32.3] },
-      ...(ownDeadline
+      ...(variant === "mended"
         ? ([
-            { says: "stops", client: A, within: [29.9, 30.1] },
+            { says: "stops", client: A, within: [19.9, 20.1] },
             { says: "state", client: A, state: "gave-up" },
             { says: "no-overlap" },
           ] as const)
@@ -412,9 +411,9 @@ export const STORIES: readonly LabStory[] = [
   fiftyAtOnce(),
   sessionLost("published"),
   sessionLost("mended"),
-  cutOffZk("cut-off-zookeeper-published", "published", false),
-  cutOffZk("cut-off-zookeeper-told-late", "mended", false),
-  cutOffZk("cut-off-zookeeper-mended", "mended", true),
+  cutOffZk("cut-off-zookeeper-published", "published"),
+  cutOffZk("cut-off-zookeeper-told-late", "expired-only"),
+  cutOffZk("cut-off-zookeeper-mended", "mended"),
   disconnected("disconnected-published", "published"),
   disconnected("disconnected-mended", "mended"),
   disconnected("disconnected-no-rewatch", "no-rewatch"),

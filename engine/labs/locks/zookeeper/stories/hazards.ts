@@ -41,6 +41,20 @@ function lostCreate(variant: "published" | "mended"): LabStory {
 
 const ZOOKEEPER_CAST = castOf("zookeeper", "ping", ["zookeeper", "mended"], ZOOKEEPER);
 
+/** With other systems A keeps its lock through these faults. Here it is disconnected, and gives the lock up. */
+function stopsOnDisconnect(story: LabStory, stopsAt: number, within: readonly [number, number]): LabStory {
+  return {
+    ...story,
+    expect: [
+      { says: "stops", client: A, within: [stopsAt, stopsAt + 0.2] },
+      { says: "state", client: A, state: "gave-up" },
+      { says: "believes", client: B, within },
+      { says: "holders", clients: [A, B] },
+      { says: "no-overlap" },
+    ],
+  };
+}
+
 export const STORIES: readonly LabStory[] = [
   holderEnds({
     name: "zookeeper",
@@ -84,10 +98,14 @@ export const STORIES: readonly LabStory[] = [
       { says: "no-overlap" },
     ],
   },
-  leaderDies(ZOOKEEPER_CAST),
-  renewalLost(ZOOKEEPER_CAST),
+  stopsOnDisconnect(leaderDies(ZOOKEEPER_CAST), 9, [9, 13]),
+  stopsOnDisconnect(renewalLost(ZOOKEEPER_CAST), 20, [20, 22]),
   clockJumps(ZOOKEEPER_CAST),
-  outlivesPowerCut("power-cut-zookeeper", labOf("zookeeper", "mended", [who(0, LONG), who(1)], { ttl: 30 * SECOND })),
+  stopsOnDisconnect(
+    outlivesPowerCut("power-cut-zookeeper", labOf("zookeeper", "mended", [who(0, LONG), who(1)], { ttl: 30 * SECOND })),
+    9,
+    [40, 45],
+  ),
   {
     // Found by a campaign, and made as short as it goes.
     id: "found-turn-zookeeper",

@@ -27,19 +27,21 @@ abstract class Listing {
   Resource resource;
   abstract void giveUp(); // clears up as the end of run does
   abstract void expired(); // stops the work
-  volatile long deadline; // the library does not tell of its pings
   interface Resource { void write(String item, long... token); }
 
   volatile String mine;
+  volatile boolean disconnected;
+  volatile long deadline;
 
   void run() throws Exception {
     //@ [show]
     String guid = UUID.randomUUID().toString(); //@ begin
     String path = "/locks/" + guid + "-" + lock + "_lock_"; //@ !guid
     zk.register(event -> { //@ session-listen
+      disconnected = event.getState() != KeeperState.SyncConnected; //@ !stop-on-disconnect
       if (event.getState() == KeeperState.Expired) expired(); //@ session-await
     });
-    // (if I keep one) deadline = an answered question was sent + timeout //@ session-renewed
+    if (keepsDeadline) new Thread(this::keepDeadline).start(); //@ session-renewed
     makeRoot(PERSISTENT); // "/locks"; NodeExistsException is fine //@ root
     while (mine == null) {
       try {
@@ -62,13 +64,27 @@ abstract class Listing {
       // the watch is used up: look again //@ unlisten !read-again
     }
     for (var item : job) { // the lock is mine //@ work
-      if (keepsDeadline && System.nanoTime() - deadline >= 0) { giveUp(); return; } //@ check
+      if (disconnected || isPastDeadline()) { giveUp(); return; } //@ check
       resource.write(item, numberOf(mine)); //@ write
     }
-    zk.delete(mine, -1); //@ delete
+    try { zk.delete(mine, -1); } catch (ConnectionLossException e) { /* close */ } //@ delete
     zk.close(); //@ close
     // expired(), or SessionExpiredException: my node is gone; believe no more //@ expired
     //@ [hide]
+  }
+
+  boolean isPastDeadline() { return keepsDeadline && System.nanoTime() - deadline >= 0; }
+
+  /** The library does not report its pings, so this sends its own. An answer extends the session from its request. */
+  void keepDeadline() {
+    while (zk.getState().isAlive()) {
+      long sent = System.nanoTime(), timeout = zk.getSessionTimeout() * 1_000_000L;
+      try {
+        zk.exists("/", false);
+        deadline = sent + timeout;
+      } catch (Exception e) { /* the deadline stays */ }
+      java.util.concurrent.locks.LockSupport.parkNanos(timeout / 3);
+    }
   }
 
   long timeLeft() { return limit - System.nanoTime(); }

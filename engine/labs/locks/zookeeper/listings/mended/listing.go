@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync/atomic"
 	"time"
 
 	"github.com/go-zookeeper/zk"
@@ -25,17 +26,24 @@ var (
 	resource interface{ Write(item string, token ...int64) }
 	giveUp func() error // clears up as the end of run does
 	expired func() error // stops the work
-	deadline time.Time // the library does not tell of its pings
+	sessionTimeout time.Duration // as the server granted it
 )
+
+var disconnected atomic.Bool
+var deadline atomic.Pointer[time.Time]
 
 func run() error {
 	//@ [show]
 	guid := uuid.NewString() //@ begin
 	path := "/locks/" + guid + "-" + lock + "_lock_" //@ !guid
 	go func() { //@ session-listen
-		for e := range sessionEvents { if e.State == zk.StateExpired { expired() } } //@ session-await
+		for e := range sessionEvents { //@ session-await
+			if e.Type != zk.EventSession { continue }
+			disconnected.Store(e.State != zk.StateHasSession) //@ !stop-on-disconnect
+			if e.State == zk.StateExpired { expired() }
+		}
 	}()
-	// (if I keep one) deadline = an answered question was sent + timeout //@ session-renewed
+	if keepsDeadline { go keepDeadline() } //@ session-renewed
 	conn.Create("/locks", nil, 0, acl) // zk.ErrNodeExists is fine //@ root
 	var mine string
 	for mine == "" {
@@ -61,7 +69,7 @@ func run() error {
 		// the channel is used up: look again //@ unlisten !read-again
 	}
 	for item := range job { // the lock is mine //@ work
-		if keepsDeadline && time.Now().After(deadline) { return giveUp() } //@ check
+		if disconnected.Load() || isPastDeadline() { return giveUp() } //@ check
 		resource.Write(item, numberOf(mine)) //@ write
 	}
 	conn.Delete(mine, -1) //@ delete
@@ -69,6 +77,23 @@ func run() error {
 	// expired(): my node is gone; believe no more //@ expired
 	//@ [hide]
 	return nil
+}
+
+func isPastDeadline() bool {
+	end := deadline.Load()
+	return keepsDeadline && (end == nil || time.Now().After(*end))
+}
+
+// keepDeadline sends pings of its own, because the library does not report its pings.
+// An answer extends the session from its request.
+func keepDeadline() {
+	for {
+		end := time.Now().Add(sessionTimeout)
+		_, _, err := conn.Exists("/")
+		if err == zk.ErrClosing || err == zk.ErrSessionExpired { return }
+		if err == nil { deadline.Store(&end) }
+		time.Sleep(sessionTimeout / 3)
+	}
 }
 
 // findByGuid is "" when there is no such node. It asks until it is answered.

@@ -8,6 +8,7 @@
 create /locks #@ root
 # "Node already exists" is fine
 # look at the screen for "state:Expired" too #@ session-listen session-await
+# "state:Disconnected" while I hold the lock? stop work #@ !stop-on-disconnect
 # deadline (if I keep one): an answered question was sent + timeout #@ session-renewed
 create -e -s /locks/GUID-mylock_lock_ me #@ create !guid
 # it prints the name of mine, say …0000000004
@@ -22,7 +23,7 @@ get -w /locks/THEIRS-mylock_lock_0000000003 #@ look
 # the limit is over: give up, delete mine #@ give-up !timeout-read
 # look again #@ unlisten !read-again
 # the lock is mine: work, in parts #@ work
-# before each write: is my own deadline over (if I keep one)? #@ check
+# before each write: disconnected, or past my deadline? give up #@ check
 # write, with the number of mine #@ write
 delete /locks/GUID-mylock_lock_0000000004 #@ delete
 quit #@ close

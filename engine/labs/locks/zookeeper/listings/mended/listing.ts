@@ -1,6 +1,7 @@
 /** ZooKeeper's lock, corrected. */
 import { randomUUID } from "node:crypto";
 import { on } from "node:events";
+import { setTimeout as sleep } from "node:timers/promises";
 import ZooKeeper from "zookeeper";
 
 // What the application brings.
@@ -13,18 +14,22 @@ declare const job: AsyncIterable<string>;
 declare const resource: { write(item: string, token?: string | number): Promise<void> };
 declare const giveUp: () => void; // clears up as the end of run does
 declare const expired: () => void; // stops the work
-declare const deadline: number; // the library does not tell of its pings
+declare const sessionTimeout: number; // in ms, as the server granted it
 
 const ZK = ZooKeeper.constants;
+let disconnected = false;
+let deadline = Infinity;
 
 export async function run() {
   //@ [show]
   const guid = randomUUID(); //@ begin
   const path = "/locks/" + guid + "-" + lock + "_lock_"; //@ !guid
+  zk.on("connecting", () => (disconnected = true)); //@ !stop-on-disconnect
+  zk.on("connect", () => (disconnected = false));
   zk.on("close", (_, why) => { //@ session-listen
     if (why === ZK.ZOO_EXPIRED_SESSION_STATE) expired(); //@ session-await
   });
-  // (if I keep one) deadline = an answered question was sent + timeout //@ session-renewed
+  if (keepsDeadline) void keepDeadline(); //@ session-renewed
   await zk.create("/locks", "", ZK.ZOO_PERSISTENT).catch(allow(ZK.ZNODEEXISTS)); //@ root
   let mine: string | undefined;
   while (!mine) {
@@ -46,13 +51,23 @@ export async function run() {
     await changes.return?.(); // and look again //@ unlisten !read-again
   }
   for await (const item of job) { // the lock is mine //@ work
-    if (keepsDeadline && performance.now() >= deadline) return giveUp(); //@ check
+    if (disconnected || performance.now() >= deadline) return giveUp(); //@ check
     await resource.write(item, numberOf(mine)); //@ write
   }
-  await zk.delete_(mine, -1); //@ delete
+  await zk.delete_(mine, -1).catch(allow(ZK.ZCONNECTIONLOSS)); //@ delete
   zk.close(); //@ close
   // expired(): my node is gone; believe no more //@ expired
   //@ [hide]
+}
+
+/** The library does not report its pings, so this sends its own. An answer extends the session from its request. */
+async function keepDeadline() {
+  deadline = performance.now();
+  for (;;) {
+    const sent = performance.now();
+    await zk.exists("/", false).then(() => (deadline = sent + sessionTimeout), () => {});
+    await sleep(sessionTimeout / 3, null, { ref: false });
+  }
 }
 
 /** Makes undefined of these errors, and throws all others. */
