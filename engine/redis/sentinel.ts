@@ -9,7 +9,15 @@
 import { present } from "../base/assert.ts";
 import { type Micros, SECOND } from "../base/units.ts";
 import type { ProcessId } from "../sim/command.ts";
-import type { ConnectionId, Env, Input, Out, Process, Stamp } from "../sim/process.ts";
+import {
+  type ConnectionId,
+  type Env,
+  type Input,
+  type Out,
+  predates,
+  type Process,
+  type Stamp,
+} from "../sim/process.ts";
 import { lower } from "./bytes.ts";
 import { type ConnEvent, RedisConn, type RedisConnCheckpoint, type Ticket } from "./client.ts";
 import type { RedisPeer } from "./config.ts";
@@ -165,9 +173,10 @@ export class Sentinel implements Process {
       return;
     }
     if (event.type !== "reply" || event.reply.type !== "bulk") return;
-    const before = this.#seen(server);
-    if (before.down) this.#emit?.({ type: "sentinel-up", server });
     const seen = readInfo(event.reply.value, this.#now);
+    // A promoted server restarts as a replica. Like Redis Sentinel, treat a primary that reports that role as down.
+    if (server === this.#state.primary && seen.role === "slave" && !predates(9, this.#env)) return;
+    if (this.#seen(server).down) this.#emit?.({ type: "sentinel-up", server });
     this.#state.seen.set(server, seen);
     this.#correct(server, seen);
   }
