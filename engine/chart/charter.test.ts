@@ -1,7 +1,10 @@
 import { describe, expect, it } from "vitest";
 import { SECOND } from "../base/units.ts";
-import { covers, isFault } from "./chart.ts";
+import type { TraceEvent } from "../sim/events.ts";
+import { covers, isFault, OPEN } from "./chart.ts";
 import { Charter } from "./charter.ts";
+import { Detail } from "./detail.ts";
+import type { Lanes } from "./lanes.ts";
 import { chartOf, runOf, traceOf } from "./testing.ts";
 
 const RUN = runOf("pause-open-write");
@@ -26,6 +29,21 @@ describe("a chart", () => {
     expect(charter.chart(RUN, () => true)).toBeTypeOf("number");
     chartOf({ ...RUN, until: 12 * SECOND }, charter);
     expect(chartOf(RUN, charter)).toEqual(WHOLE);
+  });
+
+  it("shows the recovered entries after a crash that lost their unsynced replacements", () => {
+    const detail = new Detail({} as Lanes, () => ({}) as never);
+    const entry = (index: number, term: number) => ({ index, term, label: `${term}/${index}` });
+    const events = [
+      { type: "entries-shown", entries: [entry(1, 1), entry(2, 1)] },
+      { type: "entries-truncated", from: 2 },
+      { type: "entries-shown", entries: [entry(2, 2), entry(3, 2)] },
+      { type: "recovered", snapshot: entry(0, 0), entries: [entry(1, 1), entry(2, 1)] },
+    ];
+    for (const [i, event] of events.entries()) detail.add({ id: i + 1, at: i, cause: 0, event } as TraceEvent, 0);
+    const { to, index, term } = detail.tables().entries;
+    const log = [...to].flatMap((end, row) => (end === OPEN ? [`${term[row]}/${index[row]}`] : []));
+    expect(log).toEqual(["1/1", "1/2"]);
   });
 
   it("is made anew when the past is another", () => {

@@ -162,7 +162,11 @@ export class Detail {
       case "snapshot-restored":
         return this.#cutLog(traced, lane, 0);
       case "recovered": {
-        this.#cutLog(traced, lane, (event.entries.at(-1) ?? event.snapshot).index + 1);
+        // Entries that replaced others are lost if they were not synced, and the disk brings the older ones back.
+        const { index: indexes, term: terms } = this.#entries.columns;
+        const shown = new Map(this.#logs[lane]?.map((row) => [cell(indexes, row), cell(terms, row)]));
+        const differing = event.entries.find(({ index, term }) => (shown.get(index) ?? term) !== term);
+        this.#cutLog(traced, lane, differing?.index ?? (event.entries.at(-1) ?? event.snapshot).index + 1);
         const last = this.#entries.columns.index[this.#logs[lane]?.at(-1) ?? -1] ?? 0;
         return this.#append(
           traced,
