@@ -110,17 +110,14 @@ const LabSchema = v.pipe(
     stepTime: integer(0, SECOND),
     warmUp: integer(0, 60_000_000),
     setup: v.exactOptional(
-      v.pipe(
-        v.strictObject({
-          ...ReleaseEntries,
-          release: v.exactOptional(v.pipe(v.string(), v.maxLength(40))),
-          options: OptionValues,
-          checkpoints: v.exactOptional(v.boolean()),
-          durable: v.exactOptional(v.boolean()),
-          sequenceFrom: v.exactOptional(integer(0, 2_147_483_647)),
-        }),
-        v.transform(withRelease),
-      ),
+      v.strictObject({
+        ...ReleaseEntries,
+        release: v.exactOptional(v.pipe(v.string(), v.maxLength(40))),
+        options: OptionValues,
+        checkpoints: v.exactOptional(v.boolean()),
+        durable: v.exactOptional(v.boolean()),
+        sequenceFrom: v.exactOptional(integer(0, 2_147_483_647)),
+      }),
     ),
   }),
   v.rawCheck(({ dataset, addIssue }) => {

@@ -5,6 +5,7 @@ import { SERVERS_OF } from "../systems/all/about.ts";
 import type { About, ClusterConfig, LabConsole, LabSetup } from "../systems/contract/config.ts";
 import { type BadOption, badOption, type Options } from "../systems/contract/options.ts";
 import { DECLARED, declared, familyOf, type LabSystem, SPEAKS_TO } from "./catalog.ts";
+import { COMPAT_RELEASES } from "../systems/etcd/about.ts";
 import type { LockParams } from "./program.ts";
 
 export { familyOf, LAB_SYSTEMS, LAB_VARIANTS, type LabSystem } from "./catalog.ts";
@@ -42,6 +43,17 @@ export const LAB_CLIENTS_MAX = 50;
 export const LAB_SERVERS_MAX = MEMBERS_MAX;
 export const LAB_WRITES_MAX = 50;
 export const RESOURCE = "r1" as ProcessId;
+
+const SETUP_FIELDS = Object.keys({
+  release: true,
+  options: true,
+  compat: true,
+  checkpoints: true,
+  durable: true,
+  sequenceFrom: true,
+} satisfies Record<keyof LabSetup, true>);
+const CLIENT_FIELDS: readonly (keyof LabClientSpec)[] = ["startAt", "params", "variant", "program", "server"];
+const OPTIONAL_PARAMS: readonly (keyof LockParams)[] = ["twice", "options", "orders"];
 
 const RANGES = {
   ttl: [1 * MS, HOUR],
@@ -85,11 +97,20 @@ export interface NoRelease {
   readonly releases: readonly string[];
 }
 
-export type LabProblem = OutOfRange | NoProgram | NoRelease | BadOption;
+/** Story data is not always type-checked, and a field that is ignored would change its meaning. */
+export interface UnknownField {
+  readonly field: "unknown";
+  readonly path: string;
+  readonly known: readonly string[];
+}
+
+export type LabProblem = OutOfRange | NoProgram | NoRelease | BadOption | UnknownField;
 
 /** The first figure outside its range, or program or release that there is not; null when all is well. */
 export function checkLab(lab: LabConfig): LabProblem | null {
   const { clients, servers, params, stepTime, warmUp } = lab;
+  const stray = unknownFieldOf(lab);
+  if (stray !== null) return stray;
   const unknown = clients
     .map((_, i) => programOf(lab, i))
     .find((program) => SPEAKS_TO.get(program) !== familyOf(lab.system));
@@ -121,6 +142,29 @@ export function checkLab(lab: LabConfig): LabProblem | null {
   return { field, min, max, given, ...(COUNTS.has(field) ? {} : { unit: "µs" }) };
 }
 
+export function assertLab(lab: LabConfig): void {
+  const problem = checkLab(lab);
+  if (problem !== null) throw new RangeError(labProblem(problem));
+}
+
+function unknownFieldOf(lab: LabConfig): UnknownField | null {
+  const params = [...Object.keys(DEFAULT_PARAMS), ...OPTIONAL_PARAMS];
+  const [first = null] = [
+    ...unknownIn("setup", lab.setup, SETUP_FIELDS),
+    ...unknownIn("params", lab.params, params),
+    ...lab.clients.flatMap((client, i) => [
+      ...unknownIn(`clients[${i}]`, client, CLIENT_FIELDS),
+      ...unknownIn(`clients[${i}].params`, client.params, params),
+    ]),
+  ];
+  return first;
+}
+
+function unknownIn(parent: string, given: object | undefined, known: readonly string[]): UnknownField[] {
+  const names = Object.keys(given ?? {}).filter((name) => !known.includes(name));
+  return names.map((name) => ({ field: "unknown", path: `${parent}.${name}`, known }));
+}
+
 /** Any variant's will do: a lab may keep an option that its present clients do not heed. */
 function checkOptions(lab: LabConfig): BadOption | null {
   const variants = DECLARED.filter(({ lock }) => lock.id === lab.system);
@@ -150,6 +194,7 @@ export function consoleOf({ system }: LabConfig): LabConsole | undefined {
 
 /** For a developer, or behind a link that does not open; the page says it in its own languages. */
 export function labProblem(bad: LabProblem): string {
+  if ("path" in bad) return `there is no field ${bad.path}; the fields are ${bad.known.join(", ")}`;
   if ("option" in bad)
     return bad.may === null
       ? `there is no option ${bad.option}`
@@ -161,8 +206,16 @@ export function labProblem(bad: LabProblem): string {
 }
 
 /** Which release its servers are. */
-export function releaseOf({ system, variant, setup }: LabConfig): string {
-  return setup?.release ?? declared(`${system}-${variant}`)?.release ?? SERVERS_OF[familyOf(system)].releases[0];
+export function releaseOf(lab: LabConfig): string {
+  const { system, variant } = lab;
+  return chosenRelease(lab) ?? declared(`${system}-${variant}`)?.release ?? SERVERS_OF[familyOf(system)].releases[0];
+}
+
+export function chosenRelease({ system, setup }: LabConfig): string | undefined {
+  const { compat, release } = setup ?? {};
+  // An unknown value is returned as it is, so that `checkLab` names it.
+  const older = compat !== undefined && familyOf(system) === "etcd" ? (COMPAT_RELEASES[compat] ?? compat) : undefined;
+  return release ?? older;
 }
 
 /** As the page names them: "Redis 8.8.0". */

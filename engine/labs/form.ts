@@ -6,6 +6,7 @@ import { type Micros, SECOND } from "../base/units.ts";
 import type { OptionValues } from "../systems/contract/options.ts";
 import { declared, type Declared, familyOf } from "./catalog.ts";
 import {
+  chosenRelease,
   DEFAULT_PARAMS,
   type LabClientSpec,
   type LabConfig,
@@ -22,7 +23,7 @@ export function withProgram(
   before: LabConfig,
   { lock, variant, params, release, looksAt, setup }: Declared,
 ): LabConfig {
-  const chosen = release === undefined && familyOf(before.system) === lock.system ? before.setup?.release : undefined;
+  const chosen = release === undefined && familyOf(before.system) === lock.system ? chosenRelease(before) : undefined;
   const lab: LabConfig = {
     system: lock.id,
     variant,

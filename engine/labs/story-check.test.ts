@@ -1,7 +1,8 @@
 /** A story with a mistake in it says so, and does not pass in silence; the one in the README comes out as it stands there. */
 import { describe, expect, it } from "vitest";
+import { releaseOf } from "./config.ts";
 import { LAB_STORIES } from "./stories/index.ts";
-import { A, at, B, doing, fairLab, who } from "./stories/parts.ts";
+import { A, at, B, doing, fairLab, labOf, N2, who } from "./stories/parts.ts";
 import { checkStory } from "./story-check.ts";
 import type { LabStory } from "./story.ts";
 import { runLabStory } from "../verify/lab-story.ts";
@@ -16,9 +17,42 @@ const MINE: LabStory = {
 };
 const NOBODY = "c9" as typeof A;
 
+describe("a lab's setup", () => {
+  const oldLeader = (setup: object): LabStory => {
+    const story = LAB_STORIES.find(({ id }) => id === "old-leader-3.4") as LabStory;
+    return { ...story, lab: { ...story.lab, setup } };
+  };
+
+  it("selects the release by its older name, compat", () => {
+    expect(runLabStory(oldLeader({ compat: "3.4" })).broken).toEqual([]);
+    expect(runLabStory(oldLeader({ compat: "3.5" })).broken).not.toEqual([]);
+    expect(releaseOf(labOf("etcd-mutex", "3.4", [who(0)], {}, { setup: { compat: "3.5" } }))).toBe("3.7.4");
+    expect(() => runLabStory(oldLeader({ compat: "3.3" }))).toThrow("release is 3.3, and may be");
+  });
+
+  it("names an unknown field, also among the parameters and clients", () => {
+    expect(() => runLabStory(oldLeader({ relase: "3.4.23" }))).toThrow("there is no field setup.relase");
+    const withClient = (client: object): LabStory => ({
+      ...MINE,
+      lab: fairLab("published", [{ startAt: 0, ...client }]),
+    });
+    expect(() => runLabStory(withClient({ params: { tll: 1 } }))).toThrow("there is no field clients[0].params.tll");
+    expect(() => runLabStory(withClient({ start: 1 }))).toThrow("there is no field clients[0].start");
+  });
+});
+
 describe("a story", () => {
   it("as the README has it comes out", () => {
     expect(runLabStory(MINE).broken).toEqual([]);
+  });
+  it("may expect progress, or its violation", () => {
+    const stuck = LAB_STORIES.find(({ id }) => id === "disconnected-no-rewatch") as LabStory;
+    const healed = { ...stuck, steps: [...stuck.steps, at(4, { type: "restart", process: N2 })] };
+    expect(runLabStory({ ...healed, expect: [{ says: "no-progress", seconds: 30 }] }).broken).toEqual([]);
+    expect(runLabStory({ ...healed, expect: [{ says: "progress", seconds: 30 }] }).broken).toEqual([
+      "c2 waited longer than 30 s",
+    ]);
+    expect(runLabStory({ ...MINE, expect: [{ says: "progress", seconds: 30 }] }).broken).toEqual([]);
   });
   it("of ours has no such mistake", () => {
     expect(LAB_STORIES.flatMap((story) => checkStory(story).wrong.map((line) => [story.id, line]))).toEqual([]);

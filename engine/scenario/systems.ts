@@ -6,6 +6,7 @@ import { clientIds, clusterOf, type LabConfig } from "../labs/config.ts";
 import { callIn, describeLab } from "../labs/describe.ts";
 import { LabFold } from "../labs/fold/fold.ts";
 import { systemOf } from "../labs/systems.ts";
+import { assertLab } from "../labs/config.ts";
 import { LAB_KIT, LAB_PROGRAMS } from "../labs/world.ts";
 import { buildFrom } from "../sim/program.ts";
 import type { WorldConfig } from "../sim/world.ts";
@@ -29,6 +30,7 @@ function labSteps({ lab }: RunConfig): LabSteps | null {
 
 function world({ seed, config, engine }: RunSpec): WorldConfig {
   const { lab, system = "register" } = config;
+  if (lab !== undefined) assertLab(lab);
   const current =
     lab === undefined ? worldOf(seed, config, CLUSTER_SYSTEMS[system].cluster(config)) : LAB_KIT.world(lab, seed);
   return withEngine(current, engine);

@@ -1,6 +1,6 @@
 /** Follows a lock lab for the checkers, with its complete history. */
 import type { Micros } from "../base/units.ts";
-import { checkLab, clientIds, type LabConfig, labProblem } from "../labs/config.ts";
+import { assertLab, clientIds, type LabConfig } from "../labs/config.ts";
 import { LabFold } from "../labs/fold/fold.ts";
 import { isDown } from "../sim/cell.ts";
 import type { ProcessId } from "../sim/command.ts";
@@ -15,8 +15,7 @@ export class LabObserver implements LockClients {
   readonly #fold: LabFold;
 
   constructor(lab: LabConfig) {
-    const problem = checkLab(lab);
-    if (problem !== null) throw new RangeError(labProblem(problem));
+    assertLab(lab);
     this.ids = clientIds(lab);
     this.facts = new StoryFacts(lab);
     this.#fold = new LabFold(lab, null, { holds: Number.POSITIVE_INFINITY, writes: Number.POSITIVE_INFINITY });

@@ -185,7 +185,7 @@ function Figures({ lab, onChange }: Props) {
 
 function problemOf({ text }: Language, bad: LabProblem): string {
   // No control can set such a one, and no link with it opens.
-  if ("option" in bad) return labProblem(bad);
+  if ("option" in bad || "path" in bad) return labProblem(bad);
   if ("program" in bad) return text("lab.no-program", { program: bad.program });
   if ("release" in bad) return text("lab.no-release", { release: bad.release });
   const { field, given, min, max, unit } = bad;

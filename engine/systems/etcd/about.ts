@@ -1,6 +1,6 @@
 /** What forms and links know of etcd. */
 import type { Micros } from "../../base/units.ts";
-import { type Release, RELEASES } from "../../etcd/releases.ts";
+import { NEWEST, type Release, RELEASES } from "../../etcd/releases.ts";
 import type { About } from "../contract/config.ts";
 
 export interface EtcdOptions {
@@ -27,8 +27,14 @@ declare module "../contract/config.ts" {
   interface LabSetup {
     /** Whether the leader tells the others what is left of long leases. */
     readonly checkpoints?: boolean;
+    /** The older name of `release`. */
+    readonly compat?: Compat;
   }
 }
+
+/** The release that each value of `compat` selects. */
+export const COMPAT_RELEASES = { "3.4": "3.4.23", "3.5": NEWEST } as const satisfies Record<string, Release>;
+type Compat = keyof typeof COMPAT_RELEASES;
 
 export const ABOUT_ETCD = {
   name: "etcd",
