@@ -8,6 +8,7 @@ export { byLengthThenUnits } from "./base/compare.ts";
 export { share } from "./base/share.ts";
 export { HOUR, type Micros, MILLION, MS, SECOND } from "./base/units.ts";
 export { type RuleName, RULES } from "./check/violation.ts";
+export { invariantsOf } from "./scenario/invariants.ts";
 export { NEWEST, type Release, RELEASES } from "./etcd/releases.ts";
 export {
   DEFAULT_CONFIG,

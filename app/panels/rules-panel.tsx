@@ -1,9 +1,9 @@
 import { useEffect, useRef } from "react";
-import { type RuleName, RULES, type ViolationView } from "../../engine/index.ts";
+import { invariantsOf, type RuleName, RULES, type ViolationView } from "../../engine/index.ts";
 import type { Language } from "../i18n/language.ts";
 import { useLanguage } from "../i18n/use-text.ts";
 import { violation as violationOf } from "../store/selectors.ts";
-import { useView } from "../store/use.ts";
+import { useView, useWorld } from "../store/use.ts";
 import { breachWords } from "./breach.ts";
 import { BreachJump } from "./breach-jump.tsx";
 import css from "./rules.module.css";
@@ -15,7 +15,8 @@ export default function RulesPanel() {
   const language = useLanguage();
   const { text } = language;
   const violation = useView(violationOf);
-  const kept = NAMES.filter((name) => name !== violation?.rule);
+  const config = useWorld(({ spec }) => spec.config);
+  const kept = invariantsOf(config).filter((name) => name !== violation?.rule);
   return (
     <section className={css["rules"]} aria-label={text("rules.heading")}>
       {violation === null ? null : <Broken key={violation.event} violation={violation} />}

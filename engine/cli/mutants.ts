@@ -1,5 +1,5 @@
 /**
- * `mutants [--system raft|etcd] [--only TEXT] [--seeds N] [--transcripts PATH] [--json]`: plants each known fault and shows what caught it.
+ * `mutants [--system raft|etcd|invariants|locks] [--only TEXT] [--seeds N] [--transcripts PATH] [--json]`: plants each known fault and shows what caught it.
  *
  * First the engine as it is must pass what the mutants fail. Ends with 1 when a mutant lives, or only something else
  * than what was meant to has caught it.
@@ -11,22 +11,35 @@ import { join } from "node:path";
 import { CASE_NAMES } from "./mutants/cases.ts";
 import { type Mutant, MUTANTS } from "./mutants/catalogue.ts";
 import type { Change } from "./mutants/change.ts";
+import { INVARIANT_MUTANTS } from "./mutants/invariant-catalogue.ts";
+import { LOCK_MUTANTS } from "./mutants/lock-catalogue.ts";
 import { MEMBER_MUTANTS } from "./mutants/member-catalogue.ts";
-import { plant, runCases, runTrial } from "./mutants/plant.ts";
+import { type CaseTrial, plant, runCases, runTrial } from "./mutants/plant.ts";
 import { STORE_MUTANTS } from "./mutants/store-catalogue.ts";
 import { UsageError } from "./usage.ts";
 
 const OWN_TRANSCRIPTS = join(import.meta.dirname, "raft/testdata");
-const USAGE = "usage: mutants [--system raft|etcd] [--only TEXT] [--seeds N] [--transcripts PATH] [--json]";
+const SYSTEMS = ["raft", "etcd", "invariants", "locks"] as const;
+const USAGE =
+  "usage: mutants [--system raft|etcd|invariants|locks] [--only TEXT] [--seeds N] [--transcripts PATH] [--json]";
 
 /** One that a written case is meant to catch. */
 interface CaseMutant extends Change {
   readonly meant: string;
+  /** Passed to the trial. Without one, a trial runs all of its cases. */
+  readonly request?: object;
 }
+
+const CATALOGUES: readonly { system: Options["system"]; trial: CaseTrial; mutants: readonly CaseMutant[] }[] = [
+  { system: "etcd", trial: "store", mutants: STORE_MUTANTS },
+  { system: "etcd", trial: "member", mutants: MEMBER_MUTANTS },
+  { system: "invariants", trial: "invariant", mutants: INVARIANT_MUTANTS },
+  { system: "locks", trial: "lock", mutants: LOCK_MUTANTS },
+];
 
 interface Options {
   /** Null: all. */
-  readonly system: "raft" | "etcd" | null;
+  readonly system: (typeof SYSTEMS)[number] | null;
   readonly only: string;
   readonly seeds: number;
   readonly transcripts: string;
@@ -43,26 +56,22 @@ export interface Row {
 
 export async function mutants(args: readonly string[]): Promise<number> {
   const options = parse(args);
-  const named = options.system === "etcd" ? [] : MUTANTS.filter(({ name }) => name.includes(options.only));
-  const ofEtcd = (mutants: readonly CaseMutant[]): readonly CaseMutant[] =>
-    options.system === "raft" ? [] : mutants.filter(({ name }) => name.includes(options.only));
-  const [ofStore, ofMember] = [ofEtcd(STORE_MUTANTS), ofEtcd(MEMBER_MUTANTS)];
+  const chosen = <T extends Change>(system: Options["system"], all: readonly T[]): readonly T[] =>
+    all.filter(({ name }) => (options.system ?? system) === system && name.includes(options.only));
+  const named = chosen("raft", MUTANTS);
+  const catalogues = CATALOGUES.map(({ system, trial, mutants: all }) => ({ trial, wanted: chosen(system, all) }));
   const folder = mkdtempSync(join(tmpdir(), "lockstep-mutants-"));
   try {
-    const sound =
-      (await soundEngine(folder, options, named.length > 0)) ??
-      (await soundCases(folder, "store", ofStore.length > 0)) ??
-      (await soundCases(folder, "member", ofMember.length > 0));
+    let sound = await soundEngine(folder, options, named.length > 0);
+    for (const { trial, wanted } of catalogues) sound ??= await soundCases(folder, trial, wanted.length > 0);
     if (sound !== null) {
       print(`the engine without a mutant fails: ${sound}`);
       return 1;
     }
-    const say = options.json ? null : print;
-    const rows = [
-      ...(await tryCases(ofStore, "store", folder, say)),
-      ...(await tryCases(ofMember, "member", folder, say)),
-      ...(await tryAll(named, folder, options)),
-    ];
+    const rows: Row[] = [];
+    for (const { trial, wanted } of catalogues)
+      rows.push(...(await tryCases(wanted, trial, folder, options.json ? null : print)));
+    rows.push(...(await tryAll(named, folder, options)));
     const living = rows.filter(({ caughtBy }) => caughtBy === null);
     if (options.json)
       print(JSON.stringify(rows.map(({ mutant, ...rest }) => ({ name: mutant.name, meant: mutant.meant, ...rest }))));
@@ -80,10 +89,8 @@ function parse(args: readonly string[]): Options {
   let transcripts = OWN_TRANSCRIPTS;
   for (let name = rest.shift(); name !== undefined; name = rest.shift()) {
     if (name === "--json") json = true;
-    else if (name === "--system" && (rest[0] === "raft" || rest[0] === "etcd")) {
-      system = rest[0];
-      rest.shift();
-    } else if (name === "--only") only = rest.shift() ?? "";
+    else if (name === "--system" && SYSTEMS.some((one) => one === rest[0])) system = rest.shift() as Options["system"];
+    else if (name === "--only") only = rest.shift() ?? "";
     else if (name === "--seeds") seeds = Number(rest.shift());
     else if (name === "--transcripts") transcripts = rest.shift() ?? transcripts;
     else throw new UsageError(USAGE);
@@ -121,7 +128,7 @@ async function tryAll(chosen: readonly Mutant[], folder: string, options: Option
 }
 
 /** Null, or what a case finds where there is nothing to find. */
-async function soundCases(folder: string, trial: "store" | "member", wanted: boolean): Promise<string | null> {
+async function soundCases(folder: string, trial: CaseTrial, wanted: boolean): Promise<string | null> {
   if (!wanted) return null;
   const { failed } = await runCases(await plant(null, folder, `sound-${trial}`, trial));
   return failed.length === 0 ? null : failed.map(({ name, wrong }) => `${name}: ${wrong}`).join("; ");
@@ -129,13 +136,13 @@ async function soundCases(folder: string, trial: "store" | "member", wanted: boo
 
 function tryCases(
   chosen: readonly CaseMutant[],
-  trial: "store" | "member",
+  trial: CaseTrial,
   folder: string,
   say: ((line: string) => void) | null,
 ): Promise<readonly Row[]> {
-  return inParallel([...chosen.entries()], async ([k, { meant, ...mutant }]): Promise<Row> => {
+  return inParallel([...chosen.entries()], async ([k, { meant, request, ...mutant }]): Promise<Row> => {
     const program = await plant(mutant, folder, `${trial}-${k}`, trial);
-    const { failed } = await runCases(program);
+    const { failed } = await runCases(program, request);
     const hit = failed.find(({ name }) => name === meant);
     const row: Row = {
       mutant: { name: mutant.name, meant: [meant] },

@@ -8,18 +8,19 @@ import { ofRule } from "../story/cases.ts";
 import { perform } from "../story/perform.ts";
 import { recordOf } from "../story/record.ts";
 import { plotOf } from "../story/story.ts";
+import { ruleScenario } from "../verify/rule-story.ts";
+import { run as runScenario } from "../verify/run.ts";
 import { DEFAULT_CONFIG } from "./config.ts";
 import { REGISTER_KIT } from "./kit.ts";
 import { Run } from "./run.ts";
 import { STORIES, type Story, type Telling } from "./stories.ts";
-import { isDone } from "./stories/harm.ts";
 import { commandsOf } from "./stories/story.ts";
 
 describe.each(STORIES)("$id", (story) => {
   it("without the rule: the check meant for it finds it, and the harm is seen", async () => {
     const run = await tellStory(story, "broken");
     expect(run.keyframe().violation?.rule ?? null).toBe(story.expect.violation);
-    expect(isDone(story.expect.harm, run)).toBe(true);
+    expect(runScenario(ruleScenario(story, "broken")).failures).toEqual([]);
     expect(run.keyframe().reigns?.reigns.map(({ leader }) => leader)).toEqual(story.expect.leaders);
     expect(run.commands).toHaveLength(story.commands.length);
   });
@@ -27,7 +28,7 @@ describe.each(STORIES)("$id", (story) => {
   it("with the rule: the same commands break nothing, and there is no harm", async () => {
     const run = await tellStory(story, "kept");
     expect(run.keyframe().violation).toBeNull();
-    expect(isDone(story.expect.harm, run)).toBe(false);
+    expect(runScenario(ruleScenario(story, "kept")).failures).toEqual([]);
     expect(run.commands).toHaveLength(story.commands.length);
   });
 

@@ -28,7 +28,7 @@ export function literal(value) {
 
 /** @param {import("./targets.mjs").Job} job */
 export async function buildOutcomes({ out }) {
-  write(join(out, "outcomes.json"), JSON.stringify(await (await loadStories()).outcomes()));
+  write(join(out, "outcomes.json"), JSON.stringify((await loadStories()).outcomes()));
 }
 
 /** @type {(folder: string) => import("../../engine/cli/story-data.ts").Replay[]} */

@@ -4,14 +4,14 @@ import { RELEASES } from "../../etcd/releases.ts";
 import { familyOf, type LabConfig } from "../../labs/config.ts";
 import { LAB_STORIES } from "../../labs/stories/index.ts";
 import { programNamed } from "../../labs/systems.ts";
-import { chaosRun } from "../../scenario/chaos.ts";
 import { DEFAULT_CONFIG, type RunConfig } from "../../scenario/config.ts";
 import { Run } from "../../scenario/run.ts";
 import { STORIES } from "../../scenario/stories.ts";
 import { SYSTEMS_KIT } from "../../scenario/systems.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import { recordOf } from "../../story/record.ts";
-import { runEtcdSeed } from "../etcd/campaign.ts";
+import { fuzzCluster } from "../../verify/fuzz/cluster.ts";
+import type { ScenarioResult } from "../../verify/run.ts";
 import { gatewayRuns } from "./gateway-runs.ts";
 import type { NamedRun } from "./golden.ts";
 
@@ -27,9 +27,9 @@ const TYPED = {
 };
 
 export const KINDS: Readonly<Record<string, () => (NamedRun | Promise<NamedRun>)[]>> = {
-  "raft-faults": () => DOZEN.map((seed) => ofSeed(chaosRun(seed, 3))),
+  "raft-faults": () => DOZEN.map((seed) => ofSeed(fuzzCluster(seed, { length: 3 * SECOND }))),
   "raft-stories": () => STORIES.map((story) => ({ name: story.id, endsAt: story.endsAt, ...recordOf(story.id) })),
-  "etcd-faults": () => DOZEN.map((seed) => ofSeed(runEtcdSeed(seed, { length: 3 * SECOND, kit: SYSTEMS_KIT }))),
+  "etcd-faults": () => DOZEN.map((seed) => ofSeed(fuzzCluster(seed, { system: "etcd", length: 3 * SECOND }))),
   "etcd-console": () =>
     RELEASES.flatMap((release) =>
       Object.entries(TYPED).map(([name, text]) => typed(`${name} ${release}`, { release }, text)),
@@ -40,7 +40,7 @@ export const KINDS: Readonly<Record<string, () => (NamedRun | Promise<NamedRun>)
   ),
 };
 
-function ofSeed({ spec, commands, at }: Pick<NamedRun, "spec" | "commands"> & { readonly at: number }): NamedRun {
+function ofSeed({ scenario: { spec }, commands, at }: ScenarioResult): NamedRun {
   return { name: `seed ${spec.seed}`, endsAt: at, spec, commands };
 }
 

@@ -1,13 +1,14 @@
 /** The page's control plane of three nodes, asked by a client that goes from node to node. */
 import { SECOND } from "../../base/units.ts";
 import { clusterOf, serverIds } from "../../labs/config.ts";
-import { CuedRun } from "../../labs/cued-run.ts";
 import { A, labOf } from "../../labs/stories/parts.ts";
 import { LAB_KIT, serverSpecs } from "../../labs/world.ts";
-import type { Env, Process } from "../../sim/process.ts";
+import { labRunConfig } from "../../scenario/labs.ts";
+import { SYSTEMS_KIT } from "../../scenario/systems.ts";
+import type { Build, Env, Process } from "../../sim/process.ts";
 import { worldOf } from "../../systems/contract/cluster.ts";
 import type { ApiFrame, ApiRequest, ApiResponse } from "../../systems/kubernetes/api.ts";
-import { callIn } from "../../systems/kubernetes/describe.ts";
+import { Simulation } from "../../verify/simulation.ts";
 import { Placeholders } from "./recording.ts";
 
 const LAB = labOf("kube-lease", "published", []);
@@ -18,14 +19,10 @@ export function ownResponses(requests: readonly ApiRequest[]): readonly ApiRespo
     ...serverSpecs(LAB),
     { id: A, kind: "client", present: true, config: null },
   ]);
-  const run = new CuedRun(
-    world,
-    (spec, env) => (spec.id === A ? asker(requests, responses, env) : LAB_KIT.build(spec, env)),
-    LAB.warmUp,
-    null,
-    callIn,
-  );
-  run.runTo(requests.length * SECOND, () => responses.length === requests.length);
+  const build: Build = (spec, env) => (spec.id === A ? asker(requests, responses, env) : LAB_KIT.build(spec, env));
+  const spec = { seed: 1, config: labRunConfig(LAB) };
+  const simulation = new Simulation({ ...SYSTEMS_KIT, build, world: () => world }, { spec, faults: [] });
+  simulation.runUntil(LAB.warmUp + requests.length * SECOND, () => responses.length === requests.length);
   return responses;
 }
 

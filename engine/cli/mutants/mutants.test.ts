@@ -5,6 +5,8 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { CASE_NAMES, playCase } from "./cases.ts";
 import { MUTANTS } from "./catalogue.ts";
+import { INVARIANT_MUTANTS } from "./invariant-catalogue.ts";
+import { LOCK_MUTANTS } from "./lock-catalogue.ts";
 import { matches, plant, runTrial } from "./plant.ts";
 
 describe("the catalogue", () => {
@@ -13,7 +15,7 @@ describe("the catalogue", () => {
     expect(MUTANTS.length).toBeGreaterThanOrEqual(40);
   });
 
-  for (const mutant of MUTANTS)
+  for (const mutant of [...MUTANTS, ...INVARIANT_MUTANTS, ...LOCK_MUTANTS])
     it(`${mutant.name}: changes exactly one place`, () => {
       expect(matches(mutant)).toBe(1);
     });

@@ -9,8 +9,15 @@ import type { Change } from "./change.ts";
 import type { TrialRequest, TrialResult } from "./trial.ts";
 
 const ENGINE = fileURLToPath(new URL("../..", import.meta.url));
-/** What is bundled, for mutants of Raft, of etcd's store, and of etcd's member and client. */
-const TRIALS = { raft: "trial.ts", store: "store-trial.ts", member: "member-trial.ts" } as const;
+/** The entry point that is bundled for each catalogue. */
+const TRIALS = {
+  raft: "trial.ts",
+  store: "store-trial.ts",
+  member: "member-trial.ts",
+  invariant: "invariant-trial.ts",
+  lock: "lock-trial.ts",
+} as const;
+export type CaseTrial = Exclude<keyof typeof TRIALS, "raft">;
 /** A mutant may loop forever; that is a way to be caught too, but nobody's meaning. */
 const TRIAL_MS_MAX = 120_000;
 
@@ -66,13 +73,13 @@ export async function runTrial(program: string, request: TrialRequest): Promise<
   return failure === null ? (JSON.parse(out) as TrialResult) : { caughtBy: null, how: failure, also: [] };
 }
 
-/** Of the store, or of the member: which cases failed. */
+/** The cases or properties that failed. */
 export interface CasesResult {
   readonly failed: readonly { readonly name: string; readonly wrong: string }[];
 }
 
-export async function runCases(program: string): Promise<CasesResult> {
-  const { out, failure } = await run(program, {});
+export async function runCases(program: string, request: object = {}): Promise<CasesResult> {
+  const { out, failure } = await run(program, request);
   if (failure !== null) throw new Error(failure);
   return JSON.parse(out) as CasesResult;
 }

@@ -6,7 +6,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { argv } from "node:process";
 import { SECOND } from "../../base/units.ts";
-import { runSeed } from "../../scenario/campaign.ts";
+import { fuzzCluster } from "../../verify/fuzz/cluster.ts";
 import { runTranscript } from "../raft/suite.ts";
 import { type CaseName, playCase } from "./cases.ts";
 import type { Catcher } from "./catalogue.ts";
@@ -51,7 +51,7 @@ export function trial({ meant, stage, seeds, transcripts }: TrialRequest): Trial
   }
   if (meant.some((catcher) => catcher !== "transcripts"))
     for (let seed = 1; seed <= seeds; seed += 1) {
-      const rule = runSeed(seed, { length: SECONDS * SECOND }).violation?.rule;
+      const rule = fuzzCluster(seed, { length: SECONDS * SECOND }).failures[0]?.violation?.rule as Catcher | undefined;
       if (judge(rule)) return found(rule, `seed ${seed}`);
     }
   return { caughtBy: null, how: `${seeds} seeds`, also: [...also] };

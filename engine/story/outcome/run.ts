@@ -60,7 +60,8 @@ function ofRule(story: Story): Came {
     STORIES.find(({ id }) => id === story.id),
     `the rule of ${story.id}`,
   );
-  const anomaly = run(ruleScenario(rule, "broken")).verdicts.find(({ property }) => property.is === "no-anomaly");
+  const scenario = { ...ruleScenario(rule, "broken"), spec: story.spec, faults: faultsOf(story.steps) };
+  const anomaly = run(scenario).verdicts.find(({ property }) => property.is === "no-anomaly");
   const is = anomaly?.status === "violated" ? rule.expect.harm.type : "no-harm";
   return { seen: { film: shoot(SYSTEMS_KIT, story) }, ending: { is } };
 }

@@ -1,7 +1,7 @@
 /** Whole etcd clusters in a world, spoken to as a client's connections do. */
 import { describe, expect, it } from "vitest";
 import { MS, SECOND } from "../../base/units.ts";
-import { runEtcdSeed } from "../../cli/etcd/campaign.ts";
+import { fuzzCluster } from "../../verify/fuzz/cluster.ts";
 import { Cluster, eventsOf, id, lease, N1, N2, N3, PLAIN } from "../../cli/etcd/probe.ts";
 import type { EtcdError } from "../../etcd/api/errors.ts";
 import { WINDOW_BYTES } from "../../etcd/api/flow.ts";
@@ -581,8 +581,8 @@ describe("runs of etcd", () => {
   });
 
   it.each([1, 2, 3, 4])("under faults keep to the guarantees (seed %i)", (seed) => {
-    const { violation, history } = runEtcdSeed(seed, { length: 3 * SECOND, kit: SYSTEMS_KIT });
-    expect(violation).toBeNull();
-    expect(history.operations).toBeGreaterThan(5);
+    const { failures, counts } = fuzzCluster(seed, { system: "etcd", length: 3 * SECOND });
+    expect(failures).toEqual([]);
+    expect(counts["operations"]).toBeGreaterThan(5);
   });
 });

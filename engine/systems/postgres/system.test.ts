@@ -1,11 +1,11 @@
 /** What no recording shows: silence on the network, the monitor, and the terminals. */
 import { describe, expect, it } from "vitest";
 import { SECOND } from "../../base/units.ts";
-import { LabRun } from "../../labs/lab-run.ts";
 import { A, at, B, C, N1, N2, N3, who } from "../../labs/stories/parts.ts";
 import { A_HOLDS_B_WAITS, crash, cutOff, psql, sqlCase, sqlLab } from "../../labs/stories/postgres.ts";
 import { runLabStory } from "../../verify/lab-story.ts";
-import { runLabSeed } from "../../scenario/lab-campaign.ts";
+import { lockScenario } from "../../verify/fuzz/locks.ts";
+import { run } from "../../verify/run.ts";
 import type { ProcessId } from "../../sim/command.ts";
 
 const ADVISORY = "pg-advisory-published";
@@ -14,11 +14,8 @@ const brokenIn = (...rest: Case) => runLabStory(sqlCase("test", ...rest)).broken
 
 describe("a client that is cut off", () => {
   it("keeps its lock for 7200 + 9 × 75 s", () => {
-    const run = new LabRun(sqlLab(ADVISORY, A_HOLDS_B_WAITS), 1, () => {});
-    run.runTo(2 * SECOND);
-    run.command({ type: "partition", groups: [[A], [N1]] });
-    run.runTo(8_000 * SECOND);
-    const [hold] = run.view().held;
+    const steps = [at(2, { type: "partition", groups: [[A], [N1]] })];
+    const [hold] = runLabStory(sqlCase("cut", sqlLab(ADVISORY, A_HOLDS_B_WAITS), steps, 8_000, [])).view.held;
     expect((Number(hold?.to) - Number(hold?.from)) / SECOND).toBe(7_875);
   });
   it("while it waits is granted the lock, until TCP stops sending the answer again", () => {
@@ -76,13 +73,11 @@ it("an old primary is rewound, and its lost commit does not come back when it le
 describe("psql", () => {
   const T1 = "t1" as ProcessId;
   function typed(...lines: readonly string[]): string {
-    const run = new LabRun(sqlLab(ADVISORY, A_HOLDS_B_WAITS.slice(0, 1), { pool: "transaction" }), 1, () => {});
-    for (const [i, text] of lines.entries()) {
-      run.runTo((i + 1) * SECOND);
-      run.command({ type: "console", client: T1, input: text === "^C" ? { do: "interrupt" } : { do: "line", text } });
-    }
-    run.runTo(10 * SECOND);
-    const terminal = run.view().terminals?.[T1];
+    const lab = sqlLab(ADVISORY, A_HOLDS_B_WAITS.slice(0, 1), { pool: "transaction" });
+    const steps = lines.map((text, i) =>
+      at(i + 1, { type: "console", client: T1, input: text === "^C" ? { do: "interrupt" } : { do: "line", text } }),
+    );
+    const terminal = runLabStory(sqlCase("psql", lab, steps, 10, [])).view.terminals?.[T1];
     return `${terminal?.lines.at(-1)?.text}\n${terminal?.prompt}`;
   }
   it("lays out rows as the real one does", () => {
@@ -115,7 +110,13 @@ describe.each([
 ])("campaigns of %s", (lock, unsafe) => {
   const seeds = (count: number) => Array.from({ length: count }, (_, i) => i + 1);
   it("hold the mended program to its promises, and catch an unsafe one", () => {
-    expect(seeds(4).flatMap((seed) => runLabSeed(seed, `${lock}-mended`).broken)).toEqual([]);
-    expect(seeds(200).some((seed) => runLabSeed(seed, `${lock}-${unsafe}`).breaches.length > 0)).toBe(true);
+    expect(seeds(4).flatMap((seed) => run(lockScenario(seed, `${lock}-mended`)).failures)).toEqual([]);
+    expect(
+      seeds(200).some((seed) =>
+        run(lockScenario(seed, `${lock}-${unsafe}`)).verdicts.some(
+          ({ property, status }) => property.is !== "progress" && status === "violated",
+        ),
+      ),
+    ).toBe(true);
   });
 });

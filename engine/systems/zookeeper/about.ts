@@ -12,6 +12,7 @@ declare module "../contract/config.ts" {
 export const ABOUT_ZOOKEEPER = {
   name: "ZooKeeper",
   releases: RELEASES,
-  raft: { unchecked: [] },
+  // Its reads are local, and its trace does not tie a response to a log entry.
+  raft: { unchecked: ["linearizable-read", "acknowledged-write"] },
   switches: [],
 } as const satisfies About;

@@ -1,87 +1,56 @@
-/** What locks are for, judged from neutral events. */
 import { describe, expect, it } from "vitest";
-import type { ProcessId } from "../sim/command.ts";
-import type { AnyEvent } from "../sim/events.ts";
-import { LockChecks } from "./locks.ts";
+import { RESOURCE } from "../../labs/config.ts";
+import { A, B, labOf, who } from "../../labs/stories/parts.ts";
+import type { ProcessId } from "../../sim/command.ts";
+import type { AnyEvent } from "../../sim/events.ts";
+import { LabObserver } from "../lab.ts";
+import { checkLock } from "./locks.ts";
 
-const A = "c1" as ProcessId;
-const B = "c2" as ProcessId;
-const R = "r1" as ProcessId;
+type Step = readonly [ProcessId, object];
 
-function judge(events: readonly (readonly [ProcessId, object])[], ahead = 0) {
-  const checks = new LockChecks({ lockOf: () => "lock", ahead: () => ahead });
-  for (const [i, [process, event]] of events.entries())
-    checks.add({ id: i + 1, cause: 0, at: i, process, incarnation: 1, event: event as AnyEvent });
-  return checks.breaches.map(({ rule, client, other }) => [rule, client, other]);
+/** No server grants anything here, so tenures are ordered by when each client assumed the lock. */
+function violated(...steps: readonly Step[]): string[] {
+  const lab = new LabObserver(labOf("redis-token", "published", [who(0), who(0)]));
+  for (const [i, [process, event]] of steps.entries())
+    lab.add({ id: i + 1, cause: 0, at: i + 1, process, incarnation: 1, event: event as AnyEvent });
+  const history = lab.history(steps.length);
+  return (["exclusion", "lost-update"] as const).filter((is) => checkLock({ is }, history) !== "holds");
 }
 
-const believes = (holds: boolean, token: string | null = null) => ({ type: "lock-believes", holds, token });
-const wrote = (client: ProcessId, token: string | null = null) => ({ type: "resource-wrote", client, token });
+const takes = (client: ProcessId, token: string | null = null): Step => [
+  client,
+  { type: "lock-believes", holds: true, token },
+];
+const releases = (client: ProcessId): Step => [client, { type: "lock-believes", holds: false, token: null }];
+const crashes = (client: ProcessId): Step => [client, { type: "crashed" }];
+const writes = (client: ProcessId, token: string | null): Step => [
+  RESOURCE,
+  { type: "resource-wrote", client, value: client, token },
+];
 
-describe("lock checks", () => {
-  it("one after the other breaks nothing", () => {
-    const events = [
-      [A, believes(true, "1")],
-      [R, wrote(A, "1")],
-      [A, believes(false)],
-      [B, believes(true, "2")],
-      [R, wrote(B, "2")],
-    ] as const;
-    expect(judge(events)).toEqual([]);
+describe("exclusion", () => {
+  it("is violated by two clients that believe at once", () => {
+    expect(violated(takes(A), takes(B))).toEqual(["exclusion"]);
   });
-  it("two who believe at once break exclusion", () => {
-    expect(
-      judge([
-        [A, believes(true)],
-        [B, believes(true)],
-      ]),
-    ).toEqual([["exclusion", B, A]]);
+
+  it("holds once the first client has released or crashed", () => {
+    expect(violated(takes(A), releases(A), takes(B))).toEqual([]);
+    expect(violated(takes(A), crashes(A), takes(B))).toEqual([]);
   });
-  it("who has crashed believes no more", () => {
-    expect(
-      judge([
-        [A, believes(true)],
-        [A, { type: "crashed" }],
-        [B, believes(true)],
-      ]),
-    ).toEqual([]);
+});
+
+describe.each([
+  ["rise", "1", "2"],
+  ["go backwards", "9", "1"],
+  ["are equal", "1", "1"],
+  ["are missing", null, null],
+])("a lost update, with tokens that %s", (_, first, second) => {
+  it("is a write of an earlier tenure after a later one's", () => {
+    const steps = [takes(A, first), crashes(A), takes(B, second), writes(B, second), writes(A, first)];
+    expect(violated(...steps)).toEqual(["lost-update"]);
   });
-  it("a write of an earlier turn over a later one's is a lost update, by token", () => {
-    const events = [
-      [R, wrote(B, "2")],
-      [R, wrote(A, "1")],
-    ] as const;
-    expect(judge(events)).toEqual([["lost-update", A, B]]);
-  });
-  it("with equal tokens, or none, the order of beliefs decides", () => {
-    const events = [
-      [A, believes(true, "1")],
-      [A, { type: "crashed" }],
-      [B, believes(true, "1")],
-      [R, wrote(B, "1")],
-      [R, wrote(A, "1")],
-    ] as const;
-    expect(judge(events)).toEqual([["lost-update", A, B]]);
-  });
-  it("who believes while another stands before it is out of turn", () => {
-    const identity = { type: "lock-identity", identity: "key" };
-    expect(
-      judge(
-        [
-          [A, identity],
-          [A, believes(true)],
-        ],
-        1,
-      ),
-    ).toEqual([["fairness", A, null]]);
-    expect(
-      judge(
-        [
-          [A, identity],
-          [A, believes(true)],
-        ],
-        0,
-      ),
-    ).toEqual([]);
+
+  it("does not occur when the clients write in turn", () => {
+    expect(violated(takes(A, first), writes(A, first), releases(A), takes(B, second), writes(B, second))).toEqual([]);
   });
 });

@@ -1,50 +1,53 @@
 import { describe, expect, it } from "vitest";
-import { SECOND } from "../base/units.ts";
-import { addCounts, newCounts, runSeed } from "./campaign.ts";
-import { ACT_NAMES, chaosRun } from "./chaos.ts";
-import { Run } from "./run.ts";
+import { SECOND } from "../../base/units.ts";
+import { Run } from "../../scenario/run.ts";
+import { TraceHash } from "../../trace/hash.ts";
+import { run } from "../run.ts";
+import { fuzzCluster } from "./cluster.ts";
+import { GENERATORS } from "./generators.ts";
 
-describe("chaos", () => {
-  it("is the same run each time, and another one for another seed", () => {
-    const run = chaosRun(3, 2);
-    expect(chaosRun(3, 2)).toEqual(run);
-    expect(chaosRun(4, 2).hash).not.toBe(run.hash);
+function hashed(seed: number) {
+  const hash = new TraceHash();
+  const result = fuzzCluster(seed, { length: 2 * SECOND, listener: (event) => hash.add(event) });
+  return { ...result, hash: hash.digits() };
+}
+
+describe("a fuzz run of a Raft cluster", () => {
+  it("depends only on its seed", () => {
+    expect(hashed(3)).toEqual(hashed(3));
+    expect(hashed(4).hash).not.toBe(hashed(3).hash);
   });
 
-  it("replays from its recording to the same hash", async () => {
-    for (const seed of [1, 2, 3]) {
-      const { spec, commands, at, hash } = chaosRun(seed, 3);
-      const run = new Run(spec, commands);
-      await run.advance(at);
-      expect(run.hash).toBe(hash);
-    }
-  });
-});
-
-describe("a campaign", () => {
-  it("uses every kind of fault, gets on with its work, and breaks no rule", () => {
-    const counts = newCounts();
-    for (let seed = 1; seed <= 60; seed += 1) {
-      const { violation, counts: more } = runSeed(seed, { length: 4 * SECOND });
-      expect({ seed, violation }).toEqual({ seed, violation: null });
-      addCounts(counts, more);
-    }
-    for (const name of ACT_NAMES) expect([name, (counts.faults.get(name) ?? 0) > 0]).toEqual([name, true]);
-    expect(counts.elections).toBeGreaterThan(60);
-    expect(counts.commits).toBeGreaterThan(1_000);
-    expect(counts.writes).toBeGreaterThan(500);
-    expect(counts.snapshots).toBeGreaterThan(5);
+  it.each([1, 2, 3])("replays from its commands to the same hash (seed %i)", async (seed) => {
+    const { scenario, commands, at, n, hash } = hashed(seed);
+    const replay = new Run(scenario.spec, commands);
+    replay.replay(n, at);
+    await replay.advance(0);
+    expect(replay.hash).toBe(hash);
   });
 
-  it("§7: a member whose snapshot was lost gets another one (seeds that found that it did not)", () => {
-    for (const seed of [2046, 2739]) expect(runSeed(seed, { length: 8 * SECOND }).violation).toBe(null);
+  it.each([1, 2, 3])("is reproduced by its scenario as JSON (seed %i)", (seed) => {
+    const { scenario, commands, verdicts, events } = hashed(seed);
+    expect(run(JSON.parse(JSON.stringify(scenario)))).toMatchObject({ commands, verdicts, events });
   });
 
-  it("thesis §4.2.2: a leader that was removed lets others lead (seeds that found that it did not)", () => {
-    for (const seed of [90, 125]) expect(runSeed(seed, { length: 8 * SECOND }).violation).toBe(null);
+  it("uses every kind of fault, gets on with its work, and violates no property", () => {
+    const results = Array.from({ length: 60 }, (_, i) => fuzzCluster(i + 1, { length: 4 * SECOND }));
+    expect(results.flatMap(({ verdicts }) => verdicts.filter(({ status }) => status !== "holds"))).toEqual([]);
+    const labels = new Set(results.flatMap(({ injected }) => injected.map(({ label }) => label)));
+    expect(GENERATORS.filter(({ name }) => !labels.has(name))).toEqual([]);
+    const total = (name: string) => results.reduce((sum, { counts }) => sum + (counts[name] ?? 0), 0);
+    expect(total("elections")).toBeGreaterThan(60);
+    expect(total("commits")).toBeGreaterThan(1_000);
+    expect(total("writes")).toBeGreaterThan(500);
+    expect(total("snapshots")).toBeGreaterThan(5);
   });
 
-  it("thesis §4.2.3: one that does not know of its removal keeps nobody from leading (seeds where it did)", () => {
-    for (const seed of [10_145, 17_023]) expect(runSeed(seed, { length: 10 * SECOND }).violation).toBe(null);
+  it.each([
+    ["§7: a member whose snapshot was lost gets another one", [2046, 2739], 8],
+    ["thesis §4.2.2: a leader that was removed lets others lead", [90, 125], 8],
+    ["thesis §4.2.3: a member that does not know of its removal does not block elections", [10_145, 17_023], 10],
+  ])("%s", (_, seeds, seconds) => {
+    for (const seed of seeds) expect(fuzzCluster(seed, { length: seconds * SECOND }).failures).toEqual([]);
   });
 });

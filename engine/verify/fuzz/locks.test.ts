@@ -1,33 +1,40 @@
-/** A few seeds of the campaign: what is promised holds, and what is not is caught. */
 import { describe, expect, it } from "vitest";
-import { judgeLab, runLabSeed, shorten } from "./lab-campaign.ts";
+import { run } from "../run.ts";
+import type { Scenario } from "../scenario.ts";
+import { shrink } from "../shrink.ts";
+import { FUZZED_PROGRAMS, lockScenario } from "./locks.ts";
 
-const SEEDS = Array.from({ length: 24 }, (_, i) => i + 1);
+describe("fuzzing the lock programs", () => {
+  const results = FUZZED_PROGRAMS.map((_, i) => run(lockScenario(i + 1)));
 
-describe("lab campaign", () => {
-  const results = SEEDS.map((seed) => runLabSeed(seed));
-  it("breaks nothing that a lab promises", () => {
-    expect(results.filter(({ broken }) => broken.length > 0)).toEqual([]);
+  it("tries every program within as many consecutive seeds", () => {
+    const programs = results.map(({ scenario: { spec } }) => `${spec.config.lab?.system}-${spec.config.lab?.variant}`);
+    expect(programs.toSorted()).toEqual(FUZZED_PROGRAMS.map(({ id }) => id).toSorted());
   });
-  it("catches locks that promise nothing at it", () => {
-    expect(results.some(({ breaches }) => breaches.length > 0)).toBe(true);
+
+  it("finds no violation of a promised property", () => {
+    expect(results.flatMap(({ failures }) => failures)).toEqual([]);
   });
-  it("a shortened story still breaks the rule, with no more commands", () => {
-    const found = results.find(({ breaches, story }) => breaches.length > 0 && story.steps.length > 0);
-    const rule = found?.breaches[0]?.rule ?? "exclusion";
-    const story = found?.story ?? (results[0] as (typeof results)[0]).story;
-    const short = shorten(story, rule);
-    expect(short.steps.length).toBeLessThanOrEqual(story.steps.length);
-    expect(judgeLab(short).breaches.some((one) => one.rule === rule)).toBe(true);
+
+  it("shrinks an overlap to faults that are all needed", () => {
+    const overlaps = (scenario: Scenario) => (run(scenario).lab?.overlaps.length ?? 0) > 0;
+    const scenario = Array.from({ length: 200 }, (_, i) => lockScenario(i, "zookeeper-mended")).find(
+      (one) => one.faults.length > 3 && overlaps(one),
+    ) as Scenario;
+    const shrunk = shrink(scenario, "exclusion");
+    expect(overlaps(shrunk)).toBe(true);
+    expect(shrunk.faults.length).toBeGreaterThan(0);
+    expect(shrunk.faults.length).toBeLessThan(scenario.faults.length);
+    expect(shrunk.endsAt).toBeLessThan(scenario.endsAt);
+    for (const i of shrunk.faults.keys())
+      expect(overlaps({ ...shrunk, faults: shrunk.faults.toSpliced(i, 1) })).toBe(false);
   });
-  // Of ZooKeeper and of the Lock API: their session, or their lease, was over while they asked for something.
-  it.each([
-    [1338, "zookeeper-published"],
-    [944, "etcd-mutex-service"],
-  ])("of seed %i with %s nobody asks again and again for what cannot be had any more", (seed, program) => {
-    expect(runLabSeed(seed, program).events).toBeLessThan(20_000);
+
+  it("refuses to shrink a scenario that violates nothing", () => {
+    expect(() => shrink(lockScenario(1), "no-exception")).toThrow(/does not violate "no-exception"/);
   });
-  it("a seed comes out the same twice", () => {
-    expect(runLabSeed(3)).toEqual(results[2]);
+
+  it("gives the same result for a scenario that went through JSON", () => {
+    expect(run(JSON.parse(JSON.stringify(lockScenario(3))))).toEqual(results[2]);
   });
 });

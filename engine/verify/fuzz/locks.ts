@@ -29,11 +29,14 @@ export function lockScenario(seed: number, program?: string): Scenario {
     `program ${program}`,
   );
   const lab = randomLab(chosen, rng);
-  const faults = Array.from({ length: rng.between(1, 6) }, () => randomFault(chosen, lab, rng));
+  const faults = [
+    ...(rng.below(4) > 0 ? [stallHolder(lab, rng)] : []),
+    ...Array.from({ length: rng.between(0, 5) }, () => randomFault(chosen, lab, rng)),
+  ];
   return {
     spec: { seed, config: labRunConfig(lab) },
     startsAt: lab.warmUp,
-    endsAt: LAST_START + LONGEST_FAULT + progressBound(lab),
+    endsAt: LAST_START + Math.max(0, ...faults.map(({ duration = 0 }) => duration)) + progressBound(lab),
     faults,
     properties: propertiesOf(chosen, lab, faults),
   };
@@ -53,7 +56,7 @@ function propertiesOf(
     isPromised ? property : { ...property, expect: "either" };
   const common: Property[] = [
     ...(invariantsOf(labRunConfig(lab)).length > 0 ? [{ is: "invariants" } as const] : []),
-    { is: "no-exception" },
+    check({ is: "no-exception" }, !lacks.includes("no-exception")),
     check({ is: "progress", within: progressBound(lab) }, !lacks.includes("progress")),
   ];
   if (lock.prize === "version") return [...common, check({ is: "count" }, promises.includes("count"))];
@@ -71,6 +74,24 @@ function propertiesOf(
     ...(isFenced && !isFair ? [{ is: "lost-update", staleOnly: true } as const] : []),
     ...(hasTokens ? [{ is: "token-order" } as const] : []),
   ];
+}
+
+/** Most lock bugs need a holder that comes back while its successor works, which random timing seldom produces. */
+function stallHolder({ params: { ttl, work } }: LabConfig, rng: Rng): Fault {
+  const trigger = {
+    on: "state",
+    predicate: { is: "lock", state: "holds" },
+    heldFor: rng.below(Math.min(ttl, work)),
+  } as const;
+  const duration = ttl + rng.between(work / 4, work);
+  return rng.below(3) === 0
+    ? { label: "isolate-holder", trigger, action: { do: "cut", target: "holder", from: "members" }, duration }
+    : {
+        label: "pause-holder",
+        trigger,
+        action: { do: "each", target: "holder", command: { type: "pause" } },
+        duration,
+      };
 }
 
 function randomFault({ id, lock }: Declared, lab: LabConfig, rng: Rng): Fault {
@@ -100,10 +121,11 @@ function draw([min, max]: Between, rng: Rng): number {
   return min === max ? min : rng.between(min, max);
 }
 
-function randomLab({ lock, variant, params, promises = [], campaign, ...own }: Declared, rng: Rng): LabConfig {
+function randomLab({ lock, variant, params, fields, promises = [], campaign, ...own }: Declared, rng: Rng): LabConfig {
   const setup = own.campaignSetups?.[rng.below(own.campaignSetups.length)] ?? own.setup;
   const counts = promises.includes("exclusion");
   const ttl = draw(lock.campaign?.ttlSeconds ?? [2, 6], rng) * SECOND;
+  const renews = params.beatFirst !== null || (fields.includes("renews") && rng.below(2) === 0);
   const clients = Array.from({ length: rng.between(2, 4) }, () => ({ startAt: rng.below(3 * SECOND) }));
   return {
     system: lock.id,
@@ -117,7 +139,7 @@ function randomLab({ lock, variant, params, promises = [], campaign, ...own }: D
       ttl,
       work: rng.between(1, 12) * SECOND,
       writes: [0, 500 * MS, 2 * SECOND, 5 * SECOND, 9 * SECOND],
-      beatFirst: params.beatFirst === null ? null : 0,
+      beatFirst: renews ? 0 : null,
       beatEvery: Math.floor(ttl / (counts ? 3 : rng.between(1, 3))),
       retry: 200 * MS,
       ownDeadline: counts,

@@ -16,7 +16,7 @@ import { drawGenerator, type FaultGenerator, generatorContext, GENERATORS, repai
 
 type Labelled = readonly [label: string, commands: readonly Command[]];
 
-/** etcd's clients generate their own requests, and change membership through its API. */
+/** Other systems' clients generate their own requests, and etcd changes its membership through its API. */
 const REGISTER_ONLY: readonly Command["type"][] = ["membership", "spawn", "write", "read"];
 
 export class Nemesis implements FaultSource {
@@ -37,7 +37,7 @@ export class Nemesis implements FaultSource {
     this.#context = generatorContext(rng, config);
     const { election } = this.#context;
     this.#length = length;
-    this.#excluded = config.system === "etcd" ? REGISTER_ONLY : [];
+    this.#excluded = config.system === "etcd" || config.lab !== undefined ? REGISTER_ONLY : [];
     this.#generators = GENERATORS.filter(({ always }) => always ?? rng.below(2) === 0);
     this.#faultEvery = Math.floor(election / (1 + rng.below(8)));
     this.#requestEvery = Math.floor(election / (1 + rng.below(12)));

@@ -11,8 +11,8 @@ export const LOCK = {
   params: { lock: "leader", ttl: 60 * SECOND, beatFirst: 0, beatEvery: 20 * SECOND },
   fields: ["ttl", "work", "renews", "beatEvery", "limit", "ownDeadline", "twice"],
   variants: {
-    published: {},
-    mended: {},
+    published: { promises: [] },
+    mended: { promises: ["fairness", "fencing"] },
     observer: { fields: [], looksAt: "mended", sees: "leader" },
   },
 } as const satisfies Lock;

@@ -11,9 +11,10 @@ export const LOCK = {
   variants: {
     published: { promises: ["fencing"] },
     mended: { params: { ownDeadline: true }, promises: ["fairness", "fencing", "exclusion"] },
-    guarded: { params: { ownDeadline: true } },
-    herd: { params: { ownDeadline: true } },
-    "published-noting": {},
-    "mended-noting": { params: { ownDeadline: true } },
+    // The guarded and noting programs write to etcd itself, where a write can block beyond their deadline.
+    guarded: { params: { ownDeadline: true }, promises: ["fairness", "fencing"] },
+    herd: { params: { ownDeadline: true }, promises: ["fairness", "fencing", "exclusion"] },
+    "published-noting": { promises: ["fencing"] },
+    "mended-noting": { params: { ownDeadline: true }, promises: ["fairness", "fencing"] },
   },
 } as const satisfies Lock;

@@ -5,5 +5,5 @@ import { LOCK as MUTEX } from "../etcd-mutex/lock.ts";
 export const LOCK = {
   ...MUTEX,
   fields: ["ttl", "work", "renews", "beatEvery", "limit", "twice"],
-  variants: { service: {} },
+  variants: { service: { promises: ["fairness"] } },
 } as const satisfies Lock;

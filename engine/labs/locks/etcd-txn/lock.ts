@@ -10,7 +10,7 @@ export const LOCK = {
   params: { lock: "lock", ttl: 5 * SECOND, beatFirst: 0, beatEvery: 1 * SECOND },
   fields: ["ttl", "work", "renews", "beatEvery", "limit", "ownDeadline", "twice"],
   variants: {
-    published: {},
+    published: { promises: ["fairness", "fencing"], lacks: ["no-exception"] },
     retry: {
       fields: ["ttl", "work", "retry", "renews", "beatEvery", "limit", "ownDeadline", "twice"],
       promises: ["fairness", "fencing", "exclusion"],

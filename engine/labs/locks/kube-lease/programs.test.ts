@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { runLabSeed } from "../../../scenario/lab-campaign.ts";
+import { lockScenario } from "../../../verify/fuzz/locks.ts";
+import { run } from "../../../verify/run.ts";
 import type { LabConfig } from "../../config.ts";
 import { A, at, B, LEADER_IS_N1, N2, seconds, who } from "../../stories/parts.ts";
 import type { LabStory, StoryStep } from "../../story.ts";
@@ -33,8 +34,8 @@ describe("a candidate", () => {
 describe("a campaign of elections", () => {
   const seeds = [1, 2, 3, 4, 5, 47];
   it("finds two leaders, but only where none is promised to be alone, and no lost update behind a fence", () => {
-    const results = seeds.map((seed) => runLabSeed(seed, "kube-lease-fenced"));
-    expect(results.flatMap(({ broken }) => broken)).toEqual([]);
-    expect(results.flatMap(({ breaches }) => breaches)).not.toEqual([]);
+    const results = seeds.map((seed) => run(lockScenario(seed, "kube-lease-fenced")));
+    expect(results.flatMap(({ failures }) => failures)).toEqual([]);
+    expect(results.flatMap(({ lab }) => lab?.overlaps ?? [])).not.toEqual([]);
   });
 });

@@ -12,6 +12,6 @@ export const LOCK = {
   params: { lock: "counter", work: 1 * SECOND },
   fields: ["work", "rounds"],
   variants: {
-    published: {},
+    published: { promises: [] },
   },
 } as const satisfies Lock;

@@ -22,7 +22,8 @@ export const LOCK = {
     forgotten: "pg-advisory-restart-mended",
   },
   variants: {
-    published: { promises: [], campaignSetups: withEachPool({ keepalives: true }) },
+    // Behind a transaction pool its unlock can reach another session, and the lock is then never released.
+    published: { promises: [], lacks: ["progress"], campaignSetups: withEachPool({ keepalives: true }) },
     xact: { promises: [], campaignSetups: withEachPool({}) },
     mended: {
       fields: ["ttl", "work", "retry", "beatEvery", "limit", "ownDeadline"],

@@ -21,7 +21,7 @@ export const LOCK = {
     forgotten: "pg-table-synchronous",
   },
   variants: {
-    published: { promises: [] },
+    published: { promises: [], lacks: ["safe-release"] },
     mended: {
       fields: ["ttl", "work", "retry", "beatEvery", "limit", "ownDeadline"],
       params: { ownDeadline: true },

@@ -10,9 +10,9 @@ export const LOCK = {
   params: { lock: "lock", ttl: 10 * SECOND, beatFirst: null, retry: 200 * MS },
   fields: ["ttl", "work", "retry", "limit", "ownDeadline", "twice"],
   variants: {
-    published: { promises: [] },
+    published: { promises: [], lacks: ["safe-release"] },
     mended: { promises: [] },
-    "if-live": {},
+    "if-live": { promises: [], lacks: ["safe-release"] },
     observer: { fields: ["retry"], looksAt: "mended" },
   },
   campaign: { servers: [1, 3] },

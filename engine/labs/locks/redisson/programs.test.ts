@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { runLabSeed } from "../../../scenario/lab-campaign.ts";
+import { lockScenario } from "../../../verify/fuzz/locks.ts";
+import { run } from "../../../verify/run.ts";
 import type { LabConfig } from "../../config.ts";
 import { A, at, B, C, N1, seconds, who } from "../../stories/parts.ts";
 import type { LabStory, StoryStep } from "../../story.ts";
@@ -31,8 +32,8 @@ describe("Redisson", () => {
   });
 
   it("in a campaign has two holders, but loses no update behind a fence on one durable server", () => {
-    const results = Array.from({ length: 30 }, (_, i) => runLabSeed(i + 1, "redisson-fenced"));
-    expect(results.flatMap(({ broken }) => broken)).toEqual([]);
-    expect(results.flatMap(({ breaches }) => breaches)).not.toEqual([]);
+    const results = Array.from({ length: 30 }, (_, i) => run(lockScenario(i + 1, "redisson-fenced")));
+    expect(results.flatMap(({ failures }) => failures)).toEqual([]);
+    expect(results.flatMap(({ lab }) => lab?.overlaps ?? [])).not.toEqual([]);
   });
 });
