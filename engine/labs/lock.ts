@@ -51,7 +51,7 @@ export interface Variant {
   /** Left out: campaigns do not run it. */
   readonly promises?: readonly Promised[];
   /** Every fuzzed program must have these properties, unless it lists them here. */
-  readonly lacks?: readonly ("progress" | "safe-release" | "no-exception")[];
+  readonly lacks?: readonly ("progress" | "safe-release" | "no-exception" | "token-order")[];
   /** Over what a campaign draws. */
   readonly campaign?: Partial<LockParams>;
   /** A campaign draws one; left out: `setup`. What it promises must hold with each. */

@@ -72,7 +72,7 @@ function propertiesOf(
     // A fence stops a former owner. It cannot stop a client that jumps the queue with a newer token.
     check({ is: "lost-update" }, isFenced && isFair),
     ...(isFenced && !isFair ? [{ is: "lost-update", staleOnly: true } as const] : []),
-    ...(hasTokens ? [{ is: "token-order" } as const] : []),
+    ...(hasTokens ? [check({ is: "token-order" }, !lacks.includes("token-order"))] : []),
   ];
 }
 
