@@ -61,6 +61,7 @@ export class Database {
       transaction: null,
       query: null,
       lastSql: "",
+      changedAtWall: this.#around.now.wall,
       idleSince,
       abandonedAt: null,
       signal: null,
@@ -91,6 +92,7 @@ export class Database {
     };
     session.query = query;
     session.lastSql = sql;
+    session.queriedAtWall = session.changedAtWall = wall;
     this.#attempt(session, () => {
       const statements = parse(sql);
       session.query = { ...query, statements, isSeveral: statements.length > 1 };
@@ -223,6 +225,7 @@ export class Database {
     const { pid, transaction } = session;
     session.query = null;
     session.idleSince = this.#around.now.mono;
+    session.changedAtWall = this.#around.now.wall;
     const inBlock = transaction?.block === "failed" ? "E" : "T";
     this.#around.answer(pid, { said, status: transaction === null ? "I" : inBlock });
   }

@@ -1,4 +1,5 @@
 /** An error leaves its statement from any depth, as `ereport` does. `database.ts` makes an answer of it. */
+import { isEngine8 } from "./engine8.ts";
 import type { Notice } from "./protocol.ts";
 
 type More = Pick<Notice, "detail" | "hint">;
@@ -25,8 +26,15 @@ export function fail(code: string, message: string, more: More = {}): never {
 }
 
 /** PostgreSQL has it, and this model has not: that must not look like the user's mistake. */
-export function leftOut(what: string): never {
-  return fail("0A000", `Lockstep's PostgreSQL leaves out ${what}`);
+export function unsupported(what: string, hint?: string): never {
+  return fail(
+    "0A000",
+    isEngine8() ? `Lockstep's PostgreSQL leaves out ${what}` : `not supported in this simulation: ${what}`,
+    hint === undefined ? {} : { hint },
+  );
 }
+
+/** The code of a notice about the simulation itself, which a real server never sends. */
+export const SIMULATION_NOTICE = "01LS0";
 
 export const TERMINATED = fatal("57P01", "terminating connection due to administrator command");

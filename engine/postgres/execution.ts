@@ -8,7 +8,8 @@
 import { present } from "../base/assert.ts";
 import type { Stamp } from "../sim/process.ts";
 import { deadlockAtOnce } from "./deadlock.ts";
-import { fail, SqlError } from "./errors.ts";
+import { isEngine8 } from "./engine8.ts";
+import { fail, SIMULATION_NOTICE, SqlError, unsupported } from "./errors.ts";
 import { isVisible, type Table, type Xid } from "./heap.ts";
 import { DATABASE, enqueue, holds, type LockRequest, tryLock } from "./locks.ts";
 import type { LockMode } from "./modes.ts";
@@ -27,6 +28,8 @@ export class Execution {
   readonly query: Query;
   readonly transaction: Transaction;
   readonly now: Stamp;
+  /** Run before the first row, so that a subquery does not see what its own statement has written since. */
+  readonly scans: (() => unknown)[] = [];
   #read = 0;
 
   constructor(db: DatabaseState, session: Session, now: Stamp) {
@@ -54,6 +57,12 @@ export class Execution {
 
   say(severity: Notice["severity"], code: string, message: string): void {
     this.query.said.push({ severity, code, message });
+  }
+
+  /** A notice about the simulation itself. A statement that runs again after a wait does not repeat it. */
+  remark(message: string): void {
+    if (!isEngine8() && !this.query.said.some((one) => "message" in one && one.message === message))
+      this.say("NOTICE", SIMULATION_NOTICE, message);
   }
 
   /** Several statements in one query are a block too. */
@@ -112,7 +121,8 @@ export class Execution {
     const { tables, commits } = this.db.heap;
     const found = this.once(() => {
       const table = tables.find((one) => one.name === name && isVisible(one, this.transaction.xid, commits));
-      if (table === undefined) return null;
+      if (table === undefined)
+        return !isEngine8() && /^pg_|_seq$/.test(name) ? unsupported(`the relation "${name}"`) : null;
       const wanted: Wanted = { kind: "relation", tag: relationTag(table), mode, scope: "transaction" };
       if (this.tryLock(wanted)) return table.id;
       return nowait ? fail("55P03", `could not obtain lock on relation "${name}"`) : this.queueFor(wanted);

@@ -1,14 +1,20 @@
 /** The functions: advisory locks, clocks, and what an administrator finds and ends a holder with. */
 import { SECOND } from "../base/units.ts";
-import { fail } from "./errors.ts";
+import { extreme } from "./aggregates.ts";
+import { cast, commonType, isImplicit, strict, type Typed } from "./casts.ts";
+import { isInCatalog } from "./catalog.ts";
+import { isEngine8 } from "./engine8.ts";
+import { fail, unsupported } from "./errors.ts";
 import type { Execution, Wanted } from "./execution.ts";
 import { hashtext } from "./hashtext.ts";
+import { intervalOf, microsOf } from "./interval.ts";
 import { advisoryTag, blockersOf, release, waitOf } from "./locks.ts";
 import type { LockMode } from "./modes.ts";
-import { cast, commonType, isImplicit, strict, type Typed } from "./operators.ts";
+import { numericText, scaled } from "./numeric.ts";
+import { RELEASE } from "./protocol.ts";
 import type { Session } from "./state.ts";
 import { setSetting, shownSetting } from "./utility.ts";
-import { INSTANT, type Type, type Value } from "./values.ts";
+import { INSTANT, TIMESTAMP, type Type, type Value } from "./values.ts";
 
 type Body = (run: Execution, args: never, hasWaited: boolean) => Value;
 type Builtin = readonly [name: string, takes: readonly Type[], gives: Type, body: Body];
@@ -99,22 +105,83 @@ const BUILTINS: readonly Builtin[] = [
   ["set_config", ["text", "text", "boolean"], "text", setConfig],
 ];
 
+function atTimeZone(_: Execution, [zone, at]: [string, bigint]): Value {
+  return /^(utc|gmt|etc\/utc)$/i.test(zone) ? at : unsupported(`the time zone "${zone}"`);
+}
+
+function makeInterval(_: Execution, [days, hours, minutes, seconds]: [bigint, bigint, bigint, string]): Value {
+  return intervalOf(((days * 24n + hours) * 60n + minutes) * 60_000_000n + scaled(seconds, 6), days);
+}
+
+/** Those that engine 8 does not have. */
+const NEW_BUILTINS: readonly Builtin[] = [
+  ["timezone", ["text", TIMESTAMP], INSTANT, atTimeZone],
+  ["timezone", ["text", INSTANT], TIMESTAMP, atTimeZone],
+  ["localtimestamp", [], TIMESTAMP, (run) => BigInt(run.transaction.beganAtWall)],
+  ["make_interval", ["integer", "integer", "integer", "numeric"], "interval", makeInterval],
+  ["extract", [INSTANT], "numeric", (_, [at]: [bigint]) => numericText(at, 6)],
+  ["extract", ["interval"], "numeric", (_, [span]: [bigint]) => numericText(microsOf(span), 6)],
+  [
+    "cardinality",
+    ["integer[]"],
+    "integer",
+    (_, [list]: [string]) => BigInt(list === "{}" ? 0 : list.split(",").length),
+  ],
+  ["version", [], "text", () => `PostgreSQL ${RELEASE}, simulated by Lockstep`],
+  ["current_database", [], "name", () => "postgres"],
+  ["current_user", [], "name", () => "postgres"],
+  ["current_schema", [], "name", () => "public"],
+];
+
 export function call(run: Execution, name: string, args: readonly Typed[]): Typed {
-  if (name === "coalesce" && args.length > 0) return coalesce(args);
+  if (name === "coalesce" && args.length > 0) return coalesce(unified("COALESCE", args));
+  if ((name === "greatest" || name === "least") && args.length > 0 && !isEngine8()) {
+    const alike = unified(name.toUpperCase(), args);
+    const { type } = alike[0] as Typed;
+    return {
+      type,
+      of: (row) =>
+        extreme(
+          alike.map(({ of }) => of(row)),
+          type,
+          name === "greatest",
+        ),
+    };
+  }
   const fits = ([called, takes]: Builtin): boolean =>
     called === name && takes.length === args.length && args.every(({ type }, i) => isImplicit(type, takes[i] as Type));
+  // A quoted constant could be of several types where a function has several forms.
+  const isAmbiguous = (name === "timezone" || name === "extract") && args.at(-1)?.type === "unknown";
   const [, takes, gives, body] =
-    BUILTINS.find(fits) ??
-    fail("42883", `function ${name}(${args.map(({ type }) => type).join(", ")}) does not exist`, {
-      hint: "No function matches the given name and argument types. You might need to add explicit type casts.",
-    });
+    BUILTINS.find(fits) ?? (isEngine8() || isAmbiguous ? undefined : NEW_BUILTINS.find(fits)) ?? missing(name, args);
   const operands = args.map((arg, i) => cast(arg, takes[i] as Type));
   return strict(gives, operands, (...values) => run.once((hasWaited) => body(run, values as never, hasWaited)));
 }
 
-function coalesce(args: readonly Typed[]): Typed {
+/** Every form of the advisory lock functions is simulated, so a call that fits none is the user's mistake. */
+function missing(name: string, args: readonly Typed[]): never {
+  const signature = `${name}(${args.map(({ type }) => type).join(", ")})`;
+  const isReal = isInCatalog("function", name) || isInCatalog("keyword", name);
+  if (isReal && !name.includes("advisory") && !isEngine8()) unsupported(`the function ${signature}`);
+  return fail("42883", `function ${signature} does not exist`, {
+    hint: "No function matches the given name and argument types. You might need to add explicit type casts.",
+  });
+}
+
+/** The values, all cast to their common type. */
+export function unified(what: string, values: readonly Typed[]): Typed[] {
+  const known = isEngine8() ? values : values.filter(({ type }) => type !== "unknown");
+  const other = isEngine8()
+    ? known.at(-1)
+    : known.find((value) => commonType([known[0] as Typed, value]) === undefined);
   const type =
-    commonType(args) ?? fail("42804", `COALESCE types ${args[0]?.type} and ${args.at(-1)?.type} cannot be matched`);
-  const alike = args.map((arg) => cast(arg, type));
-  return { type, of: (row) => alike.reduce<Value>((found, { of }) => found ?? of(row), null) };
+    commonType(values) ?? fail("42804", `${what} types ${known[0]?.type} and ${other?.type} cannot be matched`);
+  return values.map((value) => cast(value, type));
+}
+
+function coalesce(alike: readonly Typed[]): Typed {
+  return {
+    type: (alike[0] as Typed).type,
+    of: (row) => alike.reduce<Value>((found, { of }) => found ?? of(row), null),
+  };
 }

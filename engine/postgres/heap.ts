@@ -6,7 +6,7 @@ import { present } from "../base/assert.ts";
 import { FIRST_OID } from "./locks.ts";
 import type { RowMode } from "./modes.ts";
 import type { TextRow } from "./protocol.ts";
-import type { ColumnDefinition } from "./sql/ast.ts";
+import type { ColumnDefinition, IndexDefinition } from "./sql/ast.ts";
 import { fromText, type Row, rowText, type Type } from "./values.ts";
 
 export type Xid = number;
@@ -40,12 +40,28 @@ export interface RowLock {
   readonly mode: RowMode;
 }
 
+/** A named or multi-column key, or an index without one. */
+export interface Index extends Versioned, Pick<IndexDefinition, "kind"> {
+  readonly name: string;
+  /** Positions in a row. */
+  readonly columns: readonly number[];
+}
+
+/** The log is written ahead of the values handed out, so a sequence skips some after a crash. */
+export interface Sequence {
+  last: number;
+  logged: number;
+}
+
 export interface Table extends Versioned {
   readonly name: string;
   readonly columns: readonly Column[];
   /** Oldest first. */
   versions: Version[];
   rowLocks: RowLock[];
+  indexes: Index[];
+  /** By the name of a serial column. A rollback does not reset them. */
+  sequences: Record<string, Sequence>;
 }
 
 export interface Heap {
@@ -57,9 +73,15 @@ export interface Heap {
 /** As the log keeps it. Null: it is removed. */
 export type Redo =
   | { readonly table: number; readonly name: string; readonly columns: readonly Column[] | null }
-  | { readonly table: number; readonly row: number; readonly values: TextRow | null };
+  | { readonly table: number; readonly row: number; readonly values: TextRow | null }
+  | { readonly table: number; readonly index: Omit<Index, "made" | "removed"> }
+  | { readonly table: number; readonly sequence: string; readonly logged: number };
 
 export const newHeap = (): Heap => ({ tables: [], commits: 0, nextId: FIRST_OID });
+
+export function newTable(id: number, name: string, columns: readonly Column[], made: Deed): Table {
+  return { id, name, columns, versions: [], rowLocks: [], indexes: [], sequences: {}, made, removed: null };
+}
 
 export function isVisible({ made, removed }: Versioned, xid: Xid | null, snapshot: number): boolean {
   const sees = (deed: Deed): boolean => deed.xid === xid || (deed.commit !== null && deed.commit <= snapshot);
@@ -67,8 +89,12 @@ export function isVisible({ made, removed }: Versioned, xid: Xid | null, snapsho
 }
 
 export function redoOf({ tables }: Heap, xid: Xid): Redo[] {
-  return tables.flatMap(({ id: table, name, columns, versions, made, removed }) => [
+  return tables.flatMap(({ id: table, name, columns, versions, indexes, sequences, made, removed }) => [
     ...(made.xid === xid ? [{ table, name, columns }] : []),
+    ...indexes.flatMap(({ made: by, removed: _, ...index }) => (by.xid === xid ? [{ table, index }] : [])),
+    ...(versions.some((version) => version.made.xid === xid)
+      ? Object.entries(sequences).map(([sequence, { logged }]) => ({ table, sequence, logged }))
+      : []),
     ...versions.flatMap(({ row, values, ...version }): Redo[] => {
       if (version.removed?.xid === xid) return [{ table, row, values: null }];
       return version.made.xid === xid ? [{ table, row, values: rowText(values, columns) }] : [];
@@ -84,14 +110,7 @@ export function replay(heap: Heap, changes: readonly Redo[]): void {
   for (const change of changes) {
     heap.nextId = Math.max(heap.nextId, ("row" in change ? change.row : change.table) + 1);
     if ("columns" in change && change.columns !== null) {
-      heap.tables.push({
-        ...fresh,
-        id: change.table,
-        name: change.name,
-        columns: change.columns,
-        versions: [],
-        rowLocks: [],
-      });
+      heap.tables.push(newTable(change.table, change.name, change.columns, deed));
       continue;
     }
     const table = present(
@@ -99,6 +118,8 @@ export function replay(heap: Heap, changes: readonly Redo[]): void {
       "a table that the log has made",
     );
     if ("columns" in change) table.removed = deed;
+    else if ("index" in change) table.indexes.push({ ...change.index, ...fresh });
+    else if ("sequence" in change) table.sequences[change.sequence] = { last: change.logged, logged: change.logged };
     else {
       for (const version of table.versions) if (version.row === change.row) version.removed ??= deed;
       const values = change.values?.map((text, i) => fromText(text, (table.columns[i] as Column).type));
@@ -126,11 +147,15 @@ export function vacuum(heap: Heap, oldest: number): void {
   keepOnly(heap, ({ removed }) => (removed?.commit ?? Number.POSITIVE_INFINITY) > oldest);
 }
 
-const everything = ({ tables }: Heap): Versioned[] => tables.flatMap((table) => [table, ...table.versions]);
+const everything = ({ tables }: Heap): Versioned[] =>
+  tables.flatMap((table) => [table, ...table.versions, ...table.indexes]);
 
 function keepOnly(heap: Heap, stays: (one: Versioned) => boolean): void {
   heap.tables = heap.tables.filter(stays);
-  for (const table of heap.tables) table.versions = table.versions.filter(stays);
+  for (const table of heap.tables) {
+    table.versions = table.versions.filter(stays);
+    table.indexes = table.indexes.filter(stays);
+  }
 }
 
 function unlockRows({ tables }: Heap, xid: Xid): void {

@@ -1,22 +1,24 @@
 /** INSERT, UPDATE and DELETE, in the two stages of `select.ts`. */
+import { constant, converted, type Typed, withModifiers } from "./casts.ts";
 import { fail } from "./errors.ts";
 import type { Execution } from "./execution.ts";
+import { type Tuple, valuesOf } from "./from.ts";
 import type { Column, Table } from "./heap.ts";
-import { constant, converted, type Typed } from "./operators.ts";
+import { isNotNull, type Key, keysOf } from "./keys.ts";
 import type { Result } from "./protocol.ts";
-import { addVersion, findRival, keysOf, lockRow, mustSee, removeVersion, scan, type Seen } from "./rows.ts";
-import { NO_TABLES, type Scope } from "./scope.ts";
-import { condition, outputs, resultOf, typed } from "./select.ts";
-import type { Assignment, Change, Expression, Insert, OnConflict } from "./sql/ast.ts";
+import { addVersion, findRival, lockRow, mustSee, nextValue, removeVersion, scanner, type Seen } from "./rows.ts";
+import { columnsOf, NO_TABLES, type Scope } from "./scope.ts";
+import { condition, type Output, outputs, plan, resultOf, source, typed, withQueries } from "./select.ts";
+import type { Assignment, Change, Insert, OnConflict } from "./sql/ast.ts";
 import { type Row, rowText } from "./values.ts";
 
-export function assigned(given: Typed, { name, type }: Column, what = "expression"): Typed {
-  return (
+export function assigned(given: Typed, { name, type, modifiers }: Column, what = "expression"): Typed {
+  const value =
     converted(given, type) ??
     fail("42804", `column "${name}" is of type ${type} but ${what} is of type ${given.type}`, {
       hint: "You will need to rewrite or cast the expression.",
-    })
-  );
+    });
+  return withModifiers(value, modifiers, "assignment");
 }
 
 function columnOf(table: Table, name: string): Column {
@@ -29,93 +31,165 @@ function columnOf(table: Table, name: string): Column {
 export const firstTwice = (names: readonly string[]): string | undefined =>
   names.find((name, i) => names.indexOf(name) < i);
 
-/** @returns what makes the new row of the old one */
+function defaultOf(run: Execution, table: Table, column: Column): Typed {
+  if (column.isSerial) return { type: column.type, of: () => nextValue(run, table, column.name) };
+  return column.default === null
+    ? constant(column.type, null)
+    : assigned(typed(run, NO_TABLES, column.default), column);
+}
+
+function valueOf(run: Execution, table: Table, scope: Scope, [name, value]: Assignment): Typed {
+  if (value.is === "default") return defaultOf(run, table, columnOf(table, name));
+  return assigned(typed(run, scope, value), columnOf(table, name));
+}
+
+/** Returns the function that computes the new row from the old one. */
 function setter(run: Execution, table: Table, scope: Scope, set: readonly Assignment[]): (old: Row) => Row {
-  const given = new Map(set.map(([name, value]) => [name, assigned(typed(run, scope, value), columnOf(table, name))]));
+  const given = new Map(set.map((assignment) => [assignment[0], valueOf(run, table, scope, assignment)]));
   const twice = firstTwice(set.map(([name]) => name));
   if (twice !== undefined) fail("42601", `multiple assignments to same column "${twice}"`);
-  return (old) => {
-    const values = table.columns.map(({ name, type }, i) =>
-      (given.get(name) ?? constant(type, old[i] ?? null)).of(old),
+  return (old) =>
+    checked(
+      table,
+      table.columns.map(({ name, type }, i) => (given.get(name) ?? constant(type, old[i] ?? null)).of(old)),
     );
-    const texts = rowText(values, table.columns);
-    const empty = table.columns.find(({ notNull }, i) => notNull && values[i] === null);
-    if (empty === undefined) return values;
-    return fail(
-      "23502",
-      `null value in column "${empty.name}" of relation "${table.name}" violates not-null constraint`,
-      {
-        detail: `Failing row contains (${texts.map(String).join(", ")}).`,
-      },
-    );
-  };
+}
+
+function checked(table: Table, values: Row): Row {
+  const texts = rowText(values, table.columns);
+  const empty = table.columns.find((_, i) => values[i] === null && isNotNull(table, i));
+  if (empty === undefined) return values;
+  return fail(
+    "23502",
+    `null value in column "${empty.name}" of relation "${table.name}" violates not-null constraint`,
+    {
+      detail: `Failing row contains (${texts.map(String).join(", ")}).`,
+    },
+  );
 }
 
 export function planChange(run: Execution, change: Change): () => Result {
-  const table = run.open(change.table.name, "RowExclusive");
-  const scope = { tables: [{ as: change.table.as, columns: table.columns }] };
+  const outer = withQueries(run, change);
+  const { name, as } = change.table;
+  const table = run.open(name, "RowExclusive");
+  const others = source(run, change.others, null, outer);
+  if (others.scope.tables.some((other) => other.as === as))
+    fail("42712", `table name "${as}" specified more than once`);
+  const scope = { ...others.scope, tables: [{ as, columns: table.columns }, ...others.scope.tables] };
   const passes = condition(run, scope, change.where);
   const returning = outputs(run, scope, change.returning);
   const renew = change.is === "UPDATE" ? setter(run, table, scope, change.set) : null;
+  const scan = scanner(run, table);
   run.mustBeWritable(change.is);
-  const changed = (seen: Seen | null): Row[] => {
-    if (seen === null || !passes(seen.values)) return [];
-    const values = renew?.(seen.values);
-    const keepsKeys = values !== undefined && keysOf(table).every((key) => values[key] === seen.values[key]);
+  /** The row has passed the condition together with `joined`. */
+  const changed = (seen: Seen, joined: Row): Row[] => {
+    const values = renew?.([...seen.values, ...joined]);
+    const keepsKeys =
+      values !== undefined &&
+      keysOf(table).every(({ columns }) => columns.every((at) => values[at] === seen.values[at]));
     const locked = lockRow(run, table, seen, {
       mode: keepsKeys ? "no key update" : "update",
       patience: "wait",
       by: "change",
     });
-    // Another was first, and the condition is asked of what that one wrote. A version column rests on this.
-    if (locked?.id !== seen.id) return changed(locked);
+    // Another transaction was first, and the condition is evaluated on its version. A version column rests on this.
+    if (locked?.id !== seen.id)
+      return locked !== null && passes([...locked.values, ...joined]) ? changed(locked, joined) : [];
     removeVersion(run, table, seen);
     if (values !== undefined) addVersion(run, table, values, seen.row);
-    return [returning.map(({ of }) => of(values ?? seen.values))];
+    return [returning.map(({ of }) => of([...(values ?? seen.values), ...joined]))];
   };
-  return () => resultOf(change.is, returning, scan(run, table).flatMap(changed));
+  return () => {
+    const tuples: readonly Tuple[] = [...others.tuples()];
+    const rows = scan().flatMap((seen) => {
+      const [joined, another] = tuples.map(valuesOf).filter((row) => passes([...seen.values, ...row]));
+      if (another !== undefined)
+        run.remark("the result depends on PostgreSQL's plan: a row joins several others, and any of them may be used");
+      return joined === undefined ? [] : changed(seen, joined);
+    });
+    return resultOf(run, change.is, returning, rows);
+  };
 }
 
 export function planInsert(run: Execution, insert: Insert): () => Result {
+  const outer = withQueries(run, insert);
+  const around = outer && { outer };
   const table = run.open(insert.table.name, "RowExclusive");
   const { as } = insert.table;
-  const makers = insert.rows.map((row) => setter(run, table, NO_TABLES, withDefaults(table, insert, row)));
+  const newRows = rowsOf(run, table, insert, { tables: [], ...around });
   const add =
     insert.conflict === null
       ? (values: Row) => addVersion(run, table, values, null)
-      : upserter(run, table, as, insert.conflict);
-  const returning = outputs(run, { tables: [{ as, columns: table.columns }] }, insert.returning);
+      : upserter(
+          run,
+          table,
+          { tables: [as, "excluded"].map((name) => ({ as: name, columns: table.columns })), ...around },
+          insert.conflict,
+        );
+  const returning = outputs(run, { tables: [{ as, columns: table.columns }], ...around }, insert.returning);
   run.mustBeWritable("INSERT");
   return () => {
-    const rows = makers.flatMap((make) => {
-      const added = add(make([]));
-      return added === null ? [] : [returning.map(({ of }) => of(added.values))];
-    });
-    return resultOf("INSERT 0", returning, rows);
+    const rows: Row[] = [];
+    for (const values of newRows()) {
+      const added = add(checked(table, values));
+      if (added !== null) rows.push(returning.map(({ of }) => of(added.values)));
+    }
+    return resultOf(run, "INSERT 0", returning, rows);
   };
 }
 
-function withDefaults(table: Table, { columns, rows }: Insert, row: readonly Expression[]): Assignment[] {
-  const names = (columns?.map((name) => columnOf(table, name)) ?? table.columns.slice(0, row.length)).map(
-    ({ name }) => name,
+function rowsOf(run: Execution, table: Table, { columns, rows }: Insert, scope: Scope): () => Iterable<Row> {
+  /** @param given settles the value at this position of a row with `width` values */
+  const filled = (width: number, firstWidth: number, given: (at: number, column: Column) => Typed): Typed[] => {
+    const names = (columns?.map((name) => columnOf(table, name)) ?? table.columns.slice(0, width)).map(
+      ({ name }) => name,
+    );
+    const twice = firstTwice(names);
+    if (twice !== undefined) fail("42701", `column "${twice}" specified more than once`);
+    if (width !== firstWidth) fail("42601", "VALUES lists must all be the same length");
+    if (width > names.length) fail("42601", "INSERT has more expressions than target columns");
+    if (width < names.length) fail("42601", "INSERT has more target columns than expressions");
+    return table.columns.map((column) =>
+      names.includes(column.name) ? given(names.indexOf(column.name), column) : defaultOf(run, table, column),
+    );
+  };
+  if ("is" in rows) {
+    const query = plan(run, rows, scope, undefined, true);
+    const selected = columnsOf({ tables: [{ as: "", columns: query.columns }] });
+    const values = filled(selected.length, selected.length, (at, column) =>
+      assigned((selected[at]?.type === "unknown" ? query.columns[at] : selected[at]) as Output, column),
+    );
+    return function* () {
+      for (const row of query.rows()) yield values.map(({ of }) => of(row));
+    };
+  }
+  const all = rows.map((row) =>
+    filled(row.length, rows[0]?.length ?? 0, (at, { name }) =>
+      valueOf(run, table, scope, [name, row[at] as Assignment[1]]),
+    ),
   );
-  const twice = firstTwice(names);
-  if (twice !== undefined) fail("42701", `column "${twice}" specified more than once`);
-  if (row.length !== rows[0]?.length) fail("42601", "VALUES lists must all be the same length");
-  if (row.length > names.length) fail("42601", "INSERT has more expressions than target columns");
-  if (row.length < names.length) fail("42601", "INSERT has more target columns than expressions");
-  return table.columns.flatMap((column): Assignment[] => {
-    const value = row[names.indexOf(column.name)] ?? column.default;
-    return value === null ? [] : [[column.name, value]];
-  });
+  return function* () {
+    for (const values of all) yield values.map(({ of }) => of([]));
+  };
 }
 
-function arbiters(table: Table, column: string | null): readonly number[] {
-  if (column === null) return keysOf(table);
-  const at = table.columns.findIndex(({ name }) => name === column);
-  if (at < 0) fail("42703", `column "${column}" does not exist`);
-  return keysOf(table).includes(at)
-    ? [at]
+function arbiters(table: Table, key: OnConflict["key"]): readonly Key[] {
+  const keys = keysOf(table);
+  if (key === null) return keys;
+  if (typeof key === "string")
+    return [
+      keys.find(({ name }) => name === key) ??
+        fail("42704", `constraint "${key}" for table "${table.name}" does not exist`),
+    ];
+  const wanted = new Set(
+    key.map((name) => {
+      const at = table.columns.findIndex((column) => column.name === name);
+      return at < 0 ? fail("42703", `column "${name}" does not exist`) : at;
+    }),
+  );
+  const fitting = keys.filter(({ columns }) => columns.length === wanted.size && columns.every((at) => wanted.has(at)));
+  return fitting.length > 0
+    ? fitting
     : fail("42P10", "there is no unique or exclusion constraint matching the ON CONFLICT specification");
 }
 
@@ -123,14 +197,14 @@ function arbiters(table: Table, column: string | null): readonly number[] {
 function upserter(
   run: Execution,
   table: Table,
-  as: string,
-  { column, set, where }: OnConflict,
+  scope: Scope,
+  { key, set, where }: OnConflict,
 ): (values: Row) => Seen | null {
-  const scope = { tables: [as, "excluded"].map((name) => ({ as: name, columns: table.columns })) };
   const renew = set && setter(run, table, scope, set);
   const passes = condition(run, scope, where);
-  const keys = arbiters(table, column);
-  const mode = set?.some(([name]) => columnOf(table, name).key !== null) ? "update" : "no key update";
+  const keys = arbiters(table, key);
+  const keyColumns = keysOf(table).flatMap(({ columns }) => columns.map((at) => table.columns[at]?.name));
+  const mode = set?.some(([name]) => keyColumns.includes(name)) ? "update" : "no key update";
   const written = new Set<number>();
   const write = (values: Row, row: number | null): Seen => {
     const added = addVersion(run, table, values, row);

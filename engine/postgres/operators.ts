@@ -1,51 +1,13 @@
-/** Expressions whose types are settled, and the casts and operators that make more of them. */
-import { fail, leftOut } from "./errors.ts";
-import { compare, fromText, inRange, INSTANT, isInteger, type Row, toText, type Type, type Value } from "./values.ts";
-
-export interface Typed {
-  readonly type: Type;
-  readonly of: (row: Row) => Value;
-}
+/** Binary operators, chosen by the types of their operands. */
+import { argumentOf, cast, commonType, isImplicit, strict, type Typed } from "./casts.ts";
+import { isEngine8 } from "./engine8.ts";
+import { fail, unsupported } from "./errors.ts";
+import { daysOf, intervalOf, microsOf } from "./interval.ts";
+import { matchesLike } from "./like.ts";
+import { calculate } from "./numeric.ts";
+import { compare, inRange, INSTANT, isInteger, isString, TIMESTAMP, type Type, type Value } from "./values.ts";
 
 const TEXT_MAX = 100_000;
-
-export const constant = (type: Type, value: Value): Typed => ({ type, of: () => value });
-
-/** Null if any operand is. */
-export function strict(type: Type, operands: readonly Typed[], reckon: (...values: never[]) => Value): Typed {
-  return {
-    type,
-    of: (row) => {
-      const values = operands.map(({ of }) => of(row));
-      return values.includes(null) ? null : reckon(...(values as never[]));
-    },
-  };
-}
-
-export function isImplicit(from: Type, to: Type): boolean {
-  return from === to || from === "unknown" || (isInteger(from) && (to === "bigint" || to === "numeric"));
-}
-
-/** As an assignment may; null if it may not. */
-export function converted(from: Typed, to: Type): Typed | null {
-  if (from.type === to) return from;
-  if (from.type === "unknown") return constant(to, fromText(from.of([]) as string | null, to));
-  if (isInteger(from.type) && isInteger(to)) return strict(to, [from], (value: bigint) => inRange(value, to));
-  if (from.type === "numeric" && isInteger(to)) leftOut("arithmetic with the type numeric");
-  if (to !== "text" && !isImplicit(from.type, to)) return null;
-  return strict(to, [from], (value: Value) => (typeof value === "boolean" ? String(value) : toText(value, from.type)));
-}
-
-export function cast(from: Typed, to: Type): Typed {
-  if (from.type === "text") return strict(to, [from], (text: string) => fromText(text, to));
-  if (from.type === "boolean" && to === "integer") return strict(to, [from], BigInt);
-  if (from.type === "integer" && to === "boolean") return strict(to, [from], Boolean);
-  return converted(from, to) ?? fail("42846", `cannot cast type ${from.type} to ${to}`);
-}
-
-export function argumentOf(what: string, given: Typed, type: Type): Typed {
-  return converted(given, type) ?? fail("42804", `argument of ${what} must be type ${type}, not type ${given.type}`);
-}
 
 const COMPARISONS: Readonly<Record<string, readonly number[]>> = {
   "=": [0],
@@ -55,78 +17,126 @@ const COMPARISONS: Readonly<Record<string, readonly number[]>> = {
   ">": [1],
   ">=": [0, 1],
 };
+
+type Arithmetic = (a: bigint, b: bigint) => bigint;
 const divisor = (value: bigint): bigint => (value === 0n ? fail("22012", "division by zero") : value);
-const ARITHMETIC: Readonly<Record<string, (a: bigint, b: bigint) => bigint>> = {
+const ARITHMETIC: Readonly<Record<string, Arithmetic>> = {
   "+": (a, b) => a + b,
   "-": (a, b) => a - b,
   "*": (a, b) => a * b,
   "/": (a, b) => a / divisor(b),
   "%": (a, b) => a % divisor(b),
 };
+/** These wrap around instead of overflowing. */
+const BITWISE: Readonly<Record<string, (a: bigint, b: bigint, bits: bigint) => bigint>> = {
+  "<<": (a, b, bits) => a << (b & (bits - 1n)),
+  ">>": (a, b, bits) => a >> (b & (bits - 1n)),
+  "&": (a, b) => a & b,
+  "|": (a, b) => a | b,
+  "#": (a, b) => a ^ b,
+};
+
+type Signature = readonly [left: Type, operators: string, right: Type, result: Type];
 
 /** The first that fits is taken. */
-const SIGNATURES: readonly (readonly [left: Type, operators: string, right: Type, result: Type])[] = [
-  ["integer", "+-*/%", "integer", "integer"],
-  ["bigint", "+-*/%", "bigint", "bigint"],
-  ["interval", "+-", "interval", "interval"],
-  [INSTANT, "-", INSTANT, "interval"],
-  [INSTANT, "+-", "interval", INSTANT],
-  ["interval", "+", INSTANT, INSTANT],
-  ["interval", "*/", "bigint", "interval"],
+const SIGNATURES: readonly Signature[] = [
+  ["integer", "+ - * / % << >> & | #", "integer", "integer"],
+  ["bigint", "<< >>", "integer", "bigint"],
+  ["bigint", "+ - * / % & | #", "bigint", "bigint"],
+  ["numeric", "+ - * / %", "numeric", "numeric"],
+  ["interval", "+ -", "interval", "interval"],
+  ...([TIMESTAMP, INSTANT] as const).flatMap((type): Signature[] => [
+    [type, "-", type, "interval"],
+    [type, "+ -", "interval", type],
+    ["interval", "+", type, type],
+  ]),
+  ["interval", "* /", "bigint", "interval"],
   ["bigint", "*", "interval", "interval"],
 ];
 
-export function commonType(all: readonly Typed[]): Type | undefined {
-  const known = all.map(({ type }) => type).filter((type) => type !== "unknown");
-  return known.length === 0 ? "text" : known.find((to) => known.every((from) => isImplicit(from, to)));
-}
-
 export function operate(operator: string, left: Typed, right: Typed): Typed {
   if (operator === "and" || operator === "or") return logic(operator, left, right);
-  if (left.type === "numeric" || right.type === "numeric") leftOut("arithmetic with the type numeric");
+  const types = [left.type, right.type];
+  if (isEngine8() && types.includes("numeric")) unsupported("arithmetic with the type numeric");
+  const signature = `${left.type} ${operator} ${right.type}`;
+  if (!isEngine8() && isBeyond(operator, types)) unsupported(`the operator ${signature}`);
   return (
-    (operator === "||"
-      ? joined([left, right])
-      : (compared(operator, [left, right]) ?? reckoned(operator, left, right))) ??
-    fail("42883", `operator does not exist: ${left.type} ${operator} ${right.type}`, {
+    onText(operator, [left, right]) ??
+    compared(operator, [left, right]) ??
+    calculated(operator, left, right) ??
+    fail("42883", `operator does not exist: ${signature}`, {
       hint: "No operator matches the given name and argument types. You might need to add explicit type casts.",
     })
   );
 }
 
-function joined(both: readonly Typed[]): Typed | null {
-  if (!both.some(({ type }) => isImplicit(type, "text"))) return null;
-  const join = (a: string, b: string): string =>
-    a.length + b.length > TEXT_MAX ? leftOut(`texts of more than ${TEXT_MAX} characters`) : a + b;
+/** PostgreSQL resolves these through types that are not simulated, such as double precision and arrays. */
+function isBeyond(operator: string, types: readonly Type[]): boolean {
+  if (types.includes("integer[]") || (types.includes("regclass") && !(operator in COMPARISONS))) return true;
+  if (operator === "-" && types[0] === "unknown" && types.some(isString)) return true;
+  if (operator in BITWISE) return !types.every(isInteger);
+  const isScaled = types.includes("numeric") || types.includes("unknown");
+  return (operator === "*" || operator === "/") && types.includes("interval") && isScaled;
+}
+
+function onText(operator: string, both: readonly Typed[]): Typed | null {
+  const isText = ({ type }: Typed): boolean => isImplicit(type, "text");
+  const texts = (): Typed[] => both.map((one) => cast(one, "text"));
+  if (operator === "||" && both.some(isText))
+    return strict("text", texts(), (a: string, b: string) =>
+      a.length + b.length > TEXT_MAX ? unsupported(`texts of more than ${TEXT_MAX} characters`) : a + b,
+    );
+  if (!operator.includes("~~") || !both.every(isText)) return null;
   return strict(
-    "text",
-    both.map((one) => cast(one, "text")),
-    join,
+    "boolean",
+    texts(),
+    (text: string, pattern: string) => matchesLike(text, pattern, operator.endsWith("*")) !== operator.startsWith("!"),
   );
 }
 
 function compared(operator: string, both: readonly Typed[]): Typed | null {
-  const [orders, type] = [COMPARISONS[operator], commonType(both)];
-  if (orders === undefined || type === undefined || type === "void") return null;
+  const [orders, common] = [COMPARISONS[operator], commonType(both)];
+  if (orders === undefined || common === undefined || common === "void") return null;
+  const type = isString(common) ? "text" : common;
   return strict(
     "boolean",
     both.map((one) => cast(one, type)),
-    (a: Value, b: Value) => orders.includes(compare(a, b)),
+    (a: Value, b: Value) => orders.includes(compare(a, b, type)),
   );
 }
 
-function reckoned(operator: string, left: Typed, right: Typed): Typed | null {
-  const reckon = ARITHMETIC[operator];
+function calculated(operator: string, left: Typed, right: Typed): Typed | null {
   const found = SIGNATURES.find(
-    ([a, operators, b]) => operators.includes(operator) && isImplicit(left.type, a) && isImplicit(right.type, b),
+    ([a, operators, b]) =>
+      operators.split(" ").includes(operator) &&
+      isImplicit(left.type, a) &&
+      isImplicit(right.type, b) &&
+      // A constant beside a timestamptz is not taken for a timestamp.
+      ([a, b].includes(TIMESTAMP) ? [left.type, right.type].includes(TIMESTAMP) : true),
   );
-  if (reckon === undefined || found === undefined) return null;
+  if (found === undefined) return null;
   if (left.type === "unknown" && right.type === "unknown")
     fail("42725", `operator is not unique: unknown ${operator} unknown`, {
       hint: "Could not choose a best candidate operator. You might need to add explicit type casts.",
     });
   const [first, , second, type] = found;
-  return strict(type, [cast(left, first), cast(right, second)], (a: bigint, b: bigint) => inRange(reckon(a, b), type));
+  const operands = [cast(left, first), cast(right, second)];
+  if (type === "numeric") return strict(type, operands, (a: string, b: string) => calculate(operator, a, b));
+  return strict(type, operands, arithmeticOf(operator, found));
+}
+
+function arithmeticOf(operator: string, [first, , second, type]: Signature): Arithmetic {
+  const [apply, bitwise, bits] = [ARITHMETIC[operator] as Arithmetic, BITWISE[operator], type === "integer" ? 32 : 64];
+  if (bitwise !== undefined) return (a, b) => BigInt.asIntN(bits, bitwise(a, b, BigInt(bits)));
+  const part = (pick: (interval: bigint) => bigint, a: bigint, b: bigint): bigint =>
+    apply(first === "interval" ? pick(a) : a, second === "interval" ? pick(b) : b);
+  if (type !== "interval") return (a, b) => inRange(part(microsOf, a, b), type);
+  if (first !== "interval" && second !== "interval") return (a, b) => intervalOf(a - b);
+  return (a, b) => {
+    const micros = part(microsOf, a, b);
+    if (operator === "/" && !isEngine8() && micros * b !== microsOf(a)) unsupported("rounding a divided interval");
+    return intervalOf(micros, part(daysOf, a, b));
+  };
 }
 
 function logic(operator: "and" | "or", left: Typed, right: Typed): Typed {

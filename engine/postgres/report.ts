@@ -1,6 +1,7 @@
 /** From a server's state to its events. */
 import { rowName, type ToldRow, type ToldSession } from "./events.ts";
 import { isVisible, type Table } from "./heap.ts";
+import { microsOf } from "./interval.ts";
 import type { Client } from "./listener.ts";
 import { waitOf } from "./locks.ts";
 import type { Pooled } from "./pool.ts";
@@ -9,7 +10,11 @@ import { timeoutsOf } from "./timeouts.ts";
 import { type Row, rowText } from "./values.ts";
 import { stateOf } from "./views.ts";
 
-const nameOf = (table: Table, values: Row): string => rowName(table.name, String(values[0]));
+const nameOf = (table: Table, values: Row): string =>
+  rowName(
+    table.name,
+    String(table.columns[0]?.type === "interval" && values[0] !== null ? microsOf(values[0] as bigint) : values[0]),
+  );
 
 export function rowsOf({ heap }: DatabaseState): ToldRow[] {
   const tables = heap.tables.filter((table) => isVisible(table, null, heap.commits));

@@ -1,12 +1,14 @@
 /** Reading, locking and writing rows while others do the same. Each exported function is journaled (`execution.ts`). */
 import { present } from "../base/assert.ts";
+import { isEngine8 } from "./engine8.ts";
 import { fail } from "./errors.ts";
 import { type Execution, relationTag, type Wanted } from "./execution.ts";
-import { type Column, isVisible, type Table, type Version } from "./heap.ts";
+import { isVisible, type Table, type Version } from "./heap.ts";
+import { isSameKey, type Key, keysOf, keyText } from "./keys.ts";
 import { release } from "./locks.ts";
 import { conflicts, ROW_MODES, type RowMode } from "./modes.ts";
 import type { Patience } from "./sql/ast.ts";
-import { type Row, rowText } from "./values.ts";
+import type { Row } from "./values.ts";
 
 /** What never changes of a version. */
 export type Seen = Pick<Version, "id" | "row" | "values">;
@@ -32,8 +34,26 @@ function cannotSerialize(what: "update" | "delete"): never {
   return fail("40001", `could not serialize access due to concurrent ${what}`);
 }
 
-export function scan(run: Execution, table: Table): readonly Seen[] {
-  return run.once(() => table.versions.filter((version) => sees(run, version)).map(seen));
+/** Returns the function that reads the table's rows, as they were when the statement began to run. */
+export function scanner(run: Execution, table: Table): () => readonly Seen[] {
+  let rows: readonly Seen[] | undefined;
+  const scan = (): readonly Seen[] =>
+    (rows ??= run.once(() => table.versions.filter((version) => sees(run, version)).map(seen)));
+  if (!isEngine8()) run.scans.push(scan);
+  return scan;
+}
+
+/** A sequence logs so many values ahead (SEQ_LOG_VALS). */
+const LOGGED_AHEAD = 32;
+
+export function nextValue(run: Execution, table: Table, column: string): bigint {
+  return run.once(() => {
+    const before = Object.hasOwn(table.sequences, column) ? table.sequences[column] : undefined;
+    const last = (before?.last ?? 0) + 1;
+    const logged = before !== undefined && last <= before.logged ? before.logged : last + LOGGED_AHEAD;
+    table.sequences = { ...table.sequences, [column]: { last, logged } };
+    return BigInt(last);
+  });
 }
 
 /** @returns what it has locked: a newer version if the row was changed meanwhile; null if it is gone, or skipped */
@@ -94,25 +114,17 @@ function take(
   return run.awaitEndOf(blocker.xid, row);
 }
 
-/** The row with the same value in that column, whatever the snapshot. It waits for whoever is making or removing one. */
-function rival(run: Execution, table: Table, values: Row, column: number): Version | undefined {
+/** The row with the same key, whatever the snapshot. It waits for whoever is making or removing one. */
+function rival(run: Execution, table: Table, values: Row, key: Key): Version | undefined {
   const { xid } = run.transaction;
   const found = table.versions.find(
-    (version) =>
-      values[column] !== null &&
-      version.values[column] === values[column] &&
-      !isOutdated(version) &&
-      version.removed?.xid !== xid,
+    (version) => isSameKey(table, key, values, version.values) && !isOutdated(version) && version.removed?.xid !== xid,
   );
   const open = [found?.made, found?.removed].find((deed) => deed?.commit === null && deed.xid !== xid);
   return found && open ? run.awaitEndOf(open.xid, found.row) : found;
 }
 
-export function keysOf({ columns }: Table): number[] {
-  return (["primary", "unique"] as const).flatMap((kind) => columns.flatMap(({ key }, i) => (key === kind ? [i] : [])));
-}
-
-export function findRival(run: Execution, table: Table, values: Row, keys: readonly number[]): Seen | null {
+export function findRival(run: Execution, table: Table, values: Row, keys: readonly Key[]): Seen | null {
   return run.once(() => {
     for (const key of keys) {
       const found = rival(run, table, values, key);
@@ -143,16 +155,10 @@ export function addVersion(run: Execution, table: Table, values: Row, row: numbe
   return run.once(() => {
     const made = { xid: run.xid(), commit: null };
     const taken = keysOf(table).find((key) => rival(run, table, values, key) !== undefined);
-    if (taken !== undefined) {
-      const { name, key } = table.columns[taken] as Column;
-      fail(
-        "23505",
-        `duplicate key value violates unique constraint "${table.name}_${key === "primary" ? "pkey" : `${name}_key`}"`,
-        {
-          detail: `Key (${name})=(${rowText(values, table.columns)[taken]}) already exists.`,
-        },
-      );
-    }
+    if (taken !== undefined)
+      fail("23505", `duplicate key value violates unique constraint "${taken.name}"`, {
+        detail: `${keyText(table, taken, values)} already exists.`,
+      });
     const id = run.db.heap.nextId++;
     const version = { id, row: row ?? id, values, made, removed: null, keyGone: false };
     table.versions.push(version);

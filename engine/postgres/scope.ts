@@ -1,36 +1,77 @@
 /** What the names in an expression mean. A row under a scope is the rows of its tables, one after the other. */
-import { fail, leftOut } from "./errors.ts";
-import type { Typed } from "./operators.ts";
-import type { Type } from "./values.ts";
+import type { Typed } from "./casts.ts";
+import { isInCatalog } from "./catalog.ts";
+import { isEngine8 } from "./engine8.ts";
+import { fail, unsupported } from "./errors.ts";
+import type { Row, Type } from "./values.ts";
 
 export interface Named {
   readonly name: string;
   readonly type: Type;
 }
 
+export interface Plan {
+  readonly columns: readonly Named[];
+  /** Each row is computed once, when it is first needed. */
+  readonly rows: () => Iterable<Row>;
+}
+
+export interface ScopeTable {
+  readonly as: string;
+  readonly columns: readonly Named[];
+  /** The name of a system view, which has more columns on a real server. */
+  readonly view?: string;
+}
+
 export interface Scope {
-  readonly tables: readonly { readonly as: string; readonly columns: readonly Named[] }[];
+  readonly tables: readonly ScopeTable[];
+  /** The queries of a WITH clause. */
+  readonly queries?: ReadonlyMap<string, Plan>;
+  /** Set where rows are aggregated, so that columns may appear only inside an aggregate. */
+  readonly aggregated?: () => readonly Row[];
   /** Of the query around a subquery. */
   readonly outer?: Scope;
 }
 
 export const NO_TABLES: Scope = { tables: [] };
 
-export function columnIn({ tables, outer }: Scope, table: string | null, name: string): Typed {
-  const all = tables.flatMap(({ as, columns }) => columns.map((column) => ({ ...column, as })));
-  const [found, another] = all.filter((column) => column.name === name && (table ?? column.as) === column.as);
+export function queryNamed(scope: Scope | undefined, name: string): Plan | undefined {
+  return scope && (scope.queries?.get(name) ?? queryNamed(scope.outer, name));
+}
+
+export function columnsOf({ tables }: Scope): (Named & Typed & { readonly as: string })[] {
+  return tables
+    .flatMap(({ as, columns }) => columns.map(({ name, type }) => ({ name, type, as })))
+    .map((column, at) => ({ ...column, of: (row) => row[at] ?? null }));
+}
+
+export function ungrouped({ as, name }: { readonly as: string; readonly name: string }): never {
+  return fail("42803", `column "${as}.${name}" must appear in the GROUP BY clause or be used in an aggregate function`);
+}
+
+export function columnIn(scope: Scope, table: string | null, name: string): Typed {
+  const { tables, outer, aggregated } = scope;
+  const [found, another] = columnsOf(scope).filter(
+    (column) => column.name === name && (table ?? column.as) === column.as,
+  );
   if (another !== undefined) fail("42702", `column reference "${name}" is ambiguous`);
-  if (found !== undefined) {
-    const at = all.indexOf(found);
-    return { type: found.type, of: (row) => row[at] ?? null };
-  }
-  if (/^(ctid|xmin|xmax)$/.test(name)) leftOut("system columns");
+  if (found !== undefined) return aggregated ? ungrouped(found) : found;
+  if (/^(ctid|xmin|xmax)$/.test(name)) unsupported("system columns");
+  if (!isEngine8()) refuseUnsupported(tables, table, name);
   if (tables.some(({ as }) => as === table)) fail("42703", `column ${table}.${name} does not exist`);
   if (outer !== undefined) {
     columnIn(outer, table, name);
-    leftOut("subqueries that refer to the outer row");
+    unsupported("subqueries that refer to the outer row");
   }
   return table === null
     ? fail("42703", `column "${name}" does not exist`)
     : fail("42P01", `missing FROM-clause entry for table "${table}"`);
+}
+
+function refuseUnsupported(tables: Scope["tables"], table: string | null, name: string): void {
+  if (/^(cmin|cmax|tableoid)$/.test(name)) unsupported("system columns");
+  if ((table === "old" || table === "new") && tables.every(({ as }) => as !== table)) unsupported("OLD and NEW");
+  if (table === null && tables.some(({ as }) => as === name)) unsupported("a whole row as a value");
+  for (const { view } of tables)
+    if (view !== undefined && isInCatalog("column", `${view}.${name}`)) unsupported(`the column ${view}.${name}`);
 }

@@ -1,173 +1,212 @@
 /**
- * Expressions and SELECT, in two stages: first names and types are settled and tables locked, then rows are drawn one by
- * one. So LIMIT locks no more rows than it returns. There is one plan: all rows, in the order in which they were written.
+ * SELECT, in two stages: first names and types are settled and tables locked, then rows are drawn one by one. So LIMIT
+ * locks no more rows than it returns. There is one plan: all rows, in the order in which they were written. Where another
+ * plan would give another result, a notice says so.
  */
-import { fail, leftOut } from "./errors.ts";
+import { isAggregate } from "./aggregates.ts";
+import { argumentOf, cast, type Typed } from "./casts.ts";
+import { isEngine8 } from "./engine8.ts";
+import { fail, SqlError, unsupported } from "./errors.ts";
 import type { Execution } from "./execution.ts";
-import { call } from "./functions.ts";
-import type { Table } from "./heap.ts";
-import { argumentOf, cast, constant, operate, strict, type Typed } from "./operators.ts";
+import { contains, typeOf } from "./expressions.ts";
+import { clauseOf, type Source, sourceOf, type Tuple, valuesOf } from "./from.ts";
 import type { Result } from "./protocol.ts";
-import { lockRow, scan, type Seen } from "./rows.ts";
-import { columnIn, type Named, NO_TABLES, type Scope } from "./scope.ts";
-import type { Expression, Select, Target } from "./sql/ast.ts";
-import { catalogName, compare, fromText, type Row, rowText, typeNamed, type Value } from "./values.ts";
-import { VIEWS } from "./views.ts";
+import { regclassName } from "./regclass.ts";
+import { columnsOf, type Named, type Plan, type Scope, ungrouped } from "./scope.ts";
+import type { Expression, Join, Select, Target, With } from "./sql/ast.ts";
+import { catalogName, compare, type Row, rowText, type Value } from "./values.ts";
 
 export type Output = Typed & Named;
 
-interface Plan {
-  readonly columns: readonly Named[];
-  readonly rows: () => readonly Row[];
-}
+const LOCKS_BY_PLAN =
+  "the result depends on PostgreSQL's plan: it may call the lock function for other rows than this simulation did, and keep those locks";
+const ROWS_BY_PLAN =
+  "the result depends on PostgreSQL's plan: without ORDER BY, LIMIT and OFFSET may choose other rows";
+const FEWER_COLUMNS = "this simulation has only the main columns and rows of this view";
 
 export function typed(run: Execution, scope: Scope, expression: Expression): Typed {
-  const inner = (one: Expression): Typed => typed(run, scope, one);
-  switch (expression.is) {
-    case "literal":
-      return constant(expression.type, fromText(expression.text, expression.type));
-    case "column":
-      return columnIn(scope, expression.table, expression.name);
-    case "binary":
-      return operate(expression.operator, inner(expression.left), inner(expression.right));
-    case "minus":
-      return operate("*", inner(expression.of), constant("integer", -1n));
-    case "not":
-      return strict("boolean", [argumentOf("NOT", inner(expression.of), "boolean")], (value: boolean) => !value);
-    case "null": {
-      const { of } = inner(expression.of);
-      return { type: "boolean", of: (row) => of(row) === null };
-    }
-    case "cast":
-      return cast(inner(expression.of), typeNamed(expression.type));
-    case "call":
-      return call(run, expression.name, expression.args.map(inner));
-    case "count":
-      return leftOut("count(*) beside or inside anything else");
-    case "exists": {
-      const { rows } = plan(run, expression.select, scope, 1);
-      return { type: "boolean", of: () => rows().length > 0 };
-    }
-    case "scalar":
-      return scalar(plan(run, expression.select, scope, 2));
-    case "in":
-      return among(inner(expression.of), plan(run, expression.select, scope));
-  }
+  return typeOf({ run, scope, subquery: (select, outer, needed) => plan(run, select, outer, needed) }, expression);
 }
 
-function scalar({ columns: [column, another], rows }: Plan): Typed {
-  if (column === undefined || another !== undefined) return fail("42601", "subquery must return only one column");
-  const of = (): Value =>
-    rows().length > 1
-      ? fail("21000", "more than one row returned by a subquery used as an expression")
-      : (rows()[0]?.[0] ?? null);
-  return { type: column.type, of };
-}
+const isCall = (pattern: RegExp) => (part: Expression) => part.is === "call" && pattern.test(part.name);
+const takesLock = isCall(/advisory/);
+const hasEffect = isCall(/advisory|^pg_(sleep|cancel|terminate)|^set_config/);
 
-function among(sought: Typed, { columns: [column, another], rows }: Plan): Typed {
-  if (column === undefined || another !== undefined)
-    return fail("42601", `subquery has too ${column ? "many" : "few"} columns`);
-  const equal = operate("=", sought, { type: column.type, of: (row) => row.at(-1) ?? null });
-  const of = (row: Row): Value => {
-    const tests = rows().map((other) => equal.of([...row, ...other]));
-    return tests.includes(true) || (tests.includes(null) ? null : false);
-  };
-  return { type: "boolean", of };
-}
-
-export function condition(run: Execution, scope: Scope, where: Expression | null): (row: Row) => boolean {
+export function condition(
+  run: Execution,
+  scope: Scope,
+  where: Expression | null,
+  clause = "WHERE",
+): (row: Row) => boolean {
   if (where === null) return () => true;
-  const { of } = argumentOf("WHERE", typed(run, scope, where), "boolean");
+  const { of } = argumentOf(clause, typed(run, scope, where), "boolean");
+  if (scope.tables.length > 0 && contains(where, takesLock)) run.remark(LOCKS_BY_PLAN);
   return (row) => of(row) === true;
 }
 
-export function outputs(run: Execution, scope: Scope, targets: readonly Target[]): Output[] {
+/** @param keepsUnknown leaves the type of a quoted constant to the column that receives it */
+export function outputs(run: Execution, scope: Scope, targets: readonly Target[], keepsUnknown = false): Output[] {
   return targets.flatMap((target) => {
-    if (target === "*") {
-      const { as, columns } = scope.tables[0] ?? fail("42601", "SELECT * with no tables specified is not valid");
-      return columns.map(({ name }) => ({ ...columnIn(scope, as, name), name }));
-    }
+    if (target === "*" || "allOf" in target) return allColumns(run, scope, target === "*" ? null : target.allOf);
     const value = typed(run, scope, target.value);
     return {
-      ...(value.type === "unknown" ? cast(value, "text") : value),
+      ...(value.type === "unknown" && !keepsUnknown ? cast(value, "text") : value),
       name: target.as ?? nameOf(target.value) ?? "?column?",
     };
   });
 }
 
-function nameOf(value: Expression, isCast = false): string | null {
-  if (value.is === "cast") return nameOf(value.of, true) ?? (isCast ? null : catalogName(value.type));
+function allColumns(run: Execution, scope: Scope, table: string | null): Output[] {
+  const tables = scope.tables.filter(({ as }) => as === (table ?? as));
+  if (tables.length === 0 && table === null) fail("42601", "SELECT * with no tables specified is not valid");
+  if (tables.length === 0) unsupported(`${table}.* outside the query whose FROM clause has ${table}`);
+  if (tables.some(({ view }) => view !== undefined)) run.remark(FEWER_COLUMNS);
+  const columns = columnsOf(scope).filter(({ as }) => as === (table ?? as));
+  return scope.aggregated && columns[0] ? ungrouped(columns[0]) : columns;
+}
+
+/** @param isNested a name from a type or from CASE gives way to that of the expression around it */
+function nameOf(value: Expression, isNested = false): string | null {
+  if (value.is === "cast") return nameOf(value.of, true) ?? (isNested ? null : catalogName(value.type));
+  if (value.is === "case") return nameOf(value.otherwise, true) ?? (isNested ? null : "case");
   if (value.is === "exists" || value.is === "count") return value.is;
   const first = value.is === "scalar" ? value.select.targets[0] : undefined;
-  if (typeof first === "object") return first.as ?? nameOf(first.value);
+  if (typeof first === "object" && "value" in first) return first.as ?? nameOf(first.value);
   return "name" in value ? value.name : null;
 }
 
-interface Source {
-  readonly tables: Scope["tables"];
-  /** If its rows can be locked. */
-  readonly table?: Table;
-  readonly read: () => readonly Seen[];
+/** The scope with the queries of a WITH clause, each of which sees those before it. */
+export function withQueries(run: Execution, { with: queries = [] }: With, outer?: Scope): Scope | undefined {
+  if (new Set(queries.map(({ name }) => name)).size < queries.length) unsupported("two WITH queries of one name");
+  return queries.reduce<Scope | undefined>(
+    (before, { name, select }) => ({
+      tables: [],
+      queries: new Map([[name, plan(run, select, before)]]),
+      ...(before && { outer: before }),
+    }),
+    outer,
+  );
 }
 
-function sourceOf(run: Execution, { from, locking }: Select): Source {
-  const made = (values: Row): Seen => ({ id: 0, row: 0, values });
-  if (from === null) return { tables: [], read: () => [made([])] };
-  const view = VIEWS.get(from.name);
-  if (view !== undefined)
-    return {
-      tables: [{ as: from.as, columns: view.columns }],
-      read: () => run.once(() => view.rows(run.db).map(made)),
-    };
-  const table = run.open(from.name, locking === null ? "AccessShare" : "RowShare");
-  if (locking !== null) run.mustBeWritable(`SELECT FOR ${locking.mode.toUpperCase()}`);
-  return { tables: [{ as: from.as, columns: table.columns }], table, read: () => scan(run, table) };
-}
-
-/** @param needed so many rows tell the caller all that it asks */
-function plan(run: Execution, select: Select, outer?: Scope, needed = Number.POSITIVE_INFINITY): Plan {
-  const { tables, table, read } = sourceOf(run, select);
-  const scope = { tables, ...(outer && { outer }) };
-  const counted = countIn(select);
-  const columns = counted === null ? outputs(run, scope, select.targets) : [];
-  const passes = condition(run, scope, select.where);
-  const limit = limitOf(run, select, needed);
-  const passing = (): Seen[] => read().filter(({ values }) => passes(values));
-  if (counted !== null) return { columns: [counted], rows: kept(() => [[BigInt(passing().length)]].slice(0, limit())) };
-  const sort = sorter(run, scope, select, columns);
-  const rows = kept(() => {
-    const [found, most]: [Row[], number] = [[], limit()];
-    for (const seen of sort?.(passing()) ?? read()) {
-      if (found.length >= most) break;
-      if (sort === null && !passes(seen.values)) continue;
-      const shown = columns.map(({ of }) => of(seen.values));
-      const locked = table && select.locking ? lockRow(run, table, seen, { ...select.locking, by: "select" }) : seen;
-      if (locked?.id === seen.id) found.push(shown);
-      // It was changed while this one waited: the condition is asked again, and the lock stays either way.
-      else if (locked !== null && passes(locked.values)) found.push(columns.map(({ of }) => of(locked.values)));
-    }
-    return found;
+export function source(
+  run: Execution,
+  joins: readonly Join[],
+  locking: Select["locking"],
+  outer: Scope | undefined,
+): Source {
+  return sourceOf(run, joins, locking, outer, {
+    query: (select) => plan(run, select, outer),
+    condition: (scope, on) => condition(run, scope, on, "JOIN/ON"),
   });
-  return { columns, rows };
 }
 
-/** A subquery runs once in a statement. */
-function kept(rows: Plan["rows"]): Plan["rows"] {
-  let found: readonly Row[] | undefined;
-  return () => (found ??= rows());
+export function plan(
+  run: Execution,
+  select: Select,
+  around?: Scope,
+  needed = Number.POSITIVE_INFINITY,
+  keepsUnknown = false,
+): Plan & { readonly columns: readonly Output[] } {
+  const { from, joins = [], locking, targets, where } = select;
+  const outer = withQueries(run, select, around);
+  const items = from === null ? [] : [{ item: from, on: null, isLeft: false }, ...joins];
+  const { scope, tuples, lock } = source(run, items, locking, outer);
+  const isAggregated = aggregates(select);
+  let all: readonly Row[] | undefined;
+  const aggregated = (): readonly Row[] => (all ??= Array.from(passing(), valuesOf));
+  const columns = outputs(run, isAggregated ? { ...scope, aggregated } : scope, targets, keepsUnknown);
+  const passes = condition(run, scope, where);
+  const [offset, limit] = (["offset", "limit"] as const).map((clause) => count(run, select, clause, outer));
+  const sort = isAggregated ? null : sorter(run, scope, select, columns);
+  const project = (row: Row): Row => columns.map(({ of }) => of(row));
+
+  function* passing(): Generator<Tuple, void> {
+    for (const tuple of tuples()) if (passes(valuesOf(tuple))) yield tuple;
+  }
+
+  function* rows(): Generator<Row, void> {
+    const [skipped, given] = [offset?.() ?? 0, limit?.() ?? Number.POSITIVE_INFINITY];
+    const end = skipped + Math.min(given, needed);
+    // Engine 8 evaluated the condition for a sorted or counted query even under LIMIT 0.
+    if (end === skipped && !isEngine8()) return;
+    if (isAggregated) {
+      aggregated();
+      return yield* [project([])].slice(skipped, end);
+    }
+    const candidates = sort === null ? passing() : sort([...passing()]).values();
+    for (let found = 0; found < end; ) {
+      const { done, value: tuple } = candidates.next();
+      if (done === true) return;
+      const shown = project(valuesOf(tuple));
+      const locked = lock(tuple);
+      // If a row changed during the wait, the condition is evaluated again, and the lock stays either way.
+      if (locked === null || (locked !== tuple && !passes(valuesOf(locked)))) continue;
+      const row = locked === tuple ? shown : project(valuesOf(locked));
+      if (++found > skipped) yield row;
+    }
+    const mayLookOn = sort === null && needed > 1 && end === skipped + given && !isEngine8() && isHarmless(select);
+    if (mayLookOn && hasMore(candidates)) run.remark(ROWS_BY_PLAN);
+  }
+  return { columns, rows: memoized(rows()) };
 }
 
-function countIn({ targets: [first, second], locking }: Select): Named | null {
-  if (typeof first !== "object" || first.value.is !== "count" || second !== undefined) return null;
-  if (locking !== null) fail("0A000", `FOR ${locking.mode.toUpperCase()} is not allowed with aggregate functions`);
-  return { name: first.as ?? "count", type: "bigint" };
+/** An error in a row that the query does not need must not fail the query. */
+function hasMore(candidates: Iterator<Tuple>): boolean {
+  try {
+    return candidates.next().done !== true;
+  } catch (thrown) {
+    if (thrown instanceof SqlError) return true;
+    throw thrown;
+  }
 }
 
-function limitOf(run: Execution, { limit }: Select, needed: number): () => number {
-  const given = limit && argumentOf("LIMIT", typed(run, NO_TABLES, limit), "bigint");
+/** Whether reading one more row than the query returns can have no effect. */
+function isHarmless({ from, joins, where, with: queries }: Select): boolean {
+  const isSubquery = (part: Expression): boolean => "select" in part;
+  const isPlain = where === null || !contains(where, (part) => hasEffect(part) || isSubquery(part));
+  return isPlain && from !== null && "name" in from && joins === undefined && queries === undefined;
+}
+
+/** A subquery runs once in a statement, however often it is read. */
+function memoized(rows: Iterator<Row, void>): Plan["rows"] {
+  const found: Row[] = [];
+  return function* () {
+    for (let i = 0; ; i += 1) {
+      const row = found[i] ?? rows.next().value;
+      if (row === undefined) return;
+      found[i] = row;
+      yield row;
+    }
+  };
+}
+
+function aggregates({ targets, locking, order }: Select): boolean {
+  const values = targets.map((target) => (typeof target === "object" && "value" in target ? target.value : null));
+  const has = isEngine8()
+    ? values.length === 1 && values[0]?.is === "count"
+    : values.some((value) => value !== null && contains(value, isAggregate));
+  if (has && locking !== null) fail("0A000", `${clauseOf(locking)} is not allowed with aggregate functions`);
+  if (has && order.length > 0 && !isEngine8()) unsupported("ORDER BY beside an aggregate");
+  return has;
+}
+
+function count(
+  run: Execution,
+  select: Select,
+  clause: "limit" | "offset",
+  outer: Scope | undefined,
+): (() => number | undefined) | null {
+  const [expression, name] = [select[clause], clause.toUpperCase()];
+  if (!expression) return null;
+  const { of } = argumentOf(
+    name,
+    typed(run, { tables: [], ...(outer && !isEngine8() && { outer }) }, expression),
+    "bigint",
+  );
   return () => {
-    const count = Number(given?.of([]) ?? needed);
-    return count < 0 ? fail("2201W", "LIMIT must not be negative") : Math.min(count, needed);
+    const value = of([]) as bigint | null;
+    if (value !== null && value < 0n) fail(clause === "limit" ? "2201W" : "2201X", `${name} must not be negative`);
+    return value === null ? undefined : Number(value);
   };
 }
 
@@ -176,35 +215,47 @@ function sorter(
   scope: Scope,
   { order }: Select,
   columns: readonly Output[],
-): ((rows: Seen[]) => Seen[]) | null {
+): ((tuples: Tuple[]) => Tuple[]) | null {
   if (order.length === 0) return null;
   const keys = order.map(({ by }) => {
     if (by.is === "literal" && by.type === "integer")
       return columns[Number(by.text) - 1] ?? fail("42P10", `ORDER BY position ${by.text} is not in select list`);
-    return (
-      columns.find(({ name }) => by.is === "column" && by.table === null && by.name === name) ?? typed(run, scope, by)
-    );
+    if (contains(by, takesLock)) run.remark(LOCKS_BY_PLAN);
+    const [named, another] = columns.filter(({ name }) => by.is === "column" && by.table === null && by.name === name);
+    if (another !== undefined && !isEngine8()) unsupported("ORDER BY a name that several output columns have");
+    return named ?? typed(run, scope, by);
   });
-  const byKeys = (a: Row, b: Row): number =>
-    order.reduce((found, { descending }, i) => found || compare(a[i] ?? null, b[i] ?? null) * (descending ? -1 : 1), 0);
-  return (rows) =>
-    rows
-      .map((seen) => ({ seen, key: keys.map(({ of }) => of(seen.values)) }))
-      .sort((a, b) => byKeys(a.key, b.key))
-      .map(({ seen }) => seen);
+  const byKey = (a: Value, b: Value, i: number): number => {
+    const { descending, nulls } = order[i] as Select["order"][number];
+    const isReversed = nulls !== undefined && (a === null || b === null) ? nulls === "first" : descending;
+    return compare(a, b, (keys[i] as Typed).type) * (isReversed ? -1 : 1);
+  };
+  return (tuples) =>
+    tuples
+      .map((tuple) => ({ tuple, key: keys.map(({ of }) => of(valuesOf(tuple))) }))
+      .sort((a, b) => a.key.reduce<number>((found, value, i) => found || byKey(value, b.key[i] ?? null, i), 0))
+      .map(({ tuple }) => tuple);
 }
 
-export function resultOf(verb: string, columns: readonly Named[], rows: readonly Row[]): Result {
+export function resultOf(run: Execution, verb: string, columns: readonly Named[], rows: readonly Row[]): Result {
   const tag = `${verb} ${rows.length}`;
   if (verb !== "SELECT" && columns.length === 0) return { tag };
+  const shown = columnsOf({ tables: [{ as: "", columns }] }).map((column) =>
+    column.type === "regclass" ? regclassName(run, column) : column,
+  );
   return {
     tag,
     columns: columns.map(({ name, type }) => [name, type]),
-    rows: rows.map((row) => rowText(row, columns)),
+    rows: rows.map((row) =>
+      rowText(
+        shown.map(({ of }) => of(row)),
+        shown,
+      ),
+    ),
   };
 }
 
 export function planSelect(run: Execution, select: Select): () => Result {
   const { columns, rows } = plan(run, select);
-  return () => resultOf("SELECT", columns, rows());
+  return () => resultOf(run, "SELECT", columns, [...rows()]);
 }

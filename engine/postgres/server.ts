@@ -1,6 +1,7 @@
 /** One machine as a process: the database, its log, its replication, and the pool before it. */
 import type { ProcessId } from "../sim/command.ts";
-import type { ConnectionId, Env, Input, Process, Stamp } from "../sim/process.ts";
+import { type ConnectionId, type Env, type Input, type Process, type Stamp, predates } from "../sim/process.ts";
+import { withEngine8 } from "./engine8.ts";
 import { nearest, running } from "../sim/timers.ts";
 import { Database } from "./database.ts";
 import { fatal, TERMINATED } from "./errors.ts";
@@ -76,9 +77,11 @@ export class PostgresServer implements Process {
 
   step(input: Input, stamp: Stamp): void {
     Object.assign(this.#now, stamp);
-    this.#take(input);
-    this.#listener.settle();
-    this.#report();
+    withEngine8(predates(9, this.#env), () => {
+      this.#take(input);
+      this.#listener.settle();
+      this.#report();
+    });
   }
 
   flush({ mono, awake }: Stamp): void {

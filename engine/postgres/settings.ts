@@ -1,5 +1,7 @@
 /** The configuration parameters that bear on locks. Times are kept in their own unit, and 0 switches one off. */
-import { fail } from "./errors.ts";
+import { isInCatalog } from "./catalog.ts";
+import { isEngine8 } from "./engine8.ts";
+import { fail, unsupported } from "./errors.ts";
 
 const UNITS = {
   lock_timeout: "ms",
@@ -46,10 +48,11 @@ const IN_MS = new Map([
 ]);
 const COMMIT_LEVELS = ["local", "remote_write", "remote_apply", "on", "off"];
 
-export function settingNamed(name: string): keyof Settings {
-  return Object.hasOwn(DEFAULTS, name)
-    ? (name as keyof Settings)
-    : fail("42704", `unrecognized configuration parameter "${name}"`);
+export function settingNamed(given: string): keyof Settings {
+  const name = isEngine8() ? given : given.toLowerCase();
+  if (Object.hasOwn(DEFAULTS, name)) return name as keyof Settings;
+  if (!isEngine8() && (name.includes(".") || isInCatalog("setting", name))) unsupported(`the setting "${given}"`);
+  return fail("42704", `unrecognized configuration parameter "${given}"`);
 }
 
 function invalid(name: string, text: string, hint?: string): never {
@@ -68,6 +71,7 @@ export function settingFrom(name: keyof Settings, text: string): string | number
 
 function figureFrom(name: Figure, text: string): number {
   const own = UNITS[name];
+  if (!isEngine8() && /^\s*[-+]?(0[\dx]|[\d.]+e[-+]?\d)/i.test(text)) unsupported(`the number "${text}" in this form`);
   const [, digits, unit = ""] = /^([-+]?(?:\d+\.?\d*|\.\d+))\s*([^]*)$/.exec(text.trim()) ?? invalid(name, text);
   if (unit !== "" && own === "") invalid(name, text);
   if (unit !== "" && !IN_MS.has(unit))

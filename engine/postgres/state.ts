@@ -48,6 +48,9 @@ export interface Session {
   transaction: Transaction | null;
   query: Query | null;
   lastSql: string;
+  /** When its last query arrived, and when that query began or ended. */
+  queriedAtWall?: Micros;
+  changedAtWall: Micros;
   idleSince: Micros;
   /** When its connection ended. While it runs a query it does not look. */
   abandonedAt: Micros | null;

@@ -1,25 +1,37 @@
-/** Types and their text. Integers, instants and intervals (both in microseconds) are all `bigint`s. */
-import { fail, leftOut } from "./errors.ts";
-import { instantFrom, instantText, intervalFrom, intervalText } from "./time.ts";
+/** Types and their text. Integers, timestamps (in microseconds) and intervals are all `bigint`s. */
+import { isEngine8 } from "./engine8.ts";
+import { fail, unsupported } from "./errors.ts";
+import { intervalFrom, intervalText, microsOf } from "./interval.ts";
+import { canonical, numericKey } from "./numeric.ts";
+import { instantFrom, instantText } from "./time.ts";
 
 export const INSTANT = "timestamp with time zone";
-/** `unknown`: a quoted constant, until its place says what it is. `numeric` stays text: nothing reckons with it. */
+/** Sessions are always in UTC, so it differs from `INSTANT` only in its text. */
+export const TIMESTAMP = "timestamp without time zone";
+export const VARCHAR = "character varying";
+/** `unknown`: a quoted constant, until its place says what it is. `regclass` is the id of a table. */
 export type Type =
   | "integer"
   | "bigint"
   | "numeric"
   | "text"
+  | typeof VARCHAR
+  | "name"
   | "boolean"
   | typeof INSTANT
+  | typeof TIMESTAMP
   | "interval"
   | "void"
   | "unknown"
+  | "regclass"
   | "integer[]";
 export type Value = bigint | string | boolean | null;
 export type Row = readonly Value[];
 
+type Names = readonly (readonly [Type, ...string[]])[];
+
 /** The catalog's own name first. */
-const NAMES: readonly (readonly [Type, ...string[]])[] = [
+const ENGINE_8_NAMES: Names = [
   ["integer", "int4", "int"],
   ["bigint", "int8"],
   ["text", "text"],
@@ -27,16 +39,24 @@ const NAMES: readonly (readonly [Type, ...string[]])[] = [
   [INSTANT, "timestamptz"],
   ["interval", "interval"],
 ];
+const NAMES: Names = [
+  ...ENGINE_8_NAMES,
+  [VARCHAR, "varchar"],
+  [TIMESTAMP, "timestamp"],
+  ["numeric", "numeric", "decimal"],
+];
 
 export function typeNamed(name: string): Type {
-  return (
-    NAMES.find((names) => names.includes(name))?.[0] ??
-    leftOut(`the type "${name}": it has integer, bigint, text, boolean, timestamptz and interval`)
-  );
+  const [names, hint] = isEngine8()
+    ? [ENGINE_8_NAMES, ": it has integer, bigint, text, boolean, timestamptz and interval"]
+    : [NAMES, ""];
+  return names.find((aliases) => aliases.includes(name))?.[0] ?? unsupported(`the type "${name}"${hint}`);
 }
 
 export const catalogName = (name: string): string => NAMES.find((names) => names.includes(name))?.[1] ?? name;
 export const isInteger = (type: Type): boolean => type === "integer" || type === "bigint";
+export const isString = (type: Type): boolean => type === "text" || type === VARCHAR || type === "name";
+export const isTimestamp = (type: Type): boolean => type === INSTANT || type === TIMESTAMP;
 const fits = (value: bigint, type: Type): boolean => BigInt.asIntN(type === "integer" ? 32 : 64, value) === value;
 
 export function typeOfNumber(text: string): Type {
@@ -46,29 +66,42 @@ export function typeOfNumber(text: string): Type {
 
 export function inRange(value: bigint, type: Type): bigint {
   if (fits(value, type)) return value;
-  return fail(isInteger(type) ? "22003" : "22008", `${type === INSTANT ? "timestamp" : type} out of range`);
+  return fail(isInteger(type) ? "22003" : "22008", `${isTimestamp(type) ? "timestamp" : type} out of range`);
 }
+
+/** Texts that PostgreSQL may accept in a form that is not simulated. */
+const OTHER_INTEGER = /^[-+]?(0[xob]\w+|\d[\d_]*)$/;
+const OTHER_NUMERIC = /^[-+]?(\.?\d[\w.+-]*|nan|inf(inity)?)$/;
+const OTHER_TIME = /\d|infinity|now|today|tomorrow|yesterday|epoch/;
 
 export function fromText(text: string | null, type: Type): Value {
   if (text === null) return null;
-  const invalid = (code: string): never => fail(code, `invalid input syntax for type ${type}: "${text}"`);
   const word = text.trim().toLowerCase();
+  const invalid = (code: string, otherForms?: RegExp): never =>
+    !isEngine8() && otherForms?.test(word) === true
+      ? unsupported(`the ${type} "${text}" in this form`)
+      : fail(code, `invalid input syntax for type ${type === TIMESTAMP ? "timestamp" : type}: "${text}"`);
   switch (type) {
     case "integer":
     case "bigint":
-      if (!/^[-+]?\d+$/.test(word)) invalid("22P02");
+      if (!/^[-+]?\d+$/.test(word)) invalid("22P02", OTHER_INTEGER);
       return fits(BigInt(word), type)
         ? BigInt(word)
         : fail("22003", `value "${text}" is out of range for type ${type}`);
     case "numeric":
-      return /^[-+]?(\d+(\.\d*)?|\.\d+)$/.test(word) ? word : invalid("22P02");
+      if (!/^[-+]?(\d+(\.\d*)?|\.\d+)$/.test(word)) invalid("22P02", OTHER_NUMERIC);
+      return isEngine8() ? word : canonical(word);
     case "boolean":
       if (/^(t|tr|tru|true|y|ye|yes|on|1)$/.test(word)) return true;
       return /^(f|fa|fal|fals|false|no?|off?|0)$/.test(word) ? false : invalid("22P02");
     case "interval":
-      return inRange(intervalFrom(word) ?? invalid("22007"), type);
+      return intervalFrom(text) ?? invalid("22007", OTHER_TIME);
     case INSTANT:
-      return instantFrom(word) ?? invalid("22007");
+    case TIMESTAMP:
+      return instantFrom(word, type === INSTANT) ?? invalid("22007", OTHER_TIME);
+    case "integer[]":
+    case "regclass":
+      return isEngine8() ? text : unsupported(`constants of the type ${type}`);
     default:
       return text;
   }
@@ -77,7 +110,7 @@ export function fromText(text: string | null, type: Type): Value {
 export function toText(value: Value, type: Type): string | null {
   if (typeof value === "boolean") return value ? "t" : "f";
   if (typeof value !== "bigint") return value;
-  if (type === INSTANT) return instantText(value);
+  if (isTimestamp(type)) return instantText(value) + (type === INSTANT ? "+00" : "");
   return type === "interval" ? intervalText(value) : String(value);
 }
 
@@ -85,8 +118,16 @@ export function rowText(row: Row, columns: readonly { readonly type: Type }[]): 
   return columns.map(({ type }, i) => toText(row[i] ?? null, type));
 }
 
-/** Of one type. Null comes last, and text is in the order of the locale C. */
-export function compare(a: Value, b: Value): number {
-  if (a === b) return 0;
-  return a !== null && (b === null || a < b) ? -1 : 1;
+/** Null comes last, and text is in the order of the locale C. */
+export function compare(a: Value, b: Value, type: Type): number {
+  if (a === null || b === null) return Number(a === null) - Number(b === null);
+  const [first, second] = [keyOf(a, type), keyOf(b, type)];
+  return first === second ? 0 : first < second ? -1 : 1;
+}
+
+function keyOf(value: NonNullable<Value>, type: Type): NonNullable<Value> {
+  if (type === "interval") return microsOf(value as bigint);
+  if (isEngine8()) return value;
+  if (type === "integer[]") unsupported("comparing arrays");
+  return type === "numeric" ? numericKey(value as string) : value;
 }

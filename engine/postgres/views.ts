@@ -1,8 +1,9 @@
 /** `pg_locks` and `pg_stat_activity`, with the columns by which one finds a holder. */
-import { type LockRequest, waitOf } from "./locks.ts";
+import { isEngine8 } from "./engine8.ts";
+import { DATABASE, type LockRequest, waitOf } from "./locks.ts";
 import type { Named } from "./scope.ts";
 import type { DatabaseState, Session } from "./state.ts";
-import type { Row, Type } from "./values.ts";
+import { INSTANT, type Row, type Type } from "./values.ts";
 
 export interface View {
   readonly columns: readonly Named[];
@@ -15,6 +16,8 @@ const named = (types: Readonly<Record<string, Type>>): Named[] =>
 const LOCKS: View = {
   columns: named({
     locktype: "text",
+    database: "bigint",
+    relation: "bigint",
     classid: "bigint",
     objid: "bigint",
     objsubid: "integer",
@@ -30,13 +33,20 @@ const LOCKS: View = {
 
 function lockRow({ kind, tag, pid, mode }: LockRequest, granted: boolean): Row {
   const key = kind === "advisory" ? tag.slice(0, -1).split(",").slice(1).map(BigInt) : [null, null, null];
-  return [kind, ...key, BigInt(pid), `${mode}Lock`, granted];
+  const [, relation] = /relation (\d+)/.exec(tag) ?? [];
+  const place = [kind === "transactionid" ? null : BigInt(DATABASE), relation === undefined ? null : BigInt(relation)];
+  return [kind, ...place, ...key, BigInt(pid), `${mode}Lock`, granted];
 }
 
 const ACTIVITY: View = {
   columns: named({
+    datname: "name",
     pid: "integer",
+    usename: "name",
     application_name: "text",
+    xact_start: INSTANT,
+    query_start: INSTANT,
+    state_change: INSTANT,
     state: "text",
     wait_event_type: "text",
     wait_event: "text",
@@ -44,8 +54,13 @@ const ACTIVITY: View = {
   }),
   rows: (db) =>
     db.sessions.map((one) => [
+      "postgres",
       BigInt(one.pid),
+      "postgres",
       one.settings.application_name,
+      ...[one.transaction?.beganAtWall, one.queriedAtWall, one.changedAtWall].map((at) =>
+        at === undefined ? null : BigInt(at),
+      ),
       stateOf(one),
       ...waitEvent(db, one),
       one.lastSql,
@@ -66,7 +81,16 @@ function waitEvent({ locks }: DatabaseState, { query, pid }: Session): Row {
   return wait.on === "sleep" ? ["Timeout", "PgSleep"] : ["Lock", waitOf(locks, pid)?.kind ?? null];
 }
 
-export const VIEWS: ReadonlyMap<string, View> = new Map([
+const VIEWS: ReadonlyMap<string, View> = new Map([
   ["pg_locks", LOCKS],
   ["pg_stat_activity", ACTIVITY],
 ]);
+
+const NOT_IN_ENGINE_8 = /^(database|relation|datname|usename|xact_start|query_start|state_change)$/;
+
+export function viewNamed(name: string): View | undefined {
+  const view = VIEWS.get(name);
+  if (view === undefined || !isEngine8()) return view;
+  const isOld = (_: unknown, i: number): boolean => !NOT_IN_ENGINE_8.test(view.columns[i]?.name ?? "");
+  return { columns: view.columns.filter(isOld), rows: (db) => view.rows(db).map((row) => row.filter(isOld)) };
+}

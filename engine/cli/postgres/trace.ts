@@ -1,4 +1,5 @@
 /** A recording of PostgreSQL: steps, each with what came of it once everything had come to rest. */
+import { SIMULATION_NOTICE } from "../../postgres/errors.ts";
 import type { PoolConfig } from "../../postgres/pool.ts";
 import type { Answer, Notice, Result } from "../../postgres/protocol.ts";
 
@@ -41,14 +42,16 @@ export function sessionsIn({ rows = [] }: Result, queued: number): string[] {
   return [...states, ...Array.from({ length: queued }, () => "queued")].sort();
 }
 
-/** Takes out the numbers that no two runs share. Process ids are counted in the order in which they are first seen. */
+/** Takes out the simulation's own notices, and the numbers that no two runs share. Process ids are counted in the order in which they are first seen. */
 export class Normaliser {
   readonly #pids: string[] = [];
 
   heard(heard: Outcome["heard"]): Outcome["heard"] {
     const alike = (answer: Answer): Answer => ({
       ...answer,
-      said: answer.said.map((one) => ("tag" in one ? this.#result(one) : this.#notice(one))),
+      said: answer.said
+        .filter((one) => !("code" in one) || one.code !== SIMULATION_NOTICE)
+        .map((one) => ("tag" in one ? this.#result(one) : this.#notice(one))),
     });
     return Object.fromEntries(
       Object.keys(heard)

@@ -11,15 +11,19 @@ const SILENCE_MS = 120_000;
 /** By oid. The model has no `smallint` (21) or `oid` (26), which `pg_locks` uses. */
 const TYPES: Readonly<Record<number, string>> = {
   16: "boolean",
+  19: "name",
   20: "bigint",
   21: "integer",
   23: "integer",
   25: "text",
   26: "bigint",
   1007: "integer[]",
+  1043: "character varying",
+  1114: "timestamp without time zone",
   1184: "timestamp with time zone",
   1186: "interval",
   1700: "numeric",
+  2205: "regclass",
   2278: "void",
 };
 

@@ -7,13 +7,26 @@ export type Expression =
   | { readonly is: "column"; readonly table: string | null; readonly name: string }
   | { readonly is: "binary"; readonly operator: string; readonly left: Expression; readonly right: Expression }
   | { readonly is: "not" | "null" | "minus"; readonly of: Expression }
-  | { readonly is: "cast"; readonly of: Expression; readonly type: string }
+  | ({ readonly is: "cast"; readonly of: Expression } & TypeName)
+  | {
+      readonly is: "case";
+      readonly whens: readonly (readonly [Expression, Expression])[];
+      readonly otherwise: Expression;
+    }
+  /** `of` equals an element of the array. */
+  | { readonly is: "any"; readonly of: Expression; readonly array: Expression }
   | { readonly is: "call"; readonly name: string; readonly args: readonly Expression[] }
-  | { readonly is: "count" }
+  | { readonly is: "count" | "default" }
   | { readonly is: "scalar" | "exists"; readonly select: Select }
   | { readonly is: "in"; readonly of: Expression; readonly select: Select };
 
-export type Target = "*" | { readonly value: Expression; readonly as: string | null };
+export interface TypeName {
+  readonly type: string;
+  /** The numbers of `varchar(64)` or `numeric(10, 2)`. */
+  readonly modifiers?: readonly number[];
+}
+
+export type Target = "*" | { readonly allOf: string } | { readonly value: Expression; readonly as: string | null };
 export type Assignment = readonly [column: string, value: Expression];
 export type Patience = "wait" | "nowait" | "skip";
 export type Isolation = "read uncommitted" | "read committed" | "repeatable read";
@@ -23,46 +36,76 @@ export interface TableName {
   readonly as: string;
 }
 
-export interface Select {
+export type FromItem = TableName | { readonly select: Select; readonly as: string };
+
+/** A comma or CROSS JOIN has no condition. */
+export interface Join {
+  readonly item: FromItem;
+  readonly on: Expression | null;
+  readonly isLeft: boolean;
+}
+
+export interface With {
+  readonly with?: readonly { readonly name: string; readonly select: Select }[];
+}
+
+export interface Select extends With {
   readonly is: "SELECT";
   readonly targets: readonly Target[];
-  readonly from: TableName | null;
+  readonly from: FromItem | null;
+  readonly joins?: readonly Join[];
   readonly where: Expression | null;
-  readonly order: readonly { readonly by: Expression; readonly descending: boolean }[];
+  readonly order: readonly {
+    readonly by: Expression;
+    readonly descending: boolean;
+    readonly nulls?: "first" | "last";
+  }[];
   readonly limit: Expression | null;
-  readonly locking: { readonly mode: RowMode; readonly patience: Patience } | null;
+  readonly offset?: Expression;
+  readonly locking: { readonly mode: RowMode; readonly patience: Patience; readonly of?: readonly string[] } | null;
 }
 
 export interface OnConflict {
-  readonly column: string | null;
+  /** The columns or the name of a unique key. Null: any key. */
+  readonly key: readonly string[] | string | null;
   /** Null: DO NOTHING. */
   readonly set: readonly Assignment[] | null;
   readonly where: Expression | null;
 }
 
-export interface Insert {
+export interface Insert extends With {
   readonly is: "INSERT";
   readonly table: TableName;
   readonly columns: readonly string[] | null;
-  readonly rows: readonly (readonly Expression[])[];
+  readonly rows: readonly (readonly Expression[])[] | Select;
   readonly conflict: OnConflict | null;
   readonly returning: readonly Target[];
 }
 
-export interface Change {
+export interface Change extends With {
   readonly is: "UPDATE" | "DELETE";
   readonly table: TableName;
   readonly set: readonly Assignment[];
+  /** The tables after FROM or USING. */
+  readonly others: readonly Join[];
   readonly where: Expression | null;
   readonly returning: readonly Target[];
 }
 
-export interface ColumnDefinition {
+export interface IndexDefinition {
+  /** Null: PostgreSQL chooses one. */
+  readonly name: string | null;
+  readonly kind: "primary" | "unique" | "plain";
+  readonly columns: readonly string[];
+}
+
+export interface ColumnDefinition extends TypeName {
   readonly name: string;
-  readonly type: string;
   readonly key: "primary" | "unique" | null;
   readonly notNull: boolean;
   readonly default: Expression | null;
+  /** Its default comes from a sequence. */
+  readonly isSerial?: true;
 }
 
 export type Statement =
@@ -81,6 +124,13 @@ export type Statement =
       readonly name: string;
       readonly lenient: boolean;
       readonly columns: readonly ColumnDefinition[];
+      readonly indexes: readonly IndexDefinition[];
+    }
+  | {
+      readonly is: "CREATE INDEX" | "ALTER TABLE";
+      readonly table: string;
+      readonly lenient: boolean;
+      readonly index: IndexDefinition;
     }
   | { readonly is: "DROP TABLE"; readonly name: string; readonly lenient: boolean };
 

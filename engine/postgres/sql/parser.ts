@@ -1,9 +1,12 @@
 /** Reads the statements of one query. A mistake anywhere in it means that none of them runs. */
-import { fail, leftOut } from "../errors.ts";
+import { isEngine8 } from "../engine8.ts";
+import { fail, unsupported } from "../errors.ts";
 import { LOCK_MODES, type LockMode } from "../modes.ts";
-import type { Assignment, Change, ColumnDefinition, Insert, Isolation, OnConflict, Statement } from "./ast.ts";
-import { arithmetic, clause, expression, relationName, select, tableName, targets, typeName } from "./query.ts";
-import { Tokens, words } from "./tokens.ts";
+import type { Assignment, Change, Expression, Insert, Isolation, OnConflict, Statement } from "./ast.ts";
+import { alterTable, createIndex, createTable } from "./definitions.ts";
+import { words } from "./keywords.ts";
+import { clause, expression, fromList, relationName, select, tableName, targets, withClause } from "./query.ts";
+import { Tokens } from "./tokens.ts";
 
 const OTHER_STATEMENTS =
   words(`alter analyze call checkpoint close cluster comment copy create deallocate declare discard do drop
@@ -31,13 +34,20 @@ const READERS: Readonly<Record<string, (tokens: Tokens) => Statement>> = {
   show: (tokens) => ({ is: "SHOW", name: tokens.name() }),
   "discard all": () => ({ is: "DISCARD ALL" }),
   lock,
-  "create table": (tokens) => ({
-    is: "CREATE TABLE",
-    lenient: tokens.takes("if not exists"),
-    name: relationName(tokens),
-    columns: tokens.inBrackets(() => tokens.list(() => column(tokens))),
-  }),
+  "create table": createTable,
   "drop table": (tokens) => ({ is: "DROP TABLE", lenient: tokens.takes("if exists"), name: relationName(tokens) }),
+};
+
+/** Those that engine 8 does not have. */
+const NEW_READERS: typeof READERS = {
+  with(tokens) {
+    const queries = withClause(tokens);
+    const reader = READERS[tokens.takesOne("select", "insert", "update", "delete") ?? ""] ?? tokens.refuse();
+    return { ...reader(tokens), ...queries };
+  },
+  "create index": (tokens) => createIndex(tokens, "plain"),
+  "create unique index": (tokens) => createIndex(tokens, "unique"),
+  "alter table": alterTable,
 };
 
 export function parse(sql: string): Statement[] {
@@ -46,9 +56,14 @@ export function parse(sql: string): Statement[] {
   while (tokens.next !== undefined) {
     if (tokens.takes(";")) continue;
     const first = tokens.next.typed.toLowerCase();
-    const reader = READERS[tokens.takesOne(...Object.keys(READERS)) ?? ""];
-    if (reader === undefined)
-      return OTHER_STATEMENTS.has(first) ? leftOut(`this ${first.toUpperCase()} statement`) : tokens.refuse();
+    const reader =
+      READERS[tokens.takesOne(...Object.keys(READERS)) ?? ""] ??
+      NEW_READERS[tokens.takesNew(...Object.keys(NEW_READERS)) ?? ""];
+    if (reader === undefined) {
+      const isValid = OTHER_STATEMENTS.has(first) || (!isEngine8() && first === "analyse");
+      if (isValid) unsupported(`this ${first.toUpperCase()} statement`);
+      return isEngine8() || first === "(" ? tokens.refuse() : tokens.reject();
+    }
     statements.push(reader(tokens));
     if (tokens.next !== undefined) tokens.needs(";");
   }
@@ -58,20 +73,20 @@ export function parse(sql: string): Statement[] {
 function ending(tokens: Tokens, is: "COMMIT" | "ROLLBACK"): Statement {
   tokens.takesOne("work", "transaction");
   const more = tokens.takesOne("to", "and chain", "prepared");
-  return more === undefined ? { is } : leftOut(`${is} ${more.toUpperCase()}`);
+  return more === undefined ? { is } : unsupported(`${is} ${more.toUpperCase()}`);
 }
 
 function isolation(tokens: Tokens): Isolation | null {
   if (!tokens.takes("isolation")) return null;
   tokens.needs("level");
-  if (tokens.sees("serializable")) leftOut("SERIALIZABLE");
+  if (tokens.sees("serializable")) unsupported("SERIALIZABLE");
   return tokens.needsOne("read uncommitted", "read committed", "repeatable read");
 }
 
 function set(tokens: Tokens): Statement {
   const local = tokens.takesOne("local", "session") === "local";
   const name = tokens.name();
-  tokens.needsOne("=", "to");
+  if (tokens.takesOne("=", "to") === undefined) tokens.refuse();
   if (tokens.takes("default")) return { is: "SET", name, value: null, local };
   const sign = tokens.takesOne("-") ?? "";
   return {
@@ -92,22 +107,8 @@ function lock(tokens: Tokens): Statement {
   return { is: "LOCK TABLE", name, mode, nowait: tokens.takes("nowait") };
 }
 
-function column(tokens: Tokens): ColumnDefinition {
-  if (tokens.sees("primary key") || tokens.sees("unique")) leftOut("table constraints: write it after its column");
-  let found: ColumnDefinition = {
-    name: tokens.name(),
-    type: typeName(tokens),
-    key: null,
-    notNull: false,
-    default: null,
-  };
-  for (;;) {
-    if (tokens.takes("primary key")) found = { ...found, key: "primary", notNull: true };
-    else if (tokens.takes("unique")) found = { ...found, key: found.key ?? "unique" };
-    else if (tokens.takes("not null")) found = { ...found, notNull: true };
-    else if (tokens.takes("default")) found = { ...found, default: arithmetic(tokens) };
-    else if (!tokens.takes("null")) return found;
-  }
+function valueOrDefault(tokens: Tokens): Expression {
+  return tokens.takesNew("default") === undefined ? expression(tokens) : { is: "default" };
 }
 
 function assignments(tokens: Tokens): Assignment[] {
@@ -115,7 +116,7 @@ function assignments(tokens: Tokens): Assignment[] {
   return tokens.list(() => {
     const name = tokens.name();
     tokens.needs("=");
-    return [name, expression(tokens)];
+    return [name, valueOrDefault(tokens)];
   });
 }
 
@@ -123,35 +124,44 @@ function change(tokens: Tokens, is: Change["is"]): Change {
   if (is === "DELETE") tokens.needs("from");
   const table = tableName(tokens);
   const assigned = is === "UPDATE" ? assignments(tokens) : [];
-  if (tokens.sees("from")) leftOut("joins");
-  return {
-    is,
-    table,
-    set: assigned,
-    where: clause(tokens, "where"),
-    returning: tokens.takes("returning") ? targets(tokens) : [],
-  };
+  if (isEngine8() && tokens.sees("from")) unsupported("joins");
+  const others = tokens.takesNew(is === "UPDATE" ? "from" : "using") === undefined ? [] : fromList(tokens);
+  if (others.some(({ on }) => on !== null)) unsupported(`JOIN in ${is}: use a comma and WHERE`);
+  const where = clause(tokens, "where");
+  if (tokens.sees("limit") || tokens.sees("order")) tokens.reject();
+  return { is, table, set: assigned, others, where, returning: tokens.takes("returning") ? targets(tokens) : [] };
 }
 
 function insert(tokens: Tokens): Insert {
   tokens.needs("into");
   const table = tableName(tokens);
   const columns = tokens.sees("(") ? tokens.inBrackets(() => tokens.list(() => tokens.name())) : null;
-  if (tokens.sees("select")) leftOut("INSERT … SELECT");
-  tokens.needs("values");
-  const rows = tokens.list(() => tokens.inBrackets(() => tokens.list(() => expression(tokens))));
+  const rows = insertedRows(tokens);
   const conflict = tokens.takes("on") ? onConflict(tokens) : null;
   return { is: "INSERT", table, columns, rows, conflict, returning: tokens.takes("returning") ? targets(tokens) : [] };
 }
 
+function insertedRows(tokens: Tokens): Insert["rows"] {
+  if (tokens.takes("select")) return isEngine8() ? unsupported("INSERT … SELECT") : select(tokens);
+  if (tokens.takesNew("default values") !== undefined) return [[]];
+  tokens.needs("values");
+  return tokens.list(() => tokens.inBrackets(() => tokens.list(() => valueOrDefault(tokens))));
+}
+
+function conflictKey(tokens: Tokens): OnConflict["key"] {
+  if (tokens.takes("on constraint")) return isEngine8() ? unsupported("ON CONSTRAINT") : tokens.name();
+  if (!tokens.sees("(")) return null;
+  return tokens.inBrackets(() => (isEngine8() ? [tokens.name()] : tokens.list(() => tokens.name())));
+}
+
 function onConflict(tokens: Tokens): OnConflict {
   tokens.needs("conflict");
-  if (tokens.sees("on constraint")) leftOut("ON CONSTRAINT");
-  const key = tokens.sees("(") ? tokens.inBrackets(() => tokens.name()) : null;
-  if (tokens.needsOne("do nothing", "do update") === "do nothing") return { column: key, set: null, where: null };
+  const key = conflictKey(tokens);
+  if (tokens.seesNew("where")) tokens.refuse();
+  if (tokens.needsOne("do nothing", "do update") === "do nothing") return { key, set: null, where: null };
   if (key === null)
     fail("42601", "ON CONFLICT DO UPDATE requires inference specification or constraint name", {
       hint: "For example, ON CONFLICT (column_name).",
     });
-  return { column: key, set: assignments(tokens), where: clause(tokens, "where") };
+  return { key, set: assignments(tokens), where: clause(tokens, "where") };
 }

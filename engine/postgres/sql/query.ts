@@ -1,7 +1,10 @@
 /** Reads expressions and SELECT, which hold each other. From the operator that binds least to the one that binds most. */
-import { fail, leftOut } from "../errors.ts";
+import { isEngine8 } from "../engine8.ts";
+import { fail, unsupported } from "../errors.ts";
 import { typeOfNumber } from "../values.ts";
-import type { Expression, Select, TableName, Target } from "./ast.ts";
+import type { Expression, FromItem, Join, Select, TableName, Target, With } from "./ast.ts";
+import { NEEDS_AS, words } from "./keywords.ts";
+import { intervalLiteral, typeName } from "./types.ts";
 import type { Tokens } from "./tokens.ts";
 
 type Reader = (tokens: Tokens) => Expression;
@@ -13,6 +16,8 @@ const binary = (operator: string, left: Expression, right: Expression): Expressi
   right,
 });
 
+const isQuoted = (one: Expression): boolean => one.is === "literal" && one.type === "unknown";
+
 function chain(operators: readonly string[], operand: Reader): Reader {
   return (tokens) => {
     let left = operand(tokens);
@@ -23,30 +28,71 @@ function chain(operators: readonly string[], operand: Reader): Reader {
 }
 
 export const expression = chain(["or"], chain(["and"], negation));
-export const arithmetic = chain(["||", "=="], chain(["+", "-"], chain(["*", "/", "%"], signed)));
+const sum = chain(["+", "-"], chain(["*", "/", "%"], atTimeZone));
+const [withBitwise, withoutBitwise] = [chain(["||", "==", "<<", ">>", "&", "|", "#"], sum), chain(["||", "=="], sum)];
+export const arithmetic: Reader = (tokens) => (isEngine8() ? withoutBitwise : withBitwise)(tokens);
+
+const COMPARISONS = ["=", "<>", "!=", "<", "<=", ">", ">="];
+const LIKE = { like: "~~", "not like": "!~~", ilike: "~~*", "not ilike": "!~~*" };
+const NULL: Expression = { is: "literal", type: "unknown", text: null };
+const call = (name: string, ...args: readonly Expression[]): Expression => ({ is: "call", name, args });
+const quoted = (text: string): Expression => ({ is: "literal", type: "unknown", text });
 
 function negation(tokens: Tokens): Expression {
   if (tokens.takes("not")) return { is: "not", of: negation(tokens) };
   const left = membership(tokens);
-  const operator = tokens.takesOne("=", "<>", "!=", "<", "<=", ">", ">=");
-  const of = operator === undefined ? left : binary(operator === "!=" ? "<>" : operator, left, membership(tokens));
+  const operator = tokens.takesOne(...COMPARISONS);
+  const of = operator === undefined ? left : comparison(tokens, operator, left);
   if (!tokens.takes("is")) return of;
   const isNegated = tokens.takes("not");
-  if (tokens.takesOne("true", "false") !== undefined) leftOut("IS TRUE and IS FALSE");
+  if (tokens.takesOne("true", "false") !== undefined) unsupported("IS TRUE and IS FALSE");
   tokens.needs("null");
   return isNegated ? { is: "not", of: { is: "null", of } } : { is: "null", of };
 }
 
+function comparison(tokens: Tokens, operator: string, left: Expression): Expression {
+  if (operator === "=" && tokens.takesNew("any") !== undefined)
+    return tokens.inBrackets(() =>
+      tokens.takes("select")
+        ? { is: "in", of: left, select: select(tokens) }
+        : { is: "any", of: left, array: expression(tokens) },
+    );
+  const right = membership(tokens);
+  if (COMPARISONS.some((another) => tokens.sees(another))) tokens.reject();
+  return binary(operator === "!=" ? "<>" : operator, left, right);
+}
+
 function membership(tokens: Tokens): Expression {
   const of = arithmetic(tokens);
+  const like = tokens.takesNew(...(Object.keys(LIKE) as (keyof typeof LIKE)[]));
+  if (like !== undefined) return binary(LIKE[like], of, arithmetic(tokens));
+  const between = tokens.takesNew("between", "not between");
+  if (between !== undefined) {
+    const low = arithmetic(tokens);
+    tokens.needs("and");
+    return between === "between"
+      ? binary("and", binary(">=", of, low), binary("<=", of, arithmetic(tokens)))
+      : binary("or", binary("<", of, low), binary(">", of, arithmetic(tokens)));
+  }
   const word = tokens.takesOne("in", "not in");
   if (word === undefined) return of;
   const test = tokens.inBrackets((): Expression => {
     if (tokens.takes("select")) return { is: "in", of, select: select(tokens) };
-    if (of.is !== "column" && of.is !== "literal") leftOut("IN with a list after anything but a column or a constant");
-    return tokens.list(() => binary("=", of, expression(tokens))).reduce((a, b) => binary("or", a, b));
+    if (of.is !== "column" && of.is !== "literal")
+      unsupported("IN with a list after anything but a column or a constant");
+    const list = tokens.list(() => expression(tokens));
+    // PostgreSQL gives the whole list one type, which can change what a quoted constant means.
+    if (!isEngine8() && isQuoted(of) && list.some(isQuoted) && !list.every(isQuoted))
+      unsupported("IN with a quoted constant and a list of mixed types");
+    return list.map((item) => binary("=", of, item)).reduce((a, b) => binary("or", a, b));
   });
   return word === "in" ? test : { is: "not", of: test };
+}
+
+function atTimeZone(tokens: Tokens): Expression {
+  let of = signed(tokens);
+  while (tokens.takesNew("at time zone") !== undefined) of = call("timezone", signed(tokens), of);
+  return of;
 }
 
 function signed(tokens: Tokens): Expression {
@@ -55,9 +101,10 @@ function signed(tokens: Tokens): Expression {
     const of = signed(tokens);
     return isNumber && of.is === "literal" ? number(`-${of.text}`) : { is: "minus", of };
   }
+  if (tokens.seesNew("+") && tokens.peek(1)?.kind !== "number") tokens.refuse();
   tokens.takes("+");
   let of = atom(tokens);
-  while (tokens.takes("::")) of = { is: "cast", of, type: typeName(tokens) };
+  while (tokens.takes("::")) of = { is: "cast", of, ...typeName(tokens) };
   return of;
 }
 
@@ -75,7 +122,13 @@ function literal(tokens: Tokens): Expression | null {
 function atom(tokens: Tokens): Expression {
   if (/^\$\d/.test(tokens.next?.typed ?? "")) fail("42P02", `there is no parameter ${tokens.next?.typed}`);
   if (tokens.takes("count ( * )")) return { is: "count" };
-  if (tokens.takes("current_timestamp")) return { is: "call", name: "current_timestamp", args: [] };
+  if (tokens.takesNew("current_schema ( )") !== undefined) return call("current_schema");
+  const value =
+    tokens.takesOne("current_timestamp") ?? tokens.takesNew("localtimestamp", "current_user", "current_schema");
+  if (value !== undefined) return call(value);
+  if (tokens.takesNew("case") !== undefined) return conditional(tokens);
+  const special = Object.entries(SPECIAL_CALLS).find(([name]) => tokens.seesNew(`${name} (`));
+  if (special !== undefined && tokens.takes(special[0])) return tokens.inBrackets(() => special[1](tokens));
   if (tokens.sees("exists ( select") || tokens.sees("( select")) {
     const is = tokens.takes("exists") ? "exists" : "scalar";
     return tokens.inBrackets(() => {
@@ -86,38 +139,90 @@ function atom(tokens: Tokens): Expression {
   return tokens.sees("(") ? tokens.inBrackets(() => expression(tokens)) : (literal(tokens) ?? named(tokens));
 }
 
+/** Calls whose arguments are not a plain list. */
+const SPECIAL_CALLS: Readonly<Record<string, Reader>> = {
+  cast(tokens) {
+    const of = expression(tokens);
+    tokens.needs("as");
+    return { is: "cast", of, ...typeName(tokens) };
+  },
+  extract: (tokens) =>
+    tokens.takes("epoch from")
+      ? call("extract", expression(tokens))
+      : unsupported("extracting a field other than epoch"),
+  make_interval(tokens) {
+    const names = ["days =>", "hours =>", "mins =>", "secs =>"];
+    const given = new Map(
+      tokens.list(() => [
+        tokens.takesOne(...names) ?? unsupported("these arguments of make_interval"),
+        expression(tokens),
+      ]),
+    );
+    return call("make_interval", ...names.map((name) => given.get(name) ?? number("0")));
+  },
+};
+
+function conditional(tokens: Tokens): Expression {
+  const subject = tokens.sees("when") ? null : expression(tokens);
+  if (subject !== null && subject.is !== "column") unsupported("CASE with a subject that is not a column");
+  const whens: [Expression, Expression][] = [];
+  do {
+    tokens.needs("when");
+    const test = expression(tokens);
+    tokens.needs("then");
+    whens.push([subject === null ? test : binary("=", subject, test), expression(tokens)]);
+  } while (tokens.sees("when"));
+  const otherwise = clause(tokens, "else") ?? NULL;
+  tokens.needs("end");
+  return { is: "case", whens, otherwise };
+}
+
+/** Takes the name of the only schema, quoted or not, if so many names follow it. */
+function skipSchema(tokens: Tokens, names: number): void {
+  const isThere = tokens.next?.text === "public" && tokens.next.kind !== "string" && tokens.peek(1)?.typed === ".";
+  if (!isEngine8() && isThere && (names === 1 || tokens.peek(3)?.typed === "."))
+    tokens.needs(`${tokens.next?.typed.toLowerCase()} .`);
+}
+
 function named(tokens: Tokens): Expression {
+  if (!isEngine8() && tokens.sees("interval") && tokens.peek(1)?.kind === "string")
+    return { is: "cast", of: quoted(intervalLiteral(tokens)), type: "interval" };
+  if (tokens.seesNew("timestamp with") || tokens.seesNew("timestamp without")) {
+    const type = typeName(tokens);
+    return { is: "cast", of: quoted(tokens.takesKind("string") ?? tokens.refuse()), ...type };
+  }
   tokens.takes("pg_catalog .");
+  skipSchema(tokens, 2);
   const name = tokens.name();
   if (tokens.takes("( )")) return { is: "call", name, args: [] };
-  if (tokens.sees("("))
-    return { is: "call", name, args: tokens.inBrackets(() => tokens.list(() => expression(tokens))) };
-  if (tokens.sees(". *")) leftOut(`${name}.*`);
-  if (tokens.takes(".")) return { is: "column", table: name, name: tokens.name() };
+  if (tokens.sees("(")) return call(name, ...tokens.inBrackets(() => tokens.list(() => expression(tokens))));
+  if (tokens.sees(". *")) unsupported(`${name}.*`);
+  if (tokens.takes("."))
+    return { is: "column", table: name, name: (isEngine8() ? null : tokens.takesKind("word")) ?? tokens.name() };
   const text = tokens.takesKind("string");
   return text === null
     ? { is: "column", table: null, name }
     : { is: "cast", of: { is: "literal", type: "unknown", text }, type: name };
 }
 
-export function typeName(tokens: Tokens): string {
-  const name = tokens.takes("timestamp with time zone") ? "timestamptz" : tokens.name();
-  return tokens.sees("(") ? leftOut(`the type ${name} with a length`) : name;
-}
-
 export function targets(tokens: Tokens): Target[] {
-  return tokens.list(() => {
+  return tokens.list((): Target => {
     if (tokens.takes("*")) return "*";
+    skipSchema(tokens, 2);
+    if (!isEngine8() && tokens.peek(1)?.typed === "." && tokens.peek(2)?.typed === "*") {
+      const allOf = tokens.name();
+      tokens.needs(". *");
+      return { allOf };
+    }
     const value = expression(tokens);
-    return {
-      value,
-      as: tokens.takes("as") ? (tokens.takesKind("word", "name") ?? tokens.refuse()) : tokens.takesName(),
-    };
+    if (tokens.takes("as")) return { value, as: tokens.takesKind("word", "name") ?? tokens.refuse() };
+    const continues = !isEngine8() && NEEDS_AS.has(tokens.next?.typed.toLowerCase() ?? "");
+    return { value, as: continues ? null : tokens.takesName() };
   });
 }
 
 export function relationName(tokens: Tokens): string {
-  tokens.takesOne("public .", "pg_catalog .");
+  if (tokens.takesOne("public .", "pg_catalog .") === undefined) skipSchema(tokens, 1);
   return tokens.name();
 }
 
@@ -131,27 +236,100 @@ export function clause(tokens: Tokens, word: string): Expression | null {
   return tokens.takes(word) ? expression(tokens) : null;
 }
 
+/** The list of a WITH clause, after that word. */
+export function withClause(tokens: Tokens): With {
+  if (tokens.sees("recursive")) unsupported("WITH RECURSIVE");
+  const queries = tokens.list(() => {
+    const name = tokens.name();
+    tokens.needs("as");
+    tokens.takes("materialized");
+    return { name, select: subquery(tokens) };
+  });
+  return { with: queries };
+}
+
+function subquery(tokens: Tokens): Select {
+  return tokens.inBrackets(() => {
+    tokens.needs("select");
+    return select(tokens);
+  });
+}
+
+const CLAUSES = words("where order limit offset for )");
+
 /** After its first word. */
 export function select(tokens: Tokens): Select {
-  const wanted = tokens.next === undefined || tokens.sees("from") || tokens.sees(";") ? [] : targets(tokens);
-  if (tokens.sees("from (")) leftOut("subqueries in FROM");
-  const from = tokens.takes("from") ? tableName(tokens) : null;
-  if (from !== null && (tokens.sees(",") || tokens.sees("("))) leftOut("joins and functions in FROM");
+  const isEmpty =
+    tokens.next === undefined ||
+    tokens.sees("from") ||
+    tokens.sees(";") ||
+    (!isEngine8() && CLAUSES.has(tokens.next.typed.toLowerCase()));
+  const wanted = isEmpty ? [] : targets(tokens);
+  const [first, ...joins] = tokens.takes("from") ? fromList(tokens) : [];
   const where = clause(tokens, "where");
   const order = tokens.takes("order") ? ordering(tokens) : [];
-  const limit = clause(tokens, "limit");
+  const early = limits(tokens);
   const locking = tokens.takes("for") ? lockingClause(tokens) : null;
-  return { is: "SELECT", targets: wanted, from, where, order, locking, limit: limit ?? clause(tokens, "limit") };
+  const { limit, ...offset } = early.limit === null && early.offset === undefined ? limits(tokens) : early;
+  const from = first?.item ?? null;
+  return {
+    is: "SELECT",
+    targets: wanted,
+    from,
+    where,
+    order,
+    locking,
+    limit,
+    ...offset,
+    ...(joins.length > 0 && { joins }),
+  };
+}
+
+export function fromList(tokens: Tokens): Join[] {
+  const joins: Join[] = [{ item: fromItem(tokens), on: null, isLeft: false }];
+  if (isEngine8() && (tokens.sees(",") || tokens.sees("("))) unsupported("joins and functions in FROM");
+  let hasComma = false;
+  for (;;) {
+    const kind = tokens.takesNew(",", "cross join", "join", "inner join", "left join", "left outer join");
+    if (kind === undefined) return joins;
+    // JOIN binds tighter than a comma, which a flat list cannot express.
+    if (hasComma && kind !== ",") unsupported("JOIN after a comma");
+    hasComma = kind === ",";
+    const item = fromItem(tokens);
+    const on = hasComma || kind === "cross join" ? null : (clause(tokens, "on") ?? tokens.refuse());
+    joins.push({ item, on, isLeft: kind.startsWith("left") });
+  }
+}
+
+function fromItem(tokens: Tokens): FromItem {
+  if (!tokens.sees("(")) return tableName(tokens);
+  if (isEngine8()) unsupported("subqueries in FROM");
+  if (!tokens.sees("( select")) tokens.refuse();
+  const query = subquery(tokens);
+  return { select: query, as: (tokens.takes("as") ? tokens.name() : tokens.takesName()) ?? "unnamed_subquery" };
+}
+
+function limits(tokens: Tokens): Pick<Select, "limit" | "offset"> {
+  const limit = clause(tokens, "limit");
+  if (!tokens.seesNew("offset")) return { limit };
+  return { offset: clause(tokens, "offset") as Expression, limit: limit ?? clause(tokens, "limit") };
 }
 
 function ordering(tokens: Tokens): Select["order"] {
   tokens.needs("by");
-  return tokens.list(() => ({ by: expression(tokens), descending: tokens.takesOne("asc", "desc") === "desc" }));
+  return tokens.list(() => {
+    const key = { by: expression(tokens), descending: tokens.takesOne("asc", "desc") === "desc" };
+    const nulls = tokens.takesNew("nulls first", "nulls last");
+    return nulls === undefined ? key : { ...key, nulls: nulls === "nulls first" ? "first" : "last" };
+  });
 }
 
 function lockingClause(tokens: Tokens): Select["locking"] {
+  if (tokens.seesNew("read")) tokens.refuse();
   const mode = tokens.needsOne("update", "no key update", "share", "key share");
+  const tables = tokens.takesNew("of") === undefined ? {} : { of: tokens.list(() => tokens.name()) };
   const patience = tokens.takesOne("nowait", "skip") ?? "wait";
-  if (patience === "skip") tokens.needs("locked");
-  return { mode, patience };
+  if (patience === "skip") tokens.needsOne("locked");
+  if (tokens.sees("nowait") || tokens.sees("skip")) tokens.reject();
+  return { mode, patience, ...tables };
 }

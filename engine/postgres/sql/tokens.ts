@@ -1,70 +1,20 @@
-/** SQL as tokens, and a cursor over them. */
-import { fail, leftOut } from "../errors.ts";
+/** A cursor over the tokens of a query. */
+import { isInCatalog } from "../catalog.ts";
+import { isEngine8 } from "../engine8.ts";
+import { fail, unsupported } from "../errors.ts";
+import { ENGINE_8, RESERVED, words } from "./keywords.ts";
+import { type Token, tokensOf } from "./lexer.ts";
 
-export interface Token {
-  readonly kind: "word" | "name" | "string" | "number" | "sign";
-  /** A word in lower case; a string or a quoted name without its quotes. */
-  readonly text: string;
-  readonly typed: string;
-}
-
-/** Parser and evaluator recurse, so this bounds their stacks. */
-const TOKENS_MAX = 1_000;
 const DEPTH_MAX = 50;
-const LENGTH_MAX = 100_000;
-
-const TOKEN =
-  /\s+|--.*|\/\*[^]*?\*\/|(?<word>[a-z_\u0080-\uffff][\w$\u0080-\uffff]*)|(?<number>\d+\.?\d*|\.\d+)|'(?<string>(?:[^']|'')*)'(?!')|"(?<name>(?:[^"]|"")*)"(?!")|(?<sign>\/\*|::|[<>!=]=|=>|<>|\|\||\$\d+|[^])/giy;
-const UNTERMINATED = new Map([
-  ["'", "quoted string"],
-  ['"', "quoted identifier"],
-  ["/*", "/* comment"],
-]);
-
-export const words = (text: string): ReadonlySet<string> => new Set(text.split(/\s+/));
-
-/** Where one of these does not fit, the statement may well be right. */
-const BEYOND =
-  words(`all any array between case cast check collate constraint cross current_date current_user default distinct except fetch
-  foreign full group having ilike inner intersect join lateral left like natural offset only references right similar union using
-  window with [ ^ ~ & | # @ $ . =>`);
-const BEYOND_UNRESERVED = words("at cascade chain filter generated nulls of over read zone");
-const RESERVED =
-  words(`and as asc create desc do else end false for from in into is limit not null on or order primary returning
-  select table then to true unique user when where`);
-
-function tokensOf(sql: string): Token[] {
-  if (sql.length > LENGTH_MAX) leftOut(`queries of more than ${LENGTH_MAX} characters`);
-  const tokens: Token[] = [];
-  for (const { 0: typed, groups = {}, index } of sql.matchAll(TOKEN)) {
-    const [kind, text] = Object.entries<string | undefined>(groups).find(([, found]) => found !== undefined) ?? [];
-    if (text === undefined) continue;
-    if (UNTERMINATED.has(typed))
-      fail("42601", `unterminated ${UNTERMINATED.get(typed)} at or near "${sql.slice(index)}"`);
-    if (typed === '""') fail("42601", 'zero-length delimited identifier at or near """"');
-    if (kind === "number") refuseJunk(typed, sql.slice(index + typed.length));
-    const quote = kind === "name" ? '"' : "'";
-    tokens.push({
-      kind: kind as Token["kind"],
-      typed,
-      text: kind === "word" ? text.toLowerCase() : text.replaceAll(quote + quote, quote),
-    });
-    if (tokens.length > TOKENS_MAX) leftOut(`queries of more than ${TOKENS_MAX} tokens`);
-  }
-  return tokens;
-}
-
-function refuseJunk(digits: string, rest: string): void {
-  const [junk] = /^[a-z_]\w*/i.exec(rest) ?? [];
-  if (junk === undefined) return;
-  if (/^([e_ob]\d|x[\da-f])/i.test(junk)) leftOut("numbers that are not plain digits");
-  fail("42601", `trailing junk after numeric literal at or near "${digits}${junk}"`);
-}
+/** Every statement needs more after these. Most other keywords can also be a name or a label. */
+const NEEDS_MORE = words("from for skip where by into , ( = < > + - / . ::");
 
 export class Tokens {
   readonly #all: readonly Token[];
   #at = 0;
   #depth = 0;
+  /** The position after the last token that was taken for a name. */
+  #namesUntil = -1;
 
   constructor(sql: string) {
     this.#all = tokensOf(sql);
@@ -85,6 +35,20 @@ export class Tokens {
     return isThere;
   }
 
+  /** For syntax that engine 8 does not have. */
+  seesNew(phrase: string): boolean {
+    return !isEngine8() && this.sees(phrase);
+  }
+
+  takesNew<Phrase extends string>(...phrases: readonly Phrase[]): Phrase | undefined {
+    return isEngine8() ? undefined : this.takesOne(...phrases);
+  }
+
+  /** The token so many places after the next one. */
+  peek(ahead: number): Token | undefined {
+    return this.#all[this.#at + ahead];
+  }
+
   takesOne<Phrase extends string>(...phrases: readonly Phrase[]): Phrase | undefined {
     return phrases.find((phrase) => this.takes(phrase));
   }
@@ -93,7 +57,7 @@ export class Tokens {
     for (const word of phrase.split(" ")) if (!this.takes(word)) this.refuse();
   }
 
-  /** The error names the first word with which none of them goes on. */
+  /** PostgreSQL must allow nothing else here. The error names the first word with which none of them goes on. */
   needsOne<Phrase extends string>(...phrases: readonly Phrase[]): Phrase {
     const found = this.takesOne(...phrases);
     if (found !== undefined) return found;
@@ -101,7 +65,7 @@ export class Tokens {
       phrase.split(" ").findIndex((word, i) => this.#all[this.#at + i]?.text !== word),
     );
     this.#at += Math.max(0, ...fitting);
-    return this.refuse();
+    return isEngine8() ? this.refuse() : this.reject();
   }
 
   takesKind(...kinds: readonly Token["kind"][]): string | null {
@@ -113,7 +77,10 @@ export class Tokens {
 
   takesName(): string | null {
     const text = this.next?.text ?? "";
-    return RESERVED.has(text) || BEYOND.has(text) ? this.takesKind("name") : this.takesKind("word", "name");
+    const isReserved = isEngine8() ? ENGINE_8.reserved.has(text) || ENGINE_8.beyond.has(text) : RESERVED.has(text);
+    const name = isReserved ? this.takesKind("name") : this.takesKind("word", "name");
+    if (name !== null) this.#namesUntil = this.#at;
+    return name;
   }
 
   name(): string {
@@ -128,18 +95,53 @@ export class Tokens {
 
   inBrackets<Inner>(inner: () => Inner): Inner {
     this.needs("(");
-    if (++this.#depth > DEPTH_MAX) leftOut(`brackets more than ${DEPTH_MAX} deep`);
+    if (++this.#depth > DEPTH_MAX) unsupported(`brackets more than ${DEPTH_MAX} deep`);
     const found = inner();
-    this.#depth -= 1;
     this.needs(")");
+    this.#depth -= 1;
     return found;
   }
 
+  /**
+   * Ends with the next token, which this parser cannot take. The parser knows only part of PostgreSQL's grammar, and the
+   * rest begins with a keyword or a sign. So it reports a syntax error only where neither can be the cause.
+   */
   refuse(): never {
     const { next } = this;
-    if (next === undefined) return fail("42601", "syntax error at end of input");
-    const typed = next.typed.toLowerCase();
-    if (BEYOND.has(typed) || BEYOND_UNRESERVED.has(typed)) leftOut(`"${next.typed}" at this place`);
-    return fail("42601", `syntax error at or near "${next.typed}"`);
+    if (isEngine8()) {
+      const typed = next?.typed.toLowerCase() ?? "";
+      if (ENGINE_8.beyond.has(typed) || ENGINE_8.beyondUnreserved.has(typed))
+        unsupported(`"${next?.typed}" at this place`);
+    } else if (!this.#isCertainlyWrong()) {
+      const excerpt = this.#all.slice(Math.max(0, this.#at - 2), this.#at + 2).map(({ typed }) => typed);
+      unsupported(
+        `the syntax near "${excerpt.join(" ")}"`,
+        "If PostgreSQL does not accept it either, it is a syntax error.",
+      );
+    }
+    return this.reject();
   }
+
+  /** Ends with a syntax error at the next token, which PostgreSQL is known to reject. */
+  reject(): never {
+    return fail(
+      "42601",
+      `syntax error at ${this.next === undefined ? "end of input" : `or near "${this.next.typed}"`}`,
+    );
+  }
+
+  #isCertainlyWrong(): boolean {
+    const [previous, next] = [this.#all[this.#at - 1], this.next];
+    const afterName = this.#namesUntil === this.#at && isKeyword(previous);
+    if (next === undefined || next.typed === ";")
+      return this.#depth > 0 || (!afterName && NEEDS_MORE.has(previous?.typed.toLowerCase() ?? ""));
+    if (next.typed === ")") return this.#depth === 0;
+    // A string can follow a type, and continue another string on the next line.
+    if (next.kind === "sign" || next.kind === "string" || isKeyword(next)) return false;
+    return !afterName;
+  }
+}
+
+function isKeyword(token: Token | undefined): boolean {
+  return token?.kind === "word" && isInCatalog("keyword", token.text);
 }

@@ -3,7 +3,7 @@ import { type Came, type ClientState, PostgresClient } from "../../postgres/clie
 import { printed } from "../../postgres/printing.ts";
 import type { Answer } from "../../postgres/protocol.ts";
 import type { ConsoleInput, ProcessId } from "../../sim/command.ts";
-import type { Env, Input, Process, Stamp } from "../../sim/process.ts";
+import { type Env, type Input, predates, type Process, type Stamp } from "../../sim/process.ts";
 import { nearest } from "../../sim/timers.ts";
 
 export interface PsqlConfig {
@@ -81,7 +81,10 @@ export class Psql implements Process {
   #meta([command, , , host = "-", port = "5432"]: readonly string[]): string {
     const { servers, hasPool } = this.#config;
     if (command === "\\?") return HELP;
-    if (command !== "\\q" && command !== "\\c") return `Lockstep's psql leaves out ${command}. Try \\? for help.`;
+    const refusal = predates(9, this.#env)
+      ? `Lockstep's psql leaves out ${command}`
+      : `${command} is not supported in this simulation`;
+    if (command !== "\\q" && command !== "\\c") return `${refusal}. Try \\? for help.`;
     const server = servers.indexOf(host as ProcessId);
     if (host !== "-" && server < 0)
       return `could not translate host name "${host}" to address: Name or service not known`;

@@ -97,8 +97,8 @@ describe("psql", () => {
     ["deep brackets", `SELECT ${"(".repeat(900)}`],
     ["a long sum", `SELECT ${"1+".repeat(9_000)}1`],
     ["a long text", `SELECT '${"x".repeat(200_000)}'`],
-  ])("says that it leaves out %s", (_, sql) => {
-    expect(typed(sql)).toContain("0A000: Lockstep's PostgreSQL leaves out");
+  ])("says that it does not support %s", (_, sql) => {
+    expect(typed(sql)).toContain("0A000: not supported in this simulation");
   });
 });
 

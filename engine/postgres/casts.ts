@@ -1,0 +1,102 @@
+/** Expressions whose types are settled, and the conversions between those types. */
+import { isEngine8 } from "./engine8.ts";
+import { fail, unsupported } from "./errors.ts";
+import { roundedQuotient, scaled, withPrecision } from "./numeric.ts";
+import {
+  fromText,
+  inRange,
+  INSTANT,
+  isInteger,
+  isString,
+  isTimestamp,
+  type Row,
+  TIMESTAMP,
+  toText,
+  type Type,
+  type Value,
+  VARCHAR,
+} from "./values.ts";
+
+export interface Typed {
+  readonly type: Type;
+  readonly of: (row: Row) => Value;
+}
+
+/** 2000-01-01, from which PostgreSQL counts, and away from which it rounds. */
+const POSTGRES_EPOCH = 946_684_800_000_000n;
+
+export const constant = (type: Type, value: Value): Typed => ({ type, of: () => value });
+
+/** Null if any operand is. */
+export function strict(type: Type, operands: readonly Typed[], calculate: (...values: never[]) => Value): Typed {
+  return {
+    type,
+    of: (row) => {
+      const values = operands.map(({ of }) => of(row));
+      return values.includes(null) ? null : calculate(...(values as never[]));
+    },
+  };
+}
+
+export function isImplicit(from: Type, to: Type): boolean {
+  if (from === "name" && to === VARCHAR) return false;
+  if (from === to || from === "unknown" || (isString(from) && isString(to))) return true;
+  if (from === "regclass") return to === "bigint";
+  return (isInteger(from) && (to === "bigint" || to === "numeric")) || (from === TIMESTAMP && to === INSTANT);
+}
+
+export function commonType(all: readonly Typed[]): Type | undefined {
+  const known = all.map(({ type }) => type).filter((type) => type !== "unknown");
+  return known.length === 0 ? "text" : known.find((to) => known.every((from) => isImplicit(from, to)));
+}
+
+/** The conversions that an assignment allows. Null for any other. */
+export function converted(from: Typed, to: Type): Typed | null {
+  if (from.type === to) return from;
+  if (from.type === "unknown") return constant(to, fromText(from.of([]) as string | null, to));
+  if (from.type === "regclass" && !isInteger(to)) unsupported("this use of the type regclass");
+  if ((isInteger(from.type) || from.type === "regclass") && isInteger(to))
+    return strict(to, [from], (value: bigint) => inRange(value, to));
+  if (from.type === "numeric" && isInteger(to)) {
+    if (isEngine8()) unsupported("arithmetic with the type numeric");
+    return strict(to, [from], (value: string) => inRange(scaled(value, 0), to));
+  }
+  if (isTimestamp(from.type) && isTimestamp(to)) return { ...from, type: to };
+  if (!isString(to) && !isImplicit(from.type, to)) return null;
+  return strict(to, [from], (value: Value) => (typeof value === "boolean" ? String(value) : toText(value, from.type)));
+}
+
+export function cast(from: Typed, to: Type): Typed {
+  if (isString(from.type)) return strict(to, [from], (text: string) => fromText(text, to));
+  if (from.type === "boolean" && to === "integer") return strict(to, [from], BigInt);
+  if (from.type === "integer" && to === "boolean") return strict(to, [from], Boolean);
+  return converted(from, to) ?? fail("42846", `cannot cast type ${from.type} to ${to}`);
+}
+
+export function argumentOf(what: string, given: Typed, type: Type): Typed {
+  return converted(given, type) ?? fail("42804", `argument of ${what} must be type ${type}, not type ${given.type}`);
+}
+
+/** Applies the length or precision of `varchar(64)`, `timestamp(3)` or `numeric(10, 2)`. */
+export function withModifiers(
+  value: Typed,
+  modifiers: readonly number[] | undefined,
+  by: "cast" | "assignment",
+): Typed {
+  if (modifiers === undefined) return value;
+  const { type } = value;
+  const [size = 0, scale = 0] = modifiers;
+  if (type === VARCHAR && modifiers.length === 1 && size > 0 && size <= 1_000_000)
+    return strict(type, [value], (text: string) => {
+      const characters = Array.from(text);
+      const isCut = by === "cast" || characters.slice(size).every((character) => character === " ");
+      return isCut ? characters.slice(0, size).join("") : fail("22001", `value too long for type ${type}(${size})`);
+    });
+  if (isTimestamp(type) && modifiers.length === 1 && size <= 6) {
+    const unit = 10n ** BigInt(6 - size);
+    return strict(type, [value], (at: bigint) => roundedQuotient(at - POSTGRES_EPOCH, unit) * unit + POSTGRES_EPOCH);
+  }
+  if (type === "numeric" && modifiers.length <= 2 && size > 0 && size <= 100 && scale <= size)
+    return strict(type, [value], (text: string) => withPrecision(text, size, scale));
+  return unsupported(`the type ${type}(${modifiers.join(", ")})`);
+}

@@ -1,0 +1,130 @@
+/** Settles the names and types of an expression, and returns the function that evaluates it. */
+import { aggregate, isAggregate } from "./aggregates.ts";
+import { argumentOf, cast, constant, strict, type Typed, withModifiers } from "./casts.ts";
+import { isEngine8 } from "./engine8.ts";
+import { fail, unsupported } from "./errors.ts";
+import type { Execution } from "./execution.ts";
+import { call, unified } from "./functions.ts";
+import { operate } from "./operators.ts";
+import { regclass, regclassName } from "./regclass.ts";
+import { columnIn, type Plan, type Scope } from "./scope.ts";
+import type { Expression, Select } from "./sql/ast.ts";
+import { fromText, type Row, typeNamed, type Value } from "./values.ts";
+
+export interface Context {
+  readonly run: Execution;
+  readonly scope: Scope;
+  /** @param needed so many rows tell the caller all that it asks */
+  readonly subquery: (select: Select, scope: Scope, needed?: number) => Plan;
+}
+
+export function typeOf(context: Context, expression: Expression): Typed {
+  const { run, scope, subquery } = context;
+  const inner = (one: Expression): Typed => typeOf(context, one);
+  if (isAggregate(expression) && (expression.is === "count" || !isEngine8())) return aggregated(context, expression);
+  switch (expression.is) {
+    case "literal":
+      return constant(expression.type, fromText(expression.text, expression.type));
+    case "column":
+      return columnIn(scope, expression.table, expression.name);
+    case "binary":
+      return operate(expression.operator, inner(expression.left), inner(expression.right));
+    case "minus":
+      return operate("*", inner(expression.of), constant("integer", -1n));
+    case "not":
+      return strict("boolean", [argumentOf("NOT", inner(expression.of), "boolean")], (value: boolean) => !value);
+    case "null": {
+      const { of } = inner(expression.of);
+      return { type: "boolean", of: (row) => of(row) === null };
+    }
+    case "cast": {
+      const value = inner(expression.of);
+      if (expression.type === "regclass" && !isEngine8()) return regclass(run, value);
+      const type = typeNamed(expression.type);
+      const from = value.type === "regclass" && type === "text" ? regclassName(run, value) : value;
+      return withModifiers(cast(from, type), expression.modifiers, "cast");
+    }
+    case "case":
+      return conditional(expression, inner);
+    case "call":
+      return call(run, expression.name, expression.args.map(inner));
+    case "count":
+    case "default":
+      return unsupported("DEFAULT in this place");
+    case "exists": {
+      const { rows } = subquery(expression.select, scope, 1);
+      return { type: "boolean", of: () => [...rows()].length > 0 };
+    }
+    case "scalar":
+      return scalar(subquery(expression.select, scope, 2));
+    case "in":
+      return inQuery(inner(expression.of), subquery(expression.select, scope));
+    case "any":
+      return inArray(inner(expression.of), inner(expression.array));
+  }
+}
+
+/** Whether the expression or a part of it passes the test, not counting its subqueries. */
+export function contains(expression: Expression, test: (part: Expression) => boolean): boolean {
+  const isExpression = (part: unknown): part is Expression =>
+    typeof part === "object" && part !== null && "is" in part && part.is !== "SELECT";
+  return (
+    test(expression) ||
+    Object.values(expression)
+      .flat(2)
+      .some((part: unknown) => isExpression(part) && contains(part, test))
+  );
+}
+
+function aggregated(context: Context, expression: Expression): Typed {
+  const { aggregated: rows, ...scope } = context.scope;
+  if (rows === undefined)
+    unsupported(isEngine8() ? "count(*) beside or inside anything else" : "an aggregate in this place");
+  if (expression.is !== "call") return aggregate("count", [constant("boolean", true)], rows);
+  return aggregate(
+    expression.name,
+    expression.args.map((one) => typeOf({ ...context, scope }, one)),
+    rows,
+  );
+}
+
+function conditional({ whens, otherwise }: Expression & { is: "case" }, inner: (one: Expression) => Typed): Typed {
+  const tests = whens.map(([test]) => argumentOf("CASE/WHEN", inner(test), "boolean"));
+  // PostgreSQL resolves the type with ELSE first.
+  const results = unified("CASE", [otherwise, ...whens.map(([, result]) => result)].map(inner));
+  const of = (row: Row): Value => results[tests.findIndex((test) => test.of(row) === true) + 1]?.of(row) ?? null;
+  return { type: (results[0] as Typed).type, of };
+}
+
+function scalar({ columns: [column, another], rows }: Plan): Typed {
+  if (column === undefined || another !== undefined) return fail("42601", "subquery must return only one column");
+  const of = (): Value => {
+    const [first, second] = [...rows()];
+    return second
+      ? fail("21000", "more than one row returned by a subquery used as an expression")
+      : (first?.[0] ?? null);
+  };
+  return { type: column.type, of };
+}
+
+function inQuery(sought: Typed, { columns: [column, another], rows }: Plan): Typed {
+  if (column === undefined || another !== undefined)
+    return fail("42601", `subquery has too ${column ? "many" : "few"} columns`);
+  const equal = operate("=", sought, { type: column.type, of: (row) => row.at(-1) ?? null });
+  const of = (row: Row): Value => {
+    const tests = [...rows()].map((other) => equal.of([...row, ...other]));
+    return tests.includes(true) || (tests.includes(null) ? null : false);
+  };
+  return { type: "boolean", of };
+}
+
+/** The only arrays are those of `pg_blocking_pids`. */
+function inArray(sought: Typed, array: Typed): Typed {
+  if (array.type !== "integer[]" || sought.type !== "integer") unsupported(`${sought.type} = ANY (${array.type})`);
+  const of = (row: Row): Value => {
+    const [value, list] = [sought.of(row), array.of(row) as string | null];
+    if (list === null || list === "{}") return list && false;
+    return value === null ? null : list.slice(1, -1).split(",").includes(String(value));
+  };
+  return { type: "boolean", of };
+}

@@ -1,0 +1,44 @@
+/** The primary and unique keys of a table, however they were declared. */
+import type { Table } from "./heap.ts";
+import { quotedName } from "./sql/keywords.ts";
+import { compare, type Row, rowText } from "./values.ts";
+
+export interface Key {
+  readonly name: string;
+  readonly isPrimary: boolean;
+  /** Positions in a row. */
+  readonly columns: readonly number[];
+}
+
+/** In the order in which PostgreSQL creates and checks them. */
+export function keysOf({ name: table, columns, indexes }: Table): Key[] {
+  const ofColumns = columns.flatMap(({ name, key }, i): Key[] => {
+    const isPrimary = key === "primary";
+    return key === null ? [] : [{ name: `${table}_${isPrimary ? "pkey" : `${name}_key`}`, isPrimary, columns: [i] }];
+  });
+  const ofIndexes = indexes.flatMap(({ name, kind, columns: at }): Key[] =>
+    kind === "plain" ? [] : [{ name, isPrimary: kind === "primary", columns: at }],
+  );
+  return [...ofColumns, ...ofIndexes].sort((a, b) => Number(b.isPrimary) - Number(a.isPrimary));
+}
+
+/** A null equals nothing. */
+export function isSameKey(table: Table, { columns }: Pick<Key, "columns">, a: Row, b: Row): boolean {
+  return columns.every(
+    (at) => a[at] !== null && compare(a[at] ?? null, b[at] ?? null, table.columns[at]?.type ?? "text") === 0,
+  );
+}
+
+export function isNotNull(table: Table, at: number): boolean {
+  return (
+    table.columns[at]?.notNull === true ||
+    keysOf(table).some(({ isPrimary, columns }) => isPrimary && columns.includes(at))
+  );
+}
+
+/** As in an error's detail: `Key (a, b)=(1, 2)`. */
+export function keyText(table: Table, { columns }: Pick<Key, "columns">, values: Row): string {
+  const texts = rowText(values, table.columns);
+  const names = columns.map((at) => quotedName(table.columns[at]?.name ?? ""));
+  return `Key (${names.join(", ")})=(${columns.map((at) => texts[at]).join(", ")})`;
+}

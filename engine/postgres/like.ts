@@ -1,0 +1,19 @@
+import { unsupported } from "./errors.ts";
+
+/** LIKE and ILIKE in the locale C. It backtracks only to the last `%`, so no pattern takes exponential time. */
+export function matchesLike(text: string, pattern: string, ignoresCase: boolean): boolean {
+  const fold = (given: string): string =>
+    ignoresCase ? given.replaceAll(/[A-Z]/g, (one) => one.toLowerCase()) : given;
+  const characters = Array.from(fold(text));
+  const parts: readonly string[] = fold(pattern).match(/\\?[^]/gu) ?? [];
+  if (parts.at(-1) === "\\") unsupported("a LIKE pattern that ends with its escape character");
+  let [at, part, retryAt, retryPart] = [0, 0, 0, -1];
+  while (at < characters.length) {
+    const wanted = parts[part];
+    if (wanted === "%") [retryAt, retryPart, part] = [at, part + 1, part + 1];
+    else if (wanted === "_" || wanted?.replace(/^\\/, "") === characters[at]) [at, part] = [at + 1, part + 1];
+    else if (retryPart < 0) return false;
+    else [at, retryAt, part] = [retryAt + 1, retryAt + 1, retryPart];
+  }
+  return parts.slice(part).every((wanted) => wanted === "%");
+}

@@ -1,0 +1,28 @@
+/** `relation::regclass` and `'jobs'::regclass`, by which queries of `pg_locks` name a table. */
+import { strict, type Typed } from "./casts.ts";
+import { fail, unsupported } from "./errors.ts";
+import type { Execution } from "./execution.ts";
+import { isVisible, type Table } from "./heap.ts";
+import { quotedName } from "./sql/keywords.ts";
+import { isInteger } from "./values.ts";
+
+function tablesOf({ db: { heap }, transaction }: Execution): Table[] {
+  return heap.tables.filter((table) => isVisible(table, transaction.xid, heap.commits));
+}
+
+export function regclass(run: Execution, value: Typed): Typed {
+  if (isInteger(value.type)) return { ...value, type: "regclass" };
+  if (value.type !== "unknown") unsupported(`casting ${value.type} to regclass`);
+  return strict("regclass", [value], (name: string) => {
+    if (quotedName(name) !== name || name.startsWith("pg_")) unsupported(`'${name}'::regclass`);
+    const id = run.once(() => tablesOf(run).find((table) => table.name === name)?.id);
+    return id === undefined ? fail("42P01", `relation "${name}" does not exist`) : BigInt(id);
+  });
+}
+
+export function regclassName(run: Execution, value: Typed): Typed {
+  return strict("text", [value], (id: bigint) => {
+    const name = run.once(() => tablesOf(run).find((table) => table.id === Number(id))?.name);
+    return name === undefined ? unsupported(`the name of relation ${id}`) : quotedName(name);
+  });
+}

@@ -1,0 +1,31 @@
+/** Reads the names of types, and interval literals. */
+import { isEngine8 } from "../engine8.ts";
+import { unsupported } from "../errors.ts";
+import type { TypeName } from "./ast.ts";
+import type { Tokens } from "./tokens.ts";
+
+const INTERVAL_FIELDS = ["year", "month", "day", "hour", "minute", "second"] as const;
+
+export function typeName(tokens: Tokens): TypeName {
+  if (isEngine8()) {
+    const type = tokens.takes("timestamp with time zone") ? "timestamptz" : tokens.name();
+    return tokens.sees("(") ? unsupported(`the type ${type} with a length`) : { type };
+  }
+  const name = tokens.takes("character varying") ? "varchar" : tokens.name();
+  const modifier = (): number =>
+    Number(/^\d+$/.test(tokens.next?.typed ?? "") ? tokens.takesKind("number") : tokens.refuse());
+  const modifiers = tokens.sees("(") ? { modifiers: tokens.inBrackets(() => tokens.list(modifier)) } : {};
+  const zone = name === "timestamp" ? tokens.takesOne("with time zone", "without time zone") : undefined;
+  return { type: zone === "with time zone" ? "timestamptz" : name, ...modifiers };
+}
+
+/** Returns the text of `interval '5 min'`, or that of `interval '5' minute` with its field as the unit. */
+export function intervalLiteral(tokens: Tokens): string {
+  tokens.needs("interval");
+  const text = tokens.takesKind("string") ?? tokens.refuse();
+  const field = tokens.takesOne(...INTERVAL_FIELDS);
+  if (field === undefined) return text;
+  // A field also truncates the value, and can give other text another meaning.
+  const isWhole = (field === "second" ? /^\s*[-+]?\d+(\.\d+)?\s*$/ : /^\s*[-+]?\d+\s*$/).test(text);
+  return isWhole ? `${text} ${field}` : unsupported(`interval '${text}' ${field}`);
+}
