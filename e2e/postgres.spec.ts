@@ -22,3 +22,21 @@ test("a pool in transaction mode lets all in, and psql answers in the server's w
   await page.keyboard.press("Enter");
   await expect(page.getByRole("log", { name: "psql 1" })).toContainText("22P02: invalid input syntax for type bigint");
 });
+
+test("a pasted query keeps its lines, so a comment does not swallow its locking clause", async ({ page }) => {
+  await page.goto("/?story=pg-row-hangs");
+  await openPanel(page, "psql");
+  const paste = async (terminal: string, sql: string): Promise<void> => {
+    await page.getByRole("textbox", { name: terminal }).focus();
+    await page.keyboard.insertText(sql);
+    await page.keyboard.press("Enter");
+  };
+  const take =
+    "-- a worker\nBEGIN;\nSELECT 'row ' || id FROM q ORDER BY id LIMIT 1 -- the oldest\nFOR UPDATE SKIP LOCKED;";
+  await paste("psql 1", "CREATE TABLE q (id int); INSERT INTO q VALUES (1), (2)");
+  await expect(page.getByRole("log", { name: "psql 1" })).toContainText("INSERT 0 2");
+  await paste("psql 1", take);
+  await expect(page.getByRole("log", { name: "psql 1" })).toContainText("row 1");
+  await paste("psql 2", take);
+  await expect(page.getByRole("log", { name: "psql 2" })).toContainText("row 2");
+});

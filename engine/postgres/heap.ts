@@ -91,7 +91,11 @@ export function isVisible({ made, removed }: Versioned, xid: Xid | null, snapsho
 export function redoOf({ tables }: Heap, xid: Xid): Redo[] {
   return tables.flatMap(({ id: table, name, columns, versions, indexes, sequences, made, removed }) => [
     ...(made.xid === xid ? [{ table, name, columns }] : []),
-    ...indexes.flatMap(({ made: by, removed: _, ...index }) => (by.xid === xid ? [{ table, index }] : [])),
+    ...indexes.flatMap((index) =>
+      index.made.xid === xid
+        ? [{ table, index: { id: index.id, name: index.name, kind: index.kind, columns: index.columns } }]
+        : [],
+    ),
     ...(versions.some((version) => version.made.xid === xid)
       ? Object.entries(sequences).map(([sequence, { logged }]) => ({ table, sequence, logged }))
       : []),

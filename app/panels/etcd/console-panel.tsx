@@ -169,7 +169,9 @@ function Prompt({ console, field }: PromptProps) {
     if (!/[\r\n]/.test(text.trimEnd())) return;
     event.preventDefault();
     // empty lines at its end stay: they end a transaction
-    enter(typed + text.replace(/\r?\n$/, ""));
+    const { selectionStart, selectionEnd } = event.currentTarget;
+    const [before, after] = [typed.slice(0, selectionStart ?? undefined), typed.slice(selectionEnd ?? typed.length)];
+    enter(before + text.replace(/\r?\n$/, "") + after);
   };
   const onSubmit = (event: FormEvent): void => {
     event.preventDefault();

@@ -37,5 +37,7 @@ export const SHELL_ZH: Readonly<Record<ShellRule, string>> = {
   look: "在 shell 看来，{sign} 只是普通字符，已按原样处理。如果想用它的功能，请输入 {meant}。",
   "too-many": "{lines} 行太长了：一次最多粘贴 {most} 行。",
   "no-machine": "这里没有地址为 {address} 的机器。成员的地址是 {known}。",
+  "lease-replaced": "粘贴内容中的租约 {pasted} 在这里是 {granted}，这条命令改用这个 id。",
+  "lease-unknown": "租约 {pasted} 不是在这个控制台创建的。最近创建的租约是 {granted}。",
   "no-tls": "{address}：这里的成员只使用普通 http，没有证书。",
 };

@@ -1,5 +1,5 @@
 /** The terminals that a system puts beside a lab. What is typed is a command of the run, so a link replays it. */
-import { type FormEvent, type KeyboardEvent, useEffect, useRef, useState } from "react";
+import { type KeyboardEvent, type SyntheticEvent, useEffect, useRef, useState } from "react";
 import type { LabConsole, ProcessId } from "../../../engine/index.ts";
 import { useBoth } from "../../i18n/use-both.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
@@ -9,6 +9,7 @@ import { Button } from "../../ui/button.tsx";
 import shared from "../etcd/console.module.css";
 import css from "./terminals.module.css";
 
+const ROWS_MAX = 8;
 const EN = { run: "Run", cancel: "Cancel", output: "output", examples: "Examples" };
 const ZH = { run: "执行", cancel: "取消", output: "输出", examples: "示例" };
 
@@ -47,7 +48,7 @@ function Terminal({ id, name, tool, examples }: Props) {
     remember(line);
     send({ do: "line", text: line });
   };
-  const submit = (event: FormEvent): void => {
+  const submit = (event: SyntheticEvent): void => {
     event.preventDefault();
     if (text.trim() !== "") enter(text);
   };
@@ -70,12 +71,19 @@ function Terminal({ id, name, tool, examples }: Props) {
       </div>
       <form className={shared["prompt"]} onSubmit={submit}>
         <span>{prompt ?? "…"}</span>
-        <input
+        {/* An input would join pasted lines, and a comment would then swallow the lines after it. */}
+        <textarea
+          rows={Math.min(ROWS_MAX, text.split("\n").length)}
+          enterKeyHint="send"
           aria-label={name}
           placeholder={name}
           value={text}
           onChange={(event) => setText(event.target.value)}
-          onKeyDown={onKeyDown}
+          onKeyDown={(event) =>
+            event.key === "Enter" && !event.shiftKey && !event.nativeEvent.isComposing
+              ? submit(event)
+              : onKeyDown(event)
+          }
           autoCapitalize="off"
           autoComplete="off"
           spellCheck={false}
@@ -99,7 +107,7 @@ function Terminal({ id, name, tool, examples }: Props) {
   );
 }
 
-/** The arrow keys bring back earlier lines. */
+/** The arrow keys bring back earlier entries, from the first or last line of the text. */
 function useHistory() {
   const [text, setText] = useState("");
   const [{ earlier, at }, setHistory] = useState({ earlier: [] as readonly string[], at: 0 });
@@ -107,7 +115,9 @@ function useHistory() {
     setHistory({ earlier: [...earlier, line], at: earlier.length + 1 });
     setText("");
   };
-  const onKeyDown = (event: KeyboardEvent): void => {
+  const onKeyDown = (event: KeyboardEvent<HTMLTextAreaElement>): void => {
+    const { selectionStart } = event.currentTarget;
+    if ((event.key === "ArrowUp" ? text.slice(0, selectionStart) : text.slice(selectionStart)).includes("\n")) return;
     const to = at + Number(event.key === "ArrowDown") - Number(event.key === "ArrowUp");
     if (to === at || to < 0 || to > earlier.length) return;
     event.preventDefault();

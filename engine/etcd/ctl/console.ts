@@ -7,7 +7,15 @@
 import { assert } from "../../base/assert.ts";
 import { type Rng, rngFromState, type RngState } from "../../base/rng.ts";
 import type { ConsoleInput, ProcessId } from "../../sim/command.ts";
-import type { ConnectionId, Env, Input, Out, Process, Stamp } from "../../sim/process.ts";
+import {
+  type ConnectionId,
+  type Env,
+  type Input,
+  type Out,
+  predates,
+  type Process,
+  type Stamp,
+} from "../../sim/process.ts";
 import { areBytes, type Bytes, fromText } from "../api/bytes.ts";
 import { Files } from "../shell/files.ts";
 import { type Said, sentence } from "../shell/sentences.ts";
@@ -263,7 +271,7 @@ export class Console implements Process {
       say: (said) => this.#say(said),
       echo: (by, text) => this.#emit?.({ type: "console-read", by, text }),
     };
-    return new Shell(tools, screen, this.#files);
+    return new Shell(tools, screen, this.#files, predates(9, this.#env));
   }
 
   #asked(input: ConsoleInput, stamp: Stamp): void {

@@ -29,6 +29,8 @@ export const SENTENCES = {
   look: "{sign} is a letter like any other to a shell, and was taken as it stands. Type {meant} if you mean that.",
   "too-many": "A text of {lines} lines is too long: {most} can be pasted at once.",
   "no-machine": "No machine here has the address {address}. The members have {known}.",
+  "lease-replaced": "The pasted text's lease {pasted} was granted as {granted} here, so this command uses that id.",
+  "lease-unknown": "This console did not grant the lease {pasted}. Its latest lease is {granted}.",
   "no-tls": "{address}: the members here speak plain http, without certificates.",
 } as const;
 

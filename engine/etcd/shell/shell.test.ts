@@ -58,7 +58,11 @@ class Desk {
         else this.read.push(toText(line));
       }
     else if (args[0] === "put" && args.length === 2 && stdin.ended) this.read.push(toText(stdin.all()));
-    this.shell.print("stdout", `${args[0]}\n`);
+    if (args[1] === "grant")
+      this.shell.print("stdout", `lease ${String(this.ran.length).padStart(16, "0")} granted with TTL(90s)\n`);
+    else if (args.some((arg) => arg.endsWith("694d")))
+      this.shell.print("stderr", "Error: etcdserver: requested lease not found\n");
+    else this.shell.print("stdout", `${args[0]}\n`);
     const isWrong = args.includes("--wrong");
     if (!this.holds) this.shell.ended(isWrong ? 1 : 0, isWrong);
   }
@@ -94,6 +98,11 @@ describe("a pasted line runs as the person meant it", () => {
     "~ $ etcdctl put a 1",
     "etcd1:~$ etcdctl put a 1",
     "node1$ etcdctl put a 1",
+    "me:~/src:0$ etcdctl put a 1",
+    "me@box ~/src (main *) $ etcdctl put a 1",
+    "[12:01:33] me in ~/src ❯ put a 1",
+    "(⎈ prod:default) ~/src > etcdctl put a 1",
+    "me@box MINGW64 /c/etcd λ etcdctl put a 1",
     "＄ etcdctl put a 1",
     "➜  ~ etcdctl put a 1",
     "➜  etcdctl put a 1",
@@ -161,6 +170,33 @@ describe("a pasted line runs as the person meant it", () => {
   });
 });
 
+describe("the lease ids of a tutorial", () => {
+  const [THEIRS, OURS] = ["32695410dcc0694d", "0000000000000001"];
+  const uses = (id: string) => [
+    `put a 1 --lease=${id}`,
+    `put --lease ${id} b ${THEIRS}`,
+    `lease timetolive --keys ${id}`,
+  ];
+
+  it.each([
+    ["$ etcdctl ", ""],
+    ["etcdctl ", ""],
+    ["etcdctl ", "# "],
+    ["", ""],
+  ])("are replaced, with a note, after %j where the output after %j shows the grant", (prompt, comment) => {
+    const lines = [`${prompt}lease grant 90`, `${comment}lease ${THEIRS} granted with TTL(90s)`];
+    const desk = pasted([...lines, ...uses(THEIRS).map((line) => prompt + line)].join("\n"));
+    expect(desk.ran.slice(1).map((args) => args.join(" "))).toEqual(uses(OURS));
+    expect(desk.said.filter((rule) => rule === "lease-replaced")).toHaveLength(3);
+  });
+
+  it("stay as typed otherwise, and the failure names the lease that was granted", () => {
+    const desk = pasted("lease grant 90").paste(`put a 1 --lease=${THEIRS}`).paste(`put a 1 --lease=${OURS}`);
+    expect(desk.ran[1]).toEqual(["put", "a", "1", `--lease=${THEIRS}`]);
+    expect([desk.said, desk.figures]).toEqual([["lease-unknown"], [{ pasted: THEIRS, granted: OURS }]]);
+  });
+});
+
 describe("a pasted text of several lines", () => {
   const three = [
     ["put", "a", "1"],
@@ -175,6 +211,16 @@ describe("a pasted text of several lines", () => {
     ["with names and what was printed", "etcdctl put a 1\nOK\netcdctl get a\na\n1\netcdctl del a\n1"],
     ["as the tool's own manual has it", "./etcdctl put a 1\n# OK\n./etcdctl get a\n# a\n# 1\n./etcdctl del a"],
     ["commented out", "etcdctl put a 1\n# etcdctl put a 2\netcdctl get a\netcdctl del a"],
+    [
+      "in a container",
+      "docker exec box etcdctl put a 1\nOK\ndocker exec box etcdctl get a\na\n1\ndocker exec box etcdctl del a",
+    ],
+    [
+      "in a pod",
+      "kubectl exec e -- sh -c 'etcdctl put a 1'\nOK\nkubectl exec e -- /bin/etcdctl get a\nssh box etcdctl del a",
+    ],
+    ["with a custom prompt", "me:~:0$ etcdctl put a 1\nOK\nme:~:0$ etcdctl get a\na\nme:~:1$ etcdctl del a"],
+    ["whose output is a command's name", "etcdctl put a 1\nOK\netcdctl get a\nlock\nversion\netcdctl del a"],
     ["numbered", "1. put a 1\n2. get a\n3. del a"],
   ])("%s", (_, text) => {
     expect(pasted(text).ran).toEqual(three);

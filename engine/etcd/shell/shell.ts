@@ -18,11 +18,12 @@ import {
   type Step,
   type Word,
 } from "./grammar.ts";
+import { LeaseIds, type LeaseIdsState } from "./lease-ids.ts";
 import { isProgram, runProgram, sleepSpan } from "./programs.ts";
 import type { Figures, Rule, Said } from "./sentences.ts";
 import { misleading } from "./signs.ts";
 import { Stdin } from "./stdin.ts";
-import { commandAt, lookOf, unfenced } from "./transcript.ts";
+import { commandAt, lookOf, type Reader, unfenced } from "./transcript.ts";
 import { END, type Entry, type Look, Typed } from "./typed.ts";
 import type { Micros } from "../../base/units.ts";
 
@@ -75,6 +76,7 @@ interface Saved {
   readonly printed: Bytes;
   readonly isRunning: boolean;
   readonly code: number;
+  readonly leases: LeaseIdsState;
 }
 
 class Refused {
@@ -88,6 +90,8 @@ export class Shell {
   readonly #tools: Tools;
   readonly #screen: Screen;
   readonly #files: Files;
+  readonly #reader: Reader;
+  readonly #leases = new LeaseIds();
   #typed = new Typed();
   /** Lines of a command that is not whole yet. */
   #open = "";
@@ -98,7 +102,8 @@ export class Shell {
   #isRunning = false;
   #code = 0;
 
-  constructor(tools: Tools, screen: Screen, files: Files) {
+  constructor(tools: Tools, screen: Screen, files: Files, isEngine8 = false) {
+    this.#reader = { knows: this.#knows, isSubcommand: (word) => tools.whose(word, false) !== null, isEngine8 };
     this.#tools = tools;
     this.#screen = screen;
     this.#files = files;
@@ -122,6 +127,7 @@ export class Shell {
       printed: this.#printed,
       isRunning: this.#isRunning,
       code: this.#code,
+      leases: this.#leases.state,
     };
     return saved;
   }
@@ -135,6 +141,7 @@ export class Shell {
     this.#printed = saved.printed;
     this.#isRunning = saved.isRunning;
     this.#code = saved.code;
+    this.#leases.state = saved.leases;
   }
 
   // ── what a person does ──
@@ -186,6 +193,8 @@ export class Shell {
   /** What a tool prints may go into a pipe or a file. */
   print(stream: "stdout" | "stderr", text: Bytes): void {
     const { pipe, stage, redirections } = this.#under();
+    // Without the granted ids, a run of engine 8 has no lease to replace or to name.
+    if (!this.#reader.isEngine8) this.#leases.printed(text);
     const own = redirections.findLast(
       (of) => of.to === stream || of.to === "both" || (of.to === "stderr-as-stdout" && stream === "stderr"),
     );
@@ -199,6 +208,8 @@ export class Shell {
     this.#isRunning = false;
     this.#code = code;
     const job = this.#job;
+    const hint = this.#leases.end();
+    if (hint !== null) this.#screen.say(hint);
     if (wasWrong) return this.#refused();
     if (job === null) return;
     const isLast = job.stage + 1 >= (job.steps[0]?.pipe.length ?? 0);
@@ -261,7 +272,7 @@ export class Shell {
         continue;
       }
       const line = text.slice(0, text.indexOf("\n") + 1);
-      const length = commandAt(line, look, this.#knows);
+      const length = commandAt(line, look, this.#reader);
       if (length === null) this.#leaveOut(entry, line);
       else {
         const steps = this.#command(unprompted(text.slice(length)), look);
@@ -272,6 +283,7 @@ export class Shell {
 
   #leaveOut({ text, isTold }: Entry, line: string): void {
     this.#typed.keep({ text: text.slice(line.length) });
+    this.#leases.skipped(line);
     if (isTold === true || /^\s*(?:#|$)/.test(line)) return;
     this.#typed.keep({ isTold: true });
     this.#screen.say({ rule: "output", figures: {} });
@@ -291,7 +303,7 @@ export class Shell {
       if (!text.includes("\n")) return null;
       if (entry.look !== null) return { ...entry, text, look: entry.look };
       const plain = unfenced(text);
-      const looked = { text: plain, look: lookOf(plain, this.#knows) };
+      const looked = { text: plain, look: lookOf(plain, this.#reader) };
       this.#typed.keep(looked);
       return looked;
     }
@@ -317,6 +329,7 @@ export class Shell {
     this.#echo(taken);
     this.#open = "";
     this.#typed.keep({ text: text.slice(taken.length) });
+    if (read.steps.length === 0) this.#leases.skipped(taken);
     if (read.steps.length === 0 && look === "line" && taken.startsWith("#"))
       this.#screen.say({ rule: "comment", figures: {} });
     const hint = hintOf(read.steps);
@@ -393,7 +406,9 @@ export class Shell {
     this.#tools.sleep(span);
   }
 
-  #tool(tool: string, args: readonly string[], piped: Bytes | null, env: Variables): void {
+  #tool(tool: string, typed: readonly string[], piped: Bytes | null, env: Variables): void {
+    const { args, said } = this.#leases.start(typed);
+    if (said !== null) this.#screen.say(said);
     this.#isRunning = true;
     const entry = this.#typed.first;
     const shown = piped === null && entry !== null ? this.#tools.typedInto(args, entry.text) : null;

@@ -2,10 +2,17 @@
  * Commands as they stand in documents: behind prompts and numbers, in fences, between what they printed. All of that is
  * recognised line by line; what is left is what the person who wrote it had typed.
  */
+import { CARRIERS } from "./expand.ts";
 import type { Look } from "./typed.ts";
 
-/** Whether a word at the beginning of a line names something that can run here. */
-export type Knows = (word: string) => boolean;
+export interface Reader {
+  /** Whether a word at the beginning of a line names something that can run here. */
+  readonly knows: (word: string) => boolean;
+  /** Whether it is a command of a tool, whose own name may be left out. */
+  readonly isSubcommand: (word: string) => boolean;
+  /** Engine 8 recognizes fewer prompts and less output. */
+  readonly isEngine8: boolean;
+}
 
 const PROMPTS = [
   // ➜  dir git:(main) ✗
@@ -26,15 +33,17 @@ const WEAK: readonly (readonly [RegExp, boolean])[] = [
   [/^(?:\(?\d{1,4}[.):、．]?|[①-⑳]|[-*•·▸])\s+/, false],
   [/^(?:step|第|步骤)\s*[\d一二三四五六七八九十]+\s*步?\s*[.:：、)]?\s*/i, false],
 ];
+/** A customized prompt can be anything that ends in one of these signs. */
+const CUSTOM: typeof WEAK = [[/^[^#'"|;&][^'"|;&\n]{0,120}?[$#%>❯»λ]\s+/, true]];
 /** Of the root user: a comment begins like it. */
 const ROOT: typeof WEAK = [[/^#\s*(?=(?:sudo\s+)?(?:\w+=\S*\s+)*(?:\S*etcd[cu]tl|export)\s)/, true]];
 
 const firstWord = (text: string): string => /^[^\s;|&<>]*/.exec(text)?.[0] ?? "";
 
 /** Whether a line begins with a command that can run here, variables and `sudo` in front of it included. */
-function isCommand(text: string, knows: Knows): boolean {
+function isCommand(text: string, reader: Reader): boolean {
   const bare = text.replace(/^(?:(?:sudo|env|export|set)\s+(?:-\w+\s+)*)?(?:[A-Za-z_]\w*=\S*\s*)*/, "");
-  return bare === "" ? text !== "" : knows(firstWord(bare)) || knows(firstWord(text));
+  return bare === "" ? text !== "" : reader.knows(firstWord(bare)) || reader.knows(firstWord(text));
 }
 
 interface Lead {
@@ -44,20 +53,20 @@ interface Lead {
 }
 
 /** What stands before the command of a line. `root`: whether `#` is a prompt here. */
-function lead(line: string, knows: Knows, root: boolean): Lead {
+function lead(line: string, reader: Reader, root: boolean): Lead {
   const start = /^[\s\u200b\ufeff]*/.exec(line)?.[0].length ?? 0;
   const rest = line.slice(start);
-  if (isCommand(rest, knows)) return { length: start, isPrompt: false };
+  if (isCommand(rest, reader)) return { length: start, isPrompt: false };
   for (const prompt of PROMPTS) {
     const found = prompt.exec(rest)?.[0].length ?? 0;
-    if (found > 0) return { length: start + found + lead(rest.slice(found), knows, false).length, isPrompt: true };
+    if (found > 0) return { length: start + found + lead(rest.slice(found), reader, false).length, isPrompt: true };
   }
-  for (const [sign, isPrompt] of [...WEAK, ...(root ? ROOT : [])]) {
+  for (const [sign, isPrompt] of [...WEAK, ...(root ? ROOT : []), ...(reader.isEngine8 ? [] : CUSTOM)]) {
     const found = sign.exec(rest)?.[0].length ?? 0;
     if (found === 0) continue;
     const after = rest.slice(found);
-    const inner = lead(after, knows, root);
-    if (isCommand(after.slice(inner.length), knows))
+    const inner = lead(after, reader, root);
+    if (isCommand(after.slice(inner.length), reader))
       return { length: start + found + inner.length, isPrompt: isPrompt || inner.isPrompt };
   }
   return { length: start, isPrompt: false };
@@ -73,28 +82,41 @@ export function unfenced(text: string): string {
 }
 
 const NAMED = /^\s*(?:sudo\s+)?(?:\w+=\S*\s+)*\S*etcd[cu]tl\s/;
+const LEASE_OUTPUT = /^lease [\da-f]{1,16} (granted|revoked|keepalived|already expired|expired or)/;
+
+/** As in `docker exec box etcdctl get a`. */
+function isCarried(line: string): boolean {
+  return CARRIERS.has(firstWord(line.trimStart())) && /[\s/'"]etcd[cu]tl(\.exe)?\s/.test(line);
+}
+
+/** Output can begin like a command whose tool is left out: a lease's own line, or a key such as `lock`. */
+function isOutput(command: string, look: Look, { isSubcommand, isEngine8 }: Reader): boolean {
+  if (isEngine8 || look === "line") return false;
+  return LEASE_OUTPUT.test(command) || (look === "names" && isSubcommand(command.trim()));
+}
 
 /** What a pasted text looks like, of one line or of many. */
-export function lookOf(text: string, knows: Knows): Look {
+export function lookOf(text: string, reader: Reader): Look {
   const lines = text.split("\n").filter((line) => line.trim() !== "");
   if (lines.length < 2) return "line";
-  if (lines.some((line) => lead(line, knows, false).isPrompt)) return "prompts";
-  if (lines.some((line) => NAMED.test(line))) return "names";
-  return lines.some((line) => lead(line, knows, true).isPrompt) ? "root-prompts" : "plain";
+  if (lines.some((line) => lead(line, reader, false).isPrompt)) return "prompts";
+  if (lines.some((line) => NAMED.test(line) || (!reader.isEngine8 && isCarried(line)))) return "names";
+  return lines.some((line) => lead(line, reader, true).isPrompt) ? "root-prompts" : "plain";
 }
 
 /** What follows such a line is a command's input. Were it left out, the lines of both branches would run as commands. */
 const LEADS_INPUT = /<<-?\s*['"\w]|\stxn(?:\s+-\S+)*\s*$|^\w+\(".*"\) |^success requests/;
 
 /** Whether a line of a pasted text is what a command printed, or told about it. `command`: what stands after its lead. */
-function isLeftOut(command: string, look: Look, isPrompt: boolean, knows: Knows): boolean {
+function isLeftOut(command: string, look: Look, isPrompt: boolean, reader: Reader): boolean {
   if (look === "prompts" || look === "root-prompts") return !isPrompt;
-  return look === "names" && !command.startsWith("#") && !LEADS_INPUT.test(command) && !isCommand(command, knows);
+  if (isOutput(command, look, reader)) return true;
+  return look === "names" && !command.startsWith("#") && !LEADS_INPUT.test(command) && !isCommand(command, reader);
 }
 
 /** Letters before the command of a line; null: it has none. */
-export function commandAt(line: string, look: Look, knows: Knows): number | null {
-  const { length, isPrompt } = lead(line, knows, look === "line" || look === "root-prompts");
+export function commandAt(line: string, look: Look, reader: Reader): number | null {
+  const { length, isPrompt } = lead(line, reader, look === "line" || look === "root-prompts");
   const command = line.slice(length);
-  return command.trim() === "" || isLeftOut(command, look, isPrompt, knows) ? null : length;
+  return command.trim() === "" || isLeftOut(command, look, isPrompt, reader) ? null : length;
 }

@@ -67,7 +67,7 @@ export class Psql implements Process {
     const isMeta = text.startsWith("\\");
     if (!isMeta) this.#query(text);
     this.#print(`${PROMPTS[this.#state.status ?? "I"]} ${text}`, true);
-    if (isMeta) this.#print(this.#meta(text.split(/\s+/)));
+    if (isMeta) this.#print(this.#refusalOf(text) ?? this.#meta(text.split(/\s+/)));
   }
 
   #query(sql: string): void {
@@ -76,6 +76,15 @@ export class Psql implements Process {
       { sql, ...(status === null && { login: { name: `psql ${this.#env.id.slice(1)}`, direct }, ...host }) },
       null,
     );
+  }
+
+  /** Refuses a backslash command rather than ignore a part of it. */
+  #refusalOf(text: string): string | null {
+    if (predates(9, this.#env)) return null;
+    if (text.includes("\n")) return "Nothing ran. Enter a backslash command by itself.";
+    const [command, ...args] = text.split(/\s+/);
+    const isOtherLogin = args.length > 4 || args.slice(0, 2).some((name) => name !== "-" && name !== "postgres");
+    return command === "\\c" && isOtherLogin ? "This simulation has only the database and the user postgres." : null;
   }
 
   #meta([command, , , host = "-", port = "5432"]: readonly string[]): string {

@@ -91,6 +91,13 @@ describe("psql", () => {
     expect(typed("BEGIN", lock, "^C")).toBe("ERROR:  57014: canceling statement due to user request\npostgres=!#");
     expect(typed("\\c - - - 6432", lock)).toContain("(1 row)");
   });
+  it("ends a comment with its line", () => {
+    expect(typed("-- a note\nSELECT 1 AS a -- the first\n, 2 AS b")).toContain(" 1 | 2");
+  });
+  it("drops no part of a backslash command silently", () => {
+    expect(typed("\\c - - - 6432\nSELECT 1")).toContain("Nothing ran");
+    expect(typed("\\c shop")).toContain("only the database and the user postgres");
+  });
   it.each([
     ["a join", "SELECT * FROM jobs JOIN jobs b USING (name)"],
     ["a savepoint", "SAVEPOINT a"],

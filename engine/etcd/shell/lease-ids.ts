@@ -1,0 +1,73 @@
+/**
+ * A tutorial's lease ids are not those that this cluster grants. If a pasted transcript shows the id of a lease that was
+ * just granted here, later commands use the new id and say so. Otherwise a failure names the latest id.
+ */
+import type { Said } from "./sentences.ts";
+
+const GRANTED = /^[\s#]*lease ([\da-f]{1,16}) granted with TTL\(\d+s\)\s*$/;
+const NOT_FOUND = /requested lease not found|already expired|expired or revoked/;
+const KEPT = 100;
+
+export interface LeaseIdsState {
+  /** The latest leases that were granted at this console. */
+  readonly granted: readonly string[];
+  readonly aliases: readonly (readonly [pasted: string, granted: string])[];
+  /** The running command's lease, if this console did not grant it. */
+  readonly foreign: string | null;
+  readonly hasFailed: boolean;
+  /** The latest command granted a lease. */
+  readonly isFresh: boolean;
+}
+
+export class LeaseIds {
+  state: LeaseIdsState = { granted: [], aliases: [], foreign: null, hasFailed: false, isFresh: false };
+
+  /** A command is about to run. Returns the arguments to use, and what to say about them. */
+  start(args: readonly string[]): { readonly args: readonly string[]; readonly said: Said | null } {
+    const at = positionOfId(args);
+    const id = args[at]?.replace("--lease=", "");
+    const { granted, aliases } = this.state;
+    const [, alias] = aliases.findLast(([pasted]) => pasted === id) ?? [];
+    const isForeign = id !== undefined && alias === undefined && !granted.includes(id);
+    this.state = { granted, aliases, foreign: isForeign ? id : null, hasFailed: false, isFresh: false };
+    if (id === undefined || alias === undefined) return { args, said: null };
+    const replaced = args.map((arg, i) => (i === at ? arg.slice(0, -id.length) + alias : arg));
+    return { args: replaced, said: { rule: "lease-replaced", figures: { pasted: id, granted: alias } } };
+  }
+
+  printed(text: string): void {
+    const [, id] = GRANTED.exec(text) ?? [];
+    if (id !== undefined)
+      this.state = { ...this.state, granted: [...this.state.granted.slice(-KEPT), id], isFresh: true };
+    else if (NOT_FOUND.test(text)) this.state = { ...this.state, hasFailed: true };
+  }
+
+  /** What to say now that the command has ended. */
+  end(): Said | null {
+    const { foreign, hasFailed, granted } = this.state;
+    const latest = granted.at(-1);
+    this.state = { ...this.state, foreign: null };
+    if (foreign === null || !hasFailed || latest === undefined) return null;
+    return { rule: "lease-unknown", figures: { pasted: foreign, granted: latest } };
+  }
+
+  /** A pasted line was taken for a command's output. */
+  skipped(line: string): void {
+    const [, id] = GRANTED.exec(line) ?? [];
+    const { granted, aliases, isFresh } = this.state;
+    const latest = granted.at(-1);
+    if (id === undefined || latest === undefined || !isFresh || id === latest) return;
+    this.state = { ...this.state, aliases: [...aliases.slice(-KEPT), [id, latest]], isFresh: false };
+  }
+}
+
+/** -1 if the command names no lease. */
+function positionOfId(args: readonly string[]): number {
+  const verb = args.findIndex((arg, i) => args[i - 1] === "lease" && /^(revoke|timetolive|keep-alive)$/.test(arg));
+  const isFlags = (i: number): boolean => !args.slice(0, i).includes("--");
+  return args.findIndex(
+    (arg, i) =>
+      (isFlags(i) && (arg.startsWith("--lease=") || args[i - 1] === "--lease")) ||
+      (verb >= 0 && i > verb && /^[\da-f]{1,16}$/.test(arg)),
+  );
+}
