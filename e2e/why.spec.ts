@@ -38,6 +38,7 @@ test("the sandbox asks why there is no leader; keys and a click move the run, th
   await page.getByRole("main").getByRole("button", { name: "Why is there no leader?" }).click();
   const view = page.getByRole("dialog", { name: "Space-time" });
   await expect(view.getByRole("listitem").first()).toHaveText(`${id} crashes.`);
+  await expect(view.getByText(`Replayed without this fault, it does not happen: ${id} crashed`)).toBeVisible();
 
   const diagram = view.getByRole("application");
   await diagram.press("0");

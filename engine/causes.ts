@@ -3,6 +3,8 @@ export * from "./chart/chart.ts";
 export { cell } from "./chart/table.ts";
 export type { TraceFormat } from "./chart/trace-text.ts";
 export type * from "./why/answer.ts";
+export { SLACK } from "./why/claims.ts";
+export * from "./why/dependencies.ts";
 export * from "./why/explain.ts";
 export * from "./why/offers.ts";
 export * from "./why/reader.ts";

@@ -106,7 +106,9 @@ describe("a story in which the reader acts", () => {
     await runTo(5);
     await player.dispatch(crash("n2"));
     await player.dispatch(crash(A));
-    expect(problems()).toMatchObject([{ kind: "left-out", deeds: [{ deed: { command: { type: "resume" } } }] }]);
+    expect(problems()).toMatchObject([
+      { kind: "left-out", deeds: [{ fault: { action: { commands: [{ type: "resume" }] } } }] },
+    ]);
     expect(world().branches).toBe(1);
     await player.switchBranch(0);
     expect(problems()).toEqual([]);

@@ -3,6 +3,7 @@ import { beforeAll, describe, expect, it } from "vitest";
 import { explain, offersAt, type Question, Reader, type Wanted } from "../../engine/causes.ts";
 import { Charter } from "../../engine/chart/charter.ts";
 import { chartOf, runOf, traceOf } from "../../engine/chart/testing.ts";
+import { chartWithout } from "../../engine/chart/without.ts";
 import { MS, present, SECOND } from "../../engine/index.ts";
 import { languageOf, loadLang } from "../i18n/language.ts";
 import type { Palette } from "../ui/palette.ts";
@@ -33,7 +34,11 @@ async function inquiryInto(run: Wanted, charter = new Charter()): Promise<Inquir
     seek: (at: number) => (moment.at = at),
     toggle() {},
   };
-  const inquiry = new Inquiry(source, { chart: async (wanted) => chartOf(wanted, charter) }, languageOf("en"));
+  const charts = {
+    chart: async (wanted: Wanted) => chartOf(wanted, charter),
+    without: async (wanted: Wanted, left: readonly number[]) => chartWithout(wanted, left),
+  };
+  const inquiry = new Inquiry(source, charts, languageOf("en"));
   await inquiry.start();
   return inquiry;
 }
@@ -169,6 +174,8 @@ describe.each(["figure-8", "pause-fenced-write", "waiter-dies-zookeeper-publishe
       for (const { title, question } of offersAt(present(inquiry.state.charted, "a chart").reader, run.until)) {
         await inquiry.ask(question);
         expect(inquiry.state.answer?.title).toEqual(title);
+        expect(inquiry.state.answer?.claim?.holdsIn(present(inquiry.state.charted, "a chart").reader)).toBe(true);
+        expect(inquiry.state).toMatchObject({ trouble: null, checked: expect.not.stringMatching("checking") });
         expect(drawn(inquiry)).not.toMatch(/NaN|Infinity/u);
       }
     });

@@ -20,6 +20,10 @@ export class Charts {
     return await this.chart(wanted, onProgress);
   }
 
+  async without(wanted: Wanted, left: readonly number[]): Promise<Chart | null> {
+    return await this.#ask((charting) => charting.without(wanted, left));
+  }
+
   async trace({ spec, commands }: RunRecord, stretch: Stretch, format: TraceFormat): Promise<Blob> {
     return await this.#ask((charting) => charting.trace({ spec, commands }, stretch, format));
   }

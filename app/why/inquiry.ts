@@ -15,6 +15,7 @@ import { type Micros, MS, present } from "../../engine/index.ts";
 import type { Language } from "../i18n/language.ts";
 import { type Axis, axisFor, STRAIGHT } from "./axis.ts";
 import type { Charts } from "./charts.ts";
+import { type Checked, checkFaults } from "./dependencies.ts";
 import { type Ribbon, ribbonsOf } from "./ribbons.ts";
 import type { Source } from "./source.ts";
 import { Voice } from "./words/voice.ts";
@@ -29,8 +30,10 @@ export interface Look {
   readonly charted: Charted | null;
   /** How much of the run is gone through, while somebody waits for that. */
   readonly progress: number | null;
-  readonly trouble: "failed" | "unanswered" | "unsaved" | null;
+  readonly trouble: "failed" | "unanswered" | "unchecked" | "unsaved" | null;
   readonly answer: Answer | null;
+  /** The faults that the answer depends on. */
+  readonly checked: Checked | null;
   readonly offers: readonly Offer[];
   readonly axis: Axis;
   /** Whether the answer has waits that can be shortened. */
@@ -56,6 +59,7 @@ export class Inquiry {
     progress: 0,
     trouble: null,
     answer: null,
+    checked: null,
     offers: [],
     axis: STRAIGHT,
     bends: false,
@@ -64,13 +68,13 @@ export class Inquiry {
     now: 0,
     playing: false,
   }));
-  readonly #charts: Pick<Charts, "chart">;
+  readonly #charts: Pick<Charts, "chart" | "without">;
   readonly #language: Language;
   /** Charts are made one after the other. */
   #turn: Promise<unknown> = Promise.resolve();
   #isCatchingUp = false;
 
-  constructor(source: Source, charts: Pick<Charts, "chart">, language: Language) {
+  constructor(source: Source, charts: Pick<Charts, "chart" | "without">, language: Language) {
     this.source = source;
     this.#charts = charts;
     this.#language = language;
@@ -103,9 +107,26 @@ export class Inquiry {
     const { reader } = this.state.charted ?? charted;
     const answer = explain(reader, question, now);
     if (answer === null) return this.store.setState({ trouble: "unanswered" });
-    this.store.setState({ answer, picked: 0, trouble: null });
+    this.store.setState({ answer, checked: answer.claim && "checking", picked: 0, trouble: null });
     this.#offer(answer.steps.at(-1)?.at ?? now);
     this.bend(true);
+    await this.#check(answer);
+  }
+
+  async #check(answer: Answer): Promise<void> {
+    if (answer.claim === null) return;
+    const isWanted = (): boolean => this.state.answer === answer;
+    try {
+      const checked = await checkFaults(
+        this.#charts,
+        present(await this.source.record(), "a run"),
+        answer.claim,
+        isWanted,
+      );
+      if (isWanted()) this.store.setState({ checked });
+    } catch {
+      if (isWanted()) this.store.setState({ checked: null, trouble: "unchecked" });
+    }
   }
 
   /** Shows the answer, its waits shortened or by the clock. */

@@ -18,6 +18,7 @@ interface Props {
 export function View({ inquiry, words, onClose }: Props & { readonly onClose: () => void }) {
   const charted = useStore(inquiry.store, (look) => look.charted);
   const answer = useStore(inquiry.store, (look) => look.answer);
+  const checked = useStore(inquiry.store, (look) => look.checked);
   const [isList, setList] = useState(false);
   const heading = useRef<HTMLHeadingElement>(null);
   const [title, gist] =
@@ -42,6 +43,7 @@ export function View({ inquiry, words, onClose }: Props & { readonly onClose: ()
             {title}
           </h2>
           <p>{gist}</p>
+          {answer && charted && <p className={css["faults"]}>{checked && charted.voice.faults(checked)}</p>}
         </div>
         {charted && <Offers inquiry={inquiry} charted={charted} but={title} />}
       </div>

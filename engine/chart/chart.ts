@@ -90,6 +90,8 @@ export interface Chart extends Tables {
   readonly overlaps: readonly Overlap[];
   /** By event. Outside the detail, only faults. */
   readonly notes: readonly Note[];
+  /** The event with which each command of the record was given. */
+  readonly commands: readonly number[];
   readonly violation: ViolationView | null;
   readonly detail: Stretch;
   /** The id of the first row of `events`. */

@@ -30,6 +30,7 @@ export class Survey {
   readonly #bands: Bands;
   readonly #grants: Grants;
   readonly #notes: Note[] = [];
+  readonly #commands: number[] = [];
   /** Null in a lab, which shows its locks and names its programs. */
   readonly #system: ClusterSystem | null;
   readonly #isJudged: boolean;
@@ -77,6 +78,7 @@ export class Survey {
       bands: this.#bands.all.map((band) => (isUnjudged(band) ? { ...band, unjudged: true } : band)),
       cuts: [...this.#bands.cuts],
       notes: [...this.#notes],
+      commands: [...this.#commands],
       grants: all,
       writes: [...writes],
       overlaps,
@@ -87,6 +89,7 @@ export class Survey {
     const { at, event, process } = traced;
     const lane = this.#lanes.of(process);
     this.#unfolded += 1;
+    if (event.type === "command") this.#commands.push(traced.id);
     if (event.type === "sent" || event.type === "spawned") this.#lanes.use(lane);
     const name = this.#system?.nameIn?.(event);
     if (name) this.#lanes.use(lane, name);

@@ -35,6 +35,7 @@ export interface Sentences {
   whyBelieves: Who;
   whyWaits: Who;
   whyLockExpired: Who;
+  whyWaiterExpired: Who;
   whyLeaseExpired: None;
   whyPrimary: Who;
   whyBreach: None;
@@ -44,6 +45,7 @@ export interface Sentences {
   wonLater: None;
   noTimerYet: None;
   noMajorityYet: None;
+  votesWaitForDisk: None;
   noMajorityLeft: { readonly count: number; readonly of: number };
   neverCommitted: None;
   committedYetLost: None;
@@ -56,6 +58,10 @@ export interface Sentences {
   notGranted: None;
   notRenewed: None;
   fromOutside: None;
+  hasLock: Who;
+  stuck: Who;
+  stuckNoMajority: Who;
+  unaware: Who;
 
   crashes: Who;
   freezes: Timed;
@@ -81,7 +87,9 @@ export interface Sentences {
   overwrites: Two & Entry;
   lastRenewal: Timed;
   leaseCounted: { readonly span: Micros };
+  leaseRestarted: Timed;
   lockExpires: Who;
+  waiterExpires: Who;
   leaseExpires: None;
   letsGo: Who;
   lockGone: Who;
@@ -92,6 +100,7 @@ export interface Sentences {
   wakesAndWrites: Two;
   timerEnds: Timed;
   diskTakes: Timed;
+  diskPending: Timed;
   travels: Two & { readonly span: Micros };
   becomesPrimary: Who;
   ruleOff: { readonly rules: string };
@@ -123,11 +132,20 @@ export interface Reasons {
   readonly ends: readonly (readonly [event: number, since?: Micros])[];
 }
 
+/** What an answer explains, as a test of another run. */
+export interface Claim {
+  /** Faults after this instant cannot be its cause. */
+  readonly at: Micros;
+  /** `other` must reach `at + SLACK`, and have detail from `at - SLACK` on. */
+  holdsIn(other: Reader): boolean;
+}
+
 export interface Answer extends Pick<Reasons, "title" | "gist"> {
   /** In the order of time. */
   readonly steps: readonly Step[];
   /** Each event is followed by its cause, as the trace names it. */
   readonly chains: readonly (readonly number[])[];
+  readonly claim: Claim | null;
 }
 
 export function stepAt(reader: Reader, event: number, phrase: Phrase = { says: "event", event }): Step | undefined {

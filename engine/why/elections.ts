@@ -1,10 +1,11 @@
 /** Why one leads, why none does, why a vote was refused. */
 import type { Micros } from "../base/units.ts";
-import { type Band, covers } from "../chart/chart.ts";
-import { cell } from "../chart/table.ts";
+import type { Band } from "../chart/chart.ts";
+import { cell, firstRow } from "../chart/table.ts";
 import type { Note } from "../trace/view.ts";
-import { type Phrase, type Reasons, type Step, stepAt } from "./answer.ts";
-import { cutStep, obstacle, outageStep, reunion, serversOf } from "./obstacles.ts";
+import { type Reasons, type Step, stepAt } from "./answer.ts";
+import { obstacle, outageStep, reunion, serversOf } from "./obstacles.ts";
+import { quorumAt } from "./quorum.ts";
 import type { Reader } from "./reader.ts";
 
 const isTimeout = ({ what, figures }: Note): boolean =>
@@ -139,47 +140,60 @@ export function whyNoLeader(reader: Reader, at: Micros): Reasons {
   const reign = reader.chart.bands.findLast((band) => band.kind === "leads" && band.from <= at);
   const notes = reader.notesIn(Math.min(reign?.to ?? 0, at), at);
   const stood = notes.findLast(({ what }) => what === "became-candidate" || what === "became-pre-candidate");
-  const servers = serversOf(reader);
-  const outages = reader.bandsAt(at, "down", "paused").filter(({ lane }) => servers.includes(lane));
-  const cuts = reader.chart.cuts.filter(
-    (cut) => covers(cut, at) && servers.includes(cut.sender) && servers.includes(cut.receiver),
-  );
-  const up = servers.filter((lane) => outages.every((band) => band.lane !== lane));
-  const reach = (a: number): number =>
-    up.filter(
-      (b) => !cuts.some((cut) => (cut.sender === a && cut.receiver === b) || (cut.sender === b && cut.receiver === a)),
-    ).length;
-  const count = Math.max(0, ...up.map(reach));
-  const isHopeless = 2 * count <= servers.length;
-  const gist: Phrase = isHopeless
-    ? { says: "noMajorityLeft", count, of: servers.length }
-    : { says: stood ? "noMajorityYet" : "noTimerYet" };
-  const faults = [
-    ...outages.map((band) => outageStep(reader, band)),
-    ...cuts.slice(-1).map((cut) => cutStep(reader, cut, cut.sender)),
-  ];
+  const { lost, faults } = quorumAt(reader, at);
+  const disks = slowDisks(reader, at);
+  const waiting = stood ? (disks.length > 0 ? "votesWaitForDisk" : "noMajorityYet") : "noTimerYet";
   const { steps, ends } = stood === undefined ? nextTimer(reader, at) : ballot(reader, stood, at);
   const end = reign && reign.to <= at ? endOf(reader, reign) : undefined;
   return {
     title: { says: "whyNoLeader" },
-    gist,
-    steps: [end, ...(isHopeless || !end ? faults.slice(-3) : []), ...steps],
+    gist: lost ?? { says: waiting },
+    steps: [end, ...(lost || !end ? faults : []), ...(lost || !stood ? [] : disks), ...steps],
     ends,
   };
 }
 
-/** How an election stands. */
+/** The servers that are waiting for a slow disk. A vote is sent only once it is on disk. */
+function slowDisks(reader: Reader, at: Micros): Step[] {
+  const { lane, from, to, size } = reader.chart.syncs;
+  const isSlow = (id: string): boolean =>
+    reader.faults.findLast((note) => note.what.startsWith("disk-") && note.process === id && note.at <= at)?.what ===
+    "disk-slow";
+  const steps = new Map<string, Step>();
+  for (let row = 0; row < size && cell(from, row) <= at; row += 1) {
+    const [who, span] = [reader.id(cell(lane, row)), at - cell(from, row)];
+    if (cell(to, row) > at && isSlow(who) && !steps.has(who))
+      steps.set(who, { at: cell(from, row), lane: cell(lane, row), phrase: { says: "diskPending", who, span } });
+  }
+  return [...steps.values()];
+}
+
+/** How an election stands. A vote counts once the candidate has it. */
 function ballot(reader: Reader, stood: Note, at: Micros): Pick<Reasons, "steps" | "ends"> {
-  const who = stood.process ?? "";
+  const [who, candidate] = [stood.process ?? "", reader.laneOf(stood.process)];
   const answers = reader
     .notesIn(stood.at, at)
     .filter(({ figures }) => figures["for"] === who && figures["term"] === stood.figures["term"]);
-  const count =
-    1 + answers.filter(({ what }) => what === (stood.what === "became-candidate" ? "voted" : "pre-voted")).length;
+  const yes = answers.filter(({ what }) => what === (stood.what === "became-candidate" ? "voted" : "pre-voted"));
+  const count = 1 + yes.filter((vote) => hasArrived(reader, vote, candidate, at)).length;
   const refusal = answers.findLast(({ what }) => what === "vote-refused");
-  const tally: Step = { at, lane: reader.laneOf(who), phrase: { says: "hasVotes", who, count } };
+  const tally: Step = { at, lane: candidate, phrase: { says: "hasVotes", who, count } };
   const steps = [timeoutBefore(reader, stood.event)?.step, refusal && stepAt(reader, refusal.event), tally];
   return { steps, ends: [[(refusal ?? answers.at(-1) ?? stood).event]] };
+}
+
+function hasArrived(reader: Reader, vote: Note, candidate: number, at: Micros): boolean {
+  const { from, to, sentAt, size } = reader.chart.messages;
+  const voter = reader.laneOf(vote.process);
+  for (
+    let row = firstRow(size, (one) => cell(sentAt, one) >= vote.at);
+    row < size && cell(sentAt, row) <= at;
+    row += 1
+  ) {
+    const reply = from[row] === voter && to[row] === candidate ? reader.message(row) : undefined;
+    if (reply?.kind === "vote-granted" && reply.lost === "" && reply.endsAt <= at) return true;
+  }
+  return false;
 }
 
 function nextTimer(reader: Reader, at: Micros): Pick<Reasons, "steps" | "ends"> {

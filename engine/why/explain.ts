@@ -3,38 +3,44 @@ import type { Micros } from "../base/units.ts";
 import { type Band, covers } from "../chart/chart.ts";
 import { type Answer, type Question, type Reasons, type Step, stepAt } from "./answer.ts";
 import { whyAny } from "./any-event.ts";
+import { claimOf, leaderAt } from "./claims.ts";
 import { deposition, whyNoLeader, whyPrimary, whyRefused, whySteppedDown, whyWon } from "./elections.ts";
 import { entryLostBy, entryLostInBreach, whyEntryLost } from "./entries.ts";
-import { grantAt, whyBelieves, whyExpired, whyTooLate, whyWaits } from "./locks.ts";
+import { grantAt, whyBelieves, whyExpired, whyStillBelieves, whyTooLate } from "./locks.ts";
 import type { Reader } from "./reader.ts";
+import { whyWaits } from "./waiting.ts";
 
 /** Null when the run has no such thing by the moment `now`, or the chart's detail does not reach it. */
 export function explain(reader: Reader, question: Question, now: Micros): Answer | null {
   const reasons = reasonsFor(reader, question, question.at ?? now);
   if (reasons === undefined) return null;
+  const { title, gist, about } = reasons;
   const told = reasons.steps.filter((step) => step !== undefined);
   const steps = [...new Map<string, Step>(told.map((step) => [JSON.stringify(step), step])).values()].sort(
     (a, b) => a.at - b.at,
   );
   const chains = reasons.ends.map(([event, since]) => reader.chain(event, since ?? steps[0]?.at));
-  return { title: reasons.title, gist: reasons.gist, steps, chains: chains.filter((chain) => chain.length > 0) };
+  const claim = claimOf(reader, title, about.event, about.at);
+  return { title, gist, steps, chains: chains.filter((chain) => chain.length > 0), claim };
 }
 
-function reasonsFor(reader: Reader, question: Question, at: Micros): Reasons | undefined {
+function reasonsFor(reader: Reader, question: Question, at: Micros): (Reasons & { about: Subject }) | undefined {
   if (question.about === "expiry") {
     const ended = reader.chart.grants.filter(
       ({ expired, to, name }) => expired && to <= at && name === (question.name ?? name),
     );
     const grant = ended.sort((a, b) => a.to - b.to).at(-1);
-    return grant && whyExpired(reader, grant);
+    return grant && { ...whyExpired(reader, grant), about: { event: 0, at: grant.to } };
   }
   // A lock that ends by the clock alone has no event.
   if (question.about === "event" && question.event === 0) return reasonsFor(reader, { about: "expiry" }, at);
   const subject = subjectOf(reader, question, at);
-  if (subject === undefined) return question.about === "leader" ? whyNoLeader(reader, at) : undefined;
+  if (subject === undefined)
+    return question.about === "leader" ? { ...whyNoLeader(reader, at), about: { event: 0, at } } : undefined;
   if (!reader.has(subject.event)) return undefined;
-  const reasons = whyKnown(reader, subject.event, at) ?? whyAny(reader, subject.event);
-  return question.about === "breach" ? whyBreach(reader, reasons) : reasons;
+  const known = whyKnown(reader, subject.event, at) ?? whyAny(reader, subject.event);
+  const reasons = question.about === "breach" ? whyBreach(reader, known) : known;
+  return reasons && { ...reasons, about: { event: subject.event, at } };
 }
 
 /** @param reasons those of the event at which it broke */
@@ -81,20 +87,16 @@ export function subjectOf(reader: Reader, question: Question, at: Micros): Subje
       );
     case "process": {
       const bands = reader.chart.bands.filter((band) => reader.id(band.lane) === question.id && covers(band, at));
+      // What a client thinks of the lock says more than that it is paused or cut off.
+      const ofLock = bands.find(({ kind }) => kind === "believes") ?? bands.find(({ kind }) => kind === "waits");
       return (
-        beginningOf(bands.at(-1)) ??
+        beginningOf(ofLock ?? bands.at(-1)) ??
         reader.notesIn(0, at).findLast(({ process }) => process === question.id) ??
         lastOn(reader, question.id, at)
       );
     }
-    case "leader": {
-      const paused = reader.bandsAt(at, "paused").map(({ lane }) => lane);
-      return beginningOf(
-        reader
-          .bandsAt(at, "leads", "primary")
-          .findLast(({ lane, kind }) => kind === "primary" || !paused.includes(lane)),
-      );
-    }
+    case "leader":
+      return beginningOf(leaderAt(reader, at));
     case "holder": {
       const beliefs = reader.bandsAt(at, "believes");
       return beginningOf(beliefs.findLast(({ lane }) => grantAt(reader, lane, at)) ?? beliefs.at(-1));
@@ -120,7 +122,8 @@ function lastOn(reader: Reader, id: string, at: Micros): Subject | undefined {
 function whyKnown(reader: Reader, event: number, at: Micros): Reasons | undefined {
   const { bands, writes, grants } = reader.chart;
   const band = bands.findLast(({ began }) => began === event);
-  if (band?.kind === "believes") return whyBelieves(reader, band);
+  if (band?.kind === "believes")
+    return (covers(band, at) ? whyStillBelieves(reader, band, at) : undefined) ?? whyBelieves(reader, band);
   if (band?.kind === "primary") return whyPrimary(reader, band);
   if (band?.kind === "waits") return whyWaits(reader, band, covers(band, at) ? at : band.from);
   const write = writes.find((one) => one.event === event && (one.lostUpdate || !one.taken));

@@ -1,10 +1,11 @@
 /** Why a lock or a lease ended, why one holds it, why a write was lost or refused. */
 import type { Micros } from "../base/units.ts";
-import { type Band, covers, type Grant } from "../chart/chart.ts";
+import { type Band, covers, type Grant, meet } from "../chart/chart.ts";
 import type { ResourceWrite } from "../trace/lab-view.ts";
 import { type Phrase, type Reasons, type Step, stepAt } from "./answer.ts";
 import { losses, obstacle, outageStep, serversOf } from "./obstacles.ts";
 import type { Reader } from "./reader.ts";
+import { hindrance } from "./waiting.ts";
 
 /** The last time that a client asked for what led to this event; 0 if a timer came between. */
 export function requestBefore(reader: Reader, event: number): number {
@@ -23,7 +24,8 @@ function endOf(reader: Reader, grant: Grant): (Step | undefined)[] {
   if (expired) {
     const found = timerBefore(reader, to);
     const spot = found === 0 ? { at: to, lane } : reader.spot(found);
-    return [unrenewed(reader, grant) ?? lastRenewal(reader, grant), { ...spot, phrase: { says: "lockExpires", who } }];
+    const says = wasUnused(reader, grant) ? "waiterExpires" : "lockExpires";
+    return [unrenewed(reader, grant) ?? lastRenewal(reader, grant), { ...spot, phrase: { says, who } }];
   }
   const heir = reader.chart.bands.find((band) => band.kind === "primary" && band.from === to);
   const gone = { says: "lockGone", who } as const;
@@ -73,12 +75,27 @@ function undoing(reader: Reader, { lane, from, to }: Grant): Step | undefined {
   return clock ? stepAt(reader, clock.event) : obstacle(reader, lane, servers, { from, to });
 }
 
-function lastRenewal(reader: Reader, { lane, leases }: Grant): Step | undefined {
+function lastRenewal(reader: Reader, grant: Grant): Step | undefined {
+  const { lane, leases } = grant;
   const last = leases.findLast(({ expiresAt }) => expiresAt !== null);
-  const says = reader.chart.lanes[lane]?.kind === "leases" ? "leaseCounted" : "lastRenewal";
-  return (
-    last && { at: last.from, lane, phrase: { says, who: reader.id(lane), span: (last.expiresAt ?? 0) - last.from } }
-  );
+  if (last === undefined) return undefined;
+  const [at, span] = [last.from, (last.expiresAt ?? 0) - last.from];
+  const reign = reader.chart.bands.find(({ kind, from }) => kind === "leads" && from === at);
+  if (reign !== undefined)
+    return { at, lane: reign.lane, phrase: { says: "leaseRestarted", who: reader.id(reign.lane), span } };
+  const says = reader.chart.lanes[lane]?.kind === "leases" || wasUnused(reader, grant) ? "leaseCounted" : "lastRenewal";
+  return { at, lane, phrase: { says, who: reader.id(lane), span } };
+}
+
+/** Whether the lock passed to a waiter that never learned of it, such as one that had crashed. */
+function wasUnused({ chart }: Reader, grant: Grant): boolean {
+  const isBelief = (band: Band): boolean => band.kind === "believes" && band.lane === grant.lane && meet(band, grant);
+  return chart.lanes[grant.lane]?.kind === "client" && !chart.bands.some(isBelief);
+}
+
+export function expiryTitle(reader: Reader, grant: Grant): Phrase {
+  if (reader.chart.lanes[grant.lane]?.kind === "leases") return { says: "whyLeaseExpired" };
+  return { says: wasUnused(reader, grant) ? "whyWaiterExpired" : "whyLockExpired", who: reader.id(grant.lane) };
 }
 
 export function whyExpired(reader: Reader, grant: Grant, end = reader.serverEventAt(grant.to)): Reasons {
@@ -88,18 +105,14 @@ export function whyExpired(reader: Reader, grant: Grant, end = reader.serverEven
   const renewed = reader.serverEventAt(from);
   const request = requestBefore(reader, renewed);
   const both = {
+    title: expiryTitle(reader, grant),
     gist: { says: "notRenewed" },
     ends: [
       [end, from],
       [renewed, request === 0 ? from : reader.at(request)],
     ],
   } as const;
-  if (reader.chart.lanes[lane]?.kind !== "leases")
-    return {
-      ...both,
-      title: { says: "whyLockExpired", who: reader.id(lane) },
-      steps: [renewal, ...endOf(reader, grant)],
-    };
+  if (reader.chart.lanes[lane]?.kind !== "leases") return { ...both, steps: [renewal, ...endOf(reader, grant)] };
   const asked = request || requestBefore(reader, began);
   const told = reader.notesIn(from, from).findLast(({ figures }) => Object.values(figures).includes(grant.name));
   const steps = [
@@ -108,7 +121,7 @@ export function whyExpired(reader: Reader, grant: Grant, end = reader.serverEven
     obstacle(reader, reader.lane(asked), [reader.lane(end)], { from, to }),
     stepAt(reader, end, { says: "leaseExpires" }),
   ];
-  return { ...both, title: { says: "whyLeaseExpired" }, steps };
+  return { ...both, steps };
 }
 
 export function grantAt({ chart }: Reader, lane: number, at: Micros): Grant | undefined {
@@ -164,16 +177,17 @@ export function whyBelieves(reader: Reader, belief: Band): Reasons {
   return { title, gist, steps: [...steps, gets], ends: [[began, steps.at(-1)?.at ?? from]] };
 }
 
-export function whyWaits(reader: Reader, { lane, began }: Band, at: Micros): Reasons | undefined {
-  const holder = reader.chart.grants.findLast((grant) => covers(grant, at) && grant.lane !== lane && grant.lane >= 0);
-  if (holder === undefined) return undefined;
+/** Why a client still believes in a lock that it has lost; undefined if it has not lost one. */
+export function whyStillBelieves(reader: Reader, { lane, began, from }: Band, at: Micros): Reasons | undefined {
+  const own = grantAt(reader, lane, from);
+  if (own === undefined || grantAt(reader, lane, at) !== undefined) return undefined;
   const who = reader.id(lane);
-  const gist = { says: "getsLock", who: reader.id(holder.lane) } as const;
-  const steps = [
-    { at: holder.from, lane: holder.lane, phrase: gist },
-    stepAt(reader, began, { says: "asksForLock", who }),
-  ];
-  return { title: { says: "whyWaits", who }, gist, steps, ends: [[began]] };
+  return {
+    title: { says: "whyBelieves", who },
+    gist: { says: "unaware", who },
+    steps: [stepAt(reader, began, { says: "getsLock", who }), ...endOf(reader, own), hindrance(reader, lane, at, at)],
+    ends: [[reader.serverEventAt(own.to), own.to - 1], [began]],
+  };
 }
 
 /** The write that one which came too late wiped out, or would have. */

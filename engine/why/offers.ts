@@ -3,7 +3,7 @@ import type { Micros } from "../base/units.ts";
 import type { Band } from "../chart/chart.ts";
 import type { Phrase, Question } from "./answer.ts";
 import { entryLostBy, entryLostInBreach } from "./entries.ts";
-import { grantAt, writeBefore } from "./locks.ts";
+import { expiryTitle, grantAt, writeBefore } from "./locks.ts";
 import type { Reader } from "./reader.ts";
 
 export interface Offer {
@@ -13,7 +13,7 @@ export interface Offer {
 
 /** One of each kind, the gravest first: the last up to the moment `now`, or else the next. None from before `since`. */
 export function offersAt(reader: Reader, now: Micros, since: Micros = 0): Offer[] {
-  const { bands, writes, grants, notes, lanes, timers, violation } = reader.chart;
+  const { bands, writes, grants, notes, timers, violation } = reader.chart;
   const near = <Item>(items: readonly Item[], atOf: (item: Item) => Micros): Item | undefined =>
     items.findLast((item) => atOf(item) <= now && atOf(item) >= since) ?? items.find((item) => atOf(item) > now);
   const noted = (what: string) =>
@@ -65,10 +65,7 @@ export function offersAt(reader: Reader, now: Micros, since: Micros = 0): Offer[
         who: reader.id(belief.lane),
       }),
     expired && {
-      title:
-        lanes[expired.lane]?.kind === "leases"
-          ? { says: "whyLeaseExpired" }
-          : { says: "whyLockExpired", who: reader.id(expired.lane) },
+      title: expiryTitle(reader, expired),
       question: { about: "expiry", at: expired.to, name: expired.name },
     },
     reign && of(reign.began, reign.from, { says: "whyWon", who: reader.id(reign.lane), term: reign.term ?? 0 }),

@@ -37,7 +37,10 @@ export const OF_LOCKS: Tellers = {
   }),
   "lock-expired": (scene) => ({
     ...loss(scene),
-    title: [`${scene.name}'s lock expires.`, `${scene.name} 的锁过期了。`],
+    title:
+      scene.figures["used"] === 0
+        ? [`${scene.name}'s lease expires.`, `${scene.name} 的租约过期了。`]
+        : [`${scene.name}'s lock expires.`, `${scene.name} 的锁过期了。`],
   }),
   "lock-gone": (scene) => ({
     ...loss(scene),

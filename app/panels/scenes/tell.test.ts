@@ -170,6 +170,15 @@ describe("a run that nobody scripted", () => {
       ]
     `));
 
+  it("says that a waiter's lease expires, if it was dead when the lock came to it", () => {
+    const { spec, startsAt } = story("three-clients-mended");
+    const run = { ...plot(spec, 30, [2, crash("c1")], [9, crash("c2")]), startsAt };
+    expect(titles(run).filter((title) => title.endsWith("expires."))).toEqual([
+      "A's lock expires.",
+      "B's lease expires.",
+    ]);
+  });
+
   it("knows which branch of a transaction ran, and when the console's lease ends", () => {
     const own = [...(endOf(RUNS.txn).etcd?.requests.values() ?? [])].filter(
       ({ client, method }) => client === "c2" && method === "KV/Txn",

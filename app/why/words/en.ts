@@ -23,6 +23,7 @@ const says: Sayings = {
   whyBelieves: ({ who }) => `Why does ${who} think it has the lock?`,
   whyWaits: ({ who }) => `Why does ${who} wait?`,
   whyLockExpired: ({ who }) => `Why did ${who}’s lock expire?`,
+  whyWaiterExpired: ({ who }) => `Why did ${who}’s lease expire?`,
   whyLeaseExpired: () => "Why did the lease run out?",
   whyPrimary: ({ who }) => `Why is ${who} the primary?`,
   whyBreach: () => "Why did a rule break?",
@@ -32,6 +33,7 @@ const says: Sayings = {
   wonLater: () => "This was not the first try, but it found a majority.",
   noTimerYet: () => "Nobody asks for votes until an election timer ends.",
   noMajorityYet: () => "No candidate has heard yes from a majority yet.",
+  votesWaitForDisk: () => "A server sends its vote only after writing it to disk, and some disks are slow.",
   noMajorityLeft: ({ count, of }) =>
     count === 0 ? "No server is running." : `At most ${count} of ${of} servers can work together. That is no majority.`,
   neverCommitted: () => "It was never committed, and the new leader did not have it.",
@@ -44,7 +46,12 @@ const says: Sayings = {
   wasFree: () => "It asked, and nobody else had the lock.",
   notGranted: () => "Its program concluded so. The servers do not agree.",
   notRenewed: () => "No renewal reached the servers in time.",
-  fromOutside: () => "Nothing in the run caused it: you did, or the story.",
+  fromOutside: () => "This was a command from you or from the story.",
+  hasLock: ({ who }) => `${who} holds the lock.`,
+  stuck: ({ who }) => `${who} holds the lock and cannot release it. Only the servers can free it.`,
+  stuckNoMajority: ({ who }) =>
+    `${who} holds the lock and cannot release it. Without a majority, the servers cannot expire it.`,
+  unaware: ({ who }) => `${who} has lost the lock and has not found out yet.`,
 
   crashes: ({ who }) => `${who} crashes.`,
   freezes: ({ who, span }) => `${who} freezes for ${span}. It can send nothing.`,
@@ -81,6 +88,8 @@ const says: Sayings = {
   overwrites: ({ who, other, entry }) => `${who} takes ${other}’s log, and drops ${entry}.`,
   lastRenewal: ({ who, span }) => `${who}’s lock is good for ${span} from here. No renewal follows.`,
   leaseCounted: ({ span }) => `The lease is good for ${span} from here. No renewal follows.`,
+  leaseRestarted: ({ who, span }) => `The new leader ${who} restarts every lease. This one now has ${span} left.`,
+  waiterExpires: ({ who }) => `${who}’s lease expires. It never used the lock.`,
   lockExpires: ({ who }) => `${who}’s time is up. It loses the lock.`,
   leaseExpires: () => "Its time is up. The leader has it revoked, with its keys.",
   letsGo: ({ who }) => `${who} gives the lock back.`,
@@ -92,6 +101,7 @@ const says: Sayings = {
   wakesAndWrites: ({ who, other }) => `${who} wakes up, and writes over ${other}’s update.`,
   timerEnds: ({ who, span }) => `A timer of ${who} ends, after ${span}.`,
   diskTakes: ({ who, span }) => `${who} waits ${span} for its disk.`,
+  diskPending: ({ who, span }) => `${who} starts a disk write that is still unfinished ${span} later.`,
   travels: ({ who, other, span }) => `${who}’s message to ${other} takes ${span}.`,
   becomesPrimary: ({ who }) => `${who} becomes the primary.`,
 };
@@ -122,6 +132,18 @@ export const EN = {
     "leader-lease": "As far as it knew, there still was a leader.",
     "quorum-inactive": "It heard from no majority for a whole election timeout.",
     "higher-term": "It heard of a newer term.",
+  },
+  faults: {
+    checking: "Replaying the run without each fault…",
+    outside: "A real program took part in this run, so it cannot be replayed without its faults.",
+    none: "This also happens when the run is replayed without its faults.",
+    needed: (list: string, count: number) =>
+      `Replayed without ${count === 1 ? "this fault" : "any one of these faults"}, it does not happen: ${list}.`,
+    redundant: (list: string, also: boolean) =>
+      `It ${also ? "also " : ""}needs some of these faults, but no single one: ${list}.`,
+    incomplete: "The run is too long, or has too many faults, to check them all.",
+    at: (fault: string, time: string) => `${fault} (${time})`,
+    separator: ", ",
   },
   because: (rule: string) => `Because ${rule}.`,
   entry: (label: string) => (label === "" ? "an empty entry" : `“${label}”`),
@@ -191,6 +213,7 @@ export const EN = {
   later: "Later",
   working: (percent: number) => `Going through the run… ${percent} %`,
   failed: "The diagram could not be made. The run itself is untouched.",
+  unchecked: "The run could not be replayed without its faults.",
   unsaved: "The file could not be made.",
   unanswered: "Nothing like that has happened by this moment.",
   summary: (from: string, to: string) =>

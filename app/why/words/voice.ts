@@ -1,9 +1,10 @@
 /** Puts what a chart holds into words. */
 import type { Phrase, Reader } from "../../../engine/causes.ts";
-import { type Micros, MS, type Note, SECOND } from "../../../engine/index.ts";
+import { type Micros, MS, type Note, present, type Recorded, SECOND } from "../../../engine/index.ts";
 import type { Language } from "../../i18n/language.ts";
 import type { Lang } from "../../i18n/pick-lang.ts";
 import { breachWords } from "../../panels/breach.ts";
+import type { Checked } from "../dependencies.ts";
 import { EN } from "./en.ts";
 import { ZH } from "./zh.ts";
 
@@ -85,6 +86,30 @@ export class Voice {
   /** A word or two. */
   fault({ what, process }: Note): string {
     return `${this.name(this.#reader.laneOf(process))} ${this.#language.find(`fault.${what}`) ?? what}`.trim();
+  }
+
+  /** The faults that an answer depends on. */
+  faults(checked: Checked): string {
+    const { faults } = this.words;
+    if (typeof checked === "string") return faults[checked];
+    const { needed, redundant, isComplete, commands } = checked;
+    const list = (indexes: readonly number[]): string =>
+      indexes.map((index) => this.#injected(index, present(commands[index], "a command"))).join(faults.separator);
+    const sentences = [
+      needed.length > 0 && faults.needed(list(needed), needed.length),
+      redundant.length > 0 && faults.redundant(list(redundant), needed.length > 0),
+      !isComplete && faults.incomplete,
+    ];
+    return sentences.filter(Boolean).join(" ") || faults.none;
+  }
+
+  #injected(index: number, { at, command }: Recorded): string {
+    const [from = 0, to = Infinity] = this.#reader.chart.commands.slice(index, index + 2);
+    const note = this.#reader.faults.find((one) => one.at === at && from <= one.event && one.event < to);
+    const who = "client" in command ? command.client : "process" in command ? command.process : null;
+    const title = `${this.name(this.#reader.laneOf(who))} ${this.#language.text(`command.${command.type}`)}`.trim();
+    const isNamed = note !== undefined && this.#language.find(`fault.${note.what}`) != null;
+    return this.words.faults.at(isNamed ? this.fault(note) : title, this.instant(at, 1));
   }
 
   #rule({ figures }: Note): string {

@@ -40,10 +40,13 @@ function ended(before: readonly Hold[], after: readonly Hold[]): Hold[] {
 
 /** A hold that ends by itself, or behind its holder's back. */
 function lost({ held, believed }: Facts, after: readonly Hold[]): Told[] {
-  return ended(held, after).flatMap(({ client, expired, event }): Told[] => {
+  return ended(held, after).flatMap(({ client, expired, event, from }): Told[] => {
     const believes = believed.some((belief) => belief.client === client && belief.to === null);
     if (client === null || !(expired === true || believes)) return [];
-    return [[expired === true ? "lock-expired" : "lock-gone", client, event, { believes: Number(believes) }]];
+    // A lock can pass to a waiter that has crashed, and never learns of it.
+    const used = believed.some((belief) => belief.client === client && (belief.to ?? Infinity) > from);
+    const figures = { believes: Number(believes), used: Number(used) };
+    return [[expired === true ? "lock-expired" : "lock-gone", client, event, figures]];
   });
 }
 

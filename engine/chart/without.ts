@@ -1,0 +1,26 @@
+/** Charts a run as it would have gone without some of its commands. */
+import { markMessages } from "../scenario/marks.ts";
+import { retell } from "../scenario/retell.ts";
+import { SYSTEMS_KIT } from "../scenario/systems.ts";
+import type { Chart, Wanted } from "./chart.ts";
+import { DETAIL_MAX } from "./charter.ts";
+import { Survey } from "./survey.ts";
+
+/** A reader waits for each replay. */
+const EVENTS_MAX = 500_000;
+
+/**
+ * The detail starts at `around`.
+ * @param left indexes of `commands`
+ * @returns null if the run is too long
+ */
+export function chartWithout({ spec, commands, until, around }: Wanted, left: readonly number[]): Chart | null {
+  const told = markMessages(SYSTEMS_KIT, spec, commands)
+    .map((marked, index) => (left.includes(index) ? { at: marked.at, command: marked.command, skipped: true } : marked))
+    .filter(({ at }) => at <= until);
+  const retold = retell(SYSTEMS_KIT, { spec, commands: told, at: until, eventsMax: EVENTS_MAX });
+  if (retold === null) return null;
+  const survey = new Survey(spec, around, DETAIL_MAX);
+  survey.run(retold.commands, until, () => false);
+  return survey.chart();
+}

@@ -1,0 +1,91 @@
+/** What an answer explains, as a test that can be put to another run: does it happen there too? */
+import { type Micros, SECOND } from "../base/units.ts";
+import { type Band, covers } from "../chart/chart.ts";
+import type { Claim, Phrase } from "./answer.ts";
+import type { Reader } from "./reader.ts";
+
+/** Leaving out a fault shifts every later timer a little. The same thing this much later still counts. */
+export const SLACK: Micros = 2 * SECOND;
+
+/** The number of times that something happened, up to an instant. */
+type Count = (reader: Reader, until: Micros) => number;
+
+const STATES: Partial<Record<Phrase["says"], Band["kind"]>> = {
+  whyHolds: "believes",
+  whyBelieves: "believes",
+  whyWaits: "waits",
+  whyPrimary: "primary",
+};
+
+/**
+ * @param event the event that the answer is about, or 0
+ * @param at when it happened; for a state, the instant that was asked about
+ * @returns null for a plain event, such as one heartbeat, which has no counterpart in another run
+ */
+export function claimOf(reader: Reader, title: Phrase, event: number, at: Micros): Claim | null {
+  if (title.says === "whyNoLeader") return { at, holdsIn: (other) => leaderAt(other, at) === undefined };
+  const kind = STATES[title.says];
+  const band = reader.chart.bands.findLast((one) => one.began === event && one.kind === kind);
+  if (band !== undefined) return lasts(reader, band, covers(band, at) ? at : band.from);
+  const when = reader.has(event) ? reader.at(event) : at;
+  const count = countOf(reader, title, event);
+  return count && { at: when, holdsIn: (other) => count(other, when + SLACK) >= count(reader, when) };
+}
+
+/** A paused leader leads nobody. */
+export function leaderAt(reader: Reader, at: Micros): Band | undefined {
+  const paused = reader.bandsAt(at, "paused").map(({ lane }) => lane);
+  return reader
+    .bandsAt(at, "leads", "primary")
+    .findLast(({ lane, kind }) => kind === "primary" || !paused.includes(lane));
+}
+
+/** The process has been in this state for as long. A belief must also be as right or as wrong. */
+function lasts(reader: Reader, { kind, lane, from }: Band, at: Micros): Claim {
+  const isGranted = ({ chart }: Reader, when: Micros): boolean =>
+    kind === "believes" && chart.grants.some((grant) => grant.lane === lane && covers(grant, when));
+  const isTwin = (band: Band): boolean =>
+    band.kind === kind && band.lane === lane && band.from <= from + SLACK && band.to > at;
+  return {
+    at,
+    holdsIn: (other) =>
+      other.chart.bands.some(
+        (band) => isTwin(band) && isGranted(other, Math.max(at, band.from)) === isGranted(reader, at),
+      ),
+  };
+}
+
+function countOf(reader: Reader, title: Phrase, event: number): Count | null {
+  const lane =
+    "who" in title ? reader.laneOf(title.who) : reader.chart.lanes.findIndex(({ kind }) => kind === "leases");
+  switch (title.says) {
+    case "whyWon":
+      return ({ chart }, until) =>
+        chart.bands.filter(
+          (band) => band.kind === "leads" && band.lane === lane && band.term === title.term && band.from <= until,
+        ).length;
+    case "whyLockExpired":
+    case "whyWaiterExpired":
+    case "whyLeaseExpired":
+      return ({ chart }, until) =>
+        chart.grants.filter((grant) => grant.expired && grant.lane === lane && grant.to <= until).length;
+    case "whyUpdateLost":
+      return ({ chart }, until) => chart.writes.filter((write) => write.lostUpdate && write.at <= until).length;
+    case "whyWriteRefused":
+      return ({ chart }, until) =>
+        chart.writes.filter((write) => !write.taken && write.client === title.who && write.at <= until).length;
+    case "whyBreach":
+    case "whyLeaderLacks":
+      return ({ chart }, until) => Number(chart.violation !== null && chart.violation.at <= until);
+    default: {
+      const note = reader.note(event);
+      if (note === undefined || reader.faults.includes(note)) return null;
+      return (other, until) =>
+        Number(
+          other
+            .notesIn(note.at - SLACK, until)
+            .some(({ what, process }) => what === note.what && process === note.process),
+        );
+    }
+  }
+}

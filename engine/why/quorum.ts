@@ -1,0 +1,33 @@
+/** Whether a majority of the servers can work together at an instant, and the faults that are in the way. */
+import type { Micros } from "../base/units.ts";
+import { covers } from "../chart/chart.ts";
+import type { Phrase, Step } from "./answer.ts";
+import { cutStep, outageStep, serversOf } from "./obstacles.ts";
+import type { Reader } from "./reader.ts";
+
+export interface Quorum {
+  /** Set if no majority is left. */
+  readonly lost: Phrase | undefined;
+  readonly faults: readonly (Step | undefined)[];
+}
+
+export function quorumAt(reader: Reader, at: Micros): Quorum {
+  const servers = serversOf(reader);
+  const outages = reader.bandsAt(at, "down", "paused").filter(({ lane }) => servers.includes(lane));
+  const cuts = reader.chart.cuts.filter(
+    (cut) => covers(cut, at) && servers.includes(cut.sender) && servers.includes(cut.receiver),
+  );
+  const up = servers.filter((lane) => outages.every((band) => band.lane !== lane));
+  const reach = (a: number): number =>
+    up.filter(
+      (b) => !cuts.some((cut) => (cut.sender === a && cut.receiver === b) || (cut.sender === b && cut.receiver === a)),
+    ).length;
+  const count = Math.max(0, ...up.map(reach));
+  return {
+    lost: 2 * count <= servers.length ? { says: "noMajorityLeft", count, of: servers.length } : undefined,
+    faults: [
+      ...outages.map((band) => outageStep(reader, band)),
+      ...cuts.slice(-1).map((cut) => cutStep(reader, cut, cut.sender)),
+    ],
+  };
+}

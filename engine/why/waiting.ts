@@ -1,0 +1,41 @@
+/** Why a client is still waiting for a lock. */
+import type { Micros } from "../base/units.ts";
+import { type Band, covers, meet } from "../chart/chart.ts";
+import { type Phrase, type Reasons, type Step, stepAt } from "./answer.ts";
+import { cutStep, outageStep, serversOf } from "./obstacles.ts";
+import { quorumAt } from "./quorum.ts";
+import type { Reader } from "./reader.ts";
+
+export function whyWaits(reader: Reader, { lane, began }: Band, at: Micros): Reasons | undefined {
+  const holder = reader.chart.grants.findLast((grant) => covers(grant, at) && grant.lane !== lane && grant.lane >= 0);
+  const [who, other] = [reader.id(lane), reader.id(holder?.lane ?? -1)];
+  // Servers that elect no leader, such as Redis, need no majority to expire a key.
+  const quorum = reader.chart.bands.some(({ kind }) => kind === "leads") ? quorumAt(reader, at) : undefined;
+  const own = hindrance(reader, lane, at, at);
+  const holders = holder && hindrance(reader, holder.lane, holder.from, at);
+  const stuck: Phrase | undefined = holders && { says: quorum?.lost ? "stuckNoMajority" : "stuck", who: other };
+  const gist = stuck ?? quorum?.lost ?? own?.phrase ?? (holder && { says: "hasLock", who: other });
+  if (gist === undefined) return undefined;
+  const steps = [
+    holder && { at: holder.from, lane: holder.lane, phrase: { says: "getsLock", who: other } as const },
+    stepAt(reader, began, { says: "asksForLock", who }),
+    holders,
+    own,
+    ...(quorum?.lost ? quorum.faults : []),
+  ];
+  return { title: { says: "whyWaits", who }, gist, steps, ends: [[began]] };
+}
+
+/** What keeps a client from talking to the servers at `at`. One that crashed after `since` has forgotten its lock. */
+export function hindrance(reader: Reader, lane: number, since: Micros, at: Micros): Step | undefined {
+  const { bands, cuts } = reader.chart;
+  const outage = bands.findLast(
+    (band) =>
+      band.lane === lane &&
+      (band.kind === "down" ? meet(band, { from: since, to: at }) : band.kind === "paused" && covers(band, at)),
+  );
+  if (outage !== undefined) return outageStep(reader, outage);
+  const own = cuts.filter((cut) => covers(cut, at) && cut.sender === lane);
+  const [last, isAlone] = [own.at(-1), serversOf(reader).every((server) => own.some((cut) => cut.receiver === server))];
+  return last && isAlone ? cutStep(reader, last, lane) : undefined;
+}
