@@ -1,12 +1,15 @@
 import { once } from "node:events";
 import { get } from "node:http";
 import { connect, type Socket } from "node:net";
+import { text as textOf } from "node:stream/consumers";
 import { deflateSync, gzipSync } from "node:zlib";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import type { Etcd } from "../../../bin/etcd.mjs";
 import { rngFor } from "../../base/rng.ts";
 import { bytesOf, Client } from "./client.ts";
 import { startEtcd } from "./cluster.ts";
+import { Ports } from "./ports.ts";
+import { Switchboard } from "./switchboard.ts";
 import { nameOf } from "./who.ts";
 import { FLAG, frame, headerBlock, PREFACE, TYPE, words } from "./wire/frames.ts";
 import { pathOf } from "./wire/grpc.ts";
@@ -171,6 +174,31 @@ describe("HTTP/1", () => {
       expect(response.resume().statusCode).toBe(403);
     },
   );
+
+  it("serves the hosts that it was told to allow, and tells others how to be allowed", async () => {
+    const ports = await Ports.listen([0], undefined, ["Host.Docker.Internal"]);
+    // `/version` needs only a member that answers pings.
+    const board = new Switchboard((said) =>
+      board.hear(
+        said.flatMap(({ input }) => ("connection" in input ? { is: "pong", connection: input.connection } : [])),
+      ),
+    );
+    ports.board = board;
+    const ask = async (headers: Record<string, string>): Promise<string> => {
+      const [response] = await once(get(`http://${ports.endpoints[0]}/version`, { headers, agent: false }), "response");
+      return `${response.statusCode} ${await textOf(response)}`;
+    };
+    try {
+      expect(await ask({ host: "host.docker.internal:2379" })).toMatch(/^200 /);
+      expect(await ask({ host: "localhost:2379" })).toMatch(/^200 /);
+      expect(await ask({ host: "x.host.docker.internal:2379" })).toMatch(
+        /^403 .*DNS rebinding.*--allow-host x\.host\.docker\.internal\n$/,
+      );
+      expect(await ask({ host: "host.docker.internal", origin: "https://elsewhere.example" })).toMatch(/^403 .*Origin/);
+    } finally {
+      ports.close();
+    }
+  });
 
   it("is healthy only without an alarm", async () => {
     const health = async (): Promise<unknown> => await (await fetch(`http://${at}/health`)).json();

@@ -23,13 +23,22 @@ export class Ports {
   /** Null while there is no world: connections are closed. */
   board: Switchboard | null = null;
   #tls: SecureContext | undefined;
+  #allowedHosts: readonly string[] = [];
   readonly #servers: Server[] = [];
   /** Those that are not on the board yet, the oldest first. */
   readonly #silent = new Set<Socket>();
 
-  /** @param wanted one for each member; 0 for any free one */
-  static async listen(wanted: readonly number[], tls: EtcdOptions["tls"]): Promise<Ports> {
+  /**
+   * @param wanted one for each member; 0 for any free one
+   * @param allowedHosts names that an HTTP/1 request may carry in its Host header besides those of loopback
+   */
+  static async listen(
+    wanted: readonly number[],
+    tls: EtcdOptions["tls"],
+    allowedHosts: readonly string[] = [],
+  ): Promise<Ports> {
     const ports = new Ports();
+    ports.#allowedHosts = allowedHosts;
     ports.#tls = tls && contextOf(tls);
     for (const [i, port] of wanted.entries()) {
       const server = createServer({ noDelay: true }, (socket) => ports.#accept(socket, MEMBER_IDS[i] as ProcessId));
@@ -89,7 +98,7 @@ export class Ports {
     if (this.board === null || socket.destroyed) return void socket.destroy();
     this.board.connect(socket, member, program, (line) => {
       if (isHttp2) new Http2Connection(socket, line, (headers, reply) => new GrpcCall(line, headers, reply)).start();
-      else serveHttp1(socket, line);
+      else serveHttp1(socket, line, this.#allowedHosts);
       socket.resume();
     });
   }
