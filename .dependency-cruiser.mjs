@@ -59,7 +59,7 @@ export const MAY = {
   "engine/story": world,
   "engine/telling.ts": ["engine/story"],
   "engine/outcomes.ts": ["engine/story"],
-  "engine/gateway": world,
+  "engine/gateway": world.filter((folder) => folder !== "engine/story"),
   "engine/chart": world,
   "engine/why": [...engine, "engine/trace", "engine/chart"],
   "engine/causes.ts": ["engine/chart", "engine/why"],
@@ -112,6 +112,13 @@ const layers = Object.entries(MAY).map(([folder, allowed]) => ({
 /** @type {import("dependency-cruiser").IForbiddenRuleType[]} */
 export const forbidden = [
   ...layers,
+  {
+    name: "gateway without stories",
+    comment: "the gateway judges simulation state, so it imports nothing of engine/story",
+    severity: "error",
+    from: { path: "^engine/(cli/gateway/|worker/gateway-)", pathNot: TESTS },
+    to: { path: "^engine/story/" },
+  },
   {
     name: "pure packages",
     comment: `of packages, the engine may import ${PURE.join(", ")}`,

@@ -1,26 +1,72 @@
-/** `lockstep/etcd`: a cluster inside a test. docs/faults.md has an example, and the words of faults and facts. */
+/** `lockstep/etcd`: a simulated cluster inside a test. docs/faults.md has an example and the fault grammar. */
 
 export interface EtcdOptions {
-  /** Fixes the cluster's timeouts, delays and ids; 1 unless said. */
+  /** Fixes the cluster's timeouts, delays and ids. Default: 1. */
   readonly seed?: number | undefined;
-  /** 1 to 9; 3 unless said. */
+  /** 1 to 9. Default: 3. */
   readonly members?: number | undefined;
-  /** One for each member; free ones unless said. */
+  /** One for each member. Default: free ports. */
   readonly ports?: readonly number[] | undefined;
-  /** In PEM. The ports then take TLS as well; no client is asked for a certificate. */
+  /** In PEM. The ports then accept TLS as well. Clients are not asked for a certificate. */
   readonly tls?: { readonly cert: string; readonly key: string } | undefined;
+  /** Host names that HTTP/1 requests may use besides those of loopback, such as host.docker.internal. */
+  readonly allowedHosts?: readonly string[] | undefined;
   readonly release?: "3.7.4" | "3.4.23" | undefined;
-  /** The text of a faults file. */
+  /** The text of a fault file. */
   readonly faults?: string | undefined;
-  readonly onStrike?: (strike: Strike) => void;
+  /** Receives each event as it happens. */
+  readonly onEvent?: (event: RunEvent) => void;
+  /** Receives only the injections. `onEvent` includes them. */
+  readonly onStrike?: (injection: Injection) => void;
 }
 
-export interface Strike {
-  /** By the run's clock, which the page shows. */
+export interface Timed {
+  /** Seconds since the first connection, which is the clock of fault lines. 0 before it. */
+  readonly time: number;
+  /** Seconds since the cluster started, which is the clock of the page's timeline. */
   readonly seconds: number;
+}
+
+export interface FaultEvent extends Timed {
+  readonly type: "injected" | "ended";
+  /** As it was written. */
   readonly fault: string;
-  /** Members by id, programs by name. */
+  /** Members by id, clients by name. */
+  readonly targets: readonly string[];
+}
+
+/**
+ * `expired`: the lease ran out. `revoked`, `deleted`, `overwritten`: another client did that to the lease or the key.
+ * `forgotten`: a restored snapshot lacks the key.
+ */
+export type LossCause = "expired" | "revoked" | "deleted" | "overwritten" | "forgotten";
+
+export interface LockEvent extends Timed {
+  /** `stuck`: a put removed the key's lease. `stale-write`: the client changed `key` after losing the lock. */
+  readonly type: "acquired" | "released" | LossCause | "stuck" | "stale-write";
+  readonly client: string;
+  readonly lock: string;
+  /** False if the client was still waiting. */
+  readonly held: boolean;
+  /** The client that caused it. */
+  readonly by?: string;
+  readonly key?: string;
+}
+
+export type RunEvent = FaultEvent | LockEvent | (Timed & { readonly type: "warning"; readonly message: string });
+
+export interface Injection extends Omit<FaultEvent, "type"> {
+  /** Alias of `targets`. */
   readonly struck: readonly string[];
+}
+
+/** Alias of `Injection`. */
+export type Strike = Injection;
+
+export interface LockLoss extends Omit<LockEvent, "type"> {
+  readonly cause: LossCause;
+  /** Alias of `client`. */
+  readonly name: string;
 }
 
 export interface Etcd {
@@ -28,37 +74,52 @@ export interface Etcd {
   readonly endpoints: string[];
   /** `ETCDCTL_ENDPOINTS`, `ETCD_ENDPOINTS` and `ETCD_URLS`, for a child process. */
   readonly env: Readonly<Record<string, string>>;
-  /** Whom a majority follows. */
+  /** The leader that has a quorum. */
   readonly leader: string | null;
-  /** Such as "crash the leader for 2s". It waits until that can be done, and rejects after `withinMs` (30,000). */
-  strike(fault: string, withinMs?: number): Promise<Strike>;
-  /** Such as "there is a leader". It rejects after `withinMs` (30,000). */
-  until(fact: string, withinMs?: number): Promise<void>;
+  /** Injects a fault such as "crash the leader for 2s" as soon as it is possible. Rejects after `withinMs` (30,000). */
+  inject(fault: string, withinMs?: number): Promise<Injection>;
+  /** Alias of `inject`. */
+  strike(fault: string, withinMs?: number): Promise<Injection>;
+  /** Waits for a condition such as "there is a leader". Rejects after `withinMs` (30,000). */
+  until(condition: string, withinMs?: number): Promise<void>;
   /** Closes the ports. */
   stop(): Promise<Report>;
 }
 
 export interface Report {
-  /** The rule that the cluster broke, in a sentence; null when all held. */
-  readonly broken: string | null;
-  readonly strikes: readonly Strike[];
-  /** Lines of the faults whose moment never came. */
-  readonly unstruck: readonly string[];
-  /** Locks, and places in their lines, that were gone before their program let go. */
-  readonly lost: readonly {
-    readonly seconds: number;
-    readonly name: string;
-    readonly lock: string;
-    readonly held: boolean;
-  }[];
-  /** The record took no more, and connections were closed from then on. */
+  /** The names of the clients that connected. */
+  readonly clients: readonly string[];
+  readonly injected: readonly Injection[];
+  /** The fault lines that were never injected. */
+  readonly untriggered: readonly string[];
+  /** Locks, and places in their queues, that ended before their client released them. */
+  readonly lost: readonly LockLoss[];
+  /** Locks that still exist without a lease. */
+  readonly stuck: readonly { readonly client: string; readonly lock: string }[];
+  readonly staleWrites: readonly LockEvent[];
+  /** Everything that `onEvent` received, in order. */
+  readonly events: readonly RunEvent[];
+  /** The invariants that were checked. They are about the simulated cluster, not about your program. */
+  readonly invariants: readonly string[];
+  /** The first violation of one, as a sentence. */
+  readonly violation: string | null;
+  /** Seconds by which the cluster's clock fell behind the wall clock after the first connection. */
+  readonly lag: number;
+  /** The record reached its size limit. The cluster kept serving, and the run file ends there. */
   readonly isFull: boolean;
+  /** Of the run file. */
   readonly hash: string;
-  /** What the page replays. It holds all that the programs sent, unless masked. Throws when no file can hold the run. */
+  /** The text of the file that the page replays. Unless masked, it holds everything that the clients sent. */
   runFile(options?: { readonly masked?: boolean }): string;
-  /** The same as an address of this page; null when it is too large for one. */
+  /** The same as a link to this page, or null if the run is too large for one. */
   link(page: string, options?: { readonly masked?: boolean }): string | null;
+  /** Alias of `violation`. */
+  readonly broken: string | null;
+  /** Alias of `injected`. */
+  readonly strikes: readonly Injection[];
+  /** Alias of `untriggered`. */
+  readonly unstruck: readonly string[];
 }
 
-/** Resolves when the cluster has a leader. It runs in the calling thread, which must not block on it. */
+/** Resolves when the cluster has a leader. The cluster runs in the calling thread, which must not block on it. */
 export function startEtcd(options?: EtcdOptions): Promise<Etcd>;

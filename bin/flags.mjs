@@ -1,7 +1,7 @@
 /** The flags that `lockstep` and `npm start` have in common. */
 import { parseArgs } from "node:util";
 
-const OF_GATEWAY = ["ports", "cert-file", "key-file"];
+const OF_GATEWAY = ["ports", "cert-file", "key-file", "allow-host"];
 
 /**
  * Ends the program after `--help`, and after a sentence about a flag that is wrong.
@@ -21,6 +21,7 @@ export function readFlags(args, help, more) {
         port: { type: "string", short: "p" },
         gateway: { type: "boolean" },
         ...Object.fromEntries(OF_GATEWAY.map((flag) => [flag, { type: "string" }])),
+        "allow-host": { type: "string", multiple: true },
         ...more,
       },
       allowNegative: true,

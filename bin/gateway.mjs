@@ -7,7 +7,8 @@ const USUAL_PORTS = "2379,22379,32379";
 export const GATEWAY_HELP = `With --gateway, real etcd clients can connect to the page's cluster:
 
   --ports A,B,C                one for each member; 0 for a free one (default: ${USUAL_PORTS})
-  --cert-file F --key-file F   those ports take TLS as well`;
+  --cert-file F --key-file F   those ports take TLS as well
+  --allow-host NAME            also serve HTTP/1 requests for this host name; repeatable`;
 const PAGE = "/gateway.html";
 
 const say = (/** @type {string} */ line) => void process.stdout.write(`  ${line}\n`);

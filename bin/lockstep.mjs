@@ -27,8 +27,9 @@ await main(process.argv.slice(2)).catch(exitWith);
 /** @param {string[]} args */
 async function main(args) {
   checkNode();
-  if (args[0] === "etcd") process.exit(await (await loadEngine()).etcdCommand(args.slice(1)));
+  const { version } = JSON.parse(readFileSync(new URL("../package.json", import.meta.url), "utf8"));
+  if (args[0] === "etcd") process.exit(await (await loadEngine()).etcdCommand(args.slice(1), version));
   const flags = readFlags(args, HELP, { version: { type: "boolean", short: "v" } });
   if (flags.more["version"] !== true) return await serve(await findArtifacts(), flags);
-  console.log(JSON.parse(readFileSync(new URL("../package.json", import.meta.url), "utf8")).version);
+  console.log(version);
 }

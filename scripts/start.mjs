@@ -18,7 +18,10 @@ const USAGE = `Usage: npm start -- [--port N] [--no-open] [--dev] [--gateway]
 
 ${GATEWAY_HELP}`;
 
-const NAMES = { switches: ["gateway", "no-open", "dev"], options: ["port", "ports", "cert-file", "key-file"] };
+const NAMES = {
+  switches: ["gateway", "no-open", "dev"],
+  options: ["port", "ports", "cert-file", "key-file", "allow-host"],
+};
 
 /** @param {string[]} args */
 export async function main(args) {

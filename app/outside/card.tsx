@@ -33,8 +33,8 @@ export function Card({ guest, view, style }: Props & { readonly style: CSSProper
   const left = expiresAt === null ? null : Math.max(0, expiresAt - view.at);
   const inLine = others.filter(({ standing }) => standing === "waits").length;
   const detail = {
-    holds: left === null ? words.uncounted : words.atLeast(seconds(left, 1)),
-    lost: words.notLetGo,
+    holds: claim?.isStuck === true ? words.stuck : left === null ? words.uncounted : words.atLeast(seconds(left, 1)),
+    lost: words.notLetGo(words.endings[claim?.ending ?? "expired"]),
     dropped: claim?.lock,
     waits: claim?.lock,
   };

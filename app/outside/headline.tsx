@@ -31,12 +31,15 @@ export function Headline() {
 }
 
 function newsOf(words: Words, list: Language["list"], guests: readonly Guest[], hasLeader: boolean): string {
-  const claims = guests.flatMap((guest) => guest.claims.map(({ standing, lock }) => ({ ...guest, standing, lock })));
+  const claims = guests.flatMap((guest) =>
+    guest.claims.map(({ standing, lock, isStuck }) => ({ ...guest, standing, lock, isStuck })),
+  );
   const first = (standing: Standing, lock?: string) =>
     claims.find((one) => one.standing === standing && one.lock === (lock ?? one.lock));
   const [lost, dropped] = [first("lost"), first("dropped")];
   const holder = first("holds", lost?.lock);
   if (lost !== undefined) return holder === undefined ? words.lost(lost.name) : words.lostTo(lost.name, holder.name);
+  if (holder?.isStuck === true) return words.holdsStuck(holder.name, holder.lock);
   if (holder !== undefined && !hasLeader) return words.holdsOn(holder.name);
   if (holder !== undefined) return holder.isCut ? words.holdsCut(holder.name) : words.holds(holder.name, holder.lock);
   if (dropped !== undefined) return words.dropped(dropped.name);

@@ -19,7 +19,8 @@ export function marksOf(
   const noted = notes.map((note): Mark => {
     const { at, what, means } = note;
     if (what === "election-started") return { at, kind: "election", words: language.text("timeline.election") };
-    if (means !== "harm" && means !== "fault") return expiry(at);
+    if (means !== "harm" && means !== "fault")
+      return { ...expiry(at), words: language.find(`timeline.${what}`) ?? expiry(at).words };
     return {
       at,
       kind: what === "partitioned" || what === "cut-off" ? "split" : means,

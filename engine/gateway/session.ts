@@ -18,16 +18,23 @@ import { outsideInput } from "../sim/commands/outside.ts";
 import type { TraceEvent } from "../sim/events.ts";
 import { SEATS } from "../systems/etcd/outside/view.ts";
 import type { DoorStatus, Heard, Said } from "./protocol.ts";
+import { RecordLimit } from "./record-limit.ts";
 
 /** A machine that slept has not let leases run out: the programs slept too. */
 const GAP_MS_MAX = 1_000;
 const TURN_MS_MAX = 50;
-export const RECORD_MAX = { commands: 1_000_000, bytes: 256 * 1024 * 1024 };
 /** Of answers in one turn: whoever asks for more at once is hung up on. */
 const ANSWER_BYTES_MAX = 80 * 1024 * 1024;
 
+/** The page's `Run`, or a `HeadlessRun`. */
+export interface SessionRun
+  extends Pick<Run, "spec" | "listener" | "commands" | "position" | "head" | "nextAt" | "command"> {
+  advance(to: Micros, expired?: () => boolean): Promise<void> | void;
+}
+
 export class Session {
-  readonly #run: Run;
+  readonly #run: SessionRun;
+  readonly #limit: RecordLimit | null;
   readonly #nowMs: () => number;
   readonly #input = outsideInput();
   readonly #connections = new Map<number, ProcessId>();
@@ -38,13 +45,15 @@ export class Session {
   #turnedMs: number;
   /** What the clock is ahead of the run. */
   #owed: Micros = 0;
-  #recordBytes = 0;
+  #skipped: Micros = 0;
   #answerBytes = 0;
   /** The run was taken to another moment, and has connections whose programs are not there. */
   #hasMoved = false;
 
-  constructor(run: Run, nowMs: () => number) {
+  /** @param limit beyond it, connections are closed. Null for a run that limits its own record. */
+  constructor(run: SessionRun, nowMs: () => number, limit: RecordLimit | null = new RecordLimit()) {
     this.#run = run;
+    this.#limit = limit;
     this.#nowMs = nowMs;
     this.#turnedMs = nowMs();
     this.#outbox = [{ is: "release", release: run.spec.config.etcd?.release ?? NEWEST }];
@@ -62,9 +71,14 @@ export class Session {
   }
 
   get status(): DoorStatus {
-    const isFull = this.#run.commands.length >= RECORD_MAX.commands || this.#recordBytes >= RECORD_MAX.bytes;
+    const isFull = this.#limit?.isFull ?? false;
     const door = isFull ? "full" : this.#speed === 0 && this.#isInPast ? "past" : "open";
     return { connections: this.#connections.size, door };
+  }
+
+  /** How far the run has fallen behind the wall clock for good. */
+  get skipped(): Micros {
+    return this.#skipped;
   }
 
   /** Until the next turn is due. */
@@ -104,7 +118,9 @@ export class Session {
   async #keepTime(): Promise<void> {
     const nowMs = this.#nowMs();
     const pace = MS * this.#speed;
-    this.#owed = Math.min(GAP_MS_MAX * pace, this.#owed + (nowMs - this.#turnedMs) * pace);
+    const owed = this.#owed + (nowMs - this.#turnedMs) * pace;
+    this.#owed = Math.min(GAP_MS_MAX * pace, owed);
+    this.#skipped += owed - this.#owed;
     this.#turnedMs = nowMs;
     if (pace === 0) return;
     const from = this.#run.position.at;
@@ -128,10 +144,10 @@ export class Session {
     // As a link will have it, field by field: the hash goes by their order.
     const { success, output: input } = v.safeParse(this.#input, given);
     if (!success || this.status.door !== "open") return this.#closed(connection);
+    const command: Said = { type: "outside", client, input };
+    if (this.#limit?.admit(command) === false) return this.#closed(connection);
     this.#clearSeats();
-    if (this.#run.command({ type: "outside", client, input }) !== null) return this.#closed(connection);
-    if ("bytes" in input) this.#recordBytes += input.bytes?.length ?? 0;
-    if ("token" in input) this.#recordBytes += input.token?.length ?? 0;
+    if (this.#run.command(command) !== null) this.#closed(connection);
   }
 
   #hear({ process, event }: TraceEvent): void {

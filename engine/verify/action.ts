@@ -4,7 +4,7 @@ import type { CommandTemplate } from "../sim/commands/entry.ts";
 import { between } from "../sim/commands/links.ts";
 import type { Action, MessageAction } from "./fault.ts";
 import type { State } from "./state.ts";
-import { resolve } from "./target.ts";
+import { resolve, resolveStopped } from "./target.ts";
 
 export interface ResolvedAction {
   readonly targets: readonly ProcessId[];
@@ -18,20 +18,24 @@ export function resolveAction(
   network: LinkQuality,
 ): ResolvedAction {
   if (action.do === "commands") return { targets: [], commands: action.commands };
-  const targets = resolve(action.target, state);
+  const isResume = action.do === "each" && action.command.type === "resume";
+  const targets = isResume ? resolveStopped(action.target, state, "paused") : resolve(action.target, state);
   switch (action.do) {
     case "each": {
       const useful = action.command.type === "transfer" ? successors(targets, state) : targets;
       return { targets: useful, commands: useful.map((id) => instantiate(action.command, id)) };
     }
     case "restart": {
-      const down = targets.filter((id) => state.processes.get(id)?.status === "down");
+      const down = resolveStopped(action.target, state, "down");
       if (down.length > 0) return { targets: down, commands: down.map((process) => ({ type: "restart", process })) };
       const types = ["crash", "restart"] as const;
       return { targets, commands: types.flatMap((type) => targets.map((process) => ({ type, process }))) };
     }
     case "cut": {
-      const links = linksBetween(targets, resolve(action.from, state), state);
+      const { from } = action;
+      const others =
+        from === "others" ? resolve("members", state).filter((id) => !targets.includes(id)) : resolve(from, state);
+      const links = linksBetween(targets, others, state);
       return { targets, commands: links.length === 0 ? [] : [{ type: "cut", links }] };
     }
     case "slow-links": {

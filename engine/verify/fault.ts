@@ -24,7 +24,8 @@ export type Action =
   | { readonly do: "each"; readonly target: Target; readonly command: CommandTemplate }
   /** Starts the targets that are down. If none is down, crashes them first. */
   | { readonly do: "restart"; readonly target: Target }
-  | { readonly do: "cut"; readonly target: Target; readonly from: Target }
+  /** `others`: the members that are not targets. */
+  | { readonly do: "cut"; readonly target: Target; readonly from: Target | "others" }
   | { readonly do: "slow-links"; readonly target: Target; readonly latency: Micros }
   | MessageAction;
 

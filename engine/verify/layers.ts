@@ -65,6 +65,8 @@ export class Layers {
     const before = this.#layers;
     const overlaps = before.some((layer) => isSameSetting(layer.command, command));
     this.#push(owner, command);
+    // Repeating a permanent fault changes nothing, so it must not count as injected.
+    if (this.#layers === before && ["cut", "crash", "pause"].includes(command.type)) return this.#execute(command);
     const refusal = this.#start(command, overlaps);
     if (refusal !== null) this.#layers = before;
     return refusal;

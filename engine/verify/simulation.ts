@@ -34,7 +34,12 @@ export class Simulation implements FaultHost {
   readonly #host: InlineHost;
   readonly #onRound: Observers["onRound"];
 
-  constructor(kit: Kit, { spec, startsAt = 0, faults }: Schedule, { listener, clients, onRound }: Observers = {}) {
+  /** With `startsAt: null`, the caller starts the injector. */
+  constructor(
+    kit: Kit,
+    { spec, startsAt = 0, faults }: Omit<Schedule, "startsAt"> & { readonly startsAt?: Micros | null },
+    { listener, clients, onRound }: Observers = {},
+  ) {
     this.config = kit.world(spec);
     this.callIn = kit.parts(spec.config, null).callIn;
     this.state = new State(this.config, clients);
@@ -46,7 +51,7 @@ export class Simulation implements FaultHost {
       listener?.(traced);
       this.injector.add(traced);
     });
-    this.injector.start(startsAt);
+    if (startsAt !== null) this.injector.start(startsAt);
   }
 
   get now(): Micros {

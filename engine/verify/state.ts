@@ -15,6 +15,8 @@ export interface ProcessState {
   status: ProcessStatus | "absent";
   /** Null for a process that is down or does not run Raft. */
   role: Role | null;
+  /** Whether its latest role, before any crash, was leader. */
+  wasLeader: boolean;
   term: number;
   conf: ConfState | null;
 }
@@ -46,7 +48,15 @@ export class State {
 
   constructor({ processes }: WorldConfig, clients?: LockClients) {
     const all = processes.map(
-      ({ id, kind }): ProcessState => ({ id, kind, status: "absent", role: null, term: 0, conf: null }),
+      ({ id, kind }): ProcessState => ({
+        id,
+        kind,
+        status: "absent",
+        role: null,
+        wasLeader: false,
+        term: 0,
+        conf: null,
+      }),
     );
     const ids = all.filter(({ kind }) => kind === "client").map(({ id }) => id);
     this.processes = new Map(all.map((process) => [process.id, process]));
@@ -89,10 +99,10 @@ export class State {
       case "retired":
         return this.#update(process, { status: "absent", role: null });
       case "recovered":
-        return this.#update(process, { role: "follower", term: event.term });
+        return this.#update(process, { role: "follower", wasLeader: false, term: event.term });
       case "role-changed":
         if (event.role === "leader") this.lastElected = process;
-        return this.#update(process, { role: event.role, term: event.term });
+        return this.#update(process, { role: event.role, wasLeader: event.role === "leader", term: event.term });
       case "conf-switched":
         return this.#update(process, { conf: event.conf });
       case "founded":

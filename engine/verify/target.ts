@@ -12,10 +12,14 @@ export type Target =
   | "clients"
   | "all"
   | { readonly process: ProcessId }
-  | { readonly client: string };
+  | { readonly client: string }
+  | { readonly union: readonly Target[] };
 
 export function resolve(target: Target, state: State): readonly ProcessId[] {
-  if (typeof target === "object") return "process" in target ? [target.process] : state.clients.named(target.client);
+  if (typeof target === "object") {
+    if ("union" in target) return [...new Set(target.union.flatMap((one) => resolve(one, state)))];
+    return "process" in target ? [target.process] : state.clients.named(target.client);
+  }
   const { leader, lastElected, members, clients } = state;
   switch (target) {
     case "leader":
@@ -37,4 +41,14 @@ export function resolve(target: Target, state: State): readonly ProcessId[] {
     case "all":
       return [...resolve("members", state), ...clients.ids];
   }
+}
+
+/** The targets of a repair. A stopped member has no role, so it goes by the role that it had when it stopped. */
+export function resolveStopped(target: Target, state: State, status: "paused" | "down"): readonly ProcessId[] {
+  if (typeof target === "object" && "union" in target)
+    return [...new Set(target.union.flatMap((one) => resolveStopped(one, state, status)))];
+  if (target !== "leader" && target !== "follower" && target !== "followers")
+    return resolve(target, state).filter((id) => state.processes.get(id)?.status === status);
+  const stopped = state.members.filter((one) => one.status === status && one.wasLeader === (target === "leader"));
+  return stopped.slice(0, target === "follower" ? 1 : undefined).map(({ id }) => id);
 }

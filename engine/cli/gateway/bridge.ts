@@ -18,8 +18,8 @@ export class Bridge {
   readonly #sockets = new WebSocketServer({ noServer: true, maxPayload: PAYLOAD_BYTES_MAX });
 
   static async open(flags: PortFlags, say: (line: string) => void): Promise<Bridge> {
-    const { ports, tls } = checkOptions(portOptions(flags));
-    return new Bridge(await Ports.listen(ports, tls), say);
+    const { ports, tls, allowedHosts } = checkOptions(portOptions(flags));
+    return new Bridge(await Ports.listen(ports, tls, allowedHosts), say);
   }
 
   private constructor(ports: Ports, say: (line: string) => void) {

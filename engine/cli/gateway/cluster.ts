@@ -1,64 +1,77 @@
-/** The gateway without a page: the world runs in this thread, by Node's timers. */
+/** The gateway without a page: the simulation runs in this thread, paced by Node's timers. */
 import { performance } from "node:perf_hooks";
 import { clearTimeout, setTimeout } from "node:timers";
-import type { Etcd, EtcdOptions, Report, Strike } from "../../../bin/etcd.mjs";
-import { MS, SECOND } from "../../base/units.ts";
-import { conditionOf } from "../../gateway/faults/conditions.ts";
-import { deedOf } from "../../gateway/faults/deeds.ts";
-import { readFaults } from "../../gateway/faults/file.ts";
-import { Scene } from "../../gateway/faults/scene.ts";
-import { Striker } from "../../gateway/faults/striker.ts";
+import type { Etcd, EtcdOptions, Injection, Report } from "../../../bin/etcd.mjs";
+import { SECOND } from "../../base/units.ts";
+import { type FaultLine, readCondition, readEffect, readFaults } from "../../gateway/faults/file.ts";
+import { unreachableFaults } from "../../gateway/faults/unreachable.ts";
+import { HeadlessRun } from "../../gateway/headless-run.ts";
+import type { Notice } from "../../gateway/notices.ts";
 import { Session } from "../../gateway/session.ts";
 import { gatewaySpec } from "../../gateway/spec.ts";
-import { NO_LIMIT } from "../../scenario/position.ts";
-import { Run } from "../../scenario/run.ts";
+import type { RunToShare } from "../../scenario/run-file.ts";
 import { SYSTEMS_KIT } from "../../scenario/systems.ts";
+import type { ProcessId } from "../../sim/command.ts";
+import { holds } from "../../verify/predicate.ts";
 import { checkOptions } from "./options.ts";
 import { Ports } from "./ports.ts";
-import { brokenRule, replaysOf } from "./report.ts";
+import { injectionOf, type Logged, reportOf } from "./report.ts";
 import { Switchboard } from "./switchboard.ts";
 
-const WITHIN_MS = 30_000;
-/** While no fact is waited for. */
-const LOOKS_EVERY = 50 * MS;
+type Options = ReturnType<typeof checkOptions>;
 
-export async function startEtcd(options: EtcdOptions = {}): Promise<Etcd> {
-  const { seed, ports: wanted, tls, release, faults: file, onStrike } = checkOptions(options);
-  const faults = readFaults(file, gatewaySpec(seed, wanted).config);
-  const ports = await Ports.listen(wanted, tls);
-  // Nobody goes back in it, so it keeps no checkpoints.
-  const run = new Run(gatewaySpec(seed, ports.numbers, release), [], NO_LIMIT, SYSTEMS_KIT);
-  const scene = new Scene();
-  while (scene.leader === null) {
-    await run.advance(run.position.at + 100 * MS);
-    scene.look(run.delta());
-  }
-  await run.advance(run.position.at + 100 * MS);
-  return new Cluster(run, scene, ports, new Striker(run, scene, faults, onStrike));
+const WITHIN_MS = 30_000;
+/** In seconds. The warning repeats each time the lag doubles. */
+const FIRST_LAG_WARNING = 0.5;
+
+export async function startEtcd(given: EtcdOptions = {}): Promise<Etcd> {
+  const options = checkOptions(given);
+  const faults = readFaults(options.faults, gatewaySpec(options.seed, options.ports).config);
+  const cluster = await Cluster.start(options, faults);
+  for (const message of unreachableFaults(faults, options.ports.length)) cluster.warn(message);
+  return cluster;
 }
 
-class Cluster implements Etcd {
+export class Cluster implements Etcd {
   readonly endpoints: string[];
-  readonly #run: Run;
-  readonly #scene: Scene;
+  readonly #options: Options;
   readonly #ports: Ports;
-  readonly #striker: Striker;
+  readonly #run: HeadlessRun;
   readonly #session: Session;
-  readonly #waiting: (() => void)[] = [];
+  readonly #events: Logged[] = [];
+  /** The user's callbacks run between turns, because an exception inside a round would look like a member's panic. */
+  #delivered = 0;
   readonly #ended: Promise<void>;
+  #lag = 0;
+  #nextLagWarning = FIRST_LAG_WARNING;
   #wake = (): void => undefined;
 
-  constructor(run: Run, scene: Scene, ports: Ports, striker: Striker) {
+  static async start(options: Options, faults: readonly FaultLine[]): Promise<Cluster> {
+    return new Cluster(options, faults, await Ports.listen(options.ports, options.tls, options.allowedHosts));
+  }
+
+  private constructor(options: Options, faults: readonly FaultLine[], ports: Ports) {
     this.endpoints = ports.endpoints;
-    this.#run = run;
-    this.#scene = scene;
+    this.#options = options;
     this.#ports = ports;
-    this.#striker = striker;
-    this.#session = new Session(run, () => performance.now());
-    ports.board = new Switchboard((said) => {
-      this.#session.say(said);
-      this.#wake();
+    this.#run = new HeadlessRun(SYSTEMS_KIT, gatewaySpec(options.seed, ports.numbers, options.release), {
+      faults,
+      onNotice: (notice) => this.#log(notice),
+      onClientFault: (slot) => this.#checkSharing(slot),
     });
+    this.#run.warmUp();
+    this.#session = new Session(this.#run, () => performance.now(), null);
+    ports.board = new Switchboard(
+      (said) => {
+        this.#session.say(said);
+        this.#wake();
+      },
+      {
+        hasFault: (slot) => this.#run.slotFaults.has(slot),
+        onInherit: (name) =>
+          this.warn(`${name} inherits an earlier client's fault, because all eight client slots are taken`),
+      },
+    );
     this.#ended = this.#keepTurning();
   }
 
@@ -68,47 +81,82 @@ class Cluster implements Etcd {
   }
 
   get leader(): string | null {
-    return this.#scene.leader;
+    return this.#run.state.leader;
   }
 
-  async strike(fault: string, withinMs = WITHIN_MS): Promise<Strike> {
-    const deed = deedOf(fault, this.#run.spec.config);
-    return await this.#when(() => this.#striker.strike(deed), withinMs, `"${fault}" could not be done`);
+  get record(): RunToShare {
+    return this.#run.record;
   }
 
-  async until(fact: string, withinMs = WITHIN_MS): Promise<void> {
-    const condition = conditionOf(fact, this.endpoints.length);
-    await this.#when(() => condition(this.#scene) || null, withinMs, `"${fact}" did not hold`);
+  async inject(text: string, withinMs = WITHIN_MS): Promise<Injection> {
+    const effect = readEffect(text, this.#run.spec.config);
+    const attempt = (canInject: boolean): Injection | null => {
+      const fault = { trigger: { on: "time", at: 0 }, ...effect, waits: true, label: text } as const;
+      if (!canInject || this.#run.injector.inject(fault) !== null) return null;
+      const event = this.#events.findLast(({ type }) => type === "injected");
+      return event?.type === "injected" ? injectionOf(event) : null;
+    };
+    return await this.#when(attempt, withinMs, `"${text}" could not be done`);
+  }
+
+  strike(text: string, withinMs?: number): Promise<Injection> {
+    return this.inject(text, withinMs);
+  }
+
+  async until(text: string, withinMs = WITHIN_MS): Promise<void> {
+    const predicate = readCondition(text, this.#run.spec.config);
+    await this.#when(() => holds(predicate, this.#run.state) || null, withinMs, `"${text}" did not hold`);
   }
 
   async stop(): Promise<Report> {
     this.#ports.close();
     this.#wake();
     await this.#ended;
-    const { spec, commands, position, hash } = this.#run;
-    return {
-      broken: brokenRule(this.#scene.violation),
-      strikes: this.#striker.strikes,
-      unstruck: this.#striker.unstruck.map(({ text }) => text),
-      lost: this.#scene.losses.map(({ at, what, figures }) => ({
-        seconds: at / SECOND,
-        held: what === "outside-lost",
-        name: String(figures["name"]),
-        lock: String(figures["lock"]),
-      })),
-      isFull: this.#session.status.door === "full",
-      hash,
-      ...replaysOf({ spec, commands, n: position.n, at: position.at, hash }),
-    };
+    return reportOf(this.#run, this.#events, this.#lag);
+  }
+
+  warn(message: string): void {
+    this.#log({ time: this.#run.time, type: "warning", message });
+  }
+
+  #log(notice: Notice): void {
+    this.#events.push({ ...notice, seconds: this.#run.position.at / SECOND });
+  }
+
+  #deliver(): void {
+    while (this.#delivered < this.#events.length) {
+      const event = this.#events[this.#delivered] as Logged;
+      this.#delivered += 1;
+      this.#options.onEvent?.(event);
+      if (event.type === "injected") this.#options.onStrike?.(injectionOf(event));
+    }
+  }
+
+  #checkSharing(slot: ProcessId): void {
+    if (this.#ports.board?.isShared(slot) !== true) return;
+    const [name] = this.#run.clients.namesAt(slot);
+    this.warn(
+      `that fault hits every process that counts as "${name}": they cannot be told apart, or more than eight are connected`,
+    );
+  }
+
+  #checkLag(skipped: number): void {
+    this.#lag += skipped / SECOND;
+    if (this.#lag < this.#nextLagWarning) return;
+    this.#nextLagWarning = 2 * this.#lag;
+    this.warn(
+      `the cluster's clock is ${this.#lag.toFixed(1)} s behind the wall clock, so leases and faults last longer than stated; is the machine overloaded?`,
+    );
   }
 
   async #keepTurning(): Promise<void> {
     while (this.#ports.board !== null) {
+      const { skipped } = this.#session;
+      const hadClient = this.#run.injector.origin !== null;
       const heard = await this.#session.turn();
       this.#ports.board?.hear(heard);
-      if (this.#striker.isWatching || this.#waiting.length > 0 || this.#run.position.at >= this.#scene.at + LOOKS_EVERY)
-        this.#striker.look();
-      for (const look of this.#waiting.splice(0)) look();
+      if (hadClient) this.#checkLag(this.#session.skipped - skipped);
+      this.#deliver();
       let timer: NodeJS.Timeout | undefined;
       await new Promise<void>((resolve) => {
         this.#wake = resolve;
@@ -116,24 +164,26 @@ class Cluster implements Etcd {
       });
       clearTimeout(timer);
     }
-    this.#scene.look(this.#run.delta());
-    for (const look of this.#waiting.splice(0)) look();
+    this.#deliver();
+    for (const observer of this.#run.observers) observer(false);
   }
 
-  /** Tries after each turn, until something comes of it. */
-  #when<T>(attempt: () => T | null, withinMs: number, failure: string): Promise<T> {
+  /** Tries after each round and each applied entry, until the attempt succeeds. */
+  #when<T>(attempt: (canInject: boolean) => T | null, withinMs: number, failure: string): Promise<T> {
     const endsMs = performance.now() + withinMs;
     return new Promise((resolve, reject) => {
-      const look = (): void => {
-        if (this.#ports.board === null) return reject(new Error(`${failure} before the cluster was stopped`));
-        const found = attempt();
+      const observer = (canInject: boolean): boolean => {
+        const isStopped = this.#ports.board === null;
+        const found = isStopped ? null : attempt(canInject);
         if (found !== null) resolve(found);
-        else if (performance.now() > endsMs) reject(new Error(`${failure} within ${withinMs} ms`));
-        else this.#waiting.push(look);
+        else if (isStopped) reject(new Error(`${failure} before the cluster was stopped`));
+        else if (canInject && performance.now() > endsMs) reject(new Error(`${failure} within ${withinMs} ms`));
+        else return false;
+        return true;
       };
-      this.#waiting.push(look);
-      if (this.#ports.board === null) look();
-      else this.#wake();
+      if (this.#ports.board === null) observer(false);
+      else this.#run.observers.add(observer);
+      this.#wake();
     });
   }
 }

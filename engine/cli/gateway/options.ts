@@ -22,6 +22,14 @@ const Options = v.strictObject(
     tls: v.optional(
       v.message(v.strictObject({ cert: v.string(), key: v.string() }), "tls is { cert, key }, as PEM text."),
     ),
+    allowedHosts: v.optional(
+      v.message(
+        v.array(v.pipe(v.string(), v.regex(/^(?:[\w.-]+|\[[\da-f:.]+\])(?::\d+)?$/i))),
+        "An allowed host is a name such as host.docker.internal, without a scheme or a wildcard.",
+      ),
+      [],
+    ),
+    onEvent: v.optional(v.function("onEvent is a function.")),
     onStrike: v.optional(v.function("onStrike is a function.")),
   },
   ({ received }) => `There is no option ${received}.`,
@@ -40,11 +48,19 @@ export function numberIn(text: string): number {
   return /^\d+$/.test(text) ? Number(text) : Number.NaN;
 }
 
-export type PortFlags = Readonly<Partial<Record<"ports" | "cert-file" | "key-file", string>>>;
+export interface PortFlags extends Readonly<Partial<Record<"ports" | "cert-file" | "key-file", string>>> {
+  readonly "allow-host"?: readonly string[];
+}
 
 /** Of the flags that both forms have. */
-export function portOptions({ ports, "cert-file": cert, "key-file": key }: PortFlags): EtcdOptions {
+export function portOptions({
+  ports,
+  "cert-file": cert,
+  "key-file": key,
+  "allow-host": allowedHosts,
+}: PortFlags): EtcdOptions {
   if (!cert !== !key) throw new UsageError("--cert-file and --key-file go together.");
-  const tls = cert && key ? { cert: readTextFile(cert), key: readTextFile(key) } : undefined;
-  return { ports: ports?.split(",").map(numberIn), tls };
+  const tls =
+    cert && key ? { cert: readTextFile(cert, "--cert-file"), key: readTextFile(key, "--key-file") } : undefined;
+  return { ports: ports?.split(",").map(numberIn), tls, allowedHosts };
 }

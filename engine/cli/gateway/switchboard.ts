@@ -6,7 +6,7 @@ import type { Heard, Said } from "../../gateway/protocol.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import { SEATS } from "../../systems/etcd/outside/view.ts";
 import { type Exchange, Line } from "./line.ts";
-import type { Program } from "./who.ts";
+import { isRunning, type Program, UNKNOWN } from "./who.ts";
 
 /** Beyond this, the connection that holds most is closed. */
 const HELD_BYTES_MAX = 256 * 1024 * 1024;
@@ -17,11 +17,21 @@ interface Plug {
   readonly line: Line;
   readonly socket: Socket;
   readonly client: ProcessId;
+  readonly program: Program;
   held: number;
+}
+
+/** Keeps new processes away from the faults of earlier ones. */
+export interface SlotPolicy {
+  hasFault(seat: ProcessId): boolean;
+  /** No slot without a fault was free. */
+  onInherit(name: string): void;
 }
 
 export class Switchboard {
   readonly #send: (said: readonly Said[]) => void;
+  readonly #slots: SlotPolicy | undefined;
+  readonly #instances = new Map<string, number>();
   readonly #plugs = new Map<number, Plug>();
   /** Who sat where last; the seat that was taken longest ago comes first. */
   readonly #seats = new Map<ProcessId, Program | null>(SEATS.map((seat) => [seat, null]));
@@ -33,8 +43,9 @@ export class Switchboard {
   #count = 0;
   #release: Release = NEWEST;
 
-  constructor(send: (said: readonly Said[]) => void) {
+  constructor(send: (said: readonly Said[]) => void, slots?: SlotPolicy) {
     this.#send = send;
+    this.#slots = slots;
   }
 
   connect(socket: Socket, to: ProcessId, program: Program, onOpen: (line: Line) => void): void {
@@ -48,9 +59,9 @@ export class Switchboard {
       whenFree: (goOn) => this.#waiting.push(goOn),
       drop: () => this.#drop(connection),
     };
-    this.#plugs.set(connection, { line: new Line(connection, exchange, onOpen), socket, client, held: 0 });
+    this.#plugs.set(connection, { line: new Line(connection, exchange, onOpen), socket, client, program, held: 0 });
     socket.on("close", exchange.drop);
-    exchange.say({ do: "open", connection, to, name: program.name });
+    exchange.say({ do: "open", connection, to, name: program.name, instance: this.#instanceOf(program) });
   }
 
   hear(all: readonly Heard[]): void {
@@ -65,17 +76,37 @@ export class Switchboard {
     for (const connection of this.#plugs.keys()) this.#drop(connection);
   }
 
-  /** A program that is started again gets the seat that it had, with whatever was done to its line. */
+  /** Whether a fault on this slot may hit more than one process. */
+  isShared(seat: ProcessId): boolean {
+    const programs = [...this.#plugs.values()].flatMap(({ client, program }) => (client === seat ? [program] : []));
+    return programs.some(({ pid }) => pid === UNKNOWN.pid || pid !== programs[0]?.pid);
+  }
+
+  /** A process keeps its slot. A new one prefers that of an ended process of the same name, unless a fault is on it. */
   #seatOf(program: Program): ProcessId {
-    const busy = new Set(Array.from(this.#plugs.values(), ({ client }) => client));
     const seats = [...this.#seats];
-    const free = seats.filter(([seat]) => !busy.has(seat));
-    const [seat] = seats.find(([, other]) => other?.pid === program.pid && other.name === program.name) ??
-      free.find(([, other]) => other?.name === program.name) ??
-      free[0] ?? [SEATS.at(-1) as ProcessId];
+    const [own] = seats.find(([, other]) => other?.pid === program.pid && other.name === program.name) ?? [];
+    const seat = own ?? this.#freeSeat(program);
+    if (own === undefined && this.#slots?.hasFault(seat) === true) this.#slots.onInherit(program.name);
     this.#seats.delete(seat);
     this.#seats.set(seat, program);
     return seat;
+  }
+
+  #freeSeat({ name }: Program): ProcessId {
+    const busy = new Set(Array.from(this.#plugs.values(), ({ client }) => client));
+    const free = [...this.#seats].filter(([seat]) => !busy.has(seat));
+    const clean = free.filter(([seat]) => this.#slots?.hasFault(seat) !== true);
+    // A process that is still running may only be reconnecting.
+    const ended = clean.filter(([, other]) => other === null || !isRunning(other));
+    const [seat] = ended.find(([, other]) => other?.name === name) ?? ended[0] ?? clean[0] ?? free[0] ?? [];
+    return seat ?? (SEATS.at(-1) as ProcessId);
+  }
+
+  #instanceOf({ pid, name }: Program): number {
+    const instance = this.#instances.get(`${pid} ${name}`) ?? this.#instances.size + 1;
+    this.#instances.set(`${pid} ${name}`, instance);
+    return instance;
   }
 
   #say(said: Said): void {

@@ -1,4 +1,4 @@
-/** Which program has the other end of a connection: Linux tells in `/proc`, macOS through `lsof`. */
+/** Which program has the other end of a connection: Linux tells in `/proc`, macOS through `lsof`, Windows through `netstat`. */
 import { execFile } from "node:child_process";
 import { readdirSync, readFileSync, readlinkSync } from "node:fs";
 import { basename } from "node:path";
@@ -10,7 +10,9 @@ export interface Program {
   readonly name: string;
 }
 
-const UNKNOWN: Program = { pid: 0, name: "client" };
+export const UNKNOWN: Program = { pid: 0, name: "client" };
+/** The connection waits for the lookup. On a busy machine, that is better than confusing two clients. */
+const LOOKUP_MS = 5_000;
 const INTERPRETERS = /^(?:node|nodejs|bun|deno|java|dotnet|ruby|perl|php|python)[\d.]*$/i;
 const FLAGS_WITH_VALUE =
   /^(?:-cp|-classpath|--class-path|--module-path|--add-opens|--source|-r|--require|--import|--loader)$/;
@@ -21,9 +23,18 @@ let lastPid = process.pid;
 export async function programAt(from: number, to: number): Promise<Program> {
   try {
     if (process.platform === "linux") return inProc(from, to);
-    return process.platform === "darwin" ? await byLsof(from) : UNKNOWN;
+    return await (process.platform === "win32" ? byNetstat(from, to) : byLsof(from));
   } catch {
     return UNKNOWN;
+  }
+}
+
+export function isRunning({ pid }: Program): boolean {
+  try {
+    // Signal 0 only tests whether the process exists.
+    return pid !== UNKNOWN.pid && process.kill(pid, 0);
+  } catch {
+    return false;
   }
 }
 
@@ -67,9 +78,29 @@ function hasOpen(pid: number, target: string): boolean {
 }
 
 async function byLsof(from: number): Promise<Program> {
-  const run = async (program: string, ...args: string[]): Promise<string[]> =>
-    (await promisify(execFile)(program, args, { timeout: 500 })).stdout.trim().split(/\s+/);
-  const pids = (await run("lsof", "-nPt", `-iTCP:${from}`)).map(Number);
+  const pids = (await output("lsof", "-nPt", `-iTCP:${from}`)).split(/\s+/).map(Number);
   const pid = pids.find((one) => one !== process.pid) ?? process.pid;
-  return { pid, name: nameOf(await run("ps", "-o", "args=", "-p", String(pid))) };
+  return { pid, name: nameOf((await output("ps", "-o", "args=", "-p", String(pid))).split(/\s+/)) };
+}
+
+async function byNetstat(from: number, to: number): Promise<Program> {
+  const pid = pidInNetstat(await output("netstat", "-ano", "-p", "TCP"), from, to);
+  if (pid === null) return UNKNOWN;
+  const tasks = await output("tasklist", "/FI", `PID eq ${pid}`, "/FO", "CSV", "/NH");
+  return { pid, name: nameInTasklist(tasks) };
+}
+
+/** Windows translates the headings and the states, so this reads only the addresses and the last column. */
+export function pidInNetstat(table: string, from: number, to: number): number | null {
+  const row = new RegExp(String.raw`^\s*TCP\s+\S+:${from}\s+\S+:${to}\s.*\s([1-9]\d*)\s*$`, "m").exec(table);
+  return row === null ? null : Number(row[1]);
+}
+
+export function nameInTasklist(csv: string): string {
+  return /^"(.+?)(?:\.exe)?",/i.exec(csv)?.[1]?.slice(0, NAME_LENGTH_MAX) ?? UNKNOWN.name;
+}
+
+async function output(program: string, ...args: string[]): Promise<string> {
+  const options = { timeout: LOOKUP_MS, maxBuffer: 64 * 1024 * 1024, windowsHide: true };
+  return (await promisify(execFile)(program, args, options)).stdout.trim();
 }

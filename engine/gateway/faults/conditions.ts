@@ -1,60 +1,53 @@
-/** When a fault strikes: those facts of stories that can be known of real programs, in words. */
+/** The forms of conditions, and the predicates that they stand for. */
 import { fromText } from "../../etcd/api/bytes.ts";
 import type { ProcessId } from "../../sim/command.ts";
-import { all, type Fact, isSo, not } from "../../story/facts.ts";
-import { keyText, shortText } from "../../systems/etcd/fold/text.ts";
-import { VALUE_SHOWN } from "../../systems/etcd/view.ts";
-import { meaningOf, type Phrases, splitAt } from "./phrases.ts";
-import type { Scene } from "./scene.ts";
-import { memberNamed } from "./targets.ts";
+import { keyText } from "../../systems/etcd/fold/text.ts";
+import { not, type Predicate } from "../../verify/predicate.ts";
+import type { LockClaim, ProcessStatus } from "../../verify/state.ts";
+import type { Forms } from "./parser.ts";
 
-export type Condition = (scene: Scene) => boolean;
-/** Who "a client" is, only the scene tells. */
-type Stated = Fact | ((scene: Scene) => Fact);
+const anyLock = (state: LockClaim["state"]) => (): Predicate => ({ is: "lock", state });
+const namedLock =
+  (state: LockClaim["state"]) =>
+  (lock: string): Predicate => ({ is: "lock", state, lock: keyText(fromText(lock)) });
+const hasStatus =
+  (status: ProcessStatus) =>
+  (process: ProcessId): Predicate => ({ is: "status", process, status });
+const exists = (key: string): Predicate => ({ is: "key", key: fromText(key) });
 
-export function conditionOf(text: string, members: number): Condition {
-  const facts = splitAt(" and ", text).map((part) => meaningOf(part, factPhrases(members), "fact"));
-  return (scene) => facts.every((fact) => isSo(typeof fact === "function" ? fact(scene) : fact, scene.film, 0));
-}
+export const CONDITION_FORMS: Forms<Predicate> = {
+  "a client holds the lock | someone/somebody/anyone/client holds/has/gets/takes/acquires the lock | the lock is held/taken/acquired":
+    anyLock("holds"),
+  "a client holds LOCK | someone/somebody/anyone/client holds/acquires [lock] LOCK | lock LOCK is held":
+    namedLock("holds"),
+  "a client waits for the lock | someone/somebody/anyone/client waits [for] [lock] | someone/somebody/anyone/client is waiting [for] [lock]":
+    anyLock("waits"),
+  "a client waits for LOCK | client waits for lock LOCK | client is waiting for [lock] LOCK": namedLock("waits"),
+  "a client has lost the lock | client/holder loses/lost [its] lock | the lock is lost": anyLock("lost"),
+  "nobody holds the lock | no one/client holds the lock | the lock is free": () => not(anyLock("holds")()),
+  "key KEY exists": exists,
+  "key KEY is missing | key KEY does not exist | key KEY doesn't exist": (key: string) => not(exists(key)),
+  "key KEY is VALUE | key KEY equals/=/== VALUE": (key: string, value: string) => ({
+    is: "key",
+    key: fromText(key),
+    value: fromText(value),
+  }),
+  "there is a leader | there's a leader | a leader is elected | a leader exists": () => ({ is: "leader" }),
+  "there is no leader | [there's] no leader": () => not({ is: "leader" }),
+  "there is no quorum | there is no majority | [there's] no quorum | quorum is lost": () => not({ is: "quorum" }),
+  "an election is running | an election starts | a member asks for votes": () => ({ is: "election" }),
+  "ID is the leader | ID becomes leader | ID leads": (process: ProcessId) => ({ is: "role", process, role: "leader" }),
+  "ID is a follower | ID follows": (process: ProcessId) => ({ is: "role", process, role: "follower" }),
+  "ID is running | ID is up | ID runs": hasStatus("running"),
+  "ID is paused": hasStatus("paused"),
+  "ID is down | ID is/has crashed": hasStatus("down"),
+};
 
-export function factPhrases(members: number): Phrases<Stated> {
-  const ofMember =
-    (is: "leads" | "follows" | "runs" | "frozen" | "down") =>
-    (number: string): Fact => ({ is, who: memberNamed(number, members) });
-  return {
-    "a client holds the lock": () => anyClaim(holds),
-    "a client holds LOCK": (lock) => anyClaim(holds, lock),
-    "a client waits for the lock": () => anyClaim((who) => ({ is: "next", who })),
-    "a client waits for LOCK": (lock) => anyClaim((who) => ({ is: "next", who }), lock),
-    "a client has lost the lock": () => anyClaim((who) => all({ is: "expired", who }, { is: "believes", who })),
-    "nobody holds the lock": () => (scene) => not(anyClaim(holds)(scene)),
-    "key KEY exists": (key) => not(keyIs(key, null)),
-    "key KEY is missing": (key) => keyIs(key, null),
-    "key KEY is VALUE": (key, value) => keyIs(key, shortText(fromText(value), VALUE_SHOWN)),
-    "there is a leader": () => not({ is: "leaderless" }),
-    "there is no leader": () => ({ is: "leaderless" }),
-    "there is no majority": () => not({ is: "majority" }),
-    "a member asks for votes": () => ({ is: "asks" }),
-    "nN leads": ofMember("leads"),
-    "nN follows": ofMember("follows"),
-    "nN runs": ofMember("runs"),
-    "nN is paused": ofMember("frozen"),
-    "nN is down": ofMember("down"),
-  };
-}
+export const CONJUNCTION_FORMS: Forms<Predicate> = {
+  ATOM: (predicate: Predicate) => predicate,
+  "ATOM and CONDITION": (first: Predicate, rest: Predicate) => ({ is: "all", predicates: [first, ...atomsOf(rest)] }),
+};
 
-function holds(who: ProcessId): Fact {
-  return all({ is: "holds", who }, { is: "believes", who });
-}
-
-function keyIs(key: string, value: string | null): Fact {
-  return { is: "key", key: keyText(fromText(key)), value };
-}
-
-function anyClaim(fact: (who: ProcessId) => Fact, lock?: string): (scene: Scene) => Fact {
-  const isMeant = (name: string): boolean => lock === undefined || lock === name || lock === `${name}/`;
-  return ({ claims }) => ({
-    is: "any",
-    facts: claims.flatMap((claim) => (isMeant(claim.lock) ? [fact(claim.id as ProcessId)] : [])),
-  });
+export function atomsOf(predicate: Predicate): readonly Predicate[] {
+  return predicate.is === "all" ? predicate.predicates : [predicate];
 }

@@ -1,64 +1,74 @@
-/** A faults file: a line says when, a comma, and what. docs/faults.md lists the words. */
-import { type Micros, MS } from "../../base/units.ts";
+/** Parses fault files and single fault lines into the scenario layer's `Fault`. */
 import type { RunConfig } from "../../scenario/config.ts";
-import { type Condition, conditionOf } from "./conditions.ts";
-import { type Deed, deedOf } from "./deeds.ts";
-import { FaultProblem, meaningOf, type Phrases, splitAt, timeOf } from "./phrases.ts";
+import type { Fault } from "../../verify/fault.ts";
+import type { Predicate } from "../../verify/predicate.ts";
+import { diagnose } from "./diagnose.ts";
+import { type Effect, grammarOf } from "./grammar.ts";
+import { Input, parseAll, type Rule } from "./parser.ts";
+import { FaultProblem } from "./problem.ts";
+import { tokenize } from "./tokens.ts";
 
-/** A fault is due when its condition has held for `delay`. */
-interface Trigger {
-  /** Null: the line before has struck. */
-  readonly condition: Condition | null;
-  readonly delay: Micros;
-  /** Never; when the delay is over once more; or when the condition has ceased and holds anew. */
-  readonly again: "never" | "at-once" | "anew";
+export interface FaultSource {
+  readonly text: string;
+  /** How messages refer to a line of it, counted from 1. */
+  readonly place: (line: number) => string;
 }
 
-export interface Fault extends Trigger {
-  readonly line: number;
-  readonly text: string;
-  readonly deed: Deed;
+export interface FaultLine extends Fault {
+  /** The line as written, without its comment. */
+  readonly label: string;
+  readonly place: string;
 }
 
 const LINE_LENGTH_MAX = 1_000;
 
-export function triggerPhrases(members: number): Phrases<Trigger> {
-  const by =
-    (again: Trigger["again"]) =>
-    (fact: string, time = "0s"): Trigger => ({ condition: conditionOf(fact, members), delay: timeOf(time), again });
-  return {
-    "at TIME": (time) => ({ condition: () => true, delay: timeOf(time), again: "never" }),
-    "every TIME": (time) => ({ condition: () => true, delay: timeOf(time, 10 * MS), again: "at-once" }),
-    "TIME later": (time) => ({ condition: null, delay: timeOf(time), again: "never" }),
-    "when FACT for TIME": by("never"),
-    "when FACT": by("never"),
-    "while FACT for TIME": by("never"),
-    "while FACT": by("never"),
-    "whenever FACT for TIME": by("anew"),
-    "whenever FACT": by("anew"),
-  };
-}
-
-/** @throws FaultProblem with the number of the line */
-export function readFaults(file: string, config: RunConfig): Fault[] {
-  const faults: Fault[] = [];
-  for (const [i, written] of file.split("\n").entries()) {
-    try {
-      if (written.length > LINE_LENGTH_MAX) throw new FaultProblem(`It is longer than ${LINE_LENGTH_MAX} characters.`);
-      const [words = ""] = splitAt(String.raw`(?<!\S)#`, written);
-      const text = splitAt(String.raw`\s+`, words).join(" ").replace(/\.$/, "");
-      if (text !== "") faults.push({ line: i + 1, text, ...faultOf(text, config) });
-      if (faults[0]?.condition === null) throw new FaultProblem("No line comes before it.");
-    } catch (error) {
-      throw error instanceof FaultProblem ? new FaultProblem(`line ${i + 1}: ${error.message}`) : error;
+/** @throws FaultProblem that names the line */
+export function readFaults(sources: string | readonly FaultSource[], config: RunConfig): FaultLine[] {
+  const { LINE } = grammarOf(config);
+  const faults: FaultLine[] = [];
+  const all = typeof sources === "string" ? [{ text: sources, place: (line: number) => `line ${line}` }] : sources;
+  for (const { text: file, place } of all)
+    for (const [i, line] of linesOf(file).entries()) {
+      try {
+        const label = textOf(line);
+        if (label === "") continue;
+        const fault = parse(LINE, line);
+        if (faults.length === 0 && fault.trigger.on === "previous")
+          throw new FaultProblem(`"${label}" can never trigger: no fault comes before it. Use "at TIME".`);
+        faults.push({ ...fault, label, place: place(i + 1) });
+      } catch (error) {
+        throw error instanceof FaultProblem ? new FaultProblem(`${place(i + 1)}: ${error.message}`) : error;
+      }
     }
-  }
   return faults;
 }
 
-function faultOf(text: string, config: RunConfig): Trigger & { readonly deed: Deed } {
-  const [when = "", what, more] = splitAt(",", text);
-  if (what === undefined || more !== undefined)
-    throw new FaultProblem('A line says when, one comma, and what: "at 3s, crash the leader".');
-  return { ...meaningOf(when, triggerPhrases(config.members), "moment"), deed: deedOf(what, config) };
+export function hasNoFaults(file: string): boolean {
+  return linesOf(file).every((line) => textOf(line) === "");
+}
+
+/** A fault without a trigger, such as "crash the leader for 2s". */
+export function readEffect(text: string, config: RunConfig): Effect {
+  return parse(grammarOf(config).EFFECT, text);
+}
+
+export function readCondition(text: string, config: RunConfig): Predicate {
+  return parse(grammarOf(config).CONDITION, text);
+}
+
+function linesOf(file: string): string[] {
+  return file.split(/\r\n|[\n\r\u2028\u2029]/u);
+}
+
+function textOf(line: string): string {
+  if (line.length > LINE_LENGTH_MAX) throw new FaultProblem(`The line is longer than ${LINE_LENGTH_MAX} characters.`);
+  return tokenize(line).text;
+}
+
+function parse<Value>(rule: Rule<Value>, line: string): Value {
+  const text = textOf(line);
+  const input = new Input(tokenize(line).tokens);
+  const value = parseAll(rule, input);
+  if (value === undefined) throw diagnose(rule, text, input);
+  return value;
 }

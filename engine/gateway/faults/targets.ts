@@ -1,44 +1,32 @@
-/** Whom a fault strikes. It is looked up at that moment; while it is nobody, the fault waits. */
+/** The forms that name members and clients. */
 import type { ProcessId } from "../../sim/command.ts";
-import { SEATS } from "../../systems/etcd/outside/view.ts";
-import { FaultProblem, type Phrases } from "./phrases.ts";
-import type { Scene } from "./scene.ts";
+import type { Target } from "../../verify/target.ts";
+import type { Forms } from "./parser.ts";
 
-export type Target = (scene: Scene) => readonly ProcessId[];
+export const MEMBER_FORMS: Forms<Target> = {
+  "the leader | current leader | etcd/raft/cluster leader | leader node": () => "leader",
+  "a follower | one/any follower | one of the followers": () => "follower",
+  "the followers | all/both followers | every follower": () => "followers",
+  "every member | every node | all members/nodes/servers | [whole/entire] cluster": () => "members",
+  ID: (process: ProcessId) => ({ process }),
+};
 
-export const everyMember: Target = ({ members }) => members.map(({ id }) => id);
+export const CLIENT_FORMS: Forms<Target> = {
+  "the holder | lock/current holder | lock owner": () => "holder",
+  "every client | [all] clients": () => "clients",
+  "client NAME": (client: string) => ({ client }),
+};
 
-const followers: Target = ({ members, leader }) =>
-  leader === null ? [] : members.flatMap(({ id, liveness }) => (id !== leader && liveness === "running" ? [id] : []));
-
-export function memberNamed(number: string, members: number): ProcessId {
-  if (Number(number) >= 1 && Number(number) <= members) return `n${Number(number)}` as ProcessId;
-  throw new FaultProblem(`There is no n${number}: the members are n1 to n${members}.`);
-}
-
-export function memberPhrases(members: number): Phrases<Target> {
+/** "n1 and n2", or "n1, n2 and n3". */
+export function listForms(item: string, list: string): Forms<Target> {
   return {
-    "the leader":
-      () =>
-      ({ leader }) =>
-        leader === null ? [] : [leader],
-    "a follower": () => (scene) => followers(scene).slice(0, 1),
-    "the followers": () => followers,
-    "every member": () => everyMember,
-    nN(number) {
-      const id = memberNamed(number, members);
-      return () => [id];
-    },
+    [item]: (target: Target) => target,
+    [`${item} [,] and ${list} | ${item} , ${list}`]: (first: Target, rest: Target) => ({
+      union: [first, ...partsOf(rest)],
+    }),
   };
 }
 
-export const CLIENT_PHRASES: Phrases<Target> = {
-  "the holder":
-    () =>
-    ({ claims }) => [...new Set(claims.flatMap(({ state, client }) => (state === "holds" ? [client] : [])))],
-  "every client": () => () => SEATS,
-  "client NAME":
-    (name) =>
-    ({ programs }) =>
-      programs.flatMap((one) => (one.program === name || one.name === name ? [one.id] : [])),
-};
+export function partsOf(target: Target): readonly Target[] {
+  return typeof target === "object" && "union" in target ? target.union : [target];
+}

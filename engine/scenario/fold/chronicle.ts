@@ -23,7 +23,6 @@ interface Cluster {
 /** Beside every fault and its end. */
 const HEARD = new Set([
   ...["write", "read"].flatMap((call) => ["asked", "done", "refused", "unknown"].map((how) => `${call}-${how}`)),
-  ...["came", "holds", "lost", "dropped", "over"].map((how) => `outside-${how}`),
   "became-leader",
   "stepped-down",
   "higher-term",
@@ -59,7 +58,8 @@ export class Chronicle {
 
   /** Any note. Most are no scene. */
   hear(note: Note): void {
-    if (isFault(note) || HEARD.has(note.what) || CAMPAIGNS.has(note.what) || isBehind(note)) this.tell(note);
+    const isHeard = HEARD.has(note.what) || note.what.startsWith("outside-");
+    if (isFault(note) || isHeard || CAMPAIGNS.has(note.what) || isBehind(note)) this.tell(note);
   }
 
   /** Only a process that recovers a log has a note of its restart. */

@@ -38,7 +38,8 @@ export function outsideInput() {
     v.strictObject({ do: v.literal("send"), connection, call, bytes }),
     v.strictObject({ do: v.picklist(["half-close", "cancel"]), connection, call }),
     v.strictObject({ do: v.literal("window"), connection, call, taken: integer(1) }),
-    v.strictObject({ do: v.literal("open"), connection, to: processId(), name }),
+    // `instance` numbers the operating system processes of a run. Older records lack it.
+    v.strictObject({ do: v.literal("open"), connection, to: processId(), name, instance: v.exactOptional(integer(1)) }),
     v.strictObject({ do: v.literal("agent"), connection, agent: name }),
     v.strictObject({ do: v.picklist(["ping", "close"]), connection }),
     // All its connections end: the program is not in this future.

@@ -10,8 +10,8 @@ class CounterTruth extends EtcdTruth {
   }
 
   row(): VersionedRow {
-    const { value = "0", modified = 0, owner = null } = this.key() ?? {};
-    return { value, version: modified, writer: owner };
+    const { value = "0", modified = 0, writer = null } = this.key() ?? {};
+    return { value, version: modified, writer };
   }
 }
 

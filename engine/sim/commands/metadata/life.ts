@@ -8,6 +8,7 @@ import { allMembers, pick, someMember, type Storm, type StormFacts } from "../st
 export const LIFE_METADATA = {
   crash: {
     range: { process: processId() },
+    phrases: { "crash MEMBER | kill MEMBER | kill -9 MEMBER | stop MEMBER | take down MEMBER": { type: "crash" } },
     storms: {
       crash: { weight: 4, always: true, commands: (storm) => [{ type: "crash", process: someMember(storm) }] },
     },
@@ -23,11 +24,13 @@ export const LIFE_METADATA = {
   },
   restart: {
     range: { process: processId() },
+    phrases: { "restart MEMBER | reboot MEMBER | start MEMBER | bring back MEMBER": { type: "restart" } },
     storms: { restart: { weight: 6, clusterOnly: true, always: true, commands: restartSome } },
     words: { "command.restart": ["Restart", "重启"] },
   },
   pause: {
     range: { process: processId() },
+    phrases: { "pause MEMBER | freeze MEMBER | suspend MEMBER | hang MEMBER": { type: "pause" } },
     storms: { pause: { weight: 3, commands: (storm) => [{ type: "pause", process: someMember(storm) }] } },
     calm: (storm) => allMembers(storm).map((process) => ({ type: "resume", process })),
     words: {
@@ -38,6 +41,7 @@ export const LIFE_METADATA = {
   },
   resume: {
     range: { process: processId() },
+    phrases: { "resume MEMBER | unpause MEMBER | unfreeze MEMBER": { type: "resume" } },
     storms: {
       resume: {
         weight: 4,

@@ -17,6 +17,11 @@ import { type Transition, TRANSITIONS } from "../members.ts";
 export const MEMBERS_METADATA = {
   transfer: {
     range: { to: processId() },
+    phrases: {
+      "transfer leadership to MEMBER | move leadership to MEMBER | move the leader to MEMBER | hand over to MEMBER": {
+        type: "transfer",
+      },
+    },
     storms: {
       transfer: { weight: 3, clusterOnly: true, commands: (storm) => [{ type: "transfer", to: someMember(storm) }] },
     },

@@ -77,7 +77,7 @@ export class EtcdFold implements PartFold<EtcdView> {
     this.#requests = new Requests(requests);
     this.#members = new Kept(members);
     this.#changed = known.changed;
-    this.#outside = hasOutside ? new OutsideFold((told) => (this.#note = told), known.outside) : null;
+    this.#outside = hasOutside ? new OutsideFold(known.outside) : null;
     this.#screen = console === null ? null : new Screen(screen ?? emptyConsole(console));
   }
 
@@ -94,7 +94,7 @@ export class EtcdFold implements PartFold<EtcdView> {
   add(traced: TraceEvent): Told | null {
     this.#note = null;
     this.#add(traced);
-    return this.#note;
+    return this.#note ?? this.#outside?.takeNote() ?? null;
   }
 
   #add(traced: TraceEvent): void {
@@ -266,7 +266,6 @@ export class EtcdFold implements PartFold<EtcdView> {
     const client = this.#requests.ownerOf(key);
     if (granted !== null) this.#leases.granted(granted.lease, granted.ttl, at, client);
     for (const change of changes) this.#change(change, at, client);
-    for (const change of changes) this.#outside?.changed(change, at, ended !== null);
     if (ended !== null) this.#leases.ended(ended, at);
     if (compacted !== null) {
       this.#keys.compact(compacted);

@@ -1,72 +1,108 @@
-/** The part of etcd's fold that only a run with a gateway has. */
+/** Turns the external clients and their locks into the page's view and notes. */
 import type { Micros } from "../../../base/units.ts";
-import type { ResponseHeader } from "../../../etcd/api/messages.ts";
-import type { RelayEvent } from "../../../etcd/client/relay.ts";
-import type { Change } from "../../../etcd/mvcc/history.ts";
-import type { ProcessId } from "../../../sim/command.ts";
+import { leaseHex } from "../../../etcd/api/ids.ts";
+import type { EtcdEvent } from "../../../etcd/events.ts";
 import type { TraceEvent } from "../../../sim/events.ts";
+import { Kept } from "../../../trace/kept.ts";
 import type { Told } from "../../../trace/view.ts";
 import { notesOf } from "../../contract/fold.ts";
 import { ETCD_NOTES } from "../notes.ts";
-import { Claims, type ClaimsState } from "./claims.ts";
-import { Programs, type ProgramsState } from "./programs.ts";
-import { signsOf } from "./signs.ts";
+import { remember, slotOf } from "./calls.ts";
+import type { LockEvent } from "./claims.ts";
+import { LockTracker, type TrackerState } from "./tracker.ts";
+import type { ClaimView } from "./view.ts";
 
 const note = notesOf(ETCD_NOTES);
+const OVER_SHOWN = 100;
+const COUNTS_SHOWN = 60;
+const LEASES_KEPT = 300;
 
 export interface OutsideState {
-  readonly programs: ProgramsState;
-  readonly claims: ClaimsState;
+  readonly tracker: TrackerState;
+  readonly claims: readonly ClaimView[];
+  readonly counts: ReadonlyMap<string, ClaimView["counts"]>;
+  readonly notes: readonly Told[];
 }
 
 export class OutsideFold {
-  readonly #programs: Programs;
-  readonly #claims: Claims;
-  readonly #tell: (told: Told) => void;
+  readonly #tracker: LockTracker;
+  readonly #claims: Kept<string, ClaimView>;
+  /** By lease, in hexadecimal. */
+  readonly #counts: Map<string, ClaimView["counts"]>;
+  /** An event has at most one note, but one entry can end several locks. The others go to the following events. */
+  readonly #notes: Told[];
 
-  constructor(tell: (told: Told) => void, state: OutsideState | undefined) {
-    this.#tell = tell;
-    this.#programs = new Programs(state?.programs);
-    this.#claims = new Claims(({ state: now, heldAt, name, lock }) => {
-      if (now !== "waits" && heldAt !== null)
-        tell({ ...note(`outside-${now}`, { name, lock }), ...(now === "lost" && { landmark: true }) });
-      else if (now === "lost") tell({ ...note("outside-dropped", { name, lock }), landmark: true });
-    }, state?.claims);
+  constructor(state: OutsideState | undefined) {
+    this.#tracker = new LockTracker((event) => this.#lockEvent(event), state?.tracker);
+    this.#claims = new Kept(state?.claims);
+    this.#counts = new Map(state?.counts);
+    this.#notes = [...(state?.notes ?? [])];
   }
 
   get tables() {
-    return { programs: this.#programs.kept, claims: this.#claims.kept };
+    return { programs: this.#tracker.programs.kept, claims: this.#claims };
   }
 
-  add({ process, at, event }: TraceEvent): void {
-    if (event.type === "etcd-lease-counted") this.#claims.counted(event, at);
-    else if (process !== null && event.type.startsWith("outside-")) this.#addRelay(process, at, event as RelayEvent);
+  add(traced: TraceEvent): void {
+    const { process, at, event } = traced;
+    if (event.type === "etcd-lease-counted") return this.#counted(event, at);
+    if (event.type !== "outside-opened" || process === null) return this.#tracker.add(traced);
+    const { kept } = this.#tracker.programs;
+    const before = kept.get(process)?.name;
+    this.#tracker.add(traced);
+    const name = kept.get(process)?.name ?? event.name;
+    if (name !== before) this.#notes.push(note("outside-came", { name }));
   }
 
-  /** As the first member applies it. The Lock service deletes the key of a waiter that gave up: that is no loss. */
-  changed(change: Change, at: Micros, byLease: boolean): void {
-    this.#claims.changed(change, at, ({ client, name, state }) => {
-      const program = this.#programs.kept.get(client);
-      return program?.name === name && program.connections > 0 && (byLease || state === "holds");
-    });
+  takeNote(): Told | null {
+    return this.#notes.shift() ?? null;
   }
 
   state(): OutsideState {
-    return { programs: this.#programs.state(), claims: this.#claims.state() };
+    const counts = new Map(this.#counts);
+    return { tracker: this.#tracker.state(), claims: this.#claims.all(), counts, notes: [...this.#notes] };
   }
 
-  #addRelay(client: ProcessId, at: Micros, event: RelayEvent): void {
-    const before = this.#programs.kept.get(client);
-    this.#programs.add(client, at, event);
-    const program = this.#programs.kept.get(client);
-    if (program === undefined) return;
-    if (program.name !== before?.name) this.#tell(note("outside-came", { name: program.name }));
-    if (program.connections === 0) this.#claims.left(client, at);
-    if (event.type === "outside-asked")
-      for (const sign of signsOf(event.method, event.body)) this.#claims.sign(program, sign, at);
-    if (event.type === "outside-heard" && "body" in event.frame) {
-      const { header } = event.frame.body as { readonly header?: ResponseHeader | null };
-      this.#claims.answered(client, header?.revision ?? 0, at);
-    }
+  #lockEvent(event: LockEvent): void {
+    const { id, client, name, lock, state, isStuck, ending, askedAt, heldAt, goneAt, overAt } = event.claim;
+    const before = this.#claims.get(id);
+    const wroteAt = before?.wroteAt ?? (event.type === "write" ? event.at : null);
+    const told = event.type === "write" && (before?.wroteAt ?? null) !== null ? null : noteOf(event);
+    if (told !== null) this.#notes.push(told);
+    const lease = leaseHex(event.claim.lease);
+    const counts = before?.counts ?? this.#counts.get(lease) ?? [];
+    const times = { askedAt, heldAt, goneAt, overAt, wroteAt };
+    this.#claims.put({ id, client: slotOf(client), name, lock, lease, state, isStuck, ending, ...times, counts });
+    if (state !== "over") return;
+    const over = this.#claims.all().filter((claim) => claim.state === "over");
+    for (const claim of over.slice(0, -OVER_SHOWN)) this.#claims.remove(claim.id);
+  }
+
+  #counted({ lease, expiresIn, by }: Extract<EtcdEvent, { readonly type: "etcd-lease-counted" }>, at: Micros): void {
+    const id = leaseHex(lease);
+    const count = { at, left: expiresIn, renewed: by === "keep-alive" };
+    const counts = [...(this.#counts.get(id) ?? []), count].slice(-COUNTS_SHOWN);
+    remember(this.#counts, id, counts, LEASES_KEPT);
+    for (const claim of this.#claims.values())
+      if (claim.lease === id && claim.goneAt === null) this.#claims.put({ ...claim, counts });
+  }
+}
+
+function noteOf({ type, claim: { name, lock, heldAt }, by = "", key = "" }: LockEvent): Told | null {
+  const landmark = (told: Told): Told => ({ ...told, landmark: true });
+  switch (type) {
+    case "waits":
+    case "changed":
+      return null;
+    case "acquired":
+      return note("outside-holds", { name, lock });
+    case "released":
+      return heldAt === null ? null : note("outside-over", { name, lock });
+    case "let-go":
+      return heldAt === null ? null : note("outside-let-go", { name, lock });
+    case "expired":
+      return landmark(note(heldAt === null ? "outside-dropped" : "outside-lost", { name, lock }));
+    default:
+      return landmark(note(`outside-${type}`, { name, lock, by, key }));
   }
 }

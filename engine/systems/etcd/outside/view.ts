@@ -1,6 +1,7 @@
 /** Real programs as the cluster sees them. What goes on inside them is not known. */
 import type { Micros } from "../../../base/units.ts";
 import type { ProcessId } from "../../../sim/command.ts";
+import type { Ending } from "../ownership.ts";
 
 /** The processes that stand for them. More programs than these share the last. */
 export const SEATS = ["p1", "p2", "p3", "p4", "p5", "p6", "p7", "p8"] as readonly string[] as readonly ProcessId[];
@@ -46,10 +47,15 @@ export interface ClaimView {
    * neither let go nor left.
    */
   readonly state: "waits" | "holds" | "lost" | "over";
+  /** A put removed its lease, so it never expires. */
+  readonly isStuck: boolean;
+  readonly ending: Ending | null;
   readonly askedAt: Micros;
   readonly heldAt: Micros | null;
   readonly goneAt: Micros | null;
   readonly overAt: Micros | null;
+  /** When its program first wrote after the loss. */
+  readonly wroteAt: Micros | null;
   /** The last times that a leader set its lease's time. */
   readonly counts: readonly { readonly at: Micros; readonly left: Micros; readonly renewed: boolean }[];
 }

@@ -1,0 +1,42 @@
+/** Runs the user's command, and returns the exit code that a shell would. */
+import { constants } from "node:os";
+import { setTimeout } from "node:timers";
+import spawn from "cross-spawn";
+import { withoutEndpointConflict } from "./etcdctl-env.ts";
+import { SignalRelay, SIGNALS } from "./signals.ts";
+
+/** After a second signal. */
+const GRACE_MS = 3_000;
+
+export interface ChildOptions {
+  readonly env: Readonly<Record<string, string>>;
+  /** Sends the command's standard output to standard error. */
+  readonly keepsStdoutFree: boolean;
+  readonly log: (line: string) => void;
+}
+
+/** Without a command, this waits for a signal. */
+export async function runChild(
+  command: readonly string[],
+  { env, keepsStdoutFree, log }: ChildOptions,
+): Promise<number> {
+  const [program, ...args] = command;
+  if (program === undefined)
+    return await new Promise((resolve) => SIGNALS.forEach((signal) => process.on(signal, () => resolve(0))));
+  const own = withoutEndpointConflict(command, { ...process.env, ...env });
+  const child = spawn(program, args, { stdio: ["inherit", keepsStdoutFree ? 2 : "inherit", "inherit"], env: own.env });
+  const relay = new SignalRelay(child, () => {
+    log(`${program} will be killed if it has not exited in ${GRACE_MS / 1_000} s`);
+    setTimeout(() => child.kill("SIGKILL"), GRACE_MS);
+  });
+  const exitCode = await new Promise<number>((resolve) => {
+    child.on("exit", (code, signal) => resolve(code ?? 128 + constants.signals[signal ?? "SIGKILL"]));
+    child.on("error", ({ code, message }: NodeJS.ErrnoException) => {
+      log(code === "ENOENT" ? `${program}: command not found` : message);
+      resolve(code === "ENOENT" ? 127 : 126);
+    });
+  });
+  relay.close();
+  own.remove();
+  return exitCode;
+}

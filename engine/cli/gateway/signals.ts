@@ -1,0 +1,65 @@
+/**
+ * Delivers each signal to the command once. A terminal sends Ctrl+C to the whole process group, which includes the
+ * command, whereas `kill` reaches only this process. Node does not say who sent a signal, so a witness process in the same
+ * group does: if it is still alive, the command has not received the signal either.
+ */
+import { type ChildProcess, spawn } from "node:child_process";
+import { performance } from "node:perf_hooks";
+
+export const SIGNALS = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
+
+/** npx and `timeout` pass a signal on that the group has already received. */
+const ECHO_MS = 500;
+
+export class SignalRelay {
+  readonly #child: ChildProcess;
+  readonly #onRepeat: () => void;
+  #witness = startWitness();
+  #lastMs: number | null = null;
+
+  /** @param onRepeat called for the second signal and each later one */
+  constructor(child: ChildProcess, onRepeat: () => void) {
+    this.#child = child;
+    this.#onRepeat = onRepeat;
+    // The handlers stay until this process exits, so that no signal interrupts writing the run file.
+    for (const signal of SIGNALS) process.on(signal, () => void this.#relay(signal));
+  }
+
+  close(): void {
+    this.#witness.close();
+  }
+
+  async #relay(signal: NodeJS.Signals): Promise<void> {
+    const [before, now] = [this.#lastMs, performance.now()];
+    const witness = this.#witness;
+    if (this.#child.exitCode !== null || this.#child.signalCode !== null) return;
+    this.#witness = startWitness();
+    const isEcho = before !== null && now - before < ECHO_MS;
+    if (!isEcho) this.#lastMs = now;
+    const groupMissedIt = await witness.isAlive();
+    witness.close();
+    if (isEcho) return;
+    if (groupMissedIt) this.#child.kill(signal);
+    if (before !== null) this.#onRepeat();
+  }
+}
+
+function startWitness(): { isAlive(): Promise<boolean>; close(): void } {
+  // A Windows console sends Ctrl+C to all of its processes, and `kill` there would end the command abruptly.
+  if (process.platform === "win32") return { isAlive: async () => false, close: () => undefined };
+  const cat = spawn("cat", [], { stdio: ["pipe", "pipe", "ignore"] });
+  const answer = new Promise<boolean>((resolve) => {
+    cat.stdout.once("data", () => resolve(true));
+    cat.once("exit", () => resolve(false));
+    // Without `cat`, assume that only a terminal signals the group.
+    cat.once("error", () => resolve(!process.stdin.isTTY));
+  });
+  cat.stdin.on("error", () => undefined);
+  return {
+    isAlive() {
+      cat.stdin.write("\n");
+      return answer;
+    },
+    close: () => void cat.stdin.end(),
+  };
+}

@@ -1,0 +1,71 @@
+/** External clients as the scenario layer sees them, and their lock events as the report lists them. */
+import type { ProcessId } from "../sim/command.ts";
+import type { TraceEvent } from "../sim/events.ts";
+import { slotOf } from "../systems/etcd/outside/calls.ts";
+import type { LockEvent } from "../systems/etcd/outside/claims.ts";
+import { LockTracker } from "../systems/etcd/outside/tracker.ts";
+import { SEATS } from "../systems/etcd/outside/view.ts";
+import type { LockClaim, LockClients } from "../verify/state.ts";
+import type { LockNotice } from "./notices.ts";
+
+export class ExternalClients implements LockClients {
+  readonly ids = SEATS;
+  /** Of every client that has connected. */
+  readonly names = new Set<string>();
+  readonly #tracker = new LockTracker((event) => this.#lockEvent(event));
+  readonly #listener: (notice: Omit<LockNotice, "time">) => void;
+  /** Predicates read the claims after every round. Null after a change. */
+  #claims: readonly LockClaim[] | null = null;
+
+  constructor(listener: (notice: Omit<LockNotice, "time">) => void) {
+    this.#listener = listener;
+  }
+
+  /** The keys that have lost their lease and still exist. */
+  get stuck(): { readonly client: string; readonly lock: string }[] {
+    return this.#tracker.claims.flatMap(({ isStuck, goneAt, name, lock }) =>
+      isStuck && goneAt === null ? [{ client: name, lock }] : [],
+    );
+  }
+
+  add(traced: TraceEvent): void {
+    this.#tracker.add(traced);
+    if (traced.event.type === "outside-opened" && traced.process !== null)
+      for (const name of this.namesAt(traced.process)) this.names.add(name);
+  }
+
+  namesAt(slot: ProcessId): string[] {
+    const program = this.#tracker.programs.kept.get(slot);
+    return program === undefined ? [] : [program.name];
+  }
+
+  named(name: string): readonly ProcessId[] {
+    return this.#tracker.programs.kept
+      .all()
+      .flatMap((one) => (one.program === name || one.name === name ? [one.id] : []));
+  }
+
+  claims(): readonly LockClaim[] {
+    this.#claims ??= this.#tracker.claims.flatMap((claim) => {
+      const { client, lock, state, heldAt } = claim;
+      const counts = state === "holds" || state === "lost" || (state === "waits" && this.#tracker.isBlocked(claim));
+      return counts ? [{ client: slotOf(client), lock, state, heldAt }] : [];
+    });
+    return this.#claims;
+  }
+
+  #lockEvent({ type, claim: { name, lock, heldAt }, by, key }: LockEvent): void {
+    this.#claims = null;
+    const held = heldAt !== null;
+    if (type === "waits" || type === "changed" || type === "let-go" || (type === "released" && !held)) return;
+    const cause = by === undefined || type === "released" ? {} : { by };
+    this.#listener({
+      type: type === "write" ? "stale-write" : type,
+      client: name,
+      lock,
+      held,
+      ...cause,
+      ...(key !== undefined && { key }),
+    });
+  }
+}

@@ -1,0 +1,62 @@
+/** The forms of faults, and the actions that they stand for. */
+import { type Micros, MILLION, MS } from "../../base/units.ts";
+import type { RunConfig } from "../../scenario/config.ts";
+import type { CommandTemplate, Metadata } from "../../sim/commands/entry.ts";
+import { FSYNC_MAX, LATENCY_MAX } from "../../sim/commands/ranges.ts";
+import { COMMANDS } from "../../sim/commands/table.ts";
+import type { Action } from "../../verify/fault.ts";
+import type { Target } from "../../verify/target.ts";
+import type { Forms } from "./parser.ts";
+import { within } from "./values.ts";
+
+export function actionForms({ network, disk }: RunConfig): Forms<Action> {
+  const slowLinks = (target: Target, latency: Micros): Action => ({
+    do: "slow-links",
+    target,
+    latency: within(latency, MS, LATENCY_MAX),
+  });
+  return {
+    ...commandForms(),
+    "isolate TARGET | partition/disconnect TARGET | cut off TARGET | cut TARGET off": (target: Target) => ({
+      do: "cut",
+      target,
+      from: "all",
+    }),
+    "partition TARGET from the other members | partition/isolate/disconnect/cut [off] TARGET [off] from the rest/others/peers | partition/isolate TARGET from the rest of the cluster | partition/isolate TARGET from the cluster":
+      (target: Target) => ({ do: "cut", target, from: "others" }),
+    "partition TARGET from TARGET | isolate/disconnect/cut [off] TARGET [off] from TARGET": (
+      target: Target,
+      from: Target,
+    ) => ({
+      do: "cut",
+      target,
+      from,
+    }),
+    "heal | heal [all] network/partition/partitions": () => ({ do: "commands", commands: [{ type: "heal" }] }),
+    "delay TARGET by TIME | slow [down] [network/link/links/line] [of] TARGET to TIME": slowLinks,
+    "add TIME of latency to TARGET | add TIME latency/delay to TARGET": (latency: Micros, target: Target) =>
+      slowLinks(target, latency),
+    "slow the disk of MEMBER to TIME | slow [down] disk [of/on] MEMBER to TIME": (target: Target, time: Micros) => {
+      const fsync = within(time, MS, FSYNC_MAX);
+      return { do: "each", target, command: { type: "disk", quality: { ...disk, fsyncMin: fsync, fsyncMax: fsync } } };
+    },
+    "drop PERCENT of messages | drop/lose PERCENT [of] [all] messages/packets | PERCENT packet/message loss": (
+      percent: number,
+    ) => {
+      const quality = { ...network, lossPerMillion: Math.round((percent * MILLION) / 100) };
+      return { do: "commands", commands: [{ type: "network", quality }] };
+    },
+  };
+}
+
+/** The faults that commands declare in their metadata. */
+function commandForms(): Forms<Action> {
+  const metadata: readonly Pick<Metadata<never>, "phrases" | "storms">[] = Object.values(COMMANDS);
+  const build =
+    (command: CommandTemplate) =>
+    (target: Target): Action =>
+      command.type === "restart" ? { do: "restart", target } : { do: "each", target, command };
+  return Object.fromEntries(
+    metadata.flatMap(({ phrases = {} }) => Object.entries(phrases).map(([form, command]) => [form, build(command)])),
+  );
+}

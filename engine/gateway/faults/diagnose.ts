@@ -1,0 +1,125 @@
+/** Explains why a line did not parse, and suggests a correction. */
+import { Input, parseAll, type Rule } from "./parser.ts";
+import { FaultProblem } from "./problem.ts";
+import { type Token, tokenize } from "./tokens.ts";
+
+/** Faults that people ask for and that Lockstep cannot inject, with what to use instead. */
+const UNSUPPORTED: readonly (readonly [RegExp, string])[] = [
+  [/\bwaiters?\b/, 'Targeting a waiter is not supported. Name it with "client NAME"'],
+  [
+    /\b(?:pause|freeze|suspend|hang|resume|crash|kill|stop|restart) (?:\S+ ){0,2}(?:holder|owner|clients?)\b/,
+    'Pausing, crashing or restarting a client is not supported. "isolate the holder" cuts it off instead',
+  ],
+  [
+    /\b(?:drop|lose|delay|hold|duplicate|reorder) (?:\S+ ){0,3}(?:repl(?:y|ies)|responses?|requests?|calls?|keep-?alives?|watch)\b/,
+    'Faults on single requests or replies are not supported. "delay TARGET by TIME" slows all of them',
+  ],
+  [/\b(?:expire|revoke)\b/, 'Ending a lease directly is not supported. "isolate the holder" lets it expire'],
+  [/\b(?:compact|defrag)/, "Compaction and defragmentation are not supported as faults. Run them with etcdctl"],
+  [
+    /\b(?:explore|fuzz|random(?:ly)?)\b/,
+    "Random or explored faults are not supported. List the faults, and vary --seed",
+  ],
+  [/\b(?:clock|skew|drift)\b/, "Clock faults are not supported in fault files"],
+  [
+    /\b(?:wipe|corrupt|fill)\b/,
+    'Damaging a disk is not supported in fault files. "slow the disk of MEMBER to TIME" is',
+  ],
+  [
+    /\b(?:graceful(?:ly)?|shut ?down|sigterm)\b/,
+    'A graceful shutdown is not supported. "crash MEMBER" stops it at once',
+  ],
+  [/\b(?:one-way|asymmetric)\b/, "One-way partitions are not supported"],
+];
+
+/** In order of priority. */
+const EXPECTED: readonly (readonly [rule: string, description: string])[] = [
+  ["LINE", 'a trigger such as "at 2s", or a fault such as "crash the leader"'],
+  ["CONDITION", 'a condition such as "a client holds the lock"'],
+  ["TIME", "a duration such as 500ms, 2s or 1m"],
+  ["PERCENT", "a percentage such as 10%"],
+  ["TARGET", 'a member or client such as "the leader", n1 or "the holder"'],
+  ["MEMBER", 'a member such as "the leader", "a follower" or n1'],
+  ["FAULT", 'a fault such as "crash the leader"'],
+  ["TRIGGER", 'a trigger such as "at 2s"'],
+];
+
+const TYPOS_MAX = 3;
+
+export function diagnose(rule: Rule<unknown>, text: string, input: Input): FaultProblem {
+  const words = input.tokens.map(({ word }) => word ?? "_").join(" ");
+  const [, unsupported] = UNSUPPORTED.find(([pattern]) => pattern.test(words)) ?? [];
+  const suggestion = correct(rule, text, TYPOS_MAX);
+  if (suggestion !== null) return new FaultProblem(`Cannot read "${text}". Did you mean "${suggestion}"?`);
+  if (unsupported !== undefined) return new FaultProblem(`Cannot inject "${text}". ${unsupported}.`);
+  const token = input.tokens[input.furthest];
+  const where = token === undefined ? "at its end" : `at "${token.raw}"`;
+  return new FaultProblem(
+    `Cannot read "${text}" ${where}: expected ${expectation(input)}. --list-faults prints every form.`,
+  );
+}
+
+function expectation({ rules, expected, furthest }: Input): string {
+  const isWholeLine = furthest === 0 && rules.has("TRIGGER");
+  const [, description] = EXPECTED.find(([rule]) => (rule === "LINE" ? isWholeLine : rules.has(rule))) ?? [];
+  const words = [...expected].filter((word) => /^[a-z]+$/.test(word)).slice(0, 6);
+  if (expected.has("for")) return 'the end of the line, or "for TIME" (write one fault on each line)';
+  return description ?? (words.length === 0 ? "the end of the line" : words.map((word) => `"${word}"`).join(" or "));
+}
+
+/** Replaces the word at which parsing stopped by similar keywords, until the whole line parses. */
+function correct(rule: Rule<unknown>, text: string, typos: number, after = -1): string | null {
+  const input = new Input(tokenize(text).tokens);
+  try {
+    if (parseAll(rule, input) !== undefined) return text;
+  } catch (error) {
+    if (error instanceof FaultProblem) return null;
+    throw error;
+  }
+  if (typos === 0 || input.furthest <= after) return null;
+  for (const candidate of candidates(text, input)) {
+    const corrected = correct(rule, candidate, typos - 1, input.furthest);
+    if (corrected !== null) return corrected;
+  }
+  return null;
+}
+
+function candidates(text: string, { tokens, furthest, expected }: Input): string[] {
+  const replace = ({ start, raw }: Token, by: string): string =>
+    text.slice(0, start) + by + text.slice(start + raw.length);
+  const [before, token] = [tokens[furthest - 1], tokens[furthest]];
+  const withUnit =
+    before !== undefined && expected.has("ms") && /^[\d.]+$/.test(before.raw)
+      ? [replace(before, `${before.raw}s`)]
+      : [];
+  const word = token?.word ?? null;
+  if (token === undefined || word === null) return withUnit;
+  // "5secnds" is a number and a misspelt unit.
+  const [, number, unit] = /^([\d.]+)([a-z]+)$/.exec(word) ?? [];
+  if (number !== undefined)
+    return ["seconds", "ms", "min"].flatMap((one) =>
+      distance(unit ?? "", one) <= 2 ? [replace(token, `${number} ${one}`)] : [],
+    );
+  const similar = [...expected, "the"]
+    .map((keyword) => ({ keyword, edits: distance(word, keyword) }))
+    .filter(
+      ({ keyword, edits }) => /^[a-z]/.test(keyword) && edits <= (Math.max(word.length, keyword.length) > 5 ? 2 : 1),
+    )
+    .sort((a, b) => a.edits - b.edits);
+  return [...similar.map(({ keyword }) => replace(token, keyword)), ...withUnit];
+}
+
+/** Edit distance in which swapping two adjacent letters counts as one edit. */
+export function distance(a: string, b: string): number {
+  const rows = [Array.from({ length: b.length + 1 }, (_, j) => j)];
+  const at = (i: number, j: number): number => rows[i]?.[j] ?? Number.POSITIVE_INFINITY;
+  for (let i = 1; i <= a.length; i += 1) {
+    const row = [i];
+    rows.push(row);
+    for (let j = 1; j <= b.length; j += 1) {
+      const swap = a[i - 1] === b[j - 2] && a[i - 2] === b[j - 1] ? at(i - 2, j - 2) + 1 : Number.POSITIVE_INFINITY;
+      row.push(Math.min(at(i - 1, j) + 1, at(i, j - 1) + 1, at(i - 1, j - 1) + (a[i - 1] === b[j - 1] ? 0 : 1), swap));
+    }
+  }
+  return at(a.length, b.length);
+}

@@ -1,0 +1,109 @@
+/** The grammar of a fault line. docs/faults.md describes it for users. */
+import { type Micros, MS } from "../../base/units.ts";
+import type { RunConfig } from "../../scenario/config.ts";
+import { type Action, type Fault, mainCommand, type Trigger } from "../../verify/fault.ts";
+import { isLasting } from "../../verify/layers.ts";
+import type { Predicate } from "../../verify/predicate.ts";
+import { actionForms } from "./actions.ts";
+import { CONDITION_FORMS, CONJUNCTION_FORMS } from "./conditions.ts";
+import { type Forms, oneOf, type Rule } from "./parser.ts";
+import { FaultProblem } from "./problem.ts";
+import { CLIENT_FORMS, listForms, MEMBER_FORMS } from "./targets.ts";
+import { memberId, name, percent, time, within } from "./values.ts";
+
+export type Effect = Pick<Fault, "action" | "duration">;
+
+export interface Grammar {
+  readonly LINE: Rule<Fault>;
+  readonly EFFECT: Rule<Effect>;
+  readonly CONDITION: Rule<Predicate>;
+}
+
+const AT_ONCE: Trigger = { on: "time", at: 0 };
+
+const TRIGGER_FORMS: Forms<Trigger> = {
+  "at TIME | after/in TIME": (at: Micros) => ({ on: "time", at }),
+  "every TIME | each TIME": (every: Micros) => ({ on: "interval", every: within(every, 10 * MS) }),
+  "TIME later | [then] TIME later | TIME after that | then after TIME": (delay: Micros) => ({ on: "previous", delay }),
+  "when CONDITION for TIME | while/once/if CONDITION for TIME": (predicate: Predicate, heldFor: Micros) => ({
+    on: "state",
+    predicate,
+    heldFor,
+  }),
+  "when CONDITION | while/once/if/after CONDITION | as soon as CONDITION": (predicate: Predicate) => ({
+    on: "state",
+    predicate,
+  }),
+  "whenever CONDITION for TIME": (predicate: Predicate, heldFor: Micros) => ({
+    on: "state",
+    predicate,
+    heldFor,
+    repeats: true,
+  }),
+  "whenever CONDITION | every/each time CONDITION": (predicate: Predicate) => ({
+    on: "state",
+    predicate,
+    repeats: true,
+  }),
+};
+
+const EFFECT_FORMS: Forms<Effect> = { FAULT: (action: Action) => ({ action }), "FAULT for TIME": lasting };
+
+const LINE_FORMS: Forms<Fault> = {
+  "TRIGGER [,/:/-/->] [then] EFFECT": (trigger: Trigger, effect: Effect) => faultOf(trigger, effect),
+  EFFECT: (effect: Effect) => faultOf(AT_ONCE, effect),
+  "EFFECT [,] TRIGGER": (effect: Effect, trigger: Trigger) => {
+    if (effect.duration === undefined && "heldFor" in trigger)
+      throw new FaultProblem(
+        'The last "for" could belong to the fault or to the condition. Put the condition first: "when CONDITION, FAULT for TIME".',
+      );
+    return faultOf(trigger, effect);
+  },
+  "FAULT [,] TRIGGER [,] for TIME": (action: Action, trigger: Trigger, duration: Micros) =>
+    faultOf(trigger, lasting(action, duration)),
+};
+
+export function grammarOf(config: RunConfig): Grammar {
+  const rule = <Value>(forms: Forms<Value>): Rule<Value> =>
+    oneOf(forms, (ruleName) => (rules as Readonly<Record<string, Rule<unknown>>>)[ruleName] as Rule<unknown>);
+  const grammar: Grammar = { LINE: rule(LINE_FORMS), EFFECT: rule(EFFECT_FORMS), CONDITION: rule(CONJUNCTION_FORMS) };
+  const rules: object = {
+    ...grammar,
+    TRIGGER: rule(TRIGGER_FORMS),
+    FAULT: rule(actionForms(config)),
+    ATOM: rule(CONDITION_FORMS),
+    MEMBER: rule(listForms("ONEMEMBER", "MEMBER")),
+    TARGET: rule(listForms("ONETARGET", "TARGET")),
+    ONEMEMBER: rule(MEMBER_FORMS),
+    ONETARGET: rule({ ...MEMBER_FORMS, ...CLIENT_FORMS }),
+    ID: memberId(config.members),
+    TIME: time,
+    PERCENT: percent,
+    ...Object.fromEntries(["KEY", "VALUE", "LOCK", "NAME"].map((ruleName) => [ruleName, name])),
+  };
+  return grammar;
+}
+
+/** The standard form of everything that a line can say, by rule. */
+export function vocabulary(config: RunConfig): Readonly<Record<string, readonly string[]>> {
+  const standard = (forms: Forms<unknown>): string[] => Object.keys(forms).map((all) => all.split(" | ")[0] ?? all);
+  return {
+    TRIGGER: standard(TRIGGER_FORMS),
+    CONDITION: [...standard(CONDITION_FORMS), "CONDITION and CONDITION"],
+    FAULT: standard(actionForms(config)),
+    MEMBER: standard(MEMBER_FORMS),
+    TARGET: ["MEMBER", ...standard(CLIENT_FORMS)],
+  };
+}
+
+function lasting(action: Action, duration: Micros): Effect {
+  const { type } = mainCommand(action);
+  if (isLasting({ type })) return { action, duration };
+  throw new FaultProblem(
+    `A ${type} has no duration. Leave out "for …"${type === "restart" ? ', or write "crash … for …"' : ""}.`,
+  );
+}
+
+function faultOf(trigger: Trigger, effect: Effect): Fault {
+  return { trigger, ...effect, waits: true };
+}

@@ -1,0 +1,80 @@
+/**
+ * A backtracking parser for forms such as "slow the disk of MEMBER to TIME".
+ *
+ * In a form, a word in capitals names a rule, `a/b` is a choice of words, `[a]` is optional, and " | " separates a form
+ * from its aliases. Articles are optional everywhere.
+ */
+import type { Token } from "./tokens.ts";
+
+export type Match<Value> = readonly [value: Value, end: number];
+export type Rule<Value> = (input: Input, at: number) => Iterable<Match<Value>>;
+/** Each builder receives the values of its form's rules, in order. */
+export type Forms<Value> = Readonly<Record<string, (...values: never[]) => Value>>;
+
+const ARTICLES = new Set<string | null | undefined>(["the", "a", "an"]);
+
+/** The tokens of one line. It remembers how far any form got, for the error message. */
+export class Input {
+  readonly tokens: readonly Token[];
+  furthest = 0;
+  /** The keywords that would have continued a form at `furthest`. */
+  readonly expected = new Set<string>();
+  /** The rules that were entered at `furthest`, or just before its article. */
+  readonly rules = new Set<string>();
+
+  constructor(tokens: readonly Token[]) {
+    this.tokens = tokens;
+  }
+
+  accepts(at: number, words: readonly string[]): boolean {
+    if (words.includes(this.tokens[at]?.word ?? "")) return true;
+    if (this.reach(at)) for (const word of words) this.expected.add(word);
+    return false;
+  }
+
+  /** @returns whether no form has got further */
+  reach(at: number): boolean {
+    if (at > this.furthest) {
+      this.furthest = at;
+      this.expected.clear();
+      this.rules.clear();
+    }
+    return at === this.furthest;
+  }
+}
+
+export function oneOf<Value>(forms: Forms<Value>, ruleNamed: (name: string) => Rule<unknown>): Rule<Value> {
+  const all = Object.entries(forms).flatMap(([aliases, build]) =>
+    aliases.split(" | ").map((form) => ({ parts: form.split(" ").filter((part) => !ARTICLES.has(part)), build })),
+  );
+  function* sequence(input: Input, parts: readonly string[], at: number): Generator<Match<readonly unknown[]>> {
+    const [part, ...rest] = parts;
+    if (part === undefined) return yield [[], at];
+    for (const [values, next] of matchPart(input, part, at))
+      for (const [more, end] of sequence(input, rest, next)) yield [[...values, ...more], end];
+  }
+  function* matchPart(input: Input, part: string, at: number): Generator<Match<readonly unknown[]>> {
+    const isOptional = part.startsWith("[");
+    const name = isOptional ? part.slice(1, -1) : part;
+    for (const from of ARTICLES.has(input.tokens[at]?.word) ? [at, at + 1] : [at]) {
+      if (/^[A-Z]+$/.test(name)) {
+        if (input.reach(from)) input.rules.add(name);
+        for (const [value, end] of ruleNamed(name)(input, from)) yield [[value], end];
+      } else if (input.accepts(from, name.split("/"))) yield [[], from + 1];
+    }
+    if (isOptional) yield [[], at];
+  }
+  return function* (input, at) {
+    for (const { parts, build } of all)
+      for (const [values, end] of sequence(input, parts, at)) yield [build(...(values as never[])), end];
+  };
+}
+
+/** The first reading that uses every token. */
+export function parseAll<Value>(rule: Rule<Value>, input: Input): Value | undefined {
+  for (const [value, end] of rule(input, 0)) {
+    if (end === input.tokens.length) return value;
+    input.reach(end);
+  }
+  return undefined;
+}

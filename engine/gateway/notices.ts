@@ -1,0 +1,24 @@
+/** What a run without a page reports as it happens. `bin/etcd.d.mts` publishes and documents the same shapes. */
+import type { Ending } from "../systems/etcd/ownership.ts";
+
+interface Timed {
+  /** Seconds since the first connection, which is the clock of fault lines. */
+  readonly time: number;
+}
+
+export interface FaultNotice extends Timed {
+  readonly type: "injected" | "ended";
+  readonly fault: string;
+  readonly targets: readonly string[];
+}
+
+export interface LockNotice extends Timed {
+  readonly type: "acquired" | Ending | "stuck" | "stale-write";
+  readonly client: string;
+  readonly lock: string;
+  readonly held: boolean;
+  readonly by?: string;
+  readonly key?: string;
+}
+
+export type Notice = FaultNotice | LockNotice | (Timed & { readonly type: "warning"; readonly message: string });
