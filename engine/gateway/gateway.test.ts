@@ -1,119 +1,30 @@
-import { readFileSync } from "node:fs";
-import * as v from "valibot";
 import { describe, expect, it } from "vitest";
 import { type Rng, rngFor } from "../base/rng.ts";
 import { SECOND } from "../base/units.ts";
-import { bytesOf } from "../cli/gateway/client.ts";
+import { headless, replayed, SPEC, TestSession } from "../cli/gateway/test-session.ts";
 import { fromArray, toArray } from "../etcd/api/bytes.ts";
-import type { LeaseId } from "../etcd/api/ids.ts";
 import * as m from "../etcd/api/messages.ts";
-import { type AnyMethod, isStream, METHODS, type RequestOf } from "../etcd/api/methods.ts";
+import { type AnyMethod, METHODS } from "../etcd/api/methods.ts";
 import { create, decode, type Descriptor, encode, type Field } from "../etcd/api/proto.ts";
+import { FILE_LIMITS, type RunToShare } from "../scenario/run-file.ts";
 import { Run } from "../scenario/run.ts";
 import { SYSTEMS_KIT } from "../scenario/systems.ts";
-import type { ProcessId } from "../sim/command.ts";
-import type { OutsideInput } from "../sim/commands/outside.ts";
-import { CommandSchema } from "../sim/commands/schema.ts";
-import { readFaults } from "./faults/file.ts";
-import { Scene } from "./faults/scene.ts";
-import { Striker } from "./faults/striker.ts";
-import { vocabulary } from "./faults/vocabulary.ts";
 import { maskedRun } from "./masked-run.ts";
-import type { Heard } from "./protocol.ts";
-import { Session } from "./session.ts";
-import { gatewaySpec } from "./spec.ts";
+import { RecordLimit } from "./record-limit.ts";
 
-const SPEC = gatewaySpec(7, [1, 2, 3]);
-const lease = (n: number) => String(n) as LeaseId;
-
-/** A session by a clock of the test's. Program `n` has connection `n`, to n1. */
-class Bench {
-  ms = 0;
-  calls = 0;
-  readonly heard: Heard[] = [];
-  readonly run = new Run(SPEC, [], 200, SYSTEMS_KIT);
-  readonly session = new Session(this.run, () => this.ms);
-  readonly scene = new Scene();
-  readonly striker: Striker;
-
-  constructor(faults: string) {
-    this.striker = new Striker(this.run, this.scene, readFaults(faults, SPEC.config));
-  }
-
-  static async start(faults = ""): Promise<Bench> {
-    const bench = new Bench(faults);
+/** The page's kind of run. */
+class Bench extends TestSession<Run> {
+  static async start(limit?: RecordLimit): Promise<Bench> {
+    const bench = new Bench(new Run(SPEC, [], 200, SYSTEMS_KIT), limit);
     await bench.pass(3_000);
     for (const n of [1, 2]) await bench.open(n);
     return bench;
   }
 
-  get recording() {
-    const {
-      spec,
-      commands,
-      position: { n, at },
-      hash,
-    } = this.run;
-    return { spec, commands, n, at, hash };
+  get recording(): RunToShare {
+    const { spec, commands, position, hash } = this.run;
+    return { spec, commands, n: position.n, at: position.at, hash };
   }
-
-  get claims(): string[] {
-    return this.scene.claims.map(({ name, state, lock }) => `${name} ${state} ${lock}`);
-  }
-
-  async pass(ms: number): Promise<void> {
-    for (const end = this.ms + ms; this.ms < end; this.ms += 20) {
-      this.heard.push(...(await this.session.turn()));
-      this.striker.look();
-    }
-  }
-
-  async say(input: OutsideInput & { connection: number }): Promise<void> {
-    this.session.say([{ type: "outside", client: `p${input.connection}` as ProcessId, input }]);
-    await this.pass(40);
-  }
-
-  open(connection: number): Promise<void> {
-    return this.say({ do: "open", connection, to: "n1" as ProcessId, name: " ABC".charAt(connection) });
-  }
-
-  /** @returns the bytes of the answer, if it has come */
-  async send(connection: number, method: AnyMethod, bytes: string, token: string | null = null): Promise<string> {
-    const call = (this.calls += 1);
-    await this.say({
-      bytes: isStream(method) ? null : bytes,
-      do: "call",
-      connection,
-      call,
-      method,
-      token,
-      hasLeader: false,
-    });
-    if (isStream(method)) await this.say({ do: "send", connection, call, bytes });
-    return this.heard.flatMap((one) => (one.is === "message" && one.call === call ? [one.bytes] : [])).join("");
-  }
-
-  ask<Method extends AnyMethod>(n: number, method: Method, fields: Partial<RequestOf<Method>>, token?: string) {
-    return this.send(n, method, bytesOf(method, fields), token);
-  }
-
-  putIf(n: number, compare: Partial<m.Compare>, put: Partial<m.PutRequest>) {
-    const success = [create(m.RequestOp, { requestPut: create(m.PutRequest, put) })];
-    return this.ask(n, "KV/Txn", { compare: [create(m.Compare, compare)], success });
-  }
-
-  async lock(n: number, ttl: number): Promise<void> {
-    await this.ask(n, "Lease/LeaseGrant", { id: lease(n), ttl });
-    await this.ask(n, "Lock/Lock", { name: "job", lease: lease(n) });
-  }
-}
-
-/** As a link would bring it. */
-function replayed({ spec, commands, n, at }: Bench["recording"]): Run {
-  const read = commands.map((one) => ({ ...one, command: v.parse(CommandSchema, one.command) }));
-  const run = new Run(spec, read, undefined, SYSTEMS_KIT);
-  run.replay(n, at);
-  return run;
 }
 
 describe("time", () => {
@@ -128,6 +39,7 @@ describe("time", () => {
     bench.ms += 3_600_000;
     await bench.pass(1);
     expect(bench.run.position.at - before).toBe(3 * SECOND);
+    expect(bench.session.skipped).toBe(3_599 * SECOND);
     expect(bench.heard.at(-1)).toMatchObject({ is: "end", error: null });
   });
 
@@ -145,12 +57,14 @@ describe("time", () => {
     bench.session.speed = 1;
     await bench.open(3);
     expect(await bench.ask(3, "KV/Range", { key: "k" })).toContain("early");
-    expect(bench.scene.programs.map(({ connections }) => connections)).toEqual([0, 0, 1]);
+    expect(bench.run.keyframe().parts?.etcd?.tables?.programs?.changed.map(({ connections }) => connections)).toEqual([
+      0, 0, 1,
+    ]);
     expect([bench.run.branches.length, replayed(bench.recording).hash]).toEqual([1, bench.run.hash]);
   });
 
   it("a paused member answers no ping until it wakes", async () => {
-    const bench = await Bench.start("at 100ms, pause n1 for 1s");
+    const bench = await headless("at 100ms, pause n1 for 1s");
     const pongs = () => bench.heard.filter(({ is }) => is === "pong");
     await bench.pass(200);
     await bench.say({ do: "ping", connection: 1 });
@@ -160,89 +74,11 @@ describe("time", () => {
   });
 });
 
-describe("a lock", () => {
-  it("is lost until its program lets go, and the same is seen from a checkpoint", async () => {
-    const bench = await Bench.start();
-    await bench.lock(1, 3);
-    await bench.lock(2, 60);
-    expect(bench.claims).toEqual(["A holds job", "B waits job"]);
-    await bench.pass(4_000);
-    expect(bench.claims).toEqual(["A lost job", "B holds job"]);
-    await bench.ask(1, "Lease/LeaseRevoke", { id: lease(1) });
-    await bench.ask(2, "Lock/Unlock", { key: "job/2" });
-    expect([bench.claims, bench.scene.losses.length]).toEqual([[], 1]);
-    const seen = [bench.run.hash, bench.run.keyframe().parts];
-    bench.run.seek(bench.run.position.at);
-    expect([bench.run.hash, bench.run.keyframe().parts]).toEqual(seen);
-  });
-
-  it("is a leased key only when it is put if absent, or read in a line", async () => {
-    const bench = await Bench.start();
-    await bench.ask(1, "Lease/LeaseGrant", { id: lease(1), ttl: 60 });
-    for (const key of ["/services/a", "/line/a", "/line/b"]) await bench.ask(1, "KV/Put", { key, lease: lease(1) });
-    expect(bench.claims).toEqual([]);
-    await bench.putIf(1, { key: "one", target: "CREATE", createRevision: 0 }, { key: "one", lease: lease(1) });
-    await bench.ask(1, "KV/Range", { key: "/line", rangeEnd: "/linf", sortTarget: "MOD" });
-    expect(bench.claims).toEqual(["A holds one", "A holds /line", "A waits /line"]);
-  });
-});
-
-describe("faults", () => {
-  it("strike when their facts hold, once or anew, and are taken back", async () => {
-    const bench = await Bench.start(`
-      while a client holds the lock, crash the leader for 6s  # once
-      1s later, slow the disk of n1 to 2ms
-      whenever there is a leader and key "a, #b" is 1 for 300ms, cut off client B for 1s
-      when a client holds other, heal`);
-    const struck = () => bench.striker.strikes.map(({ fault }) => fault.split(" ")[0]);
-    const { leader } = bench.scene;
-    await bench.ask(1, "KV/Put", { key: "a, #b", value: "1" });
-    expect(struck()).toEqual([]);
-    await bench.pass(2_000);
-    expect(struck()).toEqual(["cut"]);
-    await bench.lock(1, 60);
-    expect(bench.striker.strikes.at(-1)?.struck).toEqual([leader]);
-    await bench.pass(7_000);
-    expect(struck()).toEqual(["cut", "crash", "slow", "cut"]);
-    expect(bench.scene.members.map(({ liveness }) => liveness)).toEqual(["running", "running", "running"]);
-    expect(bench.striker.unstruck.map(({ line }) => line)).toEqual([5]);
-  });
-
-  it("count from the first connection; each kind strikes, and replays", async () => {
-    const filled = (form: string) =>
-      form
-        .replace(/MEMBER|WHO/, "n3")
-        .replace("WHO", "every client")
-        .replace("TIME", "5ms")
-        .replace("N%", "9%");
-    const lines = vocabulary()["FAULT"]?.map((form, i) => `at ${i + 1}s, ${filled(form)}`) ?? [];
-    const bench = await Bench.start([...lines, "every 5500ms, heal"].join("\n"));
-    expect(bench.striker.strikes).toEqual([]);
-    await bench.pass(15_000);
-    expect(bench.striker.unstruck).toEqual([]);
-    expect(replayed(bench.recording).hash).toBe(bench.run.hash);
-  });
-
-  it.each([
-    ["crash the leader", "line 1: A line says when"],
-    ["\nat 3, heal", 'line 2: "at 3" is no moment'],
-    ["at 1s, crash n4", "the members are n1 to n3"],
-    ["at 1s, crash the holder", "is no member"],
-    ["when pigs fly, heal", "is no fact"],
-    ["at 1s, heal for 1s", "is not taken back"],
-    ["every 0s, heal", "is not between"],
-    ["at 1s, lose 101% of messages", "more than all"],
-    ["1s later, heal", "No line comes before"],
-  ])("refuse %j", (file, words) => expect(() => readFaults(file, SPEC.config)).toThrow(words));
-
-  it("are all in the docs", () => {
-    const docs = readFileSync(new URL("../../docs/faults.md", import.meta.url), "utf8");
-    expect(
-      Object.values(vocabulary())
-        .flat()
-        .filter((form) => !docs.includes(`\`${form}\``)),
-    ).toEqual([]);
-  });
+it("the page closes connections before its record outgrows a run file", async () => {
+  const bench = await Bench.start(new RecordLimit({ ...FILE_LIMITS, bytes: 10_000 }));
+  expect(await bench.ask(1, "KV/Put", { key: "k", value: "\0".repeat(1_000) })).not.toBe("");
+  expect(await bench.ask(1, "KV/Put", { key: "k", value: "\0".repeat(1_000) })).toBe("");
+  expect(bench.session.status).toEqual({ door: "full", connections: 1 });
 });
 
 it("masks keep lengths and equality: comparisons and logins go as they went, with another hash", async () => {
@@ -286,7 +122,7 @@ describe("any bytes", () => {
         if (rng.below(6) === 0) bytes[rng.below(bytes.length + 1)] = rng.below(256);
         await bench.send(1, method, fromArray(bytes));
       }
-      expect(bench.scene.violation).toBeNull();
+      expect(bench.run.keyframe().violation).toBeNull();
       expect(bench.session.status.connections).toBe(2);
     },
   );

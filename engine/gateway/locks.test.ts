@@ -1,0 +1,177 @@
+import { describe, expect, it } from "vitest";
+import { bytesOf } from "../cli/gateway/client.ts";
+import { headless, lease, replayed } from "../cli/gateway/test-session.ts";
+import * as m from "../etcd/api/messages.ts";
+import { create } from "../etcd/api/proto.ts";
+import type { ProcessId } from "../sim/command.ts";
+
+type Test = Awaited<ReturnType<typeof headless>>;
+
+const events = ({ notices }: Test): string[] =>
+  notices.flatMap((one) =>
+    "lock" in one ? [[one.client, one.type, one.lock, one.by, one.key].filter(Boolean).join(" ")] : [],
+  );
+const claims = ({ run }: Test): string[] =>
+  run.clients.claims().map(({ client, state, lock }) => `${client} ${state} ${lock}`);
+const watch = (test: Test, n: number, key: string) =>
+  test.ask(n, "Watch/Watch", { createRequest: create(m.WatchCreateRequest, { key }) });
+
+describe("how a lock ends", () => {
+  const ENDINGS: Record<string, readonly [(test: Test) => Promise<unknown>, string, note: string]> = {
+    "its holder unlocks it": [(t) => t.ask(1, "Lock/Unlock", { key: "job/1" }), "A released job", "over"],
+    "its holder deletes its prefix": [
+      (t) => t.ask(1, "KV/DeleteRange", { key: "job/", rangeEnd: "job0" }),
+      "A released job",
+      "over",
+    ],
+    "its holder revokes the lease": [(t) => t.ask(1, "Lease/LeaseRevoke", { id: lease(1) }), "A released job", "over"],
+    "the lease expires": [(t) => t.pass(4_000), "A expired job", "lost"],
+    "another client revokes the lease": [
+      (t) => t.ask(2, "Lease/LeaseRevoke", { id: lease(1) }),
+      "A revoked job B",
+      "revoked",
+    ],
+    "another client deletes the key": [
+      (t) => t.ask(2, "KV/DeleteRange", { key: "job/1" }),
+      "A deleted job B",
+      "deleted",
+    ],
+    "another client unlocks it": [(t) => t.ask(2, "Lock/Unlock", { key: "job/1" }), "A deleted job B", "deleted"],
+    "a put removes the lease": [(t) => t.ask(2, "KV/Put", { key: "job/1" }), "A stuck job B", "stuck"],
+    "it expires after a delete in a branch that was not taken": [
+      async (t) => {
+        const failure = [create(m.RequestOp, { requestDeleteRange: create(m.DeleteRangeRequest, { key: "job/1" }) })];
+        await t.ask(1, "KV/Txn", { failure });
+        await t.pass(4_000);
+      },
+      "A expired job",
+      "lost",
+    ],
+    "it expires after the holder's only endpoint crashed": [
+      (t) => (t.run.command({ type: "crash", process: "n1" as ProcessId }), t.pass(8_000)),
+      "A expired job",
+      "lost",
+    ],
+  };
+
+  it.each(Object.entries(ENDINGS))("%s, in the report and on the page", async (_, [end, event, note]) => {
+    const test = await headless();
+    await test.lock(1, 3);
+    await end(test);
+    expect(events(test)).toEqual(["A acquired job", event]);
+    const scenes = replayed(test.run.record)
+      .keyframe()
+      .scenes?.filter(({ what }) => what.startsWith("outside-"));
+    expect(scenes?.slice(2).map(({ what }) => what)).toEqual(["outside-holds", `outside-${note}`]);
+  });
+
+  it("a stuck lock stays held, and blocks the next client", async () => {
+    const test = await headless();
+    await test.lock(1, 3);
+    await test.ask(1, "KV/Put", { key: "job/1" });
+    await test.lock(2, 60);
+    await test.pass(5_000);
+    expect(claims(test)).toEqual(["p1 holds job", "p2 waits job"]);
+    expect(test.run.clients.stuck).toEqual([{ client: "A", lock: "job" }]);
+  });
+
+  it("a put with another client's lease takes the lock over", async () => {
+    const test = await headless();
+    await test.tryLock(1, "l");
+    await test.ask(2, "Lease/LeaseGrant", { id: lease(2), ttl: 60 });
+    await test.ask(2, "KV/Put", { key: "l", lease: lease(2) });
+    expect(events(test)).toEqual(["A acquired l", "A overwritten l B", "B acquired l"]);
+  });
+
+  it("a waiter that gives up has lost nothing", async () => {
+    const test = await headless();
+    await test.lock(1, 60);
+    await test.lock(2, 60);
+    await test.say({ do: "cancel", connection: 2, call: test.calls });
+    expect([events(test), claims(test)]).toEqual([["A acquired job"], ["p1 holds job"]]);
+  });
+
+  it("one expiry that ends two locks puts both on the page", async () => {
+    const test = await headless();
+    for (const key of ["a", "b"]) await test.tryLock(1, key, 2);
+    await test.pass(3_000);
+    const { landmarks = [] } = replayed(test.run.record).keyframe();
+    expect(landmarks.flatMap(({ what, figures }) => (what === "outside-lost" ? [figures["lock"]] : []))).toEqual([
+      "a",
+      "b",
+    ]);
+  });
+});
+
+describe("after a loss", () => {
+  it("writes are reported until the client lets go, and a blind unlock names its victim", async () => {
+    const test = await headless();
+    await test.tryLock(1, "l", 2);
+    await test.ask(1, "KV/Put", { key: "in time" });
+    await test.pass(3_000);
+    await test.tryLock(2, "l");
+    expect(claims(test)).toEqual(["p2 holds l", "p1 lost l"]);
+    await test.ask(1, "KV/Put", { key: "late" });
+    await test.putIf(1, { key: "l", target: "LEASE", lease: lease(1) }, { key: "fenced" });
+    await test.ask(1, "KV/DeleteRange", { key: "l" });
+    await test.ask(1, "KV/Put", { key: "unrelated" });
+    expect(events(test).slice(1)).toEqual([
+      "A expired l",
+      "B acquired l",
+      "A stale-write l late",
+      "B deleted l A",
+      "A stale-write l l",
+    ]);
+    const page = replayed(test.run.record, 200);
+    const { parts, scenes } = page.keyframe();
+    page.seek(page.position.at);
+    expect(page.keyframe()).toMatchObject({ parts, scenes });
+  });
+
+  it("a later process in the same slot is another client", async () => {
+    const test = await headless();
+    await test.tryLock(1, "l", 2);
+    await test.say({ do: "close", connection: 1 });
+    await test.pass(3_000);
+    expect(claims(test)).toEqual([]);
+    await test.say({ do: "open", connection: 3, to: "n1" as ProcessId, name: "A", instance: 3 }, 1);
+    const bytes = bytesOf("KV/Put", { key: "k" });
+    await test.say({ do: "call", connection: 3, call: 99, method: "KV/Put", token: null, hasLeader: false, bytes }, 1);
+    expect([test.run.state.value("k"), events(test)]).toEqual(["", ["A acquired l", "A expired l"]]);
+  });
+});
+
+describe("what counts as a lock", () => {
+  it("a leased key that is put if absent, or read in order of revision", async () => {
+    const test = await headless();
+    await test.ask(1, "Lease/LeaseGrant", { id: lease(1), ttl: 60 });
+    for (const key of ["/services/a", "/line/a", "/line/b"]) await test.ask(1, "KV/Put", { key, lease: lease(1) });
+    expect(claims(test)).toEqual([]);
+    await test.tryLock(1, "one");
+    await test.ask(1, "KV/Range", { key: "/line", rangeEnd: "/linf", sortTarget: "MOD" });
+    expect(claims(test)).toEqual(["p1 holds one", "p1 holds /line", "p1 waits /line"]);
+  });
+
+  it.each([
+    ["its lease", (n: number) => `e/${n}`, ["A acquired e"]],
+    ["anything", (n: number) => `e/x${n}`, ["A acquired e/x1", "B acquired e/x2"]],
+  ])("an election has one holder when each key is named after %s", async (_, keyOf, acquired) => {
+    const test = await headless();
+    for (const n of [1, 2]) await test.tryLock(n, keyOf(n));
+    for (const n of [2, 1]) await test.ask(n, "KV/Range", { key: "e/\0", rangeEnd: "e0", sortTarget: "CREATE" });
+    expect([claims(test), events(test)]).toEqual([["p1 holds e", "p2 waits e"], acquired]);
+  });
+
+  it("a client waits after a refused attempt while it watches the key", async () => {
+    const test = await headless("when a client waits for the lock, delay n3 by 1ms");
+    await test.tryLock(1, "l");
+    await watch(test, 1, "l");
+    await test.tryLock(2, "l");
+    expect(test.run.injector.events).toEqual([]);
+    await watch(test, 2, "l");
+    expect([claims(test), test.run.injector.events.length]).toEqual([["p1 holds l", "p2 waits l"], 1]);
+    await test.ask(1, "KV/DeleteRange", { key: "l" });
+    await test.tryLock(2, "l");
+    expect(claims(test)).toEqual(["p2 holds l"]);
+  });
+});
