@@ -60,11 +60,11 @@ test("a program that uses every released type still compiles", async () => {
 });
 
 // These parsers reject an unknown flag before they act on --help.
-const GATEWAY = "--no-open --gateway --ports 0 --cert-file c --key-file k";
+const GATEWAY = "--no-open --gateway --ports 0 --cert-file c --key-file k --allow-host a --allow-host b";
 for (const command of [
   `node bin/lockstep.mjs -p 0 --port 0 ${GATEWAY} -v --version -h --help`,
   `node bin/lockstep.mjs etcd --faults f --fault f --list-faults --seed 1 --members 3 --ports 0 --cert-file c
-    --key-file k --release 3.7.4 --out o --page p --mask -h`,
+    --key-file k --release 3.7.4 --out o --page p --mask --strict --json --allow-host h -h`,
   `npm start -- --dev --port 0 ${GATEWAY} --help`,
   "npm run picture -- --at 1 --from 1 --to 2 --seconds 1 --width 400 --lang en --theme dark --help",
   "npm run sim -- --seeds 1..1 --system etcd --seconds 1 --trace --json",

@@ -15,6 +15,7 @@ const go = (work: string) => [
   "test",
   "-C",
   "examples/go",
+  "-count=1",
   "-trimpath",
   "-vet=off",
   "-v",
@@ -67,7 +68,7 @@ test("the Go lock outlasts the leader, and the printed link replays that on the 
       ...go("2s"),
     ),
   );
-  expect(done).toEqual(ended(0, "s: crash the leader (n2)"));
+  expect(done).toEqual(ended(0, "crash the leader (n2)"));
   await page.goto(/replay: (\S+)/.exec(done.output)?.[1] ?? "");
   await expect(leader(page)).toHaveAccessibleName(/^n[13]/);
   await expect(page.getByText("From the record")).toBeVisible();
@@ -76,9 +77,9 @@ test("the Go lock outlasts the leader, and the printed link replays that on the 
 
 test("lockstep etcd ends with its command's code, or says what is wrong", { tag: "@quick" }, async ({ start }) => {
   const exits = lockstepEtcd("--fault", "at 1s, heal", "--", process.execPath, "-e", "process.exit(5)");
-  expect(await start(exits)).toEqual(ended(5, "never struck: at 1s, heal"));
+  expect(await start(exits)).toEqual(ended(5, "never triggered: at 1s, heal"));
   expect(await start(lockstepEtcd("--", "./no-such-program"))).toEqual(ended(127, "command not found"));
-  expect(await start(lockstepEtcd("--fault", "at 1s, crash n7"))).toEqual(ended(2, "line 1: There is no n7"));
+  expect(await start(lockstepEtcd("--fault", "at 1s, crash n7"))).toEqual(ended(2, "--fault: There is no n7"));
 });
 
 test("lockstep etcd passes arguments unchanged, with or without the separator", { tag: "@quick" }, async ({
@@ -106,7 +107,7 @@ test("the example in TypeScript passes", async ({ start }) => {
 for (const [name, command, faults, code, says] of [
   ["Java", java, "crash-the-leader", 0, "Each worked alone."],
   ["Java", java, "cut-off-the-holder", 1, "Two worked at once."],
-  ["Go", () => go("10s"), "cut-off-the-holder", 1, "lost /jobs/invoice without letting go"],
+  ["Go", () => go("10s"), "cut-off-the-holder", 1, "lost /jobs/invoice: its lease expired"],
 ] as const)
   test(`${name}, ${faults}: ${says}`, { tag: "@long" }, async ({ start }) => {
     expect(await start(lockstepEtcd("--faults", `examples/faults/${faults}.txt`, "--", ...command()))).toEqual(

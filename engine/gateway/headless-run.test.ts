@@ -61,7 +61,7 @@ it("injects every kind of fault, and the record replays", async () => {
 it.each([
   ["bytes", { bytes: 20_000 }],
   ["commands", { commands: 5 }],
-  ["events", { events: 600 }],
+  ["events", { events: 500 }],
 ])("at the limit of %s it says so, keeps serving, and keeps a record that replays", async (_, limit) => {
   const limits = { ...FILE_LIMITS, ...limit };
   const test = await headless("", limits);
@@ -75,10 +75,11 @@ it.each([
 });
 
 it("takes snapshots when large values fill the logs", async () => {
-  const test = await headless();
+  const test = await headless("", { ...FILE_LIMITS, bytes: 32 * 80_000 });
   for (let revision = 2; revision < 11; revision += 1) {
-    await test.ask(1, "KV/Put", { key: "k", value: "v".repeat(1_000_000) });
+    await test.ask(1, "KV/Put", { key: "k", value: "v".repeat(10_000) });
     await test.ask(1, "KV/Compact", { revision });
   }
   expect(test.run.commands.filter(({ command }) => command.type === "snapshot")).toHaveLength(3);
+  expect(replayed(test.run.record).hash).toBe(test.run.record.hash);
 });

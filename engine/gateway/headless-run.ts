@@ -17,7 +17,7 @@ import { isStateBoundary, type State } from "../verify/state.ts";
 import { ExternalClients } from "./external-clients.ts";
 import { LogCompactor } from "./log-compactor.ts";
 import type { Notice } from "./notices.ts";
-import { RecordLimit } from "./record-limit.ts";
+import { RECORD_LIMITS, RecordLimit } from "./record-limit.ts";
 import type { SessionRun } from "./session.ts";
 import { SlotFaults } from "./slot-faults.ts";
 
@@ -32,6 +32,9 @@ export interface HeadlessOptions {
 /** Returns true when it is done. `canInject` is false in the middle of a round. */
 export type Observer = (canInject: boolean) => boolean;
 
+/** A log is compacted when it reaches this part of the record's size limit, which is 8 MiB. */
+const LOG_SHARE = 1 / 32;
+
 export class HeadlessRun implements SessionRun {
   readonly spec: RunSpec;
   readonly clients: ExternalClients;
@@ -43,7 +46,7 @@ export class HeadlessRun implements SessionRun {
   readonly #hash = new TraceHash();
   readonly #checks = new Checks();
   readonly #limit: RecordLimit;
-  readonly #compactor = new LogCompactor();
+  readonly #compactor: LogCompactor;
   /** The end of the record, once it is full. */
   #end: (Position & { readonly hash: string }) | null = null;
 
@@ -51,7 +54,9 @@ export class HeadlessRun implements SessionRun {
     this.spec = spec;
     this.#options = options;
     this.slotFaults = new SlotFaults(spec.config.network, (slot) => options.onClientFault?.(slot));
-    this.#limit = new RecordLimit(options.limits);
+    const { limits = RECORD_LIMITS } = options;
+    this.#limit = new RecordLimit(limits);
+    this.#compactor = new LogCompactor(limits.bytes * LOG_SHARE);
     this.clients = new ExternalClients((notice) => options.onNotice({ time: this.time, ...notice }));
     this.#simulation = new Simulation(
       kit,

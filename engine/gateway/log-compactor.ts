@@ -5,10 +5,13 @@
 import type { ProcessId } from "../sim/command.ts";
 import type { TraceEvent } from "../sim/events.ts";
 
-const LOG_BYTES_MIN = 8 * 1024 * 1024;
-
 export class LogCompactor {
   readonly #members = new Map<ProcessId, { logBytes: number; storeBytes: number }>();
+  readonly #logBytesMin: number;
+
+  constructor(logBytesMin: number) {
+    this.#logBytesMin = logBytesMin;
+  }
 
   add({ process, event }: TraceEvent): void {
     if (
@@ -26,7 +29,7 @@ export class LogCompactor {
   /** A snapshot copies the store, so it only saves memory once the log is much larger than the store. */
   takeDue(): ProcessId[] {
     const due = [...this.#members].filter(
-      ([, { logBytes, storeBytes }]) => logBytes > Math.max(LOG_BYTES_MIN, 2 * storeBytes),
+      ([, { logBytes, storeBytes }]) => logBytes > Math.max(this.#logBytesMin, 2 * storeBytes),
     );
     for (const [, member] of due) member.logBytes = 0;
     return due.map(([id]) => id);

@@ -60,6 +60,9 @@ export class Machines {
     cell.wakeAt = NEVER;
     cell.wakeQueuedAt = NEVER;
     cell.timers = new Timers();
+    // These would run as a round without an event, and a replay could not place a command that follows such a round.
+    for (const event of this.#core.queue.data)
+      if (event.cell === cell && (event.kind === "synced" || event.kind === "thawed")) event.live = false;
     this.#ended.push(cell.id);
     this.#connections.endDies(cell);
     return before - cell.disk.bytes;

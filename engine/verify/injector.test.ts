@@ -111,11 +111,24 @@ describe("overlapping faults", () => {
     expect(cluster.at(8).log).toEqual(["0 start n1", "1 start ", "1 end n1", "2 start n2", "3 start n2", "3 end n2"]);
   });
 
+  it("a crash during a slow fsync leaves a record that replays", () => {
+    const cluster = new Cluster(
+      "slow the disk of every member to 10s",
+      "restart the leader",
+      "at 3s, crash every member",
+      "at 20s, restart n1",
+    );
+    const { commands, world } = cluster.at(21).simulation;
+    const run = new Run(SPEC, commands);
+    run.replay(world.n, world.now);
+    expect(run.hash).toBe(cluster.hash.digits());
+  });
+
   it("repeating a permanent fault is not an injection", () => {
     expect(new Cluster("every 1s, crash n1", "every 1s, isolate n2").at(4).log).toEqual(["1 start n1", "1 start n2"]);
   });
 
-  it.each([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12])(
+  it.each(Array.from({ length: Number(process.env["INJECTOR_SEEDS"] ?? 12) }, (_, i) => i))(
     "the state is the sum of the active faults, and replays: seed %i",
     (seed) => {
       const rng = rngFor(seed, "overlap");

@@ -67,6 +67,8 @@ export class Injector {
   /** Faults that wait for an event, or for their action to become possible. */
   readonly #watching = new Set<Armed>();
   readonly #intercepting = new Map<Fault, MessageAction>();
+  /** The injections with a duration that have not ended. */
+  readonly #active = new Map<object, readonly [Fault, readonly ProcessId[]]>();
   #messages: SentMessages | null = null;
   #origin: Micros | null = null;
 
@@ -155,12 +157,21 @@ export class Injector {
     if (!refusals.includes(null)) return refusals[0] ?? { rule: "no-target" };
     const affected = fault.action.do === "each" ? targets.filter((_, i) => refusals[i] === null) : targets;
     this.#emit("start", fault, affected);
+    // A repair such as `heal` ends other faults before their time.
+    this.#emitEnds();
     if (owner === null) return null;
+    if (this.#layers.has(owner)) this.#active.set(owner, [fault, affected]);
     const run = (): void => {
-      if (this.#layers.remove(owner)) this.#emit("end", fault, affected);
+      this.#layers.remove(owner);
+      this.#emitEnds();
     };
     this.#timers.push({ at: endsAt, rank: Number.MIN_SAFE_INTEGER + this.events.length, run });
     return null;
+  }
+
+  #emitEnds(): void {
+    for (const [owner, [fault, targets]] of this.#active)
+      if (!this.#layers.has(owner) && this.#active.delete(owner)) this.#emit("end", fault, targets);
   }
 
   #arm(index: number, origin: Micros): Armed {

@@ -80,6 +80,10 @@ export class Layers {
     return ended.length > 0;
   }
 
+  has(owner: object): boolean {
+    return this.#layers.some((layer) => layer.owner === owner);
+  }
+
   afterRound(): void {
     if (this.#toPause.length === 0) return;
     for (const layer of this.#toPause) if (this.#layers.includes(layer)) this.#execute(layer.command);

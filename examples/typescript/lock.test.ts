@@ -10,11 +10,11 @@ await test("a lock outlasts the leader", async (t) => {
   const client = new Etcd3({ hosts: followers });
   t.after(async () => {
     client.close();
-    assert.equal((await etcd.stop()).broken, null);
+    assert.equal((await etcd.stop()).violation, null);
   });
 
   const lock = await client.lock("/jobs/invoice").ttl(15).acquire();
-  await etcd.strike("crash the leader");
+  await etcd.inject("crash the leader");
   await etcd.until("there is a leader");
 
   await assert.rejects(client.lock("/jobs/invoice").acquire(), EtcdLockFailedError);

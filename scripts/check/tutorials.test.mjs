@@ -46,6 +46,31 @@ const told = LAB_STORIES.filter(({ id }) => process.argv.includes(id)).map((stor
 console.log(JSON.stringify({ ...Object.fromEntries(told), command: en["command.nudge"] }));
 `;
 
+/** Uses the fault of docs/extending.md in a fault line and in each fuzzer. */
+const INJECT = `
+import { en } from "./app/i18n/en.ts";
+import { readFaults } from "./engine/gateway/faults/file.ts";
+import { gatewaySpec } from "./engine/gateway/spec.ts";
+import { SYSTEMS_KIT } from "./engine/scenario/systems.ts";
+import { GENERATORS } from "./engine/verify/fuzz/generators.ts";
+import { lockScenario } from "./engine/verify/fuzz/locks.ts";
+import { Simulation } from "./engine/verify/simulation.ts";
+
+const spec = gatewaySpec(1, [1, 2, 3]);
+const faults = readFaults("at 4s, stop the clock of the leader for 5s", spec.config);
+const simulation = new Simulation(SYSTEMS_KIT, { spec, faults });
+simulation.runUntil(10_000_000);
+const [start] = simulation.injector.events;
+const lockFaults = Array.from({ length: 200 }, (_, seed) => lockScenario(seed).faults).flat();
+console.log(JSON.stringify({
+  commands: simulation.commands.map(({ at, command }) => [at, command.type]),
+  leaderChanged: simulation.state.leader !== start?.targets[0],
+  inClusterFuzzers: GENERATORS.some(({ name }) => name === "stop-clock"),
+  inLockFuzzer: lockFaults.some(({ label }) => label === "stop-clock"),
+  button: en["command.stop-clock"],
+}));
+`;
+
 const copy = mkdtempSync(join(tmpdir(), "lockstep-locks-"));
 
 /** @param {string} source its first line is a comment that names its file */
@@ -68,6 +93,23 @@ function add(path, line, imports = "") {
   writeFileSync(join(copy, path), imports + text.replace(/^export const .* = [[{]/m, `$&\n${line},`));
 }
 
+/** Each snippet of "A fault" begins with a comment that names its file and its place there. */
+const FAULT_SNIPPETS = [
+  ...readFileSync(join(ROOT, "docs/extending.md"), "utf8").matchAll(
+    /```ts\s+\/\/ (\S+), (?:at the top|after: (.+?))\r?\n([^`]+)```/g,
+  ),
+].map(([, path = "", anchor = "", code = ""]) => ({ path, anchor, code }));
+
+/** @param {(typeof FAULT_SNIPPETS)[number]} snippet */
+function insert({ path, anchor, code }) {
+  const text = readFileSync(join(copy, path), "utf8");
+  if (!text.includes(anchor)) throw new Error(`${path} has no "${anchor}"`);
+  writeFileSync(
+    join(copy, path),
+    text.replace(anchor, () => `${anchor}\n${code}`),
+  );
+}
+
 beforeAll(async () => {
   for (const name of ["engine", "app", "package.json", "tsconfig.base.json"])
     await cp(join(ROOT, name), join(copy, name), { recursive: true });
@@ -78,6 +120,8 @@ beforeAll(async () => {
     ))
       save(source);
   save(RELEASED);
+  FAULT_SNIPPETS.forEach(insert);
+  writeFileSync(join(copy, "inject.ts"), INJECT);
   add("engine/sim/commands/clocks.ts", INLINE_COMMAND.entry, INLINE_COMMAND.declaration);
   add("engine/labs/stories/index.ts", "...MY_STORIES", 'import { MY_STORIES } from "./mine.ts";\n');
   for (const language of ["en", "zh"]) {
@@ -85,7 +129,11 @@ beforeAll(async () => {
     add(`engine/labs/locks/etcd-fair/${language}.ts`, '"labstory.my-story": "Mine"');
   }
   writeFileSync(join(copy, "tell.ts"), TELL);
-  const config = { extends: "./tsconfig.base.json", compilerOptions: { types: ["node"] }, files: ["tell.ts"] };
+  const config = {
+    extends: "./tsconfig.base.json",
+    compilerOptions: { types: ["node", "vite/client"], lib: ["ES2023", "DOM", "DOM.Iterable"], jsx: "react-jsx" },
+    files: ["tell.ts", "inject.ts", "app/scene/member-menu.tsx", "engine/worker/virtual.d.ts"],
+  };
   writeFileSync(join(copy, "tsconfig.json"), JSON.stringify(config));
   indexLocks(copy);
 }, 60_000);
@@ -109,5 +157,21 @@ describe("a new lock, story and command, and the story of the released README", 
       "my-story": { broken: [], isWorded: true, compared: [] },
       "my-pause": { broken: [], isWorded: true, compared: [] },
     });
+  });
+});
+
+it("a new fault reaches the page, fault lines and the fuzzers with four files", async () => {
+  expect(new Set(FAULT_SNIPPETS.map(({ path }) => path)).size).toBe(4);
+  const { code, output } = await runPackage(TOOLS.tsx, ["--no-warnings", "inject.ts"], { cwd: copy, output: "keep" });
+  expect({ code, output }).toMatchObject({ code: 0 });
+  expect(JSON.parse(output)).toEqual({
+    commands: [
+      [4_000_000, "stop-clock"],
+      [9_000_000, "clock"],
+    ],
+    leaderChanged: true,
+    inClusterFuzzers: true,
+    inLockFuzzer: true,
+    button: "Stop its clock",
   });
 });

@@ -29,8 +29,6 @@ interface Saved {
 
 /** @returns the exit code */
 export async function etcdCommand(args: readonly string[], version: string): Promise<number> {
-  // A reader that has gone, such as `head`, must not cost the run file.
-  for (const stream of [process.stdout, process.stderr]) stream.on("error", () => undefined);
   try {
     const line = readCommandLine(args);
     const { help, "list-faults": lists } = line.flags;
@@ -49,6 +47,8 @@ async function run(line: CommandLine): Promise<number> {
   const options = checkOptions({ ...optionsOf(flags), onEvent: eventLogger(log) });
   const { faults, warnings } = checkedFaults(line, gatewaySpec(options.seed, options.ports).config);
   const cluster = await Cluster.start(options, faults);
+  // A reader that has gone, such as `head`, must not cost the run file.
+  for (const stream of [process.stdout, process.stderr]) stream.on("error", () => undefined);
   // The first line tells scripts that the ports are open, so the signal handlers are installed in the same tick.
   log(`etcd at ${cluster.endpoints.join()}`);
   const commandExitCode = await runChild(command, { env: cluster.env, keepsStdoutFree: flags.json === true, log });

@@ -17,7 +17,10 @@ export function readTextFile(path: string, flag = "file"): string {
   } catch (error) {
     throw new UsageError(`${flag} ${path}: ${reasonOf(error)}.`);
   }
-  return new TextDecoder(encodingOf(bytes)).decode(bytes);
+  const encoding = encodingOf(bytes);
+  if (encoding !== "windows-1252") return new TextDecoder(encoding).decode(bytes);
+  // Some Node releases decode Windows-1252 as Latin-1, which lacks the curly quotes.
+  return bytes.toString("latin1").replace(/[\x91-\x94]/g, (byte) => "‘’“”".charAt(byte.charCodeAt(0) - 0x91));
 }
 
 export function reasonOf(error: unknown): string {

@@ -34,7 +34,7 @@ export function actionForms({ network, disk }: RunConfig): Forms<Action> {
     }),
     "heal | heal [all] network/partition/partitions": () => ({ do: "commands", commands: [{ type: "heal" }] }),
     "delay TARGET by TIME | slow [down] [network/link/links/line] [of] TARGET to TIME": slowLinks,
-    "add TIME of latency to TARGET | add TIME latency/delay to TARGET": (latency: Micros, target: Target) =>
+    "add TIME of latency to TARGET | add TIME [of] latency/delay to TARGET": (latency: Micros, target: Target) =>
       slowLinks(target, latency),
     "slow the disk of MEMBER to TIME | slow [down] disk [of/on] MEMBER to TIME": (target: Target, time: Micros) => {
       const fsync = within(time, MS, FSYNC_MAX);

@@ -36,12 +36,12 @@ const UNSUPPORTED: readonly (readonly [RegExp, string])[] = [
 const EXPECTED: readonly (readonly [rule: string, description: string])[] = [
   ["LINE", 'a trigger such as "at 2s", or a fault such as "crash the leader"'],
   ["CONDITION", 'a condition such as "a client holds the lock"'],
+  ["FAULT", 'a fault such as "crash the leader"'],
+  ["TRIGGER", 'a trigger such as "at 2s"'],
   ["TIME", "a duration such as 500ms, 2s or 1m"],
   ["PERCENT", "a percentage such as 10%"],
   ["TARGET", 'a member or client such as "the leader", n1 or "the holder"'],
   ["MEMBER", 'a member such as "the leader", "a follower" or n1'],
-  ["FAULT", 'a fault such as "crash the leader"'],
-  ["TRIGGER", 'a trigger such as "at 2s"'],
 ];
 
 const TYPOS_MAX = 3;
@@ -93,7 +93,7 @@ function candidates(text: string, { tokens, furthest, expected }: Input): string
       ? [replace(before, `${before.raw}s`)]
       : [];
   const word = token?.word ?? null;
-  if (token === undefined || word === null) return withUnit;
+  if (token === undefined || word === null || word === ",") return withUnit;
   // "5secnds" is a number and a misspelt unit.
   const [, number, unit] = /^([\d.]+)([a-z]+)$/.exec(word) ?? [];
   if (number !== undefined)

@@ -159,6 +159,7 @@ it.each([
     "wen a client hodls the lock, isolate the holder",
     'Did you mean "when a client holds the lock, isolate the holder"?',
   ],
+  ["when a client holds the lokc, heal", 'Did you mean "when a client holds the lock, heal"?'],
   ["at 3, heal", 'Did you mean "at 3s, heal"?'],
   ["pause n1 for 5", 'Did you mean "pause n1 for 5s"?'],
   ["after 5 secnds, partiton n1", 'Did you mean "after 5 seconds, partition n1"?'],

@@ -6,7 +6,7 @@ import { isLasting } from "../../verify/layers.ts";
 import type { Predicate } from "../../verify/predicate.ts";
 import { actionForms } from "./actions.ts";
 import { CONDITION_FORMS, CONJUNCTION_FORMS } from "./conditions.ts";
-import { type Forms, oneOf, type Rule } from "./parser.ts";
+import { type Forms, FREE_TEXT, oneOf, type Rule } from "./parser.ts";
 import { FaultProblem } from "./problem.ts";
 import { CLIENT_FORMS, listForms, MEMBER_FORMS } from "./targets.ts";
 import { memberId, name, percent, time, within } from "./values.ts";
@@ -79,7 +79,7 @@ export function grammarOf(config: RunConfig): Grammar {
     ID: memberId(config.members),
     TIME: time,
     PERCENT: percent,
-    ...Object.fromEntries(["KEY", "VALUE", "LOCK", "NAME"].map((ruleName) => [ruleName, name])),
+    ...Object.fromEntries(FREE_TEXT.map((ruleName) => [ruleName, name])),
   };
   return grammar;
 }

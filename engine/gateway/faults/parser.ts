@@ -2,7 +2,7 @@
  * A backtracking parser for forms such as "slow the disk of MEMBER to TIME".
  *
  * In a form, a word in capitals names a rule, `a/b` is a choice of words, `[a]` is optional, and " | " separates a form
- * from its aliases. Articles are optional everywhere.
+ * from its aliases. Articles are optional.
  */
 import type { Token } from "./tokens.ts";
 
@@ -11,6 +11,8 @@ export type Rule<Value> = (input: Input, at: number) => Iterable<Match<Value>>;
 /** Each builder receives the values of its form's rules, in order. */
 export type Forms<Value> = Readonly<Record<string, (...values: never[]) => Value>>;
 
+/** Rules that take any word. They allow no article, so that "the lokc" is a typo and not a lock's name. */
+export const FREE_TEXT: readonly string[] = ["KEY", "VALUE", "LOCK", "NAME"];
 const ARTICLES = new Set<string | null | undefined>(["the", "a", "an"]);
 
 /** The tokens of one line. It remembers how far any form got, for the error message. */
@@ -56,7 +58,8 @@ export function oneOf<Value>(forms: Forms<Value>, ruleNamed: (name: string) => R
   function* matchPart(input: Input, part: string, at: number): Generator<Match<readonly unknown[]>> {
     const isOptional = part.startsWith("[");
     const name = isOptional ? part.slice(1, -1) : part;
-    for (const from of ARTICLES.has(input.tokens[at]?.word) ? [at, at + 1] : [at]) {
+    const skipsArticle = ARTICLES.has(input.tokens[at]?.word) && !FREE_TEXT.includes(name);
+    for (const from of skipsArticle ? [at, at + 1] : [at]) {
       if (/^[A-Z]+$/.test(name)) {
         if (input.reach(from)) input.rules.add(name);
         for (const [value, end] of ruleNamed(name)(input, from)) yield [[value], end];
@@ -64,9 +67,20 @@ export function oneOf<Value>(forms: Forms<Value>, ruleNamed: (name: string) => R
     }
     if (isOptional) yield [[], at];
   }
-  return function* (input, at) {
+  // Keeping one reading for each end, and remembering it, prevents exponential time on long lists.
+  const memos = new WeakMap<Input, Map<number, Match<Value>[]>>();
+  const matchAll = (input: Input, at: number): Match<Value>[] => {
+    const byEnd = new Map<number, Match<Value>>();
     for (const { parts, build } of all)
-      for (const [values, end] of sequence(input, parts, at)) yield [build(...(values as never[])), end];
+      for (const [values, end] of sequence(input, parts, at))
+        if (!byEnd.has(end)) byEnd.set(end, [build(...(values as never[])), end]);
+    return [...byEnd.values()];
+  };
+  return (input, at) => {
+    const memo = memos.get(input) ?? new Map<number, Match<Value>[]>();
+    const matches = memo.get(at) ?? matchAll(input, at);
+    memos.set(input, memo.set(at, matches));
+    return matches;
   };
 }
 

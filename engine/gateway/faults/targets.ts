@@ -13,7 +13,7 @@ export const MEMBER_FORMS: Forms<Target> = {
 
 export const CLIENT_FORMS: Forms<Target> = {
   "the holder | lock/current holder | lock owner": () => "holder",
-  "every client | [all] clients": () => "clients",
+  "every client | [all] clients | the client": () => "clients",
   "client NAME": (client: string) => ({ client }),
 };
 

@@ -65,9 +65,13 @@ export class Calls {
     return intents;
   }
 
-  acquires(call: CallId, key: Bytes): boolean {
+  /** Whether the call put this key as a lock. An attempt that is left when the response arrives was refused. */
+  takeAcquire(call: CallId, key: Bytes): boolean {
     const pending = this.#state.pending.get(suffixOf(call));
-    return pending?.intents.some((intent) => intent.is === "acquire" && intent.key === key) ?? false;
+    if (pending === undefined) return false;
+    const intents = pending.intents.filter((intent) => intent.is !== "acquire" || intent.key !== key);
+    this.#state.pending.set(suffixOf(call), { ...pending, intents });
+    return intents.length < pending.intents.length;
   }
 
   /** Takes the oldest service call that explains the change. Each call explains one change. */

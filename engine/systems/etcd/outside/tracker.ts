@@ -104,6 +104,7 @@ export class LockTracker {
     };
   }
 
+  /** The only client that does not come through the gateway is the page's console. */
   #nameOf(client: ClientId): string {
     return this.#clients.get(client)?.name ?? "console";
   }
@@ -125,7 +126,7 @@ export class LockTracker {
     at: Micros,
   ): void {
     for (const change of changes) {
-      const isAcquire = call !== null && change.before === null && this.#calls.acquires(call, change.key);
+      const isAcquire = call !== null && change.after !== null && this.#calls.takeAcquire(call, change.key);
       if (isAcquire && change.by !== null) this.#waiters.acquired(change.by, change.key, at);
       this.#claims.changed(change, revision, isAcquire, at);
     }
@@ -162,12 +163,8 @@ export class LockTracker {
     const intents = this.#calls.answered(connection, frame.call);
     const { header } = frame.body as { readonly header?: ResponseHeader | null };
     const revision = header?.revision ?? 0;
-    for (const intent of intents) {
-      if (intent.is !== "acquire") continue;
-      const claim = this.#claims.at(intent.key);
-      const isGranted = claim?.client === client && claim.heldAt === null;
-      if (!isGranted) this.#waiters.refused(client, this.#nameOf(client), intent.key, at);
-    }
+    for (const intent of intents)
+      if (intent.is === "acquire") this.#waiters.refused(client, this.#nameOf(client), intent.key, at);
     this.#claims.answered(client, revision, intents, at);
   }
 
