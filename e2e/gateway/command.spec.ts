@@ -58,9 +58,9 @@ for (const [receiver, sign] of [
 
 test("etcdctl works with --endpoints, and a new process is not cut off with the old holder", async ({ start }) => {
   const PATH = [dirname(installed("etcdctl")), process.env["PATH"]].join(delimiter);
-  const script = `mkfifo "$0"; etcdctl lock --ttl 2 /l > "$0" & read -r key < "$0"; kill -9 $!; wait
+  const script = `mkfifo "$0"; etcdctl lock --ttl 2 /l > "$0" & read -r key < "$0"; etcdctl put held 1; kill -9 $!; wait
     etcdctl --endpoints="$ETCD_ENDPOINTS" lock /l echo second`;
-  const fault = ["--strict", "--fault", "when a client holds the lock, isolate the holder"];
+  const fault = ["--strict", "--fault", "when key held exists, isolate the holder"];
   const command = lockstepEtcd(...fault, "--", installed("bash"), "-c", script, test.info().outputPath("fifo"));
   const { code, output } = await start([process.execPath, ...command], { PATH });
   expect({ code, output }).toEqual({
@@ -93,12 +93,14 @@ test("the page says who deleted a lock", async ({ page }) => {
   await client.call("Lock/Lock", { name: "job", lease });
   const script = `fetch("http://${etcd.endpoints[0]}/v3/kv/deleterange", { method: "POST", body: '{"key":"AA==","range_end":"AA=="}' })`;
   await once(spawn(process.execPath, ["-e", script]), "exit");
-  const { lost, runFile: textOf } = await etcd.stop();
+  const report = await etcd.stop();
+  const { lost } = report;
   expect(lost).toMatchObject([{ cause: "deleted", lock: "job" }]);
   await page.goto("/?story=figure-8&autoplay=0");
+  await page.getByRole("button", { name: "Share" }).click();
   await page
     .locator("input[type=file]")
-    .setInputFiles({ name: "run.json", mimeType: "application/json", buffer: Buffer.from(textOf()) });
+    .setInputFiles({ name: "run.json", mimeType: "application/json", buffer: Buffer.from(report.runFile()) });
   await expect(page.getByText(`${lost[0]?.by} deleted the key of ${lost[0]?.client} for job.`).first()).toBeVisible();
   await expect(page.locator("[data-mark=expiry]")).toHaveAttribute("title", "deleted");
 });

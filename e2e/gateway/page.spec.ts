@@ -43,7 +43,7 @@ test("a lock outlasts the leader; going back asks first, hangs up, and lets prog
   }
   await client.call("Lock/Unlock", { key });
 
-  await page.getByRole("button", { name: /is done with job/ }).click();
+  await page.getByRole("button", { name: /released job/ }).click();
   await page.getByRole("dialog", { name: "Go back, and hang up?" }).getByRole("button", { name: "Go back" }).click();
   await hungUp;
   await expect(page.getByText("Programs are turned away in the past.")).toBeVisible();

@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { present } from "../base/assert.ts";
 import { type Rng, rngFor } from "../base/rng.ts";
 import { SECOND } from "../base/units.ts";
 import { headless, replayed, SPEC, TestSession } from "../cli/gateway/test-session.ts";
@@ -9,6 +10,8 @@ import { create, decode, type Descriptor, encode, type Field } from "../etcd/api
 import { FILE_LIMITS, type RunToShare } from "../scenario/run-file.ts";
 import { Run } from "../scenario/run.ts";
 import { SYSTEMS_KIT } from "../scenario/systems.ts";
+import type { EtcdView } from "../systems/etcd/view.ts";
+import { applyPart } from "../trace/part.ts";
 import { maskedRun } from "./masked-run.ts";
 import { RecordLimit } from "./record-limit.ts";
 
@@ -57,9 +60,8 @@ describe("time", () => {
     bench.session.speed = 1;
     await bench.open(3);
     expect(await bench.ask(3, "KV/Range", { key: "k" })).toContain("early");
-    expect(bench.run.keyframe().parts?.etcd?.tables?.programs?.changed.map(({ connections }) => connections)).toEqual([
-      0, 0, 1,
-    ]);
+    const programs = applyPart<EtcdView>(null, present(bench.run.keyframe().parts?.etcd, "etcd's part"), true).programs;
+    expect([...(programs?.values() ?? [])].map(({ connections }) => connections)).toEqual([0, 0, 1]);
     expect([bench.run.branches.length, replayed(bench.recording).hash]).toEqual([1, bench.run.hash]);
   });
 

@@ -44,8 +44,10 @@ interface Remembered {
 
 /** As many as one batch may bring, so that the last member to apply it still finds what the first one read. */
 const REMEMBERED = 512;
-/** A long one is read again: what is remembered must not grow large. */
+/** Only a few long ones are remembered. That still lets the members' stores share one copy of a large value. */
 const LONG = 16_384;
+const LONG_REMEMBERED = 8;
+const rememberedLong = Array.from({ length: LONG_REMEMBERED }, (): Remembered | null => null);
 const remembered = Array.from({ length: REMEMBERED }, (): Remembered | null => null);
 
 /**
@@ -57,10 +59,11 @@ export function envelopeOf(entry: Entry): Envelope {
 }
 
 function recall({ index, data }: Entry): Remembered {
-  const known = remembered[index % REMEMBERED];
+  const slots = data.length <= LONG ? remembered : rememberedLong;
+  const known = slots[index % slots.length];
   if (known?.data === data) return known;
   const read = { data, envelope: decodeEnvelope(data), shown: null };
-  if (data.length <= LONG) remembered[index % REMEMBERED] = read;
+  slots[index % slots.length] = read;
   return read;
 }
 

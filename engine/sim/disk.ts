@@ -45,6 +45,7 @@ export interface DiskState {
 }
 
 const BUFFER_MIN = 1_024;
+const SPARE_FOR_ONE_WRITE = 65_536;
 
 export class Disk {
   readonly #files = new Map<string, File>();
@@ -182,7 +183,9 @@ function appended(file: FileState | null, bytes: Uint8Array): FileState {
   const length = start + bytes.length;
   let buffer = file?.buffer;
   if (file === null || buffer === undefined || buffer.used !== start || buffer.bytes.length < length) {
-    const grown = new Uint8Array(Math.max(BUFFER_MIN, 2 * length));
+    // One large write, such as a snapshot, is usually the last to its file, so it earns no spare room of its own size.
+    const spare = Math.min(length, Math.max(start, SPARE_FOR_ONE_WRITE));
+    const grown = new Uint8Array(Math.max(BUFFER_MIN, length + spare));
     if (file !== null) grown.set(file.buffer.bytes.subarray(0, start));
     buffer = { bytes: grown, used: start };
   }

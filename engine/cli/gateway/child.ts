@@ -37,6 +37,6 @@ export async function runChild(
     });
   });
   relay.close();
-  own.remove();
+  await own.remove();
   return exitCode;
 }

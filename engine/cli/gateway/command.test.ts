@@ -1,4 +1,5 @@
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, writeFileSync } from "node:fs";
+import { rm } from "node:fs/promises";
 import { get } from "node:http";
 import { once } from "node:events";
 import { Socket } from "node:net";
@@ -10,6 +11,7 @@ import type { Said } from "../../gateway/protocol.ts";
 import { Client } from "./client.ts";
 import { startEtcd } from "./cluster.ts";
 import { etcdCommand, exitCodeOf } from "./command.ts";
+import { alwaysPassesEndpoints } from "./etcdctl-env.ts";
 import { readCommandLine } from "./flags.ts";
 import { lastLine } from "./log.ts";
 import { runFilePieces } from "./report.ts";
@@ -21,7 +23,7 @@ import { runFileOf } from "../../scenario/run-file.ts";
 import type { ProcessId } from "../../sim/command.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "lockstep-command-"));
-afterAll(() => rmSync(folder, { recursive: true }));
+afterAll(() => rm(folder, { recursive: true }));
 
 function file(name: string, content: string | Buffer): string {
   writeFileSync(join(folder, name), content);
@@ -75,6 +77,16 @@ it("faults keep their order, and the command keeps its own flags", () => {
     ["a", "heal", "b"],
     ["npm", "test", "--", "--seed"],
   ]);
+});
+
+it.each([
+  [["/opt/etcdctl/etcdctl", "--endpoints", "a", "get", "k"], true],
+  [["sh", "-c", '"$ETCDCTL" --endpoints=$ETCD_ENDPOINTS get k'], true],
+  [["sh", "-c", "etcdctl put k v; etcdctl --endpoints=a get k"], false],
+  [["sh", "-c", "etcdctl --endpoints=$ETCDCTL_ENDPOINTS get k"], false],
+  [["myapp", "--endpoints=a"], false],
+])("ETCDCTL_ENDPOINTS is left out for %j: %s", (command, isLeftOut) => {
+  expect(alwaysPassesEndpoints(command)).toBe(isLeftOut);
 });
 
 it("a fault file may be UTF-16 without a byte order mark, or Windows-1252", () => {

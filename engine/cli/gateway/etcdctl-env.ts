@@ -1,17 +1,17 @@
 /** etcdctl refuses to run if it has both `--endpoints` and `ETCDCTL_ENDPOINTS`. The flag wins here. */
-import { accessSync, constants, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { accessSync, constants, mkdtempSync, writeFileSync } from "node:fs";
+import { rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
-import { basename, delimiter, join, resolve } from "node:path";
+import { delimiter, join, resolve } from "node:path";
 
 export interface CommandEnv {
   readonly env: NodeJS.ProcessEnv;
-  remove(): void;
+  remove(): Promise<void> | void;
 }
 
-/** Covers etcdctl as the command, and scripts that find it on the PATH, by putting a wrapper in front of it there. */
+/** Covers calls that the command line shows. For scripts, it puts a wrapper in front of etcdctl on the PATH. */
 export function withoutEndpointConflict(command: readonly string[], env: NodeJS.ProcessEnv): CommandEnv {
-  const at = command.findIndex((arg) => /^etcdctl(?:\.exe)?$/i.test(basename(arg)));
-  if (at >= 0 && command.slice(at).some((arg) => /^--endpoints(?:=|$)/.test(arg))) {
+  if (alwaysPassesEndpoints(command)) {
     const { ETCDCTL_ENDPOINTS: _conflicting, ...others } = env;
     return { env: others, remove: () => undefined };
   }
@@ -28,8 +28,16 @@ exec '${real.replaceAll("'", String.raw`'\''`)}' "$@"
   writeFileSync(join(folder, "etcdctl"), script, { mode: 0o700 });
   return {
     env: { ...env, PATH: folder + delimiter + PATH },
-    remove: () => rmSync(folder, { recursive: true, force: true }),
+    remove: () => rm(folder, { recursive: true, force: true }),
   };
+}
+
+/** A call without the flag would fall back to port 2379, where a real etcd may listen, so every call must have it. */
+export function alwaysPassesEndpoints(command: readonly string[]): boolean {
+  const text = command.join(" ");
+  const calls = text.match(/\betcdctl(?:\.exe)?["'}]*(?=\s|$)/gi)?.length ?? 0;
+  const flags = text.match(/\s--endpoints[=\s]/g)?.length ?? 0;
+  return calls > 0 && flags >= calls && !text.includes("ETCDCTL_ENDPOINTS");
 }
 
 function isExecutable(path: string): boolean {

@@ -119,7 +119,7 @@ function lackOfCause(atoms: readonly Predicate[], action: Action, others: readon
       return "no other fault can cost the cluster its quorum";
     if (atom.is !== "status" || atom.status === "running") continue;
     const { process, status } = atom;
-    if (!does(status === "down" ? ["crash"] : ["pause"], { process }))
+    if (!does(status === "down" ? ["crash", "restart"] : ["pause"], { process }))
       return `no other fault ${status === "down" ? "crashes" : "pauses"} ${process}`;
   }
   const { type } = mainCommand(action);
