@@ -128,6 +128,16 @@ describe("after a loss", () => {
     expect(page.keyframe()).toMatchObject({ parts, scenes });
   });
 
+  it("a blind unlock is one mark on the page", async () => {
+    const test = await headless();
+    await test.tryLock(1, "l", 2);
+    await test.pass(3_000);
+    await test.tryLock(2, "l");
+    await test.ask(1, "KV/DeleteRange", { key: "l" });
+    const last = replayed(test.run.record).keyframe().landmarks?.at(-1);
+    expect(last).toMatchObject({ what: "outside-deleted", figures: { name: "B", by: "A" } });
+  });
+
   it("a later process in the same slot is another client", async () => {
     const test = await headless();
     await test.tryLock(1, "l", 2);

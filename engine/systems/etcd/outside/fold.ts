@@ -65,6 +65,9 @@ export class OutsideFold {
 
   #lockEvent(event: LockEvent): void {
     const { id, client, name, lock, state, isStuck, ending, askedAt, heldAt, goneAt, overAt } = event.claim;
+    // A write that takes another client's lock already has that note, whose mark it would cover on the timeline.
+    if (event.type === "write" && this.#notes.some(({ what }) => /^outside-(?:deleted|overwritten)$/.test(what)))
+      return;
     const before = this.#claims.get(id);
     const wroteAt = before?.wroteAt ?? (event.type === "write" ? event.at : null);
     const told = event.type === "write" && (before?.wroteAt ?? null) !== null ? null : noteOf(event);
