@@ -16,7 +16,7 @@ import {
 } from "../../steps/postgres.ts";
 import { variantOf } from "../../variant.ts";
 
-const instant = (wall: number): string => quoted(instantText(BigInt(wall)));
+const instant = (wall: number): string => quoted(`${instantText(BigInt(wall))}+00`);
 const byName = ({ params }: SqlLocals): string => `WHERE name = ${quoted(params.lock)}`;
 const ifMine = (l: SqlLocals): string => `${byName(l)} AND owner = ${quoted(l.identity)}`;
 const later = ({ params }: SqlLocals): string => `now() + interval '${ttlMs(params)} ms'`;
