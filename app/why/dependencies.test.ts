@@ -162,7 +162,7 @@ describe("an answer", () => {
   });
   it("of Figure 8 depends on the broken rule", async () => {
     expect((await ask(runOf("figure-8"), { about: "breach" })).at(-1)).toMatchInlineSnapshot(
-      `"Replayed without any one of these faults, it does not happen: settings changed, n1 cut off, n2 crashed."`,
+      `"Replayed without any one of these faults, it does not happen: settings changed, n1 cut off, n1 crashed, cut, n2 crashed, n1 crashed."`,
     );
   });
 });

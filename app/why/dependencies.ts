@@ -17,7 +17,7 @@ export async function checkFaults(
   const { before, after } = faultsOf({ spec, commands }, claim.at);
   if (before.length === 0) return null;
   if (commands.some(({ at, command }) => command.type === "outside" && at <= claim.at)) return "outside";
-  const wanted = { spec, commands, around: Math.max(0, claim.at - SLACK), until: claim.at + SLACK };
+  const wanted = { spec, commands, around: claim.since ?? Math.max(0, claim.at - SLACK), until: claim.at + SLACK };
   const found = await dependenciesOf(before, async (left) => {
     const chart = isWanted() ? await charts.without(wanted, [...left, ...after]) : null;
     return chart && claim.holdsIn(new Reader(chart));

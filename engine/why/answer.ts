@@ -136,7 +136,9 @@ export interface Reasons {
 export interface Claim {
   /** Faults after this instant cannot be its cause. */
   readonly at: Micros;
-  /** `other` must reach `at + SLACK`, and have detail from `at - SLACK` on. */
+  /** The other run's detail must begin here. By default: `at - SLACK`. */
+  readonly since?: Micros;
+  /** `other` must reach `at + SLACK`. */
   holdsIn(other: Reader): boolean;
 }
 

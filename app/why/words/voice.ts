@@ -109,7 +109,7 @@ export class Voice {
     const who = "client" in command ? command.client : "process" in command ? command.process : null;
     const title = `${this.name(this.#reader.laneOf(who))} ${this.#language.text(`command.${command.type}`)}`.trim();
     const isNamed = note !== undefined && this.#language.find(`fault.${note.what}`) != null;
-    return this.words.faults.at(isNamed ? this.fault(note) : title, this.instant(at, 1));
+    return this.words.faults.at(isNamed ? this.fault(note) : title, this.instant(at, 1).replace(" ", "\u00a0"));
   }
 
   #rule({ figures }: Note): string {
