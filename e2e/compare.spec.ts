@@ -20,6 +20,16 @@ test("from the list: the locks on one axis, a verdict for each, and which to tak
   expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
 });
 
+test("the matrix states the settings behind its verdicts, and a dead client leaves a version column safe", async ({
+  page,
+}) => {
+  await page.goto("/compare/");
+  const cell = (id: string) => page.getByRole("cell").filter({ has: page.locator(`a[href$="/${id}/"]`) });
+  await expect(page.locator('.chart [data-id="pg-row-pause"]')).toContainText("idle timeout set to 10 s");
+  await expect(cell("pg-table-failover")).toContainText(/(?<!a)synchronous replication/);
+  await expect(cell("pg-version-holder-dies").locator("[data-tone]")).toHaveAttribute("data-tone", "well");
+});
+
 test("a comparison has an address of its own, keeps its language, and leads to its cases", async ({ page }) => {
   await page.goto("/compare/majority-forgets/?lang=zh-CN");
   await expect(page.getByText("4 种里有 1 种出错")).toBeVisible();

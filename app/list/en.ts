@@ -39,8 +39,14 @@ const ENDINGS: EndingWords = {
   ],
   "not-found": ({ who }) => [`${who} runs, and is not listed`],
   "all-found": () => ["watchers are up to date"],
-  counted: ({ value, meant }) => ["the count is right", `${value} after ${meant} increments`],
-  miscounted: ({ value, meant }) => ["the count is wrong", `${value} after ${meant} increments`],
+  counted: ({ value, meant }) => [
+    "the count is right",
+    `${value} after ${meant} ${meant === 1 ? "increment" : "increments"}`,
+  ],
+  miscounted: ({ value, meant }) => [
+    "the count is wrong",
+    `${value} after ${meant} ${meant === 1 ? "increment" : "increments"}`,
+  ],
   finished: ({ count, of }) => [`${count} of ${of} finish`],
 };
 

@@ -7,6 +7,7 @@ import { Verdict } from "../rows.tsx";
 import { Both, ENGLISH, type Words } from "../words.tsx";
 import { type Compared, type LabCase, loses, type Row } from "./compared.ts";
 import { Lanes, programsOf } from "./lanes.tsx";
+import { durabilityWords, expiryWords } from "./settings.ts";
 
 /** `root` is the way from the page to the site's. */
 export interface ChartProps {
@@ -59,8 +60,9 @@ function nameOf(row: Row, compared: Compared, words: Words): string {
 }
 
 function moreOf(row: Row, compared: Compared, words: Words): string {
-  const span = row.run.course.leases.find((lease) => lease.span !== null)?.span ?? null;
-  const parts = [!isAlone(row, compared) && termOf(row.run, words), span !== null && words.compare.expires(span)];
+  const { run } = row;
+  const settings = [expiryWords(run, words.compare), durabilityWords(run, words.compare)];
+  const parts = [!isAlone(row, compared) && termOf(run, words), ...settings];
   return parts.filter(Boolean).join(" · ");
 }
 

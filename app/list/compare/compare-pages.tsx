@@ -7,6 +7,7 @@ import { endingWords } from "../entry.ts";
 import { Both, ENGLISH, type Said, type Words } from "../words.tsx";
 import { Chart, lockName, Verdicts } from "./chart.tsx";
 import { type Compared, comparedOf, goesWrong, systemsOf, upshotOf } from "./compared.ts";
+import { cellWords } from "./settings.ts";
 
 interface Page {
   readonly path: string;
@@ -158,7 +159,22 @@ function Matrix({ all }: All) {
   const locks = new Set(all[0]?.rows.map(({ run }) => run.program?.lock));
   const cell = ({ id, rows }: Compared, lock?: string) => {
     const row = rows.find(({ run }) => run.program?.lock === lock);
-    return <td key={id}>{row ? <Verdicts row={row} root="../" /> : <Both say={({ compare }) => compare.notRun} />}</td>;
+    if (row === undefined)
+      return (
+        <td key={id}>
+          <Both say={({ compare }) => compare.notRun} />
+        </td>
+      );
+    return (
+      <td key={id}>
+        <Verdicts row={row} root="../" />
+        {cellWords(row.run, ENGLISH.compare) !== "" && (
+          <small className="settings">
+            <Both say={({ compare }) => cellWords(row.run, compare)} />
+          </small>
+        )}
+      </td>
+    );
   };
   return (
     <div className="wide">

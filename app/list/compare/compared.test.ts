@@ -1,8 +1,10 @@
 import { expect, it } from "vitest";
-import { SECOND } from "../../../engine/index.ts";
+import { present, SECOND } from "../../../engine/index.ts";
 import { ALL_STORIES, COMPARISONS, LAB_STORIES } from "../../../engine/lab-stories.ts";
 import { outcomeOf } from "../../../engine/story/outcome/run.ts";
-import { comparedOf, upshotOf } from "./compared.ts";
+import { comparedOf, goesWrong, upshotOf } from "./compared.ts";
+import { COMPARE_EN } from "./en.ts";
+import { cellWords } from "./settings.ts";
 
 function upshot(...rows: ([string] | [string, string])[]) {
   const stories = rows.flat();
@@ -40,4 +42,32 @@ it("where all are safe, it names what differs: idle time, wake-ups, or nothing",
   });
   expect(upshot(["txn-herd"], ["mutex-queue"])).toEqual({ is: "wake-ups", least: 4, most: 6 });
   expect(upshot(["holder-ends-fair"], ["holder-ends-redis-token"])).toEqual({ is: "safe", of: 2 });
+});
+
+const caseOf = (story: string) =>
+  present(
+    comparedOf(
+      { id: "one", rows: [[story]], stories: [story] },
+      ALL_STORIES.filter(({ id }) => id === story).map(outcomeOf),
+    ).rows[0],
+    story,
+  );
+
+it("a client that dies does not make a version column unsafe", () => {
+  const row = caseOf("pg-version-holder-dies");
+  expect(row.run.ending).toEqual({ is: "counted", value: 1, meant: 1 });
+  expect(goesWrong(row)).toBe(false);
+});
+
+it.each([
+  ["pg-row-pause", "idle timeout set to 10 s"],
+  ["pg-row-holder-dies", "no expiry"],
+  ["pg-table-failover", "synchronous replication"],
+  ["pg-table-lost-commit", "asynchronous replication"],
+  ["failover-forgets", "asynchronous replication"],
+  ["power-cut-redis", "no persistence"],
+  ["power-cut-redis-durable", "every write on disk"],
+  ["leader-dies", ""],
+])("the cell of %s states the setting that its verdict depends on", (story, setting) => {
+  expect(cellWords(caseOf(story).run, COMPARE_EN)).toBe(setting);
 });

@@ -10,6 +10,8 @@ export function courseOf(lab: LabConfig, view: LabView, outages: LabCourse["outa
   const since = (at: Micros): Micros => at - view.startsAt;
   return {
     system: SERVERS_OF[familyOf(lab.system)].name,
+    servers: lab.servers,
+    setup: lab.setup ?? {},
     leases: view.held
       .flatMap(({ leases = [] }) => leases)
       .map(({ from, expiresAt, span }) => ({ from: since(from), expiresAt: expiresAt && since(expiresAt), span })),

@@ -3,6 +3,7 @@ import { SECOND } from "../../base/units.ts";
 import { declared, isLock } from "../../labs/catalog.ts";
 import { type LabConfig, paramsOf } from "../../labs/config.ts";
 import { clientName } from "../../labs/names.ts";
+import { isDown } from "../../sim/cell.ts";
 import type { LabClientView, LabView, ResourceWrite } from "../../trace/lab-view.ts";
 import { covers, type InVain, waits } from "./lanes.ts";
 import type { Ending, ProgramLane } from "./outcome.ts";
@@ -95,10 +96,17 @@ function ofRegistry({ clients }: LabView): Ending | null {
   return lists.length > 0 && lists.every(isCurrent) ? { is: "all-found" } : null;
 }
 
+/** A client that crashed may or may not have committed its last increment, so the count is known only within a range. */
 function ofCounter(lab: LabConfig, { clients }: LabView): Ending | null {
-  const value = Math.max(...clients.map((client) => Number(known(client, "value"))));
-  if (!Number.isFinite(value) || clients.some(({ state }) => state !== "done")) return null;
-  const meant = clients.reduce((sum, _, i) => sum + paramsOf(lab, i).rounds, 0);
+  const value = Math.max(
+    ...clients.flatMap((client) => (client.state === "done" ? Number(known(client, "value")) : [])),
+  );
+  if (!Number.isFinite(value) || clients.some(({ state, liveness }) => state !== "done" && !isDown(liveness)))
+    return null;
+  const rounds = clients.map(({ state }, i) => ({ isDone: state === "done", count: paramsOf(lab, i).rounds }));
+  const most = rounds.reduce((sum, { count }) => sum + count, 0);
+  const least = rounds.reduce((sum, { isDone, count }) => sum + (isDone ? count : 0), 0);
+  const meant = Math.max(least, Math.min(most, value));
   return { is: value === meant ? "counted" : "miscounted", value, meant };
 }
 

@@ -1,6 +1,7 @@
 /** What came of a story's run, as plain data for the list of stories. Instants count from the story's start. */
 import type { Micros } from "../../base/units.ts";
 import type { Harm } from "../../scenario/stories/story.ts";
+import type { LabSetup } from "../../systems/contract/config.ts";
 import type { HoldLease } from "../../trace/lab-view.ts";
 import type { Chapter } from "../chapter.ts";
 import type { Film, Span } from "../film.ts";
@@ -45,6 +46,8 @@ interface Run {
 export interface LabCourse {
   /** What its servers are called. */
   readonly system: string;
+  readonly servers: number;
+  readonly setup: LabSetup;
   /** Of whoever held the lock then. */
   readonly leases: readonly HoldLease[];
   /** `lost`: it took the place of the holder's. */
