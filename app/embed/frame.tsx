@@ -1,5 +1,5 @@
 /** What stands around any stage in a frame: its title, what is wrong, the play button, the way to the whole page. */
-import { type ReactNode, useEffect, useLayoutEffect, useRef, useState } from "react";
+import { type ReactNode, useCallback, useEffect, useLayoutEffect, useRef, useState, useSyncExternalStore } from "react";
 import page from "../story/page.module.css";
 import { useWords } from "../story/words.ts";
 import { Brand } from "../ui/brand.tsx";
@@ -14,7 +14,10 @@ import { useFrameWords } from "./words.ts";
 
 function useTitle(): string {
   useWords();
-  return useFrame(({ show }) => show)?.about().title ?? "";
+  const show = useFrame((frame) => frame.show);
+  // A live run loses its story's title when the user changes it.
+  const subscribe = useCallback((listener: () => void) => show?.subscribe(listener) ?? (() => undefined), [show]);
+  return useSyncExternalStore(subscribe, () => show?.about().title ?? "");
 }
 
 export function Frame() {

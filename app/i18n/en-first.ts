@@ -102,6 +102,7 @@ export const enFirst = {
   "transport.seed": "seed {seed}",
 
   "why.label": "What just happened",
+  "why.quiet": "Nothing to report yet.",
   "why.nothing": "All start as followers. The first whose timer runs out asks for votes.",
   "note.became-candidate": "{process} becomes a candidate in term {term}, votes for itself and asks the others.",
   "note.became-leader": "{process} has the votes of a majority and leads term {term}.",

@@ -385,6 +385,7 @@ const zhRaft = {
   "key.tab": "Tab",
 
   "why.label": "刚刚发生了什么",
+  "why.quiet": "暂时没有新的事件。",
   "why.nothing": "一开始都是跟随者。谁的计时器先到期，谁就拉票。",
 
   "note.became-follower": "{process} 在任期 {term} 成为跟随者。",

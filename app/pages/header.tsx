@@ -6,6 +6,7 @@ import { SiteLink } from "../panels/site-link.tsx";
 import { Brand } from "../ui/brand.tsx";
 import { Subjects } from "./subjects.tsx";
 import { useWorld } from "../store/use.ts";
+import { writtenStory } from "../store/written-story.ts";
 import { Button } from "../ui/button.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { setTheme, THEMES, useTheme } from "../ui/theme.ts";
@@ -25,7 +26,7 @@ interface Props {
 
 export function Header({ onHelp }: Props) {
   const { text, find, lang } = useLanguage();
-  const story = useWorld((world) => world.story);
+  const story = useWorld(writtenStory);
   const title = useWorld(({ told }) => told?.title?.[lang === "en" ? 0 : 1]);
   const theme = useTheme();
   const roomy = useMedia("(min-width: 64rem)");

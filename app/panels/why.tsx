@@ -26,6 +26,7 @@ export default function Why() {
   // While it plays on, what happens next has the line; the light in the header stays red.
   const shown = playing ? null : violation;
   const inLab = useView((view) => view.lab !== null);
+  const isRaftStarting = useView(({ lab, reigns }) => lab === null && reigns.length === 0);
   const highlight = useWorld((world) => world.highlight);
   const lines = useMemo(() => {
     const latest = latestNotes(notes, 2, inLab);
@@ -49,7 +50,7 @@ export default function Why() {
           </Suspense>
         </p>
       )}
-      {lines.length === 0 ? <p>{text("why.nothing")}</p> : null}
+      {lines.length === 0 ? <p>{text(isRaftStarting ? "why.nothing" : "why.quiet")}</p> : null}
       {lines.map((note) => (
         <p key={noteKey(note)}>
           <time>{number((note.at - origin) / SECOND, 3)}</time>

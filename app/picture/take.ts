@@ -4,6 +4,7 @@ import type { Span } from "../../engine/telling.ts";
 import type { Player } from "../player/controls.ts";
 import { originOf } from "../store/origin.ts";
 import { readWorld } from "../store/worlds.ts";
+import { writtenStory } from "../store/written-story.ts";
 import type { Narrator } from "../story/narrator.ts";
 import { stillOf } from "./canvas.ts";
 import type { Looks } from "./draw/pen.ts";
@@ -28,7 +29,9 @@ export async function sceneryOfRun(player: Player, span: Span, { lang }: Looks, 
     studio.filmOf({ spec, commands }, { ...span, origin: originOf(world) }),
   );
   if (film instanceof Error) throw film;
-  return plainScenery(world.told?.title ?? (await runTitle(spec, world.story, lang)), film, span, seconds);
+  const story = writtenStory(world);
+  const title = story === undefined ? undefined : world.told?.title;
+  return plainScenery(title ?? (await runTitle(spec, story, lang)), film, span, seconds);
 }
 
 export async function pictureOfStory(narrator: Narrator, wanted: Wanted): Promise<Blob> {

@@ -14,6 +14,7 @@ export interface Opened {
 /** What a link or a story says of the page. */
 export interface Setting extends SharedView {
   readonly told?: Told | undefined;
+  readonly isEdited?: boolean | undefined;
 }
 
 export interface Host extends Player {

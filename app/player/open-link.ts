@@ -23,6 +23,7 @@ import { decodeFile } from "./run-file.ts";
 /** With a record that this engine can replay. */
 interface Playable extends SharedRun {
   readonly told?: Told | undefined;
+  readonly isEdited?: boolean;
   /** Its story as it goes today. */
   readonly today?: Told["plot"];
   /** Only of another engine's. */
@@ -57,7 +58,12 @@ async function withStory(decoded: Outcome<SharedRun>): Promise<Outcome<Playable>
   if (stories === null || story === undefined) return decoded;
   return {
     ok: true,
-    value: { ...decoded.value, told: stories.toldInLink(story, spec, commands), today: stories.toldOf(story).plot },
+    value: {
+      ...decoded.value,
+      isEdited: !stories.isAsWritten(story, spec, commands),
+      told: stories.toldInLink(story, spec, commands),
+      today: stories.toldOf(story).plot,
+    },
   };
 }
 
@@ -78,7 +84,7 @@ async function toldAnew(player: Host, run: Playable): Promise<Outcome<Playable>>
 async function show(player: Host, run: Playable, plays: boolean): Promise<LinkProblem | null> {
   const { line } = player;
   const { spec, commands, n, at, hash, version, recipe, view, leftOut } = run;
-  const opened = await player.open(spec, commands, { n, at }, { ...view, told: run.told });
+  const opened = await player.open(spec, commands, { n, at }, { ...view, told: run.told, isEdited: run.isEdited });
   if (opened instanceof Error) return notReplayable(player, opened);
   // Records of another engine fit no run of this one.
   if (leftOut === undefined && (run.futures ?? run.name) !== undefined)

@@ -17,6 +17,29 @@ export function toldInLink(story: Story, spec: RunSpec, commands: readonly Recor
   return toldOf({ ...story, spec, startsAt: spec.config.lab?.warmUp ?? 0 }, futureIn(story, commands));
 }
 
+/**
+ * Whether a link's run is the story as written: the same seed and config, and just the commands of its steps.
+ * It needs no engine, so an embed knows its title before it starts.
+ */
+export function isAsWritten(story: Story, { seed, config }: RunSpec, commands: readonly Recorded[]): boolean {
+  const { spec, startsAt, steps } = story;
+  if (seed !== spec.seed || share(spec.config, config) !== spec.config) return false;
+  const rest = [...commands];
+  const take = (matches: (recorded: Recorded) => boolean): boolean => {
+    const index = rest.findIndex(matches);
+    return index >= 0 && rest.splice(index, 1).length > 0;
+  };
+  const isComplete = steps.every(({ when, deed }) => {
+    if (deed.do === "lose") return take(({ command }) => command.type === "drop");
+    if (deed.do === "keep") return ["hold", "release"].every((type) => take(({ command }) => command.type === type));
+    const isDue = (at: number): boolean => !("at" in when) || Math.abs(at - startsAt - when.at * SECOND) < 1;
+    if (deed.do === "command")
+      return take(({ at, command }) => isDue(at) && share(deed.command, command) === deed.command);
+    return take(({ at, command }) => isDue(at) && command.type === (deed.do === "to-leader" ? deed.type : "clock"));
+  });
+  return isComplete && rest.length === 0;
+}
+
 /** A future is known by the deeds that it alone has: the record has them all, at their instants. */
 function futureIn({ steps, futures, startsAt }: Story, commands: readonly Recorded[]): string | undefined {
   const done = commands.map(({ at, command }) => ({

@@ -24,10 +24,11 @@ export async function tell(player: Host, { ticket, speed }: Asked, id: string, f
   }
   const { spec, startsAt } = story;
   const told = toldOf(story, future);
+  const isEdited = told.plot.steps !== story.steps;
   const commands = await line.ask(programFor(spec), ({ coordinator }) => coordinator.perform(told.plot));
   if (commands instanceof Error) return line.notStarted(commands);
   if (ticket !== player.runsAsked) return false;
-  if (!(await player.start(spec, commands, { story: id, told })) || ticket !== player.runsAsked) return false;
+  if (!(await player.start(spec, commands, { story: id, told, isEdited })) || ticket !== player.runsAsked) return false;
   // The cluster finds its leader before a lock story begins: nobody need wait for that.
   if (startsAt > 0) await player.jump((coordinator, key) => coordinator.advance(key, startsAt, LEAD_BUDGET_MS));
   const isChosen = speed === "deserved" || readWorld(player.world).speed !== speed;

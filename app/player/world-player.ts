@@ -162,7 +162,7 @@ export class WorldPlayer implements Host {
     if (answer === null) return null;
     const { acted } = readWorld(this.world);
     if (answer.refused === null)
-      patchWorld(this.world, { acted: [...acted.slice(-ACTED_KEPT), answer.moment.delta.at] });
+      patchWorld(this.world, { isEdited: true, acted: [...acted.slice(-ACTED_KEPT), answer.moment.delta.at] });
     this.show(answer.moment);
     if (answer.refused === null) this.#bends.forget();
     if (answer.leftOut !== undefined) this.#sayLeftOut(answer.leftOut);
@@ -228,6 +228,7 @@ export class WorldPlayer implements Host {
 
   async switchBranch(branch: number): Promise<void> {
     this.pause();
+    patchWorld(this.world, { isEdited: true });
     await this.jump((coordinator, key) => coordinator.switchBranch(key, branch));
     this.#sayLeftOut([]);
   }
@@ -286,6 +287,7 @@ export class WorldPlayer implements Host {
           speed: setting.speed ?? speed,
           story: setting.story,
           told: setting.told,
+          isEdited: setting.isEdited,
           compared: undefined,
           playing: playing && goal === null,
           acted: [],

@@ -7,6 +7,13 @@ export function useEmbedded(): Omit<Props, "link" | "onClose"> {
   const { lang, find, text } = useLanguage();
   const story = useWorld((world) => world.told && world.story);
   const told = useWorld((world) => world.told?.title?.[lang === "en" ? 0 : 1].replaceAll("\n", " "));
+  const isEdited = useWorld((world) => world.isEdited === true);
   const title = told ?? find(`labstory.${story}`) ?? find(`story.${story}`) ?? text("app.title");
-  return { site: new URL(".", location.href).href, lang, story, title };
+  return {
+    site: new URL(".", location.href).href,
+    lang,
+    story,
+    title,
+    linkTitle: isEdited ? text("app.title") : title,
+  };
 }

@@ -14,6 +14,8 @@ export interface Props extends Omit<Embedded, "named"> {
   readonly scene?: number;
   /** To the moment shown. */
   readonly link: string | null;
+  /** For an embed of the link, if the story's title is not true of that run. */
+  readonly linkTitle?: string;
   /** What must be decided before the link is handed on. */
   readonly children?: ReactNode;
   readonly onClose: () => void;
@@ -27,7 +29,8 @@ export default function EmbedDialog(props: Props) {
   const [place, setPlace] = useState(0);
   const [width, setWidth] = useState(0);
   const [kind, named] = [KINDS[place] ?? "HTML", openings[opening]?.named ?? {}];
-  const line = lineFor(kind, { ...props, named });
+  const title = named.s === undefined ? props.title : (props.linkTitle ?? props.title);
+  const line = lineFor(kind, { ...props, title, named });
   const shown =
     kind === "reveal.js"
       ? { size: "talk", keys: "own", start: "still" }
@@ -62,7 +65,7 @@ export default function EmbedDialog(props: Props) {
           {createElement(
             "lockstep-story",
             { key: JSON.stringify([shown, named, width]), site, ...shown, ...named },
-            <img alt={props.title} />,
+            <img alt={title} />,
           )}
         </div>
       </div>

@@ -74,6 +74,11 @@ describe("the first thing to be said of a lock", () => {
     expect(waitingCount(said)).toBe(2);
   });
 
+  it("a paused client still waits, and a crashed one does not", () => {
+    const others = [labClientView("c2", { liveness: "paused" }), labClientView("c3", { liveness: "crashed" })];
+    expect(waitingCount(lab([believer, ...others], [place("a", "c1")]))).toBe(1);
+  });
+
   it("a paused holder holds it all the same, and one that believes alone is deceived", () => {
     const paused = labClientView("c1", { believes: true, liveness: "paused" });
     expect(verdictOf(lab([paused], [place("a", "c1")]))).toEqual({ is: "paused", id: "c1" });
@@ -93,6 +98,7 @@ describe("the first thing to be said of a lock", () => {
     expect(waitingCount(unaware)).toBe(0);
     const another = labClientView("c1", { identity: "b" });
     expect(verdictOf(lab([another], [place("a", "c1")]))).toEqual({ is: "left", id: "c1" });
+    expect(waitingCount(lab([another], [place("a", "c1"), place("b", "c1")]))).toBe(1);
     const gone = labClientView("c1", { state: "gave-up" });
     expect(verdictOf(lab([gone], [place("a", "c1")]))).toEqual({ is: "left", id: "c1" });
     const typed = labClientView("c1", { program: "redis-by-hand", state: "done" });

@@ -190,10 +190,12 @@ function hasEnded(client: LabClientView): boolean {
 
 const WANTS: ReadonlySet<LabClientView["state"]> = new Set(["acquiring", "waiting"]);
 
-/** How many want it besides: a long queue is not seen whole. */
+/** The clients that wait, other than for their own grant. A restarted client can wait behind the lock that it left. */
 export function waitingCount(lab: LabView): number {
-  const holder = holderOf(lab)?.client;
-  return lab.clients.filter(({ id, state, liveness }) => id !== holder && WANTS.has(state) && liveness === "running")
+  const holder = holderOf(lab);
+  const isHolder = (client: LabClientView): boolean =>
+    client.id === holder?.client && remainsOf(client, holder.identity) === null;
+  return lab.clients.filter((client) => !isHolder(client) && WANTS.has(client.state) && !isDown(client.liveness))
     .length;
 }
 

@@ -45,6 +45,8 @@ export interface WorldState {
   /** The story that is told, by its id. */
   readonly story?: string | undefined;
   readonly told?: Told | undefined;
+  /** The run differs from the story as written, so the story's title and description may be false of it. */
+  readonly isEdited?: boolean | undefined;
   /** The tab that the last link, or the story that the address names, wants open: a new object for each. */
   readonly linkTab?: { readonly id: string | undefined };
   /** The instants at which the reader acted. A story's deeds and a link's are not among them. */

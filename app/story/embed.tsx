@@ -19,6 +19,7 @@ export function embedded({ story, state }: Narrator, { lang, of }: Words): Omit<
   return {
     site: new URL(".", siteAddress("")).href,
     title: of(story.script.title).replaceAll("\n", " "),
+    ...(state.film.own.length > 0 && { linkTitle: "Lockstep" }),
     lang,
     story: story.id,
     scene: (state.chapter.scenes[state.scene]?.index ?? state.chapter.first) + 1,

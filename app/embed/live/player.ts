@@ -14,8 +14,6 @@ let made = 0;
 export type GoOn = (story: string) => Promise<void>;
 
 export class FramePlayer extends WorldPlayer {
-  /** Whether it is another run than the one that was opened. */
-  touched = false;
   readonly #goOn: GoOn;
 
   constructor(goOn: GoOn) {
@@ -41,9 +39,7 @@ export class FramePlayer extends WorldPlayer {
   }
 
   async order(command: Command): Promise<Refusal | null> {
-    const refusal = await super.dispatch(command);
-    this.touched ||= refusal === null;
-    return refusal;
+    return await super.dispatch(command);
   }
 
   /** Also to where the run has not been yet. */

@@ -61,7 +61,7 @@ class LiveShow implements Show {
 
   about() {
     const { outcome } = this.#subject;
-    const { title } = wordsOf(this.#subject, useWords.getState());
+    const { title } = wordsOf(this.#subject, useWords.getState(), this.#world.isEdited);
     return { title, steps: [], marks: [...this.#marks.keys()], endsAt: outcome && outcome.endsAt / SECOND };
   }
 
@@ -71,7 +71,7 @@ class LiveShow implements Show {
       (view.lab !== null && verdictOf(view.lab).is === "over") ||
       this.#at >= (this.#marks.get("verdict") ?? Number.POSITIVE_INFINITY);
     const says = () =>
-      this.#player.touched ? frameWords().changed : wordsOf(this.#subject, useWords.getState()).verdict;
+      this.#world.isEdited === true ? frameWords().changed : wordsOf(this.#subject, useWords.getState()).verdict;
     return {
       position: { at: this.#at / SECOND, event: view.n, step: 0, playing },
       step: null,

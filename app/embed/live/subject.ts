@@ -9,6 +9,7 @@ import { endingWords } from "../../list/entry.ts";
 import { ZH } from "../../list/zh.ts";
 import { specOf } from "../../player/address.ts";
 import { FIRST_SPEC } from "../../player/first-spec.ts";
+import type { SharedRun } from "../../player/link.ts";
 import { FIRST_LOCK_STORY } from "../../player/subjects.ts";
 import type { Words } from "../../story/words.ts";
 import { oneLine } from "../../talk/words.ts";
@@ -16,6 +17,7 @@ import type { Asked } from "../address.ts";
 import { frameWords } from "../words.ts";
 
 export interface Subject {
+  /** Only if the run is that story as written. */
   readonly story: string | undefined;
   /** Of a run that has no story. */
   readonly spec: RunSpec;
@@ -26,13 +28,22 @@ export interface Subject {
 /** Null when it names a story that there is not. */
 export async function subjectOf(asked: Asked): Promise<Subject | null> {
   const linked = asked.link === undefined ? null : (await import("../../player/link.ts")).decodeLink(asked.link);
-  if (linked?.ok) return { story: linked.value.view.story, spec: linked.value.spec, outcome: null };
+  if (linked?.ok) return { story: await writtenStoryIn(linked.value), spec: linked.value.spec, outcome: null };
   const { story = asked.sandbox === "locks" ? FIRST_LOCK_STORY : undefined } = asked;
   if (story !== undefined && !CASES.has(story) && COURSE.every(({ id }) => id !== story)) return null;
   return { story, spec: specOf(asked, FIRST_SPEC.seed), outcome: JSON.parse(CASES.get(story ?? "") ?? "null") };
 }
 
-export function wordsOf({ story, spec: { seed, config }, outcome }: Subject, words: Words) {
+async function writtenStoryIn({ view, spec, commands }: SharedRun): Promise<string | undefined> {
+  if (view.story === undefined) return undefined;
+  const { isAsWritten, storyNamed } = await import("../../player/stories.ts");
+  const story = storyNamed(view.story);
+  return story !== undefined && isAsWritten(story, spec, commands) ? story.id : undefined;
+}
+
+/** @param isEdited the user has changed the run since it was opened */
+export function wordsOf({ spec: { seed, config }, outcome, ...subject }: Subject, words: Words, isEdited = false) {
+  const story = isEdited ? undefined : subject.story;
   const { find } = languageOf(words.lang);
   const ofCase = (part: string): string | null => find(`labstory.${story}${part}`) ?? find(`story.${story}${part}`);
   const told = COURSE.find(({ id }) => id === story)?.title;

@@ -70,7 +70,8 @@ function Poster({ subject }: Pick<Props, "subject">) {
 /** What it is about, and why it has stopped. */
 function Caption({ subject, show }: Omit<Props, "player">) {
   const said = useFrameWords();
-  const { about } = wordsOf(subject, useWords());
+  const isEdited = useWorld((world) => world.isEdited);
+  const { about } = wordsOf(subject, useWords(), isEdited);
   const lawless = useWorld(({ view }) => view.settings.broken.length > 0);
   const narrated = useWorld(({ speed }) => speed === "deserved");
   const verdict = useWorld(() => show.sight().verdict);

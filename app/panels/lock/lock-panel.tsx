@@ -8,6 +8,7 @@ import { useLanguage } from "../../i18n/use-text.ts";
 import { letterOf } from "../../store/lock-facts.ts";
 import { specOf } from "../../store/selectors.ts";
 import { useView, useWorld } from "../../store/use.ts";
+import { writtenStory } from "../../store/written-story.ts";
 import { usePaced } from "../../ui/use-paced.ts";
 import { Gantt } from "./gantt.tsx";
 import css from "./lock.module.css";
@@ -40,7 +41,7 @@ export default function LockPanel() {
 /** Which story this is, and what to look at. */
 function Told() {
   const { find } = useLanguage();
-  const story = useWorld((world) => world.story);
+  const story = useWorld(writtenStory);
   const title = find(`labstory.${story}`);
   // A link may name one that is not there any more.
   return title === null ? null : (
