@@ -11,7 +11,7 @@ export const EN = {
   "lab.variant.redisson.fenced": "RFencedLock, with a token",
   "lab.option.redissonServers": "With replicas, it connects by",
   "lab.option.redissonServers.what":
-    "By Sentinel it makes sure that a replica has the lock (checkLockSyncedSlaves). By one address it never does.",
+    "By Sentinel it waits until a replica has the lock (checkLockSyncedSlaves), if it has counted any. By one address it never does.",
   "lab.option.redissonServers.sentinel": "Sentinel",
   "lab.option.redissonServers.unchecked": "Sentinel, check off",
   "lab.option.redissonServers.single": "one address (useSingleServer)",
@@ -61,12 +61,13 @@ export const EN = {
     "No replica confirms, so lock() does not return. A gets the lock from the new primary instead.",
   "labstory.redisson-failover-no-replica": "A failover, with no replica to wait for",
   "labstory.redisson-failover-no-replica.about":
-    "The replica is down, so the check passes. It returns and takes over: B gets A’s lock, and the same token.",
+    "The replica is down, so Redisson turns its check off, and does not turn it on again. The replica returns and takes over: B gets A’s lock, and the same token.",
   "labstory.power-cut-redisson": "The server goes down and comes back: Redisson",
   "labstory.power-cut-redisson.about": "The lock was only in memory. The watchdog finds it gone, and does not tell A.",
   "lab.note.redisson-reentry": "The hash counts entries. With one unlock too few, the lock stays.",
   "lab.note.redisson-untold": "Nothing interrupts this thread when the lock is lost.",
-  "lab.note.redisson-replicas": "It waits for a replica, unless it uses useSingleServer or none is connected.",
+  "lab.note.redisson-replicas":
+    "It waits for a replica, but not with useSingleServer, nor ever after counting no replicas.",
   "lab.note.redisson-script": "A hash needs a script. DELEX IFEQ and SET IFEQ compare only strings.",
   "lab.note.redisson-lease-time": "With a lease time nothing renews the lock, however long the work takes.",
   "lab.note.redisson-fair": "First come, first served. A dead waiter keeps its place for five minutes by default.",
