@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { type ProcessId, SECOND } from "../../engine/index.ts";
 import { SYSTEMS_KIT } from "../../engine/scenario/systems.ts";
+import { FAILURE_DETECTION } from "../../engine/story/scripts/locks/failure-detection.ts";
 import { TWO_OWNERS } from "../../engine/story/scripts/locks/two-owners.ts";
 import { shoot } from "../../engine/story/shoot.ts";
 import { programsAt } from "../../engine/telling.ts";
@@ -76,12 +77,22 @@ describe("a deed", () => {
 });
 
 it.each([
-  [9, "“I have the lock.” Yes, for 8 s more.", "“I am waiting.” Next in line."],
+  [9, "“I have the lock.” Yes, for 7 s more.", "“I am waiting.” Next in line."],
   [17.3, "“I have the lock.” No. It expired 1 s ago.", "“I have the lock.” Yes. Renewed 3 s ago."],
   [21, "“I lost the lock.” Too late: the write was sent.", "“I have the lock.” Yes. Renewed 6 s ago."],
 ])("at %d s the cards say what each believes, and what is so", (seconds, ...cards) => {
   const at = seconds * SECOND;
   expect(programsAt(film, at).map((program) => cardWords(EN, program, film, at).join(" "))).toEqual(cards);
+});
+
+it("a card names the number of seconds that its scene does", () => {
+  const told = new Narrator({ story: FAILURE_DETECTION, film: shoot(SYSTEMS_KIT, FAILURE_DETECTION) }, engine, false);
+  told.lay(told.state.film, 3);
+  const { film: shown, at, chapter, scene } = told.state;
+  expect(chapter.scenes[scene]?.words[0]).toContain("5 seconds");
+  expect(programsAt(shown, at).flatMap((program) => cardWords(EN, program, shown, at))).toContain(
+    "In its name for 5 s more.",
+  );
 });
 
 it.each([

@@ -10,9 +10,11 @@ import {
   type Chapter,
   chapterOf,
   type Film,
+  type InBoth,
   instantAt,
   layOut,
   lengthOf,
+  openTurn,
   part,
   type Plot,
   plotOf,
@@ -20,6 +22,7 @@ import {
   type Ruler,
   rulerOf,
   type ScriptedStory,
+  solutionOf,
   stretchAt,
   watchedAt,
 } from "../../engine/telling.ts";
@@ -45,6 +48,8 @@ export interface Telling {
   readonly failed: boolean;
   /** What the reader had done before he went back and acted otherwise. */
   readonly undone: readonly ReadersDeed[] | null;
+  /** The user has asked for the hint of the open turn. */
+  readonly isHinted: boolean;
 }
 
 /** The best moment stands so long, and then the playhead runs back. */
@@ -158,6 +163,31 @@ export class Narrator {
     this.store.setState({ undone: dropped === undefined ? undone : film.own });
   }
 
+  /** Undoes a wrong answer, and returns to the question. Only the answers to earlier turns stay, so it can be solved. */
+  async retry(): Promise<void> {
+    const { chapter } = this.state;
+    const scene = openTurn(chapter);
+    if (scene?.turn.isWrong !== true) return;
+    const own = chapter.scenes.flatMap(({ turn }) => turn?.doneBy ?? []);
+    const isShipped = own.length === 0 && this.story.script.scenes[chapter.first]?.future === undefined;
+    const next = isShipped ? this.#film : await this.#ask(this.plot, own);
+    if (next !== null) this.lay(next, scene.index ?? chapter.first);
+  }
+
+  /** A hint speaks of the state in which the turn was asked. */
+  async hint(): Promise<void> {
+    await this.retry();
+    this.store.setState({ isHinted: true });
+  }
+
+  async showMe(): Promise<void> {
+    await this.retry();
+    const { chapter, film, at } = this.state;
+    const turn = openTurn(chapter)?.turn;
+    const command = turn === undefined || turn.isWrong ? null : solutionOf(turn, film, at);
+    if (command !== null) await this.act(command);
+  }
+
   /** Takes bends out; with none, puts them all back. */
   straighten(bends: readonly Micros[]): void {
     const { chapter, at, straight: before } = this.state;
@@ -198,6 +228,7 @@ export class Narrator {
       asked: null,
       failed: false,
       undone: null,
+      isHinted: false,
     };
   }
 
@@ -208,6 +239,22 @@ export class Narrator {
 
 export function isOver({ watched, ruler }: Telling): boolean {
   return watched >= lengthOf(ruler);
+}
+
+/** Whether the scene on screen is a turn that the user has not answered. */
+export function isAsking({ chapter, scene }: Telling): boolean {
+  const { turn } = chapter.scenes[scene] ?? {};
+  return turn?.doneBy === null && !turn.isWrong;
+}
+
+export function isAnsweredWrongly({ chapter }: Telling): boolean {
+  return openTurn(chapter)?.turn.isWrong === true;
+}
+
+/** The text under a scene's title where there is room for only one. */
+export function captionOf(telling: Telling): InBoth | undefined {
+  const scene = telling.chapter.scenes[telling.scene];
+  return telling.isHinted && isAsking(telling) ? scene?.turn?.hint : (scene?.caption ?? scene?.words);
 }
 
 /** A scene plays from its beginning. Standing still, it shows the moment at which its words are true. */

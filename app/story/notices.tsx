@@ -1,4 +1,6 @@
+import { isAnsweredWrongly } from "./narrator.ts";
 import css from "./page.module.css";
+import { TurnControls } from "./turn-controls.tsx";
 import { useNarrator, useTelling } from "./use.ts";
 import { askedLang, instantWords, useWords } from "./words.ts";
 
@@ -7,6 +9,7 @@ export function Notices() {
   const words = useWords();
   const narrator = useNarrator();
   const missed = useTelling(({ chapter }) => (chapter.waits ? undefined : chapter.missed[0]));
+  const isWrong = useTelling(isAnsweredWrongly);
   const leftOut = useTelling(({ film, at }) => film.leftOut.findLast((deed) => deed.at <= at));
   const waits = useTelling(({ asked }) => asked !== null);
   const failed = useTelling((telling) => telling.failed);
@@ -20,6 +23,11 @@ export function Notices() {
       {/^(?:en|zh|auto)(?:-|$)/i.test(lang) ? null : <p>{words.noLanguage(lang.slice(0, 20))}</p>}
       {lacks ? <p>{words.onlyOther}</p> : null}
       {leftOut === undefined ? null : <p>{words.leftOut(instantWords(words, leftOut.at, 2))}</p>}
+      {isWrong ? (
+        <p className={css["wrong"]}>
+          {words.notTheAnswer} <TurnControls />
+        </p>
+      ) : null}
       {missed === undefined ? null : (
         <p>
           {words.offPath}{" "}

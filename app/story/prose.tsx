@@ -1,11 +1,12 @@
 /** The scenes of the chapter, with the present one bright. */
-import { useEffect, useRef, useState } from "react";
-import { deedWords, isAsMeant, type Shown, solutionOf } from "../../engine/telling.ts";
+import { useEffect, useRef } from "react";
+import { deedWords, isAsMeant, type JudgedTurn } from "../../engine/telling.ts";
 import { Disc } from "./disc.tsx";
-import { isOver } from "./narrator.ts";
+import { isAsking, isOver } from "./narrator.ts";
 import css from "./page.module.css";
+import { TurnControls } from "./turn-controls.tsx";
 import { useNarrator, useTelling } from "./use.ts";
-import { useWords, type Words } from "./words.ts";
+import { useWords } from "./words.ts";
 
 export function Prose() {
   const words = useWords();
@@ -13,6 +14,7 @@ export function Prose() {
   const { first, scenes } = useTelling(({ chapter }) => chapter);
   const now = useTelling(({ scene }) => scene);
   const begun = useTelling(({ opening }) => opening === null);
+  const asks = useTelling(isAsking);
   const list = useRef<HTMLOListElement>(null);
   useEffect(() => {
     // Only the list moves: on a phone the page stays where the reader has put it.
@@ -45,8 +47,8 @@ export function Prose() {
               </span>
             </button>
             {i === now || (i < now && begun) ? <p>{words.of(scene.words)}</p> : null}
-            {i === now && scene.turn?.doneBy === null ? <Help turn={scene.turn} /> : null}
-            {i < now && scene.turn !== undefined ? <p className={css["done"]}>{doneWords(words, scene.turn)}</p> : null}
+            {i === now && asks && scene.turn !== undefined ? <Help turn={scene.turn} /> : null}
+            {i < now && scene.turn !== undefined ? <Done turn={scene.turn} /> : null}
           </li>
         ))}
       </ol>
@@ -59,36 +61,31 @@ export function Prose() {
   );
 }
 
-type Turn = NonNullable<Shown["turn"]>;
+interface TurnProps {
+  readonly turn: JudgedTurn;
+}
 
-function doneWords(words: Words, turn: Turn): string {
-  const { doneBy } = turn;
-  if (doneBy === null) return "";
-  return isAsMeant(turn, doneBy.command) ? `✓ ${words.done}` : `✓ ${words.ownWay} ${words.of(deedWords(doneBy))}`;
+/** A turn is done once the playhead has reached its outcome. */
+function Done({ turn }: TurnProps) {
+  const words = useWords();
+  const { doneAt, doneBy } = turn;
+  const isReached = useTelling(({ at }) => doneAt !== null && at >= doneAt);
+  if (!isReached || doneBy === null) return null;
+  return (
+    <p className={css["done"]}>
+      ✓ {isAsMeant(turn, doneBy.command) ? words.done : `${words.ownWay} ${words.of(deedWords(doneBy))}`}
+    </p>
+  );
 }
 
 /** The hint comes when it is asked for, or when the run has waited to its end. */
-function Help({ turn }: { readonly turn: Turn }) {
+function Help({ turn }: TurnProps) {
   const words = useWords();
-  const narrator = useNarrator();
-  const [asked, setAsked] = useState(false);
-  const waited = useTelling(isOver);
-  const canShow = useTelling(({ film, at }) => solutionOf(turn, film, at) !== null);
-  const show = (): void => {
-    const command = solutionOf(turn, narrator.state.film, narrator.state.at);
-    if (command !== null) void narrator.act(command);
-  };
+  const isDue = useTelling((telling) => telling.isHinted || isOver(telling));
   return (
     <p className={css["help"]}>
-      <button type="button" className={css["button"]} onClick={() => setAsked(true)}>
-        {words.hint}
-      </button>
-      {!canShow ? null : (
-        <button type="button" className={css["button"]} onClick={show}>
-          {words.showMe}
-        </button>
-      )}
-      <span aria-live="polite">{asked || waited ? words.of(turn.hint) : null}</span>
+      <TurnControls className={css["button"]} />
+      <span aria-live="polite">{isDue ? words.of(turn.hint) : null}</span>
     </p>
   );
 }

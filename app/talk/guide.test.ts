@@ -59,6 +59,15 @@ describe("a clicker", () => {
     expect(placeOf(guide)).toEqual(left);
   });
 
+  it("returns to the question after a wrong answer, and stays on the script when it is then shown", async () => {
+    const guide = guideOf("crash-the-leader");
+    await guide.go(1);
+    await guide.act({ type: "crash", process: "n1" as ProcessId });
+    await guide.showMe();
+    expect(guide.way.getState()).toMatchObject({ stop: 2, off: false });
+    expect(guide.state.film.own).toHaveLength(1);
+  });
+
   it("stays on the script when the speaker does the turn himself", async () => {
     const guide = guideOf("crash-the-leader");
     await guide.go(1);

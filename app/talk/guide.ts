@@ -2,7 +2,7 @@
 import { createStore } from "zustand/vanilla";
 import { type Command, present } from "../../engine/index.ts";
 import type { Film } from "../../engine/telling.ts";
-import { isOver, Narrator, type Shoot } from "../story/narrator.ts";
+import { isAnsweredWrongly, isAsking, isOver, Narrator, type Shoot } from "../story/narrator.ts";
 import type { Reel } from "../story/reel.ts";
 import { filmOf, keeping, legTo, type Stop, stopsOf } from "./path.ts";
 
@@ -24,6 +24,8 @@ export class Guide extends Narrator {
   readonly #moves: boolean;
   /** The film of a stop, while it is waited for. */
   #coming: Promise<Film> | null = null;
+  /** The stop at which the open turn was first answered, or null if it was answered during playback. */
+  #askedAt: number | null = null;
 
   constructor(reel: Reel, studio: Shoot, moves: boolean) {
     const shoot = keeping(reel, studio);
@@ -116,11 +118,20 @@ export class Guide extends Narrator {
     await super.open(index);
   }
 
+  /** An answer that was given at a turn's stop returns there, so that the next try can follow the script. */
+  override async retry(): Promise<void> {
+    if (!isAnsweredWrongly(this.state)) return;
+    if (this.#askedAt !== null) return await this.go(this.#askedAt);
+    this.way.setState({ limit: null, off: false });
+    await super.retry();
+  }
+
   /** Doing just what a turn asks for is the way to the next stop. Anything else leaves the path. */
   override async act(command: Command): Promise<void> {
     if (this.#coming !== null) return;
     const { stop } = this.way.getState();
-    const isAsked = this.isWaiting && this.state.chapter.scenes[this.state.scene]?.turn?.doneBy === null;
+    const isAsked = this.isWaiting && isAsking(this.state);
+    if (!isAnsweredWrongly(this.state)) this.#askedAt = isAsked ? stop : null;
     this.way.setState({ limit: null, off: true });
     await super.act(command);
     if (isAsked && (await this.filmOf(stop + 1).catch(() => null)) === this.state.film) await this.go(stop + 1, true);

@@ -1,7 +1,9 @@
 /** One scene for a hall: title, stage, time, caption. */
 import { useStore } from "zustand";
+import { captionOf, isAnsweredWrongly } from "../story/narrator.ts";
 import page from "../story/page.module.css";
 import { Stage } from "../story/stage/stage.tsx";
+import { TurnControls } from "../story/turn-controls.tsx";
 import { NarratorContext } from "../story/use.ts";
 import { useWords } from "../story/words.ts";
 import { classes } from "../ui/css.ts";
@@ -21,6 +23,8 @@ export function Slide({ guide, notice, inert = false }: Props) {
   const scene = useStore(guide.store, ({ chapter, scene }) => chapter.scenes[scene]);
   const index = useStore(guide.store, sceneIndex);
   const failed = useStore(guide.store, (telling) => telling.failed);
+  const caption = useStore(guide.store, captionOf);
+  const isWrong = useStore(guide.store, isAnsweredWrongly);
   const { off, stop, limit } = useStore(guide.way);
   const stands = useStore(guide.store, ({ watched, asked }) => watched === limit && asked === null);
   const { scenes } = guide.story.script;
@@ -34,7 +38,7 @@ export function Slide({ guide, notice, inert = false }: Props) {
         </div>
         {scene.show === "lock" ? <RunLanes /> : null}
         <p className={css["caption"]} aria-live="polite">
-          {words.of(scene.caption ?? scene.words)}
+          {caption && words.of(caption)}
         </p>
         <p className={css["count"]}>
           <span aria-hidden>
@@ -45,7 +49,8 @@ export function Slide({ guide, notice, inert = false }: Props) {
           {talk.count(index + 1, scenes.length)}
         </p>
         <p className={css["notice"]} role="status">
-          {failed ? words.failed : off ? talk.off : notice}
+          {failed ? words.failed : isWrong ? words.notTheAnswer : off ? talk.off : notice}
+          {isWrong && !inert ? <TurnControls /> : null}
         </p>
       </main>
     </NarratorContext>

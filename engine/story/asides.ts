@@ -1,76 +1,28 @@
-/** What a reader did, and what came of it, as scenes between the story's own. Each sentence is read off the film. */
+/** The scenes for a user's action: what was done, and the election or failover that follows. */
 import type { Micros } from "../base/units.ts";
-import { clientName, processName } from "../labs/names.ts";
-import { firstAt, hasFile, heardLeader, hearersOf, majorityOf, mostTogether, programsAt } from "./facts.ts";
-import { type Film, type ReadersDeed, spansOf, valueAt } from "./film.ts";
-import { labAsides, targetOf } from "./lab-asides.ts";
-import type { InBoth, Scene } from "./story.ts";
+import { processName } from "../labs/names.ts";
+import type { Command, ProcessId } from "../sim/command.ts";
+import { always, never, violatedAt } from "./claims.ts";
+import { type Fact, firstAt, heardLeader, hostsAt, majorityOf, not, programAt } from "./facts.ts";
+import type { Film, ReadersDeed } from "./film.ts";
+import { type Aside, serverStatus } from "./status.ts";
+import type { InBoth } from "./story.ts";
+import { targetOf } from "./turn.ts";
 
-export interface Aside extends Pick<Scene, "title" | "words" | "show" | "pace"> {
-  readonly at: Micros;
-}
-
-const LED = { is: "not", fact: { is: "leaderless" } } as const;
-/** A vote is worth so many seconds of watching. */
+const LED = not({ is: "leaderless" });
+/** Playback time for a vote. */
 const VOTE_SECONDS = 9;
 
-/** @param before when the reader acted next */
+/** @param before the time of the next user action, or of the next scene that tells the same */
 export function asidesOf(deed: ReadersDeed, film: Film, before: Micros): Aside[] {
-  const { at } = deed;
-  const did = { at, title: deedWords(deed), show: "servers" } as const;
-  const ofLab = labAsides(deed, did.title, film, before);
-  if (ofLab !== null) return ofLab;
-  const leader = heardLeader(film, at);
-  const all = film.servers.length;
-  if (leader !== null) {
-    const count = hearersOf(leader, film, at).length;
-    return [
-      {
-        ...did,
-        words: [
-          `{leader} leads. With ${count} of ${all} it has a majority.`,
-          `{leader} 是领导者。${all} 台中有 ${count} 台在一起，构成多数。`,
-        ],
-      },
-    ];
-  }
-  const most = mostTogether(film, at);
-  if (most < majorityOf(film))
-    return [
-      {
-        ...did,
-        words: [
-          `${most} of ${all} is no majority. Nothing can be decided until more are back.`,
-          `${all} 台中只剩 ${most} 台，不构成多数。在其他服务器回来之前，什么都决定不了。`,
-        ],
-      },
-    ];
-  const words: InBoth = [
-    "No heartbeats come. The server whose timer runs out first will ask for votes.",
-    "收不到心跳了。谁的计时器先到期，谁就发起选举。",
-  ];
-  return [{ ...did, words }, ...election(film, at).filter((aside) => aside.at < before)];
-}
-
-/** Off the story's path, a frozen holder may wake with the lock still its own. */
-export function luckyWakes(film: Film): Aside[] {
-  if (!hasFile(film) || film.writes.some(({ lostUpdate }) => lostUpdate)) return [];
-  return film.programs.flatMap(({ id, shots }) =>
-    spansOf(shots, film.endsAt, ({ liveness }) => liveness === "paused")
-      .filter(({ to }) => to < film.endsAt && valueAt(shots, to).place === 0)
-      .map(
-        ({ to: at }): Aside => ({
-          at,
-          title: [`${clientName(id)} wakes up in time.`, `${clientName(id)} 及时恢复了。`],
-          words: [
-            "The servers had not ended its lease yet, so no update is lost. That was luck.",
-            "服务器还没有让它的租约过期，所以没有更新丢失。这只是运气。",
-          ],
-          show: "lock",
-          pace: [{ to: { is: "wrote", who: id }, seconds: 5 }],
-        }),
-      ),
+  const { at, command } = deed;
+  const effect = clientEffects(command, film, at).find(
+    ({ says }) => violatedAt(says, film, { from: at, to: at }) === null,
   );
+  const title = deedWords(deed);
+  if (effect !== undefined) return [{ ...effect, at, title, show: "lock" }];
+  const recovery = hostsAt(film, at).length > 0 ? failover(film, at) : election(film, at);
+  return [{ ...serverStatus(film, at, false), title }, ...recovery.filter((aside) => aside.at < before)];
 }
 
 export function deedWords({ command }: ReadersDeed): InBoth {
@@ -92,49 +44,81 @@ export function deedWords({ command }: ReadersDeed): InBoth {
   }
 }
 
-/** The campaign that was won, and its end. Those before it came to nothing, and rush by. */
+type Effect = Pick<Aside, "words" | "says">;
+
+/** What a command can mean for a lock client, most specific first. The first whose claims hold is shown. */
+function clientEffects(command: Command, film: Film, at: Micros): Effect[] {
+  if (command.type === "heal" && film.programs.length > 0)
+    return [{ words: ["No link is cut any more.", "所有连接都已恢复。"], says: [always({ is: "connected" })] }];
+  const who = targetOf(command);
+  return who === undefined || programAt(film, who, at) === undefined ? [] : effectsOn(who, command);
+}
+
+function effectsOn(who: ProcessId, { type }: Command): Effect[] {
+  const runs: Fact = { is: "runs", who };
+  const isolated = always<Fact>({ is: "unreachable", who });
+  switch (type) {
+    case "crash":
+      return [{ words: ["It has lost its state.", "它内存里的状态全丢了。"], says: [always({ is: "down", who })] }];
+    case "pause":
+      return [
+        {
+          words: ["It sends nothing and notices nothing.", "它发不出消息，也察觉不到任何事。"],
+          says: [always({ is: "frozen", who })],
+        },
+      ];
+    case "cut":
+      return [
+        {
+          words: ["It runs on, but the servers do not hear it.", "它还在运行，但服务器收不到它的消息。"],
+          says: [isolated, always(runs)],
+        },
+        { words: ["Its links to the servers are cut.", "它与服务器之间的连接断了。"], says: [isolated] },
+      ];
+    case "restart":
+      return [{ words: ["It starts again at its first line.", "它从第一行重新开始执行。"], says: [always(runs)] }];
+    case "resume":
+      return [
+        {
+          words: ["It goes on at its next line, as if no time had passed.", "它接着执行下一行，仿佛时间没有流逝。"],
+          says: [always(runs)],
+        },
+      ];
+    default:
+      return [];
+  }
+}
+
+function failover(film: Film, from: Micros): Aside[] {
+  const at = firstAt({ is: "primary" }, film, from);
+  return at === null || at === from ? [] : [serverStatus(film, at)];
+}
+
+/** The campaign that is won, and its result. Campaigns that fail before it are fast-forwarded. */
 function election(film: Film, from: Micros): Aside[] {
   const wonAt = firstAt(LED, film, from);
   const winner = wonAt === null ? null : heardLeader(film, wonAt);
-  if (wonAt === null || winner === null) return [];
+  if (wonAt === null || wonAt === from || winner === null) return [];
   const { id, term } = winner;
-  const won: Aside = {
-    at: wonAt,
-    title: [`${id} takes over.`, `${id} 接任领导者。`],
-    words: outcome(film, from, wonAt),
-    show: "servers",
-  };
+  const won = serverStatus(film, wonAt);
   const requests = film.trips.filter((trip) => trip.from === id && trip.at > from && trip.at < wonAt);
   const at =
     requests.findLast(({ kind }) => kind === "pre-vote-request")?.at ??
     firstAt({ is: "asks", who: id, term }, film, from);
-  if (at === null || at === from) return [won];
+  if (at === null || at === from || at >= wonAt) return [won];
   const [needs, all] = [majorityOf(film), film.servers.length];
-  const words: InBoth = [
-    `Its timer ran out. It needs ${needs} votes of ${all}, and one is its own.`,
-    `它的计时器到期了。${all} 票中它需要 ${needs} 票，其中一票是它自己的。`,
-  ];
   return [
     {
       at,
       title: [`${id} asks for votes.`, `${id} 开始拉票。`],
-      words,
+      words: [
+        `Its timer ran out. It needs ${needs} votes of ${all}, and one is its own.`,
+        `它的计时器到期了。${all} 票中它需要 ${needs} 票，其中一票是它自己的。`,
+      ],
+      says: [always({ is: "asks", who: id }), never(LED)],
       show: "servers",
       pace: [{ to: LED, seconds: VOTE_SECONDS }],
     },
     won,
-  ];
-}
-
-function outcome(film: Film, from: Micros, wonAt: Micros): InBoth {
-  const [before, after] = [from, wonAt].map((at) =>
-    programsAt(film, at).find(({ place, believes }) => place === 0 && believes),
-  );
-  if (film.lab?.prize !== "lock" || after === undefined || before?.id !== after.id)
-    return ["A majority voted for it. It leads term {term}.", "多数服务器投了它的票。它是任期 {term} 的领导者。"];
-  const name = clientName(after.id);
-  return [
-    `It has the same list, so ${name} keeps the lock. It cannot know how much time ${name} had left, and starts counting afresh.`,
-    `它有同一份日志，所以锁仍在 ${name} 手里。它不知道 ${name} 的租约还剩多久，于是重新计时。`,
   ];
 }

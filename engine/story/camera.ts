@@ -8,7 +8,7 @@ import { isCrowded } from "./camera/program-shot.ts";
 import { ProgramsCamera } from "./camera/programs.ts";
 import { keep, type Reel } from "./camera/reel.ts";
 import { StoreCamera } from "./camera/store.ts";
-import type { Film, ServerShot, Trip } from "./film.ts";
+import type { ClusterState, Film, ServerShot, Trip } from "./film.ts";
 
 interface ServerReels {
   readonly id: ProcessId;
@@ -24,6 +24,7 @@ export class Camera {
   readonly #calls = new CallsCamera();
   readonly #store = new StoreCamera();
   readonly #trips = new Map<MessageId, Trip>();
+  readonly #cluster: Reel<ClusterState> = [];
   readonly #cuts: Reel<readonly string[]> = [];
   readonly #refusals: Film["refusals"][number][] = [];
   #now: Micros = 0;
@@ -33,7 +34,7 @@ export class Camera {
     this.#programs = new ProgramsCamera(startsAt);
   }
 
-  look(picture: Delta): void {
+  look(picture: Delta, { leader, hasQuorum }: ClusterState): void {
     const { members = [], logs = {}, flights = [], notes = [], cuts = [] } = picture;
     const lab = picture.parts?.lab?.fields as LabView | undefined;
     this.#now = picture.at - this.#startsAt;
@@ -42,6 +43,7 @@ export class Camera {
     for (const { what, at, process: by, figures } of notes)
       if (at === picture.at && what === "vote-refused" && by !== null)
         this.#refusals.push({ at: this.#now, by, rule: String(figures["rule"]) });
+    keep(this.#cluster, this.#now, { leader, hasQuorum });
     keep(this.#cuts, this.#now, cuts);
     this.#programs.look(picture);
     if (lab !== undefined) return;
@@ -56,6 +58,7 @@ export class Camera {
       ...this.#calls.film(),
       ...this.#store.film(),
       trips: [...this.#trips.values()],
+      cluster: this.#cluster,
       cuts: this.#cuts,
       refusals: this.#refusals,
     };

@@ -1,17 +1,29 @@
-/** A story's scenes, laid on a film: when each begins, what it says there, and which of them that run does not bear out. */
+/** Lays a story's scenes on a film. A scene is shown only while its claims hold, and asides describe the rest. */
 import { type Micros, SECOND } from "../base/units.ts";
-import { type Aside, asidesOf, luckyWakes } from "./asides.ts";
+import { asidesOf } from "./asides.ts";
+import { violatedAt, witnessedAt } from "./claims.ts";
+import { consequencesIn } from "./consequences.ts";
 import { asks, firstAt, heardLeader, isSo, serversAt } from "./facts.ts";
 import type { Film, ReadersDeed, Span } from "./film.ts";
-import type { InBoth, Moment, Scene, Script } from "./story.ts";
+import { type Aside, hasSingleLock, isServing, lockStatus, statusAt } from "./status.ts";
+import type { InBoth, Moment, Scene, Script, Turn } from "./story.ts";
+import { targetOf } from "./turn.ts";
 
 /** A scene as it is shown. */
-export interface Shown extends Span, Pick<Scene, "title" | "words" | "show" | "caption" | "note"> {
-  /** Its place among the script's scenes; null for one that tells of the reader's own deed. */
+export interface Shown extends Span, Pick<Scene, "title" | "words" | "says" | "show" | "caption" | "note"> {
+  /** Its index in the script, or null for an aside. */
   readonly index: number | null;
-  /** The instant in it at which what it says has come true: the picture for whoever steps from scene to scene. */
+  /** The frame for a user who steps from scene to scene. */
   readonly soAt: Micros;
-  readonly turn?: NonNullable<Scene["turn"]> & { readonly doneBy: ReadersDeed | null };
+  readonly turn?: JudgedTurn;
+}
+
+export interface JudgedTurn extends Turn {
+  /** When the outcome is reached, and the action that led there. Both are null if it is not reached. */
+  readonly doneAt: Micros | null;
+  readonly doneBy: ReadersDeed | null;
+  /** The user has acted, and the outcome is not reached. */
+  readonly isWrong: boolean;
 }
 
 export interface Chapter extends Span {
@@ -19,12 +31,17 @@ export interface Chapter extends Span {
   readonly first: number;
   readonly scenes: readonly Shown[];
   readonly slowed: readonly (Span & { readonly seconds: number })[];
-  /** The places of those that are not shown: they wait for the reader's turn, or he has left their path. */
+  /** The indexes of the scenes that are not shown: they follow an unsolved turn, or their claims do not hold. */
   readonly missed: readonly number[];
   readonly waits: boolean;
 }
 
-type Placed = Aside & Pick<Shown, "index" | "turn" | "caption" | "note"> & { readonly comeTrue?: readonly Micros[] };
+interface Placed extends Aside, Pick<Scene, "caption" | "note" | "still">, Pick<Shown, "index" | "turn"> {
+  /** When its `eventually` claims have all come true. */
+  readonly trueAt?: Micros;
+  /** When the script's next scene is due, whether or not that one can be shown. */
+  readonly endsAt?: Micros | null;
+}
 
 /** The last scene goes on for at least so many seconds of unbent watching. */
 const TAIL_SECONDS = 1.5;
@@ -39,13 +56,22 @@ export function layOut(script: Script, index: number, film: Film): Chapter {
   const places = chapterOf(script, index);
   const own = place(script, places, film);
   const missed = places.slice(own.length);
-  const waits = own.at(-1)?.turn?.doneBy === null;
-  const lucky = missed.length > 0 ? luckyWakes(film).map((aside) => ({ ...aside, index: null })) : [];
-  const all = [...own, ...asides(film, own, missed.length > 0), ...lucky].sort((a, b) => a.at - b.at);
-  const until = script.scenes[places.at(waits ? own.length - 1 : -1) ?? 0]?.until;
-  const planned = until === undefined ? (waits ? film.endsAt : 0) : until * SECOND;
-  const tail = waits ? 1 : TAIL_SECONDS * script.speed * SECOND;
-  const to = Math.round(Math.min(film.endsAt, Math.max(planned, (all.at(-1)?.at ?? 0) + tail)));
+  const turn = own.at(-1)?.turn;
+  const waits = turn?.doneBy === null;
+  const isOffScript = waits ? turn.isWrong : missed.length > 0;
+  const ofActions = asides(film, own, missed.length > 0);
+  const generated = [...ofActions, ...(isOffScript ? consequences(script, film, own, ofActions) : [])];
+  const told = [...own, ...generated.map((aside) => ({ ...aside, index: null }))].sort((a, b) => a.at - b.at);
+  const { until } = script.scenes[places.at(waits ? own.length - 1 : -1) ?? 0] ?? {};
+  const isAsking = waits && !isOffScript;
+  const planned = until === undefined ? (isAsking ? film.endsAt : 0) : until * SECOND;
+  const tail = isAsking ? 1 : tailOf(script);
+  const outcomes = own.flatMap((scene) => [scene.trueAt ?? 0, scene.turn?.doneAt ?? 0]);
+  const to = Math.round(Math.min(film.endsAt, Math.max(planned, (told.at(-1)?.at ?? 0) + tail, ...outcomes)));
+  const all = [
+    ...opening(script, places[0] ?? 0, film, told[0]?.at ?? to),
+    ...told.flatMap((scene, i) => whileTrue(scene, told[i + 1]?.at ?? to + 1, film)),
+  ];
   return {
     from: all[0]?.at ?? 0,
     to,
@@ -57,52 +83,115 @@ export function layOut(script: Script, index: number, film: Film): Chapter {
   };
 }
 
-/** As far as the film bears them out, and up to a turn that is not done. */
-function place({ scenes }: Script, places: readonly number[], film: Film): Placed[] {
+/** The scene whose turn is not solved. */
+export function openTurn({ scenes }: Chapter): (Shown & { readonly turn: JudgedTurn }) | undefined {
+  return scenes.find((scene): scene is Shown & { turn: JudgedTurn } => scene.turn?.doneBy === null);
+}
+
+const tailOf = ({ speed }: Script): Micros => TAIL_SECONDS * speed * SECOND;
+
+/** The script's scenes, up to the first whose claims fail or whose turn is not solved. */
+function place(script: Script, places: readonly number[], film: Film): Placed[] {
   const placed: Placed[] = [];
   let from = 0;
   for (const index of places) {
-    const { turn, when, says, ...scene } = scenes[index] as Scene;
+    const { turn, when, until, ...scene } = script.scenes[index] as Scene;
+    const { says } = scene;
     const due = instantOf(when, film, from);
     if (due === null) break;
-    // A reader who does what a turn asks for before he is asked has done it.
+    // A user may answer a turn before it is asked.
     const early = film.own.find(
-      (deed) =>
+      ({ at }) =>
         turn !== undefined &&
-        deed.at > from &&
-        isSo(turn.until, film, deed.at) &&
-        says.every((fact) => isSo(fact, film, deed.at - 1)),
+        at > from &&
+        isSo(turn.until, film, at) &&
+        witnessedAt(says, film, { from: at - 1, to: at - 1 }) !== null &&
+        violatedAt(says, film, { from: at - 1, to: at }) === null,
     );
     const at = Math.min(due, (early?.at ?? due + 1) - 1);
-    const next = places.includes(index + 1) ? scenes[index + 1] : undefined;
-    const nextAt = (next === undefined ? null : instantOf(next.when, film, at)) ?? film.endsAt;
-    // What the reader has only delayed is still so.
-    const ends = film.own.some((deed) => deed.at > at && deed.at < nextAt) ? film.endsAt : nextAt;
-    const comeTrue = says.map((fact) => firstAt(fact, film, at) ?? ends + 1);
-    if (comeTrue.some((instant) => instant > ends)) break;
-    const doneAt = turn === undefined ? null : firstAt(turn.until, film, at);
-    const doneBy = film.own.findLast((deed) => doneAt !== null && deed.at >= at && deed.at <= doneAt) ?? null;
-    placed.push({ ...scene, at, index, comeTrue, ...(turn !== undefined && { turn: { ...turn, doneBy } }) });
-    if (turn !== undefined && doneBy === null) break;
-    from = doneBy?.at ?? at;
+    const next = places.includes(index + 1) ? script.scenes[index + 1] : undefined;
+    const nextAt = next === undefined ? null : instantOf(next.when, film, at);
+    const actedAt = film.own.find((deed) => deed.at > at)?.at ?? Number.POSITIVE_INFINITY;
+    // A user action may delay what the scene announces, and its aside ends the scene's invariants.
+    const trueAt = witnessedAt(says, film, {
+      from: at,
+      to: nextAt === null || actedAt < nextAt ? film.endsAt : nextAt,
+    });
+    const ownEnd = Math.max((until ?? 0) * SECOND, at + (turn === undefined ? tailOf(script) : 0));
+    const endsAt = turn === undefined && next !== undefined ? (nextAt ?? at) : ownEnd;
+    if (trueAt === null || violatedAt(says, film, { from: at, to: Math.min(endsAt, actedAt) }) !== null) break;
+    if (turn === undefined) {
+      placed.push({ ...scene, at, index, trueAt, endsAt: nextAt });
+      from = at;
+      continue;
+    }
+    const judged = judge(turn, film, at);
+    placed.push({ ...scene, at, index, turn: judged });
+    if (judged.doneBy === null) break;
+    from = Math.max(at, judged.doneBy.at);
   }
   return placed;
 }
 
-/** What follows from a turn, the script tells itself, as far as it has scenes for that. */
-function asides(film: Film, own: readonly Placed[], isOffPath: boolean): Placed[] {
-  const answered = own.slice(0, -1).flatMap(({ turn }) => turn?.doneBy ?? []);
+/** An action from before the turn counts too, if it leads to the outcome. */
+function judge(turn: Turn, film: Film, from: Micros): JudgedTurn {
+  const since = Math.max(from, film.own[0]?.at ?? film.endsAt + 1);
+  const doneAt = since > film.endsAt ? null : firstAt(turn.goal ?? turn.until, film, since);
+  if (doneAt === null) return { ...turn, doneAt, doneBy: null, isWrong: film.own.some(({ at }) => at > from) };
+  const decidedAt = Math.min(doneAt, firstAt(turn.until, film, since) ?? doneAt);
+  return { ...turn, doneAt, doneBy: film.own.findLast(({ at }) => at <= decidedAt) ?? null, isWrong: false };
+}
+
+/** The script itself tells what follows from a solved turn, as far as it has scenes for that. */
+function asides(film: Film, own: readonly Placed[], isOffPath: boolean): Aside[] {
+  const answered = own.slice(0, -1).flatMap(({ at, turn }) => (turn?.doneBy && turn.doneBy.at > at ? turn.doneBy : []));
   const toldUntil = isOffPath ? 0 : (own.at(-1)?.at ?? 0);
   return film.own.flatMap((deed, i) => {
     if (answered.includes(deed)) return [];
     const isTold = answered.some(({ at }) => at < deed.at) && deed.at < toldUntil;
-    const before = isTold ? deed.at : (film.own[i + 1]?.at ?? film.endsAt);
-    return asidesOf(deed, film, before).map((aside) => ({ ...aside, index: null }));
+    return asidesOf(deed, film, isTold ? deed.at : (film.own[i + 1]?.at ?? film.endsAt));
   });
 }
 
+/** What each user action leads to, after the last scene that the script can tell. */
+function consequences(script: Script, film: Film, own: readonly Placed[], told: readonly Aside[]): Aside[] {
+  const last = own.at(-1);
+  const isWrong = last?.turn?.isWrong === true;
+  // If only followers were disturbed, the lock's later history would pass for a consequence of that.
+  const withLock = !isWrong || !film.own.every((deed) => isAtFollower(deed, film));
+  const events = film.own.flatMap(({ at }, i) => {
+    const from = Math.max(at, last?.trueAt ?? last?.at ?? 0);
+    return consequencesIn(film, { from, to: film.own[i + 1]?.at ?? film.endsAt }, withLock);
+  });
+  const actedAt = film.own.at(-1)?.at ?? 0;
+  if (!isWrong || !hasSingleLock(film) || events.some(({ at }) => at > actedAt)) return events;
+  // A wrong answer that changes nothing ends with who has the lock, if the servers can say.
+  const at = Math.round(Math.max(...told.map((aside) => aside.at)) + tailOf(script));
+  return at < film.endsAt && isServing(film, at) ? [...events, lockStatus(film, at)] : events;
+}
+
+function isAtFollower({ at, command }: ReadersDeed, film: Film): boolean {
+  return heardLeader(film, at) !== null && film.servers.some(({ id }) => id === targetOf(command));
+}
+
+/** The chapter begins at its usual time even if its first scene cannot be shown. */
+function opening({ scenes }: Script, first: number, film: Film, before: Micros): Placed[] {
+  const { when, show } = scenes[first] as Scene;
+  const at = instantOf(when, film, 0);
+  return at === null || at >= before ? [] : whileTrue({ ...statusAt(film, at, show), index: null }, before, film);
+}
+
+/** The scene, followed by the current status whenever the words on screen stop being true before `to`. */
+function whileTrue(scene: Placed, to: Micros, film: Film): Placed[] {
+  const violation = violatedAt(scene.says, film, { from: scene.at + 1, to });
+  const at = Math.min(violation ?? to, scene.endsAt ?? to);
+  // A solved turn stays until the script's next scene: the user was asked to end its premises.
+  if (at >= to || (scene.turn?.doneBy?.at ?? to) <= at) return [scene];
+  return [scene, ...whileTrue({ ...statusAt(film, at, scene.show), index: null }, to, film)];
+}
+
 function shown(
-  { at, title, words, show, index, turn, caption, note, comeTrue = [] }: Placed,
+  { at, title, words, says, show, index, turn, caption, note, still, trueAt = at }: Placed,
   to: Micros,
   film: Film,
 ): Shown {
@@ -118,9 +207,10 @@ function shown(
   return {
     from: at,
     to,
-    soAt: Math.max(at, ...comeTrue.filter((instant) => turn === undefined && instant < to)),
+    soAt: Math.max(at, Math.min(to - 1, (still === undefined ? null : instantOf(still, film, at)) ?? trueAt)),
     title: both(title),
     words: both(words),
+    says,
     show,
     index,
     ...(caption !== undefined && { caption: both(caption) }),

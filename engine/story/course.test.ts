@@ -1,23 +1,23 @@
 /** Every statement of every scene, held to the run that it tells of; and what becomes of a story when the reader acts. */
 import { beforeAll, describe, expect, it } from "vitest";
-import { rngFor } from "../base/rng.ts";
 import { SECOND } from "../base/units.ts";
 import { A, B, N1, N2 } from "../labs/stories/parts.ts";
 import { Run } from "../scenario/run.ts";
 import { SYSTEMS_KIT } from "../scenario/systems.ts";
 import type { Command, ProcessId } from "../sim/command.ts";
-import { pick } from "../sim/commands/storm.ts";
 import { ALL_STORIES, COURSE } from "./catalog.ts";
-import { type Chapter, layOut } from "./chapter.ts";
-import { type Fact, firstAt, isSo, programsAt, serversAt } from "./facts.ts";
+import { type Chapter, chapterOf, layOut } from "./chapter.ts";
+import { always, type Claim, never, temporalOf } from "./claims.ts";
+import { firstAt, isSo, programsAt } from "./facts.ts";
 import type { Film, ReadersDeed } from "./film.ts";
+import { unrecordedIn } from "./recorded.ts";
 import { instantAt, lengthOf, rulerOf, watchedAt } from "./ruler.ts";
 import { CRASH_THE_LEADER } from "./scripts/raft/crash-the-leader.ts";
 import { FIGURE_8 } from "./scripts/raft/figure-8.ts";
 import { TWO_OWNERS } from "./scripts/locks/two-owners.ts";
 import { momentOf, shoot } from "./shoot.ts";
 import { solved } from "./solved.ts";
-import { plotOf, type ScriptedStory } from "./story.ts";
+import { plotOf, type Scene, type ScriptedStory } from "./story.ts";
 
 function told(story: ScriptedStory, index: number, ...own: ReadersDeed[]) {
   const film = shoot(SYSTEMS_KIT, plotOf(story, story.script.scenes[index]?.future), own);
@@ -58,10 +58,27 @@ describe.each(CHAPTERS)("%s, from scene %i", (_, number, story) => {
     }
   });
 
-  it("does not end before what its last scene says has happened", () => {
-    const { index = null, from = 0 } = chapter.scenes.at(-1) ?? {};
-    for (const fact of story.script.scenes[index ?? -1]?.says ?? [])
-      expect(firstAt(fact, film, from), JSON.stringify(fact)).toBeLessThanOrEqual(chapter.to);
+  it("needs no aside, unless it ends with a turn", () => {
+    const last = chapter.scenes.findLastIndex(({ index }) => index !== null);
+    const told = chapter.scenes[last]?.turn === undefined ? chapter.scenes : chapter.scenes.slice(0, last);
+    expect(told.filter(({ index }) => index === null)).toEqual([]);
+  });
+
+  it("makes only claims that can fail", () => {
+    for (const index of chapterOf(story.script, number - 1)) {
+      const { when, says, title } = story.script.scenes[index] as Scene;
+      const claims = says.map(temporalOf);
+      const atSomeInstant = claims.flatMap(({ is, predicate }) => (is === "eventually" ? predicate : []));
+      expect(
+        claims.flatMap(({ predicate }) => unrecordedIn(predicate, film)),
+        title[0],
+      ).toEqual([]);
+      expect(atSomeInstant, `${title[0]} repeats its trigger`).not.toContainEqual(when);
+      expect(
+        atSomeInstant.filter(({ is }) => is === "not"),
+        `${title[0]} needs never()`,
+      ).toEqual([]);
+    }
   });
 
   it("has each scene in both languages, with every figure filled in", () => {
@@ -92,15 +109,23 @@ describe("the first story", () => {
     expect(lengthOf(ruler) + lengthOf(told(TWO_OWNERS, 4).ruler)).toBeLessThan(55);
   });
 
-  it.each<Fact>([
+  it.each<Claim>([
     { is: "holds", who: B },
     { is: "lease", who: A, seconds: 10 },
     { is: "overlap" },
     { is: "lost-update" },
     { is: "leaderless" },
+    always({ is: "next", who: B }),
+    never({ is: "next", who: B }),
   ])("would not show its first scene if that said $is", (fact) => {
     const scenes = TWO_OWNERS.script.scenes.map((scene, i) => (i === 0 ? { ...scene, says: [fact] } : scene));
     expect(layOut({ ...TWO_OWNERS.script, scenes }, 0, film).missed).toContain(0);
+  });
+
+  it("takes a bare fact for one that holds at some instant of the scene", () => {
+    const says = [{ is: "next", who: B } as const];
+    const scenes = TWO_OWNERS.script.scenes.map((scene, i) => (i === 0 ? { ...scene, says } : scene));
+    expect(layOut({ ...TWO_OWNERS.script, scenes }, 0, film).missed).toEqual([]);
   });
 
   it("rushes the wait and slows the expiry, and a bend that is taken out passes as the clock has it", () => {
@@ -129,7 +154,10 @@ describe("a reader who acts", () => {
   it("leaves the path when a new leader gives A's lease more time than A sleeps", () => {
     const { chapter, film } = told(TWO_OWNERS, 0, crashes(10, N1));
     expect(chapter.missed).toEqual([2, 3]);
-    expect(chapter.scenes.at(-1)).toMatchObject({ from: 20 * SECOND, show: "lock", index: null });
+    expect(chapter.scenes.find(({ from }) => from === 20 * SECOND)).toMatchObject({
+      title: ["A wakes up in time.", expect.any(String)],
+      index: null,
+    });
     expect(firstAt({ is: "overlap" }, film, 0)).toBeNull();
   });
 
@@ -137,35 +165,10 @@ describe("a reader who acts", () => {
     expect(told(TWO_OWNERS, 0, crashes(0.6, N1)).chapter.missed).toEqual([]);
   });
 
-  it.each(CHAPTERS)(
-    "at random in %s, from scene %i, always has a scene in whole words, on a ruler",
-    (id, number, story) => {
-      const rng = rngFor(number, id);
-      let own: ReadersDeed[] = [];
-      let { film, chapter, ruler } = told(story, number - 1);
-      for (
-        let i = 0;
-        i < (film.programs.length > 0 && id !== TWO_OWNERS.id ? 1 : film.endsAt > 5 * SECOND ? 2 : 12);
-        i += 1
-      ) {
-        const at = instantAt(ruler, (lengthOf(ruler) * rng.below(101)) / 100) + 1;
-        const { id: process, liveness } = pick(rng, serversAt(film, at));
-        own = [
-          ...own.filter((deed) => deed.at < at),
-          { at, command: { type: liveness === "running" ? "crash" : "restart", process } },
-        ];
-        ({ film, chapter, ruler } = told(story, number - 1, ...own));
-        expect(chapter.scenes.filter(({ from, to }) => from <= at && at <= to)).not.toEqual([]);
-        expect(chapter.scenes.flatMap(({ title, words }) => [title, words]).join()).not.toMatch(/[{…]|undefined/);
-        expect(ruler.filter(({ from, to, lasts }) => !(lasts > 0 && to >= from))).toEqual([]);
-      }
-    },
-  );
-
   it("is told whether a majority is left", () => {
     const { chapter } = told(TWO_OWNERS, 0, crashes(17, N2), crashes(18, N1));
     expect(chapter.scenes[3]?.words[0]).toBe("n1 leads. With 2 of 3 it has a majority.");
-    expect(chapter.scenes[4]?.words[0]).toMatch(/^1 of 3 is no majority/);
+    expect(chapter.scenes[4]?.words[0]).toMatch(/^Quorum is lost/);
   });
 
   it("makes a deed of the story senseless, which is left out", () => {

@@ -4,6 +4,7 @@ import type { Kit } from "../scenario/kit.ts";
 import { Live } from "../scenario/live.ts";
 import { NO_LIMIT } from "../scenario/position.ts";
 import type { RecordedStory } from "../scenario/stories/story.ts";
+import { State } from "../verify/state.ts";
 import { Camera } from "./camera.ts";
 import type { Film, Span } from "./film.ts";
 
@@ -23,12 +24,14 @@ export function grainOf({ from, to }: Span): Micros {
 
 export function filmOf(kit: Kit, { spec, commands }: RecordedStory, { origin, from, to }: Excerpt): Film {
   const live = new Live(spec, null, kit);
+  const state = new State(kit.world(spec));
+  live.listener = (event) => state.add(event);
   const camera = new Camera(origin);
   const grain = grainOf({ from, to });
   for (let at = from; ; ) {
     while (live.replayOne(commands, { n: NO_LIMIT, at: origin + at, commands: NO_LIMIT }));
     live.fold.settle(origin + at, live.world.n, live.checks.violation);
-    camera.look(live.fold.keyframe());
+    camera.look(live.fold.keyframe(), state);
     if (at >= to) return { ...camera.film(), endsAt: to, own: [], leftOut: [] };
     const next = Math.min(live.world.nextAt, commands[live.done]?.at ?? NO_LIMIT) - origin;
     at = Math.min(to, Math.ceil(Math.max(next, at + 1) / grain) * grain);

@@ -19,6 +19,8 @@ export type Fact =
   | StoreFact
   /** Of any process. */
   | { readonly is: "runs" | "frozen" | "down"; readonly who: ProcessId }
+  /** The user has acted, at any time so far. */
+  | { readonly is: "acted" }
   | { readonly is: "not"; readonly fact: Fact }
   | { readonly is: "all" | "any"; readonly facts: readonly Fact[] };
 
@@ -29,6 +31,7 @@ const JUDGES: Judges<Fact> = {
   runs: ({ who }, film, at) => livenessOf(who, film, at) === "running",
   frozen: ({ who }, film, at) => livenessOf(who, film, at) === "paused",
   down: ({ who }, film, at) => isDown(livenessOf(who, film, at) ?? "running"),
+  acted: (_, { own }, at) => own.some((deed) => deed.at <= at),
   not: ({ fact }, film, at) => !isSo(fact, film, at),
   all: ({ facts }, film, at) => facts.every((one) => isSo(one, film, at)),
   any: ({ facts }, film, at) => facts.some((one) => isSo(one, film, at)),
@@ -36,6 +39,8 @@ const JUDGES: Judges<Fact> = {
 
 export const not = (fact: Fact): Fact => ({ is: "not", fact });
 export const all = (...facts: readonly Fact[]): Fact => ({ is: "all", facts });
+
+export const any = (...facts: readonly Fact[]): Fact => ({ is: "any", facts });
 
 export function isSo(fact: Fact, film: Film, at: Micros): boolean {
   return (JUDGES[fact.is] as typeof isSo)(fact, film, at);
@@ -46,11 +51,15 @@ export function firstAt(fact: Fact, film: Film, from: Micros): Micros | null {
   return [from, ...instantsOf(film).filter((at) => at > from)].find((at) => isSo(fact, film, at)) ?? null;
 }
 
+const instantsByFilm = new WeakMap<Film, readonly Micros[]>();
+
 /** All at which a fact can change, in order. */
-export function instantsOf(film: Film): Micros[] {
-  return [...new Set([...serverInstants(film), ...programInstants(film), ...storeInstants(film)])].sort(
-    (a, b) => a - b,
-  );
+export function instantsOf(film: Film): readonly Micros[] {
+  const instants =
+    instantsByFilm.get(film) ??
+    [...new Set([...serverInstants(film), ...programInstants(film), ...storeInstants(film)])].sort((a, b) => a - b);
+  instantsByFilm.set(film, instants);
+  return instants;
 }
 
 function livenessOf(who: ProcessId, film: Film, at: Micros): Liveness | undefined {

@@ -6,6 +6,7 @@
  */
 import type { Micros } from "../base/units.ts";
 import type { SkippedFault } from "../verify/injector.ts";
+import type { State } from "../verify/state.ts";
 import type { Command, ProcessId, Refusal } from "../sim/command.ts";
 import type { ResourceWrite } from "../trace/lab-view.ts";
 import type { Liveness } from "../trace/liveness.ts";
@@ -73,12 +74,16 @@ export interface ReadersDeed {
   readonly command: Command;
 }
 
+/** Copied from the simulation state, so that stories and scenarios share one definition of both. */
+export type ClusterState = Pick<State, "leader" | "hasQuorum">;
+
 export interface Film {
   readonly endsAt: Micros;
   readonly servers: readonly ServerFilm[];
   readonly programs: readonly ProgramFilm[];
   /** In order of sending. */
   readonly trips: readonly Trip[];
+  readonly cluster: Track<ClusterState>;
   /** Directions, as `linkKey` names them. */
   readonly cuts: Track<readonly string[]>;
   readonly fenced: Track<boolean>;

@@ -1,13 +1,17 @@
 /** From a plot, and what a reader did to it, to the record of that run. */
-import { inMicros, type Micros } from "../base/units.ts";
+import { inMicros, type Micros, SECOND } from "../base/units.ts";
+import { clientIds, paramsOf } from "../labs/config.ts";
 import type { Kit } from "../scenario/kit.ts";
+import { NEVER } from "../sim/cell.ts";
 import type { Command, Recorded, Refusal } from "../sim/command.ts";
+import type { Listener } from "../sim/world.ts";
 import { TIMINGS } from "../systems/contract/config.ts";
 import { commandsAt } from "../verify/fault.ts";
 import type { SkippedFault } from "../verify/injector.ts";
 import { Simulation } from "../verify/simulation.ts";
 import { faultsOf } from "../verify/story-steps.ts";
 import type { Plot } from "./story.ts";
+import { targetOf } from "./turn.ts";
 
 /** A user's command, given after all events of that instant. */
 export interface UserAction {
@@ -24,15 +28,33 @@ export interface Performance {
   readonly endsAt: Micros;
 }
 
-/** After a reader's last deed there is time for so many elections, however late in the story it came. */
-const ELECTIONS_AFTER = 6;
+/** Receives a run as it is simulated. */
+export interface Recorder {
+  readonly listener: Listener;
+  /**
+   * Called after the last event and command of each instant, from the story's start on.
+   *
+   * @returns a later time at which to be called even if no event falls on it
+   */
+  afterInstant(at: Micros, simulation: Simulation): Micros | void;
+}
 
-export function perform(kit: Kit, { spec, startsAt, steps, endsAt }: Plot, own: readonly UserAction[]): Performance {
-  const { tick, electionTicks, electionSpreadTicks } = TIMINGS[spec.config.timing];
-  const after = ELECTIONS_AFTER * (electionTicks + electionSpreadTicks) * tick;
-  const end = Math.max(inMicros(endsAt), ...own.map(({ at }) => at - startsAt + after));
+/** After a user action there is time for this many elections, however late in the story it came. */
+const ELECTIONS_AFTER = 6;
+const LEASE_WAIT_MAX: Micros = 60 * SECOND;
+
+export function perform(kit: Kit, plot: Plot, own: readonly UserAction[], recorder?: Recorder): Performance {
+  const { spec, startsAt, steps, endsAt } = plot;
+  const end = Math.max(inMicros(endsAt), ...own.map(({ at, command }) => at - startsAt + aftermathOf(command, spec)));
   const actions = own.map(({ at, command }) => commandsAt(at - startsAt, command));
-  const simulation = new Simulation(kit, { spec, startsAt, faults: [...faultsOf(steps), ...actions] });
+  const faults = [...faultsOf(steps), ...actions];
+  const simulation = new Simulation(kit, { spec, startsAt, faults }, { listener: recorder?.listener });
+  if (recorder !== undefined)
+    for (let at = startsAt; at <= startsAt + end; ) {
+      simulation.runUntil(at);
+      const wanted = recorder.afterInstant(at, simulation) ?? NEVER;
+      at = Math.min(simulation.world.nextAt, simulation.injector.nextAt, wanted);
+    }
   simulation.runUntil(startsAt + end);
   simulation.injector.finish();
   const { skipped } = simulation.injector;
@@ -45,4 +67,13 @@ export function perform(kit: Kit, { spec, startsAt, steps, endsAt }: Plot, own: 
     leftOut: skipped.filter(({ fault }) => fault.scripted),
     endsAt: startsAt + end,
   };
+}
+
+/** How long the run continues after a user action: long enough for an election, and for a client's lease to expire. */
+function aftermathOf(command: Command, { config: { timing, lab } }: Plot["spec"]): Micros {
+  const { tick, electionTicks, electionSpreadTicks } = TIMINGS[timing];
+  const elections = ELECTIONS_AFTER * (electionTicks + electionSpreadTicks) * tick;
+  const client = lab === undefined ? -1 : clientIds(lab).findIndex((id) => id === targetOf(command));
+  if (lab === undefined || client < 0) return elections;
+  return Math.max(elections, Math.min(paramsOf(lab, client).ttl, LEASE_WAIT_MAX) + elections / 2);
 }

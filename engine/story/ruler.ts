@@ -68,7 +68,7 @@ function stretchesOf(
     if (slow === undefined) return { from, to, unbent, lasts: Math.min(unbent, WAIT_SECONDS), kind: "wait" };
     return { from, to, unbent, lasts: (slow.seconds * (to - from)) / (slow.to - slow.from), kind: "slow" };
   });
-  const needs = scene.turn?.doneBy === null ? TURN_SECONDS : readingSeconds(scene);
+  const needs = scene.turn?.doneBy === null && !scene.turn.isWrong ? TURN_SECONDS : readingSeconds(scene);
   const lacks = Math.max(0, needs - pieces.reduce((sum, { lasts }) => sum + lasts, 0));
   const stays = pieces.findLast(({ kind }) => kind !== "straight");
   return pieces.map((piece) => {

@@ -1,7 +1,10 @@
 /** Makes the film of a plot: the run is carried out with every check on, and its fold is looked at after each instant. */
 import type { Micros } from "../base/units.ts";
+import { Checks } from "../check/checks.ts";
+import { Fold } from "../scenario/fold/fold.ts";
 import type { Kit } from "../scenario/kit.ts";
 import { Live } from "../scenario/live.ts";
+import type { LabView } from "../trace/lab-view.ts";
 import { Camera } from "./camera.ts";
 import type { Film, ReadersDeed } from "./film.ts";
 import { perform } from "./perform.ts";
@@ -10,16 +13,26 @@ import type { Plot } from "./story.ts";
 const ALL = Number.POSITIVE_INFINITY;
 
 export function shoot(kit: Kit, plot: Plot, deeds: readonly ReadersDeed[] = []): Film {
-  const { commands, own, refused, leftOut, endsAt } = perform(kit, plot, shifted(deeds, plot.startsAt));
-  const live = new Live(plot.spec, null, kit);
+  const { config } = plot.spec;
+  const fold = new Fold(config, kit.parts(config, null));
+  const checks = new Checks();
   const camera = new Camera(plot.startsAt);
-  for (let at = plot.startsAt; at <= endsAt; at = Math.min(live.world.nextAt, commands[live.done]?.at ?? ALL)) {
-    while (live.replayOne(commands, { n: ALL, at, commands: ALL }));
-    live.fold.settle(at, live.world.n, live.checks.violation);
-    camera.look(live.fold.keyframe());
-  }
+  const { own, refused, leftOut, endsAt } = perform(kit, plot, shifted(deeds, plot.startsAt), {
+    listener(event) {
+      fold.add(event);
+      checks.add(event);
+    },
+    afterInstant(at, { world, state }) {
+      fold.settle(at, world.n, checks.violation);
+      const picture = fold.keyframe();
+      camera.look(picture, state);
+      // A key in Redis expires without an event.
+      const { queue = [] } = (picture.parts?.lab?.fields ?? {}) as Partial<LabView>;
+      return Math.min(...queue.flatMap(({ expiresAt }) => (expiresAt !== null && expiresAt > at ? expiresAt : [])));
+    },
+  });
   const back = -plot.startsAt;
-  const { violation } = live.checks;
+  const { violation } = checks;
   const broken = violation && { broken: { at: violation.at + back, rule: violation.rule } };
   return {
     ...camera.film(),

@@ -3,6 +3,7 @@ import type { Micros } from "../base/units.ts";
 import type { StoryStep } from "../labs/story-data.ts";
 import type { RunSpec } from "../scenario/config.ts";
 import type { Command, ProcessId } from "../sim/command.ts";
+import type { Claim } from "./claims.ts";
 import type { Fact } from "./facts.ts";
 
 /** `{leader}`, `{term}` and `{asker}` are filled in from the run, as it is when the scene begins. An empty one is told in the other language. */
@@ -65,8 +66,10 @@ export interface Scene {
   /** For where there is room for one sentence, if not the title; and for a speaker. */
   readonly caption?: InBoth;
   readonly note?: InBoth;
-  /** What title and words state. Each must be so at some time while the scene lasts, or the scene is not shown. */
-  readonly says: readonly Fact[];
+  /** What its texts state about the run. The scene is shown only if every claim holds while it lasts. */
+  readonly says: readonly Claim[];
+  /** The frame for a user who steps from scene to scene. Default: when the last `eventually` claim comes true. */
+  readonly still?: Moment;
   readonly show: "lock" | "servers";
   /** What decides in it, and is slowed. The rest takes as long as its words take to read. */
   readonly pace?: readonly Slowed[];
@@ -87,9 +90,12 @@ export interface Slowed {
   readonly seconds: number;
 }
 
-/** The reader is to act. Any way counts that makes `until` so. */
+/** The user is asked to act. Any actions count that lead to the outcome. */
 export interface Turn {
+  /** The action has taken effect, and the script continues. */
   readonly until: Fact;
+  /** The outcome that the scene asks for, if that comes later. Default: `until`. */
+  readonly goal?: Fact;
   readonly hint: InBoth;
   /** What "Show me" does: to the leader, or as it is given. */
   readonly solve: "crash" | "pause" | "cut-off" | Command;

@@ -28,3 +28,7 @@ export function cutOff(id: ProcessId, { servers }: Film): Command {
     ]),
   };
 }
+
+export function targetOf(command: Command): ProcessId | undefined {
+  return command.type === "cut" ? command.links[0]?.from : "process" in command ? command.process : undefined;
+}

@@ -1,6 +1,7 @@
-import { lengthOf, solutionOf } from "../../../engine/telling.ts";
-import { isOver, type Telling } from "../../story/narrator.ts";
+import { lengthOf } from "../../../engine/telling.ts";
+import { captionOf, isAnsweredWrongly, isAsking, isOver, type Telling } from "../../story/narrator.ts";
 import { Stage } from "../../story/stage/stage.tsx";
+import { TurnControls } from "../../story/turn-controls.tsx";
 import { NarratorContext, useNarrator, useTelling } from "../../story/use.ts";
 import { instantWords, useWords } from "../../story/words.ts";
 import { type Guide, isTold, sceneIndex } from "../../talk/guide.ts";
@@ -49,13 +50,15 @@ function Caption() {
   const { of } = useWords();
   const { scenes } = useTelling(({ chapter }) => chapter);
   const now = scenes[useTelling(({ scene }) => scene)];
+  const said = useTelling(captionOf);
   return (
     <div className={css["caption"]}>
       {scenes.map(({ title, words, caption = words }, i) => (
         <p key={i} data-title={of(title)} data-words={of(caption)} />
       ))}
+      {scenes.map(({ title, turn }, i) => turn && <p key={i} data-title={of(title)} data-words={of(turn.hint)} />)}
       <p aria-live="polite" aria-atomic>
-        <b>{now && of(now.title)}</b> {now && of(now.caption ?? now.words)}
+        <b>{now && of(now.title)}</b> {said && of(said)}
       </p>
     </div>
   );
@@ -84,6 +87,7 @@ function Bar({ guide, steered }: Props & { readonly steered: boolean }) {
   const playing = useTelling((telling) => telling.playing);
   const seconds = useTelling(({ ruler }) => Math.round(lengthOf(ruler)));
   const isWhole = useFrame(({ asked }) => (asked.at ?? asked.until) === undefined);
+  const isWrong = useTelling(isAnsweredWrongly);
   const [index, why] = [useTelling(sceneIndex), useTelling(whyStopped)];
   return (
     <div className={css["bar"]}>
@@ -99,7 +103,7 @@ function Bar({ guide, steered }: Props & { readonly steered: boolean }) {
           </button>
         </div>
       ) : null}
-      <Stopped why={steered ? why : null}>{steered ? <WayOn /> : null}</Stopped>
+      <Stopped why={steered && !isWrong ? why : null}>{steered ? <WayOn /> : null}</Stopped>
       <WayOut path={`story/${guide.story.id}/?lang=${words.lang}`} />
     </div>
   );
@@ -108,8 +112,8 @@ function Bar({ guide, steered }: Props & { readonly steered: boolean }) {
 /** The one thing to do next: the turn, the way back to the path, or the next chapter. */
 function WayOn() {
   const [words, narrator] = [useWords(), useNarrator()];
-  const { scenes, first, missed, waits } = useTelling(({ chapter }) => chapter);
-  const turn = scenes[useTelling(({ scene }) => scene)]?.turn;
+  const { first, missed, waits } = useTelling(({ chapter }) => chapter);
+  const [asks, isWrong] = [useTelling(isAsking), useTelling(isAnsweredWrongly)];
   const [told, failed] = [useTelling(isTold), useTelling((telling) => telling.failed)];
   const all = narrator.story.script.scenes;
   const offered = all.findIndex(({ offer }, index) => offer !== undefined && index > first);
@@ -120,11 +124,12 @@ function WayOn() {
     </button>
   );
   if (failed) return words.failed;
-  if (turn?.doneBy === null)
-    return button(words.showMe, () => {
-      const command = solutionOf(turn, narrator.state.film, narrator.state.at);
-      return command && narrator.act(command);
-    });
+  if (asks || isWrong)
+    return (
+      <>
+        {isWrong ? words.notTheAnswer : null} <TurnControls />
+      </>
+    );
   if (left !== undefined) return button(words.backTo(left + 1), () => narrator.open(left));
   return told && offer !== undefined ? button(words.of(offer.label), () => narrator.open(offered)) : null;
 }

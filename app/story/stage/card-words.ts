@@ -12,6 +12,7 @@ import {
   programsAt,
   renewedAt,
   rowAt,
+  secondsLeft,
   sightOf,
 } from "../../../engine/telling.ts";
 import type { EN } from "../en.ts";
@@ -64,7 +65,7 @@ function placeWords(words: Words, { place, watches = "all" }: Program, { program
 
 function leftBehind({ lab }: Words, { place, lease }: Program, at: Micros): string {
   if (place !== 0) return "";
-  return lab.stillHas(lease === null || lease.endsAt <= at ? null : Math.ceil((lease.endsAt - at) / SECOND));
+  return lab.stillHas(lease === null || lease.endsAt <= at ? null : Math.max(1, secondsLeft(lease, at)));
 }
 
 function verdict(words: Words, { id, place, lease, liveness }: Program, film: Film, at: Micros): string {
@@ -76,8 +77,8 @@ function verdict(words: Words, { id, place, lease, liveness }: Program, film: Fi
     return hadIt && hostsAt(film, at).length > 0 ? words.lab.forgotten : words.no;
   }
   if (lease === null) return words.yes;
-  const left = Math.ceil((lease.endsAt - at) / SECOND);
-  if (left <= 0) return words.timeUp;
+  if (lease.endsAt <= at) return words.timeUp;
+  const left = Math.max(1, secondsLeft(lease, at));
   const canRenew = liveness === "running" && !isSo({ is: "unreachable", who: id }, film, at);
   const renewed = canRenew ? renewedAt(film, id, at) : null;
   return renewed === null ? words.yesFor(left) : words.yesRenewed(Math.floor((at - renewed) / SECOND));

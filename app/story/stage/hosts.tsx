@@ -2,7 +2,7 @@ import { clientName, isDown } from "../../../engine/index.ts";
 import { hostsAt, isSo } from "../../../engine/telling.ts";
 import { useMoment, useNarrator } from "../use.ts";
 import { useWords } from "../words.ts";
-import { toggle } from "./faults.tsx";
+import { toggle } from "./actions.ts";
 import css from "./hosts.module.css";
 import { Sessions } from "./sessions.tsx";
 

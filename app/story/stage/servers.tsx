@@ -5,7 +5,7 @@ import { useSize } from "../../ui/use-size.ts";
 import { useMoment, useNarrator } from "../use.ts";
 import { useWords } from "../words.ts";
 import { Sides } from "./cluster/sides.tsx";
-import { toggle } from "./faults.tsx";
+import { toggle } from "./actions.ts";
 import { type Ring, ringOf } from "./ring.ts";
 import { entryIn, isSeen, linkBetween, standOf, timerLeft, tripsSeen } from "./server-looks.ts";
 import css from "./servers.module.css";

@@ -3,6 +3,7 @@ import { CARDS_MAX, hasFile, hostsAt } from "../../../engine/telling.ts";
 import { Disc } from "../disc.tsx";
 import { useNarrator, useTelling } from "../use.ts";
 import { useWords } from "../words.ts";
+import { isOpen } from "./actions.ts";
 import { Kept } from "./cluster/kept.tsx";
 import { Crowd } from "./crowd.tsx";
 import { Faults } from "./faults.tsx";
@@ -21,7 +22,7 @@ export function Stage() {
   const { first, scenes } = useTelling(({ chapter }) => chapter);
   const now = useTelling(({ scene }) => scene);
   const hasHosts = useTelling(({ film }) => hostsAt(film, 0).length > 0);
-  const open = scenes[now]?.show === "servers" && !hasHosts;
+  const open = useTelling(({ film }) => isOpen(scenes[now], film));
   const isPair = useTelling(({ film }) => programs.length <= 2 && hasFile(film));
   const layout = isPair ? "pair" : programs.length > CARDS_MAX ? "crowd" : "row";
   return (

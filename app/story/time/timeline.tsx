@@ -3,6 +3,7 @@ import { SECOND } from "../../../engine/index.ts";
 import { lengthOf, stretchAt } from "../../../engine/telling.ts";
 import { Icon } from "../../ui/icon.tsx";
 import { Disc } from "../disc.tsx";
+import { isAsking } from "../narrator.ts";
 import { useMoment, useNarrator, useTelling } from "../use.ts";
 import { instantWords, useWords } from "../words.ts";
 import { WhyOffer } from "../why-offer.tsx";
@@ -84,8 +85,8 @@ function Slider() {
 /** What lies ahead of it is paler; while the run waits for the reader, nothing lies ahead. */
 function Playhead() {
   const words = useWords();
-  const { watched, ruler, chapter, scene } = useMoment();
-  const waits = chapter.scenes[scene]?.turn?.doneBy === null;
+  const { watched, ruler } = useMoment();
+  const waits = useTelling(isAsking);
   return (
     <div className={css["window"]} aria-hidden>
       <div

@@ -3,7 +3,7 @@ import { type Micros, MS, SECOND } from "../../base/units.ts";
 import { linkKey, type ProcessId } from "../../sim/command.ts";
 import type { VersionedRow } from "../../trace/lab-view.ts";
 import type { Liveness } from "../../trace/liveness.ts";
-import { type Film, valueAt } from "../film.ts";
+import { type Film, spansOf, valueAt } from "../film.ts";
 import type { HostShot, ProgramShot } from "../lab-film.ts";
 import type { Judges } from "./judges.ts";
 
@@ -20,6 +20,8 @@ export type ProgramFact =
   /** Just these have believed so far, in this order; so many stand in line. */
   | { readonly is: "served"; readonly order: readonly ProcessId[] }
   | { readonly is: "in-line"; readonly count: number }
+  /** Before the latest program began to believe, nobody had believed for so many seconds, rounded. */
+  | { readonly is: "idled"; readonly seconds: number }
   /** Its lease has been renewed; its write is on the way to the file. */
   | { readonly is: "renewed" | "writing"; readonly who: ProcessId }
   | { readonly is: "state"; readonly who: ProcessId; readonly state: ProgramShot["state"] }
@@ -47,6 +49,8 @@ export type ProgramFact =
   | { readonly is: "unreachable"; readonly who: ProcessId; readonly from?: ProcessId }
   /** Where no leader is elected: this server, or any, runs as the primary; just these have a program's lock. */
   | { readonly is: "primary"; readonly who?: ProcessId }
+  /** So many running servers act as a primary. */
+  | { readonly is: "primaries"; readonly count: number }
   | { readonly is: "kept"; readonly who: ProcessId; readonly on: readonly ProcessId[] }
   /** This program has a session now (null: nobody has it), which holds the lock for just these. */
   | { readonly is: "session"; readonly client: ProcessId | null; readonly takenBy: readonly ProcessId[] }
@@ -78,6 +82,14 @@ export const PROGRAM_JUDGES: Judges<ProgramFact> = {
       .sort((a, b) => a.from - b.from)
       .map(({ id }) => id)
       .join() === order.join(),
+  idled({ seconds }, { programs }, at) {
+    const [before, last] = programs
+      .flatMap(({ shots }) => spansOf(shots, at, ({ believes }) => believes))
+      .filter(({ from }) => from <= at)
+      .sort((a, b) => a.from - b.from)
+      .slice(-2);
+    return before !== undefined && last !== undefined && Math.round((last.from - before.to) / SECOND) === seconds;
+  },
   "in-line": ({ count }, film, at) => programsAt(film, at).filter(({ place }) => place !== null).length === count,
   renewed: ({ who }, film, at) => renewedAt(film, who, at) !== null,
   writing: ({ who }, { trips }, at) =>
@@ -94,14 +106,14 @@ export const PROGRAM_JUDGES: Judges<ProgramFact> = {
     const [one, next] = (filmOf(film, who)?.wire ?? []).filter((sent) => sent.at <= at && sent.asks === word).slice(-2);
     return one !== undefined && next !== undefined && Math.abs(next.at - one.at - seconds * SECOND) < 100 * MS;
   },
-  left: ({ who, seconds }, film, at) =>
-    Math.round(((programAt(film, who, at)?.lease?.endsAt ?? at) - at) / SECOND) === seconds,
+  left: ({ who, seconds }, film, at) => secondsLeft(programAt(film, who, at)?.lease ?? null, at) === seconds,
   sees: ({ who, whom }, film, at) => sightOf(film, who, at).whom.join() === whom.join(),
   unreachable: ({ who, from }, { servers, cuts }, at) =>
     (from === undefined ? servers.map(({ id }) => id) : [from]).every(
       (to) => to === who || valueAt(cuts, at).includes(linkKey({ from: who, to })),
     ),
   primary: ({ who }, film, at) => (who === undefined ? primaryAt(film, at) !== null : primaryAt(film, at) === who),
+  primaries: ({ count }, film, at) => primariesAt(film, at).length === count,
   kept: ({ who, on }, film, at) =>
     hostsAt(film, at)
       .flatMap(({ id, keeps }) => (keeps === who ? id : []))
@@ -153,6 +165,15 @@ export function programAt(film: Film, who: ProcessId, at: Micros): ProgramShot |
   return program && valueAt(program.shots, at);
 }
 
+export function holderAt(film: Film, at: Micros): ProcessId | null {
+  return film.programs.find(({ shots }) => valueAt(shots, at).place === 0)?.id ?? null;
+}
+
+/** Rounded. Cards and claims share it, so that both name the same number. */
+export function secondsLeft(lease: ProgramShot["lease"], at: Micros): number {
+  return Math.round(((lease?.endsAt ?? at) - at) / SECOND);
+}
+
 /** When the servers took it out of the line because its time was over; null when they have not. */
 export function expiredAt({ line }: Film, who: ProcessId, at: Micros): Micros | null {
   const last = line.findLast((entry) => entry.who === who && entry.at <= at);
@@ -200,6 +221,13 @@ export function hostsAt({ lab, servers }: Film, at: Micros): (HostShot & { reado
   );
 }
 
+/** An old primary that restarts acts as one until it is told otherwise. */
+export function primariesAt(film: Film, at: Micros): ProcessId[] {
+  return hostsAt(film, at).flatMap(({ id, role, liveness }) =>
+    role === "primary" && liveness === "running" ? id : [],
+  );
+}
+
 export function primaryAt(film: Film, at: Micros): ProcessId | null {
-  return hostsAt(film, at).findLast(({ role, liveness }) => role === "primary" && liveness === "running")?.id ?? null;
+  return primariesAt(film, at).at(-1) ?? null;
 }

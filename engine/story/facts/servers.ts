@@ -4,14 +4,19 @@ import { linkKey, type ProcessId } from "../../sim/command.ts";
 import type { FlightKind, LogCell, Role } from "../../trace/view.ts";
 import { type Call, type Film, type ServerShot, valueAt } from "../film.ts";
 import type { Judges } from "./judges.ts";
+import { hostsAt } from "./programs.ts";
 
 export type ServerFact =
   /** No majority hears a leader; a majority is together; no link is cut; all logs are alike. */
   | { readonly is: "leaderless" | "majority" | "connected" | "same-logs" }
+  /** The latest leader is down, paused or partitioned from the majority. Losing its followers does not count. */
+  | { readonly is: "leader-stopped" }
   /** So many that run have this role. */
   | { readonly is: "roles"; readonly role: Role; readonly count: number; readonly term?: number }
   /** It has so many votes; so many hear it, itself included. */
   | { readonly is: "votes" | "reaches"; readonly who: ProcessId; readonly count: number }
+  /** Exactly so many votes, its own included, have reached the leader since it last asked for them. */
+  | { readonly is: "elected"; readonly votes: number }
   /** The election timers that run are all within these bounds. */
   | { readonly is: "timers"; readonly fromMs: number; readonly toMs: number }
   /** Such a message has left, at any time so far. */
@@ -22,6 +27,8 @@ export type ServerFact =
   | { readonly is: "leads" | "asks" | "follows"; readonly who?: ProcessId; readonly term?: number }
   | { readonly is: "refuses-vote"; readonly who: ProcessId; readonly rule: string }
   | { readonly is: "committed" | "applied"; readonly who: ProcessId; readonly entry: string }
+  /** The leader knows of exactly so many copies of its entry: its own, and those acknowledged to it. */
+  | { readonly is: "acknowledged"; readonly who: ProcessId; readonly entry: string; readonly count: number }
   /** So many servers have an entry with these words in their logs. */
   | {
       readonly is: "copies";
@@ -33,13 +40,42 @@ export type ServerFact =
 
 export const SERVER_JUDGES: Judges<ServerFact> = {
   leaderless: (_, film, at) => heardLeader(film, at) === null,
-  majority: (_, film, at) => mostTogether(film, at) >= majorityOf(film),
+  majority: (_, film, at) =>
+    // Servers that do not run Raft have no voter configuration.
+    hostsAt(film, at).length > 0
+      ? serversAt(film, at).some((server) => hearersOf(server, film, at).length >= majorityOf(film))
+      : valueAt(film.cluster, at).hasQuorum,
+  "leader-stopped"(_, film, at) {
+    const [, { leader = null } = {}] = film.cluster.findLast(([from, one]) => from <= at && one.leader !== null) ?? [];
+    const server = serversAt(film, at).find(({ id }) => id === leader);
+    if (server === undefined) return false;
+    const cuts = valueAt(film.cuts, at);
+    const linked = film.servers.filter(({ id }) =>
+      [linkKey({ from: server.id, to: id }), linkKey({ from: id, to: server.id })].every((key) => !cuts.includes(key)),
+    );
+    return server.liveness !== "running" || linked.length < majorityOf(film);
+  },
   connected: (_, { cuts }, at) => valueAt(cuts, at).length === 0,
   "same-logs": (_, { servers }, at) => new Set(servers.map(({ log }) => JSON.stringify(valueAt(log, at)))).size === 1,
   roles: (fact, film, at) =>
     meant(fact, film, at).filter(({ role, liveness }) => role === fact.role && liveness === "running").length ===
     fact.count,
   votes: (fact, film, at) => meant(fact, film, at).some(({ votes }) => votes === fact.count),
+  elected({ votes }, film, at) {
+    const id = heardLeader(film, at)?.id;
+    const askedAt = film.trips.findLast(
+      (trip) => trip.kind === "vote-request" && trip.from === id && trip.at <= at,
+    )?.at;
+    const granted = film.trips.filter(
+      (trip) =>
+        trip.kind === "vote-granted" &&
+        trip.to === id &&
+        !trip.lost &&
+        trip.at > (askedAt ?? at) &&
+        trip.at + trip.takes <= at,
+    );
+    return id !== undefined && granted.length + 1 === votes;
+  },
   reaches: (fact, film, at) =>
     meant(fact, film, at).some((server) => hearersOf(server, film, at).length === fact.count),
   timers({ fromMs, toMs }, { servers }, at) {
@@ -68,6 +104,16 @@ export const SERVER_JUDGES: Judges<ServerFact> = {
         .some(({ label }) => label === fact.entry),
     ),
   applied: (fact, film, at) => meant(fact, film, at).some(({ value }) => value === fact.entry),
+  acknowledged({ who, entry, count }, { servers, trips }, at) {
+    const acks = trips.filter(
+      (trip) => trip.kind === "append-ok" && trip.to === who && !trip.lost && trip.at + trip.takes <= at,
+    );
+    const known = servers.filter(({ id, log }) => {
+      const reportedAt = id === who ? at : acks.findLast(({ from }) => from === id)?.at;
+      return reportedAt !== undefined && valueAt(log, reportedAt).some(({ label }) => label === entry);
+    });
+    return known.length === count;
+  },
   copies({ count, entry, ...where }, { servers }, at) {
     const isIt = ({ label, term }: LogCell, i: number): boolean =>
       label === entry && term === (where.term ?? term) && i + 1 === (where.index ?? i + 1);
@@ -76,8 +122,8 @@ export const SERVER_JUDGES: Judges<ServerFact> = {
 };
 
 /** All at which one of these facts can change. */
-export function serverInstants({ servers, cuts, refusals, trips, calls = [] }: Film): Micros[] {
-  const tracks = [cuts, ...servers.flatMap(({ shots, log }) => [shots, log])];
+export function serverInstants({ servers, cluster, cuts, refusals, trips, calls = [] }: Film): Micros[] {
+  const tracks = [cluster, cuts, ...servers.flatMap(({ shots, log }) => [shots, log])];
   const firstSent = new Map(trips.toReversed().map(({ kind, from, to, at }) => [kind + from + to, at]));
   return [
     ...tracks.flat().map(([at]) => at),
@@ -119,17 +165,10 @@ export function hearersOf({ id: from, liveness }: Server, film: Film, at: Micros
   );
 }
 
-export function mostTogether(film: Film, at: Micros): number {
-  return Math.max(...serversAt(film, at).map((server) => hearersOf(server, film, at).length));
-}
-
-/** The leader whom a majority hears and has not left behind. Any other only believes that it leads. */
+/** The leader that reaches a quorum in its term. Any other only believes that it leads. */
 export function heardLeader(film: Film, at: Micros): Server | null {
-  const followers = (server: Server): number =>
-    hearersOf(server, film, at).filter(({ term }) => term <= server.term).length;
-  return (
-    serversAt(film, at).find((server) => server.role === "leader" && followers(server) >= majorityOf(film)) ?? null
-  );
+  const { leader } = valueAt(film.cluster, at);
+  return serversAt(film, at).find(({ id }) => id === leader) ?? null;
 }
 
 /** Those that were made by then, as they stand then. */

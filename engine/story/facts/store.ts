@@ -9,6 +9,8 @@ export type StoreFact =
   /** The last command has this text; its output has these lines, in this order. */
   | { readonly is: "typed"; readonly text: string }
   | { readonly is: "printed"; readonly lines: readonly string[] }
+  /** Any command so far has printed this line. */
+  | { readonly is: "ever-printed"; readonly text: string }
   /** Its value, or null when there is no such key; and the revision that made it so. */
   | { readonly is: "key"; readonly key: string; readonly value: string | null; readonly revision?: number }
   | { readonly is: "compacted"; readonly revision: number }
@@ -32,6 +34,8 @@ export const STORE_JUDGES: Judges<StoreFact> = {
       .map(({ text }) => text)
       .join("\n")
       .includes(lines.join("\n")),
+  "ever-printed": ({ text }, film, at) =>
+    storeAt(film, "lines", at).some((line) => line.stream.startsWith("std") && line.text === text),
   key({ key, value, revision }, film, at) {
     const last = storeAt(film, "changes", at).findLast((change) => change.key === key);
     return (

@@ -16,7 +16,11 @@ export function Sides({ ring }: { readonly ring: Ring }) {
   const grounds = sides.map((side) => {
     const running = side.filter(({ liveness }) => liveness === "running").length;
     const points = side.map(({ id }) => ring.placeOf(id)).map(({ x, y }) => `${x} ${y}`);
-    return { path: `M${points.join("L")}Z`, running, decides: running >= majorityOf(film) };
+    const x = side.reduce((sum, { id }) => sum + ring.placeOf(id).x, 0) / side.length;
+    // Labels stand below the ring. A side without a server down there is labelled in an upper corner.
+    const isHigh = side.every(({ id }) => ring.placeOf(id).y < ring.middle);
+    const corner = isHigh ? (x < ring.placeOf(film.servers[0]?.id ?? "").x - 1 ? "left" : "right") : undefined;
+    return { path: `M${points.join("L")}Z`, x, corner, running, decides: running >= majorityOf(film) };
   });
   return (
     <>
@@ -29,8 +33,9 @@ export function Sides({ ring }: { readonly ring: Ring }) {
         {grounds
           .filter(({ running }) => running > 0)
           .slice(0, 2)
-          .map(({ path, running, decides }) => (
-            <b key={path} data-decides={decides}>
+          .toSorted((a, b) => a.x - b.x)
+          .map(({ path, corner, running, decides }) => (
+            <b key={path} data-decides={decides} data-corner={corner}>
               {words.cluster.side(running, film.servers.length, decides)}
             </b>
           ))}

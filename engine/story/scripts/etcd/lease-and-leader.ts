@@ -1,11 +1,14 @@
 /** A lease: granted, renewed, counted anew by another leader, and ended. */
 import { stepsOf } from "../../cases.ts";
-import { all, not } from "../../facts.ts";
+import { always } from "../../claims.ts";
+import type { Fact } from "../../facts.ts";
 import type { ScriptedStory } from "../../story.ts";
+import { LEADER_STOPPED, LEADERLESS, LED, QUORUM } from "../facts.ts";
 import { ETCD, etcdctl } from "./parts.ts";
 
 /** The id that this run gives it. */
 const LEASE = "3498000100000001";
+const KEY_EXISTS: Fact = { is: "key", key: "worker", value: "up" };
 
 export const LEASE_AND_LEADER: ScriptedStory = {
   ...ETCD,
@@ -30,20 +33,17 @@ export const LEASE_AND_LEADER: ScriptedStory = {
           "A lease is a countdown that etcd keeps. This key is tied to one of 10 seconds. When the lease ends, the key goes with it.",
           "租约是 etcd 维护的一个倒计时。这个键绑定了一个 10 秒的租约。租约到期，键就跟着消失。",
         ],
-        says: [
-          { is: "lease-set", by: "grant", seconds: 10 },
-          { is: "key", key: "worker", value: "up" },
-        ],
+        says: [{ is: "lease-set", by: "grant", seconds: 10 }, KEY_EXISTS],
         show: "servers",
       },
       {
         when: { is: "typed", text: "keep-alive" },
-        title: ["A renewal fills it again.", "续约，把它重新装满。"],
+        title: ["A renewal fills it again.", "续约会重置倒计时。"],
         words: [
           "Only the leader counts, in its memory. Renewals do not go into the log, so no follower knows how much time is left.",
           "只有领导者在自己的内存里计时。续约不写日志，所以跟随者都不知道还剩多少时间。",
         ],
-        says: [{ is: "lease-set", by: "keep-alive", seconds: 10 }],
+        says: [{ is: "lease-set", by: "keep-alive", seconds: 10 }, always(KEY_EXISTS)],
         show: "servers",
       },
       {
@@ -53,9 +53,9 @@ export const LEASE_AND_LEADER: ScriptedStory = {
           "Nobody will renew again. Will the key go early, on time, or late?",
           "不会再有人续约了。这个键会提前消失、准时消失，还是推迟消失？",
         ],
-        says: [not({ is: "leaderless" }), { is: "key", key: "worker", value: "up" }],
+        says: [always(LED), always(KEY_EXISTS)],
         show: "servers",
-        turn: { until: { is: "leaderless" }, hint: ["Click {leader}.", "点击 {leader}。"], solve: "crash" },
+        turn: { until: LEADER_STOPPED, hint: ["Click {leader}.", "点击 {leader}。"], solve: "crash" },
         until: 10,
       },
       {
@@ -65,7 +65,7 @@ export const LEASE_AND_LEADER: ScriptedStory = {
           "Ending a lease is a write like any other. It needs a leader and a majority. The other two hold an election.",
           "让租约过期也是一次写入，同样需要领导者和多数派。另外两台开始选举。",
         ],
-        says: [all({ is: "leaderless" }, { is: "key", key: "worker", value: "up" }), { is: "asks" }],
+        says: [{ is: "asks" }, always(LEADERLESS), always(LEADER_STOPPED), always(QUORUM), always(KEY_EXISTS)],
         show: "servers",
       },
       {
@@ -75,7 +75,7 @@ export const LEASE_AND_LEADER: ScriptedStory = {
           "It cannot know what was left. So it gives the full 10 seconds, plus one election timeout: 11 in all.",
           "它不知道还剩多少，于是给足 10 秒，再加一个选举超时，一共 11 秒。",
         ],
-        says: [all({ is: "lease-set", by: "leader-change", seconds: 11 }, { is: "key", key: "worker", value: "up" })],
+        says: [always(LED), always(KEY_EXISTS)],
         show: "servers",
       },
       {

@@ -1,8 +1,10 @@
 /** One request, through etcd’s API, Raft, the write-ahead log and the store, and back. */
 import { N1, N2, N3 } from "../../../scenario/stories/story.ts";
 import { stepsOf } from "../../cases.ts";
+import { always, never } from "../../claims.ts";
 import { all } from "../../facts.ts";
 import type { ScriptedStory } from "../../story.ts";
+import { leads } from "../facts.ts";
 import { ETCD, etcdctl } from "./parts.ts";
 
 export const ONE_PUT: ScriptedStory = {
@@ -24,7 +26,7 @@ export const ONE_PUT: ScriptedStory = {
           "etcd is a store of keys and values, kept on three servers. etcdctl connects to n3 and calls its API. Then it waits.",
           "etcd 是一个键值存储，数据放在三台服务器上。etcdctl 连上 n3，调用它的 API，然后等待。",
         ],
-        says: [{ is: "reached", stage: "received", who: N3 }],
+        says: [{ is: "reached", stage: "received", who: N3 }, never({ is: "printed", lines: ["OK"] })],
         show: "servers",
       },
       {
@@ -35,11 +37,9 @@ export const ONE_PUT: ScriptedStory = {
           "n3 不会直接改自己的存储。它把 put 交给 Raft，而写入的顺序只由领导者决定。",
         ],
         says: [
-          all(
-            { is: "reached", stage: "forwarded", who: N3 },
-            { is: "leads", who: N1 },
-            { is: "reached", stage: "applied", count: 0 },
-          ),
+          { is: "reached", stage: "forwarded", who: N3 },
+          always(leads(N1)),
+          never({ is: "reached", stage: "applied" }),
         ],
         show: "servers",
       },
@@ -54,6 +54,7 @@ export const ONE_PUT: ScriptedStory = {
           { is: "reached", stage: "durable", who: N1 },
           { is: "sent", kind: "append", to: N2 },
           { is: "sent", kind: "append", to: N3 },
+          always(leads(N1)),
         ],
         show: "servers",
       },
@@ -65,17 +66,14 @@ export const ONE_PUT: ScriptedStory = {
           "每个跟随者都要等条目落盘，才回复“已存下”。此时还没有哪个存储里有这个键。",
         ],
         says: [
-          all(
-            { is: "reached", stage: "durable", count: 3 },
-            { is: "sent", kind: "append-ok" },
-            { is: "reached", stage: "applied", count: 0 },
-          ),
+          all({ is: "reached", stage: "durable", count: 3 }, { is: "sent", kind: "append-ok" }),
+          never({ is: "reached", stage: "applied" }),
         ],
         show: "servers",
       },
       {
         when: { is: "reached", stage: "committed" },
-        title: ["Two disks of three: committed.", "三块磁盘有两块，即为提交。"],
+        title: ["Two of three confirm it: committed.", "三台中两台确认，即为提交。"],
         words: [
           "The first answer is enough. n1 applies the put to its store, as revision 2, and tells the others to do the same.",
           "收到第一个回复就够了。n1 把 put 应用到自己的存储，记为 revision 2，并通知另外两台照做。",
@@ -83,6 +81,8 @@ export const ONE_PUT: ScriptedStory = {
         says: [
           { is: "reached", stage: "applied", who: N1 },
           { is: "key", key: "shop/open", value: "yes", revision: 2 },
+          { is: "acknowledged", who: N1, entry: "put shop/open=yes", count: 2 },
+          always(leads(N1)),
         ],
         show: "servers",
       },

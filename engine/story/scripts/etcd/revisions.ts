@@ -1,10 +1,13 @@
 /** Revisions, reading the past, a transaction, and compaction. */
 import { stepsOf } from "../../cases.ts";
-import { all } from "../../facts.ts";
+import { always, never } from "../../claims.ts";
+import { all, type Fact, not } from "../../facts.ts";
 import type { ScriptedStory } from "../../story.ts";
 import { ETCD, etcdctl } from "./parts.ts";
 
 const TXN = ["txn <<EOF", 'mod("price") = "3"', "", "put price 9", "put sale on", "", "", "EOF"].join("\n");
+const LOWERED: Fact = { is: "key", key: "price", value: "9", revision: 4 };
+const ON_SALE: Fact = { is: "key", key: "sale", value: "on", revision: 4 };
 
 export const REVISIONS: ScriptedStory = {
   ...ETCD,
@@ -53,7 +56,10 @@ export const REVISIONS: ScriptedStory = {
           "Ask for revision 2, and the price is 10 again. A read changes nothing, and gets no number.",
           "指定 revision 2，读到的价格又是 10。读不改变任何东西，也不占用编号。",
         ],
-        says: [all({ is: "printed", lines: ["price", "10"] }, { is: "key", key: "price", value: "12", revision: 3 })],
+        says: [
+          { is: "printed", lines: ["price", "10"] },
+          always({ is: "key", key: "price", value: "12", revision: 3 }),
+        ],
         show: "servers",
       },
       {
@@ -64,11 +70,9 @@ export const REVISIONS: ScriptedStory = {
           "如果价格最后一次修改是在 revision 3，就降价并开始促销。两处修改共用 revision 4，谁也不会只看到其中一处。",
         ],
         says: [
-          all(
-            { is: "printed", lines: ["SUCCESS"] },
-            { is: "key", key: "price", value: "9", revision: 4 },
-            { is: "key", key: "sale", value: "on", revision: 4 },
-          ),
+          all({ is: "printed", lines: ["SUCCESS"] }, LOWERED, ON_SALE),
+          never(all(LOWERED, not(ON_SALE))),
+          never(all(ON_SALE, not(LOWERED))),
         ],
         show: "servers",
       },
@@ -90,11 +94,8 @@ export const REVISIONS: ScriptedStory = {
           "历史会把磁盘占满。在 revision 4 压缩，更早的价格就被丢掉了。同样的读会报错，当前的价格不受影响。",
         ],
         says: [
-          all(
-            { is: "compacted", revision: 4 },
-            { is: "printed", lines: ["required revision has been compacted"] },
-            { is: "key", key: "price", value: "9" },
-          ),
+          all({ is: "compacted", revision: 4 }, { is: "printed", lines: ["required revision has been compacted"] }),
+          always(LOWERED),
         ],
         show: "servers",
         until: 3.3,

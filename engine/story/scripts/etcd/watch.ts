@@ -1,8 +1,10 @@
 /** A watch on a prefix, from a past revision, on a server that lags. */
 import { heal, N1, N2, N3, split } from "../../../scenario/stories/story.ts";
 import { stepsOf } from "../../cases.ts";
+import { always, never } from "../../claims.ts";
 import { all } from "../../facts.ts";
 import type { ScriptedStory } from "../../story.ts";
+import { isolated, QUORUM } from "../facts.ts";
 import { ETCD, etcdctl } from "./parts.ts";
 
 export const WATCH: ScriptedStory = {
@@ -55,6 +57,8 @@ export const WATCH: ScriptedStory = {
             { is: "key", key: "app/mode", value: "night", revision: 5 },
             { is: "key", key: "app/size", value: null, revision: 6 },
           ),
+          always(isolated(N3)),
+          always(QUORUM),
         ],
         show: "servers",
       },
@@ -65,7 +69,10 @@ export const WATCH: ScriptedStory = {
           "Say your program last saw revision 2. It asks n3 for all changes under app/ from 3 on. It gets 3, but not 4: that is another key.",
           "假设你的程序上次看到的是 revision 2。它向 n3 监听 app/ 下从 3 开始的所有修改。它收到了 3，没有 4：那是别的键。",
         ],
-        says: [all({ is: "watched", revisions: [3] }, { is: "printed", lines: ["PUT", "app/size", "8"] })],
+        says: [
+          all({ is: "watched", revisions: [3] }, { is: "printed", lines: ["PUT", "app/size", "8"] }),
+          never({ is: "watched", revisions: [3, 4] }),
+        ],
         show: "servers",
       },
       {
@@ -75,7 +82,7 @@ export const WATCH: ScriptedStory = {
           "n3 cannot tell of what it does not have. The mode is already “night”, and the watcher does not know.",
           "n3 自己都没有的东西，自然无法通知。mode 已经是“night”了，监听的一方却还不知道。",
         ],
-        says: [all({ is: "watched", revisions: [3] }, { is: "key", key: "app/mode", value: "night" })],
+        says: [always({ is: "watched", revisions: [3] }), always({ is: "key", key: "app/mode", value: "night" })],
         show: "servers",
       },
       {
@@ -88,6 +95,7 @@ export const WATCH: ScriptedStory = {
         says: [
           { is: "sent", kind: "append", to: N3 },
           { is: "watched", revisions: [3, 5, 6] },
+          always({ is: "typed", text: "watch" }),
         ],
         show: "servers",
       },
@@ -98,7 +106,7 @@ export const WATCH: ScriptedStory = {
           "Revisions 5 and 6 arrive. That is how programs follow their configuration. Only if the past was compacted must they read it all again.",
           "revision 5 和 6 都到了。程序就是这样订阅配置的。只有当历史已被压缩时，才需要重新读一遍。",
         ],
-        says: [all({ is: "watched", revisions: [3, 5, 6] }, { is: "printed", lines: ["night", "DELETE"] })],
+        says: [always({ is: "watched", revisions: [3, 5, 6] }), { is: "printed", lines: ["night", "DELETE"] }],
         show: "servers",
         until: 1.85,
       },

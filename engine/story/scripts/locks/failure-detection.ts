@@ -1,8 +1,10 @@
 /** A monitor that is wrong both ways. */
 import { SECOND } from "../../../base/units.ts";
 import { A, at, B, C, doing, labOf, LONG, who } from "../../../labs/stories/parts.ts";
-import { all, type Fact, not } from "../../facts.ts";
+import { always, never } from "../../claims.ts";
+import { all, type Fact } from "../../facts.ts";
 import type { Plot, ScriptedStory } from "../../story.ts";
+import { runs } from "../facts.ts";
 import { called, expired, holds, labPlot, onlyThinks, sees } from "./parts.ts";
 
 function monitored(beatEvery: number): Plot {
@@ -43,7 +45,7 @@ export const FAILURE_DETECTION: ScriptedStory = {
           "A and B each keep one, on a lease of 6 seconds, and renew it every 4. The monitor, C, only watches those keys.",
           "A 和 B 各有一个键，租约 6 秒，每 4 秒续约一次。监控程序 C 只需监听这些键。",
         ],
-        says: [all(sees(C, A, B), { is: "lease", who: A, seconds: 6 }, { is: "lease", who: B, seconds: 6 })],
+        says: [all({ is: "lease", who: A, seconds: 6 }, { is: "lease", who: B, seconds: 6 }), always(sees(C, A, B))],
         show: "lock",
       },
       {
@@ -53,9 +55,7 @@ export const FAILURE_DETECTION: ScriptedStory = {
           "A’s renewal never arrives. The next is due in 4 seconds, but the lease has only 2 left.",
           "A 的续约没有送到。下一次在 4 秒之后，租约却只剩 2 秒。",
         ],
-        says: [
-          all(LOST, { is: "left", who: A, seconds: 2 }, { is: "renewed", who: B }, not({ is: "renewed", who: A })),
-        ],
+        says: [all({ is: "left", who: A, seconds: 2 }, { is: "renewed", who: B }), never({ is: "renewed", who: A })],
         show: "lock",
       },
       {
@@ -65,7 +65,7 @@ export const FAILURE_DETECTION: ScriptedStory = {
           "etcd deletes its key and tells C. All the while, A works on as if nothing had happened.",
           "etcd 删除它的键，并通知 C。而 A 一直在照常工作。",
         ],
-        says: [all(onlyThinks(A), { is: "runs", who: A }, sees(C, B))],
+        says: [sees(C, B), always(onlyThinks(A)), always(runs(A))],
         show: "lock",
         pace: [{ to: sees(C, B), seconds: 3 }],
       },
@@ -78,7 +78,10 @@ export const FAILURE_DETECTION: ScriptedStory = {
         ],
         says: [
           { is: "repeats", who: B, word: "keep-alive", seconds: 4 },
-          all(B_DOWN, { is: "left", who: B, seconds: 5 }, sees(C, B), { is: "runs", who: A }),
+          { is: "left", who: B, seconds: 5 },
+          always(B_DOWN),
+          always(sees(C, B)),
+          always(runs(A)),
         ],
         show: "lock",
       },
@@ -89,7 +92,7 @@ export const FAILURE_DETECTION: ScriptedStory = {
           "A missing key does not mean “dead”. It means “not heard from lately”. Whatever you do about it must be safe if the program still runs.",
           "键消失不代表“已死”，只代表“最近没有消息”。无论怎么处置，都要考虑到它可能还在运行。",
         ],
-        says: [all(sees(C), { is: "woken", who: C, count: 2 }, { is: "runs", who: A })],
+        says: [all(sees(C), { is: "woken", who: C, count: 2 }), always(runs(A))],
         show: "lock",
       },
       {
@@ -107,7 +110,9 @@ export const FAILURE_DETECTION: ScriptedStory = {
         ],
         says: [
           { is: "repeats", who: A, word: "keep-alive", seconds: 1.5 },
-          all(LOST, called(A, "keep-alive", 4), holds(A), { is: "woken", count: 0 }),
+          called(A, "keep-alive", 4),
+          always(holds(A)),
+          always({ is: "woken", count: 0 }),
         ],
         show: "lock",
       },
@@ -118,7 +123,12 @@ export const FAILURE_DETECTION: ScriptedStory = {
           "C learns of B’s only when the lease ends. More heartbeats mean fewer false alarms; a shorter lease means earlier news.",
           "要等租约过期，C 才知道 B 宕机了。心跳越勤，误报越少；租约越短，发现越早。",
         ],
-        says: [all(B_DOWN, sees(C, A, B)), all(expired(B), sees(C, A))],
+        says: [
+          all(B_DOWN, sees(C, A, B)),
+          all(expired(B), sees(C, A)),
+          always(B_DOWN),
+          never(all(holds(B), sees(C, A))),
+        ],
         show: "lock",
         until: 17,
       },

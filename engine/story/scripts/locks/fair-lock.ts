@@ -1,6 +1,7 @@
 /** The fair lock of etcd, line by line. */
 import { MS, SECOND } from "../../../base/units.ts";
 import { A, B, C, labOf, who } from "../../../labs/stories/parts.ts";
+import { always, never } from "../../claims.ts";
 import { all, type Fact, not } from "../../facts.ts";
 import type { ScriptedStory } from "../../story.ts";
 import { atStep, believes, called, holds, labPlot, NEVER_TWO, wrote } from "./parts.ts";
@@ -44,7 +45,7 @@ export const FAIR_LOCK: ScriptedStory = {
           "Three programs want one lock. Each makes up a key of its own under the lock’s name, and asks etcd for a lease.",
           "三个程序要同一把锁。它们各自以锁名为前缀起一个独有的键名，再向 etcd 申请租约。",
         ],
-        says: [A, B, C].map((one) => atStep(one, "grant")),
+        says: [atStep(B, "grant"), atStep(C, "grant"), always({ is: "free" })],
         show: "lock",
         pace: [{ to: atStep(A, "put"), seconds: 8 }],
       },
@@ -88,7 +89,12 @@ export const FAIR_LOCK: ScriptedStory = {
           "A writes the file. B and C do not keep asking for the lock. They only renew.",
           "A 写文件。B 和 C 不用反复抢锁，只管续约。",
         ],
-        says: [all(wrote(A), called(B, "keep-alive", 2), not(called(B, "get", 2)), not(called(C, "get", 2)))],
+        says: [
+          all(wrote(A), called(B, "keep-alive", 2)),
+          always(holds(A)),
+          never(called(B, "get", 2)),
+          never(called(C, "get", 2)),
+        ],
         show: "lock",
       },
       {
@@ -98,7 +104,7 @@ export const FAIR_LOCK: ScriptedStory = {
           "A ends its lease, and its key goes with it. etcd tells B. C sleeps on.",
           "A 撤销租约，它的键随之删除。etcd 通知 B，C 不受打扰。",
         ],
-        says: [all(not(holds(A)), { is: "woken", who: B, count: 1 }, { is: "woken", who: C, count: 0 })],
+        says: [all(not(holds(A)), { is: "woken", who: B, count: 1 }), always({ is: "woken", who: C, count: 0 })],
         show: "lock",
         pace: [{ to: atStep(B, "read"), seconds: 7 }],
       },
@@ -120,7 +126,7 @@ export const FAIR_LOCK: ScriptedStory = {
           "A, B, C: nobody was overtaken. etcd’s own Lock works this way, so you need not write it yourself.",
           "A、B、C，没有谁被插队。etcd 自带的 Lock 就是这个原理，不必自己实现。",
         ],
-        says: [all({ is: "served", order: [A, B, C] }, NEVER_TWO)],
+        says: [{ is: "served", order: [A, B, C] }, NEVER_TWO],
         show: "lock",
         until: 9,
       },

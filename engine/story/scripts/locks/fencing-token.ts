@@ -2,9 +2,11 @@
 import { SECOND } from "../../../base/units.ts";
 import { RESOURCE } from "../../../labs/config.ts";
 import { A, at, B, doing, labOf, LONG, who } from "../../../labs/stories/parts.ts";
-import { all, type Fact, not } from "../../facts.ts";
+import { always, never } from "../../claims.ts";
+import { all, type Fact } from "../../facts.ts";
 import type { ScriptedStory } from "../../story.ts";
-import { atStep, believes, expired, holds, labPlot, NEVER_TWO, waits, wrote } from "./parts.ts";
+import { down } from "../facts.ts";
+import { atStep, believes, expired, holds, labPlot, NEVER_TWO, NO_LOST_UPDATE, waits, wrote } from "./parts.ts";
 
 const LAB = labOf("etcd-fair", "mended", [who(0, { writes: [1.5 * SECOND] }), who(0.5)], {
   ...LONG,
@@ -36,7 +38,7 @@ export const FENCING_TOKEN: ScriptedStory = {
           "Before each write it checks that its time has not run out. Is that enough?",
           "每次写入之前，它都先确认租约没有过期。这样够了吗？",
         ],
-        says: [all(holds(A), waits(B)), atStep(A, "check")],
+        says: [all(holds(A), waits(B)), atStep(A, "check"), always(holds(A))],
         show: "lock",
       },
       {
@@ -46,7 +48,7 @@ export const FENCING_TOKEN: ScriptedStory = {
           "A sends it in good time, and then crashes. But a network can hold a message back for seconds.",
           "A 及时发出了写入，随后宕机。可是消息可能在网络里耽搁好几秒。",
         ],
-        says: [all(ON_ITS_WAY, holds(A)), all(ON_ITS_WAY, { is: "down", who: A })],
+        says: [holds(A), down(A), always(ON_ITS_WAY)],
         show: "lock",
       },
       {
@@ -56,7 +58,7 @@ export const FENCING_TOKEN: ScriptedStory = {
           "A’s time is up, and B writes the file. The lock has done its job: there were never two owners.",
           "A 的租约过期，B 写了文件。锁没有失职：从未出现过两个持有者。",
         ],
-        says: [all(holds(B), wrote(B), NEVER_TWO)],
+        says: [all(holds(B), wrote(B)), NEVER_TWO],
         show: "lock",
         pace: [{ to: wrote(B), seconds: 7 }],
       },
@@ -67,7 +69,7 @@ export const FENCING_TOKEN: ScriptedStory = {
           "The file knows nothing of locks, and takes it. B’s update is lost. No check inside A could have stopped that.",
           "文件不知道锁的存在，照单全收。B 的更新丢了。A 自己再怎么检查也拦不住。",
         ],
-        says: [all({ is: "lost-update" }, { is: "down", who: A }, NEVER_TWO)],
+        says: [{ is: "lost-update" }, always(down(A)), NEVER_TWO],
         show: "lock",
       },
       {
@@ -93,7 +95,7 @@ export const FENCING_TOKEN: ScriptedStory = {
           "B writes with 3. From now on the file takes nothing lower.",
           "B 带着 3 号写入。从此，更小的编号文件一概不收。",
         ],
-        says: [all({ is: "token", who: B, token: "3" }, wrote(B))],
+        says: [all({ is: "token", who: B, token: "3" }, wrote(B)), never(wrote(A))],
         show: "lock",
         pace: [{ to: wrote(B), seconds: 3 }],
       },
@@ -104,7 +106,7 @@ export const FENCING_TOKEN: ScriptedStory = {
           "2 is less than 3, so B’s update stays. It takes no clock, only storage that compares two numbers as it writes.",
           "2 小于 3，B 的更新保住了。这不依赖任何时钟，只要存储端在写入的同时比较两个数。",
         ],
-        says: [all({ is: "refused", who: A }, wrote(B), not({ is: "lost-update" }))],
+        says: [always(wrote(B)), NO_LOST_UPDATE],
         show: "lock",
         pace: [{ to: 9.01, seconds: 7 }],
       },

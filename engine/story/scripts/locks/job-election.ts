@@ -1,9 +1,11 @@
 /** An election among programs is a lock by another name. */
 import { SECOND } from "../../../base/units.ts";
 import { A, at, B, labOf, LONG, SERVERS, who } from "../../../labs/stories/parts.ts";
+import { always, never } from "../../claims.ts";
 import { all, type Fact, not } from "../../facts.ts";
 import type { ScriptedStory } from "../../story.ts";
-import { believes, cut, expired, holds, labPlot, NEVER_TWO, onlyThinks, waits, wrote } from "./parts.ts";
+import { runs } from "../facts.ts";
+import { believes, cut, expired, holds, labPlot, NEVER_TWO, onlyThinks, OVERLAP, waits, wrote } from "./parts.ts";
 
 function candidates(ownDeadline: boolean) {
   const figures = { ...LONG, ttl: 5 * SECOND, beatFirst: 0, beatEvery: 1.5 * SECOND, ownDeadline };
@@ -34,7 +36,7 @@ export const JOB_ELECTION: ScriptedStory = {
           "It writes a report every 3 seconds. To be elected, a program puts a key with a lease into etcd. The oldest key wins: A’s.",
           "任务每 3 秒写一次报表。参选的程序向 etcd 写入一个带租约的键，最早的键当选，也就是 A。",
         ],
-        says: [all(holds(A), wrote(A), { is: "lease", who: A, seconds: 5 })],
+        says: [all(holds(A), wrote(A), { is: "lease", who: A, seconds: 5 }), always(holds(A))],
         show: "lock",
       },
       {
@@ -44,17 +46,18 @@ export const JOB_ELECTION: ScriptedStory = {
           "It watches A’s key. Servers vote for their leader, but programs only queue. This election is a lock by another name.",
           "它监听 A 的键。这和服务器选领导者不同，没有人投票：选主其实就是一把锁。",
         ],
-        says: [all({ is: "watches", who: B, whom: A }, { is: "next", who: B })],
+        says: [all({ is: "watches", who: B, whom: A }, { is: "next", who: B }), always(holds(A)), never(believes(B))],
         show: "lock",
       },
       {
         when: 3.5,
         title: ["Make both think they are in charge.", "让两个程序都认为自己是主。"],
         words: ["Do something to A. Not every fault will do.", "对 A 做点什么。不是每种故障都管用。"],
-        says: [all(believes(A), holds(A))],
+        says: [always(believes(A)), always(holds(A))],
         show: "lock",
         turn: {
           until: SILENCED,
+          goal: OVERLAP,
           hint: [
             "A must stay alive, but unheard. Freeze it, or cut it off.",
             "要让 A 活着，却发不出消息：让它停顿，或者隔离它。",
@@ -69,7 +72,7 @@ export const JOB_ELECTION: ScriptedStory = {
           "No renewal arrives, and the lease drains. To the servers, this is just what a crash looks like.",
           "续约不再送达，租约一点点耗尽。在服务器看来，这和宕机没有两样。",
         ],
-        says: [all(SILENCED, holds(A)), expired(A)],
+        says: [always(SILENCED), holds(A), expired(A)],
         show: "lock",
       },
       {
@@ -79,7 +82,7 @@ export const JOB_ELECTION: ScriptedStory = {
           "etcd knows only one boss at any time. But it cannot stop the old one, so the job can run twice.",
           "任何时刻，etcd 都只认一个主。但它无法叫停原来的那个，任务就可能跑两份。",
         ],
-        says: [all({ is: "overlap" }, holds(B), onlyThinks(A))],
+        says: [always(holds(B)), always(onlyThinks(A))],
         show: "lock",
       },
       {
@@ -95,7 +98,7 @@ export const JOB_ELECTION: ScriptedStory = {
           "It is cut off. Its lease lasts 5 seconds, and it counts them from when it sent the last renewal that was answered.",
           "它被隔离了。租约是 5 秒，它从最后一次得到答复的续约发出时算起。",
         ],
-        says: [all(CUT_OFF, believes(A), { is: "lease", who: A, seconds: 5 })],
+        says: [{ is: "lease", who: A, seconds: 5 }, always(CUT_OFF), always(runs(A))],
         show: "lock",
       },
       {
@@ -105,7 +108,7 @@ export const JOB_ELECTION: ScriptedStory = {
           "For a moment nobody runs the job, and never both. A frozen program cannot stop itself, though. Against that, writes still need a fencing token.",
           "有一小会儿没人跑任务，但从未同时跑。不过停顿的程序没法叫停自己，所以写入仍然需要 fencing token。",
         ],
-        says: [all(not(believes(A)), not(believes(B))), all(believes(B), NEVER_TWO)],
+        says: [all(not(believes(A)), not(believes(B))), believes(B), always(runs(A)), never(believes(A)), NEVER_TWO],
         show: "lock",
         pace: [{ to: believes(B), seconds: 5 }],
       },

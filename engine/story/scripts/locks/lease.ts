@@ -1,8 +1,10 @@
 /** Why a lock expires, and what its length costs either way. */
 import { MS, SECOND } from "../../../base/units.ts";
 import { A, at, B, labOf, LONG, who } from "../../../labs/stories/parts.ts";
-import { all, type Fact, not } from "../../facts.ts";
+import { always, never } from "../../claims.ts";
+import { all, type Fact } from "../../facts.ts";
 import type { ScriptedStory } from "../../story.ts";
+import { frozen, runs } from "../facts.ts";
 import { believes, called, expired, holds, labPlot, NEVER_TWO, onlyThinks, waits, wrote } from "./parts.ts";
 
 const lab = (ttl: number, beatEvery: number) =>
@@ -34,7 +36,7 @@ export const LEASE: ScriptedStory = {
           "A gets it for 10 seconds. That is a lease. The green level in its card is the time that is left.",
           "A 可以用 10 秒，这就是租约。卡片里的绿色水位是剩余的时间。",
         ],
-        says: [all(holds(A), { is: "lease", who: A, seconds: 10 })],
+        says: [{ is: "lease", who: A, seconds: 10 }, always(holds(A))],
         show: "lock",
       },
       {
@@ -47,6 +49,8 @@ export const LEASE: ScriptedStory = {
         says: [
           { is: "renewed", who: A },
           { is: "repeats", who: A, word: "keep-alive", seconds: 3 },
+          always(holds(A)),
+          always(runs(A)),
         ],
         show: "lock",
         pace: [{ to: { is: "renewed", who: A }, seconds: 2 }],
@@ -58,7 +62,7 @@ export const LEASE: ScriptedStory = {
           "It had no chance to give the lock back. Without a lease, B would wait for ever.",
           "它来不及释放锁。要是没有租约，B 就得永远等下去。",
         ],
-        says: [all(DEAD, holds(A), waits(B), { is: "left", who: A, seconds: 9 })],
+        says: [{ is: "left", who: A, seconds: 9 }, always(DEAD), always(holds(A)), always(waits(B))],
         show: "lock",
       },
       {
@@ -68,7 +72,7 @@ export const LEASE: ScriptedStory = {
           "They hear nothing from A. Is it dead, slow or cut off? From outside, all three look the same.",
           "它们收不到 A 的消息。是宕机、变慢，还是断网？从外面看，三者没有区别。",
         ],
-        says: [all(DEAD, holds(A), not(called(A, "keep-alive", 3)))],
+        says: [always(DEAD), always(holds(A)), never(called(A, "keep-alive", 3))],
         show: "lock",
       },
       {
@@ -78,7 +82,7 @@ export const LEASE: ScriptedStory = {
           "The servers free the lock by themselves. But for some 9 seconds, no work was done.",
           "服务器自行释放了锁。但有大约 9 秒，谁也没在干活。",
         ],
-        says: [all(expired(A), holds(B), wrote(B), NEVER_TWO)],
+        says: [all(expired(A), holds(B), wrote(B)), { is: "idled", seconds: 9 }, NEVER_TWO],
         show: "lock",
         pace: [{ to: believes(B), seconds: 3 }],
       },
@@ -95,10 +99,7 @@ export const LEASE: ScriptedStory = {
           "A crash would now cost little. But A does not crash. It only freezes for 3 seconds.",
           "这样宕机的代价就小了。可 A 并没有宕机，只是停顿了 3 秒。",
         ],
-        says: [
-          { is: "lease", who: A, seconds: 2 },
-          { is: "frozen", who: A },
-        ],
+        says: [{ is: "lease", who: A, seconds: 2 }, all(frozen(A), expired(A)), never(DEAD)],
         show: "lock",
       },
       {
@@ -108,7 +109,7 @@ export const LEASE: ScriptedStory = {
           "Now both think they have it. A long lease means long waits; a short one, more false alarms. No length replaces a fence.",
           "现在两个程序都认为锁在自己手里。租约长，等得久；租约短，误判多。无论多长，都代替不了 fencing token。",
         ],
-        says: [all({ is: "overlap" }, onlyThinks(A)), { is: "runs", who: A }],
+        says: [all({ is: "overlap" }, onlyThinks(A)), { is: "runs", who: A }, never(DEAD)],
         show: "lock",
         pace: [{ to: 5, seconds: 9 }],
       },

@@ -5,7 +5,8 @@ import { A, B, C, N1, N2 } from "../../../labs/stories/parts.ts";
 import { SYSTEMS_KIT } from "../../../scenario/systems.ts";
 import type { Command } from "../../../sim/command.ts";
 import { layOut } from "../../chapter.ts";
-import { type Fact, firstAt } from "../../facts.ts";
+import { type Fact, firstAt, not } from "../../facts.ts";
+import { unrecordedIn } from "../../recorded.ts";
 import { shoot } from "../../shoot.ts";
 import type { ScriptedStory } from "../../story.ts";
 import { FAILURE_DETECTION } from "./failure-detection.ts";
@@ -67,13 +68,20 @@ it.each<[string, ScriptedStory, Fact[]]>([
       { is: "unreachable", who: A },
     ],
   ],
-  ["a list", FAILURE_DETECTION, [{ is: "overlap" }, sees(C, A), onlyThinks(B), { is: "writing", who: A }]],
-  ["a count", VERSION_COLUMN, [{ is: "overlapped" }, { is: "row", value: "2", version: 2 }, onlyThinks(B)]],
+  ["a list", FAILURE_DETECTION, [sees(C, A), onlyThinks(B), { is: "renewed", who: A }]],
+  ["a count", VERSION_COLUMN, [{ is: "row", value: "2", version: 2 }, onlyThinks(B)]],
 ])("what is not so of %s is never found", (_, story, facts) => {
   const film = shoot(SYSTEMS_KIT, story);
+  expect(facts.flatMap((fact) => unrecordedIn(fact, film))).toEqual([]);
   expect(facts.filter((fact) => firstAt(fact, film, 0) !== null)).toEqual([]);
 });
 
-it("the film of fifty programs stays small", () => {
-  expect(JSON.stringify(shoot(SYSTEMS_KIT, THUNDERING_HERD)).length).toBeLessThan(300_000);
+it("the film of fifty programs stays small, and what it omits is known", () => {
+  const film = shoot(SYSTEMS_KIT, THUNDERING_HERD);
+  expect(JSON.stringify(film).length).toBeLessThan(300_000);
+  expect(unrecordedIn(not(called(A, "create")), film)).toEqual([called(A, "create")]);
+});
+
+it("an overlap cannot be claimed or denied where there is no lock", () => {
+  expect(unrecordedIn({ is: "overlapped" }, shoot(SYSTEMS_KIT, VERSION_COLUMN))).toHaveLength(1);
 });

@@ -3,6 +3,7 @@ import type { LabConfig } from "../../../labs/config.ts";
 import type { StoryStep } from "../../../labs/story-data.ts";
 import { labRunConfig } from "../../../scenario/labs.ts";
 import type { Command, ProcessId } from "../../../sim/command.ts";
+import { never } from "../../claims.ts";
 import { all, type Fact, not } from "../../facts.ts";
 import type { Plot } from "../../story.ts";
 
@@ -30,4 +31,6 @@ export const atStep = (who: ProcessId, step: string): Fact => ({ is: "before", w
 export const called = (who: ProcessId, word: string, count = 1): Fact => ({ is: "called", who, word, count });
 export const sees = (who: ProcessId, ...whom: ProcessId[]): Fact => ({ is: "sees", who, whom });
 export const onlyThinks = (who: ProcessId): Fact => all(believes(who), not(holds(who)));
-export const NEVER_TWO: Fact = not({ is: "overlapped" });
+export const OVERLAP: Fact = { is: "overlap" };
+export const NEVER_TWO = never<Fact>({ is: "overlapped" });
+export const NO_LOST_UPDATE = never<Fact>({ is: "lost-update" });

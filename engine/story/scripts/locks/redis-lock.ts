@@ -2,9 +2,11 @@
 import { SECOND } from "../../../base/units.ts";
 import { A, at, B, labOf, LONG, N1, N2, N3, who } from "../../../labs/stories/parts.ts";
 import type { ProcessId } from "../../../sim/command.ts";
+import { always, never } from "../../claims.ts";
 import { all, not } from "../../facts.ts";
 import type { ScriptedStory } from "../../story.ts";
-import { believes, called, cut, expired, holds, labPlot, onlyThinks, waits } from "./parts.ts";
+import { runs } from "../facts.ts";
+import { believes, called, cut, expired, holds, labPlot, onlyThinks, OVERLAP, waits } from "./parts.ts";
 
 const [N4, N5] = ["n4" as ProcessId, "n5" as ProcessId];
 const FIGURES = { ...LONG, ttl: 30 * SECOND, beatFirst: null, retry: 1 * SECOND };
@@ -48,17 +50,27 @@ export const REDIS_LOCK: ScriptedStory = {
           "Redis answers without waiting for its replica. Here their link is down, so only n1 has the key. It turns B away.",
           "Redis 不等副本确认就答复。此刻主从之间的连接断了，只有 n1 存有这个键。它拒绝了 B。",
         ],
-        says: [all({ is: "kept", who: A, on: [N1] }, { is: "unreachable", who: N2, from: N1 }, waits(B))],
+        says: [
+          always({ is: "kept", who: A, on: [N1] }),
+          always({ is: "unreachable", who: N2, from: N1 }),
+          never(believes(B)),
+        ],
         show: "lock",
       },
       {
         when: 3,
         title: ["Get B the lock too.", "让 B 也拿到锁。"],
         words: ["Leave A alone. One fault is enough.", "不用动 A，一个故障就够了。"],
-        says: [holds(A), { is: "primary", who: N1 }],
+        says: [
+          always({ is: "kept", who: A, on: [N1] }),
+          always({ is: "primary", who: N1 }),
+          always({ is: "unreachable", who: N2, from: N1 }),
+          always(runs(N2)),
+        ],
         show: "lock",
         turn: {
           until: NO_PRIMARY,
+          goal: OVERLAP,
           hint: ["Only n1 knows of A’s lock. Click it.", "只有 n1 知道 A 的锁。点击它。"],
           solve: { type: "crash", process: N1 },
         },
@@ -70,7 +82,7 @@ export const REDIS_LOCK: ScriptedStory = {
           "A sentinel notices that n1 is silent, and promotes n2. As far as n2 knows, the lock is free.",
           "哨兵发现 n1 没有响应，把 n2 提升为主节点。在 n2 看来，锁无人持有。",
         ],
-        says: [all({ is: "primary", who: N2 }, { is: "free" })],
+        says: [all({ is: "primary", who: N2 }, { is: "free" }), never(runs(N1))],
         show: "lock",
       },
       {
@@ -80,7 +92,7 @@ export const REDIS_LOCK: ScriptedStory = {
           "Both were told yes. etcd and ZooKeeper answer only once a majority has the lock on disk, so their next leader knows it.",
           "两个程序都被告知加锁成功。etcd 和 ZooKeeper 要等多数派落盘才答复，所以新的领导者一定知道这把锁。",
         ],
-        says: [all({ is: "overlap" }, holds(B), not(expired(A)))],
+        says: [holds(B), always(OVERLAP), never(expired(A))],
         show: "lock",
       },
       {
@@ -114,7 +126,7 @@ export const REDIS_LOCK: ScriptedStory = {
           "It had the key only in memory. A is down to two servers, and does not know.",
           "这个键只在它的内存里。A 只剩两台，自己却不知道。",
         ],
-        says: [all({ is: "runs", who: N3 }, { is: "kept", who: A, on: [N1, N2] }, onlyThinks(A))],
+        says: [all({ is: "runs", who: N3 }, { is: "kept", who: A, on: [N1, N2] }, onlyThinks(A)), always(believes(A))],
         show: "lock",
       },
       {
@@ -124,7 +136,7 @@ export const REDIS_LOCK: ScriptedStory = {
           "A majority works only if servers remember. They must sync every write to disk, or stay down until all their locks have expired.",
           "服务器不忘事，多数派才管用。要么每次写入都落盘，要么等所有的锁过期之后再重启。",
         ],
-        says: [all({ is: "overlap" }, { is: "kept", who: B, on: [N3, N4, N5] })],
+        says: [all({ is: "overlap" }, { is: "kept", who: B, on: [N3, N4, N5] }), always(OVERLAP)],
         show: "lock",
       },
     ],

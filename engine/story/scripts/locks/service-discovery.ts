@@ -1,8 +1,10 @@
 /** A list of who serves, and one that drops out of it for good. */
 import { SECOND } from "../../../base/units.ts";
 import { A, at, B, C, labOf, LONG, SERVERS, who } from "../../../labs/stories/parts.ts";
+import { always, never } from "../../claims.ts";
 import { all, type Fact, not } from "../../facts.ts";
 import type { Plot, ScriptedStory } from "../../story.ts";
+import { runs } from "../facts.ts";
 import { believes, called, cut, expired, holds, labPlot, onlyThinks, sees, waits } from "./parts.ts";
 
 function services(variant: string): Plot {
@@ -69,7 +71,7 @@ export const SERVICE_DISCOVERY: ScriptedStory = {
           "Its renewals do not arrive, so its lease ends and its key goes. C is left with B. So far, all is as intended.",
           "续约送不到，租约过期，键被删除。C 的列表里只剩 B。到这里，一切都符合预期。",
         ],
-        says: [all(CUT_OFF, expired(A), sees(C, B))],
+        says: [all(expired(A), sees(C, B)), always(CUT_OFF)],
         show: "lock",
       },
       {
@@ -79,7 +81,7 @@ export const SERVICE_DISCOVERY: ScriptedStory = {
           "It renews a lease that no longer exists, and never reads the answer. A is healthy, and nobody will find it.",
           "它还在给一份已经不存在的租约续约，而且从不看答复。A 运行正常，却再也没人找得到它。",
         ],
-        says: [all(onlyThinks(A), { is: "runs", who: A }, sees(C, B), called(A, "keep-alive", 4))],
+        says: [called(A, "keep-alive", 4), always(onlyThinks(A)), always(runs(A)), always(sees(C, B)), never(CUT_OFF)],
         show: "lock",
         until: 14,
       },
@@ -96,7 +98,7 @@ export const SERVICE_DISCOVERY: ScriptedStory = {
           "A is off the list again. But this A reads what etcd answers to each renewal.",
           "A 又从列表中消失了。但这一次，它会查看每次续约的答复。",
         ],
-        says: [all(CUT_OFF, onlyThinks(A), sees(C, B))],
+        says: [all(CUT_OFF, onlyThinks(A), sees(C, B)), never(holds(A))],
         show: "lock",
       },
       {
@@ -106,7 +108,7 @@ export const SERVICE_DISCOVERY: ScriptedStory = {
           "It takes a new one, and writes its key again. C sees both. Registering is a loop, not a step at start-up.",
           "它申请新租约，重新写入键。C 又看到了两个实例。注册是一个循环，不是启动时做一次就完。",
         ],
-        says: [all({ is: "knows", who: A, name: "registered", value: "2" }, sees(C, A, B))],
+        says: [all({ is: "knows", who: A, name: "registered", value: "2" }, sees(C, A, B)), always(runs(A))],
         show: "lock",
         pace: [{ to: sees(C, A, B), seconds: 5 }],
       },

@@ -2,6 +2,7 @@
 import { MS, SECOND } from "../../../base/units.ts";
 import { A, at, B, C, labOf, who } from "../../../labs/stories/parts.ts";
 import { processIds } from "../../../sim/command.ts";
+import { always, never } from "../../claims.ts";
 import { all, type Fact, not } from "../../facts.ts";
 import type { Plot, ScriptedStory } from "../../story.ts";
 import { believes, holds, labPlot, NEVER_TWO, waits } from "./parts.ts";
@@ -57,7 +58,10 @@ export const THUNDERING_HERD: ScriptedStory = {
           "That is A. The other 49 do the obvious thing: they ask to be told whenever the list changes.",
           "也就是 A。其余 49 个用了最直接的办法：监听整个列表，一有变化就通知自己。",
         ],
-        says: [all(holds(A), ...FIFTY.slice(1).map((one): Fact => ({ is: "watches", who: one, whom: "all" })))],
+        says: [
+          all(holds(A), ...FIFTY.slice(1).map((one): Fact => ({ is: "watches", who: one, whom: "all" }))),
+          always(holds(A)),
+        ],
         show: "lock",
       },
       {
@@ -89,7 +93,7 @@ export const THUNDERING_HERD: ScriptedStory = {
           "The lock was right throughout, only wasteful. Twice the programs would make four times the wake-ups. That is the herd effect.",
           "锁始终没有出错，只是太浪费。程序多一倍，唤醒就是四倍。这就是惊群效应。",
         ],
-        says: [all(woken(1_225), NEVER_TWO)],
+        says: [always(woken(1_225)), NEVER_TWO],
         show: "lock",
       },
       {
@@ -105,7 +109,12 @@ export const THUNDERING_HERD: ScriptedStory = {
           "B watches A’s, C watches B’s, and so on. When A leaves, only B wakes up.",
           "B 监听 A 的，C 监听 B 的，依此类推。A 离开时，只有 B 被唤醒。",
         ],
-        says: [{ is: "watches", who: B, whom: A }, { is: "watches", who: C, whom: B }, all(believes(B), woken(1))],
+        says: [
+          { is: "watches", who: B, whom: A },
+          { is: "watches", who: C, whom: B },
+          all(believes(B), woken(1)),
+          never(woken(2)),
+        ],
         show: "lock",
       },
       {
@@ -115,7 +124,7 @@ export const THUNDERING_HERD: ScriptedStory = {
           "The same fifty get the lock in the same order, and nobody is woken in vain.",
           "还是这五十个，还是这个顺序，没有谁被白白叫醒。",
         ],
-        says: [all(ALL_SERVED, woken(49), NEVER_TWO)],
+        says: [all(ALL_SERVED, woken(49)), NEVER_TWO],
         show: "lock",
         pace: [{ to: ALL_SERVED, seconds: 9 }],
         until: 5.3,

@@ -1,7 +1,8 @@
 /** One key, made by whoever finds it missing. */
 import { SECOND } from "../../../base/units.ts";
 import { A, B, C, labOf, who } from "../../../labs/stories/parts.ts";
-import { all, not } from "../../facts.ts";
+import { always, never } from "../../claims.ts";
+import { all } from "../../facts.ts";
 import type { ScriptedStory } from "../../story.ts";
 import { atStep, believes, called, done, holds, labPlot, NEVER_TWO, waits } from "./parts.ts";
 
@@ -38,7 +39,7 @@ export const TRANSACTION_LOCK: ScriptedStory = {
           "Whoever creates it has the lock. If A and B first looked and then wrote, both could find it missing, and both would write.",
           "谁创建了它，锁就归谁。如果 A 和 B 先查再写，就可能都发现键不存在，于是都去写。",
         ],
-        says: [all({ is: "free" }, atStep(A, "grant"), atStep(B, "grant"))],
+        says: [all(atStep(A, "grant"), atStep(B, "grant")), always({ is: "free" })],
         show: "lock",
         pace: [{ to: called(A, "txn"), seconds: 9 }],
       },
@@ -49,7 +50,7 @@ export const TRANSACTION_LOCK: ScriptedStory = {
           "Each sends a transaction: “If the key does not exist, create it with my lease. Otherwise tell me whose it is.”",
           "各自发送一个事务：“如果键不存在，就带上我的租约创建它；否则告诉我它是谁的。”",
         ],
-        says: [all(called(A, "txn"), called(B, "txn"), { is: "free" })],
+        says: [called(B, "txn"), always({ is: "free" })],
         show: "lock",
         pace: [{ to: holds(A), seconds: 9 }],
       },
@@ -60,7 +61,7 @@ export const TRANSACTION_LOCK: ScriptedStory = {
           "etcd runs transactions one after the other. A’s creates the key. B’s comes a moment later, and finds it there.",
           "etcd 逐个执行事务。A 的事务创建了键；B 的晚了一瞬，发现键已经存在。",
         ],
-        says: [all(believes(A), waits(B), { is: "knows", who: B, name: "holder", value: A })],
+        says: [all(believes(A), waits(B), { is: "knows", who: B, name: "holder", value: A }), never(believes(B))],
         show: "lock",
         pace: [{ to: waits(B), seconds: 7 }],
       },
@@ -71,7 +72,7 @@ export const TRANSACTION_LOCK: ScriptedStory = {
           "It sleeps for 2 seconds and asks again. Nothing in etcd says that B is waiting.",
           "它休眠 2 秒，再问一次。etcd 里没有任何记录表明 B 在等。",
         ],
-        says: [all({ is: "repeats", who: B, word: "txn", seconds: 2 }, waits(B), { is: "in-line", count: 1 })],
+        says: [all({ is: "repeats", who: B, word: "txn", seconds: 2 }, waits(B)), always({ is: "in-line", count: 1 })],
         show: "lock",
       },
       {
@@ -81,17 +82,17 @@ export const TRANSACTION_LOCK: ScriptedStory = {
           "A ends its lease, and the key goes with it. The lock is free, but nobody tells B.",
           "A 撤销租约，键随之删除。锁空出来了，却没有人通知 B。",
         ],
-        says: [all({ is: "free" }, done(A), atStep(B, "pause"), { is: "woken", count: 0 })],
+        says: [all(done(A), atStep(B, "pause")), always({ is: "free" }), always({ is: "woken", count: 0 })],
         show: "lock",
       },
       {
         when: called(C, "txn"),
         title: ["C walks in and takes it.", "C 刚来就把锁拿走了。"],
         words: [
-          "B has waited for 3 seconds, C not at all. With enough newcomers, B might never get its turn.",
-          "B 等了 3 秒，C 一点没等。如果不断有新来的，B 可能永远轮不上。",
+          "B has waited from the start, C not at all. With enough newcomers, B might never get its turn.",
+          "B 从一开始就在等，C 一点没等。如果不断有新来的，B 可能永远轮不上。",
         ],
-        says: [all(holds(C), waits(B), not(called(C, "txn", 2)))],
+        says: [all(holds(C), waits(B)), never(called(C, "txn", 2))],
         show: "lock",
         pace: [{ to: believes(C), seconds: 4 }],
       },
@@ -102,7 +103,7 @@ export const TRANSACTION_LOCK: ScriptedStory = {
           "B gets the lock at its fifth try. Take this lock when rivals are few, or when a loser can simply skip the job.",
           "B 试到第五次才拿到锁。竞争不多，或者没抢到就可以不做时，用这种锁正合适。",
         ],
-        says: [all({ is: "served", order: [A, C, B] }, NEVER_TWO, called(B, "txn", 5), not(called(B, "txn", 6)))],
+        says: [all({ is: "served", order: [A, C, B] }, called(B, "txn", 5)), never(called(B, "txn", 6)), NEVER_TWO],
         show: "lock",
       },
     ],

@@ -1,8 +1,11 @@
 /** The story that the site opens with. */
 import { A, B } from "../../../labs/stories/parts.ts";
 import { caseNamed } from "../../cases.ts";
-import type { Fact } from "../../facts.ts";
+import { always, never } from "../../claims.ts";
+import { all, type Fact } from "../../facts.ts";
 import type { ScriptedStory } from "../../story.ts";
+import { frozen, LEADER_STOPPED, LED } from "../facts.ts";
+import { believes, holds, NO_LOST_UPDATE, OVERLAP, wrote } from "./parts.ts";
 
 const A_DOUBTS: Fact = { is: "not", fact: { is: "believes", who: A } };
 
@@ -24,13 +27,9 @@ export const TWO_OWNERS: ScriptedStory = {
         ],
         note: [
           "Point at the green level: it is the time that A has left. Without an expiry, a dead holder would block everybody for ever.",
-          "指一下绿色的液面：那是 A 剩下的时间。如果锁不会过期，持有者一死，所有人就得永远等下去。",
+          "指一下绿色的水位：那是 A 剩下的时间。如果锁不会过期，持有者一死，所有人就得永远等下去。",
         ],
-        says: [
-          { is: "holds", who: A },
-          { is: "lease", who: A, seconds: 15 },
-          { is: "next", who: B },
-        ],
+        says: [always(holds(A)), { is: "lease", who: A, seconds: 15 }, { is: "next", who: B }, never(believes(B))],
         show: "lock",
       },
       {
@@ -38,16 +37,13 @@ export const TWO_OWNERS: ScriptedStory = {
         title: ["A freezes just before it writes.", "A 正要写入，整个进程停顿了。"],
         words: [
           "A long garbage collection can do that. Frozen, it cannot renew.",
-          "比如一次很长的 GC。续约线程（看门狗）也停了，没法续约。",
+          "比如一次很长的 GC。续约线程也停了，没法续约。",
         ],
         note: [
           "Ask the room: how could the servers tell a frozen program from a dead one? They cannot.",
           "问问听众：服务器怎么区分停顿的程序和已经死掉的程序？分不清。",
         ],
-        says: [
-          { is: "before", who: A, step: "write" },
-          { is: "holds", who: A },
-        ],
+        says: [always(frozen(A)), always({ is: "before", who: A, step: "write" }), always(holds(A))],
         show: "lock",
       },
       {
@@ -58,12 +54,7 @@ export const TWO_OWNERS: ScriptedStory = {
           "Read both cards aloud: they say the same. Nothing here has a bug.",
           "把两张卡片都念一遍：说的是同一句话。这里没有任何 bug。",
         ],
-        says: [
-          {
-            is: "all",
-            facts: [{ is: "holds", who: B }, { is: "wrote", who: B }, { is: "overlap" }, { is: "frozen", who: A }],
-          },
-        ],
+        says: [all(holds(B), wrote(B), OVERLAP), always(frozen(A)), always(believes(A))],
         show: "lock",
         pace: [{ to: { is: "wrote", who: B }, seconds: 5 }],
       },
@@ -113,6 +104,7 @@ export const TWO_OWNERS: ScriptedStory = {
               { is: "wrote", who: B },
             ],
           },
+          NO_LOST_UPDATE,
         ],
         show: "lock",
         pace: [
@@ -131,8 +123,8 @@ export const TWO_OWNERS: ScriptedStory = {
         when: { is: "listed", who: B, what: "joins", count: 1 },
         title: ["Three servers keep one list.", "三台服务器维护同一份日志。"],
         words: [
-          "A asked first, B second. The leader writes that down and sends it round. Once it hears that two of the three have an entry, it counts. That is Raft.",
-          "A 先申请，B 后申请。领导者按顺序记下，再发给另外两台。它得知三台中有两台存下，记录才算数。这就是 Raft。",
+          "A asked first, B second. The leader writes that down and sends it round. Once it hears that two of the three have its new entry, that counts. That is Raft.",
+          "A 先申请，B 后申请。领导者按顺序记下，再发给另外两台。它得知三台中有两台存下这条新记录，记录才算数。这就是 Raft。",
         ],
         says: [
           {
@@ -154,10 +146,7 @@ export const TWO_OWNERS: ScriptedStory = {
           "A has not renewed. That is an entry too, and once it counts, B is first in line.",
           "A 没有续约。这同样是一条记录；记录一旦提交，B 就排在第一位。",
         ],
-        says: [
-          { is: "expired", who: A },
-          { is: "holds", who: B },
-        ],
+        says: [{ is: "expired", who: A }, { is: "holds", who: B }, always(frozen(A))],
         show: "servers",
         pace: [{ to: { is: "holds", who: B }, seconds: 6 }],
       },
@@ -165,9 +154,9 @@ export const TWO_OWNERS: ScriptedStory = {
         when: 16.4,
         title: ["Crash the leader.", "让领导者宕机。"],
         words: ["Is the lock still B’s then?", "那时锁还在 B 手里吗？"],
-        says: [{ is: "holds", who: B }],
+        says: [always(holds(B)), always(LED)],
         show: "servers",
-        turn: { until: { is: "leaderless" }, hint: ["Click {leader}.", "点击 {leader}。"], solve: "crash" },
+        turn: { until: LEADER_STOPPED, hint: ["Click {leader}.", "点击 {leader}。"], solve: "crash" },
         until: 17.5,
       },
     ],

@@ -2,8 +2,10 @@
 import { SECOND } from "../../../base/units.ts";
 import { A, at, B, before, labOf, who } from "../../../labs/stories/parts.ts";
 import type { ProcessId } from "../../../sim/command.ts";
+import { always } from "../../claims.ts";
 import { all, type Fact } from "../../facts.ts";
 import type { ScriptedStory } from "../../story.ts";
+import { frozen } from "../facts.ts";
 import { atStep, believes, called, done, holds, labPlot, onlyThinks } from "./parts.ts";
 
 const LAB = labOf("optimistic", "published", [who(0), who(0.5)], { work: 1 * SECOND }, { lock: "counter" });
@@ -46,7 +48,7 @@ export const VERSION_COLUMN: ScriptedStory = {
           "With a lock, B would now have to wait for A’s lease to end. Here B just carries on.",
           "如果用锁，B 现在就得等 A 的租约过期。这里 B 只管继续。",
         ],
-        says: [all(atStep(A, "compare-and-put"), atStep(B, "think"))],
+        says: [all(atStep(A, "compare-and-put"), atStep(B, "think")), always(frozen(A))],
         show: "lock",
       },
       {
@@ -78,7 +80,7 @@ export const VERSION_COLUMN: ScriptedStory = {
           "The version has changed, so nothing is written. A reads the new count, and does its work once more.",
           "版本变了，所以什么也没写。A 读取新的计数，重新计算。",
         ],
-        says: [all({ is: "row", value: "1", version: 2 }, knows(A, "attempts", "1"), knows(A, "value", "1"))],
+        says: [all(knows(A, "attempts", "1"), knows(A, "value", "1")), always({ is: "row", value: "1", version: 2 })],
         show: "lock",
         pace: [{ to: believes(A), seconds: 4 }],
       },
@@ -89,7 +91,7 @@ export const VERSION_COLUMN: ScriptedStory = {
           "In SQL this is a version column in the WHERE clause. Take it when the data is in one place, clashes are rare, and work can be redone.",
           "在 SQL 里，就是在 WHERE 中带上版本号字段。数据在一处、冲突不多、计算可以重做时，就用它。",
         ],
-        says: [all({ is: "row", value: "2" }, done(A), done(B))],
+        says: [all(done(A), done(B)), always({ is: "row", value: "2" })],
         show: "lock",
         pace: [{ to: done(A), seconds: 3 }],
       },

@@ -1,9 +1,8 @@
 /** An election, brought about by the reader. */
 import { DEFAULT_CONFIG } from "../../../scenario/config.ts";
-import type { Fact } from "../../facts.ts";
+import { always } from "../../claims.ts";
 import type { ScriptedStory } from "../../story.ts";
-
-const LED: Fact = { is: "not", fact: { is: "leaderless" } };
+import { LEADER_STOPPED, LEADERLESS, LED, QUORUM } from "../facts.ts";
 
 export const CRASH_THE_LEADER: ScriptedStory = {
   id: "crash-the-leader",
@@ -24,18 +23,18 @@ export const CRASH_THE_LEADER: ScriptedStory = {
         title: ["{leader} leads.", "{leader} 是领导者。"],
         words: [
           "It says so again and again. Each of these heartbeats refills a follower’s timer, the ring around it.",
-          "它不停地发送心跳。每收到一次心跳，跟随者的计时器（外圈）就重新装满。",
+          "它不停地发送心跳。每收到一次心跳，跟随者的计时器（外圈）就会重置。",
         ],
-        says: [LED],
+        says: [always(LED), { is: "sent", kind: "heartbeat" }],
         show: "servers",
       },
       {
         when: 0.5,
         title: ["Stop the leader.", "让领导者停下来。"],
         words: ["Any way you like. Nothing can break.", "用什么办法都行，不会弄坏任何东西。"],
-        says: [LED],
+        says: [always(LED)],
         show: "servers",
-        turn: { until: { is: "leaderless" }, hint: ["Click {leader}.", "点击 {leader}。"], solve: "crash" },
+        turn: { until: LEADER_STOPPED, hint: ["Click {leader}.", "点击 {leader}。"], solve: "crash" },
       },
       {
         when: { is: "leaderless" },
@@ -44,7 +43,7 @@ export const CRASH_THE_LEADER: ScriptedStory = {
           "Nobody tells the others. They just hear nothing, and their timers run down. Each timer has a random length.",
           "没有人通知其他服务器。它们只是收不到心跳，计时器一点点走完。每个计时器的长短都是随机的。",
         ],
-        says: [{ is: "leaderless" }, { is: "majority" }],
+        says: [always(LEADERLESS), always(QUORUM)],
         show: "servers",
       },
       {
@@ -54,7 +53,7 @@ export const CRASH_THE_LEADER: ScriptedStory = {
           "{asker} begins a new term, a new round of voting, and asks for votes. Each server has one vote a term.",
           "{asker} 开启新的任期，向大家拉票。每个任期里，每台服务器只有一票。",
         ],
-        says: [{ is: "asks" }, { is: "leaderless" }],
+        says: [{ is: "roles", role: "candidate", count: 1 }, always(LEADERLESS), always(QUORUM)],
         show: "servers",
         pace: [{ to: LED, seconds: 10 }],
       },
@@ -65,7 +64,7 @@ export const CRASH_THE_LEADER: ScriptedStory = {
           "{leader} leads term {term}. Two servers cannot both get three, so no term has two leaders.",
           "{leader} 成为任期 {term} 的领导者。不可能有两台同时拿到三票，所以一个任期不会有两个领导者。",
         ],
-        says: [LED],
+        says: [{ is: "elected", votes: 3 }, always(LED)],
         show: "servers",
       },
     ],

@@ -1,7 +1,10 @@
 /** Why a leader commits only entries of its own term by counting (§5.4.2). */
 import { N1, N2, N3 } from "../../../scenario/stories/story.ts";
 import { caseNamed } from "../../cases.ts";
+import { always, never } from "../../claims.ts";
+import { all, any } from "../../facts.ts";
 import type { ScriptedStory } from "../../story.ts";
+import { copies, down, leads, runs } from "../facts.ts";
 
 export const FIGURE_8: ScriptedStory = {
   ...caseNamed("figure-8"),
@@ -26,6 +29,7 @@ export const FIGURE_8: ScriptedStory = {
               { is: "copies", entry: "x", index: 2, count: 1 },
             ],
           },
+          never(copies("x", 2)),
         ],
         show: "servers",
       },
@@ -44,6 +48,7 @@ export const FIGURE_8: ScriptedStory = {
               { is: "copies", entry: "y", index: 2, term: 2, count: 1 },
             ],
           },
+          never(copies("y", 2)),
         ],
         show: "servers",
         pace: [{ to: { is: "down", who: N2 }, seconds: 5 }],
@@ -58,6 +63,8 @@ export const FIGURE_8: ScriptedStory = {
         says: [
           { is: "copies", entry: "x", term: 1, count: 2 },
           { is: "committed", who: N1, entry: "x" },
+          always(runs(N1)),
+          never(copies("x", 3)),
         ],
         show: "servers",
         pace: [{ to: { is: "committed", who: N1, entry: "x" }, seconds: 8 }],
@@ -67,12 +74,9 @@ export const FIGURE_8: ScriptedStory = {
         title: ["n1 crashes. n2 is back, and wins.", "n1 宕机，n2 回来并当选。"],
         words: [
           "n3 votes for it: n2’s last entry, y, is from a newer term than x.",
-          "n3 投了它一票：n2 的最后一个条目 y，任期比 x 更新。",
+          "n3 投了它一票：n2 的最后一个条目 y，任期比 x 的大。",
         ],
-        says: [
-          { is: "leads", who: N2, term: 5 },
-          { is: "copies", entry: "y", term: 2, count: 1 },
-        ],
+        says: [{ is: "leads", who: N2, term: 5 }, { is: "copies", entry: "y", term: 2, count: 1 }, always(down(N1))],
         show: "servers",
         pace: [{ from: { is: "asks", who: N2, term: 5 }, to: { is: "leads", who: N2 }, seconds: 8 }],
       },
@@ -92,6 +96,7 @@ export const FIGURE_8: ScriptedStory = {
               { is: "leads", who: N2 },
             ],
           },
+          never({ is: "applied", who: N2, entry: "x" }),
         ],
         show: "servers",
         until: 1.4,
@@ -112,6 +117,7 @@ export const FIGURE_8: ScriptedStory = {
         says: [
           { is: "copies", entry: "", term: 4, count: 2 },
           { is: "committed", who: N1, entry: "x" },
+          never(all({ is: "committed", who: N1, entry: "x" }, { is: "copies", entry: "", term: 4, count: 1 })),
         ],
         show: "servers",
         pace: [{ to: { is: "committed", who: N1, entry: "x" }, seconds: 8 }],
@@ -127,6 +133,8 @@ export const FIGURE_8: ScriptedStory = {
           { is: "refuses-vote", who: N3, rule: "log-up-to-date" },
           { is: "copies", entry: "y", term: 2, count: 1 },
           { is: "applied", who: N3, entry: "x" },
+          never(leads(N2)),
+          always(any(copies("x", 2), copies("x", 3))),
         ],
         show: "servers",
         pace: [{ from: { is: "asks", who: N2, term: 5 }, to: 1.175, seconds: 8 }],

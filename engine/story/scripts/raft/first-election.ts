@@ -1,7 +1,9 @@
 /** The three roles, and the first election from term 0 (§5.1, §5.2). */
 import { cluster, N5 } from "../../../scenario/stories/story.ts";
+import { always, never } from "../../claims.ts";
 import { all } from "../../facts.ts";
 import type { ScriptedStory } from "../../story.ts";
+import { leads } from "../facts.ts";
 
 export const FIRST_ELECTION: ScriptedStory = {
   id: "first-election",
@@ -24,7 +26,7 @@ export const FIRST_ELECTION: ScriptedStory = {
           "They must agree on every write, so one of them has to lead. Nobody is appointed. They count elections in terms, and this is term 0.",
           "每次写入它们都要达成一致，所以得有一台来领导。没有谁被事先指定。选举按任期计数，现在是任期 0。",
         ],
-        says: [{ is: "roles", role: "follower", count: 5, term: 0 }],
+        says: [always({ is: "roles", role: "follower", count: 5, term: 0 })],
         show: "servers",
       },
       {
@@ -34,7 +36,7 @@ export const FIRST_ELECTION: ScriptedStory = {
           "The ring around a server is its timer, drawn between 100 and 500 ms. No leader speaks, so all five run down.",
           "服务器的外圈是它的计时器，时长在 100 到 500 毫秒之间随机选取。没有领导者发话，五个计时器都在往下走。",
         ],
-        says: [{ is: "timers", fromMs: 100, toMs: 500 }, { is: "leaderless" }],
+        says: [always({ is: "timers", fromMs: 100, toMs: 500 }), always({ is: "roles", role: "follower", count: 5 })],
         show: "servers",
       },
       {
@@ -72,7 +74,7 @@ export const FIRST_ELECTION: ScriptedStory = {
           "That is a majority, and n5 does not wait for the rest. Only two votes are left, so nobody else can win this term.",
           "三票就是多数派，n5 不必再等。剩下的只有两票，这个任期不可能再有别人当选。",
         ],
-        says: [{ is: "roles", role: "leader", count: 1, term: 1 }],
+        says: [{ is: "elected", votes: 3 }, always({ is: "roles", role: "leader", count: 1, term: 1 })],
         show: "servers",
       },
       {
@@ -80,9 +82,13 @@ export const FIRST_ELECTION: ScriptedStory = {
         title: ["Heartbeats keep the peace.", "心跳让大家安心。"],
         words: [
           "The leader sends one again and again. Each refills a follower’s timer. While they arrive, there is no new election.",
-          "领导者不停地发送心跳。每收到一次，跟随者的计时器就重新装满。只要心跳不断，就不会有新的选举。",
+          "领导者不停地发送心跳。每收到一次，跟随者的计时器就会重置。只要心跳不断，就不会有新的选举。",
         ],
-        says: [all({ is: "sent", kind: "heartbeat", from: N5 }, { is: "roles", role: "follower", count: 4, term: 1 })],
+        says: [
+          all({ is: "sent", kind: "heartbeat", from: N5 }, { is: "roles", role: "follower", count: 4, term: 1 }),
+          always(leads(N5)),
+          never({ is: "asks" }),
+        ],
         show: "servers",
         until: 0.36,
       },

@@ -1,8 +1,10 @@
 /** How a leader mends a follower’s log (§5.3), and when it sends a snapshot instead (§7). */
 import { at, C2, cluster, crash, heal, N1, N2, N3, restart, split, write } from "../../../scenario/stories/story.ts";
 import { stepsOf } from "../../cases.ts";
-import { all, not } from "../../facts.ts";
+import { always, never } from "../../claims.ts";
+import { all } from "../../facts.ts";
 import type { ScriptedStory } from "../../story.ts";
+import { confirmed, copies, down, leads, runs } from "../facts.ts";
 
 export const LOG_REPAIR: ScriptedStory = {
   id: "log-repair",
@@ -47,6 +49,8 @@ export const LOG_REPAIR: ScriptedStory = {
             { is: "copies", entry: "b", count: 1 },
             { is: "call", does: "write", value: "b", outcome: "unknown" },
           ),
+          never(copies("b", 2)),
+          never(confirmed("b")),
         ],
         show: "servers",
       },
@@ -64,6 +68,7 @@ export const LOG_REPAIR: ScriptedStory = {
             { is: "copies", entry: "b", count: 1, index: 3 },
             { is: "copies", entry: "", count: 2, term: 2, index: 3 },
           ),
+          always(down(N1)),
         ],
         show: "servers",
       },
@@ -74,10 +79,7 @@ export const LOG_REPAIR: ScriptedStory = {
           "The leader sends new entries, and names the one before them by place and term. A follower must have that very entry.",
           "领导者发来新条目时，会注明前一个条目的位置和任期。跟随者必须正好有那个条目才行。",
         ],
-        says: [
-          { is: "copies", entry: "b", count: 1 },
-          { is: "sent", kind: "append", from: N3, to: N1 },
-        ],
+        says: [always(copies("b", 1)), always(runs(N1)), { is: "sent", kind: "append", from: N3, to: N1 }],
         show: "servers",
       },
       {
@@ -90,6 +92,7 @@ export const LOG_REPAIR: ScriptedStory = {
         says: [
           { is: "copies", entry: "a", count: 3, index: 2 },
           { is: "copies", entry: "c", count: 3 },
+          always(leads(N3)),
         ],
         show: "servers",
         pace: [{ to: { is: "copies", entry: "b", count: 0 }, seconds: 11 }],
@@ -101,7 +104,7 @@ export const LOG_REPAIR: ScriptedStory = {
           "All three logs are the same again. Only an entry that was never committed can go this way.",
           "三份日志又一致了。只有从未提交的条目才会这样被丢掉。",
         ],
-        says: [{ is: "same-logs" }, not({ is: "call", does: "write", value: "b", outcome: "done" })],
+        says: [always({ is: "same-logs" }), never(confirmed("b"))],
         show: "servers",
       },
       {
@@ -117,13 +120,7 @@ export const LOG_REPAIR: ScriptedStory = {
           "A log cannot grow for ever. The others save their state as a snapshot, and throw the oldest entries away.",
           "日志不能无限增长。另外两台把当前状态存成快照，再丢掉最旧的条目。",
         ],
-        says: [
-          all(
-            { is: "down", who: N3 },
-            { is: "call", does: "write", value: "e", outcome: "done" },
-            { is: "copies", entry: "a", count: 0 },
-          ),
-        ],
+        says: [always(down(N3)), all(...["a", "b", "c", "d", "e"].map((value) => confirmed(value)), copies("a", 0))],
         show: "servers",
       },
       {

@@ -1,8 +1,10 @@
 /** When an entry is committed, and what the smaller side of a split can do (§5.3). */
 import { C2, cluster, N1, N2, N3, N4, N5, split, write } from "../../../scenario/stories/story.ts";
 import { stepsOf } from "../../cases.ts";
-import { all, not } from "../../facts.ts";
+import { always, never } from "../../claims.ts";
+import { all } from "../../facts.ts";
 import type { ScriptedStory } from "../../story.ts";
+import { CONNECTED, confirmed, copies, leads } from "../facts.ts";
 
 export const MINORITY: ScriptedStory = {
   id: "minority",
@@ -31,28 +33,26 @@ export const MINORITY: ScriptedStory = {
           "领导者 n5 把它追加到日志里，日志就是所有写入的清单。它给每个跟随者发一份副本。此时“a”还不算数。",
         ],
         says: [
-          all(
-            { is: "leads", who: N5 },
-            { is: "copies", entry: "a", count: 1 },
-            { is: "call", does: "write", value: "a", outcome: "pending" },
-            not({ is: "committed", who: N5, entry: "a" }),
-          ),
+          all(copies("a", 1), { is: "call", does: "write", value: "a", outcome: "pending" }),
+          always(leads(N5)),
+          never({ is: "committed", who: N5, entry: "a" }),
         ],
         show: "servers",
         pace: [{ to: { is: "committed", who: N5, entry: "a" }, seconds: 11 }],
       },
       {
         when: { is: "committed", who: N5, entry: "a" },
-        title: ["Three of five have it: committed.", "五台中三台存下，即为提交。"],
+        title: ["Three of five confirm it: committed.", "五台中三台确认，即为提交。"],
         words: [
-          "Once a majority has it on disk, it counts for good. Only then is the client told: OK.",
-          "多数派把它写入磁盘之后，它就永远算数了。这时客户端才会收到成功的回复。",
+          "n5 does not wait for the last two answers. An entry of the leader’s own term counts for good once a majority has it on disk. Only then is the client told: OK.",
+          "n5 不等最后两个回复。领导者本任期的条目，多数派写入磁盘后就永远算数。这时客户端才会收到成功的回复。",
         ],
         says: [
-          { is: "committed", who: N5, entry: "a" },
-          { is: "call", does: "write", value: "a", outcome: "done" },
+          all({ is: "committed", who: N5, entry: "a" }, { is: "acknowledged", who: N5, entry: "a", count: 3 }),
+          confirmed("a"),
         ],
         show: "servers",
+        still: { is: "acknowledged", who: N5, entry: "a", count: 3 },
         pace: [{ to: 0.48, seconds: 5 }],
       },
       {
@@ -69,6 +69,8 @@ export const MINORITY: ScriptedStory = {
             { is: "copies", entry: "b", count: 2 },
             { is: "call", does: "write", value: "b", outcome: "pending" },
           ),
+          always(leads(N5)),
+          never(confirmed("b")),
         ],
         show: "servers",
         pace: [{ to: 0.61, seconds: 7 }],
@@ -80,7 +82,10 @@ export const MINORITY: ScriptedStory = {
           "For a moment, two servers call themselves leader. That does no harm: only one side can have a majority.",
           "有那么一会儿，两台服务器都自称领导者。这并无害处：多数派只可能在一边。",
         ],
-        says: [all({ is: "leads", who: N5 }, { is: "leads", who: N2 }, { is: "reaches", who: N2, count: 3 })],
+        says: [
+          all({ is: "leads", who: N5 }, { is: "leads", who: N2 }, { is: "reaches", who: N2, count: 3 }),
+          never({ is: "committed", who: N5, entry: "b" }),
+        ],
         show: "servers",
         pace: [{ to: 0.8, seconds: 9 }],
       },
@@ -91,20 +96,14 @@ export const MINORITY: ScriptedStory = {
           "Another client writes “c”, and three copies commit it. n5 has noticed that no majority answers, and has stepped down.",
           "另一个客户端写入“c”，三份副本让它得以提交。n5 发现多数派不再回应，已经退位。",
         ],
-        says: [
-          all({ is: "copies", entry: "c", count: 3 }, { is: "call", does: "write", value: "c", outcome: "done" }),
-          not({ is: "leads", who: N5 }),
-        ],
+        says: [all(copies("c", 3), confirmed("c")), never(leads(N5))],
         show: "servers",
       },
       {
         when: 1,
         title: ["Join the two sides.", "把两边接回去。"],
         words: ["One side has “b”, the other “c”. Which will stay?", "一边有“b”，一边有“c”。哪个会留下？"],
-        says: [
-          { is: "copies", entry: "b", count: 2 },
-          { is: "copies", entry: "c", count: 3 },
-        ],
+        says: [always(copies("b", 2)), always(copies("c", 3)), never(CONNECTED)],
         show: "servers",
         turn: { until: { is: "connected" }, hint: ["Click “Reconnect”.", "点击“恢复网络”。"], solve: { type: "heal" } },
       },
@@ -121,6 +120,7 @@ export const MINORITY: ScriptedStory = {
             { is: "copies", entry: "b", count: 0 },
             { is: "copies", entry: "c", count: 5 },
           ),
+          always(CONNECTED),
         ],
         show: "servers",
       },
@@ -131,7 +131,7 @@ export const MINORITY: ScriptedStory = {
           "Nobody was ever told that “b” is written. That is what a majority is for: two sides can never both decide.",
           "从来没有人被告知“b”已写入。这就是多数派的用处：两边不可能各自做出决定。",
         ],
-        says: [{ is: "copies", entry: "b", count: 0 }, not({ is: "call", does: "write", value: "b", outcome: "done" })],
+        says: [always(copies("b", 0)), never(confirmed("b"))],
         show: "servers",
       },
     ],

@@ -1,8 +1,10 @@
 /** Why a server asks before it raises its term (thesis §9.6). */
 import { N1, N3 } from "../../../scenario/stories/story.ts";
 import { caseNamed } from "../../cases.ts";
-import { all } from "../../facts.ts";
+import { always, never } from "../../claims.ts";
+import { all, any } from "../../facts.ts";
 import type { ScriptedStory } from "../../story.ts";
+import { CONNECTED, isolated, leads, QUORUM, runs } from "../facts.ts";
 
 export const PRE_VOTE: ScriptedStory = {
   ...caseNamed("rejoining-member"),
@@ -23,11 +25,9 @@ export const PRE_VOTE: ScriptedStory = {
           "n1 是任期 1 的领导者，加上 n2 就是多数派。n3 收不到心跳，它分不清是网络断了还是领导者宕机了。",
         ],
         says: [
-          all(
-            { is: "leads", who: N1, term: 1 },
-            { is: "reaches", who: N1, count: 2 },
-            { is: "reaches", who: N3, count: 1 },
-          ),
+          always({ is: "leads", who: N1, term: 1 }),
+          always({ is: "reaches", who: N1, count: 2 }),
+          always(isolated(N3)),
         ],
         show: "servers",
       },
@@ -39,11 +39,10 @@ export const PRE_VOTE: ScriptedStory = {
           "没人听得到，它自然赢不了。但每试一次，任期就加一：2、3、4、5、6。",
         ],
         says: [
-          all(
-            { is: "asks", who: N3, term: 6 },
-            { is: "leads", who: N1, term: 1 },
-            { is: "reaches", who: N3, count: 1 },
-          ),
+          { is: "asks", who: N3, term: 2 },
+          { is: "asks", who: N3, term: 6 },
+          always(isolated(N3)),
+          never(leads(N3)),
         ],
         show: "servers",
       },
@@ -54,10 +53,7 @@ export const PRE_VOTE: ScriptedStory = {
           "Raft has a strict rule: whoever sees a higher term takes it on, and becomes a follower.",
           "Raft 有一条硬规则：谁看到更高的任期，就采用这个任期，并变成跟随者。",
         ],
-        says: [
-          { is: "asks", who: N3, term: 7 },
-          { is: "follows", who: N1, term: 7 },
-        ],
+        says: [{ is: "asks", who: N3, term: 7 }, { is: "follows", who: N1, term: 7 }, always(CONNECTED)],
         show: "servers",
         pace: [{ from: { is: "asks", who: N3, term: 7 }, to: { is: "follows", who: N1 }, seconds: 6 }],
       },
@@ -68,7 +64,7 @@ export const PRE_VOTE: ScriptedStory = {
           "Nothing was wrong with n1. No data is lost, but nobody can write until the election is over.",
           "n1 没有任何问题。数据不会丢，但选举结束之前谁也写不了。",
         ],
-        says: [{ is: "leaderless" }, { is: "leads", who: N3, term: 7 }],
+        says: [{ is: "leaderless" }, { is: "leads", who: N3, term: 7 }, always(runs(N1)), always(QUORUM)],
         show: "servers",
         pace: [{ to: { is: "leads", who: N3 }, seconds: 6 }],
       },
@@ -91,6 +87,8 @@ export const PRE_VOTE: ScriptedStory = {
             { is: "asks", who: N3 },
             { is: "reaches", who: N3, count: 1 },
           ),
+          always(isolated(N3)),
+          always(any({ is: "asks", who: N3, term: 1 }, { is: "follows", who: N3, term: 1 })),
         ],
         show: "servers",
         pace: [{ from: { is: "asks", who: N3 }, to: 0.552, seconds: 4 }],
@@ -102,7 +100,7 @@ export const PRE_VOTE: ScriptedStory = {
           "One heartbeat tells it who leads. n1 never stopped leading term 1.",
           "一次心跳就让它知道谁是领导者。n1 一直是任期 1 的领导者。",
         ],
-        says: [all({ is: "follows", who: N3, term: 1 }, { is: "leads", who: N1, term: 1 })],
+        says: [{ is: "follows", who: N3, term: 1 }, always({ is: "leads", who: N1, term: 1 })],
         show: "servers",
         until: 1.65,
       },

@@ -1,8 +1,10 @@
 /** Why election timers are random (§5.2). */
 import { breakRule, N1, N3, N5 } from "../../../scenario/stories/story.ts";
 import { caseNamed, stepsOf } from "../../cases.ts";
-import { all, not } from "../../facts.ts";
+import { always, never } from "../../claims.ts";
+import { all } from "../../facts.ts";
 import type { ScriptedStory } from "../../story.ts";
+import { LEADERLESS } from "../facts.ts";
 
 export const SPLIT_VOTE: ScriptedStory = {
   ...caseNamed("all-at-once"),
@@ -24,10 +26,7 @@ export const SPLIT_VOTE: ScriptedStory = {
           "Raft draws them at random. Here that rule is off: each of the five servers waits 150 ms.",
           "Raft 的计时器本来是随机的。这里关掉了这条规则：五台服务器都等 150 毫秒。",
         ],
-        says: [
-          { is: "timers", fromMs: 149, toMs: 150 },
-          { is: "roles", role: "follower", count: 5 },
-        ],
+        says: [always({ is: "timers", fromMs: 149, toMs: 150 }), always({ is: "roles", role: "follower", count: 5 })],
         show: "servers",
       },
       {
@@ -53,9 +52,12 @@ export const SPLIT_VOTE: ScriptedStory = {
         ],
         says: [
           { is: "refuses-vote", who: N1, rule: "one-vote-a-term" },
-          all({ is: "roles", role: "follower", count: 5, term: 1 }, not({ is: "sent", kind: "vote-granted" })),
+          { is: "roles", role: "follower", count: 5, term: 1 },
+          never({ is: "sent", kind: "vote-granted" }),
+          always(LEADERLESS),
         ],
         show: "servers",
+        still: 0.1635, // the refusals have just left
         pace: [{ to: { is: "roles", role: "follower", count: 5 }, seconds: 10 }],
       },
       {
@@ -67,7 +69,9 @@ export const SPLIT_VOTE: ScriptedStory = {
         ],
         says: [
           { is: "roles", role: "candidate", count: 5, term: 2 },
-          all({ is: "roles", role: "candidate", count: 5, term: 5 }, not({ is: "sent", kind: "vote-granted" })),
+          { is: "roles", role: "candidate", count: 5, term: 5 },
+          always({ is: "reaches", who: N1, count: 5 }),
+          always(LEADERLESS),
         ],
         show: "servers",
         until: 0.9,
@@ -85,7 +89,7 @@ export const SPLIT_VOTE: ScriptedStory = {
           "The same five servers on the same network. This time each waits between 150 and 300 ms.",
           "还是这五台服务器，还是这个网络。这一次，等待时间在 150 到 300 毫秒之间。",
         ],
-        says: [{ is: "timers", fromMs: 150, toMs: 300 }],
+        says: [always({ is: "timers", fromMs: 150, toMs: 300 }), always({ is: "roles", role: "follower", count: 5 })],
         show: "servers",
       },
       {
@@ -98,6 +102,7 @@ export const SPLIT_VOTE: ScriptedStory = {
         says: [
           all({ is: "asks", who: N5 }, { is: "roles", role: "follower", count: 4, term: 1 }),
           { is: "leads", who: N5, term: 1 },
+          never({ is: "roles", role: "candidate", count: 2 }),
         ],
         show: "servers",
         pace: [{ to: { is: "leads", who: N5 }, seconds: 9 }],

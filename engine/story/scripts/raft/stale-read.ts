@@ -1,8 +1,10 @@
 /** Why a leader asks a majority before it answers a read (§8). */
 import { breakRule, C2, cluster, N1, N2, N3, read, split, write } from "../../../scenario/stories/story.ts";
 import { stepsOf } from "../../cases.ts";
+import { always, never } from "../../claims.ts";
 import { all } from "../../facts.ts";
 import type { ScriptedStory } from "../../story.ts";
+import { isolated, leads } from "../facts.ts";
 
 const DEEDS = [write(300, "old", N1), split(400, [N1], [N2, N3]), write(800, "new", N2), read(900, N1)];
 
@@ -34,6 +36,7 @@ export const STALE_READ: ScriptedStory = {
             { is: "applied", who: N2, entry: "old" },
             { is: "applied", who: N3, entry: "old" },
           ),
+          always(leads(N1)),
         ],
         show: "servers",
       },
@@ -44,7 +47,7 @@ export const STALE_READ: ScriptedStory = {
           "The other two elect n2. Nobody can tell n1, so it still thinks it leads.",
           "另外两台选出了 n2。没人能通知 n1，它还以为自己是领导者。",
         ],
-        says: [all({ is: "leads", who: N1 }, { is: "leads", who: N2 })],
+        says: [leads(N2), always(leads(N1)), always(isolated(N1))],
         show: "servers",
       },
       {
@@ -56,6 +59,7 @@ export const STALE_READ: ScriptedStory = {
         ],
         says: [
           all({ is: "copies", entry: "new", count: 2 }, { is: "call", does: "write", value: "new", outcome: "done" }),
+          never({ is: "applied", who: N1, entry: "new" }),
         ],
         show: "servers",
       },
@@ -72,6 +76,7 @@ export const STALE_READ: ScriptedStory = {
             { is: "call", does: "read", outcome: "done", value: "old" },
             { is: "call", does: "write", value: "new", outcome: "done" },
           ),
+          always(leads(N1)),
         ],
         show: "servers",
         until: 1.02,
@@ -89,13 +94,7 @@ export const STALE_READ: ScriptedStory = {
           "Before it answers, a majority must confirm a heartbeat. None does, so the client gets no answer. That is better than a wrong one.",
           "回答之前，必须有多数派确认一次心跳。没人确认，客户端就得不到回答。这总比答错好。",
         ],
-        says: [
-          all(
-            { is: "leads", who: N1 },
-            { is: "reaches", who: N1, count: 1 },
-            { is: "call", does: "read", outcome: "pending" },
-          ),
-        ],
+        says: [always(leads(N1)), always(isolated(N1)), never({ is: "call", does: "read", outcome: "done" })],
         show: "servers",
       },
       {
@@ -110,6 +109,8 @@ export const STALE_READ: ScriptedStory = {
             { is: "call", does: "read", outcome: "done", value: "new" },
             { is: "call", does: "read", outcome: "pending" },
           ),
+          always(leads(N2)),
+          never({ is: "call", does: "read", outcome: "done", value: "old" }),
         ],
         show: "servers",
         until: 1.24,

@@ -1,8 +1,10 @@
 /** Why a candidate needs a log that is up to date (§5.4.1). */
 import { breakRule, cluster, crash, heal, N1, N2, N3, split, write } from "../../../scenario/stories/story.ts";
 import { stepsOf } from "../../cases.ts";
+import { always, never } from "../../claims.ts";
 import { all } from "../../facts.ts";
 import type { ScriptedStory } from "../../story.ts";
+import { confirmed, copies, down, isolated, LEADERLESS, leads, runs } from "../facts.ts";
 
 const DEEDS = [split(290, [N1, N2], [N3]), write(300, "x", N1), crash(410, N1), heal(411)];
 
@@ -27,10 +29,7 @@ export const VOTE_REFUSED: ScriptedStory = {
           "It is cut off when a client writes x. n1 and n2 store x. Two of three are enough, so the client is told: OK.",
           "客户端写入 x 时，它正被隔离。n1 和 n2 存下了 x。三台中有两台就够了，于是客户端收到成功的回复。",
         ],
-        says: [
-          { is: "reaches", who: N3, count: 1 },
-          all({ is: "copies", entry: "x", count: 2 }, { is: "call", does: "write", value: "x", outcome: "done" }),
-        ],
+        says: [all(copies("x", 2), confirmed("x")), always(isolated(N3))],
         show: "servers",
       },
       {
@@ -47,6 +46,10 @@ export const VOTE_REFUSED: ScriptedStory = {
             { is: "copies", entry: "x", count: 2 },
             { is: "applied", who: N2, entry: "x" },
           ),
+          always(down(N1)),
+          always(runs(N2)),
+          always(runs(N3)),
+          always(copies("x", 2)),
         ],
         show: "servers",
       },
@@ -57,7 +60,7 @@ export const VOTE_REFUSED: ScriptedStory = {
           "n3 does not know what it missed. Its request says where its log ends: in which term, and at which place.",
           "n3 不知道自己错过了什么。它在请求里写明自己的日志止于哪个任期、哪个位置。",
         ],
-        says: [{ is: "sent", kind: "vote-request", from: N3, to: N2 }],
+        says: [{ is: "sent", kind: "vote-request", from: N3, to: N2 }, always(LEADERLESS), always(copies("x", 2))],
         show: "servers",
         pace: [{ to: { is: "refuses-vote", who: N2, rule: "log-up-to-date" }, seconds: 9 }],
       },
@@ -71,6 +74,7 @@ export const VOTE_REFUSED: ScriptedStory = {
         says: [
           { is: "sent", kind: "vote-refused", from: N2, to: N3 },
           { is: "copies", entry: "x", count: 2, term: 1, index: 2 },
+          never(leads(N3)),
         ],
         show: "servers",
         pace: [{ to: 0.605, seconds: 7 }],
@@ -82,7 +86,7 @@ export const VOTE_REFUSED: ScriptedStory = {
           "A majority stored x, and a majority must vote. Any two majorities share a server, and that one votes for nobody who lacks x.",
           "存下 x 的是多数派，当选也要多数派。任意两个多数派至少有一台重合，而这一台不会投给缺少 x 的候选者。",
         ],
-        says: [all({ is: "leads", who: N2 }, { is: "copies", entry: "x", count: 3 })],
+        says: [all({ is: "leads", who: N2 }, { is: "copies", entry: "x", count: 3 }), never(leads(N3))],
         show: "servers",
         pace: [{ to: { is: "copies", entry: "x", count: 3 }, seconds: 10 }],
         until: 0.84,
@@ -106,6 +110,7 @@ export const VOTE_REFUSED: ScriptedStory = {
             { is: "call", does: "write", value: "x", outcome: "done" },
             { is: "copies", entry: "", count: 1, term: 2, index: 2 },
           ),
+          never(copies("x", 3)),
         ],
         show: "servers",
         pace: [{ to: { is: "leads", who: N3 }, seconds: 8 }],

@@ -2,9 +2,23 @@
 import { leaseLab } from "../../../labs/locks/kube-lease/labs.ts";
 import { A, B, who } from "../../../labs/stories/parts.ts";
 import { caseNamed } from "../../cases.ts";
+import { always, never } from "../../claims.ts";
 import { all, type Fact, not } from "../../facts.ts";
 import { plotOf, type ScriptedStory } from "../../story.ts";
-import { believes, called, expired, holds, labPlot, NEVER_TWO, onlyThinks, waits, wrote } from "../locks/parts.ts";
+import { frozen, runs } from "../facts.ts";
+import {
+  believes,
+  called,
+  expired,
+  holds,
+  labPlot,
+  NEVER_TWO,
+  NO_LOST_UPDATE,
+  onlyThinks,
+  OVERLAP,
+  waits,
+  wrote,
+} from "../locks/parts.ts";
 
 const FROZEN = all({ is: "frozen", who: A }, believes(A));
 const CUT_OFF: Fact = { is: "unreachable", who: A };
@@ -33,7 +47,7 @@ export const KUBERNETES_LEASE: ScriptedStory = {
           "That is a plain object, which the API server keeps in etcd. A updates it every 2 seconds, to show that it is alive.",
           "Lease 只是一个普通对象，由 API server 存在 etcd 里。A 每 2 秒更新一次，表示自己还活着。",
         ],
-        says: [all(holds(A), called(A, "POST"), called(A, "PUT", 2))],
+        says: [all(holds(A), called(A, "POST"), called(A, "PUT", 2)), always(holds(A))],
         show: "lock",
       },
       {
@@ -43,17 +57,18 @@ export const KUBERNETES_LEASE: ScriptedStory = {
           "No server ends a Lease. B may take it once it has seen no change for 15 seconds, by its own clock.",
           "服务器不会让 Lease 过期。B 按自己的时钟，连续 15 秒没看到变化，就可以接手。",
         ],
-        says: [all(called(B, "GET"), { is: "lease", who: A, seconds: 15 })],
+        says: [all(called(B, "GET"), { is: "lease", who: A, seconds: 15 }), always(holds(A)), never(believes(B))],
         show: "lock",
       },
       {
         when: 4.5,
         title: ["Make both think they are in charge.", "让两个 Pod 都认为自己是主。"],
         words: ["Do something to A. Only one of the faults will do.", "对 A 做点什么。只有一种故障管用。"],
-        says: [all(believes(A), holds(A))],
+        says: [always(believes(A)), always(holds(A))],
         show: "lock",
         turn: {
           until: FROZEN,
+          goal: OVERLAP,
           hint: ["Cut off, A would exit in time. Freeze it.", "被隔离时，A 会及时退出。让它停顿吧。"],
           solve: { type: "pause", process: A },
         },
@@ -66,7 +81,7 @@ export const KUBERNETES_LEASE: ScriptedStory = {
           "B counts to 15, then writes its own name. It sends the resourceVersion that it read, so only one candidate can win.",
           "B 数满 15 秒，写上自己的名字。更新时带着读到的 resourceVersion，所以只有一个候选者能成功。",
         ],
-        says: [all(FROZEN, holds(A)), all(called(B, "PUT"), holds(B))],
+        says: [always(FROZEN), all(called(B, "PUT"), holds(B))],
         show: "lock",
         pace: [{ from: called(B, "PUT"), to: believes(B), seconds: 4 }],
       },
@@ -77,7 +92,7 @@ export const KUBERNETES_LEASE: ScriptedStory = {
           "When A wakes, it works on for up to 10 seconds while it tries to renew. client-go says itself that it does not guarantee a single leader.",
           "A 恢复后会一边尝试续约，一边继续工作，最长 10 秒。client-go 自己也声明：不保证只有一个主。",
         ],
-        says: [all({ is: "overlap" }, holds(B), onlyThinks(A))],
+        says: [always(holds(B)), always(onlyThinks(A))],
         show: "lock",
       },
       {
@@ -93,7 +108,7 @@ export const KUBERNETES_LEASE: ScriptedStory = {
           "A waits 2 seconds, tries to renew for 10, and gives up. B waits at least 15. That gap is all that keeps them apart.",
           "A 等 2 秒，尝试续约 10 秒，然后放弃；B 至少要等 15 秒。两者不重叠，全靠这点时间差。",
         ],
-        says: [all(holds(A), not(believes(A))), all(believes(B), NEVER_TWO)],
+        says: [all(holds(A), not(believes(A)), runs(A)), believes(B), always(CUT_OFF), NEVER_TWO],
         show: "lock",
         until: 24,
       },
@@ -110,7 +125,7 @@ export const KUBERNETES_LEASE: ScriptedStory = {
           "A is cut off again, and B’s clock runs 50% fast. A clock that is merely set wrong would do no harm. Its rate counts.",
           "A 又被隔离，而 B 的时钟走快了 50%。时间没对准并不要紧，要紧的是走得快慢。",
         ],
-        says: [all({ is: "overlap" }, holds(B), not(expired(A)))],
+        says: [all({ is: "overlap" }, holds(B), not(expired(A))), always(CUT_OFF), never(frozen(A))],
         show: "lock",
         pace: [{ from: believes(B), to: not(believes(A)), seconds: 4 }],
         until: 15,
@@ -125,13 +140,14 @@ export const KUBERNETES_LEASE: ScriptedStory = {
         when: believes(B),
         title: ["The file refuses A.", "文件拒绝了 A。"],
         words: [
-          "Each pod sends the Lease’s count with its writes. A froze with 0, and the file has seen B’s 1. You have to add this yourself.",
-          "每个 Pod 写入时都带上这个计数。A 带着 0 停顿，而文件已经见过 B 的 1。这一步需要你自己实现。",
+          "Each pod sends the Lease’s count with its writes. A froze with 0, and the file has seen B’s 1. You have to add this yourself, and deleting the Lease resets the count.",
+          "每个 Pod 写入时都带上这个计数。A 带着 0 停顿，而文件已经见过 B 的 1。这一步需要你自己实现，而且删除 Lease 会让计数归零。",
         ],
         says: [
           { is: "token", who: A, token: "0" },
           { is: "token", who: B, token: "1" },
           all({ is: "refused", who: A }, wrote(B)),
+          NO_LOST_UPDATE,
         ],
         show: "lock",
         pace: [{ from: { is: "runs", who: A }, to: 22.03, seconds: 5 }],

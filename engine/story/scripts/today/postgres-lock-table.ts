@@ -1,14 +1,17 @@
 /** A lock that is a committed row outlasts a failover just as far as the commit does. */
 import { A, at, B, LONG, N1, N2, N3, seconds, who } from "../../../labs/stories/parts.ts";
 import { crash, sqlLab } from "../../../labs/stories/postgres.ts";
-import { all, not } from "../../facts.ts";
+import { always, never } from "../../claims.ts";
+import { all, any, type Fact, not } from "../../facts.ts";
 import type { ScriptedStory } from "../../story.ts";
-import { believes, cut, holds, labPlot, NEVER_TWO, onlyThinks, waits } from "../locks/parts.ts";
+import { runs } from "../facts.ts";
+import { believes, called, cut, holds, labPlot, NEVER_TWO, onlyThinks, waits } from "../locks/parts.ts";
 
 const SLOW = { ...LONG, ttl: seconds(30), beatEvery: seconds(10) };
 const lab = (synchronous: boolean) =>
   sqlLab("pg-table-mended", [who(0.5, SLOW), who(5, SLOW)], { servers: 3, synchronous });
 const LAGGING = at(0, cut(N1, [N2, N3]));
+const REPLICAS_CUT_OFF: Fact = { is: "unreachable", who: N1 };
 const NO_PRIMARY = not({ is: "primary" });
 
 export const POSTGRES_LOCK_TABLE: ScriptedStory = {
@@ -30,14 +33,14 @@ export const POSTGRES_LOCK_TABLE: ScriptedStory = {
           "A has inserted its name and an expiry, and n1 has committed. The replicas lag behind.",
           "A 插入了自己的名字和到期时间，n1 已经提交。副本还没跟上。",
         ],
-        says: [all(holds(A), { is: "kept", who: A, on: [N1] })],
+        says: [always(holds(A)), always({ is: "kept", who: A, on: [N1] })],
         show: "lock",
       },
       {
         when: 2,
-        title: ["Take the primary away.", "拿掉主节点。"],
+        title: ["Take the primary away.", "让主节点宕机。"],
         words: ["A replica will be promoted.", "会有一个副本被提升为主节点。"],
-        says: [{ is: "primary", who: N1 }],
+        says: [always({ is: "primary", who: N1 }), always(any(runs(N2), runs(N3)))],
         show: "lock",
         turn: { until: NO_PRIMARY, hint: ["Click n1.", "点击 n1。"], solve: { type: "crash", process: N1 } },
         until: 4,
@@ -47,7 +50,7 @@ export const POSTGRES_LOCK_TABLE: ScriptedStory = {
         title: ["n2 has never seen the row.", "n2 从没见过这一行。"],
         words: [
           "So B inserts its own, and even draws the same token. No fence can tell the two apart.",
-          "于是 B 插入了自己的一行，连 token 都一样。任何防护都分不出这两者。",
+          "于是 B 插入了自己的一行，连 token 都一样。fencing token 也分不出这两者。",
         ],
         says: [
           all(
@@ -56,6 +59,7 @@ export const POSTGRES_LOCK_TABLE: ScriptedStory = {
             { is: "token", who: A, token: "1" },
             { is: "token", who: B, token: "1" },
           ),
+          never(all({ is: "primary", who: N2 }, holds(A))),
         ],
         show: "lock",
         until: 10,
@@ -69,18 +73,29 @@ export const POSTGRES_LOCK_TABLE: ScriptedStory = {
         future: "synchronous",
         when: 0.6,
         title: ["A’s INSERT does not return.", "A 的 INSERT 迟迟不返回。"],
-        words: ["n1 answers only when a replica has the commit too.", "要等副本也收到这次提交，n1 才会答复。"],
-        says: [not(believes(A)), all(believes(A), { is: "kept", who: A, on: [N1, N2, N3] })],
+        words: [
+          "n1 answers only when a replica has the commit too. Do not cancel that wait: a cancelled commit reports success without a copy.",
+          "要等副本也收到这次提交，n1 才会答复。不要取消这次等待：被取消的提交即使没有副本，也会报告成功。",
+        ],
+        says: [
+          all(called(A, "INSERT"), not(believes(A))),
+          never(all(believes(A), REPLICAS_CUT_OFF)),
+          all(believes(A), { is: "kept", who: A, on: [N1, N2, N3] }),
+        ],
         show: "lock",
       },
       {
         when: NO_PRIMARY,
         title: ["The lock outlasts the failover.", "锁挺过了主从切换。"],
         words: [
-          "A renews on n2, and B waits. A row lock or an advisory lock would be gone even now.",
-          "A 在 n2 上续约，B 继续等。换成行锁或咨询锁，即便如此也保不住。",
+          "That holds only if the promoted replica confirmed the commit, as n2 did. A renews there, and B waits. A row lock or an advisory lock would be gone even now.",
+          "前提是被提升的副本确认过这次提交，n2 正是如此。A 在它上面续约，B 继续等。换成行锁或咨询锁，即便如此也保不住。",
         ],
-        says: [all({ is: "primary", who: N2 }, holds(A), { is: "left", who: A, seconds: 30 }, waits(B), NEVER_TWO)],
+        says: [
+          all({ is: "primary", who: N2 }, holds(A), { is: "left", who: A, seconds: 30 }, waits(B)),
+          never(believes(B)),
+          NEVER_TWO,
+        ],
         show: "lock",
         until: 15,
       },

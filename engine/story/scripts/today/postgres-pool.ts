@@ -2,9 +2,10 @@
 import { A, B, seconds, who } from "../../../labs/stories/parts.ts";
 import { crash, sqlLab } from "../../../labs/stories/postgres.ts";
 import type { ProcessId } from "../../../sim/command.ts";
-import { all, type Fact, not } from "../../facts.ts";
+import { always, never } from "../../claims.ts";
+import { all, type Fact } from "../../facts.ts";
 import type { ScriptedStory } from "../../story.ts";
-import { believes, done, holds, labPlot, NEVER_TWO, waits } from "../locks/parts.ts";
+import { believes, done, expired, holds, labPlot, NEVER_TWO, waits } from "../locks/parts.ts";
 
 const CLIENTS = [who(0.3, { work: seconds(7) }), who(4, { writes: [seconds(1.5)] })];
 const session = (client: ProcessId | null, ...takenBy: ProcessId[]): Fact => ({ is: "session", client, takenBy });
@@ -32,7 +33,7 @@ export const POSTGRES_POOL: ScriptedStory = {
           "It asks PostgreSQL through a pool in transaction mode. The lock belongs to the session that ran the query.",
           "它经过事务模式的连接池访问 PostgreSQL。锁属于执行这条查询的会话。",
         ],
-        says: [holds(A)],
+        says: [always(holds(A)), session(null, A)],
         show: "lock",
       },
       {
@@ -42,7 +43,7 @@ export const POSTGRES_POOL: ScriptedStory = {
           "No transaction is open, so the pool calls it free. It still has the lock.",
           "没有未结束的事务，连接池就当它是空闲的。可锁还在它身上。",
         ],
-        says: [all(believes(A), session(null, A))],
+        says: [always(believes(A)), always(session(null, A))],
         show: "lock",
       },
       {
@@ -60,7 +61,12 @@ export const POSTGRES_POOL: ScriptedStory = {
         when: { is: "lost-update" },
         title: ["Both write.", "两者都在写。"],
         words: ["Nothing crashed, nothing expired, and nobody got an error.", "没有宕机，没有过期，也没有任何报错。"],
-        says: [all({ is: "overlap" }, { is: "wrote", who: B })],
+        says: [
+          all({ is: "overlap" }, { is: "wrote", who: B }),
+          never({ is: "acted" }),
+          never(expired(A)),
+          ...[A, B].map((one) => never<Fact>({ is: "state", who: one, state: "failed" })),
+        ],
         show: "lock",
         until: 7,
       },
@@ -77,14 +83,14 @@ export const POSTGRES_POOL: ScriptedStory = {
           "After BEGIN, the pool lends it to nobody else. B gets a second one, and waits.",
           "BEGIN 之后，连接池不会把它借给别人。B 拿到另一个会话，只能等待。",
         ],
-        says: [all(session(A, A), session(B), { is: "next", who: B })],
+        says: [all(session(A, A), session(B), { is: "next", who: B }), never(session(null, A)), never(session(B, A))],
         show: "lock",
       },
       {
         when: done(A),
         title: ["COMMIT gives both back.", "COMMIT 把两样都还了回去。"],
         words: ["The lock goes to B, and a clean session to the pool.", "锁交给 B，会话干干净净地回到池中。"],
-        says: [all(session(null), session(B, B), believes(B), NEVER_TWO)],
+        says: [all(session(null), session(B, B), believes(B)), NEVER_TWO],
         show: "lock",
         until: 10,
       },
@@ -101,7 +107,7 @@ export const POSTGRES_POOL: ScriptedStory = {
           "A holds and B waits. But this pool resets nothing when a session comes back.",
           "A 持锁，B 等待。但会话归还时，这个连接池什么也不重置。",
         ],
-        says: [all(session(A, A), { is: "next", who: B })],
+        says: [all(session(A, A), { is: "next", who: B }), always(holds(A)), never(believes(B))],
         show: "lock",
       },
       {
@@ -111,7 +117,7 @@ export const POSTGRES_POOL: ScriptedStory = {
           "Its session lives on in the pool, and B waits for it. Unlock on every path, or close the connection for good.",
           "它的会话还活在池里，B 一直等。每条路径上都要解锁，否则就彻底关闭连接。",
         ],
-        says: [all(holds(A), not(believes(A)), waits(B))],
+        says: [always(holds(A)), never(believes(A)), always(waits(B))],
         show: "lock",
         until: 15,
       },

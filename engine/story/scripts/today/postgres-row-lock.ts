@@ -1,9 +1,11 @@
 /** A row lock has no time to live: a holder that hangs keeps it, until a timeout makes a lease of it. */
 import { A, at, B, before, LONG, seconds, who } from "../../../labs/stories/parts.ts";
 import { sqlLab } from "../../../labs/stories/postgres.ts";
-import { all, type Fact, not } from "../../facts.ts";
+import { always, never } from "../../claims.ts";
+import { all, type Fact } from "../../facts.ts";
 import type { ScriptedStory } from "../../story.ts";
-import { believes, holds, labPlot, NEVER_TWO, onlyThinks, waits, wrote } from "../locks/parts.ts";
+import { CONNECTED, runs } from "../facts.ts";
+import { believes, holds, labPlot, NO_LOST_UPDATE, onlyThinks, waits, wrote } from "../locks/parts.ts";
 
 const CLIENTS = [who(0.3, { ...LONG, writes: [seconds(2.5)] }), who(1, LONG)];
 const FREEZES = before("write", A, 2, "pause");
@@ -33,7 +35,7 @@ export const POSTGRES_ROW_LOCK: ScriptedStory = {
           "BEGIN, then SELECT FOR UPDATE. B sends the same, and its query does not return.",
           "先 BEGIN，再 SELECT FOR UPDATE。B 发出同样的查询，却迟迟不返回。",
         ],
-        says: [all(holds(A), { is: "next", who: B })],
+        says: [all(holds(A), { is: "next", who: B }), always(holds(A)), never(believes(B))],
         show: "lock",
       },
       {
@@ -43,14 +45,14 @@ export const POSTGRES_ROW_LOCK: ScriptedStory = {
           "This lock never runs out. A’s connection is fine, so PostgreSQL waits, and so does B.",
           "这把锁永不过期。A 的连接完好，所以 PostgreSQL 一直等，B 也一直等。",
         ],
-        says: [all(FROZEN, holds(A), waits(B))],
+        says: [always(FROZEN), always(holds(A)), always(waits(B)), always(CONNECTED)],
         show: "lock",
       },
       {
         when: 12,
         title: ["Get B the lock.", "让 B 拿到锁。"],
         words: ["What ends A’s transaction?", "怎样才能结束 A 的事务？"],
-        says: [holds(A)],
+        says: [always(holds(A)), always(waits(B))],
         show: "lock",
         turn: { until: holds(B), hint: ["Crash A.", "让 A 宕机。"], solve: { type: "crash", process: A } },
         until: 16,
@@ -59,7 +61,7 @@ export const POSTGRES_ROW_LOCK: ScriptedStory = {
         when: holds(B),
         title: ["No session, no lock.", "会话没了，锁也就没了。"],
         words: ["The transaction is rolled back, and B’s query returns.", "事务被回滚，B 的查询随即返回。"],
-        says: [all(believes(B), not(holds(A)))],
+        says: [believes(B), never(holds(A))],
         show: "lock",
         until: 18,
       },
@@ -76,7 +78,7 @@ export const POSTGRES_ROW_LOCK: ScriptedStory = {
           "Then the server ends A’s session, and B gets the row.",
           "时间一到，服务器就结束 A 的会话，B 得到这一行。",
         ],
-        says: [all({ is: "lease", who: A, seconds: 10 }, NEVER_TWO), all(holds(B), onlyThinks(A))],
+        says: [{ is: "lease", who: A, seconds: 10 }, all(holds(B), onlyThinks(A)), always(FROZEN)],
         show: "lock",
       },
       {
@@ -86,7 +88,7 @@ export const POSTGRES_ROW_LOCK: ScriptedStory = {
           "A write in its transaction would fail now. But the file is outside the database, and takes it.",
           "若写在它的事务里，此时就会失败。可文件在数据库之外，照单全收。",
         ],
-        says: [all(wrote(A), { is: "lost-update" })],
+        says: [all(wrote(A), { is: "lost-update" }), always(runs(A))],
         show: "lock",
         until: 16,
       },
@@ -100,8 +102,8 @@ export const POSTGRES_ROW_LOCK: ScriptedStory = {
         when: believes(A),
         title: ["A has token 1.", "A 的 token 是 1。"],
         words: [
-          "It counts up a column, commits, and then locks the row. After the timeout B draws 2.",
-          "它先把一列加一并提交，再锁住这一行。超时之后，B 取到 2。",
+          "It increments a column and commits. Then it locks the row with “AND token = mine”, and starts over if another has drawn a token in between. After the timeout B has 2.",
+          "它先把一列加一并提交，再带着条件“AND token = mine”锁住这一行；如果中间有别人取了号，就从头再来。超时之后，B 拿到的是 2。",
         ],
         says: [{ is: "token", who: A, token: "1" }, all({ is: "token", who: B, token: "2" }, wrote(B))],
         show: "lock",
@@ -110,7 +112,7 @@ export const POSTGRES_ROW_LOCK: ScriptedStory = {
         when: 14,
         title: ["The late write is refused.", "迟到的写入被拒绝。"],
         words: ["The file has seen 2, and takes nothing smaller.", "文件已经见过 2，不再接受更小的号。"],
-        says: [all({ is: "refused", who: A }, not({ is: "lost-update" }))],
+        says: [{ is: "refused", who: A }, NO_LOST_UPDATE],
         show: "lock",
         until: 16,
       },

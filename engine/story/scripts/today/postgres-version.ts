@@ -2,6 +2,7 @@
 import { A, B, seconds, who } from "../../../labs/stories/parts.ts";
 import { lostAnswer } from "../../../labs/stories/plots.ts";
 import { sqlLab } from "../../../labs/stories/postgres.ts";
+import { always, never } from "../../claims.ts";
 import { all, type Fact } from "../../facts.ts";
 import type { ScriptedStory } from "../../story.ts";
 import { atStep, called, done, labPlot } from "../locks/parts.ts";
@@ -46,7 +47,7 @@ export const POSTGRES_VERSION: ScriptedStory = {
         when: counter(1),
         title: ["Both write 1.", "两者都写入 1。"],
         words: ["PostgreSQL commits both, and one addition is lost.", "PostgreSQL 两次都提交了，结果少加了一次。"],
-        says: [all(done(A), done(B), counter(1))],
+        says: [all(done(A), done(B)), always(counter(1))],
         show: "lock",
         until: 6,
       },
@@ -85,9 +86,9 @@ export const POSTGRES_VERSION: ScriptedStory = {
         title: ["A hears nothing.", "A 没有收到回应。"],
         words: [
           "Its addition is in. If A simply started over, it would count twice.",
-          "它的加法已经生效。如果直接重来，就会算两遍。",
+          "这次加一已经生效。如果直接重来，就会算两遍。",
         ],
-        says: [all(atStep(A, "commit"), counter(1))],
+        says: [all(atStep(A, "commit"), counter(1)), never(done(A))],
         show: "lock",
       },
       {
@@ -95,9 +96,9 @@ export const POSTGRES_VERSION: ScriptedStory = {
         title: ["A looks it up.", "A 去查一下。"],
         words: [
           "It had inserted an id in the same transaction. The id is there, so A is done.",
-          "它在同一个事务里插入过一个 id。id 还在，所以 A 已经完成。",
+          "它在同一个事务里插入过一个 id。现在查到了这个 id，所以 A 已经完成。",
         ],
-        says: [all(done(A), done(B), counter(2))],
+        says: [all(done(A), done(B), counter(2)), never(counter(3))],
         show: "lock",
         until: 9,
       },

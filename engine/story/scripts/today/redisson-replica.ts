@@ -2,8 +2,10 @@
 import { redissonLab } from "../../../labs/locks/redisson/labs.ts";
 import { A, at, B, N1, N2, who } from "../../../labs/stories/parts.ts";
 import { caseNamed } from "../../cases.ts";
+import { always, never } from "../../claims.ts";
 import { all, not } from "../../facts.ts";
 import { plotOf, type ScriptedStory } from "../../story.ts";
+import { down, runs } from "../facts.ts";
 import { atStep, believes, called, cut, holds, labPlot, NEVER_TWO, onlyThinks, waits } from "../locks/parts.ts";
 
 const ONE_ADDRESS = redissonLab(
@@ -36,23 +38,28 @@ export const REDISSON_REPLICA: ScriptedStory = {
           "A hosted Redis often hides its replica. With useSingleServer, Redisson waits for none. Just now, n2 is not keeping up.",
           "云上的 Redis 常把副本藏在一个地址后面。用 useSingleServer 时，Redisson 不等副本，而 n2 此刻正好没跟上。",
         ],
-        says: [all({ is: "kept", who: A, on: [N1] }, not(called(A, "WAIT")))],
+        says: [always({ is: "kept", who: A, on: [N1] }), never(called(A, "WAIT"))],
         show: "lock",
       },
       {
         when: 2,
         title: ["Cause a failover.", "来一次主从切换。"],
         words: ["B will ask for the lock in a moment.", "B 马上就要来申请锁了。"],
-        says: [holds(A), { is: "primary", who: N1 }],
+        says: [always(holds(A)), always({ is: "primary", who: N1 }), always(runs(N2)), never(waits(B))],
         show: "lock",
-        turn: { until: NO_PRIMARY, hint: ["Click n1.", "点击 n1。"], solve: { type: "crash", process: N1 } },
+        turn: {
+          until: NO_PRIMARY,
+          goal: { is: "primary", who: N2 },
+          hint: ["Click n1.", "点击 n1。"],
+          solve: { type: "crash", process: N1 },
+        },
         until: 4.5,
       },
       {
         when: NO_PRIMARY,
         title: ["The lock is gone with n1.", "锁随 n1 一起没了。"],
         words: ["n2 takes over, and gives it to B. A works on.", "n2 接任主节点，把锁给了 B。A 还在继续工作。"],
-        says: [all({ is: "primary", who: N2 }, holds(B), onlyThinks(A))],
+        says: [all({ is: "primary", who: N2 }, holds(B), onlyThinks(A)), always(believes(A))],
         show: "lock",
         until: 8.5,
       },
@@ -69,14 +76,14 @@ export const REDISSON_REPLICA: ScriptedStory = {
           "Connected through Sentinel, Redisson sends WAIT after the script. No replica confirms within a second, so it gives the lock back.",
           "哨兵模式下，Redisson 会在脚本之后发送 WAIT。一秒内没有副本确认，它就把锁退回去。",
         ],
-        says: [all(holds(A), not(believes(A))), all(atStep(A, "undo"), { is: "free" })],
+        says: [holds(A), all(atStep(A, "undo"), { is: "free" }), never(believes(A))],
         show: "lock",
       },
       {
         when: NO_PRIMARY,
         title: ["The same failover, one owner.", "同样的切换，只有一个持有者。"],
         words: ["A tries again, and gets the lock from n2. B waits.", "A 重试，从 n2 拿到锁。B 只能等待。"],
-        says: [all({ is: "primary", who: N2 }, believes(A), waits(B), NEVER_TWO)],
+        says: [all({ is: "primary", who: N2 }, believes(A), waits(B)), never(believes(B)), NEVER_TWO],
         show: "lock",
         until: 8.5,
       },
@@ -90,10 +97,10 @@ export const REDISSON_REPLICA: ScriptedStory = {
         when: believes(A),
         title: ["There is nobody to wait for.", "没有副本可等。"],
         words: [
-          "n2 is down. Redisson counts only connected replicas, so its check passes.",
-          "n2 宕机了。Redisson 只统计在线的副本，于是检查直接通过。",
+          "n2 is down, so Redisson counts no replicas and skips the check. It caches that count: the check stays off even after n2 returns.",
+          "n2 宕机了，Redisson 数到 0 个副本，于是跳过检查。这个数会被缓存：即使 n2 恢复，检查也不会重新开启。",
         ],
-        says: [all({ is: "down", who: N2 }, not(called(A, "WAIT")), holds(A))],
+        says: [all(down(N2), holds(A)), never(called(A, "WAIT"))],
         show: "lock",
       },
       {

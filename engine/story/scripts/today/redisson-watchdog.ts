@@ -3,9 +3,10 @@ import { redissonLab } from "../../../labs/locks/redisson/labs.ts";
 import { NOT_MINE } from "../../../labs/locks/redisson/library/settings.ts";
 import { A, B, seconds, who } from "../../../labs/stories/parts.ts";
 import { caseNamed } from "../../cases.ts";
-import { all, type Fact, not } from "../../facts.ts";
+import { always, never } from "../../claims.ts";
+import { all, type Fact } from "../../facts.ts";
 import { plotOf, type ScriptedStory } from "../../story.ts";
-import { believes, called, expired, holds, labPlot, onlyThinks, waits, wrote } from "../locks/parts.ts";
+import { believes, called, expired, holds, labPlot, NO_LOST_UPDATE, onlyThinks, waits, wrote } from "../locks/parts.ts";
 
 const RENEWED: Fact = { is: "renewed", who: A };
 const SILENCED = all(believes(A), {
@@ -48,7 +49,7 @@ export const REDISSON_WATCHDOG: ScriptedStory = {
           "It does not poll. It asks again when an unlock is published, or when the lock’s time should be over.",
           "它不轮询：收到解锁消息，或者锁该到期了，才再来申请。",
         ],
-        says: [all(waits(B), called(B, "SUBSCRIBE"))],
+        says: [all(waits(B), called(B, "SUBSCRIBE")), never(called(B, "EVAL", 3))],
         show: "lock",
         pace: [{ to: 2.04, seconds: 5 }],
       },
@@ -59,17 +60,22 @@ export const REDISSON_WATCHDOG: ScriptedStory = {
           "Every 10 seconds a timer in A’s process sets the lock back to 30. So the work may take as long as it needs.",
           "A 的进程里有个定时器，每 10 秒把锁续回 30 秒。所以工作要做多久都可以。",
         ],
-        says: [all(RENEWED, holds(A))],
+        says: [
+          { is: "repeats", who: A, word: "EVAL", seconds: 10 },
+          { is: "left", who: A, seconds: 30 },
+          always(holds(A)),
+        ],
         show: "lock",
       },
       {
         when: 12,
         title: ["Get past the watchdog.", "让看门狗失灵。"],
         words: ["Make A lose the lock without knowing it.", "让 A 丢了锁，自己却不知道。"],
-        says: [all(believes(A), holds(A))],
+        says: [always(believes(A)), always(holds(A))],
         show: "lock",
         turn: {
           until: SILENCED,
+          goal: onlyThinks(A),
           hint: [
             "The watchdog lives in A’s process. Freeze A, or cut it off.",
             "看门狗就在 A 的进程里。让 A 停顿，或者隔离它。",
@@ -80,12 +86,12 @@ export const REDISSON_WATCHDOG: ScriptedStory = {
       },
       {
         when: SILENCED,
-        title: ["No renewal, and no warning.", "没有续约，也没有警告。"],
+        title: ["No renewal, and no exception.", "没有续约，也没有异常。"],
         words: [
-          "The lock runs out, and B takes it. Nothing interrupts A’s thread. It will find out when it unlocks.",
-          "锁到期，被 B 拿走。A 的线程不会被打断，要到解锁时才会发现。",
+          "The lock runs out, and B takes it. A failed renewal is only logged: nothing interrupts A’s thread. It will find out when it unlocks.",
+          "锁到期，被 B 拿走。续约失败只会记一条日志，A 的线程不会被打断，要到解锁时才会发现。",
         ],
-        says: [all(expired(A), believes(B), holds(B), onlyThinks(A))],
+        says: [all(expired(A), believes(B), holds(B)), always(SILENCED)],
         show: "lock",
         pace: [{ from: expired(A), to: wrote(B), seconds: 4 }],
         until: 42,
@@ -103,7 +109,7 @@ export const REDISSON_WATCHDOG: ScriptedStory = {
           "That looks careful, but it switches the watchdog off. Today the work takes 14.",
           "看似谨慎，却关掉了看门狗。而这次的工作要做 14 秒。",
         ],
-        says: [{ is: "lease", who: A, seconds: 10 }, all(expired(A), not(called(A, "EVAL", 2)))],
+        says: [{ is: "lease", who: A, seconds: 10 }, all(expired(A), believes(A)), never(called(A, "EVAL", 2))],
         show: "lock",
       },
       {
@@ -113,7 +119,7 @@ export const REDISSON_WATCHDOG: ScriptedStory = {
           "At the end A’s unlock() throws IllegalMonitorStateException. If you see that in a log, two may have worked at once.",
           "最后，A 的 unlock() 抛出 IllegalMonitorStateException。日志里见到它，就可能有两个程序同时工作过。",
         ],
-        says: [{ is: "overlap" }, { is: "knows", who: A, name: "exception", value: NOT_MINE }],
+        says: [{ is: "overlap" }, { is: "knows", who: A, name: "exception", value: NOT_MINE }, never({ is: "acted" })],
         show: "lock",
         until: 15,
       },
@@ -134,6 +140,7 @@ export const REDISSON_WATCHDOG: ScriptedStory = {
           { is: "token", who: A, token: "1" },
           { is: "token", who: B, token: "2" },
           all({ is: "refused", who: A }, wrote(B)),
+          NO_LOST_UPDATE,
         ],
         show: "lock",
         pace: [{ from: { is: "runs", who: A }, to: 35.03, seconds: 5 }],

@@ -1,0 +1,158 @@
+/** Off the script, and after a wrong answer, the run is played out: these are the events that are worth a scene. */
+import { type Micros, SECOND } from "../base/units.ts";
+import { clientName } from "../labs/names.ts";
+import { always, never } from "./claims.ts";
+import { all, holderAt, programInstants, storeAt } from "./facts.ts";
+import { type Film, type Span, spansOf, valueAt } from "./film.ts";
+import { type Aside, hasSingleLock, lockStatus, prizeWords } from "./status.ts";
+
+/** Per user action. What comes later is the run's ordinary course. */
+const EVENTS_MAX = 4;
+/** A lock is free, or unclaimed by its holder, for a moment in every handover. */
+const HANDOVER: Micros = SECOND / 4;
+
+const NO_ANSWER = /deadline exceeded|timed out|Unavailable/;
+
+/** @param span excludes both its ends */
+export function consequencesIn(film: Film, { from, to }: Span, withLock: boolean): Aside[] {
+  const ofLock = withLock && hasSingleLock(film) ? [handovers, withdrawals, luckyResumes, lostUpdates] : [];
+  return [...ofLock, callResults, keyChanges, commandResults]
+    .flatMap((events) => events(film))
+    .filter(({ at }) => from < at && at < to)
+    .sort((a, b) => a.at - b.at)
+    .slice(0, EVENTS_MAX);
+}
+
+function handovers(film: Film): Aside[] {
+  const holders = [...new Set(programInstants(film))]
+    .sort((a, b) => a - b)
+    .map((at) => [at, holderAt(film, at)] as const);
+  return spansOf(holders, film.endsAt, (holder) => holder)
+    .filter(({ key, from, to }) => key !== null || to - from > HANDOVER)
+    .map(({ from }) => lockStatus(film, from));
+}
+
+/** A holder gives up by itself, for example at its own deadline, while the servers still list it. */
+function withdrawals(film: Film): Aside[] {
+  const [prize, prizeZh] = prizeWords(film);
+  return film.programs.flatMap(({ id: who, shots }) =>
+    spansOf(shots, film.endsAt, ({ believes }) => believes)
+      .filter(({ to }) => {
+        const [then, later] = [valueAt(shots, to), valueAt(shots, to + HANDOVER)];
+        return !then.believes && then.liveness !== "crashed" && later.place === 0;
+      })
+      .map(
+        ({ to: at }): Aside => ({
+          at,
+          title: [`${clientName(who)} stops by itself.`, `${clientName(who)} 自己停了下来。`],
+          words: [
+            `It no longer claims ${prize}, although the servers still list it as the holder.`,
+            `它不再认为${prizeZh}在自己手里，尽管服务器上记的持有者还是它。`,
+          ],
+          says: [never({ is: "believes", who }), always({ is: "holds", who })],
+          show: "lock",
+        }),
+      ),
+  );
+}
+
+function luckyResumes(film: Film): Aside[] {
+  if (film.writes.some(({ lostUpdate }) => lostUpdate)) return [];
+  return film.programs.flatMap(({ id: who, shots }) =>
+    spansOf(shots, film.endsAt, ({ liveness }) => liveness === "paused")
+      .filter(({ to }) => {
+        const { liveness, place, lease } = valueAt(shots, to);
+        return liveness === "running" && place === 0 && lease !== null;
+      })
+      .map(
+        ({ to: at }): Aside => ({
+          at,
+          title: [`${clientName(who)} wakes up in time.`, `${clientName(who)} 及时恢复了。`],
+          words: [
+            "The servers had not ended its lease yet, so no update is lost. That was luck.",
+            "服务器还没有让它的租约过期，所以没有更新丢失。这只是运气。",
+          ],
+          says: [all({ is: "runs", who }, { is: "holds", who }), never({ is: "lost-update" })],
+          show: "lock",
+          pace: [{ to: { is: "wrote", who }, seconds: 5 }],
+        }),
+      ),
+  );
+}
+
+function lostUpdates({ writes }: Film): Aside[] {
+  const { at, client: who } = writes.find(({ lostUpdate }) => lostUpdate) ?? {};
+  if (at === undefined || who === undefined || who === null) return [];
+  return [
+    {
+      at,
+      title: ["An update is lost.", "一次更新丢了。"],
+      words: [`${clientName(who)} overwrites another program’s write.`, `${clientName(who)} 覆盖了另一个程序的写入。`],
+      says: [all({ is: "wrote", who }, { is: "lost-update" })],
+      show: "lock",
+    },
+  ];
+}
+
+function callResults({ calls = [] }: Film): Aside[] {
+  return calls.flatMap(({ does, value, outcome, to: at }): Aside[] => {
+    if (does !== "write" || outcome === "pending" || outcome === "refused" || value === null) return [];
+    const result = { at, says: [{ is: "call", does, value, outcome }], show: "servers" } as const;
+    return [
+      outcome === "done"
+        ? {
+            ...result,
+            title: [`The write of “${value}” succeeds.`, `“${value}”写入成功。`],
+            words: ["The client is told: OK.", "客户端收到了成功的回复。"],
+          }
+        : {
+            ...result,
+            title: [`The write of “${value}” gets no answer.`, `写入“${value}”没有得到答复。`],
+            words: ["The client cannot tell whether it took effect.", "客户端无法知道它是否生效。"],
+          },
+    ];
+  });
+}
+
+function keyChanges(film: Film): Aside[] {
+  // A transaction changes several keys at once, and a member that catches up applies several revisions.
+  const changes = new Map(storeAt(film, "changes", film.endsAt).map((change) => [change.at, change]));
+  return Array.from(changes.values(), ({ at, key, type, value, revision }) => ({
+    at,
+    title:
+      type === "put"
+        ? [`The put of ${key} is committed.`, `对 ${key} 的 put 已提交。`]
+        : [`The key ${key} is deleted.`, `键 ${key} 被删除了。`],
+    words: [`That is revision ${revision} of the store.`, `这是存储的 revision ${revision}。`],
+    says: [{ is: "key", key, value: type === "put" ? value : null, revision }],
+    show: "servers",
+  }));
+}
+
+/** The errors that etcdctl prints, and the answer to a command that a user action interrupted. */
+function commandResults(film: Film): Aside[] {
+  const lines = storeAt(film, "lines", film.endsAt);
+  return lines.flatMap(({ at, stream, text }, i): Aside[] => {
+    const result = { at, says: [{ is: "ever-printed", text }], show: "servers" } as const;
+    if (stream === "stderr" && text.startsWith("Error")) {
+      const [more, moreZh] = NO_ANSWER.test(text)
+        ? [
+            " Without an answer, a client cannot tell whether its request took effect.",
+            "没有得到答复，客户端就无法知道请求是否生效。",
+          ]
+        : ["", ""];
+      const words = [`It prints “${text}”.${more}`, `它输出“${text}”。${moreZh}`] as const;
+      return [{ ...result, title: ["etcdctl reports an error.", "etcdctl 报错了。"], words }];
+    }
+    const typed = lines[i - 1];
+    const wasInterrupted = typed?.stream === "typed" && film.own.some((deed) => typed.at <= deed.at && deed.at < at);
+    if (stream !== "stdout" || !wasInterrupted) return [];
+    return [
+      {
+        ...result,
+        title: ["etcdctl gets its answer.", "etcdctl 收到了答复。"],
+        words: [`It prints “${text}”.`, `它输出“${text}”。`],
+      },
+    ];
+  });
+}

@@ -1,0 +1,56 @@
+import { expect, it } from "vitest";
+import { MS } from "../base/units.ts";
+import { N1, N2, N3 } from "../scenario/stories/story.ts";
+import { SYSTEMS_KIT } from "../scenario/systems.ts";
+import type { Command } from "../sim/command.ts";
+import { holds, type Predicate } from "../verify/predicate.ts";
+import { all, any, type Fact, isSo, not } from "./facts.ts";
+import { perform } from "./perform.ts";
+import { STALE_READ } from "./scripts/raft/stale-read.ts";
+import { shoot } from "./shoot.ts";
+
+const LEADER: Predicate = { is: "leader" };
+const N2_DOWN: Predicate = { is: "status", process: N2, status: "down" };
+const PAIRS: readonly (readonly [Fact, Predicate])[] = [
+  [{ is: "leaderless" }, { is: "not", predicate: LEADER }],
+  [{ is: "majority" }, { is: "quorum" }],
+  [{ is: "asks" }, { is: "election" }],
+  [
+    { is: "follows", who: N3 },
+    { is: "role", process: N3, role: "follower" },
+  ],
+  [
+    { is: "runs", who: N2 },
+    { is: "status", process: N2, status: "running" },
+  ],
+  [
+    { is: "frozen", who: N3 },
+    { is: "status", process: N3, status: "paused" },
+  ],
+  [{ is: "down", who: N2 }, N2_DOWN],
+  [all(not({ is: "leaderless" }), { is: "down", who: N2 }), { is: "all", predicates: [LEADER, N2_DOWN] }],
+  [any(not({ is: "leaderless" }), { is: "down", who: N2 }), { is: "any", predicates: [LEADER, N2_DOWN] }],
+];
+
+it("a fact that duplicates a predicate has its value at every instant, and takes both values", () => {
+  const actions: [ms: number, Command][] = [
+    [250, { type: "crash", process: N2 }],
+    [280, { type: "restart", process: N2 }],
+    [950, { type: "pause", process: N3 }],
+    [1_000, { type: "resume", process: N3 }],
+    [1_050, { type: "heal" }],
+    [1_200, { type: "crash", process: N2 }],
+    [1_210, { type: "cut", links: [{ from: N1, to: N3 }] }],
+  ];
+  const own = actions.map(([ms, command]) => ({ at: ms * MS, command }));
+  const film = shoot(SYSTEMS_KIT, STALE_READ, own);
+  const seen = PAIRS.map(() => new Set<string>());
+  perform(SYSTEMS_KIT, STALE_READ, own, {
+    listener: () => undefined,
+    afterInstant(at, { state }) {
+      for (const [i, [fact, predicate]] of PAIRS.entries())
+        seen[i]?.add(`${isSo(fact, film, at)} ${holds(predicate, state)}`);
+    },
+  });
+  expect(seen).toEqual(PAIRS.map(() => new Set(["true true", "false false"])));
+});

@@ -1,0 +1,36 @@
+/** A film omits what its stage does not show. A claim about that would be judged on missing data, and could not fail. */
+import { type Fact, hasFile } from "./facts.ts";
+import { PROGRAM_JUDGES } from "./facts/programs.ts";
+import { STORE_JUDGES } from "./facts/store.ts";
+import type { Film } from "./film.ts";
+import { CARDS_MAX } from "./lab-film.ts";
+
+const OMITTED_IN_A_CROWD: ReadonlySet<Fact["is"]> = new Set([
+  ...(["before", "called", "repeats", "knows", "sees", "writing", "lease", "left", "renewed", "expired"] as const),
+  ...(["sent", "copies", "committed", "acknowledged", "listed", "same-logs"] as const),
+]);
+const NEED_A_FILE: ReadonlySet<Fact["is"]> = new Set([
+  "overlap",
+  "overlapped",
+  "wrote",
+  "refused",
+  "writing",
+  "lost-update",
+]);
+
+/** The parts of a fact that the film has no data for. */
+export function unrecordedIn(fact: Fact, film: Film): Fact[] {
+  if ("fact" in fact) return unrecordedIn(fact.fact, film);
+  if ("facts" in fact) return fact.facts.flatMap((one) => unrecordedIn(one, film));
+  return isRecorded(fact, film) ? [] : [fact];
+}
+
+function isRecorded(fact: Fact, film: Film): boolean {
+  const { servers, programs, lab, store, calls } = film;
+  if ("who" in fact && ![...servers, ...programs].some(({ id }) => id === fact.who)) return false;
+  if (programs.length > CARDS_MAX && OMITTED_IN_A_CROWD.has(fact.is)) return false;
+  if (NEED_A_FILE.has(fact.is)) return hasFile(film);
+  if (fact.is === "call") return calls !== undefined;
+  if (fact.is in STORE_JUDGES) return store !== undefined;
+  return fact.is === "unreachable" || !(fact.is in PROGRAM_JUDGES) || lab !== undefined;
+}

@@ -1,0 +1,196 @@
+/** Describes the state at one instant, for the times that no scene of the script covers. */
+import type { Micros } from "../base/units.ts";
+import { clientName } from "../labs/names.ts";
+import { always, never } from "./claims.ts";
+import {
+  all,
+  expiredAt,
+  hasFile,
+  heardLeader,
+  hearersOf,
+  holderAt,
+  hostsAt,
+  isSo,
+  majorityOf,
+  primariesAt,
+  primaryAt,
+  programsAt,
+  type Server,
+} from "./facts.ts";
+import type { Film } from "./film.ts";
+import { CARDS_MAX } from "./lab-film.ts";
+import type { InBoth, Scene } from "./story.ts";
+
+/** A scene that is generated from the run. */
+export interface Aside extends Pick<Scene, "title" | "words" | "says" | "show" | "pace"> {
+  readonly at: Micros;
+}
+
+type Text = Pick<Aside, "title" | "words" | "says">;
+
+/** The lock's state if the stage shows the lock and the servers have no news, and the servers' state otherwise. */
+export function statusAt(film: Film, at: Micros, show: Scene["show"]): Aside {
+  const [before, now] = [at - 1, at].map((one) => heardLeader(film, one)?.id ?? primaryAt(film, one));
+  const isSteady = before === now && isServing(film, at);
+  return show === "lock" && isSteady && hasSingleLock(film) ? lockStatus(film, at) : serverStatus(film, at);
+}
+
+export function isServing(film: Film, at: Micros): boolean {
+  const isIndependent = hostsAt(film, at).some(({ role, liveness }) => role === "alone" && liveness === "running");
+  return isIndependent || (heardLeader(film, at) ?? primaryAt(film, at)) !== null;
+}
+
+/** A crowd hands its lock over too often to narrate. */
+export const hasSingleLock = (film: Film): boolean => hasFile(film) && film.programs.length <= CARDS_MAX;
+
+export const prizeWords = ({ lab }: Film): InBoth => (lab?.prize === "lead" ? ["the job", "任务"] : ["the lock", "锁"]);
+
+/** @param asNews whether a leader or primary that is new at this instant is told as taking over */
+export function serverStatus(film: Film, at: Micros, asNews = true): Aside {
+  return hostsAt(film, at).length > 0
+    ? { at, show: "lock", ...hostStatus(film, at, asNews) }
+    : { at, show: "servers", ...raftStatus(film, at, asNews) };
+}
+
+function raftStatus(film: Film, at: Micros, asNews: boolean): Text {
+  const leader = heardLeader(film, at);
+  const [needs, total] = [majorityOf(film), film.servers.length];
+  if (leader !== null) {
+    const { id, term } = leader;
+    if (asNews && isSo({ is: "asks", who: id }, film, at - 1)) return elected(leader, film, at);
+    const count = hearersOf(leader, film, at).length;
+    return {
+      title: [`Term ${term} has a leader.`, `任期 ${term} 有领导者。`],
+      words: [
+        `${id} leads. With ${count} of ${total} it has a majority.`,
+        `${id} 是领导者。${total} 台中有 ${count} 台在一起，构成多数。`,
+      ],
+      says: [always({ is: "leads", who: id, term }), always({ is: "reaches", who: id, count }), never(LEADERLESS)],
+    };
+  }
+  if (!isSo({ is: "majority" }, film, at))
+    return {
+      title: ["There is no quorum.", "凑不齐多数派。"],
+      words: [
+        `Quorum is lost: fewer than ${needs} of the ${total} servers reach each other. They can neither elect a leader nor commit a new write.`,
+        `多数派已不存在：${total} 台服务器中，互相连通的不足 ${needs} 台。既选不出领导者，也无法提交新的写入。`,
+      ],
+      says: [never({ is: "majority" })],
+    };
+  return {
+    title: ["The cluster needs a leader.", "集群需要一个领导者。"],
+    words: [
+      "No leader reaches a majority. Enough servers are connected to hold an election.",
+      "没有哪个领导者联系得上多数派。连通的服务器足够举行一次选举。",
+    ],
+    says: [always(LEADERLESS), always({ is: "majority" })],
+  };
+}
+
+const LEADERLESS = { is: "leaderless" } as const;
+
+function elected({ id, term }: Server, film: Film, at: Micros): Text {
+  const title: InBoth = [`${id} takes over.`, `${id} 接任领导者。`];
+  const says = [always({ is: "leads", who: id, term } as const), never(LEADERLESS)];
+  const holder = programsAt(film, at).find(({ place, believes }) => place === 0 && believes);
+  if (film.lab?.prize !== "lock" || holder === undefined || holder.lease === null)
+    return {
+      title,
+      words: [`A majority voted for it. It leads term ${term}.`, `多数服务器投了它的票。它是任期 ${term} 的领导者。`],
+      says,
+    };
+  const name = clientName(holder.id);
+  return {
+    title,
+    words: [
+      `It has the same list, so ${name} keeps the lock. It cannot know how much time ${name} had left, and starts counting afresh.`,
+      `它有同一份日志，所以锁仍在 ${name} 手里。它不知道 ${name} 的租约还剩多久，于是重新计时。`,
+    ],
+    says: [...says, always({ is: "holds", who: holder.id })],
+  };
+}
+
+function hostStatus(film: Film, at: Micros, asNews: boolean): Text {
+  const hosts = hostsAt(film, at);
+  if (hosts.every(({ role }) => role === "alone")) {
+    const up = hosts.filter(({ liveness }) => liveness === "running").length;
+    return {
+      title: ["The servers now.", "服务器的现状。"],
+      words: [`Servers up: ${up} of ${hosts.length}.`, `${hosts.length} 台服务器中有 ${up} 台在运行。`],
+      says: hosts.map(({ id, liveness }) =>
+        (liveness === "running" ? always : never)({ is: "runs", who: id } as const),
+      ),
+    };
+  }
+  const id = primaryAt(film, at);
+  if (id === null)
+    return {
+      title: ["There is no primary.", "没有主节点。"],
+      words: ["No primary is running, so nobody can take the lock.", "没有主节点在运行，谁也无法加锁。"],
+      says: [never({ is: "primary" })],
+    };
+  const { length: count } = primariesAt(film, at);
+  if (count > 1)
+    return {
+      title: ["There is more than one primary.", "主节点不止一个。"],
+      words: [
+        `${count} servers accept writes: an old primary does not know yet that it was replaced.`,
+        `${count} 台服务器都在接受写入：旧的主节点还不知道自己已被取代。`,
+      ],
+      says: [always({ is: "primaries", count })],
+    };
+  const isPrimary = always(all({ is: "primary", who: id }, { is: "primaries", count }));
+  if (!asNews || primaryAt(film, at - 1) === id)
+    return {
+      title: [`${id} accepts writes.`, `${id} 接受写入。`],
+      words: [`${id} is the primary.`, `${id} 是主节点。`],
+      says: [isPrimary],
+    };
+  const holder = holderAt(film, at);
+  return {
+    title: [`${id} takes over.`, `${id} 接任主节点。`],
+    words:
+      holder === null
+        ? ["As far as it knows, the lock is free.", "在它看来，锁无人持有。"]
+        : [`It knows that the lock is ${clientName(holder)}’s.`, `它知道锁在 ${clientName(holder)} 手里。`],
+    says: [isPrimary, always(holder === null ? { is: "free" } : { is: "holds", who: holder })],
+  };
+}
+
+export function lockStatus(film: Film, at: Micros): Aside {
+  const [prize, prizeZh] = prizeWords(film);
+  const [before, holder] = [holderAt(film, at - 1), holderAt(film, at)];
+  const others = programsAt(film, at).filter(({ id }) => id !== holder);
+  const stale = others.find(({ believes }) => believes)?.id;
+  const expired = before !== null && expiredAt(film, before, at) === at ? before : null;
+  const name = clientName(holder ?? "");
+  const title: InBoth =
+    holder === null
+      ? [`Nobody has ${prize}.`, `${prizeZh}不在任何程序手里。`]
+      : holder === before
+        ? [`${name} has ${prize}.`, `${prizeZh}在 ${name} 手里。`]
+        : [`${name} gets ${prize}.`, `${name} 拿到了${prizeZh}。`];
+  const cause: InBoth =
+    expired === null
+      ? ["", ""]
+      : [`${clientName(expired)}’s lease has expired. `, `${clientName(expired)} 的租约已过期。`];
+  const belief: InBoth =
+    stale !== undefined
+      ? [`${clientName(stale)} still thinks that it has ${prize}.`, `${clientName(stale)} 还以为${prizeZh}在自己手里。`]
+      : holder === null
+        ? ["No program claims it.", "也没有程序自认为持有它。"]
+        : ["No other program claims it.", "没有别的程序自认为持有它。"];
+  return {
+    at,
+    title,
+    words: [cause[0] + belief[0], cause[1] + belief[1]],
+    says: [
+      always(holder === null ? { is: "free" } : { is: "holds", who: holder }),
+      ...(expired === null ? [] : [{ is: "expired", who: expired } as const]),
+      ...(stale === undefined
+        ? others.map(({ id }) => never({ is: "believes", who: id } as const))
+        : [always({ is: "believes", who: stale } as const)]),
+    ],
+    show: "lock",
+  };
+}
