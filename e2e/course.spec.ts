@@ -1,6 +1,8 @@
 /** The stories of Raft and of etcd's store, on their stage. */
 import { AxeBuilder } from "@axe-core/playwright";
+import type { Locator } from "@playwright/test";
 import { COURSE } from "../engine/story/catalog.ts";
+import { member } from "./cluster.ts";
 import { expect, test } from "./harness.ts";
 
 test.use({ contextOptions: { reducedMotion: "reduce" } });
@@ -30,6 +32,31 @@ test("the console waits until the put is in a store", async ({ page }) => {
   await page.getByRole("slider").press("End");
   await expect(shell).toContainText("OK");
   await expect(page.getByRole("cell", { name: "yes" })).toHaveCount(9);
+});
+
+for (const [story, n, many] of [
+  ["stale-read", 2, "n3"],
+  ["minority", 3, "n4"],
+] as const)
+  test(`${story}: each side's label stands beside its servers`, async ({ page }) => {
+    await page.goto(`/?story=${story}`);
+    await page.getByRole("button", { name: new RegExp(`^Scene ${n}:`) }).click();
+    const top = async (locator: Locator) => (await locator.boundingBox())?.y ?? Number.NaN;
+    const tops = await Promise.all([member(page, "n1"), member(page, many)].map((one) => top(one)));
+    const middle = ((tops[0] ?? 0) + (tops[1] ?? 0)) / 2;
+    expect(await top(page.getByText(/: too few/))).toBeLessThan(middle);
+    expect(await top(page.getByText(/: a majority/))).toBeGreaterThan(middle);
+  });
+
+test("a paused scene shows what its words say", async ({ page }) => {
+  await page.goto("/?story=split-vote");
+  await page.getByRole("button", { name: /^Scene 3: Every answer is no/ }).click();
+  await expect(page.getByRole("button", { name: /^n\d: candidate/ })).toHaveCount(5);
+  await expect(page.getByText("No.", { exact: true }).filter({ visible: true })).toHaveCount(20);
+  await page.goto("/?story=minority");
+  await page.getByRole("button", { name: /^Scene 2: Three of five confirm it/ }).click();
+  // The two other followers' acknowledgements are still on their way, and so is a repeated one.
+  await expect(page.locator("[data-kind=append-ok]")).toHaveCount(3);
 });
 
 const SAMPLE = ["minority", "watch"];

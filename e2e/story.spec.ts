@@ -39,6 +39,7 @@ test("two believe, an update is lost, a fence saves it, and the lock outlives th
   await openStill(page);
   await expect(page.getByText("“I have the lock.”")).toHaveCount(2);
   await expect(button(page, "Play")).toBeVisible();
+  await expect(page.getByText("servers that answer as etcd does")).toBeVisible();
   await toTheEnd(page);
   await expect(file(page)).toContainText("B’s update lost");
   await button(page, "Make the file refuse A").click();

@@ -24,13 +24,16 @@ function outcome(counts, { code, output }) {
 }
 
 /** @type {(...args: string[]) => Runner} */
-export const vitest =
-  (...args) =>
+export const vitest = (...args) => vitestWith({}, ...args);
+
+/** @type {(env: NodeJS.ProcessEnv, ...args: string[]) => Runner} */
+export const vitestWith =
+  (env, ...args) =>
   async ({ output, report }) => {
     const reporters = ["--reporter=dot", `--reporter=${join(ROOT, "scripts/test/vitest-reporter.mjs")}`];
     const exit = await runPackage(TOOLS.vitest, ["run", ...reporters, ...args], {
       output,
-      env: { TEST_REPORT: report },
+      env: { ...env, TEST_REPORT: report },
     });
     return outcome(existsSync(report) ? readJson(report) : result(), exit);
   };

@@ -5,7 +5,7 @@ import { optionalProgram } from "../lib/apt.mjs";
 import { readText, ROOT } from "../lib/files.mjs";
 import { endToEnd, journeys, sizeBudgets } from "./browser.mjs";
 import { result } from "./results.mjs";
-import { actionlint, cli, external, externalData, fuzz, liveFuzz, script, vitest } from "./runners.mjs";
+import { actionlint, cli, external, externalData, fuzz, liveFuzz, script, vitest, vitestWith } from "./runners.mjs";
 
 /**
  * @typedef {import("./runners.mjs").Runner} Runner
@@ -42,6 +42,7 @@ export const STAGES = [
   fuzzing("raft", { quick: 50, full: 300, long: 10_000 }),
   fuzzing("etcd", { quick: 10, full: 60, long: 1_000 }, "--system", "etcd"),
   fuzzing("lock labs", { quick: 10, full: 60, long: 1_000 }, "--labs"),
+  { name: "narration", full: vitestWith({ NARRATION: "all" }, "e2e/narration") },
   { name: "mutants", full: cli("mutants", ...(transcripts === null ? [] : ["--transcripts", transcripts])) },
   { name: "tooling", alias: "unit and world tests", full: vitest("--project=tooling") },
   { name: "workflows", full: actionlint },

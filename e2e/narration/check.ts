@@ -1,0 +1,65 @@
+/** Checks what a narrator shows against the oracle. It uses none of the code that places scenes or monitors claims. */
+import type { Micros } from "../../engine/index.ts";
+import { type Claim, instantsOf, type Script, type Shown } from "../../engine/telling.ts";
+import { isAnsweredWrongly, type Narrator, type Telling } from "../../app/story/narrator.ts";
+import { type Snapshot, snapshotsOf } from "./oracle.ts";
+import { isTrue, OUTCOMES, PHRASES } from "./truth.ts";
+
+type Test = (state: Snapshot, at: Micros) => boolean;
+
+/** One line for each false sentence or wrong verdict. */
+export function problemsOf({ story, plot, state: telling }: Pick<Narrator, "story" | "plot" | "state">): string[] {
+  const { film, chapter } = telling;
+  const snapshots = snapshotsOf(plot, film.own, film.endsAt);
+  const arrivals = film.trips.flatMap(({ kind, at, takes }) => (kind === "heartbeat" ? [] : at + takes));
+  const times = [...new Set([...snapshots.map(({ at }) => at), ...instantsOf(film), ...arrivals])].sort(
+    (a, b) => a - b,
+  );
+  /** The results of a test at `from`, and at every later change before `to`. */
+  const results = (test: Test, from: Micros, to: Micros): boolean[] =>
+    [from, ...times.filter((at) => from < at && at < to)].map((at) =>
+      test(snapshots.findLast((one) => one.at <= at) ?? (snapshots[0] as Snapshot), at),
+    );
+  const sentences = chapter.scenes.flatMap((scene, i) => {
+    // A turn's premises last until the user answers it. What a scene announces must happen before the chapter ends.
+    const end = i === chapter.scenes.length - 1 ? scene.to + 1 : scene.to;
+    const shownUntil = Math.min(end, scene.turn?.doneBy?.at ?? end);
+    return statementsOf(scene, story.script, telling).flatMap(({ name, is, test }) => {
+      const values = results(test, scene.from, is === "eventually" ? chapter.to + 1 : shownUntil);
+      const isMet = is === "eventually" ? values.includes(true) : !values.includes(is === "never");
+      return isMet ? [] : `“${scene.title[0]} ${scene.words[0]}” at ${scene.from}: not ${is} ${name}`;
+    });
+  });
+  const turns = chapter.scenes.flatMap(({ turn, from }) => {
+    const outcome = OUTCOMES[story.id];
+    if (turn === undefined) return [];
+    if (outcome === undefined) return "The test does not know this story's outcome.";
+    const hasActed = film.own.some(({ at }) => at > from);
+    if (turn.doneAt !== null)
+      return turn.doneAt <= chapter.to && results(outcome, turn.doneAt, 0)[0]
+        ? []
+        : "The turn is done without its outcome.";
+    if (results(outcome, from, film.endsAt).includes(true)) return "The outcome is reached, and the turn is not done.";
+    return hasActed === isAnsweredWrongly(telling) ? [] : "A wrong answer gets no retry.";
+  });
+  const isCovered =
+    film.own.every(({ at }) => chapter.from <= at && at <= chapter.to) &&
+    telling.ruler.every(({ from, to, lasts }) => lasts > 0 && to >= from);
+  return [...sentences, ...turns, ...(isCovered ? [] : ["The timeline does not cover the actions."])];
+}
+
+function statementsOf({ index, says, title, words }: Shown, { scenes }: Script, { film }: Telling) {
+  const claims: readonly Claim[] = index === null ? says : (scenes[index]?.says ?? []);
+  const declared = claims.map((claim) => {
+    const { is, predicate } = "predicate" in claim ? claim : { is: "eventually", predicate: claim };
+    const test: Test = (state, at) => isTrue(predicate, state, film, at);
+    return { name: JSON.stringify(predicate), is, test };
+  });
+  const read = PHRASES.flatMap(([pattern, is, means]) => {
+    const [phrase, ...groups] = pattern.exec(`${title[0]} ${words[0]}`) ?? [];
+    const test: Test = (state) => means(state, ...groups);
+    return phrase === undefined ? [] : { name: `“${phrase}”`, is, test };
+  });
+  const isWhole = claims.length > 0 && !/[{…]|undefined|null/.test([...title, ...words].join(" "));
+  return [...declared, ...read, ...(isWhole ? [] : [{ name: "complete", is: "always", test: () => false }])];
+}

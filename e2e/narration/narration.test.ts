@@ -1,0 +1,144 @@
+/**
+ * Whatever a user does, each sentence on screen is true and each turn is judged by its outcome.
+ *
+ * With `NARRATION=all` it tries every offered action, and two pairs, at every scene. Otherwise a seeded sample is tried.
+ */
+import { describe, expect, it } from "vitest";
+import { rngFor } from "../../engine/base/rng.ts";
+import { type Command, present, type ProcessId } from "../../engine/index.ts";
+import { pick } from "../../engine/sim/commands/storm.ts";
+import { COURSE } from "../../engine/story/catalog.ts";
+import { CARDS_MAX, cutOff, type Scene, type ScriptedStory } from "../../engine/telling.ts";
+import { isAnsweredWrongly } from "../../app/story/narrator.ts";
+import { problemsOf } from "./check.ts";
+import { Explorer } from "./explore.ts";
+
+const IS_FULL = process.env["NARRATION"] === "all";
+const PAIRS = 2;
+/** One in so many scenes is in the sample. */
+const SAMPLE = 24;
+
+const SCENES = COURSE.flatMap((story) => story.script.scenes.map((_, index) => ({ story, index, n: index + 1 })));
+/** One run of fifty clients takes as long as the rest of the sample. */
+const isCheap = ({ spec }: ScriptedStory): boolean => (spec.config.lab?.clients.length ?? 0) <= CARDS_MAX;
+const chosen = SCENES.filter(
+  ({ story, index }) => IS_FULL || (isCheap(story) && rngFor(index, `sample ${story.id}`).below(SAMPLE) === 0),
+);
+
+const explorers = new Map<ScriptedStory, Explorer>();
+
+it.each(chosen)("$story.id, scene $n", { timeout: 600_000 }, async ({ story, index }) => {
+  const explorer = explorers.get(story) ?? new Explorer(story);
+  explorers.clear();
+  explorers.set(story, explorer);
+  const rng = rngFor(index, story.id);
+  const way = rng.below(100) / 100;
+  const enter = async (): Promise<Command[]> => {
+    await explorer.open(index);
+    explorer.seek(explorer.narrator.state.scene, way);
+    return explorer.offered;
+  };
+  const offered = await enter();
+  expect(offered).not.toEqual([]);
+  const problems: string[] = [];
+  /* oxlint-disable no-await-in-loop */
+  for (const command of IS_FULL ? offered : []) {
+    await enter();
+    problems.push(...(await explorer.act(command)), ...(await explorer.recover()));
+  }
+  for (let pair = 0; pair < (IS_FULL ? PAIRS : 1); pair += 1) {
+    problems.push(...(await explorer.act(pick(rng, await enter()))));
+    const { scene, chapter } = explorer.narrator.state;
+    // The second action comes at once, or at some point of what follows the first.
+    if (pair > 0 || rng.below(2) > 0)
+      explorer.seek(scene + rng.below(chapter.scenes.length - scene), rng.below(100) / 100);
+    problems.push(...(await explorer.act(pick(rng, explorer.offered))), ...(await explorer.recover()));
+  }
+  /* oxlint-enable no-await-in-loop */
+  expect([...new Set(problems)]).toEqual([]);
+});
+
+const crash = (id: string): Command => ({ type: "crash", process: id as ProcessId });
+const storyOf = (id: string) =>
+  present(
+    COURSE.find((story) => story.id === id),
+    id,
+  );
+
+/** Acts at scene 3. */
+async function after(story: ScriptedStory, ...commands: (Command | "cut off A")[]) {
+  const explorer = new Explorer(story);
+  const { narrator } = explorer;
+  await explorer.open(2);
+  const problems: string[] = [];
+  for (const command of commands) {
+    const cut = cutOff("c1" as ProcessId, narrator.state.film);
+    // oxlint-disable-next-line no-await-in-loop
+    problems.push(...(await explorer.act(command === "cut off A" ? cut : command)));
+    narrator.seek(narrator.state.watched + (command !== "cut off A" && command.type === "heal" ? 60 : 0));
+  }
+  const told = narrator.state.chapter.scenes.map(({ title, words }) => `${title[0]} ${words[0]}`).join(" ");
+  return { explorer, narrator, problems, told };
+}
+
+describe("a wrong answer is played out, and can be retried", () => {
+  it.each<[string, (Command | "cut off A")[], RegExp]>([
+    ["redis-lock", [{ type: "heal" }, crash("n1")], /n2 takes over\. It knows that the lock is A’s/],
+    ["lease-and-leader", [crash("n2"), crash("n3")], /You crashed n3\. Quorum is lost/],
+    ["kubernetes-lease", ["cut off A"], /A stops by itself.*B gets the job.*No other program claims it/],
+    ["job-election", [crash("c1")], /You crashed A.*B gets the job\. A’s lease has expired/],
+  ])("%s", async (id, commands, consequence) => {
+    const { explorer, narrator, problems, told } = await after(storyOf(id), ...commands);
+    expect(told).toMatch(consequence);
+    expect(isAnsweredWrongly(narrator.state)).toBe(true);
+    expect([...problems, ...(await explorer.recover())]).toEqual([]);
+    expect(narrator.state.chapter).toMatchObject({ waits: false, missed: [] });
+  });
+});
+
+it.each([
+  [["n1"], /etcdctl gets its answer\. It prints “OK”|etcdctl reports an error/],
+  [["n1", "n2"], /Quorum is lost.*etcdctl reports an error/],
+])("a put whose servers %j crash is followed to its end", async (ids, fate) => {
+  const { problems, told } = await after(storyOf("one-put"), ...ids.map(crash));
+  expect(told).toMatch(fate);
+  expect(problems).toEqual([]);
+});
+
+describe("the check fails", () => {
+  const edited = (id: string, edit: (scene: Scene) => Scene): ScriptedStory => {
+    const story = storyOf(id);
+    return { ...story, script: { ...story.script, scenes: story.script.scenes.map(edit) } };
+  };
+
+  it("for a turn that is judged by the action", async () => {
+    const story = edited("redis-lock", ({ turn, ...scene }) => ({
+      ...scene,
+      ...(turn && { turn: { ...turn, goal: turn.until } }),
+    }));
+    const { problems } = await after(story, { type: "heal" }, crash("n1"));
+    expect(problems.join()).toContain("The turn is done without its outcome.");
+  });
+
+  it("for a sentence that its script makes no claim about", async () => {
+    const leaderless = { is: "leaderless" } as const;
+    const story = edited("lease-and-leader", (scene) =>
+      scene.turn === undefined
+        ? { ...scene, says: [scene.when as typeof leaderless] }
+        : { ...scene, turn: { ...scene.turn, until: leaderless } },
+    );
+    const { problems } = await after(story, crash("n2"), crash("n3"));
+    expect(problems.join()).toContain("not always “hold an election”");
+  });
+
+  it("for a scene that stays on screen after its claim has ended", async () => {
+    const { narrator } = await after(storyOf("crash-the-leader"));
+    const { chapter } = narrator.state;
+    const scenes = chapter.scenes.slice(0, 3).map((scene, i) => (i === 2 ? { ...scene, to: chapter.to } : scene));
+    const state = { ...narrator.state, chapter: { ...chapter, scenes } };
+    expect(problemsOf(narrator)).toEqual([]);
+    expect(problemsOf({ story: narrator.story, plot: narrator.plot, state }).join()).toContain(
+      'not always {"is":"leaderless"}',
+    );
+  });
+});

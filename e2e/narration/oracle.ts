@@ -1,0 +1,101 @@
+/** The test's own account of a run. It reads the simulation, and uses neither the film nor the story's facts. */
+import { linkKey, type Micros, type ProcessId } from "../../engine/index.ts";
+import { familyOf } from "../../engine/labs/catalog.ts";
+import { SYSTEMS_KIT } from "../../engine/scenario/systems.ts";
+import type { TraceEvent } from "../../engine/sim/events.ts";
+import type { Plot, ReadersDeed } from "../../engine/telling.ts";
+import { commandsAt } from "../../engine/verify/fault.ts";
+import { LabObserver } from "../../engine/verify/lab.ts";
+import { holds } from "../../engine/verify/predicate.ts";
+import { Simulation } from "../../engine/verify/simulation.ts";
+import type { ProcessState } from "../../engine/verify/state.ts";
+import { faultsOf } from "../../engine/verify/story-steps.ts";
+
+interface ClusterSnapshot {
+  readonly at: Micros;
+  readonly processes: ReadonlyMap<ProcessId, Readonly<ProcessState>>;
+  readonly members: readonly ProcessId[];
+  readonly leader: ProcessId | null;
+  readonly lastElected: ProcessId | null;
+  readonly hasQuorum: boolean;
+  readonly hasElection: boolean;
+  readonly cuts: ReadonlySet<string>;
+}
+
+export interface Snapshot extends ClusterSnapshot {
+  readonly holder: ProcessId | null;
+  readonly believers: readonly ProcessId[];
+  readonly primaries: readonly ProcessId[];
+}
+
+/** Only these events change a cluster snapshot. */
+const CHANGES = /^(?:cut|mended|booted|resumed|paused|crashed|panicked|retired|recovered|role-changed|conf-switched)$/;
+
+/** The state after each instant at which it changed, on the story's clock. */
+export function snapshotsOf(plot: Plot, own: readonly ReadersDeed[], until: Micros): Snapshot[] {
+  const { spec, startsAt } = plot;
+  const lab = spec.config.lab === undefined ? null : new LabObserver(spec.config.lab);
+  const ofCluster = simulate(plot, own, until, lab);
+  const { held: recorded = [], believed = [], primaries = [] } = lab?.history(startsAt + until) ?? {};
+  // Redis deletes an expired key lazily. No command can see the key after its expiry, so the hold ends there.
+  const isLazy = spec.config.lab !== undefined && familyOf(spec.config.lab.system) === "redis";
+  const held = recorded.map((hold) => {
+    const expiresAt = isLazy ? (hold.leases?.at(-1)?.expiresAt ?? null) : null;
+    return expiresAt === null ? hold : { ...hold, to: Math.min(expiresAt, hold.to ?? expiresAt) };
+  });
+  const edges = [...held, ...believed, ...primaries].flatMap(({ from, to }) => [from, to ?? from]);
+  const times = new Set([...ofCluster.map(({ at }) => at), ...edges.map((at) => Math.max(0, at - startsAt))]);
+  return [...times]
+    .sort((a, b) => a - b)
+    .map((at) => {
+      const cluster = ofCluster.findLast((one) => one.at <= at) as ClusterSnapshot;
+      const covers = ({ from, to }: { readonly from: Micros; readonly to: Micros | null }): boolean =>
+        from <= startsAt + at && (to === null || startsAt + at < to);
+      return {
+        ...cluster,
+        at,
+        holder: held.findLast(covers)?.client ?? null,
+        believers: believed.filter(covers).flatMap(({ client }) => client ?? []),
+        primaries: primaries
+          .filter((span) => covers(span) && cluster.processes.get(span.server)?.status === "running")
+          .map(({ server }) => server),
+      };
+    });
+}
+
+function simulate(
+  { spec, startsAt, steps }: Plot,
+  own: readonly ReadersDeed[],
+  until: Micros,
+  lab: LabObserver | null,
+): ClusterSnapshot[] {
+  const cuts = new Set<string>();
+  let hasChanged = true;
+  const faults = [...faultsOf(steps), ...own.map(({ at, command }) => commandsAt(at, command))];
+  const listener = (traced: TraceEvent): void => {
+    const { event } = traced;
+    lab?.add(traced);
+    hasChanged ||= CHANGES.test(event.type);
+    if (event.type === "cut") for (const link of event.links) cuts.add(linkKey(link));
+    if (event.type === "mended") for (const link of event.links) cuts.delete(linkKey(link));
+  };
+  const simulation = new Simulation(SYSTEMS_KIT, { spec, startsAt, faults }, { listener });
+  const { state, world, injector } = simulation;
+  const snapshots: ClusterSnapshot[] = [];
+  for (let now = startsAt; now <= startsAt + until; now = Math.min(world.nextAt, injector.nextAt)) {
+    simulation.runUntil(now);
+    if (!hasChanged) continue;
+    hasChanged = false;
+    snapshots.push({
+      at: now - startsAt,
+      processes: new Map(Array.from(state.processes, ([id, process]) => [id, { ...process }])),
+      members: state.members.map(({ id }) => id),
+      leader: state.leader,
+      lastElected: state.lastElected,
+      hasQuorum: holds({ is: "quorum" }, state),
+      hasElection: holds({ is: "election" }, state),
+      cuts: new Set(cuts),
+    });
+  }
+  return snapshots;
+}
