@@ -1,6 +1,5 @@
 /** The test's own account of a run. It reads the simulation, and uses neither the film nor the story's facts. */
 import { linkKey, type Micros, type ProcessId } from "../../engine/index.ts";
-import { familyOf } from "../../engine/labs/catalog.ts";
 import { SYSTEMS_KIT } from "../../engine/scenario/systems.ts";
 import type { TraceEvent } from "../../engine/sim/events.ts";
 import type { Plot, ReadersDeed } from "../../engine/telling.ts";
@@ -36,13 +35,7 @@ export function snapshotsOf(plot: Plot, own: readonly ReadersDeed[], until: Micr
   const { spec, startsAt } = plot;
   const lab = spec.config.lab === undefined ? null : new LabObserver(spec.config.lab);
   const ofCluster = simulate(plot, own, until, lab);
-  const { held: recorded = [], believed = [], primaries = [] } = lab?.history(startsAt + until) ?? {};
-  // Redis deletes an expired key lazily. No command can see the key after its expiry, so the hold ends there.
-  const isLazy = spec.config.lab !== undefined && familyOf(spec.config.lab.system) === "redis";
-  const held = recorded.map((hold) => {
-    const expiresAt = isLazy ? (hold.leases?.at(-1)?.expiresAt ?? null) : null;
-    return expiresAt === null ? hold : { ...hold, to: Math.min(expiresAt, hold.to ?? expiresAt) };
-  });
+  const { held = [], believed = [], primaries = [] } = lab?.history(startsAt + until) ?? {};
   const edges = [...held, ...believed, ...primaries].flatMap(({ from, to }) => [from, to ?? from]);
   const times = new Set([...ofCluster.map(({ at }) => at), ...edges.map((at) => Math.max(0, at - startsAt))]);
   return [...times]

@@ -32,7 +32,6 @@ import {
   onRequest,
 } from "./machines.ts";
 import type { Member } from "./member.ts";
-import { onProposed, onStoreAnswered, onStoreApplied } from "./store.ts";
 import { type Breach, breach, type RuleName, type Violation } from "./violation.ts";
 
 export interface ChecksState {
@@ -40,6 +39,9 @@ export interface ChecksState {
   readonly violation: Violation | null;
   readonly panicAsked: number;
 }
+
+/** Checks the events of a state machine that has its own, such as a key-value store. */
+export type MachineCheck = (cluster: Cluster, member: Member, event: AnyEvent) => Breach | null;
 
 export class Checks {
   #cluster: Cluster;
@@ -49,10 +51,12 @@ export class Checks {
   /** The event of the newest command by which somebody ended a process as panicked. */
   #panicAsked: number;
 
+  readonly #machine: MachineCheck | null;
   readonly #only: RuleName | undefined;
 
   /** @param only ignores the other invariants, to show that this one detects a bug by itself */
-  constructor(state: ChecksState | null = null, only?: RuleName) {
+  constructor(state: ChecksState | null = null, machine: MachineCheck | null = null, only?: RuleName) {
+    this.#machine = machine;
     this.#only = only;
     this.#cluster = state === null ? new Cluster() : Cluster.from(state.cluster);
     this.#violation = state?.violation ?? null;
@@ -185,13 +189,6 @@ export class Checks {
         return null;
       case "request-answered":
         return onAnswered(cluster, member, event);
-      case "etcd-proposed":
-        onProposed(member, event);
-        return null;
-      case "etcd-applied":
-        return onStoreApplied(cluster, member, event);
-      case "etcd-answered":
-        return onStoreAnswered(member, event);
       case "read-index-asked":
       case "read-index-waits":
         onReadAsked(cluster, member, event.context);
@@ -199,7 +196,7 @@ export class Checks {
       case "read-index-confirmed":
         return onReadConfirmed(cluster, member, event);
       default:
-        return null;
+        return this.#machine?.(cluster, member, event) ?? null;
     }
   }
 

@@ -44,13 +44,14 @@ export class HeadlessRun implements SessionRun {
   readonly #simulation: Simulation;
   readonly #options: HeadlessOptions;
   readonly #hash = new TraceHash();
-  readonly #checks = new Checks();
+  readonly #checks: Checks;
   readonly #limit: RecordLimit;
   readonly #compactor: LogCompactor;
   /** The end of the record, once it is full. */
   #end: (Position & { readonly hash: string }) | null = null;
 
   constructor(kit: Kit, spec: RunSpec, options: HeadlessOptions) {
+    this.#checks = new Checks(null, kit.machineCheck);
     this.spec = spec;
     this.#options = options;
     this.slotFaults = new SlotFaults(spec.config.network, (slot) => options.onClientFault?.(slot));

@@ -5,7 +5,6 @@ import { SERVERS_OF } from "../systems/all/about.ts";
 import type { About, ClusterConfig, LabConsole, LabSetup } from "../systems/contract/config.ts";
 import { type BadOption, badOption, type Options } from "../systems/contract/options.ts";
 import { DECLARED, declared, familyOf, type LabSystem, SPEAKS_TO } from "./catalog.ts";
-import { COMPAT_RELEASES } from "../systems/etcd/about.ts";
 import type { LockParams } from "./program.ts";
 
 export { familyOf, LAB_SYSTEMS, LAB_VARIANTS, type LabSystem } from "./catalog.ts";
@@ -214,8 +213,8 @@ export function releaseOf(lab: LabConfig): string {
 export function chosenRelease({ system, setup }: LabConfig): string | undefined {
   const { compat, release } = setup ?? {};
   // An unknown value is returned as it is, so that `checkLab` names it.
-  const older = compat !== undefined && familyOf(system) === "etcd" ? (COMPAT_RELEASES[compat] ?? compat) : undefined;
-  return release ?? older;
+  const { compatReleases }: About = SERVERS_OF[familyOf(system)];
+  return release ?? (compat && compatReleases && (compatReleases[compat] ?? compat));
 }
 
 /** As the page names them: "Redis 8.8.0". */

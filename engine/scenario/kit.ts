@@ -13,13 +13,15 @@ import type { DiskView } from "../trace/disk-view.ts";
 import { build, worldConfig } from "./build.ts";
 import type { RunConfig, RunSpec } from "./config.ts";
 import { type Parts, partsOf } from "./fold/parts.ts";
+import type { MachineCheck } from "../check/checks.ts";
 import type { LabSteps } from "./lab-steps.ts";
 
 export interface Kit {
   readonly build: Build;
   readonly world: (spec: RunSpec) => WorldConfig;
   /** @param states where other folds of the same config left off; null at the start of a run */
-  readonly parts: (config: RunConfig, states: PartStates | null) => Parts;
+  readonly parts: (config: RunConfig, states: PartStates | null, engine?: number) => Parts;
+  readonly machineCheck: MachineCheck | null;
   /** What lies on the members' disks; null where nobody looks. */
   readonly disks: ((world: World) => readonly DiskView[]) | null;
   /** Counts what one can step to in a lock lab; null where there is none. */
@@ -30,6 +32,7 @@ export const REGISTER_KIT: Kit = {
   build,
   world: worldConfig,
   parts: (config) => partsOf(REGISTER, config, {}),
+  machineCheck: null,
   disks: null,
   labSteps: () => null,
 };

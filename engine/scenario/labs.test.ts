@@ -4,6 +4,7 @@ import { SECOND } from "../base/units.ts";
 import { LAB_STORIES } from "../labs/stories/index.ts";
 import { runLabStory } from "../verify/lab-story.ts";
 import { labRunConfig } from "./labs.ts";
+import { WRITES_SHOWN } from "../trace/lab-view.ts";
 import { Run } from "./run.ts";
 import { SYSTEMS_KIT } from "./systems.ts";
 
@@ -36,13 +37,19 @@ describe("a lab in a run", () => {
       const end = story.lab.warmUp + story.endsAt * SECOND;
       await run.advance(end);
       const { hash } = run;
-      expect(run.keyframe().parts?.lab?.fields).toEqual(told.view);
+      // The checkers keep the whole history, and the page only its end.
+      const resource = told.view.resource && {
+        ...told.view.resource,
+        writes: told.view.resource.writes.slice(-WRITES_SHOWN),
+      };
+      const view = { ...told.view, resource };
+      expect(run.keyframe().parts?.lab?.fields).toEqual(view);
       for (const at of [(story.endsAt * SECOND) / 2, 3 * SECOND]) {
         run.seek(story.lab.warmUp + at);
         // oxlint-disable-next-line no-await-in-loop -- one after the other
         await run.advance(end);
         expect(run.hash).toBe(hash);
-        expect(run.keyframe().parts?.lab?.fields).toEqual(told.view);
+        expect(run.keyframe().parts?.lab?.fields).toEqual(view);
       }
     },
   );

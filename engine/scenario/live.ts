@@ -45,9 +45,9 @@ export class Live {
 
   constructor(spec: RunSpec, from: Checkpoint | null, kit: Kit) {
     this.inline = new InlineHost(kit.build);
-    this.fold = new Fold(spec.config, kit.parts(spec.config, from?.fold.parts ?? null), from?.fold);
+    this.fold = new Fold(spec.config, kit.parts(spec.config, from?.fold.parts ?? null, spec.engine), from?.fold);
     this.hash = new TraceHash(from?.hash);
-    this.checks = new Checks(from?.checks);
+    this.checks = new Checks(from?.checks, kit.machineCheck);
     this.done = from?.position.commands ?? 0;
     this.labSteps = kit.labSteps(spec.config);
     const { fold, hash, checks, labSteps } = this;

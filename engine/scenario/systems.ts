@@ -10,7 +10,7 @@ import { assertLab } from "../labs/config.ts";
 import { LAB_KIT, LAB_PROGRAMS } from "../labs/world.ts";
 import { buildFrom } from "../sim/program.ts";
 import type { WorldConfig } from "../sim/world.ts";
-import { CLUSTER_SYSTEMS } from "../systems/all/running.ts";
+import { CLUSTER_SYSTEMS, MACHINE_CHECK } from "../systems/all/running.ts";
 import { worldOf } from "../systems/contract/cluster.ts";
 import type { PartStates } from "../systems/contract/fold.ts";
 import { withEngine } from "./build.ts";
@@ -22,7 +22,7 @@ import { LabSteps } from "./lab-steps.ts";
 
 const build = buildFrom([...Object.values(CLUSTER_SYSTEMS).flatMap(({ programs }) => programs), ...LAB_PROGRAMS]);
 
-export const SYSTEMS_KIT: Kit = { build, world, parts, disks: showDisks, labSteps };
+export const SYSTEMS_KIT: Kit = { build, world, parts, machineCheck: MACHINE_CHECK, disks: showDisks, labSteps };
 
 function labSteps({ lab }: RunConfig): LabSteps | null {
   return lab === undefined ? null : new LabSteps();
@@ -36,17 +36,17 @@ function world({ seed, config, engine }: RunSpec): WorldConfig {
   return withEngine(current, engine);
 }
 
-function parts(config: RunConfig, saved: PartStates | null): Parts {
+function parts(config: RunConfig, saved: PartStates | null, engine?: number): Parts {
   const { lab, system = "register" } = config;
-  return lab === undefined ? partsOf(CLUSTER_SYSTEMS[system], config, saved ?? {}) : labParts(lab, saved ?? {});
+  return lab === undefined ? partsOf(CLUSTER_SYSTEMS[system], config, saved ?? {}) : labParts(lab, saved ?? {}, engine);
 }
 
-function labParts(lab: LabConfig, saved: PartStates): Parts {
+function labParts(lab: LabConfig, saved: PartStates, engine?: number): Parts {
   const system = systemOf(lab);
   return {
     describe: describeLab(system.describe),
     callIn: (data) => callIn(system, data),
     clients: clientIds(lab),
-    folds: { ...system.folds?.(clusterOf(lab), saved), lab: new LabFold(lab, saved.lab) },
+    folds: { ...system.folds?.(clusterOf(lab), saved), lab: new LabFold(lab, saved.lab, undefined, engine) },
   };
 }

@@ -13,9 +13,9 @@ import type { Plot } from "./story.ts";
 const ALL = Number.POSITIVE_INFINITY;
 
 export function shoot(kit: Kit, plot: Plot, deeds: readonly ReadersDeed[] = []): Film {
-  const { config } = plot.spec;
-  const fold = new Fold(config, kit.parts(config, null));
-  const checks = new Checks();
+  const { config, engine } = plot.spec;
+  const fold = new Fold(config, kit.parts(config, null, engine));
+  const checks = new Checks(null, kit.machineCheck);
   const camera = new Camera(plot.startsAt);
   const { own, refused, leftOut, endsAt } = perform(kit, plot, shifted(deeds, plot.startsAt), {
     listener(event) {

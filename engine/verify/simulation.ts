@@ -25,6 +25,7 @@ export interface Observers {
 }
 
 export class Simulation implements FaultHost {
+  readonly kit: Kit;
   readonly config: WorldConfig;
   readonly world: World;
   readonly state: State;
@@ -40,6 +41,7 @@ export class Simulation implements FaultHost {
     { spec, startsAt = 0, faults }: Omit<Schedule, "startsAt"> & { readonly startsAt?: Micros | null },
     { listener, clients, onRound }: Observers = {},
   ) {
+    this.kit = kit;
     this.config = kit.world(spec);
     this.callIn = kit.parts(spec.config, null).callIn;
     this.state = new State(this.config, clients);

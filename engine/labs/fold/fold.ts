@@ -83,6 +83,7 @@ export class LabFold implements PartFold<LabView> {
   readonly #config: LabConfig;
   readonly #system: LockSystem;
   readonly #truth: Truth;
+  readonly #waitsForDelete: boolean;
   readonly #kept: typeof SHOWN;
   #state: State;
   #changed = true;
@@ -95,11 +96,12 @@ export class LabFold implements PartFold<LabView> {
   #lastClient: Client | undefined;
   #onScene: ((scene: Note) => void) | null = null;
 
-  constructor(config: LabConfig, saved: unknown = null, kept = SHOWN) {
+  constructor(config: LabConfig, saved: unknown = null, kept = SHOWN, engine?: number) {
     this.#kept = kept;
     this.#config = config;
     this.#system = systemOf(config);
     this.#truth = truthOf(config);
+    this.#waitsForDelete = this.#truth.deletesLazily === true && engine === 8;
     this.#servers = new Set(serverIds(config));
     if (saved !== null) {
       const { state, truth } = saved as Saved;
@@ -212,7 +214,7 @@ export class LabFold implements PartFold<LabView> {
   #pass(to: Micros): void {
     const { at } = this.#state;
     if (to <= at) return;
-    const end = this.#truth.endsAt(at);
+    const end = this.#waitsForDelete ? null : this.#truth.endsAt(at);
     if (end !== null && end <= to) {
       this.#count(end);
       this.#settleHolder(0);

@@ -1,5 +1,7 @@
 /** What runs of each system that `about.ts` lists. */
+import type { MachineCheck } from "../../check/checks.ts";
 import type { ClusterSystem, LockSystem } from "../contract/system.ts";
+import { checkStore } from "../etcd/invariants.ts";
 import { ETCD } from "../etcd/system.ts";
 import { KUBERNETES } from "../kubernetes/system.ts";
 import { POSTGRES } from "../postgres/system.ts";
@@ -9,6 +11,8 @@ import { ZOOKEEPER } from "../zookeeper/system.ts";
 import type { Family, SystemName } from "./about.ts";
 
 export const CLUSTER_SYSTEMS: Readonly<Record<SystemName, ClusterSystem>> = { register: REGISTER, etcd: ETCD };
+/** Only etcd's store has events of its own to check. Kubernetes runs on it. */
+export const MACHINE_CHECK: MachineCheck = checkStore;
 export const LOCK_SYSTEMS: Readonly<Record<Family, LockSystem>> = {
   etcd: ETCD,
   zookeeper: ZOOKEEPER,

@@ -63,6 +63,8 @@ export interface About {
   readonly name: string;
   /** The newest first. */
   readonly releases: readonly [string, ...string[]];
+  /** The release that each value of the older `setup.compat` selects. */
+  readonly compatReleases?: Readonly<Record<string, string>>;
   /** Those fields of `LabSetup` that the form offers as switches. */
   readonly switches: readonly (keyof LabSetup)[];
   readonly options?: Options;

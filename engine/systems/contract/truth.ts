@@ -33,6 +33,8 @@ export interface Truth {
   queue(now: Micros): readonly Place[];
   /** When the queue changes by itself; null: it does not. */
   endsAt(now: Micros): Micros | null;
+  /** Engine 8 ignored `endsAt` here, and ended a hold only when the server deleted the key. */
+  readonly deletesLazily?: boolean;
   whyGone(identity: string): Gone | null;
   /** Where servers can differ on it: whose the lock is by each that has it. */
   copies?(): Readonly<Record<ProcessId, ProcessId>>;

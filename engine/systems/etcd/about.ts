@@ -32,13 +32,13 @@ declare module "../contract/config.ts" {
   }
 }
 
-/** The release that each value of `compat` selects. */
-export const COMPAT_RELEASES = { "3.4": "3.4.23", "3.5": NEWEST } as const satisfies Record<string, Release>;
+const COMPAT_RELEASES = { "3.4": "3.4.23", "3.5": NEWEST } as const satisfies Record<string, Release>;
 type Compat = keyof typeof COMPAT_RELEASES;
 
 export const ABOUT_ETCD = {
   name: "etcd",
   releases: RELEASES,
+  compatReleases: COMPAT_RELEASES,
   raft: { unchecked: [] },
   switches: ["checkpoints"],
 } as const satisfies About;

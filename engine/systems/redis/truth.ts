@@ -27,6 +27,7 @@ interface RedisFacts {
  * they wrote says until when. `majority`: whose token most of the servers have.
  */
 export class RedisTruth implements Truth {
+  readonly deletesLazily: boolean;
   readonly #key: string;
   readonly #mode: "value" | "timestamp" | "majority";
   readonly #servers: readonly ProcessId[];
@@ -35,6 +36,7 @@ export class RedisTruth implements Truth {
   constructor(key: string, mode: "value" | "timestamp" | "majority", servers: readonly ProcessId[]) {
     this.#key = textToBytes(key);
     this.#mode = mode;
+    this.deletesLazily = mode === "value";
     this.#servers = servers;
     const primary = servers[0] as ProcessId;
     this.#facts = {
@@ -132,13 +134,16 @@ export class RedisTruth implements Truth {
   }
 
   endsAt(now: Micros): Micros | null {
-    if (this.#mode !== "timestamp") return null;
+    // Redis deletes an expired key later, or never if it is down. No command sees the key after its expiry.
+    if (this.#mode !== "timestamp") return this.queue(now)[0]?.expiresAt ?? null;
     const end = this.#ownersEnd();
     return end !== null && end > now ? end : null;
   }
 
   whyGone(identity: string): Gone | null {
-    return this.#facts.gone.get(identity) ?? null;
+    const { gone, values, primary } = this.#facts;
+    if (this.#mode === "value" && values.get(primary)?.value === identity) return "expired";
+    return gone.get(identity) ?? null;
   }
 
   state(): unknown {

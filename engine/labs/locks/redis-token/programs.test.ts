@@ -22,6 +22,12 @@ describe.each([
     );
     expect([broken, sent]).toEqual([[], commands]);
   });
+  it("ends at its expiry, also when the server is paused and cannot delete the key", () => {
+    const steps = [at(1, { type: "pause", process: N1 })];
+    expect(runLabStory({ ...story, steps, expect: [{ says: "loses", client: A, within: [3, 3.1] }] }).broken).toEqual(
+      [],
+    );
+  });
   it("is known to be lost at the next renewal", () => {
     const steps = [at(1, { type: "clock", process: N1, driftPpm: 0, jumpUs: 60 * SECOND })];
     expect(runLabStory({ ...story, steps, expect: [{ says: "stops", client: A, within: [2, 2.1] }] }).broken).toEqual(

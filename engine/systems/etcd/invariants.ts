@@ -1,9 +1,9 @@
 /** The invariants on answers and state machines, for members that run etcd's store. */
-import { mixString } from "../base/hash.ts";
-import type { AnyEvent } from "../sim/events.ts";
-import type { Cluster } from "./cluster.ts";
-import type { Member } from "./member.ts";
-import { type Breach, breach } from "./violation.ts";
+import { mixString } from "../../base/hash.ts";
+import type { AnyEvent } from "../../sim/events.ts";
+import type { Cluster } from "../../check/cluster.ts";
+import type { Member } from "../../check/member.ts";
+import { type Breach, breach } from "../../check/violation.ts";
 
 type EventOf<Type extends AnyEvent["type"]> = Extract<AnyEvent, { type: Type }>;
 
@@ -12,17 +12,20 @@ const PROPOSALS_KEPT = 1_000;
 /** The digest of an entry that the store does not apply, such as a new leader's no-op. */
 const NO_CHANGES = 0;
 
-export function onProposed({ proposals }: Member, { call, key }: EventOf<"etcd-proposed">): void {
+export function checkStore(cluster: Cluster, member: Member, event: AnyEvent): Breach | null {
+  if (event.type === "etcd-applied") return onStoreApplied(cluster, member, event);
+  if (event.type === "etcd-answered") return onStoreAnswered(member, event);
+  if (event.type === "etcd-proposed") onProposed(member, event);
+  return null;
+}
+
+function onProposed({ proposals }: Member, { call, key }: EventOf<"etcd-proposed">): void {
   proposals.set(call, key);
   if (proposals.size > PROPOSALS_KEPT) proposals.delete(proposals.keys().next().value ?? "");
 }
 
 /** Every member makes the same changes to its keys and leases at the same log index. */
-export function onStoreApplied(
-  { changes }: Cluster,
-  { proposals }: Member,
-  event: EventOf<"etcd-applied">,
-): Breach | null {
+function onStoreApplied({ changes }: Cluster, { proposals }: Member, event: EventOf<"etcd-applied">): Breach | null {
   for (const [call, key] of proposals) if (key === event.key && proposals.delete(call)) break;
   const { index } = event;
   const digest = digestOf(event);
@@ -33,10 +36,7 @@ export function onStoreApplied(
 }
 
 /** A member reports a write as successful only after applying it. */
-export function onStoreAnswered(
-  { proposals, commit }: Member,
-  { call, error }: EventOf<"etcd-answered">,
-): Breach | null {
+function onStoreAnswered({ proposals, commit }: Member, { call, error }: EventOf<"etcd-answered">): Breach | null {
   if (!proposals.delete(call) || error !== null) return null;
   return breach("acknowledged-write", { client: call.slice(0, call.indexOf("/")), request: call, commit });
 }
