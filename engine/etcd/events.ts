@@ -55,6 +55,8 @@ export type EtcdEvent =
       readonly alarms: readonly string[];
       readonly watchers: number;
       readonly isLearner: boolean;
+      /** It serves no clients yet. */
+      readonly isStarting?: true;
     }
   /** The leader counts a lease: its time is over in `expiresIn`, by its own clock. */
   | {

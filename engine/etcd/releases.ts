@@ -36,6 +36,20 @@ const BROUGHT_BY = {
   addNeedsQuorum: ["3.5.30", "3.6.11"],
   /** A learner whose address is changed stays a learner. */
   updateKeepsLearner: ["3.5.31", "3.6.12"],
+  /** Promoting an unknown member fails at the leader; before, only when the change was applied. Also in late 3.5 releases. */
+  promoteChecksMember: ["3.6.0"],
+  /** A paused peer counts as connected however long it is silent; before, reading from it timed out after 5 s. */
+  pausedPeerConnected: ["3.5.0"],
+  /** An alarm call that times out has the code Unavailable; before, Unknown. */
+  alarmErrorsCoded: ["3.5.0"],
+
+  // ── HTTP ──
+  /** There are `/livez` and `/readyz`. */
+  livezAndReadyz: ["3.4.29", "3.5.11"],
+  /** `/health` gives a reason and reads a range; before, it sent a v2 read through the log. Exact for 3.4.23 and from 3.6. */
+  healthByRange: ["3.5.0"],
+  /** A token may have the prefix `Bearer `. Also in late 3.5 and 3.6 releases. */
+  bearerTokens: ["3.7.0"],
 
   // ── store ──
   /** HashKV answers at the compacted revision itself. */

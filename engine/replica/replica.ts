@@ -106,6 +106,10 @@ export class Replica implements Process {
   #awaited = 0;
   /** While it waits, ticks after this awake time are lost: etcd's ticker keeps one, which is a heartbeat long. */
   #ticksEndAt: Micros = NO_END;
+  /** The total length of its pauses, as of the last flush. */
+  #pausedFor: Micros = 0;
+  /** Forwarded proposals that arrived during a pause, until the flush (`Service.proposesAside`). */
+  readonly #lateProposals: Message[] = [];
 
   constructor(config: ReplicaConfig, service: Service, env: Env) {
     this.#id = env.id as string as NodeId;
@@ -136,16 +140,19 @@ export class Replica implements Process {
       case "received":
         return this.#service.received(input.connection, input.data, stamp);
       case "closed":
-        return this.#service.closed(input.connection);
+        return this.#service.closed(input.connection, stamp);
       case "asked":
         return this.#asked(input.ask);
       case "connected":
-        return;
+        return this.#service.connected?.(input.connection, stamp);
     }
   }
 
   flush(stamp: Stamp): void {
     const peer = this.#running();
+    if (this.#lateProposals.length > 0)
+      for (const message of this.#lateProposals.splice(0)) peer.step({ type: "message", message });
+    this.#pausedFor = stamp.mono - stamp.awake;
     this.#proposals.flush(peer, this.#service, stamp);
     while (this.#awaited === 0) {
       const ready = peer.ready();
@@ -203,6 +210,7 @@ export class Replica implements Process {
       serviceTimers: this.#serviceTimers,
       awaited: this.#awaited,
       ticksEndAt: this.#ticksEndAt,
+      pausedFor: this.#pausedFor,
     };
   }
 
@@ -228,6 +236,7 @@ export class Replica implements Process {
     this.#serviceTimers = saved.serviceTimers;
     this.#awaited = saved.awaited;
     this.#ticksEndAt = saved.ticksEndAt;
+    this.#pausedFor = saved.pausedFor;
     this.#peer = restorePeer(this.#peerConfig(), saved.peer);
     this.#service.start(this.#serviceHost());
   }
@@ -275,6 +284,7 @@ export class Replica implements Process {
       keyOf: (ticket) => this.#proposals.keyOf(ticket),
       transferTo: (to) => void this.#running().step({ type: "transfer-leadership", to }),
       send: (to, data) => this.#out.send(to as string as ProcessId, { type: "service", data } satisfies ServiceMessage),
+      open: (connection, to) => this.#out.open(connection, to as string as ProcessId),
       transmit: (connection, data) => this.#out.transmit(connection, data),
       close: (connection) => this.#out.close(connection),
       wakeAt: (awake, timers = []) => {
@@ -356,7 +366,10 @@ export class Replica implements Process {
 
   #message(from: ProcessId, message: Message | ServiceMessage, stamp: Stamp): void {
     if (message.type === "service") return this.#service.message(from as string as NodeId, message.data, stamp);
-    this.#peer?.step({ type: "message", message });
+    const hasJustWoken = stamp.mono - stamp.awake > this.#pausedFor;
+    if (hasJustWoken && message.type === "ForwardProposal" && this.#service.proposesAside === true)
+      this.#lateProposals.push(message);
+    else this.#peer?.step({ type: "message", message });
   }
 
   /** The longest election timeout; etcd waits 5 s for the answer to a snapshot (rafthttp). */

@@ -59,6 +59,8 @@ export interface ServiceHost {
   transferTo(to: NodeId): void;
   /** To the service of another member: a datagram. */
   send(to: NodeId, data: unknown): void;
+  /** Opens a connection to the service of another member: `connected` or `closed` follows. */
+  open(connection: ConnectionId, to: NodeId): void;
   transmit(connection: ConnectionId, data: unknown): void;
   close(connection: ConnectionId): void;
   /** `woke` comes when this member's awake time reaches `awake`; as `Out.wake`. */
@@ -82,11 +84,18 @@ export interface ServiceHost {
 export interface Service {
   /** Its real model writes the log on a thread of its own, so that a slow disk holds up nothing else. */
   readonly logsAside?: true;
+  /**
+   * Its real model queues forwarded proposals apart from other messages. A leader that wakes from a pause therefore learns of
+   * the new term first, and passes the proposals on to its successor.
+   */
+  readonly proposesAside?: boolean;
   /** Before anything else, after `restore` if the disk held a snapshot, or after `resume`. */
   start(host: ServiceHost): void;
   accepted(connection: ConnectionId, from: ProcessId): void;
   received(connection: ConnectionId, data: unknown, stamp: Stamp): void;
-  closed(connection: ConnectionId): void;
+  /** A connection that this service asked for is open. */
+  connected?(connection: ConnectionId, stamp: Stamp): void;
+  closed(connection: ConnectionId, stamp: Stamp): void;
   /** From the service of another member. */
   message(from: NodeId, data: unknown, stamp: Stamp): void;
 

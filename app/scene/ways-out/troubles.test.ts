@@ -30,3 +30,10 @@ it("one that was never started only has to be switched on", () => {
   const view = viewOf({ voters: "n1 n2" });
   expect([unstarted(view), troublesOf(view, 1)]).toEqual([["n2"], []]);
 });
+
+it("offers no snapshot of a member that has restarted without a quorum", () => {
+  const etcd = { members: new Map([["n1", { id: "n1", alarms: [], isStarting: true }]]) } as unknown as Mirror["etcd"];
+  expect(troublesOf({ ...viewOf({ down: "n2 n3" }), etcd }, 3)).toMatchObject([
+    { is: "majority-lost", survivor: null },
+  ]);
+});

@@ -9,7 +9,7 @@ export type Trouble =
   | { readonly is: "disk-lost"; readonly id: ProcessId }
   /** It was removed after that, and its machine stands by. */
   | { readonly is: "removed"; readonly id: ProcessId }
-  /** `survivor`: the one that runs and has applied most. `forGood`: no restart brings a majority back. */
+  /** `survivor`: the one that serves clients and has applied most. `forGood`: no restart brings a majority back. */
   | { readonly is: "majority-lost"; readonly survivor: ProcessId | null; readonly forGood: boolean }
   /** A cluster from a backup has fewer members than the run began with. */
   | { readonly is: "small"; readonly id: ProcessId }
@@ -54,6 +54,8 @@ function lostMajority(view: Mirror): Trouble | null {
   const suffice = (some: readonly MemberView[]): boolean =>
     isQuorum(conf, (id) => waiting.includes(id) || some.some((member) => member.id === id));
   if (suffice(whole.filter(isUp))) return null;
-  const [best] = whole.filter(({ liveness }) => liveness === "running").sort((a, b) => b.applied - a.applied);
+  const serves = ({ id, liveness }: MemberView): boolean =>
+    liveness === "running" && !view.etcd?.members.get(id)?.isStarting;
+  const [best] = whole.filter(serves).sort((a, b) => b.applied - a.applied);
   return { is: "majority-lost", survivor: best?.id ?? null, forGood: !suffice(whole) };
 }

@@ -169,12 +169,14 @@ const CASES = {
   "generated ids"(): Wrong {
     const cluster = new Cluster(1);
     const grant = (): unknown => cluster.call<m.LeaseGrantResponse>(N1, "Lease/LeaseGrant", { ttl: 600 });
-    const one = grant() as m.LeaseGrantResponse;
-    cluster.order({ type: "crash", process: N1 });
-    cluster.order({ type: "restart", process: N1 });
-    cluster.pass(5 * SECOND);
-    cluster.dial(N1);
-    const two = grant() as m.LeaseGrantResponse;
+    // A restart uses up a serial for the member's publication, so only two restarts are alike.
+    const [one, two] = [1, 2].map(() => {
+      cluster.order({ type: "crash", process: N1 });
+      cluster.order({ type: "restart", process: N1 });
+      cluster.pass(5 * SECOND);
+      cluster.dial(N1);
+      return grant();
+    }) as [m.LeaseGrantResponse, m.LeaseGrantResponse];
     return first(["the second is granted", messageOf(two), null], ["the same id", one.id === two.id, false]);
   },
 

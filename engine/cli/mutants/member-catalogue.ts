@@ -29,7 +29,7 @@ export const MEMBER_MUTANTS: readonly MemberMutant[] = [
   {
     name: "a write that waits in vain is never answered",
     file: "etcd/member/proposals.ts",
-    find: "for (const { caller, startedAt } of late) this.#core.answer(caller, this.#timeout(startedAt), stamp);",
+    find: "this.#core.answer(caller, this.#coded(method, this.#timeout(startedAt)), stamp);",
     replace: "late.length = 0;",
     meant: "waiting",
   },

@@ -86,6 +86,12 @@ export function isStream(name: string): name is StreamMethod {
 export type RequestOf<M extends UnaryMethod | StreamMethod> = Of<(typeof UNARY & typeof STREAMS)[M]["request"]>;
 export type ResponseOf<M extends UnaryMethod | StreamMethod> = Of<(typeof UNARY & typeof STREAMS)[M]["response"]>;
 
+/**
+ * Gives root's rights to the gateway's health probes, as etcd's `WithRoot` does. It has the form of a simple token, with an
+ * index that no log entry has. The gateway does not accept it from a client.
+ */
+export const PROBE_TOKEN = "internalprobekey.0";
+
 /** What gRPC sends in front of a call. */
 export interface Metadata {
   /** What Authenticate gave; null without one. */
@@ -121,4 +127,6 @@ export type ServerFrame =
   | { readonly type: "message"; readonly call: number; readonly body: object }
   /** A stream ended in order. */
   | { readonly type: "end"; readonly call: number }
+  /** HTTP/2's first frame from a server. The kernel accepts connections earlier, also for a paused or starting member. */
+  | { readonly type: "settings" }
   | { readonly type: "pong" };

@@ -11,6 +11,7 @@ import { type Bytes, FROM_KEY } from "../api/bytes.ts";
 import { CODES, type EtcdError, etcdError } from "../api/errors.ts";
 import { type LeaseId, NO_LEASE } from "../api/ids.ts";
 import type { AuthUserAddRequest, InternalRaftRequest, PutRequest, RequestOp, TxnRequest } from "../api/messages.ts";
+import { PROBE_TOKEN } from "../api/methods.ts";
 import { Permission } from "../api/messages.ts";
 import { create, decode, encode, type Of } from "../api/proto.ts";
 import type { Span } from "../mvcc/span.ts";
@@ -82,7 +83,7 @@ export class AuthStore {
   /** Null when authentication is off, or no token was given; an error for a token that is none. */
   infoOf(token: string | null): AuthInfo | EtcdError | null {
     if (!this.#enabled || token === null) return null;
-    const username = this.#tokens.get(token);
+    const username = token === PROBE_TOKEN ? "root" : this.#tokens.get(token);
     return username === undefined ? etcdError("InvalidAuthToken") : { username, revision: this.#revision };
   }
 

@@ -463,6 +463,7 @@ export class Channel {
   // ── what comes ──
 
   #received(id: ConnectionId, frame: ServerFrame): void {
+    if (frame.type === "settings") return this.#connections.ready(id);
     const member = this.#connections.heard(id);
     if (member === null || frame.type === "pong") return;
     const call = this.#byWire(frame.call);

@@ -5,7 +5,7 @@
 import type { Rng } from "../../base/rng.ts";
 import type { Micros } from "../../base/units.ts";
 import type { ProcessId } from "../../sim/command.ts";
-import type { ConnectionId, Env, Out } from "../../sim/process.ts";
+import { type ConnectionId, type Env, type Out, predates } from "../../sim/process.ts";
 import type { EtcdError } from "../api/errors.ts";
 import type { ClientFrame } from "../api/methods.ts";
 import type { EtcdClientConfig } from "./config.ts";
@@ -146,7 +146,12 @@ export class Connections {
 
   // ── what comes of them ──
 
+  /** The member's kernel has accepted. gRPC sends no call before the server's first frame, which `ready` reports. */
   connected(id: ConnectionId): void {
+    if (predates(9, this.#env)) this.ready(id);
+  }
+
+  ready(id: ConnectionId): void {
     const connection = this.#byId(id);
     if (connection?.state !== "opening") return;
     const { member } = connection;

@@ -5,13 +5,13 @@
 import { MalformedBytes } from "../../base/bytes.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { OutsideInput } from "../../sim/commands/outside.ts";
-import type { ConnectionId, Env, Input, Process } from "../../sim/process.ts";
+import { type ConnectionId, type Env, type Input, predates, type Process } from "../../sim/process.ts";
 import { type Bytes, toArray } from "../api/bytes.ts";
 import { CODES } from "../api/errors.ts";
 import { type AnyMethod, type ClientFrame, isMethod, isStream, METHODS, type ServerFrame } from "../api/methods.ts";
 import { decode } from "../api/proto.ts";
 
-export type Answer = Exclude<ServerFrame, { readonly type: "pong" }>;
+export type Answer = Exclude<ServerFrame, { readonly type: "pong" | "settings" }>;
 
 /** `connection` is the gateway's number. */
 export type RelayEvent = { readonly connection: number } & (
@@ -57,8 +57,9 @@ export class Relay implements Process {
     else if (input.type === "asked" && input.ask.type === "outside") this.#said(input.ask.input);
     else if (input.type === "received") this.#heard(numberOf(input.connection), input.data as ServerFrame);
     else if (input.type === "closed") this.#closed(numberOf(input.connection));
-    // The kernel of a paused member accepts too: only its first word shows that it serves.
-    else if (input.type === "connected") this.#say(numberOf(input.connection), { type: "ping" });
+    // Only a member's first frame shows that it serves. Engine 8's members sent none unasked.
+    else if (input.type === "connected" && predates(9, this.#env))
+      this.#say(numberOf(input.connection), { type: "ping" });
   }
 
   flush(): void {}
@@ -152,7 +153,7 @@ export class Relay implements Process {
   }
 
   #heard(connection: number, frame: ServerFrame): void {
-    if (frame.type === "pong") return this.#tell({ type: "outside-pong", connection });
+    if (frame.type === "pong" || frame.type === "settings") return this.#tell({ type: "outside-pong", connection });
     const calls = this.#connections.get(connection);
     const call = calls?.get(frame.call);
     if (call === undefined) return;

@@ -48,7 +48,7 @@ export class Bench {
       else if (effect[0] === "open") {
         this.#members.set(effect[1], effect[2]);
         const state = this.up.get(effect[2]) ?? true;
-        if (state) this.input({ type: "connected", connection: effect[1] });
+        if (state) this.input({ type: "received", connection: effect[1], data: { type: "settings" } });
         else this.input({ type: "closed", connection: effect[1], reset: true });
       } else if (effect[0] === "transmit")
         this.sent.push({ to: this.#members.get(effect[1]) as ProcessId, frame: effect[2] as ClientFrame });

@@ -48,7 +48,7 @@ class Desk {
       if (effect[0] === "open")
         this.input(
           effect[2] === id("n1")
-            ? { type: "connected", connection: effect[1] }
+            ? { type: "received", connection: effect[1], data: { type: "settings" } }
             : { type: "closed", connection: effect[1], reset: true },
         );
       else if (effect[0] === "transmit") this.frames.push({ connection: effect[1], frame: effect[2] as ClientFrame });

@@ -323,6 +323,7 @@ export class Console implements Process {
       id: this.#env.id,
       rng: this.#rng,
       out: this.#lines,
+      ...(this.#env.engine !== undefined && { engine: this.#env.engine }),
       files: this.#files,
       env,
       endpoints: this.#config.endpoints,

@@ -43,7 +43,7 @@ import type { Release } from "../releases.ts";
 import { type Keyboard, Stdin, type StdinState } from "../shell/stdin.ts";
 
 /** What a run needs of the process that it runs in. */
-export interface Host {
+export interface Host extends Pick<Env, "engine"> {
   readonly id: ProcessId;
   readonly rng: Rng;
   readonly out: Out;
@@ -321,8 +321,8 @@ export class Run {
   }
 
   #attach(link: Link): void {
-    const { id, rng, out, release } = this.#host;
-    const env: Env = { id, rng, out };
+    const { id, rng, out, engine, release } = this.#host;
+    const env: Env = { id, rng, out, ...(engine !== undefined && { engine }) };
     this.#link = link;
     this.#client = new EtcdClient(link.config, env);
     this.#concurrency = new Concurrency(this.#client, out.emit, { release });

@@ -2,12 +2,12 @@
  * Which way a call goes. It is checked by itself; then it goes into the log (writes), through a round that proves who leads
  * (linearizable reads), or straight to what this member has.
  */
-import type { Stamp } from "../../sim/process.ts";
+import { predates, type Stamp } from "../../sim/process.ts";
 import * as check from "../api/check.ts";
 import { type EtcdError, etcdError } from "../api/errors.ts";
 import { NO_LEASE } from "../api/ids.ts";
 import * as m from "../api/messages.ts";
-import type { Metadata, RequestOf, UnaryMethod } from "../api/methods.ts";
+import { type Metadata, PROBE_TOKEN, type RequestOf, type UnaryMethod } from "../api/methods.ts";
 import { create } from "../api/proto.ts";
 import { notForLearner } from "./answers.ts";
 import { type Caller, type Core, isFailure, nameOf } from "./core.ts";
@@ -115,7 +115,8 @@ export class Calls {
 
   #refusedAtOnce(method: UnaryMethod, metadata: Metadata, body: object): EtcdError | null {
     const { isLearner, leader, state } = this.#core;
-    if (isLearner) {
+    // Health probes do not pass gRPC's interceptors.
+    if (isLearner && (metadata.token !== PROBE_TOKEN || predates(9, this.#core))) {
       const local = method === "KV/Range" && (body as m.RangeRequest).serializable;
       if (!local && method !== "Maintenance/Status") return notForLearner(this.#core);
     }

@@ -8,6 +8,7 @@ import { CODES, type EtcdError, etcdError } from "../api/errors.ts";
 import type { MemberId } from "../api/ids.ts";
 import { type ClusterMember, encodeChange, type MemberChange } from "../cluster/membership.ts";
 import type { Core } from "./core.ts";
+import type { Reachability } from "./peer-check.ts";
 
 /** A learner is ready when it has that much of what the leader has. */
 const READY_PERCENT = 90;
@@ -15,7 +16,7 @@ const READY_PERCENT = 90;
 /** etcd answers it in its clients' form, which gRPC takes for an error of no known kind. */
 const NOT_ENOUGH_STARTED: EtcdError = { code: CODES.Unknown, message: etcdError("MemberNotEnoughStarted").message };
 
-type IsSettled = (member: ClusterMember) => boolean;
+type MemberTest = (member: ClusterMember) => boolean;
 
 /** A member has started once it has told its name. */
 const started = ({ name }: ClusterMember): boolean => name !== "";
@@ -33,7 +34,7 @@ export function confChangeOf(change: MemberChange): ConfChange {
 }
 
 /** `isSettled`: whether a member has been connected for a while. */
-export function mayAdd(core: Core, isLearner: boolean, isSettled: IsSettled): EtcdError | null {
+export function mayAdd(core: Core, isLearner: boolean, isSettled: MemberTest): EtcdError | null {
   const voters = core.state.membership.voters();
   const running = voters.filter(started).length;
   const members = voters.length + 1;
@@ -46,14 +47,14 @@ export function mayAdd(core: Core, isLearner: boolean, isSettled: IsSettled): Et
   return isHealthy ? null : etcdError("Unhealthy");
 }
 
-export function mayRemove(core: Core, id: MemberId, stamp: Stamp, isSettled: IsSettled): EtcdError | null {
+export function mayRemove(core: Core, id: MemberId, isConnected: MemberTest, isSettled: MemberTest): EtcdError | null {
   const member = core.state.membership.get(id);
   if (member?.isLearner === true) return null;
   const voters = core.state.membership.voters();
   const left = voters.filter((other) => other.id !== id);
   if (left.length === 0 || left.filter(started).length < quorumOf(left.length)) return NOT_ENOUGH_STARTED;
   // One that is down, or none at all, takes nothing from the quorum that is active.
-  if (member === null || (member.node !== core.host.id && !isActive(core, member, stamp))) return null;
+  if (member === null || (member.node !== core.host.id && !isConnected(member))) return null;
   const active = voters.filter(isSettled).length;
   return active - 1 < 1 + Math.floor((voters.length - 1) / 2) ? etcdError("Unhealthy") : null;
 }
@@ -73,13 +74,16 @@ export function mayPromote(core: Core, id: MemberId): EtcdError | null {
 }
 
 /**
- * Whether it was heard from lately. Only the leader hears from all; a follower thinks nobody down, and one that has been
- * without a leader for longer than an election takes thinks everybody down.
+ * Whether a peer counts as connected. Where dialing it did not decide that, Raft's traffic does. Only the leader hears from
+ * all; a follower thinks nobody down, and a member that has had no leader for an election timeout thinks everybody down.
  */
-export function isActive(core: Core, member: ClusterMember, { awake }: Stamp): boolean {
+export function isActive(core: Core, member: ClusterMember, found: Reachability, { awake }: Stamp): boolean {
   const { host, leader, leaderlessSince, config } = core;
   const { node } = member;
   if (node === host.id) return true;
+  const result = found.get(node);
+  if (result === "refused") return false;
+  if (result === "accepted" && core.state.rules.pausedPeerConnected) return true;
   if (leader === null) return leaderlessSince === null || awake - leaderlessSince <= config.electionTimeout;
   if (leader !== host.id) return true;
   const known = host.progress().find(({ id }) => id === node);

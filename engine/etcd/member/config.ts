@@ -32,6 +32,16 @@ export function requestTimeout({ electionTimeout }: EtcdMemberConfig): Micros {
   return 7 * electionTimeout;
 }
 
+/** etcd's PeerDialTimeout is 1 s and the election timeout. It is scaled like `requestTimeout`. */
+export function dialTimeout({ electionTimeout }: EtcdMemberConfig): Micros {
+  return 2 * electionTimeout;
+}
+
+/** etcd sleeps 50 ms between attempts to reach the leader, at an election timeout of a second. */
+export function forwardRetryInterval({ electionTimeout }: EtcdMemberConfig): Micros {
+  return Math.ceil(electionTimeout / 20);
+}
+
 /** Seconds: one and a half election timeouts, rounded up. */
 export function minLeaseTtl({ electionTimeout }: EtcdMemberConfig): number {
   return Math.ceil((3 * electionTimeout) / (2 * SECOND));

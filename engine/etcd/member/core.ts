@@ -2,7 +2,7 @@
 import type { Micros } from "../../base/units.ts";
 import type { NodeId } from "../../raft/types.ts";
 import type { ServiceHost } from "../../replica/service.ts";
-import type { ConnectionId, Stamp } from "../../sim/process.ts";
+import type { ConnectionId, Env, Stamp } from "../../sim/process.ts";
 import type { EtcdError } from "../api/errors.ts";
 import type { MemberId } from "../api/ids.ts";
 import type { ResponseHeader } from "../api/messages.ts";
@@ -46,7 +46,7 @@ export const TIMERS: readonly TimerName[] = [
 ];
 export type Timers = Record<TimerName, Micros | null>;
 
-export interface Core {
+export interface Core extends Pick<Env, "engine"> {
   readonly config: EtcdMemberConfig;
   readonly state: EtcdState;
   readonly host: ServiceHost;
@@ -54,12 +54,16 @@ export interface Core {
   /** Whom it knows to lead, and since when. */
   readonly leader: NodeId | null;
   readonly leaderSince: Micros | null;
+  /** When this member itself was last elected. */
+  readonly electedAt: Micros | null;
   /** Null while there is one, and before the first was missed. */
   readonly leaderlessSince: Micros | null;
   readonly isLearner: boolean;
   readonly ownId: MemberId;
   /** Unique in one life of the member, from 1 up: for requests, leases, questions to others. */
   nextSerial(): number;
+  /** Opens a connection to another member's peer port. */
+  dial(to: NodeId): ConnectionId;
   /** Filled as etcd fills it: a revision that is 0 becomes the present one. */
   header(given: ResponseHeader | null): ResponseHeader;
   /** Without a revision, as the cluster's calls have it. */

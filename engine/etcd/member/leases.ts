@@ -1,6 +1,6 @@
 /**
  * Leases where they live: on the leader, which counts them by its own clock and ends them through the log. A member that
- * does not lead passes renewals and questions on to it, past the log (etcd leasehttp).
+ * does not lead passes renewals and questions on to it, past the log (`forwarder.ts`).
  *
  * Time here is the monotonic clock: it goes on while the process is stopped, as Go's does, so a leader that was paused
  * finds leases over when it wakes. Since 3.5.13 it then makes sure first that it still leads.
@@ -8,39 +8,16 @@
 import type { Micros } from "../../base/units.ts";
 import type { NodeId } from "../../raft/types.ts";
 import type { PeerStatus } from "../../raft/peer.ts";
-import type { Stamp } from "../../sim/process.ts";
+import { predates, type Stamp } from "../../sim/process.ts";
 import { type EtcdError, etcdError } from "../api/errors.ts";
 import type { LeaseId } from "../api/ids.ts";
-import {
-  LeaseTimeToLiveResponse,
-  LeaseCheckpoint,
-  type InternalRaftRequest,
-  type LeaseTimeToLiveRequest,
-} from "../api/messages.ts";
+import { LeaseTimeToLiveResponse, LeaseCheckpoint, type InternalRaftRequest } from "../api/messages.ts";
 import { create } from "../api/proto.ts";
-import type { Of } from "../api/proto.ts";
 import { EXPIRY_LOOK } from "../lease/lessor.ts";
-import { requestTimeout } from "./config.ts";
+import { forwardRetryInterval, requestTimeout } from "./config.ts";
 import { type Core, NO_METADATA, NOBODY, sooner } from "./core.ts";
-
-type TimeToLive = Of<typeof LeaseTimeToLiveRequest>;
-type TimeToLiveAnswer = Of<typeof LeaseTimeToLiveResponse>;
-
-/** What a member asks of the leader for a client. */
-export type LeaseQuestion =
-  | { readonly type: "renew"; readonly lease: LeaseId }
-  | { readonly type: "time-to-live"; readonly request: TimeToLive };
-
-/** The new time to live, 0 for a lease that is none; or what `LeaseTimeToLive` answers; or an error. */
-export type LeaseReply =
-  | { readonly type: "renewed"; readonly lease: LeaseId; readonly ttl: number }
-  | { readonly type: "time-to-live"; readonly response: TimeToLiveAnswer }
-  | { readonly type: "failed"; readonly error: EtcdError };
-
-/** Between the leases of two members. */
-export type LeaseMessage =
-  | { readonly type: "lease-ask"; readonly serial: number; readonly question: LeaseQuestion }
-  | { readonly type: "lease-reply"; readonly serial: number; readonly reply: LeaseReply | null };
+import type { Forwarder } from "./forwarder.ts";
+import type { LeaseMessage, LeaseQuestion, LeaseReply } from "./peer-messages.ts";
 
 /** A question that is on its way to the leader, under a number that its asker knows. */
 interface Forward {
@@ -65,12 +42,13 @@ interface Waiting {
 
 export class Leases {
   readonly #core: Core;
+  readonly #forwarder: Forwarder;
   readonly #propose: (request: Partial<InternalRaftRequest>, stamp: Stamp) => void;
   /** Asks for a round that proves who leads; `lookAgain` follows. */
   readonly #verify: (stamp: Stamp) => void;
   readonly #replied: (serial: number, reply: LeaseReply, stamp: Stamp) => void;
   #leads = false;
-  /** Questions that are on their way to the leader; on the leader, renewals that wait for a lease to be ended. */
+  /** Engine 8 only: it sent questions as datagrams, again and again, to whichever member led by then. */
   readonly #forwards = new Map<number, Forward>();
   #waiting: Waiting[] = [];
   #serials = 0;
@@ -79,11 +57,13 @@ export class Leases {
 
   constructor(
     core: Core,
+    forwarder: Forwarder,
     propose: (request: Partial<InternalRaftRequest>, stamp: Stamp) => void,
     verify: (stamp: Stamp) => void,
     replied: (serial: number, reply: LeaseReply, stamp: Stamp) => void,
   ) {
     this.#core = core;
+    this.#forwarder = forwarder;
     this.#propose = propose;
     this.#verify = verify;
     this.#replied = replied;
@@ -101,7 +81,7 @@ export class Leases {
       state.lessor.demote();
       timers.expiry = null;
       // Whoever leads now may give these leases their time again.
-      for (const { node, serial } of this.#waiting) this.#tell(node, serial, null);
+      for (const { node, serial } of this.#waiting) this.#tell(node, serial, null, stamp);
       this.#waiting = [];
       this.#core.emit?.({ type: "etcd-leases-uncounted" });
       return;
@@ -143,16 +123,25 @@ export class Leases {
       if (question.type !== "renew" || question.lease !== lease || !this.#forwards.delete(serial)) continue;
       this.#replied(serial, gone, stamp);
     }
-    for (const each of this.#waiting) if (each.lease === lease) this.#tell(each.node, each.serial, gone);
+    const ended = this.#waiting.filter((each) => each.lease === lease);
     this.#waiting = this.#waiting.filter((each) => each.lease !== lease);
+    for (const { node, serial } of ended) this.#tell(node, serial, gone, stamp);
     const { state, config } = this.#core;
     this.#revoke(state.lessor.takeMore(stamp.mono, requestTimeout(config)), stamp);
   }
 
-  /** @returns under which number `replied` will tell, or the reply itself where this member leads */
-  ask(question: LeaseQuestion, stamp: Stamp): number | LeaseReply {
+  /**
+   * @param refusal the reply once a leader is known; given only while there is none
+   * @returns under which number `replied` will tell, or the reply itself where this member leads
+   */
+  ask(question: LeaseQuestion, stamp: Stamp, refusal: EtcdError | null = null): number | LeaseReply {
     const own = this.#leads ? this.#answer(question, stamp) : null;
     if (own !== null) return own;
+    if (!predates(9, this.#core)) {
+      const serial = this.#core.nextSerial();
+      this.#forwarder.forward({ type: "lease-ask", serial, question }, stamp, refusal);
+      return serial;
+    }
     this.#serials += 1;
     const serial = this.#serials;
     this.#forwards.set(serial, { question, deadline: stamp.awake + requestTimeout(this.#core.config) });
@@ -163,6 +152,7 @@ export class Leases {
   }
 
   forget(serial: number): void {
+    this.#forwarder.cancel(serial);
     this.#forwards.delete(serial);
   }
 
@@ -171,16 +161,17 @@ export class Leases {
     if (message.type === "lease-ask") {
       const { question } = message;
       const reply = this.#leads ? this.#answer(question, stamp) : null;
-      if (!this.#leads || reply !== null || question.type !== "renew") return this.#tell(from, serial, reply);
+      if (!this.#leads || reply !== null || question.type !== "renew") return this.#tell(from, serial, reply, stamp);
       const isKnown = this.#waiting.some((each) => each.node === from && each.serial === serial);
       if (!isKnown) this.#waiting.push({ node: from, serial, lease: question.lease });
       return;
     }
     // One that does not lead says so: it is tried again in a while.
-    if (message.reply === null || !this.#forwards.delete(serial)) return;
+    if (message.reply === null || (predates(9, this.#core) && !this.#forwards.delete(serial))) return;
     this.#replied(serial, message.reply, stamp);
   }
 
+  /** Engine 8 only. */
   retry(stamp: Stamp): void {
     for (const [serial, { question, deadline }] of Array.from(this.#forwards)) {
       // It may lead by now.
@@ -237,8 +228,10 @@ export class Leases {
     this.#propose({ leaseCheckpoint: { checkpoints } }, stamp);
   }
 
-  #tell(to: NodeId, serial: number, reply: LeaseReply | null): void {
-    this.#core.host.send(to, { type: "lease-reply", serial, reply } satisfies LeaseMessage);
+  #tell(to: NodeId, serial: number, reply: LeaseReply | null, stamp: Stamp): void {
+    const message = { type: "lease-reply", serial, reply } satisfies LeaseMessage;
+    if (predates(9, this.#core)) this.#core.host.send(to, message);
+    else this.#forwarder.reply(to, message, stamp);
   }
 
   /** On the leader. Null: the lease is over, and whether it ends the log will tell. */
@@ -275,9 +268,8 @@ export class Leases {
     host.send(leader, { type: "lease-ask", serial, question } satisfies LeaseMessage);
   }
 
-  /** etcd sleeps 50 ms between attempts, at an election timeout of a second. */
   #retryAt({ awake }: Stamp): Micros {
-    return awake + Math.ceil(this.#core.config.electionTimeout / 20);
+    return awake + forwardRetryInterval(this.#core.config);
   }
 
   #counted(lease: LeaseId, by: "grant" | "keep-alive" | "leader-change", stamp: Stamp): void {

@@ -3,7 +3,7 @@ import { crc32c } from "../../base/bytes.ts";
 import { sha256 } from "@noble/hashes/sha2.js";
 import type { Micros } from "../../base/units.ts";
 import type { NodeId } from "../../raft/types.ts";
-import type { Stamp } from "../../sim/process.ts";
+import { predates, type Stamp } from "../../sim/process.ts";
 import { fromArray } from "../api/bytes.ts";
 import { CODES, type EtcdError, etcdError } from "../api/errors.ts";
 import { type MemberId, NO_MEMBER } from "../api/ids.ts";
@@ -26,7 +26,8 @@ const TRANSFER_TIMEOUT: EtcdError = {
 interface Move {
   readonly caller: Caller;
   readonly to: NodeId;
-  readonly deadline: Micros;
+  /** Null: etcd sets no limit, so it lasts until the caller gives up. */
+  readonly deadline: Micros | null;
 }
 
 export interface MaintenanceCheckpoint {
@@ -128,9 +129,9 @@ export class Maintenance {
   }
 
   expire(stamp: Stamp): void {
-    const late = this.#moves.filter(({ deadline }) => deadline <= stamp.awake);
-    for (const { caller } of late) this.#core.answer(caller, TRANSFER_TIMEOUT, stamp);
-    this.#moves = this.#moves.filter(({ deadline }) => deadline > stamp.awake);
+    const isLate = ({ deadline }: Move): boolean => deadline !== null && deadline <= stamp.awake;
+    for (const { caller } of this.#moves.filter(isLate)) this.#core.answer(caller, TRANSFER_TIMEOUT, stamp);
+    this.#moves = this.#moves.filter((move) => !isLate(move));
   }
 
   nextDeadline(): Micros | null {
@@ -156,7 +157,7 @@ export class Maintenance {
     const member = core.state.membership.get(target);
     if (member === null || member.isLearner) return core.answer(caller, etcdError("BadLeaderTransferee"), stamp);
     if (member.node === host.id) return core.answer(caller, withoutHeader(create(m.MoveLeaderResponse)), stamp);
-    const deadline = stamp.awake + requestTimeout(core.config);
+    const deadline = predates(9, core) ? stamp.awake + requestTimeout(core.config) : null;
     this.#moves.push({ caller, to: member.node, deadline });
     core.timers.requests = sooner(core.timers.requests, deadline);
     host.transferTo(member.node);

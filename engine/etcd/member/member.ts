@@ -6,6 +6,7 @@
  *     calls         which way a call goes ─► proposals  over the log
  *                                         ─► reads      through a round that proves who leads
  *     watches, leases, lease-calls, members, maintenance, routines   the services
+ *     forwarder, peer-check   connections to other members, beside Raft's messages
  *     record        what is told of the store
  */
 import { present } from "../../base/assert.ts";
@@ -19,12 +20,12 @@ import type { Command } from "../../replica/command.ts";
 import { Seen } from "../../replica/seen.ts";
 import type { Applied, Service, ServiceHost, Ticket } from "../../replica/service.ts";
 import type { ProcessId } from "../../sim/command.ts";
-import type { ConnectionId, Stamp } from "../../sim/process.ts";
+import { type ConnectionId, type Env, predates, type Stamp } from "../../sim/process.ts";
 import { running } from "../../sim/timers.ts";
 import type { EtcdError } from "../api/errors.ts";
 import { type MemberId, NO_MEMBER } from "../api/ids.ts";
 import * as m from "../api/messages.ts";
-import type { ClientFrame, Metadata, UnaryMethod } from "../api/methods.ts";
+import type { ClientFrame, Metadata, ServerFrame, UnaryMethod } from "../api/methods.ts";
 import type { EtcdEvent } from "../events.ts";
 import { BATCH_LIMIT } from "../mvcc/mvcc.ts";
 import { EtcdState } from "../state.ts";
@@ -33,10 +34,12 @@ import { Calls } from "./calls.ts";
 import { BATCH_INTERVAL, type EtcdMemberConfig, minLeaseTtl } from "./config.ts";
 import { type Caller, type Core, isFailure, NOBODY, sooner, type TimerName, TIMERS, type Timers } from "./core.ts";
 import { nextVersionLook } from "./downgrade.ts";
+import { Forwarder } from "./forwarder.ts";
 import { LeaseCalls } from "./lease-calls.ts";
-import { type LeaseMessage, Leases } from "./leases.ts";
+import { Leases } from "./leases.ts";
 import { Maintenance } from "./maintenance.ts";
-import { Members, type MembersMessage } from "./members.ts";
+import { Members } from "./members.ts";
+import { isPeerMessage, type PeerMessage } from "./peer-messages.ts";
 import { Proposals } from "./proposals.ts";
 import { Reads } from "./reads.ts";
 import { type Figures, tellApplied, tellFigures, tellRestored } from "./record.ts";
@@ -50,6 +53,8 @@ type EtcdMemberCheckpoint = ReturnType<EtcdMember["checkpoint"]>;
 
 export class EtcdMember implements Service, Core {
   readonly config: EtcdMemberConfig;
+  readonly engine?: number;
+  readonly proposesAside: boolean;
   readonly state: EtcdState;
   readonly timers: Timers = Object.fromEntries(TIMERS.map((name) => [name, null])) as Timers;
   readonly #seen = new Seen();
@@ -57,6 +62,7 @@ export class EtcdMember implements Service, Core {
   #wakeAt: Micros | null = null;
   #leader: NodeId | null = null;
   #leaderSince: Micros | null = null;
+  #electedAt: Micros | null = null;
   #leaderlessSince: Micros | null = null;
   #serials = 0;
   /** A round that proves who leads, for the leases. */
@@ -69,6 +75,7 @@ export class EtcdMember implements Service, Core {
   readonly #proposals: Proposals;
   readonly #reads: Reads;
   readonly #watches: Watches;
+  readonly #forwarder: Forwarder;
   readonly #leases: Leases;
   readonly #leaseCalls: LeaseCalls;
   readonly #members: Members;
@@ -76,8 +83,10 @@ export class EtcdMember implements Service, Core {
   readonly #routines: Routines;
   readonly #tokens: Tokens;
 
-  constructor(config: EtcdMemberConfig) {
+  constructor(config: EtcdMemberConfig, { engine }: Pick<Env, "engine"> = {}) {
     this.config = config;
+    if (engine !== undefined) this.engine = engine;
+    this.proposesAside = !predates(9, this);
     const { release, quotaBytes, members } = config;
     this.state = new EtcdState({ release, quotaBytes, members, minLeaseTtl: minLeaseTtl(config) });
     const message = (caller: Caller, response: object): void => this.#streams.message(caller, response);
@@ -88,16 +97,18 @@ export class EtcdMember implements Service, Core {
       if (owner.type === "client") this.#streams.deliver(owner, response);
       else this.#routines.watched(owner.id, response, stamp);
     });
+    this.#forwarder = new Forwarder(this, (from, forwarded, stamp) => this.#fromPeer(from, forwarded, stamp));
     this.#leases = new Leases(
       this,
+      this.#forwarder,
       (request, stamp) => this.#proposals.propose(NOBODY, "checkpoint", request, null, stamp),
       (stamp) => this.#verify(stamp),
       (serial, reply, stamp) => this.#leaseCalls.replied(serial, reply, stamp),
     );
     this.#leaseCalls = new LeaseCalls(this, this.#leases, message);
-    this.#members = new Members(this, this.#proposals);
+    this.#members = new Members(this, this.#proposals, this.#forwarder);
     this.#maintenance = new Maintenance(this);
-    this.#routines = new Routines(this, this.#watches, this.#leases, message);
+    this.#routines = new Routines(this, this.#watches, this.#leases, message, (caller) => this.#streams.finish(caller));
     this.#streams = new Streams(this, {
       watches: this.#watches,
       leases: this.#leaseCalls,
@@ -138,6 +149,10 @@ export class EtcdMember implements Service, Core {
     return this.#leaderSince;
   }
 
+  get electedAt(): Micros | null {
+    return this.#electedAt;
+  }
+
   get leaderlessSince(): Micros | null {
     return this.#leaderlessSince;
   }
@@ -153,6 +168,13 @@ export class EtcdMember implements Service, Core {
   nextSerial(): number {
     this.#serials += 1;
     return this.#serials;
+  }
+
+  dial(to: NodeId): ConnectionId {
+    const { host } = this;
+    const connection = `${host.id}/${host.incarnation}/${this.nextSerial()}`;
+    host.open(connection, to);
+    return connection;
   }
 
   header(given: m.ResponseHeader | null): m.ResponseHeader {
@@ -180,8 +202,10 @@ export class EtcdMember implements Service, Core {
       case "routine":
         return this.#routines.answered(caller.id, isFailure(response) ? response : headed(this, response), stamp);
       case "peer": {
-        const reply: MembersMessage = { type: "promote-reply", serial: caller.serial, response };
-        return this.host.send(caller.node, reply);
+        const reply = { type: "promote-reply", serial: caller.serial, response } as const;
+        return predates(9, this)
+          ? this.host.send(caller.node, reply)
+          : this.#forwarder.reply(caller.node, reply, stamp);
       }
       case "client":
         return this.#streams.answer(caller, response);
@@ -201,27 +225,30 @@ export class EtcdMember implements Service, Core {
   }
 
   received(connection: ConnectionId, data: unknown, stamp: Stamp): void {
-    this.#streams.frame(connection, data as ClientFrame, stamp);
+    const frame = data as ClientFrame | PeerMessage | Extract<ServerFrame, { readonly type: "settings" }>;
+    // A member has one port here, so it greets its peers as it greets clients.
+    if (frame.type === "settings") return;
+    if (isPeerMessage(frame))
+      this.#forwarder.received(connection, this.#streams.clientOf(connection) as string as NodeId, frame, stamp);
+    else this.#streams.frame(connection, frame, stamp);
     this.#settle();
   }
 
-  closed(connection: ConnectionId): void {
+  connected(connection: ConnectionId, stamp: Stamp): void {
+    this.#forwarder.connected(connection);
+    this.#members.connected(connection, stamp);
+    this.#settle();
+  }
+
+  closed(connection: ConnectionId, stamp: Stamp): void {
+    this.#forwarder.closed(connection, stamp);
+    this.#members.closed(connection, stamp);
     this.#streams.closed(connection);
     this.#settle();
   }
 
   message(from: NodeId, data: unknown, stamp: Stamp): void {
-    const message = data as LeaseMessage | MembersMessage;
-    switch (message.type) {
-      case "promote-ask":
-      case "promote-reply":
-        this.#members.message(from, message, stamp);
-        break;
-      case "lease-ask":
-      case "lease-reply":
-        this.#leases.message(from, message, stamp);
-        break;
-    }
+    this.#fromPeer(from, data as PeerMessage, stamp);
     this.#settle();
   }
 
@@ -235,7 +262,7 @@ export class EtcdMember implements Service, Core {
       this.#written(stamp);
     }
     const { leaseGrant, leaseRevoke, authenticate, clusterMemberAttrSet } = request;
-    if (clusterMemberAttrSet !== null) this.#members.started(clusterMemberAttrSet.memberId, stamp);
+    if (clusterMemberAttrSet !== null) this.#members.started(clusterMemberAttrSet.memberId, ticket !== null, stamp);
     if (leaseGrant !== null && !isFailure(outcome.response)) this.#leases.granted(leaseGrant.id, stamp);
     if (leaseRevoke !== null) this.#leases.revoked(leaseRevoke.id, stamp);
     if (authenticate !== null && "token" in outcome.response)
@@ -244,6 +271,11 @@ export class EtcdMember implements Service, Core {
     tellApplied(this, request, applied, outcome);
     if (ticket !== null) this.#proposals.applied(ticket, outcome.response, stamp);
     else this.#proposals.appliedForOthers(outcome.response, stamp);
+    if (clusterMemberAttrSet !== null && !predates(9, this)) {
+      // It may have published under the id of an earlier membership.
+      this.#members.publish(stamp);
+      this.#serveIfReady(stamp);
+    }
     this.#settle();
   }
 
@@ -282,6 +314,7 @@ export class EtcdMember implements Service, Core {
       // What it has applied so far was its own log again: those compactions were in an earlier life.
       if (this.#leaderSince === null) this.state.mvcc.forgetHashes();
       this.#leaderSince = stamp.awake;
+      if (status.leader === this.host.id) this.#electedAt = stamp.awake;
       this.#leaderlessSince = null;
       this.timers.leaderless = null;
       this.timers.version = nextVersionLook(this.state, stamp.awake);
@@ -289,6 +322,7 @@ export class EtcdMember implements Service, Core {
       this.#proposals.leaderKnown();
       this.#members.leaderKnown(stamp);
       this.#members.publish(stamp);
+      this.#serveIfReady(stamp);
     }
     this.#maintenance.leaderChanged(stamp);
     this.#settle();
@@ -344,6 +378,7 @@ export class EtcdMember implements Service, Core {
       timers: { ...this.timers },
       leader: this.#leader,
       leaderSince: this.#leaderSince,
+      electedAt: this.#electedAt,
       leaderlessSince: this.#leaderlessSince,
       serials: this.#serials,
       verifying: this.#verifying,
@@ -352,6 +387,7 @@ export class EtcdMember implements Service, Core {
       proposals: this.#proposals.checkpoint(),
       reads: this.#reads.checkpoint(),
       watches: this.#watches.checkpoint(),
+      forwarder: this.#forwarder.checkpoint(),
       leases: this.#leases.checkpoint(),
       leaseCalls: this.#leaseCalls.checkpoint(),
       members: this.#members.checkpoint(),
@@ -369,6 +405,7 @@ export class EtcdMember implements Service, Core {
     this.#wakeAt = this.#nextTimer();
     this.#leader = saved.leader;
     this.#leaderSince = saved.leaderSince;
+    this.#electedAt = saved.electedAt;
     this.#leaderlessSince = saved.leaderlessSince;
     this.#serials = saved.serials;
     this.#verifying = saved.verifying;
@@ -377,6 +414,7 @@ export class EtcdMember implements Service, Core {
     this.#proposals.resume(saved.proposals);
     this.#reads.resume(saved.reads);
     this.#watches.resume(saved.watches);
+    this.#forwarder.resume(saved.forwarder);
     this.#leases.resume(saved.leases);
     this.#leaseCalls.resume(saved.leaseCalls);
     this.#members.resume(saved.members);
@@ -387,6 +425,15 @@ export class EtcdMember implements Service, Core {
 
   // ── inside ──
 
+  #fromPeer(from: NodeId, message: PeerMessage, stamp: Stamp): void {
+    if (message.type === "lease-ask" || message.type === "lease-reply") this.#leases.message(from, message, stamp);
+    else this.#members.message(from, message, stamp);
+  }
+
+  #serveIfReady(stamp: Stamp): void {
+    if (this.#members.isReady) this.#streams.serve(stamp);
+  }
+
   #due(name: TimerName, stamp: Stamp): void {
     switch (name) {
       case "requests":
@@ -395,15 +442,16 @@ export class EtcdMember implements Service, Core {
         return this.#reads.due(stamp);
       case "sync":
         this.#watches.sync(stamp);
+        this.#serveIfReady(stamp);
         return this.#members.publish(stamp);
       case "progress":
         return this.#watches.progress(stamp);
       case "expiry":
         return this.#leases.due(stamp);
       case "forwards":
-        return this.#leases.retry(stamp);
+        return predates(9, this) ? this.#leases.retry(stamp) : this.#forwarder.due(stamp);
       case "leaderless":
-        return this.#streams.leaderless();
+        return this.#streams.leaderless(stamp);
       case "commit":
         return this.state.mvcc.commit();
       case "version":
@@ -463,6 +511,6 @@ export class EtcdMember implements Service, Core {
   }
 
   #tellFigures(): void {
-    this.#figures = tellFigures(this, this.#watches.count, this.#figures);
+    this.#figures = tellFigures(this, this.#watches.count, this.#streams.isServing, this.#figures);
   }
 }

@@ -6,7 +6,7 @@ import type { Micros } from "../../base/units.ts";
 import type { ConfChange } from "../../raft/conf-change.ts";
 import type { Reason } from "../../raft/events.ts";
 import type { Ticket } from "../../replica/service.ts";
-import type { Stamp } from "../../sim/process.ts";
+import { predates, type Stamp } from "../../sim/process.ts";
 import { MAX_REQUEST_BYTES } from "../api/check.ts";
 import { CODES, type EtcdError, etcdError } from "../api/errors.ts";
 import * as m from "../api/messages.ts";
@@ -81,7 +81,10 @@ export class Proposals {
   ): void {
     const core = this.#core;
     const { commit, applied } = core.host;
-    if (commit - applied.index > APPLY_GAP_MAX) return core.answer(caller, etcdError("TooManyRequests"), stamp);
+    // etcd repeats a refused publication at once, so the member must not lose it here.
+    const mayRefuse = method !== "publish" || predates(9, core);
+    if (mayRefuse && commit - applied.index > APPLY_GAP_MAX)
+      return core.answer(caller, etcdError("TooManyRequests"), stamp);
     const request = withHeader(given, core.host, core.nextSerial(), info);
     const full = method !== "publish" && !core.state.hasRoom(request);
     if (full) return this.#raiseNoSpace(caller, etcdError("NoSpace"), stamp);
@@ -158,7 +161,8 @@ export class Proposals {
     }
     const unproposed = this.#held.filter(({ pending }) => isLate(pending));
     this.#held = this.#held.filter(({ pending }) => !isLate(pending));
-    for (const { caller, startedAt } of late) this.#core.answer(caller, this.#timeout(startedAt), stamp);
+    for (const { caller, method, startedAt } of late)
+      this.#core.answer(caller, this.#coded(method, this.#timeout(startedAt)), stamp);
     for (const { pending } of unproposed) this.#core.answer(pending.caller, this.#neverProposed(), stamp);
   }
 
@@ -212,15 +216,21 @@ export class Proposals {
     return auth.enabled ? { username: "root", revision: auth.revision } : null;
   }
 
-  /** etcd's parseProposeCtxErr. */
+  #coded(method: ProposedMethod, error: EtcdError): EtcdError {
+    const isRaw = method === "Maintenance/Alarm" && !this.#core.state.rules.alarmErrorsCoded;
+    return isRaw && !predates(9, this.#core) ? { ...error, code: CODES.Unknown } : error;
+  }
+
   /** The log took nothing from anybody all the while: the context's own words. */
   #neverProposed(): EtcdError {
     const code = this.#core.state.rules.deadlineCoded ? CODES.DeadlineExceeded : CODES.Unknown;
     return { code, message: "context deadline exceeded" };
   }
 
+  /** etcd's parseProposeCtxErr. Only the member that won the election blames the previous leader. */
   #timeout(startedAt: Micros): EtcdError {
-    const { host, leader, leaderSince: since, config } = this.#core;
+    const { host, leader, leaderSince, electedAt, config } = this.#core;
+    const since = predates(9, this.#core) ? leaderSince : electedAt;
     if (since !== null && startedAt < since && startedAt > since - 2 * config.electionTimeout)
       return etcdError("TimeoutDueToLeaderFail");
     if (leader === host.id) {

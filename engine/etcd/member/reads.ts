@@ -4,7 +4,7 @@
  */
 import type { Micros } from "../../base/units.ts";
 import type { Ticket } from "../../replica/service.ts";
-import type { Stamp } from "../../sim/process.ts";
+import { predates, type Stamp } from "../../sim/process.ts";
 import { type EtcdError, etcdError } from "../api/errors.ts";
 import type { Metadata, UnaryMethod } from "../api/methods.ts";
 import { requestTimeout } from "./config.ts";
@@ -58,8 +58,8 @@ export class Reads {
   leaderChanged(stamp: Stamp): void {
     const { host, config } = this.#core;
     if (this.#round === null) return;
-    if (this.#round.ticket === null) {
-      // It was waiting for just that.
+    // etcd also fails a round that began without a leader. Engine 8 let it go on.
+    if (this.#round.ticket === null && predates(9, this.#core)) {
       this.#round = { ...this.#round, ticket: host.readIndex() };
       this.#core.timers.reads = this.#retryAt(stamp, config);
       return;

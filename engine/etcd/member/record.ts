@@ -46,7 +46,7 @@ export function tellRestored({ emit, state }: Core): void {
 }
 
 /** @returns what was told last */
-export function tellFigures(core: Core, watchers: number, before: Figures | null): Figures | null {
+export function tellFigures(core: Core, watchers: number, isServing: boolean, before: Figures | null): Figures | null {
   if (core.emit === null) return before;
   const { mvcc, alarms } = core.state;
   const figures: Figures = {
@@ -59,6 +59,7 @@ export function tellFigures(core: Core, watchers: number, before: Figures | null
     alarms: alarms.map(({ alarm }) => alarm),
     watchers,
     isLearner: core.isLearner,
+    ...(!isServing && { isStarting: true }),
   };
   if (before !== null && isSame(figures, before)) return before;
   core.emit(figures);
@@ -74,6 +75,7 @@ function isSame(a: Figures, b: Figures): boolean {
     a.dbSizeInUse === b.dbSizeInUse &&
     a.watchers === b.watchers &&
     a.isLearner === b.isLearner &&
+    a.isStarting === b.isStarting &&
     a.alarms.join() === b.alarms.join()
   );
 }

@@ -1,10 +1,10 @@
 /**
  * The Lock and Election services (etcd server/etcdserver/api/v3lock, v3election): recipes of the concurrency package that
  * the member runs for a client, over its own calls and watches. What goes wrong in them comes back with the code
- * Unknown, whatever it had.
+ * Unknown, except for an exceeded deadline, which gRPC recognises itself.
  */
 import { unreachable } from "../../base/assert.ts";
-import type { ConnectionId, Stamp } from "../../sim/process.ts";
+import { type ConnectionId, predates, type Stamp } from "../../sim/process.ts";
 import type { Bytes } from "../api/bytes.ts";
 import { CODES, type EtcdError } from "../api/errors.ts";
 import { type LeaseId, NO_LEASE } from "../api/ids.ts";
@@ -90,6 +90,7 @@ export class Routines {
   readonly #leases: Leases;
   /** One more leader for a client that observes. */
   readonly #tell: (caller: Caller, message: object, stamp: Stamp) => void;
+  readonly #endStream: (caller: Caller) => void;
   readonly #running = new Map<number, Running>();
   #ids = 0;
 
@@ -98,11 +99,13 @@ export class Routines {
     watches: Watches,
     leases: Leases,
     tell: (caller: Caller, message: object, stamp: Stamp) => void,
+    endStream: (caller: Caller) => void,
   ) {
     this.#core = core;
     this.#watches = watches;
     this.#leases = leases;
     this.#tell = tell;
+    this.#endStream = endStream;
   }
 
   begin(caller: Caller, method: ServiceMethod, metadata: Metadata, body: object, stamp: Stamp): void {
@@ -323,8 +326,11 @@ export class Routines {
     const running = this.#running.get(id);
     if (running === undefined) return;
     this.#running.delete(id);
-    const answer = isFailure(response) ? { code: CODES.Unknown, message: response.message } : response;
-    this.#core.answer(running.caller, answer, stamp);
+    const isOld = predates(9, this.#core);
+    // etcd's Observe returns without an error when its read or watch fails.
+    if (running.work.at === "observe" && !isOld) return this.#endStream(running.caller);
+    const keepsCode = !isFailure(response) || (response.code === CODES.DeadlineExceeded && !isOld);
+    this.#core.answer(running.caller, keepsCode ? response : { code: CODES.Unknown, message: response.message }, stamp);
   }
 }
 

@@ -3,9 +3,11 @@
  *
  * What comes in is gRPC's frames as plain data (`api/methods.ts`). A stream that demands a leader ends when there is none
  * for three election timeouts (etcd v3rpc/interceptor.go).
+ *
+ * A member that has just started listens, but reads nothing until `serve` is called (etcd embed/serve.go).
  */
 import type { ProcessId } from "../../sim/command.ts";
-import type { ConnectionId, Stamp } from "../../sim/process.ts";
+import { type ConnectionId, predates, type Stamp } from "../../sim/process.ts";
 import { checkRange } from "../api/check.ts";
 import { type EtcdError, etcdError } from "../api/errors.ts";
 import type * as m from "../api/messages.ts";
@@ -27,7 +29,10 @@ interface Stream {
   readonly metadata: Metadata;
 }
 
+type Backlog = (readonly [ConnectionId, ClientFrame])[];
+
 export interface StreamsCheckpoint {
+  readonly backlog: Readonly<Backlog> | null;
   readonly connections: readonly (readonly [ConnectionId, ProcessId])[];
   readonly streams: readonly (readonly [string, Stream])[];
 }
@@ -48,14 +53,36 @@ export class Streams {
   readonly #services: StreamServices;
   readonly #connections = new Map<ConnectionId, ProcessId>();
   readonly #streams = new Map<string, Stream>();
+  /** What clients sent before the member served. Null once it serves. */
+  #backlog: Backlog | null;
 
   constructor(core: Core, services: StreamServices) {
     this.#core = core;
     this.#services = services;
+    this.#backlog = predates(9, core) ? null : [];
+  }
+
+  get isServing(): boolean {
+    return this.#backlog === null;
+  }
+
+  serve(stamp: Stamp): void {
+    const backlog = this.#backlog;
+    if (backlog === null) return;
+    this.#backlog = null;
+    for (const connection of this.#connections.keys()) this.#transmit(connection, { type: "settings" });
+    for (const [connection, frame] of backlog)
+      if (this.#connections.has(connection)) this.frame(connection, frame, stamp);
   }
 
   accepted(connection: ConnectionId, from: ProcessId): void {
     this.#connections.set(connection, from);
+    if (this.#backlog === null && !predates(9, this.#core)) this.#transmit(connection, { type: "settings" });
+  }
+
+  /** The process that opened a connection to this member. */
+  clientOf(connection: ConnectionId): ProcessId | "" {
+    return this.#connections.get(connection) ?? "";
   }
 
   closed(connection: ConnectionId): void {
@@ -65,6 +92,7 @@ export class Streams {
   }
 
   frame(connection: ConnectionId, frame: ClientFrame, stamp: Stamp): void {
+    if (this.#backlog !== null) return void this.#backlog.push([connection, frame]);
     switch (frame.type) {
       case "ping":
         return this.#transmit(connection, { type: "pong" });
@@ -74,7 +102,7 @@ export class Streams {
         this.#core.emit?.({
           type: "etcd-received",
           call: callId(connection, call),
-          client: this.#clientOf(connection),
+          client: this.clientOf(connection),
           method,
           label: callLabel(method, body),
         });
@@ -129,6 +157,13 @@ export class Streams {
     this.#transmit(caller.connection, { type: "message", call: caller.call, body: headed(this.#core, response) });
   }
 
+  /** Ends a stream without an error. */
+  finish(caller: Caller): void {
+    if (caller.type !== "client") return;
+    this.#end(callId(caller.connection, caller.call));
+    this.#transmit(caller.connection, { type: "end", call: caller.call });
+  }
+
   /** A watch's header says what it was given, also when that is 0. */
   deliver({ connection, call }: StreamOwner & { readonly type: "client" }, response: m.WatchResponse): void {
     const header = { ...this.#core.memberHeader(), revision: response.header?.revision ?? 0 };
@@ -136,20 +171,26 @@ export class Streams {
   }
 
   /** There was no leader for too long. */
-  leaderless(): void {
+  leaderless(stamp: Stamp): void {
     if (this.#core.leader !== null) return;
     for (const [id, { method, metadata, connection, call }] of Array.from(this.#streams)) {
       if (!metadata.hasLeader || this.#awaitsStart(method)) continue;
       this.#end(id);
       this.#transmit(connection, { type: "error", call, error: etcdError("NoLeader") });
+      if (!predates(9, this.#core)) this.#gone(connection, call, stamp);
     }
   }
 
   checkpoint(): StreamsCheckpoint {
-    return { connections: [...this.#connections], streams: [...this.#streams] };
+    return {
+      backlog: this.#backlog && [...this.#backlog],
+      connections: [...this.#connections],
+      streams: [...this.#streams],
+    };
   }
 
-  resume({ connections, streams }: StreamsCheckpoint): void {
+  resume({ backlog, connections, streams }: StreamsCheckpoint): void {
+    this.#backlog = backlog && [...backlog];
     for (const [connection, client] of connections) this.#connections.set(connection, client);
     for (const [id, stream] of streams) this.#streams.set(id, stream);
   }
@@ -171,11 +212,11 @@ export class Streams {
         connection,
         call,
         metadata,
-        client: this.#clientOf(connection),
+        client: this.clientOf(connection),
       });
   }
 
-  /** etcd serves nobody before it has first known a leader, so a watch outlasts a restart without hearing "no leader". */
+  /** Engine 8 served clients before it had known a leader, and let only watches wait for one. */
   #awaitsStart(method: StreamMethod): boolean {
     return method === "Watch/Watch" && this.#core.leaderSince === null;
   }
@@ -209,8 +250,7 @@ export class Streams {
     const parts = this.#services.maintenance.snapshot(metadata);
     if (isFailure(parts)) return this.#core.answer(caller, parts, stamp);
     for (const part of parts) this.message(caller, part);
-    this.#end(callId(caller.connection, caller.call));
-    this.#transmit(caller.connection, { type: "end", call: caller.call });
+    this.finish(caller);
   }
 
   #end(id: string): void {
@@ -220,10 +260,6 @@ export class Streams {
 
   #transmit(connection: ConnectionId, frame: ServerFrame): void {
     if (this.#connections.has(connection)) this.#core.host.transmit(connection, frame);
-  }
-
-  #clientOf(connection: ConnectionId): ProcessId | "" {
-    return this.#connections.get(connection) ?? "";
   }
 
   /** A client gave a call up, or is gone with all of them. */

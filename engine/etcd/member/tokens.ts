@@ -3,7 +3,8 @@
  * clock and its own use. That they exist is replicated; that they are still good is not.
  */
 import type { Micros } from "../../base/units.ts";
-import type { Metadata } from "../api/methods.ts";
+import { predates } from "../../sim/process.ts";
+import { type Metadata, PROBE_TOKEN } from "../api/methods.ts";
 import type { Core } from "./core.ts";
 
 /** No token that is made looks like this. */
@@ -31,6 +32,7 @@ export class Tokens {
   used(metadata: Metadata, now: Micros): Metadata {
     const { token } = metadata;
     if (token === null || !this.#core.state.auth.enabled) return metadata;
+    if (token === PROBE_TOKEN) return predates(9, this.#core) ? { ...metadata, token: RUN_OUT } : metadata;
     const last = this.#usedAt.get(token);
     if (last !== undefined && now - last >= this.#core.config.authTokenTtl) return { ...metadata, token: RUN_OUT };
     this.#usedAt.set(token, now);

@@ -30,7 +30,7 @@ export interface EtcdProcessConfig {
 export const MEMBER = processProgram(
   "etcd",
   "member",
-  ({ replica, etcd }: EtcdProcessConfig, env) => new Replica(replica, new EtcdMember(etcd), env),
+  ({ replica, etcd }: EtcdProcessConfig, env) => new Replica(replica, new EtcdMember(etcd, env), env),
 );
 export const WORKLOAD = processProgram(
   "etcd-workload",

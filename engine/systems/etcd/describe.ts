@@ -8,15 +8,14 @@ import type {
   WatchResponse,
 } from "../../etcd/api/messages.ts";
 import type { ClientFrame, RequestOf, ServerFrame } from "../../etcd/api/methods.ts";
-import type { LeaseMessage, LeaseQuestion, LeaseReply } from "../../etcd/member/leases.ts";
-import type { MembersMessage } from "../../etcd/member/members.ts";
+import type { LeaseQuestion, LeaseReply, PeerMessage } from "../../etcd/member/peer-messages.ts";
 import { callLabel } from "../../etcd/member/requests.ts";
 import { spanText } from "../../etcd/mvcc/span.ts";
 import { type Described, plain } from "../contract/describe.ts";
 import type { CallNamed } from "../contract/system.ts";
 import { keyText } from "./fold/text.ts";
 
-type Said = ClientFrame | ServerFrame | LeaseMessage | MembersMessage;
+type Said = ClientFrame | ServerFrame | PeerMessage;
 
 export function describeEtcd(data: unknown): Described {
   const said = data as Said;
@@ -43,6 +42,8 @@ export function describeEtcd(data: unknown): Described {
       return plain("request", 0, { value: "PING" });
     case "pong":
       return plain("response", 0, { value: "PING ACK" });
+    case "settings":
+      return plain("response", 0, { value: "SETTINGS" });
     case "lease-ask":
       return plain("request", 0, { value: questionLabel(said.question) });
     case "lease-reply":

@@ -54,7 +54,11 @@ class Operator {
 
   /** etcd changes its members only when they have been connected for 5 s. */
   settle(): Promise<void> {
-    return this.#run.advance(this.#run.position.at + 8 * SECOND);
+    return this.pass(8 * SECOND);
+  }
+
+  pass(span: number): Promise<void> {
+    return this.#run.advance(this.#run.position.at + Math.round(span));
   }
 
   async type(text: string): Promise<string> {
@@ -113,6 +117,23 @@ describe.each(RELEASES)("etcd %s", (release) => {
     expect(await operator.type("get a c --endpoints=n3:2379")).toBe("a\nkept\nb\n2\n");
     expect(await clusterId("n3")).toBe(await clusterId("n1"));
     expect(await clusterId("n3")).not.toBe(old);
+    operator.expectSound();
+  });
+
+  it("a member that restarts without a quorum serves nobody until a second one runs", async () => {
+    const operator = new Operator(3, { release });
+    const starting = () => operator.view.etcd.members.flatMap((member) => (member.isStarting ? [member.id] : []));
+    await operator.type("put a 1");
+    operator.order(...[id("n1"), N2, N3].map((process) => ({ type: "crash", process }) as const));
+    operator.order({ type: "restart", process: N2 });
+    for (const line of ["get a --consistency=s", "member list", "endpoint status"])
+      expect(await operator.type(`${line} --endpoints=n2:2379`)).toContain("context deadline exceeded");
+    expect(starting()).toEqual([N2]);
+    operator.order({ type: "restart", process: N3 });
+    expect(await operator.type("get a --consistency=s --endpoints=n2:2379")).toBe("a\n1\n");
+    operator.order({ type: "restart", process: id("n1") });
+    await operator.settle();
+    expect(starting()).toEqual([]);
     operator.expectSound();
   });
 });
@@ -205,3 +226,37 @@ it("a second member that was never started stops the first, until it is", async 
   expect(await operator.type("ETCD_NAME=n2 etcd; put a 1")).toBe("n2 is starting.\nOK\n");
   operator.expectSound();
 });
+
+it("etcdctl sends nothing to a paused member whose kernel accepts the connection", async () => {
+  const operator = new Operator(3);
+  await operator.type("put a 1");
+  operator.order({ type: "pause", process: operator.view.members?.find(({ role }) => role === "follower")?.id ?? N3 });
+  expect(await operator.type("get a; ".repeat(12))).toBe("a\n1\n".repeat(12));
+});
+
+it.each([
+  ["pause", 5, false],
+  ["pause", 15, true],
+  ["crash", 5, true],
+] as const)(
+  "after a %s of the leader, a lock with a TTL of %i s at a follower is kept: %s",
+  async (type, ttl, isKept) => {
+    const operator = new Operator(3);
+    await operator.settle();
+    const [leader = N2, follower] = ["leader", "follower"].map(
+      (wanted) => operator.view.members?.find(({ role }) => role === wanted)?.id,
+    );
+    const isHeld = () =>
+      operator.view.etcd.keys.some((key) => key.id.startsWith("m/") && key.changes.at(-1)?.type === "put");
+    operator.enter({ do: "line", text: `lock --ttl=${ttl} m --endpoints=${follower}:2379` });
+    await operator.until(isHeld);
+    // The next renewal is due a third of the TTL after the last, so the fault comes just before it.
+    await operator.pass((ttl / 3 - 0.5) * SECOND);
+    operator.order({ type, process: leader });
+    await operator.pass(30 * SECOND);
+    expect([isHeld(), operator.output.includes("session expired")]).toEqual([isKept, !isKept]);
+    operator.order({ type: type === "pause" ? "resume" : "restart", process: leader });
+    await operator.settle();
+    operator.expectSound();
+  },
+);

@@ -134,7 +134,7 @@ export const enEtcd = {
     "Restart the members that are down. If they are lost for good, restore a snapshot as a new cluster.",
   "way.majority.lost": "The majority is lost for good. Restore a snapshot as a new cluster of one, then let it grow.",
   "way.majority.nothing":
-    "There is no snapshot, and no member runs that could give one. Restart one that still has its disk, or go back on the timeline.",
+    "There is no snapshot, and a restarted member serves no clients until it reaches a quorum. Restart a majority, or go back on the timeline.",
   "way.save": "Save a snapshot of {id}",
   "way.restore": "Restore {file}",
   "way.bump": "Bump the revision, so that watches notice",

@@ -149,6 +149,8 @@ export interface EtcdMemberView {
   readonly alarms: readonly string[];
   readonly watchers: number;
   readonly isLearner: boolean;
+  /** It serves no clients until it has reached a quorum. */
+  readonly isStarting?: true;
 }
 
 /** A line on a console's screen; the last one of a stream may not be whole yet. */

@@ -118,7 +118,7 @@ export const zhEtcd = {
     "磁盘完好的成员太少：已提交的条目可能丢失，Raft 无法修复。可以在时间线上回退，或到 etcd 页面试试从备份恢复。",
   "way.majority.down": "请重启宕机的成员。如果它们再也回不来，就用快照恢复出一个新集群。",
   "way.majority.lost": "多数派已永久丢失。请用快照恢复出单成员的新集群，再逐步扩容。",
-  "way.majority.nothing": "没有快照，也没有能提供快照的成员在运行。请重启一个磁盘完好的成员，或在时间线上回退。",
+  "way.majority.nothing": "没有快照，而重启后的成员在联系上多数派之前不提供服务。请重启多数成员，或在时间线上回退。",
   "way.save": "保存 {id} 的快照",
   "way.restore": "恢复 {file}",
   "way.bump": "抬高 revision，让监听察觉",

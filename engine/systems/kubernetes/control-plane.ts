@@ -24,9 +24,10 @@ export class ControlPlaneNode implements Process {
   readonly #toEtcd: Input[] = [];
   readonly #fromEtcd: ServerFrame[] = [];
 
-  constructor(config: EtcdProcessConfig, { id, rng, out }: Env) {
+  constructor(config: EtcdProcessConfig, env: Env) {
+    const { id, out } = env;
     this.#id = id;
-    this.#member = MEMBER.make(config, { id, rng, out: answeringInto(this.#fromEtcd, out) });
+    this.#member = MEMBER.make(config, { ...env, out: answeringInto(this.#fromEtcd, out) });
     this.#api = new ApiServer(out, (data) => this.#toEtcd.push({ type: "received", connection: this.#loopback, data }));
   }
 

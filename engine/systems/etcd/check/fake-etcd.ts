@@ -107,6 +107,7 @@ export class FakeEtcd implements Process {
 
   step(input: Input): void {
     if (input.type === "received") this.#frame(input.connection, input.data as ClientFrame);
+    else if (input.type === "accepted") this.#out.transmit(input.connection, { type: "settings" });
     else if (input.type === "closed")
       this.#watches = this.#watches.filter(({ connection }) => connection !== input.connection);
   }

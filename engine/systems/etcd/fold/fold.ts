@@ -290,8 +290,8 @@ export class EtcdFold implements PartFold<EtcdView> {
     const before = this.#members.get(process)?.alarms ?? [];
     const [raised] = figures.alarms.filter((alarm) => !before.includes(alarm));
     if (raised !== undefined) this.#note = note("etcd-alarm", { alarm: raised });
-    const { revision, compactRevision, keys, dbSize, dbSizeInUse, alarms, watchers, isLearner } = figures;
+    const { revision, compactRevision, keys, dbSize, dbSizeInUse, alarms, watchers, isLearner, isStarting } = figures;
     const store = { revision, compactRevision, keys, dbSize, dbSizeInUse };
-    this.#members.put({ id: process, ...store, alarms, watchers, isLearner });
+    this.#members.put({ id: process, ...store, alarms, watchers, isLearner, ...(isStarting && { isStarting }) });
   }
 }
