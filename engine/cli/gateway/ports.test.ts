@@ -1,11 +1,13 @@
 import { once } from "node:events";
-import { get } from "node:http";
+import { get, request } from "node:http";
 import { connect, type Socket } from "node:net";
 import { text as textOf } from "node:stream/consumers";
 import { deflateSync, gzipSync } from "node:zlib";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { WebSocket } from "ws";
 import type { Etcd } from "../../../bin/etcd.mjs";
 import { rngFor } from "../../base/rng.ts";
+import { PROBE_TOKEN } from "../../etcd/api/methods.ts";
 import { bytesOf, Client } from "./client.ts";
 import { startEtcd } from "./cluster.ts";
 import { Ports } from "./ports.ts";
@@ -198,6 +200,42 @@ describe("HTTP/1", () => {
     } finally {
       ports.close();
     }
+  });
+
+  it("turns a page's WebSocket away, and says why", async () => {
+    const socket = new WebSocket(`ws://${at}/v3/watch`, { origin: "https://elsewhere.example" });
+    const [, response] = await once(socket, "unexpected-response");
+    expect(`${response.statusCode} ${await textOf(response)}`).toMatch(/^403 .*Origin/);
+  });
+
+  it("watches over a WebSocket, and closes one whose message is too large", async () => {
+    const socket = new WebSocket(`ws://${at}/v3/watch`).on("error", () => undefined);
+    await once(socket, "open");
+    socket.send('{"create_request":{"key":"d3M="}}');
+    expect(String((await once(socket, "message"))[0])).toContain('"created":true');
+    const [[event]] = await Promise.all([once(socket, "message"), client.call("KV/Put", { key: "ws" })]);
+    expect(String(event)).toContain('"key":"d3M="');
+    socket.send(" ".repeat(5 * MB));
+    await new Promise((resolve) => socket.on("close", resolve));
+  });
+
+  it("serves a request that offers an upgrade to h2c as HTTP/1, as Java's HttpClient needs", async () => {
+    const headers = { connection: "Upgrade, HTTP2-Settings", upgrade: "h2c", "http2-settings": "" };
+    const sent = request(`http://${at}/v3/kv/put`, { method: "POST", headers, agent: false }).end('{"key":"aA=="}');
+    const [response] = await once(sent, "response");
+    expect(`${response.statusCode} ${await textOf(response)}`).toMatch(/^200 \{"header"/);
+  });
+
+  it("does not take the probes' own token from a client", async () => {
+    const own = await startEtcd({ members: 1 });
+    const root = new Client(own.endpoints[0] ?? "");
+    await root.call("Auth/UserAdd", { name: "root", password: "x" });
+    await root.call("Auth/UserGrantRole", { user: "root", role: "root" });
+    await root.call("Auth/AuthEnable", {});
+    for (const headers of [{ token: PROBE_TOKEN }, { authorization: `Bearer ${PROBE_TOKEN}` }])
+      expect((await root.send(PUT, framed(put("v")), headers)).message).toBe("etcdserver: invalid auth token");
+    root.session.destroy();
+    await own.stop();
   });
 
   it("is healthy only without an alarm", async () => {

@@ -8,9 +8,8 @@ import { MEMBER_IDS } from "../../systems/contract/cluster.ts";
 import { UsageError } from "../usage.ts";
 import type { Switchboard } from "./switchboard.ts";
 import { programAt } from "./who.ts";
-import { GrpcCall } from "./wire/grpc.ts";
-import { serveHttp1 } from "./wire/http1.ts";
-import { Http2Connection } from "./wire/http2.ts";
+import { WALL_CLOCK } from "./wire/clock.ts";
+import { serveConnection } from "./wire/connection.ts";
 
 const CONNECTIONS_MAX = 1_000;
 const SILENT_MAX = 500;
@@ -96,11 +95,8 @@ export class Ports {
     const program = await programAt(socket.remotePort ?? 0, socket.localPort ?? 0);
     this.#silent.delete(socket);
     if (this.board === null || socket.destroyed) return void socket.destroy();
-    this.board.connect(socket, member, program, (line) => {
-      if (isHttp2) new Http2Connection(socket, line, (headers, reply) => new GrpcCall(line, headers, reply)).start();
-      else serveHttp1(socket, line, this.#allowedHosts);
-      socket.resume();
-    });
+    const options = { allowedHosts: this.#allowedHosts, clock: WALL_CLOCK };
+    this.board.connect(socket, member, program, (line) => serveConnection(socket, line, isHttp2, options));
   }
 }
 

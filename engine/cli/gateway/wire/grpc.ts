@@ -7,6 +7,7 @@ import type { Call, Caller, Line } from "../line.ts";
 import { ENCODINGS, framed, MessageReader } from "./grpc-messages.ts";
 import type { Headers, Request } from "./http2.ts";
 import type { Reply } from "./replies.ts";
+import { tokenIn } from "./token.ts";
 
 const PACKAGES: Readonly<Record<string, string>> = { Lock: "v3lockpb", Election: "v3electionpb" };
 const PATHS = new Map<string, AnyMethod | "health" | "watch-health">([
@@ -86,7 +87,7 @@ export class GrpcCall implements Request {
     if (method === undefined) return this.#finish(unknown(path));
     this.#line.introduce(headers.get("user-agent"));
     this.#setDeadline(headers.get("grpc-timeout") ?? "");
-    const token = headers.get("token") ?? headers.get("authorization") ?? null;
+    const token = tokenIn(headers.get("token") ?? headers.get("authorization"), this.#line.release);
     const metadata = { token, hasLeader: headers.get("hasleader") === "true" };
     if (isStream(method)) {
       this.#call = this.#line.call(method, metadata, null, this.#caller);

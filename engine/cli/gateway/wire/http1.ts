@@ -1,23 +1,53 @@
 /** A connection to a member's port that speaks HTTP/1. */
-import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
+import { createServer, IncomingMessage, type ServerResponse } from "node:http";
 import type { Socket } from "node:net";
 import type { Line } from "../line.ts";
+import type { Clock } from "./clock.ts";
 import { serveJson } from "./json.ts";
-import { PROBES } from "./probes.ts";
+import { isGatewayPath, JSON_TYPE, TEXT_TYPE } from "./json-messages.ts";
+import { probeAt } from "./probes.ts";
+import { serveWebSocket } from "./websocket.ts";
+
+export interface HttpOptions {
+  /** Names that the Host header may carry besides those of loopback. */
+  readonly allowedHosts: readonly string[];
+  readonly clock: Clock;
+}
 
 const IDLE_MS = 120_000;
 const PIPELINED_MAX = 32;
 const LOOPBACK_NAME = /^(?:127\.0\.0\.1|(?:[\w-]+\.)*localhost|\[::1\]|0\.0\.0\.0)$/;
 
-/** @param allowedHosts names that the Host header may carry besides those of loopback */
-export function serveHttp1(socket: Socket, line: Line, allowedHosts: readonly string[]): void {
+/**
+ * Node passes every request with an Upgrade header to the `upgrade` listener, unless the request's `upgrade` property says
+ * otherwise. Java's HttpClient and `curl --http2` offer `h2c` on ordinary requests, which must be served as such.
+ */
+class Request extends IncomingMessage {
+  get upgrade(): boolean {
+    const { upgrade = "", connection = "" } = this.headers;
+    return /^websocket$/i.test(upgrade) && /\bupgrade\b/i.test(connection) && isGatewayPath(this.url ?? "");
+  }
+
+  set upgrade(_: boolean) {}
+}
+
+export function serveHttp1(socket: Socket, line: Line, options: HttpOptions): void {
   let open = 0;
-  const server = createServer({ keepAliveTimeout: IDLE_MS }, (request, response) => {
+  const server = createServer({ keepAliveTimeout: IDLE_MS, IncomingMessage: Request }, (request, response) => {
     open += 1;
     if (open > PIPELINED_MAX) return void socket.destroy();
     request.on("end", () => response.writableEnded || socket.setTimeout(0)); // a watch or a lock may say nothing for long
     response.on("close", () => (open -= 1));
-    serve(line, request, response, allowedHosts).catch(() => socket.destroy());
+    serve(line, request, response, options).catch(() => socket.destroy());
+  });
+  server.on("upgrade", (request: IncomingMessage, _: unknown, head: Buffer) => {
+    const refusal = refusalOf(request, options.allowedHosts);
+    if (refusal !== null) {
+      socket.write(`HTTP/1.1 403 Forbidden\r\nConnection: close\r\nContent-Type: ${TEXT_TYPE}\r\n\r\n${refusal}\n`);
+      return socket.destroySoon();
+    }
+    line.introduce(request.headers["user-agent"]);
+    serveWebSocket(line, request.url?.split("?")[0] ?? "", request, head);
   });
   server.emit("connection", socket);
 }
@@ -48,18 +78,18 @@ async function serve(
   line: Line,
   request: IncomingMessage,
   response: ServerResponse,
-  allowedHosts: readonly string[],
+  { allowedHosts, clock }: HttpOptions,
 ): Promise<void> {
-  const answer = (status: number, body: string, type = "text/plain; charset=utf-8"): void =>
+  const answer = (status: number, body: string, type = TEXT_TYPE): void =>
     void response.writeHead(status, { "content-type": type }).end(body);
   const refusal = refusalOf(request, allowedHosts);
   if (refusal !== null) return answer(403, `${refusal}\n`);
   line.introduce(request.headers["user-agent"]);
   const { pathname, searchParams } = new URL(request.url ?? "/", "http://127.0.0.1");
-  if (/^\/v3(?:beta)?\//.test(pathname)) return await serveJson(line, pathname, request, response);
-  const probe = PROBES.get(pathname);
+  if (isGatewayPath(pathname)) return await serveJson(line, pathname, request, response);
+  const probe = probeAt(pathname, line.release);
   if (probe === undefined) return answer(404, "404 page not found\n");
   if (request.method !== "GET") return answer(405, "Method Not Allowed\n");
-  const { status, body } = await probe(line, searchParams);
-  answer(status, body, pathname === "/version" ? "application/json" : undefined);
+  const { status, body } = await probe({ line, clock, query: searchParams });
+  answer(status, body, pathname === "/version" ? JSON_TYPE : TEXT_TYPE);
 }

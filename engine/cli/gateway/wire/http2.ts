@@ -5,6 +5,7 @@
 import type { Socket } from "node:net";
 import hpack from "hpack.js";
 import type { Line } from "../line.ts";
+import type { Clock } from "./clock.ts";
 import {
   Breach,
   contentOf,
@@ -19,6 +20,7 @@ import {
   TYPE,
   words,
 } from "./frames.ts";
+import { PingPolicy } from "./ping-policy.ts";
 import { type Reply, Replies } from "./replies.ts";
 
 export type Headers = ReadonlyMap<string, string>;
@@ -46,6 +48,8 @@ export class Http2Connection {
   readonly #socket: Socket;
   readonly #line: Line;
   readonly #serve: (headers: Headers, reply: Reply) => Request;
+  readonly #clock: Clock;
+  readonly #pingPolicy = new PingPolicy();
   readonly #replies: Replies;
   readonly #hpack = hpack.decompressor.create({ table: { maxSize: 4_096 } });
   readonly #streams = new Map<number, Stream>();
@@ -56,11 +60,17 @@ export class Http2Connection {
   /** HEADERS whose block goes on in the next frame. */
   #begun: Frame | null = null;
 
-  constructor(socket: Socket, line: Line, serve: (headers: Headers, reply: Reply) => Request) {
+  constructor(socket: Socket, line: Line, clock: Clock, serve: (headers: Headers, reply: Reply) => Request) {
     this.#socket = socket;
     this.#line = line;
+    this.#clock = clock;
     this.#serve = serve;
-    this.#replies = new Replies(socket, line, (id) => this.#close(id));
+    this.#replies = new Replies(
+      socket,
+      line,
+      (id) => this.#close(id),
+      () => this.#pingPolicy.sent(),
+    );
   }
 
   start(): void {
@@ -74,17 +84,31 @@ export class Http2Connection {
 
   #read(): void {
     try {
-      while (!this.#line.isCrowded) if (this.#socket.destroyed || !this.#readOne()) return;
+      while (!this.#line.isCrowded) if (!this.#socket.writable || !this.#readOne()) return;
     } catch (error) {
       if (!(error instanceof Breach)) throw error;
-      this.#replies.write(frame(TYPE.goAway, 0, 0, words(this.#lastStream, error.code)));
-      return this.#socket.pause().removeAllListeners("data").setTimeout(1_000).destroySoon();
+      return this.#goAway(error.code);
     }
     this.#socket.pause();
     this.#line.whenFree(() => {
       this.#socket.resume();
       this.#read();
     });
+  }
+
+  #goAway(code: number, debugData = ""): void {
+    this.#replies.write(
+      frame(TYPE.goAway, 0, 0, Buffer.concat([words(this.#lastStream, code), Buffer.from(debugData)])),
+    );
+    this.#socket.pause().removeAllListeners("data").setTimeout(1_000).destroySoon();
+  }
+
+  /** A paused member neither answers pings nor counts them. */
+  #pong(payload: Buffer): void {
+    if (!this.#socket.writable) return;
+    this.#replies.write(frame(TYPE.ping, FLAG.ack, 0, payload));
+    if (!this.#pingPolicy.admits(this.#clock.nowMs(), this.#streams.size > 0))
+      this.#goAway(ERROR.calm, "too_many_pings");
   }
 
   #readOne(): boolean {
@@ -120,11 +144,9 @@ export class Http2Connection {
       case TYPE.settings:
         demand(payload.length % 6 === 0 && stream === 0);
         return flags & FLAG.ack ? undefined : this.#settings(payload);
-      case TYPE.ping: {
+      case TYPE.ping:
         demand(payload.length === 8 && stream === 0);
-        const pong = frame(TYPE.ping, FLAG.ack, 0, payload);
-        return flags & FLAG.ack ? undefined : this.#line.ping(() => this.#replies.write(pong));
-      }
+        return flags & FLAG.ack ? undefined : this.#line.ping(() => this.#pong(payload));
       case TYPE.window:
         demand(payload.length === 4, ERROR.frameSize);
         return this.#replies.widen(stream, payload.readUInt32BE(0) & 0x7fffffff);

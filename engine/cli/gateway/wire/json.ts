@@ -1,22 +1,21 @@
 /** etcd's JSON gateway. As there, a request is turned into protobuf and goes the way of any other. */
 import type { IncomingMessage, ServerResponse } from "node:http";
-import { type Bytes, fromArray, toArray } from "../../../etcd/api/bytes.ts";
-import { CODES, type EtcdError } from "../../../etcd/api/errors.ts";
-import { type AnyMethod, isStream, METHODS } from "../../../etcd/api/methods.ts";
-import { decode, encode } from "../../../etcd/api/proto.ts";
-import { rulesOf } from "../../../etcd/releases.ts";
-import { MESSAGE_BYTES_MAX } from "../../../sim/commands/outside.ts";
-import { httpStatus, STREAM_PATHS, unaryAt } from "../../etcd/gateway.ts";
-import * as jsonpb from "../../etcd/json.ts";
-import { JsonProblem } from "../../etcd/json-text.ts";
-import * as protojson from "../../etcd/protojson.ts";
-import { gatewayOf } from "../../etcd/release.ts";
+import type { EtcdError } from "../../../etcd/api/errors.ts";
+import { type AnyMethod, isStream } from "../../../etcd/api/methods.ts";
 import type { Caller, Line } from "../line.ts";
 import { tooLarge } from "./grpc-messages.ts";
-
-/** The largest message in base64, with room. */
-const BODY_BYTES_MAX = 2 * MESSAGE_BYTES_MAX;
-const MESSAGES_MAX = 10_000;
+import {
+  BODY_BYTES_MAX,
+  callFailure,
+  type Failure,
+  JSON_TYPE,
+  methodAt,
+  requestFailure,
+  requestsIn,
+  responseText,
+  routingFailure,
+} from "./json-messages.ts";
+import { tokenIn } from "./token.ts";
 
 export async function serveJson(
   line: Line,
@@ -24,17 +23,17 @@ export async function serveJson(
   request: IncomingMessage,
   response: ServerResponse,
 ): Promise<void> {
-  response.setHeader("content-type", "application/json");
-  const method = unaryAt(path, rulesOf(line.release)) ?? STREAM_PATHS[path.replace("/v3beta/", "/v3/")];
-  if (method === undefined) return fail(line, response, { code: CODES.NotFound, message: "Not Found" });
-  if (request.method !== "POST")
-    return fail(line, response, { code: CODES.Unimplemented, message: "Method Not Allowed" });
+  const { release } = line;
+  response.setHeader("content-type", JSON_TYPE);
+  const method = methodAt(path, release);
+  if (method === undefined) return fail(response, routingFailure(404, release));
+  if (request.method !== "POST") return fail(response, routingFailure(405, release));
   const body = await bodyOf(line, request);
   while (line.isCrowded) await new Promise<void>((resolve) => line.whenFree(resolve));
-  const messages = typeof body === "string" ? messagesIn(body, method, gatewayOf(line.release)) : body;
-  if ("code" in messages) return fail(line, response, messages);
+  const messages = typeof body === "string" ? requestsIn(body, method, release) : body;
+  if ("code" in messages) return fail(response, requestFailure(messages, release));
   const { authorization, "grpc-metadata-token": token, "grpc-metadata-hasleader": hasLeader } = request.headers;
-  const metadata = { token: authorization ?? token?.toString() ?? null, hasLeader: hasLeader === "true" };
+  const metadata = { token: tokenIn(authorization ?? token?.toString(), release), hasLeader: hasLeader === "true" };
   const call = line.call(
     method,
     metadata,
@@ -60,29 +59,10 @@ async function bodyOf(line: Line, request: IncomingMessage): Promise<string | Et
   return length > BODY_BYTES_MAX ? tooLarge(length) : text;
 }
 
-function messagesIn(text: string, method: AnyMethod, gateway: 1 | 2): readonly Bytes[] | EtcdError {
-  const { request } = METHODS[method];
-  const reader = gateway === 1 ? jsonpb : protojson;
-  const takesMany = method === "Watch/Watch" || method === "Lease/LeaseKeepAlive";
-  try {
-    const values = takesMany ? reader.readMessages(request, text) : [reader.readMessage(request, text)];
-    if (values.length > MESSAGES_MAX) throw new JsonProblem("too many messages in one request");
-    const messages = values.map((value) => fromArray(encode(request, value)));
-    const large = messages.find(({ length }) => length > MESSAGE_BYTES_MAX);
-    return large === undefined ? messages : tooLarge(large.length);
-  } catch (error) {
-    if (error instanceof JsonProblem) return { code: CODES.InvalidArgument, message: error.message };
-    if (error instanceof RangeError) return { code: CODES.InvalidArgument, message: "exceeded max depth" };
-    throw error;
-  }
-}
-
 function callerOf(line: Line, method: AnyMethod, response: ServerResponse): Caller {
-  const { response: kind } = METHODS[method];
   return {
     message(bytes, taken) {
-      const result = jsonpb.writeMessage(kind, decode(kind, toArray(bytes)) as object);
-      const text = isStream(method) ? `${JSON.stringify({ result })}\n` : JSON.stringify(result);
+      const text = responseText(method, bytes);
       if (!isStream(method)) response.setHeader("content-length", Buffer.byteLength(text));
       line.hold(text.length);
       response.write(text, () => {
@@ -92,14 +72,12 @@ function callerOf(line: Line, method: AnyMethod, response: ServerResponse): Call
     },
     end(error) {
       if (error === null) response.end();
-      else if (response.headersSent) response.end(`${JSON.stringify({ error })}\n`);
-      else fail(line, response, error);
+      else fail(response, callFailure(method, error, line.release));
     },
   };
 }
 
-function fail({ release }: Line, response: ServerResponse, error: EtcdError): void {
-  const gateway = gatewayOf(release);
-  response.statusCode = httpStatus(error, gateway);
-  response.end(JSON.stringify(gateway === 1 ? { error: error.message, ...error } : error));
+function fail(response: ServerResponse, { status, type, body }: Failure): void {
+  if (!response.headersSent) response.setHeader("content-type", type).statusCode = status;
+  response.end(body);
 }

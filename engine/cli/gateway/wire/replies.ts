@@ -30,14 +30,17 @@ export class Replies {
   readonly #line: Line;
   readonly #onEnd: (id: number) => void;
   readonly #streams = new Map<number, Stream>();
+  readonly #onSent: () => void;
   #window = FIRST_WINDOW;
   #firstWindow = FIRST_WINDOW;
   #owesTableSize = false;
 
-  constructor(socket: Socket, line: Line, onEnd: (id: number) => void) {
+  /** @param onSent called for every HEADERS or DATA frame */
+  constructor(socket: Socket, line: Line, onEnd: (id: number) => void, onSent: () => void) {
     this.#socket = socket;
     this.#line = line;
     this.#onEnd = onEnd;
+    this.#onSent = onSent;
   }
 
   open(id: number): Reply {
@@ -107,6 +110,7 @@ export class Replies {
     const block = this.#owesTableSize ? Buffer.concat([EMPTY_TABLE, headerBlock(headers)]) : headerBlock(headers);
     this.#owesTableSize = false;
     this.write(frame(TYPE.headers, flags | FLAG.endHeaders, id, block));
+    this.#onSent();
   }
 
   #flow(id: number): void {
@@ -117,6 +121,7 @@ export class Replies {
       if (length <= 0) return;
       this.#line.hold(-length);
       this.write(frame(TYPE.data, 0, id, next.bytes.subarray(0, length)));
+      this.#onSent();
       stream.window -= length;
       this.#window -= length;
       next.bytes = next.bytes.subarray(length);

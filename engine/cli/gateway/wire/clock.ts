@@ -1,0 +1,17 @@
+/** Time as the protocols see it. The fault matrix replaces it with simulated time. */
+import { performance } from "node:perf_hooks";
+import { clearTimeout, setTimeout } from "node:timers";
+
+export interface Clock {
+  nowMs(): number;
+  /** @returns a function that cancels the timer */
+  after(ms: number, fire: () => void): () => void;
+}
+
+export const WALL_CLOCK: Clock = {
+  nowMs: () => performance.now(),
+  after: (ms, fire) => {
+    const timer = setTimeout(fire, ms).unref();
+    return () => clearTimeout(timer);
+  },
+};
