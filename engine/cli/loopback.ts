@@ -1,8 +1,18 @@
 /** What suites need that put their questions to a real server, too: it listens on this machine, and takes its time. */
 import { createServer } from "node:net";
 
-/** A port that nobody had a moment ago. */
-export function freePort(): Promise<number> {
+const RECENT_PORTS_MAX = 2_000;
+const recentPorts: number[] = [];
+
+/** A port that nobody had a moment ago. A recent one is not given out again: its server may only be down for a while. */
+export async function freePort(): Promise<number> {
+  const port = await unboundPort();
+  if (recentPorts.includes(port)) return await freePort();
+  if (recentPorts.push(port) > RECENT_PORTS_MAX) recentPorts.shift();
+  return port;
+}
+
+function unboundPort(): Promise<number> {
   return new Promise((resolve, reject) => {
     const server = createServer();
     server.once("error", reject);

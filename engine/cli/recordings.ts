@@ -6,7 +6,15 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join, relative } from "node:path";
 
-export type RecordedSystem = "etcd" | "etcdctl" | "kubernetes" | "postgres" | "redis" | "redisson" | "zookeeper";
+export type RecordedSystem =
+  | "etcd"
+  | "etcd-faults"
+  | "etcdctl"
+  | "kubernetes"
+  | "postgres"
+  | "redis"
+  | "redisson"
+  | "zookeeper";
 
 /**
  * The releases that hold: the tests fail when anything there comes out otherwise. What else is recorded can be looked at with
@@ -14,6 +22,7 @@ export type RecordedSystem = "etcd" | "etcdctl" | "kubernetes" | "postgres" | "r
  */
 const HOLD: Readonly<Record<RecordedSystem, readonly string[]>> = {
   etcd: ["3.7.4", "3.4.23"],
+  "etcd-faults": ["3.7.4", "3.4.23"],
   etcdctl: ["3.7.4", "3.4.23"],
   kubernetes: ["1.34.3"],
   postgres: ["18.6"],

@@ -32,6 +32,7 @@ export const STAGES = [
   // Releases are pinned, because whichever one is installed may rightly answer differently.
   live("etcd", { full: 11, long: 220 }, "--topics", "all", "--release", "3.7.4"),
   { name: "live: etcd 3.4.23", alone: true, long: liveOldEtcd },
+  live("etcd-faults", { long: 1 }, "--release", "3.7.4"),
   live("etcdctl", { full: 3, long: 50 }, "--release", "3.7.4"),
   live("redis", { full: 10, long: 300 }, "--release", "8.8.0"),
   live("zookeeper", { full: 5, long: 300 }, "--release", "3.9.6"),

@@ -99,6 +99,16 @@ export class RealCluster {
     await this.settle();
   }
 
+  /** Starts a killed member on its data, without waiting for it. etcd then ignores the initial cluster. */
+  restart(name: string): void {
+    const machine = this.#machine(name);
+    this.#launch(machine, [`${name}=http://${machine.peer}`], "existing");
+  }
+
+  signal(name: string, signal: "SIGSTOP" | "SIGCONT"): void {
+    this.#running.get(this.#machine(name))?.kill(signal);
+  }
+
   kill(name: string): Promise<void> {
     return killed(this.#running.get(this.#machine(name)));
   }

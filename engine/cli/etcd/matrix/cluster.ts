@@ -1,0 +1,15 @@
+/** The three-member cluster that the fault matrix runs against: a real one, or Lockstep's behind the gateway's wire code. */
+import type { Duplex } from "node:stream";
+
+export type Fault = "pause" | "resume" | "kill" | "restart";
+
+/** Members are numbered 0 to 2. The clock is the wall clock for a real cluster, and simulated time for Lockstep's. */
+export interface Cluster {
+  /** Opens a connection to a member's client port. */
+  connect(member: number): Duplex;
+  inject(fault: Fault, member: number): Promise<void>;
+  nowMs(): number;
+  sleep(ms: number): Promise<void>;
+}
+
+export const MEMBERS = [0, 1, 2] as const;

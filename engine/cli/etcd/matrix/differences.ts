@@ -1,0 +1,19 @@
+/** The cells in which Lockstep is known to differ from etcd. The table in docs/etcd.md is the only list of them. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+
+const DOCUMENT = join(import.meta.dirname, "../../../../docs/etcd.md");
+/** | release | `condition` | `cell`, `cell` | reason | */
+const ROW = /^\| *(3\.[\d.]+) *\| *`([\w-]+)` *\|([^|]+)\|/gmu;
+
+export interface KnownDifference {
+  readonly release: string;
+  readonly condition: string;
+  readonly cell: string;
+}
+
+export function knownDifferences(markdown = readFileSync(DOCUMENT, "utf8")): readonly KnownDifference[] {
+  return [...markdown.matchAll(ROW)].flatMap(([, release = "", condition = "", cells = ""]) =>
+    [...cells.matchAll(/`([^`]+)`/gu)].map(([, cell = ""]) => ({ release, condition, cell })),
+  );
+}
