@@ -1,11 +1,15 @@
 /** Links rest on these. What to do when one fails: docs/working.md, "Golden runs". */
 import { describe, expect, it } from "vitest";
+import { ENGINE_VERSION, OLDEST_EXACT_ENGINE } from "../../scenario/version.ts";
 import { goldenHashes, goldenRuns, replay } from "./golden.ts";
 import { KINDS } from "./kinds.ts";
 
-describe.each(Object.keys(KINDS))("golden runs: %s", (kind) => {
-  const runs = goldenRuns(kind, 8);
-  const hashes = goldenHashes(kind, 8);
+const ENGINES = Array.from({ length: ENGINE_VERSION - OLDEST_EXACT_ENGINE + 1 }, (_, i) => OLDEST_EXACT_ENGINE + i);
+const SUITES = ENGINES.flatMap((engine) => Object.keys(KINDS).map((kind) => [engine, kind] as const));
+
+describe.each(SUITES)("golden runs of engine %i: %s", (engine, kind) => {
+  const runs = goldenRuns(kind, engine);
+  const hashes = goldenHashes(kind, engine);
 
   it("are a dozen or more", () => expect(runs.length).toBeGreaterThanOrEqual(12));
 
@@ -14,4 +18,19 @@ describe.each(Object.keys(KINDS))("golden runs: %s", (kind) => {
     expect(facts, "other facts need another ENGINE_VERSION").toEqual(run.facts);
     expect(hash, "another hash needs another HASH_RECIPE").toBe(hashes[run.name]);
   });
+});
+
+// Engine 8 recorded these under faults and at the terminals, where engine 9 has other rules.
+describe("the rules that engine 9 changed", () => {
+  const hashes = goldenHashes("changed-rules", 8);
+
+  it.each(goldenRuns("changed-rules", 8))(
+    "still apply to $name, and only because of its engine number",
+    async (run) => {
+      expect(await replay(run)).toEqual({ facts: run.facts, hash: hashes[run.name] });
+      const { seed, config } = run.spec;
+      const today = await replay({ ...run, spec: { seed, config } }).catch(() => null);
+      expect(today?.hash).not.toBe(hashes[run.name]);
+    },
+  );
 });
