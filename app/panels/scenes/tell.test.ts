@@ -139,10 +139,10 @@ describe("a run that nobody scripted", () => {
   it("tells the console's put in four scenes, and nothing of other clients", () =>
     expect(titles(RUNS.put).slice(3)).toMatchInlineSnapshot(`
       [
-        "You ask n2: put a=1",
-        "n2 writes it into the log.",
+        "You ask n3: put a=1",
+        "n3 hands it to n2, for the log.",
         "3 disks have it: it counts.",
-        "n2 tells you: OK.",
+        "n3 tells you: OK.",
       ]
     `));
   it("tells that a put without a majority gets no answer", () =>
