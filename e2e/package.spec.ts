@@ -86,6 +86,8 @@ async function visit(page: Page, program: string): Promise<void> {
       status: 1,
       stderr: expect.stringContaining(`Port ${port} is in use`),
     });
+    // The page may still be loading chunks, which would fail once the server is gone.
+    await page.goto("about:blank");
   } finally {
     child.kill();
   }

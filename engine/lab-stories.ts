@@ -45,3 +45,4 @@ export {
   variantsIn,
 } from "./labs/listings/listings.ts";
 export { ALL_STORIES } from "./story/catalog.ts";
+export { declared } from "./labs/catalog.ts";

@@ -25,3 +25,13 @@ describe.each([
     expect(isAsWritten(story, { ...spec, seed: spec.seed + 1 }, commands)).toBe(false);
   });
 });
+
+it.each([
+  ["power-cut-zookeeper", false],
+  ["pause-open-write", true],
+])("a link of engine 8 to %s is the story as written: %s", (id, expected) => {
+  const story = present(storyNamed(id), "a story");
+  const { commands } = perform(SYSTEMS_KIT, story, []);
+  expect(isAsWritten(story, story.spec, commands)).toBe(true);
+  expect(isAsWritten(story, { ...story.spec, engine: 8 }, commands)).toBe(expected);
+});

@@ -1,6 +1,6 @@
 /** Finds the story that an address or a link names. Fetched with the first story, and all stories with it. */
 import { type Recorded, type RunSpec, SECOND, share } from "../../engine/index.ts";
-import { ALL_STORIES } from "../../engine/lab-stories.ts";
+import { ALL_STORIES, declared } from "../../engine/lab-stories.ts";
 import { plotOf, type Story } from "../../engine/telling.ts";
 import type { Told } from "../store/worlds.ts";
 
@@ -21,9 +21,11 @@ export function toldInLink(story: Story, spec: RunSpec, commands: readonly Recor
  * Whether a link's run is the story as written: the same seed and config, and just the commands of its steps.
  * It needs no engine, so an embed knows its title before it starts.
  */
-export function isAsWritten(story: Story, { seed, config }: RunSpec, commands: readonly Recorded[]): boolean {
+export function isAsWritten(story: Story, { seed, config, engine }: RunSpec, commands: readonly Recorded[]): boolean {
   const { spec, startsAt, steps } = story;
   if (seed !== spec.seed || share(spec.config, config) !== spec.config) return false;
+  const revisedIn = declared(`${config.lab?.system}-${config.lab?.variant}`)?.revisedIn ?? 0;
+  if (engine !== undefined && engine < revisedIn) return false;
   const rest = [...commands];
   const take = (matches: (recorded: Recorded) => boolean): boolean => {
     const index = rest.findIndex(matches);

@@ -19,7 +19,14 @@ for (const [name, panels] of [
   test(`a link opens the panel that it names: ${panels}`, async ({ page }) => {
     const { seed, config, commands, at, n, hash, view } = unpack(linkNamed(name).address)!;
     for (const tab of words(panels)) {
-      const link = await encodeLink({ spec: { seed, config }, commands, at, n, hash, view: { ...view, tab } });
+      const link = await encodeLink({
+        spec: { seed, config, engine: 8 },
+        commands,
+        at,
+        n,
+        hash,
+        view: { ...view, tab },
+      });
       await page.goto(`/#${link.ok ? link.value : ""}`);
       await expect(page.locator(`[data-panel=${tab}]`)).toBeVisible();
     }

@@ -44,6 +44,8 @@ export interface Variant {
   readonly params?: Partial<LockParams>;
   /** Of its servers unless the lab names one; left out: the newest. */
   readonly release?: string;
+  /** The engine that changed its behaviour. The texts of its cases do not describe the runs of older engines. */
+  readonly revisedIn?: number;
   /** It only looks on: in a new lab the first client runs this other variant. */
   readonly looksAt?: string;
   /** Of such a one: the name by which it knows what it sees. */

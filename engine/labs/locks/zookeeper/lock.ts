@@ -16,7 +16,7 @@ export const LOCK = {
       promises: ["fencing"],
       campaign: { limit: 8 * SECOND },
     },
-    mended: { promises: ["fairness", "fencing"] },
+    mended: { promises: ["fairness", "fencing"], revisedIn: 9 },
     herd: { promises: ["fairness", "fencing"] },
     "no-rewatch": { promises: [], lacks: ["progress"] },
     "by-text": { promises: [] },
