@@ -20,7 +20,7 @@ export const enPostgres = {
   "lab.option.idleTimeout.what": "idle_in_transaction_session_timeout: then the server ends the session.",
   "lab.option.idleTimeout.0": "off",
   "lab.console.psql":
-    "Two sessions of your own, with the SQL that locks need: no joins, few types and functions. \\? shows how to go through the pool.",
+    "Two sessions of your own, with the SQL that locks need. Other SQL is reported as not supported. \\? shows how to go through the pool.",
   "lock.why.same-session": "The pool had lent both the same session.",
   "lock.why.session-ended": "The server had ended a session, unnoticed.",
   "lock.why.released": "The lock had been given back, unnoticed.",

@@ -18,8 +18,7 @@ export const zhPostgres = {
   "lab.option.idleTimeout": "事务内空闲上限",
   "lab.option.idleTimeout.what": "idle_in_transaction_session_timeout：到时服务器结束该会话。",
   "lab.option.idleTimeout.0": "关闭",
-  "lab.console.psql":
-    "两个归你用的会话，支持锁所需的 SQL：没有连接查询，类型和函数也不多。输入 \\? 查看如何经过连接池。",
+  "lab.console.psql": "两个归你用的会话，支持锁所需的 SQL，其他 SQL 会提示不支持。输入 \\? 查看如何经过连接池。",
   "lock.why.same-session": "连接池把同一个会话借给了两者。",
   "lock.why.session-ended": "服务器已结束一个会话，却无人察觉。",
   "lock.why.released": "锁已经释放，却无人察觉。",
