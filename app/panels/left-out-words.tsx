@@ -5,12 +5,12 @@ import { originOf } from "../store/origin.ts";
 import { useView, useWorld } from "../store/use.ts";
 import { processName } from "./note-line.tsx";
 
-/** Says which deeds of the story will not be done, and why. */
-export function LeftOutWords({ deeds }: { readonly deeds: readonly SkippedFault[] }) {
+/** Says which faults of the story will not be injected, and why. */
+export function LeftOutWords({ faults }: { readonly faults: readonly SkippedFault[] }) {
   const language = useLanguage();
   const origin = useWorld(originOf);
   const inLab = useView(({ lab }) => lab !== null);
-  const lines = new Set(deeds.map((deed) => lineOf(language, { ...deed, at: deed.at - origin }, inLab)));
+  const lines = new Set(faults.map((skipped) => lineOf(language, { ...skipped, at: skipped.at - origin }, inLab)));
   return (
     <>
       {language.text("problem.left-out")}

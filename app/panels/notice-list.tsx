@@ -70,7 +70,7 @@ function ProblemNotices({ problems }: { readonly problems: readonly Problem[] })
     if (problem.kind === "retold" || problem.kind === "left-out")
       return (
         <Notice key={problem.kind} onClose={() => player.dismissProblem(problem)}>
-          {problem.kind === "retold" ? <RetoldWords {...problem} /> : <LeftOutWords deeds={problem.deeds} />}
+          {problem.kind === "retold" ? <RetoldWords {...problem} /> : <LeftOutWords faults={problem.faults} />}
         </Notice>
       );
     const words = problemWords(language, problem);

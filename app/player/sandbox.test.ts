@@ -101,13 +101,13 @@ describe("a story in which the reader acts", () => {
     expect(linked.problems()).toEqual([]);
   });
 
-  it("says which deed makes no sense any more, and keeps the untouched story as one other future", async () => {
+  it("says which fault has become impossible, and keeps the untouched story as one other future", async () => {
     const { player, runTo, problems, world } = await open("?story=pause-open-write");
     await runTo(5);
     await player.dispatch(crash("n2"));
     await player.dispatch(crash(A));
     expect(problems()).toMatchObject([
-      { kind: "left-out", deeds: [{ fault: { action: { commands: [{ type: "resume" }] } } }] },
+      { kind: "left-out", faults: [{ fault: { action: { commands: [{ type: "resume" }] } } }] },
     ]);
     expect(world().branches).toBe(1);
     await player.switchBranch(0);

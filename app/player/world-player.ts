@@ -176,11 +176,11 @@ export class WorldPlayer implements Host {
   }
 
   /** In place of what was said of another future. What is still the same is not said again. */
-  #sayLeftOut(deeds: readonly SkippedFault[]): void {
-    if (share(this.#leftOut, deeds) === this.#leftOut) return;
-    this.#leftOut = deeds;
+  #sayLeftOut(faults: readonly SkippedFault[]): void {
+    if (share(this.#leftOut, faults) === this.#leftOut) return;
+    this.#leftOut = faults;
     patchWorld(this.world, { problems: readWorld(this.world).problems.filter(({ kind }) => kind !== "left-out") });
-    if (deeds.length > 0) this.report({ kind: "left-out", deeds });
+    if (faults.length > 0) this.report({ kind: "left-out", faults });
   }
 
   dismissRefusal(): void {

@@ -38,8 +38,8 @@ export type Problem =
     }
   /** The link of another engine was carried out by time and meaning. */
   | { readonly kind: "retold"; readonly by: "older" | "newer"; readonly leftOut: readonly LeftOut[] }
-  /** After what the reader did, these deeds of the story make no sense. */
-  | { readonly kind: "left-out"; readonly deeds: readonly SkippedFault[] }
+  /** The user's actions made these faults of the story impossible. */
+  | { readonly kind: "left-out"; readonly faults: readonly SkippedFault[] }
   /** What was stepped to does not happen within a virtual minute; nothing has moved. */
   | { readonly kind: "nothing-to-step-to"; readonly step: StepKind }
   /** A parameter of the address was left out of account. */
