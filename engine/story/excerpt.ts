@@ -25,8 +25,11 @@ export function grainOf({ from, to }: Span): Micros {
 export function filmOf(kit: Kit, { spec, commands }: RecordedStory, { origin, from, to }: Excerpt): Film {
   const live = new Live(spec, null, kit);
   const state = new State(kit.world(spec));
-  live.listener = (event) => state.add(event);
-  const camera = new Camera(origin);
+  const camera = new Camera(origin, from);
+  live.listener = (event) => {
+    state.add(event);
+    camera.add(event, state);
+  };
   const grain = grainOf({ from, to });
   for (let at = from; ; ) {
     while (live.replayOne(commands, { n: NO_LIMIT, at: origin + at, commands: NO_LIMIT }));

@@ -23,7 +23,7 @@ export interface HostShot {
   readonly role: ServerView["role"] | "alone";
   /** Whose the lock is by this server; left out where that is not followed. */
   readonly keeps?: ProcessId | null;
-  /** Of an only server whose sessions hold the lock: the first two. */
+  /** Of an only server whose sessions hold the lock. In a crowd, the first two. */
   readonly sessions?: readonly SessionView[];
 }
 

@@ -4,11 +4,10 @@ import { clientIds, paramsOf } from "../labs/config.ts";
 import type { Kit } from "../scenario/kit.ts";
 import { NEVER } from "../sim/cell.ts";
 import type { Command, Recorded, Refusal } from "../sim/command.ts";
-import type { Listener } from "../sim/world.ts";
 import { TIMINGS } from "../systems/contract/config.ts";
 import { commandsAt } from "../verify/fault.ts";
 import type { SkippedFault } from "../verify/injector.ts";
-import { Simulation } from "../verify/simulation.ts";
+import { type Observers, Simulation } from "../verify/simulation.ts";
 import { faultsOf } from "../verify/story-steps.ts";
 import type { Plot } from "./story.ts";
 import { targetOf } from "./turn.ts";
@@ -30,7 +29,7 @@ export interface Performance {
 
 /** Receives a run as it is simulated. */
 export interface Recorder {
-  readonly listener: Listener;
+  readonly listener: Observers["listener"];
   /**
    * Called after the last event and command of each instant, from the story's start on.
    *

@@ -7,7 +7,7 @@ import { CARDS_MAX } from "./lab-film.ts";
 
 const OMITTED_IN_A_CROWD: ReadonlySet<Fact["is"]> = new Set([
   ...(["before", "called", "repeats", "knows", "sees", "writing", "lease", "left", "renewed", "expired"] as const),
-  ...(["sent", "copies", "committed", "acknowledged", "listed", "same-logs"] as const),
+  ...(["sent", "copies", "committed", "acknowledged", "listed", "same-logs", "session"] as const),
 ]);
 const NEED_A_FILE: ReadonlySet<Fact["is"]> = new Set([
   "overlap",
@@ -30,7 +30,15 @@ function isRecorded(fact: Fact, film: Film): boolean {
   if ("who" in fact && ![...servers, ...programs].some(({ id }) => id === fact.who)) return false;
   if (programs.length > CARDS_MAX && OMITTED_IN_A_CROWD.has(fact.is)) return false;
   if (NEED_A_FILE.has(fact.is)) return hasFile(film);
+  if (fact.is === "sent") return isOnStage(fact, film);
   if (fact.is === "call") return calls !== undefined;
   if (fact.is in STORE_JUDGES) return store !== undefined;
   return fact.is === "unreachable" || !(fact.is in PROGRAM_JUDGES) || lab !== undefined;
+}
+
+/** A film has no heartbeat replies. In a lab it has only those client messages that go to or from the file. */
+function isOnStage({ kind, from, to }: Fact & { readonly is: "sent" }, { lab, servers, programs }: Film): boolean {
+  if (kind === "heartbeat-ok" || kind === "connect" || kind === "close") return false;
+  if (lab === undefined || (kind !== "request" && kind !== "response")) return true;
+  return [from, to].some((end) => end !== undefined && [...servers, ...programs].every(({ id }) => id !== end));
 }

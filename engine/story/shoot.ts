@@ -18,9 +18,10 @@ export function shoot(kit: Kit, plot: Plot, deeds: readonly ReadersDeed[] = []):
   const checks = new Checks(null, kit.machineCheck);
   const camera = new Camera(plot.startsAt);
   const { own, refused, leftOut, endsAt } = perform(kit, plot, shifted(deeds, plot.startsAt), {
-    listener(event) {
+    listener(event, state) {
       fold.add(event);
       checks.add(event);
+      camera.add(event, state);
     },
     afterInstant(at, { world, state }) {
       fold.settle(at, world.n, checks.violation);

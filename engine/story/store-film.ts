@@ -4,10 +4,16 @@ import type { ConsoleLine, Delivered, KeyChange, LeaseView, RequestStep } from "
 
 type Timed<Value> = readonly (Value & { readonly at: Micros })[];
 
+interface StoreChange extends Pick<KeyChange, "type" | "revision" | "value" | "lease"> {
+  readonly key: string;
+  /** The complete texts, where `key` or `value` is shortened for display. */
+  readonly full?: { readonly key: string; readonly value: string };
+}
+
 /** Each list is in order of time. */
 export interface StoreFilm {
   readonly lines: Timed<Pick<ConsoleLine, "stream" | "text">>;
-  readonly changes: Timed<Pick<KeyChange, "type" | "revision" | "value" | "lease"> & { readonly key: string }>;
+  readonly changes: Timed<StoreChange>;
   readonly compactions: Timed<{ readonly revision: number }>;
   /** Each time that one is granted, counted anew or ended. `left` is null while no leader counts. */
   readonly leases: Timed<Pick<LeaseView, "id" | "ttl" | "state" | "by"> & { readonly left: Micros | null }>;

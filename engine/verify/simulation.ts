@@ -3,8 +3,9 @@ import type { Micros } from "../base/units.ts";
 import type { RunSpec } from "../scenario/config.ts";
 import type { Kit } from "../scenario/kit.ts";
 import type { Command, Recorded, Refusal } from "../sim/command.ts";
+import type { TraceEvent } from "../sim/events.ts";
 import { InlineHost } from "../sim/host.ts";
-import { type Listener, World, type WorldConfig } from "../sim/world.ts";
+import { World, type WorldConfig } from "../sim/world.ts";
 import type { Fault } from "./fault.ts";
 import { type FaultHost, Injector } from "./injector.ts";
 import { type LockClients, State } from "./state.ts";
@@ -18,7 +19,7 @@ export interface Schedule {
 
 export interface Observers {
   /** Receives each event after `state` and before the injector. */
-  readonly listener?: Listener | undefined;
+  readonly listener?: ((traced: TraceEvent, state: State) => void) | undefined;
   readonly clients?: LockClients | undefined;
   /** Called after each round, before a fault can change the state that the round left. */
   readonly onRound?: () => void;
@@ -50,7 +51,7 @@ export class Simulation implements FaultHost {
     this.#host = new InlineHost(kit.build);
     this.world = new World(this.config, (traced) => {
       this.state.add(traced);
-      listener?.(traced);
+      listener?.(traced, this.state);
       this.injector.add(traced);
     });
     if (startsAt !== null) this.injector.start(startsAt);

@@ -1,11 +1,13 @@
 /** The simulation state that predicates and targets read. It is derived from the trace and has no display limits. */
 import type { Bytes } from "../etcd/api/bytes.ts";
+import type { Change } from "../etcd/mvcc/history.ts";
 import type { Micros } from "../base/units.ts";
 import { hasQuorum } from "../check/cluster.ts";
 import type { ConfState, Role } from "../raft/types.ts";
 import { linkKey, type ProcessId } from "../sim/command.ts";
 import type { TraceEvent } from "../sim/events.ts";
 import type { WorldConfig } from "../sim/world.ts";
+import { RaftLog } from "./raft-log.ts";
 
 export type ProcessStatus = "running" | "paused" | "down";
 
@@ -41,6 +43,10 @@ export class State {
   readonly clients: LockClients;
   /** The winner of the latest election, even if it has crashed since. */
   lastElected: ProcessId | null = null;
+  /** Each member's Raft log. It stays empty where the servers do not run Raft. */
+  readonly logs: ReadonlyMap<ProcessId, RaftLog>;
+  /** The changes that brought the etcd store to its highest revision. Each new revision has a new array. */
+  latestChanges: readonly Change[] = [];
   readonly #machines: readonly ProcessState[];
   readonly #cuts = new Set<string>();
   readonly #keys = new Map<Bytes, Bytes>();
@@ -61,6 +67,7 @@ export class State {
     const ids = all.filter(({ kind }) => kind === "client").map(({ id }) => id);
     this.processes = new Map(all.map((process) => [process.id, process]));
     this.#machines = all.filter(({ kind }) => kind === "member");
+    this.logs = new Map(this.#machines.map(({ id }) => [id, new RaftLog()]));
     this.clients = clients ?? { ids, named: (name) => ids.filter((id) => id === name), claims: () => [] };
   }
 
@@ -83,6 +90,7 @@ export class State {
   }
 
   add({ process, event }: TraceEvent): void {
+    if (process !== null) this.logs.get(process)?.add(event);
     switch (event.type) {
       case "cut":
         return event.links.forEach((link) => this.#cuts.add(linkKey(link)));
@@ -112,6 +120,7 @@ export class State {
       case "etcd-applied":
         if (event.revision <= this.#revision) return;
         this.#revision = event.revision;
+        this.latestChanges = event.changes;
         if (event.type === "etcd-restored") this.#keys.clear();
         for (const { tombstone, kv } of event.changes) {
           if (tombstone) this.#keys.delete(kv.key);

@@ -87,7 +87,7 @@ export class Logs {
   }
 }
 
-function cellOf({ term, type, label, request }: EntryShown): LogCell {
+export function cellOf({ term, type, label, request }: EntryShown): LogCell {
   return { term, kind: type !== "normal" ? "config" : request === null ? "no-op" : "write", label };
 }
 

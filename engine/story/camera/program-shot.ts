@@ -49,11 +49,13 @@ export function knownBy({ knows }: LabClientView): Readonly<Record<string, strin
   return Object.fromEntries(knows.map(({ name, value }) => [name, value]));
 }
 
-export function hostsOf({ servers, independent, copies, sessions }: LabView): HostShot[] {
+export function hostsOf(lab: LabView): HostShot[] {
+  const { servers, independent, copies, sessions } = lab;
   return servers.map(({ id, role }) => ({
     id,
     role: independent || servers.length === 1 ? "alone" : role,
     ...(copies !== undefined && { keeps: copies[id] ?? null }),
-    ...(sessions !== undefined && servers.length === 1 && { sessions: sessions.slice(0, 2) }),
+    ...(sessions !== undefined &&
+      servers.length === 1 && { sessions: isCrowded(lab) ? sessions.slice(0, 2) : sessions }),
   }));
 }

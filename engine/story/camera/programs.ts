@@ -6,6 +6,7 @@ import type { MessageId, ProcessId } from "../../sim/command.ts";
 import { SERVERS_OF } from "../../systems/all/about.ts";
 import type { LabClientView, LabView, ResourceWrite, VersionedRow } from "../../trace/lab-view.ts";
 import type { Delta, Flight } from "../../trace/view.ts";
+import type { State } from "../../verify/state.ts";
 import type { Film, LineEntry } from "../film.ts";
 import type { HostShot, ProgramShot, Signal } from "../lab-film.ts";
 import { hostsOf, isCrowded, knownBy, shotOf } from "./program-shot.ts";
@@ -39,7 +40,7 @@ export class ProgramsCamera {
     this.#startsAt = startsAt;
   }
 
-  look(picture: Delta): void {
+  look(picture: Delta, logs: State["logs"]): void {
     const lab = picture.parts?.lab?.fields as LabView | undefined;
     this.#now = picture.at - this.#startsAt;
     keep(this.#fenced, this.#now, lab?.resource?.fenced ?? false);
@@ -49,7 +50,7 @@ export class ProgramsCamera {
     keep(this.#row, this.#now, lab.row ?? null);
     // Most instants are heartbeats between servers.
     const seen = [lab.clients, lab.queue, lab.row];
-    if (!isEqual(seen, this.#seen)) for (const client of lab.clients) this.#program(client, lab, picture);
+    if (!isEqual(seen, this.#seen)) for (const client of lab.clients) this.#program(client, lab, picture, logs);
     this.#seen = seen;
     for (const write of lab.resource?.writes ?? [])
       this.#writes.set(write.event, { ...write, at: write.at - this.#startsAt });
@@ -71,7 +72,7 @@ export class ProgramsCamera {
     };
   }
 
-  #program(client: LabClientView, lab: LabView, picture: Delta): void {
+  #program(client: LabClientView, lab: LabView, picture: Delta, logs: State["logs"]): void {
     const { id, shots, knows, woken } = this.#programs.get(client.id) ?? this.#load(client);
     const before = shots.at(-1)?.[1];
     const shot = shotOf(client, lab, this.#startsAt);
@@ -80,7 +81,7 @@ export class ProgramsCamera {
     while (woken.length < client.notifications) woken.push(this.#now);
     if (before === undefined || lab.row !== undefined || (before.place === null) === (shot.place === null)) return;
     const isOver = before.lease !== null && before.lease.endsAt <= this.#now;
-    this.#lineChanged(id, shot.place !== null ? "joins" : isOver ? "expires" : "leaves", picture);
+    this.#lineChanged(id, shot.place !== null ? "joins" : isOver ? "expires" : "leaves", picture, logs);
   }
 
   #load({ id, program }: LabClientView): ProgramReels {
@@ -103,9 +104,9 @@ export class ProgramsCamera {
   }
 
   /** The line is as the server has it that has applied most, so it was changed by that one's last entry. */
-  #lineChanged(who: ProcessId, what: LineEntry["what"], { members = [], logs = {} }: Delta): void {
+  #lineChanged(who: ProcessId, what: LineEntry["what"], { members = [] }: Delta, logs: State["logs"]): void {
     const { id, applied: index } = members.reduce((most, member) => (member.applied > most.applied ? member : most));
-    const term = logs[id]?.cells[index - 1]?.term ?? 0;
+    const term = logs.get(id)?.at(index)?.term ?? 0;
     this.#line.push({ at: this.#now, index, term, who, what });
   }
 }

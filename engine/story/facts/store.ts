@@ -37,10 +37,9 @@ export const STORE_JUDGES: Judges<StoreFact> = {
   "ever-printed": ({ text }, film, at) =>
     storeAt(film, "lines", at).some((line) => line.stream.startsWith("std") && line.text === text),
   key({ key, value, revision }, film, at) {
-    const last = storeAt(film, "changes", at).findLast((change) => change.key === key);
-    return (
-      value === (last?.type === "put" ? last.value : null) && (revision === undefined || revision === last?.revision)
-    );
+    const last = storeAt(film, "changes", at).findLast((change) => (change.full ?? change).key === key);
+    const current = last?.type === "put" ? (last.full ?? last).value : null;
+    return value === current && (revision === undefined || revision === last?.revision);
   },
   compacted: ({ revision }, film, at) => storeAt(film, "compactions", at).at(-1)?.revision === revision,
   watched: ({ revisions }, film, at) =>

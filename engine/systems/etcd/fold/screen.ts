@@ -6,6 +6,7 @@ import { CONSOLE_LINES_SHOWN, type ConsoleLine, type ConsoleView } from "../view
 
 /** Longer lines are cut: nobody reads them, and they would fill the page. */
 const LINE_MAX = 4_000;
+const LIMITS = { lines: CONSOLE_LINES_SHOWN, lineLength: LINE_MAX };
 
 export function emptyConsole(id: ProcessId): ConsoleView {
   return { id, lines: [], busy: false, waiting: 0, isOpen: false, backups: [], folders: [], code: null };
@@ -14,8 +15,10 @@ export function emptyConsole(id: ProcessId): ConsoleView {
 export class Screen {
   #view: ConsoleView;
   #changed = false;
+  readonly #limits: typeof LIMITS;
 
-  constructor(view: ConsoleView) {
+  constructor(view: ConsoleView, limits = LIMITS) {
+    this.#limits = limits;
     this.#view = view;
   }
 
@@ -69,6 +72,7 @@ export class Screen {
 
   /** Goes on where the last line ended, if that is of the same stream and was not whole. */
   #write(stream: ConsoleLine["stream"], text: string, said?: ConsoleLine["said"]): void {
+    const { lines: linesMax, lineLength } = this.#limits;
     const lines = [...this.#view.lines];
     const last = lines.at(-1);
     let n = last === undefined ? 0 : last.n + 1;
@@ -79,12 +83,12 @@ export class Screen {
       rest = last.text + text;
     }
     // of very much only the end is shown
-    for (const line of rest.split(/(?<=\n)/).slice(-CONSOLE_LINES_SHOWN)) {
-      const shown = line.length > LINE_MAX ? `${line.slice(0, LINE_MAX)}…\n` : line;
+    for (const line of rest.split(/(?<=\n)/).slice(-linesMax)) {
+      const shown = line.length > lineLength ? `${line.slice(0, lineLength)}…\n` : line;
       lines.push({ n, stream, text: shown, ...(said === undefined ? {} : { said }) });
       n += 1;
     }
-    this.#set({ lines: lines.slice(-CONSOLE_LINES_SHOWN) });
+    this.#set({ lines: lines.slice(-linesMax) });
   }
 
   #set(change: Partial<ConsoleView>): void {
