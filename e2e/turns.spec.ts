@@ -37,7 +37,11 @@ test("the expected action is not enough: a turn is done when its outcome is on s
 
 test("a wrong answer is played out, and Try again brings back the question with Hint and Show me", async ({ page }) => {
   await openScene(page, "kubernetes-lease", 3);
+  const heading = page.getByRole("heading", { level: 1 });
+  await expect(heading).toContainText("both in charge");
   await button(page, "Cut A off").click();
+  await expect(heading).toHaveText("Kubernetes’ Lease, client-go");
+  await expect(page).toHaveTitle(/^Kubernetes’ Lease/);
   await expect(page.getByRole("status")).toContainText(WRONG);
   await toTheEnd(page);
   await expect(scene(page)).toContainText("B gets the job.");

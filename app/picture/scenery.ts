@@ -39,8 +39,7 @@ export interface Scenery {
 }
 
 export function sceneryOf(script: Script, film: Film, chapter: Chapter): Scenery {
-  const title = script.scenes[chapter.first]?.offer?.heading ?? script.title;
-  return { title, film, ruler: rulerOf(chapter, script.speed), scenes: chapter.scenes };
+  return { title: chapter.heading, film, ruler: rulerOf(chapter, script.speed), scenes: chapter.scenes };
 }
 
 /** So long a stretch is watched where no story sets its pace. */

@@ -23,6 +23,7 @@ import {
   rulerOf,
   type ScriptedStory,
   solutionOf,
+  stillOf,
   stretchAt,
   watchedAt,
 } from "../../engine/telling.ts";
@@ -259,9 +260,8 @@ export function captionOf(telling: Telling): InBoth | undefined {
 
 /** A scene plays from its beginning. Standing still, it shows the moment at which its words are true. */
 function entrance({ chapter, ruler }: Pick<Telling, "chapter" | "ruler">, scene: number, playing: boolean): number {
-  const { from = 0, soAt = 0 } = chapter.scenes[scene] ?? {};
-  // Half a microsecond on, so that rounding does not show the instant before.
-  if (!playing && soAt > from) return watchedAt(ruler, soAt + 0.5);
+  const shown = chapter.scenes[scene];
+  if (!playing && shown !== undefined && shown.soAt > shown.from) return stillOf(ruler, shown);
   return ruler.find((stretch) => stretch.scene === scene)?.starts ?? 0;
 }
 

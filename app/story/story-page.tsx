@@ -18,17 +18,17 @@ export function StoryPage() {
   const words = useWords();
   const { id, script } = useNarrator().story;
   const system = useTelling(({ film }) => film.lab?.system);
-  const first = useTelling(({ chapter }) => chapter.first);
+  const { title, heading } = useTelling(({ chapter }) => chapter);
   const futures = useFutures();
   useEffect(() => {
     document.documentElement.lang = words.lang;
-    document.title = `${words.of(script.title)} · Lockstep`;
-  }, [words, script]);
+    document.title = `${words.of(title)} · Lockstep`;
+  }, [words, title]);
   return (
     <div className={css["page"]}>
       <Head />
       <main className={css["story"]}>
-        <h1>{words.of(script.scenes[first]?.offer?.heading ?? script.title)}</h1>
+        <h1>{words.of(heading)}</h1>
         {futures.view ?? <Stage />}
         <div className={css["words"]}>
           <Prose />

@@ -3,7 +3,8 @@ import { type ProcessId, present } from "../../engine/index.ts";
 import { SYSTEMS_KIT } from "../../engine/scenario/systems.ts";
 import { COURSE } from "../../engine/story/catalog.ts";
 import { shoot } from "../../engine/story/shoot.ts";
-import { heardLeader } from "../../engine/telling.ts";
+import { heardLeader, serversAt } from "../../engine/telling.ts";
+import { Narrator } from "../story/narrator.ts";
 import { Guide, sceneIndex } from "./guide.ts";
 
 function guideOf(id: string): Guide {
@@ -25,6 +26,10 @@ const placeOf = ({ state }: Guide) => ({
   playing: state.playing,
 });
 
+const STILLS = COURSE.flatMap(({ id, script }) =>
+  script.scenes.flatMap(({ still }, index) => (still === undefined ? [] : { id, index })),
+);
+
 describe("a clicker", () => {
   it.each(COURSE.map(({ id }) => id))(
     "stops at every scene of %s, and at the same instants on the way back",
@@ -41,6 +46,27 @@ describe("a clicker", () => {
       expect(backwards).toEqual(forwards);
     },
   );
+
+  it.each(STILLS)("stops on the story page's frame in $id, scene index $index", async ({ id, index }) => {
+    const guide = guideOf(id);
+    const place = guide.stops.findIndex((stop) => stop.index === index);
+    const page = new Narrator({ story: guide.story, film: guide.state.film }, guide.shoot, false);
+    page.lay(await guide.filmOf(place), index);
+    await guide.go(place, true);
+    guide.pass(1_000);
+    expect(placeOf(guide)).toMatchObject({ index, at: page.state.at, playing: false });
+    await guide.go(place);
+    expect(guide.state.at).toBe(page.state.at);
+  });
+
+  it("shows five candidates and their refusals under “Every answer is no”", async () => {
+    const guide = guideOf("split-vote");
+    await guide.go(2);
+    const { film, at } = guide.state;
+    expect(serversAt(film, at).map(({ role }) => role)).toEqual(Array.from({ length: 5 }, () => "candidate"));
+    const inFlight = film.trips.filter((trip) => trip.at <= at && at < trip.at + trip.takes);
+    expect(inFlight.map(({ kind }) => kind)).toContain("vote-refused");
+  });
 
   it("pressed on the way, is there at once", async () => {
     const guide = guideOf("crash-the-leader");

@@ -8,6 +8,7 @@ import {
   type ReadersDeed,
   type Script,
   solutionOf,
+  stillOf,
   watchedAt,
 } from "../../engine/telling.ts";
 import type { Shoot, Telling } from "../story/narrator.ts";
@@ -43,14 +44,16 @@ export async function filmOf(reel: Reel, shoot: Shoot, stop: Stop, own: readonly
   return await filmOf(reel, shoot, stop, [...own, { at: open.from + 1, command }]);
 }
 
-/** What is watched on the way to a stop. A scene is played out; a turn stands at its question. */
+/** What is watched on the way to a stop. A scene plays to its `still` frame or its end; a turn stands at its question. */
 export function legTo({ index, outcome }: Stop, { chapter, ruler }: Pick<Telling, "chapter" | "ruler">) {
   const scene = chapter.scenes.findLastIndex((one) => one.index !== null && one.index <= index);
   const startOf = (place: number) => ruler.find((stretch) => stretch.scene === place)?.starts;
   const deed = chapter.scenes[outcome ? scene : scene - 1]?.turn?.doneBy ?? null;
   const starts = startOf(scene) ?? 0;
   const from = deed === null ? starts : watchedAt(ruler, deed.at);
-  if (chapter.scenes[scene]?.turn?.doneBy === null) return { from, to: starts };
+  const shown = chapter.scenes[scene];
+  if (shown?.turn?.doneBy === null) return { from, to: starts };
+  if (shown?.hasStill === true && !outcome) return { from, to: stillOf(ruler, shown) };
   const next = outcome ? undefined : startOf(scene + 1);
   return { from, to: next === undefined ? lengthOf(ruler) : next - BRINK };
 }

@@ -46,14 +46,17 @@ function Hall({ talk, minutes }: { readonly talk: Talk; readonly minutes: number
   const [words, { blocked }] = [useWords(), useTalkWords()];
   const { guide, black, notes } = useStore(talk.store);
   const stop = useStore(guide.way, (way) => way.stop);
+  const { title } = useStore(guide.store, ({ chapter }) => chapter);
   useEffect(() => {
-    document.title = `${oneLine(words.of(guide.story.script.title))} · Lockstep`;
+    document.title = `${oneLine(words.of(title))} · Lockstep`;
+  }, [title, words]);
+  useEffect(() => {
     // A page that is loaded again in mid-talk is where it was.
     const fragment = new URLSearchParams(location.hash.slice(1));
     fragment.set("stop", String(talk.stopsBefore(guide) + stop + 1));
     history.replaceState(null, "", `#${String(fragment).replaceAll("%2C", ",")}`);
     guide.prepare();
-  }, [talk, guide, stop, words]);
+  }, [talk, guide, stop]);
   return (
     <>
       <Slide key={guide.story.id} guide={guide} notice={notes === "blocked" ? blocked : null} />

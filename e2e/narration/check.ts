@@ -1,11 +1,18 @@
 /** Checks what a narrator shows against the oracle. It uses none of the code that places scenes or monitors claims. */
 import type { Micros } from "../../engine/index.ts";
-import { type Claim, instantsOf, type Script, type Shown } from "../../engine/telling.ts";
+import { unrecordedIn } from "../../engine/story/recorded.ts";
+import { type Claim, type Film, type InBoth, instantsOf, type Script, type Shown } from "../../engine/telling.ts";
 import { isAnsweredWrongly, type Narrator, type Telling } from "../../app/story/narrator.ts";
 import { type Snapshot, snapshotsOf } from "./oracle.ts";
-import { isTrue, OUTCOMES, PHRASES } from "./truth.ts";
+import { HEADING_PHRASES, isTrue, OUTCOMES, PHRASES } from "./truth.ts";
 
 type Test = (state: Snapshot, at: Micros) => boolean;
+
+interface Statement {
+  readonly name: string;
+  readonly is: string;
+  readonly test: Test;
+}
 
 /** One line for each false sentence or wrong verdict. */
 export function problemsOf({ story, plot, state: telling }: Pick<Narrator, "story" | "plot" | "state">): string[] {
@@ -26,10 +33,15 @@ export function problemsOf({ story, plot, state: telling }: Pick<Narrator, "stor
     const shownUntil = Math.min(end, scene.turn?.doneBy?.at ?? end);
     return statementsOf(scene, story.script, telling).flatMap(({ name, is, test }) => {
       const values = results(test, scene.from, is === "eventually" ? chapter.to + 1 : shownUntil);
-      const isMet = is === "eventually" ? values.includes(true) : !values.includes(is === "never");
-      return isMet ? [] : `“${scene.title[0]} ${scene.words[0]}” at ${scene.from}: not ${is} ${name}`;
+      return isMet(is, values) ? [] : `“${scene.title[0]} ${scene.words[0]}” at ${scene.from}: not ${is} ${name}`;
     });
   });
+  // The title of an unchanged run may announce the outcome of its turn.
+  const headings = (film.own.length === 0 ? [] : [chapter.title, chapter.heading]).flatMap((text) =>
+    headingStatementsOf(text, story.script, film).flatMap(({ name, is, test }) =>
+      isMet(is, results(test, 0, chapter.to + 1)) ? [] : `The heading “${text[0]}”: not ${is} ${name}`,
+    ),
+  );
   const turns = chapter.scenes.flatMap(({ turn, from }) => {
     const outcome = OUTCOMES[story.id];
     if (turn === undefined) return [];
@@ -45,21 +57,40 @@ export function problemsOf({ story, plot, state: telling }: Pick<Narrator, "stor
   const isCovered =
     film.own.every(({ at }) => chapter.from <= at && at <= chapter.to) &&
     telling.ruler.every(({ from, to, lasts }) => lasts > 0 && to >= from);
-  return [...sentences, ...turns, ...(isCovered ? [] : ["The timeline does not cover the actions."])];
+  return [...sentences, ...headings, ...turns, ...(isCovered ? [] : ["The timeline does not cover the actions."])];
+}
+
+function isMet(is: string, values: readonly boolean[]): boolean {
+  return is === "eventually" ? values.includes(true) : !values.includes(is === "never");
+}
+
+/** A claim about data that the film omits is a problem too, whatever its value. */
+function declaredIn(claims: readonly Claim[], film: Film): Statement[] {
+  return claims.map((claim) => {
+    const { is, predicate } = "predicate" in claim ? claim : { is: "eventually", predicate: claim };
+    const name = JSON.stringify(predicate);
+    if (unrecordedIn(predicate, film).length > 0) return { name: `recorded ${name}`, is: "always", test: () => false };
+    return { name, is, test: (state, at) => isTrue(predicate, state, film, at) };
+  });
+}
+
+function phrasesIn(text: string, phrases: typeof PHRASES): Statement[] {
+  return phrases.flatMap(([pattern, is, means]) => {
+    const [phrase, ...groups] = pattern.exec(text) ?? [];
+    const test: Test = (state) => means(state, ...groups);
+    return phrase === undefined ? [] : { name: `“${phrase}”`, is, test };
+  });
+}
+
+function headingStatementsOf([text]: InBoth, { title, titleSays, scenes }: Script, film: Film): Statement[] {
+  const offer = scenes.find((scene) => scene.offer?.heading[0] === text)?.offer;
+  const claims = text === title[0] ? titleSays : (offer?.headingSays ?? []);
+  return [...declaredIn(claims, film), ...phrasesIn(text.replaceAll("\n", " "), HEADING_PHRASES)];
 }
 
 function statementsOf({ index, says, title, words }: Shown, { scenes }: Script, { film }: Telling) {
   const claims: readonly Claim[] = index === null ? says : (scenes[index]?.says ?? []);
-  const declared = claims.map((claim) => {
-    const { is, predicate } = "predicate" in claim ? claim : { is: "eventually", predicate: claim };
-    const test: Test = (state, at) => isTrue(predicate, state, film, at);
-    return { name: JSON.stringify(predicate), is, test };
-  });
-  const read = PHRASES.flatMap(([pattern, is, means]) => {
-    const [phrase, ...groups] = pattern.exec(`${title[0]} ${words[0]}`) ?? [];
-    const test: Test = (state) => means(state, ...groups);
-    return phrase === undefined ? [] : { name: `“${phrase}”`, is, test };
-  });
+  const [declared, read] = [declaredIn(claims, film), phrasesIn(`${title[0]} ${words[0]}`, PHRASES)];
   const isWhole = claims.length > 0 && !/[{…]|undefined|null/.test([...title, ...words].join(" "));
   return [...declared, ...read, ...(isWhole ? [] : [{ name: "complete", is: "always", test: () => false }])];
 }

@@ -105,6 +105,28 @@ it.each([
   expect(problems).toEqual([]);
 });
 
+it("a title gives way to the topic while the user prevents its outcome, and returns with the outcome", async () => {
+  const { narrator, explorer, problems } = await after(storyOf("kubernetes-lease"), "cut off A");
+  expect(narrator.state.chapter).toMatchObject({
+    title: narrator.story.script.term,
+    heading: narrator.story.script.term,
+  });
+  expect([...problems, ...(await explorer.recover())]).toEqual([]);
+  expect(narrator.state.chapter.heading).toEqual(narrator.story.script.title);
+});
+
+it("a later chapter's heading gives way too", async () => {
+  const explorer = new Explorer(storyOf("split-vote"));
+  await explorer.open(4);
+  const headings = [];
+  for (const id of ["n1", "n2", "n3"]) {
+    // oxlint-disable-next-line no-await-in-loop
+    expect(await explorer.act(crash(id))).toEqual([]);
+    headings.push(explorer.narrator.state.chapter.heading[0]);
+  }
+  expect(headings).toEqual(["Chance breaks the tie.", "Chance breaks the tie.", "Split vote"]);
+});
+
 describe("the check fails", () => {
   const edited = (id: string, edit: (scene: Scene) => Scene): ScriptedStory => {
     const story = storyOf(id);
@@ -129,6 +151,12 @@ describe("the check fails", () => {
     );
     const { problems } = await after(story, crash("n2"), crash("n3"));
     expect(problems.join()).toContain("not always “hold an election”");
+  });
+
+  it("for a title that states an outcome and makes no claim", async () => {
+    const story = storyOf("kubernetes-lease");
+    const { problems } = await after({ ...story, script: { ...story.script, titleSays: [] } }, "cut off A");
+    expect(problems.join()).toContain("not eventually “both in charge”");
   });
 
   it("for a scene that stays on screen after its claim has ended", async () => {

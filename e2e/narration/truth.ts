@@ -110,3 +110,16 @@ export const PHRASES: readonly Phrase[] = [
   [/never runs out/, "always", ({ holder }) => isNamed(holder, "A")],
   [/It runs on,/, "always", ({ processes }) => processes.get("c1" as ProcessId)?.status === "running"],
 ];
+
+const isMistaken = ({ believers, holder }: Snapshot): boolean => believers.some((id) => id !== holder);
+
+/** The same for titles and chapter headings, which speak of the whole run. */
+export const HEADING_PHRASES: readonly Phrase[] = [
+  [/Both think they have it|two bosses|both in charge|Not impossible/, "eventually", hasTwoOwners],
+  [/Nobody wins/, "always", ({ leader }) => leader === null],
+  [/breaks the tie/, "eventually", ({ leader }) => leader !== null],
+  [/Leader dead/, "eventually", isLeaderStopped],
+  [/Dead, and still the owner/, "eventually", (state) => statusOf(state, state.holder ?? "") === "down"],
+  [/no longer the owner|that forgot|One forgets|and gone|that slept/, "eventually", isMistaken],
+  [/seconds to spare/, "always", (state) => !hasTwoOwners(state)],
+];

@@ -5,6 +5,7 @@ import { violatedAt, witnessedAt } from "./claims.ts";
 import { consequencesIn } from "./consequences.ts";
 import { asks, firstAt, heardLeader, isSo, serversAt } from "./facts.ts";
 import type { Film, ReadersDeed, Span } from "./film.ts";
+import { type Headings, headingsOf } from "./headings.ts";
 import { type Aside, hasSingleLock, isServing, lockStatus, statusAt } from "./status.ts";
 import type { InBoth, Moment, Scene, Script, Turn } from "./story.ts";
 import { targetOf } from "./turn.ts";
@@ -15,6 +16,8 @@ export interface Shown extends Span, Pick<Scene, "title" | "words" | "says" | "s
   readonly index: number | null;
   /** The frame for a user who steps from scene to scene. */
   readonly soAt: Micros;
+  /** The script chose that frame, so a player that would otherwise stop at the scene's end stops there too. */
+  readonly hasStill: boolean;
   readonly turn?: JudgedTurn;
 }
 
@@ -26,7 +29,7 @@ export interface JudgedTurn extends Turn {
   readonly isWrong: boolean;
 }
 
-export interface Chapter extends Span {
+export interface Chapter extends Span, Headings {
   /** The place of its first scene among the script's. */
   readonly first: number;
   readonly scenes: readonly Shown[];
@@ -76,6 +79,7 @@ export function layOut(script: Script, index: number, film: Film): Chapter {
     from: all[0]?.at ?? 0,
     to,
     first: places[0] ?? 0,
+    ...headingsOf(script, places[0] ?? 0, film, to),
     scenes: all.map((scene, i) => shown(scene, all[i + 1]?.at ?? to, film)),
     slowed: all.flatMap((scene) => slowedIn(scene, film)),
     missed,
@@ -204,10 +208,12 @@ function shown(
   const fill = (text: string): string =>
     text.replaceAll(/\{(\w+)\}/g, (_, name: string) => String(figures[name] ?? "…"));
   const both = ([en, zh]: InBoth): InBoth => [fill(en), fill(zh)];
+  const stillAt = still === undefined ? null : instantOf(still, film, at);
   return {
     from: at,
     to,
-    soAt: Math.max(at, Math.min(to - 1, (still === undefined ? null : instantOf(still, film, at)) ?? trueAt)),
+    soAt: Math.max(at, Math.min(to - 1, stillAt ?? trueAt)),
+    hasStill: stillAt !== null,
     title: both(title),
     words: both(words),
     says,

@@ -10,6 +10,7 @@ import { type Chapter, chapterOf, layOut } from "./chapter.ts";
 import { always, type Claim, never, temporalOf } from "./claims.ts";
 import { firstAt, isSo, programsAt } from "./facts.ts";
 import type { Film, ReadersDeed } from "./film.ts";
+import { headingsOf } from "./headings.ts";
 import { unrecordedIn } from "./recorded.ts";
 import { instantAt, lengthOf, rulerOf, watchedAt } from "./ruler.ts";
 import { CRASH_THE_LEADER } from "./scripts/raft/crash-the-leader.ts";
@@ -79,6 +80,16 @@ describe.each(CHAPTERS)("%s, from scene %i", (_, number, story) => {
         `${title[0]} needs never()`,
       ).toEqual([]);
     }
+  });
+
+  it("keeps its heading after an action that changes nothing, and the heading's claims are recorded", () => {
+    const { offer } = story.script.scenes[number - 1] as Scene;
+    const acted = { ...film, own: [...film.own, does(film.endsAt / SECOND, { type: "heal" })] };
+    expect(headingsOf(story.script, number - 1, acted, chapter.to).heading).toEqual(
+      offer?.heading ?? story.script.title,
+    );
+    const claims = offer?.headingSays ?? story.script.titleSays;
+    expect(claims.flatMap((claim) => unrecordedIn(temporalOf(claim).predicate, film))).toEqual([]);
   });
 
   it("has each scene in both languages, with every figure filled in", () => {

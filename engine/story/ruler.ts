@@ -103,6 +103,11 @@ export function watchedAt(ruler: Ruler, at: Micros): number {
   return starts + part(at - from, to - from) * lasts;
 }
 
+/** The playhead position of a scene's still frame. The extra half microsecond keeps rounding from showing an earlier one. */
+export function stillOf(ruler: Ruler, { soAt }: Pick<Shown, "soAt">): number {
+  return watchedAt(ruler, soAt + 0.5);
+}
+
 /** From 0 to 1. */
 export function part(some: number, of: number): number {
   return some <= 0 ? 0 : Math.min(1, some / of);

@@ -37,7 +37,9 @@ export interface Script {
   readonly part: "lock" | "raft" | "etcd" | "today";
   /** A line break stands where one reads best. */
   readonly title: InBoth;
-  /** What an expert would search for. */
+  /** The outcome that the title states, as claims about the whole run. Empty if the title states none. */
+  readonly titleSays: readonly Claim[];
+  /** What an expert would search for. It replaces a title or heading whose outcome the user has prevented. */
   readonly term: InBoth;
   /** Its best moment, in seconds: the first picture. */
   readonly poster: number;
@@ -68,18 +70,26 @@ export interface Scene {
   readonly note?: InBoth;
   /** What its texts state about the run. The scene is shown only if every claim holds while it lasts. */
   readonly says: readonly Claim[];
-  /** The frame for a user who steps from scene to scene. Default: when the last `eventually` claim comes true. */
+  /** The frame at which the story page, a talk and an embed all stop in this scene. */
   readonly still?: Moment;
   readonly show: "lock" | "servers";
   /** What decides in it, and is slowed. The rest takes as long as its words take to read. */
   readonly pace?: readonly Slowed[];
   /** The reader is asked for it: it begins a chapter, which goes up to the next such scene. */
-  readonly offer?: { readonly label: InBoth; readonly term: InBoth; readonly heading: InBoth };
+  readonly offer?: Offer;
   /** Of the first scene of a chapter: the future that it tells. */
   readonly future?: string;
   /** Of the last: it goes on at least until this second. Of a turn: the run waits until then, and stands. */
   readonly until?: number;
   readonly turn?: Turn;
+}
+
+export interface Offer {
+  readonly label: InBoth;
+  readonly term: InBoth;
+  readonly heading: InBoth;
+  /** The outcome that the heading states. See `Script.titleSays`. */
+  readonly headingSays: readonly Claim[];
 }
 
 export interface Slowed {

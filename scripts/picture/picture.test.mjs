@@ -7,6 +7,7 @@ import { CHINESE } from "../../app/list/words.tsx";
 import { encodeLink } from "../../app/player/link.ts";
 import { storyNamed } from "../../app/player/stories.ts";
 import { present, SECOND } from "../../engine/index.ts";
+import { N1 } from "../../engine/scenario/stories/story.ts";
 import { SYSTEMS_KIT } from "../../engine/scenario/systems.ts";
 import { outcomeOf } from "../../engine/story/outcome/run.ts";
 import { momentOf } from "../../engine/story/shoot.ts";
@@ -19,6 +20,20 @@ const LOOKS = /** @type {const} */ ({ lang: "en", theme: "dark" });
 const story = (/** @type {string} */ id) => present(storyNamed(id), id);
 
 describe("the command", () => {
+  it("names a link after its story only if the run is unchanged", async () => {
+    const split = story("split-vote");
+    const titleOf = async (/** @type {Parameters<typeof momentOf>[2]} */ own) => {
+      const link = await encodeLink({ ...momentOf(SYSTEMS_KIT, split, own, SECOND / 5), view: { story: split.id } });
+      return (await find({ ...LOOKS, source: link.ok ? `#${link.value}` : "", still: true })).scenery.title;
+    };
+    expect(await titleOf([])).toEqual(split.script?.title);
+    expect(await titleOf([{ at: 1, command: { type: "crash", process: N1 } }])).not.toEqual(split.script?.title);
+  });
+
+  it("draws a scene at its still frame", async () => {
+    expect((await find({ ...LOOKS, source: "split-vote", to: "scene:3", still: true })).span.to).toBe(163_500);
+  });
+
   it("draws a link's moment, in the theme's own colours, whatever signs its words have", async () => {
     const link = await encodeLink(momentOf(SYSTEMS_KIT, story("crash-the-leader"), [], SECOND));
     const { scenery, span } = await find({ ...LOOKS, source: link.ok ? `#${link.value}` : "", still: true });

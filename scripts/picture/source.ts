@@ -7,7 +7,7 @@ import { plainScenery, type Scenery, sceneryOf } from "../../app/picture/scenery
 import { isLink } from "../../app/player/fragment.ts";
 import { decodeLink } from "../../app/player/link.ts";
 import { decodeFile } from "../../app/player/run-file.ts";
-import { storyNamed } from "../../app/player/stories.ts";
+import { isAsWritten, storyNamed } from "../../app/player/stories.ts";
 import { FILE_LIMITS, type Micros, present, type RecordedStory, replaysExactly, SECOND } from "../../engine/index.ts";
 import { retell } from "../../engine/scenario/retell.ts";
 import { SYSTEMS_KIT } from "../../engine/scenario/systems.ts";
@@ -38,6 +38,8 @@ interface Found {
 /** Instants are the run's own. */
 interface Plain extends RecordedStory {
   readonly story: Story | undefined;
+  /** The run differs from the story, so the story's title may be false of it. */
+  readonly isEdited?: boolean;
   readonly endsAt: Micros;
 }
 
@@ -57,8 +59,9 @@ function ofScript(story: ScriptedStory, asked: Asked): Found {
   const { film, chapter } = solved(SYSTEMS_KIT, story, chapterOf(script, named)[0] ?? 0);
   const marks = new Map<string, Span>();
   if (chapter.first === 0) marks.set("poster", instant(Math.min(chapter.to, script.poster * SECOND)));
-  for (const { index, from, to } of chapter.scenes)
-    if (index !== null) marks.set(`scene:${index + 1}`, { from, to: Math.max(from, to - 1) });
+  for (const { index, from, to, soAt, hasStill } of chapter.scenes)
+    if (index !== null)
+      marks.set(`scene:${index + 1}`, { from, to: asked.still && hasStill ? soAt : Math.max(from, to - 1) });
   const to = asked.to ?? (asked.still ? "poster" : undefined);
   return { scenery: sceneryOf(script, film, chapter), span: spanOf({ ...asked, to }, chapter, marks) };
 }
@@ -67,7 +70,8 @@ async function ofRun(run: Plain, asked: Asked): Promise<Found> {
   const { spec, story, endsAt } = run;
   const origin = Math.min(endsAt, story?.startsAt ?? 0);
   const span = spanOf(asked, { from: 0, to: endsAt - origin }, new Map());
-  const title = story?.script?.title ?? (await runTitle(spec, story?.id, asked.lang));
+  const named = run.isEdited === true ? undefined : story;
+  const title = named?.script?.title ?? (await runTitle(spec, named?.id, asked.lang));
   return { scenery: plainScenery(title, filmOf(SYSTEMS_KIT, run, { ...span, origin }), span, asked.seconds), span };
 }
 
@@ -86,12 +90,9 @@ async function read(source: string): Promise<Plain> {
     : retell(SYSTEMS_KIT, { ...run.value, eventsMax: FILE_LIMITS.events });
   if (told !== run.value)
     process.stderr.write("It is from another release and told by today's rules, so it may end otherwise.\n");
-  return {
-    spec,
-    commands: present(told, "a run within the limits").commands,
-    endsAt: at,
-    story: storyNamed(view.story),
-  };
+  const { commands } = present(told, "a run within the limits");
+  const story = storyNamed(view.story);
+  return { spec, commands, endsAt: at, story, isEdited: story !== undefined && !isAsWritten(story, spec, commands) };
 }
 
 const instant = (at: Micros): Span => ({ from: at, to: at });

@@ -37,8 +37,8 @@ export class ToldShow implements Show {
   }
 
   about() {
-    const { story, steps, marks } = this.#guide;
-    return { title: oneLine(useWords.getState().of(story.script.title)), steps, marks, endsAt: story.endsAt };
+    const { story, state, steps, marks } = this.#guide;
+    return { title: oneLine(useWords.getState().of(state.chapter.title)), steps, marks, endsAt: story.endsAt };
   }
 
   sight(): Sight {

@@ -5,6 +5,7 @@ import type { Fact } from "../../facts.ts";
 import type { ScriptedStory } from "../../story.ts";
 import { LEADER_STOPPED, LEADERLESS, LED, QUORUM } from "../facts.ts";
 import { ETCD, etcdctl } from "./parts.ts";
+import { all } from "../../facts.ts";
 
 /** The id that this run gives it. */
 const LEASE = "3498000100000001";
@@ -22,6 +23,7 @@ export const LEASE_AND_LEADER: ScriptedStory = {
   script: {
     part: "etcd",
     title: ["Leader dead,\nlease alive.", "领导者没了，\n租约还在。"],
+    titleSays: [all(LEADER_STOPPED, { is: "key", key: "worker", value: "up" })],
     term: ["leases", "租约与领导者切换"],
     poster: 6,
     speed: 0.5,

@@ -15,6 +15,7 @@ export const ONE_PUT: ScriptedStory = {
   script: {
     part: "etcd",
     title: ["One put,\nthree disks.", "一次 put，\n三块磁盘。"],
+    titleSays: [{ is: "reached", stage: "durable", count: 3 }],
     term: ["request path", "一个请求的完整路径"],
     poster: 0.065,
     speed: 0.005,

@@ -25,6 +25,7 @@ export const REVISIONS: ScriptedStory = {
   script: {
     part: "etcd",
     title: ["What was it\nyesterday?", "昨天它是多少？"],
+    titleSays: [],
     term: ["revisions, transactions", "revision、事务与压缩"],
     poster: 2.4,
     speed: 0.06,

@@ -24,6 +24,7 @@ export const WATCH: ScriptedStory = {
   script: {
     part: "etcd",
     title: ["Told late,\ntold everything.", "通知会迟到，\n但不会漏。"],
+    titleSays: [{ is: "watched", revisions: [3, 5, 6] }],
     term: ["prefix, watch", "前缀、监听与配置订阅"],
     poster: 1.4,
     speed: 0.04,

@@ -33,6 +33,7 @@ export const FAILURE_DETECTION: ScriptedStory = {
   script: {
     part: "etcd",
     title: ["Alive, and\ndeclared dead", "明明活着，\n却被判了死亡"],
+    titleSays: [all(runs(A), expired(A))],
     term: ["monitoring, heartbeats", "存活监控、心跳"],
     poster: 11,
     speed: 1,
@@ -100,6 +101,7 @@ export const FAILURE_DETECTION: ScriptedStory = {
           label: ["Renew more often", "续约勤一些"],
           term: ["Four heartbeats to a lease", "每个租约期四次心跳"],
           heading: ["Leave room for\na lost heartbeat.", "给丢失的心跳\n留出余地"],
+          headingSays: [],
         },
         future: "often",
         when: LOST,

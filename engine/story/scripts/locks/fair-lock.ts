@@ -23,6 +23,7 @@ export const FAIR_LOCK: ScriptedStory = {
   script: {
     part: "lock",
     title: ["Wait for the one\nbefore you", "只等前面那一个"],
+    titleSays: [],
     term: ["fair lock, by revision", "公平锁、revision"],
     poster: 2,
     speed: 1,

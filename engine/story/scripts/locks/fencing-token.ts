@@ -27,6 +27,7 @@ export const FENCING_TOKEN: ScriptedStory = {
   script: {
     part: "lock",
     title: ["The write that\ncame too late", "迟到的写入"],
+    titleSays: [all(down(A), wrote(A), { is: "lost-update" })],
     term: ["fencing token", "fencing token"],
     poster: 8,
     speed: 1,
@@ -77,6 +78,7 @@ export const FENCING_TOKEN: ScriptedStory = {
           label: ["Let the file check", "让文件来把关"],
           term: ["The same run, with a fencing token", "同一次运行，加上 fencing token"],
           heading: ["The last word\nis the file’s.", "最后一关，\n由文件来把。"],
+          headingSays: [{ is: "refused", who: A }, NO_LOST_UPDATE],
         },
         future: "fence",
         when: believes(A),

@@ -24,6 +24,7 @@ export const JOB_ELECTION: ScriptedStory = {
   script: {
     part: "etcd",
     title: ["One job,\ntwo bosses", "一个任务，\n两个主"],
+    titleSays: [OVERLAP],
     term: ["electing a leader for a job", "应用选主"],
     poster: 2,
     speed: 1,
@@ -90,6 +91,7 @@ export const JOB_ELECTION: ScriptedStory = {
           label: ["Let A step down in time", "让 A 及时退位"],
           term: ["A deadline of its own", "自己记一个截止时间"],
           heading: ["No answer?\nStep down.", "没有答复，\n就主动退位"],
+          headingSays: [],
         },
         future: "deadline",
         when: CUT_OFF,

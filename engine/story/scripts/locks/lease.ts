@@ -4,7 +4,7 @@ import { A, at, B, labOf, LONG, who } from "../../../labs/stories/parts.ts";
 import { always, never } from "../../claims.ts";
 import { all, type Fact } from "../../facts.ts";
 import type { ScriptedStory } from "../../story.ts";
-import { frozen, runs } from "../facts.ts";
+import { down, frozen, runs } from "../facts.ts";
 import { believes, called, expired, holds, labPlot, NEVER_TWO, onlyThinks, waits, wrote } from "./parts.ts";
 
 const lab = (ttl: number, beatEvery: number) =>
@@ -24,6 +24,7 @@ export const LEASE: ScriptedStory = {
   script: {
     part: "lock",
     title: ["Dead, and\nstill the owner", "已经宕机，\n却还占着锁"],
+    titleSays: [all(down(A), holds(A))],
     term: ["lease, TTL", "租约、TTL"],
     poster: 11,
     speed: 1,
@@ -91,6 +92,7 @@ export const LEASE: ScriptedStory = {
           label: ["Why not a short lease?", "租约短一点不行吗？"],
           term: ["2 seconds instead of 10", "把 10 秒改成 2 秒"],
           heading: ["Alive, and\nno longer the owner", "明明活着，\n锁却没了"],
+          headingSays: [all(runs(A), expired(A))],
         },
         future: "short",
         when: believes(A),

@@ -28,6 +28,7 @@ export const REDIS_LOCK: ScriptedStory = {
   script: {
     part: "lock",
     title: ["The server\nthat forgot", "健忘的服务器"],
+    titleSays: [all({ is: "primary", who: N2 }, onlyThinks(A))],
     term: ["Redis, SET NX, Redlock", "Redis、SET NX、Redlock"],
     poster: 2,
     speed: 1,
@@ -100,6 +101,7 @@ export const REDIS_LOCK: ScriptedStory = {
           label: ["Would five servers help?", "五台服务器行不行？"],
           term: ["Redlock", "Redlock"],
           heading: ["Five servers.\nOne forgets.", "五台服务器，\n一台忘了"],
+          headingSays: [all(runs(N3), { is: "kept", who: A, on: [N1, N2] }, onlyThinks(A))],
         },
         future: "redlock",
         when: called(A, "SET"),

@@ -26,6 +26,7 @@ export const SERVICE_DISCOVERY: ScriptedStory = {
   script: {
     part: "etcd",
     title: ["The shop that\nnobody finds", "没人找得到的服务"],
+    titleSays: [all(runs(A), onlyThinks(A), sees(C, B))],
     term: ["service discovery", "服务发现"],
     poster: 12,
     speed: 1,
@@ -90,6 +91,7 @@ export const SERVICE_DISCOVERY: ScriptedStory = {
           label: ["Let A read the answer", "让 A 查看答复"],
           term: ["Register again", "重新注册"],
           heading: ["Lost your lease?\nRegister again.", "租约没了，\n就重新注册"],
+          headingSays: [],
         },
         future: "mended",
         when: expired(A),

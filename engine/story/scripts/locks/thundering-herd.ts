@@ -34,6 +34,7 @@ export const THUNDERING_HERD: ScriptedStory = {
   script: {
     part: "lock",
     title: ["All wake up.\nOne may go.", "叫醒一群，\n只放行一个"],
+    titleSays: [all({ is: "woken", count: 49 }, believes(B))],
     term: ["ZooKeeper, herd effect", "ZooKeeper、惊群效应"],
     poster: 1.76,
     speed: 0.25,
@@ -101,6 +102,7 @@ export const THUNDERING_HERD: ScriptedStory = {
           label: ["Watch only the one before", "只监听前一个"],
           term: ["ZooKeeper’s own recipe", "ZooKeeper 官方的做法"],
           heading: ["One leaves.\nOne wakes up.", "走一个，\n醒一个"],
+          headingSays: [all({ is: "woken", count: 1 }, believes(B))],
         },
         future: "neighbour",
         when: believes(A),

@@ -21,6 +21,7 @@ export const TRANSACTION_LOCK: ScriptedStory = {
   script: {
     part: "lock",
     title: ["No queue:\nwhoever is quickest", "不排队，\n谁快归谁"],
+    titleSays: [],
     term: ["lock by transaction", "事务锁"],
     poster: 5,
     speed: 1,

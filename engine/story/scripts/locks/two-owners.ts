@@ -5,7 +5,7 @@ import { always, never } from "../../claims.ts";
 import { all, type Fact } from "../../facts.ts";
 import type { ScriptedStory } from "../../story.ts";
 import { frozen, LEADER_STOPPED, LED } from "../facts.ts";
-import { believes, holds, NO_LOST_UPDATE, OVERLAP, wrote } from "./parts.ts";
+import { believes, expired, holds, NO_LOST_UPDATE, OVERLAP, wrote } from "./parts.ts";
 
 const A_DOUBTS: Fact = { is: "not", fact: { is: "believes", who: A } };
 
@@ -14,6 +14,7 @@ export const TWO_OWNERS: ScriptedStory = {
   script: {
     part: "lock",
     title: ["Two programs.\nOne lock.\nBoth think\nthey have it.", "两个程序，一把锁，\n都认为锁在自己手里。"],
+    titleSays: [OVERLAP],
     term: ["lease, fencing token", "租约、fencing token"],
     poster: 17.3,
     speed: 1,
@@ -82,6 +83,7 @@ export const TWO_OWNERS: ScriptedStory = {
           label: ["Make the file refuse A", "让文件拒绝过期的写入"],
           term: ["Add a fence: a fencing token", "加上 fencing token"],
           heading: ["No lock can stop\u00a0A.\nThe\u00a0file\u00a0can.", "锁拦不住 A，\n文件可以。"],
+          headingSays: [{ is: "refused", who: A }, NO_LOST_UPDATE],
         },
         future: "fence",
         when: { is: "believes", who: B },
@@ -119,6 +121,7 @@ export const TWO_OWNERS: ScriptedStory = {
           label: ["Who decided that B was next?", "是谁决定轮到 B 的？"],
           term: ["Three servers and Raft", "三台服务器与 Raft"],
           heading: ["Who decided that\nB was next?", "是谁决定\n轮到 B 的？"],
+          headingSays: [expired(A), holds(B)],
         },
         when: { is: "listed", who: B, what: "joins", count: 1 },
         title: ["Three servers keep one list.", "三台服务器维护同一份日志。"],

@@ -18,6 +18,7 @@ export const VERSION_COLUMN: ScriptedStory = {
   script: {
     part: "lock",
     title: ["No lock at all", "根本不用锁"],
+    titleSays: [],
     term: ["version column, optimistic locking", "版本号、乐观锁"],
     poster: 3,
     speed: 1,

@@ -14,6 +14,7 @@ export const CRASH_THE_LEADER: ScriptedStory = {
   script: {
     part: "raft",
     title: ["What if the leader dies?", "领导者宕机了会怎样？"],
+    titleSays: [],
     term: ["leader election", "Raft 领导者选举"],
     poster: 0.32,
     speed: 0.05,

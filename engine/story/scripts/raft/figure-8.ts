@@ -11,6 +11,7 @@ export const FIGURE_8: ScriptedStory = {
   script: {
     part: "raft",
     title: ["A majority had it.\nIt was not safe.", "多数派已经存下，\n却并不安全。"],
+    titleSays: [all({ is: "applied", who: N3, entry: "x" }, { is: "applied", who: N2, entry: "y" })],
     term: ["Figure 8 of the Raft paper", "Raft 论文图 8"],
     poster: 1.28,
     speed: 0.05,
@@ -106,6 +107,7 @@ export const FIGURE_8: ScriptedStory = {
           label: ["Again, with the rule kept", "打开规则，再来一次"],
           term: ["§5.4.2 of the Raft paper", "Raft 论文 §5.4.2"],
           heading: ["Count only entries\nof your own term.", "只对本任期的条目\n数副本。"],
+          headingSays: [],
         },
         future: "kept",
         when: { is: "leads", who: N1, term: 4 },

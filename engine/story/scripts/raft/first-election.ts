@@ -15,6 +15,7 @@ export const FIRST_ELECTION: ScriptedStory = {
   script: {
     part: "raft",
     title: ["Nobody leads yet.", "还没有领导者。"],
+    titleSays: [],
     term: ["roles, first election", "Raft 的三种角色与第一次选举"],
     poster: 0.14,
     speed: 0.02,

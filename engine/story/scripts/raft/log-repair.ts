@@ -31,6 +31,10 @@ export const LOG_REPAIR: ScriptedStory = {
   script: {
     part: "raft",
     title: ["A page torn out.", "撕掉的一页。"],
+    titleSays: [
+      copies("b", 1),
+      all({ is: "call", does: "write", value: "b", outcome: "unknown" }, { is: "same-logs" }, copies("b", 0)),
+    ],
     term: ["log repair, snapshots", "日志修复与快照"],
     poster: 1.07,
     speed: 0.02,
@@ -112,6 +116,7 @@ export const LOG_REPAIR: ScriptedStory = {
           label: ["What if it missed too much?", "如果落后太多呢？"],
           term: ["Snapshots", "快照"],
           heading: ["Too far behind\nfor the log.", "落后太多，\n日志补不上了。"],
+          headingSays: [{ is: "sent", kind: "snapshot" }],
         },
         future: "far-behind",
         when: 0.26,

@@ -21,6 +21,7 @@ export const MINORITY: ScriptedStory = {
   script: {
     part: "raft",
     title: ["Two of five\ndecide nothing.", "五台中的两台，\n什么也定不了。"],
+    titleSays: [all({ is: "reaches", who: N5, count: 2 }, copies("b", 2)), never(confirmed("b"))],
     term: ["majority, partition", "多数派、提交与网络分区"],
     poster: 0.76,
     speed: 0.03,

@@ -13,6 +13,7 @@ export const PRE_VOTE: ScriptedStory = {
   script: {
     part: "raft",
     title: ["The one\nthat came back.", "回来捣乱的那一台。"],
+    titleSays: [isolated(N3), all(CONNECTED, { is: "follows", who: N1, term: 7 })],
     term: ["PreVote", "预投票（PreVote）"],
     poster: 1.3,
     speed: 0.05,
@@ -73,6 +74,7 @@ export const PRE_VOTE: ScriptedStory = {
           label: ["Again, with PreVote", "打开预投票，再来一次"],
           term: ["etcd’s default since 3.5", "etcd 从 3.5 起默认开启"],
           heading: ["Ask before\nyou disturb.", "先问一声，\n再发起选举。"],
+          headingSays: [],
         },
         future: "kept",
         when: 0.45,

@@ -4,7 +4,7 @@ import { caseNamed, stepsOf } from "../../cases.ts";
 import { always, never } from "../../claims.ts";
 import { all } from "../../facts.ts";
 import type { ScriptedStory } from "../../story.ts";
-import { LEADERLESS } from "../facts.ts";
+import { LEADERLESS, LED } from "../facts.ts";
 
 export const SPLIT_VOTE: ScriptedStory = {
   ...caseNamed("all-at-once"),
@@ -15,6 +15,7 @@ export const SPLIT_VOTE: ScriptedStory = {
   script: {
     part: "raft",
     title: ["All ask for votes.\nNobody wins.", "都在拉票，\n谁也赢不了。"],
+    titleSays: [{ is: "roles", role: "candidate", count: 5 }, always(LEADERLESS)],
     term: ["split vote", "选票瓜分（split vote）"],
     poster: 0.154,
     speed: 0.03,
@@ -81,6 +82,7 @@ export const SPLIT_VOTE: ScriptedStory = {
           label: ["Again, with random timers", "换成随机计时器，再来一次"],
           term: ["§5.2 of the Raft paper", "Raft 论文 §5.2"],
           heading: ["Chance breaks the tie.", "随机性打破僵局。"],
+          headingSays: [LED],
         },
         future: "kept",
         when: 0,

@@ -4,7 +4,7 @@ import { stepsOf } from "../../cases.ts";
 import { always, never } from "../../claims.ts";
 import { all } from "../../facts.ts";
 import type { ScriptedStory } from "../../story.ts";
-import { isolated, leads } from "../facts.ts";
+import { confirmed, isolated, leads } from "../facts.ts";
 
 const DEEDS = [write(300, "old", N1), split(400, [N1], [N2, N3]), write(800, "new", N2), read(900, N1)];
 
@@ -18,6 +18,7 @@ export const STALE_READ: ScriptedStory = {
   script: {
     part: "raft",
     title: ["An answer\nfrom the past.", "来自过去的回答。"],
+    titleSays: [all({ is: "call", does: "read", value: "old", outcome: "done" }, confirmed("new"))],
     term: ["stale read, ReadIndex", "过期读与 ReadIndex"],
     poster: 0.97,
     speed: 0.03,
@@ -86,6 +87,7 @@ export const STALE_READ: ScriptedStory = {
           label: ["Again, with the rule kept", "打开规则，再来一次"],
           term: ["ReadIndex: etcd’s default read", "ReadIndex：etcd 默认的读法"],
           heading: ["A read needs\na majority too.", "读，也需要多数派。"],
+          headingSays: [],
         },
         future: "kept",
         when: { is: "call", does: "read", outcome: "pending" },

@@ -18,6 +18,7 @@ export const VOTE_REFUSED: ScriptedStory = {
   script: {
     part: "raft",
     title: ["“Not you.”", "“不能选你。”"],
+    titleSays: [{ is: "refuses-vote", who: N2, rule: "log-up-to-date" }],
     term: ["a vote refused", "什么时候拒绝投票"],
     poster: 0.595,
     speed: 0.02,
@@ -96,6 +97,10 @@ export const VOTE_REFUSED: ScriptedStory = {
           label: ["What if n2 said yes?", "如果 n2 同意了呢？"],
           term: ["Without §5.4.1 of the Raft paper", "去掉 Raft 论文 §5.4.1 的规则"],
           heading: ["A confirmed write\nis lost.", "已确认的写入\n丢了。"],
+          headingSays: [
+            all(leads(N3), confirmed("x"), { is: "copies", entry: "", count: 1, term: 2, index: 2 }),
+            never(copies("x", 3)),
+          ],
         },
         future: "unchecked",
         when: { is: "asks", who: N3 },

@@ -22,6 +22,7 @@ export const POSTGRES_LOCK_TABLE: ScriptedStory = {
   script: {
     part: "today",
     title: ["Committed,\nand gone.", "提交了，\n却没了"],
+    titleSays: [all({ is: "primary", who: N2 }, onlyThinks(A))],
     term: ["Lock table, PostgreSQL failover", "锁表、PostgreSQL 主从切换"],
     poster: 1.5,
     speed: 1,
@@ -69,6 +70,7 @@ export const POSTGRES_LOCK_TABLE: ScriptedStory = {
           label: ["Make the commit wait", "让提交等一等"],
           term: ["Synchronous replication", "同步复制"],
           heading: ["Two disks,\nthen an answer.", "两处落盘，\n才给答复"],
+          headingSays: [all(believes(A), { is: "kept", who: A, on: [N1, N2, N3] })],
         },
         future: "synchronous",
         when: 0.6,

@@ -3,7 +3,7 @@ import { A, B, seconds, who } from "../../../labs/stories/parts.ts";
 import { crash, sqlLab } from "../../../labs/stories/postgres.ts";
 import type { ProcessId } from "../../../sim/command.ts";
 import { always, never } from "../../claims.ts";
-import { all, type Fact } from "../../facts.ts";
+import { all, type Fact, not } from "../../facts.ts";
 import type { ScriptedStory } from "../../story.ts";
 import { believes, done, expired, holds, labPlot, NEVER_TWO, waits } from "../locks/parts.ts";
 
@@ -21,6 +21,7 @@ export const POSTGRES_POOL: ScriptedStory = {
   script: {
     part: "today",
     title: ["The pool lends out\nyour lock.", "连接池\n把锁借了出去"],
+    titleSays: [{ is: "session", client: null, takenBy: [A, B] }],
     term: ["pg_advisory_lock, PgBouncer", "pg_advisory_lock、PgBouncer"],
     poster: 6,
     speed: 1,
@@ -75,6 +76,7 @@ export const POSTGRES_POOL: ScriptedStory = {
           label: ["Lock inside a transaction", "在事务里加锁"],
           term: ["pg_advisory_xact_lock", "pg_advisory_xact_lock"],
           heading: ["One transaction,\none session.", "一个事务，\n一个会话"],
+          headingSays: [],
         },
         future: "xact",
         when: believes(A),
@@ -99,6 +101,7 @@ export const POSTGRES_POOL: ScriptedStory = {
           label: ["And a pool like my application’s?", "应用自带的那种连接池呢？"],
           term: ["A leaked lock", "锁泄漏"],
           heading: ["The lock outlives\nits owner.", "主人走了，\n锁还在"],
+          headingSays: [all(holds(A), session(null, A), not(believes(A)))],
         },
         future: "no-reset",
         when: believes(A),

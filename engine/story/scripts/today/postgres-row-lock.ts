@@ -23,6 +23,7 @@ export const POSTGRES_ROW_LOCK: ScriptedStory = {
   script: {
     part: "today",
     title: ["Idle\nin transaction.", "事务开着，\n人却不动"],
+    titleSays: [],
     term: ["SELECT … FOR UPDATE", "SELECT … FOR UPDATE"],
     poster: 8,
     speed: 1,
@@ -70,6 +71,7 @@ export const POSTGRES_ROW_LOCK: ScriptedStory = {
           label: ["Let the server end it", "让服务器来结束它"],
           term: ["A timeout for idle transactions", "事务空闲超时"],
           heading: ["Now it is\na lease.", "这就成了\n一份租约"],
+          headingSays: [],
         },
         future: "timeout",
         when: FROZEN,
@@ -97,6 +99,7 @@ export const POSTGRES_ROW_LOCK: ScriptedStory = {
           label: ["Protect the file too", "把文件也保护起来"],
           term: ["Fencing token", "fencing token"],
           heading: ["Draw a number\nfirst.", "先取一个号"],
+          headingSays: [],
         },
         future: "fenced",
         when: believes(A),

@@ -21,6 +21,7 @@ export const POSTGRES_VERSION: ScriptedStory = {
   script: {
     part: "today",
     title: ["One plus one\nis one.", "一加一\n等于一"],
+    titleSays: [all(done(A), done(B), { is: "row", value: "1" })],
     term: ["Lost update, optimistic locking in SQL", "丢失更新、SQL 乐观锁"],
     poster: 4,
     speed: 1,
@@ -56,6 +57,7 @@ export const POSTGRES_VERSION: ScriptedStory = {
           label: ["Check the version", "检查版本"],
           term: ["WHERE version = …", "WHERE version = …"],
           heading: ["UPDATE 0.", "UPDATE 0"],
+          headingSays: [all(called(B, "SELECT", 2), { is: "row", value: "1" })],
         },
         future: "checked",
         when: counter(1),
@@ -80,6 +82,7 @@ export const POSTGRES_VERSION: ScriptedStory = {
           label: ["Lose the answer to COMMIT", "丢掉 COMMIT 的回应"],
           term: ["Idempotency key", "幂等键"],
           heading: ["Did it\nhappen?", "到底\n生效了没有？"],
+          headingSays: [],
         },
         future: "lost",
         when: counter(1),

@@ -6,7 +6,18 @@ import { always, never } from "../../claims.ts";
 import { all, not } from "../../facts.ts";
 import { plotOf, type ScriptedStory } from "../../story.ts";
 import { down, runs } from "../facts.ts";
-import { atStep, believes, called, cut, holds, labPlot, NEVER_TWO, onlyThinks, waits } from "../locks/parts.ts";
+import {
+  atStep,
+  believes,
+  called,
+  cut,
+  holds,
+  labPlot,
+  NEVER_TWO,
+  onlyThinks,
+  OVERLAP,
+  waits,
+} from "../locks/parts.ts";
 
 const ONE_ADDRESS = redissonLab(
   "watchdog",
@@ -27,6 +38,7 @@ export const REDISSON_REPLICA: ScriptedStory = {
   script: {
     part: "today",
     title: ["Did the replica\nget it?", "副本收到了吗？"],
+    titleSays: [],
     term: ["Redisson, failover, WAIT", "Redisson、主从切换、WAIT"],
     poster: 1.5,
     speed: 1,
@@ -68,6 +80,7 @@ export const REDISSON_REPLICA: ScriptedStory = {
           label: ["Let Redisson check the replica", "让 Redisson 检查副本"],
           term: ["checkLockSyncedSlaves", "checkLockSyncedSlaves"],
           heading: ["No copy,\nno lock.", "没同步，\n就不算加锁"],
+          headingSays: [],
         },
         future: "checked",
         when: called(A, "WAIT"),
@@ -92,6 +105,7 @@ export const REDISSON_REPLICA: ScriptedStory = {
           label: ["Is it safe now?", "这样就安全了吗？"],
           term: ["No replica connected", "没有副本在线"],
           heading: ["Rarer.\nNot impossible.", "更少见，\n但仍会发生"],
+          headingSays: [OVERLAP],
         },
         future: "alone",
         when: believes(A),

@@ -25,6 +25,7 @@ export const REDISSON_WATCHDOG: ScriptedStory = {
   script: {
     part: "today",
     title: ["The watchdog\nthat slept", "睡着的看门狗"],
+    titleSays: [all(expired(A), believes(A))],
     term: ["Redisson, watchdog, leaseTime", "Redisson、看门狗、leaseTime"],
     poster: 11,
     speed: 1,
@@ -101,6 +102,7 @@ export const REDISSON_WATCHDOG: ScriptedStory = {
           label: ["And with a lease time?", "传了 leaseTime 呢？"],
           term: ["lock(10, SECONDS)", "lock(10, SECONDS)"],
           heading: ["One argument,\nno watchdog.", "多传一个参数，\n看门狗就没了"],
+          headingSays: [],
         },
         future: "leaseTime",
         when: believes(A),
@@ -128,6 +130,7 @@ export const REDISSON_WATCHDOG: ScriptedStory = {
           label: ["What protects the file?", "怎样保护文件？"],
           term: ["RFencedLock", "RFencedLock"],
           heading: ["Take the lock\nwith a number.", "换一把\n带编号的锁"],
+          headingSays: [],
         },
         future: "fenced",
         when: believes(B),
