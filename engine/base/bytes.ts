@@ -1,5 +1,6 @@
 /** Bytes in and out: little-endian integers, lengths before strings, CRC-32C. */
 import { assert } from "./assert.ts";
+import { type ByteSequence, type Chunk, copyText, isSpliced, type Splice, SPLICE_MIN } from "./spliced-bytes.ts";
 
 export function sameBytes(a: Uint8Array, b: Uint8Array): boolean {
   if (a.length !== b.length) return false;
@@ -17,11 +18,6 @@ export function copyInto(to: Uint8Array, at: number, from: Uint8Array): void {
   else for (let i = 0; i < length; i += 1) to[at + i] = from[i] as number;
 }
 
-/** Puts a string that has one character a byte into `to`, at a place that has room for it. */
-function copyText(to: Uint8Array, at: number, text: string): void {
-  for (let i = 0; i < text.length; i += 1) to[at + i] = text.charCodeAt(i);
-}
-
 /** What a view costs, in bytes that are copied one by one. */
 const VIEW_COSTS = 24;
 
@@ -34,13 +30,49 @@ export class ByteWriter {
   #length = 0;
   /** Views of the first so many bytes, made once for each length: a view costs more than the bytes that most hold. */
   #views: (Uint8Array | undefined)[] = [];
+  /** Null if the writer copies everything. */
+  #splices: Splice[] | null;
 
-  constructor(capacity = 256) {
+  /** @param splicing keeps large byte fields by reference; read the result with `takeSequence` */
+  constructor(capacity = 256, { splicing = false } = {}) {
     this.#bytes = new Uint8Array(capacity);
+    this.#splices = splicing ? [] : null;
   }
 
+  /** The current position. Positions do not count spliced chunks. */
   get length(): number {
     return this.#length;
+  }
+
+  /** The number of bytes written since a position, including spliced chunks. */
+  lengthFrom(from: number): number {
+    let length = this.#length - from;
+    const splices = this.#splices;
+    if (splices === null) return length;
+    for (let i = this.#firstSpliceAfter(from); i < splices.length; i += 1)
+      length += (splices[i] as Splice).chunk.length;
+    return length;
+  }
+
+  /** A chunk follows its length prefix, so a chunk exactly at `position` belongs to the field before it. */
+  #firstSpliceAfter(position: number): number {
+    const splices = this.#splices as Splice[];
+    let first = splices.length;
+    while (first > 0 && (splices[first - 1] as Splice).at > position) first -= 1;
+    return first;
+  }
+
+  /** Moves everything written since a position forward by `count` bytes. */
+  protected insertGap(from: number, count: number): void {
+    this.#room(count);
+    this.#bytes.copyWithin(from + count, from, this.#length);
+    this.#length += count;
+    const splices = this.#splices;
+    if (splices === null) return;
+    for (let i = this.#firstSpliceAfter(from); i < splices.length; i += 1) {
+      const { at, chunk } = splices[i] as Splice;
+      splices[i] = { at: at + count, chunk };
+    }
   }
 
   /** What is written, with room behind it. */
@@ -73,7 +105,22 @@ export class ByteWriter {
 
   bytes(value: Uint8Array): void {
     this.varint(value.length);
-    this.raw(value);
+    if (!this.#trySplice(value)) this.raw(value);
+  }
+
+  /** Like `bytes`, for what a splicing writer has produced. */
+  sequence(value: ByteSequence): void {
+    if (!isSpliced(value)) return this.bytes(value);
+    assert(this.#splices !== null, "only a splicing writer takes spliced bytes");
+    this.varint(value.length);
+    for (const { at, chunk } of value.splices) this.#splices.push({ at: this.#length + at, chunk });
+    this.raw(value.inline);
+  }
+
+  #trySplice(chunk: Chunk): boolean {
+    if (chunk.length < SPLICE_MIN || this.#splices === null) return false;
+    this.#splices.push({ at: this.#length, chunk });
+    return true;
   }
 
   raw(value: Uint8Array): void {
@@ -91,6 +138,7 @@ export class ByteWriter {
   byteString(value: string): void {
     const { length } = value;
     this.varint(length);
+    if (this.#trySplice(value)) return;
     this.#room(length);
     copyText(this.#bytes, this.#length, value);
     this.#length += length;
@@ -99,6 +147,7 @@ export class ByteWriter {
   /** Forgets what was written. */
   clear(): void {
     this.#length = 0;
+    if (this.#splices !== null && this.#splices.length > 0) this.#splices = [];
   }
 
   /** Overwrites four bytes that were written before. */
@@ -110,8 +159,26 @@ export class ByteWriter {
     bytes[at + 3] = (value >>> 24) & 255;
   }
 
-  crc(from: number): number {
-    return crc32c(this.#bytes, from, this.#length);
+  /** @param previous the checksum of the bytes that precede `from` */
+  crc(from: number, previous = 0): number {
+    const splices = this.#splices;
+    if (splices === null || splices.length === 0) return crc32c(this.#bytes, from, this.#length, previous);
+    let crc = previous;
+    let read = from;
+    for (const { at, chunk } of splices.slice(this.#firstSpliceAfter(from))) {
+      crc = crcOfChunk(chunk, crc32c(this.#bytes, read, at, crc));
+      read = at;
+    }
+    return crc32c(this.#bytes, read, this.#length, crc);
+  }
+
+  /** Like `takeView`, for a splicing writer. The chunks stay valid after the next write. */
+  takeSequence(): ByteSequence {
+    const splices = this.#splices;
+    if (splices === null || splices.length === 0) return this.takeView();
+    const length = this.lengthFrom(0);
+    this.#splices = [];
+    return { length, inline: this.takeView(), splices };
   }
 
   /** What was written, to be read before anything else is written; starts again. */
@@ -311,10 +378,22 @@ const CRC_TABLES: readonly [Int32Array, Int32Array, Int32Array, Int32Array] = ((
   return [...tables];
 })();
 
-/** CRC-32C (Castagnoli), the checksum that etcd's WAL uses, of bytes [from, to). */
-export function crc32c(bytes: Uint8Array, from = 0, to = bytes.length): number {
+function crcOfChunk(chunk: Chunk, previous: number): number {
+  if (typeof chunk !== "string") return crc32c(chunk, 0, chunk.length, previous);
+  const [table] = CRC_TABLES;
+  let c = ~previous;
+  for (let i = 0; i < chunk.length; i += 1) c = (table[(c ^ chunk.charCodeAt(i)) & 255] as number) ^ (c >>> 8);
+  return ~c >>> 0;
+}
+
+/**
+ * CRC-32C (Castagnoli), the checksum that etcd's WAL uses, of bytes [from, to).
+ *
+ * @param previous the checksum of the bytes that precede them
+ */
+export function crc32c(bytes: Uint8Array, from = 0, to = bytes.length, previous = 0): number {
   const [t0, t1, t2, t3] = CRC_TABLES;
-  let c = -1;
+  let c = ~previous;
   let i = from;
   for (; i + 4 <= to; i += 4) {
     c ^=

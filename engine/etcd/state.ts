@@ -295,6 +295,11 @@ export class EtcdState {
 
   snapshot(): Uint8Array {
     const out = new NestedWriter(4_096);
+    this.writeSnapshot(out);
+    return out.take();
+  }
+
+  writeSnapshot(out: NestedWriter): void {
     this.lessor.snapshot(out);
     this.mvcc.snapshot(out);
     this.auth.snapshot(out);
@@ -307,7 +312,6 @@ export class EtcdState {
     out.text(this.#guard);
     out.text(this.#clusterVersion);
     out.text(this.#downgrade ?? "");
-    return out.take();
   }
 
   restore(snapshot: Uint8Array): void {

@@ -10,6 +10,7 @@
  */
 import { present } from "../base/assert.ts";
 import { type Rng, rngFromState } from "../base/rng.ts";
+import { flatten } from "../base/spliced-bytes.ts";
 import type { Micros } from "../base/units.ts";
 import { decodeConfChange, leavesNoVoter, withoutSteps } from "../raft/conf-change.ts";
 import { NO_CONF } from "../raft/configuration.ts";
@@ -36,7 +37,14 @@ import { Reads } from "./reads.ts";
 import { passingOn, persistBegun } from "./record.ts";
 import type { Service, ServiceHost } from "./service.ts";
 import { brokenIn, NO_SETTINGS, takeSettings } from "./settings.ts";
-import { encodeSnapshot, hasWholeSnapshot, isSnapshotFile, readSnapshot, snapshotFileName } from "./snapshot-file.ts";
+import {
+  encodeSnapshot,
+  hasWholeSnapshot,
+  isSnapshotFile,
+  readSnapshot,
+  snapshotFileName,
+  type SnapshotToWrite,
+} from "./snapshot-file.ts";
 
 export interface ReplicaConfig {
   /** The voters of a cluster that starts anew. */
@@ -62,7 +70,7 @@ interface Write {
   readonly token: number;
   readonly persist: Pick<Persist, "then" | "written" | "snapshot">;
   /** A snapshot of our own service that this write makes durable, and how many entries before its end stay. */
-  readonly taken: { readonly snapshot: Snapshot; readonly keep: number } | null;
+  readonly taken: { readonly last: EntryId; readonly keep: number } | null;
   /** Messages that wait for it, because it makes a new term or vote durable; null when it does not. */
   readonly held: readonly Sendable[] | null;
 }
@@ -88,8 +96,8 @@ export class Replica implements Process {
   #now: Micros = 0;
   /** The last entry that the service has. */
   #applied: EntryId = ZERO;
-  /** The newest durable snapshot. */
-  #snapshot: Snapshot | null = null;
+  /** The last entry of the newest durable snapshot. Only the disk keeps its data. */
+  #snapshot: EntryId | null = null;
   #tokens = 0;
   /** The term and the vote of the last write that had any. */
   #pledge: Pick<HardState, "term" | "vote"> = { term: 0, vote: null };
@@ -247,9 +255,10 @@ export class Replica implements Process {
     this.#proposals.incarnation = incarnation;
     this.#settings = settings;
     const recovered = this.#wal.recover(files, (last) => hasWholeSnapshot(files, last));
-    this.#snapshot = readSnapshot(files, recovered.snapshot);
+    const stored = readSnapshot(files, recovered.snapshot);
+    this.#snapshot = stored?.last ?? null;
     this.#removeSnapshotsBut(recovered.snapshot, files);
-    if (this.#snapshot !== null) this.#service.restore(this.#snapshot.data);
+    if (stored !== null) this.#service.restore(stored.data);
     this.#applied = recovered.snapshot;
     const { hardState, snapshot, entries, tornBytes } = recovered;
     this.#pledge = { term: hardState?.term ?? 0, vote: hardState?.vote ?? null };
@@ -265,7 +274,7 @@ export class Replica implements Process {
     });
     // Machines are not switched on at the same instant: the first tick comes after a part of a tick.
     this.#tickedAt = this.#now - this.#rng.below(this.#config.tick);
-    const conf = this.#snapshot?.conf ?? { ...NO_CONF, voters: refounded ? [] : this.#config.voters };
+    const conf = stored?.conf ?? { ...NO_CONF, voters: refounded ? [] : this.#config.voters };
     const restored = { hardState, conf, base: snapshot, entries, applied: snapshot.index };
     this.#peer = createPeer({ ...this.#peerConfig(), restored });
     this.#service.start(this.#serviceHost());
@@ -324,7 +333,7 @@ export class Replica implements Process {
       broken: brokenIn(this.#settings),
       asyncStorage: true,
       draw: (n) => this.#rng.below(n),
-      snapshot: () => (this.#applied.index === 0 ? null : this.#snapshotNow()),
+      snapshot: () => (this.#applied.index === 0 ? null : this.#snapshotToSend()),
       emit: this.#emit === null ? null : passingOn(this.#emit, this.#label, (ticks) => this.#until(ticks)),
     };
   }
@@ -481,12 +490,12 @@ export class Replica implements Process {
   #written({ persist, taken, held }: Write): void {
     const { then, written, snapshot } = persist;
     if (taken !== null) {
-      this.#keepSnapshot(taken.snapshot);
-      const upTo = taken.snapshot.last.index - taken.keep;
+      this.#keepSnapshot(taken.last);
+      const upTo = taken.last.index - taken.keep;
       if (upTo >= this.#running().firstIndex) this.#running().compact(upTo);
     }
     if (snapshot !== null) {
-      this.#keepSnapshot(snapshot);
+      this.#keepSnapshot(snapshot.last);
       this.#service.restore(snapshot.data);
       this.#applied = snapshot.last;
       this.#emit?.({ type: "machine-restored", last: snapshot.last, summary: this.#service.summary() });
@@ -513,7 +522,7 @@ export class Replica implements Process {
     }
     this.#advance({ type: "applied", entries });
     this.#reads.answer(this.#applied.index, this.#service, stamp);
-    const since = this.#applied.index - (this.#snapshot?.last.index ?? 0);
+    const since = this.#applied.index - (this.#snapshot?.index ?? 0);
     if (since >= this.#config.snapshotEntries) this.#takeSnapshot(this.#config.catchUpEntries);
   }
 
@@ -579,17 +588,22 @@ export class Replica implements Process {
   /** Of all that is applied; entries before the last `keep` are then forgotten. One at a time. */
   #takeSnapshot(keep: number): void {
     const underWay = this.#writes.some(({ taken, persist }) => taken !== null || persist.snapshot !== null);
-    if (underWay || this.#applied.index <= (this.#snapshot?.last.index ?? 0)) return;
+    if (underWay || this.#applied.index <= (this.#snapshot?.index ?? 0)) return;
     const snapshot = this.#snapshotNow();
     this.#writeSnapshotFile(snapshot);
     this.#wal.write({ hardState: null, entries: [], snapshot: snapshot.last });
     const persist = { then: [], written: null, snapshot: null };
-    this.#writes.push({ token: this.#sync(), persist, taken: { snapshot, keep }, held: null });
+    this.#writes.push({ token: this.#sync(), persist, taken: { last: snapshot.last, keep }, held: null });
     this.#emit?.({ type: "snapshot-taken", last: snapshot.last, bytes: snapshot.data.length });
   }
 
   /** A follower is sent the state as of now, not the newest file: that may not know of the follower yet. */
-  #snapshotNow(): Snapshot {
+  #snapshotToSend(): Snapshot {
+    const snapshot = this.#snapshotNow();
+    return { ...snapshot, data: flatten(snapshot.data) };
+  }
+
+  #snapshotNow(): SnapshotToWrite {
     return { last: this.#applied, conf: this.#running().status().conf, data: this.#service.snapshot() };
   }
 
@@ -598,14 +612,14 @@ export class Replica implements Process {
     for (const { name } of files) if (isSnapshotFile(name) && name !== snapshotFileName(kept)) this.#out.remove(name);
   }
 
-  #writeSnapshotFile(snapshot: Snapshot): void {
+  #writeSnapshotFile(snapshot: SnapshotToWrite): void {
     this.#out.append(snapshotFileName(snapshot.last), encodeSnapshot(snapshot));
   }
 
   /** It is durable: what it covers may go. */
-  #keepSnapshot(snapshot: Snapshot): void {
-    if (this.#snapshot !== null) this.#out.remove(snapshotFileName(this.#snapshot.last));
-    this.#snapshot = snapshot;
-    this.#wal.release(snapshot.last.index);
+  #keepSnapshot(last: EntryId): void {
+    if (this.#snapshot !== null) this.#out.remove(snapshotFileName(this.#snapshot));
+    this.#snapshot = last;
+    this.#wal.release(last.index);
   }
 }

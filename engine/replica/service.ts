@@ -11,6 +11,7 @@
  * posted or kept, nor a generator.)
  */
 import type { Rng } from "../base/rng.ts";
+import type { ByteSequence } from "../base/spliced-bytes.ts";
 import type { Micros } from "../base/units.ts";
 import type { ConfChange } from "../raft/conf-change.ts";
 import type { ProgressView, Reason } from "../raft/events.ts";
@@ -116,8 +117,8 @@ export interface Service {
   label(command: Command): string;
   /** The state in a few characters, for a picture of the member; null when there is nothing yet. */
   summary(): string | null;
-  /** The replicated part, equal on all members that have applied as much. */
-  snapshot(): Uint8Array;
+  /** The replicated part, equal on all members that have applied as much. The service never changes these bytes afterwards. */
+  snapshot(): ByteSequence;
   restore(snapshot: Uint8Array): void;
   /** All of it, cheap, as plain data that can be posted. */
   checkpoint(): unknown;

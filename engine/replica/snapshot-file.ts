@@ -3,6 +3,7 @@
  * which a torn write is told from damage, and a CRC-32C over all that follows it.
  */
 import { ByteReader, ByteWriter, crc32c } from "../base/bytes.ts";
+import type { ByteSequence } from "../base/spliced-bytes.ts";
 import type { ConfState, EntryId, NodeId, Snapshot } from "../raft/types.ts";
 import type { DiskFile } from "../sim/process.ts";
 import { WalCorrupt } from "../wal/wal.ts";
@@ -18,8 +19,13 @@ export function snapshotFileName({ index }: EntryId): string {
   return `${PREFIX}${String(index).padStart(12, "0")}`;
 }
 
-export function encodeSnapshot({ last, conf, data }: Snapshot): Uint8Array {
-  const out = new ByteWriter(data.length + 128);
+/** A snapshot whose data may still refer to the service's own large values. */
+export interface SnapshotToWrite extends Omit<Snapshot, "data"> {
+  readonly data: ByteSequence;
+}
+
+export function encodeSnapshot({ last, conf, data }: SnapshotToWrite): ByteSequence {
+  const out = new ByteWriter(256, { splicing: true });
   out.u32(0);
   out.u32(0);
   out.varint(last.term);
@@ -29,10 +35,10 @@ export function encodeSnapshot({ last, conf, data }: Snapshot): Uint8Array {
     for (const id of ids) out.text(id);
   }
   out.u8(conf.autoLeave ? 1 : 0);
-  out.bytes(data);
-  out.patchU32(4, out.length);
+  out.sequence(data);
+  out.patchU32(4, out.lengthFrom(0));
   out.patchU32(0, out.crc(4));
-  return out.take();
+  return out.takeSequence();
 }
 
 /** Whether the file has come to the disk as a whole; what then does not fit its checksum is damaged. */
@@ -53,7 +59,7 @@ export function decodeSnapshot(name: string, bytes: Uint8Array): Snapshot {
     learnersNext: ids(),
     autoLeave: reader.u8() === 1,
   };
-  return { last, conf, data: reader.bytes().slice() };
+  return { last, conf, data: reader.bytes() };
 }
 
 export function hasWholeSnapshot(files: readonly DiskFile[], last: EntryId): boolean {

@@ -2,17 +2,16 @@
  * The files of the members' disks, read for a picture. A segment is read on from where it was left the last time: what
  * stands in a buffer of the disk never changes (`sim/disk.ts`), so what was read of one is kept beside it.
  */
+import { flatten } from "../base/spliced-bytes.ts";
 import type { Index } from "../raft/types.ts";
 import { decodeSnapshot, isSnapshotFile } from "../replica/snapshot-file.ts";
-import type { DiskState } from "../sim/disk.ts";
+import { type DiskState, type FileState, sequenceOf } from "../sim/disk.ts";
 import type { World } from "../sim/world.ts";
 import type { DiskFileView, DiskView, RecordCounts } from "../trace/disk-view.ts";
 import { readRecord } from "../wal/record.ts";
 
-/** A file as it stands: not a copy, so only to be read, and at once. */
-interface FileShown {
+interface FileShown extends FileState {
   readonly name: string;
-  readonly bytes: Uint8Array;
   /** How much of it a crash would leave for certain. */
   readonly durable: number;
 }
@@ -31,8 +30,8 @@ interface SnapshotRead {
   readonly sound: boolean;
 }
 
-const SEGMENTS = new WeakMap<ArrayBufferLike, SegmentRead>();
-const SNAPSHOTS = new WeakMap<ArrayBufferLike, SnapshotRead & { readonly length: number }>();
+const SEGMENTS = new WeakMap<FileState["buffer"], SegmentRead>();
+const SNAPSHOTS = new WeakMap<FileState["buffer"], SnapshotRead & { readonly length: number }>();
 
 /** Those of members that have files: of etcd, ZooKeeper and the register. */
 export function showDisks(world: World): readonly DiskView[] {
@@ -48,7 +47,7 @@ function filesOf({ files, undo }: DiskState): FileShown[] {
     .map(([name, { buffer, length }]) => {
       const oldest = undo.find(({ file }) => file === name);
       const durable = oldest === undefined ? length : Math.min(length, oldest.before?.length ?? 0);
-      return { name, bytes: buffer.bytes.subarray(0, length), durable };
+      return { name, buffer, length, durable };
     })
     .sort((a, b) => (a.name < b.name ? -1 : 1));
 }
@@ -69,7 +68,7 @@ function showFiles(files: readonly FileShown[]): readonly DiskFileView[] {
 }
 
 function showSegment(file: FileShown, before: Index): DiskFileView {
-  const { counts, entries, at } = readSegment(file.bytes);
+  const { counts, entries, at } = readSegment(file);
   const firstIndex = entries[0]?.index ?? 0;
   // etcd counts segments from 0; the second half of a name is the first entry that was to come.
   const number = Number(file.name.slice(4)) - 1;
@@ -78,9 +77,9 @@ function showSegment(file: FileShown, before: Index): DiskFileView {
     kind: "wal",
     name: `${hex16(number)}-${hex16(toCome)}.wal`,
     file: file.name,
-    bytes: file.bytes.length,
+    bytes: file.length,
     durableBytes: file.durable,
-    badBytes: file.bytes.length - at,
+    badBytes: file.length - at,
     records: { ...counts },
     firstIndex,
     lastIndex: entries.at(-1)?.index ?? 0,
@@ -88,12 +87,14 @@ function showSegment(file: FileShown, before: Index): DiskFileView {
   };
 }
 
-function readSegment(bytes: Uint8Array): SegmentRead {
-  let read = SEGMENTS.get(bytes.buffer);
-  if (read === undefined || read.at > bytes.length) {
+function readSegment(file: FileState): SegmentRead {
+  let read = SEGMENTS.get(file.buffer);
+  if (read === undefined || read.at > file.length) {
     read = { at: 0, counts: { metadata: 0, entry: 0, state: 0, snapshot: 0 }, entries: [] };
-    SEGMENTS.set(bytes.buffer, read);
+    SEGMENTS.set(file.buffer, read);
   }
+  if (read.at === file.length) return read;
+  const bytes = flatten(sequenceOf(file));
   for (;;) {
     const found = recordAt(bytes, read.at);
     if (found === null) return read;
@@ -119,24 +120,24 @@ function showSnapshot(file: FileShown): DiskFileView {
     kind: "snapshot",
     name: `${hex16(term)}-${hex16(index)}.snap`,
     file: file.name,
-    bytes: file.bytes.length,
+    bytes: file.length,
     durableBytes: file.durable,
-    badBytes: sound ? 0 : file.bytes.length,
+    badBytes: sound ? 0 : file.length,
     term,
     index,
   };
 }
 
-function readSnapshot({ name, bytes }: FileShown): SnapshotRead {
-  const known = SNAPSHOTS.get(bytes.buffer);
-  if (known?.length === bytes.length) return known;
+function readSnapshot(file: FileShown): SnapshotRead {
+  const known = SNAPSHOTS.get(file.buffer);
+  if (known?.length === file.length) return known;
   let read: SnapshotRead = { term: 0, index: 0, sound: false };
   try {
-    read = { ...decodeSnapshot(name, bytes).last, sound: true };
+    read = { ...decodeSnapshot(file.name, flatten(sequenceOf(file))).last, sound: true };
   } catch {
     // Torn or damaged: that is what is shown.
   }
-  SNAPSHOTS.set(bytes.buffer, { ...read, length: bytes.length });
+  SNAPSHOTS.set(file.buffer, { ...read, length: file.length });
   return read;
 }
 

@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { rngFor } from "../base/rng.ts";
+import type { ByteSequence } from "../base/spliced-bytes.ts";
 import { Disk } from "./disk.ts";
 
 const bytes = (...values: number[]): Uint8Array => Uint8Array.from(values);
@@ -105,4 +106,46 @@ it("a flipped bit changes one bit of one byte", () => {
   disk.append("a", bytes(0));
   disk.flip("a", 2, 5);
   expect(contents(disk)).toEqual({ a: [0, 0, 32] });
+});
+
+describe("spliced chunks", () => {
+  const CHUNK = bytes(10, 11, 12, 13);
+  const SPLICED = {
+    length: 10,
+    inline: bytes(1, 2, 3),
+    splices: [
+      { at: 1, chunk: CHUNK },
+      { at: 2, chunk: "\x14\x15\xff" },
+    ],
+  };
+  const FLAT = bytes(1, 10, 11, 12, 13, 2, 20, 21, 255, 3);
+
+  /** The files after each random operation, then those of each checkpoint taken on the way. */
+  function history(seed: number, written: ByteSequence): unknown[] {
+    const rng = rngFor(seed, "disk");
+    let disk = new Disk();
+    const checkpoints = [disk.state()];
+    const operations = [
+      () => disk.append("a", written),
+      () => disk.append("a", written),
+      () => disk.append("a", bytes(9)),
+      () => disk.size("a") > 0 && disk.truncate("a", rng.below(disk.size("a"))),
+      () => disk.size("a") > 0 && disk.flip("a", rng.below(disk.size("a")), rng.below(8)),
+      () => [disk.syncBegins(), disk.syncEnds()],
+      () => disk.crash(true, rng),
+      () => checkpoints.push(disk.state()),
+      () => (disk = new Disk(structuredClone(checkpoints.at(-1)))),
+      () => (disk = new Disk(checkpoints[rng.below(checkpoints.length)])),
+    ];
+    const steps = Array.from({ length: 30 }, () => {
+      operations[rng.below(operations.length)]?.();
+      return contents(disk);
+    });
+    return [...steps, ...checkpoints.map((state) => contents(new Disk(state)))];
+  }
+
+  it("behave like copied bytes under torn writes, truncation, bit flips and checkpoints, and never change", () => {
+    for (let seed = 1; seed <= 100; seed += 1) expect(history(seed, SPLICED)).toEqual(history(seed, FLAT));
+    expect(CHUNK).toEqual(bytes(10, 11, 12, 13));
+  });
 });

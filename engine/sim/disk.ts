@@ -6,22 +6,34 @@
  * bytes that were not yet durable may survive, cut anywhere. The disk outlives its process.
  *
  * A file is a length in a buffer that is only ever appended to, so a checkpoint and what an undo needs share it. Who
- * appends behind another's length copies the buffer first.
+ * appends behind another's length copies the buffer first. Large chunks are kept by reference (`base/spliced-bytes.ts`)
+ * and may be on other disks too, so a bit flip works on a copy.
  */
 import { assert } from "../base/assert.ts";
 import { copyInto } from "../base/bytes.ts";
 import { removeFirst } from "../base/lists.ts";
 import type { Rng } from "../base/rng.ts";
+import {
+  type ByteSequence,
+  flatten,
+  isSpliced,
+  type Splice,
+  type SplicedBytes,
+  splicesWithin,
+} from "../base/spliced-bytes.ts";
 import type { DiskFile } from "./process.ts";
 
 interface Buffer {
-  readonly bytes: Uint8Array;
+  readonly inline: Uint8Array;
+  readonly splices: Splice[];
+  /** The part of `used` that is in `inline`. */
+  inlineUsed: number;
   /** How far somebody has written: only who stands there may write on. */
   used: number;
 }
 
 /** A file at one moment; a write makes another. */
-interface FileState {
+export interface FileState {
   readonly buffer: Buffer;
   readonly length: number;
 }
@@ -73,8 +85,8 @@ export class Disk {
     return this.#files.get(name)?.now.length ?? 0;
   }
 
-  /** Copies the bytes: the caller may use them again. */
-  append(name: string, bytes: Uint8Array): void {
+  /** Copies the bytes, except spliced chunks: the caller may use them again. */
+  append(name: string, bytes: ByteSequence): void {
     const file = this.#newest?.name === name ? this.#newest : this.#files.get(name);
     const before = file?.now ?? null;
     this.#undo.push({ file: name, before });
@@ -141,7 +153,8 @@ export class Disk {
     assert(file !== undefined && offset < file.now.length, "a bit is flipped inside a file");
     const bytes = contents(file.now);
     bytes[offset] = (bytes[offset] ?? 0) ^ (1 << bit);
-    this.#put(name, { buffer: { bytes, used: bytes.length }, length: bytes.length });
+    const { length } = bytes;
+    this.#put(name, { buffer: { inline: bytes, splices: [], inlineUsed: length, used: length }, length });
   }
 
   read(): DiskFile[] {
@@ -174,22 +187,40 @@ export class Disk {
   }
 }
 
-function contents({ buffer, length }: FileState): Uint8Array {
-  return buffer.bytes.slice(0, length);
+export function sequenceOf({ buffer: { inline, splices }, length }: FileState): SplicedBytes {
+  return { length, inline, splices };
 }
 
-function appended(file: FileState | null, bytes: Uint8Array): FileState {
-  const start = file?.length ?? 0;
-  const length = start + bytes.length;
-  let buffer = file?.buffer;
-  if (file === null || buffer === undefined || buffer.used !== start || buffer.bytes.length < length) {
-    // One large write, such as a snapshot, is usually the last to its file, so it earns no spare room of its own size.
-    const spare = Math.min(length, Math.max(start, SPARE_FOR_ONE_WRITE));
-    const grown = new Uint8Array(Math.max(BUFFER_MIN, length + spare));
-    if (file !== null) grown.set(file.buffer.bytes.subarray(0, start));
-    buffer = { bytes: grown, used: start };
-  }
-  copyInto(buffer.bytes, start, bytes);
-  buffer.used = length;
-  return { buffer, length };
+/** A copy that the caller may change. */
+function contents(file: FileState): Uint8Array {
+  const flat = flatten(sequenceOf(file));
+  return file.buffer.splices.length === 0 ? flat.slice() : flat;
+}
+
+function appended(file: FileState | null, bytes: ByteSequence): FileState {
+  const spliced = isSpliced(bytes);
+  const inline = spliced ? bytes.inline : bytes;
+  const buffer = file !== null && canGrowInPlace(file, inline.length) ? file.buffer : copied(file, inline.length);
+  if (spliced) for (const { at, chunk } of bytes.splices) buffer.splices.push({ at: buffer.inlineUsed + at, chunk });
+  copyInto(buffer.inline, buffer.inlineUsed, inline);
+  buffer.inlineUsed += inline.length;
+  buffer.used += bytes.length;
+  return { buffer, length: buffer.used };
+}
+
+function canGrowInPlace({ buffer, length }: FileState, more: number): boolean {
+  return buffer.used === length && buffer.inlineUsed + more <= buffer.inline.length;
+}
+
+/** A new buffer with the file's contents and room for `more` inline bytes. */
+function copied(file: FileState | null, more: number): Buffer {
+  const used = file?.length ?? 0;
+  const splices = file === null ? [] : splicesWithin(sequenceOf(file));
+  const inlineUsed = splices.reduce((rest, { chunk }) => rest - chunk.length, used);
+  const needed = inlineUsed + more;
+  // One large write, such as a snapshot, is usually the last to its file, so it earns no spare room of its own size.
+  const spare = Math.min(needed, Math.max(inlineUsed, SPARE_FOR_ONE_WRITE));
+  const inline = new Uint8Array(Math.max(BUFFER_MIN, needed + spare));
+  if (file !== null) inline.set(file.buffer.inline.subarray(0, inlineUsed));
+  return { inline, splices, inlineUsed, used };
 }

@@ -5,6 +5,7 @@
  * clocks; its generator is part of its state; what it wants of the world it says through `Out`, and the world turns that
  * into later inputs, its own or others'. Whatever runs the process (this thread, a worker) cannot show in a run.
  */
+import { type ByteSequence, isSpliced } from "../base/spliced-bytes.ts";
 import type { Rng } from "../base/rng.ts";
 import type { Micros } from "../base/units.ts";
 import type { Command, ProcessId, Settings } from "./command.ts";
@@ -84,9 +85,9 @@ export interface Out {
   wake(awake: Micros | null, timers?: readonly Micros[]): void;
   /**
    * Adds bytes to a file, which is made if it was not there. Durable only after a `sync` that follows. The bytes are
-   * copied: the caller may use them again.
+   * copied, except spliced chunks: the caller may use them again.
    */
-  append(file: string, bytes: Uint8Array): void;
+  append(file: string, bytes: ByteSequence): void;
   truncate(file: string, length: number): void;
   remove(file: string): void;
   /** One barrier for all files: answered by `synced` with this token. */
@@ -106,7 +107,7 @@ export interface Out {
 export type Effect =
   | readonly ["send", ProcessId, unknown]
   | readonly ["wake", Micros | null, (readonly Micros[] | undefined)?]
-  | readonly ["append", string, Uint8Array]
+  | readonly ["append", string, ByteSequence]
   | readonly ["truncate", string, number]
   | readonly ["remove", string]
   | readonly ["sync", number]
@@ -177,8 +178,8 @@ export class EffectList implements Out {
   wake(awake: Micros | null, timers?: readonly Micros[]): void {
     this.effects.push(["wake", awake, timers]);
   }
-  append(file: string, bytes: Uint8Array): void {
-    this.effects.push(["append", file, bytes.slice()]);
+  append(file: string, bytes: ByteSequence): void {
+    this.effects.push(["append", file, isSpliced(bytes) ? { ...bytes, inline: bytes.inline.slice() } : bytes.slice()]);
   }
   truncate(file: string, length: number): void {
     this.effects.push(["truncate", file, length]);

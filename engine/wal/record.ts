@@ -59,7 +59,7 @@ function begin(out: ByteWriter, type: number): number {
 }
 
 function end(out: ByteWriter, start: number): void {
-  out.patchU32(start, out.length - start - HEAD_BYTES);
+  out.patchU32(start, out.lengthFrom(start) - HEAD_BYTES);
   out.patchU32(start + 4, out.crc(start + HEAD_BYTES));
 }
 

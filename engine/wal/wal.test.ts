@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { type ByteSequence, flatten } from "../base/spliced-bytes.ts";
 import type { Entry, NodeId } from "../raft/types.ts";
 import { SEGMENT_BYTES, Wal, WalCorrupt, type WalFile } from "./wal.ts";
 
@@ -8,8 +9,8 @@ const N1 = "n1" as NodeId;
 /** A disk that is only bytes. */
 class Bytes {
   readonly files = new Map<string, Uint8Array>();
-  append(file: string, bytes: Uint8Array): void {
-    this.files.set(file, Uint8Array.of(...(this.files.get(file) ?? []), ...bytes));
+  append(file: string, bytes: ByteSequence): void {
+    this.files.set(file, Uint8Array.of(...(this.files.get(file) ?? []), ...flatten(bytes)));
   }
   truncate(file: string, length: number): void {
     this.files.set(file, (this.files.get(file) as Uint8Array).slice(0, length));

@@ -6,6 +6,7 @@
  */
 import { assert } from "../base/assert.ts";
 import { ByteWriter } from "../base/bytes.ts";
+import type { ByteSequence } from "../base/spliced-bytes.ts";
 import type { Entry, EntryId, HardState, Index, NodeId } from "../raft/types.ts";
 import { readRecord, type WalRecord, writeEntry, writeMetadata, writeSnapshot, writeState } from "./record.ts";
 
@@ -14,8 +15,8 @@ export const SEGMENT_BYTES = 64_000;
 
 /** What the log needs of a disk; `sim` calls the same `Out`. */
 export interface WalDisk {
-  /** Copies the bytes. */
-  append(file: string, bytes: Uint8Array): void;
+  /** Copies the bytes, except spliced chunks. */
+  append(file: string, bytes: ByteSequence): void;
   truncate(file: string, length: number): void;
   remove(file: string): void;
 }
@@ -63,7 +64,7 @@ export interface WalCheckpoint {
 export class Wal {
   readonly #node: NodeId;
   readonly #disk: WalDisk;
-  readonly #writer = new ByteWriter(4_096);
+  readonly #writer = new ByteWriter(4_096, { splicing: true });
   #segments: Segment[] = [];
   #lastIndex: Index = 0;
   #state: HardState | null = null;
@@ -87,7 +88,7 @@ export class Wal {
     const segment = this.#segments.at(-1) as Segment;
     segment.lastIndex = this.#lastIndex;
     if (out.length === 0) return;
-    const bytes = out.takeView();
+    const bytes = out.takeSequence();
     segment.bytes += bytes.length;
     this.#disk.append(segment.name, bytes);
   }

@@ -6,6 +6,7 @@
  * crash is a power cut. So the files are kept here, as they were written, and given to the server that starts again.
  */
 import { present } from "../../base/assert.ts";
+import { flatten } from "../../base/spliced-bytes.ts";
 import { type Micros, MS, SECOND } from "../../base/units.ts";
 import type { Reply } from "../../redis/reply.ts";
 import type { ClientCommand, Push, ServerMessage } from "../../redis/protocol.ts";
@@ -72,7 +73,7 @@ class Kept implements Process {
       send: (to, message) => out.send(to, message),
       wake: (awake) => out.wake(awake),
       append: (file, bytes) => {
-        files.set(file, new Uint8Array([...(files.get(file) ?? []), ...bytes]));
+        files.set(file, new Uint8Array([...(files.get(file) ?? []), ...flatten(bytes)]));
         out.append(file, bytes);
       },
       truncate: (file, length) => {

@@ -6,6 +6,7 @@
  */
 import { assert } from "../../base/assert.ts";
 import { type Rng, rngFromState, type RngState } from "../../base/rng.ts";
+import type { ByteSequence } from "../../base/spliced-bytes.ts";
 import type { ConsoleInput, ProcessId } from "../../sim/command.ts";
 import {
   type ConnectionId,
@@ -90,7 +91,7 @@ class Lines implements Out {
   wake(awake: number | null, timers?: readonly number[]): void {
     this.#out.wake(awake, timers);
   }
-  append(file: string, bytes: Uint8Array): void {
+  append(file: string, bytes: ByteSequence): void {
     this.#out.append(file, bytes);
   }
   truncate(file: string, length: number): void {

@@ -10,7 +10,9 @@
  *     record        what is told of the store
  */
 import { present } from "../../base/assert.ts";
-import { ByteReader, ByteWriter } from "../../base/bytes.ts";
+import { ByteReader } from "../../base/bytes.ts";
+import { NestedWriter } from "../../base/nested-writer.ts";
+import type { ByteSequence } from "../../base/spliced-bytes.ts";
 import type { Micros } from "../../base/units.ts";
 import type { ConfChange } from "../../raft/conf-change.ts";
 import type { Reason } from "../../raft/events.ts";
@@ -349,11 +351,11 @@ export class EtcdMember implements Service, Core {
     return revision === 1 ? null : `rev ${revision}`;
   }
 
-  snapshot(): Uint8Array {
-    const out = new ByteWriter();
+  snapshot(): ByteSequence {
+    const out = new NestedWriter(4_096, { splicing: true });
     this.#seen.snapshot(out);
-    out.raw(this.state.snapshot());
-    return out.take();
+    this.state.writeSnapshot(out);
+    return out.takeSequence();
   }
 
   restore(snapshot: Uint8Array): void {

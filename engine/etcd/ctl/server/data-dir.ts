@@ -1,5 +1,6 @@
 /** A folder that `snapshot restore` made in the console, and the disk that a member's machine gets from it. */
 import { ByteWriter, crc32c } from "../../../base/bytes.ts";
+import { type ByteSequence, flatten } from "../../../base/spliced-bytes.ts";
 import { NO_CONF } from "../../../raft/configuration.ts";
 import type { NodeId } from "../../../raft/types.ts";
 import { Seen } from "../../../replica/seen.ts";
@@ -86,8 +87,8 @@ export function imageOf({ state, own }: DataDir): NonNullable<Launch["image"]> {
   out.raw(state.snapshot());
   const data = out.take();
   const snapshot = encodeSnapshot({ last, conf: { ...NO_CONF, voters: voters.toSorted() }, data });
-  const files = [{ name: snapshotFileName(last), bytes: snapshot }];
-  const append = (name: string, bytes: Uint8Array): void => void files.push({ name, bytes: bytes.slice() });
+  const files = [{ name: snapshotFileName(last), bytes: flatten(snapshot) }];
+  const append = (name: string, bytes: ByteSequence): void => void files.push({ name, bytes: flatten(bytes).slice() });
   const wal = new Wal(own.node, { append, truncate: () => {}, remove: () => {} });
   wal.write({ hardState: { term: last.term, vote: null, commit: last.index }, entries: [], snapshot: last });
   return { cluster: `${state.membership.clusterId}/${crc32c(data)}`, files };
