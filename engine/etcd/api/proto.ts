@@ -264,10 +264,15 @@ export function encodeGiven<T>(of: Descriptor<T>, given: Partial<T>): Uint8Array
   return OUT.takeView();
 }
 
-/** The same, with their length before them, at the end of what a writer holds. */
+/** Appends the bytes of a message to a writer. */
+export function encodeFields<T>(of: Descriptor<T>, value: T, out: NestedWriter): void {
+  write(codingOf(of).fields, value as Values, out);
+}
+
+/** Like `encodeFields`, with a length prefix. */
 export function encodeInto<T>(of: Descriptor<T>, value: T, out: NestedWriter): void {
   const start = out.openLength();
-  write(codingOf(of).fields, value as Values, out);
+  encodeFields(of, value, out);
   out.closeLength(start);
 }
 
