@@ -3,6 +3,7 @@ import { createWriteStream, mkdtempSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve as absolute } from "node:path";
 import { pipeline } from "node:stream/promises";
+import { setFlagsFromString } from "node:v8";
 import type { Report } from "../../../bin/etcd.mjs";
 import { type FaultLine, hasNoFaults, readFaults } from "../../gateway/faults/file.ts";
 import { vocabulary } from "../../gateway/faults/grammar.ts";
@@ -21,6 +22,12 @@ import { runFilePieces } from "./report.ts";
 import { reasonOf } from "./text-file.ts";
 
 const EXIT = { violation: 1, usage: 2, strict: 3 } as const;
+
+/**
+ * On a machine with much memory, V8 lets the heap grow to four times its live size between full collections. Only the
+ * command sets this limit, because `startEtcd` runs in its caller's process.
+ */
+const HEAP_GROWTH_PERCENT = 25;
 
 interface Saved {
   readonly runFile: string | null;
@@ -46,6 +53,7 @@ async function run(line: CommandLine): Promise<number> {
   const { flags, command } = line;
   const options = checkOptions({ ...optionsOf(flags), onEvent: eventLogger(log) });
   const { faults, warnings } = checkedFaults(line, gatewaySpec(options.seed, options.ports).config);
+  setFlagsFromString(`--heap-growing-percent=${HEAP_GROWTH_PERCENT}`);
   const cluster = await Cluster.start(options, faults);
   // A reader that has gone, such as `head`, must not cost the run file.
   for (const stream of [process.stdout, process.stderr]) stream.on("error", () => undefined);
