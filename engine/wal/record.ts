@@ -5,6 +5,7 @@
  * are etcd's (server/storage/wal: metadata, entry, state, snapshot), the encoding is our own.
  */
 import { ByteReader, ByteWriter, crc32c } from "../base/bytes.ts";
+import { SPLICE_MIN } from "../base/spliced-bytes.ts";
 import type { Entry, EntryId, EntryType, HardState, NodeId } from "../raft/types.ts";
 
 export type WalRecord =
@@ -79,6 +80,11 @@ export function readRecord(
   return record === null ? null : { record, next };
 }
 
+/** A view keeps its whole segment in memory, so it is copied unless it is most of the segment. */
+function ownedData(view: Uint8Array): Uint8Array {
+  return view.length >= SPLICE_MIN && 2 * view.length > view.buffer.byteLength ? view : view.slice();
+}
+
 function readBody(reader: ByteReader): WalRecord | null {
   switch (reader.u8()) {
     case METADATA:
@@ -88,7 +94,7 @@ function readBody(reader: ByteReader): WalRecord | null {
       const index = reader.varint();
       const kind = ENTRY_TYPES[reader.u8()];
       if (kind === undefined) return null;
-      return { type: "entry", entry: { term, index, type: kind, data: reader.bytes().slice() } };
+      return { type: "entry", entry: { term, index, type: kind, data: ownedData(reader.bytes()) } };
     }
     case STATE: {
       const term = reader.varint();
