@@ -13,7 +13,9 @@ import type { WorldState } from "../store/worlds.ts";
 const ELECTIONS = 4;
 
 /** Up to when two futures of the sandbox are compared: as far as either has gone, and until something can have come of it. */
-export function horizonOf({ spec, commands }: Recording, other: Future, { headAt, headN, told }: WorldState): Micros {
+export function horizonOf({ spec, commands }: Recording, other: Future, world: WorldState): Micros {
+  const { headAt, headN, told, recordEndsAt } = world;
+  if (recordEndsAt !== undefined) return recordEndsAt;
   const { tick, electionTicks, electionSpreadTicks } = TIMINGS[spec.config.timing];
   const settles = ELECTIONS * (electionTicks + electionSpreadTicks) * tick + (spec.config.lab?.params.ttl ?? 0);
   const { n = 0, at = 0 } = partingOf(commands, other.commands) ?? {};

@@ -6,7 +6,7 @@ import { readWorld } from "../store/worlds.ts";
 import type { GatewayPlayer } from "./player.ts";
 
 /** The worst last: one click may ask for several. */
-const HARMS = ["pause", "slower", "faster", "back", "leave"] as const;
+const HARMS = ["pause", "slower", "faster", "back", "discard", "leave"] as const;
 export type Harm = (typeof HARMS)[number];
 
 interface Question {
@@ -36,15 +36,20 @@ function ask(harm: Harm): Promise<boolean> {
 /** Around the player, not in it: where it stops by itself, at a broken rule, it asks nobody. */
 export function asking(player: GatewayPlayer): Player {
   const stops = (): Harm | null => (readWorld(player.world).playing ? "pause" : null);
+  /** An unrecorded part is lost by going back, whether or not a program is connected. */
+  const goesBack = (to = 0): Harm => {
+    const { headAt, recordEndsAt = headAt } = readWorld(player.world);
+    return recordEndsAt < headAt && to < headAt ? "discard" : "back";
+  };
   const harms: { readonly [Name in keyof Player]?: (first: never) => Harm | null } = {
     pause: stops,
     toggle: stops,
     step: stops,
     whatIf: stops,
     setSpeed: (speed: Speed) => (speed === 1 ? null : Number(speed) < 1 ? "slower" : "faster"),
-    seek: () => "back",
-    stepBack: () => "back",
-    switchBranch: () => "back",
+    seek: goesBack,
+    stepBack: () => goesBack(),
+    switchBranch: () => goesBack(),
     restart: () => "leave",
     tell: () => "leave",
     loadLink: () => "leave",
@@ -54,8 +59,9 @@ export function asking(player: GatewayPlayer): Player {
       const member: unknown = Reflect.get(player, name);
       if (typeof member !== "function") return member;
       return (...args: never[]): unknown => {
-        const harm = player.hasPrograms ? (harms[name]?.(args[0] as never) ?? null) : null;
-        return harm === null ? member.apply(player, args) : ask(harm).then((yes) => yes && member.apply(player, args));
+        const harm = harms[name]?.(args[0] as never) ?? null;
+        const asks = harm !== null && (player.hasPrograms || harm === "discard");
+        return asks ? ask(harm).then((yes) => yes && member.apply(player, args)) : member.apply(player, args);
       };
     },
   });

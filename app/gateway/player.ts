@@ -37,7 +37,7 @@ export class GatewayPlayer extends WorldPlayer {
     if (!(await super.restart(spec))) return false;
     const tell = proxy((status: DoorStatus) => this.#heard(spec, status));
     const isShown = (): boolean => readWorld(this.world).spec === spec;
-    doorStore.setState({ spec, door: url === null ? "ended" : "opening", connections: 0 });
+    doorStore.setState({ spec, door: url === null ? "ended" : "opening", connections: 0, inherited: [] });
     if (url !== null)
       await this.line.call(
         async (coordinator, key) => isShown() && (await (coordinator as GatewayCoordinator).attach(key, url, tell)),

@@ -3,6 +3,7 @@ import { Fragment } from "react";
 import { SECOND } from "../../engine/index.ts";
 import { useLanguage } from "../i18n/use-text.ts";
 import { usePacedView } from "../panels/use-paced-view.ts";
+import { useWorld } from "../store/use.ts";
 import { guestsOf } from "./guests.ts";
 import { OutsideMark } from "./mark.tsx";
 import css from "./outside.module.css";
@@ -10,7 +11,8 @@ import { useWords } from "./words.ts";
 
 export function AskedPanel() {
   const words = useWords();
-  const { list, number } = useLanguage();
+  const { list, number, seconds } = useLanguage();
+  const recordEndsAt = useWorld((world) => world.recordEndsAt);
   const guests = guestsOf(usePacedView()).filter(({ asked }) => asked.length > 0);
   return guests.length === 0 ? null : (
     <div className={css["asked"]}>
@@ -38,7 +40,11 @@ export function AskedPanel() {
           </ol>
         </Fragment>
       ))}
-      <p>{words.onRecord(list(guests.map(({ name }) => name)))}</p>
+      <p>
+        {recordEndsAt === undefined
+          ? words.onRecord(list(guests.map(({ name }) => name)))
+          : words.partlyOnRecord(seconds(recordEndsAt, 1))}
+      </p>
     </div>
   );
 }

@@ -6,6 +6,7 @@ import { usePlayer } from "../player/use.ts";
 import type { Mirror } from "../store/mirror.ts";
 import { useWorld } from "../store/use.ts";
 import { Button } from "../ui/button.tsx";
+import { useInheritedFault } from "./door.ts";
 import { type Guest, languageOf } from "./guests.ts";
 import { OutsideMark } from "./mark.tsx";
 import css from "./outside.module.css";
@@ -29,6 +30,7 @@ export function Card({ guest, view, style }: Props & { readonly style: CSSProper
     asked,
     claims: [claim, ...others],
   } = guest;
+  const isInherited = useInheritedFault(guest.id);
   const { expiresAt = null, ttl = 1 } = view.etcd?.leases.get(claim?.lease ?? "") ?? {};
   const left = expiresAt === null ? null : Math.max(0, expiresAt - view.at);
   const inLine = others.filter(({ standing }) => standing === "waits").length;
@@ -47,7 +49,7 @@ export function Card({ guest, view, style }: Props & { readonly style: CSSProper
       >
         <span className={css["badge"]}>{languageOf(guest) ?? <OutsideMark />}</span>
         <b title={name}>{name}</b>
-        <small>{connections === 0 ? words.left : words.open(waiting + streams)}</small>
+        <small>{connections === 0 ? words.left : isInherited ? words.inherited : words.open(waiting + streams)}</small>
         <strong>{claim === undefined ? words.requests(asked.at(-1)?.n ?? 0) : words.card[claim.standing]}</strong>
         <span className={css["detail"]}>
           {claim === undefined ? [asked.at(-1)?.method, asked.at(-1)?.about].join(" ") : detail[claim.standing]}

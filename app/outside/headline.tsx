@@ -3,6 +3,7 @@ import type { Language } from "../i18n/language.ts";
 import { useLanguage } from "../i18n/use-text.ts";
 import { usePacedView } from "../panels/use-paced-view.ts";
 import { leaderId } from "../store/selectors.ts";
+import { useWorld } from "../store/use.ts";
 import { useDoor } from "./door.ts";
 import { type Guest, guestsOf, type Standing } from "./guests.ts";
 import css from "./outside.module.css";
@@ -10,9 +11,10 @@ import { useWords, type Words } from "./words.ts";
 
 export function Headline() {
   const words = useWords();
-  const { list } = useLanguage();
+  const { list, seconds } = useLanguage();
   const view = usePacedView();
   const door = useDoor();
+  const recordEndsAt = useWorld((world) => world.recordEndsAt);
   const guests = guestsOf(view);
   const isShut = door !== null && door !== "open";
   const isHarmed = guests.some(({ claims }) => claims[0]?.state === "lost");
@@ -26,6 +28,7 @@ export function Headline() {
             ? nobody
             : newsOf(words, list, guests, leaderId(view) !== null)}
       </h2>
+      {recordEndsAt === undefined ? null : <p>{words.recordFull(seconds(recordEndsAt, 1))}</p>}
     </div>
   );
 }

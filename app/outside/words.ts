@@ -11,10 +11,11 @@ const EN = {
   door: {
     opening: "Connecting to the gateway …",
     past: "Programs are turned away in the past. Play to let them in from here.",
-    full: "The record is full. Start a new run under Set-up.",
     replaced: "A newer tab has the programs. Reload to take them back.",
     ended: "No gateway answers. Open the address that it printed.",
   },
+  recordFull: (time: string) => `The record is full and ends at ${time}. Clients are still served.`,
+  inherited: "inherited a fault",
   waiting: "Waiting for your program.",
   nobodyYet: "No program has connected yet.",
   connected: (names: string, count: number) => `${names} ${count === 1 ? "is" : "are"} connected.`,
@@ -51,6 +52,8 @@ const EN = {
   asked: (name: string) => `What ${name} asked`,
   more: (count: number) => `${count} more`,
   onRecord: (names: string) => `All of it is in the record. A link replays it without ${names}.`,
+  partlyOnRecord: (time: string) =>
+    `Requests after ${time} are not recorded. Going back, “Why?” and sharing end there.`,
   close: "Close",
   cancel: "Cancel",
   harms: {
@@ -74,6 +77,11 @@ const EN = {
       "Your programs cannot go back: their connections are closed. Play on, and they can connect again. They then find the keys and leases of that moment.",
       "Go back",
     ] as Three,
+    discard: [
+      "Go back, and discard the unrecorded part?",
+      "The record is full. Everything after its end is lost, with the keys and leases written since, and you cannot return to the present. Your programs' connections are closed.",
+      "Discard and go back",
+    ] as Three,
     leave: [
       "End this run, and hang up?",
       "Your programs lose their connections. All keys and leases go with the run.",
@@ -91,10 +99,11 @@ const ZH: typeof EN = {
   door: {
     opening: "正在连接网关……",
     past: "停在过去时，程序连不进来。播放后，它们可以从这里接入。",
-    full: "记录已满。请在“设置”里开始新的运行。",
     replaced: "程序已由新的标签页接管。刷新即可收回。",
     ended: "网关没有应答。请打开它打印出的地址。",
   },
+  recordFull: (time) => `记录已满，到 ${time} 为止。客户端仍可正常使用。`,
+  inherited: "沿用了先前进程的故障",
   waiting: "等待你的程序连接。",
   nobodyYet: "还没有程序连进来。",
   connected: (names) => `${names} 已连接。`,
@@ -131,6 +140,7 @@ const ZH: typeof EN = {
   asked: (name) => `${name} 的请求`,
   more: (count) => `另有 ${count} 个`,
   onRecord: (names) => `这些都已记录。没有 ${names}，链接也能重放。`,
+  partlyOnRecord: (time) => `${time} 之后的请求没有记录。回退、“为什么？”和分享都到此为止。`,
   close: "关闭",
   cancel: "取消",
   harms: {
@@ -145,6 +155,11 @@ const ZH: typeof EN = {
       "回到过去并断开连接？",
       "你的程序回不到过去，它们的连接会被关闭。继续播放后可以重新连接，看到的是那一刻的键和租约。",
       "回到过去",
+    ],
+    discard: [
+      "回到过去并丢弃未记录的部分？",
+      "记录已满。记录结束之后的一切都会丢失，包括此后写入的键和租约，也无法再回到现在。你的程序会断开连接。",
+      "丢弃并回到过去",
     ],
     leave: ["结束这次运行并断开连接？", "你的程序会断开连接，所有的键和租约都随这次运行消失。", "结束"],
   },

@@ -3,6 +3,7 @@ import type { Language } from "../i18n/language.ts";
 import { useLanguage, useText } from "../i18n/use-text.ts";
 import { usePlayer } from "../player/use.ts";
 import { MaskChoice } from "../share/mask-choice.tsx";
+import { RecordEndNotice } from "../share/record-end-notice.tsx";
 import { Save } from "../share/save.tsx";
 import { ofSandbox } from "../share/source.ts";
 import { useLink } from "../share/use-link.ts";
@@ -34,12 +35,14 @@ export default function ShareDialog({ what, onClose }: Props) {
   if (what === "embed" && address !== null)
     return (
       <EmbedDialog {...embedded} link={address} onClose={onClose}>
+        <RecordEndNotice />
         <MaskChoice />
       </EmbedDialog>
     );
   return (
     <Dialog title={text(`${what}.heading`)} close={text("app.close")} onClose={onClose}>
       {what === "share" ? <p>{text("share.what")}</p> : null}
+      <RecordEndNotice />
       <MaskChoice />
       {failed === null ? null : <p role="alert">{whyNot(language, failed)}</p>}
       {address === null ? (

@@ -40,7 +40,7 @@ export async function pictureOfStory(narrator: Narrator, wanted: Wanted): Promis
 
 export async function pictureOfRun(player: Player, wanted: Wanted): Promise<Blob> {
   const world = readWorld(player.world);
-  const at = world.view.at - originOf(world);
+  const at = (world.recordEndsAt ?? world.view.at) - originOf(world);
   const scenery = await sceneryOfRun(player, { from: Math.min(0, at), to: at }, wanted, STILL_SECONDS);
   return await stillOf(pictureAt(scenery, at, wanted), wanted.as, wanted.width);
 }

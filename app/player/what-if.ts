@@ -10,7 +10,7 @@ export async function whatIf(player: Host, change: Micros | string): Promise<voi
   const { key } = player.line;
   const run = await player.recording();
   if (run === null) return;
-  const { headAt: at, story } = readWorld(player.world);
+  const { headAt, recordEndsAt: at = headAt, story } = readWorld(player.world);
   const made = await player.askStudio(async (studio) => {
     const commands = await (typeof change === "string"
       ? ofStory(studio, run, story, change)

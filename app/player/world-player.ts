@@ -343,6 +343,8 @@ export class WorldPlayer implements Host {
   #stopAt({ at, violation }: Mirror): void {
     this.pause();
     this.invalidate();
+    // Going back would drop the unrecorded part, and the violation with it.
+    if (readWorld(this.world).recordEndsAt !== undefined) return;
     if (violation !== null && at - violation.at > OVERSHOT_MAX) void this.seek(violation.at);
   }
 

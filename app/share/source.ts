@@ -39,10 +39,10 @@ export function ofStory(narrator: Narrator, moment: Recording): Source {
 
 export function ofSandbox(player: Player, onOpen: () => void): Source {
   const world = readWorld(player.world);
-  const { story, speed, headAt } = world;
+  const { story, speed, headAt, recordEndsAt = headAt } = world;
   return {
     name: story ?? "run",
-    span: { from: 0, to: headAt - originOf(world) },
+    span: { from: 0, to: recordEndsAt - originOf(world) },
     secondsOf: () => PLAIN_SECONDS,
     still: (wanted) => pictureOfRun(player, wanted),
     scenery: (span, looks, seconds) => sceneryOfRun(player, span, looks, seconds),

@@ -57,6 +57,8 @@ export interface WorldState {
   /** The furthest moment reached; the view is in the past when its `n` is smaller. */
   readonly headAt: Micros;
   readonly headN: number;
+  /** Set while the run continues beyond the end of a full record. Nothing after it can be replayed. */
+  readonly recordEndsAt?: Micros | undefined;
   readonly hash: string;
   readonly placement: Placement;
   /** Whether workers can be had here at all. */

@@ -14,8 +14,11 @@ import type { Source } from "./source.ts";
 import { ASKING } from "./words/asking.ts";
 
 /** Without a question it opens on the whole run. */
-export function askWhy(player: Player, question?: Question): void {
-  const goesOn = player.hasPrograms === true;
+export function askWhy(player: Player, asked?: Question): void {
+  // The stage is beyond the end of a full record, so the record cannot explain what the stage shows.
+  const isUnrecorded = readWorld(player.world).recordEndsAt !== undefined;
+  const question = isUnrecorded ? undefined : asked;
+  const goesOn = player.hasPrograms === true || isUnrecorded;
   if (!goesOn) player.pause();
   const source = goesOn ? detached(sourceOf(player)) : sourceOf(player);
   import("./open.tsx")
@@ -48,8 +51,8 @@ function sourceOf(player: Player): Source {
     origin: originOf(readWorld(player.world)),
     record: () => player.recording(),
     moment() {
-      const { view, headAt, playing } = readWorld(player.world);
-      return { at: view.at, head: headAt, playing };
+      const { view, headAt, recordEndsAt, playing } = readWorld(player.world);
+      return { at: recordEndsAt ?? view.at, head: recordEndsAt ?? headAt, playing };
     },
     subscribe: worldsStore.subscribe,
     seek: (at) => void player.seek(at),

@@ -85,6 +85,53 @@ test("time goes on without frames; a shared run warns, masks, and replays withou
   expect(hashIn(await shareLink(page))).toBe(hashIn(link));
 });
 
+test("a restarted program does not get the fault of its old card", async ({ page, gateway }) => {
+  const script = `fetch("http://${gateway.endpoints[0]}/v3/kv/put", { method: "POST", body: '{"key":"aGk="}' })
+    .then((response) => process.exit(response.ok ? 0 : 1))`;
+  const put = async () => (await gateway.start([process.execPath, "-e", script])).code;
+  expect(await put()).toBe(0);
+  await page.getByRole("button", { name: /^Cut: the line of node$/ }).click();
+  const mend = page.getByRole("button", { name: /^Mend: the line of node$/ });
+  await expect(mend).toBeVisible();
+  expect(await put()).toBe(0);
+  await expect(page.getByRole("button", { name: "Cut: the line of node 2" })).toBeVisible();
+  await expect(mend).toBeVisible();
+});
+
+test("a full record is announced, keeps serving, asks before going back, and saves a file that opens @long", async ({
+  page,
+  gateway,
+}) => {
+  test.setTimeout(400_000);
+  const client = new Client(gateway.endpoints[0] ?? "");
+  // In a run file each of these bytes takes six, so 32 puts exceed 256 MiB.
+  const value = "\0".repeat(1_400_000);
+  for (let i = 0; i < 33; i += 1) await client.call("KV/Put", { key: "large", value });
+  const notice = page.getByText("The record is full and ends at");
+  await expect(notice).toBeVisible();
+  await client.call("KV/Put", { key: "unrecorded" });
+  client.session.close();
+  await expect(page.getByText("No program is connected.")).toBeVisible();
+
+  await page.getByRole("button", { name: "Share" }).first().click();
+  await expect(page.getByRole("dialog")).toContainText("The record filled up at");
+  const download = page.waitForEvent("download");
+  await page.getByRole("button", { name: "Save", exact: true }).click();
+  const file = await (await download).path();
+  await page.keyboard.press("Escape");
+
+  await page.getByRole("slider", { name: "Shown moment" }).press("Home");
+  await page.getByRole("button", { name: "Discard and go back" }).click();
+  await expect(page.getByText("Programs are turned away in the past.")).toBeVisible();
+  await expect(notice).toHaveCount(0);
+
+  await page.getByRole("button", { name: "Share" }).first().click();
+  await page.getByRole("dialog").locator("input[type=file]").setInputFiles(file);
+  await expect(page.getByText("From the record")).toBeVisible({ timeout: 120_000 });
+  await expect(page.getByText("31 requests")).toBeVisible({ timeout: 120_000 });
+  await expect(page.getByRole("alert").filter({ hasText: /\S/ })).toHaveCount(0);
+});
+
 test("the socket takes one origin and its token, and the site has none", async ({ served }) => {
   const { origin, hash } = new URL(served.address);
   const socket = `/gateway/${hash.replace("#token=", "")}`;

@@ -7,18 +7,17 @@ import { fromArray, toArray } from "../etcd/api/bytes.ts";
 import * as m from "../etcd/api/messages.ts";
 import { type AnyMethod, METHODS } from "../etcd/api/methods.ts";
 import { create, decode, type Descriptor, encode, type Field } from "../etcd/api/proto.ts";
-import { FILE_LIMITS, type RunToShare } from "../scenario/run-file.ts";
+import type { RunToShare } from "../scenario/run-file.ts";
 import { Run } from "../scenario/run.ts";
 import { SYSTEMS_KIT } from "../scenario/systems.ts";
 import type { EtcdView } from "../systems/etcd/view.ts";
 import { applyPart } from "../trace/part.ts";
 import { maskedRun } from "./masked-run.ts";
-import { RecordLimit } from "./record-limit.ts";
 
 /** The page's kind of run. */
 class Bench extends TestSession<Run> {
-  static async start(limit?: RecordLimit): Promise<Bench> {
-    const bench = new Bench(new Run(SPEC, [], 200, SYSTEMS_KIT), limit);
+  static async start(): Promise<Bench> {
+    const bench = new Bench(new Run(SPEC, [], 200, SYSTEMS_KIT));
     await bench.pass(3_000);
     for (const n of [1, 2]) await bench.open(n);
     return bench;
@@ -74,13 +73,6 @@ describe("time", () => {
     await bench.pass(1_000);
     expect(pongs()).toHaveLength(3);
   });
-});
-
-it("the page closes connections before its record outgrows a run file", async () => {
-  const bench = await Bench.start(new RecordLimit({ ...FILE_LIMITS, bytes: 10_000 }));
-  expect(await bench.ask(1, "KV/Put", { key: "k", value: "\0".repeat(1_000) })).not.toBe("");
-  expect(await bench.ask(1, "KV/Put", { key: "k", value: "\0".repeat(1_000) })).toBe("");
-  expect(bench.session.status).toEqual({ door: "full", connections: 1 });
 });
 
 it("masks keep lengths and equality: comparisons and logins go as they went, with another hash", async () => {

@@ -3,7 +3,6 @@ import { headless, replayed, SPEC } from "../cli/gateway/test-session.ts";
 import * as m from "../etcd/api/messages.ts";
 import { create } from "../etcd/api/proto.ts";
 import { FILE_LIMITS, runFileOf } from "../scenario/run-file.ts";
-import type { ProcessId } from "../sim/command.ts";
 import { vocabulary } from "./faults/grammar.ts";
 
 type Test = Awaited<ReturnType<typeof headless>>;
@@ -27,9 +26,18 @@ it("a short cut does not end a permanent one", async () => {
   await test.pass(500);
   expect(await test.ask(1, "KV/Put", { key: "k" })).toBe("");
   expect(await test.ask(2, "KV/Put", { key: "k" })).not.toBe("");
-  expect(["p1", "p2"].map((slot) => test.run.slotFaults.has(slot as ProcessId))).toEqual([true, false]);
+  expect(test.faulted).toEqual(["p1"]);
   test.run.command({ type: "heal" });
-  expect(test.run.slotFaults.has("p1" as ProcessId)).toBe(false);
+  await test.pass(20);
+  expect(test.faulted).toEqual([]);
+});
+
+it("new processes avoid a fault on one client, but not a later one on every client", async () => {
+  const test = await headless("at 1s, isolate client B for 1s\nat 2s, delay every client by 5ms");
+  await test.pass(1_500);
+  expect(test.faulted).toEqual(["p2"]);
+  await test.pass(1_000);
+  expect([faults(test).length, test.faulted]).toEqual([3, []]);
 });
 
 it("conditions see every key and the whole value", async () => {

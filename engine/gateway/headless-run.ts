@@ -5,21 +5,22 @@ import type { Violation } from "../check/violation.ts";
 import type { RunSpec } from "../scenario/config.ts";
 import type { Kit } from "../scenario/kit.ts";
 import type { Position } from "../scenario/position.ts";
+import type { HashedPosition } from "../scenario/record-guard.ts";
 import type { RunLimits, RunToShare } from "../scenario/run-file.ts";
 import type { Command, ProcessId, Recorded, Refusal } from "../sim/command.ts";
 import type { TraceEvent } from "../sim/events.ts";
+import type { LinkCondition } from "../sim/network.ts";
 import type { Listener } from "../sim/world.ts";
 import { TraceHash } from "../trace/hash.ts";
 import type { Fault } from "../verify/fault.ts";
 import type { FaultEvent, Injector } from "../verify/injector.ts";
 import { Simulation } from "../verify/simulation.ts";
 import { isStateBoundary, type State } from "../verify/state.ts";
+import { BoundedRecord } from "./bounded-record.ts";
 import { ExternalClients } from "./external-clients.ts";
-import { LogCompactor } from "./log-compactor.ts";
 import type { Notice } from "./notices.ts";
-import { RECORD_LIMITS, RecordLimit } from "./record-limit.ts";
 import type { SessionRun } from "./session.ts";
-import { SlotFaults } from "./slot-faults.ts";
+import { impairedSlots, targetedSlots } from "./slot-faults.ts";
 
 export interface HeadlessOptions {
   readonly faults: readonly Fault[];
@@ -32,32 +33,27 @@ export interface HeadlessOptions {
 /** Returns true when it is done. `canInject` is false in the middle of a round. */
 export type Observer = (canInject: boolean) => boolean;
 
-/** A log is compacted when it reaches this part of the record's size limit, which is 8 MiB. */
-const LOG_SHARE = 1 / 32;
-
 export class HeadlessRun implements SessionRun {
   readonly spec: RunSpec;
   readonly clients: ExternalClients;
-  readonly slotFaults: SlotFaults;
+  readonly guard: BoundedRecord;
   readonly observers = new Set<Observer>();
   listener: Listener | null = null;
   readonly #simulation: Simulation;
   readonly #options: HeadlessOptions;
   readonly #hash = new TraceHash();
   readonly #checks: Checks;
-  readonly #limit: RecordLimit;
-  readonly #compactor: LogCompactor;
-  /** The end of the record, once it is full. */
-  #end: (Position & { readonly hash: string }) | null = null;
+  /** The slots that a fault has hit because of the client that used them. */
+  readonly #targeted = new Set<ProcessId>();
 
   constructor(kit: Kit, spec: RunSpec, options: HeadlessOptions) {
     this.#checks = new Checks(null, kit.machineCheck);
     this.spec = spec;
     this.#options = options;
-    this.slotFaults = new SlotFaults(spec.config.network, (slot) => options.onClientFault?.(slot));
-    const { limits = RECORD_LIMITS } = options;
-    this.#limit = new RecordLimit(limits);
-    this.#compactor = new LogCompactor(limits.bytes * LOG_SHARE);
+    const message = "the record is full, so the run file ends here; the cluster keeps serving";
+    this.guard = new BoundedRecord(options.limits, () =>
+      options.onNotice({ time: this.time, type: "warning", message }),
+    );
     this.clients = new ExternalClients((notice) => options.onNotice({ time: this.time, ...notice }));
     this.#simulation = new Simulation(
       kit,
@@ -86,12 +82,12 @@ export class HeadlessRun implements SessionRun {
   }
 
   get isFull(): boolean {
-    return this.#end !== null;
+    return this.guard.end !== null;
   }
 
   /** The whole run, or as much of it as a run file can hold. */
   get record(): RunToShare {
-    const { n, at, commands, hash } = this.#end ?? { ...this.position, hash: this.#hash.digits() };
+    const { n, at, commands, hash } = this.guard.end ?? this.#here;
     return { spec: this.spec, commands: this.commands.slice(0, commands), n, at, hash };
   }
 
@@ -112,16 +108,23 @@ export class HeadlessRun implements SessionRun {
     return Math.min(this.#simulation.world.nextAt, this.injector.nextAt);
   }
 
+  links(): Iterable<LinkCondition> {
+    return this.#simulation.world.links();
+  }
+
+  isTargeted(slot: ProcessId): boolean {
+    return this.#targeted.has(slot);
+  }
+
   command(command: Command): Refusal | null {
     return this.#simulation.command(command);
   }
 
   advance(to: Micros, expired?: () => boolean): void {
-    for (const process of this.#compactor.takeDue()) this.command({ type: "snapshot", process });
     this.#simulation.runUntil(to, expired);
     this.#observe(true);
-    if (!this.#limit.admitEvents(this.position.n)) this.#stopRecording();
-    if (this.#end !== null) this.#simulation.commands.length = this.#end.commands;
+    this.guard.reached(this.#here);
+    if (this.guard.end !== null) this.#simulation.commands.length = this.guard.end.commands;
   }
 
   /** Runs until there is a leader and the followers know it. */
@@ -130,35 +133,42 @@ export class HeadlessRun implements SessionRun {
     this.advance(this.position.at + 100 * MS);
   }
 
+  get #here(): HashedPosition {
+    return { ...this.position, hash: this.#hash.digits() };
+  }
+
   #faultEvent({ phase, fault, targets }: FaultEvent): void {
     const nameOf = (id: ProcessId): string[] => (this.clients.ids.includes(id) ? this.clients.namesAt(id) : [id]);
     const type = phase === "start" ? "injected" : "ended";
     this.#options.onNotice({ time: this.time, type, fault: fault.label ?? "", targets: targets.flatMap(nameOf) });
-    if (phase === "start") this.slotFaults.injected(fault.action, this.state);
+    if (phase !== "start") return;
+    for (const slot of targetedSlots(fault.action, this.state)) {
+      this.#targeted.add(slot);
+      this.#options.onClientFault?.(slot);
+    }
+  }
+
+  /** Runs before each command, so that a later fault on `every client` is not mistaken for an ended one. */
+  #forgetEndedFaults(): void {
+    if (this.#targeted.size === 0) return;
+    const impaired = impairedSlots(this.links(), this.spec.config.network);
+    for (const slot of this.#targeted) if (!impaired.includes(slot)) this.#targeted.delete(slot);
   }
 
   #add(traced: TraceEvent): void {
     const { event, at } = traced;
     // This comes first, so that the record ends with the hash from before the command.
-    if (event.type === "command" && !this.#limit.admit(event.command)) this.#stopRecording();
+    if (event.type === "command") this.guard.admit(event.command, this.#here);
     if (event.type === "outside-opened" && this.injector.origin === null) this.injector.start(at);
-    if (this.#end === null) this.#hash.add(traced);
+    if (this.guard.end === null) this.#hash.add(traced);
     this.#checks.add(traced);
-    this.#compactor.add(traced);
     this.clients.add(traced);
-    this.slotFaults.add(traced);
+    if (event.type === "command") this.#forgetEndedFaults();
     this.listener?.(traced);
     if (isStateBoundary(traced)) this.#observe(false);
   }
 
   #observe(canInject: boolean): void {
     for (const observer of this.observers) if (observer(canInject)) this.observers.delete(observer);
-  }
-
-  #stopRecording(): void {
-    if (this.#end !== null) return;
-    this.#end = { ...this.position, hash: this.#hash.digits() };
-    const message = "the record is full, so the run file ends here; the cluster keeps serving";
-    this.#options.onNotice({ time: this.time, type: "warning", message });
   }
 }

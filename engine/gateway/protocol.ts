@@ -2,7 +2,7 @@
 import type { Bytes } from "../etcd/api/bytes.ts";
 import type { EtcdError } from "../etcd/api/errors.ts";
 import type { Release } from "../etcd/releases.ts";
-import type { CommandOf } from "../sim/command.ts";
+import type { CommandOf, ProcessId } from "../sim/command.ts";
 
 export type Said = CommandOf<"outside">;
 
@@ -20,14 +20,18 @@ export type Heard =
   | { readonly is: "end"; readonly connection: number; readonly call: number; readonly error: EtcdError | null }
   /** So many of the things that were said are dealt with: the ports read on. */
   | { readonly is: "taken"; readonly count: number }
+  /** The slots that new processes should avoid from here on. */
+  | { readonly is: "faulted"; readonly slots: readonly ProcessId[] }
   /** Which etcd answers from here on. */
   | { readonly is: "release"; readonly release: Release };
 
 export interface DoorStatus {
   /** Of real programs, now; the view also has those that are replayed. */
   readonly connections: number;
-  /** `past`: it stands still at an earlier moment. `full`: the record takes no more. The others are of the page's socket. */
-  readonly door: "open" | "past" | "full" | "opening" | "replaced" | "ended";
+  /** `past`: it stands still at an earlier moment. The others are of the page's socket. */
+  readonly door: "open" | "past" | "opening" | "replaced" | "ended";
+  /** The slots in which a process suffers a fault that was there before it connected. */
+  readonly inherited: readonly ProcessId[];
 }
 
 /** WebSocket's code for the page whose place a newer one has taken. */

@@ -2,7 +2,7 @@
 import { FILE_LIMITS, type RunLimits } from "../scenario/run-file.ts";
 import type { Command } from "../sim/command.ts";
 
-/** Room for a file's other fields, for commands given on the page, and for the events of the round that crosses the limit. */
+/** Room for a file's other fields and for the events of the turn that crosses the limit. */
 const MARGIN = { bytes: 64 * 1024, commands: 1_000, events: 100_000 };
 /** `{"n":…,"at":…,"command":…},` */
 const ENTRY_BYTES = 48;
@@ -16,7 +16,7 @@ export const RECORD_LIMITS: RunLimits = {
 
 export class RecordLimit {
   /** It stays full, because a record cannot skip a command. */
-  isFull = false;
+  #isFull = false;
   readonly #limits: RunLimits;
   #bytes = 0;
   #commands = 0;
@@ -27,16 +27,11 @@ export class RecordLimit {
 
   /** Counts the command. Returns false if it does not fit. */
   admit(command: Command): boolean {
-    if (this.isFull) return false;
+    if (this.#isFull) return false;
     this.#bytes += ENTRY_BYTES + jsonBytes(command);
     this.#commands += 1;
-    this.isFull = this.#bytes > this.#limits.bytes || this.#commands > this.#limits.commands;
-    return !this.isFull;
-  }
-
-  admitEvents(count: number): boolean {
-    this.isFull ||= count >= this.#limits.events;
-    return !this.isFull;
+    this.#isFull = this.#bytes > this.#limits.bytes || this.#commands > this.#limits.commands;
+    return !this.#isFull;
   }
 }
 

@@ -3,6 +3,7 @@
  * hear. Whoever has the clock calls `turn`: Node's timers, or those of the page's worker.
  */
 import * as v from "valibot";
+import { isEqual } from "../base/share.ts";
 import { type Micros, MS } from "../base/units.ts";
 import { fromArray } from "../etcd/api/bytes.ts";
 import { watchBytes } from "../etcd/api/flow.ts";
@@ -16,31 +17,41 @@ import type { Run } from "../scenario/run.ts";
 import type { ProcessId } from "../sim/command.ts";
 import { outsideInput } from "../sim/commands/outside.ts";
 import type { TraceEvent } from "../sim/events.ts";
-import { SEATS } from "../systems/etcd/outside/view.ts";
+import { BoundedRecord } from "./bounded-record.ts";
+import { LogCompactor } from "./log-compactor.ts";
 import type { DoorStatus, Heard, Said } from "./protocol.ts";
-import { RecordLimit } from "./record-limit.ts";
+import { impairedSlots } from "./slot-faults.ts";
 
 /** A machine that slept has not let leases run out: the programs slept too. */
 const GAP_MS_MAX = 1_000;
 const TURN_MS_MAX = 50;
 /** Of answers in one turn: whoever asks for more at once is hung up on. */
 const ANSWER_BYTES_MAX = 80 * 1024 * 1024;
+/** A log is compacted when it reaches this part of the record's size limit, which is 8 MiB. */
+const LOG_SHARE = 1 / 32;
 
 /** The page's `Run`, or a `HeadlessRun`. */
 export interface SessionRun
-  extends Pick<Run, "spec" | "listener" | "commands" | "position" | "head" | "nextAt" | "command"> {
+  extends Pick<Run, "spec" | "guard" | "listener" | "position" | "head" | "nextAt" | "command" | "links"> {
+  /** Whether the fault on a slot was aimed at one client. Default: true, as on the page, where faults are set per card. */
+  isTargeted?(slot: ProcessId): boolean;
   advance(to: Micros, expired?: () => boolean): Promise<void> | void;
 }
 
 export class Session {
   readonly #run: SessionRun;
-  readonly #limit: RecordLimit | null;
+  readonly #compactor: LogCompactor;
+  readonly #onInherit: ((name: string) => void) | undefined;
   readonly #nowMs: () => number;
   readonly #input = outsideInput();
   readonly #connections = new Map<number, ProcessId>();
+  /** The processes that have used each slot, by instance number. */
+  readonly #users = new Map<ProcessId, Set<number | undefined>>();
   readonly #listener = (traced: TraceEvent): void => this.#hear(traced);
   #inbox: Said[] = [];
   #outbox: Heard[];
+  #faulted: readonly ProcessId[] = [];
+  #inherited: readonly ProcessId[] = [];
   #speed = 1;
   #turnedMs: number;
   /** What the clock is ahead of the run. */
@@ -50,10 +61,12 @@ export class Session {
   /** The run was taken to another moment, and has connections whose programs are not there. */
   #hasMoved = false;
 
-  /** @param limit beyond it, connections are closed. Null for a run that limits its own record. */
-  constructor(run: SessionRun, nowMs: () => number, limit: RecordLimit | null = new RecordLimit()) {
+  /** @param onInherit called when a process gets a slot that has another process's fault */
+  constructor(run: SessionRun, nowMs: () => number, onInherit?: (name: string) => void) {
     this.#run = run;
-    this.#limit = limit;
+    run.guard ??= new BoundedRecord();
+    this.#compactor = new LogCompactor(run.guard.limits.bytes * LOG_SHARE);
+    this.#onInherit = onInherit;
     this.#nowMs = nowMs;
     this.#turnedMs = nowMs();
     this.#outbox = [{ is: "release", release: run.spec.config.etcd?.release ?? NEWEST }];
@@ -71,9 +84,8 @@ export class Session {
   }
 
   get status(): DoorStatus {
-    const isFull = this.#limit?.isFull ?? false;
-    const door = isFull ? "full" : this.#speed === 0 && this.#isInPast ? "past" : "open";
-    return { connections: this.#connections.size, door };
+    const door = this.#speed === 0 && this.#isInPast ? "past" : "open";
+    return { connections: this.#connections.size, door, inherited: this.#inherited };
   }
 
   /** How far the run has fallen behind the wall clock for good. */
@@ -95,12 +107,15 @@ export class Session {
   async turn(): Promise<readonly Heard[]> {
     const run = this.#run;
     if (run.listener !== this.#listener) this.hangUp();
+    if (!this.#isInPast) for (const process of this.#compactor.takeDue()) run.command({ type: "snapshot", process });
     await this.#keepTime();
     if (!this.#isInPast) this.#clearSeats();
     const inbox = this.#inbox.splice(0);
+    if (inbox.some(({ input }) => input.do === "open")) this.#updateFaulted();
     for (const said of inbox) this.#take(said);
     if (inbox.length > 0) this.#outbox.push({ is: "taken", count: inbox.length });
     if (inbox.length > 0 && !this.#isInPast) await run.advance(run.position.at);
+    this.#updateFaulted();
     this.#answerBytes = 0;
     return this.#outbox.splice(0);
   }
@@ -131,9 +146,7 @@ export class Session {
   #clearSeats(): void {
     if (!this.#hasMoved) return;
     this.#hasMoved = false;
-    const { commands } = this.#run;
-    const used = SEATS.filter((seat) => commands.some(({ command }) => "client" in command && command.client === seat));
-    for (const client of used) this.#run.command({ type: "outside", client, input: { do: "hang-up" } });
+    for (const client of this.#users.keys()) this.#run.command({ type: "outside", client, input: { do: "hang-up" } });
   }
 
   #take({ client, input: given }: Said): void {
@@ -144,13 +157,33 @@ export class Session {
     // As a link will have it, field by field: the hash goes by their order.
     const { success, output: input } = v.safeParse(this.#input, given);
     if (!success || this.status.door !== "open") return this.#closed(connection);
-    const command: Said = { type: "outside", client, input };
-    if (this.#limit?.admit(command) === false) return this.#closed(connection);
     this.#clearSeats();
-    if (this.#run.command(command) !== null) this.#closed(connection);
+    if (this.#run.command({ type: "outside", client, input }) !== null) this.#closed(connection);
+    else if (input.do === "open") this.#opened(client, input.name, input.instance);
   }
 
-  #hear({ process, event }: TraceEvent): void {
+  #opened(slot: ProcessId, name: string, instance: number | undefined): void {
+    const users = this.#users.get(slot) ?? new Set();
+    if (users.has(instance)) return;
+    this.#users.set(slot, users.add(instance));
+    if (!this.#faulted.includes(slot)) return;
+    this.#inherited = [...new Set([...this.#inherited, slot])];
+    this.#onInherit?.(name);
+  }
+
+  /** Reads the links instead of following their events, because the page can jump to another moment. */
+  #updateFaulted(): void {
+    const run = this.#run;
+    const slots = impairedSlots(run.links(), run.spec.config.network).filter((slot) => run.isTargeted?.(slot) ?? true);
+    if (isEqual(slots, this.#faulted)) return;
+    this.#faulted = slots;
+    this.#inherited = this.#inherited.filter((slot) => slots.includes(slot));
+    this.#outbox.push({ is: "faulted", slots });
+  }
+
+  #hear(traced: TraceEvent): void {
+    const { process, event } = traced;
+    this.#compactor.add(traced);
     if (event.type === "outside-heard") this.#answer(event);
     else if (event.type === "outside-closed") this.#closed(event.connection);
     else if (event.type === "outside-pong") this.#outbox.push({ is: "pong", connection: event.connection });

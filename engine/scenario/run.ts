@@ -13,6 +13,7 @@ import type { Micros } from "../base/units.ts";
 import { EntryPool } from "../replica/entry-pool.ts";
 import type { Command, ProcessId, Recorded, Refusal } from "../sim/command.ts";
 import type { AsyncHost } from "../sim/host.ts";
+import type { LinkCondition } from "../sim/network.ts";
 import type { DiskView } from "../trace/disk-view.ts";
 import type { Delta } from "../trace/view.ts";
 import { Checkpoints } from "./checkpoints.ts";
@@ -22,6 +23,7 @@ import { type Kit, REGISTER_KIT } from "./kit.ts";
 import type { BreakpointHit } from "./lab-steps.ts";
 import { type Checkpoint, checkpointHere, Diverged, happens, Live, makeCheckpoint, type StepKind } from "./live.ts";
 import { comparePositions, isOnTheWay, NO_LIMIT, type Position } from "./position.ts";
+import type { RecordGuard } from "./record-guard.ts";
 
 /** How far a step looks for what it steps to. */
 const STEP_SPAN_MAX: Micros = 60_000_000;
@@ -40,6 +42,8 @@ export class Run {
   /** Of this future, if the reader gave it one; and the futures that were left. */
   name: string | undefined;
   branches: readonly Future[] = [];
+  /** Limits the record. Going back drops whatever happened after the record's end. */
+  guard: RecordGuard | null = null;
   readonly #kit: Kit;
   #live: Live;
   /** Where the processes are; null when they are in this thread. */
@@ -90,6 +94,10 @@ export class Run {
   }
   set listener(listener: Live["listener"]) {
     this.#live.listener = listener;
+  }
+
+  links(): Iterable<LinkCondition> {
+    return this.#live.world.links();
   }
 
   /** What lies on the members' disks at this moment. */
@@ -153,14 +161,15 @@ export class Run {
 
   /** Carries out a command at the present moment. */
   command(command: Command): Refusal | null {
-    const before = this.position;
+    const { position: before, hash } = this;
     const refusal = this.#live.world.command(command, this.#remote ?? this.#live.inline);
     if (refusal !== null) return refusal;
-    const recorded = { n: before.n, at: before.at, command };
+    const isRecorded = this.guard?.admit(command, { ...before, hash }) ?? true;
+    const recorded = isRecorded ? [{ n: before.n, at: before.at, command }] : [];
     const hasFuture = before.commands < this.#commands.length;
     if (comparePositions(before, this.#head) < 0 || (hasFuture && this.#commands !== this.#planned))
       this.#fork(before, recorded);
-    else this.#commands.splice(before.commands, NO_LIMIT, recorded);
+    else this.#commands.splice(before.commands, NO_LIMIT, ...recorded);
     this.#live.done = this.#commands.length;
     this.#reached();
     return null;
@@ -186,7 +195,7 @@ export class Run {
       // oxlint-disable-next-line no-await-in-loop
       else await this.#remoteRound(this.#remote);
       // oxlint-disable-next-line no-await-in-loop
-      if (this.#checkpoints.isDue(live.world.n)) this.#checkpoints.add(await this.#checkpoint());
+      if (!this.guard?.end && this.#checkpoints.isDue(live.world.n)) this.#checkpoints.add(await this.#checkpoint());
       this.#brokeAt = live.labSteps?.takeHit() ?? null;
       if (expired() || this.#brokeAt !== null || this.#mustStop(live)) return false;
     }
@@ -210,13 +219,24 @@ export class Run {
 
   #reached(): void {
     const { position } = this;
-    if (comparePositions(position, this.#head) > 0) this.#head = position;
+    if (comparePositions(position, this.#head) <= 0) return;
+    this.#head = position;
+    this.guard?.reached({ ...position, hash: this.hash });
   }
 
-  #fork(at: Position, recorded: Recorded): void {
+  /** Moves the head back to the end of the record. Returns false if the whole run is recorded. */
+  #dropUnrecorded(): boolean {
+    if (!this.guard?.end) return false;
+    const { n, at, commands } = this.guard.end;
+    this.#head = { n, at, commands };
+    this.guard.rewound();
+    return true;
+  }
+
+  #fork(at: Position, recorded: readonly Recorded[]): void {
     this.branches = [...this.branches, this.#future];
     this.name = undefined;
-    this.#follow([...this.#commands.slice(0, at.commands), recorded], at);
+    this.#follow([...this.#commands.slice(0, at.commands), ...recorded], at);
   }
 
   #follow(commands: Recorded[], head: Position): void {
@@ -229,6 +249,9 @@ export class Run {
 
   /** Shows the moment at an instant, no further than the head. The processes are then in this thread. */
   seek(at: Micros): void {
+    // An unrecorded head cannot be rebuilt, and the run is already there.
+    if (this.guard?.end && at >= this.#head.at) return;
+    this.#dropUnrecorded();
     if (at >= this.#head.at) return this.#goTo(this.#head);
     const later = this.#commands.findIndex((recorded) => recorded.at > at);
     this.#goTo({ n: NO_LIMIT, at, commands: later < 0 ? this.#commands.length : later });
@@ -256,6 +279,7 @@ export class Run {
 
   /** The last moment before this one at which `kind` had just happened; the start when there is none. */
   stepBack(kind: StepKind): void {
+    if (this.#dropUnrecorded()) this.#goTo(this.#head);
     const here = this.position;
     let end = here;
     let { roles } = this.#live.fold.counts;
@@ -275,6 +299,7 @@ export class Run {
   switchTo(branch: number): void {
     const chosen = this.branches[branch];
     assert(chosen !== undefined, "a branch that exists");
+    this.#dropUnrecorded();
     const head = positionOf(chosen);
     const parting = partingOf(this.#commands, chosen.commands) ?? head;
     this.branches = this.branches.with(branch, this.#future);

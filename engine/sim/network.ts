@@ -41,6 +41,8 @@ export class Link {
   }
 }
 
+export type LinkCondition = Readonly<Pick<Link, "from" | "to" | "quality" | "cut">>;
+
 export interface LinkState {
   readonly from: ProcessId;
   readonly to: ProcessId;

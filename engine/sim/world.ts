@@ -32,7 +32,7 @@ import type { Insides } from "./insides.ts";
 import type { Founding } from "./launch.ts";
 import { Launcher } from "./launcher.ts";
 import { Machines, type Stopper, wakeIsDue } from "./machines.ts";
-import { Network } from "./network.ts";
+import { type LinkCondition, Network } from "./network.ts";
 import { outOf } from "./out.ts";
 import { type Ask, carryOut, type Input, type Out, type ProcessSpec } from "./process.ts";
 import { Timers } from "./timers.ts";
@@ -155,6 +155,10 @@ export class World {
     this.#core.cause = 0;
     this.#machines.stopEnded(host);
     return null;
+  }
+
+  links(): Iterable<LinkCondition> {
+    return this.#traffic.network.all();
   }
 
   state(): WorldState {

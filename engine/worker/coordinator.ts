@@ -86,12 +86,23 @@ export function createCoordinator(
       hash: run.hash,
       headAt: run.head.at,
       headN: run.head.n,
+      recordEndsAt: run.guard?.end?.at,
       placement: run.isRemote ? "workers" : "inline",
       workers: threads !== "none",
       branches: run.branches.length,
       brokeAt: run.brokeAt,
       goal,
     };
+  }
+
+  /** Going back drops an unrecorded part, and then the page's view of the head is out of date. */
+  function goBack(world: WorldId, move: (run: Run) => void): Promise<Moment> {
+    return moveInTurn(world, (opened) => {
+      const { run } = opened;
+      const { head } = run;
+      move(run);
+      return run.head === head ? moment(opened) : { ...moment(opened), furthest: run.furthest() };
+    });
   }
 
   /** Before time passes, the members go where they are wanted. */
@@ -170,17 +181,9 @@ export function createCoordinator(
         run.breakpoints = new Set(labels);
       }),
 
-    stepBack: (world, kind) =>
-      moveInTurn(world, (opened) => {
-        opened.run.stepBack(kind);
-        return moment(opened);
-      }),
+    stepBack: (world, kind) => goBack(world, (run) => run.stepBack(kind)),
 
-    seek: (world, at) =>
-      moveInTurn(world, (opened) => {
-        opened.run.seek(at);
-        return moment(opened);
-      }),
+    seek: (world, at) => goBack(world, (run) => run.seek(at)),
 
     place: (world, placement) =>
       inTurn(world, async (opened) => {
@@ -206,8 +209,8 @@ export function createCoordinator(
 
     recording: (world): Promise<Recording> =>
       inTurn(world, ({ run }) => {
-        const { n, at } = run.position;
-        return { spec: run.spec, commands: run.commands, at, n, hash: run.hash, name: run.name, futures: run.branches };
+        const { n, at, hash } = run.guard?.end ?? { ...run.position, hash: run.hash };
+        return { spec: run.spec, commands: run.commands, at, n, hash, name: run.name, futures: run.branches };
       }),
 
     disks: (world) => inTurn(world, ({ run }) => run.disks()),

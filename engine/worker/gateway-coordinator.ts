@@ -38,6 +38,12 @@ export function createGatewayCoordinator(kit: Kit, makeWorker: (() => Worker) | 
       const door = doors.get(world);
       if (door !== undefined) await inTurn(world, () => (door.session.speed = speed));
     },
+    async dispatch(world, command, plot) {
+      const dispatched = await usual.dispatch(world, command, plot);
+      // The ports must learn of a fault on a slot before they assign that slot again.
+      doors.get(world)?.wake();
+      return dispatched;
+    },
     advance: (world, to, budgetMs) =>
       usual.advance(world, (doors.get(world)?.session.speed ?? 0) > 0 ? 0 : to, budgetMs),
     place: (world, placement) => usual.place(world, doors.has(world) ? "inline" : placement),
@@ -80,6 +86,10 @@ class Door {
     };
   }
 
+  wake(): void {
+    if (this.#socket.readyState === WebSocket.OPEN) this.#wake();
+  }
+
   close(): void {
     this.#isClosed = true;
     this.#socket.close();
@@ -89,9 +99,10 @@ class Door {
     let told = "";
     while (!this.#isClosed) {
       this.#send(await turn());
-      const { connections, door } = this.session.status;
-      const news = `${connections > 0} ${this.#lost ?? door} ${Math.floor(performance.now() / TELLS_EVERY_MS)}`;
-      if (news !== told) tell({ connections, door: this.#lost ?? door });
+      const { connections, door, inherited } = this.session.status;
+      const second = Math.floor(performance.now() / TELLS_EVERY_MS);
+      const news = `${connections > 0} ${this.#lost ?? door} ${inherited.join()} ${second}`;
+      if (news !== told) tell({ connections, door: this.#lost ?? door, inherited });
       told = news;
       let timer: ReturnType<typeof setTimeout> | undefined;
       await new Promise<void>((resolve) => {

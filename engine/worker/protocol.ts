@@ -53,6 +53,8 @@ export interface Moment {
   /** The furthest moment that was reached: where "now" is when the past is shown. */
   readonly headAt: Micros;
   readonly headN: number;
+  /** Set while the run continues beyond the end of a full record. */
+  readonly recordEndsAt?: Micros | undefined;
   /** The picture there, when the page cannot have seen it: that of another future. */
   readonly furthest?: Delta;
   readonly placement: Placement;
@@ -136,6 +138,7 @@ export interface Coordinator extends Partial<Reteller> {
   setFutures(world: WorldId, futures: Futures): Promise<Moment>;
   /** Goes to where this branch was left, with its future ahead; the present future becomes the branch. */
   switchBranch(world: WorldId, branch: number): Promise<Moment>;
+  /** Beyond the end of a full record, its moment is that end. */
   recording(world: WorldId): Promise<Recording>;
   /** What lies on the members' disks now: read when it is asked for, so ask a few times a second at most. */
   disks(world: WorldId): Promise<readonly DiskView[]>;

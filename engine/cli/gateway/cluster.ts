@@ -60,18 +60,15 @@ export class Cluster implements Etcd {
       onClientFault: (slot) => this.#checkSharing(slot),
     });
     this.#run.warmUp();
-    this.#session = new Session(this.#run, () => performance.now(), null);
-    ports.board = new Switchboard(
-      (said) => {
-        this.#session.say(said);
-        this.#wake();
-      },
-      {
-        hasFault: (slot) => this.#run.slotFaults.has(slot),
-        onInherit: (name) =>
-          this.warn(`${name} inherits an earlier client's fault, because all eight client slots are taken`),
-      },
+    this.#session = new Session(
+      this.#run,
+      () => performance.now(),
+      (name) => this.warn(`${name} inherits an earlier client's fault, because all eight client slots are taken`),
     );
+    ports.board = new Switchboard((said) => {
+      this.#session.say(said);
+      this.#wake();
+    });
     this.#ended = this.#keepTurning();
   }
 

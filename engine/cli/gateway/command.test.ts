@@ -21,6 +21,7 @@ import { readTextFile } from "./text-file.ts";
 import { nameInTasklist, pidInNetstat } from "./who.ts";
 import { runFileOf } from "../../scenario/run-file.ts";
 import type { ProcessId } from "../../sim/command.ts";
+import { SEATS } from "../../systems/etcd/outside/view.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "lockstep-command-"));
 afterAll(() => rm(folder, { recursive: true }));
@@ -160,11 +161,8 @@ it("a run file that is written in pieces is the same text", async () => {
 
 describe("client identity", () => {
   it("a new process avoids the slot of an ended one that has a fault", async () => {
-    const [opened, inherited, faulted] = [[] as Said[], [] as string[], new Set<ProcessId>()];
-    const board = new Switchboard((said) => opened.push(...said.filter(({ input }) => input.do === "open")), {
-      hasFault: (slot) => faulted.has(slot),
-      onInherit: (name) => inherited.push(name),
-    });
+    const opened: Said[] = [];
+    const board = new Switchboard((said) => opened.push(...said.filter(({ input }) => input.do === "open")));
     // No process has such an id, so each counts as ended.
     const visit = async (n: number): Promise<string | undefined> => {
       board.connect(new Socket(), "n1" as ProcessId, { pid: 2 ** 30 + n, name: "etcdctl" }, () => undefined);
@@ -173,14 +171,11 @@ describe("client identity", () => {
       return opened.at(-1)?.client;
     };
     expect([await visit(1), await visit(2)]).toEqual(["p1", "p1"]);
-    faulted.add("p1" as ProcessId);
-    expect([await visit(2), await visit(3), inherited]).toEqual(["p1", "p2", []]);
-    for (const n of [2, 3, 4, 5, 6, 7, 8]) faulted.add(`p${n}` as ProcessId);
-    await visit(4);
-    expect([inherited, opened.map(({ input }) => input.do === "open" && input.instance)]).toEqual([
-      ["etcdctl"],
-      [1, 2, 2, 3, 4],
-    ]);
+    board.hear([{ is: "faulted", slots: SEATS.slice(0, 1) }]);
+    expect([await visit(2), await visit(3)]).toEqual(["p1", "p2"]);
+    board.hear([{ is: "faulted", slots: SEATS }]);
+    expect(await visit(4)).toBe("p3");
+    expect(opened.map(({ input }) => input.do === "open" && input.instance)).toEqual([1, 2, 2, 3, 4]);
   });
 
   it("Windows' tables are read in any language", () => {

@@ -21,16 +21,8 @@ interface Plug {
   held: number;
 }
 
-/** Keeps new processes away from the faults of earlier ones. */
-export interface SlotPolicy {
-  hasFault(seat: ProcessId): boolean;
-  /** No slot without a fault was free. */
-  onInherit(name: string): void;
-}
-
 export class Switchboard {
   readonly #send: (said: readonly Said[]) => void;
-  readonly #slots: SlotPolicy | undefined;
   readonly #instances = new Map<string, number>();
   readonly #plugs = new Map<number, Plug>();
   /** Who sat where last; the seat that was taken longest ago comes first. */
@@ -41,11 +33,11 @@ export class Switchboard {
   #untakenBytes = 0;
   #held = 0;
   #count = 0;
+  #faulted: readonly ProcessId[] = [];
   #release: Release = NEWEST;
 
-  constructor(send: (said: readonly Said[]) => void, slots?: SlotPolicy) {
+  constructor(send: (said: readonly Said[]) => void) {
     this.#send = send;
-    this.#slots = slots;
   }
 
   connect(socket: Socket, to: ProcessId, program: Program, onOpen: (line: Line) => void): void {
@@ -67,6 +59,7 @@ export class Switchboard {
   hear(all: readonly Heard[]): void {
     for (const heard of all) {
       if (heard.is === "release") this.#release = heard.release;
+      else if (heard.is === "faulted") this.#faulted = heard.slots;
       else if (heard.is === "taken") this.#taken(heard.count);
       else this.#plugs.get(heard.connection)?.line.hear(heard);
     }
@@ -87,7 +80,6 @@ export class Switchboard {
     const seats = [...this.#seats];
     const [own] = seats.find(([, other]) => other?.pid === program.pid && other.name === program.name) ?? [];
     const seat = own ?? this.#freeSeat(program);
-    if (own === undefined && this.#slots?.hasFault(seat) === true) this.#slots.onInherit(program.name);
     this.#seats.delete(seat);
     this.#seats.set(seat, program);
     return seat;
@@ -96,7 +88,7 @@ export class Switchboard {
   #freeSeat({ name }: Program): ProcessId {
     const busy = new Set(Array.from(this.#plugs.values(), ({ client }) => client));
     const free = [...this.#seats].filter(([seat]) => !busy.has(seat));
-    const clean = free.filter(([seat]) => this.#slots?.hasFault(seat) !== true);
+    const clean = free.filter(([seat]) => !this.#faulted.includes(seat));
     // A process that is still running may only be reconnecting.
     const ended = clean.filter(([, other]) => other === null || !isRunning(other));
     const [seat] = ended.find(([, other]) => other?.name === name) ?? ended[0] ?? clean[0] ?? free[0] ?? [];

@@ -25,12 +25,22 @@ export class TestSession<R extends SessionRun> {
   ms = 0;
   calls = 0;
   readonly heard: Heard[] = [];
+  readonly inheritors: string[] = [];
   readonly run: R;
   readonly session: Session;
 
-  constructor(run: R, limit?: ConstructorParameters<typeof Session>[2]) {
+  constructor(run: R) {
     this.run = run;
-    this.session = new Session(run, () => this.ms, limit);
+    this.session = new Session(
+      run,
+      () => this.ms,
+      (name) => this.inheritors.push(name),
+    );
+  }
+
+  /** The slots that the session has last told the ports to avoid. */
+  get faulted(): readonly string[] {
+    return this.heard.findLast((one) => one.is === "faulted")?.slots ?? [];
   }
 
   async pass(ms: number): Promise<void> {
@@ -104,7 +114,7 @@ export async function headless(
   const onNotice = (notice: Notice): void => void notices.push(notice);
   const run = new HeadlessRun(SYSTEMS_KIT, SPEC, { faults: readFaults(faults, SPEC.config), onNotice, limits });
   run.warmUp();
-  const test = Object.assign(new TestSession(run, null), { notices });
+  const test = Object.assign(new TestSession(run), { notices });
   await test.pass(1_000);
   for (const n of [1, 2]) await test.open(n);
   return test;

@@ -1,0 +1,37 @@
+/** Ends the record where a run file would be full. The page and `lockstep etcd` both keep serving after that. */
+import type { HashedPosition, RecordGuard } from "../scenario/record-guard.ts";
+import type { RunLimits } from "../scenario/run-file.ts";
+import type { Command } from "../sim/command.ts";
+import { RECORD_LIMITS, RecordLimit } from "./record-limit.ts";
+
+export class BoundedRecord implements RecordGuard {
+  readonly limits: RunLimits;
+  end: HashedPosition | null = null;
+  /** Counts the commands of all branches, because they share one file and one heap. */
+  readonly #size: RecordLimit;
+  readonly #onEnd: (() => void) | undefined;
+
+  constructor(limits: RunLimits = RECORD_LIMITS, onEnd?: () => void) {
+    this.limits = limits;
+    this.#size = new RecordLimit(limits);
+    this.#onEnd = onEnd;
+  }
+
+  admit(command: Command, before: HashedPosition): boolean {
+    if (this.end === null && !this.#size.admit(command)) this.#endAt(before);
+    return this.end === null;
+  }
+
+  reached(head: HashedPosition): void {
+    if (this.end === null && head.n >= this.limits.events) this.#endAt(head);
+  }
+
+  rewound(): void {
+    this.end = null;
+  }
+
+  #endAt(end: HashedPosition): void {
+    this.end = end;
+    this.#onEnd?.();
+  }
+}
