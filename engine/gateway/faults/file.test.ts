@@ -187,6 +187,18 @@ it.each([
   ["explore", "not supported"],
 ])("%j is refused with %j", (file, message) => expect(() => read(file)).toThrow(message));
 
+it.each([
+  "at 1s, isolate client NAME for 2s",
+  "partition client NAME from n1",
+  "delay client NAME by 1s",
+  "isolate client NAME and client B",
+  "when a client holds lock NAME for 1s, crash n1",
+  "when a client waits for lock NAME, crash n1",
+])("a name that looks like an article stays a name: %s", (line) => {
+  const parsed = (name: string) => JSON.stringify(readFaults(line.replace("NAME", name), CONFIG));
+  for (const name of ["A", "an"]) expect(parsed(name)).toBe(parsed("zed").replaceAll("zed", name));
+});
+
 it("a long list that fails at its end is refused without trying every split", () => {
   expect(() => read(`partition ${"a follower, and ".repeat(50)}nothing`)).toThrow('at "nothing"');
   expect(() => read(`when ${"a client holds the lock and ".repeat(30)}nothing, heal`)).toThrow('at "nothing"');

@@ -14,6 +14,8 @@ export type Forms<Value> = Readonly<Record<string, (...values: never[]) => Value
 /** Rules that take any word. They allow no article, so that "the lokc" is a typo and not a lock's name. */
 export const FREE_TEXT: readonly string[] = ["KEY", "VALUE", "LOCK", "NAME"];
 const ARTICLES = new Set<string | null | undefined>(["the", "a", "an"]);
+/** The word after one of these is a name, so "client A" does not mean "the client". */
+const BEFORE_NAME = new Set<string | null | undefined>(["client", "lock", "key"]);
 
 /** The tokens of one line. It remembers how far any form got, for the error message. */
 export class Input {
@@ -58,7 +60,8 @@ export function oneOf<Value>(forms: Forms<Value>, ruleNamed: (name: string) => R
   function* matchPart(input: Input, part: string, at: number): Generator<Match<readonly unknown[]>> {
     const isOptional = part.startsWith("[");
     const name = isOptional ? part.slice(1, -1) : part;
-    const skipsArticle = ARTICLES.has(input.tokens[at]?.word) && !FREE_TEXT.includes(name);
+    const isName = FREE_TEXT.includes(name) || BEFORE_NAME.has(input.tokens[at - 1]?.word);
+    const skipsArticle = ARTICLES.has(input.tokens[at]?.word) && !isName;
     for (const from of skipsArticle ? [at, at + 1] : [at]) {
       if (/^[A-Z]+$/.test(name)) {
         if (input.reach(from)) input.rules.add(name);
