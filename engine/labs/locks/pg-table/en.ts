@@ -2,7 +2,7 @@ export const EN = {
   "lab.system.pg-table": "PostgreSQL: lock table",
   "lab.system.pg-table.about": "A row names the owner and says until when.",
   "lab.take.pg-table":
-    "When jobs are long, and the lock must outlast pools, restarts and failovers. Replicate synchronously.",
+    "When jobs are long, and the lock must outlast pools, restarts and failovers. Replicate synchronously, and promote only a replica that confirmed the write.",
   "lab.duty.pg-table": "poll, renew, stop in time",
   "lock.ordered.pg-table": "one row; this program polls",
   "lab.note.pg-own-clock": "By the client’s clock: one that is ahead takes a lock that is still good.",

@@ -3,7 +3,7 @@ import type { EN } from "./en.ts";
 export const ZH: typeof EN = {
   "lab.system.pg-table": "PostgreSQL：锁表",
   "lab.system.pg-table.about": "用一行记下持有者和到期时间。",
-  "lab.take.pg-table": "任务很长，锁要经得起连接池、重启和主从切换。请使用同步复制。",
+  "lab.take.pg-table": "任务很长，锁要经得起连接池、重启和主从切换。请使用同步复制，并且只提升确认过写入的副本。",
   "lab.duty.pg-table": "轮询，续约，按时停下",
   "lock.ordered.pg-table": "只有一行；此程序靠轮询",
   "lab.note.pg-own-clock": "用的是客户端的时钟：走快的一方会抢走尚未到期的锁。",
