@@ -6,7 +6,13 @@
 
 const engine = ["engine/base"];
 const machine = [...engine, "engine/raft", "engine/wal", "engine/replica", "engine/sim"];
-const servers = [...machine, "engine/etcd", "engine/zookeeper", "engine/redis", "engine/postgres"];
+const servers = [
+  ...machine,
+  "engine/systems/etcd/core",
+  "engine/systems/zookeeper/core",
+  "engine/systems/redis/core",
+  "engine/systems/postgres/core",
+];
 const systems = [...servers, "engine/systems"];
 const world = [
   ...systems,
@@ -18,8 +24,8 @@ const world = [
   "engine/story",
 ];
 const door = [
-  "engine/telling.ts",
-  "engine/causes.ts",
+  "engine/replay.ts",
+  "engine/explain.ts",
   "engine/index.ts",
   "engine/stories.ts",
   "engine/lab-stories.ts",
@@ -27,17 +33,17 @@ const door = [
 ];
 const screen = [
   ...door,
-  "app/store",
-  "app/player",
-  "app/ui",
+  "app/playback/store",
+  "app/playback/live",
+  "app/shared/ui",
   "app/i18n",
-  "app/styles",
-  "app/why",
-  "app/snippet",
-  "app/share",
-  "app/futures",
+  "app/shared/styles",
+  "app/features/why",
+  "app/features/share/embed",
+  "app/features/share",
+  "app/features/branches",
 ];
-const stage = [...screen, "app/scene", "app/panels"];
+const stage = [...screen, "app/views/cluster", "app/views/panels"];
 
 /** @type {Readonly<Record<string, readonly string[]>>} */
 export const MAY = {
@@ -46,10 +52,10 @@ export const MAY = {
   "engine/wal": [...engine, "engine/raft"],
   "engine/sim": engine,
   "engine/replica": machine,
-  "engine/etcd": machine,
-  "engine/zookeeper": machine,
-  "engine/redis": [...engine, "engine/sim"],
-  "engine/postgres": [...engine, "engine/sim"],
+  "engine/systems/etcd/core": machine,
+  "engine/systems/zookeeper/core": machine,
+  "engine/systems/redis/core": [...engine, "engine/sim"],
+  "engine/systems/postgres/core": [...engine, "engine/sim"],
   "engine/trace": [...engine, "engine/sim"],
   "engine/check": [...machine, "engine/trace"],
   "engine/systems": [...servers, "engine/trace", "engine/check"],
@@ -57,40 +63,48 @@ export const MAY = {
   "engine/scenario": world.filter((folder) => folder !== "engine/story" && folder !== "engine/verify"),
   "engine/verify": world.filter((folder) => folder !== "engine/story"),
   "engine/story": world,
-  "engine/telling.ts": ["engine/story"],
+  "engine/replay.ts": ["engine/story"],
   "engine/outcomes.ts": ["engine/story"],
   "engine/gateway": world.filter((folder) => folder !== "engine/story"),
   "engine/chart": world,
   "engine/why": [...engine, "engine/trace", "engine/chart"],
-  "engine/causes.ts": ["engine/chart", "engine/why"],
+  "engine/explain.ts": ["engine/chart", "engine/why"],
   "engine/worker": [...world, "engine/chart", "engine/gateway"],
-  "engine/cli": [...world, "engine/gateway"],
+  "engine/harness": [...world, "engine/gateway"],
   "engine/index.ts": [...world, "engine/worker/protocol.ts"],
   "engine/stories.ts": ["engine/scenario"],
   "engine/lab-stories.ts": world,
-  "engine/console.ts": ["engine/etcd"],
-  "app/ui": ["app/styles"],
-  "engine/words.ts": world,
-  "app/i18n": ["engine/words.ts", "engine/systems/all/en.ts", "engine/systems/all/zh.ts"],
-  "app/styles": [],
-  "app/store": door,
-  "app/player": [...door, "engine/worker", "app/store"],
-  "app/scene": screen,
-  "app/why": [...screen, "app/scene/glyphs.ts", "app/panels/breach.ts", "engine/worker"],
-  "app/picture": [...screen, "app/story", "engine/outcomes.ts"],
-  "app/futures": [...screen, "app/story", "app/picture"],
-  "app/share": [...screen, "app/story", "app/picture"],
-  "app/panels": screen,
-  "app/story": [...stage, "engine/worker"],
-  "app/list": [...stage, "app/story", "app/picture", "engine/outcomes.ts"],
+  "engine/console.ts": ["engine/systems/etcd/core"],
+  "app/shared/ui": ["app/shared/styles"],
+  "engine/strings.ts": world,
+  "app/i18n": ["engine/strings.ts", "engine/systems/all/en.ts", "engine/systems/all/zh.ts"],
+  "app/shared/styles": [],
+  "app/playback/store": door,
+  "app/playback/live": [...door, "engine/worker", "app/playback/store"],
+  "app/views/cluster": screen,
+  "app/features/why": [...screen, "app/views/cluster/glyphs.ts", "app/views/panels/violation.ts", "engine/worker"],
+  "app/features/export": [...screen, "app/pages/story", "engine/outcomes.ts"],
+  "app/features/branches": [...screen, "app/pages/story", "app/features/export"],
+  "app/features/share": [...screen, "app/pages/story", "app/features/export"],
+  "app/views/panels": screen,
+  "app/pages/story": [...stage, "engine/worker"],
+  "app/pages/catalog": [...stage, "app/pages/story", "app/features/export", "engine/outcomes.ts"],
   "app/sdk": ["engine/index.ts"],
-  "app/snippet": ["app/sdk", "app/ui"],
-  "app/talk": [...stage, "app/story"],
-  "app/embed": [...stage, "app/story", "app/talk", "app/sdk", "app/picture", "app/list", "engine/outcomes.ts"],
-  "app/outside": [...stage, "engine/gateway/protocol.ts"],
-  "app/gateway": [...stage, "app/outside", "app/pages", "engine/gateway", "engine/worker"],
-  "app/pages": [...stage, "app/outside"],
-  "app/main.tsx": [...stage, "app/pages", "app/talk", "app/story"],
+  "app/features/share/embed": ["app/sdk", "app/shared/ui"],
+  "app/pages/talk": [...stage, "app/pages/story"],
+  "app/pages/embed": [
+    ...stage,
+    "app/pages/story",
+    "app/pages/talk",
+    "app/sdk",
+    "app/features/export",
+    "app/pages/catalog",
+    "engine/outcomes.ts",
+  ],
+  "app/views/external": [...stage, "engine/gateway/protocol.ts"],
+  "app/pages/gateway": [...stage, "app/views/external", "app/pages/sandbox", "engine/gateway", "engine/worker"],
+  "app/pages/sandbox": [...stage, "app/views/external"],
+  "app/main.tsx": [...stage, "app/pages/sandbox", "app/pages/talk", "app/pages/story"],
 };
 
 /** The packages that compute and nothing else: no clock, no chance, no I/O. */
@@ -128,9 +142,9 @@ export const forbidden = [
   },
   {
     name: "node",
-    comment: "only engine/cli and tests may use Node",
+    comment: "only engine/harness and tests may use Node",
     severity: "error",
-    from: { path: "^(engine|app)/", pathNot: `^engine/cli/|${TESTS}` },
+    from: { path: "^(engine|app)/", pathNot: `^engine/harness/|${TESTS}` },
     to: { dependencyTypes: ["core"] },
   },
   {

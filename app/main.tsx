@@ -1,9 +1,9 @@
 /** Which page this is: a story, or a talk or the sandbox, which are fetched for that. */
-import "./styles/base.css";
+import "./shared/styles/base.css";
 import { COURSE } from "virtual:course";
-import { storyAt } from "./story/addresses.ts";
-import type { Reel } from "./story/reel.ts";
-import { startStory } from "./story/start.tsx";
+import { storyAt } from "./shared/url/site.ts";
+import type { Reel } from "./playback/replay/bundle.ts";
+import { startStory } from "./pages/story/start.tsx";
 
 /** No await at the top: with one, the bundler cuts everything that a later chunk shares out of the first. */
 async function start(): Promise<void> {
@@ -11,10 +11,10 @@ async function start(): Promise<void> {
   if (root === null) throw new Error("the document has no #root");
   const own = document.documentElement.dataset["story"];
   const linked =
-    own === undefined && location.hash !== "" && (await import("./player/fragment.ts")).isLink(location.hash);
+    own === undefined && location.hash !== "" && (await import("./shared/link/fragment.ts")).isLink(location.hash);
   // A link may belong to the page of an older engine: then nothing is drawn here.
-  if (linked && (await (await import("./player/releases.ts")).goesToRelease())) return;
-  if (!linked && isTalk(own)) return await (await import("./talk/start.tsx")).startTalk(root);
+  if (linked && (await (await import("./shared/link/releases.ts")).goesToRelease())) return;
+  if (!linked && isTalk(own)) return await (await import("./pages/talk/start.tsx")).startTalk(root);
   const id = linked
     ? null
     : storyAt(
@@ -23,7 +23,7 @@ async function start(): Promise<void> {
         own,
       );
   const story = COURSE.find((each) => each.id === id);
-  if (story === undefined) (await worded(import("./pages/start.tsx"))).startPage(root);
+  if (story === undefined) (await worded(import("./pages/sandbox/start.tsx"))).startPage(root);
   else startStory(root, (await story.load()).default as Reel);
 }
 

@@ -5,7 +5,7 @@ import { findArtifacts } from "./artifacts.mjs";
 /**
  * Loads the gateway's Node side.
  *
- * @returns {Promise<typeof import("../engine/cli/gateway/index.ts")>}
+ * @returns {Promise<typeof import("../engine/node/index.ts")>}
  */
 export async function loadEngine() {
   const folder = await (await findArtifacts()).gatewayHost();

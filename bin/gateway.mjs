@@ -17,7 +17,7 @@ const say = (/** @type {string} */ line) => void process.stdout.write(`  ${line}
  * Opens the members' ports, and serves the gateway's page in front of the site.
  *
  * @param {import("./artifacts.mjs").Artifacts} artifacts
- * @param {import("../engine/cli/gateway/options.ts").PortFlags} flags
+ * @param {import("../engine/node/options.ts").PortFlags} flags
  * @param {import("node:http").Server} server
  * @param {string} host
  * @returns {Promise<{ handler: import("node:http").RequestListener, path: string }>}

@@ -1,6 +1,6 @@
 /** Links of runs so long that their replay takes a while: the page shows the run on its way, and can be left there. */
-import { encodeLink } from "../app/player/link.ts";
-import { SUBJECT_SPECS } from "../app/player/subjects.ts";
+import { encodeLink } from "../app/shared/link/link.ts";
+import { SUBJECT_SPECS } from "../app/playback/live/subjects.ts";
 import { type Recording, SECOND } from "../engine/index.ts";
 import { Run } from "../engine/scenario/run.ts";
 import { hashIn, leader, shareLink, virtualTime } from "./cluster.ts";

@@ -1,7 +1,7 @@
 /** The reader's own run: its scenes, its split, its code, and the places that links name. */
 import type { Page } from "@playwright/test";
-import { encodeLink } from "../app/player/link.ts";
-import { SUBJECT_SPECS } from "../app/player/subjects.ts";
+import { encodeLink } from "../app/shared/link/link.ts";
+import { SUBJECT_SPECS } from "../app/playback/live/subjects.ts";
 import { leader, member, openCluster, openPanel, pause, virtualTime } from "./cluster.ts";
 import { expect, test } from "./harness.ts";
 

@@ -4,7 +4,7 @@
  */
 import { type ChildProcess, spawn } from "node:child_process";
 import type { Page } from "@playwright/test";
-import { decodeLink, encodeLink } from "../app/player/link.ts";
+import { decodeLink, encodeLink } from "../app/shared/link/link.ts";
 import { type Rng, rngFor } from "../engine/base/rng.ts";
 import {
   type Command,
@@ -16,7 +16,7 @@ import {
   type RunSpec,
   SECOND,
 } from "../engine/index.ts";
-import { REGISTER_KIT } from "../engine/scenario/kit.ts";
+import { REGISTER_KIT } from "../engine/scenario/registry.ts";
 import { createCoordinator } from "../engine/worker/coordinator.ts";
 import { hashIn, pause, shareLink, virtualTime, openPanel } from "./cluster.ts";
 import { expect, test } from "./harness.ts";

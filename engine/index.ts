@@ -1,5 +1,5 @@
 /**
- * The engine's front door: what the app may import. `app/player` alone also reaches into `worker/`, to start it.
+ * The engine's front door: what the app may import. `app/playback/live` alone also reaches into `worker/`, to start it.
  */
 export { assert, AssertionError, present, unreachable } from "./base/assert.ts";
 export { type Both, both } from "./base/both.ts";
@@ -9,13 +9,13 @@ export { share } from "./base/share.ts";
 export { HOUR, type Micros, MILLION, MS, SECOND } from "./base/units.ts";
 export { type RuleName, RULES } from "./check/violation.ts";
 export { invariantsOf } from "./scenario/invariants.ts";
-export { NEWEST, type Release, RELEASES } from "./etcd/releases.ts";
+export { NEWEST, type Release, RELEASES } from "./systems/etcd/core/releases.ts";
 export {
   DEFAULT_CONFIG,
   type RunConfig,
   type RunSpec,
 } from "./scenario/config.ts";
-export * from "./scenario/futures.ts";
+export * from "./scenario/branches.ts";
 export * from "./scenario/run-file.ts";
 export type { Marked } from "./scenario/marks.ts";
 export type { LeftOut } from "./scenario/retell.ts";

@@ -22,7 +22,7 @@ const STATIC = {
 /** @type {Steps} */
 const TESTS = {
   "unit tests": () => runPackage(TOOLS.vitest, ["run", "--reporter=dot"]),
-  "a hundred seeds": () => runSource("engine/cli/main.ts", ["sim", "--seeds", "1..100"]),
+  "a hundred seeds": () => runSource("engine/harness/main.ts", ["sim", "--seeds", "1..100"]),
 };
 
 /** @param {string[]} args */

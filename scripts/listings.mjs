@@ -6,7 +6,7 @@ import { copyFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from
 import { dirname, join, relative } from "node:path";
 import { argv } from "node:process";
 import { exitWith, UserError } from "../bin/errors.mjs";
-import { readListings } from "../engine/cli/listing-files.ts";
+import { readListings } from "../engine/harness/listing-files.ts";
 import { FILE_NAMES, languagesOf, sourceOf, variantsIn } from "../engine/labs/listings/listings.ts";
 import { COMPILERS } from "./listings/compilers.mjs";
 import { digest, remove, ROOT } from "./lib/files.mjs";

@@ -110,7 +110,7 @@ async function webm(video) {
   try {
     const page = await browser.newPage();
     await page.goto(pathToFileURL(empty).href);
-    await page.addScriptTag({ content: await bundleScript("app/picture/webm-page.ts") });
+    await page.addScriptTag({ content: await bundleScript("app/features/export/webm-page.ts") });
     const [download] = await Promise.all([
       page.waitForEvent("download", { timeout: 0 }),
       page.evaluate(

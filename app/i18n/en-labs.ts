@@ -1,5 +1,5 @@
 /** English of the lock labs: the queue, beliefs and truth, the resource, the form. A lock's own words are in its folder. */
-import { EN_OF_LOCKS } from "../../engine/words.ts";
+import { EN_OF_LOCKS } from "../../engine/strings.ts";
 
 export const enLabs = {
   ...Object.fromEntries(Object.values(EN_OF_LOCKS).flatMap((words) => Object.entries<string>(words))),

@@ -7,7 +7,7 @@
  * not known.
  */
 import { enSystems } from "../../engine/systems/all/en.ts";
-import { commandWords, type NeededKey } from "../../engine/words.ts";
+import { commandWords, type NeededKey } from "../../engine/strings.ts";
 import { enFirst } from "./en-first.ts";
 import { enLabNotes } from "./en-lab-notes.ts";
 import { enLabs } from "./en-labs.ts";

@@ -1,5 +1,5 @@
 /** Chinese of the lock labs: the queue, beliefs and truth, the resource, the form. A lock's own words are in its folder. */
-import { ZH_OF_LOCKS } from "../../engine/words.ts";
+import { ZH_OF_LOCKS } from "../../engine/strings.ts";
 
 export const zhLabs = {
   ...Object.fromEntries(Object.values(ZH_OF_LOCKS).flatMap((words) => Object.entries<string>(words))),

@@ -1,6 +1,6 @@
 /** Simplified Chinese, in the words of the field: 任期, 选举, 领导者, 候选者, 跟随者, 日志条目, 提交, 应用, 心跳. */
 import { zhSystems } from "../../engine/systems/all/zh.ts";
-import { commandWords } from "../../engine/words.ts";
+import { commandWords } from "../../engine/strings.ts";
 import type { Dictionary } from "./dictionary.ts";
 import { zhLabNotes } from "./zh-lab-notes.ts";
 import { zhLabs } from "./zh-labs.ts";

@@ -1,9 +1,9 @@
 /** Released names that can be checked without a build. */
 import { existsSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { readAddress } from "../../app/embed/address.ts";
-import { readRequest } from "../../app/embed/requests.ts";
-import { readParameters } from "../../app/player/parameters.ts";
+import { readAddress } from "../../app/pages/embed/options.ts";
+import { readRequest } from "../../app/pages/embed/requests.ts";
+import { readParameters } from "../../app/shared/url/parameters.ts";
 import { readFaults } from "../../engine/gateway/faults/file.ts";
 import { gatewaySpec } from "../../engine/gateway/spec.ts";
 import { COMMANDS } from "../../engine/sim/commands/table.ts";
@@ -128,7 +128,7 @@ describe("documented source paths", () => {
       ...LOCK_FOLDERS.map((lock) => `engine/labs/locks/${lock}`),
       ...words("en-labs zh-labs en-rest zh").map((name) => `app/i18n/${name}.ts`),
       ...words(`engine/labs/stories/index.ts engine/scenario/stories engine/story/scripts engine/sim/commands
-        engine/systems/all app/scene/member-menu.tsx app/panels/etcd/member-figures.ts`),
+        engine/systems/all app/views/cluster/member-menu.tsx app/views/panels/etcd/member-figures.ts`),
     ];
     expect(paths.filter((path) => !existsSync(new URL(`../../${path}`, import.meta.url)))).toEqual([]);
   });

@@ -1,5 +1,5 @@
 /** Released URLs, panel ids and presentation keys. */
-import { encodeLink } from "../../app/player/link.ts";
+import { encodeLink } from "../../app/shared/link/link.ts";
 import { expect, test } from "../harness.ts";
 import { linkNamed } from "../links/corpus.ts";
 import { unpack } from "../links/page-facts.mjs";

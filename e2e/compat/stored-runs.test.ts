@@ -1,7 +1,7 @@
 /** Released links and run files decode whole and replay event for event. `sdk.spec.ts` opens them in a browser. */
 import { assert, expect, it } from "vitest";
-import { decodeLink } from "../../app/player/link.ts";
-import { decodeFile, encodeFile } from "../../app/player/run-file.ts";
+import { decodeLink } from "../../app/shared/link/link.ts";
+import { decodeFile, encodeFile } from "../../app/shared/link/run-file.ts";
 import { SECOND } from "../../engine/base/units.ts";
 import { Run } from "../../engine/scenario/run.ts";
 import { SYSTEMS_KIT } from "../../engine/scenario/systems.ts";

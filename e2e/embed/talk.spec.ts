@@ -1,5 +1,5 @@
 import type { Locator } from "@playwright/test";
-import { stopsOf } from "../../app/talk/path.ts";
+import { stopsOf } from "../../app/playback/replay/stops.ts";
 import { COURSE } from "../../engine/story/catalog.ts";
 import { leader } from "../cluster.ts";
 import { DIST, expect, test } from "./host.ts";

@@ -1,6 +1,6 @@
 /** Real clients against both forms of the gateway. */
 import { mkdirSync, readFileSync } from "node:fs";
-import { LOCKSTEP } from "../../engine/cli/gateway/launch.ts";
+import { LOCKSTEP } from "../../engine/harness/gateway/launch.ts";
 import { hashIn, leader, shareLink } from "../cluster.ts";
 import { expect } from "../harness.ts";
 import { type Ended, installed, test } from "./fixtures.ts";

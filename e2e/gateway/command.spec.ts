@@ -4,9 +4,9 @@ import { once } from "node:events";
 import { existsSync, mkdirSync } from "node:fs";
 import { delimiter, dirname } from "node:path";
 import { text } from "node:stream/consumers";
-import { Client } from "../../engine/cli/gateway/client.ts";
-import { startEtcd } from "../../engine/cli/gateway/cluster.ts";
-import { LOCKSTEP } from "../../engine/cli/gateway/launch.ts";
+import { Client } from "../../engine/harness/gateway/client.ts";
+import { startEtcd } from "../../engine/node/cluster.ts";
+import { LOCKSTEP } from "../../engine/harness/gateway/launch.ts";
 import { expect } from "../harness.ts";
 import { installed, test } from "./fixtures.ts";
 

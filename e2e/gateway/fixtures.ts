@@ -1,9 +1,9 @@
 /** The gateway's page with real programs beside it. */
 import type { ChildProcess } from "node:child_process";
 import { start as spawn, which } from "../../scripts/lib/process.mjs";
-import { findEtcd } from "../../engine/cli/etcd/installed.ts";
-import { launch, type Launched, WITH_PAGE } from "../../engine/cli/gateway/launch.ts";
-import { NEWEST } from "../../engine/etcd/releases.ts";
+import { findEtcd } from "../../engine/harness/conformance/etcd/installed.ts";
+import { launch, type Launched, WITH_PAGE } from "../../engine/harness/gateway/launch.ts";
+import { NEWEST } from "../../engine/systems/etcd/core/releases.ts";
 import { leader } from "../cluster.ts";
 import { expect, test as base } from "../harness.ts";
 

@@ -6,7 +6,7 @@ import { inflateRawSync } from "node:zlib";
 import { AxeBuilder } from "@axe-core/playwright";
 import { ROOT } from "../../scripts/lib/files.mjs";
 import { filesIn } from "../../bin/server.mjs";
-import { Client } from "../../engine/cli/gateway/client.ts";
+import { Client } from "../../engine/harness/gateway/client.ts";
 import { hashIn, leader, shareLink } from "../cluster.ts";
 import { expect } from "../harness.ts";
 import { test } from "./fixtures.ts";

@@ -3,7 +3,7 @@ import { inflateRawSync } from "node:zlib";
 import { expect } from "@playwright/test";
 
 /** @typedef {import("@playwright/test").Page} Page */
-/** @typedef {import("../../app/player/link-body.ts").LinkBody} LinkBody */
+/** @typedef {import("../../app/shared/link/link-body.ts").LinkBody} LinkBody */
 
 const STATES = { crashed: /crashed|崩溃|已停机|宕机/, panicked: /panic|异常终止/i, paused: /paused|暂停|停顿/ };
 const ROLES = {

@@ -5,8 +5,8 @@ import { present } from "../../engine/index.ts";
 import * as redissonEn from "../../engine/labs/locks/redisson/en.ts";
 import * as redissonZh from "../../engine/labs/locks/redisson/zh.ts";
 import { COURSE } from "../../engine/story/catalog.ts";
-import { chapterOf, type InBoth } from "../../engine/telling.ts";
-import { languagesFor, listingOf } from "../../app/panels/code/listings.ts";
+import { chapterOf, type InBoth } from "../../engine/replay.ts";
+import { languagesFor, listingOf } from "../../app/views/panels/code/listings.ts";
 
 /** The words of the chapter that tells this future, or of the first chapter. */
 function chapterText(id: string, future?: string): InBoth {

@@ -1,8 +1,8 @@
 /** Checks what a narrator shows against the oracle. It uses none of the code that places scenes or monitors claims. */
 import type { Micros } from "../../engine/index.ts";
 import { unrecordedIn } from "../../engine/story/recorded.ts";
-import { type Claim, type Film, type InBoth, instantsOf, type Script, type Shown } from "../../engine/telling.ts";
-import { isAnsweredWrongly, type Narrator, type Telling } from "../../app/story/narrator.ts";
+import { type Claim, type Film, type InBoth, instantsOf, type Script, type Shown } from "../../engine/replay.ts";
+import { isAnsweredWrongly, type Narrator, type Telling } from "../../app/playback/replay/replay-player.ts";
 import { type Snapshot, snapshotsOf } from "./oracle.ts";
 import { HEADING_PHRASES, isTrue, OUTCOMES, PHRASES } from "./truth.ts";
 

@@ -2,12 +2,12 @@
 import { isEqual } from "../../engine/base/share.ts";
 import type { Command, Micros } from "../../engine/index.ts";
 import { SYSTEMS_KIT } from "../../engine/scenario/systems.ts";
-import { shoot } from "../../engine/story/shoot.ts";
-import { type Film, openTurn, type ScriptedStory, serversAt, watchedAt } from "../../engine/telling.ts";
-import { filmOf, keeping } from "../../app/talk/path.ts";
-import { EN } from "../../app/story/en.ts";
-import { isAnsweredWrongly, Narrator, type Shoot } from "../../app/story/narrator.ts";
-import { buttonsAt, isOpen, toggle } from "../../app/story/stage/actions.ts";
+import { shoot } from "../../engine/story/record-replay.ts";
+import { type Film, openTurn, type ScriptedStory, serversAt, watchedAt } from "../../engine/replay.ts";
+import { filmOf, keeping } from "../../app/playback/replay/stops.ts";
+import { EN } from "../../app/views/story/en.ts";
+import { isAnsweredWrongly, Narrator, type Shoot } from "../../app/playback/replay/replay-player.ts";
+import { buttonsAt, isOpen, toggle } from "../../app/views/story/stage/actions.ts";
 import { problemsOf } from "./check.ts";
 
 export class Explorer {

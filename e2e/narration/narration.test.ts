@@ -6,10 +6,10 @@
 import { describe, expect, it } from "vitest";
 import { rngFor } from "../../engine/base/rng.ts";
 import { type Command, present, type ProcessId } from "../../engine/index.ts";
-import { pick } from "../../engine/sim/commands/storm.ts";
+import { pick } from "../../engine/sim/commands/random-fault.ts";
 import { COURSE } from "../../engine/story/catalog.ts";
-import { CARDS_MAX, cutOff, type Scene, type ScriptedStory } from "../../engine/telling.ts";
-import { isAnsweredWrongly } from "../../app/story/narrator.ts";
+import { CARDS_MAX, cutOff, type Scene, type ScriptedStory } from "../../engine/replay.ts";
+import { isAnsweredWrongly } from "../../app/playback/replay/replay-player.ts";
 import { problemsOf } from "./check.ts";
 import { Explorer } from "./explore.ts";
 

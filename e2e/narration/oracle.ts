@@ -2,7 +2,7 @@
 import { linkKey, type Micros, type ProcessId } from "../../engine/index.ts";
 import { SYSTEMS_KIT } from "../../engine/scenario/systems.ts";
 import type { TraceEvent } from "../../engine/sim/events.ts";
-import type { Plot, ReadersDeed } from "../../engine/telling.ts";
+import type { Plot, ReadersDeed } from "../../engine/replay.ts";
 import { commandsAt } from "../../engine/verify/fault.ts";
 import { LabObserver } from "../../engine/verify/lab.ts";
 import { holds } from "../../engine/verify/predicate.ts";

@@ -1,6 +1,6 @@
 /** What facts, sentences and turns mean in terms of the oracle's snapshots. */
 import { clientName, linkKey, type Micros, type ProcessId } from "../../engine/index.ts";
-import { type Fact, type Film, hasFile, hostsAt, isSo } from "../../engine/telling.ts";
+import { type Fact, type Film, hasFile, hostsAt, isSo } from "../../engine/replay.ts";
 import type { Snapshot } from "./oracle.ts";
 
 const STATUS = { runs: "running", frozen: "paused", down: "down" } as const;

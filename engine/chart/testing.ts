@@ -5,7 +5,7 @@ import { NO_LIMIT } from "../scenario/position.ts";
 import { SYSTEMS_KIT } from "../scenario/systems.ts";
 import type { TraceEvent } from "../sim/events.ts";
 import { ALL_STORIES } from "../story/catalog.ts";
-import type { ReadersDeed } from "../story/film.ts";
+import type { ReadersDeed } from "../story/replay.ts";
 import { perform } from "../story/perform.ts";
 import { plotOf } from "../story/story.ts";
 import type { Chart, Wanted } from "./chart.ts";

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { type LeaseId, NO_LEASE } from "../etcd/api/ids.ts";
-import { create } from "../etcd/api/proto.ts";
+import { type LeaseId, NO_LEASE } from "../systems/etcd/core/api/ids.ts";
+import { create } from "../systems/etcd/core/api/proto.ts";
 import {
   EMPTY_STORE,
   ETCD_MODEL,
@@ -15,7 +15,7 @@ import {
 } from "../systems/etcd/check/model.ts";
 import { REGISTER_MODEL, type RegisterInput, type RegisterOutput } from "../systems/register/check/model.ts";
 import { checkByPart, checkLinearizable, type Operation } from "./linearizability.ts";
-import * as m from "../etcd/api/messages.ts";
+import * as m from "../systems/etcd/core/api/messages.ts";
 
 type StoreOp = Operation<StoreInput, StoreOutput>;
 type RegisterOp = Operation<RegisterInput, RegisterOutput>;

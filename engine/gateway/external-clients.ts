@@ -1,10 +1,10 @@
 /** External clients as the scenario layer sees them, and their lock events as the report lists them. */
 import type { ProcessId } from "../sim/command.ts";
 import type { TraceEvent } from "../sim/events.ts";
-import { slotOf } from "../systems/etcd/outside/calls.ts";
-import type { LockEvent } from "../systems/etcd/outside/claims.ts";
-import { LockTracker } from "../systems/etcd/outside/tracker.ts";
-import { SEATS } from "../systems/etcd/outside/view.ts";
+import { slotOf } from "../systems/etcd/external/calls.ts";
+import type { LockEvent } from "../systems/etcd/external/claims.ts";
+import { LockTracker } from "../systems/etcd/external/tracker.ts";
+import { SEATS } from "../systems/etcd/external/view.ts";
 import type { LockClaim, LockClients } from "../verify/state.ts";
 import type { LockNotice } from "./notices.ts";
 

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
-import { headless, replayed, SPEC } from "../cli/gateway/test-session.ts";
-import * as m from "../etcd/api/messages.ts";
-import { create } from "../etcd/api/proto.ts";
+import { headless, replayed, SPEC } from "../harness/gateway/test-session.ts";
+import * as m from "../systems/etcd/core/api/messages.ts";
+import { create } from "../systems/etcd/core/api/proto.ts";
 import { FILE_LIMITS, runFileOf } from "../scenario/run-file.ts";
 import { vocabulary } from "./faults/grammar.ts";
 

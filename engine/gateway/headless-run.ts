@@ -3,7 +3,7 @@ import { type Micros, MS, SECOND } from "../base/units.ts";
 import { Checks } from "../check/checks.ts";
 import type { Violation } from "../check/violation.ts";
 import type { RunSpec } from "../scenario/config.ts";
-import type { Kit } from "../scenario/kit.ts";
+import type { Kit } from "../scenario/registry.ts";
 import type { Position } from "../scenario/position.ts";
 import type { HashedPosition } from "../scenario/record-guard.ts";
 import type { RunLimits, RunToShare } from "../scenario/run-file.ts";

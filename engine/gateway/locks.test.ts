@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { bytesOf } from "../cli/gateway/client.ts";
-import { headless, lease, replayed } from "../cli/gateway/test-session.ts";
-import * as m from "../etcd/api/messages.ts";
-import { create } from "../etcd/api/proto.ts";
+import { bytesOf } from "../harness/gateway/client.ts";
+import { headless, lease, replayed } from "../harness/gateway/test-session.ts";
+import * as m from "../systems/etcd/core/api/messages.ts";
+import { create } from "../systems/etcd/core/api/proto.ts";
 import type { ProcessId } from "../sim/command.ts";
 
 type Test = Awaited<ReturnType<typeof headless>>;

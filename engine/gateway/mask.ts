@@ -3,9 +3,9 @@
  * values were; those of one length also keep their order. Keys and names stay.
  */
 import { MalformedBytes } from "../base/bytes.ts";
-import { type Bytes, fromArray, fromText, toArray } from "../etcd/api/bytes.ts";
-import { isMethod, METHODS } from "../etcd/api/methods.ts";
-import { decode, type Descriptor, encode, type Field } from "../etcd/api/proto.ts";
+import { type Bytes, fromArray, fromText, toArray } from "../systems/etcd/core/api/bytes.ts";
+import { isMethod, METHODS } from "../systems/etcd/core/api/methods.ts";
+import { decode, type Descriptor, encode, type Field } from "../systems/etcd/core/api/proto.ts";
 import type { Recorded } from "../sim/command.ts";
 
 const SECRET_FIELDS = new Set(["value", "password", "hashedPassword"]);

@@ -1,5 +1,5 @@
 import { present } from "../base/assert.ts";
-import type { Kit } from "../scenario/kit.ts";
+import type { Kit } from "../scenario/registry.ts";
 import { markMessages } from "../scenario/marks.ts";
 import { NO_LIMIT } from "../scenario/position.ts";
 import { retell } from "../scenario/retell.ts";

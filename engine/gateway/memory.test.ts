@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { bytesOf } from "../cli/gateway/client.ts";
-import { SPEC } from "../cli/gateway/test-session.ts";
+import { bytesOf } from "../harness/gateway/client.ts";
+import { SPEC } from "../harness/gateway/test-session.ts";
 import { showDisks } from "../scenario/disks.ts";
 import { SYSTEMS_KIT } from "../scenario/systems.ts";
 import { MS } from "../base/units.ts";

@@ -1,7 +1,7 @@
 /** What passes between the ports and the world, in one process or as JSON over the page's socket. */
-import type { Bytes } from "../etcd/api/bytes.ts";
-import type { EtcdError } from "../etcd/api/errors.ts";
-import type { Release } from "../etcd/releases.ts";
+import type { Bytes } from "../systems/etcd/core/api/bytes.ts";
+import type { EtcdError } from "../systems/etcd/core/api/errors.ts";
+import type { Release } from "../systems/etcd/core/releases.ts";
 import type { CommandOf, ProcessId } from "../sim/command.ts";
 
 export type Said = CommandOf<"outside">;

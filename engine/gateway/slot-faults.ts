@@ -2,7 +2,7 @@
 import { isEqual } from "../base/share.ts";
 import type { LinkQuality, ProcessId } from "../sim/command.ts";
 import type { LinkCondition } from "../sim/network.ts";
-import { SEATS } from "../systems/etcd/outside/view.ts";
+import { SEATS } from "../systems/etcd/external/view.ts";
 import type { Action } from "../verify/fault.ts";
 import type { State } from "../verify/state.ts";
 import { resolve } from "../verify/target.ts";

@@ -1,5 +1,5 @@
 /** The run that real programs meet: etcd's own timing, on a network and disks as quick as one machine's. */
-import type { Release } from "../etcd/releases.ts";
+import type { Release } from "../systems/etcd/core/releases.ts";
 import { DEFAULT_CONFIG, type RunSpec } from "../scenario/config.ts";
 
 /** Every member's store is in one heap: etcd's own alarm comes before that is full. */

@@ -1,6 +1,6 @@
 /** Whoever waits for a lock waits no longer than it was told to, whatever its program, and leaves nothing behind. */
 import { describe, expect, it } from "vitest";
-import { listingOf } from "../../app/panels/code/listings.ts";
+import { listingOf } from "../../app/views/panels/code/listings.ts";
 import { SECOND } from "../base/units.ts";
 import { DECLARED } from "./catalog.ts";
 import { A, at, B, C, labOf, SERVERS, who } from "./stories/parts.ts";

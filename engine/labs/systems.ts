@@ -6,7 +6,7 @@ import type { Env } from "../sim/process.ts";
 import { LOCK_SYSTEMS } from "../systems/all/running.ts";
 import type { Driver } from "../systems/contract/driver.ts";
 import type { LockSystem } from "../systems/contract/system.ts";
-import type { Truth } from "../systems/contract/truth.ts";
+import type { Truth } from "../systems/contract/oracle.ts";
 import { familyOf, SPEAKS_TO } from "./catalog.ts";
 import type { LabConfig } from "./config.ts";
 import { FOUND as FOUND_PROGRAMS } from "./generated/programs.ts";

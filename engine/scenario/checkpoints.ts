@@ -1,6 +1,6 @@
 /** The checkpoints of one future: when another is due, and which of them are kept. */
 import type { Recorded } from "../sim/command.ts";
-import { partingOf } from "./futures.ts";
+import { partingOf } from "./branches.ts";
 import type { Checkpoint } from "./live.ts";
 import { comparePositions, isOnTheWay, NO_LIMIT } from "./position.ts";
 

@@ -1,5 +1,5 @@
 /**
- * What a run starts from, besides its seed. Everything has a range; `app/player` and `scenario` refuse what is outside.
+ * What a run starts from, besides its seed. Everything has a range; `app/playback/live` and `scenario` refuse what is outside.
  */
 import { MS } from "../base/units.ts";
 import type { LabConfig } from "../labs/config.ts";

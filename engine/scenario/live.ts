@@ -7,7 +7,7 @@ import { type Listener, type Stopper, World, type WorldState } from "../sim/worl
 import { TraceHash, type TraceHashState } from "../trace/hash.ts";
 import type { RunSpec } from "./config.ts";
 import { Fold, type FoldState } from "./fold/fold.ts";
-import type { Kit } from "./kit.ts";
+import type { Kit } from "./registry.ts";
 import type { LabStepKind, LabSteps } from "./lab-steps.ts";
 import type { Position } from "./position.ts";
 

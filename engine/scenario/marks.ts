@@ -8,7 +8,7 @@ import type { TraceEvent, WorldEvent } from "../sim/events.ts";
 import { InlineHost } from "../sim/host.ts";
 import { World } from "../sim/world.ts";
 import type { RunSpec } from "./config.ts";
-import type { Kit } from "./kit.ts";
+import type { Kit } from "./registry.ts";
 
 export interface Sort extends LinkEnds {
   /** Its `type` on the wire. Links hold it: a type that is renamed is not found again. */

@@ -10,7 +10,7 @@ import type { Command, MessageId, Recorded, Refusal } from "../sim/command.ts";
 import { InlineHost } from "../sim/host.ts";
 import { World } from "../sim/world.ts";
 import type { RunSpec } from "./config.ts";
-import type { Kit } from "./kit.ts";
+import type { Kit } from "./registry.ts";
 import { type Mark, markMessages, messageIn } from "./marks.ts";
 import { MessageFinder } from "./message-finder.ts";
 import type { RecordedStory } from "./stories/story.ts";

@@ -1,6 +1,6 @@
-/** A run as it is handed to somebody else: the body of a link, or a file. `app/player` reads both; docs/links.md has the fields. */
+/** A run as it is handed to somebody else: the body of a link, or a file. `app/playback/live` reads both; docs/links.md has the fields. */
 import type { RunSpec } from "./config.ts";
-import { type Future, type Futures, partingOf } from "./futures.ts";
+import { type Future, type Futures, partingOf } from "./branches.ts";
 import { ENGINE_VERSION, HASH_RECIPE } from "./version.ts";
 
 export interface RunLimits {

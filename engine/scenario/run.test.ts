@@ -5,7 +5,7 @@ import { RecordedProcess } from "../sim/host.ts";
 import type { ProcessSpec } from "../sim/process.ts";
 import { build } from "./build.ts";
 import { DEFAULT_CONFIG, type RunConfig } from "./config.ts";
-import { type Kit, REGISTER_KIT } from "./kit.ts";
+import { type Kit, REGISTER_KIT } from "./registry.ts";
 import { Diverged } from "./live.ts";
 import { type RemoteHost, Run } from "./run.ts";
 

@@ -11,7 +11,7 @@ import { plotOf } from "../story/story.ts";
 import { ruleScenario } from "../verify/rule-story.ts";
 import { run as runScenario } from "../verify/run.ts";
 import { DEFAULT_CONFIG } from "./config.ts";
-import { REGISTER_KIT } from "./kit.ts";
+import { REGISTER_KIT } from "./registry.ts";
 import { Run } from "./run.ts";
 import { STORIES, type Story, type Telling } from "./stories.ts";
 import { commandsOf } from "./stories/story.ts";

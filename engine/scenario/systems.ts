@@ -17,7 +17,7 @@ import { withEngine } from "./build.ts";
 import type { RunConfig, RunSpec } from "./config.ts";
 import { showDisks } from "./disks.ts";
 import { type Parts, partsOf } from "./fold/parts.ts";
-import type { Kit } from "./kit.ts";
+import type { Kit } from "./registry.ts";
 import { LabSteps } from "./lab-steps.ts";
 
 const build = buildFrom([...Object.values(CLUSTER_SYSTEMS).flatMap(({ programs }) => programs), ...LAB_PROGRAMS]);

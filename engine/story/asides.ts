@@ -4,7 +4,7 @@ import { processName } from "../labs/names.ts";
 import type { Command, ProcessId } from "../sim/command.ts";
 import { always, never, violatedAt } from "./claims.ts";
 import { type Fact, firstAt, heardLeader, hostsAt, majorityOf, not, programAt } from "./facts.ts";
-import type { Film, ReadersDeed } from "./film.ts";
+import type { Film, ReadersDeed } from "./replay.ts";
 import { type Aside, serverStatus } from "./status.ts";
 import type { InBoth } from "./story.ts";
 import { targetOf } from "./turn.ts";

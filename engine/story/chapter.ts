@@ -4,7 +4,7 @@ import { asidesOf } from "./asides.ts";
 import { violatedAt, witnessedAt } from "./claims.ts";
 import { consequencesIn } from "./consequences.ts";
 import { asks, firstAt, heardLeader, isSo, serversAt } from "./facts.ts";
-import type { Film, ReadersDeed, Span } from "./film.ts";
+import type { Film, ReadersDeed, Span } from "./replay.ts";
 import { type Headings, headingsOf } from "./headings.ts";
 import { type Aside, hasSingleLock, isServing, lockStatus, statusAt } from "./status.ts";
 import type { InBoth, Moment, Scene, Script, Turn } from "./story.ts";

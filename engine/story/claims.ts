@@ -2,7 +2,7 @@
 import type { Micros } from "../base/units.ts";
 import { eventually, Monitor, type Temporal } from "../verify/temporal.ts";
 import { type Fact, instantsOf, isSo } from "./facts.ts";
-import type { Film, Span } from "./film.ts";
+import type { Film, Span } from "./replay.ts";
 
 export { always, eventually, never } from "../verify/temporal.ts";
 

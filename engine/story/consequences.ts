@@ -3,7 +3,7 @@ import { type Micros, SECOND } from "../base/units.ts";
 import { clientName } from "../labs/names.ts";
 import { always, never } from "./claims.ts";
 import { all, holderAt, programInstants, storeAt } from "./facts.ts";
-import { type Film, type Span, spansOf, valueAt } from "./film.ts";
+import { type Film, type Span, spansOf, valueAt } from "./replay.ts";
 import { type Aside, hasSingleLock, lockStatus, prizeWords } from "./status.ts";
 
 /** Per user action. What comes later is the run's ordinary course. */

@@ -9,14 +9,14 @@ import { ALL_STORIES, COURSE } from "./catalog.ts";
 import { type Chapter, chapterOf, layOut } from "./chapter.ts";
 import { always, type Claim, never, temporalOf } from "./claims.ts";
 import { firstAt, isSo, programsAt } from "./facts.ts";
-import type { Film, ReadersDeed } from "./film.ts";
+import type { Film, ReadersDeed } from "./replay.ts";
 import { headingsOf } from "./headings.ts";
 import { unrecordedIn } from "./recorded.ts";
-import { instantAt, lengthOf, rulerOf, watchedAt } from "./ruler.ts";
+import { instantAt, lengthOf, rulerOf, watchedAt } from "./time-scale.ts";
 import { CRASH_THE_LEADER } from "./scripts/raft/crash-the-leader.ts";
 import { FIGURE_8 } from "./scripts/raft/figure-8.ts";
 import { TWO_OWNERS } from "./scripts/locks/two-owners.ts";
-import { momentOf, shoot } from "./shoot.ts";
+import { momentOf, shoot } from "./record-replay.ts";
 import { solved } from "./solved.ts";
 import { plotOf, type Scene, type ScriptedStory } from "./story.ts";
 

@@ -1,12 +1,12 @@
 /** The film of a stretch of any record, however long: it is looked at some thousand times, at even steps. */
 import type { Micros } from "../base/units.ts";
-import type { Kit } from "../scenario/kit.ts";
+import type { Kit } from "../scenario/registry.ts";
 import { Live } from "../scenario/live.ts";
 import { NO_LIMIT } from "../scenario/position.ts";
 import type { RecordedStory } from "../scenario/stories/story.ts";
 import { State } from "../verify/state.ts";
-import { Camera } from "./camera.ts";
-import type { Film, Span } from "./film.ts";
+import { Camera } from "./recorder.ts";
+import type { Film, Span } from "./replay.ts";
 
 /** By the clock of the page, which shows 0 at the run's own `origin`. */
 export interface Excerpt extends Span {

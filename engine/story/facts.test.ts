@@ -7,7 +7,7 @@ import { holds, type Predicate } from "../verify/predicate.ts";
 import { all, any, type Fact, isSo, not } from "./facts.ts";
 import { perform } from "./perform.ts";
 import { STALE_READ } from "./scripts/raft/stale-read.ts";
-import { shoot } from "./shoot.ts";
+import { shoot } from "./record-replay.ts";
 
 const LEADER: Predicate = { is: "leader" };
 const N2_DOWN: Predicate = { is: "status", process: N2, status: "down" };

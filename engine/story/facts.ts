@@ -7,7 +7,7 @@ import type { Judges } from "./facts/judges.ts";
 import { PROGRAM_JUDGES, type ProgramFact, programInstants, programsAt } from "./facts/programs.ts";
 import { SERVER_JUDGES, type ServerFact, serverInstants, serversAt } from "./facts/servers.ts";
 import { STORE_JUDGES, type StoreFact, storeInstants } from "./facts/store.ts";
-import type { Film } from "./film.ts";
+import type { Film } from "./replay.ts";
 
 export * from "./facts/programs.ts";
 export * from "./facts/servers.ts";

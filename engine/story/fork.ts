@@ -4,15 +4,15 @@
  */
 import { type Both, both } from "../base/both.ts";
 import type { Micros } from "../base/units.ts";
-import { partingOf } from "../scenario/futures.ts";
-import type { Kit } from "../scenario/kit.ts";
+import { partingOf } from "../scenario/branches.ts";
+import type { Kit } from "../scenario/registry.ts";
 import { Live } from "../scenario/live.ts";
 import { NO_LIMIT } from "../scenario/position.ts";
 import type { RecordedStory } from "../scenario/stories/story.ts";
 import type { ProcessId } from "../sim/command.ts";
 import type { TraceEvent } from "../sim/events.ts";
 import { filmOf, grainOf } from "./excerpt.ts";
-import type { Film, Span } from "./film.ts";
+import type { Film, Span } from "./replay.ts";
 
 /** Instants are by the page's clock. */
 export interface Fork extends Span {

@@ -1,7 +1,7 @@
 /** A title may state an outcome. After a user action it is shown only if that outcome is part of the run on screen. */
 import type { Micros } from "../base/units.ts";
 import { type Claim, violatedAt, witnessedAt } from "./claims.ts";
-import type { Film } from "./film.ts";
+import type { Film } from "./replay.ts";
 import type { InBoth, Script } from "./story.ts";
 
 export interface Headings {

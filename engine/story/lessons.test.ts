@@ -7,14 +7,14 @@ import type { Command } from "../sim/command.ts";
 import { ALL_STORIES, COURSE } from "./catalog.ts";
 import { layOut } from "./chapter.ts";
 import { commitsDiffer, type Fact, firstAt, instantsOf, isStale, sidesOf } from "./facts.ts";
-import { readingSeconds } from "./ruler.ts";
+import { readingSeconds } from "./time-scale.ts";
 import { LEASE_AND_LEADER } from "./scripts/etcd/lease-and-leader.ts";
 import { REVISIONS } from "./scripts/etcd/revisions.ts";
 import { FIGURE_8 } from "./scripts/raft/figure-8.ts";
 import { LOG_REPAIR } from "./scripts/raft/log-repair.ts";
 import { MINORITY } from "./scripts/raft/minority.ts";
 import { STALE_READ } from "./scripts/raft/stale-read.ts";
-import { shoot } from "./shoot.ts";
+import { shoot } from "./record-replay.ts";
 import { plotOf, type ScriptedStory } from "./story.ts";
 
 describe.each(COURSE)("$id", ({ script: { scenes, cases = {} } }) => {

@@ -6,10 +6,10 @@ import { CONSOLE_LINES_SHOWN, KEYS_SHOWN, REQUESTS_SHOWN, VALUE_SHOWN } from "..
 import { LOG_WINDOW } from "../trace/view.ts";
 import { stepsOf } from "./cases.ts";
 import { type Fact, firstAt, isSo } from "./facts.ts";
-import type { Film } from "./film.ts";
+import type { Film } from "./replay.ts";
 import { unrecordedIn } from "./recorded.ts";
 import { ETCD, etcdctl } from "./scripts/etcd/parts.ts";
-import { shoot } from "./shoot.ts";
+import { shoot } from "./record-replay.ts";
 
 const range = (length: number): number[] => Array.from({ length }, (_, i) => i);
 const falseAtEnd = (facts: readonly Fact[], film: Film): Fact[] =>

@@ -1,7 +1,7 @@
 /** From a plot, and what a reader did to it, to the record of that run. */
 import { inMicros, type Micros, SECOND } from "../base/units.ts";
 import { clientIds, paramsOf } from "../labs/config.ts";
-import type { Kit } from "../scenario/kit.ts";
+import type { Kit } from "../scenario/registry.ts";
 import { NEVER } from "../sim/cell.ts";
 import type { Command, Recorded, Refusal } from "../sim/command.ts";
 import { TIMINGS } from "../systems/contract/config.ts";

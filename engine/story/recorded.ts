@@ -2,8 +2,8 @@
 import { type Fact, hasFile } from "./facts.ts";
 import { PROGRAM_JUDGES } from "./facts/programs.ts";
 import { STORE_JUDGES } from "./facts/store.ts";
-import type { Film } from "./film.ts";
-import { CARDS_MAX } from "./lab-film.ts";
+import type { Film } from "./replay.ts";
+import { CARDS_MAX } from "./lab-replay.ts";
 
 const OMITTED_IN_A_CROWD: ReadonlySet<Fact["is"]> = new Set([
   ...(["before", "called", "repeats", "knows", "sees", "writing", "lease", "left", "renewed", "expired"] as const),

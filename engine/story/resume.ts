@@ -4,7 +4,7 @@
  */
 import { assert } from "../base/assert.ts";
 import { inMicros, type Micros } from "../base/units.ts";
-import type { Kit } from "../scenario/kit.ts";
+import type { Kit } from "../scenario/registry.ts";
 import type { Command, Recorded, Refusal } from "../sim/command.ts";
 import { isEqual } from "../base/share.ts";
 import type { SkippedFault } from "../verify/injector.ts";

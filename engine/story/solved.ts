@@ -1,7 +1,7 @@
-import type { Kit } from "../scenario/kit.ts";
+import type { Kit } from "../scenario/registry.ts";
 import { type Chapter, layOut } from "./chapter.ts";
-import type { Film, ReadersDeed } from "./film.ts";
-import { shoot } from "./shoot.ts";
+import type { Film, ReadersDeed } from "./replay.ts";
+import { shoot } from "./record-replay.ts";
 import { plotOf, type ScriptedStory } from "./story.ts";
 import { solutionOf } from "./turn.ts";
 

@@ -17,8 +17,8 @@ import {
   programsAt,
   type Server,
 } from "./facts.ts";
-import type { Film } from "./film.ts";
-import { CARDS_MAX } from "./lab-film.ts";
+import type { Film } from "./replay.ts";
+import { CARDS_MAX } from "./lab-replay.ts";
 import type { InBoth, Scene } from "./story.ts";
 
 /** A scene that is generated from the run. */

@@ -2,7 +2,7 @@
 import type { Micros } from "../base/units.ts";
 import type { Command, ProcessId } from "../sim/command.ts";
 import { heardLeader } from "./facts.ts";
-import type { Film } from "./film.ts";
+import type { Film } from "./replay.ts";
 import type { Turn } from "./story.ts";
 
 /** What "Show me" does at this instant; null while there is no leader to do it to. */

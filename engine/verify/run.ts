@@ -1,6 +1,6 @@
 /** Runs a scenario and checks its properties. */
 import type { Micros } from "../base/units.ts";
-import type { Kit } from "../scenario/kit.ts";
+import type { Kit } from "../scenario/registry.ts";
 import { SYSTEMS_KIT } from "../scenario/systems.ts";
 import type { Recorded } from "../sim/command.ts";
 import type { Listener, World } from "../sim/world.ts";

@@ -1,7 +1,7 @@
 /** Runs a world in this thread as fast as possible, injects faults, and records the resulting commands. */
 import type { Micros } from "../base/units.ts";
 import type { RunSpec } from "../scenario/config.ts";
-import type { Kit } from "../scenario/kit.ts";
+import type { Kit } from "../scenario/registry.ts";
 import type { Command, Recorded, Refusal } from "../sim/command.ts";
 import type { TraceEvent } from "../sim/events.ts";
 import { InlineHost } from "../sim/host.ts";

@@ -1,6 +1,6 @@
 /** The simulation state that predicates and targets read. It is derived from the trace and has no display limits. */
-import type { Bytes } from "../etcd/api/bytes.ts";
-import type { Change } from "../etcd/mvcc/history.ts";
+import type { Bytes } from "../systems/etcd/core/api/bytes.ts";
+import type { Change } from "../systems/etcd/core/mvcc/history.ts";
 import type { Micros } from "../base/units.ts";
 import { hasQuorum } from "../check/cluster.ts";
 import type { ConfState, Role } from "../raft/types.ts";

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { SECOND } from "../base/units.ts";
 import { DEFAULT_CONFIG, type RunSpec } from "../scenario/config.ts";
-import { REGISTER_KIT } from "../scenario/kit.ts";
+import { REGISTER_KIT } from "../scenario/registry.ts";
 import { Run } from "../scenario/run.ts";
 import { createCoordinator } from "./coordinator.ts";
 

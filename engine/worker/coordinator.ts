@@ -7,7 +7,7 @@
 import { present } from "../base/assert.ts";
 import type { RunSpec } from "../scenario/config.ts";
 import { nextHighlight } from "../scenario/highlights.ts";
-import type { Kit } from "../scenario/kit.ts";
+import type { Kit } from "../scenario/registry.ts";
 import { Run } from "../scenario/run.ts";
 import type { Command, Recorded } from "../sim/command.ts";
 import { perform } from "../story/perform.ts";

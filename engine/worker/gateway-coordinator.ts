@@ -4,7 +4,7 @@
  */
 import { type DoorStatus, type Heard, REPLACED, type Said } from "../gateway/protocol.ts";
 import { Session } from "../gateway/session.ts";
-import type { Kit } from "../scenario/kit.ts";
+import type { Kit } from "../scenario/registry.ts";
 import { createCoordinator, type Turns } from "./coordinator.ts";
 import type { Coordinator, WorldId } from "./protocol.ts";
 

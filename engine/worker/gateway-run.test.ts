@@ -1,7 +1,7 @@
 /** The page's side of the gateway: a session and the page's own calls on one run. */
 import { describe, expect, it } from "vitest";
 import { present } from "../base/assert.ts";
-import { replayed, SPEC, TestSession } from "../cli/gateway/test-session.ts";
+import { replayed, SPEC, TestSession } from "../harness/gateway/test-session.ts";
 import { BoundedRecord } from "../gateway/bounded-record.ts";
 import { FILE_LIMITS, runFileOf, type RunLimits } from "../scenario/run-file.ts";
 import type { Run } from "../scenario/run.ts";

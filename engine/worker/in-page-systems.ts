@@ -3,7 +3,7 @@ import { SYSTEMS_KIT } from "../scenario/systems.ts";
 import { createCharting } from "./charting.ts";
 import { createCoordinator } from "./coordinator.ts";
 import type { Coordinator } from "./protocol.ts";
-import { createReteller } from "./reteller.ts";
+import { createReteller } from "./importer.ts";
 
 export function inPageCoordinator(create = createCoordinator): Coordinator {
   return { ...create(SYSTEMS_KIT, null), ...createReteller(SYSTEMS_KIT), ...createCharting() };

@@ -1,5 +1,5 @@
 /** The coordinator of `program.ts`, in the page's own thread. */
-import { REGISTER_KIT } from "../scenario/kit.ts";
+import { REGISTER_KIT } from "../scenario/registry.ts";
 import { createCoordinator } from "./coordinator.ts";
 import type { Coordinator } from "./protocol.ts";
 

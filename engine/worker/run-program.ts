@@ -6,7 +6,7 @@
  * can be made from file:// and in a sandboxed frame, where only a blob of the worker's own will do.
  */
 import { expose } from "comlink";
-import type { Kit } from "../scenario/kit.ts";
+import type { Kit } from "../scenario/registry.ts";
 import { createCoordinator } from "./coordinator.ts";
 import { runProcessThread } from "./process-thread.ts";
 import type { Reteller } from "./protocol.ts";

@@ -1,4 +1,4 @@
-/** `stories/`, `story/ID/`, `compare/` and `404.html`, which `app/list` renders from the stories' outcomes. */
+/** `stories/`, `story/ID/`, `compare/` and `404.html`, which `app/pages/catalog` renders from the stories' outcomes. */
 import { join } from "node:path";
 import { readText, write } from "../lib/files.mjs";
 import { bundleScript, importSource } from "../vite/bundle.mjs";
@@ -12,10 +12,10 @@ import { readOutcomes } from "./stories.mjs";
  * @param {string | undefined} devIndex
  */
 export async function buildCatalogue({ files, folderOf }, url, devIndex) {
-  /** @type {typeof import("../../app/list/pages.tsx")} */
-  const { pagesOf } = await importSource("app/list/pages.tsx");
+  /** @type {typeof import("../../app/pages/catalog/pages.tsx")} */
+  const { pagesOf } = await importSource("app/pages/catalog/pages.tsx");
   const index = devIndex ?? readText(folderOf("app"), "template.html");
-  const script = await bundleScript("app/list/browser/start.ts");
+  const script = await bundleScript("app/pages/catalog/browser/start.ts");
   const pages = [...pagesOf(readOutcomes(folderOf("outcomes")), { index, script, hash: sourceHash, url })];
   for (const [path, text] of pages)
     if (!path.endsWith(".png")) write(join(files, path), devIndex === undefined ? fitForHosts(path, text) : text);

@@ -8,5 +8,5 @@ import { bundle } from "../vite/bundle.mjs";
  * @param {import("./targets.mjs").Job} job
  */
 export async function buildGatewayHost({ files }) {
-  write(join(files, "node.mjs"), (await bundle("engine/cli/gateway/index.ts", "node")).code);
+  write(join(files, "node.mjs"), (await bundle("engine/node/index.ts", "node")).code);
 }

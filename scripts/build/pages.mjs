@@ -42,7 +42,7 @@ export const buildSingleFile = async ({ files, folderOf }, releases) => {
       copyPublicDir: false,
       cssCodeSplit: false,
       assetsInlineLimit: Number.MAX_SAFE_INTEGER,
-      rolldownOptions: { input: join(ROOT, "app/embed/main.ts"), platform: "browser", output: SINGLE_OUTPUT },
+      rolldownOptions: { input: join(ROOT, "app/pages/embed/main.ts"), platform: "browser", output: SINGLE_OUTPUT },
     },
   });
 };

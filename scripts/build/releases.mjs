@@ -16,7 +16,7 @@ const SMALLEST_GIF = "R0lGODlhAQABAAAAACH5BAEKAAEALAAAAAABAAEAAAICTAEAOw==";
  */
 export async function buildReleasePages({ files, folderOf }, engine) {
   const [built, folder] = [folderOf(`engine-${engine}`), join(files, `v${engine}`)];
-  const script = await bundleScript("app/player/release-page.ts");
+  const script = await bundleScript("app/shared/link/release-page.ts");
   const attribute = ` data-engine="${engine}"`;
   await cp(join(built, "files"), folder, { recursive: true });
   write(join(folder, "here.gif"), Buffer.from(SMALLEST_GIF, "base64"));

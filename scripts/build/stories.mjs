@@ -3,10 +3,10 @@ import { join } from "node:path";
 import { readJson, write } from "../lib/files.mjs";
 import { importSource } from "../vite/bundle.mjs";
 
-/** @typedef {typeof import("../../engine/cli/story-data.ts")} StoryData */
+/** @typedef {typeof import("./story-data.ts")} StoryData */
 
 /** @returns {Promise<StoryData>} */
-export const loadStories = () => importSource("engine/cli/story-data.ts");
+export const loadStories = () => importSource("scripts/build/story-data.ts");
 
 /** @param {import("./targets.mjs").Job} job */
 export async function buildReplays({ out, files }) {
@@ -31,7 +31,7 @@ export async function buildOutcomes({ out }) {
   write(join(out, "outcomes.json"), JSON.stringify((await loadStories()).outcomes()));
 }
 
-/** @type {(folder: string) => import("../../engine/cli/story-data.ts").Replay[]} */
+/** @type {(folder: string) => import("./story-data.ts").Replay[]} */
 export const readReplays = (folder) => readJson(folder, "replays.json");
 
 /** @type {(folder: string) => Awaited<ReturnType<StoryData["outcomes"]>>} */

@@ -11,7 +11,7 @@ import { tempFolder } from "../test/temp.mjs";
 import { checkLayers } from "./layers.mjs";
 
 const CONFIG = [".oxlintrc.json", "tsconfig.base.json", "engine/tsconfig.json"];
-const MODULES = ["app/store/speed.ts", "app/player/schema.ts", "engine/sim/command.ts", "engine/trace/view.ts"];
+const MODULES = ["app/shared/speed.ts", "app/shared/link/schema.ts", "engine/sim/command.ts", "engine/trace/view.ts"];
 const PLANTED = "engine/raft/planted.ts";
 
 /** @param {Record<string, string>} files */
@@ -64,24 +64,34 @@ describe("the engine does not look outside", () => {
 
   it("lint: without an offence it passes, and the app may ask for the time", async () => {
     expect(await lint("export const one = 1;")).toMatchObject({ code: 0 });
-    expect(await lint("export const now = Date.now();", "app/player/planted.ts")).toMatchObject({ code: 0 });
+    expect(await lint("export const now = Date.now();", "app/playback/live/planted.ts")).toMatchObject({ code: 0 });
   });
 });
 
 describe("imports point one way", () => {
   it("without an offence there is no problem", async () => {
-    const tree = treeWith({ "app/player/planted.ts": 'export * from "../store/speed.ts";' });
+    const tree = treeWith({ "app/playback/live/planted.ts": 'export * from "../store/speed.ts";' });
     expect(await checkLayers(tree)).toEqual({ code: 0, modules: 5, problems: [] });
   });
 
   it.each([
-    ["the engine imports the app", "engine/raft/planted.ts", "../../app/store/speed.ts", "layer: engine/raft"],
+    ["the engine imports the app", "engine/raft/planted.ts", "../../app/shared/speed.ts", "layer: engine/raft"],
     ["raft imports sim, if only a type", "engine/raft/planted.ts", "../sim/command.ts", "layer: engine/raft"],
-    ["the store goes past the front door", "app/store/planted.ts", "../../engine/trace/view.ts", "layer: app/store"],
-    ["the store imports the player", "app/store/planted.ts", "../player/schema.ts", "layer: app/store"],
+    [
+      "the store goes past the front door",
+      "app/playback/store/planted.ts",
+      "../../engine/trace/view.ts",
+      "layer: app/playback/store",
+    ],
+    [
+      "the store imports the player",
+      "app/playback/store/planted.ts",
+      "../player/schema.ts",
+      "layer: app/playback/store",
+    ],
     ["the engine imports a package that is not pure", "engine/raft/planted.ts", "comlink", "pure packages"],
     ["the engine imports Node", "engine/raft/planted.ts", "node:fs", "node"],
-    ["an import of nothing", "app/store/planted.ts", "./nowhere.ts", "resolvable"],
+    ["an import of nothing", "app/playback/store/planted.ts", "./nowhere.ts", "resolvable"],
   ])("%s: refused", async (_name, path, from, rule) => {
     const { code, problems } = await checkLayers(treeWith({ [path]: `export type * from "${from}";` }));
     expect(problems.join("\n")).toContain(`: ${rule}`);
@@ -96,8 +106,8 @@ describe("imports point one way", () => {
 
   it("two modules that import each other: refused", async () => {
     const tree = treeWith({
-      "app/store/one.ts": 'import "./two.ts"; export const one = 1;',
-      "app/store/two.ts": 'import "./one.ts"; export const two = 2;',
+      "app/playback/store/one.ts": 'import "./two.ts"; export const one = 1;',
+      "app/playback/store/two.ts": 'import "./one.ts"; export const two = 2;',
     });
     expect((await checkLayers(tree)).problems.join("\n")).toContain(": no cycle");
   });

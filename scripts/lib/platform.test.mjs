@@ -2,7 +2,7 @@ import { chmodSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, describe, expect, it, vi } from "vitest";
 import { checkNode } from "../../bin/node-version.mjs";
-import { readTextFile } from "../../engine/cli/gateway/text-file.ts";
+import { readTextFile } from "../../engine/node/text-file.ts";
 import { tempFolder } from "../test/temp.mjs";
 import { aptInstall } from "./apt.mjs";
 import { readJson, ROOT, write } from "./files.mjs";

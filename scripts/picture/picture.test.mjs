@@ -1,16 +1,16 @@
 /** Pictures in Node: what the command finds and draws, and what the build puts beside a story's page. */
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { postersOf, previewsOf } from "../../app/list/posters.ts";
-import { tagsOf } from "../../app/list/tags.tsx";
-import { CHINESE } from "../../app/list/words.tsx";
-import { encodeLink } from "../../app/player/link.ts";
-import { storyNamed } from "../../app/player/stories.ts";
+import { postersOf, previewsOf } from "../../app/pages/catalog/posters.ts";
+import { tagsOf } from "../../app/pages/catalog/tags.tsx";
+import { CHINESE } from "../../app/pages/catalog/words.tsx";
+import { encodeLink } from "../../app/shared/link/link.ts";
+import { storyNamed } from "../../app/playback/live/stories.ts";
 import { present, SECOND } from "../../engine/index.ts";
 import { N1 } from "../../engine/scenario/stories/story.ts";
 import { SYSTEMS_KIT } from "../../engine/scenario/systems.ts";
 import { outcomeOf } from "../../engine/story/outcome/run.ts";
-import { momentOf } from "../../engine/story/shoot.ts";
+import { momentOf } from "../../engine/story/record-replay.ts";
 import { siteUrl } from "../build/hosting.mjs";
 import { find, framesOf, pictureAt } from "./source.ts";
 import { ROOT } from "../lib/files.mjs";

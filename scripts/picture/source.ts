@@ -1,23 +1,23 @@
 /** For `npm run picture`: from a story's id, a link or a run file, and the moments that are named, to what can be drawn. */
 import { existsSync, openAsBlob } from "node:fs";
 import { type Lang, languageOf, loadLang } from "../../app/i18n/language.ts";
-import { fileWords } from "../../app/panels/file-words.ts";
-import { runTitle } from "../../app/picture/run-title.ts";
-import { plainScenery, type Scenery, sceneryOf } from "../../app/picture/scenery.ts";
-import { isLink } from "../../app/player/fragment.ts";
-import { decodeLink } from "../../app/player/link.ts";
-import { decodeFile } from "../../app/player/run-file.ts";
-import { isAsWritten, storyNamed } from "../../app/player/stories.ts";
+import { fileWords } from "../../app/views/panels/file-words.ts";
+import { runTitle } from "../../app/features/export/run-title.ts";
+import { plainScenery, type Scenery, sceneryOf } from "../../app/features/export/scenery.ts";
+import { isLink } from "../../app/shared/link/fragment.ts";
+import { decodeLink } from "../../app/shared/link/link.ts";
+import { decodeFile } from "../../app/shared/link/run-file.ts";
+import { isAsWritten, storyNamed } from "../../app/playback/live/stories.ts";
 import { FILE_LIMITS, type Micros, present, type RecordedStory, replaysExactly, SECOND } from "../../engine/index.ts";
 import { retell } from "../../engine/scenario/retell.ts";
 import { SYSTEMS_KIT } from "../../engine/scenario/systems.ts";
 import { filmOf } from "../../engine/story/excerpt.ts";
 import { perform } from "../../engine/story/perform.ts";
 import { solved } from "../../engine/story/solved.ts";
-import { chapterOf, type ScriptedStory, type Span, type Story } from "../../engine/telling.ts";
+import { chapterOf, type ScriptedStory, type Span, type Story } from "../../engine/replay.ts";
 
-export * from "../../app/picture/gif.ts";
-export * from "../../app/picture/scenery.ts";
+export * from "../../app/features/export/gif.ts";
+export * from "../../app/features/export/scenery.ts";
 
 export interface Asked {
   readonly source: string;

@@ -58,13 +58,13 @@ export const script =
   };
 
 /** @type {(...args: string[]) => Runner} */
-export const cli = (...args) => script("engine/cli/main.ts", ...args);
+export const cli = (...args) => script("engine/harness/main.ts", ...args);
 
 /** @type {(...args: string[]) => Runner} A fuzz run is one test, however many seeds it tries. */
 export const fuzz =
   (...args) =>
   async ({ output }) =>
-    oneTest(await runSource("engine/cli/main.ts", ["sim", ...args], { output }));
+    oneTest(await runSource("engine/harness/main.ts", ["sim", ...args], { output }));
 
 /** @type {(suite: string, programs: number, ...flags: string[]) => Runner} Fuzzing against a real server is one test too. */
 export const liveFuzz =

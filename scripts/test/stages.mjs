@@ -16,7 +16,8 @@ import { actionlint, cli, external, externalData, fuzz, liveFuzz, script, vitest
  */
 
 /** @type {(recordings: string) => (file: string) => boolean} The unit tests already run our own recordings. */
-const notIn = (recordings) => (file) => !existsSync(join(ROOT, "recordings", recordings, basename(file)));
+const notIn = (recordings) => (file) =>
+  !existsSync(join(ROOT, "engine/harness/recordings", recordings, basename(file)));
 const hasHelpText = (/** @type {string} */ file) => /\\n(?:USAGE|Usage):\\n/.test(readText(file));
 const transcripts = externalData("etcd-raft");
 

@@ -17,7 +17,7 @@ const ENGINE = `${normalizePath(join(ROOT, "engine"))}/`;
  * @returns {import("vite").UserConfig}
  */
 export function baseConfig(layout, releases) {
-  const breakpoints = join(ROOT, `app/styles/breakpoints-${layout}.css`);
+  const breakpoints = join(ROOT, `app/shared/styles/breakpoints-${layout}.css`);
   return {
     root: ROOT,
     base: "./",

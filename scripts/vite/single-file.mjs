@@ -1,4 +1,4 @@
-/** Packs a build's chunks into `embed.html` and `talk.html`. `app/embed/unpack.ts` unpacks them in the browser. */
+/** Packs a build's chunks into `embed.html` and `talk.html`. `app/pages/embed/unpack.ts` unpacks them in the browser. */
 import { deflateRawSync } from "node:zlib";
 import { noticesComment } from "../build/notices.mjs";
 import { readText, ROOT } from "../lib/files.mjs";
@@ -28,7 +28,7 @@ export function singleFile(storyIds) {
         const files = Object.values(built);
         const style = files.map((file) => (file.type === "asset" ? String(file.source) : "")).join("");
         const chunks = files.flatMap((file) => (file.type === "chunk" ? packed(file.fileName, file.code) : []));
-        const loader = await bundleScript("app/embed/unpack.ts");
+        const loader = await bundleScript("app/pages/embed/unpack.ts");
         const plain = withoutScripts(storyIds);
         const policy = [
           `script-src ${sourceHash(loader)} ${chunks.map(({ hash }) => hash).join(" ")}`,

@@ -1,7 +1,7 @@
 /** The forms of conditions, and the predicates that they stand for. */
-import { fromText } from "../../etcd/api/bytes.ts";
+import { fromText } from "../../systems/etcd/core/api/bytes.ts";
 import type { ProcessId } from "../../sim/command.ts";
-import { keyText } from "../../systems/etcd/fold/text.ts";
+import { keyText } from "../../systems/etcd/key-text.ts";
 import { not, type Predicate } from "../../verify/predicate.ts";
 import type { LockClaim, ProcessStatus } from "../../verify/state.ts";
 import type { Forms } from "./parser.ts";

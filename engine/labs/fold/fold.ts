@@ -11,7 +11,7 @@ import type { ProcessId } from "../../sim/command.ts";
 import type { AnyEvent, TraceEvent } from "../../sim/events.ts";
 import type { PartFold } from "../../systems/contract/fold.ts";
 import type { LockSystem } from "../../systems/contract/system.ts";
-import type { Place, Truth } from "../../systems/contract/truth.ts";
+import type { Place, Truth } from "../../systems/contract/oracle.ts";
 import {
   type Hold,
   HOLDS_SHOWN,

@@ -1,6 +1,6 @@
 /** How much time a real hold had left, as it went on. */
 import type { Micros } from "../../base/units.ts";
-import type { Gone, Place } from "../../systems/contract/truth.ts";
+import type { Gone, Place } from "../../systems/contract/oracle.ts";
 import { type Hold, LEASES_SHOWN } from "../../trace/lab-view.ts";
 
 /** The same hold, if it ends when it did before. */

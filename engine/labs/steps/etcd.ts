@@ -1,8 +1,8 @@
 /** What programs on etcd have in common: calls that are given up after a while, leases and their renewal. */
 import { type Micros, SECOND } from "../../base/units.ts";
-import type { LeaseId } from "../../etcd/api/ids.ts";
-import type { ResponseHeader } from "../../etcd/api/messages.ts";
-import type { RequestOf, UnaryMethod } from "../../etcd/api/methods.ts";
+import type { LeaseId } from "../../systems/etcd/core/api/ids.ts";
+import type { ResponseHeader } from "../../systems/etcd/core/api/messages.ts";
+import type { RequestOf, UnaryMethod } from "../../systems/etcd/core/api/methods.ts";
 import type { EtcdRequest } from "../../systems/etcd/driver.ts";
 import type { Act, LockParams, Step } from "../program.ts";
 

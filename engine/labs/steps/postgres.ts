@@ -1,6 +1,6 @@
 /** What programs on PostgreSQL share: a query as a step, and the life of a lock that a session holds. */
 import { type Micros, MS, SECOND } from "../../base/units.ts";
-import { type Answer, resultIn, type TextRow } from "../../postgres/protocol.ts";
+import { type Answer, resultIn, type TextRow } from "../../systems/postgres/core/protocol.ts";
 import type { PostgresRequest } from "../../systems/postgres/driver.ts";
 import {
   type Act,

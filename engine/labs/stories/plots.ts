@@ -1,6 +1,6 @@
 /** Plots that several locks tell, each with its own program and figures. */
 import { MS, SECOND } from "../../base/units.ts";
-import { NO_LEASE } from "../../etcd/api/ids.ts";
+import { NO_LEASE } from "../../systems/etcd/core/api/ids.ts";
 import type { LabClientSpec, LabConfig } from "../config.ts";
 import type { LockParams } from "../program.ts";
 import type { LabStory, StoryStep } from "../story.ts";

@@ -31,7 +31,7 @@ import { Logs, type LogsState } from "./logs.ts";
 import { type MemberDraft, Members } from "./members.ts";
 import { Notes, type NotesState } from "./notes.ts";
 import { fromEach, type Parts } from "./parts.ts";
-import { Reigns } from "./reigns.ts";
+import { Reigns } from "./leaderships.ts";
 
 /** How often what one can step to has happened. */
 export interface Counts {

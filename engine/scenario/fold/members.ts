@@ -7,7 +7,7 @@ import { type Ballot, type ConfView, type MemberView, newMember } from "../../tr
 import type { Clients } from "./clients.ts";
 import type { Logs } from "./logs.ts";
 import { entryText, type Notes, reasonFigures } from "./notes.ts";
-import type { Reigns } from "./reigns.ts";
+import type { Reigns } from "./leaderships.ts";
 
 /** Its progress is its own object, and changes in place: a leader learns something five times for each write. */
 export type MemberDraft = { -readonly [K in keyof Omit<MemberView, "progress">]: MemberView[K] } & {

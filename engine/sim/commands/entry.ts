@@ -4,7 +4,7 @@ import type { Command, CommandOf, Commands, CommandType, DiskQuality, ProcessId,
 import type { AnyEvent } from "../events.ts";
 import type { Insides } from "../insides.ts";
 import type { Meaning } from "../meaning.ts";
-import type { Act, Storm } from "./storm.ts";
+import type { Act, Storm } from "./random-fault.ts";
 
 /** The part of a command that a simulation runs. */
 export interface Handler<Given> {

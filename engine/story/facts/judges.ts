@@ -1,5 +1,5 @@
 import type { Micros } from "../../base/units.ts";
-import type { Film } from "../film.ts";
+import type { Film } from "../replay.ts";
 
 /** For each kind of fact: whether it is so at an instant. */
 export type Judges<Fact extends { readonly is: string }> = {

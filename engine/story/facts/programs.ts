@@ -3,8 +3,8 @@ import { type Micros, MS, SECOND } from "../../base/units.ts";
 import { linkKey, type ProcessId } from "../../sim/command.ts";
 import type { VersionedRow } from "../../trace/lab-view.ts";
 import type { Liveness } from "../../trace/liveness.ts";
-import { type Film, spansOf, valueAt } from "../film.ts";
-import type { HostShot, ProgramShot } from "../lab-film.ts";
+import { type Film, spansOf, valueAt } from "../replay.ts";
+import type { HostShot, ProgramShot } from "../lab-replay.ts";
 import type { Judges } from "./judges.ts";
 
 export type ProgramFact =

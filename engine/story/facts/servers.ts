@@ -2,7 +2,7 @@
 import { type Micros, MS } from "../../base/units.ts";
 import { linkKey, type ProcessId } from "../../sim/command.ts";
 import type { FlightKind, LogCell, Role } from "../../trace/view.ts";
-import { type Call, type Film, type ServerShot, valueAt } from "../film.ts";
+import { type Call, type Film, type ServerShot, valueAt } from "../replay.ts";
 import type { Judges } from "./judges.ts";
 import { hostsAt } from "./programs.ts";
 

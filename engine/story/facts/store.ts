@@ -1,8 +1,8 @@
 /** What can be said of etcd's store and its console. */
 import { type Micros, SECOND } from "../../base/units.ts";
 import type { ProcessId } from "../../sim/command.ts";
-import type { Film } from "../film.ts";
-import type { StoreFilm } from "../store-film.ts";
+import type { Film } from "../replay.ts";
+import type { StoreFilm } from "../store-replay.ts";
 import type { Judges } from "./judges.ts";
 
 export type StoreFact =

@@ -6,7 +6,7 @@ import { clientName } from "../../labs/names.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { TraceEvent } from "../../sim/events.ts";
 import type { Hold, LabClientView, LabView } from "../../trace/lab-view.ts";
-import { type Span, spansOf } from "../film.ts";
+import { type Span, spansOf } from "../replay.ts";
 import type { Doing, LabCourse, ProgramLane } from "./outcome.ts";
 
 interface Change<Value> {

@@ -4,7 +4,7 @@ import type { Harm } from "../../scenario/stories/story.ts";
 import type { LabSetup } from "../../systems/contract/config.ts";
 import type { HoldLease } from "../../trace/lab-view.ts";
 import type { Chapter } from "../chapter.ts";
-import type { Film, Span } from "../film.ts";
+import type { Film, Span } from "../replay.ts";
 import type { Script } from "../story.ts";
 
 /** `wrong`: it believes that it holds the lock, and does not. `unaware`: the other way round. */

@@ -9,7 +9,7 @@ import { SYSTEMS_KIT } from "../../scenario/systems.ts";
 import { ruleScenario } from "../../verify/rule-story.ts";
 import { run } from "../../verify/run.ts";
 import { faultsOf } from "../../verify/story-steps.ts";
-import { shoot } from "../shoot.ts";
+import { shoot } from "../record-replay.ts";
 import { solved } from "../solved.ts";
 import type { Story } from "../story.ts";
 import { courseOf } from "./course.ts";

@@ -15,7 +15,7 @@ const MAY_NAME = /\/(locks|stories|steps|listings|generated)\/|(\.test|testing|s
 /** Comments, and the timing profile that is called after etcd. */
 const NO_NAMING = /\/\*[^]*?\*\/|\/\/.*|timing: "etcd"|etcd: \{ tick|"wide"(,| \|) "etcd"/g;
 
-it.each([...MACHINERY, "app/store/"])("%s names no system", (folder) => {
+it.each([...MACHINERY, "app/playback/store/"])("%s names no system", (folder) => {
   const names = new RegExp([...FAMILIES, "redlock"].join("|"), "i");
   const files = readdirSync(new URL(folder, ROOT), { recursive: true, encoding: "utf8" })
     .map((name) => folder + name.replaceAll("\\", "/"))

@@ -1,6 +1,6 @@
 /** What forms and links know of etcd. */
 import type { Micros } from "../../base/units.ts";
-import { NEWEST, type Release, RELEASES } from "../../etcd/releases.ts";
+import { NEWEST, type Release, RELEASES } from "./core/releases.ts";
 import type { About } from "../contract/config.ts";
 
 export interface EtcdOptions {

@@ -2,17 +2,17 @@
 import { describe, expect, it } from "vitest";
 import { MS, SECOND } from "../../base/units.ts";
 import { fuzzCluster } from "../../verify/fuzz/cluster.ts";
-import { Cluster, eventsOf, id, lease, N1, N2, N3, PLAIN } from "../../cli/etcd/probe.ts";
-import type { EtcdError } from "../../etcd/api/errors.ts";
-import { WINDOW_BYTES } from "../../etcd/api/flow.ts";
-import type { Metadata, RequestOf } from "../../etcd/api/methods.ts";
-import { create } from "../../etcd/api/proto.ts";
-import { hashProblem, stateOf } from "../../etcd/ctl/snapshot-file.ts";
+import { Cluster, eventsOf, id, lease, N1, N2, N3, PLAIN } from "../../harness/conformance/etcd/probe.ts";
+import type { EtcdError } from "./core/api/errors.ts";
+import { WINDOW_BYTES } from "./core/api/flow.ts";
+import type { Metadata, RequestOf } from "./core/api/methods.ts";
+import { create } from "./core/api/proto.ts";
+import { hashProblem, stateOf } from "./core/ctl/snapshot-file.ts";
 import { DEFAULT_CONFIG, type RunConfig } from "../../scenario/config.ts";
 import { Run } from "../../scenario/run.ts";
 import { SYSTEMS_KIT } from "../../scenario/systems.ts";
 import type { ProcessId } from "../../sim/command.ts";
-import * as m from "../../etcd/api/messages.ts";
+import * as m from "./core/api/messages.ts";
 
 const failure = (name: string): object => expect.objectContaining({ message: `etcdserver: ${name}` }) as object;
 describe("a follower", () => {

@@ -1,18 +1,18 @@
 /** etcd's processes, and which of them a cluster or a lab has. */
 import { MS } from "../../base/units.ts";
-import { etcdClientConfig } from "../../etcd/client/config.ts";
-import { Relay } from "../../etcd/client/relay.ts";
-import { Workload, workloadClient, type WorkloadConfig } from "../../etcd/client/workload.ts";
-import { Console, type ConsoleConfig } from "../../etcd/ctl/console.ts";
+import { etcdClientConfig } from "./core/client/config.ts";
+import { Relay } from "./core/client/relay.ts";
+import { Workload, workloadClient, type WorkloadConfig } from "./core/client/workload.ts";
+import { Console, type ConsoleConfig } from "./core/ctl/console.ts";
 import {
   AUTH_TOKEN_TTL,
   DEFAULT_QUOTA_BYTES,
   type EtcdMemberConfig,
   memberOf,
   PROGRESS_EVERY,
-} from "../../etcd/member/config.ts";
-import { EtcdMember } from "../../etcd/member/member.ts";
-import { NEWEST, type Release } from "../../etcd/releases.ts";
+} from "./core/member/config.ts";
+import { EtcdMember } from "./core/member/member.ts";
+import { NEWEST, type Release } from "./core/releases.ts";
 import type { NodeId } from "../../raft/types.ts";
 import { Replica, type ReplicaConfig } from "../../replica/replica.ts";
 import { type ProcessId, processIds } from "../../sim/command.ts";
@@ -20,7 +20,7 @@ import type { ProcessSpec } from "../../sim/process.ts";
 import { processProgram } from "../../sim/program.ts";
 import { clientIds, clientTimeout, MEMBER_IDS, memberIds, replicaConfig } from "../contract/cluster.ts";
 import { type ClusterConfig, type LabServers, TIMINGS } from "../contract/config.ts";
-import { SEATS } from "./outside/view.ts";
+import { SEATS } from "./external/view.ts";
 
 export interface EtcdProcessConfig {
   readonly replica: ReplicaConfig;

@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
-import type { LeaseId } from "../../etcd/api/ids.ts";
-import { create } from "../../etcd/api/proto.ts";
+import type { LeaseId } from "./core/api/ids.ts";
+import { create } from "./core/api/proto.ts";
 import { describeEtcd } from "./describe.ts";
-import * as m from "../../etcd/api/messages.ts";
+import * as m from "./core/api/messages.ts";
 
 const sent = (body: object): unknown => describeEtcd({ type: "send", call: 1, body }).figures["value"];
 const told = (body: object): unknown => describeEtcd({ type: "message", call: 1, body }).figures["value"];

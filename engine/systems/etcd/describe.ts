@@ -1,19 +1,19 @@
 /** What etcd's clients and members say to each other, as a picture needs it. */
-import { leaseHex, memberHex } from "../../etcd/api/ids.ts";
+import { leaseHex, memberHex } from "./core/api/ids.ts";
 import type {
   LeaderResponse,
   LeaseKeepAliveRequest,
   LeaseKeepAliveResponse,
   WatchRequest,
   WatchResponse,
-} from "../../etcd/api/messages.ts";
-import type { ClientFrame, RequestOf, ServerFrame } from "../../etcd/api/methods.ts";
-import type { LeaseQuestion, LeaseReply, PeerMessage } from "../../etcd/member/peer-messages.ts";
-import { callLabel } from "../../etcd/member/requests.ts";
-import { spanText } from "../../etcd/mvcc/span.ts";
+} from "./core/api/messages.ts";
+import type { ClientFrame, RequestOf, ServerFrame } from "./core/api/methods.ts";
+import type { LeaseQuestion, LeaseReply, PeerMessage } from "./core/member/peer-messages.ts";
+import { callLabel } from "./core/member/requests.ts";
+import { spanText } from "./core/mvcc/span.ts";
 import { type Described, plain } from "../contract/describe.ts";
 import type { CallNamed } from "../contract/system.ts";
-import { keyText } from "./fold/text.ts";
+import { keyText } from "./key-text.ts";
 
 type Said = ClientFrame | ServerFrame | PeerMessage;
 

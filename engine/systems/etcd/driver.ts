@@ -1,13 +1,13 @@
 /** An etcd client for lab programs: calls, one keep-alive as jetcd's `keepAliveOnce`, and watches event by event. */
 import { type Micros, SECOND } from "../../base/units.ts";
-import type { Bytes } from "../../etcd/api/bytes.ts";
-import type { LeaseId } from "../../etcd/api/ids.ts";
-import { LeaseKeepAliveRequest } from "../../etcd/api/messages.ts";
-import type { RequestOf, UnaryMethod } from "../../etcd/api/methods.ts";
-import { create } from "../../etcd/api/proto.ts";
-import { type ClientOutcome, EtcdClient } from "../../etcd/client/client.ts";
-import { etcdClientConfig } from "../../etcd/client/config.ts";
-import type { WatchOptions } from "../../etcd/client/watcher.ts";
+import type { Bytes } from "./core/api/bytes.ts";
+import type { LeaseId } from "./core/api/ids.ts";
+import { LeaseKeepAliveRequest } from "./core/api/messages.ts";
+import type { RequestOf, UnaryMethod } from "./core/api/methods.ts";
+import { create } from "./core/api/proto.ts";
+import { type ClientOutcome, EtcdClient } from "./core/client/client.ts";
+import { etcdClientConfig } from "./core/client/config.ts";
+import type { WatchOptions } from "./core/client/watcher.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { Env, Input, Stamp } from "../../sim/process.ts";
 import { type Driver, type DriverOutcome, NO_OUTCOMES } from "../contract/driver.ts";

@@ -1,9 +1,9 @@
 /** Emergencies, played through at the console of a cluster with a busy client. */
 import { describe, expect, it } from "vitest";
 import { MS, SECOND } from "../../base/units.ts";
-import { id, N2, N3 } from "../../cli/etcd/probe.ts";
-import { fillLine, joinLine, restoreLine, saveLine } from "../../etcd/ctl/server/lines.ts";
-import { NEWEST, RELEASES } from "../../etcd/releases.ts";
+import { id, N2, N3 } from "../../harness/conformance/etcd/probe.ts";
+import { fillLine, joinLine, restoreLine, saveLine } from "./core/ctl/server/lines.ts";
+import { NEWEST, RELEASES } from "./core/releases.ts";
 import { DEFAULT_CONFIG, type RunSpec } from "../../scenario/config.ts";
 import { Run } from "../../scenario/run.ts";
 import { SYSTEMS_KIT } from "../../scenario/systems.ts";

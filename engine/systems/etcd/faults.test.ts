@@ -1,9 +1,9 @@
 /** Behaviour under faults that the recorded fault matrix cannot produce: partitions, and lossy or slow links. */
 import { describe, expect, it } from "vitest";
 import { MS, SECOND } from "../../base/units.ts";
-import { Cluster, lease, N1, N2, N3 } from "../../cli/etcd/probe.ts";
-import { etcdError } from "../../etcd/api/errors.ts";
-import type * as m from "../../etcd/api/messages.ts";
+import { Cluster, lease, N1, N2, N3 } from "../../harness/conformance/etcd/probe.ts";
+import { etcdError } from "./core/api/errors.ts";
+import type * as m from "./core/api/messages.ts";
 import { DEFAULT_CONFIG } from "../../scenario/config.ts";
 import type { ProcessId } from "../../sim/command.ts";
 

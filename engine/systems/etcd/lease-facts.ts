@@ -1,6 +1,6 @@
 /** How many leases there were when, and what new leaders added to them: for stories to be judged by. */
 import { type Micros, SECOND } from "../../base/units.ts";
-import { leaseHex } from "../../etcd/api/ids.ts";
+import { leaseHex } from "./core/api/ids.ts";
 import type { AnyEvent, TraceEvent } from "../../sim/events.ts";
 import type { LeaseFacts, LeaseNews } from "../contract/system.ts";
 

@@ -4,10 +4,10 @@
  * It follows the entry with the highest index that any member has applied. A request that failed, or a transaction
  * branch that was not taken, therefore has no effect on it.
  */
-import type { Bytes } from "../../etcd/api/bytes.ts";
-import { type LeaseId, NO_LEASE } from "../../etcd/api/ids.ts";
-import type { CallId, EtcdEvent } from "../../etcd/events.ts";
-import type { Change } from "../../etcd/mvcc/history.ts";
+import type { Bytes } from "./core/api/bytes.ts";
+import { type LeaseId, NO_LEASE } from "./core/api/ids.ts";
+import type { CallId, EtcdEvent } from "./core/events.ts";
+import type { Change } from "./core/mvcc/history.ts";
 import type { RequestKey } from "../../replica/events.ts";
 import type { AnyEvent } from "../../sim/events.ts";
 

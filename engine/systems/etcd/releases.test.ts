@@ -1,11 +1,11 @@
 /** What changed between etcd's releases and can be seen by a client. */
 import { describe, expect, it } from "vitest";
 import { MS, SECOND } from "../../base/units.ts";
-import { Cluster, id, N1 } from "../../cli/etcd/probe.ts";
-import { create } from "../../etcd/api/proto.ts";
-import type { Release } from "../../etcd/releases.ts";
+import { Cluster, id, N1 } from "../../harness/conformance/etcd/probe.ts";
+import { create } from "./core/api/proto.ts";
+import type { Release } from "./core/releases.ts";
 import type { ProcessId } from "../../sim/command.ts";
-import * as m from "../../etcd/api/messages.ts";
+import * as m from "./core/api/messages.ts";
 
 const DENIED = { message: "etcdserver: permission denied" };
 const put = (given: Partial<m.PutRequest>) => create(m.RequestOp, { requestPut: create(m.PutRequest, given) });

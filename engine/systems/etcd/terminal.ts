@@ -1,6 +1,6 @@
 /** Asking etcd by hand. */
-import { UNARY } from "../../etcd/api/methods.ts";
-import { type Descriptor, type Field, zeroOf } from "../../etcd/api/proto.ts";
+import { UNARY } from "./core/api/methods.ts";
+import { type Descriptor, type Field, zeroOf } from "./core/api/proto.ts";
 import { type Given, isRecord, refuse, type Terminal } from "../contract/terminal.ts";
 
 export const TERMINAL: Terminal = { order: etcdOrder, inOneLine: ofEtcd, revisionIn };

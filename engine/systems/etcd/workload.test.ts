@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { SECOND } from "../../base/units.ts";
-import { etcdClientConfig } from "../../etcd/client/config.ts";
-import { Workload, workloadClient, type WorkloadConfig } from "../../etcd/client/workload.ts";
+import { etcdClientConfig } from "./core/client/config.ts";
+import { Workload, workloadClient, type WorkloadConfig } from "./core/client/workload.ts";
 import { worldConfig } from "../../scenario/build.ts";
 import { DEFAULT_CONFIG } from "../../scenario/config.ts";
 import { InlineHost } from "../../sim/host.ts";

@@ -2,12 +2,12 @@
  * A node of the control plane, stacked as kubeadm sets one up: an API server, and the etcd member that it speaks to over
  * loopback. Clients' connections go to the first, all else to the second; a fault meets both.
  */
-import type { ServerFrame } from "../../etcd/api/methods.ts";
+import type { ServerFrame } from "../etcd/core/api/methods.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { ConnectionId, Env, Input, Out, Process, Stamp } from "../../sim/process.ts";
 import { type EtcdProcessConfig, MEMBER } from "../etcd/cluster.ts";
-import { ApiServer, type ApiServerCheckpoint } from "./api-server.ts";
-import type { ApiFrame } from "./api.ts";
+import { ApiServer, type ApiServerCheckpoint } from "./core/api-server.ts";
+import type { ApiFrame } from "./core/api.ts";
 
 interface Saved {
   readonly member: unknown;

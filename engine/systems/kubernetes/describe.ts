@@ -1,7 +1,7 @@
 /** What clients and API servers say to each other. Between nodes only Raft travels. */
 import { type Described, plain } from "../contract/describe.ts";
 import type { CallNamed } from "../contract/system.ts";
-import { type ApiFrame, type Lease, nameIn } from "./api.ts";
+import { type ApiFrame, type Lease, nameIn } from "./core/api.ts";
 
 export function describeKubernetes(data: unknown): Described {
   const frame = data as ApiFrame;

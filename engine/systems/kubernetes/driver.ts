@@ -8,7 +8,7 @@ import type { ProcessId } from "../../sim/command.ts";
 import type { ConnectionId, Env, Input, Stamp } from "../../sim/process.ts";
 import { running } from "../../sim/timers.ts";
 import { type Driver, type DriverOutcome, keepStamp, NO_OUTCOMES } from "../contract/driver.ts";
-import type { ApiFrame, ApiRequest } from "./api.ts";
+import type { ApiFrame, ApiRequest } from "./core/api.ts";
 
 /** A ping after 30 s without a frame, and 15 s for its answer. */
 const SILENCE_MAX: Micros = 45 * SECOND;

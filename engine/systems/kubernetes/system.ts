@@ -1,5 +1,5 @@
 /** Kubernetes, as the servers of labs: a control plane whose every node has an API server and a member of etcd. */
-import { NEWEST } from "../../etcd/releases.ts";
+import { NEWEST } from "../etcd/core/releases.ts";
 import { processProgram } from "../../sim/program.ts";
 import type { LockSystem } from "../contract/system.ts";
 import { type EtcdProcessConfig, servers } from "../etcd/cluster.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { microTime } from "./micro-time.ts";
+import { microTime } from "./core/micro-time.ts";
 import { TERMINAL } from "./terminal.ts";
 
 describe("an order by hand", () => {

@@ -1,8 +1,8 @@
 /** Asking an API server by hand. What is not of a Lease's types is refused here, as a typed client could not send it. */
 import { type Given, isRecord, refuse, type Terminal } from "../contract/terminal.ts";
-import { type ApiRequest, type ApiResponse, type Lease, METHODS } from "./api.ts";
+import { type ApiRequest, type ApiResponse, type Lease, METHODS } from "./core/api.ts";
 import { inShort } from "./describe.ts";
-import { MICRO_TIME } from "./micro-time.ts";
+import { MICRO_TIME } from "./core/micro-time.ts";
 
 export const TERMINAL: Terminal = {
   order,

@@ -1,6 +1,6 @@
 /** What forms and links know of PostgreSQL. */
 import { SECOND } from "../../base/units.ts";
-import { RELEASE } from "../../postgres/protocol.ts";
+import { RELEASE } from "./core/protocol.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { About, LabSetup } from "../contract/config.ts";
 import type { Chosen } from "../contract/options.ts";

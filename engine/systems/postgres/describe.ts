@@ -1,8 +1,8 @@
 /** What clients and servers of PostgreSQL say to each other. */
-import type { Check, Health } from "../../postgres/monitor.ts";
-import { inOneLine } from "../../postgres/printing.ts";
-import type { ClientMessage, ServerMessage } from "../../postgres/protocol.ts";
-import type { StreamMessage } from "../../postgres/replication.ts";
+import type { Check, Health } from "./core/monitor.ts";
+import { inOneLine } from "./core/printing.ts";
+import type { ClientMessage, ServerMessage } from "./core/protocol.ts";
+import type { StreamMessage } from "./core/replication.ts";
 import { type Described, plain } from "../contract/describe.ts";
 import type { CallNamed } from "../contract/system.ts";
 

@@ -1,7 +1,7 @@
 /** One connection for a lab program. An answer's body is an `Answer`; one with an error in it comes as that error. */
 import type { Micros } from "../../base/units.ts";
-import { type Asked, type Came, type ClientState, PostgresClient } from "../../postgres/client.ts";
-import { errorIn } from "../../postgres/protocol.ts";
+import { type Asked, type Came, type ClientState, PostgresClient } from "./core/client.ts";
+import { errorIn } from "./core/protocol.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { Env, Input, Stamp } from "../../sim/process.ts";
 import type { Driver, DriverOutcome } from "../contract/driver.ts";

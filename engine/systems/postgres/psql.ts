@@ -1,7 +1,7 @@
 /** Somebody at psql. What is entered goes as one query, as with `psql -c`, so it needs no semicolon. */
-import { type Came, type ClientState, PostgresClient } from "../../postgres/client.ts";
-import { printed } from "../../postgres/printing.ts";
-import type { Answer } from "../../postgres/protocol.ts";
+import { type Came, type ClientState, PostgresClient } from "./core/client.ts";
+import { printed } from "./core/printing.ts";
+import type { Answer } from "./core/protocol.ts";
 import type { ConsoleInput, ProcessId } from "../../sim/command.ts";
 import { type Env, type Input, predates, type Process, type Stamp } from "../../sim/process.ts";
 import { nearest } from "../../sim/timers.ts";

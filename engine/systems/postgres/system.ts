@@ -1,8 +1,8 @@
 /** PostgreSQL as the servers of labs: a primary, its replicas and what promotes one, and two terminals. */
 import { MS } from "../../base/units.ts";
-import { Monitor, type MonitorConfig } from "../../postgres/monitor.ts";
-import { quoted } from "../../postgres/protocol.ts";
-import { PostgresServer, type ServerConfig } from "../../postgres/server.ts";
+import { Monitor, type MonitorConfig } from "./core/monitor.ts";
+import { quoted } from "./core/protocol.ts";
+import { PostgresServer, type ServerConfig } from "./core/server.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { ProcessSpec } from "../../sim/process.ts";
 import { processProgram } from "../../sim/program.ts";

@@ -1,6 +1,6 @@
 /** Asking PostgreSQL by hand, in a story. */
-import { inOneLine } from "../../postgres/printing.ts";
-import type { Answer } from "../../postgres/protocol.ts";
+import { inOneLine } from "./core/printing.ts";
+import type { Answer } from "./core/protocol.ts";
 import { type Given, refuse, type Terminal } from "../contract/terminal.ts";
 import type { PostgresRequest } from "./driver.ts";
 

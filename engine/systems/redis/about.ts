@@ -1,5 +1,5 @@
 /** What forms and links know of Redis. */
-import { RELEASES } from "../../redis/releases.ts";
+import { RELEASES } from "./core/releases.ts";
 import type { About } from "../contract/config.ts";
 
 declare module "../contract/config.ts" {

@@ -1,5 +1,5 @@
 /** What clients and servers of Redis say to each other. */
-import type { ClientCommand, ServerMessage } from "../../redis/protocol.ts";
+import type { ClientCommand, ServerMessage } from "./core/protocol.ts";
 import { type Described, plain } from "../contract/describe.ts";
 import type { CallNamed } from "../contract/system.ts";
 

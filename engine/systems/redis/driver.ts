@@ -3,8 +3,8 @@
  * to the one that it takes for the primary; when that one is gone, or says that it only follows, the next one's turn comes.
  */
 import { type Micros, MS } from "../../base/units.ts";
-import { type ConnEvent, RedisConn, type RedisConnCheckpoint } from "../../redis/client.ts";
-import type { Reply } from "../../redis/reply.ts";
+import { type ConnEvent, RedisConn, type RedisConnCheckpoint } from "./core/client.ts";
+import type { Reply } from "./core/reply.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { Env, Input, Stamp } from "../../sim/process.ts";
 import { running } from "../../sim/timers.ts";

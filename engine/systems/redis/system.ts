@@ -1,9 +1,9 @@
 /** Redis, as the servers of labs: a primary with replicas and a sentinel, or servers that each stand alone. */
 import { present } from "../../base/assert.ts";
 import { MS } from "../../base/units.ts";
-import type { RedisServerConfig } from "../../redis/config.ts";
-import { Sentinel, type SentinelConfig } from "../../redis/sentinel.ts";
-import { RedisServer } from "../../redis/server.ts";
+import type { RedisServerConfig } from "./core/config.ts";
+import { Sentinel, type SentinelConfig } from "./core/sentinel.ts";
+import { RedisServer } from "./core/server.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { ProcessSpec } from "../../sim/process.ts";
 import { processProgram } from "../../sim/program.ts";

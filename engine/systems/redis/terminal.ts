@@ -1,5 +1,5 @@
 /** Asking Redis by hand. */
-import { inOneLine } from "../../redis/wording.ts";
+import { inOneLine } from "./core/wording.ts";
 import { type Given, refuse, type Terminal } from "../contract/terminal.ts";
 import type { RedisAnswer } from "./driver.ts";
 

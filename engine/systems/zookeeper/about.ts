@@ -1,5 +1,5 @@
 /** What forms and links know of ZooKeeper. */
-import { RELEASES } from "../../zookeeper/releases.ts";
+import { RELEASES } from "./core/releases.ts";
 import type { About } from "../contract/config.ts";
 
 declare module "../contract/config.ts" {

@@ -1,5 +1,5 @@
 /** What clients and servers of ZooKeeper say to each other. */
-import type { ToClient, ToServer } from "../../zookeeper/api.ts";
+import type { ToClient, ToServer } from "./core/api.ts";
 import { type Described, plain } from "../contract/describe.ts";
 import type { CallNamed } from "../contract/system.ts";
 

@@ -5,8 +5,8 @@
 import { rngFromState } from "../../base/rng.ts";
 import type { Micros } from "../../base/units.ts";
 import { type Env, type Input, predates, type Stamp } from "../../sim/process.ts";
-import type { Answer, Call, SessionId } from "../../zookeeper/api.ts";
-import { type ZkCheckpoint, type ZkConfig, ZkConn } from "../../zookeeper/client.ts";
+import type { Answer, Call, SessionId } from "./core/api.ts";
+import { type ZkCheckpoint, type ZkConfig, ZkConn } from "./core/client.ts";
 import { type Driver, type DriverOutcome, keepStamp, NO_OUTCOMES } from "../contract/driver.ts";
 
 export type ZkRequest =

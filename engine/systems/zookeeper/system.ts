@@ -1,10 +1,10 @@
 /** ZooKeeper, as the servers of labs. */
 import { Replica, type ReplicaConfig } from "../../replica/replica.ts";
 import { processProgram } from "../../sim/program.ts";
-import { ZK_ROOT } from "../../zookeeper/recipes.ts";
-import type { Release } from "../../zookeeper/releases.ts";
-import { DEFAULT_ZOOKEEPER, type ZooKeeperConfig } from "../../zookeeper/server.ts";
-import { ZooKeeperService } from "../../zookeeper/service.ts";
+import { ZK_ROOT } from "./core/recipes.ts";
+import type { Release } from "./core/releases.ts";
+import { DEFAULT_ZOOKEEPER, type ZooKeeperConfig } from "./core/server.ts";
+import { ZooKeeperService } from "./core/service.ts";
 import { memberIds, replicaConfig } from "../contract/cluster.ts";
 import type { LockSystem } from "../contract/system.ts";
 import { callIn, describeZooKeeper } from "./describe.ts";

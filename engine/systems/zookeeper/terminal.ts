@@ -1,5 +1,5 @@
 /** Asking ZooKeeper by hand. */
-import type { Answer } from "../../zookeeper/api.ts";
+import type { Answer } from "./core/api.ts";
 import { isRecord, refuse, type Terminal } from "../contract/terminal.ts";
 
 export const TERMINAL: Terminal = {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { SECOND } from "../../base/units.ts";
-import type { Kit } from "../../scenario/kit.ts";
+import type { Kit } from "../../scenario/registry.ts";
 import { SYSTEMS_KIT } from "../../scenario/systems.ts";
 import { FakeEtcd, FakeStore, type Mistakes, NO_MISTAKES } from "../../systems/etcd/check/fake-etcd.ts";
 import { fuzzCluster } from "./cluster.ts";

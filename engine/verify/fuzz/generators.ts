@@ -3,7 +3,7 @@ import type { Rng } from "../../base/rng.ts";
 import type { RunConfig } from "../../scenario/config.ts";
 import type { Command } from "../../sim/command.ts";
 import type { Metadata } from "../../sim/commands/entry.ts";
-import type { Act, Storm } from "../../sim/commands/storm.ts";
+import type { Act, Storm } from "../../sim/commands/random-fault.ts";
 import { COMMANDS } from "../../sim/commands/table.ts";
 import { clientIds, memberIds, startSettings } from "../../systems/contract/cluster.ts";
 import { TIMINGS } from "../../systems/contract/config.ts";

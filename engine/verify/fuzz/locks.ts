@@ -8,7 +8,7 @@ import type { Between } from "../../labs/lock.ts";
 import { programNamed } from "../../labs/systems.ts";
 import { invariantsOf } from "../../scenario/invariants.ts";
 import { labRunConfig } from "../../scenario/labs.ts";
-import { pick } from "../../sim/commands/storm.ts";
+import { pick } from "../../sim/commands/random-fault.ts";
 import { type Fault, mainCommand } from "../fault.ts";
 import type { Property, Scenario } from "../scenario.ts";
 import { drawGenerator, generatorContext, GENERATORS } from "./generators.ts";

@@ -9,7 +9,7 @@ import type { Micros } from "../../base/units.ts";
 import type { RunConfig } from "../../scenario/config.ts";
 import { NEVER } from "../../sim/cell.ts";
 import type { Command, ProcessId } from "../../sim/command.ts";
-import { pick, type Storm, type StormFacts } from "../../sim/commands/storm.ts";
+import { pick, type Storm, type StormFacts } from "../../sim/commands/random-fault.ts";
 import { commandsAt, type Fault } from "../fault.ts";
 import type { FaultSource } from "../run.ts";
 import { drawGenerator, type FaultGenerator, generatorContext, GENERATORS, repairs } from "./generators.ts";

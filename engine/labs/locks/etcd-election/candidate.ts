@@ -4,8 +4,8 @@
  *
  * As published a candidate whose session ended while it waited is elected all the same; mended, it reads its own key.
  */
-import type { ResponseOf } from "../../../etcd/api/methods.ts";
-import { campaignTxn, resignTxn } from "../../../etcd/concurrency/election.ts";
+import type { ResponseOf } from "../../../systems/etcd/core/api/methods.ts";
+import { campaignTxn, resignTxn } from "../../../systems/etcd/core/concurrency/election.ts";
 import { type EtcdRequest, isLeaseGone } from "../../../systems/etcd/driver.ts";
 import { calling, revisionOf } from "../../steps/etcd.ts";
 import { workSteps } from "../../steps/work.ts";

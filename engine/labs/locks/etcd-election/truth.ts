@@ -1,6 +1,6 @@
 /** The candidate whose key has the lowest create revision leads. */
-import type { Truth } from "../../../systems/contract/truth.ts";
-import { EtcdTruth } from "../../../systems/etcd/truth.ts";
+import type { Truth } from "../../../systems/contract/oracle.ts";
+import { EtcdTruth } from "../../../systems/etcd/oracle.ts";
 import type { LabConfig } from "../../config.ts";
 
 export const truth = (config: LabConfig): Truth => new EtcdTruth(config.lock, "prefix");

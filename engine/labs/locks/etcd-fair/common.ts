@@ -1,7 +1,7 @@
 /** What the article's program and the corrected one have in common: their locals, the work, the timer. */
-import { type Bytes, prefixEnd } from "../../../etcd/api/bytes.ts";
-import { type LeaseId, NO_LEASE } from "../../../etcd/api/ids.ts";
-import type { ResponseOf } from "../../../etcd/api/methods.ts";
+import { type Bytes, prefixEnd } from "../../../systems/etcd/core/api/bytes.ts";
+import { type LeaseId, NO_LEASE } from "../../../systems/etcd/core/api/ids.ts";
+import type { ResponseOf } from "../../../systems/etcd/core/api/methods.ts";
 import type { EtcdRequest } from "../../../systems/etcd/driver.ts";
 import { type Act, type Got, type Here, hexId, NEW_LOCALS, type Program, type Step, type Turn } from "../../program.ts";
 import { calling, revisionOf } from "../../steps/etcd.ts";

@@ -1,7 +1,7 @@
 /** The corrected program, with etcd itself as the resource. */
-import { Compare, PutRequest, RequestOp } from "../../../etcd/api/messages.ts";
-import type { ResponseOf } from "../../../etcd/api/methods.ts";
-import { create } from "../../../etcd/api/proto.ts";
+import { Compare, PutRequest, RequestOp } from "../../../systems/etcd/core/api/messages.ts";
+import type { ResponseOf } from "../../../systems/etcd/core/api/methods.ts";
+import { create } from "../../../systems/etcd/core/api/proto.ts";
 import { calling } from "../../steps/etcd.ts";
 import { variantOf } from "../../variant.ts";
 import type { FairStep } from "./common.ts";

@@ -1,6 +1,6 @@
 /** The corrected program with one watch on the whole prefix, kept until its turn: every change wakes everyone. */
-import { prefixEnd } from "../../../etcd/api/bytes.ts";
-import type { Event } from "../../../etcd/api/messages.ts";
+import { prefixEnd } from "../../../systems/etcd/core/api/bytes.ts";
+import type { Event } from "../../../systems/etcd/core/api/messages.ts";
 import type { WatchOver } from "../../../systems/etcd/driver.ts";
 import { variantOf } from "../../variant.ts";
 import { awaiting, unwatching, watching } from "./common.ts";

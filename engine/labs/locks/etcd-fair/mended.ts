@@ -1,8 +1,8 @@
 /** The fair lock, corrected: a key with a lease under a prefix, in order of creation, and a watch on the one before. */
 import { SECOND } from "../../../base/units.ts";
-import type { Bytes } from "../../../etcd/api/bytes.ts";
-import type { Event } from "../../../etcd/api/messages.ts";
-import type { ResponseOf } from "../../../etcd/api/methods.ts";
+import type { Bytes } from "../../../systems/etcd/core/api/bytes.ts";
+import type { Event } from "../../../systems/etcd/core/api/messages.ts";
+import type { ResponseOf } from "../../../systems/etcd/core/api/methods.ts";
 import type { WatchOver } from "../../../systems/etcd/driver.ts";
 import type { Got, Here, Turn } from "../../program.ts";
 import { granting, renewing, revisionOf, revoking } from "../../steps/etcd.ts";

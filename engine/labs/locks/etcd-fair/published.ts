@@ -1,6 +1,6 @@
 /** The fair lock as an article has it (the jetcd demo's way). Each comment marks a mistake. */
-import type { Event } from "../../../etcd/api/messages.ts";
-import type { ResponseOf } from "../../../etcd/api/methods.ts";
+import type { Event } from "../../../systems/etcd/core/api/messages.ts";
+import type { ResponseOf } from "../../../systems/etcd/core/api/methods.ts";
 import type { WatchOver } from "../../../systems/etcd/driver.ts";
 import { calling, granting, renewing } from "../../steps/etcd.ts";
 import { believing } from "../../steps/work.ts";

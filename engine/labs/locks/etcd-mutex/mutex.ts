@@ -3,11 +3,11 @@
  * place in the queue, and a waiter watches the last key before its own.
  */
 import { SECOND } from "../../../base/units.ts";
-import { prefixEnd } from "../../../etcd/api/bytes.ts";
-import { leaseHex, type LeaseId, NO_LEASE } from "../../../etcd/api/ids.ts";
-import type { Event } from "../../../etcd/api/messages.ts";
-import type { ResponseOf } from "../../../etcd/api/methods.ts";
-import { mutexTxn } from "../../../etcd/concurrency/mutex.ts";
+import { prefixEnd } from "../../../systems/etcd/core/api/bytes.ts";
+import { leaseHex, type LeaseId, NO_LEASE } from "../../../systems/etcd/core/api/ids.ts";
+import type { Event } from "../../../systems/etcd/core/api/messages.ts";
+import type { ResponseOf } from "../../../systems/etcd/core/api/methods.ts";
+import { mutexTxn } from "../../../systems/etcd/core/concurrency/mutex.ts";
 import { type EtcdRequest, isLeaseGone, type WatchOver } from "../../../systems/etcd/driver.ts";
 import { type Here, NEW_LOCALS, type Program, type Step, type Turn } from "../../program.ts";
 import { beatSleep, calling, granting, renewing, revisionOf, revoking } from "../../steps/etcd.ts";

@@ -1,5 +1,5 @@
 /** What 3.5 added: a waiter reads its own key before it believes, since its session may have ended meanwhile. */
-import type { ResponseOf } from "../../../etcd/api/methods.ts";
+import type { ResponseOf } from "../../../systems/etcd/core/api/methods.ts";
 import type { Label } from "../../program.ts";
 import { calling } from "../../steps/etcd.ts";
 import { type MutexStep, owns, readBefore } from "./mutex.ts";

@@ -2,8 +2,8 @@
  * etcd's Lock service: the mutex runs inside a server, on the caller's lease; the caller waits for one answer, which names
  * the key. It is not told whether its lease is still good.
  */
-import { leaseHex, type LeaseId, NO_LEASE } from "../../../etcd/api/ids.ts";
-import type { ResponseOf } from "../../../etcd/api/methods.ts";
+import { leaseHex, type LeaseId, NO_LEASE } from "../../../systems/etcd/core/api/ids.ts";
+import type { ResponseOf } from "../../../systems/etcd/core/api/methods.ts";
 import type { EtcdRequest } from "../../../systems/etcd/driver.ts";
 import { anyProgram, NEW_LOCALS, type Program } from "../../program.ts";
 import { beatSleep, calling, granting, renewing, revisionOf, revoking } from "../../steps/etcd.ts";

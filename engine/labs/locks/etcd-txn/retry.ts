@@ -1,9 +1,9 @@
 /** The transaction lock: whoever creates the key holds. A loser tries again after a while. */
 import { SECOND } from "../../../base/units.ts";
-import { type LeaseId, NO_LEASE } from "../../../etcd/api/ids.ts";
-import { Compare, PutRequest, RangeRequest, RequestOp } from "../../../etcd/api/messages.ts";
-import type { RequestOf, ResponseOf } from "../../../etcd/api/methods.ts";
-import { create } from "../../../etcd/api/proto.ts";
+import { type LeaseId, NO_LEASE } from "../../../systems/etcd/core/api/ids.ts";
+import { Compare, PutRequest, RangeRequest, RequestOp } from "../../../systems/etcd/core/api/messages.ts";
+import type { RequestOf, ResponseOf } from "../../../systems/etcd/core/api/methods.ts";
+import { create } from "../../../systems/etcd/core/api/proto.ts";
 import { type EtcdRequest, isLeaseGone } from "../../../systems/etcd/driver.ts";
 import { type Got, NEW_LOCALS, type Program, type Step, type Turn } from "../../program.ts";
 import { beatSleep, calling, granting, renewing, revisionOf, revoking } from "../../steps/etcd.ts";

@@ -1,5 +1,5 @@
 /** A loser watches the key, and so every release wakes all of them. */
-import type { Event } from "../../../etcd/api/messages.ts";
+import type { Event } from "../../../systems/etcd/core/api/messages.ts";
 import type { WatchOver } from "../../../systems/etcd/driver.ts";
 import { rerouted, variantOf } from "../../variant.ts";
 import { RETRY, TRY } from "./retry.ts";

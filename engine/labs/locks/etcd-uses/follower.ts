@@ -1,7 +1,7 @@
 /** Follows the services, or a configuration. Who watches the services also watches who is alive. */
-import { prefixEnd } from "../../../etcd/api/bytes.ts";
-import type { Event } from "../../../etcd/api/messages.ts";
-import type { ResponseOf } from "../../../etcd/api/methods.ts";
+import { prefixEnd } from "../../../systems/etcd/core/api/bytes.ts";
+import type { Event } from "../../../systems/etcd/core/api/messages.ts";
+import type { ResponseOf } from "../../../systems/etcd/core/api/methods.ts";
 import type { EtcdRequest, WatchOver } from "../../../systems/etcd/driver.ts";
 import { type CommonLocals, type LockParams, NEW_LOCALS, type Program } from "../../program.ts";
 import { calling, revisionOf } from "../../steps/etcd.ts";

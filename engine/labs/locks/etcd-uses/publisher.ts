@@ -1,8 +1,8 @@
 /** Publishes a configuration. */
 import type { Micros } from "../../../base/units.ts";
-import { PutRequest } from "../../../etcd/api/messages.ts";
-import type { ResponseOf } from "../../../etcd/api/methods.ts";
-import { create } from "../../../etcd/api/proto.ts";
+import { PutRequest } from "../../../systems/etcd/core/api/messages.ts";
+import type { ResponseOf } from "../../../systems/etcd/core/api/methods.ts";
+import { create } from "../../../systems/etcd/core/api/proto.ts";
 import type { EtcdRequest } from "../../../systems/etcd/driver.ts";
 import { type CommonLocals, type LockParams, NEW_LOCALS, type Program } from "../../program.ts";
 import { calling, revisionOf } from "../../steps/etcd.ts";

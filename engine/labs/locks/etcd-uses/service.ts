@@ -1,9 +1,9 @@
 /** A service that registers itself: a key with a lease, for as long as it serves. */
 import type { Micros } from "../../../base/units.ts";
-import { leaseHex, type LeaseId, NO_LEASE } from "../../../etcd/api/ids.ts";
-import { PutRequest } from "../../../etcd/api/messages.ts";
-import type { ResponseOf } from "../../../etcd/api/methods.ts";
-import { create } from "../../../etcd/api/proto.ts";
+import { leaseHex, type LeaseId, NO_LEASE } from "../../../systems/etcd/core/api/ids.ts";
+import { PutRequest } from "../../../systems/etcd/core/api/messages.ts";
+import type { ResponseOf } from "../../../systems/etcd/core/api/methods.ts";
+import { create } from "../../../systems/etcd/core/api/proto.ts";
 import type { EtcdRequest } from "../../../systems/etcd/driver.ts";
 import { type CommonLocals, type LockParams, NEW_LOCALS, type Program } from "../../program.ts";
 import { beatSleep, calling, granting, renewing, revoking } from "../../steps/etcd.ts";

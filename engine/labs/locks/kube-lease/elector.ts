@@ -6,8 +6,8 @@
  */
 import { type Micros, SECOND } from "../../../base/units.ts";
 import { chosen } from "../../../systems/contract/options.ts";
-import type { ApiRequest, ApiResponse, Lease, LeaseSpec } from "../../../systems/kubernetes/api.ts";
-import { microTime, wholeSeconds } from "../../../systems/kubernetes/micro-time.ts";
+import type { ApiRequest, ApiResponse, Lease, LeaseSpec } from "../../../systems/kubernetes/core/api.ts";
+import { microTime, wholeSeconds } from "../../../systems/kubernetes/core/micro-time.ts";
 import { type Act, type Got, type Here, hexId, type LockParams, NEW_LOCALS } from "../../program.ts";
 import { NO_WORK, type WorkLocals } from "../../steps/work.ts";
 import { LOCK } from "./lock.ts";

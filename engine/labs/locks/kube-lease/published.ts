@@ -3,7 +3,7 @@
  *
  * A try is the same steps in a candidate's main thread and in a leader's thread `renew`, which runs beside the work.
  */
-import { type ApiRequest, NAMESPACE } from "../../../systems/kubernetes/api.ts";
+import { type ApiRequest, NAMESPACE } from "../../../systems/kubernetes/core/api.ts";
 import type { Got, Here, Label, Program, Step, Turn } from "../../program.ts";
 import { believing, workSteps } from "../../steps/work.ts";
 import {

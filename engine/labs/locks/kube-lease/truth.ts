@@ -1,5 +1,5 @@
-import type { Truth } from "../../../systems/contract/truth.ts";
-import { LeaseTruth } from "../../../systems/kubernetes/truth.ts";
+import type { Truth } from "../../../systems/contract/oracle.ts";
+import { LeaseTruth } from "../../../systems/kubernetes/oracle.ts";
 import type { LabConfig } from "../../config.ts";
 
 export const truth = ({ lock }: LabConfig): Truth => new LeaseTruth(lock);

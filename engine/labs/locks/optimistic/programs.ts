@@ -1,8 +1,8 @@
 /** No lock at all: a counter under a version, as a database row with a version column; on conflict it reads again. */
-import { NO_LEASE } from "../../../etcd/api/ids.ts";
-import { Compare, PutRequest, RequestOp } from "../../../etcd/api/messages.ts";
-import type { ResponseOf } from "../../../etcd/api/methods.ts";
-import { create } from "../../../etcd/api/proto.ts";
+import { NO_LEASE } from "../../../systems/etcd/core/api/ids.ts";
+import { Compare, PutRequest, RequestOp } from "../../../systems/etcd/core/api/messages.ts";
+import type { ResponseOf } from "../../../systems/etcd/core/api/methods.ts";
+import { create } from "../../../systems/etcd/core/api/proto.ts";
 import type { EtcdRequest } from "../../../systems/etcd/driver.ts";
 import { anyProgram, type CommonLocals, type LockParams, NEW_LOCALS, type Program } from "../../program.ts";
 import { calling, revisionOf } from "../../steps/etcd.ts";

@@ -1,6 +1,6 @@
 /** Nobody holds anything. What is so is the counter's value and version. */
-import type { Place, Truth } from "../../../systems/contract/truth.ts";
-import { EtcdTruth } from "../../../systems/etcd/truth.ts";
+import type { Place, Truth } from "../../../systems/contract/oracle.ts";
+import { EtcdTruth } from "../../../systems/etcd/oracle.ts";
 import type { VersionedRow } from "../../../trace/lab-view.ts";
 import type { LabConfig } from "../../config.ts";
 

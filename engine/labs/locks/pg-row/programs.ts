@@ -1,4 +1,4 @@
-import { quoted } from "../../../postgres/protocol.ts";
+import { quoted } from "../../../systems/postgres/core/protocol.ts";
 import { chosen } from "../../../systems/contract/options.ts";
 import { anyProgram } from "../../program.ts";
 import {

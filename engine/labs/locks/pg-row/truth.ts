@@ -1,6 +1,6 @@
-import { rowName } from "../../../postgres/events.ts";
-import type { Truth } from "../../../systems/contract/truth.ts";
-import { SessionTruth } from "../../../systems/postgres/session-truth.ts";
+import { rowName } from "../../../systems/postgres/core/events.ts";
+import type { Truth } from "../../../systems/contract/oracle.ts";
+import { SessionTruth } from "../../../systems/postgres/session-oracle.ts";
 import type { LabConfig } from "../../config.ts";
 
 export const truth = ({ lock }: LabConfig): Truth => new SessionTruth(rowName("jobs", lock));

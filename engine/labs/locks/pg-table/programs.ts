@@ -1,5 +1,5 @@
-import { quoted } from "../../../postgres/protocol.ts";
-import { instantText } from "../../../postgres/time.ts";
+import { quoted } from "../../../systems/postgres/core/protocol.ts";
+import { instantText } from "../../../systems/postgres/core/time.ts";
 import { anyProgram } from "../../program.ts";
 import {
   anySession,

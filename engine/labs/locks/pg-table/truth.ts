@@ -1,10 +1,10 @@
 /** Whom the primary's row names, until its time is over by that server's calendar. */
 import type { Micros } from "../../../base/units.ts";
-import { rowName } from "../../../postgres/events.ts";
+import { rowName } from "../../../systems/postgres/core/events.ts";
 import { Clock } from "../../../sim/clock.ts";
-import { instantFrom } from "../../../postgres/time.ts";
-import type { Gone, Place, Truth } from "../../../systems/contract/truth.ts";
-import { ownerOf, PostgresTruth, type Server } from "../../../systems/postgres/truth.ts";
+import { instantFrom } from "../../../systems/postgres/core/time.ts";
+import type { Gone, Place, Truth } from "../../../systems/contract/oracle.ts";
+import { ownerOf, PostgresTruth, type Server } from "../../../systems/postgres/oracle.ts";
 import type { LabConfig } from "../../config.ts";
 
 /** Somebody at psql may have made another table of that name. */

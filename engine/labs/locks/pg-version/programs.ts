@@ -1,5 +1,5 @@
 import { SECOND } from "../../../base/units.ts";
-import { quoted } from "../../../postgres/protocol.ts";
+import { quoted } from "../../../systems/postgres/core/protocol.ts";
 import type { PostgresRequest } from "../../../systems/postgres/driver.ts";
 import {
   anyProgram,

@@ -1,7 +1,7 @@
 /** Nobody holds anything. What is so is the counter's row. */
-import { rowName } from "../../../postgres/events.ts";
-import type { Gone, Place, Truth } from "../../../systems/contract/truth.ts";
-import { ownerOf, PostgresTruth } from "../../../systems/postgres/truth.ts";
+import { rowName } from "../../../systems/postgres/core/events.ts";
+import type { Gone, Place, Truth } from "../../../systems/contract/oracle.ts";
+import { ownerOf, PostgresTruth } from "../../../systems/postgres/oracle.ts";
 import type { VersionedRow } from "../../../trace/lab-view.ts";
 import type { LabConfig } from "../../config.ts";
 

@@ -1,5 +1,5 @@
 /** Deletes the key only if its time is not over. For a late owner, that is the time of the next one. */
-import { isTimestampOver } from "../../../redis/recipes.ts";
+import { isTimestampOver } from "../../../systems/redis/core/recipes.ts";
 import { type RedisRequest, valueOf } from "../../../systems/redis/driver.ts";
 import { workSteps } from "../../steps/work.ts";
 import { variantOf } from "../../variant.ts";

@@ -1,5 +1,5 @@
 /** Tries again at once when the key has gone, and deletes only what is still its own. */
-import { RELEASE_SCRIPT } from "../../../redis/recipes.ts";
+import { RELEASE_SCRIPT } from "../../../systems/redis/core/recipes.ts";
 import { variantOf } from "../../variant.ts";
 import { DONE, getStep, PUBLISHED } from "./published.ts";
 

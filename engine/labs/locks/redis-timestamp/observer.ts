@@ -1,5 +1,5 @@
 /** Never asks for the lock: it polls, and tells its listeners when somebody acquires it and when its time is over. */
-import { isTimestampOver } from "../../../redis/recipes.ts";
+import { isTimestampOver } from "../../../systems/redis/core/recipes.ts";
 import { type RedisRequest, valueOf } from "../../../systems/redis/driver.ts";
 import { type CommonLocals, type LockParams, NEW_LOCALS, type Program } from "../../program.ts";
 import { wallMs } from "./published.ts";

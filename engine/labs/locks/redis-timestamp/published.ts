@@ -3,7 +3,7 @@
  * over with GETSET. It is given back with a plain DEL, whoever has it by then.
  */
 import { MS } from "../../../base/units.ts";
-import { isTimestampOver, wonTakeover } from "../../../redis/recipes.ts";
+import { isTimestampOver, wonTakeover } from "../../../systems/redis/core/recipes.ts";
 import { type RedisRequest, valueOf } from "../../../systems/redis/driver.ts";
 import { type Here, NEW_LOCALS, type Program, type Step, type Turn } from "../../program.ts";
 import { believing, NO_WORK, type WorkLocals, workSteps } from "../../steps/work.ts";

@@ -1,6 +1,6 @@
 /** With a fencing number, which a script counts up beside the lock. */
 import { MS } from "../../../base/units.ts";
-import { acquireFencedCommand } from "../../../redis/recipes.ts";
+import { acquireFencedCommand } from "../../../systems/redis/core/recipes.ts";
 import { variantOf } from "../../variant.ts";
 import { acquireStep, PUBLISHED } from "./published.ts";
 

@@ -3,7 +3,7 @@
  * that token. With `replicas` it believes only when so many have the write (WAIT).
  */
 import { MS } from "../../../base/units.ts";
-import { acquireCommand, releaseCommand, renewCommand, wasRenewed } from "../../../redis/recipes.ts";
+import { acquireCommand, releaseCommand, renewCommand, wasRenewed } from "../../../systems/redis/core/recipes.ts";
 import { type RedisRequest, valueOf } from "../../../systems/redis/driver.ts";
 import { type Here, hexId, NEW_LOCALS, type Program, type Step, type Turn } from "../../program.ts";
 import { believing, NO_WORK, type WorkLocals, workSteps } from "../../steps/work.ts";

@@ -3,7 +3,7 @@
  *
  * The lock is a hash of one field, "client:thread", whose value counts the entries. Times are milliseconds.
  */
-import { ACQUIRE_REENTRANT_SCRIPT } from "../../../redis/recipes.ts";
+import { ACQUIRE_REENTRANT_SCRIPT } from "../../../systems/redis/core/recipes.ts";
 
 export interface Asking {
   readonly lock: string;

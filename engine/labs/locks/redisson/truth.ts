@@ -1,8 +1,8 @@
 /** The field of the primary's hash holds, whatever its count. Behind it stand those in the fair lock's list. */
 import type { Micros } from "../../../base/units.ts";
 import type { TraceEvent } from "../../../sim/events.ts";
-import type { Place, Truth } from "../../../systems/contract/truth.ts";
-import { RedisTruth } from "../../../systems/redis/truth.ts";
+import type { Place, Truth } from "../../../systems/contract/oracle.ts";
+import { RedisTruth } from "../../../systems/redis/oracle.ts";
 import { type LabConfig, serverIds } from "../../config.ts";
 import { queueOf } from "./scripts.ts";
 

@@ -1,6 +1,6 @@
 /** Redlock: the token lock on several independent servers; a majority within the time that the lock is good for. */
 import { MS } from "../../../base/units.ts";
-import { acquireCommand, judgeRedlock, releaseCommand } from "../../../redis/recipes.ts";
+import { acquireCommand, judgeRedlock, releaseCommand } from "../../../systems/redis/core/recipes.ts";
 import { type RedisRequest, valueOf } from "../../../systems/redis/driver.ts";
 import { type Act, anyProgram, type Here, hexId, type LockParams, NEW_LOCALS, type Program } from "../../program.ts";
 import { believing, NO_WORK, type WorkLocals, workSteps } from "../../steps/work.ts";

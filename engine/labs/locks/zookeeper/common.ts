@@ -1,7 +1,7 @@
 /** What all programs of this lock have in common: their locals, how a node is made and placed, and how they end. */
 import type { ZkRequest, ZkTold } from "../../../systems/zookeeper/driver.ts";
-import type { Answer, Call, CreateMode, ErrorName, Result, SessionId } from "../../../zookeeper/api.ts";
-import { lockQueue, parseLockNode, placeOf, ZK_ROOT } from "../../../zookeeper/recipes.ts";
+import type { Answer, Call, CreateMode, ErrorName, Result, SessionId } from "../../../systems/zookeeper/core/api.ts";
+import { lockQueue, parseLockNode, placeOf, ZK_ROOT } from "../../../systems/zookeeper/core/recipes.ts";
 import { type Act, type Got, type Here, hexId, NEW_LOCALS, type Program, type Step, type Turn } from "../../program.ts";
 import { believing, NO_WORK, type WorkLocals } from "../../steps/work.ts";
 

@@ -1,5 +1,5 @@
 /** The corrected program with a watch on the root: every change wakes everyone. */
-import { ZK_ROOT } from "../../../zookeeper/recipes.ts";
+import { ZK_ROOT } from "../../../systems/zookeeper/core/recipes.ts";
 import { rerouted, variantOf } from "../../variant.ts";
 import { findPlace, listening, queuedAs, watchIn } from "./common.ts";
 import { awaitEvent, CREATE, findNode, MENDED, PLACING } from "./mended.ts";

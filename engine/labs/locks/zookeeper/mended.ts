@@ -1,6 +1,6 @@
 /** The lock by ephemeral sequential nodes, corrected: with Curator's guid and its watch by getData. */
 import type { ZkRequest } from "../../../systems/zookeeper/driver.ts";
-import { findByGuid, lockPath, watchFor, ZK_ROOT } from "../../../zookeeper/recipes.ts";
+import { findByGuid, lockPath, watchFor, ZK_ROOT } from "../../../systems/zookeeper/core/recipes.ts";
 import type { Turn } from "../../program.ts";
 import { workSteps } from "../../steps/work.ts";
 import { variantOf } from "../../variant.ts";

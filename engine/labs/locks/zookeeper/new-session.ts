@@ -1,6 +1,6 @@
 /** The corrected program over a library that opens a new session while the old one may still live, as Curator does. */
 import type { ZkRenewed } from "../../../systems/zookeeper/driver.ts";
-import type { ZkConfig } from "../../../zookeeper/client.ts";
+import type { ZkConfig } from "../../../systems/zookeeper/core/client.ts";
 import { variantOf } from "../../variant.ts";
 import { asking, failedWith, queuedAs, resultOf } from "./common.ts";
 import { findNode, MENDED } from "./mended.ts";

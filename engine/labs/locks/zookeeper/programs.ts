@@ -1,5 +1,5 @@
 /** All programs of this lock; those that differ in one line stand here. */
-import type { ZkConfig } from "../../../zookeeper/client.ts";
+import type { ZkConfig } from "../../../systems/zookeeper/core/client.ts";
 import { anyProgram } from "../../program.ts";
 import { variantOf } from "../../variant.ts";
 import { findPlace } from "./common.ts";

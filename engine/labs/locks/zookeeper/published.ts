@@ -1,6 +1,6 @@
 /** The lock by ephemeral sequential nodes as an article has it. Each comment marks a mistake. */
 import type { ZkRequest } from "../../../systems/zookeeper/driver.ts";
-import { lockPath, ZK_ROOT } from "../../../zookeeper/recipes.ts";
+import { lockPath, ZK_ROOT } from "../../../systems/zookeeper/core/recipes.ts";
 import { workSteps } from "../../steps/work.ts";
 import { variantOf } from "../../variant.ts";
 import {

@@ -2,7 +2,7 @@
 import * as v from "valibot";
 import type { MetadataTable } from "../entry.ts";
 import { list, processId, text } from "../ranges.ts";
-import { pick } from "../storm.ts";
+import { pick } from "../random-fault.ts";
 import { VALUE_LENGTH_MAX, CONSOLE_TEXT_MAX, CONSOLE_WORDS_MAX } from "../clients.ts";
 
 export const CLIENTS_METADATA = {

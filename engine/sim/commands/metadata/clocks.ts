@@ -3,7 +3,7 @@ import { HOUR, type Micros, SECOND } from "../../../base/units.ts";
 import type { Command, ProcessId } from "../../command.ts";
 import type { MetadataTable } from "../entry.ts";
 import { integer, processId } from "../ranges.ts";
-import { allMembers, someMember } from "../storm.ts";
+import { allMembers, someMember } from "../random-fault.ts";
 import { DRIFT_PPM_MAX } from "../clocks.ts";
 
 export const CLOCKS_METADATA = {

@@ -3,7 +3,7 @@ import { MS } from "../../../base/units.ts";
 import type { DiskQuality } from "../../command.ts";
 import type { MetadataTable } from "../entry.ts";
 import { diskQuality, integer, processId } from "../ranges.ts";
-import { allMembers, someMember, type Storm } from "../storm.ts";
+import { allMembers, someMember, type Storm } from "../random-fault.ts";
 
 export const DISKS_METADATA = {
   disk: {

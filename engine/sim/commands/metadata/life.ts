@@ -3,7 +3,7 @@ import { isDown } from "../../cell.ts";
 import type { Command } from "../../command.ts";
 import type { MetadataTable } from "../entry.ts";
 import { processId, text } from "../ranges.ts";
-import { allMembers, pick, someMember, type Storm, type StormFacts } from "../storm.ts";
+import { allMembers, pick, someMember, type Storm, type StormFacts } from "../random-fault.ts";
 
 export const LIFE_METADATA = {
   crash: {

@@ -3,7 +3,7 @@ import { MS } from "../../../base/units.ts";
 import type { Command, LinkEnds, LinkQuality, ProcessId } from "../../command.ts";
 import type { MetadataTable } from "../entry.ts";
 import { linkEnds, linkQuality, list, processId } from "../ranges.ts";
-import { pick, someMember, type Storm } from "../storm.ts";
+import { pick, someMember, type Storm } from "../random-fault.ts";
 import { between } from "../links.ts";
 
 /** Servers, clients and what else there is, with room; and both directions of every pair of a server and another. */

@@ -11,7 +11,7 @@ import {
 } from "../../command.ts";
 import type { MetadataTable } from "../entry.ts";
 import { list, processId } from "../ranges.ts";
-import { pick, someMember, type Storm } from "../storm.ts";
+import { pick, someMember, type Storm } from "../random-fault.ts";
 import { type Transition, TRANSITIONS } from "../members.ts";
 
 export const MEMBERS_METADATA = {

@@ -3,7 +3,7 @@ import * as v from "valibot";
 import type { Command, MessageId } from "../../command.ts";
 import type { MetadataTable } from "../entry.ts";
 import { integer } from "../ranges.ts";
-import type { Storm, StormFacts } from "../storm.ts";
+import type { Storm, StormFacts } from "../random-fault.ts";
 
 export const MESSAGES_METADATA = {
   hold: {

@@ -7,7 +7,7 @@ import type { Command } from "../../../sim/command.ts";
 import { layOut } from "../../chapter.ts";
 import { type Fact, firstAt, not } from "../../facts.ts";
 import { unrecordedIn } from "../../recorded.ts";
-import { shoot } from "../../shoot.ts";
+import { shoot } from "../../record-replay.ts";
 import type { ScriptedStory } from "../../story.ts";
 import { FAILURE_DETECTION } from "./failure-detection.ts";
 import { FAIR_LOCK } from "./fair-lock.ts";

@@ -3,10 +3,10 @@
  * it is told to make. No log, no peers: what clients and checks need to be tried out on.
  */
 import { type Rng, rngFromState, type RngState } from "../../../base/rng.ts";
-import { etcdError } from "../../../etcd/api/errors.ts";
-import type { LeaseId } from "../../../etcd/api/ids.ts";
-import type { ClientFrame, ServerFrame } from "../../../etcd/api/methods.ts";
-import { create } from "../../../etcd/api/proto.ts";
+import { etcdError } from "../core/api/errors.ts";
+import type { LeaseId } from "../core/api/ids.ts";
+import type { ClientFrame, ServerFrame } from "../core/api/methods.ts";
+import { create } from "../core/api/proto.ts";
 import type { ConnectionId, Env, Input, Out, Process } from "../../../sim/process.ts";
 import {
   EMPTY_STORE,
@@ -19,7 +19,7 @@ import {
   type StoreOutput,
   type StoreState,
 } from "./model.ts";
-import * as m from "../../../etcd/api/messages.ts";
+import * as m from "../core/api/messages.ts";
 
 /** Each in a million. */
 export interface Mistakes {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import * as m from "../../../etcd/api/messages.ts";
-import { create } from "../../../etcd/api/proto.ts";
-import type { WorkloadEvent } from "../../../etcd/client/workload.ts";
+import * as m from "../core/api/messages.ts";
+import { create } from "../core/api/proto.ts";
+import type { WorkloadEvent } from "../core/client/workload.ts";
 import type { ProcessId } from "../../../sim/command.ts";
 import { EtcdHistory } from "./history.ts";
 

@@ -1,6 +1,6 @@
 /** The history that workload clients leave in a trace, put together from its events, and all that is judged of it. */
 import { checkLinearizable, type Operation, type Verdict } from "../../../check/linearizability.ts";
-import type { RangeRequest, RangeResponse, WatchCreateRequest } from "../../../etcd/api/messages.ts";
+import type { RangeRequest, RangeResponse, WatchCreateRequest } from "../core/api/messages.ts";
 import type { TraceEvent } from "../../../sim/events.ts";
 import {
   ETCD_MODEL,

@@ -1,14 +1,14 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import { checkTxn } from "../../../etcd/api/check.ts";
-import { type LeaseId, NO_LEASE } from "../../../etcd/api/ids.ts";
-import { create } from "../../../etcd/api/proto.ts";
-import { Lessor } from "../../../etcd/lease/lessor.ts";
-import { Mvcc } from "../../../etcd/mvcc/mvcc.ts";
-import { checkPutAgainst, deleteRange, isError, put, revisionHeader, txn } from "../../../etcd/mvcc/txn.ts";
-import { RULES } from "../../../etcd/testing.ts";
+import { checkTxn } from "../core/api/check.ts";
+import { type LeaseId, NO_LEASE } from "../core/api/ids.ts";
+import { create } from "../core/api/proto.ts";
+import { Lessor } from "../core/lease/lessor.ts";
+import { Mvcc } from "../core/mvcc/mvcc.ts";
+import { checkPutAgainst, deleteRange, isError, put, revisionHeader, txn } from "../core/mvcc/txn.ts";
+import { RULES } from "../core/testing.ts";
 import { EMPTY_STORE, ETCD_MODEL, type StoreInput, type StoreOutput } from "./model.ts";
-import * as m from "../../../etcd/api/messages.ts";
+import * as m from "../core/api/messages.ts";
 
 // Two descriptions of etcd's store, written apart: what the store answers the model must take, and refuse what it refuses.
 

@@ -7,8 +7,8 @@
  */
 import { unreachable } from "../../../base/assert.ts";
 import { mixString, mixWord } from "../../../base/hash.ts";
-import type { Bytes } from "../../../etcd/api/bytes.ts";
-import { type LeaseId, NO_LEASE } from "../../../etcd/api/ids.ts";
+import type { Bytes } from "../core/api/bytes.ts";
+import { type LeaseId, NO_LEASE } from "../core/api/ids.ts";
 import type {
   Compare,
   Event,
@@ -19,8 +19,8 @@ import type {
   ResponseOp,
   TxnRequest,
   TxnResponse,
-} from "../../../etcd/api/messages.ts";
-import type { RequestOf, ResponseOf } from "../../../etcd/api/methods.ts";
+} from "../core/api/messages.ts";
+import type { RequestOf, ResponseOf } from "../core/api/methods.ts";
 import type { Model } from "../../../check/linearizability.ts";
 
 /** The methods that are judged. */

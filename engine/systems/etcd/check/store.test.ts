@@ -1,14 +1,14 @@
 /** The store against the model: random programs, each answer judged, and each watch's events compared with the past. */
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import type { Bytes } from "../../../etcd/api/bytes.ts";
-import { checkTxn } from "../../../etcd/api/check.ts";
-import { type Event, RangeRequest, WatchCreateRequest, type WatchResponse } from "../../../etcd/api/messages.ts";
-import { create } from "../../../etcd/api/proto.ts";
-import { contains, type Span } from "../../../etcd/mvcc/span.ts";
-import { isError } from "../../../etcd/mvcc/txn.ts";
-import { Bench, compareOf, deleteOf, lease, op, putOf, RULES, txnOf } from "../../../etcd/testing.ts";
-import { type Told, Watchable } from "../../../etcd/watch/watchable.ts";
+import type { Bytes } from "../core/api/bytes.ts";
+import { checkTxn } from "../core/api/check.ts";
+import { type Event, RangeRequest, WatchCreateRequest, type WatchResponse } from "../core/api/messages.ts";
+import { create } from "../core/api/proto.ts";
+import { contains, type Span } from "../core/mvcc/span.ts";
+import { isError } from "../core/mvcc/txn.ts";
+import { Bench, compareOf, deleteOf, lease, op, putOf, RULES, txnOf } from "../core/testing.ts";
+import { type Told, Watchable } from "../core/watch/watchable.ts";
 import {
   EMPTY_STORE,
   ETCD_MODEL,

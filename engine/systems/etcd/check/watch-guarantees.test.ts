@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import * as m from "../../../etcd/api/messages.ts";
-import { create } from "../../../etcd/api/proto.ts";
+import * as m from "../core/api/messages.ts";
+import { create } from "../core/api/proto.ts";
 import { EMPTY_STORE, ETCD_MODEL, eventsOf, type StoreInput, type StoreState } from "./model.ts";
 import { watchBreaches, type WatchGuarantee, type WatchResponseSeen } from "./watch-guarantees.ts";
 

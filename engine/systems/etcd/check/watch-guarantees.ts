@@ -2,7 +2,7 @@
  * What etcd promises of its watches, each promise judged by itself on what a client recorded, against all events that
  * there were (etcd.io/docs, "API guarantees"; tests/robustness/validate).
  */
-import type { Event, ResponseHeader, WatchCreateRequest } from "../../../etcd/api/messages.ts";
+import type { Event, ResponseHeader, WatchCreateRequest } from "../core/api/messages.ts";
 import { eventsOf, isIn, sameKv, type StoreState } from "./model.ts";
 
 export const WATCH_GUARANTEES = {

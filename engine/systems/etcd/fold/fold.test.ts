@@ -2,17 +2,17 @@
 import { describe, expect, it } from "vitest";
 import { present } from "../../../base/assert.ts";
 import { SECOND } from "../../../base/units.ts";
-import { fromText } from "../../../etcd/api/bytes.ts";
-import { KeyValue } from "../../../etcd/api/messages.ts";
-import { create } from "../../../etcd/api/proto.ts";
-import type { EtcdEvent } from "../../../etcd/events.ts";
+import { fromText } from "../core/api/bytes.ts";
+import { KeyValue } from "../core/api/messages.ts";
+import { create } from "../core/api/proto.ts";
+import type { EtcdEvent } from "../core/events.ts";
 import { DEFAULT_CONFIG, type RunConfig } from "../../../scenario/config.ts";
 import { Run } from "../../../scenario/run.ts";
 import { SYSTEMS_KIT } from "../../../scenario/systems.ts";
 import type { ProcessId } from "../../../sim/command.ts";
 import { EtcdFold } from "./fold.ts";
 import { type Listed, listed } from "./testing.ts";
-import { keyText, textOf } from "./text.ts";
+import { keyText, textOf } from "../key-text.ts";
 
 const CONSOLE = "c1" as ProcessId;
 const CONFIG: RunConfig = {

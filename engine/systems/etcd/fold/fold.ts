@@ -5,9 +5,9 @@
  * Everything it keeps is plain data that is replaced and never changed, so its state costs no copies.
  */
 import type { Micros } from "../../../base/units.ts";
-import { leaseHex, memberHex } from "../../../etcd/api/ids.ts";
-import type { EtcdEvent } from "../../../etcd/events.ts";
-import type { Change } from "../../../etcd/mvcc/history.ts";
+import { leaseHex, memberHex } from "../core/api/ids.ts";
+import type { EtcdEvent } from "../core/events.ts";
+import type { Change } from "../core/mvcc/history.ts";
 import type { ProcessId } from "../../../sim/command.ts";
 import type { AnyEvent, TraceEvent } from "../../../sim/events.ts";
 import { Kept } from "../../../trace/kept.ts";
@@ -15,14 +15,14 @@ import type { PartChange } from "../../../trace/part.ts";
 import type { Note, Told } from "../../../trace/view.ts";
 import { notesOf, type PartFold } from "../../contract/fold.ts";
 import { ETCD_NOTES } from "../notes.ts";
-import { OutsideFold, type OutsideState } from "../outside/fold.ts";
+import { OutsideFold, type OutsideState } from "../external/fold.ts";
 import type { ConsoleView, EtcdMemberView, EtcdView } from "../view.ts";
 import { Keys, type KeysState, NO_KEYS } from "./keys.ts";
 import { Leases, type LeasesState, NO_LEASES } from "./leases.ts";
 import { NO_REQUESTS, Requests, type RequestsState } from "./requests.ts";
 import { requestScene } from "./scenes.ts";
 import { emptyConsole, Screen } from "./screen.ts";
-import { keyText } from "./text.ts";
+import { keyText } from "../key-text.ts";
 import { NO_WATCHES, Watches, type WatchesState } from "./watches.ts";
 
 const note = notesOf(ETCD_NOTES);

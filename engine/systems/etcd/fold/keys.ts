@@ -1,12 +1,12 @@
 /** The keyspace with its history, as the member has it that has applied most. */
 import type { Micros } from "../../../base/units.ts";
-import { leaseHex, NO_LEASE } from "../../../etcd/api/ids.ts";
-import type { Change } from "../../../etcd/mvcc/history.ts";
+import { leaseHex, NO_LEASE } from "../core/api/ids.ts";
+import type { Change } from "../core/mvcc/history.ts";
 import type { RequestKey } from "../../../replica/events.ts";
 import type { ProcessId } from "../../../sim/command.ts";
 import { Kept } from "../../../trace/kept.ts";
 import { CHANGES_SHOWN, type KeyChange, KEYS_SHOWN, type KeyView, VALUE_SHOWN } from "../view.ts";
-import { keyText, shortText } from "./text.ts";
+import { keyText, shortText } from "../key-text.ts";
 
 export interface KeysState {
   readonly applied: number;

@@ -4,8 +4,8 @@
  * A leader counts by its own clock, so what is left of a lease is stretched by that clock's drift.
  */
 import { type Micros, MILLION, SECOND } from "../../../base/units.ts";
-import { leaseHex, type LeaseId } from "../../../etcd/api/ids.ts";
-import type { EtcdEvent } from "../../../etcd/events.ts";
+import { leaseHex, type LeaseId } from "../core/api/ids.ts";
+import type { EtcdEvent } from "../core/events.ts";
 import type { ProcessId } from "../../../sim/command.ts";
 import { Kept } from "../../../trace/kept.ts";
 import type { LeaseView } from "../view.ts";

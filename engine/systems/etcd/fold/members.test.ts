@@ -2,20 +2,30 @@
 import { describe, expect, it } from "vitest";
 import { present } from "../../../base/assert.ts";
 import { type Micros, MS, SECOND } from "../../../base/units.ts";
-import { Cluster, eventsOf, id, lease, N1, N2, N3, PLAIN, type Stream } from "../../../cli/etcd/probe.ts";
-import { type Bytes, toArray } from "../../../etcd/api/bytes.ts";
-import { leaseHex, memberHex, NO_LEASE } from "../../../etcd/api/ids.ts";
-import { create } from "../../../etcd/api/proto.ts";
-import { databaseOf } from "../../../etcd/ctl/snapshot-file.ts";
-import type { EtcdEvent } from "../../../etcd/events.ts";
-import { NEWEST } from "../../../etcd/releases.ts";
-import { EtcdState } from "../../../etcd/state.ts";
-import { op, txnOf } from "../../../etcd/testing.ts";
+import {
+  Cluster,
+  eventsOf,
+  id,
+  lease,
+  N1,
+  N2,
+  N3,
+  PLAIN,
+  type Stream,
+} from "../../../harness/conformance/etcd/probe.ts";
+import { type Bytes, toArray } from "../core/api/bytes.ts";
+import { leaseHex, memberHex, NO_LEASE } from "../core/api/ids.ts";
+import { create } from "../core/api/proto.ts";
+import { databaseOf } from "../core/ctl/snapshot-file.ts";
+import type { EtcdEvent } from "../core/events.ts";
+import { NEWEST } from "../core/releases.ts";
+import { EtcdState } from "../core/state.ts";
+import { op, txnOf } from "../core/testing.ts";
 import type { ProcessId } from "../../../sim/command.ts";
 import type { LeaseView, RequestView } from "../view.ts";
 import { EtcdFold } from "./fold.ts";
 import { type Listed, listed } from "./testing.ts";
-import * as m from "../../../etcd/api/messages.ts";
+import * as m from "../core/api/messages.ts";
 
 /** What is folded from the cluster's events, or only from those of one process. */
 function folded(cluster: Cluster, only: ProcessId | null = null): Listed {

@@ -2,11 +2,11 @@
  * The way of each request, from the client's sending to the member's answer: what the member says of the call, and what
  * Raft says of the entry that stands for it.
  */
-import { CODES } from "../../../etcd/api/errors.ts";
-import type { ClientFrame, ServerFrame } from "../../../etcd/api/methods.ts";
-import type { CallId, EtcdEvent } from "../../../etcd/events.ts";
-import { callId } from "../../../etcd/member/core.ts";
-import { callLabel } from "../../../etcd/member/requests.ts";
+import { CODES } from "../core/api/errors.ts";
+import type { ClientFrame, ServerFrame } from "../core/api/methods.ts";
+import type { CallId, EtcdEvent } from "../core/events.ts";
+import { callId } from "../core/member/core.ts";
+import { callLabel } from "../core/member/requests.ts";
 import type { ReplicaEvent, RequestKey } from "../../../replica/events.ts";
 import type { MessageId, ProcessId } from "../../../sim/command.ts";
 import type { TraceEvent, WorldEvent } from "../../../sim/events.ts";

@@ -1,5 +1,5 @@
 /** A console's screen: what was typed, and what the commands wrote. */
-import { toText } from "../../../etcd/api/bytes.ts";
+import { toText } from "../core/api/bytes.ts";
 import type { Command, ConsoleInput, ProcessId } from "../../../sim/command.ts";
 import type { TraceEvent } from "../../../sim/events.ts";
 import { CONSOLE_LINES_SHOWN, type ConsoleLine, type ConsoleView } from "../view.ts";

@@ -1,11 +1,11 @@
 /** Watches: who watches what at which member, and what was delivered. */
 import { type Micros, SECOND } from "../../../base/units.ts";
-import type { EtcdEvent } from "../../../etcd/events.ts";
-import { spanText } from "../../../etcd/mvcc/span.ts";
+import type { EtcdEvent } from "../core/events.ts";
+import { spanText } from "../core/mvcc/span.ts";
 import type { ProcessId } from "../../../sim/command.ts";
 import { Kept } from "../../../trace/kept.ts";
 import { type Delivered, DELIVERED_SHOWN, type WatchView } from "../view.ts";
-import { keyText } from "./text.ts";
+import { keyText } from "../key-text.ts";
 
 export interface WatchesState {
   readonly watches: readonly WatchView[];

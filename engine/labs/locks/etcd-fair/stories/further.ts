@@ -1,6 +1,6 @@
 /** The fair lock beside somebody who looks, puts or compacts by hand, and with fifty clients. */
 import { SECOND } from "../../../../base/units.ts";
-import { prefixEnd } from "../../../../etcd/api/bytes.ts";
+import { prefixEnd } from "../../../../systems/etcd/core/api/bytes.ts";
 import type { LabClientSpec } from "../../../config.ts";
 import { call, hand } from "../../../stories/hand.ts";
 import {

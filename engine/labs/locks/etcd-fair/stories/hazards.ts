@@ -1,6 +1,6 @@
 /** Answers that are lost, places that outlive their owner, keys that are written again, leaders that wake late. */
 import { SECOND } from "../../../../base/units.ts";
-import { NEWEST } from "../../../../etcd/releases.ts";
+import { NEWEST } from "../../../../systems/etcd/core/releases.ts";
 import { DEFAULT_PARAMS } from "../../../config.ts";
 import { A, at, B, C, fairLab, LONG, N1, who } from "../../../stories/parts.ts";
 import { holderEnds, lostAnswer } from "../../../stories/plots.ts";

@@ -1,6 +1,6 @@
 /** Leases over changes of leaders and members, and a timer that hangs. */
 import { SECOND } from "../../../../base/units.ts";
-import { memberOf } from "../../../../etcd/member/config.ts";
+import { memberOf } from "../../../../systems/etcd/core/member/config.ts";
 import type { NodeId } from "../../../../raft/types.ts";
 import { DEFAULT_PARAMS } from "../../../config.ts";
 import { call, hand } from "../../../stories/hand.ts";

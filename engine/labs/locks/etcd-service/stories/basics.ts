@@ -1,6 +1,6 @@
 /** The Lock service: its queue, one lease that locks twice, a waiter that has lost its place. */
 import { SECOND } from "../../../../base/units.ts";
-import { NO_LEASE } from "../../../../etcd/api/ids.ts";
+import { NO_LEASE } from "../../../../systems/etcd/core/api/ids.ts";
 import { call, hand, LEASE, LOCK } from "../../../stories/hand.ts";
 import { A, B, C, D, E, who } from "../../../stories/parts.ts";
 import { foreignKey } from "../../../stories/plots.ts";

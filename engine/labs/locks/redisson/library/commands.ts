@@ -4,9 +4,9 @@
  * It waits for those that the primary counts as connected, and is content with one. When none is, it stops waiting.
  */
 import { type Micros, MS } from "../../../../base/units.ts";
-import type { ConnEvent, RedisConn, Ticket } from "../../../../redis/client.ts";
-import type { Reply } from "../../../../redis/reply.ts";
-import { inOneLine } from "../../../../redis/wording.ts";
+import type { ConnEvent, RedisConn, Ticket } from "../../../../systems/redis/core/client.ts";
+import type { Reply } from "../../../../systems/redis/core/reply.ts";
+import { inOneLine } from "../../../../systems/redis/core/wording.ts";
 import type { DriverOutcome } from "../../../../systems/contract/driver.ts";
 import {
   NO_RESPONSE,

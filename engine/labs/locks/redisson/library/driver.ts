@@ -4,8 +4,8 @@
  */
 import { present } from "../../../../base/assert.ts";
 import type { Micros } from "../../../../base/units.ts";
-import { type ConnEvent, RedisConn } from "../../../../redis/client.ts";
-import { inOneLine } from "../../../../redis/wording.ts";
+import { type ConnEvent, RedisConn } from "../../../../systems/redis/core/client.ts";
+import { inOneLine } from "../../../../systems/redis/core/wording.ts";
 import type { ProcessId } from "../../../../sim/command.ts";
 import type { Env, Input, Stamp } from "../../../../sim/process.ts";
 import { running } from "../../../../sim/timers.ts";

@@ -1,0 +1,98 @@
+import { describe, expect, it } from "vitest";
+import { both, DEFAULT_CONFIG, present, SECOND } from "../../../engine/index.ts";
+import { SYSTEMS_KIT } from "../../../engine/scenario/systems.ts";
+import { COURSE } from "../../../engine/story/catalog.ts";
+import { forkOf } from "../../../engine/story/fork.ts";
+import { momentOf, shoot } from "../../../engine/story/record-replay.ts";
+import { solved } from "../../../engine/story/solved.ts";
+import { cutOff, heardLeader, type ReadersDeed } from "../../../engine/replay.ts";
+import { loadLang } from "../../i18n/language.ts";
+import { alternativesOf } from "./alternatives.ts";
+import { standing } from "./difference.ts";
+import { figureOf, studyOf } from "./figure.ts";
+import { rowsOf } from "./forked-lanes.ts";
+import { nameOf } from "./names.ts";
+import { WORDS } from "./words.ts";
+
+await loadLang("en");
+const storyOf = (id: string) =>
+  present(
+    COURSE.find((story) => story.id === id),
+    id,
+  );
+
+/** As the page has it after a click on this offer at the end of a story's first chapter. */
+function click(id: string, label: string, deeds: readonly ReadersDeed[] = []) {
+  const story = storyOf(id);
+  const { film, chapter } = solved(SYSTEMS_KIT, story, 0, deeds);
+  const { ways } = present(
+    alternativesOf(story, { film, chapter, undone: null }, true).find((one) => one.label[0] === label),
+    label,
+  );
+  const runs = both(ways, ({ plot, own }) => momentOf(SYSTEMS_KIT, plot, own, film.endsAt));
+  const fork = forkOf(SYSTEMS_KIT, runs, story.startsAt, story.startsAt + film.endsAt);
+  const study = studyOf(fork, WORDS.en);
+  return {
+    ...study,
+    names: both(runs, (run, i) => nameOf(run, runs[i === 0 ? 1 : 0], story.startsAt, WORDS.en)),
+    ends: both(runs, (_, side) => standing(fork, side, fork.to, study.difference.about, WORDS.en)[0]),
+    forked: study.lanes.filter(({ forksAt }) => forksAt !== null).map(({ name }) => name),
+  };
+}
+
+describe("a fence", () => {
+  const study = click("pause-open-write", "Add a fence");
+
+  it("changes one message, so only the file's lane forks", () => {
+    const { fork, difference, forked, names, ends } = study;
+    expect(fork.messages).toEqual([fork.same + 1, fork.same + 1]);
+    expect([difference.headline, forked, names]).toEqual([
+      "One answer differs.",
+      ["file"],
+      ["Without a fence", "With a fence"],
+    ]);
+    expect(ends).toMatchObject([
+      { is: "A’s update", remark: "B’s update lost" },
+      { is: "B’s update", harm: false },
+    ]);
+  });
+
+  it("leaves all other rows of the table to both", () => {
+    const own = rowsOf(study.lanes).filter(({ side }) => side !== null);
+    expect(new Set(own.map(({ name }) => name))).toEqual(new Set(["file"]));
+  });
+
+  it("turns the letter back once it has arrived, and draws a name as words", () => {
+    const { whole } = figureOf(study, ["<script>", "b"], "light", 900);
+    expect(whole(study.fork.to)).toContain("2? I have seen 3.");
+    expect(whole(study.sameUntil)).not.toMatch(/I have seen|<script/);
+  });
+});
+
+it("a leader that is cut off is, to the others, one that has crashed", () => {
+  const film = shoot(SYSTEMS_KIT, storyOf("crash-the-leader"));
+  const { id } = present(heardLeader(film, SECOND), "a leader");
+  const { difference, forked } = click("crash-the-leader", "Go back and crash it", [
+    { at: SECOND, command: cutOff(id, film) },
+  ]);
+  expect([difference.headline, forked]).toEqual([`Only ${id} acts differently.`, [id]]);
+});
+
+it.each([
+  ["crash-the-leader", "Without the crash", "The elections go differently."],
+  ["pause-open-write", "Without the freeze", "Only one loses an update."],
+  ["figure-8", "Keep the rule", "Only one keeps the rules."],
+])("%s, “%s”, comes to: %s", (id, label, headline) => {
+  expect(click(id, label).difference.headline).toBe(headline);
+});
+
+it("a rule names both futures, whatever else is set with it", () => {
+  expect(click("figure-8", "Keep the rule").names).toEqual(["Without the rule", "With the rule"]);
+});
+
+it("futures that are too long are compared up to one instant, and the cut makes no difference", () => {
+  const run = { spec: { seed: 1, config: DEFAULT_CONFIG }, commands: [] };
+  const fork = forkOf(SYSTEMS_KIT, [run, run], 0, 86_400 * SECOND, 500);
+  expect(fork).toMatchObject({ isCut: true, partsAt: null });
+  expect(studyOf(fork, WORDS.en).difference.headline).toBe("Nothing differs.");
+});

@@ -1,0 +1,55 @@
+/** What is the same is drawn once: a lane forks at a ring, with the first future above and the second below. */
+import { sum } from "d3-array";
+import type { Both } from "../../../engine/index.ts";
+import { type Axis, drawLane, drawTicks } from "../export/draw/lanes.ts";
+import type { Pen } from "../export/draw/pen.ts";
+import { circle, path, rect, type Shapes, stroke } from "../export/draw/svg.ts";
+import { text } from "../export/draw/text.ts";
+import type { ForkedLane } from "./forked-lanes.ts";
+
+const TICKS_HEIGHT = 28;
+
+const rowOf = ({ length }: readonly ForkedLane[]): number => (length > 9 ? 12 : length > 4 ? 20 : 26);
+const heightOf = ({ forksAt }: ForkedLane, row: number): number => (forksAt === null ? row : 2 * row) + row / 4;
+
+export function lanesHeight(lanes: readonly ForkedLane[]): number {
+  return Math.ceil(sum(lanes, (lane) => heightOf(lane, rowOf(lanes)))) + TICKS_HEIGHT;
+}
+
+/** @param room for the futures' names, right of the axis */
+export function drawForkedLanes(
+  pen: Pen,
+  lanes: readonly ForkedLane[],
+  names: Both<string>,
+  axis: Axis,
+  room: number,
+): Shapes {
+  const row = rowOf(lanes);
+  const [left, right] = [axis.xOf(axis.from), axis.xOf(axis.to)];
+  let top = 4;
+  const drawn = lanes.map((lane) => {
+    const { name, bands, forksAt } = lane;
+    const y = top + heightOf(lane, row) / 2;
+    top += heightOf(lane, row);
+    const common = [
+      text(name, 0, y, { size: Math.min(13, row), bold: true, fill: pen.ink, room: left - 10 }),
+      drawLane(pen, bands[0], { ...axis, to: Math.max(axis.from, forksAt ?? axis.to) }, y, row * 0.78),
+    ];
+    if (forksAt === null) return common;
+    const from = Math.max(axis.from, forksAt);
+    const x = axis.xOf(from);
+    const ys = [y - row / 2, y + row / 2] as const;
+    return [
+      common,
+      rect({ x, y, width: right + room - x, height: row }, 3, pen.sunk),
+      ([0, 1] as const).map((side) => [
+        drawLane(side === 0 ? pen : { ...pen, paper: pen.sunk }, bands[side], { ...axis, from }, ys[side], row * 0.74),
+        path(`M${x - 9} ${y}Q${x - 9} ${ys[side]} ${x} ${ys[side]}`, stroke(pen.ink)),
+        room > 50 &&
+          text(names[side], right + 8, ys[side], { size: Math.min(12, row - 2), fill: pen["ink-2"], room: room - 10 }),
+      ]),
+      circle(x - 9, y, row / 5, pen.paper, stroke(pen.ink, 2)),
+    ];
+  });
+  return [drawn, drawTicks(pen, axis, top + 2)];
+}

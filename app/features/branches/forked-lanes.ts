@@ -1,0 +1,59 @@
+/** The timeline's lanes for two futures: each is one for as long as both agree. */
+import { range } from "d3-array";
+import { type Both, both, type Micros } from "../../../engine/index.ts";
+import type { Fork } from "../../../engine/replay.ts";
+import { type Band, lanesOf } from "../../views/story/timeline/bands.ts";
+import type { Words } from "./words.ts";
+
+export interface ForkedLane {
+  readonly name: string;
+  readonly bands: Both<readonly Band[]>;
+  /** Null when it never does. */
+  readonly forksAt: Micros | null;
+}
+
+/** A lease's level is compared at so many instants. */
+const LEVELS = 200;
+
+export function forkedLanes({ films, to }: Fork, words: Words): ForkedLane[] {
+  const lanes = both(films, (film) => lanesOf(film, words.stage));
+  return [...new Set(lanes.flat().map(({ name }) => name))].map((name) => {
+    const bands = both(lanes, (all) => all.filter((lane) => lane.name === name).flatMap((lane) => lane.bands));
+    const forksAt = Math.min(agreeUntil(bands[0], bands[1]), agreeUntil(bands[1], bands[0]));
+    return { name, bands, forksAt: forksAt < to ? forksAt : null };
+  });
+}
+
+const keyOf = ({ kind, from, label }: Band): string => `${kind} ${from} ${label}`;
+
+function agreeUntil(bands: readonly Band[], others: readonly Band[]): Micros {
+  const twins = new Map(others.map((band) => [keyOf(band), band]));
+  return bands.reduce(
+    (first, band) => Math.min(first, partsAt(band, twins.get(keyOf(band)))),
+    Number.POSITIVE_INFINITY,
+  );
+}
+
+function partsAt({ from, to, level }: Band, twin: Band | undefined): Micros {
+  if (twin === undefined) return from;
+  const end = Math.min(to, twin.to);
+  const drained =
+    level &&
+    range(from, end, Math.ceil((end - from) / LEVELS)).find(
+      (at) => Math.abs(level(at) - (twin.level?.(at) ?? 0)) > 0.05,
+    );
+  return drained ?? (to === twin.to ? Number.POSITIVE_INFINITY : end);
+}
+
+/** The same as rows; `side` is null for what both have. */
+export function rowsOf(lanes: readonly ForkedLane[]) {
+  return lanes.flatMap(({ name, bands }) => {
+    const ends = both(bands, (all) => new Map(all.map((band) => [keyOf(band), band.to])));
+    const isShared = (band: Band): boolean => ends.every((end) => end.get(keyOf(band)) === band.to);
+    const own = both(bands, (all, side) =>
+      all.filter((band) => !isShared(band)).map((band) => ({ ...band, name, side })),
+    );
+    const shared = bands[0].filter(isShared).map((band) => ({ ...band, name, side: null }));
+    return [...shared, ...own.flat()].toSorted((a, b) => a.from - b.from);
+  });
+}

@@ -1,0 +1,39 @@
+import { useNarrator, useTelling } from "../../playback/replay/use.ts";
+import { useWords } from "../../views/story/strings.ts";
+import { Button } from "../../shared/ui/button.tsx";
+import { type Alternative, alternativesOf } from "./alternatives.ts";
+import css from "./branches.module.css";
+import { WORDS } from "./words.ts";
+
+interface Props {
+  readonly isAtEnd: boolean;
+  readonly onChoose: (alternative: Alternative) => void;
+}
+
+/** Under a story's scenes: its other futures, each one click away. */
+export function StoryOffers({ isAtEnd, onChoose }: Props) {
+  const { lang, of } = useWords();
+  const film = useTelling((telling) => telling.film);
+  const chapter = useTelling((telling) => telling.chapter);
+  const undone = useTelling((telling) => telling.undone);
+  const all = alternativesOf(useNarrator().story, { film, chapter, undone }, isAtEnd);
+  if (all.length === 0) return null;
+  return (
+    <div className={css["offers"]} role="group" aria-label={WORDS[lang].heading}>
+      {all.map((one) => (
+        <Button key={one.label[0]} onClick={() => onChoose(one)}>
+          <ForkSign />
+          {of(one.label)}
+        </Button>
+      ))}
+    </div>
+  );
+}
+
+function ForkSign() {
+  return (
+    <svg width="14" height="12" viewBox="0 0 14 12" fill="none" stroke="currentColor" strokeWidth="1.5" aria-hidden>
+      <path d="M0 6h4c4 0 2-4.5 6-4.5h4M4 6c4 0 2 4.5 6 4.5h4" />
+    </svg>
+  );
+}

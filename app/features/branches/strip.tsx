@@ -1,0 +1,59 @@
+/** Under the sandbox's timeline, on its scale: the futures that were left stay in sight, each from where it parts. */
+import { useMemo } from "react";
+import { type Micros, partingOf } from "../../../engine/index.ts";
+import { useLanguage } from "../../i18n/use-text.ts";
+import { useRecording } from "../../playback/live/use-recording.ts";
+import { usePlayer } from "../../playback/live/use.ts";
+import { originOf } from "../../playback/store/origin.ts";
+import { useWorld } from "../../playback/store/use.ts";
+import css from "./branches.module.css";
+import { nameOf } from "./names.ts";
+import { WORDS } from "./words.ts";
+
+/** The latest; the dialog lists all. */
+const SHOWN_MAX = 2;
+
+interface Props {
+  readonly x: (at: Micros) => number;
+  readonly left: number;
+  readonly width: number;
+}
+
+export default function Strip({ x, left, width }: Props) {
+  const words = WORDS[useLanguage().lang];
+  const player = usePlayer();
+  const origin = useWorld(originOf);
+  const run = useRecording();
+  const lines = useMemo(
+    () =>
+      [...(run?.futures ?? []).entries()].slice(-SHOWN_MAX).flatMap(([i, future]) =>
+        run === null
+          ? []
+          : {
+              i,
+              name: nameOf(future, run, origin, words),
+              from: partingOf(run.commands, future.commands)?.at ?? 0,
+              to: future.at,
+            },
+      ),
+    [run, origin, words],
+  );
+  return (
+    <div className={css["strip"]} style={{ left, width }}>
+      {lines.map(({ i, name, from, to }) => (
+        <button key={i} type="button" onClick={() => player.compare(i)}>
+          <i style={{ left: x(from), width: Math.max(28, x(to) - x(from)) }} />
+          <span
+            style={
+              x(from) < width / 2
+                ? { left: x(from) + 28, maxWidth: width - x(from) - 28 }
+                : { right: width - x(from) + 8, maxWidth: x(from) }
+            }
+          >
+            {name} · <u>{words.compare}</u>
+          </span>
+        </button>
+      ))}
+    </div>
+  );
+}

@@ -1,0 +1,17 @@
+import { type Micros, SECOND } from "../../../engine/index.ts";
+import type { Lang } from "../../i18n/pick-lang.ts";
+import { EN as STAGE_EN } from "../../views/story/en.ts";
+import { ZH as STAGE_ZH } from "../../views/story/zh.ts";
+import { EN } from "./en.ts";
+import { ZH } from "./zh.ts";
+
+export type Words = typeof EN & { readonly lang: Lang; readonly stage: typeof STAGE_EN };
+
+export const WORDS: Readonly<Record<Lang, Words>> = {
+  en: { ...EN, lang: "en", stage: STAGE_EN },
+  "zh-CN": { ...ZH, lang: "zh-CN", stage: STAGE_ZH },
+};
+
+export function when({ stage }: Words, at: Micros): string {
+  return stage.seconds(String(Number((at / SECOND).toFixed(3))));
+}

@@ -1,0 +1,107 @@
+/** What every part of a picture is drawn with: a language, and the page's own colours as plain RGB. */
+import { convertOklabToRgb, serializeHex } from "culori/fn";
+import { present } from "../../../../engine/index.ts";
+import type { InBoth } from "../../../../engine/replay.ts";
+import type { Lang } from "../../../i18n/pick-lang.ts";
+import { EN } from "../../../views/story/en.ts";
+import { ZH } from "../../../views/story/zh.ts";
+import tokens from "../../../shared/styles/tokens.css?raw";
+import { escaped, path, rect, type Shapes, stroke, tag } from "./svg.ts";
+
+export interface Looks {
+  readonly lang: Lang;
+  readonly theme: "light" | "dark";
+}
+
+const COLORS = [
+  "paper",
+  "raised",
+  "sunk",
+  "line",
+  "line-strong",
+  "mark",
+  "ink",
+  "ink-2",
+  "on-term",
+  "following",
+  "leading",
+  "leading-ink",
+  "leading-wash",
+  "asking",
+  "asking-wash",
+  "keeping",
+  "keeping-wash",
+  "harm",
+  "harm-wash",
+  "accent",
+  "accent-wash",
+] as const;
+
+export type Color = (typeof COLORS)[number];
+
+export interface Pen extends Readonly<Record<Color, string>> {
+  readonly lang: Lang;
+  readonly words: typeof EN;
+  /** On one line. */
+  readonly of: (both: InBoth) => string;
+  readonly term: (term: number) => string;
+}
+
+/** The fill of what is believed, and not so. */
+export const HATCHING = "url(#hatching)";
+
+export function penOf({ lang, theme }: Looks): Pen {
+  const colors = Object.fromEntries(COLORS.map((name) => [name, rgbOf(declared(name), theme)]));
+  const [step = 0, first = 0] = (declared("term-hue").match(/[\d.]+(?=deg)/g) ?? []).map(Number);
+  return {
+    ...(colors as Record<Color, string>),
+    lang,
+    words: lang === "en" ? EN : ZH,
+    of: ([en, zh]) => (lang === "en" ? (en || zh).replaceAll("\n", " ") : (zh || en).replaceAll("\n", "")),
+    term: (term) => rgbOf(declared("term-color").replaceAll("var(--term-hue)", String(term * step + first)), theme),
+  };
+}
+
+const TOKENS = new Map(
+  Array.from(tokens.matchAll(/--([\w-]+):\s*([^;]+)/g), ([, name, value]) => [name, value] as const).toReversed(),
+);
+
+/** As it is first: later rules are for forced colours. */
+function declared(name: string): string {
+  const value = present(TOKENS.get(name), `the token --${name}`);
+  const other = /^var\(--([\w-]+)\)$/.exec(value)?.[1];
+  return other === undefined ? value : declared(other);
+}
+
+function rgbOf(lightDark: string, theme: Looks["theme"]): string {
+  const figures = (lightDark.match(/[\d.]+/g) ?? []).map(Number);
+  const [percent = 0, chroma = 0, degrees = 0] = figures.slice(theme === "light" ? 0 : 3);
+  const hue = (degrees * Math.PI) / 180;
+  return serializeHex(convertOklabToRgb({ l: percent / 100, a: chroma * Math.cos(hue), b: chroma * Math.sin(hue) }));
+}
+
+/** resvg knows no `system-ui`, misreads quoted names, and takes whatever has a sign that the first face lacks. */
+const FACES: Readonly<Record<Lang, string>> = {
+  en: "system-ui, Segoe UI, Helvetica Neue, Roboto, Noto Sans, DejaVu Sans, Liberation Sans, sans-serif",
+  "zh-CN": "system-ui, PingFang SC, Hiragino Sans GB, Microsoft YaHei, Noto Sans CJK SC, DejaVu Sans, sans-serif",
+};
+
+/** A whole document. */
+export function sheet(pen: Pen, width: number, height: number, says: string, shapes: Shapes): string {
+  const tile = { x: 0, y: 0, width: 8, height: 8 };
+  const hatching = tag(
+    "pattern",
+    { id: "hatching", ...tile, patternUnits: "userSpaceOnUse", patternTransform: "rotate(45)" },
+    rect(tile, 0, pen["harm-wash"]),
+    path("M4 0v8", { ...stroke(pen.harm, 1), opacity: 0.2 }),
+  );
+  const size = { width, height, viewBox: `0 0 ${width} ${height}` };
+  return tag(
+    "svg",
+    { xmlns: "http://www.w3.org/2000/svg", ...size, role: "img", "xml:lang": pen.lang, "font-family": FACES[pen.lang] },
+    tag("title", {}, escaped(says)),
+    tag("defs", {}, hatching),
+    rect({ ...tile, width, height }, 0, pen.paper),
+    shapes,
+  );
+}

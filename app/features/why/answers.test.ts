@@ -1,0 +1,233 @@
+/** From a run to the sentences that a reader gets, and to the drawing. */
+import { beforeAll, describe, expect, it } from "vitest";
+import { explain, offersAt, type Question, Reader, type Wanted } from "../../../engine/explain.ts";
+import { Charter } from "../../../engine/chart/charter.ts";
+import { chartOf, runOf, traceOf } from "../../../engine/chart/testing.ts";
+import { chartWithout } from "../../../engine/chart/without.ts";
+import { MS, present, SECOND } from "../../../engine/index.ts";
+import { languageOf, loadLang } from "../../i18n/language.ts";
+import type { Palette } from "../../shared/ui/palette.ts";
+import { drawDiagram } from "./draw/diagram.ts";
+import { svgOf } from "./draw/svg-pen.ts";
+import { Inquiry } from "./inquiry.ts";
+import { Voice } from "./words/voice.ts";
+
+beforeAll(() => Promise.all([loadLang("en"), loadLang("zh-CN")]));
+
+/** Without the lengths of waits: they are the seed's. */
+function told(run: Wanted, question: Question): string[] {
+  const reader = new Reader(chartOf(run));
+  const voice = new Voice(reader, languageOf("en"), 0);
+  const { title, gist, steps } = present(explain(reader, question, run.until), "an answer");
+  return [title, gist, ...steps.map(({ phrase }) => phrase)].map((phrase) =>
+    voice.say(phrase).replaceAll(/[\d.]+\u00a0m?s/gu, "…"),
+  );
+}
+
+async function inquiryInto(run: Wanted, charter = new Charter()): Promise<Inquiry> {
+  const moment = { at: 0, head: run.until, playing: false };
+  const source = {
+    origin: 0,
+    record: async () => run,
+    moment: () => moment,
+    subscribe: () => () => {},
+    seek: (at: number) => (moment.at = at),
+    toggle() {},
+  };
+  const charts = {
+    chart: async (wanted: Wanted) => chartOf(wanted, charter),
+    without: async (wanted: Wanted, left: readonly number[]) => chartWithout(wanted, left),
+  };
+  const inquiry = new Inquiry(source, charts, languageOf("en"));
+  await inquiry.start();
+  return inquiry;
+}
+
+/** Each colour is its token's name. */
+const INK = new Proxy({} as Palette, {
+  get: (_, token) => (token === "series" ? (term: number) => `term-${term}` : token),
+});
+
+function drawn({ state }: Inquiry, title = ""): string {
+  const frame = { x: 0, y: 0, width: 1200, height: 600 };
+  const scene = { ...present(state.charted, "a chart"), ...state };
+  return svgOf({ ...frame, title, family: "", measure: (text) => 7 * text.length }, (pen) =>
+    drawDiagram(scene, pen, INK, frame),
+  );
+}
+
+describe("an answer", () => {
+  it("of Figure 8's election names the timer and the logs", () => {
+    expect(told(runOf("figure-8"), { about: "leader" })).toMatchInlineSnapshot(`
+      [
+        "Why did n2 win term 5?",
+        "Its timer ended first, and its last entry is from a newer term.",
+        "n1 crashes.",
+        "n2 hears no leader for …. Its timer ends first.",
+        "n2 asks for votes. Its last entry is from term 2.",
+        "n3 says yes: its own last entry is from term 1.",
+        "With 2 votes, n2 leads term 5.",
+      ]
+    `);
+  });
+  it("of Figure 8 tells how a committed entry came to be lost", () => {
+    expect(told(runOf("figure-8"), { about: "breach" })).toMatchInlineSnapshot(`
+      [
+        "Why does the new leader lack “x”?",
+        "It counted as committed, yet the new leader did not have it.",
+        "Raft is broken on purpose: “Commit old entries by counting”.",
+        "n1 stores “x”, of term 1.",
+        "n2 stores “y”, of term 2.",
+        "n3 gets “x” too: a majority has it.",
+        "n1 counts “x” as committed, though it is from an older term.",
+        "n2 wins term 5 without “x”: its last entry is from a newer term.",
+      ]
+    `);
+  });
+  it("of the lost update has the pause, the expiry and both writes", () => {
+    expect(told(runOf("pause-open-write"), { about: "lost-write" })).toMatchInlineSnapshot(`
+      [
+        "Why was B’s update lost?",
+        "A wrote after B, without having the lock. The file took the write.",
+        "A freezes for …. It can send nothing.",
+        "A’s time is up. It loses the lock.",
+        "B has the lock now, and writes.",
+        "A wakes up, and writes over B’s update.",
+      ]
+    `);
+  });
+  it.each([SECOND, 1_400 * MS])(
+    "of a split that heals at %i µs has the cut, the other leader and the mending",
+    (at) => {
+      const run = runOf("minority", undefined, [{ at, command: { type: "heal" } }]);
+      expect(told(run, { about: "lost-write" }).slice(2).join("|")).toMatch(
+        /^The network cuts n1 and n5 off[^|]*\|n1 and n5 have “b”[^|]*\|n2 wins term 2 without “b”\.\|[^|]+\|n\d takes n\d’s log/u,
+      );
+    },
+  );
+  it("of no leader tells whether a timer or a majority is missing", () => {
+    expect(told(runOf("figure-8"), { about: "leader", at: SECOND })).toMatchInlineSnapshot(`
+      [
+        "Why is there no leader?",
+        "Nobody asks for votes until an election timer ends.",
+        "n1 crashes.",
+        "n2’s timer is the next to end, in ….",
+      ]
+    `);
+    expect(told(runOf("servers-away-published"), { about: "leader" })).toContain("No server is running.");
+  });
+  it("of a lease that ran out begins with its last renewal", () => {
+    expect(told(runOf("lease-and-leader"), { about: "expiry" }).slice(2).join()).toMatch(
+      /keep-alive.*No renewal follows.*time is up/u,
+    );
+  });
+  it("blames no cut that the holder had lived with, and the crash that made the servers forget", () => {
+    const run = runOf("redlock-majority-forgets-published");
+    expect(told(run, { about: "expiry" }).join()).not.toContain("cuts");
+    const at = present(chartOf(run).overlaps[0], "an overlap").from;
+    expect(told(run, { about: "holder", at }).join()).toMatch(/n\d crashes.*no longer have A’s lock/u);
+  });
+  it("has a name for the owner of a key that is no program's", () => {
+    expect(told(runOf("service-no-lease"), { about: "expiry" }).join()).toContain("An unknown owner’s time is up.");
+  });
+  it("is none for what the run does not have", () => {
+    const reader = new Reader(chartOf(runOf("figure-8")));
+    const questions: Question[] = [
+      { about: "event", event: 1e9 },
+      { about: "event", event: Number.NaN },
+      { about: "message", id: -1 },
+      { about: "process", id: "n99" },
+      { about: "entry", id: "n1", index: 99 },
+      { about: "holder" },
+      { about: "expiry" },
+    ];
+    expect(questions.filter((question) => explain(reader, question, SECOND) !== null)).toEqual([]);
+  });
+});
+
+describe.each(["figure-8", "pause-fenced-write", "waiter-dies-zookeeper-published", "failover-forgets", "one-put"])(
+  "%s",
+  (id) => {
+    it("answers for an event of every kind with the chain that the trace has, in few whole sentences of both languages", () => {
+      const run = runOf(id);
+      const [trace, reader] = [traceOf(run), new Reader(chartOf(run))];
+      const voices = (["en", "zh-CN"] as const).map((lang) => new Voice(reader, languageOf(lang), 0));
+      const kinds = new Map(trace.map((traced) => [traced.event.type, traced]));
+      expect(kinds.size).toBeGreaterThanOrEqual(20);
+      for (const { id: event, at } of kinds.values()) {
+        const { chains, steps, gist } = present(explain(reader, { about: "event", event }, at), "an answer");
+        expect(chains[0]?.[0]).toBe(event);
+        for (const chain of chains)
+          expect(chain.slice(1)).toEqual(chain.slice(0, -1).map((link) => trace[link - 1]?.cause));
+        expect(steps.length).toBeOneOf([1, 2, 3, 4, 5, 6]);
+        expect(steps.filter((step) => !(step.at <= at))).toEqual([]);
+        const sentences = voices.flatMap((voice) =>
+          [gist, ...steps.map(({ phrase }) => phrase)].map((phrase) => voice.say(phrase)),
+        );
+        expect(sentences.join()).not.toMatch(/undefined|NaN|Infinity/u);
+      }
+    });
+
+    it("answers and draws each question that it offers, under that title", async () => {
+      const run = runOf(id);
+      const inquiry = await inquiryInto(run);
+      for (const { title, question } of offersAt(present(inquiry.state.charted, "a chart").reader, run.until)) {
+        await inquiry.ask(question);
+        expect(inquiry.state.answer?.title).toEqual(title);
+        expect(inquiry.state.answer?.claim?.holdsIn(present(inquiry.state.charted, "a chart").reader)).toBe(true);
+        expect(inquiry.state).toMatchObject({ trouble: null, checked: expect.not.stringMatching("checking") });
+        expect(drawn(inquiry)).not.toMatch(/NaN|Infinity/u);
+      }
+    });
+  },
+);
+
+describe("the diagram", () => {
+  it("loses glyphs first, then slants, and never a band", async () => {
+    const inquiry = await inquiryInto(runOf("pause-open-write"));
+    const seen = [200 * MS, SECOND, 20 * SECOND].map((span) => {
+      inquiry.store.setState({ window: { from: 10 * SECOND, to: 10 * SECOND + span } });
+      const svg = drawn(inquiry);
+      return [/<path[^>]*"leading"/u, /<polyline[^>]*"mark" opacity/u, /n1 leads term 1/u].map((mark) =>
+        mark.test(svg),
+      );
+    });
+    expect(seen).toEqual([
+      [true, true, true],
+      [false, true, true],
+      [false, false, true],
+    ]);
+  });
+
+  it("comes to every instant of a run by one key", async () => {
+    const run = runOf("figure-8");
+    const [inquiry, trace] = [await inquiryInto(run), traceOf(run)];
+    const reached = new Set([0]);
+    for (let presses = 0; presses < trace.length; presses += 1) {
+      inquiry.step(1);
+      reached.add(inquiry.source.moment().at);
+    }
+    expect(reached).toEqual(new Set(trace.map(({ at }) => at)));
+  });
+
+  it("of a run that is too long fetches the detail that a question needs", async () => {
+    const run = runOf("pause-open-write");
+    const inquiry = await inquiryInto(run, new Charter(2_000));
+    await inquiry.ask({ about: "lost-write", at: run.until });
+    expect(inquiry.state.charted?.reader.chart.detail.from).toBeGreaterThan(0);
+    expect(inquiry.state.answer?.steps).toHaveLength(4);
+    expect(drawn(inquiry)).not.toMatch(/NaN|Infinity/u);
+  });
+
+  it("of a run that has not begun is drawn, and no text becomes markup", async () => {
+    const svg = drawn(await inquiryInto({ ...runOf("figure-8"), until: 0 }), '<script>"&\u0000');
+    expect(svg).toContain("<title>&#60;script&#62;&#34;&#38; </title>");
+    expect(svg).not.toMatch(/NaN|Infinity/u);
+  });
+
+  it("says so when no chart can be made", async () => {
+    const run = runOf("figure-8");
+    const inquiry = await inquiryInto({ ...run, commands: run.commands.toReversed() });
+    expect(inquiry.state).toMatchObject({ trouble: "failed", progress: null });
+  });
+});

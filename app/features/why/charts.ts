@@ -1,0 +1,44 @@
+/** A worker of the diagram's own: a long replay in it keeps no run waiting, and all its memory goes with it. */
+import type { Chart, Stretch, TraceFormat, Wanted } from "../../../engine/explain.ts";
+import type { Charting } from "../../../engine/worker/charting.ts";
+import { connectProgram } from "../../playback/engine/connect-program.ts";
+import { watched } from "../../playback/engine/engine.ts";
+import type { RunRecord } from "./source.ts";
+
+const PROGRESS_MS = 200;
+
+export class Charts {
+  readonly #engine = import("virtual:worker-program-systems").then((program) =>
+    connectProgram("systems", program.default),
+  );
+  #isClosed = false;
+
+  async chart(wanted: Wanted, onProgress?: (part: number) => void): Promise<Chart> {
+    const made = await this.#ask((charting) => charting.chart(wanted, PROGRESS_MS));
+    if (typeof made !== "number") return made;
+    onProgress?.(made / wanted.until);
+    return await this.chart(wanted, onProgress);
+  }
+
+  async without(wanted: Wanted, left: readonly number[]): Promise<Chart | null> {
+    return await this.#ask((charting) => charting.without(wanted, left));
+  }
+
+  async trace({ spec, commands }: RunRecord, stretch: Stretch, format: TraceFormat): Promise<Blob> {
+    return await this.#ask((charting) => charting.trace({ spec, commands }, stretch, format));
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    this.#engine.then(
+      (engine) => engine.dispose(),
+      () => null,
+    );
+  }
+
+  async #ask<Answer>(ask: (charting: Charting) => Promise<Answer>): Promise<Answer> {
+    const { coordinator, lastError } = await this.#engine;
+    if (this.#isClosed) throw new Error("the diagram is closed");
+    return await watched(ask(coordinator as typeof coordinator & Charting), lastError);
+  }
+}

@@ -1,0 +1,26 @@
+/** Replays a run without its faults, to find those that an answer depends on. */
+import { type Claim, type Dependencies, dependenciesOf, faultsOf, Reader, SLACK } from "../../../engine/explain.ts";
+import type { Recorded } from "../../../engine/index.ts";
+import type { Charts } from "./charts.ts";
+import type { RunRecord } from "./source.ts";
+
+/** "outside": a real program took part, and a replay cannot tell what it would have done. */
+export type Checked = "checking" | "outside" | (Dependencies & { readonly commands: readonly Recorded[] });
+
+/** @returns null if no fault was injected before the claim */
+export async function checkFaults(
+  charts: Pick<Charts, "without">,
+  { spec, commands }: RunRecord,
+  claim: Claim,
+  isWanted: () => boolean,
+): Promise<Checked | null> {
+  const { before, after } = faultsOf({ spec, commands }, claim.at);
+  if (before.length === 0) return null;
+  if (commands.some(({ at, command }) => command.type === "outside" && at <= claim.at)) return "outside";
+  const wanted = { spec, commands, around: claim.since ?? Math.max(0, claim.at - SLACK), until: claim.at + SLACK };
+  const found = await dependenciesOf(before, async (left) => {
+    const chart = isWanted() ? await charts.without(wanted, [...left, ...after]) : null;
+    return chart && claim.holdsIn(new Reader(chart));
+  });
+  return { ...found, commands };
+}

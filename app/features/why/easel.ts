@@ -1,0 +1,137 @@
+/** The canvas: drawn when something has changed, and moved by wheel, pinch and drag. None of it passes through React. */
+import { select } from "d3-selection";
+import { type D3ZoomEvent, zoom, zoomIdentity } from "d3-zoom";
+import { prepareCanvas } from "../../shared/ui/canvas.ts";
+import { onPaletteChange, palette } from "../../shared/ui/palette.ts";
+import { canvasPen } from "./draw/canvas-pen.ts";
+import { drawDiagram } from "./draw/diagram.ts";
+import type { Point } from "./draw/pen.ts";
+import { overviewScale } from "./draw/rulers.ts";
+import { eventAt, heightFor, type Sheet } from "./draw/sheet.ts";
+import type { Inquiry } from "./inquiry.ts";
+
+export class Easel {
+  readonly #canvas: HTMLCanvasElement;
+  readonly #inquiry: Inquiry;
+  readonly #onDrawn: (sheet: Sheet, scale: number) => void;
+  #sheet: Sheet | null = null;
+  /** On a large screen all grows. */
+  #scale = 1;
+  #frame = 0;
+
+  constructor(canvas: HTMLCanvasElement, inquiry: Inquiry, onDrawn: (sheet: Sheet, scale: number) => void) {
+    canvas.getContext("2d", { alpha: false }); // an opaque one is copied to the screen, not blended
+    this.#canvas = canvas;
+    this.#inquiry = inquiry;
+    this.#onDrawn = onDrawn;
+  }
+
+  /** @returns what takes it down */
+  setUp(): () => void {
+    const redraw = (): void => void (this.#frame ||= requestAnimationFrame(() => this.#draw()));
+    const sizes = new ResizeObserver(redraw);
+    const offs = [this.#inquiry.store.subscribe(redraw), onPaletteChange(redraw)];
+    const canvas = select(this.#canvas)
+      .call(this.#zoom())
+      .on("dblclick.zoom", null)
+      .on("wheel.easel", (event: WheelEvent) => this.#slide(event), { passive: false })
+      .on("click.easel", (event: MouseEvent) => this.#click(event))
+      .on("pointermove.easel", (event: PointerEvent) => this.#hover(event));
+    this.#draw();
+    sizes.observe(this.#canvas);
+    return () => {
+      for (const off of offs) off();
+      sizes.disconnect();
+      cancelAnimationFrame(this.#frame);
+      canvas.on(".zoom .easel", null);
+    };
+  }
+
+  #draw(): void {
+    this.#frame = 0;
+    const { charted, ...look } = this.#inquiry.state;
+    const { clientWidth, clientHeight } = this.#canvas;
+    const context = prepareCanvas(this.#canvas, clientWidth, clientHeight);
+    if (charted === null || context === null || clientWidth === 0) return;
+    this.#scale = Math.max(
+      1,
+      Math.min(1.35, clientWidth / 1400, clientHeight / Math.max(560, heightFor(charted.reader.chart))),
+    );
+    const [ink, frame] = [
+      palette(),
+      { x: 0, y: 0, width: clientWidth / this.#scale, height: clientHeight / this.#scale },
+    ];
+    context.globalAlpha = 1;
+    context.fillStyle = ink.paper;
+    context.fillRect(0, 0, clientWidth + 1, clientHeight + 1);
+    context.scale(this.#scale, this.#scale);
+    this.#sheet = drawDiagram({ ...charted, ...look }, canvasPen(context, ink.font), ink, frame);
+    this.#onDrawn(this.#sheet, this.#scale);
+  }
+
+  /** The window is the inquiry's, since keys and questions move it too: of d3's transform only the changes count. */
+  #zoom() {
+    let last = zoomIdentity;
+    return zoom<HTMLCanvasElement, unknown>()
+      .clickDistance(4)
+      .filter((event: MouseEvent | TouchEvent) => {
+        if (event instanceof WheelEvent) return !isSideways(event);
+        const pointer = "touches" in event ? event.touches[0] : event.button === 0 && event;
+        return typeof pointer === "object" && this.#overviewAt(this.#pointOf(pointer)) === null;
+      })
+      .on("zoom", ({ transform }: D3ZoomEvent<HTMLCanvasElement, unknown>) => {
+        const [factor, shift] = [transform.k / last.k, transform.applyX(last.invertX(0))];
+        // The point that stays where it is; at the end of the zoom's range nothing may drift.
+        const still =
+          Math.abs(factor - 1) > 1e-3 ? Math.max(0, Math.min(shift / (1 - factor), this.#canvas.clientWidth)) : 0;
+        this.#inquiry.move(factor, this.#partOf(still), this.#partOf(still * factor + shift));
+        // With many lanes the page is taller than the screen: the lane that was grasped stays under the hand.
+        if (transform.k === 1) this.#canvas.closest("dialog")?.scrollBy(0, -transform.y);
+        last = transform;
+      })
+      .on("end", () => select(this.#canvas).property("__zoom", (last = zoomIdentity)));
+  }
+
+  #slide(event: WheelEvent): void {
+    if (!isSideways(event)) return;
+    event.preventDefault();
+    this.#inquiry.move(1, this.#partOf(event.deltaX || event.deltaY), this.#partOf(0));
+  }
+
+  #click(event: MouseEvent): void {
+    const [sheet, point] = [this.#sheet, this.#pointOf(event)];
+    if (sheet === null) return;
+    const [whole, picked] = [this.#overviewAt(point), eventAt(sheet, point)];
+    if (whole !== null) this.#inquiry.centre(whole);
+    const at = Math.max(sheet.shown.from + 1, Math.min(sheet.instant(point[0]), sheet.shown.to - 1));
+    this.#inquiry.go(whole ?? at, picked);
+  }
+
+  #hover(event: PointerEvent): void {
+    const point = this.#pointOf(event);
+    const whole = this.#overviewAt(point);
+    if (event.buttons === 1 && whole !== null) this.#inquiry.centre(whole);
+    if (event.buttons !== 0 || this.#sheet === null) return;
+    const [{ reader, voice }, under] = [this.#sheet, eventAt(this.#sheet, point)];
+    this.#canvas.title = reader.has(under) ? voice.event(under) : "";
+    this.#canvas.style.cursor = under !== 0 || whole !== null ? "pointer" : "";
+  }
+
+  #overviewAt([x, y]: Point): number | null {
+    return this.#sheet !== null && y >= this.#sheet.overview.y ? overviewScale(this.#sheet).invert(x) : null;
+  }
+
+  #pointOf({ clientX, clientY }: Pick<Touch, "clientX" | "clientY">): Point {
+    const { left, top } = this.#canvas.getBoundingClientRect();
+    return [(clientX - left) / this.#scale, (clientY - top) / this.#scale];
+  }
+
+  #partOf(pixel: number): number {
+    const { x = 0, width = 1 } = this.#sheet?.plot ?? {};
+    return (pixel / this.#scale - x) / width;
+  }
+}
+
+function isSideways({ deltaX, deltaY, shiftKey }: WheelEvent): boolean {
+  return shiftKey || Math.abs(deltaX) > Math.abs(deltaY);
+}

@@ -1,0 +1,52 @@
+/** The diagram as a file: what is in the window, under its question, at one width whatever the screen's. */
+import { present } from "../../../engine/index.ts";
+import { type Palette, palette } from "../../shared/ui/palette.ts";
+import { wrapped } from "./draw/answer.ts";
+import { canvasPen } from "./draw/canvas-pen.ts";
+import { drawDiagram } from "./draw/diagram.ts";
+import type { Pen } from "./draw/pen.ts";
+import { heightFor, type Scene } from "./draw/sheet.ts";
+import { svgOf } from "./draw/svg-pen.ts";
+
+const [WIDTH, HEAD, RIM, SHARPNESS] = [1280, 104, 24, 2];
+
+export async function pictureOf(scene: Scene, format: "svg" | "png"): Promise<Blob> {
+  const { answer, voice, reader } = scene;
+  const frame = { x: RIM, y: HEAD, width: WIDTH - 2 * RIM, height: Math.max(600, heightFor(reader.chart)) };
+  const size = { width: WIDTH, height: HEAD + frame.height + RIM };
+  const [ink, title] = [inRgb(palette()), answer ? voice.say(answer.title) : voice.words.title];
+  const draw = (pen: Pen): void => {
+    const type = { fill: ink["ink-2"], size: 17 };
+    pen.box({ x: 0, y: 0, ...size }, { fill: ink.paper });
+    pen.text(title, [RIM, 38], { fill: ink.ink, size: 28, bold: true });
+    const gist = answer ? wrapped(pen, voice.say(answer.gist), frame.width, type) : [];
+    for (const [row, line] of gist.entries()) pen.text(line, [RIM, 72 + 21 * row], type);
+    drawDiagram({ ...scene, picked: 0 }, pen, ink, frame);
+  };
+  const context = contextOf(SHARPNESS * size.width, SHARPNESS * size.height);
+  const pen = canvasPen(context, ink.font);
+  if (format === "svg") {
+    const svg = svgOf({ ...size, title, family: ink.font, measure: (text, type) => pen.measure(text, type) }, draw);
+    return new Blob([svg], { type: "image/svg+xml" });
+  }
+  context.scale(SHARPNESS, SHARPNESS);
+  draw(pen);
+  return present(await new Promise<Blob | null>((resolve) => context.canvas.toBlob(resolve)), "a picture");
+}
+
+function contextOf(width: number, height: number): CanvasRenderingContext2D {
+  const canvas = Object.assign(document.createElement("canvas"), { width, height });
+  return present(canvas.getContext("2d", { willReadFrequently: true }), "a canvas");
+}
+
+/** The page's colours are oklch, which few programs besides browsers read. */
+function inRgb({ series, font, mono, scale, ...tokens }: Palette): Palette {
+  const context = contextOf(1, 1);
+  const rgb = (colour: string): string => {
+    context.fillStyle = colour;
+    context.fillRect(0, 0, 1, 1);
+    return `rgb(${context.getImageData(0, 0, 1, 1).data.slice(0, 3).join()})`;
+  };
+  const plain = Object.fromEntries(Object.entries(tokens).map(([token, colour]) => [token, rgb(colour)]));
+  return { ...tokens, ...plain, font, mono, scale, series: (term) => rgb(series(term)) };
+}

@@ -1,0 +1,23 @@
+import { type Chart, OPEN, type TraceFormat } from "../../../engine/explain.ts";
+import { type Micros, SECOND } from "../../../engine/index.ts";
+import { saveFile } from "../../shared/ui/save-file.ts";
+import { Charts } from "./charts.ts";
+import type { RunRecord } from "./source.ts";
+
+/** The trace up to `at`. Of a run that is too long, the stretch that its chart has in detail: the file's name says which. */
+export async function saveTrace(
+  { spec, commands, at }: RunRecord & { readonly at: Micros },
+  format: TraceFormat,
+  chart?: Chart,
+): Promise<void> {
+  const charts = new Charts();
+  try {
+    const { detail } = chart ?? (await charts.chart({ spec, commands, until: at, around: at }));
+    const [from, to] = [detail.from, Math.min(detail.to - 1, at)];
+    const part = from === 0 && detail.to === OPEN ? "" : `-${Math.floor(from / SECOND)}s-to-${Math.ceil(to / SECOND)}s`;
+    const file = await charts.trace({ spec, commands }, { from, to }, format);
+    saveFile(file, `lockstep-trace${part}.${format === "shiviz" ? "shiviz.log" : format}`);
+  } finally {
+    charts.close();
+  }
+}

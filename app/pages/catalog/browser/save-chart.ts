@@ -1,0 +1,29 @@
+import { stillOf } from "../../../features/export/canvas.ts";
+import { snapshotOf } from "../../../features/export/snapshot.ts";
+import { saveFile } from "../../../shared/ui/save-file.ts";
+import { currentTheme } from "../../../shared/ui/theme.ts";
+import { one } from "./document.ts";
+
+/** Buttons that save a comparison as it is shown. Without a script they would do nothing, so they are made here. */
+export function offerSaving(chart: HTMLElement): void {
+  const buttons = (["svg", "png"] as const).map((as) =>
+    Object.assign(document.createElement("button"), {
+      textContent: `↓ ${as.toUpperCase()}`,
+      onclick: async () =>
+        saveFile(await stillOf(snapshotOf(withHeading(chart), shownTheme()), as), `comparison.${as}`),
+    }),
+  );
+  const row = Object.assign(document.createElement("p"), { className: "saves" });
+  row.append(...buttons);
+  chart.after(row);
+}
+
+function withHeading(chart: HTMLElement): DOMRect {
+  const { x, y, width } = one("main").getBoundingClientRect();
+  return new DOMRect(x, y, width, chart.getBoundingClientRect().bottom - y);
+}
+
+function shownTheme(): "light" | "dark" {
+  const chosen = currentTheme();
+  return chosen !== "auto" ? chosen : matchMedia("(prefers-color-scheme: dark)").matches ? "dark" : "light";
+}

@@ -1,0 +1,73 @@
+import { expect, it } from "vitest";
+import { present, SECOND } from "../../../../engine/index.ts";
+import { ALL_STORIES, COMPARISONS, LAB_STORIES } from "../../../../engine/lab-stories.ts";
+import { outcomeOf } from "../../../../engine/story/outcome/run.ts";
+import { comparedOf, goesWrong, upshotOf } from "./compared.ts";
+import { COMPARE_EN } from "./en.ts";
+import { cellWords } from "./settings.ts";
+
+function upshot(...rows: ([string] | [string, string])[]) {
+  const stories = rows.flat();
+  const outcomes = ALL_STORIES.filter(({ id }) => stories.includes(id)).map(outcomeOf);
+  return upshotOf(comparedOf({ id: "tried", rows, stories }, outcomes));
+}
+
+it.each(COMPARISONS)("$id compares cases that there are, two at least", ({ stories }) => {
+  expect(stories.filter((id) => LAB_STORIES.every((story) => story.id !== id))).toEqual([]);
+  expect(stories.length).toBeGreaterThanOrEqual(2);
+});
+
+it("a write that the fence refused counts as kept, also where the case has become a story", () => {
+  expect(upshot(["pause-open-write", "pause-fenced-write"], ["pause-redis-token", "pause-redis-counted"])).toEqual({
+    is: "fence",
+    lost: 2,
+    saved: 2,
+    of: 2,
+  });
+});
+
+it("a fence that does not help is not said to", () => {
+  expect(upshot(["waiter-dies-published", "waiter-dies-published-fenced"], ["waiter-dies-mended"])).toEqual({
+    is: "wrong",
+    count: 1,
+    of: 2,
+  });
+});
+
+it("where all are safe, it names what differs: idle time, wake-ups, or nothing", () => {
+  expect(upshot(["holder-dies-redis-token"], ["holder-dies-zookeeper"])).toEqual({
+    is: "idle",
+    least: expect.closeTo(7 * SECOND, -6),
+    most: expect.closeTo(28 * SECOND, -6),
+  });
+  expect(upshot(["txn-herd"], ["mutex-queue"])).toEqual({ is: "wake-ups", least: 4, most: 6 });
+  expect(upshot(["holder-ends-fair"], ["holder-ends-redis-token"])).toEqual({ is: "safe", of: 2 });
+});
+
+const caseOf = (story: string) =>
+  present(
+    comparedOf(
+      { id: "one", rows: [[story]], stories: [story] },
+      ALL_STORIES.filter(({ id }) => id === story).map(outcomeOf),
+    ).rows[0],
+    story,
+  );
+
+it("a client that dies does not make a version column unsafe", () => {
+  const row = caseOf("pg-version-holder-dies");
+  expect(row.run.ending).toEqual({ is: "counted", value: 1, meant: 1 });
+  expect(goesWrong(row)).toBe(false);
+});
+
+it.each([
+  ["pg-row-pause", "idle timeout set to 10 s"],
+  ["pg-row-holder-dies", "no expiry"],
+  ["pg-table-failover", "synchronous replication"],
+  ["pg-table-lost-commit", "asynchronous replication"],
+  ["failover-forgets", "asynchronous replication"],
+  ["power-cut-redis", "no persistence"],
+  ["power-cut-redis-durable", "every write on disk"],
+  ["leader-dies", ""],
+])("the cell of %s states the setting that its verdict depends on", (story, setting) => {
+  expect(cellWords(caseOf(story).run, COMPARE_EN)).toBe(setting);
+});

@@ -1,0 +1,128 @@
+/** One row's picture: its programs, its file and its servers' crashes, on the axis of all rows. */
+import type { ReactNode } from "react";
+import type { Micros } from "../../../../engine/index.ts";
+import type { LabCourse, ProgramLane } from "../../../../engine/outcomes.ts";
+import { part } from "../../../../engine/replay.ts";
+import { percent } from "../axis.ts";
+import { Mark, RunPicture } from "../picture.tsx";
+import { Both, CHINESE, ENGLISH, type Said } from "../words.tsx";
+import { type LabCase, loses, type Row } from "./compared.ts";
+
+const LANES_MAX = 5;
+/** Parts of the axis: a band has room for words; a wait is more than a round trip. */
+const WORDED_MIN = 0.2;
+const WAIT_MIN = 0.008;
+
+export const programsOf = ({ seen }: LabCase): readonly ProgramLane[] => ("lanes" in seen ? seen.lanes : []);
+
+export function Lanes({ row, axis }: { readonly row: Row; readonly axis: Micros }) {
+  const { run } = row;
+  const { writes, outages, leases } = run.course;
+  if (programsOf(run).length > LANES_MAX) return <RunPicture outcome={run} axis={axis} />;
+  return (
+    <div className="lanes" aria-hidden>
+      {programsOf(run).map((lane) => (
+        <Lane key={lane.name} name={<b>{lane.name}</b>}>
+          <Program lane={lane} leases={leases} axis={axis} />
+        </Lane>
+      ))}
+      {writes.length > 0 && (
+        <Lane name={<Both say={({ view }) => view.fileLane} />}>
+          <File row={row} axis={axis} />
+        </Lane>
+      )}
+      {outages.length > 0 && (
+        <Lane name={<Both say={({ view }) => view.lab.hostsLane} />}>
+          <line className="follows" x2={percent(run.endsAt / axis)} y1="50%" y2="50%" />
+          {outages.map((span) => (
+            <Mark key={span.server + span.from} band={{ ...span, kind: "down" }} scale={(at) => at / axis} />
+          ))}
+        </Lane>
+      )}
+    </div>
+  );
+}
+
+function Lane({ name, children }: { readonly name: ReactNode; readonly children: ReactNode }) {
+  return (
+    <>
+      <span>{name}</span>
+      <svg>{children}</svg>
+    </>
+  );
+}
+
+interface ProgramProps extends Pick<LabCourse, "leases"> {
+  readonly lane: ProgramLane;
+  readonly axis: Micros;
+}
+
+function Program({ lane: { name, bands }, leases, axis }: ProgramProps) {
+  const level = (at: Micros): number => {
+    const { expiresAt = null, span = null } = leases.findLast(({ from }) => from <= at) ?? {};
+    return expiresAt === null || span === null ? 1 : part(expiresAt - at, span);
+  };
+  const renewals = leases.map(({ from }) => from);
+  return bands.map((band) => {
+    const { kind, from, to } = band;
+    const width = (to - from) / axis;
+    if ((kind === "waits" || kind === "unaware") && width < WAIT_MIN) return null;
+    return (
+      <g key={`${kind} ${from} ${to}`}>
+        <Mark
+          band={kind === "holds" || kind === "unaware" ? { ...band, level, renewals } : band}
+          scale={(at) => at / axis}
+        />
+        {kind === "wrong" && width >= WORDED_MIN && <Label x={from / axis} say={({ view }) => view.thinksSo(name)} />}
+      </g>
+    );
+  });
+}
+
+function Label({ x, say }: { readonly x: number; readonly say: Said }) {
+  return (
+    <text x={percent(x)} y="50%" dx="6" dy="0.35em">
+      <tspan lang="en">{say(ENGLISH)}</tspan>
+      <tspan lang="zh-CN">{say(CHINESE)}</tspan>
+    </text>
+  );
+}
+
+/** A dot for each write. Where a fence makes the difference, the line forks: without it above, with it below. */
+function File({ row: { run, fenced }, axis }: { readonly row: Row; readonly axis: Micros }) {
+  const { writes } = run.course;
+  const x = (at: Micros): string => percent(at / axis);
+  const harm = writes.find(({ came }) => came === "lost")?.at;
+  const forks = harm !== undefined && fenced !== null && !loses(fenced);
+  return (
+    <>
+      <line className="follows" x2={x(writes[0]?.at ?? 0)} y1="50%" y2="50%" />
+      <line className="file" x1={x(writes[0]?.at ?? 0)} x2={x(harm ?? run.endsAt)} y1="50%" y2="50%" />
+      {harm !== undefined && (
+        <svg x={x(harm)} width={x(run.endsAt - harm)} y="50%">
+          {forks && <Branch came="kept" y={9} />}
+          <Branch came="lost" y={forks ? -9 : 0} />
+        </svg>
+      )}
+      {writes.map(({ at, came, who }) => (
+        <circle
+          key={who + at}
+          className="write"
+          data-came={forks && at === harm ? "fork" : came}
+          cx={x(at)}
+          cy="50%"
+          r={came === "taken" ? 3.5 : 5.5}
+        />
+      ))}
+    </>
+  );
+}
+
+function Branch({ came, y }: { readonly came: "kept" | "lost"; readonly y: number }) {
+  return (
+    <g className="file" data-came={came}>
+      <path d={`M0 0Q3 ${y} 12 ${y}`} />
+      <line x1="12" x2="100%" y1={y} y2={y} />
+    </g>
+  );
+}

@@ -1,0 +1,100 @@
+/** English of the list of stories and of the pages beside it. */
+import type { Ending } from "../../../engine/outcomes.ts";
+import { seconds } from "./axis.ts";
+import { COMPARE_EN } from "./compare/en.ts";
+
+/** The verdict, and what there is to add. */
+export type EndingWords = {
+  readonly [Is in Ending["is"]]: (ending: Ending & { readonly is: Is }) => readonly [string, ...(string | false)[]];
+};
+
+const ENDINGS: EndingWords = {
+  "two-leaders-of-a-term": () => ["two leaders in one term"],
+  "no-leader": () => ["no leader"],
+  "leader-deposed": () => ["a sound leader is deposed"],
+  "lost-write": () => ["a confirmed write is lost"],
+  "machines-differ": () => ["the servers disagree"],
+  "stale-read": () => ["a stale read"],
+  "no-harm": () => ["no harm done"],
+  "lost-update": () => ["an update is lost"],
+  "nobody-holds": () => ["nobody takes the lock"],
+  overlap: ({ count, from, times }) => [
+    `${["two", "three"][count - 2] ?? count} at once`,
+    `from ${seconds(from)} s`,
+    times > 1 && `${times} times`,
+  ],
+  "own-lock": ({ who, span }) => [`${who} waits for its own lock`, `for ${seconds(span)} s`],
+  "no-heir": () => ["nobody takes over"],
+  "runs-out": () => ["the lock expires unnoticed"],
+  fenced: ({ who }) => ["saved by the fence", `${who}’s write is refused`],
+  "holder-refused": ({ who }) => ["the holder is refused", `${who} has the lock, and cannot write`],
+  fails: ({ who }) => [`${who}’s program fails`],
+  stuck: ({ who }) => [`${who} is left waiting`],
+  "without-lock": ({ who, from }) => [`${who} works without the lock`, `from ${seconds(from)} s; never two at once`],
+  "in-turn": ({ unused, gaveUp, herd }) => [
+    "one at a time",
+    herd !== null && `but ${herd.toLocaleString("en")} wake-ups`,
+    gaveUp.length > 0 && (gaveUp.length > 1 ? `${gaveUp.length} give up` : `${gaveUp.join()} gives up`),
+    seconds(unused) >= 1 && `${seconds(unused)} s with no live holder`,
+  ],
+  "not-found": ({ who }) => [`${who} runs, and is not listed`],
+  "all-found": () => ["watchers are up to date"],
+  counted: ({ value, meant }) => [
+    "the count is right",
+    `${value} after ${meant} ${meant === 1 ? "increment" : "increments"}`,
+  ],
+  miscounted: ({ value, meant }) => [
+    "the count is wrong",
+    `${value} after ${meant} ${meant === 1 ? "increment" : "increments"}`,
+  ],
+  finished: ({ count, of }) => [`${count} of ${of} finish`],
+};
+
+export const EN = {
+  about: "Stories and cases of Raft, etcd and distributed locks, each with the picture of its own run.",
+  start: "Start here",
+  minutes: (count: number) => `${count} min`,
+  subjects: {
+    lock: ["Locks", "Who may write?"],
+    raft: ["Raft", "Who decides?"],
+    etcd: ["etcd", "What is built on it?"],
+    today: ["At work", "What do teams run?"],
+  },
+  story: "A story",
+  cases: (count: number) => `${count} cases`,
+  casesAbout: "The odd corners, each with its ending.",
+  rules: "Raft: what each rule is for",
+  rulesAbout: "Take one safeguard away, and see what breaks.",
+  search: "Search stories and cases",
+  examples: ["Figure 8", "Redlock", "lost heartbeat"],
+  own: "My own program",
+  ownHow:
+    "Start Lockstep on your machine, and point any etcd client at 127.0.0.1:2379. Your program stands on the stage, and you can crash the leader under it.",
+  found: "Found:",
+  byEnding: "By ending",
+  tones: { all: "all", wrong: "went wrong", well: "stayed safe" },
+  noHit: (stories: number, cases: number) =>
+    `Nothing has all of these words. Try fewer, or look through what there is: ${stories} stories and ${cases} cases of Raft, etcd, ZooKeeper, Redis, PostgreSQL and Kubernetes.`,
+  legend: {
+    holds: "has the lock",
+    leads: "leads",
+    wrong: "only thinks so",
+    unaware: "the lock is still in its name",
+    value: "a value",
+    stored: "on disk",
+    works: "works",
+    asks: "asks for votes",
+    waits: "waits",
+    frozen: "frozen",
+    down: "crashed",
+  },
+  endings: ENDINGS,
+  compare: COMPARE_EN,
+  run: "Run this case",
+  alike: "More cases like it",
+  noScript: "With JavaScript this story plays, and you can change what happens. These are its scenes.",
+  noStory: "There is no such story.",
+  noPage: "There is no such page.",
+  wayOn: "The address may be mistyped. The list has every story and case.",
+  searchFor: "Search for",
+};

@@ -1,0 +1,152 @@
+/** `stories/`. `browser/results.ts` fills its results with copies of its rows. */
+import { SECOND } from "../../../engine/index.ts";
+import type { CaseOutcome, Outcome } from "../../../engine/outcomes.ts";
+import { axisFor } from "./axis.ts";
+import { Course, FirstStory } from "./course.tsx";
+import { isCase, isStory, toneOf } from "./entry.ts";
+import { Axis, Legend } from "./picture.tsx";
+import { Row } from "./rows.tsx";
+import { Both } from "./words.tsx";
+
+export function ListPage({ outcomes }: { readonly outcomes: readonly Outcome[] }) {
+  const [stories, cases] = [outcomes.filter(isStory), outcomes.filter(isCase)];
+  const [first, ...others] = stories;
+  return (
+    <main className="list">
+      <h1 className="heard">
+        <Both say={({ view }) => view.stories} />
+      </h1>
+      {first !== undefined && <FirstStory story={first} />}
+      <Search />
+      <Tally stories={stories.length} cases={cases.length} />
+      <div className="results">
+        <Legend of={outcomes} />
+        <Axis axis={SECOND} />
+        <ul className="rows" />
+      </div>
+      <Course stories={others} />
+      <section className="own" id="own-program">
+        <h2>
+          <Both say={({ own }) => own} />
+        </h2>
+        <p>
+          <Both say={({ ownHow }) => ownHow} />
+        </p>
+        <code>npm start -- --gateway</code>
+      </section>
+      <ul hidden>
+        {stories.map((story) => (
+          <Row key={story.id} outcome={story} axis={story.endsAt} />
+        ))}
+      </ul>
+      <section className="cases">
+        <h2>
+          <Both say={(words) => words.cases(cases.length)} />
+          <small>
+            <Both say={({ casesAbout }) => casesAbout} />
+          </small>
+        </h2>
+        {[...new Set(cases.map(groupOf))].map((name) => (
+          <Group key={name} name={name} cases={cases.filter((one) => groupOf(one) === name)} />
+        ))}
+      </section>
+      <p>
+        <a href="../LICENSES.txt">
+          <Both say={({ view }) => view.licences} />
+        </a>
+      </p>
+    </main>
+  );
+}
+
+export const groupOf = ({ program, subject }: Outcome): string => program?.lock ?? subject;
+
+function Search() {
+  return (
+    <div className="search" role="search">
+      <label htmlFor="q">
+        <Both say={({ search }) => search} />
+      </label>
+      <input id="q" type="search" autoComplete="off" autoCapitalize="none" spellCheck={false} aria-keyshortcuts="/" />
+      <p>
+        <Both
+          say={({ examples }) =>
+            examples.map((q) => (
+              <a key={q} href={`?q=${encodeURIComponent(q)}`}>
+                {q}
+              </a>
+            ))
+          }
+        />
+      </p>
+      <p>
+        <a href="../compare/">
+          <Both say={({ sandbox }) => sandbox.text("lab.compare.all")} />
+        </a>
+        <a href="#own-program">
+          <Both say={({ own }) => own} />
+        </a>
+      </p>
+    </div>
+  );
+}
+
+function Tally({ stories, cases }: { readonly stories: number; readonly cases: number }) {
+  return (
+    <div className="tally">
+      <div role="status">
+        <h2>
+          <Both say={({ found }) => found} />
+          <span data-count="all" /> <small>/ {stories + cases}</small>
+        </h2>
+        <p>
+          <Both say={({ noHit }) => noHit(stories, cases)} />
+        </p>
+      </div>
+      <fieldset>
+        <legend className="heard">
+          <Both say={({ byEnding }) => byEnding} />
+        </legend>
+        {(["all", "wrong", "well"] as const).map((tone) => (
+          <label key={tone}>
+            <input type="radio" name="ending" value={tone} defaultChecked={tone === "all"} />
+            <Both say={({ tones }) => tones[tone]} />
+            <b data-count={tone} />
+          </label>
+        ))}
+      </fieldset>
+    </div>
+  );
+}
+
+function Group({ name, cases }: { readonly name: string; readonly cases: readonly CaseOutcome[] }) {
+  const axis = axisFor(cases.map(({ endsAt }) => endsAt));
+  const key = `lab.system.${name}`;
+  return (
+    <details id={name}>
+      <summary>
+        <b>
+          <Both say={({ sandbox, rules }) => (name === "raft" ? rules : (sandbox.find(key) ?? name))} />
+        </b>
+        <span className="text">
+          <Both say={({ sandbox, rulesAbout }) => (name === "raft" ? rulesAbout : sandbox.find(`${key}.about`))} />
+        </span>
+        {(["wrong", "well"] as const).map((tone) => (
+          <span key={tone} className="ending" data-tone={tone}>
+            {cases.filter(({ ending }) => toneOf(ending) === tone).length}{" "}
+            <small>
+              <Both say={({ tones }) => tones[tone]} />
+            </small>
+          </span>
+        ))}
+      </summary>
+      <Legend of={cases} />
+      <Axis axis={axis} />
+      <ul>
+        {cases.map((one) => (
+          <Row key={one.id} outcome={one} axis={axis} />
+        ))}
+      </ul>
+    </details>
+  );
+}

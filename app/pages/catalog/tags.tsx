@@ -1,0 +1,54 @@
+/** What the head of a built page says of it, for search engines and chats. */
+import { renderToStaticMarkup } from "react-dom/server";
+import type { Outcome } from "../../../engine/outcomes.ts";
+import { storyPath } from "../../shared/url/site.ts";
+import { termOf, textOf, titleOf } from "./entry.ts";
+import { previewPath, verdictOf } from "./posters.ts";
+import { CHINESE, ENGLISH, type Said, type Words } from "./words.tsx";
+
+export function tagsOf(outcome: Outcome, own: Words, url: string | undefined): string {
+  const preview =
+    url === undefined
+      ? {}
+      : { "og:url": url + storyPath(outcome.id, own.sandbox.lang), ...pictureTags(outcome, own, url) };
+  return tags((words) => titleOf(outcome, words), `${textOf(outcome, own)} (${termOf(outcome, own)})`, own, preview);
+}
+
+type Tags = Readonly<Record<string, string>>;
+
+export function pictureTags(outcome: Outcome, words: Words, url: string): Tags {
+  return {
+    "og:image": url + previewPath(outcome, words),
+    "og:image:width": "1200",
+    "og:image:height": "630",
+    "og:image:alt": verdictOf(outcome, words),
+    "twitter:card": "summary_large_image",
+  };
+}
+
+export function tags(title: Said, description: string, own = ENGLISH, more: Tags = {}): string {
+  const [en, zh, shown] = [ENGLISH, CHINESE, own].map((words) => `${title(words)} · Lockstep`);
+  const heading = renderToStaticMarkup(
+    <title data-en={en} data-zh-cn={zh}>
+      {shown}
+    </title>,
+  );
+  const usual = {
+    description,
+    "og:type": "website",
+    "og:site_name": "Lockstep",
+    "og:locale": own === ENGLISH ? "en_US" : "zh_CN",
+    "og:title": title(own),
+    "og:description": description,
+    "twitter:card": "summary",
+  };
+  return heading + metas({ ...usual, ...more });
+}
+
+export function metas(all: Tags): string {
+  return renderToStaticMarkup(
+    Object.entries(all).map(([name, content]) => (
+      <meta key={name} {...(name.startsWith("og:") ? { property: name } : { name })} content={content} />
+    )),
+  );
+}

@@ -1,0 +1,43 @@
+/** A built page holds both languages, and its style sheet shows one: so the switch needs no script, and the search has both. */
+import type { ReactNode } from "react";
+import type { InBoth } from "../../../engine/replay.ts";
+import { type Lang, type Language, languageOf, loadLang } from "../../i18n/language.ts";
+import { EN as EN_OF_STORY } from "../../views/story/en.ts";
+import { ZH as ZH_OF_STORY } from "../../views/story/zh.ts";
+import { EN } from "./en.ts";
+import { ZH } from "./zh.ts";
+
+export type Words = typeof EN & {
+  readonly view: typeof EN_OF_STORY;
+  readonly sandbox: Language;
+  /** On one line. */
+  readonly of: (both: InBoth) => string;
+};
+
+export type Said<What = string> = (words: Words) => What;
+
+async function whole(lang: Lang): Promise<Language> {
+  await loadLang(lang);
+  return languageOf(lang);
+}
+
+export const ENGLISH: Words = {
+  ...EN,
+  view: EN_OF_STORY,
+  sandbox: await whole("en"),
+  of: ([english, chinese]) => (english || chinese).replaceAll("\n", " "),
+};
+export const CHINESE: Words = {
+  ...ZH,
+  view: ZH_OF_STORY,
+  sandbox: await whole("zh-CN"),
+  of: ([english, chinese]) => (chinese || english).replaceAll("\n", ""),
+};
+
+export function Both({ say }: { readonly say: Said<ReactNode> }) {
+  return (
+    <>
+      <span lang="en">{say(ENGLISH)}</span> <span lang="zh-CN">{say(CHINESE)}</span>{" "}
+    </>
+  );
+}

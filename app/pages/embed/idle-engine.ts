@@ -1,0 +1,71 @@
+/**
+ * An engine that can be dropped between any two calls. The next call starts another, which replays each open run to its
+ * event; whoever calls sees no difference. It is one worker, with the members in it.
+ */
+import type { Coordinator, Recording, WorldId } from "../../../engine/index.ts";
+import { type Engine, watched } from "../../playback/engine/engine.ts";
+
+type Calls = Required<Coordinator>;
+
+export class Sleeper {
+  readonly coordinator = new Proxy({} as Calls, {
+    get:
+      (_, name: keyof Calls) =>
+      (...given: unknown[]) =>
+        this.#inTurn(() => this.#call(name, given)),
+  });
+  readonly #start: () => Promise<Engine>;
+  /** The open runs; while it sleeps, with what brings each back. */
+  readonly #runs = new Map<WorldId, Recording | null>();
+  #engine: Engine | null = null;
+  #tail: Promise<unknown> = Promise.resolve();
+
+  constructor(start: () => Promise<Engine>) {
+    this.#start = start;
+  }
+
+  readonly lastError = (): string | null => this.#engine?.lastError() ?? null;
+
+  readonly dispose = (): void => {
+    this.#engine?.dispose();
+    this.#engine = null;
+  };
+
+  async sleep(): Promise<void> {
+    await this.#inTurn(async () => {
+      const engine = this.#engine;
+      if (engine === null) return;
+      const keep = async (key: WorldId) => this.#runs.set(key, await engine.coordinator.recording(key));
+      await Promise.allSettled([...this.#runs.keys()].map(keep));
+      this.dispose();
+    });
+  }
+
+  async #call(name: keyof Calls, given: readonly unknown[]): Promise<unknown> {
+    const key = given[0] as WorldId;
+    if (name === "close" && this.#runs.delete(key) && this.#engine === null) return undefined;
+    const { coordinator } = (this.#engine ??= await this.#wake());
+    const call = coordinator[name] as (...all: readonly unknown[]) => Promise<unknown>;
+    const answer = await watched(call(...given), this.lastError);
+    if (name === "open") this.#runs.set(key, null);
+    return answer;
+  }
+
+  async #wake(): Promise<Engine> {
+    const engine = await this.#start();
+    await engine.coordinator.forgoThreads?.();
+    await Promise.all(
+      [...this.#runs].map(
+        async ([key, run]) =>
+          run && (await engine.coordinator.open(key, run.spec, run.commands, { n: run.n, at: run.at })),
+      ),
+    );
+    return engine;
+  }
+
+  #inTurn<T>(job: () => Promise<T>): Promise<T> {
+    const turn = this.#tail.then(job);
+    this.#tail = turn.catch(() => null);
+    return turn;
+  }
+}

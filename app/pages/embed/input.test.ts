@@ -1,0 +1,71 @@
+import fc from "fast-check";
+import { describe, expect, it } from "vitest";
+import type { Answer } from "../../sdk/protocol.ts";
+import { readAddress } from "./options.ts";
+import { answering } from "./port.ts";
+import { readCommand } from "./requests.ts";
+import { Refused, type Show } from "./show.ts";
+
+const SHOW = {
+  sight: () => ({ position: { at: 0 } }),
+  factsAt: () => ({ leader: { id: "n2" }, lock: { holds: "c2" } }),
+  programs: () => ["c1", "c2"],
+} as unknown as Show;
+
+describe("a frame's address", () => {
+  it("takes parameters from both places, the fragment's first", () => {
+    expect(
+      readAddress({ search: "?theme=dark&seed=1&utm_source=x", hash: "#seed=2&at=step:8+&until=1.5&show=none" }, false),
+    ).toEqual({
+      asked: { theme: "dark", seed: 2, at: "step:8+", until: 1.5, show: [] },
+      mistakes: [],
+    });
+  });
+
+  it.each(["at=-1", "at=1.2.3", "until=99999", "members=10", "show=title,x", "lang=fr", "constructor=1"])(
+    "leaves %s out, and names what is allowed",
+    (given) => {
+      const { asked, mistakes } = readAddress({ search: "", hash: `#${given}` }, false);
+      expect([asked, mistakes.map((one) => [one.given, one.allowed.length > 0])]).toEqual([{}, [[given, true]]]);
+    },
+  );
+});
+
+describe("a host's command", () => {
+  it("names the leader, the holder and a program as a reader would", () => {
+    const links = [
+      { from: "leader", to: "A" },
+      { from: "holder", to: "n1" },
+    ];
+    expect(readCommand({ type: "cut", links }, SHOW)).toEqual({
+      type: "cut",
+      links: [
+        { from: "n2", to: "c1" },
+        { from: "c2", to: "n1" },
+      ],
+    });
+  });
+
+  it("is refused whatever else it is, endless ones too", () => {
+    const circle: Record<string, unknown> = { type: "cut" };
+    circle["links"] = [circle];
+    const examples: [unknown][] = [[circle], [Object.assign([], { length: 2 ** 31 })]];
+    fc.assert(
+      fc.property(fc.anything(), (command) => {
+        expect(() => readCommand(command, SHOW)).toThrow(Refused);
+      }),
+      { seed: 1, examples },
+    );
+  });
+});
+
+it("a flood costs a bounded number of answers, and the next second is heard again", () => {
+  const answers: Answer[] = [];
+  const take = answering(
+    () => new Promise(() => {}),
+    (answer) => answers.push(answer),
+  );
+  for (let id = 0; id < 100_000; id += 1) take({ id }, 0);
+  take({ id: "later" }, 1_000);
+  expect([answers.length, answers[0]?.id, answers.at(-1)?.id]).toEqual([1_951, 50, "later"]);
+});

@@ -1,0 +1,91 @@
+import { lazy, Suspense, useEffect } from "react";
+import { setLang } from "../../../i18n/use-text.ts";
+import { lanesOfCase } from "../../../features/export/case.ts";
+import type { Player } from "../../../playback/live/player.ts";
+import { PlayerContext } from "../../../playback/live/use.ts";
+import { useWorld, WorldContext } from "../../../playback/store/use.ts";
+import { useWords } from "../../../views/story/strings.ts";
+import { useMedia } from "../../../shared/ui/use-media.ts";
+import { useSize } from "../../../shared/ui/use-size.ts";
+import css from "../frame.module.css";
+import { Card, PlayButton, Room, Stopped, WayOut } from "../frame.tsx";
+import { shownTheme } from "../appearance.ts";
+import type { Show } from "../show.ts";
+import { useFrame, useShows } from "../state.ts";
+import { useFrameWords } from "../words.ts";
+import { type Subject, wordsOf } from "./subject.ts";
+
+// A poster unpacks none of these.
+const Running = lazy(() => import("./running.tsx"));
+const Transport = lazy(async () => ({ default: (await import("../../../views/panels/transport.tsx")).Transport }));
+const RulesOff = lazy(() => import("../../../views/panels/rules-off.tsx"));
+const Why = lazy(() => import("../../../views/panels/latest-events.tsx"));
+
+interface Props {
+  readonly player: Player;
+  readonly subject: Subject;
+  readonly show: Show;
+}
+
+export function LiveView({ player, subject, show }: Props) {
+  const words = useWords();
+  const { begun, asked } = useFrame();
+  const playing = useWorld((world) => world.playing, player.world);
+  const replays = useWorld((world) => world.goal !== null, player.world);
+  const transport = useShows("transport") && begun && asked.act !== "none";
+  useEffect(() => void setLang(words.lang), [words]);
+  const named = ["story", "sandbox", "seed", "members", "timing"] as const;
+  const query = named.flatMap((name) => (name in asked ? `${name}=${asked[name]}` : [])).join("&");
+  return (
+    <WorldContext value={player.world}>
+      <PlayerContext value={player}>
+        <Card>
+          <Room grows>
+            <Suspense>{begun || replays ? <Running /> : <Poster subject={subject} />}</Suspense>
+          </Room>
+          {useShows("caption") ? <Caption subject={subject} show={show} /> : null}
+          <div className={css["bar"]}>
+            <Suspense>{transport ? <Transport /> : <PlayButton playing={playing} />}</Suspense>
+            <WayOut path={asked.link?.replace(/^[^#]*#?/, "#") ?? `?${query || "sandbox"}`} />
+          </div>
+        </Card>
+      </PlayerContext>
+    </WorldContext>
+  );
+}
+
+function Poster({ subject }: Pick<Props, "subject">) {
+  const words = useWords();
+  const [measure, size] = useSize();
+  useMedia("(prefers-color-scheme: dark)");
+  if (subject.outcome === null) return null;
+  const svg = size && lanesOfCase(subject.outcome, { lang: words.lang, theme: shownTheme() }, size);
+  return (
+    <div ref={measure} className={css["poster"]}>
+      {svg && <img src={`data:image/svg+xml,${encodeURIComponent(svg)}`} alt={wordsOf(subject, words).verdict ?? ""} />}
+    </div>
+  );
+}
+
+/** What it is about, and why it has stopped. */
+function Caption({ subject, show }: Omit<Props, "player">) {
+  const said = useFrameWords();
+  const isEdited = useWorld((world) => world.isEdited);
+  const { about } = wordsOf(subject, useWords(), isEdited);
+  const lawless = useWorld(({ view }) => view.settings.broken.length > 0);
+  const narrated = useWorld(({ speed }) => speed === "deserved");
+  const verdict = useWorld(() => show.sight().verdict);
+  const why = useWorld(({ playing }) => (playing ? null : show.sight().stopped));
+  const broken = useWorld(({ view }) => view.violation && show.factsAt(view.at).broken?.why);
+  return (
+    <div className={css["about"]}>
+      <Suspense>
+        {lawless ? <RulesOff /> : null}
+        {narrated ? <Why /> : <p>{about}</p>}
+      </Suspense>
+      <Stopped why={why}>
+        <b>{broken ? `${said.broken} ${broken}` : verdict}</b>
+      </Stopped>
+    </div>
+  );
+}

@@ -1,0 +1,100 @@
+/** What a frame's address asks for. Every parameter may stand behind `?` or `#`; the fragment costs no download, and wins. */
+import * as v from "valibot";
+import { MEMBERS_MAX } from "../../../engine/index.ts";
+import { type Parameters, readParameters } from "../../shared/url/parameters.ts";
+import { TimingSchema } from "../../shared/url/ranges.ts";
+import type { Mark } from "../../sdk/protocol.ts";
+import { SPEEDS } from "../../shared/speed.ts";
+
+export const PARTS = ["title", "caption", "play", "timeline", "transport", "steps", "open"] as const;
+export type Part = (typeof PARTS)[number];
+
+const SECONDS_MAX = 3_600;
+export const MarkSchema = v.union([
+  v.pipe(v.number(), v.minValue(0), v.maxValue(SECONDS_MAX)),
+  v.custom<Mark>((text) => typeof text === "string" && /^(?:start|poster|overlap|verdict|step:\d\d?\+?)$/.test(text)),
+]);
+
+const MarkText = v.pipe(
+  v.string(),
+  v.transform((text): unknown => (/^[\d.]+$/.test(text) ? Number(text) : text.replace(/ $/, "+"))),
+  MarkSchema,
+);
+
+const OWN = {
+  at: MarkText,
+  until: MarkText,
+  start: v.picklist(["poster", "still", "visible", "now"]),
+  show: v.pipe(
+    v.string(),
+    v.transform((text) => (text === "none" ? [] : text.split(/[, ]+/))),
+    v.array(v.picklist(PARTS)),
+  ),
+  act: v.picklist(["all", "play", "none"]),
+  size: v.picklist(["auto", "talk"]),
+  keys: v.picklist(["host", "own"]),
+};
+
+const MARKS = [`0…${SECONDS_MAX}`, "start", "poster", "overlap", "verdict", "step:N"];
+const ALLOWED: Readonly<Record<string, readonly (string | number)[]>> = {
+  story: [],
+  s: [],
+  at: MARKS,
+  until: MARKS,
+  start: OWN.start.options,
+  show: [...PARTS, "none"],
+  act: OWN.act.options,
+  size: OWN.size.options,
+  keys: OWN.keys.options,
+  lang: ["auto", "en", "zh-CN"],
+  theme: ["auto", "light", "dark"],
+  speed: SPEEDS,
+  sandbox: ["raft", "etcd", "locks"],
+  seed: ["0, 1, 2…"],
+  members: [`1…${MEMBERS_MAX}`],
+  timing: TimingSchema.options,
+  autoplay: [0, 1],
+};
+
+export type Asked = Parameters & { readonly [Name in keyof typeof OWN]?: v.InferOutput<(typeof OWN)[Name]> } & {
+  /** A text that holds the link of a run. */
+  readonly link?: string;
+};
+
+export interface Mistake {
+  readonly given: string;
+  readonly allowed: readonly (string | number)[];
+}
+
+export const mistake = (name: string, value: string | number, allowed = ALLOWED[name] ?? []): Mistake => ({
+  given: `${name}=${value}`.slice(0, 60),
+  allowed,
+});
+
+/** @param isLink whether the fragment holds a link, beside which anything may have stuck to it */
+export function readAddress({ search, hash }: Pick<URL, "search" | "hash">, isLink: boolean) {
+  const given = new URLSearchParams(`${hash.slice(1)}&${search.slice(1)}`);
+  const { values, problems } = readParameters(String(given));
+  // Which stories there are is for the one to say who looks for it.
+  const mistakes = problems.flatMap((one) =>
+    one.kind === "parameter" && one.name !== "story" ? mistake(one.name, one.value) : [],
+  );
+  const own = Object.entries({ ...OWN, story: v.string() }).flatMap(([name, schema]) => {
+    const value = given.get(name);
+    const read = v.safeParse(schema, value);
+    if (value !== null && !read.success) mistakes.push(mistake(name, value));
+    return read.success ? [[name, read.output]] : [];
+  });
+  // Others add to a query, such as `utm_source`; a fragment is the writer's.
+  const stranger = [...new URLSearchParams(hash.slice(1))].find(
+    ([name]) => name !== "anew" && !Object.hasOwn(ALLOWED, name),
+  );
+  if (stranger !== undefined && !isLink) mistakes.push(mistake(...stranger, Object.keys(ALLOWED)));
+  const asked: Asked = { ...values, ...Object.fromEntries(own), ...(isLink && { link: hash }) };
+  return { asked, mistakes };
+}
+
+/** As on the site, these ask for the instrument even where the story has scenes. */
+export function wantsLive({ link, sandbox, members, timing, seed, speed }: Asked): boolean {
+  return (link ?? sandbox ?? members ?? timing ?? seed ?? speed) !== undefined;
+}

@@ -1,0 +1,79 @@
+/** What a host may ask. Every object is closed; a command is held to the schema that links are held to. */
+import * as v from "valibot";
+import { clientName, type Command, CommandSchema, integer, SECOND, type StepKind } from "../../../engine/index.ts";
+import { SpeedSchema, StorySchema } from "../../shared/url/ranges.ts";
+import type { Request } from "../../sdk/protocol.ts";
+import { MarkSchema } from "./options.ts";
+import { Refused, type Show } from "./show.ts";
+
+const maybe = v.exactOptional;
+const LINK_LETTERS_MAX = 131_072;
+/** Of values in a command: a structured clone may hold cycles, and arrays of any length. */
+const VALUES_MAX = 1_000;
+const NAMING = new Set(["process", "from", "to", "member", "client", "id"]);
+
+const isStepKind = (kind: unknown): boolean =>
+  typeof kind === "string" && /^(?:event|message|role|lock|step:[\w*-]{1,40})$/.test(kind);
+
+const FIELDS: Readonly<Record<Request["type"], v.ObjectEntries>> = {
+  play: {},
+  pause: {},
+  next: {},
+  back: {},
+  link: {},
+  seek: { to: MarkSchema, play: maybe(v.boolean()) },
+  step: {
+    kind: maybe(v.custom<StepKind>(isStepKind, "event, message, role, lock or step:LABEL")),
+    back: maybe(v.boolean()),
+  },
+  open: { story: maybe(StorySchema), s: maybe(v.pipe(v.string(), v.maxLength(LINK_LETTERS_MAX))) },
+  set: {
+    speed: maybe(SpeedSchema),
+    theme: maybe(v.picklist(["auto", "light", "dark"])),
+    lang: maybe(v.pipe(v.string(), v.maxLength(35))),
+    size: maybe(v.picklist(["auto", "talk"])),
+    ticks: maybe(v.boolean()),
+  },
+  do: { command: v.unknown() },
+  picture: { as: v.picklist(["svg", "png"]), width: maybe(integer(200, 4_000)) },
+};
+
+export function readRequest(message: unknown): Request {
+  const { type } = Object(message) as { readonly type?: unknown };
+  if (typeof type !== "string" || !Object.hasOwn(FIELDS, type))
+    throw new Refused({ rule: "unknown-message", allowed: Object.keys(FIELDS) });
+  const schema = v.strictObject({ type: v.string(), id: maybe(v.unknown()), ...FIELDS[type as Request["type"]] });
+  const { id: _, ...request } = checked(schema, message);
+  return request as Request;
+}
+
+/** With ids in place of `leader`, `holder` and the programs' letters. */
+export function readCommand(command: unknown, show: Pick<Show, "factsAt" | "sight" | "programs">): Command {
+  const { leader, lock } = show.factsAt(Math.round(show.sight().position.at * SECOND));
+  const idOf = (name: string): string => {
+    if (name === "leader" && leader.id === null) throw new Refused({ rule: "no-leader" });
+    const program = show.programs().find((id) => clientName(id) === name);
+    return (name === "leader" ? leader.id : name === "holder" ? lock?.holds : program) ?? name;
+  };
+  let values = 0;
+  const named = (value: unknown, field: string): unknown => {
+    values += Array.isArray(value) ? value.length : 1;
+    if (values > VALUES_MAX) throw new Refused({ rule: "invalid", field: "command", problem: "too large" });
+    if (typeof value === "string" && NAMING.has(field)) return idOf(value);
+    if (Array.isArray(value)) return value.map((item) => named(item, field));
+    if (Object.prototype.toString.call(value) !== "[object Object]") return value;
+    return Object.fromEntries(Object.entries(value as object).map(([key, item]) => [key, named(item, key)]));
+  };
+  return checked(CommandSchema, named(command, ""));
+}
+
+function checked<T>(schema: v.GenericSchema<unknown, T>, value: unknown): T {
+  const read = v.safeParse(schema, value, { abortEarly: true });
+  if (read.success) return read.output;
+  const [issue] = read.issues;
+  throw new Refused({
+    rule: "invalid",
+    field: v.getDotPath(issue)?.slice(0, 80) ?? "",
+    problem: issue.message.slice(0, 600),
+  });
+}

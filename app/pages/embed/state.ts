@@ -1,0 +1,59 @@
+/** What a frame knows besides its run. A document is one frame. */
+import { create } from "zustand";
+import type { News } from "../../sdk/protocol.ts";
+import type { Asked, Mistake, Part } from "./options.ts";
+import type { Show, Why } from "./show.ts";
+
+export interface FrameState {
+  readonly asked: Asked;
+  readonly mistakes: readonly Mistake[];
+  readonly show: Show | null;
+  /** False while it is a poster. */
+  readonly begun: boolean;
+  /** Why it was stopped from outside; null once it plays again. */
+  readonly held: Why | null;
+  readonly workersBlocked: boolean;
+  /** In pixels, at its present width. */
+  readonly wantedHeight: number | null;
+  readonly ticks: boolean;
+  /** Null until a host has said hello. */
+  readonly tell: ((news: News) => void) | null;
+}
+
+export const useFrame = create<FrameState>(() => ({
+  asked: {},
+  mistakes: [],
+  show: null,
+  begun: false,
+  held: null,
+  workersBlocked: false,
+  wantedHeight: null,
+  ticks: false,
+  tell: null,
+}));
+
+export const useShows = (part: Part): boolean => useFrame(({ asked }) => asked.show?.includes(part) ?? true);
+
+export function tell(news: News): void {
+  useFrame.getState().tell?.(news);
+}
+
+export function hold(why: Why): void {
+  const { show } = useFrame.getState();
+  if (show?.sight().position.playing !== true) return;
+  useFrame.setState({ held: why });
+  show.pause();
+}
+
+export async function begin(show: Show): Promise<void> {
+  if (useFrame.getState().begun) return;
+  await show.begin();
+  if (useFrame.getState().show === show) useFrame.setState({ begun: true });
+}
+
+export async function play(): Promise<void> {
+  const { show } = useFrame.getState();
+  if (show === null) return;
+  await begin(show);
+  await show.play();
+}

@@ -1,0 +1,41 @@
+/** The gateway's page: etcd's sandbox, with real programs in it. */
+import "../../shared/styles/base.css";
+import { present } from "../../../engine/index.ts";
+import { prepareLang } from "../../i18n/use-text.ts";
+import { startPage } from "../sandbox/start.tsx";
+import { browser, shareEngines } from "../../playback/live/player.ts";
+import { MAIN_WORLD } from "../../playback/store/worlds.ts";
+import { asking } from "./asking.ts";
+import { connectGateway } from "./connect.ts";
+import { GatewayPlayer } from "./player.ts";
+import { QuestionDialog } from "./question-dialog.tsx";
+
+/** It leaves the address, where it would be copied and shown; this tab keeps it for a reload. */
+function takeToken(): string | null {
+  const [, given] = /^#token=(\w+)$/.exec(location.hash) ?? [];
+  if (given !== undefined) sessionStorage.setItem("token", given);
+  const address = new URL(given === undefined ? location.href : location.pathname + location.search, location.href);
+  if (!address.searchParams.has("sandbox")) address.searchParams.set("sandbox", "etcd");
+  history.replaceState(null, "", address);
+  return sessionStorage.getItem("token");
+}
+
+async function start(): Promise<void> {
+  const root = present(document.querySelector<HTMLElement>("#root"), "#root");
+  const ports = (document.documentElement.dataset["ports"] ?? "").split(",").map(Number);
+  const token = takeToken();
+  // Links lead to the site, which cannot open a socket.
+  const around = {
+    ...browser,
+    connect: shareEngines(connectGateway),
+    address: () => new URL("./", location.href).href,
+  };
+  const player = new GatewayPlayer(MAIN_WORLD, around, ports, token && `ws://${location.host}/gateway/${token}`);
+  // Browsers freeze tabs that are not looked at, unless they hold a lock.
+  void navigator.locks.request("gateway", { mode: "shared" }, () => new Promise(() => undefined));
+  addEventListener("hashchange", () => location.hash.startsWith("#token=") && location.reload());
+  await prepareLang();
+  startPage(root, asking(player), <QuestionDialog />);
+}
+
+void start();

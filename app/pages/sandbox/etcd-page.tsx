@@ -1,0 +1,44 @@
+/** An etcd cluster: its keyspace, leases and watches, the way of each request, and a console. */
+import { useMemo } from "react";
+import { lazyWorded } from "../../i18n/lazy-worded.ts";
+import { useText } from "../../i18n/use-text.ts";
+import { AskedPanel } from "../../views/external/requests-panel.tsx";
+import { LocksLane } from "../../views/external/lane.tsx";
+import { useOutsideWing } from "../../views/external/use-extension.ts";
+import { OwnLane } from "../../views/panels/own-lane.ts";
+import { StageWing } from "../../views/cluster/extension.ts";
+import { Frame } from "./frame.tsx";
+import type { Panel } from "./panel.ts";
+
+const ConsolePanel = lazyWorded(() => import("../../views/panels/etcd/console-panel.tsx"));
+const KeysPanel = lazyWorded(() => import("../../views/panels/etcd/keys-panel.tsx"));
+const LeasesPanel = lazyWorded(() => import("../../views/panels/etcd/leases-panel.tsx"));
+const WatchesPanel = lazyWorded(() => import("../../views/panels/etcd/watches-panel.tsx"));
+const StoragePanel = lazyWorded(() => import("../../views/panels/etcd/storage-panel.tsx"));
+const RequestsPanel = lazyWorded(() => import("../../views/panels/etcd/requests-panel.tsx"));
+
+const OUTSIDE = { Lane: LocksLane };
+const ASKED: Panel = { id: "asked", tab: "story", content: <AskedPanel /> };
+
+export default function EtcdPage() {
+  const text = useText();
+  const wing = useOutsideWing();
+  const panels = useMemo(
+    (): readonly Panel[] => [
+      { id: "console", tab: "code", content: <ConsolePanel /> },
+      { id: "keys", tab: "state", title: text("tab.keys"), open: true, content: <KeysPanel /> },
+      { id: "requests", tab: "code", title: text("tab.requests"), content: <RequestsPanel /> },
+      { id: "leases", tab: "state", title: text("tab.leases"), content: <LeasesPanel /> },
+      { id: "watches", tab: "state", title: text("tab.watches"), content: <WatchesPanel /> },
+      { id: "storage", tab: "state", title: text("tab.storage"), content: <StoragePanel /> },
+    ],
+    [text],
+  );
+  return (
+    <StageWing value={wing}>
+      <OwnLane value={wing && OUTSIDE}>
+        <Frame panels={wing ? [ASKED, ...panels] : panels} first={wing ? "scenes" : "console"} writesIn="console" />
+      </OwnLane>
+    </StageWing>
+  );
+}

@@ -1,0 +1,114 @@
+/** The frame of every page: one cluster, what surrounds it, and the transport under all of it. */
+import { Suspense, useCallback, useState } from "react";
+import { lazyWorded } from "../../i18n/lazy-worded.ts";
+import { useText } from "../../i18n/use-text.ts";
+import { Notices } from "../../views/panels/notices.tsx";
+import PageKeys from "./page-keys.ts";
+import { Transport } from "../../views/panels/transport.tsx";
+import Why from "../../views/panels/latest-events.tsx";
+import { Stage } from "../../views/cluster/stage.tsx";
+import { mayBeTroubled, settings } from "../../playback/store/selectors.ts";
+import { useStarted } from "../../playback/store/use-started.ts";
+import { useView } from "../../playback/store/use.ts";
+import { Button } from "../../shared/ui/button.tsx";
+import { Icon } from "../../shared/ui/icon.tsx";
+import { ShowPanel } from "../../shared/ui/show-panel.ts";
+import { useMedia } from "../../shared/ui/use-media.ts";
+import { Header } from "./header.tsx";
+import { HintLine } from "./hint-line.tsx";
+import css from "./pages.module.css";
+import type { Panel } from "./panel.ts";
+import { Side } from "./side.tsx";
+import { useChoice } from "./use-choice.ts";
+import { usePanels } from "./use-panels.tsx";
+
+/** What is not seen at first is fetched when it is. */
+const Troubles = lazyWorded(() => import("../../views/cluster/panics.tsx"));
+const RulesOff = lazyWorded(() => import("../../views/panels/rules-off.tsx"));
+/** Before the first leader there is nothing on it. */
+const Timeline = lazyWorded(() => import("../../views/panels/timeline.tsx"));
+const StageTools = lazyWorded(() => import("../../views/cluster/stage-tools.tsx"));
+const Announcer = lazyWorded(() => import("../../views/panels/scenes/announcer.tsx"));
+const WhyOffer = lazyWorded(() => import("../../features/why/offer.tsx"));
+const Futures = lazyWorded(() => import("../../features/branches/sandbox-offers.tsx"));
+const HelpDialog = lazyWorded(() => import("./help-dialog.tsx"));
+
+/** As in the style sheets: below this, one column. */
+const NARROW = "(max-width: 56rem)";
+
+interface Props {
+  /** The subject's own; those that every cluster has follow. */
+  readonly panels: readonly Panel[];
+  /** The panel that is open at first. */
+  readonly first: string;
+  /** The panel in which the reader writes. */
+  readonly writesIn?: string;
+}
+
+export function Frame({ panels: own, first, writesIn }: Props) {
+  const text = useText();
+  const narrow = useMedia(NARROW);
+  const [help, setHelp] = useState(false);
+  const [keys, setKeys] = useState(true);
+  const [tall, setTall] = useState(false);
+  const panels = usePanels(own);
+  const [choice, choose] = useChoice();
+  const started = useStarted();
+  const troubled = useView(mayBeTroubled);
+  const lawless = useView((view) => settings(view).broken.length > 0);
+  const openHelp = useCallback(() => setHelp(true), []);
+  const show = useCallback((id: string) => choose(id, "page"), [choose]);
+  const toWriting = useCallback(() => choose(writesIn, "page"), [choose, writesIn]);
+
+  return (
+    <div className={css["page"]} data-tall={narrow && tall ? "" : undefined}>
+      <Header onHelp={openHelp} />
+      <main className={css["main"]}>
+        <div className={css["scene"]}>
+          <Stage onWrite={writesIn === undefined ? undefined : toWriting} />
+          <Notices />
+        </div>
+        <Suspense fallback={null}>
+          {lawless ? <RulesOff /> : null}
+          {troubled ? <Troubles onTab={show} /> : null}
+        </Suspense>
+        <PageKeys on={keys} onHelp={openHelp} />
+        <div className={css["hands"]}>
+          <Suspense fallback={null}>{started ? <StageTools /> : null}</Suspense>
+          <Suspense fallback={null}>{started ? <Futures /> : null}</Suspense>
+          <HintLine />
+          <Suspense fallback={null}>{started ? <WhyOffer /> : null}</Suspense>
+        </div>
+        <Why />
+      </main>
+      <aside className={css["side"]} aria-label={text("tab.list")}>
+        {narrow ? (
+          <span className={css["taller"]}>
+            <Button
+              look="quiet"
+              square
+              aria-pressed={tall}
+              aria-label={text("tab.taller")}
+              onClick={() => setTall(!tall)}
+            >
+              <Icon name="taller" />
+            </Button>
+          </span>
+        ) : null}
+        <ShowPanel value={show}>
+          <Side {...{ panels, first, choice, choose }} />
+        </ShowPanel>
+        <Suspense fallback={null}>{started ? <Announcer /> : null}</Suspense>
+      </aside>
+      <footer className={css["foot"]}>
+        <Transport />
+        <Suspense fallback={null}>{started ? <Timeline /> : null}</Suspense>
+      </footer>
+      {help ? (
+        <Suspense fallback={null}>
+          <HelpDialog keys={keys} onKeys={setKeys} onClose={() => setHelp(false)} />
+        </Suspense>
+      ) : null}
+    </div>
+  );
+}

@@ -1,0 +1,107 @@
+import { Suspense, useState } from "react";
+import { create } from "zustand";
+import { lazyWorded } from "../../i18n/lazy-worded.ts";
+import { setLang, useLanguage } from "../../i18n/use-text.ts";
+import { SiteLink } from "../../views/panels/site-link.tsx";
+import { Brand } from "../../shared/ui/brand.tsx";
+import { Subjects } from "./subjects.tsx";
+import { useWorld } from "../../playback/store/use.ts";
+import { writtenStory } from "../../playback/store/written-story.ts";
+import { Button } from "../../shared/ui/button.tsx";
+import { Icon } from "../../shared/ui/icon.tsx";
+import { setTheme, THEMES, useTheme } from "../../shared/ui/theme.ts";
+import { useMedia } from "../../shared/ui/use-media.ts";
+import css from "./pages.module.css";
+
+const ShareDialog = lazyWorded(() => import("../../features/share/share-dialog.tsx"));
+
+type Dialog = "share" | "embed" | null;
+/** Not in the head's state: another subject's page brings a new head, and what the reader has opened stays. */
+const useOpen = create<{ dialog: Dialog }>(() => ({ dialog: null }));
+const setDialog = (dialog: Dialog): void => useOpen.setState({ dialog });
+
+interface Props {
+  readonly onHelp: () => void;
+}
+
+export function Header({ onHelp }: Props) {
+  const { text, find, lang } = useLanguage();
+  const story = useWorld(writtenStory);
+  const title = useWorld(({ told }) => told?.title?.[lang === "en" ? 0 : 1]);
+  const theme = useTheme();
+  const roomy = useMedia("(min-width: 64rem)");
+  const { dialog } = useOpen();
+  const [present, setPresent] = useState(() => document.documentElement.dataset["present"] !== undefined);
+  const next = THEMES[(THEMES.indexOf(theme) + 1) % THEMES.length] ?? "auto";
+  const togglePresent = (): void => {
+    if (present) delete document.documentElement.dataset["present"];
+    else document.documentElement.dataset["present"] = "";
+    setPresent(!present);
+  };
+  return (
+    <header className={css["head"]}>
+      <span className={css["skip"]}>
+        <Button look="solid" onClick={() => document.querySelector<SVGElement>("[data-member]")?.focus()}>
+          {text("app.skip")}
+        </Button>
+      </span>
+      <h1>
+        <SiteLink to="./" className={css["brand"]}>
+          <Brand />
+          {text("app.name")}
+        </SiteLink>
+      </h1>
+      <Subjects />
+      <p className={css["crumb"]}>
+        <span>
+          {story === undefined ? text("app.run") : (find(`labstory.${story}`) ?? find(`story.${story}`) ?? title)}
+        </span>
+      </p>
+      <SiteLink to="stories/" className={css["stories"]}>
+        {text("app.stories")}
+      </SiteLink>
+      <div className={css["actions"]}>
+        <Button look="quiet" onClick={() => setDialog("share")}>
+          {text("share.button")}
+        </Button>
+        {roomy ? (
+          <Button look="quiet" onClick={() => setDialog("embed")}>
+            {text("embed.button")}
+          </Button>
+        ) : null}
+        {roomy ? (
+          <Button look="quiet" square aria-label={text("app.present")} aria-pressed={present} onClick={togglePresent}>
+            <Icon name="present" />
+          </Button>
+        ) : null}
+        <Button
+          look="quiet"
+          square
+          aria-label={text("app.theme.label", {
+            theme: text(`app.theme.${theme}`),
+            next: text(`app.theme.${next}`),
+          })}
+          onClick={() => setTheme(next)}
+        >
+          <Icon name={theme} />
+        </Button>
+        <Button look="quiet" square aria-label={text("app.keys.label")} aria-keyshortcuts="?" onClick={onHelp}>
+          ?
+        </Button>
+        <Button
+          look="quiet"
+          lang={lang === "en" ? "zh-CN" : "en"}
+          aria-label={text("app.language.label")}
+          onClick={() => void setLang(lang === "en" ? "zh-CN" : "en")}
+        >
+          {text("app.language")}
+        </Button>
+      </div>
+      {dialog === null ? null : (
+        <Suspense fallback={null}>
+          <ShareDialog what={dialog} onClose={() => setDialog(null)} />
+        </Suspense>
+      )}
+    </header>
+  );
+}

@@ -1,0 +1,41 @@
+/** A lock lab: who holds and who waits, the programs line by line, and the stories. */
+import { useMemo } from "react";
+import { consoleOf } from "../../../engine/index.ts";
+import { lazyWorded } from "../../i18n/lazy-worded.ts";
+import { useText } from "../../i18n/use-text.ts";
+import { specOf } from "../../playback/store/selectors.ts";
+import { useWorld } from "../../playback/store/use.ts";
+import { Frame } from "./frame.tsx";
+import type { Panel } from "./panel.ts";
+
+const LockPanel = lazyWorded(() => import("../../views/panels/lock/lock-panel.tsx"));
+const CodePanel = lazyWorded(() => import("../../views/panels/lab/code-panel.tsx"));
+const TerminalsPanel = lazyWorded(() => import("../../views/panels/lab/terminals-panel.tsx"));
+const SetupPanel = lazyWorded(() => import("../../views/panels/lab/setup-panel.tsx"));
+const ComparePanel = lazyWorded(() => import("../../views/panels/lab/compare-panel.tsx"));
+const StoriesPanel = lazyWorded(() => import("../../views/panels/lab/stories-panel.tsx"));
+
+export default function LabPage() {
+  const text = useText();
+  const { lab } = useWorld(specOf).config;
+  const tool = lab && consoleOf(lab);
+  const panels = useMemo(
+    (): readonly Panel[] => [
+      { id: "lock", tab: "state", content: <LockPanel /> },
+      ...(tool
+        ? [{ id: "terminals", tab: "code", title: tool.name, content: <TerminalsPanel tool={tool} /> } as const]
+        : []),
+      { id: "code", tab: "code", content: <CodePanel /> },
+      { id: "stories", tab: "story", title: text("tab.stories"), content: <StoriesPanel /> },
+      {
+        id: "compare",
+        tab: "story",
+        title: text("tab.compare"),
+        content: <ComparePanel />,
+      },
+      { id: "setup", tab: "setup", title: text("tab.setup"), open: true, content: <SetupPanel /> },
+    ],
+    [text, tool],
+  );
+  return <Frame panels={panels} first="lock" />;
+}

@@ -1,0 +1,18 @@
+/** Raft with a register on it. */
+import { lazyWorded } from "../../i18n/lazy-worded.ts";
+import { Frame } from "./frame.tsx";
+import type { Panel } from "./panel.ts";
+
+const WritePanel = lazyWorded(() => import("../../views/panels/write-panel.tsx"));
+
+const PANELS: readonly Panel[] = [{ id: "write", tab: "state", content: <WritePanel /> }];
+
+export function RaftPage() {
+  return (
+    <Frame
+      panels={PANELS}
+      first={"present" in document.documentElement.dataset ? "write" : "scenes"}
+      writesIn="write"
+    />
+  );
+}

@@ -1,0 +1,48 @@
+/** The panels that every cluster has. In each tab they follow the subject's own. */
+import { lazyWorded } from "../../i18n/lazy-worded.ts";
+import { useText } from "../../i18n/use-text.ts";
+import { RulesLight } from "../../views/panels/rules-light.tsx";
+import { runsRaft } from "../../playback/store/leader.ts";
+import { subjectOf } from "../../playback/store/subject.ts";
+import { useView, useWorld } from "../../playback/store/use.ts";
+import { FlightCount } from "./flight-count.tsx";
+import type { Panel } from "./panel.ts";
+
+const ClusterPanel = lazyWorded(() => import("../../views/panels/cluster-panel.tsx"));
+const EventsPanel = lazyWorded(() => import("../../views/panels/events-panel.tsx"));
+const LogPanel = lazyWorded(() => import("../../views/panels/log-panel.tsx"));
+const MessageList = lazyWorded(() => import("../../views/cluster/message-list.tsx"));
+const NetworkPanel = lazyWorded(() => import("../../views/panels/network-panel.tsx"));
+const RaftCode = lazyWorded(() => import("../../views/panels/raft/raft-code.tsx"));
+const RuleCases = lazyWorded(() => import("../../views/panels/rule-cases.tsx"));
+const RulesPanel = lazyWorded(() => import("../../views/panels/rules-panel.tsx"));
+const ScenesPanel = lazyWorded(() => import("../../views/panels/scenes/scenes-panel.tsx"));
+
+/** Servers that run no Raft have none of these. */
+const OF_RAFT = new Set(["log", "rules", "raft"]);
+
+export function usePanels(own: readonly Panel[]): readonly Panel[] {
+  const text = useText();
+  const subject = useWorld(subjectOf);
+  const raft = useView(runsRaft);
+  const broken = useView(({ violation }) => violation !== null);
+  const open = subject === "raft";
+  const messages = (
+    <>
+      {text("tab.messages")} <FlightCount />
+    </>
+  );
+  const panels: readonly Panel[] = [
+    { id: "scenes", tab: "story", content: <ScenesPanel /> },
+    ...own,
+    { id: "cases", tab: "story", title: text("tab.cases"), content: <RuleCases /> },
+    { id: "events", tab: "story", title: text("tab.events"), content: <EventsPanel /> },
+    { id: "log", tab: "state", title: text("tab.log"), open, content: <LogPanel /> },
+    { id: "rules", tab: "state", title: <RulesLight />, open: broken, content: <RulesPanel /> },
+    { id: "messages", tab: "state", title: messages, content: <MessageList /> },
+    { id: "raft", tab: "code", title: open ? undefined : text("tab.raft"), content: <RaftCode /> },
+    { id: "network", tab: "setup", title: text("tab.network"), content: <NetworkPanel /> },
+    { id: "cluster", tab: "setup", title: text("tab.cluster"), open: subject !== "labs", content: <ClusterPanel /> },
+  ];
+  return panels.filter(({ id }) => raft || !OF_RAFT.has(id));
+}

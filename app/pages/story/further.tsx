@@ -1,0 +1,25 @@
+import { siteAddress } from "../../shared/url/site.ts";
+import css from "./page.module.css";
+import { useNarrator, useTelling } from "../../playback/replay/use.ts";
+import { useWords } from "../../views/story/strings.ts";
+
+/** With a chapter's last scene: the cases that go deeper. */
+export function Further() {
+  const words = useWords();
+  const { cases, part } = useNarrator().story.script;
+  const isDue = useTelling(
+    ({ chapter, scene, opening }) => opening === null && !chapter.waits && scene === chapter.scenes.length - 1,
+  );
+  if (cases === undefined || !isDue) return null;
+  return (
+    <p className={css["further"]}>
+      {words.more}
+      {Object.entries(cases).map(([id, title]) => (
+        <a key={id} href={siteAddress(`?story=${id}`)}>
+          {words.of(title)}
+        </a>
+      ))}
+      {part === "lock" || part === "today" ? <a href={siteAddress("compare/")}>{words.lab.which}</a> : null}
+    </p>
+  );
+}

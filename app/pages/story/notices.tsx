@@ -1,0 +1,50 @@
+import { isAnsweredWrongly } from "../../playback/replay/replay-player.ts";
+import css from "./page.module.css";
+import { TurnControls } from "./turn-controls.tsx";
+import { useNarrator, useTelling } from "../../playback/replay/use.ts";
+import { askedLang, instantWords, useWords } from "../../views/story/strings.ts";
+
+/** What is not as the story has it: each in a sentence, with the way on. */
+export function Notices() {
+  const words = useWords();
+  const narrator = useNarrator();
+  const missed = useTelling(({ chapter }) => (chapter.waits ? undefined : chapter.missed[0]));
+  const isWrong = useTelling(isAnsweredWrongly);
+  const leftOut = useTelling(({ film, at }) => film.leftOut.findLast((deed) => deed.at <= at));
+  const waits = useTelling(({ asked }) => asked !== null);
+  const failed = useTelling((telling) => telling.failed);
+  const lang = askedLang() ?? "auto";
+  const { title, scenes } = narrator.story.script;
+  const lacks = [title, ...scenes.flatMap((scene) => [scene.title, scene.words])].some(
+    (both) => both[words.lang === "en" ? 0 : 1] === "",
+  );
+  return (
+    <div className={css["notices"]} role="status">
+      {/^(?:en|zh|auto)(?:-|$)/i.test(lang) ? null : <p>{words.noLanguage(lang.slice(0, 20))}</p>}
+      {lacks ? <p>{words.onlyOther}</p> : null}
+      {leftOut === undefined ? null : <p>{words.leftOut(instantWords(words, leftOut.at, 2))}</p>}
+      {isWrong ? (
+        <p className={css["wrong"]}>
+          {words.notTheAnswer} <TurnControls />
+        </p>
+      ) : null}
+      {missed === undefined ? null : (
+        <p>
+          {words.offPath}{" "}
+          <button type="button" onClick={() => void narrator.open(missed)}>
+            {words.backTo(missed + 1)}
+          </button>
+        </p>
+      )}
+      {waits ? <p className={css["late"]}>{words.starting}</p> : null}
+      {failed ? (
+        <p>
+          {words.failed}{" "}
+          <button type="button" onClick={() => location.reload()}>
+            {words.reload}
+          </button>
+        </p>
+      ) : null}
+    </div>
+  );
+}

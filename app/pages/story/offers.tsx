@@ -1,0 +1,48 @@
+import { COURSE } from "virtual:course";
+import { siteAddress } from "../../shared/url/site.ts";
+import { isOver } from "../../playback/replay/replay-player.ts";
+import css from "./page.module.css";
+import { useNarrator, useTelling } from "../../playback/replay/use.ts";
+import { useWords } from "../../views/story/strings.ts";
+
+/** The ways on: the chapters that follow, or else the next story. The first is filled when this one is over. */
+export function Offers() {
+  const words = useWords();
+  const narrator = useNarrator();
+  const { id, script } = narrator.story;
+  const first = useTelling(({ chapter }) => chapter.first);
+  const due = useTelling((telling) => isOver(telling) && !telling.chapter.waits);
+  const later = script.scenes.flatMap(({ offer }, index) =>
+    offer !== undefined && index > first ? [{ ...offer, index }] : [],
+  );
+  const next = COURSE[COURSE.findIndex((story) => story.id === id) + 1];
+  return (
+    <div className={css["offers"]} data-due={due ? "" : undefined}>
+      {/* Keyed by place, so that the focus stays on the way on. */}
+      {later.map(({ label, term, index }, place) => (
+        <button key={place} type="button" className={css["offer"]} onClick={() => void narrator.open(index)}>
+          {words.of(label)} <small>{words.of(term)}</small>
+        </button>
+      ))}
+      {later.length > 0 ? null : (
+        <a className={css["offer"]} href={siteAddress(next === undefined ? "stories/" : `?story=${next.id}`)}>
+          {next === undefined ? words.stories : words.of(next.title)}{" "}
+          {next === undefined ? null : <small>{words.nextStory}</small>}
+        </a>
+      )}
+      {first === 0 ? null : (
+        <button type="button" className={css["offer"]} onClick={() => void narrator.open(0)}>
+          {words.fromStart}
+        </button>
+      )}
+      <button
+        type="button"
+        className={css["step"]}
+        aria-label={words.nextScene}
+        onClick={() => void narrator.show(narrator.state.scene + 1)}
+      >
+        ›
+      </button>
+    </div>
+  );
+}

@@ -1,0 +1,91 @@
+/** The scenes of the chapter, with the present one bright. */
+import { useEffect, useRef } from "react";
+import { deedWords, isAsMeant, type JudgedTurn } from "../../../engine/replay.ts";
+import { Disc } from "../../views/story/disc.tsx";
+import { isAsking, isOver } from "../../playback/replay/replay-player.ts";
+import css from "./page.module.css";
+import { TurnControls } from "./turn-controls.tsx";
+import { useNarrator, useTelling } from "../../playback/replay/use.ts";
+import { useWords } from "../../views/story/strings.ts";
+
+export function Prose() {
+  const words = useWords();
+  const narrator = useNarrator();
+  const { first, scenes } = useTelling(({ chapter }) => chapter);
+  const now = useTelling(({ scene }) => scene);
+  const begun = useTelling(({ opening }) => opening === null);
+  const asks = useTelling(isAsking);
+  const list = useRef<HTMLOListElement>(null);
+  useEffect(() => {
+    // Only the list moves: on a phone the page stays where the reader has put it.
+    const box = list.current;
+    if (box === null) return undefined;
+    // Also when what stands below takes some of its room.
+    const observer = new ResizeObserver(() => {
+      const item = box.children[now];
+      if (item instanceof HTMLElement)
+        box.scrollTo({ top: item.offsetTop + item.offsetHeight - box.clientHeight * 0.92 });
+    });
+    observer.observe(box);
+    return () => observer.disconnect();
+  }, [now]);
+  const told = scenes[now];
+  return (
+    <>
+      <ol ref={list} className={css["scenes"]} aria-label={words.scenes}>
+        {scenes.map((scene, i) => (
+          <li key={`${scene.index} ${scene.from}`} aria-current={i === now ? "step" : undefined}>
+            <button
+              type="button"
+              className={css["title"]}
+              tabIndex={i === now ? 0 : -1}
+              onClick={() => void narrator.show(i)}
+            >
+              <Disc n={first + i + 1} present={i === now} />
+              <span>
+                {words.of(scene.title)} {scene.turn?.doneBy === null ? <mark>{words.yourTurn}</mark> : null}
+              </span>
+            </button>
+            {i === now || (i < now && begun) ? <p>{words.of(scene.words)}</p> : null}
+            {i === now && asks && scene.turn !== undefined ? <Help turn={scene.turn} /> : null}
+            {i < now && scene.turn !== undefined ? <Done turn={scene.turn} /> : null}
+          </li>
+        ))}
+      </ol>
+      <p className="heard" aria-live="polite" aria-atomic>
+        {begun && told !== undefined
+          ? `${words.scene(first + now + 1, words.of(told.title))} ${words.of(told.words)}`
+          : ""}
+      </p>
+    </>
+  );
+}
+
+interface TurnProps {
+  readonly turn: JudgedTurn;
+}
+
+/** A turn is done once the playhead has reached its outcome. */
+function Done({ turn }: TurnProps) {
+  const words = useWords();
+  const { doneAt, doneBy } = turn;
+  const isReached = useTelling(({ at }) => doneAt !== null && at >= doneAt);
+  if (!isReached || doneBy === null) return null;
+  return (
+    <p className={css["done"]}>
+      ✓ {isAsMeant(turn, doneBy.command) ? words.done : `${words.ownWay} ${words.of(deedWords(doneBy))}`}
+    </p>
+  );
+}
+
+/** The hint comes when it is asked for, or when the run has waited to its end. */
+function Help({ turn }: TurnProps) {
+  const words = useWords();
+  const isDue = useTelling((telling) => telling.isHinted || isOver(telling));
+  return (
+    <p className={css["help"]}>
+      <TurnControls className={css["button"]} />
+      <span aria-live="polite">{isDue ? words.of(turn.hint) : null}</span>
+    </p>
+  );
+}

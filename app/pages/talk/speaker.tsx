@@ -1,0 +1,117 @@
+/** The speaker's window: clock, notes, what the hall sees, and what the next key will do. */
+import { useEffect, useState } from "react";
+import { createPortal } from "react-dom";
+import { useStore } from "zustand";
+import { Disc } from "../../views/story/disc.tsx";
+import { useWords } from "../../views/story/strings.ts";
+import { type Guide, sceneIndex } from "../../playback/replay/presentation.ts";
+import { KeyList } from "./key-list.tsx";
+import { type Preview, previewOf } from "./preview.ts";
+import { Slide } from "./slide.tsx";
+import css from "./speaker.module.css";
+import type { Talk } from "./talk.ts";
+import { useTalkWords } from "./words.ts";
+
+interface Props {
+  readonly talk: Talk;
+  readonly into: HTMLElement;
+  readonly minutes: number;
+}
+
+export function SpeakerWindow({ talk, into, minutes }: Props) {
+  const [words, said] = [useWords(), useTalkWords()];
+  const { guide, black } = useStore(talk.store);
+  const scene = useStore(guide.store, ({ chapter, scene }) => chapter.scenes[scene]);
+  const index = useStore(guide.store, sceneIndex);
+  const next = useNext(talk, guide);
+  useEffect(() => void Object.assign(into.ownerDocument, { title: said.notes }), [into, said]);
+  if (scene === undefined) return null;
+  return createPortal(
+    <div className={css["speaker"]}>
+      <Clocks minutes={minutes} />
+      <main className={css["notes"]}>
+        <h1>
+          <Disc n={index + 1} present /> {words.of(scene.title)}
+        </h1>
+        <p>{words.of(scene.note ?? scene.words)}</p>
+      </main>
+      <aside>
+        <h2>{black ? said.isBlack : said.hall}</h2>
+        <div className={css["hall"]} inert aria-hidden>
+          <div>{black ? null : <Slide key={guide.story.id} guide={guide} />}</div>
+        </div>
+        <h2>
+          {said.next} <span>{next && said.count(next.n, next.of)}</span>
+        </h2>
+        {next?.scene && <h3>{words.of(next.scene.title)}</h3>}
+        <p>{next === null ? said.last : next?.scene && words.of(next.scene.caption ?? next.scene.words)}</p>
+      </aside>
+      <footer>
+        {next ? <Strip next={next} /> : null}
+        <KeyList />
+      </footer>
+    </div>,
+    into,
+  );
+}
+
+/** Null at the end; undefined until it is known. */
+function useNext({ guides }: Talk, guide: Guide): Preview | undefined {
+  const words = useWords();
+  const place = useStore(guide.way, ({ stop }) => stop + 1);
+  const [next, setNext] = useState<Preview>();
+  useEffect(() => {
+    let current = true;
+    const other = place in guide.stops ? undefined : guides[guides.indexOf(guide) + 1];
+    void previewOf(other ?? guide, other === undefined ? place : 0, words)
+      .catch(() => undefined)
+      .then((preview) => current && setNext(preview));
+    return () => {
+      current = false;
+    };
+  }, [guides, guide, place, words]);
+  return next;
+}
+
+function Strip({ next: { cues, lasts } }: { readonly next: NonNullable<Preview> }) {
+  const [words, said] = [useWords(), useTalkWords()];
+  const all = [...cues, { after: lasts, lines: [{ says: said.waits, harms: false }] }];
+  return (
+    <ol className={css["strip"]}>
+      <li style={{ flexGrow: all[0]?.after }}>
+        <kbd>→</kbd>
+      </li>
+      {all.map(({ after, lines }, i) => (
+        <li key={after} style={{ flexGrow: (all[i + 1]?.after ?? after) - after }}>
+          <small>{words.seconds(after.toFixed(0))}</small>
+          {lines.slice(0, 2).map(({ says, harms }, line) => (
+            <b key={line} data-harms={harms ? "" : undefined}>
+              {says}
+            </b>
+          ))}
+        </li>
+      ))}
+    </ol>
+  );
+}
+
+function Clocks({ minutes }: Pick<Props, "minutes">) {
+  const said = useTalkWords();
+  const [now, setNow] = useState(Date.now);
+  const [began, setBegan] = useState(now);
+  useEffect(() => {
+    const timer = setInterval(() => setNow(Date.now()), 1_000);
+    return () => clearInterval(timer);
+  }, []);
+  const seconds = Math.round((now - began) / 1_000);
+  return (
+    <header>
+      <button type="button" title={said.reset} onClick={() => setBegan(now)}>
+        {Math.floor(seconds / 60)}:{String(seconds % 60).padStart(2, "0")}
+      </button>
+      {minutes > 0 ? said.of(minutes) : null}
+      <time>{new Date(now).toTimeString().slice(0, 5)}</time>
+      {minutes > 0 ? <progress value={seconds} max={minutes * 60} aria-label={said.of(minutes)} /> : null}
+    </header>
+  );
+}

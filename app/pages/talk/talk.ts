@@ -1,0 +1,93 @@
+/** Which story of a talk is on the screen, and what each key does. */
+import { createStore, type StoreApi } from "zustand/vanilla";
+import { present } from "../../../engine/index.ts";
+import type { Guide } from "../../playback/replay/presentation.ts";
+import { crashLeader, isBrowsers, stepTo, wayOf } from "./keys.ts";
+
+interface Screens {
+  readonly guide: Guide;
+  readonly black: boolean;
+  /** The body of the speaker's window. */
+  readonly notes: HTMLElement | "blocked" | null;
+}
+
+export class Talk {
+  readonly store: StoreApi<Screens>;
+  readonly guides: readonly Guide[];
+  #window: Window | null = null;
+
+  constructor(guides: readonly Guide[]) {
+    this.guides = guides;
+    this.store = createStore<Screens>(() => ({ guide: present(guides[0], "a story"), black: false, notes: null }));
+  }
+
+  stopsBefore(guide: Guide): number {
+    return this.guides.slice(0, this.guides.indexOf(guide)).reduce((sum, { stops }) => sum + stops.length, 0);
+  }
+
+  /** @param stop counted through all stories, from 1 */
+  async begin(stop: number): Promise<void> {
+    const guide = this.guides.findLast((one) => this.stopsBefore(one) < stop) ?? this.store.getState().guide;
+    await this.#enter(guide, Math.floor(stop) - 1 - this.stopsBefore(guide), false);
+  }
+
+  press(event: KeyboardEvent): void {
+    if (isBrowsers(event)) return;
+    const { guide, black } = this.store.getState();
+    const [key, way] = [event.key.toLowerCase(), wayOf(event)];
+    const numbered = guide.stops.findIndex(({ index }) => String(index + 1) === key);
+    if (key === "b" || key === "." || (black && way !== undefined)) this.#blacken(!black);
+    else if (way !== undefined && event.shiftKey) stepTo(guide, way === "back");
+    else if (way !== undefined) void this.#turn(way);
+    else if (key === "l") crashLeader(guide);
+    else if (key === "n") void this.#openNotes();
+    else if (key === "f") document.documentElement.requestFullscreen().catch(() => null);
+    else if (key === "escape") void guide.go(guide.way.getState().stop);
+    else if (key === "home" || key === "end") void this.begin(key === "home" ? 1 : Number.POSITIVE_INFINITY);
+    else if (numbered >= 0) void guide.go(numbered);
+    else return;
+    event.preventDefault();
+  }
+
+  /** Nothing is missed in the dark. */
+  #blacken(black: boolean): void {
+    for (const guide of this.guides) guide.pace = black ? 0 : 1;
+    this.store.setState({ black });
+  }
+
+  async #turn(way: "next" | "back"): Promise<void> {
+    const { guide } = this.store.getState();
+    const other = this.guides[this.guides.indexOf(guide) + (way === "next" ? 1 : -1)];
+    if (!(await guide[way]()) && other !== undefined)
+      await this.#enter(other, way === "next" ? 0 : other.stops.length - 1, way === "next");
+  }
+
+  async #enter(guide: Guide, stop: number, plays: boolean): Promise<void> {
+    this.store.getState().guide.pause();
+    this.store.setState({ guide });
+    await guide.go(stop, plays);
+  }
+
+  /** An empty window that this page draws into: it needs no address, so it opens from a disk too. */
+  async #openNotes(): Promise<void> {
+    if (this.#window?.closed === false) return this.#window.focus();
+    const opened = window.open("", "", "popup,width=1280,height=800");
+    this.#window = opened;
+    if (opened === null) return this.store.setState({ notes: "blocked" });
+    const { documentElement: html, head, body } = opened.document;
+    html.lang = document.documentElement.lang;
+    Object.assign(html.dataset, { theme: "dark", view: "speaker" });
+    opened.addEventListener("keydown", (event) => this.press(event));
+    opened.addEventListener("pagehide", () => this.store.setState({ notes: null }));
+    addEventListener("pagehide", () => opened.close());
+    await Promise.all([...document.querySelectorAll("style, link[rel=stylesheet]")].map((sheet) => copy(sheet, head)));
+    this.store.setState({ notes: body });
+  }
+}
+
+function copy(sheet: Element, into: Element): Promise<unknown> {
+  return new Promise((settle) => {
+    const address = sheet instanceof HTMLLinkElement ? { href: sheet.href } : {};
+    into.append(Object.assign(sheet.cloneNode(true), address, { onload: settle, onerror: settle }));
+  });
+}

@@ -1,0 +1,65 @@
+import { useWords, type Words } from "../../views/story/strings.ts";
+
+const EN = {
+  count: (n: number, of: number) => `${n} of ${of}`,
+  off: "Off the script. PageDown returns.",
+  blocked: "Allow pop-ups here, then press n again.",
+  notes: "Speaker’s notes",
+  hall: "In the hall",
+  isBlack: "The screen is black.",
+  next: "Next",
+  last: "This is the story’s last scene.",
+  waits: "It waits.",
+  goesOn: (who: string) => `${who} runs again`,
+  lost: "an update is lost",
+  of: (minutes: number) => `of ${minutes} minutes`,
+  reset: "Start the clock again",
+  keys: [
+    ["→", "next"],
+    ["←", "back, exactly"],
+    ["L", "crashes the leader"],
+    ["b", "black"],
+    ["n", "notes"],
+    ["f", "full screen"],
+    ["Home", "from the start"],
+  ],
+  choose: "Which stories will you tell?",
+  chooseHow: "Tick them in the order of your talk. This one file has them all, and needs no network.",
+  begin: "Begin",
+  unknown: (ids: string) => `There is no story with scenes called “${ids}”. These are all there are.`,
+};
+
+const ZH: typeof EN = {
+  count: (n, of) => `${n} / ${of}`,
+  off: "已偏离脚本，按 PageDown 返回。",
+  blocked: "请允许弹出窗口，再按一次 n。",
+  notes: "演讲者备注",
+  hall: "观众看到的画面",
+  isBlack: "已黑屏。",
+  next: "下一步",
+  last: "这是本场景的最后一步。",
+  waits: "停下等待。",
+  goesOn: (who) => `${who} 恢复运行`,
+  lost: "一次更新丢了",
+  of: (minutes) => `共 ${minutes} 分钟`,
+  reset: "重新计时",
+  keys: [
+    ["→", "下一步"],
+    ["←", "原样退回"],
+    ["L", "让领导者宕机"],
+    ["b", "黑屏"],
+    ["n", "备注"],
+    ["f", "全屏"],
+    ["Home", "从头开始"],
+  ],
+  choose: "要讲哪些场景？",
+  chooseHow: "按演讲顺序勾选。全部场景都在这一个文件里，无需联网。",
+  begin: "开始",
+  unknown: (ids) => `没有名为“${ids}”的场景。可选的都在下面。`,
+};
+
+export const talkWords = ({ lang }: Words): typeof EN => (lang === "en" ? EN : ZH);
+export const useTalkWords = (): typeof EN => talkWords(useWords());
+
+/** A title's line breaks are for the story view's narrow column. */
+export const oneLine = (title: string): string => title.replaceAll(/(?<=[\u3000-\uffef])\n/g, "").replaceAll("\n", " ");

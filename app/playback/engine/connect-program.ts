@@ -1,0 +1,63 @@
+/**
+ * Starts the engine: a coordinator worker behind Comlink, or, where workers are not allowed, the same coordinator in
+ * the page's own thread.
+ *
+ * Comlink speaks to our own worker and to nobody else, since it lets the other side call anything.
+ */
+import { wrap } from "comlink";
+import type { Coordinator } from "../../../engine/index.ts";
+import { startCoordinatorWorker } from "../../../engine/worker/start.ts";
+import { type Engine, EngineFailure, messageOf, type ProgramName, watched } from "./engine.ts";
+
+export async function connectProgram(name: ProgramName, program: string, fallback = loadInPage): Promise<Engine> {
+  try {
+    return await connectWorker(name, program);
+  } catch (error) {
+    const coordinator = await fallback(name);
+    return { name, coordinator, inPageBecause: messageOf(error), lastError: () => null, dispose: () => undefined };
+  }
+}
+
+async function connectWorker(name: ProgramName, program: string): Promise<Engine> {
+  const worker = startCoordinatorWorker(program);
+  let lastError: string | null = null;
+  const refused = new Promise<never>((_resolve, reject) => {
+    worker.addEventListener("error", (event) => {
+      // A worker that is blocked by a policy reports an event without any message.
+      lastError = event.message === undefined || event.message === "" ? "the worker did not start" : event.message;
+      reject(new EngineFailure(lastError));
+    });
+  });
+  refused.catch(() => null); // after the start an error is only noted: the watch over the calls decides
+  const coordinator = wrap<Required<Coordinator>>(worker);
+  try {
+    await Promise.race([refused, watched(firstAnswer(coordinator), () => lastError)]);
+  } catch (error) {
+    worker.terminate();
+    throw error;
+  }
+  return {
+    name,
+    coordinator,
+    inPageBecause: null,
+    lastError: () => lastError,
+    dispose: () => worker.terminate(),
+  };
+}
+
+/** Any answer will do, a refusal too: it shows that the worker's code runs. */
+async function firstAnswer(coordinator: Pick<Coordinator, "close">): Promise<void> {
+  try {
+    await coordinator.close("nobody");
+  } catch {
+    return;
+  }
+}
+
+/** Loaded on demand, because nearly every page can start a worker. */
+async function loadInPage(name: ProgramName): Promise<Coordinator> {
+  const { inPageCoordinator } = await (name === "register"
+    ? import("../../../engine/worker/in-page.ts")
+    : import("../../../engine/worker/in-page-systems.ts"));
+  return inPageCoordinator();
+}

@@ -1,0 +1,354 @@
+/**
+ * Turns what the page asks of one world into calls on its `Line`, and puts what comes back into the store. `Frames` paces
+ * it; links and stories are fetched with the first of them.
+ */
+import {
+  type Command,
+  type Coordinator,
+  type SkippedFault,
+  type DiskView,
+  type Futures,
+  type Goal,
+  type Micros,
+  type Moment,
+  type Recorded,
+  type Recording,
+  type Refusal,
+  type RunSpec,
+  share,
+  type StepKind,
+  type WorldId,
+} from "../../../engine/index.ts";
+import { applyDelta, EMPTY_MIRROR, type Mirror } from "../store/mirror.ts";
+import type { LinkProblem, Problem } from "../../shared/problem.ts";
+import { isQuick, type Speed } from "../../shared/speed.ts";
+import { forgetWorld, patchWorld, readWorld } from "../store/worlds.ts";
+import { Bends } from "./auto-speed.ts";
+import type { FrameListener } from "./controls.ts";
+import { type Connect, PICTURE_MS, programFor } from "../engine/engine.ts";
+import { Frames, type Screen } from "./frames.ts";
+import type { Host, Opened, Setting } from "./host.ts";
+import { type Call, Line } from "./connection.ts";
+import type { Outcome } from "../../shared/link/link.ts";
+
+/** What the player needs of the browser; tests bring their own. */
+export interface Surroundings extends Screen {
+  readonly connect: Connect;
+  /** The page's address without its fragment. */
+  readonly address: () => string;
+}
+
+/** Wall time that one advance may take before it gives back. */
+const BUDGET_MS = 12;
+/** A fast run is stopped a little behind the event that broke a rule; further than this, it goes back to it. */
+const OVERSHOT_MAX: Micros = 20_000;
+/** Far more deeds than the page tells scenes of. */
+const ACTED_KEPT = 1_000;
+
+export class WorldPlayer implements Host {
+  readonly world: WorldId;
+  readonly #around: Surroundings;
+  readonly line: Line;
+  readonly #frames: Frames;
+  readonly #bends: Bends;
+  #runsAsked = 0;
+  #opened = 0;
+  #refusals = 0;
+  #leftOut: readonly SkippedFault[] = [];
+  #tab: string | undefined;
+  #seekTo: Micros | null = null;
+
+  constructor(world: WorldId, around: Surroundings) {
+    this.world = world;
+    this.#around = around;
+    this.line = new Line(this, around.connect);
+    this.#bends = new Bends(world, this.line);
+    this.#frames = new Frames(around, {
+      bends: this.#bends,
+      world,
+      isIdle: () => this.line.pending === 0,
+      advance: (to) => this.#move((coordinator, key) => coordinator.advance(key, to, BUDGET_MS)),
+    });
+    patchWorld(world, { status: "opening" });
+  }
+
+  get runsAsked(): number {
+    return this.#runsAsked;
+  }
+
+  async restart(spec: RunSpec, commands: readonly Recorded[] = []): Promise<boolean> {
+    this.#runsAsked += 1;
+    return await this.start(spec, commands);
+  }
+
+  async start(spec: RunSpec, commands: readonly Recorded[], setting: Setting = {}): Promise<boolean> {
+    const opened = await this.open(spec, commands, null, setting);
+    if (opened instanceof Error) return this.line.notStarted(opened);
+    this.line.retire(opened.before);
+    return true;
+  }
+
+  async tell(id: string, future?: string): Promise<boolean> {
+    this.#runsAsked += 1;
+    const asked = { ticket: this.#runsAsked, speed: readWorld(this.world).speed };
+    return await import("./open-story.ts").then(
+      ({ tell }) => tell(this, asked, id, future),
+      (error: unknown) => this.line.notStarted(error),
+    );
+  }
+
+  async placeInline(): Promise<void> {
+    await this.#move((coordinator, key) => coordinator.place(key, "inline"));
+  }
+
+  play(): void {
+    if (readWorld(this.world).playing) return;
+    patchWorld(this.world, { playing: true });
+    this.#frames.play();
+  }
+
+  pause(): void {
+    if (readWorld(this.world).playing) patchWorld(this.world, { playing: false });
+  }
+
+  toggle(): void {
+    const { playing, goal, view } = readWorld(this.world);
+    if (goal !== null) void this.seek(view.at);
+    else if (playing) this.pause();
+    else this.play();
+  }
+
+  setSpeed(speed: Speed): void {
+    const before = readWorld(this.world).speed;
+    patchWorld(this.world, { speed });
+    this.#bends.forget();
+    if (this.line.key !== null && isQuick(before) !== isQuick(speed)) void this.#placeForSpeed();
+  }
+
+  async step(kind: StepKind): Promise<void> {
+    this.pause();
+    await this.jump(async (coordinator, key) => {
+      const { found, moment } = await coordinator.step(key, kind);
+      if (!found) this.report({ kind: "nothing-to-step-to", step: kind });
+      return moment;
+    });
+  }
+
+  async setBreakpoints(labels: readonly string[]): Promise<void> {
+    await this.line.call((coordinator, key) => coordinator.setBreakpoints(key, labels));
+  }
+
+  async stepBack(kind: StepKind): Promise<void> {
+    this.pause();
+    await this.jump((coordinator, key) => coordinator.stepBack(key, kind));
+  }
+
+  async seek(at: Micros): Promise<void> {
+    const waiting = this.#seekTo !== null;
+    this.#seekTo = Math.max(0, Math.floor(at));
+    if (waiting) return;
+    await this.jump((coordinator, key) => {
+      const to = this.#seekTo ?? at;
+      this.#seekTo = null;
+      return coordinator.seek(key, to);
+    });
+    this.#seekTo = null;
+  }
+
+  async dispatch(command: Command): Promise<Refusal | null> {
+    const answer = await this.line.call((coordinator, key) =>
+      coordinator.dispatch(key, command, readWorld(this.world).told?.plot),
+    );
+    if (answer === null) return null;
+    const { acted } = readWorld(this.world);
+    if (answer.refused === null)
+      patchWorld(this.world, { isEdited: true, acted: [...acted.slice(-ACTED_KEPT), answer.moment.delta.at] });
+    this.show(answer.moment);
+    if (answer.refused === null) this.#bends.forget();
+    if (answer.leftOut !== undefined) this.#sayLeftOut(answer.leftOut);
+    if (answer.refused !== null) {
+      this.#refusals += 1;
+      patchWorld(this.world, { refused: { serial: this.#refusals, command, why: answer.refused } });
+    } else if (readWorld(this.world).refused !== null) {
+      patchWorld(this.world, { refused: null });
+    }
+    return answer.refused;
+  }
+
+  /** In place of what was said of another future. What is still the same is not said again. */
+  #sayLeftOut(faults: readonly SkippedFault[]): void {
+    if (share(this.#leftOut, faults) === this.#leftOut) return;
+    this.#leftOut = faults;
+    patchWorld(this.world, { problems: readWorld(this.world).problems.filter(({ kind }) => kind !== "left-out") });
+    if (faults.length > 0) this.report({ kind: "left-out", faults });
+  }
+
+  dismissRefusal(): void {
+    patchWorld(this.world, { refused: null });
+  }
+
+  dismissProblem(problem: Problem): void {
+    patchWorld(this.world, { problems: readWorld(this.world).problems.filter((other) => other !== problem) });
+  }
+
+  report(problem: Problem): void {
+    const { problems } = readWorld(this.world);
+    if (problems.some((other) => share(other, problem) === other)) return;
+    patchWorld(this.world, { problems: [...problems, problem] });
+  }
+
+  async recording(): Promise<Recording | null> {
+    const { masked } = readWorld(this.world);
+    const run = await this.line.call((coordinator, key) => coordinator.recording(key));
+    const given = run !== null && masked ? await this.askStudio((studio) => studio.mask(run)) : run;
+    return given instanceof Error ? null : given;
+  }
+
+  async setFutures(futures: Futures): Promise<void> {
+    await this.#move((coordinator, key) => coordinator.setFutures(key, futures));
+  }
+
+  compare(branch: number | undefined): void {
+    this.pause();
+    patchWorld(this.world, { compared: branch });
+  }
+
+  async whatIf(change: Micros | string): Promise<void> {
+    this.pause();
+    await (await import("./what-if.ts")).whatIf(this, change);
+  }
+
+  async askStudio<Answer>(ask: (studio: Required<Coordinator>) => Promise<Answer>): Promise<Answer | Error> {
+    return await this.line.ask("systems", ({ coordinator }) => ask(coordinator as Required<Coordinator>));
+  }
+
+  async disks(): Promise<readonly DiskView[]> {
+    return (await this.line.call((coordinator, key) => coordinator.disks(key))) ?? [];
+  }
+
+  async switchBranch(branch: number): Promise<void> {
+    this.pause();
+    patchWorld(this.world, { isEdited: true });
+    await this.jump((coordinator, key) => coordinator.switchBranch(key, branch));
+    this.#sayLeftOut([]);
+  }
+
+  tabOpened(tab: string): void {
+    this.#tab = tab;
+  }
+
+  async share(): Promise<Outcome<string>> {
+    const recording = await this.recording();
+    return await (await import("./make-link.ts")).makeLink(this, this.#around.address(), recording, this.#tab);
+  }
+
+  async loadLink(link: string | Blob, plays = false): Promise<LinkProblem | null> {
+    this.#runsAsked += 1;
+    const ticket = this.#runsAsked;
+    return await (await import("./open-link.ts")).openLink(this, ticket, link, plays);
+  }
+
+  onFrame(listener: FrameListener): () => void {
+    return this.#frames.add(listener);
+  }
+
+  invalidate(): void {
+    this.#frames.invalidate();
+  }
+
+  async close(): Promise<void> {
+    this.#runsAsked += 1;
+    this.#frames.close();
+    await this.line.call((coordinator, key) => {
+      // At once: the engine is shared, and a call for a run that is gone would end it for all.
+      this.line.key = null;
+      return coordinator.close(key);
+    });
+    forgetWorld(this.world);
+  }
+
+  async open(
+    spec: RunSpec,
+    commands: readonly Recorded[],
+    goal: Goal | null = null,
+    setting: Setting = {},
+  ): Promise<Opened | Error> {
+    this.#opened += 1;
+    const key = `${this.world}.${this.#opened}`;
+    return await this.line.ask(programFor(spec), async (engine) => {
+      const moment = await engine.coordinator.open(key, spec, commands, goal, PICTURE_MS);
+      const { speed, playing, problems } = readWorld(this.world);
+      const before = this.line.swap({
+        engine,
+        key,
+        world: {
+          status: "open",
+          spec,
+          speed: setting.speed ?? speed,
+          story: setting.story,
+          told: setting.told,
+          isEdited: setting.isEdited,
+          compared: undefined,
+          playing: playing && goal === null,
+          acted: [],
+          view: EMPTY_MIRROR,
+          refused: null,
+          // What was said of the run before goes with it.
+          problems: problems.filter(({ kind }) => kind !== "retold" && kind !== "diverged"),
+        },
+      });
+      this.#sayLeftOut([]);
+      this.show(moment);
+      this.#bends.forget();
+      this.#frames.setClock();
+      if (isQuick(readWorld(this.world).speed)) void this.#placeForSpeed();
+      return { moment, before };
+    });
+  }
+
+  async #placeForSpeed(): Promise<void> {
+    await this.#move((coordinator, key) => {
+      const placement = isQuick(readWorld(this.world).speed) ? "inline" : "workers";
+      return coordinator.place(key, placement);
+    });
+  }
+
+  async #move(call: Call<Moment>): Promise<void> {
+    const moment = await this.line.call(call);
+    if (moment !== null) this.show(moment);
+  }
+
+  async jump(call: Call<Moment>): Promise<void> {
+    await this.#move(call);
+    this.#bends.forget();
+    this.#frames.setClock();
+  }
+
+  show(moment: Moment): void {
+    const { delta, furthest: ahead, ...facts } = moment;
+    // It may come out only after a while: the first moments do not wait for the members' threads.
+    if (!facts.workers && readWorld(this.world).workers) this.#tellInline();
+    const { view, playing, furthest: known } = readWorld(this.world);
+    const after = applyDelta(view, delta);
+    const isAtHead = after.n >= facts.headN && after.at >= facts.headAt;
+    const furthest = ahead === undefined ? (isAtHead ? after : known) : applyDelta(known, ahead);
+    patchWorld(this.world, { ...facts, view: after, furthest });
+    if (facts.brokeAt !== null && playing) this.pause();
+    // While it plays, the loop comes by itself, as often as there is something to see.
+    this.#frames.invalidate(!playing);
+    if (playing && after.violation !== null && after.violation.event !== view.violation?.event) this.#stopAt(after);
+  }
+
+  /** Something must not have happened: it is looked at where it did. */
+  #stopAt({ at, violation }: Mirror): void {
+    this.pause();
+    this.invalidate();
+    // Going back would drop the unrecorded part, and the violation with it.
+    if (readWorld(this.world).recordEndsAt !== undefined) return;
+    if (violation !== null && at - violation.at > OVERSHOT_MAX) void this.seek(violation.at);
+  }
+
+  #tellInline(): void {
+    this.report({ kind: "no-workers", detail: this.line.engine?.inPageBecause ?? this.line.engine?.lastError() ?? "" });
+  }
+}

@@ -1,0 +1,241 @@
+/** The player with the real engine, and frames that come when the test says so. */
+import { assert, describe, expect, it } from "vitest";
+import { type Command, type ProcessId, SECOND } from "../../../engine/index.ts";
+import { COMPARISONS, LAB_STORIES } from "../../../engine/lab-stories.ts";
+import { isLock } from "../../../engine/labs/catalog.ts";
+import { inPageCoordinator } from "../../../engine/worker/in-page-systems.ts";
+import { languageOf, loadLang } from "../../i18n/language.ts";
+import { beliefsOf, levelsOf } from "../../views/panels/lock/beliefs.ts";
+import { marksOf } from "../../views/panels/timeline-marks.ts";
+import { rowsOf } from "../store/lock-facts.ts";
+import { originOf } from "../store/origin.ts";
+import { subjectOf } from "../store/subject.ts";
+import { readWorld } from "../store/worlds.ts";
+import { startWorld } from "./start.ts";
+import { WorldPlayer } from "./live-player.ts";
+
+const A = "c1" as ProcessId;
+const crash = (id: string): Command => ({ type: "crash", process: id as ProcessId });
+const FRAME_MS = 50;
+let worlds = 0;
+await loadLang("en");
+
+async function open(search: string, hash = "") {
+  const coordinator = inPageCoordinator();
+  let onFrame: ((nowMs: number) => void) | undefined;
+  let nowMs = 0;
+  worlds += 1;
+  const player = new WorldPlayer(`sandbox-${worlds}`, {
+    connect: async (name) => ({ coordinator, name, inPageBecause: null, lastError: () => null, dispose: () => {} }),
+    requestFrame: (callback) => {
+      onFrame = callback;
+      return () => {};
+    },
+    isHidden: () => false,
+    onVisibility: () => () => {},
+    address: () => "",
+  });
+  await startWorld(player, { search, hash });
+  const world = () => readWorld(player.world);
+  const instant = (second: number) => originOf(world()) + second * SECOND;
+  return {
+    player,
+    world,
+    instant,
+    problems: () => world().problems.filter(({ kind }) => kind !== "no-workers"),
+    runTo: (second: number) => player.jump((engine, key) => engine.advance(key, instant(second), Infinity)),
+    link: async () => {
+      const link = await player.share();
+      assert(link.ok);
+      return link.value;
+    },
+    /** Plays up to a second of the story: what time was slowed for, and how long each sentence stood. */
+    watch: async (second: number) => {
+      const stood = new Map<ReturnType<typeof world>["highlight"], number>();
+      while (world().view.at < instant(second)) {
+        player.play();
+        nowMs += FRAME_MS;
+        onFrame?.(nowMs);
+        await new Promise(setImmediate);
+        stood.set(world().highlight, (stood.get(world().highlight) ?? 0) + FRAME_MS / 1_000);
+      }
+      return [...stood].flatMap(([note, seconds]) => (note === null ? [] : [{ ...note, seconds }]));
+    },
+  };
+}
+
+it.each([
+  ["?sandbox", "raft", 0.1],
+  ["?sandbox=etcd&lang=zh", "etcd", 1],
+  ["?sandbox=locks&speed=deserved", "labs", "deserved"],
+  ["?sandbox=locks&story=crash-the-leader", "raft", 0.1],
+])("%s opens %s at speed %s", async (search, subject, speed) => {
+  const { world, problems } = await open(search);
+  expect([subjectOf(world()), world().speed, problems()]).toEqual([subject, speed, []]);
+});
+
+it("a speed chosen while a lock story loads is kept, one from before gives way to the story's", async () => {
+  const { player, world } = await open("?sandbox");
+  const telling = player.tell("pause-open-write");
+  player.setSpeed(0.01);
+  await telling;
+  expect(world().speed).toBe(0.01);
+  await player.tell("pause-open-write");
+  expect(world().speed).toBe(1);
+});
+
+describe("a story in which the reader acts", () => {
+  it("still wakes A: at once, after going back, and from a link", async () => {
+    const first = await open("?story=pause-open-write");
+    const goOn = async ({ player, runTo, world, instant }: typeof first, from: number, command: Command) => {
+      await runTo(from);
+      await player.seek(instant(from));
+      await player.dispatch(command);
+      await runTo(21);
+      return world().view.faults.map(({ what }) => what);
+    };
+    expect(await goOn(first, 10, crash("n2"))).toEqual(["paused", "crashed", "resumed"]);
+    expect(await goOn(first, 1, crash("n3"))).toEqual(["crashed", "paused", "resumed"]);
+    const linked = await open("", await first.link());
+    expect(await goOn(linked, 9, crash("c2"))).toEqual(["crashed", "paused", "crashed", "resumed"]);
+    expect(linked.problems()).toEqual([]);
+  });
+
+  it("says which fault has become impossible, and keeps the untouched story as one other future", async () => {
+    const { player, runTo, problems, world } = await open("?story=pause-open-write");
+    await runTo(5);
+    await player.dispatch(crash("n2"));
+    await player.dispatch(crash(A));
+    expect(problems()).toMatchObject([
+      { kind: "left-out", faults: [{ fault: { action: { commands: [{ type: "resume" }] } } }] },
+    ]);
+    expect(world().branches).toBe(1);
+    await player.switchBranch(0);
+    expect(problems()).toEqual([]);
+  });
+
+  it.each([
+    ["figure-8", "kept"],
+    ["figure-8", undefined],
+    ["pause-open-write", "fence"],
+  ])("a link of %s has the deeds of its future %s", async (id, future) => {
+    const { player, world, link } = await open("");
+    await player.tell(id, future);
+    expect((await open("", await link())).world().told?.plot.steps).toEqual(world().told?.plot.steps);
+  });
+});
+
+describe("time as it deserves", () => {
+  it("lets each sentence of an election be read at 200 words a minute, and changes nothing of the run", async () => {
+    const { watch, link } = await open("?speed=deserved");
+    const seen = await watch(1);
+    expect(seen.map(({ what }) => what)).toEqual(["election-started", "voted", "became-leader", "committed"]);
+    for (const { what, figures, process, seconds } of seen)
+      expect(seconds).toBeGreaterThan(
+        0.3 *
+          languageOf("en")
+            .sayText("note", what, { ...figures, process })
+            .split(" ").length,
+      );
+    const linked = await open("", await link());
+    expect([linked.world().speed, linked.problems()]).toEqual(["deserved", []]);
+  });
+
+  it("rushes through a lease, and slows for its expiry and the next holder", async () => {
+    const seen = await (await open("?story=pause-open-write&speed=deserved")).watch(17);
+    const [pause, expiry, next] = seen.slice(seen.findIndex(({ what }) => what === "paused"));
+    expect(pause?.seconds).toBeLessThan(10);
+    expect([expiry?.what, next?.figures["who"]]).toEqual(["lab-expired", "B"]);
+  });
+
+  it("looks ahead anew when the reader acts", async () => {
+    const { player, watch } = await open("?speed=deserved");
+    await watch(0.5);
+    await player.dispatch(crash("n5"));
+    expect((await watch(1))[0]).toMatchObject({ what: "election-started", figures: { term: 2 } });
+  });
+});
+
+describe("the whole run", () => {
+  it("stays known after going back, and is that of the future which is shown", async () => {
+    const { player, runTo, world } = await open("");
+    const marks = ({ faults, landmarks } = world().furthest) =>
+      marksOf(languageOf("en"), [...faults, ...landmarks], undefined).map(({ kind }) => kind);
+    await runTo(1);
+    await player.dispatch({ type: "partition", groups: [["n5"], ["n1", "n2", "n3", "n4"]] as ProcessId[][] });
+    await runTo(1.3);
+    await player.seek(0.5 * SECOND);
+    expect(marks()).toEqual(["election", "split", "election"]);
+    await player.dispatch(crash("n1"));
+    expect(marks()).toEqual(["election", "harm"]);
+    await player.switchBranch(0);
+    expect(marks()).toEqual(["election", "split", "election"]);
+  });
+
+  it("has no expiry and no false belief where each gives the lock back", async () => {
+    const { runTo, world } = await open("?sandbox=locks");
+    await runTo(world().told?.plot.endsAt ?? 0);
+    const { lab, at } = world().furthest;
+    assert(lab !== null);
+    expect(lab.held.map(({ expired }) => expired)).toEqual([false, false, false]);
+    expect(beliefsOf(lab, at).map(({ isTrue }) => isTrue)).toEqual([true, true, true]);
+  });
+
+  it("does not call a belief false that is about another lock", async () => {
+    const { runTo, world } = await open("?story=neighbour-mended");
+    await runTo(5);
+    const { lab, at } = world().furthest;
+    assert(lab !== null);
+    expect(beliefsOf(lab, at)[0]).toMatchObject({ client: A, isTrue: true });
+    expect(rowsOf(lab).find(({ client }) => client?.id === A)?.standing).toBe("holds");
+  });
+
+  // A program that takes no lock has no hold.
+  const takesLock = (id: string): boolean => LAB_STORIES.some((story) => story.id === id && isLock(story.lab.system));
+  it.each(COMPARISONS.find(({ id }) => id === "pause")?.stories.filter(takesLock) ?? [""])(
+    "%s: A's hold drains and expires, and its belief is false from then on",
+    async (id) => {
+      const { runTo, world } = await open(`?story=${id}`);
+      await runTo(world().told?.plot.endsAt ?? 0);
+      const { lab, at } = world().furthest;
+      assert(lab?.held[0] !== undefined);
+      const [hold] = lab.held;
+      expect(hold.expired).toBe(true);
+      expect(levelsOf(hold, at).at(-1)).toEqual([hold.to, 0]);
+      expect(beliefsOf(lab, at).filter(({ isTrue }) => !isTrue)).toContainEqual(
+        expect.objectContaining({ client: A, from: hold.to }),
+      );
+    },
+  );
+});
+
+describe("what if", () => {
+  it("leaves one deed out and keeps the later ones; that future is the same from a link", async () => {
+    const { player, world, runTo, link, instant } = await open("?seed=7&autoplay=0");
+    await runTo(1);
+    await player.dispatch(crash("n5"));
+    await runTo(2);
+    await player.dispatch(crash("n1"));
+    await runTo(3);
+    await player.whatIf(instant(1));
+    await player.whatIf(instant(1));
+    expect(world()).toMatchObject({ branches: 1, compared: 0 });
+    const other = await open("", await link());
+    expect(other.world().branches).toBe(1);
+    for (const one of [player, other.player]) {
+      await one.switchBranch(0);
+      await one.seek(instant(3));
+    }
+    expect((await player.recording())?.commands).toMatchObject([{ at: instant(2), command: crash("n1") }]);
+    expect(other.world().hash).toBe(world().hash);
+  });
+
+  it("a future that fits no run cannot be compared, and the run goes on", async () => {
+    const { player, world, runTo } = await open("?seed=7&autoplay=0");
+    const run = { spec: world().spec, commands: [] };
+    const unfit = { ...run, commands: [{ n: 40, at: 1, command: crash("n1") }] };
+    expect(await player.askStudio((studio) => studio.forkOf([run, unfit], 0, SECOND))).toBeInstanceOf(Error);
+    await runTo(1);
+    expect(world().view.at).toBe(SECOND);
+  });
+});

@@ -1,0 +1,55 @@
+/** Finds the story that an address or a link names. Fetched with the first story, and all stories with it. */
+import { type Recorded, type RunSpec, SECOND, share } from "../../../engine/index.ts";
+import { ALL_STORIES, declared } from "../../../engine/lab-stories.ts";
+import { plotOf, type Story } from "../../../engine/replay.ts";
+import type { Told } from "../store/worlds.ts";
+
+export function storyNamed(id: string | undefined): Story | undefined {
+  return ALL_STORIES.find((story) => story.id === id);
+}
+
+export function toldOf(story: Story, future?: string): Told {
+  return { plot: plotOf(story, future), futures: Object.keys(story.futures), title: story.script?.title };
+}
+
+/** Today's deeds of the story, for the run of a link: that may be from a release in which it had another seed. */
+export function toldInLink(story: Story, spec: RunSpec, commands: readonly Recorded[]): Told {
+  return toldOf({ ...story, spec, startsAt: spec.config.lab?.warmUp ?? 0 }, futureIn(story, commands));
+}
+
+/**
+ * Whether a link's run is the story as written: the same seed and config, and just the commands of its steps.
+ * It needs no engine, so an embed knows its title before it starts.
+ */
+export function isAsWritten(story: Story, { seed, config, engine }: RunSpec, commands: readonly Recorded[]): boolean {
+  const { spec, startsAt, steps } = story;
+  if (seed !== spec.seed || share(spec.config, config) !== spec.config) return false;
+  const revisedIn = declared(`${config.lab?.system}-${config.lab?.variant}`)?.revisedIn ?? 0;
+  if (engine !== undefined && engine < revisedIn) return false;
+  const rest = [...commands];
+  const take = (matches: (recorded: Recorded) => boolean): boolean => {
+    const index = rest.findIndex(matches);
+    return index >= 0 && rest.splice(index, 1).length > 0;
+  };
+  const isComplete = steps.every(({ when, deed }) => {
+    if (deed.do === "lose") return take(({ command }) => command.type === "drop");
+    if (deed.do === "keep") return ["hold", "release"].every((type) => take(({ command }) => command.type === type));
+    const isDue = (at: number): boolean => !("at" in when) || Math.abs(at - startsAt - when.at * SECOND) < 1;
+    if (deed.do === "command")
+      return take(({ at, command }) => isDue(at) && share(deed.command, command) === deed.command);
+    return take(({ at, command }) => isDue(at) && command.type === (deed.do === "to-leader" ? deed.type : "clock"));
+  });
+  return isComplete && rest.length === 0;
+}
+
+/** A future is known by the deeds that it alone has: the record has them all, at their instants. */
+function futureIn({ steps, futures, startsAt }: Story, commands: readonly Recorded[]): string | undefined {
+  const done = commands.map(({ at, command }) => ({
+    when: { at: (at - startsAt) / SECOND },
+    deed: { do: "command", command },
+  }));
+  const known: readonly unknown[] = [...steps, ...done];
+  return Object.keys(futures).find((name) =>
+    futures[name]?.every((step) => known.some((other) => share(other, step) === other)),
+  );
+}

@@ -1,0 +1,19 @@
+import { useEffect, useState } from "react";
+import type { Recording } from "../../../engine/index.ts";
+import { worldIn, worldsStore } from "../store/worlds.ts";
+import { usePlayer } from "./use.ts";
+
+/** The run with its futures. They change with their number, or while two are compared: then it is read again. */
+export function useRecording(): Recording | null {
+  const player = usePlayer();
+  const [run, setRun] = useState<Recording | null>(null);
+  useEffect(() => {
+    const read = (): void => void player.recording().then(setRun);
+    read();
+    return worldsStore.subscribe((after, before) => {
+      const [now, was] = [worldIn(after, player.world), worldIn(before, player.world)];
+      if (now.spec !== was.spec || now.branches !== was.branches || now.compared !== was.compared) read();
+    });
+  }, [player]);
+  return run;
+}

@@ -1,0 +1,39 @@
+/** Makes another future of the run that is shown, and has the two compared. Fetched with the first such question. */
+import { type Coordinator, FILE_LIMITS, type Micros, partingOf, type Recording } from "../../../engine/index.ts";
+import { patchWorld, readWorld } from "../store/worlds.ts";
+import { messageOf } from "../engine/engine.ts";
+import type { Host } from "./host.ts";
+
+type Studio = Required<Coordinator>;
+
+export async function whatIf(player: Host, change: Micros | string): Promise<void> {
+  const { key } = player.line;
+  const run = await player.recording();
+  if (run === null) return;
+  const { headAt, recordEndsAt: at = headAt, story } = readWorld(player.world);
+  const made = await player.askStudio(async (studio) => {
+    const commands = await (typeof change === "string"
+      ? ofStory(studio, run, story, change)
+      : without(studio, run, change));
+    return await studio.retell({ spec: run.spec, commands, at, eventsMax: FILE_LIMITS.events });
+  });
+  if (made instanceof Error) return player.report({ kind: "engine-start", detail: messageOf(made) });
+  const { name, futures = [] } = (await player.recording()) ?? {};
+  if (made === null || key !== player.line.key) return;
+  const known = futures.findIndex(({ commands }) => partingOf(commands, made.commands) === null);
+  if (known < 0) await player.setFutures({ name, futures: [...futures, { commands: made.commands, n: made.n, at }] });
+  patchWorld(player.world, { compared: known < 0 ? futures.length : known });
+}
+
+async function without(studio: Studio, { spec, commands }: Recording, at: Micros) {
+  const marked = await studio.markMessages(spec, commands);
+  return marked.map((told) =>
+    told.at === at && told.command.type !== "outside" ? { at, command: told.command, skipped: true } : told,
+  );
+}
+
+async function ofStory(studio: Studio, { spec, commands }: Recording, id: string | undefined, future: string) {
+  const { storyNamed, toldOf } = await import("./stories.ts");
+  const story = storyNamed(id);
+  return story === undefined ? commands : await studio.perform({ ...toldOf(story, future).plot, spec });
+}

@@ -1,0 +1,7 @@
+import type { Film, ScriptedStory } from "../../../engine/replay.ts";
+
+/** A story as the build ships it: with the film of its own run, so that it plays before any engine is there. */
+export interface Reel {
+  readonly story: ScriptedStory;
+  readonly film: Film;
+}

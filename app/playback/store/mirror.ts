@@ -1,0 +1,161 @@
+/**
+ * The page's copy of the engine's fold. `applyDelta` carries it from one moment to the next; the fold itself stays in
+ * the engine.
+ *
+ * What did not change keeps its identity, member by member and field by field, also across a keyframe, so that a
+ * selector sees a change only where there is one.
+ */
+import {
+  applyById,
+  applyPart,
+  assert,
+  byLengthThenUnits,
+  type ClientView,
+  type Delta,
+  FAULTS_KEPT,
+  type Flight,
+  isProcessId,
+  type LogChange,
+  type LogView,
+  type MemberView,
+  type MessageId,
+  NO_PARTS,
+  type Note,
+  NOTES_KEPT,
+  type PartId,
+  type PartsShown,
+  type ProcessId,
+  type Reign,
+  SCENES_KEPT,
+  share,
+  type View,
+} from "../../../engine/index.ts";
+import { isClientId } from "./ids.ts";
+
+/** A view, and the lists of ids that the screen goes over; they change only when someone comes or goes. */
+export interface Mirror extends View {
+  readonly memberIds: readonly ProcessId[];
+  readonly clientIds: readonly ProcessId[];
+}
+
+/** Before the first keyframe. */
+export const EMPTY_MIRROR: Mirror = {
+  at: 0,
+  n: 0,
+  members: new Map(),
+  logs: new Map(),
+  clients: new Map(),
+  flights: new Map(),
+  cuts: new Set(),
+  network: { latencyMin: 0, latencyMax: 0, lossPerMillion: 0, duplicatePerMillion: 0, reorderPerMillion: 0 },
+  upkeep: { lost: [], foundings: 0 },
+  slow: { disks: [], links: [] },
+  settings: { preVote: false, checkQuorum: false, readOnly: "safe", broken: [] },
+  violation: null,
+  reigns: [],
+  notes: [],
+  faults: [],
+  landmarks: [],
+  scenes: [],
+  ...NO_PARTS,
+  memberIds: [],
+  clientIds: [],
+};
+
+export function applyDelta(before: Mirror, delta: Delta): Mirror {
+  const { whole } = delta;
+  const members = applyById<ProcessId, MemberView>(before.members, delta.members, delta.gone, whole);
+  const clients = applyById<ProcessId, ClientView>(before.clients, delta.clients, delta.gone, whole);
+  return {
+    at: delta.at,
+    n: delta.n,
+    members,
+    logs: applyLogs(before.logs, delta),
+    clients,
+    flights: applyById<MessageId, Flight>(before.flights, delta.flights, delta.landed, whole),
+    cuts: applyCuts(before.cuts, delta.cuts, whole),
+    network: share(before.network, delta.network ?? before.network),
+    upkeep: share(before.upkeep, delta.upkeep ?? before.upkeep),
+    slow: share(before.slow, delta.slow ?? before.slow),
+    settings: share(before.settings, delta.settings ?? before.settings),
+    violation: applyViolation(before, delta),
+    reigns: applyReigns(before.reigns, delta.reigns, whole),
+    notes: applyNotes(before.notes, delta.notes, whole, NOTES_KEPT),
+    faults: applyNotes(before.faults, delta.faults, whole, FAULTS_KEPT),
+    landmarks: applyNotes(before.landmarks, delta.landmarks, whole, FAULTS_KEPT),
+    scenes: applyNotes(before.scenes, delta.scenes, whole, SCENES_KEPT),
+    ...applyParts(before, delta),
+    memberIds: members === before.members ? before.memberIds : share(before.memberIds, sortedIds(members)),
+    clientIds:
+      clients === before.clients ? before.clientIds : share(before.clientIds, sortedIds(clients).filter(isClientId)),
+  };
+}
+
+function applyParts(before: Mirror, { parts, whole }: Delta): PartsShown {
+  const after: Record<PartId, unknown> = { ...NO_PARTS };
+  for (const id of Object.keys(NO_PARTS) as PartId[]) {
+    const change = parts?.[id];
+    if (change !== undefined) after[id] = applyPart<unknown>(before[id], change, whole);
+    else if (!whole) after[id] = before[id];
+  }
+  return after as PartsShown;
+}
+
+function applyViolation({ violation }: Mirror, { whole, violation: told }: Delta): Mirror["violation"] {
+  if (told === undefined) return whole ? null : violation;
+  return share(violation, told);
+}
+
+function sortedIds(items: ReadonlyMap<ProcessId, unknown>): readonly ProcessId[] {
+  return [...items.keys()].toSorted(byLengthThenUnits);
+}
+
+function applyLogs(before: ReadonlyMap<ProcessId, LogView>, delta: Delta): ReadonlyMap<ProcessId, LogView> {
+  if (!delta.whole && delta.logs === undefined && delta.gone === undefined) return before;
+  const after = new Map(delta.whole ? [] : before);
+  let same = true;
+  for (const [id, change] of Object.entries(delta.logs ?? {})) {
+    assert(isProcessId(id), "a log belongs to a process");
+    const old = before.get(id);
+    const log = share(old, delta.whole ? { firstIndex: change.firstIndex, cells: change.cells } : spliced(old, change));
+    after.set(id, log);
+    if (log !== old) same = false;
+  }
+  for (const id of delta.gone ?? []) if (after.delete(id)) same = false;
+  return same && after.size === before.size ? before : after;
+}
+
+function spliced(old: LogView | undefined, change: LogChange): LogView {
+  if (old === undefined || change.from <= change.firstIndex)
+    return { firstIndex: change.firstIndex, cells: change.cells };
+  assert(change.firstIndex >= old.firstIndex, "a log's window moves forwards only, except at its very start");
+  assert(change.from <= old.firstIndex + old.cells.length, "a change of a log leaves no gap before it");
+  const kept = old.cells.slice(change.firstIndex - old.firstIndex, change.from - old.firstIndex);
+  return { firstIndex: change.firstIndex, cells: kept.concat(change.cells) };
+}
+
+function applyCuts(
+  before: ReadonlySet<string>,
+  cuts: readonly string[] | undefined,
+  whole: boolean,
+): ReadonlySet<string> {
+  if (cuts === undefined && !whole) return before;
+  const after = new Set(cuts);
+  return after.size === before.size && [...after].every((cut) => before.has(cut)) ? before : after;
+}
+
+function applyReigns(before: readonly Reign[], change: Delta["reigns"], whole: boolean): readonly Reign[] {
+  if (change === undefined) return whole && before.length > 0 ? [] : before;
+  return share(before, whole ? change.reigns : [...before.slice(0, change.from), ...change.reigns]);
+}
+
+function applyNotes<Kind extends Note>(
+  before: readonly Kind[],
+  notes: readonly Kind[] | undefined,
+  whole: boolean,
+  kept: number,
+): readonly Kind[] {
+  if (whole) return share(before, notes ?? []);
+  if (notes === undefined || notes.length === 0) return before;
+  return [...before, ...notes].slice(-kept);
+}

@@ -1,0 +1,36 @@
+/** What is said of a session, in the sandbox and on a story's stage. */
+import { clientName, type SessionView } from "../../../engine/index.ts";
+
+const EN = {
+  title: "Sessions of the server",
+  session: (id: number) => `session ${id}`,
+  free: "in the pool",
+  orphaned: "its client is gone",
+  terminal: "a terminal",
+  lent: (who: string) => `lent to ${who}`,
+  own: (who: string) => `used by ${who}`,
+  holds: (who: readonly string[]) => `locked for ${who.join(who.length > 2 ? ", " : " and ")}`,
+  waits: "waits for the lock",
+};
+
+const ZH: typeof EN = {
+  title: "服务器上的会话",
+  session: (id) => `会话 ${id}`,
+  free: "在池中",
+  orphaned: "客户端已离开",
+  terminal: "终端",
+  lent: (who) => `借给 ${who}`,
+  own: (who) => `${who} 在用`,
+  holds: (who) => `替 ${who.join("、")} 持锁`,
+  waits: "在等锁",
+};
+
+export const SESSION_WORDS = [EN, ZH] as const;
+
+export function sessionSaid(words: typeof EN, { client, isPooled, takenBy, waits }: SessionView) {
+  const nameOf = (id: string | null): string => (id?.startsWith("c") ? clientName(id) : words.terminal);
+  const whose =
+    client === null ? words[isPooled ? "free" : "orphaned"] : words[isPooled ? "lent" : "own"](nameOf(client));
+  if (takenBy.length > 0) return { whose, lock: words.holds([...new Set(takenBy.map(nameOf))]) };
+  return { whose, lock: waits ? words.waits : "" };
+}

@@ -1,0 +1,95 @@
+/** The body of a link or a run file: a run, the moment of it that is shown, and how the page looked. */
+import * as v from "valibot";
+import {
+  CommandSchema,
+  type Future,
+  FUTURE_NAME_MAX,
+  integer,
+  type Marked,
+  type ProcessId,
+  processId,
+  type RunConfig,
+  type RunLimits,
+} from "../../../engine/index.ts";
+import type { Speed } from "../speed.ts";
+import { FIRST_RECIPE } from "./fragment.ts";
+import { SeedSchema, SpeedSchema, StorySchema } from "../url/ranges.ts";
+import { ConfigSchema } from "./schema.ts";
+
+/** A virtual day: far more than anyone watches. */
+export const AT_MAX_US = 86_400_000_000;
+
+const Id = processId();
+const Version = integer(1, 1_000_000);
+const Name = v.optional(v.pipe(v.string(), v.maxLength(FUTURE_NAME_MAX)));
+
+/** How the page looked when it was shared. */
+export interface SharedView {
+  readonly speed?: Speed | undefined;
+  readonly selected?: ProcessId | undefined;
+  /** The tab that was open. */
+  readonly tab?: string | undefined;
+  /** The story that was told, by its id. */
+  readonly story?: string | undefined;
+  /** The future that stood beside this one. */
+  readonly compared?: number | undefined;
+}
+
+export interface LinkBody {
+  /** The engine's version that made the run. */
+  readonly v: number;
+  /** Of the hash. */
+  readonly recipe: number;
+  readonly seed: number;
+  readonly config: RunConfig;
+  readonly commands: readonly Marked[];
+  readonly at: number;
+  readonly n: number;
+  readonly hash: string;
+  readonly view?: SharedView | undefined;
+  /** Of the future that is shown. */
+  readonly name?: string | undefined;
+  /** The others: each begins with the first `after` commands of this one. */
+  readonly futures?: readonly (Future & { readonly after: number })[];
+}
+
+const ViewSchema = v.strictObject({
+  speed: v.optional(SpeedSchema),
+  selected: v.optional(Id),
+  tab: v.optional(v.pipe(v.string(), v.regex(/^[a-z-]{1,20}$/))),
+  compared: v.optional(integer(0)),
+  story: v.optional(StorySchema),
+});
+
+export function bodySchema(limits: RunLimits): v.GenericSchema<unknown, LinkBody> {
+  const moment = { at: integer(0, AT_MAX_US), n: integer(0, limits.events) };
+  const after = integer(0, limits.commands);
+  const kind = v.pipe(v.string(), v.maxLength(60));
+  const mark = v.strictObject({ from: Id, to: Id, kind, after, count: integer(1, Number.MAX_SAFE_INTEGER) });
+  const commands = v.pipe(
+    v.array(v.strictObject({ ...moment, command: CommandSchema, mark: v.exactOptional(mark) })),
+    v.maxLength(limits.commands),
+    v.check((all) => inSequence(all)),
+  );
+  const future = v.strictObject({ ...moment, name: Name, after, commands });
+  return v.strictObject({
+    v: Version,
+    recipe: v.optional(Version, FIRST_RECIPE),
+    seed: SeedSchema,
+    config: ConfigSchema,
+    commands,
+    ...moment,
+    hash: v.pipe(v.string(), v.regex(/^[0-9a-f]{16}$/)),
+    view: v.optional(ViewSchema),
+    name: Name,
+    futures: v.exactOptional(v.pipe(v.array(future), v.maxLength(limits.futures))),
+  });
+}
+
+/** Commands stand in the order in which they were given. */
+export function inSequence(commands: readonly Marked[]): boolean {
+  return commands.every((command, i) => {
+    const before = commands[i - 1];
+    return before === undefined || (before.n <= command.n && before.at <= command.at);
+  });
+}

@@ -1,0 +1,83 @@
+/**
+ * The link that replays a run: `#s=1.` and then JSON, deflated (raw), in base64url.
+ *
+ * The fragment never leaves the browser. What comes in is hostile until it validates: sizes are limited before and
+ * while it unpacks, then `link-body.ts` looks at every figure.
+ */
+import * as v from "valibot";
+import {
+  bodyOf,
+  ENGINE_VERSION,
+  type Futures,
+  LINK_LIMITS,
+  type Marked,
+  type Micros,
+  type Recording,
+  replaysExactly,
+  type RunLimits,
+  type RunSpec,
+} from "../../../engine/index.ts";
+import type { LinkProblem } from "../problem.ts";
+import { FORM, PACKED_BYTES_MAX, toBase64Url, UNPACKED_BYTES_MAX, unpackFragment } from "./fragment.ts";
+import { bodySchema, inSequence, type SharedView } from "./link-body.ts";
+import { problemOf } from "./link-problem.ts";
+
+export type Outcome<T> =
+  | { readonly ok: true; readonly value: T }
+  | { readonly ok: false; readonly problem: LinkProblem };
+
+export interface SharedRun extends Futures {
+  readonly spec: RunSpec;
+  readonly commands: readonly Marked[];
+  readonly at: Micros;
+  readonly n: number;
+  readonly hash: string;
+  /** The engine's version that made it. */
+  readonly version: number;
+  /** Of its hash. */
+  readonly recipe: number;
+  readonly view: SharedView;
+}
+
+export async function encodeLink(run: Recording & { readonly view?: SharedView }): Promise<Outcome<string>> {
+  const body = bodyOf(run);
+  // What we could not open again we do not hand out.
+  const checked = runIn(body, LINK_LIMITS);
+  if (!checked.ok) return checked;
+  const json = new Blob([JSON.stringify(body)]);
+  if (json.size > UNPACKED_BYTES_MAX) return tooLarge(UNPACKED_BYTES_MAX);
+  const packed = await new Response(json.stream().pipeThrough(new CompressionStream("deflate-raw"))).arrayBuffer();
+  if (packed.byteLength > PACKED_BYTES_MAX) return tooLarge(PACKED_BYTES_MAX);
+  return { ok: true, value: `s=${FORM}.${toBase64Url(new Uint8Array(packed))}` };
+}
+
+/** @param text an address, its fragment with or without `#`, or text that one of them stands in */
+export function decodeLink(text: string): Outcome<SharedRun> {
+  const found = unpackFragment(text);
+  if (found.is === "too-large") return tooLarge(found.limit);
+  if (found.is !== "whole") return refuse({ why: found.is });
+  return runIn(JSON.parse(found.body), LINK_LIMITS);
+}
+
+export function runIn(body: unknown, limits: RunLimits): Outcome<SharedRun> {
+  const checked = v.safeParse(bodySchema(limits), body, { abortEarly: true });
+  if (!checked.success) return refuse(problemOf(body, checked.issues[0]));
+  const { v: version, seed, config, view = {}, futures: others, ...rest } = checked.output;
+  const isOlder = version < ENGINE_VERSION && replaysExactly(version);
+  const run = { ...rest, spec: { seed, config, ...(isOlder && { engine: version }) }, version, view };
+  if (others === undefined) return { ok: true, value: run };
+  const futures = others.map(({ after, ...future }) => ({
+    ...future,
+    commands: run.commands.slice(0, after).concat(future.commands),
+  }));
+  if (!futures.every(({ commands }) => inSequence(commands))) return refuse({ why: "not-valid", path: "futures" });
+  return { ok: true, value: { ...run, futures } };
+}
+
+export function tooLarge(limit: number): Outcome<never> {
+  return refuse({ why: "too-large", of: "bytes", limit });
+}
+
+export function refuse(problem: LinkProblem): Outcome<never> {
+  return { ok: false, problem };
+}

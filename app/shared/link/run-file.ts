@@ -1,0 +1,53 @@
+/** A run as a file: the body of a link as plain JSON, with wider limits. It is as hostile as a link until it validates. */
+import { bodyOf, FILE_LIMITS, RUN_FILE_FORM, runFileOf, type RunToShare } from "../../../engine/index.ts";
+import { type Outcome, refuse, runIn, type SharedRun, tooLarge } from "./link.ts";
+
+export function encodeFile(run: RunToShare): Outcome<Blob> {
+  const checked = runIn(bodyOf(run), FILE_LIMITS);
+  if (!checked.ok) return checked;
+  const file = new Blob([runFileOf(run)], { type: "application/json" });
+  return file.size > FILE_LIMITS.bytes ? tooLarge(FILE_LIMITS.bytes) : { ok: true, value: file };
+}
+
+/** No run has more objects, lists and fields; a text of nothing else would unfold into gigabytes. */
+const PARTS_MAX = 16 * FILE_LIMITS.commands;
+
+export async function decodeFile(file: Blob): Promise<Outcome<SharedRun>> {
+  if (file.size > FILE_LIMITS.bytes) return tooLarge(FILE_LIMITS.bytes);
+  // A folder, or a file that is gone, cannot be read.
+  const text = await file.text().catch(() => "");
+  if (!/^\s*\{/.test(text) || !/"lockstep"\s*:\s*\d/.test(text)) return refuse({ why: "not-a-link" });
+  const { parts, open } = outlineOf(text);
+  if (parts > PARTS_MAX) return refuse({ why: "too-large", of: "commands", limit: FILE_LIMITS.commands });
+  const json = parsed(text);
+  if (json === null) return refuse({ why: open > 0 ? "cut" : "damaged" });
+  const { lockstep: form, ...body } = json;
+  if (form === RUN_FILE_FORM) return runIn(body, FILE_LIMITS);
+  return refuse({ why: typeof form === "number" && form > RUN_FILE_FORM ? "newer" : "not-a-link" });
+}
+
+function parsed(text: string): Readonly<Record<string, unknown>> | null {
+  try {
+    return JSON.parse(text) as Record<string, unknown>;
+  } catch {
+    return null;
+  }
+}
+
+/** How many parts the JSON has, and how many brackets are still open at its end. */
+function outlineOf(text: string): { readonly parts: number; readonly open: number } {
+  let [parts, open, quoted] = [0, 0, false];
+  for (let i = 0; i < text.length && parts <= PARTS_MAX; i += 1) {
+    const sign = text[i];
+    if (sign === "\\") i += 1;
+    else if (sign === '"') quoted = !quoted;
+    else if (quoted) continue;
+    else if (sign === "}" || sign === "]") open -= 1;
+    else if (sign === ",") parts += 1;
+    else if (sign === "{" || sign === "[") {
+      open += 1;
+      parts += 1;
+    }
+  }
+  return { parts, open };
+}

@@ -1,0 +1,156 @@
+/**
+ * The configs that a link may hold. Every object is closed, every figure has a range, every text and
+ * list a greatest length. Fetched with the first link that is made or opened.
+ */
+import * as v from "valibot";
+import {
+  checkLab,
+  diskQuality,
+  integer,
+  LAB_CLIENTS_MAX,
+  LAB_SYSTEMS,
+  labProblem,
+  linkQuality,
+  RELEASES,
+  type RunConfig,
+  SECOND,
+  SYSTEM_NAMES,
+} from "../../../engine/index.ts";
+import type { Complete } from "./complete.ts";
+import { MembersSchema, TimingSchema } from "../url/ranges.ts";
+
+export const CLIENTS_MAX = 3;
+
+const Positive = integer(1);
+
+/** Which etcd. Links of engine 7 call it `compat`, whose "3.5" is what is usual. */
+const ReleaseEntries = {
+  release: v.exactOptional(v.picklist(RELEASES)),
+  compat: v.exactOptional(v.picklist(["3.4", "3.5"])),
+};
+
+function withRelease<T extends { readonly release?: string; readonly compat?: "3.4" | "3.5" }>({
+  compat,
+  ...rest
+}: T): Omit<T, "compat"> {
+  return compat === "3.4" ? { release: "3.4.23", ...rest } : rest;
+}
+
+/** Printable ASCII: a key of etcd has one character a byte. */
+const LockName = v.pipe(v.string(), v.minLength(1), v.maxLength(100), v.regex(/^[ -~]+$/));
+/** How long anything of a lab may last, in microseconds. */
+const Span = integer(0, 3_600_000_000);
+const MaybeSpan = v.nullable(Span);
+
+/** What somebody at a terminal asks: the system's own client says whether it can be. */
+const OrderSchema = v.strictObject({
+  at: Span,
+  request: v.record(v.string(), v.unknown()),
+  timeout: v.exactOptional(Span),
+});
+
+const Word = v.pipe(v.string(), v.maxLength(40));
+/** Which there are, and their ranges, is for `checkLab` to say. */
+const OptionValues = v.exactOptional(v.record(Word, v.union([v.boolean(), v.number(), Word])));
+
+const ParamEntries = {
+  lock: LockName,
+  ttl: Span,
+  work: Span,
+  writes: v.pipe(v.array(Span), v.maxLength(50)),
+  beatFirst: MaybeSpan,
+  beatEvery: Span,
+  retry: Span,
+  limit: MaybeSpan,
+  ownDeadline: v.boolean(),
+  replicas: integer(0, 9),
+  servers: integer(1, 9),
+  rounds: integer(1, 1_000),
+  twice: v.exactOptional(v.boolean()),
+  options: OptionValues,
+  orders: v.exactOptional(v.pipe(v.array(OrderSchema), v.maxLength(50))),
+};
+
+const ClientSchema = v.strictObject({
+  startAt: Span,
+  params: v.exactOptional(
+    v.strictObject({
+      lock: v.exactOptional(LockName),
+      ttl: v.exactOptional(Span),
+      work: v.exactOptional(Span),
+      writes: v.exactOptional(ParamEntries.writes),
+      beatFirst: v.exactOptional(MaybeSpan),
+      beatEvery: v.exactOptional(Span),
+      retry: v.exactOptional(Span),
+      limit: v.exactOptional(MaybeSpan),
+      ownDeadline: v.exactOptional(v.boolean()),
+      replicas: v.exactOptional(ParamEntries.replicas),
+      servers: v.exactOptional(ParamEntries.servers),
+      rounds: v.exactOptional(ParamEntries.rounds),
+      twice: ParamEntries.twice,
+      options: OptionValues,
+      orders: ParamEntries.orders,
+    }),
+  ),
+  variant: v.exactOptional(v.pipe(v.string(), v.maxLength(40))),
+  program: v.exactOptional(v.pipe(v.string(), v.maxLength(40))),
+  server: v.exactOptional(integer(0, 8)),
+});
+
+/** Its figures have ranges of their own, which the lab names when one is outside (`checkLab`). */
+const LabSchema = v.pipe(
+  v.strictObject({
+    system: v.picklist(LAB_SYSTEMS),
+    variant: v.pipe(v.string(), v.maxLength(40)),
+    lock: LockName,
+    servers: integer(1, 9),
+    fenced: v.boolean(),
+    params: v.strictObject(ParamEntries),
+    clients: v.pipe(v.array(ClientSchema), v.minLength(1), v.maxLength(LAB_CLIENTS_MAX)),
+    stepTime: integer(0, SECOND),
+    warmUp: integer(0, 60_000_000),
+    setup: v.exactOptional(
+      v.strictObject({
+        ...ReleaseEntries,
+        release: v.exactOptional(v.pipe(v.string(), v.maxLength(40))),
+        options: OptionValues,
+        checkpoints: v.exactOptional(v.boolean()),
+        durable: v.exactOptional(v.boolean()),
+        sequenceFrom: v.exactOptional(integer(0, 2_147_483_647)),
+      }),
+    ),
+  }),
+  v.rawCheck(({ dataset, addIssue }) => {
+    const bad = dataset.typed ? checkLab(dataset.value) : null;
+    if (bad !== null) addIssue({ message: labProblem(bad) });
+  }),
+);
+
+const EtcdOptionsSchema = v.pipe(
+  v.strictObject({
+    ...ReleaseEntries,
+    quotaBytes: v.exactOptional(Positive),
+    progressEvery: v.exactOptional(Positive),
+    authTokenTtl: v.exactOptional(Positive),
+    leaseCheckpoints: v.exactOptional(v.boolean()),
+    console: v.exactOptional(v.boolean()),
+    outside: v.exactOptional(v.strictObject({ ports: v.pipe(v.array(integer(1, 65_535)), v.maxLength(9)) })),
+  }),
+  v.transform(withRelease),
+);
+
+const AnyConfig = v.strictObject({
+  members: MembersSchema,
+  timing: TimingSchema,
+  preVote: v.boolean(),
+  checkQuorum: v.boolean(),
+  network: linkQuality(),
+  disk: diskQuality(),
+  clients: integer(0, CLIENTS_MAX),
+  system: v.exactOptional(v.picklist(SYSTEM_NAMES)),
+  lab: v.exactOptional(LabSchema),
+  etcd: v.exactOptional(EtcdOptionsSchema),
+  snapshotEntries: v.exactOptional(Positive),
+});
+
+export const ConfigSchema: Complete<RunConfig, typeof AnyConfig> = AnyConfig;

@@ -1,0 +1,78 @@
+/**
+ * The parameters of the page's address: `?sandbox=&story=&members=&timing=&seed=&speed=&lang=&theme=&autoplay=`.
+ *
+ * Unknown ones are ignored; one whose value does not validate is reported and left out of account.
+ */
+import * as v from "valibot";
+import type { TimingProfile } from "../../../engine/index.ts";
+import type { Problem } from "../problem.ts";
+import type { Speed } from "../speed.ts";
+import { MembersSchema, SeedSchema, SpeedSchema, StorySchema, TimingSchema } from "./ranges.ts";
+
+export interface Parameters {
+  /** The subject; empty for the first. */
+  readonly sandbox?: "" | "raft" | "etcd" | "locks";
+  /** A story, by its id. */
+  readonly story?: string;
+  readonly members?: number;
+  readonly timing?: TimingProfile;
+  readonly seed?: number;
+  readonly speed?: Speed;
+  readonly lang?: string;
+  readonly theme?: "auto" | "light" | "dark";
+  readonly autoplay?: boolean;
+}
+
+/** Digits only: "0x10", "1e3", " 7" and "" are no numbers that somebody meant. */
+const Figure = v.pipe(
+  v.string(),
+  v.maxLength(20),
+  v.regex(/^\d+(?:\.\d+)?$/),
+  v.transform((text) => Number(text)),
+);
+
+const SCHEMAS = {
+  sandbox: v.picklist(["", "raft", "etcd", "locks"]),
+  story: StorySchema,
+  members: v.pipe(Figure, MembersSchema),
+  timing: TimingSchema,
+  seed: v.pipe(Figure, SeedSchema),
+  speed: v.pipe(v.union([v.picklist(["max", "deserved"]), Figure]), SpeedSchema),
+  lang: v.pipe(v.string(), v.regex(/^(?:auto$|(?:en|zh)(?:-|$))/i)),
+  theme: v.picklist(["auto", "light", "dark"]),
+  autoplay: v.pipe(
+    v.picklist(["0", "1"]),
+    v.transform((text) => text === "1"),
+  ),
+} as const satisfies { readonly [Name in keyof Parameters]-?: v.GenericSchema<string, Parameters[Name]> };
+
+/** As much of a bad value as a message shows. */
+const SHOWN_MAX = 40;
+
+export function readParameters(search: string): {
+  readonly values: Parameters;
+  readonly problems: readonly Problem[];
+} {
+  const given = new URLSearchParams(search);
+  const problems: Problem[] = [];
+  function read<Name extends keyof Parameters>(name: Name): Pick<Parameters, Name> | object {
+    const value = given.get(name);
+    if (value === null) return {};
+    const checked = v.safeParse(SCHEMAS[name], value);
+    if (checked.success) return { [name]: checked.output };
+    problems.push({ kind: "parameter", name, value: value.slice(0, SHOWN_MAX) });
+    return {};
+  }
+  const values: Parameters = {
+    ...read("sandbox"),
+    ...read("story"),
+    ...read("members"),
+    ...read("timing"),
+    ...read("seed"),
+    ...read("speed"),
+    ...read("lang"),
+    ...read("theme"),
+    ...read("autoplay"),
+  };
+  return { values, problems };
+}

@@ -1,0 +1,13 @@
+/**
+ * The ranges that links and the parameters of the address have in common, so that both mean the same.
+ */
+import * as v from "valibot";
+import { integer, MEMBERS_MAX } from "../../../engine/index.ts";
+import { SPEEDS } from "../speed.ts";
+
+export const SeedSchema = integer(0, Number.MAX_SAFE_INTEGER);
+export const MembersSchema = integer(1, MEMBERS_MAX);
+export const TimingSchema = v.picklist(["paper", "wide", "etcd"]);
+/** The id of a story; whether there is one, the engine knows. */
+export const StorySchema = v.pipe(v.string(), v.regex(/^[a-z0-9.-]{1,60}$/));
+export const SpeedSchema = v.picklist(SPEEDS);

@@ -1,0 +1,116 @@
+import { Suspense, useEffect, useMemo, useRef } from "react";
+import type { Flight } from "../../../engine/index.ts";
+import { lazyWorded } from "../../i18n/lazy-worded.ts";
+import { useLanguage } from "../../i18n/use-text.ts";
+import { usePlayer } from "../../playback/live/use.ts";
+import { attentionOf, useAttention } from "../../playback/store/attention.ts";
+import { everLed, memberIds } from "../../playback/store/selectors.ts";
+import { useView, useWorldId } from "../../playback/store/use.ts";
+import { prepareCanvas } from "../../shared/ui/canvas.ts";
+import { usePalette } from "../../shared/ui/use-palette.ts";
+import type { StageLayout } from "./geometry.ts";
+import { clientFlights, drawClientMotion, type Drawn, drawMotion, looksTheSame, ringBox } from "./motion.ts";
+import css from "./stage.module.css";
+import { carriedWords, cellWords, flightLabel } from "./words.ts";
+
+/** Before the first leader no log has an entry. */
+const loadTails = () => import("./tails.ts");
+const FlightTip = lazyWorded(() => import("./flight-tip.tsx"));
+
+/** How long the layer of clients' messages stays when there are none. */
+const LINGER_MS = 500;
+
+/** The canvas layers, and the words beside the message that is pointed at. */
+export function Canvases({ layout }: { readonly layout: StageLayout }) {
+  const language = useLanguage();
+  const world = useWorldId();
+  const player = usePlayer();
+  const palette = usePalette();
+  const members = useView(memberIds);
+  const logged = useView(everLed);
+  const box = useMemo(() => ringBox(layout, members), [layout, members]);
+  const traffic = useRef<HTMLCanvasElement>(null);
+  const motion = useRef<HTMLCanvasElement>(null);
+  const tails = useRef<HTMLCanvasElement>(null);
+  const pointedAt = useAttention((attention) => (attention.opened === null ? attention.pointedAt : null));
+
+  useEffect(() => {
+    if (motion.current === null || traffic.current === null) return undefined;
+    const context = prepareCanvas(motion.current, box.width, box.height);
+    const wide = prepareCanvas(traffic.current, layout.width, layout.height);
+    if (context === null || wide === null) return undefined;
+    context.translate(-box.x, -box.y);
+    const attention = attentionOf(world);
+    let drawn: Drawn | null = null;
+    let wasIdle = true;
+    let seen = 0;
+    const off = player.onFrame((view, now) => {
+      const { pointedAt } = attention.getState();
+      if (looksTheSame(drawn, view, now, pointedAt, layout)) return;
+      drawn = { flights: view.flights, members: view.members, now, pointedAt };
+      const label = (flight: Flight, broken: boolean): string | null => flightLabel(language, flight, broken);
+      const input = {
+        view,
+        now,
+        layout,
+        palette,
+        pointedAt,
+        label,
+        carried: (flight: Flight) => carriedWords(language, view, flight),
+      };
+      drawMotion(context, box, input);
+      const idle = clientFlights(view).length === 0;
+      if (!idle || !wasIdle) drawClientMotion(wide, input);
+      // To show or hide it costs a layout: between two messages it stays.
+      if (!idle || performance.now() - seen > LINGER_MS) {
+        if (!idle) seen = performance.now();
+        if (traffic.current !== null && traffic.current.hidden !== idle) traffic.current.hidden = idle;
+      }
+      wasIdle = idle;
+    });
+    const offAttention = attention.subscribe(() => player.invalidate());
+    return () => {
+      off();
+      offAttention();
+    };
+  }, [layout, box, palette, language, player, world]);
+
+  useEffect(() => {
+    if (tails.current === null || !logged) return undefined;
+    const context = prepareCanvas(tails.current, layout.width, layout.height);
+    if (context === null) return undefined;
+    let drawn: readonly unknown[] = [];
+    let off: (() => void) | null = null;
+    let left = false;
+    void loadTails().then(({ drawTails, tailFacts }) => {
+      if (left) return;
+      off = player.onFrame((view) => {
+        const facts = tailFacts(view);
+        if (facts.length === drawn.length && facts.every((fact, i) => fact === drawn[i])) return;
+        drawn = facts;
+        drawTails(context, { view, layout, palette, words: (cell) => cellWords(language, view, cell) });
+      });
+    });
+    return () => {
+      left = true;
+      off?.();
+    };
+  }, [layout, palette, player, logged, language]);
+
+  const whole = { width: layout.width, height: layout.height };
+  const part = { left: box.x, top: box.y, width: box.width, height: box.height };
+  return (
+    <>
+      <canvas ref={tails} className={css["layer"]} style={whole} hidden={!logged} aria-hidden />
+      <canvas ref={traffic} className={css["layer"]} style={whole} hidden aria-hidden />
+      <canvas
+        ref={motion}
+        className={css["layer"]}
+        style={part}
+        role="img"
+        aria-label={language.text("stage.canvas")}
+      />
+      <Suspense fallback={null}>{pointedAt === null ? null : <FlightTip id={pointedAt} layout={layout} />}</Suspense>
+    </>
+  );
+}

@@ -1,0 +1,58 @@
+import { type Command, isDown, linkKey, type ProcessId } from "../../../engine/index.ts";
+import { useText } from "../../i18n/use-text.ts";
+import { usePlayer } from "../../playback/live/use.ts";
+import { letterOf } from "../../playback/store/lock-facts.ts";
+import { cuts as cutsOf, memberIds } from "../../playback/store/selectors.ts";
+import { useView } from "../../playback/store/use.ts";
+import { MenuAt, type MenuEntry } from "../../shared/ui/menu.tsx";
+import { whyEntry } from "../../features/why/ask.tsx";
+import { linksOf } from "./gesture.ts";
+
+interface Props {
+  readonly id: ProcessId;
+  readonly x: number;
+  readonly y: number;
+  readonly byKey: boolean;
+  readonly onClose: () => void;
+}
+
+/** What can be done to one client of a lab now. What teaches most stands first. */
+export function ClientMenu({ id, ...at }: Props) {
+  const text = useText();
+  const player = usePlayer();
+  const client = useView(({ lab }) => lab?.clients.find((one) => one.id === id) ?? null);
+  const members = useView(memberIds);
+  const cuts = useView(cutsOf);
+  if (client === null) return null;
+  const { liveness, held } = client;
+  const down = isDown(liveness);
+  const links = linksOf(id, members);
+  const cut = links.filter((link) => cuts.has(linkKey(link)));
+  const entry = (title: string, command: Command, more: Partial<MenuEntry> = {}): MenuEntry => ({
+    id: command.type,
+    title,
+    onSelect: () => void player.dispatch(command),
+    ...more,
+  });
+  const entries = down
+    ? [entry(text("command.restart"), { type: "restart", process: id })]
+    : [
+        liveness === "paused"
+          ? entry(text("command.resume"), { type: "resume", process: id })
+          : entry(text("command.pause"), { type: "pause", process: id }),
+        entry(text("command.crash"), { type: "crash", process: id }, { harm: true }),
+        cut.length > 0
+          ? entry(text("member.menu.reconnect"), { type: "mend", links: cut }, { parted: true })
+          : entry(text("member.menu.cut-off"), { type: "cut", links }, { parted: true }),
+        entry(text(held ? "lab.let-go" : "lab.hold"), { type: "hold-back", client: id, on: !held }),
+      ];
+  return (
+    <MenuAt
+      {...at}
+      label={text("member.menu.label", { id: letterOf(id) })}
+      title={letterOf(id)}
+      entries={[...entries, whyEntry(player, id)]}
+      returnTo={document.querySelector<SVGElement>(`[data-client="${id}"]`)}
+    />
+  );
+}

@@ -1,0 +1,128 @@
+import { describe, expect, it } from "vitest";
+import type { MemberView, ProcessId } from "../../../engine/index.ts";
+import { majority } from "../../playback/store/conf.ts";
+import { memberView } from "../../playback/store/testing.ts";
+import { headline, headlineSelector, reachGroups } from "./headline.ts";
+
+const id = (name: string): ProcessId => name as ProcessId;
+
+const cluster = (...members: readonly MemberView[]) => new Map(members.map((one) => [one.id, one]));
+const apart = (...pairs: readonly (readonly [string, string])[]): ReadonlySet<string> =>
+  new Set(pairs.flatMap(([a, b]) => [`${a}>${b}`, `${b}>${a}`]));
+
+describe("the headline", () => {
+  it("names the leader of the highest term", () => {
+    const members = cluster(
+      memberView("n1", { role: "leader", term: 2 }),
+      memberView("n2", { role: "leader", term: 3 }),
+      memberView("n3"),
+    );
+    expect(headline({ members, cuts: new Set() }).standing).toEqual({ is: "leads", leader: "n2", term: 3 });
+  });
+  it("says when a leader reaches no majority", () => {
+    const members = cluster(memberView("n1", { role: "leader" }), memberView("n2"), memberView("n3"));
+    const cuts = apart(["n1", "n2"], ["n1", "n3"]);
+    const { standing, groups } = headline({ members, cuts });
+    expect(standing).toEqual({ is: "alone", leader: "n1", term: 1 });
+    expect(groups).toEqual([["n2", "n3"], ["n1"]]);
+  });
+  it("says why nobody can be elected", () => {
+    const down = cluster(
+      memberView("n1"),
+      memberView("n2", { liveness: "crashed" }),
+      memberView("n3", { liveness: "crashed" }),
+    );
+    expect(headline({ members: down, cuts: new Set() }).standing).toEqual({
+      is: "majority-down",
+      up: 1,
+      members: 3,
+      needed: 2,
+    });
+    const alone = cluster(memberView("n1"), memberView("n2"), memberView("n3"));
+    const cuts = apart(["n1", "n2"], ["n1", "n3"], ["n2", "n3"]);
+    expect(headline({ members: alone, cuts }).standing).toEqual({ is: "majority-apart", members: 3, needed: 2 });
+  });
+  it("counts by the leader's configuration: neither learners nor strangers", () => {
+    const conf = { voters: [id("n1"), id("n2")], votersOutgoing: [], learners: [id("n3")], learnersNext: [] };
+    const members = cluster(
+      memberView("n1", { role: "leader", conf }),
+      memberView("n2", { liveness: "crashed" }),
+      memberView("n3", { conf }),
+      memberView("n4"),
+    );
+    expect(headline({ members, cuts: new Set() })).toMatchObject({
+      standing: { is: "alone", leader: "n1" },
+      up: 1,
+      members: 2,
+      learners: 1,
+      joint: null,
+    });
+  });
+  it("wants a majority of both halves of a joint configuration", () => {
+    const conf = {
+      voters: [id("n1"), id("n4"), id("n5")],
+      votersOutgoing: [id("n1"), id("n2"), id("n3")],
+      learners: [],
+      learnersNext: [],
+    };
+    const up = [memberView("n1", { role: "leader", conf }), memberView("n4", { conf }), memberView("n5", { conf })];
+    const old = [memberView("n2", { liveness: "crashed" }), memberView("n3", { liveness: "crashed" })];
+    const all = headline({ members: cluster(...up, ...old), cuts: new Set() });
+    expect(all.standing.is).toBe("alone");
+    expect(all.joint).toEqual({ voters: "n1 n4 n5", outgoing: "n1 n2 n3" });
+    const down = [memberView("n1", { conf, liveness: "crashed" }), ...up.slice(1), ...old];
+    expect(headline({ members: cluster(...down), cuts: new Set() }).standing.is).toBe("majority-joint");
+    const some = headline({ members: cluster(...up, memberView("n2"), ...old.slice(1)), cuts: new Set() });
+    expect(some.standing.is).toBe("leads");
+  });
+  it("tells one candidate from several", () => {
+    const one = cluster(memberView("n1", { role: "candidate", term: 4 }), memberView("n2"), memberView("n3"));
+    expect(headline({ members: one, cuts: new Set() }).standing).toEqual({ is: "campaign", candidate: "n1", term: 4 });
+    const two = cluster(
+      memberView("n1", { role: "candidate" }),
+      memberView("n2", { role: "candidate" }),
+      memberView("n3"),
+    );
+    expect(headline({ members: two, cuts: new Set() }).standing).toEqual({ is: "campaigns", count: 2 });
+  });
+  it("what was committed stays so when the only member that knew has crashed", () => {
+    const members = cluster(
+      memberView("n1", { commit: 9, liveness: "crashed" }),
+      memberView("n2", { commit: 7 }),
+      memberView("n3"),
+    );
+    expect(headline({ members, cuts: new Set() }).commit).toBe(9);
+  });
+  it("takes members for one group when they reach each other through a third", () => {
+    expect(reachGroups([id("n1"), id("n2"), id("n3")], apart(["n1", "n3"]))).toEqual([["n1", "n2", "n3"]]);
+  });
+  it("needs more than half", () => {
+    expect([1, 2, 3, 4, 5, 9].map(majority)).toEqual([1, 2, 2, 3, 3, 5]);
+  });
+
+  it("servers that elect nobody are told by who takes writes, and by no leader", () => {
+    const members = cluster(memberView("n1", { liveness: "crashed" }), memberView("n2"), memberView("n3"));
+    const servers = [
+      { id: id("n1"), role: "primary" },
+      { id: id("n2"), role: "primary" },
+      { id: id("n3"), role: "replica" },
+    ] as const;
+    const { standing } = headline({ members, cuts: new Set(), servers });
+    expect(standing).toEqual({ is: "primaries", primaries: ["n2"], replicas: 1 });
+  });
+});
+
+it("what was committed stays so when the only one that knew comes back without knowing", () => {
+  const select = headlineSelector();
+  const commitAt = (at: number, commit: number): number =>
+    select({
+      at,
+      members: cluster(memberView("n1", { commit }), memberView("n2", { commit: 5 })),
+      cuts: new Set(),
+      lab: null,
+      upkeep: { lost: [], foundings: 0 },
+    }).commit;
+  expect([commitAt(10, 6), commitAt(20, 4), commitAt(30, 7)]).toEqual([6, 6, 7]);
+  // In the past it was not committed yet.
+  expect(commitAt(5, 5)).toBe(5);
+});

@@ -1,0 +1,252 @@
+/**
+ * The clients of a lock lab beside the ring, as many as there are, and what they fight for: a belief as an outline that the
+ * truth fills, red and hatched when it is false, arrows to whom each waits for.
+ */
+import { type KeyboardEvent, memo, type MouseEvent } from "react";
+import type { ProcessId } from "../../../engine/index.ts";
+import type { Language } from "../../i18n/language.ts";
+import { useLanguage } from "../../i18n/use-text.ts";
+import { useLevel } from "../../playback/live/use-level.ts";
+import { usePlayer } from "../../playback/live/use.ts";
+import { holderOf, letterOf, type Row, rowsOf, standsForClient, verdictOf } from "../../playback/store/lock-facts.ts";
+import { attentionOf } from "../../playback/store/attention.ts";
+import { useView, useWorldId } from "../../playback/store/use.ts";
+import type { StageLayout } from "./geometry.ts";
+import css from "./lab-marks.module.css";
+import { SpanRing } from "../../shared/ui/span-ring.tsx";
+import { inTwo } from "./in-two.ts";
+import { SessionMarks } from "./session-marks.tsx";
+import { shorten } from "./words.ts";
+
+const NO_ROWS: readonly Row[] = [];
+
+export default function LabMarks({ layout }: { readonly layout: StageLayout }) {
+  const rows = useView(({ lab }) => (lab === null ? NO_ROWS : rowsOf(lab))).filter(standsForClient);
+  const system = useView(({ lab }) => lab?.lab ?? "");
+  const writer = useView(({ lab }) => (lab === null ? null : (holderOf(lab)?.client ?? null)));
+  return (
+    <>
+      {layout.clientLook === "square" || layout.clientsBelow
+        ? null
+        : rows.map(({ client, watches }) =>
+            client === null || watches?.client == null ? null : (
+              <Arrow key={client.id} from={client.id} to={watches.client} layout={layout} />
+            ),
+          )}
+      <pattern
+        id="believed-hatch"
+        className={css["hatch"]}
+        width={7}
+        height={7}
+        patternUnits="userSpaceOnUse"
+        patternTransform="rotate(45)"
+      >
+        <rect width={7} height={7} />
+        <path d="M1 0v7" />
+      </pattern>
+      <SessionMarks layout={layout} />
+      <Resource layout={layout} writer={writer} />
+      {rows
+        .toSorted(byClient)
+        .map((row) =>
+          row.client === null ? null : <Mark key={row.client.id} row={row} lab={system} layout={layout} />,
+        )}
+    </>
+  );
+}
+
+/** Each keeps its place in the page, whatever its place in the queue. */
+function byClient({ client: a }: Row, { client: b }: Row): number {
+  return a === null || b === null ? 0 : Number(a.id.slice(1)) - Number(b.id.slice(1));
+}
+
+/** Along the left side, from one card to the one that it watches. */
+function Arrow({
+  from,
+  to,
+  layout,
+}: {
+  readonly from: ProcessId;
+  readonly to: ProcessId;
+  readonly layout: StageLayout;
+}) {
+  const [a, b] = [layout.places.get(from), layout.places.get(to)];
+  if (a === undefined || b === undefined) return null;
+  const { clientScale: scale, clientBox } = layout;
+  const up = b.y < a.y;
+  const x = a.x - clientBox.width / 2 + 18 * scale;
+  const y0 = a.y + (up ? -1 : 1) * (clientBox.height / 2);
+  const y1 = b.y + (up ? 1 : -1) * (clientBox.height / 2 + 3 * scale);
+  const h = 3.5 * scale;
+  const head = up ? h : -h;
+  return <path className={css["arrow"]} d={`M${x} ${y0}V${y1}m${-h} ${head}l${h} ${-head}l${h} ${head}`} aria-hidden />;
+}
+
+const Mark = memo(function Mark({
+  row,
+  lab,
+  layout,
+}: {
+  readonly row: Row;
+  readonly lab: string;
+  readonly layout: StageLayout;
+}) {
+  const { text, find } = useLanguage();
+  const player = usePlayer();
+  const attention = attentionOf(useWorldId());
+  const { client, standing, watches, place: queued } = row;
+  const level = useLevel<SVGRectElement>(row.holds === true ? queued : null);
+  const place = client === null ? undefined : layout.places.get(client.id);
+  if (client === null || place === undefined) return null;
+  const { clientScale: scale, clientLook, clientBox, clientsBelow } = layout;
+  const { width, height } = clientBox;
+  const ahead = watches?.client ?? null;
+  const says =
+    standing === "waits" && client.state !== "waiting"
+      ? text(`lock.state.${client.state}`)
+      : standing === "waits" && ahead !== null
+        ? text("lock.waits-for", { id: letterOf(ahead) })
+        : text(`lock.standing.${standing}`);
+  const letter = letterOf(client.id);
+  const isSquare = clientLook === "square";
+  const tag = isSquare ? width : 26 * scale;
+  const pad = isSquare ? 0 : (clientsBelow ? 6 : 10) * scale;
+  const left = pad + tag + (clientsBelow ? 6 : 9) * scale;
+  const radius = (isSquare ? 7 : 9) * scale;
+  const middle = height / 2;
+  const more = clientsBelow ? "" : moreOf(row, find(`lock.order.${lab}`) ?? text("lock.order.plain"), text);
+  const line = (more === "" ? 0 : 8) * scale;
+  const openMenu = (x: number, y: number, byKey: boolean): void =>
+    attention.setState({ menu: { member: client.id, x, y, byKey }, pointedAt: null });
+  const onKeyDown = (event: KeyboardEvent<SVGGElement>): void => {
+    if (!["Enter", " ", "m", "M", "ContextMenu"].includes(event.key) || event.ctrlKey || event.metaKey) return;
+    event.preventDefault();
+    event.stopPropagation();
+    const box = event.currentTarget.getBoundingClientRect();
+    openMenu(box.right, box.top, true);
+  };
+  const onPress = (event: MouseEvent<SVGGElement>): void => {
+    event.preventDefault();
+    openMenu(event.clientX, event.clientY, false);
+  };
+  return (
+    <g
+      className={css["mark"]}
+      data-client={client.id}
+      data-standing={standing}
+      data-liveness={client.liveness}
+      role="button"
+      // Of a crowd each is reached by the pointer, and in the panel of the program.
+      tabIndex={isSquare ? -1 : 0}
+      aria-label={`${letter}: ${says}`}
+      aria-haspopup="menu"
+      onClick={onPress}
+      onContextMenu={onPress}
+      onKeyDown={onKeyDown}
+      transform={`translate(${place.x - width / 2} ${place.y - middle})`}
+    >
+      <title>{`${letter}: ${says}`}</title>
+      <rect className={css["box"]} width={width} height={height} rx={radius} fill="url(#believed-hatch)" />
+      <rect ref={level} className={css["level"]} width={width} height={height} rx={radius} />
+      {isSquare ? null : (
+        <rect className={css["tag"]} x={pad} y={middle - tag / 2} width={tag} height={tag} rx={7 * scale} />
+      )}
+      <text className={css["letter"]} x={pad + tag / 2} y={middle} fontSize={(letter.length > 1 ? 10.5 : 13) * scale}>
+        {letter}
+      </text>
+      {isSquare ? null : (
+        <>
+          {clientsBelow ? (
+            inTwo(says).map((part, i, { length }) => (
+              <text
+                key={part}
+                className={css["says"]}
+                x={left}
+                y={middle + (i - (length - 1) / 2) * 13 * scale}
+                fontSize={11 * scale}
+              >
+                {shorten(part, 11)}
+              </text>
+            ))
+          ) : (
+            <text className={css["says"]} x={left} y={middle - line} fontSize={12 * scale}>
+              {shorten(says, queued === null ? 22 : 18)}
+            </text>
+          )}
+          <text className={css["quiet"]} x={left} y={middle + line} fontSize={11 * scale}>
+            {shorten(more, 18)}
+          </text>
+          {clientsBelow || queued?.expiresAt == null ? null : (
+            <SpanRing
+              frames={player}
+              x={width - 32 * scale}
+              y={middle - 13 * scale}
+              width={26 * scale}
+              height={26 * scale}
+              from={queued.renewedAt ?? 0}
+              until={queued.expiresAt}
+            />
+          )}
+        </>
+      )}
+    </g>
+  );
+});
+
+/** What went wrong with it, or else the number that counts: its token while it holds, its place while it waits. */
+function moreOf({ client, place }: Row, order: string, text: Language["text"]): string {
+  if (client === null) return "";
+  if (client.error !== null) return client.error;
+  if (client.liveness === "paused") return text("liveness.paused");
+  if (client.believes && client.token !== null) return text("lock.token", { token: client.token });
+  return place?.order == null ? "" : `${order} ${place.order}`;
+}
+
+function Resource({ layout, writer }: { readonly layout: StageLayout; readonly writer: ProcessId | null }) {
+  const { text } = useLanguage();
+  const resource = useView((view) => view.lab?.resource ?? null);
+  const over = useView(({ lab }) => lab !== null && verdictOf(lab).is === "over");
+  const place = resource === null ? undefined : layout.places.get(resource.id);
+  if (resource === null || place === undefined) return null;
+  const { clientScale: scale, resourceBox, clientBox, clientLook } = layout;
+  const { width, height } = resourceBox;
+  const from = writer === null ? undefined : layout.places.get(writer);
+  const x = place.x - width / 2;
+  const rule =
+    resource.lostUpdates > 0
+      ? text("lock.lost-updates", { count: resource.lostUpdates })
+      : !resource.fenced
+        ? text("lock.open")
+        : resource.greatest === null
+          ? text("lock.fenced.any")
+          : text("lock.fenced", { token: resource.greatest });
+  return (
+    <g role="img" aria-label={`${text("lock.resource")}: ${rule}`}>
+      {from === undefined || clientLook === "square" ? null : (
+        <path
+          className={css["hold"]}
+          d={`M${from.x - clientBox.width / 2} ${from.y}h${-9 * scale}V${place.y}h${9 * scale}`}
+          aria-hidden
+        />
+      )}
+      <g
+        className={css["resource"]}
+        transform={`translate(${x} ${place.y - height / 2})`}
+        data-harm={resource.lostUpdates > 0 ? "" : undefined}
+      >
+        <rect width={width} height={height} rx={4 * scale} />
+        <text x={12 * scale} y={18 * scale} fontSize={12 * scale} fontWeight={600}>
+          {text("lock.resource")}
+        </text>
+        <text className={css["quiet"]} x={12 * scale} y={34 * scale} fontSize={11 * scale}>
+          {shorten(rule, 26)}
+        </text>
+        {over || place.y + height > layout.height ? null : (
+          <text className={css["quiet"]} y={height + 16 * scale} fontSize={11 * scale} aria-hidden>
+            {text("lab.client.hint")}
+          </text>
+        )}
+      </g>
+    </g>
+  );
+}

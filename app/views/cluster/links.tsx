@@ -1,0 +1,106 @@
+import { lazy, memo, Suspense } from "react";
+import { isDown, linkKey, type ProcessId } from "../../../engine/index.ts";
+import type { Mirror } from "../../playback/store/mirror.ts";
+import { cuts as cutsOf, memberIds } from "../../playback/store/selectors.ts";
+import { useView } from "../../playback/store/use.ts";
+import { lane, type Pair, pairsOf, type Place, type StageLayout } from "./geometry.ts";
+import css from "./stage.module.css";
+
+/** The members that are down, as one string: it changes only when one goes or comes. */
+const downList = (view: Mirror): string =>
+  view.memberIds
+    .filter((id) => {
+      const liveness = view.members.get(id)?.liveness;
+      return isDown(liveness);
+    })
+    .join(" ");
+
+/** Each client's member, as "c1>n2". */
+const connections = (view: Mirror): string =>
+  view.clientIds
+    .flatMap((id) => {
+      const member = view.clients.get(id)?.member ?? null;
+      return member === null ? [] : [`${id}>${member}`];
+    })
+    .join(" ");
+
+/** At first every link carries. */
+const CutLink = lazy(() => import("./cut-link.tsx"));
+const SlowMarks = lazy(() => import("./slow-marks.tsx"));
+
+const CROSSED_MAX = 12;
+
+interface Props {
+  readonly layout: StageLayout;
+  /** Links that the path being drawn crosses. */
+  readonly marked: readonly Pair[];
+}
+
+/** Hairlines between members; a cut one stands open in the middle. */
+export const Links = memo(function Links({ layout, marked }: Props) {
+  const ids = useView(memberIds);
+  const cuts = useView(cutsOf);
+  const down = useView(downList).split(" ");
+  const clients = useView(connections);
+  const anySlow = useView(({ slow }) => slow.disks.length + slow.links.length > 0);
+  return (
+    <g>
+      {pairsOf(ids).map(({ a, b }) => {
+        const from = layout.places.get(a);
+        const to = layout.places.get(b);
+        const isMarked = marked.some((pair) => pair.a === a && pair.b === b);
+        // The gap between two grounds says it for all links across.
+        const isAcross = layout.grounds.some((ground) => ground.ids.includes(a) !== ground.ids.includes(b));
+        if (from === undefined || to === undefined || (isAcross && !isMarked)) return null;
+        return (
+          <Link
+            key={`${a} ${b}`}
+            {...{ from, to, scale: layout.scale }}
+            forth={!cuts.has(linkKey({ from: a as ProcessId, to: b as ProcessId }))}
+            back={!cuts.has(linkKey({ from: b as ProcessId, to: a as ProcessId }))}
+            down={down.includes(a) || down.includes(b)}
+            crossed={cuts.size <= CROSSED_MAX}
+            marked={isMarked}
+          />
+        );
+      })}
+      {clients
+        .split(" ")
+        .filter(Boolean)
+        .map((connection) => {
+          const [client = "", member = ""] = connection.split(">");
+          const from = layout.places.get(client);
+          const to = layout.places.get(member);
+          if (from === undefined || to === undefined) return null;
+          const { a, b } = lane(from, to, 0);
+          return <line key={connection} className={css["connection"]} x1={a.x} y1={a.y} x2={b.x} y2={b.y} />;
+        })}
+      <Suspense fallback={null}>{anySlow ? <SlowMarks layout={layout} /> : null}</Suspense>
+    </g>
+  );
+});
+
+interface LinkProps {
+  readonly from: Place;
+  readonly to: Place;
+  readonly scale: number;
+  readonly forth: boolean;
+  readonly back: boolean;
+  readonly down: boolean;
+  readonly marked: boolean;
+  /** A cross in the gap; with many gaps, they speak for themselves. */
+  readonly crossed: boolean;
+}
+
+const Link = memo(function Link({ from, to, scale, forth, back, down, marked, crossed }: LinkProps) {
+  const { a, b } = lane(from, to, 0);
+  const data = { "data-down": down ? "" : undefined, "data-marked": marked ? "" : undefined };
+  if (forth && back) return <line className={css["link"]} {...data} x1={a.x} y1={a.y} x2={b.x} y2={b.y} />;
+  return (
+    <g className={css["cut"]} {...data}>
+      <Suspense fallback={null}>
+        <CutLink {...{ a, b, scale, crossed }} open={forth ? "forth" : back ? "back" : null} />
+      </Suspense>
+    </g>
+  );
+});

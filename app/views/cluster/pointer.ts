@@ -1,0 +1,106 @@
+/**
+ * What a mouse, a pen or a finger does on the stage: it hovers, taps, holds a member, or draws a path.
+ *
+ * It knows neither the document nor the cluster: contacts come in, and `PointerActs` hears what they amount to.
+ */
+import type { ProcessId } from "../../../engine/index.ts";
+import type { Point } from "./geometry.ts";
+import { pathLength } from "./paths.ts";
+
+/** One report of a pointer. */
+export interface Contact {
+  readonly pointer: number;
+  /** `mouse`, `pen` or `touch`. */
+  readonly device: string;
+  /** The first finger, or the left button. */
+  readonly main: boolean;
+  readonly onStage: Point;
+  readonly inWindow: Point;
+  /** Whom it is over. */
+  readonly member: ProcessId | null;
+}
+
+export interface PointerActs {
+  hover(contact: Contact): void;
+  /** Beside the members: they are buttons, and take their own clicks. */
+  tap(contact: Contact): void;
+  hold(member: ProcessId, contact: Contact): void;
+  /** The path so far; null when it ends, finished or not. */
+  draw(path: readonly Point[] | null): void;
+  finish(path: readonly Point[]): void;
+}
+
+type State =
+  /** `spent`: the last press was a hold or a path, so the click that the browser sends after it means nothing. */
+  | { readonly is: "idle" | "spent" }
+  | { readonly is: "pressed" | "drawing"; readonly first: Contact; readonly path: readonly Point[] };
+
+export const HOLD_MS = 480;
+/** A path shorter than this is a click that trembled. */
+const DRAG_MIN = 8;
+/** Points of a path lie at least so far apart. */
+const PATH_STEP = 5;
+
+export class Pointer {
+  readonly #acts: PointerActs;
+  #state: State = { is: "idle" };
+  #holdTimer: ReturnType<typeof setTimeout> | undefined;
+
+  constructor(acts: PointerActs) {
+    this.#acts = acts;
+  }
+
+  get isDrawing(): boolean {
+    return this.#state.is === "drawing";
+  }
+
+  down(contact: Contact): void {
+    if (!contact.main) return;
+    this.cancel();
+    this.#state = { is: "pressed", first: contact, path: [contact.onStage] };
+    const { member, device } = contact;
+    if (member !== null && device !== "mouse") this.#holdTimer = setTimeout(() => this.#held(member, contact), HOLD_MS);
+  }
+
+  move(contact: Contact): void {
+    const state = this.#state;
+    if ("first" in state && state.first.pointer === contact.pointer)
+      this.#extend(state.first, [...state.path, contact.onStage]);
+    else if (contact.device !== "touch") this.#acts.hover(contact);
+  }
+
+  up(): void {
+    const state = this.#state;
+    if (!("first" in state)) return;
+    this.cancel();
+    if (state.is === "drawing") {
+      this.#state = { is: "spent" };
+      this.#acts.finish(state.path);
+    } else if (state.first.member === null) this.#acts.tap(state.first);
+  }
+
+  cancel(): void {
+    clearTimeout(this.#holdTimer);
+    if (this.isDrawing) this.#acts.draw(null);
+    this.#state = { is: "idle" };
+  }
+
+  /** Whether this click only ends a hold or a path. True once. */
+  swallowsClick(): boolean {
+    if (this.#state.is !== "spent") return false;
+    this.#state = { is: "idle" };
+    return true;
+  }
+
+  #extend(first: Contact, path: readonly Point[]): void {
+    if (pathLength(path.slice(-2)) < PATH_STEP) return;
+    this.#state = { is: pathLength(path) < DRAG_MIN ? "pressed" : "drawing", first, path };
+    if (this.isDrawing) this.#acts.draw(path);
+  }
+
+  #held(member: ProcessId, contact: Contact): void {
+    if (this.isDrawing) return;
+    this.#state = { is: "spent" };
+    this.#acts.hold(member, contact);
+  }
+}

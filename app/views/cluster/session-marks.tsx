@@ -1,0 +1,38 @@
+/** Under an only server: its sessions, as many as there is room for. The panel lists all, also for a screen reader. */
+import { useBoth } from "../../i18n/use-both.ts";
+import { SESSION_WORDS, sessionSaid } from "../../playback/store/session-strings.ts";
+import { useView } from "../../playback/store/use.ts";
+import type { StageLayout } from "./geometry.ts";
+import css from "./lab-marks.module.css";
+import { shorten } from "./words.ts";
+
+const [WIDTH, HEIGHT, STEP] = [210, 36, 41];
+
+export function SessionMarks({ layout }: { readonly layout: StageLayout }) {
+  const words = useBoth()(SESSION_WORDS);
+  const sessions = useView(({ lab }) => (lab?.servers.length === 1 ? lab.sessions : undefined)) ?? [];
+  const { center, disc, scale, height, clientsBelow, clientBox } = layout;
+  const top = center.y + disc + 18 * scale;
+  const room = Math.max(0, height - top - (clientsBelow ? clientBox.height : 0));
+  return (
+    <g transform={`translate(${center.x} ${top}) scale(${scale})`} aria-hidden>
+      {sessions.slice(0, Math.floor(room / (STEP * scale))).map((session, i) => {
+        const { whose, lock } = sessionSaid(words, session);
+        return (
+          <g
+            key={session.id}
+            className={css["resource"]}
+            transform={`translate(${-WIDTH / 2} ${i * STEP})`}
+            data-harm={new Set(session.takenBy).size > 1 ? "" : undefined}
+          >
+            <rect width={WIDTH} height={HEIGHT} rx={6} />
+            <text x={10} y={14} fontSize={11}>{`${words.session(session.id)} · ${whose}`}</text>
+            <text x={10} y={29} fontSize={12} fontWeight={600}>
+              {shorten(lock, 24)}
+            </text>
+          </g>
+        );
+      })}
+    </g>
+  );
+}

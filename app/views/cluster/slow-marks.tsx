@@ -1,0 +1,43 @@
+import { linkKey } from "../../../engine/index.ts";
+import { spanWords } from "../../i18n/span.ts";
+import { useLanguage } from "../../i18n/use-text.ts";
+import { cuts as cutsOf } from "../../playback/store/selectors.ts";
+import { joins } from "../../playback/store/slowing.ts";
+import { useView } from "../../playback/store/use.ts";
+import { lane, type StageLayout } from "./geometry.ts";
+import css from "./slow-marks.module.css";
+
+/** What is slow says how slow: a link on its middle, a disk above its member. */
+export default function SlowMarks({ layout }: { readonly layout: StageLayout }) {
+  const language = useLanguage();
+  const { disks, links } = useView(({ slow }) => slow);
+  const cuts = useView(cutsOf);
+  const { places, disc, scale } = layout;
+  const carrying = links.filter((link) => !cuts.has(linkKey(link)));
+  const once = carrying.filter((link) => carrying.find((other) => joins(other, link.from, link.to)) === link);
+  return (
+    <g className={css["slow"]} fontSize={11 * scale}>
+      {once.map((link) => {
+        const [from, to] = [places.get(link.from), places.get(link.to)];
+        if (from === undefined || to === undefined) return null;
+        const { a, b } = lane(from, to, 0);
+        return (
+          <g key={linkKey(link)}>
+            <line x1={a.x} y1={a.y} x2={b.x} y2={b.y} />
+            <text x={(a.x + b.x) / 2} y={(a.y + b.y) / 2}>
+              {language.text("slow.link.mark", { takes: spanWords(language, link.takes) })}
+            </text>
+          </g>
+        );
+      })}
+      {disks.map(({ id, takes }) => {
+        const place = places.get(id);
+        return place === undefined ? null : (
+          <text key={id} x={place.x} y={place.y - disc - 18 * scale}>
+            {language.text("slow.disk.mark", { takes: spanWords(language, takes) })}
+          </text>
+        );
+      })}
+    </g>
+  );
+}

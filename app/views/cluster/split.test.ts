@@ -1,0 +1,79 @@
+import { beforeAll, describe, expect, it } from "vitest";
+import { type Command, DEFAULT_CONFIG, MS, type ProcessId } from "../../../engine/index.ts";
+import { REGISTER_KIT } from "../../../engine/scenario/registry.ts";
+import { createCoordinator } from "../../../engine/worker/coordinator.ts";
+import { languageOf, loadLang } from "../../i18n/language.ts";
+import { openWords, rowOf } from "../panels/log-rows.ts";
+import { forksOf, piecesOf } from "../panels/timeline-forks.ts";
+import { bandsOf } from "../panels/timeline-scale.ts";
+import { applyDelta, EMPTY_MIRROR } from "../../playback/store/mirror.ts";
+import { sidesOf } from "../../playback/store/sides.ts";
+import { layoutStage } from "./geometry.ts";
+import { powerOf } from "./grounds.tsx";
+import { layoutSplit } from "./split-layout.ts";
+
+const ids = (names: string) => names.split(" ") as ProcessId[];
+const [FEW, MANY] = [ids("n1 n5"), ids("n2 n3 n4")];
+let view = EMPTY_MIRROR;
+
+beforeAll(async () => {
+  await loadLang("en");
+  const run = createCoordinator(REGISTER_KIT, null);
+  const moments = [await run.open("run", { seed: 7, config: DEFAULT_CONFIG }, [], null)];
+  moments.push(await run.advance("run", 800 * MS, Number.POSITIVE_INFINITY));
+  moments.push((await run.dispatch("run", { type: "partition", groups: [MANY, FEW] })).moment);
+  moments.push(
+    (await run.dispatch("run", { type: "write", client: "c1", member: "n5", value: "fig" } as Command)).moment,
+  );
+  moments.push(await run.advance("run", 1_500 * MS, Number.POSITIVE_INFINITY));
+  view = moments.reduce((before, { delta }) => applyDelta(before, delta), view);
+});
+
+describe("a split", () => {
+  it("has two sides, of which the majority can decide", () => {
+    expect(sidesOf(view)).toEqual([FEW, MANY]);
+    expect([powerOf(view, FEW), powerOf(view, MANY)]).toEqual([
+      { can: "nothing", count: 2, all: 5 },
+      { can: "decide", count: 3, all: 5 },
+    ]);
+  });
+  it("is none while one link carries one way", () => {
+    expect(sidesOf({ ...view, cuts: new Set([...view.cuts].slice(1)) })).toEqual([]);
+  });
+  it("leaves the minority with an entry that will never count", () => {
+    const row = rowOf(languageOf("en"), view, [...FEW, ...MANY], 2);
+    expect(row.slice(1, 3).map(({ words, is }) => `${words}: ${is}`)).toEqual(["fig: open", "n2 leads: counts"]);
+    expect(openWords(languageOf("en"), [row])).toMatch(/^“fig” is on 2 of 5, and will never count/);
+  });
+  it("forks the leaders' lane", () => {
+    const forks = forksOf(view.faults, view.memberIds, view.at);
+    const pieces = bandsOf(view.reigns, view.at, 0).flatMap((band) => piecesOf(band, forks));
+    expect(pieces.map(({ leader, side = "whole" }) => `${leader} ${side}`)).toEqual([
+      "n5 whole",
+      "n5 above",
+      "n2 below",
+    ]);
+  });
+  it.each([
+    [860, 500, 9],
+    [320, 340, 5],
+  ])("puts every member on its ground, on %i by %i with up to %i", (width, height, most) => {
+    for (let count = 2; count <= most; count += 1)
+      for (let few = 1; few <= count / 2; few += 1) {
+        const all = Array.from({ length: count }, (_, i) => `n${i + 1}`);
+        const { grounds, places, disc } = layoutSplit(layoutStage(all, ["c1"], width, height), [
+          all.slice(0, few),
+          all.slice(few),
+        ]);
+        const inside = grounds.flatMap((ground) =>
+          ground.ids.filter((id) => {
+            const { x = 0, y = 0 } = places.get(id) ?? {};
+            return (
+              Math.min(x - ground.x, ground.x + ground.width - x, y - ground.y, ground.y + ground.height - y) > disc
+            );
+          }),
+        );
+        expect(inside).toEqual(all);
+      }
+  });
+});

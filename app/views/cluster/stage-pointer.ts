@@ -1,0 +1,105 @@
+/** Ties a `Pointer` to the stage: the browser's events go in; menus, strokes and commands come out. */
+import { isProcessId, type MessageId, type ProcessId } from "../../../engine/index.ts";
+import type { Player } from "../../playback/live/player.ts";
+import { attentionOf } from "../../playback/store/attention.ts";
+import { readWorld } from "../../playback/store/worlds.ts";
+import { flightAt } from "./flight-at.ts";
+import type { Point, StageLayout } from "./geometry.ts";
+import { commandOf, type Meaning, meaningOf } from "./gesture.ts";
+import { type Contact, Pointer, type PointerActs } from "./pointer.ts";
+
+/** The path that is being drawn. */
+export interface Stroke {
+  readonly path: readonly Point[];
+  readonly meaning: Meaning;
+}
+
+/** How near a finger or a pen must come to a message, in CSS pixels. */
+const FINGER_REACH = 24;
+
+export default class StagePointer implements PointerActs {
+  readonly pointer = new Pointer(this);
+  readonly #player: Player;
+  readonly #show: (stroke: Stroke | null) => void;
+  #layout: StageLayout;
+
+  constructor(player: Player, layout: StageLayout, show: (stroke: Stroke | null) => void) {
+    this.#player = player;
+    this.#layout = layout;
+    this.#show = show;
+  }
+
+  /** @param late whether the event has waited for this file: its pointer may be gone, and cannot be captured */
+  take(event: PointerEvent, stage: Element, layout: StageLayout, late: boolean): void {
+    this.#layout = layout;
+    switch (event.type) {
+      case "pointerdown":
+        return this.pointer.down(contactOf(event, stage));
+      case "pointermove":
+        this.pointer.move(contactOf(event, stage));
+        if (this.pointer.isDrawing && !late) stage.setPointerCapture(event.pointerId);
+        return;
+      case "pointerup":
+        return this.pointer.up();
+      case "pointercancel":
+        return this.pointer.cancel();
+      default: // it has left the stage
+        return this.#pointAt(null);
+    }
+  }
+
+  hover({ onStage }: Contact): void {
+    this.#pointAt(this.#messageAt(onStage));
+  }
+
+  tap({ onStage, inWindow, device }: Contact): void {
+    const message = this.#messageAt(onStage, device === "mouse" ? undefined : FINGER_REACH);
+    if (message === null) return;
+    this.#player.pause();
+    attentionOf(this.#player.world).setState({ opened: { message, ...inWindow }, pointedAt: message });
+  }
+
+  hold(member: ProcessId, { inWindow }: Contact): void {
+    attentionOf(this.#player.world).setState({ menu: { member, ...inWindow, byKey: false }, pointedAt: null });
+  }
+
+  draw(path: readonly Point[] | null): void {
+    this.#show(path === null ? null : { path, meaning: this.#meaningOf(path) });
+  }
+
+  finish(path: readonly Point[]): void {
+    const command = commandOf(this.#meaningOf(path));
+    if (command !== null) void this.#player.dispatch(command);
+  }
+
+  #meaningOf(path: readonly Point[]): Meaning {
+    const { memberIds, cuts } = readWorld(this.#player.world).view;
+    return meaningOf(path, memberIds, this.#layout.places, cuts);
+  }
+
+  #messageAt(point: Point, reach?: number): MessageId | null {
+    const { view } = readWorld(this.#player.world);
+    return flightAt(point, view, view.at, this.#layout, reach);
+  }
+
+  /** A message that is opened keeps the attention. */
+  #pointAt(message: MessageId | null): void {
+    const attention = attentionOf(this.#player.world);
+    const { opened, pointedAt } = attention.getState();
+    if (opened === null && pointedAt !== message) attention.setState({ pointedAt: message });
+  }
+}
+
+function contactOf(event: PointerEvent, stage: Element): Contact {
+  const { clientX: x, clientY: y, target } = event;
+  const { left, top } = stage.getBoundingClientRect();
+  const id = (target instanceof Element ? target.closest("[data-member]") : null)?.getAttribute("data-member") ?? "";
+  return {
+    pointer: event.pointerId,
+    device: event.pointerType,
+    main: event.isPrimary && event.button === 0,
+    onStage: { x: x - left, y: y - top },
+    inWindow: { x, y },
+    member: isProcessId(id) ? id : null,
+  };
+}

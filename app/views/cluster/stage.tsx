@@ -1,0 +1,199 @@
+/**
+ * The animated cluster. Members and clients are SVG and take the focus; messages and timers are a canvas drawn once a
+ * frame outside React; logs' tails a canvas drawn when they changed.
+ */
+import { Suspense, useCallback, useContext, useId, useMemo } from "react";
+import { isDown, type ProcessId } from "../../../engine/index.ts";
+import { lazyWorded } from "../../i18n/lazy-worded.ts";
+import { useLanguage } from "../../i18n/use-text.ts";
+import { usePlayer } from "../../playback/live/use.ts";
+import { attentionOf, useAttention } from "../../playback/store/attention.ts";
+import { clientIds, hasStarted, memberIds } from "../../playback/store/selectors.ts";
+import { sidesOf } from "../../playback/store/sides.ts";
+import { useView, useWorldId } from "../../playback/store/use.ts";
+import { readWorld } from "../../playback/store/worlds.ts";
+import { classes } from "../../shared/ui/css.ts";
+import { usePalette } from "../../shared/ui/use-palette.ts";
+import { useSize } from "../../shared/ui/use-size.ts";
+import { Canvases } from "./canvases.tsx";
+import { Client } from "./client.tsx";
+import { layoutStage } from "./geometry.ts";
+import type { Meaning } from "./gesture.ts";
+import { HeadlineWords } from "./headline-words.tsx";
+import { Links } from "./links.tsx";
+import { Member, type MemberActs } from "./member.tsx";
+import { layoutSplit } from "./split-layout.ts";
+import { Track } from "./track.tsx";
+import { useMoving } from "./use-moving.ts";
+import { usePointer } from "./use-pointer.ts";
+import { StageWing } from "./extension.ts";
+import css from "./stage.module.css";
+
+const loadMenu = () => import("./process-menu.tsx");
+const loadPopover = () => import("./flight-popover.tsx");
+const ProcessMenu = lazyWorded(loadMenu);
+const StageSummary = lazyWorded(() => import("./stage-summary.tsx"));
+const FlightPopover = lazyWorded(loadPopover);
+const Grounds = lazyWorded(() => import("./grounds.tsx"));
+const LifeMarks = lazyWorded(() => import("./life-marks.tsx"));
+const LabMarks = lazyWorded(() => import("./lab-marks.tsx"));
+const LockHeadline = lazyWorded(() => import("./lock-headline.tsx"));
+
+/** Whoever comes near will want them at once; the module loader remembers that it has them. */
+function fetchMenus(): void {
+  void loadMenu();
+  void loadPopover();
+}
+
+const NOTHING: Meaning = { is: "nothing" };
+
+interface Props {
+  /** Goes to the field where values are written; without it, what leads there is left out. */
+  readonly onWrite?: (() => void) | undefined;
+}
+
+const caughtBy = (meaning: Meaning, id: string): boolean =>
+  meaning.is === "split" && meaning.inside.some((m) => m === id);
+
+export function Stage({ onWrite }: Props) {
+  const { text, list } = useLanguage();
+  const world = useWorldId();
+  const player = usePlayer();
+  const members = useView(memberIds);
+  const clients = useView(clientIds);
+  const started = useView(hasStarted);
+  const resource = useView((view) => view.lab?.resource?.id ?? null);
+  const inLab = useView((view) => view.lab !== null);
+  const palette = usePalette();
+  const [field, size] = useSize();
+  const hints = useId();
+  const menu = useAttention((attention) => attention.menu);
+  const opened = useAttention((attention) => attention.opened);
+  const attention = attentionOf(world);
+
+  const wing = useContext(StageWing);
+  const sides = useView(sidesOf);
+  const typed = useView(({ etcd }) => (etcd?.console ?? null) !== null);
+  const whole = useMemo(
+    () =>
+      size === null
+        ? null
+        : (wing?.arrange(members, { ...size, scale: palette.scale }) ??
+          layoutStage(members, clients, Math.max(1, size.width), Math.max(1, size.height), palette.scale, resource)),
+    [members, clients, size, palette.scale, resource, wing],
+  );
+  const layout = useMoving(useMemo(() => whole && layoutSplit(whole, sides), [whole, sides]));
+
+  const [stroke, onPointer, swallowsClick] = usePointer(layout);
+
+  const acts = useMemo<MemberActs>(
+    () => ({
+      toggle: (id) => {
+        if (swallowsClick()) return;
+        const liveness = readWorld(world).view.members.get(id)?.liveness;
+        const down = isDown(liveness);
+        void player.dispatch({ type: down ? "restart" : "crash", process: id });
+      },
+      menu: (id, x, y, byKey) => attention.setState({ menu: { member: id, x, y, byKey }, pointedAt: null }),
+      near: fetchMenus,
+      crashHint: `${hints}-crash`,
+      restartHint: `${hints}-restart`,
+    }),
+    [world, player, attention, hints, swallowsClick],
+  );
+
+  const closeMenu = useCallback(() => attention.setState({ menu: null }), [attention]);
+  const closePopover = useCallback(() => attention.setState({ opened: null, pointedAt: null }), [attention]);
+  const writeAt = useCallback(
+    (id: ProcessId | null) => {
+      attention.setState((before) => ({ writeThrough: id, writeAsked: before.writeAsked + 1 }));
+      onWrite?.();
+    },
+    [attention, onWrite],
+  );
+  const writeAnywhere = useMemo(() => (onWrite === undefined ? undefined : () => writeAt(null)), [onWrite, writeAt]);
+
+  return (
+    <section
+      ref={field}
+      className={css["stage"]}
+      aria-label={text("stage.label")}
+      aria-busy={layout?.moving}
+      data-drawing={stroke === null ? undefined : ""}
+      onPointerEnter={fetchMenus}
+      onPointerDown={onPointer}
+      onPointerMove={onPointer}
+      onPointerUp={onPointer}
+      onPointerCancel={onPointer}
+      onPointerLeave={onPointer}
+    >
+      {layout === null ? null : (
+        <>
+          <Suspense fallback={null}>{layout.grounds.length === 0 ? null : <Grounds layout={layout} />}</Suspense>
+          {wing && <wing.Layer layout={layout} />}
+          <svg className={css["layer"]} width={layout.width} height={layout.height} aria-hidden>
+            {members.map((id) => (
+              <Track key={id} id={id} layout={layout} />
+            ))}
+            <Links layout={layout} marked={stroke !== null && "pairs" in stroke.meaning ? stroke.meaning.pairs : []} />
+          </svg>
+          <Canvases layout={layout} />
+          <svg className={classes(css["layer"], css["actors"])} width={layout.width} height={layout.height}>
+            {inLab ? (
+              <Suspense fallback={null}>
+                <LabMarks layout={layout} />
+              </Suspense>
+            ) : (
+              clients.map((id) => <Client key={id} id={id} layout={layout} onWrite={writeAnywhere} />)
+            )}
+            {members.map((id) => (
+              <Member key={id} id={id} layout={layout} acts={acts} caught={caughtBy(stroke?.meaning ?? NOTHING, id)} />
+            ))}
+            <Suspense fallback={null}>{typed ? <LifeMarks layout={layout} /> : null}</Suspense>
+            {stroke === null ? null : (
+              <polyline
+                className={css["stroke"]}
+                data-meaning={stroke.meaning.is}
+                points={stroke.path.map(({ x, y }) => `${x},${y}`).join(" ")}
+              />
+            )}
+          </svg>
+        </>
+      )}
+      <HeadlineWords>
+        {inLab ? (
+          <Suspense fallback={null}>
+            <LockHeadline />
+          </Suspense>
+        ) : wing ? (
+          <wing.Headline />
+        ) : null}
+      </HeadlineWords>
+      {stroke === null || stroke.meaning.is === "nothing" ? null : (
+        <p className={css["meaning"]}>
+          {stroke.meaning.is === "split"
+            ? text("stage.lasso", { inside: list(stroke.meaning.inside), outside: list(stroke.meaning.outside) })
+            : text(stroke.meaning.is === "cut" ? "stage.cuts" : "stage.mends", { count: stroke.meaning.pairs.length })}
+        </p>
+      )}
+      <p id={acts.crashHint} hidden>
+        {text("member.hint.crash")}
+      </p>
+      <Suspense fallback={null}>
+        {started ? <StageSummary restartHint={acts.restartHint} /> : null}
+        {menu === null ? null : (
+          <ProcessMenu
+            key={menu.member}
+            id={menu.member}
+            x={menu.x}
+            y={menu.y}
+            byKey={menu.byKey}
+            onClose={closeMenu}
+            onWrite={onWrite === undefined ? null : writeAt}
+          />
+        )}
+        {opened === null ? null : <FlightPopover {...opened} onClose={closePopover} />}
+      </Suspense>
+    </section>
+  );
+}

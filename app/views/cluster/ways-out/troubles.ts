@@ -1,0 +1,61 @@
+/** What a cluster cannot mend by itself. Pure facts; `ways-out.tsx` has the words and the buttons. */
+import { isDown, MEMBERS_MAX, type MemberView, type ProcessId } from "../../../../engine/index.ts";
+import { isQuorum } from "../../../playback/store/conf.ts";
+import type { Mirror } from "../../../playback/store/mirror.ts";
+import { confOf, placeIn } from "../../../playback/store/selectors.ts";
+
+export type Trouble =
+  /** It is a member, and what it promised is gone with its disk. */
+  | { readonly is: "disk-lost"; readonly id: ProcessId }
+  /** It was removed after that, and its machine stands by. */
+  | { readonly is: "removed"; readonly id: ProcessId }
+  /** `survivor`: the one that serves clients and has applied most. `forGood`: no restart brings a majority back. */
+  | { readonly is: "majority-lost"; readonly survivor: ProcessId | null; readonly forGood: boolean }
+  /** A cluster from a backup has fewer members than the run began with. */
+  | { readonly is: "small"; readonly id: ProcessId }
+  | { readonly is: "full" };
+
+const MACHINES = Array.from({ length: MEMBERS_MAX }, (_, i) => `n${i + 1}` as ProcessId);
+
+const isUp = (member: MemberView | undefined): boolean => member !== undefined && !isDown(member.liveness);
+
+/** Members whose machines were never switched on. One whose address leads nowhere has no machine to switch on. */
+export function unstarted(view: Mirror): readonly ProcessId[] {
+  const conf = confOf(view);
+  const isMissing = (id: ProcessId): boolean => !view.members.has(id) && !view.upkeep.lost.includes(id);
+  return conf === null ? [] : MACHINES.filter((id) => placeIn(conf, id) !== "outside" && isMissing(id));
+}
+
+/** @param size how many members the run began with */
+export function troublesOf(view: Mirror, size: number): readonly Trouble[] {
+  const { members, upkeep, etcd } = view;
+  const majority = lostMajority(view);
+  if (majority !== null) return [majority];
+  const conf = confOf(view);
+  const troubles = upkeep.lost.flatMap((id): Trouble[] => {
+    if (placeIn(conf, id) !== "outside") return [{ is: "disk-lost", id }];
+    return members.has(id) ? [{ is: "removed", id }] : [];
+  });
+  const stores = [...(etcd?.members.values() ?? [])];
+  const counts = (id: ProcessId): boolean => isUp(members.get(id)) && placeIn(conf, id) !== "outside";
+  if (stores.some(({ id, alarms }) => counts(id) && alarms.includes("NOSPACE"))) troubles.push({ is: "full" });
+  const free = MACHINES.find((id) => !members.has(id));
+  if (upkeep.foundings > 0 && members.size < size && unstarted(view).length === 0 && free !== undefined)
+    troubles.push({ is: "small", id: free });
+  return troubles;
+}
+
+function lostMajority(view: Mirror): Trouble | null {
+  const { members, upkeep } = view;
+  const conf = confOf(view);
+  if (conf === null) return upkeep.lost.length > 0 ? { is: "majority-lost", survivor: null, forGood: true } : null;
+  const waiting = unstarted(view);
+  const whole = [...members.values()].filter(({ id }) => !upkeep.lost.includes(id));
+  const suffice = (some: readonly MemberView[]): boolean =>
+    isQuorum(conf, (id) => waiting.includes(id) || some.some((member) => member.id === id));
+  if (suffice(whole.filter(isUp))) return null;
+  const serves = ({ id, liveness }: MemberView): boolean =>
+    liveness === "running" && !view.etcd?.members.get(id)?.isStarting;
+  const [best] = whole.filter(serves).sort((a, b) => b.applied - a.applied);
+  return { is: "majority-lost", survivor: best?.id ?? null, forGood: !suffice(whole) };
+}

@@ -1,0 +1,22 @@
+import { useText } from "../../../i18n/use-text.ts";
+import { usePlayer } from "../../../playback/live/use.ts";
+import { useView } from "../../../playback/store/use.ts";
+import { Button } from "../../../shared/ui/button.tsx";
+import { unstarted } from "./troubles.ts";
+import css from "./ways-out.module.css";
+
+/** Under the headline, which counts a member that is nowhere to be seen on the stage. */
+export default function Unstarted() {
+  const text = useText();
+  const player = usePlayer();
+  // While restored folders wait, members start from those and not from empty disks.
+  const id = useView((view) => ((view.etcd?.console?.folders.length ?? 0) > 0 ? undefined : unstarted(view)[0]));
+  return id === undefined ? null : (
+    <p className={css["beside"]}>
+      {text("way.unstarted", { id })}{" "}
+      <Button look="solid" onClick={() => void player.dispatch({ type: "spawn", process: id })}>
+        {text("membership.spawn", { id })}
+      </Button>
+    </p>
+  );
+}

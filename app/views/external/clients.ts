@@ -1,0 +1,63 @@
+/** The real programs that have a place on the stage, each with how it stands. */
+import { type ClaimView, linkKey, type ProcessId, type ProgramView } from "../../../engine/index.ts";
+import type { Mirror } from "../../playback/store/mirror.ts";
+
+export type Standing = "lost" | "holds" | "dropped" | "waits";
+
+export interface Guest extends ProgramView {
+  /** Its claims that are not over, the most telling first. */
+  readonly claims: readonly (ClaimView & { readonly standing: Standing })[];
+  readonly isCut: boolean;
+  readonly isSlow: boolean;
+  /** Any of its links is cut or slow. */
+  readonly hasFault: boolean;
+}
+
+const BY_WEIGHT: readonly Standing[] = ["lost", "holds", "dropped", "waits"];
+/** Those that have left stay while there are no more than these. A card with a fault always stays, so that the fault can be removed. */
+const ROOM = 3;
+
+const LANGUAGES = [
+  [/grpc-go|^Go-/, "Go"],
+  [/java|okhttp/i, "Java"],
+  [/node|undici/, "JS"],
+  [/python/i, "Py"],
+  [/tonic/, "Rust"],
+  [/dotnet|csharp/, "C#"],
+  [/c\+\+/, "C++"],
+  [/^curl/, "curl"],
+] as const;
+
+export function guestsOf(view: Mirror): Guest[] {
+  const programs = [...(view.etcd?.programs?.values() ?? [])];
+  const all = programs.map((program) => guestOf(program, view));
+  const gone = all.filter(({ connections, claims, hasFault }) => connections + claims.length === 0 && !hasFault);
+  const hidden = gone.sort((a, b) => lastAsked(a) - lastAsked(b)).slice(0, Math.max(0, all.length - ROOM));
+  return all.filter((guest) => !hidden.includes(guest));
+}
+
+export function languageOf({ agent }: ProgramView): string | undefined {
+  return LANGUAGES.find(([sign]) => sign.test(agent))?.[1];
+}
+
+export function lastAsked({ asked }: ProgramView): number {
+  return asked.at(-1)?.at ?? 0;
+}
+
+function guestOf(program: ProgramView, { etcd, memberIds, cuts, slow }: Mirror): Guest {
+  const { id, name } = program;
+  const claims = [...(etcd?.claims?.values() ?? [])].flatMap((claim) =>
+    claim.client !== id || claim.name !== name || claim.state === "over"
+      ? []
+      : [{ ...claim, standing: claim.state === "lost" && claim.heldAt === null ? ("dropped" as const) : claim.state }],
+  );
+  const isCutFrom = (to: ProcessId): boolean =>
+    cuts.has(linkKey({ from: id, to })) || cuts.has(linkKey({ from: to, to: id }));
+  return {
+    ...program,
+    claims: claims.sort((a, b) => BY_WEIGHT.indexOf(a.standing) - BY_WEIGHT.indexOf(b.standing)),
+    isCut: memberIds.every((to) => cuts.has(linkKey({ from: id, to }))),
+    isSlow: slow.links.some(({ from }) => from === id),
+    hasFault: memberIds.some(isCutFrom) || slow.links.some(({ from, to }) => from === id || to === id),
+  };
+}

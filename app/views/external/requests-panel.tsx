@@ -1,0 +1,50 @@
+/** What each program asked, the newest first. */
+import { Fragment } from "react";
+import { SECOND } from "../../../engine/index.ts";
+import { useLanguage } from "../../i18n/use-text.ts";
+import { usePacedView } from "../panels/use-paced-view.ts";
+import { useWorld } from "../../playback/store/use.ts";
+import { guestsOf } from "./clients.ts";
+import { OutsideMark } from "./mark.tsx";
+import css from "./outside.module.css";
+import { useWords } from "./words.ts";
+
+export function AskedPanel() {
+  const words = useWords();
+  const { list, number, seconds } = useLanguage();
+  const recordEndsAt = useWorld((world) => world.recordEndsAt);
+  const guests = guestsOf(usePacedView()).filter(({ asked }) => asked.length > 0);
+  return guests.length === 0 ? null : (
+    <div className={css["asked"]}>
+      {guests.map(({ id, name, asked }) => (
+        <Fragment key={id}>
+          <h2>
+            <OutsideMark /> {words.asked(name)}
+          </h2>
+          <ol>
+            {asked.toReversed().map(({ n, at, method, about }, i, all) => {
+              const between = n - 1 - (all[i + 1]?.n ?? 0);
+              return (
+                <Fragment key={n}>
+                  <li>
+                    <span>{number(at / SECOND, 3)}</span> <b>{method}</b> {about}
+                  </li>
+                  {between > 0 ? (
+                    <li>
+                      <span>…</span> {words.more(between)}
+                    </li>
+                  ) : null}
+                </Fragment>
+              );
+            })}
+          </ol>
+        </Fragment>
+      ))}
+      <p>
+        {recordEndsAt === undefined
+          ? words.onRecord(list(guests.map(({ name }) => name)))
+          : words.partlyOnRecord(seconds(recordEndsAt, 1))}
+      </p>
+    </div>
+  );
+}

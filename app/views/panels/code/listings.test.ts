@@ -1,0 +1,40 @@
+/** A cursor has a line in every language, and every program has its text. */
+import { describe, expect, it } from "vitest";
+import { PROGRAMS, programNamed } from "../../../../engine/labs/systems.ts";
+import { FILE_NAMES, variantsIn } from "../../../../engine/labs/listings/listings.ts";
+import { languagesFor, LISTING_FILES, listingOf } from "./listings.ts";
+
+const variants = variantsIn(LISTING_FILES);
+const cases = [...variants.keys()].flatMap((program) =>
+  languagesFor(program).map((language) => [program, language] as const),
+);
+const paired = cases.filter(([program]) => variants.get(program)?.against !== undefined);
+
+describe("listings", () => {
+  it("there are of every program, and of no other", () => {
+    expect([...variants.keys()].toSorted()).toEqual(Object.keys(PROGRAMS).toSorted());
+  });
+  it("no file lies there that no program shows", () => {
+    const used = [...variants.values()].flatMap(({ folder, variant }) => [
+      `${folder}/programs.json`,
+      `${folder}/${variant}.diff`,
+      ...Object.values(FILE_NAMES).map((name) => `${folder}/${variant}/${name}`),
+    ]);
+    expect(Object.keys(LISTING_FILES).filter((path) => !used.includes(path))).toEqual([]);
+  });
+  it.each(cases)("%s in %s has a line for each step, and no line for a step that is not", (program, language) => {
+    const named = listingOf(program, language).flatMap(({ steps }) => steps);
+    expect([...new Set(named)].toSorted()).toEqual(Object.keys(programNamed(program).steps).toSorted());
+  });
+  it.each(cases)("%s in %s is short enough to be read, and shows no mark or import", (program, language) => {
+    const lines = listingOf(program, language).map(({ text }) => text);
+    expect(lines.length).toBeLessThanOrEqual(50);
+    expect(lines.filter((text) => text.length > 88)).toEqual([]);
+    expect(lines.filter((text) => /(?:\/\/|#) ?@|^(?:import |package |#!)/u.test(text))).toEqual([]);
+  });
+  it.each(paired)("%s in %s says at lines that differ what is wrong or mended", (program, language) => {
+    const lines = listingOf(program, language);
+    expect(lines.some(({ differs, notes }) => differs && notes.length > 0)).toBe(true);
+    expect(lines.some(({ differs }) => !differs)).toBe(true);
+  });
+});

@@ -1,0 +1,24 @@
+/** The listings' files, found by their place. Only the Code panel imports this, so they are fetched with it. */
+import {
+  languagesOf,
+  type ListingFiles,
+  listingIn,
+  type ListingLanguage,
+  type ListingLine,
+  variantsIn,
+} from "../../../../engine/lab-stories.ts";
+
+export const LISTING_FILES: ListingFiles = import.meta.glob<string>("../../../engine/labs/locks/*/listings/**/*", {
+  query: "?raw",
+  import: "default",
+  eager: true,
+});
+
+const VARIANTS = variantsIn(LISTING_FILES);
+
+export const languagesFor = (program: string): readonly ListingLanguage[] => languagesOf(VARIANTS.get(program));
+
+/** Empty when the program has none. */
+export function listingOf(program: string, language: ListingLanguage): readonly ListingLine[] {
+  return listingIn(LISTING_FILES, program, language);
+}

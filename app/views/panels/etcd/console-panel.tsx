@@ -1,0 +1,274 @@
+/**
+ * etcdctl's console: what was typed and what came of it, a line to type in, its history and completion. Lines and one
+ * field, not an emulated terminal: they can be read aloud, selected, and used on a phone.
+ */
+import {
+  type ClipboardEvent,
+  type FormEvent,
+  type KeyboardEvent,
+  memo,
+  useEffect,
+  useLayoutEffect,
+  useRef,
+  useState,
+} from "react";
+import {
+  completions,
+  EMPTY_HISTORY,
+  entered,
+  type History,
+  shownLine,
+  type ShellRule,
+  walked,
+} from "../../../../engine/console.ts";
+import { CONSOLE_TEXT_MAX, type ConsoleLine } from "../../../../engine/index.ts";
+import { useLanguage, useText } from "../../../i18n/use-text.ts";
+import { usePlayer } from "../../../playback/live/use.ts";
+import { memberIds, playingOf, speedOf } from "../../../playback/store/selectors.ts";
+import { isQuick, type Speed } from "../../../shared/speed.ts";
+import { useView, useWorld } from "../../../playback/store/use.ts";
+import { Button } from "../../../shared/ui/button.tsx";
+import { Select } from "../../../shared/ui/select.tsx";
+import { Life } from "../scenes/life.tsx";
+import css from "./console.module.css";
+import { SHELL_ZH } from "./shell-zh.ts";
+import { TryCommands } from "./try-commands.tsx";
+import { type ConsoleActs, useConsole } from "./use-console.ts";
+
+/** In the order in which they make sense; those that were typed make room for the next. */
+const TO_TRY = [
+  "put greeting hello",
+  "get greeting",
+  "endpoint status --cluster -w table",
+  "member list -w table",
+  "put greeting goodbye",
+  "get greeting -w json",
+  'get "" --prefix --keys-only',
+  "lease grant 60",
+  "watch greeting --rev=1",
+  "del greeting",
+];
+const OFFERED = 4;
+/** Of a pasted text so many lines can be called back. */
+const PASTED_KEPT = 50;
+/** Lines that are too many to be watched. */
+const MANY = 20;
+const ALL = "";
+
+export default function ConsolePanel() {
+  const console = useConsole();
+  return console === null ? null : <Screen console={console} />;
+}
+
+function Screen({ console }: { readonly console: ConsoleActs }) {
+  const text = useText();
+  const { view } = console;
+  const output = useRef<HTMLDivElement>(null);
+  const field = useRef<HTMLInputElement>(null);
+  const last = view.lines.at(-1);
+  const typed = new Set(view.lines.map(({ stream, text: line }) => (stream === "typed" ? line.trim() : "")));
+  useLayoutEffect(() => {
+    if (output.current !== null && last !== undefined) output.current.scrollTop = output.current.scrollHeight;
+  }, [last]);
+  return (
+    <div className={css["console"]}>
+      {/* What scrolls takes the focus, so that keys can scroll it. */}
+      <div
+        ref={output}
+        className={css["output"]}
+        data-busy={view.busy ? "" : undefined}
+        role="log"
+        // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex
+        tabIndex={0}
+        aria-label={text("console.output")}
+      >
+        {view.lines.length === 0 ? <p className={css["hint"]}>{text("console.hint")}</p> : null}
+        {view.lines.map((line) => (
+          <Line key={line.n} line={line} />
+        ))}
+      </div>
+      <Prompt console={console} field={field} />
+      <Life />
+      <StandsStill />
+      <TryCommands commands={TO_TRY.filter((command) => !typed.has(command)).slice(0, OFFERED)} />
+      <Endpoint console={console} />
+    </div>
+  );
+}
+
+const Line = memo(function Line({ line: { stream, text, said } }: { readonly line: ConsoleLine }) {
+  const { lang } = useLanguage();
+  const words = said === undefined || lang === "en" ? text : translated(said);
+  return (
+    <div data-stream={stream} data-said={said?.rule}>
+      {stream === "typed" ? <span aria-hidden="true">$ </span> : null}
+      {words.replace(/\n$/, "")}
+    </div>
+  );
+});
+
+const translated = ({ rule, figures }: NonNullable<ConsoleLine["said"]>): string =>
+  SHELL_ZH[rule as ShellRule].replace(/\{(\w+)\}/g, (all, name: string) => String(figures[name] ?? all));
+
+interface PromptProps {
+  readonly console: ConsoleActs;
+  readonly field: React.RefObject<HTMLInputElement | null>;
+}
+
+function Prompt({ console, field }: PromptProps) {
+  const text = useText();
+  const { busy, waiting, isOpen } = console.view;
+  const release = useWorld(({ spec }) => spec.config.etcd?.release);
+  useFullSpeed(waiting);
+  const [typed, setTyped] = useState("");
+  const [history, setHistory] = useState<History>(EMPTY_HISTORY);
+  /** What Tab found, or why a line was not taken. */
+  const [offered, setOffered] = useState<readonly string[]>([]);
+
+  const change = (to: string): void => {
+    setTyped(to);
+    setOffered([]);
+  };
+  const enter = (line: string): void => {
+    if (line.length > CONSOLE_TEXT_MAX) return setOffered([text("console.too-long", { max: CONSOLE_TEXT_MAX })]);
+    console.line(line);
+    setHistory((before) => line.split("\n").slice(-PASTED_KEPT).reduce(entered, before));
+    change("");
+  };
+  const walk = (by: -1 | 1): void => {
+    const to = walked(history, by, typed);
+    setHistory(to);
+    change(shownLine(to));
+  };
+  /** @returns whether there was anything to complete */
+  const complete = (): boolean => {
+    const found = busy || typed.trim() === "" ? [] : completions(typed, release);
+    const common = commonStart(found);
+    if (common === "") return false;
+    const done = typed.slice(0, typed.search(/\S*$/)) + common;
+    change(found.length === 1 && !common.endsWith("=") ? `${done} ` : done);
+    if (found.length > 1) setOffered(found);
+    return true;
+  };
+  const onKeyDown = (event: KeyboardEvent<HTMLInputElement>): void => {
+    const { key, ctrlKey, shiftKey, currentTarget } = event;
+    const selected = currentTarget.selectionStart !== currentTarget.selectionEnd;
+    if (ctrlKey && key === "c" && !selected) {
+      if (busy || isOpen) console.interrupt();
+      change("");
+    } else if (ctrlKey && key === "d" && typed === "") {
+      if (busy) console.eof();
+    } else if (key === "ArrowUp") walk(-1);
+    else if (key === "ArrowDown") walk(1);
+    else if (key !== "Tab" || shiftKey || !complete()) return;
+    event.preventDefault();
+  };
+  /** Several lines run at once; one can be edited first. */
+  const onPaste = (event: ClipboardEvent<HTMLInputElement>): void => {
+    const text = event.clipboardData.getData("text");
+    if (!/[\r\n]/.test(text.trimEnd())) return;
+    event.preventDefault();
+    // empty lines at its end stay: they end a transaction
+    const { selectionStart, selectionEnd } = event.currentTarget;
+    const [before, after] = [typed.slice(0, selectionStart ?? undefined), typed.slice(selectionEnd ?? typed.length)];
+    enter(before + text.replace(/\r?\n$/, "") + after);
+  };
+  const onSubmit = (event: FormEvent): void => {
+    event.preventDefault();
+    enter(typed);
+  };
+
+  return (
+    <>
+      <form className={css["prompt"]} onSubmit={onSubmit}>
+        <label htmlFor="console-line" className="heard">
+          {text(busy ? "console.input" : "console.line")}
+        </label>
+        <span aria-hidden="true">{busy ? "›" : isOpen ? ">" : "$"}</span>
+        <input
+          ref={field}
+          id="console-line"
+          value={typed}
+          placeholder={text(busy ? "console.busy" : "console.placeholder")}
+          autoComplete="off"
+          autoCapitalize="off"
+          autoCorrect="off"
+          spellCheck={false}
+          enterKeyHint="send"
+          onChange={(event) => change(event.target.value)}
+          onKeyDown={onKeyDown}
+          onPaste={onPaste}
+        />
+        {busy || isOpen ? (
+          <Button onClick={console.interrupt} aria-keyshortcuts="Control+C">
+            {text("console.interrupt")}
+          </Button>
+        ) : (
+          <Button type="submit">{text("console.enter")}</Button>
+        )}
+      </form>
+      {waiting === 0 ? null : (
+        <p className={css["offered"]} role="status">
+          {text("console.waiting", { count: waiting })}
+        </p>
+      )}
+      {offered.length === 0 ? null : (
+        <p className={css["offered"]} role="status">
+          {offered.join("  ")}
+        </p>
+      )}
+    </>
+  );
+}
+
+/** Many lines run at full speed: nobody watches two thousand puts one by one. Then time goes on as it did. */
+function useFullSpeed(waiting: number): void {
+  const player = usePlayer();
+  const speed = useWorld(speedOf);
+  const before = useRef<Speed | null>(null);
+  useEffect(() => {
+    if (waiting >= MANY && before.current === null && !isQuick(speed)) {
+      before.current = speed;
+      player.setSpeed("max");
+    } else if (waiting === 0 && before.current !== null) {
+      // whoever chose another one meanwhile keeps it
+      if (speed === "max") player.setSpeed(before.current);
+      before.current = null;
+    }
+  }, [waiting, speed, player]);
+}
+
+/** Through which member: etcdctl reads its endpoints from a variable, and the console keeps one. */
+function Endpoint({ console }: { readonly console: ConsoleActs }) {
+  const text = useText();
+  const members = useView(memberIds);
+  const [chosen, setChosen] = useState(ALL);
+  const options = [
+    { value: ALL, text: text("console.endpoint.all") },
+    ...members.map((id) => ({ value: String(id), text: `${id}:2379` })),
+  ];
+  const choose = (to: string): void => {
+    setChosen(to);
+    const ids = to === ALL ? members : [to];
+    console.run(`ETCDCTL_ENDPOINTS=${ids.map((id) => `${id}:2379`).join(",")}`);
+  };
+  return <Select label={text("console.endpoint")} value={chosen} options={options} onChange={choose} />;
+}
+
+function StandsStill() {
+  const text = useText();
+  const player = usePlayer();
+  const playing = useWorld(playingOf);
+  if (playing) return null;
+  return (
+    <p className={css["still"]}>
+      {text("console.still")} <Button onClick={() => player.play()}>{text("transport.play")}</Button>
+    </p>
+  );
+}
+
+function commonStart(words: readonly string[]): string {
+  let [common = ""] = words;
+  for (const word of words) while (!word.startsWith(common)) common = common.slice(0, -1);
+  return common;
+}

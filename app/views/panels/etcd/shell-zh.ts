@@ -1,0 +1,43 @@
+/** Chinese of what the console's shell says itself; its English stands in the engine, beside the rules. */
+import type { ShellRule } from "../../../../engine/console.ts";
+
+export const SHELL_ZH: Readonly<Record<ShellRule, string>> = {
+  "server-usage":
+    "etcd --name n2 启动机器 n2 上的成员。etcd --data-dir 目录 则从 snapshot restore 生成的目录启动成员。",
+  "server-restored": "已恢复。要从它启动成员，请运行：etcd --data-dir={folder}",
+  "server-started": "{machine} 正在启动。",
+  "server-founded": "{machine} 正在从备份启动新集群。旧集群的机器已被移走：页面只显示一个集群。",
+  "server-already-running": "{machine} 已在运行：地址已被占用。",
+  "server-no-machine": "这里没有 {address} 这台机器。对等地址是 http://n1:2380 到 http://n9:2380，每个地址一个成员。",
+  "server-no-folder": "控制台里没有恢复出的目录 {folder}。加上 --name 可以让机器从自己的磁盘启动。",
+  "server-damaged": "无法从 {folder} 启动成员：{why}。",
+  "server-flag": "这里不能指定 {flag}：成员的配置在“集群”里为新的运行统一设置。",
+  "server-force": "这里不支持 --force-new-cluster。请为幸存的成员保存快照，恢复它，再从该目录启动。",
+  background: "这里不需要 &：命令会一直运行到结束或被停止，同一时间只运行一条。",
+  substitution: "{sign} 会把另一条命令的输出放进这一行，控制台做不到。请手动复制。",
+  parentheses: "{sign} 在 shell 里有特殊含义：请给含有它的词加上引号。",
+  compound: "{sign}：控制台没有循环、条件和函数。请直接粘贴命令本身。",
+  sign: "{sign} 的位置缺少命令或参数。",
+  unset: "${name} 在这里没有值。可以用 {name}=… 给它赋值。",
+  "not-found":
+    "找不到 {name}。控制台里有 etcdctl（它的命令可以直接输入），以及 etcd、echo、printf、cat、mkdir、sleep、env 和 export。",
+  moved: "etcdctl {release} 不处理文件，请改用 etcdutl {command} …",
+  "no-etcdutl": "etcd {release} 没有 etcdutl，请改用 etcdctl。",
+  later: "这里是 etcdctl {release}，还不支持这种用法；{newest} 支持。",
+  "api-2": "{name} 是 etcd 旧版 API 2 的命令。控制台使用 API 3：put、get --prefix、del、endpoint health。",
+  placeholder: "{sign} 是占位符，请换成你自己的值。",
+  sleep: "sleep 需要一个秒数，最长一天。",
+  "txn-unended": "事务的三个部分都要以空行结束，最后一部分也不例外。本次没有执行任何操作。",
+  "no-file": "控制台里没有文件 {name}。",
+  comment: "以 # 开头的行是注释：没有执行任何命令。",
+  output: "没有提示符或命令的行被当作输出，已略过。",
+  rest: "粘贴的内容在此之后不再执行（还有 {lines} 行）。",
+  "rest-one": "粘贴的内容在此之后不再执行（还有 1 行）。",
+  open: "{sign} 还没有闭合：后面的行都属于它。按 Ctrl-C 放弃。",
+  look: "在 shell 看来，{sign} 只是普通字符，已按原样处理。如果想用它的功能，请输入 {meant}。",
+  "too-many": "{lines} 行太长了：一次最多粘贴 {most} 行。",
+  "no-machine": "这里没有地址为 {address} 的机器。成员的地址是 {known}。",
+  "lease-replaced": "粘贴内容中的租约 {pasted} 在这里是 {granted}，这条命令改用这个 id。",
+  "lease-unknown": "租约 {pasted} 不是在这个控制台创建的。最近创建的租约是 {granted}。",
+  "no-tls": "{address}：这里的成员只使用普通 http，没有证书。",
+};

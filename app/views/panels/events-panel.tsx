@@ -1,0 +1,51 @@
+import { memo } from "react";
+import { type Note, SECOND } from "../../../engine/index.ts";
+import { useLanguage } from "../../i18n/use-text.ts";
+import { usePlayer } from "../../playback/live/use.ts";
+import { originOf } from "../../playback/store/origin.ts";
+import { notes as notesOf } from "../../playback/store/selectors.ts";
+import { useView, useWorld } from "../../playback/store/use.ts";
+import { WhyButton } from "../../features/why/ask.tsx";
+import { NoteLine, noteKey } from "./note-line.tsx";
+import css from "./panels.module.css";
+
+const LISTED = 80;
+
+/** What happened, newest first; each line goes to its moment. */
+export default function EventsPanel() {
+  const { text } = useLanguage();
+  const notes = useView(notesOf);
+  const listed = notes.slice(-LISTED).reverse();
+  return (
+    <div className={css["pad"]}>
+      {listed.length === 0 ? <p className={css["quiet"]}>{text("events.none")}</p> : null}
+      <ol className={css["events"]}>
+        {listed.map((note) => (
+          <EventRow key={noteKey(note)} note={note} />
+        ))}
+      </ol>
+    </div>
+  );
+}
+
+const EventRow = memo(function EventRow({ note }: { readonly note: Note }) {
+  const { text, number } = useLanguage();
+  const origin = useWorld(originOf);
+  const player = usePlayer();
+  const time = number((note.at - origin) / SECOND, 3);
+  const go = (): void => {
+    player.pause();
+    void player.seek(note.at);
+  };
+  return (
+    <li>
+      <button type="button" aria-label={text("events.go", { time: `${time} s` })} onClick={go}>
+        {time}
+      </button>
+      <span>
+        <NoteLine note={note} />
+      </span>
+      <WhyButton question={{ about: "event", event: note.event, at: note.at }} />
+    </li>
+  );
+});

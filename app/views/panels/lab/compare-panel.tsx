@@ -1,0 +1,34 @@
+/** The ways to the comparisons: those of the case on the stage, or else of its lock. They open beside the run, which stays. */
+import { COMPARISONS, LAB_STORIES } from "../../../../engine/lab-stories.ts";
+import { useLanguage } from "../../../i18n/use-text.ts";
+import { useView, useWorld } from "../../../playback/store/use.ts";
+import { currentTheme } from "../../../shared/ui/theme.ts";
+import css from "./lab.module.css";
+
+export default function ComparePanel() {
+  const { text, find, lang } = useLanguage();
+  const told = useWorld(({ story }) => story ?? "");
+  const lock = useView(({ lab }) => lab?.lab);
+  const ofCase = COMPARISONS.filter(({ stories }) => stories.includes(told));
+  const ofLock = COMPARISONS.filter(({ stories }) =>
+    LAB_STORIES.some(({ id, lab }) => lab.system === lock && stories.includes(id)),
+  );
+  const ways = [
+    ["", text("lab.compare.all")],
+    ...(ofCase.length > 0 ? ofCase : ofLock).map(({ id }) => [`${id}/`, find(`lab.compare.${id}`) ?? id]),
+  ];
+  return (
+    <div className={css["stories"]}>
+      <p className={css["quiet"]}>{text("lab.compare.about")}</p>
+      <ul>
+        {ways.map(([path, name]) => (
+          <li key={path}>
+            <a href={`compare/${path}?lang=${lang}&theme=${currentTheme()}`} target="_blank" rel="noreferrer">
+              {name}
+            </a>
+          </li>
+        ))}
+      </ul>
+    </div>
+  );
+}

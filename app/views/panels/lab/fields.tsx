@@ -1,0 +1,68 @@
+/** The control for each figure that a lock program may heed. */
+import { SECOND } from "../../../../engine/index.ts";
+import { LAB_SERVERS_MAX, type LabConfig, type LabField } from "../../../../engine/lab-stories.ts";
+import type { Language } from "../../../i18n/language.ts";
+import { useLanguage } from "../../../i18n/use-text.ts";
+import { Check, Range } from "../../../shared/ui/field.tsx";
+
+type Params = LabConfig["params"];
+
+const SLIDERS = {
+  ttl: { unit: SECOND, min: 1, max: 600, step: 1 },
+  work: { unit: SECOND, min: 0, max: 60, step: 0.5 },
+  retry: { unit: SECOND, min: 0.1, max: 5, step: 0.1 },
+  beatFirst: { unit: SECOND, min: 0, max: 30, step: 0.5 },
+  beatEvery: { unit: SECOND, min: 0.5, max: 30, step: 0.5 },
+  limit: { unit: SECOND, min: 0, max: 60, step: 0.5 },
+  replicas: { unit: 1, min: 0, max: LAB_SERVERS_MAX - 1, step: 1 },
+  rounds: { unit: 1, min: 1, max: 20, step: 1 },
+};
+
+interface Props {
+  readonly field: LabField;
+  /** In place of the field's own name and sentence. */
+  readonly label?: string;
+  readonly params: Params;
+  readonly onChange: (part: Partial<Params>) => void;
+}
+
+export function Field({ field, label: own, params, onChange }: Props) {
+  const language = useLanguage();
+  const label = own ?? language.text(`lab.field.${field}`);
+  if (field === "renews") {
+    const renew = (on: boolean): void => onChange({ beatFirst: on ? Math.min(SECOND, params.beatEvery) : null });
+    return <Check label={label} checked={params.beatFirst !== null} onChange={renew} />;
+  }
+  if (field === "ownDeadline" || field === "twice") {
+    const more = own === undefined && { what: language.text(`lab.field.${field}.what`) };
+    return (
+      <Check label={label} {...more} checked={params[field] === true} onChange={(on) => onChange({ [field]: on })} />
+    );
+  }
+  const { unit, ...range } = SLIDERS[field];
+  const value = params[field];
+  const slide = (to: number): void =>
+    onChange({ [field]: field === "limit" && to === 0 ? null : Math.round(to * unit) });
+  return (
+    <Range
+      label={label}
+      {...range}
+      value={(value ?? 0) / unit}
+      figure={figureOf(language, field, value)}
+      onChange={slide}
+    />
+  );
+}
+
+const COUNTS: ReadonlySet<string> = new Set(["replicas", "rounds", "sequenceFrom"]);
+
+export function figureOf(language: Language, name: string, value: number | null): string {
+  if (value === null) return language.text(name === "limit" ? "lab.limit.none" : "lab.never");
+  return COUNTS.has(name) ? String(value) : inSeconds(language, value);
+}
+
+/** With as many digits as it has: 20 ms are not "0.0 s". */
+export function inSeconds({ text, number }: Language, micros: number): string {
+  const digits = String(micros / SECOND).split(".")[1]?.length ?? 0;
+  return text("lab.seconds", { seconds: number(micros / SECOND, digits) });
+}

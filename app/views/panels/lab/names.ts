@@ -1,0 +1,11 @@
+/** What the page calls a lock program. */
+import type { Language } from "../../../i18n/language.ts";
+
+/** A lock's own word for it, or the one that all locks share. */
+export function variantName({ find }: Language, lock: string, variant: string): string {
+  return find(`lab.variant.${lock}.${variant}`) ?? find(`lab.variant.${variant}`) ?? variant;
+}
+
+export function programName(language: Language, lock: string, variant: string): string {
+  return `${language.find(`lab.system.${lock}`) ?? lock} · ${variantName(language, lock, variant)}`;
+}

@@ -1,0 +1,74 @@
+/**
+ * The lock stories: each a lab, what is done to it, and what must come of it. First the few to begin with, then all, by
+ * what they are about.
+ */
+import type { MouseEvent } from "react";
+import { LAB_STORIES } from "../../../../engine/lab-stories.ts";
+import { useLanguage } from "../../../i18n/use-text.ts";
+import { usePlayer } from "../../../playback/live/use.ts";
+import { useWorld } from "../../../playback/store/use.ts";
+import { showInAddress } from "../../../shared/ui/show-in-address.ts";
+import css from "./lab.module.css";
+
+/** As it should go, how it goes wrong, and what saves it. */
+const TO_BEGIN_WITH = [
+  "three-clients-mended",
+  "pause-open-write",
+  "pause-fenced-write",
+  "lost-heartbeat-published",
+  "waiter-dies-published",
+  "leader-dies",
+  "failover-forgets",
+];
+
+/** The systems in the order in which they are offered. */
+const GROUPS = [...new Set(LAB_STORIES.map(({ lab }) => lab.system))].map((system) => ({
+  system,
+  ids: LAB_STORIES.filter(({ lab }) => lab.system === system).map(({ id }) => id),
+}));
+
+export default function StoriesPanel() {
+  const { text, find } = useLanguage();
+  return (
+    <div className={css["stories"]}>
+      <p className={css["quiet"]}>{text("lab.stories.about")}</p>
+      <Stories ids={TO_BEGIN_WITH} />
+      <section aria-label={text("lab.stories.all")}>
+        <h3>{text("lab.stories.all")}</h3>
+        {GROUPS.map(({ system, ids }) => (
+          <details key={system}>
+            <summary>
+              {find(`lab.system.${system}`) ?? system} <small>{ids.length}</small>
+            </summary>
+            <p className={css["quiet"]}>{find(`lab.system.${system}.about`) ?? ""}</p>
+            <Stories ids={ids} />
+          </details>
+        ))}
+      </section>
+    </div>
+  );
+}
+
+/** Each is a link, so that its address can be copied; a plain click tells it here. */
+function Stories({ ids }: { readonly ids: readonly string[] }) {
+  const { find } = useLanguage();
+  const player = usePlayer();
+  const told = useWorld((world) => world.story);
+  const tell = (event: MouseEvent, id: string): void => {
+    if (event.ctrlKey || event.metaKey || event.shiftKey) return;
+    event.preventDefault();
+    void player.tell(id).then((stands) => stands && showInAddress({ sandbox: "locks", story: id }));
+  };
+  return (
+    <ul>
+      {ids.map((id) => (
+        <li key={id}>
+          <a href={`?story=${id}`} aria-current={id === told} onClick={(event) => tell(event, id)}>
+            {find(`labstory.${id}`) ?? id}
+          </a>
+          <small>{find(`labstory.${id}.about`) ?? ""}</small>
+        </li>
+      ))}
+    </ul>
+  );
+}

@@ -1,0 +1,128 @@
+/** The terminals that a system puts beside a lab. What is typed is a command of the run, so a link replays it. */
+import { type KeyboardEvent, type SyntheticEvent, useEffect, useRef, useState } from "react";
+import type { LabConsole, ProcessId } from "../../../../engine/index.ts";
+import { useBoth } from "../../../i18n/use-both.ts";
+import { useLanguage } from "../../../i18n/use-text.ts";
+import { usePlayer } from "../../../playback/live/use.ts";
+import { useView } from "../../../playback/store/use.ts";
+import { Button } from "../../../shared/ui/button.tsx";
+import shared from "../etcd/console.module.css";
+import css from "./terminals.module.css";
+
+const ROWS_MAX = 8;
+const EN = { run: "Run", cancel: "Cancel", output: "output", examples: "Examples" };
+const ZH = { run: "执行", cancel: "取消", output: "输出", examples: "示例" };
+
+export default function TerminalsPanel({ tool }: { readonly tool: LabConsole }) {
+  const { find } = useLanguage();
+  return (
+    <div className={css["terminals"]}>
+      <p className={shared["still"]}>{find(`lab.console.${tool.name}`)}</p>
+      {tool.terminals.map((id, i) => (
+        <Terminal key={id} id={id} name={`${tool.name} ${i + 1}`} tool={tool} examples={i === 0 ? tool.examples : []} />
+      ))}
+    </div>
+  );
+}
+
+interface Props {
+  readonly id: ProcessId;
+  readonly name: string;
+  readonly tool: LabConsole;
+  readonly examples: readonly string[];
+}
+
+function Terminal({ id, name, tool, examples }: Props) {
+  const words = useBoth()([EN, ZH]);
+  const player = usePlayer();
+  const { lines, prompt = tool.prompt } = useView(({ lab }) => lab?.terminals?.[id]) ?? {};
+  const { text, setText, remember, onKeyDown } = useHistory();
+  const output = useRef<HTMLDivElement>(null);
+  const last = lines?.at(-1)?.event;
+  useEffect(() => {
+    if (last !== undefined) output.current?.scrollTo(0, output.current.scrollHeight);
+  }, [last]);
+  const send = (input: { do: "line"; text: string } | { do: "interrupt" }): void =>
+    void player.dispatch({ type: "console", client: id, input }).then(() => player.play());
+  const enter = (line: string): void => {
+    remember(line);
+    send({ do: "line", text: line });
+  };
+  const submit = (event: SyntheticEvent): void => {
+    event.preventDefault();
+    if (text.trim() !== "") enter(text);
+  };
+  return (
+    <div className={css["terminal"]}>
+      <div
+        ref={output}
+        className={shared["output"]}
+        role="log"
+        aria-label={`${name}: ${words.output}`}
+        // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- it scrolls
+        tabIndex={0}
+        data-busy={prompt === null ? "" : undefined}
+      >
+        {lines?.map((line) => (
+          <div key={line.event} lang="en" data-stream={line.isEcho ? "typed" : "stdout"}>
+            {line.text}
+          </div>
+        ))}
+      </div>
+      <form className={shared["prompt"]} onSubmit={submit}>
+        <span>{prompt ?? "…"}</span>
+        {/* An input would join pasted lines, and a comment would then swallow the lines after it. */}
+        <textarea
+          rows={Math.min(ROWS_MAX, text.split("\n").length)}
+          enterKeyHint="send"
+          aria-label={name}
+          placeholder={name}
+          value={text}
+          onChange={(event) => setText(event.target.value)}
+          onKeyDown={(event) =>
+            event.key === "Enter" && !event.shiftKey && !event.nativeEvent.isComposing
+              ? submit(event)
+              : onKeyDown(event)
+          }
+          autoCapitalize="off"
+          autoComplete="off"
+          spellCheck={false}
+        />
+        <Button type="button" onClick={prompt === null ? () => send({ do: "interrupt" }) : submit}>
+          {prompt === null ? words.cancel : words.run}
+        </Button>
+      </form>
+      {examples.length === 0 ? null : (
+        <ul className={shared["try"]} aria-label={words.examples}>
+          {examples.map((line) => (
+            <li key={line}>
+              <button type="button" onClick={() => enter(line)}>
+                <code>{line}</code>
+              </button>
+            </li>
+          ))}
+        </ul>
+      )}
+    </div>
+  );
+}
+
+/** The arrow keys bring back earlier entries, from the first or last line of the text. */
+function useHistory() {
+  const [text, setText] = useState("");
+  const [{ earlier, at }, setHistory] = useState({ earlier: [] as readonly string[], at: 0 });
+  const remember = (line: string): void => {
+    setHistory({ earlier: [...earlier, line], at: earlier.length + 1 });
+    setText("");
+  };
+  const onKeyDown = (event: KeyboardEvent<HTMLTextAreaElement>): void => {
+    const { selectionStart } = event.currentTarget;
+    if ((event.key === "ArrowUp" ? text.slice(0, selectionStart) : text.slice(selectionStart)).includes("\n")) return;
+    const to = at + Number(event.key === "ArrowDown") - Number(event.key === "ArrowUp");
+    if (to === at || to < 0 || to > earlier.length) return;
+    event.preventDefault();
+    setHistory({ earlier, at: to });
+    setText(earlier[to] ?? "");
+  };
+  return { text, setText, remember, onKeyDown };
+}

@@ -1,0 +1,65 @@
+import { Suspense, useMemo } from "react";
+import { SECOND } from "../../../engine/index.ts";
+import { lazyWorded } from "../../i18n/lazy-worded.ts";
+import { useLanguage } from "../../i18n/use-text.ts";
+import { originOf } from "../../playback/store/origin.ts";
+import { notes as notesOf, playingOf, violation as violationOf } from "../../playback/store/selectors.ts";
+import { useView, useWorld } from "../../playback/store/use.ts";
+import { usePaced } from "../../shared/ui/use-paced.ts";
+import { WhyButton } from "../../features/why/ask.tsx";
+import { latestNotes, noteKey, NoteLine } from "./note-line.tsx";
+import css from "./panels.module.css";
+
+/** What changes faster cannot be read. */
+const READABLE_MS = 150;
+
+/** It is hoped never to be needed. */
+const BreachLine = lazyWorded(() => import("./violation-line.tsx"));
+
+/** One line under the stage: what just happened, and why. What came before it fades behind. */
+export default function Why() {
+  const { text, number } = useLanguage();
+  const origin = useWorld(originOf);
+  const notes = usePaced(useView(notesOf), READABLE_MS);
+  const playing = useWorld(playingOf);
+  const violation = useView(violationOf);
+  // While it plays on, what happens next has the line; the light in the header stays red.
+  const shown = playing ? null : violation;
+  const inLab = useView((view) => view.lab !== null);
+  const isRaftStarting = useView(({ lab, reigns }) => lab === null && reigns.length === 0);
+  const highlight = useWorld((world) => world.highlight);
+  const lines = useMemo(() => {
+    const latest = latestNotes(notes, 2, inLab);
+    // What time was slowed for stays, until it is slowed for the next.
+    const all =
+      highlight === null ? latest : [highlight, ...latest.filter((note) => noteKey(note) !== noteKey(highlight))];
+    return all.slice(0, shown === null ? 2 : 1);
+  }, [notes, shown, inLab, highlight]);
+  return (
+    <section
+      className={css["why"]}
+      aria-label={text("why.label")}
+      aria-live={playing ? "off" : "polite"}
+      data-broken={shown === null ? undefined : ""}
+    >
+      {shown === null ? null : (
+        <p>
+          <time>{number((shown.at - origin) / SECOND, 3)}</time>
+          <Suspense fallback={null}>
+            <BreachLine violation={shown} />
+          </Suspense>
+        </p>
+      )}
+      {lines.length === 0 ? <p>{text(isRaftStarting ? "why.nothing" : "why.quiet")}</p> : null}
+      {lines.map((note) => (
+        <p key={noteKey(note)}>
+          <time>{number((note.at - origin) / SECOND, 3)}</time>
+          <span>
+            <NoteLine note={note} />
+          </span>
+          {note === lines[0] ? <WhyButton question={{ about: "event", event: note.event, at: note.at }} /> : null}
+        </p>
+      ))}
+    </section>
+  );
+}

@@ -1,0 +1,76 @@
+/** A belief is an outline, and the truth fills it and drains. Believed and not so, it is red and hatched. */
+import type { Micros, ProcessId } from "../../../../engine/index.ts";
+import type { Palette } from "../../../shared/ui/palette.ts";
+import { type Belief, beliefsOf, type Holds, levelsOf } from "./beliefs.ts";
+
+interface Sheet {
+  /** Where what still lasts ends. */
+  readonly end: Micros;
+  readonly x: (at: Micros) => number;
+  /** Null: it has no lane. */
+  readonly top: (client: ProcessId | null, isTrue: boolean) => number | null;
+  readonly height: number;
+  /** The first that fits is written. */
+  readonly words: (belief: Belief) => readonly string[];
+  readonly palette: Palette;
+}
+
+const FILL_ALPHA = 0.3;
+
+export function drawHolds(context: CanvasRenderingContext2D, holds: Holds, sheet: Sheet): void {
+  const { end, x, top, height, palette } = sheet;
+  context.fillStyle = palette.keeping;
+  context.globalAlpha = FILL_ALPHA;
+  for (const hold of holds.held) {
+    const y = top(hold.client, true);
+    if (y === null) continue;
+    context.beginPath();
+    context.moveTo(x(hold.from), y + height);
+    for (const [at, level] of levelsOf(hold, end)) context.lineTo(x(at), y + height * (1 - level));
+    context.lineTo(x(hold.to ?? end), y + height);
+    context.fill();
+  }
+  context.globalAlpha = 1;
+  for (const belief of beliefsOf(holds, end)) drawBelief(context, belief, sheet);
+}
+
+function drawBelief(context: CanvasRenderingContext2D, belief: Belief, sheet: Sheet): void {
+  const { x, height, palette } = sheet;
+  const top = sheet.top(belief.client, belief.isTrue);
+  if (top === null) return;
+  const box = new DOMRect(x(belief.from), top, Math.max(1, x(belief.to) - x(belief.from)), height);
+  context.save();
+  context.strokeStyle = belief.isTrue ? palette.keeping : palette.harm;
+  context.lineWidth = 1.4 * palette.scale;
+  context.beginPath();
+  context.roundRect(box.x, box.y, box.width, box.height, 2 * palette.scale);
+  context.stroke();
+  context.clip();
+  if (!belief.isTrue) hatch(context, box, palette.scale);
+  label(context, box, belief, sheet);
+  context.restore();
+}
+
+function hatch(context: CanvasRenderingContext2D, { left, right, top, bottom, height }: DOMRect, scale: number): void {
+  context.lineWidth = 0.8 * scale;
+  context.beginPath();
+  for (let at = left - height; at < right; at += 5 * scale) {
+    context.moveTo(at, bottom);
+    context.lineTo(at + height, top);
+  }
+  context.stroke();
+}
+
+function label(context: CanvasRenderingContext2D, box: DOMRect, belief: Belief, { words, palette }: Sheet): void {
+  const pad = 4 * palette.scale;
+  context.font = `600 ${10.5 * palette.scale}px ${palette.font}`;
+  const fitting = words(belief).find((text) => context.measureText(text).width + 2 * pad <= box.width);
+  if (fitting === undefined) return;
+  context.fillStyle = palette.raised;
+  if (!belief.isTrue)
+    context.fillRect(box.x + pad / 2, box.y + 1, context.measureText(fitting).width + pad, box.height - 2);
+  context.fillStyle = belief.isTrue ? palette.ink : palette.harm;
+  context.textAlign = "left";
+  context.textBaseline = "middle";
+  context.fillText(fitting, box.x + pad, box.y + box.height / 2 + 0.5);
+}

@@ -1,0 +1,107 @@
+/**
+ * The lock view: who waits for whom, what each believes over what is true, and what the lock protects. Who holds is the
+ * stage's headline.
+ */
+import { memo } from "react";
+import { type LabView, serversNamed } from "../../../../engine/index.ts";
+import { useLanguage } from "../../../i18n/use-text.ts";
+import { letterOf } from "../../../playback/store/lock-facts.ts";
+import { specOf } from "../../../playback/store/selectors.ts";
+import { useView, useWorld } from "../../../playback/store/use.ts";
+import { writtenStory } from "../../../playback/store/written-story.ts";
+import { usePaced } from "../../../shared/ui/use-paced.ts";
+import { Gantt } from "./gantt.tsx";
+import css from "./lock.module.css";
+import { Queue } from "./queue.tsx";
+import { Resource } from "./resource.tsx";
+import { Sessions } from "./sessions.tsx";
+
+/** Figures that change faster cannot be read, and each change costs a layout. */
+const READABLE_MS = 200;
+
+export default function LockPanel() {
+  const lab = useView((view) => view.lab);
+  const figures = usePaced(lab, READABLE_MS);
+  const { find } = useLanguage();
+  if (lab === null) return null;
+  const hasLock = find(`lock.none.${lab.lab}`) === null;
+  return (
+    <div className={css["panel"]}>
+      <Told />
+      <Past overlaps={lab.overlaps} />
+      <Waiting lock={lab.lock} system={lab.lab} />
+      <Sessions />
+      {hasLock ? <Gantt clients={lab.clients} believed={lab.believed} held={lab.held} overlaps={lab.overlaps} /> : null}
+      {lab.resource === null ? null : <Resource resource={lab.resource} />}
+      <Totals lab={figures ?? lab} />
+    </div>
+  );
+}
+
+/** Which story this is, and what to look at. */
+function Told() {
+  const { find } = useLanguage();
+  const story = useWorld(writtenStory);
+  const title = find(`labstory.${story}`);
+  // A link may name one that is not there any more.
+  return title === null ? null : (
+    <p className={css["told"]}>
+      <b>{title}</b>
+      <small>{find(`labstory.${story}.about`)}</small>
+    </p>
+  );
+}
+
+/** The last overlap for each reason, once it is over: a story is often looked at from its end. */
+const Past = memo(function Past({ overlaps }: Pick<LabView, "overlaps">) {
+  const { text, seconds, find } = useLanguage();
+  const byReason = new Map(overlaps.map((overlap) => [overlap.why, overlap]));
+  return [...byReason.values()].map((last) =>
+    last.to === null ? null : (
+      <p key={last.why} className={css["past"]}>
+        {text("lock.past", {
+          first: letterOf(last.first),
+          second: letterOf(last.second),
+          span: seconds(last.to - last.from, 1),
+        })}{" "}
+        <small>{find(`lock.why.${last.why}`) ?? ""}</small>
+      </p>
+    ),
+  );
+});
+
+const Waiting = memo(function Waiting({ lock, system }: { readonly lock: string; readonly system: string }) {
+  const { text, find } = useLanguage();
+  const { lab } = useWorld(specOf).config;
+  const facts = [lab === undefined ? null : serversNamed(lab), find(`lock.ordered.${system}`)];
+  return (
+    <section role="group" aria-label={text("lock.queue")}>
+      <h3>
+        <code>{lock}</code>
+        <small>{facts.filter((fact) => fact !== null).join(" · ")}</small>
+      </h3>
+      <Queue />
+    </section>
+  );
+});
+
+const Totals = memo(function Totals({ lab }: { readonly lab: LabView }) {
+  const { text, seconds, number } = useLanguage();
+  const figures: readonly (readonly [string, string])[] = [
+    [text("lock.total.notifications"), number(lab.notifications)],
+    [text("lock.total.without-holder"), seconds(lab.withoutHolder, 1)],
+    [text("lock.total.overlaps"), number(lab.overlaps.length)],
+    [text("lock.total.out-of-turn"), number(lab.outOfTurn)],
+    [text("lock.total.messages"), number(lab.messages)],
+  ];
+  return (
+    <dl className={css["totals"]}>
+      {figures.map(([name, figure]) => (
+        <div key={name}>
+          <dt>{name}</dt>
+          <dd>{figure}</dd>
+        </div>
+      ))}
+    </dl>
+  );
+});

@@ -1,0 +1,141 @@
+/** Every member's log, entry by entry, with the words that each holds. Only a few rows are in the page at a time. */
+import { Fragment, type KeyboardEvent, type PointerEvent, useState } from "react";
+import { isDown } from "../../../engine/index.ts";
+import { useLanguage } from "../../i18n/use-text.ts";
+import { usePlayer } from "../../playback/live/use.ts";
+import { sidesOf } from "../../playback/store/sides.ts";
+import "../../shared/ui/css.ts";
+import { Range } from "../../shared/ui/field.tsx";
+import { askWhy, WhyButton } from "../../features/why/ask.tsx";
+import grid from "./log.module.css";
+import { type Box, cellWords, openWords, rowOf } from "./log-rows.ts";
+import { LogTable } from "./log-table.tsx";
+import css from "./panels.module.css";
+import { usePacedView } from "./use-paced-view.ts";
+
+interface Cursor {
+  readonly column: number;
+  readonly index: number;
+}
+
+const ROWS = 7;
+const FAR = Number.POSITIVE_INFINITY;
+const MOVES: Readonly<Record<string, readonly [columns: number, rows: number]>> = {
+  ArrowLeft: [-1, 0],
+  ArrowRight: [1, 0],
+  ArrowUp: [0, -1],
+  ArrowDown: [0, 1],
+  Home: [0, -FAR],
+  End: [0, FAR],
+};
+
+const within = (value: number, least: number, most: number): number => Math.max(least, Math.min(most, value));
+const flag = (on: boolean): "" | undefined => (on ? "" : undefined);
+
+export default function LogPanel() {
+  const language = useLanguage();
+  const { text } = language;
+  const view = usePacedView();
+  const [cursor, setCursor] = useState<Cursor | null>(null);
+  const [upTo, setUpTo] = useState(FAR);
+  const [figures, setFigures] = useState(false);
+  const sides = sidesOf(view);
+  const ids = sides.length === 0 ? view.memberIds : sides.flat();
+  const last = Math.max(0, ...Array.from(view.members.values(), ({ lastIndex }) => lastIndex));
+  const end = Math.min(last, upTo);
+  const first = Math.max(1, end - ROWS + 1);
+  const rows = Array.from({ length: end - first + 1 }, (_, i) => rowOf(language, view, ids, first + i));
+  const pointed = ids[cursor?.column ?? -1];
+  const player = usePlayer();
+  const isEntry =
+    cursor !== null && pointed !== undefined && cursor.index <= (view.members.get(pointed)?.lastIndex ?? 0);
+  const question = isEntry ? ({ about: "entry", id: pointed, index: cursor.index } as const) : null;
+
+  /** At the end, it follows what is written. */
+  const show = (index: number): void => setUpTo(index >= last ? FAR : index);
+  const apart = (id: string) => flag(sides.slice(1).some(([head]) => head === id));
+  const covers = ({ id, span }: Box, column: number): boolean =>
+    ids.indexOf(id) <= column && column < ids.indexOf(id) + span;
+  const point =
+    ({ id, span }: Box, index: number) =>
+    (event: PointerEvent<HTMLElement>) => {
+      const across = Math.floor((event.nativeEvent.offsetX / event.currentTarget.offsetWidth) * span);
+      setCursor({ column: ids.indexOf(id) + within(across, 0, span - 1), index });
+    };
+  const onKeyDown = (event: KeyboardEvent): void => {
+    if (event.key === "Enter" && question !== null) return askWhy(player, question);
+    const move = MOVES[event.key];
+    if (move === undefined) return;
+    event.preventDefault();
+    const index = within((cursor?.index ?? end + 1) + move[1], 1, last);
+    setCursor({ column: within((cursor?.column ?? -1) + move[0], 0, ids.length - 1), index });
+    show(within(end, index, index + ROWS - 1));
+  };
+
+  return (
+    <div className={css["pad"]} onPointerLeave={({ pointerType }) => pointerType === "mouse" && setCursor(null)}>
+      {/* Arrow keys walk over a log of any length: no native element is that, and the focus must come here. */}
+      {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions */}
+      <div
+        className={grid["logs"]}
+        style={{ "--members": ids.length }}
+        role="application"
+        // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex
+        tabIndex={0}
+        aria-label={text("log.canvas")}
+        onKeyDown={onKeyDown}
+        onPointerUp={({ pointerType, button }) =>
+          pointerType === "mouse" && button === 0 && question && askWhy(player, question)
+        }
+      >
+        <span />
+        {ids.map((id) => (
+          <b key={id} data-apart={apart(id)} data-down={flag(isDown(view.members.get(id)?.liveness))}>
+            {id}
+          </b>
+        ))}
+        {rows.map((row, i) => (
+          <Fragment key={first + i}>
+            <small>{first + i}</small>
+            {row.map((box) => (
+              <span
+                key={box.id}
+                className={grid["box"]}
+                data-is={box.is}
+                data-term=""
+                data-apart={apart(box.id)}
+                data-pointed={flag(cursor?.index === first + i && covers(box, cursor.column))}
+                style={{ "--term": box.term, gridColumn: `span ${box.span}` }}
+                onPointerMove={point(box, first + i)}
+                onPointerDown={point(box, first + i)}
+              >
+                {box.words}
+              </span>
+            ))}
+          </Fragment>
+        ))}
+      </div>
+      <p className={css["entry"]} aria-live={cursor === null ? "off" : "polite"}>
+        {cursor === null || pointed === undefined
+          ? (openWords(language, rows) ?? text(last === 0 ? "log.empty" : "log.hint"))
+          : cellWords(language, view, pointed, cursor.index)}
+        {question === null ? null : <WhyButton question={question} />}
+      </p>
+      {last > ROWS ? (
+        <Range
+          label={text("log.window")}
+          min={ROWS}
+          max={last}
+          step={1}
+          value={end}
+          figure={`${first}–${end}`}
+          onChange={show}
+        />
+      ) : null}
+      <details className={css["figures"]} onToggle={(event) => setFigures(event.currentTarget.open)}>
+        <summary>{text("log.table")}</summary>
+        {figures ? <LogTable members={view.memberIds} /> : null}
+      </details>
+    </div>
+  );
+}

@@ -1,0 +1,81 @@
+/** The logs side by side: a row for each index, a column for each member. */
+import { LOG_WINDOW, type LogView, type MemberView, type ProcessId, type View } from "../../../engine/index.ts";
+import type { Language } from "../../i18n/language.ts";
+import { cellAt, counts, entryWords } from "../../playback/store/entries.ts";
+
+type Logs = Pick<View, "members" | "logs" | "reigns">;
+
+export interface Box {
+  readonly id: ProcessId;
+  readonly is: "counts" | "open" | "gone" | "none";
+  readonly words: string;
+  readonly term: number;
+  /** How many members' columns it takes. */
+  readonly span: number;
+}
+
+/** About so many letters have room in a row. */
+const LETTERS = 42;
+
+/** Words too long for a column are written once, across the neighbours that have the same. */
+export function rowOf({ text }: Language, view: Logs, ids: readonly ProcessId[], index: number): readonly Box[] {
+  const row: Box[] = [];
+  for (const id of ids) {
+    const log = view.logs.get(id);
+    const cell = cellAt(log, index);
+    const isGone = log !== undefined && index < log.firstIndex;
+    const is = cell ? (counts(view, id, index) ? "counts" : "open") : isGone ? "gone" : "none";
+    const gone = isGone && !isCutShort(log) ? text("log.column.snapshot") : "";
+    const words = cell ? entryWords(cell, view, (leader) => text("entry.leads", { leader })) : gone;
+    const [last, term] = [row.at(-1), cell?.term ?? 0];
+    if (last?.words === words && last.term === term && words.length * ids.length > LETTERS)
+      row[row.length - 1] = { ...last, span: last.span + 1 };
+    else row.push({ id, is, words, term, span: 1 });
+  }
+  return row;
+}
+
+export function cellState(member: Pick<MemberView, "applied" | "commit" | "durable">, index: number) {
+  if (index <= member.applied) return "applied";
+  if (index <= member.commit) return "committed";
+  return index <= member.durable ? "durable" : "volatile";
+}
+
+/** Whether cells are missing in front because a view shows no more of them, and not because a snapshot holds them. */
+function isCutShort({ firstIndex, cells }: LogView): boolean {
+  return firstIndex > 1 && cells.length >= LOG_WINDOW;
+}
+
+/** All about one member's entry. */
+export function cellWords({ text }: Language, view: Logs, id: ProcessId, index: number): string {
+  const [member, log] = [view.members.get(id), view.logs.get(id)];
+  const cell = cellAt(log, index);
+  if (log !== undefined && index < log.firstIndex)
+    return text(isCutShort(log) ? "log.older" : "log.compacted", { member: id, index: log.firstIndex - 1 });
+  if (member === undefined || cell === undefined) return text("log.none", { member: id, index });
+  const what = cell.kind === "no-op" ? text("log.kind.no-op") : text(`log.kind.${cell.kind}`, { label: cell.label });
+  return text("log.entry", {
+    member: id,
+    index,
+    what,
+    term: cell.term,
+    state: text(`log.state.${cellState(member, index)}`),
+  });
+}
+
+/** Of the first entry in these rows that does not count; null when all do. */
+export function openWords({ text }: Language, rows: readonly (readonly Box[])[]): string | null {
+  const copies = (boxes: readonly Box[]): number => boxes.reduce((sum, { span }) => sum + span, 0);
+  for (const row of rows) {
+    const open = row.find(({ is }) => is === "open");
+    // What a snapshot holds in its place cannot be told from here.
+    if (open === undefined || row.some(({ is }) => is === "gone")) continue;
+    const figures = {
+      words: open.words,
+      count: copies(row.filter(({ term }) => term === open.term)),
+      all: copies(row),
+    };
+    return text(row.some(({ is }) => is === "counts") ? "log.lost" : "log.open", figures);
+  }
+  return null;
+}

@@ -1,0 +1,144 @@
+/** What the notices say: fetched with the first of them. */
+import { originOf } from "../../playback/store/origin.ts";
+import { stepKey } from "../../playback/store/step-name.ts";
+import { type ReactNode, useEffect } from "react";
+import type { Language } from "../../i18n/language.ts";
+import { useLanguage } from "../../i18n/use-text.ts";
+import { usePlayer } from "../../playback/live/use.ts";
+import type { Goal } from "../../../engine/index.ts";
+import type { LinkProblem, Problem } from "../../shared/problem.ts";
+import type { Refused } from "../../playback/store/worlds.ts";
+import { useView, useWorld } from "../../playback/store/use.ts";
+import { Button } from "../../shared/ui/button.tsx";
+import { Icon } from "../../shared/ui/icon.tsx";
+import { fileWords } from "./file-words.ts";
+import { LeftOutWords } from "./left-out-words.tsx";
+import css from "./panels.module.css";
+import { RetoldWords } from "./retold-words.tsx";
+import { SiteLink } from "./site-link.tsx";
+
+const SHOWN_MS = 8_000;
+/** Parameters that name something which may not be there. */
+const MISSING: Readonly<Record<string, "problem.no-story" | "problem.no-language">> = {
+  story: "problem.no-story",
+  lang: "problem.no-language",
+};
+/** From a disk, or from inside a frame, there is no way to the other pages. */
+const HAS_SITE = location.protocol.startsWith("http") && window.top === window;
+
+/** One command that was refused, a moment that is being replayed to, or what went wrong. */
+export default function NoticeList({ shown }: { readonly shown: Refused | Goal | readonly Problem[] }) {
+  if ("why" in shown) return <RefusalNotice key={shown.serial} refused={shown} />;
+  return "n" in shown ? <ReplayNotice goal={shown} /> : <ProblemNotices problems={shown} />;
+}
+
+/** How far a link's run is on its way, by events: they are what takes the time. */
+function ReplayNotice({ goal }: { readonly goal: Goal }) {
+  const { text, seconds } = useLanguage();
+  const origin = useWorld(originOf);
+  const player = usePlayer();
+  const { n, at } = useView((view) => view);
+  const words = text("replay.to", { time: seconds(goal.at - origin, 0) });
+  return (
+    <p className={css["notice"]} data-late="">
+      <span>{words}</span>
+      <progress aria-label={words} max={goal.n} value={n} />
+      <Button onClick={() => void player.seek(at)}>{text("replay.stay")}</Button>
+    </p>
+  );
+}
+
+function RefusalNotice({ refused }: { readonly refused: Refused }) {
+  const language = useLanguage();
+  const player = usePlayer();
+  const { why } = refused;
+  useEffect(() => {
+    const timer = window.setTimeout(() => player.dismissRefusal(), SHOWN_MS);
+    return () => window.clearTimeout(timer);
+  }, [player]);
+  return (
+    <Notice onClose={() => player.dismissRefusal()}>
+      {language.sayText("refusal", why.rule, { ...why })} {language.text("refusal.unchanged")}
+    </Notice>
+  );
+}
+
+function ProblemNotices({ problems }: { readonly problems: readonly Problem[] }) {
+  const language = useLanguage();
+  const player = usePlayer();
+  return problems.map((problem) => {
+    if (problem.kind === "retold" || problem.kind === "left-out")
+      return (
+        <Notice key={problem.kind} onClose={() => player.dismissProblem(problem)}>
+          {problem.kind === "retold" ? <RetoldWords {...problem} /> : <LeftOutWords faults={problem.faults} />}
+        </Notice>
+      );
+    const words = problemWords(language, problem);
+    return (
+      <Notice key={words} harm onClose={() => player.dismissProblem(problem)}>
+        {words}{" "}
+        {HAS_SITE && problem.kind === "parameter" && problem.name in MISSING ? (
+          <SiteLink to="stories/">{language.text("app.stories")}</SiteLink>
+        ) : null}
+      </Notice>
+    );
+  });
+}
+
+interface NoticeProps {
+  readonly harm?: boolean;
+  readonly onClose: () => void;
+  readonly children: ReactNode;
+}
+
+function Notice({ harm = false, onClose, children }: NoticeProps) {
+  const { text } = useLanguage();
+  return (
+    <div className={css["notice"]} data-harm={harm ? "" : undefined}>
+      <div>{children}</div>
+      <Button look="quiet" square aria-label={text("app.dismiss")} onClick={onClose}>
+        <Icon name="close" size={12} />
+      </Button>
+    </div>
+  );
+}
+
+function problemWords(
+  { lang, text, number }: Language,
+  problem: Exclude<Problem, { kind: "retold" | "left-out" }>,
+): string {
+  switch (problem.kind) {
+    case "engine-start":
+    case "engine-failed":
+      return text(`problem.${problem.kind}`, { detail: problem.detail });
+    case "no-workers":
+      return text("problem.no-workers");
+    case "nothing-to-step-to":
+      return text("problem.nothing-to-step-to", { step: text(`transport.step.${stepKey(problem.step)}`) });
+    case "diverged":
+      return text("problem.diverged", { expected: problem.expected, actual: problem.actual, n: problem.n });
+    case "parameter":
+      return text(MISSING[problem.name] ?? "problem.parameter", problem);
+    case "link":
+      return text(problem.kept ? "problem.link.kept" : "problem.link.new-run", {
+        why: problem.file ? fileWords({ lang, text, number }, problem.link) : linkWords({ text, number }, problem.link),
+      });
+    default:
+      return text("problem.unknown", { detail: JSON.stringify(problem) });
+  }
+}
+
+function linkWords({ text, number }: Pick<Language, "text" | "number">, link: LinkProblem): string {
+  switch (link.why) {
+    case "too-large":
+      return text("problem.link.too-large", { limit: text(`link.limit.${link.of}`, { limit: number(link.limit) }) });
+    case "not-valid":
+      return link.limit === undefined
+        ? text("problem.link.not-valid", { path: link.path })
+        : text("problem.link.past-limit", { path: link.path, limit: number(link.limit) });
+    case "not-replayable":
+      return text("problem.link.not-replayable", { detail: link.detail });
+    default:
+      return text(`problem.link.${link.why}`);
+  }
+}

@@ -1,0 +1,23 @@
+import { Suspense } from "react";
+import { lazyWorded } from "../../i18n/lazy-worded.ts";
+import { problemsOf, toldOf } from "../../playback/store/selectors.ts";
+import { useWorld } from "../../playback/store/use.ts";
+import css from "./panels.module.css";
+
+const NoticeList = lazyWorded(() => import("./notice-list.tsx"));
+
+/** Commands that were refused, with the reason; a long replay; and what went wrong outside the simulation. */
+export function Notices() {
+  const told = useWorld(toldOf);
+  const problems = useWorld(problemsOf);
+  return (
+    <div className={css["notices"]}>
+      <div role="status">
+        <Suspense fallback={null}>{told === null ? null : <NoticeList shown={told} />}</Suspense>
+      </div>
+      <div role="alert">
+        <Suspense fallback={null}>{problems.length === 0 ? null : <NoticeList shown={problems} />}</Suspense>
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,126 @@
+/** Raft as a member runs it, in short (Figure 2 of the paper), and the line that each member ran last. */
+import { type BrokenRule, isDown, type ProcessId, type View } from "../../../../engine/index.ts";
+import type { InBoth } from "../../../../engine/replay.ts";
+
+export interface Line {
+  readonly code: InBoth;
+  /** The mistake of leaving it out. */
+  readonly rule?: BrokenRule;
+  /** What tells that a member ran it: a note's name, alone or with its reason. */
+  readonly told?: readonly string[];
+}
+
+const FOLLOW: Line = { code: ["follow it; restart my timer", "跟随它；重置计时器"], told: ["leader-known"] };
+const APPEND: Line = { code: ["append the new ones", "追加新条目"] };
+const APPLY: Line = { code: ["apply what is committed", "应用已提交的条目"] };
+
+export const LISTING: readonly { readonly when: InBoth; readonly lines: readonly Line[] }[] = [
+  {
+    when: ["My timer runs out", "计时器到期"],
+    lines: [
+      {
+        code: ["if preVote: ask first who would vote", "if preVote: 先问谁愿意投票"],
+        told: ["pre-election-started", "became-pre-candidate"],
+      },
+      { code: ["term += 1; vote for myself", "任期 += 1；投自己一票"] },
+      { code: ["timeout = a random one", "超时 = 随机值"], rule: "same-election-timeouts" },
+      { code: ["ask all for their votes", "向所有成员拉票"], told: ["election-started", "became-candidate"] },
+      { code: ["if a majority agrees: lead", "if 多数派同意: 成为领导者"], told: ["became-leader"] },
+    ],
+  },
+  {
+    when: ["A candidate asks for my vote", "候选者来拉票"],
+    lines: [
+      { code: ["if I voted for another: refuse", "if 已投给别人: 拒绝"], told: ["vote-refused one-vote-a-term"] },
+      {
+        code: ["if its log is behind mine: refuse", "if 它的日志比我的旧: 拒绝"],
+        rule: "vote-without-log-check",
+        told: ["vote-refused log-up-to-date"],
+      },
+      { code: ["vote for it", "投票给它"], told: ["voted", "pre-voted"] },
+    ],
+  },
+  {
+    when: ["I lead, and have a new entry", "领导者有了新条目"],
+    lines: [
+      { code: ["append it; send it to all", "追加；发给所有成员"], told: ["appended"] },
+      { code: ["count only the voters' copies", "只统计投票成员的副本"], rule: "count-learners" },
+      { code: ["wait until a majority has it", "等到多数派写入"], rule: "commit-without-majority" },
+      { code: ["if it is of an older term: wait", "if 条目属于旧任期: 继续等"], rule: "commit-old-term-by-counting" },
+      { code: ["commit it and all before; apply", "提交它和之前的条目；应用"], told: ["committed"] },
+    ],
+  },
+  {
+    when: ["The leader sends entries", "收到领导者的条目"],
+    lines: [
+      FOLLOW,
+      {
+        code: ["if the entry before differs: refuse", "if 前一个条目不一致: 拒绝"],
+        rule: "append-without-matching",
+        told: ["append-refused"],
+      },
+      {
+        code: ["delete my entries that conflict", "删除冲突的条目"],
+        rule: "keep-conflicting-entries",
+        told: ["truncated"],
+      },
+      APPEND,
+      APPLY,
+    ],
+  },
+  {
+    when: ["With every message", "处理每条消息"],
+    lines: [
+      {
+        code: ["if its term is higher: step down", "if 对方任期更高: 退为跟随者"],
+        rule: "ignore-higher-term",
+        told: ["higher-term", "stepped-down higher-term"],
+      },
+      { code: ["fsync before I answer", "先 fsync，再答复"], rule: "answer-before-fsync", told: ["disk-waits"] },
+    ],
+  },
+  {
+    when: ["A client reads", "客户端读取"],
+    lines: [
+      { code: ["ask a majority: do I still lead?", "向多数派确认自己仍是领导者"], rule: "read-without-quorum" },
+      { code: ["answer with what is committed", "用已提交的数据答复"], told: ["read-answered"] },
+    ],
+  },
+  {
+    when: ["Several voters change", "一次变更多个投票成员"],
+    lines: [
+      {
+        code: ["first need both majorities", "先要求新旧两个多数派都同意"],
+        rule: "change-majority-at-once",
+        told: ["conf-joint"],
+      },
+      { code: ["count by the new voters", "按新的投票成员计票"], told: ["conf-switched"] },
+    ],
+  },
+  {
+    when: ["I restart", "重启"],
+    lines: [
+      { code: ["read term and log from disk", "从磁盘读出任期和日志"], told: ["restarted"] },
+      { code: ["read my vote from disk", "从磁盘读出投过的票"], rule: "forget-vote" },
+    ],
+  },
+];
+
+const LINE_OF = new Map(
+  LISTING.flatMap(({ lines }) => lines.flatMap((line) => (line.told ?? []).map((told) => [told, line]))),
+);
+
+export function lastLines({ notes, members, logs }: Pick<View, "notes" | "members" | "logs">): Map<ProcessId, Line> {
+  const lines = new Map<ProcessId, Line>();
+  for (const { process, what, figures } of notes) {
+    const line = LINE_OF.get(`${what} ${figures["rule"]}`) ?? LINE_OF.get(what);
+    if (process !== null && line !== undefined) lines.set(process, line);
+  }
+  for (const { id, liveness, role, leader, term, applied, lastIndex } of members.values()) {
+    if (isDown(liveness)) lines.delete(id);
+    // A follower's daily work has no notes: its log tells, once it has an entry of its leader's.
+    else if (role !== "leader" && leader !== null && logs.get(id)?.cells.at(-1)?.term === term)
+      lines.set(id, applied < lastIndex ? APPEND : APPLY);
+  }
+  return lines;
+}

@@ -1,0 +1,59 @@
+/** Raft's code, with each member at its line. A rule is switched off where it stands. */
+import { BROKEN_RULES, type BrokenRule } from "../../../../engine/index.ts";
+import { useBoth } from "../../../i18n/use-both.ts";
+import { useText } from "../../../i18n/use-text.ts";
+import { usePlayer } from "../../../playback/live/use.ts";
+import { usePacedView } from "../use-paced-view.ts";
+import { useView } from "../../../playback/store/use.ts";
+import { LISTING, lastLines } from "./listing.ts";
+import css from "./raft-code.module.css";
+
+export default function RaftCode() {
+  const text = useText();
+  const of = useBoth();
+  const view = usePacedView();
+  const last = lastLines(view);
+  return (
+    <section className={css["listing"]} aria-label={text("rules.switches")}>
+      <p>{text("rules.switches.what")}</p>
+      {LISTING.map(({ when, lines }) => (
+        <div key={when[0]}>
+          <h3>{of(when)}</h3>
+          {lines.map((line) => {
+            const here = view.memberIds.filter((id) => last.get(id) === line);
+            return (
+              <div key={line.code[0]} className={css["line"]} data-here={here.length > 0 ? "" : undefined}>
+                <b title={here.join(" ")}>{here.length > 2 ? `${here[0]} +${here.length - 1}` : here.join(" ")}</b>
+                {line.rule === undefined ? (
+                  <code>{of(line.code)}</code>
+                ) : (
+                  <Rule code={of(line.code)} rule={line.rule} />
+                )}
+              </div>
+            );
+          })}
+        </div>
+      ))}
+    </section>
+  );
+}
+
+function Rule({ code, rule }: { readonly code: string; readonly rule: BrokenRule }) {
+  const text = useText();
+  const player = usePlayer();
+  const settings = useView((view) => view.settings);
+  const off = settings.broken.includes(rule);
+  const toggle = (): void => {
+    const broken = BROKEN_RULES.filter((name) => settings.broken.includes(name) !== (name === rule));
+    void player.dispatch({ type: "settings", settings: { ...settings, broken } });
+  };
+  return (
+    <>
+      <label title={text(`broken.${rule}.about`)}>
+        <code>{code}</code>
+        <input type="checkbox" checked={!off} aria-description={text(`broken.${rule}.about`)} onChange={toggle} />
+      </label>
+      {off ? <small>{text(`broken.${rule}.about`)}</small> : null}
+    </>
+  );
+}

@@ -1,0 +1,53 @@
+/** What each rule of Raft is for: a small run, told with the rule and without it. */
+import { useEffect, useRef } from "react";
+import type { Story, StoryId, Telling } from "../../../engine/index.ts";
+import { STORIES } from "../../../engine/stories.ts";
+import { useLanguage } from "../../i18n/use-text.ts";
+import { usePlayer } from "../../playback/live/use.ts";
+import { useWorld } from "../../playback/store/use.ts";
+import { Button } from "../../shared/ui/button.tsx";
+import css from "./rules.module.css";
+
+export default function RuleCases() {
+  const { text } = useLanguage();
+  return (
+    <section className={css["rules"]} aria-label={text("stories.heading")}>
+      <p className={css["quiet"]}>{text("stories.what")}</p>
+      {STORIES.map((story) => (
+        <StoryRow key={story.id} story={story} />
+      ))}
+    </section>
+  );
+}
+
+function StoryRow({ story }: { readonly story: Story & { readonly id: StoryId } }) {
+  const { text } = useLanguage();
+  const player = usePlayer();
+  const title = text(`story.${story.id}`);
+  const told = useWorld((world) => world.story === story.id);
+  const shown = useRef<HTMLDetailsElement>(null);
+  useEffect(() => {
+    if (told) shown.current?.scrollIntoView({ block: "nearest" });
+  }, [told]);
+  const tell = (telling: Telling) => {
+    const how = text(story.rule === null ? `stories.${telling}.settings` : `stories.${telling}`);
+    return (
+      <Button aria-label={text("stories.tell", { title, how })} onClick={() => void player.tell(story.id, telling)}>
+        {how}
+      </Button>
+    );
+  };
+  return (
+    <details ref={shown} className={css["story"]} open={told}>
+      <summary>
+        {title}
+        {story.rule === null ? null : <small>{text(`broken.${story.rule}`)}</small>}
+      </summary>
+      <p>{text(`story.${story.id}.about`)}</p>
+      <div className={css["tellings"]}>
+        {tell("broken")}
+        {tell("kept")}
+      </div>
+    </details>
+  );
+}

@@ -1,0 +1,19 @@
+import { invariantsOf } from "../../../engine/index.ts";
+import { useText } from "../../i18n/use-text.ts";
+import { useView, useWorld } from "../../playback/store/use.ts";
+import css from "./rules.module.css";
+
+/** The rules in one line: whether all hold, and whether any was switched off. */
+export function RulesLight() {
+  const text = useText();
+  const count = useWorld(({ spec }) => invariantsOf(spec.config).length);
+  const broken = useView(({ violation }) => (violation === null ? undefined : ""));
+  const off = useView(({ settings }) => settings.broken.length);
+  return (
+    <span className={css["light"]} data-broken={broken}>
+      <i className={css["dot"]} data-broken={broken} aria-hidden />
+      {broken === undefined ? text("rules.hold", { count }) : text("rules.one-broken")}{" "}
+      {off === 0 ? null : <span className={css["offChip"]}>{text("rules.off-count", { count: off })}</span>}
+    </span>
+  );
+}

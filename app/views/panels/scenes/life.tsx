@@ -1,0 +1,50 @@
+/** Under the console: the life of its latest request, by the same numbers as in the Story tab, on the stage and in time. */
+import type { Micros } from "../../../../engine/index.ts";
+import { useBoth } from "../../../i18n/use-both.ts";
+import type { Player } from "../../../playback/live/player.ts";
+import { usePlayer } from "../../../playback/live/use.ts";
+import { isOver, lifeOf } from "../../../playback/store/life.ts";
+import { readWorld } from "../../../playback/store/worlds.ts";
+import { SceneList } from "./scene-list.tsx";
+import css from "./scenes.module.css";
+import { useScenes } from "./use-scenes.ts";
+
+const SLOW = 0.01;
+/** A life that is longer was mostly waiting. */
+const SLOWED_MAX: Micros = 300_000;
+
+export function Life() {
+  const of = useBoth();
+  const player = usePlayer();
+  const { shown, all } = useScenes();
+  const life = lifeOf(shown, all);
+  const [first, last] = [life[0], life.at(-1)];
+  if (first === undefined || last === undefined) return null;
+  return (
+    <div className={css["life"]}>
+      <SceneList label={of(["Your last request", "你最近的请求"])} scenes={life} present={lifeOf(shown).at(-1)?.n} />
+      {isOver(life) && last.at - first.at < SLOWED_MAX ? (
+        <div className={css["links"]}>
+          <button type="button" onClick={() => void watchSlowly(player, first.at, last.at)}>
+            {of(["Watch it in slow motion", "慢放一遍"])}
+          </button>
+        </div>
+      ) : null}
+    </div>
+  );
+}
+
+/** Then time goes on as it did, unless the reader has chosen a speed meanwhile. */
+async function watchSlowly(player: Player, from: Micros, to: Micros): Promise<void> {
+  const { speed, spec } = readWorld(player.world);
+  player.pause();
+  await player.seek(from);
+  document.querySelector("main")?.scrollIntoView({ block: "nearest" });
+  player.setSpeed(SLOW);
+  player.play();
+  const off = player.onFrame(({ at }) => {
+    if (readWorld(player.world).spec === spec && at >= from && at <= to + spec.config.network.latencyMax) return;
+    off();
+    if (readWorld(player.world).speed === SLOW) player.setSpeed(speed);
+  });
+}

@@ -1,0 +1,70 @@
+/** The reader's own run, told as a story is: numbered scenes, the questions that follow, and the stories like it. */
+import { COURSE } from "virtual:course";
+import { useState } from "react";
+import type { RunScene } from "../../../../engine/index.ts";
+import { useBoth } from "../../../i18n/use-both.ts";
+import { useView } from "../../../playback/store/use.ts";
+import { SiteLink } from "../site-link.tsx";
+import { NextDeeds } from "./next-actions.tsx";
+import { Questions } from "./questions.tsx";
+import { SceneList } from "./scene-list.tsx";
+import css from "./scenes.module.css";
+import { useScenes, useTell } from "./use-scenes.ts";
+
+/** So many are listed until all are asked for; of them, so many may lie ahead. */
+const LISTED = 7;
+const AHEAD = 3;
+const LIKE_MAX = 3;
+
+export default function ScenesPanel() {
+  const of = useBoth();
+  const { shown, all } = useScenes();
+  const [whole, setWhole] = useState(false);
+  // What real programs asked stands in the place of the offers.
+  const offers = useView(({ etcd }) => etcd?.programs === undefined);
+  const listed = whole ? all : all.slice(0, Math.max(LISTED, shown.length + AHEAD)).slice(-LISTED);
+  return (
+    <>
+      <div className={css["part"]}>
+        {all.length > LISTED ? (
+          <button type="button" className={css["more"]} aria-expanded={whole} onClick={() => setWhole(!whole)}>
+            {of(whole ? ["Fewer scenes", "收起"] : ["More scenes", "展开更多"])}
+          </button>
+        ) : null}
+        {all.length === 0 ? (
+          <p>{of(["What happens is told here, scene by scene.", "发生的事会在这里一步一步讲出来。"])}</p>
+        ) : null}
+        <SceneList label={of(["This run", "这次运行"])} scenes={listed} present={shown.at(-1)?.n}>
+          <Questions scenes={shown} />
+        </SceneList>
+      </div>
+      {offers ? <NextDeeds /> : null}
+      {offers ? <Like scenes={shown} /> : null}
+    </>
+  );
+}
+
+function Like({ scenes }: { readonly scenes: readonly RunScene[] }) {
+  const of = useBoth();
+  const tell = useTell();
+  const ids = new Set(
+    scenes
+      .slice(-LISTED)
+      .reverse()
+      .flatMap((scene) => tell(scene).like ?? []),
+  );
+  const stories = [...ids].flatMap((id) => COURSE.find((story) => story.id === id) ?? []).slice(0, LIKE_MAX);
+  return stories.length === 0 ? null : (
+    <div className={css["part"]}>
+      <h2>{of(["Stories like this", "相似的场景"])}</h2>
+      <div className={css["links"]}>
+        {stories.map(({ id, title }) => (
+          // Beside the run, which would be lost.
+          <SiteLink key={id} to={`story/${id}/`} target="_blank">
+            {of([title[0], title[1].replaceAll("\n", "")])}
+          </SiteLink>
+        ))}
+      </div>
+    </div>
+  );
+}

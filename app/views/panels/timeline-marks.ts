@@ -1,0 +1,62 @@
+/** What has a mark on the timeline, and which marks have room for their words. */
+import type { Hold, Micros, Note } from "../../../engine/index.ts";
+import type { Language } from "../../i18n/language.ts";
+import { processName } from "./note-line.tsx";
+
+export interface Mark {
+  readonly at: Micros;
+  readonly kind: "harm" | "fault" | "split" | "election" | "expiry";
+  readonly words: string;
+}
+
+/** @param held in a lab */
+export function marksOf(
+  language: Language,
+  notes: readonly Note[],
+  held: readonly Hold[] | undefined,
+): readonly Mark[] {
+  const expiry = (at: Micros): Mark => ({ at, kind: "expiry", words: language.text("timeline.expiry") });
+  const noted = notes.map((note): Mark => {
+    const { at, what, means } = note;
+    if (what === "election-started") return { at, kind: "election", words: language.text("timeline.election") };
+    if (means !== "harm" && means !== "fault")
+      return { ...expiry(at), words: language.find(`timeline.${what}`) ?? expiry(at).words };
+    return {
+      at,
+      kind: what === "partitioned" || what === "cut-off" ? "split" : means,
+      words: faultWords(language, note, held !== undefined),
+    };
+  });
+  const expired = (held ?? []).flatMap((hold) => (hold.expired === true && hold.to !== null ? [expiry(hold.to)] : []));
+  return [...noted, ...expired].toSorted((a, b) => a.at - b.at);
+}
+
+/** Of marks of one kind on one pixel the last is drawn. One whose words would run into the next stays without them. */
+export function placeMarks(marks: readonly Mark[], x: (at: Micros) => number, width: number, scale: number) {
+  const apart = [...new Map(marks.map((mark) => [`${mark.kind} ${Math.round(x(mark.at))}`, mark]))];
+  return apart.map(([key, mark], i) => {
+    const left = x(mark.at);
+    const next = apart[i + 1]?.[1];
+    const room = (next === undefined ? width : x(next.at)) - left - 18 * scale;
+    // A Chinese character is about as wide as two letters.
+    const letters = mark.words.replaceAll(/\p{Script=Han}/gu, "..").length;
+    return { ...mark, key, left, fits: letters * 6.5 * scale <= room };
+  });
+}
+
+function groupSizes(groups: string): string {
+  return groups
+    .split(" | ")
+    .map((group) => group.split(" ").length)
+    .join(" | ");
+}
+
+/** The fault in two words: who, and what became of it. */
+function faultWords({ find }: Language, { what, process, figures }: Note, inLab: boolean): string {
+  const groups = figures["groups"];
+  if (typeof groups === "string") return `${find(`fault.${what}`) ?? what} ${groupSizes(groups)}`;
+  const named = process === null ? null : processName(process, inLab);
+  const subject = named ?? [figures["from"], figures["to"]].filter(Boolean).join(" → ");
+  const short = find(`fault.${what}`) ?? what;
+  return subject === "" ? short : `${subject} ${short}`;
+}

@@ -1,0 +1,269 @@
+import { scaleLinear } from "d3-scale";
+import { type KeyboardEvent, memo, type PointerEvent, Suspense, useContext, useEffect, useMemo, useRef } from "react";
+import { MS, type PrimarySpan, type Reign } from "../../../engine/index.ts";
+import { lazyWorded } from "../../i18n/lazy-worded.ts";
+import { useLanguage } from "../../i18n/use-text.ts";
+import { usePlayer } from "../../playback/live/use.ts";
+import { chiefKind } from "../../playback/store/leader.ts";
+import { originOf } from "../../playback/store/origin.ts";
+import { withProgramNames } from "./program-names.ts";
+import { inPast } from "../../playback/store/selectors.ts";
+import { useView, useWorld, useWorldId } from "../../playback/store/use.ts";
+import { readWorld } from "../../playback/store/worlds.ts";
+import "../../shared/ui/css.ts";
+import { paced } from "../../shared/ui/paced.ts";
+import { usePalette } from "../../shared/ui/use-palette.ts";
+import { useSize } from "../../shared/ui/use-size.ts";
+import { LockLane } from "./lock/lock-lane.tsx";
+import { OwnLane } from "./own-lane.ts";
+import { forksOf, piecesOf } from "./timeline-forks.ts";
+import { marksOf, placeMarks } from "./timeline-marks.ts";
+import { bandsOf, spanFor, ticksFor } from "./timeline-scale.ts";
+import { TimelineScenes } from "./timeline-scenes.tsx";
+import css from "./timeline.module.css";
+
+const Futures = lazyWorded(() => import("../../features/branches/strip.tsx"));
+
+/** In how many steps a span is drawn anew while time runs. */
+const COARSE = 50;
+/** How far the playhead goes before it is moved again while time runs, in CSS pixels. */
+const HEAD_STEP = 2;
+/** How often the slider says its value: for ears, not eyes. */
+const TELL_MS = 400;
+/** Room for the lanes' names, and for the last figure, at 16 px root type. */
+const LEFT = 72;
+const RIGHT = 24;
+
+/** Who led when, what went wrong when; and the slider that goes to any moment. */
+export default function Timeline() {
+  const language = useLanguage();
+  const { text, seconds } = language;
+  const world = useWorldId();
+  const player = usePlayer();
+  const [box, size] = useSize();
+  const head = useRef<HTMLDivElement>(null);
+  const slider = useRef<HTMLDivElement>(null);
+  const origin = useWorld(originOf);
+  // What came before a story is on it only for who has stepped back there.
+  const from = useWorld(({ view }) => (view.at < origin ? 0 : origin));
+  // What is drawn needs the time but roughly: the playhead itself moves outside React, and covers what is drawn ahead.
+  const span = useWorld((state) => spanFor(state.headAt - from));
+  const step = span / COARSE;
+  const end = useWorld((state) =>
+    state.playing && !inPast(state) ? Math.ceil(state.headAt / step) * step : state.headAt,
+  );
+  const past = useWorld(inPast);
+  const inLab = useView((view) => view.lab !== null);
+  const own = useContext(OwnLane);
+  const kind = useView(chiefKind);
+  const forked = useWorld((state) => state.branches > 0);
+  const { scale } = usePalette();
+  const left = LEFT * scale;
+  const right = RIGHT * scale;
+  const width = Math.max(40, (size?.width ?? 0) - left - right);
+  const x = useMemo(() => scaleLinear([from, from + span], [0, width]).clamp(true), [from, span, width]);
+
+  useEffect(() => {
+    const tell = paced(TELL_MS, (now: number) => {
+      const { headAt } = readWorld(world);
+      if (slider.current === null) return;
+      const [told, most] = [Math.round((now - from) / MS), Math.round((Math.max(now, headAt) - from) / MS)];
+      const value = text("timeline.value", { at: seconds(now - origin), head: seconds(headAt - origin) });
+      // The end changes too where the moment does not: another future was gone to.
+      if (slider.current.getAttribute("aria-valuetext") === value) return;
+      slider.current.setAttribute("aria-valuenow", String(told));
+      slider.current.setAttribute("aria-valuemax", String(most));
+      slider.current.setAttribute("aria-valuetext", value);
+    });
+    let drawn = Number.NaN;
+    const off = player.onFrame((_view, now) => {
+      const at = Math.round(Math.min(x(now), width));
+      tell.call(now);
+      const step = readWorld(world).playing ? HEAD_STEP : 1;
+      if (head.current === null || Math.abs(at - drawn) < step) return;
+      drawn = at;
+      head.current.style.transform = `translateX(${at}px)`;
+    });
+    return () => {
+      off();
+      tell.cancel();
+    };
+  }, [player, world, x, width, text, seconds, origin, from]);
+
+  const seek = (at: number): void => {
+    player.pause();
+    void player.seek(Math.min(readWorld(world).headAt, Math.max(from, Math.round(at))));
+  };
+  const onPointer = (event: PointerEvent<HTMLDivElement>): void => {
+    if (event.type === "pointerdown") {
+      if (event.button !== 0) return;
+      const scene = event.target instanceof HTMLElement ? event.target.dataset["at"] : undefined;
+      if (scene !== undefined) return seek(Number(scene));
+      event.currentTarget.setPointerCapture(event.pointerId);
+    } else if (!event.currentTarget.hasPointerCapture(event.pointerId)) return;
+    const box = event.currentTarget.getBoundingClientRect();
+    seek(x.invert(event.clientX - box.left));
+  };
+  const onKeyDown = (event: KeyboardEvent): void => {
+    const { view, headAt } = readWorld(world);
+    const step = event.shiftKey ? 100 * MS : 10 * MS;
+    const to: Readonly<Record<string, number>> = {
+      ArrowRight: view.at + step,
+      ArrowUp: view.at + step,
+      ArrowLeft: view.at - step,
+      ArrowDown: view.at - step,
+      PageUp: view.at + span / 10,
+      PageDown: view.at - span / 10,
+      Home: 0,
+      End: headAt,
+    };
+    const at = to[event.key];
+    if (at === undefined) return;
+    event.preventDefault();
+    event.stopPropagation();
+    seek(at);
+  };
+
+  return (
+    <section
+      ref={box}
+      className={css["timeline"]}
+      aria-label={text("timeline.label")}
+      data-chief={kind}
+      style={{ "--left": `${left}px`, "--right": `${right}px` }}
+    >
+      {kind === "none" ? null : (
+        <span className={css["lane"]} data-lane="leader">
+          {text(`timeline.lane.${kind}`)}
+        </span>
+      )}
+      <span className={css["lane"]} data-lane="faults">
+        {text("timeline.lane.faults")}
+      </span>
+      {inLab || own ? (
+        <span className={css["lane"]} data-lane="lock">
+          {text("timeline.lane.lock")}
+        </span>
+      ) : null}
+      <div
+        ref={slider}
+        className={css["slider"]}
+        role="slider"
+        tabIndex={0}
+        aria-label={text("timeline.slider")}
+        aria-valuemin={0}
+        aria-valuemax={0}
+        aria-valuenow={0}
+        onPointerDown={onPointer}
+        onPointerMove={onPointer}
+        onKeyDown={onKeyDown}
+      >
+        {size === null ? null : <Lanes {...{ width, span, x, scale, from, end }} />}
+        <div ref={head} className={css["head"]} data-now={past ? undefined : ""} />
+      </div>
+      <Suspense fallback={null}>{forked ? <Futures {...{ x, left, width }} /> : null}</Suspense>
+    </section>
+  );
+}
+
+interface LanesProps {
+  readonly width: number;
+  readonly span: number;
+  readonly from: number;
+  /** How far the run has gone. */
+  readonly end: number;
+  readonly scale: number;
+  readonly x: (at: number) => number;
+}
+
+const Lanes = memo(function Lanes({ width, span, from, end, scale, x }: LanesProps) {
+  const language = useLanguage();
+  const { text } = language;
+  const own = useContext(OwnLane);
+  const world = useWorldId();
+  const elected = useWorld(({ furthest }) => furthest.reigns);
+  const primaries = useWorld(({ furthest: view }) =>
+    chiefKind(view) === "primary" ? (view.lab?.primaries ?? null) : null,
+  );
+  const alone = useView((view) => chiefKind(view) === "none");
+  const reigns = useMemo(() => (primaries === null ? elected : primaries.map(primaryReign)), [elected, primaries]);
+  const origin = useWorld(originOf);
+  const faults = useWorld(({ furthest }) => furthest.faults);
+  const landmarks = useWorld(({ furthest }) => furthest.landmarks);
+  const held = useWorld(({ furthest }) => furthest.lab?.held);
+  const broken = useWorld(({ furthest }) => furthest.violation);
+  const members = useWorld(({ furthest }) => furthest.memberIds);
+  const forks = alone ? [] : forksOf(faults, members, end).filter((fork) => x(fork.to) - x(fork.from) > 2);
+  const bands = bandsOf(reigns, end, (span / width) * 3)
+    .flatMap((band) => piecesOf(band, forks))
+    .filter(({ to }) => to > from);
+  const ticks = ticksFor(span, width, 90 * scale);
+  const digits = span <= 5_000_000 ? 1 : 0;
+  const marks = marksOf(language, [...faults.map((note) => withProgramNames(note, world)), ...landmarks], held).filter(
+    ({ at }) => at >= from,
+  );
+  // Elections stand in the leaders' lane, where they take no room from the words of faults.
+  const placed = [true, false].flatMap((above) =>
+    placeMarks(
+      marks.filter(({ kind }) => (kind === "election") === above),
+      x,
+      width,
+      scale,
+    ),
+  );
+  return (
+    <div className={css["lanes"]} aria-hidden>
+      {alone ? null : <div className={css["run"]} style={{ width: x(end) }} />}
+      {forks.map((fork) => (
+        <span
+          key={fork.from}
+          className={css["fork"]}
+          data-open={fork.to === end ? "" : undefined}
+          style={{ left: x(fork.from), width: x(fork.to) - x(fork.from) }}
+        />
+      ))}
+      {bands.map((band) => {
+        const left = x(band.from);
+        const wide = Math.max(1, x(band.to) - left - 1);
+        return (
+          <span
+            key={`${band.term} ${band.from}`}
+            className={css["reign"]}
+            data-term=""
+            data-side={band.side}
+            data-mixed={band.leader === null ? "" : undefined}
+            style={{ "--term": band.term, left, width: wide }}
+          >
+            {band.leader === null || wide < 34 * scale
+              ? null
+              : primaries !== null
+                ? band.leader
+                : text(wide > 84 * scale ? "timeline.reign.long" : "timeline.reign.short", {
+                    leader: band.leader,
+                    term: band.term,
+                  })}
+          </span>
+        );
+      })}
+      {placed.map(({ key, kind, left, words, fits }) => (
+        <span key={key} className={css["mark"]} data-mark={kind} title={words} style={{ left }}>
+          {fits && kind !== "election" ? words : null}
+        </span>
+      ))}
+      {held === undefined ? null : <LockLane {...{ width, end, x }} />}
+      {own && <own.Lane x={x} end={end} />}
+      {broken === null ? null : <span className={css["breach"]} style={{ left: x(broken.at) }} />}
+      <TimelineScenes x={x} scale={scale} />
+      {ticks.map((tick) => (
+        <span key={tick} className={css["tick"]} style={{ left: x(from + tick) }}>
+          {language.seconds(from + tick - origin, digits)}
+        </span>
+      ))}
+    </div>
+  );
+});
+
+/** Each new primary has the next hue, as each new term has. */
+function primaryReign({ server, from, to }: PrimarySpan, i: number): Reign {
+  return { leader: server, term: i + 1, from, to };
+}

@@ -1,0 +1,31 @@
+import { storeAt } from "../../../../../engine/replay.ts";
+import { useTelling } from "../../../../playback/replay/use.ts";
+import { useWords } from "../../strings.ts";
+import css from "./kept.module.css";
+
+/** The commands of the present scene stand out, or the last one before it. The cursor stays until the answer is there. */
+export function Console() {
+  const words = useWords();
+  const all = useTelling(({ film }) => film.store?.lines) ?? [];
+  const lines = all.slice(
+    0,
+    useTelling(({ film, at }) => storeAt(film, "lines", at).length),
+  );
+  const begins = useTelling(({ chapter, scene }) => chapter.scenes[scene]?.from ?? 0);
+  const typed = lines.filter(({ stream }) => stream === "typed");
+  const first = typed.find(({ at }) => at >= begins) ?? typed.at(-1);
+  return (
+    <div className={css["console"]} role="group" aria-label={words.cluster.console}>
+      {lines.map((line) => (
+        <samp
+          key={lines.indexOf(line)}
+          data-stream={line.stream}
+          data-past={line.at < (first?.at ?? 0) ? "" : undefined}
+        >
+          {line.stream === "typed" ? `$ ${line.text}` : line.text}
+        </samp>
+      ))}
+      {lines.at(-1)?.stream.startsWith("std") === true ? null : <i />}
+    </div>
+  );
+}

@@ -1,0 +1,45 @@
+import { majorityOf, sidesOf } from "../../../../../engine/replay.ts";
+import { useMoment } from "../../../../playback/replay/use.ts";
+import { useWords } from "../../strings.ts";
+import type { Ring } from "../ring.ts";
+import css from "./sides.module.css";
+
+/** A ground is so much wider than a server. */
+const GROUND = 1.16;
+
+/** While the network is split, each side stands on a ground of its own, which says whether it can decide. */
+export function Sides({ ring }: { readonly ring: Ring }) {
+  const words = useWords();
+  const { film, at } = useMoment();
+  const sides = sidesOf(film, at).map((side) => side.toSorted((a, b) => a.place - b.place));
+  if (sides.length < 2) return null;
+  const grounds = sides.map((side) => {
+    const running = side.filter(({ liveness }) => liveness === "running").length;
+    const points = side.map(({ id }) => ring.placeOf(id)).map(({ x, y }) => `${x} ${y}`);
+    const x = side.reduce((sum, { id }) => sum + ring.placeOf(id).x, 0) / side.length;
+    // Labels stand below the ring. A side without a server down there is labelled in an upper corner.
+    const isHigh = side.every(({ id }) => ring.placeOf(id).y < ring.middle);
+    const corner = isHigh ? (x < ring.placeOf(film.servers[0]?.id ?? "").x - 1 ? "left" : "right") : undefined;
+    return { path: `M${points.join("L")}Z`, x, corner, running, decides: running >= majorityOf(film) };
+  });
+  return (
+    <>
+      <svg className={css["grounds"]} strokeWidth={2 * GROUND * ring.radius} aria-hidden>
+        {grounds.map(({ path, decides }) => (
+          <path key={path} d={path} data-decides={decides} />
+        ))}
+      </svg>
+      <p className={css["says"]}>
+        {grounds
+          .filter(({ running }) => running > 0)
+          .slice(0, 2)
+          .toSorted((a, b) => a.x - b.x)
+          .map(({ path, corner, running, decides }) => (
+            <b key={path} data-decides={decides} data-corner={corner}>
+              {words.cluster.side(running, film.servers.length, decides)}
+            </b>
+          ))}
+      </p>
+    </>
+  );
+}

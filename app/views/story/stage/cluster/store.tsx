@@ -1,0 +1,124 @@
+/** Three looks at etcd's store: one put on each server, keys revision by revision, a lease. */
+import { SECOND } from "../../../../../engine/index.ts";
+import { leaseLeft, logOf, part, type Server, serversAt, storeAt } from "../../../../../engine/replay.ts";
+import { useMoment } from "../../../../playback/replay/use.ts";
+import { useWords } from "../../strings.ts";
+import css from "./kept.module.css";
+
+const STAGES = ["proposed", "durable", "applied"] as const;
+
+export function Way() {
+  const { cluster: words } = useWords();
+  const { film, at } = useMoment();
+  const way = storeAt(film, "way", at);
+  const counts = way.some(({ stage }) => stage === "committed");
+  const writes = (server: Server, when: number): number =>
+    logOf(server, film, when).filter(({ kind }) => kind === "write").length;
+  const has = (server: Server, stage: (typeof STAGES)[number]): boolean =>
+    stage === "proposed"
+      ? writes(server, at) > writes(server, 0)
+      : way.some((step) => step.stage === stage && step.process === server.id);
+  return (
+    <table className={css["grid"]} data-way="">
+      <thead>
+        <tr>
+          <th>{words.thePut}</th>
+          {STAGES.map((stage) => (
+            <th key={stage}>{words.way[stage]}</th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {serversAt(film, at).map((server) => (
+          <tr key={server.id}>
+            <th scope="row">{server.id}</th>
+            {STAGES.map((stage) => (
+              <td key={stage}>
+                {has(server, stage) ? (
+                  <b data-is={counts ? "new" : "open"} aria-hidden>
+                    ✓
+                  </b>
+                ) : null}
+                <span className="heard">{has(server, stage) ? words.yes : words.notYet}</span>
+              </td>
+            ))}
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+export function History() {
+  const { cluster: words } = useWords();
+  const { film, at } = useMoment();
+  const all = storeAt(film, "changes", film.endsAt);
+  const revisions = [...new Set(all.map(({ revision }) => revision))];
+  const told = storeAt(film, "told", at).map(({ revision }) => revision);
+  return (
+    <table className={css["grid"]}>
+      <thead>
+        <tr>
+          <th>revision</th>
+          {revisions.map((revision) => (
+            <th key={revision}>{revision}</th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {[...new Set(all.map(({ key }) => key))].map((key) => (
+          <tr key={key}>
+            <th scope="row">{key}</th>
+            {revisions.map((revision) => (
+              <td key={revision}>
+                <Version name={key} revision={revision} />
+              </td>
+            ))}
+          </tr>
+        ))}
+        {film.store?.told.length === 0 ? null : (
+          <tr>
+            <th scope="row">
+              <em>{words.watcher}</em>
+            </th>
+            {revisions.map((revision) => (
+              <td key={revision}>{told.includes(revision) ? <b data-is="told">{words.told}</b> : null}</td>
+            ))}
+          </tr>
+        )}
+      </tbody>
+    </table>
+  );
+}
+
+/** What a read of this key at this revision would give. */
+function Version({ name, revision }: { readonly name: string; readonly revision: number }) {
+  const { cluster: words } = useWords();
+  const { film, at } = useMoment();
+  const changes = storeAt(film, "changes", at);
+  const last = changes.findLast((change) => change.key === name && change.revision <= revision);
+  if (last === undefined || changes.every((change) => change.revision < revision)) return null;
+  if (revision < (storeAt(film, "compactions", at).at(-1)?.revision ?? 0)) return <small>{words.compacted}</small>;
+  if (last.type === "put") return <b data-is={last.revision === revision ? "new" : "same"}>{last.value}</b>;
+  return last.revision === revision ? <b data-is="deleted">{words.deleted}</b> : null;
+}
+
+export function Lease() {
+  const { cluster: words } = useWords();
+  const { film, at } = useMoment();
+  const lease = storeAt(film, "leases", at).at(-1);
+  const [put, deleted] = storeAt(film, "changes", at);
+  if (lease === undefined) return <div className={css["lease"]} />;
+  const left = leaseLeft(film, at);
+  const isOver = lease.state === "expired" || lease.state === "revoked";
+  return (
+    <div className={css["lease"]} data-counted={left === null ? undefined : ""}>
+      <i style={{ height: `${100 * part(left ?? 0, lease.ttl * SECOND)}%` }} />
+      <span>{words.lease(lease.ttl)}</span>
+      <b>{isOver ? words.ended : left === null ? words.uncounted : words.left((left / SECOND).toFixed(1))}</b>
+      {put === undefined ? null : (
+        <code>{deleted === undefined ? `${put.key} = ${put.value}` : `${put.key}: ${words.deleted}`}</code>
+      )}
+    </div>
+  );
+}

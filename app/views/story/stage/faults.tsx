@@ -1,0 +1,29 @@
+import page from "../../../pages/story/page.module.css";
+import { useMoment, useNarrator } from "../../../playback/replay/use.ts";
+import { useWords } from "../strings.ts";
+import { buttonsAt } from "./actions.ts";
+import css from "./stage.module.css";
+
+/** What can be done, as real buttons. Each keeps its place, and with it the focus. */
+export function Faults({ open }: { readonly open: boolean }) {
+  const words = useWords();
+  const narrator = useNarrator();
+  const { film, at } = useMoment();
+  const faults = buttonsAt(words, narrator.story.script, film, at, open);
+  return (
+    <div className={css["faults"]} data-aside="faults">
+      {faults.map(([label, command], place) => (
+        <button
+          key={place}
+          type="button"
+          className={page["button"]}
+          aria-disabled={!command}
+          onClick={() => void (command && narrator.act(command))}
+        >
+          {label}
+        </button>
+      ))}
+      <small>{words.clickServer}</small>
+    </div>
+  );
+}

@@ -1,0 +1,49 @@
+import { clientName, isDown } from "../../../../engine/index.ts";
+import { hostsAt, isSo } from "../../../../engine/replay.ts";
+import { useMoment, useNarrator } from "../../../playback/replay/use.ts";
+import { useWords } from "../strings.ts";
+import { toggle } from "./actions.ts";
+import css from "./hosts.module.css";
+import { Sessions } from "./sessions.tsx";
+
+/** Servers that elect no leader, each with the lock as it has it. A click crashes one. */
+export function Hosts() {
+  const words = useWords();
+  const narrator = useNarrator();
+  const { film, at } = useMoment();
+  const sessions = hostsAt(film, at)[0]?.sessions;
+  return (
+    <div className={css["hosts"]}>
+      {hostsAt(film, at).map((host, i, all) => {
+        const { id, role, liveness, keeps } = host;
+        const runs = liveness === "running";
+        const stand = runs ? words.lab.hosts[role] : words.roles[liveness];
+        const owner = isDown(liveness) ? undefined : keeps && clientName(keeps);
+        const from = role === "alone" ? undefined : all[i - 1]?.id;
+        const isCut = from !== undefined && isSo({ is: "unreachable", who: id, from }, film, at);
+        const said = [stand, owner !== undefined && words.lab.keeps(owner), isCut && words.split];
+        return (
+          <button
+            key={id}
+            type="button"
+            className={css["host"]}
+            data-stand={runs ? role : "down"}
+            data-link={from && (isCut ? "cut" : "whole")}
+            aria-label={`${id}: ${said.filter(Boolean).join(", ")}`}
+            title={runs ? words.crash(id) : words.bringBack(id)}
+            onClick={() => void narrator.act(toggle(host))}
+          >
+            <b>{id}</b>
+            <i
+              data-owner={owner}
+              data-mark={runs ? undefined : isDown(liveness) ? "✕" : "‖"}
+              hidden={runs && owner === undefined}
+            />
+            {role === "alone" ? null : <span> {stand}</span>}
+          </button>
+        );
+      })}
+      {sessions && <Sessions sessions={sessions} />}
+    </div>
+  );
+}

@@ -1,0 +1,70 @@
+import { isDown, type Micros, SECOND } from "../../../../engine/index.ts";
+import { type Film, hasBelieved, type ProgramFilm, spansOf, type Staging, valueAt } from "../../../../engine/replay.ts";
+import { useMoment, useNarrator } from "../../../playback/replay/use.ts";
+import { useWords, type Words } from "../strings.ts";
+import { wordsFor } from "./card-words.ts";
+import css from "./programs.module.css";
+
+interface Line {
+  readonly mark: "✓" | "→" | "·" | "✕" | "‖";
+  readonly text: string;
+}
+
+const ROWS = 3;
+
+/** A program in a few lines: which are done, where it stands, and where it froze. */
+export function ProgramLines({ program }: { readonly program: ProgramFilm }) {
+  const { film, at } = useMoment();
+  const words = wordsFor(useWords(), film);
+  const own = useNarrator().story.script.staging?.lines;
+  const lines: Line[] =
+    program.sees !== null
+      ? [{ mark: "→", text: words.lab.looksOn }]
+      : own === undefined
+        ? usualLines(words, program, film, at)
+        : ownLines(words, own, program, at);
+  const frozen = spansOf(program.shots, Number.POSITIVE_INFINITY, ({ liveness }) => liveness === "paused").find(
+    ({ from, to }) => from <= at && at < to,
+  );
+  const shown = frozen === undefined ? lines : around(lines, words.frozenHere(Math.floor((at - frozen.from) / SECOND)));
+  return (
+    <ol className={css["lines"]} data-own={own === undefined ? undefined : ""}>
+      {shown.map(({ mark, text }) => (
+        <li key={text} data-mark={mark} className={mark === "‖" ? css["frozen"] : undefined}>
+          {text}
+        </li>
+      ))}
+    </ol>
+  );
+}
+
+function around(lines: readonly Line[], text: string): Line[] {
+  const here = lines.findLastIndex(({ mark }) => mark === "✓" || mark === "✕") + 1;
+  return lines
+    .toSpliced(here, 0, { mark: "‖", text })
+    .slice(0, here + 2)
+    .slice(-ROWS);
+}
+
+function usualLines(words: Words, { id, shots }: ProgramFilm, film: Film, at: Micros): Line[] {
+  const got = hasBelieved(film, id, at);
+  const write = film.writes.findLast((one) => one.client === id && one.at <= at);
+  const here = isDown(valueAt(shots, at).liveness) ? "·" : "→";
+  return [
+    { mark: got ? "✓" : here, text: words.getLock },
+    { mark: write === undefined ? (got ? here : "·") : write.taken ? "✓" : "✕", text: words.writeFile },
+  ];
+}
+
+/** At a step that no line names, it is still at the line before. */
+function ownLines(words: Words, lines: NonNullable<Staging["lines"]>, { shots }: ProgramFilm, at: Micros): Line[] {
+  const { state, step } = valueAt(shots, at);
+  const passed = shots
+    .filter(([from]) => from <= at)
+    .map(([, shot]) => lines.findIndex(({ steps }) => steps.includes(shot.step ?? "")));
+  const here = state === "done" ? lines.length : (passed.findLast((line) => line >= 0) ?? -1);
+  return lines.map((line, i) => ({
+    mark: i < here ? "✓" : i === here && step !== null ? "→" : "·",
+    text: words.of(line.words),
+  }));
+}

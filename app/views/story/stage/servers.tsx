@@ -1,0 +1,143 @@
+/** The servers, alive: small in the lock's capsule, or large. A click crashes one. */
+import type { ProcessId } from "../../../../engine/index.ts";
+import { hearersOf, part, type Server, serversAt, sidesOf, type Trip } from "../../../../engine/replay.ts";
+import { useSize } from "../../../shared/ui/use-size.ts";
+import { useMoment, useNarrator } from "../../../playback/replay/use.ts";
+import { useWords } from "../strings.ts";
+import { Sides } from "./cluster/sides.tsx";
+import { toggle } from "./actions.ts";
+import { type Ring, ringOf } from "./ring.ts";
+import { entryIn, isSeen, linkBetween, standOf, timerLeft, tripsSeen } from "./server-state.ts";
+import css from "./servers.module.css";
+
+/** The words of more messages would cover each other. */
+const WORDED_MAX = 8;
+
+export function Servers({ open }: { readonly open: boolean }) {
+  const [ref, size] = useSize();
+  const moment = useMoment();
+  const { film, at } = moment;
+  const servers = serversAt(film, at);
+  const ring =
+    size === null
+      ? null
+      : ringOf(
+          servers.map(({ id }) => id),
+          size,
+          open,
+        );
+  const trips = tripsSeen(moment);
+  return (
+    <div
+      ref={ref}
+      className={css["servers"]}
+      data-small={open ? undefined : ""}
+      data-crowded={trips.length > WORDED_MAX ? "" : undefined}
+      data-split={open && sidesOf(film, at).length > 1 ? "" : undefined}
+    >
+      {ring === null ? null : (
+        <>
+          {open ? <Sides ring={ring} /> : null}
+          <Links ring={ring} servers={servers} />
+          {trips.map((trip) => (
+            <Message key={film.trips.indexOf(trip)} trip={trip} ring={ring} />
+          ))}
+          {servers.map((server) => (
+            <ServerButton key={server.id} server={server} ring={ring} />
+          ))}
+        </>
+      )}
+    </div>
+  );
+}
+
+function Links({ ring, servers }: { readonly ring: Ring; readonly servers: readonly Server[] }) {
+  const moment = useMoment();
+  const { film, at, watched, opening } = moment;
+  const line = (from: ProcessId, to: ProcessId) => {
+    const [a, b] = [ring.between(from, to, 0), ring.between(from, to, 1)];
+    return { x1: a?.x, y1: a?.y, x2: b?.x, y2: b?.y };
+  };
+  const beating = isSeen(film.trips[0]?.takes ?? 0, moment) ? [] : servers.filter(({ role }) => role === "leader");
+  return (
+    <svg className={css["links"]} aria-hidden>
+      {servers.flatMap((a) =>
+        servers.slice(a.place + 1).map((b) => {
+          const state = linkBetween(a, b, moment);
+          return (
+            <line
+              key={a.id + b.id}
+              {...line(a.id, b.id)}
+              data-state={state}
+              pathLength={state === "cut" ? 1 : undefined}
+            />
+          );
+        }),
+      )}
+      {beating.flatMap((leader) =>
+        hearersOf(leader, film, at)
+          .filter(({ id }) => id !== leader.id)
+          .map(({ id }) => (
+            <line
+              key={leader.id + id}
+              className={css["grain"]}
+              {...line(leader.id, id)}
+              strokeDashoffset={-(opening ?? watched) * 36}
+            />
+          )),
+      )}
+    </svg>
+  );
+}
+
+function Message({ trip, ring }: { readonly trip: Trip; readonly ring: Ring }) {
+  const says: Readonly<Record<string, string>> = useWords().trips;
+  const { at, film } = useMoment();
+  const point = ring.between(trip.from, trip.to, part(at - trip.at, trip.takes));
+  if (point === null || (film.programs.length > 0 && (trip.kind === "request" || trip.kind === "response")))
+    return null;
+  const entry = entryIn(trip, film);
+  return (
+    <span
+      className={css["message"]}
+      data-kind={entry === undefined ? trip.kind : "entry"}
+      style={{ translate: `${point.x}px ${point.y}px` }}
+      aria-hidden
+    >
+      <i style={{ rotate: `${point.angle}rad` }} />
+      <b>{entry ?? says[trip.kind]}</b>
+    </span>
+  );
+}
+
+function ServerButton({ server, ring }: { readonly server: Server; readonly ring: Ring }) {
+  const words = useWords();
+  const narrator = useNarrator();
+  const moment = useMoment();
+  const { at, asked } = moment;
+  const { id, liveness, term } = server;
+  const { x, y } = ring.placeOf(id);
+  const runs = liveness === "running";
+  const { stand, look, remark } = standOf(server, moment, words);
+  return (
+    <button
+      type="button"
+      className={css["server"]}
+      data-stand={look}
+      data-low={y > ring.middle ? "" : undefined}
+      aria-label={`${id}: ${words.roles[stand]}, ${words.term(term)}`}
+      title={runs ? words.crash(id) : words.bringBack(id)}
+      aria-busy={asked?.some((deed) => deed.at > at && "process" in deed.command && deed.command.process === id)}
+      style={{ left: x, top: y, width: 2 * ring.radius }}
+      onClick={() => void narrator.act(toggle(server))}
+    >
+      <svg viewBox="-50 -50 100 100" aria-hidden>
+        <circle className={css["track"]} r="47" />
+        <circle className={css["timer"]} r="47" pathLength="1" strokeDasharray={`${timerLeft(server, moment)} 1`} />
+        <circle className={css["body"]} r="40" />
+      </svg>
+      <b>{id}</b> <span>{words.roles[stand]}</span> <small>{words.term(term)}</small>
+      {remark === null ? null : <em>{remark}</em>}
+    </button>
+  );
+}

@@ -1,0 +1,116 @@
+/** The lanes of a lab: who believed what and whether it was so, what the file held, which server was primary. */
+import { clientName, isDown, type Micros } from "../../../../engine/index.ts";
+import {
+  CARDS_MAX,
+  type Film,
+  hasFile,
+  instantsOf,
+  isSo,
+  primaryAt,
+  type ProgramFilm,
+  type ProgramShot,
+  sightOf,
+  spansOf,
+  valueAt,
+} from "../../../../engine/replay.ts";
+import type { EN } from "../en.ts";
+import { levelOf } from "../level.ts";
+import { sightWords, wordsFor } from "../stage/card-words.ts";
+import type { Band, Lane } from "./lane.ts";
+
+type Words = typeof EN;
+
+/** @param servers their elections and crashes */
+export function labLanes(film: Film, usual: Words, servers: Lane): Lane[] {
+  const words = wordsFor(usual, film);
+  const thin = film.programs.length > CARDS_MAX;
+  const programs = film.programs.map((program) => ({
+    name: clientName(program.id),
+    bands: [
+      ...(program.sees !== null ? sightBands(film, program, words) : beliefBands(film, program, words)),
+      ...faultBands(film, program, words),
+      ...(film.programs.length > 2 && program.sees === null
+        ? [...new Set(program.woken)].map((at) => mark("woken", at))
+        : []),
+    ],
+    main: true,
+    thin,
+  }));
+  const kept = [...fileBands(film, words), ...rowBands(film)];
+  const file = (hasFile(film) && !thin) || film.lab?.prize === "version";
+  return [
+    ...programs,
+    ...(file ? [{ name: words.fileLane, bands: kept, main: false }] : []),
+    {
+      ...servers,
+      name: film.servers.length > 1 ? `n1–${film.servers.length}` : "n1",
+      bands: [...primaryBands(film, words), ...servers.bands],
+    },
+  ];
+}
+
+const mark = (kind: Band["kind"], at: Micros): Band => ({ kind, from: at, to: at + 1, label: "" });
+
+function beliefOf({ believes, place, state, liveness }: ProgramShot) {
+  if (believes) return place === 0 ? "holds" : "wrong";
+  if (isDown(liveness)) return place === 0 && "unaware";
+  return state === "waiting" || state === "acquiring" ? "waits" : place === 0 && state !== "releasing" && "unaware";
+}
+
+function beliefBands({ endsAt, lab, programs }: Film, { id, shots }: ProgramFilm, words: Words): Band[] {
+  const name = clientName(id);
+  const waits = lab?.prize === "version" ? words.getLock : words.waits;
+  const labels = { holds: words.hasIt(name), wrong: words.thinksSo(name), unaware: words.lab.inItsName, waits };
+  const level = (at: Micros): number => levelOf(valueAt(shots, at), at);
+  return spansOf(shots, endsAt, beliefOf).map(({ key: kind, ...span }) => ({
+    ...span,
+    kind,
+    label: labels[kind],
+    ...((kind === "holds" || kind === "unaware") && programs.length <= CARDS_MAX && { level }),
+  }));
+}
+
+function faultBands(film: Film, { id, shots, wire }: ProgramFilm, words: Words): Band[] {
+  const { endsAt, cuts } = film;
+  const labels = { frozen: words.roles.paused, split: words.split };
+  return [
+    ...[
+      ...spansOf(shots, endsAt, ({ liveness }) => liveness === "paused" && ("frozen" as const)),
+      ...spansOf(cuts, endsAt, (_, at) => isSo({ is: "unreachable", who: id }, film, at) && ("split" as const)),
+    ].map(({ key: kind, ...span }) => ({ ...span, kind, label: labels[kind] })),
+    ...spansOf(shots, endsAt, ({ liveness }) => isDown(liveness)).map(({ from }) => mark("down", from)),
+    ...wire.filter(({ lost }) => lost).map(({ at }) => mark("refused", at)),
+  ];
+}
+
+function sightBands(film: Film, { id, knows }: ProgramFilm, words: Words): Band[] {
+  return spansOf(knows, film.endsAt, (_, at) => sightWords(words, sightOf(film, id, at)) || false).map(
+    ({ key, ...span }) => ({ ...span, kind: "written", label: words.lab.sees(key) }),
+  );
+}
+
+function fileBands({ writes, endsAt }: Film, words: Words): Band[] {
+  return writes.map(({ at, client, taken, lostUpdate }) => ({
+    from: at,
+    to: writes.find((next) => next.at > at && next.taken)?.at ?? endsAt,
+    kind: taken ? (lostUpdate ? "lost" : "written") : "refused",
+    label: taken ? words.update(clientName(client)) : `${clientName(client)} ${words.refused}`,
+  }));
+}
+
+function rowBands({ lab, endsAt }: Film): Band[] {
+  return spansOf(lab?.row ?? [], endsAt, (row) => row?.value ?? false).map(({ key: label, ...span }) => ({
+    ...span,
+    kind: "written",
+    label,
+  }));
+}
+
+function primaryBands(film: Film, words: Words): Band[] {
+  const primaries = instantsOf(film).map((at) => [at, primaryAt(film, at)] as const);
+  return spansOf(primaries, film.endsAt, (id) => id ?? false).map(({ key, ...span }) => ({
+    ...span,
+    kind: "leads",
+    label: words.lab.isPrimary(key),
+  }));
+}

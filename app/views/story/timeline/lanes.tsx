@@ -1,0 +1,59 @@
+import { useMemo } from "react";
+import { instantsOf, type Ruler } from "../../../../engine/replay.ts";
+import { useTelling } from "../../../playback/replay/use.ts";
+import { useWords } from "../strings.ts";
+import { type Band, lanesOf } from "./bands.ts";
+import css from "./lanes.module.css";
+import { across, placed } from "./scale.ts";
+
+/** The whole chapter at a glance. The prose and the stage say the same to those who listen. */
+export function Lanes() {
+  const words = useWords();
+  const film = useTelling((telling) => telling.film);
+  const ruler = useTelling((telling) => telling.ruler);
+  const { from, to } = useTelling(({ chapter }) => chapter);
+  const lanes = useMemo(() => lanesOf(film, words), [film, words]);
+  const corners = [...instantsOf(film), ...ruler.map((stretch) => stretch.from)].toSorted((a, b) => a - b);
+  return (
+    <div className={css["lanes"]} aria-hidden>
+      {lanes.map(({ name, bands, main, thin }) => (
+        <div
+          key={name}
+          className={css["lane"]}
+          data-main={main ? "" : undefined}
+          data-thin={thin === true ? "" : undefined}
+          data-name={name}
+        >
+          {bands
+            .filter((band) => band.to > from && band.from < to)
+            .map((band) => (
+              <div
+                key={`${band.kind} ${band.from} ${band.label}`}
+                className={css["band"]}
+                data-kind={band.kind}
+                style={placed(ruler, band)}
+              >
+                {band.level === undefined ? null : <i style={{ clipPath: filled(band, corners, ruler) }} />}
+                {thin === true || band.label === "" ? null : (
+                  <span>
+                    <b>{band.label}</b>
+                  </span>
+                )}
+              </div>
+            ))}
+        </div>
+      ))}
+    </div>
+  );
+}
+
+/** The level is straight between two renewals and two bends. */
+function filled({ from, to, level }: Band, corners: readonly number[], ruler: Ruler): string {
+  const [left, right] = [across(ruler, from), across(ruler, to)];
+  const end = Math.min(to, ruler.at(-1)?.to ?? to);
+  const instants = [from, ...corners.filter((at) => at > from && at < end).flatMap((at) => [at - 1, at]), end - 1];
+  const points = instants.map(
+    (at) => `${(100 * (across(ruler, at) - left)) / (right - left)}% ${100 - 100 * (level?.(at) ?? 0)}%`,
+  );
+  return `polygon(0 100%, ${points.join()}, 100% 100%)`;
+}

@@ -1,0 +1,94 @@
+/**
+ * `conformance SUITE [PATH…]`: runs recorded cases, prints how each failing one differs, and counts. Without a path it runs
+ * the project's own recordings, of the releases that hold. With `--live` it makes its own cases
+ * and asks the real library or server.
+ *
+ * A case is a file. A folder stands for all case files below it, in order of their paths.
+ */
+import { readdirSync, readFileSync, statSync } from "node:fs";
+import { join } from "node:path";
+import { foldersThatHold, type RecordedSystem } from "./recordings.ts";
+import type { Suite } from "./conformance/suite.ts";
+import { UsageError } from "../node/usage.ts";
+
+const SUITES: Readonly<Record<string, () => Promise<Suite>>> = {
+  raft: async () => (await import("./conformance/raft/suite.ts")).raftSuite,
+  postgres: async () => (await import("./conformance/postgres/suite.ts")).postgresSuite,
+  zookeeper: async () => (await import("./conformance/zookeeper/suite.ts")).zookeeperSuite,
+  etcd: async () => (await import("./conformance/etcd/suite.ts")).etcdSuite,
+  "etcd-faults": async () => (await import("./conformance/etcd-faults/suite.ts")).faultMatrixSuite,
+  etcdctl: async () => (await import("./conformance/etcdctl/suite.ts")).etcdctlSuite,
+  redis: async () => (await import("./conformance/redis/suite.ts")).redisSuite,
+  redisson: async () => (await import("./conformance/redisson/suite.ts")).redissonSuite,
+  kubernetes: async () => (await import("./conformance/kubernetes/suite.ts")).kubernetesSuite,
+};
+
+type Run = (args: readonly string[]) => Promise<number>;
+
+/** Those that make their own cases. */
+const LIVE: Readonly<Record<string, () => Promise<{ live: Run; record?: Run }>>> = {
+  raft: () => import("./conformance/raft/live.ts"),
+  postgres: () => import("./conformance/postgres/live.ts"),
+  zookeeper: () => import("./conformance/zookeeper/live.ts"),
+  etcd: () => import("./conformance/etcd/live.ts"),
+  "etcd-faults": () => import("./conformance/etcd-faults/live.ts"),
+  etcdctl: () => import("./conformance/etcdctl/live.ts"),
+  redis: () => import("./conformance/redis/live.ts"),
+  redisson: () => import("./conformance/redisson/live.ts"),
+  kubernetes: () => import("./conformance/kubernetes/live.ts"),
+};
+
+export async function conformance([name = "", ...given]: readonly string[]): Promise<number> {
+  const load = SUITES[name];
+  // What go.etcd.io/raft said is not the project's own.
+  if (load === undefined || (name === "raft" && given.length === 0))
+    throw new UsageError(
+      `usage: conformance SUITE [PATH…], where SUITE is one of: ${Object.keys(SUITES).join(", ")}; raft needs a path`,
+    );
+  const own = LIVE[name];
+  if (given[0] === "--live" && own !== undefined) return (await own()).live(given.slice(1));
+  if (given[0] === "--record") {
+    const record = (await own?.())?.record;
+    if (record === undefined) throw new UsageError(`${name} has nothing to record`);
+    return record(given.slice(1));
+  }
+  const suite = await load();
+  const paths = given.length > 0 ? given : foldersThatHold(name as RecordedSystem);
+  const files = paths.flatMap((path) => casesUnder(suite, path));
+  if (files.length === 0) throw new UsageError(`no case under: ${paths.join(" ")}`);
+  let failed = 0;
+  for (const file of files) {
+    const failure = await runCase(suite, file);
+    if (failure === null) continue;
+    failed += 1;
+    process.stdout.write(`FAILED ${file}\n${indented(failure)}\n`);
+  }
+  process.stdout.write(`${files.length - failed} passed, ${failed} failed\n`);
+  return failed === 0 ? 0 : 1;
+}
+
+function casesUnder(suite: Suite, path: string): readonly string[] {
+  const stat = statSync(path, { throwIfNoEntry: false });
+  if (stat === undefined) throw new UsageError(`no such file or folder: ${path}`);
+  if (!stat.isDirectory()) return [path];
+  const names = readdirSync(path, { recursive: true, encoding: "utf8" }).sort();
+  return names
+    .map((name) => join(path, name))
+    .filter((file) => suite.isCase(file) && statSync(file, { throwIfNoEntry: false })?.isFile() === true);
+}
+
+async function runCase(suite: Suite, file: string): Promise<string | null> {
+  try {
+    return await suite.run(file, readFileSync(file, "utf8"));
+  } catch (error) {
+    return error instanceof Error ? (error.stack ?? error.message) : String(error);
+  }
+}
+
+function indented(text: string): string {
+  return text
+    .trimEnd()
+    .split("\n")
+    .map((line) => `  ${line}`)
+    .join("\n");
+}

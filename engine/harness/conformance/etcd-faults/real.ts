@@ -1,0 +1,40 @@
+/** Runs a condition against three real etcd processes on loopback. */
+import { connect } from "node:net";
+import { performance } from "node:perf_hooks";
+import { RealCluster } from "../etcdctl/real-cluster.ts";
+import { pause } from "../../loopback.ts";
+import type { InstalledEtcd } from "../etcd/installed.ts";
+import type { Cluster } from "./cluster.ts";
+import type { Condition } from "./conditions.ts";
+import { observe, type Outcomes } from "./observe.ts";
+
+/** Far more than any condition takes. */
+const LIMIT_MS = 180_000;
+
+export async function observeReal({ etcd }: InstalledEtcd, condition: Condition): Promise<Outcomes> {
+  // A slow disk would move calls into another duration class. Killing a process does not lose the page cache.
+  const real = await RealCluster.plan(etcd, { session: condition.name, members: 3, server: ["--unsafe-no-fsync"] });
+  const cluster: Cluster = {
+    connect: (member) => {
+      const { hostname, port } = new URL(`http://${real.names.addresses[`ep:${member + 1}`]}`);
+      return connect({ host: hostname, port: Number(port), noDelay: true });
+    },
+    inject: async (fault, member) => {
+      const name = `m${member + 1}`;
+      if (fault === "kill") await real.kill(name);
+      else if (fault === "restart") real.restart(name);
+      else real.signal(name, fault === "pause" ? "SIGSTOP" : "SIGCONT");
+    },
+    nowMs: () => performance.now(),
+    sleep: pause,
+  };
+  // Without its servers, a setup call that hangs fails.
+  const watchdog = setTimeout(() => void real.destroy(), LIMIT_MS);
+  try {
+    await real.start();
+    return await observe(cluster, condition);
+  } finally {
+    clearTimeout(watchdog);
+    await real.destroy();
+  }
+}

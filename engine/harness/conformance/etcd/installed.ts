@@ -1,0 +1,82 @@
+/**
+ * Where a real etcd is. Newer releases are in no package: they are built from their Go modules, once, and kept in the
+ * user's cache.
+ */
+import { spawnSync } from "node:child_process";
+import { existsSync, mkdirSync, mkdtempSync, renameSync } from "node:fs";
+import { homedir } from "node:os";
+import { dirname, join } from "node:path";
+import { removeSync } from "../../remove.ts";
+import { NEWEST } from "../../../systems/etcd/core/releases.ts";
+import { UsageError } from "../../../node/usage.ts";
+
+/** Programs of one release, as they are started. 3.4 has no `etcdutl`. */
+export interface InstalledEtcd {
+  readonly version: string;
+  readonly etcd: string;
+  readonly etcdctl: string;
+  readonly etcdutl: string;
+}
+
+/** By program its module. The server comes last: where it is, the others are. */
+const MODULES = { etcdctl: "etcdctl", etcdutl: "etcdutl", etcd: "server" };
+const EXE = process.platform === "win32" ? ".exe" : "";
+
+/**
+ * The one that `ETCD` names or that is on the path; without any the newest that the page has. Null after a line that says
+ * why there is none.
+ *
+ * @param release no other will do
+ */
+export function findEtcd(release?: string): InstalledEtcd | null {
+  if (release !== undefined && !/^3\.\d+\.\d+(?:-[\w.]+)?$/u.test(release))
+    throw new UsageError(`--release takes a release of etcd, such as ${NEWEST}`);
+  const named = process.env["ETCD"];
+  const installed = at(named ?? "etcd");
+  if (installed === null && named !== undefined) throw new UsageError(`ETCD names ${named}, which is no etcd`);
+  if (installed !== null && installed.version === (release ?? installed.version)) return installed;
+
+  const wanted = release ?? NEWEST;
+  const folder = join(process.env["XDG_CACHE_HOME"] ?? join(homedir(), ".cache"), "lockstep", `etcd-${wanted}`);
+  const server = join(folder, `etcd${EXE}`);
+  const problem = existsSync(server) ? null : build(wanted, folder);
+  const kept = problem === null ? at(server) : null;
+  if (kept === null)
+    process.stdout.write(`skipped: etcd ${wanted} is not installed, and ${problem ?? `${server} does not run`}\n`);
+  return kept;
+}
+
+function at(etcd: string): InstalledEtcd | null {
+  const { stdout } = spawnSync(etcd, ["--version"], { encoding: "utf8" });
+  const version = /^etcd Version: (\S+)/u.exec(stdout ?? "")?.[1];
+  const beside = (name: string): string => join(dirname(etcd), name + EXE);
+  return version === undefined ? null : { version, etcd, etcdctl: beside("etcdctl"), etcdutl: beside("etcdutl") };
+}
+
+/** @returns why it could not be built */
+function build(release: string, folder: string): string | null {
+  if (spawnSync("go", ["version"]).status !== 0) return "building it needs Go";
+  process.stderr.write(`building etcd ${release} into ${folder}, once; this takes a few minutes\n`);
+  mkdirSync(folder, { recursive: true });
+  const cwd = mkdtempSync(join(folder, "module-"));
+  const programs = Object.entries(MODULES).map(([name, of]) => [name + EXE, `go.etcd.io/etcd/${of}/v3`] as const);
+  const steps = [
+    ["mod", "init", "build"],
+    ["get", ...programs.map(([, module]) => `${module}@v${release}`)],
+    ...programs.map(([name, module]) => ["build", "-o", name, module]),
+  ];
+  try {
+    for (const args of steps) {
+      const { status, stderr } = spawnSync("go", args, {
+        cwd,
+        encoding: "utf8",
+        env: { ...process.env, CGO_ENABLED: "0" },
+      });
+      if (status !== 0) return `Go could not build it: ${stderr.trim().split("\n").at(-1)}`;
+    }
+    for (const [name] of programs) renameSync(join(cwd, name), join(folder, name));
+    return null;
+  } finally {
+    removeSync(cwd);
+  }
+}

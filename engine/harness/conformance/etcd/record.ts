@@ -1,0 +1,51 @@
+/**
+ * `conformance etcd --record [NAME…] [--release X]`: asks a real etcd the programs that are recorded of any release, and
+ * writes its answers into its own release's folder. A name such as `rights-7` that is not recorded yet is that topic's
+ * random program of that seed.
+ */
+import { mkdirSync, writeFileSync } from "node:fs";
+import { basename, join } from "node:path";
+import { RECORDINGS, recordingsThatHold } from "../../recordings.ts";
+import { UsageError } from "../../../node/usage.ts";
+import { findEtcd, type InstalledEtcd } from "./installed.ts";
+import { takeOption, twoAtOnce } from "./options.ts";
+import { TOPICS } from "./programs/index.ts";
+import { recordAgain, recordProgram } from "./recorder.ts";
+
+/** @returns the exit code */
+export async function record(args: readonly string[]): Promise<number> {
+  const given = [...args];
+  const release = takeOption(given, "release");
+  // Of two with one name the newer release's counts.
+  const known = new Map(
+    recordingsThatHold("etcd")
+      .toReversed()
+      .map(([path, text]) => [basename(path, ".jsonl"), text]),
+  );
+  const names = given.length > 0 ? given : [...known.keys()].toSorted();
+  const jobs = names.map((name) => ({ name, ask: recorderOf(name, known.get(name)) }));
+  const etcd = findEtcd(release);
+  if (etcd === null) return 1;
+  const folder = join(RECORDINGS, "etcd", etcd.version);
+  mkdirSync(folder, { recursive: true });
+  let failed = 0;
+  await twoAtOnce(jobs, async ({ name, ask }) => {
+    try {
+      writeFileSync(join(folder, `${name}.jsonl`), await ask(etcd));
+    } catch (error) {
+      failed += 1;
+      process.stdout.write(`FAILED ${name}: ${error instanceof Error ? error.message : String(error)}\n`);
+    }
+  });
+  process.stdout.write(`${jobs.length - failed} recorded in ${folder}, ${failed} failed\n`);
+  return failed === 0 ? 0 : 1;
+}
+
+function recorderOf(name: string, text: string | undefined): (etcd: InstalledEtcd) => Promise<string> {
+  if (text !== undefined) return (etcd) => recordAgain(etcd, text);
+  const [, topic = "", seed] = /^(\w+)-(\d{1,9})$/u.exec(name) ?? [];
+  const make = TOPICS[topic];
+  if (make === undefined)
+    throw new UsageError(`${name} is neither a recording nor TOPIC-SEED; topics: ${Object.keys(TOPICS).join(", ")}`);
+  return (etcd) => recordProgram(etcd, make(Number(seed)));
+}

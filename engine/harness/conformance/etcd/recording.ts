@@ -1,0 +1,96 @@
+/**
+ * A recording of a real etcd: one JSON object a line, the first one says what it is, each other is a step with its answer
+ * (`engine/harness/recordings/README.md`).
+ *
+ * The gateway has keys and values in base64. A recording whose first line says `"bytes":"text"` has them as text, to be
+ * read and compared by people; what is no UTF-8 stands as `{"base64":…}`. Both forms can be played.
+ */
+import type { EtcdError } from "../../../systems/etcd/core/api/errors.ts";
+import type { Json } from "../../../node/json/codec.ts";
+
+/** What a recording says of itself. */
+export interface Head {
+  readonly name: string;
+  readonly about?: string;
+  /** The version that answered. */
+  readonly etcd?: string;
+  readonly seed?: number;
+  readonly flags?: readonly string[];
+}
+
+/** A step. Which fields it has depends on its kind. */
+export interface Line {
+  readonly n: number;
+  readonly t: string;
+  readonly id: string;
+  readonly path: string;
+  readonly raw?: string;
+  readonly req?: Json;
+  readonly msg: Json;
+  readonly stream: string;
+  readonly status?: number;
+  readonly res?: Json;
+  readonly err?: EtcdError;
+  readonly text?: string;
+  readonly blocked?: boolean;
+  readonly got?: Json;
+  readonly ended?: boolean;
+  readonly lease: string;
+  readonly user: string | null;
+  readonly password: string;
+  readonly mode: "graceful" | "kill";
+}
+
+export interface Recording {
+  readonly head: Head;
+  readonly steps: readonly Line[];
+}
+
+/** Steps are numbered from 1. */
+export function readRecording(text: string): Recording {
+  const [first, ...steps] = text
+    .split("\n")
+    .filter((line) => line.trim() !== "")
+    .map((line) => JSON.parse(line) as Json);
+  const { bytes, ...head } = first as unknown as Head & { readonly bytes?: "text" };
+  const read = (step: Json): Json => (bytes === "text" ? ofBytes(step, fromText) : step);
+  return { head, steps: steps.map((step, i) => ({ ...(read(step) as unknown as Line), n: i + 1 })) };
+}
+
+/** With its bytes as text. */
+export function writeRecording({ name, ...more }: Head, steps: readonly object[]): string {
+  const first = { t: "meta", name, ...more, bytes: "text" };
+  const lines = [first, ...steps.map((step) => ofBytes(step as Json, toText))];
+  return lines.map((line) => `${JSON.stringify(line)}\n`).join("");
+}
+
+const BYTES = new Set(["key", "range_end", "rangeEnd", "value", "keys"]);
+
+/** Puts something else in the place of each bytes field of a step. */
+function ofBytes(step: Json, change: (json: Json) => Json): Json {
+  const { path } = step as { readonly path?: string };
+  // Elsewhere a name is text: a user's, a member's.
+  const isNamed = path !== undefined && /^\/v3\w*\/(?:lock|election)\//u.test(path);
+  const visit = (json: Json, key: string, within: string): Json => {
+    if (BYTES.has(key) || (key === "name" && (isNamed || within === "leader")))
+      return Array.isArray(json) ? json.map((item: Json) => change(item)) : change(json);
+    if (Array.isArray(json)) return json.map((item: Json) => visit(item, key, within));
+    if (json === null || typeof json !== "object") return json;
+    return Object.fromEntries(Object.entries(json).map(([name, value]) => [name, visit(value as Json, name, key)]));
+  };
+  return visit(step, "", "");
+}
+
+function toText(json: Json): Json {
+  if (typeof json !== "string") return json;
+  const bytes = Buffer.from(json, "base64");
+  const text = bytes.toString("utf8");
+  const isSame = bytes.toString("base64") === json && Buffer.from(text, "utf8").equals(bytes);
+  return isSame ? text : { base64: json };
+}
+
+function fromText(json: Json): Json {
+  if (typeof json === "string") return Buffer.from(json, "utf8").toString("base64");
+  const exact = (json as { readonly base64?: string } | null)?.base64;
+  return exact ?? json;
+}

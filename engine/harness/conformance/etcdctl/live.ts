@@ -1,0 +1,40 @@
+/**
+ * `conformance etcdctl --live [COUNT [FIRST]] [--release X]`: random sessions, put to a real etcdctl and then to the page's.
+ * Help texts are compared in full.
+ */
+import { takeOption, twoAtOnce } from "../etcd/options.ts";
+import { releaseOf } from "../../../node/release.ts";
+import { UsageError } from "../../../node/usage.ts";
+import { randomSession } from "./generator.ts";
+import { findTools, recordSession } from "./real-bench.ts";
+import { playInWorld } from "./suite.ts";
+
+export { record } from "./record.ts";
+
+/** @returns the exit code */
+export async function live(args: readonly string[]): Promise<number> {
+  const rest = [...args];
+  const release = takeOption(rest, "release");
+  const [count = 20, first = 1] = rest.map(Number);
+  if (rest.length > 2 || !Number.isSafeInteger(count) || !Number.isSafeInteger(first) || count < 1 || first < 0)
+    throw new UsageError("usage: conformance etcdctl --live [COUNT [FIRST]] [--release X]");
+  const etcd = findTools(release);
+  if (etcd === null) return 0;
+  process.stderr.write(
+    `${count} sessions for the real etcdctl ${etcd.version} and the page's ${releaseOf(etcd.version)}\n`,
+  );
+  let failed = 0;
+  await twoAtOnce(
+    Array.from({ length: count }, (_, i) => randomSession(first + i)),
+    async (session) => {
+      const compare = () => recordSession(etcd, session).then(playInWorld).catch(String);
+      // once more: on a busy machine a real command may run out of time
+      const difference = (await compare()) === null ? null : await compare();
+      if (difference === null) return;
+      failed += 1;
+      process.stdout.write(`FAILED ${session.head.session}: ${difference}\n`);
+    },
+  );
+  process.stdout.write(`${count - failed} passed, ${failed} failed\n`);
+  return failed === 0 ? 0 : 1;
+}

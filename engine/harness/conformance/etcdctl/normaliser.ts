@@ -1,0 +1,282 @@
+/**
+ * What makes two runs of a session comparable (`engine/harness/recordings/README.md`): ids, addresses and what the hour brings read as
+ * placeholders, the same value as the same one all through a session; what comes in no order is put in one.
+ */
+import { drawTable, readTable, TABLE } from "./table.ts";
+import { words } from "./words.ts";
+
+export interface Names {
+  /** Sixteen hexadecimal digits, as those of the members. */
+  readonly cluster: string;
+  readonly members: readonly { readonly id: string }[];
+  /** `ep:1`, `peer:1` and so on to `host:port`. */
+  readonly addresses: Readonly<Record<string, string>>;
+}
+
+/** Numbers that no two runs share. */
+type Figure = "term" | "index" | "hash";
+
+const HEX_ID = /(?<![0-9A-Za-z])[1-9a-f][0-9a-f]{15}(?![0-9A-Za-z])/gu;
+const DECIMAL_ID = /(?<![0-9A-Za-z])[1-9]\d{17,19}(?![0-9A-Za-z])/gu;
+const LARGEST_ID = 2n ** 64n;
+
+/** Beside figures: what to look for, and what it reads. */
+const PLAIN: readonly (readonly [RegExp, string])[] = [
+  [/("dbSize(?:InUse)?":|"DBSize(?:InUse)?" : |"totalSize":|"Size" : )\d+/gu, "$1<size>"],
+  [/("totalKey":|"Keys" : )\d+/gu, "$1<keys>"],
+  [/("(?:storageV|v)ersion":|"(?:Storage)?Version" : )"[\d.]+[^"]*"/gu, '$1"<version>"'],
+  [/(etcd[cu]tl version: |^VERSION:\n\t)\d+\.\d+\.\d+\S*/gmu, "$1<version>"],
+  [/(API version: |^API VERSION:\n\t)\d+\.\d+/gmu, "$1<api>"],
+  [/(took = |"took":"|"Took" : |\]\. took )[\d.]+[µmn]?s/gu, "$1<took>"],
+  // one blank or two, by a hash of the binary
+  [/(memberID:\d+) +(?=alarm:)/gu, "$1 "],
+  [/(marshal unsupported for type \S+) .*/gu, "$1"],
+  [/remaining\(\d+s\)/gu, "remaining(<rem>s)"],
+];
+/** It stands in usage texts, whatever the addresses of a session are. */
+const DEFAULT_ENDPOINT = "--endpoints=[127.0.0.1:2379]";
+const FIGURES: readonly (readonly [RegExp, Figure])[] = [
+  [/("raft_?[tT]erm":|"RaftTerm" : )(\d+)/gu, "term"],
+  [/("raft(?:Applied)?Index":|"Raft(?:Applied)?Index" : )(\d+)/gu, "index"],
+  [/("hash":|"Hash" : )(\d+)/gu, "hash"],
+];
+const COLUMNS: Readonly<Record<string, Figure | `<${string}>`>> = {
+  VERSION: "<version>",
+  "STORAGE VERSION": "<version>",
+  "DB SIZE": "<size>",
+  "TOTAL SIZE": "<size>",
+  "IN USE": "<size>",
+  "PERCENTAGE NOT IN USE": "<size>",
+  "TOTAL KEYS": "<keys>",
+  TOOK: "<took>",
+  "RAFT TERM": "term",
+  "RAFT INDEX": "index",
+  "RAFT APPLIED INDEX": "index",
+  HASH: "hash",
+};
+
+/** The columns of `-w simple`, where a row has so many of them; null: as it is. */
+function simpleColumns(about: string, count: number): readonly (string | null)[] {
+  const [size, version] = ["DB SIZE", "VERSION"];
+  const raft = ["RAFT TERM", "RAFT INDEX", "RAFT APPLIED INDEX"];
+  if (about === "endpoint status" && count >= 16)
+    return [null, null, version, version, size, size, size, null, null, null, ...raft];
+  if (about === "endpoint status" && count >= 9) return [null, null, version, size, null, null, ...raft];
+  if (about === "endpoint hashkv" && (count === 2 || count === 3)) return [null, "HASH"];
+  if (about === "snapshot status" && count === 5) return ["HASH", null, null, "TOTAL SIZE"];
+  if (about.startsWith("hashkv ") && count === 3) return ["HASH"];
+  if (about === "snapshot status" && count === 4) return ["HASH", null, "TOTAL KEYS", "TOTAL SIZE"];
+  return [];
+}
+
+/** Log lines, of the Go client in JSON and of etcdutl in columns, are no part of what the tool says. */
+export const withoutLog = (text: string): string =>
+  text.replaceAll(/^(?:\{"level":"|\d{4}-\S+\t(?:info|warn)\t).*\n/gmu, "");
+
+export class Normaliser {
+  /** Hexadecimal to `lease:1`, `member:2`, `cluster`. */
+  readonly #ids = new Map<string, string>();
+  readonly #counts = { lease: 0, member: 0 };
+  readonly #figures = {
+    term: new Map<string, string>(),
+    index: new Map<string, string>(),
+    hash: new Map<string, string>(),
+  };
+  readonly #addresses: Names["addresses"];
+
+  constructor({ cluster, members, addresses }: Names) {
+    this.#addresses = addresses;
+    this.#ids.set(cluster, "cluster");
+    for (const { id } of members) this.#id(id, "member");
+  }
+
+  /** This run's values for placeholders. */
+  expand(text: string): string {
+    return text
+      .replace(/<((?:ep|peer):\w+)>/gu, (all, name: string) => this.#addresses[name] ?? all)
+      .replace(/<(lease:\d+|member:\d+|cluster)(:dec)?>/gu, (all, name: string, decimal?: string) => {
+        const [hex] = [...this.#ids].find(([, known]) => known === name) ?? [];
+        if (hex === undefined) throw new Error(`${all} has not appeared`);
+        return decimal === undefined ? hex : fromHex(hex);
+      });
+  }
+
+  stdout(args: readonly string[], text: string): string {
+    return inOrder(args, this.#replaced(args, text));
+  }
+
+  stderr(args: readonly string[], text: string): string {
+    const said = withoutLog(text)
+      .replace(/^((?:panic|fatal error): [^\n]*\n)(?:\[signal [^\n]*\n)?\ngoroutine [^]*$/mu, "$1<go stack>\n")
+      .replaceAll(/^\d{4}-\d\d-\d\d \d\d:\d\d:\d\d\.\d+ /gmu, "<date> ");
+    return inOrder(args, this.#replaced(args, said));
+  }
+
+  #id(hex: string, kind: "lease" | "member"): string {
+    const known = this.#ids.get(hex);
+    if (known !== undefined) return known;
+    this.#counts[kind] += 1;
+    const name = `${kind}:${this.#counts[kind]}`;
+    this.#ids.set(hex, name);
+    return name;
+  }
+
+  /** 0 stays. */
+  #figure(kind: Figure, value: string): string {
+    if (value === "0") return value;
+    const all = this.#figures[kind];
+    const name = all.get(value) ?? `<${kind}:${all.size + 1}>`;
+    all.set(value, name);
+    return name;
+  }
+
+  /** A table is taken apart, and drawn anew around its placeholders. */
+  #replaced(args: readonly string[], text: string): string {
+    const table = TABLE.exec(text);
+    if (table === null) return this.#rows(args, text);
+    const [drawn] = table;
+    const [before, after] = [text.slice(0, table.index), text.slice(table.index + drawn.length)];
+    return this.#rows(args, before) + this.#table(args, drawn) + this.#replaced(args, after);
+  }
+
+  #table(args: readonly string[], text: string): string {
+    const table = readTable(text);
+    // One that is drawn wrongly is left to differ.
+    if (table === null || drawTable(table) !== text) return this.#text(args, text);
+    const [head = [], ...body] = table.rows;
+    const rows = body.map((row) => row.map((cell, i) => this.#cell(args, head[i] ?? "", cell)));
+    const sorted = sortsRows(args) ? rows.sort((a, b) => rank(a[0]) - rank(b[0])) : rows;
+    return drawTable({ ...table, rows: [head, ...sorted] });
+  }
+
+  #cell(args: readonly string[], column: string, cell: string): string {
+    const kind = COLUMNS[column];
+    if (kind === undefined || cell === "") return this.#text(args, cell);
+    if (kind !== "term" && kind !== "index" && kind !== "hash") return kind;
+    // A snapshot's hash is hexadecimal.
+    return this.#figure(kind, kind === "hash" && words(args)[0] === "snapshot" ? fromHex(cell) : cell);
+  }
+
+  /** Rows of `-w simple`: what a figure is shows only by its place. */
+  #rows(args: readonly string[], text: string): string {
+    const about = words(args).slice(0, 2).join(" ");
+    const replaced = text.replaceAll(/^[^\s"{[][^\n]*, [^\n]*$/gmu, (line) => {
+      const cells = line.split(", ");
+      const columns = simpleColumns(about, cells.length);
+      return cells.map((cell, i) => (columns[i] ? this.#cell(args, columns[i], cell) : cell)).join(", ");
+    });
+    return this.#text(args, replaced);
+  }
+
+  #text(args: readonly string[], given: string): string {
+    const [command, sub] = words(args);
+    let text = given.replaceAll(DEFAULT_ENDPOINT, "--endpoints=[<default>]");
+    for (const [name, address] of Object.entries(this.#addresses))
+      text = text.replaceAll(new RegExp(`${address.replaceAll(".", "\\.")}(?![\\w.])`, "gu"), `<${name}>`);
+    for (const [pattern, kind] of FIGURES)
+      text = text.replace(pattern, (_all, before: string, value: string) => before + this.#figure(kind, value));
+    for (const [pattern, placeholder] of PLAIN) text = text.replace(pattern, placeholder);
+    if (command === "lease" && sub === "timetolive") text = text.replaceAll(/("ttl":|"TTL" : )\d+/gu, "$1<rem>");
+    const kind = command === "member" ? "member" : "lease";
+    return this.#allIds(this.#base64(text, kind), kind);
+  }
+
+  #allIds(text: string, kind: "lease" | "member"): string {
+    return text
+      .replaceAll(HEX_ID, (hex) => `<${this.#id(hex, kind)}>`)
+      .replaceAll(DECIMAL_ID, (decimal) =>
+        BigInt(decimal) < LARGEST_ID ? `<${this.#id(toHex(decimal), kind)}:dec>` : decimal,
+      );
+  }
+
+  /** A key or a value that holds an id: the key of a lock. */
+  #base64(text: string, kind: "lease" | "member"): string {
+    return text.replaceAll(/"([A-Za-z0-9+/]{20,}={0,2})"/gu, (all, base64: string) => {
+      const bytes = Buffer.from(base64, "base64");
+      const plain = bytes.toString("utf8");
+      if (!Buffer.from(plain, "utf8").equals(bytes)) return all;
+      const replaced = this.#allIds(plain, kind);
+      return replaced === plain ? all : `"<b64:${replaced}>"`;
+    });
+  }
+}
+
+const fromHex = (hex: string): string => BigInt(`0x${hex}`).toString();
+const toHex = (decimal: string): string => BigInt(decimal).toString(16).padStart(16, "0");
+
+// ── order ──
+
+/** Whether rows come in the order of ids, or of answers. */
+function sortsRows(args: readonly string[]): boolean {
+  const [command, sub] = words(args);
+  const isOfAll = args.includes("--cluster");
+  return (
+    (command === "member" && sub === "list") ||
+    (command === "endpoint" && (sub === "health" || isOfAll)) ||
+    (command === "defrag" && isOfAll)
+  );
+}
+
+/** The member that a row is about. */
+function rank(text = ""): number {
+  return Number(/<(?:member|ep|peer):(\d+)/u.exec(text)?.[1] ?? 99);
+}
+
+function sorted(text: string, separator: RegExp, joined: string): string {
+  return text
+    .split(separator)
+    .sort((a, b) => rank(a) - rank(b))
+    .join(joined);
+}
+
+const sortedJson = (list: string): string => sorted(list, /(?<=\}),(?=\{)/u, ",");
+
+/**
+ * What another recorder wrote, as it would be written here. One may leave the blanks of an alarm as they came, leave a
+ * member without a name unsorted, and take the first member's id for a line of the header.
+ */
+export function renormalised(args: readonly string[], recorded: string): string {
+  const mended = recorded
+    .replaceAll(/(memberID:\S+) +(?=alarm:)/gu, "$1 ")
+    .replace(/^("ID" : .*\n)("ID" : [^]*?\n\n)(?="Name" : )/mu, "$2$1");
+  return inOrder(args, mended);
+}
+
+/** In the order of the placeholders. */
+function inOrder(args: readonly string[], text: string): string {
+  const [command, sub] = words(args);
+  const ordered = (command === "lease" && sub === "timetolive" ? keysInOrder(text) : text)
+    .replaceAll(
+      /^(ETCD_INITIAL_CLUSTER=")(.*)"$/gmu,
+      (_all, before: string, list: string) => `${before}${sorted(list, /,(?=[^,=]*=)/u, ",")}"`,
+    )
+    .replaceAll(
+      /("members":\[)(\{.*?\})(\])/gu,
+      (_all, a: string, list: string, z: string) => a + sortedJson(list) + z,
+    );
+  if (!sortsRows(args)) return ordered;
+  if (ordered.startsWith("[{"))
+    return ordered.replace(/^\[(\{.*\})\]/u, (_all, list: string) => `[${sortedJson(list)}]`);
+  if (ordered.startsWith('"')) {
+    // `-w fields`: blocks that end with an empty line, behind the header of a list of members
+    const head = command === "member" ? ordered.slice(0, ordered.indexOf('"ID" : ')) : "";
+    return head + sorted(ordered.slice(head.length), /(?<=\n\n)/u, "");
+  }
+  // The rows of a table are in order already.
+  return /^[+{┌]/u.test(ordered) ? ordered : sorted(ordered, /(?<=\n)/u, "");
+}
+
+/** The server lists the keys of a lease in none. */
+function keysInOrder(text: string): string {
+  const list = (separator: string) => (_all: string, before: string, keys: string, after: string) =>
+    before + keys.split(separator).sort().join(separator) + after;
+  return text
+    .replace(/(attached keys\(\[)([^\]]*)(\]\))/u, list(" "))
+    .replace(/("keys":\[)([^\]]*)(\])/u, list(","))
+    .replace(/(?:^"Key" : .*\n)+/mu, (keys) =>
+      keys
+        .split(/(?<=\n)/u)
+        .sort()
+        .join(""),
+    );
+}

@@ -1,0 +1,195 @@
+/** Real members m1, m2, … on loopback, with addresses for more, in a folder that goes with them. */
+import { type ChildProcess, spawn } from "node:child_process";
+import { createHash } from "node:crypto";
+import { once } from "node:events";
+import { mkdtempSync } from "node:fs";
+import { rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { present } from "../../../base/assert.ts";
+import { freePort, pause, until } from "../../loopback.ts";
+import { type SessionHead, SPARE } from "./bench.ts";
+import type { Names } from "./normaliser.ts";
+
+const SETTLE_WITHIN_MS = 30_000;
+
+interface Machine {
+  readonly name: string;
+  readonly client: string;
+  readonly peer: string;
+}
+
+/** Of the JSON gateway, as far as they are looked at. */
+interface Answer {
+  /** Of a refusal. */
+  readonly message?: string;
+  readonly header?: { readonly member_id: string };
+  readonly leader?: string;
+  readonly raftIndex?: string;
+  readonly raftAppliedIndex?: string;
+  readonly TTL?: string;
+  readonly members?: readonly { readonly ID: string; readonly name?: string; readonly peerURLs: readonly string[] }[];
+}
+
+export class RealCluster {
+  readonly names: Names;
+  readonly folder = mkdtempSync(join(tmpdir(), "lockstep-etcdctl-"));
+  readonly #etcd: string;
+  readonly #machines: readonly Machine[];
+  readonly #flags: readonly string[];
+  readonly #running = new Map<Machine, ChildProcess>();
+
+  /** Nothing runs yet. */
+  static async plan(etcd: string, head: SessionHead): Promise<RealCluster> {
+    const count = head.members + SPARE;
+    // a member's URLs are listed in the order of their text
+    const ports = (await Promise.all(Array.from({ length: 2 * count + 1 }, freePort))).sort((a, b) => a - b);
+    const address = (i: number) => `127.0.0.1:${ports[i]}`;
+    const machines = Array.from({ length: count }, (_, i) => ({
+      name: `m${i + 1}`,
+      client: address(i),
+      peer: address(count + i),
+    }));
+    return new RealCluster(etcd, head, machines, address(2 * count));
+  }
+
+  private constructor(etcd: string, { members, server = [] }: SessionHead, machines: readonly Machine[], dead: string) {
+    const { token, ids, cluster } = identities(machines.slice(0, members));
+    const addresses = machines.flatMap(({ client, peer }, i) => [
+      [`ep:${i + 1}`, client],
+      [`peer:${i + 1}`, peer],
+    ]);
+    this.names = {
+      cluster,
+      members: ids.map((id) => ({ id })),
+      addresses: { ...Object.fromEntries(addresses), "ep:dead": dead },
+    };
+    this.#etcd = etcd;
+    this.#machines = machines;
+    // the cheapest hash of passwords: a busy machine would not let users in within the dial timeout
+    this.#flags = [`--initial-cluster-token=${token}`, "--bcrypt-cost=4", ...server];
+  }
+
+  /** Until m1 leads. */
+  async start(): Promise<void> {
+    const first = this.#machines.slice(0, this.names.members.length);
+    for (const machine of first)
+      this.#launch(
+        machine,
+        first.map(({ name, peer }) => `${name}=http://${peer}`),
+        "new",
+      );
+    await this.settle();
+    const targetID = (await this.ask("maintenance/status")).header?.member_id;
+    // only the leader does it
+    await Promise.all(
+      first.slice(1).map((machine) => this.ask("maintenance/transfer-leadership", { targetID }, machine)),
+    );
+    await this.settle();
+  }
+
+  /** Again, or for the first time after it was added. */
+  async switchOn(name: string): Promise<void> {
+    const { members = [] } = await this.ask("cluster/member/list");
+    this.#launch(
+      this.#machine(name),
+      members.flatMap((member) => member.peerURLs.map((url) => `${member.name ?? name}=${url}`)),
+      "existing",
+    );
+    await this.settle();
+  }
+
+  /** Starts a killed member on its data, without waiting for it. etcd then ignores the initial cluster. */
+  restart(name: string): void {
+    const machine = this.#machine(name);
+    this.#launch(machine, [`${name}=http://${machine.peer}`], "existing");
+  }
+
+  signal(name: string, signal: "SIGSTOP" | "SIGCONT"): void {
+    this.#running.get(this.#machine(name))?.kill(signal);
+  }
+
+  kill(name: string): Promise<void> {
+    return killed(this.#running.get(this.#machine(name)));
+  }
+
+  /** Until those that run know the same leader, which runs, and have applied the same; or, being too few, know none. */
+  async settle(): Promise<void> {
+    if (!(await until(() => this.#isSettled().catch(() => false), SETTLE_WITHIN_MS)))
+      throw new Error("the real cluster does not settle");
+  }
+
+  async ask(path: string, body: object = {}, machine = [...this.#running.keys()][0]): Promise<Answer> {
+    const url = `http://${present(machine, "a member that runs").client}/v3/${path}`;
+    const answer = await fetch(url, { method: "POST", body: JSON.stringify(body), signal: AbortSignal.timeout(5_000) });
+    return (await answer.json()) as Answer;
+  }
+
+  async destroy(): Promise<void> {
+    await Promise.all([...this.#running.values()].map(killed));
+    await rm(this.folder, { recursive: true, force: true });
+  }
+
+  async #isSettled(): Promise<boolean> {
+    const all = await Promise.all(
+      [...this.#running.keys()].map((machine) => this.ask("maintenance/status", {}, machine)),
+    );
+    // With authentication on, a member tells nobody without a name: time has to do.
+    if (all.some(({ message }) => message?.includes("user name is empty")))
+      return pause(all.length > 1 ? 250 : 0).then(() => true);
+    const { leader, raftIndex } = all[0] ?? {};
+    if (leader === undefined) return all.length * 2 <= ((await this.ask("cluster/member/list")).members?.length ?? 0);
+    return (
+      all.some(({ header }) => header?.member_id === leader) &&
+      all.every((one) => one.leader === leader && one.raftAppliedIndex === raftIndex)
+    );
+  }
+
+  #machine(name: string): Machine {
+    return present(
+      this.#machines.find((machine) => machine.name === name),
+      `the machine ${name}`,
+    );
+  }
+
+  #launch(machine: Machine, cluster: readonly string[], state: "new" | "existing"): void {
+    const { name, client, peer } = machine;
+    const flags = [
+      `--name=${name}`,
+      `--data-dir=${join(this.folder, name)}`,
+      `--listen-client-urls=http://${client}`,
+      `--advertise-client-urls=http://${client}`,
+      `--listen-peer-urls=http://${peer}`,
+      `--initial-advertise-peer-urls=http://${peer}`,
+      `--initial-cluster=${cluster.join(",")}`,
+      `--initial-cluster-state=${state}`,
+    ];
+    const child = spawn(this.#etcd, [...flags, ...this.#flags], { stdio: "ignore", env: PLAIN_ENV });
+    this.#running.set(machine, child);
+    child.once("exit", () => this.#running.delete(machine));
+  }
+}
+
+/** Nothing of whoever records: their variables might name a cluster of their own. */
+export const PLAIN_ENV = { PATH: process.env["PATH"] ?? "", LC_ALL: "C.UTF-8" };
+
+export async function killed(child: ChildProcess | undefined): Promise<void> {
+  if (child?.kill("SIGKILL") === true) await once(child, "exit");
+}
+
+const idOf = (data: string | Buffer) => createHash("sha1").update(data).digest("hex").slice(0, 16);
+
+/** etcd derives ids from peer URLs and a token. This one gives ids of sixteen digits, in the order of the names. */
+function identities(first: readonly Machine[]): {
+  readonly token: number;
+  readonly ids: readonly string[];
+  readonly cluster: string;
+} {
+  for (let token = 0; ; token += 1) {
+    const ids = first.map(({ peer }) => idOf(`http://${peer}${token}`));
+    const cluster = idOf(Buffer.from(ids.join(""), "hex"));
+    // a member's last four digits begin the ids of its leases
+    const areGood = ids.every((id, i) => /^[^0].{11}[^08]/u.test(id) && (ids[i - 1] ?? "") < id);
+    if (areGood && !cluster.startsWith("0")) return { token, ids, cluster };
+  }
+}

@@ -1,0 +1,37 @@
+/**
+ * `conformance etcdctl --record [NAME…] [--release X]`: puts the sessions to a real etcdctl again, and writes them to the
+ * folder of its release. A release that has none yet gets those of the newest.
+ */
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { takeOption, twoAtOnce } from "../etcd/options.ts";
+import { releaseOf } from "../../../node/release.ts";
+import { RECORDINGS } from "../../recordings.ts";
+import { UsageError } from "../../../node/usage.ts";
+import { findTools, recordSession } from "./real-bench.ts";
+import { parseSession, sessionText } from "./session.ts";
+
+/** @returns the exit code */
+export async function record(args: readonly string[]): Promise<number> {
+  const names = [...args];
+  const etcd = findTools(takeOption(names, "release"));
+  if (etcd === null) return 1;
+  const from = join(RECORDINGS, "etcdctl", releaseOf(etcd.version));
+  const to = join(RECORDINGS, "etcdctl", etcd.version);
+  const files = names.length === 0 ? readdirSync(from) : names.map((name) => `${name}.jsonl`);
+  const missing = files.find((file) => !existsSync(join(from, file)));
+  if (missing !== undefined) throw new UsageError(`no such session: ${join(from, missing)}`);
+  mkdirSync(to, { recursive: true });
+  let failed = 0;
+  await twoAtOnce(files, async (file) => {
+    try {
+      const session = await recordSession(etcd, parseSession(readFileSync(join(from, file), "utf8")));
+      writeFileSync(join(to, file), sessionText(session));
+    } catch (error) {
+      failed += 1;
+      process.stdout.write(`FAILED ${file}: ${String(error)}\n`);
+    }
+  });
+  process.stdout.write(`${files.length - failed} recorded in ${to}, ${failed} failed\n`);
+  return failed === 0 ? 0 : 1;
+}

@@ -1,0 +1,305 @@
+/** Runs a session of etcdctl on a bench: to record what it prints, or to compare that with what was recorded. */
+import { MS, type Micros, SECOND } from "../../../base/units.ts";
+import { type Bytes, fromArray, fromText, toArray } from "../../../systems/etcd/core/api/bytes.ts";
+import type { Bench, SessionHead } from "./bench.ts";
+import { type Normaliser, renormalised, withoutLog } from "./normaliser.ts";
+import type { Tool } from "../../../systems/etcd/core/ctl/tree/index.ts";
+import { words } from "./words.ts";
+
+/** Text that is not UTF-8 is in base64; a long input is a repeated word. */
+type Recorded = string | { readonly b64: string } | { readonly repeat: readonly [string, number] };
+
+export interface Step {
+  /** Left out: etcdctl. */
+  readonly tool?: Tool;
+  readonly args?: readonly string[];
+  readonly stdin?: Recorded;
+  readonly start?: string;
+  readonly send?: string;
+  readonly wait?: string;
+  readonly close?: string;
+  readonly stop?: string;
+  readonly end?: string;
+  readonly vanish?: string;
+  readonly pass?: number;
+  readonly expire?: string;
+  readonly kill?: string;
+  readonly restart?: string;
+  readonly join?: string;
+  readonly note?: string;
+  readonly stdout?: Recorded;
+  readonly stderr?: string;
+  readonly exit?: number;
+}
+
+export interface Session {
+  readonly head: SessionHead;
+  readonly steps: readonly Step[];
+}
+
+export function parseSession(text: string): Session {
+  const [head, ...steps] = text
+    .trimEnd()
+    .split("\n")
+    .map((line) => JSON.parse(line) as unknown);
+  return { head: head as SessionHead, steps: steps as readonly Step[] };
+}
+
+/** How many consoles a session needs at once, one more for the commands that run to their end. Each that vanishes is lost. */
+export function consolesFor({ steps }: Session): number {
+  return 1 + steps.filter(({ start }) => start !== undefined).length;
+}
+
+const COMMAND_LIMIT: Micros = 60 * SECOND;
+/** As a shell tells of SIGKILL. */
+const KILLED = 137;
+/** How long a busy recorder may have taken between two steps. */
+const RECORDER_LAG: Micros = 4 * SECOND;
+const QUIET: Micros = 300 * MS;
+
+interface Running {
+  readonly console: number;
+  readonly args: readonly string[];
+  stdout: number;
+  stderr: number;
+}
+
+/** What a step printed, and how it ended. */
+type Came = Pick<Step, "stdout" | "stderr" | "exit">;
+/** Null: nothing comes of such a step. A text: why it could not be taken. */
+type Taken = Came | string | null;
+
+class Player {
+  readonly #bench: Bench;
+  readonly #normaliser: Normaliser;
+  readonly #running = new Map<string, Running>();
+  readonly #gone = new Set<number>();
+
+  constructor(bench: Bench, normaliser: Normaliser) {
+    this.#bench = bench;
+    this.#normaliser = normaliser;
+  }
+
+  async step(step: Step): Promise<Taken> {
+    const bench = this.#bench;
+    if (step.args !== undefined && step.start === undefined) return this.#command(step, step.args);
+    if (step.start !== undefined) return this.#start(step.start, step.args ?? []);
+    if (step.pass !== undefined) await bench.until(() => false, step.pass * SECOND);
+    if (step.kill !== undefined) await bench.kill(step.kill);
+    if (step.restart !== undefined) await bench.restart(step.restart);
+    if (step.join !== undefined) await bench.join(step.join);
+    if (step.expire !== undefined) return this.#expire(step.expire);
+    const name = step.send ?? step.wait ?? step.close ?? step.stop ?? step.end ?? step.vanish;
+    if (name === undefined) return null;
+    const running = this.#running.get(name);
+    if (running === undefined) return `nothing runs under the name ${name}`;
+    return this.#about(step, name, running);
+  }
+
+  async #command(step: Step, args: readonly string[]): Promise<Taken> {
+    await this.#bench.settle();
+    const running = this.#take(args, step.stdin === undefined ? "" : this.#input(step.stdin), step.tool);
+    const ended = await this.#bench.until(() => this.#code(running) !== null, COMMAND_LIMIT);
+    return ended ? this.#came(step, running) : `does not end: ${JSON.stringify(this.#bench.printed(running.console))}`;
+  }
+
+  async #start(name: string, args: readonly string[]): Promise<null> {
+    await this.#bench.settle();
+    const typed = args.includes("-i") || args.includes("--interactive") || words(args)[0] === "txn";
+    this.#running.set(name, this.#take(args, typed ? null : ""));
+    // until it has taken effect: the watch is there, the lock asked for
+    await this.#bench.until(() => false, QUIET);
+    return null;
+  }
+
+  async #about(step: Step, name: string, running: Running): Promise<Taken> {
+    const bench = this.#bench;
+    const { console } = running;
+    if (step.send !== undefined) {
+      bench.type(console, this.#normaliser.expand(step.stdin as string));
+      await bench.until(() => false, QUIET);
+      return null;
+    }
+    if (step.close !== undefined) {
+      bench.end(console);
+      return null;
+    }
+    if (step.wait !== undefined) {
+      const lines = count(step.stdout) + count(step.stderr);
+      await bench.until(() => this.#fresh(running) >= lines, COMMAND_LIMIT);
+      await bench.until(() => false, lines === 0 ? QUIET : QUIET / 2);
+      return this.#came(step, running);
+    }
+    if (step.stop !== undefined) {
+      // a slow recorder let it print more first
+      await bench.until(() => this.#fresh(running) >= count(step.stdout), RECORDER_LAG);
+      bench.interrupt(console);
+    }
+    if (step.vanish !== undefined) {
+      bench.vanish(console);
+      this.#gone.add(console);
+    } else if (!(await bench.until(() => this.#code(running) !== null, COMMAND_LIMIT))) return "does not end";
+    this.#running.delete(name);
+    return this.#came(step, running);
+  }
+
+  async #expire(lease: string): Promise<string | null> {
+    const id = this.#normaliser.expand(lease);
+    for (let waited = 0; !(await this.#bench.leaseGone(id)); waited += QUIET) {
+      if (waited > COMMAND_LIMIT) return `${lease} does not expire`;
+      await this.#bench.until(() => false, 50 * MS);
+    }
+    await this.#bench.until(() => false, 150 * MS);
+    return null;
+  }
+
+  #take(args: readonly string[], stdin: Bytes | null, tool?: Tool): Running {
+    const busy = new Set([...this.#running.values()].map(({ console }) => console));
+    let console = 0;
+    while (busy.has(console) || this.#gone.has(console)) console += 1;
+    const { stdout, stderr } = this.#bench.printed(console);
+    this.#bench.run(
+      console,
+      args.map((word) => this.#normaliser.expand(word)),
+      stdin,
+      tool,
+    );
+    return { console, args, stdout: stdout.length, stderr: stderr.length };
+  }
+
+  #code({ console }: Running): number | null {
+    return this.#bench.printed(console).code;
+  }
+
+  #fresh({ console, stdout, stderr }: Running): number {
+    const printed = this.#bench.printed(console);
+    return count(printed.stdout.slice(stdout)) + count(withoutLog(printed.stderr.slice(stderr)));
+  }
+
+  #input(stdin: Recorded): Bytes {
+    if (typeof stdin === "string") return fromText(this.#normaliser.expand(stdin));
+    if ("b64" in stdin) return fromArray(new Uint8Array(Buffer.from(stdin.b64, "base64")));
+    return stdin.repeat[0].repeat(stdin.repeat[1]);
+  }
+
+  /** What it has printed since it was last looked at. All of it goes through the normaliser, which counts what it sees. */
+  #came(step: Step, running: Running): Came {
+    const printed = this.#bench.printed(running.console);
+    const out = printed.stdout.slice(running.stdout);
+    const err = text(printed.stderr.slice(running.stderr));
+    running.stdout = printed.stdout.length;
+    running.stderr = printed.stderr.length;
+    const plain = strictText(out);
+    const stdout: Recorded =
+      plain === null
+        ? { b64: Buffer.from(toArray(out)).toString("base64") }
+        : this.#normaliser.stdout(running.args, plain);
+    const stderr = this.#normaliser.stderr(running.args, err);
+    const exit = step.vanish === undefined ? printed.code : KILLED;
+    return { stdout, stderr, ...(step.wait === undefined && exit !== null && { exit }) };
+  }
+}
+
+function difference(step: Step, { stdout = "", stderr = "", exit }: Came): string | null {
+  const recorded = typeof step.stdout === "string" ? renormalised(step.args ?? [], step.stdout) : step.stdout;
+  const problems = [
+    different("stdout", recorded ?? "", likewise(step.stdout, stdout)),
+    different("stderr", step.stderr ?? "", likewise(step.stderr, stderr)),
+    step.exit === undefined ? null : different("exit", step.exit, exit),
+  ].filter((problem) => problem !== null);
+  return problems.length === 0 ? null : problems.join("\n");
+}
+
+/** Help texts are their authors' words: recordings that come with the project have this in their place. */
+const HELP = "<help>\n";
+
+export function withoutHelp(text: string): string {
+  // cobra's own help has a description in front
+  if (/^(?!Error: )[^]*\n\nUsage:\n|^The following options can/u.test(text)) return HELP;
+  return text.replaceAll(/^(?:NAME|USAGE|Usage):\n[^]*?(?=^Error: |(?![^]))/gmu, HELP);
+}
+
+/** What came, with as little of help texts as what was recorded. */
+function likewise(recorded: Recorded | undefined, got: Recorded): Recorded {
+  const isShort = typeof recorded === "string" && recorded.includes(HELP);
+  return isShort && typeof got === "string" ? withoutHelp(got) : got;
+}
+
+const count = (printed: Recorded | undefined) => (typeof printed === "string" ? printed.split("\n").length - 1 : 0);
+const text = (bytes: Bytes) => new TextDecoder().decode(toArray(bytes));
+
+function strictText(bytes: Bytes): string | null {
+  try {
+    return new TextDecoder("utf-8", { fatal: true, ignoreBOM: true }).decode(toArray(bytes));
+  } catch {
+    return null;
+  }
+}
+
+function different(what: string, wanted: unknown, got: unknown): string | null {
+  const [a, b] = [shown(wanted), shown(got)];
+  if (a.join("\n") === b.join("\n")) return null;
+  const at = a.findIndex((line, i) => line !== b[i]);
+  const from = at < 0 ? a.length : at;
+  const part = (lines: readonly string[], mark: string) =>
+    lines
+      .slice(from, from + 6)
+      .map((line) => `    ${mark} ${line}`)
+      .join("\n");
+  return `  ${what} differs from line ${from + 1} on\n${part(a, "-")}\n${part(b, "+")}`;
+}
+
+const shown = (value: unknown): readonly string[] =>
+  (typeof value === "string" ? value : JSON.stringify(value ?? null)).split("\n");
+
+/** A step without what came of it. */
+function asked(step: Step): string {
+  return JSON.stringify(step, (key, value: unknown) =>
+    ["stdout", "stderr", "exit", "log"].includes(key) ? undefined : value,
+  );
+}
+
+/**
+ * Null, or how the step differs. Whether a downgrade is refused depends on the cluster's version, which the leader moves
+ * by a timer of its own: a refusal that differs is asked for again, while that timer can still be due.
+ */
+async function played(player: Player, step: Step): Promise<string | null> {
+  for (let waited = 0; ; waited += SECOND) {
+    const taken = await player.step(step);
+    if (taken === null || typeof taken === "string") return taken;
+    const problem = difference(step, taken);
+    const mayPass = words(step.args ?? [])[0] === "downgrade" && taken.exit === 1 && waited < RECORDER_LAG;
+    if (problem === null || !mayPass) return problem;
+    await player.step({ pass: 1 });
+  }
+}
+
+/** Null when all is as it was recorded; else the first step that differs. */
+export async function playSession(session: Session, bench: Bench, normaliser: Normaliser): Promise<string | null> {
+  const player = new Player(bench, normaliser);
+  for (const [at, step] of session.steps.entries()) {
+    const problem = await played(player, step);
+    if (problem === null) continue;
+    return `step ${at + 1}: ${asked(step).slice(0, 400)}\n${problem}`;
+  }
+  return null;
+}
+
+/** The steps of a session with what they give on this bench. A `wait` waits for as many lines as it has. */
+export async function recordSteps({ steps }: Session, bench: Bench, normaliser: Normaliser): Promise<readonly Step[]> {
+  const player = new Player(bench, normaliser);
+  const recorded: Step[] = [];
+  for (const step of steps) {
+    const taken = await player.step(step);
+    if (typeof taken === "string") throw new Error(`${asked(step)}: ${taken}`);
+    recorded.push({ ...(JSON.parse(asked(step)) as Step), ...taken });
+  }
+  return recorded;
+}
+
+/** As it is kept with the project: without help texts. */
+export function sessionText({ head, steps }: Session): string {
+  const short = (key: string, value: unknown) =>
+    (key === "stdout" || key === "stderr") && typeof value === "string" ? withoutHelp(value) : value;
+  return [head, ...steps].map((line) => `${JSON.stringify(line, short)}\n`).join("");
+}

@@ -1,0 +1,38 @@
+import { describe, expect, it } from "vitest";
+import { recordingsThatHold } from "../../recordings.ts";
+import { withoutHelp } from "./session.ts";
+import { etcdctlSuite } from "./suite.ts";
+
+describe("sessions of a real etcdctl", () => {
+  it.each(recordingsThatHold("etcdctl"))("%s comes out the same", async (name, text) => {
+    expect(await etcdctlSuite.run(name, text)).toBeNull();
+  });
+});
+
+describe("a session that differs", () => {
+  const head = { session: "own", etcd: "3.4.23", members: 1 };
+  const played = (...steps: readonly object[]): Promise<string | null> =>
+    etcdctlSuite.run("own.jsonl", [head, ...steps].map((line) => JSON.stringify(line)).join("\n"));
+
+  it("is shown by its step, with what was recorded and what was printed", async () => {
+    const put = { args: ["put", "a", "b"], stdout: "KO\n", stderr: "", exit: 0 };
+    expect(await played(put)).toMatch(/^step 1: .*"put".*\n {2}stdout differs from line 1 on\n +- KO\n +- \n +\+ OK/u);
+  });
+
+  it("differs where help was recorded and something else came, too", async () => {
+    const [help, put] = [{ stdout: "<help>\n", stderr: "", exit: 0 }, ["put", "a", "b"]];
+    expect(await played({ args: ["lease"], ...help })).toBeNull();
+    expect(await played({ args: put, ...help })).toContain("stdout differs");
+  });
+});
+
+describe("help texts", () => {
+  it.each([
+    ["NAME:\n\tlease - …\n\nUSAGE:\n\tetcdctl lease\n", "<help>\n"],
+    ["Error: unknown flag: --x\nUsage:\n  etcdctl get\n\nFlags:\n  -h\n", "Error: unknown flag: --x\n<help>\n"],
+    ["Usage:\n   get\n\nError: bad\n", "<help>\nError: bad\n"],
+    ["Usage: none\n", "Usage: none\n"],
+  ])("of %j there stays %j", (text, left) => {
+    expect(withoutHelp(text)).toBe(left);
+  });
+});

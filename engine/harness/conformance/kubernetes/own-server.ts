@@ -1,0 +1,53 @@
+/** The page's control plane of three nodes, asked by a client that goes from node to node. */
+import { SECOND } from "../../../base/units.ts";
+import { clusterOf, serverIds } from "../../../labs/config.ts";
+import { A, labOf } from "../../../labs/stories/parts.ts";
+import { LAB_KIT, serverSpecs } from "../../../labs/world.ts";
+import { labRunConfig } from "../../../scenario/labs.ts";
+import { SYSTEMS_KIT } from "../../../scenario/systems.ts";
+import type { Build, Env, Process } from "../../../sim/process.ts";
+import { worldOf } from "../../../systems/contract/cluster.ts";
+import type { ApiFrame, ApiRequest, ApiResponse } from "../../../systems/kubernetes/core/api.ts";
+import { Simulation } from "../../../verify/simulation.ts";
+import { Placeholders } from "./recording.ts";
+
+const LAB = labOf("kube-lease", "published", []);
+
+export function ownResponses(requests: readonly ApiRequest[]): readonly ApiResponse[] {
+  const responses: ApiResponse[] = [];
+  const world = worldOf(1, clusterOf(LAB), [
+    ...serverSpecs(LAB),
+    { id: A, kind: "client", present: true, config: null },
+  ]);
+  const build: Build = (spec, env) => (spec.id === A ? asker(requests, responses, env) : LAB_KIT.build(spec, env));
+  const spec = { seed: 1, config: labRunConfig(LAB) };
+  const simulation = new Simulation({ ...SYSTEMS_KIT, build, world: () => world }, { spec, faults: [] });
+  simulation.runUntil(LAB.warmUp + requests.length * SECOND, () => responses.length === requests.length);
+  return responses;
+}
+
+function asker(requests: readonly ApiRequest[], responses: ApiResponse[], { out }: Env): Process {
+  const names = new Placeholders();
+  const servers = serverIds(LAB);
+  return {
+    step(input) {
+      if (input.type === "boot") {
+        for (const [i, server] of servers.entries()) out.open(`${A}/${i}`, server);
+        out.wake(LAB.warmUp);
+      }
+      if (input.type === "received") responses.push(names.heard((input.data as { response: ApiResponse }).response));
+      else if (input.type !== "wake") return;
+      const stream = responses.length;
+      const request = requests[stream];
+      if (request !== undefined)
+        out.transmit(`${A}/${stream % servers.length}`, {
+          type: "http-request",
+          stream,
+          request: names.filled(request),
+        } satisfies ApiFrame);
+    },
+    flush() {},
+    checkpoint: () => null,
+    restore() {},
+  };
+}

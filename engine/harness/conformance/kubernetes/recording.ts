@@ -1,0 +1,73 @@
+/** The lines of a recording of Kubernetes (`engine/harness/recordings/README.md`). Instants and spans are microseconds. */
+import type { ApiRequest, ApiResponse } from "../../../systems/kubernetes/core/api.ts";
+
+/** What becomes of an elector's requests for a while. */
+export interface Trouble {
+  readonly from: number;
+  readonly to: number;
+  readonly lost?: "request" | "answer" | "connection";
+  readonly takes: number;
+}
+
+export type ElectorLine = {
+  readonly op: "elector";
+  readonly id: number;
+  readonly variant: string;
+  readonly startAt: number;
+  readonly ttl: number;
+  readonly renewDeadline: number;
+  readonly retry: number;
+  readonly releaseOnCancel: boolean;
+  readonly work: number;
+  /** From a request to its answer, when there is no trouble. */
+  readonly takes: number;
+  readonly troubles: readonly Trouble[];
+};
+
+export type CallLine = {
+  readonly op: "call";
+  readonly at?: number;
+  readonly request: ApiRequest;
+  readonly response?: ApiResponse;
+};
+
+export type RequestLine = Omit<CallLine, "op"> &
+  Pick<Trouble, "lost" | "takes"> & { readonly op: "request"; readonly by: number; readonly at: number };
+
+export type KubeLine =
+  | { readonly op: "case"; readonly endsAt?: number }
+  | ElectorLine
+  | CallLine
+  | RequestLine
+  | { readonly op: "says"; readonly by: number; readonly at: number; readonly what: string };
+
+/** The Lease of every election. */
+export const ELECTED = "leader";
+
+const UNKNOWN = "999999999";
+
+/** No two servers give the same uids and versions: `$v2` is the second version that was seen, `$v` the last. */
+export class Placeholders {
+  readonly #seen = { v: [] as string[], uid: [] as string[] };
+
+  filled(request: ApiRequest): ApiRequest {
+    const real = (_: string, kind: "v" | "uid", nth: string) => this.#seen[kind].at(Number(nth) - 1) ?? UNKNOWN;
+    return JSON.parse(JSON.stringify(request).replaceAll(/\$(v|uid)(\d*)/g, real)) as ApiRequest;
+  }
+
+  heard(response: ApiResponse): ApiResponse {
+    const { uid, resourceVersion } = response.lease?.metadata ?? {};
+    if (uid !== undefined && !this.#seen.uid.includes(uid)) this.#seen.uid.push(uid);
+    if (resourceVersion !== undefined && !this.#seen.v.includes(resourceVersion)) this.#seen.v.push(resourceVersion);
+    return this.hidden(response);
+  }
+
+  hidden<Said extends object>(said: Said): Said {
+    const named = (kind: "v" | "uid") => (real: string) =>
+      this.#seen[kind].includes(real) ? `$${kind}${this.#seen[kind].indexOf(real) + 1}` : real;
+    const text = JSON.stringify(said)
+      .replaceAll(/[\da-f]{8}-[\da-f-]{27}/g, named("uid"))
+      .replaceAll(/(?<="resourceVersion":"|\()\d+/g, named("v"));
+    return JSON.parse(text) as Said;
+  }
+}

@@ -1,0 +1,128 @@
+/** Two processes run each listing against the real server: B comes while A works. It must end as that lab does. */
+/* oxlint-disable no-await-in-loop -- one server */
+import { spawn } from "node:child_process";
+import { mkdirSync } from "node:fs";
+import { join } from "node:path";
+import { isDeepStrictEqual } from "node:util";
+import crossSpawn from "cross-spawn";
+import { type Declared, DECLARED } from "../../../labs/catalog.ts";
+import { who } from "../../../labs/stories/parts.ts";
+import { sqlCase, sqlLab } from "../../../labs/stories/postgres.ts";
+import { runLabStory } from "../../../verify/lab-story.ts";
+import { PROGRAMS } from "../../../labs/systems.ts";
+import { preparing } from "../../../systems/postgres/system.ts";
+import { listingSource } from "../../listing-files.ts";
+import { until } from "../../loopback.ts";
+import type { Installed } from "../real-system.ts";
+import { HOSTS } from "./hosts.ts";
+import { pgbouncerRelease } from "./installed.ts";
+import { askOnce, type RealCluster } from "./real-cluster.ts";
+
+type Ending = { readonly overlap: boolean; readonly tokens: readonly string[] } | { readonly counter: unknown };
+
+const OWN = DECLARED.filter(({ lock }) => lock.system === "postgres");
+/** Those about which a pool in transaction mode decides. */
+const POOLED = ["pg-advisory-published", "pg-advisory-xact"];
+const WITHIN_MS = 60_000;
+/** In the server's log: B waits, or has polled twice; A has had a heartbeat. */
+const TURNED_AWAY = /still waiting|(INSERT INTO locks[^]*?){3}/;
+const BEAT = /: SELECT 1\n|SET until = now/;
+
+export async function runListings(cluster: RealCluster, server: Installed): Promise<number> {
+  const verdicts: boolean[] = [];
+  const pooled = pgbouncerRelease() === undefined ? [] : POOLED;
+  for (const host of HOSTS) {
+    if (crossSpawn.sync(host.needs, ["--version"]).error) {
+      process.stdout.write(`skipped: ${host.language} needs ${host.needs}\n`);
+      continue;
+    }
+    const folder = join(cluster.servers.main.folder, host.language);
+    mkdirSync(folder);
+    const commands = host.build(
+      folder,
+      OWN.map(({ id }) => listingSource(id, host.language)),
+    );
+    for (const [i, program] of OWN.entries())
+      for (const hasPool of pooled.includes(program.id) ? [false, true] : [false]) {
+        await cluster.prepare(server, hasPool ? { pool: { mode: "transaction", size: 20 } } : {});
+        const real = await onServer(cluster, program, hasPool, (env) => start(commands[i] ?? [], folder, env)).catch(
+          String,
+        );
+        verdicts.push(isDeepStrictEqual(real, inLab(program, hasPool)));
+        process.stdout.write(
+          `${verdicts.at(-1) ? "as the lab" : "FAILED"}: ${program.id}, ${host.language}${hasPool ? ", pool" : ""}: ${JSON.stringify(real)}\n`,
+        );
+      }
+  }
+  const failed = verdicts.filter((isAlike) => !isAlike).length;
+  process.stdout.write(`${verdicts.length - failed} passed, ${failed} failed\n`);
+  return failed === 0 ? 0 : 1;
+}
+
+function inLab({ id }: Declared, hasPool: boolean): Ending {
+  const lab = sqlLab(id, [who(0), who(0.5)], { pool: hasPool ? "transaction" : "none" });
+  const { row, overlaps, believed } = runLabStory(sqlCase(id, lab, [], 20, [])).view;
+  return row
+    ? { counter: row.value }
+    : { overlap: overlaps.length > 0, tokens: believed.map(({ token }) => token ?? "") };
+}
+
+function start([command = "", ...args]: readonly string[], cwd: string, env: Readonly<Record<string, string>>) {
+  const child = spawn(command, args, { cwd, env: { ...process.env, ...env } });
+  const client = { child, printed: "", complaint: "", code: null as number | null };
+  child.stdout.on("data", (text) => (client.printed += String(text)));
+  child.stderr.on("data", (text) => (client.complaint += String(text)));
+  child.on("close", (code) => (client.code = code ?? 1));
+  return client;
+}
+
+type Client = ReturnType<typeof start>;
+
+async function onServer(
+  cluster: RealCluster,
+  { id, lock, params }: Declared,
+  hasPool: boolean,
+  begin: (env: Record<string, string>) => Client,
+): Promise<Ending> {
+  const { main, pool } = cluster.servers;
+  const LOCK = params.lock ?? "";
+  await askOnce(
+    main.port,
+    [
+      "ALTER DATABASE postgres SET log_statement = 'all'",
+      ...preparing({ prepared: lock.prepared ?? [], locks: [LOCK] }),
+    ].join(";"),
+  );
+  const from = cluster.log().length;
+  const logged = (pattern: RegExp): boolean => pattern.test(cluster.log().slice(from));
+  const clients: Client[] = [];
+  const comes = async (what: string, isSo: () => boolean): Promise<void> => {
+    await until(() => isSo() || clients.some(({ code }) => code), WITHIN_MS);
+    if (!isSo()) throw new Error(`never: ${what}. ${clients.map(({ complaint }) => complaint).join("")}`);
+  };
+  try {
+    for (const ME of ["A", "B"]) {
+      const client = begin({
+        ME,
+        LOCK,
+        PGHOST: "127.0.0.1",
+        PGPORT: String((hasPool ? pool : main).port),
+        PGUSER: "postgres",
+        PGDATABASE: "postgres",
+      });
+      clients.push(client);
+      if (lock.prize !== "version") client.child.stdin.write("item\n");
+      await comes(`${ME} works or waits`, () => client.printed !== "" || logged(TURNED_AWAY));
+    }
+    if (PROGRAMS[id]?.threads["heartbeat"] !== undefined) await comes("a heartbeat", () => logged(BEAT));
+    const overlap = clients.every(({ printed }) => printed !== "");
+    for (const client of clients) {
+      client.child.stdin.end();
+      await comes("a good end", () => client.code === 0 && client.printed !== "");
+    }
+    if (lock.prize === "version") return { counter: await askOnce(main.port, "SELECT value FROM counters") };
+    return { overlap, tokens: clients.map(({ printed }) => printed.replaceAll(/\D/g, "")) };
+  } finally {
+    for (const { child } of clients) child.kill();
+  }
+}

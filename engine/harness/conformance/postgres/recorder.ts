@@ -1,0 +1,112 @@
+/**
+ * Puts steps to real servers. Nothing tells when those have come to rest, so the model says what to wait for: as many
+ * answers, and sessions in the same states. If that does not come, what is there after a while is what is recorded.
+ */
+import { isDeepStrictEqual } from "node:util";
+import { pause, until } from "../../loopback.ts";
+import type { RealCluster } from "./real-cluster.ts";
+import {
+  ACTIVITY,
+  DEADLOCK_TIMEOUT_MS,
+  Normaliser,
+  OBSERVER,
+  type Outcome,
+  sessionsIn,
+  type Setup,
+  type Step,
+} from "./trace.ts";
+import { Wire } from "./wire.ts";
+
+const REST_WITHIN_MS = 10_000;
+
+export class Recorder {
+  readonly #cluster: RealCluster;
+  readonly #isPooled: boolean;
+  readonly #wires = new Map<string, Wire>();
+  readonly #normaliser = new Normaliser();
+  #observer: Wire | null = null;
+  #console: Wire | null = null;
+  #isStreaming: boolean;
+
+  constructor(cluster: RealCluster, { pool, replica }: Setup) {
+    this.#cluster = cluster;
+    this.#isPooled = pool !== undefined;
+    this.#isStreaming = replica !== undefined;
+  }
+
+  async take(step: Step, awaited: Outcome): Promise<Outcome> {
+    await this.#do(step);
+    const isHeard = (): boolean =>
+      Object.entries(awaited.heard).every(
+        ([conn, { length }]) => (this.#wires.get(conn)?.answers.length ?? 0) >= length,
+      );
+    const rests = async (): Promise<boolean> => {
+      const { sessions, areChecked } = await this.#look();
+      return isHeard() && areChecked && isDeepStrictEqual(sessions, awaited.sessions);
+    };
+    await until(rests, REST_WITHIN_MS);
+    // One that was woken may wait anew, and look for a deadlock anew.
+    if (awaited.sessions.some((state) => state.startsWith("waits")))
+      await pause(2 * DEADLOCK_TIMEOUT_MS).then(() => until(rests, REST_WITHIN_MS));
+    if (this.#isStreaming) await this.#cluster.caughtUp();
+    const { sessions } = await this.#look();
+    const heard = [...this.#wires].flatMap(([conn, { answers }]) =>
+      answers.length === 0 ? [] : [[conn, answers.splice(0)] as const],
+    );
+    return { heard: this.#normaliser.heard(Object.fromEntries(heard)), sessions };
+  }
+
+  close(): void {
+    for (const wire of [...this.#wires.values(), this.#observer, this.#console]) wire?.close();
+  }
+
+  async #do(step: Step): Promise<void> {
+    switch (step.op) {
+      case "query":
+        return (await this.#wire(step)).send(step.sql);
+      case "cancel":
+        return this.#wires.get(step.conn)?.cancel();
+      case "close":
+        this.#wires.get(step.conn)?.close();
+        return void this.#wires.delete(step.conn);
+      case "cut":
+        this.#isStreaming = false;
+        return this.#cluster.cut();
+      case "restart":
+      case "failover":
+        // A machine that dies has no last words.
+        for (const [conn, { port }] of this.#wires)
+          if (port === this.#cluster.servers.main.port) this.#wires.delete(conn);
+        this.#observer = null;
+        this.#isStreaming = false;
+        return step.op === "restart" ? this.#cluster.start("main") : this.#cluster.failOver();
+    }
+  }
+
+  async #wire({ conn, node = this.#cluster.primary, direct = false }: Step & { op: "query" }): Promise<Wire> {
+    const known = this.#wires.get(conn);
+    const wire = known?.isOpen
+      ? known
+      : await Wire.open(this.#cluster.servers[this.#isPooled && !direct ? "pool" : node].port, conn);
+    this.#wires.set(conn, wire);
+    return wire;
+  }
+
+  async #look(): Promise<{ sessions: readonly string[]; areChecked: boolean }> {
+    const { servers, primary } = this.#cluster;
+    this.#observer ??= await Wire.open(servers[primary].port, OBSERVER);
+    const activity = await this.#observer.ask(
+      `${ACTIVITY} AND backend_type = 'client backend' AND application_name <> '${OBSERVER}'`,
+    );
+    const areChecked = (activity.rows ?? []).every(
+      ([pid, , type]) => type !== "Lock" || this.#cluster.hasChecked(String(pid)),
+    );
+    return { sessions: sessionsIn(activity, this.#isPooled ? await this.#queued() : 0), areChecked };
+  }
+
+  async #queued(): Promise<number> {
+    this.#console ??= await Wire.open(this.#cluster.servers.pool.port, OBSERVER, "pgbouncer");
+    const { rows = [] } = await this.#console.ask("SHOW CLIENTS");
+    return rows.filter((row) => row.includes("waiting")).length;
+  }
+}

@@ -1,0 +1,314 @@
+/**
+ * Random scripts for the tests of go.etcd.io/raft: every command and option of FORMAT.md, in an order that a cluster
+ * mostly gets on with; tables of quorums; changes of a membership alone.
+ *
+ * A script is made while it runs: what it answers tells who leads, and what may be compacted.
+ */
+import { type Rng, rngFor } from "../../../base/rng.ts";
+
+/** Runs one command and returns what it says. */
+export type Ask = (text: string, input?: string) => string;
+
+interface Action {
+  readonly share: number;
+  readonly act: () => void;
+}
+
+const STEPS = 60;
+const NODES_MAX = 7;
+const NOBODY = 9;
+/** Changes may name members up to here, though they do not exist. */
+const STRANGER = 20;
+const TYPES = [
+  "MsgApp",
+  "MsgAppResp",
+  "MsgVote",
+  "MsgVoteResp",
+  "MsgPreVote",
+  "MsgPreVoteResp",
+  "MsgHeartbeat",
+  "MsgHeartbeatResp",
+  "MsgSnap",
+  "MsgTimeoutNow",
+  "MsgProp",
+  "MsgTransferLeader",
+  "MsgStorageAppendResp",
+  "MsgStorageApplyResp",
+];
+
+export function randomScript(seed: number, ask: Ask): void {
+  const rng = rngFor(seed, "raft script");
+  const kind = rng.below(20);
+  if (kind === 0) quorumTables(rng, ask);
+  else if (kind === 1) confChanges(rng, ask);
+  else new Interaction(rng, ask).run();
+}
+
+const TABLES = 100;
+
+/** Majorities and joint quorums; a voter may be in both halves, and may not have answered. */
+function quorumTables(rng: Rng, ask: Ask): void {
+  for (let i = 0; i < TABLES; i += 1) {
+    const [incoming, outgoing] = [someIds(rng), rng.below(2) === 0 ? someIds(rng) : []];
+    const isVote = rng.below(2) === 0;
+    const most = rng.below(2) === 0 ? 4 : 200;
+    const values = [...new Set([...incoming, ...outgoing])].map(() => {
+      if (rng.below(5) === 0) return "_";
+      return isVote ? "yn"[rng.below(2)] : rng.below(most);
+    });
+    const command = [isVote ? "vote" : "committed"];
+    if (incoming.length > 0) command.push(`cfg=(${incoming.join(",")})`);
+    if (outgoing.length > 0) command.push(`cfgj=(${outgoing.join(",")})`);
+    else if (rng.below(2) === 0) command.push("cfgj=zero");
+    ask([...command, `${isVote ? "votes" : "idx"}=(${values.join(",")})`].join(" "));
+  }
+}
+
+function someIds(rng: Rng): readonly number[] {
+  const share = rng.below(8);
+  return [1, 2, 3, 4, 5, 6, 7, 8, 9].filter(() => rng.below(9) < share);
+}
+
+/** Changes of a membership alone, wanted or not. */
+function confChanges(rng: Rng, ask: Ask): void {
+  for (let i = 0; i < TABLES; i += 1) {
+    const command = rng.below(4);
+    if (command === 0) ask("leave-joint");
+    else if (command === 1)
+      ask(`enter-joint${rng.below(3) === 0 ? " autoleave=true" : ""}`, changes(rng, rng.below(5), 5));
+    else ask("simple", changes(rng, rng.below(3), 5));
+  }
+}
+
+function changes(rng: Rng, count: number, ids: number): string {
+  return Array.from({ length: count }, () => `${"vvvllrru"[rng.below(8)]}${rng.between(1, ids)}`).join(" ");
+}
+
+/** A whole cluster. */
+class Interaction {
+  readonly #rng: Rng;
+  readonly #ask: Ask;
+  #nodes = 0;
+  #async = false;
+  #proposals = 0;
+  /** The test's storage has refused a write, and the node that asked for it is lost. */
+  #isBroken = false;
+
+  constructor(rng: Rng, ask: Ask) {
+    this.#rng = rng;
+    this.#ask = (text, input) => {
+      const answer = ask(text, input);
+      this.#isBroken ||= answer.includes("can't apply snapshot and entries at the same time");
+      return answer;
+    };
+  }
+
+  run(): void {
+    this.#start();
+    const actions = this.#actions();
+    for (let i = 0; i < STEPS && !this.#isBroken; i += 1) this.#step(actions);
+    if (this.#isBroken) return;
+    this.#ask("log-level debug");
+    this.#ask("stabilize");
+    this.#ask("raft-state");
+    for (let id = 1; id <= this.#nodes; id += 1) this.#ask(`status ${id}`);
+  }
+
+  #one<T>(items: readonly T[]): T {
+    return items[this.#rng.below(items.length)] as T;
+  }
+
+  #percent(chance: number): boolean {
+    return this.#rng.chance(chance * 10_000);
+  }
+
+  #id(): number {
+    return this.#rng.between(1, this.#nodes);
+  }
+
+  /** Some of the nodes, each once, in any order; at least one. */
+  #ids(): string {
+    const ids = new Set([this.#id()]);
+    while (this.#percent(50)) ids.add(this.#id());
+    return [...ids].join(" ");
+  }
+
+  #start(): void {
+    const count = this.#one([1, 2, 3, 3, 3, 3, 4, 5, 5, 7]);
+    const voters = this.#percent(70) ? count : this.#rng.between(1, count);
+    const conf = [`voters=(${listed(1, voters)})`];
+    if (voters < count && this.#percent(60)) conf.push(`learners=(${listed(voters + 1, count)})`);
+    const index = this.#rng.between(2, 11);
+    const options = this.#options();
+    this.#async = options.includes("async-storage-writes=true");
+    if (this.#percent(80)) this.#addNodes(count, [...conf, `index=${index}`, ...options]);
+    else
+      for (let id = 1; id <= count; id += 1)
+        this.#addNodes(1, [...conf, `index=${index}`, ...(this.#percent(50) ? options : this.#options())]);
+    if (this.#percent(85)) {
+      this.#ask(`campaign ${this.#rng.between(1, voters)}`);
+      this.#ask(this.#percent(70) ? "stabilize log-level=none" : "stabilize");
+    }
+  }
+
+  #addNodes(count: number, options: readonly string[]): void {
+    this.#ask(`add-nodes ${count} ${options.join(" ")}`.trimEnd());
+    this.#nodes += count;
+  }
+
+  #options(): readonly string[] {
+    const options: string[] = [];
+    const maybe = (chance: number, option: string): void => {
+      if (this.#percent(chance)) options.push(option);
+    };
+    maybe(30, "async-storage-writes=true");
+    maybe(30, "prevote=true");
+    maybe(30, "checkquorum=true");
+    if (options.includes("checkquorum=true")) maybe(30, "read-only=lease-based");
+    maybe(30, `inflight=${this.#rng.between(1, 4)}`);
+    maybe(20, `max-committed-size-per-ready=${this.#one([1, 10, 20, 40])}`);
+    maybe(15, "disable-conf-change-validation=true");
+    maybe(30, "step-down-on-removal=true");
+    return options;
+  }
+
+  /** What may come next, and how often; each script has favourites of its own, and leaves some out. */
+  #actions(): readonly Action[] {
+    const id = (): number => this.#id();
+    const leader = (): number => this.#leader();
+    const often = (share: number, act: () => void): Action => ({ share: share * this.#one([0, 1, 1, 3]), act });
+    return [
+      { share: 20, act: () => this.#stabilize() },
+      { share: 40, act: () => this.#propose() },
+      often(80, () => this.#stabilize()),
+      often(100, () => this.#ask(`process-ready ${this.#ids()}`)),
+      often(this.#async ? 70 : 2, () => this.#ask(`process-append-thread ${this.#ids()}`)),
+      often(this.#async ? 50 : 2, () => this.#ask(`process-apply-thread ${this.#ids()}`)),
+      often(80, () => this.#deliver()),
+      often(50, () => this.#drop()),
+      often(70, () => this.#propose()),
+      often(50, () => this.#proposeConfChange()),
+      often(50, () => this.#ask(`campaign ${id()}`)),
+      often(60, () => this.#tick("heartbeat", leader())),
+      often(30, () => this.#usurp()),
+      often(40, () => this.#tick("election", this.#percent(30) ? leader() : id())),
+      often(25, () => this.#ask(`transfer-leadership from=${this.#percent(70) ? leader() : id()} to=${id()}`)),
+      often(15, () => this.#ask(`forget-leader ${id()}`)),
+      often(20, () => this.#ask(`report-unreachable ${leader()} ${id()}`)),
+      often(15, () => this.#sendSnapshot()),
+      often(30, () => this.#compact(this.#percent(70) ? leader() : id())),
+      often(10, () => this.#ask(`status ${leader()}`)),
+      often(10, () => this.#ask(`raft-log ${id()}`)),
+      often(4, () => this.#ask(`log-level ${this.#one(["debug", "INFO", "warn", "error", "none"])}`)),
+      often(4, () => this.#addLate()),
+    ];
+  }
+
+  #step(actions: readonly Action[]): void {
+    let dice = this.#rng.below(actions.reduce((sum, { share }) => sum + share, 0));
+    for (const { share, act } of actions) {
+      dice -= share;
+      if (dice < 0) return act();
+    }
+  }
+
+  /** By what the nodes say of themselves; anybody when there is none, or nothing is said. */
+  #leader(): number {
+    const leaders = this.#leaders();
+    return leaders.length === 0 ? this.#id() : this.#one(leaders);
+  }
+
+  #leaders(): readonly number[] {
+    return [...this.#ask("raft-state").matchAll(/^(\d+): StateLeader/gm)].map((match) => Number(match[1]));
+  }
+
+  #stabilize(): void {
+    const nodes = this.#percent(50) ? "" : ` ${this.#ids()}`;
+    this.#ask(`stabilize${nodes}${this.#percent(10) ? " log-level=none" : ""}`);
+  }
+
+  /** One of the nodes wins over some, and writes what the others may never see: so logs come to differ. */
+  #usurp(): void {
+    const node = this.#id();
+    const others = this.#ids();
+    this.#ask(`campaign ${node}`);
+    this.#ask(`deliver-msgs drop=(${this.#id()})`);
+    if (this.#percent(50)) this.#ask(`stabilize ${node} ${others}`);
+    else
+      for (let i = 0; i < 3; i += 1) {
+        this.#ask(`process-ready ${node} ${others}`);
+        if (this.#async) this.#ask(`process-append-thread ${node} ${others}`);
+        this.#ask(`deliver-msgs ${node} ${others}`);
+      }
+    for (let i = this.#rng.below(4); i > 0; i -= 1) this.#proposeTo(node);
+    this.#ask(`process-ready ${node}`);
+  }
+
+  #deliver(): void {
+    const drop = this.#percent(10) ? ` drop=(${NOBODY})` : "";
+    this.#ask(`deliver-msgs ${this.#ids()}${drop}${this.#ofType()}`);
+  }
+
+  #drop(): void {
+    this.#ask(`deliver-msgs drop=(${this.#ids().replaceAll(" ", ",")})${this.#ofType()}`);
+  }
+
+  #ofType(): string {
+    return this.#percent(30) ? ` type=${this.#one(TYPES)}` : "";
+  }
+
+  #propose(): void {
+    const node = this.#percent(80) ? this.#leader() : this.#id();
+    const count = this.#percent(80) ? 1 : this.#rng.between(2, 5);
+    for (let i = 0; i < count; i += 1) this.#proposeTo(node);
+  }
+
+  #proposeTo(node: number): void {
+    this.#proposals += 1;
+    this.#ask(`propose ${node} prop_${this.#proposals}`);
+  }
+
+  #proposeConfChange(): void {
+    const node = this.#percent(85) ? this.#leader() : this.#id();
+    if (this.#percent(25)) {
+      this.#ask(`propose-conf-change ${node} v1=true`, this.#changes(1));
+      return;
+    }
+    const transition = this.#one(["", "", " transition=auto", " transition=implicit", " transition=explicit"]);
+    this.#ask(`propose-conf-change ${node}${transition}`, this.#changes(this.#one([0, 0, 1, 1, 1, 2, 3])));
+  }
+
+  #changes(count: number): string {
+    return changes(this.#rng, count, this.#percent(10) ? STRANGER : this.#nodes);
+  }
+
+  /** The library draws election timeouts from a source of its own: each is set before time passes. */
+  #tick(timer: "heartbeat" | "election", node: number): void {
+    this.#ask(`set-randomized-election-timeout ${node} timeout=${this.#rng.between(3, 5)}`);
+    this.#ask(`tick-${timer} ${node}`);
+  }
+
+  /** From leaders only: others would be followed by it, and proposals go round in circles. */
+  #sendSnapshot(): void {
+    const [from] = this.#leaders();
+    const to = this.#id();
+    if (from !== undefined && from !== to) this.#ask(`send-snapshot ${from} ${to}`);
+  }
+
+  /** Only what is applied: a snapshot for nobody tells how far that is. */
+  #compact(node: number): void {
+    const applied = Number(/Index:(\d+)/.exec(this.#ask(`send-snapshot ${node} ${NOBODY}`))?.[1] ?? 0);
+    const log = [...this.#ask(`raft-log ${node}`).matchAll(/^\d+\/(\d+) /gm)].map((match) => Number(match[1]));
+    const indexes = log.filter((index) => index <= applied);
+    if (indexes.length > 0) this.#ask(`compact ${node} ${this.#one(indexes)}`);
+  }
+
+  #addLate(): void {
+    if (this.#nodes >= NODES_MAX) return;
+    this.#addNodes(1, this.#percent(50) ? this.#options() : []);
+  }
+}
+
+function listed(first: number, last: number): string {
+  return Array.from({ length: last - first + 1 }, (_, i) => first + i).join(",");
+}

@@ -1,0 +1,91 @@
+/**
+ * `conformance raft --live COUNT [FIRST]`: random scripts, answered by go.etcd.io/raft itself; the page's own core must
+ * say the same.
+ *
+ * A script ends where the library panics. One that differs is shown at its shortest, as a transcript that could be kept.
+ */
+import { UsageError } from "../../../node/usage.ts";
+import { randomScript } from "./generator.ts";
+import { type Line, Oracle } from "./oracle.ts";
+import { interpreterFor, runTranscript } from "./suite.ts";
+import { parseTranscript } from "./transcript.ts";
+
+/** @returns the exit code */
+export async function live(args: readonly string[]): Promise<number> {
+  const [count, first] = [Number(args[0] ?? "500"), Number(args[1] ?? "1")];
+  if (!Number.isSafeInteger(count) || !Number.isSafeInteger(first) || count < 1)
+    throw new UsageError("usage: conformance raft --live COUNT [FIRST]");
+  const oracle = Oracle.build();
+  if (typeof oracle === "string") {
+    process.stdout.write(`skipped: ${oracle}\n`);
+    return 0;
+  }
+  let failed = 0;
+  try {
+    for (let seed = first; seed < first + count; seed += 1) {
+      const script = scriptOf(seed);
+      if (!differs(oracle, script)) continue;
+      failed += 1;
+      const transcript = transcriptOf(oracle, shortest(oracle, script));
+      process.stdout.write(`FAILED seed ${seed}\n${transcript}${runTranscript(transcript)}\n`);
+    }
+  } finally {
+    oracle.remove();
+  }
+  process.stdout.write(`${count - failed} passed, ${failed} failed\n`);
+  return failed === 0 ? 0 : 1;
+}
+
+/** What our own core answers to a script tells how it goes on; where it fails, the script ends. */
+function scriptOf(seed: number): readonly Line[] {
+  const script: Line[] = [];
+  let interpreter: ReturnType<typeof interpreterFor> | null = null;
+  try {
+    randomScript(seed, (text, input = "") => {
+      script.push({ text, input });
+      const commands = parseTranscript(written({ text, input }, ""));
+      interpreter ??= interpreterFor(commands);
+      return commands.map((command) => interpreter?.run(command)).join("");
+    });
+  } catch {
+    // The comparison will show it, unless the library fails there too.
+  }
+  return script;
+}
+
+function differs(oracle: Oracle, script: readonly Line[]): boolean {
+  const transcript = transcriptOf(oracle, script);
+  return transcript !== "" && runTranscript(transcript) !== null;
+}
+
+/** As far as the library answers. */
+function transcriptOf(oracle: Oracle, script: readonly Line[]): string {
+  return oracle
+    .answers(script)
+    .map((answer, i) => written(script[i] as Line, answer))
+    .join("");
+}
+
+function written({ text, input }: Line, answer: string): string {
+  return `${text}\n${input === "" ? "" : `${input}\n`}----\n${answer.replace(/\n$/, "")}\n\n`;
+}
+
+/** Leaves out what it can, in ever smaller pieces, while the rest still differs. */
+function shortest(oracle: Oracle, script: readonly Line[]): readonly Line[] {
+  let rest = script;
+  for (let size = Math.ceil(script.length / 2); size >= 1; size = Math.floor(size / 2))
+    for (let at = 0; at < rest.length; ) {
+      const shorter = [...rest.slice(0, at), ...rest.slice(at + size)];
+      if (isDetermined(shorter) && differs(oracle, shorter)) rest = shorter;
+      else at += 1;
+    }
+  return rest;
+}
+
+/** The library draws its election timeouts itself: before time passes for a node, its timeout must have been set. */
+function isDetermined(script: readonly Line[]): boolean {
+  return script.every(({ text }, i) => {
+    const node = /^tick-\w+ (\d+)/.exec(text)?.[1];
+    return node === undefined || script[i - 1]?.text.startsWith(`set-randomized-election-timeout ${node} `) === true;
+  });
+}

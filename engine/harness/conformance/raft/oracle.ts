@@ -1,0 +1,70 @@
+/**
+ * go.etcd.io/raft itself, asked through the small Go program in `oracle/`.
+ */
+import { spawnSync } from "node:child_process";
+import { mkdtempSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { removeSync } from "../../remove.ts";
+
+/** A command of a script, and its input. */
+export interface Line {
+  readonly text: string;
+  readonly input: string;
+}
+
+const TIMEOUT_MS = 10_000;
+const OUTPUT_MAX = 100_000_000;
+
+export class Oracle {
+  readonly #folder: string;
+
+  private constructor(folder: string) {
+    this.#folder = folder;
+  }
+
+  /**
+   * The packages' sources go as soon as the program is built: among them are transcripts that are kept from those who
+   * write this core, so that it can be judged by them.
+   *
+   * @returns the program, or why there is none
+   */
+  static build(): Oracle | string {
+    if (spawnSync("go", ["version"]).status !== 0) return "no Go is installed";
+    const folder = mkdtempSync(join(tmpdir(), "lockstep-raft-"));
+    const packages = join(folder, "packages");
+    const { status, stderr } = spawnSync(
+      "go",
+      ["build", "-trimpath", "-modcacherw", "-o", join(folder, "oracle"), "."],
+      {
+        cwd: join(import.meta.dirname, "oracle"),
+        env: { ...process.env, GOMODCACHE: packages },
+        encoding: "utf8",
+      },
+    );
+    removeSync(packages);
+    if (status === 0) return new Oracle(folder);
+    removeSync(folder);
+    return `go.etcd.io/raft can't be built here: ${stderr.trim().split("\n").at(-1)}`;
+  }
+
+  /** What each command says, up to the one where the library panics, or does not come to an end. */
+  answers(script: readonly Line[]): readonly string[] {
+    const { status, stdout } = spawnSync(join(this.#folder, "oracle"), {
+      input: JSON.stringify(script),
+      encoding: "utf8",
+      timeout: TIMEOUT_MS,
+      maxBuffer: OUTPUT_MAX,
+    });
+    return status === 0 ? (JSON.parse(stdout) as readonly string[]).map(oneBlankEach) : [];
+  }
+
+  remove(): void {
+    removeSync(this.#folder);
+  }
+}
+
+/** Go's protobuf doubles the blanks of its text form in every other build, lest anybody rely on it. */
+function oneBlankEach(answer: string): string {
+  return answer.replaceAll(/ConfState .*; should never happen/g, (line) => line.replaceAll("  ", " "));
+}

@@ -1,0 +1,120 @@
+/** `--live` and `--record` as far as they are alike for Redis and ZooKeeper. */
+/* oxlint-disable no-await-in-loop -- one server at a time */
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { basename, dirname, join } from "node:path";
+import { isDeepStrictEqual } from "node:util";
+import { removeSync } from "../remove.ts";
+import { findServer, type Installed, type RealSystem, releaseAmong } from "./real-system.ts";
+import { RECORDINGS } from "../recordings.ts";
+import { type Line, linesOf, releasesIn, textOf } from "./trace-lines.ts";
+import { UsageError } from "../../node/usage.ts";
+
+const COUNT = "100";
+
+/**
+ * @param compare null, or what differs
+ * @param atOnce for programs that mostly sleep
+ * @returns the exit code
+ */
+export async function compareSeeds(
+  system: RealSystem,
+  args: readonly string[],
+  compare: (server: Installed, seed: number) => Promise<string | null>,
+  atOnce = 1,
+): Promise<number> {
+  const { release, rest } = releaseAmong(args);
+  const [count, first] = [Number(rest[0] ?? COUNT), Number(rest[1] ?? "1")];
+  if (!Number.isSafeInteger(count) || !Number.isSafeInteger(first) || count < 1 || rest.length > 2)
+    throw new UsageError(`usage: conformance ${system.name} --live COUNT [FIRST] [--release X]`);
+  const server = findServer(system, release);
+  if (server === null) return 0;
+  let failed = 0;
+  for (let from = first; from < first + count; from += atOnce) {
+    const seeds = Array.from({ length: Math.min(atOnce, first + count - from) }, (_, i) => from + i);
+    const differences = await Promise.all(seeds.map((seed) => compare(server, seed).catch(String)));
+    for (const [i, difference] of differences.entries()) {
+      if (difference === null) continue;
+      failed += 1;
+      process.stdout.write(`FAILED seed ${from + i}: ${difference}\n`);
+    }
+  }
+  process.stdout.write(`${count - failed} passed, ${failed} failed\n`);
+  return failed === 0 ? 0 : 1;
+}
+
+/**
+ * A recording is its own program: what the oldest of each name asks is put to the server again.
+ *
+ * @param record the same trace with this server's answers
+ * @returns the exit code
+ */
+export async function recordAgain(
+  system: RealSystem,
+  args: readonly string[],
+  record: (server: Installed, program: readonly Line[]) => Promise<readonly Line[]>,
+): Promise<number> {
+  const { release, rest } = releaseAmong(args);
+  const root = join(RECORDINGS, system.name);
+  const known = new Set(
+    foldersIn(root).flatMap((folder) => readdirSync(folder).map((file) => basename(file, ".jsonl"))),
+  );
+  const unknown = rest.find((name) => !known.has(name));
+  if (unknown !== undefined) throw new UsageError(`${system.name} has no recording ${unknown}`);
+  const server = findServer(system, release);
+  if (server === null) return 1;
+  let code = 0;
+  for (const name of rest.length > 0 ? rest : known) {
+    try {
+      const lines = await record(server, read(filesOf(root, name)[0] as string));
+      process.stdout.write(`${name}: ${keep(root, name, server.release, lines)}\n`);
+    } catch (error) {
+      code = 1;
+      process.stdout.write(`FAILED ${name}: ${String(error)}\n`);
+    }
+  }
+  return code;
+}
+
+/**
+ * Writes a recording, unless another release answered the same: then that one's first line says so.
+ *
+ * @returns which of the two it was
+ */
+export function keep(root: string, name: string, release: string, [head, ...steps]: readonly Line[]): string {
+  const own = join(root, release, `${name}.jsonl`);
+  const { same: _same, ...about } = head as Line;
+  const text = textOf([{ ...about, server: `${basename(root)} ${release}` }, ...steps]);
+  const files = filesOf(root, name);
+  const twin = files.find((file) => isDeepStrictEqual(read(file).slice(1), linesOf(text).slice(1)));
+  for (const file of files) if (file !== own) markSame(file, release, file === twin);
+  if (twin === undefined) {
+    mkdirSync(dirname(own), { recursive: true });
+    writeFileSync(own, text);
+    return "written";
+  }
+  if (twin !== own) removeSync(own);
+  return `the same as ${basename(dirname(twin))}`;
+}
+
+function markSame(file: string, release: string, isSame: boolean): void {
+  const [head, ...steps] = read(file);
+  const same = new Set(releasesIn(head, "").slice(1));
+  if (isSame) same.add(release);
+  else same.delete(release);
+  writeFileSync(file, textOf([{ ...(head as Line), same: same.size > 0 ? [...same] : undefined }, ...steps]));
+}
+
+const read = (file: string): readonly Line[] => linesOf(readFileSync(file, "utf8"));
+
+/** The oldest release first. */
+function foldersIn(root: string): readonly string[] {
+  return readdirSync(root)
+    .sort(new Intl.Collator("en", { numeric: true }).compare)
+    .map((release) => join(root, release));
+}
+
+function filesOf(root: string, name: string): readonly string[] {
+  return foldersIn(root)
+    .map((folder) => join(folder, `${name}.jsonl`))
+    .filter((file) => existsSync(file));
+}

@@ -1,0 +1,84 @@
+/**
+ * Finds a real server: the one that is installed, or else one that is fetched, once, and kept in the user's
+ * cache.
+ */
+import { homedir } from "node:os";
+import { join } from "node:path";
+import spawn from "cross-spawn";
+import { UsageError } from "../../node/usage.ts";
+
+export interface Installed {
+  /** As the server itself says it. */
+  readonly release: string;
+  /** What starts it: a program, or a class path. */
+  readonly path: string;
+}
+
+export interface RealSystem {
+  /** Of its suite, and of its folder of recordings. */
+  readonly name: string;
+  readonly newest: string;
+  /** The variable of the environment that may name a path. */
+  readonly variable: string;
+  /** Where a package installs it. */
+  readonly usualPath: string;
+  /** In place of the user's. */
+  readonly cache?: string;
+  pathIn(folder: string): string;
+  /** Undefined: there is none that runs. */
+  releaseAt(path: string): string | undefined;
+  /** @returns why it could not be fetched */
+  fetch(release: string, folder: string): string | null;
+}
+
+const FETCH_WITHIN_MS = 300_000;
+
+/** Takes `--release X` out of the arguments. */
+export function releaseAmong(args: readonly string[]): { readonly release?: string; readonly rest: readonly string[] } {
+  const at = args.indexOf("--release");
+  if (at < 0) return { rest: args };
+  const release = args[at + 1] ?? "";
+  if (!/^\d+(\.\d+){1,2}$/.test(release)) throw new UsageError("--release takes a release, such as 1.2.3 or 18.6");
+  return { release, rest: args.toSpliced(at, 2) };
+}
+
+/** Says in a line which it is, or why there is none. @param release no other will do */
+export function findServer(system: RealSystem, release: string | undefined): Installed | null {
+  const found = installed(system, release) ?? kept(system, release ?? system.newest);
+  process.stdout.write(typeof found === "string" ? `skipped: ${found}\n` : `against ${system.name} ${found.release}\n`);
+  return typeof found === "string" ? null : found;
+}
+
+function at(system: RealSystem, path: string): Installed | null {
+  const release = system.releaseAt(path);
+  return release === undefined ? null : { release, path };
+}
+
+function installed(system: RealSystem, release: string | undefined): Installed | null {
+  const named = process.env[system.variable];
+  const found = at(system, named ?? system.usualPath);
+  if (found === null && named !== undefined)
+    throw new UsageError(`${system.variable} names ${named}, which does not run`);
+  return release === undefined || found?.release === release ? found : null;
+}
+
+function kept(system: RealSystem, release: string): Installed | string {
+  const folder = join(
+    system.cache ?? process.env["XDG_CACHE_HOME"] ?? join(homedir(), ".cache"),
+    "lockstep",
+    `${system.name}-${release}`,
+  );
+  const path = system.pathIn(folder);
+  const found = at(system, path) ?? system.fetch(release, folder) ?? at(system, path) ?? `${path} does not run`;
+  return typeof found === "string" ? `${system.name} ${release} is not installed, and ${found}` : found;
+}
+
+/** Runs the first of these package managers that is there. @returns what went wrong */
+export function fetchWith(tools: readonly string[], args: readonly string[]): string | null {
+  const tool = tools.find((one) => spawn.sync(one, ["--version"]).status === 0);
+  if (tool === undefined) return `fetching it needs ${tools.join(" or ")}`;
+  process.stderr.write(`fetching it, once: ${tool} ${args.join(" ")}\n`);
+  return spawn.sync(tool, args, { stdio: "ignore", timeout: FETCH_WITHIN_MS }).status === 0
+    ? null
+    : `${tool} could not fetch it`;
+}

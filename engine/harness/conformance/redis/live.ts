@@ -1,0 +1,146 @@
+/**
+ * `conformance redis --live COUNT [FIRST]`: random programs, run by a real redis-server on loopback and by the page's
+ * own; every answer and every published event is compared.
+ */
+/* oxlint-disable no-await-in-loop -- one step after the other */
+import { MS } from "../../../base/units.ts";
+import type { Push } from "../../../systems/redis/core/protocol.ts";
+import { pause } from "../../loopback.ts";
+import { compareSeeds, recordAgain } from "../real-runs.ts";
+import type { Installed } from "../real-system.ts";
+import { ServerProcess } from "../../server-process.ts";
+import { alike } from "./alike.ts";
+import { Generator } from "./generator.ts";
+import { REAL_REDIS } from "./installed.ts";
+import { RealConnection, startServer } from "./real-server.ts";
+import { recordTrace } from "./recorder.ts";
+import type { Step } from "./step.ts";
+import { TraceWorld } from "./trace-world.ts";
+import { ClientIds, readablePush } from "./trace.ts";
+
+const OPTIONS = ["--notify-keyspace-events", "KEA"];
+const INVALIDATE = "__redis__:invalidate";
+/** S listens to all that happens. */
+const OPENING = [
+  ["DEBUG", "SET-ACTIVE-EXPIRE", "0"],
+  ["CLIENT", "ID"],
+  ["PSUBSCRIBE", "__key*@0__:*"],
+  ["PSUBSCRIBE", "lock:*"],
+  ["SUBSCRIBE", INVALIDATE],
+].map((args): Step => ({ op: "cmd", conn: "S", args }));
+/** A key may end between the real answer and the page's. What the machine's timing did does not happen every time. */
+const TRIES = 3;
+const SHOWN_STEPS = 7;
+
+/** @returns the exit code */
+export function live(args: readonly string[]): Promise<number> {
+  return compareSeeds(REAL_REDIS, args, async (server, seed) => {
+    const program = [...OPENING, ...new Generator(seed).program()];
+    for (let tries = 1; ; tries += 1) {
+      const difference = await compare(server, program);
+      if (difference === null && tries > 1) process.stdout.write(`seed ${seed}: alike at try ${tries}\n`);
+      if (difference === null || tries === TRIES) return difference;
+    }
+  });
+}
+
+/** `conformance redis --record [NAME…]`. */
+export function record(args: readonly string[]): Promise<number> {
+  return recordAgain(REAL_REDIS, args, recordTrace);
+}
+
+/** Null, or the first difference. Each program has a server of its own: a seed alone does what it did among others. */
+async function compare(installed: Installed, program: readonly Step[]): Promise<string | null> {
+  const server = await ServerProcess.make();
+  try {
+    await startServer(server, installed, OPTIONS);
+    const both = new SideBySide(server.port, new TraceWorld(OPTIONS, [], installed.release));
+    for (const [i, step] of program.entries()) {
+      const difference = await both.take(step);
+      if (difference !== null)
+        return [
+          `step ${i}`,
+          ...program
+            .slice(0, i + 1)
+            .slice(-SHOWN_STEPS)
+            .map(shownStep),
+          difference,
+        ].join("\n");
+    }
+    return null;
+  } finally {
+    await server.remove();
+  }
+}
+
+interface Client {
+  readonly real: RealConnection;
+  /** What it has asked since its MULTI: EXEC answers all of it. */
+  queued: (readonly string[])[];
+}
+
+class SideBySide {
+  readonly #port: number;
+  readonly #page: TraceWorld;
+  readonly #clients = new Map<string, Client>();
+  readonly #ids = new ClientIds();
+  readonly #began = Date.now();
+
+  constructor(port: number, page: TraceWorld) {
+    this.#port = port;
+    this.#page = page;
+  }
+
+  /** Null, or what differs. */
+  async take(step: Step): Promise<string | null> {
+    if (step.op === "sleep") return pause(step.ms).then(() => null);
+    const client = await this.#client(step.conn);
+    const args = this.#ids.filled(step.args);
+    const sentAt = Date.now() - this.#began;
+    const wanted = await client.real.command(args);
+    // A real server takes its time, on a busy machine even enough for a key to end: the page's time goes along.
+    this.#page.sleep(Math.max(0, sentAt - Math.floor(this.#page.now / MS)));
+    const got = this.#page.command(step.conn, args);
+    if (wanted === null || got === null || !alike(args, wanted, got, client.queued))
+      return `  redis ${JSON.stringify(wanted ?? "no answer")}\n  page  ${JSON.stringify(got ?? "no answer")}`;
+    this.#ids.heard(step.conn, args, wanted);
+    // What a walk finds to be over, it removes in its own order.
+    const isUnordered = [args, ...client.queued].some(([name]) => name === "SCAN");
+    if (wanted.type === "status" && wanted.value === "QUEUED") client.queued.push(args);
+    else if (wanted.type === "status" && args[0] === "MULTI") client.queued = [];
+    return this.#published(isUnordered);
+  }
+
+  async #published(isUnordered: boolean): Promise<string | null> {
+    const { real } = await this.#client("S");
+    // With its answer, all that was published before has come.
+    await real.command(["PING"]);
+    const own: Push[] = [];
+    for (let push = this.#page.nextPush("S", 0); push !== null; push = this.#page.nextPush("S", 0)) own.push(push);
+    const [wanted, got] = [real.pushes.splice(0), own].map((pushes) => {
+      const all = pushes.map((push) => JSON.stringify(readablePush(push).slice(-2)));
+      // Where an invalidation stands among the events of one command is not promised.
+      const [invalidations, events] = [
+        all.filter((one) => one.includes(INVALIDATE)),
+        all.filter((one) => !one.includes(INVALIDATE)),
+      ];
+      return [...(isUnordered ? events.sort() : events), ...invalidations.sort()].join(" ");
+    });
+    return wanted === got ? null : `  published by redis: ${wanted}\n  by the page:        ${got}`;
+  }
+
+  async #client(name: string): Promise<Client> {
+    const known = this.#clients.get(name);
+    if (known !== undefined) return known;
+    const client = { real: await RealConnection.open(this.#port), queued: [] };
+    this.#clients.set(name, client);
+    this.#page.open(name, "main");
+    return client;
+  }
+}
+
+function shownStep(step: Step): string {
+  return step.op === "sleep"
+    ? `  sleep ${step.ms}`
+    : `  ${step.conn}> ${step.args.map((arg) => JSON.stringify(arg)).join(" ")}`;
+}

@@ -1,0 +1,125 @@
+/** A real redis-server on loopback and connections to it: RESP2 over a socket, bytes as strings. */
+import { Buffer } from "node:buffer";
+import { connect, type Socket } from "node:net";
+import { encodeCommand } from "../../../systems/redis/core/bytes.ts";
+import type { Push } from "../../../systems/redis/core/protocol.ts";
+import type { Reply } from "../../../systems/redis/core/reply.ts";
+import type { Installed } from "../real-system.ts";
+import type { ServerProcess } from "../../server-process.ts";
+
+const ANSWER_WITHIN_MS = 10_000;
+
+export function startServer(server: ServerProcess, { path }: Installed, options: readonly string[]): Promise<void> {
+  const place = ["--bind", "127.0.0.1", "--port", String(server.port), "--dir", server.folder];
+  const own = ["--save", "", "--enable-debug-command", "local", "--repl-diskless-sync-delay", "0"];
+  return server.start(path, [...place, ...own, ...options], (port) =>
+    ask(port, ["PING"]).then(
+      (reply) => reply?.type === "status",
+      () => false,
+    ),
+  );
+}
+
+/** One command, on a connection of its own. */
+export async function ask(port: number, args: readonly string[]): Promise<Reply | null> {
+  const connection = await RealConnection.open(port);
+  return connection.command(args).finally(() => connection.close());
+}
+
+export class RealConnection {
+  readonly #socket: Socket;
+  #buffer = "";
+  readonly #waiting: ((reply: Reply | null) => void)[] = [];
+  readonly pushes: Push[] = [];
+
+  private constructor(socket: Socket) {
+    this.#socket = socket;
+    socket.on("data", (data) => {
+      this.#buffer += data.toString("latin1");
+      this.#read();
+    });
+    socket.on("close", () => {
+      for (const answer of this.#waiting.splice(0)) answer(null);
+    });
+    socket.on("error", () => undefined);
+  }
+
+  static open(port: number): Promise<RealConnection> {
+    return new Promise((resolve, reject) => {
+      const socket = connect({ host: "127.0.0.1", port });
+      socket.setNoDelay(true);
+      socket.once("connect", () => resolve(new RealConnection(socket)));
+      socket.once("error", reject);
+    });
+  }
+
+  /** Null when the connection ends instead. One that gets no answer in time is ended: nothing waits for ever. */
+  command(args: readonly string[], withinMs = ANSWER_WITHIN_MS): Promise<Reply | null> {
+    if (this.#socket.destroyed) return Promise.resolve(null);
+    return new Promise((resolve) => {
+      const timer = setTimeout(() => this.close(), withinMs);
+      this.#waiting.push((reply) => {
+        clearTimeout(timer);
+        resolve(reply);
+      });
+      this.#socket.write(Buffer.from(encodeCommand(args), "latin1"));
+    });
+  }
+
+  close(): void {
+    this.#socket.destroy();
+  }
+
+  #read(): void {
+    for (;;) {
+      const read = readReply(this.#buffer, 0);
+      if (read === null) return;
+      this.#buffer = this.#buffer.slice(read.end);
+      const { reply } = read;
+      const words = reply.type === "array" ? reply.items.map(wordOf) : [];
+      if (words.length >= 3 && (words[0] === "message" || words[0] === "pmessage")) this.pushes.push(words);
+      else this.#waiting.shift()?.(reply);
+    }
+  }
+}
+
+function wordOf(item: Reply): Push[number] {
+  if (item.type === "array") return item.items.map((one) => String(wordOf(one)));
+  return "value" in item ? String(item.value) : null;
+}
+
+function readReply(text: string, at: number): { readonly reply: Reply; readonly end: number } | null {
+  const line = text.indexOf("\r\n", at);
+  if (line < 0) return null;
+  const head = text.slice(at + 1, line);
+  const end = line + 2;
+  switch (text[at]) {
+    case "+":
+      return { reply: { type: "status", value: head }, end };
+    case "-":
+      return { reply: { type: "error", value: head }, end };
+    case ":":
+      return { reply: { type: "int", value: Number(head) }, end };
+    case "$": {
+      const length = Number(head);
+      if (length < 0) return { reply: { type: "nil" }, end };
+      if (text.length < end + length + 2) return null;
+      return { reply: { type: "bulk", value: text.slice(end, end + length) }, end: end + length + 2 };
+    }
+    case "*": {
+      const count = Number(head);
+      if (count < 0) return { reply: { type: "nilarray" }, end };
+      const items: Reply[] = [];
+      let next = end;
+      for (let i = 0; i < count; i += 1) {
+        const item = readReply(text, next);
+        if (item === null) return null;
+        items.push(item.reply);
+        next = item.end;
+      }
+      return { reply: { type: "array", items }, end: next };
+    }
+    default:
+      throw new Error(`not RESP2: ${JSON.stringify(text.slice(at, at + 40))}`);
+  }
+}

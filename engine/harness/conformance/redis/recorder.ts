@@ -1,0 +1,120 @@
+/** Puts what a trace asks to a real Redis, and writes the trace anew with that server's answers. */
+import { present } from "../../../base/assert.ts";
+import { pause, until } from "../../loopback.ts";
+import type { Installed } from "../real-system.ts";
+import { ServerProcess } from "../../server-process.ts";
+import type { Line } from "../trace-lines.ts";
+import { ask, RealConnection, startServer } from "./real-server.ts";
+import { ClientIds, matches, readable, readablePush, type RedisLine, toBytes } from "./trace.ts";
+
+const PUSH_WITHIN_MS = 3_000;
+const SYNC_WITHIN_MS = 20_000;
+
+export async function recordTrace(installed: Installed, program: readonly Line[]): Promise<readonly Line[]> {
+  const recorder = new Recorder(installed);
+  const lines: Line[] = [];
+  try {
+    // One step after the other.
+    // oxlint-disable-next-line no-await-in-loop
+    for (const line of program) lines.push(...(await recorder.take(line as RedisLine)));
+    return lines;
+  } finally {
+    await recorder.close();
+  }
+}
+
+class Recorder {
+  readonly #installed: Installed;
+  readonly #servers = new Map<string, ServerProcess>();
+  readonly #connections = new Map<string, RealConnection>();
+  readonly #ids = new ClientIds();
+  #options: readonly string[] = [];
+
+  constructor(installed: Installed) {
+    this.#installed = installed;
+  }
+
+  async take(line: RedisLine): Promise<readonly Line[]> {
+    if (line.op === "cmd") return [await this.#command(line)];
+    if (line.op === "push" || line.op === "nopush") return this.#pushes(line.op, line.conn);
+    await this.#carryOut(line);
+    return [line];
+  }
+
+  async close(): Promise<void> {
+    await Promise.all([...this.#servers.values()].map((server) => server.remove()));
+  }
+
+  /** The steps without an answer. */
+  async #carryOut(line: RedisLine): Promise<unknown> {
+    switch (line.op) {
+      case "case":
+        this.#options = line.conf ?? [];
+        return startServer(await this.#server("main"), this.#installed, this.#options);
+      case "restart":
+        return startServer(await this.#server(line.node), this.#installed, this.#options);
+      case "node":
+        return this.#replica(await this.#server(line.node), await this.#server(line.replicaof));
+      case "cut":
+        // It follows a server that is never started.
+        return ask((await this.#server(line.node)).port, [
+          "REPLICAOF",
+          "127.0.0.1",
+          String((await this.#server("")).port),
+        ]);
+      case "kill":
+        return (await this.#server(line.node)).kill();
+      case "open":
+        return this.#connections.set(
+          line.conn,
+          await RealConnection.open((await this.#server(line.node ?? "main")).port),
+        );
+      case "close":
+        return this.#connection(line.conn).command(["QUIT"]);
+      case "sleep":
+        return pause(line.ms);
+      case "note":
+        return null;
+      default:
+        throw new Error(`${line.op} cannot be recorded`);
+    }
+  }
+
+  async #command(line: RedisLine & { readonly op: "cmd" }): Promise<Line> {
+    const reply = await this.#connection(line.conn).command(this.#ids.filled(line.args).map(toBytes));
+    if (reply === null) throw new Error(`no answer to ${line.args.join(" ")}`);
+    this.#ids.heard(line.conn, line.args, reply);
+    // An old answer that fits stays: it may allow a span.
+    return line.reply !== undefined && matches(line.reply, readable(reply))
+      ? line
+      : { ...line, reply: readable(reply) };
+  }
+
+  /** `push` waits for one; `nopush` writes down all that have come. */
+  async #pushes(op: "push" | "nopush", conn: string): Promise<readonly Line[]> {
+    const connection = this.#connection(conn);
+    if (op === "nopush") await connection.command(["PING"]);
+    else await until(() => connection.pushes.length > 0, PUSH_WITHIN_MS);
+    const lines = connection.pushes
+      .splice(0, op === "push" ? 1 : Infinity)
+      .map((push) => ({ op: "push", conn, message: readablePush(push) }));
+    return op === "push" && lines.length > 0 ? lines : [...lines, { op: "nopush", conn }];
+  }
+
+  async #replica(server: ServerProcess, primary: ServerProcess): Promise<void> {
+    await startServer(server, this.#installed, ["--replicaof", "127.0.0.1", String(primary.port)]);
+    const isInStep = async (): Promise<boolean> =>
+      JSON.stringify(await ask(server.port, ["ROLE"])).includes('"connected"');
+    if (!(await until(isInStep, SYNC_WITHIN_MS))) throw new Error("the replica does not catch up");
+  }
+
+  async #server(name: string): Promise<ServerProcess> {
+    const server = this.#servers.get(name) ?? (await ServerProcess.make());
+    this.#servers.set(name, server);
+    return server;
+  }
+
+  #connection(name: string): RealConnection {
+    return present(this.#connections.get(name), `an open connection ${name}`);
+  }
+}

@@ -1,0 +1,83 @@
+/**
+ * The `redis` suite: traces of a real server, one JSON object a line, replayed on the servers of the page.
+ *
+ * An answer that differs is told with its line; the rest of the trace is replayed all the same.
+ */
+import { MS } from "../../../base/units.ts";
+import { NEWEST } from "../../../systems/redis/core/releases.ts";
+import type { Suite } from "../suite.ts";
+import { TraceWorld } from "./trace-world.ts";
+import { linesOf, releasesIn } from "../trace-lines.ts";
+import { ClientIds, matches, readable, readablePush, type RedisLine, toBytes } from "./trace.ts";
+
+/** A message that is awaited may take as long as a key takes to expire. */
+const PUSH_WITHIN = 600_000 * MS;
+
+export const redisSuite: Suite = {
+  isCase: (path) => path.endsWith(".jsonl"),
+  run: (_, text) => {
+    const lines = linesOf(text) as RedisLine[];
+    const differences = releasesIn(lines[0], NEWEST).flatMap((release) => replay(lines, release));
+    return Promise.resolve(differences.length === 0 ? null : differences.join("\n"));
+  },
+};
+
+/** The lines that differ. */
+function replay(lines: readonly RedisLine[], release: string): readonly string[] {
+  const ids = new ClientIds();
+  const first = lines[0]?.op === "case" ? lines[0] : null;
+  const nodes = [...new Set(lines.flatMap((line) => (line.op === "node" ? [line.node] : [])))];
+  const world = new TraceWorld(first?.conf ?? [], nodes, release);
+  const differences: string[] = [];
+  for (const line of lines) {
+    const difference = play(world, ids, line);
+    if (difference !== null) differences.push(`line ${line.i}: ${difference} (as ${release})`);
+  }
+  return differences;
+}
+
+function play(world: TraceWorld, ids: ClientIds, line: RedisLine): string | null {
+  switch (line.op) {
+    case "case":
+    case "note":
+      return null;
+    case "open":
+      world.open(line.conn, line.node ?? "main");
+      return null;
+    case "cmd": {
+      const reply = world.command(line.conn, ids.filled(line.args).map(toBytes));
+      ids.heard(line.conn, line.args, reply);
+      const got = reply === null ? null : readable(reply);
+      if (got !== null && matches(line.reply, got)) return null;
+      return `${line.conn}> ${line.args.join(" ")}\n  expected ${JSON.stringify(line.reply)}\n  got      ${got === null ? "a closed connection" : JSON.stringify(got)}`;
+    }
+    case "sleep":
+      world.sleep(line.ms);
+      return null;
+    case "push": {
+      const push = world.nextPush(line.conn, PUSH_WITHIN);
+      const got = push === null ? null : readablePush(push);
+      if (JSON.stringify(got) === JSON.stringify(line.message)) return null;
+      return `${line.conn} is sent\n  expected ${JSON.stringify(line.message)}\n  got      ${JSON.stringify(got)}`;
+    }
+    case "nopush": {
+      const got = world.nextPush(line.conn, 0);
+      return got === null ? null : `${line.conn} is sent ${JSON.stringify(got)}, and nothing was expected`;
+    }
+    case "close":
+      world.close(line.conn);
+      return null;
+    case "node":
+      world.node(line.node, line.replicaof);
+      return null;
+    case "cut":
+      world.cut(line.node);
+      return null;
+    case "kill":
+      world.kill(line.node);
+      return null;
+    case "restart":
+      world.restart(line.node);
+      return null;
+  }
+}

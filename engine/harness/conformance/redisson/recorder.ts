@@ -1,0 +1,131 @@
+/** Runs a program with the real Redisson against a Redis of its own, in real time, and notes what MONITOR and the clients say. */
+/* oxlint-disable no-await-in-loop -- one after the other */
+import { connect, type Socket } from "node:net";
+import { createInterface } from "node:readline";
+import { pause, until } from "../../loopback.ts";
+import type { Installed } from "../real-system.ts";
+import { ask, startServer } from "../redis/real-server.ts";
+import { ServerProcess } from "../../server-process.ts";
+import { Jvm } from "./jvm.ts";
+import { type ClientLine, commandSeen, LOCK_NAME, type Recording, type Seen } from "./recording.ts";
+
+const SIGNALS = { crash: "SIGKILL", pause: "SIGSTOP", resume: "SIGCONT" } as const;
+const READY_WITHIN_MS = 240_000;
+
+/** What programs that run side by side share. */
+export interface Bench {
+  readonly redis: Installed;
+  readonly classPath: string;
+  /** For clients that no fault meets. */
+  readonly jvm: Jvm;
+  /** None begins while another still keeps the machine busy. */
+  preparing: number;
+}
+
+export class Take {
+  readonly #bench: Bench;
+  readonly #program: Recording;
+  readonly #processes = new Map<string, Jvm | ServerProcess>();
+  readonly #clients = new Map<ClientLine, ReturnType<Jvm["open"]>>();
+  readonly #ports: number[] = [];
+  readonly #cleanUps: (() => unknown)[] = [];
+  /** By the calendar. */
+  readonly #seen: Seen[] = [];
+
+  constructor(bench: Bench, [head, ...lines]: Recording) {
+    this.#bench = bench;
+    this.#program = [head, ...lines.filter(({ op }) => op !== "seen")];
+  }
+
+  async record(): Promise<Recording> {
+    try {
+      this.#bench.preparing += 1;
+      await this.#prepare().finally(() => (this.#bench.preparing -= 1));
+      await until(() => this.#bench.preparing === 0, READY_WITHIN_MS);
+      await pause(1_000);
+      const began = Date.now();
+      await Promise.all(this.#program.map((line) => this.#play(line)));
+      const seen = this.#seen.map((one) => ({ ...one, at: one.at - began })).filter(({ at }) => at >= 0);
+      return [...this.#program, ...thinned(seen.toSorted((a, b) => a.at - b.at))];
+    } finally {
+      for (const cleanUp of this.#cleanUps.toReversed()) await cleanUp();
+    }
+  }
+
+  async #prepare(): Promise<void> {
+    const port = await this.#serve([]);
+    if (this.#program[0].replica !== undefined) {
+      await this.#serve(["--replicaof", "127.0.0.1", String(port)]);
+      await until(
+        async () => JSON.stringify(await ask(port, ["INFO", "replication"])).includes("state=online"),
+        READY_WITHIN_MS,
+      );
+    }
+    const socket = await monitor(port, this.#seen);
+    this.#cleanUps.push(() => socket.destroy());
+    for (const line of this.#program) if (line.op === "client") await this.#open(line);
+  }
+
+  async #serve(options: readonly string[]): Promise<number> {
+    const server = await ServerProcess.make();
+    this.#cleanUps.push(() => server.remove());
+    await startServer(server, this.#bench.redis, options);
+    this.#processes.set(`n${this.#ports.push(server.port)}`, server);
+    return server.port;
+  }
+
+  async #open(line: ClientLine): Promise<void> {
+    const by = `c${this.#clients.size + 1}`;
+    const isStruck = this.#program.some((one) => one.op === "fault" && one.process === by);
+    const jvm = isStruck ? new Jvm(this.#bench.classPath) : this.#bench.jvm;
+    const [{ variant, ttl, fairLockWaitTimeout, replica }] = this.#program;
+    const [n1, n2] = this.#ports.map((port) => `redis://127.0.0.1:${port}`);
+    const settings = { ...line, client: by, lock: LOCK_NAME, variant, ttl, fairLockWaitTimeout, replica, n1, n2 };
+    let first: string | undefined;
+    const tell = jvm.open(settings, (at, what) => {
+      first ??= what;
+      this.#seen.push({ op: "seen", at, by, what });
+    });
+    this.#processes.set(by, jvm);
+    this.#clients.set(line, tell);
+    this.#cleanUps.push(() => (isStruck ? jvm.signal("SIGKILL") : tell("close")));
+    await until(() => first !== undefined, READY_WITHIN_MS);
+    if (first !== "open") throw new Error(`Redisson does not start: ${first ?? "it says nothing"}`);
+  }
+
+  async #play(line: Recording[number]): Promise<void> {
+    await pause(line.op === "case" ? line.endsAt : line.at);
+    if (line.op === "client") this.#clients.get(line)?.("run");
+    if (line.op === "fault") this.#processes.get(line.process)?.signal(SIGNALS[line.type]);
+    if (line.op === "hand") await ask(this.#ports[0] as number, line.args);
+  }
+}
+
+/** Of a client that asks without a pause, six tries in 300 ms are kept. */
+function thinned(seen: readonly Seen[]): readonly Seen[] {
+  const kept: Seen[] = [];
+  for (const one of seen)
+    if (kept.filter(({ at, by, what }) => by === one.by && what === one.what && one.at - at < 300).length < 6)
+      kept.push(one);
+  return kept;
+}
+
+/** A connection is known by the name that its client gives it. */
+function monitor(port: number, seen: Seen[]): Promise<Socket> {
+  const names = new Map<string, string | undefined>();
+  const socket = connect(port, "127.0.0.1");
+  socket.write("MONITOR\r\n");
+  return new Promise((resolve, reject) => {
+    createInterface(socket)
+      .on("error", reject)
+      .once("line", () => resolve(socket))
+      .on("line", (line) => {
+        const [, seconds, address = ""] = /^\+([\d.]+) \[\d+ (\S+)\]/.exec(line) ?? [];
+        const args = Array.from(line.matchAll(/"((?:[^"\\]|\\.)*)"/g), ([, arg = ""]) => arg);
+        if (args[1] === "SETNAME") names.set(address, args[2]);
+        const [by, what] = [names.get(address), commandSeen(args)];
+        if (by !== undefined && what !== null)
+          seen.push({ op: "seen", at: Math.round(Number(seconds) * 1_000), by, what });
+      });
+  });
+}

@@ -1,0 +1,102 @@
+/** The `redisson` suite: in a lab with the same clients and faults, each must send and meet the same, at about the same time. */
+import { MS } from "../../../base/units.ts";
+import type { LabConfig } from "../../../labs/config.ts";
+import { redissonLab } from "../../../labs/locks/redisson/labs.ts";
+import { SENTINEL } from "../../../labs/locks/redisson/library/driver.ts";
+import { at as doneAt } from "../../../labs/stories/parts.ts";
+import { runLabStory } from "../../../verify/lab-story.ts";
+import type { AnyEvent } from "../../../sim/events.ts";
+import { clientOf } from "../../../systems/contract/oracle.ts";
+import type { Suite } from "../suite.ts";
+import { linesOf } from "../trace-lines.ts";
+import { commandSeen, type Recording, type Seen } from "./recording.ts";
+
+/** Redisson's timer ticks each 100 ms, it draws its delays, and a recorder's machine may be busy. */
+const SLACK_MS = 900;
+/** How often a client asks within this depends on how quickly it is answered. */
+const BURST_MS = 400;
+
+export const redissonSuite: Suite = {
+  isCase: (path) => path.endsWith(".jsonl"),
+  run: (_, text) => Promise.resolve(differenceIn(linesOf(text) as unknown as Recording)),
+};
+
+export function differenceIn(recording: Recording): string | null {
+  return difference(
+    recording.filter((line) => line.op === "seen"),
+    ownRun(recording),
+    SLACK_MS,
+  );
+}
+
+/** Commands of different names travel on different connections, so only their instants order them. */
+export function difference(real: readonly Seen[], own: readonly Seen[], slack: number): string | null {
+  const laneOf = ({ by, what }: Seen): string => `${by} ${what.split(" ")[0]}`;
+  const shown = (lane: readonly Seen[]): string => lane.map(({ at, what }) => `\n    ${at} ${what}`).join("");
+  for (const lane of new Set([...real, ...own].map(laneOf))) {
+    const [expected = [], got = []] = [real, own].map((all) =>
+      withoutBursts(all.filter((one) => laneOf(one) === lane)),
+    );
+    const isSame = expected.every(({ at, what }, i) => got[i]?.what === what && Math.abs(got[i].at - at) <= slack);
+    if (!isSame || expected.length !== got.length) return `${lane}\n  expected${shown(expected)}\n  got${shown(got)}`;
+  }
+  return null;
+}
+
+/** The first two tries and every unlock are certain. */
+function withoutBursts(lane: readonly Seen[]): readonly Seen[] {
+  return lane.filter(
+    ({ at, what }, i) =>
+      i < 2 || what.includes("latch") || lane[i - 1]?.what !== what || at - (lane[i - 1]?.at ?? 0) > BURST_MS,
+  );
+}
+
+export function ownRun(recording: Recording): readonly Seen[] {
+  const lab = labFor(recording);
+  const hand = `c${lab.clients.length}`;
+  const steps = recording
+    .filter((line) => line.op === "fault")
+    .map(({ at, type, process }) => doneAt(at / 1_000, { type, process }));
+  // No sentinel watched the real servers.
+  if (lab.servers > 1) steps.unshift(doneAt(0, { type: "pause", process: SENTINEL }));
+  const seen: Seen[] = [];
+  const thrown = new Map<string, string>();
+  runLabStory(
+    { id: "recorded", lab, seed: 1, steps, endsAt: recording[0].endsAt / 1_000, expect: [] },
+    ({ at, process, event }) => {
+      const by = event.type === "redis-command" ? clientOf(event.connection) : (process ?? "");
+      if (event.type === "program-knows" && event.name === "exception")
+        thrown.set(by, event.value?.split(":")[0] ?? "");
+      const what = whatOf(event);
+      if (what !== null && by.startsWith("c") && by !== hand)
+        seen.push({ op: "seen", at: Math.round((at - lab.warmUp) / MS), by, what });
+    },
+  );
+  return seen.map((one) =>
+    one.what === "returns" && thrown.has(one.by) ? { ...one, what: `throws ${thrown.get(one.by)}` } : one,
+  );
+}
+
+function whatOf(event: AnyEvent): string | null {
+  if (event.type === "redis-command") return commandSeen(event.args);
+  if (event.type === "lock-believes" && event.holds) return `holds [${event.token ?? ""}]`;
+  return event.type === "program-state" && ["done", "gave-up"].includes(event.state) ? "returns" : null;
+}
+
+function labFor([{ variant, ttl, fairLockWaitTimeout, replica }, ...lines]: Recording): LabConfig {
+  const clients = lines
+    .filter((line) => line.op === "client")
+    .map(({ at, work, limit, reentry = "none" }) => ({
+      startAt: at * MS,
+      params: { work: work * MS, limit: limit === undefined ? null : limit * MS, options: { reentry } },
+    }));
+  const orders = lines.filter((line) => line.op === "hand").map(({ at, args }) => ({ at: at * MS, request: { args } }));
+  const options = { fairLockWaitTimeout: fairLockWaitTimeout * MS, redissonServers: replica ?? "single" };
+  const hand = { startAt: 0, program: "redis-by-hand", params: { orders } };
+  return redissonLab(
+    variant,
+    [...clients, hand],
+    { ttl: ttl * MS, options },
+    { servers: replica === undefined ? 1 : 2 },
+  );
+}

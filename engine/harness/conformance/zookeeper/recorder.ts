@@ -1,0 +1,198 @@
+/** Puts what a trace asks to a real ZooKeeper, and writes the trace anew with that server's answers. */
+/* oxlint-disable no-await-in-loop -- one step after the other */
+import type { WatchEvent } from "../../../systems/zookeeper/core/api.ts";
+import { pause, until } from "../../loopback.ts";
+import type { Installed } from "../real-system.ts";
+import { ServerProcess } from "../../server-process.ts";
+import type { Line } from "../trace-lines.ts";
+import { RealConnection, type RealPacket, type RealSession, startServer } from "./real-server.ts";
+import { callOf, TraceError } from "./trace.ts";
+import type { WireResult, WireStat } from "./wire.ts";
+
+const WAIT_MS = 3_000;
+
+export async function recordTrace(installed: Installed, program: readonly Line[]): Promise<readonly Line[]> {
+  const server = await ServerProcess.make();
+  const recorder = new Recorder(server.port, () =>
+    startServer(server, installed, Number(program[0]?.["tickTime"] ?? 2_000)),
+  );
+  try {
+    return await recorder.record(program);
+  } finally {
+    await server.remove();
+  }
+}
+
+interface Client {
+  readonly connection: RealConnection;
+  readonly session: RealSession;
+  lastZxid: number;
+  /** Have come, and are not written down yet. */
+  readonly events: WatchEvent[];
+}
+
+class Recorder {
+  readonly #port: number;
+  readonly #start: () => Promise<void>;
+  readonly #clients = new Map<unknown, Client>();
+  #todo: Line[] = [];
+  /** The zxid that the trace counts from. */
+  #base = 0;
+
+  constructor(port: number, start: () => Promise<void>) {
+    this.#port = port;
+    this.#start = start;
+  }
+
+  async record(program: readonly Line[]): Promise<readonly Line[]> {
+    const lines: Line[] = [];
+    this.#todo = [...program];
+    for (let line = this.#todo.shift(); line !== undefined; line = this.#todo.shift())
+      lines.push(...(await this.#take(line)));
+    return lines;
+  }
+
+  async #take(line: Line): Promise<readonly Line[]> {
+    switch (line.op) {
+      case "open":
+      case "reopen":
+        return [await this.#open(line)];
+      case "request":
+        return this.#request(line);
+      case "event":
+      case "noevent":
+        return this.#events(line);
+      default:
+        if ((await this.#carryOut(line)) === false) throw new TraceError(`${JSON.stringify(line)} did not come true`);
+        return [line];
+    }
+  }
+
+  /** The steps without an answer. False: what it waits for did not come. */
+  async #carryOut(line: Line): Promise<unknown> {
+    switch (line.op) {
+      case "note":
+        return true;
+      case "case":
+      case "restartServer":
+        return this.#start();
+      case "sleep":
+        return pause(Number(line["ms"]));
+      case "closeSession":
+        return this.#client(line["client"]).connection.exchange([{ call: "closeSession" }]);
+      case "cut":
+        return this.#client(line["client"]).connection.close();
+      case "stall":
+        return this.#client(line["client"]).connection.stall();
+      case "closedByServer":
+        return until(() => this.#client(line["client"]).connection.isClosed, WAIT_MS);
+      case "gone":
+        return this.#gone(line);
+      default:
+        throw new TraceError(`${line.op} cannot be recorded`);
+    }
+  }
+
+  async #open(line: Line): Promise<Line> {
+    const old = line.op === "reopen" ? this.#client(line["client"]) : null;
+    const lastZxid = old?.lastZxid ?? 0;
+    old?.connection.close();
+    const connection = await RealConnection.open(
+      this.#port,
+      Number(line["askedTimeout"]),
+      old?.session ?? null,
+      lastZxid,
+    );
+    const client: Client = { connection, session: old?.session ?? connection.session, lastZxid, events: [] };
+    this.#clients.set(line["client"], client);
+    this.#base ||= (await look(client))?.zxid ?? 0;
+    const { timeout } = connection;
+    return old === null
+      ? { ...line, timeout }
+      : { ...line, result: timeout > 0 ? "SameSession" : "SessionExpired", timeout };
+  }
+
+  /** `event` waits for one; `noevent` writes down all that have come. */
+  async #events({ op, client: name }: Line): Promise<readonly Line[]> {
+    const client = this.#client(name);
+    if (op === "noevent") await look(client);
+    else await until(async () => client.events.length > 0 || (await look(client)) === undefined, WAIT_MS);
+    const lines = client.events.splice(0, op === "event" ? 1 : Infinity).map((event) => eventLine(name, event));
+    return op === "event" && lines.length > 0 ? lines : [...lines, { op: "noevent", client: name }];
+  }
+
+  async #gone({ seenBy, path, betweenMs }: Line): Promise<boolean> {
+    const [least, most] = betweenMs as readonly [number, number];
+    const from = Date.now();
+    const isGone = async (): Promise<boolean> => (await look(this.#client(seenBy), String(path)))?.err === "NoNode";
+    return (await until(isGone, most)) && Date.now() - from >= least;
+  }
+
+  async #request(line: Line): Promise<readonly Line[]> {
+    const name = line["client"];
+    const client = this.#client(name);
+    const requests = this.#sentWith(line).map((request) => this.#completed(request, client));
+    const { first, packets } = await client.connection.exchange(
+      requests.map(({ call, args }) => callOf(String(call), args as readonly unknown[], this.#base)),
+    );
+    if (this.#todo[0]?.["lost"] !== undefined) return requests;
+    const answers = packets.map((packet): Line => {
+      if (packet.type === "event") return eventLine(name, packet.event);
+      client.lastZxid = Math.max(client.lastZxid, packet.zxid);
+      const { call, n } = requests[packet.xid - first] as Line;
+      const zxid = call === "setWatches" || call === "addAuth" ? undefined : packet.zxid - this.#base;
+      return { op: "reply", client: name, n, err: packet.err, ...this.#result(packet.result), zxid };
+    });
+    if (!answers.some(({ op }) => op === "reply")) answers.push({ op: "reply", client: name, err: "ConnectionLoss" });
+    return [...requests, ...client.events.splice(0).map((event) => eventLine(name, event)), ...answers];
+  }
+
+  /** Takes the requests that go at once with this one, and drops their old answers. */
+  #sentWith(line: Line): readonly Line[] {
+    const todo = this.#todo;
+    const requests = [line];
+    while (todo[0]?.op === "request" && Number(todo[0]["n"]) > 1) requests.push(todo.shift() as Line);
+    const next = todo.findIndex(({ op }) => op !== "reply" && op !== "event");
+    todo.splice(0, todo.slice(0, next < 0 ? undefined : next).findLastIndex(({ op }) => op === "reply") + 1);
+    return requests;
+  }
+
+  /** A program cannot know which zxid its client will have seen. */
+  #completed(request: Line, { lastZxid }: Client): Line {
+    if (request["call"] !== "setWatches") return request;
+    const [watches] = request["args"] as readonly object[];
+    return { ...request, args: [{ lastZxid: Math.max(0, lastZxid - this.#base), ...watches }] };
+  }
+
+  #result(result: WireResult): object {
+    return { ...this.#withStat(result), results: result.results?.map((one) => this.#withStat(one)) };
+  }
+
+  #withStat(result: object & { readonly stat?: WireStat }): object {
+    if (result.stat === undefined) return result;
+    const { owner, czxid, mzxid, pzxid, ...rest } = result.stat;
+    const zxids = { czxid: czxid - this.#base, mzxid: mzxid - this.#base, pzxid: pzxid - this.#base };
+    const found = [...this.#clients].find(([, { session }]) => session.id === owner);
+    return { ...result, stat: { ...rest, ...zxids, ephemeralOwner: found?.[0] ?? null } };
+  }
+
+  #client(name: unknown): Client {
+    const client = this.#clients.get(name);
+    if (client === undefined) throw new TraceError(`${String(name)} is not there`);
+    return client;
+  }
+}
+
+function eventLine(client: unknown, event: WatchEvent): Line {
+  return { op: "event", client, ...event };
+}
+
+/** A read that is not written down. With its answer, all that the server had sent before has come. */
+async function look(
+  client: Client,
+  path = "/zookeeper",
+): Promise<(RealPacket & { readonly type: "reply" }) | undefined> {
+  const { packets } = await client.connection.exchange([{ call: "exists", path, watch: false }]);
+  for (const packet of packets) if (packet.type === "event") client.events.push(packet.event);
+  return packets.find((packet) => packet.type === "reply");
+}

@@ -1,0 +1,78 @@
+/**
+ * Golden runs: recordings whose facts and hash hold from release to release.
+ *
+ * `engine-8/KIND.jsonl` has the runs with their facts, which hold as long as the engine has that number;
+ * `engine-8/KIND.recipe-2.json` has their hashes, which hold as long as the recipe has its number too.
+ */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import type { Micros } from "../../base/units.ts";
+import { METHODS } from "../../systems/etcd/core/api/methods.ts";
+import { encode } from "../../systems/etcd/core/api/proto.ts";
+import type { RelayEvent } from "../../systems/etcd/core/client/relay.ts";
+import { Run } from "../../scenario/run.ts";
+import type { RecordedStory } from "../../scenario/stories/story.ts";
+import { SYSTEMS_KIT } from "../../scenario/systems.ts";
+import { ENGINE_VERSION, HASH_RECIPE } from "../../scenario/version.ts";
+import type { Hold } from "../../trace/lab-view.ts";
+import type { Delta } from "../../trace/view.ts";
+import { RECORDINGS } from "../recordings.ts";
+
+export interface NamedRun extends RecordedStory {
+  readonly name: string;
+  readonly endsAt: Micros;
+}
+
+export interface GoldenRun extends NamedRun {
+  readonly facts: Awaited<ReturnType<typeof replay>>["facts"];
+}
+
+export const folderOf = (engine = ENGINE_VERSION): string => join(RECORDINGS, "golden", `engine-${engine}`);
+export const runsFile = (kind: string, engine?: number): string => join(folderOf(engine), `${kind}.jsonl`);
+export const hashesFile = (kind: string, engine?: number): string =>
+  join(folderOf(engine), `${kind}.recipe-${HASH_RECIPE}.json`);
+
+export function goldenRuns(kind: string, engine = ENGINE_VERSION): GoldenRun[] {
+  const lines = readFileSync(runsFile(kind, engine), "utf8").trim().split("\n");
+  const runs = lines.map((line) => JSON.parse(line) as GoldenRun);
+  return engine === ENGINE_VERSION ? runs : runs.map((run) => ({ ...run, spec: { ...run.spec, engine } }));
+}
+
+export function goldenHashes(kind: string, engine?: number): Readonly<Record<string, string>> {
+  return JSON.parse(readFileSync(hashesFile(kind, engine), "utf8")) as Record<string, string>;
+}
+
+export async function replay({ spec, commands, endsAt }: NamedRun) {
+  const run = new Run(spec, commands, undefined, SYSTEMS_KIT);
+  const responses: string[] = [];
+  run.listener = ({ at, event }) => {
+    if (event.type === "outside-heard") responses.push(`${at} ${describeResponse(event)}`);
+  };
+  await run.advance(endsAt);
+  // A rule that breaks stops a run once.
+  await run.advance(endsAt);
+  return { facts: { ...factsOf(run.keyframe()), ...(responses.length > 0 && { responses }) }, hash: run.hash };
+}
+
+/** A response to an external client, with its bytes on the wire. */
+function describeResponse({ method, frame }: RelayEvent & { type: "outside-heard" }): string {
+  if (!("body" in frame)) return `${method} ${JSON.stringify(frame)}`;
+  return `${method} ${Buffer.from(encode(METHODS[method].response, frame.body)).toString("hex")}`;
+}
+
+/** What a reader would see. No number of a trace event is among them: those move with the recipe. */
+function factsOf({ n, violation, reigns, members = [], parts }: Delta) {
+  const [etcd, lab] = [parts?.etcd?.fields, parts?.lab?.fields];
+  const span = ({ client, token, from, to }: Hold): string => `${client} #${token} ${from}..${to}`;
+  return {
+    n,
+    broken: violation?.rule ?? null,
+    leaders: (reigns?.reigns ?? []).map(({ leader, term, from }) => `${leader} term ${term} at ${from}`),
+    members: members.map((m) => `${m.id} ${m.liveness} term ${m.term} commit ${m.commit} of ${m.lastIndex}`),
+    revision: etcd?.revision ?? null,
+    printed: (etcd?.console?.lines ?? []).map(({ text }) => text),
+    held: (lab?.held ?? []).map(span),
+    believed: (lab?.believed ?? []).map(span),
+    resource: lab?.resource?.value ?? null,
+  };
+}

@@ -1,0 +1,61 @@
+/** The gateway with a page: the world runs there, and what programs say goes over a WebSocket. One page at a time. */
+import { randomBytes, timingSafeEqual } from "node:crypto";
+import type { IncomingMessage } from "node:http";
+import type { Duplex } from "node:stream";
+import { type WebSocket, WebSocketServer } from "ws";
+import { type Heard, REPLACED } from "../gateway/protocol.ts";
+import { checkOptions, type PortFlags, portOptions } from "./options.ts";
+import { Ports } from "./ports.ts";
+import { Switchboard } from "./connection-manager.ts";
+
+/** The whole store in one answer, in JSON's longest spelling. */
+const PAYLOAD_BYTES_MAX = 500_000_000;
+
+export class Bridge {
+  readonly token = randomBytes(16).toString("hex");
+  readonly ports: Ports;
+  readonly #say: (line: string) => void;
+  readonly #sockets = new WebSocketServer({ noServer: true, maxPayload: PAYLOAD_BYTES_MAX });
+
+  static async open(flags: PortFlags, say: (line: string) => void): Promise<Bridge> {
+    const { ports, tls, allowedHosts } = checkOptions(portOptions(flags));
+    return new Bridge(await Ports.listen(ports, tls, allowedHosts), say);
+  }
+
+  private constructor(ports: Ports, say: (line: string) => void) {
+    this.ports = ports;
+    this.#say = say;
+  }
+
+  /** For the page's server. Its own origin is the only one. */
+  upgrade(request: IncomingMessage, socket: Duplex, head: Buffer): void {
+    const [given, wanted] = [Buffer.from(request.url ?? ""), Buffer.from(`/gateway/${this.token}`)];
+    const hasToken = given.length === wanted.length && timingSafeEqual(given, wanted);
+    socket.on("error", () => socket.destroy());
+    if (hasToken && request.headers.origin === `http://127.0.0.1:${request.socket.localPort}`)
+      this.#sockets.handleUpgrade(request, socket, head, (page) => this.#attach(page));
+    else socket.end("HTTP/1.1 403 Forbidden\r\nConnection: close\r\nContent-Length: 0\r\n\r\n", () => socket.destroy());
+  }
+
+  #attach(page: WebSocket): void {
+    for (const other of this.#sockets.clients) if (other !== page) other.close(REPLACED);
+    this.ports.board?.hangUp();
+    const board = new Switchboard((said) => page.send(JSON.stringify(said)));
+    this.ports.board = board;
+    this.#say("The page is open: programs can connect.");
+    page.on("error", () => page.terminate());
+    page.on("message", (data: Buffer) => {
+      try {
+        board.hear(JSON.parse(data.toString()) as readonly Heard[]);
+      } catch {
+        page.terminate();
+      }
+    });
+    page.on("close", () => {
+      board.hangUp();
+      if (this.ports.board !== board) return;
+      this.ports.board = null;
+      this.#say("The page has left: its cluster is gone.");
+    });
+  }
+}

@@ -1,0 +1,195 @@
+import { mkdtempSync, writeFileSync } from "node:fs";
+import { rm } from "node:fs/promises";
+import { get } from "node:http";
+import { once } from "node:events";
+import { Socket } from "node:net";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, describe, expect, it, vi } from "vitest";
+import type { Report, RunEvent } from "../../bin/etcd.mjs";
+import type { Said } from "../gateway/protocol.ts";
+import { Client } from "../harness/gateway/client.ts";
+import { startEtcd } from "./cluster.ts";
+import { etcdCommand, exitCodeOf } from "./command.ts";
+import { alwaysPassesEndpoints } from "./etcdctl-env.ts";
+import { readCommandLine } from "./flags.ts";
+import { lastLine } from "./log.ts";
+import { runFilePieces } from "./report.ts";
+import { Switchboard } from "./connection-manager.ts";
+import { headless, lease } from "../harness/gateway/test-session.ts";
+import { readTextFile } from "./text-file.ts";
+import { nameInTasklist, pidInNetstat } from "./client-identity.ts";
+import { runFileOf } from "../scenario/run-file.ts";
+import type { ProcessId } from "../sim/command.ts";
+import { SEATS } from "../systems/etcd/external/view.ts";
+
+const folder = mkdtempSync(join(tmpdir(), "lockstep-command-"));
+afterAll(() => rm(folder, { recursive: true }));
+
+function file(name: string, content: string | Buffer): string {
+  writeFileSync(join(folder, name), content);
+  return join(folder, name);
+}
+
+describe("a mistake is one line and exit code 2, before the command starts", () => {
+  const good = file("good.txt", "at 1s, crash n1\n");
+
+  it.each([
+    [["--stirct"], "There is no flag --stirct: did you mean --strict?"],
+    [["-run", "X"], "put -- before your command"],
+    [["--seed", "--strict"], "--seed needs a value."],
+    [["--fault", "kill", "leader", "--"], 'Put the fault in double quotes: --fault "kill leader …".'],
+    [["--seed", "1", "2", "--strict", "--"], 'Unexpected argument "2"'],
+    [["--faults", join(folder, "none")], "none: there is no such file."],
+    [["--faults", folder], ": it is a directory."],
+    [["--out", folder], "name a file, not a directory."],
+    [["--out", join(folder, "no", "run.json")], "there is no directory"],
+    [["--allow-host", "http://a"], "An allowed host is a name"],
+    [["--faults", good, "--fault", "bad", "--"], 'lockstep: --fault: Cannot read "bad"'],
+    [["--fault", "crash n1", "--fault", "crash n9"], "--fault number 2: There is no n9"],
+    [["--faults", file("bad.txt", "#\rcrash n9"), "--faults", good], "bad.txt, line 2: There is no n9"],
+    [["--strict", "--faults", file("empty.txt", "# nothing")], "empty.txt contains no faults."],
+    [["--strict", "--fault", "resume n1"], '"resume n1" can never trigger'],
+  ])("%j", async (args, message) => {
+    let printed = "";
+    const stderr = vi.spyOn(process.stderr, "write").mockImplementation((text, done: unknown) => {
+      printed += String(text);
+      if (typeof done === "function") done();
+      return true;
+    });
+    const code = await etcdCommand([...args, "no-such-command"], "0").finally(() => stderr.mockRestore());
+    expect([code, printed.trimEnd().split("\n")]).toEqual([2, [expect.stringContaining(message)]]);
+  });
+});
+
+it("faults keep their order, and the command keeps its own flags", () => {
+  const { faults, command } = readCommandLine([
+    "--faults=a",
+    "--fault",
+    "heal",
+    "--faults",
+    "b",
+    "npm",
+    "test",
+    "--",
+    "--seed",
+  ]);
+  expect([faults.map(({ value }) => value), command]).toEqual([
+    ["a", "heal", "b"],
+    ["npm", "test", "--", "--seed"],
+  ]);
+});
+
+it.each([
+  [["/opt/etcdctl/etcdctl", "--endpoints", "a", "get", "k"], true],
+  [["sh", "-c", '"$ETCDCTL" --endpoints=$ETCD_ENDPOINTS get k'], true],
+  [["sh", "-c", "etcdctl put k v; etcdctl --endpoints=a get k"], false],
+  [["sh", "-c", "etcdctl --endpoints=$ETCDCTL_ENDPOINTS get k"], false],
+  [["myapp", "--endpoints=a"], false],
+])("ETCDCTL_ENDPOINTS is left out for %j: %s", (command, isLeftOut) => {
+  expect(alwaysPassesEndpoints(command)).toBe(isLeftOut);
+});
+
+it("a fault file may be UTF-16 without a byte order mark, or Windows-1252", () => {
+  const text = "when key “é” exists, heal";
+  const files = [
+    Buffer.from(text, "utf16le"),
+    Buffer.from(text, "utf16le").swap16(),
+    Buffer.from("when key \x93\xe9\x94 exists, heal", "latin1"),
+  ];
+  expect(files.map((bytes) => readTextFile(file("encoded", bytes)))).toEqual([text, text, text]);
+});
+
+it("the library reports events under their standard names and the released ones", async () => {
+  const [events, strikes] = [[] as RunEvent[], [] as unknown[]];
+  const etcd = await startEtcd({
+    faults: "at 1h, crash n1\nresume n2",
+    allowedHosts: ["etcd.test"],
+    onEvent: (event) => events.push(event),
+    onStrike: (strike) => strikes.push(strike),
+  });
+  const endpoint = etcd.endpoints[0] as string;
+  const client = new Client(endpoint);
+  await client.call("Lease/LeaseGrant", { id: lease(1), ttl: 2 });
+  await client.call("Lock/Lock", { name: "job", lease: lease(1) });
+  const gone = etcd.until("key brief exists");
+  await Promise.all([client.call("KV/Put", { key: "brief" }), client.call("KV/DeleteRange", { key: "brief" }), gone]);
+  const [response] = await once(
+    get(`http://${endpoint}/version`, { headers: { host: "etcd.test" }, agent: false }),
+    "response",
+  );
+  const injection = await etcd.inject("isolate the holder");
+  // Blocking this thread stops the cluster, which may then catch up by at most one second.
+  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1_600);
+  await etcd.until("a client has lost the lock");
+  const report = await etcd.stop();
+  expect(response.statusCode).toBe(200);
+  expect(events.flatMap(({ type }) => (type === "warning" ? [] : [type]))).toEqual(["acquired", "injected", "expired"]);
+  expect(JSON.stringify(events)).toMatch(/can never trigger.*behind the wall clock/);
+  expect(report).toMatchObject({
+    events,
+    injected: [injection],
+    strikes,
+    untriggered: ["at 1h, crash n1", "resume n2"],
+    unstruck: report.untriggered,
+    violation: null,
+    broken: null,
+    lost: [{ cause: "expired", lock: "job", held: true, client: injection.targets[0], name: injection.struck[0] }],
+  });
+  expect(report.lag).toBeGreaterThan(0.5);
+  expect(lastLine(report)).toBe("1 fault injected, 2 never triggered, 1 lock lost");
+
+  const codes = (changes: Partial<Report>, code = 0): number[] =>
+    [false, true].map((isStrict) => exitCodeOf(code, { ...report, untriggered: [], ...changes }, isStrict));
+  expect([codes({}), codes({ untriggered: ["x"] }), codes({ isFull: true }), codes({ clients: [] })]).toEqual([
+    [0, 0],
+    [0, 3],
+    [0, 3],
+    [0, 3],
+  ]);
+  expect([codes({ isFull: true }, 7), codes({ isFull: true, violation: "x" })]).toEqual([
+    [7, 7],
+    [1, 1],
+  ]);
+  expect(lastLine({ ...report, injected: [] })).toBe("this run tested nothing: no fault was injected");
+});
+
+it("a run file that is written in pieces is the same text", async () => {
+  const { record } = (await headless()).run;
+  expect([...runFilePieces(record, false)].join("")).toBe(runFileOf({ ...record, view: { speed: 1 } }));
+});
+
+describe("client identity", () => {
+  it("a new process avoids the slot of an ended one that has a fault", async () => {
+    const opened: Said[] = [];
+    const board = new Switchboard((said) => opened.push(...said.filter(({ input }) => input.do === "open")));
+    // No process has such an id, so each counts as ended.
+    const visit = async (n: number): Promise<string | undefined> => {
+      board.connect(new Socket(), "n1" as ProcessId, { pid: 2 ** 30 + n, name: "etcdctl" }, () => undefined);
+      board.hangUp();
+      await new Promise(setImmediate);
+      return opened.at(-1)?.client;
+    };
+    expect([await visit(1), await visit(2)]).toEqual(["p1", "p1"]);
+    board.hear([{ is: "faulted", slots: SEATS.slice(0, 1) }]);
+    expect([await visit(2), await visit(3)]).toEqual(["p1", "p2"]);
+    board.hear([{ is: "faulted", slots: SEATS }]);
+    expect(await visit(4)).toBe("p3");
+    expect(opened.map(({ input }) => input.do === "open" && input.instance)).toEqual([1, 2, 2, 3, 4]);
+  });
+
+  it("Windows' tables are read in any language", () => {
+    const table = [
+      "  Proto  Lokale Adresse         Remoteadresse          Status           PID",
+      "  TCP    127.0.0.1:2379         127.0.0.1:50123        HERGESTELLT     100",
+      "  TCP    127.0.0.1:50123        127.0.0.1:23790        HERGESTELLT     200",
+      "  TCP    127.0.0.1:50123        127.0.0.1:2379         WARTEND         0",
+      "  TCP    127.0.0.1:50123        127.0.0.1:2379         HERGESTELLT     4321",
+    ].join("\r\n");
+    expect([pidInNetstat(table, 50_123, 2_379), pidInNetstat(table, 1, 2_379)]).toEqual([4_321, null]);
+    expect([nameInTasklist('"lock.test.exe","4321","Console","1","9,000 K"'), nameInTasklist("INFO: none")]).toEqual([
+      "lock.test",
+      "client",
+    ]);
+  });
+});

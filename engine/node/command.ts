@@ -1,0 +1,136 @@
+/** `lockstep etcd`: a cluster for as long as a command runs. Its own lines go to standard error. */
+import { createWriteStream, mkdtempSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join, resolve as absolute } from "node:path";
+import { pipeline } from "node:stream/promises";
+import { setFlagsFromString } from "node:v8";
+import type { Report } from "../../bin/etcd.mjs";
+import { type FaultLine, hasNoFaults, readFaults } from "../gateway/faults/file.ts";
+import { vocabulary } from "../gateway/faults/grammar.ts";
+import { FaultProblem } from "../gateway/faults/problem.ts";
+import { unreachableFaults } from "../gateway/faults/unreachable.ts";
+import { gatewaySpec } from "../gateway/spec.ts";
+import { DEFAULT_CONFIG, type RunConfig } from "../scenario/config.ts";
+import { RUN_FILE_ENDING, type RunToShare } from "../scenario/run-file.ts";
+import { UsageError } from "./usage.ts";
+import { runChild } from "./child.ts";
+import { Cluster } from "./cluster.ts";
+import { type CommandLine, faultSources, type Flags, HELP, optionsOf, readCommandLine } from "./flags.ts";
+import { eventLogger, findings, lastLine, whyUntested } from "./log.ts";
+import { checkOptions } from "./options.ts";
+import { runFilePieces } from "./report.ts";
+import { reasonOf } from "./text-file.ts";
+
+const EXIT = { violation: 1, usage: 2, strict: 3 } as const;
+
+/**
+ * On a machine with much memory, V8 lets the heap grow to four times its live size between full collections. Only the
+ * command sets this limit, because `startEtcd` runs in its caller's process.
+ */
+const HEAP_GROWTH_PERCENT = 25;
+
+interface Saved {
+  readonly runFile: string | null;
+  readonly link: string | null;
+}
+
+/** @returns the exit code */
+export async function etcdCommand(args: readonly string[], version: string): Promise<number> {
+  try {
+    const line = readCommandLine(args);
+    const { help, "list-faults": lists } = line.flags;
+    if (!help && !lists && !line.flags.version) return await run(line);
+    await write(process.stdout, help ? HELP : lists ? listOfFaults() : version);
+    return 0;
+  } catch (error) {
+    if (!(error instanceof UsageError || error instanceof FaultProblem)) throw error;
+    await write(process.stderr, `lockstep: ${error.message}`);
+    return EXIT.usage;
+  }
+}
+
+async function run(line: CommandLine): Promise<number> {
+  const { flags, command } = line;
+  const options = checkOptions({ ...optionsOf(flags), onEvent: eventLogger(log) });
+  const { faults, warnings } = checkedFaults(line, gatewaySpec(options.seed, options.ports).config);
+  setFlagsFromString(`--heap-growing-percent=${HEAP_GROWTH_PERCENT}`);
+  const cluster = await Cluster.start(options, faults);
+  // A reader that has gone, such as `head`, must not cost the run file.
+  for (const stream of [process.stdout, process.stderr]) stream.on("error", () => undefined);
+  // The first line tells scripts that the ports are open, so the signal handlers are installed in the same tick.
+  log(`etcd at ${cluster.endpoints.join()}`);
+  const commandExitCode = await runChild(command, { env: cluster.env, keepsStdoutFree: flags.json === true, log });
+  const report = await cluster.stop();
+  for (const finding of findings(report)) log(finding);
+  const saved = await save(report, cluster.record, flags);
+  const exitCode = exitCodeOf(commandExitCode, report, flags.strict === true);
+  await write(process.stderr, `lockstep: ${lastLine(report)}`);
+  if (flags.json) {
+    const facts = { exitCode, commandExitCode, testedNothing: whyUntested(report), warnings };
+    await write(process.stdout, JSON.stringify({ ...facts, ...report, ...saved }, withoutAliases));
+  }
+  return exitCode;
+}
+
+function checkedFaults(line: CommandLine, config: RunConfig): { faults: FaultLine[]; warnings: string[] } {
+  const sources = faultSources(line);
+  const faults = readFaults(sources, config);
+  const empty = sources.filter(({ text }) => hasNoFaults(text));
+  const warnings = [
+    ...empty.map(({ name }) => `${name} contains no faults.`),
+    ...unreachableFaults(faults, config.members),
+  ];
+  if (line.flags.strict && warnings.length > 0) throw new UsageError(warnings.join("\nlockstep: "));
+  for (const warning of warnings) log(`warning: ${warning}`);
+  return { faults, warnings };
+}
+
+export function exitCodeOf(commandExitCode: number, report: Report, isStrict: boolean): number {
+  if (commandExitCode !== 0) return commandExitCode;
+  if (report.violation !== null) return EXIT.violation;
+  const isIncomplete = report.untriggered.length > 0 || report.clients.length === 0 || report.isFull;
+  return isStrict && isIncomplete ? EXIT.strict : 0;
+}
+
+async function save(report: Report, record: RunToShare, { page, out, mask: masked = false }: Flags): Promise<Saved> {
+  let link: string | null = null;
+  let runFile: string | null = null;
+  try {
+    link = page === undefined ? null : report.link(page, { masked });
+    if (link !== null) log(`replay: ${link}`);
+    else if (page !== undefined) log("the run is too long for a link");
+    if (link === null || out !== undefined) {
+      const file = absolute(out ?? join(mkdtempSync(join(tmpdir(), "lockstep-")), `run${RUN_FILE_ENDING}`));
+      await pipeline(runFilePieces(record, masked), createWriteStream(file, { mode: 0o600 }));
+      runFile = file;
+      log(`to replay the run, drop this file on the page: ${file}`);
+    }
+    const [first] = report.events.filter(({ time }) => time > 0);
+    if (first !== undefined)
+      log(`the page's timeline is ${(first.seconds - first.time).toFixed(3)} s ahead of the times above`);
+    if (!masked) log("the replay holds everything that the clients sent, passwords too; --mask hides the values");
+  } catch (error) {
+    log(`the run was not saved: ${reasonOf(error)}`);
+  }
+  return { runFile, link };
+}
+
+function withoutAliases(key: string, value: unknown): unknown {
+  return ["broken", "strikes", "unstruck", "struck", "name"].includes(key) ? undefined : value;
+}
+
+function listOfFaults(): string {
+  const lists = Object.entries(vocabulary(DEFAULT_CONFIG)).map(([rule, forms]) => [rule, ...forms].join("\n  "));
+  const intro = `A line is "TRIGGER, FAULT" or "TRIGGER, FAULT for TIME". A TIME is 200ms, 1.5s or 2min, and an ID is n1, n2 …
+Case, articles and the comma are optional. docs/faults.md lists the synonyms.`;
+  return [intro, ...lists].join("\n\n");
+}
+
+/** Resolves once the text has left, because the process exits next and a pipe can be slow. */
+function write(stream: NodeJS.WriteStream, text: string): Promise<void> {
+  return new Promise((resolve) => void stream.write(`${text}\n`, () => resolve()));
+}
+
+function log(line: string): void {
+  process.stderr.write(`lockstep: ${line}\n`);
+}

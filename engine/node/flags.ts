@@ -1,0 +1,151 @@
+/** The command line of `lockstep etcd`. Every mistake is one sentence, found before the cluster starts. */
+import { accessSync, constants, existsSync, statSync } from "node:fs";
+import { dirname } from "node:path";
+import { parseArgs } from "node:util";
+import type { EtcdOptions } from "../../bin/etcd.mjs";
+import { RELEASES } from "../systems/etcd/core/releases.ts";
+import { distance } from "../gateway/faults/diagnose.ts";
+import type { FaultSource } from "../gateway/faults/file.ts";
+import { UsageError } from "./usage.ts";
+import { numberIn, portOptions } from "./options.ts";
+import { readTextFile, reasonOf } from "./text-file.ts";
+
+export const HELP = `Usage: lockstep etcd [flags] [-- COMMAND …]
+
+  lockstep etcd --strict --fault "when a client holds the lock, crash the leader" -- go test -count=1 ./...
+
+Starts a simulated etcd cluster, runs the command against it, and exits with the command's exit code.
+Without a command it serves until Ctrl+C. The command finds the members in ETCDCTL_ENDPOINTS and
+ETCD_ENDPOINTS (host:port,…) and in ETCD_URLS (http://host:port,…).
+
+  --fault LINE    a fault such as "after 2s, kill the leader"; repeatable
+  --faults FILE   a file of such lines; repeatable
+  --list-faults   print the forms that a line can have
+  --strict        exit 3 if the command succeeded but a fault never triggered, no client connected or
+                  the record filled up; exit 2 at once if a fault can never trigger
+  --json          print a report on standard output; the command's output goes to standard error
+  --seed N        fixes the cluster's timeouts, delays and ids (default: 1)
+  --members N     1 to 9 (default: 3)
+  --ports A,B,C   one for each member (default: free ones)
+  --cert-file F, --key-file F   the ports accept TLS as well
+  --allow-host NAME             also serve HTTP/1 requests for this host name; repeatable
+  --release R     ${RELEASES.join(" (default) or ")}
+  --out FILE      where the run file goes (default: a temporary folder)
+  --page URL      print a link to this Lockstep page, if the run fits one
+  --mask          mask values and passwords in the file and the link
+  -v, --version   print the version
+  -h, --help      print this help`;
+
+const TEXT = { type: "string" } as const;
+const LIST = { type: "string", multiple: true } as const;
+const SWITCH = { type: "boolean" } as const;
+const FLAGS = {
+  faults: LIST,
+  fault: LIST,
+  "list-faults": SWITCH,
+  strict: SWITCH,
+  json: SWITCH,
+  seed: TEXT,
+  members: TEXT,
+  ports: TEXT,
+  "cert-file": TEXT,
+  "key-file": TEXT,
+  "allow-host": LIST,
+  release: TEXT,
+  out: TEXT,
+  page: TEXT,
+  mask: SWITCH,
+  version: { ...SWITCH, short: "v" },
+  help: { ...SWITCH, short: "h" },
+} as const;
+
+export type Flags = ReturnType<typeof parseArgs<{ options: typeof FLAGS }>>["values"];
+
+export interface CommandLine {
+  readonly flags: Flags;
+  readonly command: readonly string[];
+  /** Every `--fault` and `--faults`, in the order given, because "TIME later" refers to the line before. */
+  readonly faults: readonly { readonly isFile: boolean; readonly value: string }[];
+}
+
+/** The command starts after `--`, or at the first word that is not a flag, because PowerShell can drop the `--`. */
+export function readCommandLine(args: readonly string[]): CommandLine {
+  const all = parseArgs({ args: [...args], options: FLAGS, strict: false, tokens: true }).tokens;
+  const options = all
+    .slice(0, all.findIndex(({ kind }) => kind !== "option") >>> 0)
+    .filter((one) => one.kind === "option");
+  const end = all[options.length]?.index ?? args.length;
+  for (const option of options) checkOption(option);
+  const last = options.at(-1);
+  if (
+    args[end] !== "--" &&
+    last?.name === "fault" &&
+    !/\s/.test(last.value ?? "") &&
+    last.value !== "heal" &&
+    end < args.length
+  )
+    throw new UsageError(`Put the fault in double quotes: --fault "${last.value} ${args[end]} …".`);
+  if (args[end] !== "--" && args.slice(end).includes("--") && args.slice(end, args.indexOf("--")).some(isOwnFlag))
+    throw new UsageError(`Unexpected argument "${args[end]}": flags come first, and the command follows --.`);
+  return {
+    flags: parseArgs({ args: args.slice(0, end), options: FLAGS, strict: false }).values as Flags,
+    command: args.slice(args[end] === "--" ? end + 1 : end),
+    faults: options.flatMap(({ name, value = "" }) =>
+      /^faults?$/.test(name) ? [{ isFile: name === "faults", value }] : [],
+    ),
+  };
+}
+
+function isOwnFlag(arg: string): boolean {
+  return arg.startsWith("--") && Object.hasOwn(FLAGS, arg.slice(2));
+}
+
+function checkOption({ name, rawName, value }: { name: string; rawName: string; value: string | undefined }): void {
+  if (!Object.hasOwn(FLAGS, name)) {
+    const [similar] = Object.keys(FLAGS)
+      .filter((flag) => name.length > 2 && distance(name, flag) <= 2)
+      .sort((a, b) => distance(name, a) - distance(name, b));
+    const hint = similar === undefined ? "put -- before your command, or see --help." : `did you mean --${similar}?`;
+    throw new UsageError(`There is no flag ${rawName}: ${hint}`);
+  }
+  const takesValue = FLAGS[name as keyof typeof FLAGS].type === "string";
+  if (takesValue && (value === undefined || value.startsWith("--"))) throw new UsageError(`${rawName} needs a value.`);
+  if (!takesValue && value !== undefined) throw new UsageError(`${rawName} takes no value.`);
+}
+
+export function optionsOf({ seed, members, release, page, out, ...rest }: Flags): EtcdOptions {
+  if (page !== undefined && !(/^https?:/.test(page) && URL.canParse(page)))
+    throw new UsageError(`--page ${page}: a URL begins with http:// or https://.`);
+  if (out !== undefined) checkWritable(out);
+  return {
+    seed: seed === undefined ? undefined : numberIn(seed),
+    members: members === undefined ? undefined : numberIn(members),
+    ...portOptions(rest),
+    release: release as EtcdOptions["release"],
+  };
+}
+
+export function faultSources({ faults }: CommandLine): (FaultSource & { readonly name: string })[] {
+  const inline = faults.filter(({ isFile }) => !isFile);
+  return faults.map((fault) => {
+    const { isFile, value } = fault;
+    if (isFile)
+      return { name: value, text: readTextFile(value, "--faults"), place: (line) => `${value}, line ${line}` };
+    const name = inline.length === 1 ? "--fault" : `--fault number ${inline.indexOf(fault) + 1}`;
+    return { name, text: value, place: (line) => (/[\r\n]/.test(value) ? `${name}, line ${line}` : name) };
+  });
+}
+
+function checkWritable(file: string): void {
+  const fail = (reason: string): UsageError => new UsageError(`--out ${file}: ${reason}.`);
+  const exists = existsSync(file);
+  if (file === "" || /[\\/]$/.test(file) || (exists && statSync(file).isDirectory()))
+    throw fail("name a file, not a directory");
+  if (!existsSync(dirname(file)) || !statSync(dirname(file)).isDirectory())
+    throw fail(`there is no directory ${dirname(file)}`);
+  try {
+    accessSync(exists ? file : dirname(file), constants.W_OK);
+  } catch (error) {
+    throw fail(reasonOf(error));
+  }
+}

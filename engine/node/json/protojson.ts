@@ -1,0 +1,120 @@
+/**
+ * JSON as the gateway of etcd 3.6 and newer reads it (Go's protojson behind grpc-gateway 2): each field at most once, one
+ * of a oneof; whole numbers however they are written, but not in a string with blanks; base64 of either alphabet, with its
+ * padding or without; names of enums that it does not know count as not given. `json.ts` is what older ones do.
+ */
+import { type Bytes, fromArray } from "../../systems/etcd/core/api/bytes.ts";
+import {
+  create,
+  type Descriptor,
+  enumName,
+  type Field,
+  protoName,
+  safe,
+  UNRECOGNIZED,
+} from "../../systems/etcd/core/api/proto.ts";
+import { camel, writtenOf } from "./codec.ts";
+import { allValues, Fields, firstValue, JsonProblem, type Value } from "./text.ts";
+
+/** Of which at most one may be given, by message. */
+const ONE_OFS: Readonly<Record<string, readonly string[]>> = {
+  RequestOp: ["requestRange", "requestPut", "requestDeleteRange", "requestTxn"],
+  WatchRequest: ["createRequest", "cancelRequest", "progressRequest"],
+  Compare: ["version", "createRevision", "modRevision", "value", "lease"],
+};
+
+/** An empty text is an empty message; what stands behind the first value is not looked at. */
+export function readMessage<T>(of: Descriptor<T>, text: string): T {
+  return text.trim() === "" ? create(of) : (messageOf(of, firstValue(text)) as T);
+}
+
+/** Of a stream: one message after the other. */
+export function readMessages<T>(of: Descriptor<T>, text: string): readonly T[] {
+  return allValues(text).map((value) => messageOf(of, value) as T);
+}
+
+function messageOf(of: Descriptor, fields: Value): object {
+  if (!(fields instanceof Fields)) throw new JsonProblem(`${of.name} is no object`);
+  const value: Record<string, unknown> = { ...(create(of) as object) };
+  const set = new Set<string>();
+  for (const [key, field] of Object.entries(of.fields)) {
+    const proto = protoName(key, field);
+    const names = [...new Set([proto, camel(proto)])].filter((name) => fields.has(name));
+    if (names.length > 1 || fields.repeated.has(names[0] ?? "")) throw new JsonProblem(`${key} is given twice`);
+    const item = fields.get(names[0] ?? "") ?? null;
+    if (item === null) continue;
+    set.add(key);
+    if (field.repeated) value[key] = listOf(field, item);
+    else value[key] = valueOf(field, item) ?? value[key];
+  }
+  if ((ONE_OFS[of.name] ?? []).filter((key) => set.has(key)).length > 1)
+    throw new JsonProblem(`${of.name} is one of several`);
+  return value;
+}
+
+function listOf(field: Field, given: Value): readonly unknown[] {
+  if (!Array.isArray(given)) throw new JsonProblem("a list is needed");
+  return (given as readonly Value[]).map((item) => valueOf(field, item)).filter((item) => item !== undefined);
+}
+
+/** Undefined when it counts as not given. */
+function valueOf(field: Field, given: Value): unknown {
+  switch (field.kind) {
+    case "bytes":
+      return bytesOf(given);
+    case "string":
+      if (typeof given !== "string") throw new JsonProblem("a string is needed");
+      return given;
+    case "bool":
+      if (typeof given !== "boolean") throw new JsonProblem("true or false is needed");
+      return given;
+    case "int":
+    case "uint32":
+      return safe(integerOf(given, field.kind === "int"));
+    case "int64":
+      return integerOf(given, true).toString();
+    case "uint64":
+      return integerOf(given, false).toString();
+    case "enum":
+      if (typeof given !== "string") return enumName(field, Number(integerOf(given, true)));
+      return field.names?.find((name) => name === given && name !== UNRECOGNIZED);
+    case "message":
+      return messageOf((field.message as () => Descriptor)(), given);
+  }
+}
+
+function bytesOf(given: Value): Bytes {
+  if (typeof given !== "string") throw new JsonProblem("base64 is needed");
+  const isUrl = /[-_]/u.test(given);
+  const text = given.replaceAll(/[\r\n]/gu, "");
+  // Whether padding is needed goes by the length as it is given, line ends and all.
+  const shape = given.length % 4 === 0 ? /^(?:.{4})*(?:..==|...=)?$/u : /^(?:.{4})*(?:..|...)?$/u;
+  const alphabet = isUrl ? /^[-A-Za-z0-9_]*={0,2}$/u : /^[A-Za-z0-9+/]*={0,2}$/u;
+  if (!shape.test(text) || !alphabet.test(text) || (given.length % 4 !== 0 && text.includes("=")))
+    throw new JsonProblem("illegal base64 data");
+  return fromArray(Buffer.from(text, isUrl ? "base64url" : "base64"));
+}
+
+/** 10, 10.0 and 1e1 are the same; in quotes it is JSON once more. */
+function integerOf(given: Value, signed: boolean): bigint {
+  if (typeof given === "string") {
+    const inner = given.trim() === given && given !== "" ? firstValue(given) : null;
+    const digits = writtenOf(inner)?.digits;
+    if (digits === undefined || /[-+.\w]/u.test(given.charAt(digits.length)))
+      throw new JsonProblem(`${given} is no whole number`);
+    return integerOf(inner, signed);
+  }
+  const [, minus, whole, fraction = "", exponent = "0"] =
+    /^(-?)(\d+)(?:\.(\d+))?(?:[eE]([+-]?\d+))?$/u.exec(writtenOf(given)?.digits ?? "") ?? [];
+  if (whole === undefined) throw new JsonProblem("a whole number is needed");
+  const places = Number(exponent) - fraction.replace(/0+$/u, "").length;
+  const figures = whole + fraction.replace(/0+$/u, "");
+  const zeros = /0*$/u.exec(figures)?.[0].length ?? 0;
+  if (Math.abs(places) > 1_000 || (places < -zeros && !/^0*$/u.test(figures)))
+    throw new JsonProblem("a whole number is needed");
+  const size = places >= 0 ? BigInt(figures) * 10n ** BigInt(places) : BigInt(figures.slice(0, places) || "0");
+  const value = minus === "-" ? -size : size;
+  const fits = signed ? BigInt.asIntN(64, value) === value : BigInt.asUintN(64, value) === value;
+  if (!fits) throw new JsonProblem(`${value} has more than 64 bits`);
+  return value;
+}

@@ -1,0 +1,81 @@
+/** The lines that `lockstep etcd` prints during and after a run. */
+import type { LockEvent, Report, RunEvent } from "../../bin/etcd.mjs";
+
+/** Of each kind that a busy client causes by the thousand. */
+const ROUTINE_LINES_MAX = 20;
+const ROUTINE: readonly RunEvent["type"][] = ["acquired", "released", "stale-write"];
+
+export function eventLogger(log: (line: string) => void): (event: RunEvent) => void {
+  const counts = new Map<string, number>();
+  return (event) => {
+    const seen = (counts.get(event.type) ?? 0) + 1;
+    const over = ROUTINE.includes(event.type) ? seen - ROUTINE_LINES_MAX : -1;
+    counts.set(event.type, seen);
+    if (over <= 0)
+      log(`${event.time.toFixed(3)} s: ${sentenceOf(event)}${over === 0 ? " (--json lists further ones)" : ""}`);
+  };
+}
+
+function sentenceOf(event: RunEvent): string {
+  if (event.type === "warning") return `warning: ${event.message}`;
+  if ("lock" in event) return lockSentence(event);
+  const targets = event.targets.length === 0 ? "" : ` (${event.targets.join(", ")})`;
+  return `${event.type}: ${event.fault}${targets}`;
+}
+
+function lockSentence({ type, client, lock, held, by, key }: LockEvent): string {
+  const other = by === client ? `another ${client} process` : by;
+  const lost = `${client} lost ${held ? lock : `its place in the queue for ${lock}`}`;
+  switch (type) {
+    case "acquired":
+    case "released":
+      return `${client} ${type} ${lock}`;
+    case "expired":
+      return `${lost}: its lease expired`;
+    case "revoked":
+      return `${lost}: ${other} revoked ${client}'s lease`;
+    case "deleted":
+      return `${lost}: ${other} deleted ${client}'s key`;
+    case "overwritten":
+      return `${lost}: ${other} overwrote ${client}'s key`;
+    case "forgotten":
+      return `${lost}: the restored snapshot lacks its key`;
+    case "stuck":
+      return `${lock} is stuck: ${by} put ${client}'s key without a lease, so it never expires`;
+    case "stale-write":
+      return `${client} changed ${key} after losing ${lock}`;
+  }
+}
+
+/** Why the run says nothing about fault tolerance, or null if it does. */
+export function whyUntested({ clients, injected }: Report): string | null {
+  if (clients.length === 0) return "no client connected";
+  return injected.length === 0 ? "no fault was injected" : null;
+}
+
+export function findings({ clients, untriggered, stuck, isFull, lag, violation, invariants }: Report): string[] {
+  const checked = `none of the ${invariants.length} Raft invariants was violated (this checks the simulated cluster, not your program)`;
+  return [
+    ...untriggered.map((line) => `never triggered: ${line}`),
+    ...stuck.map(({ client, lock }) => `still stuck without a lease: ${lock}, of ${client}`),
+    ...(isFull ? ["the record filled up, so the run file lacks the end of the run"] : []),
+    ...(lag >= 0.5 ? [`the cluster's clock fell ${lag.toFixed(1)} s behind the wall clock`] : []),
+    ...(violation === null ? (clients.length === 0 ? [] : [checked]) : [`the simulated cluster failed: ${violation}`]),
+  ];
+}
+
+export function lastLine(report: Report): string {
+  const why = whyUntested(report);
+  if (why === "no client connected")
+    return `this run tested nothing: ${why} (does the command read ETCD_ENDPOINTS, and was its result cached?)`;
+  if (why !== null) return `this run tested nothing: ${why}`;
+  const { injected, untriggered, lost, staleWrites, stuck } = report;
+  const count = (n: number, one: string, many: string): string => `${n} ${n === 1 ? one : many}`;
+  return [
+    `${count(injected.length, "fault", "faults")} injected`,
+    ...(untriggered.length > 0 ? [`${untriggered.length} never triggered`] : []),
+    `${count(lost.filter(({ held }) => held).length, "lock", "locks")} lost`,
+    ...(stuck.length > 0 ? [`${stuck.length} stuck`] : []),
+    ...(staleWrites.length > 0 ? [`${count(staleWrites.length, "write", "writes")} after a loss`] : []),
+  ].join(", ");
+}

@@ -1,0 +1,94 @@
+/** The report of a finished run, and the run file and link that replay it. */
+import { deflateRawSync } from "node:zlib";
+import type { Injection, LockLoss, Report } from "../../bin/etcd.mjs";
+import { SECOND } from "../base/units.ts";
+import type { HeadlessRun } from "../gateway/headless-run.ts";
+import type { FaultNotice, Notice } from "../gateway/notices.ts";
+import { invariantsOf } from "../scenario/invariants.ts";
+import { RecordLimit } from "../gateway/record-limit.ts";
+import { maskedRun } from "../gateway/masked-run.ts";
+import { bodyOf, LINK_LIMITS, runFileOf, type RunToShare } from "../scenario/run-file.ts";
+import { SYSTEMS_KIT } from "../scenario/systems.ts";
+
+/** Packed. The page takes more, but a terminal is no place for it. */
+const LINK_BYTES_MAX = 24_000;
+
+const LOSSES: readonly string[] = [
+  "expired",
+  "revoked",
+  "deleted",
+  "overwritten",
+  "forgotten",
+] satisfies LockLoss["cause"][];
+
+/** A notice with its time on the run's own clock, which the page's timeline shows. */
+export type Logged = Notice & { readonly seconds: number };
+
+export function injectionOf({ time, seconds, fault, targets }: Logged & FaultNotice): Injection {
+  return { time, seconds, fault, targets, struck: targets };
+}
+
+export function reportOf(run: HeadlessRun, events: readonly Logged[], lag: number): Report {
+  const { injector, clients, record } = run;
+  const injected = events.flatMap((event) => (event.type === "injected" ? [injectionOf(event)] : []));
+  const untriggered = injector.untriggered.map(({ label = "" }) => label);
+  const violation = violationOf(run);
+  const lost = events.flatMap((event): LockLoss[] => {
+    if (!("lock" in event) || !LOSSES.includes(event.type)) return [];
+    const { type, ...fields } = event;
+    return [{ ...fields, cause: type as LockLoss["cause"], name: event.client }];
+  });
+  return {
+    clients: [...clients.names],
+    injected,
+    untriggered,
+    lost,
+    stuck: clients.stuck,
+    staleWrites: events.flatMap((event) => (event.type === "stale-write" ? [event] : [])),
+    events,
+    invariants: invariantsOf(run.spec.config),
+    violation,
+    lag,
+    isFull: run.isFull,
+    hash: record.hash,
+    broken: violation,
+    strikes: injected,
+    unstruck: untriggered,
+    ...replaysOf(record),
+  };
+}
+
+function violationOf({ violation, injector }: HeadlessRun): string | null {
+  if (violation === null) return null;
+  const { rule, at, process, figures } = violation;
+  const time = ((at - (injector.origin ?? 0)) / SECOND).toFixed(3);
+  return `${process} violated the invariant ${rule} at ${time} s: ${JSON.stringify(figures)}`;
+}
+
+/** The text of a run file in pieces, so that a large one is never in memory twice. */
+export function* runFilePieces(run: RunToShare, masked: boolean): Generator<string> {
+  const shared = sharedRun(run, masked);
+  const [head, tail] = runFileOf({ ...shared, commands: [] }).split('"commands":[]');
+  yield `${head}"commands":[`;
+  for (const [i, recorded] of shared.commands.entries()) yield (i === 0 ? "" : ",") + JSON.stringify(recorded);
+  yield `]${tail}`;
+}
+
+function sharedRun(run: RunToShare, masked = false): RunToShare {
+  return { ...(masked ? maskedRun(SYSTEMS_KIT, run) : run), view: { speed: 1 } };
+}
+
+function replaysOf(run: RunToShare): Pick<Report, "runFile" | "link"> {
+  return {
+    runFile: (options) => runFileOf(sharedRun(run, options?.masked)),
+    link(page, options) {
+      // The estimate is an upper bound, so only twice the limit is certain not to fit.
+      const bound = new RecordLimit({ ...LINK_LIMITS, bytes: 2 * LINK_LIMITS.bytes });
+      if (run.n > LINK_LIMITS.events || !run.commands.every(({ command }) => bound.admit(command))) return null;
+      const json = Buffer.from(JSON.stringify(bodyOf(sharedRun(run, options?.masked))));
+      const packed = json.length > LINK_LIMITS.bytes ? null : deflateRawSync(json);
+      if (packed === null || packed.length > LINK_BYTES_MAX) return null;
+      return new URL(`#s=1.${packed.toString("base64url")}`, page).href;
+    },
+  };
+}

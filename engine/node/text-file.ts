@@ -1,0 +1,37 @@
+import { isUtf8 } from "node:buffer";
+import { readFileSync } from "node:fs";
+import { UsageError } from "./usage.ts";
+
+const REASONS: Readonly<Record<string, string>> = {
+  ENOENT: "there is no such file",
+  EISDIR: "it is a directory",
+  ENOTDIR: "a part of that path is not a directory",
+  EACCES: "permission denied",
+};
+
+/** @param flag the flag that named the file, for the error message */
+export function readTextFile(path: string, flag = "file"): string {
+  let bytes: Buffer;
+  try {
+    bytes = readFileSync(path);
+  } catch (error) {
+    throw new UsageError(`${flag} ${path}: ${reasonOf(error)}.`);
+  }
+  const encoding = encodingOf(bytes);
+  if (encoding !== "windows-1252") return new TextDecoder(encoding).decode(bytes);
+  // Some Node releases decode Windows-1252 as Latin-1, which lacks the curly quotes.
+  return bytes.toString("latin1").replace(/[\x91-\x94]/g, (byte) => "‘’“”".charAt(byte.charCodeAt(0) - 0x91));
+}
+
+export function reasonOf(error: unknown): string {
+  const { code = "", message } = error as NodeJS.ErrnoException;
+  return REASONS[code] ?? message;
+}
+
+/** UTF-16 is what `>` writes in Windows PowerShell, and Windows-1252 is what older Windows editors save. */
+function encodingOf(bytes: Buffer): string {
+  const start = bytes.toString("hex", 0, 2);
+  if (start === "fffe" || (bytes[0] !== 0 && bytes[1] === 0)) return "utf-16le";
+  if (start === "feff" || (bytes[0] === 0 && bytes[1] !== 0)) return "utf-16be";
+  return isUtf8(bytes) ? "utf-8" : "windows-1252";
+}

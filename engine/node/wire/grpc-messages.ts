@@ -1,0 +1,65 @@
+/** gRPC's messages in a stream's bytes: each behind a flag for compression and its length. The errors are grpc-go's. */
+import { unzipSync } from "node:zlib";
+import type { Bytes } from "../../systems/etcd/core/api/bytes.ts";
+import { CODES, type EtcdError } from "../../systems/etcd/core/api/errors.ts";
+import { MESSAGE_BYTES_MAX } from "../../sim/commands/outside.ts";
+
+const HEAD_BYTES = 5;
+export const ENCODINGS = ["identity", "gzip", "deflate"];
+
+export function framed(message: Bytes): Buffer {
+  const bytes = Buffer.allocUnsafe(HEAD_BYTES + message.length);
+  bytes[0] = 0;
+  bytes.writeUInt32BE(message.length, 1);
+  bytes.write(message, HEAD_BYTES, "latin1");
+  return bytes;
+}
+
+export function tooLarge(length: number): EtcdError {
+  const message = `grpc: received message larger than max (${length} vs. ${MESSAGE_BYTES_MAX})`;
+  return { code: CODES.ResourceExhausted, message };
+}
+
+export class MessageReader {
+  readonly #encoding: string;
+  #unread: Bytes = "";
+  #needed = HEAD_BYTES;
+
+  constructor(encoding: string) {
+    this.#encoding = encoding;
+  }
+
+  /** Bytes of a message that is not whole. */
+  get held(): number {
+    return this.#unread.length;
+  }
+
+  /** Nothing is to be read behind an error. */
+  *read(bytes: Buffer): Generator<Bytes | EtcdError> {
+    this.#unread += bytes.toString("latin1");
+    while (this.#unread.length >= this.#needed) {
+      const head = Buffer.from(this.#unread.slice(0, HEAD_BYTES), "latin1");
+      const length = head.readUInt32BE(1);
+      if (length > MESSAGE_BYTES_MAX) return yield tooLarge(length);
+      this.#needed = HEAD_BYTES + length;
+      if (this.#unread.length < this.#needed) return;
+      const message = this.#unread.slice(HEAD_BYTES, this.#needed);
+      [this.#unread, this.#needed] = [this.#unread.slice(this.#needed), HEAD_BYTES];
+      yield head[0] === 0 ? message : this.#unpacked(head.readUInt8(0), message);
+    }
+  }
+
+  #unpacked(flag: number, message: Bytes): Bytes | EtcdError {
+    const internal = (why: string): EtcdError => ({ code: CODES.Internal, message: `grpc: ${why}` });
+    if (flag !== 1) return internal(`received unexpected payload format ${flag}`);
+    if (this.#encoding === "identity") return internal("compressed flag set with identity or empty encoding");
+    try {
+      return unzipSync(Buffer.from(message, "latin1"), { maxOutputLength: MESSAGE_BYTES_MAX }).toString("latin1");
+    } catch (error) {
+      if (!(error instanceof RangeError))
+        return internal(`failed to decompress the message: ${(error as Error).message}`);
+      const why = `grpc: received message after decompression larger than max ${MESSAGE_BYTES_MAX}`;
+      return { code: CODES.ResourceExhausted, message: why };
+    }
+  }
+}

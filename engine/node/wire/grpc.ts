@@ -1,0 +1,152 @@
+/** One gRPC call, from a stream of HTTP/2 to a line into the world. Its messages pass unread. */
+import { clearTimeout, setTimeout } from "node:timers";
+import { type Bytes, fromText } from "../../systems/etcd/core/api/bytes.ts";
+import { CODES, type EtcdError } from "../../systems/etcd/core/api/errors.ts";
+import { type AnyMethod, isStream, METHODS } from "../../systems/etcd/core/api/methods.ts";
+import type { Call, Caller, Line } from "../client-connection.ts";
+import { ENCODINGS, framed, MessageReader } from "./grpc-messages.ts";
+import type { Headers, Request } from "./http2.ts";
+import type { Reply } from "./replies.ts";
+import { tokenIn } from "./token.ts";
+
+const PACKAGES: Readonly<Record<string, string>> = { Lock: "v3lockpb", Election: "v3electionpb" };
+const PATHS = new Map<string, AnyMethod | "health" | "watch-health">([
+  ...(Object.keys(METHODS) as AnyMethod[]).map((method) => [pathOf(method), method] as const),
+  ["/grpc.health.v1.Health/Check", "health"],
+  ["/grpc.health.v1.Health/Watch", "watch-health"],
+]);
+/** HealthCheckResponse. */
+const [SERVING, SERVICE_UNKNOWN] = ["\x08\x01", "\x08\x03"];
+const HEAD = { ":status": "200", "content-type": "application/grpc", "grpc-accept-encoding": ENCODINGS.join() };
+const UNIT_MS: Readonly<Record<string, number>> = { H: 3_600_000, M: 60_000, S: 1_000, m: 1, u: 1e-3, n: 1e-6 };
+const TIMER_MS_MAX = 2 ** 31 - 1;
+const ERROR_BYTES_MAX = 2_000;
+
+export function pathOf(method: AnyMethod): string {
+  return `/${PACKAGES[method.slice(0, method.indexOf("/"))] ?? "etcdserverpb"}.${method}`;
+}
+
+export class GrpcCall implements Request {
+  readonly #line: Line;
+  readonly #reply: Reply;
+  readonly #reader: MessageReader;
+  /** What becomes of the next message; null when no more are taken. */
+  #take: ((message: Bytes) => void) | null = null;
+  #call: Call | null = null;
+  #deadline: NodeJS.Timeout | undefined;
+  #held = 0;
+  #state: "new" | "answering" | "over" = "new";
+  readonly #caller: Caller = {
+    message: (bytes, taken) => {
+      if (this.#state === "over") return;
+      if (this.#state === "new") this.#reply.head(HEAD);
+      this.#state = "answering";
+      this.#reply.data(framed(bytes), taken);
+    },
+    end: (error) => this.#finish(error),
+  };
+
+  constructor(line: Line, headers: Headers, reply: Reply) {
+    this.#line = line;
+    this.#reply = reply;
+    const encoding = headers.get("grpc-encoding") ?? "identity";
+    const type = headers.get("content-type") ?? "";
+    this.#reader = new MessageReader(encoding);
+    if (!type.startsWith("application/grpc"))
+      this.#finish({ code: CODES.InvalidArgument, message: `invalid gRPC request content-type "${type}"` }, "415");
+    else if (ENCODINGS.includes(encoding)) this.#begin(headers);
+    else this.#finish(unimplemented(`grpc: Decompressor is not installed for grpc-encoding "${encoding}"`));
+  }
+
+  data(bytes: Buffer): void {
+    if (this.#take === null) return;
+    for (const message of this.#reader.read(bytes)) {
+      if (typeof message !== "string") return this.#finish(message);
+      this.#take?.(message);
+    }
+    if (this.#state !== "over") this.#hold(this.#reader.held);
+  }
+
+  end(): void {
+    if (this.#take === null) return;
+    this.#take = null;
+    if (this.#call !== null && this.#held === 0) this.#call.halfClose();
+    else this.#finish({ code: CODES.Unknown, message: this.#held === 0 ? "EOF" : "unexpected EOF" });
+  }
+
+  closed(): void {
+    [this.#state, this.#take] = ["over", null];
+    clearTimeout(this.#deadline);
+    this.#hold(0);
+    this.#call?.cancel();
+  }
+
+  #begin(headers: Headers): void {
+    const path = headers.get(":path") ?? "";
+    const method = PATHS.get(path);
+    if (method === undefined) return this.#finish(unknown(path));
+    this.#line.introduce(headers.get("user-agent"));
+    this.#setDeadline(headers.get("grpc-timeout") ?? "");
+    const token = tokenIn(headers.get("token") ?? headers.get("authorization"), this.#line.release);
+    const metadata = { token, hasLeader: headers.get("hasleader") === "true" };
+    if (isStream(method)) {
+      this.#call = this.#line.call(method, metadata, null, this.#caller);
+      this.#take = this.#call.send;
+      return;
+    }
+    this.#take = (message) => {
+      this.#take = null;
+      if (method === "health" || method === "watch-health")
+        this.#line.ping(() => this.#health(message, method === "watch-health"));
+      else this.#call = this.#line.call(method, metadata, message, this.#caller);
+    };
+  }
+
+  /** etcd says only that its process answers, and knows no service but the one without a name. */
+  #health(request: Bytes, watches: boolean): void {
+    const isKnown = request === "" || request === "\n\0";
+    if (isKnown || watches) this.#caller.message(isKnown ? SERVING : SERVICE_UNKNOWN, () => undefined);
+    if (!watches) this.#finish(isKnown ? null : { code: CODES.NotFound, message: "unknown service" });
+  }
+
+  #setDeadline(timeout: string): void {
+    const [, count, unit = ""] = /^(\d{1,8})([HMSmun])$/.exec(timeout) ?? [];
+    // A little late: a client that counts too has its own error for it, and a member that is cut off says nothing.
+    const ms = Number(count) * (UNIT_MS[unit] ?? 0) + 500;
+    const error = { code: CODES.DeadlineExceeded, message: "context deadline exceeded" };
+    if (ms < TIMER_MS_MAX) this.#deadline = setTimeout(() => this.#finish(error), ms);
+  }
+
+  #hold(bytes: number): void {
+    this.#line.hold(bytes - this.#held);
+    this.#held = bytes;
+  }
+
+  #finish(error: EtcdError | null, status = "200"): void {
+    if (this.#state === "over") return;
+    const head = this.#state === "new" && { ...HEAD, ":status": status };
+    this.closed();
+    this.#reply.end({
+      ...head,
+      "grpc-status": String(error?.code ?? 0),
+      "grpc-message": escaped(error?.message ?? ""),
+    });
+  }
+}
+
+function escaped(text: string): string {
+  return fromText(text)
+    .slice(0, ERROR_BYTES_MAX)
+    .replace(/[^ -$&-~]/g, (byte) => `%${byte.charCodeAt(0).toString(16).toUpperCase().padStart(2, "0")}`);
+}
+
+function unknown(path: string): EtcdError {
+  const [, service, name] = /^\/(.*)\/([^/]*)$/.exec(path) ?? [];
+  if (service === undefined) return unimplemented(`malformed method name: "${path}"`);
+  const isKnown = [...PATHS.keys()].some((known) => known.startsWith(`/${service}/`));
+  return unimplemented(isKnown ? `unknown method ${name} for service ${service}` : `unknown service ${service}`);
+}
+
+function unimplemented(message: string): EtcdError {
+  return { code: CODES.Unimplemented, message };
+}

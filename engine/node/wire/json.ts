@@ -1,0 +1,83 @@
+/** etcd's JSON gateway. As there, a request is turned into protobuf and goes the way of any other. */
+import type { IncomingMessage, ServerResponse } from "node:http";
+import type { EtcdError } from "../../systems/etcd/core/api/errors.ts";
+import { type AnyMethod, isStream } from "../../systems/etcd/core/api/methods.ts";
+import type { Caller, Line } from "../client-connection.ts";
+import { tooLarge } from "./grpc-messages.ts";
+import {
+  BODY_BYTES_MAX,
+  callFailure,
+  type Failure,
+  JSON_TYPE,
+  methodAt,
+  requestFailure,
+  requestsIn,
+  responseText,
+  routingFailure,
+} from "./json-messages.ts";
+import { tokenIn } from "./token.ts";
+
+export async function serveJson(
+  line: Line,
+  path: string,
+  request: IncomingMessage,
+  response: ServerResponse,
+): Promise<void> {
+  const { release } = line;
+  response.setHeader("content-type", JSON_TYPE);
+  const method = methodAt(path, release);
+  if (method === undefined) return fail(response, routingFailure(404, release));
+  if (request.method !== "POST") return fail(response, routingFailure(405, release));
+  const body = await bodyOf(line, request);
+  while (line.isCrowded) await new Promise<void>((resolve) => line.whenFree(resolve));
+  const messages = typeof body === "string" ? requestsIn(body, method, release) : body;
+  if ("code" in messages) return fail(response, requestFailure(messages, release));
+  const { authorization, "grpc-metadata-token": token, "grpc-metadata-hasleader": hasLeader } = request.headers;
+  const metadata = { token: tokenIn(authorization ?? token?.toString(), release), hasLeader: hasLeader === "true" };
+  const call = line.call(
+    method,
+    metadata,
+    isStream(method) ? null : (messages[0] ?? ""),
+    callerOf(line, method, response),
+  );
+  response.on("close", call.cancel);
+  if (!isStream(method)) return;
+  messages.forEach(call.send);
+  call.halfClose();
+}
+
+/** All is read, so that the client listens; no more is kept than may be. */
+async function bodyOf(line: Line, request: IncomingMessage): Promise<string | EtcdError> {
+  let [text, length] = ["", 0];
+  for await (const chunk of request.setEncoding("utf8") as AsyncIterable<string>) {
+    length += chunk.length;
+    if (length > BODY_BYTES_MAX) continue;
+    text += chunk;
+    line.hold(chunk.length);
+  }
+  line.hold(-text.length);
+  return length > BODY_BYTES_MAX ? tooLarge(length) : text;
+}
+
+function callerOf(line: Line, method: AnyMethod, response: ServerResponse): Caller {
+  return {
+    message(bytes, taken) {
+      const text = responseText(method, bytes);
+      if (!isStream(method)) response.setHeader("content-length", Buffer.byteLength(text));
+      line.hold(text.length);
+      response.write(text, () => {
+        line.hold(-text.length);
+        taken();
+      });
+    },
+    end(error) {
+      if (error === null) response.end();
+      else fail(response, callFailure(method, error, line.release));
+    },
+  };
+}
+
+function fail(response: ServerResponse, { status, type, body }: Failure): void {
+  if (!response.headersSent) response.setHeader("content-type", type).statusCode = status;
+  response.end(body);
+}

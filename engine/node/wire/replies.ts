@@ -1,0 +1,135 @@
+/** What goes out on an HTTP/2 connection, as fast as the client's windows allow (RFC 9113 §5.2). */
+import type { Socket } from "node:net";
+import type { Line } from "../client-connection.ts";
+import { demand, ERROR, FLAG, frame, headerBlock, PAYLOAD_BYTES_MAX, TYPE, words } from "./frames.ts";
+
+type Fields = Readonly<Record<string, string>>;
+
+export interface Reply {
+  head(headers: Fields): void;
+  /** @param sent when the client's windows have taken all of it */
+  data(bytes: Buffer, sent?: () => void): void;
+  end(trailers: Fields): void;
+}
+
+interface Stream {
+  window: number;
+  readonly waiting: { bytes: Buffer; readonly sent: (() => void) | undefined }[];
+  trailers: Fields | null;
+  hasRequestEnded: boolean;
+}
+
+const FIRST_WINDOW = 65_535;
+const WINDOW_MAX = 2 ** 31 - 1;
+/** About what the objects of a stream, and of a write, take. */
+const [STREAM_BYTES, WRITE_BYTES] = [4_096, 512];
+const EMPTY_TABLE = Buffer.of(0x20);
+
+export class Replies {
+  readonly #socket: Socket;
+  readonly #line: Line;
+  readonly #onEnd: (id: number) => void;
+  readonly #streams = new Map<number, Stream>();
+  readonly #onSent: () => void;
+  #window = FIRST_WINDOW;
+  #firstWindow = FIRST_WINDOW;
+  #owesTableSize = false;
+
+  /** @param onSent called for every HEADERS or DATA frame */
+  constructor(socket: Socket, line: Line, onEnd: (id: number) => void, onSent: () => void) {
+    this.#socket = socket;
+    this.#line = line;
+    this.#onEnd = onEnd;
+    this.#onSent = onSent;
+  }
+
+  open(id: number): Reply {
+    const stream: Stream = { window: this.#firstWindow, waiting: [], trailers: null, hasRequestEnded: false };
+    this.#streams.set(id, stream);
+    this.#line.hold(STREAM_BYTES);
+    return {
+      head: (headers) => this.#writeHeaders(id, headers, 0),
+      data: (bytes, sent) => {
+        this.#line.hold(bytes.length);
+        stream.waiting.push({ bytes, sent });
+        this.#flow(id);
+      },
+      end: (trailers) => {
+        stream.trailers = trailers;
+        this.#flow(id);
+      },
+    };
+  }
+
+  requestEnded(id: number): void {
+    const stream = this.#streams.get(id);
+    if (stream !== undefined) stream.hasRequestEnded = true;
+  }
+
+  forget(id: number): void {
+    for (const { bytes } of this.#streams.get(id)?.waiting ?? []) this.#line.hold(-bytes.length);
+    if (this.#streams.delete(id)) this.#line.hold(-STREAM_BYTES);
+  }
+
+  widen(id: number, bytes: number): void {
+    const stream = this.#streams.get(id);
+    const wasShut = this.#window === 0;
+    if (id === 0) this.#window += bytes;
+    else if (stream !== undefined) stream.window += bytes;
+    demand(bytes > 0 && this.#window <= WINDOW_MAX && (stream?.window ?? 0) <= WINDOW_MAX, ERROR.flow);
+    for (const each of id === 0 && wasShut ? this.#streams.keys() : [id]) this.#flow(each);
+  }
+
+  setFirstWindow(bytes: number): void {
+    demand(bytes <= WINDOW_MAX, ERROR.flow);
+    for (const [id, stream] of this.#streams) {
+      stream.window += bytes - this.#firstWindow;
+      this.#flow(id);
+    }
+    this.#firstWindow = bytes;
+  }
+
+  /** A client that names a size for its table must be told one, though we never use it (RFC 7541 §4.2). */
+  emptyTable(): void {
+    this.#owesTableSize = true;
+  }
+
+  /** All frames of one turn leave together. */
+  write(bytes: Buffer): void {
+    const socket = this.#socket;
+    if (!socket.writable) return;
+    if (socket.writableCorked === 0) {
+      socket.cork();
+      process.nextTick(() => socket.uncork());
+    }
+    socket.write(bytes, () => this.#line.hold(-bytes.length - WRITE_BYTES));
+    this.#line.hold(bytes.length + WRITE_BYTES);
+  }
+
+  #writeHeaders(id: number, headers: Fields, flags: number): void {
+    const block = this.#owesTableSize ? Buffer.concat([EMPTY_TABLE, headerBlock(headers)]) : headerBlock(headers);
+    this.#owesTableSize = false;
+    this.write(frame(TYPE.headers, flags | FLAG.endHeaders, id, block));
+    this.#onSent();
+  }
+
+  #flow(id: number): void {
+    const stream = this.#streams.get(id);
+    if (stream === undefined) return;
+    for (let [next] = stream.waiting; next !== undefined; [next] = stream.waiting) {
+      const length = Math.min(next.bytes.length, stream.window, this.#window, PAYLOAD_BYTES_MAX);
+      if (length <= 0) return;
+      this.#line.hold(-length);
+      this.write(frame(TYPE.data, 0, id, next.bytes.subarray(0, length)));
+      this.#onSent();
+      stream.window -= length;
+      this.#window -= length;
+      next.bytes = next.bytes.subarray(length);
+      if (next.bytes.length === 0) stream.waiting.shift()?.sent?.();
+    }
+    if (stream.trailers === null) return;
+    this.#writeHeaders(id, stream.trailers, FLAG.endStream);
+    if (!stream.hasRequestEnded) this.write(frame(TYPE.reset, 0, id, words(ERROR.none)));
+    this.#onEnd(id);
+  }
+}

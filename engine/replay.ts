@@ -1,0 +1,13 @@
+/** The door to what a page needs to tell a story from its film. Nothing behind it runs a world. */
+export { deedWords } from "./story/asides.ts";
+export * from "./story/chapter.ts";
+export type { Claim } from "./story/claims.ts";
+export * from "./story/facts.ts";
+export * from "./story/replay.ts";
+export * from "./story/lab-replay.ts";
+export type { Excerpt } from "./story/excerpt.ts";
+export type { Fork } from "./story/fork.ts";
+export * from "./story/time-scale.ts";
+export * from "./story/story.ts";
+export * from "./story/turn.ts";
+export type * from "./story/store-replay.ts";

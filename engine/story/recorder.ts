@@ -1,0 +1,135 @@
+/**
+ * Records the tracks of a film. The view supplies what it has in full at each instant. Lists that it truncates, such as
+ * logs, keys and client calls, come from the simulation state and the trace, because claims are judged on the film.
+ */
+import type { Micros } from "../base/units.ts";
+import type { EntryShown } from "../replica/events.ts";
+import { cellOf } from "../scenario/fold/logs.ts";
+import type { MessageId, ProcessId } from "../sim/command.ts";
+import type { TraceEvent } from "../sim/events.ts";
+import type { LabView } from "../trace/lab-view.ts";
+import type { Delta, Flight, LogCell, MemberView } from "../trace/view.ts";
+import type { RaftLog } from "../verify/raft-log.ts";
+import type { State } from "../verify/state.ts";
+import { CallsCamera } from "./recorders/calls.ts";
+import { isCrowded } from "./recorders/program-sample.ts";
+import { ProgramsCamera } from "./recorders/programs.ts";
+import { keep, type Reel } from "./recorders/track-writer.ts";
+import { StoreCamera } from "./recorders/store.ts";
+import type { ClusterState, Film, ServerShot, Trip } from "./replay.ts";
+
+interface ServerReels {
+  readonly id: ProcessId;
+  readonly shots: Reel<ServerShot>;
+  readonly log: Reel<readonly LogCell[]>;
+  readonly timer: Reel<Micros | null>;
+}
+
+export class Camera {
+  readonly #startsAt: Micros;
+  readonly #servers = new Map<ProcessId, ServerReels>();
+  readonly #programs: ProgramsCamera;
+  readonly #calls = new CallsCamera();
+  readonly #store = new StoreCamera();
+  readonly #trips = new Map<MessageId, Trip>();
+  readonly #cluster: Reel<ClusterState> = [];
+  readonly #cuts: Reel<readonly string[]> = [];
+  readonly #refusals: Film["refusals"][number][] = [];
+  readonly #logVersions = new Map<ProcessId, number>();
+  /** Every recorded state of a log shares its cells with the others. */
+  readonly #cells = new WeakMap<EntryShown, LogCell>();
+  readonly #beginsAt: Micros;
+  #now: Micros = 0;
+
+  /** @param beginsAt the film's first instant, on the story's clock. Earlier events are recorded at that instant. */
+  constructor(startsAt: Micros, beginsAt: Micros = 0) {
+    this.#beginsAt = beginsAt;
+    this.#startsAt = startsAt;
+    this.#programs = new ProgramsCamera(startsAt);
+  }
+
+  /** Call this with every event, after `state` has seen it. */
+  add(traced: TraceEvent, state: State): void {
+    const at = Math.max(this.#beginsAt, traced.at - this.#startsAt);
+    this.#calls.add(traced, at);
+    this.#store.add(traced, at, state);
+  }
+
+  look(picture: Delta, { leader, hasQuorum, logs }: State): void {
+    const { members = [], flights = [], notes = [], cuts = [] } = picture;
+    const lab = picture.parts?.lab?.fields as LabView | undefined;
+    this.#now = picture.at - this.#startsAt;
+    for (const member of members) this.#server(member, isCrowded(lab) ? undefined : logs.get(member.id));
+    for (const flight of flights) if (this.#isShown(flight, lab)) this.#trip(flight);
+    for (const { what, at, process: by, figures } of notes)
+      if (at === picture.at && what === "vote-refused" && by !== null)
+        this.#refusals.push({ at: this.#now, by, rule: String(figures["rule"]) });
+    keep(this.#cluster, this.#now, { leader, hasQuorum });
+    keep(this.#cuts, this.#now, cuts);
+    this.#programs.look(picture, logs);
+    if (lab === undefined) this.#store.look(picture, this.#now);
+  }
+
+  film(): Omit<Film, "endsAt" | "own" | "leftOut"> {
+    return {
+      servers: [...this.#servers.values()],
+      ...this.#programs.film(),
+      ...this.#calls.film(this.#now),
+      ...this.#store.film(),
+      trips: [...this.#trips.values()],
+      cluster: this.#cluster,
+      cuts: this.#cuts,
+      refusals: this.#refusals,
+    };
+  }
+
+  #server({ id, liveness, role, term, ballots, commit, value, timer }: MemberView, log: RaftLog | undefined): void {
+    const reels = this.#servers.get(id) ?? { id, shots: [], log: [], timer: [] };
+    this.#servers.set(id, reels);
+    const votes = Object.values(ballots ?? {}).filter((ballot) => ballot === "granted").length;
+    keep(reels.shots, this.#now, { liveness, role, term, votes, commit, value });
+    const version = log?.version ?? 0;
+    if (version !== this.#logVersions.get(id)) keep(reels.log, this.#now, log === undefined ? [] : this.#cellsOf(log));
+    this.#logVersions.set(id, version);
+    if (timer?.kind !== "election" || liveness !== "running") return keep(reels.timer, this.#now, null);
+    const setAt = timer.setAt - this.#startsAt;
+    if (setAt > (reels.timer.at(-1)?.[0] ?? setAt - 1)) reels.timer.push([setAt, timer.firesAt - timer.setAt]);
+  }
+
+  #cellsOf(log: RaftLog): LogCell[] {
+    const cells = log.entries().map((entry) => {
+      const cell = this.#cells.get(entry) ?? cellOf(entry);
+      this.#cells.set(entry, cell);
+      return cell;
+    });
+    return [...Array.from({ length: log.firstIndex - 1 }, () => IN_SNAPSHOT), ...cells];
+  }
+
+  #isShown({ kind, from, to }: Flight, lab: LabView | undefined): boolean {
+    if (isCrowded(lab) && kind !== "heartbeat" && !kind.includes("vote")) return false;
+    if (kind === "request" || kind === "response")
+      return lab === undefined || from === lab.resource?.id || to === lab.resource?.id;
+    return kind !== "heartbeat-ok" && this.#servers.has(from) && this.#servers.has(to);
+  }
+
+  #trip({ id, kind, from, to, sentAt, arrivesAt, lost, entryCount, figures }: Flight): void {
+    if (arrivesAt === null) return;
+    const first = Number(figures["prevIndex"]);
+    const log = kind === "append" ? this.#servers.get(from)?.log.at(-1)?.[1] : undefined;
+    const carries =
+      log
+        ?.slice(first, first + entryCount)
+        .map(({ label }) => label || "·")
+        .join(" ") ?? "";
+    const trip = this.#trips.get(id) ?? {
+      kind,
+      from,
+      to,
+      at: sentAt - this.#startsAt,
+      ...(carries !== "" && { carries }),
+    };
+    this.#trips.set(id, { ...trip, takes: arrivesAt - this.#startsAt - trip.at, ...(lost !== null && { lost: true }) });
+  }
+}
+
+const IN_SNAPSHOT: LogCell = { term: 0, kind: "no-op", label: "" };

@@ -1,0 +1,61 @@
+/** One picture of a lab, in a film's terms. */
+import type { Micros } from "../../base/units.ts";
+import { type LabSystem, prizeOf } from "../../labs/catalog.ts";
+import { isDown } from "../../sim/cell.ts";
+import type { LabClientView, LabView } from "../../trace/lab-view.ts";
+import { CARDS_MAX, type HostShot, type ProgramShot } from "../lab-replay.ts";
+
+export const isCrowded = (lab?: LabView): boolean => lab !== undefined && lab.clients.length > CARDS_MAX;
+
+export function shotOf(client: LabClientView, lab: LabView, startsAt: Micros): ProgramShot {
+  const { id, liveness, state, token } = client;
+  const found = lab.queue.findIndex((place) => place.client === id);
+  const { expiresAt = null, span = null, order = null, watches: watched = null } = lab.queue[found] ?? {};
+  const { believes, place } = claimOf(client, lab, found < 0 ? null : found);
+  const watches = watched === "*" ? "all" : (lab.queue.find(({ identity }) => identity === watched)?.client ?? null);
+  const shot: ProgramShot = {
+    liveness,
+    state,
+    believes,
+    token,
+    step: stepOf(client),
+    place,
+    lease: expiresAt === null || span === null ? null : { endsAt: expiresAt - startsAt, span },
+    ...(order !== null && { order }),
+    ...(watches !== null && { watches }),
+  };
+  if (!isCrowded(lab)) return shot;
+  return { ...shot, step: null, place: place && Math.min(place, 2), lease: place === 0 ? shot.lease : null };
+}
+
+/** Where there is no lock, a program still goes by something that may not be so. */
+function claimOf(client: LabClientView, { lab, row }: LabView, place: number | null) {
+  const prize = prizeOf(lab as LabSystem);
+  if (prize === "listing") {
+    const believes = client.state === "working" && client.identity !== null && !isDown(client.liveness);
+    return { believes, place: place === null ? null : 0 };
+  }
+  if (prize !== "version") return { believes: client.believes, place };
+  const believes = (stepOf(client) ?? "read") !== "read";
+  const isCurrent = row?.writer === client.id || knownBy(client)["version"] === String(row?.version);
+  return { believes, place: believes && isCurrent ? 0 : null };
+}
+
+function stepOf({ threads }: LabClientView): string | null {
+  return threads.find(({ name }) => name === "main")?.step ?? null;
+}
+
+export function knownBy({ knows }: LabClientView): Readonly<Record<string, string>> {
+  return Object.fromEntries(knows.map(({ name, value }) => [name, value]));
+}
+
+export function hostsOf(lab: LabView): HostShot[] {
+  const { servers, independent, copies, sessions } = lab;
+  return servers.map(({ id, role }) => ({
+    id,
+    role: independent || servers.length === 1 ? "alone" : role,
+    ...(copies !== undefined && { keeps: copies[id] ?? null }),
+    ...(sessions !== undefined &&
+      servers.length === 1 && { sessions: isCrowded(lab) ? sessions.slice(0, 2) : sessions }),
+  }));
+}

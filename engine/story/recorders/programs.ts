@@ -1,0 +1,112 @@
+/** Films a lab: its programs, their line for the lock, and their file. */
+import { isEqual } from "../../base/share.ts";
+import type { Micros } from "../../base/units.ts";
+import { declared, familyOf, type LabSystem, prizeOf } from "../../labs/catalog.ts";
+import type { MessageId, ProcessId } from "../../sim/command.ts";
+import { SERVERS_OF } from "../../systems/all/about.ts";
+import type { LabClientView, LabView, ResourceWrite, VersionedRow } from "../../trace/lab-view.ts";
+import type { Delta, Flight } from "../../trace/view.ts";
+import type { State } from "../../verify/state.ts";
+import type { Film, LineEntry } from "../replay.ts";
+import type { HostShot, ProgramShot, Signal } from "../lab-replay.ts";
+import { hostsOf, isCrowded, knownBy, shotOf } from "./program-sample.ts";
+import { keep, type Reel } from "./track-writer.ts";
+
+interface ProgramReels {
+  readonly id: ProcessId;
+  readonly sees: string | null;
+  readonly shots: Reel<ProgramShot>;
+  readonly knows: Reel<Readonly<Record<string, string>>>;
+  readonly woken: Micros[];
+  readonly wire: Map<MessageId, Signal>;
+}
+
+/** What opens and closes a stream, as `Watch/Watch` or `RST_STREAM`: it tells nothing of the program. */
+const FRAMING = /\/|^[A-Z]+_[A-Z]+$/;
+
+export class ProgramsCamera {
+  readonly #startsAt: Micros;
+  readonly #programs = new Map<ProcessId, ProgramReels>();
+  readonly #writes = new Map<number, ResourceWrite>();
+  readonly #fenced: Reel<boolean> = [];
+  readonly #hosts: Reel<readonly HostShot[]> = [];
+  readonly #row: Reel<VersionedRow | null> = [];
+  readonly #line: LineEntry[] = [];
+  #lock: LabSystem | null = null;
+  #seen: unknown = null;
+  #now: Micros = 0;
+
+  constructor(startsAt: Micros) {
+    this.#startsAt = startsAt;
+  }
+
+  look(picture: Delta, logs: State["logs"]): void {
+    const lab = picture.parts?.lab?.fields as LabView | undefined;
+    this.#now = picture.at - this.#startsAt;
+    keep(this.#fenced, this.#now, lab?.resource?.fenced ?? false);
+    if (lab === undefined) return;
+    this.#lock = lab.lab as LabSystem;
+    keep(this.#hosts, this.#now, hostsOf(lab));
+    keep(this.#row, this.#now, lab.row ?? null);
+    // Most instants are heartbeats between servers.
+    const seen = [lab.clients, lab.queue, lab.row];
+    if (!isEqual(seen, this.#seen)) for (const client of lab.clients) this.#program(client, lab, picture, logs);
+    this.#seen = seen;
+    for (const write of lab.resource?.writes ?? [])
+      this.#writes.set(write.event, { ...write, at: write.at - this.#startsAt });
+    if (isCrowded(lab)) return;
+    for (const flight of picture.flights ?? [])
+      if (flight.from !== lab.resource?.id && flight.to !== lab.resource?.id) this.#signal(flight);
+  }
+
+  film(): Pick<Film, "programs" | "writes" | "fenced" | "line" | "lab"> {
+    const lock = this.#lock;
+    return {
+      programs: Array.from(this.#programs.values(), (reels) => ({ ...reels, wire: [...reels.wire.values()] })),
+      writes: [...this.#writes.values()],
+      fenced: this.#fenced,
+      line: this.#line,
+      ...(lock !== null && {
+        lab: { prize: prizeOf(lock), system: SERVERS_OF[familyOf(lock)].name, hosts: this.#hosts, row: this.#row },
+      }),
+    };
+  }
+
+  #program(client: LabClientView, lab: LabView, picture: Delta, logs: State["logs"]): void {
+    const { id, shots, knows, woken } = this.#programs.get(client.id) ?? this.#load(client);
+    const before = shots.at(-1)?.[1];
+    const shot = shotOf(client, lab, this.#startsAt);
+    keep(shots, this.#now, shot);
+    keep(knows, this.#now, isCrowded(lab) ? {} : knownBy(client));
+    while (woken.length < client.notifications) woken.push(this.#now);
+    if (before === undefined || lab.row !== undefined || (before.place === null) === (shot.place === null)) return;
+    const isOver = before.lease !== null && before.lease.endsAt <= this.#now;
+    this.#lineChanged(id, shot.place !== null ? "joins" : isOver ? "expires" : "leaves", picture, logs);
+  }
+
+  #load({ id, program }: LabClientView): ProgramReels {
+    const sees = declared(program)?.sees ?? null;
+    const reels: ProgramReels = { id, sees, shots: [], knows: [], woken: [], wire: new Map() };
+    this.#programs.set(id, reels);
+    return reels;
+  }
+
+  #signal({ id, kind, from, to, sentAt, arrivesAt, lost, figures }: Flight): void {
+    if (arrivesAt === null || (kind !== "request" && kind !== "response")) return;
+    const [word = ""] = String(figures["value"] ?? "").split(" ");
+    if (FRAMING.test(word)) return;
+    (this.#programs.get(from) ?? this.#programs.get(to))?.wire.set(id, {
+      at: sentAt - this.#startsAt,
+      takes: arrivesAt - sentAt,
+      asks: this.#programs.has(from) ? word : null,
+      ...(lost !== null && { lost: true }),
+    });
+  }
+
+  /** The line is as the server has it that has applied most, so it was changed by that one's last entry. */
+  #lineChanged(who: ProcessId, what: LineEntry["what"], { members = [] }: Delta, logs: State["logs"]): void {
+    const { id, applied: index } = members.reduce((most, member) => (member.applied > most.applied ? member : most));
+    const term = logs.get(id)?.at(index)?.term ?? 0;
+    this.#line.push({ at: this.#now, index, term, who, what });
+  }
+}

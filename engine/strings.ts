@@ -1,0 +1,14 @@
+/** The door to the words that stand beside what they tell of, and to the keys that the page's dictionaries must have. */
+import type { LAB_NOTES } from "./labs/notes.ts";
+import type { CLUSTER_NOTES } from "./scenario/fold/cluster-notes.ts";
+import type { Refusal } from "./sim/command.ts";
+import type { CommandNoteKey } from "./sim/commands/strings.ts";
+import type { NoteKeys } from "./sim/meaning.ts";
+
+export { FOUND as EN_OF_LOCKS } from "./labs/generated/en.ts";
+export { FOUND as ZH_OF_LOCKS } from "./labs/generated/zh.ts";
+export { commandWords } from "./sim/commands/strings.ts";
+export type NeededKey =
+  | CommandNoteKey
+  | NoteKeys<typeof CLUSTER_NOTES & typeof LAB_NOTES>
+  | `refusal.${Refusal["rule"]}`;

@@ -1,0 +1,524 @@
+/**
+ * Calls and streams of a client over connections to the members, as gRPC's channel and clientv3's interceptors have them
+ * (client/v3/client.go, retry_interceptor.go). Which connections there are, and whose turn it is, is in `connections.ts`.
+ *
+ *     waiting    for a connection that is ready, or for a token; it has surely not been sent
+ *     back-off   an attempt failed and may be repeated: a pause, then waiting again
+ *     sent       on a connection; its loss fails a write with an unknown outcome, sends a read elsewhere, and ends a
+ *                stream, unless it is repeatable and has brought nothing yet
+ *
+ * Calls wait for a connection as long as their deadline lets them (gRPC's WaitForReady, which clientv3 sets).
+ */
+import { assert, present } from "../../../../base/assert.ts";
+import { type Rng, rngFromState, type RngState } from "../../../../base/rng.ts";
+import type { Micros } from "../../../../base/units.ts";
+import type { ProcessId } from "../../../../sim/command.ts";
+import type { ConnectionId, Env, Input, Out, Stamp } from "../../../../sim/process.ts";
+import { type EtcdError, errorName } from "../api/errors.ts";
+import { GIVE_BACK_BYTES, watchBytes } from "../api/flow.ts";
+import type { ResponseHeader, WatchResponse } from "../api/messages.ts";
+import type { ClientFrame, RequestOf, ResponseOf, ServerFrame, StreamMethod, UnaryMethod } from "../api/methods.ts";
+import { ATTEMPTS_MAX, type EtcdClientConfig, RETRY_JITTER, RETRY_WAIT } from "./config.ts";
+import { Connections, type ConnectionsCheckpoint } from "./connections.ts";
+import type { ChannelEvent } from "./events.ts";
+import {
+  CANCELED,
+  DEADLINE_EXCEEDED,
+  isRepeatableStream,
+  isSafeRetry,
+  mayHaveHappened,
+  tokenCall,
+  wantsNewToken,
+} from "./policy.ts";
+import { tooLarge } from "./sizes.ts";
+
+/** Names a call or a stream of this client. */
+export type Ticket = number;
+
+export interface CallOptions {
+  /** From now until the call fails with DeadlineExceeded; null: never. Left out: the client's. */
+  readonly timeout?: Micros | null;
+  /** Only to this member, whether it is among the endpoints or not. */
+  readonly endpoint?: ProcessId;
+  readonly requireLeader?: boolean;
+}
+
+export type ChannelOutcome =
+  | {
+      readonly type: "answer";
+      readonly ticket: Ticket;
+      readonly method: UnaryMethod;
+      readonly body: object;
+      readonly member: ProcessId;
+    }
+  /** `unknown`: it may have been carried out, or may yet be. */
+  | {
+      readonly type: "failed";
+      readonly ticket: Ticket;
+      readonly method: UnaryMethod;
+      readonly error: EtcdError;
+      readonly unknown: boolean;
+    }
+  | { readonly type: "message"; readonly ticket: Ticket; readonly body: object; readonly member: ProcessId }
+  /** A stream is over: in order when there is no error. */
+  | { readonly type: "ended"; readonly ticket: Ticket; readonly error: EtcdError | null }
+  | { readonly type: "connection"; readonly member: ProcessId; readonly ready: boolean };
+
+interface Common {
+  readonly ticket: Ticket;
+  readonly endpoint: ProcessId | null;
+  readonly hasLeader: boolean;
+  readonly deadline: Micros | null;
+  state: "waiting" | "back-off" | "sent";
+  member: ProcessId | null;
+  /** Its number on the connection. */
+  wire: number;
+  attempt: number;
+  /** The end of its back-off. */
+  until: Micros | null;
+}
+
+interface UnaryCall extends Common {
+  readonly kind: "unary";
+  readonly method: UnaryMethod;
+  readonly body: object;
+  /** An attempt before this one may have been carried out. */
+  readonly unknown: boolean;
+  /** The client's own Authenticate. */
+  readonly own: boolean;
+}
+
+interface StreamCall extends Common {
+  readonly kind: "stream";
+  readonly method: StreamMethod;
+  /** What waits for a connection; with a stream that may be opened again, all that was sent. */
+  queue: readonly object[];
+  /** Repeatable, and nothing has come of it yet: after an error it may be opened again. */
+  readonly isFresh: boolean;
+  /** Why it is opened again: what its owner is told if no token can be had for that. */
+  readonly cause: EtcdError | null;
+  readonly halfClosed: boolean;
+  /** Bytes that were taken up and not given back to the window yet. */
+  takenUp: number;
+}
+
+type Call = UnaryCall | StreamCall;
+
+interface State {
+  tickets: number;
+  wires: number;
+  calls: Map<Ticket, Call>;
+  /** `none`: not needed, or the members do not want any. */
+  auth: "none" | "wanted" | "asking" | "known";
+  token: string | null;
+  /** See `tokenCall`. */
+  tokenTurn: number;
+}
+
+/** Calls are changed in place where that happens at every message. */
+function copyOf(state: State): State {
+  return { ...state, calls: new Map(Array.from(state.calls, ([ticket, call]) => [ticket, { ...call }])) };
+}
+
+interface Checkpoint {
+  readonly state: State;
+  readonly connections: ConnectionsCheckpoint;
+  readonly rng: RngState;
+  readonly now: Micros;
+}
+
+export class Channel {
+  readonly config: EtcdClientConfig;
+  readonly #out: Out;
+  readonly #connections: Connections;
+  readonly #emit: ((event: ChannelEvent) => void) | null;
+  #rng: Rng;
+  #now: Micros = 0;
+  #outcomes: ChannelOutcome[] = [];
+  #state: State;
+
+  constructor(config: EtcdClientConfig, env: Env, rng: Rng) {
+    assert(config.endpoints.length > 0, "a client has endpoints");
+    this.config = config;
+    this.#out = env.out;
+    this.#emit = env.out.emit;
+    this.#rng = rng;
+    this.#state = {
+      tickets: 0,
+      wires: 0,
+      calls: new Map(),
+      auth: config.user === null ? "none" : "wanted",
+      token: config.token ?? null,
+      tokenTurn: 0,
+    };
+    this.#connections = new Connections(config, env, {
+      now: () => this.#now,
+      rng: () => this.#rng,
+      isUsed: (member) => this.#isUsed(member),
+      changed: (member, ready) => void this.#outcomes.push({ type: "connection", member, ready }),
+      lost: (member, error) => this.#lost(member, error),
+    });
+  }
+
+  /** Its monotonic time at the input at hand: deadlines go on while the process is paused, as they do under Go's timers. */
+  get now(): Micros {
+    return this.#now;
+  }
+
+  get rng(): Rng {
+    return this.#rng;
+  }
+
+  call(method: UnaryMethod, body: object, options: CallOptions = {}): Ticket {
+    return this.#unary(method, body, options, false);
+  }
+
+  /** A stream; what is sent on it waits until it has a connection. */
+  open(method: StreamMethod, options: CallOptions = {}): Ticket {
+    const common = this.#common(options, null);
+    // A token may have run out since, and a stream is not repeated (etcd issue 11954).
+    if (this.#state.auth === "known") this.#state.auth = "wanted";
+    this.#state.calls.set(common.ticket, {
+      ...common,
+      kind: "stream",
+      method,
+      queue: [],
+      isFresh: isRepeatableStream(method),
+      cause: null,
+      halfClosed: false,
+      takenUp: 0,
+    });
+    this.#pump();
+    return common.ticket;
+  }
+
+  send(ticket: Ticket, body: object): void {
+    const call = this.#state.calls.get(ticket);
+    if (call?.kind !== "stream" || call.halfClosed) return;
+    if (call.state === "sent") this.#transmit(call, { type: "send", call: call.wire, body });
+    if (call.state !== "sent" || call.isFresh) this.#state.calls.set(ticket, { ...call, queue: [...call.queue, body] });
+  }
+
+  halfClose(ticket: Ticket): void {
+    const call = this.#state.calls.get(ticket);
+    if (call?.kind !== "stream" || call.halfClosed) return;
+    if (call.state === "sent") this.#transmit(call, { type: "half-close", call: call.wire });
+    this.#state.calls.set(ticket, { ...call, halfClosed: true });
+  }
+
+  /** Gives a call or stream up; its outcome comes as for any other end. */
+  cancel(ticket: Ticket): void {
+    const call = this.#state.calls.get(ticket);
+    if (call !== undefined) this.#giveUp(call, CANCELED);
+  }
+
+  /** As `cancel`, but nobody wants to hear of it. */
+  discard(ticket: Ticket): void {
+    const call = this.#state.calls.get(ticket);
+    if (call === undefined) return;
+    if (call.state === "sent") this.#transmit(call, { type: "cancel", call: call.wire });
+    this.#state.calls.delete(ticket);
+  }
+
+  on(input: Input, { mono }: Stamp): void {
+    this.#now = mono;
+    switch (input.type) {
+      case "boot":
+        this.#connections.boot(input.incarnation);
+        break;
+      case "connected":
+        this.#connections.connected(input.connection);
+        break;
+      case "received":
+        this.#received(input.connection, input.data as ServerFrame);
+        break;
+      case "closed":
+        this.#connections.closed(input.connection, input.reset);
+        break;
+      case "message":
+      case "wake":
+      case "synced":
+      case "accepted":
+      case "asked":
+        break;
+    }
+    this.#tick();
+    this.#pump();
+  }
+
+  take(): readonly ChannelOutcome[] {
+    const taken = this.#outcomes;
+    if (taken.length > 0) this.#outcomes = [];
+    return taken;
+  }
+
+  /** The monotonic times by which `on` must be called again. */
+  timers(): (Micros | null)[] {
+    const timers: (Micros | null)[] = [this.#connections.nextAt()];
+    for (const { deadline, until } of this.#state.calls.values()) timers.push(deadline, until);
+    return timers;
+  }
+
+  checkpoint(): unknown {
+    const connections = this.#connections.checkpoint();
+    const saved: Checkpoint = { state: copyOf(this.#state), connections, rng: this.#rng.state(), now: this.#now };
+    return saved;
+  }
+
+  restore(checkpoint: unknown): void {
+    const saved = checkpoint as Checkpoint;
+    this.#state = copyOf(saved.state);
+    this.#connections.restore(saved.connections);
+    this.#rng = rngFromState(saved.rng);
+    this.#now = saved.now;
+  }
+
+  // ── calls ──
+
+  #unary(method: UnaryMethod, body: object, options: CallOptions, own: boolean): Ticket {
+    const { ticket, endpoint, hasLeader, deadline } = this.#common(options, this.config.requestTimeout);
+    // Field by field: an object that is spread and then grows is slow to make, and this is every call of every client.
+    this.#state.calls.set(ticket, {
+      kind: "unary",
+      method,
+      body,
+      unknown: false,
+      own,
+      ticket,
+      endpoint,
+      hasLeader,
+      deadline,
+      state: "waiting",
+      member: null,
+      wire: 0,
+      attempt: 0,
+      until: null,
+    });
+    this.#emit?.({ type: "call-asked", call: ticket, method, body });
+    this.#pump();
+    return ticket;
+  }
+
+  #common({ timeout, endpoint, requireLeader }: CallOptions, usual: Micros | null): Common {
+    this.#state.tickets += 1;
+    const span = timeout === undefined ? usual : timeout;
+    return {
+      ticket: this.#state.tickets,
+      endpoint: endpoint ?? null,
+      hasLeader: requireLeader ?? this.config.requireLeader,
+      deadline: span === null ? null : this.#now + span,
+      state: "waiting",
+      member: null,
+      wire: 0,
+      attempt: 0,
+      until: null,
+    };
+  }
+
+  /** Sends what waits, as far as there are connections, and asks for those that are missing. */
+  #pump(): void {
+    for (const call of this.#state.calls.values()) {
+      if (call.state !== "waiting") continue;
+      if (!this.#hasToken(call)) continue;
+      const member = this.#connections.pick(call.endpoint);
+      if (member !== null) this.#sendTo(call, member);
+    }
+  }
+
+  #hasToken(call: Call): boolean {
+    const state = this.#state;
+    if (state.auth === "none" || state.auth === "known" || (call.kind === "unary" && call.own)) return true;
+    if (state.auth === "wanted" && this.config.user !== null) {
+      state.auth = "asking";
+      this.#askForToken(0, this.config.dialTimeout);
+    }
+    return false;
+  }
+
+  /** False when there is nobody left to ask. */
+  #askForToken(turn: number, timeout: Micros): boolean {
+    const options = tokenCall(this.config, turn, timeout);
+    if (options === null) return false;
+    this.#state.tokenTurn = turn;
+    const body: RequestOf<"Auth/Authenticate"> = { ...present(this.config.user, "a user, as a token is wanted") };
+    this.#unary("Auth/Authenticate", body, options, true);
+    return true;
+  }
+
+  #sendTo(call: Call, member: ProcessId): void {
+    const first = call.kind === "unary" ? call.body : call.queue[0];
+    const excess = first === undefined ? null : tooLarge(this.config, "send", call.method, first);
+    if (excess !== null) return this.#giveUp(call, excess);
+    const state = this.#state;
+    state.wires += 1;
+    call.state = "sent";
+    call.member = member;
+    call.wire = state.wires;
+    call.attempt += 1;
+    call.until = null;
+    const metadata = { token: call.kind === "unary" && call.own ? null : state.token, hasLeader: call.hasLeader };
+    const { ticket, wire, attempt } = call;
+    if (call.kind === "unary") {
+      const { method, body } = call;
+      this.#transmit(call, { type: "call", call: wire, method, metadata, body });
+    } else {
+      const { queue } = call;
+      if (!call.isFresh) call.queue = [];
+      this.#transmit(call, { type: "open", call: wire, method: call.method, metadata });
+      for (const body of queue) this.#transmit(call, { type: "send", call: wire, body });
+      if (call.halfClosed) this.#transmit(call, { type: "half-close", call: wire });
+    }
+    this.#emit?.({ type: "call-sent", call: ticket, method: call.method, member, attempt, wire });
+  }
+
+  #transmit({ member }: Call, frame: ClientFrame): void {
+    const id = this.#connections.to(present(member, "the member of a call that was sent"));
+    if (id !== null) this.#out.transmit(id, frame);
+  }
+
+  #answered(call: UnaryCall, body: object, member: ProcessId): void {
+    const { ticket, method, own } = call;
+    this.#state.calls.delete(ticket);
+    const revision = (body as { readonly header?: ResponseHeader | null }).header?.revision ?? 0;
+    this.#emit?.({ type: "call-answered", call: ticket, method, member, revision });
+    if (own) return this.#tokenCame((body as ResponseOf<"Auth/Authenticate">).token);
+    this.#outcomes.push({ type: "answer", ticket, method, body, member });
+  }
+
+  #tokenCame(token: string | null): void {
+    this.#state.auth = token === null ? "none" : "known";
+    this.#state.token = token;
+    if (token !== null) this.#emit?.({ type: "token-renewed", user: this.config.user?.name ?? "" });
+  }
+
+  /** An attempt ended with an error: another one, or the end. */
+  #failed(call: UnaryCall, error: EtcdError): void {
+    const { method, attempt, own, endpoint } = call;
+    const unknown = call.unknown || (call.state === "sent" && mayHaveHappened(method, error));
+    const renew = !own && this.#mayRenew(error);
+    // Who asks one endpoint after the other for a token has an attempt at each.
+    const endpoints = own && endpoint !== null ? 1 : this.config.endpoints.length;
+    if ((renew || isSafeRetry(method, error, endpoints)) && attempt < ATTEMPTS_MAX)
+      return this.#again({ ...call, unknown }, error, renew);
+    this.#fail(call, error, unknown);
+  }
+
+  /** A stream ended with an error: opened again with all that was sent, if it may be, or the end. */
+  #brokeOff(call: StreamCall, error: EtcdError): void {
+    const renew = call.isFresh && this.#mayRenew(error);
+    if (renew || (call.isFresh && isSafeRetry(call.method, error, this.config.endpoints.length)))
+      return this.#again({ ...call, cause: error }, error, renew);
+    this.#endStream(call, error);
+  }
+
+  #mayRenew(error: EtcdError): boolean {
+    return this.config.user !== null && wantsNewToken(error);
+  }
+
+  #again(call: Call, error: EtcdError, renew: boolean): void {
+    const { ticket, method, attempt } = call;
+    if (renew && this.#state.auth !== "asking") this.#state.auth = "wanted";
+    const quorum = Math.floor(this.config.endpoints.length / 2) + 1;
+    const wait = !renew && attempt % quorum === 0;
+    const retryIn = wait ? this.#rng.between(RETRY_WAIT - RETRY_JITTER, RETRY_WAIT + RETRY_JITTER) : 0;
+    const until = wait ? this.#now + retryIn : null;
+    this.#state.calls.set(ticket, { ...call, state: wait ? "back-off" : "waiting", member: null, until });
+    this.#emit?.({ type: "call-retried", call: ticket, method, attempt, error, retryIn });
+  }
+
+  #fail(call: UnaryCall, error: EtcdError, unknown: boolean): void {
+    const { ticket, method, own } = call;
+    this.#state.calls.delete(ticket);
+    this.#emit?.({ type: "call-failed", call: ticket, method, error, unknown });
+    if (own) return this.#noToken(call, error);
+    this.#outcomes.push({ type: "failed", ticket, method, error, unknown });
+  }
+
+  /** Members that do not want tokens get none; else, with no endpoint left, nothing that waits for one can be sent. */
+  #noToken({ deadline }: UnaryCall, error: EtcdError): void {
+    const state = this.#state;
+    if (errorName(error) === "AuthNotEnabled") return this.#tokenCame(null);
+    if (this.#askForToken(state.tokenTurn + 1, deadline === null ? 0 : deadline - this.#now)) return;
+    state.auth = "wanted";
+    for (const call of state.calls.values()) {
+      if (call.state === "sent") continue;
+      if (call.kind === "unary") this.#fail(call, error, call.unknown);
+      else this.#endStream(call, call.cause ?? error);
+    }
+  }
+
+  #endStream({ ticket, method }: StreamCall, error: EtcdError | null): void {
+    this.#state.calls.delete(ticket);
+    this.#emit?.({ type: "stream-ended", call: ticket, method, error });
+    this.#outcomes.push({ type: "ended", ticket, error });
+  }
+
+  /** From this side: by its deadline, or by its owner. */
+  #giveUp(call: Call, error: EtcdError): void {
+    if (call.state === "sent") this.#transmit(call, { type: "cancel", call: call.wire });
+    if (call.kind === "stream") return this.#endStream(call, error);
+    this.#fail(call, error, call.unknown || (call.state === "sent" && mayHaveHappened(call.method, error)));
+  }
+
+  // ── what comes ──
+
+  #received(id: ConnectionId, frame: ServerFrame): void {
+    if (frame.type === "settings") return this.#connections.ready(id);
+    const member = this.#connections.heard(id);
+    if (member === null || frame.type === "pong") return;
+    const call = this.#byWire(frame.call);
+    if (call === null) return; // it was given up meanwhile
+    const excess = "body" in frame ? tooLarge(this.config, "receive", call.method, frame.body) : null;
+    if (excess !== null) return this.#giveUp(call, excess);
+    if (call.kind === "unary") {
+      if (frame.type === "answer") return this.#answered(call, frame.body, member);
+      if (frame.type === "error") return this.#failed(call, frame.error);
+      return;
+    }
+    if (frame.type === "message") {
+      if (call.isFresh) this.#state.calls.set(call.ticket, { ...call, isFresh: false, queue: [] });
+      if (call.method === "Watch/Watch") this.#tookUp(call, frame.body as WatchResponse);
+      this.#outcomes.push({ type: "message", ticket: call.ticket, body: frame.body, member });
+    } else if (frame.type === "error") this.#brokeOff(call, frame.error);
+    else if (frame.type === "end") this.#endStream(call, null);
+  }
+
+  /** Room is given back to the member as messages are taken up. */
+  #tookUp(call: StreamCall, response: WatchResponse): void {
+    const bytes = call.takenUp + watchBytes(response);
+    const isDue = bytes >= GIVE_BACK_BYTES;
+    if (isDue) this.#transmit(call, { type: "window", call: call.wire, bytes });
+    call.takenUp = isDue ? 0 : bytes;
+  }
+
+  /** Its connection is gone. */
+  #lost(member: ProcessId, error: EtcdError): void {
+    for (const call of this.#state.calls.values()) {
+      if (call.state !== "sent" || call.member !== member) continue;
+      if (call.kind === "unary") this.#failed(call, error);
+      else this.#brokeOff(call, error);
+    }
+  }
+
+  #isUsed(member: ProcessId): boolean {
+    for (const call of this.#state.calls.values()) if (call.state === "sent" && call.member === member) return true;
+    return false;
+  }
+
+  #byWire(wire: number): Call | null {
+    for (const call of this.#state.calls.values()) if (call.wire === wire && call.state === "sent") return call;
+    return null;
+  }
+
+  // ── time ──
+
+  #tick(): void {
+    const now = this.#now;
+    for (const call of this.#state.calls.values()) {
+      if (call.deadline !== null && call.deadline <= now) this.#giveUp(call, DEADLINE_EXCEEDED);
+      else if (call.until !== null && call.until <= now)
+        this.#state.calls.set(call.ticket, { ...call, state: "waiting", until: null });
+    }
+    this.#connections.tick();
+  }
+}

@@ -1,0 +1,261 @@
+/**
+ * The connections of a client to its members, and which of them a call takes (gRPC's balancers). Each is opened when it is
+ * wanted, used, lost, and tried again after a while.
+ */
+import type { Rng } from "../../../../base/rng.ts";
+import type { Micros } from "../../../../base/units.ts";
+import type { ProcessId } from "../../../../sim/command.ts";
+import { type ConnectionId, type Env, type Out, predates } from "../../../../sim/process.ts";
+import type { EtcdError } from "../api/errors.ts";
+import type { ClientFrame } from "../api/methods.ts";
+import type { EtcdClientConfig } from "./config.ts";
+import type { ChannelEvent, ConnectionLoss } from "./events.ts";
+import { CONNECTION_LOST, PING_UNANSWERED } from "./policy.ts";
+
+interface Connection {
+  readonly member: ProcessId;
+  /** Idle: nobody asked for it. `back-off`: it was lost, or refused, and waits. */
+  readonly state: "idle" | "opening" | "ready" | "back-off";
+  readonly id: ConnectionId | null;
+  /** When opening is given up, or the back-off ends. */
+  readonly until: Micros | null;
+  /** Failures to connect since it was last ready. */
+  readonly failures: number;
+  /** When something last came from the member. */
+  heardAt: Micros;
+  /** The ping that is not answered yet. */
+  pingedAt: Micros | null;
+}
+
+interface State {
+  incarnation: number;
+  /** How many were ever opened. */
+  opened: number;
+  /** The turn of the balancer. */
+  turn: number;
+  members: Map<ProcessId, Connection>;
+}
+
+export type ConnectionsCheckpoint = Readonly<State>;
+
+/** Whoever sends calls over them. */
+interface Owner {
+  now(): Micros;
+  rng(): Rng;
+  /** Whether calls are under way there. */
+  isUsed(member: ProcessId): boolean;
+  changed(member: ProcessId, ready: boolean): void;
+  /** What was sent there has no answer to come. */
+  lost(member: ProcessId, error: EtcdError): void;
+}
+
+export class Connections {
+  readonly #config: EtcdClientConfig;
+  readonly #env: Env;
+  readonly #out: Out;
+  readonly #emit: ((event: ChannelEvent) => void) | null;
+  readonly #owner: Owner;
+  #state: State = { incarnation: 0, opened: 0, turn: 0, members: new Map() };
+
+  constructor(config: EtcdClientConfig, env: Env, owner: Owner) {
+    this.#config = config;
+    this.#env = env;
+    this.#out = env.out;
+    this.#emit = env.out.emit;
+    this.#owner = owner;
+  }
+
+  boot(incarnation: number): void {
+    this.#state.incarnation = incarnation;
+  }
+
+  checkpoint(): ConnectionsCheckpoint {
+    return copyOf(this.#state);
+  }
+
+  restore(saved: ConnectionsCheckpoint): void {
+    this.#state = copyOf(saved);
+  }
+
+  // ── for a call ──
+
+  /** A member that is connected and may take a call; asks for a connection when there is none. */
+  pick(endpoint: ProcessId | null): ProcessId | null {
+    if (endpoint !== null) {
+      const connection = this.#connection(endpoint);
+      if (connection.state === "idle") this.#open(connection);
+      return connection.state === "ready" ? endpoint : null;
+    }
+    return this.#config.balance === "round-robin" ? this.#nextInTurn() : this.#firstThatTakes();
+  }
+
+  /** The connection to a member, while there is one. */
+  to(member: ProcessId): ConnectionId | null {
+    return this.#state.members.get(member)?.id ?? null;
+  }
+
+  #nextInTurn(): ProcessId | null {
+    const { endpoints } = this.#config;
+    const state = this.#state;
+    for (const member of endpoints) {
+      const connection = this.#connection(member);
+      if (connection.state === "idle") this.#open(connection);
+    }
+    for (let i = 0; i < endpoints.length; i += 1) {
+      const connection = this.#at(state.turn + i);
+      if (connection.state !== "ready") continue;
+      state.turn = (state.turn + i + 1) % endpoints.length;
+      return connection.member;
+    }
+    return null;
+  }
+
+  #firstThatTakes(): ProcessId | null {
+    const { endpoints } = this.#config;
+    const state = this.#state;
+    let first: Connection | null = null;
+    for (let i = 0; i < endpoints.length; i += 1) {
+      const connection = this.#at(state.turn + i);
+      if (connection.state === "ready") return connection.member;
+      if (connection.state === "opening") return null;
+      if (connection.state === "idle") first ??= connection;
+    }
+    if (first !== null) this.#open(first);
+    return null;
+  }
+
+  #at(turn: number): Connection {
+    const { endpoints } = this.#config;
+    return this.#connection(endpoints[turn % endpoints.length] as ProcessId);
+  }
+
+  #connection(member: ProcessId): Connection {
+    return this.#state.members.get(member) ?? idle(member);
+  }
+
+  #open(connection: Connection): void {
+    const state = this.#state;
+    const { member } = connection;
+    const until = this.#owner.now() + this.#config.dialTimeout;
+    state.opened += 1;
+    const id = `${this.#env.id}/${state.incarnation}/${state.opened}`;
+    state.members.set(member, { ...connection, state: "opening", id, until });
+    this.#out.open(id, member);
+    this.#emit?.({ type: "connection-opening", member });
+  }
+
+  // ── what comes of them ──
+
+  /** The member's kernel has accepted. gRPC sends no call before the server's first frame, which `ready` reports. */
+  connected(id: ConnectionId): void {
+    if (predates(9, this.#env)) this.ready(id);
+  }
+
+  ready(id: ConnectionId): void {
+    const connection = this.#byId(id);
+    if (connection?.state !== "opening") return;
+    const { member } = connection;
+    this.#state.members.set(member, { ...idle(member), state: "ready", id, heardAt: this.#owner.now() });
+    if (this.#config.balance === "pick-first") this.#state.turn = Math.max(0, this.#config.endpoints.indexOf(member));
+    this.#emit?.({ type: "connection-ready", member });
+    this.#owner.changed(member, true);
+  }
+
+  /** Something came over it. @returns from which member; null: it was given up meanwhile */
+  heard(id: ConnectionId): ProcessId | null {
+    const connection = this.#byId(id);
+    if (connection === null) return null;
+    connection.heardAt = this.#owner.now();
+    connection.pingedAt = null;
+    return connection.member;
+  }
+
+  closed(id: ConnectionId, reset: boolean): void {
+    const connection = this.#byId(id);
+    if (connection === null) return;
+    this.#lost(connection, connection.state === "opening" ? "refused" : reset ? "reset" : "closed", CONNECTION_LOST);
+  }
+
+  #byId(id: ConnectionId): Connection | null {
+    for (const connection of this.#state.members.values()) if (connection.id === id) return connection;
+    return null;
+  }
+
+  #lost(connection: Connection, why: ConnectionLoss, error: EtcdError): void {
+    const { member } = connection;
+    const wasReady = connection.state === "ready";
+    const failures = wasReady ? 0 : connection.failures + 1;
+    // A connection that worked is opened again at once; one that did not after a while.
+    const retryIn = wasReady ? 0 : backOff(failures, this.#config, this.#owner.rng());
+    const until = wasReady ? null : this.#owner.now() + retryIn;
+    const state = wasReady ? "idle" : "back-off";
+    this.#state.members.set(member, { ...idle(member), state, failures, until });
+    if (this.#config.balance === "pick-first" && this.#at(this.#state.turn).member === member)
+      this.#state.turn = (this.#state.turn + 1) % this.#config.endpoints.length;
+    this.#emit?.({ type: "connection-lost", member, why, retryIn });
+    if (wasReady) this.#owner.changed(member, false);
+    this.#owner.lost(member, error);
+  }
+
+  // ── time ──
+
+  /** When `tick` has something to do; infinite when nothing waits. */
+  nextAt(): Micros {
+    let at = Number.POSITIVE_INFINITY;
+    for (const connection of this.#state.members.values())
+      at = Math.min(at, connection.until ?? at, this.#pingDue(connection) ?? at);
+    return at;
+  }
+
+  tick(): void {
+    for (const connection of this.#state.members.values()) this.#tick(connection);
+  }
+
+  #tick(connection: Connection): void {
+    const { member, state, until, id } = connection;
+    const now = this.#owner.now();
+    if (until !== null && until <= now) {
+      if (state === "opening") return this.#drop(connection, "dial-timeout", CONNECTION_LOST);
+      this.#state.members.set(member, { ...connection, state: "idle", until: null });
+      return;
+    }
+    const due = this.#pingDue(connection);
+    if (due === null || due > now || id === null) return;
+    if (connection.pingedAt !== null) return this.#drop(connection, "ping-unanswered", PING_UNANSWERED);
+    this.#out.transmit(id, { type: "ping" } satisfies ClientFrame);
+    this.#state.members.set(member, { ...connection, pingedAt: now });
+  }
+
+  #drop(connection: Connection, why: ConnectionLoss, error: EtcdError): void {
+    if (connection.id !== null) this.#out.close(connection.id);
+    this.#lost(connection, why, error);
+  }
+
+  /**
+   * When a ping is to be sent, or its answer is too late; null when pings are off. Only a connection that carries calls is
+   * pinged (gRPC, without PermitWithoutStream).
+   */
+  #pingDue({ state, member, heardAt, pingedAt }: Connection): Micros | null {
+    const { keepAlive } = this.#config;
+    if (keepAlive === null || state !== "ready" || !this.#owner.isUsed(member)) return null;
+    return pingedAt === null ? heardAt + keepAlive.time : pingedAt + keepAlive.timeout;
+  }
+}
+
+function idle(member: ProcessId): Connection {
+  return { member, state: "idle", id: null, until: null, failures: 0, heardAt: 0, pingedAt: null };
+}
+
+/** gRPC's connection back-off: 1.6 times longer with each failure, a fifth up or down. */
+function backOff(failures: number, { backOffMin, backOffMax }: EtcdClientConfig, rng: Rng): Micros {
+  let span = backOffMin;
+  for (let i = 1; i < failures && span < backOffMax; i += 1) span = Math.floor((span * 8) / 5);
+  span = Math.min(span, backOffMax);
+  const jitter = Math.floor(span / 5);
+  return rng.between(span - jitter, span + jitter);
+}
+
+/** Connections are changed in place where that happens at every message. */
+function copyOf(state: Readonly<State>): State {
+  return { ...state, members: new Map(Array.from(state.members, ([member, one]) => [member, { ...one }])) };
+}

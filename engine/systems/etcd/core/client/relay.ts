@@ -1,0 +1,190 @@
+/**
+ * Stands in the world for a real program: says to a member what that program said, and puts what it hears on record, where
+ * the gateway reads it. Retries, timeouts and the choice of a member are the program's own.
+ */
+import { MalformedBytes } from "../../../../base/bytes.ts";
+import type { ProcessId } from "../../../../sim/command.ts";
+import type { OutsideInput } from "../../../../sim/commands/outside.ts";
+import { type ConnectionId, type Env, type Input, predates, type Process } from "../../../../sim/process.ts";
+import { type Bytes, toArray } from "../api/bytes.ts";
+import { CODES } from "../api/errors.ts";
+import { type AnyMethod, type ClientFrame, isMethod, isStream, METHODS, type ServerFrame } from "../api/methods.ts";
+import { decode } from "../api/proto.ts";
+
+export type Answer = Exclude<ServerFrame, { readonly type: "pong" | "settings" }>;
+
+/** `connection` is the gateway's number. */
+export type RelayEvent = { readonly connection: number } & (
+  | { readonly type: "outside-opened"; readonly member: ProcessId; readonly name: string }
+  | { readonly type: "outside-agent"; readonly agent: string }
+  | { readonly type: "outside-pong" | "outside-closed" }
+  | { readonly type: "outside-asked"; readonly call: number; readonly method: AnyMethod; readonly body: object }
+  | { readonly type: "outside-cancelled"; readonly call: number }
+  | { readonly type: "outside-heard"; readonly method: AnyMethod; readonly frame: Answer }
+);
+
+declare module "../../../../sim/events.ts" {
+  interface Events {
+    outside: RelayEvent;
+  }
+}
+
+interface Call {
+  readonly connection: number;
+  readonly call: number;
+  readonly method: AnyMethod;
+  asked: number;
+  heard: number;
+  isHalfClosed: boolean;
+}
+
+interface Saved {
+  readonly incarnation: number;
+  readonly connections: readonly (readonly [number, readonly Call[]])[];
+}
+
+export class Relay implements Process {
+  readonly #env: Env;
+  #incarnation = 0;
+  readonly #connections = new Map<number, Map<number, Call>>();
+
+  constructor(env: Env) {
+    this.#env = env;
+  }
+
+  step(input: Input): void {
+    if (input.type === "boot") this.#incarnation = input.incarnation;
+    else if (input.type === "asked" && input.ask.type === "outside") this.#said(input.ask.input);
+    else if (input.type === "received") this.#heard(numberOf(input.connection), input.data as ServerFrame);
+    else if (input.type === "closed") this.#closed(numberOf(input.connection));
+    // Only a member's first frame shows that it serves. Engine 8's members sent none unasked.
+    else if (input.type === "connected" && predates(9, this.#env))
+      this.#say(numberOf(input.connection), { type: "ping" });
+  }
+
+  flush(): void {}
+
+  checkpoint(): Saved {
+    return {
+      incarnation: this.#incarnation,
+      connections: Array.from(this.#connections, ([n, calls]) => [
+        n,
+        Array.from(calls.values(), (one) => ({ ...one })),
+      ]),
+    };
+  }
+
+  restore(checkpoint: unknown): void {
+    const { incarnation, connections } = checkpoint as Saved;
+    this.#incarnation = incarnation;
+    for (const [n, calls] of connections) this.#connections.set(n, new Map(calls.map((one) => [one.call, { ...one }])));
+  }
+
+  #said(input: OutsideInput): void {
+    if (input.do === "hang-up") return this.#connections.forEach((_, connection) => this.#close(connection));
+    const { connection } = input;
+    const calls = this.#connections.get(connection);
+    if (calls === undefined) return input.do === "open" ? this.#open(input) : undefined;
+    if (input.do === "close") return this.#close(connection);
+    if (input.do === "ping") return this.#say(connection, { type: "ping" });
+    if (input.do === "agent") return this.#tell({ type: "outside-agent", connection, agent: input.agent });
+    if (!("call" in input)) return;
+    const call = calls.get(input.call);
+    if (call === undefined) return input.do === "call" ? this.#begin(calls, input) : undefined;
+    if (input.do === "send") this.#send(call, input.bytes);
+    else if (input.do === "window") this.#say(connection, { type: "window", call: call.call, bytes: input.taken });
+    else if (input.do === "cancel") this.#cancel(call);
+    else if (input.do === "half-close") {
+      call.isHalfClosed = true;
+      this.#endIfDone(call);
+    }
+  }
+
+  #open({ connection, to, name }: OutsideInput & { do: "open" }): void {
+    this.#connections.set(connection, new Map());
+    this.#tell({ type: "outside-opened", connection, member: to, name });
+    this.#env.out.open(this.#idOf(connection), to);
+  }
+
+  #begin(calls: Map<number, Call>, input: OutsideInput & { do: "call" }): void {
+    const { connection, call, method, token, hasLeader, bytes } = input;
+    if (!isMethod(method)) return;
+    const begun = { connection, call, method, asked: 0, heard: 0, isHalfClosed: false };
+    const metadata = { token, hasLeader };
+    calls.set(call, begun);
+    if (isStream(method)) return this.#say(connection, { type: "open", call, method, metadata });
+    const body = this.#read(begun, bytes ?? "");
+    if (body !== null) this.#say(connection, { type: "call", call, method, metadata, body });
+  }
+
+  #send(call: Call, bytes: Bytes): void {
+    const takesMany = call.method === "Watch/Watch" || call.method === "Lease/LeaseKeepAlive";
+    const body = takesMany || call.asked === 0 ? this.#read(call, bytes) : null;
+    if (body !== null) this.#say(call.connection, { type: "send", call: call.call, body });
+  }
+
+  /** Null, and the call has failed, when the bytes are no such message. */
+  #read(of: Call, bytes: Bytes): object | null {
+    const { connection, call, method } = of;
+    try {
+      const body = decode(METHODS[method].request, toArray(bytes)) as object;
+      of.asked += 1;
+      this.#tell({ type: "outside-asked", connection, call, method, body });
+      return body;
+    } catch (error) {
+      if (!(error instanceof MalformedBytes)) throw error;
+      const message = "grpc: error unmarshalling request: proto: cannot parse invalid wire-format data";
+      this.#heard(connection, { type: "error", call, error: { code: CODES.Internal, message } });
+      if (isStream(method)) this.#say(connection, { type: "cancel", call });
+      return null;
+    }
+  }
+
+  #cancel({ connection, call }: Call): void {
+    this.#connections.get(connection)?.delete(call);
+    this.#tell({ type: "outside-cancelled", connection, call });
+    this.#say(connection, { type: "cancel", call });
+  }
+
+  /** etcd reads on only when it has answered a renewal, and a watch outlives its requests. */
+  #endIfDone({ connection, call, method, asked, heard, isHalfClosed }: Call): void {
+    if (method === "Lease/LeaseKeepAlive" && isHalfClosed && heard === asked)
+      this.#say(connection, { type: "half-close", call });
+  }
+
+  #heard(connection: number, frame: ServerFrame): void {
+    if (frame.type === "pong" || frame.type === "settings") return this.#tell({ type: "outside-pong", connection });
+    const calls = this.#connections.get(connection);
+    const call = calls?.get(frame.call);
+    if (call === undefined) return;
+    this.#tell({ type: "outside-heard", connection, method: call.method, frame });
+    call.heard += 1;
+    if (frame.type === "message") this.#endIfDone(call);
+    else calls?.delete(frame.call);
+  }
+
+  #close(connection: number): void {
+    this.#env.out.close(this.#idOf(connection));
+    this.#closed(connection);
+  }
+
+  #closed(connection: number): void {
+    if (this.#connections.delete(connection)) this.#tell({ type: "outside-closed", connection });
+  }
+
+  #say(connection: number, frame: ClientFrame): void {
+    this.#env.out.transmit(this.#idOf(connection), frame);
+  }
+
+  #tell(event: RelayEvent): void {
+    this.#env.out.emit?.(event);
+  }
+
+  #idOf(connection: number): ConnectionId {
+    return `${this.#env.id}/${this.#incarnation}/${connection}`;
+  }
+}
+
+function numberOf(connection: ConnectionId): number {
+  return Number(connection.slice(connection.lastIndexOf("/") + 1));
+}

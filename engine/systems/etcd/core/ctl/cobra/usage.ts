@@ -1,0 +1,74 @@
+/** Usage and help as cobra lays them out. */
+import { quote } from "../../go/quote.ts";
+import { type CommandSpec, inheritedFlags, localFlags, nameOf, type Path, pathText, sorted } from "./command.ts";
+import type { Flag, FlagType } from "./flags.ts";
+
+/** At least as wide is the column of names. */
+const NAME_PADDING = 11;
+
+/** The description, then the usage. */
+export function help(path: Path): string {
+  const { long, short } = path.at(-1) as CommandSpec;
+  const description = long || short;
+  return `${description === "" ? "" : `${description}\n\n`}${usage(path)}`;
+}
+
+/** @param withHelp false: without the flag `--help`, which cobra adds only to the command that runs */
+export function usage(path: Path, withHelp = true): string {
+  const spec = path.at(-1) as CommandSpec;
+  const below = `${pathText(path)} [command]`;
+  const shown = (flags: readonly Flag[]) =>
+    flagUsages(flags.filter(({ name, isHidden }) => isHidden !== true && (withHelp || name !== "help")));
+  const sections = [
+    section("Usage:", `  ${spec.runnable ? useLine(path) : below}\n`),
+    section("Examples:", spec.example === "" ? "" : `${spec.example.replace(/^/gm, "  ")}\n`),
+    ...commandSections(spec),
+    section("Flags:", shown(localFlags(path))),
+    section("Global Flags:", shown(inheritedFlags(path))),
+    spec.runnable ? "" : `Use "${below} --help" for more information about a command.\n`,
+  ];
+  return sections.filter((text) => text !== "").join("\n");
+}
+
+const section = (title: string, lines: string) => (lines === "" ? "" : `${title}\n${lines}`);
+
+function commandSections({ commands, groups }: CommandSpec): readonly string[] {
+  const width = Math.max(NAME_PADDING, ...commands.map((of) => nameOf(of).length));
+  const titled = Object.keys(groups).length > 0 ? groups : { "Available Commands:": commands.map(nameOf) };
+  return Object.entries(titled).map(([title, names]) => {
+    const own = sorted(commands).filter((of) => names.includes(nameOf(of)));
+    return section(title, own.map((of) => `  ${nameOf(of).padEnd(width)} ${of.short}\n`).join(""));
+  });
+}
+
+export function useLine(path: Path): string {
+  const spec = path.at(-1) as CommandSpec;
+  const line = `${path
+    .slice(0, -1)
+    .map((of) => `${nameOf(of)} `)
+    .join("")}${spec.use}`;
+  return spec.flagsInUseLine ? `${line} [flags]` : line;
+}
+
+const TYPE_NAMES: Readonly<Record<FlagType, string>> = {
+  bool: "",
+  string: " string",
+  int: " int",
+  int64: " int",
+  uint: " uint",
+  duration: " duration",
+  stringSlice: " strings",
+};
+
+/** A line a flag. */
+export function flagUsages(flags: readonly Flag[]): string {
+  const head = ({ shorthand, name, type }: Flag) =>
+    `${shorthand === "" ? "      " : `  -${shorthand}, `}--${name}${TYPE_NAMES[type]}`;
+  const width = Math.max(...flags.map((of) => head(of).length)) + 3;
+  return flags.map((of) => `${head(of).padEnd(width)}${of.usage}${presetText(of)}\n`).join("");
+}
+
+function presetText({ type, default: preset }: Flag): string {
+  if (type === "string") return preset === "" ? "" : ` (default ${quote(preset)})`;
+  return preset === "false" || preset === "0" ? "" : ` (default ${preset})`;
+}

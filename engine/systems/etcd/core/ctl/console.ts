@@ -1,0 +1,414 @@
+/**
+ * A console in the world: a client process at which a person types at a shell, whose tools are etcdctl and etcdutl.
+ *
+ * It has a small file area and variables of its own. An address that no machine has leads to its own process, where
+ * nobody listens: such a connection is refused at once.
+ */
+import { assert } from "../../../../base/assert.ts";
+import { type Rng, rngFromState, type RngState } from "../../../../base/rng.ts";
+import type { ByteSequence } from "../../../../base/spliced-bytes.ts";
+import type { ConsoleInput, ProcessId } from "../../../../sim/command.ts";
+import {
+  type ConnectionId,
+  type Env,
+  type Input,
+  type Out,
+  predates,
+  type Process,
+  type Stamp,
+} from "../../../../sim/process.ts";
+import { areBytes, type Bytes, fromText } from "../api/bytes.ts";
+import { Files } from "../shell/files.ts";
+import { type Said, sentence } from "../shell/sentences.ts";
+import type { Variables } from "../shell/expand.ts";
+import { type Screen, Shell, type Tools } from "../shell/shell.ts";
+import { type Keyboard, Stdin } from "../shell/stdin.ts";
+import { type Host, Run } from "./run.ts";
+import type { Release } from "../releases.ts";
+import { typedIntoTxn } from "./transcript.ts";
+import { instead, whose } from "./complete.ts";
+import { nearest, running } from "../../../../sim/timers.ts";
+import { toolRulesOf } from "./rules.ts";
+import type { Launched } from "../../../../sim/launch.ts";
+import { isServer } from "./server/start.ts";
+import { type BackupsEvent, Starter, type StarterState } from "./server/starter.ts";
+import { type Tool, toolsOf } from "./tree/index.ts";
+import type { Micros } from "../../../../base/units.ts";
+import { EXIT } from "./ctl.ts";
+
+export interface ConsoleConfig {
+  /** Who listens at which `host:port`. */
+  readonly addresses: Readonly<Record<string, ProcessId>>;
+  /** What `--endpoints` means when it is not given; null: the tool's own default. */
+  readonly endpoints: string | null;
+  readonly release: Release;
+}
+
+export type ConsoleEvent =
+  /** `text`: bytes, one character each. */
+  /** `said`: it is the shell's own sentence, and can be told in another language. */
+  | {
+      readonly type: "console-output";
+      readonly stream: "stdout" | "stderr";
+      readonly text: Bytes;
+      readonly said?: Said;
+    }
+  /** Typed text was read: at the prompt as a command, or by a command that runs or is not whole yet. */
+  | { readonly type: "console-read"; readonly by: "prompt" | "command"; readonly text: string }
+  /** Lines that nobody has read yet, and whether a command waits for its end. */
+  | { readonly type: "console-waits"; readonly lines: number; readonly isOpen: boolean }
+  | { readonly type: "console-started"; readonly args: readonly string[] }
+  | BackupsEvent
+  | { readonly type: "console-exit"; readonly code: number };
+
+declare module "../../../../sim/events.ts" {
+  interface Events {
+    console: ConsoleEvent;
+  }
+}
+
+/** An `Out` that knows which connections are open, so that a run that ends leaves none behind. */
+class Lines implements Out {
+  readonly #out: Out;
+  /** Stands for whoever does not listen. */
+  readonly #nobody: ProcessId;
+  connections: Set<ConnectionId>;
+  /** Tried, and refused, but not told yet. */
+  refused: ConnectionId[] = [];
+
+  constructor(out: Out, nobody: ProcessId, open: Iterable<ConnectionId> = []) {
+    this.#out = out;
+    this.#nobody = nobody;
+    this.connections = new Set(open);
+  }
+
+  get emit(): Out["emit"] {
+    return this.#out.emit;
+  }
+  send(to: ProcessId, message: unknown): void {
+    this.#out.send(to, message);
+  }
+  wake(awake: number | null, timers?: readonly number[]): void {
+    this.#out.wake(awake, timers);
+  }
+  append(file: string, bytes: ByteSequence): void {
+    this.#out.append(file, bytes);
+  }
+  truncate(file: string, length: number): void {
+    this.#out.truncate(file, length);
+  }
+  remove(file: string): void {
+    this.#out.remove(file);
+  }
+  sync(token: number): void {
+    this.#out.sync(token);
+  }
+  open(connection: ConnectionId, to: ProcessId): void {
+    if (to === this.#nobody) {
+      this.refused.push(connection);
+      return;
+    }
+    this.connections.add(connection);
+    this.#out.open(connection, to);
+  }
+  transmit(connection: ConnectionId, data: unknown): void {
+    this.#out.transmit(connection, data);
+  }
+  close(connection: ConnectionId): void {
+    this.connections.delete(connection);
+    this.#out.close(connection);
+  }
+
+  hangUp(): void {
+    for (const connection of this.connections) this.#out.close(connection);
+    this.connections.clear();
+  }
+}
+
+interface Saved {
+  readonly rng: RngState;
+  readonly incarnation: number;
+  readonly clients: number;
+  readonly files: readonly (readonly [string, Bytes])[];
+  readonly connections: readonly ConnectionId[];
+  readonly shell: unknown;
+  readonly sleepsUntil: Micros | null;
+  readonly starter: StarterState;
+  readonly waiting: { readonly lines: number; readonly isOpen: boolean };
+  readonly run: {
+    readonly byShell: boolean;
+    readonly isTold: boolean;
+    readonly variables: Variables;
+    readonly state: unknown;
+  } | null;
+}
+
+export class Console implements Process {
+  readonly #config: ConsoleConfig;
+  readonly #env: Env;
+  readonly #emit: ((event: ConsoleEvent) => void) | null;
+  readonly #starter: Starter;
+  #rng: Rng;
+  #lines: Lines;
+  #incarnation = 0;
+  #clients = 0;
+  #files: Files;
+  #shell: Shell;
+  #run: Run | null = null;
+  /** Of `sleep`, in awake time. */
+  #sleepsUntil: Micros | null = null;
+  /** Of the run. */
+  #variables: Variables = {};
+  #byShell = false;
+  /** Addresses that nobody has were told of. */
+  #isTold = false;
+  #waiting = { lines: 0, isOpen: false };
+  #stamp: Stamp = { mono: 0, wall: 0, awake: 0 };
+
+  constructor(config: ConsoleConfig, env: Env) {
+    this.#config = config;
+    this.#env = env;
+    this.#emit = env.out.emit;
+    this.#rng = env.rng;
+    this.#lines = new Lines(env.out, env.id);
+    this.#files = new Files();
+    this.#shell = this.#newShell();
+    this.#starter = new Starter(env.out, {
+      say: (said) => this.#say(said),
+      print: (text, byShell) => (byShell ? this.#shell.print("stdout", text) : this.#write("stdout", text)),
+      exit: (code) => this.#ended(code),
+    });
+  }
+
+  step(input: Input, stamp: Stamp): void {
+    this.#stamp = stamp;
+    switch (input.type) {
+      case "boot":
+        this.#incarnation = input.incarnation;
+        break;
+      case "asked":
+        if (input.ask.type === "console") this.#asked(input.ask.input, stamp);
+        break;
+      case "closed":
+        this.#lines.connections.delete(input.connection);
+        this.#run?.on(input, stamp);
+        break;
+      case "message":
+        this.#starter.answered(input.from, input.message as Launched, this.#files);
+        break;
+      case "connected":
+      case "received":
+      case "wake":
+      case "synced":
+      case "accepted":
+        this.#run?.on(input, stamp);
+        break;
+    }
+    this.#goOn(stamp);
+  }
+
+  flush(): void {}
+
+  checkpoint(): unknown {
+    const run = this.#run;
+    const saved: Saved = {
+      rng: this.#rng.state(),
+      incarnation: this.#incarnation,
+      clients: this.#clients,
+      files: this.#files.checkpoint(),
+      connections: [...this.#lines.connections],
+      shell: this.#shell.checkpoint(),
+      sleepsUntil: this.#sleepsUntil,
+      starter: this.#starter.state,
+      waiting: this.#waiting,
+      run:
+        run === null
+          ? null
+          : { byShell: this.#byShell, isTold: this.#isTold, variables: this.#variables, state: run.checkpoint() },
+    };
+    return saved;
+  }
+
+  restore(checkpoint: unknown): void {
+    const { rng, incarnation, clients, files, connections, shell, sleepsUntil, starter, waiting, run } =
+      checkpoint as Saved;
+    this.#rng = rngFromState(rng);
+    this.#incarnation = incarnation;
+    this.#clients = clients;
+    this.#files = new Files(files);
+    this.#lines = new Lines(this.#env.out, this.#env.id, connections);
+    this.#shell = this.#newShell();
+    this.#shell.restore(shell);
+    this.#sleepsUntil = sleepsUntil;
+    this.#starter.state = starter;
+    this.#waiting = waiting;
+    this.#run = null;
+    if (run === null) return;
+    this.#byShell = run.byShell;
+    this.#isTold = run.isTold;
+    this.#variables = run.variables;
+    this.#run = Run.restore(run.state, this.#host(run.variables), this.#shell.keyboard);
+  }
+
+  #newShell(): Shell {
+    const { release } = this.#config;
+    const tools: Tools = {
+      has: (name) => toolsOf(toolRulesOf(release)).includes(name as Tool),
+      // Not among the tools, which are looked for behind `docker exec`: containers are often called etcd.
+      whose: (word, loosely) => (isServer(word) ? "etcd" : whose(word, loosely, release)),
+      instead: (name, args) => instead(name, args, release),
+      start: (tool, args, stdin, env) =>
+        tool === "etcd" ? this.#startServer(args, env, true) : this.#start(tool as Tool, args, stdin, env, true),
+      sleep: (span) => {
+        this.#emit?.({ type: "console-started", args: ["sleep"] });
+        this.#sleepsUntil = this.#stamp.awake + span;
+      },
+      typedInto: typedIntoTxn,
+      // documents set these to the members' addresses
+      preset: (name) => (/ENDPOINTS?$/.test(name) ? (this.#config.endpoints ?? "127.0.0.1:2379") : null),
+    };
+    const screen: Screen = {
+      write: (stream, text) => this.#write(stream, text),
+      say: (said) => this.#say(said),
+      echo: (by, text) => this.#emit?.({ type: "console-read", by, text }),
+    };
+    return new Shell(tools, screen, this.#files, predates(9, this.#env));
+  }
+
+  #asked(input: ConsoleInput, stamp: Stamp): void {
+    switch (input.do) {
+      case "run":
+        if (input.args[0] === "etcd") return this.#startServer(input.args, {}, false);
+        if (this.#run === null)
+          this.#start("etcdctl", input.args, piped(input.stdin, this.#shell.keyboard), this.#shell.variables, false);
+        return;
+      case "line":
+        this.#shell.enter(`${input.text}\n`);
+        return this.#run?.typed(stamp);
+      case "type":
+        this.#shell.enter(input.text);
+        return this.#run?.typed(stamp);
+      case "eof":
+        this.#shell.end();
+        return this.#run?.typed(stamp);
+      case "interrupt":
+        this.#shell.interrupt();
+        if (this.#sleepsUntil !== null) this.#ended(EXIT.signalled);
+        return this.#run?.interrupt(stamp);
+    }
+  }
+
+  #start(tool: Tool, args: readonly string[], stdin: Stdin, env: Variables, byShell: boolean): void {
+    this.#emit?.({ type: "console-started", args });
+    this.#byShell = byShell;
+    this.#isTold = false;
+    this.#variables = env;
+    this.#run = new Run(tool, args, stdin, this.#host(env));
+    this.#run.begin(this.#stamp);
+  }
+
+  #startServer([, ...args]: readonly string[], env: Variables, byShell: boolean): void {
+    const { release, addresses } = this.#config;
+    this.#starter.start(args, { files: this.#files, env, release, machines: Object.values(addresses) }, byShell);
+  }
+
+  /** Of the shell's programs that are no `Run`. */
+  #ended(code: number): void {
+    this.#sleepsUntil = null;
+    this.#emit?.({ type: "console-exit", code });
+    this.#shell.ended(code, false);
+  }
+
+  #host(env: Variables): Host {
+    return {
+      id: this.#env.id,
+      rng: this.#rng,
+      out: this.#lines,
+      ...(this.#env.engine !== undefined && { engine: this.#env.engine }),
+      files: this.#files,
+      env,
+      endpoints: this.#config.endpoints,
+      release: this.#config.release,
+      resolve: (endpoint) => this.#resolve(endpoint),
+      write: (stream, text) => (this.#byShell ? this.#shell.print(stream, text) : this.#write(stream, text)),
+      say: this.#byShell ? (said) => this.#say(said) : null,
+      number: () => this.#number(),
+    };
+  }
+
+  /** The incarnation is part of it: a console that was switched off and on does not use a name again. */
+  #number(): number {
+    this.#clients += 1;
+    // one more draw, so that two runs do not draw alike
+    this.#rng.below(2);
+    assert(this.#clients < 1_000_000, "a console makes fewer clients");
+    return this.#incarnation * 1_000_000 + this.#clients;
+  }
+
+  /** An address with a scheme or without; with TLS nobody answers. */
+  #resolve(endpoint: string): ProcessId {
+    // of a URL the path counts for nothing
+    const plain = /^http:\/\/([^/]+)(?:\/.*)?$/.exec(endpoint)?.[1] ?? endpoint;
+    const found = this.#config.addresses[plain];
+    if (found === undefined && this.#byShell && !this.#isTold) {
+      this.#isTold = true;
+      const known = this.#config.endpoints ?? "127.0.0.1:2379";
+      const rule = endpoint.startsWith("https:") ? "no-tls" : "no-machine";
+      this.#say({ rule, figures: { address: endpoint, known } });
+    }
+    return found ?? this.#env.id;
+  }
+
+  #refuse(stamp: Stamp): void {
+    for (
+      let connection = this.#lines.refused.shift();
+      connection !== undefined;
+      connection = this.#lines.refused.shift()
+    )
+      this.#run?.on({ type: "closed", connection, reset: true }, stamp);
+  }
+
+  #write(stream: "stdout" | "stderr", text: Bytes): void {
+    if (text !== "") this.#emit?.({ type: "console-output", stream, text });
+  }
+
+  #say(said: Said): void {
+    this.#emit?.({ type: "console-output", stream: "stderr", text: fromText(`${sentence(said)}\n`), said });
+  }
+
+  /** Asked anew: the shell may have started one. */
+  #running(): Run | null {
+    return this.#run;
+  }
+
+  /** What ends makes room for the next command, which may have been typed long ago. */
+  #goOn(stamp: Stamp): void {
+    if (this.#sleepsUntil !== null && this.#sleepsUntil <= stamp.awake) this.#ended(EXIT.success);
+    for (;;) {
+      this.#refuse(stamp);
+      if (this.#run === null) this.#shell.goOn();
+      const run = this.#running();
+      if (run === null) break;
+      this.#refuse(stamp);
+      if (run.code === null) break;
+      this.#run = null;
+      this.#lines.hangUp();
+      this.#starter.tellBackups(this.#files);
+      this.#emit?.({ type: "console-exit", code: run.code });
+      if (this.#byShell) this.#shell.ended(run.code, run.wasWrong);
+    }
+    const { lines, isOpen } = this.#shell.waiting;
+    if (lines !== this.#waiting.lines || isOpen !== this.#waiting.isOpen) {
+      this.#waiting = { lines, isOpen };
+      this.#emit?.({ type: "console-waits", lines, isOpen });
+    }
+    const timers = this.#run?.timers() ?? running([this.#sleepsUntil]);
+    this.#env.out.wake(nearest(timers), timers);
+  }
+}
+
+/** What is piped in is bytes, and all of it is there; text from elsewhere is taken as UTF-8. */
+function piped(stdin: string | null, keyboard: Keyboard): Stdin {
+  if (stdin === null) return Stdin.terminal(keyboard);
+  return Stdin.pipe(areBytes(stdin) ? stdin : fromText(stdin));
+}

@@ -1,0 +1,26 @@
+/** An answer in the format that was asked for. */
+import { unreachable } from "../../../../../base/assert.ts";
+import { fields } from "./fields.ts";
+import { json } from "./json.ts";
+import { protobuf } from "./protobuf.ts";
+import { PANIC, type Rendered, type Shown, type Style } from "./shown.ts";
+import { simple } from "./simple.ts";
+import { table } from "./table.ts";
+
+export function render(shown: Shown, style: Style): Rendered {
+  if (shown.type === "member-promote" && style.format !== "simple" && !style.rules.promoteInAllFormats) return PANIC;
+  switch (style.format) {
+    case "simple":
+      return simple(shown, style);
+    case "fields":
+      return fields(shown, style);
+    case "json":
+      return json(shown, style);
+    case "table":
+      return table(shown, style);
+    case "protobuf":
+      return protobuf(shown, style);
+    default:
+      return unreachable(style.format);
+  }
+}

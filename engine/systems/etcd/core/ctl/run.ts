@@ -1,0 +1,378 @@
+/**
+ * One run of etcdctl or etcdutl from its line to its exit code: which command it is, what is settled before it has a client, and
+ * its program, stepped. All of it is plain data at every moment.
+ *
+ *     check      words and flags; `put` and its like wait for standard input
+ *     checked    it sleeps, so that it can be interrupted
+ *     password   it is typed, since `--user` came without one
+ *     token      the password is tried, as clientv3.New does
+ *     program    the command's own steps
+ */
+import { assert, present } from "../../../../base/assert.ts";
+import type { Micros } from "../../../../base/units.ts";
+import type { Rng } from "../../../../base/rng.ts";
+import type { ProcessId } from "../../../../sim/command.ts";
+import type { Env, Input, Out, Stamp } from "../../../../sim/process.ts";
+import { type Bytes, fromText, toText } from "../api/bytes.ts";
+import { errorName } from "../api/errors.ts";
+import type { Ticket } from "../client/channel.ts";
+import { type ClientOutcome, EtcdClient } from "../client/client.ts";
+import type { EtcdClientConfig } from "../client/config.ts";
+import { tokenCall } from "../client/policy.ts";
+import { Concurrency } from "../concurrency/client.ts";
+import { nameOf, type Path, pathText, resolve } from "./cobra/command.ts";
+import { COMMANDS } from "./commands/index.ts";
+import {
+  checkCertificates,
+  clientProblem,
+  clientConfig,
+  type Credentials,
+  credentials,
+  printDebug,
+  refuseConflicts,
+  settleFormat,
+  withEnvironment,
+} from "./connect.ts";
+import { type Command, Ctl, Exit, EXIT, type Outcome, type Surroundings } from "./ctl.ts";
+import type { Files } from "../shell/files.ts";
+import { explain } from "./explain.ts";
+import { toolRulesOf } from "./rules.ts";
+import { type Tool, treeOf } from "./tree/index.ts";
+import { running } from "../../../../sim/timers.ts";
+import type { Release } from "../releases.ts";
+import { type Keyboard, Stdin, type StdinState } from "../shell/stdin.ts";
+
+/** What a run needs of the process that it runs in. */
+export interface Host extends Pick<Env, "engine"> {
+  readonly id: ProcessId;
+  readonly rng: Rng;
+  readonly out: Out;
+  readonly files: Files;
+  readonly env: Readonly<Record<string, string>>;
+  /** Instead of the tool's own default of `--endpoints`; null: that. */
+  readonly endpoints: string | null;
+  readonly release: Release;
+  readonly resolve: (endpoint: string) => ProcessId;
+  readonly write: (stream: "stdout" | "stderr", text: Bytes) => void;
+  readonly say: Surroundings["say"];
+  /** Numbers the clients that were made in this process: their connections must not have the same names. */
+  readonly number: () => number;
+}
+
+interface Authenticating {
+  readonly name: string;
+  readonly password: string;
+}
+
+type Phase =
+  | { readonly at: "check" }
+  | { readonly at: "checked" }
+  | { readonly at: "password"; readonly name: string }
+  /** `turn`: see `tokenCall`. */
+  | ({
+      readonly at: "token";
+      readonly ticket: Ticket;
+      readonly turn: number;
+      readonly deadline: Micros;
+    } & Authenticating)
+  | { readonly at: "program"; readonly state: unknown };
+
+interface Link {
+  readonly config: EtcdClientConfig;
+  readonly number: number;
+}
+
+interface Saved {
+  readonly tool: Tool;
+  readonly sleepsUntil: Micros | null;
+  readonly user: Ctl["user"];
+  readonly args: readonly string[];
+  readonly stdin: StdinState;
+  readonly phase: Phase;
+  readonly format: Ctl["format"];
+  readonly link: Link | null;
+  readonly client: unknown;
+  readonly concurrency: unknown;
+}
+
+export class Run {
+  readonly tool: Tool;
+  readonly args: readonly string[];
+  readonly stdin: Stdin;
+  readonly #host: Host;
+  readonly #ctl: Ctl | null = null;
+  readonly #path: Path = [];
+  readonly #given: readonly string[] = [];
+  readonly #command: Command | null = null;
+  #phase: Phase = { at: "check" };
+  #link: Link | null = null;
+  #client: EtcdClient | null = null;
+  #concurrency: Concurrency | null = null;
+  /** Awake time, of the input at hand. */
+  #now: Micros = 0;
+  #sleepsUntil: Micros | null = null;
+  /** How it ended; null while it goes on. */
+  #code: number | null = null;
+
+  constructor(tool: Tool, args: readonly string[], stdin: Stdin, host: Host) {
+    this.tool = tool;
+    this.args = args;
+    this.stdin = stdin;
+    this.#host = host;
+    const found = resolve(treeOf(tool, toolRulesOf(host.release)), args);
+    if (found.type !== "run" || nameOf(found.path.at(-1) as Path[number]) === "help") return;
+    const { path } = found;
+    this.#path = path;
+    this.#given = found.flags.changed;
+    this.#command = present(COMMANDS[tool][pathText(path.slice(1))], "each command of the tree has a program");
+    const preset: Readonly<Record<string, string>> =
+      host.endpoints === null ? {} : { ETCDCTL_ENDPOINTS: host.endpoints };
+    const flags = tool === "etcdctl" ? withEnvironment(path, found.flags, { ...preset, ...host.env }) : found.flags;
+    const sleep = (span: Micros): void => {
+      this.#sleepsUntil = this.#now + span;
+    };
+    this.#ctl = new Ctl({ ...host, tool, raw: args, flags, stdin, sleep, isAsleep: () => this.#sleepsUntil !== null });
+  }
+
+  /** The exit code; null while it goes on. */
+  get code(): number | null {
+    return this.#code;
+  }
+
+  /** It ended since its line, or what was typed into it, could not be read: nobody was asked for anything. */
+  get wasWrong(): boolean {
+    if (this.#ctl === null) return this.#code === EXIT.error;
+    const state = this.#phase.at === "program" ? this.#phase.state : null;
+    if (this.#command?.isReading?.(state) === true) return true;
+    return this.#code === EXIT.invalidInput || this.#code === EXIT.badFeature || this.#code === EXIT.badArgs;
+  }
+
+  /** When it wants another input. */
+  timers(): readonly Micros[] {
+    if (this.#code !== null) return [];
+    return running([...(this.#client?.timers() ?? []), this.#concurrency?.wakeAt() ?? null, this.#sleepsUntil]);
+  }
+
+  begin(stamp: Stamp): void {
+    this.#guard(stamp, () => {
+      if (this.#ctl === null) return this.#explain();
+      this.#check(stamp);
+    });
+  }
+
+  /** An input of the process: it may be for the client. */
+  on(input: Input, stamp: Stamp): void {
+    this.#guard(stamp, () => {
+      if (this.#client !== null) this.#deliver(this.#client.on(input, stamp), stamp);
+      if (this.#sleepsUntil === null || stamp.awake < this.#sleepsUntil) return;
+      this.#sleepsUntil = null;
+      if (this.#phase.at === "checked") this.#prepare(stamp);
+      else this.typed(stamp);
+    });
+  }
+
+  /** More has come on standard input, or its end. */
+  typed(stamp: Stamp): void {
+    this.#guard(stamp, () => {
+      if (this.#phase.at === "check") this.#check(stamp);
+      else if (this.#phase.at === "password") this.#password(this.#phase.name, stamp);
+      else if (this.#phase.at === "program") {
+        // the client's clock is that of its last input
+        if (this.#client !== null) this.#deliver(this.#client.on({ type: "wake" }, stamp), stamp);
+        this.#program({ type: "input" });
+        this.#settle(stamp);
+      }
+    });
+  }
+
+  interrupt(stamp: Stamp): void {
+    this.#guard(stamp, () => {
+      const phase = this.#phase;
+      const ctl = this.#ctl;
+      if (phase.at !== "program" || ctl === null || this.#command?.interrupt === undefined)
+        throw new Exit(EXIT.signalled);
+      if (this.#client !== null) this.#deliver(this.#client.on({ type: "wake" }, stamp), stamp);
+      if (this.#phase.at !== "program") return;
+      const state = this.#command.interrupt(ctl, this.#phase.state);
+      if (state === null) throw new Exit(EXIT.signalled);
+      this.#phase = { at: "program", state };
+      this.#settle(stamp);
+    });
+  }
+
+  checkpoint(): unknown {
+    const saved: Saved = {
+      tool: this.tool,
+      sleepsUntil: this.#sleepsUntil,
+      user: this.#ctl?.user ?? null,
+      args: this.args,
+      stdin: this.stdin.checkpoint(),
+      phase: this.#phase,
+      format: this.#ctl?.format ?? "simple",
+      link: this.#link,
+      client: this.#client?.checkpoint() ?? null,
+      concurrency: this.#concurrency?.checkpoint() ?? null,
+    };
+    return saved;
+  }
+
+  static restore(checkpoint: unknown, host: Host, keyboard: Keyboard): Run {
+    const { tool, sleepsUntil, user, args, stdin, phase, format, link, client, concurrency } = checkpoint as Saved;
+    const run = new Run(tool, args, new Stdin(stdin, stdin.isTerminal ? keyboard : null), host);
+    run.#phase = phase;
+    run.#sleepsUntil = sleepsUntil;
+    if (run.#ctl !== null) {
+      run.#ctl.format = format;
+      run.#ctl.user = user;
+    }
+    if (link === null) return run;
+    run.#attach(link);
+    run.#client?.restore(client);
+    run.#concurrency?.restore(concurrency);
+    return run;
+  }
+
+  #guard({ awake }: Stamp, step: () => void): void {
+    this.#now = awake;
+    if (this.#code !== null) return;
+    try {
+      step();
+    } catch (thrown) {
+      if (!(thrown instanceof Exit)) throw thrown;
+      this.#code = thrown.code;
+    }
+  }
+
+  #explain(): never {
+    const { stdout, stderr, code } = explain(this.tool, this.#host.release, this.args);
+    this.#host.write("stdout", fromText(stdout));
+    this.#host.write("stderr", fromText(stderr));
+    throw new Exit(code);
+  }
+
+  #check(stamp: Stamp): void {
+    const [ctl, command] = [this.#ctl, this.#command];
+    assert(ctl !== null && command !== null, "what is checked is a command");
+    if (command.check?.(ctl) === false) return;
+    this.#phase = { at: "checked" };
+    if (!ctl.isAsleep) this.#prepare(stamp);
+  }
+
+  #prepare(stamp: Stamp): void {
+    const [ctl, command] = [this.#ctl, this.#command];
+    assert(ctl !== null && command !== null, "what was checked is a command");
+    if (command.needs === "none") return this.#start(stamp);
+    refuseConflicts(ctl, this.#path, this.#given);
+    if (command.debugs?.(ctl) !== false) printDebug(ctl, this.#path);
+    const user = credentials(ctl);
+    if (user.password === null) {
+      ctl.askSecretly("Password: ");
+      this.#phase = { at: "password", name: user.name };
+      return this.#password(user.name, stamp);
+    }
+    this.#connect(user, stamp);
+  }
+
+  #password(name: string, stamp: Stamp): void {
+    const line = this.stdin.lastLine();
+    if (line === null) return;
+    this.#ctl?.print("\n");
+    this.#connect({ name, password: toText(line) }, stamp);
+  }
+
+  /** Without a name, or without a password, the client library asks for no token. */
+  #connect({ name, password }: Credentials, stamp: Stamp): void {
+    const user = name === "" || password === null || password === "" ? null : { name, password };
+    const [ctl, command] = [this.#ctl, this.#command];
+    assert(ctl !== null && command !== null, "who connects is a command");
+    settleFormat(ctl);
+    checkCertificates(ctl);
+    const problem = clientProblem(ctl);
+    if (problem !== null && command.isPerEndpoint?.(ctl) !== true) return ctl.fail(EXIT.badConnection, problem);
+    ctl.user = user;
+    this.#open(null, stamp);
+    if (user === null) return this.#start(stamp);
+    this.#askForToken(user, 0, this.#clientThere().now + ctl.number("dial-timeout"));
+  }
+
+  /** False when there is nobody left to ask. */
+  #askForToken({ name, password }: Authenticating, turn: number, deadline: Micros): boolean {
+    const client = this.#clientThere();
+    const { config } = present(this.#link, "the link of a run that has a client");
+    const options = tokenCall(config, turn, deadline - client.now);
+    if (options === null) return false;
+    const ticket = client.call("Auth/Authenticate", { name, password }, options);
+    this.#phase = { at: "token", name, password, ticket, turn, deadline };
+    return true;
+  }
+
+  #clientThere(): EtcdClient {
+    return present(this.#client, "the client of a run that has one");
+  }
+
+  #open(user: EtcdClientConfig["user"], stamp: Stamp): void {
+    const ctl = present(this.#ctl, "the run that connects");
+    this.#attach({
+      config: clientConfig(ctl, user, this.#path.at(-1) as Path[number], this.#host.release),
+      number: this.#host.number(),
+    });
+    const settings = { preVote: true, checkQuorum: true, readOnly: "safe", broken: [] } as const;
+    this.#clientThere().on({ type: "boot", incarnation: this.#link?.number ?? 0, files: [], settings }, stamp);
+  }
+
+  #attach(link: Link): void {
+    const { id, rng, out, engine, release } = this.#host;
+    const env: Env = { id, rng, out, ...(engine !== undefined && { engine }) };
+    this.#link = link;
+    this.#client = new EtcdClient(link.config, env);
+    this.#concurrency = new Concurrency(this.#client, out.emit, { release });
+    this.#ctl?.connect(this.#client, this.#concurrency);
+  }
+
+  #start(stamp: Stamp): void {
+    const [ctl, command] = [this.#ctl, this.#command];
+    assert(ctl !== null && command !== null, "what starts is a command");
+    this.#phase = { at: "program", state: command.start(ctl) };
+    this.#settle(stamp);
+  }
+
+  /** What came of things without another input. */
+  #settle(stamp: Stamp): void {
+    if (this.#client !== null) this.#deliver(this.#client.take(), stamp);
+  }
+
+  #deliver(outcomes: readonly ClientOutcome[], stamp: Stamp): void {
+    let pending = outcomes;
+    for (;;) {
+      const own = this.#concurrency?.take(pending) ?? pending;
+      for (const outcome of own) {
+        if (this.#phase.at === "token") this.#tokenCame(outcome, stamp);
+        else this.#program(outcome);
+      }
+      pending = this.#client?.take() ?? [];
+      if (pending.length === 0 && own.length === 0) return;
+    }
+  }
+
+  #program(outcome: Outcome): void {
+    if (this.#phase.at !== "program" || this.#command?.on === undefined || this.#ctl === null) return;
+    this.#phase = { at: "program", state: this.#command.on(this.#ctl, this.#phase.state, outcome) };
+  }
+
+  #tokenCame(outcome: Outcome, stamp: Stamp): void {
+    const phase = this.#phase;
+    if (phase.at !== "token" || (outcome.type !== "answer" && outcome.type !== "failed")) return;
+    if (outcome.ticket !== phase.ticket) return;
+    const error = outcome.type === "failed" ? outcome.error : null;
+    const unwanted = error !== null && errorName(error) === "AuthNotEnabled";
+    const ctl = present(this.#ctl, "the run that connects");
+    if (error !== null && !unwanted) {
+      if (this.#askForToken(phase, phase.turn + 1, phase.deadline)) return;
+      if (this.#command?.refused === undefined) return ctl.fail(EXIT.badConnection, error);
+      this.#phase = { at: "program", state: this.#command.refused(ctl, error) };
+      return;
+    }
+    this.#open(unwanted ? null : { name: phase.name, password: phase.password }, stamp);
+    this.#start(stamp);
+  }
+}

@@ -1,0 +1,118 @@
+/** A folder that `snapshot restore` made in the console, and the disk that a member's machine gets from it. */
+import { ByteWriter, crc32c } from "../../../../../base/bytes.ts";
+import { type ByteSequence, flatten } from "../../../../../base/spliced-bytes.ts";
+import { NO_CONF } from "../../../../../raft/configuration.ts";
+import type { NodeId } from "../../../../../raft/types.ts";
+import { Seen } from "../../../../../replica/seen.ts";
+import { encodeSnapshot, snapshotFileName } from "../../../../../replica/snapshot-file.ts";
+import type { Launch } from "../../../../../sim/launch.ts";
+import { Wal } from "../../../../../wal/wal.ts";
+import { type Bytes, fromArray, fromText, toText } from "../../api/bytes.ts";
+import { type ClusterMember, memberIdOf } from "../../cluster/membership.ts";
+import { inPages } from "../../member/maintenance.ts";
+import type { Release } from "../../releases.ts";
+import type { Files } from "../../shell/files.ts";
+import type { EtcdState } from "../../state.ts";
+import { stateOf } from "../snapshot-file.ts";
+
+const DATABASE = "/member/snap/db";
+/** Says whose folder it is, as the head of etcd's log does. */
+const LOG = "/member/wal/0000000000000000-0000000000000000.wal";
+/** Is there once a machine has the folder: from then on that machine's disk counts. */
+const HANDED_OVER = "/member/wal/0.tmp";
+
+/** Revisions are safe integers, with room to go on counting. */
+const BUMP_MAX = 1e13;
+
+export interface Restore {
+  /** The backup. */
+  readonly file: Bytes;
+  readonly release: Release;
+  readonly name: string;
+  /** `name=url` each. */
+  readonly initialCluster: readonly string[];
+  readonly token: string;
+  /** The revision moves on by so much, and all before it is compacted. */
+  readonly bumpRevision: number;
+}
+
+export interface DataDir {
+  readonly state: EtcdState;
+  readonly own: ClusterMember;
+  readonly isHandedOver: boolean;
+}
+
+/** @returns what is wrong with the backup; null when the folder was written */
+export function writeRestored(files: Files, folder: string, restore: Restore): string | null {
+  const state = stateOf(restore.file, restore.release);
+  if (typeof state === "string") return state;
+  if (restore.bumpRevision > BUMP_MAX) return `--bump-revision can be ${BUMP_MAX} at most here`;
+  state.membership.found(membersOf(restore));
+  if (restore.bumpRevision > 0) state.mvcc.skip(restore.bumpRevision);
+  files.write(within(folder, DATABASE), fromArray(inPages(state.snapshot())));
+  files.write(within(folder, LOG), fromText(restore.name));
+  return null;
+}
+
+/** Null when the console has no such folder; a text when it is damaged. */
+export function readRestored(files: Files, folder: string, release: Release): DataDir | string | null {
+  const [database, log] = [files.read(within(folder, DATABASE)), files.read(within(folder, LOG))];
+  if (database === null || log === null) return null;
+  const state = stateOf(database, release);
+  if (typeof state === "string") return state;
+  const own = state.membership.list().find(({ name }) => name === toText(log));
+  if (own === undefined) return "the log belongs to no member of the database";
+  return { state, own, isHandedOver: files.read(within(folder, HANDED_OVER)) !== null };
+}
+
+export function handOver(files: Files, folder: string): void {
+  files.write(within(folder, HANDED_OVER), "");
+}
+
+/** Those that no machine has started from yet. */
+export function waitingFolders(files: Files): readonly string[] {
+  return files
+    .names()
+    .filter((name) => name.endsWith(LOG))
+    .map((name) => name.slice(0, -LOG.length))
+    .filter((folder) => files.read(within(folder, HANDED_OVER)) === null);
+}
+
+/** As in etcd, the new cluster begins behind a snapshot of term 1, with one entry counted for each member. */
+export function imageOf({ state, own }: DataDir): NonNullable<Launch["image"]> {
+  const voters = state.membership.list().map(({ node }) => node);
+  const last = { term: 1, index: voters.length };
+  const out = new ByteWriter();
+  new Seen().snapshot(out);
+  out.raw(state.snapshot());
+  const data = out.take();
+  const snapshot = encodeSnapshot({ last, conf: { ...NO_CONF, voters: voters.toSorted() }, data });
+  const files = [{ name: snapshotFileName(last), bytes: flatten(snapshot) }];
+  const append = (name: string, bytes: ByteSequence): void => void files.push({ name, bytes: flatten(bytes).slice() });
+  const wal = new Wal(own.node, { append, truncate: () => {}, remove: () => {} });
+  wal.write({ hardState: { term: last.term, vote: null, commit: last.index }, entries: [], snapshot: last });
+  return { cluster: `${state.membership.clusterId}/${crc32c(data)}`, files };
+}
+
+/** The machine at a peer's URL, by its name, which for one that is not here is the URL. This computer is n1. */
+export function machineAt(url: string): string {
+  const host = /^http:\/\/([^/:]+):2380$/u.exec(url)?.[1] ?? url;
+  return host === "localhost" || host === "127.0.0.1" ? "n1" : host;
+}
+
+function membersOf({ initialCluster, token }: Restore): readonly ClusterMember[] {
+  const urls = new Map<string, readonly string[]>();
+  for (const member of initialCluster) {
+    const at = member.indexOf("=");
+    urls.set(member.slice(0, at), [...(urls.get(member.slice(0, at)) ?? []), member.slice(at + 1)]);
+  }
+  return Array.from(urls, ([name, peerUrls]) => {
+    const node = machineAt(peerUrls[0] ?? "") as NodeId;
+    const clientUrls = [`http://${node}:2379`];
+    return { id: memberIdOf(peerUrls, token), name, peerUrls, clientUrls, isLearner: false, node };
+  });
+}
+
+function within(folder: string, file: string): string {
+  return folder.replace(/\/+$/u, "") + file;
+}

@@ -1,0 +1,76 @@
+/** `etcd …` at the console: which machine that starts, and from what. It returns at once, as a service manager would. */
+import type { ProcessId } from "../../../../../sim/command.ts";
+import type { Launch } from "../../../../../sim/launch.ts";
+import type { Release } from "../../releases.ts";
+import type { Variables } from "../../shell/expand.ts";
+import type { Files } from "../../shell/files.ts";
+import type { Figures, Rule, Said } from "../../shell/sentences.ts";
+import { type DataDir, imageOf, machineAt, readRestored } from "./data-dir.ts";
+
+export interface Surroundings {
+  readonly files: Files;
+  readonly env: Variables;
+  readonly release: Release;
+  readonly machines: readonly ProcessId[];
+}
+
+export type Start =
+  /** `folder`: of the console, which goes to the machine. */
+  | { readonly launch: Launch; readonly folder: string | null }
+  | { readonly said: Said; readonly code: number }
+  | { readonly printed: string };
+
+/** Those that say who and where a member is. A machine has its addresses, and a cluster knows its members. */
+const TAKEN = /^(?:name|data-dir|initial-cluster(?:-state|-token)?|[a-z-]+-(?:peer|client)-urls|log-[a-z]+|logger)$/u;
+
+export function isServer(word: string): boolean {
+  return /(?:^|^\.\/|\bbin\/)etcd$/u.test(word);
+}
+
+export function startOf(args: readonly string[], { files, env, release, machines }: Surroundings): Start {
+  const flags = flagsOf(args);
+  if (flags === null) return refused("server-usage");
+  if (flags.has("help") || flags.has("h")) return { said: { rule: "server-usage", figures: {} }, code: 0 };
+  if (flags.has("version")) return { printed: `etcd Version: ${release}\n` };
+  const given = (flag: string) => flags.get(flag) ?? env[`ETCD_${flag.toUpperCase().replaceAll("-", "_")}`];
+  if (given("force-new-cluster") !== undefined) return refused("server-force");
+  const other = [...flags.keys()].find((flag) => !TAKEN.test(flag));
+  if (other !== undefined) return refused("server-flag", { flag: `--${other}` });
+
+  const folder = given("data-dir") ?? `${given("name") ?? "default"}.etcd`;
+  const restored = readRestored(files, folder, release);
+  if (typeof restored === "string") return refused("server-damaged", { folder, why: restored });
+  if (restored !== null) return fromFolder(restored, folder, machines);
+
+  const address = given("initial-advertise-peer-urls")?.split(",")[0] ?? given("name");
+  if (address === undefined) return refused(flags.has("data-dir") ? "server-no-folder" : "server-usage", { folder });
+  const machine = machines.find((id) => id === machineAt(address));
+  if (machine === undefined) return refused("server-no-machine", { address });
+  return { launch: { machine, image: null }, folder: null };
+}
+
+function fromFolder(restored: DataDir, folder: string, machines: readonly string[]): Start {
+  const free = new Set(machines);
+  const homeless = restored.state.membership.list().find(({ node }) => !free.delete(node));
+  if (homeless !== undefined) return refused("server-no-machine", { address: homeless.peerUrls.join(",") });
+  const machine = restored.own.node as string as ProcessId;
+  return { launch: { machine, image: restored.isHandedOver ? null : imageOf(restored) }, folder };
+}
+
+/** As Go's own flags are written: one dash or two, the value behind `=` or as the next word. Null when a word is none. */
+function flagsOf(args: readonly string[]): ReadonlyMap<string, string> | null {
+  const flags = new Map<string, string>();
+  const left = [...args];
+  for (let word = left.shift(); word !== undefined; word = left.shift()) {
+    const [, name, value] = /^--?([^=]+)(?:=(.*))?$/su.exec(word) ?? [];
+    if (name === undefined) return null;
+    const next = value ?? (left[0]?.startsWith("-") === false ? left.shift() : undefined);
+    if (next === undefined && TAKEN.test(name)) return null;
+    flags.set(name, next ?? "true");
+  }
+  return flags;
+}
+
+function refused(rule: Rule, figures: Figures = {}): Start {
+  return { said: { rule, figures }, code: 1 };
+}

@@ -1,0 +1,75 @@
+/**
+ * Starts members for a console, and tells what came of it. One that the page asks for is started beside whatever runs in
+ * the foreground, as from a second terminal: so a watch can stay open across a restore.
+ */
+import type { ProcessId } from "../../../../../sim/command.ts";
+import type { Launched } from "../../../../../sim/launch.ts";
+import type { Out } from "../../../../../sim/process.ts";
+import type { Files } from "../../shell/files.ts";
+import type { Said } from "../../shell/sentences.ts";
+import { isBackup } from "../snapshot-file.ts";
+import { handOver, waitingFolders } from "./data-dir.ts";
+import { startOf, type Surroundings } from "./start.ts";
+
+/** What a cluster could be founded from; told when that changes. */
+export interface BackupsEvent {
+  readonly type: "console-backups";
+  readonly backups: readonly string[];
+  readonly folders: readonly string[];
+}
+
+export interface StarterState {
+  /** Starts whose machines have not answered yet, oldest first. */
+  readonly asked: readonly { readonly folder: string | null; readonly byShell: boolean }[];
+  readonly told: BackupsEvent;
+}
+
+interface Terminal {
+  readonly say: (said: Said) => void;
+  readonly print: (text: string, byShell: boolean) => void;
+  /** The command that the shell waits for has ended. */
+  readonly exit: (code: number) => void;
+}
+
+export class Starter {
+  state: StarterState = { asked: [], told: { type: "console-backups", backups: [], folders: [] } };
+  readonly #out: Out;
+  readonly #terminal: Terminal;
+
+  constructor(out: Out, terminal: Terminal) {
+    this.#out = out;
+    this.#terminal = terminal;
+  }
+
+  start(args: readonly string[], surroundings: Surroundings, byShell: boolean): void {
+    const start = startOf(args, surroundings);
+    if ("launch" in start) {
+      this.state = { ...this.state, asked: [...this.state.asked, { folder: start.folder, byShell }] };
+      return this.#out.launch?.(start.launch);
+    }
+    if ("said" in start) this.#terminal.say(start.said);
+    else this.#terminal.print(start.printed, byShell);
+    if (byShell) this.#terminal.exit("code" in start ? start.code : 0);
+  }
+
+  answered(machine: ProcessId, launched: Launched, files: Files): void {
+    const [first, ...asked] = this.state.asked;
+    if (first === undefined) return;
+    this.state = { ...this.state, asked };
+    const failed = launched === "already-running";
+    if (!failed && first.folder !== null) handOver(files, first.folder);
+    this.tellBackups(files);
+    this.#terminal.say({ rule: `server-${launched}`, figures: { machine } });
+    if (first.byShell) this.#terminal.exit(failed ? 1 : 0);
+  }
+
+  tellBackups(files: Files): void {
+    const backups = files.names().filter((name) => isBackup(files.read(name) ?? ""));
+    const told: BackupsEvent = { type: "console-backups", backups, folders: waitingFolders(files) };
+    if (JSON.stringify(told) === JSON.stringify(this.state.told)) return;
+    const folder = told.folders.find((name) => !this.state.told.folders.includes(name));
+    if (folder !== undefined) this.#terminal.say({ rule: "server-restored", figures: { folder } });
+    this.state = { ...this.state, told };
+    this.#out.emit?.(told);
+  }
+}

@@ -1,0 +1,149 @@
+/** The Lease service's calls that go past the log: they are answered by whoever counts the leases (`leases.ts`). */
+import { mixString } from "../../../../base/hash.ts";
+import { predates, type Stamp } from "../../../../sim/process.ts";
+import type { EtcdError } from "../api/errors.ts";
+import { id64, type LeaseId } from "../api/ids.ts";
+import * as m from "../api/messages.ts";
+import type { Metadata } from "../api/methods.ts";
+import { create } from "../api/proto.ts";
+import { type Caller, type Core, isFailure, type IsGone, nameOf } from "./core.ts";
+import type { CallId } from "../events.ts";
+import type { Leases } from "./leases.ts";
+import type { LeaseQuestion, LeaseReply } from "./peer-messages.ts";
+import { guarded } from "./guards.ts";
+
+/** A renewal that has arrived on a stream whose previous renewal is still unanswered. */
+interface Queued {
+  readonly caller: Caller;
+  readonly metadata: Metadata;
+  readonly question: LeaseQuestion;
+}
+
+export interface LeaseCallsCheckpoint {
+  readonly queues: readonly (readonly [CallId | null, readonly Queued[]])[];
+  readonly questions: readonly (readonly [number, Caller])[];
+}
+
+export class LeaseCalls {
+  readonly #core: Core;
+  readonly #leases: Leases;
+  /** One more response of a stream. */
+  readonly #message: (caller: Caller, response: object) => void;
+  /** By the number that `Leases` gave: streams of keep-alives, and callers of TimeToLive. */
+  readonly #questions = new Map<number, Caller>();
+  /** By stream, while it waits for the leader. etcd reads the next renewal only after it has answered the last. */
+  readonly #queues = new Map<CallId | null, Queued[]>();
+
+  constructor(core: Core, leases: Leases, message: (caller: Caller, response: object) => void) {
+    this.#core = core;
+    this.#leases = leases;
+    this.#message = message;
+  }
+
+  /**
+   * Positive, of sixteen hexadecimal digits, and rising while a member lives, as etcd's are: they begin with a mark of
+   * the member and its start, and end with a count (etcd pkg/idutil).
+   */
+  newLease(): LeaseId {
+    const serial = this.#core.nextSerial();
+    const { id, incarnation } = this.#core.host;
+    const mark = 0x1000 + ((mixString(4, id) >>> 0) % 0x7000);
+    return id64(mark * 0x10000 + (incarnation & 0xffff), serial >>> 0) as LeaseId;
+  }
+
+  /** For a stream of keep-alives, or a caller of TimeToLive. */
+  ask(caller: Caller, metadata: Metadata, question: LeaseQuestion, stamp: Stamp): void {
+    const queue = this.#queues.get(nameOf(caller));
+    if (queue === undefined) this.#askInOrder([{ caller, metadata, question }], stamp);
+    else queue.push({ caller, metadata, question });
+  }
+
+  replied(serial: number, reply: LeaseReply, stamp: Stamp): void {
+    const caller = this.#questions.get(serial);
+    this.#questions.delete(serial);
+    if (caller === undefined) return;
+    const queue = this.#queues.get(nameOf(caller)) ?? [];
+    this.#queues.delete(nameOf(caller));
+    this.#reply(caller, reply, stamp);
+    if (reply.type !== "failed") this.#askInOrder(queue, stamp);
+  }
+
+  list(caller: Caller, metadata: Metadata, stamp: Stamp): void {
+    const { lessor, rules } = this.#core.state;
+    const refused = rules.nobodyRefused ? this.#unreadable(metadata, lessor.ids()) : null;
+    if (refused !== null) return this.#core.answer(caller, refused, stamp);
+    const leases = lessor.ids().map((id) => create(m.LeaseStatus, { id }));
+    this.#core.answer(caller, create(m.LeaseLeasesResponse, { leases }), stamp);
+  }
+
+  drop(isGone: IsGone): void {
+    for (const [serial, caller] of this.#questions) {
+      if (!isGone(caller)) continue;
+      this.#questions.delete(serial);
+      this.#queues.delete(nameOf(caller));
+      this.#leases.forget(serial);
+    }
+  }
+
+  checkpoint(): LeaseCallsCheckpoint {
+    return { questions: [...this.#questions], queues: Array.from(this.#queues, ([id, queue]) => [id, [...queue]]) };
+  }
+
+  resume({ questions, queues }: LeaseCallsCheckpoint): void {
+    for (const [serial, caller] of questions) this.#questions.set(serial, caller);
+    for (const [id, queue] of queues) this.#queues.set(id, [...queue]);
+  }
+
+  /** Answers one caller's questions up to the first that fails or has to wait. */
+  #askInOrder(queue: Queued[], stamp: Stamp): void {
+    const core = this.#core;
+    for (let next = queue.shift(); next !== undefined; next = queue.shift()) {
+      const { caller, metadata, question } = next;
+      const isStream = question.type === "renew" && !predates(9, core);
+      const refused = this.#refused(metadata, question);
+      // etcd checks the rights for a renewal only once it knows a leader.
+      if (refused !== null && !(isStream && core.leader === null)) return core.answer(caller, refused, stamp);
+      const reply = this.#leases.ask(question, stamp, refused);
+      if (typeof reply === "number") {
+        this.#questions.set(reply, caller);
+        if (isStream) this.#queues.set(nameOf(caller), queue);
+        return;
+      }
+      this.#reply(caller, reply, stamp);
+    }
+  }
+
+  /** To keep a lease alive is to keep its keys; to see them one must be allowed to read them. */
+  #refused(metadata: Metadata, question: LeaseQuestion): EtcdError | null {
+    const { auth, rules } = this.#core.state;
+    if (question.type === "time-to-live")
+      return question.request.keys && rules.leaseKeysGuarded ? this.#unreadable(metadata, [question.request.id]) : null;
+    const refused = guarded(this.#core, "Lease/LeaseKeepAlive", metadata, {});
+    if (refused !== null || !rules.nobodyRefused) return refused;
+    const info = auth.infoOf(metadata.token);
+    return info !== null && isFailure(info) ? info : auth.checkLease(info, question.lease, "WRITE");
+  }
+
+  #unreadable({ token }: Metadata, leases: readonly LeaseId[]): EtcdError | null {
+    const { auth } = this.#core.state;
+    const info = auth.infoOf(token);
+    if (info !== null && isFailure(info)) return info;
+    for (const lease of leases) {
+      const problem = auth.checkLease(info, lease, "READ");
+      if (problem !== null) return problem;
+    }
+    return null;
+  }
+
+  /** An error ends a stream of keep-alives; a lease that is none does not. */
+  #reply(caller: Caller, reply: LeaseReply, stamp: Stamp): void {
+    switch (reply.type) {
+      case "renewed":
+        return this.#message(caller, create(m.LeaseKeepAliveResponse, { id: reply.lease, ttl: reply.ttl }));
+      case "time-to-live":
+        return this.#core.answer(caller, reply.response, stamp);
+      case "failed":
+        return this.#core.answer(caller, reply.error, stamp);
+    }
+  }
+}

@@ -1,0 +1,124 @@
+/**
+ * The releases of etcd that a cluster here can be, and what tells them apart. A rule stands in one place: it is named
+ * here by what it says, with the releases that brought it, and looked up where it applies. Another release is another
+ * row of `RELEASES`, and the rules that came with it.
+ */
+import { type BroughtBy, rulesFrom } from "../../../base/releases.ts";
+
+export { lineOf } from "../../../base/releases.ts";
+
+/** Each is exactly one release; servers and console are of the same. The newest is the default. */
+export const RELEASES = ["3.7.4", "3.4.23"] as const;
+export type Release = (typeof RELEASES)[number];
+export const NEWEST: Release = RELEASES[0];
+
+const BROUGHT_BY = {
+  // ── calls ──
+  /** MemberList asks the leader first, when its request says so. */
+  linearizableMemberList: ["3.5.0"],
+  /** There is a call AuthStatus. */
+  authStatusCall: ["3.5.0"],
+  /** There is a call Downgrade. */
+  downgradeCall: ["3.5.0"],
+  /** There is a call RangeStream. */
+  rangeStreamCall: ["3.7.0"],
+  /** An order that is none is refused. */
+  sortOrderChecked: ["3.6.0"],
+  /** A time limit that ended within the server has gRPC's code for that. */
+  deadlineCoded: ["3.5.0"],
+  /** What a learner does not do is a failed precondition; before, it called itself unavailable. */
+  learnerRefusesForGood: ["3.6.0"],
+  /** Status tells the quota, the storage's version and a downgrade as well. */
+  statusTellsMore: ["3.6.0"],
+  /** Alarms among Status's errors end without a blank, as Google's protobuf writes them. */
+  statusErrorsTrimmed: ["3.7.0"],
+  /** A member may be added while others are down, if a quorum is left with the new one; before, all had to run. */
+  addNeedsQuorum: ["3.5.30", "3.6.11"],
+  /** A learner whose address is changed stays a learner. */
+  updateKeepsLearner: ["3.5.31", "3.6.12"],
+  /** Promoting an unknown member fails at the leader; before, only when the change was applied. Also in late 3.5 releases. */
+  promoteChecksMember: ["3.6.0"],
+  /** A paused peer counts as connected however long it is silent; before, reading from it timed out after 5 s. */
+  pausedPeerConnected: ["3.5.0"],
+  /** An alarm call that times out has the code Unavailable; before, Unknown. */
+  alarmErrorsCoded: ["3.5.0"],
+
+  // ── HTTP ──
+  /** There are `/livez` and `/readyz`. */
+  livezAndReadyz: ["3.4.29", "3.5.11"],
+  /** `/health` gives a reason and reads a range; before, it sent a v2 read through the log. Exact for 3.4.23 and from 3.6. */
+  healthByRange: ["3.5.0"],
+  /** A token may have the prefix `Bearer `. Also in late 3.5 and 3.6 releases. */
+  bearerTokens: ["3.7.0"],
+
+  // ── store ──
+  /** HashKV answers at the compacted revision itself. */
+  hashAtCompacted: ["3.5.10"],
+  /** HashKV says which revision it was made at. */
+  hashRevisionTold: ["3.6.0"],
+  /** What HashKV was at a compaction, before it, is remembered and given again, for the last ten. */
+  hashOfCompactionKept: ["3.5.5"],
+  /** Keys without their values are read from the index, which knows no leases. */
+  keysOnlyFromIndex: ["3.7.0"],
+  /** A transaction's operations are checked in their order, and a put's lease first; before, all puts and then all ranges. */
+  checkedInOrder: ["3.6.0"],
+  /** What a nested transaction puts counts for the quota. */
+  nestedPutsCounted: ["3.5.33", "3.6.14", "3.7.1"],
+  /** With two kinds of alarms raised both hold back requests; before, the one that was raised last. */
+  alarmsAddUp: ["3.6.0"],
+  /** A compaction keeps a tombstone at its own revision. */
+  tombstoneAtCompactedKept: ["3.4.34", "3.5.16"],
+  /** Sorting ties fall as Go 1.21 and newer leave them. */
+  sortsLikeGo121: ["3.4.28", "3.5.10"],
+  /** A backup says which release made it. */
+  snapshotVersionTold: ["3.6.0"],
+  /** An answer to an alarm has a header. */
+  alarmHeader: ["3.5.0"],
+
+  // ── watches ──
+  /** A watch from a revision below zero is refused as compacted. */
+  negativeWatchRefused: ["3.4.38", "3.5.24", "3.6.6"],
+  /** A watch from a key on needs the right to all of it; before, to its first key. */
+  openWatchGuarded: ["3.5.33", "3.6.14", "3.7.1"],
+  /** Progress is told only when all watches of the stream are synced. */
+  progressWhenSynced: ["3.4.25", "3.5.8"],
+  /** Nor is it told to a watch that waits for a revision to come. */
+  noProgressAhead: ["3.4.38", "3.5.22", "3.6.2"],
+
+  // ── leases ──
+  /** After a pause the leader makes sure that it leads before it ends leases. */
+  expiryVerified: ["3.4.31", "3.5.13"],
+
+  // ── users ──
+  /** Calls about leases, members, alarms and the state of a member are for those who have a name; compaction is root's. */
+  nobodyRefused: ["3.5.30", "3.6.9"],
+  /** Whoever asks for the keys of a lease must be allowed to read them. */
+  leaseKeysGuarded: ["3.5.9"],
+  /** A put in a transaction that takes over a lease needs what it needs outside of one. */
+  txnLeasesGuarded: ["3.5.30", "3.6.11"],
+  /** So does one that asks for the value before it. */
+  txnPrevKvGuarded: ["3.5.30", "3.6.11"],
+  /** What stands in a nested transaction needs the rights that it needs outside of one. */
+  nestedTxnGuarded: ["3.5.28", "3.6.9"],
+  /** Moving the leader and downgrades are root's, and maintenance refuses in the words of the other services. */
+  maintenanceGuarded: ["3.6.0"],
+  /** A user that is gone is told so, rather than that it may not. */
+  missingUserTold: ["3.5.0"],
+  /** Role root says that it may do everything. */
+  rootPermissionShown: ["3.5.0"],
+  /** A permission for a span that ends before it begins is refused. */
+  permissionRangeChecked: ["3.5.0"],
+
+  // ── clients ──
+  /** A token is asked for once, wherever the balancer says, instead of one endpoint after another. */
+  tokenFromBalancer: ["3.5.0"],
+  /** Whoever waited for a lock reads its own key again before it takes it for its own. */
+  lockReadsOwnKey: ["3.5.0"],
+  /** A mutex can be unlocked once. */
+  secondUnlockRefused: ["3.6.0"],
+} as const satisfies BroughtBy;
+
+export type Rules = Readonly<Record<keyof typeof BROUGHT_BY, boolean>>;
+
+/** Which rules a release keeps. */
+export const rulesOf: (release: string) => Rules = /* @__PURE__ */ rulesFrom(BROUGHT_BY);

@@ -1,0 +1,119 @@
+/** The few programs that the page has: at the prompt, and for `lock … PROGRAM` and `watch … -- PROGRAM`. */
+import { type Bytes, fromText } from "../api/bytes.ts";
+import { quote } from "../go/quote.ts";
+import type { Files } from "./files.ts";
+import { HOUR, type Micros, SECOND } from "../../../../base/units.ts";
+
+export interface Ran {
+  readonly stdout: Bytes;
+  /** Go's error of running it; null when it did well. */
+  readonly error: string | null;
+}
+
+const PROGRAMS = ["echo", "printf", "cat", "mkdir", "env", "printenv", "true", "false"];
+const plainName = (name: string) => name.replace(/^(\/usr)?\/bin\//, "");
+
+export const isProgram = (name: string): boolean => PROGRAMS.includes(plainName(name));
+
+/** What `cat` reads. */
+export interface Readable {
+  readonly stdin: Bytes;
+  readonly files: Files;
+}
+
+/** @param args its name first */
+export function runProgram(args: readonly string[], env: Readonly<Record<string, string>>, from?: Readable): Ran {
+  const [name = "", ...rest] = args;
+  switch (plainName(name)) {
+    case "printf":
+      return { stdout: fromText(printf(rest)), error: null };
+    case "cat":
+      return cat(rest, from);
+    case "mkdir":
+      // always as with -p: the folders of a real machine are not here
+      for (const path of rest) if (!path.startsWith("-")) from?.files.makeFolder(path);
+      return { stdout: "", error: null };
+    case "echo":
+      return { stdout: fromText(echo(rest)), error: null };
+    case "printenv":
+    case "env":
+      return printenv(rest, env);
+    case "true":
+      return { stdout: "", error: null };
+    case "false":
+      return { stdout: "", error: "exit status 1" };
+    default:
+      return { stdout: "", error: notFound(name) };
+  }
+}
+
+function notFound(name: string): string {
+  if (name.includes("/")) return `fork/exec ${name}: no such file or directory`;
+  return `exec: ${quote(name)}: executable file not found in $PATH`;
+}
+
+/** With the options of the one in coreutils: `-n`, `-e`, `-E`. */
+function echo(words: readonly string[]): string {
+  let newline = true;
+  let escapes = false;
+  let first = 0;
+  for (; first < words.length && /^-[neE]+$/.test(words[first] as string); first += 1) {
+    const option = words[first] as string;
+    if (option.includes("n")) newline = false;
+    if (option.includes("e")) escapes = true;
+    if (option.includes("E")) escapes = false;
+  }
+  const text = words.slice(first).join(" ");
+  const plain = escapes ? unescaped(text) : text;
+  return newline ? `${plain}\n` : plain;
+}
+
+const unescaped = (text: string): string =>
+  text.replace(/\\([nt\\])/g, (_, c: string) => ({ n: "\n", t: "\t", "\\": "\\" })[c] ?? "");
+
+/** With `%s`, `%d` and `%%`; the format is used again while words are left. */
+function printf([format = "", ...words]: readonly string[]): string {
+  let text = "";
+  let left = words;
+  do {
+    const before = left.length;
+    text += unescaped(format).replace(/%([sdi%])/g, (_, kind: string) => {
+      if (kind === "%") return "%";
+      const [word = kind === "s" ? "" : "0", ...others] = left;
+      left = others;
+      return word;
+    });
+    if (left.length === before) return text;
+  } while (left.length > 0);
+  return text;
+}
+
+function cat(names: readonly string[], from: Readable | undefined): Ran {
+  let stdout = "";
+  for (const name of names.length === 0 ? ["-"] : names) {
+    const content = name === "-" ? (from?.stdin ?? "") : (from?.files.read(name) ?? null);
+    if (content === null) return { stdout, error: `cat: ${name}: No such file or directory` };
+    stdout += content;
+  }
+  return { stdout, error: null };
+}
+
+function printenv(names: readonly string[], env: Readonly<Record<string, string>>): Ran {
+  const lines = names.length === 0 ? Object.entries(env).map(([name, value]) => `${name}=${value}`) : [];
+  for (const name of names) if (env[name] !== undefined) lines.push(env[name]);
+  const missing = names.some((name) => env[name] === undefined);
+  return { stdout: fromText(lines.map((line) => `${line}\n`).join("")), error: missing ? "exit status 1" : null };
+}
+
+const UNITS: Readonly<Record<string, Micros>> = { "": SECOND, s: SECOND, m: 60 * SECOND, h: HOUR, d: 24 * HOUR };
+
+/** How long `sleep` takes, a day at most; null: its words say no such time. */
+export function sleepSpan(words: readonly string[]): Micros | null {
+  let span = 0;
+  for (const word of words) {
+    const [, count, unit = ""] = /^(\d*\.?\d+)([smhd]?)$/.exec(word) ?? [];
+    if (count === undefined) return null;
+    span += Math.round(Number(count) * (UNITS[unit] as Micros));
+  }
+  return words.length === 0 || span > 24 * HOUR ? null : Math.max(1, span);
+}

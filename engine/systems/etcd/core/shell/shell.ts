@@ -1,0 +1,484 @@
+/**
+ * The shell of a console: takes what was typed, line after line, and runs one program at a time. It knows words, pipes
+ * and variables, and nothing of what its tools do: those are the console's.
+ *
+ * A line that is refused, by the shell or by the tool that was to read it, takes the rest of its paste with it: what
+ * follows was written for a line that did not run.
+ */
+import { type Bytes, fromText } from "../api/bytes.ts";
+import { CARRIERS, textOf, Unset, unwrapped, type Variables, wordsOf } from "./expand.ts";
+import type { Files } from "./files.ts";
+import {
+  COMPOUND,
+  literal,
+  type Read,
+  readCommand,
+  type Redirection,
+  type Simple,
+  type Step,
+  type Word,
+} from "./grammar.ts";
+import { LeaseIds, type LeaseIdsState } from "./lease-ids.ts";
+import { isProgram, runProgram, sleepSpan } from "./programs.ts";
+import type { Figures, Rule, Said } from "./sentences.ts";
+import { misleading } from "./signs.ts";
+import { Stdin } from "./stdin.ts";
+import { commandAt, lookOf, type Reader, unfenced } from "./transcript.ts";
+import { END, type Entry, type Look, Typed } from "./typed.ts";
+import type { Micros } from "../../../../base/units.ts";
+
+export const PASTED_LINES_MAX = 10_000;
+/** `sh -c` in `sh -c` …: a variable may hold the very line that it stands in. */
+const NESTED_MAX = 8;
+
+/** Programs that take their time, and what the shell must know to tell their lines from others. */
+export interface Tools {
+  readonly has: (name: string) => boolean;
+  /** Whose command a word is: the tool's name may be left out in front of it. `loosely`: also when it only resembles one. */
+  readonly whose: (word: string, loosely: boolean) => string | null;
+  /** What to say of a line that was written for another release. */
+  readonly instead: (name: string, args: readonly string[]) => Said | null;
+  /** Begins it; its end is told by `ended`. */
+  readonly start: (tool: string, args: readonly string[], stdin: Stdin, env: Variables) => void;
+  /** Lets time pass; its end is told by `ended`, too. */
+  readonly sleep: (span: Micros) => void;
+  /** What was typed into a command, where a pasted text shows that among what it printed. */
+  readonly typedInto: (
+    args: readonly string[],
+    text: string,
+  ) => { readonly typed: string; readonly length: number } | null;
+  /** Of variables that nobody set, but documents use. */
+  readonly preset: (name: string) => string | null;
+}
+
+export interface Screen {
+  readonly write: (stream: "stdout" | "stderr", text: Bytes) => void;
+  readonly say: (said: Said) => void;
+  /** A line was read at the prompt, in full; or by a command, or as part of what is still open. */
+  readonly echo: (to: "prompt" | "command", text: string) => void;
+}
+
+interface Job {
+  /** The first one is under way. */
+  readonly steps: readonly Step[];
+  /** Which program of its pipe. */
+  readonly stage: number;
+  /** What the one before it in the pipe has printed. */
+  readonly piped: Bytes | null;
+  readonly nested: number;
+}
+
+interface Saved {
+  readonly typed: readonly Entry[];
+  readonly open: string;
+  readonly variables: Variables;
+  readonly job: Job | null;
+  readonly printed: Bytes;
+  readonly isRunning: boolean;
+  readonly code: number;
+  readonly leases: LeaseIdsState;
+}
+
+class Refused {
+  readonly said: Said;
+  constructor(rule: Rule, figures: Figures = {}) {
+    this.said = { rule, figures };
+  }
+}
+
+export class Shell {
+  readonly #tools: Tools;
+  readonly #screen: Screen;
+  readonly #files: Files;
+  readonly #reader: Reader;
+  readonly #leases = new LeaseIds();
+  #typed = new Typed();
+  /** Lines of a command that is not whole yet. */
+  #open = "";
+  #variables: Variables = {};
+  #job: Job | null = null;
+  /** What the program that runs has printed, where that goes into a pipe or a file. */
+  #printed: Bytes = "";
+  #isRunning = false;
+  #code = 0;
+
+  constructor(tools: Tools, screen: Screen, files: Files, isEngine8 = false) {
+    this.#reader = { knows: this.#knows, isSubcommand: (word) => tools.whose(word, false) !== null, isEngine8 };
+    this.#tools = tools;
+    this.#screen = screen;
+    this.#files = files;
+  }
+
+  get variables(): Variables {
+    return this.#variables;
+  }
+
+  /** Whole lines that nobody has read yet, and whether a command waits for its end. */
+  get waiting(): { readonly lines: number; readonly isOpen: boolean } {
+    return { lines: this.#typed.lines, isOpen: this.#open !== "" };
+  }
+
+  checkpoint(): unknown {
+    const saved: Saved = {
+      typed: this.#typed.checkpoint(),
+      open: this.#open,
+      variables: this.#variables,
+      job: this.#job,
+      printed: this.#printed,
+      isRunning: this.#isRunning,
+      code: this.#code,
+      leases: this.#leases.state,
+    };
+    return saved;
+  }
+
+  restore(checkpoint: unknown): void {
+    const saved = checkpoint as Saved;
+    this.#typed = new Typed(saved.typed);
+    this.#open = saved.open;
+    this.#variables = saved.variables;
+    this.#job = saved.job;
+    this.#printed = saved.printed;
+    this.#isRunning = saved.isRunning;
+    this.#code = saved.code;
+    this.#leases.state = saved.leases;
+  }
+
+  // ── what a person does ──
+
+  enter(text: string): void {
+    const lines = text.split("\n").length - 1;
+    if (lines > PASTED_LINES_MAX) this.#screen.say({ rule: "too-many", figures: { lines, most: PASTED_LINES_MAX } });
+    else this.#typed.add(text);
+  }
+
+  /** Ctrl-D: the end for who reads then; to the shell itself it is nothing. */
+  end(): void {
+    this.#typed.add(END);
+  }
+
+  /** Ctrl-C: what was typed ahead goes as well. */
+  interrupt(): void {
+    this.#typed.clear();
+    this.#open = "";
+    if (this.#job !== null) this.#job = { ...this.#job, steps: this.#job.steps.slice(0, 1) };
+  }
+
+  keyboard = (): ReturnType<Typed["take"]> => {
+    const taken = this.#typed.take();
+    if (taken !== null && taken.text !== "") this.#screen.echo("command", taken.text);
+    return taken;
+  };
+
+  // ── what runs ──
+
+  /** Runs what there is, until a tool takes its time or nothing is left. */
+  goOn(): void {
+    while (!this.#isRunning) {
+      try {
+        if (this.#job === null) {
+          const steps = this.#read();
+          if (steps === null) return;
+          this.#job = { steps, stage: 0, piped: null, nested: 0 };
+        } else this.#next(this.#job);
+      } catch (thrown) {
+        const refused = thrown instanceof Unset ? new Refused("unset", { name: thrown.name }) : thrown;
+        if (!(refused instanceof Refused)) throw thrown;
+        this.#screen.say(refused.said);
+        this.#refused();
+      }
+    }
+  }
+
+  /** What a tool prints may go into a pipe or a file. */
+  print(stream: "stdout" | "stderr", text: Bytes): void {
+    const { pipe, stage, redirections } = this.#under();
+    // Without the granted ids, a run of engine 8 has no lease to replace or to name.
+    if (!this.#reader.isEngine8) this.#leases.printed(text);
+    const own = redirections.findLast(
+      (of) => of.to === stream || of.to === "both" || (of.to === "stderr-as-stdout" && stream === "stderr"),
+    );
+    if (own === undefined && (stream === "stderr" || stage === pipe.length - 1)) this.#screen.write(stream, text);
+    else if (own === undefined || own.to !== "stderr-as-stdout") this.#keep(own, text);
+    else this.print("stdout", text);
+  }
+
+  /** The program that ran has ended. `wasWrong`: it could not even read its line. */
+  ended(code: number, wasWrong: boolean): void {
+    this.#isRunning = false;
+    this.#code = code;
+    const job = this.#job;
+    const hint = this.#leases.end();
+    if (hint !== null) this.#screen.say(hint);
+    if (wasWrong) return this.#refused();
+    if (job === null) return;
+    const isLast = job.stage + 1 >= (job.steps[0]?.pipe.length ?? 0);
+    this.#job = isLast
+      ? { ...job, steps: job.steps.slice(1), stage: 0, piped: null }
+      : { ...job, stage: job.stage + 1, piped: this.#printed };
+    this.#printed = "";
+  }
+
+  #under(): {
+    readonly pipe: readonly Simple[];
+    readonly stage: number;
+    readonly redirections: readonly Redirection[];
+  } {
+    const { pipe = [] } = this.#job?.steps[0] ?? {};
+    const stage = this.#job?.stage ?? 0;
+    return { pipe, stage, redirections: pipe[stage]?.redirections ?? [] };
+  }
+
+  #keep(into: Redirection | undefined, text: Bytes): void {
+    if (into === undefined || !("append" in into)) {
+      this.#printed += text;
+      return;
+    }
+    const name = this.#text(into.name);
+    if (name !== "/dev/null") this.#files.write(name, (this.#files.read(name) ?? "") + text);
+  }
+
+  /** The rest of what was pasted with it does not run. */
+  #refused(): void {
+    this.#code ||= 1;
+    this.#job = null;
+    this.#printed = "";
+    this.#open = "";
+    const left = this.#typed.drop();
+    const lines = left.split("\n").filter((line) => line.trim() !== "").length;
+    if (lines > 0) this.#screen.say({ rule: lines === 1 ? "rest-one" : "rest", figures: { lines } });
+  }
+
+  // ── reading ──
+
+  #knows = (word: string): boolean =>
+    this.#tools.has(unwrapped([word], this.#tools.has).name) ||
+    this.#tools.whose(word, false) !== null ||
+    this.#tools.instead(word, []) !== null ||
+    isProgram(word) ||
+    word === "sleep" ||
+    [BUILTINS, CARRIERS, COMPOUND].some((words) => words.has(word)) ||
+    SHELLS.test(word);
+
+  /** The next command that is whole; null: there is none. */
+  #read(): readonly Step[] | null {
+    for (;;) {
+      const entry = this.#looked();
+      if (entry === null) return null;
+      const { text, look } = entry;
+      if (this.#open !== "") {
+        const steps = this.#command(text, look);
+        if (steps !== null) return steps;
+        continue;
+      }
+      const line = text.slice(0, text.indexOf("\n") + 1);
+      const length = commandAt(line, look, this.#reader);
+      if (length === null) this.#leaveOut(entry, line);
+      else {
+        const steps = this.#command(unprompted(text.slice(length)), look);
+        if (steps !== null) return steps;
+      }
+    }
+  }
+
+  #leaveOut({ text, isTold }: Entry, line: string): void {
+    this.#typed.keep({ text: text.slice(line.length) });
+    this.#leases.skipped(line);
+    if (isTold === true || /^\s*(?:#|$)/.test(line)) return;
+    this.#typed.keep({ isTold: true });
+    this.#screen.say({ rule: "output", figures: {} });
+  }
+
+  /** The entry that has the next line. What it looks like is settled once. */
+  #looked(): (Entry & { readonly look: Look }) | null {
+    for (;;) {
+      const entry = this.#typed.first;
+      if (entry === null) return null;
+      let { text } = entry;
+      while (text.startsWith(END)) text = text.slice(1);
+      if (text === "") {
+        this.#typed.drop();
+        continue;
+      }
+      if (!text.includes("\n")) return null;
+      if (entry.look !== null) return { ...entry, text, look: entry.look };
+      const plain = unfenced(text);
+      const looked = { text: plain, look: lookOf(plain, this.#reader) };
+      this.#typed.keep(looked);
+      return looked;
+    }
+  }
+
+  /** One command from the beginning of `text`, which goes on what is open. */
+  #command(text: string, look: Look): readonly Step[] | null {
+    const all = this.#open + text;
+    const read: Read = readCommand(all);
+    if (read.type === "refused") {
+      this.#echo(text.slice(0, text.indexOf("\n") + 1));
+      this.#typed.keep({ text: text.slice(text.indexOf("\n") + 1) });
+      throw new Refused(read.why, { sign: read.sign });
+    }
+    if (read.type === "open") {
+      this.#echo(text);
+      if (this.#open === "" && QUOTES.has(read.open)) this.#screen.say({ rule: "open", figures: { sign: read.open } });
+      this.#typed.keep({ text: "" });
+      this.#open = all;
+      return null;
+    }
+    const taken = text.slice(0, read.length - this.#open.length);
+    this.#echo(taken);
+    this.#open = "";
+    this.#typed.keep({ text: text.slice(taken.length) });
+    if (read.steps.length === 0) this.#leases.skipped(taken);
+    if (read.steps.length === 0 && look === "line" && taken.startsWith("#"))
+      this.#screen.say({ rule: "comment", figures: {} });
+    const hint = hintOf(read.steps);
+    if (hint !== null) this.#screen.say(hint);
+    return read.steps;
+  }
+
+  #echo(text: string): void {
+    this.#screen.echo(this.#open === "" ? "prompt" : "command", text);
+  }
+
+  // ── running ──
+
+  #valueOf = (name: string): string | null => {
+    if (name === "?") return String(this.#code);
+    return this.#variables[name] ?? this.#tools.preset(name);
+  };
+
+  #text(word: Word): string {
+    return textOf(word, this.#valueOf);
+  }
+
+  #next(job: Job): void {
+    const [step] = job.steps;
+    if (step === undefined) {
+      this.#job = null;
+      return;
+    }
+    const isWanted = step.after === ";" || (step.after === "&&") === (this.#code === 0);
+    const simple = step.pipe[job.stage];
+    if (!isWanted || simple === undefined) this.#job = { ...job, steps: job.steps.slice(1), stage: 0, piped: null };
+    else this.#run(job, step, simple);
+  }
+
+  #run(job: Job, step: Step, simple: Simple): void {
+    if (job.stage === 0) this.#checkPipe(step);
+    const assigned = Object.fromEntries(simple.assigned.map(([name, value]) => [name, this.#text(value)]));
+    const words = wordsOf(simple, this.#valueOf);
+    for (const into of simple.redirections)
+      if ("append" in into && !into.append) this.#files.write(this.#text(into.name), "");
+    const stdin = this.#stdin(simple, job.piped);
+    if (words.length === 0) {
+      this.#variables = { ...this.#variables, ...assigned };
+      return this.ended(0, false);
+    }
+    const { name, args, env } = unwrapped(words, this.#tools.has);
+    const all = { ...this.#variables, ...assigned, ...env };
+    const own = this.#tools.has(name) ? null : this.#tools.whose(name, true);
+    if (SHELLS.test(name) && args.includes("-c")) return this.#inner(job, args[args.indexOf("-c") + 1] ?? "");
+    const hint = this.#tools.has(name) ? null : this.#tools.instead(name, args);
+    if (hint !== null) throw new Refused(hint.rule, hint.figures);
+    if (BUILTINS.has(name)) {
+      this.#builtin(name, args);
+      return this.ended(0, false);
+    }
+    if (name === "sleep") return this.#sleep(args);
+    if (isProgram(name)) {
+      const { stdout, error } = runProgram([name, ...args], all, { stdin: stdin ?? "", files: this.#files });
+      this.print("stdout", stdout);
+      if (error?.startsWith(name) === true) this.print("stderr", fromText(`${error}\n`));
+      return this.ended(error === null ? 0 : 1, false);
+    }
+    if (this.#tools.has(name) || own !== null) {
+      const given = own === null ? args : [name, ...args];
+      return this.#tool(own ?? name, given, stdin, all);
+    }
+    throw new Refused("not-found", { name });
+  }
+
+  #sleep(args: readonly string[]): void {
+    const span = sleepSpan(args);
+    if (span === null) throw new Refused("sleep");
+    this.#isRunning = true;
+    this.#tools.sleep(span);
+  }
+
+  #tool(tool: string, typed: readonly string[], piped: Bytes | null, env: Variables): void {
+    const { args, said } = this.#leases.start(typed);
+    if (said !== null) this.#screen.say(said);
+    this.#isRunning = true;
+    const entry = this.#typed.first;
+    const shown = piped === null && entry !== null ? this.#tools.typedInto(args, entry.text) : null;
+    if (shown !== null && entry !== null) this.#typed.keep({ text: shown.typed + entry.text.slice(shown.length) });
+    this.#tools.start(tool, args, piped === null ? Stdin.terminal(this.keyboard) : Stdin.pipe(piped), env);
+    const hint = this.#tools.instead(tool, args);
+    if (hint !== null) this.#screen.say(hint);
+  }
+
+  /** Nothing of a pipe runs when one of its programs is not there. */
+  #checkPipe({ pipe }: Step): void {
+    for (const { words } of pipe.slice(1)) {
+      const name = literal(words[0] ?? []);
+      if (name !== null && !this.#knows(name)) throw new Refused("not-found", { name });
+    }
+  }
+
+  #stdin({ redirections }: Simple, piped: Bytes | null): Bytes | null {
+    const from = redirections.findLast((of) => of.to === "stdin");
+    if (from?.to !== "stdin") return piped;
+    if (from.from === "text") return fromText(this.#text(from.text));
+    const name = this.#text(from.name);
+    const content = name === "/dev/null" ? "" : this.#files.read(name);
+    if (content === null) throw new Refused("no-file", { name });
+    return content;
+  }
+
+  /** `sh -c`: its commands stand in its place. */
+  #inner(job: Job, text: string): void {
+    const steps: Step[] = [];
+    for (let left = `${text}\n`; left !== ""; ) {
+      const read = readCommand(left);
+      if (read.type === "refused") throw new Refused(read.why, { sign: read.sign });
+      if (read.type === "open" || job.nested >= NESTED_MAX) throw new Refused("sign", { sign: "sh -c" });
+      steps.push(...read.steps);
+      left = left.slice(read.length);
+    }
+    this.#job = { steps: [...steps, ...job.steps.slice(1)], stage: 0, piped: null, nested: job.nested + 1 };
+  }
+
+  #builtin(name: string, args: readonly string[]): void {
+    for (const word of args) {
+      const [, variable = "", value = ""] = /^([A-Za-z_]\w*)=(.*)$/s.exec(word) ?? [];
+      if (variable !== "") this.#variables = { ...this.#variables, [variable]: value };
+    }
+    if (name === "unset")
+      this.#variables = Object.fromEntries(Object.entries(this.#variables).filter(([key]) => !args.includes(key)));
+  }
+}
+
+const SHELLS = /^(?:\/(?:usr\/)?bin\/)?(?:ba|z|da)?sh$/;
+const BUILTINS = new Set(["export", "set", "unset", ":"]);
+const QUOTES = new Set(["'", '"']);
+
+/** A command that goes on behind `> `, as a shell shows it. */
+function unprompted(text: string): string {
+  const end = text.indexOf("\n") + 1;
+  if (text[end] !== ">" || readCommand(text.slice(0, end)).type !== "open") return text;
+  const after = /^(?:>.*\n?)*/.exec(text.slice(end))?.[0] ?? "";
+  const plain = text.slice(0, end) + after.replace(/^> ?/gm, "") + text.slice(end + after.length);
+  return readCommand(plain).type === "steps" ? plain : text;
+}
+
+function hintOf(steps: readonly Step[]): Said | null {
+  for (const { pipe } of steps)
+    for (const { words } of pipe)
+      for (const [i, word] of words.entries()) {
+        const bare = word.map((part) => (part.type === "text" && !part.quoted ? part.text : "")).join("");
+        const found = misleading(bare, i === 0);
+        if (found !== null) return { rule: "look", figures: { sign: found.sign, meant: found.meant } };
+      }
+  return null;
+}

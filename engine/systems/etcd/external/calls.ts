@@ -1,0 +1,109 @@
+/** The external client behind each connection, and the intents of its calls until they are answered. */
+import type { Bytes } from "../core/api/bytes.ts";
+import type { CallId } from "../core/events.ts";
+import type { Change } from "../core/mvcc/history.ts";
+import { contains } from "../core/mvcc/span.ts";
+import type { ProcessId } from "../../../sim/command.ts";
+import { clientOf } from "../../contract/oracle.ts";
+import type { Intent } from "./intent.ts";
+
+/** One operating system process. Several can use a slot, one after the other. */
+export type ClientId = `${ProcessId} ${string}`;
+
+export interface PendingCall {
+  readonly client: ClientId;
+  readonly intents: readonly Intent[];
+}
+
+export interface CallsState {
+  readonly clients: Map<number, ClientId>;
+  readonly pending: Map<string, PendingCall>;
+  /** Only the calls that the Lock and Election services carry out. */
+  readonly services: Map<string, PendingCall>;
+}
+
+/** A call can be applied after its connection has closed, so both are forgotten by age. */
+const REMEMBERED = 20_000;
+
+export class Calls {
+  readonly #state: CallsState;
+
+  constructor(state?: CallsState) {
+    this.#state = copyOf(state);
+  }
+
+  opened(connection: number, client: ClientId): void {
+    remember(this.#state.clients, connection, client);
+  }
+
+  clientAt(connection: number): ClientId | undefined {
+    return this.#state.clients.get(connection);
+  }
+
+  /** The page's console is a client too, but has no connection through the gateway. */
+  clientOf(call: CallId): ClientId {
+    const slot = clientOf(call);
+    const client = this.clientAt(Number.parseInt(suffixOf(call), 10));
+    return client !== undefined && slotOf(client) === slot ? client : `${slot} `;
+  }
+
+  asked(connection: number, call: number, pending: PendingCall): void {
+    const { clients, services } = this.#state;
+    remember(clients, connection, pending.client);
+    if (pending.intents.length === 0) return;
+    remember(this.#state.pending, `${connection}#${call}`, pending);
+    if (pending.intents.some((intent) => intent.is === "join" || "byService" in intent))
+      remember(services, `${connection}#${call}`, pending);
+  }
+
+  answered(connection: number, call: number): readonly Intent[] {
+    const { pending, services } = this.#state;
+    const id = `${connection}#${call}`;
+    const intents = pending.get(id)?.intents ?? [];
+    pending.delete(id);
+    services.delete(id);
+    return intents;
+  }
+
+  /** Whether the call put this key as a lock. An attempt that is left when the response arrives was refused. */
+  takeAcquire(call: CallId, key: Bytes): boolean {
+    const pending = this.#state.pending.get(suffixOf(call));
+    if (pending === undefined) return false;
+    const intents = pending.intents.filter((intent) => intent.is !== "acquire" || intent.key !== key);
+    this.#state.pending.set(suffixOf(call), { ...pending, intents });
+    return intents.length < pending.intents.length;
+  }
+
+  /** Takes the oldest service call that explains the change. Each call explains one change. */
+  takeServiceClient({ tombstone, kv: { key } }: Change): ClientId | null {
+    const explains = (intent: Intent): boolean =>
+      "span" in intent && intent.is === (tombstone ? "delete" : "join") && contains(intent.span, key);
+    const [id, call] = [...this.#state.services].find(([, { intents }]) => intents.some(explains)) ?? [];
+    if (id !== undefined) this.#state.services.delete(id);
+    return call?.client ?? null;
+  }
+
+  state(): CallsState {
+    return copyOf(this.#state);
+  }
+}
+
+export function slotOf(client: ClientId): ProcessId {
+  return client.slice(0, client.indexOf(" ")) as ProcessId;
+}
+
+/** Sets the newest entry of a bounded map. */
+export function remember<Key, Value>(map: Map<Key, Value>, key: Key, value: Value, max = REMEMBERED): void {
+  map.delete(key);
+  map.set(key, value);
+  if (map.size > max) map.delete(map.keys().next().value as Key);
+}
+
+/** "p1/1/7#3" is call 3 of the gateway's connection 7. */
+function suffixOf(call: CallId): string {
+  return call.slice(call.lastIndexOf("/") + 1);
+}
+
+function copyOf(state: CallsState | undefined): CallsState {
+  return { clients: new Map(state?.clients), pending: new Map(state?.pending), services: new Map(state?.services) };
+}

@@ -1,0 +1,111 @@
+/** Turns the external clients and their locks into the page's view and notes. */
+import type { Micros } from "../../../base/units.ts";
+import { leaseHex } from "../core/api/ids.ts";
+import type { EtcdEvent } from "../core/events.ts";
+import type { TraceEvent } from "../../../sim/events.ts";
+import { Kept } from "../../../trace/kept.ts";
+import type { Told } from "../../../trace/view.ts";
+import { notesOf } from "../../contract/fold.ts";
+import { ETCD_NOTES } from "../notes.ts";
+import { remember, slotOf } from "./calls.ts";
+import type { LockEvent } from "./claims.ts";
+import { LockTracker, type TrackerState } from "./tracker.ts";
+import type { ClaimView } from "./view.ts";
+
+const note = notesOf(ETCD_NOTES);
+const OVER_SHOWN = 100;
+const COUNTS_SHOWN = 60;
+const LEASES_KEPT = 300;
+
+export interface OutsideState {
+  readonly tracker: TrackerState;
+  readonly claims: readonly ClaimView[];
+  readonly counts: ReadonlyMap<string, ClaimView["counts"]>;
+  readonly notes: readonly Told[];
+}
+
+export class OutsideFold {
+  readonly #tracker: LockTracker;
+  readonly #claims: Kept<string, ClaimView>;
+  /** By lease, in hexadecimal. */
+  readonly #counts: Map<string, ClaimView["counts"]>;
+  /** An event has at most one note, but one entry can end several locks. The others go to the following events. */
+  readonly #notes: Told[];
+
+  constructor(state: OutsideState | undefined) {
+    this.#tracker = new LockTracker((event) => this.#lockEvent(event), state?.tracker);
+    this.#claims = new Kept(state?.claims);
+    this.#counts = new Map(state?.counts);
+    this.#notes = [...(state?.notes ?? [])];
+  }
+
+  get tables() {
+    return { programs: this.#tracker.programs.kept, claims: this.#claims };
+  }
+
+  add(traced: TraceEvent): void {
+    const { process, at, event } = traced;
+    if (event.type === "etcd-lease-counted") return this.#counted(event, at);
+    if (event.type !== "outside-opened" || process === null) return this.#tracker.add(traced);
+    const { kept } = this.#tracker.programs;
+    const before = kept.get(process)?.name;
+    this.#tracker.add(traced);
+    const name = kept.get(process)?.name ?? event.name;
+    if (name !== before) this.#notes.push(note("outside-came", { name }));
+  }
+
+  takeNote(): Told | null {
+    return this.#notes.shift() ?? null;
+  }
+
+  state(): OutsideState {
+    const counts = new Map(this.#counts);
+    return { tracker: this.#tracker.state(), claims: this.#claims.all(), counts, notes: [...this.#notes] };
+  }
+
+  #lockEvent(event: LockEvent): void {
+    const { id, client, name, lock, state, isStuck, ending, askedAt, heldAt, goneAt, overAt } = event.claim;
+    // A write that takes another client's lock already has that note, whose mark it would cover on the timeline.
+    if (event.type === "write" && this.#notes.some(({ what }) => /^outside-(?:deleted|overwritten)$/.test(what)))
+      return;
+    const before = this.#claims.get(id);
+    const wroteAt = before?.wroteAt ?? (event.type === "write" ? event.at : null);
+    const told = event.type === "write" && (before?.wroteAt ?? null) !== null ? null : noteOf(event);
+    if (told !== null) this.#notes.push(told);
+    const lease = leaseHex(event.claim.lease);
+    const counts = before?.counts ?? this.#counts.get(lease) ?? [];
+    const times = { askedAt, heldAt, goneAt, overAt, wroteAt };
+    this.#claims.put({ id, client: slotOf(client), name, lock, lease, state, isStuck, ending, ...times, counts });
+    if (state !== "over") return;
+    const over = this.#claims.all().filter((claim) => claim.state === "over");
+    for (const claim of over.slice(0, -OVER_SHOWN)) this.#claims.remove(claim.id);
+  }
+
+  #counted({ lease, expiresIn, by }: Extract<EtcdEvent, { readonly type: "etcd-lease-counted" }>, at: Micros): void {
+    const id = leaseHex(lease);
+    const count = { at, left: expiresIn, renewed: by === "keep-alive" };
+    const counts = [...(this.#counts.get(id) ?? []), count].slice(-COUNTS_SHOWN);
+    remember(this.#counts, id, counts, LEASES_KEPT);
+    for (const claim of this.#claims.values())
+      if (claim.lease === id && claim.goneAt === null) this.#claims.put({ ...claim, counts });
+  }
+}
+
+function noteOf({ type, claim: { name, lock, heldAt }, by = "", key = "" }: LockEvent): Told | null {
+  const landmark = (told: Told): Told => ({ ...told, landmark: true });
+  switch (type) {
+    case "waits":
+    case "changed":
+      return null;
+    case "acquired":
+      return note("outside-holds", { name, lock });
+    case "released":
+      return heldAt === null ? null : note("outside-over", { name, lock });
+    case "let-go":
+      return heldAt === null ? null : note("outside-let-go", { name, lock });
+    case "expired":
+      return landmark(note(heldAt === null ? "outside-dropped" : "outside-lost", { name, lock }));
+    default:
+      return landmark(note(`outside-${type}`, { name, lock, by, key }));
+  }
+}

@@ -1,0 +1,108 @@
+/** Who is connected from outside, and what each has asked. */
+import type { Micros } from "../../../base/units.ts";
+import type * as m from "../core/api/messages.ts";
+import { isStream } from "../core/api/methods.ts";
+import type { RelayEvent } from "../core/client/relay.ts";
+import type { ProcessId } from "../../../sim/command.ts";
+import { Kept } from "../../../trace/kept.ts";
+import { shortText } from "../key-text.ts";
+import type { Asked, ProgramView } from "./view.ts";
+
+type Counter = "waiting" | "streams";
+
+interface Line {
+  readonly member: ProcessId;
+  readonly calls: Map<number, Counter>;
+}
+
+export interface ProgramsState {
+  readonly programs: readonly ProgramView[];
+  readonly lines: ReadonlyMap<number, Line>;
+}
+
+const ASKED_SHOWN = 6;
+const ABOUT_SHOWN = 40;
+
+export class Programs {
+  readonly kept: Kept<ProcessId, ProgramView>;
+  readonly #lines: Map<number, Line>;
+
+  constructor({ programs, lines }: ProgramsState = { programs: [], lines: new Map() }) {
+    this.kept = new Kept(programs);
+    this.#lines = copyOf(lines);
+  }
+
+  add(id: ProcessId, at: Micros, event: RelayEvent): void {
+    if (event.type === "outside-opened") return this.#opened(id, event);
+    const [program, line] = [this.kept.get(id), this.#lines.get(event.connection)];
+    if (program === undefined || line === undefined) return;
+    this.kept.put(after(program, line, at, event));
+    if (event.type === "outside-closed") this.#lines.delete(event.connection);
+  }
+
+  state(): ProgramsState {
+    return { programs: this.kept.all(), lines: copyOf(this.#lines) };
+  }
+
+  #opened(id: ProcessId, { connection, member, name: program }: RelayEvent & { type: "outside-opened" }): void {
+    this.#lines.set(connection, { member, calls: new Map() });
+    const known = this.kept.get(id);
+    if (known !== undefined && (known.program === program || known.connections > 0))
+      return this.kept.put({ ...known, connections: known.connections + 1 });
+    let name = program;
+    for (let n = 2; this.kept.all().some((other) => other.name === name); n += 1) name = `${program} ${n}`;
+    this.kept.put({ id, program, name, agent: "", connections: 1, member, waiting: 0, streams: 0, asked: [] });
+  }
+}
+
+function after(program: ProgramView, line: Line, at: Micros, event: RelayEvent): ProgramView {
+  const ended = (of: ProgramView, call: number): ProgramView => {
+    const counter = line.calls.get(call);
+    line.calls.delete(call);
+    return counter === undefined ? of : { ...of, [counter]: of[counter] - 1 };
+  };
+  switch (event.type) {
+    case "outside-agent":
+      return { ...program, agent: event.agent };
+    case "outside-asked":
+      return afterAsking(program, line, at, event);
+    case "outside-heard":
+      return event.frame.type === "message" ? program : ended(program, event.frame.call);
+    case "outside-cancelled":
+      return ended(program, event.call);
+    case "outside-closed":
+      return { ...[...line.calls.keys()].reduce(ended, program), connections: program.connections - 1 };
+    default:
+      return program;
+  }
+}
+
+function afterAsking(
+  program: ProgramView,
+  { member, calls }: Line,
+  at: Micros,
+  { call, method, body }: RelayEvent & { type: "outside-asked" },
+): ProgramView {
+  const counter = isStream(method) ? "streams" : "waiting";
+  const open = program[counter] + (calls.has(call) ? 0 : 1);
+  calls.set(call, counter);
+  const n = (program.asked.at(-1)?.n ?? 0) + 1;
+  const asked = [...program.asked, { n, at, method: method.slice(method.indexOf("/") + 1), about: aboutOf(body) }];
+  // Repetitions go first: renewals would else push out the request that took the lock.
+  const repeated = asked.findIndex((one, i) => asked.findLastIndex((other) => isSame(one, other)) > i);
+  if (asked.length > ASKED_SHOWN) asked.splice(Math.max(0, repeated), 1);
+  return { ...program, member, [counter]: open, asked };
+}
+
+function isSame(one: Asked, other: Asked): boolean {
+  return one.method === other.method && one.about === other.about;
+}
+
+function aboutOf(body: Partial<m.LeaderKey & m.TxnRequest & m.WatchRequest & m.LeaseGrantRequest>): string {
+  if (body.ttl !== undefined) return `${body.ttl} s`;
+  return shortText(body.key ?? body.name ?? body.compare?.[0]?.key ?? body.createRequest?.key ?? "", ABOUT_SHOWN);
+}
+
+function copyOf(lines: ReadonlyMap<number, Line>): Map<number, Line> {
+  return new Map(Array.from(lines, ([n, { member, calls }]) => [n, { member, calls: new Map(calls) }]));
+}

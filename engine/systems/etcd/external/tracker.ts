@@ -1,0 +1,182 @@
+/** Follows external clients and their locks through the trace. The page's view and `lockstep etcd` both read it. */
+import type { Micros } from "../../../base/units.ts";
+import { NO_LEASE } from "../core/api/ids.ts";
+import type { ResponseHeader } from "../core/api/messages.ts";
+import type { RelayEvent } from "../core/client/relay.ts";
+import type { EtcdEvent } from "../core/events.ts";
+import type { CommandOf, ProcessId } from "../../../sim/command.ts";
+import type { TraceEvent } from "../../../sim/events.ts";
+import { type AppliedEntry, Ownership, type OwnershipState } from "../ownership.ts";
+import { Calls, type CallsState, type ClientId, remember, slotOf } from "./calls.ts";
+import { type Claim, Claims, type ClaimsState, type LockEvent } from "./claims.ts";
+import { intentsOf } from "./intent.ts";
+import { Programs, type ProgramsState } from "./programs.ts";
+import { Waiters, type WaitersState } from "./waiters.ts";
+
+interface Client {
+  readonly name: string;
+  readonly connections: number;
+  /** When it closed its last connection. Null while it has one, and if a member or the gateway closed it. */
+  readonly leftAt: Micros | null;
+}
+
+export interface TrackerState {
+  readonly programs: ProgramsState;
+  readonly calls: CallsState;
+  readonly ownership: OwnershipState<ClientId>;
+  readonly claims: ClaimsState;
+  readonly waiters: WaitersState;
+  readonly clients: ReadonlyMap<ClientId, Client>;
+  readonly closing: readonly number[];
+}
+
+export class LockTracker {
+  readonly programs: Programs;
+  readonly #calls: Calls;
+  readonly #ownership: Ownership<ClientId>;
+  readonly #claims: Claims;
+  readonly #waiters: Waiters;
+  readonly #clients: Map<ClientId, Client>;
+  /** Connections that their client is closing. */
+  readonly #closing: Set<number>;
+  readonly #listener: (event: LockEvent) => void;
+
+  constructor(listener: (event: LockEvent) => void, state?: TrackerState) {
+    const calls = new Calls(state?.calls);
+    this.#listener = (event) => listener({ ...event, claim: this.#current(event.claim) });
+    this.programs = new Programs(state?.programs);
+    this.#calls = calls;
+    this.#clients = new Map(state?.clients);
+    this.#closing = new Set(state?.closing);
+    this.#claims = new Claims((client) => this.#nameOf(client), this.#listener, state?.claims);
+    this.#waiters = new Waiters(this.#listener, state?.waiters);
+    this.#ownership = new Ownership(
+      {
+        follows: ({ lease }) => lease !== NO_LEASE,
+        clientOf: (call) => calls.clientOf(call),
+        serviceClient: (change) => calls.takeServiceClient(change),
+      },
+      state?.ownership,
+    );
+  }
+
+  /** Those that are not over. */
+  get claims(): Claim[] {
+    const all = [...this.#claims.all, ...this.#waiters.all];
+    return all.map((claim) => this.#current(claim)).filter(({ state }) => state !== "over");
+  }
+
+  /** Whether another claim is in its way. */
+  isBlocked(claim: Claim): boolean {
+    return claim.state === "waits" && !this.#claims.isGranted(claim);
+  }
+
+  add({ process, at, event }: TraceEvent): void {
+    const entry = this.#ownership.add(event);
+    if (entry !== null) return this.#applied(entry, event.type === "etcd-applied" ? event : null, at);
+    if (event.type === "command") return event.command.type === "outside" ? this.#input(event.command) : undefined;
+    if (process === null) return;
+    switch (event.type) {
+      case "etcd-watch-created": {
+        const { watch, key, rangeEnd } = event;
+        const client = this.#calls.clientOf(watch.slice(0, watch.indexOf("#")));
+        return this.#waiters.watchCreated(watch, { client, member: process, key, rangeEnd }, at);
+      }
+      case "etcd-watch-ended":
+        return this.#waiters.watchEnded(event.watch, at);
+      case "crashed":
+      case "panicked":
+        return this.#waiters.endWatches(({ member }) => member === process, at);
+      default:
+        if (event.type.startsWith("outside-")) this.#relayed(process, event as RelayEvent, at);
+    }
+  }
+
+  state(): TrackerState {
+    return {
+      programs: this.programs.state(),
+      calls: this.#calls.state(),
+      ownership: this.#ownership.state(),
+      claims: this.#claims.state(),
+      waiters: this.#waiters.state(),
+      clients: new Map(this.#clients),
+      closing: [...this.#closing],
+    };
+  }
+
+  /** The only client that does not come through the gateway is the page's console. */
+  #nameOf(client: ClientId): string {
+    return this.#clients.get(client)?.name ?? "console";
+  }
+
+  /** A client that has left no longer acts on a lost lock. If it connects again, the lock counts as lost again. */
+  #current(claim: Claim): Claim {
+    const leftAt = claim.state === "lost" ? (this.#clients.get(claim.client)?.leftAt ?? null) : null;
+    return leftAt === null ? claim : { ...claim, state: "over", overAt: Math.max(leftAt, claim.goneAt ?? 0) };
+  }
+
+  #input({ client: slot, input }: CommandOf<"outside">): void {
+    if (input.do === "open") this.#calls.opened(input.connection, `${slot} ${input.instance ?? input.name}`);
+    else if (input.do === "close") this.#closing.add(input.connection);
+  }
+
+  #applied(
+    { call, endsLease, revision, changes }: AppliedEntry<ClientId>,
+    event: Extract<EtcdEvent, { readonly type: "etcd-applied" }> | null,
+    at: Micros,
+  ): void {
+    for (const change of changes) {
+      const isAcquire = call !== null && change.after !== null && this.#calls.takeAcquire(call, change.key);
+      if (isAcquire && change.by !== null) this.#waiters.acquired(change.by, change.key, at);
+      this.#claims.changed(change, revision, isAcquire, at);
+    }
+    if (call === null || endsLease || event === null) return;
+    // Taking or releasing a lock of its own is not a write that the lost lock should have protected.
+    const isOwnLock = (key: string): boolean =>
+      changes.some((one) => one.key === key && (one.ending === "released" || this.#claims.at(key)?.askedAt === at));
+    const keys = event.changes.map(({ kv }) => kv.key).filter((key) => !isOwnLock(key));
+    if (keys.length > 0) this.#claims.wrote(this.#calls.clientOf(call), keys, at);
+  }
+
+  #relayed(slot: ProcessId, event: RelayEvent, at: Micros): void {
+    const { connection } = event;
+    const client = this.#calls.clientAt(connection);
+    this.programs.add(slot, at, event);
+    if (client === undefined) return;
+    if (event.type === "outside-opened") this.#connected(client, 1, null, at);
+    else if (event.type === "outside-closed")
+      this.#connected(client, -1, this.#closing.delete(connection) ? at : null, at);
+    else if (event.type === "outside-asked") {
+      const intents = intentsOf(event.method, event.body);
+      this.#calls.asked(connection, event.call, { client, intents });
+      for (const one of intents) if (one.is === "queue") this.#claims.learnQueue(one.prefix, this.#ownership.keys, at);
+    } else if (event.type === "outside-heard" && "body" in event.frame)
+      this.#answered(client, connection, event.frame, at);
+  }
+
+  #answered(
+    client: ClientId,
+    connection: number,
+    frame: { readonly call: number; readonly body: object },
+    at: Micros,
+  ): void {
+    const intents = this.#calls.answered(connection, frame.call);
+    const { header } = frame.body as { readonly header?: ResponseHeader | null };
+    const revision = header?.revision ?? 0;
+    for (const intent of intents)
+      if (intent.is === "acquire") this.#waiters.refused(client, this.#nameOf(client), intent.key, at);
+    this.#claims.answered(client, revision, intents, at);
+  }
+
+  #connected(client: ClientId, change: 1 | -1, closedAt: Micros | null, at: Micros): void {
+    const before = this.#clients.get(client);
+    const name = before?.name ?? this.programs.kept.get(slotOf(client))?.name ?? "client";
+    const connections = (before?.connections ?? 0) + change;
+    const leftAt = connections === 0 ? closedAt : null;
+    remember(this.#clients, client, { name, connections, leftAt });
+    if (connections === 0) this.#waiters.endWatches((watch) => watch.client === client, at);
+    if (leftAt === (before?.leftAt ?? null)) return;
+    for (const claim of this.#claims.all)
+      if (claim.client === client && claim.state === "lost") this.#listener({ type: "changed", at, claim });
+  }
+}

@@ -1,0 +1,43 @@
+/** A Lease in etcd: JSON under its key, written by a transaction that compares the key's mod revision. */
+import { type Bytes, fromText, toText } from "../../etcd/core/api/bytes.ts";
+import {
+  Compare,
+  DeleteRangeRequest,
+  PutRequest,
+  RangeRequest,
+  RequestOp,
+  type TxnRequest,
+} from "../../etcd/core/api/messages.ts";
+import type { ResponseOf } from "../../etcd/core/api/methods.ts";
+import { create } from "../../etcd/core/api/proto.ts";
+import { keyOf, type Lease } from "./api.ts";
+
+export const storageKey = (name: string): Bytes => fromText(keyOf(name));
+export const decoded = (value: Bytes): Lease => JSON.parse(toText(value)) as Lease;
+
+export function reading(name: string): RangeRequest {
+  return create(RangeRequest, { key: storageKey(name) });
+}
+
+export function leaseIn({ kvs: [kv] }: ResponseOf<"KV/Range">): Lease | null {
+  return kv === undefined ? null : versioned(decoded(kv.value), kv.modRevision);
+}
+
+export function versioned({ metadata, spec }: Lease, revision: number): Lease {
+  return { metadata: { ...metadata, resourceVersion: String(revision) }, spec };
+}
+
+/** If another came first, it reads what that one wrote. */
+export function replacing(name: string, before: Lease | null, after: Lease | null): TxnRequest {
+  const key = storageKey(name);
+  const modRevision = Number(before?.metadata.resourceVersion ?? 0);
+  const change =
+    after === null
+      ? { requestDeleteRange: create(DeleteRangeRequest, { key }) }
+      : { requestPut: create(PutRequest, { key, value: fromText(JSON.stringify(after)) }) };
+  return {
+    compare: [create(Compare, { target: "MOD", result: "EQUAL", key, modRevision })],
+    success: [create(RequestOp, change)],
+    failure: [create(RequestOp, { requestRange: reading(name) })],
+  };
+}

@@ -1,0 +1,65 @@
+/**
+ * Who really leads: whom the Lease names, by the highest index that any member has applied. A place "expires" when a
+ * candidate with a true clock may take it at the earliest; it stays until one does.
+ */
+import { type Micros, SECOND } from "../../base/units.ts";
+import type { TraceEvent } from "../../sim/events.ts";
+import type { Gone, Place, Truth } from "../contract/oracle.ts";
+import type { LeaseSpec } from "./core/api.ts";
+import { decoded, storageKey } from "./core/storage.ts";
+
+interface Facts {
+  readonly index: number;
+  readonly queue: readonly Place[];
+  readonly gone: ReadonlyMap<string, Gone>;
+}
+
+export class LeaseTruth implements Truth {
+  readonly #key: string;
+  #facts: Facts = { index: 0, queue: [], gone: new Map() };
+
+  constructor(name: string) {
+    this.#key = storageKey(name);
+  }
+
+  add({ event, at }: TraceEvent): boolean {
+    if (event.type !== "etcd-applied" || event.index <= this.#facts.index) return false;
+    const change = event.changes.find(({ kv }) => kv.key === this.#key);
+    if (change === undefined) return false;
+    const queue = change.tombstone ? [] : placesOf(decoded(change.kv.value).spec, at);
+    const [before] = this.#facts.queue;
+    let { gone } = this.#facts;
+    if (before !== undefined && before.identity !== queue[0]?.identity)
+      gone = new Map(gone).set(before.identity, change.tombstone ? "deleted" : "overwritten");
+    this.#facts = { index: event.index, queue, gone };
+    return true;
+  }
+
+  queue(): readonly Place[] {
+    return this.#facts.queue;
+  }
+
+  endsAt(): null {
+    return null;
+  }
+
+  whyGone(identity: string): Gone | null {
+    return this.#facts.gone.get(identity) ?? null;
+  }
+
+  state(): Facts {
+    return this.#facts;
+  }
+
+  restore(state: unknown): void {
+    this.#facts = state as Facts;
+  }
+}
+
+function placesOf(
+  { holderIdentity: identity = "", leaseDurationSeconds = 0 }: LeaseSpec,
+  at: Micros,
+): readonly Place[] {
+  const span = leaseDurationSeconds * SECOND;
+  return identity === "" ? [] : [{ identity, owner: null, order: null, renewedAt: at, expiresAt: at + span, span }];
+}

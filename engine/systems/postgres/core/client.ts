@@ -1,0 +1,191 @@
+/**
+ * A connection as libpq keeps one: a query at a time, to whichever of its hosts takes writes. It never connects again
+ * unasked, since a new session has none of the old one's locks. A query that times out takes the connection with it.
+ */
+import { type Micros, SECOND } from "../../../base/units.ts";
+import type { ProcessId } from "../../../sim/command.ts";
+import type { ConnectionId, Env, Input, Stamp } from "../../../sim/process.ts";
+import { running } from "../../../sim/timers.ts";
+import { type Answer, type ClientMessage, errorIn, type Login, type ServerMessage } from "./protocol.ts";
+
+export interface Asked {
+  readonly sql: string;
+  /** If there is no connection, one is made; without a name, as psql. Left out: the query fails then. */
+  readonly login?: Login;
+  /** For that: this host, by its place, even if it is a replica. */
+  readonly server?: number;
+}
+
+export type Came = { readonly n: number } & (
+  | { readonly answer: Answer }
+  | { readonly failure: string; readonly wasSent: boolean }
+);
+
+interface Call extends Asked {
+  readonly n: number;
+  readonly until: Micros | null;
+}
+
+export interface ClientState {
+  incarnation: number;
+  now: Micros;
+  /** Numbers calls and connections. */
+  count: number;
+  host: number;
+  /** Hosts that have failed the first call. */
+  tried: number;
+  connection: ConnectionId | null;
+  phase: "connecting" | "idle" | "busy";
+  connectBy: Micros;
+  /** Why there is no connection. */
+  lastWords: string;
+  calls: readonly Call[];
+  came: readonly Came[];
+}
+
+const CONNECT_TIMEOUT: Micros = 2 * SECOND;
+const CLOSED = "server closed the connection unexpectedly";
+const NO_CONNECTION = "no connection to the server";
+
+export class PostgresClient {
+  state: ClientState = {
+    incarnation: 0,
+    now: 0,
+    count: 0,
+    host: 0,
+    tried: 0,
+    connection: null,
+    phase: "idle",
+    connectBy: 0,
+    lastWords: NO_CONNECTION,
+    calls: [],
+    came: [],
+  };
+  readonly #hosts: readonly ProcessId[];
+  readonly #env: Env;
+
+  constructor(hosts: readonly ProcessId[], env: Env) {
+    this.#hosts = hosts;
+    this.#env = env;
+  }
+
+  query(asked: Asked, timeout: Micros | null): number {
+    const { state } = this;
+    if (this.#hosts[asked.server ?? 0] === undefined) throw new Error(`there is no server ${Number(asked.server) + 1}`);
+    const n = ++state.count;
+    state.calls = [...state.calls, { ...asked, n, until: timeout === null ? null : state.now + timeout }];
+    this.#goOn();
+    return n;
+  }
+
+  /** One that was sent is still answered, with an error if the server was in time. */
+  cancel(n: number): void {
+    const { calls, phase } = this.state;
+    if (calls[0]?.n === n && phase === "busy") return this.#send({ type: "pg-cancel" });
+    if (calls[0]?.n === n && phase === "connecting") this.#hangUp(NO_CONNECTION);
+    this.#finish({ n, failure: "canceled", wasSent: false });
+    this.#goOn();
+  }
+
+  /** It is answered like a query, and at once. */
+  close(): number {
+    const n = ++this.state.count;
+    this.#hangUp(NO_CONNECTION);
+    for (const call of this.state.calls) this.#finish({ n: call.n, failure: NO_CONNECTION, wasSent: true });
+    this.#finish({ n, answer: { said: [], status: null } });
+    return n;
+  }
+
+  on(input: Input, { mono }: Stamp): void {
+    const { state } = this;
+    state.now = mono;
+    if (input.type === "boot") state.incarnation = input.incarnation;
+    if (input.type === "wake") this.#timeOut();
+    if ("connection" in input && input.connection === state.connection) {
+      const login = state.calls[0]?.login;
+      if (input.type === "connected" && login !== undefined)
+        this.#send({ type: "pg-startup", ...login, name: login.name || `${this.#env.id}/psql` });
+      if (input.type === "received") this.#received(input.data as ServerMessage);
+      if (input.type === "closed") this.#broken(state.phase === "connecting" ? "Connection refused" : CLOSED);
+    }
+    this.#goOn();
+  }
+
+  take(): readonly Came[] {
+    const { came } = this.state;
+    this.state.came = [];
+    return came;
+  }
+
+  /** By the monotonic clock. */
+  timers(): Micros[] {
+    const { calls, phase, connectBy } = this.state;
+    return running([calls[0]?.until ?? null, phase === "connecting" ? connectBy : null]);
+  }
+
+  #received(message: ServerMessage): void {
+    const { state } = this;
+    if (message.type === "pg-ready") {
+      if (message.standby && state.calls[0]?.server === undefined) this.#broken("session is read-only");
+      else state.phase = "idle";
+    } else if (message.status === null) {
+      const last = errorIn(message);
+      this.#broken(last === undefined ? CLOSED : `FATAL:  ${last.message}`);
+    } else {
+      state.phase = "idle";
+      this.#finish({ n: message.n, answer: { said: message.said, status: message.status } });
+    }
+  }
+
+  #timeOut(): void {
+    const { state } = this;
+    if ((state.calls[0]?.until ?? Number.POSITIVE_INFINITY) <= state.now) state.tried = this.#hosts.length;
+    if (this.timers().some((at) => at <= state.now)) this.#broken("timeout expired");
+  }
+
+  #broken(failure: string): void {
+    const { state } = this;
+    const {
+      phase,
+      calls: [call],
+    } = state;
+    this.#hangUp(failure);
+    if (phase === "connecting") {
+      state.host = (state.host + 1) % this.#hosts.length;
+      if (++state.tried < this.#hosts.length && call?.server === undefined) return;
+    }
+    if (call !== undefined) this.#finish({ n: call.n, failure, wasSent: phase === "busy" });
+  }
+
+  #hangUp(lastWords: string): void {
+    if (this.state.connection !== null) this.#env.out.close(this.state.connection);
+    Object.assign(this.state, { connection: null, phase: "idle", lastWords });
+  }
+
+  #finish(came: Came): void {
+    const { state } = this;
+    state.calls = state.calls.filter(({ n }) => n !== came.n);
+    state.came = [...state.came, came];
+    state.tried = 0;
+  }
+
+  #goOn(): void {
+    const { state } = this;
+    for (let [call] = state.calls; call !== undefined && state.phase === "idle"; [call] = state.calls) {
+      if (state.connection !== null) {
+        state.phase = "busy";
+        this.#send({ type: "pg-query", n: call.n, sql: call.sql });
+      } else if (call.login === undefined) this.#finish({ n: call.n, failure: state.lastWords, wasSent: false });
+      else {
+        state.phase = "connecting";
+        state.connectBy = state.now + CONNECT_TIMEOUT;
+        state.connection = `${this.#env.id}/${state.incarnation}/${++state.count}`;
+        this.#env.out.open(state.connection, this.#hosts[call.server ?? state.host] as ProcessId);
+      }
+    }
+  }
+
+  #send(message: ClientMessage): void {
+    if (this.state.connection !== null) this.#env.out.transmit(this.state.connection, message);
+  }
+}

@@ -1,0 +1,46 @@
+/** What a server puts on record: its role, and what has changed of its sessions and its committed rows. */
+import type { Micros } from "../../../base/units.ts";
+import type { ConnectionId } from "../../../sim/process.ts";
+import type { Pid } from "./locks.ts";
+import type { TextRow } from "./protocol.ts";
+
+export interface ToldLock {
+  /** An advisory lock's tag, or `rowName`. */
+  readonly lock: string;
+  /** The application_name under which it was asked for. */
+  readonly by: string;
+}
+
+export interface ToldSession {
+  readonly pid: Pid;
+  /** Null while it lies in the pool, and when its client is gone. */
+  readonly connection: ConnectionId | null;
+  readonly name: string;
+  readonly isPooled: boolean;
+  /** As pg_stat_activity has it. */
+  readonly state: string;
+  readonly holds: readonly ToldLock[];
+  readonly waits: (ToldLock & { readonly since: Micros }) | null;
+  /** The timeout that will end it, by the server's monotonic clock. */
+  readonly timeout: { readonly at: Micros; readonly span: Micros } | null;
+}
+
+export interface ToldRow {
+  /** `rowName`. */
+  readonly row: string;
+  readonly values: TextRow;
+}
+
+/** @param key the value of its first column */
+export const rowName = (table: string, key: string): string => `${table}/${key}`;
+
+export type PostgresEvent =
+  | { readonly type: "pg-role"; readonly role: "primary" | "replica"; readonly timeline: number }
+  | { readonly type: "pg-sessions"; readonly changed: readonly ToldSession[]; readonly gone: readonly Pid[] }
+  | { readonly type: "pg-rows"; readonly changed: readonly ToldRow[]; readonly gone: readonly string[] };
+
+declare module "../../../sim/events.ts" {
+  interface Events {
+    postgres: PostgresEvent;
+  }
+}

@@ -1,0 +1,140 @@
+/**
+ * One attempt at a statement.
+ *
+ * A statement may have to wait at any depth, and a checkpoint cannot hold a stack. So whatever it does to the database, or
+ * learns from it, goes through `once` into a journal. To wait, it throws `SUSPENDED`; afterwards it runs again from its
+ * start, is given what the journal has, and so comes to the same place.
+ */
+import { present } from "../../../base/assert.ts";
+import type { Stamp } from "../../../sim/process.ts";
+import { deadlockAtOnce } from "./deadlock.ts";
+import { isEngine8 } from "./engine8.ts";
+import { fail, SIMULATION_NOTICE, SqlError, unsupported } from "./errors.ts";
+import { isVisible, type Table, type Xid } from "./heap.ts";
+import { DATABASE, enqueue, holds, type LockRequest, tryLock } from "./locks.ts";
+import type { LockMode } from "./modes.ts";
+import type { Notice } from "./protocol.ts";
+import type { DatabaseState, Query, Session, Transaction, Wait } from "./state.ts";
+
+export const SUSPENDED = new Error("the statement waits");
+
+export type Wanted = Omit<LockRequest, "pid" | "by">;
+
+export const relationTag = ({ id }: Table): string => `relation ${id} of database ${DATABASE}`;
+
+export class Execution {
+  readonly db: DatabaseState;
+  readonly session: Session;
+  readonly query: Query;
+  readonly transaction: Transaction;
+  readonly now: Stamp;
+  /** Run before the first row, so that a subquery does not see what its own statement has written since. */
+  readonly scans: (() => unknown)[] = [];
+  #read = 0;
+
+  constructor(db: DatabaseState, session: Session, now: Stamp) {
+    this.db = db;
+    this.session = session;
+    this.query = present(session.query, "a query that runs");
+    this.transaction = present(session.transaction, "the transaction of a statement");
+    this.now = now;
+  }
+
+  /** @param deed returns plain data and calls no `once`. If it waits it is called again, and told so. */
+  once<Outcome>(deed: (hasWaited: boolean) => Outcome): Outcome {
+    const { journal, wait } = this.query;
+    if (this.#read === journal.length) {
+      this.query.wait = null;
+      journal.push(deed(wait !== null));
+    }
+    return journal[this.#read++] as Outcome;
+  }
+
+  suspend(wait: Wait): never {
+    this.query.wait = wait;
+    throw SUSPENDED;
+  }
+
+  say(severity: Notice["severity"], code: string, message: string): void {
+    this.query.said.push({ severity, code, message });
+  }
+
+  /** A notice about the simulation itself. A statement that runs again after a wait does not repeat it. */
+  remark(message: string): void {
+    if (!isEngine8() && !this.query.said.some((one) => "message" in one && one.message === message))
+      this.say("NOTICE", SIMULATION_NOTICE, message);
+  }
+
+  /** Several statements in one query are a block too. */
+  get isInBlock(): boolean {
+    return this.transaction.block !== "implicit" || this.query.isSeveral;
+  }
+
+  get keepsSnapshot(): boolean {
+    return this.transaction.isolation === "repeatable read";
+  }
+
+  takeSnapshot(): void {
+    this.once(() => {
+      if (!this.keepsSnapshot || this.transaction.snapshot === null) this.transaction.snapshot = this.db.heap.commits;
+    });
+  }
+
+  mustBeWritable(what: string): void {
+    if (this.db.isStandby) fail("25006", `cannot execute ${what} in a read-only transaction`);
+  }
+
+  /** A transaction holds a lock on its own id: to wait for a row is to wait for that. */
+  xid(): Xid {
+    if (this.transaction.xid === null) {
+      this.transaction.xid = this.db.nextXid++;
+      this.tryLock({
+        kind: "transactionid",
+        tag: `transaction ${this.transaction.xid}`,
+        mode: "Exclusive",
+        scope: "transaction",
+      });
+    }
+    return this.transaction.xid;
+  }
+
+  awaitEndOf(xid: Xid, row: number | null): never {
+    return this.queueFor({ kind: "transactionid", tag: `transaction ${xid}`, mode: "Share", scope: "instant" }, row);
+  }
+
+  tryLock(wanted: Wanted): boolean {
+    const request = this.#request(wanted);
+    // Only those of a session are counted.
+    return (wanted.kind !== "advisory" && holds(this.db.locks, request)) || tryLock(this.db.locks, request);
+  }
+
+  queueFor(wanted: Wanted, row: number | null = null): never {
+    const request = this.#request(wanted);
+    const deadlock = deadlockAtOnce(this.db.locks, request);
+    if (deadlock !== null) throw new SqlError(deadlock);
+    enqueue(this.db.locks, request);
+    return this.suspend({ on: "lock", since: this.now.mono, row, checked: false });
+  }
+
+  /** Finds a table, and locks it for the rest of the transaction. */
+  find(name: string, mode: LockMode, nowait = false): Table | undefined {
+    const { tables, commits } = this.db.heap;
+    const found = this.once(() => {
+      const table = tables.find((one) => one.name === name && isVisible(one, this.transaction.xid, commits));
+      if (table === undefined)
+        return !isEngine8() && /^pg_|_seq$/.test(name) ? unsupported(`the relation "${name}"`) : null;
+      const wanted: Wanted = { kind: "relation", tag: relationTag(table), mode, scope: "transaction" };
+      if (this.tryLock(wanted)) return table.id;
+      return nowait ? fail("55P03", `could not obtain lock on relation "${name}"`) : this.queueFor(wanted);
+    });
+    return tables.find(({ id }) => id === found);
+  }
+
+  open(name: string, mode: LockMode, nowait = false): Table {
+    return this.find(name, mode, nowait) ?? fail("42P01", `relation "${name}" does not exist`);
+  }
+
+  #request(wanted: Wanted): LockRequest {
+    return { ...wanted, pid: this.session.pid, by: this.session.settings.application_name };
+  }
+}

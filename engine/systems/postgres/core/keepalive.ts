@@ -1,0 +1,26 @@
+/** How Linux finds out that the other end of a connection is gone. It never finds out that its program hangs. */
+import { type Micros, MS, SECOND } from "../../../base/units.ts";
+import type { Settings } from "./settings.ts";
+
+export interface Liveness {
+  readonly heardAt: Micros;
+  readonly probes: number;
+  readonly probedAt: Micros;
+  /** While data waits to be acknowledged it is sent again, and no keep-alive is. */
+  readonly unackedSince: Micros | null;
+}
+
+/** What `tcp_retries2 = 15` comes to. */
+const RETRANSMITS_FOR: Micros = 924_600 * MS;
+
+export const heardAt = (now: Micros): Liveness => ({ heardAt: now, probes: 0, probedAt: now, unackedSince: null });
+
+/** When the kernel next sends a keep-alive, or gives the connection up. */
+export function nextLook(liveness: Liveness, settings: Settings): { readonly at: Micros; readonly givesUp: boolean } {
+  const { probes, probedAt, unackedSince } = liveness;
+  const limit = settings.tcp_user_timeout * MS;
+  if (unackedSince !== null) return { at: unackedSince + (limit || RETRANSMITS_FOR), givesUp: true };
+  if (probes === 0) return { at: probedAt + settings.tcp_keepalives_idle * SECOND, givesUp: false };
+  const at = probedAt + settings.tcp_keepalives_interval * SECOND;
+  return { at, givesUp: limit > 0 ? at - liveness.heardAt >= limit : probes >= settings.tcp_keepalives_count };
+}

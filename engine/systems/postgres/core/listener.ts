@@ -1,0 +1,172 @@
+/** The clients' connections to one machine, each with a session of its own or with one that the pool has lent it. */
+import type { Micros } from "../../../base/units.ts";
+import type { ConnectionId, Out, Stamp } from "../../../sim/process.ts";
+import type { Database } from "./database.ts";
+import { fatal } from "./errors.ts";
+import { heardAt, type Liveness, nextLook } from "./keepalive.ts";
+import type { Pid } from "./locks.ts";
+import { type Pool, QUERY_WAIT_TIMEOUT } from "./pool.ts";
+import type { Answer, ClientMessage, Login, Notice, ServerMessage } from "./protocol.ts";
+import type { Settings } from "./settings.ts";
+
+export interface Client {
+  readonly connection: ConnectionId;
+  readonly name: string;
+  readonly isPooled: boolean;
+  pid: Pid | null;
+  /** The number of its last query, and when that came. */
+  n: number;
+  askedAt: Micros;
+  /** That query, while it waits for a session. */
+  queued: string | null;
+  /** Its connection has ended. The pool does not look until its turn comes. */
+  isGone?: true;
+  liveness: Liveness;
+}
+
+const MAX_CONNECTIONS = 100;
+/** The world has no acknowledgements. An answer so late that its client may be gone asks for one. */
+const LATE: Micros = 100_000;
+
+export class Listener {
+  /** In the order of their last queries. */
+  state: Client[] = [];
+  readonly #database: Database;
+  readonly #pool: Pool | null;
+  readonly #settings: Settings;
+  readonly #out: Out;
+  readonly #now: Stamp;
+
+  constructor(database: Database, pool: Pool | null, settings: Settings, out: Out, now: Stamp) {
+    this.#database = database;
+    this.#pool = pool;
+    this.#settings = settings;
+    this.#out = out;
+    this.#now = now;
+  }
+
+  received(connection: ConnectionId, message: ClientMessage): void {
+    if (message.type === "pg-startup") return this.#logIn(connection, message);
+    const client = this.heardOf(connection);
+    if (client === undefined) return;
+    if (message.type === "pg-query") {
+      Object.assign(client, { n: message.n, askedAt: this.#now.mono, queued: message.sql });
+      this.state = [...this.state.filter((other) => other !== client), client];
+    } else if (client.pid !== null) this.#database.session(client.pid).signal ??= "cancel";
+  }
+
+  heardOf(connection: ConnectionId): Client | undefined {
+    const client = this.state.find((one) => one.connection === connection);
+    if (client !== undefined) client.liveness = heardAt(this.#now.mono);
+    return client;
+  }
+
+  closed(connection: ConnectionId): void {
+    const queued = this.state.find((one) => one.connection === connection && one.queued !== null);
+    if (queued === undefined) this.#remove(connection);
+    else queued.isGone = true;
+  }
+
+  #remove(connection: ConnectionId): void {
+    const client = this.state.find((one) => one.connection === connection);
+    this.state = this.state.filter((other) => other !== client);
+    if (client === undefined || client.pid === null) return;
+    if (client.isPooled) this.#pool?.clientLeft(client.pid);
+    else this.#database.abandon(client.pid);
+  }
+
+  turnAway(connection: ConnectionId, notice: Notice): void {
+    this.#send(connection, { type: "pg-answer", n: 0, said: [notice], status: null });
+    this.#hangUp(connection);
+  }
+
+  /** What a session has said. */
+  answered(pid: Pid, answer: Answer): void {
+    const client = this.state.find((one) => one.pid === pid);
+    if (answer.status === null) this.#pool?.forget(pid);
+    if (client === undefined) return this.#pool?.takeBack(pid);
+    const { connection, n, isPooled } = client;
+    const said =
+      isPooled && answer.status === null ? [...answer.said, fatal("08P01", "server conn crashed?")] : answer.said;
+    this.#send(connection, { type: "pg-answer", n, said, status: answer.status });
+    if (answer.status === null || (isPooled && answer.status === "I" && this.#pool?.config.mode === "transaction")) {
+      client.pid = null;
+      this.#pool?.takeBack(pid);
+    }
+    if (answer.status === null) return this.#hangUp(connection);
+    if (this.#now.mono - client.askedAt < LATE) return;
+    client.liveness = { ...client.liveness, unackedSince: this.#now.mono };
+    this.#out.probe?.(connection);
+  }
+
+  /** Until nothing more can happen at this instant. */
+  settle(): void {
+    for (const client of this.state) this.#lookAfter(client);
+    do {
+      this.#pool?.closeOld();
+      this.#database.settle();
+    } while (this.state.some((client) => this.#passOn(client)));
+  }
+
+  timers(): Micros[] {
+    return this.state.flatMap((client) => [
+      this.#nextLook(client).at,
+      ...(client.queued === null ? [] : [client.askedAt + QUERY_WAIT_TIMEOUT]),
+    ]);
+  }
+
+  #logIn(connection: ConnectionId, { name, direct }: Login): void {
+    const { sessions, isStandby } = this.#database.state;
+    const isPooled = this.#pool !== null && !direct;
+    if (!isPooled && sessions.length >= MAX_CONNECTIONS)
+      return this.turnAway(connection, fatal("53300", "sorry, too many clients already"));
+    const pid = isPooled ? null : this.#database.connect({ ...this.#settings, application_name: name });
+    this.state.push({
+      connection,
+      name,
+      isPooled,
+      pid,
+      n: 0,
+      askedAt: 0,
+      queued: null,
+      liveness: heardAt(this.#now.mono),
+    });
+    this.#send(connection, { type: "pg-ready", standby: isStandby });
+  }
+
+  #passOn(client: Client): boolean {
+    if (client.queued === null) return false;
+    client.pid ??= this.#pool?.lend(client.name) ?? null;
+    if (client.pid === null) return false;
+    if (client.isGone) this.#remove(client.connection);
+    else this.#database.ask(client.pid, client.queued);
+    client.queued = null;
+    return true;
+  }
+
+  /** What a client sets through the pool concerns the pool's socket, and not its own. */
+  #nextLook({ liveness, isPooled, pid }: Client): ReturnType<typeof nextLook> {
+    return nextLook(liveness, isPooled || pid === null ? this.#settings : this.#database.session(pid).settings);
+  }
+
+  #lookAfter(client: Client): void {
+    const { connection, queued, askedAt, liveness } = client;
+    const { mono } = this.#now;
+    if (queued !== null && askedAt + QUERY_WAIT_TIMEOUT <= mono)
+      return this.turnAway(connection, fatal("08P01", "query_wait_timeout"));
+    const { at, givesUp } = this.#nextLook(client);
+    if (at > mono) return;
+    if (givesUp) return this.#hangUp(connection);
+    client.liveness = { ...liveness, probes: liveness.probes + 1, probedAt: mono };
+    this.#out.probe?.(connection);
+  }
+
+  #hangUp(connection: ConnectionId): void {
+    this.#out.close(connection);
+    this.#remove(connection);
+  }
+
+  #send(connection: ConnectionId, message: ServerMessage): void {
+    this.#out.transmit(connection, message);
+  }
+}

@@ -1,0 +1,79 @@
+/** The write-ahead log: a line for each commit, behind its checksum. A place in it (an LSN) counts commits. */
+import { crc32c, utf8Decode, utf8Encode } from "../../../base/bytes.ts";
+import type { DiskFile, Out } from "../../../sim/process.ts";
+import type { Redo } from "./heap.ts";
+
+export interface Commit {
+  /** Each promotion begins a new one. */
+  readonly timeline: number;
+  readonly changes: readonly Redo[];
+}
+
+export interface LogState {
+  readonly commits: readonly Commit[];
+  readonly flushed: number;
+  /** Up to where each fsync that has begun reaches. */
+  readonly syncing: readonly number[];
+}
+
+const FILE = "pg_wal";
+const NEWLINE = 10;
+const SUM_LENGTH = 8;
+const sumOf = (bytes: Uint8Array): string => (crc32c(bytes) >>> 0).toString(16).padStart(SUM_LENGTH, "0");
+
+function lineOf(commit: Commit): Uint8Array {
+  const text = JSON.stringify(commit);
+  return utf8Encode(`${sumOf(utf8Encode(text))}${text}\n`);
+}
+
+export class Log {
+  state: LogState = { commits: [], flushed: 0, syncing: [] };
+  readonly #out: Out;
+
+  constructor(out: Out) {
+    this.#out = out;
+  }
+
+  /** It ends before the first record that is torn or spoiled. */
+  recover(files: readonly DiskFile[]): void {
+    const bytes = files.find(({ name }) => name === FILE)?.bytes ?? new Uint8Array();
+    const commits: Commit[] = [];
+    let at = 0;
+    for (let end = bytes.indexOf(NEWLINE); end >= 0; end = bytes.indexOf(NEWLINE, at)) {
+      const body = bytes.subarray(at + SUM_LENGTH, end);
+      if (String.fromCharCode(...bytes.subarray(at, at + SUM_LENGTH)) !== sumOf(body)) break;
+      commits.push(JSON.parse(utf8Decode(body)) as Commit);
+      at = end + 1;
+    }
+    if (at < bytes.length) this.#out.truncate(FILE, at);
+    this.state = { commits, flushed: commits.length, syncing: [] };
+  }
+
+  append(added: readonly Commit[]): number {
+    const commits = [...this.state.commits, ...added];
+    for (const commit of added) this.#out.append(FILE, lineOf(commit));
+    this.#out.sync(commits.length);
+    this.state = { ...this.state, commits, syncing: [...this.state.syncing, commits.length] };
+    return commits.length;
+  }
+
+  synced(): void {
+    const [flushed = 0, ...syncing] = this.state.syncing;
+    this.state = { ...this.state, flushed, syncing };
+  }
+
+  rewind(to: number): void {
+    const { flushed, syncing } = this.state;
+    const commits = this.state.commits.slice(0, to);
+    this.#out.truncate(
+      FILE,
+      commits.reduce((sum, commit) => sum + lineOf(commit).length, 0),
+    );
+    this.state = { commits, flushed: Math.min(flushed, to), syncing: syncing.map((lsn) => Math.min(lsn, to)) };
+  }
+
+  /** Where each of its timelines ends. */
+  history(): [timeline: number, end: number][] {
+    return [...new Map(this.state.commits.map(({ timeline }, i) => [timeline, i + 1]))];
+  }
+}

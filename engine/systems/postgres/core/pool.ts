@@ -1,0 +1,91 @@
+/**
+ * PgBouncer, on the server's machine: which of a few sessions a client is lent, and for how long. It knows of
+ * transactions, and nothing of locks or settings: those stay with the session, whoever gets it next.
+ */
+import { type Micros, SECOND } from "../../../base/units.ts";
+import type { Stamp } from "../../../sim/process.ts";
+import type { Database } from "./database.ts";
+import type { Pid } from "./locks.ts";
+import type { Settings } from "./settings.ts";
+
+export interface PoolConfig {
+  /** `no-reset`: session mode with an empty `server_reset_query`, as the pools inside applications behave. */
+  readonly mode: "session" | "no-reset" | "transaction";
+  readonly size: number;
+}
+
+export interface Pooled {
+  readonly pid: Pid;
+  readonly openedAt: Micros;
+  /** Null while it is lent, or being reset. */
+  readonly freeSince: Micros | null;
+}
+
+export const QUERY_WAIT_TIMEOUT: Micros = 120 * SECOND;
+const SERVER_IDLE_TIMEOUT: Micros = 600 * SECOND;
+const SERVER_LIFETIME: Micros = 3_600 * SECOND;
+
+const endOf = ({ openedAt, freeSince }: Pooled): Micros =>
+  freeSince === null ? Number.POSITIVE_INFINITY : Math.min(freeSince + SERVER_IDLE_TIMEOUT, openedAt + SERVER_LIFETIME);
+
+export class Pool {
+  /** The one that came back last is last, and is lent first. */
+  state: readonly Pooled[] = [];
+  readonly config: PoolConfig;
+  readonly #database: Database;
+  readonly #settings: Settings;
+  readonly #now: Stamp;
+
+  constructor(config: PoolConfig, database: Database, settings: Settings, now: Stamp) {
+    this.config = config;
+    this.#database = database;
+    this.#settings = settings;
+    this.#now = now;
+  }
+
+  /** Null when all are lent. */
+  lend(name: string): Pid | null {
+    const free = this.state.findLast(({ freeSince }) => freeSince !== null);
+    if (free === undefined && this.state.length >= this.config.size) return null;
+    const lent = free ?? { pid: this.#database.connect(this.#settings), openedAt: this.#now.mono };
+    this.#put({ ...lent, freeSince: null });
+    const session = this.#database.session(lent.pid);
+    session.settings = { ...session.settings, application_name: name };
+    return lent.pid;
+  }
+
+  takeBack(pid: Pid): void {
+    const own = this.state.find((one) => one.pid === pid);
+    if (own !== undefined) this.#put({ ...own, freeSince: this.#now.mono });
+  }
+
+  /** One that is in the middle of something is of no use to another. */
+  clientLeft(pid: Pid): void {
+    const { query, transaction } = this.#database.session(pid);
+    if (query !== null || transaction !== null) this.#close(pid);
+    else if (this.config.mode === "session") this.#database.ask(pid, "DISCARD ALL");
+    else this.takeBack(pid);
+  }
+
+  forget(pid: Pid): void {
+    this.state = this.state.filter((one) => one.pid !== pid);
+  }
+
+  closeOld(): void {
+    for (const one of this.state) if (endOf(one) <= this.#now.mono) this.#close(one.pid);
+  }
+
+  timers(): Micros[] {
+    return this.state.map(endOf);
+  }
+
+  #close(pid: Pid): void {
+    this.forget(pid);
+    this.#database.abandon(pid);
+  }
+
+  #put(one: Pooled): void {
+    this.forget(one.pid);
+    this.state = [...this.state, one];
+  }
+}

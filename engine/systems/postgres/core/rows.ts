@@ -1,0 +1,167 @@
+/** Reading, locking and writing rows while others do the same. Each exported function is journaled (`execution.ts`). */
+import { present } from "../../../base/assert.ts";
+import { isEngine8 } from "./engine8.ts";
+import { fail } from "./errors.ts";
+import { type Execution, relationTag, type Wanted } from "./execution.ts";
+import { isVisible, type Table, type Version } from "./heap.ts";
+import { isSameKey, type Key, keysOf, keyText } from "./keys.ts";
+import { release } from "./locks.ts";
+import { conflicts, ROW_MODES, type RowMode } from "./modes.ts";
+import type { Patience } from "./sql/ast.ts";
+import type { Row } from "./values.ts";
+
+/** What never changes of a version. */
+export type Seen = Pick<Version, "id" | "row" | "values">;
+
+export interface Claim {
+  readonly mode: RowMode;
+  readonly patience: Patience;
+  /** `upsert` does not go on to a newer version: it looks for its key again. */
+  readonly by: "select" | "change" | "upsert";
+}
+
+const seen = ({ id, row, values }: Version): Seen => ({ id, row, values });
+const isOutdated = ({ removed }: Version): boolean => removed !== null && removed.commit !== null;
+const sees = ({ transaction }: Execution, version: Version): boolean =>
+  isVisible(version, transaction.xid, transaction.snapshot ?? 0);
+const versionOf = (table: Table, { id }: Seen): Version =>
+  present(
+    table.versions.find((one) => one.id === id),
+    "a version that a snapshot keeps",
+  );
+
+function cannotSerialize(what: "update" | "delete"): never {
+  return fail("40001", `could not serialize access due to concurrent ${what}`);
+}
+
+/** Returns the function that reads the table's rows, as they were when the statement began to run. */
+export function scanner(run: Execution, table: Table): () => readonly Seen[] {
+  let rows: readonly Seen[] | undefined;
+  const scan = (): readonly Seen[] =>
+    (rows ??= run.once(() => table.versions.filter((version) => sees(run, version)).map(seen)));
+  if (!isEngine8()) run.scans.push(scan);
+  return scan;
+}
+
+/** A sequence logs so many values ahead (SEQ_LOG_VALS). */
+const LOGGED_AHEAD = 32;
+
+export function nextValue(run: Execution, table: Table, column: string): bigint {
+  return run.once(() => {
+    const before = Object.hasOwn(table.sequences, column) ? table.sequences[column] : undefined;
+    const last = (before?.last ?? 0) + 1;
+    const logged = before !== undefined && last <= before.logged ? before.logged : last + LOGGED_AHEAD;
+    table.sequences = { ...table.sequences, [column]: { last, logged } };
+    return BigInt(last);
+  });
+}
+
+/** @returns what it has locked: a newer version if the row was changed meanwhile; null if it is gone, or skipped */
+export function lockRow(run: Execution, table: Table, from: Seen, claim: Claim): Seen | null {
+  return run.once(() => {
+    const version = newest(run, table, from, claim);
+    const isLocked = version !== null && take(run, table, version, claim, version.id !== from.id);
+    release(run.db.locks, run.session.pid, ({ kind }) => kind === "tuple");
+    return isLocked ? seen(version) : null;
+  });
+}
+
+function newest(run: Execution, table: Table, from: Seen, { mode, by }: Claim): Version | null {
+  const chain = table.versions.filter(({ row, id }) => row === from.row && id >= from.id);
+  const matters = chain.some((version) => isOutdated(version) && (mode !== "key share" || version.keyGone));
+  // A lock FOR KEY SHARE outlasts an update, and is met first.
+  const isShared = table.rowLocks.some(
+    ({ row, since, xid }) => row === from.row && since <= from.id && xid !== run.transaction.xid,
+  );
+  if (!matters || (mode === "update" && isShared)) return versionOf(table, from);
+  if (run.keepsSnapshot) cannotSerialize(chain.length === 1 && by !== "select" ? "delete" : "update");
+  return by === "upsert" ? null : (chain.find((version) => !isOutdated(version)) ?? null);
+}
+
+/**
+ * Only holders are asked, so a sharer passes those who wait. Waiters line up at the version, and the first of them waits
+ * for the holder's transaction: when the row is changed, that line breaks up.
+ */
+function take(
+  run: Execution,
+  table: Table,
+  version: Version,
+  { mode, patience }: Claim,
+  hasFollowed: boolean,
+): boolean {
+  const { row, id, removed } = version;
+  const onRow = table.rowLocks.filter((lock) => lock.row === row);
+  const own = onRow.filter(({ xid }) => xid === run.transaction.xid);
+  const writer = hasFollowed && removed?.xid !== run.transaction.xid ? removed : null;
+  const blocker =
+    writer ?? onRow.find((lock) => !own.includes(lock) && conflicts(ROW_MODES[lock.mode], ROW_MODES[mode]));
+  if (blocker === undefined) {
+    if (!own.some((lock) => lock.mode === mode)) table.rowLocks.push({ row, since: id, xid: run.xid(), mode });
+    return true;
+  }
+  // It passes an update that keeps the key. On its way through the newer versions, PostgreSQL forgets NOWAIT.
+  if (mode === "key share" && writer === null && removed !== null && !version.keyGone) run.awaitEndOf(blocker.xid, row);
+  if (patience === "skip") return false;
+  if (patience === "nowait") fail("55P03", `could not obtain lock on row in relation "${table.name}"`);
+  const place: Wanted = {
+    kind: "tuple",
+    tag: `tuple (0,${id - table.id}) of ${relationTag(table)}`,
+    mode: ROW_MODES[mode],
+    scope: "transaction",
+  };
+  release(run.db.locks, run.session.pid, ({ kind, tag }) => kind === "tuple" && tag !== place.tag);
+  if (writer === null && own.length === 0 && !run.tryLock(place)) run.queueFor(place, row);
+  return run.awaitEndOf(blocker.xid, row);
+}
+
+/** The row with the same key, whatever the snapshot. It waits for whoever is making or removing one. */
+function rival(run: Execution, table: Table, values: Row, key: Key): Version | undefined {
+  const { xid } = run.transaction;
+  const found = table.versions.find(
+    (version) => isSameKey(table, key, values, version.values) && !isOutdated(version) && version.removed?.xid !== xid,
+  );
+  const open = [found?.made, found?.removed].find((deed) => deed?.commit === null && deed.xid !== xid);
+  return found && open ? run.awaitEndOf(open.xid, found.row) : found;
+}
+
+export function findRival(run: Execution, table: Table, values: Row, keys: readonly Key[]): Seen | null {
+  return run.once(() => {
+    for (const key of keys) {
+      const found = rival(run, table, values, key);
+      if (found !== undefined) return seen(found);
+    }
+    return null;
+  });
+}
+
+/** ON CONFLICT may act on a row that its snapshot does not see only under READ COMMITTED. */
+export function mustSee(run: Execution, table: Table, version: Seen): void {
+  run.once(() => {
+    if (run.keepsSnapshot && !sees(run, versionOf(table, version))) cannotSerialize("update");
+  });
+}
+
+/** Of a row that it has locked. */
+export function removeVersion(run: Execution, table: Table, old: Seen): void {
+  run.once(() => {
+    const version = versionOf(table, old);
+    version.removed = { xid: run.xid(), commit: null };
+    version.keyGone = table.rowLocks.some(({ row, mode }) => row === old.row && mode === "update");
+  });
+}
+
+/** @param row null: a new one */
+export function addVersion(run: Execution, table: Table, values: Row, row: number | null): Seen {
+  return run.once(() => {
+    const made = { xid: run.xid(), commit: null };
+    const taken = keysOf(table).find((key) => rival(run, table, values, key) !== undefined);
+    if (taken !== undefined)
+      fail("23505", `duplicate key value violates unique constraint "${taken.name}"`, {
+        detail: `${keyText(table, taken, values)} already exists.`,
+      });
+    const id = run.db.heap.nextId++;
+    const version = { id, row: row ?? id, values, made, removed: null, keyGone: false };
+    table.versions.push(version);
+    return seen(version);
+  });
+}

@@ -1,0 +1,232 @@
+/** One machine as a process: the database, its log, its replication, and the pool before it. */
+import type { ProcessId } from "../../../sim/command.ts";
+import { type ConnectionId, type Env, type Input, type Process, type Stamp, predates } from "../../../sim/process.ts";
+import { withEngine8 } from "./engine8.ts";
+import { nearest, running } from "../../../sim/timers.ts";
+import { Database } from "./database.ts";
+import { fatal, TERMINATED } from "./errors.ts";
+import type { ToldRow, ToldSession } from "./events.ts";
+import { replay } from "./heap.ts";
+import { Listener } from "./listener.ts";
+import { Log } from "./log.ts";
+import { type Check, datagram, isNewer, type Regime } from "./monitor.ts";
+import { Pool, type PoolConfig } from "./pool.ts";
+import type { ClientMessage } from "./protocol.ts";
+import { Replication, type StreamMessage } from "./replication.ts";
+import { difference, rowsOf, sessionsOf } from "./report.ts";
+import { DEFAULTS, type Settings } from "./settings.ts";
+import { copyOf, newDatabase } from "./state.ts";
+
+export interface ServerConfig {
+  /** Else it waits to be told its role. */
+  readonly isAlone: boolean;
+  /** `synchronous_standby_names = 'ANY 1 (*)'`. */
+  readonly synchronous: boolean;
+  /** postgresql.conf. The pool has the same keep-alives. */
+  readonly settings: Partial<Settings>;
+  readonly pool: PoolConfig | null;
+  /** Run by a primary whose log is empty. */
+  readonly prepared: readonly string[];
+  readonly firstPid: number;
+}
+
+interface Own {
+  incarnation: number;
+  connections: number;
+  regime: Regime;
+  toldSessions: readonly ToldSession[];
+  toldRows: readonly ToldRow[];
+  toldCommits: number;
+}
+
+export class PostgresServer implements Process {
+  readonly #config: ServerConfig;
+  readonly #env: Env;
+  readonly #now: Stamp = { mono: 0, wall: 0, awake: 0 };
+  readonly #log: Log;
+  readonly #replication: Replication;
+  readonly #database: Database;
+  readonly #pool: Pool | null;
+  readonly #listener: Listener;
+  #own: Own = {
+    incarnation: 0,
+    connections: 0,
+    regime: { timeline: 0, primary: null },
+    toldSessions: [],
+    toldRows: [],
+    toldCommits: 0,
+  };
+
+  constructor(config: ServerConfig, env: Env) {
+    const settings = { ...DEFAULTS, ...config.settings };
+    this.#config = config;
+    this.#env = env;
+    this.#log = new Log(env.out);
+    this.#replication = new Replication(this.#log, env.out);
+    this.#database = new Database(newDatabase(config.firstPid), {
+      now: this.#now,
+      isSynchronous: config.synchronous,
+      answer: (pid, answer) => this.#listener.answered(pid, answer),
+      log: (changes) => this.#log.append([{ timeline: this.#own.regime.timeline, changes }]),
+      flushed: () => this.#log.state.flushed,
+      replicated: () => this.#replication.state.confirmed,
+    });
+    this.#pool = config.pool && new Pool(config.pool, this.#database, settings, this.#now);
+    this.#listener = new Listener(this.#database, this.#pool, settings, env.out, this.#now);
+  }
+
+  step(input: Input, stamp: Stamp): void {
+    Object.assign(this.#now, stamp);
+    withEngine8(predates(9, this.#env), () => {
+      this.#take(input);
+      this.#listener.settle();
+      this.#report();
+    });
+  }
+
+  flush({ mono, awake }: Stamp): void {
+    const ends = [...this.#database.timers(), ...this.#listener.timers(), ...(this.#pool?.timers() ?? [])];
+    const timers = running(ends).map((at) => at + awake - mono);
+    this.#env.out.wake(nearest(timers), timers);
+  }
+
+  checkpoint() {
+    const changing = {
+      replication: this.#replication.state,
+      database: this.#database.state,
+      clients: this.#listener.state,
+    };
+    return { changing: copyOf(changing), own: { ...this.#own }, log: this.#log.state, pool: this.#pool?.state ?? [] };
+  }
+
+  restore(checkpoint: unknown): void {
+    const { changing, own, log, pool } = checkpoint as ReturnType<PostgresServer["checkpoint"]>;
+    ({
+      replication: this.#replication.state,
+      database: this.#database.state,
+      clients: this.#listener.state,
+    } = copyOf(changing));
+    this.#own = { ...own };
+    this.#log.state = log;
+    if (this.#pool !== null) this.#pool.state = pool;
+  }
+
+  #take(input: Input): void {
+    switch (input.type) {
+      case "boot":
+        this.#own.incarnation = input.incarnation;
+        this.#log.recover(input.files);
+        this.#startAnew();
+        return this.#config.isAlone ? this.#obey({ timeline: 1, primary: this.#env.id }) : this.#tellRole();
+      case "message":
+        return this.#checked(input.from, (input.message as { data: Check }).data);
+      case "synced":
+        this.#log.synced();
+        return this.#replication.flushed();
+      case "received":
+        return this.#received(input.connection, input.data as ClientMessage | StreamMessage);
+      case "connected":
+        return void this.#listener.heardOf(input.connection);
+      case "closed":
+        this.#replication.closed(input.connection);
+        return this.#listener.closed(input.connection);
+      default:
+    }
+  }
+
+  #received(connection: ConnectionId, message: ClientMessage | StreamMessage): void {
+    const { timeline, primary } = this.#own.regime;
+    switch (message.type) {
+      case "pg-follow":
+        if (primary !== this.#env.id || message.timeline !== timeline) return this.#env.out.close(connection);
+        return this.#replication.serve(connection, message.history);
+      case "pg-wal":
+        return connection === this.#replication.state.upstream ? this.#streamed(message) : undefined;
+      case "pg-flushed":
+        return this.#replication.confirm(connection, message.lsn);
+      default:
+        if (timeline === 0)
+          return this.#listener.turnAway(connection, fatal("57P03", "the database system is starting up"));
+        return this.#listener.received(connection, message);
+    }
+  }
+
+  #streamed({ after, commits }: StreamMessage & { type: "pg-wal" }): void {
+    const { length } = this.#log.state.commits;
+    // A message was swallowed on the way: it asks again.
+    if (after > length) return this.#replication.stop();
+    if (after < length) {
+      this.#log.rewind(after);
+      this.#startAnew();
+    }
+    this.#replication.state.isInStep = true;
+    this.#log.append(commits);
+    for (const { changes } of commits) replay(this.#database.state.heap, changes);
+  }
+
+  #checked(monitor: ProcessId, check: Check): void {
+    if (isNewer(check.regime, this.#own.regime)) this.#obey(check.regime);
+    const { regime, incarnation } = this.#own;
+    const { id, out } = this.#env;
+    if (regime.primary !== null && regime.primary !== id && this.#replication.state.upstream === null)
+      this.#replication.follow(regime.primary, regime.timeline, `${id}/${incarnation}/${++this.#own.connections}`);
+    const { commits, flushed } = this.#log.state;
+    out.send(
+      monitor,
+      datagram({
+        type: "pg-health",
+        regime,
+        timeline: commits[flushed - 1]?.timeline ?? 0,
+        lsn: flushed,
+      }),
+    );
+  }
+
+  /** Sessions outlast a promotion. The other way there is only a restart. */
+  #obey(regime: Regime): void {
+    const [was, is] = [!this.#database.state.isStandby, regime.primary === this.#env.id];
+    this.#own.regime = regime;
+    this.#replication.stop();
+    if (was) this.#startAnew();
+    this.#database.state.isStandby = !is;
+    if (was || is) this.#tellRole();
+    if (is && this.#log.state.commits.length === 0) this.#prepare();
+  }
+
+  /** With nothing but its log. */
+  #startAnew(): void {
+    for (const { connection } of this.#listener.state) this.#listener.turnAway(connection, TERMINATED);
+    if (this.#pool !== null) this.#pool.state = [];
+    this.#database.state = newDatabase(this.#database.state.nextPid);
+    for (const { changes } of this.#log.state.commits) replay(this.#database.state.heap, changes);
+    this.#own.toldCommits = -1;
+  }
+
+  #prepare(): void {
+    const pid = this.#database.connect({ ...DEFAULTS, synchronous_commit: "off" });
+    for (const sql of ["BEGIN", ...this.#config.prepared, "COMMIT"]) {
+      this.#database.ask(pid, sql);
+      this.#database.settle();
+    }
+    this.#database.abandon(pid);
+  }
+
+  #tellRole(): void {
+    const role = this.#database.state.isStandby ? "replica" : "primary";
+    this.#env.out.emit?.({ type: "pg-role", role, timeline: this.#own.regime.timeline });
+  }
+
+  #report(): void {
+    const [own, db] = [this.#own, this.#database.state];
+    const sessions = sessionsOf(db, this.#listener.state, this.#pool?.state ?? []);
+    const ofSessions = difference(own.toldSessions, sessions, ({ pid }) => pid);
+    own.toldSessions = sessions;
+    if (ofSessions !== null) this.#env.out.emit?.({ type: "pg-sessions", ...ofSessions });
+    if (own.toldCommits === db.heap.commits) return;
+    const rows = rowsOf(db);
+    const ofRows = difference(own.toldRows, rows, ({ row }) => row);
+    own.toldRows = rows;
+    own.toldCommits = db.heap.commits;
+    if (ofRows !== null) this.#env.out.emit?.({ type: "pg-rows", ...ofRows });
+  }
+}

@@ -1,0 +1,78 @@
+/** All that a running database knows, as plain data that is changed in place. Instants are of its monotonic clock. */
+import type { Micros } from "../../../base/units.ts";
+import { type Heap, newHeap, type Xid } from "./heap.ts";
+import type { Locks, Pid } from "./locks.ts";
+import type { Notice, Result } from "./protocol.ts";
+import type { Settings } from "./settings.ts";
+import type { Isolation, Statement } from "./sql/ast.ts";
+
+export interface Transaction {
+  /** `implicit`: it ends with its query. `failed`: it has given everything back, and waits to be told so. */
+  block: "implicit" | "explicit" | "failed";
+  isolation: Isolation;
+  /** From its first write or row lock on. */
+  xid: Xid | null;
+  /** Of its last statement that read; under REPEATABLE READ, of its first. */
+  snapshot: number | null;
+  /** What `now()` says, however long it has waited since. */
+  readonly beganAtWall: Micros;
+  timedFrom: Micros;
+  readonly ifRolledBack: Settings;
+  ifCommitted: Settings;
+}
+
+export type Wait =
+  /** `row`: the one that it is after, if any. */
+  | { readonly on: "lock"; readonly since: Micros; readonly row: number | null; checked: boolean }
+  | { readonly on: "sleep"; readonly until: Micros }
+  | { readonly on: "commit"; readonly lsn: number; needsReplica: boolean };
+
+export interface Query {
+  /** Those that are left; the first is running. */
+  statements: readonly Statement[];
+  readonly isSeveral: boolean;
+  readonly cameAt: Micros;
+  readonly cameAtWall: Micros;
+  statementSince: Micros;
+  /** See `execution.ts`. */
+  journal: unknown[];
+  wait: Wait | null;
+  readonly said: (Result | Notice)[];
+}
+
+export interface Session {
+  readonly pid: Pid;
+  /** What RESET goes back to. */
+  readonly atLogin: Settings;
+  settings: Settings;
+  transaction: Transaction | null;
+  query: Query | null;
+  lastSql: string;
+  /** When its last query arrived, and when that query began or ended. */
+  queriedAtWall?: Micros;
+  changedAtWall: Micros;
+  idleSince: Micros;
+  /** When its connection ended. While it runs a query it does not look. */
+  abandonedAt: Micros | null;
+  signal: "cancel" | "terminate" | null;
+}
+
+export interface DatabaseState {
+  readonly heap: Heap;
+  readonly locks: Locks;
+  sessions: Session[];
+  isStandby: boolean;
+  nextPid: Pid;
+  nextXid: Xid;
+}
+
+export function newDatabase(nextPid: Pid): DatabaseState {
+  return { heap: newHeap(), locks: { held: [], waiting: [] }, sessions: [], isStandby: true, nextPid, nextXid: 750 };
+}
+
+/** For a checkpoint: of arrays, plain objects and primitives. */
+export function copyOf<Data>(data: Data): Data {
+  if (typeof data !== "object" || data === null) return data;
+  if (Array.isArray(data)) return data.map(copyOf) as Data;
+  return Object.fromEntries(Object.entries(data).map(([name, value]) => [name, copyOf(value)])) as Data;
+}

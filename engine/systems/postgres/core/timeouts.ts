@@ -1,0 +1,48 @@
+/** The timers of a session. They follow from its state, so none has to be set or cleared. */
+import { type Micros, MS } from "../../../base/units.ts";
+import { error, fatal } from "./errors.ts";
+import type { Notice } from "./protocol.ts";
+import type { Figure } from "./settings.ts";
+import type { Session } from "./state.ts";
+
+export interface Timeout {
+  readonly at: Micros;
+  readonly span: Micros;
+  /** Null: it is time to look for a deadlock. */
+  readonly notice: Notice | null;
+}
+
+export const CLIENT_LOST = fatal("08006", "connection to client lost");
+
+const NOTICES = {
+  deadlock_timeout: null,
+  lock_timeout: error("55P03", "canceling statement due to lock timeout"),
+  statement_timeout: error("57014", "canceling statement due to statement timeout"),
+  transaction_timeout: fatal("25P04", "terminating connection due to transaction timeout"),
+  idle_in_transaction_session_timeout: fatal("25P03", "terminating connection due to idle-in-transaction timeout"),
+  idle_session_timeout: fatal("57P05", "terminating connection due to idle-session timeout"),
+  client_connection_check_interval: CLIENT_LOST,
+} satisfies Partial<Record<Figure, Notice | null>>;
+
+/** The nearest first. A commit that waits has none, however long its replica is away. */
+export function timeoutsOf({ settings, query, transaction, idleSince, abandonedAt }: Session): Timeout[] {
+  if (query?.wait?.on === "commit") return [];
+  const timeouts: Timeout[] = [];
+  const runs = (name: keyof typeof NOTICES, since: Micros): void => {
+    const span = settings[name] * MS;
+    if (span > 0) timeouts.push({ at: since + span, span, notice: NOTICES[name] });
+  };
+  if (transaction !== null && transaction.block !== "failed") runs("transaction_timeout", transaction.timedFrom);
+  if (query === null)
+    runs(transaction === null ? "idle_session_timeout" : "idle_in_transaction_session_timeout", idleSince);
+  else runs("statement_timeout", query.statementSince);
+  if (query?.wait?.on === "lock") {
+    runs("lock_timeout", query.wait.since);
+    if (!query.wait.checked) runs("deadlock_timeout", query.wait.since);
+  }
+  if (query !== null && abandonedAt !== null) {
+    const sinceLastLook = (abandonedAt - query.cameAt) % (settings.client_connection_check_interval * MS);
+    runs("client_connection_check_interval", abandonedAt - sinceLastLook);
+  }
+  return timeouts.sort((a, b) => a.at - b.at);
+}

@@ -1,0 +1,124 @@
+/** What the servers have told of their sessions and of one row. The server that was promoted last is right. */
+import type { Micros } from "../../base/units.ts";
+import type { ToldSession } from "./core/events.ts";
+import type { TextRow } from "./core/protocol.ts";
+import { Clock, type ClockState, WALL_AT_START } from "../../sim/clock.ts";
+import type { ProcessId } from "../../sim/command.ts";
+import type { TraceEvent } from "../../sim/events.ts";
+import { clientOf, type Gone, type Place, type Truth } from "../contract/oracle.ts";
+
+export interface Server {
+  readonly sessions: readonly ToldSession[];
+  readonly row: TextRow | null;
+  readonly clock: ClockState;
+}
+
+interface Facts {
+  readonly primary: ProcessId | null;
+  readonly timeline: number;
+  readonly servers: ReadonlyMap<ProcessId, Server>;
+  readonly places: readonly Place[];
+  readonly gone: ReadonlyMap<string, Gone>;
+}
+
+const NEW_SERVER: Server = { sessions: [], row: null, clock: Clock.started(0, WALL_AT_START).state() };
+
+/** A program's name begins as its connections' do; a name without that is of somebody at a terminal. */
+export const ownerOf = (name: string): ProcessId | null => (/^c\d+\//.test(name) ? clientOf(name) : null);
+
+export abstract class PostgresTruth implements Truth {
+  /** As events name it: a row, or an advisory lock. */
+  protected readonly lock: string;
+  protected facts: Facts = { primary: null, timeline: 0, servers: new Map(), places: [], gone: new Map() };
+
+  constructor(lock: string) {
+    this.lock = lock;
+  }
+
+  protected abstract placesOn(server: Server, now: Micros): readonly Place[];
+  /** The primary has changed from `before`, and who was first is so no more. */
+  protected abstract whyLost(place: Place, before: Server, now: Micros): Gone;
+
+  protected get primary(): Server {
+    return this.#server(this.facts.primary);
+  }
+
+  add(traced: TraceEvent): boolean {
+    const { process, event, at } = traced;
+    if (process === null) return false;
+    const before = this.primary;
+    if (event.type === "pg-role" && event.role === "primary" && event.timeline > this.facts.timeline)
+      this.facts = { ...this.facts, primary: process, timeline: event.timeline };
+    else {
+      const server = this.#after(this.#server(process), traced);
+      if (server === null) return false;
+      this.facts = { ...this.facts, servers: new Map(this.facts.servers).set(process, server) };
+      // One that starts tells all its rows anew, at this instant.
+      if (event.type === "booted") return false;
+    }
+    const [places, [first]] = [this.placesOn(this.primary, at), this.facts.places];
+    let { gone } = this.facts;
+    if (first !== undefined && first.identity !== places[0]?.identity) {
+      const isOwnDoing = event.type === "pg-sessions" || event.type === "pg-rows";
+      gone = new Map(gone).set(first.identity, isOwnDoing ? this.whyLost(first, before, at) : "forgotten");
+    }
+    this.facts = { ...this.facts, places, gone };
+    return true;
+  }
+
+  queue(_now: Micros): readonly Place[] {
+    return this.facts.places;
+  }
+
+  endsAt(_now: Micros): Micros | null {
+    return null;
+  }
+
+  whyGone(identity: string): Gone | null {
+    return this.facts.gone.get(identity) ?? null;
+  }
+
+  copies(): Readonly<Record<ProcessId, ProcessId>> {
+    const owners = [...this.facts.servers].map(([id, server]) => [id, this.placesOn(server, 0)[0]?.owner] as const);
+    return Object.fromEntries(owners.flatMap(([id, owner]) => (owner ? [[id, owner]] : [])));
+  }
+
+  state(): unknown {
+    return this.facts;
+  }
+
+  restore(state: unknown): void {
+    this.facts = state as Facts;
+  }
+
+  #server(id: ProcessId | null): Server {
+    return (id && this.facts.servers.get(id)) ?? NEW_SERVER;
+  }
+
+  /** Null: the event is none of its business. */
+  #after(server: Server, { event, at }: TraceEvent): Server | null {
+    switch (event.type) {
+      case "pg-sessions": {
+        const all = new Map([...server.sessions, ...event.changed].map((session) => [session.pid, session]));
+        return { ...server, sessions: [...all.values()].filter(({ pid }) => !event.gone.includes(pid)) };
+      }
+      case "pg-rows": {
+        const row = event.changed.find((one) => one.row === this.lock)?.values ?? null;
+        return row !== null || event.gone.includes(this.lock) ? { ...server, row } : null;
+      }
+      case "clock": {
+        const clock = new Clock(server.clock);
+        clock.drift(at, event.driftPpm);
+        clock.jump(event.jumpUs);
+        return { ...server, clock: clock.state() };
+      }
+      case "crashed":
+      case "panicked":
+        return { ...server, sessions: [] };
+      case "booted":
+        return { ...server, row: null };
+      default:
+        return null;
+    }
+  }
+}

@@ -1,0 +1,56 @@
+/** A lock that a session holds. It is counted as that client's who took it, wherever the pool has put the session since. */
+import type { ToldSession } from "./core/events.ts";
+import { Clock } from "../../sim/clock.ts";
+import type { SessionView } from "../../trace/lab-view.ts";
+import { clientOf, type Gone, type Place } from "../contract/oracle.ts";
+import { ownerOf, PostgresTruth, type Server } from "./oracle.ts";
+
+const ENDLESS = { order: null, expiresAt: null, renewedAt: null, span: null };
+
+export class SessionTruth extends PostgresTruth {
+  override whyGone(identity: string): Gone | null {
+    return this.primary.sessions.some((session) => this.#takers(session).indexOf(identity) > 0)
+      ? "same-session"
+      : super.whyGone(identity);
+  }
+
+  sessions(): readonly SessionView[] {
+    return this.primary.sessions.map((session) => ({
+      id: session.pid,
+      client: session.connection === null ? null : clientOf(session.connection),
+      isPooled: session.isPooled,
+      state: session.state,
+      takenBy: this.#takers(session).map(ownerOf),
+      waits: session.waits?.lock === this.lock,
+    }));
+  }
+
+  protected placesOn({ sessions, clock }: Server): readonly Place[] {
+    const holder = sessions.find((session) => this.#takers(session).length > 0);
+    if (holder === undefined) return [];
+    const waiters = sessions
+      .flatMap(({ waits }) => (waits?.lock === this.lock ? [waits] : []))
+      .sort((a, b) => a.since - b.since);
+    const [first = "", ...rest] = new Set([...this.#takers(holder).slice(0, 1), ...waiters.map(({ by }) => by)]);
+    const own = new Clock(clock);
+    const ends = holder.timeout && {
+      expiresAt: own.instantOf(holder.timeout.at),
+      renewedAt: own.instantOf(holder.timeout.at - holder.timeout.span),
+      span: holder.timeout.span,
+    };
+    const placeOf = (identity: string): Place => {
+      const connection = [holder, ...sessions].find(({ name }) => name === identity)?.connection;
+      return { ...ENDLESS, identity, owner: ownerOf(identity) ?? (connection ? clientOf(connection) : null) };
+    };
+    return [{ ...placeOf(first), ...ends }, ...rest.map(placeOf)];
+  }
+
+  protected whyLost({ identity }: Place, before: Server): Gone {
+    const had = before.sessions.find((session) => this.#takers(session).includes(identity));
+    return this.primary.sessions.some(({ pid }) => pid === had?.pid) ? "released" : "session-ended";
+  }
+
+  #takers({ holds }: ToldSession): string[] {
+    return holds.filter(({ lock }) => lock === this.lock).map(({ by }) => by);
+  }
+}

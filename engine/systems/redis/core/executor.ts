@@ -1,0 +1,559 @@
+/**
+ * Carries out commands for connections: arity and refusals, MULTI and WATCH, blocking pops; and says what has to be
+ * passed on. Scripts and channels have their own files; sockets, disk, replication and time are the server's.
+ *
+ * The order of the checks is that of Redis's processCommand: it shows in which error comes first.
+ */
+import { present } from "../../../base/assert.ts";
+import type { Rng } from "../../../base/rng.ts";
+import type { Micros } from "../../../base/units.ts";
+import type { ConnectionId } from "../../../sim/process.ts";
+import { blockingTimeout, popFrom } from "./blocking.ts";
+import { lower } from "./bytes.ts";
+import type { CommandSpec } from "./call.ts";
+import { Channels } from "./channels.ts";
+import { readDb } from "./commands/keys.ts";
+import type { RedisEvent } from "./events.ts";
+import { shown } from "./events.ts";
+import { Keyspace, type KeyspaceCheckpoint } from "./keyspace.ts";
+import type { Options } from "./options.ts";
+import {
+  array,
+  bulk,
+  bulks,
+  error,
+  int,
+  NIL_ARRAY,
+  OK,
+  QUEUED,
+  PRIMARY_DOWN,
+  READ_ONLY,
+  Refused,
+  type Reply,
+  status,
+  wrongArity,
+} from "./reply.ts";
+import { Scripts, type ScriptsCheckpoint } from "./scripts.ts";
+import { type Blocked, newSession, type Session, subscriptions } from "./session.ts";
+import { auth, hello } from "./greeting.ts";
+import { type Commands, commandsOf } from "./table.ts";
+import { arityError, hasFlag, inOneLine, inShort, unknownCommand } from "./wording.ts";
+import { rulesOf } from "./releases.ts";
+import type { Mark } from "./durability.ts";
+import type { Push } from "./protocol.ts";
+import { endCaching, type Readers, Tracking } from "./tracking.ts";
+
+/** What the server around it does. */
+export interface Surroundings {
+  readonly release: string;
+  rng(): Rng;
+  readonly options: Options;
+  readonly emit: ((event: RedisEvent) => void) | null;
+  /** Awake time of the input at hand. */
+  now(): Micros;
+  isReplica(): boolean;
+  /** Whether it is a replica that is cut off and was told to answer nothing then (replica-serve-stale-data). */
+  isStale(): boolean;
+  /** Answers a command that is the server's; null: it answers later, by `answer`. */
+  serverCommand(session: Session, name: string, args: readonly string[], n: number, mayBlock: boolean): Reply | null;
+  answer(session: Session, n: number, reply: Reply): void;
+  push(session: Session, message: Push): void;
+  /** Commands for the stream and, if `file`, the append-only file. @returns the place after them */
+  propagate(db: number, commands: readonly (readonly string[])[], file: boolean): Mark;
+  closeAfterAnswer(session: Session): void;
+  /** Whether enough replicas are near for a write to be taken (min-replicas-to-write). */
+  enoughReplicas(): boolean;
+}
+
+export interface ExecutorCheckpoint {
+  readonly keyspace: KeyspaceCheckpoint;
+  readonly sessions: readonly Session[];
+  readonly scripts: ScriptsCheckpoint;
+  readonly readers: Readers;
+  readonly numbers: number;
+}
+
+const UNRESTRICTED_IN_MULTI = new Set(["exec", "discard", "multi", "watch", "quit", "reset"]);
+
+export class Executor {
+  readonly keys: Keyspace;
+  readonly commands: Commands;
+  readonly #around: Surroundings;
+  readonly #sessions = new Map<ConnectionId, Session>();
+  readonly #scripts: Scripts;
+  readonly #channels: Channels;
+  readonly #tracking: Tracking;
+  /** Of connections. A server has some of its own before anybody comes. */
+  #numbers: number;
+  /** What the command at hand has to pass on. */
+  #passOn: { readonly db: number; readonly args: readonly string[]; readonly file: boolean }[] = [];
+  /** What it changed, to be put on record. */
+  readonly #changed = new Map<string, { readonly db: number; readonly key: string }>();
+  readonly #expired = new Set<string>();
+
+  constructor(around: Surroundings) {
+    this.#around = around;
+    const rules = rulesOf(around.release);
+    this.#numbers = rules.vectorSetModule ? 3 : 2;
+    this.#tracking = new Tracking(this.#sessions, (session, message) => around.push(session, message));
+    this.commands = commandsOf(rules);
+    this.keys = new Keyspace(rules, {
+      touched: (db, key) => this.#touched(db, key),
+      invalidated: (key, hasExpired) => this.#tracking.invalidate(key, !hasExpired && this.#scripts.givenKeys === null),
+      notify: (kind, event, key, db) => this.#channels.notify(kind, event, key, db),
+      expired: (db, key) => {
+        this.#passOn.push({ db, args: ["DEL", key], file: true });
+        this.#expired.add(`${db} ${key}`);
+      },
+    });
+    this.#channels = new Channels(this.#sessions, around);
+    this.#scripts = new Scripts({
+      release: around.release,
+      commands: this.commands,
+      keys: this.keys,
+      emit: around.emit,
+      isStale: () => around.isStale(),
+      now: () => around.now(),
+      whyNoWrite: () => this.#whyNoWrite(),
+      run: (session, args) => this.#run(session, 0, args, false) ?? OK,
+    });
+  }
+
+  checkpoint(): ExecutorCheckpoint {
+    return {
+      keyspace: this.keys.checkpoint(),
+      sessions: [...this.#sessions.values()].map((session) => ({ ...session })),
+      scripts: this.#scripts.checkpoint(),
+      readers: this.#tracking.checkpoint(),
+      numbers: this.#numbers,
+    };
+  }
+
+  restore(saved: ExecutorCheckpoint): void {
+    this.keys.restore(saved.keyspace);
+    for (const session of saved.sessions) this.#sessions.set(session.id, { ...session });
+    this.#scripts.restore(saved.scripts);
+    this.#tracking.restore(saved.readers);
+    this.#numbers = saved.numbers;
+  }
+
+  /** The commands that load its functions. */
+  get libraries(): readonly (readonly string[])[] {
+    return this.#scripts.functions.loadCommands();
+  }
+
+  // ── connections ──
+
+  opened(id: ConnectionId): void {
+    this.#numbers += 1;
+    this.#sessions.set(id, newSession(id, this.#numbers));
+  }
+
+  closed(id: ConnectionId): void {
+    this.#sessions.delete(id);
+  }
+
+  session(id: ConnectionId): Session | null {
+    return this.#sessions.get(id) ?? null;
+  }
+
+  get sessions(): readonly Session[] {
+    return [...this.#sessions.values()];
+  }
+
+  /** Takes one command of a client and answers it, now or when it can. */
+  take(session: Session, n: number, args: readonly string[]): void {
+    if (session.blocked !== null) {
+      session.pending = [...session.pending, { n, args }];
+      return;
+    }
+    this.#tracking.begin(session);
+    const reply = this.#process(session, n, args);
+    endCaching(session, args);
+    this.#settle(session);
+    this.#around.emit?.({
+      type: "redis-command",
+      connection: session.id,
+      args: args.map(shown),
+      reply: reply === null ? null : shown(inOneLine(reply)),
+    });
+    if (reply !== null) this.#around.answer(session, n, reply);
+    this.#serveBlocked();
+  }
+
+  /** Answers a blocked connection, and takes what it has sent since. */
+  unblock(session: Session, reply: Reply): void {
+    const { blocked } = session;
+    if (blocked === null) return;
+    session.blocked = null;
+    this.#around.answer(session, blocked.n, reply);
+    const { pending } = session;
+    session.pending = [];
+    for (const { n, args } of pending) this.take(session, n, args);
+  }
+
+  /** The answer of the command at hand has gone out. */
+  answered(): void {
+    this.#channels.answered();
+  }
+
+  /** Ends waits whose time is over. */
+  timeOut(): void {
+    for (const session of this.#sessions.values()) {
+      const { blocked } = session;
+      if (blocked?.type === "list" && blocked.until !== null && this.#around.now() >= blocked.until)
+        this.unblock(session, NIL_ARRAY);
+    }
+  }
+
+  /** Blocked pops will not be served here any more. */
+  becameReplica(): void {
+    for (const session of this.#sessions.values())
+      if (session.blocked?.type === "list")
+        this.unblock(
+          session,
+          error("UNBLOCKED force unblock from blocking operation, instance state changed (master -> replica?)"),
+        );
+  }
+
+  // ── what comes from elsewhere ──
+
+  /** The background cycle. */
+  expireAll(): void {
+    this.keys.expireAll();
+    this.#settle(null);
+  }
+
+  /** Commands of the primary's stream, or of the file: nothing is asked, and nothing passed on. */
+  apply(state: { db: number }, commands: readonly (readonly string[])[]): void {
+    const { expiry } = this.keys;
+    this.keys.expiry = "ignore";
+    for (const args of commands) {
+      const name = lower(args[0] ?? "");
+      if (name === "select") state.db = Number(args[1]);
+      const spec = this.commands.get(name);
+      this.keys.selected = state.db;
+      if (name === "publish") this.#channels.publish(args[1] ?? "", args[2] ?? "");
+      else if (name === "function") this.#scripts.functions.manage(args);
+      else if (spec?.handler) this.#handle(spec, args);
+    }
+    this.#passOn = [];
+    this.keys.expiry = expiry;
+    this.#record();
+    this.#tracking.end();
+    this.#serveBlocked();
+  }
+
+  // ── one command ──
+
+  #process(session: Session, n: number, args: readonly string[]): Reply | null {
+    const name = lower(args[0] ?? "");
+    if (name === "quit") {
+      this.#around.closeAfterAnswer(session);
+      return OK;
+    }
+    const refusal = this.#refusal(session, name, args);
+    if (refusal !== null) {
+      if (name === "exec") this.#leaveMulti(session);
+      else if (session.queue !== null) session.aborted = true;
+      return name === "exec"
+        ? error(`EXECABORT Transaction discarded because of: ${refusal.replace(/^ERR /, "")}`)
+        : error(refusal);
+    }
+    if (session.queue !== null && !UNRESTRICTED_IN_MULTI.has(name)) {
+      session.queue = [...session.queue, args];
+      return QUEUED;
+    }
+    this.keys.selected = session.db;
+    return this.#run(session, n, args, true);
+  }
+
+  /** Why a command is not even tried, or null. */
+  #refusal(session: Session, name: string, args: readonly string[]): string | null {
+    const spec = this.commands.get(name);
+    if (spec === undefined) return unknownCommand(args, this.keys.rules);
+    const arity = arityError(spec, args);
+    if (arity !== null) return arity;
+    if (session.queue !== null && spec.flags.has("nomulti")) return "ERR Command not allowed inside a transaction";
+    const unwritable = hasFlag(spec, args, "write") ? this.#whyNoWrite() : null;
+    if (unwritable !== null) return unwritable;
+    if (subscriptions(session) > 0 && !spec.flags.has("pubsub"))
+      return `ERR Can't execute '${spec.name}': only (P|S)SUBSCRIBE / (P|S)UNSUBSCRIBE / PING / QUIT / RESET are allowed in this context`;
+    return this.#around.isStale() && !hasFlag(spec, args, "stale") ? PRIMARY_DOWN : null;
+  }
+
+  /** Why no write is taken here, whichever; null: it is. */
+  #whyNoWrite(): string | null {
+    const around = this.#around;
+    if (around.isReplica()) return around.options.flag("replica-read-only") ? READ_ONLY : null;
+    return around.enoughReplicas() ? null : "NOREPLICAS Not enough good replicas to write.";
+  }
+
+  /** Runs a command that nothing forbids. Null: the answer comes later. */
+  #run(session: Session, n: number, args: readonly string[], mayBlock: boolean): Reply | null {
+    const name = lower(args[0] ?? "");
+    try {
+      const spec = present(this.commands.get(name), "a command that was checked");
+      const own = spec.subcommands?.find((one) => one.name === lower(args[1] ?? "")) ?? spec;
+      if (own.handler === null) return this.#special(session, name, args, n, mayBlock);
+      const reply = this.#handle(own, args);
+      if (!own.flags.has("write"))
+        this.#tracking.read(session, args, this.keys.rules.scriptReadsTracked ? null : this.#scripts.givenKeys);
+      return reply;
+    } catch (failure) {
+      if (failure instanceof Refused) return error(failure.message);
+      throw failure;
+    }
+  }
+
+  #handle(spec: CommandSpec, args: readonly string[]): Reply {
+    const { keys } = this;
+    const dirty = keys.dirty;
+    const db = keys.selected;
+    let rewritten: readonly (readonly string[])[] | null = null;
+    let reply: Reply;
+    try {
+      reply = present(
+        spec.handler,
+        "its handler",
+      )({
+        keys,
+        args,
+        rng: this.#around.rng(),
+        rewrite: (...commands) => {
+          rewritten = commands;
+        },
+      });
+    } catch (failure) {
+      if (!(failure instanceof Refused)) throw failure;
+      reply = error(failure.message);
+    }
+    if (keys.dirty > dirty)
+      for (const command of rewritten ?? [args]) this.#passOn.push({ db, args: command, file: true });
+    return reply;
+  }
+
+  #special(session: Session, name: string, args: readonly string[], n: number, mayBlock: boolean): Reply | null {
+    const [, first = "", second = ""] = args;
+    switch (name) {
+      case "ping":
+        if (args.length > 2) return error(wrongArity("ping"));
+        if (subscriptions(session) > 0) return bulks(["pong", first]);
+        return args.length === 2 ? bulk(first) : status("PONG");
+      case "echo":
+        return bulk(first);
+      case "time": {
+        const { now } = this.keys;
+        return bulks([String(Math.floor(now / 1_000)), String((now % 1_000) * 1_000)]);
+      }
+      case "select":
+        session.db = readDb(first);
+        this.keys.selected = session.db;
+        return OK;
+      case "hello":
+        return hello(session, args, this.#around.release, this.#around.isReplica());
+      case "auth":
+        return auth(args.slice(1));
+      case "reset":
+        this.#leaveMulti(session);
+        Object.assign(session, { name: "", db: 0, channels: [], patterns: [], tracking: null });
+        return status("RESET");
+      case "multi":
+        if (session.queue !== null) return error("ERR MULTI calls can not be nested");
+        session.queue = [];
+        return OK;
+      case "discard":
+        if (session.queue === null) return error("ERR DISCARD without MULTI");
+        this.#leaveMulti(session);
+        return OK;
+      case "exec":
+        return this.#exec(session);
+      case "watch":
+        if (session.queue !== null) return error("ERR WATCH inside MULTI is not allowed");
+        for (const key of args.slice(1)) this.#watch(session, key);
+        return OK;
+      case "unwatch":
+        session.watched = [];
+        session.broken = false;
+        return OK;
+      case "eval":
+      case "eval_ro":
+      case "evalsha":
+      case "evalsha_ro":
+        return this.#scripts.evaluate(session, name, args);
+      case "fcall":
+      case "fcall_ro":
+        return this.#scripts.callFunction(session, name, args);
+      case "function":
+        return this.#scripts.functions.manage(args, () => this.#passOn.push({ db: session.db, args, file: true }));
+      case "script":
+        return this.#scripts.manage(args);
+      case "subscribe":
+      case "psubscribe":
+      case "unsubscribe":
+      case "punsubscribe":
+        return this.#channels.subscription(session, name, args.slice(1));
+      case "publish": {
+        const receivers = this.#channels.publish(first, second);
+        this.#passOn.push({ db: session.db, args, file: false });
+        return int(receivers);
+      }
+      case "pubsub":
+        return this.#channels.show(args);
+      case "blpop":
+      case "brpop":
+      case "blmove":
+      case "brpoplpush":
+      case "bzpopmin":
+      case "bzpopmax":
+        return this.#blockingPop(session, args, n, mayBlock);
+      default:
+        return this.#around.serverCommand(session, name, args, n, mayBlock);
+    }
+  }
+
+  // ── transactions ──
+
+  #watch(session: Session, key: string): void {
+    const { db } = session;
+    if (session.watched.some((one) => one.db === db && one.key === key)) return;
+    session.watched = [...session.watched, { db, key, wasOver: this.keys.isOver(db, key) }];
+  }
+
+  #leaveMulti(session: Session): void {
+    session.queue = null;
+    session.aborted = false;
+    session.watched = [];
+    session.broken = false;
+  }
+
+  #exec(session: Session): Reply {
+    const { queue, aborted, broken, watched } = session;
+    if (queue === null) return error("ERR EXEC without MULTI");
+    const isOver = watched.some(({ db, key, wasOver }) => !wasOver && this.keys.isOver(db, key));
+    this.#leaveMulti(session);
+    if (aborted) return error("EXECABORT Transaction discarded because of previous errors.");
+    if (broken || isOver) return NIL_ARRAY;
+    return array(
+      queue.map((args) => {
+        this.keys.selected = session.db;
+        return this.#run(session, 0, args, false) ?? OK;
+      }),
+    );
+  }
+
+  #touched(db: number, key: string): void {
+    for (const session of this.#sessions.values()) {
+      const found = session.watched.find((one) => one.db === db && one.key === key);
+      if (found === undefined) continue;
+      if (!found.wasOver || this.keys.exists(db, key)) session.broken = true;
+      // It has only gone away now; from here on it is a key that is not there.
+      else session.watched = session.watched.map((one) => (one === found ? { ...one, wasOver: false } : one));
+    }
+    if (this.#around.emit !== null) this.#changed.set(`${db} ${key}`, { db, key });
+  }
+
+  // ── blocking pops ──
+
+  #blockingPop(session: Session, args: readonly string[], n: number, mayBlock: boolean): Reply | null {
+    const seconds = blockingTimeout(args, this.keys.rules);
+    const popped = this.#pop(args);
+    if (popped !== null) return popped;
+    const name = lower(args[0] ?? "");
+    if (!mayBlock) return name === "blmove" || name === "brpoplpush" ? { type: "nil" } : NIL_ARRAY;
+    const until = seconds === 0 ? null : this.#around.now() + Math.ceil(seconds * 1_000_000);
+    session.blocked = { type: "list", n, args, until } satisfies Blocked;
+    return null;
+  }
+
+  #pop(args: readonly string[]): Reply | null {
+    const dirty = this.keys.dirty;
+    const db = this.keys.selected;
+    const popped = popFrom(this.keys, args);
+    if (popped !== null && this.keys.dirty > dirty) this.#passOn.push({ db, args: popped.done, file: true });
+    return popped?.reply ?? null;
+  }
+
+  /** Those that came first are served first. */
+  #serveBlocked(): void {
+    if (this.#around.isReplica()) return;
+    for (const session of this.#sessions.values()) {
+      if (session.blocked?.type !== "list") continue;
+      this.keys.selected = session.db;
+      let reply: Reply | null;
+      try {
+        reply = this.#pop(session.blocked.args);
+      } catch (failure) {
+        // A key of the wrong kind is waited out.
+        if (!(failure instanceof Refused)) throw failure;
+        continue;
+      }
+      if (reply === null) continue;
+      this.#settle(session);
+      this.unblock(session, reply);
+    }
+  }
+
+  // ── passing on ──
+
+  /** What a command did goes to the stream and the file; several commands go as one transaction. */
+  #settle(session: Session | null): void {
+    const all = this.#passOn;
+    this.#passOn = [];
+    this.#record();
+    this.#tracking.end();
+    if (all.length === 0) return;
+    if (this.#around.isReplica()) return;
+    const { offset, writes } = this.#passAll(all);
+    if (session === null) return;
+    session.wrote = offset;
+    session.filed = writes;
+  }
+
+  #passAll(all: readonly { readonly db: number; readonly args: readonly string[]; readonly file: boolean }[]): Mark {
+    const [first] = all;
+    const file = all.some((one) => one.file);
+    if (all.length === 1 && first !== undefined) return this.#around.propagate(first.db, [first.args], file);
+    let db = first?.db ?? 0;
+    const commands: (readonly string[])[] = [["MULTI"]];
+    for (const { db: its, args } of all) {
+      if (its !== db) commands.push(["SELECT", String(its)]);
+      db = its;
+      commands.push(args);
+    }
+    commands.push(["EXEC"]);
+    return this.#around.propagate(first?.db ?? 0, commands, file);
+  }
+
+  /** Puts on record what became of the keys that were touched. */
+  #record(): void {
+    const { emit } = this.#around;
+    if (emit === null || this.#changed.size === 0) {
+      this.#expired.clear();
+      return;
+    }
+    const { selected, expiry } = this.keys;
+    this.keys.expiry = "ignore";
+    for (const [id, { db, key }] of this.#changed) {
+      this.keys.selected = db;
+      const value = this.keys.peek(key);
+      const expired = this.#expired.has(id);
+      // One that was over, and was found so by the command that wrote it anew, was gone in between.
+      if (value === null || expired)
+        emit({ type: "redis-key-gone", db, key: shown(key), why: expired ? "expired" : "deleted" });
+      if (value !== null)
+        emit({
+          type: "redis-key",
+          db,
+          key: shown(key),
+          kind: value.type,
+          value: shown(inShort(value)),
+          expireAt: this.keys.expireAt(key),
+        });
+    }
+    this.keys.selected = selected;
+    this.keys.expiry = expiry;
+    this.#changed.clear();
+    this.#expired.clear();
+  }
+}

@@ -1,0 +1,341 @@
+/**
+ * Runs a script or a function of Lua, with the `redis` table that it sees.
+ *
+ * A script runs at one instant and alone. Replicas and the file are told what it did, not the script.
+ * What Redis words for a script that fails is kept to the letter.
+ */
+import { sha1 } from "@noble/hashes/legacy.js";
+import { bytesToHex } from "@noble/hashes/utils.js";
+import { present } from "../../../base/assert.ts";
+import { bytesToArray, lower } from "./bytes.ts";
+import { formatDouble } from "./numbers.ts";
+import { error, Refused, type Reply } from "./reply.ts";
+import { library } from "./lua/arguments.ts";
+import { installBit } from "./lua/bit.ts";
+import { installCjson } from "./lua/cjson.ts";
+import { installLibrary, opaque } from "./lua/library.ts";
+import { isFunction, joinable, Machine, STEPS_MAX } from "./lua/machine.ts";
+import { installMsgpack } from "./lua/msgpack.ts";
+import { compile } from "./lua/parser.ts";
+import { type JsonSettings, jsonSettings } from "./lua/json-settings.ts";
+import { RANDOM_START, type RandomState } from "./lua/random.ts";
+import { installStruct } from "./lua/struct.ts";
+import { LuaError, type LuaFunction, LuaSyntaxError, LuaTable, type LuaValue } from "./lua/value.ts";
+import { type Micros, SECOND } from "../../../base/units.ts";
+import { FLAGS, type Registered, registeredBy, seal } from "./registration.ts";
+import { NEWEST, type Rules, rulesOf } from "./releases.ts";
+import { errorTable, toLua, toLua3, toReply, withoutLines } from "./script-values.ts";
+
+const CHUNK = "user_script";
+const FUNCTION_CHUNK = "user_function";
+
+export interface ScriptHost {
+  /** For `os.clock`. */
+  readonly now: Micros;
+  /** Carries out a command for the script; one that says of itself that it does not write may not. */
+  call(args: readonly string[], isReadOnly: boolean): Reply;
+  /** Whether a command is known and has as many arguments as it needs; the error otherwise. */
+  checkCommand(args: readonly string[]): string | null;
+}
+
+/** A script that was read. */
+type Program =
+  | { readonly main: LuaFunction; readonly isReadOnly: boolean }
+  /** The error's whole text. */
+  | { readonly failure: string };
+
+/** What lasts from script to script, and so is the server's. */
+export interface ScriptState {
+  /** Where `math.random` stands. */
+  readonly random: RandomState;
+  /** What scripts have set of `cjson`. */
+  readonly json: JsonSettings;
+}
+
+export const SCRIPT_START: ScriptState = { random: RANDOM_START, json: jsonSettings() };
+
+/** More than any lab has; then those that were read first are read again. */
+const PROGRAMS_MAX = 500;
+
+/**
+ * Lua with Redis's library, and the scripts that were read: each is read once. None of it is a server's state: whatever
+ * is asked of it, a new one would answer the same: what lasts is handed in and out.
+ */
+export class ScriptEngine {
+  readonly #machine = new Machine(CHUNK, new LuaTable(), new LuaTable());
+  readonly #programs = new Map<string, Program>();
+  readonly #running: Running = { host: null, isReadOnly: false, resp: 2 };
+
+  readonly #rules: Rules;
+
+  constructor(release: string = NEWEST) {
+    this.#rules = rulesOf(release);
+    installLibrary(this.#machine);
+    installRedis(this.#machine, this.#running, release);
+    if (this.#rules.osClock) installClock(this.#machine, this.#running);
+    installCjson(this.#machine, this.#rules.jsonArraysMarked);
+    installBit(this.#machine);
+    installMsgpack(this.#machine);
+    installStruct(this.#machine);
+    protect(this.#machine);
+  }
+
+  get state(): ScriptState {
+    const { random, json } = this.#machine;
+    return { random, json: { ...json } };
+  }
+  set state({ random, json }: ScriptState) {
+    Object.assign(this.#machine, { random, json: { ...json } });
+  }
+
+  /** @returns null, or the error's whole text */
+  check(source: string): string | null {
+    const program = this.#program(source);
+    return "failure" in program ? program.failure : null;
+  }
+
+  /** With a first line `#!lua` that does not promise `no-writes`, it counts as a write before it has made any. */
+  isDeclaredWriter(source: string): boolean {
+    const program = this.#program(source);
+    return source.startsWith("#!") && !("failure" in program) && !program.isReadOnly;
+  }
+
+  run(source: string, keys: readonly string[], args: readonly string[], host: ScriptHost): Reply {
+    const machine = this.#machine;
+    const program = this.#program(source);
+    if ("failure" in program) return error(program.failure);
+    machine.begin(CHUNK);
+    machine.globals.set("KEYS", tableOf(keys));
+    machine.globals.set("ARGV", tableOf(args));
+    Object.assign(this.#running, { host, isReadOnly: program.isReadOnly, resp: 2 });
+    return this.#answer(program.main, [], () => `${sha1Hex(source)}, on @${CHUNK}`);
+  }
+
+  /** The functions that a library's code registers. @throws Refused */
+  register(body: string): readonly Registered[] {
+    const machine = this.#machine;
+    machine.begin(FUNCTION_CHUNK);
+    try {
+      return registeredBy(compile(body, FUNCTION_CHUNK, machine), machine);
+    } catch (failure) {
+      if (failure instanceof LuaSyntaxError) throw new Refused(`ERR Error compiling function: ${failure.message}`);
+      const why = machine.steps < 0 ? "ERR FUNCTION LOAD timeout" : failureText(this.#luaError(failure));
+      throw new Refused(`ERR Error registering functions: ${why}`);
+    }
+  }
+
+  /** The library's code runs anew for each call: a checkpoint could not hold what its closures keep. */
+  runFunction(body: string, name: string, keys: readonly string[], args: readonly string[], host: ScriptHost): Reply {
+    const { callback, flags } = present(
+      this.register(body).find((one) => one.name === name),
+      "a function that was loaded",
+    );
+    Object.assign(this.#running, { host, isReadOnly: flags.includes("no-writes"), resp: 2 });
+    return this.#answer(callback, [tableOf(keys), tableOf(args)], () => `${name}, on @${FUNCTION_CHUNK}`);
+  }
+
+  #answer(main: LuaFunction, args: readonly LuaValue[], place: () => string): Reply {
+    try {
+      return toReply(main.call(args)[0], this.#rules);
+    } catch (thrown) {
+      const failure = this.#luaError(thrown);
+      return error(`${failureText(failure)} script: ${place()}:${failure.line}.`);
+    }
+  }
+
+  #luaError(thrown: unknown): LuaError {
+    if (thrown instanceof LuaError) return thrown;
+    // The interpreter's own stack is smaller than Lua's.
+    if (thrown instanceof RangeError) return new LuaError("stack overflow", this.#machine.line);
+    throw thrown;
+  }
+
+  #program(source: string): Program {
+    const known = this.#programs.get(source);
+    if (known !== undefined) return known;
+    const program = this.#read(source);
+    if (this.#programs.size >= PROGRAMS_MAX) this.#programs.clear();
+    this.#programs.set(source, program);
+    return program;
+  }
+
+  #read(source: string): Program {
+    const shebang = readShebang(source);
+    if ("failure" in shebang) return shebang;
+    try {
+      return { main: compile(shebang.body, CHUNK, this.#machine), isReadOnly: shebang.isReadOnly };
+    } catch (failure) {
+      if (failure instanceof LuaSyntaxError)
+        return { failure: `ERR Error compiling script (new function): ${failure.message}` };
+      throw failure;
+    }
+  }
+}
+
+/** A first line `#!lua flags=…`, which says what the script does not do. Its end stays, so that lines keep their numbers. */
+function readShebang(
+  source: string,
+): { readonly body: string; readonly isReadOnly: boolean } | { readonly failure: string } {
+  if (!source.startsWith("#!")) return { body: source, isReadOnly: false };
+  const end = source.indexOf("\n");
+  if (end < 0) return { failure: "ERR Invalid script shebang" };
+  const [engine = "", ...options] = source.slice(0, end).split(" ");
+  if (engine !== "#!lua") return { failure: `ERR Unexpected engine in script shebang: ${engine}` };
+  const flags: string[] = [];
+  for (const option of options) {
+    if (option === "") continue;
+    if (!option.startsWith("flags=")) return { failure: `ERR Unknown lua shebang option: ${option}` };
+    const list = option.slice("flags=".length);
+    if (list !== "") flags.push(...list.split(","));
+  }
+  const wrong = flags.find((flag) => !FLAGS.includes(flag));
+  if (wrong !== undefined) return { failure: `ERR Unexpected flag in script shebang: ${wrong}` };
+  return { body: source.slice(end), isReadOnly: flags.includes("no-writes") };
+}
+
+/** Of the script that runs. */
+interface Running {
+  host: ScriptHost | null;
+  isReadOnly: boolean;
+  /** The protocol whose types its answers have: `redis.setresp`. */
+  resp: 2 | 3;
+}
+
+function failureText({ value }: LuaError): string {
+  return withoutLines(
+    value instanceof LuaTable ? (joinable(value.get("err")) ?? "ERR unknown error") : `ERR ${plainText(value)}`,
+  );
+}
+
+function plainText(value: LuaValue): string {
+  if (value === undefined) return "nil";
+  if (value instanceof LuaTable || isFunction(value)) return opaque(value);
+  if (typeof value === "object") return "userdata: (nil)";
+  return joinable(value) ?? String(value);
+}
+
+/** Globals are Redis's: reading one that is not there, and writing any, is an error. */
+function protect(machine: Machine): void {
+  const { globals } = machine;
+  seal(globals, machine);
+  for (const value of globals.rest.values()) if (value instanceof LuaTable) value.readonly = true;
+}
+
+/** What names a script. */
+export function sha1Hex(bytes: string): string {
+  return bytesToHex(sha1(bytesToArray(bytes)));
+}
+
+function tableOf(texts: readonly string[]): LuaTable {
+  const table = new LuaTable();
+  table.items = [...texts];
+  return table;
+}
+
+/** Redis tells the processor's time. Here it is the server's, and a microsecond for each step of the script. */
+function installClock(machine: Machine, running: Running): void {
+  const clock = (): readonly LuaValue[] => [((running.host?.now ?? 0) + STEPS_MAX - machine.steps) / SECOND];
+  machine.globals.set("os", library(machine, { clock }));
+}
+
+function installRedis(machine: Machine, running: Running, release: string): void {
+  const rules = rulesOf(release);
+  const hostOf = (): ScriptHost => present(running.host, "a script that runs has a host");
+  const raise = (text: string): never => {
+    throw new LuaError(errorTable(text), machine.line);
+  };
+  const call = (values: readonly LuaValue[]): LuaValue => {
+    if (values.length === 0) return errorTable("ERR Please specify at least one argument for this redis lib call");
+    const args = values.map((value) => argument(value, rules));
+    if (args.includes(undefined)) return errorTable("ERR Lua redis lib command arguments must be strings or integers");
+    const reply = hostOf().call(args as string[], running.isReadOnly);
+    if (reply.type === "error") {
+      const table = errorTable(reply.value);
+      // Redis's own note to itself, which a script can see.
+      table.set("ignore_error_stats_update", true);
+      return table;
+    }
+    return running.resp === 3 ? toLua3(lower(args[0] ?? ""), args as string[], reply) : toLua(reply);
+  };
+  const single = (values: readonly LuaValue[], field: "ok" | "err"): LuaTable => {
+    const [text] = values;
+    if (values.length !== 1 || typeof text !== "string") return errorTable("ERR wrong number or type of arguments");
+    const table = new LuaTable();
+    table.set(field, field === "ok" ? text : withCode(text));
+    return table;
+  };
+  const redis = library(machine, {
+    call: ({ values }) => {
+      const result = call(values);
+      const text = result instanceof LuaTable ? result.get("err") : undefined;
+      return [typeof text === "string" ? raise(text) : result];
+    },
+    pcall: ({ values }) => [call(values)],
+    error_reply: ({ values }) => [single(values, "err")],
+    status_reply: ({ values }) => [single(values, "ok")],
+    sha1hex: ({ values }) => {
+      if (values.length !== 1) return [raise("ERR wrong number of arguments")];
+      return [sha1Hex(joinable(values[0]) ?? "")];
+    },
+    log: (args) => {
+      if (args.values.length < 2) return [raise("ERR redis.log() requires two arguments or more.")];
+      if (typeof args.values[0] !== "number") return [raise("ERR First argument must be a number (log level).")];
+      const level = args.whole(0);
+      if (level < 0 || level > 3) return [raise(`ERR Invalid ${rules.logLevelNamed ? "log" : "debug"} level.`)];
+      return [];
+    },
+    setresp: ({ values }) => {
+      if (values.length !== 1) return [raise("ERR redis.setresp() requires one argument.")];
+      if (values[0] !== 2 && values[0] !== 3) return [raise("ERR RESP version must be 2 or 3.")];
+      running.resp = values[0];
+      return [];
+    },
+    replicate_commands: () => [true],
+    set_repl: ({ values }) => {
+      if (values.length !== 1)
+        return [raise(`ERR redis.set_repl() requires ${rules.setReplCountsRight ? "one argument" : "two arguments"}.`)];
+      const [flags] = values;
+      const isKnown = typeof flags === "number" && flags >= 0 && flags <= 3;
+      return isKnown
+        ? []
+        : [raise("ERR Invalid replication flags. Use REPL_AOF, REPL_REPLICA, REPL_ALL or REPL_NONE.")];
+    },
+    acl_check_cmd: ({ values }) => {
+      if (values.length === 0) return [raise("ERR Please specify at least one argument for this redis lib call")];
+      const args = values.map((value) => argument(value, rules));
+      if (args.includes(undefined)) return [raise("ERR Lua redis lib command arguments must be strings or integers")];
+      const problem = hostOf().checkCommand(args as string[]);
+      return [problem === null ? true : raise(problem)];
+    },
+    breakpoint: () => [false],
+    debug: () => [],
+  });
+  for (const [name, level] of [...LEVELS.entries()].map(([i, one]) => [one, i] as const)) redis.set(name, level);
+  for (const [name, value] of Object.entries({
+    REPL_NONE: 0,
+    REPL_AOF: 1,
+    REPL_SLAVE: 2,
+    REPL_REPLICA: 2,
+    REPL_ALL: 3,
+  }))
+    redis.set(name, value);
+  redis.set("REDIS_VERSION", release);
+  redis.set(
+    "REDIS_VERSION_NUM",
+    release.split(".").reduce((sum, part) => sum * 256 + Number(part), 0),
+  );
+  machine.globals.set("redis", redis);
+}
+
+const LEVELS = ["LOG_DEBUG", "LOG_VERBOSE", "LOG_NOTICE", "LOG_WARNING"];
+
+/** An error without a code in front gets the general one. */
+function withCode(text: string): string {
+  if (text.startsWith("-")) return withCode(text.slice(1));
+  return text.includes(" ") ? text : `ERR ${text}`;
+}
+
+function argument(value: LuaValue, rules: Rules): string | undefined {
+  if (value === 0 && rules.shortestDoubles) return "0";
+  return typeof value === "number" ? formatDouble(value, rules) : typeof value === "string" ? value : undefined;
+}

@@ -1,0 +1,195 @@
+/** The scripts that a server knows, the commands that run and manage them, and what a script may call. */
+import { lower } from "./bytes.ts";
+import type { RedisEvent } from "./events.ts";
+import type { Keyspace } from "./keyspace.ts";
+import { integer } from "./numbers.ts";
+import { array, bulk, error, int, NOT_AN_INTEGER, OK, PRIMARY_DOWN, Refused, type Reply } from "./reply.ts";
+import { SCRIPT_START, ScriptEngine, type ScriptHost, type ScriptState, sha1Hex } from "./script-engine.ts";
+import type { Session } from "./session.ts";
+import type { Commands } from "./table.ts";
+import { arityError, hasFlag } from "./wording.ts";
+import type { Micros } from "../../../base/units.ts";
+import { Functions, type FunctionsCheckpoint } from "./functions.ts";
+
+interface Surroundings {
+  readonly release: string;
+  readonly commands: Commands;
+  readonly keys: Keyspace;
+  readonly emit: ((event: RedisEvent) => void) | null;
+  /** Why no write is taken here, whichever; null: it is. */
+  whyNoWrite(): string | null;
+  /** Whether it is a replica that is cut off and was told to answer nothing then. */
+  isStale(): boolean;
+  now(): Micros;
+  run(session: Session, args: readonly string[]): Reply;
+}
+
+export interface ScriptsCheckpoint {
+  readonly known: readonly (readonly [sha: string, source: string])[];
+  readonly state: ScriptState;
+  readonly functions: FunctionsCheckpoint;
+}
+
+const SHA_DIGITS = 40;
+const NO_SCRIPT = "NOSCRIPT No matching script. Please use EVAL.";
+
+export class Scripts {
+  readonly functions: Functions;
+  /** Those that the running script was given; null: none runs. */
+  givenKeys: readonly string[] | null = null;
+  readonly #around: Surroundings;
+  readonly #known = new Map<string, string>();
+  /** The SHA-1 of each script that was seen; worked out again after a restart. */
+  readonly #shas = new Map<string, string>();
+  readonly #lua: ScriptEngine;
+  #state: ScriptState = SCRIPT_START;
+  /** By the script at hand. */
+  #calls = 0;
+
+  constructor(around: Surroundings) {
+    this.#around = around;
+    this.#lua = new ScriptEngine(around.release);
+    this.functions = new Functions(around.release);
+  }
+
+  checkpoint(): ScriptsCheckpoint {
+    return { known: [...this.#known], state: this.#state, functions: this.functions.checkpoint() };
+  }
+
+  restore({ known, state, functions }: ScriptsCheckpoint): void {
+    this.functions.restore(functions);
+    for (const [sha, source] of known) this.#known.set(sha, source);
+    this.#state = state;
+  }
+
+  /** EVAL, EVALSHA, and their like that only read. */
+  evaluate(session: Session, name: string, args: readonly string[]): Reply {
+    const bySha = name.startsWith("evalsha");
+    const source = bySha ? this.#known.get(lower(args[1] ?? "")) : args[1];
+    if (bySha && args[1]?.length !== SHA_DIGITS) return error(NO_SCRIPT);
+    const [keys, rest] = split(args, NOT_AN_INTEGER);
+    if (source === undefined) return error(NO_SCRIPT);
+    const shebang = bySha ? null : this.#load(source);
+    if (shebang !== null) return error(shebang);
+    if (this.#lua.isDeclaredWriter(source)) this.#admitWriter(name);
+    this.#lua.state = this.#state;
+    const reply = this.#hosting(session, name, this.#shaOf(source), keys, (host) =>
+      this.#lua.run(source, keys, rest, host),
+    );
+    this.#state = this.#lua.state;
+    return reply;
+  }
+
+  /** FCALL and FCALL_RO. */
+  callFunction(session: Session, name: string, args: readonly string[]): Reply {
+    const found = this.functions.find(args[1] ?? "");
+    if (found === undefined) return error("ERR Function not found");
+    const [keys, rest] = split(args, "ERR Bad number of keys provided");
+    if (!found.flags.includes("no-writes")) this.#admitWriter(name);
+    if (this.#around.isStale() && !found.flags.includes("allow-stale")) return error(PRIMARY_DOWN);
+    return this.#hosting(session, name, found.name, keys, (host) => this.functions.run(found, keys, rest, host));
+  }
+
+  /** What does not promise `no-writes` counts as a write before it has made any. @throws Refused */
+  #admitWriter(command: string): void {
+    const unwritable = this.#around.whyNoWrite();
+    if (unwritable !== null) throw new Refused(unwritable);
+    if (command.endsWith("_ro")) throw new Refused("ERR Can not execute a script with write flag using *_ro command.");
+  }
+
+  /** @param sha of a script; of a function its name */
+  #hosting(
+    session: Session,
+    command: string,
+    sha: string,
+    keys: readonly string[],
+    run: (host: ScriptHost) => Reply,
+  ): Reply {
+    this.#calls = 0;
+    this.givenKeys = keys;
+    const reply = run({
+      now: this.#around.now(),
+      call: (words, isReader) => this.#call(session, words, isReader || command.endsWith("_ro")),
+      checkCommand: (words) => {
+        const spec = this.#around.commands.get(lower(words[0] ?? ""));
+        if (spec === undefined || arityError(spec, words) !== null)
+          return "ERR Invalid command passed to redis.acl_check_cmd()";
+        return null;
+      },
+    });
+    this.givenKeys = null;
+    this.#around.emit?.({ type: "redis-script", connection: session.id, sha, calls: this.#calls });
+    return reply;
+  }
+
+  /** SCRIPT. */
+  manage(args: readonly string[]): Reply {
+    const sub = lower(args[1] ?? "");
+    switch (sub) {
+      case "load": {
+        const source = args[2] ?? "";
+        const failure = this.#load(source);
+        return failure === null ? bulk(this.#shaOf(source)) : error(failure);
+      }
+      case "exists":
+        return array(args.slice(2).map((sha) => int(this.#known.has(lower(sha)))));
+      case "flush": {
+        const mode = lower(args[2] ?? "sync");
+        if (args.length > 3 || (mode !== "sync" && mode !== "async"))
+          return error("ERR SCRIPT FLUSH only support SYNC|ASYNC option");
+        this.#known.clear();
+        this.#shas.clear();
+        return OK;
+      }
+      default:
+        return error("NOTBUSY No scripts in execution right now.");
+    }
+  }
+
+  #shaOf(source: string): string {
+    const sha = this.#shas.get(source) ?? sha1Hex(source);
+    this.#shas.set(source, sha);
+    return sha;
+  }
+
+  /** Keeps a script that can be read; otherwise says why it cannot. */
+  #load(source: string): string | null {
+    const sha = this.#shaOf(source);
+    if (this.#known.has(sha)) return null;
+    const failure = this.#lua.check(source);
+    if (failure === null) this.#known.set(sha, source);
+    return failure;
+  }
+
+  #call(session: Session, args: readonly string[], isReadOnly: boolean): Reply {
+    this.#calls += 1;
+    const spec = this.#around.commands.get(lower(args[0] ?? ""));
+    if (spec === undefined) return error("ERR Unknown Redis command called from script");
+    const arity = arityError(spec, args);
+    if (arity !== null) return error("ERR Wrong number of args calling Redis command from script");
+    if (spec.flags.has("noscript")) return error("ERR This Redis command is not allowed from script");
+    if (this.#around.isStale() && !hasFlag(spec, args, "stale"))
+      return error("ERR Can not execute the command on a stale replica");
+    if (spec.flags.has("write")) {
+      if (isReadOnly) return error("ERR Write commands are not allowed from read-only scripts.");
+      const unwritable = this.#around.whyNoWrite();
+      if (unwritable !== null) return error(unwritable);
+    }
+    const { keys } = this.#around;
+    const { db } = session;
+    const { selected } = keys;
+    const reply = this.#around.run(session, args);
+    // A script's SELECT is its own.
+    if (spec.name !== "select") keys.selected = selected;
+    session.db = db;
+    return reply;
+  }
+}
+
+/** The keys of a call, and its other arguments. */
+function split([, , given = "", ...words]: readonly string[], noNumber: string): readonly [string[], string[]] {
+  const count = integer(given, noNumber);
+  if (count > words.length) throw new Refused("ERR Number of keys can't be greater than number of args");
+  if (count < 0) throw new Refused("ERR Number of keys can't be negative");
+  return [words.slice(0, count), words.slice(count)];
+}

@@ -1,0 +1,90 @@
+/** What a server knows of one connection, as plain data. */
+import type { ConnectionId } from "../../../sim/process.ts";
+import type { Micros } from "../../../base/units.ts";
+
+export interface Watched {
+  readonly db: number;
+  readonly key: string;
+  /** Its time was over already at WATCH: that it goes away is then no change. */
+  readonly wasOver: boolean;
+}
+
+/** What a connection waits for; nothing else that it sends is looked at meanwhile. */
+export type Blocked =
+  | {
+      readonly type: "wait";
+      readonly n: number;
+      readonly replicas: number;
+      readonly offset: number;
+      /** Of WAITAOF, which counts fsyncs: whether the server's own is needed too. Null: WAIT. */
+      readonly local: boolean | null;
+      readonly until: Micros | null;
+    }
+  | { readonly type: "list"; readonly n: number; readonly args: readonly string[]; readonly until: Micros | null };
+
+/** As CLIENT TRACKINGINFO names them, in its order. */
+export const TRACKING_FLAGS = [
+  "bcast",
+  "optin",
+  "caching-yes",
+  "optout",
+  "caching-no",
+  "noloop",
+  "broken_redirect",
+] as const;
+export type TrackingFlag = (typeof TRACKING_FLAGS)[number];
+
+export interface TrackingMode {
+  readonly flags: readonly TrackingFlag[];
+  /** The number of the connection that is told; 0: none. */
+  readonly redirect: number;
+  readonly prefixes: readonly string[];
+}
+
+export interface Session {
+  readonly id: ConnectionId;
+  readonly number: number;
+  name: string;
+  db: number;
+  /** Commands since MULTI; null outside. */
+  queue: readonly (readonly string[])[] | null;
+  /** A command was refused since MULTI: EXEC will not run. */
+  aborted: boolean;
+  watched: readonly Watched[];
+  /** A watched key was changed. */
+  broken: boolean;
+  channels: readonly string[];
+  patterns: readonly string[];
+  /** The offset of the stream after its last write, which WAIT waits for. */
+  wrote: number;
+  /** The number of its last write among those to the file, which WAITAOF waits for. */
+  filed: number;
+  tracking: TrackingMode | null;
+  blocked: Blocked | null;
+  /** What it sent while it was blocked. */
+  pending: readonly { readonly n: number; readonly args: readonly string[] }[];
+}
+
+export function newSession(id: ConnectionId, number: number): Session {
+  return {
+    id,
+    number,
+    name: "",
+    db: 0,
+    queue: null,
+    aborted: false,
+    watched: [],
+    broken: false,
+    channels: [],
+    patterns: [],
+    wrote: 0,
+    filed: 0,
+    tracking: null,
+    blocked: null,
+    pending: [],
+  };
+}
+
+export function subscriptions({ channels, patterns }: Session): number {
+  return channels.length + patterns.length;
+}

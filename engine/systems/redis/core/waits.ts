@@ -1,0 +1,88 @@
+/** WAIT and WAITAOF: a connection waits until enough replicas have its writes, or have them on their disks. */
+import { type Micros, MS } from "../../../base/units.ts";
+import { lower } from "./bytes.ts";
+import type { Durability } from "./durability.ts";
+import type { Executor } from "./executor.ts";
+import { int64, INT64_MAX, integer } from "./numbers.ts";
+import type { Options } from "./options.ts";
+import type { Link, Stream } from "./replication.ts";
+import { array, error, int, Refused, type Reply } from "./reply.ts";
+import type { Blocked, Session } from "./session.ts";
+
+/** What they see of the server. */
+export interface WaitView {
+  readonly options: Options;
+  readonly executor: Executor;
+  readonly stream: Stream;
+  readonly durability: Durability;
+  readonly link: Link | null;
+  /** Awake time of the command at hand. */
+  readonly now: Micros;
+  requestAcks(): void;
+}
+
+type Wait = Blocked & { readonly type: "wait" };
+type Asked = Pick<Wait, "replicas" | "local" | "until">;
+
+const NOT_POSITIVE = "ERR value is out of range, must be positive";
+const NO_FILE = "ERR WAITAOF cannot be used when numlocal is set but appendonly is disabled.";
+
+/** Null: the answer comes later. */
+export function wait(
+  server: WaitView,
+  session: Session,
+  [name = "", ...args]: readonly string[],
+  n: number,
+  mayBlock: boolean,
+): Reply | null {
+  const asked = lower(name) === "wait" ? readWait(server, args) : readWaitAof(server, args);
+  const blocked: Wait = { type: "wait", n, offset: session.wrote, ...asked };
+  const { isEnough, reply } = progress(server, session, blocked);
+  if (isEnough || !mayBlock) return reply;
+  session.blocked = blocked;
+  server.requestAcks();
+  return null;
+}
+
+/** What it would be answered now. */
+export function progress(
+  server: WaitView,
+  session: Session,
+  { offset, replicas, local }: Wait,
+): { readonly isEnough: boolean; readonly reply: Reply } {
+  const count = server.stream.countAt(offset, local === null ? "acked" : "synced");
+  if (local === null) return { isEnough: count >= replicas, reply: int(count) };
+  const hasFile = server.options.flag("appendonly");
+  if (local && !hasFile) return { isEnough: true, reply: error(NO_FILE) };
+  const isSynced = hasFile && server.durability.synced.writes >= session.filed;
+  return { isEnough: count >= replicas && (isSynced || !local), reply: array([int(isSynced), int(count)]) };
+}
+
+function readWait(server: WaitView, [replicas = "", timeout = ""]: readonly string[]): Asked {
+  if (server.link !== null)
+    throw new Refused(
+      "ERR WAIT cannot be used with replica instances. Please also note that since Redis 4.0 if a replica is configured to be writable (which is not the default) writes to replicas are just local and are not propagated.",
+    );
+  return { replicas: integer(replicas), local: null, until: readTimeout(server, timeout) };
+}
+
+function readWaitAof(server: WaitView, [own = "", others = "", timeout = ""]: readonly string[]): Asked {
+  const local = integer(own);
+  if (local !== 0 && local !== 1) throw new Refused("ERR value is out of range, value must between 0 and 1");
+  const replicas = integer(others, NOT_POSITIVE);
+  if (replicas < 0) throw new Refused(NOT_POSITIVE);
+  const until = readTimeout(server, timeout);
+  if (server.link !== null)
+    throw new Refused(
+      "ERR WAITAOF cannot be used with replica instances. Please also note that writes to replicas are just local and are not propagated.",
+    );
+  return { replicas, local: local === 1, until };
+}
+
+function readTimeout({ now, executor: { keys } }: WaitView, text: string): Micros | null {
+  const ms = int64(text, "ERR timeout is not an integer or out of range");
+  if (ms < 0n) throw new Refused("ERR timeout is negative");
+  if (keys.rules.overflowsRefused && ms > INT64_MAX - BigInt(keys.now))
+    throw new Refused("ERR timeout is out of range");
+  return ms === 0n ? null : now + Number(ms) * MS;
+}

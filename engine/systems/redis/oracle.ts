@@ -1,0 +1,227 @@
+/** Who really holds a lock on Redis: by the present primary, or by most of the servers. */
+import { type Micros, MS } from "../../base/units.ts";
+import { textToBytes } from "./core/bytes.ts";
+import type { RedisEvent } from "./core/events.ts";
+import { Clock, type ClockState, WALL_AT_START } from "../../sim/clock.ts";
+import type { ProcessId } from "../../sim/command.ts";
+import type { TraceEvent } from "../../sim/events.ts";
+import { clientOf, type Gone, type Place, type Truth } from "../contract/oracle.ts";
+
+interface RedisFacts {
+  primary: ProcessId;
+  /** What each server has under the lock's name. */
+  values: ReadonlyMap<ProcessId, { readonly value: string; readonly expireAt: number | null; readonly at: Micros }>;
+  gone: ReadonlyMap<string, Gone>;
+  /** `timestamp`: what the one who won the lock wrote; a loser may have written over it. */
+  owner: string | null;
+  /** What GET last showed on each connection. */
+  shown: ReadonlyMap<string, string | null>;
+  /** Who wrote each value. */
+  writers: ReadonlyMap<string, ProcessId>;
+  /** Those that were changed: a key expires by its server's calendar. */
+  clocks: ReadonlyMap<ProcessId, ClockState>;
+}
+
+/**
+ * `value`: whose token the primary has. `timestamp`: who set it first, or whose GETSET gave back what GET had shown; what
+ * they wrote says until when. `majority`: whose token most of the servers have.
+ */
+export class RedisTruth implements Truth {
+  readonly deletesLazily: boolean;
+  readonly #key: string;
+  readonly #mode: "value" | "timestamp" | "majority";
+  readonly #servers: readonly ProcessId[];
+  #facts: RedisFacts;
+
+  constructor(key: string, mode: "value" | "timestamp" | "majority", servers: readonly ProcessId[]) {
+    this.#key = textToBytes(key);
+    this.#mode = mode;
+    this.deletesLazily = mode === "value";
+    this.#servers = servers;
+    const primary = servers[0] as ProcessId;
+    this.#facts = {
+      primary,
+      values: new Map(),
+      gone: new Map(),
+      owner: null,
+      shown: new Map(),
+      writers: new Map(),
+      clocks: new Map(),
+    };
+  }
+
+  add(traced: TraceEvent): boolean {
+    const { process } = traced;
+    const told = traced.event;
+    if (process === null) return false;
+    if (told.type === "clock") {
+      const clock = this.#clockOf(process);
+      clock.drift(traced.at, told.driftPpm);
+      clock.jump(told.jumpUs);
+      this.#facts.clocks = new Map(this.#facts.clocks).set(process, clock.state());
+      return true;
+    }
+    if (told.type === "redis-role") {
+      if (told.role !== "primary" || told.why.rule === "configured" || this.#mode === "majority") return false;
+      const before = this.#facts.values.get(this.#facts.primary);
+      this.#facts.primary = process;
+      const now = this.#facts.values.get(process);
+      if (before !== undefined && before.value !== now?.value) this.#lose(before.value, "forgotten");
+      this.#facts.owner = now?.value ?? null;
+      return true;
+    }
+    if (told.type === "redis-key" && told.key === this.#key) {
+      const before = this.#facts.values.get(process);
+      if (before !== undefined && before.value !== told.value) this.#lose(before.value, "overwritten");
+      const value = { value: told.value, expireAt: told.expireAt, at: traced.at };
+      this.#facts.values = new Map(this.#facts.values).set(process, value);
+      return true;
+    }
+    if (told.type === "redis-key-gone" && told.key === this.#key) {
+      const before = this.#facts.values.get(process);
+      if (before !== undefined) this.#lose(before.value, told.why);
+      if (process === this.#facts.primary) this.#disown(told.why);
+      const values = new Map(this.#facts.values);
+      values.delete(process);
+      this.#facts.values = values;
+      return true;
+    }
+    if (told.type === "redis-command") {
+      const isNamed = this.#isWriter(process, told.connection, traced.at);
+      const isTaken = this.#mode === "timestamp" && process === this.#facts.primary && this.#command(told, traced.at);
+      return isNamed || isTaken;
+    }
+    if (told.type === "redis-started") {
+      const before = this.#facts.values.get(process);
+      // What it has loaded from its disk was told at this instant.
+      if (before === undefined || before.at === traced.at) return false;
+      if (process === this.#facts.primary) this.#disown("forgotten");
+      this.#lose(before.value, "forgotten");
+      const values = new Map(this.#facts.values);
+      values.delete(process);
+      this.#facts.values = values;
+      return true;
+    }
+    return false;
+  }
+
+  queue(now: Micros): readonly Place[] {
+    const { values, primary } = this.#facts;
+    if (this.#mode === "majority") {
+      const counts = new Map<string, number>();
+      for (const { value } of values.values()) counts.set(value, (counts.get(value) ?? 0) + 1);
+      const most = [...counts].filter(([, count]) => count > this.#servers.length / 2);
+      return most.map(([identity]) =>
+        this.#place(identity, { order: null, expiresAt: null, renewedAt: null, span: null }),
+      );
+    }
+    if (this.#mode === "timestamp") return this.#owned(now);
+    const held = values.get(primary);
+    const expiresAt = this.#endOf(held);
+    if (held === undefined || (expiresAt !== null && expiresAt <= now)) return [];
+    const span = expiresAt === null ? null : expiresAt - held.at;
+    return [this.#place(held.value, { order: null, expiresAt, renewedAt: held.at, span })];
+  }
+
+  copies(): Readonly<Record<ProcessId, ProcessId>> {
+    const { values, writers } = this.#facts;
+    return Object.fromEntries(
+      [...values].flatMap(([server, { value }]) => {
+        const writer = writers.get(value);
+        return writer === undefined ? [] : [[server, writer]];
+      }),
+    );
+  }
+
+  endsAt(now: Micros): Micros | null {
+    // Redis deletes an expired key later, or never if it is down. No command sees the key after its expiry.
+    if (this.#mode !== "timestamp") return this.queue(now)[0]?.expiresAt ?? null;
+    const end = this.#ownersEnd();
+    return end !== null && end > now ? end : null;
+  }
+
+  whyGone(identity: string): Gone | null {
+    const { gone, values, primary } = this.#facts;
+    if (this.#mode === "value" && values.get(primary)?.value === identity) return "expired";
+    return gone.get(identity) ?? null;
+  }
+
+  state(): unknown {
+    return { ...this.#facts };
+  }
+
+  restore(state: unknown): void {
+    this.#facts = { ...(state as RedisFacts) };
+  }
+
+  #endOf(held: { readonly expireAt: number | null } | undefined): Micros | null {
+    const wall = held?.expireAt ?? null;
+    const clock = this.#clockOf(this.#facts.primary);
+    return wall === null ? null : clock.instantOf(wall * MS - clock.state().wallOffset);
+  }
+
+  #clockOf(server: ProcessId): Clock {
+    const state = this.#facts.clocks.get(server);
+    return state === undefined ? Clock.started(0, WALL_AT_START) : new Clock(state);
+  }
+
+  /** A command is told after what it has changed. @returns whether it is news whose value that is */
+  #isWriter(server: ProcessId, connection: string, at: Micros): boolean {
+    const { values, writers } = this.#facts;
+    const held = values.get(server);
+    if (held === undefined || held.at !== at || writers.has(held.value)) return false;
+    this.#facts.writers = new Map(writers).set(held.value, clientOf(connection));
+    return true;
+  }
+
+  #place(identity: string, rest: Omit<Place, "identity" | "owner">): Place {
+    return { identity, owner: this.#facts.writers.get(identity) ?? null, ...rest };
+  }
+
+  // ── the timestamp lock ──
+
+  #command({ connection, args, reply }: Extract<RedisEvent, { readonly type: "redis-command" }>, at: Micros): boolean {
+    const { owner, shown } = this.#facts;
+    const [name, key, value] = args;
+    if (name === "EVAL") {
+      // The owner found another's value, and left it: nobody owns it until that one's time is over.
+      if (reply !== "0" || owner === null || !args.includes(owner)) return false;
+      this.#disown("overwritten");
+      return true;
+    }
+    if (key !== this.#key) return false;
+    if (name === "GET") {
+      this.#facts.shown = new Map(shown).set(connection, reply);
+      return false;
+    }
+    const isTaken =
+      name === "SET" || (name === "SETNX" && reply === "1") || (name === "GETSET" && reply === shown.get(connection));
+    if (!isTaken || value === undefined) return false;
+    if (owner !== null) this.#lose(owner, (this.#ownersEnd() ?? 0) <= at ? "expired" : "overwritten");
+    this.#facts.owner = value;
+    return true;
+  }
+
+  #owned(now: Micros): readonly Place[] {
+    const { owner, values, primary } = this.#facts;
+    const expiresAt = this.#ownersEnd();
+    if (owner === null || expiresAt === null || expiresAt <= now) return [];
+    const renewedAt = values.get(primary)?.at ?? null;
+    const span = renewedAt === null ? null : expiresAt - renewedAt;
+    return [this.#place(owner, { order: null, expiresAt, renewedAt, span })];
+  }
+
+  #ownersEnd(): Micros | null {
+    const until = Number(this.#facts.owner ?? Number.NaN);
+    return Number.isSafeInteger(until) ? until * MS - WALL_AT_START : null;
+  }
+
+  #disown(why: Gone): void {
+    if (this.#facts.owner !== null) this.#lose(this.#facts.owner, why);
+    this.#facts.owner = null;
+  }
+
+  #lose(identity: string, why: Gone): void {
+    this.#facts.gone = new Map(this.#facts.gone).set(identity, why);
+  }
+}

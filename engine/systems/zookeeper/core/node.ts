@@ -1,0 +1,135 @@
+/** One znode: what it holds, its children in order, its Stat, and how it is kept. */
+import { type Acl, OPEN_ACL } from "./acl.ts";
+import { utf8Length } from "../../../base/bytes.ts";
+import type { SessionId, Stat, Zxid } from "./api.ts";
+import { nameOf } from "./path.ts";
+
+export interface Node {
+  data: string;
+  readonly czxid: Zxid;
+  mzxid: Zxid;
+  pzxid: Zxid;
+  readonly ctime: number;
+  mtime: number;
+  version: number;
+  /** How many children were ever created: the next sequence number. (The Stat's cversion is made of it.) */
+  counter: number;
+  readonly owner: SessionId | null;
+  acl: readonly Acl[];
+  aversion: number;
+  /** Milliseconds; 0: of a container; null: it goes away by nobody but a client. */
+  readonly ttl: number | null;
+  /** In which it was made or last copied: one of an older epoch belongs to a checkpoint too. */
+  readonly epoch: number;
+  readonly children: Set<string>;
+  /** The children in order, once somebody has asked: fifty that wait read the same ones. A list that never changes. */
+  inOrder: readonly string[] | null;
+}
+
+/** Without what most have alike, and without the children, which follow from the paths. */
+export type SavedNode = Omit<Node, "children" | "inOrder" | "acl" | "aversion" | "ttl" | "epoch"> &
+  Partial<Pick<Node, "acl" | "aversion" | "ttl">>;
+
+interface NewNode {
+  readonly data: string;
+  readonly zxid: Zxid;
+  readonly time: number;
+  readonly owner: SessionId | null;
+  readonly counter?: number;
+  readonly acl: readonly Acl[];
+  readonly ttl?: number | null;
+  readonly epoch?: number;
+}
+
+export function newNode({ data, zxid, time, owner, acl, counter = 0, ttl = null, epoch = 0 }: NewNode): Node {
+  return {
+    data,
+    czxid: zxid,
+    mzxid: zxid,
+    pzxid: zxid,
+    ctime: time,
+    mtime: time,
+    version: 0,
+    counter,
+    owner,
+    acl,
+    aversion: 0,
+    ttl,
+    epoch,
+    children: new Set(),
+    inOrder: null,
+  };
+}
+
+export function inOrder(node: Node): readonly string[] {
+  node.inOrder ??= [...node.children].sort();
+  return node.inOrder;
+}
+
+export function addChild(parent: Node, path: string): void {
+  const name = nameOf(path);
+  parent.children.add(name);
+  parent.inOrder &&= parent.inOrder.toSpliced(placeIn(parent.inOrder, name), 0, name);
+}
+
+/** How many of a list in order stand before the name. */
+function placeIn(names: readonly string[], name: string): number {
+  let [low, high] = [0, names.length];
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if ((names[middle] as string) < name) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
+
+export function removeChild(parent: Node, path: string): void {
+  const name = nameOf(path);
+  parent.children.delete(name);
+  const at = parent.inOrder === null ? -1 : placeIn(parent.inOrder, name);
+  if (parent.inOrder?.[at] === name) parent.inOrder = parent.inOrder.toSpliced(at, 1);
+}
+
+/** The cversion counts creates and deletes: each child that was ever created twice, but for those that are still there. */
+export function statOf(node: Node): Stat {
+  const { data, czxid, mzxid, pzxid, ctime, mtime, version, counter, owner, aversion, children } = node;
+  const cversion = (Math.imul(counter, 2) - children.size) | 0;
+  const dataLength = utf8Length(data);
+  // Flat, and not of spreads: every read of every client that waits makes one.
+  return {
+    czxid,
+    mzxid,
+    pzxid,
+    ctime,
+    mtime,
+    version,
+    cversion,
+    aversion,
+    ephemeralOwner: owner,
+    dataLength,
+    numChildren: children.size,
+  };
+}
+
+export function savedFrom(node: Node): SavedNode {
+  const { data, czxid, mzxid, pzxid, ctime, mtime, version, counter, owner, acl, aversion, ttl } = node;
+  return {
+    data,
+    czxid,
+    mzxid,
+    pzxid,
+    ctime,
+    mtime,
+    version,
+    counter,
+    owner,
+    ...(acl === OPEN_ACL ? {} : { acl }),
+    ...(aversion === 0 ? {} : { aversion }),
+    ...(ttl === null ? {} : { ttl }),
+  };
+}
+
+export function loadedFrom(node: SavedNode, epoch: number): Node {
+  const { acl = OPEN_ACL, aversion = 0, ttl = null } = node;
+  return { ...node, acl, aversion, ttl, epoch, children: new Set(), inOrder: null };
+}

@@ -1,0 +1,55 @@
+/** What a member puts on record of a command that came to something. */
+import { unreachable } from "../../../base/assert.ts";
+import type { ProcessId } from "../../../sim/command.ts";
+import type { ZooKeeperServerEvent } from "./events.ts";
+import type { Applied } from "./machine.ts";
+import type { Tree } from "./tree.ts";
+
+type Emit = (event: ZooKeeperServerEvent) => void;
+
+/** @param member whose client asked for it */
+export function tellApplied(emit: Emit, tree: Tree, member: ProcessId, applied: Applied): void {
+  switch (applied.type) {
+    case "opened": {
+      const { zxid, timeout, credentials } = applied;
+      return emit({ type: "session-opened", session: credentials.session, zxid, timeout, member });
+    }
+    case "renewed":
+      if (!applied.ok || applied.from === null || applied.from === member) return;
+      return emit({ type: "session-moved", session: applied.session, from: applied.from, to: member });
+    case "written":
+    case "cleaned":
+      return tellChanges(emit, tree, applied);
+    case "ended":
+      tellChanges(emit, tree, applied);
+      if (applied.zxid === null) return;
+      return emit({
+        type: applied.why === "expired" ? "session-expired" : "session-closed",
+        session: applied.session,
+        zxid: applied.zxid,
+        ephemerals: applied.changes.map(({ path }) => path),
+      });
+    case "synced":
+    case "passed-over":
+      return;
+    default:
+      return unreachable(applied);
+  }
+}
+
+function tellChanges(
+  emit: Emit,
+  tree: Tree,
+  applied: Applied & { readonly type: "written" | "ended" | "cleaned" },
+): void {
+  const { zxid, changes } = applied;
+  if (zxid === null) return;
+  for (const { type, path } of changes) {
+    const found = type === "NodeDeleted" ? null : tree.dataOf(path);
+    // One that a multi made and deleted is gone by now.
+    const { data, stat } = found ?? { data: "", stat: null };
+    if (type === "NodeCreated") emit({ type: "znode-created", path, zxid, data, owner: stat?.ephemeralOwner ?? null });
+    else if (type === "NodeDataChanged") emit({ type: "znode-changed", path, zxid, data });
+    else emit({ type: "znode-deleted", path, zxid, session: applied.type === "ended" ? applied.session : null });
+  }
+}
