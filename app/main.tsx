@@ -2,7 +2,7 @@
 import "./shared/styles/base.css";
 import { COURSE } from "virtual:course";
 import { storyAt } from "./shared/url/site.ts";
-import type { Reel } from "./playback/replay/bundle.ts";
+import type { StoryBundle } from "./playback/replay/bundle.ts";
 import { startStory } from "./pages/story/start.tsx";
 
 /** No await at the top: with one, the bundler cuts everything that a later chunk shares out of the first. */
@@ -24,7 +24,7 @@ async function start(): Promise<void> {
       );
   const story = COURSE.find((each) => each.id === id);
   if (story === undefined) (await worded(import("./pages/sandbox/start.tsx"))).startPage(root);
-  else startStory(root, (await story.load()).default as Reel);
+  else startStory(root, (await story.load()).default as StoryBundle);
 }
 
 /** A case has no scenes: its `?present` is the sandbox in large type. */

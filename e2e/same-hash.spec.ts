@@ -16,7 +16,7 @@ import {
   type RunSpec,
   SECOND,
 } from "../engine/index.ts";
-import { REGISTER_KIT } from "../engine/scenario/registry.ts";
+import { REGISTER_ONLY } from "../engine/scenario/registry.ts";
 import { createCoordinator } from "../engine/worker/coordinator.ts";
 import { hashIn, pause, shareLink, virtualTime, openPanel } from "./cluster.ts";
 import { expect, test } from "./harness.ts";
@@ -55,7 +55,7 @@ async function threeWays(page: Page, span: number): Promise<void> {
   if (!run.ok) throw new Error(run.problem.why);
   expect(run.value.commands).toHaveLength(commands.length);
 
-  const inNode = await createCoordinator(REGISTER_KIT, null).open("node", SPEC, commands, {
+  const inNode = await createCoordinator(REGISTER_ONLY, null).open("node", SPEC, commands, {
     n: run.value.n,
     at: run.value.at,
   });
@@ -70,7 +70,7 @@ async function threeWays(page: Page, span: number): Promise<void> {
 
 /** Plays the run in this thread, with a command every so often; those that make no sense then are not recorded. */
 async function chaos(span: number): Promise<readonly Recorded[]> {
-  const coordinator = createCoordinator(REGISTER_KIT, null);
+  const coordinator = createCoordinator(REGISTER_ONLY, null);
   const rng = rngFor(SPEC.seed, "chaos");
   await coordinator.open("chaos", SPEC, [], null);
   let at = 0;

@@ -75,7 +75,7 @@ export {
   type LogView,
   type MemberView,
   type Note,
-  type Reign,
+  type LeadershipInterval,
   type Role,
   type TimerView,
   type View,

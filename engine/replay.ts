@@ -1,5 +1,5 @@
 /** The door to what a page needs to tell a story from its film. Nothing behind it runs a world. */
-export { deedWords } from "./story/asides.ts";
+export { describeAction } from "./story/asides.ts";
 export * from "./story/chapter.ts";
 export type { Claim } from "./story/claims.ts";
 export * from "./story/facts.ts";

@@ -16,10 +16,10 @@ type NamesIn<Sentence extends string> = Sentence extends `${string}{${infer Name
 
 type SentenceOf<P> = P extends string ? P : P extends { readonly other: infer Other extends string } ? Other : never;
 
-export type FigureNames<Key extends TextKey> = NamesIn<SentenceOf<English[Key]>>;
+export type ParamNames<Key extends TextKey> = NamesIn<SentenceOf<English[Key]>>;
 
 export type Figure = string | number;
-export type Figures<Key extends TextKey> = { readonly [Name in FigureNames<Key>]: Figure };
+export type Figures<Key extends TextKey> = { readonly [Name in ParamNames<Key>]: Figure };
 
 /** The rest of the arguments: figures where the sentence has any, and nothing where it has none. */
-export type FigureArgs<Key extends TextKey> = [FigureNames<Key>] extends [never] ? [] : [figures: Figures<Key>];
+export type ParamArgs<Key extends TextKey> = [ParamNames<Key>] extends [never] ? [] : [figures: Figures<Key>];

@@ -5,7 +5,7 @@
  * sentence by key, falls back to the `.plain` one when figures are missing, and to the bare name when there is none:
  * an engine that tells of something new never breaks the page.
  */
-import type { Dictionary, Figure, FigureArgs, Phrase, TextKey } from "./dictionary.ts";
+import type { Dictionary, Figure, ParamArgs, Phrase, TextKey } from "./dictionary.ts";
 import { enFirst } from "./en-first.ts";
 import type { Lang } from "./pick-lang.ts";
 
@@ -34,17 +34,17 @@ export function onLoaded(listener: () => void): () => void {
 /** A stretch of a sentence; a figure keeps its name, so that a process can be set in bold. */
 export type Part = string | { readonly name: string; readonly value: string };
 
-export type LooseFigures = Readonly<Record<string, string | number | null | undefined>>;
+export type LooseParams = Readonly<Record<string, string | number | null | undefined>>;
 
 /** What the engine tells of by name: events, reasons, refused commands, broken rules. */
 export type Family = "note" | "rule" | "refusal" | "breach";
 
 export interface Language {
   readonly lang: Lang;
-  readonly text: <Key extends TextKey>(key: Key, ...args: FigureArgs<Key>) => string;
+  readonly text: <Key extends TextKey>(key: Key, ...args: ParamArgs<Key>) => string;
   /** A sentence by a key known only at run time: `note`, `rule`, `refusal` and the name of the thing. */
-  readonly say: (family: Family, name: string, figures: LooseFigures) => readonly Part[];
-  readonly sayText: (family: Family, name: string, figures: LooseFigures) => string;
+  readonly say: (family: Family, name: string, figures: LooseParams) => readonly Part[];
+  readonly sayText: (family: Family, name: string, figures: LooseParams) => string;
   /** The text of a key known only at run time, or null. */
   readonly find: (key: string) => string | null;
   readonly number: (value: number, digits?: number) => string;
@@ -105,7 +105,7 @@ function createLanguage(lang: Lang): Language {
     return undefined;
   };
 
-  const text = <Key extends TextKey>(key: Key, ...args: FigureArgs<Key>): string => {
+  const text = <Key extends TextKey>(key: Key, ...args: ParamArgs<Key>): string => {
     const figures: Readonly<Record<string, Figure>> = args[0] ?? {};
     const known = phrase(key);
     if (known === undefined) return ""; // it is on its way
@@ -117,7 +117,7 @@ function createLanguage(lang: Lang): Language {
     return joinParts(parts ?? [sentence]);
   };
 
-  const say = (family: Family, name: string, figures: LooseFigures): readonly Part[] => {
+  const say = (family: Family, name: string, figures: LooseParams): readonly Part[] => {
     const value = (figure: string): string | null => {
       const raw = figures[figure];
       if (raw === null || raw === undefined || raw === "") return null;
@@ -145,8 +145,7 @@ function createLanguage(lang: Lang): Language {
     const sentence = sentenceOf(fallback ?? phrase(`${family}.unknown`) ?? name, rules, null);
     return fill(sentence, (figure) => String(bare[figure as keyof typeof bare] ?? "–")) ?? [name];
   };
-  const sayText = (family: Family, name: string, figures: LooseFigures): string =>
-    joinParts(say(family, name, figures));
+  const sayText = (family: Family, name: string, figures: LooseParams): string => joinParts(say(family, name, figures));
 
   return {
     lang,

@@ -7,7 +7,7 @@ import { currentLang } from "./use-text.ts";
  * shown when its code and its words are both here, so that no button or field stands there without a name. What cannot
  * be fetched says so in its place; what fails, fails alone.
  */
-export function lazyWorded<Props extends object>(
+export function lazyPanel<Props extends object>(
   load: () => Promise<{ readonly default: ComponentType<Props> }>,
 ): LazyExoticComponent<ComponentType<Props>> {
   return lazy(async () => {
@@ -18,7 +18,7 @@ export function lazyWorded<Props extends object>(
       return { default: guarded(part.default) };
     } catch {
       return await telling.then(
-        ({ unfetched }) => ({ default: unfetched<Props>(() => lazyWorded(load)) }),
+        ({ unfetched }) => ({ default: unfetched<Props>(() => lazyPanel(load)) }),
         () => ({ default: () => null }),
       );
     }

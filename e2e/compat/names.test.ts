@@ -1,7 +1,7 @@
 /** Released names that can be checked without a build. */
 import { existsSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { readAddress } from "../../app/pages/embed/options.ts";
+import { readOptions } from "../../app/pages/embed/options.ts";
 import { readRequest } from "../../app/pages/embed/requests.ts";
 import { readParameters } from "../../app/shared/url/parameters.ts";
 import { readFaults } from "../../engine/gateway/faults/file.ts";
@@ -72,7 +72,7 @@ describe("URL parameters", () => {
 
   it.each(Object.entries(EMBED))("of an embed: %s", (name, values) => {
     for (const url of words(values).flatMap((value) => [`?${name}=${value}`, `#anew&${name}=${value}`]))
-      expect(readAddress(new URL(url, "https://a.example"), false)).toEqual({
+      expect(readOptions(new URL(url, "https://a.example"), false)).toEqual({
         asked: { [name]: expect.anything() },
         mistakes: [],
       });

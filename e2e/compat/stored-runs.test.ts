@@ -4,7 +4,7 @@ import { decodeLink } from "../../app/shared/link/link.ts";
 import { decodeFile, encodeFile } from "../../app/shared/link/run-file.ts";
 import { SECOND } from "../../engine/base/units.ts";
 import { Run } from "../../engine/scenario/run.ts";
-import { SYSTEMS_KIT } from "../../engine/scenario/systems.ts";
+import { ALL_SYSTEMS } from "../../engine/scenario/systems.ts";
 import { RUN_FILES, RUNS_8 } from "../links/corpus.ts";
 
 it("the corpus of engine 8 is complete", () => expect([RUNS_8.length, RUN_FILES.length]).toEqual([18, 4]));
@@ -15,7 +15,7 @@ it.each(RUNS_8)("$name replays, with its branches", async ({ packed, kept }) => 
   const { spec, commands, at, futures = [] } = decoded.value;
   const later = { commands, at: at + Math.round((kept.later.seconds - kept.moment.seconds) * SECOND) };
   const ends = [later, ...futures].map(async (branch) => {
-    const run = new Run(spec, branch.commands, undefined, SYSTEMS_KIT);
+    const run = new Run(spec, branch.commands, undefined, ALL_SYSTEMS);
     await run.advance(branch.at);
     return { n: run.position.n, hash: run.hash };
   });

@@ -5,11 +5,11 @@ import { present } from "../../engine/index.ts";
 import * as redissonEn from "../../engine/labs/locks/redisson/en.ts";
 import * as redissonZh from "../../engine/labs/locks/redisson/zh.ts";
 import { COURSE } from "../../engine/story/catalog.ts";
-import { chapterOf, type InBoth } from "../../engine/replay.ts";
+import { chapterOf, type Localized } from "../../engine/replay.ts";
 import { languagesFor, listingOf } from "../../app/views/panels/code/listings.ts";
 
 /** The words of the chapter that tells this future, or of the first chapter. */
-function chapterText(id: string, future?: string): InBoth {
+function chapterText(id: string, future?: string): Localized {
   const { script } = present(
     COURSE.find((story) => story.id === id),
     id,
@@ -22,7 +22,7 @@ function chapterText(id: string, future?: string): InBoth {
   return [words.map(([english]) => english).join(" "), words.map(([, chinese]) => chinese).join("")];
 }
 
-function expectMatch([english, chinese]: InBoth, inEnglish: RegExp, inChinese: RegExp): void {
+function expectMatch([english, chinese]: Localized, inEnglish: RegExp, inChinese: RegExp): void {
   expect(english).toMatch(inEnglish);
   expect(chinese).toMatch(inChinese);
 }

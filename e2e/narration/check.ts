@@ -1,8 +1,15 @@
 /** Checks what a narrator shows against the oracle. It uses none of the code that places scenes or monitors claims. */
 import type { Micros } from "../../engine/index.ts";
 import { unrecordedIn } from "../../engine/story/recorded.ts";
-import { type Claim, type Film, type InBoth, instantsOf, type Script, type Shown } from "../../engine/replay.ts";
-import { isAnsweredWrongly, type Narrator, type Telling } from "../../app/playback/replay/replay-player.ts";
+import {
+  type Claim,
+  type Replay,
+  type Localized,
+  instantsOf,
+  type Script,
+  type ShownScene,
+} from "../../engine/replay.ts";
+import { isAnsweredWrongly, type ReplayPlayer, type ReplayState } from "../../app/playback/replay/replay-player.ts";
 import { type Snapshot, snapshotsOf } from "./oracle.ts";
 import { HEADING_PHRASES, isTrue, OUTCOMES, PHRASES } from "./truth.ts";
 
@@ -15,11 +22,11 @@ interface Statement {
 }
 
 /** One line for each false sentence or wrong verdict. */
-export function problemsOf({ story, plot, state: telling }: Pick<Narrator, "story" | "plot" | "state">): string[] {
-  const { film, chapter } = telling;
-  const snapshots = snapshotsOf(plot, film.own, film.endsAt);
-  const arrivals = film.trips.flatMap(({ kind, at, takes }) => (kind === "heartbeat" ? [] : at + takes));
-  const times = [...new Set([...snapshots.map(({ at }) => at), ...instantsOf(film), ...arrivals])].sort(
+export function problemsOf({ story, plot, state: telling }: Pick<ReplayPlayer, "story" | "plot" | "state">): string[] {
+  const { replay, chapter } = telling;
+  const snapshots = snapshotsOf(plot, replay.own, replay.endsAt);
+  const arrivals = replay.trips.flatMap(({ kind, at, takes }) => (kind === "heartbeat" ? [] : at + takes));
+  const times = [...new Set([...snapshots.map(({ at }) => at), ...instantsOf(replay), ...arrivals])].sort(
     (a, b) => a - b,
   );
   /** The results of a test at `from`, and at every later change before `to`. */
@@ -37,8 +44,8 @@ export function problemsOf({ story, plot, state: telling }: Pick<Narrator, "stor
     });
   });
   // The title of an unchanged run may announce the outcome of its turn.
-  const headings = (film.own.length === 0 ? [] : [chapter.title, chapter.heading]).flatMap((text) =>
-    headingStatementsOf(text, story.script, film).flatMap(({ name, is, test }) =>
+  const headings = (replay.own.length === 0 ? [] : [chapter.title, chapter.heading]).flatMap((text) =>
+    headingStatementsOf(text, story.script, replay).flatMap(({ name, is, test }) =>
       isMet(is, results(test, 0, chapter.to + 1)) ? [] : `The heading “${text[0]}”: not ${is} ${name}`,
     ),
   );
@@ -46,17 +53,18 @@ export function problemsOf({ story, plot, state: telling }: Pick<Narrator, "stor
     const outcome = OUTCOMES[story.id];
     if (turn === undefined) return [];
     if (outcome === undefined) return "The test does not know this story's outcome.";
-    const hasActed = film.own.some(({ at }) => at > from);
+    const hasActed = replay.own.some(({ at }) => at > from);
     if (turn.doneAt !== null)
       return turn.doneAt <= chapter.to && results(outcome, turn.doneAt, 0)[0]
         ? []
         : "The turn is done without its outcome.";
-    if (results(outcome, from, film.endsAt).includes(true)) return "The outcome is reached, and the turn is not done.";
+    if (results(outcome, from, replay.endsAt).includes(true))
+      return "The outcome is reached, and the turn is not done.";
     return hasActed === isAnsweredWrongly(telling) ? [] : "A wrong answer gets no retry.";
   });
   const isCovered =
-    film.own.every(({ at }) => chapter.from <= at && at <= chapter.to) &&
-    telling.ruler.every(({ from, to, lasts }) => lasts > 0 && to >= from);
+    replay.own.every(({ at }) => chapter.from <= at && at <= chapter.to) &&
+    telling.timeScale.every(({ from, to, lasts }) => lasts > 0 && to >= from);
   return [...sentences, ...headings, ...turns, ...(isCovered ? [] : ["The timeline does not cover the actions."])];
 }
 
@@ -65,12 +73,13 @@ function isMet(is: string, values: readonly boolean[]): boolean {
 }
 
 /** A claim about data that the film omits is a problem too, whatever its value. */
-function declaredIn(claims: readonly Claim[], film: Film): Statement[] {
+function declaredIn(claims: readonly Claim[], replay: Replay): Statement[] {
   return claims.map((claim) => {
     const { is, predicate } = "predicate" in claim ? claim : { is: "eventually", predicate: claim };
     const name = JSON.stringify(predicate);
-    if (unrecordedIn(predicate, film).length > 0) return { name: `recorded ${name}`, is: "always", test: () => false };
-    return { name, is, test: (state, at) => isTrue(predicate, state, film, at) };
+    if (unrecordedIn(predicate, replay).length > 0)
+      return { name: `recorded ${name}`, is: "always", test: () => false };
+    return { name, is, test: (state, at) => isTrue(predicate, state, replay, at) };
   });
 }
 
@@ -82,15 +91,15 @@ function phrasesIn(text: string, phrases: typeof PHRASES): Statement[] {
   });
 }
 
-function headingStatementsOf([text]: InBoth, { title, titleSays, scenes }: Script, film: Film): Statement[] {
+function headingStatementsOf([text]: Localized, { title, titleSays, scenes }: Script, replay: Replay): Statement[] {
   const offer = scenes.find((scene) => scene.offer?.heading[0] === text)?.offer;
   const claims = text === title[0] ? titleSays : (offer?.headingSays ?? []);
-  return [...declaredIn(claims, film), ...phrasesIn(text.replaceAll("\n", " "), HEADING_PHRASES)];
+  return [...declaredIn(claims, replay), ...phrasesIn(text.replaceAll("\n", " "), HEADING_PHRASES)];
 }
 
-function statementsOf({ index, says, title, words }: Shown, { scenes }: Script, { film }: Telling) {
+function statementsOf({ index, says, title, words }: ShownScene, { scenes }: Script, { replay }: ReplayState) {
   const claims: readonly Claim[] = index === null ? says : (scenes[index]?.says ?? []);
-  const [declared, read] = [declaredIn(claims, film), phrasesIn(`${title[0]} ${words[0]}`, PHRASES)];
+  const [declared, read] = [declaredIn(claims, replay), phrasesIn(`${title[0]} ${words[0]}`, PHRASES)];
   const isWhole = claims.length > 0 && !/[{…]|undefined|null/.test([...title, ...words].join(" "));
   return [...declared, ...read, ...(isWhole ? [] : [{ name: "complete", is: "always", test: () => false }])];
 }

@@ -35,7 +35,7 @@ it.each(chosen)("$story.id, scene $n", { timeout: 600_000 }, async ({ story, ind
   const way = rng.below(100) / 100;
   const enter = async (): Promise<Command[]> => {
     await explorer.open(index);
-    explorer.seek(explorer.narrator.state.scene, way);
+    explorer.seek(explorer.player.state.scene, way);
     return explorer.offered;
   };
   const offered = await enter();
@@ -48,7 +48,7 @@ it.each(chosen)("$story.id, scene $n", { timeout: 600_000 }, async ({ story, ind
   }
   for (let pair = 0; pair < (IS_FULL ? PAIRS : 1); pair += 1) {
     problems.push(...(await explorer.act(pick(rng, await enter()))));
-    const { scene, chapter } = explorer.narrator.state;
+    const { scene, chapter } = explorer.player.state;
     // The second action comes at once, or at some point of what follows the first.
     if (pair > 0 || rng.below(2) > 0)
       explorer.seek(scene + rng.below(chapter.scenes.length - scene), rng.below(100) / 100);
@@ -68,17 +68,17 @@ const storyOf = (id: string) =>
 /** Acts at scene 3. */
 async function after(story: ScriptedStory, ...commands: (Command | "cut off A")[]) {
   const explorer = new Explorer(story);
-  const { narrator } = explorer;
+  const { player } = explorer;
   await explorer.open(2);
   const problems: string[] = [];
   for (const command of commands) {
-    const cut = cutOff("c1" as ProcessId, narrator.state.film);
+    const cut = cutOff("c1" as ProcessId, player.state.replay);
     // oxlint-disable-next-line no-await-in-loop
     problems.push(...(await explorer.act(command === "cut off A" ? cut : command)));
-    narrator.seek(narrator.state.watched + (command !== "cut off A" && command.type === "heal" ? 60 : 0));
+    player.seek(player.state.playbackTime + (command !== "cut off A" && command.type === "heal" ? 60 : 0));
   }
-  const told = narrator.state.chapter.scenes.map(({ title, words }) => `${title[0]} ${words[0]}`).join(" ");
-  return { explorer, narrator, problems, told };
+  const told = player.state.chapter.scenes.map(({ title, words }) => `${title[0]} ${words[0]}`).join(" ");
+  return { explorer, player, problems, told };
 }
 
 describe("a wrong answer is played out, and can be retried", () => {
@@ -88,11 +88,11 @@ describe("a wrong answer is played out, and can be retried", () => {
     ["kubernetes-lease", ["cut off A"], /A stops by itself.*B gets the job.*No other program claims it/],
     ["job-election", [crash("c1")], /You crashed A.*B gets the job\. A’s lease has expired/],
   ])("%s", async (id, commands, consequence) => {
-    const { explorer, narrator, problems, told } = await after(storyOf(id), ...commands);
+    const { explorer, player, problems, told } = await after(storyOf(id), ...commands);
     expect(told).toMatch(consequence);
-    expect(isAnsweredWrongly(narrator.state)).toBe(true);
+    expect(isAnsweredWrongly(player.state)).toBe(true);
     expect([...problems, ...(await explorer.recover())]).toEqual([]);
-    expect(narrator.state.chapter).toMatchObject({ waits: false, missed: [] });
+    expect(player.state.chapter).toMatchObject({ waits: false, missed: [] });
   });
 });
 
@@ -106,13 +106,13 @@ it.each([
 });
 
 it("a title gives way to the topic while the user prevents its outcome, and returns with the outcome", async () => {
-  const { narrator, explorer, problems } = await after(storyOf("kubernetes-lease"), "cut off A");
-  expect(narrator.state.chapter).toMatchObject({
-    title: narrator.story.script.term,
-    heading: narrator.story.script.term,
+  const { player, explorer, problems } = await after(storyOf("kubernetes-lease"), "cut off A");
+  expect(player.state.chapter).toMatchObject({
+    title: player.story.script.term,
+    heading: player.story.script.term,
   });
   expect([...problems, ...(await explorer.recover())]).toEqual([]);
-  expect(narrator.state.chapter.heading).toEqual(narrator.story.script.title);
+  expect(player.state.chapter.heading).toEqual(player.story.script.title);
 });
 
 it("a later chapter's heading gives way too", async () => {
@@ -122,7 +122,7 @@ it("a later chapter's heading gives way too", async () => {
   for (const id of ["n1", "n2", "n3"]) {
     // oxlint-disable-next-line no-await-in-loop
     expect(await explorer.act(crash(id))).toEqual([]);
-    headings.push(explorer.narrator.state.chapter.heading[0]);
+    headings.push(explorer.player.state.chapter.heading[0]);
   }
   expect(headings).toEqual(["Chance breaks the tie.", "Chance breaks the tie.", "Split vote"]);
 });
@@ -160,12 +160,12 @@ describe("the check fails", () => {
   });
 
   it("for a scene that stays on screen after its claim has ended", async () => {
-    const { narrator } = await after(storyOf("crash-the-leader"));
-    const { chapter } = narrator.state;
+    const { player } = await after(storyOf("crash-the-leader"));
+    const { chapter } = player.state;
     const scenes = chapter.scenes.slice(0, 3).map((scene, i) => (i === 2 ? { ...scene, to: chapter.to } : scene));
-    const state = { ...narrator.state, chapter: { ...chapter, scenes } };
-    expect(problemsOf(narrator)).toEqual([]);
-    expect(problemsOf({ story: narrator.story, plot: narrator.plot, state }).join()).toContain(
+    const state = { ...player.state, chapter: { ...chapter, scenes } };
+    expect(problemsOf(player)).toEqual([]);
+    expect(problemsOf({ story: player.story, plot: player.plot, state }).join()).toContain(
       'not always {"is":"leaderless"}',
     );
   });

@@ -1,8 +1,8 @@
 /** The test's own account of a run. It reads the simulation, and uses neither the film nor the story's facts. */
 import { linkKey, type Micros, type ProcessId } from "../../engine/index.ts";
-import { SYSTEMS_KIT } from "../../engine/scenario/systems.ts";
+import { ALL_SYSTEMS } from "../../engine/scenario/systems.ts";
 import type { TraceEvent } from "../../engine/sim/events.ts";
-import type { Plot, ReadersDeed } from "../../engine/replay.ts";
+import type { Plot, RecordedAction } from "../../engine/replay.ts";
 import { commandsAt } from "../../engine/verify/fault.ts";
 import { LabObserver } from "../../engine/verify/lab.ts";
 import { holds } from "../../engine/verify/predicate.ts";
@@ -31,7 +31,7 @@ export interface Snapshot extends ClusterSnapshot {
 const CHANGES = /^(?:cut|mended|booted|resumed|paused|crashed|panicked|retired|recovered|role-changed|conf-switched)$/;
 
 /** The state after each instant at which it changed, on the story's clock. */
-export function snapshotsOf(plot: Plot, own: readonly ReadersDeed[], until: Micros): Snapshot[] {
+export function snapshotsOf(plot: Plot, own: readonly RecordedAction[], until: Micros): Snapshot[] {
   const { spec, startsAt } = plot;
   const lab = spec.config.lab === undefined ? null : new LabObserver(spec.config.lab);
   const ofCluster = simulate(plot, own, until, lab);
@@ -58,7 +58,7 @@ export function snapshotsOf(plot: Plot, own: readonly ReadersDeed[], until: Micr
 
 function simulate(
   { spec, startsAt, steps }: Plot,
-  own: readonly ReadersDeed[],
+  own: readonly RecordedAction[],
   until: Micros,
   lab: LabObserver | null,
 ): ClusterSnapshot[] {
@@ -72,7 +72,7 @@ function simulate(
     if (event.type === "cut") for (const link of event.links) cuts.add(linkKey(link));
     if (event.type === "mended") for (const link of event.links) cuts.delete(linkKey(link));
   };
-  const simulation = new Simulation(SYSTEMS_KIT, { spec, startsAt, faults }, { listener });
+  const simulation = new Simulation(ALL_SYSTEMS, { spec, startsAt, faults }, { listener });
   const { state, world, injector } = simulation;
   const snapshots: ClusterSnapshot[] = [];
   for (let now = startsAt; now <= startsAt + until; now = Math.min(world.nextAt, injector.nextAt)) {

@@ -1,6 +1,6 @@
 /** What facts, sentences and turns mean in terms of the oracle's snapshots. */
 import { clientName, linkKey, type Micros, type ProcessId } from "../../engine/index.ts";
-import { type Fact, type Film, hasFile, hostsAt, isSo } from "../../engine/replay.ts";
+import { type Fact, type Replay, hasFile, hostsAt, isSo } from "../../engine/replay.ts";
 import type { Snapshot } from "./oracle.ts";
 
 const STATUS = { runs: "running", frozen: "paused", down: "down" } as const;
@@ -8,20 +8,20 @@ const STATUS = { runs: "running", frozen: "paused", down: "down" } as const;
 const statusOf = ({ processes }: Snapshot, id: string) => processes.get(id as ProcessId)?.status;
 
 /** Facts about the cluster, processes and the lock are decided by the oracle. Logs, messages and keys come from the film. */
-export function isTrue(fact: Fact, state: Snapshot, film: Film, at: Micros): boolean {
-  return decide(fact, state, film, at) ?? isSo(fact, film, at);
+export function isTrue(fact: Fact, state: Snapshot, replay: Replay, at: Micros): boolean {
+  return decide(fact, state, replay, at) ?? isSo(fact, replay, at);
 }
 
 /** Undefined where the oracle has no data. */
-function decide(fact: Fact, state: Snapshot, film: Film, at: Micros): boolean | undefined {
-  const ofLock = (value: boolean) => (hasFile(film) ? value : undefined);
+function decide(fact: Fact, state: Snapshot, replay: Replay, at: Micros): boolean | undefined {
+  const ofLock = (value: boolean) => (hasFile(replay) ? value : undefined);
   switch (fact.is) {
     case "not":
-      return !isTrue(fact.fact, state, film, at);
+      return !isTrue(fact.fact, state, replay, at);
     case "all":
-      return fact.facts.every((one) => isTrue(one, state, film, at));
+      return fact.facts.every((one) => isTrue(one, state, replay, at));
     case "any":
-      return fact.facts.some((one) => isTrue(one, state, film, at));
+      return fact.facts.some((one) => isTrue(one, state, replay, at));
     case "runs":
     case "frozen":
     case "down":
@@ -29,7 +29,7 @@ function decide(fact: Fact, state: Snapshot, film: Film, at: Micros): boolean | 
     case "leaderless":
       return state.leader === null;
     case "majority":
-      return hostsAt(film, at).length > 0 ? undefined : state.hasQuorum;
+      return hostsAt(replay, at).length > 0 ? undefined : state.hasQuorum;
     case "leader-stopped":
       return isLeaderStopped(state);
     case "connected":

@@ -27,7 +27,7 @@ it("holds the same as a map, whatever comes and goes", () => {
     passing.add(id, id * 10);
     map.set(id, id * 10);
     // As many go as come, in any order: empty places are closed up again and again.
-    while (rng.chance(500_000) || map.size > 60) {
+    while (rng.rng(500_000) || map.size > 60) {
       const gone = id - rng.below(80);
       expect(passing.take(gone)).toBe(map.get(gone));
       map.delete(gone);

@@ -16,7 +16,7 @@ export interface Rng {
   /** A uniform integer of [min, max], both included. */
   between(min: number, max: number): number;
   /** True with a probability of `perMillion` in a million; draws nothing at 0. */
-  chance(perMillion: number): boolean;
+  rng(perMillion: number): boolean;
   state(): RngState;
 }
 
@@ -37,7 +37,7 @@ class Stream implements Rng {
     return max <= min ? min : min + this.below(max - min + 1);
   }
 
-  chance(perMillion: number): boolean {
+  rng(perMillion: number): boolean {
     return perMillion > 0 && this.below(1_000_000) < perMillion;
   }
 

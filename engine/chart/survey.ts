@@ -5,7 +5,7 @@ import { systemOf } from "../labs/systems.ts";
 import type { RunSpec } from "../scenario/config.ts";
 import { Live } from "../scenario/live.ts";
 import { NO_LIMIT } from "../scenario/position.ts";
-import { SYSTEMS_KIT } from "../scenario/systems.ts";
+import { ALL_SYSTEMS } from "../scenario/systems.ts";
 import type { Recorded } from "../sim/command.ts";
 import type { TraceEvent } from "../sim/events.ts";
 import { CLUSTER_SYSTEMS } from "../systems/all/running.ts";
@@ -39,16 +39,16 @@ export class Survey {
   /** @param most so many events are kept in detail, from the instant `from` on */
   constructor(spec: RunSpec, from: Micros, most: number) {
     const { lab, system = "register" } = spec.config;
-    const { clients, describe } = SYSTEMS_KIT.parts(spec.config, null);
+    const { clients, describe } = ALL_SYSTEMS.parts(spec.config, null);
     this.detailed = { from, to: OPEN };
     this.#most = most;
     this.#system = lab === undefined ? CLUSTER_SYSTEMS[system] : null;
     this.#isJudged = lab !== undefined && isLock(lab.system);
-    this.#lanes = new Lanes(SYSTEMS_KIT.world(spec).processes, lab === undefined ? null : clients);
+    this.#lanes = new Lanes(ALL_SYSTEMS.world(spec).processes, lab === undefined ? null : clients);
     this.#detail = new Detail(this.#lanes, describe);
     this.#bands = new Bands(this.#lanes, lab && systemOf(lab).roleIn);
     this.#grants = new Grants(this.#lanes);
-    this.live = new Live(spec, null, SYSTEMS_KIT);
+    this.live = new Live(spec, null, ALL_SYSTEMS);
     this.live.listener = (traced) => this.#add(traced);
   }
 

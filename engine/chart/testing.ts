@@ -2,16 +2,16 @@
 import { assert, present } from "../base/assert.ts";
 import { Live } from "../scenario/live.ts";
 import { NO_LIMIT } from "../scenario/position.ts";
-import { SYSTEMS_KIT } from "../scenario/systems.ts";
+import { ALL_SYSTEMS } from "../scenario/systems.ts";
 import type { TraceEvent } from "../sim/events.ts";
 import { ALL_STORIES } from "../story/catalog.ts";
-import type { ReadersDeed } from "../story/replay.ts";
+import type { RecordedAction } from "../story/replay.ts";
 import { perform } from "../story/perform.ts";
 import { plotOf } from "../story/story.ts";
 import type { Chart, Wanted } from "./chart.ts";
 import { Charter } from "./charter.ts";
 
-export function runOf(id: string, future?: string, own: readonly ReadersDeed[] = []): Wanted {
+export function runOf(id: string, future?: string, own: readonly RecordedAction[] = []): Wanted {
   const plot = plotOf(
     present(
       ALL_STORIES.find((story) => story.id === id),
@@ -19,7 +19,7 @@ export function runOf(id: string, future?: string, own: readonly ReadersDeed[] =
     ),
     future,
   );
-  const { commands, endsAt } = perform(SYSTEMS_KIT, plot, own);
+  const { commands, endsAt } = perform(ALL_SYSTEMS, plot, own);
   return { spec: plot.spec, commands, until: endsAt, around: 0 };
 }
 
@@ -30,7 +30,7 @@ export function chartOf(wanted: Wanted, charter = new Charter()): Chart {
 }
 
 export function traceOf({ spec, commands, until }: Wanted): TraceEvent[] {
-  const [live, trace] = [new Live(spec, null, SYSTEMS_KIT), [] as TraceEvent[]];
+  const [live, trace] = [new Live(spec, null, ALL_SYSTEMS), [] as TraceEvent[]];
   live.listener = (traced) => void trace.push({ ...traced });
   while (live.replayOne(commands, { n: NO_LIMIT, at: until, commands: NO_LIMIT }));
   return trace;

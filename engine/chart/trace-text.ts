@@ -1,7 +1,7 @@
 /** The trace for other tools, straight from the world: a chart has no part in it, and so can be checked against it. */
 import { Live } from "../scenario/live.ts";
 import { NO_LIMIT } from "../scenario/position.ts";
-import { SYSTEMS_KIT } from "../scenario/systems.ts";
+import { ALL_SYSTEMS } from "../scenario/systems.ts";
 import type { TraceEvent } from "../sim/events.ts";
 import type { DescribeData } from "../systems/contract/describe.ts";
 import type { Stretch, Wanted } from "./chart.ts";
@@ -19,8 +19,8 @@ export function traceText(
   format: TraceFormat,
 ): string {
   const lines = format === "shiviz" ? [SHIVIZ_HEAD, ""] : [];
-  const lineOf = format === "shiviz" ? shivizLines(SYSTEMS_KIT.parts(spec.config, null).describe) : jsonLine;
-  const live = new Live(spec, null, SYSTEMS_KIT);
+  const lineOf = format === "shiviz" ? shivizLines(ALL_SYSTEMS.parts(spec.config, null).describe) : jsonLine;
+  const live = new Live(spec, null, ALL_SYSTEMS);
   live.listener = (traced) => {
     if (traced.at >= from) lines.push(lineOf(traced));
   };

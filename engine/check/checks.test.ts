@@ -10,20 +10,20 @@ const ONE = [shown(1, 1)];
 const BAD: Readonly<Record<RuleName, () => Story>> = {
   "election-safety": () =>
     Story.booted()
-      .reign(A, B, 1, ONE)
+      .leadership(A, B, 1, ONE)
       .role(C, "candidate", 1)
       .write(C, { term: 1, vote: C, commit: 0 }, [])
       .role(C, "leader", 1),
   "leader-append-only": () =>
     Story.booted()
-      .reign(A, B, 1, ONE)
+      .leadership(A, B, 1, ONE)
       .event(A, { type: "entries-truncated", from: 1, last: ONE[0] ?? shown(1, 1), unstable: "truncated" }),
   "log-matching": () =>
     Story.booted()
       .append(A, shown(1, 1), shown(1, 2))
       .append(B, shown(1, 1, { label: "x" })),
   "leader-completeness": () => {
-    const story = Story.booted().reign(A, B, 1, ONE);
+    const story = Story.booted().leadership(A, B, 1, ONE);
     story.role(B, "follower", 2).write(B, { term: 2, vote: C, commit: 0 }, []).grant(B, C, 2);
     return story
       .role(C, "candidate", 2)
@@ -31,12 +31,12 @@ const BAD: Readonly<Record<RuleName, () => Story>> = {
       .ownVote(C, 2)
       .role(C, "leader", 2);
   },
-  "state-machine-safety": () => Story.booted().reign(A, B, 1, ONE).append(C, shown(0, 1)).commit(C, 0, 1),
+  "state-machine-safety": () => Story.booted().leadership(A, B, 1, ONE).append(C, shown(0, 1)).commit(C, 0, 1),
   "commit-own-term": () => {
     const story = Story.booted()
       .append(A, ...ONE)
       .write(A, null, ONE)
-      .reign(A, B, 2, []);
+      .leadership(A, B, 2, []);
     return story
       .append(B, ...ONE)
       .write(B, null, ONE)
@@ -56,10 +56,10 @@ const BAD: Readonly<Record<RuleName, () => Story>> = {
       .event(A, { type: "crashed", lostBytes: 0 })
       .boot(A),
   "term-goes-back": () => Story.booted().role(A, "follower", 3).role(A, "follower", 2),
-  "commit-goes-back": () => Story.booted().reign(A, B, 1, ONE).commit(A, 0, 1),
+  "commit-goes-back": () => Story.booted().leadership(A, B, 1, ONE).commit(A, 0, 1),
   "one-leader-commits": () => {
     const odd = { ...CONF, voters: [C, D] };
-    const story = Story.booted().boot(D).reign(A, B, 1, ONE).event(C, { type: "conf-switched", conf: odd });
+    const story = Story.booted().boot(D).leadership(A, B, 1, ONE).event(C, { type: "conf-switched", conf: odd });
     story
       .append(C, ...ONE)
       .role(C, "candidate", 2)
@@ -74,20 +74,20 @@ const BAD: Readonly<Record<RuleName, () => Story>> = {
   "configuration-agrees": () => new Story().boot(A).boot(B, {}, { ...CONF, voters: [A, B] }),
   "one-change-at-a-time": () =>
     Story.booted()
-      .reign(A, B, 1, ONE)
+      .leadership(A, B, 1, ONE)
       .append(A, shown(1, 2, { type: "conf-change" }))
       .append(A, shown(1, 3, { type: "conf-change" })),
   "pre-vote-is-free": () => Story.booted().role(A, "pre-candidate", 1),
   "transfer-to-complete": () =>
-    Story.booted().reign(A, B, 1, ONE).event(A, { type: "timeout-now-sent", to: C, after: "request" }),
+    Story.booted().leadership(A, B, 1, ONE).event(A, { type: "timeout-now-sent", to: C, after: "request" }),
   "linearizable-read": () =>
     Story.booted()
-      .reign(A, B, 1, ONE)
+      .leadership(A, B, 1, ONE)
       .event(A, { type: "read-index-asked", context: "r", from: A, index: 0 })
       .event(A, { type: "read-index-confirmed", context: "r", to: A, index: 0 }),
   "acknowledged-write": () =>
     Story.booted()
-      .reign(A, B, 1, ONE)
+      .leadership(A, B, 1, ONE)
       .append(A, shown(1, 2))
       .event(A, { type: "request-answered", client: "c1", request: 1, index: 2 }),
   "no-panic": () => Story.booted().event(A, { type: "panicked", lostBytes: 0, message: "RaftPanic", stack: "" }),
@@ -105,14 +105,14 @@ describe("a trace that breaks a rule", () => {
 
 describe("a sound trace", () => {
   it("breaks nothing: election, replication, commit, a change of leader, a crash and a recovery", () => {
-    const story = Story.booted().reign(A, B, 1, [shown(1, 1), shown(1, 2, { label: "x", request: "n1/1/1" })]);
+    const story = Story.booted().leadership(A, B, 1, [shown(1, 1), shown(1, 2, { label: "x", request: "n1/1/1" })]);
     story.event(A, { type: "request-received", client: "c1", request: 1, key: "n1/1/1", label: "x" });
     story.event(A, { type: "command-applied", index: 2, label: "x", summary: "x" });
     story
       .event(A, { type: "request-answered", client: "c1", request: 1, index: 2 })
       .event(A, { type: "applied", from: 0, to: 2 });
     story.event(A, { type: "crashed", lostBytes: 0 });
-    story.reign(B, C, 2, [], 0);
+    story.leadership(B, C, 2, [], 0);
     expect(story.broken).toBe(null);
     story.boot(A, { term: 1, vote: A, entries: [shown(1, 1), shown(1, 2, { label: "x", request: "n1/1/1" })] });
     expect(story.checks.violation).toBe(null);
@@ -120,12 +120,12 @@ describe("a sound trace", () => {
 
   it("a late acknowledgement may commit after a newer leader is elected: that one has the entry", () => {
     const story = Story.booted()
-      .reign(A, B, 1, [])
+      .leadership(A, B, 1, [])
       .append(A, ...ONE)
       .write(A, null, ONE)
       .append(B, ...ONE)
       .write(B, null, ONE);
-    story.accept(B, A, 1, 1).reign(B, C, 2, []).commit(A, 0, 1);
+    story.accept(B, A, 1, 1).leadership(B, C, 2, []).commit(A, 0, 1);
     expect(story.checks.violation).toBe(null);
   });
 
@@ -163,7 +163,7 @@ describe("a sound trace", () => {
   });
 
   it("§8: a restarted client's request has the number of an older one, and each is answered (sim seed 50543)", () => {
-    const story = Story.booted().reign(A, B, 1, [
+    const story = Story.booted().leadership(A, B, 1, [
       shown(1, 1, { request: "n1/1/1" }),
       shown(1, 2, { request: "n1/1/2" }),
     ]);
@@ -197,7 +197,7 @@ describe("a joint configuration", () => {
 
   it("thesis §4.3: a majority of one half alone does not commit", () => {
     const story = inJoint()
-      .reign(A, B, 1, [])
+      .leadership(A, B, 1, [])
       .append(A, ...ONE)
       .write(A, null, ONE)
       .append(D, ...ONE)
@@ -208,7 +208,7 @@ describe("a joint configuration", () => {
 
 describe("the state of the checks", () => {
   it("goes on from a checkpoint, however the future went that was left", () => {
-    const story = Story.booted().reign(A, B, 1, ONE);
+    const story = Story.booted().leadership(A, B, 1, ONE);
     const state = story.checks.state();
     story.append(A, shown(1, 2, { label: "left" })).write(A, null, [shown(1, 2)]);
     story.checks = new Checks(structuredClone(state));

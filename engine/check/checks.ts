@@ -32,7 +32,7 @@ import {
   onRequest,
 } from "./machines.ts";
 import type { Member } from "./member.ts";
-import { type Breach, breach, type RuleName, type Violation } from "./violation.ts";
+import { type ViolatedInvariant, violated, type RuleName, type Violation } from "./violation.ts";
 
 export interface ChecksState {
   readonly cluster: ClusterState;
@@ -41,7 +41,7 @@ export interface ChecksState {
 }
 
 /** Checks the events of a state machine that has its own, such as a key-value store. */
-export type MachineCheck = (cluster: Cluster, member: Member, event: AnyEvent) => Breach | null;
+export type MachineCheck = (cluster: Cluster, member: Member, event: AnyEvent) => ViolatedInvariant | null;
 
 export class Checks {
   #cluster: Cluster;
@@ -79,7 +79,7 @@ export class Checks {
     return { cluster: this.#cluster.state(), violation: this.#violation, panicAsked: this.#panicAsked };
   }
 
-  #judge(traced: TraceEvent, event: AnyEvent): Breach | null {
+  #judge(traced: TraceEvent, event: AnyEvent): ViolatedInvariant | null {
     if (traced.process === null) {
       if (event.type === "command" && event.command.type === "panic") this.#panicAsked = traced.id;
       if (event.type === "founded") [this.#cluster, this.#recent] = [new Cluster(), undefined];
@@ -95,7 +95,7 @@ export class Checks {
   }
 
   /** What happens at every write or heartbeat has a switch to itself: to look at an event's type is what costs most. */
-  #judgeMember(traced: TraceEvent, member: Member, event: AnyEvent): Breach | null {
+  #judgeMember(traced: TraceEvent, member: Member, event: AnyEvent): ViolatedInvariant | null {
     const cluster = this.#cluster;
     switch (event.type) {
       case "delivered":
@@ -130,7 +130,7 @@ export class Checks {
     }
   }
 
-  #judgeRare(traced: TraceEvent, member: Member, event: AnyEvent): Breach | null {
+  #judgeRare(traced: TraceEvent, member: Member, event: AnyEvent): ViolatedInvariant | null {
     const cluster = this.#cluster;
     switch (event.type) {
       case "recovered":
@@ -168,7 +168,7 @@ export class Checks {
     }
   }
 
-  #judgeMachine(member: Member, event: AnyEvent): Breach | null {
+  #judgeMachine(member: Member, event: AnyEvent): ViolatedInvariant | null {
     const cluster = this.#cluster;
     switch (event.type) {
       case "machine-restored":
@@ -200,7 +200,7 @@ export class Checks {
     }
   }
 
-  #recovered(member: Member, event: Extract<ReplicaEvent, { type: "recovered" }>): Breach | null {
+  #recovered(member: Member, event: Extract<ReplicaEvent, { type: "recovered" }>): ViolatedInvariant | null {
     const cluster = this.#cluster;
     const { snapshot, entries, commit, summary } = event;
     if (cluster.confs.length === 0 && snapshot.index > 0) cluster.beginAt(snapshot);
@@ -215,9 +215,9 @@ export class Checks {
     );
   }
 
-  #panicked(member: Member, cause: number, message: string): Breach | null {
+  #panicked(member: Member, cause: number, message: string): ViolatedInvariant | null {
     const excused = member.damaged || (cause !== 0 && cause === this.#panicAsked);
     member.goDown();
-    return excused ? null : breach("no-panic", { message });
+    return excused ? null : violated("no-panic", { message });
   }
 }

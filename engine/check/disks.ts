@@ -6,7 +6,7 @@ import type { Cluster } from "./cluster.ts";
 import { onVote } from "./elections.ts";
 import { bareLink, idText, type Link, sameLink } from "./link.ts";
 import type { CheckedLog, Member, Writing } from "./member.ts";
-import { type Breach, breach } from "./violation.ts";
+import { type ViolatedInvariant, violated } from "./violation.ts";
 
 type EventOf<Type extends ReplicaEvent["type"]> = Extract<ReplicaEvent, { type: Type }>;
 
@@ -62,14 +62,14 @@ function settle(member: Member, { hardState, links, snapshot, compact }: Writing
 }
 
 /** Votes and acknowledgements leave for others only when what they rest on is durable. */
-export function onSent(cluster: Cluster, member: Member, message: Message): Breach | null {
+export function onSent(cluster: Cluster, member: Member, message: Message): ViolatedInvariant | null {
   if (message.type === "AppendEntriesReply")
     return message.rejected ? null : ackTooEarly(member, message.term, message.index);
   if (leadsOrAsks(message)) return termTooEarly(member, message.term);
   if (message.type !== "RequestVoteReply" || !message.granted || message.pre) return null;
   const { term, to } = message;
   if (member.term === term && (member.role === "candidate" || member.role === "leader"))
-    return breach("one-vote-a-term", { term, before: member.node, candidate: to });
+    return violated("one-vote-a-term", { term, before: member.node, candidate: to });
   return onVote(cluster, member.id, term, to) ?? voteTooEarly(member, term, to);
 }
 
@@ -88,34 +88,38 @@ function leadsOrAsks(message: Message): boolean {
 }
 
 /** Could it stand once more in this term after a crash, and be elected twice? */
-function termTooEarly({ diskTerm }: Member, term: Term): Breach | null {
-  return diskTerm >= term ? null : breach("promise-before-fsync", { promise: "term", term, diskTerm });
+function termTooEarly({ diskTerm }: Member, term: Term): ViolatedInvariant | null {
+  return diskTerm >= term ? null : violated("promise-before-fsync", { promise: "term", term, diskTerm });
 }
 
 /** The own vote counts like anybody's: when it is durable. */
-export function onOwnVote(cluster: Cluster, member: Member, term: Term): Breach | null {
+export function onOwnVote(cluster: Cluster, member: Member, term: Term): ViolatedInvariant | null {
   return onVote(cluster, member.id, term, member.node) ?? voteTooEarly(member, term, member.node);
 }
 
 /** Could it vote for another one in this term after a crash? */
-function voteTooEarly({ diskTerm, diskVote }: Member, term: Term, candidate: string): Breach | null {
+function voteTooEarly({ diskTerm, diskVote }: Member, term: Term, candidate: string): ViolatedInvariant | null {
   return diskTerm > term || (diskTerm === term && diskVote === candidate)
     ? null
-    : breach("promise-before-fsync", { promise: "vote", term, candidate, diskTerm, diskVote });
+    : violated("promise-before-fsync", { promise: "vote", term, candidate, diskTerm, diskVote });
 }
 
 /**
  * Could it lack the entry, or follow an older leader, after a crash? An entry that a later leader replaced before it was
  * ever written is not lacking: what that leader sent is durable in its place.
  */
-export function ackTooEarly({ diskTerm, disk }: Member, term: Term, index: number): Breach | null {
+export function ackTooEarly({ diskTerm, disk }: Member, term: Term, index: number): ViolatedInvariant | null {
   return diskTerm >= term && (disk.last.index >= index || disk.last.term > term)
     ? null
-    : breach("promise-before-fsync", { promise: "entries", term, index, diskTerm, diskLast: disk.last.index });
+    : violated("promise-before-fsync", { promise: "entries", term, index, diskTerm, diskLast: disk.last.index });
 }
 
 /** What it finds on its disk: all that was durable, and perhaps a part of what was on its way. */
-export function onRecoveredDisk(member: Member, event: EventOf<"recovered">, log: CheckedLog): Breach | null {
+export function onRecoveredDisk(
+  member: Member,
+  event: EventOf<"recovered">,
+  log: CheckedLog,
+): ViolatedInvariant | null {
   const problem = member.damaged ? null : lostDurable(member, event, log);
   member.diskTerm = event.term;
   member.diskVote = event.vote;
@@ -130,10 +134,10 @@ function lostDurable(
   { diskTerm, diskVote, disk, writing }: Member,
   event: EventOf<"recovered">,
   log: CheckedLog,
-): Breach | null {
+): ViolatedInvariant | null {
   const { term, vote } = event;
   if (term < diskTerm || (term === diskTerm && diskVote !== null && vote !== diskVote))
-    return breach("durable-is-kept", { term, vote, diskTerm, diskVote });
+    return violated("durable-is-kept", { term, vote, diskTerm, diskVote });
   // Writes on their way may have replaced entries, or all of the log.
   let sureTo = disk.last.index;
   for (const { links, snapshot } of writing) {
@@ -147,6 +151,6 @@ function lostDurable(
   return lost(durable, log);
 }
 
-function lost(durable: EntryId, log: CheckedLog): Breach {
-  return breach("durable-is-kept", { durable: idText(durable), base: idText(log.base), last: idText(log.last) });
+function lost(durable: EntryId, log: CheckedLog): ViolatedInvariant {
+  return violated("durable-is-kept", { durable: idText(durable), base: idText(log.base), last: idText(log.last) });
 }

@@ -6,13 +6,13 @@ import type { ProcessId } from "../sim/command.ts";
 import { type Cluster, hasQuorum } from "./cluster.ts";
 import { bareLink, idText, type Link, linkAfter, sameLink } from "./link.ts";
 import type { CheckedLog, Member } from "./member.ts";
-import { type Breach, breach } from "./violation.ts";
+import { type ViolatedInvariant, violated } from "./violation.ts";
 
 type EventOf<Type extends RaftEvent["type"]> = Extract<RaftEvent, { type: Type }>;
 
-export function onTruncated(member: Member, from: Index): Breach | null {
+export function onTruncated(member: Member, from: Index): ViolatedInvariant | null {
   if (member.role === "leader")
-    return breach("leader-append-only", { term: member.term, from, last: idText(member.log.last) });
+    return violated("leader-append-only", { term: member.term, from, last: idText(member.log.last) });
   cutLog(member, from);
   return null;
 }
@@ -26,7 +26,7 @@ function cutLog(member: Member, from: Index): void {
   member.lastConfChange = index > log.base.index ? index : 0;
 }
 
-export function onEntries(cluster: Cluster, member: Member, entries: readonly EntryShown[]): Breach | null {
+export function onEntries(cluster: Cluster, member: Member, entries: readonly EntryShown[]): ViolatedInvariant | null {
   const first = entries[0];
   if (first === undefined) return null;
   if (first.index <= member.log.last.index) {
@@ -39,20 +39,20 @@ export function onEntries(cluster: Cluster, member: Member, entries: readonly En
     if (entry.type === "normal") continue;
     const { lastConfChange, applied, role } = member;
     if (role === "leader" && lastConfChange > applied)
-      return breach("one-change-at-a-time", { change: entry.index, before: lastConfChange, applied });
+      return violated("one-change-at-a-time", { change: entry.index, before: lastConfChange, applied });
     member.lastConfChange = entry.index;
   }
   return null;
 }
 
 /** Log matching: whoever holds an entry of this id holds the same chain up to it. */
-function appendChecked(cluster: Cluster, log: CheckedLog, entry: EntryShown): Breach | null {
+function appendChecked(cluster: Cluster, log: CheckedLog, entry: EntryShown): ViolatedInvariant | null {
   const before = log.last;
   if (entry.index !== before.index + 1 || entry.term < before.term)
-    return breach("log-matching", { entry: idText(entry), before: idText(before) });
+    return violated("log-matching", { entry: idText(entry), before: idText(before) });
   const link = linkAfter(before, entry);
   const made = cluster.madeAt(entry.term, entry.index);
-  if (made !== undefined && !sameLink(made, link)) return breach("log-matching", { entry: idText(entry) });
+  if (made !== undefined && !sameLink(made, link)) return violated("log-matching", { entry: idText(entry) });
   if (made === undefined && link.hash !== null) cluster.noteMade(link);
   log.push(made ?? link);
   return null;
@@ -64,7 +64,7 @@ export function onRecoveredLog(
   member: Member,
   snapshot: EntryId,
   entries: readonly EntryShown[],
-): Breach | null {
+): ViolatedInvariant | null {
   member.log.restart(linkOf(cluster, member, snapshot));
   member.lastConfChange = 0;
   for (const entry of entries) {
@@ -86,15 +86,15 @@ export function onSnapshot(
   cluster: Cluster,
   member: Member,
   { snapshot }: EventOf<"snapshot-restoring">,
-): Breach | null {
+): ViolatedInvariant | null {
   if (member.role === "leader")
-    return breach("leader-append-only", {
+    return violated("leader-append-only", {
       term: member.term,
       snapshot: idText(snapshot),
       last: idText(member.log.last),
     });
   if (snapshot.index <= member.commit)
-    return breach("commit-goes-back", { commit: member.commit, snapshot: idText(snapshot) });
+    return violated("commit-goes-back", { commit: member.commit, snapshot: idText(snapshot) });
   const problem = notCommitted(cluster, snapshot.index, bareLink(snapshot));
   if (problem !== null) return problem;
   member.log.restart(linkOf(cluster, member, snapshot));
@@ -104,24 +104,33 @@ export function onSnapshot(
   return null;
 }
 
-export function onCommit(cluster: Cluster, member: Member, { from, to }: EventOf<"commit-advanced">): Breach | null {
-  if (from !== member.commit || to <= from) return breach("commit-goes-back", { commit: member.commit, from, to });
+export function onCommit(
+  cluster: Cluster,
+  member: Member,
+  { from, to }: EventOf<"commit-advanced">,
+): ViolatedInvariant | null {
+  if (from !== member.commit || to <= from) return violated("commit-goes-back", { commit: member.commit, from, to });
   const link = member.log.at(to);
-  if (link === undefined) return breach("commit-goes-back", { to, last: idText(member.log.last) });
+  if (link === undefined) return violated("commit-goes-back", { to, last: idText(member.log.last) });
   member.commit = to;
   return member.role === "leader" ? onLeaderCommit(cluster, member, link) : notCommitted(cluster, to, link);
 }
 
 /** A follower commits what a leader committed, and nothing else. */
-function notCommitted(cluster: Cluster, index: Index, link: Link): Breach | null {
+function notCommitted(cluster: Cluster, index: Index, link: Link): ViolatedInvariant | null {
   if (index > cluster.commit)
-    return breach("state-machine-safety", { index, entry: idText(link), committed: cluster.commit });
+    return violated("state-machine-safety", { index, entry: idText(link), committed: cluster.commit });
   const committed = cluster.committedAt(index);
   if (committed === undefined || sameLink(committed, link)) return null;
-  return breach("state-machine-safety", { index, entry: idText(link), committed: idText(committed) });
+  return violated("state-machine-safety", { index, entry: idText(link), committed: idText(committed) });
 }
 
-export function onRecoveredCommit(cluster: Cluster, member: Member, commit: Index, snapshot: Index): Breach | null {
+export function onRecoveredCommit(
+  cluster: Cluster,
+  member: Member,
+  commit: Index,
+  snapshot: Index,
+): ViolatedInvariant | null {
   member.commit = Math.max(commit, snapshot);
   member.applied = snapshot;
   member.machine = snapshot;
@@ -129,24 +138,24 @@ export function onRecoveredCommit(cluster: Cluster, member: Member, commit: Inde
   return link === undefined ? null : notCommitted(cluster, member.commit, link);
 }
 
-function onLeaderCommit(cluster: Cluster, member: Member, link: Link): Breach | null {
+function onLeaderCommit(cluster: Cluster, member: Member, link: Link): ViolatedInvariant | null {
   const { term, log, conf } = member;
-  if (link.term !== term) return breach("commit-own-term", { entry: idText(link), term });
+  if (link.term !== term) return violated("commit-own-term", { entry: idText(link), term });
   const known = Math.min(link.index, cluster.commit);
   const held = log.at(known);
   const committed = cluster.committedAt(known);
   if (held !== undefined && committed !== undefined && !sameLink(held, committed))
-    return breach("state-machine-safety", { index: known, entry: idText(held), committed: idText(committed) });
+    return violated("state-machine-safety", { index: known, entry: idText(held), committed: idText(committed) });
   const holds = (id: string): boolean => holdsDurably(cluster.members.get(id as ProcessId), link);
   if (conf !== null && !hasQuorum(conf, holds)) {
     const durable = [...cluster.members.keys()].filter(holds);
     const { voters, votersOutgoing } = conf;
-    return breach("quorum-overlap", { entry: idText(link), durable, voters, votersOutgoing });
+    return violated("quorum-overlap", { entry: idText(link), durable, voters, votersOutgoing });
   }
   const count = link.index - cluster.commit;
   for (let index = cluster.commit + 1; index <= link.index; index += 1) {
     const next = log.at(index);
-    if (next === undefined) return breach("leader-completeness", { term, index, base: log.base.index });
+    if (next === undefined) return violated("leader-completeness", { term, index, base: log.base.index });
     cluster.committed.push(next);
   }
   cluster.commits.set(term, Math.max(cluster.commits.get(term) ?? 0, link.index));
@@ -155,12 +164,12 @@ function onLeaderCommit(cluster: Cluster, member: Member, link: Link): Breach | 
 }
 
 /** A leader may commit when a later one is elected already: acknowledgements travel. The later one has the entry. */
-function laterLeaderLacks(cluster: Cluster, term: number, link: Link): Breach | null {
+function laterLeaderLacks(cluster: Cluster, term: number, link: Link): ViolatedInvariant | null {
   for (const later of cluster.members.values()) {
     if (later.role !== "leader" || later.term <= term || later.log.base.index >= link.index) continue;
     const held = later.log.at(link.index);
     if (held === undefined || !sameLink(held, link))
-      return breach("leader-completeness", { term: later.term, leader: later.id, committed: idText(link) });
+      return violated("leader-completeness", { term: later.term, leader: later.id, committed: idText(link) });
   }
   return null;
 }

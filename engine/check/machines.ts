@@ -7,13 +7,13 @@ import type { ReplicaEvent } from "../replica/events.ts";
 import type { Cluster } from "./cluster.ts";
 import { idText } from "./link.ts";
 import type { Member } from "./member.ts";
-import { type Breach, breach } from "./violation.ts";
+import { type ViolatedInvariant, violated } from "./violation.ts";
 
 type EventOf<Type extends (RaftEvent | ReplicaEvent)["type"]> = Extract<RaftEvent | ReplicaEvent, { type: Type }>;
 
-export function onApplied(member: Member, { from, to }: EventOf<"applied">): Breach | null {
+export function onApplied(member: Member, { from, to }: EventOf<"applied">): ViolatedInvariant | null {
   if (to > member.commit || from !== member.applied)
-    return breach("commit-goes-back", { commit: member.commit, applied: member.applied, from, to });
+    return violated("commit-goes-back", { commit: member.commit, applied: member.applied, from, to });
   member.applied = to;
   return null;
 }
@@ -23,10 +23,10 @@ export function onCommand(
   cluster: Cluster,
   member: Member,
   { index, summary }: EventOf<"command-applied">,
-): Breach | null {
+): ViolatedInvariant | null {
   const { machine, commit } = member;
-  if (index > commit) return breach("commit-goes-back", { index, commit });
-  if (index <= machine) return breach("state-machine-safety", { index, machine });
+  if (index > commit) return violated("commit-goes-back", { index, commit });
+  if (index <= machine) return violated("state-machine-safety", { index, machine });
   member.machine = index;
   const state = mixString(0, summary ?? "");
   const { machines } = cluster;
@@ -45,7 +45,7 @@ export function onMachineRestored(
   member: Member,
   index: Index,
   summary: string | null,
-): Breach | null {
+): ViolatedInvariant | null {
   member.machine = index;
   const state = mixString(0, summary ?? "");
   const { machines } = cluster;
@@ -56,16 +56,20 @@ export function onMachineRestored(
 
 const EMPTY_STATE = mixString(0, "");
 
-function otherState(cluster: Cluster, index: Index, state: number): Breach | null {
+function otherState(cluster: Cluster, index: Index, state: number): ViolatedInvariant | null {
   const { machines } = cluster;
   const known = index > machines.last ? machines.at(machines.last) : machines.at(index);
   if (index === 0 || known === undefined || known === state) return null;
   const link = cluster.committedAt(index);
-  return breach("state-machine-safety", { index, entry: link === undefined ? null : idText(link), states: ["differ"] });
+  return violated("state-machine-safety", {
+    index,
+    entry: link === undefined ? null : idText(link),
+    states: ["differ"],
+  });
 }
 
 /** A configuration comes into force: by an applied entry, a snapshot, or at the start. */
-export function onConf(cluster: Cluster, member: Member, conf: ConfState): Breach | null {
+export function onConf(cluster: Cluster, member: Member, conf: ConfState): ViolatedInvariant | null {
   const from = member.confFrom;
   member.confFrom = null;
   member.conf = conf;
@@ -79,7 +83,7 @@ export function onConf(cluster: Cluster, member: Member, conf: ConfState): Breac
   const known = cluster.confAt(index);
   // One that joins a cluster starts empty.
   if (known === null || sameConf(known, conf) || (index === 0 && conf.voters.length === 0)) return null;
-  return breach("configuration-agrees", {
+  return violated("configuration-agrees", {
     index,
     voters: conf.voters,
     votersThere: known.voters,
@@ -112,17 +116,21 @@ export function onRequest(member: Member, { client, request, key }: EventOf<"req
 const KEYS_KEPT = 8;
 const REQUESTS_KEPT = 1_000;
 
-export function onAnswered(cluster: Cluster, member: Member, event: EventOf<"request-answered">): Breach | null {
+export function onAnswered(
+  cluster: Cluster,
+  member: Member,
+  event: EventOf<"request-answered">,
+): ViolatedInvariant | null {
   const { client, request, index } = event;
   const asked = member.request(client, request);
   if (index > member.commit || index > cluster.commit)
-    return breach("acknowledged-write", { client, request, index, commit: member.commit, committed: cluster.commit });
+    return violated("acknowledged-write", { client, request, index, commit: member.commit, committed: cluster.commit });
   const held = cluster.committedAt(index);
   if (asked === null || held === undefined) return null;
   const { keys } = asked;
   const left = keys.filter((key) => key !== held.request);
   if (left.length === keys.length)
-    return breach("acknowledged-write", { client, request, index, keys, held: held.request });
+    return violated("acknowledged-write", { client, request, index, keys, held: held.request });
   if (left.length === 0) member.forgetRequest(client, request);
   else asked.keys = left;
   return null;
@@ -137,9 +145,9 @@ export function onReadConfirmed(
   cluster: Cluster,
   member: Member,
   event: EventOf<"read-index-confirmed">,
-): Breach | null {
+): ViolatedInvariant | null {
   const { context, index } = event;
   const committed = member.reads.get(context) ?? cluster.commit;
   member.reads.delete(context);
-  return index >= committed ? null : breach("linearizable-read", { context, index, committed, term: member.term });
+  return index >= committed ? null : violated("linearizable-read", { context, index, committed, term: member.term });
 }

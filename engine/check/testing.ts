@@ -91,7 +91,7 @@ export class Story {
   }
 
   /** One of three is elected by itself and another, appends, and commits what both hold. */
-  reign(leader: NodeId, follower: NodeId, term: Term, entries: readonly EntryShown[], commitFrom = 0): this {
+  leadership(leader: NodeId, follower: NodeId, term: Term, entries: readonly EntryShown[], commitFrom = 0): this {
     this.role(leader, "candidate", term).write(leader, { term, vote: leader, commit: 0 }, []);
     this.role(follower, "follower", term).write(follower, { term, vote: leader, commit: 0 }, []);
     this.ownVote(leader, term).grant(follower, leader, term).role(leader, "leader", term);

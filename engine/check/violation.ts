@@ -52,22 +52,22 @@ export const RULES = {
 
 export type RuleName = keyof typeof RULES;
 
-export type Figure = number | string | null | readonly string[];
-export type Figures = Readonly<Record<string, Figure>>;
+export type Detail = number | string | null | readonly string[];
+export type Details = Readonly<Record<string, Detail>>;
 
 /** A rule that does not hold, and what it was judged by. */
-export interface Breach {
+export interface ViolatedInvariant {
   readonly rule: RuleName;
-  readonly figures: Figures;
+  readonly figures: Details;
 }
 
-export interface Violation extends Breach {
+export interface Violation extends ViolatedInvariant {
   /** The trace event that broke it. */
   readonly event: number;
   readonly at: Micros;
   readonly process: ProcessId | null;
 }
 
-export function breach(rule: RuleName, figures: Figures): Breach {
+export function violated(rule: RuleName, figures: Details): ViolatedInvariant {
   return { rule, figures };
 }

@@ -4,12 +4,12 @@ import type { TraceEvent } from "../sim/events.ts";
 import { slotOf } from "../systems/etcd/external/calls.ts";
 import type { LockEvent } from "../systems/etcd/external/claims.ts";
 import { LockTracker } from "../systems/etcd/external/tracker.ts";
-import { SEATS } from "../systems/etcd/external/view.ts";
+import { SLOTS } from "../systems/etcd/external/view.ts";
 import type { LockClaim, LockClients } from "../verify/state.ts";
 import type { LockNotice } from "./notices.ts";
 
 export class ExternalClients implements LockClients {
-  readonly ids = SEATS;
+  readonly ids = SLOTS;
   /** Of every client that has connected. */
   readonly names = new Set<string>();
   readonly #tracker = new LockTracker((event) => this.#lockEvent(event));

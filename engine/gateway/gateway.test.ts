@@ -9,7 +9,7 @@ import { type AnyMethod, METHODS } from "../systems/etcd/core/api/methods.ts";
 import { create, decode, type Descriptor, encode, type Field } from "../systems/etcd/core/api/proto.ts";
 import type { RunToShare } from "../scenario/run-file.ts";
 import { Run } from "../scenario/run.ts";
-import { SYSTEMS_KIT } from "../scenario/systems.ts";
+import { ALL_SYSTEMS } from "../scenario/systems.ts";
 import type { EtcdView } from "../systems/etcd/view.ts";
 import { applyPart } from "../trace/part.ts";
 import { maskedRun } from "./masked-run.ts";
@@ -17,7 +17,7 @@ import { maskedRun } from "./masked-run.ts";
 /** The page's kind of run. */
 class Bench extends TestSession<Run> {
   static async start(): Promise<Bench> {
-    const bench = new Bench(new Run(SPEC, [], 200, SYSTEMS_KIT));
+    const bench = new Bench(new Run(SPEC, [], 200, ALL_SYSTEMS));
     await bench.pass(3_000);
     for (const n of [1, 2]) await bench.open(n);
     return bench;
@@ -86,7 +86,7 @@ it("masks keep lengths and equality: comparisons and logins go as they went, wit
   await bench.ask(1, "Auth/AuthEnable", {});
   const login = await bench.ask(1, "Auth/Authenticate", { name: "root", password: "secret-密" });
   await bench.ask(1, "KV/Put", { key: "as root" }, decode(m.AuthenticateResponse, toArray(login)).token);
-  const masked = maskedRun(SYSTEMS_KIT, bench.recording);
+  const masked = maskedRun(ALL_SYSTEMS, bench.recording);
   const run = replayed(masked);
   expect(JSON.stringify(masked)).not.toContain("secret");
   expect([run.hash, masked.n]).toEqual([masked.hash, bench.recording.n]);

@@ -3,7 +3,7 @@ import { type Micros, MS, SECOND } from "../base/units.ts";
 import { Checks } from "../check/checks.ts";
 import type { Violation } from "../check/violation.ts";
 import type { RunSpec } from "../scenario/config.ts";
-import type { Kit } from "../scenario/registry.ts";
+import type { SystemRegistry } from "../scenario/registry.ts";
 import type { Position } from "../scenario/position.ts";
 import type { HashedPosition } from "../scenario/record-guard.ts";
 import type { RunLimits, RunToShare } from "../scenario/run-file.ts";
@@ -46,8 +46,8 @@ export class HeadlessRun implements SessionRun {
   /** The slots that a fault has hit because of the client that used them. */
   readonly #targeted = new Set<ProcessId>();
 
-  constructor(kit: Kit, spec: RunSpec, options: HeadlessOptions) {
-    this.#checks = new Checks(null, kit.machineCheck);
+  constructor(registry: SystemRegistry, spec: RunSpec, options: HeadlessOptions) {
+    this.#checks = new Checks(null, registry.machineCheck);
     this.spec = spec;
     this.#options = options;
     const message = "the record is full, so the run file ends here; the cluster keeps serving";
@@ -56,7 +56,7 @@ export class HeadlessRun implements SessionRun {
     );
     this.clients = new ExternalClients((notice) => options.onNotice({ time: this.time, ...notice }));
     this.#simulation = new Simulation(
-      kit,
+      registry,
       { spec, faults: options.faults, startsAt: null },
       { listener: (traced) => this.#add(traced), clients: this.clients, onRound: () => this.#observe(true) },
     );

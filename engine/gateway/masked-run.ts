@@ -1,5 +1,5 @@
 import { present } from "../base/assert.ts";
-import type { Kit } from "../scenario/registry.ts";
+import type { SystemRegistry } from "../scenario/registry.ts";
 import { markMessages } from "../scenario/marks.ts";
 import { NO_LIMIT } from "../scenario/position.ts";
 import { retell } from "../scenario/retell.ts";
@@ -7,13 +7,13 @@ import { Run } from "../scenario/run.ts";
 import type { RunToShare } from "../scenario/run-file.ts";
 import { maskValues } from "./mask.ts";
 
-type OneFuture = Pick<RunToShare, "spec" | "commands" | "at" | "n" | "hash">;
+type OneBranch = Pick<RunToShare, "spec" | "commands" | "at" | "n" | "hash">;
 
 /** With masks for values, and the hash that this gives. It is told anew, since a transaction may compare values by order. */
-export function maskedRun(kit: Kit, { spec, commands: given, at }: OneFuture): OneFuture {
-  const tale = { spec, commands: maskValues(markMessages(kit, spec, given)), at, eventsMax: NO_LIMIT };
-  const { commands, n } = present(retell(kit, tale), "a run without a limit");
-  const run = new Run(spec, commands, NO_LIMIT, kit);
+export function maskedRun(registry: SystemRegistry, { spec, commands: given, at }: OneBranch): OneBranch {
+  const tale = { spec, commands: maskValues(markMessages(registry, spec, given)), at, eventsMax: NO_LIMIT };
+  const { commands, n } = present(retell(registry, tale), "a run without a limit");
+  const run = new Run(spec, commands, NO_LIMIT, registry);
   run.replay(n, at);
   return { spec, commands, at, n, hash: run.hash };
 }

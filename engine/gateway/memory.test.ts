@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { bytesOf } from "../harness/gateway/client.ts";
 import { SPEC } from "../harness/gateway/test-session.ts";
 import { showDisks } from "../scenario/disks.ts";
-import { SYSTEMS_KIT } from "../scenario/systems.ts";
+import { ALL_SYSTEMS } from "../scenario/systems.ts";
 import { MS } from "../base/units.ts";
 import type { Command, ProcessId } from "../sim/command.ts";
 import { Simulation } from "../verify/simulation.ts";
@@ -18,7 +18,7 @@ function run(simulation: Simulation, command: Command): void {
 }
 
 function withLargeValues(): Simulation {
-  const simulation = new Simulation(SYSTEMS_KIT, { spec: SPEC, faults: [] });
+  const simulation = new Simulation(ALL_SYSTEMS, { spec: SPEC, faults: [] });
   simulation.runUntil(3_000 * MS);
   const to = "n1" as ProcessId;
   run(simulation, { type: "outside", client: CLIENT, input: { do: "open", connection: 1, to, name: "A" } });

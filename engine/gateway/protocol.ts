@@ -4,9 +4,9 @@ import type { EtcdError } from "../systems/etcd/core/api/errors.ts";
 import type { Release } from "../systems/etcd/core/releases.ts";
 import type { CommandOf, ProcessId } from "../sim/command.ts";
 
-export type Said = CommandOf<"outside">;
+export type ClientMessage = CommandOf<"outside">;
 
-export type Heard =
+export type ServerMessage =
   /** The first pong of a connection says that the member serves it. */
   | { readonly is: "pong" | "closed"; readonly connection: number }
   /** `weight`: what it takes of a watch's window. */
@@ -25,7 +25,7 @@ export type Heard =
   /** Which etcd answers from here on. */
   | { readonly is: "release"; readonly release: Release };
 
-export interface DoorStatus {
+export interface GatewayStatus {
   /** Of real programs, now; the view also has those that are replayed. */
   readonly connections: number;
   /** `past`: it stands still at an earlier moment. The others are of the page's socket. */

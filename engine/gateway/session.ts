@@ -19,7 +19,7 @@ import { outsideInput } from "../sim/commands/outside.ts";
 import type { TraceEvent } from "../sim/events.ts";
 import { BoundedRecord } from "./bounded-record.ts";
 import { LogCompactor } from "./log-compactor.ts";
-import type { DoorStatus, Heard, Said } from "./protocol.ts";
+import type { GatewayStatus, ServerMessage, ClientMessage } from "./protocol.ts";
 import { impairedSlots } from "./slot-faults.ts";
 
 /** A machine that slept has not let leases run out: the programs slept too. */
@@ -48,8 +48,8 @@ export class Session {
   /** The processes that have used each slot, by instance number. */
   readonly #users = new Map<ProcessId, Set<number | undefined>>();
   readonly #listener = (traced: TraceEvent): void => this.#hear(traced);
-  #inbox: Said[] = [];
-  #outbox: Heard[];
+  #inbox: ClientMessage[] = [];
+  #outbox: ServerMessage[];
   #faulted: readonly ProcessId[] = [];
   #inherited: readonly ProcessId[] = [];
   #speed = 1;
@@ -83,7 +83,7 @@ export class Session {
     this.#owed = 0;
   }
 
-  get status(): DoorStatus {
+  get status(): GatewayStatus {
     const door = this.#speed === 0 && this.#isInPast ? "past" : "open";
     return { connections: this.#connections.size, door, inherited: this.#inherited };
   }
@@ -100,11 +100,11 @@ export class Session {
     return this.#speed === 0 ? TURN_MS_MAX : Math.max(0, Math.min(TURN_MS_MAX, ahead / this.#speed));
   }
 
-  say(said: readonly Said[]): void {
+  say(said: readonly ClientMessage[]): void {
     this.#inbox = this.#inbox.concat(said);
   }
 
-  async turn(): Promise<readonly Heard[]> {
+  async turn(): Promise<readonly ServerMessage[]> {
     const run = this.#run;
     if (run.listener !== this.#listener) this.hangUp();
     if (!this.#isInPast) for (const process of this.#compactor.takeDue()) run.command({ type: "snapshot", process });
@@ -149,7 +149,7 @@ export class Session {
     for (const client of this.#users.keys()) this.#run.command({ type: "outside", client, input: { do: "hang-up" } });
   }
 
-  #take({ client, input: given }: Said): void {
+  #take({ client, input: given }: ClientMessage): void {
     if (given.do === "hang-up") return;
     const { connection } = given;
     if (given.do !== "open" && !this.#connections.has(connection)) return;

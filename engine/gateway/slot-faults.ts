@@ -2,7 +2,7 @@
 import { isEqual } from "../base/share.ts";
 import type { LinkQuality, ProcessId } from "../sim/command.ts";
 import type { LinkCondition } from "../sim/network.ts";
-import { SEATS } from "../systems/etcd/external/view.ts";
+import { SLOTS } from "../systems/etcd/external/view.ts";
 import type { Action } from "../verify/fault.ts";
 import type { State } from "../verify/state.ts";
 import { resolve } from "../verify/target.ts";
@@ -11,7 +11,7 @@ import { partsOf } from "./faults/targets.ts";
 /** The slots with a link that is cut, or whose quality is not the usual one. */
 export function impairedSlots(links: Iterable<LinkCondition>, usual: LinkQuality): ProcessId[] {
   const impaired = [...links].filter(({ cut, quality }) => cut || (quality !== usual && !isEqual(quality, usual)));
-  return SEATS.filter((slot) => impaired.some(({ from, to }) => from === slot || to === slot));
+  return SLOTS.filter((slot) => impaired.some(({ from, to }) => from === slot || to === slot));
 }
 
 /** The slots that an action names through one client. A fault on `every client` also applies to new processes. */

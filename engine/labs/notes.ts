@@ -2,7 +2,7 @@
 import type { TraceEvent } from "../sim/events.ts";
 import type { Meanings } from "../sim/meaning.ts";
 import { notesOf } from "../systems/contract/fold.ts";
-import type { Told } from "../trace/view.ts";
+import type { NoteContent } from "../trace/view.ts";
 import { clientName } from "./names.ts";
 
 export const LAB_NOTES = {
@@ -17,7 +17,7 @@ export const LAB_NOTES = {
 
 const note = notesOf(LAB_NOTES);
 
-export function labNote({ process, event }: TraceEvent): Told | null {
+export function labNote({ process, event }: TraceEvent): NoteContent | null {
   if (process === null) return null;
   switch (event.type) {
     case "lock-believes":

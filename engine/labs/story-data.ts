@@ -25,7 +25,7 @@ export type When =
   /** The client's thread is about to run this step, for the first time from `from` on. */
   | { readonly step: string; readonly client: ProcessId; readonly from: number };
 
-export type Deed =
+export type StoryAction =
   | { readonly do: "command"; readonly command: Command }
   /** To whoever leads then. */
   | { readonly do: "to-leader"; readonly type: "crash" | "pause" | "resume" }
@@ -36,7 +36,7 @@ export type Deed =
 
 export interface StoryStep {
   readonly when: When;
-  readonly deed: Deed;
+  readonly deed: StoryAction;
 }
 
 export interface LabStory {

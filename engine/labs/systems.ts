@@ -6,11 +6,11 @@ import type { Env } from "../sim/process.ts";
 import { LOCK_SYSTEMS } from "../systems/all/running.ts";
 import type { Driver } from "../systems/contract/driver.ts";
 import type { LockSystem } from "../systems/contract/system.ts";
-import type { Truth } from "../systems/contract/oracle.ts";
+import type { Oracle } from "../systems/contract/oracle.ts";
 import { familyOf, SPEAKS_TO } from "./catalog.ts";
 import type { LabConfig } from "./config.ts";
 import { FOUND as FOUND_PROGRAMS } from "./generated/programs.ts";
-import { FOUND as TRUTHS } from "./generated/truth.ts";
+import { FOUND as ORACLES } from "./generated/truth.ts";
 import type { AnyProgram } from "./program.ts";
 
 export const PROGRAMS: Readonly<Record<string, AnyProgram>> = Object.fromEntries(
@@ -33,6 +33,6 @@ export function driverOf(program: string, servers: readonly ProcessId[], ttl: Mi
   return driver({ servers, ttl, library }, env);
 }
 
-export function truthOf(config: LabConfig): Truth {
-  return TRUTHS[config.system](config);
+export function oracleOf(config: LabConfig): Oracle {
+  return ORACLES[config.system](config);
 }

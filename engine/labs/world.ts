@@ -12,7 +12,7 @@ import { Resource, type ResourceConfig } from "./resource.ts";
 import { driverOf, programNamed, systemOf } from "./systems.ts";
 
 /** What a lab's world is made of: what a run's kit needs of it. */
-export interface LabKit {
+export interface LabRegistry {
   world(config: LabConfig, seed: number): WorldConfig;
   build(spec: ProcessSpec, env: Env): Process;
 }
@@ -36,7 +36,7 @@ export const LAB_PROGRAMS: readonly ProcessProgram[] = [
   ...Object.values(LOCK_SYSTEMS).flatMap(({ programs }) => programs),
 ];
 
-export const LAB_KIT: LabKit = { world: labWorld, build: buildFrom(LAB_PROGRAMS) };
+export const LAB_REGISTRY: LabRegistry = { world: labWorld, build: buildFrom(LAB_PROGRAMS) };
 
 /** As real servers have it. */
 const SNAPSHOT_ENTRIES = 10_000;

@@ -3,7 +3,7 @@ import { randomBytes, timingSafeEqual } from "node:crypto";
 import type { IncomingMessage } from "node:http";
 import type { Duplex } from "node:stream";
 import { type WebSocket, WebSocketServer } from "ws";
-import { type Heard, REPLACED } from "../gateway/protocol.ts";
+import { type ServerMessage, REPLACED } from "../gateway/protocol.ts";
 import { checkOptions, type PortFlags, portOptions } from "./options.ts";
 import { Ports } from "./ports.ts";
 import { Switchboard } from "./connection-manager.ts";
@@ -46,7 +46,7 @@ export class Bridge {
     page.on("error", () => page.terminate());
     page.on("message", (data: Buffer) => {
       try {
-        board.hear(JSON.parse(data.toString()) as readonly Heard[]);
+        board.hear(JSON.parse(data.toString()) as readonly ServerMessage[]);
       } catch {
         page.terminate();
       }

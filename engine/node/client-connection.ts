@@ -5,7 +5,7 @@ import type { EtcdError } from "../systems/etcd/core/api/errors.ts";
 import { GIVE_BACK_BYTES } from "../systems/etcd/core/api/flow.ts";
 import type { AnyMethod, Metadata } from "../systems/etcd/core/api/methods.ts";
 import type { Release } from "../systems/etcd/core/releases.ts";
-import type { Heard } from "../gateway/protocol.ts";
+import type { ServerMessage } from "../gateway/protocol.ts";
 import { NAME_LENGTH_MAX, type OutsideInput, TOKEN_LENGTH_MAX } from "../sim/commands/outside.ts";
 
 export interface Caller {
@@ -100,7 +100,7 @@ export class Line {
     };
   }
 
-  hear(heard: Heard): void {
+  hear(heard: ServerMessage): void {
     [this.#heardMs, this.#pinged] = [performance.now(), 0];
     if (heard.is === "pong") for (const pong of this.#pings.splice(0)) pong();
     else if (heard.is === "closed") this.#exchange.drop();

@@ -10,7 +10,7 @@ import type { Notice } from "../gateway/notices.ts";
 import { Session } from "../gateway/session.ts";
 import { gatewaySpec } from "../gateway/spec.ts";
 import type { RunToShare } from "../scenario/run-file.ts";
-import { SYSTEMS_KIT } from "../scenario/systems.ts";
+import { ALL_SYSTEMS } from "../scenario/systems.ts";
 import type { ProcessId } from "../sim/command.ts";
 import { holds } from "../verify/predicate.ts";
 import { checkOptions } from "./options.ts";
@@ -54,7 +54,7 @@ export class Cluster implements Etcd {
     this.endpoints = ports.endpoints;
     this.#options = options;
     this.#ports = ports;
-    this.#run = new HeadlessRun(SYSTEMS_KIT, gatewaySpec(options.seed, ports.numbers, options.release), {
+    this.#run = new HeadlessRun(ALL_SYSTEMS, gatewaySpec(options.seed, ports.numbers, options.release), {
       faults,
       onNotice: (notice) => this.#log(notice),
       onClientFault: (slot) => this.#checkSharing(slot),

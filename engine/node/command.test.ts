@@ -7,7 +7,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it, vi } from "vitest";
 import type { Report, RunEvent } from "../../bin/etcd.mjs";
-import type { Said } from "../gateway/protocol.ts";
+import type { ClientMessage } from "../gateway/protocol.ts";
 import { Client } from "../harness/gateway/client.ts";
 import { startEtcd } from "./cluster.ts";
 import { etcdCommand, exitCodeOf } from "./command.ts";
@@ -21,7 +21,7 @@ import { readTextFile } from "./text-file.ts";
 import { nameInTasklist, pidInNetstat } from "./client-identity.ts";
 import { runFileOf } from "../scenario/run-file.ts";
 import type { ProcessId } from "../sim/command.ts";
-import { SEATS } from "../systems/etcd/external/view.ts";
+import { SLOTS } from "../systems/etcd/external/view.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "lockstep-command-"));
 afterAll(() => rm(folder, { recursive: true }));
@@ -161,7 +161,7 @@ it("a run file that is written in pieces is the same text", async () => {
 
 describe("client identity", () => {
   it("a new process avoids the slot of an ended one that has a fault", async () => {
-    const opened: Said[] = [];
+    const opened: ClientMessage[] = [];
     const board = new Switchboard((said) => opened.push(...said.filter(({ input }) => input.do === "open")));
     // No process has such an id, so each counts as ended.
     const visit = async (n: number): Promise<string | undefined> => {
@@ -171,9 +171,9 @@ describe("client identity", () => {
       return opened.at(-1)?.client;
     };
     expect([await visit(1), await visit(2)]).toEqual(["p1", "p1"]);
-    board.hear([{ is: "faulted", slots: SEATS.slice(0, 1) }]);
+    board.hear([{ is: "faulted", slots: SLOTS.slice(0, 1) }]);
     expect([await visit(2), await visit(3)]).toEqual(["p1", "p2"]);
-    board.hear([{ is: "faulted", slots: SEATS }]);
+    board.hear([{ is: "faulted", slots: SLOTS }]);
     expect(await visit(4)).toBe("p3");
     expect(opened.map(({ input }) => input.do === "open" && input.instance)).toEqual([1, 2, 2, 3, 4]);
   });

@@ -2,9 +2,9 @@
 import type { Socket } from "node:net";
 import { setImmediate } from "node:timers";
 import { NEWEST, type Release } from "../systems/etcd/core/releases.ts";
-import type { Heard, Said } from "../gateway/protocol.ts";
+import type { ServerMessage, ClientMessage } from "../gateway/protocol.ts";
 import type { ProcessId } from "../sim/command.ts";
-import { SEATS } from "../systems/etcd/external/view.ts";
+import { SLOTS } from "../systems/etcd/external/view.ts";
 import { type Exchange, Line } from "./client-connection.ts";
 import { isRunning, type Program, UNKNOWN } from "./client-identity.ts";
 
@@ -22,12 +22,12 @@ interface Plug {
 }
 
 export class Switchboard {
-  readonly #send: (said: readonly Said[]) => void;
+  readonly #send: (said: readonly ClientMessage[]) => void;
   readonly #instances = new Map<string, number>();
   readonly #plugs = new Map<number, Plug>();
   /** Who sat where last; the seat that was taken longest ago comes first. */
-  readonly #seats = new Map<ProcessId, Program | null>(SEATS.map((seat) => [seat, null]));
-  readonly #unsent: Said[] = [];
+  readonly #seats = new Map<ProcessId, Program | null>(SLOTS.map((seat) => [seat, null]));
+  readonly #unsent: ClientMessage[] = [];
   readonly #untaken: number[] = [];
   readonly #waiting: (() => void)[] = [];
   #untakenBytes = 0;
@@ -36,7 +36,7 @@ export class Switchboard {
   #faulted: readonly ProcessId[] = [];
   #release: Release = NEWEST;
 
-  constructor(send: (said: readonly Said[]) => void) {
+  constructor(send: (said: readonly ClientMessage[]) => void) {
     this.#send = send;
   }
 
@@ -56,7 +56,7 @@ export class Switchboard {
     exchange.say({ do: "open", connection, to, name: program.name, instance: this.#instanceOf(program) });
   }
 
-  hear(all: readonly Heard[]): void {
+  hear(all: readonly ServerMessage[]): void {
     for (const heard of all) {
       if (heard.is === "release") this.#release = heard.release;
       else if (heard.is === "faulted") this.#faulted = heard.slots;
@@ -92,7 +92,7 @@ export class Switchboard {
     // A process that is still running may only be reconnecting.
     const ended = clean.filter(([, other]) => other === null || !isRunning(other));
     const [seat] = ended.find(([, other]) => other?.name === name) ?? ended[0] ?? clean[0] ?? free[0] ?? [];
-    return seat ?? (SEATS.at(-1) as ProcessId);
+    return seat ?? (SLOTS.at(-1) as ProcessId);
   }
 
   #instanceOf({ pid, name }: Program): number {
@@ -101,7 +101,7 @@ export class Switchboard {
     return instance;
   }
 
-  #say(said: Said): void {
+  #say(said: ClientMessage): void {
     const bytes = SAID_BYTES + ("bytes" in said.input ? (said.input.bytes?.length ?? 0) : 0);
     this.#untaken.push(bytes);
     this.#untakenBytes += bytes;

@@ -8,7 +8,7 @@ import { invariantsOf } from "../scenario/invariants.ts";
 import { RecordLimit } from "../gateway/record-limit.ts";
 import { maskedRun } from "../gateway/masked-run.ts";
 import { bodyOf, LINK_LIMITS, runFileOf, type RunToShare } from "../scenario/run-file.ts";
-import { SYSTEMS_KIT } from "../scenario/systems.ts";
+import { ALL_SYSTEMS } from "../scenario/systems.ts";
 
 /** Packed. The page takes more, but a terminal is no place for it. */
 const LINK_BYTES_MAX = 24_000;
@@ -75,7 +75,7 @@ export function* runFilePieces(run: RunToShare, masked: boolean): Generator<stri
 }
 
 function sharedRun(run: RunToShare, masked = false): RunToShare {
-  return { ...(masked ? maskedRun(SYSTEMS_KIT, run) : run), view: { speed: 1 } };
+  return { ...(masked ? maskedRun(ALL_SYSTEMS, run) : run), view: { speed: 1 } };
 }
 
 function replaysOf(run: RunToShare): Pick<Report, "runFile" | "link"> {

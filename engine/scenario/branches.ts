@@ -4,25 +4,25 @@ import type { Micros } from "../base/units.ts";
 import type { Recorded } from "../sim/command.ts";
 import { comparePositions, type Position } from "./position.ts";
 
-export const FUTURE_NAME_MAX = 60;
+export const BRANCH_NAME_MAX = 60;
 
 /** A whole record, and how far it has gone: `n` events, with the clock at `at`. */
-export interface Future {
+export interface Branch {
   readonly name?: string | undefined;
   readonly commands: readonly Recorded[];
   readonly n: number;
   readonly at: Micros;
 }
 
-export interface Futures {
+export interface Branches {
   /** Of the one that is shown. */
   readonly name?: string | undefined;
   /** The others, in the order in which they were left. */
-  readonly futures?: readonly Future[] | undefined;
+  readonly futures?: readonly Branch[] | undefined;
 }
 
 /** The last moment that two records have in common; null when they are the same. */
-export function partingOf(one: readonly Recorded[], other: readonly Recorded[]): Position | null {
+export function divergenceOf(one: readonly Recorded[], other: readonly Recorded[]): Position | null {
   let commands = 0;
   while (isSame(one[commands], other[commands])) commands += 1;
   const next = [one[commands], other[commands]].flatMap((first) =>
@@ -36,7 +36,7 @@ function isSame(a: Recorded | undefined, b: Recorded | undefined): boolean {
 }
 
 /** After `n` events and the commands up to there. */
-export function positionOf({ commands, n, at }: Future): Position {
+export function positionOf({ commands, n, at }: Branch): Position {
   const ahead = commands.findIndex((recorded) => recorded.n > n || recorded.at > at);
   return { n, at, commands: ahead < 0 ? commands.length : ahead };
 }

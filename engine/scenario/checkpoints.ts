@@ -1,6 +1,6 @@
 /** The checkpoints of one future: when another is due, and which of them are kept. */
 import type { Recorded } from "../sim/command.ts";
-import { partingOf } from "./branches.ts";
+import { divergenceOf } from "./branches.ts";
 import type { Checkpoint } from "./live.ts";
 import { comparePositions, isOnTheWay, NO_LIMIT } from "./position.ts";
 
@@ -50,7 +50,7 @@ export class Checkpoints {
 
   /** One record takes the place of another: only what lies before the first command in which they differ holds for both. */
   keepShared(one: readonly Recorded[], other: readonly Recorded[]): void {
-    const parting = partingOf(one, other);
+    const parting = divergenceOf(one, other);
     if (parting !== null) this.#kept = this.#kept.filter(({ position }) => isOnTheWay(position, parting));
     this.#calmUntil = 0;
   }

@@ -3,12 +3,12 @@ import { MS, SECOND } from "../base/units.ts";
 import type { Command, ProcessId } from "../sim/command.ts";
 import { DEFAULT_CONFIG, type RunConfig } from "./config.ts";
 import { Run } from "./run.ts";
-import { SYSTEMS_KIT } from "./systems.ts";
+import { ALL_SYSTEMS } from "./systems.ts";
 
 const [N1, C1] = ["n1" as ProcessId, "c1" as ProcessId];
 
 async function written(count: number, change: Partial<RunConfig> = {}): Promise<Run> {
-  const run = new Run({ seed: 1, config: { ...DEFAULT_CONFIG, members: 3, ...change } }, [], undefined, SYSTEMS_KIT);
+  const run = new Run({ seed: 1, config: { ...DEFAULT_CONFIG, members: 3, ...change } }, [], undefined, ALL_SYSTEMS);
   await run.advance(2 * SECOND);
   for (let i = 1; i <= count; i += 1) {
     const write: Command = { type: "write", client: C1, member: null, value: `v${i}` };

@@ -6,7 +6,7 @@ import { runLabStory } from "../verify/lab-story.ts";
 import { labRunConfig } from "./labs.ts";
 import { WRITES_SHOWN } from "../trace/lab-view.ts";
 import { Run } from "./run.ts";
-import { SYSTEMS_KIT } from "./systems.ts";
+import { ALL_SYSTEMS } from "./systems.ts";
 
 /** Each for something that a checkpoint has to keep. */
 const chosen = [
@@ -33,7 +33,7 @@ describe("a lab in a run", () => {
     async (_id, story) => {
       const told = runLabStory(story);
       const spec = { seed: story.seed, config: labRunConfig(story.lab) };
-      const run = new Run(spec, told.commands, 500, SYSTEMS_KIT);
+      const run = new Run(spec, told.commands, 500, ALL_SYSTEMS);
       const end = story.lab.warmUp + story.endsAt * SECOND;
       await run.advance(end);
       const { hash } = run;

@@ -7,7 +7,7 @@ import { type Listener, type Stopper, World, type WorldState } from "../sim/worl
 import { TraceHash, type TraceHashState } from "../trace/hash.ts";
 import type { RunSpec } from "./config.ts";
 import { Fold, type FoldState } from "./fold/fold.ts";
-import type { Kit } from "./registry.ts";
+import type { SystemRegistry } from "./registry.ts";
 import type { LabStepKind, LabSteps } from "./lab-steps.ts";
 import type { Position } from "./position.ts";
 
@@ -43,16 +43,16 @@ export class Live {
   done: number;
   listener: Listener | null = null;
 
-  constructor(spec: RunSpec, from: Checkpoint | null, kit: Kit) {
-    this.inline = new InlineHost(kit.build);
-    this.fold = new Fold(spec.config, kit.parts(spec.config, from?.fold.parts ?? null, spec.engine), from?.fold);
+  constructor(spec: RunSpec, from: Checkpoint | null, registry: SystemRegistry) {
+    this.inline = new InlineHost(registry.build);
+    this.fold = new Fold(spec.config, registry.parts(spec.config, from?.fold.parts ?? null, spec.engine), from?.fold);
     this.hash = new TraceHash(from?.hash);
-    this.checks = new Checks(from?.checks, kit.machineCheck);
+    this.checks = new Checks(from?.checks, registry.machineCheck);
     this.done = from?.position.commands ?? 0;
-    this.labSteps = kit.labSteps(spec.config);
+    this.labSteps = registry.labSteps(spec.config);
     const { fold, hash, checks, labSteps } = this;
     this.world = new World(
-      kit.world(spec),
+      registry.world(spec),
       (event) => {
         hash.add(event);
         fold.add(event);

@@ -8,7 +8,7 @@ import type { TraceEvent, WorldEvent } from "../sim/events.ts";
 import { InlineHost } from "../sim/host.ts";
 import { World } from "../sim/world.ts";
 import type { RunSpec } from "./config.ts";
-import type { Kit } from "./registry.ts";
+import type { SystemRegistry } from "./registry.ts";
 
 export interface Sort extends LinkEnds {
   /** Its `type` on the wire. Links hold it: a type that is renamed is not found again. */
@@ -45,13 +45,17 @@ export function sortKey({ from, to, kind }: Sort): string {
 }
 
 /** The record of a run with a mark for each message that it names. The run is replayed until the last of them is sent. */
-export function markMessages(kit: Kit, spec: RunSpec, commands: readonly Recorded[]): readonly Marked[] {
+export function markMessages(
+  registry: SystemRegistry,
+  spec: RunSpec,
+  commands: readonly Recorded[],
+): readonly Marked[] {
   const wanted = new Set(commands.flatMap(({ command }) => messageIn(command) ?? []));
   const marks = new Map<MessageId | null, Mark>();
   const counts = new Map<string, number>();
   let after = 0;
-  const host = new InlineHost(kit.build);
-  const world = new World(kit.world(spec), (traced) => {
+  const host = new InlineHost(registry.build);
+  const world = new World(registry.world(spec), (traced) => {
     const { event } = traced;
     if (event.type !== "sent") return;
     const sort = sortOf(traced, event);

@@ -16,7 +16,7 @@ import { type Parts, partsOf } from "./fold/parts.ts";
 import type { MachineCheck } from "../check/checks.ts";
 import type { LabSteps } from "./lab-steps.ts";
 
-export interface Kit {
+export interface SystemRegistry {
   readonly build: Build;
   readonly world: (spec: RunSpec) => WorldConfig;
   /** @param states where other folds of the same config left off; null at the start of a run */
@@ -28,7 +28,7 @@ export interface Kit {
   readonly labSteps: (config: RunConfig) => LabSteps | null;
 }
 
-export const REGISTER_KIT: Kit = {
+export const REGISTER_ONLY: SystemRegistry = {
   build,
   world: worldConfig,
   parts: (config) => partsOf(REGISTER, config, {}),

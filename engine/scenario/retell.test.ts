@@ -8,7 +8,7 @@ import { DEFAULT_CONFIG, type RunSpec } from "./config.ts";
 import { markMessages } from "./marks.ts";
 import { retell, type Told } from "./retell.ts";
 import { Run } from "./run.ts";
-import { SYSTEMS_KIT } from "./systems.ts";
+import { ALL_SYSTEMS } from "./systems.ts";
 
 const N1 = "n1" as ProcessId;
 
@@ -20,7 +20,7 @@ function withLatency(ms: number): RunSpec {
 const SPEC = withLatency(8);
 
 function anew(spec: RunSpec, commands: readonly Told[]) {
-  return present(retell(SYSTEMS_KIT, { spec, commands, at: SECOND, eventsMax: 100_000 }), "a short run");
+  return present(retell(ALL_SYSTEMS, { spec, commands, at: SECOND, eventsMax: 100_000 }), "a short run");
 }
 
 /** Of two heartbeats on their way one is dropped; the other is held, copied and let go. */
@@ -44,7 +44,7 @@ async function meddled(): Promise<Run> {
 describe("commands told anew", () => {
   it("give the same record where nothing has changed, with marks and without", async () => {
     const { commands, position } = await meddled();
-    for (const told of [commands, markMessages(SYSTEMS_KIT, SPEC, commands)])
+    for (const told of [commands, markMessages(ALL_SYSTEMS, SPEC, commands)])
       expect(anew(SPEC, told)).toStrictEqual({ commands, n: position.n, leftOut: [] });
   });
 
@@ -53,7 +53,7 @@ describe("commands told anew", () => {
     expect(stories.length).toBeGreaterThan(3);
     for (const { id } of stories) {
       const { spec, commands } = recordOf(id);
-      expect({ id, ...anew(spec, markMessages(SYSTEMS_KIT, spec, commands)) }).toMatchObject({
+      expect({ id, ...anew(spec, markMessages(ALL_SYSTEMS, spec, commands)) }).toMatchObject({
         id,
         commands,
         leftOut: [],
@@ -65,11 +65,11 @@ describe("commands told anew", () => {
     ["would have arrived by then", 2, -1],
     ["is sent later", 12, 1],
   ])("catch the same message when it %s", async (_, latency, sign) => {
-    const marked = markMessages(SYSTEMS_KIT, SPEC, (await meddled()).commands);
+    const marked = markMessages(ALL_SYSTEMS, SPEC, (await meddled()).commands);
     const spec = withLatency(latency);
     const { commands, n, leftOut } = anew(spec, marked);
     expect(leftOut).toStrictEqual([]);
-    expect(markMessages(SYSTEMS_KIT, spec, commands).map(({ mark }) => mark)).toStrictEqual(
+    expect(markMessages(ALL_SYSTEMS, spec, commands).map(({ mark }) => mark)).toStrictEqual(
       marked.map(({ mark }) => mark),
     );
     expect(commands.map(({ at }, i) => Math.sign(at - (marked[i]?.at ?? 0)))).toStrictEqual([sign, sign, 0, 0]);
@@ -89,8 +89,8 @@ describe("commands told anew", () => {
     const story = recordOf("missed-delete-published");
     const { spec, commands } = story;
     const tale = { spec, commands: commands.map(({ at, command }) => ({ at, command })), at: 0, eventsMax: 100_000 };
-    expect(retell(SYSTEMS_KIT, tale)?.leftOut).toHaveLength(2);
-    expect(retell(SYSTEMS_KIT, { ...tale, story })?.commands).toMatchObject(tale.commands);
+    expect(retell(ALL_SYSTEMS, tale)?.leftOut).toHaveLength(2);
+    expect(retell(ALL_SYSTEMS, { ...tale, story })?.commands).toMatchObject(tale.commands);
   });
 
   it("leave out and list what is refused or not found, and go on", () => {
@@ -105,6 +105,6 @@ describe("commands told anew", () => {
   });
 
   it("end at the limit of events", () => {
-    expect(retell(SYSTEMS_KIT, { spec: SPEC, commands: [], at: 86_400 * SECOND, eventsMax: 1_000 })).toBeNull();
+    expect(retell(ALL_SYSTEMS, { spec: SPEC, commands: [], at: 86_400 * SECOND, eventsMax: 1_000 })).toBeNull();
   });
 });

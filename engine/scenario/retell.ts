@@ -10,7 +10,7 @@ import type { Command, MessageId, Recorded, Refusal } from "../sim/command.ts";
 import { InlineHost } from "../sim/host.ts";
 import { World } from "../sim/world.ts";
 import type { RunSpec } from "./config.ts";
-import type { Kit } from "./registry.ts";
+import type { SystemRegistry } from "./registry.ts";
 import { type Mark, markMessages, messageIn } from "./marks.ts";
 import { MessageFinder } from "./message-finder.ts";
 import type { RecordedStory } from "./stories/story.ts";
@@ -52,15 +52,15 @@ export interface Retold {
 const PATIENCE: Micros = 2 * SECOND;
 
 /** Null when it takes more than `eventsMax` events. */
-export function retell(kit: Kit, tale: Tale): Retold | null {
-  return new Retelling(kit, { ...tale, commands: withMarksOfStory(kit, tale) }).toTheEnd();
+export function retell(registry: SystemRegistry, tale: Tale): Retold | null {
+  return new Retelling(registry, { ...tale, commands: withMarksOfStory(registry, tale) }).toTheEnd();
 }
 
 /** Links of engine 7 have no marks. As far as one follows a lock story, that story knows which messages are meant. */
-function withMarksOfStory(kit: Kit, { commands, story }: Tale): readonly Told[] {
+function withMarksOfStory(registry: SystemRegistry, { commands, story }: Tale): readonly Told[] {
   const lacksMark = commands.some(({ command, mark }) => mark === undefined && messageIn(command) !== null);
   if (story === undefined || !lacksMark) return commands;
-  const own = markMessages(kit, story.spec, story.commands);
+  const own = markMessages(registry, story.spec, story.commands);
   let follows = true;
   return commands.map((told, i) => {
     const twin = own[i];
@@ -80,10 +80,10 @@ class Retelling {
   readonly #leftOut: LeftOut[] = [];
   #shown = 0;
 
-  constructor(kit: Kit, tale: Tale) {
+  constructor(registry: SystemRegistry, tale: Tale) {
     this.#tale = tale;
-    this.#host = new InlineHost(kit.build);
-    this.#world = new World(kit.world(tale.spec), (traced) => this.#finder.add(traced));
+    this.#host = new InlineHost(registry.build);
+    this.#world = new World(registry.world(tale.spec), (traced) => this.#finder.add(traced));
   }
 
   toTheEnd(): Retold | null {

@@ -1,6 +1,6 @@
 /** A run as it is handed to somebody else: the body of a link, or a file. `app/playback/live` reads both; docs/links.md has the fields. */
 import type { RunSpec } from "./config.ts";
-import { type Future, type Futures, partingOf } from "./branches.ts";
+import { type Branch, type Branches, divergenceOf } from "./branches.ts";
 import { ENGINE_VERSION, HASH_RECIPE } from "./version.ts";
 
 export interface RunLimits {
@@ -18,7 +18,7 @@ export const FILE_LIMITS: RunLimits = { bytes: 2 ** 28, commands: 1_000_000, eve
 export const RUN_FILE_FORM = 1;
 export const RUN_FILE_ENDING = ".lockstep.json";
 
-export interface RunToShare extends Future, Futures {
+export interface RunToShare extends Branch, Branches {
   readonly spec: RunSpec;
   readonly hash: string;
   /** How the page looked. */
@@ -28,7 +28,7 @@ export interface RunToShare extends Future, Futures {
 /** The versions stand first, so that they are known of one that was cut short. */
 export function bodyOf({ spec, commands, at, n, hash, view, name, futures = [] }: RunToShare): object {
   const others = futures.slice(-LINK_LIMITS.futures).map((future) => {
-    const after = partingOf(commands, future.commands)?.commands ?? commands.length;
+    const after = divergenceOf(commands, future.commands)?.commands ?? commands.length;
     return { name: future.name, after, commands: future.commands.slice(after), n: future.n, at: future.at };
   });
   const { engine = ENGINE_VERSION, seed, config } = spec;

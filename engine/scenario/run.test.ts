@@ -5,7 +5,7 @@ import { RecordedProcess } from "../sim/host.ts";
 import type { ProcessSpec } from "../sim/process.ts";
 import { build } from "./build.ts";
 import { DEFAULT_CONFIG, type RunConfig } from "./config.ts";
-import { type Kit, REGISTER_KIT } from "./registry.ts";
+import { type SystemRegistry, REGISTER_ONLY } from "./registry.ts";
 import { Diverged } from "./live.ts";
 import { type RemoteHost, Run } from "./run.ts";
 
@@ -207,11 +207,11 @@ describe("in a long run", () => {
       return null;
     };
     const counter = { add, settle() {}, delta: () => null, keyframe: () => ({ fields: {} }), state: () => null };
-    const kit: Kit = {
-      ...REGISTER_KIT,
-      parts: (...about) => ({ ...REGISTER_KIT.parts(...about), folds: { lab: counter } }),
+    const registry: SystemRegistry = {
+      ...REGISTER_ONLY,
+      parts: (...about) => ({ ...REGISTER_ONLY.parts(...about), folds: { lab: counter } }),
     };
-    const run = new Run({ seed: 4, config: config() }, [], 100, kit);
+    const run = new Run({ seed: 4, config: config() }, [], 100, registry);
     while (run.position.n < 20_000) await run.advance(run.position.at + SECOND);
     const costOf = (move: () => void): number => {
       events = 0;

@@ -18,8 +18,8 @@ import type { DiskView } from "../trace/disk-view.ts";
 import type { Delta } from "../trace/view.ts";
 import { Checkpoints } from "./checkpoints.ts";
 import type { RunSpec } from "./config.ts";
-import { type Future, partingOf, positionOf } from "./branches.ts";
-import { type Kit, REGISTER_KIT } from "./registry.ts";
+import { type Branch, divergenceOf, positionOf } from "./branches.ts";
+import { type SystemRegistry, REGISTER_ONLY } from "./registry.ts";
 import type { BreakpointHit } from "./lab-steps.ts";
 import { type Checkpoint, checkpointHere, Diverged, happens, Live, makeCheckpoint, type StepKind } from "./live.ts";
 import { comparePositions, isOnTheWay, NO_LIMIT, type Position } from "./position.ts";
@@ -41,10 +41,10 @@ export class Run {
   readonly spec: RunSpec;
   /** Of this future, if the reader gave it one; and the futures that were left. */
   name: string | undefined;
-  branches: readonly Future[] = [];
+  branches: readonly Branch[] = [];
   /** Limits the record. Going back drops whatever happened after the record's end. */
   guard: RecordGuard | null = null;
-  readonly #kit: Kit;
+  readonly #registry: SystemRegistry;
   #live: Live;
   /** Where the processes are; null when they are in this thread. */
   #remote: RemoteHost | null = null;
@@ -60,12 +60,17 @@ export class Run {
   #breakpoints: ReadonlySet<string> = new Set();
   #brokeAt: BreakpointHit | null = null;
 
-  constructor(spec: RunSpec, commands: readonly Recorded[] = [], checkpointEvents?: number, kit: Kit = REGISTER_KIT) {
+  constructor(
+    spec: RunSpec,
+    commands: readonly Recorded[] = [],
+    checkpointEvents?: number,
+    registry: SystemRegistry = REGISTER_ONLY,
+  ) {
     this.spec = spec;
-    this.#kit = kit;
+    this.#registry = registry;
     this.#checkpoints = new Checkpoints(checkpointEvents);
     this.#commands = [...commands];
-    this.#live = new Live(spec, null, kit);
+    this.#live = new Live(spec, null, registry);
   }
 
   get position(): Position {
@@ -102,7 +107,7 @@ export class Run {
 
   /** What lies on the members' disks at this moment. */
   disks(): readonly DiskView[] {
-    return this.#kit.disks?.(this.#live.world) ?? [];
+    return this.#registry.disks?.(this.#live.world) ?? [];
   }
 
   /** What changed since the last call; a keyframe after a jump. */
@@ -156,7 +161,7 @@ export class Run {
 
   /** A copy at this moment, to look ahead in. */
   async scout(): Promise<Live> {
-    return new Live(this.spec, await this.#checkpoint(), this.#kit);
+    return new Live(this.spec, await this.#checkpoint(), this.#registry);
   }
 
   /** Carries out a command at the present moment. */
@@ -301,14 +306,14 @@ export class Run {
     assert(chosen !== undefined, "a branch that exists");
     this.#dropUnrecorded();
     const head = positionOf(chosen);
-    const parting = partingOf(this.#commands, chosen.commands) ?? head;
+    const parting = divergenceOf(this.#commands, chosen.commands) ?? head;
     this.branches = this.branches.with(branch, this.#future);
     this.name = chosen.name;
     this.#follow([...chosen.commands], head);
     this.#goTo(isOnTheWay(parting, head) ? parting : head);
   }
 
-  get #future(): Future {
+  get #future(): Branch {
     return { name: this.name, commands: this.#commands, n: this.#head.n, at: this.#head.at };
   }
 
@@ -321,7 +326,7 @@ export class Run {
 
   #liveAt(target: Position): Live {
     const start = this.#checkpoints.all.findLast(({ position }) => isOnTheWay(position, target)) ?? null;
-    const live = new Live(this.spec, start, this.#kit);
+    const live = new Live(this.spec, start, this.#registry);
     this.#replayTo(target, live, never);
     return live;
   }
@@ -353,7 +358,7 @@ export class Run {
 
   /** The last moment of the way from `start` to `end`, and before `here`, at which `kind` had just happened. */
   #lastBefore(here: Position, end: Position, start: Checkpoint | null, kind: StepKind): Position | null {
-    const live = new Live(this.spec, start, this.#kit);
+    const live = new Live(this.spec, start, this.#registry);
     let found: Position | null = null;
     for (;;) {
       const happened = happens(kind, live);

@@ -11,7 +11,7 @@ import { plotOf } from "../story/story.ts";
 import { ruleScenario } from "../verify/rule-story.ts";
 import { run as runScenario } from "../verify/run.ts";
 import { DEFAULT_CONFIG } from "./config.ts";
-import { REGISTER_KIT } from "./registry.ts";
+import { REGISTER_ONLY } from "./registry.ts";
 import { Run } from "./run.ts";
 import { STORIES, type Story, type Telling } from "./stories.ts";
 import { commandsOf } from "./stories/story.ts";
@@ -21,7 +21,7 @@ describe.each(STORIES)("$id", (story) => {
     const run = await tellStory(story, "broken");
     expect(run.keyframe().violation?.rule ?? null).toBe(story.expect.violation);
     expect(runScenario(ruleScenario(story, "broken")).failures).toEqual([]);
-    expect(run.keyframe().reigns?.reigns.map(({ leader }) => leader)).toEqual(story.expect.leaders);
+    expect(run.keyframe().leaderships?.leaderships.map(({ leader }) => leader)).toEqual(story.expect.leaders);
     expect(run.commands).toHaveLength(story.commands.length);
   });
 
@@ -92,8 +92,8 @@ describe("a switch", () => {
       await run.advance(2 * SECOND);
       run.command({ type: "restart", process: id("n1") });
       await run.advance(3 * SECOND);
-      const { members, logs, clients, reigns, violation } = run.keyframe();
-      return { members, logs, clients, reigns, violation };
+      const { members, logs, clients, leaderships, violation } = run.keyframe();
+      return { members, logs, clients, leaderships, violation };
     };
     expect(await outcome(rule)).toEqual(await outcome());
   });
@@ -122,7 +122,7 @@ describe("a switch", () => {
 });
 
 async function tellStory(story: Story, telling: Telling): Promise<Run> {
-  const run = new Run(story.spec, perform(REGISTER_KIT, plotOf(ofRule(story), telling), []).commands);
+  const run = new Run(story.spec, perform(REGISTER_ONLY, plotOf(ofRule(story), telling), []).commands);
   // A violation of a rule that is kept stops a run once on the way.
   for (let i = 0; i < 2; i += 1) await run.advance(story.endsAt);
   return run;

@@ -7,7 +7,7 @@ import { callIn, describeLab } from "../labs/describe.ts";
 import { LabFold } from "../labs/fold/fold.ts";
 import { systemOf } from "../labs/systems.ts";
 import { assertLab } from "../labs/config.ts";
-import { LAB_KIT, LAB_PROGRAMS } from "../labs/world.ts";
+import { LAB_REGISTRY, LAB_PROGRAMS } from "../labs/world.ts";
 import { buildFrom } from "../sim/program.ts";
 import type { WorldConfig } from "../sim/world.ts";
 import { CLUSTER_SYSTEMS, MACHINE_CHECK } from "../systems/all/running.ts";
@@ -17,12 +17,19 @@ import { withEngine } from "./build.ts";
 import type { RunConfig, RunSpec } from "./config.ts";
 import { showDisks } from "./disks.ts";
 import { type Parts, partsOf } from "./fold/parts.ts";
-import type { Kit } from "./registry.ts";
+import type { SystemRegistry } from "./registry.ts";
 import { LabSteps } from "./lab-steps.ts";
 
 const build = buildFrom([...Object.values(CLUSTER_SYSTEMS).flatMap(({ programs }) => programs), ...LAB_PROGRAMS]);
 
-export const SYSTEMS_KIT: Kit = { build, world, parts, machineCheck: MACHINE_CHECK, disks: showDisks, labSteps };
+export const ALL_SYSTEMS: SystemRegistry = {
+  build,
+  world,
+  parts,
+  machineCheck: MACHINE_CHECK,
+  disks: showDisks,
+  labSteps,
+};
 
 function labSteps({ lab }: RunConfig): LabSteps | null {
   return lab === undefined ? null : new LabSteps();
@@ -32,7 +39,7 @@ function world({ seed, config, engine }: RunSpec): WorldConfig {
   const { lab, system = "register" } = config;
   if (lab !== undefined) assertLab(lab);
   const current =
-    lab === undefined ? worldOf(seed, config, CLUSTER_SYSTEMS[system].cluster(config)) : LAB_KIT.world(lab, seed);
+    lab === undefined ? worldOf(seed, config, CLUSTER_SYSTEMS[system].cluster(config)) : LAB_REGISTRY.world(lab, seed);
   return withEngine(current, engine);
 }
 

@@ -7,14 +7,14 @@ import { InlineHost } from "../sim/host.ts";
 import { World } from "../sim/world.ts";
 import { DEFAULT_CONFIG, type RunConfig } from "./config.ts";
 import { labRunConfig } from "./labs.ts";
-import { SYSTEMS_KIT } from "./systems.ts";
+import { ALL_SYSTEMS } from "./systems.ts";
 
 type Traced = TraceEvent<{ readonly type: string }>;
 
 function traceOf(config: RunConfig, until: Micros): Traced[] {
   const trace: Traced[] = [];
-  const world = new World(SYSTEMS_KIT.world({ seed: 7, config }), (traced) => trace.push({ ...traced }));
-  world.runHere(new InlineHost(SYSTEMS_KIT.build), until);
+  const world = new World(ALL_SYSTEMS.world({ seed: 7, config }), (traced) => trace.push({ ...traced }));
+  world.runHere(new InlineHost(ALL_SYSTEMS.build), until);
   return trace;
 }
 

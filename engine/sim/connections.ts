@@ -311,7 +311,7 @@ export class Connections {
   }
 
   #arrival(half: Half, link: Link, delay: Micros = 0): Micros {
-    const again = link.rng.chance(link.quality.lossPerMillion) ? RETRANSMIT_AFTER : 0;
+    const again = link.rng.rng(link.quality.lossPerMillion) ? RETRANSMIT_AFTER : 0;
     half.lastArrival = Math.max(half.lastArrival + 1, this.#carrier.now + delay + link.latency() + again);
     return half.lastArrival;
   }

@@ -35,7 +35,7 @@ export class Link {
   /** When a datagram sent now arrives. */
   arrival(now: Micros): Micros {
     const at = now + this.latency();
-    if (this.rng.chance(this.quality.reorderPerMillion)) return at;
+    if (this.rng.rng(this.quality.reorderPerMillion)) return at;
     this.lastArrival = at > this.lastArrival ? at : this.lastArrival + 1;
     return this.lastArrival;
   }

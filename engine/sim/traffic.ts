@@ -50,9 +50,9 @@ export class Traffic implements Carrier {
     if (way === undefined) return;
     const { to, link } = way;
     const arrivesAt = link.arrival(this.#core.now);
-    const lost = link.cut ? "cut" : link.rng.chance(link.quality.lossPerMillion) ? "loss" : null;
+    const lost = link.cut ? "cut" : link.rng.rng(link.quality.lossPerMillion) ? "loss" : null;
     const first = this.datagram(from, to, body, arrivesAt, lost, null);
-    if (lost === null && link.rng.chance(link.quality.duplicatePerMillion)) {
+    if (lost === null && link.rng.rng(link.quality.duplicatePerMillion)) {
       this.datagram(from, to, body, link.arrival(this.#core.now), null, first);
     }
   }

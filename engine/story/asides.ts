@@ -4,9 +4,9 @@ import { processName } from "../labs/names.ts";
 import type { Command, ProcessId } from "../sim/command.ts";
 import { always, never, violatedAt } from "./claims.ts";
 import { type Fact, firstAt, heardLeader, hostsAt, majorityOf, not, programAt } from "./facts.ts";
-import type { Film, ReadersDeed } from "./replay.ts";
+import type { Replay, RecordedAction } from "./replay.ts";
 import { type Aside, serverStatus } from "./status.ts";
-import type { InBoth } from "./story.ts";
+import type { Localized } from "./story.ts";
 import { targetOf } from "./turn.ts";
 
 const LED = not({ is: "leaderless" });
@@ -14,18 +14,18 @@ const LED = not({ is: "leaderless" });
 const VOTE_SECONDS = 9;
 
 /** @param before the time of the next user action, or of the next scene that tells the same */
-export function asidesOf(deed: ReadersDeed, film: Film, before: Micros): Aside[] {
+export function asidesOf(deed: RecordedAction, replay: Replay, before: Micros): Aside[] {
   const { at, command } = deed;
-  const effect = clientEffects(command, film, at).find(
-    ({ says }) => violatedAt(says, film, { from: at, to: at }) === null,
+  const effect = clientEffects(command, replay, at).find(
+    ({ says }) => violatedAt(says, replay, { from: at, to: at }) === null,
   );
-  const title = deedWords(deed);
+  const title = describeAction(deed);
   if (effect !== undefined) return [{ ...effect, at, title, show: "lock" }];
-  const recovery = hostsAt(film, at).length > 0 ? failover(film, at) : election(film, at);
-  return [{ ...serverStatus(film, at, false), title }, ...recovery.filter((aside) => aside.at < before)];
+  const recovery = hostsAt(replay, at).length > 0 ? failover(replay, at) : election(replay, at);
+  return [{ ...serverStatus(replay, at, false), title }, ...recovery.filter((aside) => aside.at < before)];
 }
 
-export function deedWords({ command }: ReadersDeed): InBoth {
+export function describeAction({ command }: RecordedAction): Localized {
   const name = processName(targetOf(command) ?? "");
   switch (command.type) {
     case "crash":
@@ -47,11 +47,11 @@ export function deedWords({ command }: ReadersDeed): InBoth {
 type Effect = Pick<Aside, "words" | "says">;
 
 /** What a command can mean for a lock client, most specific first. The first whose claims hold is shown. */
-function clientEffects(command: Command, film: Film, at: Micros): Effect[] {
-  if (command.type === "heal" && film.programs.length > 0)
+function clientEffects(command: Command, replay: Replay, at: Micros): Effect[] {
+  if (command.type === "heal" && replay.programs.length > 0)
     return [{ words: ["No link is cut any more.", "所有连接都已恢复。"], says: [always({ is: "connected" })] }];
   const who = targetOf(command);
-  return who === undefined || programAt(film, who, at) === undefined ? [] : effectsOn(who, command);
+  return who === undefined || programAt(replay, who, at) === undefined ? [] : effectsOn(who, command);
 }
 
 function effectsOn(who: ProcessId, { type }: Command): Effect[] {
@@ -89,24 +89,24 @@ function effectsOn(who: ProcessId, { type }: Command): Effect[] {
   }
 }
 
-function failover(film: Film, from: Micros): Aside[] {
-  const at = firstAt({ is: "primary" }, film, from);
-  return at === null || at === from ? [] : [serverStatus(film, at)];
+function failover(replay: Replay, from: Micros): Aside[] {
+  const at = firstAt({ is: "primary" }, replay, from);
+  return at === null || at === from ? [] : [serverStatus(replay, at)];
 }
 
 /** The campaign that is won, and its result. Campaigns that fail before it are fast-forwarded. */
-function election(film: Film, from: Micros): Aside[] {
-  const wonAt = firstAt(LED, film, from);
-  const winner = wonAt === null ? null : heardLeader(film, wonAt);
+function election(replay: Replay, from: Micros): Aside[] {
+  const wonAt = firstAt(LED, replay, from);
+  const winner = wonAt === null ? null : heardLeader(replay, wonAt);
   if (wonAt === null || wonAt === from || winner === null) return [];
   const { id, term } = winner;
-  const won = serverStatus(film, wonAt);
-  const requests = film.trips.filter((trip) => trip.from === id && trip.at > from && trip.at < wonAt);
+  const won = serverStatus(replay, wonAt);
+  const requests = replay.trips.filter((trip) => trip.from === id && trip.at > from && trip.at < wonAt);
   const at =
     requests.findLast(({ kind }) => kind === "pre-vote-request")?.at ??
-    firstAt({ is: "asks", who: id, term }, film, from);
+    firstAt({ is: "asks", who: id, term }, replay, from);
   if (at === null || at === from || at >= wonAt) return [won];
-  const [needs, all] = [majorityOf(film), film.servers.length];
+  const [needs, all] = [majorityOf(replay), replay.servers.length];
   return [
     {
       at,

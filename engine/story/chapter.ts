@@ -4,14 +4,14 @@ import { asidesOf } from "./asides.ts";
 import { violatedAt, witnessedAt } from "./claims.ts";
 import { consequencesIn } from "./consequences.ts";
 import { asks, firstAt, heardLeader, isSo, serversAt } from "./facts.ts";
-import type { Film, ReadersDeed, Span } from "./replay.ts";
+import type { Replay, RecordedAction, Span } from "./replay.ts";
 import { type Headings, headingsOf } from "./headings.ts";
 import { type Aside, hasSingleLock, isServing, lockStatus, statusAt } from "./status.ts";
-import type { InBoth, Moment, Scene, Script, Turn } from "./story.ts";
+import type { Localized, Moment, Scene, Script, Turn } from "./story.ts";
 import { targetOf } from "./turn.ts";
 
 /** A scene as it is shown. */
-export interface Shown extends Span, Pick<Scene, "title" | "words" | "says" | "show" | "caption" | "note"> {
+export interface ShownScene extends Span, Pick<Scene, "title" | "words" | "says" | "show" | "caption" | "note"> {
   /** Its index in the script, or null for an aside. */
   readonly index: number | null;
   /** The frame for a user who steps from scene to scene. */
@@ -24,7 +24,7 @@ export interface Shown extends Span, Pick<Scene, "title" | "words" | "says" | "s
 export interface JudgedTurn extends Turn {
   /** When the outcome is reached, and the action that led there. Both are null if it is not reached. */
   readonly doneAt: Micros | null;
-  readonly doneBy: ReadersDeed | null;
+  readonly doneBy: RecordedAction | null;
   /** The user has acted, and the outcome is not reached. */
   readonly isWrong: boolean;
 }
@@ -32,14 +32,14 @@ export interface JudgedTurn extends Turn {
 export interface Chapter extends Span, Headings {
   /** The place of its first scene among the script's. */
   readonly first: number;
-  readonly scenes: readonly Shown[];
+  readonly scenes: readonly ShownScene[];
   readonly slowed: readonly (Span & { readonly seconds: number })[];
   /** The indexes of the scenes that are not shown: they follow an unsolved turn, or their claims do not hold. */
   readonly missed: readonly number[];
   readonly waits: boolean;
 }
 
-interface Placed extends Aside, Pick<Scene, "caption" | "note" | "still">, Pick<Shown, "index" | "turn"> {
+interface Placed extends Aside, Pick<Scene, "caption" | "note" | "still">, Pick<ShownScene, "index" | "turn"> {
   /** When its `eventually` claims have all come true. */
   readonly trueAt?: Micros;
   /** When the script's next scene is due, whether or not that one can be shown. */
@@ -55,81 +55,81 @@ export function chapterOf({ scenes }: Script, index: number): number[] {
   return [...scenes.keys()].filter((other) => starts(other) === starts(index));
 }
 
-export function layOut(script: Script, index: number, film: Film): Chapter {
+export function layOut(script: Script, index: number, replay: Replay): Chapter {
   const places = chapterOf(script, index);
-  const own = place(script, places, film);
+  const own = place(script, places, replay);
   const missed = places.slice(own.length);
   const turn = own.at(-1)?.turn;
   const waits = turn?.doneBy === null;
   const isOffScript = waits ? turn.isWrong : missed.length > 0;
-  const ofActions = asides(film, own, missed.length > 0);
-  const generated = [...ofActions, ...(isOffScript ? consequences(script, film, own, ofActions) : [])];
+  const ofActions = asides(replay, own, missed.length > 0);
+  const generated = [...ofActions, ...(isOffScript ? consequences(script, replay, own, ofActions) : [])];
   const told = [...own, ...generated.map((aside) => ({ ...aside, index: null }))].sort((a, b) => a.at - b.at);
   const { until } = script.scenes[places.at(waits ? own.length - 1 : -1) ?? 0] ?? {};
   const isAsking = waits && !isOffScript;
-  const planned = until === undefined ? (isAsking ? film.endsAt : 0) : until * SECOND;
+  const planned = until === undefined ? (isAsking ? replay.endsAt : 0) : until * SECOND;
   const tail = isAsking ? 1 : tailOf(script);
   const outcomes = own.flatMap((scene) => [scene.trueAt ?? 0, scene.turn?.doneAt ?? 0]);
-  const to = Math.round(Math.min(film.endsAt, Math.max(planned, (told.at(-1)?.at ?? 0) + tail, ...outcomes)));
+  const to = Math.round(Math.min(replay.endsAt, Math.max(planned, (told.at(-1)?.at ?? 0) + tail, ...outcomes)));
   const all = [
-    ...opening(script, places[0] ?? 0, film, told[0]?.at ?? to),
-    ...told.flatMap((scene, i) => whileTrue(scene, told[i + 1]?.at ?? to + 1, film)),
+    ...opening(script, places[0] ?? 0, replay, told[0]?.at ?? to),
+    ...told.flatMap((scene, i) => whileTrue(scene, told[i + 1]?.at ?? to + 1, replay)),
   ];
   return {
     from: all[0]?.at ?? 0,
     to,
     first: places[0] ?? 0,
-    ...headingsOf(script, places[0] ?? 0, film, to),
-    scenes: all.map((scene, i) => shown(scene, all[i + 1]?.at ?? to, film)),
-    slowed: all.flatMap((scene) => slowedIn(scene, film)),
+    ...headingsOf(script, places[0] ?? 0, replay, to),
+    scenes: all.map((scene, i) => shown(scene, all[i + 1]?.at ?? to, replay)),
+    slowed: all.flatMap((scene) => slowedIn(scene, replay)),
     missed,
     waits,
   };
 }
 
 /** The scene whose turn is not solved. */
-export function openTurn({ scenes }: Chapter): (Shown & { readonly turn: JudgedTurn }) | undefined {
-  return scenes.find((scene): scene is Shown & { turn: JudgedTurn } => scene.turn?.doneBy === null);
+export function openTurn({ scenes }: Chapter): (ShownScene & { readonly turn: JudgedTurn }) | undefined {
+  return scenes.find((scene): scene is ShownScene & { turn: JudgedTurn } => scene.turn?.doneBy === null);
 }
 
 const tailOf = ({ speed }: Script): Micros => TAIL_SECONDS * speed * SECOND;
 
 /** The script's scenes, up to the first whose claims fail or whose turn is not solved. */
-function place(script: Script, places: readonly number[], film: Film): Placed[] {
+function place(script: Script, places: readonly number[], replay: Replay): Placed[] {
   const placed: Placed[] = [];
   let from = 0;
   for (const index of places) {
     const { turn, when, until, ...scene } = script.scenes[index] as Scene;
     const { says } = scene;
-    const due = instantOf(when, film, from);
+    const due = instantOf(when, replay, from);
     if (due === null) break;
     // A user may answer a turn before it is asked.
-    const early = film.own.find(
+    const early = replay.own.find(
       ({ at }) =>
         turn !== undefined &&
         at > from &&
-        isSo(turn.until, film, at) &&
-        witnessedAt(says, film, { from: at - 1, to: at - 1 }) !== null &&
-        violatedAt(says, film, { from: at - 1, to: at }) === null,
+        isSo(turn.until, replay, at) &&
+        witnessedAt(says, replay, { from: at - 1, to: at - 1 }) !== null &&
+        violatedAt(says, replay, { from: at - 1, to: at }) === null,
     );
     const at = Math.min(due, (early?.at ?? due + 1) - 1);
     const next = places.includes(index + 1) ? script.scenes[index + 1] : undefined;
-    const nextAt = next === undefined ? null : instantOf(next.when, film, at);
-    const actedAt = film.own.find((deed) => deed.at > at)?.at ?? Number.POSITIVE_INFINITY;
+    const nextAt = next === undefined ? null : instantOf(next.when, replay, at);
+    const actedAt = replay.own.find((deed) => deed.at > at)?.at ?? Number.POSITIVE_INFINITY;
     // A user action may delay what the scene announces, and its aside ends the scene's invariants.
-    const trueAt = witnessedAt(says, film, {
+    const trueAt = witnessedAt(says, replay, {
       from: at,
-      to: nextAt === null || actedAt < nextAt ? film.endsAt : nextAt,
+      to: nextAt === null || actedAt < nextAt ? replay.endsAt : nextAt,
     });
     const ownEnd = Math.max((until ?? 0) * SECOND, at + (turn === undefined ? tailOf(script) : 0));
     const endsAt = turn === undefined && next !== undefined ? (nextAt ?? at) : ownEnd;
-    if (trueAt === null || violatedAt(says, film, { from: at, to: Math.min(endsAt, actedAt) }) !== null) break;
+    if (trueAt === null || violatedAt(says, replay, { from: at, to: Math.min(endsAt, actedAt) }) !== null) break;
     if (turn === undefined) {
       placed.push({ ...scene, at, index, trueAt, endsAt: nextAt });
       from = at;
       continue;
     }
-    const judged = judge(turn, film, at);
+    const judged = judge(turn, replay, at);
     placed.push({ ...scene, at, index, turn: judged });
     if (judged.doneBy === null) break;
     from = Math.max(at, judged.doneBy.at);
@@ -138,77 +138,77 @@ function place(script: Script, places: readonly number[], film: Film): Placed[] 
 }
 
 /** An action from before the turn counts too, if it leads to the outcome. */
-function judge(turn: Turn, film: Film, from: Micros): JudgedTurn {
-  const since = Math.max(from, film.own[0]?.at ?? film.endsAt + 1);
-  const doneAt = since > film.endsAt ? null : firstAt(turn.goal ?? turn.until, film, since);
-  if (doneAt === null) return { ...turn, doneAt, doneBy: null, isWrong: film.own.some(({ at }) => at > from) };
-  const decidedAt = Math.min(doneAt, firstAt(turn.until, film, since) ?? doneAt);
-  return { ...turn, doneAt, doneBy: film.own.findLast(({ at }) => at <= decidedAt) ?? null, isWrong: false };
+function judge(turn: Turn, replay: Replay, from: Micros): JudgedTurn {
+  const since = Math.max(from, replay.own[0]?.at ?? replay.endsAt + 1);
+  const doneAt = since > replay.endsAt ? null : firstAt(turn.goal ?? turn.until, replay, since);
+  if (doneAt === null) return { ...turn, doneAt, doneBy: null, isWrong: replay.own.some(({ at }) => at > from) };
+  const decidedAt = Math.min(doneAt, firstAt(turn.until, replay, since) ?? doneAt);
+  return { ...turn, doneAt, doneBy: replay.own.findLast(({ at }) => at <= decidedAt) ?? null, isWrong: false };
 }
 
 /** The script itself tells what follows from a solved turn, as far as it has scenes for that. */
-function asides(film: Film, own: readonly Placed[], isOffPath: boolean): Aside[] {
+function asides(replay: Replay, own: readonly Placed[], isOffPath: boolean): Aside[] {
   const answered = own.slice(0, -1).flatMap(({ at, turn }) => (turn?.doneBy && turn.doneBy.at > at ? turn.doneBy : []));
   const toldUntil = isOffPath ? 0 : (own.at(-1)?.at ?? 0);
-  return film.own.flatMap((deed, i) => {
+  return replay.own.flatMap((deed, i) => {
     if (answered.includes(deed)) return [];
     const isTold = answered.some(({ at }) => at < deed.at) && deed.at < toldUntil;
-    return asidesOf(deed, film, isTold ? deed.at : (film.own[i + 1]?.at ?? film.endsAt));
+    return asidesOf(deed, replay, isTold ? deed.at : (replay.own[i + 1]?.at ?? replay.endsAt));
   });
 }
 
 /** What each user action leads to, after the last scene that the script can tell. */
-function consequences(script: Script, film: Film, own: readonly Placed[], told: readonly Aside[]): Aside[] {
+function consequences(script: Script, replay: Replay, own: readonly Placed[], told: readonly Aside[]): Aside[] {
   const last = own.at(-1);
   const isWrong = last?.turn?.isWrong === true;
   // If only followers were disturbed, the lock's later history would pass for a consequence of that.
-  const withLock = !isWrong || !film.own.every((deed) => isAtFollower(deed, film));
-  const events = film.own.flatMap(({ at }, i) => {
+  const withLock = !isWrong || !replay.own.every((deed) => isAtFollower(deed, replay));
+  const events = replay.own.flatMap(({ at }, i) => {
     const from = Math.max(at, last?.trueAt ?? last?.at ?? 0);
-    return consequencesIn(film, { from, to: film.own[i + 1]?.at ?? film.endsAt }, withLock);
+    return consequencesIn(replay, { from, to: replay.own[i + 1]?.at ?? replay.endsAt }, withLock);
   });
-  const actedAt = film.own.at(-1)?.at ?? 0;
-  if (!isWrong || !hasSingleLock(film) || events.some(({ at }) => at > actedAt)) return events;
+  const actedAt = replay.own.at(-1)?.at ?? 0;
+  if (!isWrong || !hasSingleLock(replay) || events.some(({ at }) => at > actedAt)) return events;
   // A wrong answer that changes nothing ends with who has the lock, if the servers can say.
   const at = Math.round(Math.max(...told.map((aside) => aside.at)) + tailOf(script));
-  return at < film.endsAt && isServing(film, at) ? [...events, lockStatus(film, at)] : events;
+  return at < replay.endsAt && isServing(replay, at) ? [...events, lockStatus(replay, at)] : events;
 }
 
-function isAtFollower({ at, command }: ReadersDeed, film: Film): boolean {
-  return heardLeader(film, at) !== null && film.servers.some(({ id }) => id === targetOf(command));
+function isAtFollower({ at, command }: RecordedAction, replay: Replay): boolean {
+  return heardLeader(replay, at) !== null && replay.servers.some(({ id }) => id === targetOf(command));
 }
 
 /** The chapter begins at its usual time even if its first scene cannot be shown. */
-function opening({ scenes }: Script, first: number, film: Film, before: Micros): Placed[] {
+function opening({ scenes }: Script, first: number, replay: Replay, before: Micros): Placed[] {
   const { when, show } = scenes[first] as Scene;
-  const at = instantOf(when, film, 0);
-  return at === null || at >= before ? [] : whileTrue({ ...statusAt(film, at, show), index: null }, before, film);
+  const at = instantOf(when, replay, 0);
+  return at === null || at >= before ? [] : whileTrue({ ...statusAt(replay, at, show), index: null }, before, replay);
 }
 
 /** The scene, followed by the current status whenever the words on screen stop being true before `to`. */
-function whileTrue(scene: Placed, to: Micros, film: Film): Placed[] {
-  const violation = violatedAt(scene.says, film, { from: scene.at + 1, to });
+function whileTrue(scene: Placed, to: Micros, replay: Replay): Placed[] {
+  const violation = violatedAt(scene.says, replay, { from: scene.at + 1, to });
   const at = Math.min(violation ?? to, scene.endsAt ?? to);
   // A solved turn stays until the script's next scene: the user was asked to end its premises.
   if (at >= to || (scene.turn?.doneBy?.at ?? to) <= at) return [scene];
-  return [scene, ...whileTrue({ ...statusAt(film, at, scene.show), index: null }, to, film)];
+  return [scene, ...whileTrue({ ...statusAt(replay, at, scene.show), index: null }, to, replay)];
 }
 
 function shown(
   { at, title, words, says, show, index, turn, caption, note, still, trueAt = at }: Placed,
   to: Micros,
-  film: Film,
-): Shown {
-  const leader = heardLeader(film, at);
+  replay: Replay,
+): ShownScene {
+  const leader = heardLeader(replay, at);
   const figures: Readonly<Record<string, string | number | undefined>> = {
     leader: leader?.id,
     term: leader?.term,
-    asker: serversAt(film, at).find(asks)?.id,
+    asker: serversAt(replay, at).find(asks)?.id,
   };
   const fill = (text: string): string =>
     text.replaceAll(/\{(\w+)\}/g, (_, name: string) => String(figures[name] ?? "…"));
-  const both = ([en, zh]: InBoth): InBoth => [fill(en), fill(zh)];
-  const stillAt = still === undefined ? null : instantOf(still, film, at);
+  const both = ([en, zh]: Localized): Localized => [fill(en), fill(zh)];
+  const stillAt = still === undefined ? null : instantOf(still, replay, at);
   return {
     from: at,
     to,
@@ -225,14 +225,14 @@ function shown(
   };
 }
 
-function slowedIn({ at, pace = [] }: Placed, film: Film): Chapter["slowed"] {
+function slowedIn({ at, pace = [] }: Placed, replay: Replay): Chapter["slowed"] {
   return pace.flatMap(({ seconds, ...moments }) => {
-    const from = instantOf(moments.from ?? 0, film, at);
-    const to = from === null ? null : instantOf(moments.to, film, from);
+    const from = instantOf(moments.from ?? 0, replay, at);
+    const to = from === null ? null : instantOf(moments.to, replay, from);
     return from === null || to === null || to === from ? [] : [{ from, to, seconds }];
   });
 }
 
-function instantOf(moment: Moment, film: Film, from: Micros): Micros | null {
-  return typeof moment === "number" ? Math.max(from, Math.round(moment * SECOND)) : firstAt(moment, film, from);
+function instantOf(moment: Moment, replay: Replay, from: Micros): Micros | null {
+  return typeof moment === "number" ? Math.max(from, Math.round(moment * SECOND)) : firstAt(moment, replay, from);
 }

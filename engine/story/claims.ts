@@ -2,7 +2,7 @@
 import type { Micros } from "../base/units.ts";
 import { eventually, Monitor, type Temporal } from "../verify/temporal.ts";
 import { type Fact, instantsOf, isSo } from "./facts.ts";
-import type { Film, Span } from "./replay.ts";
+import type { Replay, Span } from "./replay.ts";
 
 export { always, eventually, never } from "../verify/temporal.ts";
 
@@ -12,46 +12,48 @@ export type Claim = Fact | Temporal<Fact>;
 export const temporalOf = (claim: Claim): Temporal<Fact> => ("predicate" in claim ? claim : eventually(claim));
 
 /** The time by which every `eventually` claim has come true, or null if one has not by `to`, inclusive. */
-export function witnessedAt(claims: readonly Claim[], film: Film, { from, to }: Span): Micros | null {
+export function witnessedAt(claims: readonly Claim[], replay: Replay, { from, to }: Span): Micros | null {
   const monitors = claims
     .map(temporalOf)
     .filter(({ is }) => is === "eventually")
-    .map((claim) => monitor(claim, film, { from, to: to + 1 }));
+    .map((claim) => monitor(claim, replay, { from, to: to + 1 }));
   return monitors.every(({ holds }) => holds) ? Math.max(from, ...monitors.map((one) => one.decidedAt ?? from)) : null;
 }
 
 /** The first time before `to` at which an `always` or `never` claim fails, or null. `from` is always checked. */
-export function violatedAt(claims: readonly Claim[], film: Film, span: Span): Micros | null {
+export function violatedAt(claims: readonly Claim[], replay: Replay, span: Span): Micros | null {
   const times = claims
     .map(temporalOf)
     .filter(({ is }) => is !== "eventually")
-    .flatMap((claim) => monitor(claim, film, span).decidedAt ?? []);
+    .flatMap((claim) => monitor(claim, replay, span).decidedAt ?? []);
   return times.length === 0 ? null : Math.min(...times);
 }
 
-function monitor({ is, predicate }: Temporal<Fact>, film: Film, { from, to }: Span): Monitor {
+function monitor({ is, predicate }: Temporal<Fact>, replay: Replay, { from, to }: Span): Monitor {
   const result = new Monitor(is);
-  for (const at of [from, ...changesOf(film).filter((one) => from < one && one < to)]) {
-    result.observe(at, isSo(predicate, film, at));
+  for (const at of [from, ...changesOf(replay).filter((one) => from < one && one < to)]) {
+    result.observe(at, isSo(predicate, replay, at));
     if (result.decidedAt !== null) break;
   }
   return result;
 }
 
-const changesByFilm = new WeakMap<Film, readonly Micros[]>();
+const changesByReplay = new WeakMap<Replay, readonly Micros[]>();
 
 /** `instantsOf` omits timers and arrivals, because a user steps through its result. An invariant must see them. */
-function changesOf(film: Film): readonly Micros[] {
+function changesOf(replay: Replay): readonly Micros[] {
   const changes =
-    changesByFilm.get(film) ??
+    changesByReplay.get(replay) ??
     [
       ...new Set([
-        ...instantsOf(film),
-        ...film.own.map(({ at }) => at),
-        ...(film.lab === undefined ? film.servers.flatMap(({ timer }) => timer.map(([at]) => at)) : []),
-        ...film.trips.flatMap(({ kind, at, takes }) => (kind === "request" || kind === "append-ok" ? at + takes : [])),
+        ...instantsOf(replay),
+        ...replay.own.map(({ at }) => at),
+        ...(replay.lab === undefined ? replay.servers.flatMap(({ timer }) => timer.map(([at]) => at)) : []),
+        ...replay.trips.flatMap(({ kind, at, takes }) =>
+          kind === "request" || kind === "append-ok" ? at + takes : [],
+        ),
       ]),
     ].sort((a, b) => a - b);
-  changesByFilm.set(film, changes);
+  changesByReplay.set(replay, changes);
   return changes;
 }

@@ -3,7 +3,7 @@ import { type Micros, SECOND } from "../base/units.ts";
 import { clientName } from "../labs/names.ts";
 import { always, never } from "./claims.ts";
 import { all, holderAt, programInstants, storeAt } from "./facts.ts";
-import { type Film, type Span, spansOf, valueAt } from "./replay.ts";
+import { type Replay, type Span, spansOf, valueAt } from "./replay.ts";
 import { type Aside, hasSingleLock, lockStatus, prizeWords } from "./status.ts";
 
 /** Per user action. What comes later is the run's ordinary course. */
@@ -14,31 +14,31 @@ const HANDOVER: Micros = SECOND / 4;
 const NO_ANSWER = /deadline exceeded|timed out|Unavailable/;
 
 /** @param span excludes both its ends */
-export function consequencesIn(film: Film, { from, to }: Span, withLock: boolean): Aside[] {
-  const ofLock = withLock && hasSingleLock(film) ? [handovers, withdrawals, luckyResumes, lostUpdates] : [];
+export function consequencesIn(replay: Replay, { from, to }: Span, withLock: boolean): Aside[] {
+  const ofLock = withLock && hasSingleLock(replay) ? [handovers, withdrawals, luckyResumes, lostUpdates] : [];
   return [...ofLock, callResults, keyChanges, commandResults]
-    .flatMap((events) => events(film))
+    .flatMap((events) => events(replay))
     .filter(({ at }) => from < at && at < to)
     .sort((a, b) => a.at - b.at)
     .slice(0, EVENTS_MAX);
 }
 
-function handovers(film: Film): Aside[] {
-  const holders = [...new Set(programInstants(film))]
+function handovers(replay: Replay): Aside[] {
+  const holders = [...new Set(programInstants(replay))]
     .sort((a, b) => a - b)
-    .map((at) => [at, holderAt(film, at)] as const);
-  return spansOf(holders, film.endsAt, (holder) => holder)
+    .map((at) => [at, holderAt(replay, at)] as const);
+  return spansOf(holders, replay.endsAt, (holder) => holder)
     .filter(({ key, from, to }) => key !== null || to - from > HANDOVER)
-    .map(({ from }) => lockStatus(film, from));
+    .map(({ from }) => lockStatus(replay, from));
 }
 
 /** A holder gives up by itself, for example at its own deadline, while the servers still list it. */
-function withdrawals(film: Film): Aside[] {
-  const [prize, prizeZh] = prizeWords(film);
-  return film.programs.flatMap(({ id: who, shots }) =>
-    spansOf(shots, film.endsAt, ({ believes }) => believes)
+function withdrawals(replay: Replay): Aside[] {
+  const [prize, prizeZh] = prizeWords(replay);
+  return replay.programs.flatMap(({ id: who, samples }) =>
+    spansOf(samples, replay.endsAt, ({ believes }) => believes)
       .filter(({ to }) => {
-        const [then, later] = [valueAt(shots, to), valueAt(shots, to + HANDOVER)];
+        const [then, later] = [valueAt(samples, to), valueAt(samples, to + HANDOVER)];
         return !then.believes && then.liveness !== "crashed" && later.place === 0;
       })
       .map(
@@ -56,12 +56,12 @@ function withdrawals(film: Film): Aside[] {
   );
 }
 
-function luckyResumes(film: Film): Aside[] {
-  if (film.writes.some(({ lostUpdate }) => lostUpdate)) return [];
-  return film.programs.flatMap(({ id: who, shots }) =>
-    spansOf(shots, film.endsAt, ({ liveness }) => liveness === "paused")
+function luckyResumes(replay: Replay): Aside[] {
+  if (replay.writes.some(({ lostUpdate }) => lostUpdate)) return [];
+  return replay.programs.flatMap(({ id: who, samples }) =>
+    spansOf(samples, replay.endsAt, ({ liveness }) => liveness === "paused")
       .filter(({ to }) => {
-        const { liveness, place, lease } = valueAt(shots, to);
+        const { liveness, place, lease } = valueAt(samples, to);
         return liveness === "running" && place === 0 && lease !== null;
       })
       .map(
@@ -80,7 +80,7 @@ function luckyResumes(film: Film): Aside[] {
   );
 }
 
-function lostUpdates({ writes }: Film): Aside[] {
+function lostUpdates({ writes }: Replay): Aside[] {
   const { at, client: who } = writes.find(({ lostUpdate }) => lostUpdate) ?? {};
   if (at === undefined || who === undefined || who === null) return [];
   return [
@@ -94,7 +94,7 @@ function lostUpdates({ writes }: Film): Aside[] {
   ];
 }
 
-function callResults({ calls = [] }: Film): Aside[] {
+function callResults({ calls = [] }: Replay): Aside[] {
   return calls.flatMap(({ does, value, outcome, to: at }): Aside[] => {
     if (does !== "write" || outcome === "pending" || outcome === "refused" || value === null) return [];
     const result = { at, says: [{ is: "call", does, value, outcome }], show: "servers" } as const;
@@ -114,9 +114,9 @@ function callResults({ calls = [] }: Film): Aside[] {
   });
 }
 
-function keyChanges(film: Film): Aside[] {
+function keyChanges(replay: Replay): Aside[] {
   // A transaction changes several keys at once, and a member that catches up applies several revisions.
-  const changes = new Map(storeAt(film, "changes", film.endsAt).map((change) => [change.at, change]));
+  const changes = new Map(storeAt(replay, "changes", replay.endsAt).map((change) => [change.at, change]));
   return Array.from(changes.values(), ({ at, key, type, value, revision }) => ({
     at,
     title:
@@ -130,8 +130,8 @@ function keyChanges(film: Film): Aside[] {
 }
 
 /** The errors that etcdctl prints, and the answer to a command that a user action interrupted. */
-function commandResults(film: Film): Aside[] {
-  const lines = storeAt(film, "lines", film.endsAt);
+function commandResults(replay: Replay): Aside[] {
+  const lines = storeAt(replay, "lines", replay.endsAt);
   return lines.flatMap(({ at, stream, text }, i): Aside[] => {
     const result = { at, says: [{ is: "ever-printed", text }], show: "servers" } as const;
     if (stream === "stderr" && text.startsWith("Error")) {
@@ -145,7 +145,7 @@ function commandResults(film: Film): Aside[] {
       return [{ ...result, title: ["etcdctl reports an error.", "etcdctl 报错了。"], words }];
     }
     const typed = lines[i - 1];
-    const wasInterrupted = typed?.stream === "typed" && film.own.some((deed) => typed.at <= deed.at && deed.at < at);
+    const wasInterrupted = typed?.stream === "typed" && replay.own.some((deed) => typed.at <= deed.at && deed.at < at);
     if (stream !== "stdout" || !wasInterrupted) return [];
     return [
       {

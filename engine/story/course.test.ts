@@ -3,36 +3,36 @@ import { beforeAll, describe, expect, it } from "vitest";
 import { SECOND } from "../base/units.ts";
 import { A, B, N1, N2 } from "../labs/stories/parts.ts";
 import { Run } from "../scenario/run.ts";
-import { SYSTEMS_KIT } from "../scenario/systems.ts";
+import { ALL_SYSTEMS } from "../scenario/systems.ts";
 import type { Command, ProcessId } from "../sim/command.ts";
 import { ALL_STORIES, COURSE } from "./catalog.ts";
 import { type Chapter, chapterOf, layOut } from "./chapter.ts";
 import { always, type Claim, never, temporalOf } from "./claims.ts";
 import { firstAt, isSo, programsAt } from "./facts.ts";
-import type { Film, ReadersDeed } from "./replay.ts";
+import type { Replay, RecordedAction } from "./replay.ts";
 import { headingsOf } from "./headings.ts";
 import { unrecordedIn } from "./recorded.ts";
-import { instantAt, lengthOf, rulerOf, watchedAt } from "./time-scale.ts";
+import { instantAt, lengthOf, timeScaleOf, playbackTimeAt } from "./time-scale.ts";
 import { CRASH_THE_LEADER } from "./scripts/raft/crash-the-leader.ts";
 import { FIGURE_8 } from "./scripts/raft/figure-8.ts";
 import { TWO_OWNERS } from "./scripts/locks/two-owners.ts";
-import { momentOf, shoot } from "./record-replay.ts";
+import { momentOf, recordReplay } from "./record-replay.ts";
 import { solved } from "./solved.ts";
 import { plotOf, type Scene, type ScriptedStory } from "./story.ts";
 
-function told(story: ScriptedStory, index: number, ...own: ReadersDeed[]) {
-  const film = shoot(SYSTEMS_KIT, plotOf(story, story.script.scenes[index]?.future), own);
-  const chapter = layOut(story.script, index, film);
+function told(story: ScriptedStory, index: number, ...own: RecordedAction[]) {
+  const replay = recordReplay(ALL_SYSTEMS, plotOf(story, story.script.scenes[index]?.future), own);
+  const chapter = layOut(story.script, index, replay);
   return {
-    film,
+    replay,
     chapter,
-    ruler: rulerOf(chapter, story.script.speed),
+    timeScale: timeScaleOf(chapter, story.script.speed),
     titles: chapter.scenes.map(({ title }) => title[0]),
   };
 }
 
-const does = (seconds: number, command: Command): ReadersDeed => ({ at: Math.round(seconds * SECOND), command });
-const crashes = (seconds: number, process: ProcessId): ReadersDeed => does(seconds, { type: "crash", process });
+const does = (seconds: number, command: Command): RecordedAction => ({ at: Math.round(seconds * SECOND), command });
+const crashes = (seconds: number, process: ProcessId): RecordedAction => does(seconds, { type: "crash", process });
 
 const CHAPTERS = COURSE.flatMap((story) =>
   story.script.scenes.flatMap(({ offer }, i) =>
@@ -41,14 +41,14 @@ const CHAPTERS = COURSE.flatMap((story) =>
 );
 
 describe.each(CHAPTERS)("%s, from scene %i", (_, number, story) => {
-  let film: Film;
+  let replay: Replay;
   let chapter: Chapter;
   beforeAll(() => {
-    ({ film, chapter } = solved(SYSTEMS_KIT, story, number - 1));
+    ({ replay, chapter } = solved(ALL_SYSTEMS, story, number - 1));
   }, 60_000);
 
   it("comes to every scene, and all that each says is so", () => {
-    expect({ missed: chapter.missed, waits: chapter.waits, leftOut: film.leftOut }).toEqual({
+    expect({ missed: chapter.missed, waits: chapter.waits, leftOut: replay.leftOut }).toEqual({
       missed: [],
       waits: false,
       leftOut: [],
@@ -71,7 +71,7 @@ describe.each(CHAPTERS)("%s, from scene %i", (_, number, story) => {
       const claims = says.map(temporalOf);
       const atSomeInstant = claims.flatMap(({ is, predicate }) => (is === "eventually" ? predicate : []));
       expect(
-        claims.flatMap(({ predicate }) => unrecordedIn(predicate, film)),
+        claims.flatMap(({ predicate }) => unrecordedIn(predicate, replay)),
         title[0],
       ).toEqual([]);
       expect(atSomeInstant, `${title[0]} repeats its trigger`).not.toContainEqual(when);
@@ -84,12 +84,12 @@ describe.each(CHAPTERS)("%s, from scene %i", (_, number, story) => {
 
   it("keeps its heading after an action that changes nothing, and the heading's claims are recorded", () => {
     const { offer } = story.script.scenes[number - 1] as Scene;
-    const acted = { ...film, own: [...film.own, does(film.endsAt / SECOND, { type: "heal" })] };
+    const acted = { ...replay, own: [...replay.own, does(replay.endsAt / SECOND, { type: "heal" })] };
     expect(headingsOf(story.script, number - 1, acted, chapter.to).heading).toEqual(
       offer?.heading ?? story.script.title,
     );
     const claims = offer?.headingSays ?? story.script.titleSays;
-    expect(claims.flatMap((claim) => unrecordedIn(temporalOf(claim).predicate, film))).toEqual([]);
+    expect(claims.flatMap((claim) => unrecordedIn(temporalOf(claim).predicate, replay))).toEqual([]);
   });
 
   it("has each scene in both languages, with every figure filled in", () => {
@@ -100,24 +100,24 @@ describe.each(CHAPTERS)("%s, from scene %i", (_, number, story) => {
   });
 
   it("leaves time to read each scene at 200 words a minute", () => {
-    const ruler = rulerOf(chapter, story.script.speed);
+    const timeScale = timeScaleOf(chapter, story.script.speed);
     for (const [i, { title, words }] of chapter.scenes.entries()) {
-      const lasts = lengthOf(ruler.filter(({ scene }) => scene === i));
+      const lasts = lengthOf(timeScale.filter(({ scene }) => scene === i));
       expect(lasts).toBeGreaterThan(`${title[0]} ${words[0]}`.split(" ").length * 0.3);
     }
   });
 
   it("has a film that JSON can carry", () => {
-    expect(JSON.parse(JSON.stringify(film))).toEqual(film);
+    expect(JSON.parse(JSON.stringify(replay))).toEqual(replay);
   });
 });
 
 describe("the first story", () => {
-  const { film, chapter, ruler } = told(TWO_OWNERS, 0);
+  const { replay, chapter, timeScale } = told(TWO_OWNERS, 0);
 
   it("opens where two believe, and is told with its fence within a minute", () => {
-    expect(isSo({ is: "overlap" }, film, TWO_OWNERS.script.poster * SECOND)).toBe(true);
-    expect(lengthOf(ruler) + lengthOf(told(TWO_OWNERS, 4).ruler)).toBeLessThan(55);
+    expect(isSo({ is: "overlap" }, replay, TWO_OWNERS.script.poster * SECOND)).toBe(true);
+    expect(lengthOf(timeScale) + lengthOf(told(TWO_OWNERS, 4).timeScale)).toBeLessThan(55);
   });
 
   it.each<Claim>([
@@ -130,46 +130,47 @@ describe("the first story", () => {
     never({ is: "next", who: B }),
   ])("would not show its first scene if that said $is", (fact) => {
     const scenes = TWO_OWNERS.script.scenes.map((scene, i) => (i === 0 ? { ...scene, says: [fact] } : scene));
-    expect(layOut({ ...TWO_OWNERS.script, scenes }, 0, film).missed).toContain(0);
+    expect(layOut({ ...TWO_OWNERS.script, scenes }, 0, replay).missed).toContain(0);
   });
 
   it("takes a bare fact for one that holds at some instant of the scene", () => {
     const says = [{ is: "next", who: B } as const];
     const scenes = TWO_OWNERS.script.scenes.map((scene, i) => (i === 0 ? { ...scene, says } : scene));
-    expect(layOut({ ...TWO_OWNERS.script, scenes }, 0, film).missed).toEqual([]);
+    expect(layOut({ ...TWO_OWNERS.script, scenes }, 0, replay).missed).toEqual([]);
   });
 
   it("rushes the wait and slows the expiry, and a bend that is taken out passes as the clock has it", () => {
-    expect(ruler.slice(0, 3).map(({ bend }) => bend)).toEqual([null, "fast", "slow"]);
-    const { from = 0, to = 0 } = ruler[1] ?? {};
-    expect(rulerOf(chapter, 1, [from])[1]).toMatchObject({ bend: null, lasts: (to - from) / SECOND });
-    for (const scene of chapter.scenes) expect(instantAt(ruler, watchedAt(ruler, scene.from))).toBe(scene.from);
+    expect(timeScale.slice(0, 3).map(({ bend }) => bend)).toEqual([null, "fast", "slow"]);
+    const { from = 0, to = 0 } = timeScale[1] ?? {};
+    expect(timeScaleOf(chapter, 1, [from])[1]).toMatchObject({ bend: null, lasts: (to - from) / SECOND });
+    for (const scene of chapter.scenes)
+      expect(instantAt(timeScale, playbackTimeAt(timeScale, scene.from))).toBe(scene.from);
   });
 });
 
 describe("a reader who acts", () => {
   it("is told of the election, sees its vote for eight seconds or more, and A still wakes", () => {
-    const { titles, chapter, ruler, film } = told(TWO_OWNERS, 0, crashes(17.3, N1));
+    const { titles, chapter, timeScale, replay } = told(TWO_OWNERS, 0, crashes(17.3, N1));
     expect(titles.slice(3)).toEqual([
       "You crashed n1.",
       "n3 asks for votes.",
       "n3 takes over.",
       "A wakes up, and writes.",
     ]);
-    expect(lengthOf(ruler.filter(({ scene, bend }) => scene === 4 && bend === "slow"))).toBeGreaterThanOrEqual(8);
+    expect(lengthOf(timeScale.filter(({ scene, bend }) => scene === 4 && bend === "slow"))).toBeGreaterThanOrEqual(8);
     const { from = 0, words } = chapter.scenes[5] ?? {};
     expect(words?.[0]).toMatch(/B keeps the lock.*afresh/);
-    expect(programsAt(film, from + SECOND / 10)[1]?.lease?.endsAt).toBeGreaterThan(from + 15 * SECOND);
+    expect(programsAt(replay, from + SECOND / 10)[1]?.lease?.endsAt).toBeGreaterThan(from + 15 * SECOND);
   });
 
   it("leaves the path when a new leader gives A's lease more time than A sleeps", () => {
-    const { chapter, film } = told(TWO_OWNERS, 0, crashes(10, N1));
+    const { chapter, replay } = told(TWO_OWNERS, 0, crashes(10, N1));
     expect(chapter.missed).toEqual([2, 3]);
     expect(chapter.scenes.find(({ from }) => from === 20 * SECOND)).toMatchObject({
       title: ["A wakes up in time.", expect.any(String)],
       index: null,
     });
-    expect(firstAt({ is: "overlap" }, film, 0)).toBeNull();
+    expect(firstAt({ is: "overlap" }, replay, 0)).toBeNull();
   });
 
   it("in the first second only delays the story", () => {
@@ -183,7 +184,7 @@ describe("a reader who acts", () => {
   });
 
   it("makes a deed of the story senseless, which is left out", () => {
-    expect(told(FIGURE_8, 0, crashes(0.3, N1)).film.leftOut).toMatchObject([
+    expect(told(FIGURE_8, 0, crashes(0.3, N1)).replay.leftOut).toMatchObject([
       { at: 330_000, why: { rule: "already-down" } },
     ]);
   });
@@ -201,8 +202,8 @@ describe("a reader who acts", () => {
   });
 
   it("can have the moment as a link, which replays to the same hash", () => {
-    const { spec, commands, n, at, hash } = momentOf(SYSTEMS_KIT, TWO_OWNERS, [crashes(17.3, N1)], 19 * SECOND);
-    const run = new Run(spec, commands, undefined, SYSTEMS_KIT);
+    const { spec, commands, n, at, hash } = momentOf(ALL_SYSTEMS, TWO_OWNERS, [crashes(17.3, N1)], 19 * SECOND);
+    const run = new Run(spec, commands, undefined, ALL_SYSTEMS);
     run.replay(n, at);
     expect({ at, hash }).toEqual({ at: 24 * SECOND, hash: run.hash });
   });

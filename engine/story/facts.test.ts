@@ -1,13 +1,13 @@
 import { expect, it } from "vitest";
 import { MS } from "../base/units.ts";
 import { N1, N2, N3 } from "../scenario/stories/story.ts";
-import { SYSTEMS_KIT } from "../scenario/systems.ts";
+import { ALL_SYSTEMS } from "../scenario/systems.ts";
 import type { Command } from "../sim/command.ts";
 import { holds, type Predicate } from "../verify/predicate.ts";
 import { all, any, type Fact, isSo, not } from "./facts.ts";
 import { perform } from "./perform.ts";
 import { STALE_READ } from "./scripts/raft/stale-read.ts";
-import { shoot } from "./record-replay.ts";
+import { recordReplay } from "./record-replay.ts";
 
 const LEADER: Predicate = { is: "leader" };
 const N2_DOWN: Predicate = { is: "status", process: N2, status: "down" };
@@ -43,13 +43,13 @@ it("a fact that duplicates a predicate has its value at every instant, and takes
     [1_210, { type: "cut", links: [{ from: N1, to: N3 }] }],
   ];
   const own = actions.map(([ms, command]) => ({ at: ms * MS, command }));
-  const film = shoot(SYSTEMS_KIT, STALE_READ, own);
+  const replay = recordReplay(ALL_SYSTEMS, STALE_READ, own);
   const seen = PAIRS.map(() => new Set<string>());
-  perform(SYSTEMS_KIT, STALE_READ, own, {
+  perform(ALL_SYSTEMS, STALE_READ, own, {
     listener: () => undefined,
     afterInstant(at, { state }) {
       for (const [i, [fact, predicate]] of PAIRS.entries())
-        seen[i]?.add(`${isSo(fact, film, at)} ${holds(predicate, state)}`);
+        seen[i]?.add(`${isSo(fact, replay, at)} ${holds(predicate, state)}`);
     },
   });
   expect(seen).toEqual(PAIRS.map(() => new Set(["true true", "false false"])));

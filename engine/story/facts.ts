@@ -7,7 +7,7 @@ import type { Judges } from "./facts/judges.ts";
 import { PROGRAM_JUDGES, type ProgramFact, programInstants, programsAt } from "./facts/programs.ts";
 import { SERVER_JUDGES, type ServerFact, serverInstants, serversAt } from "./facts/servers.ts";
 import { STORE_JUDGES, type StoreFact, storeInstants } from "./facts/store.ts";
-import type { Film } from "./replay.ts";
+import type { Replay } from "./replay.ts";
 
 export * from "./facts/programs.ts";
 export * from "./facts/servers.ts";
@@ -28,13 +28,13 @@ const JUDGES: Judges<Fact> = {
   ...PROGRAM_JUDGES,
   ...SERVER_JUDGES,
   ...STORE_JUDGES,
-  runs: ({ who }, film, at) => livenessOf(who, film, at) === "running",
-  frozen: ({ who }, film, at) => livenessOf(who, film, at) === "paused",
-  down: ({ who }, film, at) => isDown(livenessOf(who, film, at) ?? "running"),
+  runs: ({ who }, replay, at) => livenessOf(who, replay, at) === "running",
+  frozen: ({ who }, replay, at) => livenessOf(who, replay, at) === "paused",
+  down: ({ who }, replay, at) => isDown(livenessOf(who, replay, at) ?? "running"),
   acted: (_, { own }, at) => own.some((deed) => deed.at <= at),
-  not: ({ fact }, film, at) => !isSo(fact, film, at),
-  all: ({ facts }, film, at) => facts.every((one) => isSo(one, film, at)),
-  any: ({ facts }, film, at) => facts.some((one) => isSo(one, film, at)),
+  not: ({ fact }, replay, at) => !isSo(fact, replay, at),
+  all: ({ facts }, replay, at) => facts.every((one) => isSo(one, replay, at)),
+  any: ({ facts }, replay, at) => facts.some((one) => isSo(one, replay, at)),
 };
 
 export const not = (fact: Fact): Fact => ({ is: "not", fact });
@@ -42,26 +42,28 @@ export const all = (...facts: readonly Fact[]): Fact => ({ is: "all", facts });
 
 export const any = (...facts: readonly Fact[]): Fact => ({ is: "any", facts });
 
-export function isSo(fact: Fact, film: Film, at: Micros): boolean {
-  return (JUDGES[fact.is] as typeof isSo)(fact, film, at);
+export function isSo(fact: Fact, replay: Replay, at: Micros): boolean {
+  return (JUDGES[fact.is] as typeof isSo)(fact, replay, at);
 }
 
 /** The first instant from `from` on at which it is so; null when there is none. */
-export function firstAt(fact: Fact, film: Film, from: Micros): Micros | null {
-  return [from, ...instantsOf(film).filter((at) => at > from)].find((at) => isSo(fact, film, at)) ?? null;
+export function firstAt(fact: Fact, replay: Replay, from: Micros): Micros | null {
+  return [from, ...instantsOf(replay).filter((at) => at > from)].find((at) => isSo(fact, replay, at)) ?? null;
 }
 
-const instantsByFilm = new WeakMap<Film, readonly Micros[]>();
+const instantsByReplay = new WeakMap<Replay, readonly Micros[]>();
 
 /** All at which a fact can change, in order. */
-export function instantsOf(film: Film): readonly Micros[] {
+export function instantsOf(replay: Replay): readonly Micros[] {
   const instants =
-    instantsByFilm.get(film) ??
-    [...new Set([...serverInstants(film), ...programInstants(film), ...storeInstants(film)])].sort((a, b) => a - b);
-  instantsByFilm.set(film, instants);
+    instantsByReplay.get(replay) ??
+    [...new Set([...serverInstants(replay), ...programInstants(replay), ...storeInstants(replay)])].sort(
+      (a, b) => a - b,
+    );
+  instantsByReplay.set(replay, instants);
   return instants;
 }
 
-function livenessOf(who: ProcessId, film: Film, at: Micros): Liveness | undefined {
-  return [...serversAt(film, at), ...programsAt(film, at)].find(({ id }) => id === who)?.liveness;
+function livenessOf(who: ProcessId, replay: Replay, at: Micros): Liveness | undefined {
+  return [...serversAt(replay, at), ...programsAt(replay, at)].find(({ id }) => id === who)?.liveness;
 }

@@ -4,19 +4,19 @@
  */
 import { type Both, both } from "../base/both.ts";
 import type { Micros } from "../base/units.ts";
-import { partingOf } from "../scenario/branches.ts";
-import type { Kit } from "../scenario/registry.ts";
+import { divergenceOf } from "../scenario/branches.ts";
+import type { SystemRegistry } from "../scenario/registry.ts";
 import { Live } from "../scenario/live.ts";
 import { NO_LIMIT } from "../scenario/position.ts";
 import type { RecordedStory } from "../scenario/stories/story.ts";
 import type { ProcessId } from "../sim/command.ts";
 import type { TraceEvent } from "../sim/events.ts";
-import { filmOf, grainOf } from "./excerpt.ts";
-import type { Film, Span } from "./replay.ts";
+import { replayOf, grainOf } from "./excerpt.ts";
+import type { Replay, Span } from "./replay.ts";
 
 /** Instants are by the page's clock. */
 export interface Fork extends Span {
-  readonly films: Both<Film>;
+  readonly replays: Both<Replay>;
   readonly grain: Micros;
   /** They were too long to be compared up to the instant that was asked for. */
   readonly isCut: boolean;
@@ -42,18 +42,18 @@ interface Message {
 
 /** @param until the run's own time, as `origin` is */
 export function forkOf(
-  kit: Kit,
+  registry: SystemRegistry,
   runs: Both<RecordedStory>,
   origin: Micros,
   until: Micros,
   eventsMax = FORK_EVENTS_MAX,
 ): Fork {
-  const parting = partingOf(runs[0].commands, runs[1].commands) ?? { n: 0, at: 0 };
+  const parting = divergenceOf(runs[0].commands, runs[1].commands) ?? { n: 0, at: 0 };
   const forksAt = Math.min(parting.at, until);
   // Of a long past, twice as much as of the futures; and no more than so many events hold.
   const lead = Math.min(2 * (until - forksAt), (forksAt * eventsMax) / (parting.n + 1));
   const start = Math.min(until - 1, Math.max(origin, Math.floor(forksAt - lead)));
-  const heard = both(runs, (run) => listen(kit, run, { from: start, to: until }, parting.n + eventsMax));
+  const heard = both(runs, (run) => listen(registry, run, { from: start, to: until }, parting.n + eventsMax));
   const end = Math.max(start + 1, Math.min(...heard.map(({ to }) => to)));
   const sent = both(heard, ({ messages }) => messages.filter(({ at }) => at <= end));
   const alone = [lacking(sent[0], sent[1]), lacking(sent[1], sent[0])] as const;
@@ -61,7 +61,7 @@ export function forkOf(
   const span = { from: start - origin, to: end - origin };
   return {
     ...span,
-    films: both(runs, (run) => filmOf(kit, run, { ...span, origin })),
+    replays: both(runs, (run) => replayOf(registry, run, { ...span, origin })),
     grain: grainOf(span),
     isCut: end < until,
     partsAt: first === NO_LIMIT ? null : first - origin,
@@ -74,8 +74,8 @@ export function forkOf(
   };
 }
 
-function listen(kit: Kit, { spec, commands }: RecordedStory, { from, to }: Span, n: number) {
-  const live = new Live(spec, null, kit);
+function listen(registry: SystemRegistry, { spec, commands }: RecordedStory, { from, to }: Span, n: number) {
+  const live = new Live(spec, null, registry);
   const messages: Message[] = [];
   live.listener = ({ at, process, event }: TraceEvent) => {
     if (event.type !== "sent" || process === null || at < from) return;

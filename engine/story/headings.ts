@@ -1,29 +1,30 @@
 /** A title may state an outcome. After a user action it is shown only if that outcome is part of the run on screen. */
 import type { Micros } from "../base/units.ts";
 import { type Claim, violatedAt, witnessedAt } from "./claims.ts";
-import type { Film } from "./replay.ts";
-import type { InBoth, Script } from "./story.ts";
+import type { Replay } from "./replay.ts";
+import type { Localized, Script } from "./story.ts";
 
 export interface Headings {
   /** The story's title, or its topic. */
-  readonly title: InBoth;
+  readonly title: Localized;
   /** The chapter's heading, or the story's topic. The first chapter's heading is the title. */
-  readonly heading: InBoth;
+  readonly heading: Localized;
 }
 
 /** @param to the end of the chapter that begins with scene `first` */
-export function headingsOf(script: Script, first: number, film: Film, to: Micros): Headings {
+export function headingsOf(script: Script, first: number, replay: Replay, to: Micros): Headings {
   const holds = (claims: readonly Claim[]): boolean =>
-    witnessedAt(claims, film, { from: 0, to }) !== null && violatedAt(claims, film, { from: 0, to: to + 1 }) === null;
+    witnessedAt(claims, replay, { from: 0, to }) !== null &&
+    violatedAt(claims, replay, { from: 0, to: to + 1 }) === null;
   // An unchanged run keeps its title, which may announce the outcome of a turn.
-  const checked = (text: InBoth, claims: readonly Claim[]): InBoth =>
-    film.own.length === 0 || holds(claims) ? text : topicOf(script);
+  const checked = (text: Localized, claims: readonly Claim[]): Localized =>
+    replay.own.length === 0 || holds(claims) ? text : topicOf(script);
   const title = checked(script.title, script.titleSays);
   const offer = script.scenes[first]?.offer;
   return { title, heading: offer === undefined ? title : checked(offer.heading, offer.headingSays) };
 }
 
-function topicOf({ term: [english, chinese] }: Script): InBoth {
+function topicOf({ term: [english, chinese] }: Script): Localized {
   // An identifier, such as pg_advisory_lock, keeps its spelling.
   return [english.replace(/^[a-z](?=[a-z]*\b)/, (letter) => letter.toUpperCase()), chinese];
 }

@@ -8,16 +8,16 @@ import type { Track } from "./track.ts";
 /** More programs are a crowd. Its film grows with the square of their number, so it has only what a crowd's stage shows. */
 export const CARDS_MAX = 4;
 
-export interface LabFilm {
+export interface LabReplay {
   readonly prize: Prize;
   /** What its servers are called. */
   readonly system: string;
   /** Servers that elect no leader; none where they do. */
-  readonly hosts: Track<readonly HostShot[]>;
+  readonly hosts: Track<readonly HostSample[]>;
   readonly row: Track<VersionedRow | null>;
 }
 
-export interface HostShot {
+export interface HostSample {
   readonly id: ProcessId;
   /** `alone`: it copies no other. */
   readonly role: ServerView["role"] | "alone";
@@ -27,7 +27,7 @@ export interface HostShot {
   readonly sessions?: readonly SessionView[];
 }
 
-export interface ProgramShot extends Pick<LabClientView, "liveness" | "state" | "token"> {
+export interface ProgramSample extends Pick<LabClientView, "liveness" | "state" | "token"> {
   /** That it has the prize. */
   readonly believes: boolean;
   /** The step at which its main thread stands. */
@@ -40,11 +40,11 @@ export interface ProgramShot extends Pick<LabClientView, "liveness" | "state" | 
   readonly watches?: ProcessId | "all";
 }
 
-export interface ProgramFilm {
+export interface ProgramReplay {
   readonly id: ProcessId;
   /** Of one that only looks on: the name by which it knows what it sees. */
   readonly sees: string | null;
-  readonly shots: Track<ProgramShot>;
+  readonly samples: Track<ProgramSample>;
   readonly knows: Track<Readonly<Record<string, string>>>;
   /** Each time that a server told it of a change. */
   readonly woken: readonly Micros[];

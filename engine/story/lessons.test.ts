@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { SECOND } from "../base/units.ts";
 import { N1, N2, N3, N5 } from "../scenario/stories/story.ts";
-import { SYSTEMS_KIT } from "../scenario/systems.ts";
+import { ALL_SYSTEMS } from "../scenario/systems.ts";
 import type { Command } from "../sim/command.ts";
 import { ALL_STORIES, COURSE } from "./catalog.ts";
 import { layOut } from "./chapter.ts";
@@ -14,7 +14,7 @@ import { FIGURE_8 } from "./scripts/raft/figure-8.ts";
 import { LOG_REPAIR } from "./scripts/raft/log-repair.ts";
 import { MINORITY } from "./scripts/raft/minority.ts";
 import { STALE_READ } from "./scripts/raft/stale-read.ts";
-import { shoot } from "./record-replay.ts";
+import { recordReplay } from "./record-replay.ts";
 import { plotOf, type ScriptedStory } from "./story.ts";
 
 describe.each(COURSE)("$id", ({ script: { scenes, cases = {} } }) => {
@@ -42,15 +42,15 @@ describe("a turn, done early or late and any way, leads to every scene", () => {
     [LEASE_AND_LEADER, [7.5, 10], { type: "partition", groups: [[N1], [N2, N3]] }],
   ])("$0.id by $2.type", (story, instants, command) => {
     for (const seconds of instants) {
-      const film = shoot(SYSTEMS_KIT, story, [{ at: Math.round(seconds * SECOND), command }]);
-      expect(layOut(story.script, 0, film), `at ${seconds}`).toMatchObject({ waits: false, missed: [] });
+      const replay = recordReplay(ALL_SYSTEMS, story, [{ at: Math.round(seconds * SECOND), command }]);
+      expect(layOut(story.script, 0, replay), `at ${seconds}`).toMatchObject({ waits: false, missed: [] });
     }
   });
 });
 
 describe("what is never so is never found", () => {
-  const split = shoot(SYSTEMS_KIT, MINORITY);
-  const store = shoot(SYSTEMS_KIT, REVISIONS);
+  const split = recordReplay(ALL_SYSTEMS, MINORITY);
+  const store = recordReplay(ALL_SYSTEMS, REVISIONS);
 
   it.each<Fact>([
     { is: "call", does: "write", value: "b", outcome: "done" },
@@ -78,12 +78,12 @@ describe("what is never so is never found", () => {
   });
 
   it("a read is stale only with the rule off", () => {
-    const films = [undefined, "kept"].map((future) => shoot(SYSTEMS_KIT, plotOf(STALE_READ, future)));
-    expect(films.map((film) => film.calls?.some((call) => isStale(call, film)))).toEqual([true, false]);
+    const replays = [undefined, "kept"].map((future) => recordReplay(ALL_SYSTEMS, plotOf(STALE_READ, future)));
+    expect(replays.map((replay) => replay.calls?.some((call) => isStale(call, replay)))).toEqual([true, false]);
   });
 
   it("commits differ in Figure 8, and at no moment of a log's repair", () => {
-    const films = [FIGURE_8, LOG_REPAIR].map((story) => shoot(SYSTEMS_KIT, story));
-    expect(films.map((film) => instantsOf(film).some((at) => commitsDiffer(film, at)))).toEqual([true, false]);
+    const replays = [FIGURE_8, LOG_REPAIR].map((story) => recordReplay(ALL_SYSTEMS, story));
+    expect(replays.map((replay) => instantsOf(replay).some((at) => commitsDiffer(replay, at)))).toEqual([true, false]);
   });
 });

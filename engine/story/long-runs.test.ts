@@ -1,23 +1,23 @@
 /** Facts stay true in runs that exceed the limits of the view. */
 import { describe, expect, it } from "vitest";
 import { C1, cluster, N1, write } from "../scenario/stories/story.ts";
-import { SYSTEMS_KIT } from "../scenario/systems.ts";
+import { ALL_SYSTEMS } from "../scenario/systems.ts";
 import { CONSOLE_LINES_SHOWN, KEYS_SHOWN, REQUESTS_SHOWN, VALUE_SHOWN } from "../systems/etcd/view.ts";
 import { LOG_WINDOW } from "../trace/view.ts";
 import { stepsOf } from "./cases.ts";
 import { type Fact, firstAt, isSo } from "./facts.ts";
-import type { Film } from "./replay.ts";
+import type { Replay } from "./replay.ts";
 import { unrecordedIn } from "./recorded.ts";
 import { ETCD, etcdctl } from "./scripts/etcd/parts.ts";
-import { shoot } from "./record-replay.ts";
+import { recordReplay } from "./record-replay.ts";
 
 const range = (length: number): number[] => Array.from({ length }, (_, i) => i);
-const falseAtEnd = (facts: readonly Fact[], film: Film): Fact[] =>
-  facts.filter((fact) => !isSo(fact, film, film.endsAt));
+const falseAtEnd = (facts: readonly Fact[], replay: Replay): Fact[] =>
+  facts.filter((fact) => !isSo(fact, replay, replay.endsAt));
 
 it("a long log keeps its first entries, and a queue of 50 writes keeps its outcomes", () => {
   const count = 2 * LOG_WINDOW + 10;
-  const film = shoot(SYSTEMS_KIT, {
+  const replay = recordReplay(ALL_SYSTEMS, {
     spec: cluster(1, { members: 1, snapshotEntries: 10 * count }),
     startsAt: 0,
     steps: stepsOf(range(count).map((i) => write(400 + 2_000 * Math.floor(i / 50), `v${i}`, N1, C1))),
@@ -29,8 +29,8 @@ it("a long log keeps its first entries, and a queue of 50 writes keeps its outco
     { is: "acknowledged", who: N1, entry, count: 1 },
     { is: "call", does: "write", value: entry, outcome: "done" },
   ]);
-  expect(falseAtEnd(facts, film)).toEqual([]);
-  expect(unrecordedIn({ is: "sent", kind: "heartbeat-ok" }, film)).toHaveLength(1);
+  expect(falseAtEnd(facts, replay)).toEqual([]);
+  expect(unrecordedIn({ is: "sent", kind: "heartbeat-ok" }, replay)).toHaveLength(1);
 });
 
 describe("an etcd store", () => {
@@ -38,46 +38,46 @@ describe("an etcd store", () => {
   const txn = (ms: number, some: readonly string[]) =>
     etcdctl(ms, `txn <<'EOF'\n\n${some.map((key) => `put ${key} v`).join("\n")}\n\n\nEOF`);
   const filled = range(3).map((i) => txn(100 + 100 * i, keys.slice(110 * i, 110 * (i + 1))));
-  const filmOf = (...commands: ReturnType<typeof etcdctl>[]): Film =>
-    shoot(SYSTEMS_KIT, { ...ETCD, steps: stepsOf(commands), endsAt: (commands.at(-1)?.at ?? 0) / 1e6 + 0.5 });
+  const replayOf = (...commands: ReturnType<typeof etcdctl>[]): Replay =>
+    recordReplay(ALL_SYSTEMS, { ...ETCD, steps: stepsOf(commands), endsAt: (commands.at(-1)?.at ?? 0) / 1e6 + 0.5 });
 
   it("has every key of a large delete, and every line of a long listing", () => {
-    const film = filmOf(...filled, etcdctl(500, "get k/ --prefix"), etcdctl(700, "del k/ --prefix"));
+    const replay = replayOf(...filled, etcdctl(500, "get k/ --prefix"), etcdctl(700, "del k/ --prefix"));
     expect(2 * keys.length).toBeGreaterThan(CONSOLE_LINES_SHOWN);
-    expect(firstAt({ is: "printed", lines: keys.flatMap((key) => [key, "v"]) }, film, 0)).not.toBeNull();
+    expect(firstAt({ is: "printed", lines: keys.flatMap((key) => [key, "v"]) }, replay, 0)).not.toBeNull();
     const deleted = keys.map((key): Fact => ({ is: "key", key, value: null, revision: 5 }));
-    expect(falseAtEnd(deleted, film)).toEqual([]);
+    expect(falseAtEnd(deleted, replay)).toEqual([]);
   });
 
   it("has every event of a large watch response", () => {
-    const film = filmOf(...filled, etcdctl(500, "watch k/ --prefix --rev=1"));
+    const replay = replayOf(...filled, etcdctl(500, "watch k/ --prefix --rev=1"));
     const revisions = keys.map((_, i) => 2 + Math.floor(i / 110));
-    expect(falseAtEnd([{ is: "watched", revisions }], film)).toEqual([]);
+    expect(falseAtEnd([{ is: "watched", revisions }], replay)).toEqual([]);
   });
 
   it("has long keys, values and lines in full, and shortens the value for the stage", () => {
     const [key, value] = ["k".repeat(250), `${"v".repeat(2_500)}!`];
-    const film = filmOf(etcdctl(100, `put ${key} ${value}`), etcdctl(300, `get ${key} --hex`));
+    const replay = replayOf(etcdctl(100, `put ${key} ${value}`), etcdctl(300, `get ${key} --hex`));
     expect(
       falseAtEnd(
         [
           { is: "key", key, value },
           { is: "printed", lines: ["\\x76\\x21"] },
         ],
-        film,
+        replay,
       ),
     ).toEqual([]);
-    expect(film.store?.changes[0]?.value).toHaveLength(VALUE_SHOWN);
+    expect(replay.store?.changes[0]?.value).toHaveLength(VALUE_SHOWN);
   });
 
   it("does not take a later request for the first", () => {
     const reads = range(REQUESTS_SHOWN).map((i) => etcdctl(300, `get b${i} --consistency=s`));
-    const film = filmOf(etcdctl(100, "get a"), etcdctl(200, "put a 1"), ...reads, etcdctl(3_300, "get a"));
+    const replay = replayOf(etcdctl(100, "get a"), etcdctl(200, "put a 1"), ...reads, etcdctl(3_300, "get a"));
     const facts: Fact[] = [
       { is: "printed", lines: ["a", "1"] },
       { is: "reached", stage: "answered", count: 1 },
       { is: "reached", stage: "committed", count: 0 },
     ];
-    expect(falseAtEnd(facts, film)).toEqual([]);
+    expect(falseAtEnd(facts, replay)).toEqual([]);
   });
 });

@@ -1,7 +1,7 @@
 /** From a plot, and what a reader did to it, to the record of that run. */
 import { inMicros, type Micros, SECOND } from "../base/units.ts";
 import { clientIds, paramsOf } from "../labs/config.ts";
-import type { Kit } from "../scenario/registry.ts";
+import type { SystemRegistry } from "../scenario/registry.ts";
 import { NEVER } from "../sim/cell.ts";
 import type { Command, Recorded, Refusal } from "../sim/command.ts";
 import { TIMINGS } from "../systems/contract/config.ts";
@@ -42,12 +42,17 @@ export interface Recorder {
 const ELECTIONS_AFTER = 6;
 const LEASE_WAIT_MAX: Micros = 60 * SECOND;
 
-export function perform(kit: Kit, plot: Plot, own: readonly UserAction[], recorder?: Recorder): Performance {
+export function perform(
+  registry: SystemRegistry,
+  plot: Plot,
+  own: readonly UserAction[],
+  recorder?: Recorder,
+): Performance {
   const { spec, startsAt, steps, endsAt } = plot;
   const end = Math.max(inMicros(endsAt), ...own.map(({ at, command }) => at - startsAt + aftermathOf(command, spec)));
   const actions = own.map(({ at, command }) => commandsAt(at - startsAt, command));
   const faults = [...faultsOf(steps), ...actions];
-  const simulation = new Simulation(kit, { spec, startsAt, faults }, { listener: recorder?.listener });
+  const simulation = new Simulation(registry, { spec, startsAt, faults }, { listener: recorder?.listener });
   if (recorder !== undefined)
     for (let at = startsAt; at <= startsAt + end; ) {
       simulation.runUntil(at);

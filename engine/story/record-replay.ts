@@ -2,31 +2,31 @@
 import type { Micros } from "../base/units.ts";
 import { Checks } from "../check/checks.ts";
 import { Fold } from "../scenario/fold/fold.ts";
-import type { Kit } from "../scenario/registry.ts";
+import type { SystemRegistry } from "../scenario/registry.ts";
 import { Live } from "../scenario/live.ts";
 import type { LabView } from "../trace/lab-view.ts";
-import { Camera } from "./recorder.ts";
-import type { Film, ReadersDeed } from "./replay.ts";
+import { ReplayRecorder } from "./recorder.ts";
+import type { Replay, RecordedAction } from "./replay.ts";
 import { perform } from "./perform.ts";
 import type { Plot } from "./story.ts";
 
 const ALL = Number.POSITIVE_INFINITY;
 
-export function shoot(kit: Kit, plot: Plot, deeds: readonly ReadersDeed[] = []): Film {
+export function recordReplay(registry: SystemRegistry, plot: Plot, deeds: readonly RecordedAction[] = []): Replay {
   const { config, engine } = plot.spec;
-  const fold = new Fold(config, kit.parts(config, null, engine));
-  const checks = new Checks(null, kit.machineCheck);
-  const camera = new Camera(plot.startsAt);
-  const { own, refused, leftOut, endsAt } = perform(kit, plot, shifted(deeds, plot.startsAt), {
+  const fold = new Fold(config, registry.parts(config, null, engine));
+  const checks = new Checks(null, registry.machineCheck);
+  const recorder = new ReplayRecorder(plot.startsAt);
+  const { own, refused, leftOut, endsAt } = perform(registry, plot, shifted(deeds, plot.startsAt), {
     listener(event, state) {
       fold.add(event);
       checks.add(event);
-      camera.add(event, state);
+      recorder.add(event, state);
     },
     afterInstant(at, { world, state }) {
       fold.settle(at, world.n, checks.violation);
       const picture = fold.keyframe();
-      camera.look(picture, state);
+      recorder.look(picture, state);
       // A key in Redis expires without an event.
       const { queue = [] } = (picture.parts?.lab?.fields ?? {}) as Partial<LabView>;
       return Math.min(...queue.flatMap(({ expiresAt }) => (expiresAt !== null && expiresAt > at ? expiresAt : [])));
@@ -36,7 +36,7 @@ export function shoot(kit: Kit, plot: Plot, deeds: readonly ReadersDeed[] = []):
   const { violation } = checks;
   const broken = violation && { broken: { at: violation.at + back, rule: violation.rule } };
   return {
-    ...camera.film(),
+    ...recorder.replay(),
     ...broken,
     ...(refused && { refused }),
     endsAt: endsAt + back,
@@ -46,10 +46,10 @@ export function shoot(kit: Kit, plot: Plot, deeds: readonly ReadersDeed[] = []):
 }
 
 /** What a link to one moment of that film holds. */
-export function momentOf(kit: Kit, plot: Plot, deeds: readonly ReadersDeed[], shown: Micros) {
-  const { commands } = perform(kit, plot, shifted(deeds, plot.startsAt));
+export function momentOf(registry: SystemRegistry, plot: Plot, deeds: readonly RecordedAction[], shown: Micros) {
+  const { commands } = perform(registry, plot, shifted(deeds, plot.startsAt));
   const at = plot.startsAt + shown;
-  const live = new Live(plot.spec, null, kit);
+  const live = new Live(plot.spec, null, registry);
   while (live.replayOne(commands, { n: ALL, at, commands: ALL }));
   return { spec: plot.spec, commands, at, n: live.world.n, hash: live.hash.digits() };
 }

@@ -2,7 +2,7 @@
 import { type Fact, hasFile } from "./facts.ts";
 import { PROGRAM_JUDGES } from "./facts/programs.ts";
 import { STORE_JUDGES } from "./facts/store.ts";
-import type { Film } from "./replay.ts";
+import type { Replay } from "./replay.ts";
 import { CARDS_MAX } from "./lab-replay.ts";
 
 const OMITTED_IN_A_CROWD: ReadonlySet<Fact["is"]> = new Set([
@@ -19,25 +19,25 @@ const NEED_A_FILE: ReadonlySet<Fact["is"]> = new Set([
 ]);
 
 /** The parts of a fact that the film has no data for. */
-export function unrecordedIn(fact: Fact, film: Film): Fact[] {
-  if ("fact" in fact) return unrecordedIn(fact.fact, film);
-  if ("facts" in fact) return fact.facts.flatMap((one) => unrecordedIn(one, film));
-  return isRecorded(fact, film) ? [] : [fact];
+export function unrecordedIn(fact: Fact, replay: Replay): Fact[] {
+  if ("fact" in fact) return unrecordedIn(fact.fact, replay);
+  if ("facts" in fact) return fact.facts.flatMap((one) => unrecordedIn(one, replay));
+  return isRecorded(fact, replay) ? [] : [fact];
 }
 
-function isRecorded(fact: Fact, film: Film): boolean {
-  const { servers, programs, lab, store, calls } = film;
+function isRecorded(fact: Fact, replay: Replay): boolean {
+  const { servers, programs, lab, store, calls } = replay;
   if ("who" in fact && ![...servers, ...programs].some(({ id }) => id === fact.who)) return false;
   if (programs.length > CARDS_MAX && OMITTED_IN_A_CROWD.has(fact.is)) return false;
-  if (NEED_A_FILE.has(fact.is)) return hasFile(film);
-  if (fact.is === "sent") return isOnStage(fact, film);
+  if (NEED_A_FILE.has(fact.is)) return hasFile(replay);
+  if (fact.is === "sent") return isOnStage(fact, replay);
   if (fact.is === "call") return calls !== undefined;
   if (fact.is in STORE_JUDGES) return store !== undefined;
   return fact.is === "unreachable" || !(fact.is in PROGRAM_JUDGES) || lab !== undefined;
 }
 
 /** A film has no heartbeat replies. In a lab it has only those client messages that go to or from the file. */
-function isOnStage({ kind, from, to }: Fact & { readonly is: "sent" }, { lab, servers, programs }: Film): boolean {
+function isOnStage({ kind, from, to }: Fact & { readonly is: "sent" }, { lab, servers, programs }: Replay): boolean {
   if (kind === "heartbeat-ok" || kind === "connect" || kind === "close") return false;
   if (lab === undefined || (kind !== "request" && kind !== "response")) return true;
   return [from, to].some((end) => end !== undefined && [...servers, ...programs].every(({ id }) => id !== end));

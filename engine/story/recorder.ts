@@ -11,30 +11,30 @@ import type { LabView } from "../trace/lab-view.ts";
 import type { Delta, Flight, LogCell, MemberView } from "../trace/view.ts";
 import type { RaftLog } from "../verify/raft-log.ts";
 import type { State } from "../verify/state.ts";
-import { CallsCamera } from "./recorders/calls.ts";
+import { CallsRecorder } from "./recorders/calls.ts";
 import { isCrowded } from "./recorders/program-sample.ts";
-import { ProgramsCamera } from "./recorders/programs.ts";
-import { keep, type Reel } from "./recorders/track-writer.ts";
-import { StoreCamera } from "./recorders/store.ts";
-import type { ClusterState, Film, ServerShot, Trip } from "./replay.ts";
+import { ProgramsRecorder } from "./recorders/programs.ts";
+import { keep, type TrackWriter } from "./recorders/track-writer.ts";
+import { StoreRecorder } from "./recorders/store.ts";
+import type { ClusterState, Replay, ServerSample, ReplayMessage } from "./replay.ts";
 
-interface ServerReels {
+interface ServerTracks {
   readonly id: ProcessId;
-  readonly shots: Reel<ServerShot>;
-  readonly log: Reel<readonly LogCell[]>;
-  readonly timer: Reel<Micros | null>;
+  readonly samples: TrackWriter<ServerSample>;
+  readonly log: TrackWriter<readonly LogCell[]>;
+  readonly timer: TrackWriter<Micros | null>;
 }
 
-export class Camera {
+export class ReplayRecorder {
   readonly #startsAt: Micros;
-  readonly #servers = new Map<ProcessId, ServerReels>();
-  readonly #programs: ProgramsCamera;
-  readonly #calls = new CallsCamera();
-  readonly #store = new StoreCamera();
-  readonly #trips = new Map<MessageId, Trip>();
-  readonly #cluster: Reel<ClusterState> = [];
-  readonly #cuts: Reel<readonly string[]> = [];
-  readonly #refusals: Film["refusals"][number][] = [];
+  readonly #servers = new Map<ProcessId, ServerTracks>();
+  readonly #programs: ProgramsRecorder;
+  readonly #calls = new CallsRecorder();
+  readonly #store = new StoreRecorder();
+  readonly #trips = new Map<MessageId, ReplayMessage>();
+  readonly #cluster: TrackWriter<ClusterState> = [];
+  readonly #cuts: TrackWriter<readonly string[]> = [];
+  readonly #refusals: Replay["refusals"][number][] = [];
   readonly #logVersions = new Map<ProcessId, number>();
   /** Every recorded state of a log shares its cells with the others. */
   readonly #cells = new WeakMap<EntryShown, LogCell>();
@@ -45,7 +45,7 @@ export class Camera {
   constructor(startsAt: Micros, beginsAt: Micros = 0) {
     this.#beginsAt = beginsAt;
     this.#startsAt = startsAt;
-    this.#programs = new ProgramsCamera(startsAt);
+    this.#programs = new ProgramsRecorder(startsAt);
   }
 
   /** Call this with every event, after `state` has seen it. */
@@ -70,12 +70,12 @@ export class Camera {
     if (lab === undefined) this.#store.look(picture, this.#now);
   }
 
-  film(): Omit<Film, "endsAt" | "own" | "leftOut"> {
+  replay(): Omit<Replay, "endsAt" | "own" | "leftOut"> {
     return {
       servers: [...this.#servers.values()],
-      ...this.#programs.film(),
-      ...this.#calls.film(this.#now),
-      ...this.#store.film(),
+      ...this.#programs.replay(),
+      ...this.#calls.replay(this.#now),
+      ...this.#store.replay(),
       trips: [...this.#trips.values()],
       cluster: this.#cluster,
       cuts: this.#cuts,
@@ -84,16 +84,16 @@ export class Camera {
   }
 
   #server({ id, liveness, role, term, ballots, commit, value, timer }: MemberView, log: RaftLog | undefined): void {
-    const reels = this.#servers.get(id) ?? { id, shots: [], log: [], timer: [] };
-    this.#servers.set(id, reels);
+    const tracks = this.#servers.get(id) ?? { id, samples: [], log: [], timer: [] };
+    this.#servers.set(id, tracks);
     const votes = Object.values(ballots ?? {}).filter((ballot) => ballot === "granted").length;
-    keep(reels.shots, this.#now, { liveness, role, term, votes, commit, value });
+    keep(tracks.samples, this.#now, { liveness, role, term, votes, commit, value });
     const version = log?.version ?? 0;
-    if (version !== this.#logVersions.get(id)) keep(reels.log, this.#now, log === undefined ? [] : this.#cellsOf(log));
+    if (version !== this.#logVersions.get(id)) keep(tracks.log, this.#now, log === undefined ? [] : this.#cellsOf(log));
     this.#logVersions.set(id, version);
-    if (timer?.kind !== "election" || liveness !== "running") return keep(reels.timer, this.#now, null);
+    if (timer?.kind !== "election" || liveness !== "running") return keep(tracks.timer, this.#now, null);
     const setAt = timer.setAt - this.#startsAt;
-    if (setAt > (reels.timer.at(-1)?.[0] ?? setAt - 1)) reels.timer.push([setAt, timer.firesAt - timer.setAt]);
+    if (setAt > (tracks.timer.at(-1)?.[0] ?? setAt - 1)) tracks.timer.push([setAt, timer.firesAt - timer.setAt]);
   }
 
   #cellsOf(log: RaftLog): LogCell[] {

@@ -11,13 +11,13 @@ import type { Command, ProcessId, Refusal } from "../sim/command.ts";
 import type { ResourceWrite } from "../trace/lab-view.ts";
 import type { Liveness } from "../trace/liveness.ts";
 import type { FlightKind, LogCell, Role, WriteView } from "../trace/view.ts";
-import type { LabFilm, ProgramFilm } from "./lab-replay.ts";
-import type { StoreFilm } from "./store-replay.ts";
+import type { LabReplay, ProgramReplay } from "./lab-replay.ts";
+import type { StoreReplay } from "./store-replay.ts";
 import type { Span, Track } from "./track.ts";
 
 export * from "./track.ts";
 
-export interface ServerShot {
+export interface ServerSample {
   readonly liveness: Liveness;
   readonly role: Role;
   readonly term: number;
@@ -28,9 +28,9 @@ export interface ServerShot {
   readonly value: string | null;
 }
 
-export interface ServerFilm {
+export interface ServerReplay {
   readonly id: ProcessId;
-  readonly shots: Track<ServerShot>;
+  readonly samples: Track<ServerSample>;
   /** From index 1 on. An entry that it has only in a snapshot is of term 0. */
   readonly log: Track<readonly LogCell[]>;
   /** Each time that its election timer is set: for how long; null while it has none. */
@@ -38,7 +38,7 @@ export interface ServerFilm {
 }
 
 /** A message between two servers, or to or from the file. */
-export interface Trip {
+export interface ReplayMessage {
   readonly kind: FlightKind;
   readonly from: ProcessId;
   readonly to: ProcessId;
@@ -69,7 +69,7 @@ export interface Call extends Span {
   readonly outcome: WriteView["outcome"];
 }
 
-export interface ReadersDeed {
+export interface RecordedAction {
   readonly at: Micros;
   readonly command: Command;
 }
@@ -77,12 +77,12 @@ export interface ReadersDeed {
 /** Copied from the simulation state, so that stories and scenarios share one definition of both. */
 export type ClusterState = Pick<State, "leader" | "hasQuorum">;
 
-export interface Film {
+export interface Replay {
   readonly endsAt: Micros;
-  readonly servers: readonly ServerFilm[];
-  readonly programs: readonly ProgramFilm[];
+  readonly servers: readonly ServerReplay[];
+  readonly programs: readonly ProgramReplay[];
   /** In order of sending. */
-  readonly trips: readonly Trip[];
+  readonly trips: readonly ReplayMessage[];
   readonly cluster: Track<ClusterState>;
   /** Directions, as `linkKey` names them. */
   readonly cuts: Track<readonly string[]>;
@@ -91,11 +91,11 @@ export interface Film {
   readonly line: readonly LineEntry[];
   readonly refusals: readonly { readonly at: Micros; readonly by: ProcessId; readonly rule: string }[];
   readonly calls?: readonly Call[];
-  readonly lab?: LabFilm;
-  readonly store?: StoreFilm;
+  readonly lab?: LabReplay;
+  readonly store?: StoreReplay;
   /** The first rule that the run broke. */
   readonly broken?: { readonly at: Micros; readonly rule: string };
-  readonly own: readonly ReadersDeed[];
+  readonly own: readonly RecordedAction[];
   /** Why the last deed that was asked for is not among them. */
   readonly refused?: Refusal;
   readonly leftOut: readonly SkippedFault[];

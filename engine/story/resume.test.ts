@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { Live } from "../scenario/live.ts";
 import { NO_LIMIT } from "../scenario/position.ts";
-import { SYSTEMS_KIT } from "../scenario/systems.ts";
+import { ALL_SYSTEMS } from "../scenario/systems.ts";
 import type { Command, ProcessId } from "../sim/command.ts";
 import { caseNamed } from "./cases.ts";
 import { recordOf } from "./record.ts";
@@ -20,17 +20,17 @@ const SLIGHT: Command = { type: "clock", process: "n3" as ProcessId, driftPpm: 0
 it.each(KINDS)("%s: after any part of its record the rest follows, each deed once", (id) => {
   const { commands } = recordOf(id);
   for (let done = 0; done <= commands.length; done += 1)
-    expect(resume(SYSTEMS_KIT, caseNamed(id), commands.slice(0, done)).commands).toEqual(commands.slice(done));
+    expect(resume(ALL_SYSTEMS, caseNamed(id), commands.slice(0, done)).commands).toEqual(commands.slice(done));
 });
 
 it.each(KINDS)("%s: a reader who acts at the very moment of a deed, before it, does not displace it", (id) => {
   const { spec, commands } = recordOf(id);
   for (const [i, due] of commands.entries()) {
     const past = [...commands.slice(0, i), { ...due, command: SLIGHT }];
-    const rest = resume(SYSTEMS_KIT, caseNamed(id), past).commands;
+    const rest = resume(ALL_SYSTEMS, caseNamed(id), past).commands;
     expect(rest[0]).toMatchObject({ at: due.at, command: due.command });
     const record = [...past, ...rest];
-    const live = new Live(spec, null, SYSTEMS_KIT);
+    const live = new Live(spec, null, ALL_SYSTEMS);
     while (live.replayOne(record, { n: NO_LIMIT, at: rest.at(-1)?.at ?? 0, commands: NO_LIMIT }));
     expect(live.done).toBe(record.length);
   }

@@ -4,7 +4,7 @@
  */
 import { assert } from "../base/assert.ts";
 import { inMicros, type Micros } from "../base/units.ts";
-import type { Kit } from "../scenario/registry.ts";
+import type { SystemRegistry } from "../scenario/registry.ts";
 import type { Command, Recorded, Refusal } from "../sim/command.ts";
 import { isEqual } from "../base/share.ts";
 import type { SkippedFault } from "../verify/injector.ts";
@@ -18,11 +18,11 @@ export interface Sequel {
 }
 
 /** @param past up to and with what the reader has just done */
-export function resume(kit: Kit, plot: Plot, past: readonly Recorded[]): Sequel {
+export function resume(registry: SystemRegistry, plot: Plot, past: readonly Recorded[]): Sequel {
   const now = past.at(-1)?.at ?? 0;
   const end = lastDue(plot);
   if (now > plot.startsAt + end) return { commands: [], leftOut: [] };
-  const run = new ResumedRun(kit, plot, past);
+  const run = new ResumedRun(registry, plot, past);
   run.runUntil(plot.startsAt + end);
   run.injector.finish();
   return { commands: run.commands.slice(past.length), leftOut: run.injector.skipped.filter(({ at }) => at >= now) };
@@ -39,8 +39,8 @@ function lastDue({ steps, endsAt }: Plot): Micros {
 class ResumedRun extends Simulation {
   readonly #past: readonly Recorded[];
 
-  constructor(kit: Kit, { spec, startsAt, steps }: Plot, past: readonly Recorded[]) {
-    super(kit, { spec, startsAt, faults: faultsOf(steps) });
+  constructor(registry: SystemRegistry, { spec, startsAt, steps }: Plot, past: readonly Recorded[]) {
+    super(registry, { spec, startsAt, faults: faultsOf(steps) });
     this.#past = past;
   }
 

@@ -17,9 +17,9 @@ import {
   programsAt,
   type Server,
 } from "./facts.ts";
-import type { Film } from "./replay.ts";
+import type { Replay } from "./replay.ts";
 import { CARDS_MAX } from "./lab-replay.ts";
-import type { InBoth, Scene } from "./story.ts";
+import type { Localized, Scene } from "./story.ts";
 
 /** A scene that is generated from the run. */
 export interface Aside extends Pick<Scene, "title" | "words" | "says" | "show" | "pace"> {
@@ -29,36 +29,37 @@ export interface Aside extends Pick<Scene, "title" | "words" | "says" | "show" |
 type Text = Pick<Aside, "title" | "words" | "says">;
 
 /** The lock's state if the stage shows the lock and the servers have no news, and the servers' state otherwise. */
-export function statusAt(film: Film, at: Micros, show: Scene["show"]): Aside {
-  const [before, now] = [at - 1, at].map((one) => heardLeader(film, one)?.id ?? primaryAt(film, one));
-  const isSteady = before === now && isServing(film, at);
-  return show === "lock" && isSteady && hasSingleLock(film) ? lockStatus(film, at) : serverStatus(film, at);
+export function statusAt(replay: Replay, at: Micros, show: Scene["show"]): Aside {
+  const [before, now] = [at - 1, at].map((one) => heardLeader(replay, one)?.id ?? primaryAt(replay, one));
+  const isSteady = before === now && isServing(replay, at);
+  return show === "lock" && isSteady && hasSingleLock(replay) ? lockStatus(replay, at) : serverStatus(replay, at);
 }
 
-export function isServing(film: Film, at: Micros): boolean {
-  const isIndependent = hostsAt(film, at).some(({ role, liveness }) => role === "alone" && liveness === "running");
-  return isIndependent || (heardLeader(film, at) ?? primaryAt(film, at)) !== null;
+export function isServing(replay: Replay, at: Micros): boolean {
+  const isIndependent = hostsAt(replay, at).some(({ role, liveness }) => role === "alone" && liveness === "running");
+  return isIndependent || (heardLeader(replay, at) ?? primaryAt(replay, at)) !== null;
 }
 
 /** A crowd hands its lock over too often to narrate. */
-export const hasSingleLock = (film: Film): boolean => hasFile(film) && film.programs.length <= CARDS_MAX;
+export const hasSingleLock = (replay: Replay): boolean => hasFile(replay) && replay.programs.length <= CARDS_MAX;
 
-export const prizeWords = ({ lab }: Film): InBoth => (lab?.prize === "lead" ? ["the job", "任务"] : ["the lock", "锁"]);
+export const prizeWords = ({ lab }: Replay): Localized =>
+  lab?.prize === "lead" ? ["the job", "任务"] : ["the lock", "锁"];
 
 /** @param asNews whether a leader or primary that is new at this instant is told as taking over */
-export function serverStatus(film: Film, at: Micros, asNews = true): Aside {
-  return hostsAt(film, at).length > 0
-    ? { at, show: "lock", ...hostStatus(film, at, asNews) }
-    : { at, show: "servers", ...raftStatus(film, at, asNews) };
+export function serverStatus(replay: Replay, at: Micros, asNews = true): Aside {
+  return hostsAt(replay, at).length > 0
+    ? { at, show: "lock", ...hostStatus(replay, at, asNews) }
+    : { at, show: "servers", ...raftStatus(replay, at, asNews) };
 }
 
-function raftStatus(film: Film, at: Micros, asNews: boolean): Text {
-  const leader = heardLeader(film, at);
-  const [needs, total] = [majorityOf(film), film.servers.length];
+function raftStatus(replay: Replay, at: Micros, asNews: boolean): Text {
+  const leader = heardLeader(replay, at);
+  const [needs, total] = [majorityOf(replay), replay.servers.length];
   if (leader !== null) {
     const { id, term } = leader;
-    if (asNews && isSo({ is: "asks", who: id }, film, at - 1)) return elected(leader, film, at);
-    const count = hearersOf(leader, film, at).length;
+    if (asNews && isSo({ is: "asks", who: id }, replay, at - 1)) return elected(leader, replay, at);
+    const count = hearersOf(leader, replay, at).length;
     return {
       title: [`Term ${term} has a leader.`, `任期 ${term} 有领导者。`],
       words: [
@@ -68,7 +69,7 @@ function raftStatus(film: Film, at: Micros, asNews: boolean): Text {
       says: [always({ is: "leads", who: id, term }), always({ is: "reaches", who: id, count }), never(LEADERLESS)],
     };
   }
-  if (!isSo({ is: "majority" }, film, at))
+  if (!isSo({ is: "majority" }, replay, at))
     return {
       title: ["There is no quorum.", "凑不齐多数派。"],
       words: [
@@ -89,11 +90,11 @@ function raftStatus(film: Film, at: Micros, asNews: boolean): Text {
 
 const LEADERLESS = { is: "leaderless" } as const;
 
-function elected({ id, term }: Server, film: Film, at: Micros): Text {
-  const title: InBoth = [`${id} takes over.`, `${id} 接任领导者。`];
+function elected({ id, term }: Server, replay: Replay, at: Micros): Text {
+  const title: Localized = [`${id} takes over.`, `${id} 接任领导者。`];
   const says = [always({ is: "leads", who: id, term } as const), never(LEADERLESS)];
-  const holder = programsAt(film, at).find(({ place, believes }) => place === 0 && believes);
-  if (film.lab?.prize !== "lock" || holder === undefined || holder.lease === null)
+  const holder = programsAt(replay, at).find(({ place, believes }) => place === 0 && believes);
+  if (replay.lab?.prize !== "lock" || holder === undefined || holder.lease === null)
     return {
       title,
       words: [`A majority voted for it. It leads term ${term}.`, `多数服务器投了它的票。它是任期 ${term} 的领导者。`],
@@ -110,8 +111,8 @@ function elected({ id, term }: Server, film: Film, at: Micros): Text {
   };
 }
 
-function hostStatus(film: Film, at: Micros, asNews: boolean): Text {
-  const hosts = hostsAt(film, at);
+function hostStatus(replay: Replay, at: Micros, asNews: boolean): Text {
+  const hosts = hostsAt(replay, at);
   if (hosts.every(({ role }) => role === "alone")) {
     const up = hosts.filter(({ liveness }) => liveness === "running").length;
     return {
@@ -122,14 +123,14 @@ function hostStatus(film: Film, at: Micros, asNews: boolean): Text {
       ),
     };
   }
-  const id = primaryAt(film, at);
+  const id = primaryAt(replay, at);
   if (id === null)
     return {
       title: ["There is no primary.", "没有主节点。"],
       words: ["No primary is running, so nobody can take the lock.", "没有主节点在运行，谁也无法加锁。"],
       says: [never({ is: "primary" })],
     };
-  const { length: count } = primariesAt(film, at);
+  const { length: count } = primariesAt(replay, at);
   if (count > 1)
     return {
       title: ["There is more than one primary.", "主节点不止一个。"],
@@ -140,13 +141,13 @@ function hostStatus(film: Film, at: Micros, asNews: boolean): Text {
       says: [always({ is: "primaries", count })],
     };
   const isPrimary = always(all({ is: "primary", who: id }, { is: "primaries", count }));
-  if (!asNews || primaryAt(film, at - 1) === id)
+  if (!asNews || primaryAt(replay, at - 1) === id)
     return {
       title: [`${id} accepts writes.`, `${id} 接受写入。`],
       words: [`${id} is the primary.`, `${id} 是主节点。`],
       says: [isPrimary],
     };
-  const holder = holderAt(film, at);
+  const holder = holderAt(replay, at);
   return {
     title: [`${id} takes over.`, `${id} 接任主节点。`],
     words:
@@ -157,24 +158,24 @@ function hostStatus(film: Film, at: Micros, asNews: boolean): Text {
   };
 }
 
-export function lockStatus(film: Film, at: Micros): Aside {
-  const [prize, prizeZh] = prizeWords(film);
-  const [before, holder] = [holderAt(film, at - 1), holderAt(film, at)];
-  const others = programsAt(film, at).filter(({ id }) => id !== holder);
+export function lockStatus(replay: Replay, at: Micros): Aside {
+  const [prize, prizeZh] = prizeWords(replay);
+  const [before, holder] = [holderAt(replay, at - 1), holderAt(replay, at)];
+  const others = programsAt(replay, at).filter(({ id }) => id !== holder);
   const stale = others.find(({ believes }) => believes)?.id;
-  const expired = before !== null && expiredAt(film, before, at) === at ? before : null;
+  const expired = before !== null && expiredAt(replay, before, at) === at ? before : null;
   const name = clientName(holder ?? "");
-  const title: InBoth =
+  const title: Localized =
     holder === null
       ? [`Nobody has ${prize}.`, `${prizeZh}不在任何程序手里。`]
       : holder === before
         ? [`${name} has ${prize}.`, `${prizeZh}在 ${name} 手里。`]
         : [`${name} gets ${prize}.`, `${name} 拿到了${prizeZh}。`];
-  const cause: InBoth =
+  const cause: Localized =
     expired === null
       ? ["", ""]
       : [`${clientName(expired)}’s lease has expired. `, `${clientName(expired)} 的租约已过期。`];
-  const belief: InBoth =
+  const belief: Localized =
     stale !== undefined
       ? [`${clientName(stale)} still thinks that it has ${prize}.`, `${clientName(stale)} 还以为${prizeZh}在自己手里。`]
       : holder === null

@@ -11,7 +11,7 @@ interface StoreChange extends Pick<KeyChange, "type" | "revision" | "value" | "l
 }
 
 /** Each list is in order of time. */
-export interface StoreFilm {
+export interface StoreReplay {
   readonly lines: Timed<Pick<ConsoleLine, "stream" | "text">>;
   readonly changes: Timed<StoreChange>;
   readonly compactions: Timed<{ readonly revision: number }>;

@@ -7,7 +7,7 @@ import type { Claim } from "./claims.ts";
 import type { Fact } from "./facts.ts";
 
 /** `{leader}`, `{term}` and `{asker}` are filled in from the run, as it is when the scene begins. An empty one is told in the other language. */
-export type InBoth = readonly [english: string, chinese: string];
+export type Localized = readonly [english: string, chinese: string];
 
 /** Seconds of the story, or the first time from there on that a fact is so. */
 export type Moment = number | Fact;
@@ -36,11 +36,11 @@ export interface Script {
   /** Its column in the list. */
   readonly part: "lock" | "raft" | "etcd" | "today";
   /** A line break stands where one reads best. */
-  readonly title: InBoth;
+  readonly title: Localized;
   /** The outcome that the title states, as claims about the whole run. Empty if the title states none. */
   readonly titleSays: readonly Claim[];
   /** What an expert would search for. It replaces a title or heading whose outcome the user has prevented. */
-  readonly term: InBoth;
+  readonly term: Localized;
   /** Its best moment, in seconds: the first picture. */
   readonly poster: number;
   /** Seconds of the run in a second of watching, where time is not bent. */
@@ -48,26 +48,26 @@ export interface Script {
   readonly scenes: readonly Scene[];
   readonly staging?: Staging;
   /** Where it leads whoever wants more: cases or stories, by id, each with a few words. */
-  readonly cases?: Readonly<Record<string, InBoth>>;
+  readonly cases?: Readonly<Record<string, Localized>>;
 }
 
 /** What the stage shows of a lab's programs, beyond the usual. */
 export interface Staging {
   /** Their program in up to six short lines, each with the steps that it stands for. */
-  readonly lines?: readonly { readonly words: InBoth; readonly steps: readonly string[] }[];
+  readonly lines?: readonly { readonly words: Localized; readonly steps: readonly string[] }[];
   /** What the number is called that orders the line. The line is then shown, for three programs or more. */
-  readonly order?: InBoth;
+  readonly order?: Localized;
   /** The buttons strike this program, not the leader. */
   readonly victim?: ProcessId;
 }
 
 export interface Scene {
   readonly when: Moment;
-  readonly title: InBoth;
-  readonly words: InBoth;
+  readonly title: Localized;
+  readonly words: Localized;
   /** For where there is room for one sentence, if not the title; and for a speaker. */
-  readonly caption?: InBoth;
-  readonly note?: InBoth;
+  readonly caption?: Localized;
+  readonly note?: Localized;
   /** What its texts state about the run. The scene is shown only if every claim holds while it lasts. */
   readonly says: readonly Claim[];
   /** The frame at which the story page, a talk and an embed all stop in this scene. */
@@ -85,9 +85,9 @@ export interface Scene {
 }
 
 export interface Offer {
-  readonly label: InBoth;
-  readonly term: InBoth;
-  readonly heading: InBoth;
+  readonly label: Localized;
+  readonly term: Localized;
+  readonly heading: Localized;
   /** The outcome that the heading states. See `Script.titleSays`. */
   readonly headingSays: readonly Claim[];
 }
@@ -106,7 +106,7 @@ export interface Turn {
   readonly until: Fact;
   /** The outcome that the scene asks for, if that comes later. Default: `until`. */
   readonly goal?: Fact;
-  readonly hint: InBoth;
+  readonly hint: Localized;
   /** What "Show me" does: to the leader, or as it is given. */
   readonly solve: "crash" | "pause" | "cut-off" | Command;
 }

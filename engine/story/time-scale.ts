@@ -3,11 +3,11 @@
  * slowed, waiting is rushed, and each scene lasts until its words were read.
  */
 import { type Micros, SECOND } from "../base/units.ts";
-import type { Chapter, Shown } from "./chapter.ts";
+import type { Chapter, ShownScene } from "./chapter.ts";
 import type { Span } from "./replay.ts";
 
 /** A stretch of the run that passes evenly. `starts` and `lasts` are in seconds of watching. */
-export interface Stretch extends Span {
+export interface Segment extends Span {
   /** Its scene's place in the chapter. */
   readonly scene: number;
   readonly starts: number;
@@ -15,7 +15,7 @@ export interface Stretch extends Span {
   readonly bend: "slow" | "fast" | null;
 }
 
-export type Ruler = readonly Stretch[];
+export type TimeScale = readonly Segment[];
 
 const WORDS_A_SECOND = 200 / 60;
 const HAN_A_SECOND = 6;
@@ -29,7 +29,7 @@ const TURN_SECONDS = 20;
 const FAST = 1.5;
 
 /** In the language in which it takes longer, so that a change of language moves nothing. */
-export function readingSeconds({ title, words }: Pick<Shown, "title" | "words">): number {
+export function readingSeconds({ title, words }: Pick<ShownScene, "title" | "words">): number {
   const english = `${title[0]} ${words[0]}`.split(" ").length / WORDS_A_SECOND;
   const chinese = ((title[1] + words[1]).match(/\p{Script=Han}|\w+/gu)?.length ?? 0) / HAN_A_SECOND;
   return Math.max(english, chinese) + GLANCE_SECONDS;
@@ -39,7 +39,7 @@ export function readingSeconds({ title, words }: Pick<Shown, "title" | "words">)
  * @param speed of unbent time
  * @param straight the beginnings of the stretches whose bend was taken out
  */
-export function rulerOf({ scenes, slowed }: Chapter, speed: number, straight: readonly Micros[] = []): Ruler {
+export function timeScaleOf({ scenes, slowed }: Chapter, speed: number, straight: readonly Micros[] = []): TimeScale {
   let starts = 0;
   return scenes
     .flatMap((shown, scene) =>
@@ -53,11 +53,11 @@ export function rulerOf({ scenes, slowed }: Chapter, speed: number, straight: re
 }
 
 function stretchesOf(
-  scene: Shown,
+  scene: ShownScene,
   slowed: Chapter["slowed"],
   usual: Micros,
   straight: readonly Micros[],
-): Omit<Stretch, "starts" | "scene">[] {
+): Omit<Segment, "starts" | "scene">[] {
   const inside = slowed.flatMap(({ from, to }) => [from, to]).filter((at) => at > scene.from && at < scene.to);
   const edges = [...new Set([scene.from, ...inside])].sort((a, b) => a - b);
   const pieces = edges.map((from, i) => {
@@ -83,29 +83,29 @@ function stretchesOf(
   });
 }
 
-export function lengthOf(ruler: Ruler): number {
-  return ruler.reduce((sum, { lasts }) => sum + lasts, 0);
+export function lengthOf(timeScale: TimeScale): number {
+  return timeScale.reduce((sum, { lasts }) => sum + lasts, 0);
 }
 
-export function stretchAt(ruler: Ruler, watched: number): Stretch {
-  return (ruler.findLast(({ starts }) => starts <= watched) ?? ruler[0]) as Stretch;
+export function segmentAt(timeScale: TimeScale, watched: number): Segment {
+  return (timeScale.findLast(({ starts }) => starts <= watched) ?? timeScale[0]) as Segment;
 }
 
 /** The instant that is shown after so many seconds of watching. */
-export function instantAt(ruler: Ruler, watched: number): Micros {
-  const { from, to, starts, lasts } = stretchAt(ruler, watched);
+export function instantAt(timeScale: TimeScale, watched: number): Micros {
+  const { from, to, starts, lasts } = segmentAt(timeScale, watched);
   return from + Math.floor(part(watched - starts, lasts) * (to - from));
 }
 
 /** After how many seconds of watching an instant is shown. */
-export function watchedAt(ruler: Ruler, at: Micros): number {
-  const { from, to, starts, lasts } = (ruler.findLast((stretch) => stretch.from <= at) ?? ruler[0]) as Stretch;
+export function playbackTimeAt(timeScale: TimeScale, at: Micros): number {
+  const { from, to, starts, lasts } = (timeScale.findLast((stretch) => stretch.from <= at) ?? timeScale[0]) as Segment;
   return starts + part(at - from, to - from) * lasts;
 }
 
 /** The playhead position of a scene's still frame. The extra half microsecond keeps rounding from showing an earlier one. */
-export function stillOf(ruler: Ruler, { soAt }: Pick<Shown, "soAt">): number {
-  return watchedAt(ruler, soAt + 0.5);
+export function stillOf(timeScale: TimeScale, { soAt }: Pick<ShownScene, "soAt">): number {
+  return playbackTimeAt(timeScale, soAt + 0.5);
 }
 
 /** From 0 to 1. */

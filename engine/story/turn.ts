@@ -2,15 +2,15 @@
 import type { Micros } from "../base/units.ts";
 import type { Command, ProcessId } from "../sim/command.ts";
 import { heardLeader } from "./facts.ts";
-import type { Film } from "./replay.ts";
+import type { Replay } from "./replay.ts";
 import type { Turn } from "./story.ts";
 
 /** What "Show me" does at this instant; null while there is no leader to do it to. */
-export function solutionOf({ solve }: Turn, film: Film, at: Micros): Command | null {
+export function solutionOf({ solve }: Turn, replay: Replay, at: Micros): Command | null {
   if (typeof solve !== "string") return solve;
-  const process = heardLeader(film, at)?.id;
+  const process = heardLeader(replay, at)?.id;
   if (process === undefined) return null;
-  return solve === "cut-off" ? cutOff(process, film) : { type: solve, process };
+  return solve === "cut-off" ? cutOff(process, replay) : { type: solve, process };
 }
 
 export function isAsMeant({ solve }: Turn, { type }: Command): boolean {
@@ -18,7 +18,7 @@ export function isAsMeant({ solve }: Turn, { type }: Command): boolean {
 }
 
 /** From every other server, both ways. */
-export function cutOff(id: ProcessId, { servers }: Film): Command {
+export function cutOff(id: ProcessId, { servers }: Replay): Command {
   const others = servers.map((other) => other.id).filter((other) => other !== id);
   return {
     type: "cut",

@@ -147,14 +147,14 @@ export interface WriteView {
 }
 
 /** One line of what happened, for the line under the stage and for the timeline. */
-export interface Note extends Omit<Told, "landmark"> {
+export interface Note extends Omit<NoteContent, "landmark"> {
   /** The id of the trace event that it tells of. */
   readonly event: number;
   readonly at: Micros;
   readonly process: ProcessId | null;
 }
 
-export interface Told {
+export interface NoteContent {
   /** The name of a sentence, the same in every language. */
   readonly what: string;
   readonly means: Meaning;
@@ -180,7 +180,7 @@ export interface Quorum {
 }
 
 /** A term's leader in time, for the timeline; `to` is null while it leads. */
-export interface Reign {
+export interface LeadershipInterval {
   readonly leader: ProcessId;
   readonly term: number;
   readonly from: Micros;
@@ -219,7 +219,7 @@ export interface View extends PartsShown {
   readonly settings: Settings;
   /** The first rule that was broken; null while all hold. */
   readonly violation: ViolationView | null;
-  readonly reigns: readonly Reign[];
+  readonly leaderships: readonly LeadershipInterval[];
   /** The latest notes, oldest first, at most `NOTES_KEPT`. */
   readonly notes: readonly Note[];
   /** Those among all notes that tell of a fault or its end, at most `FAULTS_KEPT`. */
@@ -270,7 +270,7 @@ export interface Delta {
   readonly settings?: Settings;
   readonly violation?: ViolationView | null;
   /** All reigns from this position on. */
-  readonly reigns?: { readonly from: number; readonly reigns: readonly Reign[] };
+  readonly leaderships?: { readonly from: number; readonly leaderships: readonly LeadershipInterval[] };
   readonly notes?: readonly Note[];
   readonly faults?: readonly Note[];
   readonly landmarks?: readonly Note[];

@@ -3,7 +3,7 @@ import { rngFor } from "../base/rng.ts";
 import { type Micros, MS, SECOND } from "../base/units.ts";
 import { readFaults } from "../gateway/faults/file.ts";
 import { DEFAULT_CONFIG, type RunSpec } from "../scenario/config.ts";
-import { REGISTER_KIT } from "../scenario/registry.ts";
+import { REGISTER_ONLY } from "../scenario/registry.ts";
 import { Run } from "../scenario/run.ts";
 import { type LinkQuality, linkKey, type ProcessId } from "../sim/command.ts";
 import { pick } from "../sim/commands/random-fault.ts";
@@ -26,7 +26,7 @@ class Cluster {
   constructor(...lines: string[]) {
     const faults = readFaults(lines.join("\n"), SPEC.config);
     this.simulation = new Simulation(
-      REGISTER_KIT,
+      REGISTER_ONLY,
       { spec: SPEC, startsAt: ORIGIN, faults },
       { listener: (one) => this.#add(one) },
     );

@@ -1,7 +1,7 @@
 /** Runs a scenario and checks its properties. */
 import type { Micros } from "../base/units.ts";
-import type { Kit } from "../scenario/registry.ts";
-import { SYSTEMS_KIT } from "../scenario/systems.ts";
+import type { SystemRegistry } from "../scenario/registry.ts";
+import { ALL_SYSTEMS } from "../scenario/systems.ts";
 import type { Recorded } from "../sim/command.ts";
 import type { Listener, World } from "../sim/world.ts";
 import type { LabView } from "../trace/lab-view.ts";
@@ -22,7 +22,7 @@ export interface FaultSource {
 }
 
 export interface RunOptions {
-  readonly kit?: Kit | undefined;
+  readonly registry?: SystemRegistry | undefined;
   readonly listener?: Listener | undefined;
   readonly source?: FaultSource;
 }
@@ -44,11 +44,11 @@ export interface ScenarioResult {
   readonly lab: LabView | null;
 }
 
-export function run(scenario: Scenario, { kit = SYSTEMS_KIT, listener, source }: RunOptions = {}): ScenarioResult {
+export function run(scenario: Scenario, { registry = ALL_SYSTEMS, listener, source }: RunOptions = {}): ScenarioResult {
   const { spec, startsAt = 0, endsAt, properties } = scenario;
   const lab = spec.config.lab === undefined ? null : new LabObserver(spec.config.lab);
   let events = 0;
-  const simulation = new Simulation(kit, scenario, {
+  const simulation = new Simulation(registry, scenario, {
     clients: lab ?? undefined,
     listener(traced) {
       events += 1;

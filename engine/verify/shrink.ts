@@ -10,7 +10,7 @@ import type { PropertyViolation, Scenario } from "./scenario.ts";
  *
  * @throws RangeError if the scenario does not violate the rule
  */
-export function shrink(scenario: Scenario, rule: string, options: Pick<RunOptions, "kit"> = {}): Scenario {
+export function shrink(scenario: Scenario, rule: string, options: Pick<RunOptions, "registry"> = {}): Scenario {
   const { verdicts, failures } = run(scenario, options);
   const verdict = [...failures, ...verdicts].find(({ violation }) => violation?.rule === rule);
   if (verdict === undefined) throw new RangeError(`The scenario does not violate "${rule}", so it cannot be shrunk.`);

@@ -1,7 +1,7 @@
 /** Runs a world in this thread as fast as possible, injects faults, and records the resulting commands. */
 import type { Micros } from "../base/units.ts";
 import type { RunSpec } from "../scenario/config.ts";
-import type { Kit } from "../scenario/registry.ts";
+import type { SystemRegistry } from "../scenario/registry.ts";
 import type { Command, Recorded, Refusal } from "../sim/command.ts";
 import type { TraceEvent } from "../sim/events.ts";
 import { InlineHost } from "../sim/host.ts";
@@ -26,7 +26,7 @@ export interface Observers {
 }
 
 export class Simulation implements FaultHost {
-  readonly kit: Kit;
+  readonly registry: SystemRegistry;
   readonly config: WorldConfig;
   readonly world: World;
   readonly state: State;
@@ -38,17 +38,17 @@ export class Simulation implements FaultHost {
 
   /** With `startsAt: null`, the caller starts the injector. */
   constructor(
-    kit: Kit,
+    registry: SystemRegistry,
     { spec, startsAt = 0, faults }: Omit<Schedule, "startsAt"> & { readonly startsAt?: Micros | null },
     { listener, clients, onRound }: Observers = {},
   ) {
-    this.kit = kit;
-    this.config = kit.world(spec);
-    this.callIn = kit.parts(spec.config, null).callIn;
+    this.registry = registry;
+    this.config = registry.world(spec);
+    this.callIn = registry.parts(spec.config, null).callIn;
     this.state = new State(this.config, clients);
     this.injector = new Injector(this, faults);
     this.#onRound = onRound;
-    this.#host = new InlineHost(kit.build);
+    this.#host = new InlineHost(registry.build);
     this.world = new World(this.config, (traced) => {
       this.state.add(traced);
       listener?.(traced, this.state);

@@ -1,6 +1,6 @@
 /** Parses the steps of story data into faults. */
 import { inMicros } from "../base/units.ts";
-import type { Deed, StoryStep, When } from "../labs/story-data.ts";
+import type { StoryAction, StoryStep, When } from "../labs/story-data.ts";
 import type { Action, Fault, Trigger } from "./fault.ts";
 
 export function faultsOf(steps: readonly StoryStep[]): Fault[] {
@@ -11,7 +11,7 @@ function triggerOf(when: When): Trigger {
   return "at" in when ? { on: "time", at: inMicros(when.at) } : { on: "step", ...when, from: inMicros(when.from) };
 }
 
-function actionOf(deed: Deed): Action {
+function actionOf(deed: StoryAction): Action {
   switch (deed.do) {
     case "command":
       return { do: "commands", commands: [deed.command] };

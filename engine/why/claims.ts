@@ -2,7 +2,7 @@
 import { type Micros, SECOND } from "../base/units.ts";
 import { type Band, covers } from "../chart/chart.ts";
 import type { Claim, Phrase } from "./answer.ts";
-import { entryLostInBreach } from "./entries.ts";
+import { entryLostInViolation } from "./entries.ts";
 import type { Reader } from "./reader.ts";
 
 /** Leaving out a fault shifts every later timer a little. The same thing this much later still counts. */
@@ -25,12 +25,12 @@ const STATES: Partial<Record<Phrase["says"], Band["kind"]>> = {
  */
 export function claimOf(reader: Reader, title: Phrase, event: number, at: Micros): Claim | null {
   if (title.says === "whyNoLeader") return { at, holdsIn: (other) => leaderAt(other, at) === undefined };
-  const lost = title.says === "whyLeaderLacks" ? entryLostInBreach(reader) : undefined;
+  const lost = title.says === "whyLeaderLacks" ? entryLostInViolation(reader) : undefined;
   if (lost !== undefined)
     return {
       at: lost.to,
       since: reader.chart.detail.from,
-      holdsIn: (other) => entryLostInBreach(other)?.label === lost.label,
+      holdsIn: (other) => entryLostInViolation(other)?.label === lost.label,
     };
   const kind = STATES[title.says];
   const band = reader.chart.bands.findLast((one) => one.began === event && one.kind === kind);

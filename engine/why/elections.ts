@@ -28,21 +28,21 @@ export function timeoutBefore(reader: Reader, event: number): Timeout | undefine
   if (!reader.notesIn(at, at).some((note) => isTimeout(note) && reader.cause(note.event) === woke)) return undefined;
   const { timers, bands } = reader.chart;
   const from = timers.from.findLast((set, row) => set < at && timers.lane[row] === lane) ?? at;
-  const reign = bands.findLast((band) => band.kind === "leads" && band.from < at);
+  const leadership = bands.findLast((band) => band.kind === "leads" && band.from < at);
   const retries = reader.bandsAt(at - 1, "asks").some((band) => band.lane === lane);
-  const isFirst = !reader.notesIn(Math.min(from, reign?.to ?? 0), at - 1).some(isTimeout);
+  const isFirst = !reader.notesIn(Math.min(from, leadership?.to ?? 0), at - 1).some(isTimeout);
   const says = retries ? "triesAgain" : isFirst ? "silenceFirst" : "silence";
   return {
     isFirst,
     since: reader.messageOf(reader.cause(woke))?.sentAt ?? from,
     step: stepAt(reader, woke, { says, who: reader.id(lane), span: at - from }),
-    silencer: reign && silencerOf(reader, reign, lane, from, at),
+    silencer: leadership && silencerOf(reader, leadership, lane, from, at),
   };
 }
 
-function silencerOf(reader: Reader, reign: Band, lane: number, from: Micros, to: Micros): Step | undefined {
-  const found = obstacle(reader, reign.lane, [lane], { from, to });
-  return found ?? (reign.to <= to ? endOf(reader, reign) : undefined);
+function silencerOf(reader: Reader, leadership: Band, lane: number, from: Micros, to: Micros): Step | undefined {
+  const found = obstacle(reader, leadership.lane, [lane], { from, to });
+  return found ?? (leadership.to <= to ? endOf(reader, leadership) : undefined);
 }
 
 function endOf(reader: Reader, { ended, to }: Band): Step | undefined {
@@ -137,14 +137,14 @@ export function whySteppedDown(reader: Reader, note: Note): Reasons {
 }
 
 export function whyNoLeader(reader: Reader, at: Micros): Reasons {
-  const reign = reader.chart.bands.findLast((band) => band.kind === "leads" && band.from <= at);
-  const notes = reader.notesIn(Math.min(reign?.to ?? 0, at), at);
+  const leadership = reader.chart.bands.findLast((band) => band.kind === "leads" && band.from <= at);
+  const notes = reader.notesIn(Math.min(leadership?.to ?? 0, at), at);
   const stood = notes.findLast(({ what }) => what === "became-candidate" || what === "became-pre-candidate");
   const { lost, faults } = quorumAt(reader, at);
   const disks = slowDisks(reader, at);
   const waiting = stood ? (disks.length > 0 ? "votesWaitForDisk" : "noMajorityYet") : "noTimerYet";
   const { steps, ends } = stood === undefined ? nextTimer(reader, at) : ballot(reader, stood, at);
-  const end = reign && reign.to <= at ? endOf(reader, reign) : undefined;
+  const end = leadership && leadership.to <= at ? endOf(reader, leadership) : undefined;
   return {
     title: { says: "whyNoLeader" },
     gist: lost ?? { says: waiting },
@@ -227,8 +227,9 @@ export function whyPrimary(reader: Reader, { lane, began, from }: Band): Reasons
 
 /** How a leader came to be out of date without knowing; nothing if it is not. */
 export function deposition(reader: Reader, lane: number, at: Micros): (Step | undefined)[] {
-  const reigns = reader.bandsAt(at, "leads");
-  const heir = reigns.at(-1);
-  if (heir === undefined || heir.lane === lane || reigns.every((reign) => reign.lane !== lane)) return [];
+  const leaderships = reader.bandsAt(at, "leads");
+  const heir = leaderships.at(-1);
+  if (heir === undefined || heir.lane === lane || leaderships.every((leadership) => leadership.lane !== lane))
+    return [];
   return [obstacle(reader, lane, [heir.lane], { from: heir.from, to: at }), stepAt(reader, heir.began)];
 }

@@ -12,23 +12,23 @@ export function entryLostBy(reader: Reader, event: number): Copy | undefined {
 }
 
 /** If a rule broke and the next leader won without an entry that counted as committed: that entry, as lost there and then. */
-export function entryLostInBreach(reader: Reader): Copy | undefined {
-  const reign = reader.chart.bands.find(
+export function entryLostInViolation(reader: Reader): Copy | undefined {
+  const leadership = reader.chart.bands.find(
     ({ kind, from }) => kind === "leads" && from >= (reader.chart.violation?.at ?? Infinity),
   );
-  const commit = reign && reader.notesIn(0, reign.from - 1).findLast(({ what }) => what === "committed");
-  if (reign === undefined || commit === undefined) return undefined;
+  const commit = leadership && reader.notesIn(0, leadership.from - 1).findLast(({ what }) => what === "committed");
+  if (leadership === undefined || commit === undefined) return undefined;
   const copies = reader.copies("index", Number(commit.figures["index"]));
   const theirs = copies.find((copy) => reader.id(copy.lane) === commit.process && covers(copy, commit.at));
-  const own = copies.find((copy) => copy.lane === reign.lane && covers(copy, reign.from - 1));
+  const own = copies.find((copy) => copy.lane === leadership.lane && covers(copy, leadership.from - 1));
   // A log that begins behind it has it in a snapshot.
-  const [last] = reader.logAt(reign.lane, reign.from - 1, 1);
+  const [last] = reader.logAt(leadership.lane, leadership.from - 1, 1);
   const isKept = own === undefined ? (last?.index ?? Infinity) > (theirs?.index ?? 0) : own.term === theirs?.term;
-  return theirs === undefined || isKept ? undefined : { ...theirs, to: reign.from, ended: reign.began };
+  return theirs === undefined || isKept ? undefined : { ...theirs, to: leadership.from, ended: leadership.began };
 }
 
 /** The reign that began with this event, or whose message led to it. */
-function reignBehind(reader: Reader, event: number): Band | undefined {
+function leadershipBehind(reader: Reader, event: number): Band | undefined {
   const append = reader.messageOf(reader.cause(event));
   const begun = reader.chart.bands.find(({ began }) => began === event);
   return begun ?? (append && reader.bandsAt(append.sentAt, "leads").find((band) => band.lane === append.from));
@@ -36,28 +36,28 @@ function reignBehind(reader: Reader, event: number): Band | undefined {
 
 export function whyEntryLost(reader: Reader, lost: Copy): Reasons | undefined {
   const { index, term, label: entry, lane, ended, to } = lost;
-  const reign = reignBehind(reader, ended);
-  if (reign === undefined) return undefined;
+  const leadership = leadershipBehind(reader, ended);
+  if (leadership === undefined) return undefined;
   const all = reader.copies("index", index).filter(({ from }) => from <= to);
   const copies = all.filter((copy) => copy.term === term);
   const [origin = lost, last = lost] = [copies[0], copies.at(-1)];
   const { spread, isCommitted, isOnMost } = spreadOf(reader, lost, copies);
-  const rival = all.find((copy) => copy.lane === reign.lane && copy.term > term && copy.from < reign.from);
+  const rival = all.find((copy) => copy.lane === leadership.lane && copy.term > term && copy.from < leadership.from);
   // An entry that most servers hold gives way only to one of a newer term: Figure 8 of the Raft paper.
   const isOutranked = isOnMost && rival !== undefined;
   const decisive =
-    reader.chart.bands.find((band) => !isOutranked && band.kind === "leads" && band.term === rival?.term) ?? reign;
+    reader.chart.bands.find((band) => !isOutranked && band.kind === "leads" && band.term === rival?.term) ?? leadership;
   const stores = ({ began, lane, term, label }: Copy) =>
     stepAt(reader, began, { says: "appends", who: reader.id(lane), term, entry: label });
   const hindered = (until: number) =>
     obstacle(reader, origin.lane, [decisive.lane], { from: origin.from, to: Math.max(origin.from, until) });
   const says = isOutranked ? "winsByNewer" : "winsWithout";
   const overwritten = [
-    reunion(reader, reign.lane, lane, { from: decisive.from, to }),
-    stepAt(reader, ended, { says: "overwrites", who: reader.id(lane), other: reader.id(reign.lane), entry }),
+    reunion(reader, leadership.lane, lane, { from: decisive.from, to }),
+    stepAt(reader, ended, { says: "overwrites", who: reader.id(lane), other: reader.id(leadership.lane), entry }),
   ];
   return {
-    title: { says: ended === reign.began ? "whyLeaderLacks" : "whyEntryLost", entry },
+    title: { says: ended === leadership.began ? "whyLeaderLacks" : "whyEntryLost", entry },
     gist: { says: isCommitted ? "committedYetLost" : "neverCommitted" },
     steps: [
       isOnMost || isCommitted ? stores(origin) : undefined,
@@ -67,9 +67,16 @@ export function whyEntryLost(reader: Reader, lost: Copy): Reasons | undefined {
         : undefined,
       spread,
       stepAt(reader, decisive.began, { says, who: reader.id(decisive.lane), term: decisive.term ?? 0, entry }),
-      ...(ended === reign.began ? [] : overwritten),
+      ...(ended === leadership.began ? [] : overwritten),
     ],
-    ends: [[ended, decisive === reign ? (timeoutBefore(reader, reign.began)?.since ?? reign.from - 1) : reign.from]],
+    ends: [
+      [
+        ended,
+        decisive === leadership
+          ? (timeoutBefore(reader, leadership.began)?.since ?? leadership.from - 1)
+          : leadership.from,
+      ],
+    ],
   };
 }
 

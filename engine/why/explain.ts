@@ -5,7 +5,7 @@ import { type Answer, type Question, type Reasons, type Step, stepAt } from "./a
 import { whyAny } from "./any-event.ts";
 import { claimOf, leaderAt } from "./claims.ts";
 import { deposition, whyNoLeader, whyPrimary, whyRefused, whySteppedDown, whyWon } from "./elections.ts";
-import { entryLostBy, entryLostInBreach, whyEntryLost } from "./entries.ts";
+import { entryLostBy, entryLostInViolation, whyEntryLost } from "./entries.ts";
 import { grantAt, whyBelieves, whyExpired, whyStillBelieves, whyTooLate } from "./locks.ts";
 import type { Reader } from "./reader.ts";
 import { whyWaits } from "./waiting.ts";
@@ -51,7 +51,7 @@ function whyBreach(reader: Reader, reasons: Reasons): Reasons | undefined {
   const off = settled?.figures["broken"]
     ? stepAt(reader, settled.event, { says: "ruleOff", rules: String(settled.figures["broken"]) })
     : undefined;
-  const lost = entryLostInBreach(reader);
+  const lost = entryLostInViolation(reader);
   const loss = lost && whyEntryLost(reader, lost);
   if (loss !== undefined) return { ...loss, steps: [off, ...loss.steps] };
   const [{ event, at }, gist] = [violation, { says: "breach", violation } as const];

@@ -80,9 +80,9 @@ function lastRenewal(reader: Reader, grant: Grant): Step | undefined {
   const last = leases.findLast(({ expiresAt }) => expiresAt !== null);
   if (last === undefined) return undefined;
   const [at, span] = [last.from, (last.expiresAt ?? 0) - last.from];
-  const reign = reader.chart.bands.find(({ kind, from }) => kind === "leads" && from === at);
-  if (reign !== undefined)
-    return { at, lane: reign.lane, phrase: { says: "leaseRestarted", who: reader.id(reign.lane), span } };
+  const leadership = reader.chart.bands.find(({ kind, from }) => kind === "leads" && from === at);
+  if (leadership !== undefined)
+    return { at, lane: leadership.lane, phrase: { says: "leaseRestarted", who: reader.id(leadership.lane), span } };
   const says = reader.chart.lanes[lane]?.kind === "leases" || wasUnused(reader, grant) ? "leaseCounted" : "lastRenewal";
   return { at, lane, phrase: { says, who: reader.id(lane), span } };
 }

@@ -2,7 +2,7 @@
 import type { Micros } from "../base/units.ts";
 import type { Band } from "../chart/chart.ts";
 import type { Phrase, Question } from "./answer.ts";
-import { entryLostBy, entryLostInBreach } from "./entries.ts";
+import { entryLostBy, entryLostInViolation } from "./entries.ts";
 import { expiryTitle, grantAt, writeBefore } from "./locks.ts";
 import type { Reader } from "./reader.ts";
 
@@ -37,9 +37,9 @@ export function offersAt(reader: Reader, now: Micros, since: Micros = 0): Offer[
     ({ to }) => to,
   );
   const [cut, refusal, resigned] = [noted("truncated"), noted("vote-refused"), noted("stepped-down")];
-  const [belief, reign, primary] = [begun("believes"), begun("leads"), begun("primary")];
+  const [belief, leadership, primary] = [begun("believes"), begun("leads"), begun("primary")];
   const victim = late && writeBefore(reader, late);
-  const forgotten = entryLostInBreach(reader);
+  const forgotten = entryLostInViolation(reader);
   const lost = !forgotten && cut && entryLostBy(reader, cut.event);
   const offers: (Offer | false | undefined)[] = [
     violation !== null && {
@@ -68,7 +68,12 @@ export function offersAt(reader: Reader, now: Micros, since: Micros = 0): Offer[
       title: expiryTitle(reader, expired),
       question: { about: "expiry", at: expired.to, name: expired.name },
     },
-    reign && of(reign.began, reign.from, { says: "whyWon", who: reader.id(reign.lane), term: reign.term ?? 0 }),
+    leadership &&
+      of(leadership.began, leadership.from, {
+        says: "whyWon",
+        who: reader.id(leadership.lane),
+        term: leadership.term ?? 0,
+      }),
     primary &&
       primary.from > 0 &&
       of(primary.began, primary.from, { says: "whyPrimary", who: reader.id(primary.lane) }),

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { SECOND } from "../base/units.ts";
 import { DEFAULT_CONFIG, type RunSpec } from "../scenario/config.ts";
-import { REGISTER_KIT } from "../scenario/registry.ts";
+import { REGISTER_ONLY } from "../scenario/registry.ts";
 import { Run } from "../scenario/run.ts";
 import { createCoordinator } from "./coordinator.ts";
 
@@ -12,7 +12,7 @@ async function onItsWay() {
   const run = new Run(SPEC);
   await run.advance(SECOND / 5);
   const { n, at } = run.position;
-  const coordinator = createCoordinator(REGISTER_KIT, null);
+  const coordinator = createCoordinator(REGISTER_ONLY, null);
   const opened = await coordinator.open("w", SPEC, [], { n, at }, 0);
   return { coordinator, opened, hash: run.hash, goal: { n, at } };
 }

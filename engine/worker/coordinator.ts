@@ -7,7 +7,7 @@
 import { present } from "../base/assert.ts";
 import type { RunSpec } from "../scenario/config.ts";
 import { nextHighlight } from "../scenario/highlights.ts";
-import type { Kit } from "../scenario/registry.ts";
+import type { SystemRegistry } from "../scenario/registry.ts";
 import { Run } from "../scenario/run.ts";
 import type { Command, Recorded } from "../sim/command.ts";
 import { perform } from "../story/perform.ts";
@@ -46,7 +46,7 @@ export type Turns = <T>(world: WorldId, call: (opened: Pick<Opened, "run" | "wan
  * @param lend is given a way to take turns with the page
  */
 export function createCoordinator(
-  kit: Kit,
+  registry: SystemRegistry,
   makeWorker: (() => Worker) | null,
   lend?: (turns: Turns) => void,
 ): Coordinator {
@@ -126,12 +126,12 @@ export function createCoordinator(
       goal: Goal | null,
       budgetMs = Number.POSITIVE_INFINITY,
     ): Promise<Moment> {
-      const run = new Run(spec, commands, undefined, kit);
+      const run = new Run(spec, commands, undefined, registry);
       const there = goal === null || run.replay(goal.n, goal.at, after(budgetMs));
       const before = worlds.get(world);
       await before?.busy;
       before?.host?.clear();
-      const host = before?.host ?? (makeWorker === null || forgone ? null : new WorkerHost(makeWorker, kit.build));
+      const host = before?.host ?? (makeWorker === null || forgone ? null : new WorkerHost(makeWorker, registry.build));
       const opened = openWith(run, before?.wanted ?? "workers", host, there ? null : goal);
       worlds.set(world, opened);
       return moment(opened);
@@ -159,7 +159,7 @@ export function createCoordinator(
         const { run } = opened;
         const refused = run.command(command);
         if (refused !== null) return { refused, moment: moment(opened) };
-        const { commands = [], leftOut = [] } = plot === undefined ? {} : resume(kit, plot, run.commands);
+        const { commands = [], leftOut = [] } = plot === undefined ? {} : resume(registry, plot, run.commands);
         run.plan(commands);
         // What happens at this very instant is shown at once, also while time stands still.
         await run.advance(run.position.at);
@@ -192,7 +192,7 @@ export function createCoordinator(
         return moment(opened);
       }),
 
-    setFutures: (world, { name, futures = [] }) =>
+    setBranches: (world, { name, futures = [] }) =>
       inTurn(world, (opened) => {
         opened.run.name = name;
         opened.run.branches = futures;
@@ -205,7 +205,7 @@ export function createCoordinator(
         return { ...moment(opened), furthest: opened.run.furthest() };
       }),
 
-    perform: async (plot) => perform(kit, plot, []).commands,
+    perform: async (plot) => perform(registry, plot, []).commands,
 
     recording: (world): Promise<Recording> =>
       inTurn(world, ({ run }) => {

@@ -2,15 +2,15 @@
  * The coordinator of the gateway's page. It holds the socket and keeps time itself: a hidden tab gets no animation
  * frames, but its workers' timers go on.
  */
-import { type DoorStatus, type Heard, REPLACED, type Said } from "../gateway/protocol.ts";
+import { type GatewayStatus, type ServerMessage, REPLACED, type ClientMessage } from "../gateway/protocol.ts";
 import { Session } from "../gateway/session.ts";
-import type { Kit } from "../scenario/registry.ts";
+import type { SystemRegistry } from "../scenario/registry.ts";
 import { createCoordinator, type Turns } from "./coordinator.ts";
 import type { Coordinator, WorldId } from "./protocol.ts";
 
 export interface GatewayCoordinator extends Coordinator {
   /** Lets real programs into this world, until it is closed. `tell` hears of each change, and once a second. */
-  attach(world: WorldId, url: string, tell: (status: DoorStatus) => unknown): Promise<void>;
+  attach(world: WorldId, url: string, tell: (status: GatewayStatus) => unknown): Promise<void>;
   /** By the wall clock; at 0 only the page moves it. */
   pace(world: WorldId, speed: number): Promise<void>;
 }
@@ -18,10 +18,13 @@ export interface GatewayCoordinator extends Coordinator {
 const TELLS_EVERY_MS = 1_000;
 const LARGE_BYTES = 65_536;
 
-export function createGatewayCoordinator(kit: Kit, makeWorker: (() => Worker) | null): GatewayCoordinator {
+export function createGatewayCoordinator(
+  registry: SystemRegistry,
+  makeWorker: (() => Worker) | null,
+): GatewayCoordinator {
   const doors = new Map<WorldId, Door>();
   let inTurn: Turns;
-  const usual = createCoordinator(kit, makeWorker, (turns) => (inTurn = turns));
+  const usual = createCoordinator(registry, makeWorker, (turns) => (inTurn = turns));
   return {
     ...usual,
     async attach(world, url, tell) {
@@ -65,13 +68,13 @@ class Door {
   constructor(
     url: string,
     session: Session,
-    turn: () => Promise<readonly Heard[]>,
-    tell: (status: DoorStatus) => unknown,
+    turn: () => Promise<readonly ServerMessage[]>,
+    tell: (status: GatewayStatus) => unknown,
   ) {
     this.session = session;
     this.#socket = new WebSocket(url);
     this.#socket.onmessage = ({ data }: MessageEvent<string>) => {
-      session.say(JSON.parse(data) as readonly Said[]);
+      session.say(JSON.parse(data) as readonly ClientMessage[]);
       this.#wake();
     };
     this.#socket.onopen = () => this.#wake();
@@ -95,7 +98,10 @@ class Door {
     this.#socket.close();
   }
 
-  async #keepTurning(turn: () => Promise<readonly Heard[]>, tell: (status: DoorStatus) => unknown): Promise<void> {
+  async #keepTurning(
+    turn: () => Promise<readonly ServerMessage[]>,
+    tell: (status: GatewayStatus) => unknown,
+  ): Promise<void> {
     let told = "";
     while (!this.#isClosed) {
       this.#send(await turn());
@@ -114,7 +120,7 @@ class Door {
   }
 
   /** Large answers go one by one: together they could be longer than a string can be. */
-  #send(heard: readonly Heard[]): void {
+  #send(heard: readonly ServerMessage[]): void {
     if (heard.length === 0 || this.#socket.readyState !== WebSocket.OPEN) return;
     const hasLarge = heard.some((one) => one.is === "message" && one.bytes.length > LARGE_BYTES);
     for (const batch of hasLarge ? heard.map((one) => [one]) : [heard]) this.#socket.send(JSON.stringify(batch));

@@ -5,7 +5,7 @@ import { replayed, SPEC, TestSession } from "../harness/gateway/test-session.ts"
 import { BoundedRecord } from "../gateway/bounded-record.ts";
 import { FILE_LIMITS, runFileOf, type RunLimits } from "../scenario/run-file.ts";
 import type { Run } from "../scenario/run.ts";
-import { SYSTEMS_KIT } from "../scenario/systems.ts";
+import { ALL_SYSTEMS } from "../scenario/systems.ts";
 import type { ProcessId } from "../sim/command.ts";
 import { createCoordinator, type Turns } from "./coordinator.ts";
 
@@ -14,7 +14,7 @@ const [P1, P2, N1] = ["p1", "p2", "n1"] as [ProcessId, ProcessId, ProcessId];
 
 async function start(limits: Partial<RunLimits> = {}) {
   let inTurn: Turns | undefined;
-  const page = createCoordinator(SYSTEMS_KIT, null, (turns) => (inTurn = turns));
+  const page = createCoordinator(ALL_SYSTEMS, null, (turns) => (inTurn = turns));
   await page.open(WORLD, SPEC, [], null);
   const run: Run = await present(inTurn, "turns")(WORLD, (opened) => opened.run);
   run.guard = new BoundedRecord({ ...FILE_LIMITS, ...limits });

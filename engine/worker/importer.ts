@@ -1,21 +1,21 @@
 /** What links and stories need of an engine. The first page's program goes without: it is not needed before the first leader. */
 import { maskedRun } from "../gateway/masked-run.ts";
-import type { Kit } from "../scenario/registry.ts";
+import type { SystemRegistry } from "../scenario/registry.ts";
 import { markMessages } from "../scenario/marks.ts";
 import { retell } from "../scenario/retell.ts";
-import { filmOf } from "../story/excerpt.ts";
+import { replayOf } from "../story/excerpt.ts";
 import { forkOf } from "../story/fork.ts";
-import { momentOf, shoot } from "../story/record-replay.ts";
-import type { Reteller } from "./protocol.ts";
+import { momentOf, recordReplay } from "../story/record-replay.ts";
+import type { Importer } from "./protocol.ts";
 
-export function createReteller(kit: Kit): Reteller {
+export function createImporter(registry: SystemRegistry): Importer {
   return {
-    markMessages: async (spec, commands) => markMessages(kit, spec, commands),
-    mask: async (run) => maskedRun(kit, run),
-    retell: async (tale) => retell(kit, tale),
-    filmOf: async (run, excerpt) => filmOf(kit, run, excerpt),
-    forkOf: async (runs, origin, until) => forkOf(kit, runs, origin, until),
-    shoot: async (plot, own) => shoot(kit, plot, own),
-    momentOf: async (plot, own, at) => momentOf(kit, plot, own, at),
+    markMessages: async (spec, commands) => markMessages(registry, spec, commands),
+    mask: async (run) => maskedRun(registry, run),
+    retell: async (tale) => retell(registry, tale),
+    replayOf: async (run, excerpt) => replayOf(registry, run, excerpt),
+    forkOf: async (runs, origin, until) => forkOf(registry, runs, origin, until),
+    recordReplay: async (plot, own) => recordReplay(registry, plot, own),
+    momentOf: async (plot, own, at) => momentOf(registry, plot, own, at),
   };
 }

@@ -1,8 +1,8 @@
 /** The coordinator of `program.ts`, in the page's own thread. */
-import { REGISTER_KIT } from "../scenario/registry.ts";
+import { REGISTER_ONLY } from "../scenario/registry.ts";
 import { createCoordinator } from "./coordinator.ts";
 import type { Coordinator } from "./protocol.ts";
 
 export function inPageCoordinator(): Coordinator {
-  return createCoordinator(REGISTER_KIT, null);
+  return createCoordinator(REGISTER_ONLY, null);
 }

@@ -1,7 +1,7 @@
 /** The program of workers that run any system; the page fetches it when a run asks for more than the register. */
-import { SYSTEMS_KIT } from "../scenario/systems.ts";
+import { ALL_SYSTEMS } from "../scenario/systems.ts";
 import { createCharting } from "./charting.ts";
-import { createReteller } from "./importer.ts";
+import { createImporter } from "./importer.ts";
 import { runProgram } from "./run-program.ts";
 
-runProgram(SYSTEMS_KIT, { ...createReteller(SYSTEMS_KIT), ...createCharting() });
+runProgram(ALL_SYSTEMS, { ...createImporter(ALL_SYSTEMS), ...createCharting() });

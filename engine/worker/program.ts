@@ -3,6 +3,6 @@
  * in it, and so right behind the page's own copy, where it packs to next to nothing.
  */
 import { runProgram } from "./run-program.ts";
-import { REGISTER_KIT } from "../scenario/registry.ts";
+import { REGISTER_ONLY } from "../scenario/registry.ts";
 
-runProgram(REGISTER_KIT);
+runProgram(REGISTER_ONLY);

@@ -6,7 +6,7 @@ import type { Both } from "../base/both.ts";
 import type { Micros } from "../base/units.ts";
 import type { SkippedFault } from "../verify/injector.ts";
 import type { RunSpec } from "../scenario/config.ts";
-import type { Futures } from "../scenario/branches.ts";
+import type { Branches } from "../scenario/branches.ts";
 import type { Highlight } from "../scenario/highlights.ts";
 import type { BreakpointHit } from "../scenario/lab-steps.ts";
 import type { Marked } from "../scenario/marks.ts";
@@ -14,7 +14,7 @@ import type { Retold, Tale } from "../scenario/retell.ts";
 import type { StepKind } from "../scenario/live.ts";
 import type { RecordedStory } from "../scenario/stories/story.ts";
 import type { Command, Recorded, Refusal } from "../sim/command.ts";
-import type { Film, ReadersDeed } from "../story/replay.ts";
+import type { Replay, RecordedAction } from "../story/replay.ts";
 import type { Excerpt } from "../story/excerpt.ts";
 import type { Fork } from "../story/fork.ts";
 import type { Plot } from "../story/story.ts";
@@ -29,7 +29,7 @@ export type WorldId = string;
 export type Placement = "workers" | "inline";
 
 /** Everything that a run is, and where in it one stands. */
-export interface Recording extends Futures {
+export interface Recording extends Branches {
   readonly spec: RunSpec;
   /** Those behind the moment too: they are its future. */
   readonly commands: readonly Recorded[];
@@ -83,7 +83,7 @@ export interface Stepped {
 }
 
 /** Only the program that knows every system has these. */
-export interface Reteller {
+export interface Importer {
   /** A record with what finds its messages again in another engine. */
   markMessages(spec: RunSpec, commands: readonly Recorded[]): Promise<readonly Marked[]>;
   /** The future that is shown, with masks for the values and passwords that real programs sent. */
@@ -91,15 +91,15 @@ export interface Reteller {
   /** Commands by time and meaning, as a record that can be opened; null when it takes too many events. */
   retell(tale: Tale): Promise<Retold | null>;
   /** A story from its start to its end, with what the reader did to it. */
-  shoot(plot: Plot, own: readonly ReadersDeed[]): Promise<Film>;
+  recordReplay(plot: Plot, own: readonly RecordedAction[]): Promise<Replay>;
   /** One moment of that, by the story's clock, as a link holds it. */
-  momentOf(plot: Plot, own: readonly ReadersDeed[], at: Micros): Promise<Recording>;
-  filmOf(run: RecordedStory, excerpt: Excerpt): Promise<Film>;
+  momentOf(plot: Plot, own: readonly RecordedAction[], at: Micros): Promise<Recording>;
+  replayOf(run: RecordedStory, excerpt: Excerpt): Promise<Replay>;
   /** Two futures compared up to `until`, on a clock that shows 0 at `origin`. */
   forkOf(runs: Both<RecordedStory>, origin: Micros, until: Micros): Promise<Fork>;
 }
 
-export interface Coordinator extends Partial<Reteller> {
+export interface Coordinator extends Partial<Importer> {
   /**
    * Starts a world, or one that a link describes, and answers with a keyframe: of the link's moment, or of where the
    * replay has come to after about `budgetMs` of wall time.
@@ -135,7 +135,7 @@ export interface Coordinator extends Partial<Reteller> {
   /** Moves the members between workers and the coordinator's own thread. The hash does not change. */
   place(world: WorldId, placement: Placement): Promise<Moment>;
   /** Names, adds or deletes futures. Nothing moves. */
-  setFutures(world: WorldId, futures: Futures): Promise<Moment>;
+  setBranches(world: WorldId, futures: Branches): Promise<Moment>;
   /** Goes to where this branch was left, with its future ahead; the present future becomes the branch. */
   switchBranch(world: WorldId, branch: number): Promise<Moment>;
   /** Beyond the end of a full record, its moment is that end. */

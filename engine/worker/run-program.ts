@@ -6,16 +6,16 @@
  * can be made from file:// and in a sandboxed frame, where only a blob of the worker's own will do.
  */
 import { expose } from "comlink";
-import type { Kit } from "../scenario/registry.ts";
+import type { SystemRegistry } from "../scenario/registry.ts";
 import { createCoordinator } from "./coordinator.ts";
 import { runProcessThread } from "./process-thread.ts";
-import type { Reteller } from "./protocol.ts";
+import type { Importer } from "./protocol.ts";
 
 declare const self: DedicatedWorkerGlobalScope & { readonly lockstepProgram?: string };
 
-export function runProgram(kit: Kit, reteller?: Reteller, create = createCoordinator): void {
-  if (self.name === "process") return runProcessThread(self, kit.build);
+export function runProgram(registry: SystemRegistry, importer?: Importer, create = createCoordinator): void {
+  if (self.name === "process") return runProcessThread(self, registry.build);
   const program = self.lockstepProgram;
   const url = program === undefined ? null : URL.createObjectURL(new Blob([program], { type: "text/javascript" }));
-  expose({ ...create(kit, url === null ? null : () => new Worker(url, { name: "process" })), ...reteller });
+  expose({ ...create(registry, url === null ? null : () => new Worker(url, { name: "process" })), ...importer });
 }

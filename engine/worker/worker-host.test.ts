@@ -6,7 +6,7 @@ import { runLabStory } from "../verify/lab-story.ts";
 import { DEFAULT_CONFIG, type RunSpec } from "../scenario/config.ts";
 import { labRunConfig } from "../scenario/labs.ts";
 import { Run } from "../scenario/run.ts";
-import { SYSTEMS_KIT } from "../scenario/systems.ts";
+import { ALL_SYSTEMS } from "../scenario/systems.ts";
 import type { ProcessId, Recorded } from "../sim/command.ts";
 import { runProcessThread, type ThreadScope } from "./process-thread.ts";
 import { WorkerHost } from "./worker-host.ts";
@@ -25,7 +25,7 @@ function makeWorker(): Worker {
       if (!ended) take();
     });
   };
-  runProcessThread(scope, SYSTEMS_KIT.build);
+  runProcessThread(scope, ALL_SYSTEMS.build);
   worker.postMessage = (data: unknown) => {
     const copy: unknown = structuredClone(data);
     later(() => scope.onmessage?.({ data: copy } as MessageEvent), null);
@@ -38,7 +38,7 @@ function makeWorker(): Worker {
 
 const hosts: WorkerHost[] = [];
 function newHost(): WorkerHost {
-  const host = new WorkerHost(makeWorker, SYSTEMS_KIT.build);
+  const host = new WorkerHost(makeWorker, ALL_SYSTEMS.build);
   hosts.push(host);
   return host;
 }
@@ -62,7 +62,7 @@ function ofStory(id: string): Recording {
 /** A member that crashes and comes back while clients ask for this and that. */
 async function ofEtcd(): Promise<Recording> {
   const config = { ...DEFAULT_CONFIG, system: "etcd" as const, timing: "etcd" as const, members: 3 };
-  const run = new Run({ seed: 5, config }, [], undefined, SYSTEMS_KIT);
+  const run = new Run({ seed: 5, config }, [], undefined, ALL_SYSTEMS);
   const process = "n1" as ProcessId;
   for (const [at, type] of [
     [4, "crash"],
@@ -86,9 +86,9 @@ describe("a run with its processes in workers", () => {
     ["Redis, a failover", () => ofStory("failover-forgets")],
   ] as const)("%s: is the same run, though it moves in and out and is checkpointed on the way", async (_name, make) => {
     const { spec, commands, end } = await make();
-    const here = new Run(spec, commands, 300, SYSTEMS_KIT);
+    const here = new Run(spec, commands, 300, ALL_SYSTEMS);
     await here.advance(end);
-    const there = new Run(spec, commands, 300, SYSTEMS_KIT);
+    const there = new Run(spec, commands, 300, ALL_SYSTEMS);
     const host = newHost();
     for (const [i, part] of [0.2, 0.45, 0.7, 0.85, 1].entries()) {
       if (i % 2 === 0) there.moveTo(host);
@@ -124,7 +124,7 @@ describe("whether workers are to be had", () => {
       const worker = new Silent();
       workers.push(worker);
       return worker as unknown as Worker;
-    }, SYSTEMS_KIT.build);
+    }, ALL_SYSTEMS.build);
     hosts.push(host);
     let up: boolean | null = null;
     void host.warm(3).then((answer) => {

@@ -31,7 +31,7 @@ export async function buildOutcomes({ out }) {
   write(join(out, "outcomes.json"), JSON.stringify((await loadStories()).outcomes()));
 }
 
-/** @type {(folder: string) => import("./story-data.ts").Replay[]} */
+/** @type {(folder: string) => import("./story-data.ts").BuiltReplay[]} */
 export const readReplays = (folder) => readJson(folder, "replays.json");
 
 /** @type {(folder: string) => Awaited<ReturnType<StoryData["outcomes"]>>} */

@@ -1,21 +1,21 @@
 /** Runs the stories for the build. */
-import { SYSTEMS_KIT } from "../../engine/scenario/systems.ts";
+import { ALL_SYSTEMS } from "../../engine/scenario/systems.ts";
 import { ALL_STORIES, COURSE } from "../../engine/story/catalog.ts";
-import type { Film } from "../../engine/story/replay.ts";
+import type { Replay } from "../../engine/story/replay.ts";
 import type { Outcome } from "../../engine/story/outcome/outcome.ts";
 import { outcomeOf } from "../../engine/story/outcome/run.ts";
-import { shoot } from "../../engine/story/record-replay.ts";
+import { recordReplay } from "../../engine/story/record-replay.ts";
 import type { ScriptedStory } from "../../engine/story/story.ts";
 
 export { COURSE };
 
-export interface Replay {
+export interface BuiltReplay {
   readonly story: ScriptedStory;
-  readonly film: Film;
+  readonly replay: Replay;
 }
 
-export function replayOf(story: ScriptedStory): Replay {
-  return { story, film: shoot(SYSTEMS_KIT, story) };
+export function replayOf(story: ScriptedStory): BuiltReplay {
+  return { story, replay: recordReplay(ALL_SYSTEMS, story) };
 }
 
 export function outcomes(): Outcome[] {

@@ -10,8 +10,8 @@ import { decodeFile } from "../../app/shared/link/run-file.ts";
 import { isAsWritten, storyNamed } from "../../app/playback/live/stories.ts";
 import { FILE_LIMITS, type Micros, present, type RecordedStory, replaysExactly, SECOND } from "../../engine/index.ts";
 import { retell } from "../../engine/scenario/retell.ts";
-import { SYSTEMS_KIT } from "../../engine/scenario/systems.ts";
-import { filmOf } from "../../engine/story/excerpt.ts";
+import { ALL_SYSTEMS } from "../../engine/scenario/systems.ts";
+import { replayOf } from "../../engine/story/excerpt.ts";
 import { perform } from "../../engine/story/perform.ts";
 import { solved } from "../../engine/story/solved.ts";
 import { chapterOf, type ScriptedStory, type Span, type Story } from "../../engine/replay.ts";
@@ -48,7 +48,7 @@ export async function find(asked: Asked): Promise<Found> {
   const story = storyNamed(asked.source);
   if (story === undefined) return await ofRun(await read(asked.source), asked);
   if (story.script !== undefined) return ofScript({ ...story, script: story.script }, asked);
-  return await ofRun({ ...perform(SYSTEMS_KIT, story, []), spec: story.spec, story }, asked);
+  return await ofRun({ ...perform(ALL_SYSTEMS, story, []), spec: story.spec, story }, asked);
 }
 
 /** The chapter of the scene that is named, or else the first. */
@@ -56,14 +56,14 @@ function ofScript(story: ScriptedStory, asked: Asked): Found {
   const { script } = story;
   const named = Number(/scene:(\d+)/.exec(`${asked.from} ${asked.to}`)?.[1] ?? 1) - 1;
   if (!(named in script.scenes)) throw new Error(`${story.id} has the scenes 1 to ${script.scenes.length}.`);
-  const { film, chapter } = solved(SYSTEMS_KIT, story, chapterOf(script, named)[0] ?? 0);
+  const { replay, chapter } = solved(ALL_SYSTEMS, story, chapterOf(script, named)[0] ?? 0);
   const marks = new Map<string, Span>();
   if (chapter.first === 0) marks.set("poster", instant(Math.min(chapter.to, script.poster * SECOND)));
   for (const { index, from, to, soAt, hasStill } of chapter.scenes)
     if (index !== null)
       marks.set(`scene:${index + 1}`, { from, to: asked.still && hasStill ? soAt : Math.max(from, to - 1) });
   const to = asked.to ?? (asked.still ? "poster" : undefined);
-  return { scenery: sceneryOf(script, film, chapter), span: spanOf({ ...asked, to }, chapter, marks) };
+  return { scenery: sceneryOf(script, replay, chapter), span: spanOf({ ...asked, to }, chapter, marks) };
 }
 
 async function ofRun(run: Plain, asked: Asked): Promise<Found> {
@@ -72,7 +72,7 @@ async function ofRun(run: Plain, asked: Asked): Promise<Found> {
   const span = spanOf(asked, { from: 0, to: endsAt - origin }, new Map());
   const named = run.isEdited === true ? undefined : story;
   const title = named?.script?.title ?? (await runTitle(spec, named?.id, asked.lang));
-  return { scenery: plainScenery(title, filmOf(SYSTEMS_KIT, run, { ...span, origin }), span, asked.seconds), span };
+  return { scenery: plainScenery(title, replayOf(ALL_SYSTEMS, run, { ...span, origin }), span, asked.seconds), span };
 }
 
 async function read(source: string): Promise<Plain> {
@@ -87,7 +87,7 @@ async function read(source: string): Promise<Plain> {
   const { spec, at, version, view } = run.value;
   const told = replaysExactly(version)
     ? run.value
-    : retell(SYSTEMS_KIT, { ...run.value, eventsMax: FILE_LIMITS.events });
+    : retell(ALL_SYSTEMS, { ...run.value, eventsMax: FILE_LIMITS.events });
   if (told !== run.value)
     process.stderr.write("It is from another release and told by today's rules, so it may end otherwise.\n");
   const { commands } = present(told, "a run within the limits");

@@ -29,7 +29,7 @@ export function course() {
 /**
  * `virtual:course` for the single-file pages, with each replay as a chunk.
  *
- * @param {readonly import("../build/story-data.ts").Replay[]} replays
+ * @param {readonly import("../build/story-data.ts").BuiltReplay[]} replays
  */
 export function bundledCourse(replays) {
   return virtualModule("course", (id) => {

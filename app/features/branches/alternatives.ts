@@ -1,58 +1,58 @@
 /** How else a story might have gone, from where its reader stands. */
 import type { Both } from "../../../engine/index.ts";
 import {
-  type InBoth,
+  type Localized,
   isAsMeant,
   type Plot,
   plotOf,
-  type ReadersDeed,
+  type RecordedAction,
   type ScriptedStory,
   solutionOf,
 } from "../../../engine/replay.ts";
-import type { Telling } from "../../playback/replay/replay-player.ts";
+import type { ReplayState } from "../../playback/replay/replay-player.ts";
 import { EN } from "./en.ts";
-import { type DeedKind, isFault, kindOf } from "./names.ts";
+import { type ActionKind, isFault, kindOf } from "./names.ts";
 import { ZH } from "./zh.ts";
 
 export interface Way {
   readonly plot: Plot;
-  readonly own: readonly ReadersDeed[];
+  readonly own: readonly RecordedAction[];
   /** Where its deeds would not say it well. */
-  readonly name?: InBoth | undefined;
+  readonly name?: Localized | undefined;
 }
 
 export interface Alternative {
-  readonly label: InBoth;
+  readonly label: Localized;
   readonly ways: Both<Way>;
   /** How the story itself can show the other one: by a chapter, or with other deeds of the reader's. */
-  readonly watch?: number | readonly ReadersDeed[] | undefined;
+  readonly watch?: number | readonly RecordedAction[] | undefined;
 }
 
-type Stand = Pick<Telling, "film" | "chapter" | "undone">;
+type Stand = Pick<ReplayState, "replay" | "chapter" | "undone">;
 
-const inBoth = (say: (words: typeof EN) => string | undefined): InBoth => [say(EN) ?? "", say(ZH) ?? ""];
-const without = (kind: DeedKind): InBoth => inBoth(({ deeds }) => deeds[kind][1]);
+const inBoth = (say: (words: typeof EN) => string | undefined): Localized => [say(EN) ?? "", say(ZH) ?? ""];
+const without = (kind: ActionKind): Localized => inBoth(({ deeds }) => deeds[kind][1]);
 
 export function alternativesOf(story: ScriptedStory, stand: Stand, isAtEnd: boolean): Alternative[] {
   const told = story.script.scenes[stand.chapter.first]?.future;
-  const here = { plot: plotOf(story, told), own: stand.film.own };
+  const here = { plot: plotOf(story, told), own: stand.replay.own };
   const tries = ofReader(here, stand);
   return isAtEnd ? [...tries, ...ofFutures(story, told, here, stand), ...withoutFault(here)] : tries;
 }
 
-function withDeeds(label: InBoth, here: Way, own: readonly ReadersDeed[]): Alternative {
+function withActions(label: Localized, here: Way, own: readonly RecordedAction[]): Alternative {
   return { label, ways: [here, { ...here, own }], watch: own };
 }
 
-function ofReader(here: Way, { film, chapter, undone }: Stand): Alternative[] {
+function ofReader(here: Way, { replay, chapter, undone }: Stand): Alternative[] {
   const turn = chapter.scenes.findLast((scene) => scene.turn?.doneBy)?.turn;
   const done = turn?.doneBy;
-  const command = turn && done && !isAsMeant(turn, done.command) && solutionOf(turn, film, done.at - 1);
+  const command = turn && done && !isAsMeant(turn, done.command) && solutionOf(turn, replay, done.at - 1);
   const tried =
     undone === null
       ? []
       : [
-          withDeeds(
+          withActions(
             inBoth((words) => words.undone),
             here,
             undone,
@@ -61,7 +61,7 @@ function ofReader(here: Way, { film, chapter, undone }: Stand): Alternative[] {
   if (!command) return tried;
   const label = inBoth(({ goBack }) => goBack[typeof turn.solve === "string" ? turn.solve : "other"]);
   return [
-    withDeeds(
+    withActions(
       label,
       here,
       here.own.map((deed) => (deed === done ? { at: deed.at, command } : deed)),
@@ -71,9 +71,9 @@ function ofReader(here: Way, { film, chapter, undone }: Stand): Alternative[] {
 }
 
 /** A rerun is another run from its start, and shares nothing that could be drawn once. */
-function ofFutures(story: ScriptedStory, told: string | undefined, here: Way, { film }: Stand): Alternative[] {
+function ofFutures(story: ScriptedStory, told: string | undefined, here: Way, { replay }: Stand): Alternative[] {
   const { scenes } = story.script;
-  const known: Readonly<Record<string, InBoth>> = {
+  const known: Readonly<Record<string, Localized>> = {
     fence: inBoth((words) => words.addFence),
     kept: inBoth((words) => words.keepRule),
   };
@@ -84,7 +84,7 @@ function ofFutures(story: ScriptedStory, told: string | undefined, here: Way, { 
     const ways = [first, { ...here, plot: plotOf(story, future), name }] as const;
     if (told === future) return [{ label: inBoth((words) => words.bothEndings), ways }];
     const label = known[future];
-    const isOfUse = future !== "fence" || film.writes.some(({ lostUpdate }) => lostUpdate);
+    const isOfUse = future !== "fence" || replay.writes.some(({ lostUpdate }) => lostUpdate);
     return told === undefined && label !== undefined && isOfUse
       ? [{ label, ways, watch: index < 0 ? undefined : index }]
       : [];
@@ -97,13 +97,13 @@ function withoutFault(here: Way): Alternative[] {
   const last = own.findLast(({ command }) => isFault(kindOf(command)));
   if (last !== undefined)
     return [
-      withDeeds(
+      withActions(
         without(kindOf(last.command)),
         here,
         own.filter((deed) => deed !== last),
       ),
     ];
-  const kinds = plot.steps.map(({ deed }): DeedKind => {
+  const kinds = plot.steps.map(({ deed }): ActionKind => {
     if (deed.do === "command") return kindOf(deed.command);
     return deed.do === "lose" ? "drop" : deed.do === "to-leader" && deed.type !== "resume" ? deed.type : "other";
   });

@@ -2,7 +2,7 @@
 import { clientName, type Micros } from "../../../engine/index.ts";
 import {
   callsAt,
-  type Film,
+  type Replay,
   firstAt,
   type Fork,
   hasFile,
@@ -31,8 +31,8 @@ export interface Aspect {
   readonly harm?: boolean;
 }
 
-export function aspectsOf({ films, broken }: Fork, side: 0 | 1, at: Micros, words: Words): Aspect[] {
-  const [film, breach] = [films[side], broken[side]];
+export function aspectsOf({ replays, broken }: Fork, side: 0 | 1, at: Micros, words: Words): Aspect[] {
+  const [replay, breach] = [replays[side], broken[side]];
   const rules = { id: "rules", kind: "rules", name: words.rules, is: words.hold } as const;
   return [
     breach === null || breach.at > at
@@ -43,28 +43,28 @@ export function aspectsOf({ films, broken }: Fork, side: 0 | 1, at: Micros, word
           remark: languageOf(words.lang).find(`check.${breach.rule}`) ?? breach.rule,
           harm: true,
         },
-    ...(film.programs.length > 0
-      ? [...ofFile(film, at, words), ...ofPrograms(film, at, words)]
-      : ofData(film, at, words)),
-    ...ofServers(film, at, words),
+    ...(replay.programs.length > 0
+      ? [...ofFile(replay, at, words), ...ofPrograms(replay, at, words)]
+      : ofData(replay, at, words)),
+    ...ofServers(replay, at, words),
   ];
 }
 
-function ofFile(film: Film, at: Micros, { stage, stillThere }: Words): Aspect[] {
-  if (!hasFile(film)) return [];
-  const { last, refused } = fileAt(film, at);
-  const loss = film.writes.find((write) => write.lostUpdate && write.at <= at);
-  const lost = loss && fileAt(film, loss.at).lost;
+function ofFile(replay: Replay, at: Micros, { stage, stillThere }: Words): Aspect[] {
+  if (!hasFile(replay)) return [];
+  const { last, refused } = fileAt(replay, at);
+  const loss = replay.writes.find((write) => write.lostUpdate && write.at <= at);
+  const lost = loss && fileAt(replay, loss.at).lost;
   const is = last === undefined ? stage.empty : stage.update(clientName(last.client));
   const remark = lost ? `${stage.update(clientName(lost.client))} ${stage.lost}` : refused ? stillThere : "";
   return [{ id: "file", kind: "file", name: stage.file, is, remark, harm: loss !== undefined }];
 }
 
-function ofPrograms(film: Film, at: Micros, words: Words): Aspect[] {
-  const stage = wordsFor(words.stage, film);
-  const holders = holderNames(stage, film, at);
-  const isForOne = film.lab?.prize === "lock" || film.lab?.prize === "lead";
-  const harm = isForOne && overlapIn(film) <= at;
+function ofPrograms(replay: Replay, at: Micros, words: Words): Aspect[] {
+  const stage = wordsFor(words.stage, replay);
+  const holders = holderNames(stage, replay, at);
+  const isForOne = replay.lab?.prize === "lock" || replay.lab?.prize === "lead";
+  const harm = isForOne && overlapIn(replay) <= at;
   const overlap = {
     id: "overlap",
     kind: "overlap",
@@ -72,51 +72,51 @@ function ofPrograms(film: Film, at: Micros, words: Words): Aspect[] {
     is: harm ? words.twoAtOnce : words.oneAtATime,
     harm,
   } as const;
-  const is = rowAt(film, at)?.value ?? (holders === "" ? stage.lockFree : stage.lockOf(holders));
+  const is = rowAt(replay, at)?.value ?? (holders === "" ? stage.lockFree : stage.lockOf(holders));
   return [
     ...(isForOne ? [overlap] : []),
     { id: "prize", kind: "prize", name: stage.theLock, is },
-    ...programsAt(film, at).map(
+    ...programsAt(replay, at).map(
       (program): Aspect => ({
         id: program.id,
         kind: "prize",
         name: stage.program(clientName(program.id)),
-        is: cardWords(stage, program, film, at)[0],
+        is: cardWords(stage, program, replay, at)[0],
       }),
     ),
   ];
 }
 
-const overlaps = new WeakMap<Film, Micros>();
+const overlaps = new WeakMap<Replay, Micros>();
 
 /** It takes a look at every instant, and is asked for at each move of the slider. */
-function overlapIn(film: Film): Micros {
-  const at = overlaps.get(film) ?? firstAt({ is: "overlap" }, film, 0) ?? Number.POSITIVE_INFINITY;
-  overlaps.set(film, at);
+function overlapIn(replay: Replay): Micros {
+  const at = overlaps.get(replay) ?? firstAt({ is: "overlap" }, replay, 0) ?? Number.POSITIVE_INFINITY;
+  overlaps.set(replay, at);
   return at;
 }
 
-function ofData(film: Film, at: Micros, { stage }: Words): Aspect[] {
+function ofData(replay: Replay, at: Micros, { stage }: Words): Aspect[] {
   const { cluster } = stage;
   const asked = new Map<string, number>();
-  const values = new Set(serversAt(film, at).flatMap(({ value }) => value ?? []));
+  const values = new Set(serversAt(replay, at).flatMap(({ value }) => value ?? []));
   const keys = new Map(
-    storeAt(film, "changes", at).map(({ key, type, value }) => [key, type === "put" ? value : cluster.deleted]),
+    storeAt(replay, "changes", at).map(({ key, type, value }) => [key, type === "put" ? value : cluster.deleted]),
   );
-  const printed = storeAt(film, "lines", at).findLast(({ stream, text }) => stream !== "typed" && text !== "");
+  const printed = storeAt(replay, "lines", at).findLast(({ stream, text }) => stream !== "typed" && text !== "");
   return [
-    ...callsAt(film, at).map((call): Aspect => {
+    ...callsAt(replay, at).map((call): Aspect => {
       const name = call.does === "write" ? cluster.write(call.value ?? "") : cluster.read;
       asked.set(name, (asked.get(name) ?? 0) + 1);
       return {
         id: `${name} ${asked.get(name)}`,
         kind: "answer",
         name,
-        is: answerOf(call, film, cluster),
-        harm: isStale(call, film),
+        is: answerOf(call, replay, cluster),
+        harm: isStale(call, replay),
       };
     }),
-    ...(film.calls
+    ...(replay.calls
       ? [{ id: "value", kind: "value", name: stage.applied, is: [...values].toSorted().join(", ") || "–" } as const]
       : []),
     ...Array.from(keys, ([name, is]): Aspect => ({ id: `key ${name}`, kind: "value", name, is })),
@@ -124,16 +124,16 @@ function ofData(film: Film, at: Micros, { stage }: Words): Aspect[] {
   ];
 }
 
-function ofServers(film: Film, at: Micros, { stage, nobody }: Words): Aspect[] {
-  const hosts = hostsAt(film, at);
+function ofServers(replay: Replay, at: Micros, { stage, nobody }: Words): Aspect[] {
+  const hosts = hostsAt(replay, at);
   if (hosts.length > 0)
     return [
-      { id: "leader", kind: "leader", name: stage.lab.hosts.primary, is: primaryAt(film, at) ?? nobody },
+      { id: "leader", kind: "leader", name: stage.lab.hosts.primary, is: primaryAt(replay, at) ?? nobody },
       ...hosts.map(({ id, role, liveness }) =>
         stand(id, liveness === "running" ? stage.lab.hosts[role] : stage.roles[liveness]),
       ),
     ];
-  const leader = heardLeader(film, at);
+  const leader = heardLeader(replay, at);
   return [
     {
       id: "leader",
@@ -141,7 +141,7 @@ function ofServers(film: Film, at: Micros, { stage, nobody }: Words): Aspect[] {
       name: stage.roles.leader,
       is: leader === null ? nobody : `${leader.id} · ${stage.term(leader.term)}`,
     },
-    ...serversAt(film, at).map(({ id, role, liveness }) => {
+    ...serversAt(replay, at).map(({ id, role, liveness }) => {
       if (liveness !== "running") return stand(id, stage.roles[liveness]);
       const one = stand(id, stage.roles[role]);
       return role === "leader" && leader?.id !== id ? { ...one, remark: stage.unheard } : one;

@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
 import { both, DEFAULT_CONFIG, present, SECOND } from "../../../engine/index.ts";
-import { SYSTEMS_KIT } from "../../../engine/scenario/systems.ts";
+import { ALL_SYSTEMS } from "../../../engine/scenario/systems.ts";
 import { COURSE } from "../../../engine/story/catalog.ts";
 import { forkOf } from "../../../engine/story/fork.ts";
-import { momentOf, shoot } from "../../../engine/story/record-replay.ts";
+import { momentOf, recordReplay } from "../../../engine/story/record-replay.ts";
 import { solved } from "../../../engine/story/solved.ts";
-import { cutOff, heardLeader, type ReadersDeed } from "../../../engine/replay.ts";
+import { cutOff, heardLeader, type RecordedAction } from "../../../engine/replay.ts";
 import { loadLang } from "../../i18n/language.ts";
 import { alternativesOf } from "./alternatives.ts";
 import { standing } from "./difference.ts";
@@ -22,15 +22,15 @@ const storyOf = (id: string) =>
   );
 
 /** As the page has it after a click on this offer at the end of a story's first chapter. */
-function click(id: string, label: string, deeds: readonly ReadersDeed[] = []) {
+function click(id: string, label: string, deeds: readonly RecordedAction[] = []) {
   const story = storyOf(id);
-  const { film, chapter } = solved(SYSTEMS_KIT, story, 0, deeds);
+  const { replay, chapter } = solved(ALL_SYSTEMS, story, 0, deeds);
   const { ways } = present(
-    alternativesOf(story, { film, chapter, undone: null }, true).find((one) => one.label[0] === label),
+    alternativesOf(story, { replay, chapter, undone: null }, true).find((one) => one.label[0] === label),
     label,
   );
-  const runs = both(ways, ({ plot, own }) => momentOf(SYSTEMS_KIT, plot, own, film.endsAt));
-  const fork = forkOf(SYSTEMS_KIT, runs, story.startsAt, story.startsAt + film.endsAt);
+  const runs = both(ways, ({ plot, own }) => momentOf(ALL_SYSTEMS, plot, own, replay.endsAt));
+  const fork = forkOf(ALL_SYSTEMS, runs, story.startsAt, story.startsAt + replay.endsAt);
   const study = studyOf(fork, WORDS.en);
   return {
     ...study,
@@ -70,10 +70,10 @@ describe("a fence", () => {
 });
 
 it("a leader that is cut off is, to the others, one that has crashed", () => {
-  const film = shoot(SYSTEMS_KIT, storyOf("crash-the-leader"));
-  const { id } = present(heardLeader(film, SECOND), "a leader");
+  const replay = recordReplay(ALL_SYSTEMS, storyOf("crash-the-leader"));
+  const { id } = present(heardLeader(replay, SECOND), "a leader");
   const { difference, forked } = click("crash-the-leader", "Go back and crash it", [
-    { at: SECOND, command: cutOff(id, film) },
+    { at: SECOND, command: cutOff(id, replay) },
   ]);
   expect([difference.headline, forked]).toEqual([`Only ${id} acts differently.`, [id]]);
 });
@@ -92,7 +92,7 @@ it("a rule names both futures, whatever else is set with it", () => {
 
 it("futures that are too long are compared up to one instant, and the cut makes no difference", () => {
   const run = { spec: { seed: 1, config: DEFAULT_CONFIG }, commands: [] };
-  const fork = forkOf(SYSTEMS_KIT, [run, run], 0, 86_400 * SECOND, 500);
+  const fork = forkOf(ALL_SYSTEMS, [run, run], 0, 86_400 * SECOND, 500);
   expect(fork).toMatchObject({ isCut: true, partsAt: null });
   expect(studyOf(fork, WORDS.en).difference.headline).toBe("Nothing differs.");
 });

@@ -22,7 +22,7 @@ interface Props {
   readonly children?: ReactNode;
 }
 
-export function TwoFutures({ fork, names, words, children }: Props) {
+export function BranchComparison({ fork, names, words, children }: Props) {
   const study = useMemo(
     () => (fork === undefined || fork instanceof Error ? null : studyOf(fork, words)),
     [fork, words],

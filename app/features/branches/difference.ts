@@ -19,7 +19,7 @@ const SHOWN_MAX = 3;
 export function differenceOf(fork: Fork, words: Words): Difference {
   const { same, messages, partsAt } = fork;
   const ends = both(
-    fork.films,
+    fork.replays,
     (_, side) => new Map(aspectsOf(fork, side, fork.to, words).map((one) => [one.id, one])),
   );
   const all = [...new Map([...ends[0], ...ends[1]]).values()];
@@ -52,15 +52,15 @@ function headlineOf(
   const [only, ...more] = fork.differing;
   if (answers > 0 && more.length === 0) return words.answers(answers);
   if (!isGrave && only !== undefined && more.length === 0)
-    return words.only(processName(only, fork.films[0].lab !== undefined));
+    return words.only(processName(only, fork.replays[0].lab !== undefined));
   if (first === undefined) return only === undefined ? words.nothing : words.alike;
   if (first.kind === "leader" && gravest.some((one) => one?.is === words.nobody)) return words.leaderless;
   return words.comesTo[isGrave && first.kind === "file" ? "lost" : first.kind];
 }
 
-function otherwiseAnswered({ films }: Fork): Both<ResourceWrite>[] {
-  return films[0].writes.flatMap((write) => {
-    const twin = films[1].writes.find(({ at, client }) => at === write.at && client === write.client);
+function otherwiseAnswered({ replays }: Fork): Both<ResourceWrite>[] {
+  return replays[0].writes.flatMap((write) => {
+    const twin = replays[1].writes.find(({ at, client }) => at === write.at && client === write.client);
     return twin === undefined || twin.taken === write.taken ? [] : [[write, twin] as const];
   });
 }

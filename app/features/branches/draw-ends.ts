@@ -39,7 +39,7 @@ export function drawEnds(pen: Pen, ends: Ends, at: Micros, width: number): Shape
       const write = difference.write?.[side];
       const isFenced = write?.taken === false;
       const [y, bend] = [box.y + CARD_HEIGHT / 2, Math.min(36, (x - ring.x) / 3)];
-      const seen = write && fileAt(fork.films[side], write.at).last?.token;
+      const seen = write && fileAt(fork.replays[side], write.at).last?.token;
       return [
         path(
           `M${ring.x} ${ring.y}C${ring.x + bend} ${ring.y} ${ring.x + bend / 2} ${y} ${ring.x + 2 * bend} ${y}H${x - (isFenced ? 20 : 0)}`,
@@ -58,7 +58,7 @@ export function drawEnds(pen: Pen, ends: Ends, at: Micros, width: number): Shape
 
 function drawShared(pen: Pen, { fork, difference, words, sameUntil }: Ends, box: Box, ringX: number): Shapes {
   const [write] = difference.write ?? [];
-  const sentAt = fork.films[0].trips.findLast(({ from, at }) => from === write?.client && at < write.at)?.at;
+  const sentAt = fork.replays[0].trips.findLast(({ from, at }) => from === write?.client && at < write.at)?.at;
   const writer = sentAt === undefined ? [] : aspectsOf(fork, 0, sentAt, words).filter(({ id }) => id === write?.client);
   const [right, y] = [box.x + box.width, box.y + box.height / 2];
   const middle = (right + ringX) / 2 - 3;

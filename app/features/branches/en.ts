@@ -65,7 +65,7 @@ export const EN = {
     other: "Go back and follow the hint",
   },
   withoutFirst: "Without the first crash",
-  sameDeeds: "The same deeds",
+  sameActions: "The same deeds",
   deed: (what: string, when: string) => `${what} at ${when}`,
   /** With it, and without. */
   deeds: {

@@ -15,8 +15,8 @@ export interface ForkedLane {
 /** A lease's level is compared at so many instants. */
 const LEVELS = 200;
 
-export function forkedLanes({ films, to }: Fork, words: Words): ForkedLane[] {
-  const lanes = both(films, (film) => lanesOf(film, words.stage));
+export function forkedLanes({ replays, to }: Fork, words: Words): ForkedLane[] {
+  const lanes = both(replays, (replay) => lanesOf(replay, words.stage));
   return [...new Set(lanes.flat().map(({ name }) => name))].map((name) => {
     const bands = both(lanes, (all) => all.filter((lane) => lane.name === name).flatMap((lane) => lane.bands));
     const forksAt = Math.min(agreeUntil(bands[0], bands[1]), agreeUntil(bands[1], bands[0]));

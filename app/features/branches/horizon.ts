@@ -1,8 +1,8 @@
 import {
-  type Future,
+  type Branch,
   LINK_LIMITS,
   type Micros,
-  partingOf,
+  divergenceOf,
   type Recording,
   SECOND,
   TIMINGS,
@@ -13,14 +13,15 @@ import type { WorldState } from "../../playback/store/worlds.ts";
 const ELECTIONS = 4;
 
 /** Up to when two futures of the sandbox are compared: as far as either has gone, and until something can have come of it. */
-export function horizonOf({ spec, commands }: Recording, other: Future, world: WorldState): Micros {
-  const { headAt, headN, told, recordEndsAt } = world;
+export function horizonOf({ spec, commands }: Recording, other: Branch, world: WorldState): Micros {
+  const { headAt, headN, loadedStory, recordEndsAt } = world;
   if (recordEndsAt !== undefined) return recordEndsAt;
   const { tick, electionTicks, electionSpreadTicks } = TIMINGS[spec.config.timing];
   const settles = ELECTIONS * (electionTicks + electionSpreadTicks) * tick + (spec.config.lab?.params.ttl ?? 0);
-  const { n = 0, at = 0 } = partingOf(commands, other.commands) ?? {};
+  const { n = 0, at = 0 } = divergenceOf(commands, other.commands) ?? {};
   // A file may name a parting that would take minutes to reach.
   if (n > headN + LINK_LIMITS.events) return headAt;
-  const storyEnds = told === undefined ? 0 : told.plot.startsAt + Math.round(told.plot.endsAt * SECOND);
+  const storyEnds =
+    loadedStory === undefined ? 0 : loadedStory.plot.startsAt + Math.round(loadedStory.plot.endsAt * SECOND);
   return Math.max(headAt, other.at, storyEnds, at + settles);
 }

@@ -2,17 +2,17 @@
 import {
   clientName,
   type Command,
-  type Future,
+  type Branch,
   type Micros,
   type Recorded,
   type RunSpec,
 } from "../../../engine/index.ts";
 import { when, type Words } from "./words.ts";
 
-export type DeedKind = keyof Words["deeds"];
-type Named = Pick<Future, "name" | "commands"> & { readonly spec?: RunSpec };
+export type ActionKind = keyof Words["deeds"];
+type Named = Pick<Branch, "name" | "commands"> & { readonly spec?: RunSpec };
 
-const KINDS: Partial<Record<Command["type"], DeedKind>> = {
+const KINDS: Partial<Record<Command["type"], ActionKind>> = {
   crash: "crash",
   pause: "pause",
   restart: "back",
@@ -26,7 +26,7 @@ const KINDS: Partial<Record<Command["type"], DeedKind>> = {
   console: "ask",
 };
 
-export function kindOf(command: Command): DeedKind {
+export function kindOf(command: Command): ActionKind {
   if (command.type === "fence") return command.on ? "fence" : "unfence";
   if (command.type === "settings" && (command.settings.broken?.length ?? 0) > 0) return "rule";
   if (command.type === "settings" && command.settings.preVote !== undefined)
@@ -34,7 +34,7 @@ export function kindOf(command: Command): DeedKind {
   return KINDS[command.type] ?? "other";
 }
 
-export const isFault = (kind: DeedKind): boolean => ["crash", "pause", "cut", "drop"].includes(kind);
+export const isFault = (kind: ActionKind): boolean => ["crash", "pause", "cut", "drop"].includes(kind);
 /** It holds for the whole run: when it was set says nothing. */
 const isSetting = ({ command }: Recorded): boolean =>
   ["fence", "unfence", "rule", "poll", "unpoll"].includes(kindOf(command));
@@ -54,7 +54,7 @@ export function nameOf(future: Named, other: Named, origin: Micros, words: Words
   const [ownRule, theirs] = [own, lacks].map((deed) => deed !== undefined && kindOf(deed.command) === "rule");
   if (own !== undefined && (ownRule || !theirs) && isSetting(own)) return say(own, 0);
   if (lacks !== undefined && (own === undefined || isSetting(lacks))) return say(lacks, 1);
-  return own === undefined ? words.sameDeeds : words.deed(say(own, 0), when(words, own.at - origin));
+  return own === undefined ? words.sameActions : words.deed(say(own, 0), when(words, own.at - origin));
 }
 
 function firstOwn({ commands }: Named, other: Named): Recorded | undefined {

@@ -1,6 +1,6 @@
 /** The futures of a sandbox's run: the one on the stage beside another, and all in a list. */
 import { useCallback, useState } from "react";
-import { type Future, FUTURE_NAME_MAX, type Futures, type Recording } from "../../../engine/index.ts";
+import { type Branch, BRANCH_NAME_MAX, type Branches, type Recording } from "../../../engine/index.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { usePlayer } from "../../playback/live/use.ts";
 import { originOf } from "../../playback/store/origin.ts";
@@ -13,10 +13,10 @@ import { useAnswer } from "../../shared/ui/use-answer.ts";
 import css from "./branches.module.css";
 import { horizonOf } from "./horizon.ts";
 import { nameOf } from "./names.ts";
-import { TwoFutures } from "./comparison.tsx";
+import { BranchComparison } from "./comparison.tsx";
 import { WORDS, type Words } from "./words.ts";
 
-export default function FuturesDialog({ compared }: { readonly compared: number }) {
+export default function BranchesDialog({ compared }: { readonly compared: number }) {
   const words = WORDS[useLanguage().lang];
   const player = usePlayer();
   const run = useAnswer(useCallback(() => player.recording(), [player]));
@@ -37,13 +37,13 @@ interface Props {
 function Comparison({ run, compared, words }: Props) {
   const player = usePlayer();
   const origin = useWorld(originOf);
-  const [{ name, futures = [] }, setEdited] = useState<Futures>(run);
+  const [{ name, futures = [] }, setEdited] = useState<Branches>(run);
   const other = futures[compared] ?? run;
   const fork = useFork(run, other);
   const shown = { ...run, name };
-  const change = (part: Futures): void => {
+  const change = (part: Branches): void => {
     setEdited({ name, futures, ...part });
-    void player.setFutures({ name, futures, ...part });
+    void player.setBranches({ name, futures, ...part });
   };
   const remove = (i: number): void => {
     change({ futures: futures.toSpliced(i, 1) });
@@ -56,14 +56,14 @@ function Comparison({ run, compared, words }: Props) {
   const names = [nameOf(shown, other, origin, words), nameOf(other, shown, origin, words)] as const;
   return (
     <>
-      <TwoFutures {...{ fork, names, words }}>
+      <BranchComparison {...{ fork, names, words }}>
         {/* One from a link is not known to fit its run before it was compared. */}
         {fork === undefined || fork instanceof Error ? null : (
           <Button look="solid" onClick={go}>
             {words.go}: {names[1]}
           </Button>
         )}
-      </TwoFutures>
+      </BranchComparison>
       <ul className={css["list"]}>
         <li>
           <NameField {...{ name, words }} usual={names[0]} onChange={(given) => change({ name: given })} />
@@ -96,13 +96,13 @@ function Comparison({ run, compared, words }: Props) {
 }
 
 /** A new name runs nothing again. */
-function useFork(run: Recording, { commands, n, at }: Future) {
+function useFork(run: Recording, { commands, n, at }: Branch) {
   const player = usePlayer();
   return useAnswer(
     useCallback(() => {
       const world = readWorld(player.world);
       const until = horizonOf(run, { commands, n, at }, world);
-      return player.askStudio((studio) => studio.forkOf([run, { spec: run.spec, commands }], originOf(world), until));
+      return player.callEngine((engine) => engine.forkOf([run, { spec: run.spec, commands }], originOf(world), until));
     }, [player, run, commands, n, at]),
   );
 }
@@ -121,7 +121,7 @@ function NameField({ name = "", usual, words, onChange }: NameProps) {
       label={words.name}
       value={name}
       placeholder={usual}
-      maxLength={FUTURE_NAME_MAX}
+      maxLength={BRANCH_NAME_MAX}
       onChange={(typed) => onChange(typed.trimStart() || undefined)}
     />
   );

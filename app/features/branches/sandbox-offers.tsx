@@ -1,7 +1,7 @@
 /** Under the sandbox's stage: the way to the futures that were left, and at a story's end to those that it might have had. */
 import { Suspense } from "react";
 import { type Micros, SECOND } from "../../../engine/index.ts";
-import { lazyWorded } from "../../i18n/lazy-worded.ts";
+import { lazyPanel } from "../../i18n/lazy-worded.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { useRecording } from "../../playback/live/use-recording.ts";
 import { usePlayer } from "../../playback/live/use.ts";
@@ -10,29 +10,30 @@ import { Button } from "../../shared/ui/button.tsx";
 import { isFault, kindOf } from "./names.ts";
 import { WORDS, type Words } from "./words.ts";
 
-const FuturesDialog = lazyWorded(() => import("./sandbox-dialog.tsx"));
+const BranchesDialog = lazyPanel(() => import("./sandbox-dialog.tsx"));
 
-export default function SandboxFutures() {
+export default function SandboxBranches() {
   const words = WORDS[useLanguage().lang];
   const player = usePlayer();
   const count = useWorld(({ branches }) => branches);
   const compared = useWorld((world) => world.compared);
   const isOver = useWorld(
-    ({ told, view }) =>
-      told !== undefined && (view.violation !== null || view.at >= told.plot.startsAt + told.plot.endsAt * SECOND),
+    ({ loadedStory, view }) =>
+      loadedStory !== undefined &&
+      (view.violation !== null || view.at >= loadedStory.plot.startsAt + loadedStory.plot.endsAt * SECOND),
   );
   return (
     <>
       {isOver ? <WhatIfs words={words} /> : null}
       {count > 0 ? <Button onClick={() => player.compare(count - 1)}>{words.others(count)}</Button> : null}
-      <Suspense fallback={null}>{compared === undefined ? null : <FuturesDialog compared={compared} />}</Suspense>
+      <Suspense fallback={null}>{compared === undefined ? null : <BranchesDialog compared={compared} />}</Suspense>
     </>
   );
 }
 
 function WhatIfs({ words }: { readonly words: Words }) {
   const player = usePlayer();
-  const futures = useWorld(({ told }) => told?.futures) ?? [];
+  const futures = useWorld(({ loadedStory }) => loadedStory?.futures) ?? [];
   const isLost = useView(
     ({ lab }) => lab?.resource?.fenced === false && lab.resource.writes.some(({ lostUpdate }) => lostUpdate),
   );

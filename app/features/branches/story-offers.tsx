@@ -1,4 +1,4 @@
-import { useNarrator, useTelling } from "../../playback/replay/use.ts";
+import { useReplayPlayback, useReplayState } from "../../playback/replay/use.ts";
 import { useWords } from "../../views/story/strings.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { type Alternative, alternativesOf } from "./alternatives.ts";
@@ -13,10 +13,10 @@ interface Props {
 /** Under a story's scenes: its other futures, each one click away. */
 export function StoryOffers({ isAtEnd, onChoose }: Props) {
   const { lang, of } = useWords();
-  const film = useTelling((telling) => telling.film);
-  const chapter = useTelling((telling) => telling.chapter);
-  const undone = useTelling((telling) => telling.undone);
-  const all = alternativesOf(useNarrator().story, { film, chapter, undone }, isAtEnd);
+  const replay = useReplayState((state) => state.replay);
+  const chapter = useReplayState((state) => state.chapter);
+  const undone = useReplayState((state) => state.undone);
+  const all = alternativesOf(useReplayPlayback().story, { replay, chapter, undone }, isAtEnd);
   if (all.length === 0) return null;
   return (
     <div className={css["offers"]} role="group" aria-label={WORDS[lang].heading}>

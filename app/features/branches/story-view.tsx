@@ -3,17 +3,17 @@ import { useCallback, useEffect, useRef } from "react";
 import { both } from "../../../engine/index.ts";
 import { loadLang } from "../../i18n/language.ts";
 import { encodeLink } from "../../shared/link/link.ts";
-import { siteAddress } from "../../shared/url/site.ts";
-import type { Narrator } from "../../playback/replay/replay-player.ts";
-import { askStudio } from "../../playback/engine/shared.ts";
-import { useNarrator } from "../../playback/replay/use.ts";
+import { siteUrl } from "../../shared/url/site.ts";
+import type { ReplayPlayer } from "../../playback/replay/replay-player.ts";
+import { callEngine } from "../../playback/engine/shared.ts";
+import { useReplayPlayback } from "../../playback/replay/use.ts";
 import { useWords, type Words } from "../../views/story/strings.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { useAnswer } from "../../shared/ui/use-answer.ts";
 import type { Alternative } from "./alternatives.ts";
 import css from "./branches.module.css";
 import { nameOf } from "./names.ts";
-import { TwoFutures } from "./comparison.tsx";
+import { BranchComparison } from "./comparison.tsx";
 import { WORDS } from "./words.ts";
 
 interface Props {
@@ -21,13 +21,11 @@ interface Props {
   readonly onClose: () => void;
 }
 
-export function StoryFutures({ alternative, onClose }: Props) {
-  const narrator = useNarrator();
+export function StoryBranches({ alternative, onClose }: Props) {
+  const player = useReplayPlayback();
   const language = useWords();
   const words = WORDS[language.lang];
-  const answer = useAnswer(
-    useCallback(() => compare(narrator, alternative, language), [narrator, alternative, language]),
-  );
+  const answer = useAnswer(useCallback(() => compare(player, alternative, language), [player, alternative, language]));
   const { fork, names = ["", ""] as const, link } = answer instanceof Error ? { fork: answer } : { ...answer };
   const section = useRef<HTMLElement>(null);
   useEffect(() => {
@@ -44,10 +42,10 @@ export function StoryFutures({ alternative, onClose }: Props) {
   const { watch } = alternative;
   return (
     <section ref={section} className={css["inStory"]} tabIndex={-1} aria-label={words.heading}>
-      <TwoFutures {...{ fork, names, words }}>
+      <BranchComparison {...{ fork, names, words }}>
         <Button onClick={onClose}>{words.back}</Button>
         {watch === undefined ? null : (
-          <Button onClick={() => void (typeof watch === "number" ? narrator.open(watch) : narrator.redo(watch))}>
+          <Button onClick={() => void (typeof watch === "number" ? player.open(watch) : player.redo(watch))}>
             {words.watch}
           </Button>
         )}
@@ -56,26 +54,26 @@ export function StoryFutures({ alternative, onClose }: Props) {
             {words.inSandbox}
           </a>
         )}
-      </TwoFutures>
+      </BranchComparison>
     </section>
   );
 }
 
-async function compare({ story, state }: Narrator, { ways }: Alternative, { lang, of }: Words) {
+async function compare({ story, state }: ReplayPlayer, { ways }: Alternative, { lang, of }: Words) {
   const { startsAt } = ways[0].plot;
-  const { endsAt } = state.film;
+  const { endsAt } = state.replay;
   const runs = await Promise.all(
     both(ways, async ({ plot, own, name }) => ({
-      ...(await askStudio((studio) => studio.momentOf(plot, own, endsAt))),
+      ...(await callEngine((engine) => engine.momentOf(plot, own, endsAt))),
       name: name && of(name),
     })),
   );
   const [one, other] = runs;
   const [fork, link] = await Promise.all([
-    askStudio((studio) => studio.forkOf(runs, startsAt, startsAt + endsAt)),
+    callEngine((engine) => engine.forkOf(runs, startsAt, startsAt + endsAt)),
     encodeLink({ ...one, futures: [other], view: { story: story.id, compared: 0 } }),
     loadLang(lang),
   ]);
   const names = [nameOf(one, other, startsAt, WORDS[lang]), nameOf(other, one, startsAt, WORDS[lang])] as const;
-  return { fork, names, link: link.ok ? siteAddress(`#${link.value}`) : undefined };
+  return { fork, names, link: link.ok ? siteUrl(`#${link.value}`) : undefined };
 }

@@ -1,6 +1,6 @@
 /** Under the sandbox's timeline, on its scale: the futures that were left stay in sight, each from where it parts. */
 import { useMemo } from "react";
-import { type Micros, partingOf } from "../../../engine/index.ts";
+import { type Micros, divergenceOf } from "../../../engine/index.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { useRecording } from "../../playback/live/use-recording.ts";
 import { usePlayer } from "../../playback/live/use.ts";
@@ -32,7 +32,7 @@ export default function Strip({ x, left, width }: Props) {
           : {
               i,
               name: nameOf(future, run, origin, words),
-              from: partingOf(run.commands, future.commands)?.at ?? 0,
+              from: divergenceOf(run.commands, future.commands)?.at ?? 0,
               to: future.at,
             },
       ),

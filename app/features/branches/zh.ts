@@ -58,7 +58,7 @@ export const ZH: typeof EN = {
   undone: "和上一次尝试对比",
   goBack: { crash: "回去让它宕机", pause: "回去让它停顿", "cut-off": "回去把它隔离", other: "回去按提示做" },
   withoutFirst: "没有第一次宕机",
-  sameDeeds: "相同的操作",
+  sameActions: "相同的操作",
   deed: (what, when) => `${what}（${when}）`,
   deeds: {
     crash: ["{} 宕机", "没有宕机"],

@@ -27,7 +27,7 @@ function drawRun(pen: Pen, { seen, endsAt }: Seen, inside: Box): Shapes {
 
 function lanesIn(seen: Seen["seen"], pen: Pen) {
   const { words } = pen;
-  if ("film" in seen) return keptLanes(seen.film, pen);
+  if ("replay" in seen) return keptLanes(seen.replay, pen);
   return seen.lanes.map(({ name, bands }) => {
     const labels = {
       holds: words.hasIt(name),

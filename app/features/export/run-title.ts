@@ -1,9 +1,9 @@
 import type { RunSpec } from "../../../engine/index.ts";
-import type { InBoth } from "../../../engine/replay.ts";
+import type { Localized } from "../../../engine/replay.ts";
 import { type Lang, languageOf, loadLang } from "../../i18n/language.ts";
 
 /** Its story's title, or else what runs. */
-export async function runTitle({ config }: RunSpec, story: string | undefined, lang: Lang): Promise<InBoth> {
+export async function runTitle({ config }: RunSpec, story: string | undefined, lang: Lang): Promise<Localized> {
   await loadLang(lang);
   const { find } = languageOf(lang);
   const known = find(`labstory.${story}`) ?? find(`story.${story}`) ?? find(`lab.system.${config.lab?.system}`);

@@ -6,19 +6,19 @@ import { range } from "d3-array";
 import { type Micros, SECOND } from "../../../engine/index.ts";
 import {
   type Chapter,
-  type Film,
+  type Replay,
   heardLeader,
   hostsAt,
-  type InBoth,
+  type Localized,
   instantAt,
   lengthOf,
-  type Ruler,
-  rulerOf,
+  type TimeScale,
+  timeScaleOf,
   type Script,
-  type Shown,
+  type ShownScene,
   type Span,
-  stretchAt,
-  watchedAt,
+  segmentAt,
+  playbackTimeAt,
 } from "../../../engine/replay.ts";
 import type { Watched } from "../../views/story/stage/server-state.ts";
 import { type Frame, framed, WIDE } from "./draw/frame.ts";
@@ -31,15 +31,15 @@ import { type Box, cellOf, joined, type Shapes } from "./draw/svg.ts";
 import { keptLanes } from "./kept-lanes.ts";
 
 export interface Scenery {
-  readonly title: InBoth;
-  readonly film: Film;
-  readonly ruler: Ruler;
+  readonly title: Localized;
+  readonly replay: Replay;
+  readonly timeScale: TimeScale;
   /** None in a run that is no story. */
-  readonly scenes: readonly Shown[];
+  readonly scenes: readonly ShownScene[];
 }
 
-export function sceneryOf(script: Script, film: Film, chapter: Chapter): Scenery {
-  return { title: chapter.heading, film, ruler: rulerOf(chapter, script.speed), scenes: chapter.scenes };
+export function sceneryOf(script: Script, replay: Replay, chapter: Chapter): Scenery {
+  return { title: chapter.heading, replay, timeScale: timeScaleOf(chapter, script.speed), scenes: chapter.scenes };
 }
 
 /** So long a stretch is watched where no story sets its pace. */
@@ -47,45 +47,45 @@ export const PLAIN_SECONDS = 10;
 /** A still is looked at for as long as one likes: no message is too quick for it. */
 export const STILL_SECONDS = 1e9;
 
-export function plainScenery(title: InBoth, film: Film, { from, to }: Span, lasts = PLAIN_SECONDS): Scenery {
-  return { title, film, ruler: [{ from, to, scene: 0, starts: 0, lasts, bend: null }], scenes: [] };
+export function plainScenery(title: Localized, replay: Replay, { from, to }: Span, lasts = PLAIN_SECONDS): Scenery {
+  return { title, replay, timeScale: [{ from, to, scene: 0, starts: 0, lasts, bend: null }], scenes: [] };
 }
 
 export function pictureAt(scenery: Scenery, at: Micros, looks: Looks, frame = WIDE): string {
-  return painterOf(scenery, looks, frame)(watchedAt(scenery.ruler, at), at);
+  return painterOf(scenery, looks, frame)(playbackTimeAt(scenery.timeScale, at), at);
 }
 
 export const VIDEO_FRAMES_A_SECOND = 25;
 export const SECONDS_MAX = 120;
 
-export function secondsOf({ ruler }: Pick<Scenery, "ruler">, { from, to }: Span): number {
-  return Math.min(SECONDS_MAX, watchedAt(ruler, to) - watchedAt(ruler, from));
+export function secondsOf({ timeScale }: Pick<Scenery, "timeScale">, { from, to }: Span): number {
+  return Math.min(SECONDS_MAX, playbackTimeAt(timeScale, to) - playbackTimeAt(timeScale, from));
 }
 
 /** A stretch with time bent as it is watched, in so many frames; both ends are among them. */
 export function framesOf(scenery: Scenery, span: Span, looks: Looks, count: number): string[] {
-  const { ruler } = scenery;
+  const { timeScale } = scenery;
   const paint = painterOf(scenery, looks, WIDE);
-  const [first, last] = [watchedAt(ruler, span.from), watchedAt(ruler, span.to)];
+  const [first, last] = [playbackTimeAt(timeScale, span.from), playbackTimeAt(timeScale, span.to)];
   const steps = Math.max(1, Math.round(count) - 1);
-  const watched = range(steps).map((i) => first + ((last - first) * i) / steps);
-  return [...watched.map((second) => paint(second, instantAt(ruler, second))), paint(last, span.to)];
+  const playbackTime = range(steps).map((i) => first + ((last - first) * i) / steps);
+  return [...playbackTime.map((second) => paint(second, instantAt(timeScale, second))), paint(last, span.to)];
 }
 
-function painterOf({ title, film, ruler, scenes }: Scenery, looks: Looks, frame: Frame) {
+function painterOf({ title, replay, timeScale, scenes }: Scenery, looks: Looks, frame: Frame) {
   const pen = penOf(looks);
   const { inside, isNarrow } = frame;
-  const all = keptLanes(film, pen);
-  const lanes = all.length > 3 && film.programs.length > 0 ? all.filter(({ main }) => main) : all;
-  const isFull = isNarrow && (film.calls ?? film.store) !== undefined;
+  const all = keptLanes(replay, pen);
+  const lanes = all.length > 3 && replay.programs.length > 0 ? all.filter(({ main }) => main) : all;
+  const isFull = isNarrow && (replay.calls ?? replay.store) !== undefined;
   const height = isFull ? 0 : Math.min(78, 29 * lanes.length);
   const below = { ...inside, y: inside.y + inside.height - height, height };
   const gutter = lanes.some(({ name }) => name.length > 2) ? 56 : 32;
-  const axis = bentAxis(ruler, inside.x + gutter, inside.width - gutter);
+  const axis = bentAxis(timeScale, inside.x + gutter, inside.width - gutter);
   const bands = joined(drawLanes(pen, lanes, below, axis));
-  return (watched: number, at: Micros): string => {
-    const moment = { film, ruler, watched, at };
-    const scene = scenes[stretchAt(ruler, watched).scene];
+  return (playbackTime: number, at: Micros): string => {
+    const moment = { replay, timeScale, playbackTime, at };
+    const scene = scenes[segmentAt(timeScale, playbackTime).scene];
     const time = pen.words.seconds((at / SECOND).toFixed(axis.to - axis.from < 10 * SECOND ? 3 : 1));
     const caption = scene === undefined ? whoLeads(pen, moment) : pen.of(scene.title);
     return framed(pen, frame, { title: pen.of(title), caption, time }, [
@@ -95,11 +95,12 @@ function painterOf({ title, film, ruler, scenes }: Scenery, looks: Looks, frame:
   };
 }
 
-function stage(pen: Pen, moment: Watched, show: Shown["show"] | undefined, box: Box, isNarrow: boolean): Shapes {
-  const { film, at } = moment;
-  const isLab = film.programs.length > 0;
-  if (isLab && (show !== "servers" || isNarrow || hostsAt(film, at).length > 0)) return drawPrograms(pen, moment, box);
-  const beside = isLab ? drawPrograms : film.store ? drawStore : film.calls ? drawLogs : null;
+function stage(pen: Pen, moment: Watched, show: ShownScene["show"] | undefined, box: Box, isNarrow: boolean): Shapes {
+  const { replay, at } = moment;
+  const isLab = replay.programs.length > 0;
+  if (isLab && (show !== "servers" || isNarrow || hostsAt(replay, at).length > 0))
+    return drawPrograms(pen, moment, box);
+  const beside = isLab ? drawPrograms : replay.store ? drawStore : replay.calls ? drawLogs : null;
   const half = (i: number): Box => (isNarrow ? cellOf(box, i, 1, 2, 10) : cellOf(box, i, 2, 1, 28));
   const { x, y, width, height } = beside === null ? box : half(0);
   return [
@@ -108,19 +109,19 @@ function stage(pen: Pen, moment: Watched, show: Shown["show"] | undefined, box: 
   ];
 }
 
-function whoLeads({ words, of }: Pen, { film, at }: Watched): string {
-  if (film.lab !== undefined) return film.lab.system;
-  const leader = heardLeader(film, at);
+function whoLeads({ words, of }: Pen, { replay, at }: Watched): string {
+  if (replay.lab !== undefined) return replay.lab.system;
+  const leader = heardLeader(replay, at);
   return leader === null ? of(["Nobody leads", "没有领导者"]) : words.leads(leader.id, leader.term);
 }
 
 /** Width is watching time. */
-function bentAxis(ruler: Ruler, left: number, width: number): Axis {
-  const scale = width / lengthOf(ruler);
+function bentAxis(timeScale: TimeScale, left: number, width: number): Axis {
+  const scale = width / lengthOf(timeScale);
   return {
-    from: ruler[0]?.from ?? 0,
-    to: ruler.at(-1)?.to ?? 0,
-    xOf: (at) => left + watchedAt(ruler, at) * scale,
-    instantAt: (x) => instantAt(ruler, (x - left) / scale),
+    from: timeScale[0]?.from ?? 0,
+    to: timeScale.at(-1)?.to ?? 0,
+    xOf: (at) => left + playbackTimeAt(timeScale, at) * scale,
+    instantAt: (x) => instantAt(timeScale, (x - left) / scale),
   };
 }

@@ -1,11 +1,11 @@
 /** Pictures of what a page shows: a story, or the run of a sandbox. */
 import { present } from "../../../engine/index.ts";
 import type { Span } from "../../../engine/replay.ts";
-import type { Player } from "../../playback/live/controls.ts";
+import type { LivePlayback } from "../../playback/live/controls.ts";
 import { originOf } from "../../playback/store/origin.ts";
 import { readWorld } from "../../playback/store/worlds.ts";
 import { writtenStory } from "../../playback/store/written-story.ts";
-import type { Narrator } from "../../playback/replay/replay-player.ts";
+import type { ReplayPlayer } from "../../playback/replay/replay-player.ts";
 import { stillOf } from "./canvas.ts";
 import type { Looks } from "./draw/pen.ts";
 import { runTitle } from "./run-title.ts";
@@ -17,28 +17,33 @@ export interface Wanted extends Looks {
   readonly width?: number | undefined;
 }
 
-export function sceneryOfStory({ story, state }: Narrator): Scenery {
-  return { ...sceneryOf(story.script, state.film, state.chapter), ruler: state.ruler };
+export function sceneryOfStory({ story, state }: ReplayPlayer): Scenery {
+  return { ...sceneryOf(story.script, state.replay, state.chapter), timeScale: state.timeScale };
 }
 
 /** @param span by the page's clock */
-export async function sceneryOfRun(player: Player, span: Span, { lang }: Looks, seconds?: number): Promise<Scenery> {
+export async function sceneryOfRun(
+  player: LivePlayback,
+  span: Span,
+  { lang }: Looks,
+  seconds?: number,
+): Promise<Scenery> {
   const world = readWorld(player.world);
   const { spec, commands } = present(await player.recording(), "a run");
-  const film = await player.askStudio((studio) =>
-    studio.filmOf({ spec, commands }, { ...span, origin: originOf(world) }),
+  const replay = await player.callEngine((engine) =>
+    engine.replayOf({ spec, commands }, { ...span, origin: originOf(world) }),
   );
-  if (film instanceof Error) throw film;
+  if (replay instanceof Error) throw replay;
   const story = writtenStory(world);
-  const title = story === undefined ? undefined : world.told?.title;
-  return plainScenery(title ?? (await runTitle(spec, story, lang)), film, span, seconds);
+  const title = story === undefined ? undefined : world.loadedStory?.title;
+  return plainScenery(title ?? (await runTitle(spec, story, lang)), replay, span, seconds);
 }
 
-export async function pictureOfStory(narrator: Narrator, wanted: Wanted): Promise<Blob> {
-  return await stillOf(pictureAt(sceneryOfStory(narrator), narrator.state.at, wanted), wanted.as, wanted.width);
+export async function pictureOfStory(player: ReplayPlayer, wanted: Wanted): Promise<Blob> {
+  return await stillOf(pictureAt(sceneryOfStory(player), player.state.at, wanted), wanted.as, wanted.width);
 }
 
-export async function pictureOfRun(player: Player, wanted: Wanted): Promise<Blob> {
+export async function pictureOfRun(player: LivePlayback, wanted: Wanted): Promise<Blob> {
   const world = readWorld(player.world);
   const at = (world.recordEndsAt ?? world.view.at) - originOf(world);
   const scenery = await sceneryOfRun(player, { from: Math.min(0, at), to: at }, wanted, STILL_SECONDS);

@@ -40,7 +40,7 @@ export function Save({ source }: { readonly source: Source }) {
       stop(words.failed(String(error)));
     }
   };
-  const film = (stretch: Stretch): void =>
+  const replay = (stretch: Stretch): void =>
     void save(`${source.name}.${stretch.as}`, (onPart) => movingOf(source, stretch, looks, onPart));
   return (
     <section className={css["save"]}>
@@ -55,7 +55,7 @@ export function Save({ source }: { readonly source: Source }) {
           ),
         )}
       </Row>
-      <StretchRow {...{ source, words }} onSave={film} onWrong={stop} />
+      <StretchRow {...{ source, words }} onSave={replay} onWrong={stop} />
       <Row label={words.run}>
         {button(words.save, RUN_FILE_ENDING, runFile)}
         <OpenButton label={words.open} onFile={source.open} />

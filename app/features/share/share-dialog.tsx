@@ -7,7 +7,7 @@ import { RecordEndNotice } from "./record-end-notice.tsx";
 import { Save } from "./save.tsx";
 import { ofSandbox } from "./source.ts";
 import { useLink } from "./use-link.ts";
-import { useStoryAddress } from "./use-story-address.ts";
+import { useStoryUrl } from "./use-story-address.ts";
 import { useEmbedded } from "./use-embedded.ts";
 import { EmbedButton } from "./embed/button.tsx";
 import EmbedDialog from "./embed/dialog.tsx";
@@ -27,7 +27,7 @@ export default function ShareDialog({ what, onClose }: Props) {
   const language = useLanguage();
   const { text } = language;
   const player = usePlayer();
-  const story = useStoryAddress();
+  const story = useStoryUrl();
   const link = useLink();
   const address = link?.ok ? link.value : null;
   const failed = link?.ok === false ? link.problem : null;

@@ -4,12 +4,12 @@ import type { Span } from "../../../engine/replay.ts";
 import type { Looks } from "../export/draw/pen.ts";
 import { PLAIN_SECONDS, type Scenery, secondsOf } from "../export/scenery.ts";
 import { pictureOfRun, pictureOfStory, sceneryOfRun, sceneryOfStory, type Wanted } from "../export/take.ts";
-import type { Player } from "../../playback/live/controls.ts";
+import type { LivePlayback } from "../../playback/live/controls.ts";
 import type { SharedView } from "../../shared/link/link-body.ts";
 import { marked } from "../../playback/live/make-link.ts";
 import { originOf } from "../../playback/store/origin.ts";
 import { readWorld } from "../../playback/store/worlds.ts";
-import type { Narrator } from "../../playback/replay/replay-player.ts";
+import type { ReplayPlayer } from "../../playback/replay/replay-player.ts";
 import { openInSandbox } from "../../shared/link/open-file.ts";
 
 export interface Source {
@@ -24,20 +24,20 @@ export interface Source {
   readonly open: (file: File) => void;
 }
 
-export function ofStory(narrator: Narrator, moment: Recording): Source {
-  const { story, state } = narrator;
+export function ofStory(player: ReplayPlayer, moment: Recording): Source {
+  const { story, state } = player;
   return {
     name: story.id,
     span: state.chapter,
     secondsOf: (span) => secondsOf(state, span),
-    still: (wanted) => pictureOfStory(narrator, wanted),
-    scenery: async () => sceneryOfStory(narrator),
+    still: (wanted) => pictureOfStory(player, wanted),
+    scenery: async () => sceneryOfStory(player),
     run: async () => ({ ...moment, view: { story: story.id } }),
     open: (file) => void openInSandbox(file),
   };
 }
 
-export function ofSandbox(player: Player, onOpen: () => void): Source {
+export function ofSandbox(player: LivePlayback, onOpen: () => void): Source {
   const world = readWorld(player.world);
   const { story, speed, headAt, recordEndsAt = headAt } = world;
   return {

@@ -2,7 +2,7 @@
 import type { ReactNode } from "react";
 import type { Question } from "../../../engine/explain.ts";
 import { currentLang, useLanguage } from "../../i18n/use-text.ts";
-import type { Player } from "../../playback/live/controls.ts";
+import type { LivePlayback } from "../../playback/live/controls.ts";
 import { messageOf } from "../../playback/engine/engine.ts";
 import { usePlayer } from "../../playback/live/use.ts";
 import { originOf } from "../../playback/store/origin.ts";
@@ -14,7 +14,7 @@ import type { Source } from "./source.ts";
 import { ASKING } from "./words/asking.ts";
 
 /** Without a question it opens on the whole run. */
-export function askWhy(player: Player, asked?: Question): void {
+export function askWhy(player: LivePlayback, asked?: Question): void {
   // The stage is beyond the end of a full record, so the record cannot explain what the stage shows.
   const isUnrecorded = readWorld(player.world).recordEndsAt !== undefined;
   const question = isUnrecorded ? undefined : asked;
@@ -37,7 +37,7 @@ export function WhyButton({ question, children }: { readonly question?: Question
 }
 
 /** For the menu of a process: why it is as it is. */
-export function whyEntry(player: Player, id: string): MenuEntry {
+export function whyEntry(player: LivePlayback, id: string): MenuEntry {
   return {
     id: "why",
     title: ASKING[currentLang()].why,
@@ -46,7 +46,7 @@ export function whyEntry(player: Player, id: string): MenuEntry {
   };
 }
 
-function sourceOf(player: Player): Source {
+function sourceOf(player: LivePlayback): Source {
   return {
     origin: originOf(readWorld(player.world)),
     record: () => player.recording(),

@@ -2,7 +2,7 @@
 import type { Chart, Stretch, TraceFormat, Wanted } from "../../../engine/explain.ts";
 import type { Charting } from "../../../engine/worker/charting.ts";
 import { connectProgram } from "../../playback/engine/connect-program.ts";
-import { watched } from "../../playback/engine/engine.ts";
+import { withTimeout } from "../../playback/engine/engine.ts";
 import type { RunRecord } from "./source.ts";
 
 const PROGRESS_MS = 200;
@@ -39,6 +39,6 @@ export class Charts {
   async #ask<Answer>(ask: (charting: Charting) => Promise<Answer>): Promise<Answer> {
     const { coordinator, lastError } = await this.#engine;
     if (this.#isClosed) throw new Error("the diagram is closed");
-    return await watched(ask(coordinator as typeof coordinator & Charting), lastError);
+    return await withTimeout(ask(coordinator as typeof coordinator & Charting), lastError);
   }
 }

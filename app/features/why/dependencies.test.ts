@@ -5,7 +5,7 @@ import { chartOf, runOf } from "../../../engine/chart/testing.ts";
 import { chartWithout } from "../../../engine/chart/without.ts";
 import { type Command, MS, present, type ProcessId, SECOND } from "../../../engine/index.ts";
 import { retell, type Told } from "../../../engine/scenario/retell.ts";
-import { SYSTEMS_KIT } from "../../../engine/scenario/systems.ts";
+import { ALL_SYSTEMS } from "../../../engine/scenario/systems.ts";
 import { languageOf, loadLang } from "../../i18n/language.ts";
 import { checkFaults } from "./dependencies.ts";
 import { Voice } from "./words/voice.ts";
@@ -28,7 +28,7 @@ function runWith(story: string, at: number, seconds: number, own: (Command | Tol
     ...commands.filter((one) => one.at < at),
     ...own.map((one) => ("at" in one ? one : { at, command: one })),
   ];
-  const retold = present(retell(SYSTEMS_KIT, { spec, commands: told, at: until, eventsMax: 1e6 }), "a short run");
+  const retold = present(retell(ALL_SYSTEMS, { spec, commands: told, at: until, eventsMax: 1e6 }), "a short run");
   expect(retold.leftOut).toEqual([]);
   return { spec, commands: retold.commands, until, around: 0 };
 }

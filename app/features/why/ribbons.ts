@@ -18,7 +18,7 @@ const NEWS_TAKES = 20 * MS;
 
 export function ribbonsOf(chart: Chart, voice: Voice): Ribbon[] {
   const grants = group(chart.grants, ({ lane }) => lane);
-  const reigns = chart.bands.filter(({ kind }) => kind === "leads");
+  const leaderships = chart.bands.filter(({ kind }) => kind === "leads");
   const others = chart.bands.flatMap((band): Ribbon[] => {
     if (band.kind === "leads") return [];
     if (band.kind === "believes") return beliefRibbons(band, grants.get(band.lane) ?? [], voice);
@@ -26,20 +26,20 @@ export function ribbonsOf(chart: Chart, voice: Voice): Ribbon[] {
   });
   const leases = chart.grants.filter(({ lane }) => chart.lanes[lane]?.kind === "leases");
   return [
-    ...reigns.flatMap((reign, i) => reignRibbons(reign, reigns[i + 1], voice)),
+    ...leaderships.flatMap((leadership, i) => leadershipRibbons(leadership, leaderships[i + 1], voice)),
     ...others,
     ...leases.map((lease): Ribbon => ({ ...lease, kind: "lease", label: voice.words.lease(lease.name) })),
     ...writeRibbons(chart, voice),
   ].sort((a, b) => a.from - b.from);
 }
 
-function reignRibbons(reign: Band, next: Band | undefined, voice: Voice): Ribbon[] {
-  const [who, term] = [voice.name(reign.lane), reign.term ?? 0];
-  const leads = { ...reign, label: voice.words.leads(who, term) };
-  if (next === undefined || (next.term ?? 0) <= term || next.from + NEWS_TAKES >= reign.to) return [leads];
+function leadershipRibbons(leadership: Band, next: Band | undefined, voice: Voice): Ribbon[] {
+  const [who, term] = [voice.name(leadership.lane), leadership.term ?? 0];
+  const leads = { ...leadership, label: voice.words.leads(who, term) };
+  if (next === undefined || (next.term ?? 0) <= term || next.from + NEWS_TAKES >= leadership.to) return [leads];
   return [
     { ...leads, to: next.from },
-    { ...reign, from: next.from, kind: "wrong", label: voice.words.stillLeads(who) },
+    { ...leadership, from: next.from, kind: "wrong", label: voice.words.stillLeads(who) },
   ];
 }
 

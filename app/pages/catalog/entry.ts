@@ -1,6 +1,6 @@
 /** What the pages say of one story or case. */
 import type { CaseOutcome, Ending, Outcome, StoryOutcome } from "../../../engine/outcomes.ts";
-import { lengthOf, rulerOf } from "../../../engine/replay.ts";
+import { lengthOf, timeScaleOf } from "../../../engine/replay.ts";
 import { programName, variantName } from "../../views/panels/lab/names.ts";
 import type { Words } from "./words.tsx";
 
@@ -46,7 +46,7 @@ export function scenesOf({ chapters }: StoryOutcome) {
 }
 
 export function minutesOf({ chapters, script }: StoryOutcome): number {
-  const seconds = chapters.reduce((sum, chapter) => sum + lengthOf(rulerOf(chapter, script.speed)), 0);
+  const seconds = chapters.reduce((sum, chapter) => sum + lengthOf(timeScaleOf(chapter, script.speed)), 0);
   return Math.max(1, Math.round(seconds / 60));
 }
 

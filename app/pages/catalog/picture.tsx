@@ -1,13 +1,13 @@
 /** The picture of a run. Places are percentages in attributes: it takes any width, and the policy allows no inline style. */
 import { type Micros, present } from "../../../engine/index.ts";
 import type { Doing, Outcome, StoryOutcome } from "../../../engine/outcomes.ts";
-import { lengthOf, rulerOf, watchedAt } from "../../../engine/replay.ts";
-import { type Band as FilmBand, lanesOf } from "../../views/story/timeline/bands.ts";
+import { lengthOf, timeScaleOf, playbackTimeAt } from "../../../engine/replay.ts";
+import { type Band as ReplayBand, lanesOf } from "../../views/story/timeline/bands.ts";
 import { percent, seconds, ticksOf } from "./axis.ts";
 import { Both, ENGLISH, type Words } from "./words.tsx";
 
-type Band = Omit<FilmBand, "kind" | "label"> & {
-  readonly kind: FilmBand["kind"] | Doing;
+type Band = Omit<ReplayBand, "kind" | "label"> & {
+  readonly kind: ReplayBand["kind"] | Doing;
   /** Where its level jumps. */
   readonly renewals?: readonly Micros[];
 };
@@ -31,10 +31,10 @@ const TOO_SHORT = 0.008;
 
 function lanesIn({ seen, endsAt }: Outcome): Lane[] {
   const lanes: readonly Lane[] =
-    "film" in seen ? lanesOf(seen.film, ENGLISH.view).filter(({ main }) => main) : seen.lanes;
+    "replay" in seen ? lanesOf(seen.replay, ENGLISH.view).filter(({ main }) => main) : seen.lanes;
   const isDrawn = ({ kind, from, to }: Band): boolean =>
     kind === "waits" || kind === "unaware" ? to - from > TOO_SHORT * endsAt : kind in ENGLISH.legend;
-  const isServer = "film" in seen && seen.film.programs.length === 0;
+  const isServer = "replay" in seen && seen.replay.programs.length === 0;
   return lanes.map(({ name, bands }) => ({ name, isServer, bands: bands.filter(isDrawn) }));
 }
 
@@ -54,14 +54,14 @@ export function RunPicture({ outcome, axis }: { readonly outcome: Outcome; reado
 /** Its first chapter, with time bent as it is watched. */
 export function StoryPicture({ story }: { readonly story: StoryOutcome }) {
   const chapter = present(story.chapters[0], "a chapter");
-  const ruler = rulerOf(chapter, story.script.speed);
+  const timeScale = timeScaleOf(chapter, story.script.speed);
   const lanes = lanesIn(story).map(({ bands, ...lane }) => ({
     ...lane,
     bands: bands
       .filter(({ from, to }) => to > chapter.from && from < chapter.to)
       .map((band) => ({ ...band, to: Math.min(band.to, chapter.to) })),
   }));
-  return <Picture lanes={lanes} scale={(at) => watchedAt(ruler, at) / lengthOf(ruler)} width={1} />;
+  return <Picture lanes={lanes} scale={(at) => playbackTimeAt(timeScale, at) / lengthOf(timeScale)} width={1} />;
 }
 
 interface PictureProps {

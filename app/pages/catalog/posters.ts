@@ -52,5 +52,5 @@ function draw(
   const { script, seen, chapters } = outcome;
   const chapter = present(chapters[0], "a chapter");
   const at = moment === "poster" ? Math.min(chapter.to, script.poster * SECOND) : chapter.to;
-  return pictureAt(sceneryOf(script, seen.film, chapter), at, looks, frame);
+  return pictureAt(sceneryOf(script, seen.replay, chapter), at, looks, frame);
 }

@@ -1,6 +1,6 @@
 /** A built page holds both languages, and its style sheet shows one: so the switch needs no script, and the search has both. */
 import type { ReactNode } from "react";
-import type { InBoth } from "../../../engine/replay.ts";
+import type { Localized } from "../../../engine/replay.ts";
 import { type Lang, type Language, languageOf, loadLang } from "../../i18n/language.ts";
 import { EN as EN_OF_STORY } from "../../views/story/en.ts";
 import { ZH as ZH_OF_STORY } from "../../views/story/zh.ts";
@@ -11,7 +11,7 @@ export type Words = typeof EN & {
   readonly view: typeof EN_OF_STORY;
   readonly sandbox: Language;
   /** On one line. */
-  readonly of: (both: InBoth) => string;
+  readonly of: (both: Localized) => string;
 };
 
 export type Said<What = string> = (words: Words) => What;

@@ -1,9 +1,9 @@
 import { pickLang } from "../../i18n/pick-lang.ts";
 import { speak } from "../../views/story/strings.ts";
 import { setTheme } from "../../shared/ui/theme.ts";
-import type { Asked } from "./options.ts";
+import type { EmbedOptions } from "./options.ts";
 
-export function applyLooks({ theme = "auto", lang, size }: Asked): void {
+export function applyLooks({ theme = "auto", lang, size }: EmbedOptions): void {
   const html = document.documentElement;
   const spoken = pickLang([lang, ...navigator.languages]);
   html.lang = spoken;
@@ -20,7 +20,7 @@ export function shownTheme(): "light" | "dark" {
 }
 
 /** On the site that this file stands in. In another page's text it stands in none. */
-export function pageAddress(path: string): string {
+export function pageUrl(path: string): string {
   try {
     return new URL(`./${path}`, location.href).href;
   } catch {

@@ -3,7 +3,7 @@
  * the same order: the last three to have said it may have one. The word carries nothing, and can only end an engine.
  */
 const WORD = "lockstep:I play";
-const SEATS = 3;
+const SLOTS = 3;
 /** For the frame that gives way to end its engine first. */
 const GIVE_WAY_MS = 60;
 /** An engine that nobody clicked for waits until none has begun for so long, and the longer the later its frame stands. */
@@ -13,28 +13,28 @@ const FRAMES_MAX = 200;
 let seated: readonly unknown[] = [];
 let heardAt = Number.NEGATIVE_INFINITY;
 
-export const isSeated = (): boolean => seated.includes(window);
+export const hasSlot = (): boolean => seated.includes(window);
 
-export function watchSeat(onLost: () => void): void {
+export function watchSlot(onLost: () => void): void {
   addEventListener("message", ({ data, source }) => {
     if (data !== WORD) return;
-    const was = isSeated();
-    seated = [...seated.filter((other) => other !== source), source].slice(-SEATS);
+    const was = hasSlot();
+    seated = [...seated.filter((other) => other !== source), source].slice(-SLOTS);
     heardAt = performance.now();
-    if (was && !isSeated()) onLost();
+    if (was && !hasSlot()) onLost();
   });
 }
 
-export function keepSeat(): void {
+export function keepSlot(): void {
   for (const frame of new Set([...framesOfPage(), window])) frame.postMessage(WORD, "*");
 }
 
-export async function takeSeat(): Promise<void> {
-  keepSeat();
+export async function takeSlot(): Promise<void> {
+  keepSlot();
   await rest(GIVE_WAY_MS);
-  if (isSeated()) return;
+  if (hasSlot()) return;
   await quiet();
-  await takeSeat();
+  await takeSlot();
 }
 
 export async function quiet(): Promise<void> {

@@ -7,9 +7,9 @@ import { classes } from "../../shared/ui/css.ts";
 import { Icon } from "../../shared/ui/icon.tsx";
 import { useSize } from "../../shared/ui/use-size.ts";
 import css from "./frame.module.css";
-import { pageAddress } from "./appearance.ts";
+import { pageUrl } from "./appearance.ts";
 import type { Why } from "./show.ts";
-import { play, tell, useFrame, useShows } from "./state.ts";
+import { play, emit, useFrame, useShows } from "./state.ts";
 import { useFrameWords } from "./words.ts";
 
 function useTitle(): string {
@@ -117,7 +117,7 @@ export function Stopped({ why, children }: { readonly why: Why | null; readonly 
 export function WayOut({ path }: { readonly path: string }) {
   const words = useFrameWords();
   const [shown, setShown] = useState(false);
-  const address = pageAddress(path);
+  const address = pageUrl(path);
   if (!useShows("open")) return null;
   return (
     <>
@@ -130,7 +130,7 @@ export function WayOut({ path }: { readonly path: string }) {
         onClick={(event) => {
           if (window.origin !== "null" || window.parent === window) return;
           event.preventDefault();
-          if (!shown) tell({ type: "page", address });
+          if (!shown) emit({ type: "page", address });
           setShown(!shown);
         }}
       >

@@ -2,13 +2,13 @@
 import { present } from "../../../engine/index.ts";
 import type { Request } from "../../sdk/protocol.ts";
 import { useWords } from "../../views/story/strings.ts";
-import { applyLooks, pageAddress, shownTheme } from "./appearance.ts";
+import { applyLooks, pageUrl, shownTheme } from "./appearance.ts";
 import { Reporter } from "./events.ts";
 import { openOther } from "./open.ts";
 import { answering } from "./port.ts";
 import { readCommand, readRequest } from "./requests.ts";
 import type { Show } from "./show.ts";
-import { begin, tell, useFrame } from "./state.ts";
+import { begin, emit, useFrame } from "./state.ts";
 
 const shown = (): Show => present(useFrame.getState().show, "something shown");
 
@@ -26,7 +26,7 @@ export function serve(port: MessagePort): void {
     leave();
     leave = shown().subscribe(lookSoon);
   });
-  useFrame.setState({ tell: (news) => send({ ...news, ...shown().sight().position }) });
+  useFrame.setState({ emit: (news) => send({ ...news, ...shown().sight().position }) });
   const take = answering(async (message) => {
     const value = await carryOut(readRequest(message), shown());
     look();
@@ -64,10 +64,10 @@ async function carryOut(request: Request, show: Show): Promise<unknown> {
     case "do": {
       const command = readCommand(request.command, show);
       await show.do(command);
-      return tell({ type: "acted", command, by: "host" });
+      return emit({ type: "acted", command, by: "host" });
     }
     case "link":
-      return pageAddress(`#${await show.link()}`);
+      return pageUrl(`#${await show.link()}`);
     case "picture":
       return await show.picture({
         as: request.as,

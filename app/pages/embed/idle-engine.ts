@@ -3,11 +3,11 @@
  * event; whoever calls sees no difference. It is one worker, with the members in it.
  */
 import type { Coordinator, Recording, WorldId } from "../../../engine/index.ts";
-import { type Engine, watched } from "../../playback/engine/engine.ts";
+import { type Engine, withTimeout } from "../../playback/engine/engine.ts";
 
 type Calls = Required<Coordinator>;
 
-export class Sleeper {
+export class IdleEngine {
   readonly coordinator = new Proxy({} as Calls, {
     get:
       (_, name: keyof Calls) =>
@@ -46,7 +46,7 @@ export class Sleeper {
     if (name === "close" && this.#runs.delete(key) && this.#engine === null) return undefined;
     const { coordinator } = (this.#engine ??= await this.#wake());
     const call = coordinator[name] as (...all: readonly unknown[]) => Promise<unknown>;
-    const answer = await watched(call(...given), this.lastError);
+    const answer = await withTimeout(call(...given), this.lastError);
     if (name === "open") this.#runs.set(key, null);
     return answer;
   }

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { Answer } from "../../sdk/protocol.ts";
-import { readAddress } from "./options.ts";
+import { readOptions } from "./options.ts";
 import { answering } from "./port.ts";
 import { readCommand } from "./requests.ts";
 import { Refused, type Show } from "./show.ts";
@@ -15,7 +15,7 @@ const SHOW = {
 describe("a frame's address", () => {
   it("takes parameters from both places, the fragment's first", () => {
     expect(
-      readAddress({ search: "?theme=dark&seed=1&utm_source=x", hash: "#seed=2&at=step:8+&until=1.5&show=none" }, false),
+      readOptions({ search: "?theme=dark&seed=1&utm_source=x", hash: "#seed=2&at=step:8+&until=1.5&show=none" }, false),
     ).toEqual({
       asked: { theme: "dark", seed: 2, at: "step:8+", until: 1.5, show: [] },
       mistakes: [],
@@ -25,7 +25,7 @@ describe("a frame's address", () => {
   it.each(["at=-1", "at=1.2.3", "until=99999", "members=10", "show=title,x", "lang=fr", "constructor=1"])(
     "leaves %s out, and names what is allowed",
     (given) => {
-      const { asked, mistakes } = readAddress({ search: "", hash: `#${given}` }, false);
+      const { asked, mistakes } = readOptions({ search: "", hash: `#${given}` }, false);
       expect([asked, mistakes.map((one) => [one.given, one.allowed.length > 0])]).toEqual([{}, [[given, true]]]);
     },
   );

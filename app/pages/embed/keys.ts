@@ -1,18 +1,18 @@
 /** After a click into the frame, the keys are here. A deck gets them back, so that its clicker goes on working. */
 import { isBrowsers, wayOf } from "../talk/keys.ts";
-import { begin, hold, play, tell, useFrame } from "./state.ts";
+import { begin, hold, play, emit, useFrame } from "./state.ts";
 
 export function followKeys(): void {
   /** reveal.js says when a slide starts and stops, and takes keys, without any plugin. */
   let inPlainDeck = false;
   addEventListener("message", ({ source, data }) => {
-    if (source !== window.parent || useFrame.getState().tell !== null) return;
+    if (source !== window.parent || useFrame.getState().emit !== null) return;
     inPlainDeck ||= data === "slide:start";
     if (data === "slide:stop") hold("hidden");
     if (data === "slide:start" && useFrame.getState().held === "hidden") void play();
   });
   addEventListener("keydown", (event) => {
-    const { asked, show, tell: host } = useFrame.getState();
+    const { asked, show, emit: host } = useFrame.getState();
     const { key, keyCode } = event;
     const isTalk = asked.size === "talk" || inPlainDeck;
     if (show === null || isBrowsers(event) || isControls(event, isTalk)) return;
@@ -22,7 +22,7 @@ export function followKeys(): void {
       if (way === undefined) return;
       event.preventDefault();
       void begin(show).then(() => show[way]());
-    } else if (host !== null) tell({ type: "key", key, keyCode });
+    } else if (host !== null) emit({ type: "key", key, keyCode });
     else if (isTalk) window.parent.postMessage(JSON.stringify({ method: "triggerKey", args: [keyCode] }), "*");
     if (isTalk && way !== undefined) event.preventDefault();
   });

@@ -1,19 +1,19 @@
 /** Puts into the frame what is asked for, and starts it when and as that says. */
 import { COURSE } from "virtual:course";
-import type { Reel } from "../../playback/replay/bundle.ts";
-import { type Asked, type Mistake, mistake, wantsLive } from "./options.ts";
+import type { StoryBundle } from "../../playback/replay/bundle.ts";
+import { type EmbedOptions, type Mistake, mistake, wantsLive } from "./options.ts";
 import { engine } from "./engine.ts";
 import { inView } from "./in-view.ts";
 import { applyLooks } from "./appearance.ts";
-import { keepSeat, quiet } from "./engine-slot.ts";
+import { keepSlot, quiet } from "./engine-slot.ts";
 import { Refused, type Show } from "./show.ts";
 import { begin, play, useFrame } from "./state.ts";
-import { ToldShow } from "./story/show.tsx";
+import { StoryShow } from "./story/show.tsx";
 
 const IDS = COURSE.map(({ id }) => id);
 
 /** What is wrong in an address is said, and left out. */
-export async function openAsked(asked: Asked, mistakes: readonly Mistake[]): Promise<void> {
+export async function openAsked(asked: EmbedOptions, mistakes: readonly Mistake[]): Promise<void> {
   const show = await showOf(asked);
   if (show === null)
     return await openAsked({ ...asked, story: IDS[0] ?? "" }, [
@@ -42,20 +42,20 @@ export async function openOther({ story, s }: { readonly story?: string; readonl
   const kept = Object.entries(useFrame.getState().asked).filter(([name]) =>
     ["lang", "theme", "size", "show", "act", "keys"].includes(name),
   );
-  const asked: Asked = { ...Object.fromEntries(kept), ...(story === undefined ? { link } : { story }) };
+  const asked: EmbedOptions = { ...Object.fromEntries(kept), ...(story === undefined ? { link } : { story }) };
   const show = await showOf(asked);
   if (show === null) throw new Refused({ rule: "unknown-story", allowed: IDS });
   put(show, asked, []);
   await begin(show);
 }
 
-async function showOf(asked: Asked): Promise<Show | null> {
+async function showOf(asked: EmbedOptions): Promise<Show | null> {
   const told = COURSE.find(({ id }) => id === asked.story);
-  if (told !== undefined && !wantsLive(asked)) return new ToldShow((await told.load()).default as Reel, asked);
+  if (told !== undefined && !wantsLive(asked)) return new StoryShow((await told.load()).default as StoryBundle, asked);
   return await (await import("./live/show.tsx")).liveShow(asked, (story) => openOther({ story }).then(play));
 }
 
-function put(show: Show, asked: Asked, mistakes: readonly Mistake[]): void {
+function put(show: Show, asked: EmbedOptions, mistakes: readonly Mistake[]): void {
   useFrame.getState().show?.close();
   applyLooks(asked);
   useFrame.setState({ show, asked, mistakes, begun: false, held: null });
@@ -66,18 +66,18 @@ function put(show: Show, asked: Asked, mistakes: readonly Mistake[]): void {
     // A live run's last answer may come after it was held.
     const wasMoved = now.event === null && !before.playing && now.at !== before.at;
     if (starts || wasMoved) useFrame.setState({ held: null });
-    if (starts && now.event !== null) keepSeat();
+    if (starts && now.event !== null) keepSlot();
     before = now;
   });
 }
 
-async function start(show: Show, asked: Asked): Promise<void> {
+async function start(show: Show, asked: EmbedOptions): Promise<void> {
   const hasPoster = asked.story !== undefined && asked.link === undefined;
   const { start: when = asked.autoplay === true ? "now" : hasPoster && asked.size !== "talk" ? "poster" : "still" } =
     asked;
   const isUntouched = (): boolean => useFrame.getState().show === show && !useFrame.getState().begun;
   if (when === "poster") return await show.pose().then(() => engine.sleep());
-  const isTold = show instanceof ToldShow;
+  const isTold = show instanceof StoryShow;
   if (when === "visible" || (when === "still" && !isTold)) await inView();
   if (!isTold) await quiet();
   if (!isUntouched()) return;

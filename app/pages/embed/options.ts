@@ -56,7 +56,7 @@ const ALLOWED: Readonly<Record<string, readonly (string | number)[]>> = {
   autoplay: [0, 1],
 };
 
-export type Asked = Parameters & { readonly [Name in keyof typeof OWN]?: v.InferOutput<(typeof OWN)[Name]> } & {
+export type EmbedOptions = Parameters & { readonly [Name in keyof typeof OWN]?: v.InferOutput<(typeof OWN)[Name]> } & {
   /** A text that holds the link of a run. */
   readonly link?: string;
 };
@@ -72,7 +72,7 @@ export const mistake = (name: string, value: string | number, allowed = ALLOWED[
 });
 
 /** @param isLink whether the fragment holds a link, beside which anything may have stuck to it */
-export function readAddress({ search, hash }: Pick<URL, "search" | "hash">, isLink: boolean) {
+export function readOptions({ search, hash }: Pick<URL, "search" | "hash">, isLink: boolean) {
   const given = new URLSearchParams(`${hash.slice(1)}&${search.slice(1)}`);
   const { values, problems } = readParameters(String(given));
   // Which stories there are is for the one to say who looks for it.
@@ -90,11 +90,11 @@ export function readAddress({ search, hash }: Pick<URL, "search" | "hash">, isLi
     ([name]) => name !== "anew" && !Object.hasOwn(ALLOWED, name),
   );
   if (stranger !== undefined && !isLink) mistakes.push(mistake(...stranger, Object.keys(ALLOWED)));
-  const asked: Asked = { ...values, ...Object.fromEntries(own), ...(isLink && { link: hash }) };
+  const asked: EmbedOptions = { ...values, ...Object.fromEntries(own), ...(isLink && { link: hash }) };
   return { asked, mistakes };
 }
 
 /** As on the site, these ask for the instrument even where the story has scenes. */
-export function wantsLive({ link, sandbox, members, timing, seed, speed }: Asked): boolean {
+export function wantsLive({ link, sandbox, members, timing, seed, speed }: EmbedOptions): boolean {
   return (link ?? sandbox ?? members ?? timing ?? seed ?? speed) !== undefined;
 }

@@ -2,20 +2,20 @@
 import { createRoot } from "react-dom/client";
 import { isLink } from "../../shared/link/fragment.ts";
 import { goesToRelease } from "../../shared/link/releases.ts";
-import { readAddress } from "./options.ts";
+import { readOptions } from "./options.ts";
 import { engine } from "./engine.ts";
 import { Frame } from "./frame.tsx";
 import { followView } from "./in-view.ts";
 import { followKeys } from "./keys.ts";
 import { openAsked } from "./open.ts";
 import { hello } from "./port.ts";
-import { watchSeat } from "./engine-slot.ts";
+import { watchSlot } from "./engine-slot.ts";
 import { hold, useFrame } from "./state.ts";
 
 export async function startEmbed(root: HTMLElement): Promise<void> {
   // Before anything is waited for: a host greets when the frame has loaded.
   const greeted = hello();
-  watchSeat(giveWay);
+  watchSlot(giveWay);
   followKeys();
   if (!(await openAddress())) return;
   createRoot(root).render(<Frame />);
@@ -28,7 +28,7 @@ export async function startEmbed(root: HTMLElement): Promise<void> {
 /** False when it is for the page of an older engine. */
 async function openAddress(): Promise<boolean> {
   if (await goesToRelease()) return false;
-  const { asked, mistakes } = readAddress(location, isLink(location.hash));
+  const { asked, mistakes } = readOptions(location, isLink(location.hash));
   await openAsked(asked, mistakes);
   return true;
 }

@@ -1,11 +1,11 @@
 /** What a frame knows besides its run. A document is one frame. */
 import { create } from "zustand";
 import type { News } from "../../sdk/protocol.ts";
-import type { Asked, Mistake, Part } from "./options.ts";
+import type { EmbedOptions, Mistake, Part } from "./options.ts";
 import type { Show, Why } from "./show.ts";
 
 export interface FrameState {
-  readonly asked: Asked;
+  readonly asked: EmbedOptions;
   readonly mistakes: readonly Mistake[];
   readonly show: Show | null;
   /** False while it is a poster. */
@@ -17,7 +17,7 @@ export interface FrameState {
   readonly wantedHeight: number | null;
   readonly ticks: boolean;
   /** Null until a host has said hello. */
-  readonly tell: ((news: News) => void) | null;
+  readonly emit: ((news: News) => void) | null;
 }
 
 export const useFrame = create<FrameState>(() => ({
@@ -29,13 +29,13 @@ export const useFrame = create<FrameState>(() => ({
   workersBlocked: false,
   wantedHeight: null,
   ticks: false,
-  tell: null,
+  emit: null,
 }));
 
 export const useShows = (part: Part): boolean => useFrame(({ asked }) => asked.show?.includes(part) ?? true);
 
-export function tell(news: News): void {
-  useFrame.getState().tell?.(news);
+export function emit(news: News): void {
+  useFrame.getState().emit?.(news);
 }
 
 export function hold(why: Why): void {

@@ -1,6 +1,6 @@
 /** What would harm the programs that are connected waits until the reader has been told how. */
 import { create } from "zustand";
-import type { Player } from "../../playback/live/player.ts";
+import type { LivePlayback } from "../../playback/live/player.ts";
 import type { Speed } from "../../shared/speed.ts";
 import { readWorld } from "../../playback/store/worlds.ts";
 import type { GatewayPlayer } from "./player.ts";
@@ -34,14 +34,14 @@ function ask(harm: Harm): Promise<boolean> {
 }
 
 /** Around the player, not in it: where it stops by itself, at a broken rule, it asks nobody. */
-export function asking(player: GatewayPlayer): Player {
+export function asking(player: GatewayPlayer): LivePlayback {
   const stops = (): Harm | null => (readWorld(player.world).playing ? "pause" : null);
   /** An unrecorded part is lost by going back, whether or not a program is connected. */
   const goesBack = (to = 0): Harm => {
     const { headAt, recordEndsAt = headAt } = readWorld(player.world);
     return recordEndsAt < headAt && to < headAt ? "discard" : "back";
   };
-  const harms: { readonly [Name in keyof Player]?: (first: never) => Harm | null } = {
+  const harms: { readonly [Name in keyof LivePlayback]?: (first: never) => Harm | null } = {
     pause: stops,
     toggle: stops,
     step: stops,
@@ -51,11 +51,11 @@ export function asking(player: GatewayPlayer): Player {
     stepBack: () => goesBack(),
     switchBranch: () => goesBack(),
     restart: () => "leave",
-    tell: () => "leave",
+    openStory: () => "leave",
     loadLink: () => "leave",
   };
   return new Proxy(player, {
-    get(_, name: keyof Player) {
+    get(_, name: keyof LivePlayback) {
       const member: unknown = Reflect.get(player, name);
       if (typeof member !== "function") return member;
       return (...args: never[]): unknown => {

@@ -3,7 +3,7 @@ import "../../shared/styles/base.css";
 import { present } from "../../../engine/index.ts";
 import { prepareLang } from "../../i18n/use-text.ts";
 import { startPage } from "../sandbox/start.tsx";
-import { browser, shareEngines } from "../../playback/live/player.ts";
+import { browser, cacheEngines } from "../../playback/live/player.ts";
 import { MAIN_WORLD } from "../../playback/store/worlds.ts";
 import { asking } from "./asking.ts";
 import { connectGateway } from "./connect.ts";
@@ -27,7 +27,7 @@ async function start(): Promise<void> {
   // Links lead to the site, which cannot open a socket.
   const around = {
     ...browser,
-    connect: shareEngines(connectGateway),
+    connect: cacheEngines(connectGateway),
     address: () => new URL("./", location.href).href,
   };
   const player = new GatewayPlayer(MAIN_WORLD, around, ports, token && `ws://${location.host}/gateway/${token}`);

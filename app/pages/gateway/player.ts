@@ -1,20 +1,20 @@
 /** A player whose own runs of etcd are open to real programs. Those of links, files and stories never are. */
 import { proxy } from "comlink";
-import type { DoorStatus } from "../../../engine/gateway/protocol.ts";
+import type { GatewayStatus } from "../../../engine/gateway/protocol.ts";
 import { gatewaySpec } from "../../../engine/gateway/spec.ts";
 import type { Recorded, RunSpec, WorldId } from "../../../engine/index.ts";
 import type { GatewayCoordinator } from "../../../engine/worker/gateway-coordinator.ts";
-import { doorStore } from "../../views/external/gateway-status.ts";
-import { type Surroundings, WorldPlayer } from "../../playback/live/live-player.ts";
+import { gatewayStore } from "../../views/external/gateway-status.ts";
+import { type Environment, LivePlayer } from "../../playback/live/live-player.ts";
 import { readWorld, worldsStore } from "../../playback/store/worlds.ts";
 
-export class GatewayPlayer extends WorldPlayer {
+export class GatewayPlayer extends LivePlayer {
   readonly #ports: readonly number[];
   readonly #url: string | null;
   #paced = 0;
 
   /** @param url of the bridge; null without its token */
-  constructor(world: WorldId, around: Surroundings, ports: readonly number[], url: string | null) {
+  constructor(world: WorldId, around: Environment, ports: readonly number[], url: string | null) {
     super(world, around);
     this.#ports = ports;
     this.#url = url;
@@ -22,7 +22,7 @@ export class GatewayPlayer extends WorldPlayer {
   }
 
   get hasPrograms(): boolean {
-    return this.#isAttached && doorStore.getState().connections > 0;
+    return this.#isAttached && gatewayStore.getState().connections > 0;
   }
 
   override async restart(asked: RunSpec, commands: readonly Recorded[] = []): Promise<boolean> {
@@ -35,9 +35,9 @@ export class GatewayPlayer extends WorldPlayer {
         ? gatewaySpec(seed, ports)
         : { seed, config: { ...config, etcd: { ...config.etcd, outside: { ports } } } };
     if (!(await super.restart(spec))) return false;
-    const tell = proxy((status: DoorStatus) => this.#heard(spec, status));
+    const tell = proxy((status: GatewayStatus) => this.#heard(spec, status));
     const isShown = (): boolean => readWorld(this.world).spec === spec;
-    doorStore.setState({ spec, door: url === null ? "ended" : "opening", connections: 0, inherited: [] });
+    gatewayStore.setState({ spec, door: url === null ? "ended" : "opening", connections: 0, inherited: [] });
     if (url !== null)
       await this.line.call(
         async (coordinator, key) => isShown() && (await (coordinator as GatewayCoordinator).attach(key, url, tell)),
@@ -48,7 +48,7 @@ export class GatewayPlayer extends WorldPlayer {
   }
 
   get #isAttached(): boolean {
-    return doorStore.getState().spec === readWorld(this.world).spec;
+    return gatewayStore.getState().spec === readWorld(this.world).spec;
   }
 
   #pace(): void {
@@ -62,11 +62,11 @@ export class GatewayPlayer extends WorldPlayer {
     );
   }
 
-  #heard(spec: RunSpec, status: DoorStatus): void {
+  #heard(spec: RunSpec, status: GatewayStatus): void {
     const { spec: shown, playing, speed } = readWorld(this.world);
     if (spec !== shown) return;
     const hadPrograms = this.hasPrograms;
-    doorStore.setState(status);
+    gatewayStore.setState(status);
     if (this.hasPrograms && !hadPrograms && speed !== 1) this.setSpeed(1);
     // Without frames nobody else fetches what has changed.
     if (playing ? document.hidden : hadPrograms || this.hasPrograms) void this.placeInline();

@@ -1,28 +1,28 @@
 /** An etcd cluster: its keyspace, leases and watches, the way of each request, and a console. */
 import { useMemo } from "react";
-import { lazyWorded } from "../../i18n/lazy-worded.ts";
+import { lazyPanel } from "../../i18n/lazy-worded.ts";
 import { useText } from "../../i18n/use-text.ts";
 import { AskedPanel } from "../../views/external/requests-panel.tsx";
 import { LocksLane } from "../../views/external/lane.tsx";
-import { useOutsideWing } from "../../views/external/use-extension.ts";
+import { useExternalExtension } from "../../views/external/use-extension.ts";
 import { OwnLane } from "../../views/panels/own-lane.ts";
-import { StageWing } from "../../views/cluster/extension.ts";
+import { StageExtension } from "../../views/cluster/extension.ts";
 import { Frame } from "./frame.tsx";
 import type { Panel } from "./panel.ts";
 
-const ConsolePanel = lazyWorded(() => import("../../views/panels/etcd/console-panel.tsx"));
-const KeysPanel = lazyWorded(() => import("../../views/panels/etcd/keys-panel.tsx"));
-const LeasesPanel = lazyWorded(() => import("../../views/panels/etcd/leases-panel.tsx"));
-const WatchesPanel = lazyWorded(() => import("../../views/panels/etcd/watches-panel.tsx"));
-const StoragePanel = lazyWorded(() => import("../../views/panels/etcd/storage-panel.tsx"));
-const RequestsPanel = lazyWorded(() => import("../../views/panels/etcd/requests-panel.tsx"));
+const ConsolePanel = lazyPanel(() => import("../../views/panels/etcd/console-panel.tsx"));
+const KeysPanel = lazyPanel(() => import("../../views/panels/etcd/keys-panel.tsx"));
+const LeasesPanel = lazyPanel(() => import("../../views/panels/etcd/leases-panel.tsx"));
+const WatchesPanel = lazyPanel(() => import("../../views/panels/etcd/watches-panel.tsx"));
+const StoragePanel = lazyPanel(() => import("../../views/panels/etcd/storage-panel.tsx"));
+const RequestsPanel = lazyPanel(() => import("../../views/panels/etcd/requests-panel.tsx"));
 
 const OUTSIDE = { Lane: LocksLane };
 const ASKED: Panel = { id: "asked", tab: "story", content: <AskedPanel /> };
 
 export default function EtcdPage() {
   const text = useText();
-  const wing = useOutsideWing();
+  const wing = useExternalExtension();
   const panels = useMemo(
     (): readonly Panel[] => [
       { id: "console", tab: "code", content: <ConsolePanel /> },
@@ -35,10 +35,10 @@ export default function EtcdPage() {
     [text],
   );
   return (
-    <StageWing value={wing}>
+    <StageExtension value={wing}>
       <OwnLane value={wing && OUTSIDE}>
         <Frame panels={wing ? [ASKED, ...panels] : panels} first={wing ? "scenes" : "console"} writesIn="console" />
       </OwnLane>
-    </StageWing>
+    </StageExtension>
   );
 }

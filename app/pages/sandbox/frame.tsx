@@ -1,11 +1,11 @@
 /** The frame of every page: one cluster, what surrounds it, and the transport under all of it. */
 import { Suspense, useCallback, useState } from "react";
-import { lazyWorded } from "../../i18n/lazy-worded.ts";
+import { lazyPanel } from "../../i18n/lazy-worded.ts";
 import { useText } from "../../i18n/use-text.ts";
 import { Notices } from "../../views/panels/notices.tsx";
 import PageKeys from "./page-keys.ts";
 import { Transport } from "../../views/panels/transport.tsx";
-import Why from "../../views/panels/latest-events.tsx";
+import LatestEvents from "../../views/panels/latest-events.tsx";
 import { Stage } from "../../views/cluster/stage.tsx";
 import { mayBeTroubled, settings } from "../../playback/store/selectors.ts";
 import { useStarted } from "../../playback/store/use-started.ts";
@@ -23,15 +23,15 @@ import { useChoice } from "./use-choice.ts";
 import { usePanels } from "./use-panels.tsx";
 
 /** What is not seen at first is fetched when it is. */
-const Troubles = lazyWorded(() => import("../../views/cluster/panics.tsx"));
-const RulesOff = lazyWorded(() => import("../../views/panels/rules-off.tsx"));
+const Troubles = lazyPanel(() => import("../../views/cluster/panics.tsx"));
+const RulesOff = lazyPanel(() => import("../../views/panels/rules-off.tsx"));
 /** Before the first leader there is nothing on it. */
-const Timeline = lazyWorded(() => import("../../views/panels/timeline.tsx"));
-const StageTools = lazyWorded(() => import("../../views/cluster/stage-tools.tsx"));
-const Announcer = lazyWorded(() => import("../../views/panels/scenes/announcer.tsx"));
-const WhyOffer = lazyWorded(() => import("../../features/why/offer.tsx"));
-const Futures = lazyWorded(() => import("../../features/branches/sandbox-offers.tsx"));
-const HelpDialog = lazyWorded(() => import("./help-dialog.tsx"));
+const Timeline = lazyPanel(() => import("../../views/panels/timeline.tsx"));
+const StageTools = lazyPanel(() => import("../../views/cluster/stage-tools.tsx"));
+const Announcer = lazyPanel(() => import("../../views/panels/scenes/announcer.tsx"));
+const WhyOffer = lazyPanel(() => import("../../features/why/offer.tsx"));
+const Branches = lazyPanel(() => import("../../features/branches/sandbox-offers.tsx"));
+const HelpDialog = lazyPanel(() => import("./help-dialog.tsx"));
 
 /** As in the style sheets: below this, one column. */
 const NARROW = "(max-width: 56rem)";
@@ -75,11 +75,11 @@ export function Frame({ panels: own, first, writesIn }: Props) {
         <PageKeys on={keys} onHelp={openHelp} />
         <div className={css["hands"]}>
           <Suspense fallback={null}>{started ? <StageTools /> : null}</Suspense>
-          <Suspense fallback={null}>{started ? <Futures /> : null}</Suspense>
+          <Suspense fallback={null}>{started ? <Branches /> : null}</Suspense>
           <HintLine />
           <Suspense fallback={null}>{started ? <WhyOffer /> : null}</Suspense>
         </div>
-        <Why />
+        <LatestEvents />
       </main>
       <aside className={css["side"]} aria-label={text("tab.list")}>
         {narrow ? (

@@ -1,6 +1,6 @@
 import { Suspense, useState } from "react";
 import { create } from "zustand";
-import { lazyWorded } from "../../i18n/lazy-worded.ts";
+import { lazyPanel } from "../../i18n/lazy-worded.ts";
 import { setLang, useLanguage } from "../../i18n/use-text.ts";
 import { SiteLink } from "../../views/panels/site-link.tsx";
 import { Brand } from "../../shared/ui/brand.tsx";
@@ -13,7 +13,7 @@ import { setTheme, THEMES, useTheme } from "../../shared/ui/theme.ts";
 import { useMedia } from "../../shared/ui/use-media.ts";
 import css from "./pages.module.css";
 
-const ShareDialog = lazyWorded(() => import("../../features/share/share-dialog.tsx"));
+const ShareDialog = lazyPanel(() => import("../../features/share/share-dialog.tsx"));
 
 type Dialog = "share" | "embed" | null;
 /** Not in the head's state: another subject's page brings a new head, and what the reader has opened stays. */
@@ -27,7 +27,7 @@ interface Props {
 export function Header({ onHelp }: Props) {
   const { text, find, lang } = useLanguage();
   const story = useWorld(writtenStory);
-  const title = useWorld(({ told }) => told?.title?.[lang === "en" ? 0 : 1]);
+  const title = useWorld(({ loadedStory }) => loadedStory?.title?.[lang === "en" ? 0 : 1]);
   const theme = useTheme();
   const roomy = useMedia("(min-width: 64rem)");
   const { dialog } = useOpen();

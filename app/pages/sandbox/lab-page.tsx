@@ -1,19 +1,19 @@
 /** A lock lab: who holds and who waits, the programs line by line, and the stories. */
 import { useMemo } from "react";
 import { consoleOf } from "../../../engine/index.ts";
-import { lazyWorded } from "../../i18n/lazy-worded.ts";
+import { lazyPanel } from "../../i18n/lazy-worded.ts";
 import { useText } from "../../i18n/use-text.ts";
 import { specOf } from "../../playback/store/selectors.ts";
 import { useWorld } from "../../playback/store/use.ts";
 import { Frame } from "./frame.tsx";
 import type { Panel } from "./panel.ts";
 
-const LockPanel = lazyWorded(() => import("../../views/panels/lock/lock-panel.tsx"));
-const CodePanel = lazyWorded(() => import("../../views/panels/lab/code-panel.tsx"));
-const TerminalsPanel = lazyWorded(() => import("../../views/panels/lab/terminals-panel.tsx"));
-const SetupPanel = lazyWorded(() => import("../../views/panels/lab/setup-panel.tsx"));
-const ComparePanel = lazyWorded(() => import("../../views/panels/lab/compare-panel.tsx"));
-const StoriesPanel = lazyWorded(() => import("../../views/panels/lab/stories-panel.tsx"));
+const LockPanel = lazyPanel(() => import("../../views/panels/lock/lock-panel.tsx"));
+const CodePanel = lazyPanel(() => import("../../views/panels/lab/code-panel.tsx"));
+const TerminalsPanel = lazyPanel(() => import("../../views/panels/lab/terminals-panel.tsx"));
+const SetupPanel = lazyPanel(() => import("../../views/panels/lab/setup-panel.tsx"));
+const ComparePanel = lazyPanel(() => import("../../views/panels/lab/compare-panel.tsx"));
+const StoriesPanel = lazyPanel(() => import("../../views/panels/lab/stories-panel.tsx"));
 
 export default function LabPage() {
   const text = useText();

@@ -5,7 +5,7 @@
 import { useEffect } from "react";
 import type { StepKind } from "../../../engine/index.ts";
 import { usePlayer } from "../../playback/live/use.ts";
-import { chiefId } from "../../playback/store/leader.ts";
+import { leaderOrPrimary } from "../../playback/store/leader.ts";
 import { useWorldId } from "../../playback/store/use.ts";
 import { readWorld } from "../../playback/store/worlds.ts";
 
@@ -57,7 +57,7 @@ export default function PageKeys({ on, onHelp }: Props) {
           return true;
         case "l":
         case "L": {
-          const chief = chiefId(readWorld(world).view);
+          const chief = leaderOrPrimary(readWorld(world).view);
           if (chief !== null) void player.dispatch({ type: "crash", process: chief });
           return true;
         }

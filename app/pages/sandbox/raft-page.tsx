@@ -1,9 +1,9 @@
 /** Raft with a register on it. */
-import { lazyWorded } from "../../i18n/lazy-worded.ts";
+import { lazyPanel } from "../../i18n/lazy-worded.ts";
 import { Frame } from "./frame.tsx";
 import type { Panel } from "./panel.ts";
 
-const WritePanel = lazyWorded(() => import("../../views/panels/write-panel.tsx"));
+const WritePanel = lazyPanel(() => import("../../views/panels/write-panel.tsx"));
 
 const PANELS: readonly Panel[] = [{ id: "write", tab: "state", content: <WritePanel /> }];
 

@@ -1,9 +1,9 @@
 /** Puts the page into the document and starts its world. */
 import { type ReactNode, Suspense, useDeferredValue, useEffect } from "react";
 import { createRoot } from "react-dom/client";
-import { lazyWorded } from "../../i18n/lazy-worded.ts";
+import { lazyPanel } from "../../i18n/lazy-worded.ts";
 import { useText } from "../../i18n/use-text.ts";
-import { createPlayer, type Player } from "../../playback/live/player.ts";
+import { createPlayer, type LivePlayback } from "../../playback/live/player.ts";
 import { followLinks, startWorld } from "../../playback/live/start.ts";
 import { PlayerContext } from "../../playback/live/use.ts";
 import { hasStarted } from "../../playback/store/selectors.ts";
@@ -30,10 +30,10 @@ export function startPage(root: HTMLElement, player = createPlayer(MAIN_WORLD), 
 }
 
 const loadLabPage = () => import("./lab-page.tsx");
-const LabPage = lazyWorded(loadLabPage);
-const EtcdPage = lazyWorded(() => import("./etcd-page.tsx"));
+const LabPage = lazyPanel(loadLabPage);
+const EtcdPage = lazyPanel(() => import("./etcd-page.tsx"));
 
-function Page({ player }: { readonly player: Player }) {
+function Page({ player }: { readonly player: LivePlayback }) {
   const text = useText();
   useEffect(() => {
     document.title = text("app.title");

@@ -17,7 +17,7 @@ export function Subjects() {
   const deserved = useWorld(({ speed }) => speed === "deserved");
   const [coming, setComing] = useState<Subject | null>(null);
   const start = async (to: Subject): Promise<boolean> => {
-    if (to === "labs") return await player.tell(FIRST_LOCK_STORY);
+    if (to === "labs") return await player.openStory(FIRST_LOCK_STORY);
     if (!deserved) player.setSpeed(SUBJECT_SPEEDS[to]);
     const stands = await player.restart(SUBJECT_SPECS[to]);
     if (stands) player.play();

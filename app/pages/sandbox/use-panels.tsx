@@ -1,5 +1,5 @@
 /** The panels that every cluster has. In each tab they follow the subject's own. */
-import { lazyWorded } from "../../i18n/lazy-worded.ts";
+import { lazyPanel } from "../../i18n/lazy-worded.ts";
 import { useText } from "../../i18n/use-text.ts";
 import { RulesLight } from "../../views/panels/rules-light.tsx";
 import { runsRaft } from "../../playback/store/leader.ts";
@@ -8,15 +8,15 @@ import { useView, useWorld } from "../../playback/store/use.ts";
 import { FlightCount } from "./flight-count.tsx";
 import type { Panel } from "./panel.ts";
 
-const ClusterPanel = lazyWorded(() => import("../../views/panels/cluster-panel.tsx"));
-const EventsPanel = lazyWorded(() => import("../../views/panels/events-panel.tsx"));
-const LogPanel = lazyWorded(() => import("../../views/panels/log-panel.tsx"));
-const MessageList = lazyWorded(() => import("../../views/cluster/message-list.tsx"));
-const NetworkPanel = lazyWorded(() => import("../../views/panels/network-panel.tsx"));
-const RaftCode = lazyWorded(() => import("../../views/panels/raft/raft-code.tsx"));
-const RuleCases = lazyWorded(() => import("../../views/panels/rule-cases.tsx"));
-const RulesPanel = lazyWorded(() => import("../../views/panels/rules-panel.tsx"));
-const ScenesPanel = lazyWorded(() => import("../../views/panels/scenes/scenes-panel.tsx"));
+const ClusterPanel = lazyPanel(() => import("../../views/panels/cluster-panel.tsx"));
+const EventsPanel = lazyPanel(() => import("../../views/panels/events-panel.tsx"));
+const LogPanel = lazyPanel(() => import("../../views/panels/log-panel.tsx"));
+const MessageList = lazyPanel(() => import("../../views/cluster/message-list.tsx"));
+const NetworkPanel = lazyPanel(() => import("../../views/panels/network-panel.tsx"));
+const RaftCode = lazyPanel(() => import("../../views/panels/raft/raft-code.tsx"));
+const RuleCases = lazyPanel(() => import("../../views/panels/rule-cases.tsx"));
+const RulesPanel = lazyPanel(() => import("../../views/panels/rules-panel.tsx"));
+const ScenesPanel = lazyPanel(() => import("../../views/panels/scenes/scenes-panel.tsx"));
 
 /** Servers that run no Raft have none of these. */
 const OF_RAFT = new Set(["log", "rules", "raft"]);

@@ -1,13 +1,13 @@
-import { siteAddress } from "../../shared/url/site.ts";
+import { siteUrl } from "../../shared/url/site.ts";
 import css from "./page.module.css";
-import { useNarrator, useTelling } from "../../playback/replay/use.ts";
+import { useReplayPlayback, useReplayState } from "../../playback/replay/use.ts";
 import { useWords } from "../../views/story/strings.ts";
 
 /** With a chapter's last scene: the cases that go deeper. */
 export function Further() {
   const words = useWords();
-  const { cases, part } = useNarrator().story.script;
-  const isDue = useTelling(
+  const { cases, part } = useReplayPlayback().story.script;
+  const isDue = useReplayState(
     ({ chapter, scene, opening }) => opening === null && !chapter.waits && scene === chapter.scenes.length - 1,
   );
   if (cases === undefined || !isDue) return null;
@@ -15,11 +15,11 @@ export function Further() {
     <p className={css["further"]}>
       {words.more}
       {Object.entries(cases).map(([id, title]) => (
-        <a key={id} href={siteAddress(`?story=${id}`)}>
+        <a key={id} href={siteUrl(`?story=${id}`)}>
           {words.of(title)}
         </a>
       ))}
-      {part === "lock" || part === "today" ? <a href={siteAddress("compare/")}>{words.lab.which}</a> : null}
+      {part === "lock" || part === "today" ? <a href={siteUrl("compare/")}>{words.lab.which}</a> : null}
     </p>
   );
 }

@@ -1,20 +1,20 @@
 import { isAnsweredWrongly } from "../../playback/replay/replay-player.ts";
 import css from "./page.module.css";
 import { TurnControls } from "./turn-controls.tsx";
-import { useNarrator, useTelling } from "../../playback/replay/use.ts";
+import { useReplayPlayback, useReplayState } from "../../playback/replay/use.ts";
 import { askedLang, instantWords, useWords } from "../../views/story/strings.ts";
 
 /** What is not as the story has it: each in a sentence, with the way on. */
 export function Notices() {
   const words = useWords();
-  const narrator = useNarrator();
-  const missed = useTelling(({ chapter }) => (chapter.waits ? undefined : chapter.missed[0]));
-  const isWrong = useTelling(isAnsweredWrongly);
-  const leftOut = useTelling(({ film, at }) => film.leftOut.findLast((deed) => deed.at <= at));
-  const waits = useTelling(({ asked }) => asked !== null);
-  const failed = useTelling((telling) => telling.failed);
+  const player = useReplayPlayback();
+  const missed = useReplayState(({ chapter }) => (chapter.waits ? undefined : chapter.missed[0]));
+  const isWrong = useReplayState(isAnsweredWrongly);
+  const leftOut = useReplayState(({ replay, at }) => replay.leftOut.findLast((deed) => deed.at <= at));
+  const waits = useReplayState(({ asked }) => asked !== null);
+  const failed = useReplayState((state) => state.failed);
   const lang = askedLang() ?? "auto";
-  const { title, scenes } = narrator.story.script;
+  const { title, scenes } = player.story.script;
   const lacks = [title, ...scenes.flatMap((scene) => [scene.title, scene.words])].some(
     (both) => both[words.lang === "en" ? 0 : 1] === "",
   );
@@ -31,7 +31,7 @@ export function Notices() {
       {missed === undefined ? null : (
         <p>
           {words.offPath}{" "}
-          <button type="button" onClick={() => void narrator.open(missed)}>
+          <button type="button" onClick={() => void player.open(missed)}>
             {words.backTo(missed + 1)}
           </button>
         </p>

@@ -1,17 +1,17 @@
 import { COURSE } from "virtual:course";
-import { siteAddress } from "../../shared/url/site.ts";
+import { siteUrl } from "../../shared/url/site.ts";
 import { isOver } from "../../playback/replay/replay-player.ts";
 import css from "./page.module.css";
-import { useNarrator, useTelling } from "../../playback/replay/use.ts";
+import { useReplayPlayback, useReplayState } from "../../playback/replay/use.ts";
 import { useWords } from "../../views/story/strings.ts";
 
 /** The ways on: the chapters that follow, or else the next story. The first is filled when this one is over. */
 export function Offers() {
   const words = useWords();
-  const narrator = useNarrator();
-  const { id, script } = narrator.story;
-  const first = useTelling(({ chapter }) => chapter.first);
-  const due = useTelling((telling) => isOver(telling) && !telling.chapter.waits);
+  const player = useReplayPlayback();
+  const { id, script } = player.story;
+  const first = useReplayState(({ chapter }) => chapter.first);
+  const due = useReplayState((state) => isOver(state) && !state.chapter.waits);
   const later = script.scenes.flatMap(({ offer }, index) =>
     offer !== undefined && index > first ? [{ ...offer, index }] : [],
   );
@@ -20,18 +20,18 @@ export function Offers() {
     <div className={css["offers"]} data-due={due ? "" : undefined}>
       {/* Keyed by place, so that the focus stays on the way on. */}
       {later.map(({ label, term, index }, place) => (
-        <button key={place} type="button" className={css["offer"]} onClick={() => void narrator.open(index)}>
+        <button key={place} type="button" className={css["offer"]} onClick={() => void player.open(index)}>
           {words.of(label)} <small>{words.of(term)}</small>
         </button>
       ))}
       {later.length > 0 ? null : (
-        <a className={css["offer"]} href={siteAddress(next === undefined ? "stories/" : `?story=${next.id}`)}>
+        <a className={css["offer"]} href={siteUrl(next === undefined ? "stories/" : `?story=${next.id}`)}>
           {next === undefined ? words.stories : words.of(next.title)}{" "}
           {next === undefined ? null : <small>{words.nextStory}</small>}
         </a>
       )}
       {first === 0 ? null : (
-        <button type="button" className={css["offer"]} onClick={() => void narrator.open(0)}>
+        <button type="button" className={css["offer"]} onClick={() => void player.open(0)}>
           {words.fromStart}
         </button>
       )}
@@ -39,7 +39,7 @@ export function Offers() {
         type="button"
         className={css["step"]}
         aria-label={words.nextScene}
-        onClick={() => void narrator.show(narrator.state.scene + 1)}
+        onClick={() => void player.show(player.state.scene + 1)}
       >
         ›
       </button>

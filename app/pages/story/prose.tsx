@@ -1,20 +1,20 @@
 /** The scenes of the chapter, with the present one bright. */
 import { useEffect, useRef } from "react";
-import { deedWords, isAsMeant, type JudgedTurn } from "../../../engine/replay.ts";
+import { describeAction, isAsMeant, type JudgedTurn } from "../../../engine/replay.ts";
 import { Disc } from "../../views/story/disc.tsx";
 import { isAsking, isOver } from "../../playback/replay/replay-player.ts";
 import css from "./page.module.css";
 import { TurnControls } from "./turn-controls.tsx";
-import { useNarrator, useTelling } from "../../playback/replay/use.ts";
+import { useReplayPlayback, useReplayState } from "../../playback/replay/use.ts";
 import { useWords } from "../../views/story/strings.ts";
 
 export function Prose() {
   const words = useWords();
-  const narrator = useNarrator();
-  const { first, scenes } = useTelling(({ chapter }) => chapter);
-  const now = useTelling(({ scene }) => scene);
-  const begun = useTelling(({ opening }) => opening === null);
-  const asks = useTelling(isAsking);
+  const player = useReplayPlayback();
+  const { first, scenes } = useReplayState(({ chapter }) => chapter);
+  const now = useReplayState(({ scene }) => scene);
+  const begun = useReplayState(({ opening }) => opening === null);
+  const asks = useReplayState(isAsking);
   const list = useRef<HTMLOListElement>(null);
   useEffect(() => {
     // Only the list moves: on a phone the page stays where the reader has put it.
@@ -39,7 +39,7 @@ export function Prose() {
               type="button"
               className={css["title"]}
               tabIndex={i === now ? 0 : -1}
-              onClick={() => void narrator.show(i)}
+              onClick={() => void player.show(i)}
             >
               <Disc n={first + i + 1} present={i === now} />
               <span>
@@ -69,11 +69,11 @@ interface TurnProps {
 function Done({ turn }: TurnProps) {
   const words = useWords();
   const { doneAt, doneBy } = turn;
-  const isReached = useTelling(({ at }) => doneAt !== null && at >= doneAt);
+  const isReached = useReplayState(({ at }) => doneAt !== null && at >= doneAt);
   if (!isReached || doneBy === null) return null;
   return (
     <p className={css["done"]}>
-      ✓ {isAsMeant(turn, doneBy.command) ? words.done : `${words.ownWay} ${words.of(deedWords(doneBy))}`}
+      ✓ {isAsMeant(turn, doneBy.command) ? words.done : `${words.ownWay} ${words.of(describeAction(doneBy))}`}
     </p>
   );
 }
@@ -81,7 +81,7 @@ function Done({ turn }: TurnProps) {
 /** The hint comes when it is asked for, or when the run has waited to its end. */
 function Help({ turn }: TurnProps) {
   const words = useWords();
-  const isDue = useTelling((telling) => telling.isHinted || isOver(telling));
+  const isDue = useReplayState((state) => state.isHinted || isOver(state));
   return (
     <p className={css["help"]}>
       <TurnControls className={css["button"]} />

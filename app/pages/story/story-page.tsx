@@ -1,7 +1,7 @@
 /** A story: its words on one side, its stage on the other, its time below. */
 import { useEffect } from "react";
 import { COURSE } from "virtual:course";
-import { siteAddress } from "../../shared/url/site.ts";
+import { siteUrl } from "../../shared/url/site.ts";
 import { Further } from "./further.tsx";
 import { Head } from "./head.tsx";
 import { Notices } from "./notices.tsx";
@@ -10,16 +10,16 @@ import css from "./page.module.css";
 import { Prose } from "./prose.tsx";
 import { Stage } from "../../views/story/stage/stage.tsx";
 import { Timeline } from "../../views/story/timeline/timeline.tsx";
-import { useFutures } from "./use-branches.tsx";
-import { useNarrator, useTelling } from "../../playback/replay/use.ts";
+import { useBranches } from "./use-branches.tsx";
+import { useReplayPlayback, useReplayState } from "../../playback/replay/use.ts";
 import { useWords } from "../../views/story/strings.ts";
 
 export function StoryPage() {
   const words = useWords();
-  const { id, script } = useNarrator().story;
-  const system = useTelling(({ film }) => film.lab?.system);
-  const { title, heading } = useTelling(({ chapter }) => chapter);
-  const futures = useFutures();
+  const { id, script } = useReplayPlayback().story;
+  const system = useReplayState(({ replay }) => replay.lab?.system);
+  const { title, heading } = useReplayState(({ chapter }) => chapter);
+  const futures = useBranches();
   useEffect(() => {
     document.documentElement.lang = words.lang;
     document.title = `${words.of(title)} · Lockstep`;
@@ -42,7 +42,7 @@ export function StoryPage() {
           {id === COURSE[0]?.id
             ? words.realLock
             : `${words.of(script.term)} · ${system === undefined ? words.realRaft : words.lab.real(system)}`}{" "}
-          <a href={siteAddress("LICENSES.txt")}>{words.licences}</a>
+          <a href={siteUrl("LICENSES.txt")}>{words.licences}</a>
         </p>
       </main>
     </div>

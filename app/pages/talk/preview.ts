@@ -1,8 +1,8 @@
 /** What the next key sets off, for the speaker: read from the film that it will play. */
-import { layOut, rulerOf, stretchAt, watchedAt } from "../../../engine/replay.ts";
+import { layOut, timeScaleOf, segmentAt, playbackTimeAt } from "../../../engine/replay.ts";
 import { lanesOf } from "../../views/story/timeline/bands.ts";
 import type { Words } from "../../views/story/strings.ts";
-import type { Guide } from "../../playback/replay/presentation.ts";
+import type { Presentation } from "../../playback/replay/presentation.ts";
 import { legTo } from "../../playback/replay/stops.ts";
 import { talkWords } from "./words.ts";
 
@@ -22,16 +22,16 @@ function happeningsOf(name: string, { from, to, kind, label }: Band, words: Word
   ];
 }
 
-export async function previewOf(guide: Guide, place: number, words: Words) {
-  const [stop, { script }] = [guide.stops[place], guide.story];
+export async function previewOf(presentation: Presentation, place: number, words: Words) {
+  const [stop, { script }] = [presentation.stops[place], presentation.story];
   if (stop === undefined) return null;
-  const film = await guide.filmOf(place);
-  const chapter = layOut(script, stop.index, film);
-  const ruler = rulerOf(chapter, script.speed);
-  const { from, to } = legTo(stop, { chapter, ruler });
-  const happenings = lanesOf(film, words)
+  const replay = await presentation.replayOf(place);
+  const chapter = layOut(script, stop.index, replay);
+  const timeScale = timeScaleOf(chapter, script.speed);
+  const { from, to } = legTo(stop, { chapter, timeScale });
+  const happenings = lanesOf(replay, words)
     .flatMap(({ name, bands }) => bands.flatMap((band) => happeningsOf(name, band, words)))
-    .map((one) => ({ ...one, after: watchedAt(ruler, one.at) - from }))
+    .map((one) => ({ ...one, after: playbackTimeAt(timeScale, one.at) - from }))
     .filter(({ at, after }) => at >= chapter.from && at < chapter.to && after >= 0 && after < to - from)
     .toSorted((a, b) => a.after - b.after);
   const cues: { after: number; lines: { says: string; harms: boolean }[] }[] = [];
@@ -40,6 +40,6 @@ export async function previewOf(guide: Guide, place: number, words: Words) {
     if (last !== undefined && after - last.after < APART * (to - from)) last.lines.push(line);
     else cues.push({ after, lines: [line] });
   }
-  const scene = chapter.scenes[stretchAt(ruler, stop.outcome ? from : to).scene];
+  const scene = chapter.scenes[segmentAt(timeScale, stop.outcome ? from : to).scene];
   return { n: stop.index + 1, of: script.scenes.length, scene, lasts: to - from, cues };
 }

@@ -2,7 +2,7 @@ import { type ReactNode, useMemo } from "react";
 import { lengthOf } from "../../../engine/replay.ts";
 import { lanesOf } from "../../views/story/timeline/bands.ts";
 import { Lanes } from "../../views/story/timeline/lanes.tsx";
-import { useTelling } from "../../playback/replay/use.ts";
+import { useReplayState } from "../../playback/replay/use.ts";
 import { useWords } from "../../views/story/strings.ts";
 import "../../shared/ui/css.ts";
 import css from "./slide.module.css";
@@ -10,8 +10,8 @@ import css from "./slide.module.css";
 /** The chapter's main lanes with the playhead, and no ruler. */
 export function RunLanes({ children }: { readonly children?: ReactNode }) {
   const words = useWords();
-  const film = useTelling((telling) => telling.film);
-  const lanes = useMemo(() => lanesOf(film, words), [film, words]);
+  const replay = useReplayState((state) => state.replay);
+  const lanes = useMemo(() => lanesOf(replay, words), [replay, words]);
   const main = lanes.filter((lane) => lane.main).length;
   return (
     <div className={css["lanes"]} data-all={main === 0 ? "" : undefined} style={{ "--lanes": main || lanes.length }}>
@@ -23,7 +23,7 @@ export function RunLanes({ children }: { readonly children?: ReactNode }) {
 }
 
 function Ahead() {
-  const passed = useTelling(({ watched, ruler }) => watched / lengthOf(ruler));
+  const passed = useReplayState(({ playbackTime, timeScale }) => playbackTime / lengthOf(timeScale));
   return (
     <div className={css["ahead"]}>
       <i style={{ translate: `${100 * passed}%` }} />

@@ -4,33 +4,33 @@ import { captionOf, isAnsweredWrongly } from "../../playback/replay/replay-playe
 import page from "../story/page.module.css";
 import { Stage } from "../../views/story/stage/stage.tsx";
 import { TurnControls } from "../story/turn-controls.tsx";
-import { NarratorContext } from "../../playback/replay/use.ts";
+import { ReplayContext } from "../../playback/replay/use.ts";
 import { useWords } from "../../views/story/strings.ts";
 import { classes } from "../../shared/ui/css.ts";
-import { type Guide, sceneIndex } from "../../playback/replay/presentation.ts";
+import { type Presentation, sceneIndex } from "../../playback/replay/presentation.ts";
 import { RunLanes } from "./run-lanes.tsx";
 import css from "./slide.module.css";
 import { useTalkWords } from "./words.ts";
 
 interface Props {
-  readonly guide: Guide;
+  readonly presentation: Presentation;
   readonly notice?: string | null;
   readonly inert?: boolean;
 }
 
-export function Slide({ guide, notice, inert = false }: Props) {
+export function Slide({ presentation, notice, inert = false }: Props) {
   const [words, talk] = [useWords(), useTalkWords()];
-  const scene = useStore(guide.store, ({ chapter, scene }) => chapter.scenes[scene]);
-  const index = useStore(guide.store, sceneIndex);
-  const failed = useStore(guide.store, (telling) => telling.failed);
-  const caption = useStore(guide.store, captionOf);
-  const isWrong = useStore(guide.store, isAnsweredWrongly);
-  const { off, stop, limit } = useStore(guide.way);
-  const stands = useStore(guide.store, ({ watched, asked }) => watched === limit && asked === null);
-  const { scenes } = guide.story.script;
+  const scene = useStore(presentation.store, ({ chapter, scene }) => chapter.scenes[scene]);
+  const index = useStore(presentation.store, sceneIndex);
+  const failed = useStore(presentation.store, (state) => state.failed);
+  const caption = useStore(presentation.store, captionOf);
+  const isWrong = useStore(presentation.store, isAnsweredWrongly);
+  const { off, stop, limit } = useStore(presentation.way);
+  const stands = useStore(presentation.store, ({ playbackTime, asked }) => playbackTime === limit && asked === null);
+  const { scenes } = presentation.story.script;
   if (scene === undefined) return null;
   return (
-    <NarratorContext value={guide}>
+    <ReplayContext value={presentation}>
       <main className={classes(page["page"], css["slide"])} data-stands={stands ? stop + 1 : undefined}>
         <h1 aria-live="polite">{words.of(scene.title)}</h1>
         <div className={css["stage"]} inert={inert}>
@@ -53,6 +53,6 @@ export function Slide({ guide, notice, inert = false }: Props) {
           {isWrong && !inert ? <TurnControls /> : null}
         </p>
       </main>
-    </NarratorContext>
+    </ReplayContext>
   );
 }

@@ -4,7 +4,7 @@ import { createPortal } from "react-dom";
 import { useStore } from "zustand";
 import { Disc } from "../../views/story/disc.tsx";
 import { useWords } from "../../views/story/strings.ts";
-import { type Guide, sceneIndex } from "../../playback/replay/presentation.ts";
+import { type Presentation, sceneIndex } from "../../playback/replay/presentation.ts";
 import { KeyList } from "./key-list.tsx";
 import { type Preview, previewOf } from "./preview.ts";
 import { Slide } from "./slide.tsx";
@@ -20,10 +20,10 @@ interface Props {
 
 export function SpeakerWindow({ talk, into, minutes }: Props) {
   const [words, said] = [useWords(), useTalkWords()];
-  const { guide, black } = useStore(talk.store);
-  const scene = useStore(guide.store, ({ chapter, scene }) => chapter.scenes[scene]);
-  const index = useStore(guide.store, sceneIndex);
-  const next = useNext(talk, guide);
+  const { presentation, black } = useStore(talk.store);
+  const scene = useStore(presentation.store, ({ chapter, scene }) => chapter.scenes[scene]);
+  const index = useStore(presentation.store, sceneIndex);
+  const next = useNext(talk, presentation);
   useEffect(() => void Object.assign(into.ownerDocument, { title: said.notes }), [into, said]);
   if (scene === undefined) return null;
   return createPortal(
@@ -38,7 +38,7 @@ export function SpeakerWindow({ talk, into, minutes }: Props) {
       <aside>
         <h2>{black ? said.isBlack : said.hall}</h2>
         <div className={css["hall"]} inert aria-hidden>
-          <div>{black ? null : <Slide key={guide.story.id} guide={guide} />}</div>
+          <div>{black ? null : <Slide key={presentation.story.id} presentation={presentation} />}</div>
         </div>
         <h2>
           {said.next} <span>{next && said.count(next.n, next.of)}</span>
@@ -56,20 +56,20 @@ export function SpeakerWindow({ talk, into, minutes }: Props) {
 }
 
 /** Null at the end; undefined until it is known. */
-function useNext({ guides }: Talk, guide: Guide): Preview | undefined {
+function useNext({ guides }: Talk, presentation: Presentation): Preview | undefined {
   const words = useWords();
-  const place = useStore(guide.way, ({ stop }) => stop + 1);
+  const place = useStore(presentation.way, ({ stop }) => stop + 1);
   const [next, setNext] = useState<Preview>();
   useEffect(() => {
     let current = true;
-    const other = place in guide.stops ? undefined : guides[guides.indexOf(guide) + 1];
-    void previewOf(other ?? guide, other === undefined ? place : 0, words)
+    const other = place in presentation.stops ? undefined : guides[guides.indexOf(presentation) + 1];
+    void previewOf(other ?? presentation, other === undefined ? place : 0, words)
       .catch(() => undefined)
       .then((preview) => current && setNext(preview));
     return () => {
       current = false;
     };
-  }, [guides, guide, place, words]);
+  }, [guides, presentation, place, words]);
   return next;
 }
 

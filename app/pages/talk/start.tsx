@@ -4,13 +4,13 @@ import { useEffect } from "react";
 import { createRoot } from "react-dom/client";
 import { useStore } from "zustand";
 import { pickLang } from "../../i18n/pick-lang.ts";
-import type { Reel } from "../../playback/replay/bundle.ts";
+import type { StoryBundle } from "../../playback/replay/bundle.ts";
 import { keepTime } from "../../playback/replay/clock.ts";
-import { askStudio } from "../../playback/engine/shared.ts";
+import { callEngine } from "../../playback/engine/shared.ts";
 import { speak, useWords } from "../../views/story/strings.ts";
 import { currentTheme } from "../../shared/ui/theme.ts";
 import { Chooser } from "./chooser.tsx";
-import { Guide } from "../../playback/replay/presentation.ts";
+import { Presentation } from "../../playback/replay/presentation.ts";
 import css from "./slide.module.css";
 import { Slide } from "./slide.tsx";
 import { SpeakerWindow } from "./speaker.tsx";
@@ -27,39 +27,43 @@ export async function startTalk(root: HTMLElement): Promise<void> {
   const ids = [...new Set((given.get("story") ?? html.dataset["story"])?.split(","))];
   const unknown = ids.filter((id) => COURSE.every((story) => story.id !== id));
   if (ids.length === 0 || unknown.length > 0) return createRoot(root).render(<Chooser unknown={unknown} />);
-  const reels = await Promise.all(ids.flatMap((id) => COURSE.find((story) => story.id === id)?.load() ?? []));
-  const talk = new Talk(reels.map((reel) => guideOf(reel.default as Reel)));
+  const bundles = await Promise.all(ids.flatMap((id) => COURSE.find((story) => story.id === id)?.load() ?? []));
+  const talk = new Talk(bundles.map((bundle) => presentationOf(bundle.default as StoryBundle)));
   await talk.begin(Number(given.get("stop")) || 1);
   html.dataset["view"] = "talk";
   addEventListener("keydown", (event) => talk.press(event));
   createRoot(root).render(<Hall talk={talk} minutes={Number(given.get("minutes"))} />);
 }
 
-function guideOf(reel: Reel): Guide {
+function presentationOf(bundle: StoryBundle): Presentation {
   const moves = !matchMedia("(prefers-reduced-motion: reduce)").matches;
-  const guide = new Guide(reel, (plot, own) => askStudio((studio) => studio.shoot(plot, own)), moves);
-  keepTime(guide);
-  return guide;
+  const presentation = new Presentation(
+    bundle,
+    (plot, own) => callEngine((engine) => engine.recordReplay(plot, own)),
+    moves,
+  );
+  keepTime(presentation);
+  return presentation;
 }
 
 function Hall({ talk, minutes }: { readonly talk: Talk; readonly minutes: number }) {
   const [words, { blocked }] = [useWords(), useTalkWords()];
-  const { guide, black, notes } = useStore(talk.store);
-  const stop = useStore(guide.way, (way) => way.stop);
-  const { title } = useStore(guide.store, ({ chapter }) => chapter);
+  const { presentation, black, notes } = useStore(talk.store);
+  const stop = useStore(presentation.way, (way) => way.stop);
+  const { title } = useStore(presentation.store, ({ chapter }) => chapter);
   useEffect(() => {
     document.title = `${oneLine(words.of(title))} · Lockstep`;
   }, [title, words]);
   useEffect(() => {
     // A page that is loaded again in mid-talk is where it was.
     const fragment = new URLSearchParams(location.hash.slice(1));
-    fragment.set("stop", String(talk.stopsBefore(guide) + stop + 1));
+    fragment.set("stop", String(talk.stopsBefore(presentation) + stop + 1));
     history.replaceState(null, "", `#${String(fragment).replaceAll("%2C", ",")}`);
-    guide.prepare();
-  }, [talk, guide, stop]);
+    presentation.prepare();
+  }, [talk, presentation, stop]);
   return (
     <>
-      <Slide key={guide.story.id} guide={guide} notice={notes === "blocked" ? blocked : null} />
+      <Slide key={presentation.story.id} presentation={presentation} notice={notes === "blocked" ? blocked : null} />
       {black ? <div className={css["black"]} data-black /> : null}
       {notes === null || notes === "blocked" ? null : <SpeakerWindow talk={talk} into={notes} minutes={minutes} />}
     </>

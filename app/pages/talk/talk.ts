@@ -1,11 +1,11 @@
 /** Which story of a talk is on the screen, and what each key does. */
 import { createStore, type StoreApi } from "zustand/vanilla";
 import { present } from "../../../engine/index.ts";
-import type { Guide } from "../../playback/replay/presentation.ts";
+import type { Presentation } from "../../playback/replay/presentation.ts";
 import { crashLeader, isBrowsers, stepTo, wayOf } from "./keys.ts";
 
 interface Screens {
-  readonly guide: Guide;
+  readonly presentation: Presentation;
   readonly black: boolean;
   /** The body of the speaker's window. */
   readonly notes: HTMLElement | "blocked" | null;
@@ -13,59 +13,64 @@ interface Screens {
 
 export class Talk {
   readonly store: StoreApi<Screens>;
-  readonly guides: readonly Guide[];
+  readonly guides: readonly Presentation[];
   #window: Window | null = null;
 
-  constructor(guides: readonly Guide[]) {
+  constructor(guides: readonly Presentation[]) {
     this.guides = guides;
-    this.store = createStore<Screens>(() => ({ guide: present(guides[0], "a story"), black: false, notes: null }));
+    this.store = createStore<Screens>(() => ({
+      presentation: present(guides[0], "a story"),
+      black: false,
+      notes: null,
+    }));
   }
 
-  stopsBefore(guide: Guide): number {
-    return this.guides.slice(0, this.guides.indexOf(guide)).reduce((sum, { stops }) => sum + stops.length, 0);
+  stopsBefore(presentation: Presentation): number {
+    return this.guides.slice(0, this.guides.indexOf(presentation)).reduce((sum, { stops }) => sum + stops.length, 0);
   }
 
   /** @param stop counted through all stories, from 1 */
   async begin(stop: number): Promise<void> {
-    const guide = this.guides.findLast((one) => this.stopsBefore(one) < stop) ?? this.store.getState().guide;
-    await this.#enter(guide, Math.floor(stop) - 1 - this.stopsBefore(guide), false);
+    const presentation =
+      this.guides.findLast((one) => this.stopsBefore(one) < stop) ?? this.store.getState().presentation;
+    await this.#enter(presentation, Math.floor(stop) - 1 - this.stopsBefore(presentation), false);
   }
 
   press(event: KeyboardEvent): void {
     if (isBrowsers(event)) return;
-    const { guide, black } = this.store.getState();
+    const { presentation, black } = this.store.getState();
     const [key, way] = [event.key.toLowerCase(), wayOf(event)];
-    const numbered = guide.stops.findIndex(({ index }) => String(index + 1) === key);
+    const numbered = presentation.stops.findIndex(({ index }) => String(index + 1) === key);
     if (key === "b" || key === "." || (black && way !== undefined)) this.#blacken(!black);
-    else if (way !== undefined && event.shiftKey) stepTo(guide, way === "back");
+    else if (way !== undefined && event.shiftKey) stepTo(presentation, way === "back");
     else if (way !== undefined) void this.#turn(way);
-    else if (key === "l") crashLeader(guide);
+    else if (key === "l") crashLeader(presentation);
     else if (key === "n") void this.#openNotes();
     else if (key === "f") document.documentElement.requestFullscreen().catch(() => null);
-    else if (key === "escape") void guide.go(guide.way.getState().stop);
+    else if (key === "escape") void presentation.go(presentation.way.getState().stop);
     else if (key === "home" || key === "end") void this.begin(key === "home" ? 1 : Number.POSITIVE_INFINITY);
-    else if (numbered >= 0) void guide.go(numbered);
+    else if (numbered >= 0) void presentation.go(numbered);
     else return;
     event.preventDefault();
   }
 
   /** Nothing is missed in the dark. */
   #blacken(black: boolean): void {
-    for (const guide of this.guides) guide.pace = black ? 0 : 1;
+    for (const presentation of this.guides) presentation.pace = black ? 0 : 1;
     this.store.setState({ black });
   }
 
   async #turn(way: "next" | "back"): Promise<void> {
-    const { guide } = this.store.getState();
-    const other = this.guides[this.guides.indexOf(guide) + (way === "next" ? 1 : -1)];
-    if (!(await guide[way]()) && other !== undefined)
+    const { presentation } = this.store.getState();
+    const other = this.guides[this.guides.indexOf(presentation) + (way === "next" ? 1 : -1)];
+    if (!(await presentation[way]()) && other !== undefined)
       await this.#enter(other, way === "next" ? 0 : other.stops.length - 1, way === "next");
   }
 
-  async #enter(guide: Guide, stop: number, plays: boolean): Promise<void> {
-    this.store.getState().guide.pause();
-    this.store.setState({ guide });
-    await guide.go(stop, plays);
+  async #enter(presentation: Presentation, stop: number, plays: boolean): Promise<void> {
+    this.store.getState().presentation.pause();
+    this.store.setState({ presentation });
+    await presentation.go(stop, plays);
   }
 
   /** An empty window that this page draws into: it needs no address, so it opens from a disk too. */

@@ -7,7 +7,7 @@
 import { wrap } from "comlink";
 import type { Coordinator } from "../../../engine/index.ts";
 import { startCoordinatorWorker } from "../../../engine/worker/start.ts";
-import { type Engine, EngineFailure, messageOf, type ProgramName, watched } from "./engine.ts";
+import { type Engine, EngineFailure, messageOf, type ProgramName, withTimeout } from "./engine.ts";
 
 export async function connectProgram(name: ProgramName, program: string, fallback = loadInPage): Promise<Engine> {
   try {
@@ -31,7 +31,7 @@ async function connectWorker(name: ProgramName, program: string): Promise<Engine
   refused.catch(() => null); // after the start an error is only noted: the watch over the calls decides
   const coordinator = wrap<Required<Coordinator>>(worker);
   try {
-    await Promise.race([refused, watched(firstAnswer(coordinator), () => lastError)]);
+    await Promise.race([refused, withTimeout(firstAnswer(coordinator), () => lastError)]);
   } catch (error) {
     worker.terminate();
     throw error;

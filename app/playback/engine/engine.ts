@@ -44,7 +44,7 @@ export class EngineFailure extends Error {
  * The answer, or an `EngineFailure` after so many seconds of silence. Seconds are counted by ticks of a timer, so that
  * a laptop that slept, or a tab in the background, is not taken for a dead engine.
  */
-export async function watched<T>(answer: Promise<T>, lastError: () => string | null): Promise<T> {
+export async function withTimeout<T>(answer: Promise<T>, lastError: () => string | null): Promise<T> {
   let timer: ReturnType<typeof setInterval> | undefined;
   const known = lastError(); // and outlived
   const silence = new Promise<never>((_resolve, reject) => {

@@ -4,9 +4,9 @@
  */
 import { type Highlight, type Micros, SECOND, TIMINGS, type WorldId } from "../../../engine/index.ts";
 import { patchWorld, readWorld, type WorldState } from "../store/worlds.ts";
-import type { Line } from "./connection.ts";
+import type { EngineConnection } from "./connection.ts";
 
-export interface Stretch {
+export interface SpeedSegment {
   readonly to: Micros;
   readonly speed: number;
   readonly bend: "slowed" | "rushed";
@@ -20,14 +20,14 @@ const LEAD_IN_SECONDS = 0.6;
 const RUSH_TIMEOUTS = 6;
 const LOOK_SECONDS = 2;
 
-export class Bends {
+export class AutoSpeed {
   readonly #world: WorldId;
-  readonly #line: Line;
-  #way: readonly Stretch[] = [];
+  readonly #line: EngineConnection;
+  #way: readonly SpeedSegment[] = [];
   /** What is at the end of the way. */
   #next: Highlight | null = null;
 
-  constructor(world: WorldId, line: Line) {
+  constructor(world: WorldId, line: EngineConnection) {
     this.#world = world;
     this.#line = line;
   }
@@ -40,7 +40,7 @@ export class Bends {
   }
 
   /** The one that begins or goes on at this instant; null while the engine looks ahead. */
-  stretchAt(at: Micros): Stretch | null {
+  segmentAt(at: Micros): SpeedSegment | null {
     const stretch = this.#way.find(({ to }) => to > at) ?? null;
     if (stretch === null && this.#line.pending === 0) void this.#lookAhead();
     if (stretch !== null && stretch.bend !== readWorld(this.#world).bend)
@@ -65,7 +65,12 @@ function rushOf({ spec }: WorldState): number {
   return (RUSH_TIMEOUTS * electionTicks * tick) / SECOND;
 }
 
-function layOut(world: WorldState, reached: Highlight | null, next: Highlight | null, to: Micros): readonly Stretch[] {
+function layOut(
+  world: WorldState,
+  reached: Highlight | null,
+  next: Highlight | null,
+  to: Micros,
+): readonly SpeedSegment[] {
   const { at, network } = world.view;
   const trip = Math.max(TRIP_MIN, network.latencyMax);
   const read = reached === null ? at : Math.min(to, at + TRIPS_AFTER * trip);

@@ -6,8 +6,15 @@
  */
 import type { Coordinator, WorldId } from "../../../engine/index.ts";
 import { patchWorld, readWorld, type WorldState } from "../store/worlds.ts";
-import type { Player } from "./controls.ts";
-import { type Connect, type Engine, EngineFailure, messageOf, type ProgramName, watched } from "../engine/engine.ts";
+import type { LivePlayback } from "./controls.ts";
+import {
+  type Connect,
+  type Engine,
+  EngineFailure,
+  messageOf,
+  type ProgramName,
+  withTimeout,
+} from "../engine/engine.ts";
 
 export type Call<T> = (coordinator: Coordinator, key: WorldId) => Promise<T>;
 
@@ -18,17 +25,17 @@ export interface Shown {
   readonly world: Partial<WorldState>;
 }
 
-export class Line {
+export class EngineConnection {
   engine: Engine | null = null;
   /** The coordinator's name of the run that is shown; null when there is none. */
   key: WorldId | null = null;
   /** Calls that are not answered yet. */
   pending = 0;
-  readonly #player: Pick<Player, "world" | "report">;
+  readonly #player: Pick<LivePlayback, "world" | "report">;
   readonly #connect: Connect;
   #tail: Promise<unknown> = Promise.resolve();
 
-  constructor(player: Pick<Player, "world" | "report">, connect: Connect) {
+  constructor(player: Pick<LivePlayback, "world" | "report">, connect: Connect) {
     this.#player = player;
     this.#connect = connect;
   }
@@ -39,7 +46,7 @@ export class Line {
       const { engine, key } = this;
       if (engine === null || key === null) return null;
       try {
-        return await watched(call(engine.coordinator, key), engine.lastError);
+        return await withTimeout(call(engine.coordinator, key), engine.lastError);
       } catch (error) {
         this.fail(error);
         return null;
@@ -53,7 +60,7 @@ export class Line {
       try {
         const engine = this.engine?.name === name ? this.engine : await this.#connect(name);
         this.engine ??= engine;
-        return await watched(ask(engine), engine.lastError);
+        return await withTimeout(ask(engine), engine.lastError);
       } catch (error) {
         return error instanceof Error ? error : new EngineFailure(messageOf(error));
       }
@@ -72,7 +79,7 @@ export class Line {
   /** Closes a run that another one has taken the place of. */
   retire({ engine, key }: Shown): void {
     if (engine === null || key === null) return;
-    watched(engine.coordinator.close(key), engine.lastError).catch((error: unknown) => this.fail(error));
+    withTimeout(engine.coordinator.close(key), engine.lastError).catch((error: unknown) => this.fail(error));
   }
 
   /** The run before goes on, unless its engine is what failed: what another needs may not have been fetched. */

@@ -3,7 +3,7 @@ import type {
   Command,
   Coordinator,
   DiskView,
-  Futures,
+  Branches,
   Micros,
   Recorded,
   Recording,
@@ -20,7 +20,7 @@ import type { Outcome } from "../../shared/link/link.ts";
 /** Draws one frame: facts, and the virtual instant to draw them at. */
 export type FrameListener = (view: Mirror, nowUs: Micros) => void;
 
-export interface Player {
+export interface LivePlayback {
   /** The page has this tab open: it is shared along with the run. */
   tabOpened(tab: string): void;
   readonly world: WorldId;
@@ -31,7 +31,7 @@ export interface Player {
   /** Starts a run; the one before it goes on until the new one stands. Tells whether it does. */
   restart(spec: RunSpec, commands?: readonly Recorded[]): Promise<boolean>;
   /** Starts and plays a story, or one of its other futures. Its deeds stay due, whatever the reader does. */
-  tell(id: string, future?: string): Promise<boolean>;
+  openStory(id: string, future?: string): Promise<boolean>;
   /** The members run in one thread from now on, until another speed moves them. */
   placeInline(): Promise<void>;
   play(): void;
@@ -54,13 +54,13 @@ export interface Player {
   /** The whole run, with its other futures; null when there is none. */
   recording(): Promise<Recording | null>;
   /** Names, adds or deletes futures. */
-  setFutures(futures: Futures): Promise<void>;
+  setBranches(futures: Branches): Promise<void>;
   /** Shows another future beside this one, or none. */
   compare(branch: number | undefined): void;
   /** Makes one, and compares it: without what was done at an instant, or the story's future of that name. */
   whatIf(change: Micros | string): Promise<void>;
   /** Of an engine that knows every system. What goes wrong is given back, and harms no run. */
-  askStudio<Answer>(ask: (studio: Required<Coordinator>) => Promise<Answer>): Promise<Answer | Error>;
+  callEngine<Answer>(ask: (engine: Required<Coordinator>) => Promise<Answer>): Promise<Answer | Error>;
   /** What lies on each member's disk at the moment shown; those without a file, and the register's, are left out. */
   disks(): Promise<readonly DiskView[]>;
   /** Goes to where this future was left, paused, with all of it ahead. */

@@ -5,7 +5,7 @@
 import type { Micros, WorldId } from "../../../engine/index.ts";
 import type { Speed } from "../../shared/speed.ts";
 import { readWorld } from "../store/worlds.ts";
-import type { Bends } from "./auto-speed.ts";
+import type { AutoSpeed } from "./auto-speed.ts";
 import type { FrameListener } from "./controls.ts";
 import { restBetween } from "./pace.ts";
 
@@ -18,7 +18,7 @@ export interface Screen {
 
 interface Paced {
   readonly world: WorldId;
-  readonly bends: Bends;
+  readonly bends: AutoSpeed;
   /** Whether its engine has answered every call. */
   readonly isIdle: () => boolean;
   readonly advance: (to: Micros) => Promise<void>;
@@ -117,7 +117,7 @@ export class Frames {
       if (this.#paced.isIdle()) void this.#advance(at + HORIZON_US);
       return;
     }
-    const stretch = speed === "deserved" ? this.#paced.bends.stretchAt(at) : { speed, to: Number.POSITIVE_INFINITY };
+    const stretch = speed === "deserved" ? this.#paced.bends.segmentAt(at) : { speed, to: Number.POSITIVE_INFINITY };
     if (stretch === null) return;
     const pace = 1_000 * stretch.speed;
     const most = Math.min(stretch.to, at + Math.max(1, FRAME_MS_MAX * pace));

@@ -1,8 +1,8 @@
 /** What links and stories, which are fetched when they are needed, may do with a player besides what the page may. */
 import type { Goal, Moment, Recorded, RunSpec } from "../../../engine/index.ts";
-import type { Told } from "../store/worlds.ts";
-import type { Player } from "./controls.ts";
-import type { Call, Line, Shown } from "./connection.ts";
+import type { LoadedStory } from "../store/worlds.ts";
+import type { LivePlayback } from "./controls.ts";
+import type { Call, EngineConnection, Shown } from "./connection.ts";
 import type { SharedView } from "../../shared/link/link-body.ts";
 
 /** A run that was opened, and the one that it took the place of. */
@@ -13,12 +13,12 @@ export interface Opened {
 
 /** What a link or a story says of the page. */
 export interface Setting extends SharedView {
-  readonly told?: Told | undefined;
+  readonly loadedStory?: LoadedStory | undefined;
   readonly isEdited?: boolean | undefined;
 }
 
-export interface Host extends Player {
-  readonly line: Line;
+export interface Host extends LivePlayback {
+  readonly line: EngineConnection;
   /**
    * Opens a run under a new key, and on success lets it take the place of the one before, which is kept.
    *

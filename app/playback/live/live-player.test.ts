@@ -17,7 +17,7 @@ import { EngineFailure } from "../engine/engine.ts";
 import { decodeLink, encodeLink } from "../../shared/link/link.ts";
 import { startWorld } from "./start.ts";
 import "./open-story.ts"; // with all stories: fetched by a test, it would take that one's time
-import { type Surroundings, WorldPlayer } from "./live-player.ts";
+import { type Environment, LivePlayer } from "./live-player.ts";
 
 const SPEC: RunSpec = { seed: 3, config: DEFAULT_CONFIG };
 const HASH = "00000000000000ff";
@@ -131,7 +131,7 @@ class Scripted implements Coordinator {
     this.placement = placement;
     return this.#moment(world, this.#now(world));
   }
-  async setFutures(world: string) {
+  async setBranches(world: string) {
     return this.#moment(world, this.#now(world));
   }
   async switchBranch(world: string, branch: number) {
@@ -154,13 +154,13 @@ class Scripted implements Coordinator {
 const settle = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
 /** A browser whose frames come when the test says so. */
-function setup(world: string, part: Partial<Surroundings> = {}) {
+function setup(world: string, part: Partial<Environment> = {}) {
   const coordinator = new Scripted();
   let callback: ((nowMs: number) => void) | null = null;
   let nowMs = 1_000;
   const visibility = new Set<() => void>();
   const state = { hidden: false, disposed: 0 };
-  const player = new WorldPlayer(world, {
+  const player = new LivePlayer(world, {
     connect: async () => ({
       coordinator,
       name: "register" as const,
@@ -211,7 +211,7 @@ describe("stories and futures", () => {
   it("a story is recorded, opened at its start, and plays", async () => {
     const { player, coordinator } = setup("story");
     await player.restart(SPEC);
-    expect(await player.tell("crash-the-leader")).toBe(true);
+    expect(await player.openStory("crash-the-leader")).toBe(true);
     expect(coordinator.asked).toStrictEqual(["open story.1", "perform", "open story.2", "close story.1"]);
     expect(readWorld("story")).toMatchObject({ playing: true, spec: { seed: 7 }, view: { at: 0 } });
   });
@@ -505,7 +505,7 @@ describe("links", () => {
 });
 
 describe("links, with the real engine", () => {
-  const connect: Surroundings["connect"] = async (name) => ({
+  const connect: Environment["connect"] = async (name) => ({
     name,
     coordinator: inPageCoordinator(),
     inPageBecause: null,
@@ -672,7 +672,7 @@ describe("from an address", () => {
   it("who asks for a run while a story is still being recorded has that run", async () => {
     const { player } = setup("restless");
     await player.restart(SPEC);
-    const telling = player.tell("figure-8");
+    const telling = player.openStory("figure-8");
     const stands = player.restart({ ...SPEC, seed: 5 });
     expect(await Promise.all([telling, stands])).toStrictEqual([false, true]);
     expect(readWorld("restless").spec?.seed).toBe(5);
@@ -749,7 +749,7 @@ describe("real failures", () => {
     await player.restart(SPEC);
     player.play();
     expect(await player.restart({ ...SPEC, config: { ...DEFAULT_CONFIG, system: "etcd" } })).toBe(false);
-    expect(await player.tell("leader-dies")).toBe(false);
+    expect(await player.openStory("leader-dies")).toBe(false);
     expect(readWorld("unfetched")).toMatchObject({
       status: "open",
       playing: true,
@@ -766,7 +766,7 @@ describe("real failures", () => {
 
   it("closed while a story is being recorded, it does not open it", async () => {
     const { player, coordinator } = setup("closed-early");
-    await Promise.all([player.tell("leader-dies"), player.close()]);
+    await Promise.all([player.openStory("leader-dies"), player.close()]);
     expect(coordinator.asked).toStrictEqual(["perform"]);
   });
 

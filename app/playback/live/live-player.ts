@@ -7,7 +7,7 @@ import {
   type Coordinator,
   type SkippedFault,
   type DiskView,
-  type Futures,
+  type Branches,
   type Goal,
   type Micros,
   type Moment,
@@ -23,16 +23,16 @@ import { applyDelta, EMPTY_MIRROR, type Mirror } from "../store/mirror.ts";
 import type { LinkProblem, Problem } from "../../shared/problem.ts";
 import { isQuick, type Speed } from "../../shared/speed.ts";
 import { forgetWorld, patchWorld, readWorld } from "../store/worlds.ts";
-import { Bends } from "./auto-speed.ts";
+import { AutoSpeed } from "./auto-speed.ts";
 import type { FrameListener } from "./controls.ts";
 import { type Connect, PICTURE_MS, programFor } from "../engine/engine.ts";
 import { Frames, type Screen } from "./frames.ts";
 import type { Host, Opened, Setting } from "./host.ts";
-import { type Call, Line } from "./connection.ts";
+import { type Call, EngineConnection } from "./connection.ts";
 import type { Outcome } from "../../shared/link/link.ts";
 
 /** What the player needs of the browser; tests bring their own. */
-export interface Surroundings extends Screen {
+export interface Environment extends Screen {
   readonly connect: Connect;
   /** The page's address without its fragment. */
   readonly address: () => string;
@@ -45,12 +45,12 @@ const OVERSHOT_MAX: Micros = 20_000;
 /** Far more deeds than the page tells scenes of. */
 const ACTED_KEPT = 1_000;
 
-export class WorldPlayer implements Host {
+export class LivePlayer implements Host {
   readonly world: WorldId;
-  readonly #around: Surroundings;
-  readonly line: Line;
+  readonly #around: Environment;
+  readonly line: EngineConnection;
   readonly #frames: Frames;
-  readonly #bends: Bends;
+  readonly #bends: AutoSpeed;
   #runsAsked = 0;
   #opened = 0;
   #refusals = 0;
@@ -58,11 +58,11 @@ export class WorldPlayer implements Host {
   #tab: string | undefined;
   #seekTo: Micros | null = null;
 
-  constructor(world: WorldId, around: Surroundings) {
+  constructor(world: WorldId, around: Environment) {
     this.world = world;
     this.#around = around;
-    this.line = new Line(this, around.connect);
-    this.#bends = new Bends(world, this.line);
+    this.line = new EngineConnection(this, around.connect);
+    this.#bends = new AutoSpeed(world, this.line);
     this.#frames = new Frames(around, {
       bends: this.#bends,
       world,
@@ -88,11 +88,11 @@ export class WorldPlayer implements Host {
     return true;
   }
 
-  async tell(id: string, future?: string): Promise<boolean> {
+  async openStory(id: string, future?: string): Promise<boolean> {
     this.#runsAsked += 1;
     const asked = { ticket: this.#runsAsked, speed: readWorld(this.world).speed };
     return await import("./open-story.ts").then(
-      ({ tell }) => tell(this, asked, id, future),
+      ({ openStory }) => openStory(this, asked, id, future),
       (error: unknown) => this.line.notStarted(error),
     );
   }
@@ -157,7 +157,7 @@ export class WorldPlayer implements Host {
 
   async dispatch(command: Command): Promise<Refusal | null> {
     const answer = await this.line.call((coordinator, key) =>
-      coordinator.dispatch(key, command, readWorld(this.world).told?.plot),
+      coordinator.dispatch(key, command, readWorld(this.world).loadedStory?.plot),
     );
     if (answer === null) return null;
     const { acted } = readWorld(this.world);
@@ -200,12 +200,12 @@ export class WorldPlayer implements Host {
   async recording(): Promise<Recording | null> {
     const { masked } = readWorld(this.world);
     const run = await this.line.call((coordinator, key) => coordinator.recording(key));
-    const given = run !== null && masked ? await this.askStudio((studio) => studio.mask(run)) : run;
+    const given = run !== null && masked ? await this.callEngine((engine) => engine.mask(run)) : run;
     return given instanceof Error ? null : given;
   }
 
-  async setFutures(futures: Futures): Promise<void> {
-    await this.#move((coordinator, key) => coordinator.setFutures(key, futures));
+  async setBranches(futures: Branches): Promise<void> {
+    await this.#move((coordinator, key) => coordinator.setBranches(key, futures));
   }
 
   compare(branch: number | undefined): void {
@@ -218,7 +218,7 @@ export class WorldPlayer implements Host {
     await (await import("./what-if.ts")).whatIf(this, change);
   }
 
-  async askStudio<Answer>(ask: (studio: Required<Coordinator>) => Promise<Answer>): Promise<Answer | Error> {
+  async callEngine<Answer>(ask: (engine: Required<Coordinator>) => Promise<Answer>): Promise<Answer | Error> {
     return await this.line.ask("systems", ({ coordinator }) => ask(coordinator as Required<Coordinator>));
   }
 
@@ -286,7 +286,7 @@ export class WorldPlayer implements Host {
           spec,
           speed: setting.speed ?? speed,
           story: setting.story,
-          told: setting.told,
+          loadedStory: setting.loadedStory,
           isEdited: setting.isEdited,
           compared: undefined,
           playing: playing && goal === null,

@@ -1,7 +1,7 @@
 /** Makes the link of the run that is shown. Fetched when it is first shared. */
 import type { Marked, Recording } from "../../../engine/index.ts";
 import { readWorld } from "../store/worlds.ts";
-import type { Player } from "./controls.ts";
+import type { LivePlayback } from "./controls.ts";
 import type { Host } from "./host.ts";
 import { encodeLink, type Outcome } from "../../shared/link/link.ts";
 import type { SharedView } from "../../shared/link/link-body.ts";
@@ -31,8 +31,8 @@ async function encodeMarked(player: Host, recording: Recording, view: SharedView
 }
 
 /** Where the program that marks cannot be fetched, the link goes without: its own engine needs none. */
-export async function marked(player: Player, { spec, commands }: Recording): Promise<readonly Marked[]> {
+export async function marked(player: LivePlayback, { spec, commands }: Recording): Promise<readonly Marked[]> {
   if (!commands.some(({ command }) => "message" in command)) return commands;
-  const marks = await player.askStudio((studio) => studio.markMessages(spec, commands));
+  const marks = await player.callEngine((engine) => engine.markMessages(spec, commands));
   return marks instanceof Error ? commands : marks;
 }

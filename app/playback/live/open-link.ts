@@ -14,7 +14,7 @@ import {
   type WorldId,
 } from "../../../engine/index.ts";
 import type { LinkProblem } from "../../shared/problem.ts";
-import { patchWorld, readWorld, type Told } from "../store/worlds.ts";
+import { patchWorld, readWorld, type LoadedStory } from "../store/worlds.ts";
 import { EngineFailure, messageOf, PICTURE_MS } from "../engine/engine.ts";
 import type { Host } from "./host.ts";
 import { decodeLink, type Outcome, type SharedRun } from "../../shared/link/link.ts";
@@ -22,10 +22,10 @@ import { decodeFile } from "../../shared/link/run-file.ts";
 
 /** With a record that this engine can replay. */
 interface Playable extends SharedRun {
-  readonly told?: Told | undefined;
+  readonly told?: LoadedStory | undefined;
   readonly isEdited?: boolean;
   /** Its story as it goes today. */
-  readonly today?: Told["plot"];
+  readonly today?: LoadedStory["plot"];
   /** Only of another engine's. */
   readonly leftOut?: readonly LeftOut[];
 }
@@ -62,7 +62,7 @@ async function withStory(decoded: Outcome<SharedRun>): Promise<Outcome<Playable>
       ...decoded.value,
       isEdited: !stories.isAsWritten(story, spec, commands),
       told: stories.toldInLink(story, spec, commands),
-      today: stories.toldOf(story).plot,
+      today: stories.loadStory(story).plot,
     },
   };
 }
@@ -84,11 +84,16 @@ async function toldAnew(player: Host, run: Playable): Promise<Outcome<Playable>>
 async function show(player: Host, run: Playable, plays: boolean): Promise<LinkProblem | null> {
   const { line } = player;
   const { spec, commands, n, at, hash, version, recipe, view, leftOut } = run;
-  const opened = await player.open(spec, commands, { n, at }, { ...view, told: run.told, isEdited: run.isEdited });
+  const opened = await player.open(
+    spec,
+    commands,
+    { n, at },
+    { ...view, loadedStory: run.told, isEdited: run.isEdited },
+  );
   if (opened instanceof Error) return notReplayable(player, opened);
   // Records of another engine fit no run of this one.
   if (leftOut === undefined && (run.futures ?? run.name) !== undefined)
-    await player.setFutures({ name: run.name, futures: run.futures });
+    await player.setBranches({ name: run.name, futures: run.futures });
   patchWorld(player.world, { linkTab: { id: view.tab } });
   if (leftOut !== undefined)
     player.report({ kind: "retold", by: version < ENGINE_VERSION ? "older" : "newer", leftOut });

@@ -3,7 +3,7 @@ import type { Speed } from "../../shared/speed.ts";
 import { readWorld } from "../store/worlds.ts";
 import { programFor } from "../engine/engine.ts";
 import type { Host } from "./host.ts";
-import { storyNamed, toldOf } from "./stories.ts";
+import { storyNamed, loadStory } from "./stories.ts";
 
 /** What comes before a lock story is not worth a longer wait: from there on it is seen. */
 const LEAD_BUDGET_MS = 60_000;
@@ -15,7 +15,7 @@ interface Asked {
 }
 
 /** False when there is no such story, when it does not stand, and when something else was asked for meanwhile. */
-export async function tell(player: Host, { ticket, speed }: Asked, id: string, future?: string): Promise<boolean> {
+export async function openStory(player: Host, { ticket, speed }: Asked, id: string, future?: string): Promise<boolean> {
   const { line } = player;
   const story = storyNamed(id);
   if (story === undefined) {
@@ -23,12 +23,13 @@ export async function tell(player: Host, { ticket, speed }: Asked, id: string, f
     return false;
   }
   const { spec, startsAt } = story;
-  const told = toldOf(story, future);
+  const told = loadStory(story, future);
   const isEdited = told.plot.steps !== story.steps;
   const commands = await line.ask(programFor(spec), ({ coordinator }) => coordinator.perform(told.plot));
   if (commands instanceof Error) return line.notStarted(commands);
   if (ticket !== player.runsAsked) return false;
-  if (!(await player.start(spec, commands, { story: id, told, isEdited })) || ticket !== player.runsAsked) return false;
+  if (!(await player.start(spec, commands, { story: id, loadedStory: told, isEdited })) || ticket !== player.runsAsked)
+    return false;
   // The cluster finds its leader before a lock story begins: nobody need wait for that.
   if (startsAt > 0) await player.jump((coordinator, key) => coordinator.advance(key, startsAt, LEAD_BUDGET_MS));
   const isChosen = speed === "deserved" || readWorld(player.world).speed !== speed;

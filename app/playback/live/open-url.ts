@@ -1,7 +1,7 @@
 /** What an address asks for: the fragment's link if it opens, else the story or the run that the parameters name. */
 import type { RunSpec } from "../../../engine/index.ts";
 import { patchWorld, readWorld } from "../store/worlds.ts";
-import type { Player } from "./controls.ts";
+import type { LivePlayback } from "./controls.ts";
 import { FIRST_SPEC } from "./first-spec.ts";
 import { type Parameters, readParameters } from "../../shared/url/parameters.ts";
 import { FIRST_LOCK_STORY, SUBJECT_SPECS, SUBJECT_SPEEDS } from "./subjects.ts";
@@ -18,7 +18,7 @@ export interface Address {
  * link's run waits at its moment. What does not validate is reported to the store and left out of account. A reader who
  * was quicker, and asked for another run meanwhile, has that one.
  */
-export async function startFrom(player: Player, { search, hash }: Address, plays: boolean): Promise<void> {
+export async function startFrom(player: LivePlayback, { search, hash }: Address, plays: boolean): Promise<void> {
   const { values, problems } = readParameters(search);
   for (const problem of problems) player.report(problem);
   const file = hash === "#file" ? await (await import("../../shared/link/file-handoff.ts")).takeOver() : null;
@@ -42,14 +42,14 @@ export function specOf(values: Parameters, seed: number): RunSpec {
 }
 
 /** False when no story is named, or one that does not exist. */
-async function tellNamed(player: Player, values: Parameters, plays: boolean): Promise<boolean> {
+async function tellNamed(player: LivePlayback, values: Parameters, plays: boolean): Promise<boolean> {
   const { sandbox, story: id = sandbox === "locks" ? FIRST_LOCK_STORY : undefined, speed, autoplay } = values;
   if (id === undefined) return false;
-  const stands = await player.tell(id);
+  const stands = await player.openStory(id);
   if (player.runsAsked > 1) return true;
   if (!stands) return false;
   // There it is told what the rule is for that the story begins by switching off.
-  const first = readWorld(player.world).told?.plot.steps[0]?.deed;
+  const first = readWorld(player.world).loadedStory?.plot.steps[0]?.deed;
   if (first?.do === "command" && first.command.type === "settings")
     patchWorld(player.world, { linkTab: { id: "cases" } });
   if (speed !== undefined) player.setSpeed(speed);

@@ -1,14 +1,14 @@
 /** A player for a world, with the browser around it. */
 import type { WorldId } from "../../../engine/index.ts";
 import { connectEngine } from "../engine/connect.ts";
-import type { Player } from "./controls.ts";
+import type { LivePlayback } from "./controls.ts";
 import type { Connect, Engine, ProgramName } from "../engine/engine.ts";
-import { type Surroundings, WorldPlayer } from "./live-player.ts";
+import { type Environment, LivePlayer } from "./live-player.ts";
 
-export type { FrameListener, Player } from "./controls.ts";
+export type { FrameListener, LivePlayback } from "./controls.ts";
 
 /** Keeps one engine per program for all players of the page. It starts on first use, and again after it was disposed. */
-export function shareEngines(connect: Connect): Connect {
+export function cacheEngines(connect: Connect): Connect {
   const shared = new Map<ProgramName, Promise<Engine>>();
   return async (name) => {
     const starting = shared.get(name) ?? connect(name);
@@ -29,8 +29,8 @@ export function shareEngines(connect: Connect): Connect {
   };
 }
 
-export const browser: Surroundings = {
-  connect: shareEngines(connectEngine),
+export const browser: Environment = {
+  connect: cacheEngines(connectEngine),
   requestFrame: (callback, restMs) => {
     let frame = 0;
     const ask = (): void => {
@@ -52,6 +52,6 @@ export const browser: Surroundings = {
   address: () => location.href.split("#", 1)[0] ?? "",
 };
 
-export function createPlayer(world: WorldId): Player {
-  return new WorldPlayer(world, browser);
+export function createPlayer(world: WorldId): LivePlayback {
+  return new LivePlayer(world, browser);
 }

@@ -12,7 +12,7 @@ import { originOf } from "../store/origin.ts";
 import { subjectOf } from "../store/subject.ts";
 import { readWorld } from "../store/worlds.ts";
 import { startWorld } from "./start.ts";
-import { WorldPlayer } from "./live-player.ts";
+import { LivePlayer } from "./live-player.ts";
 
 const A = "c1" as ProcessId;
 const crash = (id: string): Command => ({ type: "crash", process: id as ProcessId });
@@ -25,7 +25,7 @@ async function open(search: string, hash = "") {
   let onFrame: ((nowMs: number) => void) | undefined;
   let nowMs = 0;
   worlds += 1;
-  const player = new WorldPlayer(`sandbox-${worlds}`, {
+  const player = new LivePlayer(`sandbox-${worlds}`, {
     connect: async (name) => ({ coordinator, name, inPageBecause: null, lastError: () => null, dispose: () => {} }),
     requestFrame: (callback) => {
       onFrame = callback;
@@ -76,11 +76,11 @@ it.each([
 
 it("a speed chosen while a lock story loads is kept, one from before gives way to the story's", async () => {
   const { player, world } = await open("?sandbox");
-  const telling = player.tell("pause-open-write");
+  const telling = player.openStory("pause-open-write");
   player.setSpeed(0.01);
   await telling;
   expect(world().speed).toBe(0.01);
-  await player.tell("pause-open-write");
+  await player.openStory("pause-open-write");
   expect(world().speed).toBe(1);
 });
 
@@ -120,8 +120,8 @@ describe("a story in which the reader acts", () => {
     ["pause-open-write", "fence"],
   ])("a link of %s has the deeds of its future %s", async (id, future) => {
     const { player, world, link } = await open("");
-    await player.tell(id, future);
-    expect((await open("", await link())).world().told?.plot.steps).toEqual(world().told?.plot.steps);
+    await player.openStory(id, future);
+    expect((await open("", await link())).world().loadedStory?.plot.steps).toEqual(world().loadedStory?.plot.steps);
   });
 });
 
@@ -174,7 +174,7 @@ describe("the whole run", () => {
 
   it("has no expiry and no false belief where each gives the lock back", async () => {
     const { runTo, world } = await open("?sandbox=locks");
-    await runTo(world().told?.plot.endsAt ?? 0);
+    await runTo(world().loadedStory?.plot.endsAt ?? 0);
     const { lab, at } = world().furthest;
     assert(lab !== null);
     expect(lab.held.map(({ expired }) => expired)).toEqual([false, false, false]);
@@ -196,7 +196,7 @@ describe("the whole run", () => {
     "%s: A's hold drains and expires, and its belief is false from then on",
     async (id) => {
       const { runTo, world } = await open(`?story=${id}`);
-      await runTo(world().told?.plot.endsAt ?? 0);
+      await runTo(world().loadedStory?.plot.endsAt ?? 0);
       const { lab, at } = world().furthest;
       assert(lab?.held[0] !== undefined);
       const [hold] = lab.held;
@@ -234,7 +234,7 @@ describe("what if", () => {
     const { player, world, runTo } = await open("?seed=7&autoplay=0");
     const run = { spec: world().spec, commands: [] };
     const unfit = { ...run, commands: [{ n: 40, at: 1, command: crash("n1") }] };
-    expect(await player.askStudio((studio) => studio.forkOf([run, unfit], 0, SECOND))).toBeInstanceOf(Error);
+    expect(await player.callEngine((engine) => engine.forkOf([run, unfit], 0, SECOND))).toBeInstanceOf(Error);
     await runTo(1);
     expect(world().view.at).toBe(SECOND);
   });

@@ -1,16 +1,16 @@
 /** From an address to a world that runs. Most visitors come with a bare one: what reads any other is fetched for it. */
 import type { Address } from "./open-url.ts";
-import type { Player } from "./controls.ts";
+import type { LivePlayback } from "./controls.ts";
 import { FIRST_SPEC } from "./first-spec.ts";
 
 /** @param plays whether a new run plays, where the address does not say */
-export async function startWorld(player: Player, address: Address, plays = true): Promise<void> {
+export async function startWorld(player: LivePlayback, address: Address, plays = true): Promise<void> {
   if (address.search + address.hash !== "") await (await import("./open-url.ts")).startFrom(player, address, plays);
   else if ((await player.restart(FIRST_SPEC)) && plays) player.play();
 }
 
 /** Opens each link that the address gets from here on. The same one again is a `popstate`, but no `hashchange`. */
-export function followLinks(player: Player): void {
+export function followLinks(player: LivePlayback): void {
   addEventListener(
     "popstate",
     () => void import("../../shared/link/releases.ts").then((releases) => releases.followLink(player)),

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { present, type ProcessId, SECOND } from "../../../engine/index.ts";
-import { SYSTEMS_KIT } from "../../../engine/scenario/systems.ts";
+import { ALL_SYSTEMS } from "../../../engine/scenario/systems.ts";
 import { perform } from "../../../engine/story/perform.ts";
 import { isAsWritten, storyNamed } from "./stories.ts";
 
@@ -17,7 +17,7 @@ describe.each([
   const { spec, startsAt } = story;
 
   it("is the story as written only with its seed and just its commands", () => {
-    const { commands } = perform(SYSTEMS_KIT, story, []);
+    const { commands } = perform(ALL_SYSTEMS, story, []);
     const pause = { n: 1, at: startsAt + SECOND, command: { type: "pause", process: "c2" as ProcessId } } as const;
     expect(isAsWritten(story, spec, commands)).toBe(true);
     expect(isAsWritten(story, spec, [...commands, pause])).toBe(false);
@@ -31,7 +31,7 @@ it.each([
   ["pause-open-write", true],
 ])("a link of engine 8 to %s is the story as written: %s", (id, expected) => {
   const story = present(storyNamed(id), "a story");
-  const { commands } = perform(SYSTEMS_KIT, story, []);
+  const { commands } = perform(ALL_SYSTEMS, story, []);
   expect(isAsWritten(story, story.spec, commands)).toBe(true);
   expect(isAsWritten(story, { ...story.spec, engine: 8 }, commands)).toBe(expected);
 });

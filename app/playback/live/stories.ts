@@ -2,19 +2,19 @@
 import { type Recorded, type RunSpec, SECOND, share } from "../../../engine/index.ts";
 import { ALL_STORIES, declared } from "../../../engine/lab-stories.ts";
 import { plotOf, type Story } from "../../../engine/replay.ts";
-import type { Told } from "../store/worlds.ts";
+import type { LoadedStory } from "../store/worlds.ts";
 
 export function storyNamed(id: string | undefined): Story | undefined {
   return ALL_STORIES.find((story) => story.id === id);
 }
 
-export function toldOf(story: Story, future?: string): Told {
+export function loadStory(story: Story, future?: string): LoadedStory {
   return { plot: plotOf(story, future), futures: Object.keys(story.futures), title: story.script?.title };
 }
 
 /** Today's deeds of the story, for the run of a link: that may be from a release in which it had another seed. */
-export function toldInLink(story: Story, spec: RunSpec, commands: readonly Recorded[]): Told {
-  return toldOf({ ...story, spec, startsAt: spec.config.lab?.warmUp ?? 0 }, futureIn(story, commands));
+export function toldInLink(story: Story, spec: RunSpec, commands: readonly Recorded[]): LoadedStory {
+  return loadStory({ ...story, spec, startsAt: spec.config.lab?.warmUp ?? 0 }, futureIn(story, commands));
 }
 
 /**

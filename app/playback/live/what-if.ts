@@ -1,5 +1,5 @@
 /** Makes another future of the run that is shown, and has the two compared. Fetched with the first such question. */
-import { type Coordinator, FILE_LIMITS, type Micros, partingOf, type Recording } from "../../../engine/index.ts";
+import { type Coordinator, FILE_LIMITS, type Micros, divergenceOf, type Recording } from "../../../engine/index.ts";
 import { patchWorld, readWorld } from "../store/worlds.ts";
 import { messageOf } from "../engine/engine.ts";
 import type { Host } from "./host.ts";
@@ -11,29 +11,29 @@ export async function whatIf(player: Host, change: Micros | string): Promise<voi
   const run = await player.recording();
   if (run === null) return;
   const { headAt, recordEndsAt: at = headAt, story } = readWorld(player.world);
-  const made = await player.askStudio(async (studio) => {
+  const made = await player.callEngine(async (engine) => {
     const commands = await (typeof change === "string"
-      ? ofStory(studio, run, story, change)
-      : without(studio, run, change));
-    return await studio.retell({ spec: run.spec, commands, at, eventsMax: FILE_LIMITS.events });
+      ? ofStory(engine, run, story, change)
+      : without(engine, run, change));
+    return await engine.retell({ spec: run.spec, commands, at, eventsMax: FILE_LIMITS.events });
   });
   if (made instanceof Error) return player.report({ kind: "engine-start", detail: messageOf(made) });
   const { name, futures = [] } = (await player.recording()) ?? {};
   if (made === null || key !== player.line.key) return;
-  const known = futures.findIndex(({ commands }) => partingOf(commands, made.commands) === null);
-  if (known < 0) await player.setFutures({ name, futures: [...futures, { commands: made.commands, n: made.n, at }] });
+  const known = futures.findIndex(({ commands }) => divergenceOf(commands, made.commands) === null);
+  if (known < 0) await player.setBranches({ name, futures: [...futures, { commands: made.commands, n: made.n, at }] });
   patchWorld(player.world, { compared: known < 0 ? futures.length : known });
 }
 
-async function without(studio: Studio, { spec, commands }: Recording, at: Micros) {
-  const marked = await studio.markMessages(spec, commands);
+async function without(engine: Studio, { spec, commands }: Recording, at: Micros) {
+  const marked = await engine.markMessages(spec, commands);
   return marked.map((told) =>
     told.at === at && told.command.type !== "outside" ? { at, command: told.command, skipped: true } : told,
   );
 }
 
-async function ofStory(studio: Studio, { spec, commands }: Recording, id: string | undefined, future: string) {
-  const { storyNamed, toldOf } = await import("./stories.ts");
+async function ofStory(engine: Studio, { spec, commands }: Recording, id: string | undefined, future: string) {
+  const { storyNamed, loadStory } = await import("./stories.ts");
   const story = storyNamed(id);
-  return story === undefined ? commands : await studio.perform({ ...toldOf(story, future).plot, spec });
+  return story === undefined ? commands : await engine.perform({ ...loadStory(story, future).plot, spec });
 }

@@ -1,7 +1,7 @@
-import type { Film, ScriptedStory } from "../../../engine/replay.ts";
+import type { Replay, ScriptedStory } from "../../../engine/replay.ts";
 
 /** A story as the build ships it: with the film of its own run, so that it plays before any engine is there. */
-export interface Reel {
+export interface StoryBundle {
   readonly story: ScriptedStory;
-  readonly film: Film;
+  readonly replay: Replay;
 }

@@ -1,12 +1,12 @@
 /** A narrator that also goes from stop to stop and waits there: for a clicker, a deck or a host page. */
 import { createStore } from "zustand/vanilla";
 import { type Command, present } from "../../../engine/index.ts";
-import type { Film } from "../../../engine/replay.ts";
-import { isAnsweredWrongly, isAsking, isOver, Narrator, type Shoot } from "./replay-player.ts";
-import type { Reel } from "./bundle.ts";
-import { filmOf, keeping, legTo, type Stop, stopsOf } from "./stops.ts";
+import type { Replay } from "../../../engine/replay.ts";
+import { isAnsweredWrongly, isAsking, isOver, ReplayPlayer, type RecordReplay } from "./replay-player.ts";
+import type { StoryBundle } from "./bundle.ts";
+import { replayOf, keeping, legTo, type Stop, stopsOf } from "./stops.ts";
 
-export interface Way {
+export interface StopPosition {
   /** The place of the stop that it is at, or on the way to; off the path, the one that was left. */
   readonly stop: number;
   /** Where it is to wait, in seconds of watching; null when it plays on. */
@@ -14,25 +14,25 @@ export interface Way {
   readonly off: boolean;
 }
 
-export class Guide extends Narrator {
+export class Presentation extends ReplayPlayer {
   readonly stops: readonly Stop[];
-  readonly way = createStore<Way>(() => ({ stop: 0, limit: null, off: false }));
-  readonly shoot: Shoot;
+  readonly way = createStore<StopPosition>(() => ({ stop: 0, limit: null, off: false }));
+  readonly recordReplay: RecordReplay;
   /** Seconds of watching in one of the wall clock. */
   pace = 1;
-  readonly #reel: Reel;
+  readonly #bundle: StoryBundle;
   readonly #moves: boolean;
   /** The film of a stop, while it is waited for. */
-  #coming: Promise<Film> | null = null;
+  #coming: Promise<Replay> | null = null;
   /** The stop at which the open turn was first answered, or null if it was answered during playback. */
   #askedAt: number | null = null;
 
-  constructor(reel: Reel, studio: Shoot, moves: boolean) {
-    const shoot = keeping(reel, studio);
-    super(reel, shoot, moves);
-    this.shoot = shoot;
-    this.stops = stopsOf(reel.story.script);
-    this.#reel = reel;
+  constructor(bundle: StoryBundle, engine: RecordReplay, moves: boolean) {
+    const recordReplay = keeping(bundle, engine);
+    super(bundle, recordReplay, moves);
+    this.recordReplay = recordReplay;
+    this.stops = stopsOf(bundle.story.script);
+    this.#bundle = bundle;
     this.#moves = moves;
     this.pause();
     this.store.subscribe(() => this.#follow());
@@ -40,31 +40,31 @@ export class Guide extends Narrator {
   }
 
   get isWaiting(): boolean {
-    return this.way.getState().limit === this.state.watched;
+    return this.way.getState().limit === this.state.playbackTime;
   }
 
-  async filmOf(place: number): Promise<Film> {
-    return await filmOf(this.#reel, this.shoot, present(this.stops[place], "such a stop"));
+  async replayOf(place: number): Promise<Replay> {
+    return await replayOf(this.#bundle, this.recordReplay, present(this.stops[place], "such a stop"));
   }
 
   /** Has the next stop filmed while the speaker talks. If that fails, it is said when he goes there. */
   prepare(): void {
-    this.filmOf(Math.min(this.way.getState().stop + 1, this.stops.length - 1)).catch(() => null);
+    this.replayOf(Math.min(this.way.getState().stop + 1, this.stops.length - 1)).catch(() => null);
   }
 
   /** @param plays the way there is watched; else it is there at once */
   async go(wanted: number, plays = false): Promise<void> {
     const place = Math.max(0, Math.min(wanted, this.stops.length - 1));
     const stop = present(this.stops[place], "a stop");
-    const coming = this.filmOf(place);
+    const coming = this.replayOf(place);
     this.#coming = coming;
     this.store.setState({ asked: [], opening: null });
     this.way.setState({ stop: place, off: false });
-    const film = await coming.catch(() => null);
+    const replay = await coming.catch(() => null);
     if (this.#coming !== coming) return;
-    if (film === null) this.store.setState({ asked: null, failed: true, playing: false });
+    if (replay === null) this.store.setState({ asked: null, failed: true, playing: false });
     else {
-      this.lay(film, stop.index);
+      this.lay(replay, stop.index);
       const { from, to } = legTo(stop, this.state);
       const playing = plays && this.#moves && from < to;
       super.seek(playing ? from : to);
@@ -79,7 +79,7 @@ export class Guide extends Narrator {
     const { stop, limit, off } = this.way.getState();
     const isFresh =
       this.state.opening !== null ||
-      (this.state.watched === 0 && stop === 0 && limit === null && this.#coming === null);
+      (this.state.playbackTime === 0 && stop === 0 && limit === null && this.#coming === null);
     if (isFresh) await this.go(0, true);
     else if (off || (this.#coming === null && limit !== null && !this.isWaiting)) await this.go(stop);
     else if (stop + 1 < this.stops.length) await this.go(stop + 1, true);
@@ -96,9 +96,9 @@ export class Guide extends Narrator {
 
   override pass(seconds: number): void {
     const { limit } = this.way.getState();
-    const { watched, playing, asked } = this.state;
+    const { playbackTime, playing, asked } = this.state;
     const passed = seconds * this.pace;
-    if (limit === null || watched + passed < limit || !playing || asked !== null) return super.pass(passed);
+    if (limit === null || playbackTime + passed < limit || !playing || asked !== null) return super.pass(passed);
     super.seek(limit);
     this.pause();
   }
@@ -108,9 +108,9 @@ export class Guide extends Narrator {
     super.toggle();
   }
 
-  override seek(watched: number): void {
+  override seek(playbackTime: number): void {
     this.way.setState({ limit: null });
-    super.seek(watched);
+    super.seek(playbackTime);
   }
 
   override async open(index: number): Promise<void> {
@@ -134,7 +134,8 @@ export class Guide extends Narrator {
     if (!isAnsweredWrongly(this.state)) this.#askedAt = isAsked ? stop : null;
     this.way.setState({ limit: null, off: true });
     await super.act(command);
-    if (isAsked && (await this.filmOf(stop + 1).catch(() => null)) === this.state.film) await this.go(stop + 1, true);
+    if (isAsked && (await this.replayOf(stop + 1).catch(() => null)) === this.state.replay)
+      await this.go(stop + 1, true);
   }
 
   /** While it plays on by itself, the stop is that of the scene shown. */
@@ -148,11 +149,11 @@ export class Guide extends Narrator {
 }
 
 /** Of the script's scene that is shown, or was before what the reader brought about. */
-export function sceneIndex({ chapter, scene }: Guide["state"]): number {
+export function sceneIndex({ chapter, scene }: Presentation["state"]): number {
   return chapter.scenes.slice(0, scene + 1).findLast(({ index }) => index !== null)?.index ?? chapter.first;
 }
 
 /** Whether the chapter was told to its end. */
-export function isTold(telling: Guide["state"]): boolean {
-  return isOver(telling) && !telling.chapter.waits;
+export function isFinished(state: Presentation["state"]): boolean {
+  return isOver(state) && !state.chapter.waits;
 }

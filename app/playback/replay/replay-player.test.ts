@@ -1,24 +1,24 @@
 import { describe, expect, it } from "vitest";
 import { type ProcessId, SECOND } from "../../../engine/index.ts";
-import { SYSTEMS_KIT } from "../../../engine/scenario/systems.ts";
+import { ALL_SYSTEMS } from "../../../engine/scenario/systems.ts";
 import { FAILURE_DETECTION } from "../../../engine/story/scripts/locks/failure-detection.ts";
 import { TWO_OWNERS } from "../../../engine/story/scripts/locks/two-owners.ts";
-import { shoot } from "../../../engine/story/record-replay.ts";
+import { recordReplay } from "../../../engine/story/record-replay.ts";
 import { programsAt } from "../../../engine/replay.ts";
 import { storyAt } from "../../shared/url/site.ts";
 import { EN } from "../../views/story/en.ts";
-import { isOver, Narrator, type Shoot } from "./replay-player.ts";
+import { isOver, ReplayPlayer, type RecordReplay } from "./replay-player.ts";
 import { cardWords } from "../../views/story/stage/card-words.ts";
 
-const film = shoot(SYSTEMS_KIT, TWO_OWNERS);
-const engine: Shoot = async (plot, own) => shoot(SYSTEMS_KIT, plot, own);
-const narrator = (ask = engine, moves = true) => new Narrator({ story: TWO_OWNERS, film }, ask, moves);
-const title = ({ state }: Narrator) => state.chapter.scenes[state.scene]?.title[0];
+const replay = recordReplay(ALL_SYSTEMS, TWO_OWNERS);
+const engine: RecordReplay = async (plot, own) => recordReplay(ALL_SYSTEMS, plot, own);
+const player = (ask = engine, moves = true) => new ReplayPlayer({ story: TWO_OWNERS, replay }, ask, moves);
+const title = ({ state }: ReplayPlayer) => state.chapter.scenes[state.scene]?.title[0];
 const crash = (id: string) => ({ type: "crash", process: id as ProcessId }) as const;
 
 describe("a story", () => {
   it("stands at its best moment, runs back, and plays four scenes without any engine", () => {
-    const told = narrator(() => Promise.reject(new Error("asked")));
+    const told = player(() => Promise.reject(new Error("asked")));
     told.pass(1.9);
     expect(told.state.scene).toBe(2);
     told.pass(0.8);
@@ -29,7 +29,7 @@ describe("a story", () => {
   });
 
   it("with reduced motion stands until it is played, and then begins at its start", () => {
-    const told = narrator(engine, false);
+    const told = player(engine, false);
     told.pass(10);
     expect(told.state.scene).toBe(2);
     told.toggle();
@@ -37,7 +37,7 @@ describe("a story", () => {
   });
 
   it("goes through all its scenes by a clicker, forwards and exactly back", async () => {
-    const told = narrator();
+    const told = player();
     await told.show(0);
     const titles = [title(told)];
     for (const step of [1, 1, 1, 1, 1, 1, 1, -1, -1, -1, -1, -1, -1, -1]) {
@@ -51,26 +51,26 @@ describe("a story", () => {
 
 describe("a deed", () => {
   it("holds time until the engine answers; a second one meanwhile is not lost", async () => {
-    const told = narrator();
+    const told = player();
     const { at } = told.state;
     const both = [told.act(crash("n1")), told.act(crash("n2"))];
     told.pass(5);
     expect(told.state.at).toBe(at);
     await Promise.all(both);
-    expect(told.state.film.own.map((deed) => deed.at)).toEqual([at + 1, at + 2]);
+    expect(told.state.replay.own.map((deed) => deed.at)).toEqual([at + 1, at + 2]);
     expect(title(told)).toBe("You crashed n2.");
   });
 
   it("in the past undoes the reader's later ones", async () => {
-    const told = narrator();
+    const told = player();
     await told.act(crash("n1"));
     await told.show(1);
     await told.act(crash("n3"));
-    expect(told.state.film.own.map(({ command }) => command)).toEqual([crash("n3")]);
+    expect(told.state.replay.own.map(({ command }) => command)).toEqual([crash("n3")]);
   });
 
   it("that the engine fails at is told of, and the story plays on", async () => {
-    const told = narrator(() => Promise.reject(new Error("no engine")));
+    const told = player(() => Promise.reject(new Error("no engine")));
     await told.act(crash("n1"));
     expect(told.state).toMatchObject({ failed: true, asked: null, playing: true });
   });
@@ -82,13 +82,17 @@ it.each([
   [21, "“I lost the lock.” Too late: the write was sent.", "“I have the lock.” Yes. Renewed 6 s ago."],
 ])("at %d s the cards say what each believes, and what is so", (seconds, ...cards) => {
   const at = seconds * SECOND;
-  expect(programsAt(film, at).map((program) => cardWords(EN, program, film, at).join(" "))).toEqual(cards);
+  expect(programsAt(replay, at).map((program) => cardWords(EN, program, replay, at).join(" "))).toEqual(cards);
 });
 
 it("a card names the number of seconds that its scene does", () => {
-  const told = new Narrator({ story: FAILURE_DETECTION, film: shoot(SYSTEMS_KIT, FAILURE_DETECTION) }, engine, false);
-  told.lay(told.state.film, 3);
-  const { film: shown, at, chapter, scene } = told.state;
+  const told = new ReplayPlayer(
+    { story: FAILURE_DETECTION, replay: recordReplay(ALL_SYSTEMS, FAILURE_DETECTION) },
+    engine,
+    false,
+  );
+  told.lay(told.state.replay, 3);
+  const { replay: shown, at, chapter, scene } = told.state;
   expect(chapter.scenes[scene]?.words[0]).toContain("5 seconds");
   expect(programsAt(shown, at).flatMap((program) => cardWords(EN, program, shown, at))).toContain(
     "In its name for 5 s more.",

@@ -9,8 +9,8 @@ import { type Command, type Micros, SECOND } from "../../../engine/index.ts";
 import {
   type Chapter,
   chapterOf,
-  type Film,
-  type InBoth,
+  type Replay,
+  type Localized,
   instantAt,
   layOut,
   lengthOf,
@@ -18,37 +18,37 @@ import {
   part,
   type Plot,
   plotOf,
-  type ReadersDeed,
-  type Ruler,
-  rulerOf,
+  type RecordedAction,
+  type TimeScale,
+  timeScaleOf,
   type ScriptedStory,
   solutionOf,
   stillOf,
-  stretchAt,
-  watchedAt,
+  segmentAt,
+  playbackTimeAt,
 } from "../../../engine/replay.ts";
-import type { Reel } from "./bundle.ts";
+import type { StoryBundle } from "./bundle.ts";
 
-export type Shoot = (plot: Plot, own: readonly ReadersDeed[]) => Promise<Film>;
+export type RecordReplay = (plot: Plot, own: readonly RecordedAction[]) => Promise<Replay>;
 
-export interface Telling {
-  readonly film: Film;
+export interface ReplayState {
+  readonly replay: Replay;
   readonly chapter: Chapter;
-  readonly ruler: Ruler;
+  readonly timeScale: TimeScale;
   /** The bends that were taken out, by their beginnings. */
   readonly straight: readonly Micros[];
   /** The playhead, in seconds of watching; the instant and the scene that it is at. */
-  readonly watched: number;
+  readonly playbackTime: number;
   readonly at: Micros;
   readonly scene: number;
   readonly playing: boolean;
   /** For how long the first picture has stood; null once the story is under way. */
   readonly opening: number | null;
   /** The deeds of the film that the engine is making; null when nothing is waited for. */
-  readonly asked: readonly ReadersDeed[] | null;
+  readonly asked: readonly RecordedAction[] | null;
   readonly failed: boolean;
   /** What the reader had done before he went back and acted otherwise. */
-  readonly undone: readonly ReadersDeed[] | null;
+  readonly undone: readonly RecordedAction[] | null;
   /** The user has asked for the hint of the open turn. */
   readonly isHinted: boolean;
 }
@@ -57,30 +57,30 @@ export interface Telling {
 const POSTER_SECONDS = 2;
 const REWIND_SECONDS = 0.6;
 
-export class Narrator {
+export class ReplayPlayer {
   readonly story: ScriptedStory;
-  readonly store: StoreApi<Telling>;
-  readonly #film: Film;
-  readonly #shoot: Shoot;
+  readonly store: StoreApi<ReplayState>;
+  readonly #replay: Replay;
+  readonly #recordReplay: RecordReplay;
   /** Whether anything may begin to move without the play button. */
   readonly #moves: boolean;
 
-  constructor({ story, film }: Reel, shoot: Shoot, moves: boolean) {
+  constructor({ story, replay }: StoryBundle, recordReplay: RecordReplay, moves: boolean) {
     this.story = story;
-    this.#film = film;
-    this.#shoot = shoot;
+    this.#replay = replay;
+    this.#recordReplay = recordReplay;
     this.#moves = moves;
-    const laid = this.#laid(film, 0);
-    const watched = this.#posterIn(laid.ruler);
+    const laid = this.#laid(replay, 0);
+    const playbackTime = this.#posterIn(laid.timeScale);
     this.store = createStore(() => ({
       ...laid,
-      ...playhead(laid.ruler, watched),
+      ...playhead(laid.timeScale, playbackTime),
       playing: moves,
-      opening: watched > 0 ? 0 : null,
+      opening: playbackTime > 0 ? 0 : null,
     }));
   }
 
-  get state(): Telling {
+  get state(): ReplayState {
     return this.store.getState();
   }
 
@@ -91,16 +91,16 @@ export class Narrator {
 
   /** So many seconds of watching have passed. */
   pass(seconds: number): void {
-    const { playing, asked, opening, ruler, watched } = this.state;
+    const { playing, asked, opening, timeScale, playbackTime } = this.state;
     if (!playing || asked !== null) return;
     if (opening === null)
       return this.store.setState({
-        ...playhead(ruler, watched + seconds),
-        playing: watched + seconds < lengthOf(ruler),
+        ...playhead(timeScale, playbackTime + seconds),
+        playing: playbackTime + seconds < lengthOf(timeScale),
       });
     const back = part(opening + seconds - POSTER_SECONDS, REWIND_SECONDS);
     this.store.setState({
-      ...playhead(ruler, this.#posterIn(ruler) * (1 - back)),
+      ...playhead(timeScale, this.#posterIn(timeScale) * (1 - back)),
       opening: back < 1 ? opening + seconds : null,
     });
   }
@@ -115,19 +115,19 @@ export class Narrator {
     this.store.setState({ playing: false });
   }
 
-  seek(watched: number): void {
-    this.store.setState({ ...playhead(this.state.ruler, watched), opening: null });
+  seek(playbackTime: number): void {
+    this.store.setState({ ...playhead(this.state.timeScale, playbackTime), opening: null });
   }
 
   /** To a scene of this chapter; one before the first or behind the last is in the next chapter that way. */
   async show(scene: number): Promise<void> {
-    const { ruler, chapter, playing } = this.state;
+    const { timeScale, chapter, playing } = this.state;
     const { script } = this.story;
-    const stretch = ruler.find((one) => one.scene === scene);
+    const stretch = timeScale.find((one) => one.scene === scene);
     const other = chapter.first + (scene < 0 ? -1 : chapterOf(script, chapter.first).length);
     if (stretch === undefined && other in script.scenes) return await this.open(other);
     this.store.setState({ playing: playing || (this.#moves && isOver(this.state)) });
-    if (stretch === undefined) this.seek(scene < 0 ? 0 : lengthOf(ruler));
+    if (stretch === undefined) this.seek(scene < 0 ? 0 : lengthOf(timeScale));
     else this.seek(entrance(this.state, scene, this.state.playing));
   }
 
@@ -135,33 +135,33 @@ export class Narrator {
   async open(index: number): Promise<void> {
     const { script } = this.story;
     const { future } = script.scenes[chapterOf(script, index)[0] ?? 0] ?? {};
-    const film = future === undefined ? this.#film : await this.#ask(plotOf(this.story, future), []);
-    if (film !== null) this.lay(film, index);
+    const replay = future === undefined ? this.#replay : await this.#ask(plotOf(this.story, future), []);
+    if (replay !== null) this.lay(replay, index);
   }
 
   /** To a scene of the script, in a film that is at hand. */
-  lay(film: Film, index: number): void {
-    this.#take(film, index, ({ scenes }) => scenes.findLastIndex((scene) => (scene.index ?? 0) <= index));
+  lay(replay: Replay, index: number): void {
+    this.#take(replay, index, ({ scenes }) => scenes.findLastIndex((scene) => (scene.index ?? 0) <= index));
   }
 
   /** Does something just after the moment that is shown. What the reader had done later is undone. */
   async act(command: Command): Promise<void> {
-    const { film, asked, at: shown } = this.state;
+    const { replay, asked, at: shown } = this.state;
     if (asked?.length === 0) return; // another chapter is on its way
-    const before = asked ?? film.own.filter((deed) => deed.at <= shown);
+    const before = asked ?? replay.own.filter((deed) => deed.at <= shown);
     const at = Math.max(shown, before.at(-1)?.at ?? shown) + 1;
     await this.redo([...before, { at, command }]);
   }
 
   /** With these deeds in place of the reader's; it goes on at the one that is new, or gone. */
-  async redo(own: readonly ReadersDeed[]): Promise<void> {
-    const { film, chapter, undone } = this.state;
-    const dropped = film.own.find((deed) => !own.includes(deed));
-    const at = (own.findLast((deed) => !film.own.includes(deed)) ?? dropped)?.at ?? 0;
+  async redo(own: readonly RecordedAction[]): Promise<void> {
+    const { replay, chapter, undone } = this.state;
+    const dropped = replay.own.find((deed) => !own.includes(deed));
+    const at = (own.findLast((deed) => !replay.own.includes(deed)) ?? dropped)?.at ?? 0;
     const next = await this.#ask(this.plot, own);
     if (next === null) return;
     this.#take(next, chapter.first, ({ scenes }) => scenes.findLastIndex(({ from }) => from <= at));
-    this.store.setState({ undone: dropped === undefined ? undone : film.own });
+    this.store.setState({ undone: dropped === undefined ? undone : replay.own });
   }
 
   /** Undoes a wrong answer, and returns to the question. Only the answers to earlier turns stay, so it can be solved. */
@@ -171,7 +171,7 @@ export class Narrator {
     if (scene?.turn.isWrong !== true) return;
     const own = chapter.scenes.flatMap(({ turn }) => turn?.doneBy ?? []);
     const isShipped = own.length === 0 && this.story.script.scenes[chapter.first]?.future === undefined;
-    const next = isShipped ? this.#film : await this.#ask(this.plot, own);
+    const next = isShipped ? this.#replay : await this.#ask(this.plot, own);
     if (next !== null) this.lay(next, scene.index ?? chapter.first);
   }
 
@@ -183,9 +183,9 @@ export class Narrator {
 
   async showMe(): Promise<void> {
     await this.retry();
-    const { chapter, film, at } = this.state;
+    const { chapter, replay, at } = this.state;
     const turn = openTurn(chapter)?.turn;
-    const command = turn === undefined || turn.isWrong ? null : solutionOf(turn, film, at);
+    const command = turn === undefined || turn.isWrong ? null : solutionOf(turn, replay, at);
     if (command !== null) await this.act(command);
   }
 
@@ -193,38 +193,38 @@ export class Narrator {
   straighten(bends: readonly Micros[]): void {
     const { chapter, at, straight: before } = this.state;
     const straight = bends.length === 0 ? [] : [...before, ...bends];
-    const ruler = rulerOf(chapter, this.story.script.speed, straight);
-    this.store.setState({ straight, ruler, ...playhead(ruler, watchedAt(ruler, at)), opening: null });
+    const timeScale = timeScaleOf(chapter, this.story.script.speed, straight);
+    this.store.setState({ straight, timeScale, ...playhead(timeScale, playbackTimeAt(timeScale, at)), opening: null });
   }
 
   /** Null when it failed, or something else was asked for meanwhile. */
-  async #ask(plot: Plot, asked: readonly ReadersDeed[]): Promise<Film | null> {
+  async #ask(plot: Plot, asked: readonly RecordedAction[]): Promise<Replay | null> {
     this.store.setState({ asked, failed: false, opening: null });
-    const film = await this.#shoot(plot, asked).catch(() => null);
+    const replay = await this.#recordReplay(plot, asked).catch(() => null);
     if (this.state.asked !== asked) return null;
-    if (film === null) this.store.setState({ asked: null, failed: true });
-    return film;
+    if (replay === null) this.store.setState({ asked: null, failed: true });
+    return replay;
   }
 
-  #take(film: Film, index: number, sceneIn: (chapter: Chapter) => number): void {
-    const laid = this.#laid(film, index);
+  #take(replay: Replay, index: number, sceneIn: (chapter: Chapter) => number): void {
+    const laid = this.#laid(replay, index);
     const scene = sceneIn(laid.chapter);
     const playing = this.#moves || this.state.playing;
-    const watched = entrance(laid, scene, playing);
+    const playbackTime = entrance(laid, scene, playing);
     this.store.setState({
       ...laid,
-      ...playhead(laid.ruler, watched),
+      ...playhead(laid.timeScale, playbackTime),
       playing,
       opening: null,
     });
   }
 
-  #laid(film: Film, index: number) {
-    const chapter = layOut(this.story.script, index, film);
+  #laid(replay: Replay, index: number) {
+    const chapter = layOut(this.story.script, index, replay);
     return {
-      film,
+      replay,
       chapter,
-      ruler: rulerOf(chapter, this.story.script.speed),
+      timeScale: timeScaleOf(chapter, this.story.script.speed),
       straight: [],
       asked: null,
       failed: false,
@@ -233,39 +233,43 @@ export class Narrator {
     };
   }
 
-  #posterIn(ruler: Ruler): number {
-    return watchedAt(ruler, this.story.script.poster * SECOND);
+  #posterIn(timeScale: TimeScale): number {
+    return playbackTimeAt(timeScale, this.story.script.poster * SECOND);
   }
 }
 
-export function isOver({ watched, ruler }: Telling): boolean {
-  return watched >= lengthOf(ruler);
+export function isOver({ playbackTime, timeScale }: ReplayState): boolean {
+  return playbackTime >= lengthOf(timeScale);
 }
 
 /** Whether the scene on screen is a turn that the user has not answered. */
-export function isAsking({ chapter, scene }: Telling): boolean {
+export function isAsking({ chapter, scene }: ReplayState): boolean {
   const { turn } = chapter.scenes[scene] ?? {};
   return turn?.doneBy === null && !turn.isWrong;
 }
 
-export function isAnsweredWrongly({ chapter }: Telling): boolean {
+export function isAnsweredWrongly({ chapter }: ReplayState): boolean {
   return openTurn(chapter)?.turn.isWrong === true;
 }
 
 /** The text under a scene's title where there is room for only one. */
-export function captionOf(telling: Telling): InBoth | undefined {
-  const scene = telling.chapter.scenes[telling.scene];
-  return telling.isHinted && isAsking(telling) ? scene?.turn?.hint : (scene?.caption ?? scene?.words);
+export function captionOf(state: ReplayState): Localized | undefined {
+  const scene = state.chapter.scenes[state.scene];
+  return state.isHinted && isAsking(state) ? scene?.turn?.hint : (scene?.caption ?? scene?.words);
 }
 
 /** A scene plays from its beginning. Standing still, it shows the moment at which its words are true. */
-function entrance({ chapter, ruler }: Pick<Telling, "chapter" | "ruler">, scene: number, playing: boolean): number {
+function entrance(
+  { chapter, timeScale }: Pick<ReplayState, "chapter" | "timeScale">,
+  scene: number,
+  playing: boolean,
+): number {
   const shown = chapter.scenes[scene];
-  if (!playing && shown !== undefined && shown.soAt > shown.from) return stillOf(ruler, shown);
-  return ruler.find((stretch) => stretch.scene === scene)?.starts ?? 0;
+  if (!playing && shown !== undefined && shown.soAt > shown.from) return stillOf(timeScale, shown);
+  return timeScale.find((stretch) => stretch.scene === scene)?.starts ?? 0;
 }
 
-function playhead(ruler: Ruler, wanted: number): Pick<Telling, "watched" | "at" | "scene"> {
-  const watched = Math.max(0, Math.min(wanted, lengthOf(ruler)));
-  return { watched, at: instantAt(ruler, watched), scene: stretchAt(ruler, watched).scene };
+function playhead(timeScale: TimeScale, wanted: number): Pick<ReplayState, "playbackTime" | "at" | "scene"> {
+  const playbackTime = Math.max(0, Math.min(wanted, lengthOf(timeScale)));
+  return { playbackTime, at: instantAt(timeScale, playbackTime), scene: segmentAt(timeScale, playbackTime).scene };
 }

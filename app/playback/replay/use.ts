@@ -1,20 +1,20 @@
 import { createContext, use } from "react";
 import { useStore } from "zustand";
 import { present } from "../../../engine/index.ts";
-import type { Narrator, Telling } from "./replay-player.ts";
+import type { ReplayPlayer, ReplayState } from "./replay-player.ts";
 
-export const NarratorContext = createContext<Narrator | null>(null);
+export const ReplayContext = createContext<ReplayPlayer | null>(null);
 
-export function useNarrator(): Narrator {
-  return present(use(NarratorContext), "a narrator above");
+export function useReplayPlayback(): ReplayPlayer {
+  return present(use(ReplayContext), "a narrator above");
 }
 
 /** @param select gives what the store holds, or a primitive */
-export function useTelling<Fact>(select: (telling: Telling) => Fact): Fact {
-  return useStore(useNarrator().store, select);
+export function useReplayState<Fact>(select: (state: ReplayState) => Fact): Fact {
+  return useStore(useReplayPlayback().store, select);
 }
 
 /** For what moves: renders with every frame. */
-export function useMoment(): Telling {
-  return useTelling((telling) => telling);
+export function useReplayFrame(): ReplayState {
+  return useReplayState((state) => state);
 }

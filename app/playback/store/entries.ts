@@ -16,10 +16,10 @@ export function counts({ members, logs }: Pick<View, "members" | "logs">, id: Pr
 /** @param leads the words for the empty entry with which a leader begins */
 export function entryWords(
   { kind, label, term }: LogCell,
-  { reigns }: Pick<View, "reigns">,
+  { leaderships }: Pick<View, "leaderships">,
   leads: (id: string) => string,
 ): string {
   if (kind !== "no-op") return label;
-  const leader = reigns.findLast((reign) => reign.term === term)?.leader;
+  const leader = leaderships.findLast((leadership) => leadership.term === term)?.leader;
   return leader === undefined ? "·" : leads(leader);
 }

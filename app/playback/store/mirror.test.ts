@@ -52,7 +52,7 @@ const two: Mirror = applyDelta(
     flights: [flight(1), flight(2)],
     cuts: ["n1>n2"],
     notes: [note(1)],
-    reigns: { from: 0, reigns: [{ leader: id("n1"), term: 1, from: 0, to: null }] },
+    leaderships: { from: 0, leaderships: [{ leader: id("n1"), term: 1, from: 0, to: null }] },
   }),
 );
 
@@ -84,7 +84,7 @@ describe("applyDelta", () => {
         flights: [...two.flights.values()],
         cuts: [...two.cuts],
         notes: two.notes,
-        reigns: { from: 0, reigns: two.reigns },
+        leaderships: { from: 0, leaderships: two.leaderships },
       }),
     );
     const after = applyDelta(two, keyframe);
@@ -94,7 +94,9 @@ describe("applyDelta", () => {
   it("a keyframe forgets what it does not name", () => {
     const after = applyDelta(two, delta({ whole: true, members: [memberView("n3")] }));
     expect(after.memberIds).toStrictEqual(["n3"]);
-    expect(after.logs.size + after.flights.size + after.cuts.size + after.notes.length + after.reigns.length).toBe(0);
+    expect(after.logs.size + after.flights.size + after.cuts.size + after.notes.length + after.leaderships.length).toBe(
+      0,
+    );
   });
 
   it("takes away members that are gone and messages that have landed", () => {
@@ -127,10 +129,10 @@ describe("applyDelta", () => {
   });
 
   it("ends a reign in place and keeps the latest notes", () => {
-    const reign = { leader: id("n1"), term: 1, from: 0, to: 7 };
+    const leadership = { leader: id("n1"), term: 1, from: 0, to: 7 };
     const many = Array.from({ length: NOTES_KEPT + 5 }, (_, i) => note(i + 2));
-    const after = applyDelta(two, delta({ reigns: { from: 0, reigns: [reign] }, notes: many }));
-    expect(after.reigns).toStrictEqual([reign]);
+    const after = applyDelta(two, delta({ leaderships: { from: 0, leaderships: [leadership] }, notes: many }));
+    expect(after.leaderships).toStrictEqual([leadership]);
     expect(after.notes).toHaveLength(NOTES_KEPT);
     expect(after.notes.at(-1)?.event).toBe(NOTES_KEPT + 6);
   });

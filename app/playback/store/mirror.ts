@@ -25,7 +25,7 @@ import {
   type PartId,
   type PartsShown,
   type ProcessId,
-  type Reign,
+  type LeadershipInterval,
   SCENES_KEPT,
   share,
   type View,
@@ -52,7 +52,7 @@ export const EMPTY_MIRROR: Mirror = {
   slow: { disks: [], links: [] },
   settings: { preVote: false, checkQuorum: false, readOnly: "safe", broken: [] },
   violation: null,
-  reigns: [],
+  leaderships: [],
   notes: [],
   faults: [],
   landmarks: [],
@@ -79,7 +79,7 @@ export function applyDelta(before: Mirror, delta: Delta): Mirror {
     slow: share(before.slow, delta.slow ?? before.slow),
     settings: share(before.settings, delta.settings ?? before.settings),
     violation: applyViolation(before, delta),
-    reigns: applyReigns(before.reigns, delta.reigns, whole),
+    leaderships: applyLeaderships(before.leaderships, delta.leaderships, whole),
     notes: applyNotes(before.notes, delta.notes, whole, NOTES_KEPT),
     faults: applyNotes(before.faults, delta.faults, whole, FAULTS_KEPT),
     landmarks: applyNotes(before.landmarks, delta.landmarks, whole, FAULTS_KEPT),
@@ -144,9 +144,13 @@ function applyCuts(
   return after.size === before.size && [...after].every((cut) => before.has(cut)) ? before : after;
 }
 
-function applyReigns(before: readonly Reign[], change: Delta["reigns"], whole: boolean): readonly Reign[] {
+function applyLeaderships(
+  before: readonly LeadershipInterval[],
+  change: Delta["leaderships"],
+  whole: boolean,
+): readonly LeadershipInterval[] {
   if (change === undefined) return whole && before.length > 0 ? [] : before;
-  return share(before, whole ? change.reigns : [...before.slice(0, change.from), ...change.reigns]);
+  return share(before, whole ? change.leaderships : [...before.slice(0, change.from), ...change.leaderships]);
 }
 
 function applyNotes<Kind extends Note>(

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { DEFAULT_CONFIG, type Delta, MS, type RecordedStory, SECOND } from "../../../engine/index.ts";
 import { Run } from "../../../engine/scenario/run.ts";
-import { SYSTEMS_KIT } from "../../../engine/scenario/systems.ts";
+import { ALL_SYSTEMS } from "../../../engine/scenario/systems.ts";
 import { recordOf } from "../../../engine/story/record.ts";
 import { applyDelta, EMPTY_MIRROR } from "./mirror.ts";
 
@@ -22,7 +22,7 @@ it.each([
   ["a lab on ZooKeeper", recordOf("pause-zookeeper")],
   ["a lab on Redis", recordOf("failover-forgets")],
 ])("the deltas of %s are plain JSON, and add up to its keyframe", async (_, { spec, commands }) => {
-  const run = new Run(spec, commands, undefined, SYSTEMS_KIT);
+  const run = new Run(spec, commands, undefined, ALL_SYSTEMS);
   let view = applyDelta(EMPTY_MIRROR, throughJson(run.keyframe()));
   for (let at = 0; at < 15 * SECOND; at += 370 * MS) {
     await run.advance(at);

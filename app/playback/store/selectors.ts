@@ -14,7 +14,7 @@ import {
   type MessageId,
   type Note,
   type ProcessId,
-  type Reign,
+  type LeadershipInterval,
   type Role,
   type ServerView,
   type Settings,
@@ -70,14 +70,14 @@ export const flightOf =
 
 export const cuts = (view: Mirror): ReadonlySet<string> => view.cuts;
 export const network = (view: Mirror): LinkQuality => view.network;
-export const reigns = (view: Mirror): readonly Reign[] => view.reigns;
+export const leaderships = (view: Mirror): readonly LeadershipInterval[] => view.leaderships;
 /** The role of a server that stands in no election; null for a member. */
 export const serverOf =
   (id: ProcessId) =>
   (view: Mirror): ServerView["role"] | null =>
     view.lab?.servers.find((server) => server.id === id)?.role ?? null;
 /** Whether anybody has ever led: what is of use only then is fetched then. */
-export const everLed = (view: Mirror): boolean => view.reigns.length > 0;
+export const everLed = (view: Mirror): boolean => view.leaderships.length > 0;
 /** Whether there is somebody to serve: a leader was elected, or none is needed. */
 export const hasStarted = (view: Mirror): boolean => everLed(view) || (view.lab?.servers.length ?? 0) > 0;
 /** Whether there may be something to offer a way out of. */
@@ -128,7 +128,8 @@ export const playingOf = (world: WorldState): boolean => world.playing || world.
 export const speedOf = (world: WorldState): WorldState["speed"] => world.speed;
 export const placementOf = (world: WorldState): WorldState["placement"] => world.placement;
 /** A command that was refused, or the moment of a link that is being replayed to: a command ends that, refused or not. */
-export const toldOf = (world: WorldState): WorldState["refused"] | WorldState["goal"] => world.refused ?? world.goal;
+export const loadedStoryOf = (world: WorldState): WorldState["refused"] | WorldState["goal"] =>
+  world.refused ?? world.goal;
 export const problemsOf = (world: WorldState): WorldState["problems"] => world.problems;
 /** Whether the past is shown. */
 export const inPast = (world: WorldState): boolean => world.view.n < world.headN || world.view.at < world.headAt;

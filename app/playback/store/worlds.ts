@@ -15,7 +15,7 @@ import {
   type WorldId,
   type BreakpointHit,
 } from "../../../engine/index.ts";
-import type { InBoth, Plot } from "../../../engine/replay.ts";
+import type { Localized, Plot } from "../../../engine/replay.ts";
 import { EMPTY_MIRROR, type Mirror } from "./mirror.ts";
 import type { Problem } from "../../shared/problem.ts";
 import { DEFAULT_SPEED, type Speed } from "../../shared/speed.ts";
@@ -29,12 +29,12 @@ export interface Refused {
 }
 
 /** What the sandbox needs of a story. */
-export interface Told {
+export interface LoadedStory {
   readonly plot: Plot;
   /** The names of its other futures. */
   readonly futures?: readonly string[];
   /** Of one with scenes; those of cases are in the dictionaries. */
-  readonly title: InBoth | undefined;
+  readonly title: Localized | undefined;
 }
 
 export interface WorldState {
@@ -44,7 +44,7 @@ export interface WorldState {
   readonly spec: RunSpec;
   /** The story that is told, by its id. */
   readonly story?: string | undefined;
-  readonly told?: Told | undefined;
+  readonly loadedStory?: LoadedStory | undefined;
   /** The run differs from the story as written, so the story's title and description may be false of it. */
   readonly isEdited?: boolean | undefined;
   /** The tab that the last link, or the story that the address names, wants open: a new object for each. */

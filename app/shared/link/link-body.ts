@@ -2,8 +2,8 @@
 import * as v from "valibot";
 import {
   CommandSchema,
-  type Future,
-  FUTURE_NAME_MAX,
+  type Branch,
+  BRANCH_NAME_MAX,
   integer,
   type Marked,
   type ProcessId,
@@ -21,7 +21,7 @@ export const AT_MAX_US = 86_400_000_000;
 
 const Id = processId();
 const Version = integer(1, 1_000_000);
-const Name = v.optional(v.pipe(v.string(), v.maxLength(FUTURE_NAME_MAX)));
+const Name = v.optional(v.pipe(v.string(), v.maxLength(BRANCH_NAME_MAX)));
 
 /** How the page looked when it was shared. */
 export interface SharedView {
@@ -50,7 +50,7 @@ export interface LinkBody {
   /** Of the future that is shown. */
   readonly name?: string | undefined;
   /** The others: each begins with the first `after` commands of this one. */
-  readonly futures?: readonly (Future & { readonly after: number })[];
+  readonly futures?: readonly (Branch & { readonly after: number })[];
 }
 
 const ViewSchema = v.strictObject({

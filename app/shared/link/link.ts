@@ -8,7 +8,7 @@ import * as v from "valibot";
 import {
   bodyOf,
   ENGINE_VERSION,
-  type Futures,
+  type Branches,
   LINK_LIMITS,
   type Marked,
   type Micros,
@@ -26,7 +26,7 @@ export type Outcome<T> =
   | { readonly ok: true; readonly value: T }
   | { readonly ok: false; readonly problem: LinkProblem };
 
-export interface SharedRun extends Futures {
+export interface SharedRun extends Branches {
   readonly spec: RunSpec;
   readonly commands: readonly Marked[];
   readonly at: Micros;

@@ -1,6 +1,6 @@
 import { deflateRawSync } from "node:zlib";
 import { describe, expect, it } from "vitest";
-import { type Build, releaseAddress } from "./releases.ts";
+import { type Build, releaseUrl } from "./releases.ts";
 
 const SITE: Build = { releases: [7, 8], single: false };
 const SINGLE: Build = { releases: [7, 8], single: true };
@@ -26,11 +26,11 @@ describe("a link of an older engine whose page is in this build", () => {
       "https://a.example/v7/embed.html?autoplay=1",
     ],
   ])("goes to that page: %s", (_name, build, address, there) => {
-    expect(releaseAddress(`${address}#${OLD}`, build)?.href).toBe(`${there}#${OLD}`);
+    expect(releaseUrl(`${address}#${OLD}`, build)?.href).toBe(`${there}#${OLD}`);
   });
 
   it("goes there without what a chat or a sentence has put around it", () => {
-    expect(releaseAddress(`https://a.example/#${OLD}.)`, SITE)?.href).toBe(`https://a.example/v7/#${OLD}`);
+    expect(releaseUrl(`https://a.example/#${OLD}.)`, SITE)?.href).toBe(`https://a.example/v7/#${OLD}`);
   });
 });
 
@@ -42,6 +42,6 @@ describe("is opened here", () => {
     ["an address without a link", "https://a.example/?story=figure-8"],
     ["a single file on somebody's disk", `file:///home/a/embed.html#${OLD}`],
   ])("%s", (_name, address) => {
-    expect(releaseAddress(address, SINGLE)).toBeNull();
+    expect(releaseUrl(address, SINGLE)).toBeNull();
   });
 });

@@ -5,7 +5,7 @@
  * `#anew&s=…` stays: it is for today's engine, whoever made it. That stands in the fragment, since the rest of the address
  * gets into the links that are shared from it.
  */
-import type { Player } from "../../playback/live/controls.ts";
+import type { LivePlayback } from "../../playback/live/controls.ts";
 import { isLink, readFragment } from "./fragment.ts";
 
 export { isLink };
@@ -26,7 +26,7 @@ const THIS_BUILD: Build = {
  *
  * @param href the page's whole address
  */
-export function releaseAddress(href: string, { releases, single }: Build): URL | null {
+export function releaseUrl(href: string, { releases, single }: Build): URL | null {
   const address = new URL(href);
   // From a disk, or from another page's text, the single file stands alone.
   if (!/^https?:$/.test(address.protocol) || address.hash.startsWith("#anew&")) return null;
@@ -41,14 +41,14 @@ export function releaseAddress(href: string, { releases, single }: Build): URL |
 
 /** Goes there, in place of this page: the way back leads past it. False when the link is to be opened here. */
 export async function goesToRelease(): Promise<boolean> {
-  const there = releaseAddress(window.location.href, THIS_BUILD);
+  const there = releaseUrl(window.location.href, THIS_BUILD);
   if (there === null || (THIS_BUILD.single && !(await isServed(there)))) return false;
   window.location.replace(there);
   return true;
 }
 
 /** Opens the link that the address has got while the page is open: there, or here. */
-export async function followLink(player: Player): Promise<void> {
+export async function followLink(player: LivePlayback): Promise<void> {
   const { hash } = window.location;
   if (isLink(hash) && !(await goesToRelease())) await player.loadLink(hash);
 }

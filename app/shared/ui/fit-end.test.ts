@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { fitEnd } from "./fit-end.ts";
 
 /** Each letter six pixels wide; counts what it is asked. */
-class Ruler {
+class TimeScale {
   letters = 0;
   asked = 0;
   measureText(text: string): TextMetrics {
@@ -14,22 +14,22 @@ class Ruler {
 
 describe("a name that has too little room", () => {
   it("keeps as much of its end as there is room for", () => {
-    const ruler = new Ruler();
-    expect(fitEnd(ruler, "/registry/pods/web-1", 60)).toBe("…ods/web-1");
-    expect(fitEnd(ruler, "/web-1", 36)).toBe("/web-1");
-    expect(fitEnd(ruler, "/web-1", 0)).toBe("…1");
-    expect(fitEnd(ruler, "", 36)).toBe("");
+    const timeScale = new TimeScale();
+    expect(fitEnd(timeScale, "/registry/pods/web-1", 60)).toBe("…ods/web-1");
+    expect(fitEnd(timeScale, "/web-1", 36)).toBe("/web-1");
+    expect(fitEnd(timeScale, "/web-1", 0)).toBe("…1");
+    expect(fitEnd(timeScale, "", 36)).toBe("");
   });
 
   it("is not cut in the middle of a character", () => {
-    expect(fitEnd(new Ruler(), "locks/🔒🔒🔒", 24)).toBe("…🔒");
+    expect(fitEnd(new TimeScale(), "locks/🔒🔒🔒", 24)).toBe("…🔒");
   });
 
   it("costs as little with a million letters as with a hundred", () => {
     const cost = (length: number) => {
-      const ruler = new Ruler();
-      expect(fitEnd(ruler, "k".repeat(length), 104)).toBe(`…${"k".repeat(16)}`);
-      return [ruler.asked, ruler.letters];
+      const timeScale = new TimeScale();
+      expect(fitEnd(timeScale, "k".repeat(length), 104)).toBe(`…${"k".repeat(16)}`);
+      return [timeScale.asked, timeScale.letters];
     };
     expect(cost(1_000_000)).toEqual(cost(105));
   });

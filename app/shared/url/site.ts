@@ -17,7 +17,7 @@ export function storyAt(search: string, course: readonly string[], own?: string)
 }
 
 /** A path from the site's root, in the language and theme that this address names. */
-export function siteAddress(path: string): string {
+export function siteUrl(path: string): string {
   const root = document.documentElement.dataset["story"] === undefined ? "./" : "../../";
   const address = new URL(root + path, location.href);
   for (const [name, value] of new URLSearchParams(location.search))

@@ -1,6 +1,6 @@
 import { Suspense, useEffect, useMemo, useRef } from "react";
 import type { Flight } from "../../../engine/index.ts";
-import { lazyWorded } from "../../i18n/lazy-worded.ts";
+import { lazyPanel } from "../../i18n/lazy-worded.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { usePlayer } from "../../playback/live/use.ts";
 import { attentionOf, useAttention } from "../../playback/store/attention.ts";
@@ -15,7 +15,7 @@ import { carriedWords, cellWords, flightLabel } from "./words.ts";
 
 /** Before the first leader no log has an entry. */
 const loadTails = () => import("./tails.ts");
-const FlightTip = lazyWorded(() => import("./flight-tip.tsx"));
+const FlightTip = lazyPanel(() => import("./flight-tip.tsx"));
 
 /** How long the layer of clients' messages stays when there are none. */
 const LINGER_MS = 500;

@@ -8,4 +8,4 @@ export interface Wing {
   readonly Headline: ComponentType;
 }
 
-export const StageWing = createContext<Wing | undefined>(undefined);
+export const StageExtension = createContext<Wing | undefined>(undefined);

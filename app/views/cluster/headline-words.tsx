@@ -1,5 +1,5 @@
 import { type ReactNode, Suspense, useMemo } from "react";
-import { lazyWorded } from "../../i18n/lazy-worded.ts";
+import { lazyPanel } from "../../i18n/lazy-worded.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { inPast } from "../../playback/store/selectors.ts";
 import { useView, useWorld } from "../../playback/store/use.ts";
@@ -7,7 +7,7 @@ import { headlineSelector } from "./headline.ts";
 import css from "./stage.module.css";
 import { headlineDetails, newsWords, standingWords } from "./words.ts";
 
-const Unstarted = lazyWorded(() => import("./ways-out/unstarted.tsx"));
+const Unstarted = lazyPanel(() => import("./ways-out/unstarted.tsx"));
 
 /** Who leads, or why nobody does: the first thing one reads, unless something stands above it. */
 export function HeadlineWords({ children }: { readonly children: ReactNode }) {

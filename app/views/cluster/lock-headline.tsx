@@ -106,7 +106,7 @@ function Next({ harmed, fenced }: { readonly harmed: boolean; readonly fenced: b
       <Button look="solid" onClick={() => void again()}>
         {text("lock.next.again")}
       </Button>
-      <Button onClick={() => void player.tell(saved ? remedy() : HARM_STORY)}>
+      <Button onClick={() => void player.openStory(saved ? remedy() : HARM_STORY)}>
         {text(saved ? "lock.next.fence" : "lock.next.harm")}
       </Button>
     </div>

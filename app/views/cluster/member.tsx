@@ -1,7 +1,7 @@
 import { type KeyboardEvent, lazy, memo, type MouseEvent, Suspense } from "react";
 import { type Ballot, isDown, type ProcessId } from "../../../engine/index.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
-import { chiefId } from "../../playback/store/leader.ts";
+import { leaderOrPrimary } from "../../playback/store/leader.ts";
 import { majority } from "../../playback/store/conf.ts";
 import {
   ballotsOf,
@@ -55,7 +55,7 @@ export const Member = memo(function Member({ id, layout, acts, caught }: Props) 
   // Only the register has one value; others tell of themselves in their own words.
   const plain = useWorld((world) => subjectOf(world) !== "raft");
   const panic = useView(panicOf(id));
-  const chief = useView((view) => server === "primary" && chiefId(view) === id);
+  const chief = useView((view) => server === "primary" && leaderOrPrimary(view) === id);
   const stand = useView(confPlaceOf(id));
   const place = layout.places.get(id);
   if (place === undefined) return null;

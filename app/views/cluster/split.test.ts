@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it } from "vitest";
 import { type Command, DEFAULT_CONFIG, MS, type ProcessId } from "../../../engine/index.ts";
-import { REGISTER_KIT } from "../../../engine/scenario/registry.ts";
+import { REGISTER_ONLY } from "../../../engine/scenario/registry.ts";
 import { createCoordinator } from "../../../engine/worker/coordinator.ts";
 import { languageOf, loadLang } from "../../i18n/language.ts";
 import { openWords, rowOf } from "../panels/log-rows.ts";
@@ -18,7 +18,7 @@ let view = EMPTY_MIRROR;
 
 beforeAll(async () => {
   await loadLang("en");
-  const run = createCoordinator(REGISTER_KIT, null);
+  const run = createCoordinator(REGISTER_ONLY, null);
   const moments = [await run.open("run", { seed: 7, config: DEFAULT_CONFIG }, [], null)];
   moments.push(await run.advance("run", 800 * MS, Number.POSITIVE_INFINITY));
   moments.push((await run.dispatch("run", { type: "partition", groups: [MANY, FEW] })).moment);
@@ -47,7 +47,7 @@ describe("a split", () => {
   });
   it("forks the leaders' lane", () => {
     const forks = forksOf(view.faults, view.memberIds, view.at);
-    const pieces = bandsOf(view.reigns, view.at, 0).flatMap((band) => piecesOf(band, forks));
+    const pieces = bandsOf(view.leaderships, view.at, 0).flatMap((band) => piecesOf(band, forks));
     expect(pieces.map(({ leader, side = "whole" }) => `${leader} ${side}`)).toEqual([
       "n5 whole",
       "n5 above",

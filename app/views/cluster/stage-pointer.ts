@@ -1,6 +1,6 @@
 /** Ties a `Pointer` to the stage: the browser's events go in; menus, strokes and commands come out. */
 import { isProcessId, type MessageId, type ProcessId } from "../../../engine/index.ts";
-import type { Player } from "../../playback/live/player.ts";
+import type { LivePlayback } from "../../playback/live/player.ts";
 import { attentionOf } from "../../playback/store/attention.ts";
 import { readWorld } from "../../playback/store/worlds.ts";
 import { flightAt } from "./flight-at.ts";
@@ -19,11 +19,11 @@ const FINGER_REACH = 24;
 
 export default class StagePointer implements PointerActs {
   readonly pointer = new Pointer(this);
-  readonly #player: Player;
+  readonly #player: LivePlayback;
   readonly #show: (stroke: Stroke | null) => void;
   #layout: StageLayout;
 
-  constructor(player: Player, layout: StageLayout, show: (stroke: Stroke | null) => void) {
+  constructor(player: LivePlayback, layout: StageLayout, show: (stroke: Stroke | null) => void) {
     this.#player = player;
     this.#layout = layout;
     this.#show = show;

@@ -1,21 +1,21 @@
 import { Suspense, useState } from "react";
-import { lazyWorded } from "../../i18n/lazy-worded.ts";
+import { lazyPanel } from "../../i18n/lazy-worded.ts";
 import { useText } from "../../i18n/use-text.ts";
 import { usePlayer } from "../../playback/live/use.ts";
-import { chiefId, chiefKind } from "../../playback/store/leader.ts";
+import { leaderOrPrimary, leaderKind } from "../../playback/store/leader.ts";
 import { cuts } from "../../playback/store/selectors.ts";
 import { useView } from "../../playback/store/use.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import css from "./stage.module.css";
 
-const PartitionDialog = lazyWorded(() => import("./partition-dialog.tsx"));
+const PartitionDialog = lazyPanel(() => import("./partition-dialog.tsx"));
 
 /** The faults that a talk needs at hand. */
 export default function StageTools() {
   const text = useText();
   const player = usePlayer();
-  const kind = useView(chiefKind);
-  const chief = useView(chiefId);
+  const kind = useView(leaderKind);
+  const chief = useView(leaderOrPrimary);
   const whole = useView((view) => cuts(view).size === 0);
   const [splitting, setSplitting] = useState(false);
   return (

@@ -4,7 +4,7 @@
  */
 import { Suspense, useCallback, useContext, useId, useMemo } from "react";
 import { isDown, type ProcessId } from "../../../engine/index.ts";
-import { lazyWorded } from "../../i18n/lazy-worded.ts";
+import { lazyPanel } from "../../i18n/lazy-worded.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { usePlayer } from "../../playback/live/use.ts";
 import { attentionOf, useAttention } from "../../playback/store/attention.ts";
@@ -26,18 +26,18 @@ import { layoutSplit } from "./split-layout.ts";
 import { Track } from "./track.tsx";
 import { useMoving } from "./use-moving.ts";
 import { usePointer } from "./use-pointer.ts";
-import { StageWing } from "./extension.ts";
+import { StageExtension } from "./extension.ts";
 import css from "./stage.module.css";
 
 const loadMenu = () => import("./process-menu.tsx");
 const loadPopover = () => import("./flight-popover.tsx");
-const ProcessMenu = lazyWorded(loadMenu);
-const StageSummary = lazyWorded(() => import("./stage-summary.tsx"));
-const FlightPopover = lazyWorded(loadPopover);
-const Grounds = lazyWorded(() => import("./grounds.tsx"));
-const LifeMarks = lazyWorded(() => import("./life-marks.tsx"));
-const LabMarks = lazyWorded(() => import("./lab-marks.tsx"));
-const LockHeadline = lazyWorded(() => import("./lock-headline.tsx"));
+const ProcessMenu = lazyPanel(loadMenu);
+const StageSummary = lazyPanel(() => import("./stage-summary.tsx"));
+const FlightPopover = lazyPanel(loadPopover);
+const Grounds = lazyPanel(() => import("./grounds.tsx"));
+const LifeMarks = lazyPanel(() => import("./life-marks.tsx"));
+const LabMarks = lazyPanel(() => import("./lab-marks.tsx"));
+const LockHeadline = lazyPanel(() => import("./lock-headline.tsx"));
 
 /** Whoever comes near will want them at once; the module loader remembers that it has them. */
 function fetchMenus(): void {
@@ -71,7 +71,7 @@ export function Stage({ onWrite }: Props) {
   const opened = useAttention((attention) => attention.opened);
   const attention = attentionOf(world);
 
-  const wing = useContext(StageWing);
+  const wing = useContext(StageExtension);
   const sides = useView(sidesOf);
   const typed = useView(({ etcd }) => (etcd?.console ?? null) !== null);
   const whole = useMemo(

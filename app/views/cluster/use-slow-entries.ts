@@ -1,7 +1,7 @@
 import type { Command, ProcessId } from "../../../engine/index.ts";
 import { useText } from "../../i18n/use-text.ts";
 import { usePlayer } from "../../playback/live/use.ts";
-import { chiefId } from "../../playback/store/leader.ts";
+import { leaderOrPrimary } from "../../playback/store/leader.ts";
 import { memberIds, network as networkOf } from "../../playback/store/selectors.ts";
 import { diskTaking, joins, linkTaking, SLOW_FSYNC, SLOW_LATENCY } from "../../playback/store/slowing.ts";
 import { useView, useWorld } from "../../playback/store/use.ts";
@@ -14,7 +14,7 @@ export function useSlowEntries(id: ProcessId): MenuEntry[] {
   const disk = useWorld(({ spec }) => spec.config.disk);
   const network = useView(networkOf);
   const { disks, links } = useView(({ slow }) => slow);
-  const chief = useView(chiefId);
+  const chief = useView(leaderOrPrimary);
   const others = useView(memberIds).filter((member) => member !== id);
   const slowTo = others.find((member) => links.some((link) => joins(link, id, member)));
   const other = slowTo ?? others.find((member) => member === chief) ?? others[0];

@@ -7,7 +7,7 @@ import type { Mirror } from "../../playback/store/mirror.ts";
 import { useWorld } from "../../playback/store/use.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { useInheritedFault } from "./gateway-status.ts";
-import { type Guest, languageOf } from "./clients.ts";
+import { type ExternalClient, languageOf } from "./clients.ts";
 import { OutsideMark } from "./mark.tsx";
 import css from "./outside.module.css";
 import { useWords } from "./words.ts";
@@ -15,11 +15,11 @@ import { useWords } from "./words.ts";
 const SLOW = 800 * MS;
 
 interface Props {
-  readonly guest: Guest;
+  readonly externalClient: ExternalClient;
   readonly view: Mirror;
 }
 
-export function Card({ guest, view, style }: Props & { readonly style: CSSProperties }) {
+export function Card({ externalClient, view, style }: Props & { readonly style: CSSProperties }) {
   const words = useWords();
   const { seconds } = useLanguage();
   const {
@@ -29,8 +29,8 @@ export function Card({ guest, view, style }: Props & { readonly style: CSSProper
     streams,
     asked,
     claims: [claim, ...others],
-  } = guest;
-  const isInherited = useInheritedFault(guest.id);
+  } = externalClient;
+  const isInherited = useInheritedFault(externalClient.id);
   const { expiresAt = null, ttl = 1 } = view.etcd?.leases.get(claim?.lease ?? "") ?? {};
   const left = expiresAt === null ? null : Math.max(0, expiresAt - view.at);
   const inLine = others.filter(({ standing }) => standing === "waits").length;
@@ -47,7 +47,7 @@ export function Card({ guest, view, style }: Props & { readonly style: CSSProper
         data-standing={claim?.standing ?? (connections === 0 ? "left" : "there")}
         style={{ "--level": Math.min(1, left === null ? 1 : left / (ttl * SECOND)) }}
       >
-        <span className={css["badge"]}>{languageOf(guest) ?? <OutsideMark />}</span>
+        <span className={css["badge"]}>{languageOf(externalClient) ?? <OutsideMark />}</span>
         <b title={name}>{name}</b>
         <small>{connections === 0 ? words.left : isInherited ? words.inherited : words.open(waiting + streams)}</small>
         <strong>{claim === undefined ? words.requests(asked.at(-1)?.n ?? 0) : words.card[claim.standing]}</strong>
@@ -56,12 +56,12 @@ export function Card({ guest, view, style }: Props & { readonly style: CSSProper
         </span>
         {inLine > 0 ? <span className={css["detail"]}>{words.inLine(inLine)}</span> : null}
       </div>
-      <Faults guest={guest} view={view} />
+      <Faults externalClient={externalClient} view={view} />
     </div>
   );
 }
 
-function Faults({ guest: { id, name, isCut, isSlow }, view: { memberIds } }: Props) {
+function Faults({ externalClient: { id, name, isCut, isSlow }, view: { memberIds } }: Props) {
   const words = useWords();
   const player = usePlayer();
   const usual = useWorld(({ spec }) => spec.config.network);

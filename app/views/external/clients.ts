@@ -4,7 +4,7 @@ import type { Mirror } from "../../playback/store/mirror.ts";
 
 export type Standing = "lost" | "holds" | "dropped" | "waits";
 
-export interface Guest extends ProgramView {
+export interface ExternalClient extends ProgramView {
   /** Its claims that are not over, the most telling first. */
   readonly claims: readonly (ClaimView & { readonly standing: Standing })[];
   readonly isCut: boolean;
@@ -28,12 +28,12 @@ const LANGUAGES = [
   [/^curl/, "curl"],
 ] as const;
 
-export function guestsOf(view: Mirror): Guest[] {
+export function externalClientsOf(view: Mirror): ExternalClient[] {
   const programs = [...(view.etcd?.programs?.values() ?? [])];
-  const all = programs.map((program) => guestOf(program, view));
+  const all = programs.map((program) => externalClientOf(program, view));
   const gone = all.filter(({ connections, claims, hasFault }) => connections + claims.length === 0 && !hasFault);
   const hidden = gone.sort((a, b) => lastAsked(a) - lastAsked(b)).slice(0, Math.max(0, all.length - ROOM));
-  return all.filter((guest) => !hidden.includes(guest));
+  return all.filter((externalClient) => !hidden.includes(externalClient));
 }
 
 export function languageOf({ agent }: ProgramView): string | undefined {
@@ -44,7 +44,7 @@ export function lastAsked({ asked }: ProgramView): number {
   return asked.at(-1)?.at ?? 0;
 }
 
-function guestOf(program: ProgramView, { etcd, memberIds, cuts, slow }: Mirror): Guest {
+function externalClientOf(program: ProgramView, { etcd, memberIds, cuts, slow }: Mirror): ExternalClient {
   const { id, name } = program;
   const claims = [...(etcd?.claims?.values() ?? [])].flatMap((claim) =>
     claim.client !== id || claim.name !== name || claim.state === "over"

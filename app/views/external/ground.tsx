@@ -4,8 +4,8 @@ import { usePacedView } from "../panels/use-paced-view.ts";
 import { type Box, lane, type StageLayout } from "../cluster/geometry.ts";
 import { useWorld } from "../../playback/store/use.ts";
 import { Card } from "./card.tsx";
-import { useDoor } from "./gateway-status.ts";
-import { guestsOf } from "./clients.ts";
+import { useGateway } from "./gateway-status.ts";
+import { externalClientsOf } from "./clients.ts";
 import { cardOf, groundOf, isNarrow } from "./layout.ts";
 import { OutsideMark } from "./mark.tsx";
 import css from "./outside.module.css";
@@ -16,9 +16,9 @@ const styleOf = ({ x, y, width, height }: Box) => ({ left: x, top: y, width, hei
 export function Ground({ layout }: { readonly layout: StageLayout }) {
   const words = useWords();
   const view = usePacedView();
-  const door = useDoor();
+  const door = useGateway();
   const clock = useWorld(({ playing, speed }) => (playing ? (speed === 1 ? "real" : "other") : "still"));
-  const guests = guestsOf(view);
+  const externalClients = externalClientsOf(view);
   const narrow = isNarrow(layout);
   const ground = groundOf(layout);
   return (
@@ -33,10 +33,10 @@ export function Ground({ layout }: { readonly layout: StageLayout }) {
           <OutsideMark /> {door === null ? words.recorded : words.yourMachine}
           {door === "open" ? <small>{words.clock[clock]}</small> : null}
         </h2>
-        {guests.length === 0 && door === "open" ? <Invitation /> : null}
+        {externalClients.length === 0 && door === "open" ? <Invitation /> : null}
       </div>
       <svg className={css["lines"]} width={layout.width} height={layout.height} aria-hidden>
-        {guests.map(({ id, member, connections, isCut }) => {
+        {externalClients.map(({ id, member, connections, isCut }) => {
           const [from, to] = [layout.places.get(id), layout.places.get(member)];
           if (from === undefined || to === undefined || connections === 0) return null;
           const { a, b } = lane(from, to, 0);
@@ -50,8 +50,13 @@ export function Ground({ layout }: { readonly layout: StageLayout }) {
           );
         })}
       </svg>
-      {guests.map((guest, i) => (
-        <Card key={guest.id} guest={guest} view={view} style={styleOf(cardOf(layout, i, guests.length))} />
+      {externalClients.map((externalClient, i) => (
+        <Card
+          key={externalClient.id}
+          externalClient={externalClient}
+          view={view}
+          style={styleOf(cardOf(layout, i, externalClients.length))}
+        />
       ))}
     </div>
   );

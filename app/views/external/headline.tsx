@@ -4,8 +4,8 @@ import { useLanguage } from "../../i18n/use-text.ts";
 import { usePacedView } from "../panels/use-paced-view.ts";
 import { leaderId } from "../../playback/store/selectors.ts";
 import { useWorld } from "../../playback/store/use.ts";
-import { useDoor } from "./gateway-status.ts";
-import { type Guest, guestsOf, type Standing } from "./clients.ts";
+import { useGateway } from "./gateway-status.ts";
+import { type ExternalClient, externalClientsOf, type Standing } from "./clients.ts";
 import css from "./outside.module.css";
 import { useWords, type Words } from "./words.ts";
 
@@ -13,29 +13,34 @@ export function Headline() {
   const words = useWords();
   const { list, seconds } = useLanguage();
   const view = usePacedView();
-  const door = useDoor();
+  const door = useGateway();
   const recordEndsAt = useWorld((world) => world.recordEndsAt);
-  const guests = guestsOf(view);
+  const externalClients = externalClientsOf(view);
   const isShut = door !== null && door !== "open";
-  const isHarmed = guests.some(({ claims }) => claims[0]?.state === "lost");
+  const isHarmed = externalClients.some(({ claims }) => claims[0]?.state === "lost");
   const nobody = door === null ? words.nobodyYet : words.waiting;
   return (
     <div role="status" className={css["headline"]} data-tone={isShut ? "notice" : isHarmed ? "harm" : undefined}>
       <h2>
         {isShut
           ? words.door[door]
-          : guests.length === 0
+          : externalClients.length === 0
             ? nobody
-            : newsOf(words, list, guests, leaderId(view) !== null)}
+            : newsOf(words, list, externalClients, leaderId(view) !== null)}
       </h2>
       {recordEndsAt === undefined ? null : <p>{words.recordFull(seconds(recordEndsAt, 1))}</p>}
     </div>
   );
 }
 
-function newsOf(words: Words, list: Language["list"], guests: readonly Guest[], hasLeader: boolean): string {
-  const claims = guests.flatMap((guest) =>
-    guest.claims.map(({ standing, lock, isStuck }) => ({ ...guest, standing, lock, isStuck })),
+function newsOf(
+  words: Words,
+  list: Language["list"],
+  externalClients: readonly ExternalClient[],
+  hasLeader: boolean,
+): string {
+  const claims = externalClients.flatMap((externalClient) =>
+    externalClient.claims.map(({ standing, lock, isStuck }) => ({ ...externalClient, standing, lock, isStuck })),
   );
   const first = (standing: Standing, lock?: string) =>
     claims.find((one) => one.standing === standing && one.lock === (lock ?? one.lock));
@@ -46,6 +51,6 @@ function newsOf(words: Words, list: Language["list"], guests: readonly Guest[], 
   if (holder !== undefined && !hasLeader) return words.holdsOn(holder.name);
   if (holder !== undefined) return holder.isCut ? words.holdsCut(holder.name) : words.holds(holder.name, holder.lock);
   if (dropped !== undefined) return words.dropped(dropped.name);
-  const names = guests.flatMap(({ name, connections }) => (connections > 0 ? [name] : []));
+  const names = externalClients.flatMap(({ name, connections }) => (connections > 0 ? [name] : []));
   return names.length === 0 ? words.allLeft : words.connected(list(names), names.length);
 }

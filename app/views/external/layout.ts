@@ -24,14 +24,18 @@ export function cardOf(size: Size, i: number, count: number): Box {
   return { x: x + pad, y: y + HEAD * size.scale + i * step, width: width - 2 * pad, height: step - pad };
 }
 
-export function layoutWithGuests(members: readonly string[], guests: readonly string[], size: Size): StageLayout {
+export function layoutWithExternalClients(
+  members: readonly string[],
+  externalClients: readonly string[],
+  size: Size,
+): StageLayout {
   const { width, height, scale } = size;
   const narrow = isNarrow(size);
   const [left, top] = narrow ? [0, 0] : [(MARGIN + WIDE + GAP) * scale, 20 * scale];
   const cluster = layoutStage(members, [], width - left, height - top - (narrow ? LOW * scale : 0), scale);
   const moved = <Some extends Point>(point: Some): Some => ({ ...point, x: point.x + left, y: point.y + top });
-  const plugs = guests.map((id, i): [string, Place] => {
-    const card = cardOf(size, i, guests.length);
+  const plugs = externalClients.map((id, i): [string, Place] => {
+    const card = cardOf(size, i, externalClients.length);
     return [
       id,
       narrow

@@ -4,7 +4,7 @@ import { SECOND } from "../../../engine/index.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { usePacedView } from "../panels/use-paced-view.ts";
 import { useWorld } from "../../playback/store/use.ts";
-import { guestsOf } from "./clients.ts";
+import { externalClientsOf } from "./clients.ts";
 import { OutsideMark } from "./mark.tsx";
 import css from "./outside.module.css";
 import { useWords } from "./words.ts";
@@ -13,10 +13,10 @@ export function AskedPanel() {
   const words = useWords();
   const { list, number, seconds } = useLanguage();
   const recordEndsAt = useWorld((world) => world.recordEndsAt);
-  const guests = guestsOf(usePacedView()).filter(({ asked }) => asked.length > 0);
-  return guests.length === 0 ? null : (
+  const externalClients = externalClientsOf(usePacedView()).filter(({ asked }) => asked.length > 0);
+  return externalClients.length === 0 ? null : (
     <div className={css["asked"]}>
-      {guests.map(({ id, name, asked }) => (
+      {externalClients.map(({ id, name, asked }) => (
         <Fragment key={id}>
           <h2>
             <OutsideMark /> {words.asked(name)}
@@ -42,7 +42,7 @@ export function AskedPanel() {
       ))}
       <p>
         {recordEndsAt === undefined
-          ? words.onRecord(list(guests.map(({ name }) => name)))
+          ? words.onRecord(list(externalClients.map(({ name }) => name)))
           : words.partlyOnRecord(seconds(recordEndsAt, 1))}
       </p>
     </div>

@@ -1,6 +1,6 @@
 import { Suspense, useMemo } from "react";
 import { SECOND } from "../../../engine/index.ts";
-import { lazyWorded } from "../../i18n/lazy-worded.ts";
+import { lazyPanel } from "../../i18n/lazy-worded.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { originOf } from "../../playback/store/origin.ts";
 import { notes as notesOf, playingOf, violation as violationOf } from "../../playback/store/selectors.ts";
@@ -14,10 +14,10 @@ import css from "./panels.module.css";
 const READABLE_MS = 150;
 
 /** It is hoped never to be needed. */
-const BreachLine = lazyWorded(() => import("./violation-line.tsx"));
+const ViolationLine = lazyPanel(() => import("./violation-line.tsx"));
 
 /** One line under the stage: what just happened, and why. What came before it fades behind. */
-export default function Why() {
+export default function LatestEvents() {
   const { text, number } = useLanguage();
   const origin = useWorld(originOf);
   const notes = usePaced(useView(notesOf), READABLE_MS);
@@ -26,7 +26,7 @@ export default function Why() {
   // While it plays on, what happens next has the line; the light in the header stays red.
   const shown = playing ? null : violation;
   const inLab = useView((view) => view.lab !== null);
-  const isRaftStarting = useView(({ lab, reigns }) => lab === null && reigns.length === 0);
+  const isRaftStarting = useView(({ lab, leaderships }) => lab === null && leaderships.length === 0);
   const highlight = useWorld((world) => world.highlight);
   const lines = useMemo(() => {
     const latest = latestNotes(notes, 2, inLab);
@@ -46,7 +46,7 @@ export default function Why() {
         <p>
           <time>{number((shown.at - origin) / SECOND, 3)}</time>
           <Suspense fallback={null}>
-            <BreachLine violation={shown} />
+            <ViolationLine violation={shown} />
           </Suspense>
         </p>
       )}

@@ -3,7 +3,7 @@ import { LOG_WINDOW, type LogView, type MemberView, type ProcessId, type View } 
 import type { Language } from "../../i18n/language.ts";
 import { cellAt, counts, entryWords } from "../../playback/store/entries.ts";
 
-type Logs = Pick<View, "members" | "logs" | "reigns">;
+type Logs = Pick<View, "members" | "logs" | "leaderships">;
 
 export interface Box {
   readonly id: ProcessId;

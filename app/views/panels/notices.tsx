@@ -1,14 +1,14 @@
 import { Suspense } from "react";
-import { lazyWorded } from "../../i18n/lazy-worded.ts";
-import { problemsOf, toldOf } from "../../playback/store/selectors.ts";
+import { lazyPanel } from "../../i18n/lazy-worded.ts";
+import { problemsOf, loadedStoryOf } from "../../playback/store/selectors.ts";
 import { useWorld } from "../../playback/store/use.ts";
 import css from "./panels.module.css";
 
-const NoticeList = lazyWorded(() => import("./notice-list.tsx"));
+const NoticeList = lazyPanel(() => import("./notice-list.tsx"));
 
 /** Commands that were refused, with the reason; a long replay; and what went wrong outside the simulation. */
 export function Notices() {
-  const told = useWorld(toldOf);
+  const told = useWorld(loadedStoryOf);
   const problems = useWorld(problemsOf);
   return (
     <div className={css["notices"]}>

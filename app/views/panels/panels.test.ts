@@ -3,12 +3,12 @@ import {
   type LogView,
   type Note,
   type ProcessId,
-  type Reign,
+  type LeadershipInterval,
   RULES,
   type ViolationView,
 } from "../../../engine/index.ts";
 import { languageOf, loadLang } from "../../i18n/language.ts";
-import { breachWords } from "./violation.ts";
+import { describeViolation } from "./violation.ts";
 import { cellState } from "./log-rows.ts";
 import { latestNotes } from "./note-line.tsx";
 import { bandsOf, spanFor, ticksFor } from "./timeline-scale.ts";
@@ -38,7 +38,7 @@ describe("how far a write has come on a member", () => {
 });
 
 describe("the timeline", () => {
-  const reign = (term: number, from: number, to: number | null): Reign => ({
+  const leadership = (term: number, from: number, to: number | null): LeadershipInterval => ({
     leader: "n1" as ProcessId,
     term,
     from,
@@ -55,13 +55,13 @@ describe("the timeline", () => {
     expect(ticksFor(10 * S, 400, 90).at(-1)).toBe(10 * S);
   });
   it("shows a reign that goes on until now", () => {
-    expect(bandsOf([reign(1, 0, S), reign(2, 2 * S, null)], 5 * S, 1_000)).toMatchObject([
+    expect(bandsOf([leadership(1, 0, S), leadership(2, 2 * S, null)], 5 * S, 1_000)).toMatchObject([
       { term: 1, to: S, current: false },
       { term: 2, to: 5 * S, current: true },
     ]);
   });
   it("draws many short reigns as one band", () => {
-    const many = Array.from({ length: 100 }, (_, i) => reign(i + 1, i * 100, i * 100 + 90));
+    const many = Array.from({ length: 100 }, (_, i) => leadership(i + 1, i * 100, i * 100 + 90));
     expect(bandsOf(many, S, 10_000).length).toBeLessThan(10);
   });
 });
@@ -107,7 +107,7 @@ describe("a sentence", () => {
   beforeAll(() => loadLang("en"));
   it("of a broken rule names what it was judged by, whichever figures there are", () => {
     const say = (rule: string, figures: ViolationView["figures"], process: string | null = null): string =>
-      breachWords(languageOf("en"), { rule, event: 1, at: 0, process: process as ProcessId | null, figures });
+      describeViolation(languageOf("en"), { rule, event: 1, at: 0, process: process as ProcessId | null, figures });
     expect(say("election-safety", { term: 2, leaders: ["n1", "n3"] })).toBe("term 2 has two leaders, n1, n3.");
     expect(say("leader-completeness", { term: 2, leader: "n3", committed: "1/4" })).toContain("term 1, index 4");
     expect(say("leader-completeness", { term: 2, index: 4, base: 0 }, "n3")).toBe(

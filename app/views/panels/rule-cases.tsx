@@ -32,7 +32,10 @@ function StoryRow({ story }: { readonly story: Story & { readonly id: StoryId } 
   const tell = (telling: Telling) => {
     const how = text(story.rule === null ? `stories.${telling}.settings` : `stories.${telling}`);
     return (
-      <Button aria-label={text("stories.tell", { title, how })} onClick={() => void player.tell(story.id, telling)}>
+      <Button
+        aria-label={text("stories.tell", { title, how })}
+        onClick={() => void player.openStory(story.id, telling)}
+      >
         {how}
       </Button>
     );

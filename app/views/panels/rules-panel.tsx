@@ -4,8 +4,8 @@ import type { Language } from "../../i18n/language.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { violation as violationOf } from "../../playback/store/selectors.ts";
 import { useView, useWorld } from "../../playback/store/use.ts";
-import { breachWords } from "./violation.ts";
-import { BreachJump } from "./violation-jump.tsx";
+import { describeViolation } from "./violation.ts";
+import { ViolationJump } from "./violation-jump.tsx";
 import css from "./rules.module.css";
 
 const NAMES = Object.keys(RULES) as readonly RuleName[];
@@ -60,8 +60,8 @@ function Broken({ violation }: { readonly violation: ViolationView }) {
         <small>{section === undefined ? null : sectionWords(language, RULES[section])}</small>
         <span className={css["state"]}>{text("rules.is-broken")}</span>
       </p>
-      <p>{breachWords(language, violation)}</p>
-      <BreachJump violation={violation} />
+      <p>{describeViolation(language, violation)}</p>
+      <ViolationJump violation={violation} />
     </div>
   );
 }

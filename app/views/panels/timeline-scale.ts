@@ -1,5 +1,5 @@
 /** The timeline's arithmetic: how much time it spans, where its figures stand, what is too small to draw. */
-import { type Reign, SECOND } from "../../../engine/index.ts";
+import { type LeadershipInterval, SECOND } from "../../../engine/index.ts";
 import { roundUp, ticksApart } from "../../shared/ui/ticks.ts";
 
 /** The least round span that holds `head` with a little room: it stands still while time runs, then doubles. */
@@ -20,11 +20,11 @@ export interface Band {
 }
 
 /** Reigns as bands. Runs of reigns each narrower than `least` become one band without a name. */
-export function bandsOf(reigns: readonly Reign[], now: number, least: number): readonly Band[] {
+export function bandsOf(leaderships: readonly LeadershipInterval[], now: number, least: number): readonly Band[] {
   const bands: Band[] = [];
-  for (const reign of reigns) {
-    const band: Band = { ...reign, to: reign.to ?? now, current: reign.to === null };
-    if (band.from > now && reign.to === null) continue;
+  for (const leadership of leaderships) {
+    const band: Band = { ...leadership, to: leadership.to ?? now, current: leadership.to === null };
+    if (band.from > now && leadership.to === null) continue;
     const last = bands.at(-1);
     const small = band.to - band.from < least;
     if (small && last !== undefined && last.to - last.from < least * 2 && band.from - last.to < least) {

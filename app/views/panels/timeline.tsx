@@ -1,10 +1,10 @@
 import { scaleLinear } from "d3-scale";
 import { type KeyboardEvent, memo, type PointerEvent, Suspense, useContext, useEffect, useMemo, useRef } from "react";
-import { MS, type PrimarySpan, type Reign } from "../../../engine/index.ts";
-import { lazyWorded } from "../../i18n/lazy-worded.ts";
+import { MS, type PrimarySpan, type LeadershipInterval } from "../../../engine/index.ts";
+import { lazyPanel } from "../../i18n/lazy-worded.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { usePlayer } from "../../playback/live/use.ts";
-import { chiefKind } from "../../playback/store/leader.ts";
+import { leaderKind } from "../../playback/store/leader.ts";
 import { originOf } from "../../playback/store/origin.ts";
 import { withProgramNames } from "./program-names.ts";
 import { inPast } from "../../playback/store/selectors.ts";
@@ -22,7 +22,7 @@ import { bandsOf, spanFor, ticksFor } from "./timeline-scale.ts";
 import { TimelineScenes } from "./timeline-scenes.tsx";
 import css from "./timeline.module.css";
 
-const Futures = lazyWorded(() => import("../../features/branches/strip.tsx"));
+const Branches = lazyPanel(() => import("../../features/branches/strip.tsx"));
 
 /** In how many steps a span is drawn anew while time runs. */
 const COARSE = 50;
@@ -55,7 +55,7 @@ export default function Timeline() {
   const past = useWorld(inPast);
   const inLab = useView((view) => view.lab !== null);
   const own = useContext(OwnLane);
-  const kind = useView(chiefKind);
+  const kind = useView(leaderKind);
   const forked = useWorld((state) => state.branches > 0);
   const { scale } = usePalette();
   const left = LEFT * scale;
@@ -161,7 +161,7 @@ export default function Timeline() {
         {size === null ? null : <Lanes {...{ width, span, x, scale, from, end }} />}
         <div ref={head} className={css["head"]} data-now={past ? undefined : ""} />
       </div>
-      <Suspense fallback={null}>{forked ? <Futures {...{ x, left, width }} /> : null}</Suspense>
+      <Suspense fallback={null}>{forked ? <Branches {...{ x, left, width }} /> : null}</Suspense>
     </section>
   );
 }
@@ -181,12 +181,15 @@ const Lanes = memo(function Lanes({ width, span, from, end, scale, x }: LanesPro
   const { text } = language;
   const own = useContext(OwnLane);
   const world = useWorldId();
-  const elected = useWorld(({ furthest }) => furthest.reigns);
+  const elected = useWorld(({ furthest }) => furthest.leaderships);
   const primaries = useWorld(({ furthest: view }) =>
-    chiefKind(view) === "primary" ? (view.lab?.primaries ?? null) : null,
+    leaderKind(view) === "primary" ? (view.lab?.primaries ?? null) : null,
   );
-  const alone = useView((view) => chiefKind(view) === "none");
-  const reigns = useMemo(() => (primaries === null ? elected : primaries.map(primaryReign)), [elected, primaries]);
+  const alone = useView((view) => leaderKind(view) === "none");
+  const leaderships = useMemo(
+    () => (primaries === null ? elected : primaries.map(primaryInterval)),
+    [elected, primaries],
+  );
   const origin = useWorld(originOf);
   const faults = useWorld(({ furthest }) => furthest.faults);
   const landmarks = useWorld(({ furthest }) => furthest.landmarks);
@@ -194,7 +197,7 @@ const Lanes = memo(function Lanes({ width, span, from, end, scale, x }: LanesPro
   const broken = useWorld(({ furthest }) => furthest.violation);
   const members = useWorld(({ furthest }) => furthest.memberIds);
   const forks = alone ? [] : forksOf(faults, members, end).filter((fork) => x(fork.to) - x(fork.from) > 2);
-  const bands = bandsOf(reigns, end, (span / width) * 3)
+  const bands = bandsOf(leaderships, end, (span / width) * 3)
     .flatMap((band) => piecesOf(band, forks))
     .filter(({ to }) => to > from);
   const ticks = ticksFor(span, width, 90 * scale);
@@ -264,6 +267,6 @@ const Lanes = memo(function Lanes({ width, span, from, end, scale, x }: LanesPro
 });
 
 /** Each new primary has the next hue, as each new term has. */
-function primaryReign({ server, from, to }: PrimarySpan, i: number): Reign {
+function primaryInterval({ server, from, to }: PrimarySpan, i: number): LeadershipInterval {
   return { leader: server, term: i + 1, from, to };
 }

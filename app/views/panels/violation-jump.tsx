@@ -6,7 +6,7 @@ import { useWorld } from "../../playback/store/use.ts";
 import { Button } from "../../shared/ui/button.tsx";
 
 /** Shows the moment of the event that broke the rule. */
-export function BreachJump({ violation }: { readonly violation: ViolationView }) {
+export function ViolationJump({ violation }: { readonly violation: ViolationView }) {
   const { text, seconds } = useLanguage();
   const origin = useWorld(originOf);
   const player = usePlayer();

@@ -1,13 +1,13 @@
 import type { ViolationView } from "../../../engine/index.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
-import { breachWords } from "./violation.ts";
+import { describeViolation } from "./violation.ts";
 
 /** What broke a rule, where the latest event is told. */
-export default function BreachLine({ violation }: { readonly violation: ViolationView }) {
+export default function ViolationLine({ violation }: { readonly violation: ViolationView }) {
   const language = useLanguage();
   return (
     <span>
-      {language.text("rules.one-broken")}: {breachWords(language, violation)}
+      {language.text("rules.one-broken")}: {describeViolation(language, violation)}
     </span>
   );
 }

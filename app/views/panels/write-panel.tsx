@@ -1,6 +1,6 @@
 import { type FormEvent, Suspense, useEffect, useRef, useState } from "react";
 import type { ProcessId } from "../../../engine/index.ts";
-import { lazyWorded } from "../../i18n/lazy-worded.ts";
+import { lazyPanel } from "../../i18n/lazy-worded.ts";
 import { useText } from "../../i18n/use-text.ts";
 import { usePlayer } from "../../playback/live/use.ts";
 import { attentionOf, useAttention } from "../../playback/store/attention.ts";
@@ -12,7 +12,7 @@ import { TextField } from "../../shared/ui/field.tsx";
 import { Select } from "../../shared/ui/select.tsx";
 import css from "./panels.module.css";
 
-const WriteResults = lazyWorded(() => import("./write-results.tsx"));
+const WriteResults = lazyPanel(() => import("./write-results.tsx"));
 
 const VALUE_MAX = 64;
 const ANY = "";

@@ -1,12 +1,12 @@
 /** The story view's words. Both languages come with the first picture; the sandbox's dictionaries are ten times as large. */
 import { create } from "zustand";
 import { type Micros, MS, SECOND } from "../../../engine/index.ts";
-import type { InBoth } from "../../../engine/replay.ts";
+import type { Localized } from "../../../engine/replay.ts";
 import { type Lang, pickLang } from "../../i18n/pick-lang.ts";
 import { EN } from "./en.ts";
 import { ZH } from "./zh.ts";
 
-export type Words = typeof EN & { readonly lang: Lang; readonly of: (both: InBoth) => string };
+export type Words = typeof EN & { readonly lang: Lang; readonly of: (both: Localized) => string };
 
 const WORDS: Readonly<Record<Lang, Words>> = {
   en: { ...EN, lang: "en", of: ([english, chinese]) => english || chinese },

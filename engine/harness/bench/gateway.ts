@@ -6,7 +6,7 @@ import { NEWEST } from "../../systems/etcd/core/releases.ts";
 import { Session } from "../../gateway/session.ts";
 import { gatewaySpec } from "../../gateway/spec.ts";
 import { Run } from "../../scenario/run.ts";
-import { SYSTEMS_KIT } from "../../scenario/systems.ts";
+import { ALL_SYSTEMS } from "../../scenario/systems.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { OutsideInput } from "../../sim/commands/outside.ts";
 import { findEtcd } from "../conformance/etcd/installed.ts";
@@ -95,7 +95,7 @@ async function onRealEtcd(): Promise<Load | null> {
 /** The session as the page's worker has it, with checkpoints, by a clock that is turned by hand. */
 async function hourOfRenewals(): Promise<Measured> {
   setFlagsFromString("--expose-gc");
-  const run = new Run(gatewaySpec(1, [1, 2, 3]), [], undefined, SYSTEMS_KIT);
+  const run = new Run(gatewaySpec(1, [1, 2, 3]), [], undefined, ALL_SYSTEMS);
   let [second, renewed] = [0, 0];
   const session = new Session(run, () => second * 1_000);
   const say = (input: OutsideInput): void => session.say([{ type: "outside", client: "p1" as ProcessId, input }]);

@@ -3,7 +3,7 @@ import { present } from "../../base/assert.ts";
 import { MS, SECOND } from "../../base/units.ts";
 import { DEFAULT_CONFIG, type RunConfig, type RunSpec } from "../../scenario/config.ts";
 import { Run } from "../../scenario/run.ts";
-import { SYSTEMS_KIT } from "../../scenario/systems.ts";
+import { ALL_SYSTEMS } from "../../scenario/systems.ts";
 import type { LinkQuality, ProcessId, Recorded } from "../../sim/command.ts";
 import { recordOf } from "../../story/record.ts";
 import { clientIds } from "../../systems/contract/cluster.ts";
@@ -84,7 +84,7 @@ const LEAD = 300 * MS;
 async function contending(): Promise<RecordedRun> {
   const { spec, commands } = recordOf("fifty-herd");
   const lab = present(spec.config.lab, "the story's lab");
-  const run = new Run(spec, commands, undefined, SYSTEMS_KIT);
+  const run = new Run(spec, commands, undefined, ALL_SYSTEMS);
   await run.advance(lab.warmUp - LEAD);
   const { n, at } = run.position;
   const note = `${lab.clients.length} clients of one ${lab.system} lock, from ${LEAD / MS} ms before the first comes`;

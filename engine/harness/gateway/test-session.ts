@@ -7,12 +7,12 @@ import { create } from "../../systems/etcd/core/api/proto.ts";
 import { readFaults } from "../../gateway/faults/file.ts";
 import { HeadlessRun } from "../../gateway/headless-run.ts";
 import type { Notice } from "../../gateway/notices.ts";
-import type { Heard } from "../../gateway/protocol.ts";
+import type { ServerMessage } from "../../gateway/protocol.ts";
 import { Session, type SessionRun } from "../../gateway/session.ts";
 import { gatewaySpec } from "../../gateway/spec.ts";
 import type { RunLimits, RunToShare } from "../../scenario/run-file.ts";
 import { Run } from "../../scenario/run.ts";
-import { SYSTEMS_KIT } from "../../scenario/systems.ts";
+import { ALL_SYSTEMS } from "../../scenario/systems.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { OutsideInput } from "../../sim/commands/outside.ts";
 import { CommandSchema } from "../../sim/commands/schema.ts";
@@ -24,7 +24,7 @@ export const lease = (n: number): LeaseId => String(n) as LeaseId;
 export class TestSession<R extends SessionRun> {
   ms = 0;
   calls = 0;
-  readonly heard: Heard[] = [];
+  readonly heard: ServerMessage[] = [];
   readonly inheritors: string[] = [];
   readonly run: R;
   readonly session: Session;
@@ -112,7 +112,7 @@ export async function headless(
 ): Promise<TestSession<HeadlessRun> & { notices: Notice[] }> {
   const notices: Notice[] = [];
   const onNotice = (notice: Notice): void => void notices.push(notice);
-  const run = new HeadlessRun(SYSTEMS_KIT, SPEC, { faults: readFaults(faults, SPEC.config), onNotice, limits });
+  const run = new HeadlessRun(ALL_SYSTEMS, SPEC, { faults: readFaults(faults, SPEC.config), onNotice, limits });
   run.warmUp();
   const test = Object.assign(new TestSession(run), { notices });
   await test.pass(1_000);
@@ -123,7 +123,7 @@ export async function headless(
 /** Replays a record as the page does after reading it from a file. */
 export function replayed({ spec, commands, n, at }: RunToShare, checkpointEvents?: number): Run {
   const read = commands.map((one) => ({ ...one, command: v.parse(CommandSchema, one.command) }));
-  const run = new Run(spec, read, checkpointEvents, SYSTEMS_KIT);
+  const run = new Run(spec, read, checkpointEvents, ALL_SYSTEMS);
   run.replay(n, at);
   return run;
 }

@@ -12,7 +12,7 @@ import { encode } from "../../systems/etcd/core/api/proto.ts";
 import type { RelayEvent } from "../../systems/etcd/core/client/relay.ts";
 import { Run } from "../../scenario/run.ts";
 import type { RecordedStory } from "../../scenario/stories/story.ts";
-import { SYSTEMS_KIT } from "../../scenario/systems.ts";
+import { ALL_SYSTEMS } from "../../scenario/systems.ts";
 import { ENGINE_VERSION, HASH_RECIPE } from "../../scenario/version.ts";
 import type { Hold } from "../../trace/lab-view.ts";
 import type { Delta } from "../../trace/view.ts";
@@ -43,7 +43,7 @@ export function goldenHashes(kind: string, engine?: number): Readonly<Record<str
 }
 
 export async function replay({ spec, commands, endsAt }: NamedRun) {
-  const run = new Run(spec, commands, undefined, SYSTEMS_KIT);
+  const run = new Run(spec, commands, undefined, ALL_SYSTEMS);
   const responses: string[] = [];
   run.listener = ({ at, event }) => {
     if (event.type === "outside-heard") responses.push(`${at} ${describeResponse(event)}`);
@@ -61,13 +61,13 @@ function describeResponse({ method, frame }: RelayEvent & { type: "outside-heard
 }
 
 /** What a reader would see. No number of a trace event is among them: those move with the recipe. */
-function factsOf({ n, violation, reigns, members = [], parts }: Delta) {
+function factsOf({ n, violation, leaderships, members = [], parts }: Delta) {
   const [etcd, lab] = [parts?.etcd?.fields, parts?.lab?.fields];
   const span = ({ client, token, from, to }: Hold): string => `${client} #${token} ${from}..${to}`;
   return {
     n,
     broken: violation?.rule ?? null,
-    leaders: (reigns?.reigns ?? []).map(({ leader, term, from }) => `${leader} term ${term} at ${from}`),
+    leaders: (leaderships?.leaderships ?? []).map(({ leader, term, from }) => `${leader} term ${term} at ${from}`),
     members: members.map((m) => `${m.id} ${m.liveness} term ${m.term} commit ${m.commit} of ${m.lastIndex}`),
     revision: etcd?.revision ?? null,
     printed: (etcd?.console?.lines ?? []).map(({ text }) => text),

@@ -7,7 +7,7 @@ import { programNamed } from "../../labs/systems.ts";
 import { DEFAULT_CONFIG, type RunConfig } from "../../scenario/config.ts";
 import { Run } from "../../scenario/run.ts";
 import { STORIES } from "../../scenario/stories.ts";
-import { SYSTEMS_KIT } from "../../scenario/systems.ts";
+import { ALL_SYSTEMS } from "../../scenario/systems.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import { recordOf } from "../../story/record.ts";
 import { fuzzCluster } from "../../verify/fuzz/cluster.ts";
@@ -53,7 +53,7 @@ async function typed(name: string, etcd: RunConfig["etcd"], text: string): Promi
     clients: 0,
     etcd: { ...etcd, console: true },
   };
-  const run = new Run({ seed: 1, config }, [], undefined, SYSTEMS_KIT);
+  const run = new Run({ seed: 1, config }, [], undefined, ALL_SYSTEMS);
   await run.advance(10 * SECOND);
   run.command({ type: "console", client: "c1" as ProcessId, input: { do: "line", text } });
   return { name, endsAt: 15 * SECOND, spec: run.spec, commands: run.commands };

@@ -11,7 +11,7 @@ import type { ProcessId } from "../../sim/command.ts";
 import type { AnyEvent, TraceEvent } from "../../sim/events.ts";
 import type { PartFold } from "../../systems/contract/fold.ts";
 import type { LockSystem } from "../../systems/contract/system.ts";
-import type { Place, Truth } from "../../systems/contract/oracle.ts";
+import type { Place, Oracle } from "../../systems/contract/oracle.ts";
 import {
   type Hold,
   HOLDS_SHOWN,
@@ -25,11 +25,11 @@ import {
   WRITES_SHOWN,
 } from "../../trace/lab-view.ts";
 import type { PartChange } from "../../trace/part.ts";
-import type { Note, Told } from "../../trace/view.ts";
+import type { Note, NoteContent } from "../../trace/view.ts";
 import { isLock, lockNamed } from "../catalog.ts";
 import { clientIds, consoleOf, type LabConfig, lockOf, programOf, RESOURCE, serverIds } from "../config.ts";
 import { labNote } from "../notes.ts";
-import { systemOf, truthOf } from "../systems.ts";
+import { systemOf, oracleOf } from "../systems.ts";
 import { changesOf } from "./changes.ts";
 import { type Client, clientFrom, follow, isWanted, newClient, shown } from "./client.ts";
 import { ended, renewed } from "./leases.ts";
@@ -82,7 +82,7 @@ const EARLY: Readonly<Record<string, string>> = {
 export class LabFold implements PartFold<LabView> {
   readonly #config: LabConfig;
   readonly #system: LockSystem;
-  readonly #truth: Truth;
+  readonly #truth: Oracle;
   readonly #waitsForDelete: boolean;
   readonly #kept: typeof SHOWN;
   #state: State;
@@ -100,7 +100,7 @@ export class LabFold implements PartFold<LabView> {
     this.#kept = kept;
     this.#config = config;
     this.#system = systemOf(config);
-    this.#truth = truthOf(config);
+    this.#truth = oracleOf(config);
     this.#waitsForDelete = this.#truth.deletesLazily === true && engine === 8;
     this.#servers = new Set(serverIds(config));
     if (saved !== null) {
@@ -138,7 +138,7 @@ export class LabFold implements PartFold<LabView> {
     };
   }
 
-  add(traced: TraceEvent): Told | null {
+  add(traced: TraceEvent): NoteContent | null {
     this.#pass(traced.at);
     const { process, event } = traced;
     if (this.#truth.add(traced)) this.#settleHolder(traced.id);

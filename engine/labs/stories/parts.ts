@@ -3,7 +3,7 @@ import { MS, SECOND } from "../../base/units.ts";
 import type { Command, ProcessId } from "../../sim/command.ts";
 import { DEFAULT_PARAMS, type LabClientSpec, type LabConfig, STEP_TIME, WARM_UP } from "../config.ts";
 import type { LockParams } from "../program.ts";
-import type { Deed, StoryStep } from "../story.ts";
+import type { StoryAction, StoryStep } from "../story.ts";
 
 export const A = "c1" as ProcessId;
 export const B = "c2" as ProcessId;
@@ -49,7 +49,7 @@ export const A_WITH_N1_ALONE: readonly StoryStep[] = [
   at(45, { type: "heal" }),
 ];
 
-export function doing(when: number, deed: Deed): StoryStep {
+export function doing(when: number, deed: StoryAction): StoryStep {
   return { when: { at: when }, deed };
 }
 

@@ -18,8 +18,8 @@ import {
   type LogCell,
   type MemberView,
   newMember,
-  type Reign,
-  type Told,
+  type LeadershipInterval,
+  type NoteContent,
   type ViolationView,
 } from "../../trace/view.ts";
 import type { RunConfig } from "../config.ts";
@@ -31,7 +31,7 @@ import { Logs, type LogsState } from "./logs.ts";
 import { type MemberDraft, Members } from "./members.ts";
 import { Notes, type NotesState } from "./notes.ts";
 import { fromEach, type Parts } from "./parts.ts";
-import { Reigns } from "./leaderships.ts";
+import { Leaderships } from "./leaderships.ts";
 
 /** How often what one can step to has happened. */
 export interface Counts {
@@ -49,7 +49,7 @@ export interface FoldState {
   readonly logs: LogsState;
   readonly clients: ClientsState;
   readonly travelling: readonly Travelling[];
-  readonly reigns: readonly Reign[];
+  readonly leaderships: readonly LeadershipInterval[];
   readonly notes: NotesState;
   readonly chronicle: ChronicleState;
   readonly counts: Counts;
@@ -66,7 +66,7 @@ export class Fold {
   readonly #conditions: Conditions;
   readonly #notes: Notes;
   readonly #chronicle: Chronicle;
-  readonly #reigns: Reigns;
+  readonly #leaderships: Leaderships;
   readonly #logs: Logs;
   readonly #clients: Clients;
   readonly #members: Members;
@@ -84,10 +84,10 @@ export class Fold {
     this.#chronicle = new Chronicle(state.chronicle, config, cluster);
     this.#folds.at(-1)?.tellScenes?.((scene) => this.#chronicle.tell(scene));
     this.#notes = new Notes(state.notes, (note) => this.#chronicle.hear(note));
-    this.#reigns = new Reigns(state.reigns);
+    this.#leaderships = new Leaderships(state.leaderships);
     this.#logs = new Logs(state.logs);
     this.#clients = new Clients(this.#notes, state.clients);
-    const seenBy = { logs: this.#logs, clients: this.#clients, reigns: this.#reigns, notes: this.#notes };
+    const seenBy = { logs: this.#logs, clients: this.#clients, leaderships: this.#leaderships, notes: this.#notes };
     this.#members = new Members(seenBy, state.members, state.counts.roles);
     this.#conditions = new Conditions(config, this.#members, this.#notes, state.conditions);
     this.#flights = new Flights(parts.describe, state.travelling);
@@ -133,7 +133,7 @@ export class Fold {
   }
 
   #addToParts(traced: TraceEvent): void {
-    let note: Told | null = null;
+    let note: NoteContent | null = null;
     for (const fold of this.#folds) note = fold.add(traced);
     if (note !== null) this.#notes.tell(traced, note);
   }
@@ -158,11 +158,24 @@ export class Fold {
     const { flights, landed } = this.#flights.takeChanges(this.#at);
     const logs = this.#logs.takeChanges();
     const clients = this.#clients.takeChanges();
-    const reigns = this.#reigns.takeChanges();
+    const leaderships = this.#leaderships.takeChanges();
     const { notes, faults, landmarks } = this.#notes.takeFresh();
     const parts = fromEach(this.#parts, (fold) => fold.delta());
     const scenes = this.#chronicle.takeFresh();
-    const lists = { members, gone, logs, clients, flights, landed, reigns, notes, faults, landmarks, scenes, parts };
+    const lists = {
+      members,
+      gone,
+      logs,
+      clients,
+      flights,
+      landed,
+      leaderships,
+      notes,
+      faults,
+      landmarks,
+      scenes,
+      parts,
+    };
     const told = this.#told;
     this.#told = { ...this.#conditions.view, violation: this.#violation };
     const delta: Delta & Record<string, unknown> = { whole: false, at: this.#at, n: this.#n };
@@ -186,7 +199,7 @@ export class Fold {
       flights: this.#flights.all(this.#at),
       ...this.#conditions.view,
       violation: this.#violation,
-      reigns: { from: 0, reigns: this.#reigns.all },
+      leaderships: { from: 0, leaderships: this.#leaderships.all },
       ...this.#notes.state(),
       scenes: this.#chronicle.state().scenes,
       parts: fromEach(this.#parts, (fold) => fold.keyframe()),
@@ -203,7 +216,7 @@ export class Fold {
       logs: this.#logs.state(),
       clients: this.#clients.state(),
       travelling: this.#flights.state(),
-      reigns: this.#reigns.all,
+      leaderships: this.#leaderships.all,
       notes: this.#notes.state(),
       chronicle: this.#chronicle.state(),
       counts: this.counts,
@@ -262,7 +275,7 @@ function startState(config: RunConfig, { clients }: Parts): FoldState {
     logs: members.map((id) => [id, new Tail<LogCell>(1).state()] as const),
     clients: { clients: clients.map(newClient), owners: [] },
     travelling: [],
-    reigns: [],
+    leaderships: [],
     notes: { notes: [], faults: [], landmarks: [] },
     chronicle: { scenes: [], said: [] },
     counts: { messages: 0, roles: 0 },

@@ -1,40 +1,42 @@
 /** Who led when. Two may overlap: a leader that was cut off does not know yet. */
 import type { Micros } from "../../base/units.ts";
 import type { ProcessId } from "../../sim/command.ts";
-import type { Reign } from "../../trace/view.ts";
+import type { LeadershipInterval } from "../../trace/view.ts";
 
 const NONE = Number.POSITIVE_INFINITY;
 
-export class Reigns {
-  readonly #reigns: Reign[];
+export class Leaderships {
+  readonly #leaderships: LeadershipInterval[];
   #changedFrom = NONE;
 
-  constructor(reigns: readonly Reign[] = []) {
-    this.#reigns = [...reigns];
+  constructor(leaderships: readonly LeadershipInterval[] = []) {
+    this.#leaderships = [...leaderships];
   }
 
   begin(leader: ProcessId, term: number, at: Micros): void {
-    this.#changedFrom = Math.min(this.#changedFrom, this.#reigns.length);
-    this.#reigns.push({ leader, term, from: at, to: null });
+    this.#changedFrom = Math.min(this.#changedFrom, this.#leaderships.length);
+    this.#leaderships.push({ leader, term, from: at, to: null });
   }
 
   end(leader: ProcessId, at: Micros): void {
-    const last = this.#reigns.findLastIndex((reign) => reign.leader === leader && reign.to === null);
-    const reign = this.#reigns[last];
-    if (reign === undefined) return;
-    this.#reigns[last] = { ...reign, to: at };
+    const last = this.#leaderships.findLastIndex(
+      (leadership) => leadership.leader === leader && leadership.to === null,
+    );
+    const leadership = this.#leaderships[last];
+    if (leadership === undefined) return;
+    this.#leaderships[last] = { ...leadership, to: at };
     this.#changedFrom = Math.min(this.#changedFrom, last);
   }
 
-  get all(): readonly Reign[] {
-    return [...this.#reigns];
+  get all(): readonly LeadershipInterval[] {
+    return [...this.#leaderships];
   }
 
   /** Those from the first that changed since the last call on; null when none did. */
-  takeChanges(): { readonly from: number; readonly reigns: readonly Reign[] } | null {
+  takeChanges(): { readonly from: number; readonly leaderships: readonly LeadershipInterval[] } | null {
     const from = this.#changedFrom;
     if (from === NONE) return null;
     this.#changedFrom = NONE;
-    return { from, reigns: this.#reigns.slice(from) };
+    return { from, leaderships: this.#leaderships.slice(from) };
   }
 }

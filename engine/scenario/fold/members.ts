@@ -7,7 +7,7 @@ import { type Ballot, type ConfView, type MemberView, newMember } from "../../tr
 import type { Clients } from "./clients.ts";
 import type { Logs } from "./logs.ts";
 import { entryText, type Notes, reasonFigures } from "./notes.ts";
-import type { Reigns } from "./leaderships.ts";
+import type { Leaderships } from "./leaderships.ts";
 
 /** Its progress is its own object, and changes in place: a leader learns something five times for each write. */
 export type MemberDraft = { -readonly [K in keyof Omit<MemberView, "progress">]: MemberView[K] } & {
@@ -29,19 +29,19 @@ export class Members {
   #gone: ProcessId[] = [];
   readonly #logs: Logs;
   readonly #clients: Clients;
-  readonly #reigns: Reigns;
+  readonly #leaderships: Leaderships;
   readonly #notes: Notes;
   /** How often a role has changed. */
   roles: number;
 
   constructor(
-    parts: { logs: Logs; clients: Clients; reigns: Reigns; notes: Notes },
+    parts: { logs: Logs; clients: Clients; leaderships: Leaderships; notes: Notes },
     members: readonly MemberView[],
     roles: number,
   ) {
     this.#logs = parts.logs;
     this.#clients = parts.clients;
-    this.#reigns = parts.reigns;
+    this.#leaderships = parts.leaderships;
     this.#notes = parts.notes;
     this.roles = roles;
     for (const member of members) this.#members.set(member.id, { draft: copyOf(member), changed: false });
@@ -85,7 +85,7 @@ export class Members {
 
   retire(traced: TraceEvent, id: ProcessId): void {
     this.#recent = undefined;
-    this.#reigns.end(id, traced.at);
+    this.#leaderships.end(id, traced.at);
     this.#members.delete(id);
     this.#logs.remove(id);
     this.#gone.push(id);
@@ -268,7 +268,7 @@ export class Members {
   }
 
   #wentDown(traced: TraceEvent, member: MemberDraft, event: WorldEvent & { type: "crashed" | "panicked" }): void {
-    this.#reigns.end(member.id, traced.at);
+    this.#leaderships.end(member.id, traced.at);
     if (member.role !== "follower") this.roles += 1;
     member.role = "follower";
     member.leader = null;
@@ -301,7 +301,7 @@ export class Members {
     const { role, from, term } = event;
     if (term > member.term) member.votedFor = null;
     if (role !== from) this.roles += 1;
-    if (from === "leader" && role !== "leader") this.#reigns.end(member.id, traced.at);
+    if (from === "leader" && role !== "leader") this.#leaderships.end(member.id, traced.at);
     member.role = role;
     member.term = term;
     member.progress = null;
@@ -309,7 +309,7 @@ export class Members {
     member.ballots = role === "candidate" || role === "pre-candidate" ? { [member.id]: "asked" } : null;
     if (role === "leader") {
       member.timer = null;
-      this.#reigns.begin(member.id, term, traced.at);
+      this.#leaderships.begin(member.id, term, traced.at);
     }
     if (role === "follower" && from === "follower") return;
     // A pre-candidate asks about the next term, and stays in its own.

@@ -2,7 +2,7 @@
 import type { EntryId } from "../../raft/types.ts";
 import { commandNotes } from "../../sim/commands/handlers.ts";
 import type { TraceEvent } from "../../sim/events.ts";
-import { FAULTS_KEPT, type Note, NOTES_KEPT, type Told } from "../../trace/view.ts";
+import { FAULTS_KEPT, type Note, NOTES_KEPT, type NoteContent } from "../../trace/view.ts";
 import { CLUSTER_NOTES } from "./cluster-notes.ts";
 
 const OF_COMMANDS = new Map(Object.entries(commandNotes()));
@@ -40,7 +40,7 @@ export class Notes {
     if (means !== undefined) this.tell(traced, { what: event.type, means, figures: reasonFigures(event) });
   }
 
-  tell({ id, at, process }: TraceEvent, { what, means, figures, landmark }: Told): void {
+  tell({ id, at, process }: TraceEvent, { what, means, figures, landmark }: NoteContent): void {
     const note: Note = { event: id, at, process, what, means, figures };
     this.#listener?.(note);
     this.#kept.push(note);

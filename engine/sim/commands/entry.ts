@@ -4,7 +4,7 @@ import type { Command, CommandOf, Commands, CommandType, DiskQuality, ProcessId,
 import type { AnyEvent } from "../events.ts";
 import type { Insides } from "../insides.ts";
 import type { Meaning } from "../meaning.ts";
-import type { Act, Storm } from "./random-fault.ts";
+import type { Act, RandomFault } from "./random-fault.ts";
 
 /** The part of a command that a simulation runs. */
 export interface Handler<Given> {
@@ -24,7 +24,7 @@ type WithoutProcess<Given> = Given extends { readonly process: ProcessId } ? Omi
 /** A command for a process that is chosen later. */
 export type CommandTemplate = WithoutProcess<Command> | { readonly type: "transfer" };
 
-type InBoth = readonly [english: string, chinese: string];
+type Localized = readonly [english: string, chinese: string];
 
 /** The part that links, fuzz runs and the UI use. */
 export interface Metadata<Type extends CommandType> {
@@ -35,9 +35,9 @@ export interface Metadata<Type extends CommandType> {
   /** How campaigns use it, by the names under which they count that; or why they do not. */
   readonly storms: Readonly<Record<string, Act>> | string;
   /** What puts it right when a storm ends. */
-  readonly calm?: (storm: Storm) => readonly Command[];
+  readonly calm?: (storm: RandomFault) => readonly Command[];
   /** Its title, and the sentences of its notes, by their keys in the page's dictionaries. */
-  readonly words: Readonly<Record<`command.${Type}`, InBoth> & Record<string, InBoth>>;
+  readonly words: Readonly<Record<`command.${Type}`, Localized> & Record<string, Localized>>;
 }
 
 /** Metadata may also be written inline with its handler. It is then bundled into the workers. */

@@ -4,7 +4,7 @@ import type { Micros } from "../../base/units.ts";
 import type { CellState } from "../cell.ts";
 import type { Command, DiskQuality, LinkQuality, MessageId, ProcessId, Settings } from "../command.ts";
 
-export interface StormFacts {
+export interface RandomFaultContext {
   stateOf(id: ProcessId): CellState | null;
   readonly messages: MessageId;
 }
@@ -16,10 +16,10 @@ export interface Act {
   readonly always?: true;
   /** Lock fuzzing skips it: it repairs a fault, needs Raft, or picks a message by its number. */
   readonly clusterOnly?: true;
-  readonly commands: (storm: Storm, world: StormFacts) => readonly Command[];
+  readonly commands: (storm: RandomFault, world: RandomFaultContext) => readonly Command[];
 }
 
-export interface Storm {
+export interface RandomFault {
   readonly rng: Rng;
   /** As the run began. */
   readonly members: readonly ProcessId[];
@@ -44,10 +44,10 @@ export function pick<T>(rng: Rng, items: readonly T[]): T {
   return items[rng.below(items.length)] as T;
 }
 
-export function someMember({ rng, members }: Storm): ProcessId {
+export function someMember({ rng, members }: RandomFault): ProcessId {
   return pick(rng, members);
 }
 
-export function allMembers({ members, spawned }: Storm): ProcessId[] {
+export function allMembers({ members, spawned }: RandomFault): ProcessId[] {
   return [...members, ...spawned];
 }

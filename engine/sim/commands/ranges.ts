@@ -28,14 +28,14 @@ export function linkEnds() {
 }
 
 export function linkQuality() {
-  const [latency, chance] = [integer(1, LATENCY_MAX), integer(0, MILLION)];
+  const [latency, rng] = [integer(1, LATENCY_MAX), integer(0, MILLION)];
   return v.pipe(
     v.strictObject({
       latencyMin: latency,
       latencyMax: latency,
-      lossPerMillion: chance,
-      duplicatePerMillion: chance,
-      reorderPerMillion: chance,
+      lossPerMillion: rng,
+      duplicatePerMillion: rng,
+      reorderPerMillion: rng,
     }),
     v.check(({ latencyMin, latencyMax }) => latencyMin <= latencyMax),
   );

@@ -3,8 +3,8 @@ import { type Micros, MS, SECOND } from "../../base/units.ts";
 import { linkKey, type ProcessId } from "../../sim/command.ts";
 import type { VersionedRow } from "../../trace/lab-view.ts";
 import type { Liveness } from "../../trace/liveness.ts";
-import { type Film, spansOf, valueAt } from "../replay.ts";
-import type { HostShot, ProgramShot } from "../lab-replay.ts";
+import { type Replay, spansOf, valueAt } from "../replay.ts";
+import type { HostSample, ProgramSample } from "../lab-replay.ts";
 import type { Judges } from "./judges.ts";
 
 export type ProgramFact =
@@ -24,7 +24,7 @@ export type ProgramFact =
   | { readonly is: "idled"; readonly seconds: number }
   /** Its lease has been renewed; its write is on the way to the file. */
   | { readonly is: "renewed" | "writing"; readonly who: ProcessId }
-  | { readonly is: "state"; readonly who: ProcessId; readonly state: ProgramShot["state"] }
+  | { readonly is: "state"; readonly who: ProcessId; readonly state: ProgramSample["state"] }
   | { readonly is: "knows"; readonly who: ProcessId; readonly name: string; readonly value: string }
   /** Of its place in line: the number that orders it, and whose it watches. */
   | { readonly is: "numbered"; readonly who: ProcessId; readonly order: number }
@@ -59,70 +59,74 @@ export type ProgramFact =
   | { readonly is: "listed"; readonly count: number; readonly who: ProcessId; readonly what: "joins" | "expires" };
 
 export const PROGRAM_JUDGES: Judges<ProgramFact> = {
-  believes: ({ who }, film, at) => programAt(film, who, at)?.believes === true,
-  holds: ({ who }, film, at) => programAt(film, who, at)?.place === 0,
-  next: ({ who }, film, at) => programAt(film, who, at)?.place === 1,
-  expired: ({ who }, film, at) => expiredAt(film, who, at) !== null,
+  believes: ({ who }, replay, at) => programAt(replay, who, at)?.believes === true,
+  holds: ({ who }, replay, at) => programAt(replay, who, at)?.place === 0,
+  next: ({ who }, replay, at) => programAt(replay, who, at)?.place === 1,
+  expired: ({ who }, replay, at) => expiredAt(replay, who, at) !== null,
   wrote: ({ who }, { writes }, at) => writes.findLast((write) => write.at <= at && write.taken)?.client === who,
   refused: ({ who }, { writes }, at) =>
     writes.findLast((write) => write.at <= at && write.client === who)?.taken === false,
-  before: ({ who, step }, film, at) => programAt(film, who, at)?.step === step,
-  lease: ({ who, seconds }, film, at) => Math.abs((programAt(film, who, at)?.lease?.span ?? 0) - seconds * SECOND) < MS,
-  token: ({ who, token }, film, at) => programAt(film, who, at)?.token === token,
-  overlap: (_, film, at) => overlaps(film, at),
-  overlapped: (_, film, at) =>
-    film.programs.some(({ shots }) =>
-      shots.some(([from, { believes }]) => believes && from <= at && overlaps(film, from)),
+  before: ({ who, step }, replay, at) => programAt(replay, who, at)?.step === step,
+  lease: ({ who, seconds }, replay, at) =>
+    Math.abs((programAt(replay, who, at)?.lease?.span ?? 0) - seconds * SECOND) < MS,
+  token: ({ who, token }, replay, at) => programAt(replay, who, at)?.token === token,
+  overlap: (_, replay, at) => overlaps(replay, at),
+  overlapped: (_, replay, at) =>
+    replay.programs.some(({ samples }) =>
+      samples.some(([from, { believes }]) => believes && from <= at && overlaps(replay, from)),
     ),
-  free: (_, film, at) => programsAt(film, at).every(({ place }) => place !== 0),
+  free: (_, replay, at) => programsAt(replay, at).every(({ place }) => place !== 0),
   served: ({ order }, { programs }, at) =>
     programs
-      .map(({ id, shots }) => ({ id, from: shots.find(([, { believes }]) => believes)?.[0] ?? at + 1 }))
+      .map(({ id, samples }) => ({ id, from: samples.find(([, { believes }]) => believes)?.[0] ?? at + 1 }))
       .filter(({ from }) => from <= at)
       .sort((a, b) => a.from - b.from)
       .map(({ id }) => id)
       .join() === order.join(),
   idled({ seconds }, { programs }, at) {
     const [before, last] = programs
-      .flatMap(({ shots }) => spansOf(shots, at, ({ believes }) => believes))
+      .flatMap(({ samples }) => spansOf(samples, at, ({ believes }) => believes))
       .filter(({ from }) => from <= at)
       .sort((a, b) => a.from - b.from)
       .slice(-2);
     return before !== undefined && last !== undefined && Math.round((last.from - before.to) / SECOND) === seconds;
   },
-  "in-line": ({ count }, film, at) => programsAt(film, at).filter(({ place }) => place !== null).length === count,
-  renewed: ({ who }, film, at) => renewedAt(film, who, at) !== null,
+  "in-line": ({ count }, replay, at) => programsAt(replay, at).filter(({ place }) => place !== null).length === count,
+  renewed: ({ who }, replay, at) => renewedAt(replay, who, at) !== null,
   writing: ({ who }, { trips }, at) =>
     trips.some((trip) => trip.from === who && trip.at <= at && at < trip.at + trip.takes),
-  state: ({ who, state }, film, at) => programAt(film, who, at)?.state === state,
-  knows: ({ who, name, value }, film, at) => knownAt(film, who, at)[name] === value,
-  numbered: ({ who, order }, film, at) => programAt(film, who, at)?.order === order,
-  watches: ({ who, whom }, film, at) => programAt(film, who, at)?.watches === whom,
-  woken: ({ who, count }, film, at) => wakeUpsAt(film, at, who) === count,
-  called: ({ who, word, count = 1, lost }, film, at) =>
-    (filmOf(film, who)?.wire ?? []).filter((one) => one.at <= at && one.asks === word && one.lost === lost).length >=
-    count,
-  repeats({ who, word, seconds }, film, at) {
-    const [one, next] = (filmOf(film, who)?.wire ?? []).filter((sent) => sent.at <= at && sent.asks === word).slice(-2);
+  state: ({ who, state }, replay, at) => programAt(replay, who, at)?.state === state,
+  knows: ({ who, name, value }, replay, at) => knownAt(replay, who, at)[name] === value,
+  numbered: ({ who, order }, replay, at) => programAt(replay, who, at)?.order === order,
+  watches: ({ who, whom }, replay, at) => programAt(replay, who, at)?.watches === whom,
+  woken: ({ who, count }, replay, at) => wakeUpsAt(replay, at, who) === count,
+  called: ({ who, word, count = 1, lost }, replay, at) =>
+    (replayOf(replay, who)?.wire ?? []).filter((one) => one.at <= at && one.asks === word && one.lost === lost)
+      .length >= count,
+  repeats({ who, word, seconds }, replay, at) {
+    const [one, next] = (replayOf(replay, who)?.wire ?? [])
+      .filter((sent) => sent.at <= at && sent.asks === word)
+      .slice(-2);
     return one !== undefined && next !== undefined && Math.abs(next.at - one.at - seconds * SECOND) < 100 * MS;
   },
-  left: ({ who, seconds }, film, at) => secondsLeft(programAt(film, who, at)?.lease ?? null, at) === seconds,
-  sees: ({ who, whom }, film, at) => sightOf(film, who, at).whom.join() === whom.join(),
+  left: ({ who, seconds }, replay, at) => secondsLeft(programAt(replay, who, at)?.lease ?? null, at) === seconds,
+  sees: ({ who, whom }, replay, at) => sightOf(replay, who, at).whom.join() === whom.join(),
   unreachable: ({ who, from }, { servers, cuts }, at) =>
     (from === undefined ? servers.map(({ id }) => id) : [from]).every(
       (to) => to === who || valueAt(cuts, at).includes(linkKey({ from: who, to })),
     ),
-  primary: ({ who }, film, at) => (who === undefined ? primaryAt(film, at) !== null : primaryAt(film, at) === who),
-  primaries: ({ count }, film, at) => primariesAt(film, at).length === count,
-  kept: ({ who, on }, film, at) =>
-    hostsAt(film, at)
+  primary: ({ who }, replay, at) =>
+    who === undefined ? primaryAt(replay, at) !== null : primaryAt(replay, at) === who,
+  primaries: ({ count }, replay, at) => primariesAt(replay, at).length === count,
+  kept: ({ who, on }, replay, at) =>
+    hostsAt(replay, at)
       .flatMap(({ id, keeps }) => (keeps === who ? id : []))
       .join() === on.join(),
-  session: ({ client, takenBy }, film, at) =>
-    hostsAt(film, at)[0]?.sessions?.some((one) => one.client === client && one.takenBy.join() === takenBy.join()) ===
+  session: ({ client, takenBy }, replay, at) =>
+    hostsAt(replay, at)[0]?.sessions?.some((one) => one.client === client && one.takenBy.join() === takenBy.join()) ===
     true,
-  row: ({ value, version }, film, at) =>
-    rowAt(film, at)?.value === value && (version === undefined || rowAt(film, at)?.version === version),
+  row: ({ value, version }, replay, at) =>
+    rowAt(replay, at)?.value === value && (version === undefined || rowAt(replay, at)?.version === version),
   "lost-update": (_, { writes }, at) => writes.some((write) => write.at <= at && write.lostUpdate),
   listed({ who, what, count }, { line, servers }, at) {
     const entry = line.find((one) => one.who === who && one.what === what);
@@ -134,9 +138,9 @@ export const PROGRAM_JUDGES: Judges<ProgramFact> = {
 };
 
 /** All at which one of these facts can change. */
-export function programInstants({ programs, writes, trips, lab }: Film): Micros[] {
+export function programInstants({ programs, writes, trips, lab }: Replay): Micros[] {
   if (lab === undefined) return [];
-  const tracks = [lab.hosts, lab.row, ...programs.flatMap(({ shots, knows }) => [shots, knows])];
+  const tracks = [lab.hosts, lab.row, ...programs.flatMap(({ samples, knows }) => [samples, knows])];
   const sent = [...programs.flatMap(({ wire }) => wire), ...trips.filter(({ kind }) => kind === "request")];
   return [
     ...tracks.flat().map(([at]) => at),
@@ -145,89 +149,89 @@ export function programInstants({ programs, writes, trips, lab }: Film): Micros[
   ];
 }
 
-const filmOf = ({ programs }: Film, who: ProcessId) => programs.find(({ id }) => id === who);
+const replayOf = ({ programs }: Replay, who: ProcessId) => programs.find(({ id }) => id === who);
 
 /** Its programs take turns, for the sake of a file. */
-export const hasFile = ({ lab }: Film): boolean => lab?.prize === "lock" || lab?.prize === "lead";
+export const hasFile = ({ lab }: Replay): boolean => lab?.prize === "lock" || lab?.prize === "lead";
 
-function overlaps(film: Film, at: Micros): boolean {
-  return hasFile(film) && film.programs.filter(({ shots }) => valueAt(shots, at).believes).length > 1;
+function overlaps(replay: Replay, at: Micros): boolean {
+  return hasFile(replay) && replay.programs.filter(({ samples }) => valueAt(samples, at).believes).length > 1;
 }
 
-export type Program = ProgramShot & { readonly id: ProcessId };
+export type Program = ProgramSample & { readonly id: ProcessId };
 
-export function programsAt(film: Film, at: Micros): Program[] {
-  return film.programs.map(({ id, shots }) => ({ ...valueAt(shots, at), id }));
+export function programsAt(replay: Replay, at: Micros): Program[] {
+  return replay.programs.map(({ id, samples }) => ({ ...valueAt(samples, at), id }));
 }
 
-export function programAt(film: Film, who: ProcessId, at: Micros): ProgramShot | undefined {
-  const program = filmOf(film, who);
-  return program && valueAt(program.shots, at);
+export function programAt(replay: Replay, who: ProcessId, at: Micros): ProgramSample | undefined {
+  const program = replayOf(replay, who);
+  return program && valueAt(program.samples, at);
 }
 
-export function holderAt(film: Film, at: Micros): ProcessId | null {
-  return film.programs.find(({ shots }) => valueAt(shots, at).place === 0)?.id ?? null;
+export function holderAt(replay: Replay, at: Micros): ProcessId | null {
+  return replay.programs.find(({ samples }) => valueAt(samples, at).place === 0)?.id ?? null;
 }
 
 /** Rounded. Cards and claims share it, so that both name the same number. */
-export function secondsLeft(lease: ProgramShot["lease"], at: Micros): number {
+export function secondsLeft(lease: ProgramSample["lease"], at: Micros): number {
   return Math.round(((lease?.endsAt ?? at) - at) / SECOND);
 }
 
 /** When the servers took it out of the line because its time was over; null when they have not. */
-export function expiredAt({ line }: Film, who: ProcessId, at: Micros): Micros | null {
+export function expiredAt({ line }: Replay, who: ProcessId, at: Micros): Micros | null {
   const last = line.findLast((entry) => entry.who === who && entry.at <= at);
   return last?.what === "expires" ? last.at : null;
 }
 
 /** A new leader counts from a little ahead, which is no renewal. */
-export function renewedAt(film: Film, who: ProcessId, at: Micros): Micros | null {
-  const lease = programAt(film, who, at)?.lease ?? null;
+export function renewedAt(replay: Replay, who: ProcessId, at: Micros): Micros | null {
+  const lease = programAt(replay, who, at)?.lease ?? null;
   if (lease === null) return null;
   const countedAt = lease.endsAt - lease.span;
-  const joinedAt = film.line.findLast((entry) => entry.who === who && entry.at <= at)?.at ?? at;
+  const joinedAt = replay.line.findLast((entry) => entry.who === who && entry.at <= at)?.at ?? at;
   return countedAt > joinedAt && countedAt <= at ? countedAt : null;
 }
 
-export function hasBelieved(film: Film, who: ProcessId, at: Micros): boolean {
-  return filmOf(film, who)?.shots.some(([from, { believes }]) => from <= at && believes) === true;
+export function hasBelieved(replay: Replay, who: ProcessId, at: Micros): boolean {
+  return replayOf(replay, who)?.samples.some(([from, { believes }]) => from <= at && believes) === true;
 }
 
-export function knownAt(film: Film, who: ProcessId, at: Micros): Readonly<Record<string, string>> {
-  const program = filmOf(film, who);
+export function knownAt(replay: Replay, who: ProcessId, at: Micros): Readonly<Record<string, string>> {
+  const program = replayOf(replay, who);
   return program === undefined ? {} : valueAt(program.knows, at);
 }
 
 /** What an onlooker sees, and the programs that are named in it. */
-export function sightOf(film: Film, who: ProcessId, at: Micros): { text: string; whom: ProcessId[] } {
-  const text = knownAt(film, who, at)[filmOf(film, who)?.sees ?? ""] ?? "";
-  return { text, whom: film.programs.map(({ id }) => id).filter((id) => text.split(/\W/).includes(id)) };
+export function sightOf(replay: Replay, who: ProcessId, at: Micros): { text: string; whom: ProcessId[] } {
+  const text = knownAt(replay, who, at)[replayOf(replay, who)?.sees ?? ""] ?? "";
+  return { text, whom: replay.programs.map(({ id }) => id).filter((id) => text.split(/\W/).includes(id)) };
 }
 
-export function wakeUpsAt({ programs }: Film, at: Micros, who?: ProcessId): number {
+export function wakeUpsAt({ programs }: Replay, at: Micros, who?: ProcessId): number {
   return programs
     .filter(({ id }) => id === (who ?? id))
     .reduce((sum, { woken }) => sum + woken.findLastIndex((one) => one <= at) + 1, 0);
 }
 
-export function rowAt({ lab }: Film, at: Micros): VersionedRow | null {
+export function rowAt({ lab }: Replay, at: Micros): VersionedRow | null {
   return lab === undefined ? null : valueAt(lab.row, at);
 }
 
-export function hostsAt({ lab, servers }: Film, at: Micros): (HostShot & { readonly liveness: Liveness })[] {
+export function hostsAt({ lab, servers }: Replay, at: Micros): (HostSample & { readonly liveness: Liveness })[] {
   const hosts = lab === undefined ? [] : valueAt(lab.hosts, at);
-  return servers.flatMap(({ id, shots }) =>
-    hosts.filter((host) => host.id === id).map((host) => ({ ...host, liveness: valueAt(shots, at).liveness })),
+  return servers.flatMap(({ id, samples }) =>
+    hosts.filter((host) => host.id === id).map((host) => ({ ...host, liveness: valueAt(samples, at).liveness })),
   );
 }
 
 /** An old primary that restarts acts as one until it is told otherwise. */
-export function primariesAt(film: Film, at: Micros): ProcessId[] {
-  return hostsAt(film, at).flatMap(({ id, role, liveness }) =>
+export function primariesAt(replay: Replay, at: Micros): ProcessId[] {
+  return hostsAt(replay, at).flatMap(({ id, role, liveness }) =>
     role === "primary" && liveness === "running" ? id : [],
   );
 }
 
-export function primaryAt(film: Film, at: Micros): ProcessId | null {
-  return primariesAt(film, at).at(-1) ?? null;
+export function primaryAt(replay: Replay, at: Micros): ProcessId | null {
+  return primariesAt(replay, at).at(-1) ?? null;
 }

@@ -2,7 +2,7 @@
 import { type Micros, MS } from "../../base/units.ts";
 import { linkKey, type ProcessId } from "../../sim/command.ts";
 import type { FlightKind, LogCell, Role } from "../../trace/view.ts";
-import { type Call, type Film, type ServerShot, valueAt } from "../replay.ts";
+import { type Call, type Replay, type ServerSample, valueAt } from "../replay.ts";
 import type { Judges } from "./judges.ts";
 import { hostsAt } from "./programs.ts";
 
@@ -39,34 +39,35 @@ export type ServerFact =
     };
 
 export const SERVER_JUDGES: Judges<ServerFact> = {
-  leaderless: (_, film, at) => heardLeader(film, at) === null,
-  majority: (_, film, at) =>
+  leaderless: (_, replay, at) => heardLeader(replay, at) === null,
+  majority: (_, replay, at) =>
     // Servers that do not run Raft have no voter configuration.
-    hostsAt(film, at).length > 0
-      ? serversAt(film, at).some((server) => hearersOf(server, film, at).length >= majorityOf(film))
-      : valueAt(film.cluster, at).hasQuorum,
-  "leader-stopped"(_, film, at) {
-    const [, { leader = null } = {}] = film.cluster.findLast(([from, one]) => from <= at && one.leader !== null) ?? [];
-    const server = serversAt(film, at).find(({ id }) => id === leader);
+    hostsAt(replay, at).length > 0
+      ? serversAt(replay, at).some((server) => hearersOf(server, replay, at).length >= majorityOf(replay))
+      : valueAt(replay.cluster, at).hasQuorum,
+  "leader-stopped"(_, replay, at) {
+    const [, { leader = null } = {}] =
+      replay.cluster.findLast(([from, one]) => from <= at && one.leader !== null) ?? [];
+    const server = serversAt(replay, at).find(({ id }) => id === leader);
     if (server === undefined) return false;
-    const cuts = valueAt(film.cuts, at);
-    const linked = film.servers.filter(({ id }) =>
+    const cuts = valueAt(replay.cuts, at);
+    const linked = replay.servers.filter(({ id }) =>
       [linkKey({ from: server.id, to: id }), linkKey({ from: id, to: server.id })].every((key) => !cuts.includes(key)),
     );
-    return server.liveness !== "running" || linked.length < majorityOf(film);
+    return server.liveness !== "running" || linked.length < majorityOf(replay);
   },
   connected: (_, { cuts }, at) => valueAt(cuts, at).length === 0,
   "same-logs": (_, { servers }, at) => new Set(servers.map(({ log }) => JSON.stringify(valueAt(log, at)))).size === 1,
-  roles: (fact, film, at) =>
-    meant(fact, film, at).filter(({ role, liveness }) => role === fact.role && liveness === "running").length ===
+  roles: (fact, replay, at) =>
+    meant(fact, replay, at).filter(({ role, liveness }) => role === fact.role && liveness === "running").length ===
     fact.count,
-  votes: (fact, film, at) => meant(fact, film, at).some(({ votes }) => votes === fact.count),
-  elected({ votes }, film, at) {
-    const id = heardLeader(film, at)?.id;
-    const askedAt = film.trips.findLast(
+  votes: (fact, replay, at) => meant(fact, replay, at).some(({ votes }) => votes === fact.count),
+  elected({ votes }, replay, at) {
+    const id = heardLeader(replay, at)?.id;
+    const askedAt = replay.trips.findLast(
       (trip) => trip.kind === "vote-request" && trip.from === id && trip.at <= at,
     )?.at;
-    const granted = film.trips.filter(
+    const granted = replay.trips.filter(
       (trip) =>
         trip.kind === "vote-granted" &&
         trip.to === id &&
@@ -76,8 +77,8 @@ export const SERVER_JUDGES: Judges<ServerFact> = {
     );
     return id !== undefined && granted.length + 1 === votes;
   },
-  reaches: (fact, film, at) =>
-    meant(fact, film, at).some((server) => hearersOf(server, film, at).length === fact.count),
+  reaches: (fact, replay, at) =>
+    meant(fact, replay, at).some((server) => hearersOf(server, replay, at).length === fact.count),
   timers({ fromMs, toMs }, { servers }, at) {
     const spans = servers.flatMap(({ timer }) => valueAt(timer, at) ?? []).map((span) => Math.round(span / MS));
     return spans.length > 0 && spans.every((span) => fromMs <= span && span <= toMs);
@@ -87,23 +88,23 @@ export const SERVER_JUDGES: Judges<ServerFact> = {
       ({ kind, from, to, at: left }) =>
         left <= at && kind === fact.kind && from === (fact.from ?? from) && to === (fact.to ?? to),
     ),
-  call: (fact, film, at) =>
-    callsAt(film, at).some(
+  call: (fact, replay, at) =>
+    callsAt(replay, at).some(
       ({ does, value, outcome }) => does === fact.does && value === (fact.value ?? value) && outcome === fact.outcome,
     ),
-  follows: (fact, film, at) =>
-    meant(fact, film, at).some(({ role, liveness }) => role === "follower" && liveness === "running"),
-  leads: (fact, film, at) => meant(fact, film, at).some(({ role }) => role === "leader"),
-  asks: (fact, film, at) => meant(fact, film, at).some(asks),
+  follows: (fact, replay, at) =>
+    meant(fact, replay, at).some(({ role, liveness }) => role === "follower" && liveness === "running"),
+  leads: (fact, replay, at) => meant(fact, replay, at).some(({ role }) => role === "leader"),
+  asks: (fact, replay, at) => meant(fact, replay, at).some(asks),
   "refuses-vote": ({ who, rule }, { refusals }, at) =>
     refusals.some((one) => one.at <= at && one.by === who && one.rule === rule),
-  committed: (fact, film, at) =>
-    meant(fact, film, at).some((server) =>
-      logOf(server, film, at)
+  committed: (fact, replay, at) =>
+    meant(fact, replay, at).some((server) =>
+      logOf(server, replay, at)
         .slice(0, server.commit)
         .some(({ label }) => label === fact.entry),
     ),
-  applied: (fact, film, at) => meant(fact, film, at).some(({ value }) => value === fact.entry),
+  applied: (fact, replay, at) => meant(fact, replay, at).some(({ value }) => value === fact.entry),
   acknowledged({ who, entry, count }, { servers, trips }, at) {
     const acks = trips.filter(
       (trip) => trip.kind === "append-ok" && trip.to === who && !trip.lost && trip.at + trip.takes <= at,
@@ -122,8 +123,8 @@ export const SERVER_JUDGES: Judges<ServerFact> = {
 };
 
 /** All at which one of these facts can change. */
-export function serverInstants({ servers, cluster, cuts, refusals, trips, calls = [] }: Film): Micros[] {
-  const tracks = [cluster, cuts, ...servers.flatMap(({ shots, log }) => [shots, log])];
+export function serverInstants({ servers, cluster, cuts, refusals, trips, calls = [] }: Replay): Micros[] {
+  const tracks = [cluster, cuts, ...servers.flatMap(({ samples, log }) => [samples, log])];
   const firstSent = new Map(trips.toReversed().map(({ kind, from, to, at }) => [kind + from + to, at]));
   return [
     ...tracks.flat().map(([at]) => at),
@@ -133,68 +134,68 @@ export function serverInstants({ servers, cluster, cuts, refusals, trips, calls 
   ];
 }
 
-function meant(fact: { readonly who?: ProcessId; readonly term?: number }, film: Film, at: Micros): Server[] {
-  return serversAt(film, at).filter(({ id, term }) => id === (fact.who ?? id) && term === (fact.term ?? term));
+function meant(fact: { readonly who?: ProcessId; readonly term?: number }, replay: Replay, at: Micros): Server[] {
+  return serversAt(replay, at).filter(({ id, term }) => id === (fact.who ?? id) && term === (fact.term ?? term));
 }
 
-export function logOf({ place }: Server, { servers }: Film, at: Micros): readonly LogCell[] {
+export function logOf({ place }: Server, { servers }: Replay, at: Micros): readonly LogCell[] {
   const log = servers[place]?.log;
   return log === undefined ? [] : valueAt(log, at);
 }
 
-export type Server = ServerShot & { readonly id: ProcessId; readonly place: number };
+export type Server = ServerSample & { readonly id: ProcessId; readonly place: number };
 
-export function serversAt(film: Film, at: Micros): Server[] {
-  return film.servers.map(({ id, shots }, place) => ({ ...valueAt(shots, at), id, place }));
+export function serversAt(replay: Replay, at: Micros): Server[] {
+  return replay.servers.map(({ id, samples }, place) => ({ ...valueAt(samples, at), id, place }));
 }
 
-export function asks({ role, liveness }: ServerShot): boolean {
+export function asks({ role, liveness }: ServerSample): boolean {
   return liveness === "running" && (role === "candidate" || role === "pre-candidate");
 }
 
-export function majorityOf({ servers }: Film): number {
+export function majorityOf({ servers }: Replay): number {
   return Math.floor(servers.length / 2) + 1;
 }
 
 /** Those that run and get what this one sends, itself too. */
-export function hearersOf({ id: from, liveness }: Server, film: Film, at: Micros): Server[] {
-  const cuts = valueAt(film.cuts, at);
+export function hearersOf({ id: from, liveness }: Server, replay: Replay, at: Micros): Server[] {
+  const cuts = valueAt(replay.cuts, at);
   if (liveness !== "running") return [];
-  return serversAt(film, at).filter(
+  return serversAt(replay, at).filter(
     (other) => other.liveness === "running" && !cuts.includes(linkKey({ from, to: other.id })),
   );
 }
 
 /** The leader that reaches a quorum in its term. Any other only believes that it leads. */
-export function heardLeader(film: Film, at: Micros): Server | null {
-  const { leader } = valueAt(film.cluster, at);
-  return serversAt(film, at).find(({ id }) => id === leader) ?? null;
+export function heardLeader(replay: Replay, at: Micros): Server | null {
+  const { leader } = valueAt(replay.cluster, at);
+  return serversAt(replay, at).find(({ id }) => id === leader) ?? null;
 }
 
 /** Those that were made by then, as they stand then. */
-export function callsAt({ calls = [] }: Film, at: Micros): Call[] {
+export function callsAt({ calls = [] }: Replay, at: Micros): Call[] {
   return calls.filter(({ from }) => from <= at).map((call) => (at < call.to ? { ...call, outcome: "pending" } : call));
 }
 
 /** A read that gave another value than the last write that was confirmed before it, with none under way. */
-export function isStale({ does, value, outcome, from, to }: Call, film: Film): boolean {
-  const writes = callsAt(film, to).filter((call) => call.does === "write");
+export function isStale({ does, value, outcome, from, to }: Call, replay: Replay): boolean {
+  const writes = callsAt(replay, to).filter((call) => call.does === "write");
   const settled = writes.findLastIndex((write) => write.outcome === "done" && write.to <= from);
   const possible = writes.filter((write, i) => i >= settled || write.outcome !== "done");
   return does === "read" && outcome === "done" && settled >= 0 && possible.every((write) => write.value !== value);
 }
 
 /** The groups that the network is split into; one while it is whole. */
-export function sidesOf(film: Film, at: Micros): Server[][] {
-  const cuts = valueAt(film.cuts, at);
-  return serversAt(film, at).reduce<Server[][]>((sides, server) => {
+export function sidesOf(replay: Replay, at: Micros): Server[][] {
+  const cuts = valueAt(replay.cuts, at);
+  return serversAt(replay, at).reduce<Server[][]>((sides, server) => {
     const joined = sides.filter((side) => side.some(({ id }) => !cuts.includes(linkKey({ from: id, to: server.id }))));
     return [...sides.filter((side) => !joined.includes(side)), [...joined.flat(), server]];
   }, []);
 }
 
 /** Two servers take different entries for committed at one place. */
-export function commitsDiffer(film: Film, at: Micros): boolean {
-  const logs = serversAt(film, at).map((server) => logOf(server, film, at).slice(0, server.commit));
+export function commitsDiffer(replay: Replay, at: Micros): boolean {
+  const logs = serversAt(replay, at).map((server) => logOf(server, replay, at).slice(0, server.commit));
   return logs.some((a) => logs.some((b) => a.some(({ term }, i) => term > 0 && term < (b[i]?.term ?? 0))));
 }

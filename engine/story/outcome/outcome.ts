@@ -4,7 +4,7 @@ import type { Harm } from "../../scenario/stories/story.ts";
 import type { LabSetup } from "../../systems/contract/config.ts";
 import type { HoldLease } from "../../trace/lab-view.ts";
 import type { Chapter } from "../chapter.ts";
-import type { Film, Span } from "../replay.ts";
+import type { Replay, Span } from "../replay.ts";
 import type { Script } from "../story.ts";
 
 /** `wrong`: it believes that it holds the lock, and does not. `unaware`: the other way round. */
@@ -65,7 +65,7 @@ export interface LabCourse {
 
 export interface CaseOutcome extends Run {
   /** A film takes far longer to make than a lab's lanes, and there are many labs. */
-  readonly seen: { readonly lanes: readonly ProgramLane[] } | { readonly film: Film };
+  readonly seen: { readonly lanes: readonly ProgramLane[] } | { readonly replay: Replay };
   readonly ending: Ending;
   readonly course?: LabCourse;
 }
@@ -75,7 +75,7 @@ export interface StoryOutcome extends Run {
   /** Where its run is a row of a comparison. */
   readonly asCase?: CaseOutcome;
   /** Of its first chapter. */
-  readonly seen: { readonly film: Film };
+  readonly seen: { readonly replay: Replay };
   /** With every turn done as "Show me" does it. */
   readonly chapters: readonly Chapter[];
 }

@@ -5,11 +5,11 @@ import { familyOf } from "../../labs/catalog.ts";
 import { COMPARISONS } from "../../labs/compare.ts";
 import type { LabConfig } from "../../labs/config.ts";
 import { STORIES } from "../../scenario/stories.ts";
-import { SYSTEMS_KIT } from "../../scenario/systems.ts";
+import { ALL_SYSTEMS } from "../../scenario/systems.ts";
 import { ruleScenario } from "../../verify/rule-story.ts";
 import { run } from "../../verify/run.ts";
 import { faultsOf } from "../../verify/story-steps.ts";
-import { shoot } from "../record-replay.ts";
+import { recordReplay } from "../record-replay.ts";
 import { solved } from "../solved.ts";
 import type { Story } from "../story.ts";
 import { courseOf } from "./course.ts";
@@ -30,15 +30,15 @@ export function outcomeOf(story: Story): Outcome {
   } as const;
   if (script === undefined) return { ...about, ...(lab === undefined ? ofRule(story) : ofLab(story, lab)) };
   const told = script.scenes.flatMap(({ offer }, i) =>
-    i === 0 || offer !== undefined ? solved(SYSTEMS_KIT, { ...story, script }, i) : [],
+    i === 0 || offer !== undefined ? solved(ALL_SYSTEMS, { ...story, script }, i) : [],
   );
-  const { film } = present(told[0], `a scene of ${id}`);
+  const { replay } = present(told[0], `a scene of ${id}`);
   const isCompared = lab !== undefined && COMPARISONS.some(({ stories }) => stories.includes(id));
   return {
     ...about,
     ...(isCompared && { asCase: { ...about, ...ofLab(story, lab) } }),
     script,
-    seen: { film },
+    seen: { replay },
     chapters: told.map(({ chapter }) => chapter),
   };
 }
@@ -63,5 +63,5 @@ function ofRule(story: Story): Came {
   const scenario = { ...ruleScenario(rule, "broken"), spec: story.spec, faults: faultsOf(story.steps) };
   const anomaly = run(scenario).verdicts.find(({ property }) => property.is === "no-anomaly");
   const is = anomaly?.status === "violated" ? rule.expect.harm.type : "no-harm";
-  return { seen: { film: shoot(SYSTEMS_KIT, story) }, ending: { is } };
+  return { seen: { replay: recordReplay(ALL_SYSTEMS, story) }, ending: { is } };
 }

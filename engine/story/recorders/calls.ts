@@ -1,9 +1,9 @@
 /** Records the writes and reads of a register's clients. It reads the trace, because the view keeps only the latest. */
 import type { Micros } from "../../base/units.ts";
 import type { TraceEvent } from "../../sim/events.ts";
-import type { Call, Film } from "../replay.ts";
+import type { Call, Replay } from "../replay.ts";
 
-export class CallsCamera {
+export class CallsRecorder {
   readonly #calls = new Map<string, Call>();
 
   /** @param at the event's time on the story's clock */
@@ -42,7 +42,7 @@ export class CallsCamera {
   }
 
   /** A pending call lasts until `end`. */
-  film(end: Micros): Pick<Film, "calls"> {
+  replay(end: Micros): Pick<Replay, "calls"> {
     const calls = Array.from(this.#calls.values(), (call) =>
       call.outcome === "pending" ? { ...call, to: end } : call,
     );

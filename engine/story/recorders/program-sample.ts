@@ -3,17 +3,17 @@ import type { Micros } from "../../base/units.ts";
 import { type LabSystem, prizeOf } from "../../labs/catalog.ts";
 import { isDown } from "../../sim/cell.ts";
 import type { LabClientView, LabView } from "../../trace/lab-view.ts";
-import { CARDS_MAX, type HostShot, type ProgramShot } from "../lab-replay.ts";
+import { CARDS_MAX, type HostSample, type ProgramSample } from "../lab-replay.ts";
 
 export const isCrowded = (lab?: LabView): boolean => lab !== undefined && lab.clients.length > CARDS_MAX;
 
-export function shotOf(client: LabClientView, lab: LabView, startsAt: Micros): ProgramShot {
+export function sampleOf(client: LabClientView, lab: LabView, startsAt: Micros): ProgramSample {
   const { id, liveness, state, token } = client;
   const found = lab.queue.findIndex((place) => place.client === id);
   const { expiresAt = null, span = null, order = null, watches: watched = null } = lab.queue[found] ?? {};
   const { believes, place } = claimOf(client, lab, found < 0 ? null : found);
   const watches = watched === "*" ? "all" : (lab.queue.find(({ identity }) => identity === watched)?.client ?? null);
-  const shot: ProgramShot = {
+  const sample: ProgramSample = {
     liveness,
     state,
     believes,
@@ -24,8 +24,8 @@ export function shotOf(client: LabClientView, lab: LabView, startsAt: Micros): P
     ...(order !== null && { order }),
     ...(watches !== null && { watches }),
   };
-  if (!isCrowded(lab)) return shot;
-  return { ...shot, step: null, place: place && Math.min(place, 2), lease: place === 0 ? shot.lease : null };
+  if (!isCrowded(lab)) return sample;
+  return { ...sample, step: null, place: place && Math.min(place, 2), lease: place === 0 ? sample.lease : null };
 }
 
 /** Where there is no lock, a program still goes by something that may not be so. */
@@ -49,7 +49,7 @@ export function knownBy({ knows }: LabClientView): Readonly<Record<string, strin
   return Object.fromEntries(knows.map(({ name, value }) => [name, value]));
 }
 
-export function hostsOf(lab: LabView): HostShot[] {
+export function hostsOf(lab: LabView): HostSample[] {
   const { servers, independent, copies, sessions } = lab;
   return servers.map(({ id, role }) => ({
     id,

@@ -7,16 +7,16 @@ import { SERVERS_OF } from "../../systems/all/about.ts";
 import type { LabClientView, LabView, ResourceWrite, VersionedRow } from "../../trace/lab-view.ts";
 import type { Delta, Flight } from "../../trace/view.ts";
 import type { State } from "../../verify/state.ts";
-import type { Film, LineEntry } from "../replay.ts";
-import type { HostShot, ProgramShot, Signal } from "../lab-replay.ts";
-import { hostsOf, isCrowded, knownBy, shotOf } from "./program-sample.ts";
-import { keep, type Reel } from "./track-writer.ts";
+import type { Replay, LineEntry } from "../replay.ts";
+import type { HostSample, ProgramSample, Signal } from "../lab-replay.ts";
+import { hostsOf, isCrowded, knownBy, sampleOf } from "./program-sample.ts";
+import { keep, type TrackWriter } from "./track-writer.ts";
 
-interface ProgramReels {
+interface ProgramTracks {
   readonly id: ProcessId;
   readonly sees: string | null;
-  readonly shots: Reel<ProgramShot>;
-  readonly knows: Reel<Readonly<Record<string, string>>>;
+  readonly samples: TrackWriter<ProgramSample>;
+  readonly knows: TrackWriter<Readonly<Record<string, string>>>;
   readonly woken: Micros[];
   readonly wire: Map<MessageId, Signal>;
 }
@@ -24,13 +24,13 @@ interface ProgramReels {
 /** What opens and closes a stream, as `Watch/Watch` or `RST_STREAM`: it tells nothing of the program. */
 const FRAMING = /\/|^[A-Z]+_[A-Z]+$/;
 
-export class ProgramsCamera {
+export class ProgramsRecorder {
   readonly #startsAt: Micros;
-  readonly #programs = new Map<ProcessId, ProgramReels>();
+  readonly #programs = new Map<ProcessId, ProgramTracks>();
   readonly #writes = new Map<number, ResourceWrite>();
-  readonly #fenced: Reel<boolean> = [];
-  readonly #hosts: Reel<readonly HostShot[]> = [];
-  readonly #row: Reel<VersionedRow | null> = [];
+  readonly #fenced: TrackWriter<boolean> = [];
+  readonly #hosts: TrackWriter<readonly HostSample[]> = [];
+  readonly #row: TrackWriter<VersionedRow | null> = [];
   readonly #line: LineEntry[] = [];
   #lock: LabSystem | null = null;
   #seen: unknown = null;
@@ -59,10 +59,10 @@ export class ProgramsCamera {
       if (flight.from !== lab.resource?.id && flight.to !== lab.resource?.id) this.#signal(flight);
   }
 
-  film(): Pick<Film, "programs" | "writes" | "fenced" | "line" | "lab"> {
+  replay(): Pick<Replay, "programs" | "writes" | "fenced" | "line" | "lab"> {
     const lock = this.#lock;
     return {
-      programs: Array.from(this.#programs.values(), (reels) => ({ ...reels, wire: [...reels.wire.values()] })),
+      programs: Array.from(this.#programs.values(), (tracks) => ({ ...tracks, wire: [...tracks.wire.values()] })),
       writes: [...this.#writes.values()],
       fenced: this.#fenced,
       line: this.#line,
@@ -73,22 +73,22 @@ export class ProgramsCamera {
   }
 
   #program(client: LabClientView, lab: LabView, picture: Delta, logs: State["logs"]): void {
-    const { id, shots, knows, woken } = this.#programs.get(client.id) ?? this.#load(client);
-    const before = shots.at(-1)?.[1];
-    const shot = shotOf(client, lab, this.#startsAt);
-    keep(shots, this.#now, shot);
+    const { id, samples, knows, woken } = this.#programs.get(client.id) ?? this.#load(client);
+    const before = samples.at(-1)?.[1];
+    const sample = sampleOf(client, lab, this.#startsAt);
+    keep(samples, this.#now, sample);
     keep(knows, this.#now, isCrowded(lab) ? {} : knownBy(client));
     while (woken.length < client.notifications) woken.push(this.#now);
-    if (before === undefined || lab.row !== undefined || (before.place === null) === (shot.place === null)) return;
+    if (before === undefined || lab.row !== undefined || (before.place === null) === (sample.place === null)) return;
     const isOver = before.lease !== null && before.lease.endsAt <= this.#now;
-    this.#lineChanged(id, shot.place !== null ? "joins" : isOver ? "expires" : "leaves", picture, logs);
+    this.#lineChanged(id, sample.place !== null ? "joins" : isOver ? "expires" : "leaves", picture, logs);
   }
 
-  #load({ id, program }: LabClientView): ProgramReels {
+  #load({ id, program }: LabClientView): ProgramTracks {
     const sees = declared(program)?.sees ?? null;
-    const reels: ProgramReels = { id, sees, shots: [], knows: [], woken: [], wire: new Map() };
-    this.#programs.set(id, reels);
-    return reels;
+    const tracks: ProgramTracks = { id, sees, samples: [], knows: [], woken: [], wire: new Map() };
+    this.#programs.set(id, tracks);
+    return tracks;
   }
 
   #signal({ id, kind, from, to, sentAt, arrivesAt, lost, figures }: Flight): void {

@@ -11,14 +11,14 @@ import { keyText, shortText, textOf } from "../../systems/etcd/key-text.ts";
 import { VALUE_SHOWN } from "../../systems/etcd/view.ts";
 import type { Delta } from "../../trace/view.ts";
 import type { State } from "../../verify/state.ts";
-import type { Film } from "../replay.ts";
-import type { StoreFilm } from "../store-replay.ts";
+import type { Replay } from "../replay.ts";
+import type { StoreReplay } from "../store-replay.ts";
 
-type Lists = { [Name in keyof StoreFilm]: StoreFilm[Name][number][] };
+type Lists = { [Name in keyof StoreReplay]: StoreReplay[Name][number][] };
 
 const UNLIMITED = { lines: Number.POSITIVE_INFINITY, lineLength: Number.POSITIVE_INFINITY };
 
-export class StoreCamera {
+export class StoreRecorder {
   readonly #lists: Lists = { lines: [], changes: [], compactions: [], leases: [], way: [], told: [] };
   readonly #seen = new Set<string>();
   #screen: Screen | null = null;
@@ -64,19 +64,23 @@ export class StoreCamera {
       this.#note("way", [stage, process], { at, stage, process });
   }
 
-  film(): Pick<Film, "store"> {
+  replay(): Pick<Replay, "store"> {
     return this.#lists.lines.length === 0 ? {} : { store: this.#lists };
   }
 
   /** When it is first seen. */
-  #note<Name extends keyof StoreFilm>(name: Name, identity: readonly unknown[], item: StoreFilm[Name][number]): void {
+  #note<Name extends keyof StoreReplay>(
+    name: Name,
+    identity: readonly unknown[],
+    item: StoreReplay[Name][number],
+  ): void {
     const key = JSON.stringify([name, identity]);
     if (!this.#seen.has(key)) this.#lists[name].push(item);
     this.#seen.add(key);
   }
 }
 
-function changeOf({ main, tombstone, kv }: Change, at: Micros): StoreFilm["changes"][number] {
+function changeOf({ main, tombstone, kv }: Change, at: Micros): StoreReplay["changes"][number] {
   const bytes = tombstone ? "" : kv.value;
   const [key, value] = [keyText(kv.key), shortText(bytes, VALUE_SHOWN)];
   const full = { key: textOf(kv.key), value: textOf(bytes) };

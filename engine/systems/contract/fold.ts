@@ -3,11 +3,11 @@ import type { Micros } from "../../base/units.ts";
 import type { TraceEvent } from "../../sim/events.ts";
 import type { Meaning } from "../../sim/meaning.ts";
 import type { PartChange, PartId, PartViews } from "../../trace/part.ts";
-import type { Note, Told } from "../../trace/view.ts";
+import type { Note, NoteContent } from "../../trace/view.ts";
 
 export interface PartFold<Shown> {
   /** @returns the note that the event is worth, if any */
-  add(traced: TraceEvent): Told | null;
+  add(traced: TraceEvent): NoteContent | null;
   /** Of the part that the run is about: whom it tells what changes the course of the run. */
   tellScenes?(listener: (scene: Note) => void): void;
   /** The moment up to which it has seen everything. */
@@ -26,5 +26,5 @@ export type PartStates = { readonly [Id in PartId]?: unknown };
 
 /** Makes the notes that `meanings` lists, and no others. */
 export function notesOf<Name extends string>(meanings: Readonly<Record<Name, Meaning>>) {
-  return (what: Name, figures: Told["figures"]): Told => ({ what, means: meanings[what], figures });
+  return (what: Name, figures: NoteContent["figures"]): NoteContent => ({ what, means: meanings[what], figures });
 }

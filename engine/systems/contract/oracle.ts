@@ -26,7 +26,7 @@ export type Gone =
   | "session-ended"
   | "same-session";
 
-export interface Truth {
+export interface Oracle {
   /** @returns whether the queue may be another one now */
   add(traced: TraceEvent): boolean;
   /** In order; the first really holds. */

@@ -10,7 +10,7 @@ import { create } from "./core/api/proto.ts";
 import { hashProblem, stateOf } from "./core/ctl/snapshot-file.ts";
 import { DEFAULT_CONFIG, type RunConfig } from "../../scenario/config.ts";
 import { Run } from "../../scenario/run.ts";
-import { SYSTEMS_KIT } from "../../scenario/systems.ts";
+import { ALL_SYSTEMS } from "../../scenario/systems.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import * as m from "./core/api/messages.ts";
 
@@ -571,9 +571,9 @@ describe("runs of etcd", () => {
   const config: RunConfig = { ...DEFAULT_CONFIG, system: "etcd", members: 3, clients: 2 };
 
   it("repeat, and go on from a checkpoint to the hash of the run that never stopped", async () => {
-    const whole = new Run({ seed: 5, config }, [], 50, SYSTEMS_KIT);
+    const whole = new Run({ seed: 5, config }, [], 50, ALL_SYSTEMS);
     await whole.advance(3 * SECOND);
-    const parts = new Run({ seed: 5, config }, [], 50, SYSTEMS_KIT);
+    const parts = new Run({ seed: 5, config }, [], 50, ALL_SYSTEMS);
     await parts.advance(2 * SECOND);
     parts.seek(1 * SECOND);
     await parts.advance(3 * SECOND);

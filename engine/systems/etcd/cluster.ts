@@ -20,7 +20,7 @@ import type { ProcessSpec } from "../../sim/process.ts";
 import { processProgram } from "../../sim/program.ts";
 import { clientIds, clientTimeout, MEMBER_IDS, memberIds, replicaConfig } from "../contract/cluster.ts";
 import { type ClusterConfig, type LabServers, TIMINGS } from "../contract/config.ts";
-import { SEATS } from "./external/view.ts";
+import { SLOTS } from "./external/view.ts";
 
 export interface EtcdProcessConfig {
   readonly replica: ReplicaConfig;
@@ -75,7 +75,7 @@ export function cluster(config: ClusterConfig): readonly ProcessSpec[] {
     ...MEMBER_IDS.map((id) => MEMBER.spec(id, member, members.includes(id))),
     ...clientIds(config).map((id) => WORKLOAD.spec(id, workloadConfig(config))),
     ...(typedAt === null ? [] : [CONSOLE.spec(typedAt, consoleConfig(config))]),
-    ...(config.etcd?.outside === undefined ? [] : SEATS.map((id) => RELAY.spec(id, null))),
+    ...(config.etcd?.outside === undefined ? [] : SLOTS.map((id) => RELAY.spec(id, null))),
   ];
 }
 

@@ -6,7 +6,7 @@ import { fillLine, joinLine, restoreLine, saveLine } from "./core/ctl/server/lin
 import { NEWEST, RELEASES } from "./core/releases.ts";
 import { DEFAULT_CONFIG, type RunSpec } from "../../scenario/config.ts";
 import { Run } from "../../scenario/run.ts";
-import { SYSTEMS_KIT } from "../../scenario/systems.ts";
+import { ALL_SYSTEMS } from "../../scenario/systems.ts";
 import type { Command, ConsoleInput } from "../../sim/command.ts";
 import type { EtcdOptions } from "./about.ts";
 import { listed } from "./fold/testing.ts";
@@ -21,7 +21,7 @@ class Operator {
   constructor(members: number, etcd: EtcdOptions = {}) {
     const config = { ...DEFAULT_CONFIG, system: "etcd", members, timing: "etcd", preVote: true } as const;
     this.#spec = { seed: 7, config: { ...config, etcd: { ...etcd, console: true } } };
-    this.#run = new Run(this.#spec, [], undefined, SYSTEMS_KIT);
+    this.#run = new Run(this.#spec, [], undefined, ALL_SYSTEMS);
   }
 
   get view() {
@@ -75,7 +75,7 @@ class Operator {
     expect(
       [...(this.view.members ?? []), ...(this.view.clients ?? [])].filter(({ liveness }) => liveness !== "running"),
     ).toEqual([]);
-    const again = new Run(this.#spec, commands, undefined, SYSTEMS_KIT);
+    const again = new Run(this.#spec, commands, undefined, ALL_SYSTEMS);
     this.#run.seek(position.at - 3 * SECOND);
     for (const run of [again, this.#run]) run.replay(position.n, position.at);
     expect([again.hash, this.#run.hash]).toEqual([hash, hash]);
@@ -165,7 +165,7 @@ describe("a restore", () => {
     operator.expectSound();
   });
 
-  async function watchedAcross(bump: boolean): Promise<Operator> {
+  async function playbackTimeAcross(bump: boolean): Promise<Operator> {
     const operator = new Operator(3);
     await operator.type(`${saveLine("n1")}; ${restoreLine(NEWEST, { ...FROM, bump })}; ${"put a 1; ".repeat(8)}`);
     operator.enter({ do: "line", text: 'watch --prefix "" -w json' });
@@ -175,7 +175,7 @@ describe("a restore", () => {
   }
 
   it("leaves an open watch silent about all changes up to the revision that it had reached", async () => {
-    const operator = await watchedAcross(false);
+    const operator = await playbackTimeAcross(false);
     await operator.until(() => operator.view.upkeep?.foundings === 1);
     const restored = operator.view.etcd.revision;
     await operator.until(() => operator.output.includes("mod_revision"));
@@ -184,7 +184,7 @@ describe("a restore", () => {
   });
 
   it("with a bumped revision tells an open watch that it has missed something", async () => {
-    const operator = await watchedAcross(true);
+    const operator = await playbackTimeAcross(true);
     await operator.until(() => operator.view.etcd.console?.busy === false);
     expect(operator.output).toContain("required revision has been compacted");
     expect(operator.view.etcd.revision).toBeGreaterThan(1e9);

@@ -3,7 +3,7 @@ import { mixString } from "../../base/hash.ts";
 import type { AnyEvent } from "../../sim/events.ts";
 import type { Cluster } from "../../check/cluster.ts";
 import type { Member } from "../../check/member.ts";
-import { type Breach, breach } from "../../check/violation.ts";
+import { type ViolatedInvariant, violated } from "../../check/violation.ts";
 
 type EventOf<Type extends AnyEvent["type"]> = Extract<AnyEvent, { type: Type }>;
 
@@ -12,7 +12,7 @@ const PROPOSALS_KEPT = 1_000;
 /** The digest of an entry that the store does not apply, such as a new leader's no-op. */
 const NO_CHANGES = 0;
 
-export function checkStore(cluster: Cluster, member: Member, event: AnyEvent): Breach | null {
+export function checkStore(cluster: Cluster, member: Member, event: AnyEvent): ViolatedInvariant | null {
   if (event.type === "etcd-applied") return onStoreApplied(cluster, member, event);
   if (event.type === "etcd-answered") return onStoreAnswered(member, event);
   if (event.type === "etcd-proposed") onProposed(member, event);
@@ -25,20 +25,27 @@ function onProposed({ proposals }: Member, { call, key }: EventOf<"etcd-proposed
 }
 
 /** Every member makes the same changes to its keys and leases at the same log index. */
-function onStoreApplied({ changes }: Cluster, { proposals }: Member, event: EventOf<"etcd-applied">): Breach | null {
+function onStoreApplied(
+  { changes }: Cluster,
+  { proposals }: Member,
+  event: EventOf<"etcd-applied">,
+): ViolatedInvariant | null {
   for (const [call, key] of proposals) if (key === event.key && proposals.delete(call)) break;
   const { index } = event;
   const digest = digestOf(event);
   while (changes.last < index) changes.push(changes.last === index - 1 ? digest : NO_CHANGES);
   return (changes.at(index) ?? digest) === digest
     ? null
-    : breach("state-machine-safety", { index, entry: null, states: ["differ"] });
+    : violated("state-machine-safety", { index, entry: null, states: ["differ"] });
 }
 
 /** A member reports a write as successful only after applying it. */
-function onStoreAnswered({ proposals, commit }: Member, { call, error }: EventOf<"etcd-answered">): Breach | null {
+function onStoreAnswered(
+  { proposals, commit }: Member,
+  { call, error }: EventOf<"etcd-answered">,
+): ViolatedInvariant | null {
   if (!proposals.delete(call) || error !== null) return null;
-  return breach("acknowledged-write", { client: call.slice(0, call.indexOf("/")), request: call, commit });
+  return violated("acknowledged-write", { client: call.slice(0, call.indexOf("/")), request: call, commit });
 }
 
 function digestOf({ changes, granted, ended, compacted }: EventOf<"etcd-applied">): number {

@@ -3,7 +3,7 @@ import { SECOND } from "../../base/units.ts";
 import type { LeaseId } from "./core/api/ids.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { TraceEvent } from "../../sim/events.ts";
-import { clientOf, type Counted, type Gone, type Place, type Truth } from "../contract/oracle.ts";
+import { clientOf, type Counted, type Gone, type Place, type Oracle } from "../contract/oracle.ts";
 import { byCreation, type OwnedKey, Ownership, type OwnershipScope, type OwnershipState } from "./ownership.ts";
 
 type EtcdKey = OwnedKey<ProcessId>;
@@ -15,7 +15,7 @@ interface Saved {
 }
 
 /** `prefix`: the lock is the keys under its name. `key`: it is one key, and a holder is identified by its lease. */
-export class EtcdTruth implements Truth {
+export class EtcdOracle implements Oracle {
   readonly #name: string;
   readonly #mode: "prefix" | "key";
   readonly #scope: OwnershipScope<ProcessId> = {

@@ -4,7 +4,7 @@
  */
 import { type Micros, SECOND } from "../../base/units.ts";
 import type { TraceEvent } from "../../sim/events.ts";
-import type { Gone, Place, Truth } from "../contract/oracle.ts";
+import type { Gone, Place, Oracle } from "../contract/oracle.ts";
 import type { LeaseSpec } from "./core/api.ts";
 import { decoded, storageKey } from "./core/storage.ts";
 
@@ -14,7 +14,7 @@ interface Facts {
   readonly gone: ReadonlyMap<string, Gone>;
 }
 
-export class LeaseTruth implements Truth {
+export class LeaseOracle implements Oracle {
   readonly #key: string;
   #facts: Facts = { index: 0, queue: [], gone: new Map() };
 

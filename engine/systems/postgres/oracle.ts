@@ -5,7 +5,7 @@ import type { TextRow } from "./core/protocol.ts";
 import { Clock, type ClockState, WALL_AT_START } from "../../sim/clock.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { TraceEvent } from "../../sim/events.ts";
-import { clientOf, type Gone, type Place, type Truth } from "../contract/oracle.ts";
+import { clientOf, type Gone, type Place, type Oracle } from "../contract/oracle.ts";
 
 export interface Server {
   readonly sessions: readonly ToldSession[];
@@ -26,7 +26,7 @@ const NEW_SERVER: Server = { sessions: [], row: null, clock: Clock.started(0, WA
 /** A program's name begins as its connections' do; a name without that is of somebody at a terminal. */
 export const ownerOf = (name: string): ProcessId | null => (/^c\d+\//.test(name) ? clientOf(name) : null);
 
-export abstract class PostgresTruth implements Truth {
+export abstract class PostgresOracle implements Oracle {
   /** As events name it: a row, or an advisory lock. */
   protected readonly lock: string;
   protected facts: Facts = { primary: null, timeline: 0, servers: new Map(), places: [], gone: new Map() };

@@ -3,11 +3,11 @@ import type { ToldSession } from "./core/events.ts";
 import { Clock } from "../../sim/clock.ts";
 import type { SessionView } from "../../trace/lab-view.ts";
 import { clientOf, type Gone, type Place } from "../contract/oracle.ts";
-import { ownerOf, PostgresTruth, type Server } from "./oracle.ts";
+import { ownerOf, PostgresOracle, type Server } from "./oracle.ts";
 
 const ENDLESS = { order: null, expiresAt: null, renewedAt: null, span: null };
 
-export class SessionTruth extends PostgresTruth {
+export class SessionOracle extends PostgresOracle {
   override whyGone(identity: string): Gone | null {
     return this.primary.sessions.some((session) => this.#takers(session).indexOf(identity) > 0)
       ? "same-session"

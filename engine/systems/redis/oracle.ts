@@ -5,7 +5,7 @@ import type { RedisEvent } from "./core/events.ts";
 import { Clock, type ClockState, WALL_AT_START } from "../../sim/clock.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { TraceEvent } from "../../sim/events.ts";
-import { clientOf, type Gone, type Place, type Truth } from "../contract/oracle.ts";
+import { clientOf, type Gone, type Place, type Oracle } from "../contract/oracle.ts";
 
 interface RedisFacts {
   primary: ProcessId;
@@ -26,7 +26,7 @@ interface RedisFacts {
  * `value`: whose token the primary has. `timestamp`: who set it first, or whose GETSET gave back what GET had shown; what
  * they wrote says until when. `majority`: whose token most of the servers have.
  */
-export class RedisTruth implements Truth {
+export class RedisOracle implements Oracle {
   readonly deletesLazily: boolean;
   readonly #key: string;
   readonly #mode: "value" | "timestamp" | "majority";

@@ -3,7 +3,7 @@ import type { ProcessId } from "../../sim/command.ts";
 import type { TraceEvent } from "../../sim/events.ts";
 import type { SessionId } from "./core/api.ts";
 import { lockQueue } from "./core/recipes.ts";
-import type { Counted, Gone, Place, Truth } from "../contract/oracle.ts";
+import type { Counted, Gone, Place, Oracle } from "../contract/oracle.ts";
 
 interface ZkNode {
   readonly number: number;
@@ -20,7 +20,7 @@ interface ZkFacts {
 }
 
 /** The lock's nodes under the root; the lowest number holds. */
-export class ZooKeeperTruth implements Truth {
+export class ZooKeeperOracle implements Oracle {
   readonly #root: string;
   readonly #lock: string;
   #queue: readonly Place[] | null = null;

@@ -28,7 +28,7 @@ export function createChecker(
     case "never":
       return temporalChecker(property, state, startsAt);
     case "invariants": {
-      const checks = new Checks(null, simulation.kit.machineCheck, property.only);
+      const checks = new Checks(null, simulation.registry.machineCheck, property.only);
       const applies = invariantsOf(spec.config).some((rule) => rule === (property.only ?? rule));
       return {
         add: (traced) => checks.add(traced),

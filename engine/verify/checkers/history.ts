@@ -8,7 +8,7 @@ export function historyChecker(): Checker {
     counts,
     add: (traced) => history.add(traced),
     result(at) {
-      const { store, wrongLocalReads, watchBreaches, ...checked } = history.judge();
+      const { store, wrongLocalReads, watchViolations, ...checked } = history.judge();
       Object.assign(counts, checked);
       if (store.result === "not-linearizable") {
         const { stuck: operation, order } = store;
@@ -19,7 +19,7 @@ export function historyChecker(): Checker {
         };
       }
       if (wrongLocalReads.length > 0) return { rule: "local-reads", at, figures: { ...wrongLocalReads[0] } };
-      if (watchBreaches.length > 0) return { rule: "watch-guarantees", at, figures: { ...watchBreaches[0] } };
+      if (watchViolations.length > 0) return { rule: "watch-guarantees", at, figures: { ...watchViolations[0] } };
       return store.result === "undecided" || checked.operations === 0 ? "undecided" : "holds";
     },
   };

@@ -1,18 +1,18 @@
 import { describe, expect, it } from "vitest";
 import { SECOND } from "../../base/units.ts";
-import type { Kit } from "../../scenario/registry.ts";
-import { SYSTEMS_KIT } from "../../scenario/systems.ts";
+import type { SystemRegistry } from "../../scenario/registry.ts";
+import { ALL_SYSTEMS } from "../../scenario/systems.ts";
 import { FakeEtcd, FakeStore, type Mistakes, NO_MISTAKES } from "../../systems/etcd/check/fake-etcd.ts";
 import { fuzzCluster } from "./cluster.ts";
 
 /** One fake member, n1, which keeps its store through crashes. */
-function fakeKit(mistakes: Mistakes): Kit {
+function fakeRegistry(mistakes: Mistakes): SystemRegistry {
   const store = new FakeStore();
   return {
-    ...SYSTEMS_KIT,
-    build: (spec, env) => (spec.kind === "client" ? SYSTEMS_KIT.build(spec, env) : new FakeEtcd(mistakes, store, env)),
+    ...ALL_SYSTEMS,
+    build: (spec, env) => (spec.kind === "client" ? ALL_SYSTEMS.build(spec, env) : new FakeEtcd(mistakes, store, env)),
     world(spec) {
-      const world = SYSTEMS_KIT.world(spec);
+      const world = ALL_SYSTEMS.world(spec);
       const processes = world.processes.map((one) => ({ ...one, present: one.kind === "client" || one.id === "n1" }));
       return { ...world, processes };
     },
@@ -20,7 +20,12 @@ function fakeKit(mistakes: Mistakes): Kit {
 }
 
 const fuzz = (seed: number, mistakes: Mistakes) =>
-  fuzzCluster(seed, { system: "etcd", length: 3 * SECOND, kit: fakeKit(mistakes), properties: [{ is: "history" }] });
+  fuzzCluster(seed, {
+    system: "etcd",
+    length: 3 * SECOND,
+    registry: fakeRegistry(mistakes),
+    properties: [{ is: "history" }],
+  });
 const SEEDS = Array.from({ length: 12 }, (_, i) => i + 1);
 
 describe("the history checker, on a fake etcd member", () => {

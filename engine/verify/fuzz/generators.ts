@@ -3,7 +3,7 @@ import type { Rng } from "../../base/rng.ts";
 import type { RunConfig } from "../../scenario/config.ts";
 import type { Command } from "../../sim/command.ts";
 import type { Metadata } from "../../sim/commands/entry.ts";
-import type { Act, Storm } from "../../sim/commands/random-fault.ts";
+import type { Act, RandomFault } from "../../sim/commands/random-fault.ts";
 import { COMMANDS } from "../../sim/commands/table.ts";
 import { clientIds, memberIds, startSettings } from "../../systems/contract/cluster.ts";
 import { TIMINGS } from "../../systems/contract/config.ts";
@@ -21,7 +21,7 @@ export function drawGenerator(rng: Rng, generators: readonly FaultGenerator[]): 
   return generators.find(({ weight }) => (left -= weight) < 0) as FaultGenerator;
 }
 
-export function generatorContext(rng: Rng, config: RunConfig): Storm {
+export function generatorContext(rng: Rng, config: RunConfig): RandomFault {
   const { tick, electionTicks } = TIMINGS[config.timing];
   return {
     rng,
@@ -41,6 +41,6 @@ export function generatorContext(rng: Rng, config: RunConfig): Storm {
 }
 
 /** The commands that repair everything the generators can break. */
-export function repairs(context: Storm): readonly Command[] {
+export function repairs(context: RandomFault): readonly Command[] {
   return METADATA.flatMap(({ calm }) => calm?.(context) ?? []);
 }

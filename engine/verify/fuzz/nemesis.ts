@@ -9,7 +9,7 @@ import type { Micros } from "../../base/units.ts";
 import type { RunConfig } from "../../scenario/config.ts";
 import { NEVER } from "../../sim/cell.ts";
 import type { Command, ProcessId } from "../../sim/command.ts";
-import { pick, type Storm, type StormFacts } from "../../sim/commands/random-fault.ts";
+import { pick, type RandomFault, type RandomFaultContext } from "../../sim/commands/random-fault.ts";
 import { commandsAt, type Fault } from "../fault.ts";
 import type { FaultSource } from "../run.ts";
 import { drawGenerator, type FaultGenerator, generatorContext, GENERATORS, repairs } from "./generators.ts";
@@ -20,7 +20,7 @@ type Labelled = readonly [label: string, commands: readonly Command[]];
 const REGISTER_ONLY: readonly Command["type"][] = ["membership", "spawn", "write", "read"];
 
 export class Nemesis implements FaultSource {
-  readonly #context: Storm;
+  readonly #context: RandomFault;
   readonly #length: Micros;
   readonly #excluded: readonly Command["type"][];
   readonly #generators: readonly FaultGenerator[];
@@ -49,7 +49,7 @@ export class Nemesis implements FaultSource {
     return Math.min(this.#nextRequest, this.#phaseEnds, this.#nextFault);
   }
 
-  next(world: StormFacts): Fault {
+  next(world: RandomFaultContext): Fault {
     const at = this.nextAt;
     const [label, commands] =
       at === this.#nextRequest
@@ -62,7 +62,7 @@ export class Nemesis implements FaultSource {
     return { label, ...fault, ...(this.#context.isOver && { pinned: true }) };
   }
 
-  #fault(at: Micros, world: StormFacts): Labelled {
+  #fault(at: Micros, world: RandomFaultContext): Labelled {
     const { rng } = this.#context;
     this.#nextFault = at + 1 + rng.below(2 * this.#faultEvery);
     const generator = drawGenerator(rng, this.#generators);

@@ -11,11 +11,11 @@ const PLACES = 6;
 const LINE = 19;
 
 export function drawLogs(pen: Pen, moment: Watched, box: Box): Shapes {
-  const { film, at } = moment;
+  const { replay, at } = moment;
   const { cluster, logs, applied } = pen.words;
-  const servers = serversAt(film, at);
-  const skipped = Math.max(0, ...servers.map((server) => logOf(server, film, at).length - PLACES));
-  const call = callsAt(film, at).at(-1);
+  const servers = serversAt(replay, at);
+  const skipped = Math.max(0, ...servers.map((server) => logOf(server, replay, at).length - PLACES));
+  const call = callsAt(replay, at).at(-1);
   const rows = { ...box, y: box.y + LINE, height: Math.min(box.height - 2.4 * LINE, 46 * servers.length) };
   const small = { size: 12, fill: pen["ink-2"] };
   return [
@@ -24,19 +24,19 @@ export function drawLogs(pen: Pen, moment: Watched, box: Box): Shapes {
     servers.map((server, i) => log(pen, server, moment, skipped, cellOf(rows, i, 1, servers.length, 4))),
     call &&
       text(
-        `${call.does === "write" ? cluster.write(call.value ?? "") : cluster.read} → ${answerOf(call, film, cluster)}`,
+        `${call.does === "write" ? cluster.write(call.value ?? "") : cluster.read} → ${answerOf(call, replay, cluster)}`,
         box.x,
         rows.y + rows.height + 18,
-        { size: 15, bold: true, fill: isStale(call, film) ? pen.harm : pen.ink, room: box.width },
+        { size: 15, bold: true, fill: isStale(call, replay) ? pen.harm : pen.ink, room: box.width },
       ),
   ];
 }
 
 /** What is not committed is dashed. */
-function log(pen: Pen, server: Server, { film, at }: Watched, skipped: number, row: Box): Shapes {
+function log(pen: Pen, server: Server, { replay, at }: Watched, skipped: number, row: Box): Shapes {
   const y = row.y + row.height / 2;
   const type = { size: Math.min(15, row.height * 0.8), fill: pen.ink, bold: true };
-  const entries = logOf(server, film, at)
+  const entries = logOf(server, replay, at)
     .slice(skipped)
     .map(({ term, label }, i) => {
       const cell = cellOf({ ...row, x: row.x + 30, width: row.width - 80 }, i, PLACES, 1, 3);
@@ -62,20 +62,20 @@ function log(pen: Pen, server: Server, { film, at }: Watched, skipped: number, r
   ];
 }
 
-export function drawStore(pen: Pen, { film, at }: Watched, box: Box): Shapes {
+export function drawStore(pen: Pen, { replay, at }: Watched, box: Box): Shapes {
   const { cluster } = pen.words;
-  const latest = new Map(storeAt(film, "changes", at).map((change) => [change.key, change]));
+  const latest = new Map(storeAt(replay, "changes", at).map((change) => [change.key, change]));
   const facts = [...latest.values()]
     .slice(-2)
     .map(({ key, type, value, revision }) => [
       type === "put" ? `${key} = ${value}` : `${key}: ${cluster.deleted}`,
       `revision ${revision}`,
     ]);
-  const [lease, left] = [storeAt(film, "leases", at).at(-1), leaseLeft(film, at)];
+  const [lease, left] = [storeAt(replay, "leases", at).at(-1), leaseLeft(replay, at)];
   if (lease !== undefined && left !== null)
     facts.push([cluster.lease(lease.ttl), cluster.left((left / SECOND).toFixed(1))]);
   const screen = { ...box, height: box.height - 24 * Math.max(2, facts.length) - 4 };
-  const lines = storeAt(film, "lines", at).flatMap((line) =>
+  const lines = storeAt(replay, "lines", at).flatMap((line) =>
     (line.stream === "typed" ? `$ ${line.text}` : line.text).split("\n").filter(Boolean),
   );
   const mono = { size: 13, mono: true, fill: pen.ink, room: box.width - 20 };

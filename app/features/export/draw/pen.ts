@@ -1,7 +1,7 @@
 /** What every part of a picture is drawn with: a language, and the page's own colours as plain RGB. */
 import { convertOklabToRgb, serializeHex } from "culori/fn";
 import { present } from "../../../../engine/index.ts";
-import type { InBoth } from "../../../../engine/replay.ts";
+import type { Localized } from "../../../../engine/replay.ts";
 import type { Lang } from "../../../i18n/pick-lang.ts";
 import { EN } from "../../../views/story/en.ts";
 import { ZH } from "../../../views/story/zh.ts";
@@ -43,7 +43,7 @@ export interface Pen extends Readonly<Record<Color, string>> {
   readonly lang: Lang;
   readonly words: typeof EN;
   /** On one line. */
-  readonly of: (both: InBoth) => string;
+  readonly of: (both: Localized) => string;
   readonly term: (term: number) => string;
 }
 

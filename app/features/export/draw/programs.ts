@@ -23,7 +23,7 @@ const FACTS_HEIGHT = 44;
 const ROW_WIDTH_MIN = 500;
 
 export function drawPrograms(pen: Pen, moment: Watched, box: Box): Shapes {
-  const programs = programsAt(moment.film, moment.at);
+  const programs = programsAt(moment.replay, moment.at);
   const isWide = box.width >= ROW_WIDTH_MIN;
   const isCrowd = programs.length > CARDS_MAX;
   const columns = isCrowd ? Math.min(10, programs.length) : isWide ? programs.length : 1;
@@ -60,9 +60,9 @@ function tile(pen: Pen, { id, state }: Program, _: Watched, { x, y, width, heigh
   return text(clientName(id), x + width / 2, y + height / 2, { ...type, anchor: "middle" });
 }
 
-function card(pen: Pen, program: Program, { film, at }: Watched, { x, y, width, height }: Box): Shapes {
+function card(pen: Pen, program: Program, { replay, at }: Watched, { x, y, width, height }: Box): Shapes {
   const { id, believes, place, liveness } = program;
-  const [says, verdict] = cardWords(pen.words, program, film, at);
+  const [says, verdict] = cardWords(pen.words, program, replay, at);
   const tone = believes ? (place === 0 ? pen.keeping : pen.harm) : pen["ink-2"];
   const badge = (left: number, middle: number, side: number): Shapes => [
     rect({ x: left, y: middle - side / 2, width: side, height: side }, 8, pen.raised, stroke(pen["ink-2"])),
@@ -79,7 +79,7 @@ function card(pen: Pen, program: Program, { film, at }: Watched, { x, y, width, 
   const fault =
     liveness === "paused"
       ? pen.words.roles.paused
-      : isSo({ is: "unreachable", who: id }, film, at)
+      : isSo({ is: "unreachable", who: id }, replay, at)
         ? pen.words.split
         : "";
   const type = { bold: true, room: width - 32, fill: pen.ink };
@@ -98,20 +98,20 @@ interface Fact {
   readonly harm?: boolean;
 }
 
-function factsOf(pen: Pen, { film, at }: Watched): Fact[] {
-  const words = wordsFor(pen.words, film);
-  const holders = holderNames(words, film, at);
+function factsOf(pen: Pen, { replay, at }: Watched): Fact[] {
+  const words = wordsFor(pen.words, replay);
+  const holders = holderNames(words, replay, at);
   const facts: Fact[] = [
-    { name: words.theLock, is: rowAt(film, at)?.value ?? (holders === "" ? words.lockFree : words.lockOf(holders)) },
+    { name: words.theLock, is: rowAt(replay, at)?.value ?? (holders === "" ? words.lockFree : words.lockOf(holders)) },
   ];
-  if (film.programs.length > CARDS_MAX)
-    return [...facts, { name: words.lab.programs(film.programs.length), is: words.lab.woken(wakeUpsAt(film, at)) }];
-  const { last, lost, refused } = fileAt(film, at);
+  if (replay.programs.length > CARDS_MAX)
+    return [...facts, { name: words.lab.programs(replay.programs.length), is: words.lab.woken(wakeUpsAt(replay, at)) }];
+  const { last, lost, refused } = fileAt(replay, at);
   const update = ({ client }: NonNullable<typeof last>): string => words.update(clientName(client));
   const remark = lost ? ` · ${update(lost)} ${words.lost}` : refused ? ` · ${update(refused)} ${words.refused}` : "";
-  if (hasFile(film))
+  if (hasFile(replay))
     facts.push({ name: words.file + remark, is: last ? update(last) : words.empty, harm: lost !== undefined });
-  const hosts = hostsAt(film, at).flatMap(({ id, keeps, liveness }) =>
+  const hosts = hostsAt(replay, at).flatMap(({ id, keeps, liveness }) =>
     keeps === undefined ? [] : `${id} ${liveness !== "running" ? "×" : keeps === null ? "–" : clientName(keeps)}`,
   );
   return hosts.length < 2 ? facts : [...facts, { name: words.lab.hostsLane, is: hosts.join(" · ") }];

@@ -1,5 +1,5 @@
 /** The ring of servers, with their links and messages. */
-import { hearersOf, part, type Server, serversAt, type Trip } from "../../../../engine/replay.ts";
+import { hearersOf, part, type Server, serversAt, type ReplayMessage } from "../../../../engine/replay.ts";
 import { type Ring, ringOf } from "../../../views/story/stage/ring.ts";
 import {
   entryIn,
@@ -7,7 +7,7 @@ import {
   linkBetween,
   standOf,
   timerLeft,
-  tripsSeen,
+  visibleMessages,
   type Watched,
 } from "../../../views/story/stage/server-state.ts";
 import { type Color, HATCHING, type Pen } from "./pen.ts";
@@ -18,18 +18,19 @@ import { text, widthOf } from "./text.ts";
 const WORDED_MAX = 4;
 
 export function drawServers(pen: Pen, moment: Watched, box: Box): Shapes {
-  const servers = serversAt(moment.film, moment.at);
+  const servers = serversAt(moment.replay, moment.at);
   const ring = ringOf(
     servers.map(({ id }) => id),
     box,
     true,
   );
-  const trips = tripsSeen(moment);
+  const trips = visibleMessages(moment);
   return tag(
     "g",
     { transform: `translate(${box.x} ${box.y})` },
     servers.map((a) => servers.slice(a.place + 1).map((b) => link(pen, a, b, ring, moment))),
-    !isSeen(moment.film.trips[0]?.takes ?? 0, moment) && servers.map((server) => heartbeats(pen, server, ring, moment)),
+    !isSeen(moment.replay.trips[0]?.takes ?? 0, moment) &&
+      servers.map((server) => heartbeats(pen, server, ring, moment)),
     servers.map((server) => disc(pen, server, ring, moment)),
     trips.map((trip) => message(pen, trip, ring, moment, trips.length <= WORDED_MAX)),
   );
@@ -46,14 +47,14 @@ function link(pen: Pen, a: Server, b: Server, ring: Ring, moment: Watched): Shap
   return path(way(ring, a, b), stroke(pen["line-strong"], 1.2, state === "down" && "2 6"));
 }
 
-function heartbeats(pen: Pen, leader: Server, ring: Ring, { film, at, watched }: Watched): Shapes {
+function heartbeats(pen: Pen, leader: Server, ring: Ring, { replay, at, playbackTime }: Watched): Shapes {
   if (leader.role !== "leader") return null;
   const grain = {
     ...stroke(pen.leading, 4, "0.1 17.9"),
     "stroke-linecap": "round",
-    "stroke-dashoffset": 18 - ((watched * 36) % 18),
+    "stroke-dashoffset": 18 - ((playbackTime * 36) % 18),
   };
-  return hearersOf(leader, film, at).map((other) => other.id !== leader.id && path(way(ring, leader, other), grain));
+  return hearersOf(leader, replay, at).map((other) => other.id !== leader.id && path(way(ring, leader, other), grain));
 }
 
 const DISCS: Readonly<Record<string, readonly [edge: Color, wash: Color, word: Color, dashes?: string]>> = {
@@ -68,7 +69,7 @@ function disc(pen: Pen, server: Server, ring: Ring, moment: Watched): Shapes {
   const { stand, look, remark } = standOf(server, moment, pen.words);
   const [edge, wash, word, dashes] = DISCS[look] ?? ["following", "raised", "ink-2"];
   const { x, y } = ring.placeOf(server.id);
-  const r = ring.radius * ([4, 5].includes(moment.film.servers.length) ? 1.2 : 1);
+  const r = ring.radius * ([4, 5].includes(moment.replay.servers.length) ? 1.2 : 1);
   const left = look === "leader" ? 1 : timerLeft(server, moment);
   const type = { size: r * 0.3, fill: pen[word], anchor: "middle", room: r * 1.6 } as const;
   return [
@@ -86,15 +87,15 @@ function disc(pen: Pen, server: Server, ring: Ring, moment: Watched): Shapes {
   ];
 }
 
-function message(pen: Pen, trip: Trip, ring: Ring, { film, at }: Watched, isWorded: boolean): Shapes {
+function message(pen: Pen, trip: ReplayMessage, ring: Ring, { replay, at }: Watched, isWorded: boolean): Shapes {
   const point = ring.between(trip.from, trip.to, part(at - trip.at, trip.takes));
   if (point === null) return null;
   const { x, y, angle } = point;
-  const entry = entryIn(trip, film);
+  const entry = entryIn(trip, replay);
   if (entry !== undefined) return pill(entry.slice(0, 12), x, y, pen.paper, pen.accent);
   if (trip.kind === "heartbeat") return circle(x, y, 3.5, pen.leading);
   const says = (pen.words.trips as Readonly<Record<string, string>>)[trip.kind];
-  const isClear = film.servers.every(
+  const isClear = replay.servers.every(
     ({ id }) => Math.hypot((ring.placeOf(id).x - x) / 1.5, ring.placeOf(id).y - y + 14) > 1.3 * ring.radius,
   );
   const fill = trip.kind.endsWith("refused") ? pen.harm : /granted|ok/.test(trip.kind) ? pen.keeping : pen.asking;

@@ -3,7 +3,7 @@ import type { Phrase, Reader } from "../../../../engine/explain.ts";
 import { type Micros, MS, type Note, present, type Recorded, SECOND } from "../../../../engine/index.ts";
 import type { Language } from "../../../i18n/language.ts";
 import type { Lang } from "../../../i18n/pick-lang.ts";
-import { breachWords } from "../../../views/panels/violation.ts";
+import { describeViolation } from "../../../views/panels/violation.ts";
 import type { Checked } from "../dependencies.ts";
 import { EN } from "./en.ts";
 import { ZH } from "./zh.ts";
@@ -52,7 +52,7 @@ export class Voice {
     if (phrase.says === "event") return this.event(phrase.event);
     if (phrase.says === "overlap") return find(`lock.why.${phrase.why}`) ?? this.words.says.notGranted({});
     if (phrase.says === "rule") return this.#rule(phrase.note);
-    if (phrase.says === "breach") return breachWords(this.#language, phrase.violation);
+    if (phrase.says === "breach") return describeViolation(this.#language, phrase.violation);
     const named = (ids: string): string => this.names(ids.split(" ").map((id) => this.#reader.laneOf(id)));
     return (this.words.says[phrase.says] as (figures: object) => string)({
       ...phrase,

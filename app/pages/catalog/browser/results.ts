@@ -56,7 +56,7 @@ function show(entries: readonly Entry[], query: string, ending: string): void {
 
 function draw(entries: readonly Entry[]): void {
   const axis = axisFor(entries.map(({ span }) => span));
-  const [rows, ruler] = [one(".rows"), one(".results .axis > svg")];
+  const [rows, timeScale] = [one(".rows"), one(".results .axis > svg")];
   rows.replaceChildren(
     ...entries.map(({ row, span }) => {
       const copy = row.cloneNode(true) as Element;
@@ -65,9 +65,9 @@ function draw(entries: readonly Entry[]): void {
       return copy;
     }),
   );
-  ruler.replaceChildren(
+  timeScale.replaceChildren(
     ...ticksOf(axis).map(({ x, label }) => {
-      const tick = one("svg", ruler).cloneNode(true) as Element;
+      const tick = one("svg", timeScale).cloneNode(true) as Element;
       tick.setAttribute("x", x);
       one("text", tick).textContent = label;
       return tick;

@@ -16,8 +16,8 @@ const plain = (text: string): string => text.normalize("NFKC").toLowerCase().tri
 /** The very id first, then those with more of the words in their name; else in their own order. */
 export function search<Entry extends Searchable>(entries: readonly Entry[], query: string): Entry[] {
   const words = (plain(query).match(WORDS) ?? []).flatMap(segments);
-  const telling = words.filter((word) => !FILLERS.has(word));
-  const patterns = (telling.length > 0 ? telling : words).map(patternOf);
+  const state = words.filter((word) => !FILLERS.has(word));
+  const patterns = (state.length > 0 ? state : words).map(patternOf);
   const hits = (text: string): number => patterns.filter((pattern) => pattern.test(plain(text))).length;
   const rank = ({ id, name }: Entry): number => (id === plain(query) ? patterns.length + 1 : hits(name));
   if (patterns.length === 0) return [];

@@ -2,20 +2,20 @@
 import type { Micros } from "../../../../engine/index.ts";
 import type { CaseOutcome } from "../../../../engine/outcomes.ts";
 import type { Language } from "../../../i18n/language.ts";
-import { breachWords } from "../../../views/panels/violation.ts";
-import { chiefId } from "../../../playback/store/leader.ts";
+import { describeViolation } from "../../../views/panels/violation.ts";
+import { leaderOrPrimary } from "../../../playback/store/leader.ts";
 import type { Mirror } from "../../../playback/store/mirror.ts";
 import { committedOf } from "../events.ts";
 import type { Facts } from "../show.ts";
 
 export function factsIn(view: Mirror, at: Micros, language: Language): Facts {
-  const { lab, reigns, violation } = view;
+  const { lab, leaderships, violation } = view;
   const lasts = ({ from, to }: { readonly from: Micros; readonly to: Micros | null }) =>
     from <= at && at < (to ?? at + 1);
-  const reign = reigns.findLast(lasts);
-  const primary = chiefId(view) === null ? undefined : lab?.primaries.findLast(lasts);
+  const leadership = leaderships.findLast(lasts);
+  const primary = leaderOrPrimary(view) === null ? undefined : lab?.primaries.findLast(lasts);
   return {
-    leader: { id: reign?.leader ?? primary?.server ?? null, term: reign?.term ?? null },
+    leader: { id: leadership?.leader ?? primary?.server ?? null, term: leadership?.term ?? null },
     lock: lab && {
       holds: lab.held.findLast(lasts)?.client ?? null,
       believes: lab.believed
@@ -24,12 +24,14 @@ export function factsIn(view: Mirror, at: Micros, language: Language): Facts {
     },
     committed: committedOf(view.members.values()),
     broken:
-      violation === null || violation.at > at ? null : { rule: violation.rule, why: breachWords(language, violation) },
+      violation === null || violation.at > at
+        ? null
+        : { rule: violation.rule, why: describeViolation(language, violation) },
   };
 }
 
-export function instantsIn({ reigns, lab }: Mirror): Micros[] {
-  const spans = [...reigns, ...(lab === null ? [] : [...lab.primaries, ...lab.held, ...lab.believed])];
+export function instantsIn({ leaderships, lab }: Mirror): Micros[] {
+  const spans = [...leaderships, ...(lab === null ? [] : [...lab.primaries, ...lab.held, ...lab.believed])];
   return spans.flatMap(({ from, to }) => [from, to ?? from]).toSorted((a, b) => a - b);
 }
 

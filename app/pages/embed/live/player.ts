@@ -1,10 +1,10 @@
 /** The sandbox's player on the frame's engine. It tells the host what the reader does. */
 import type { Command, Micros, Refusal } from "../../../../engine/index.ts";
 import { browser } from "../../../playback/live/player.ts";
-import { WorldPlayer } from "../../../playback/live/live-player.ts";
+import { LivePlayer } from "../../../playback/live/live-player.ts";
 import { readWorld } from "../../../playback/store/worlds.ts";
 import { engine } from "../engine.ts";
-import { tell } from "../state.ts";
+import { emit } from "../state.ts";
 
 /** No seek keeps the engine for longer. */
 const SEEK_MS_MAX = 10_000;
@@ -13,7 +13,7 @@ let made = 0;
 /** Plays another story in the whole frame, under its own title. */
 export type GoOn = (story: string) => Promise<void>;
 
-export class FramePlayer extends WorldPlayer {
+export class FramePlayer extends LivePlayer {
   readonly #goOn: GoOn;
 
   constructor(goOn: GoOn) {
@@ -26,15 +26,15 @@ export class FramePlayer extends WorldPlayer {
     this.#goOn = goOn;
   }
 
-  override async tell(id: string, future?: string): Promise<boolean> {
-    if (this.line.key === null) return await super.tell(id, future);
+  override async openStory(id: string, future?: string): Promise<boolean> {
+    if (this.line.key === null) return await super.openStory(id, future);
     await this.#goOn(id);
     return true;
   }
 
   override async dispatch(command: Command): Promise<Refusal | null> {
     const refusal = await this.order(command);
-    if (refusal === null) tell({ type: "acted", command, by: "reader" });
+    if (refusal === null) emit({ type: "acted", command, by: "reader" });
     return refusal;
   }
 

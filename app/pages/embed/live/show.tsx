@@ -4,13 +4,13 @@ import { type Command, type Micros, SECOND, type StepKind } from "../../../../en
 import { languageOf, loadLang } from "../../../i18n/language.ts";
 import { startFrom } from "../../../playback/live/open-url.ts";
 import type { Mark } from "../../../sdk/protocol.ts";
-import { chiefId } from "../../../playback/store/leader.ts";
+import { leaderOrPrimary } from "../../../playback/store/leader.ts";
 import { verdictOf } from "../../../playback/store/lock-facts.ts";
 import { originOf } from "../../../playback/store/origin.ts";
 import type { Speed } from "../../../shared/speed.ts";
 import { readWorld, type WorldState, worldsStore } from "../../../playback/store/worlds.ts";
 import { useWords } from "../../../views/story/strings.ts";
-import type { Asked } from "../options.ts";
+import type { EmbedOptions } from "../options.ts";
 import { type PictureAsked, Refused, type Show, type Sight } from "../show.ts";
 import { hold, useFrame } from "../state.ts";
 import { frameWords } from "../words.ts";
@@ -19,7 +19,7 @@ import { FramePlayer, type GoOn } from "./player.ts";
 import { type Subject, subjectOf, wordsOf } from "./subject.ts";
 import { LiveView } from "./view.tsx";
 
-export async function liveShow(asked: Asked, goOn: GoOn): Promise<Show | null> {
+export async function liveShow(asked: EmbedOptions, goOn: GoOn): Promise<Show | null> {
   const [subject] = await Promise.all([subjectOf(asked), loadLang("en"), loadLang("zh-CN")]);
   return subject && new LiveShow(subject, asked, goOn);
 }
@@ -32,11 +32,11 @@ class LiveShow implements Show {
   readonly #subject: Subject;
   readonly #marks = new Map<Mark, Micros>([["start", 0]]);
   readonly #leaves: (() => void)[] = [];
-  #asked: Asked;
+  #asked: EmbedOptions;
   #opened: Promise<void> | null = null;
   #lookedAt: Micros = 0;
 
-  constructor(subject: Subject, asked: Asked, goOn: GoOn) {
+  constructor(subject: Subject, asked: EmbedOptions, goOn: GoOn) {
     this.#player = new FramePlayer(goOn);
     this.#subject = subject;
     this.#asked = asked;
@@ -112,7 +112,7 @@ class LiveShow implements Show {
   }
 
   crashLeader(): void {
-    const process = chiefId(this.#world.view);
+    const process = leaderOrPrimary(this.#world.view);
     if (process !== null) void this.#player.dispatch({ type: "crash", process });
   }
 

@@ -13,7 +13,7 @@ import type { SharedRun } from "../../../shared/link/link.ts";
 import { FIRST_LOCK_STORY } from "../../../playback/live/subjects.ts";
 import type { Words } from "../../../views/story/strings.ts";
 import { oneLine } from "../../talk/words.ts";
-import type { Asked } from "../options.ts";
+import type { EmbedOptions } from "../options.ts";
 import { frameWords } from "../words.ts";
 
 export interface Subject {
@@ -26,7 +26,7 @@ export interface Subject {
 }
 
 /** Null when it names a story that there is not. */
-export async function subjectOf(asked: Asked): Promise<Subject | null> {
+export async function subjectOf(asked: EmbedOptions): Promise<Subject | null> {
   const linked =
     asked.link === undefined ? null : (await import("../../../shared/link/link.ts")).decodeLink(asked.link);
   if (linked?.ok) return { story: await writtenStoryIn(linked.value), spec: linked.value.spec, outcome: null };

@@ -1,7 +1,7 @@
 import { lazy, Suspense, useEffect } from "react";
 import { setLang } from "../../../i18n/use-text.ts";
 import { lanesOfCase } from "../../../features/export/case.ts";
-import type { Player } from "../../../playback/live/player.ts";
+import type { LivePlayback } from "../../../playback/live/player.ts";
 import { PlayerContext } from "../../../playback/live/use.ts";
 import { useWorld, WorldContext } from "../../../playback/store/use.ts";
 import { useWords } from "../../../views/story/strings.ts";
@@ -22,7 +22,7 @@ const RulesOff = lazy(() => import("../../../views/panels/rules-off.tsx"));
 const Why = lazy(() => import("../../../views/panels/latest-events.tsx"));
 
 interface Props {
-  readonly player: Player;
+  readonly player: LivePlayback;
   readonly subject: Subject;
   readonly show: Show;
 }

@@ -4,13 +4,13 @@ import {
   isAnsweredWrongly,
   isAsking,
   isOver,
-  type Telling,
+  type ReplayState,
 } from "../../../playback/replay/replay-player.ts";
 import { Stage } from "../../../views/story/stage/stage.tsx";
 import { TurnControls } from "../../story/turn-controls.tsx";
-import { NarratorContext, useNarrator, useTelling } from "../../../playback/replay/use.ts";
+import { ReplayContext, useReplayPlayback, useReplayState } from "../../../playback/replay/use.ts";
 import { instantWords, useWords } from "../../../views/story/strings.ts";
-import { type Guide, isTold, sceneIndex } from "../../../playback/replay/presentation.ts";
+import { type Presentation, isFinished, sceneIndex } from "../../../playback/replay/presentation.ts";
 import { RunLanes } from "../../talk/run-lanes.tsx";
 import { Slide } from "../../talk/slide.tsx";
 import { useTalkWords } from "../../talk/words.ts";
@@ -22,20 +22,20 @@ import { useFrame, useShows } from "../state.ts";
 import { useFrameWords } from "../words.ts";
 
 interface Props {
-  readonly guide: Guide;
+  readonly presentation: Presentation;
 }
 
-export function whyStopped(telling: Telling): Why | null {
-  return isOver(telling) ? (telling.chapter.waits ? "turn" : "end") : null;
+export function whyStopped(state: ReplayState): Why | null {
+  return isOver(state) ? (state.chapter.waits ? "turn" : "end") : null;
 }
 
-export function ToldView({ guide }: Props) {
+export function StoryView({ presentation }: Props) {
   const { asked, begun } = useFrame();
   const [timeline, caption] = [useShows("timeline"), useShows("caption")];
-  if (asked.size === "talk") return <Slide guide={guide} inert={(asked.act ?? "all") !== "all"} />;
+  if (asked.size === "talk") return <Slide presentation={presentation} inert={(asked.act ?? "all") !== "all"} />;
   const steered = begun && asked.act !== "none";
   return (
-    <NarratorContext value={guide}>
+    <ReplayContext value={presentation}>
       <Card told>
         <Room>
           <Stage />
@@ -46,17 +46,17 @@ export function ToldView({ guide }: Props) {
           </div>
         ) : null}
         {caption ? <Caption /> : null}
-        <Bar guide={guide} steered={steered} />
+        <Bar presentation={presentation} steered={steered} />
       </Card>
-    </NarratorContext>
+    </ReplayContext>
   );
 }
 
 function Caption() {
   const { of } = useWords();
-  const { scenes } = useTelling(({ chapter }) => chapter);
-  const now = scenes[useTelling(({ scene }) => scene)];
-  const said = useTelling(captionOf);
+  const { scenes } = useReplayState(({ chapter }) => chapter);
+  const now = scenes[useReplayState(({ scene }) => scene)];
+  const said = useReplayState(captionOf);
   return (
     <div className={css["caption"]}>
       {scenes.map(({ title, words, caption = words }, i) => (
@@ -71,57 +71,57 @@ function Caption() {
 }
 
 function Slider() {
-  const [words, narrator] = [useWords(), useNarrator()];
-  const length = useTelling(({ ruler }) => lengthOf(ruler));
+  const [words, player] = [useWords(), useReplayPlayback()];
+  const length = useReplayState(({ timeScale }) => lengthOf(timeScale));
   return (
     <input
       type="range"
       className={css["slider"]}
-      value={useTelling(({ watched }) => Math.round((100 * watched) / length))}
+      value={useReplayState(({ playbackTime }) => Math.round((100 * playbackTime) / length))}
       aria-label={words.shownMoment}
-      aria-valuetext={instantWords(words, narrator.state.at, 3)}
+      aria-valuetext={instantWords(words, player.state.at, 3)}
       onChange={({ target }) => {
-        narrator.pause();
-        narrator.seek((target.valueAsNumber / 100) * length);
+        player.pause();
+        player.seek((target.valueAsNumber / 100) * length);
       }}
     />
   );
 }
 
-function Bar({ guide, steered }: Props & { readonly steered: boolean }) {
+function Bar({ presentation, steered }: Props & { readonly steered: boolean }) {
   const [words, said, { count }] = [useWords(), useFrameWords(), useTalkWords()];
-  const playing = useTelling((telling) => telling.playing);
-  const seconds = useTelling(({ ruler }) => Math.round(lengthOf(ruler)));
+  const playing = useReplayState((state) => state.playing);
+  const seconds = useReplayState(({ timeScale }) => Math.round(lengthOf(timeScale)));
   const isWhole = useFrame(({ asked }) => (asked.at ?? asked.until) === undefined);
-  const isWrong = useTelling(isAnsweredWrongly);
-  const [index, why] = [useTelling(sceneIndex), useTelling(whyStopped)];
+  const isWrong = useReplayState(isAnsweredWrongly);
+  const [index, why] = [useReplayState(sceneIndex), useReplayState(whyStopped)];
   return (
     <div className={css["bar"]}>
       <PlayButton playing={playing} invites={isWhole ? said.lasts(seconds) : words.play} />
       {useShows("steps") && steered ? (
         <div className={css["steps"]}>
-          <button type="button" aria-label={said.before} onClick={() => void guide.back()}>
+          <button type="button" aria-label={said.before} onClick={() => void presentation.back()}>
             <Icon name="back" />
           </button>
-          {count(index + 1, guide.story.script.scenes.length)}
-          <button type="button" aria-label={words.nextScene} onClick={() => void guide.next()}>
+          {count(index + 1, presentation.story.script.scenes.length)}
+          <button type="button" aria-label={words.nextScene} onClick={() => void presentation.next()}>
             <Icon name="forward" />
           </button>
         </div>
       ) : null}
       <Stopped why={steered && !isWrong ? why : null}>{steered ? <WayOn /> : null}</Stopped>
-      <WayOut path={`story/${guide.story.id}/?lang=${words.lang}`} />
+      <WayOut path={`story/${presentation.story.id}/?lang=${words.lang}`} />
     </div>
   );
 }
 
 /** The one thing to do next: the turn, the way back to the path, or the next chapter. */
 function WayOn() {
-  const [words, narrator] = [useWords(), useNarrator()];
-  const { first, missed, waits } = useTelling(({ chapter }) => chapter);
-  const [asks, isWrong] = [useTelling(isAsking), useTelling(isAnsweredWrongly)];
-  const [told, failed] = [useTelling(isTold), useTelling((telling) => telling.failed)];
-  const all = narrator.story.script.scenes;
+  const [words, player] = [useWords(), useReplayPlayback()];
+  const { first, missed, waits } = useReplayState(({ chapter }) => chapter);
+  const [asks, isWrong] = [useReplayState(isAsking), useReplayState(isAnsweredWrongly)];
+  const [told, failed] = [useReplayState(isFinished), useReplayState((state) => state.failed)];
+  const all = player.story.script.scenes;
   const offered = all.findIndex(({ offer }, index) => offer !== undefined && index > first);
   const [offer, left] = [all[offered]?.offer, waits ? undefined : missed[0]];
   const button = (label: string, act: () => unknown) => (
@@ -136,6 +136,6 @@ function WayOn() {
         {isWrong ? words.notTheAnswer : null} <TurnControls />
       </>
     );
-  if (left !== undefined) return button(words.backTo(left + 1), () => narrator.open(left));
-  return told && offer !== undefined ? button(words.of(offer.label), () => narrator.open(offered)) : null;
+  if (left !== undefined) return button(words.backTo(left + 1), () => player.open(left));
+  return told && offer !== undefined ? button(words.of(offer.label), () => player.open(offered)) : null;
 }

@@ -27,7 +27,7 @@ export function Disturb({ lab }: { readonly lab: LabConfig }) {
   const clients = lab.clients.map((_, i) => `c${i + 1}` as ProcessId);
   const all = [...clients, ...servers];
   const [chosen, setChosen] = useState<ProcessId>("c1" as ProcessId);
-  const [deed, setDeed] = useState<Deed>("cut-off");
+  const [deed, setAction] = useState<Deed>("cut-off");
   const [seconds, setSeconds] = useState(60);
   const [percent, setPercent] = useState(150);
   const process = all.includes(chosen) ? chosen : (all[0] as ProcessId);
@@ -69,7 +69,7 @@ export function Disturb({ lab }: { readonly lab: LabConfig }) {
         label={text("lab.disturb")}
         value={deed}
         options={DEEDS.map((id) => ({ value: id, text: text(`lab.disturb.${id}`) }))}
-        onChange={(id) => setDeed(DEEDS.find((known) => known === id) ?? "cut-off")}
+        onChange={(id) => setAction(DEEDS.find((known) => known === id) ?? "cut-off")}
       />
       {deed === "clock-ahead" || deed === "clock-back" ? (
         <Range

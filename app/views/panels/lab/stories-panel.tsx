@@ -57,7 +57,7 @@ function Stories({ ids }: { readonly ids: readonly string[] }) {
   const tell = (event: MouseEvent, id: string): void => {
     if (event.ctrlKey || event.metaKey || event.shiftKey) return;
     event.preventDefault();
-    void player.tell(id).then((stands) => stands && showInAddress({ sandbox: "locks", story: id }));
+    void player.openStory(id).then((stands) => stands && showInAddress({ sandbox: "locks", story: id }));
   };
   return (
     <ul>

@@ -76,7 +76,7 @@ const QueueRow = memo(function QueueRow({
   const player = usePlayer();
   const { client, place, standing } = row;
   const level = useLevel<HTMLLIElement>(row.holds === true ? place : null);
-  const watched = place?.watches ?? null;
+  const playbackTime = place?.watches ?? null;
   const order = place?.order ?? null;
   const ahead = row.watches?.client ?? null;
   const says =
@@ -87,11 +87,11 @@ const QueueRow = memo(function QueueRow({
         : text(`lock.standing.${client === null && standing === "unaware" ? "holds" : standing}`);
   const more =
     client?.error ??
-    (watched === "*"
+    (playbackTime === "*"
       ? text("lock.watches.all")
-      : watched === null || (flat && ahead !== null)
+      : playbackTime === null || (flat && ahead !== null)
         ? null
-        : text("lock.watches", { what: tail(watched) }));
+        : text("lock.watches", { what: tail(playbackTime) }));
   const orderWord = find(`lock.order.${lab}`) ?? text("lock.order.plain");
   return (
     <li

@@ -1,9 +1,9 @@
 /** Raft as a member runs it, in short (Figure 2 of the paper), and the line that each member ran last. */
 import { type BrokenRule, isDown, type ProcessId, type View } from "../../../../engine/index.ts";
-import type { InBoth } from "../../../../engine/replay.ts";
+import type { Localized } from "../../../../engine/replay.ts";
 
 export interface Line {
-  readonly code: InBoth;
+  readonly code: Localized;
   /** The mistake of leaving it out. */
   readonly rule?: BrokenRule;
   /** What tells that a member ran it: a note's name, alone or with its reason. */
@@ -14,7 +14,7 @@ const FOLLOW: Line = { code: ["follow it; restart my timer", "跟随它；重置
 const APPEND: Line = { code: ["append the new ones", "追加新条目"] };
 const APPLY: Line = { code: ["apply what is committed", "应用已提交的条目"] };
 
-export const LISTING: readonly { readonly when: InBoth; readonly lines: readonly Line[] }[] = [
+export const LISTING: readonly { readonly when: Localized; readonly lines: readonly Line[] }[] = [
   {
     when: ["My timer runs out", "计时器到期"],
     lines: [

@@ -1,7 +1,7 @@
 /** What there is to try next, as things stand. */
 import { useContext } from "react";
 import { clientName, type Command } from "../../../../engine/index.ts";
-import type { InBoth } from "../../../../engine/replay.ts";
+import type { Localized } from "../../../../engine/replay.ts";
 import { useBoth } from "../../../i18n/use-both.ts";
 import { usePlayer } from "../../../playback/live/use.ts";
 import type { Mirror } from "../../../playback/store/mirror.ts";
@@ -12,9 +12,9 @@ import { usePacedView } from "../use-paced-view.ts";
 import css from "./scenes.module.css";
 
 /** A command, or the panel in which it is done. */
-type Offer = readonly [label: InBoth, deed: Command | string];
+type Offer = readonly [label: Localized, deed: Command | string];
 
-export function NextDeeds() {
+export function NextActions() {
   const of = useBoth();
   const player = usePlayer();
   const show = useContext(ShowPanel);

@@ -1,12 +1,12 @@
 /** Faults and their ends: what was done, and how the cluster stands after it. */
-import type { Fact, InBoth } from "../../../../engine/replay.ts";
+import type { Fact, Localized } from "../../../../engine/replay.ts";
 import type { Subject, Tellers, Telling } from "./telling.ts";
 
-export const WITHOUT_IT: InBoth = ["What if it had not happened?", "如果没发生这件事呢？"];
+export const WITHOUT_IT: Localized = ["What if it had not happened?", "如果没发生这件事呢？"];
 
 const isServer = ({ who }: Subject): boolean => who.startsWith("n");
 
-export const OF_DEEDS: Tellers = {
+export const OF_ACTIONS: Tellers = {
   crashed: (scene) =>
     deed(scene, [`You crashed ${scene.name}.`, `你让 ${scene.name} 宕机了。`], {
       title: [`${scene.name} crashes.`, `${scene.name} 宕机了。`],
@@ -79,12 +79,12 @@ export const OF_DEEDS: Tellers = {
   },
 };
 
-function deed(scene: Subject, yours: InBoth, telling: Telling): Telling {
+function deed(scene: Subject, yours: Localized, telling: Telling): Telling {
   const [words, ...facts] = standing(scene) ?? [telling.words];
   return { ...telling, ...(scene.own && { title: yours }), words, says: [...(telling.says ?? []), ...facts] };
 }
 
-function standing({ quorum }: Subject): readonly [InBoth, ...Fact[]] | null {
+function standing({ quorum }: Subject): readonly [Localized, ...Fact[]] | null {
   if (quorum === null) return null;
   const { leader, together, all, needs } = quorum;
   if (leader !== null)

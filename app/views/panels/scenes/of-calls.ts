@@ -1,12 +1,12 @@
 /** What a client asks for, and what becomes of it: the register's writes and reads, and the requests of etcd's console. */
-import type { InBoth } from "../../../../engine/replay.ts";
+import type { Localized } from "../../../../engine/replay.ts";
 import type { Subject, Tellers } from "./telling.ts";
 
-const MAY_HAPPEN: InBoth = [
+const MAY_HAPPEN: Localized = [
   "No answer is not a no: it may still be carried out.",
   "没有答复不等于失败：它仍有可能被执行。",
 ];
-const WHAT_LED: InBoth = ["What led to it?", "这是怎么来的？"];
+const WHAT_LED: Localized = ["What led to it?", "这是怎么来的？"];
 const LIKE: Readonly<Record<string, readonly string[]>> = {
   put: ["one-put", "revisions"],
   del: ["revisions", "watch"],

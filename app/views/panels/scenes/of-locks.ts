@@ -1,9 +1,9 @@
 /** Who gets the lock and loses it, and what becomes of the resource. */
 import { clientName } from "../../../../engine/index.ts";
-import type { InBoth } from "../../../../engine/replay.ts";
+import type { Localized } from "../../../../engine/replay.ts";
 import type { Subject, Tellers, Telling } from "./telling.ts";
 
-const HOW: InBoth = ["How did it come to this?", "怎么会这样？"];
+const HOW: Localized = ["How did it come to this?", "怎么会这样？"];
 
 export const OF_LOCKS: Tellers = {
   "lock-taken": ({ name, who, figures: { token } }) => ({

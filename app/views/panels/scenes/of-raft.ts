@@ -1,9 +1,9 @@
 /** Elections, and what becomes of logs and members. */
-import type { InBoth } from "../../../../engine/replay.ts";
+import type { Localized } from "../../../../engine/replay.ts";
 import type { Subject, Tellers, Telling } from "./telling.ts";
 
-const WHY: InBoth = ["Why?", "为什么？"];
-const whyIt = (name: string): InBoth => [`Why ${name}?`, `为什么是 ${name}？`];
+const WHY: Localized = ["Why?", "为什么？"];
+const whyIt = (name: string): Localized => [`Why ${name}?`, `为什么是 ${name}？`];
 
 export const OF_RAFT: Tellers = {
   "election-started": (scene) => ({
@@ -79,13 +79,13 @@ export const OF_RAFT: Tellers = {
 };
 
 function campaign({ name, who, quorum, reason, figures: { rule, waited } }: Subject): Omit<Telling, "title"> {
-  const cause: InBoth =
+  const cause: Localized =
     rule === "election-timeout"
       ? [`Its timer ran out after ${waited} ms without a heartbeat.`, `${waited} ms 没有收到心跳，它的计时器到期了。`]
       : rule === "pre-votes-won"
         ? ["A majority said that it could win.", "多数派表示愿意投给它。"]
         : [`The reason: ${reason()}.`, `原因：${reason()}。`];
-  const needs: InBoth =
+  const needs: Localized =
     quorum === null || quorum.all === 1
       ? ["", ""]
       : [` It needs ${quorum.needs} votes of ${quorum.all}.`, `${quorum.all} 票中它需要 ${quorum.needs} 票。`];

@@ -5,7 +5,7 @@ import type { RunScene } from "../../../../engine/index.ts";
 import { useBoth } from "../../../i18n/use-both.ts";
 import { useView } from "../../../playback/store/use.ts";
 import { SiteLink } from "../site-link.tsx";
-import { NextDeeds } from "./next-actions.tsx";
+import { NextActions } from "./next-actions.tsx";
 import { Questions } from "./questions.tsx";
 import { SceneList } from "./scene-list.tsx";
 import css from "./scenes.module.css";
@@ -38,7 +38,7 @@ export default function ScenesPanel() {
           <Questions scenes={shown} />
         </SceneList>
       </div>
-      {offers ? <NextDeeds /> : null}
+      {offers ? <NextActions /> : null}
       {offers ? <Like scenes={shown} /> : null}
     </>
   );

@@ -1,10 +1,10 @@
 import { beforeAll, describe, expect, it } from "vitest";
 import { type Command, DEFAULT_CONFIG, type ProcessId, type RunScene, type RunSpec } from "../../../../engine/index.ts";
 import { Live } from "../../../../engine/scenario/live.ts";
-import { SYSTEMS_KIT } from "../../../../engine/scenario/systems.ts";
+import { ALL_SYSTEMS } from "../../../../engine/scenario/systems.ts";
 import { ALL_STORIES, COURSE } from "../../../../engine/story/catalog.ts";
 import { perform } from "../../../../engine/story/perform.ts";
-import { shoot } from "../../../../engine/story/record-replay.ts";
+import { recordReplay } from "../../../../engine/story/record-replay.ts";
 import { isSo, type Plot } from "../../../../engine/replay.ts";
 import { createCoordinator } from "../../../../engine/worker/coordinator.ts";
 import { languageOf, loadLang } from "../../../i18n/language.ts";
@@ -33,8 +33,8 @@ const typed = (text: string): Command => ({ type: "console", client: id("c2"), i
 const txn = (value: string) => typed(`txn\nvalue("a") = "${value}"\n\nput b 1\n\nput c 1\n`);
 
 function endOf(run: Plot): Mirror {
-  const { commands, endsAt } = perform(SYSTEMS_KIT, run, []);
-  const live = new Live(run.spec, null, SYSTEMS_KIT);
+  const { commands, endsAt } = perform(ALL_SYSTEMS, run, []);
+  const live = new Live(run.spec, null, ALL_SYSTEMS);
   while (live.replayOne(commands, { n: ALL, at: endsAt, commands: ALL }));
   return applyDelta(EMPTY_MIRROR, live.fold.keyframe());
 }
@@ -74,7 +74,7 @@ beforeAll(() => Promise.all([loadLang("en"), loadLang("zh-CN")]));
 
 describe("a run that nobody scripted", () => {
   it.each(Object.entries(RUNS))("says only what is so on its film, in both languages: %s", (_name, run) => {
-    const film = shoot(SYSTEMS_KIT, run);
+    const replay = recordReplay(ALL_SYSTEMS, run);
     const { scenes } = endOf(run);
     expect(scenes.length).toBeGreaterThan(3);
     for (const [i, scene] of scenes.entries()) {
@@ -85,7 +85,7 @@ describe("a run that nobody scripted", () => {
       expect(COURSE.map((one) => one.id)).toEqual(expect.arrayContaining([...like]));
       // A film has one picture of an instant: after the last deed in it.
       if (scenes.slice(i + 1).some(({ at, means }) => at === scene.at && means !== "news")) continue;
-      expect([title, says.filter((fact) => !isSo(fact, film, scene.at - run.startsAt))]).toEqual([title, []]);
+      expect([title, says.filter((fact) => !isSo(fact, replay, scene.at - run.startsAt))]).toEqual([title, []]);
     }
   });
 
@@ -188,8 +188,8 @@ describe("a run that nobody scripted", () => {
   });
 
   it("has the same scenes when it is played in pieces, and gone back in", async () => {
-    const coordinator = createCoordinator(SYSTEMS_KIT, null);
-    const { commands } = perform(SYSTEMS_KIT, RUNS.split, []);
+    const coordinator = createCoordinator(ALL_SYSTEMS, null);
+    const { commands } = perform(ALL_SYSTEMS, RUNS.split, []);
     const moments = [await coordinator.open("run", RAFT, commands, null)];
     moments.push(await coordinator.advance("run", 3_500_000, ALL), await coordinator.seek("run", 1_300_000));
     moments.push(await coordinator.advance("run", 2_000_000, ALL), await coordinator.advance("run", 4_000_000, ALL));

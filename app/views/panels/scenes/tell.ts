@@ -3,13 +3,13 @@ import type { ProcessId, RunScene } from "../../../../engine/index.ts";
 import type { Language } from "../../../i18n/language.ts";
 import { processName } from "../note-line.tsx";
 import { OF_CALLS } from "./of-calls.ts";
-import { OF_DEEDS, WITHOUT_IT } from "./of-actions.ts";
+import { OF_ACTIONS, WITHOUT_IT } from "./of-actions.ts";
 import { OF_LOCKS } from "./of-locks.ts";
 import { OF_PROGRAMS } from "./of-programs.ts";
 import { OF_RAFT } from "./of-raft.ts";
 import type { Tellers, Telling } from "./telling.ts";
 
-const TELLERS: Tellers = { ...OF_DEEDS, ...OF_RAFT, ...OF_CALLS, ...OF_LOCKS, ...OF_PROGRAMS };
+const TELLERS: Tellers = { ...OF_ACTIONS, ...OF_RAFT, ...OF_CALLS, ...OF_LOCKS, ...OF_PROGRAMS };
 
 export type Told = Telling & { readonly title: string; readonly words: string };
 

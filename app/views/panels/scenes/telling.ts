@@ -1,18 +1,18 @@
 import type { ProcessId, RunScene } from "../../../../engine/index.ts";
-import type { Fact, InBoth } from "../../../../engine/replay.ts";
+import type { Fact, Localized } from "../../../../engine/replay.ts";
 import type { Language } from "../../../i18n/language.ts";
 
 /** A scene of the reader's own run, in words. Those that come from the dictionaries are in the page's language already. */
 export interface Telling {
-  readonly title: InBoth | string;
-  readonly words?: InBoth | string | undefined;
+  readonly title: Localized | string;
+  readonly words?: Localized | string | undefined;
   /** What title and words state, as a story's scene has it. The tests hold each to the film of the same run. */
   readonly says?: readonly Fact[];
   /** The stories that are like it, by id. */
   readonly like?: readonly string[];
   /** Asks for its causes; for the run without it. */
-  readonly why?: InBoth;
-  readonly whatIf?: InBoth;
+  readonly why?: Localized;
+  readonly whatIf?: Localized;
 }
 
 export interface Subject extends RunScene {

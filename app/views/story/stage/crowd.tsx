@@ -1,8 +1,8 @@
 /** Too many programs for cards: a tile for each, which lights up when it is woken. */
 import { memo } from "react";
 import { clientName, isDown } from "../../../../engine/index.ts";
-import { hasBelieved, type ProgramShot, valueAt, wakeUpsAt, watchedAt } from "../../../../engine/replay.ts";
-import { useMoment } from "../../../playback/replay/use.ts";
+import { hasBelieved, type ProgramSample, valueAt, wakeUpsAt, playbackTimeAt } from "../../../../engine/replay.ts";
+import { useReplayFrame } from "../../../playback/replay/use.ts";
 import { useWords } from "../strings.ts";
 import { cardWords } from "./card-words.ts";
 import css from "./crowd.module.css";
@@ -12,31 +12,34 @@ const LIT_SECONDS = 2.5;
 
 export function Crowd() {
   const words = useWords();
-  const { film, at, ruler, watched } = useMoment();
+  const { replay, at, timeScale, playbackTime } = useReplayFrame();
   return (
     <div className={css["crowd"]}>
-      <ul aria-label={words.lab.programs(film.programs.length)}>
-        {film.programs.map(({ id, shots, woken }) => {
-          const shot = valueAt(shots, at);
+      <ul aria-label={words.lab.programs(replay.programs.length)}>
+        {replay.programs.map(({ id, samples, woken }) => {
+          const sample = valueAt(samples, at);
           const last = woken.findLast((one) => one <= at);
-          const count = wakeUpsAt(film, at, id);
+          const count = wakeUpsAt(replay, at, id);
           return (
             <Tile
               key={id}
               name={clientName(id)}
               count={count}
-              stand={standOf(shot, last !== undefined && watched - watchedAt(ruler, last) < LIT_SECONDS)}
-              said={[...cardWords(words, { ...shot, id }, film, at), words.lab.woken(count)].join(" ")}
+              stand={standOf(
+                sample,
+                last !== undefined && playbackTime - playbackTimeAt(timeScale, last) < LIT_SECONDS,
+              )}
+              said={[...cardWords(words, { ...sample, id }, replay, at), words.lab.woken(count)].join(" ")}
             />
           );
         })}
       </ul>
       <p>
         <span>
-          <b>{wakeUpsAt(film, at).toLocaleString("en")}</b> {words.lab.wakeUps}
+          <b>{wakeUpsAt(replay, at).toLocaleString("en")}</b> {words.lab.wakeUps}
         </span>
         <span>
-          <b>{film.programs.filter(({ id }) => hasBelieved(film, id, at)).length}</b> {words.lab.served}
+          <b>{replay.programs.filter(({ id }) => hasBelieved(replay, id, at)).length}</b> {words.lab.served}
         </span>
         <small>{words.lab.crowdLegend}</small>
       </p>
@@ -44,7 +47,7 @@ export function Crowd() {
   );
 }
 
-function standOf({ believes, place, state, liveness }: ProgramShot, isLit: boolean) {
+function standOf({ believes, place, state, liveness }: ProgramSample, isLit: boolean) {
   if (isDown(liveness)) return "down";
   if (believes) return place === 0 ? "holds" : "wrong";
   if (state === "waiting" || state === "acquiring") return isLit ? "woken" : "waits";

@@ -1,5 +1,5 @@
 import page from "../../../pages/story/page.module.css";
-import { useMoment, useNarrator } from "../../../playback/replay/use.ts";
+import { useReplayFrame, useReplayPlayback } from "../../../playback/replay/use.ts";
 import { useWords } from "../strings.ts";
 import { buttonsAt } from "./actions.ts";
 import css from "./stage.module.css";
@@ -7,9 +7,9 @@ import css from "./stage.module.css";
 /** What can be done, as real buttons. Each keeps its place, and with it the focus. */
 export function Faults({ open }: { readonly open: boolean }) {
   const words = useWords();
-  const narrator = useNarrator();
-  const { film, at } = useMoment();
-  const faults = buttonsAt(words, narrator.story.script, film, at, open);
+  const player = useReplayPlayback();
+  const { replay, at } = useReplayFrame();
+  const faults = buttonsAt(words, player.story.script, replay, at, open);
   return (
     <div className={css["faults"]} data-aside="faults">
       {faults.map(([label, command], place) => (
@@ -18,7 +18,7 @@ export function Faults({ open }: { readonly open: boolean }) {
           type="button"
           className={page["button"]}
           aria-disabled={!command}
-          onClick={() => void (command && narrator.act(command))}
+          onClick={() => void (command && player.act(command))}
         >
           {label}
         </button>

@@ -1,8 +1,8 @@
 import type { Micros } from "../../../../engine/index.ts";
-import type { Film } from "../../../../engine/replay.ts";
+import type { Replay } from "../../../../engine/replay.ts";
 
 /** The write that the file holds, the one that it lost for that, and one that it has refused since. */
-export function fileAt({ writes }: Film, at: Micros) {
+export function fileAt({ writes }: Replay, at: Micros) {
   const sofar = writes.filter((write) => write.at <= at);
   const [last, before] = sofar.filter(({ taken }) => taken).toReversed();
   return {

@@ -1,6 +1,6 @@
 import { clientName } from "../../../../engine/index.ts";
 import { valueAt } from "../../../../engine/replay.ts";
-import { useTelling } from "../../../playback/replay/use.ts";
+import { useReplayState } from "../../../playback/replay/use.ts";
 import { useWords } from "../strings.ts";
 import { fileAt } from "./file-state.ts";
 import css from "./programs.module.css";
@@ -8,9 +8,9 @@ import css from "./programs.module.css";
 /** What the lock is there to protect. */
 export function SharedFile() {
   const words = useWords();
-  const fenced = useTelling(({ film, at }) => valueAt(film.fenced, at));
-  const last = useTelling(({ film, at }) => fileAt(film, at).last);
-  const lost = useTelling(({ film, at }) => fileAt(film, at).lost);
+  const fenced = useReplayState(({ replay, at }) => valueAt(replay.fenced, at));
+  const last = useReplayState(({ replay, at }) => fileAt(replay, at).last);
+  const lost = useReplayState(({ replay, at }) => fileAt(replay, at).lost);
   const token = last?.token ?? null;
   return (
     <div

@@ -1,6 +1,6 @@
 import { clientName, isDown } from "../../../../engine/index.ts";
 import { hostsAt, isSo } from "../../../../engine/replay.ts";
-import { useMoment, useNarrator } from "../../../playback/replay/use.ts";
+import { useReplayFrame, useReplayPlayback } from "../../../playback/replay/use.ts";
 import { useWords } from "../strings.ts";
 import { toggle } from "./actions.ts";
 import css from "./hosts.module.css";
@@ -9,18 +9,18 @@ import { Sessions } from "./sessions.tsx";
 /** Servers that elect no leader, each with the lock as it has it. A click crashes one. */
 export function Hosts() {
   const words = useWords();
-  const narrator = useNarrator();
-  const { film, at } = useMoment();
-  const sessions = hostsAt(film, at)[0]?.sessions;
+  const player = useReplayPlayback();
+  const { replay, at } = useReplayFrame();
+  const sessions = hostsAt(replay, at)[0]?.sessions;
   return (
     <div className={css["hosts"]}>
-      {hostsAt(film, at).map((host, i, all) => {
+      {hostsAt(replay, at).map((host, i, all) => {
         const { id, role, liveness, keeps } = host;
         const runs = liveness === "running";
         const stand = runs ? words.lab.hosts[role] : words.roles[liveness];
         const owner = isDown(liveness) ? undefined : keeps && clientName(keeps);
         const from = role === "alone" ? undefined : all[i - 1]?.id;
-        const isCut = from !== undefined && isSo({ is: "unreachable", who: id, from }, film, at);
+        const isCut = from !== undefined && isSo({ is: "unreachable", who: id, from }, replay, at);
         const said = [stand, owner !== undefined && words.lab.keeps(owner), isCut && words.split];
         return (
           <button
@@ -31,7 +31,7 @@ export function Hosts() {
             data-link={from && (isCut ? "cut" : "whole")}
             aria-label={`${id}: ${said.filter(Boolean).join(", ")}`}
             title={runs ? words.crash(id) : words.bringBack(id)}
-            onClick={() => void narrator.act(toggle(host))}
+            onClick={() => void player.act(toggle(host))}
           >
             <b>{id}</b>
             <i

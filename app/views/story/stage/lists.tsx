@@ -1,7 +1,7 @@
 /** What the servers keep: the line for the lock in words. */
 import { clientName, isDown } from "../../../../engine/index.ts";
 import { serversAt, valueAt } from "../../../../engine/replay.ts";
-import { useMoment } from "../../../playback/replay/use.ts";
+import { useReplayFrame } from "../../../playback/replay/use.ts";
 import { useWords } from "../strings.ts";
 import { holderNames, wordsFor } from "./card-words.ts";
 import css from "./lists.module.css";
@@ -9,17 +9,17 @@ import css from "./lists.module.css";
 const ROWS_MAX = 4;
 
 export function Line() {
-  const { film, at } = useMoment();
-  const words = wordsFor(useWords(), film);
-  const servers = serversAt(film, at);
-  const rows = film.line
+  const { replay, at } = useReplayFrame();
+  const words = wordsFor(useWords(), replay);
+  const servers = serversAt(replay, at);
+  const rows = replay.line
     .map((entry) => ({
       ...entry,
-      copies: film.servers.map(({ log }) => valueAt(log, at)[entry.index - 1]?.term === entry.term),
+      copies: replay.servers.map(({ log }) => valueAt(log, at)[entry.index - 1]?.term === entry.term),
     }))
     .filter(({ copies }) => copies.includes(true))
     .slice(-ROWS_MAX);
-  const holder = holderNames(words, film, at);
+  const holder = holderNames(words, replay, at);
   return (
     <div className={css["list"]}>
       <table hidden={rows.length === 0}>

@@ -1,7 +1,7 @@
 /** What the programs are after, and whose it is by the servers. */
 import { clientName } from "../../../../engine/index.ts";
 import { CARDS_MAX, programsAt, rowAt } from "../../../../engine/replay.ts";
-import { useMoment, useNarrator, useTelling } from "../../../playback/replay/use.ts";
+import { useReplayFrame, useReplayPlayback, useReplayState } from "../../../playback/replay/use.ts";
 import { useWords } from "../strings.ts";
 import { holderNames, wordsFor } from "./card-words.ts";
 import css from "./stage.module.css";
@@ -13,11 +13,11 @@ const SIGNS = {
 };
 
 export function Prize() {
-  const film = useTelling((telling) => telling.film);
-  const words = wordsFor(useWords(), film);
-  const holders = useTelling(({ at }) => holderNames(words, film, at));
-  const row = useTelling(({ at }) => rowAt(film, at));
-  const prize = film.lab?.prize ?? "lock";
+  const replay = useReplayState((state) => state.replay);
+  const words = wordsFor(useWords(), replay);
+  const holders = useReplayState(({ at }) => holderNames(words, replay, at));
+  const row = useReplayState(({ at }) => rowAt(replay, at));
+  const prize = replay.lab?.prize ?? "lock";
   const shackle = holders === "" ? "M4.5 10V7a5.5 5.5 0 0 1 10.5-2" : "M4.5 10V7a5.5 5.5 0 0 1 11 0v3";
   return (
     <p className={css["lock"]} data-prize={prize}>
@@ -36,10 +36,10 @@ export function Prize() {
 /** The head of the line, with the numbers that order it, where the story has a word for those. */
 export function Queue() {
   const words = useWords();
-  const { film, at } = useMoment();
-  const called = useNarrator().story.script.staging?.order;
+  const { replay, at } = useReplayFrame();
+  const called = useReplayPlayback().story.script.staging?.order;
   if (called === undefined) return null;
-  const queue = programsAt(film, at)
+  const queue = programsAt(replay, at)
     .flatMap(({ id, order }) => (order === undefined ? [] : { id, order }))
     .sort((a, b) => a.order - b.order);
   return (

@@ -1,9 +1,9 @@
 /** One program: what it believes, whether that is so, where it stands, and its ways to the lock and to the file. */
 import { clientName, isDown } from "../../../../engine/index.ts";
-import { hasFile, isSo, knownAt, part, type ProgramFilm, valueAt } from "../../../../engine/replay.ts";
+import { hasFile, isSo, knownAt, part, type ProgramReplay, valueAt } from "../../../../engine/replay.ts";
 import "../../../shared/ui/css.ts";
 import { levelOf } from "../level.ts";
-import { useMoment } from "../../../playback/replay/use.ts";
+import { useReplayFrame } from "../../../playback/replay/use.ts";
 import { useWords } from "../strings.ts";
 import { cardWords } from "./card-words.ts";
 import { ProgramLines } from "./program-lines.tsx";
@@ -11,21 +11,22 @@ import css from "./programs.module.css";
 import { Wire } from "./wire.tsx";
 
 interface Props {
-  readonly program: ProgramFilm;
+  readonly program: ProgramReplay;
   readonly side: "left" | "right" | "row";
 }
 
 export function ProgramCard({ program, side }: Props) {
   const words = useWords();
-  const { film, at } = useMoment();
-  const shot = valueAt(program.shots, at);
+  const { replay, at } = useReplayFrame();
+  const sample = valueAt(program.samples, at);
   const name = clientName(program.id);
-  const [says, verdict] = cardWords(words, { ...shot, id: program.id }, film, at);
-  const belief = shot.believes ? (shot.place === 0 ? "true" : "false") : undefined;
-  const token = valueAt(film.fenced, at)
-    ? (program.shots.findLast(([from, was]) => from <= at && was.token !== null)?.[1].token ?? null)
+  const [says, verdict] = cardWords(words, { ...sample, id: program.id }, replay, at);
+  const belief = sample.believes ? (sample.place === 0 ? "true" : "false") : undefined;
+  const token = valueAt(replay.fenced, at)
+    ? (program.samples.findLast(([from, was]) => from <= at && was.token !== null)?.[1].token ?? null)
     : null;
-  const version = film.lab?.prize === "version" && shot.believes ? knownAt(film, program.id, at)["version"] : undefined;
+  const version =
+    replay.lab?.prize === "version" && sample.believes ? knownAt(replay, program.id, at)["version"] : undefined;
   return (
     <div className={css["program"]} data-side={side}>
       <Wire program={program} />
@@ -34,9 +35,9 @@ export function ProgramCard({ program, side }: Props) {
         role="group"
         aria-label={words.program(name)}
         data-belief={belief}
-        data-down={isDown(shot.liveness) ? "" : undefined}
+        data-down={isDown(sample.liveness) ? "" : undefined}
       >
-        <div className={css["level"]} style={{ scale: `1 ${levelOf(shot, at)}` }} />
+        <div className={css["level"]} style={{ scale: `1 ${levelOf(sample, at)}` }} />
         <b className={css["name"]}>{name}</b>
         <ProgramLines program={program} />
         <p className={css["says"]}>{says}</p>
@@ -44,19 +45,19 @@ export function ProgramCard({ program, side }: Props) {
         {token === null ? null : <b className={css["ticket"]}>{words.ticket(token)}</b>}
         {version === undefined ? null : <b className={css["ticket"]}>{words.lab.version(version)}</b>}
       </div>
-      {hasFile(film) ? <WayToFile program={program} token={token} /> : null}
+      {hasFile(replay) ? <WayToFile program={program} token={token} /> : null}
     </div>
   );
 }
 
 /** Its write is a letter: ready, on its way, or turned back. */
-function WayToFile({ program: { id, shots }, token }: Pick<Props, "program"> & { readonly token: string | null }) {
+function WayToFile({ program: { id, samples }, token }: Pick<Props, "program"> & { readonly token: string | null }) {
   const words = useWords();
-  const { film, at } = useMoment();
-  const trip = film.trips.findLast((one) => (one.from === id || one.to === id) && one.at <= at);
+  const { replay, at } = useReplayFrame();
+  const trip = replay.trips.findLast((one) => (one.from === id || one.to === id) && one.at <= at);
   const gone = trip === undefined ? 0 : part(at - trip.at, trip.takes);
-  const refused = isSo({ is: "refused", who: id }, film, at);
-  const shown = refused || (trip === undefined ? valueAt(shots, at).step === "write" : trip.from === id && gone < 1);
+  const refused = isSo({ is: "refused", who: id }, replay, at);
+  const shown = refused || (trip === undefined ? valueAt(samples, at).step === "write" : trip.from === id && gone < 1);
   return (
     <div className={css["toFile"]} data-used={trip !== undefined && !refused ? "" : undefined} aria-hidden>
       {shown ? (

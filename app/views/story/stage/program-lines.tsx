@@ -1,6 +1,13 @@
 import { isDown, type Micros, SECOND } from "../../../../engine/index.ts";
-import { type Film, hasBelieved, type ProgramFilm, spansOf, type Staging, valueAt } from "../../../../engine/replay.ts";
-import { useMoment, useNarrator } from "../../../playback/replay/use.ts";
+import {
+  type Replay,
+  hasBelieved,
+  type ProgramReplay,
+  spansOf,
+  type Staging,
+  valueAt,
+} from "../../../../engine/replay.ts";
+import { useReplayFrame, useReplayPlayback } from "../../../playback/replay/use.ts";
 import { useWords, type Words } from "../strings.ts";
 import { wordsFor } from "./card-words.ts";
 import css from "./programs.module.css";
@@ -13,17 +20,17 @@ interface Line {
 const ROWS = 3;
 
 /** A program in a few lines: which are done, where it stands, and where it froze. */
-export function ProgramLines({ program }: { readonly program: ProgramFilm }) {
-  const { film, at } = useMoment();
-  const words = wordsFor(useWords(), film);
-  const own = useNarrator().story.script.staging?.lines;
+export function ProgramLines({ program }: { readonly program: ProgramReplay }) {
+  const { replay, at } = useReplayFrame();
+  const words = wordsFor(useWords(), replay);
+  const own = useReplayPlayback().story.script.staging?.lines;
   const lines: Line[] =
     program.sees !== null
       ? [{ mark: "→", text: words.lab.looksOn }]
       : own === undefined
-        ? usualLines(words, program, film, at)
+        ? usualLines(words, program, replay, at)
         : ownLines(words, own, program, at);
-  const frozen = spansOf(program.shots, Number.POSITIVE_INFINITY, ({ liveness }) => liveness === "paused").find(
+  const frozen = spansOf(program.samples, Number.POSITIVE_INFINITY, ({ liveness }) => liveness === "paused").find(
     ({ from, to }) => from <= at && at < to,
   );
   const shown = frozen === undefined ? lines : around(lines, words.frozenHere(Math.floor((at - frozen.from) / SECOND)));
@@ -46,10 +53,10 @@ function around(lines: readonly Line[], text: string): Line[] {
     .slice(-ROWS);
 }
 
-function usualLines(words: Words, { id, shots }: ProgramFilm, film: Film, at: Micros): Line[] {
-  const got = hasBelieved(film, id, at);
-  const write = film.writes.findLast((one) => one.client === id && one.at <= at);
-  const here = isDown(valueAt(shots, at).liveness) ? "·" : "→";
+function usualLines(words: Words, { id, samples }: ProgramReplay, replay: Replay, at: Micros): Line[] {
+  const got = hasBelieved(replay, id, at);
+  const write = replay.writes.findLast((one) => one.client === id && one.at <= at);
+  const here = isDown(valueAt(samples, at).liveness) ? "·" : "→";
   return [
     { mark: got ? "✓" : here, text: words.getLock },
     { mark: write === undefined ? (got ? here : "·") : write.taken ? "✓" : "✕", text: words.writeFile },
@@ -57,11 +64,11 @@ function usualLines(words: Words, { id, shots }: ProgramFilm, film: Film, at: Mi
 }
 
 /** At a step that no line names, it is still at the line before. */
-function ownLines(words: Words, lines: NonNullable<Staging["lines"]>, { shots }: ProgramFilm, at: Micros): Line[] {
-  const { state, step } = valueAt(shots, at);
-  const passed = shots
+function ownLines(words: Words, lines: NonNullable<Staging["lines"]>, { samples }: ProgramReplay, at: Micros): Line[] {
+  const { state, step } = valueAt(samples, at);
+  const passed = samples
     .filter(([from]) => from <= at)
-    .map(([, shot]) => lines.findIndex(({ steps }) => steps.includes(shot.step ?? "")));
+    .map(([, sample]) => lines.findIndex(({ steps }) => steps.includes(sample.step ?? "")));
   const here = state === "done" ? lines.length : (passed.findLast((line) => line >= 0) ?? -1);
   return lines.map((line, i) => ({
     mark: i < here ? "✓" : i === here && step !== null ? "→" : "·",

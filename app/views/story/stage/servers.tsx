@@ -1,13 +1,13 @@
 /** The servers, alive: small in the lock's capsule, or large. A click crashes one. */
 import type { ProcessId } from "../../../../engine/index.ts";
-import { hearersOf, part, type Server, serversAt, sidesOf, type Trip } from "../../../../engine/replay.ts";
+import { hearersOf, part, type Server, serversAt, sidesOf, type ReplayMessage } from "../../../../engine/replay.ts";
 import { useSize } from "../../../shared/ui/use-size.ts";
-import { useMoment, useNarrator } from "../../../playback/replay/use.ts";
+import { useReplayFrame, useReplayPlayback } from "../../../playback/replay/use.ts";
 import { useWords } from "../strings.ts";
 import { Sides } from "./cluster/sides.tsx";
 import { toggle } from "./actions.ts";
 import { type Ring, ringOf } from "./ring.ts";
-import { entryIn, isSeen, linkBetween, standOf, timerLeft, tripsSeen } from "./server-state.ts";
+import { entryIn, isSeen, linkBetween, standOf, timerLeft, visibleMessages } from "./server-state.ts";
 import css from "./servers.module.css";
 
 /** The words of more messages would cover each other. */
@@ -15,9 +15,9 @@ const WORDED_MAX = 8;
 
 export function Servers({ open }: { readonly open: boolean }) {
   const [ref, size] = useSize();
-  const moment = useMoment();
-  const { film, at } = moment;
-  const servers = serversAt(film, at);
+  const moment = useReplayFrame();
+  const { replay, at } = moment;
+  const servers = serversAt(replay, at);
   const ring =
     size === null
       ? null
@@ -26,21 +26,21 @@ export function Servers({ open }: { readonly open: boolean }) {
           size,
           open,
         );
-  const trips = tripsSeen(moment);
+  const trips = visibleMessages(moment);
   return (
     <div
       ref={ref}
       className={css["servers"]}
       data-small={open ? undefined : ""}
       data-crowded={trips.length > WORDED_MAX ? "" : undefined}
-      data-split={open && sidesOf(film, at).length > 1 ? "" : undefined}
+      data-split={open && sidesOf(replay, at).length > 1 ? "" : undefined}
     >
       {ring === null ? null : (
         <>
           {open ? <Sides ring={ring} /> : null}
           <Links ring={ring} servers={servers} />
           {trips.map((trip) => (
-            <Message key={film.trips.indexOf(trip)} trip={trip} ring={ring} />
+            <Message key={replay.trips.indexOf(trip)} trip={trip} ring={ring} />
           ))}
           {servers.map((server) => (
             <ServerButton key={server.id} server={server} ring={ring} />
@@ -52,13 +52,13 @@ export function Servers({ open }: { readonly open: boolean }) {
 }
 
 function Links({ ring, servers }: { readonly ring: Ring; readonly servers: readonly Server[] }) {
-  const moment = useMoment();
-  const { film, at, watched, opening } = moment;
+  const moment = useReplayFrame();
+  const { replay, at, playbackTime, opening } = moment;
   const line = (from: ProcessId, to: ProcessId) => {
     const [a, b] = [ring.between(from, to, 0), ring.between(from, to, 1)];
     return { x1: a?.x, y1: a?.y, x2: b?.x, y2: b?.y };
   };
-  const beating = isSeen(film.trips[0]?.takes ?? 0, moment) ? [] : servers.filter(({ role }) => role === "leader");
+  const beating = isSeen(replay.trips[0]?.takes ?? 0, moment) ? [] : servers.filter(({ role }) => role === "leader");
   return (
     <svg className={css["links"]} aria-hidden>
       {servers.flatMap((a) =>
@@ -75,14 +75,14 @@ function Links({ ring, servers }: { readonly ring: Ring; readonly servers: reado
         }),
       )}
       {beating.flatMap((leader) =>
-        hearersOf(leader, film, at)
+        hearersOf(leader, replay, at)
           .filter(({ id }) => id !== leader.id)
           .map(({ id }) => (
             <line
               key={leader.id + id}
               className={css["grain"]}
               {...line(leader.id, id)}
-              strokeDashoffset={-(opening ?? watched) * 36}
+              strokeDashoffset={-(opening ?? playbackTime) * 36}
             />
           )),
       )}
@@ -90,13 +90,13 @@ function Links({ ring, servers }: { readonly ring: Ring; readonly servers: reado
   );
 }
 
-function Message({ trip, ring }: { readonly trip: Trip; readonly ring: Ring }) {
+function Message({ trip, ring }: { readonly trip: ReplayMessage; readonly ring: Ring }) {
   const says: Readonly<Record<string, string>> = useWords().trips;
-  const { at, film } = useMoment();
+  const { at, replay } = useReplayFrame();
   const point = ring.between(trip.from, trip.to, part(at - trip.at, trip.takes));
-  if (point === null || (film.programs.length > 0 && (trip.kind === "request" || trip.kind === "response")))
+  if (point === null || (replay.programs.length > 0 && (trip.kind === "request" || trip.kind === "response")))
     return null;
-  const entry = entryIn(trip, film);
+  const entry = entryIn(trip, replay);
   return (
     <span
       className={css["message"]}
@@ -112,8 +112,8 @@ function Message({ trip, ring }: { readonly trip: Trip; readonly ring: Ring }) {
 
 function ServerButton({ server, ring }: { readonly server: Server; readonly ring: Ring }) {
   const words = useWords();
-  const narrator = useNarrator();
-  const moment = useMoment();
+  const player = useReplayPlayback();
+  const moment = useReplayFrame();
   const { at, asked } = moment;
   const { id, liveness, term } = server;
   const { x, y } = ring.placeOf(id);
@@ -129,7 +129,7 @@ function ServerButton({ server, ring }: { readonly server: Server; readonly ring
       title={runs ? words.crash(id) : words.bringBack(id)}
       aria-busy={asked?.some((deed) => deed.at > at && "process" in deed.command && deed.command.process === id)}
       style={{ left: x, top: y, width: 2 * ring.radius }}
-      onClick={() => void narrator.act(toggle(server))}
+      onClick={() => void player.act(toggle(server))}
     >
       <svg viewBox="-50 -50 100 100" aria-hidden>
         <circle className={css["track"]} r="47" />

@@ -1,7 +1,7 @@
 /** The lock's capsule between its programs; or opened, with the servers in it and what they keep. */
 import { CARDS_MAX, hasFile, hostsAt } from "../../../../engine/replay.ts";
 import { Disc } from "../disc.tsx";
-import { useNarrator, useTelling } from "../../../playback/replay/use.ts";
+import { useReplayPlayback, useReplayState } from "../../../playback/replay/use.ts";
 import { useWords } from "../strings.ts";
 import { isOpen } from "./actions.ts";
 import { Kept } from "./cluster/kept.tsx";
@@ -17,13 +17,13 @@ import css from "./stage.module.css";
 
 export function Stage() {
   const words = useWords();
-  const narrator = useNarrator();
-  const { programs } = useTelling(({ film }) => film);
-  const { first, scenes } = useTelling(({ chapter }) => chapter);
-  const now = useTelling(({ scene }) => scene);
-  const hasHosts = useTelling(({ film }) => hostsAt(film, 0).length > 0);
-  const open = useTelling(({ film }) => isOpen(scenes[now], film));
-  const isPair = useTelling(({ film }) => programs.length <= 2 && hasFile(film));
+  const player = useReplayPlayback();
+  const { programs } = useReplayState(({ replay }) => replay);
+  const { first, scenes } = useReplayState(({ chapter }) => chapter);
+  const now = useReplayState(({ scene }) => scene);
+  const hasHosts = useReplayState(({ replay }) => hostsAt(replay, 0).length > 0);
+  const open = useReplayState(({ replay }) => isOpen(scenes[now], replay));
+  const isPair = useReplayState(({ replay }) => programs.length <= 2 && hasFile(replay));
   const layout = isPair ? "pair" : programs.length > CARDS_MAX ? "crowd" : "row";
   return (
     <section
@@ -37,7 +37,7 @@ export function Stage() {
         className={css["number"]}
         data-aside="number"
         tabIndex={-1}
-        onClick={() => void narrator.show(now)}
+        onClick={() => void player.show(now)}
       >
         <Disc n={first + now + 1} present />
       </button>
@@ -55,15 +55,15 @@ export function Stage() {
 }
 
 function Cards({ inRow }: { readonly inRow: boolean }) {
-  const film = useTelling((telling) => telling.film);
+  const replay = useReplayState((state) => state.replay);
   return (
     <>
       <div className={css["cards"]}>
-        {film.programs.map((program, i) => (
+        {replay.programs.map((program, i) => (
           <ProgramCard key={program.id} program={program} side={inRow ? "row" : i === 0 ? "left" : "right"} />
         ))}
       </div>
-      {hasFile(film) ? <SharedFile /> : null}
+      {hasFile(replay) ? <SharedFile /> : null}
     </>
   );
 }

@@ -2,7 +2,7 @@
 import { isDown, type Micros } from "../../../../engine/index.ts";
 import {
   asks,
-  type Film,
+  type Replay,
   heardLeader,
   hearersOf,
   instantsOf,
@@ -19,37 +19,37 @@ import { storeLanes } from "./store-lanes.ts";
 
 export type { Band, Lane };
 
-export function lanesOf(film: Film, words: typeof EN): Lane[] {
-  const servers = film.servers.map(({ id }, place) => ({
+export function lanesOf(replay: Replay, words: typeof EN): Lane[] {
+  const servers = replay.servers.map(({ id }, place) => ({
     name: id,
-    bands: serverBands(film, place, words),
+    bands: serverBands(replay, place, words),
     main: true,
   }));
-  if (film.programs.length === 0 && film.store === undefined) return servers;
+  if (replay.programs.length === 0 && replay.store === undefined) return servers;
   const bands = servers.flatMap((lane) => lane.bands);
   const crashes = bands
     .filter(({ kind }) => kind === "down")
     .map((band) => ({ ...band, to: band.from + 1, label: "" }));
   const leading = ["asks", "wrong", "leads"].flatMap((shown) => bands.filter(({ kind }) => kind === shown));
   const raft = { name: "Raft", bands: [...leading, ...crashes], main: false };
-  if (film.store !== undefined) return [...storeLanes(film, film.store, words.cluster), raft];
-  return labLanes(film, words, raft);
+  if (replay.store !== undefined) return [...storeLanes(replay, replay.store, words.cluster), raft];
+  return labLanes(replay, words, raft);
 }
 
-function serverBands(film: Film, place: number, words: typeof EN): Band[] {
-  const track = instantsOf(film).map((at) => [at, serversAt(film, at)[place] as Server] as const);
+function serverBands(replay: Replay, place: number, words: typeof EN): Band[] {
+  const track = instantsOf(replay).map((at) => [at, serversAt(replay, at)[place] as Server] as const);
   const kindOf = (server: Server, at: Micros) => {
     if (isDown(server.liveness)) return "down";
-    if (server.role === "leader") return heardLeader(film, at)?.id === server.id ? "leads" : "wrong";
+    if (server.role === "leader") return heardLeader(replay, at)?.id === server.id ? "leads" : "wrong";
     return asks(server) && "asks";
   };
   const isCutOff = (server: Server, at: Micros): boolean =>
     server.liveness === "running" &&
-    valueAt(film.cuts, at).some((link) => link.startsWith(server.id)) &&
-    hearersOf(server, film, at).length < majorityOf(film);
+    valueAt(replay.cuts, at).some((link) => link.startsWith(server.id)) &&
+    hearersOf(server, replay, at).length < majorityOf(replay);
   return [
-    ...spansOf(track, film.endsAt, kindOf),
-    ...spansOf(track, film.endsAt, (server, at) => isCutOff(server, at) && "split"),
+    ...spansOf(track, replay.endsAt, kindOf),
+    ...spansOf(track, replay.endsAt, (server, at) => isCutOff(server, at) && "split"),
   ].map(({ key: kind, ...span }) => {
     const { id, term } = valueAt(track, span.from);
     const labels = {

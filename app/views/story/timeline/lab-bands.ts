@@ -2,13 +2,13 @@
 import { clientName, isDown, type Micros } from "../../../../engine/index.ts";
 import {
   CARDS_MAX,
-  type Film,
+  type Replay,
   hasFile,
   instantsOf,
   isSo,
   primaryAt,
-  type ProgramFilm,
-  type ProgramShot,
+  type ProgramReplay,
+  type ProgramSample,
   sightOf,
   spansOf,
   valueAt,
@@ -21,48 +21,48 @@ import type { Band, Lane } from "./lane.ts";
 type Words = typeof EN;
 
 /** @param servers their elections and crashes */
-export function labLanes(film: Film, usual: Words, servers: Lane): Lane[] {
-  const words = wordsFor(usual, film);
-  const thin = film.programs.length > CARDS_MAX;
-  const programs = film.programs.map((program) => ({
+export function labLanes(replay: Replay, usual: Words, servers: Lane): Lane[] {
+  const words = wordsFor(usual, replay);
+  const thin = replay.programs.length > CARDS_MAX;
+  const programs = replay.programs.map((program) => ({
     name: clientName(program.id),
     bands: [
-      ...(program.sees !== null ? sightBands(film, program, words) : beliefBands(film, program, words)),
-      ...faultBands(film, program, words),
-      ...(film.programs.length > 2 && program.sees === null
+      ...(program.sees !== null ? sightBands(replay, program, words) : beliefBands(replay, program, words)),
+      ...faultBands(replay, program, words),
+      ...(replay.programs.length > 2 && program.sees === null
         ? [...new Set(program.woken)].map((at) => mark("woken", at))
         : []),
     ],
     main: true,
     thin,
   }));
-  const kept = [...fileBands(film, words), ...rowBands(film)];
-  const file = (hasFile(film) && !thin) || film.lab?.prize === "version";
+  const kept = [...fileBands(replay, words), ...rowBands(replay)];
+  const file = (hasFile(replay) && !thin) || replay.lab?.prize === "version";
   return [
     ...programs,
     ...(file ? [{ name: words.fileLane, bands: kept, main: false }] : []),
     {
       ...servers,
-      name: film.servers.length > 1 ? `n1–${film.servers.length}` : "n1",
-      bands: [...primaryBands(film, words), ...servers.bands],
+      name: replay.servers.length > 1 ? `n1–${replay.servers.length}` : "n1",
+      bands: [...primaryBands(replay, words), ...servers.bands],
     },
   ];
 }
 
 const mark = (kind: Band["kind"], at: Micros): Band => ({ kind, from: at, to: at + 1, label: "" });
 
-function beliefOf({ believes, place, state, liveness }: ProgramShot) {
+function beliefOf({ believes, place, state, liveness }: ProgramSample) {
   if (believes) return place === 0 ? "holds" : "wrong";
   if (isDown(liveness)) return place === 0 && "unaware";
   return state === "waiting" || state === "acquiring" ? "waits" : place === 0 && state !== "releasing" && "unaware";
 }
 
-function beliefBands({ endsAt, lab, programs }: Film, { id, shots }: ProgramFilm, words: Words): Band[] {
+function beliefBands({ endsAt, lab, programs }: Replay, { id, samples }: ProgramReplay, words: Words): Band[] {
   const name = clientName(id);
   const waits = lab?.prize === "version" ? words.getLock : words.waits;
   const labels = { holds: words.hasIt(name), wrong: words.thinksSo(name), unaware: words.lab.inItsName, waits };
-  const level = (at: Micros): number => levelOf(valueAt(shots, at), at);
-  return spansOf(shots, endsAt, beliefOf).map(({ key: kind, ...span }) => ({
+  const level = (at: Micros): number => levelOf(valueAt(samples, at), at);
+  return spansOf(samples, endsAt, beliefOf).map(({ key: kind, ...span }) => ({
     ...span,
     kind,
     label: labels[kind],
@@ -70,26 +70,26 @@ function beliefBands({ endsAt, lab, programs }: Film, { id, shots }: ProgramFilm
   }));
 }
 
-function faultBands(film: Film, { id, shots, wire }: ProgramFilm, words: Words): Band[] {
-  const { endsAt, cuts } = film;
+function faultBands(replay: Replay, { id, samples, wire }: ProgramReplay, words: Words): Band[] {
+  const { endsAt, cuts } = replay;
   const labels = { frozen: words.roles.paused, split: words.split };
   return [
     ...[
-      ...spansOf(shots, endsAt, ({ liveness }) => liveness === "paused" && ("frozen" as const)),
-      ...spansOf(cuts, endsAt, (_, at) => isSo({ is: "unreachable", who: id }, film, at) && ("split" as const)),
+      ...spansOf(samples, endsAt, ({ liveness }) => liveness === "paused" && ("frozen" as const)),
+      ...spansOf(cuts, endsAt, (_, at) => isSo({ is: "unreachable", who: id }, replay, at) && ("split" as const)),
     ].map(({ key: kind, ...span }) => ({ ...span, kind, label: labels[kind] })),
-    ...spansOf(shots, endsAt, ({ liveness }) => isDown(liveness)).map(({ from }) => mark("down", from)),
+    ...spansOf(samples, endsAt, ({ liveness }) => isDown(liveness)).map(({ from }) => mark("down", from)),
     ...wire.filter(({ lost }) => lost).map(({ at }) => mark("refused", at)),
   ];
 }
 
-function sightBands(film: Film, { id, knows }: ProgramFilm, words: Words): Band[] {
-  return spansOf(knows, film.endsAt, (_, at) => sightWords(words, sightOf(film, id, at)) || false).map(
+function sightBands(replay: Replay, { id, knows }: ProgramReplay, words: Words): Band[] {
+  return spansOf(knows, replay.endsAt, (_, at) => sightWords(words, sightOf(replay, id, at)) || false).map(
     ({ key, ...span }) => ({ ...span, kind: "written", label: words.lab.sees(key) }),
   );
 }
 
-function fileBands({ writes, endsAt }: Film, words: Words): Band[] {
+function fileBands({ writes, endsAt }: Replay, words: Words): Band[] {
   return writes.map(({ at, client, taken, lostUpdate }) => ({
     from: at,
     to: writes.find((next) => next.at > at && next.taken)?.at ?? endsAt,
@@ -98,7 +98,7 @@ function fileBands({ writes, endsAt }: Film, words: Words): Band[] {
   }));
 }
 
-function rowBands({ lab, endsAt }: Film): Band[] {
+function rowBands({ lab, endsAt }: Replay): Band[] {
   return spansOf(lab?.row ?? [], endsAt, (row) => row?.value ?? false).map(({ key: label, ...span }) => ({
     ...span,
     kind: "written",
@@ -106,9 +106,9 @@ function rowBands({ lab, endsAt }: Film): Band[] {
   }));
 }
 
-function primaryBands(film: Film, words: Words): Band[] {
-  const primaries = instantsOf(film).map((at) => [at, primaryAt(film, at)] as const);
-  return spansOf(primaries, film.endsAt, (id) => id ?? false).map(({ key, ...span }) => ({
+function primaryBands(replay: Replay, words: Words): Band[] {
+  const primaries = instantsOf(replay).map((at) => [at, primaryAt(replay, at)] as const);
+  return spansOf(primaries, replay.endsAt, (id) => id ?? false).map(({ key, ...span }) => ({
     ...span,
     kind: "leads",
     label: words.lab.isPrimary(key),

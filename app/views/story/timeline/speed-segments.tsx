@@ -1,8 +1,8 @@
 /** The ruler: where its ticks crowd, waiting is rushed; where the paper is blue, a moment is slowed. */
 import { range } from "d3-array";
 import { type Micros, MS, SECOND } from "../../../../engine/index.ts";
-import type { Ruler, Span } from "../../../../engine/replay.ts";
-import { useNarrator, useTelling } from "../../../playback/replay/use.ts";
+import type { TimeScale, Span } from "../../../../engine/replay.ts";
+import { useReplayPlayback, useReplayState } from "../../../playback/replay/use.ts";
 import { spanWords, useWords } from "../strings.ts";
 import { across, placed } from "./scale.ts";
 import css from "./timeline.module.css";
@@ -13,32 +13,32 @@ interface Bend extends Span {
   readonly parts: readonly Micros[];
 }
 
-export function Bends() {
+export function SpeedSegments() {
   const words = useWords();
-  const narrator = useNarrator();
-  const ruler = useTelling((telling) => telling.ruler);
-  const chapter = useTelling((telling) => telling.chapter);
-  const bends = bendsOf(ruler);
+  const player = useReplayPlayback();
+  const timeScale = useReplayState((state) => state.timeScale);
+  const chapter = useReplayState((state) => state.chapter);
+  const bends = bendsOf(timeScale);
   const ticks = ({ from, to }: Span, every: Micros, length: number): string =>
     range(Math.ceil(from / every) * every, to, every)
-      .map((at) => `M${across(ruler, at)} 0v${length}`)
+      .map((at) => `M${across(timeScale, at)} 0v${length}`)
       .join("");
   return (
     <>
       {bends.map((one) => (
-        <div key={one.from} className={css["bend"]} data-bend={one.bend} style={placed(ruler, one)}>
+        <div key={one.from} className={css["bend"]} data-bend={one.bend} style={placed(timeScale, one)}>
           <button
             type="button"
             title={words.straighten}
             aria-label={`${words.bends[one.bend]} ${spanWords(words, one.to - one.from)}`}
-            onClick={() => narrator.straighten(one.parts)}
+            onClick={() => player.straighten(one.parts)}
           >
             <span>{words.bends[one.bend]}</span> <small>{spanWords(words, one.to - one.from)}</small>
           </button>
         </div>
       ))}
       <svg className={css["ticks"]} viewBox="0 0 100 1" preserveAspectRatio="none" aria-hidden>
-        <path d={ticks(chapter, narrator.story.script.speed * SECOND, 1)} />
+        <path d={ticks(chapter, player.story.script.speed * SECOND, 1)} />
         <path d={bends.map((one) => (one.bend === "slow" ? ticks(one, 10 * MS, 0.6) : "")).join("")} data-fine="" />
       </svg>
     </>
@@ -46,9 +46,9 @@ export function Bends() {
 }
 
 /** Neighbours that bend the same way are one. */
-function bendsOf(ruler: Ruler): Bend[] {
+function bendsOf(timeScale: TimeScale): Bend[] {
   const bends: Bend[] = [];
-  for (const { from, to, bend } of ruler) {
+  for (const { from, to, bend } of timeScale) {
     const last = bends.at(-1);
     if (last?.to === from && last.bend === bend)
       bends[bends.length - 1] = { ...last, to, parts: [...last.parts, from] };

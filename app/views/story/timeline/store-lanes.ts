@@ -1,31 +1,31 @@
 /** The lanes of a story of etcd's store: its keys, or the way of its one put. */
 import { type Micros, SECOND } from "../../../../engine/index.ts";
-import { type Film, leaseLeft, part, type StoreFilm } from "../../../../engine/replay.ts";
+import { type Replay, leaseLeft, part, type StoreReplay } from "../../../../engine/replay.ts";
 import type { CLUSTER_EN } from "../stage/cluster/en.ts";
 import type { Band, Lane } from "./lane.ts";
 
-export function storeLanes(film: Film, store: StoreFilm, words: typeof CLUSTER_EN): Lane[] {
+export function storeLanes(replay: Replay, store: StoreReplay, words: typeof CLUSTER_EN): Lane[] {
   const { changes, leases, told } = store;
   if (changes.length < 2 && leases.length === 0)
-    return film.servers.map(({ id }) => ({
+    return replay.servers.map(({ id }) => ({
       name: id,
       main: true,
       bands: wayBands(
         store.way.filter(({ process }) => process === id),
-        film.endsAt,
+        replay.endsAt,
         words,
       ),
     }));
   const keys = [...new Set(changes.map(({ key }) => key))].map((key) => ({
     name: key.replace(/.*\//, ""),
     main: true,
-    bands: keyBands(key, film, store),
+    bands: keyBands(key, replay, store),
   }));
   const instants = [...new Set(told.map(({ at }) => at))];
   const bands = instants.map(
     (from, i): Band => ({
       from,
-      to: instants[i + 1] ?? film.endsAt,
+      to: instants[i + 1] ?? replay.endsAt,
       kind: "written",
       label: told
         .filter(({ at }) => at === from)
@@ -36,16 +36,16 @@ export function storeLanes(film: Film, store: StoreFilm, words: typeof CLUSTER_E
   return told.length === 0 ? keys : [...keys, { name: words.watcher, main: false, bands }];
 }
 
-function keyBands(key: string, film: Film, { changes, leases }: StoreFilm): Band[] {
+function keyBands(key: string, replay: Replay, { changes, leases }: StoreReplay): Band[] {
   const own = changes.filter((change) => change.key === key);
-  const level = (at: Micros): number => part(leaseLeft(film, at) ?? 0, (leases[0]?.ttl ?? 0) * SECOND);
+  const level = (at: Micros): number => part(leaseLeft(replay, at) ?? 0, (leases[0]?.ttl ?? 0) * SECOND);
   return own.flatMap(({ type, at, value, lease }, i): Band[] =>
     type === "delete"
       ? []
       : [
           {
             from: at,
-            to: own[i + 1]?.at ?? film.endsAt,
+            to: own[i + 1]?.at ?? replay.endsAt,
             label: value,
             ...(lease === null ? { kind: "value" } : { kind: "holds", level }),
           },
@@ -53,7 +53,7 @@ function keyBands(key: string, film: Film, { changes, leases }: StoreFilm): Band
   );
 }
 
-function wayBands(way: StoreFilm["way"], endsAt: Micros, words: typeof CLUSTER_EN): Band[] {
+function wayBands(way: StoreReplay["way"], endsAt: Micros, words: typeof CLUSTER_EN): Band[] {
   const [durable = endsAt, applied = endsAt] = ["durable", "applied"].map(
     (stage) => way.find((step) => step.stage === stage)?.at,
   );

@@ -12,7 +12,7 @@ import { Session } from "../../../gateway/session.ts";
 import { gatewaySpec } from "../../../gateway/spec.ts";
 import { NO_LIMIT } from "../../../scenario/position.ts";
 import { Run } from "../../../scenario/run.ts";
-import { SYSTEMS_KIT } from "../../../scenario/systems.ts";
+import { ALL_SYSTEMS } from "../../../scenario/systems.ts";
 import { MEMBER_IDS } from "../../../systems/contract/cluster.ts";
 import { Switchboard } from "../../../node/connection-manager.ts";
 import type { Clock } from "../../../node/wire/clock.ts";
@@ -53,7 +53,7 @@ class SimulatedCluster implements Cluster, Clock {
 
   constructor({ release, seed = 1, engine }: SimulationOptions) {
     const spec = { ...gatewaySpec(seed, PORTS, release), ...(engine !== undefined && { engine }) };
-    this.#run = new Run(spec, [], NO_LIMIT, SYSTEMS_KIT);
+    this.#run = new Run(spec, [], NO_LIMIT, ALL_SYSTEMS);
     this.#session = new Session(this.#run, () => this.#nowMs);
     this.#board = new Switchboard((said) => this.#session.say(said));
   }

@@ -14,7 +14,7 @@ import type {
   UnaryMethod,
 } from "../../../systems/etcd/core/api/methods.ts";
 import { DEFAULT_CONFIG } from "../../../scenario/config.ts";
-import { SYSTEMS_KIT } from "../../../scenario/systems.ts";
+import { ALL_SYSTEMS } from "../../../scenario/systems.ts";
 import type { ProcessId } from "../../../sim/command.ts";
 import { InlineHost } from "../../../sim/host.ts";
 import type { Env, Input } from "../../../sim/process.ts";
@@ -60,10 +60,10 @@ export class EtcdCluster {
       etcd,
       ...(isQuick && { network: { ...DEFAULT_CONFIG.network, latencyMin: 100, latencyMax: 300 } }),
     } as const;
-    const world = SYSTEMS_KIT.world({ seed: 1, config });
+    const world = ALL_SYSTEMS.world({ seed: 1, config });
     const heard = (input: Input): void => this.#heard(input);
     this.#host = new InlineHost((spec, env: Env) =>
-      spec.id === PROBE ? new Probe(heard) : SYSTEMS_KIT.build(spec, env),
+      spec.id === PROBE ? new Probe(heard) : ALL_SYSTEMS.build(spec, env),
     );
     this.#members = world.processes.filter(({ kind, present }) => kind === "member" && present).map(({ id }) => id);
     this.world = new World(

@@ -22,7 +22,7 @@ import { InlineHost } from "../../../sim/host.ts";
 import type { Input, Process } from "../../../sim/process.ts";
 import { World } from "../../../sim/world.ts";
 import { DEFAULT_CONFIG, type RunConfig } from "../../../scenario/config.ts";
-import { SYSTEMS_KIT } from "../../../scenario/systems.ts";
+import { ALL_SYSTEMS } from "../../../scenario/systems.ts";
 
 export const PLAIN: Metadata = { token: null, hasLeader: false };
 
@@ -77,10 +77,10 @@ export class Cluster {
       members,
       ...given,
     } as const;
-    const world = SYSTEMS_KIT.world({ seed: 1, config });
+    const world = ALL_SYSTEMS.world({ seed: 1, config });
     this.#ids = world.processes.filter(({ present }) => present).map(({ id: process }) => process);
     this.#host = new InlineHost((spec, env) =>
-      spec.id === PROBE ? new Probe((input) => this.#heard(input)) : SYSTEMS_KIT.build(spec, env),
+      spec.id === PROBE ? new Probe((input) => this.#heard(input)) : ALL_SYSTEMS.build(spec, env),
     );
     const processes = [...world.processes, { id: PROBE, kind: "client", present: true, config: null } as const];
     this.world = new World({ ...world, processes }, (event) => void this.events.push({ ...event }));

@@ -8,7 +8,7 @@ import type { Bytes } from "../../../systems/etcd/core/api/bytes.ts";
 import { Console, type ConsoleConfig, type ConsoleEvent } from "../../../systems/etcd/core/ctl/console.ts";
 import type { Tool } from "../../../systems/etcd/core/ctl/tree/index.ts";
 import { DEFAULT_CONFIG } from "../../../scenario/config.ts";
-import { SYSTEMS_KIT } from "../../../scenario/systems.ts";
+import { ALL_SYSTEMS } from "../../../scenario/systems.ts";
 import type { Command, ConsoleInput, ProcessId } from "../../../sim/command.ts";
 import type { WorldEvent } from "../../../sim/events.ts";
 import { InlineHost } from "../../../sim/host.ts";
@@ -62,7 +62,7 @@ export class WorldBench implements Bench {
         ["ep:dead", address(2379, 0)],
       ]),
     };
-    const world = renamed(SYSTEMS_KIT.world({ seed: 1, config: runConfig(head) }));
+    const world = renamed(ALL_SYSTEMS.world({ seed: 1, config: runConfig(head) }));
     const desks = Array.from(
       { length: consoles + 1 },
       (_, i): ProcessSpec => ({ id: idOf(i), kind: "client", config: console, present: true }),
@@ -72,7 +72,7 @@ export class WorldBench implements Bench {
       if (process !== null) this.#heard(process, event as ConsoleEvent | WorldEvent);
     });
     this.#host = new InlineHost((spec, env) =>
-      spec.kind === "client" ? new Console(spec.config as ConsoleConfig, env) : SYSTEMS_KIT.build(spec, env),
+      spec.kind === "client" ? new Console(spec.config as ConsoleConfig, env) : ALL_SYSTEMS.build(spec, env),
     );
   }
 

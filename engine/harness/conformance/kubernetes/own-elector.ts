@@ -19,7 +19,7 @@ export interface Done {
 /** Where synctest's calendar begins. */
 const YEAR_2000: Micros = 946_684_800_000_000;
 
-export function ownDeeds(elector: ElectorLine, recorded: readonly RequestLine[], endsAt: Micros): readonly Done[] {
+export function userActions(elector: ElectorLine, recorded: readonly RequestLine[], endsAt: Micros): readonly Done[] {
   const { id, variant, startAt, ttl, retry, work, renewDeadline, releaseOnCancel } = elector;
   const params = {
     ...DEFAULT_PARAMS,

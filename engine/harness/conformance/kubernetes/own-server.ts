@@ -2,9 +2,9 @@
 import { SECOND } from "../../../base/units.ts";
 import { clusterOf, serverIds } from "../../../labs/config.ts";
 import { A, labOf } from "../../../labs/stories/parts.ts";
-import { LAB_KIT, serverSpecs } from "../../../labs/world.ts";
+import { LAB_REGISTRY, serverSpecs } from "../../../labs/world.ts";
 import { labRunConfig } from "../../../scenario/labs.ts";
-import { SYSTEMS_KIT } from "../../../scenario/systems.ts";
+import { ALL_SYSTEMS } from "../../../scenario/systems.ts";
 import type { Build, Env, Process } from "../../../sim/process.ts";
 import { worldOf } from "../../../systems/contract/cluster.ts";
 import type { ApiFrame, ApiRequest, ApiResponse } from "../../../systems/kubernetes/core/api.ts";
@@ -19,9 +19,9 @@ export function ownResponses(requests: readonly ApiRequest[]): readonly ApiRespo
     ...serverSpecs(LAB),
     { id: A, kind: "client", present: true, config: null },
   ]);
-  const build: Build = (spec, env) => (spec.id === A ? asker(requests, responses, env) : LAB_KIT.build(spec, env));
+  const build: Build = (spec, env) => (spec.id === A ? asker(requests, responses, env) : LAB_REGISTRY.build(spec, env));
   const spec = { seed: 1, config: labRunConfig(LAB) };
-  const simulation = new Simulation({ ...SYSTEMS_KIT, build, world: () => world }, { spec, faults: [] });
+  const simulation = new Simulation({ ...ALL_SYSTEMS, build, world: () => world }, { spec, faults: [] });
   simulation.runUntil(LAB.warmUp + requests.length * SECOND, () => responses.length === requests.length);
   return responses;
 }

@@ -2,7 +2,7 @@
 import { isDeepStrictEqual } from "node:util";
 import type { Suite } from "../suite.ts";
 import { linesOf } from "../trace-lines.ts";
-import { type Done, ownDeeds } from "./own-elector.ts";
+import { type Done, userActions } from "./own-elector.ts";
 import { ownResponses } from "./own-server.ts";
 import type { ElectorLine, KubeLine } from "./recording.ts";
 
@@ -32,7 +32,7 @@ function ofElector(elector: ElectorLine, lines: readonly KubeLine[]): string | n
   const its = lines.filter((line) => "by" in line).filter(({ by }) => by === elector.id);
   const real = its.map((line) => ({ at: line.at, what: line.op === "says" ? line.what : line.request }));
   const endsAt = lines.find((line) => line.op === "case")?.endsAt ?? 0;
-  const own = ownDeeds(
+  const own = userActions(
     elector,
     its.filter((line) => line.op === "request"),
     endsAt,

@@ -118,8 +118,8 @@ class Interaction {
     return items[this.#rng.below(items.length)] as T;
   }
 
-  #percent(chance: number): boolean {
-    return this.#rng.chance(chance * 10_000);
+  #percent(rng: number): boolean {
+    return this.#rng.rng(rng * 10_000);
   }
 
   #id(): number {
@@ -158,8 +158,8 @@ class Interaction {
 
   #options(): readonly string[] {
     const options: string[] = [];
-    const maybe = (chance: number, option: string): void => {
-      if (this.#percent(chance)) options.push(option);
+    const maybe = (rng: number, option: string): void => {
+      if (this.#percent(rng)) options.push(option);
     };
     maybe(30, "async-storage-writes=true");
     maybe(30, "prevote=true");

@@ -42,4 +42,4 @@ export const PUBLISHED = variantOf(MUTEX, {
   },
 });
 
-export const MENDED = variantOf(PUBLISHED, { id: "etcd-election-mended", steps: READS_OWN_KEY });
+export const FIXED = variantOf(PUBLISHED, { id: "etcd-election-mended", steps: READS_OWN_KEY });

@@ -5,7 +5,7 @@ import { create } from "../../../systems/etcd/core/api/proto.ts";
 import { calling } from "../../steps/etcd.ts";
 import { variantOf } from "../../variant.ts";
 import type { FairStep } from "./common.ts";
-import { MENDED } from "./mended.ts";
+import { FIXED } from "./mended.ts";
 
 /** Into the store itself, if its own key is still the one that it made. */
 const GUARDED_WRITE: FairStep = {
@@ -27,8 +27,8 @@ const GUARDED_WRITE: FairStep = {
   },
 };
 
-export const GUARDED = variantOf(MENDED, {
+export const GUARDED = variantOf(FIXED, {
   id: "etcd-fair-guarded",
-  knows: (l) => ({ ...MENDED.knows(l), guard: l.guard }),
+  knows: (l) => ({ ...FIXED.knows(l), guard: l.guard }),
   steps: { write: GUARDED_WRITE },
 });

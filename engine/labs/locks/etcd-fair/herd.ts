@@ -4,9 +4,9 @@ import type { Event } from "../../../systems/etcd/core/api/messages.ts";
 import type { WatchOver } from "../../../systems/etcd/driver.ts";
 import { variantOf } from "../../variant.ts";
 import { awaiting, unwatching, watching } from "./common.ts";
-import { findPlace, MENDED, prefixOf, readingQueue, woken } from "./mended.ts";
+import { findPlace, FIXED, prefixOf, readingQueue, woken } from "./mended.ts";
 
-export const HERD = variantOf(MENDED, {
+export const HERD = variantOf(FIXED, {
   id: "etcd-fair-herd",
   steps: {
     read: {

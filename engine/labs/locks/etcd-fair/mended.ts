@@ -43,7 +43,7 @@ export function woken(_l: Fair, got: Got): Turn<Fair> {
   return type === "PUT" ? { to: "await" } : { to: "unwatch", set: { watches: null, wokenBy: type } };
 }
 
-export const MENDED = variantOf(COMMON, {
+export const FIXED = variantOf(COMMON, {
   id: "etcd-fair-mended",
   steps: {
     grant: {

@@ -1,6 +1,6 @@
 /** The lease that the one key is attached to holds. */
-import type { Truth } from "../../../systems/contract/oracle.ts";
-import { EtcdTruth } from "../../../systems/etcd/oracle.ts";
+import type { Oracle } from "../../../systems/contract/oracle.ts";
+import { EtcdOracle } from "../../../systems/etcd/oracle.ts";
 import type { LabConfig } from "../../config.ts";
 
-export const truth = (config: LabConfig): Truth => new EtcdTruth(config.lock, "key");
+export const truth = (config: LabConfig): Oracle => new EtcdOracle(config.lock, "key");

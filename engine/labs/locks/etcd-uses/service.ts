@@ -68,7 +68,7 @@ export const PUBLISHED: Program<Service, EtcdRequest> = {
 };
 
 /** Reads the answer to its renewal, and registers again. */
-export const MENDED = variantOf(PUBLISHED, {
+export const FIXED = variantOf(PUBLISHED, {
   id: "etcd-uses-mended",
   steps: {
     beat: {

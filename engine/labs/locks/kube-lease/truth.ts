@@ -1,5 +1,5 @@
-import type { Truth } from "../../../systems/contract/oracle.ts";
-import { LeaseTruth } from "../../../systems/kubernetes/oracle.ts";
+import type { Oracle } from "../../../systems/contract/oracle.ts";
+import { LeaseOracle } from "../../../systems/kubernetes/oracle.ts";
 import type { LabConfig } from "../../config.ts";
 
-export const truth = ({ lock }: LabConfig): Truth => new LeaseTruth(lock);
+export const truth = ({ lock }: LabConfig): Oracle => new LeaseOracle(lock);

@@ -1,10 +1,10 @@
 /** Nobody holds anything. What is so is the counter's value and version. */
-import type { Place, Truth } from "../../../systems/contract/oracle.ts";
-import { EtcdTruth } from "../../../systems/etcd/oracle.ts";
+import type { Place, Oracle } from "../../../systems/contract/oracle.ts";
+import { EtcdOracle } from "../../../systems/etcd/oracle.ts";
 import type { VersionedRow } from "../../../trace/lab-view.ts";
 import type { LabConfig } from "../../config.ts";
 
-class CounterTruth extends EtcdTruth {
+class CounterOracle extends EtcdOracle {
   override queue(): readonly Place[] {
     return [];
   }
@@ -15,4 +15,4 @@ class CounterTruth extends EtcdTruth {
   }
 }
 
-export const truth = (config: LabConfig): Truth => new CounterTruth(config.lock, "key");
+export const truth = (config: LabConfig): Oracle => new CounterOracle(config.lock, "key");

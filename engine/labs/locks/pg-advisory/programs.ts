@@ -60,7 +60,7 @@ const XACT = variantOf(PUBLISHED, {
 });
 
 /** The token is drawn in the session that holds the lock, so nobody draws one without it. */
-const MENDED = variantOf(PUBLISHED, {
+const FIXED = variantOf(PUBLISHED, {
   id: "pg-advisory-mended",
   threads: { main: "begin", heartbeat: "beat-sleep" },
   steps: {
@@ -82,4 +82,4 @@ const MENDED = variantOf(PUBLISHED, {
   },
 });
 
-export const PROGRAMS = [PUBLISHED, XACT, MENDED].map(anyProgram);
+export const PROGRAMS = [PUBLISHED, XACT, FIXED].map(anyProgram);

@@ -1,7 +1,7 @@
 import { hashtext } from "../../../systems/postgres/core/hashtext.ts";
 import { advisoryTag } from "../../../systems/postgres/core/locks.ts";
-import type { Truth } from "../../../systems/contract/oracle.ts";
-import { SessionTruth } from "../../../systems/postgres/session-oracle.ts";
+import type { Oracle } from "../../../systems/contract/oracle.ts";
+import { SessionOracle } from "../../../systems/postgres/session-oracle.ts";
 import type { LabConfig } from "../../config.ts";
 
-export const truth = ({ lock }: LabConfig): Truth => new SessionTruth(advisoryTag([BigInt(hashtext(lock))]));
+export const truth = ({ lock }: LabConfig): Oracle => new SessionOracle(advisoryTag([BigInt(hashtext(lock))]));

@@ -62,7 +62,7 @@ const AUTOCOMMIT = variantOf(PUBLISHED, {
  * A token that is drawn inside the transaction would be rolled back with it, and drawn again by the next. So it is
  * committed first, and the row is locked only if nobody has drawn a later one.
  */
-const MENDED = variantOf(PUBLISHED, {
+const FIXED = variantOf(PUBLISHED, {
   id: "pg-row-mended",
   threads: { main: "token", heartbeat: "beat-sleep" },
   steps: {
@@ -83,4 +83,4 @@ const MENDED = variantOf(PUBLISHED, {
   },
 });
 
-export const PROGRAMS = [PUBLISHED, AUTOCOMMIT, MENDED].map(anyProgram);
+export const PROGRAMS = [PUBLISHED, AUTOCOMMIT, FIXED].map(anyProgram);

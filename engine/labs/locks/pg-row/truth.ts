@@ -1,6 +1,6 @@
 import { rowName } from "../../../systems/postgres/core/events.ts";
-import type { Truth } from "../../../systems/contract/oracle.ts";
-import { SessionTruth } from "../../../systems/postgres/session-oracle.ts";
+import type { Oracle } from "../../../systems/contract/oracle.ts";
+import { SessionOracle } from "../../../systems/postgres/session-oracle.ts";
 import type { LabConfig } from "../../config.ts";
 
-export const truth = ({ lock }: LabConfig): Truth => new SessionTruth(rowName("jobs", lock));
+export const truth = ({ lock }: LabConfig): Oracle => new SessionOracle(rowName("jobs", lock));

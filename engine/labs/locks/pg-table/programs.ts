@@ -44,7 +44,7 @@ const PUBLISHED: SqlProgram = {
 };
 
 /** The row stays, since its token must never begin again. */
-const MENDED = variantOf(PUBLISHED, {
+const FIXED = variantOf(PUBLISHED, {
   id: "pg-table-mended",
   threads: { main: "lock", heartbeat: "beat-sleep" },
   steps: {
@@ -64,4 +64,4 @@ const MENDED = variantOf(PUBLISHED, {
   },
 });
 
-export const PROGRAMS = [PUBLISHED, MENDED].map(anyProgram);
+export const PROGRAMS = [PUBLISHED, FIXED].map(anyProgram);

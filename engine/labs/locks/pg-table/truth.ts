@@ -3,8 +3,8 @@ import type { Micros } from "../../../base/units.ts";
 import { rowName } from "../../../systems/postgres/core/events.ts";
 import { Clock } from "../../../sim/clock.ts";
 import { instantFrom } from "../../../systems/postgres/core/time.ts";
-import type { Gone, Place, Truth } from "../../../systems/contract/oracle.ts";
-import { ownerOf, PostgresTruth, type Server } from "../../../systems/postgres/oracle.ts";
+import type { Gone, Place, Oracle } from "../../../systems/contract/oracle.ts";
+import { ownerOf, PostgresOracle, type Server } from "../../../systems/postgres/oracle.ts";
 import type { LabConfig } from "../../config.ts";
 
 /** Somebody at psql may have made another table of that name. */
@@ -16,7 +16,7 @@ function wallIn(until: string | null | undefined): Micros {
   }
 }
 
-class TableTruth extends PostgresTruth {
+class TableOracle extends PostgresOracle {
   override queue(now: Micros): readonly Place[] {
     return this.facts.places.filter(({ expiresAt }) => (expiresAt ?? 0) > now);
   }
@@ -45,4 +45,4 @@ class TableTruth extends PostgresTruth {
   }
 }
 
-export const truth = ({ lock }: LabConfig): Truth => new TableTruth(rowName("locks", lock));
+export const truth = ({ lock }: LabConfig): Oracle => new TableOracle(rowName("locks", lock));

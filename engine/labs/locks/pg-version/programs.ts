@@ -103,7 +103,7 @@ const UNCHECKED = variantOf(PUBLISHED, {
 });
 
 /** Each addition leaves its id in the same transaction, so one whose answer was lost can be looked up. */
-const MENDED = variantOf(PUBLISHED, {
+const FIXED = variantOf(PUBLISHED, {
   id: "pg-version-mended",
   steps: {
     read: reading((l) => `value, version, EXISTS (SELECT FROM done WHERE id = ${idOf(l)})`),
@@ -120,4 +120,4 @@ const MENDED = variantOf(PUBLISHED, {
   },
 });
 
-export const PROGRAMS = [PUBLISHED, UNCHECKED, MENDED].map(anyProgram);
+export const PROGRAMS = [PUBLISHED, UNCHECKED, FIXED].map(anyProgram);

@@ -1,11 +1,11 @@
 /** Nobody holds anything. What is so is the counter's row. */
 import { rowName } from "../../../systems/postgres/core/events.ts";
-import type { Gone, Place, Truth } from "../../../systems/contract/oracle.ts";
-import { ownerOf, PostgresTruth } from "../../../systems/postgres/oracle.ts";
+import type { Gone, Place, Oracle } from "../../../systems/contract/oracle.ts";
+import { ownerOf, PostgresOracle } from "../../../systems/postgres/oracle.ts";
 import type { VersionedRow } from "../../../trace/lab-view.ts";
 import type { LabConfig } from "../../config.ts";
 
-class CounterTruth extends PostgresTruth {
+class CounterOracle extends PostgresOracle {
   row(): VersionedRow {
     const [, value, version, writer] = this.primary.row ?? [];
     return { value: value ?? "0", version: Number(version) || 0, writer: ownerOf(writer ?? "") };
@@ -20,4 +20,4 @@ class CounterTruth extends PostgresTruth {
   }
 }
 
-export const truth = ({ lock }: LabConfig): Truth => new CounterTruth(rowName("counters", lock));
+export const truth = ({ lock }: LabConfig): Oracle => new CounterOracle(rowName("counters", lock));

@@ -3,7 +3,7 @@ import { RELEASE_SCRIPT } from "../../../systems/redis/core/recipes.ts";
 import { variantOf } from "../../variant.ts";
 import { DONE, getStep, PUBLISHED } from "./published.ts";
 
-export const MENDED = variantOf(PUBLISHED, {
+export const FIXED = variantOf(PUBLISHED, {
   id: "redis-timestamp-mended",
   without: ["get-nil"],
   steps: {

@@ -1,6 +1,6 @@
 /** The token that the primary has holds. */
-import type { Truth } from "../../../systems/contract/oracle.ts";
-import { RedisTruth } from "../../../systems/redis/oracle.ts";
+import type { Oracle } from "../../../systems/contract/oracle.ts";
+import { RedisOracle } from "../../../systems/redis/oracle.ts";
 import { type LabConfig, serverIds } from "../../config.ts";
 
-export const truth = (config: LabConfig): Truth => new RedisTruth(config.lock, "value", serverIds(config));
+export const truth = (config: LabConfig): Oracle => new RedisOracle(config.lock, "value", serverIds(config));

@@ -1,18 +1,18 @@
 /** The field of the primary's hash holds, whatever its count. Behind it stand those in the fair lock's list. */
 import type { Micros } from "../../../base/units.ts";
 import type { TraceEvent } from "../../../sim/events.ts";
-import type { Place, Truth } from "../../../systems/contract/oracle.ts";
-import { RedisTruth } from "../../../systems/redis/oracle.ts";
+import type { Place, Oracle } from "../../../systems/contract/oracle.ts";
+import { RedisOracle } from "../../../systems/redis/oracle.ts";
 import { type LabConfig, serverIds } from "../../config.ts";
 import { queueOf } from "./scripts.ts";
 
-class RedissonTruth extends RedisTruth {
+class RedissonOracle extends RedisOracle {
   /** Its one place is named by the whole list, as far as the trace shows that. */
-  readonly #list: Truth;
+  readonly #list: Oracle;
 
   constructor(config: LabConfig) {
     super(config.lock, "value", serverIds(config));
-    this.#list = new RedisTruth(queueOf(config.lock), "value", serverIds(config));
+    this.#list = new RedisOracle(queueOf(config.lock), "value", serverIds(config));
   }
 
   override add(traced: TraceEvent): boolean {
@@ -52,4 +52,4 @@ class RedissonTruth extends RedisTruth {
   }
 }
 
-export const truth = (config: LabConfig): Truth => new RedissonTruth(config);
+export const truth = (config: LabConfig): Oracle => new RedissonOracle(config);

@@ -2,10 +2,10 @@
 import { believing } from "../../steps/work.ts";
 import { variantOf } from "../../variant.ts";
 import { asking, findPlace, makeRoot, resultOf } from "./common.ts";
-import { MENDED, PLACING } from "./mended.ts";
+import { FIXED, PLACING } from "./mended.ts";
 
 /** The next root counts from 0 again, so the number of a node is no fencing token. */
-export const CONTAINER = variantOf(MENDED, { id: "zookeeper-container", steps: { root: makeRoot("CONTAINER") } });
+export const CONTAINER = variantOf(FIXED, { id: "zookeeper-container", steps: { root: makeRoot("CONTAINER") } });
 
 /** Its token is the id of the transaction that made its node, which only ever grows. */
 export const CZXID = variantOf(CONTAINER, {

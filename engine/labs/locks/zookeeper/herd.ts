@@ -2,9 +2,9 @@
 import { ZK_ROOT } from "../../../systems/zookeeper/core/recipes.ts";
 import { rerouted, variantOf } from "../../variant.ts";
 import { findPlace, listening, queuedAs, watchIn } from "./common.ts";
-import { awaitEvent, CREATE, findNode, MENDED, PLACING } from "./mended.ts";
+import { awaitEvent, CREATE, findNode, FIXED, PLACING } from "./mended.ts";
 
-export const HERD = variantOf(MENDED, {
+export const HERD = variantOf(FIXED, {
   id: "zookeeper-herd",
   without: ["look", "unlisten"],
   steps: {

@@ -64,7 +64,7 @@ export function awaitEvent(woken: (wokenBy: string) => Turn<Zk>): ZkStep {
   };
 }
 
-export const MENDED = variantOf(COMMON, {
+export const FIXED = variantOf(COMMON, {
   id: "zookeeper-mended",
   threads: { main: "begin", session: "session-listen", deadline: "session-renewed" },
   gaveUp: "give-up",

@@ -3,9 +3,9 @@ import type { ZkRenewed } from "../../../systems/zookeeper/driver.ts";
 import type { ZkConfig } from "../../../systems/zookeeper/core/client.ts";
 import { variantOf } from "../../variant.ts";
 import { asking, failedWith, queuedAs, resultOf } from "./common.ts";
-import { findNode, MENDED } from "./mended.ts";
+import { findNode, FIXED } from "./mended.ts";
 
-export const TAKES_FOUND = variantOf(MENDED, {
+export const TAKES_FOUND = variantOf(FIXED, {
   id: "zookeeper-takes-found",
   library: { givesUp: true } satisfies Partial<ZkConfig>,
 });

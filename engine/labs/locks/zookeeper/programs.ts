@@ -5,32 +5,32 @@ import { variantOf } from "../../variant.ts";
 import { findPlace } from "./common.ts";
 import { CONTAINER, CZXID } from "./container.ts";
 import { HERD } from "./herd.ts";
-import { MENDED, PLACING } from "./mended.ts";
+import { FIXED, PLACING } from "./mended.ts";
 import { ASKS_OWNER, TAKES_FOUND } from "./new-session.ts";
 import { PUBLISHED } from "./published.ts";
 import { awaitSession } from "./session.ts";
 
 /** Over a library that does not set its watches again on a new connection. */
-const NO_REWATCH = variantOf(MENDED, {
+const NO_REWATCH = variantOf(FIXED, {
   id: "zookeeper-no-rewatch",
   library: { watchesAgain: false } satisfies Partial<ZkConfig>,
 });
 
 /** Sorts the numbers of the nodes as text. */
-const BY_TEXT = variantOf(MENDED, {
+const BY_TEXT = variantOf(FIXED, {
   id: "zookeeper-by-text",
   steps: { children: findPlace({ ...PLACING, order: "text" }) },
 });
 
 /** Works on after Disconnected, and stops only on Expired. */
-const EXPIRED_ONLY = variantOf(MENDED, {
+const EXPIRED_ONLY = variantOf(FIXED, {
   id: "zookeeper-expired-only",
   steps: { "session-await": awaitSession(false) },
 });
 
 export const PROGRAMS = [
   PUBLISHED,
-  MENDED,
+  FIXED,
   HERD,
   NO_REWATCH,
   BY_TEXT,

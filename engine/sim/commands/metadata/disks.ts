@@ -3,7 +3,7 @@ import { MS } from "../../../base/units.ts";
 import type { DiskQuality } from "../../command.ts";
 import type { MetadataTable } from "../entry.ts";
 import { diskQuality, integer, processId } from "../ranges.ts";
-import { allMembers, someMember, type Storm } from "../random-fault.ts";
+import { allMembers, someMember, type RandomFault } from "../random-fault.ts";
 
 export const DISKS_METADATA = {
   disk: {
@@ -38,7 +38,7 @@ export const DISKS_METADATA = {
   },
 } as const satisfies Partial<MetadataTable>;
 
-function badDisk({ rng, election }: Storm): DiskQuality {
+function badDisk({ rng, election }: RandomFault): DiskQuality {
   const fsyncMax = rng.between(1 * MS, election);
   return { fsyncMin: rng.between(1, fsyncMax), fsyncMax, tornWrites: rng.below(3) > 0 };
 }

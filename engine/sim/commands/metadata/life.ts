@@ -3,7 +3,7 @@ import { isDown } from "../../cell.ts";
 import type { Command } from "../../command.ts";
 import type { MetadataTable } from "../entry.ts";
 import { processId, text } from "../ranges.ts";
-import { allMembers, pick, someMember, type Storm, type StormFacts } from "../random-fault.ts";
+import { allMembers, pick, someMember, type RandomFault, type RandomFaultContext } from "../random-fault.ts";
 
 export const LIFE_METADATA = {
   crash: {
@@ -85,7 +85,7 @@ export const LIFE_METADATA = {
   },
 } as const satisfies Partial<MetadataTable>;
 
-function restartSome({ rng, members, clients }: Storm, world: StormFacts): readonly Command[] {
+function restartSome({ rng, members, clients }: RandomFault, world: RandomFaultContext): readonly Command[] {
   const down = [...members, ...clients].filter((id) => isDown(world.stateOf(id)));
   return down.length === 0 ? [] : [{ type: "restart", process: pick(rng, down) }];
 }

@@ -3,7 +3,7 @@ import { MS } from "../../../base/units.ts";
 import type { Command, LinkEnds, LinkQuality, ProcessId } from "../../command.ts";
 import type { MetadataTable } from "../entry.ts";
 import { linkEnds, linkQuality, list, processId } from "../ranges.ts";
-import { pick, someMember, type Storm } from "../random-fault.ts";
+import { pick, someMember, type RandomFault } from "../random-fault.ts";
 import { between } from "../links.ts";
 
 /** Servers, clients and what else there is, with room; and both directions of every pair of a server and another. */
@@ -58,23 +58,23 @@ export const LINKS_METADATA = {
   },
 } as const satisfies Partial<MetadataTable>;
 
-function isolate(storm: Storm): readonly Command[] {
+function isolate(storm: RandomFault): readonly Command[] {
   const alone = someMember(storm);
   return [{ type: "partition", groups: [[alone], [...storm.members, ...storm.clients].filter((id) => id !== alone)] }];
 }
 
-function twoGroups({ rng, members, clients }: Storm): [ProcessId[], ProcessId[]] {
+function twoGroups({ rng, members, clients }: RandomFault): [ProcessId[], ProcessId[]] {
   const groups: [ProcessId[], ProcessId[]] = [[], []];
   for (const id of [...members, ...clients]) groups[rng.below(2) as 0 | 1].push(id);
   return groups;
 }
 
-function someLink({ rng, members, clients }: Storm): LinkEnds {
+function someLink({ rng, members, clients }: RandomFault): LinkEnds {
   const all = [...members, ...clients];
   return { from: pick(rng, all), to: pick(rng, all) };
 }
 
-function badNetwork({ rng, election }: Storm): LinkQuality {
+function badNetwork({ rng, election }: RandomFault): LinkQuality {
   const latencyMax = rng.between(1 * MS, Math.max(2 * MS, Math.floor(election / 2)));
   return {
     latencyMin: rng.between(1, latencyMax),

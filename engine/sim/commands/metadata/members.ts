@@ -11,7 +11,7 @@ import {
 } from "../../command.ts";
 import type { MetadataTable } from "../entry.ts";
 import { list, processId } from "../ranges.ts";
-import { pick, someMember, type Storm } from "../random-fault.ts";
+import { pick, someMember, type RandomFault } from "../random-fault.ts";
 import { type Transition, TRANSITIONS } from "../members.ts";
 
 export const MEMBERS_METADATA = {
@@ -85,7 +85,7 @@ export const MEMBERS_METADATA = {
  * The settings of the start. In the last calm pre-vote is on where a member was removed and nothing else guards the
  * leader: one that does not know that it was removed stands for ever, and no leader would last (thesis §4.2.3).
  */
-function calmSettings({ settings, removed, isOver }: Storm): Settings {
+function calmSettings({ settings, removed, isOver }: RandomFault): Settings {
   const unguarded = removed.length > 0 && !settings.preVote && !settings.checkQuorum;
   return unguarded && isOver ? { ...settings, preVote: true } : settings;
 }
@@ -95,7 +95,7 @@ function membership(member: ProcessId, steps: readonly MembershipStep[], transit
 }
 
 /** A new machine joins, as a learner first or at once as a voter. */
-function addMember({ rng, members, spawned }: Storm): readonly Command[] {
+function addMember({ rng, members, spawned }: RandomFault): readonly Command[] {
   const id = processIds("n", MEMBERS_MAX)[members.length + spawned.length];
   if (id === undefined || spawned.length >= 2) return [];
   spawned.push(id);
@@ -104,7 +104,7 @@ function addMember({ rng, members, spawned }: Storm): readonly Command[] {
 }
 
 /** One of those that were there from the start, but the first: somebody stays. */
-function removable({ rng, members, removed }: Storm): ProcessId | null {
+function removable({ rng, members, removed }: RandomFault): ProcessId | null {
   const left = members.slice(1).filter((id) => !removed.includes(id));
   if (left.length === 0) return null;
   const id = pick(rng, left);
@@ -112,13 +112,13 @@ function removable({ rng, members, removed }: Storm): ProcessId | null {
   return id;
 }
 
-function removeMember(storm: Storm): readonly Command[] {
+function removeMember(storm: RandomFault): readonly Command[] {
   const id = removable(storm);
   return id === null ? [] : [membership(pick(storm.rng, storm.members), [{ operation: "remove", id }])];
 }
 
 /** Two changes at once go through a joint configuration, which is left by itself, or when `leave-joint` comes. */
-function replaceMember(storm: Storm): readonly Command[] {
+function replaceMember(storm: RandomFault): readonly Command[] {
   const { rng, members, spawned } = storm;
   const joins = spawned.at(-1);
   const leaves = joins === undefined ? null : removable(storm);

@@ -3,7 +3,7 @@ import * as v from "valibot";
 import type { Command, MessageId } from "../../command.ts";
 import type { MetadataTable } from "../entry.ts";
 import { integer } from "../ranges.ts";
-import type { Storm, StormFacts } from "../random-fault.ts";
+import type { RandomFault, RandomFaultContext } from "../random-fault.ts";
 
 export const MESSAGES_METADATA = {
   hold: {
@@ -47,11 +47,11 @@ export const MESSAGES_METADATA = {
   },
 } as const satisfies Partial<MetadataTable>;
 
-function recent({ rng }: Storm, world: StormFacts): MessageId {
+function recent({ rng }: RandomFault, world: RandomFaultContext): MessageId {
   return Math.max(1, world.messages - rng.below(10));
 }
 
-function holdSome(storm: Storm, world: StormFacts): readonly Command[] {
+function holdSome(storm: RandomFault, world: RandomFaultContext): readonly Command[] {
   const message = recent(storm, world);
   storm.held.push(message);
   return [{ type: "hold", message }];

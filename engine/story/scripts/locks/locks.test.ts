@@ -2,12 +2,12 @@
 import { describe, expect, it } from "vitest";
 import { SECOND } from "../../../base/units.ts";
 import { A, B, C, N1, N2 } from "../../../labs/stories/parts.ts";
-import { SYSTEMS_KIT } from "../../../scenario/systems.ts";
+import { ALL_SYSTEMS } from "../../../scenario/systems.ts";
 import type { Command } from "../../../sim/command.ts";
 import { layOut } from "../../chapter.ts";
 import { type Fact, firstAt, not } from "../../facts.ts";
 import { unrecordedIn } from "../../recorded.ts";
-import { shoot } from "../../record-replay.ts";
+import { recordReplay } from "../../record-replay.ts";
 import type { ScriptedStory } from "../../story.ts";
 import { FAILURE_DETECTION } from "./failure-detection.ts";
 import { FAIR_LOCK } from "./fair-lock.ts";
@@ -20,7 +20,7 @@ import { VERSION_COLUMN } from "./version-column.ts";
 /** The reader acts every two seconds, from the fourth on. */
 function told(story: ScriptedStory, ...commands: Command[]) {
   const own = commands.map((command, i) => ({ at: (4 + 2 * i) * SECOND, command }));
-  const { waits, missed, scenes } = layOut(story.script, 0, shoot(SYSTEMS_KIT, story, own));
+  const { waits, missed, scenes } = layOut(story.script, 0, recordReplay(ALL_SYSTEMS, story, own));
   return { waits, missed, said: scenes.flatMap(({ title, words }) => [title[0], words[0]]).join(" ") };
 }
 
@@ -71,17 +71,17 @@ it.each<[string, ScriptedStory, Fact[]]>([
   ["a list", FAILURE_DETECTION, [sees(C, A), onlyThinks(B), { is: "renewed", who: A }]],
   ["a count", VERSION_COLUMN, [{ is: "row", value: "2", version: 2 }, onlyThinks(B)]],
 ])("what is not so of %s is never found", (_, story, facts) => {
-  const film = shoot(SYSTEMS_KIT, story);
-  expect(facts.flatMap((fact) => unrecordedIn(fact, film))).toEqual([]);
-  expect(facts.filter((fact) => firstAt(fact, film, 0) !== null)).toEqual([]);
+  const replay = recordReplay(ALL_SYSTEMS, story);
+  expect(facts.flatMap((fact) => unrecordedIn(fact, replay))).toEqual([]);
+  expect(facts.filter((fact) => firstAt(fact, replay, 0) !== null)).toEqual([]);
 });
 
 it("the film of fifty programs stays small, and what it omits is known", () => {
-  const film = shoot(SYSTEMS_KIT, THUNDERING_HERD);
-  expect(JSON.stringify(film).length).toBeLessThan(300_000);
-  expect(unrecordedIn(not(called(A, "create")), film)).toEqual([called(A, "create")]);
+  const replay = recordReplay(ALL_SYSTEMS, THUNDERING_HERD);
+  expect(JSON.stringify(replay).length).toBeLessThan(300_000);
+  expect(unrecordedIn(not(called(A, "create")), replay)).toEqual([called(A, "create")]);
 });
 
 it("an overlap cannot be claimed or denied where there is no lock", () => {
-  expect(unrecordedIn({ is: "overlapped" }, shoot(SYSTEMS_KIT, VERSION_COLUMN))).toHaveLength(1);
+  expect(unrecordedIn({ is: "overlapped" }, recordReplay(ALL_SYSTEMS, VERSION_COLUMN))).toHaveLength(1);
 });

@@ -146,7 +146,7 @@ export class FakeEtcd implements Process {
       input = { method: input.method, body: { ...input.body, id: String(this.#store.leases) as LeaseId } };
     }
     const before = this.#store.state;
-    if (input.method === "KV/Range" && before.before !== null && this.#rng.chance(this.#mistakes.staleReads)) {
+    if (input.method === "KV/Range" && before.before !== null && this.#rng.rng(this.#mistakes.staleReads)) {
       const answer = storeAnswer(before.before, before.before, input);
       return this.#tell(connection, { type: "answer", call, body: answer });
     }
@@ -154,7 +154,7 @@ export class FakeEtcd implements Process {
     if (refused(before, after, input))
       return this.#tell(connection, { type: "error", call, error: etcdError("LeaseNotFound") });
     this.#store.state = after;
-    if (input.method === "KV/Put" && this.#rng.chance(this.#mistakes.doubledWrites))
+    if (input.method === "KV/Put" && this.#rng.rng(this.#mistakes.doubledWrites))
       this.#store.state = ETCD_MODEL.step(after, input, null) ?? after;
     this.#tell(connection, { type: "answer", call, body: storeAnswer(before, after, input) });
   }
@@ -181,7 +181,7 @@ export class FakeEtcd implements Process {
     const events = eventsOf(this.#store.state)
       .filter(({ kv }) => kv !== null && kv.modRevision >= next && isIn(kv.key, request.key, request.rangeEnd))
       .filter(({ type }) => !request.filters.includes(type === "PUT" ? "NOPUT" : "NODELETE"))
-      .filter(() => !this.#rng.chance(this.#mistakes.lostEvents))
+      .filter(() => !this.#rng.rng(this.#mistakes.lostEvents))
       .map((event) => (request.prevKv ? event : { ...event, prevKv: null }));
     if (events.length === 0) return;
     const header = create(m.ResponseHeader, { revision: this.#store.state.revision });

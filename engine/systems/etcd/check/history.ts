@@ -11,7 +11,7 @@ import {
   type StoreState,
   wrongLocalReads,
 } from "./model.ts";
-import { type WatchBreach, watchBreaches, type WatchResponseSeen, type WatchSeen } from "./watch-guarantees.ts";
+import { type WatchViolation, watchViolations, type WatchResponseSeen, type WatchSeen } from "./watch-guarantees.ts";
 
 export interface HistoryVerdict {
   readonly operations: number;
@@ -22,7 +22,7 @@ export interface HistoryVerdict {
   readonly store: Verdict<StoreState, StoreInput, StoreOutput>;
   /** Empty too when there is no order to judge them by. */
   readonly wrongLocalReads: readonly LocalRead[];
-  readonly watchBreaches: readonly WatchBreach[];
+  readonly watchViolations: readonly WatchViolation[];
 }
 
 interface Called {
@@ -85,12 +85,12 @@ export class EtcdHistory {
     const unknown = operations.filter(({ output }) => output === null).length;
     const history = operations.filter(isJudged);
     let judged = this.#judgeWith(checkLinearizable(ETCD_MODEL, history), watches);
-    if (unknown > 0 && (judged.watchBreaches.length > 0 || judged.wrongLocalReads.length > 0)) {
+    if (unknown > 0 && (judged.watchViolations.length > 0 || judged.wrongLocalReads.length > 0)) {
       // Several orders may explain the answers. One that agrees with what else was seen is as good, and clears it.
       const watched = watches.flatMap(({ responses }) => responses.flatMap(({ events }) => events));
       const model = modelWith(watched, this.#localReads);
       const other = this.#judgeWith(checkLinearizable(model, history), watches);
-      const clears = other.watchBreaches.length === 0 && other.wrongLocalReads.length === 0;
+      const clears = other.watchViolations.length === 0 && other.wrongLocalReads.length === 0;
       if (other.store.result === "undecided" || (other.store.result === "linearizable" && clears)) judged = other;
     }
     return {
@@ -105,12 +105,12 @@ export class EtcdHistory {
   #judgeWith(
     store: HistoryVerdict["store"],
     watches: readonly WatchSeen[],
-  ): Pick<HistoryVerdict, "store" | "wrongLocalReads" | "watchBreaches"> {
-    if (store.result !== "linearizable") return { store, wrongLocalReads: [], watchBreaches: [] };
+  ): Pick<HistoryVerdict, "store" | "wrongLocalReads" | "watchViolations"> {
+    if (store.result !== "linearizable") return { store, wrongLocalReads: [], watchViolations: [] };
     return {
       store,
       wrongLocalReads: wrongLocalReads(store.state, this.#localReads),
-      watchBreaches: watchBreaches(store.state, watches),
+      watchViolations: watchViolations(store.state, watches),
     };
   }
 

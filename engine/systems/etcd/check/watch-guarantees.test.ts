@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import * as m from "../core/api/messages.ts";
 import { create } from "../core/api/proto.ts";
 import { EMPTY_STORE, ETCD_MODEL, eventsOf, type StoreInput, type StoreState } from "./model.ts";
-import { watchBreaches, type WatchGuarantee, type WatchResponseSeen } from "./watch-guarantees.ts";
+import { watchViolations, type WatchGuarantee, type WatchResponseSeen } from "./watch-guarantees.ts";
 
 const put = (key: string, value: string): StoreInput => ({
   method: "KV/Put",
@@ -39,7 +39,7 @@ function broken(
 ): readonly WatchGuarantee[] {
   const request = create(m.WatchCreateRequest, { key: "a", rangeEnd: "c", startRevision: 2, ...given });
   const watch = { client: "c1", request, from: request.startRevision, responses };
-  return [...new Set(watchBreaches(last, [watch]).map(({ guarantee }) => guarantee))];
+  return [...new Set(watchViolations(last, [watch]).map(({ guarantee }) => guarantee))];
 }
 
 describe("watch guarantees", () => {

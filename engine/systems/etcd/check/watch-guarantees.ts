@@ -42,7 +42,7 @@ export interface WatchSeen {
   readonly responses: readonly WatchResponseSeen[];
 }
 
-export interface WatchBreach {
+export interface WatchViolation {
   readonly guarantee: WatchGuarantee;
   readonly client: string;
   /** The revision at which it shows. */
@@ -51,12 +51,12 @@ export interface WatchBreach {
 }
 
 /** @param last the state that the history ends in, which knows its past */
-export function watchBreaches(last: StoreState, watches: readonly WatchSeen[]): readonly WatchBreach[] {
+export function watchViolations(last: StoreState, watches: readonly WatchSeen[]): readonly WatchViolation[] {
   const past = eventsOf(last);
   return watches.flatMap((watch) => Object.values(CHECKS).flatMap((check) => check(watch, past)));
 }
 
-type Check = (watch: WatchSeen, past: readonly Event[]) => readonly WatchBreach[];
+type Check = (watch: WatchSeen, past: readonly Event[]) => readonly WatchViolation[];
 
 const CHECKS: Readonly<Record<WatchGuarantee, Check>> = {
   filter: (watch) =>
@@ -179,6 +179,6 @@ function nameOf(event: Event): string {
   return `${revisionOf(event)} ${event.type} ${event.kv?.key ?? ""}`;
 }
 
-function breach({ client }: WatchSeen, guarantee: WatchGuarantee, event: Event): WatchBreach {
+function breach({ client }: WatchSeen, guarantee: WatchGuarantee, event: Event): WatchViolation {
   return { guarantee, client, revision: revisionOf(event), key: event.kv?.key ?? "" };
 }

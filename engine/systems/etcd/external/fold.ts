@@ -4,7 +4,7 @@ import { leaseHex } from "../core/api/ids.ts";
 import type { EtcdEvent } from "../core/events.ts";
 import type { TraceEvent } from "../../../sim/events.ts";
 import { Kept } from "../../../trace/kept.ts";
-import type { Told } from "../../../trace/view.ts";
+import type { NoteContent } from "../../../trace/view.ts";
 import { notesOf } from "../../contract/fold.ts";
 import { ETCD_NOTES } from "../notes.ts";
 import { remember, slotOf } from "./calls.ts";
@@ -21,7 +21,7 @@ export interface OutsideState {
   readonly tracker: TrackerState;
   readonly claims: readonly ClaimView[];
   readonly counts: ReadonlyMap<string, ClaimView["counts"]>;
-  readonly notes: readonly Told[];
+  readonly notes: readonly NoteContent[];
 }
 
 export class OutsideFold {
@@ -30,7 +30,7 @@ export class OutsideFold {
   /** By lease, in hexadecimal. */
   readonly #counts: Map<string, ClaimView["counts"]>;
   /** An event has at most one note, but one entry can end several locks. The others go to the following events. */
-  readonly #notes: Told[];
+  readonly #notes: NoteContent[];
 
   constructor(state: OutsideState | undefined) {
     this.#tracker = new LockTracker((event) => this.#lockEvent(event), state?.tracker);
@@ -54,7 +54,7 @@ export class OutsideFold {
     if (name !== before) this.#notes.push(note("outside-came", { name }));
   }
 
-  takeNote(): Told | null {
+  takeNote(): NoteContent | null {
     return this.#notes.shift() ?? null;
   }
 
@@ -91,8 +91,8 @@ export class OutsideFold {
   }
 }
 
-function noteOf({ type, claim: { name, lock, heldAt }, by = "", key = "" }: LockEvent): Told | null {
-  const landmark = (told: Told): Told => ({ ...told, landmark: true });
+function noteOf({ type, claim: { name, lock, heldAt }, by = "", key = "" }: LockEvent): NoteContent | null {
+  const landmark = (told: NoteContent): NoteContent => ({ ...told, landmark: true });
   switch (type) {
     case "waits":
     case "changed":

@@ -4,7 +4,7 @@ import type { ProcessId } from "../../../sim/command.ts";
 import type { Ending } from "../ownership.ts";
 
 /** The processes that stand for them. More programs than these share the last. */
-export const SEATS = ["p1", "p2", "p3", "p4", "p5", "p6", "p7", "p8"] as readonly string[] as readonly ProcessId[];
+export const SLOTS = ["p1", "p2", "p3", "p4", "p5", "p6", "p7", "p8"] as readonly string[] as readonly ProcessId[];
 
 export interface Asked {
   /** Counts the program's requests from 1. */

@@ -8,7 +8,7 @@ import { create } from "../core/api/proto.ts";
 import type { EtcdEvent } from "../core/events.ts";
 import { DEFAULT_CONFIG, type RunConfig } from "../../../scenario/config.ts";
 import { Run } from "../../../scenario/run.ts";
-import { SYSTEMS_KIT } from "../../../scenario/systems.ts";
+import { ALL_SYSTEMS } from "../../../scenario/systems.ts";
 import type { ProcessId } from "../../../sim/command.ts";
 import { EtcdFold } from "./fold.ts";
 import { type Listed, listed } from "./testing.ts";
@@ -26,7 +26,7 @@ const CONFIG: RunConfig = {
 };
 
 class Typed {
-  readonly run = new Run({ seed: 7, config: CONFIG }, [], undefined, SYSTEMS_KIT);
+  readonly run = new Run({ seed: 7, config: CONFIG }, [], undefined, ALL_SYSTEMS);
 
   /** Types a line, and lets some seconds pass. */
   async line(text: string, seconds = 1): Promise<Listed> {

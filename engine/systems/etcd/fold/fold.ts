@@ -12,7 +12,7 @@ import type { ProcessId } from "../../../sim/command.ts";
 import type { AnyEvent, TraceEvent } from "../../../sim/events.ts";
 import { Kept } from "../../../trace/kept.ts";
 import type { PartChange } from "../../../trace/part.ts";
-import type { Note, Told } from "../../../trace/view.ts";
+import type { Note, NoteContent } from "../../../trace/view.ts";
 import { notesOf, type PartFold } from "../../contract/fold.ts";
 import { ETCD_NOTES } from "../notes.ts";
 import { OutsideFold, type OutsideState } from "../external/fold.ts";
@@ -61,7 +61,7 @@ export class EtcdFold implements PartFold<EtcdView> {
   #toldRevision = -1;
   #toldCompact = -1;
   /** What the event at hand is worth telling. */
-  #note: Told | null = null;
+  #note: NoteContent | null = null;
   #onScene: ((scene: Note) => void) | null = null;
 
   /**
@@ -91,7 +91,7 @@ export class EtcdFold implements PartFold<EtcdView> {
     };
   }
 
-  add(traced: TraceEvent): Told | null {
+  add(traced: TraceEvent): NoteContent | null {
     this.#note = null;
     this.#add(traced);
     return this.#note ?? this.#outside?.takeNote() ?? null;

@@ -13,15 +13,15 @@ export type Xid = number;
 export type Column = ColumnDefinition & { readonly type: Type };
 
 /** Who did it, and with which commit; null while its transaction runs. */
-export interface Deed {
+export interface RowChange {
   readonly xid: Xid;
   commit: number | null;
 }
 
 export interface Versioned {
   readonly id: number;
-  readonly made: Deed;
-  removed: Deed | null;
+  readonly made: RowChange;
+  removed: RowChange | null;
 }
 
 export interface Version extends Versioned {
@@ -79,12 +79,12 @@ export type Redo =
 
 export const newHeap = (): Heap => ({ tables: [], commits: 0, nextId: FIRST_OID });
 
-export function newTable(id: number, name: string, columns: readonly Column[], made: Deed): Table {
+export function newTable(id: number, name: string, columns: readonly Column[], made: RowChange): Table {
   return { id, name, columns, versions: [], rowLocks: [], indexes: [], sequences: {}, made, removed: null };
 }
 
 export function isVisible({ made, removed }: Versioned, xid: Xid | null, snapshot: number): boolean {
-  const sees = (deed: Deed): boolean => deed.xid === xid || (deed.commit !== null && deed.commit <= snapshot);
+  const sees = (deed: RowChange): boolean => deed.xid === xid || (deed.commit !== null && deed.commit <= snapshot);
   return sees(made) && (removed === null || !sees(removed));
 }
 

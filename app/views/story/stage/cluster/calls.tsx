@@ -1,5 +1,5 @@
 import { callsAt, isStale } from "../../../../../engine/replay.ts";
-import { useMoment } from "../../../../playback/replay/use.ts";
+import { useReplayFrame } from "../../../../playback/replay/use.ts";
 import { useWords } from "../../strings.ts";
 import { answerOf } from "./call-words.ts";
 import css from "./kept.module.css";
@@ -9,19 +9,19 @@ const CALLS_SHOWN = 2;
 /** What clients asked last, and what they were told. */
 export function Calls() {
   const { cluster: words } = useWords();
-  const { film, at } = useMoment();
+  const { replay, at } = useReplayFrame();
   return (
     <ul className={css["calls"]} aria-label={words.client}>
-      {callsAt(film, at)
+      {callsAt(replay, at)
         .slice(-CALLS_SHOWN)
         .map((call) => (
-          <li key={call.from} data-outcome={isStale(call, film) ? "stale" : call.outcome}>
+          <li key={call.from} data-outcome={isStale(call, replay) ? "stale" : call.outcome}>
             <small>
               {words.client}
               {call.member === null ? "" : ` → ${call.member}`}
             </small>
             <span>{call.does === "write" ? words.write(call.value ?? "") : words.read}</span>
-            <b>{answerOf(call, film, words)}</b>
+            <b>{answerOf(call, replay, words)}</b>
           </li>
         ))}
     </ul>

@@ -1,17 +1,17 @@
 import { storeAt } from "../../../../../engine/replay.ts";
-import { useTelling } from "../../../../playback/replay/use.ts";
+import { useReplayState } from "../../../../playback/replay/use.ts";
 import { useWords } from "../../strings.ts";
 import css from "./kept.module.css";
 
 /** The commands of the present scene stand out, or the last one before it. The cursor stays until the answer is there. */
 export function Console() {
   const words = useWords();
-  const all = useTelling(({ film }) => film.store?.lines) ?? [];
+  const all = useReplayState(({ replay }) => replay.store?.lines) ?? [];
   const lines = all.slice(
     0,
-    useTelling(({ film, at }) => storeAt(film, "lines", at).length),
+    useReplayState(({ replay, at }) => storeAt(replay, "lines", at).length),
   );
-  const begins = useTelling(({ chapter, scene }) => chapter.scenes[scene]?.from ?? 0);
+  const begins = useReplayState(({ chapter, scene }) => chapter.scenes[scene]?.from ?? 0);
   const typed = lines.filter(({ stream }) => stream === "typed");
   const first = typed.find(({ at }) => at >= begins) ?? typed.at(-1);
   return (

@@ -1,4 +1,4 @@
-import { useTelling } from "../../../../playback/replay/use.ts";
+import { useReplayState } from "../../../../playback/replay/use.ts";
 import { Calls } from "./calls.tsx";
 import { Console } from "./console.tsx";
 import css from "./kept.module.css";
@@ -7,7 +7,7 @@ import { History, Lease, Way } from "./store.tsx";
 
 /** Beside the servers of a run without programs: what was asked of them, and what they keep. */
 export function Kept() {
-  const { calls, store } = useTelling(({ film }) => film);
+  const { calls, store } = useReplayState(({ replay }) => replay);
   if (store === undefined)
     return calls === undefined ? null : (
       <div className={css["kept"]}>

@@ -1,7 +1,7 @@
 import { isDown, type LogCell } from "../../../../../engine/index.ts";
 import { commitsDiffer, logOf, serversAt } from "../../../../../engine/replay.ts";
 import "../../../../shared/ui/css.ts";
-import { useMoment } from "../../../../playback/replay/use.ts";
+import { useReplayFrame } from "../../../../playback/replay/use.ts";
 import { useWords } from "../../strings.ts";
 import css from "./kept.module.css";
 
@@ -11,11 +11,11 @@ const PLACES_MAX = 6;
 /** A column for each place in the log, so that entries that contradict each other stand one above the other. */
 export function Logs() {
   const words = useWords();
-  const { film, at } = useMoment();
-  const servers = serversAt(film, at);
-  const places = Math.min(PLACES_MAX, Math.max(4, ...film.servers.map(({ log }) => log.at(-1)?.[1].length ?? 0)));
-  const skipped = Math.max(0, ...servers.map((server) => logOf(server, film, at).length - places));
-  const differ = commitsDiffer(film, at);
+  const { replay, at } = useReplayFrame();
+  const servers = serversAt(replay, at);
+  const places = Math.min(PLACES_MAX, Math.max(4, ...replay.servers.map(({ log }) => log.at(-1)?.[1].length ?? 0)));
+  const skipped = Math.max(0, ...servers.map((server) => logOf(server, replay, at).length - places));
+  const differ = commitsDiffer(replay, at);
   return (
     <>
       <table className={css["logs"]}>
@@ -30,7 +30,11 @@ export function Logs() {
             <tr key={server.id}>
               <th scope="row">{isDown(server.liveness) ? <s>{server.id}</s> : server.id}</th>
               <td>
-                <Log cells={logOf(server, film, at).slice(skipped)} commit={server.commit - skipped} places={places} />
+                <Log
+                  cells={logOf(server, replay, at).slice(skipped)}
+                  commit={server.commit - skipped}
+                  places={places}
+                />
               </td>
               <td className={css["value"]} data-harm={differ ? "" : undefined}>
                 {server.value}

@@ -1,5 +1,5 @@
 import { majorityOf, sidesOf } from "../../../../../engine/replay.ts";
-import { useMoment } from "../../../../playback/replay/use.ts";
+import { useReplayFrame } from "../../../../playback/replay/use.ts";
 import { useWords } from "../../strings.ts";
 import type { Ring } from "../ring.ts";
 import css from "./sides.module.css";
@@ -10,8 +10,8 @@ const GROUND = 1.16;
 /** While the network is split, each side stands on a ground of its own, which says whether it can decide. */
 export function Sides({ ring }: { readonly ring: Ring }) {
   const words = useWords();
-  const { film, at } = useMoment();
-  const sides = sidesOf(film, at).map((side) => side.toSorted((a, b) => a.place - b.place));
+  const { replay, at } = useReplayFrame();
+  const sides = sidesOf(replay, at).map((side) => side.toSorted((a, b) => a.place - b.place));
   if (sides.length < 2) return null;
   const grounds = sides.map((side) => {
     const running = side.filter(({ liveness }) => liveness === "running").length;
@@ -19,8 +19,8 @@ export function Sides({ ring }: { readonly ring: Ring }) {
     const x = side.reduce((sum, { id }) => sum + ring.placeOf(id).x, 0) / side.length;
     // Labels stand below the ring. A side without a server down there is labelled in an upper corner.
     const isHigh = side.every(({ id }) => ring.placeOf(id).y < ring.middle);
-    const corner = isHigh ? (x < ring.placeOf(film.servers[0]?.id ?? "").x - 1 ? "left" : "right") : undefined;
-    return { path: `M${points.join("L")}Z`, x, corner, running, decides: running >= majorityOf(film) };
+    const corner = isHigh ? (x < ring.placeOf(replay.servers[0]?.id ?? "").x - 1 ? "left" : "right") : undefined;
+    return { path: `M${points.join("L")}Z`, x, corner, running, decides: running >= majorityOf(replay) };
   });
   return (
     <>
@@ -36,7 +36,7 @@ export function Sides({ ring }: { readonly ring: Ring }) {
           .toSorted((a, b) => a.x - b.x)
           .map(({ path, corner, running, decides }) => (
             <b key={path} data-decides={decides} data-corner={corner}>
-              {words.cluster.side(running, film.servers.length, decides)}
+              {words.cluster.side(running, replay.servers.length, decides)}
             </b>
           ))}
       </p>

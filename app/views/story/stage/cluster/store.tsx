@@ -1,7 +1,7 @@
 /** Three looks at etcd's store: one put on each server, keys revision by revision, a lease. */
 import { SECOND } from "../../../../../engine/index.ts";
 import { leaseLeft, logOf, part, type Server, serversAt, storeAt } from "../../../../../engine/replay.ts";
-import { useMoment } from "../../../../playback/replay/use.ts";
+import { useReplayFrame } from "../../../../playback/replay/use.ts";
 import { useWords } from "../../strings.ts";
 import css from "./kept.module.css";
 
@@ -9,11 +9,11 @@ const STAGES = ["proposed", "durable", "applied"] as const;
 
 export function Way() {
   const { cluster: words } = useWords();
-  const { film, at } = useMoment();
-  const way = storeAt(film, "way", at);
+  const { replay, at } = useReplayFrame();
+  const way = storeAt(replay, "way", at);
   const counts = way.some(({ stage }) => stage === "committed");
   const writes = (server: Server, when: number): number =>
-    logOf(server, film, when).filter(({ kind }) => kind === "write").length;
+    logOf(server, replay, when).filter(({ kind }) => kind === "write").length;
   const has = (server: Server, stage: (typeof STAGES)[number]): boolean =>
     stage === "proposed"
       ? writes(server, at) > writes(server, 0)
@@ -29,7 +29,7 @@ export function Way() {
         </tr>
       </thead>
       <tbody>
-        {serversAt(film, at).map((server) => (
+        {serversAt(replay, at).map((server) => (
           <tr key={server.id}>
             <th scope="row">{server.id}</th>
             {STAGES.map((stage) => (
@@ -51,10 +51,10 @@ export function Way() {
 
 export function History() {
   const { cluster: words } = useWords();
-  const { film, at } = useMoment();
-  const all = storeAt(film, "changes", film.endsAt);
+  const { replay, at } = useReplayFrame();
+  const all = storeAt(replay, "changes", replay.endsAt);
   const revisions = [...new Set(all.map(({ revision }) => revision))];
-  const told = storeAt(film, "told", at).map(({ revision }) => revision);
+  const told = storeAt(replay, "told", at).map(({ revision }) => revision);
   return (
     <table className={css["grid"]}>
       <thead>
@@ -76,7 +76,7 @@ export function History() {
             ))}
           </tr>
         ))}
-        {film.store?.told.length === 0 ? null : (
+        {replay.store?.told.length === 0 ? null : (
           <tr>
             <th scope="row">
               <em>{words.watcher}</em>
@@ -94,22 +94,22 @@ export function History() {
 /** What a read of this key at this revision would give. */
 function Version({ name, revision }: { readonly name: string; readonly revision: number }) {
   const { cluster: words } = useWords();
-  const { film, at } = useMoment();
-  const changes = storeAt(film, "changes", at);
+  const { replay, at } = useReplayFrame();
+  const changes = storeAt(replay, "changes", at);
   const last = changes.findLast((change) => change.key === name && change.revision <= revision);
   if (last === undefined || changes.every((change) => change.revision < revision)) return null;
-  if (revision < (storeAt(film, "compactions", at).at(-1)?.revision ?? 0)) return <small>{words.compacted}</small>;
+  if (revision < (storeAt(replay, "compactions", at).at(-1)?.revision ?? 0)) return <small>{words.compacted}</small>;
   if (last.type === "put") return <b data-is={last.revision === revision ? "new" : "same"}>{last.value}</b>;
   return last.revision === revision ? <b data-is="deleted">{words.deleted}</b> : null;
 }
 
 export function Lease() {
   const { cluster: words } = useWords();
-  const { film, at } = useMoment();
-  const lease = storeAt(film, "leases", at).at(-1);
-  const [put, deleted] = storeAt(film, "changes", at);
+  const { replay, at } = useReplayFrame();
+  const lease = storeAt(replay, "leases", at).at(-1);
+  const [put, deleted] = storeAt(replay, "changes", at);
   if (lease === undefined) return <div className={css["lease"]} />;
-  const left = leaseLeft(film, at);
+  const left = leaseLeft(replay, at);
   const isOver = lease.state === "expired" || lease.state === "revoked";
   return (
     <div className={css["lease"]} data-counted={left === null ? undefined : ""}>

@@ -28,7 +28,7 @@ export function historyProgram(seed: number): Program {
           () =>
             recorder.call(`${KV}txn`, {
               success: [...new Set(draw.many(2, 9, key))].map((each) =>
-                draw.chance(60)
+                draw.rng(60)
                   ? { request_put: { key: b64(each), value: b64("t") } }
                   : { request_delete_range: keyOf(each) },
               ),
@@ -40,7 +40,7 @@ export function historyProgram(seed: number): Program {
             recorder.call(`${KV}range`, {
               ...span(),
               revision: revision(),
-              ...(draw.chance(30) && { count_only: true }),
+              ...(draw.rng(30) && { count_only: true }),
             }),
         ],
         [
@@ -49,15 +49,12 @@ export function historyProgram(seed: number): Program {
             recorder.call(`${KV}txn`, {
               success: [
                 { request_range: { ...span(), revision: revision() } },
-                ...(draw.chance(50) ? [{ request_put: { key: b64(key()), value: b64("r") } }] : []),
+                ...(draw.rng(50) ? [{ request_put: { key: b64(key()), value: b64("r") } }] : []),
               ],
             }),
         ],
-        [
-          5,
-          () => recorder.call(`${KV}compaction`, { revision: revision(), ...(draw.chance(50) && { physical: true }) }),
-        ],
-        [10, () => recorder.hashKV(draw.chance(30) ? undefined : Number(revision()))],
+        [5, () => recorder.call(`${KV}compaction`, { revision: revision(), ...(draw.rng(50) && { physical: true }) })],
+        [10, () => recorder.hashKV(draw.rng(30) ? undefined : Number(revision()))],
         [
           1,
           () =>

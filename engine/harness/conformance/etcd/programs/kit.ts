@@ -57,7 +57,7 @@ export class Draw {
     return this.#rng.between(least, most);
   }
   /** @param percent of a hundred */
-  chance(percent: number): boolean {
+  rng(percent: number): boolean {
     return this.#rng.below(100) < percent;
   }
   pick<T>(items: readonly T[]): T {

@@ -27,15 +27,15 @@ export function leasingProgram(seed: number): Program {
       let made = 0;
       let watches = 0;
       const key = (): string => b64(draw.pick(KEYS));
-      const id = (): string => (made > 0 && draw.chance(25) ? `$lease:${1 + draw.below(made)}` : draw.pick(IDS));
+      const id = (): string => (made > 0 && draw.rng(25) ? `$lease:${1 + draw.below(made)}` : draw.pick(IDS));
       const below = (): string => draw.pick([LEASE, LEASE, `${KV}lease/`]);
       // Of a short one nobody knows when it ends: it gets no keys, and nobody asks for it.
-      const time = (): string => (draw.chance(60) ? draw.pick(["600", "9000"]) : draw.pick(TIMES));
+      const time = (): string => (draw.rng(60) ? draw.pick(["600", "9000"]) : draw.pick(TIMES));
       const isShort = (ttl: string): boolean => BigInt(ttl) < 600n;
       const grant = async (): Promise<unknown> => {
         const ttl = time();
-        if (draw.chance(20) && !isShort(ttl)) {
-          const told = await recorder.call(`${LEASE}grant`, { TTL: ttl, ...(draw.chance(40) && { ID: "0" }) });
+        if (draw.rng(20) && !isShort(ttl)) {
+          const told = await recorder.call(`${LEASE}grant`, { TTL: ttl, ...(draw.rng(40) && { ID: "0" }) });
           if (told.status === 200) made += 1;
           return told;
         }
@@ -47,10 +47,10 @@ export function leasingProgram(seed: number): Program {
       };
       const put = (): object => ({
         key: key(),
-        ...(draw.chance(85) ? { value: b64(`v${draw.below(5)}`) } : { ignore_value: true }),
-        ...(draw.chance(65) && { lease: id() }),
-        ...(draw.chance(10) && { ignore_lease: true }),
-        ...(draw.chance(20) && { prev_kv: true }),
+        ...(draw.rng(85) ? { value: b64(`v${draw.below(5)}`) } : { ignore_value: true }),
+        ...(draw.rng(65) && { lease: id() }),
+        ...(draw.rng(10) && { ignore_lease: true }),
+        ...(draw.rng(20) && { prev_kv: true }),
       });
       const steps: readonly (readonly [number, () => Promise<unknown>])[] = [
         [14, grant],
@@ -60,13 +60,13 @@ export function leasingProgram(seed: number): Program {
           () =>
             recorder.call(`${KV}txn`, {
               success: draw.many(1, 3, () =>
-                draw.chance(70) ? { request_put: put() } : { request_delete_range: { key: key() } },
+                draw.rng(70) ? { request_put: put() } : { request_delete_range: { key: key() } },
               ),
             }),
         ],
         [4, () => recorder.call(`${KV}deleterange`, keyOf(draw.pick(KEYS)))],
         [9, () => recorder.call(`${below()}revoke`, { ID: id() })],
-        [14, () => recorder.call(`${below()}timetolive`, { ID: id(), ...(draw.chance(75) && { keys: true }) })],
+        [14, () => recorder.call(`${below()}timetolive`, { ID: id(), ...(draw.rng(75) && { keys: true }) })],
         [4, () => recorder.call(`${below()}leases`, {})],
         [6, () => recorder.call(`${LEASE}keepalive`, { ID: id() })],
         [4, () => recorder.call(`${KV}range`, EVERYTHING)],
@@ -100,7 +100,7 @@ export function leasingProgram(seed: number): Program {
       await inTurn(90, () => draw.way(steps));
       await recorder.watchDrain(`w${watches}`);
       recorder.watchClose(`w${watches}`);
-      if (draw.chance(40)) {
+      if (draw.rng(40)) {
         await restart(recorder, draw.pick(["graceful", "kill"]));
         await inTurn(8, () => draw.way(steps));
         await inTurn(IDS.length, (i) => recorder.call(`${LEASE}timetolive`, { ID: IDS[i], keys: true }));

@@ -74,17 +74,17 @@ class Mix {
       [16, () => recorder.call(`${KV}txn`, this.#txn(0))],
       [4, () => recorder.call(`${LEASE}grant`, { TTL: draw.pick(["600", "1200", "9000"]), ID: draw.pick(LEASES) })],
       [2, () => recorder.call(`${LEASE}revoke`, { ID: this.#lease() })],
-      [3, () => recorder.call(`${LEASE}timetolive`, { ID: this.#lease(), keys: draw.chance(80) })],
+      [3, () => recorder.call(`${LEASE}timetolive`, { ID: this.#lease(), keys: draw.rng(80) })],
       [1, () => recorder.call(`${LEASE}leases`)],
       [1, () => recorder.call(`${LEASE}keepalive`, { ID: this.#lease() })],
       [2, () => this.#compact()],
       [2, () => (this.#streams.length < STREAMS ? this.#watch() : recorder.call(`${KV}range`, EVERYTHING))],
-      [2, () => recorder.hashKV(draw.chance(50) ? undefined : this.#revision())],
+      [2, () => recorder.hashKV(draw.rng(50) ? undefined : this.#revision())],
     ]);
   }
 
   #key(): string {
-    return this.#draw.chance(85) ? this.#draw.pick(USUAL) : this.#draw.pick(ODD);
+    return this.#draw.rng(85) ? this.#draw.pick(USUAL) : this.#draw.pick(ODD);
   }
 
   #value(): string {
@@ -98,7 +98,7 @@ class Mix {
   }
 
   #lease(): string {
-    return this.#draw.chance(90) ? this.#draw.pick(LEASES) : NEVER_GRANTED;
+    return this.#draw.rng(90) ? this.#draw.pick(LEASES) : NEVER_GRANTED;
   }
 
   /** Of late, compacted, of the future, of any time. */
@@ -126,15 +126,15 @@ class Mix {
 
   #put(): object {
     const draw = this.#draw;
-    const keepsValue = draw.chance(5);
-    const keepsLease = draw.chance(7);
+    const keepsValue = draw.rng(5);
+    const keepsLease = draw.rng(7);
     return {
-      key: b64(draw.chance(99) ? this.#key() : ""),
-      ...((!keepsValue || draw.chance(15)) && { value: this.#value() }),
+      key: b64(draw.rng(99) ? this.#key() : ""),
+      ...((!keepsValue || draw.rng(15)) && { value: this.#value() }),
       ...(keepsValue && { ignore_value: true }),
-      ...(draw.chance(keepsLease ? 4 : 25) && { lease: this.#lease() }),
+      ...(draw.rng(keepsLease ? 4 : 25) && { lease: this.#lease() }),
       ...(keepsLease && { ignore_lease: true }),
-      ...(draw.chance(20) && { prev_kv: true }),
+      ...(draw.rng(20) && { prev_kv: true }),
     };
   }
 
@@ -142,28 +142,28 @@ class Mix {
     const draw = this.#draw;
     if (!hasOptions) return this.#span();
     const near = (most: number): string => String(Math.max(1, this.#recorder.revision - draw.below(most)));
-    const target = draw.chance(30) ? draw.pick(["KEY", "VERSION", "CREATE", "MOD", "VALUE"]) : null;
+    const target = draw.rng(30) ? draw.pick(["KEY", "VERSION", "CREATE", "MOD", "VALUE"]) : null;
     // Above twelve rows the server does not sort stably: by anything but the key it is asked for fewer.
     const span = target === null || target === "KEY" ? this.#span() : prefixOf(draw.pick(PREFIXES));
     return {
       ...span,
-      ...(draw.chance(30) && { limit: String(draw.below(5)) }),
-      ...(draw.chance(35) && { revision: String(this.#revision()) }),
-      ...(draw.chance(30) && { sort_order: draw.pick(["NONE", "ASCEND", "DESCEND"]) }),
+      ...(draw.rng(30) && { limit: String(draw.below(5)) }),
+      ...(draw.rng(35) && { revision: String(this.#revision()) }),
+      ...(draw.rng(30) && { sort_order: draw.pick(["NONE", "ASCEND", "DESCEND"]) }),
       ...(target !== null && { sort_target: target }),
-      ...(draw.chance(15) && { serializable: true }),
-      ...(draw.chance(12) && { keys_only: true }),
-      ...(draw.chance(10) && { count_only: true }),
-      ...(draw.chance(10) && { min_mod_revision: near(30) }),
-      ...(draw.chance(10) && { max_mod_revision: near(20) }),
-      ...(draw.chance(8) && { min_create_revision: near(40) }),
-      ...(draw.chance(8) && { max_create_revision: near(20) }),
+      ...(draw.rng(15) && { serializable: true }),
+      ...(draw.rng(12) && { keys_only: true }),
+      ...(draw.rng(10) && { count_only: true }),
+      ...(draw.rng(10) && { min_mod_revision: near(30) }),
+      ...(draw.rng(10) && { max_mod_revision: near(20) }),
+      ...(draw.rng(8) && { min_create_revision: near(40) }),
+      ...(draw.rng(8) && { max_create_revision: near(20) }),
     };
   }
 
   #delete(): object {
-    const span = this.#draw.chance(75) ? keyOf(this.#key()) : this.#span();
-    return { ...span, ...(this.#draw.chance(35) && { prev_kv: true }) };
+    const span = this.#draw.rng(75) ? keyOf(this.#key()) : this.#span();
+    return { ...span, ...(this.#draw.rng(35) && { prev_kv: true }) };
   }
 
   #txn(depth: number): object {
@@ -174,7 +174,7 @@ class Mix {
   #op(depth: number): object {
     return this.#draw.way<object>([
       [42, () => ({ request_put: this.#put() })],
-      [28, () => ({ request_range: this.#range(this.#draw.chance(40)) })],
+      [28, () => ({ request_range: this.#range(this.#draw.rng(40)) })],
       [20, () => ({ request_delete_range: this.#delete() })],
       [10, () => (depth < 2 ? { request_txn: this.#txn(depth + 1) } : { request_delete_range: this.#delete() })],
     ]);
@@ -183,22 +183,22 @@ class Mix {
   #compare(): object {
     const draw = this.#draw;
     const target = draw.pick(Object.keys(FIELD) as (keyof typeof FIELD)[]);
-    const revision = (): string => (draw.chance(35) ? "0" : String(this.#revision()));
+    const revision = (): string => (draw.rng(35) ? "0" : String(this.#revision()));
     const figure = {
       VERSION: () => String(draw.below(4)),
       CREATE: revision,
       MOD: revision,
-      LEASE: () => (draw.chance(50) ? "0" : this.#lease()),
+      LEASE: () => (draw.rng(50) ? "0" : this.#lease()),
       VALUE: () => this.#value(),
     }[target];
-    const span = draw.chance(75) ? keyOf(this.#key()) : this.#span();
+    const span = draw.rng(75) ? keyOf(this.#key()) : this.#span();
     return { ...span, target, result: draw.pick(["EQUAL", "GREATER", "LESS", "NOT_EQUAL"]), [FIELD[target]]: figure() };
   }
 
   async #compact(): Promise<void> {
     const draw = this.#draw;
-    const revision = draw.chance(80) ? Math.max(1, this.#recorder.revision - draw.below(20)) : this.#revision();
-    const physical = draw.chance(50) ? { physical: true } : {};
+    const revision = draw.rng(80) ? Math.max(1, this.#recorder.revision - draw.below(20)) : this.#revision();
+    const physical = draw.rng(50) ? { physical: true } : {};
     const { status } = await this.#recorder.call(`${KV}compaction`, { revision: String(revision), ...physical });
     if (status === 200) this.#compacted = revision;
   }
@@ -210,7 +210,7 @@ class Mix {
     recorder.watchOpen(stream);
     await inTurn(draw.between(1, 4), async () => {
       await recorder.watchSend(stream, { create_request: this.#watchRequest() });
-      if (draw.chance(15)) await recorder.watchSend(stream, { cancel_request: { watch_id: String(draw.below(4)) } });
+      if (draw.rng(15)) await recorder.watchSend(stream, { cancel_request: { watch_id: String(draw.below(4)) } });
     });
   }
 
@@ -221,10 +221,10 @@ class Mix {
     const start = revision === this.#compacted ? revision + 1 : revision;
     return {
       ...this.#span(),
-      ...(draw.chance(55) && { start_revision: String(start) }),
-      ...(draw.chance(40) && { prev_kv: true }),
-      ...(draw.chance(20) && { filters: [draw.pick(["NOPUT", "NODELETE"])] }),
-      ...(draw.chance(20) && { watch_id: String(draw.between(1, 6)) }),
+      ...(draw.rng(55) && { start_revision: String(start) }),
+      ...(draw.rng(40) && { prev_kv: true }),
+      ...(draw.rng(20) && { filters: [draw.pick(["NOPUT", "NODELETE"])] }),
+      ...(draw.rng(20) && { watch_id: String(draw.between(1, 6)) }),
     };
   }
 }

@@ -16,7 +16,7 @@ export function readsProgram(seed: number): Program {
       const key = (): string =>
         `${draw.pick(["k", "k", "k", "m/"])}${String(draw.below(rows)).padStart(draw.pick([1, 3]), "0")}`;
       const value = (): string => `v${draw.below(values)}`;
-      const ordered = draw.chance(30);
+      const ordered = draw.rng(30);
       const put = (i: number): Promise<unknown> =>
         recorder.call(`${KV}put`, {
           key: b64(ordered ? `k${String(i).padStart(3, "0")}` : key()),
@@ -32,7 +32,7 @@ export function readsProgram(seed: number): Program {
       await inTurn(draw.between(2, 12), () => putMany());
       await inTurn(rows, put);
       await inTurn(draw.between(0, 25), () =>
-        draw.chance(70) ? put(draw.below(rows)) : recorder.call(`${KV}deleterange`, keyOf(key())),
+        draw.rng(70) ? put(draw.below(rows)) : recorder.call(`${KV}deleterange`, keyOf(key())),
       );
       const span = (): Span =>
         draw.way<Span>([
@@ -44,20 +44,20 @@ export function readsProgram(seed: number): Program {
       const near = (): string => String(Math.max(1, recorder.revision - draw.below(rows + 5)));
       const range = (): object => ({
         ...span(),
-        ...(draw.chance(85) && { sort_target: draw.pick(TARGETS) }),
-        ...(draw.chance(80) && { sort_order: draw.pick(ORDERS) }),
-        ...(draw.chance(40) && { limit: String(draw.pick([1, 2, 5, 12, 13, 14, 30, rows])) }),
-        ...(draw.chance(25) && { revision: near() }),
-        ...(draw.chance(25) && { keys_only: true }),
-        ...(draw.chance(4) && { count_only: true }),
-        ...(draw.chance(12) && { min_mod_revision: near() }),
-        ...(draw.chance(12) && { max_mod_revision: near() }),
-        ...(draw.chance(12) && { min_create_revision: near() }),
-        ...(draw.chance(12) && { max_create_revision: near() }),
-        ...(draw.chance(10) && { serializable: true }),
+        ...(draw.rng(85) && { sort_target: draw.pick(TARGETS) }),
+        ...(draw.rng(80) && { sort_order: draw.pick(ORDERS) }),
+        ...(draw.rng(40) && { limit: String(draw.pick([1, 2, 5, 12, 13, 14, 30, rows])) }),
+        ...(draw.rng(25) && { revision: near() }),
+        ...(draw.rng(25) && { keys_only: true }),
+        ...(draw.rng(4) && { count_only: true }),
+        ...(draw.rng(12) && { min_mod_revision: near() }),
+        ...(draw.rng(12) && { max_mod_revision: near() }),
+        ...(draw.rng(12) && { min_create_revision: near() }),
+        ...(draw.rng(12) && { max_create_revision: near() }),
+        ...(draw.rng(10) && { serializable: true }),
       });
       await inTurn(70, () =>
-        draw.chance(85)
+        draw.rng(85)
           ? recorder.call(`${KV}range`, range())
           : recorder.call(`${KV}txn`, { success: draw.many(1, 3, () => ({ request_range: range() })) }),
       );

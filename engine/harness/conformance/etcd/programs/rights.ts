@@ -33,7 +33,7 @@ export function rightsProgram(seed: number): Program {
       const turns = ["root", "ann", "bob", null, "root", "ann"];
       await inTurn(turns.length, async (turn) => {
         await recorder.logIn(turns[turn] ?? null, PASSWORD);
-        await inTurn(20, () => recorder.call(...(draw.chance(70) ? storeCall(draw) : otherCall(draw))));
+        await inTurn(20, () => recorder.call(...(draw.rng(70) ? storeCall(draw) : otherCall(draw))));
         if (turns[turn] !== "root") await watch(recorder, draw);
       });
     },
@@ -63,8 +63,8 @@ function put(draw: Draw): object {
   return {
     ...keyOf(draw.pick(KEYS)),
     value: b64("v"),
-    prev_kv: draw.chance(40),
-    ...(draw.chance(40) && { lease: lease(draw) }),
+    prev_kv: draw.rng(40),
+    ...(draw.rng(40) && { lease: lease(draw) }),
   };
 }
 
@@ -72,21 +72,21 @@ function txn(draw: Draw): object {
   const operation = draw.way<object>([
     [3, () => ({ request_put: put(draw) })],
     [1, () => ({ request_range: span(draw) })],
-    [1, () => ({ request_delete_range: { ...span(draw), prev_kv: draw.chance(50) } })],
+    [1, () => ({ request_delete_range: { ...span(draw), prev_kv: draw.rng(50) } })],
     [3, () => ({ request_txn: txn(draw) })],
   ]);
-  const compare = draw.chance(25) ? [{ ...span(draw), target: "VERSION", version: "0" }] : [];
-  return { compare, [draw.chance(80) ? "success" : "failure"]: [operation] };
+  const compare = draw.rng(25) ? [{ ...span(draw), target: "VERSION", version: "0" }] : [];
+  return { compare, [draw.rng(80) ? "success" : "failure"]: [operation] };
 }
 
 function storeCall(draw: Draw): Call {
   return draw.way<Call>([
     [5, () => [`${KV}put`, put(draw)]],
     [2, () => [`${KV}range`, span(draw)]],
-    [1, () => [`${KV}deleterange`, { ...span(draw), prev_kv: draw.chance(50) }]],
+    [1, () => [`${KV}deleterange`, { ...span(draw), prev_kv: draw.rng(50) }]],
     [7, () => [`${KV}txn`, txn(draw)]],
     [2, () => [`${LEASE}grant`, { ID: lease(draw), TTL: "600" }]],
-    [2, () => [`${LEASE}timetolive`, { ID: lease(draw), keys: draw.chance(60) }]],
+    [2, () => [`${LEASE}timetolive`, { ID: lease(draw), keys: draw.rng(60) }]],
     [2, () => [`${LEASE}${draw.pick(["revoke", "keepalive"])}`, { ID: lease(draw) }]],
     [1, () => [`${LEASE}leases`, {}]],
   ]);
@@ -113,7 +113,7 @@ function otherCall(draw: Draw): Call {
 
 async function watch(recorder: Recorder, draw: Draw): Promise<void> {
   recorder.watchOpen("w");
-  await inTurn(3, () => recorder.watchSend("w", { create_request: draw.chance(90) ? span(draw) : EVERYTHING }));
+  await inTurn(3, () => recorder.watchSend("w", { create_request: draw.rng(90) ? span(draw) : EVERYTHING }));
   await recorder.watchDrain("w");
   recorder.watchClose("w");
 }

@@ -49,7 +49,7 @@ export function servicesProgram(seed: number): Program {
           5,
           async () => {
             if (owner === null) return;
-            await (draw.chance(70)
+            await (draw.rng(70)
               ? recorder.call("/v3/lock/unlock", { key: lockKey(owner) })
               : recorder.call(`${KV}deleterange`, { key: lockKey(owner) }));
             await passOn();
@@ -110,7 +110,7 @@ export function servicesProgram(seed: number): Program {
           3,
           () => {
             const leader = leaders.get(draw.pick(["e", "f", "g"])) as { readonly rev?: string } | undefined;
-            const given = leader === undefined ? {} : { leader: draw.chance(80) ? leader : { ...leader, rev: "1" } };
+            const given = leader === undefined ? {} : { leader: draw.rng(80) ? leader : { ...leader, rev: "1" } };
             return recorder.call("/v3/election/resign", given);
           },
         ],

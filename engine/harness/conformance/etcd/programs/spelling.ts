@@ -71,10 +71,10 @@ export function spellingProgram(seed: number): Program {
       const field = (known: string, value: string): string =>
         `${space()}"${name(known)}"${space()}:${space()}${value}${space()}`;
       const object = (fields: readonly string[]): string =>
-        `${space()}{${fields.join(",")}${draw.chance(3) ? "," : ""}}${draw.chance(95) ? space() : draw.pick(["x", "{}", "]"])}`;
+        `${space()}{${fields.join(",")}${draw.rng(3) ? "," : ""}}${draw.rng(95) ? space() : draw.pick(["x", "{}", "]"])}`;
       const some = (fields: readonly (() => string)[]): string[] =>
-        fields.filter(() => draw.chance(45)).map((make) => make());
-      const key = (): string => field("key", draw.chance(60) ? '"Zm9v"' : text());
+        fields.filter(() => draw.rng(45)).map((make) => make());
+      const key = (): string => field("key", draw.rng(60) ? '"Zm9v"' : text());
       const unknown = (): string => `"bogus":${draw.pick(["1", "[1,2]", '{"a":[null]}', '"x"'])}`;
       const put = (): string[] => [
         key(),

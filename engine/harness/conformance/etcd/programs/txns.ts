@@ -20,7 +20,7 @@ export function txnsProgram(seed: number): Program {
       const draw = new Draw(seed, "txns");
       const key = (): string => draw.pick(KEYS);
       const value = (): string => b64(`v${draw.below(4)}`);
-      const lease = (): string => (draw.chance(95) ? draw.pick(["11", "12", "0"]) : "99");
+      const lease = (): string => (draw.rng(95) ? draw.pick(["11", "12", "0"]) : "99");
       const span = (): Span =>
         draw.way<Span>([
           [6, () => keyOf(key())],
@@ -39,28 +39,28 @@ export function txnsProgram(seed: number): Program {
           LEASE: lease,
           VALUE: value,
         }[target];
-        const says = draw.chance(92) ? { [FIELD[target]]: figure() } : {};
+        const says = draw.rng(92) ? { [FIELD[target]]: figure() } : {};
         const shape = { ...span(), ...says };
         // Left out, a target is VERSION and a result EQUAL.
         return {
           ...shape,
-          ...(target === "VERSION" && draw.chance(20) ? {} : { target }),
-          ...(draw.chance(92) && { result: draw.pick(RESULTS) }),
+          ...(target === "VERSION" && draw.rng(20) ? {} : { target }),
+          ...(draw.rng(92) && { result: draw.pick(RESULTS) }),
         };
       };
       const put = (): object => ({
-        key: b64(draw.chance(98) ? key() : ""),
-        ...(draw.chance(85) ? { value: value() } : { ignore_value: true, ...(draw.chance(15) && { value: value() }) }),
-        ...(draw.chance(25) && { lease: lease() }),
-        ...(draw.chance(8) && { ignore_lease: true }),
-        ...(draw.chance(25) && { prev_kv: true }),
+        key: b64(draw.rng(98) ? key() : ""),
+        ...(draw.rng(85) ? { value: value() } : { ignore_value: true, ...(draw.rng(15) && { value: value() }) }),
+        ...(draw.rng(25) && { lease: lease() }),
+        ...(draw.rng(8) && { ignore_lease: true }),
+        ...(draw.rng(25) && { prev_kv: true }),
       });
       const range = (): object => ({
         ...span(),
-        ...(draw.chance(20) && { limit: String(draw.below(4)) }),
-        ...(draw.chance(10) && { revision: draw.chance(85) ? near() : String(recorder.revision + draw.below(3)) }),
-        ...(draw.chance(10) && { count_only: true }),
-        ...(draw.chance(15) && {
+        ...(draw.rng(20) && { limit: String(draw.below(4)) }),
+        ...(draw.rng(10) && { revision: draw.rng(85) ? near() : String(recorder.revision + draw.below(3)) }),
+        ...(draw.rng(10) && { count_only: true }),
+        ...(draw.rng(15) && {
           sort_order: draw.pick(["ASCEND", "DESCEND"]),
           sort_target: draw.pick(["KEY", "MOD", "VALUE"]),
         }),
@@ -73,8 +73,8 @@ export function txnsProgram(seed: number): Program {
             20,
             () => ({
               request_delete_range: {
-                ...(draw.chance(75) ? keyOf(key()) : span()),
-                ...(draw.chance(40) && { prev_kv: true }),
+                ...(draw.rng(75) ? keyOf(key()) : span()),
+                ...(draw.rng(40) && { prev_kv: true }),
               },
             }),
           ],
@@ -86,9 +86,9 @@ export function txnsProgram(seed: number): Program {
         failure: draw.many(0, depth > 1 ? 2 : 3, () => op(depth)),
       });
       const wide = (count: number): object => ({
-        compare: draw.chance(30) ? Array.from({ length: count }, compare) : [],
+        compare: draw.rng(30) ? Array.from({ length: count }, compare) : [],
         success: Array.from({ length: count }, (_, i) => ({ request_put: { key: b64(`w${i}`), value: value() } })),
-        ...(draw.chance(50) && { failure: [{ request_txn: { success: draw.many(1, 3, () => op(4)) } }] }),
+        ...(draw.rng(50) && { failure: [{ request_txn: { success: draw.many(1, 3, () => op(4)) } }] }),
       });
       await recorder.call(`${LEASE}grant`, { ID: "11", TTL: "9000" });
       await recorder.call(`${LEASE}grant`, { ID: "12", TTL: "9000" });

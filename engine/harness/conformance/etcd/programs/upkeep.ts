@@ -15,7 +15,7 @@ export function upkeepProgram(seed: number): Program {
       const draw = new Draw(seed, "upkeep");
       let members = 1;
       const member = (): string =>
-        draw.chance(85) ? `$member:${1 + draw.below(members)}` : draw.pick(["12345", "0", "18446744073709551615"]);
+        draw.rng(85) ? `$member:${1 + draw.below(members)}` : draw.pick(["12345", "0", "18446744073709551615"]);
       const urls = (): string[] =>
         draw.pick([
           ["http://127.0.0.1:1"],
@@ -53,7 +53,7 @@ export function upkeepProgram(seed: number): Program {
             // A real etcd ends itself over a member that it knows and a URL that is none.
             recorder.call(
               `${MEMBER}update`,
-              members > 1 && draw.chance(70)
+              members > 1 && draw.rng(70)
                 ? { ID: `$member:${2 + draw.below(members - 1)}`, peerURLs: [`http://127.0.0.1:${draw.between(1, 4)}`] }
                 : { ID: "12345", peerURLs: urls() },
             ),
@@ -63,7 +63,7 @@ export function upkeepProgram(seed: number): Program {
           4,
           () =>
             recorder.call(`${MEMBER}remove`, {
-              ID: members > 1 && draw.chance(80) ? `$member:${2 + draw.below(members - 1)}` : "12345",
+              ID: members > 1 && draw.rng(80) ? `$member:${2 + draw.below(members - 1)}` : "12345",
             }),
         ],
         [8, () => recorder.call(`${MAINTENANCE}alarm`, alarm())],

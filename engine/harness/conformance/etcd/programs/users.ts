@@ -27,7 +27,7 @@ export function usersProgram(seed: number): Program {
         ]);
       const perm = (): object => ({
         ...span(),
-        ...(draw.chance(85) && { permType: draw.pick(["READ", "WRITE", "READWRITE"]) }),
+        ...(draw.rng(85) && { permType: draw.pick(["READ", "WRITE", "READWRITE"]) }),
       });
       const ask = (verb: string, request: object): Promise<unknown> => recorder.call(`${AUTH}${verb}`, request);
       const steps: readonly (readonly [number, () => Promise<unknown>])[] = [
@@ -37,7 +37,7 @@ export function usersProgram(seed: number): Program {
             ask("user/add", {
               name: user(),
               password: password(),
-              ...(draw.chance(8) && { options: { no_password: true } }),
+              ...(draw.rng(8) && { options: { no_password: true } }),
             }),
         ],
         [6, () => ask("user/get", { name: user() })],
@@ -58,7 +58,7 @@ export function usersProgram(seed: number): Program {
       ];
       await inTurn(60, () => draw.way(steps));
       await ask("enable", {});
-      if (draw.chance(70)) {
+      if (draw.rng(70)) {
         // Whatever was before, now root is there as it must be.
         await ask("user/add", { name: "root", password: "pw" });
         await ask("role/add", { name: "root" });

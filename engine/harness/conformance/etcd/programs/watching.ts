@@ -11,7 +11,7 @@ export function watchingProgram(seed: number): Program {
     run: async (recorder) => {
       const draw = new Draw(seed, "watching");
       const key = (): string => draw.pick(KEYS);
-      const value = (): string => b64(draw.chance(3) ? "x".repeat(draw.pick([2_000, 60_000])) : `v${draw.below(9)}`);
+      const value = (): string => b64(draw.rng(3) ? "x".repeat(draw.pick([2_000, 60_000])) : `v${draw.below(9)}`);
       const open = new Set<string>();
       let compacted = 0;
       let streams = 0;
@@ -40,20 +40,20 @@ export function watchingProgram(seed: number): Program {
       const create = (): object => ({
         create_request: {
           ...span(),
-          ...(draw.chance(50) && { start_revision: start() }),
-          ...(draw.chance(40) && { prev_kv: true }),
-          ...(draw.chance(25) && {
+          ...(draw.rng(50) && { start_revision: start() }),
+          ...(draw.rng(40) && { prev_kv: true }),
+          ...(draw.rng(25) && {
             filters: draw.pick([["NOPUT"], ["NODELETE"], ["NOPUT", "NODELETE"], ["NOPUT", "NOPUT"]]),
           }),
-          ...(draw.chance(25) && { watch_id: String(draw.pick([1, 2, 3, 5, 7, 100])) }),
-          ...(draw.chance(15) && { fragment: true }),
-          ...(draw.chance(15) && { progress_notify: true }),
+          ...(draw.rng(25) && { watch_id: String(draw.pick([1, 2, 3, 5, 7, 100])) }),
+          ...(draw.rng(15) && { fragment: true }),
+          ...(draw.rng(15) && { progress_notify: true }),
         },
       });
       const put = (): object => ({
         key: b64(key()),
         value: value(),
-        ...(draw.chance(15) && { lease: draw.pick(["21", "22"]) }),
+        ...(draw.rng(15) && { lease: draw.pick(["21", "22"]) }),
       });
       const anyOpen = (): string | null => (open.size === 0 ? null : draw.pick([...open]));
       const onStream = (act: (id: string) => Promise<unknown>): Promise<unknown> => {
@@ -62,13 +62,13 @@ export function watchingProgram(seed: number): Program {
       };
       const steps: readonly (readonly [number, () => Promise<unknown>])[] = [
         [30, () => recorder.call(`${KV}put`, put())],
-        [10, () => recorder.call(`${KV}deleterange`, draw.chance(60) ? keyOf(key()) : span())],
+        [10, () => recorder.call(`${KV}deleterange`, draw.rng(60) ? keyOf(key()) : span())],
         [
           12,
           () => {
             const keys = [...new Set(draw.many(1, 5, key))];
             const ops = keys.map((each) =>
-              draw.chance(65) ? { request_put: { ...put(), key: b64(each) } } : { request_delete_range: keyOf(each) },
+              draw.rng(65) ? { request_put: { ...put(), key: b64(each) } } : { request_delete_range: keyOf(each) },
             );
             return recorder.call(`${KV}txn`, { success: ops });
           },
@@ -108,7 +108,7 @@ export function watchingProgram(seed: number): Program {
             const revision = Math.max(1, recorder.revision - draw.below(15));
             const told = await recorder.call(`${KV}compaction`, {
               revision: String(revision),
-              ...(draw.chance(50) && { physical: true }),
+              ...(draw.rng(50) && { physical: true }),
             });
             if (told.status === 200) compacted = revision;
           },

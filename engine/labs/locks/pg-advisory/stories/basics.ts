@@ -11,7 +11,7 @@ import {
 } from "../../../stories/postgres.ts";
 import type { LabStory } from "../../../story.ts";
 
-const [PUBLISHED, XACT, MENDED] = ["pg-advisory-published", "pg-advisory-xact", "pg-advisory-mended"] as const;
+const [PUBLISHED, XACT, FIXED] = ["pg-advisory-published", "pg-advisory-xact", "pg-advisory-mended"] as const;
 const TWO = [who(0), who(2)];
 const IN_TURN: LabStory["expect"] = [
   { says: "believes", client: B, within: [6, 6.2] },
@@ -56,7 +56,7 @@ export const STORIES: readonly LabStory[] = [
   sqlCase("pg-advisory-keepalives", sqlLab(PUBLISHED, A_HOLDS_B_WAITS, { keepalives: true }), [cutOff(2, A)], 15, [
     { says: "overlap", clients: [A, B], from: [8, 8.1], why: "session-ended" },
   ]),
-  sqlCase("pg-advisory-cut-off-mended", sqlLab(MENDED, A_HOLDS_B_WAITS), [cutOff(2, A)], 15, [
+  sqlCase("pg-advisory-cut-off-mended", sqlLab(FIXED, A_HOLDS_B_WAITS), [cutOff(2, A)], 15, [
     { says: "stops", client: A, within: [10, 10.1] },
     { says: "believes", client: B, within: [10, 10.2] },
     { says: "no-overlap" },
@@ -72,7 +72,7 @@ export const STORIES: readonly LabStory[] = [
   ...sessionCases("pg-advisory"),
   sqlCase(
     "pg-advisory-restart-mended",
-    sqlLab(MENDED, [who(0, { ...LONG, writes: [seconds(5.5)] }), who(1, LONG)], { fenced: true }),
+    sqlLab(FIXED, [who(0, { ...LONG, writes: [seconds(5.5)] }), who(1, LONG)], { fenced: true }),
     [crash(3.5, N1), at(4, { type: "restart", process: N1 })],
     10,
     [

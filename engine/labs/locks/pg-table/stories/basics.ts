@@ -2,7 +2,7 @@ import { A, at, B, C, LONG, N1, N2, N3, seconds, who } from "../../../stories/pa
 import { A_HOLDS_B_WAITS, crash, pauseCases, sqlCase, sqlLab } from "../../../stories/postgres.ts";
 import type { LabStory } from "../../../story.ts";
 
-const [PUBLISHED, MENDED] = ["pg-table-published", "pg-table-mended"] as const;
+const [PUBLISHED, FIXED] = ["pg-table-published", "pg-table-mended"] as const;
 const SLOW_A = [who(0, { work: seconds(12) }), who(1), who(11)];
 const B_IS_AHEAD = [at(2, { type: "clock", process: B, driftPpm: 0, jumpUs: seconds(60) })];
 const A_KEEPS_IT: LabStory["expect"] = [
@@ -12,14 +12,14 @@ const A_KEEPS_IT: LabStory["expect"] = [
 ];
 const LAST_COMMIT_LOST = [at(0.5, { type: "partition", groups: [[N1], [N2, N3]] }), crash(2.5, N1)];
 const lagging = (synchronous: boolean) =>
-  sqlLab(MENDED, [who(1, LONG), who(3, LONG)], { servers: 3, synchronous, fenced: true });
+  sqlLab(FIXED, [who(1, LONG), who(3, LONG)], { servers: 3, synchronous, fenced: true });
 
 export const STORIES: readonly LabStory[] = [
   sqlCase("pg-table-late", sqlLab(PUBLISHED, SLOW_A), [], 20, [
     { says: "overlap", clients: [A, B], from: [10, 10.6], why: "expired" },
     { says: "overlap", clients: [B, C], from: [12, 12.7], why: "deleted" },
   ]),
-  sqlCase("pg-table-late-mended", sqlLab(MENDED, SLOW_A), [], 26, [
+  sqlCase("pg-table-late-mended", sqlLab(FIXED, SLOW_A), [], 26, [
     { says: "no-overlap" },
     { says: "tokens-rise" },
     { says: "stops", client: A, within: [12, 12.1] },
@@ -27,7 +27,7 @@ export const STORIES: readonly LabStory[] = [
   sqlCase("pg-table-clock", sqlLab(PUBLISHED, A_HOLDS_B_WAITS), B_IS_AHEAD, 8, [
     { says: "overlap", clients: [A, B], from: [2, 2.6], why: "overwritten" },
   ]),
-  sqlCase("pg-table-clock-mended", sqlLab(MENDED, A_HOLDS_B_WAITS), B_IS_AHEAD, 8, A_KEEPS_IT),
+  sqlCase("pg-table-clock-mended", sqlLab(FIXED, A_HOLDS_B_WAITS), B_IS_AHEAD, 8, A_KEEPS_IT),
   sqlCase("pg-table-lost-commit", lagging(false), LAST_COMMIT_LOST, 10, [
     { says: "overlap", clients: [A, B], from: [4.5, 6], to: [7, 7.3], why: "forgotten" },
     { says: "same-token", clients: [A, B] },
@@ -37,20 +37,20 @@ export const STORIES: readonly LabStory[] = [
     { says: "without-holder", within: [3.5, 5] },
   ]),
   ...pauseCases("pg-table", "expired"),
-  sqlCase("pg-table-holder-dies", sqlLab(MENDED, A_HOLDS_B_WAITS), [crash(3, A)], 15, [
+  sqlCase("pg-table-holder-dies", sqlLab(FIXED, A_HOLDS_B_WAITS), [crash(3, A)], 15, [
     { says: "believes", client: B, within: [10, 10.6] },
     { says: "no-overlap" },
   ]),
   sqlCase(
     "pg-table-failover",
-    sqlLab(MENDED, A_HOLDS_B_WAITS, { servers: 3, synchronous: true }),
+    sqlLab(FIXED, A_HOLDS_B_WAITS, { servers: 3, synchronous: true }),
     [crash(9, N1)],
     25,
     A_KEEPS_IT,
   ),
   sqlCase(
     "pg-table-power-cut",
-    sqlLab(MENDED, A_HOLDS_B_WAITS),
+    sqlLab(FIXED, A_HOLDS_B_WAITS),
     [crash(9, N1), at(10, { type: "restart", process: N1 })],
     25,
     A_KEEPS_IT,

@@ -6,7 +6,7 @@ import type { Of } from "../../api/proto.ts";
 import type { ToolRules } from "../rules.ts";
 
 /** Answers of the role and user calls, which have a header only. */
-export type Deed =
+export type AuthChange =
   | { readonly deed: "role-add" | "role-delete" | "role-grant-permission"; readonly role: string }
   | { readonly deed: "role-revoke-permission"; readonly role: string; readonly key: Bytes; readonly end: Bytes }
   | { readonly deed: "user-add" | "user-delete"; readonly user: string }
@@ -62,7 +62,7 @@ export type Shown =
     }
   | { readonly type: "move-leader"; readonly from: MemberId; readonly to: MemberId }
   | { readonly type: "snapshot"; readonly status: SnapshotStatus }
-  | ({ readonly type: "deed"; readonly header: m.ResponseHeader | null } & Deed)
+  | ({ readonly type: "deed"; readonly header: m.ResponseHeader | null } & AuthChange)
   | { readonly type: "role-get"; readonly response: Of<typeof m.AuthRoleGetResponse>; readonly role: string }
   | { readonly type: "role-list"; readonly response: Of<typeof m.AuthRoleListResponse> }
   | { readonly type: "user-get"; readonly response: Of<typeof m.AuthUserGetResponse>; readonly user: string }

@@ -73,11 +73,11 @@ function linesOf(shown: Shown, style: Style): readonly Bytes[] {
       return [`Member ${padded16(member?.id)} added${how} to cluster ${padded16(header?.clusterId)}`];
     }
     case "member-remove":
-      return [memberDeed(shown.id, "removed from", shown.response.header)];
+      return [memberHandler(shown.id, "removed from", shown.response.header)];
     case "member-update":
-      return [memberDeed(shown.id, "updated in", shown.response.header)];
+      return [memberHandler(shown.id, "updated in", shown.response.header)];
     case "member-promote":
-      return [memberDeed(shown.id, "promoted in", shown.response.header)];
+      return [memberHandler(shown.id, "promoted in", shown.response.header)];
     case "member-list":
     case "status":
     case "hash":
@@ -136,7 +136,7 @@ function alarmText({ memberId, alarm }: m.AlarmMember, { rules }: Style): string
   return rules.googleProtobuf ? parts.join("  ") : parts.map((part) => `${part} `).join("");
 }
 
-function memberDeed(id: MemberId, what: string, header: m.ResponseHeader | null): string {
+function memberHandler(id: MemberId, what: string, header: m.ResponseHeader | null): string {
   return `Member ${padded16(id)} ${what} cluster ${padded16(header?.clusterId)}`;
 }
 
