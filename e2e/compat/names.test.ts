@@ -128,7 +128,7 @@ describe("documented source paths", () => {
       ...LOCK_FOLDERS.map((lock) => `engine/labs/locks/${lock}`),
       ...words("en-labs zh-labs en-rest zh").map((name) => `app/i18n/${name}.ts`),
       ...words(`engine/labs/stories/index.ts engine/scenario/stories engine/story/scripts engine/sim/commands
-        engine/systems/all app/views/cluster/member-menu.tsx app/views/panels/etcd/member-figures.ts`),
+        engine/systems/all app/scene/member-menu.tsx app/panels/etcd/member-figures.ts`),
     ];
     expect(paths.filter((path) => !existsSync(new URL(`../../${path}`, import.meta.url)))).toEqual([]);
   });

@@ -63,7 +63,7 @@ const BY_INVARIANT: Readonly<Record<RuleName, readonly (Change & { readonly syst
     { ...known("answers a write when it is proposed"), systems: ["register"] },
     {
       name: "etcd answers a write when it is proposed",
-      file: "etcd/member/proposals.ts",
+      file: "systems/etcd/core/member/proposals.ts",
       find: "forwarded: leader !== host.id });",
       replace:
         "forwarded: leader !== host.id });\n    this.#core.answer(pending.caller, {}, { awake: pending.startedAt } as Stamp);",
