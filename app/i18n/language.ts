@@ -7,9 +7,9 @@
  */
 import type { Dictionary, Figure, ParamArgs, Phrase, TextKey } from "./dictionary.ts";
 import { enFirst } from "./en-first.ts";
-import type { Lang } from "./pick-lang.ts";
+import type { Lang } from "./lang.ts";
 
-export { type Lang, pickLang } from "./pick-lang.ts";
+export { type Lang, pickLang } from "./lang.ts";
 
 /** What is here of each language: of English the first part always, the rest and other languages when asked for. */
 const dictionaries = new Map<Lang, Partial<Dictionary>>([["en", enFirst]]);

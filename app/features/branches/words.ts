@@ -1,5 +1,5 @@
 import { type Micros, SECOND } from "../../../engine/index.ts";
-import type { Lang } from "../../i18n/pick-lang.ts";
+import type { Lang } from "../../i18n/lang.ts";
 import { EN as STAGE_EN } from "../../views/story/en.ts";
 import { ZH as STAGE_ZH } from "../../views/story/zh.ts";
 import { EN } from "./en.ts";

@@ -9,11 +9,11 @@ import { useShownTheme } from "../export/use-shown-theme.ts";
 import { encodeFile } from "../../shared/link/run-file.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { TextField } from "../../shared/ui/field.tsx";
-import { movingOf, type Stretch } from "./moving.ts";
+import { movingOf, type Stretch } from "./animation.ts";
 import css from "./save.module.css";
 import type { Source } from "./source.ts";
 import { type Make, useJob } from "./use-job.ts";
-import { WORDS, type Words } from "./words.ts";
+import { WORDS, type Words } from "./messages.ts";
 
 const STILLS = ["svg", "png"] as const;
 

@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from "react";
 import { saveFile } from "../../shared/ui/save-file.ts";
-import type { Words } from "./words.ts";
+import type { Words } from "./messages.ts";
 
 export type Make = (onPart: (part: number) => void) => Promise<Blob>;
 

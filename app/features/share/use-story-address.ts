@@ -6,7 +6,7 @@ import { usePlayer } from "../../playback/live/use.ts";
 import { readWorld } from "../../playback/store/worlds.ts";
 import { siteUrl, storyPath } from "../../shared/url/site.ts";
 import { useAnswer } from "../../shared/ui/use-answer.ts";
-import { WORDS } from "./words.ts";
+import { WORDS } from "./messages.ts";
 
 /** The short address of the sandbox's story, which has a preview in a chat; null once anything was changed. */
 export function useStoryUrl(): { readonly label: string; readonly content: string } | null {

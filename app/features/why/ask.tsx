@@ -8,10 +8,10 @@ import { usePlayer } from "../../playback/live/use.ts";
 import { originOf } from "../../playback/store/origin.ts";
 import { readWorld, worldsStore } from "../../playback/store/worlds.ts";
 import type { MenuEntry } from "../../shared/ui/menu.tsx";
-import css from "./ask.module.css";
+import css from "../../views/why-button/why-button.module.css";
 import { detached } from "./detached.ts";
 import type { Source } from "./source.ts";
-import { ASKING } from "./words/asking.ts";
+import { ASKING } from "../../views/why-button/messages.ts";
 
 /** Without a question it opens on the whole run. */
 export function askWhy(player: LivePlayback, asked?: Question): void {

@@ -4,9 +4,9 @@ import { clientName } from "../../../engine/index.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import type { Mirror } from "../../playback/store/mirror.ts";
 import { useView } from "../../playback/store/use.ts";
-import css from "./ask.module.css";
+import css from "../../views/why-button/why-button.module.css";
 import { WhyButton } from "./ask.tsx";
-import { ASKING } from "./words/asking.ts";
+import { ASKING } from "../../views/why-button/messages.ts";
 
 export default function WhyOffer() {
   const words = ASKING[useLanguage().lang];

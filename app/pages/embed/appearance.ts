@@ -1,4 +1,4 @@
-import { pickLang } from "../../i18n/pick-lang.ts";
+import { pickLang } from "../../i18n/lang.ts";
 import { speak } from "../../views/story/strings.ts";
 import { setTheme } from "../../shared/ui/theme.ts";
 import type { EmbedOptions } from "./options.ts";

@@ -1,7 +1,7 @@
 /** What a frame shows, as the frame and the protocol see it: a story's film (`told/`), or a run of the engine (`live/`). */
 import type { ReactNode } from "react";
 import type { Command, Micros, ProcessId, StepKind } from "../../../engine/index.ts";
-import type { Lang } from "../../i18n/pick-lang.ts";
+import type { Lang } from "../../i18n/lang.ts";
 import type { Events, Mark, Position, Refusal } from "../../sdk/protocol.ts";
 import type { Speed } from "../../shared/speed.ts";
 

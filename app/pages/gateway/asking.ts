@@ -1,6 +1,6 @@
 /** What would harm the programs that are connected waits until the reader has been told how. */
 import { create } from "zustand";
-import type { LivePlayback } from "../../playback/live/player.ts";
+import type { LivePlayback } from "../../playback/live/create.ts";
 import type { Speed } from "../../shared/speed.ts";
 import { readWorld } from "../../playback/store/worlds.ts";
 import type { GatewayPlayer } from "./player.ts";

@@ -3,7 +3,7 @@ import "../../shared/styles/base.css";
 import { present } from "../../../engine/index.ts";
 import { prepareLang } from "../../i18n/use-text.ts";
 import { startPage } from "../sandbox/start.tsx";
-import { browser, cacheEngines } from "../../playback/live/player.ts";
+import { browser, cacheEngines } from "../../playback/live/create.ts";
 import { MAIN_WORLD } from "../../playback/store/worlds.ts";
 import { asking } from "./asking.ts";
 import { connectGateway } from "./connect.ts";

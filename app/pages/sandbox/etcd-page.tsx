@@ -1,6 +1,6 @@
 /** An etcd cluster: its keyspace, leases and watches, the way of each request, and a console. */
 import { useMemo } from "react";
-import { lazyPanel } from "../../i18n/lazy-worded.ts";
+import { lazyPanel } from "../../views/boundary/lazy-panel.ts";
 import { useText } from "../../i18n/use-text.ts";
 import { AskedPanel } from "../../views/external/requests-panel.tsx";
 import { LocksLane } from "../../views/external/lane.tsx";

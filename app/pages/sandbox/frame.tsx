@@ -1,6 +1,6 @@
 /** The frame of every page: one cluster, what surrounds it, and the transport under all of it. */
 import { Suspense, useCallback, useState } from "react";
-import { lazyPanel } from "../../i18n/lazy-worded.ts";
+import { lazyPanel } from "../../views/boundary/lazy-panel.ts";
 import { useText } from "../../i18n/use-text.ts";
 import { Notices } from "../../views/panels/notices.tsx";
 import PageKeys from "./page-keys.ts";
@@ -30,7 +30,7 @@ const Timeline = lazyPanel(() => import("../../views/panels/timeline.tsx"));
 const StageTools = lazyPanel(() => import("../../views/cluster/stage-tools.tsx"));
 const Announcer = lazyPanel(() => import("../../views/panels/scenes/announcer.tsx"));
 const WhyOffer = lazyPanel(() => import("../../features/why/offer.tsx"));
-const Branches = lazyPanel(() => import("../../features/branches/sandbox-offers.tsx"));
+const Branches = lazyPanel(() => import("./branch-buttons.tsx"));
 const HelpDialog = lazyPanel(() => import("./help-dialog.tsx"));
 
 /** As in the style sheets: below this, one column. */

@@ -1,6 +1,6 @@
 import { Suspense, useState } from "react";
 import { create } from "zustand";
-import { lazyPanel } from "../../i18n/lazy-worded.ts";
+import { lazyPanel } from "../../views/boundary/lazy-panel.ts";
 import { setLang, useLanguage } from "../../i18n/use-text.ts";
 import { SiteLink } from "../../views/panels/site-link.tsx";
 import { Brand } from "../../shared/ui/brand.tsx";

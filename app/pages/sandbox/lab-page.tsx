@@ -1,7 +1,7 @@
 /** A lock lab: who holds and who waits, the programs line by line, and the stories. */
 import { useMemo } from "react";
 import { consoleOf } from "../../../engine/index.ts";
-import { lazyPanel } from "../../i18n/lazy-worded.ts";
+import { lazyPanel } from "../../views/boundary/lazy-panel.ts";
 import { useText } from "../../i18n/use-text.ts";
 import { specOf } from "../../playback/store/selectors.ts";
 import { useWorld } from "../../playback/store/use.ts";

@@ -1,9 +1,9 @@
 /** Puts the page into the document and starts its world. */
 import { type ReactNode, Suspense, useDeferredValue, useEffect } from "react";
 import { createRoot } from "react-dom/client";
-import { lazyPanel } from "../../i18n/lazy-worded.ts";
+import { lazyPanel } from "../../views/boundary/lazy-panel.ts";
 import { useText } from "../../i18n/use-text.ts";
-import { createPlayer, type LivePlayback } from "../../playback/live/player.ts";
+import { createPlayer, type LivePlayback } from "../../playback/live/create.ts";
 import { followLinks, startWorld } from "../../playback/live/start.ts";
 import { PlayerContext } from "../../playback/live/use.ts";
 import { hasStarted } from "../../playback/store/selectors.ts";

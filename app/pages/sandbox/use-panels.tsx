@@ -1,5 +1,5 @@
 /** The panels that every cluster has. In each tab they follow the subject's own. */
-import { lazyPanel } from "../../i18n/lazy-worded.ts";
+import { lazyPanel } from "../../views/boundary/lazy-panel.ts";
 import { useText } from "../../i18n/use-text.ts";
 import { RulesLight } from "../../views/panels/rules-light.tsx";
 import { runsRaft } from "../../playback/store/leader.ts";

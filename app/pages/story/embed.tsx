@@ -3,7 +3,7 @@ import { encodeLink } from "../../shared/link/link.ts";
 import EmbedDialog, { type Props } from "../../features/share/embed/dialog.tsx";
 import { siteUrl } from "../../shared/url/site.ts";
 import type { ReplayPlayer } from "../../playback/replay/replay-player.ts";
-import { callEngine } from "../../playback/engine/shared.ts";
+import { callEngine } from "../../playback/engine/loader.ts";
 import type { Words } from "../../views/story/strings.ts";
 
 export async function embedDialog(player: ReplayPlayer, words: Words, onClose: () => void): Promise<ReactNode> {

@@ -1,6 +1,6 @@
 import { isAnsweredWrongly } from "../../playback/replay/replay-player.ts";
 import css from "./page.module.css";
-import { TurnControls } from "./turn-controls.tsx";
+import { TurnControls } from "../../views/story/turn-controls.tsx";
 import { useReplayPlayback, useReplayState } from "../../playback/replay/use.ts";
 import { askedLang, instantWords, useWords } from "../../views/story/strings.ts";
 

@@ -4,7 +4,7 @@ import { describeAction, isAsMeant, type JudgedTurn } from "../../../engine/repl
 import { Disc } from "../../views/story/disc.tsx";
 import { isAsking, isOver } from "../../playback/replay/replay-player.ts";
 import css from "./page.module.css";
-import { TurnControls } from "./turn-controls.tsx";
+import { TurnControls } from "../../views/story/turn-controls.tsx";
 import { useReplayPlayback, useReplayState } from "../../playback/replay/use.ts";
 import { useWords } from "../../views/story/strings.ts";
 

@@ -9,7 +9,7 @@ import { Dialog } from "../../shared/ui/dialog.tsx";
 import { siteUrl, storyPath } from "../../shared/url/site.ts";
 import { embedded } from "./embed.tsx";
 import type { ReplayPlayer } from "../../playback/replay/replay-player.ts";
-import { callEngine } from "../../playback/engine/shared.ts";
+import { callEngine } from "../../playback/engine/loader.ts";
 import type { Words } from "../../views/story/strings.ts";
 
 /** The story's address, and the link that replays the moment shown. */

@@ -9,7 +9,7 @@ import { followKeys } from "./keys.ts";
 import { ReplayPlayer, type RecordReplay } from "../../playback/replay/replay-player.ts";
 import type { StoryBundle } from "../../playback/replay/bundle.ts";
 import { StoryPage } from "./story-page.tsx";
-import { callEngine } from "../../playback/engine/shared.ts";
+import { callEngine } from "../../playback/engine/loader.ts";
 import { ReplayContext } from "../../playback/replay/use.ts";
 
 const recordReplay: RecordReplay = (plot, own) => callEngine((engine) => engine.recordReplay(plot, own));

@@ -5,7 +5,7 @@ import { useReplayPlayback, useReplayState } from "../../playback/replay/use.ts"
 
 /** Without a network there are none. */
 const Offers = lazy(() =>
-  import("../../features/branches/story-offers.tsx").then(
+  import("./branch-buttons.tsx").then(
     ({ StoryOffers }) => ({ default: StoryOffers }),
     () => ({ default: () => null }),
   ),
@@ -27,7 +27,7 @@ export function useBranches(): { readonly offers: ReactNode; readonly view: Reac
   );
   const show = async (alternative: Alternative): Promise<void> => {
     player.pause();
-    const { StoryBranches } = await import("../../features/branches/story-view.tsx");
+    const { StoryBranches } = await import("./branch-view.tsx");
     setView(<StoryBranches key={alternative.label[0]} alternative={alternative} onClose={() => setView(null)} />);
   };
   const choose = (alternative: Alternative): void =>

@@ -2,11 +2,11 @@
 import type { Question } from "../../../engine/explain.ts";
 import { clientName, type Micros } from "../../../engine/index.ts";
 import { type Replay, hasFile, serversAt, valueAt, playbackTimeAt } from "../../../engine/replay.ts";
-import css from "../../features/why/ask.module.css";
+import css from "../../views/why-button/why-button.module.css";
 import type { Source } from "../../features/why/source.ts";
-import { ASKING } from "../../features/why/words/asking.ts";
+import { ASKING } from "../../views/why-button/messages.ts";
 import type { ReplayPlayer, ReplayState } from "../../playback/replay/replay-player.ts";
-import { callEngine } from "../../playback/engine/shared.ts";
+import { callEngine } from "../../playback/engine/loader.ts";
 import { useReplayPlayback, useReplayState } from "../../playback/replay/use.ts";
 import { useWords } from "../../views/story/strings.ts";
 

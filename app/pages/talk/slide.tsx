@@ -3,7 +3,7 @@ import { useStore } from "zustand";
 import { captionOf, isAnsweredWrongly } from "../../playback/replay/replay-player.ts";
 import page from "../story/page.module.css";
 import { Stage } from "../../views/story/stage/stage.tsx";
-import { TurnControls } from "../story/turn-controls.tsx";
+import { TurnControls } from "../../views/story/turn-controls.tsx";
 import { ReplayContext } from "../../playback/replay/use.ts";
 import { useWords } from "../../views/story/strings.ts";
 import { classes } from "../../shared/ui/css.ts";

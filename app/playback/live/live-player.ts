@@ -239,7 +239,7 @@ export class LivePlayer implements Host {
 
   async share(): Promise<Outcome<string>> {
     const recording = await this.recording();
-    return await (await import("./make-link.ts")).makeLink(this, this.#around.address(), recording, this.#tab);
+    return await (await import("../link.ts")).makeLink(this, this.#around.address(), recording, this.#tab);
   }
 
   async loadLink(link: string | Blob, plays = false): Promise<LinkProblem | null> {

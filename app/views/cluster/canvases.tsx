@@ -1,6 +1,6 @@
 import { Suspense, useEffect, useMemo, useRef } from "react";
 import type { Flight } from "../../../engine/index.ts";
-import { lazyPanel } from "../../i18n/lazy-worded.ts";
+import { lazyPanel } from "../boundary/lazy-panel.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { usePlayer } from "../../playback/live/use.ts";
 import { attentionOf, useAttention } from "../../playback/store/attention.ts";

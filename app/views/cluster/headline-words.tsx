@@ -1,5 +1,5 @@
 import { type ReactNode, Suspense, useMemo } from "react";
-import { lazyPanel } from "../../i18n/lazy-worded.ts";
+import { lazyPanel } from "../boundary/lazy-panel.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { inPast } from "../../playback/store/selectors.ts";
 import { useView, useWorld } from "../../playback/store/use.ts";

@@ -1,5 +1,5 @@
 import { Suspense, useState } from "react";
-import { lazyPanel } from "../../i18n/lazy-worded.ts";
+import { lazyPanel } from "../boundary/lazy-panel.ts";
 import { useText } from "../../i18n/use-text.ts";
 import { usePlayer } from "../../playback/live/use.ts";
 import { leaderOrPrimary, leaderKind } from "../../playback/store/leader.ts";

@@ -1,6 +1,6 @@
 import { Suspense, useMemo } from "react";
 import { SECOND } from "../../../engine/index.ts";
-import { lazyPanel } from "../../i18n/lazy-worded.ts";
+import { lazyPanel } from "../boundary/lazy-panel.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { originOf } from "../../playback/store/origin.ts";
 import { notes as notesOf, playingOf, violation as violationOf } from "../../playback/store/selectors.ts";

@@ -1,5 +1,5 @@
 import { Suspense } from "react";
-import { lazyPanel } from "../../i18n/lazy-worded.ts";
+import { lazyPanel } from "../boundary/lazy-panel.ts";
 import { problemsOf, loadedStoryOf } from "../../playback/store/selectors.ts";
 import { useWorld } from "../../playback/store/use.ts";
 import css from "./panels.module.css";

@@ -1,7 +1,7 @@
 import { scaleLinear } from "d3-scale";
 import { type KeyboardEvent, memo, type PointerEvent, Suspense, useContext, useEffect, useMemo, useRef } from "react";
 import { MS, type PrimarySpan, type LeadershipInterval } from "../../../engine/index.ts";
-import { lazyPanel } from "../../i18n/lazy-worded.ts";
+import { lazyPanel } from "../boundary/lazy-panel.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { usePlayer } from "../../playback/live/use.ts";
 import { leaderKind } from "../../playback/store/leader.ts";
@@ -22,7 +22,7 @@ import { bandsOf, spanFor, ticksFor } from "./timeline-scale.ts";
 import { TimelineScenes } from "./timeline-scenes.tsx";
 import css from "./timeline.module.css";
 
-const Branches = lazyPanel(() => import("../../features/branches/strip.tsx"));
+const Branches = lazyPanel(() => import("../../pages/sandbox/branch-strip.tsx"));
 
 /** In how many steps a span is drawn anew while time runs. */
 const COARSE = 50;

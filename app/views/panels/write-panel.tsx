@@ -1,6 +1,6 @@
 import { type FormEvent, Suspense, useEffect, useRef, useState } from "react";
 import type { ProcessId } from "../../../engine/index.ts";
-import { lazyPanel } from "../../i18n/lazy-worded.ts";
+import { lazyPanel } from "../boundary/lazy-panel.ts";
 import { useText } from "../../i18n/use-text.ts";
 import { usePlayer } from "../../playback/live/use.ts";
 import { attentionOf, useAttention } from "../../playback/store/attention.ts";

@@ -2,7 +2,7 @@
 import { create } from "zustand";
 import { type Micros, MS, SECOND } from "../../../engine/index.ts";
 import type { Localized } from "../../../engine/replay.ts";
-import { type Lang, pickLang } from "../../i18n/pick-lang.ts";
+import { type Lang, pickLang } from "../../i18n/lang.ts";
 import { EN } from "./en.ts";
 import { ZH } from "./zh.ts";
 

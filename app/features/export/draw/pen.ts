@@ -2,7 +2,7 @@
 import { convertOklabToRgb, serializeHex } from "culori/fn";
 import { present } from "../../../../engine/index.ts";
 import type { Localized } from "../../../../engine/replay.ts";
-import type { Lang } from "../../../i18n/pick-lang.ts";
+import type { Lang } from "../../../i18n/lang.ts";
 import { EN } from "../../../views/story/en.ts";
 import { ZH } from "../../../views/story/zh.ts";
 import tokens from "../../../shared/styles/tokens.css?raw";

@@ -1,7 +1,7 @@
 import { useState } from "react";
 import { Button } from "../../../shared/ui/button.tsx";
 import EmbedDialog, { type Props } from "./dialog.tsx";
-import { WORDS } from "./words.ts";
+import { WORDS } from "./messages.ts";
 
 /** In Share: a narrow head has no room for it. */
 export function EmbedButton(props: Omit<Props, "onClose">) {

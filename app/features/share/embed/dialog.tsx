@@ -6,7 +6,7 @@ import { Dialog } from "../../../shared/ui/dialog.tsx";
 import { isLocal } from "../../../shared/ui/is-local.ts";
 import css from "./dialog.module.css";
 import { type Embedded, KINDS, lineFor, policyFor } from "./lines.ts";
-import { WORDS } from "./words.ts";
+import { WORDS } from "./messages.ts";
 
 export interface Props extends Omit<Embedded, "named"> {
   readonly story: string | undefined;

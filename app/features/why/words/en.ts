@@ -1,5 +1,5 @@
 import type { Sentences } from "../../../../engine/explain.ts";
-import { ASKING } from "./asking.ts";
+import { ASKING } from "../../../views/why-button/messages.ts";
 
 /** Names, spans and entries come in words. */
 export type Sayings = {

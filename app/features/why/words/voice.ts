@@ -2,7 +2,7 @@
 import type { Phrase, Reader } from "../../../../engine/explain.ts";
 import { type Micros, MS, type Note, present, type Recorded, SECOND } from "../../../../engine/index.ts";
 import type { Language } from "../../../i18n/language.ts";
-import type { Lang } from "../../../i18n/pick-lang.ts";
+import type { Lang } from "../../../i18n/lang.ts";
 import { describeViolation } from "../../../views/panels/violation.ts";
 import type { Checked } from "../dependencies.ts";
 import { EN } from "./en.ts";

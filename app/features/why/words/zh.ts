@@ -1,5 +1,5 @@
 import type { EN } from "./en.ts";
-import { ASKING } from "./asking.ts";
+import { ASKING } from "../../../views/why-button/messages.ts";
 
 export const ZH: typeof EN = {
   says: {

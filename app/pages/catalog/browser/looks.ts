@@ -1,5 +1,5 @@
 /** Language and theme: as the address has them, and handed on by every link. */
-import { pickLang } from "../../../i18n/pick-lang.ts";
+import { pickLang } from "../../../i18n/lang.ts";
 import { all, asked, one, putInAddress } from "./document.ts";
 
 export function showLanguage(): void {

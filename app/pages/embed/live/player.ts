@@ -1,6 +1,6 @@
 /** The sandbox's player on the frame's engine. It tells the host what the reader does. */
 import type { Command, Micros, Refusal } from "../../../../engine/index.ts";
-import { browser } from "../../../playback/live/player.ts";
+import { browser } from "../../../playback/live/create.ts";
 import { LivePlayer } from "../../../playback/live/live-player.ts";
 import { readWorld } from "../../../playback/store/worlds.ts";
 import { engine } from "../engine.ts";

@@ -14,7 +14,7 @@ import type { EmbedOptions } from "../options.ts";
 import { type PictureAsked, Refused, type Show, type Sight } from "../show.ts";
 import { hold, useFrame } from "../state.ts";
 import { frameWords } from "../words.ts";
-import { factsIn, instantsIn, overlapIn } from "./facts.ts";
+import { factsIn, instantsIn, overlapIn } from "../../../playback/live/view.ts";
 import { FramePlayer, type GoOn } from "./player.ts";
 import { type Subject, subjectOf, wordsOf } from "./subject.ts";
 import { LiveView } from "./view.tsx";
@@ -130,7 +130,7 @@ class LiveShow implements Show {
 
   async picture(asked: PictureAsked): Promise<Blob> {
     await this.begin();
-    return await (await import("../../../features/export/take.ts")).pictureOfRun(this.#player, asked);
+    return await (await import("../../../features/export/capture.ts")).pictureOfRun(this.#player, asked);
   }
 
   close(): void {

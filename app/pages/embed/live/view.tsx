@@ -1,7 +1,7 @@
 import { lazy, Suspense, useEffect } from "react";
 import { setLang } from "../../../i18n/use-text.ts";
 import { lanesOfCase } from "../../../features/export/case.ts";
-import type { LivePlayback } from "../../../playback/live/player.ts";
+import type { LivePlayback } from "../../../playback/live/create.ts";
 import { PlayerContext } from "../../../playback/live/use.ts";
 import { useWorld, WorldContext } from "../../../playback/store/use.ts";
 import { useWords } from "../../../views/story/strings.ts";

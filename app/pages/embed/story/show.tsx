@@ -14,8 +14,8 @@ import type { EmbedOptions } from "../options.ts";
 import { engine } from "../engine.ts";
 import { type Facts, type PictureAsked, Refused, type Show, type Sight } from "../show.ts";
 import { useFrame } from "../state.ts";
-import { factsIn, stepsIn } from "./facts.ts";
-import { EmbedPresentation } from "./guide.ts";
+import { factsIn, stepsIn } from "../../../playback/replay/view.ts";
+import { EmbedPresentation } from "./marks.ts";
 import { StoryView, whyStopped } from "./view.tsx";
 
 const PACES = { max: 30, deserved: 1 };
@@ -125,6 +125,6 @@ export class StoryShow implements Show {
   }
 
   async picture(asked: PictureAsked): Promise<Blob> {
-    return await (await import("../../../features/export/take.ts")).pictureOfStory(this.#presentation, asked);
+    return await (await import("../../../features/export/capture.ts")).pictureOfStory(this.#presentation, asked);
   }
 }

@@ -7,7 +7,7 @@ import {
   type ReplayState,
 } from "../../../playback/replay/replay-player.ts";
 import { Stage } from "../../../views/story/stage/stage.tsx";
-import { TurnControls } from "../../story/turn-controls.tsx";
+import { TurnControls } from "../../../views/story/turn-controls.tsx";
 import { ReplayContext, useReplayPlayback, useReplayState } from "../../../playback/replay/use.ts";
 import { instantWords, useWords } from "../../../views/story/strings.ts";
 import { type Presentation, isFinished, sceneIndex } from "../../../playback/replay/presentation.ts";

@@ -1,6 +1,6 @@
 import { type ComponentType, lazy, type LazyExoticComponent } from "react";
-import { loadLang } from "./language.ts";
-import { currentLang } from "./use-text.ts";
+import { loadLang } from "../../i18n/language.ts";
+import { currentLang } from "../../i18n/use-text.ts";
 
 /**
  * React's `lazy`, for a component with words that are not fetched with the page (all but those of `en-first.ts`): it is
@@ -12,7 +12,7 @@ export function lazyPanel<Props extends object>(
 ): LazyExoticComponent<ComponentType<Props>> {
   return lazy(async () => {
     // What tells of a failure comes with the first part: when the network goes later, it is here. Before, a part is empty.
-    const telling = import("./guarded.tsx");
+    const telling = import("./error-boundary.tsx");
     try {
       const [part, { guarded }] = await Promise.all([load(), telling, loadLang(currentLang())]);
       return { default: guarded(part.default) };

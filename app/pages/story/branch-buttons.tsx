@@ -1,9 +1,9 @@
 import { useReplayPlayback, useReplayState } from "../../playback/replay/use.ts";
 import { useWords } from "../../views/story/strings.ts";
 import { Button } from "../../shared/ui/button.tsx";
-import { type Alternative, alternativesOf } from "./alternatives.ts";
-import css from "./branches.module.css";
-import { WORDS } from "./words.ts";
+import { type Alternative, alternativesOf } from "../../features/branches/alternatives.ts";
+import css from "../../features/branches/branches.module.css";
+import { WORDS } from "../../features/branches/words.ts";
 
 interface Props {
   readonly isAtEnd: boolean;

@@ -5,7 +5,7 @@ import type { Looks } from "../export/draw/pen.ts";
 import { GIF_FRAMES_A_SECOND, gifOf } from "../export/gif.ts";
 import { framesOf, VIDEO_FRAMES_A_SECOND } from "../export/scenery.ts";
 import type { Source } from "./source.ts";
-import { WORDS } from "./words.ts";
+import { WORDS } from "./messages.ts";
 
 export interface Stretch extends Span {
   readonly as: "gif" | "webm";

@@ -1,12 +1,12 @@
 /** What the protocol reads from a live run. Instants are the run's own. */
-import type { Micros } from "../../../../engine/index.ts";
-import type { CaseOutcome } from "../../../../engine/outcomes.ts";
-import type { Language } from "../../../i18n/language.ts";
-import { describeViolation } from "../../../views/panels/violation.ts";
-import { leaderOrPrimary } from "../../../playback/store/leader.ts";
-import type { Mirror } from "../../../playback/store/mirror.ts";
-import { committedOf } from "../events.ts";
-import type { Facts } from "../show.ts";
+import type { Micros } from "../../../engine/index.ts";
+import type { CaseOutcome } from "../../../engine/outcomes.ts";
+import type { Language } from "../../i18n/language.ts";
+import { describeViolation } from "../../views/panels/violation.ts";
+import { leaderOrPrimary } from "../store/leader.ts";
+import type { Mirror } from "../store/mirror.ts";
+import { committedOf } from "../../pages/embed/events.ts";
+import type { Facts } from "../../pages/embed/show.ts";
 
 export function factsIn(view: Mirror, at: Micros, language: Language): Facts {
   const { lab, leaderships, violation } = view;

@@ -1,4 +1,4 @@
-import type { Lang } from "../../i18n/pick-lang.ts";
+import type { Lang } from "../../i18n/lang.ts";
 
 const EN = {
   heading: "Take it with you",

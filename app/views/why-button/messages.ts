@@ -1,5 +1,5 @@
 /** The words of the buttons that open the diagram: they come with the page. */
-import type { Lang } from "../../../i18n/pick-lang.ts";
+import type { Lang } from "../../i18n/lang.ts";
 
 const EN = {
   diagram: "Space-time",

@@ -6,9 +6,9 @@ import { useRecording } from "../../playback/live/use-recording.ts";
 import { usePlayer } from "../../playback/live/use.ts";
 import { originOf } from "../../playback/store/origin.ts";
 import { useWorld } from "../../playback/store/use.ts";
-import css from "./branches.module.css";
-import { nameOf } from "./names.ts";
-import { WORDS } from "./words.ts";
+import css from "../../features/branches/branches.module.css";
+import { nameOf } from "../../features/branches/names.ts";
+import { WORDS } from "../../features/branches/words.ts";
 
 /** The latest; the dialog lists all. */
 const SHOWN_MAX = 2;

@@ -1,8 +1,8 @@
 import { Component, type ComponentType, type ReactNode } from "react";
-import { useText } from "./use-text.ts";
+import { useText } from "../../i18n/use-text.ts";
 
 /** What tells of failures comes in one piece. */
-export { unfetched } from "./unfetched.tsx";
+export { unfetched } from "./load-failed.tsx";
 
 interface State {
   readonly error: unknown;

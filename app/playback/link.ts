@@ -1,10 +1,10 @@
 /** Makes the link of the run that is shown. Fetched when it is first shared. */
-import type { Marked, Recording } from "../../../engine/index.ts";
-import { readWorld } from "../store/worlds.ts";
-import type { LivePlayback } from "./controls.ts";
-import type { Host } from "./host.ts";
-import { encodeLink, type Outcome } from "../../shared/link/link.ts";
-import type { SharedView } from "../../shared/link/link-body.ts";
+import type { Marked, Recording } from "../../engine/index.ts";
+import { readWorld } from "./store/worlds.ts";
+import type { LivePlayback } from "./live/controls.ts";
+import type { Host } from "./live/host.ts";
+import { encodeLink, type Outcome } from "../shared/link/link.ts";
+import type { SharedView } from "../shared/link/link-body.ts";
 
 /** @param address the page's, without its fragment */
 export async function makeLink(

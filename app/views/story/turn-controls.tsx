@@ -1,6 +1,6 @@
 import { openTurn, solutionOf } from "../../../engine/replay.ts";
 import { useReplayPlayback, useReplayState } from "../../playback/replay/use.ts";
-import { useWords } from "../../views/story/strings.ts";
+import { useWords } from "./strings.ts";
 
 interface Props {
   readonly className?: string | undefined;

@@ -1,8 +1,8 @@
 /** What the protocol reads from a film. */
-import type { Micros, StepKind } from "../../../../engine/index.ts";
-import { type Replay, heardLeader, instantsOf, programsAt, serversAt, spansOf } from "../../../../engine/replay.ts";
-import { committedOf } from "../events.ts";
-import type { Facts } from "../show.ts";
+import type { Micros, StepKind } from "../../../engine/index.ts";
+import { type Replay, heardLeader, instantsOf, programsAt, serversAt, spansOf } from "../../../engine/replay.ts";
+import { committedOf } from "../../pages/embed/events.ts";
+import type { Facts } from "../../pages/embed/show.ts";
 
 export function factsIn(replay: Replay, at: Micros): Omit<Facts, "broken"> {
   const leader = heardLeader(replay, at);

@@ -5,16 +5,16 @@ import { loadLang } from "../../i18n/language.ts";
 import { encodeLink } from "../../shared/link/link.ts";
 import { siteUrl } from "../../shared/url/site.ts";
 import type { ReplayPlayer } from "../../playback/replay/replay-player.ts";
-import { callEngine } from "../../playback/engine/shared.ts";
+import { callEngine } from "../../playback/engine/loader.ts";
 import { useReplayPlayback } from "../../playback/replay/use.ts";
 import { useWords, type Words } from "../../views/story/strings.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { useAnswer } from "../../shared/ui/use-answer.ts";
-import type { Alternative } from "./alternatives.ts";
-import css from "./branches.module.css";
-import { nameOf } from "./names.ts";
-import { BranchComparison } from "./comparison.tsx";
-import { WORDS } from "./words.ts";
+import type { Alternative } from "../../features/branches/alternatives.ts";
+import css from "../../features/branches/branches.module.css";
+import { nameOf } from "../../features/branches/names.ts";
+import { BranchComparison } from "../../features/branches/comparison.tsx";
+import { WORDS } from "../../features/branches/words.ts";
 
 interface Props {
   readonly alternative: Alternative;

@@ -10,11 +10,11 @@ import { Button } from "../../shared/ui/button.tsx";
 import { Dialog } from "../../shared/ui/dialog.tsx";
 import { TextField } from "../../shared/ui/field.tsx";
 import { useAnswer } from "../../shared/ui/use-answer.ts";
-import css from "./branches.module.css";
-import { horizonOf } from "./horizon.ts";
-import { nameOf } from "./names.ts";
-import { BranchComparison } from "./comparison.tsx";
-import { WORDS, type Words } from "./words.ts";
+import css from "../../features/branches/branches.module.css";
+import { horizonOf } from "./branch-horizon.ts";
+import { nameOf } from "../../features/branches/names.ts";
+import { BranchComparison } from "../../features/branches/comparison.tsx";
+import { WORDS, type Words } from "../../features/branches/words.ts";
 
 export default function BranchesDialog({ compared }: { readonly compared: number }) {
   const words = WORDS[useLanguage().lang];

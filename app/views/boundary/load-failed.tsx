@@ -1,6 +1,6 @@
 /** Stands where a part of the page could not be fetched: the rest goes on, and the part can be asked for again. */
 import { type ComponentType, useState } from "react";
-import { useText } from "./use-text.ts";
+import { useText } from "../../i18n/use-text.ts";
 
 export function unfetched<Props extends object>(again: () => ComponentType<Props>): ComponentType<Props> {
   return function Unfetched(props) {
