@@ -1,116 +1,73 @@
 /**
- * Which folder may import which: the one table, the same that ARCHITECTURE.md draws. Every folder of engine/ and app/
- * stands in it; `scripts/check/layers.mjs` sees to that. A folder may always import from itself. Tests stand outside: they may
- * put together what they like.
+ * The import layers that ARCHITECTURE.md describes. Every top-level folder of engine/ and app/ must be in this table, and a
+ * folder may always import from itself. Tests may import anything. `scripts/check/layers.mjs` also rejects folder cycles.
  */
 
-const engine = ["engine/base"];
-const machine = [...engine, "engine/raft", "engine/wal", "engine/replica", "engine/sim"];
-const servers = [
-  ...machine,
-  "engine/systems/etcd/core",
-  "engine/systems/zookeeper/core",
-  "engine/systems/redis/core",
-  "engine/systems/postgres/core",
-];
-const systems = [...servers, "engine/systems"];
-const world = [
-  ...systems,
-  "engine/trace",
-  "engine/check",
-  "engine/labs",
-  "engine/scenario",
-  "engine/verify",
-  "engine/story",
-];
-const door = [
+const base = ["engine/base"];
+const machine = [...base, "engine/raft", "engine/wal", "engine/replica", "engine/sim"];
+const systems = [...machine, "engine/trace", "engine/check", "engine/systems"];
+const runs = [...systems, "engine/labs", "engine/scenario"];
+const verified = [...runs, "engine/verify"];
+const stories = [...verified, "engine/story"];
+
+/** The files through which the app imports the engine. */
+const engineApi = [
+  "engine/index.ts",
   "engine/replay.ts",
   "engine/explain.ts",
-  "engine/index.ts",
+  "engine/outcomes.ts",
   "engine/stories.ts",
   "engine/lab-stories.ts",
   "engine/console.ts",
 ];
-const screen = [
-  ...door,
-  "app/playback/store",
-  "app/playback/live",
-  "app/shared/ui",
-  "app/i18n",
-  "app/shared/styles",
-  "app/features/why",
-  "app/features/share/embed",
-  "app/features/share",
-  "app/features/branches",
-];
-const stage = [...screen, "app/views/cluster", "app/views/panels"];
+const shared = [...engineApi, "app/shared"];
+const views = [...shared, "app/i18n", "app/playback", "app/views"];
 
 /** @type {Readonly<Record<string, readonly string[]>>} */
 export const MAY = {
   "engine/base": [],
-  "engine/raft": engine,
-  "engine/wal": [...engine, "engine/raft"],
-  "engine/sim": engine,
+  "engine/raft": base,
+  "engine/wal": [...base, "engine/raft"],
+  "engine/sim": base,
   "engine/replica": machine,
-  "engine/systems/etcd/core": machine,
-  "engine/systems/zookeeper/core": machine,
-  "engine/systems/redis/core": [...engine, "engine/sim"],
-  "engine/systems/postgres/core": [...engine, "engine/sim"],
-  "engine/trace": [...engine, "engine/sim"],
+  "engine/trace": [...base, "engine/sim"],
   "engine/check": [...machine, "engine/trace"],
-  "engine/systems": [...servers, "engine/trace", "engine/check"],
-  "engine/labs": [...systems, "engine/trace"],
-  "engine/scenario": world.filter((folder) => folder !== "engine/story" && folder !== "engine/verify"),
-  "engine/verify": world.filter((folder) => folder !== "engine/story"),
-  "engine/story": world,
+  "engine/systems": systems,
+  "engine/labs": [...machine, "engine/trace", "engine/systems"],
+  "engine/scenario": runs,
+  "engine/verify": runs,
+  "engine/story": verified,
+  "engine/gateway": verified,
+  "engine/chart": stories,
+  "engine/why": [...base, "engine/trace", "engine/chart"],
+  "engine/worker": [...stories, "engine/chart", "engine/gateway"],
+  "engine/node": [...verified, "engine/gateway"],
+  "engine/harness": [...stories, "engine/gateway", "engine/node"],
+  "engine/index.ts": [...stories, "engine/worker/protocol.ts"],
   "engine/replay.ts": ["engine/story"],
-  "engine/outcomes.ts": ["engine/story"],
-  "engine/gateway": world.filter((folder) => folder !== "engine/story"),
-  "engine/chart": world,
-  "engine/why": [...engine, "engine/trace", "engine/chart"],
   "engine/explain.ts": ["engine/chart", "engine/why"],
-  "engine/worker": [...world, "engine/chart", "engine/gateway"],
-  "engine/harness": [...world, "engine/gateway"],
-  "engine/index.ts": [...world, "engine/worker/protocol.ts"],
+  "engine/outcomes.ts": ["engine/story"],
   "engine/stories.ts": ["engine/scenario"],
-  "engine/lab-stories.ts": world,
+  "engine/lab-stories.ts": stories,
   "engine/console.ts": ["engine/systems/etcd/core"],
-  "app/shared/ui": ["app/shared/styles"],
-  "engine/strings.ts": world,
-  "app/i18n": ["engine/strings.ts", "engine/systems/all/en.ts", "engine/systems/all/zh.ts"],
-  "app/shared/styles": [],
-  "app/playback/store": door,
-  "app/playback/live": [...door, "engine/worker", "app/playback/store"],
-  "app/views/cluster": screen,
-  "app/features/why": [...screen, "app/views/cluster/glyphs.ts", "app/views/panels/violation.ts", "engine/worker"],
-  "app/features/export": [...screen, "app/pages/story", "engine/outcomes.ts"],
-  "app/features/branches": [...screen, "app/pages/story", "app/features/export"],
-  "app/features/share": [...screen, "app/pages/story", "app/features/export"],
-  "app/views/panels": screen,
-  "app/pages/story": [...stage, "engine/worker"],
-  "app/pages/catalog": [...stage, "app/pages/story", "app/features/export", "engine/outcomes.ts"],
+  "engine/strings.ts": stories,
   "app/sdk": ["engine/index.ts"],
-  "app/features/share/embed": ["app/sdk", "app/shared/ui"],
-  "app/pages/talk": [...stage, "app/pages/story"],
-  "app/pages/embed": [
-    ...stage,
-    "app/pages/story",
-    "app/pages/talk",
-    "app/sdk",
-    "app/features/export",
-    "app/pages/catalog",
-    "engine/outcomes.ts",
-  ],
-  "app/views/external": [...stage, "engine/gateway/protocol.ts"],
-  "app/pages/gateway": [...stage, "app/views/external", "app/pages/sandbox", "engine/gateway", "engine/worker"],
-  "app/pages/sandbox": [...stage, "app/views/external"],
-  "app/main.tsx": [...stage, "app/pages/sandbox", "app/pages/talk", "app/pages/story"],
+  "app/shared": engineApi,
+  "app/i18n": [...shared, "engine/strings.ts", "engine/systems/all/en.ts", "engine/systems/all/zh.ts"],
+  "app/playback": [...shared, "engine/worker"],
+  "app/views": [...views, "engine/gateway/protocol.ts"],
+  "app/features": [...views, "app/sdk", "engine/worker/charting.ts"],
+  "app/pages": [...views, "app/features", "app/sdk", "engine/gateway", "engine/worker"],
+  "app/main.tsx": [...views, "app/pages"],
+  // These two only re-export documented paths.
+  "app/scene": ["app/views"],
+  "app/panels": ["app/views"],
 };
 
-/** The packages that compute and nothing else: no clock, no chance, no I/O. */
+/** Packages that use no clock, randomness or I/O. */
 const PURE = ["@noble/hashes", "pure-rand", "sorted-btree", "tinyqueue", "valibot"];
 
-const TESTS = "\\.test\\.tsx?$";
+const TESTS = "(\\.test\\.tsx?|/testing\\.ts)$";
 
 /** @param {string} path */
 const literally = (path) => path.replaceAll(".", "\\.");
@@ -127,24 +84,66 @@ const layers = Object.entries(MAY).map(([folder, allowed]) => ({
 export const forbidden = [
   ...layers,
   {
+    name: "system core",
+    comment: "a simulated server or client library knows nothing of the trace, the checks or the code that adapts it",
+    severity: "error",
+    from: { path: "^engine/systems/[^/]+/core/", pathNot: TESTS },
+    to: { path: "^engine/", pathNot: `^(${machine.join("|")}|engine/systems/[^/]+/core)/` },
+  },
+  {
+    name: "core without Raft",
+    comment: "Redis and PostgreSQL replicate in their own ways",
+    severity: "error",
+    from: { path: "^engine/systems/(redis|postgres)/core/", pathNot: TESTS },
+    to: { path: "^engine/(raft|wal|replica)/" },
+  },
+  {
+    name: "core of another system",
+    comment: "only Kubernetes is built on another system",
+    severity: "error",
+    from: { path: "^engine/systems/(?!kubernetes)([^/]+)/core/", pathNot: TESTS },
+    to: { path: "^engine/systems/[^/]+/core/", pathNot: "^engine/systems/$1/" },
+  },
+  {
+    name: "shipped code imports a harness",
+    comment: "conformance suites, mutants, benchmarks and test fixtures are not part of the product",
+    severity: "error",
+    from: { path: "^(engine|app)/", pathNot: `^engine/harness/|${TESTS}` },
+    to: { path: `^engine/harness/|${TESTS}` },
+  },
+  {
+    name: "features use only the Playback interface",
+    comment: "a feature works with both kinds of playback",
+    severity: "error",
+    from: { path: "^app/features/", pathNot: TESTS },
+    to: { path: "^app/playback/(live|replay|store)/" },
+  },
+  {
+    name: "concrete player",
+    comment: "pages create players through the factories, and the gateway page extends the live one",
+    severity: "error",
+    from: { path: "^app/", pathNot: `^app/(playback/|pages/gateway/player\\.ts$)|${TESTS}` },
+    to: { path: "^app/playback/.*/(live-player|replay-player|presentation)\\.ts$" },
+  },
+  {
     name: "gateway without stories",
     comment: "the gateway judges simulation state, so it imports nothing of engine/story",
     severity: "error",
-    from: { path: "^engine/(cli/gateway/|worker/gateway-)", pathNot: TESTS },
+    from: { path: "^engine/worker/gateway-", pathNot: TESTS },
     to: { path: "^engine/story/" },
   },
   {
     name: "pure packages",
     comment: `of packages, the engine may import ${PURE.join(", ")}`,
     severity: "error",
-    from: { path: "^engine/", pathNot: `^engine/(worker|cli)/|${TESTS}` },
+    from: { path: "^engine/", pathNot: `^engine/(worker|node|harness)/|${TESTS}` },
     to: { path: "node_modules/|^[^.]", pathNot: `^(engine|app)/|node_modules/(${PURE.join("|")})/` },
   },
   {
     name: "node",
-    comment: "only engine/harness and tests may use Node",
+    comment: "only engine/node, engine/harness and tests may use Node",
     severity: "error",
-    from: { path: "^(engine|app)/", pathNot: `^engine/harness/|${TESTS}` },
+    from: { path: "^(engine|app)/", pathNot: `^engine/(node|harness)/|${TESTS}` },
     to: { dependencyTypes: ["core"] },
   },
   {

@@ -1,43 +1,37 @@
-/** Which page this is: a story, or a talk or the sandbox, which are fetched for that. */
+/** The site's entry point. The story page is bundled with it; the sandbox and talks are loaded on demand. */
 import "./shared/styles/base.css";
 import { COURSE } from "virtual:course";
-import { storyAt } from "./shared/url/site.ts";
-import type { StoryBundle } from "./playback/replay/bundle.ts";
 import { startStory } from "./pages/story/start.tsx";
+import type { StoryBundle } from "./playback/replay/bundle.ts";
+import { parseParams } from "./shared/url/location.ts";
+import { ownStory, routeOf } from "./shared/url/site.ts";
 
-/** No await at the top: with one, the bundler cuts everything that a later chunk shares out of the first. */
+/** A top-level await would make the bundler move shared modules out of the first chunk. */
 async function start(): Promise<void> {
   const root = document.querySelector<HTMLElement>("#root");
   if (root === null) throw new Error("the document has no #root");
-  const own = document.documentElement.dataset["story"];
-  const linked =
-    own === undefined && location.hash !== "" && (await import("./shared/link/fragment.ts")).isLink(location.hash);
-  // A link may belong to the page of an older engine: then nothing is drawn here.
-  if (linked && (await (await import("./shared/link/releases.ts")).goesToRelease())) return;
-  if (!linked && isTalk(own)) return await (await import("./pages/talk/start.tsx")).startTalk(root);
-  const id = linked
-    ? null
-    : storyAt(
-        location.search,
-        COURSE.map((story) => story.id),
-        own,
-      );
-  const story = COURSE.find((each) => each.id === id);
-  if (story === undefined) (await worded(import("./pages/sandbox/start.tsx"))).startPage(root);
+  const own = ownStory();
+  if (own === undefined && location.hash !== "" && (await import("./shared/link/fragment.ts")).isLink(location.hash)) {
+    const isRedirected = await (await import("./shared/link/releases.ts")).goesToRelease();
+    return isRedirected ? undefined : await startSandbox(root);
+  }
+  const route = routeOf(
+    parseParams(location.search),
+    COURSE.map(({ id }) => id),
+    own,
+  );
+  if (route.page === "talk") return await (await import("./pages/talk/start.tsx")).startTalk(root);
+  const story = COURSE.find(({ id }) => route.page === "story" && id === route.id);
+  if (story === undefined) await startSandbox(root);
   else startStory(root, (await story.load()).default as StoryBundle);
 }
 
-/** A case has no scenes: its `?present` is the sandbox in large type. */
-function isTalk(own: string | undefined): boolean {
-  const given = new URLSearchParams(location.search);
-  const named = given.get("story") ?? own;
-  return given.has("present") && !given.has("sandbox") && COURSE.some(({ id }) => named?.split(",").includes(id));
-}
-
-/** With the words that it begins in. */
-async function worded<Page>(page: Promise<Page>): Promise<Page> {
-  await (await import("./i18n/use-text.ts")).prepareLang();
-  return await page;
+async function startSandbox(root: HTMLElement): Promise<void> {
+  const [{ startPage }] = await Promise.all([
+    import("./pages/sandbox/start.tsx"),
+    import("./i18n/use-text.ts").then(({ prepareLang }) => prepareLang()),
+  ]);
+  startPage(root);
 }
 
 void start();

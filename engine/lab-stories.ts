@@ -34,7 +34,7 @@ export type { LabField } from "./labs/lock.ts";
 export type { Option, Options, OptionValue, OptionValues } from "./systems/contract/options.ts";
 export { SERVERS_OF } from "./systems/all/about.ts";
 export type { LabStory } from "./labs/story.ts";
-export { LAB_STORIES } from "./labs/stories/index.ts";
+export { LAB_STORIES } from "./labs/all-stories.ts";
 export { labRunConfig } from "./scenario/labs.ts";
 export {
   languagesOf,

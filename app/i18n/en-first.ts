@@ -95,7 +95,7 @@ export const enFirst = {
   "transport.step.role": "role change",
   "transport.speed": "Speed",
   "transport.speed.times": "{speed}×",
-  "transport.speed.deserved": "as it deserves",
+  "transport.speed.auto": "Auto",
   "transport.speed.max": "as fast as it goes",
   "transport.time": "Virtual time",
   "transport.virtual": "s virtual",

@@ -34,8 +34,6 @@ export const enRest = {
   "stage.summary": { one: "1 message in flight: {list}.", other: "{count} messages in flight: {list}." },
   "stage.summary.item": "{kind} {from} to {to}",
   "stage.summary.more": "{list} and {more} more",
-  "app.part-failed": "This part of the page has failed: {detail}",
-  "app.part-again": "Try again",
   "stage.tools": "Faults by hand",
   "stage.crash-leader": "Crash the leader",
   "stage.partition": "Split…",
@@ -155,23 +153,6 @@ export const enRest = {
   "partition.side": "Split off",
   "partition.apply": "Split",
   "partition.one-side": "Choose at least one member, and leave at least one.",
-
-  "app.unfetched": "This part could not be fetched. The run goes on.",
-  "app.fetch-again": "Fetch it again",
-  "share.heading": "A link to this moment",
-  "share.local": "This address is your computer’s. The part from # on opens behind any other Lockstep’s address.",
-  "share.what":
-    "It holds the seed, the settings, every command and the moment shown. Whoever opens it gets the same run.",
-  "share.copy": "Copy",
-  "share.copied": "Copied.",
-  "share.select": "The clipboard is not available here: copy it from the field.",
-  "share.link": "Link",
-  "share.preparing": "Preparing the link…",
-  "share.no-run": "There is no run to share.",
-  "share.too-long":
-    "This run is too long for a link, which holds at most {limit}. Go back to an earlier moment, and share that. Or save it as a file.",
-  "share.not-valid": "A link cannot hold this run: {path} is out of range.",
-  "embed.heading": "Put this run on your page",
 
   "help.key.tabs": "Story, State, Code, Set-up",
   "help.heading": "How to use it",

@@ -1,6 +1,8 @@
+/** The supported languages. */
+
 export type Lang = "en" | "zh-CN";
 
-/** The first of the wanted languages that we speak: "zh", "zh-CN", "zh-Hans-SG" all mean the one Chinese we have. */
+/** The first supported language among these tags. Every Chinese variant gets Simplified Chinese. */
 export function pickLang(wanted: readonly (string | null | undefined)[]): Lang {
   for (const tag of wanted) {
     const base = tag?.toLowerCase().split("-")[0];
@@ -8,4 +10,8 @@ export function pickLang(wanted: readonly (string | null | undefined)[]): Lang {
     if (base === "en") return "en";
   }
   return "en";
+}
+
+export function otherLang(lang: Lang): Lang {
+  return lang === "en" ? "zh-CN" : "en";
 }

@@ -1,7 +1,8 @@
 import { beforeAll, describe, expect, it } from "vitest";
 import type { Phrase, TextKey } from "./dictionary.ts";
 import { en } from "./en.ts";
-import { joinParts, type Language, languageOf, loadLang, pickLang } from "./language.ts";
+import { pickLang } from "./lang.ts";
+import { joinParts, type Language, languageOf, loadLang } from "./language.ts";
 import { zh } from "./zh.ts";
 
 const forms = (phrase: Phrase): readonly string[] => (typeof phrase === "string" ? [phrase] : Object.values(phrase));

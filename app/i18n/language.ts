@@ -9,8 +9,6 @@ import type { Dictionary, Figure, ParamArgs, Phrase, TextKey } from "./dictionar
 import { enFirst } from "./en-first.ts";
 import type { Lang } from "./lang.ts";
 
-export { type Lang, pickLang } from "./lang.ts";
-
 /** What is here of each language: of English the first part always, the rest and other languages when asked for. */
 const dictionaries = new Map<Lang, Partial<Dictionary>>([["en", enFirst]]);
 const whole = new Set<Lang>();

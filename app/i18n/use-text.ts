@@ -1,46 +1,16 @@
-/** The language of the page, for components: from `?lang=`, else the browser's, until the switch says otherwise. */
+/** The keyed dictionary in the page's language. */
 import { useSyncExternalStore } from "react";
-import { type Lang, type Language, languageOf, loadLang, onLoaded, pickLang } from "./language.ts";
+import { type Language, languageOf, loadLang, onLoaded } from "./language.ts";
+import { currentLang, useLang } from "./store.ts";
 
-const listeners = new Set<() => void>();
-let current: Lang | null = null;
-
-function firstLang(): Lang {
-  const asked = new URLSearchParams(window.location.search).get("lang");
-  return pickLang([asked, ...navigator.languages]);
-}
-
-export function currentLang(): Lang {
-  if (current === null) {
-    current = firstLang();
-    document.documentElement.lang = current;
-  }
-  return current;
-}
-
-/** Before anything is painted: fetches the language that the page starts in, English but for its rest. */
-export async function prepareLang(): Promise<void> {
-  if (currentLang() !== "en") await loadLang(currentLang());
-}
-
-export async function setLang(lang: Lang): Promise<void> {
-  await loadLang(lang);
-  current = lang;
-  document.documentElement.lang = lang;
-  for (const listener of listeners) listener();
-}
-
-function subscribe(listener: () => void): () => void {
-  listeners.add(listener);
-  const off = onLoaded(listener);
-  return () => {
-    listeners.delete(listener);
-    off();
-  };
+/** Call this before the first render. The part of English that the sandbox needs first is already bundled. */
+export async function prepareLang(lang = currentLang()): Promise<void> {
+  if (lang !== "en") await loadLang(lang);
 }
 
 export function useLanguage(): Language {
-  return useSyncExternalStore(subscribe, () => languageOf(currentLang()));
+  const lang = useLang();
+  return useSyncExternalStore(onLoaded, () => languageOf(lang));
 }
 
 export function useText(): Language["text"] {

@@ -1,6 +1,6 @@
 /** Simplified Chinese, in the words of the field: 任期, 选举, 领导者, 候选者, 跟随者, 日志条目, 提交, 应用, 心跳. */
-import { zhSystems } from "../../engine/systems/all/zh.ts";
 import { commandWords } from "../../engine/strings.ts";
+import { zhSystems } from "../../engine/systems/all/zh.ts";
 import type { Dictionary } from "./dictionary.ts";
 import { zhLabNotes } from "./zh-lab-notes.ts";
 import { zhLabs } from "./zh-labs.ts";
@@ -66,8 +66,6 @@ const zhRaft = {
   "stage.summary": { other: "{count} 条消息传输中：{list}。" },
   "stage.summary.item": "{from} 到 {to} 的{kind}",
   "stage.summary.more": "{list}，以及另外 {more} 条",
-  "app.part-failed": "页面的这一部分出错了：{detail}",
-  "app.part-again": "重试",
   "stage.tools": "手动制造故障",
   "stage.crash-leader": "让领导者宕机",
   "stage.partition": "分区…",
@@ -302,7 +300,7 @@ const zhRaft = {
   "transport.step.role": "角色变化",
   "transport.speed": "速度",
   "transport.speed.times": "{speed}×",
-  "transport.speed.deserved": "自动变速",
+  "transport.speed.auto": "自动变速",
   "transport.speed.max": "全速",
   "transport.time": "虚拟时间",
   "transport.virtual": "秒（虚拟）",
@@ -333,22 +331,8 @@ const zhRaft = {
   "partition.apply": "分区",
   "partition.one-side": "至少选择一个成员，并至少留下一个。",
 
-  "app.unfetched": "这一部分无法获取。运行仍在继续。",
-  "app.fetch-again": "重新获取",
   "share.button": "分享",
-  "share.heading": "指向此刻的链接",
-  "share.local": "这是本机的地址。把从 # 开始的部分接在任何一个 Lockstep 的地址后面，都能打开。",
-  "share.what": "链接包含种子、设置、每一个操作以及当前显示的时刻。打开它的人会得到完全相同的运行。",
-  "share.copy": "复制",
-  "share.copied": "已复制。",
-  "share.select": "这里无法使用剪贴板：请从文本框中复制。",
-  "share.link": "链接",
-  "share.preparing": "正在生成链接…",
-  "share.no-run": "没有可以分享的运行。",
-  "share.too-long": "这次运行太长，一个链接最多容纳 {limit}。请回到更早的时刻再分享，或者保存为文件。",
-  "share.not-valid": "这次运行无法放进链接：{path} 超出范围。",
   "embed.button": "嵌入",
-  "embed.heading": "把这次运行放到你的网页上",
 
   "help.key.tabs": "场景、状态、代码、设置",
   "help.heading": "使用方法",

@@ -1,38 +1,55 @@
-/** Makes the link of the run that is shown. Fetched when it is first shared. */
-import type { Marked, Recording } from "../../engine/index.ts";
-import { readWorld } from "./store/worlds.ts";
-import type { LivePlayback } from "./live/controls.ts";
-import type { Host } from "./live/host.ts";
-import { encodeLink, type Outcome } from "../shared/link/link.ts";
+/** Makes links and run files from a playback. Loaded when a run is first shared. */
+import type { Recording } from "../../engine/index.ts";
 import type { SharedView } from "../shared/link/link-body.ts";
+import { encodeLink, type Outcome } from "../shared/link/link.ts";
+import type { Playback } from "./playback.ts";
 
-/** @param address the page's, without its fragment */
-export async function makeLink(
-  player: Host,
-  address: string,
-  recording: Recording | null,
-  tab: string | undefined,
-): Promise<Outcome<string>> {
-  if (recording === null) return { ok: false, problem: { why: "not-replayable", detail: "no run" } };
-  const { speed, story } = readWorld(player.world);
-  const view = { speed, tab, story };
-  const whole = await encodeMarked(player, recording, view);
-  // Whoever has gone back to share less is not refused for what lies ahead, or in other futures.
-  const past = recording.commands.filter(({ n, at }) => n <= recording.n && at <= recording.at);
-  const link = whole.ok ? whole : await encodeMarked(player, { ...recording, commands: past, futures: [] }, view);
-  return link.ok ? { ok: true, value: `${address}#${link.value}` } : link;
+export interface ShareOptions {
+  /** Replaces the values and passwords that real clients sent. */
+  readonly masked?: boolean;
 }
 
-/** Marks take a replay, so a run past a limit is refused before them. */
-async function encodeMarked(player: Host, recording: Recording, view: SharedView): Promise<Outcome<string>> {
-  const bare = await encodeLink({ ...recording, view });
-  if (!bare.ok) return bare;
-  return await encodeLink({ ...recording, commands: await marked(player, recording), view });
+type SharedRecording = Recording & { readonly view: SharedView };
+
+/** The URL fragment, without "#", that replays the run up to the current position. */
+export async function linkFragment(playback: Playback, options: ShareOptions = {}): Promise<Outcome<string>> {
+  const run = await recordingOf(playback, options).catch(() => null);
+  if (run === null) return { ok: false, problem: { why: "not-replayable", detail: "no run" } };
+  const whole = await encode(playback, run);
+  if (whole.ok) return whole;
+  // A user who has gone back in order to share less should not be refused for later commands or other branches.
+  const past = run.commands.filter(({ n, at }) => n <= run.n && at <= run.at);
+  return await encode(playback, { ...run, commands: past, futures: [] });
 }
 
-/** Where the program that marks cannot be fetched, the link goes without: its own engine needs none. */
-export async function marked(player: LivePlayback, { spec, commands }: Recording): Promise<readonly Marked[]> {
-  if (!commands.some(({ command }) => "message" in command)) return commands;
-  const marks = await player.callEngine((engine) => engine.markMessages(spec, commands));
-  return marks instanceof Error ? commands : marks;
+/** The contents of a run file. */
+export async function sharedRecording(playback: Playback, options: ShareOptions): Promise<SharedRecording> {
+  const run = await recordingOf(playback, options);
+  if (run === null) throw new Error("no run is open");
+  return await withMarks(playback, run);
+}
+
+async function recordingOf(playback: Playback, { masked }: ShareOptions): Promise<SharedRecording | null> {
+  const run = await playback.recording();
+  if (run === null) return null;
+  return {
+    ...(masked === true ? await playback.compute((engine) => engine.mask(run)) : run),
+    view: playback.info().view,
+  };
+}
+
+/** Marking reruns the simulation, so the size limits are checked first. */
+async function encode(playback: Playback, run: SharedRecording): Promise<Outcome<string>> {
+  const unmarked = await encodeLink(run);
+  return unmarked.ok ? await encodeLink(await withMarks(playback, run)) : unmarked;
+}
+
+/** Marks describe messages to later engine versions. This version needs none, so a failure leaves them out. */
+async function withMarks(playback: Playback, run: SharedRecording): Promise<SharedRecording> {
+  const { spec, commands } = run;
+  if (!commands.some(({ command }) => "message" in command)) return run;
+  return {
+    ...run,
+    commands: await playback.compute((engine) => engine.markMessages(spec, commands)).catch(() => commands),
+  };
 }

@@ -80,6 +80,7 @@ export function define(): void {
 
     disconnectedCallback(): void {
       this.#leave?.();
+      this.#stage?.then((stage) => stage.close()).catch(() => {});
       this.querySelector("iframe")?.remove();
       this.#stage = this.#leave = undefined;
       this.#look = "";

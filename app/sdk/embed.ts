@@ -44,7 +44,7 @@ export interface Stage extends Verbs {
   /** What the frame said when it opened its story, and where it was when it last spoke. */
   ready: EventOf<"ready">;
   now: Position;
-  /** @returns what ends it */
+  /** @returns a function that unsubscribes */
   on<Type extends keyof Events>(type: Type, listener: (event: EventOf<Type>) => unknown): () => void;
   on(type: "*", listener: (event: AnyEvent) => unknown): () => void;
   /** Removes the frame too. */
@@ -126,6 +126,8 @@ function greet(frame: HTMLIFrameElement): Promise<Stage> {
       hello();
       setTimeout(fail, PATIENCE_MS);
     };
+    // A lazy frame far down the page would not load, and so never answer.
+    frame.loading = "eager";
     frame.addEventListener("load", loaded, greeting);
     addEventListener(
       "securitypolicyviolation",
@@ -144,11 +146,17 @@ function greet(frame: HTMLIFrameElement): Promise<Stage> {
 function stageOf(frame: HTMLIFrameElement, port: MessagePort, ready: EventOf<"ready">): Stage {
   const listeners = new Set<(event: AnyEvent) => unknown>();
   const waiting = new Map<unknown, (answer: Answer) => void>();
-  let serial = 0;
+  let [serial, isOpen] = [0, true];
+  const end = (): void => {
+    isOpen = false;
+    stages.delete(frame);
+    port.close();
+    for (const settle of waiting.values()) settle({ rule: "closed" } as never);
+  };
   const refused = (why: { rule: string }): Error => Object.assign(new Error(`Lockstep: ${why.rule}`), why);
   const ask = <Value>(request: Request): Promise<Value> =>
     new Promise((resolve, reject) => {
-      if (!frame.isConnected) throw refused({ rule: "closed" });
+      if (!isOpen || !frame.isConnected) throw refused({ rule: "closed" });
       port.postMessage({ ...request, id: ++serial });
       waiting.set(serial, (answer) =>
         answer.type === "done" ? resolve((answer.value ?? answer) as Value) : reject(refused(answer)),
@@ -182,17 +190,18 @@ function stageOf(frame: HTMLIFrameElement, port: MessagePort, ready: EventOf<"re
           if (event.at > limit || (event.type === "paused" && !/asked|hidden/.test(event.why)))
             reject(refused({ rule: "not-within" }));
         });
+        waiting.set(off, (answer) => reject(refused(answer as never)));
         stage.set({ ticks: true }).catch(reject);
         stage.play().then(({ at }) => (limit = at + within), reject);
-      }).finally(off);
+      }).finally(() => waiting.delete(off) && off());
     },
     close() {
-      for (const settle of waiting.values()) settle({ rule: "closed" } as never);
-      port.close();
+      end();
       frame.remove();
     },
   };
   port.onmessage = ({ data }: MessageEvent<Answer | AnyEvent>) => {
+    if (data.type === "unloaded") return end();
     if (data.type !== "refused") stage.now = data;
     if (data.type === "ready") stage.ready = data;
     if (data.type === "done" || data.type === "refused") {

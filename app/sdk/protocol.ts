@@ -12,7 +12,8 @@ export const VERSION = 1;
 export type Mark = number | "start" | "poster" | "overlap" | "verdict" | `step:${number}${"" | "+"}`;
 
 export interface Settings {
-  readonly speed?: 0.001 | 0.01 | 0.0333 | 0.1 | 1 | 10 | "max" | "deserved";
+  /** "deserved" is an older name for "auto". */
+  readonly speed?: 0.001 | 0.01 | 0.0333 | 0.1 | 1 | 10 | "max" | "auto" | "deserved";
   readonly theme?: "auto" | "light" | "dark";
   readonly lang?: string;
   readonly size?: "auto" | "talk";
@@ -92,6 +93,8 @@ export interface Events {
   readonly page: { readonly address: string };
   readonly tick: object;
   readonly failed: { readonly why: string };
+  /** The frame is being reloaded or removed. Its port will not answer any more. */
+  readonly unloaded: object;
 }
 
 export type News = { [Type in keyof Events]: { readonly type: Type } & Events[Type] }[keyof Events];

@@ -3,6 +3,7 @@ import { existsSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { readOptions } from "../../app/pages/embed/options.ts";
 import { readRequest } from "../../app/pages/embed/requests.ts";
+import { parseParams } from "../../app/shared/url/location.ts";
 import { readParameters } from "../../app/shared/url/parameters.ts";
 import { readFaults } from "../../engine/gateway/faults/file.ts";
 import { gatewaySpec } from "../../engine/gateway/spec.ts";
@@ -48,7 +49,7 @@ describe("URL parameters", () => {
     members: "1 9",
     timing: "paper wide etcd",
     seed: "0 42",
-    speed: "0.001 0.01 0.0333 0.1 1 10 max deserved",
+    speed: "0.001 0.01 0.0333 0.1 1 10 max auto deserved",
     lang: "en zh-CN auto",
     theme: "light dark auto",
     autoplay: "0 1",
@@ -67,7 +68,10 @@ describe("URL parameters", () => {
 
   it.each(Object.entries(PAGE))("of the page: %s", (name, values) => {
     for (const value of words(values))
-      expect(readParameters(`?${name}=${value}`)).toEqual({ values: { [name]: expect.anything() }, problems: [] });
+      expect(readParameters(parseParams(`?${name}=${value}`))).toEqual({
+        values: { [name]: expect.anything() },
+        problems: [],
+      });
   });
 
   it.each(Object.entries(EMBED))("of an embed: %s", (name, values) => {
@@ -85,11 +89,12 @@ it("requests of protocol 1", () => {
     ...words("event message role lock step:put").map((kind) => ({ type: "step", kind, back: true })),
     { type: "seek", to: "verdict", play: true },
     { type: "open", story: "lease", s: "1.AAAA" },
-    { type: "set", theme: "dark", speed: "deserved", lang: "zh-CN", size: "talk", ticks: true },
+    { type: "set", theme: "dark", speed: "auto", lang: "zh-CN", size: "talk", ticks: true },
     { type: "do", command: { type: "heal" } },
     { type: "picture", as: "png", width: 400 },
   ];
   expect(requests.map(readRequest)).toEqual(requests);
+  expect(readRequest({ type: "set", speed: "deserved" })).toEqual({ type: "set", speed: "auto" });
 });
 
 it("the grammar of fault files", () => {

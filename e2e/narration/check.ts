@@ -1,15 +1,16 @@
 /** Checks what a narrator shows against the oracle. It uses none of the code that places scenes or monitors claims. */
+import type { ReplayPlayer } from "../../app/playback/replay/replay-player.ts";
+import { isAnsweredWrongly, type ReplayState } from "../../app/playback/replay/state.ts";
 import type { Micros } from "../../engine/index.ts";
-import { unrecordedIn } from "../../engine/story/recorded.ts";
 import {
   type Claim,
-  type Replay,
-  type Localized,
   instantsOf,
+  type Localized,
+  type Replay,
   type Script,
   type ShownScene,
 } from "../../engine/replay.ts";
-import { isAnsweredWrongly, type ReplayPlayer, type ReplayState } from "../../app/playback/replay/replay-player.ts";
+import { unrecordedIn } from "../../engine/story/recorded.ts";
 import { type Snapshot, snapshotsOf } from "./oracle.ts";
 import { HEADING_PHRASES, isTrue, OUTCOMES, PHRASES } from "./truth.ts";
 

@@ -1,34 +1,34 @@
 /** Drives a narrator as a user would, with the actions that the stage offers. */
+import { ReplayPlayer } from "../../app/playback/replay/replay-player.ts";
+import { isAnsweredWrongly } from "../../app/playback/replay/state.ts";
+import { cacheReplays, type RecordReplay, replayAtStop } from "../../app/playback/replay/stops.ts";
+import { EN } from "../../app/views/story/en.ts";
+import { buttonsAt, isOpen, toggle } from "../../app/views/story/stage/actions.ts";
 import { isEqual } from "../../engine/base/share.ts";
-import type { Command, Micros } from "../../engine/index.ts";
+import type { Command, Coordinator, Micros } from "../../engine/index.ts";
+import { openTurn, playbackTimeAt, type ScriptedStory, serversAt } from "../../engine/replay.ts";
 import { ALL_SYSTEMS } from "../../engine/scenario/systems.ts";
 import { recordReplay } from "../../engine/story/record-replay.ts";
-import { type Replay, openTurn, type ScriptedStory, serversAt, playbackTimeAt } from "../../engine/replay.ts";
-import { replayOf, keeping } from "../../app/playback/replay/stops.ts";
-import { EN } from "../../app/views/story/en.ts";
-import { isAnsweredWrongly, ReplayPlayer, type RecordReplay } from "../../app/playback/replay/replay-player.ts";
-import { buttonsAt, isOpen, toggle } from "../../app/views/story/stage/actions.ts";
 import { problemsOf } from "./check.ts";
 
 export class Explorer {
   readonly player: ReplayPlayer;
-  readonly #replay: Replay;
   readonly #recordReplay: RecordReplay;
 
   constructor(story: ScriptedStory) {
-    this.#replay = recordReplay(ALL_SYSTEMS, story);
-    const bundle = { story, replay: this.#replay };
-    this.#recordReplay = keeping(bundle, async (plot, own) => recordReplay(ALL_SYSTEMS, plot, own));
-    this.player = new ReplayPlayer(bundle, this.#recordReplay, false);
+    const bundle = { story, replay: recordReplay(ALL_SYSTEMS, story) };
+    this.#recordReplay = cacheReplays(bundle, async (plot, own) => recordReplay(ALL_SYSTEMS, plot, own));
+    this.player = new ReplayPlayer(
+      bundle,
+      (task) => task({ recordReplay: this.#recordReplay } as Required<Coordinator>),
+      { autoplay: false },
+    );
   }
 
   /** Shows a scene of the script, with the turns before it solved. */
   async open(index: number): Promise<void> {
     const { player } = this;
-    player.lay(
-      await replayOf({ story: player.story, replay: this.#replay }, this.#recordReplay, { index, outcome: false }),
-      index,
-    );
+    player.enterScene(await replayAtStop(player.story, this.#recordReplay, { index, outcome: false }), index);
   }
 
   /** Moves the playhead to a point within a shown scene, from 0 to 1. */
@@ -36,7 +36,7 @@ export class Explorer {
     const { chapter, timeScale } = this.player.state;
     const { from = 0, to = 0 } = chapter.scenes[scene] ?? {};
     const at: Micros = from + Math.floor(way * (to - from));
-    this.player.seek(playbackTimeAt(timeScale, at + 0.5));
+    this.player.scrub(playbackTimeAt(timeScale, at + 0.5));
   }
 
   /** The buttons that are enabled, and a click on each server. The key L repeats the first button. */
@@ -49,7 +49,7 @@ export class Explorer {
   }
 
   async act(command: Command): Promise<string[]> {
-    await this.player.act(command);
+    await this.player.dispatch(command);
     return this.#problems();
   }
 

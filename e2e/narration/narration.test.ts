@@ -4,12 +4,12 @@
  * With `NARRATION=all` it tries every offered action, and two pairs, at every scene. Otherwise a seeded sample is tried.
  */
 import { describe, expect, it } from "vitest";
+import { isAnsweredWrongly } from "../../app/playback/replay/state.ts";
 import { rngFor } from "../../engine/base/rng.ts";
 import { type Command, present, type ProcessId } from "../../engine/index.ts";
+import { CARDS_MAX, cutOff, type Scene, type ScriptedStory } from "../../engine/replay.ts";
 import { pick } from "../../engine/sim/commands/random-fault.ts";
 import { COURSE } from "../../engine/story/catalog.ts";
-import { CARDS_MAX, cutOff, type Scene, type ScriptedStory } from "../../engine/replay.ts";
-import { isAnsweredWrongly } from "../../app/playback/replay/replay-player.ts";
 import { problemsOf } from "./check.ts";
 import { Explorer } from "./explore.ts";
 
@@ -75,7 +75,7 @@ async function after(story: ScriptedStory, ...commands: (Command | "cut off A")[
     const cut = cutOff("c1" as ProcessId, player.state.replay);
     // oxlint-disable-next-line no-await-in-loop
     problems.push(...(await explorer.act(command === "cut off A" ? cut : command)));
-    player.seek(player.state.playbackTime + (command !== "cut off A" && command.type === "heal" ? 60 : 0));
+    player.scrub(player.state.playbackTime + (command !== "cut off A" && command.type === "heal" ? 60 : 0));
   }
   const told = player.state.chapter.scenes.map(({ title, words }) => `${title[0]} ${words[0]}`).join(" ");
   return { explorer, player, problems, told };

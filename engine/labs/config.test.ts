@@ -1,9 +1,9 @@
 /** What a lab may be made of. */
 import { describe, expect, it } from "vitest";
 import { SECOND } from "../base/units.ts";
+import { LAB_STORIES } from "./all-stories.ts";
 import { SPEAKS_TO } from "./catalog.ts";
 import { checkLab, type LabConfig, paramsOf } from "./config.ts";
-import { LAB_STORIES } from "./stories/index.ts";
 import { PROGRAMS } from "./systems.ts";
 
 const LAB = (LAB_STORIES[0] as { readonly lab: LabConfig }).lab;

@@ -2,12 +2,12 @@
 import { describe, expect, it } from "vitest";
 import { present } from "../base/assert.ts";
 import { SECOND } from "../base/units.ts";
+import { runLabStory } from "../verify/lab-story.ts";
+import { LAB_STORIES } from "./all-stories.ts";
 import { declared, DECLARED, isLock } from "./catalog.ts";
 import { checkLab, type LabConfig, paramsOf, programOf, serversNamed } from "./config.ts";
 import { exceptionsOf, fieldsOf, without, withParams, withProgram, withServers } from "./form.ts";
-import { LAB_STORIES } from "./stories/index.ts";
 import { labOf, who } from "./stories/parts.ts";
-import { runLabStory } from "../verify/lab-story.ts";
 
 /** As a story leaves it: A works for a minute, and talks to one server only. */
 const BEFORE = labOf(

@@ -1,11 +1,11 @@
 /** Why two believed at once is told as it was: each reason is held to what the servers and programs did before it. */
 import { describe, expect, it } from "vitest";
-import type { Change } from "../systems/etcd/core/mvcc/history.ts";
 import type { TraceEvent } from "../sim/events.ts";
+import type { Change } from "../systems/etcd/core/mvcc/history.ts";
 import type { LabView, Overlap } from "../trace/lab-view.ts";
-import { familyOf } from "./catalog.ts";
-import { LAB_STORIES } from "./stories/index.ts";
 import { runLabStory } from "../verify/lab-story.ts";
+import { LAB_STORIES } from "./all-stories.ts";
+import { familyOf } from "./catalog.ts";
 
 type Traced = TraceEvent<Told>;
 

@@ -3,13 +3,13 @@ import { describe, expect, it } from "vitest";
 import { SECOND } from "../base/units.ts";
 import type { ProcessId } from "../sim/command.ts";
 import type { LabView } from "../trace/lab-view.ts";
+import { runLabStory } from "../verify/lab-story.ts";
+import { LAB_STORIES } from "./all-stories.ts";
 import { DECLARED } from "./catalog.ts";
 import { longLease } from "./locks/etcd-fair/stories/leaders.ts";
 import { cancelled } from "./locks/etcd-service/stories/cancelled.ts";
 import { inLockstep } from "./locks/optimistic/stories/basics.ts";
-import { LAB_STORIES } from "./stories/index.ts";
 import type { LabStory } from "./story.ts";
-import { runLabStory } from "../verify/lab-story.ts";
 
 const storyOf = (id: string): LabStory => LAB_STORIES.find((story) => story.id === id) as LabStory;
 const knowsOf = (view: LabView, id: string, name: string): string | undefined =>

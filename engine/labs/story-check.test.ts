@@ -1,11 +1,11 @@
 /** A story with a mistake in it says so, and does not pass in silence; the one in the README comes out as it stands there. */
 import { describe, expect, it } from "vitest";
+import { runLabStory } from "../verify/lab-story.ts";
+import { LAB_STORIES } from "./all-stories.ts";
 import { releaseOf } from "./config.ts";
-import { LAB_STORIES } from "./stories/index.ts";
 import { A, at, B, doing, fairLab, labOf, N2, who } from "./stories/parts.ts";
 import { checkStory } from "./story-check.ts";
 import type { LabStory } from "./story.ts";
-import { runLabStory } from "../verify/lab-story.ts";
 
 const MINE: LabStory = {
   id: "my-pause",

@@ -1,10 +1,10 @@
 /** A lab in a run: shown, gone back in, and gone on from a checkpoint like any other. */
 import { describe, expect, it } from "vitest";
 import { SECOND } from "../base/units.ts";
-import { LAB_STORIES } from "../labs/stories/index.ts";
+import { LAB_STORIES } from "../labs/all-stories.ts";
+import { WRITES_SHOWN } from "../trace/lab-view.ts";
 import { runLabStory } from "../verify/lab-story.ts";
 import { labRunConfig } from "./labs.ts";
-import { WRITES_SHOWN } from "../trace/lab-view.ts";
 import { Run } from "./run.ts";
 import { ALL_SYSTEMS } from "./systems.ts";
 

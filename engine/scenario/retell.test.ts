@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { present } from "../base/assert.ts";
 import { MS, SECOND } from "../base/units.ts";
-import { LAB_STORIES } from "../labs/stories/index.ts";
+import { LAB_STORIES } from "../labs/all-stories.ts";
 import type { ProcessId } from "../sim/command.ts";
 import { recordOf } from "../story/record.ts";
 import { DEFAULT_CONFIG, type RunSpec } from "./config.ts";

@@ -1,8 +1,8 @@
 /** Stories of locks and of Raft's rules are written in short forms of their own. Here they take the one shape. */
 import { present } from "../base/assert.ts";
 import { SECOND } from "../base/units.ts";
+import { LAB_STORIES } from "../labs/all-stories.ts";
 import { RESOURCE } from "../labs/config.ts";
-import { LAB_STORIES } from "../labs/stories/index.ts";
 import { at } from "../labs/stories/parts.ts";
 import type { LabStory, StoryStep } from "../labs/story-data.ts";
 import { labRunConfig } from "../scenario/labs.ts";

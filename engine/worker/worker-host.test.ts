@@ -1,13 +1,13 @@
 /** A host of workers, and the threads behind it, with nothing between the two but copies: runs of every system. */
 import { afterEach, describe, expect, it, vi } from "vitest";
 import { SECOND } from "../base/units.ts";
-import { LAB_STORIES } from "../labs/stories/index.ts";
-import { runLabStory } from "../verify/lab-story.ts";
+import { LAB_STORIES } from "../labs/all-stories.ts";
 import { DEFAULT_CONFIG, type RunSpec } from "../scenario/config.ts";
 import { labRunConfig } from "../scenario/labs.ts";
 import { Run } from "../scenario/run.ts";
 import { ALL_SYSTEMS } from "../scenario/systems.ts";
 import type { ProcessId, Recorded } from "../sim/command.ts";
+import { runLabStory } from "../verify/lab-story.ts";
 import { runProcessThread, type ThreadScope } from "./process-thread.ts";
 import { WorkerHost } from "./worker-host.ts";
 

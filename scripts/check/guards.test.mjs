@@ -11,7 +11,13 @@ import { tempFolder } from "../test/temp.mjs";
 import { checkLayers } from "./layers.mjs";
 
 const CONFIG = [".oxlintrc.json", "tsconfig.base.json", "engine/tsconfig.json"];
-const MODULES = ["app/shared/speed.ts", "app/shared/link/schema.ts", "engine/sim/command.ts", "engine/trace/view.ts"];
+const MODULES = [
+  "app/shared/speed.ts",
+  "app/playback/live/live-player.ts",
+  "engine/sim/command.ts",
+  "engine/trace/view.ts",
+  "engine/harness/bench.ts",
+];
 const PLANTED = "engine/raft/planted.ts";
 
 /** @param {Record<string, string>} files */
@@ -62,6 +68,14 @@ describe("the engine does not look outside", () => {
     });
   });
 
+  it("lint: a React root without an error boundary is refused", async () => {
+    const source = 'import { createRoot } from "react-dom/client";\ncreateRoot(document.body);';
+    expect(await lint(source, "app/pages/planted.ts")).toEqual({
+      code: 1,
+      output: expect.stringContaining("no-restricted-imports"),
+    });
+  });
+
   it("lint: without an offence it passes, and the app may ask for the time", async () => {
     expect(await lint("export const one = 1;")).toMatchObject({ code: 0 });
     expect(await lint("export const now = Date.now();", "app/playback/live/planted.ts")).toMatchObject({ code: 0 });
@@ -70,24 +84,43 @@ describe("the engine does not look outside", () => {
 
 describe("imports point one way", () => {
   it("without an offence there is no problem", async () => {
-    const tree = treeWith({ "app/playback/live/planted.ts": 'export * from "../store/speed.ts";' });
-    expect(await checkLayers(tree)).toEqual({ code: 0, modules: 5, problems: [] });
+    const tree = treeWith({ "app/playback/live/planted.ts": 'export * from "../../shared/speed.ts";' });
+    expect(await checkLayers(tree)).toEqual({ code: 0, modules: 6, problems: [] });
   });
 
   it.each([
     ["the engine imports the app", "engine/raft/planted.ts", "../../app/shared/speed.ts", "layer: engine/raft"],
     ["raft imports sim, if only a type", "engine/raft/planted.ts", "../sim/command.ts", "layer: engine/raft"],
     [
-      "the store goes past the front door",
-      "app/playback/store/planted.ts",
+      "the app bypasses the engine's entry points",
+      "app/views/planted.ts",
       "../../engine/trace/view.ts",
-      "layer: app/playback/store",
+      "layer: app/views",
     ],
     [
-      "the store imports the player",
-      "app/playback/store/planted.ts",
-      "../player/schema.ts",
-      "layer: app/playback/store",
+      "a lower group imports a higher one",
+      "app/shared/planted.ts",
+      "../playback/live/live-player.ts",
+      "layer: app/shared",
+    ],
+    [
+      "a feature imports one kind of playback",
+      "app/features/planted.ts",
+      "../playback/live/live-player.ts",
+      "features use only",
+    ],
+    ["a page imports a player class", "app/pages/planted.ts", "../playback/live/live-player.ts", "concrete player"],
+    [
+      "the Node host imports a harness",
+      "engine/node/planted.ts",
+      "../harness/bench.ts",
+      "shipped code imports a harness",
+    ],
+    [
+      "a simulated server imports the trace",
+      "engine/systems/a/core/planted.ts",
+      "../../../trace/view.ts",
+      "system core",
     ],
     ["the engine imports a package that is not pure", "engine/raft/planted.ts", "comlink", "pure packages"],
     ["the engine imports Node", "engine/raft/planted.ts", "node:fs", "node"],
@@ -96,6 +129,19 @@ describe("imports point one way", () => {
     const { code, problems } = await checkLayers(treeWith({ [path]: `export type * from "${from}";` }));
     expect(problems.join("\n")).toContain(`: ${rule}`);
     expect(code).toBe(1);
+  });
+
+  it("folders that import each other are refused, even without a cycle between files", async () => {
+    const { problems } = await checkLayers(
+      treeWith({
+        "app/views/a/one.ts": 'export * from "../b/one.ts";',
+        "app/views/a/two.ts": "export const two = 2;",
+        "app/views/b/one.ts": 'export * from "../a/two.ts";',
+      }),
+    );
+    expect(problems).toContain(
+      "app/views/a/one.ts → app/views/b/one.ts: folder cycle between app/views/a and app/views/b",
+    );
   });
 
   it("a folder that the table does not name: refused", async () => {

@@ -1,13 +1,14 @@
 /**
- * The import layers, held by dependency-cruiser from the table in `.dependency-cruiser.mjs`.
+ * Checks the import layers in `.dependency-cruiser.mjs`, and rejects folder cycles.
  *
- * A cruiser that can read no file finds no offence, so the number of modules that it saw is looked at too; and a folder
- * that the table has forgotten would be free to import anything, so each is looked up.
+ * A checker that reads no files finds no violations, so this also checks that every source file was read and that every
+ * top-level folder is in the table.
  */
 import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import swc from "@swc/core";
 import { cruise } from "dependency-cruiser";
+import { folderCycles } from "./folder-cycles.mjs";
 import { forbidden, MAY, options } from "../../.dependency-cruiser.mjs";
 
 /** Texts that the page shows, and no modules of the project. */
@@ -37,6 +38,7 @@ export async function checkLayers(root) {
   if (typeof output === "string") throw new Error("the cruiser was asked for data");
   for (const { from, to, rule } of output.summary.violations) problems.push(`${from} → ${to}: ${rule.name}`);
   const sources = output.modules.filter(({ source }) => /^(?:engine|app)\/.*\.tsx?$/.test(source));
+  problems.push(...folderCycles(sources));
   const files = parts.flatMap((part) => sourceFiles(root, part));
   const unseen = files.filter((file) => !sources.some(({ source }) => source === file));
   if (files.length === 0 || unseen.length > 0) problems.push(`not read: ${unseen.join(", ") || "no file at all"}`);

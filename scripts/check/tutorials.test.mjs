@@ -132,7 +132,7 @@ beforeAll(async () => {
   const config = {
     extends: "./tsconfig.base.json",
     compilerOptions: { types: ["node", "vite/client"], lib: ["ES2023", "DOM", "DOM.Iterable"], jsx: "react-jsx" },
-    files: ["tell.ts", "inject.ts", "app/views/cluster/member-menu.tsx", "engine/worker/virtual.d.ts"],
+    files: ["tell.ts", "inject.ts", "app/scene/member-menu.tsx", "engine/worker/virtual.d.ts"],
   };
   writeFileSync(join(copy, "tsconfig.json"), JSON.stringify(config));
   indexLocks(copy);

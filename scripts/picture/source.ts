@@ -1,20 +1,21 @@
 /** For `npm run picture`: from a story's id, a link or a run file, and the moments that are named, to what can be drawn. */
 import { existsSync, openAsBlob } from "node:fs";
-import { type Lang, languageOf, loadLang } from "../../app/i18n/language.ts";
-import { fileWords } from "../../app/views/panels/file-words.ts";
 import { runTitle } from "../../app/features/export/run-title.ts";
 import { plainScenery, type Scenery, sceneryOf } from "../../app/features/export/scenery.ts";
+import type { Lang } from "../../app/i18n/lang.ts";
+import { languageOf, loadLang } from "../../app/i18n/language.ts";
+import { isAsWritten, storyNamed } from "../../app/playback/live/stories.ts";
 import { isLink } from "../../app/shared/link/fragment.ts";
 import { decodeLink } from "../../app/shared/link/link.ts";
 import { decodeFile } from "../../app/shared/link/run-file.ts";
-import { isAsWritten, storyNamed } from "../../app/playback/live/stories.ts";
+import { fileWords } from "../../app/views/panels/file-words.ts";
 import { FILE_LIMITS, type Micros, present, type RecordedStory, replaysExactly, SECOND } from "../../engine/index.ts";
+import { chapterOf, type ScriptedStory, type Span, type Story } from "../../engine/replay.ts";
 import { retell } from "../../engine/scenario/retell.ts";
 import { ALL_SYSTEMS } from "../../engine/scenario/systems.ts";
 import { replayOf } from "../../engine/story/excerpt.ts";
 import { perform } from "../../engine/story/perform.ts";
 import { solved } from "../../engine/story/solved.ts";
-import { chapterOf, type ScriptedStory, type Span, type Story } from "../../engine/replay.ts";
 
 export * from "../../app/features/export/gif.ts";
 export * from "../../app/features/export/scenery.ts";

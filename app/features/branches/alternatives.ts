@@ -1,15 +1,16 @@
 /** How else a story might have gone, from where its reader stands. */
 import type { Both } from "../../../engine/index.ts";
 import {
-  type Localized,
+  type Chapter,
   isAsMeant,
+  type Localized,
   type Plot,
   plotOf,
   type RecordedAction,
+  type Replay,
   type ScriptedStory,
   solutionOf,
 } from "../../../engine/replay.ts";
-import type { ReplayState } from "../../playback/replay/replay-player.ts";
 import { EN } from "./en.ts";
 import { type ActionKind, isFault, kindOf } from "./names.ts";
 import { ZH } from "./zh.ts";
@@ -28,7 +29,12 @@ export interface Alternative {
   readonly watch?: number | readonly RecordedAction[] | undefined;
 }
 
-type Stand = Pick<ReplayState, "replay" | "chapter" | "undone">;
+interface Stand {
+  readonly replay: Replay;
+  readonly chapter: Chapter;
+  /** The user's earlier actions, if the user went back and acted differently. */
+  readonly undone: readonly RecordedAction[] | null;
+}
 
 const inBoth = (say: (words: typeof EN) => string | undefined): Localized => [say(EN) ?? "", say(ZH) ?? ""];
 const without = (kind: ActionKind): Localized => inBoth(({ deeds }) => deeds[kind][1]);

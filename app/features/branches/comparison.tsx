@@ -2,15 +2,15 @@
 import { type ReactNode, useMemo, useState } from "react";
 import { type Both, both, MS } from "../../../engine/index.ts";
 import type { Fork } from "../../../engine/replay.ts";
-import { addressOf, stillOf } from "../export/canvas.ts";
-import { useShownTheme } from "../export/use-shown-theme.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { saveFile } from "../../shared/ui/save-file.ts";
+import { useResolvedTheme } from "../../shared/ui/theme.ts";
 import { useSize } from "../../shared/ui/use-size.ts";
+import { addressOf, stillOf } from "../export/canvas.ts";
+import css from "./branches.module.css";
 import { standing } from "./difference.ts";
 import { figureOf, type Study, studyOf } from "./figure.ts";
 import { rowsOf } from "./forked-lanes.ts";
-import css from "./branches.module.css";
 import { when, type Words } from "./words.ts";
 
 interface Props {
@@ -52,7 +52,7 @@ const WIDTH_MAX = 900;
 
 function Figure({ study, names, children }: Shown) {
   const { fork, difference, words } = study;
-  const theme = useShownTheme();
+  const theme = useResolvedTheme();
   const [ref, size] = useSize();
   const [back, setBack] = useState(0);
   const width = Math.min(WIDTH_MAX, size?.width || WIDTH_MAX);

@@ -1,51 +1,41 @@
-/** Pictures of what a page shows: a story, or the run of a sandbox. */
+/** Takes images of a playback. */
 import { present } from "../../../engine/index.ts";
-import type { Span } from "../../../engine/replay.ts";
-import type { LivePlayback } from "../../playback/live/controls.ts";
-import { originOf } from "../../playback/store/origin.ts";
-import { readWorld } from "../../playback/store/worlds.ts";
-import { writtenStory } from "../../playback/store/written-story.ts";
-import type { ReplayPlayer } from "../../playback/replay/replay-player.ts";
+import type { Localized, Span } from "../../../engine/replay.ts";
+import type { Lang } from "../../i18n/lang.ts";
+import type { Playback } from "../../playback/playback.ts";
 import { stillOf } from "./canvas.ts";
 import type { Looks } from "./draw/pen.ts";
 import { runTitle } from "./run-title.ts";
-import { pictureAt, plainScenery, type Scenery, sceneryOf, STILL_SECONDS } from "./scenery.ts";
+import { pictureAt, plainScenery, type Scenery, STILL_SECONDS } from "./scenery.ts";
 
-export interface Wanted extends Looks {
+export interface StillOptions extends Looks {
   readonly as: "svg" | "png";
-  /** Of a PNG. */
+  /** Only for a PNG. */
   readonly width?: number | undefined;
 }
 
-export function sceneryOfStory({ story, state }: ReplayPlayer): Scenery {
-  return { ...sceneryOf(story.script, state.replay, state.chapter), timeScale: state.timeScale };
+/**
+ * @param span counted from the playback's origin
+ * @param seconds how long the span plays, for a run that has no scenes to set its pace
+ */
+export async function captureSpan(playback: Playback, span: Span, lang: Lang, seconds: number): Promise<Scenery> {
+  const { narration } = playback.info();
+  const replay = await playback.replay(span);
+  if (narration === undefined) return plainScenery(await titleOf(playback, lang), replay, span, seconds);
+  return { title: narration.heading, replay, timeScale: narration.timeScale, scenes: narration.scenes };
 }
 
-/** @param span by the page's clock */
-export async function sceneryOfRun(
-  player: LivePlayback,
-  span: Span,
-  { lang }: Looks,
-  seconds?: number,
-): Promise<Scenery> {
-  const world = readWorld(player.world);
-  const { spec, commands } = present(await player.recording(), "a run");
-  const replay = await player.callEngine((engine) =>
-    engine.replayOf({ spec, commands }, { ...span, origin: originOf(world) }),
-  );
-  if (replay instanceof Error) throw replay;
-  const story = writtenStory(world);
-  const title = story === undefined ? undefined : world.loadedStory?.title;
-  return plainScenery(title ?? (await runTitle(spec, story, lang)), replay, span, seconds);
+/** An image of the current position. */
+export async function captureStill(playback: Playback, options: StillOptions): Promise<Blob> {
+  const position = playback.position();
+  const at = (playback.info().recordEndsAt ?? position.at) - position.origin;
+  const scenery = await captureSpan(playback, { from: Math.min(0, at), to: at }, options.lang, STILL_SECONDS);
+  return await stillOf(pictureAt(scenery, at, options), options.as, options.width);
 }
 
-export async function pictureOfStory(player: ReplayPlayer, wanted: Wanted): Promise<Blob> {
-  return await stillOf(pictureAt(sceneryOfStory(player), player.state.at, wanted), wanted.as, wanted.width);
-}
-
-export async function pictureOfRun(player: LivePlayback, wanted: Wanted): Promise<Blob> {
-  const world = readWorld(player.world);
-  const at = (world.recordEndsAt ?? world.view.at) - originOf(world);
-  const scenery = await sceneryOfRun(player, { from: Math.min(0, at), to: at }, wanted, STILL_SECONDS);
-  return await stillOf(pictureAt(scenery, at, wanted), wanted.as, wanted.width);
+async function titleOf(playback: Playback, lang: Lang): Promise<Localized> {
+  const { title, isEdited, view } = playback.info();
+  if (title !== undefined && !isEdited) return title;
+  const { spec } = present(await playback.recording(), "a run");
+  return await runTitle(spec, isEdited ? undefined : view.story, lang);
 }

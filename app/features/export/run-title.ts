@@ -1,6 +1,7 @@
 import type { RunSpec } from "../../../engine/index.ts";
 import type { Localized } from "../../../engine/replay.ts";
-import { type Lang, languageOf, loadLang } from "../../i18n/language.ts";
+import type { Lang } from "../../i18n/lang.ts";
+import { languageOf, loadLang } from "../../i18n/language.ts";
 
 /** Its story's title, or else what runs. */
 export async function runTitle({ config }: RunSpec, story: string | undefined, lang: Lang): Promise<Localized> {

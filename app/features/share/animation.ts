@@ -1,11 +1,12 @@
 /** A stretch of time as GIF or WebM, in the page. */
 import type { Span } from "../../../engine/replay.ts";
+import type { Playback } from "../../playback/playback.ts";
 import { painted } from "../export/canvas.ts";
+import { captureSpan } from "../export/capture.ts";
 import type { Looks } from "../export/draw/pen.ts";
 import { GIF_FRAMES_A_SECOND, gifOf } from "../export/gif.ts";
 import { framesOf, VIDEO_FRAMES_A_SECOND } from "../export/scenery.ts";
-import type { Source } from "./source.ts";
-import { WORDS } from "./messages.ts";
+import { MESSAGES } from "./messages.ts";
 
 export interface Stretch extends Span {
   readonly as: "gif" | "webm";
@@ -13,15 +14,15 @@ export interface Stretch extends Span {
 }
 
 /** @param onPart hears how far it is, from 0 to 1, and ends it by throwing */
-export async function movingOf(
-  source: Source,
+export async function animationOf(
+  playback: Playback,
   { as, seconds, ...span }: Stretch,
   looks: Looks,
   onPart: (part: number) => void,
 ): Promise<Blob> {
-  if (as === "webm" && !("VideoEncoder" in globalThis)) throw new Error(WORDS[looks.lang].noVideo);
+  if (as === "webm" && !("VideoEncoder" in globalThis)) throw new Error(MESSAGES[looks.lang].noVideo);
   const [perSecond, width] = as === "gif" ? [GIF_FRAMES_A_SECOND, 800] : [VIDEO_FRAMES_A_SECOND, 1_280];
-  const frames = framesOf(await source.scenery(span, looks, seconds), span, looks, perSecond * seconds);
+  const frames = framesOf(await captureSpan(playback, span, looks.lang, seconds), span, looks, perSecond * seconds);
   let done = 0;
   const paint = (svg: string): Promise<CanvasRenderingContext2D> => {
     done += 1;

@@ -1,105 +1,113 @@
-import { useEffect, useId, useRef, useState } from "react";
+/** The Share dialog and the Embed dialog, for any playback. */
+import { useCallback, useState } from "react";
 import type { Language } from "../../i18n/language.ts";
-import { useLanguage, useText } from "../../i18n/use-text.ts";
-import { usePlayer } from "../../playback/live/use.ts";
-import { MaskChoice } from "./mask-choice.tsx";
-import { RecordEndNotice } from "./record-end-notice.tsx";
-import { Save } from "./save.tsx";
-import { ofSandbox } from "./source.ts";
-import { useLink } from "./use-link.ts";
-import { useStoryUrl } from "./use-story-address.ts";
-import { useEmbedded } from "./use-embedded.ts";
-import { EmbedButton } from "./embed/button.tsx";
-import EmbedDialog from "./embed/dialog.tsx";
+import { localize, oneLine } from "../../i18n/messages.ts";
+import { useMessages } from "../../i18n/store.ts";
+import { useLanguage } from "../../i18n/use-text.ts";
+import { linkFragment } from "../../playback/link.ts";
+import type { Playback, RunInfo } from "../../playback/playback.ts";
+import { usePlayback } from "../../playback/use.ts";
+import type { Outcome } from "../../shared/link/link.ts";
 import type { LinkProblem } from "../../shared/problem.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { Dialog } from "../../shared/ui/dialog.tsx";
+import { Check } from "../../shared/ui/field.tsx";
 import { isLocal } from "../../shared/ui/is-local.ts";
-import css from "../../views/panels/panels.module.css";
+import { useAnswer } from "../../shared/ui/use-answer.ts";
+import { siteUrl, storyPath } from "../../shared/url/site.ts";
+import { CopyField } from "./copy-field.tsx";
+import { EmbedDialog, type EmbedSubject } from "./embed/dialog.tsx";
+import { MESSAGES } from "./messages.ts";
+import { Save } from "./save.tsx";
 
 interface Props {
   readonly what: "share" | "embed";
+  readonly onOpenFile: (file: File) => void;
   readonly onClose: () => void;
 }
 
-/** The link to the moment shown, or the frame that shows it on another page; always selectable, copied where allowed. */
-export default function ShareDialog({ what, onClose }: Props) {
+export default function ShareDialog({ what, onOpenFile, onClose }: Props) {
+  const messages = useMessages(MESSAGES);
   const language = useLanguage();
-  const { text } = language;
-  const player = usePlayer();
-  const story = useStoryUrl();
-  const link = useLink();
-  const address = link?.ok ? link.value : null;
-  const failed = link?.ok === false ? link.problem : null;
-  const embedded = useEmbedded();
-  if (what === "embed" && address !== null)
-    return (
-      <EmbedDialog {...embedded} link={address} onClose={onClose}>
-        <RecordEndNotice />
-        <MaskChoice />
-      </EmbedDialog>
-    );
-  return (
-    <Dialog title={text(`${what}.heading`)} close={text("app.close")} onClose={onClose}>
-      {what === "share" ? <p>{text("share.what")}</p> : null}
-      <RecordEndNotice />
-      <MaskChoice />
-      {failed === null ? null : <p role="alert">{whyNot(language, failed)}</p>}
-      {address === null ? (
-        failed !== null ? null : (
-          <p role="status">{text("share.preparing")}</p>
-        )
-      ) : (
+  const playback = usePlayback();
+  const [info] = useState(() => playback.info());
+  const [masked, setMasked] = useState(false);
+  const [isEmbedding, setEmbedding] = useState(false);
+  const outcome = useLinkFragment(playback, masked);
+  const fragment = outcome?.ok ? outcome.value : null;
+  const status = (
+    <>
+      {info.recordEndsAt === undefined ? null : (
+        <p>
+          <strong>{messages.recordFull(language.seconds(info.recordEndsAt, 1))}</strong>
+        </p>
+      )}
+      {info.externalClients === undefined ? null : (
         <>
-          <Copyable label={text("share.link")} content={address} chosen />
-          {isLocal(address) ? <p>{text("share.local")}</p> : null}
-          {story === null ? null : <Copyable {...story} />}
-          <EmbedButton {...embedded} link={address} />
+          <p>
+            <strong>{messages.hasSecrets}</strong>
+          </p>
+          <Check label={messages.mask} what={messages.maskEffect} checked={masked} onChange={setMasked} />
         </>
       )}
-      {what === "share" ? <Save source={ofSandbox(player, onClose)} /> : null}
+      {outcome === undefined ? <p role="status">{messages.preparing}</p> : null}
+      {outcome?.ok === false ? <p role="alert">{describeProblem(language, outcome.problem)}</p> : null}
+    </>
+  );
+  const embed = (close: () => void) => (
+    <EmbedDialog {...embedSubject(info, language)} fragment={fragment} onClose={close}>
+      {status}
+    </EmbedDialog>
+  );
+  if (what === "embed") return embed(onClose);
+  const { story } = info.view;
+  const prefersStory = info.narration !== undefined && !info.isEdited;
+  const link = fragment === null ? null : `${info.linkBase ?? siteUrl("")}#${fragment}`;
+  return (
+    <Dialog title={messages.heading} close={messages.close} onClose={onClose}>
+      <p>{messages.contents}</p>
+      {status}
+      {link === null ? null : <CopyField label={messages.link} content={link} isSelected={!prefersStory} />}
+      {story === undefined ? null : (
+        <CopyField
+          label={messages.story}
+          content={siteUrl(storyPath(story, language.lang))}
+          isSelected={prefersStory}
+        />
+      )}
+      {link !== null && isLocal(link) ? <p>{messages.local}</p> : null}
+      <div>
+        <Button onClick={() => setEmbedding(true)}>{messages.embed}</Button>
+        {isEmbedding ? embed(() => setEmbedding(false)) : null}
+      </div>
+      <Save {...{ info, masked, onOpenFile }} />
     </Dialog>
   );
 }
 
-function whyNot({ text, number }: Language, problem: LinkProblem): string {
-  if (problem.why === "too-large")
-    return text("share.too-long", { limit: text(`link.limit.${problem.of}`, { limit: number(problem.limit) }) });
-  return problem.why === "not-valid" ? text("share.not-valid", { path: problem.path }) : text("share.no-run");
-}
-
-interface CopyableProps {
-  readonly label: string;
-  readonly content: string;
-  /** Selected from the start: one keystroke copies it. */
-  readonly chosen?: boolean;
-}
-
-export function Copyable({ label, content, chosen = false }: CopyableProps) {
-  const text = useText();
-  const id = useId();
-  const field = useRef<HTMLTextAreaElement>(null);
-  const [said, setSaid] = useState("");
-  useEffect(() => {
-    if (chosen) field.current?.select();
-  }, [chosen]);
-  const copy = async (): Promise<void> => {
-    field.current?.select();
-    try {
-      await navigator.clipboard.writeText(content);
-      setSaid(text("share.copied"));
-    } catch {
-      setSaid(text("share.select"));
-    }
+function embedSubject(
+  { view: { story }, title, isEdited, narration }: RunInfo,
+  { lang, find }: Language,
+): EmbedSubject {
+  const storyTitle =
+    title === undefined ? (find(`labstory.${story}`) ?? find(`story.${story}`)) : oneLine(localize(title, lang));
+  return {
+    story: storyTitle === null ? undefined : story,
+    scene: narration && narration.scene + 1,
+    title: storyTitle ?? "Lockstep",
+    linkTitle: isEdited || storyTitle === null ? "Lockstep" : storyTitle,
   };
-  return (
-    <div className={css["copy"]}>
-      <label htmlFor={id}>{label}</label>
-      <textarea ref={field} id={id} readOnly rows={2} value={content} onFocus={(event) => event.target.select()} />
-      <Button look="solid" onClick={() => void copy()}>
-        {text("share.copy")}
-      </Button>
-      <p role="status">{said}</p>
-    </div>
-  );
+}
+
+function describeProblem({ lang, text, number }: Language, problem: LinkProblem): string {
+  const messages = MESSAGES[lang];
+  if (problem.why === "too-large")
+    return messages.tooLarge(text(`link.limit.${problem.of}`, { limit: number(problem.limit) }));
+  return problem.why === "not-valid" ? messages.notValid(problem.path) : messages.noRun;
+}
+
+/** Undefined while a link is being made, so an unmasked link is never shown after masking is turned on. */
+function useLinkFragment(playback: Playback, masked: boolean): Outcome<string> | undefined {
+  const result = useAnswer(useCallback(() => linkFragment(playback, { masked }), [playback, masked]));
+  return result instanceof Error ? { ok: false, problem: { why: "not-replayable", detail: result.message } } : result;
 }

@@ -1,11 +1,11 @@
 import { useEffect, useRef, useState } from "react";
 import { saveFile } from "../../shared/ui/save-file.ts";
-import type { Words } from "./messages.ts";
+import type { MESSAGES } from "./messages.ts";
 
 export type Make = (onPart: (part: number) => void) => Promise<Blob>;
 
 /** One file is made at a time. Another one, Stop, or closing the dialog ends it. */
-export function useJob(words: Words) {
+export function useJob(words: typeof MESSAGES.en) {
   const [state, setState] = useState<{ readonly said: string; readonly part?: number }>({ said: "" });
   const job = useRef<AbortController>(null);
   useEffect(() => () => job.current?.abort(), []);

@@ -1,9 +1,9 @@
 /** From a run to the sentences that a reader gets, and to the drawing. */
 import { beforeAll, describe, expect, it } from "vitest";
-import { explain, offersAt, type Question, Reader, type Wanted } from "../../../engine/explain.ts";
 import { Charter } from "../../../engine/chart/charter.ts";
 import { chartOf, runOf, traceOf } from "../../../engine/chart/testing.ts";
 import { chartWithout } from "../../../engine/chart/without.ts";
+import { explain, offersAt, type Question, Reader, type Wanted } from "../../../engine/explain.ts";
 import { MS, present, SECOND } from "../../../engine/index.ts";
 import { languageOf, loadLang } from "../../i18n/language.ts";
 import type { Palette } from "../../shared/ui/palette.ts";
@@ -25,13 +25,12 @@ function told(run: Wanted, question: Question): string[] {
 }
 
 async function inquiryInto(run: Wanted, charter = new Charter()): Promise<Inquiry> {
-  const moment = { at: 0, head: run.until, playing: false };
+  const position = { at: 0, end: run.until, origin: 0, playing: false, event: null };
   const source = {
-    origin: 0,
-    record: async () => run,
-    moment: () => moment,
+    recording: async () => ({ ...run, n: 0, at: 0, hash: "" }),
+    position: () => position,
     subscribe: () => () => {},
-    seek: (at: number) => (moment.at = at),
+    seek: async (at: number) => void (position.at = at),
     toggle() {},
   };
   const charts = {
@@ -205,7 +204,7 @@ describe("the diagram", () => {
     const reached = new Set([0]);
     for (let presses = 0; presses < trace.length; presses += 1) {
       inquiry.step(1);
-      reached.add(inquiry.source.moment().at);
+      reached.add(inquiry.source.position().at);
     }
     expect(reached).toEqual(new Set(trace.map(({ at }) => at)));
   });

@@ -1,16 +1,15 @@
 /** A worker of the diagram's own: a long replay in it keeps no run waiting, and all its memory goes with it. */
 import type { Chart, Stretch, TraceFormat, Wanted } from "../../../engine/explain.ts";
 import type { Charting } from "../../../engine/worker/charting.ts";
-import { connectProgram } from "../../playback/engine/connect-program.ts";
 import { withTimeout } from "../../playback/engine/engine.ts";
-import type { RunRecord } from "./source.ts";
+import { startEngine } from "../../playback/engine/loader.ts";
+
+export type RunRecord = Pick<Wanted, "spec" | "commands">;
 
 const PROGRESS_MS = 200;
 
 export class Charts {
-  readonly #engine = import("virtual:worker-program-systems").then((program) =>
-    connectProgram("systems", program.default),
-  );
+  readonly #engine = startEngine();
   #isClosed = false;
 
   async chart(wanted: Wanted, onProgress?: (part: number) => void): Promise<Chart> {

@@ -1,8 +1,7 @@
 /** Replays a run without its faults, to find those that an answer depends on. */
 import { type Claim, type Dependencies, dependenciesOf, faultsOf, Reader, SLACK } from "../../../engine/explain.ts";
 import type { Recorded } from "../../../engine/index.ts";
-import type { Charts } from "./charts.ts";
-import type { RunRecord } from "./source.ts";
+import type { Charts, RunRecord } from "./charts.ts";
 
 /** "outside": a real program took part, and a replay cannot tell what it would have done. */
 export type Checked = "checking" | "outside" | (Dependencies & { readonly commands: readonly Recorded[] });

@@ -16,8 +16,8 @@ import type { Language } from "../../i18n/language.ts";
 import { type Axis, axisFor, STRAIGHT } from "./axis.ts";
 import type { Charts } from "./charts.ts";
 import { type Checked, checkFaults } from "./dependencies.ts";
+import type { Playhead } from "./playhead.ts";
 import { type Ribbon, ribbonsOf } from "./ribbons.ts";
-import type { Source } from "./source.ts";
 import { Voice } from "./words/voice.ts";
 
 export interface Charted {
@@ -53,7 +53,7 @@ const MARGIN = 0.08;
 const REST_MS = 100;
 
 export class Inquiry {
-  readonly source: Source;
+  readonly source: Playhead;
   readonly store = createStore<Look>(() => ({
     charted: null,
     progress: 0,
@@ -74,7 +74,7 @@ export class Inquiry {
   #turn: Promise<unknown> = Promise.resolve();
   #isCatchingUp = false;
 
-  constructor(source: Source, charts: Pick<Charts, "chart" | "without">, language: Language) {
+  constructor(source: Playhead, charts: Pick<Charts, "chart" | "without">, language: Language) {
     this.source = source;
     this.#charts = charts;
     this.#language = language;
@@ -91,7 +91,7 @@ export class Inquiry {
   }
 
   async start(question?: Question): Promise<void> {
-    await this.#chart(question?.at ?? this.source.moment().at);
+    await this.#chart(question?.at ?? this.source.position().at);
     this.follow();
     this.showWhole();
     if (question !== undefined) await this.ask(question);
@@ -119,7 +119,7 @@ export class Inquiry {
     try {
       const checked = await checkFaults(
         this.#charts,
-        present(await this.source.record(), "a run"),
+        present(await this.source.recording(), "a run"),
         answer.claim,
         isWanted,
       );
@@ -140,7 +140,7 @@ export class Inquiry {
   }
 
   showWhole(): void {
-    const [{ origin }, end] = [this.source, this.state.charted?.reader.chart.endsAt ?? 0];
+    const [{ origin }, end] = [this.source.position(), this.state.charted?.reader.chart.endsAt ?? 0];
     const from = end > origin ? origin : 0;
     this.store.setState({ answer: null });
     this.#offer(this.state.now);
@@ -175,7 +175,7 @@ export class Inquiry {
     if (chart === undefined) return;
     const at = Math.round(Math.max(0, Math.min(wanted, chart.endsAt)));
     this.#pause();
-    this.source.seek(at);
+    void this.source.seek(at);
     this.store.setState({ picked, now: at, trouble: null });
     this.#offer(at);
     if (!covers(this.shown, at)) this.centre(at);
@@ -203,7 +203,7 @@ export class Inquiry {
 
   /** The source has changed. */
   follow(): void {
-    const { at, head, playing } = this.source.moment();
+    const { at, end: head, playing } = this.source.position();
     const stopped = this.state.playing && !playing;
     this.store.setState({ now: at, playing, ...(playing && { picked: 0 }) });
     const part = this.#partOf(at);
@@ -226,10 +226,10 @@ export class Inquiry {
 
   async #chart(around: Micros): Promise<void> {
     const make = async (): Promise<void> => {
-      const { spec, commands } = present(await this.source.record(), "a run");
-      const wanted = { spec, commands, around, until: this.source.moment().head };
+      const { spec, commands } = present(await this.source.recording(), "a run");
+      const wanted = { spec, commands, around, until: this.source.position().end };
       const reader = new Reader(await this.#charts.chart(wanted, (progress) => this.store.setState({ progress })));
-      const voice = new Voice(reader, this.#language, this.source.origin);
+      const voice = new Voice(reader, this.#language, this.source.position().origin);
       // An answer names events, which another stretch of detail may not have.
       const answer = reader.chart.first === this.state.charted?.reader.chart.first ? this.state.answer : null;
       this.store.setState({
@@ -249,11 +249,11 @@ export class Inquiry {
 
   #offer(at: Micros): void {
     const { charted } = this.state;
-    if (charted !== null) this.store.setState({ offers: offersAt(charted.reader, at, this.source.origin) });
+    if (charted !== null) this.store.setState({ offers: offersAt(charted.reader, at, this.source.position().origin) });
   }
 
   #pause(): void {
-    if (this.source.moment().playing) this.source.toggle();
+    if (this.source.position().playing) this.source.toggle();
   }
 
   #partOf(at: Micros): number {

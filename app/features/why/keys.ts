@@ -23,7 +23,7 @@ export const KEYS: Readonly<Record<string, (inquiry: Inquiry, shifted: boolean) 
   ArrowDown: (inquiry) => alongCauses(inquiry, "down"),
   PageUp: (inquiry) => inquiry.step(-1, true),
   PageDown: (inquiry) => inquiry.step(1, true),
-  Home: (inquiry) => inquiry.go(inquiry.source.origin),
+  Home: (inquiry) => inquiry.go(inquiry.source.position().origin),
   End: (inquiry) => inquiry.go(Infinity),
   Enter: askOfPicked,
   " ": (inquiry) => inquiry.source.toggle(),

@@ -26,11 +26,11 @@ export function Tools({ inquiry, charted, isList, onList }: Props) {
   const save = async (format: (typeof FORMATS)[number]): Promise<void> => {
     if (format === "svg" || format === "png")
       saveFile(await pictureOf({ ...charted, ...inquiry.state }, format), `lockstep-space-time.${format}`);
-    else await saveTrace({ ...present(await source.record(), "a run"), at: chart.endsAt }, format, chart);
+    else await saveTrace({ ...present(await source.recording(), "a run"), at: chart.endsAt }, format, chart);
   };
   return (
     <div className={css["tools"]}>
-      <Button square aria-label={words[playing]} onClick={source.toggle}>
+      <Button square aria-label={words[playing]} onClick={() => source.toggle()}>
         <Icon name={playing} />
       </Button>
       <Button square aria-label={words.zoomOut} onClick={() => inquiry.zoom(0.5)}>

@@ -1,8 +1,7 @@
 import { type Chart, OPEN, type TraceFormat } from "../../../engine/explain.ts";
 import { type Micros, SECOND } from "../../../engine/index.ts";
 import { saveFile } from "../../shared/ui/save-file.ts";
-import { Charts } from "./charts.ts";
-import type { RunRecord } from "./source.ts";
+import { Charts, type RunRecord } from "./charts.ts";
 
 /** The trace up to `at`. Of a run that is too long, the stretch that its chart has in detail: the file's name says which. */
 export async function saveTrace(

@@ -1,7 +1,8 @@
 /** A built page holds both languages, and its style sheet shows one: so the switch needs no script, and the search has both. */
 import type { ReactNode } from "react";
 import type { Localized } from "../../../engine/replay.ts";
-import { type Lang, type Language, languageOf, loadLang } from "../../i18n/language.ts";
+import type { Lang } from "../../i18n/lang.ts";
+import { type Language, languageOf, loadLang } from "../../i18n/language.ts";
 import { EN as EN_OF_STORY } from "../../views/story/en.ts";
 import { ZH as ZH_OF_STORY } from "../../views/story/zh.ts";
 import { EN } from "./en.ts";

@@ -1,14 +1,22 @@
-/** From one look at the frame to the next: the events. Each is sent when what it says has changed. */
+/** Turns changes of the embed's state into protocol events. An event is sent only when its contents have changed. */
 import { clientName, SECOND } from "../../../engine/index.ts";
+import type { RunView } from "../../playback/playback.ts";
 import { type Events, type News, type Position, VERSION } from "../../sdk/protocol.ts";
-import type { Facts, Show } from "./show.ts";
+import type { Show } from "./show.ts";
 import type { FrameState } from "./state.ts";
 
 const TICK_MS = 250;
 
+/** The position as the protocol reports it: in seconds from the story's start. */
+export function positionOf({ playback }: Show): Position {
+  const { at, origin, event, playing } = playback.position();
+  return { at: (at - origin) / SECOND, event, step: (playback.info().narration?.scene ?? -1) + 1, playing };
+}
+
 export class Reporter {
   readonly #send: (event: News & Position) => void;
-  readonly #said = new Map<keyof Events, string>();
+  /** The last contents of each event, as JSON. */
+  readonly #last = new Map<keyof Events, string>();
   #show: Show | null = null;
   #before: Position | null = null;
   #tickedMs = 0;
@@ -17,23 +25,30 @@ export class Reporter {
     this.#send = send;
   }
 
-  look({ show, begun, held, wantedHeight, ticks, asked }: FrameState, nowMs: number): void {
+  update({ show, begun, held, wantedHeight, ticks, asked }: FrameState, nowMs: number): void {
     if (show === null) return;
-    const { position, step, stopped, verdict, failed } = show.sight();
-    if (show !== this.#show) this.#greet(show, position);
-    this.#say("title", { title: show.about().title }, position);
-    this.#say("height", wantedHeight === null || asked.size === "talk" ? null : { px: wantedHeight }, position);
-    this.#say("failed", failed === null ? null : { why: failed }, position);
+    const [position, { step, stopped, verdict, violation, failed }] = [positionOf(show), show.status()];
+    if (show !== this.#show) this.#sendReady(show, position);
+    this.#sendIfChanged("title", { title: show.about().title }, position);
+    this.#sendIfChanged(
+      "height",
+      wantedHeight === null || asked.size === "talk" ? null : { px: wantedHeight },
+      position,
+    );
+    this.#sendIfChanged("failed", failed === null ? null : { why: failed }, position);
     if (!begun) return;
-    const played = this.#before?.playing ?? false;
-    if (position.playing && !played) this.#send({ type: "playing", ...position });
-    // What came and went between two pictures is told too, at its own instant.
-    const [from, to] = [Math.round((this.#before?.at ?? 0) * SECOND), Math.round(position.at * SECOND)];
-    const passed = played ? show.instants().filter((at) => at > from && at < to) : [];
-    for (const at of [...passed, to]) this.#facts(show.factsAt(at), { ...position, at: at / SECOND });
-    this.#say("step", step, position);
-    this.#say("verdict", verdict === null ? null : { says: verdict }, position);
-    if (played && !position.playing) this.#send({ type: "paused", why: held ?? stopped ?? "asked", ...position });
+    const wasPlaying = this.#before?.playing ?? false;
+    if (position.playing && !wasPlaying) this.#send({ type: "playing", ...position });
+    // A state that began and ended between two frames is reported too, with its own time.
+    const { playback } = show;
+    const { at: to, origin } = playback.position();
+    const from = origin + Math.round((this.#before?.at ?? 0) * SECOND);
+    const passed = wasPlaying ? playback.changeTimes().filter((at) => at > from && at < to) : [];
+    for (const at of [...passed, to])
+      this.#sendView(playback.view(at), violation, { ...position, at: (at - origin) / SECOND });
+    this.#sendIfChanged("step", step, position);
+    this.#sendIfChanged("verdict", verdict === null ? null : { says: verdict }, position);
+    if (wasPlaying && !position.playing) this.#send({ type: "paused", why: held ?? stopped ?? "asked", ...position });
     if (ticks && position.playing && nowMs - this.#tickedMs >= TICK_MS) {
       this.#tickedMs = nowMs;
       this.#send({ type: "tick", ...position });
@@ -41,33 +56,25 @@ export class Reporter {
     this.#before = position;
   }
 
-  #greet(show: Show, position: Position): void {
+  #sendReady(show: Show, position: Position): void {
     this.#show = show;
     this.#before = null;
-    this.#said.clear();
+    this.#last.clear();
     this.#send({ type: "ready", version: VERSION, ...show.about(), ...position });
   }
 
-  #facts({ leader, lock, committed, broken }: Facts, position: Position): void {
+  #sendView({ leader, lock, committed, violation: rule }: RunView, why: string | null, position: Position): void {
     const believes = lock?.believes.map(clientName) ?? [];
-    this.#say("leader", leader, position);
-    this.#say("lock", lock && { holds: lock.holds && clientName(lock.holds), believes }, position);
-    this.#say("overlap", believes.length > 1 ? { who: believes } : null, position);
-    this.#say("committed", committed, position);
-    this.#say("rule-broken", broken, position);
+    this.#sendIfChanged("leader", leader, position);
+    this.#sendIfChanged("lock", lock && { holds: lock.holds && clientName(lock.holds), believes }, position);
+    this.#sendIfChanged("overlap", believes.length > 1 ? { who: believes } : null, position);
+    this.#sendIfChanged("committed", committed, position);
+    this.#sendIfChanged("rule-broken", rule === null || why === null ? null : { rule, why }, position);
   }
 
-  #say<Type extends keyof Events>(type: Type, fields: Events[Type] | null, position: Position): void {
-    const text = JSON.stringify(fields);
-    if (fields !== null && text !== this.#said.get(type)) this.#send({ ...({ type, ...fields } as News), ...position });
-    this.#said.set(type, text);
+  #sendIfChanged<Type extends keyof Events>(type: Type, fields: Events[Type] | null, position: Position): void {
+    const json = JSON.stringify(fields);
+    if (fields !== null && json !== this.#last.get(type)) this.#send({ ...({ type, ...fields } as News), ...position });
+    this.#last.set(type, json);
   }
-}
-
-/** As the server has it that knows most. */
-export function committedOf(
-  servers: Iterable<{ readonly commit: number; readonly value: string | null }>,
-): Facts["committed"] {
-  const [most] = [...servers].toSorted((a, b) => b.commit - a.commit);
-  return most === undefined || most.commit === 0 ? null : { index: most.commit, value: most.value };
 }

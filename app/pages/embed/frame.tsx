@@ -1,22 +1,25 @@
 /** What stands around any stage in a frame: its title, what is wrong, the play button, the way to the whole page. */
 import { type ReactNode, useCallback, useEffect, useLayoutEffect, useRef, useState, useSyncExternalStore } from "react";
-import page from "../story/page.module.css";
-import { useWords } from "../../views/story/strings.ts";
 import { Brand } from "../../shared/ui/brand.tsx";
 import { classes } from "../../shared/ui/css.ts";
 import { Icon } from "../../shared/ui/icon.tsx";
 import { useSize } from "../../shared/ui/use-size.ts";
-import css from "./frame.module.css";
+import page from "../../views/story/page.module.css";
+import { useWords } from "../../views/story/strings.ts";
 import { pageUrl } from "./appearance.ts";
-import type { Why } from "./show.ts";
-import { play, emit, useFrame, useShows } from "./state.ts";
-import { useFrameWords } from "./words.ts";
+import css from "./frame.module.css";
+import { useFrameWords } from "./messages.ts";
+import type { PauseReason } from "./show.ts";
+import { emit, play, useFrame, useShows } from "./state.ts";
 
 function useTitle(): string {
   useWords();
   const show = useFrame((frame) => frame.show);
   // A live run loses its story's title when the user changes it.
-  const subscribe = useCallback((listener: () => void) => show?.subscribe(listener) ?? (() => undefined), [show]);
+  const subscribe = useCallback(
+    (listener: () => void) => show?.playback.subscribe(listener) ?? (() => undefined),
+    [show],
+  );
   return useSyncExternalStore(subscribe, () => show?.about().title ?? "");
 }
 
@@ -94,7 +97,7 @@ export function PlayButton({ playing, invites }: { readonly playing: boolean; re
       type="button"
       className={css["play"]}
       aria-label={begun ? (playing ? words.pause : words.play) : said.play(title)}
-      onClick={() => (playing ? show?.pause() : void play())}
+      onClick={() => (playing ? show?.playback.pause() : void play())}
     >
       <i>
         <Icon name={playing ? "pause" : "play"} size={20} />
@@ -104,7 +107,7 @@ export function PlayButton({ playing, invites }: { readonly playing: boolean; re
   );
 }
 
-export function Stopped({ why, children }: { readonly why: Why | null; readonly children?: ReactNode }) {
+export function Stopped({ why, children }: { readonly why: PauseReason | null; readonly children?: ReactNode }) {
   const held = useFrame((frame) => frame.held);
   return (
     <p className={css["stopped"]} aria-live="polite">

@@ -1,79 +1,95 @@
-/** Serves a host that has said hello: carries out what it asks, and tells it what happens. */
+/** Serves a host page that has connected: carries out its requests, and sends it events. */
 import { present } from "../../../engine/index.ts";
+import { currentLang, onLangChange } from "../../i18n/store.ts";
 import type { Request } from "../../sdk/protocol.ts";
-import { useWords } from "../../views/story/strings.ts";
-import { applyLooks, pageUrl, shownTheme } from "./appearance.ts";
-import { Reporter } from "./events.ts";
+import { resolvedTheme } from "../../shared/ui/theme.ts";
+import { applyAppearance, pageUrl } from "./appearance.ts";
+import { positionOf, Reporter } from "./events.ts";
 import { openOther } from "./open.ts";
 import { answering } from "./port.ts";
-import { readCommand, readRequest } from "./requests.ts";
-import type { Show } from "./show.ts";
-import { begin, emit, useFrame } from "./state.ts";
+import { readCommand, readRequest, type ValidRequest } from "./requests.ts";
+import { COMMANDS_MAX, Refused, type Show } from "./show.ts";
+import { begin, emit, hostCommands, useFrame } from "./state.ts";
+
+const PICTURE_WIDTH = 1_200;
+/** These requests work on the poster. Any other starts the run first. */
+const KEEPS_POSTER: readonly Request["type"][] = ["open", "set", "pause", "link", "picture"];
 
 const shown = (): Show => present(useFrame.getState().show, "something shown");
 
 export function serve(port: MessagePort): void {
   const send = (message: object): void => port.postMessage(message);
   const reporter = new Reporter(send);
-  const look = (): void => reporter.look(useFrame.getState(), performance.now());
-  // A move is several changes in a row; only where it ends is told.
-  const lookSoon = (): void => queueMicrotask(look);
-  let leave = shown().subscribe(lookSoon);
-  useWords.subscribe(lookSoon);
+  const update = (): void => reporter.update(useFrame.getState(), performance.now());
+  // One move changes the state several times, and only the result should be reported.
+  const updateSoon = (): void => queueMicrotask(update);
+  let unsubscribe = shown().playback.subscribe(updateSoon);
+  onLangChange(updateSoon);
   useFrame.subscribe(({ show }, before) => {
-    lookSoon();
+    updateSoon();
     if (show === before.show) return;
-    leave();
-    leave = shown().subscribe(lookSoon);
+    unsubscribe();
+    unsubscribe = shown().playback.subscribe(updateSoon);
   });
-  useFrame.setState({ emit: (news) => send({ ...news, ...shown().sight().position }) });
-  const take = answering(async (message) => {
+  useFrame.setState({ emit: (event) => send({ ...event, ...positionOf(shown()) }) });
+  const receive = answering(async (message) => {
     const value = await carryOut(readRequest(message), shown());
-    look();
-    return { ...shown().sight().position, ...((typeof value === "string" || value instanceof Blob) && { value }) };
+    update();
+    return { ...positionOf(shown()), ...((typeof value === "string" || value instanceof Blob) && { value }) };
   }, send);
-  port.onmessage = ({ data }) => take(data, performance.now());
+  addEventListener("pagehide", ({ persisted }) => persisted || emit({ type: "unloaded" }));
+  port.onmessage = ({ data }) => receive(data, performance.now());
 }
 
-async function carryOut(request: Request, show: Show): Promise<unknown> {
+async function carryOut(request: ValidRequest, show: Show): Promise<unknown> {
+  const { playback } = show;
   const wasPoster = !useFrame.getState().begun;
-  if (!["open", "set", "pause", "link", "picture"].includes(request.type)) await begin(show);
+  if (!KEEPS_POSTER.includes(request.type)) await begin(show);
   switch (request.type) {
     case "open":
       return await openOther(request);
     case "set": {
-      const { type: _, speed, ticks = useFrame.getState().ticks, ...looks } = request;
-      if (speed !== undefined) show.setSpeed(speed);
-      useFrame.setState(({ asked }) => ({ ticks, asked: { ...asked, ...looks } }));
-      return applyLooks(useFrame.getState().asked);
+      const { type: _, ticks = useFrame.getState().ticks, ...options } = request;
+      if (options.speed !== undefined) playback.setSpeed(options.speed);
+      useFrame.setState(({ asked }) => ({ ticks, asked: { ...asked, ...options } }));
+      return applyAppearance(useFrame.getState().asked);
     }
     case "pause":
       useFrame.setState({ held: null });
-      return show.pause();
+      return playback.pause();
     case "next": {
-      const { step } = show.sight().position;
+      const { step } = positionOf(show);
       return await (wasPoster && step > 0 ? show.seek(`step:${step}`, true) : show.next());
     }
     case "play":
+      return show.play();
     case "back":
-      return await show[request.type]();
+      return await show.back();
     case "seek":
       return await show.seek(request.to, request.play ?? false);
     case "step":
-      return await show.step(request.kind ?? "event", request.back ?? false);
-    case "do": {
-      const command = readCommand(request.command, show);
-      await show.do(command);
-      return emit({ type: "acted", command, by: "host" });
+      return await playback[request.back === true ? "stepBack" : "step"](request.kind ?? "event");
+    case "do":
+      return await dispatch(show, request.command);
+    case "link": {
+      const [{ linkFragment }] = await Promise.all([import("../../playback/link.ts"), show.load()]);
+      const fragment = await linkFragment(playback);
+      if (!fragment.ok) throw new Refused({ rule: "bad-link", ...fragment.problem });
+      return pageUrl(`#${fragment.value}`);
     }
-    case "link":
-      return pageUrl(`#${await show.link()}`);
-    case "picture":
-      return await show.picture({
-        as: request.as,
-        width: request.width ?? 1_200,
-        lang: useWords.getState().lang,
-        theme: shownTheme(),
-      });
+    case "picture": {
+      const [{ captureStill }] = await Promise.all([import("../../features/export/capture.ts"), show.load()]);
+      const { as, width = PICTURE_WIDTH } = request;
+      return await captureStill(playback, { as, width, lang: currentLang(), theme: resolvedTheme() });
+    }
   }
+}
+
+async function dispatch(show: Show, request: unknown): Promise<void> {
+  const command = readCommand(request, show.playback.view());
+  if (!show.acceptsCommands) throw new Refused({ rule: "too-many", deeds: COMMANDS_MAX });
+  hostCommands.add(command);
+  const refusal = await show.playback.dispatch(command);
+  if (refusal !== null) throw new Refused(refusal);
+  if (show.status().failed?.startsWith("engine-")) throw new Refused({ rule: "failed" });
 }

@@ -1,16 +1,13 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import type { RunView } from "../../playback/playback.ts";
 import type { Answer } from "../../sdk/protocol.ts";
 import { readOptions } from "./options.ts";
 import { answering } from "./port.ts";
 import { readCommand } from "./requests.ts";
-import { Refused, type Show } from "./show.ts";
+import { Refused } from "./show.ts";
 
-const SHOW = {
-  sight: () => ({ position: { at: 0 } }),
-  factsAt: () => ({ leader: { id: "n2" }, lock: { holds: "c2" } }),
-  programs: () => ["c1", "c2"],
-} as unknown as Show;
+const VIEW = { leader: { id: "n2", term: 1 }, lock: { holds: "c2" }, clients: ["c1", "c2"] } as unknown as RunView;
 
 describe("a frame's address", () => {
   it("takes parameters from both places, the fragment's first", () => {
@@ -37,7 +34,7 @@ describe("a host's command", () => {
       { from: "leader", to: "A" },
       { from: "holder", to: "n1" },
     ];
-    expect(readCommand({ type: "cut", links }, SHOW)).toEqual({
+    expect(readCommand({ type: "cut", links }, VIEW)).toEqual({
       type: "cut",
       links: [
         { from: "n2", to: "c1" },
@@ -52,7 +49,7 @@ describe("a host's command", () => {
     const examples: [unknown][] = [[circle], [Object.assign([], { length: 2 ** 31 })]];
     fc.assert(
       fc.property(fc.anything(), (command) => {
-        expect(() => readCommand(command, SHOW)).toThrow(Refused);
+        expect(() => readCommand(command, VIEW)).toThrow(Refused);
       }),
       { seed: 1, examples },
     );

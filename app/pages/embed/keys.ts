@@ -1,6 +1,7 @@
 /** After a click into the frame, the keys are here. A deck gets them back, so that its clicker goes on working. */
-import { isBrowsers, wayOf } from "../talk/keys.ts";
-import { begin, hold, play, emit, useFrame } from "./state.ts";
+import { crashLeader } from "../../playback/playback.ts";
+import { directionOf, isBrowserShortcut } from "../talk/keys.ts";
+import { begin, emit, hold, play, useFrame } from "./state.ts";
 
 export function followKeys(): void {
   /** reveal.js says when a slide starts and stops, and takes keys, without any plugin. */
@@ -15,9 +16,9 @@ export function followKeys(): void {
     const { asked, show, emit: host } = useFrame.getState();
     const { key, keyCode } = event;
     const isTalk = asked.size === "talk" || inPlainDeck;
-    if (show === null || isBrowsers(event) || isControls(event, isTalk)) return;
-    const way = wayOf(event);
-    if (isTalk && key.toLowerCase() === "l" && (asked.act ?? "all") === "all") show.crashLeader();
+    if (show === null || isBrowserShortcut(event) || isControls(event, isTalk)) return;
+    const way = directionOf(event);
+    if (isTalk && key.toLowerCase() === "l" && (asked.act ?? "all") === "all") crashLeader(show.playback);
     else if (asked.keys === "own" || (isTalk && window.parent === window)) {
       if (way === undefined) return;
       event.preventDefault();

@@ -1,11 +1,11 @@
 /** Puts into the frame what is asked for, and starts it when and as that says. */
 import { COURSE } from "virtual:course";
 import type { StoryBundle } from "../../playback/replay/bundle.ts";
-import { type EmbedOptions, type Mistake, mistake, wantsLive } from "./options.ts";
+import { applyAppearance } from "./appearance.ts";
+import { keepSlot, quiet } from "./engine-slot.ts";
 import { engine } from "./engine.ts";
 import { inView } from "./in-view.ts";
-import { applyLooks } from "./appearance.ts";
-import { keepSlot, quiet } from "./engine-slot.ts";
+import { type EmbedOptions, type Mistake, mistake, wantsLive } from "./options.ts";
 import { Refused, type Show } from "./show.ts";
 import { begin, play, useFrame } from "./state.ts";
 import { StoryShow } from "./story/show.tsx";
@@ -57,11 +57,11 @@ async function showOf(asked: EmbedOptions): Promise<Show | null> {
 
 function put(show: Show, asked: EmbedOptions, mistakes: readonly Mistake[]): void {
   useFrame.getState().show?.close();
-  applyLooks(asked);
+  applyAppearance(asked);
   useFrame.setState({ show, asked, mistakes, begun: false, held: null });
-  let before = show.sight().position;
-  show.subscribe(() => {
-    const now = show.sight().position;
+  let before = show.playback.position();
+  show.playback.subscribe(() => {
+    const now = show.playback.position();
     const starts = now.playing && !before.playing;
     // A live run's last answer may come after it was held.
     const wasMoved = now.event === null && !before.playing && now.at !== before.at;

@@ -1,10 +1,12 @@
 /** What a frame's address asks for. Every parameter may stand behind `?` or `#`; the fragment costs no download, and wins. */
 import * as v from "valibot";
 import { MEMBERS_MAX } from "../../../engine/index.ts";
-import { type Parameters, readParameters } from "../../shared/url/parameters.ts";
-import { TimingSchema } from "../../shared/url/ranges.ts";
 import type { Mark } from "../../sdk/protocol.ts";
 import { SPEEDS } from "../../shared/speed.ts";
+import { parseParams } from "../../shared/url/location.ts";
+import { type Parameters, readParameters } from "../../shared/url/parameters.ts";
+import { TimingSchema } from "../../shared/url/ranges.ts";
+import { SANDBOX_PARAMETERS } from "../../shared/url/site.ts";
 
 export const PARTS = ["title", "caption", "play", "timeline", "transport", "steps", "open"] as const;
 export type Part = (typeof PARTS)[number];
@@ -73,8 +75,8 @@ export const mistake = (name: string, value: string | number, allowed = ALLOWED[
 
 /** @param isLink whether the fragment holds a link, beside which anything may have stuck to it */
 export function readOptions({ search, hash }: Pick<URL, "search" | "hash">, isLink: boolean) {
-  const given = new URLSearchParams(`${hash.slice(1)}&${search.slice(1)}`);
-  const { values, problems } = readParameters(String(given));
+  const given = parseParams(hash, search);
+  const { values, problems } = readParameters(given);
   // Which stories there are is for the one to say who looks for it.
   const mistakes = problems.flatMap((one) =>
     one.kind === "parameter" && one.name !== "story" ? mistake(one.name, one.value) : [],
@@ -86,15 +88,13 @@ export function readOptions({ search, hash }: Pick<URL, "search" | "hash">, isLi
     return read.success ? [[name, read.output]] : [];
   });
   // Others add to a query, such as `utm_source`; a fragment is the writer's.
-  const stranger = [...new URLSearchParams(hash.slice(1))].find(
-    ([name]) => name !== "anew" && !Object.hasOwn(ALLOWED, name),
-  );
+  const stranger = [...parseParams(hash).entries()].find(([name]) => name !== "anew" && !Object.hasOwn(ALLOWED, name));
   if (stranger !== undefined && !isLink) mistakes.push(mistake(...stranger, Object.keys(ALLOWED)));
   const asked: EmbedOptions = { ...values, ...Object.fromEntries(own), ...(isLink && { link: hash }) };
   return { asked, mistakes };
 }
 
-/** As on the site, these ask for the instrument even where the story has scenes. */
-export function wantsLive({ link, sandbox, members, timing, seed, speed }: EmbedOptions): boolean {
-  return (link ?? sandbox ?? members ?? timing ?? seed ?? speed) !== undefined;
+/** As on the site, these open a live run even for a story with scenes. */
+export function wantsLive(options: EmbedOptions): boolean {
+  return options.link !== undefined || SANDBOX_PARAMETERS.some((name) => options[name] !== undefined);
 }

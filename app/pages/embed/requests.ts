@@ -1,10 +1,12 @@
 /** What a host may ask. Every object is closed; a command is held to the schema that links are held to. */
 import * as v from "valibot";
-import { clientName, type Command, CommandSchema, integer, SECOND, type StepKind } from "../../../engine/index.ts";
-import { SpeedSchema, StorySchema } from "../../shared/url/ranges.ts";
+import { clientName, type Command, CommandSchema, integer, type StepKind } from "../../../engine/index.ts";
+import type { RunView } from "../../playback/playback.ts";
 import type { Request } from "../../sdk/protocol.ts";
+import type { Speed } from "../../shared/speed.ts";
+import { SpeedSchema, StorySchema } from "../../shared/url/ranges.ts";
 import { MarkSchema } from "./options.ts";
-import { Refused, type Show } from "./show.ts";
+import { Refused } from "./show.ts";
 
 const maybe = v.exactOptional;
 const LINK_LETTERS_MAX = 131_072;
@@ -38,21 +40,23 @@ const FIELDS: Readonly<Record<Request["type"], v.ObjectEntries>> = {
   picture: { as: v.picklist(["svg", "png"]), width: maybe(integer(200, 4_000)) },
 };
 
-export function readRequest(message: unknown): Request {
+/** Validation has replaced the old name of the automatic speed. */
+export type ValidRequest = Request & { readonly speed?: Speed };
+
+export function readRequest(message: unknown): ValidRequest {
   const { type } = Object(message) as { readonly type?: unknown };
   if (typeof type !== "string" || !Object.hasOwn(FIELDS, type))
     throw new Refused({ rule: "unknown-message", allowed: Object.keys(FIELDS) });
   const schema = v.strictObject({ type: v.string(), id: maybe(v.unknown()), ...FIELDS[type as Request["type"]] });
   const { id: _, ...request } = checked(schema, message);
-  return request as Request;
+  return request as ValidRequest;
 }
 
 /** With ids in place of `leader`, `holder` and the programs' letters. */
-export function readCommand(command: unknown, show: Pick<Show, "factsAt" | "sight" | "programs">): Command {
-  const { leader, lock } = show.factsAt(Math.round(show.sight().position.at * SECOND));
+export function readCommand(command: unknown, { leader, lock, clients }: RunView): Command {
   const idOf = (name: string): string => {
     if (name === "leader" && leader.id === null) throw new Refused({ rule: "no-leader" });
-    const program = show.programs().find((id) => clientName(id) === name);
+    const program = clients.find((id) => clientName(id) === name);
     return (name === "leader" ? leader.id : name === "holder" ? lock?.holds : program) ?? name;
   };
   let values = 0;

@@ -1,15 +1,15 @@
 /** `embed.html`. It runs in a frame that may run scripts and nothing more, or from a disk; it remembers nothing and never takes the focus. */
-import { createRoot } from "react-dom/client";
 import { isLink } from "../../shared/link/fragment.ts";
 import { goesToRelease } from "../../shared/link/releases.ts";
-import { readOptions } from "./options.ts";
+import { renderRoot } from "../../views/boundary/error-boundary.tsx";
+import { watchSlot } from "./engine-slot.ts";
 import { engine } from "./engine.ts";
 import { Frame } from "./frame.tsx";
 import { followView } from "./in-view.ts";
 import { followKeys } from "./keys.ts";
 import { openAsked } from "./open.ts";
+import { readOptions } from "./options.ts";
 import { hello } from "./port.ts";
-import { watchSlot } from "./engine-slot.ts";
 import { hold, useFrame } from "./state.ts";
 
 export async function startEmbed(root: HTMLElement): Promise<void> {
@@ -18,7 +18,7 @@ export async function startEmbed(root: HTMLElement): Promise<void> {
   watchSlot(giveWay);
   followKeys();
   if (!(await openAddress())) return;
-  createRoot(root).render(<Frame />);
+  renderRoot(root, <Frame />);
   followView();
   addEventListener("popstate", () => void openAddress());
   const port = await greeted;
@@ -35,6 +35,6 @@ async function openAddress(): Promise<boolean> {
 
 /** A film plays on without its engine. */
 function giveWay(): void {
-  if (useFrame.getState().show?.sight().position.event !== null) hold("crowded");
+  if (useFrame.getState().show?.playback.position().event !== null) hold("crowded");
   void engine.sleep();
 }

@@ -1,8 +1,9 @@
 /** What a frame knows besides its run. A document is one frame. */
 import { create } from "zustand";
+import type { Command } from "../../../engine/index.ts";
 import type { News } from "../../sdk/protocol.ts";
 import type { EmbedOptions, Mistake, Part } from "./options.ts";
-import type { Show, Why } from "./show.ts";
+import type { PauseReason, Show } from "./show.ts";
 
 export interface FrameState {
   readonly asked: EmbedOptions;
@@ -11,7 +12,7 @@ export interface FrameState {
   /** False while it is a poster. */
   readonly begun: boolean;
   /** Why it was stopped from outside; null once it plays again. */
-  readonly held: Why | null;
+  readonly held: PauseReason | null;
   readonly workersBlocked: boolean;
   /** In pixels, at its present width. */
   readonly wantedHeight: number | null;
@@ -38,11 +39,18 @@ export function emit(news: News): void {
   useFrame.getState().emit?.(news);
 }
 
-export function hold(why: Why): void {
+/** The commands that came from the host page. Any other command is the reader's. */
+export const hostCommands = new WeakSet<Command>();
+
+export function reportAction(command: Command): void {
+  emit({ type: "acted", command, by: hostCommands.has(command) ? "host" : "reader" });
+}
+
+export function hold(why: PauseReason): void {
   const { show } = useFrame.getState();
-  if (show?.sight().position.playing !== true) return;
+  if (show?.playback.position().playing !== true) return;
   useFrame.setState({ held: why });
-  show.pause();
+  show.playback.pause();
 }
 
 export async function begin(show: Show): Promise<void> {
@@ -55,5 +63,5 @@ export async function play(): Promise<void> {
   const { show } = useFrame.getState();
   if (show === null) return;
   await begin(show);
-  await show.play();
+  show.play();
 }

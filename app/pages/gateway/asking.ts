@@ -1,8 +1,8 @@
 /** What would harm the programs that are connected waits until the reader has been told how. */
 import { create } from "zustand";
-import type { LivePlayback } from "../../playback/live/create.ts";
-import type { Speed } from "../../shared/speed.ts";
+import type { LivePlayback } from "../../playback/live/controls.ts";
 import { readWorld } from "../../playback/store/worlds.ts";
+import type { Speed } from "../../shared/speed.ts";
 import type { GatewayPlayer } from "./player.ts";
 
 /** The worst last: one click may ask for several. */

@@ -2,9 +2,11 @@
 import "../../shared/styles/base.css";
 import { present } from "../../../engine/index.ts";
 import { prepareLang } from "../../i18n/use-text.ts";
-import { startPage } from "../sandbox/start.tsx";
-import { browser, cacheEngines } from "../../playback/live/create.ts";
+import { cacheEngines } from "../../playback/engine/loader.ts";
+import { browser } from "../../playback/live/create.ts";
 import { MAIN_WORLD } from "../../playback/store/worlds.ts";
+import { queryParam, replaceUrl, setQuery } from "../../shared/url/location.ts";
+import { startPage } from "../sandbox/start.tsx";
 import { asking } from "./asking.ts";
 import { connectGateway } from "./connect.ts";
 import { GatewayPlayer } from "./player.ts";
@@ -14,9 +16,8 @@ import { QuestionDialog } from "./question-dialog.tsx";
 function takeToken(): string | null {
   const [, given] = /^#token=(\w+)$/.exec(location.hash) ?? [];
   if (given !== undefined) sessionStorage.setItem("token", given);
-  const address = new URL(given === undefined ? location.href : location.pathname + location.search, location.href);
-  if (!address.searchParams.has("sandbox")) address.searchParams.set("sandbox", "etcd");
-  history.replaceState(null, "", address);
+  if (given !== undefined) replaceUrl(location.pathname + location.search);
+  setQuery({ sandbox: queryParam("sandbox") ?? "etcd" });
   return sessionStorage.getItem("token");
 }
 
@@ -28,7 +29,7 @@ async function start(): Promise<void> {
   const around = {
     ...browser,
     connect: cacheEngines(connectGateway),
-    address: () => new URL("./", location.href).href,
+    linkBase: () => new URL("./", location.href).href,
   };
   const player = new GatewayPlayer(MAIN_WORLD, around, ports, token && `ws://${location.host}/gateway/${token}`);
   // Browsers freeze tabs that are not looked at, unless they hold a lock.

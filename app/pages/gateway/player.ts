@@ -4,9 +4,10 @@ import type { GatewayStatus } from "../../../engine/gateway/protocol.ts";
 import { gatewaySpec } from "../../../engine/gateway/spec.ts";
 import type { Recorded, RunSpec, WorldId } from "../../../engine/index.ts";
 import type { GatewayCoordinator } from "../../../engine/worker/gateway-coordinator.ts";
-import { gatewayStore } from "../../views/external/gateway-status.ts";
 import { type Environment, LivePlayer } from "../../playback/live/live-player.ts";
+import type { RunInfo } from "../../playback/playback.ts";
 import { readWorld, worldsStore } from "../../playback/store/worlds.ts";
+import { gatewayStore } from "../../views/external/gateway-status.ts";
 
 export class GatewayPlayer extends LivePlayer {
   readonly #ports: readonly number[];
@@ -23,6 +24,10 @@ export class GatewayPlayer extends LivePlayer {
 
   get hasPrograms(): boolean {
     return this.#isAttached && gatewayStore.getState().connections > 0;
+  }
+
+  override info(): RunInfo {
+    return { ...super.info(), ...(this.hasPrograms && { externalClients: "connected" }) };
   }
 
   override async restart(asked: RunSpec, commands: readonly Recorded[] = []): Promise<boolean> {

@@ -1,14 +1,14 @@
 /** Under the sandbox's stage: the way to the futures that were left, and at a story's end to those that it might have had. */
 import { Suspense } from "react";
 import { type Micros, SECOND } from "../../../engine/index.ts";
-import { lazyPanel } from "../../views/boundary/lazy-panel.ts";
+import { isFault, kindOf } from "../../features/branches/names.ts";
+import { WORDS, type Words } from "../../features/branches/words.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { useRecording } from "../../playback/live/use-recording.ts";
 import { usePlayer } from "../../playback/live/use.ts";
 import { useView, useWorld } from "../../playback/store/use.ts";
 import { Button } from "../../shared/ui/button.tsx";
-import { isFault, kindOf } from "../../features/branches/names.ts";
-import { WORDS, type Words } from "../../features/branches/words.ts";
+import { lazyPanel } from "../../views/boundary/lazy-panel.tsx";
 
 const BranchesDialog = lazyPanel(() => import("./branches-dialog.tsx"));
 

@@ -1,25 +1,20 @@
 /** Under the sandbox's timeline, on its scale: the futures that were left stay in sight, each from where it parts. */
 import { useMemo } from "react";
-import { type Micros, divergenceOf } from "../../../engine/index.ts";
+import { divergenceOf } from "../../../engine/index.ts";
+import css from "../../features/branches/branches.module.css";
+import { nameOf } from "../../features/branches/names.ts";
+import { WORDS } from "../../features/branches/words.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { useRecording } from "../../playback/live/use-recording.ts";
 import { usePlayer } from "../../playback/live/use.ts";
 import { originOf } from "../../playback/store/origin.ts";
 import { useWorld } from "../../playback/store/use.ts";
-import css from "../../features/branches/branches.module.css";
-import { nameOf } from "../../features/branches/names.ts";
-import { WORDS } from "../../features/branches/words.ts";
+import type { TimelineRowProps } from "../../views/panels/timeline.tsx";
 
 /** The latest; the dialog lists all. */
 const SHOWN_MAX = 2;
 
-interface Props {
-  readonly x: (at: Micros) => number;
-  readonly left: number;
-  readonly width: number;
-}
-
-export default function Strip({ x, left, width }: Props) {
+export default function Strip({ x, left, width }: TimelineRowProps) {
   const words = WORDS[useLanguage().lang];
   const player = usePlayer();
   const origin = useWorld(originOf);

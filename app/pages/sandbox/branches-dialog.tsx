@@ -1,6 +1,10 @@
 /** The futures of a sandbox's run: the one on the stage beside another, and all in a list. */
 import { useCallback, useState } from "react";
 import { type Branch, BRANCH_NAME_MAX, type Branches, type Recording } from "../../../engine/index.ts";
+import css from "../../features/branches/branches.module.css";
+import { BranchComparison } from "../../features/branches/comparison.tsx";
+import { nameOf } from "../../features/branches/names.ts";
+import { WORDS, type Words } from "../../features/branches/words.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { usePlayer } from "../../playback/live/use.ts";
 import { originOf } from "../../playback/store/origin.ts";
@@ -10,11 +14,7 @@ import { Button } from "../../shared/ui/button.tsx";
 import { Dialog } from "../../shared/ui/dialog.tsx";
 import { TextField } from "../../shared/ui/field.tsx";
 import { useAnswer } from "../../shared/ui/use-answer.ts";
-import css from "../../features/branches/branches.module.css";
 import { horizonOf } from "./branch-horizon.ts";
-import { nameOf } from "../../features/branches/names.ts";
-import { BranchComparison } from "../../features/branches/comparison.tsx";
-import { WORDS, type Words } from "../../features/branches/words.ts";
 
 export default function BranchesDialog({ compared }: { readonly compared: number }) {
   const words = WORDS[useLanguage().lang];
@@ -102,7 +102,7 @@ function useFork(run: Recording, { commands, n, at }: Branch) {
     useCallback(() => {
       const world = readWorld(player.world);
       const until = horizonOf(run, { commands, n, at }, world);
-      return player.callEngine((engine) => engine.forkOf([run, { spec: run.spec, commands }], originOf(world), until));
+      return player.compute((engine) => engine.forkOf([run, { spec: run.spec, commands }], originOf(world), until));
     }, [player, run, commands, n, at]),
   );
 }

@@ -1,12 +1,12 @@
 /** An etcd cluster: its keyspace, leases and watches, the way of each request, and a console. */
 import { useMemo } from "react";
-import { lazyPanel } from "../../views/boundary/lazy-panel.ts";
 import { useText } from "../../i18n/use-text.ts";
-import { AskedPanel } from "../../views/external/requests-panel.tsx";
+import { lazyPanel } from "../../views/boundary/lazy-panel.tsx";
+import { StageExtension } from "../../views/cluster/extension.ts";
 import { LocksLane } from "../../views/external/lane.tsx";
+import { AskedPanel } from "../../views/external/requests-panel.tsx";
 import { useExternalExtension } from "../../views/external/use-extension.ts";
 import { OwnLane } from "../../views/panels/own-lane.ts";
-import { StageExtension } from "../../views/cluster/extension.ts";
 import { Frame } from "./frame.tsx";
 import type { Panel } from "./panel.ts";
 

@@ -1,12 +1,6 @@
 /** The frame of every page: one cluster, what surrounds it, and the transport under all of it. */
 import { Suspense, useCallback, useState } from "react";
-import { lazyPanel } from "../../views/boundary/lazy-panel.ts";
 import { useText } from "../../i18n/use-text.ts";
-import { Notices } from "../../views/panels/notices.tsx";
-import PageKeys from "./page-keys.ts";
-import { Transport } from "../../views/panels/transport.tsx";
-import LatestEvents from "../../views/panels/latest-events.tsx";
-import { Stage } from "../../views/cluster/stage.tsx";
 import { mayBeTroubled, settings } from "../../playback/store/selectors.ts";
 import { useStarted } from "../../playback/store/use-started.ts";
 import { useView } from "../../playback/store/use.ts";
@@ -14,8 +8,14 @@ import { Button } from "../../shared/ui/button.tsx";
 import { Icon } from "../../shared/ui/icon.tsx";
 import { ShowPanel } from "../../shared/ui/show-panel.ts";
 import { useMedia } from "../../shared/ui/use-media.ts";
+import { lazyPanel } from "../../views/boundary/lazy-panel.tsx";
+import { Stage } from "../../views/cluster/stage.tsx";
+import LatestEvents from "../../views/panels/latest-events.tsx";
+import { Notices } from "../../views/panels/notices.tsx";
+import { Transport } from "../../views/panels/transport.tsx";
 import { Header } from "./header.tsx";
 import { HintLine } from "./hint-line.tsx";
+import PageKeys from "./page-keys.ts";
 import css from "./pages.module.css";
 import type { Panel } from "./panel.ts";
 import { Side } from "./side.tsx";
@@ -29,7 +29,8 @@ const RulesOff = lazyPanel(() => import("../../views/panels/rules-off.tsx"));
 const Timeline = lazyPanel(() => import("../../views/panels/timeline.tsx"));
 const StageTools = lazyPanel(() => import("../../views/cluster/stage-tools.tsx"));
 const Announcer = lazyPanel(() => import("../../views/panels/scenes/announcer.tsx"));
-const WhyOffer = lazyPanel(() => import("../../features/why/offer.tsx"));
+const WhySuggestion = lazyPanel(() => import("../../views/why-button/suggestion.tsx"));
+const BranchStrip = lazyPanel(() => import("./branch-strip.tsx"));
 const Branches = lazyPanel(() => import("./branch-buttons.tsx"));
 const HelpDialog = lazyPanel(() => import("./help-dialog.tsx"));
 
@@ -77,7 +78,7 @@ export function Frame({ panels: own, first, writesIn }: Props) {
           <Suspense fallback={null}>{started ? <StageTools /> : null}</Suspense>
           <Suspense fallback={null}>{started ? <Branches /> : null}</Suspense>
           <HintLine />
-          <Suspense fallback={null}>{started ? <WhyOffer /> : null}</Suspense>
+          <Suspense fallback={null}>{started ? <WhySuggestion stacked /> : null}</Suspense>
         </div>
         <LatestEvents />
       </main>
@@ -102,7 +103,7 @@ export function Frame({ panels: own, first, writesIn }: Props) {
       </aside>
       <footer className={css["foot"]}>
         <Transport />
-        <Suspense fallback={null}>{started ? <Timeline /> : null}</Suspense>
+        <Suspense fallback={null}>{started ? <Timeline Branches={BranchStrip} /> : null}</Suspense>
       </footer>
       {help ? (
         <Suspense fallback={null}>

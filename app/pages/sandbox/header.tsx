@@ -1,17 +1,22 @@
 import { Suspense, useState } from "react";
 import { create } from "zustand";
-import { lazyPanel } from "../../views/boundary/lazy-panel.ts";
-import { setLang, useLanguage } from "../../i18n/use-text.ts";
-import { SiteLink } from "../../views/panels/site-link.tsx";
-import { Brand } from "../../shared/ui/brand.tsx";
-import { Subjects } from "./subjects.tsx";
+import { otherLang } from "../../i18n/lang.ts";
+import { loadLang } from "../../i18n/language.ts";
+import { localize } from "../../i18n/messages.ts";
+import { chooseLang } from "../../i18n/store.ts";
+import { useLanguage } from "../../i18n/use-text.ts";
+import { usePlayer } from "../../playback/live/use.ts";
 import { useWorld } from "../../playback/store/use.ts";
 import { writtenStory } from "../../playback/store/written-story.ts";
+import { Brand } from "../../shared/ui/brand.tsx";
 import { Button } from "../../shared/ui/button.tsx";
 import { Icon } from "../../shared/ui/icon.tsx";
-import { setTheme, THEMES, useTheme } from "../../shared/ui/theme.ts";
+import { chooseTheme, THEMES, useTheme } from "../../shared/ui/theme.ts";
 import { useMedia } from "../../shared/ui/use-media.ts";
+import { lazyPanel } from "../../views/boundary/lazy-panel.tsx";
+import { SiteLink } from "../../views/panels/site-link.tsx";
 import css from "./pages.module.css";
+import { Subjects } from "./subjects.tsx";
 
 const ShareDialog = lazyPanel(() => import("../../features/share/share-dialog.tsx"));
 
@@ -27,8 +32,8 @@ interface Props {
 export function Header({ onHelp }: Props) {
   const { text, find, lang } = useLanguage();
   const story = useWorld(writtenStory);
-  const title = useWorld(({ loadedStory }) => loadedStory?.title?.[lang === "en" ? 0 : 1]);
-  const theme = useTheme();
+  const title = useWorld(({ loadedStory }) => loadedStory?.title && localize(loadedStory.title, lang));
+  const [player, other, theme] = [usePlayer(), otherLang(lang), useTheme()];
   const roomy = useMedia("(min-width: 64rem)");
   const { dialog } = useOpen();
   const [present, setPresent] = useState(() => document.documentElement.dataset["present"] !== undefined);
@@ -37,6 +42,10 @@ export function Header({ onHelp }: Props) {
     if (present) delete document.documentElement.dataset["present"];
     else document.documentElement.dataset["present"] = "";
     setPresent(!present);
+  };
+  const openFile = (file: File): void => {
+    setDialog(null);
+    void player.loadLink(file);
   };
   return (
     <header className={css["head"]}>
@@ -81,7 +90,7 @@ export function Header({ onHelp }: Props) {
             theme: text(`app.theme.${theme}`),
             next: text(`app.theme.${next}`),
           })}
-          onClick={() => setTheme(next)}
+          onClick={() => chooseTheme(next)}
         >
           <Icon name={theme} />
         </Button>
@@ -90,16 +99,16 @@ export function Header({ onHelp }: Props) {
         </Button>
         <Button
           look="quiet"
-          lang={lang === "en" ? "zh-CN" : "en"}
+          lang={other}
           aria-label={text("app.language.label")}
-          onClick={() => void setLang(lang === "en" ? "zh-CN" : "en")}
+          onClick={() => void loadLang(other).then(() => chooseLang(other))}
         >
           {text("app.language")}
         </Button>
       </div>
       {dialog === null ? null : (
         <Suspense fallback={null}>
-          <ShareDialog what={dialog} onClose={() => setDialog(null)} />
+          <ShareDialog what={dialog} onOpenFile={openFile} onClose={() => setDialog(null)} />
         </Suspense>
       )}
     </header>

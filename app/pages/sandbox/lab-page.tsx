@@ -1,10 +1,10 @@
 /** A lock lab: who holds and who waits, the programs line by line, and the stories. */
 import { useMemo } from "react";
 import { consoleOf } from "../../../engine/index.ts";
-import { lazyPanel } from "../../views/boundary/lazy-panel.ts";
 import { useText } from "../../i18n/use-text.ts";
 import { specOf } from "../../playback/store/selectors.ts";
 import { useWorld } from "../../playback/store/use.ts";
+import { lazyPanel } from "../../views/boundary/lazy-panel.tsx";
 import { Frame } from "./frame.tsx";
 import type { Panel } from "./panel.ts";
 

@@ -5,9 +5,7 @@
 import { useEffect } from "react";
 import type { StepKind } from "../../../engine/index.ts";
 import { usePlayer } from "../../playback/live/use.ts";
-import { leaderOrPrimary } from "../../playback/store/leader.ts";
-import { useWorldId } from "../../playback/store/use.ts";
-import { readWorld } from "../../playback/store/worlds.ts";
+import { crashLeader } from "../../playback/playback.ts";
 
 const TYPING = "input:not([type=checkbox]):not([type=radio]):not([type=range]), textarea, select, [contenteditable]";
 const ARROWS =
@@ -38,7 +36,6 @@ interface Props {
 /** Shows nothing: it only listens. */
 export default function PageKeys({ on, onHelp }: Props) {
   const player = usePlayer();
-  const world = useWorldId();
   useEffect(() => {
     const act = (event: KeyboardEvent): boolean => {
       const kind: StepKind = event.altKey ? "role" : event.shiftKey ? "message" : "event";
@@ -56,11 +53,9 @@ export default function PageKeys({ on, onHelp }: Props) {
           onHelp();
           return true;
         case "l":
-        case "L": {
-          const chief = leaderOrPrimary(readWorld(world).view);
-          if (chief !== null) void player.dispatch({ type: "crash", process: chief });
+        case "L":
+          crashLeader(player);
           return true;
-        }
         case "h":
         case "H":
           void player.dispatch({ type: "heal" });
@@ -78,6 +73,6 @@ export default function PageKeys({ on, onHelp }: Props) {
     };
     window.addEventListener("keydown", onKeyDown);
     return () => window.removeEventListener("keydown", onKeyDown);
-  }, [on, onHelp, player, world]);
+  }, [on, onHelp, player]);
   return null;
 }

@@ -1,5 +1,5 @@
 /** Raft with a register on it. */
-import { lazyPanel } from "../../views/boundary/lazy-panel.ts";
+import { lazyPanel } from "../../views/boundary/lazy-panel.tsx";
 import { Frame } from "./frame.tsx";
 import type { Panel } from "./panel.ts";
 

@@ -1,27 +1,30 @@
 /** Puts the page into the document and starts its world. */
 import { type ReactNode, Suspense, useDeferredValue, useEffect } from "react";
-import { createRoot } from "react-dom/client";
-import { lazyPanel } from "../../views/boundary/lazy-panel.ts";
 import { useText } from "../../i18n/use-text.ts";
-import { createPlayer, type LivePlayback } from "../../playback/live/create.ts";
+import type { LivePlayback } from "../../playback/live/controls.ts";
+import { createLivePlayback } from "../../playback/live/create.ts";
 import { followLinks, startWorld } from "../../playback/live/start.ts";
-import { PlayerContext } from "../../playback/live/use.ts";
 import { hasStarted } from "../../playback/store/selectors.ts";
 import { subjectOf } from "../../playback/store/subject.ts";
 import { useView, useWorld, WorldContext } from "../../playback/store/use.ts";
 import { MAIN_WORLD } from "../../playback/store/worlds.ts";
 import { onDroppedFile } from "../../shared/ui/dropped-files.ts";
 import { currentTheme } from "../../shared/ui/theme.ts";
+import { queryParam } from "../../shared/url/location.ts";
+import { renderRoot } from "../../views/boundary/error-boundary.tsx";
+import { lazyPanel } from "../../views/boundary/lazy-panel.tsx";
+import { PlaybackProvider } from "../playback-provider.tsx";
 import { RaftPage } from "./raft-page.tsx";
 
-export function startPage(root: HTMLElement, player = createPlayer(MAIN_WORLD), beside?: ReactNode): void {
+export function startPage(root: HTMLElement, player = createLivePlayback(MAIN_WORLD), beside?: ReactNode): void {
   currentTheme();
   document.documentElement.dataset["view"] = "sandbox";
-  if (new URLSearchParams(window.location.search).has("present")) document.documentElement.dataset["present"] = "";
+  if (queryParam("present") !== null) document.documentElement.dataset["present"] = "";
   void startWorld(player, window.location);
   followLinks(player);
   onDroppedFile((file) => void player.loadLink(file));
-  createRoot(root).render(
+  renderRoot(
+    root,
     <>
       <Page player={player} />
       {beside}
@@ -40,9 +43,9 @@ function Page({ player }: { readonly player: LivePlayback }) {
   }, [text]);
   return (
     <WorldContext value={player.world}>
-      <PlayerContext value={player}>
+      <PlaybackProvider playback={player}>
         <SubjectPage />
-      </PlayerContext>
+      </PlaybackProvider>
     </WorldContext>
   );
 }

@@ -1,10 +1,10 @@
 import { useState } from "react";
 import { useText } from "../../i18n/use-text.ts";
-import { SUBJECT_SPECS, FIRST_LOCK_STORY, SUBJECT_SPEEDS } from "../../playback/live/subjects.ts";
+import { FIRST_LOCK_STORY, SUBJECT_SPECS, SUBJECT_SPEEDS } from "../../playback/live/subjects.ts";
 import { usePlayer } from "../../playback/live/use.ts";
 import { type Subject, subjectOf } from "../../playback/store/subject.ts";
 import { useWorld } from "../../playback/store/use.ts";
-import { showInAddress } from "../../shared/ui/show-in-address.ts";
+import { setRunQuery } from "../../shared/url/location.ts";
 import css from "./pages.module.css";
 
 const SUBJECTS: readonly Subject[] = ["raft", "etcd", "labs"];
@@ -14,11 +14,11 @@ export function Subjects() {
   const text = useText();
   const player = usePlayer();
   const subject = useWorld(subjectOf);
-  const deserved = useWorld(({ speed }) => speed === "deserved");
+  const isAuto = useWorld(({ speed }) => speed === "auto");
   const [coming, setComing] = useState<Subject | null>(null);
   const start = async (to: Subject): Promise<boolean> => {
     if (to === "labs") return await player.openStory(FIRST_LOCK_STORY);
-    if (!deserved) player.setSpeed(SUBJECT_SPEEDS[to]);
+    if (!isAuto) player.setSpeed(SUBJECT_SPEEDS[to]);
     const stands = await player.restart(SUBJECT_SPECS[to]);
     if (stands) player.play();
     return stands;
@@ -26,7 +26,7 @@ export function Subjects() {
   const open = async (to: Subject): Promise<void> => {
     if (to === subject) return;
     setComing(to);
-    if (await start(to)) showInAddress({ sandbox: to === "labs" ? "locks" : to });
+    if (await start(to)) setRunQuery({ sandbox: to === "labs" ? "locks" : to });
     setComing(null);
   };
   return (

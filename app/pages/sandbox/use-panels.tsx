@@ -1,10 +1,10 @@
 /** The panels that every cluster has. In each tab they follow the subject's own. */
-import { lazyPanel } from "../../views/boundary/lazy-panel.ts";
 import { useText } from "../../i18n/use-text.ts";
-import { RulesLight } from "../../views/panels/rules-light.tsx";
 import { runsRaft } from "../../playback/store/leader.ts";
 import { subjectOf } from "../../playback/store/subject.ts";
 import { useView, useWorld } from "../../playback/store/use.ts";
+import { lazyPanel } from "../../views/boundary/lazy-panel.tsx";
+import { RulesLight } from "../../views/panels/rules-light.tsx";
 import { FlightCount } from "./flight-count.tsx";
 import type { Panel } from "./panel.ts";
 

@@ -1,20 +1,19 @@
 /** Two futures of a story, in the place of its stage and timeline. */
 import { useCallback, useEffect, useRef } from "react";
 import { both } from "../../../engine/index.ts";
-import { loadLang } from "../../i18n/language.ts";
-import { encodeLink } from "../../shared/link/link.ts";
-import { siteUrl } from "../../shared/url/site.ts";
-import type { ReplayPlayer } from "../../playback/replay/replay-player.ts";
-import { callEngine } from "../../playback/engine/loader.ts";
-import { useReplayPlayback } from "../../playback/replay/use.ts";
-import { useWords, type Words } from "../../views/story/strings.ts";
-import { Button } from "../../shared/ui/button.tsx";
-import { useAnswer } from "../../shared/ui/use-answer.ts";
 import type { Alternative } from "../../features/branches/alternatives.ts";
 import css from "../../features/branches/branches.module.css";
-import { nameOf } from "../../features/branches/names.ts";
 import { BranchComparison } from "../../features/branches/comparison.tsx";
+import { nameOf } from "../../features/branches/names.ts";
 import { WORDS } from "../../features/branches/words.ts";
+import { loadLang } from "../../i18n/language.ts";
+import type { ReplayPlayback } from "../../playback/replay/controls.ts";
+import { useReplayPlayback } from "../../playback/replay/use.ts";
+import { encodeLink } from "../../shared/link/link.ts";
+import { Button } from "../../shared/ui/button.tsx";
+import { useAnswer } from "../../shared/ui/use-answer.ts";
+import { siteUrl } from "../../shared/url/site.ts";
+import { useWords, type Words } from "../../views/story/strings.ts";
 
 interface Props {
   readonly alternative: Alternative;
@@ -59,18 +58,19 @@ export function StoryBranches({ alternative, onClose }: Props) {
   );
 }
 
-async function compare({ story, state }: ReplayPlayer, { ways }: Alternative, { lang, of }: Words) {
+async function compare(player: ReplayPlayback, { ways }: Alternative, { lang, of }: Words) {
+  const { story, state } = player;
   const { startsAt } = ways[0].plot;
   const { endsAt } = state.replay;
   const runs = await Promise.all(
     both(ways, async ({ plot, own, name }) => ({
-      ...(await callEngine((engine) => engine.momentOf(plot, own, endsAt))),
+      ...(await player.compute((engine) => engine.momentOf(plot, own, endsAt))),
       name: name && of(name),
     })),
   );
   const [one, other] = runs;
   const [fork, link] = await Promise.all([
-    callEngine((engine) => engine.forkOf(runs, startsAt, startsAt + endsAt)),
+    player.compute((engine) => engine.forkOf(runs, startsAt, startsAt + endsAt)),
     encodeLink({ ...one, futures: [other], view: { story: story.id, compared: 0 } }),
     loadLang(lang),
   ]);

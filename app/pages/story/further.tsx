@@ -1,6 +1,6 @@
-import { siteUrl } from "../../shared/url/site.ts";
-import css from "./page.module.css";
 import { useReplayPlayback, useReplayState } from "../../playback/replay/use.ts";
+import { siteUrl } from "../../shared/url/site.ts";
+import css from "../../views/story/page.module.css";
 import { useWords } from "../../views/story/strings.ts";
 
 /** With a chapter's last scene: the cases that go deeper. */

@@ -1,27 +1,25 @@
 import { type ReactNode, useState } from "react";
+import { otherLang } from "../../i18n/lang.ts";
+import { chooseLang } from "../../i18n/store.ts";
+import { useReplayPlayback } from "../../playback/replay/use.ts";
 import { Brand } from "../../shared/ui/brand.tsx";
 import { useMedia } from "../../shared/ui/use-media.ts";
 import { siteUrl } from "../../shared/url/site.ts";
-import css from "./page.module.css";
-import { useReplayPlayback } from "../../playback/replay/use.ts";
-import { switchTo, useWords } from "../../views/story/strings.ts";
+import css from "../../views/story/page.module.css";
+import { useWords } from "../../views/story/strings.ts";
+import { openInSandbox } from "./open-file.ts";
 
 export function Head() {
   const words = useWords();
   const player = useReplayPlayback();
   const [dialog, setDialog] = useState<ReactNode>(null);
-  const other = words.lang === "en" ? "zh-CN" : "en";
-  const share = async (): Promise<void> => {
+  const other = otherLang(words.lang);
+  const open = async (what: "share" | "embed"): Promise<void> => {
     player.pause();
-    const { shareDialog } = await import("./share.tsx");
-    setDialog(await shareDialog(player, words, () => setDialog(null)));
+    const { default: ShareDialog } = await import("../../features/share/share-dialog.tsx");
+    setDialog(<ShareDialog what={what} onOpenFile={openInSandbox} onClose={() => setDialog(null)} />);
   };
-  const embed = async (): Promise<void> => {
-    player.pause();
-    const { embedDialog } = await import("./embed.tsx");
-    setDialog(await embedDialog(player, words, () => setDialog(null)));
-  };
-  const fail = (): void => player.store.setState({ failed: true });
+  const fail = (error: unknown): void => player.reportError(error);
   const roomy = useMedia("(min-width: 56rem)");
   return (
     <header className={css["head"]}>
@@ -35,15 +33,15 @@ export function Head() {
         <a href={siteUrl("?sandbox=locks")}>{words.locks}</a>
       </nav>
       <a href={siteUrl("stories/")}>{words.stories}</a>
-      <button type="button" onClick={() => void share().catch(fail)}>
+      <button type="button" onClick={() => void open("share").catch(fail)}>
         {words.share}
       </button>
       {roomy ? (
-        <button type="button" onClick={() => void embed().catch(fail)}>
+        <button type="button" onClick={() => void open("embed").catch(fail)}>
           {words.embed}
         </button>
       ) : null}
-      <button type="button" lang={other} onClick={() => switchTo(other)}>
+      <button type="button" lang={other} onClick={() => chooseLang(other)}>
         {words.other}
       </button>
       {dialog}

@@ -1,8 +1,10 @@
-import { isAnsweredWrongly } from "../../playback/replay/replay-player.ts";
-import css from "./page.module.css";
-import { TurnControls } from "../../views/story/turn-controls.tsx";
+import { isAnsweredWrongly } from "../../playback/replay/state.ts";
 import { useReplayPlayback, useReplayState } from "../../playback/replay/use.ts";
-import { askedLang, instantWords, useWords } from "../../views/story/strings.ts";
+import { queryParam } from "../../shared/url/location.ts";
+import { LANG_PARAMETER } from "../../shared/url/site.ts";
+import css from "../../views/story/page.module.css";
+import { instantWords, useWords } from "../../views/story/strings.ts";
+import { TurnControls } from "../../views/story/turn-controls.tsx";
 
 /** What is not as the story has it: each in a sentence, with the way on. */
 export function Notices() {
@@ -11,16 +13,16 @@ export function Notices() {
   const missed = useReplayState(({ chapter }) => (chapter.waits ? undefined : chapter.missed[0]));
   const isWrong = useReplayState(isAnsweredWrongly);
   const leftOut = useReplayState(({ replay, at }) => replay.leftOut.findLast((deed) => deed.at <= at));
-  const waits = useReplayState(({ asked }) => asked !== null);
+  const waits = useReplayState(({ pending }) => pending !== null);
   const failed = useReplayState((state) => state.failed);
-  const lang = askedLang() ?? "auto";
+  const lang = queryParam("lang") ?? "auto";
   const { title, scenes } = player.story.script;
   const lacks = [title, ...scenes.flatMap((scene) => [scene.title, scene.words])].some(
     (both) => both[words.lang === "en" ? 0 : 1] === "",
   );
   return (
     <div className={css["notices"]} role="status">
-      {/^(?:en|zh|auto)(?:-|$)/i.test(lang) ? null : <p>{words.noLanguage(lang.slice(0, 20))}</p>}
+      {LANG_PARAMETER.test(lang) ? null : <p>{words.noLanguage(lang.slice(0, 20))}</p>}
       {lacks ? <p>{words.onlyOther}</p> : null}
       {leftOut === undefined ? null : <p>{words.leftOut(instantWords(words, leftOut.at, 2))}</p>}
       {isWrong ? (

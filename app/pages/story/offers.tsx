@@ -1,8 +1,8 @@
 import { COURSE } from "virtual:course";
-import { siteUrl } from "../../shared/url/site.ts";
-import { isOver } from "../../playback/replay/replay-player.ts";
-import css from "./page.module.css";
+import { isOver } from "../../playback/replay/state.ts";
 import { useReplayPlayback, useReplayState } from "../../playback/replay/use.ts";
+import { siteUrl } from "../../shared/url/site.ts";
+import css from "../../views/story/page.module.css";
 import { useWords } from "../../views/story/strings.ts";
 
 /** The ways on: the chapters that follow, or else the next story. The first is filled when this one is over. */

@@ -1,12 +1,12 @@
 /** The scenes of the chapter, with the present one bright. */
 import { useEffect, useRef } from "react";
 import { describeAction, isAsMeant, type JudgedTurn } from "../../../engine/replay.ts";
-import { Disc } from "../../views/story/disc.tsx";
-import { isAsking, isOver } from "../../playback/replay/replay-player.ts";
-import css from "./page.module.css";
-import { TurnControls } from "../../views/story/turn-controls.tsx";
+import { isAsking, isOver } from "../../playback/replay/state.ts";
 import { useReplayPlayback, useReplayState } from "../../playback/replay/use.ts";
+import { Disc } from "../../views/story/disc.tsx";
+import css from "../../views/story/page.module.css";
 import { useWords } from "../../views/story/strings.ts";
+import { TurnControls } from "../../views/story/turn-controls.tsx";
 
 export function Prose() {
   const words = useWords();

@@ -1,44 +1,41 @@
-/** Puts a story into the document, and keeps its time going. */
+/** Starts the story page. */
 import { flushSync } from "react-dom";
-import { createRoot } from "react-dom/client";
+import { computeOn, startEngine } from "../../playback/engine/loader.ts";
+import type { StoryBundle } from "../../playback/replay/bundle.ts";
+import { createReplayPlayback } from "../../playback/replay/create.ts";
 import { onDroppedFile } from "../../shared/ui/dropped-files.ts";
 import { currentTheme } from "../../shared/ui/theme.ts";
+import { queryParam, replaceUrl } from "../../shared/url/location.ts";
 import { siteUrl } from "../../shared/url/site.ts";
-import { keepTime } from "../../playback/replay/clock.ts";
+import { renderRoot } from "../../views/boundary/error-boundary.tsx";
+import { PlaybackProvider } from "../playback-provider.tsx";
 import { followKeys } from "./keys.ts";
-import { ReplayPlayer, type RecordReplay } from "../../playback/replay/replay-player.ts";
-import type { StoryBundle } from "../../playback/replay/bundle.ts";
+import { openInSandbox } from "./open-file.ts";
 import { StoryPage } from "./story-page.tsx";
-import { callEngine } from "../../playback/engine/loader.ts";
-import { ReplayContext } from "../../playback/replay/use.ts";
-
-const recordReplay: RecordReplay = (plot, own) => callEngine((engine) => engine.recordReplay(plot, own));
 
 export function startStory(root: HTMLElement, bundle: StoryBundle): void {
   currentTheme();
   document.documentElement.dataset["view"] = "story";
-  const player = new ReplayPlayer(bundle, recordReplay, !matchMedia("(prefers-reduced-motion: reduce)").matches);
-  if (new URLSearchParams(location.search).get("autoplay") === "0") player.pause();
+  const playback = createReplayPlayback(bundle, computeOn(startEngine));
+  if (queryParam("autoplay") === "0") playback.pause();
   flushSync(() =>
-    createRoot(root).render(
-      <ReplayContext value={player}>
+    renderRoot(
+      root,
+      <PlaybackProvider playback={playback}>
         <StoryPage />
-      </ReplayContext>,
+      </PlaybackProvider>,
     ),
   );
-  keepTime(player);
-  followKeys(player);
-  onDroppedFile(
-    (file) => void import("../../shared/link/open-file.ts").then(({ openInSandbox }) => openInSandbox(file)),
-  );
+  followKeys(playback);
+  onDroppedFile(openInSandbox);
   addEventListener("hashchange", () => void followLink());
-  // After the first picture. If it fails, that is said when somebody needs it.
-  requestAnimationFrame(() => setTimeout(() => void callEngine(async () => null).catch(() => null)));
+  // Prefetch the engine after the first paint. If that fails, its first real use tries again.
+  requestAnimationFrame(() => setTimeout(() => void playback.compute(async () => null).catch(() => null)));
 }
 
-/** The link of a run that is pasted into the address bar changes only the fragment. */
+/** Pasting a run's link into the address bar changes only the fragment, so the page has to reload itself. */
 async function followLink(): Promise<void> {
   if (!(await import("../../shared/link/fragment.ts")).isLink(location.hash)) return;
-  history.replaceState(null, "", siteUrl(location.hash));
+  replaceUrl(siteUrl(location.hash));
   location.reload();
 }

@@ -1,18 +1,18 @@
 /** A story: its words on one side, its stage on the other, its time below. */
-import { useEffect } from "react";
 import { COURSE } from "virtual:course";
+import { useEffect } from "react";
+import { useReplayPlayback, useReplayState } from "../../playback/replay/use.ts";
 import { siteUrl } from "../../shared/url/site.ts";
+import css from "../../views/story/page.module.css";
+import { Stage } from "../../views/story/stage/stage.tsx";
+import { useWords } from "../../views/story/strings.ts";
+import { Timeline } from "../../views/story/timeline/timeline.tsx";
 import { Further } from "./further.tsx";
 import { Head } from "./head.tsx";
 import { Notices } from "./notices.tsx";
 import { Offers } from "./offers.tsx";
-import css from "./page.module.css";
 import { Prose } from "./prose.tsx";
-import { Stage } from "../../views/story/stage/stage.tsx";
-import { Timeline } from "../../views/story/timeline/timeline.tsx";
 import { useBranches } from "./use-branches.tsx";
-import { useReplayPlayback, useReplayState } from "../../playback/replay/use.ts";
-import { useWords } from "../../views/story/strings.ts";
 
 export function StoryPage() {
   const words = useWords();
@@ -21,7 +21,6 @@ export function StoryPage() {
   const { title, heading } = useReplayState(({ chapter }) => chapter);
   const futures = useBranches();
   useEffect(() => {
-    document.documentElement.lang = words.lang;
     document.title = `${words.of(title)} · Lockstep`;
   }, [words, title]);
   return (

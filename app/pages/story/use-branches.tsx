@@ -1,6 +1,6 @@
 import { lazy, type ReactNode, Suspense, useEffect, useState } from "react";
 import type { Alternative } from "../../features/branches/alternatives.ts";
-import { isOver } from "../../playback/replay/replay-player.ts";
+import { isOver } from "../../playback/replay/state.ts";
 import { useReplayPlayback, useReplayState } from "../../playback/replay/use.ts";
 
 /** Without a network there are none. */
@@ -31,7 +31,7 @@ export function useBranches(): { readonly offers: ReactNode; readonly view: Reac
     setView(<StoryBranches key={alternative.label[0]} alternative={alternative} onClose={() => setView(null)} />);
   };
   const choose = (alternative: Alternative): void =>
-    void show(alternative).catch(() => player.store.setState({ failed: true }));
+    void show(alternative).catch((error: unknown) => player.reportError(error));
   return {
     view,
     offers: <Suspense>{isAtEnd || hasActed ? <Offers isAtEnd={isAtEnd} onChoose={choose} /> : null}</Suspense>,

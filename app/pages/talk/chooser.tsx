@@ -1,11 +1,12 @@
 /** What a talk opens on when its address names no story. */
 import { COURSE } from "virtual:course";
 import { useState } from "react";
-import { useWords } from "../../views/story/strings.ts";
+import { oneLine } from "../../i18n/messages.ts";
 import { Button } from "../../shared/ui/button.tsx";
+import { useWords } from "../../views/story/strings.ts";
 import { KeyList } from "./key-list.tsx";
+import { useTalkWords } from "./messages.ts";
 import css from "./speaker.module.css";
-import { oneLine, useTalkWords } from "./words.ts";
 
 export function Chooser({ unknown }: { readonly unknown: readonly string[] }) {
   const [words, said] = [useWords(), useTalkWords()];

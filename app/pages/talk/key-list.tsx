@@ -1,5 +1,5 @@
+import { useTalkWords } from "./messages.ts";
 import css from "./speaker.module.css";
-import { useTalkWords } from "./words.ts";
 
 export function KeyList() {
   return (

@@ -1,10 +1,10 @@
 /** What the next key sets off, for the speaker: read from the film that it will play. */
-import { layOut, timeScaleOf, segmentAt, playbackTimeAt } from "../../../engine/replay.ts";
-import { lanesOf } from "../../views/story/timeline/bands.ts";
-import type { Words } from "../../views/story/strings.ts";
-import type { Presentation } from "../../playback/replay/presentation.ts";
+import { layOut, playbackTimeAt, segmentAt, timeScaleOf } from "../../../engine/replay.ts";
+import type { PresentationPlayback } from "../../playback/replay/controls.ts";
 import { legTo } from "../../playback/replay/stops.ts";
-import { talkWords } from "./words.ts";
+import type { Words } from "../../views/story/strings.ts";
+import { lanesOf } from "../../views/story/timeline/bands.ts";
+import { TALK_MESSAGES } from "./messages.ts";
 
 export type Preview = Awaited<ReturnType<typeof previewOf>>;
 
@@ -14,7 +14,7 @@ const APART = 0.22;
 type Band = ReturnType<typeof lanesOf>[number]["bands"][number];
 
 function happeningsOf(name: string, { from, to, kind, label }: Band, words: Words) {
-  const said = talkWords(words);
+  const said = TALK_MESSAGES[words.lang];
   const says = kind === "lost" ? said.lost : label.includes(name) ? label : `${name}: ${label}`;
   return [
     ...(label === "" ? [] : [{ at: from, says, harms: kind === "wrong" || kind === "lost" }]),
@@ -22,10 +22,10 @@ function happeningsOf(name: string, { from, to, kind, label }: Band, words: Word
   ];
 }
 
-export async function previewOf(presentation: Presentation, place: number, words: Words) {
+export async function previewOf(presentation: PresentationPlayback, place: number, words: Words) {
   const [stop, { script }] = [presentation.stops[place], presentation.story];
   if (stop === undefined) return null;
-  const replay = await presentation.replayOf(place);
+  const replay = await presentation.replayAt(place);
   const chapter = layOut(script, stop.index, replay);
   const timeScale = timeScaleOf(chapter, script.speed);
   const { from, to } = legTo(stop, { chapter, timeScale });

@@ -1,19 +1,19 @@
 /** One scene for a hall: title, stage, time, caption. */
 import { useStore } from "zustand";
-import { captionOf, isAnsweredWrongly } from "../../playback/replay/replay-player.ts";
-import page from "../story/page.module.css";
-import { Stage } from "../../views/story/stage/stage.tsx";
-import { TurnControls } from "../../views/story/turn-controls.tsx";
-import { ReplayContext } from "../../playback/replay/use.ts";
-import { useWords } from "../../views/story/strings.ts";
+import type { PresentationPlayback } from "../../playback/replay/controls.ts";
+import { captionOf, isAnsweredWrongly, sceneIndex } from "../../playback/replay/state.ts";
+import { PlaybackContext } from "../../playback/use.ts";
 import { classes } from "../../shared/ui/css.ts";
-import { type Presentation, sceneIndex } from "../../playback/replay/presentation.ts";
+import page from "../../views/story/page.module.css";
+import { Stage } from "../../views/story/stage/stage.tsx";
+import { useWords } from "../../views/story/strings.ts";
+import { TurnControls } from "../../views/story/turn-controls.tsx";
+import { useTalkWords } from "./messages.ts";
 import { RunLanes } from "./run-lanes.tsx";
 import css from "./slide.module.css";
-import { useTalkWords } from "./words.ts";
 
 interface Props {
-  readonly presentation: Presentation;
+  readonly presentation: PresentationPlayback;
   readonly notice?: string | null;
   readonly inert?: boolean;
 }
@@ -25,12 +25,15 @@ export function Slide({ presentation, notice, inert = false }: Props) {
   const failed = useStore(presentation.store, (state) => state.failed);
   const caption = useStore(presentation.store, captionOf);
   const isWrong = useStore(presentation.store, isAnsweredWrongly);
-  const { off, stop, limit } = useStore(presentation.way);
-  const stands = useStore(presentation.store, ({ playbackTime, asked }) => playbackTime === limit && asked === null);
+  const { isOffScript: off, stop, limit } = useStore(presentation.progress);
+  const stands = useStore(
+    presentation.store,
+    ({ playbackTime, pending }) => playbackTime === limit && pending === null,
+  );
   const { scenes } = presentation.story.script;
   if (scene === undefined) return null;
   return (
-    <ReplayContext value={presentation}>
+    <PlaybackContext value={presentation}>
       <main className={classes(page["page"], css["slide"])} data-stands={stands ? stop + 1 : undefined}>
         <h1 aria-live="polite">{words.of(scene.title)}</h1>
         <div className={css["stage"]} inert={inert}>
@@ -53,6 +56,6 @@ export function Slide({ presentation, notice, inert = false }: Props) {
           {isWrong && !inert ? <TurnControls /> : null}
         </p>
       </main>
-    </ReplayContext>
+    </PlaybackContext>
   );
 }

@@ -2,15 +2,16 @@
 import { useEffect, useState } from "react";
 import { createPortal } from "react-dom";
 import { useStore } from "zustand";
+import type { PresentationPlayback } from "../../playback/replay/controls.ts";
+import { sceneIndex } from "../../playback/replay/state.ts";
 import { Disc } from "../../views/story/disc.tsx";
 import { useWords } from "../../views/story/strings.ts";
-import { type Presentation, sceneIndex } from "../../playback/replay/presentation.ts";
 import { KeyList } from "./key-list.tsx";
+import { useTalkWords } from "./messages.ts";
 import { type Preview, previewOf } from "./preview.ts";
 import { Slide } from "./slide.tsx";
 import css from "./speaker.module.css";
 import type { Talk } from "./talk.ts";
-import { useTalkWords } from "./words.ts";
 
 interface Props {
   readonly talk: Talk;
@@ -56,9 +57,9 @@ export function SpeakerWindow({ talk, into, minutes }: Props) {
 }
 
 /** Null at the end; undefined until it is known. */
-function useNext({ guides }: Talk, presentation: Presentation): Preview | undefined {
+function useNext({ guides }: Talk, presentation: PresentationPlayback): Preview | undefined {
   const words = useWords();
-  const place = useStore(presentation.way, ({ stop }) => stop + 1);
+  const place = useStore(presentation.progress, ({ stop }) => stop + 1);
   const [next, setNext] = useState<Preview>();
   useEffect(() => {
     let current = true;

@@ -1,11 +1,12 @@
 /** Which story of a talk is on the screen, and what each key does. */
 import { createStore, type StoreApi } from "zustand/vanilla";
 import { present } from "../../../engine/index.ts";
-import type { Presentation } from "../../playback/replay/presentation.ts";
-import { crashLeader, isBrowsers, stepTo, wayOf } from "./keys.ts";
+import { crashLeader, type Playback } from "../../playback/playback.ts";
+import type { PresentationPlayback } from "../../playback/replay/controls.ts";
+import { directionOf, isBrowserShortcut } from "./keys.ts";
 
 interface Screens {
-  readonly presentation: Presentation;
+  readonly presentation: PresentationPlayback;
   readonly black: boolean;
   /** The body of the speaker's window. */
   readonly notes: HTMLElement | "blocked" | null;
@@ -13,10 +14,10 @@ interface Screens {
 
 export class Talk {
   readonly store: StoreApi<Screens>;
-  readonly guides: readonly Presentation[];
+  readonly guides: readonly PresentationPlayback[];
   #window: Window | null = null;
 
-  constructor(guides: readonly Presentation[]) {
+  constructor(guides: readonly PresentationPlayback[]) {
     this.guides = guides;
     this.store = createStore<Screens>(() => ({
       presentation: present(guides[0], "a story"),
@@ -25,7 +26,7 @@ export class Talk {
     }));
   }
 
-  stopsBefore(presentation: Presentation): number {
+  stopsBefore(presentation: PresentationPlayback): number {
     return this.guides.slice(0, this.guides.indexOf(presentation)).reduce((sum, { stops }) => sum + stops.length, 0);
   }
 
@@ -37,26 +38,26 @@ export class Talk {
   }
 
   press(event: KeyboardEvent): void {
-    if (isBrowsers(event)) return;
+    if (isBrowserShortcut(event)) return;
     const { presentation, black } = this.store.getState();
-    const [key, way] = [event.key.toLowerCase(), wayOf(event)];
+    const [key, way] = [event.key.toLowerCase(), directionOf(event)];
     const numbered = presentation.stops.findIndex(({ index }) => String(index + 1) === key);
     if (key === "b" || key === "." || (black && way !== undefined)) this.#blacken(!black);
-    else if (way !== undefined && event.shiftKey) stepTo(presentation, way === "back");
+    else if (way !== undefined && event.shiftKey) stepToChange(presentation, way);
     else if (way !== undefined) void this.#turn(way);
     else if (key === "l") crashLeader(presentation);
     else if (key === "n") void this.#openNotes();
     else if (key === "f") document.documentElement.requestFullscreen().catch(() => null);
-    else if (key === "escape") void presentation.go(presentation.way.getState().stop);
+    else if (key === "escape") void presentation.go(presentation.progress.getState().stop);
     else if (key === "home" || key === "end") void this.begin(key === "home" ? 1 : Number.POSITIVE_INFINITY);
     else if (numbered >= 0) void presentation.go(numbered);
     else return;
     event.preventDefault();
   }
 
-  /** Nothing is missed in the dark. */
+  /** Playback is frozen while the screen is blank, so the audience misses nothing. */
   #blacken(black: boolean): void {
-    for (const presentation of this.guides) presentation.pace = black ? 0 : 1;
+    for (const presentation of this.guides) presentation.isFrozen = black;
     this.store.setState({ black });
   }
 
@@ -67,7 +68,7 @@ export class Talk {
       await this.#enter(other, way === "next" ? 0 : other.stops.length - 1, way === "next");
   }
 
-  async #enter(presentation: Presentation, stop: number, plays: boolean): Promise<void> {
+  async #enter(presentation: PresentationPlayback, stop: number, plays: boolean): Promise<void> {
     this.store.getState().presentation.pause();
     this.store.setState({ presentation });
     await presentation.go(stop, plays);
@@ -95,4 +96,15 @@ function copy(sheet: Element, into: Element): Promise<unknown> {
     const address = sheet instanceof HTMLLinkElement ? { href: sheet.href } : {};
     into.append(Object.assign(sheet.cloneNode(true), address, { onload: settle, onerror: settle }));
   });
+}
+
+/** Pauses at the nearest change of state in that direction. */
+function stepToChange(playback: Playback, direction: "next" | "back"): void {
+  const [{ at }, times] = [playback.position(), playback.changeTimes()];
+  playback.pause();
+  void playback.seek(
+    direction === "next"
+      ? Math.min(...times.filter((time) => time > at))
+      : Math.max(...times.filter((time) => time < at)),
+  );
 }

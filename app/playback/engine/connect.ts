@@ -1,9 +1,8 @@
-/** The sandbox's engine. The small program comes with this module, the other when a run asks for it. */
-import smallProgram from "virtual:worker-program";
+/** The sandbox's engine. The small Raft-only program is bundled here, so that the first election needs no second download. */
+import registerProgram from "virtual:worker-program";
 import { connectProgram } from "./connect-program.ts";
-import type { Engine, ProgramName } from "./engine.ts";
+import type { Connect } from "./engine.ts";
+import { startEngine } from "./loader.ts";
 
-export async function connectEngine(name: ProgramName): Promise<Engine> {
-  const program = name === "register" ? smallProgram : (await import("virtual:worker-program-systems")).default;
-  return await connectProgram(name, program);
-}
+export const connectEngine: Connect = (name) =>
+  name === "register" ? connectProgram(name, registerProgram) : startEngine();

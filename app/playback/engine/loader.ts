@@ -1,13 +1,50 @@
-/** The engine, for a page that shows a story: fetched after the first picture, and asked only for other films. */
+/** Loads engines on demand, and shares them within a page. */
 import type { Coordinator } from "../../../engine/index.ts";
-import { type Engine, withTimeout } from "./engine.ts";
+import type { Compute } from "../playback.ts";
+import { type Connect, type Engine, EngineFailure, type ProgramName, withTimeout } from "./engine.ts";
 
-let coming: Promise<Engine> | null = null;
+/** Starts a new engine that can run every system. */
+export async function startEngine(): Promise<Engine> {
+  const [{ connectProgram }, program] = await Promise.all([
+    import("./connect-program.ts"),
+    import("virtual:worker-program-systems"),
+  ]);
+  return await connectProgram("systems", program.default);
+}
 
-export async function callEngine<Answer>(ask: (engine: Required<Coordinator>) => Promise<Answer>): Promise<Answer> {
-  coming ??= Promise.all([import("./connect-program.ts"), import("virtual:worker-program-systems")]).then(
-    ([{ connectProgram }, program]) => connectProgram("systems", program.default),
-  );
-  const { coordinator, lastError } = await coming;
-  return await withTimeout(ask(coordinator as Required<Coordinator>), lastError);
+/** Keeps one engine per program. An engine that failed to start or was disposed is started again on its next use. */
+export function cacheEngines(connect: Connect): Connect {
+  const cache = new Map<ProgramName, Promise<Engine>>();
+  return async (name) => {
+    const starting = cache.get(name) ?? connect(name);
+    cache.set(name, starting);
+    const forget = (): void => void (cache.get(name) === starting && cache.delete(name));
+    try {
+      const engine = await starting;
+      return {
+        ...engine,
+        dispose: () => {
+          engine.dispose();
+          forget();
+        },
+      };
+    } catch (error) {
+      forget();
+      throw error;
+    }
+  };
+}
+
+/** Runs computations on an engine of their own, which is replaced if it stops answering. */
+export function computeOn(start: Connect): Compute {
+  const connect = cacheEngines(start);
+  return async (task) => {
+    const { coordinator, lastError, dispose } = await connect("systems");
+    try {
+      return await withTimeout(task(coordinator as Required<Coordinator>), lastError);
+    } catch (error) {
+      if (error instanceof EngineFailure) dispose();
+      throw error;
+    }
+  };
 }

@@ -117,7 +117,7 @@ export class Frames {
       if (this.#paced.isIdle()) void this.#advance(at + HORIZON_US);
       return;
     }
-    const stretch = speed === "deserved" ? this.#paced.bends.segmentAt(at) : { speed, to: Number.POSITIVE_INFINITY };
+    const stretch = speed === "auto" ? this.#paced.bends.segmentAt(at) : { speed, to: Number.POSITIVE_INFINITY };
     if (stretch === null) return;
     const pace = 1_000 * stretch.speed;
     const most = Math.min(stretch.to, at + Math.max(1, FRAME_MS_MAX * pace));

@@ -1,3 +1,4 @@
+import "./open-story.ts"; // with all stories: fetched by a test, it would take that one's time
 import { deflateRawSync } from "node:zlib";
 import { afterEach, describe, expect, it, vi } from "vitest";
 import {
@@ -12,12 +13,12 @@ import {
   type RunSpec,
 } from "../../../engine/index.ts";
 import { inPageCoordinator } from "../../../engine/worker/in-page-systems.ts";
-import { readWorld, worldsStore } from "../store/worlds.ts";
-import { EngineFailure } from "../engine/engine.ts";
 import { decodeLink, encodeLink } from "../../shared/link/link.ts";
-import { startWorld } from "./start.ts";
-import "./open-story.ts"; // with all stories: fetched by a test, it would take that one's time
+import { EngineFailure } from "../engine/engine.ts";
+import { linkFragment } from "../link.ts";
+import { readWorld, worldsStore } from "../store/worlds.ts";
 import { type Environment, LivePlayer } from "./live-player.ts";
+import { startWorld } from "./start.ts";
 
 const SPEC: RunSpec = { seed: 3, config: DEFAULT_CONFIG };
 const HASH = "00000000000000ff";
@@ -181,7 +182,7 @@ function setup(world: string, part: Partial<Environment> = {}) {
       visibility.add(listener);
       return () => visibility.delete(listener);
     },
-    address: () => "https://example.org/",
+    linkBase: () => "https://example.org/",
     ...part,
   });
   return {
@@ -465,10 +466,10 @@ describe("links", () => {
     const { player } = setup("share");
     await player.restart(SPEC);
     await player.seek(77);
-    const link = await player.share();
+    const link = await linkFragment(player);
     if (!link.ok) throw new Error(link.problem.why);
     const other = setup("share-2");
-    expect(await other.player.loadLink(link.value)).toBeNull();
+    expect(await other.player.loadLink(`#${link.value}`)).toBeNull();
     expect(readWorld("share-2")).toMatchObject({ status: "open", playing: false, view: { at: 77 }, problems: [] });
   });
 
@@ -544,16 +545,16 @@ describe("links, with the real engine", () => {
     await player.restart(SPEC);
     await player.step("message");
     await player.dispatch({ type: "drop", message: 1 });
-    const link = await player.share();
+    const link = await linkFragment(player);
     const commands = [{ mark: { kind: "RequestVote", after: 0, count: 1 } }];
-    expect(link.ok && decodeLink(link.value)).toMatchObject({ value: { commands } });
+    expect(link.ok && decodeLink(`#${link.value}`)).toMatchObject({ value: { commands } });
   });
 
   it("a moment is shared without its future when that is past a limit", async () => {
     const { player } = setup("future", { connect });
     await player.restart(SPEC, [{ n: 3_000_000, at: 9e9, command: { type: "heal" } }]);
-    const link = await player.share();
-    expect(link.ok && decodeLink(link.value)).toMatchObject({ value: { commands: [] } });
+    const link = await linkFragment(player);
+    expect(link.ok && decodeLink(`#${link.value}`)).toMatchObject({ value: { commands: [] } });
   });
 });
 

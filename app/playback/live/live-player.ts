@@ -1,47 +1,57 @@
 /**
- * Turns what the page asks of one world into calls on its `Line`, and puts what comes back into the store. `Frames` paces
- * it; links and stories are fetched with the first of them.
+ * Plays a live run: it turns the page's requests into engine calls, and puts the results in the store. `Frames` paces
+ * it. The code for links and stories is loaded on first use.
  */
 import {
+  type Branches,
   type Command,
   type Coordinator,
-  type SkippedFault,
   type DiskView,
-  type Branches,
   type Goal,
   type Micros,
   type Moment,
+  present,
   type Recorded,
   type Recording,
   type Refusal,
   type RunSpec,
   share,
+  type SkippedFault,
   type StepKind,
   type WorldId,
 } from "../../../engine/index.ts";
-import { applyDelta, EMPTY_MIRROR, type Mirror } from "../store/mirror.ts";
+import type { Replay, Span } from "../../../engine/replay.ts";
 import type { LinkProblem, Problem } from "../../shared/problem.ts";
 import { isQuick, type Speed } from "../../shared/speed.ts";
-import { forgetWorld, patchWorld, readWorld } from "../store/worlds.ts";
+import { type Connect, messageOf, PICTURE_MS, programFor } from "../engine/engine.ts";
+import type { Position, RunInfo, RunView, Topic } from "../playback.ts";
+import { applyDelta, EMPTY_MIRROR, type Mirror } from "../store/mirror.ts";
+import { originOf } from "../store/origin.ts";
+import { forgetWorld, patchWorld, readWorld, worldsStore } from "../store/worlds.ts";
 import { AutoSpeed } from "./auto-speed.ts";
+import { type Call, EngineConnection } from "./connection.ts";
 import type { FrameListener } from "./controls.ts";
-import { type Connect, PICTURE_MS, programFor } from "../engine/engine.ts";
 import { Frames, type Screen } from "./frames.ts";
 import type { Host, Opened, Setting } from "./host.ts";
-import { type Call, EngineConnection } from "./connection.ts";
-import type { Outcome } from "../../shared/link/link.ts";
+import { changeTimesOf, topicOf, viewOf } from "./view.ts";
 
 /** What the player needs of the browser; tests bring their own. */
 export interface Environment extends Screen {
   readonly connect: Connect;
-  /** The page's address without its fragment. */
-  readonly address: () => string;
+  /** The URL of the page that opens links, without a fragment. */
+  readonly linkBase: () => string;
+  /** Called for each command that was accepted. */
+  readonly onDispatch?: (command: Command) => void;
+  /** Replaces `openStory` once a run is open. */
+  readonly switchStory?: (id: string) => Promise<void>;
 }
 
 /** Wall time that one advance may take before it gives back. */
 const BUDGET_MS = 12;
 /** A fast run is stopped a little behind the event that broke a rule; further than this, it goes back to it. */
 const OVERSHOT_MAX: Micros = 20_000;
+/** The longest wall time that `runTo` may occupy the engine. */
+const RUN_TO_MS_MAX = 10_000;
 /** Far more deeds than the page tells scenes of. */
 const ACTED_KEPT = 1_000;
 
@@ -76,6 +86,47 @@ export class LivePlayer implements Host {
     return this.#runsAsked;
   }
 
+  position(): Position {
+    const state = readWorld(this.world);
+    return {
+      at: state.view.at,
+      end: state.headAt,
+      origin: originOf(state),
+      playing: state.playing,
+      event: state.view.n,
+    };
+  }
+
+  view(at = this.position().at): RunView {
+    return viewOf(readWorld(this.world).view, at);
+  }
+
+  changeTimes(): Micros[] {
+    return changeTimesOf(readWorld(this.world).view);
+  }
+
+  topic(): Topic | null {
+    return topicOf(readWorld(this.world).view);
+  }
+
+  info(): RunInfo {
+    const { story, speed, loadedStory, isEdited = false, spec, recordEndsAt } = readWorld(this.world);
+    const { end, origin } = this.position();
+    return {
+      view: { speed, tab: this.#tab, story },
+      title: loadedStory?.title,
+      isEdited,
+      span: { from: 0, to: (recordEndsAt ?? end) - origin },
+      recordEndsAt,
+      externalClients: spec.config.etcd?.outside && "recorded",
+      linkBase: this.#around.linkBase(),
+    };
+  }
+
+  subscribe(listener: () => void): () => void {
+    return worldsStore.subscribe(listener);
+  }
+
   async restart(spec: RunSpec, commands: readonly Recorded[] = []): Promise<boolean> {
     this.#runsAsked += 1;
     return await this.start(spec, commands);
@@ -89,6 +140,8 @@ export class LivePlayer implements Host {
   }
 
   async openStory(id: string, future?: string): Promise<boolean> {
+    const { switchStory } = this.#around;
+    if (switchStory !== undefined && this.line.key !== null) return await switchStory(id).then(() => true);
     this.#runsAsked += 1;
     const asked = { ticket: this.#runsAsked, speed: readWorld(this.world).speed };
     return await import("./open-story.ts").then(
@@ -155,6 +208,11 @@ export class LivePlayer implements Host {
     this.#seekTo = null;
   }
 
+  async runTo(at: Micros): Promise<void> {
+    if (at <= this.position().end) await this.seek(at);
+    else await this.jump((coordinator, key) => coordinator.advance(key, at, RUN_TO_MS_MAX));
+  }
+
   async dispatch(command: Command): Promise<Refusal | null> {
     const answer = await this.line.call((coordinator, key) =>
       coordinator.dispatch(key, command, readWorld(this.world).loadedStory?.plot),
@@ -172,6 +230,7 @@ export class LivePlayer implements Host {
     } else if (readWorld(this.world).refused !== null) {
       patchWorld(this.world, { refused: null });
     }
+    if (answer.refused === null) this.#around.onDispatch?.(command);
     return answer.refused;
   }
 
@@ -198,10 +257,17 @@ export class LivePlayer implements Host {
   }
 
   async recording(): Promise<Recording | null> {
-    const { masked } = readWorld(this.world);
-    const run = await this.line.call((coordinator, key) => coordinator.recording(key));
-    const given = run !== null && masked ? await this.callEngine((engine) => engine.mask(run)) : run;
-    return given instanceof Error ? null : given;
+    return await this.line.call((coordinator, key) => coordinator.recording(key));
+  }
+
+  async replay(span: Span): Promise<Replay> {
+    const { spec, commands } = present(await this.recording(), "a run");
+    const { origin } = this.position();
+    return await this.compute((engine) => engine.replayOf({ spec, commands }, { ...span, origin }));
+  }
+
+  reportError(error: unknown): void {
+    this.report({ kind: "engine-start", detail: messageOf(error) });
   }
 
   async setBranches(futures: Branches): Promise<void> {
@@ -218,8 +284,10 @@ export class LivePlayer implements Host {
     await (await import("./what-if.ts")).whatIf(this, change);
   }
 
-  async callEngine<Answer>(ask: (engine: Required<Coordinator>) => Promise<Answer>): Promise<Answer | Error> {
-    return await this.line.ask("systems", ({ coordinator }) => ask(coordinator as Required<Coordinator>));
+  async compute<Result>(task: (engine: Required<Coordinator>) => Promise<Result>): Promise<Result> {
+    const result = await this.line.ask("systems", ({ coordinator }) => task(coordinator as Required<Coordinator>));
+    if (result instanceof Error) throw result;
+    return result;
   }
 
   async disks(): Promise<readonly DiskView[]> {
@@ -235,11 +303,6 @@ export class LivePlayer implements Host {
 
   tabOpened(tab: string): void {
     this.#tab = tab;
-  }
-
-  async share(): Promise<Outcome<string>> {
-    const recording = await this.recording();
-    return await (await import("../link.ts")).makeLink(this, this.#around.address(), recording, this.#tab);
   }
 
   async loadLink(link: string | Blob, plays = false): Promise<LinkProblem | null> {

@@ -1,9 +1,9 @@
 /** Has a story performed, opens it at its start and plays it. */
 import type { Speed } from "../../shared/speed.ts";
-import { readWorld } from "../store/worlds.ts";
 import { programFor } from "../engine/engine.ts";
+import { readWorld } from "../store/worlds.ts";
 import type { Host } from "./host.ts";
-import { storyNamed, loadStory } from "./stories.ts";
+import { loadStory, storyNamed } from "./stories.ts";
 
 /** What comes before a lock story is not worth a longer wait: from there on it is seen. */
 const LEAD_BUDGET_MS = 60_000;
@@ -32,7 +32,7 @@ export async function openStory(player: Host, { ticket, speed }: Asked, id: stri
     return false;
   // The cluster finds its leader before a lock story begins: nobody need wait for that.
   if (startsAt > 0) await player.jump((coordinator, key) => coordinator.advance(key, startsAt, LEAD_BUDGET_MS));
-  const isChosen = speed === "deserved" || readWorld(player.world).speed !== speed;
+  const isChosen = speed === "auto" || readWorld(player.world).speed !== speed;
   if (spec.config.lab !== undefined && !isChosen) player.setSpeed(1);
   player.play();
   return true;

@@ -1,9 +1,10 @@
 /** What an address asks for: the fragment's link if it opens, else the story or the run that the parameters name. */
 import type { RunSpec } from "../../../engine/index.ts";
+import { parseParams } from "../../shared/url/location.ts";
+import { type Parameters, readParameters } from "../../shared/url/parameters.ts";
 import { patchWorld, readWorld } from "../store/worlds.ts";
 import type { LivePlayback } from "./controls.ts";
 import { FIRST_SPEC } from "./first-spec.ts";
-import { type Parameters, readParameters } from "../../shared/url/parameters.ts";
 import { FIRST_LOCK_STORY, SUBJECT_SPECS, SUBJECT_SPEEDS } from "./subjects.ts";
 
 export interface Address {
@@ -19,8 +20,18 @@ export interface Address {
  * was quicker, and asked for another run meanwhile, has that one.
  */
 export async function startFrom(player: LivePlayback, { search, hash }: Address, plays: boolean): Promise<void> {
-  const { values, problems } = readParameters(search);
+  const { values, problems } = readParameters(parseParams(search));
   for (const problem of problems) player.report(problem);
+  await openParameters(player, values, hash, plays);
+}
+
+/** As `startFrom`, for parameters that are already validated. */
+export async function openParameters(
+  player: LivePlayback,
+  values: Parameters,
+  hash: string,
+  plays: boolean,
+): Promise<void> {
   const file = hash === "#file" ? await (await import("../../shared/link/file-handoff.ts")).takeOver() : null;
   const linked = file !== null || (hash !== "" && (await import("../../shared/link/releases.ts")).isLink(hash));
   if (player.runsAsked > 0) return;

@@ -7,12 +7,13 @@ import { inPageCoordinator } from "../../../engine/worker/in-page-systems.ts";
 import { languageOf, loadLang } from "../../i18n/language.ts";
 import { beliefsOf, levelsOf } from "../../views/panels/lock/beliefs.ts";
 import { marksOf } from "../../views/panels/timeline-marks.ts";
+import { linkFragment } from "../link.ts";
 import { rowsOf } from "../store/lock-facts.ts";
 import { originOf } from "../store/origin.ts";
 import { subjectOf } from "../store/subject.ts";
 import { readWorld } from "../store/worlds.ts";
-import { startWorld } from "./start.ts";
 import { LivePlayer } from "./live-player.ts";
+import { startWorld } from "./start.ts";
 
 const A = "c1" as ProcessId;
 const crash = (id: string): Command => ({ type: "crash", process: id as ProcessId });
@@ -33,7 +34,7 @@ async function open(search: string, hash = "") {
     },
     isHidden: () => false,
     onVisibility: () => () => {},
-    address: () => "",
+    linkBase: () => "",
   });
   await startWorld(player, { search, hash });
   const world = () => readWorld(player.world);
@@ -45,9 +46,9 @@ async function open(search: string, hash = "") {
     problems: () => world().problems.filter(({ kind }) => kind !== "no-workers"),
     runTo: (second: number) => player.jump((engine, key) => engine.advance(key, instant(second), Infinity)),
     link: async () => {
-      const link = await player.share();
+      const link = await linkFragment(player);
       assert(link.ok);
-      return link.value;
+      return `#${link.value}`;
     },
     /** Plays up to a second of the story: what time was slowed for, and how long each sentence stood. */
     watch: async (second: number) => {
@@ -67,7 +68,8 @@ async function open(search: string, hash = "") {
 it.each([
   ["?sandbox", "raft", 0.1],
   ["?sandbox=etcd&lang=zh", "etcd", 1],
-  ["?sandbox=locks&speed=deserved", "labs", "deserved"],
+  ["?sandbox=locks&speed=auto", "labs", "auto"],
+  ["?sandbox=locks&speed=deserved", "labs", "auto"],
   ["?sandbox=locks&story=crash-the-leader", "raft", 0.1],
 ])("%s opens %s at speed %s", async (search, subject, speed) => {
   const { world, problems } = await open(search);
@@ -127,7 +129,7 @@ describe("a story in which the reader acts", () => {
 
 describe("time as it deserves", () => {
   it("lets each sentence of an election be read at 200 words a minute, and changes nothing of the run", async () => {
-    const { watch, link } = await open("?speed=deserved");
+    const { watch, link } = await open("?speed=auto");
     const seen = await watch(1);
     expect(seen.map(({ what }) => what)).toEqual(["election-started", "voted", "became-leader", "committed"]);
     for (const { what, figures, process, seconds } of seen)
@@ -138,18 +140,18 @@ describe("time as it deserves", () => {
             .split(" ").length,
       );
     const linked = await open("", await link());
-    expect([linked.world().speed, linked.problems()]).toEqual(["deserved", []]);
+    expect([linked.world().speed, linked.problems()]).toEqual(["auto", []]);
   });
 
   it("rushes through a lease, and slows for its expiry and the next holder", async () => {
-    const seen = await (await open("?story=pause-open-write&speed=deserved")).watch(17);
+    const seen = await (await open("?story=pause-open-write&speed=auto")).watch(17);
     const [pause, expiry, next] = seen.slice(seen.findIndex(({ what }) => what === "paused"));
     expect(pause?.seconds).toBeLessThan(10);
     expect([expiry?.what, next?.figures["who"]]).toEqual(["lab-expired", "B"]);
   });
 
   it("looks ahead anew when the reader acts", async () => {
-    const { player, watch } = await open("?speed=deserved");
+    const { player, watch } = await open("?speed=auto");
     await watch(0.5);
     await player.dispatch(crash("n5"));
     expect((await watch(1))[0]).toMatchObject({ what: "election-started", figures: { term: 2 } });
@@ -234,7 +236,7 @@ describe("what if", () => {
     const { player, world, runTo } = await open("?seed=7&autoplay=0");
     const run = { spec: world().spec, commands: [] };
     const unfit = { ...run, commands: [{ n: 40, at: 1, command: crash("n1") }] };
-    expect(await player.callEngine((engine) => engine.forkOf([run, unfit], 0, SECOND))).toBeInstanceOf(Error);
+    await expect(player.compute((engine) => engine.forkOf([run, unfit], 0, SECOND))).rejects.toBeInstanceOf(Error);
     await runTo(1);
     expect(world().view.at).toBe(SECOND);
   });

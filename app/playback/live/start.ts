@@ -1,7 +1,7 @@
 /** From an address to a world that runs. Most visitors come with a bare one: what reads any other is fetched for it. */
-import type { Address } from "./open-url.ts";
 import type { LivePlayback } from "./controls.ts";
 import { FIRST_SPEC } from "./first-spec.ts";
+import type { Address } from "./open-url.ts";
 
 /** @param plays whether a new run plays, where the address does not say */
 export async function startWorld(player: LivePlayback, address: Address, plays = true): Promise<void> {
@@ -11,8 +11,10 @@ export async function startWorld(player: LivePlayback, address: Address, plays =
 
 /** Opens each link that the address gets from here on. The same one again is a `popstate`, but no `hashchange`. */
 export function followLinks(player: LivePlayback): void {
-  addEventListener(
-    "popstate",
-    () => void import("../../shared/link/releases.ts").then((releases) => releases.followLink(player)),
-  );
+  addEventListener("popstate", () => void followLink(player));
+}
+
+async function followLink(player: LivePlayback): Promise<void> {
+  const { goesToRelease, isLink } = await import("../../shared/link/releases.ts");
+  if (isLink(location.hash) && !(await goesToRelease())) await player.loadLink(location.hash);
 }

@@ -1,10 +1,5 @@
-import { createContext, useContext } from "react";
-import { present } from "../../../engine/index.ts";
-import type { LivePlayback } from "./create.ts";
+import { usePlayback } from "../use.ts";
+import type { LivePlayback } from "./controls.ts";
 
-/** The player of the world that the components inside look at; goes together with the store's `WorldContext`. */
-export const PlayerContext = createContext<LivePlayback | null>(null);
-
-export function usePlayer(): LivePlayback {
-  return present(useContext(PlayerContext), "a PlayerContext around this component");
-}
+/** For the sandbox's views, which are only rendered for a live run. */
+export const usePlayer = usePlayback as () => LivePlayback;

@@ -1,7 +1,6 @@
 /** Makes another future of the run that is shown, and has the two compared. Fetched with the first such question. */
-import { type Coordinator, FILE_LIMITS, type Micros, divergenceOf, type Recording } from "../../../engine/index.ts";
+import { type Coordinator, divergenceOf, FILE_LIMITS, type Micros, type Recording } from "../../../engine/index.ts";
 import { patchWorld, readWorld } from "../store/worlds.ts";
-import { messageOf } from "../engine/engine.ts";
 import type { Host } from "./host.ts";
 
 type Studio = Required<Coordinator>;
@@ -11,13 +10,15 @@ export async function whatIf(player: Host, change: Micros | string): Promise<voi
   const run = await player.recording();
   if (run === null) return;
   const { headAt, recordEndsAt: at = headAt, story } = readWorld(player.world);
-  const made = await player.callEngine(async (engine) => {
-    const commands = await (typeof change === "string"
-      ? ofStory(engine, run, story, change)
-      : without(engine, run, change));
-    return await engine.retell({ spec: run.spec, commands, at, eventsMax: FILE_LIMITS.events });
-  });
-  if (made instanceof Error) return player.report({ kind: "engine-start", detail: messageOf(made) });
+  const made = await player
+    .compute(async (engine) => {
+      const commands = await (typeof change === "string"
+        ? ofStory(engine, run, story, change)
+        : without(engine, run, change));
+      return await engine.retell({ spec: run.spec, commands, at, eventsMax: FILE_LIMITS.events });
+    })
+    .catch((error: unknown) => player.reportError(error));
+  if (made === undefined) return;
   const { name, futures = [] } = (await player.recording()) ?? {};
   if (made === null || key !== player.line.key) return;
   const known = futures.findIndex(({ commands }) => divergenceOf(commands, made.commands) === null);

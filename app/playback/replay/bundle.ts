@@ -1,6 +1,6 @@
 import type { Replay, ScriptedStory } from "../../../engine/replay.ts";
 
-/** A story as the build ships it: with the film of its own run, so that it plays before any engine is there. */
+/** A story as the build ships it. It includes the replay of its own run, so it plays before an engine has loaded. */
 export interface StoryBundle {
   readonly story: ScriptedStory;
   readonly replay: Replay;

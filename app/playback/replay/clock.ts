@@ -1,21 +1,27 @@
+import type { ReplayOptions } from "./controls.ts";
 import type { ReplayPlayer } from "./replay-player.ts";
 
-/** A frame that came late, or after the tab was hidden, skips no words. */
+/** Limits the jump after a slow frame or a hidden tab, so that no caption is skipped. */
 const FRAME_SECONDS_MAX = 0.25;
 
-/** Frames are asked for only while it plays. */
-export function keepTime(player: ReplayPlayer): void {
+export function defaultOptions(): ReplayOptions {
+  return { autoplay: !matchMedia("(prefers-reduced-motion: reduce)").matches };
+}
+
+/** Drives a player from animation frames, which are requested only while it plays. */
+export function withClock<Player extends ReplayPlayer>(player: Player): Player {
   let last: number | null = null;
   const frame = (now: number): void => {
     player.pass(Math.min(FRAME_SECONDS_MAX, Math.max(0, now - (last ?? now)) / 1_000));
     last = player.state.playing ? now : null;
     if (last !== null) requestAnimationFrame(frame);
   };
-  const begin = (): void => {
+  const start = (): void => {
     if (last !== null || !player.state.playing) return;
     last = performance.now();
     requestAnimationFrame(frame);
   };
-  player.store.subscribe(begin);
-  begin();
+  player.subscribe(start);
+  start();
+  return player;
 }

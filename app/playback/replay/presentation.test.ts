@@ -1,22 +1,20 @@
 import { describe, expect, it } from "vitest";
-import { type ProcessId, present } from "../../../engine/index.ts";
+import { present, type ProcessId } from "../../../engine/index.ts";
+import { heardLeader, serversAt } from "../../../engine/replay.ts";
 import { ALL_SYSTEMS } from "../../../engine/scenario/systems.ts";
 import { COURSE } from "../../../engine/story/catalog.ts";
 import { recordReplay } from "../../../engine/story/record-replay.ts";
-import { heardLeader, serversAt } from "../../../engine/replay.ts";
+import { computeInPage } from "../testing.ts";
+import { Presentation } from "./presentation.ts";
 import { ReplayPlayer } from "./replay-player.ts";
-import { Presentation, sceneIndex } from "./presentation.ts";
+import { sceneIndex } from "./state.ts";
 
 function presentationOf(id: string): Presentation {
   const story = present(
     COURSE.find((one) => one.id === id),
     id,
   );
-  return new Presentation(
-    { story, replay: recordReplay(ALL_SYSTEMS, story) },
-    async (plot, own) => recordReplay(ALL_SYSTEMS, plot, own),
-    true,
-  );
+  return new Presentation({ story, replay: recordReplay(ALL_SYSTEMS, story) }, computeInPage, { autoplay: true });
 }
 
 const placeOf = ({ state }: Presentation) => ({
@@ -50,12 +48,10 @@ describe("a clicker", () => {
   it.each(STILLS)("stops on the story page's frame in $id, scene index $index", async ({ id, index }) => {
     const presentation = presentationOf(id);
     const place = presentation.stops.findIndex((stop) => stop.index === index);
-    const page = new ReplayPlayer(
-      { story: presentation.story, replay: presentation.state.replay },
-      presentation.recordReplay,
-      false,
-    );
-    page.lay(await presentation.replayOf(place), index);
+    const page = new ReplayPlayer({ story: presentation.story, replay: presentation.state.replay }, computeInPage, {
+      autoplay: false,
+    });
+    page.enterScene(await presentation.replayAt(place), index);
     await presentation.go(place, true);
     presentation.pass(1_000);
     expect(placeOf(presentation)).toMatchObject({ index, at: page.state.at, playing: false });
@@ -83,7 +79,7 @@ describe("a clicker", () => {
     const presentation = presentationOf("crash-the-leader");
     await presentation.go(0);
     const left = placeOf(presentation);
-    await presentation.act({ type: "crash", process: "n1" as ProcessId });
+    await presentation.dispatch({ type: "crash", process: "n1" as ProcessId });
     presentation.pass(10);
     await presentation.next();
     expect(placeOf(presentation)).toEqual(left);
@@ -92,19 +88,19 @@ describe("a clicker", () => {
   it("returns to the question after a wrong answer, and stays on the script when it is then shown", async () => {
     const presentation = presentationOf("crash-the-leader");
     await presentation.go(1);
-    await presentation.act({ type: "crash", process: "n1" as ProcessId });
+    await presentation.dispatch({ type: "crash", process: "n1" as ProcessId });
     await presentation.showMe();
-    expect(presentation.way.getState()).toMatchObject({ stop: 2, off: false });
+    expect(presentation.progress.getState()).toMatchObject({ stop: 2, isOffScript: false });
     expect(presentation.state.replay.own).toHaveLength(1);
   });
 
   it("stays on the script when the speaker does the turn himself", async () => {
     const presentation = presentationOf("crash-the-leader");
     await presentation.go(1);
-    await presentation.act({
+    await presentation.dispatch({
       type: "crash",
       process: present(heardLeader(presentation.state.replay, presentation.state.at), "a leader").id,
     });
-    expect(presentation.way.getState()).toMatchObject({ stop: 2, off: false });
+    expect(presentation.progress.getState()).toMatchObject({ stop: 2, isOffScript: false });
   });
 });

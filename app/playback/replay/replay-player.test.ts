@@ -1,18 +1,19 @@
 import { describe, expect, it } from "vitest";
 import { type ProcessId, SECOND } from "../../../engine/index.ts";
+import { programsAt } from "../../../engine/replay.ts";
 import { ALL_SYSTEMS } from "../../../engine/scenario/systems.ts";
+import { recordReplay } from "../../../engine/story/record-replay.ts";
 import { FAILURE_DETECTION } from "../../../engine/story/scripts/locks/failure-detection.ts";
 import { TWO_OWNERS } from "../../../engine/story/scripts/locks/two-owners.ts";
-import { recordReplay } from "../../../engine/story/record-replay.ts";
-import { programsAt } from "../../../engine/replay.ts";
-import { storyAt } from "../../shared/url/site.ts";
 import { EN } from "../../views/story/en.ts";
-import { isOver, ReplayPlayer, type RecordReplay } from "./replay-player.ts";
 import { cardWords } from "../../views/story/stage/card-words.ts";
+import { computeInPage } from "../testing.ts";
+import { ReplayPlayer } from "./replay-player.ts";
+import { isOver } from "./state.ts";
 
 const replay = recordReplay(ALL_SYSTEMS, TWO_OWNERS);
-const engine: RecordReplay = async (plot, own) => recordReplay(ALL_SYSTEMS, plot, own);
-const player = (ask = engine, moves = true) => new ReplayPlayer({ story: TWO_OWNERS, replay }, ask, moves);
+const player = (compute = computeInPage, autoplay = true) =>
+  new ReplayPlayer({ story: TWO_OWNERS, replay }, compute, { autoplay });
 const title = ({ state }: ReplayPlayer) => state.chapter.scenes[state.scene]?.title[0];
 const crash = (id: string) => ({ type: "crash", process: id as ProcessId }) as const;
 
@@ -29,7 +30,7 @@ describe("a story", () => {
   });
 
   it("with reduced motion stands until it is played, and then begins at its start", () => {
-    const told = player(engine, false);
+    const told = player(computeInPage, false);
     told.pass(10);
     expect(told.state.scene).toBe(2);
     told.toggle();
@@ -53,7 +54,7 @@ describe("a deed", () => {
   it("holds time until the engine answers; a second one meanwhile is not lost", async () => {
     const told = player();
     const { at } = told.state;
-    const both = [told.act(crash("n1")), told.act(crash("n2"))];
+    const both = [told.dispatch(crash("n1")), told.dispatch(crash("n2"))];
     told.pass(5);
     expect(told.state.at).toBe(at);
     await Promise.all(both);
@@ -63,16 +64,16 @@ describe("a deed", () => {
 
   it("in the past undoes the reader's later ones", async () => {
     const told = player();
-    await told.act(crash("n1"));
+    await told.dispatch(crash("n1"));
     await told.show(1);
-    await told.act(crash("n3"));
+    await told.dispatch(crash("n3"));
     expect(told.state.replay.own.map(({ command }) => command)).toEqual([crash("n3")]);
   });
 
   it("that the engine fails at is told of, and the story plays on", async () => {
     const told = player(() => Promise.reject(new Error("no engine")));
-    await told.act(crash("n1"));
-    expect(told.state).toMatchObject({ failed: true, asked: null, playing: true });
+    await told.dispatch(crash("n1"));
+    expect(told.state).toMatchObject({ failed: true, pending: null, playing: true });
   });
 });
 
@@ -88,33 +89,13 @@ it.each([
 it("a card names the number of seconds that its scene does", () => {
   const told = new ReplayPlayer(
     { story: FAILURE_DETECTION, replay: recordReplay(ALL_SYSTEMS, FAILURE_DETECTION) },
-    engine,
-    false,
+    computeInPage,
+    { autoplay: false },
   );
-  told.lay(told.state.replay, 3);
+  told.enterScene(told.state.replay, 3);
   const { replay: shown, at, chapter, scene } = told.state;
   expect(chapter.scenes[scene]?.words[0]).toContain("5 seconds");
   expect(programsAt(shown, at).flatMap((program) => cardWords(EN, program, shown, at))).toContain(
     "In its name for 5 s more.",
   );
-});
-
-it.each([
-  ["first", ["", "?lang=zh-CN&theme=dark", "?utm_source=chat"]],
-  ["second", ["?story=second", "?story=second&autoplay=0"]],
-  [
-    null,
-    [
-      "?members=3",
-      "?timing=etcd",
-      "?seed=1",
-      "?speed=1",
-      "?autoplay=1",
-      "?present",
-      "?story=a-case",
-      "?story=second&sandbox",
-    ],
-  ],
-])("these addresses lead to the story %s; null is the sandbox", (story, addresses) => {
-  for (const search of addresses) expect([search, storyAt(search, ["first", "second"])]).toEqual([search, story]);
 });

@@ -1,81 +1,70 @@
 /**
- * Tells one story: which moment of which film is shown, and what the reader can do about that.
+ * Plays a story from a precomputed replay, so the page needs no engine until the user acts.
  *
- * Playing needs no engine. A deed does: the story is filmed anew with it, and since the past is the same, the new film
- * takes over unseen. Until then time stands, so that the deed happens at the moment at which it was done.
+ * A user action reruns the simulation. The new replay has the same past, so it takes over without a visible jump.
+ * Playback waits meanwhile, so that the action happens at the moment at which the user chose it.
  */
 import { createStore, type StoreApi } from "zustand/vanilla";
-import { type Command, type Micros, SECOND } from "../../../engine/index.ts";
+import {
+  type Command,
+  type Micros,
+  type Recording,
+  type Refusal,
+  SECOND,
+  type StepKind,
+} from "../../../engine/index.ts";
 import {
   type Chapter,
   chapterOf,
-  type Replay,
-  type Localized,
-  instantAt,
+  instantsOf,
   layOut,
   lengthOf,
   openTurn,
   part,
+  playbackTimeAt,
   type Plot,
   plotOf,
   type RecordedAction,
-  type TimeScale,
-  timeScaleOf,
+  type Replay,
   type ScriptedStory,
   solutionOf,
-  stillOf,
-  segmentAt,
-  playbackTimeAt,
+  type TimeScale,
+  timeScaleOf,
 } from "../../../engine/replay.ts";
+import type { Speed } from "../../shared/speed.ts";
+import type { Compute, Position, RunInfo, RunView, Topic } from "../playback.ts";
 import type { StoryBundle } from "./bundle.ts";
+import type { ReplayOptions, ReplayPlayback } from "./controls.ts";
+import { exactlyAt, isOver, playhead, type ReplayState, sceneEntry, sceneIndex } from "./state.ts";
+import { stepTimes, topicOf, viewOf } from "./view.ts";
 
-export type RecordReplay = (plot: Plot, own: readonly RecordedAction[]) => Promise<Replay>;
-
-export interface ReplayState {
-  readonly replay: Replay;
-  readonly chapter: Chapter;
-  readonly timeScale: TimeScale;
-  /** The bends that were taken out, by their beginnings. */
-  readonly straight: readonly Micros[];
-  /** The playhead, in seconds of watching; the instant and the scene that it is at. */
-  readonly playbackTime: number;
-  readonly at: Micros;
-  readonly scene: number;
-  readonly playing: boolean;
-  /** For how long the first picture has stood; null once the story is under way. */
-  readonly opening: number | null;
-  /** The deeds of the film that the engine is making; null when nothing is waited for. */
-  readonly asked: readonly RecordedAction[] | null;
-  readonly failed: boolean;
-  /** What the reader had done before he went back and acted otherwise. */
-  readonly undone: readonly RecordedAction[] | null;
-  /** The user has asked for the hint of the open turn. */
-  readonly isHinted: boolean;
-}
-
-/** The best moment stands so long, and then the playhead runs back. */
+/** A story opens on its poster frame, and then rewinds to its start. */
 const POSTER_SECONDS = 2;
 const REWIND_SECONDS = 0.6;
+/** Named speeds, as multiples of the story's own pace. */
+const RATES = { max: 30, auto: 1 };
 
-export class ReplayPlayer {
+export class ReplayPlayer implements ReplayPlayback {
   readonly story: ScriptedStory;
   readonly store: StoreApi<ReplayState>;
-  readonly #replay: Replay;
-  readonly #recordReplay: RecordReplay;
-  /** Whether anything may begin to move without the play button. */
-  readonly #moves: boolean;
+  readonly compute: Compute;
+  protected readonly options: ReplayOptions;
+  protected rate = 1;
+  /** The last replay that was requested. The results of earlier requests are ignored. */
+  protected latest: Promise<Replay> | null = null;
+  readonly #shipped: Replay;
 
-  constructor({ story, replay }: StoryBundle, recordReplay: RecordReplay, moves: boolean) {
+  constructor({ story, replay }: StoryBundle, compute: Compute, options: ReplayOptions) {
     this.story = story;
-    this.#replay = replay;
-    this.#recordReplay = recordReplay;
-    this.#moves = moves;
-    const laid = this.#laid(replay, 0);
-    const playbackTime = this.#posterIn(laid.timeScale);
+    this.compute = compute;
+    this.options = options;
+    this.#shipped = replay;
+    const initial = this.#stateFor(replay, 0);
+    const playbackTime = this.#posterTime(initial.timeScale);
     this.store = createStore(() => ({
-      ...laid,
-      ...playhead(laid.timeScale, playbackTime),
-      playing: moves,
+      ...initial,
+      ...playhead(initial.timeScale, playbackTime),
+      playing: options.autoplay,
       opening: playbackTime > 0 ? 0 : null,
     }));
   }
@@ -84,98 +73,159 @@ export class ReplayPlayer {
     return this.store.getState();
   }
 
-  /** Of the chapter that is shown. */
   get plot(): Plot {
     return plotOf(this.story, this.story.script.scenes[this.state.chapter.first]?.future);
   }
 
-  /** So many seconds of watching have passed. */
+  position(): Position {
+    const [{ at, replay, playing }, origin] = [this.state, this.story.startsAt];
+    return { at: origin + at, end: origin + replay.endsAt, origin, playing, event: null };
+  }
+
+  view(at = this.position().at): RunView {
+    return viewOf(this.state.replay, at - this.story.startsAt);
+  }
+
+  changeTimes(): Micros[] {
+    return instantsOf(this.state.replay).map((at) => at + this.story.startsAt);
+  }
+
+  topic(): Topic | null {
+    return topicOf(this.state);
+  }
+
+  info(): RunInfo {
+    const { id, script } = this.story;
+    const { chapter, timeScale, replay } = this.state;
+    return {
+      view: { story: id },
+      title: script.title,
+      isEdited: replay.own.length > 0,
+      span: chapter,
+      narration: { heading: chapter.heading, timeScale, scenes: chapter.scenes, scene: sceneIndex(this.state) },
+    };
+  }
+
+  subscribe(listener: () => void): () => void {
+    return this.store.subscribe(listener);
+  }
+
+  async recording(): Promise<Recording> {
+    const { plot, state } = this;
+    return await this.compute((engine) => engine.momentOf(plot, state.replay.own, state.at));
+  }
+
+  async replay(): Promise<Replay> {
+    return this.state.replay;
+  }
+
+  reportError(): void {
+    this.store.setState({ failed: true });
+  }
+
+  /** Called by the clock with the wall time that has passed. */
   pass(seconds: number): void {
-    const { playing, asked, opening, timeScale, playbackTime } = this.state;
-    if (!playing || asked !== null) return;
+    const { playing, pending, opening, timeScale, playbackTime } = this.state;
+    if (!playing || pending !== null) return;
+    const next = playbackTime + seconds * this.rate;
     if (opening === null)
-      return this.store.setState({
-        ...playhead(timeScale, playbackTime + seconds),
-        playing: playbackTime + seconds < lengthOf(timeScale),
-      });
-    const back = part(opening + seconds - POSTER_SECONDS, REWIND_SECONDS);
+      return this.store.setState({ ...playhead(timeScale, next), playing: next < lengthOf(timeScale) });
+    const rewound = part(opening + seconds - POSTER_SECONDS, REWIND_SECONDS);
     this.store.setState({
-      ...playhead(timeScale, this.#posterIn(timeScale) * (1 - back)),
-      opening: back < 1 ? opening + seconds : null,
+      ...playhead(timeScale, this.#posterTime(timeScale) * (1 - rewound)),
+      opening: rewound < 1 ? opening + seconds : null,
     });
   }
 
-  toggle(): void {
-    const { playing, opening } = this.state;
-    if (!playing && (opening !== null || isOver(this.state))) this.seek(0);
-    this.store.setState({ playing: !playing });
+  play(): void {
+    if (this.state.playing) return;
+    if (this.state.opening !== null || isOver(this.state)) this.scrub(0);
+    this.store.setState({ playing: true });
   }
 
   pause(): void {
     this.store.setState({ playing: false });
   }
 
-  seek(playbackTime: number): void {
+  toggle(): void {
+    if (this.state.playing) this.pause();
+    else this.play();
+  }
+
+  setSpeed(speed: Speed): void {
+    this.rate = typeof speed === "number" ? speed : RATES[speed];
+  }
+
+  scrub(playbackTime: number): void {
     this.store.setState({ ...playhead(this.state.timeScale, playbackTime), opening: null });
   }
 
-  /** To a scene of this chapter; one before the first or behind the last is in the next chapter that way. */
+  async seek(at: Micros): Promise<void> {
+    this.scrub(exactlyAt(this.state.timeScale, at - this.story.startsAt));
+  }
+
+  async step(kind: StepKind): Promise<void> {
+    const { replay, at } = this.state;
+    this.#stopAt(Math.min(...stepTimes(replay, kind).filter((time) => time > at)));
+  }
+
+  async stepBack(kind: StepKind): Promise<void> {
+    const { replay, at } = this.state;
+    this.#stopAt(Math.max(...stepTimes(replay, kind).filter((time) => time < at)));
+  }
+
   async show(scene: number): Promise<void> {
     const { timeScale, chapter, playing } = this.state;
     const { script } = this.story;
-    const stretch = timeScale.find((one) => one.scene === scene);
-    const other = chapter.first + (scene < 0 ? -1 : chapterOf(script, chapter.first).length);
-    if (stretch === undefined && other in script.scenes) return await this.open(other);
-    this.store.setState({ playing: playing || (this.#moves && isOver(this.state)) });
-    if (stretch === undefined) this.seek(scene < 0 ? 0 : lengthOf(timeScale));
-    else this.seek(entrance(this.state, scene, this.state.playing));
+    const isInChapter = timeScale.some((segment) => segment.scene === scene);
+    const neighbour = chapter.first + (scene < 0 ? -1 : chapterOf(script, chapter.first).length);
+    if (!isInChapter && neighbour in script.scenes) return await this.open(neighbour);
+    this.store.setState({ playing: playing || (this.options.autoplay && isOver(this.state)) });
+    if (isInChapter) this.scrub(sceneEntry(this.state, scene, this.state.playing));
+    else this.scrub(scene < 0 ? 0 : lengthOf(timeScale));
   }
 
-  /** To a scene of the script, as it is without anything that the reader did. */
   async open(index: number): Promise<void> {
     const { script } = this.story;
     const { future } = script.scenes[chapterOf(script, index)[0] ?? 0] ?? {};
-    const replay = future === undefined ? this.#replay : await this.#ask(plotOf(this.story, future), []);
-    if (replay !== null) this.lay(replay, index);
+    const replay = future === undefined ? this.#shipped : await this.#request(plotOf(this.story, future), "chapter");
+    if (replay !== null) this.enterScene(replay, index);
   }
 
-  /** To a scene of the script, in a film that is at hand. */
-  lay(replay: Replay, index: number): void {
-    this.#take(replay, index, ({ scenes }) => scenes.findLastIndex((scene) => (scene.index ?? 0) <= index));
+  /** The user's later actions are undone. */
+  async dispatch(command: Command): Promise<Refusal | null> {
+    const { replay, pending, at: now } = this.state;
+    if (pending === "chapter") return null;
+    const earlier = pending ?? replay.own.filter((action) => action.at <= now);
+    const at = Math.max(now, earlier.at(-1)?.at ?? now) + 1;
+    const actions = [...earlier, { at, command }];
+    const next = await this.#request(this.plot, actions);
+    if (next === null) return null;
+    // Actions that were still pending when this one came must take effect even if this one is refused.
+    if (next.refused === undefined || pending !== null) this.#continueIn(next, actions);
+    else this.store.setState({ pending: null });
+    if (next.refused !== undefined) return next.refused;
+    if (this.state.at < at) this.store.setState(playhead(this.state.timeScale, exactlyAt(this.state.timeScale, at)));
+    this.options.onDispatch?.(command);
+    return null;
   }
 
-  /** Does something just after the moment that is shown. What the reader had done later is undone. */
-  async act(command: Command): Promise<void> {
-    const { replay, asked, at: shown } = this.state;
-    if (asked?.length === 0) return; // another chapter is on its way
-    const before = asked ?? replay.own.filter((deed) => deed.at <= shown);
-    const at = Math.max(shown, before.at(-1)?.at ?? shown) + 1;
-    await this.redo([...before, { at, command }]);
+  async redo(actions: readonly RecordedAction[]): Promise<void> {
+    const next = await this.#request(this.plot, actions);
+    if (next !== null) this.#continueIn(next, actions);
   }
 
-  /** With these deeds in place of the reader's; it goes on at the one that is new, or gone. */
-  async redo(own: readonly RecordedAction[]): Promise<void> {
-    const { replay, chapter, undone } = this.state;
-    const dropped = replay.own.find((deed) => !own.includes(deed));
-    const at = (own.findLast((deed) => !replay.own.includes(deed)) ?? dropped)?.at ?? 0;
-    const next = await this.#ask(this.plot, own);
-    if (next === null) return;
-    this.#take(next, chapter.first, ({ scenes }) => scenes.findLastIndex(({ from }) => from <= at));
-    this.store.setState({ undone: dropped === undefined ? undone : replay.own });
-  }
-
-  /** Undoes a wrong answer, and returns to the question. Only the answers to earlier turns stay, so it can be solved. */
   async retry(): Promise<void> {
     const { chapter } = this.state;
     const scene = openTurn(chapter);
     if (scene?.turn.isWrong !== true) return;
-    const own = chapter.scenes.flatMap(({ turn }) => turn?.doneBy ?? []);
-    const isShipped = own.length === 0 && this.story.script.scenes[chapter.first]?.future === undefined;
-    const next = isShipped ? this.#replay : await this.#ask(this.plot, own);
-    if (next !== null) this.lay(next, scene.index ?? chapter.first);
+    const answers = chapter.scenes.flatMap(({ turn }) => turn?.doneBy ?? []);
+    const isShipped = answers.length === 0 && this.story.script.scenes[chapter.first]?.future === undefined;
+    const next = isShipped ? this.#shipped : await this.#request(this.plot, answers);
+    if (next !== null) this.enterScene(next, scene.index ?? chapter.first);
   }
 
-  /** A hint speaks of the state in which the turn was asked. */
+  /** A hint describes the state in which the turn was asked, so a wrong answer is undone first. */
   async hint(): Promise<void> {
     await this.retry();
     this.store.setState({ isHinted: true });
@@ -186,90 +236,63 @@ export class ReplayPlayer {
     const { chapter, replay, at } = this.state;
     const turn = openTurn(chapter)?.turn;
     const command = turn === undefined || turn.isWrong ? null : solutionOf(turn, replay, at);
-    if (command !== null) await this.act(command);
+    if (command !== null) await this.dispatch(command);
   }
 
-  /** Takes bends out; with none, puts them all back. */
-  straighten(bends: readonly Micros[]): void {
+  straighten(segments: readonly Micros[]): void {
     const { chapter, at, straight: before } = this.state;
-    const straight = bends.length === 0 ? [] : [...before, ...bends];
+    const straight = segments.length === 0 ? [] : [...before, ...segments];
     const timeScale = timeScaleOf(chapter, this.story.script.speed, straight);
     this.store.setState({ straight, timeScale, ...playhead(timeScale, playbackTimeAt(timeScale, at)), opening: null });
   }
 
-  /** Null when it failed, or something else was asked for meanwhile. */
-  async #ask(plot: Plot, asked: readonly RecordedAction[]): Promise<Replay | null> {
-    this.store.setState({ asked, failed: false, opening: null });
-    const replay = await this.#recordReplay(plot, asked).catch(() => null);
-    if (this.state.asked !== asked) return null;
-    if (replay === null) this.store.setState({ asked: null, failed: true });
+  protected record(plot: Plot, actions: readonly RecordedAction[]): Promise<Replay> {
+    return this.compute((engine) => engine.recordReplay(plot, actions));
+  }
+
+  /** Shows a scene of the script in a replay that has already been computed. */
+  enterScene(replay: Replay, index: number): void {
+    this.#switchTo(replay, index, ({ scenes }) => scenes.findLastIndex((scene) => (scene.index ?? 0) <= index));
+  }
+
+  #stopAt(at: Micros): void {
+    this.pause();
+    this.scrub(exactlyAt(this.state.timeScale, at));
+  }
+
+  /** @returns null if the engine failed, or if a later request has replaced this one */
+  async #request(plot: Plot, wanted: readonly RecordedAction[] | "chapter"): Promise<Replay | null> {
+    this.store.setState({ pending: wanted, failed: false, opening: null });
+    const request = this.record(plot, wanted === "chapter" ? [] : wanted);
+    this.latest = request;
+    const replay = await request.catch(() => null);
+    if (this.latest !== request || this.state.pending === null) return null;
+    if (replay === null) this.store.setState({ pending: null, failed: true });
     return replay;
   }
 
-  #take(replay: Replay, index: number, sceneIn: (chapter: Chapter) => number): void {
-    const laid = this.#laid(replay, index);
-    const scene = sceneIn(laid.chapter);
-    const playing = this.#moves || this.state.playing;
-    const playbackTime = entrance(laid, scene, playing);
-    this.store.setState({
-      ...laid,
-      ...playhead(laid.timeScale, playbackTime),
-      playing,
-      opening: null,
-    });
+  #continueIn(next: Replay, actions: readonly RecordedAction[]): void {
+    const { replay, chapter, undone } = this.state;
+    const dropped = replay.own.find((action) => !actions.includes(action));
+    const at = (actions.findLast((action) => !replay.own.includes(action)) ?? dropped)?.at ?? 0;
+    this.#switchTo(next, chapter.first, ({ scenes }) => scenes.findLastIndex(({ from }) => from <= at));
+    this.store.setState({ undone: dropped === undefined ? undone : replay.own });
   }
 
-  #laid(replay: Replay, index: number) {
+  #switchTo(replay: Replay, index: number, sceneIn: (chapter: Chapter) => number): void {
+    const next = this.#stateFor(replay, index);
+    const playing = this.options.autoplay || this.state.playing;
+    const playbackTime = sceneEntry(next, sceneIn(next.chapter), playing);
+    this.store.setState({ ...next, ...playhead(next.timeScale, playbackTime), playing, opening: null });
+  }
+
+  #stateFor(replay: Replay, index: number): Omit<ReplayState, "playbackTime" | "at" | "scene" | "playing" | "opening"> {
     const chapter = layOut(this.story.script, index, replay);
-    return {
-      replay,
-      chapter,
-      timeScale: timeScaleOf(chapter, this.story.script.speed),
-      straight: [],
-      asked: null,
-      failed: false,
-      undone: null,
-      isHinted: false,
-    };
+    const timeScale = timeScaleOf(chapter, this.story.script.speed);
+    return { replay, chapter, timeScale, straight: [], pending: null, failed: false, undone: null, isHinted: false };
   }
 
-  #posterIn(timeScale: TimeScale): number {
+  #posterTime(timeScale: TimeScale): number {
     return playbackTimeAt(timeScale, this.story.script.poster * SECOND);
   }
-}
-
-export function isOver({ playbackTime, timeScale }: ReplayState): boolean {
-  return playbackTime >= lengthOf(timeScale);
-}
-
-/** Whether the scene on screen is a turn that the user has not answered. */
-export function isAsking({ chapter, scene }: ReplayState): boolean {
-  const { turn } = chapter.scenes[scene] ?? {};
-  return turn?.doneBy === null && !turn.isWrong;
-}
-
-export function isAnsweredWrongly({ chapter }: ReplayState): boolean {
-  return openTurn(chapter)?.turn.isWrong === true;
-}
-
-/** The text under a scene's title where there is room for only one. */
-export function captionOf(state: ReplayState): Localized | undefined {
-  const scene = state.chapter.scenes[state.scene];
-  return state.isHinted && isAsking(state) ? scene?.turn?.hint : (scene?.caption ?? scene?.words);
-}
-
-/** A scene plays from its beginning. Standing still, it shows the moment at which its words are true. */
-function entrance(
-  { chapter, timeScale }: Pick<ReplayState, "chapter" | "timeScale">,
-  scene: number,
-  playing: boolean,
-): number {
-  const shown = chapter.scenes[scene];
-  if (!playing && shown !== undefined && shown.soAt > shown.from) return stillOf(timeScale, shown);
-  return timeScale.find((stretch) => stretch.scene === scene)?.starts ?? 0;
-}
-
-function playhead(timeScale: TimeScale, wanted: number): Pick<ReplayState, "playbackTime" | "at" | "scene"> {
-  const playbackTime = Math.max(0, Math.min(wanted, lengthOf(timeScale)));
-  return { playbackTime, at: instantAt(timeScale, playbackTime), scene: segmentAt(timeScale, playbackTime).scene };
 }

@@ -1,18 +1,22 @@
 /** A story as a clicker goes through it: its stops, and for each the one film and place that it always has. */
 import {
   chapterOf,
-  type Replay,
   layOut,
   lengthOf,
+  playbackTimeAt,
+  type Plot,
   plotOf,
   type RecordedAction,
+  type Replay,
   type Script,
+  type ScriptedStory,
   solutionOf,
   stillOf,
-  playbackTimeAt,
 } from "../../../engine/replay.ts";
-import type { RecordReplay, ReplayState } from "./replay-player.ts";
 import type { StoryBundle } from "./bundle.ts";
+import type { ReplayState } from "./state.ts";
+
+export type RecordReplay = (plot: Plot, actions: readonly RecordedAction[]) => Promise<Replay>;
 
 export interface Stop {
   /** Its scene's place in the script. */
@@ -33,23 +37,20 @@ export function stopsOf(script: Script): Stop[] {
 }
 
 /** With the turns before the stop done as "Show me" does them. */
-export async function replayOf(
-  bundle: StoryBundle,
+export async function replayAtStop(
+  story: ScriptedStory,
   recordReplay: RecordReplay,
   stop: Stop,
   own: readonly RecordedAction[] = [],
 ): Promise<Replay> {
-  const { script } = bundle.story;
-  const replay = await recordReplay(
-    plotOf(bundle.story, script.scenes[chapterOf(script, stop.index)[0] ?? 0]?.future),
-    own,
-  );
+  const { script } = story;
+  const replay = await recordReplay(plotOf(story, script.scenes[chapterOf(script, stop.index)[0] ?? 0]?.future), own);
   const open = layOut(script, stop.index, replay).scenes.find((scene) => scene.turn?.doneBy === null);
   if (open?.turn === undefined || (open.index === stop.index ? !stop.outcome : (open.index ?? 0) > stop.index))
     return replay;
   const command = solutionOf(open.turn, replay, open.from);
   if (command === null || own.some(({ at }) => at > open.from)) return replay;
-  return await replayOf(bundle, recordReplay, stop, [...own, { at: open.from + 1, command }]);
+  return await replayAtStop(story, recordReplay, stop, [...own, { at: open.from + 1, command }]);
 }
 
 /** What is watched on the way to a stop. A scene plays to its `still` frame or its end; a turn stands at its question. */
@@ -67,7 +68,7 @@ export function legTo({ index, outcome }: Stop, { chapter, timeScale }: Pick<Rep
 }
 
 /** The way back needs no engine, and neither does the film that was shipped. */
-export function keeping({ story, replay }: StoryBundle, recordReplay: RecordReplay): RecordReplay {
+export function cacheReplays({ story, replay }: StoryBundle, recordReplay: RecordReplay): RecordReplay {
   const shipped = JSON.stringify([plotOf(story), []]);
   const kept = new Map<string, Promise<Replay>>();
   return async (plot, own) => {

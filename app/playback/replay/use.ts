@@ -1,20 +1,17 @@
-import { createContext, use } from "react";
 import { useStore } from "zustand";
-import { present } from "../../../engine/index.ts";
-import type { ReplayPlayer, ReplayState } from "./replay-player.ts";
+import { usePlayback } from "../use.ts";
+import type { ReplayPlayback } from "./controls.ts";
+import type { ReplayState } from "./state.ts";
 
-export const ReplayContext = createContext<ReplayPlayer | null>(null);
+/** For the story views, which are only rendered for a replay. */
+export const useReplayPlayback = usePlayback as () => ReplayPlayback;
 
-export function useReplayPlayback(): ReplayPlayer {
-  return present(use(ReplayContext), "a narrator above");
-}
-
-/** @param select gives what the store holds, or a primitive */
-export function useReplayState<Fact>(select: (state: ReplayState) => Fact): Fact {
+/** @param select must return a primitive or a stable reference */
+export function useReplayState<Value>(select: (state: ReplayState) => Value): Value {
   return useStore(useReplayPlayback().store, select);
 }
 
-/** For what moves: renders with every frame. */
+/** Renders the component on every animation frame. */
 export function useReplayFrame(): ReplayState {
   return useReplayState((state) => state);
 }

@@ -1,23 +1,35 @@
-/** What the protocol reads from a film. */
+/** Reads the view model from a replay. Times count from the story's start. */
 import type { Micros, StepKind } from "../../../engine/index.ts";
-import { type Replay, heardLeader, instantsOf, programsAt, serversAt, spansOf } from "../../../engine/replay.ts";
-import { committedOf } from "../../pages/embed/events.ts";
-import type { Facts } from "../../pages/embed/show.ts";
+import {
+  hasFile,
+  heardLeader,
+  instantsOf,
+  primaryAt,
+  programsAt,
+  type Replay,
+  serversAt,
+  spansOf,
+} from "../../../engine/replay.ts";
+import { committedOf, type RunView, type Topic } from "../playback.ts";
+import type { ReplayState } from "./state.ts";
 
-export function factsIn(replay: Replay, at: Micros): Omit<Facts, "broken"> {
+export function viewOf(replay: Replay, at: Micros): RunView {
+  const { broken } = replay;
   const leader = heardLeader(replay, at);
   const programs = programsAt(replay, at);
   const holds = programs.find(({ place }) => place === 0)?.id ?? null;
   const believes = programs.filter((program) => program.believes).map(({ id }) => id);
   return {
-    leader: { id: leader?.id ?? null, term: leader?.term ?? null },
+    leader: { id: leader?.id ?? primaryAt(replay, at), term: leader?.term ?? null },
+    clients: programs.map(({ id }) => id),
     lock: programs.length === 0 ? null : { holds, believes },
     committed: committedOf(serversAt(replay, at)),
+    violation: broken !== undefined && broken.at <= at ? broken.rule : null,
   };
 }
 
-/** A film has only the events that its stage shows. */
-export function stepsIn(replay: Replay, kind: StepKind): Micros[] {
+/** A replay has only the events that its stage shows. */
+export function stepTimes(replay: Replay, kind: StepKind): Micros[] {
   const { servers, programs, trips, endsAt } = replay;
   const messages = trips.flatMap(({ at, takes }) => [at, at + takes]);
   if (kind === "message") return messages;
@@ -31,4 +43,36 @@ export function stepsIn(replay: Replay, kind: StepKind): Micros[] {
           ),
         );
   return spans.map(({ from }) => from);
+}
+
+export function topicOf({ replay, at, chapter, scene }: ReplayState): Topic | null {
+  const late = replay.writes.findLast((write) => write.at <= at && (write.lostUpdate || !write.taken));
+  if (late !== undefined) return { kind: late.taken ? "lost-write" : "refused-write" };
+  if (replay.broken !== undefined && replay.broken.at <= at) return { kind: "violation" };
+  const since = chapter.scenes[scene]?.from ?? at;
+  if (replay.refusals.some((refusal) => since <= refusal.at && refusal.at <= at)) return { kind: "refused-vote" };
+  const leaders = serversAt(replay, at).filter(({ role, liveness }) => role === "leader" && liveness === "running");
+  const [leader] = leaders.sort((a, b) => b.term - a.term);
+  const holdsElections = replay.servers.some(({ timer }) => timer.some(([, span]) => span !== null));
+  if (holdsElections && leader === undefined) return { kind: "no-leader" };
+  const holder = programsAt(replay, at).find(({ believes, place }) => believes && place === 0);
+  if (holder !== undefined && hasFile(replay)) return { kind: "holder", process: holder.id };
+  const hasExpired =
+    hasFile(replay) &&
+    replay.line.some((entry) => entry.at <= at && entry.what === "expires" && entry.who === replay.line[0]?.who);
+  if (hasExpired || replay.store?.leases.some((lease) => lease.at <= at && lease.state === "expired"))
+    return { kind: "expiry" };
+  if (replay.programs.length > 0 || leader === undefined) return null;
+  return isOverwritten(replay, at) ? { kind: "lost-write" } : { kind: "leader", process: leader.id };
+}
+
+/** Whether a write in some log has been replaced by an entry of another term. */
+function isOverwritten({ servers }: Replay, at: Micros): boolean {
+  return servers.some(({ log }) =>
+    log.some(
+      ([from, cells], i) =>
+        from <= at &&
+        log[i - 1]?.[1].some(({ kind, term }, index) => kind === "write" && (cells[index]?.term || term) !== term),
+    ),
+  );
 }

@@ -4,6 +4,7 @@
  */
 import { createStore } from "zustand/vanilla";
 import {
+  type BreakpointHit,
   type Command,
   DEFAULT_CONFIG,
   type Goal,
@@ -13,12 +14,11 @@ import {
   type Refusal,
   type RunSpec,
   type WorldId,
-  type BreakpointHit,
 } from "../../../engine/index.ts";
 import type { Localized, Plot } from "../../../engine/replay.ts";
-import { EMPTY_MIRROR, type Mirror } from "./mirror.ts";
 import type { Problem } from "../../shared/problem.ts";
 import { DEFAULT_SPEED, type Speed } from "../../shared/speed.ts";
+import { EMPTY_MIRROR, type Mirror } from "./mirror.ts";
 
 /** A command that was answered with a reason instead of being carried out. */
 export interface Refused {
@@ -71,8 +71,6 @@ export interface WorldState {
   readonly brokeAt: BreakpointHit | null;
   /** The moment of a link that is being replayed to; null once it is there, or something else was asked for. */
   readonly goal: Goal | null;
-  /** The run is being shared without the values that real programs sent. */
-  readonly masked?: boolean;
   readonly playing: boolean;
   readonly speed: Speed;
   /** At the speed that it deserves: how time goes, and what it was last slowed for. */

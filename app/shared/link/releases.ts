@@ -5,7 +5,6 @@
  * `#anew&s=…` stays: it is for today's engine, whoever made it. That stands in the fragment, since the rest of the address
  * gets into the links that are shared from it.
  */
-import type { LivePlayback } from "../../playback/live/controls.ts";
 import { isLink, readFragment } from "./fragment.ts";
 
 export { isLink };
@@ -45,12 +44,6 @@ export async function goesToRelease(): Promise<boolean> {
   if (there === null || (THIS_BUILD.single && !(await isServed(there)))) return false;
   window.location.replace(there);
   return true;
-}
-
-/** Opens the link that the address has got while the page is open: there, or here. */
-export async function followLink(player: LivePlayback): Promise<void> {
-  const { hash } = window.location;
-  if (isLink(hash) && !(await goesToRelease())) await player.loadLink(hash);
 }
 
 /** The single file may have been copied without what stood beside it. Of all that could be asked, the policy allows a picture. */

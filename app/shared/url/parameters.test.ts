@@ -1,13 +1,16 @@
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { DEFAULT_CONFIG } from "../../../engine/index.ts";
-import { readParameters } from "./parameters.ts";
 import { specOf } from "../../playback/live/open-url.ts";
 import { isLink } from "../link/fragment.ts";
+import { parseParams } from "./location.ts";
+import { readParameters } from "./parameters.ts";
+
+const read = (search: string) => readParameters(parseParams(search));
 
 it("reads what validates", () => {
   const search = "?story=pause-open-write&members=3&timing=etcd&seed=42&speed=0.01&lang=zh-CN&theme=dark&autoplay=0";
-  expect(readParameters(search)).toStrictEqual({
+  expect(read(search)).toStrictEqual({
     values: {
       story: "pause-open-write",
       members: 3,
@@ -20,11 +23,11 @@ it("reads what validates", () => {
     },
     problems: [],
   });
-  expect(readParameters("?speed=max").values.speed).toBe("max");
+  expect(read("?speed=max").values.speed).toBe("max");
 });
 
 it("ignores what it does not know, and takes defaults for what is not said", () => {
-  const { values, problems } = readParameters("?utm_source=x&__proto__=1&toString=2");
+  const { values, problems } = read("?utm_source=x&__proto__=1&toString=2");
   expect({ values, problems }).toStrictEqual({ values: {}, problems: [] });
   expect(specOf(values, 7)).toStrictEqual({ seed: 7, config: DEFAULT_CONFIG });
 });
@@ -46,7 +49,7 @@ it.each([
   ["theme", "<script>"],
   ["autoplay", "yes"],
 ])("reports %s=%s and leaves it out of account", (name, value) => {
-  const { values, problems } = readParameters(`?${new URLSearchParams({ [name]: value }).toString()}`);
+  const { values, problems } = read(`?${new URLSearchParams({ [name]: value }).toString()}`);
   expect(values).toStrictEqual({});
   expect(problems).toStrictEqual([{ kind: "parameter", name, value }]);
 });
@@ -55,7 +58,7 @@ it("no address makes it throw, and a problem repeats at most 40 characters of it
   fc.assert(
     fc.property(fc.string({ unit: "binary" }), (text) => {
       for (const name of ["members", "speed", "lang"])
-        for (const problem of readParameters(`?${name}=${text}`).problems)
+        for (const problem of read(`?${name}=${text}`).problems)
           expect(problem.kind === "parameter" && problem.value.length).toBeLessThanOrEqual(40);
     }),
   );

@@ -7,7 +7,9 @@ import * as v from "valibot";
 import type { TimingProfile } from "../../../engine/index.ts";
 import type { Problem } from "../problem.ts";
 import type { Speed } from "../speed.ts";
+import type { Params } from "./location.ts";
 import { MembersSchema, SeedSchema, SpeedSchema, StorySchema, TimingSchema } from "./ranges.ts";
+import { LANG_PARAMETER } from "./site.ts";
 
 export interface Parameters {
   /** The subject; empty for the first. */
@@ -37,8 +39,8 @@ const SCHEMAS = {
   members: v.pipe(Figure, MembersSchema),
   timing: TimingSchema,
   seed: v.pipe(Figure, SeedSchema),
-  speed: v.pipe(v.union([v.picklist(["max", "deserved"]), Figure]), SpeedSchema),
-  lang: v.pipe(v.string(), v.regex(/^(?:auto$|(?:en|zh)(?:-|$))/i)),
+  speed: v.pipe(v.union([Figure, v.string()]), SpeedSchema),
+  lang: v.pipe(v.string(), v.regex(LANG_PARAMETER)),
   theme: v.picklist(["auto", "light", "dark"]),
   autoplay: v.pipe(
     v.picklist(["0", "1"]),
@@ -49,11 +51,10 @@ const SCHEMAS = {
 /** As much of a bad value as a message shows. */
 const SHOWN_MAX = 40;
 
-export function readParameters(search: string): {
+export function readParameters(given: Params): {
   readonly values: Parameters;
   readonly problems: readonly Problem[];
 } {
-  const given = new URLSearchParams(search);
   const problems: Problem[] = [];
   function read<Name extends keyof Parameters>(name: Name): Pick<Parameters, Name> | object {
     const value = given.get(name);

@@ -10,4 +10,8 @@ export const MembersSchema = integer(1, MEMBERS_MAX);
 export const TimingSchema = v.picklist(["paper", "wide", "etcd"]);
 /** The id of a story; whether there is one, the engine knows. */
 export const StorySchema = v.pipe(v.string(), v.regex(/^[a-z0-9.-]{1,60}$/));
-export const SpeedSchema = v.picklist(SPEEDS);
+/** Released links and pages call the automatic speed "deserved". */
+export const SpeedSchema = v.pipe(
+  v.picklist([...SPEEDS, "deserved"]),
+  v.transform((speed) => (speed === "deserved" ? "auto" : speed)),
+);

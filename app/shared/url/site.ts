@@ -1,31 +1,39 @@
-/** Which addresses are a story's, and the ways from one to the rest of the site. */
+/** Which page a URL opens, and the URLs of the site's pages. */
+import { type Params, withAppearance } from "./location.ts";
 
-/** With any of these the address asks for the instrument. */
-const OF_THE_SANDBOX = ["sandbox", "members", "timing", "seed", "speed", "present"];
+/** These parameters describe a run, so they open the sandbox even for a story with scenes. */
+export const SANDBOX_PARAMETERS = ["sandbox", "members", "timing", "seed", "speed"] as const;
+
+export type Route = { readonly page: "talk" | "sandbox" } | { readonly page: "story"; readonly id: string };
 
 /**
- * The story that an address names, if it is one of `course`; null for the sandbox, which also tells the cases.
- *
- * @param own the story whose built page this is
+ * @param stories the ids of the stories that have scenes. Other stories open in the sandbox.
+ * @param own the story that this page was built for
  */
-export function storyAt(search: string, course: readonly string[], own?: string): string | null {
-  if (own !== undefined) return own;
-  const given = new URLSearchParams(search);
-  if (OF_THE_SANDBOX.some((name) => given.has(name))) return null;
-  const id = given.get("story") ?? (given.has("autoplay") ? null : course[0]);
-  return course.find((known) => known === id) ?? null;
+export function routeOf(query: Params, stories: readonly string[], own: string | undefined): Route {
+  const named = query.get("story") ?? own;
+  const presents = query.has("present");
+  if (presents && !query.has("sandbox") && named?.split(",").some((id) => stories.includes(id)))
+    return { page: "talk" };
+  if (own === undefined && (presents || SANDBOX_PARAMETERS.some((name) => query.has(name)))) return { page: "sandbox" };
+  const id = own ?? named ?? (query.has("autoplay") ? undefined : stories[0]);
+  return id !== undefined && stories.includes(id) ? { page: "story", id } : { page: "sandbox" };
 }
 
-/** A path from the site's root, in the language and theme that this address names. */
+/** The story that this page was built for, if it is one of `story/ID/`. */
+export function ownStory(): string | undefined {
+  return document.documentElement.dataset["story"];
+}
+
+/** Resolves a path from the site's root, and keeps the language and theme. */
 export function siteUrl(path: string): string {
-  const root = document.documentElement.dataset["story"] === undefined ? "./" : "../../";
-  const address = new URL(root + path, location.href);
-  for (const [name, value] of new URLSearchParams(location.search))
-    if (name === "lang" || name === "theme") address.searchParams.set(name, value);
-  return address.href;
+  return withAppearance((ownStory() === undefined ? "./" : "../../") + path);
 }
 
-/** From the site's root to the page of a story whose preview in a chat is in this language. */
+/** Each language has its own page, because link previews are static. */
 export function storyPath(id: string, lang: string): string {
   return `story/${id}/${lang === "en" ? "" : "zh.html"}`;
 }
+
+/** The valid values of the `lang` parameter. */
+export const LANG_PARAMETER = /^(?:auto$|(?:en|zh)(?:-|$))/i;

@@ -1,19 +1,24 @@
-import { Component, type ComponentType, type ReactNode } from "react";
-import { useText } from "../../i18n/use-text.ts";
+import { Component, type ReactNode } from "react";
+// oxlint-disable-next-line no-restricted-imports
+import { createRoot, type Root } from "react-dom/client";
+import { defineMessages } from "../../i18n/messages.ts";
+import { useMessages } from "../../i18n/store.ts";
 
-/** What tells of failures comes in one piece. */
-export { unfetched } from "./load-failed.tsx";
+const MESSAGES = defineMessages({
+  en: { failed: "This part of the page has failed:", retry: "Try again" },
+  zh: { failed: "页面的这一部分出错了：", retry: "重试" },
+});
 
 interface State {
-  readonly error: unknown;
+  readonly error: string | null;
 }
 
-/** What goes wrong while a part is drawn stays in that part: it says so, and the rest of the page goes on. */
-class Guard extends Component<{ readonly children: ReactNode }, State> {
+/** Shows a rendering error in place of its children, so that the rest of the page keeps working. */
+export class ErrorBoundary extends Component<{ readonly children: ReactNode }, State> {
   override state: State = { error: null };
 
   static getDerivedStateFromError(error: unknown): State {
-    return { error };
+    return { error: error instanceof Error ? error.message : String(error) };
   }
 
   override render(): ReactNode {
@@ -21,29 +26,26 @@ class Guard extends Component<{ readonly children: ReactNode }, State> {
     return error === null ? (
       this.props.children
     ) : (
-      <Failed error={error} onAgain={() => this.setState({ error: null })} />
+      <Failure error={error} onRetry={() => this.setState({ error: null })} />
     );
   }
 }
 
-function Failed({ error, onAgain }: { readonly error: unknown; readonly onAgain: () => void }) {
-  const text = useText();
+/** Creates a React root with an error boundary. The linter forbids any other way of creating one. */
+export function renderRoot(container: Element, children: ReactNode): Root {
+  const root = createRoot(container);
+  root.render(<ErrorBoundary>{children}</ErrorBoundary>);
+  return root;
+}
+
+function Failure({ error, onRetry }: { readonly error: string; readonly onRetry: () => void }) {
+  const messages = useMessages(MESSAGES);
   return (
     <p role="alert" className="failed">
-      {text("app.part-failed", { detail: error instanceof Error ? error.message : String(error) })}{" "}
-      <button type="button" onClick={onAgain}>
-        {text("app.part-again")}
+      {messages.failed} {error}{" "}
+      <button type="button" onClick={onRetry}>
+        {messages.retry}
       </button>
     </p>
   );
-}
-
-export function guarded<Props extends object>(Part: ComponentType<Props>): ComponentType<Props> {
-  return function Guarded(props) {
-    return (
-      <Guard>
-        <Part {...props} />
-      </Guard>
-    );
-  };
 }

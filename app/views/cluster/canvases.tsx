@@ -1,6 +1,5 @@
 import { Suspense, useEffect, useMemo, useRef } from "react";
 import type { Flight } from "../../../engine/index.ts";
-import { lazyPanel } from "../boundary/lazy-panel.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { usePlayer } from "../../playback/live/use.ts";
 import { attentionOf, useAttention } from "../../playback/store/attention.ts";
@@ -8,8 +7,9 @@ import { everLed, memberIds } from "../../playback/store/selectors.ts";
 import { useView, useWorldId } from "../../playback/store/use.ts";
 import { prepareCanvas } from "../../shared/ui/canvas.ts";
 import { usePalette } from "../../shared/ui/use-palette.ts";
+import { lazyPanel } from "../boundary/lazy-panel.tsx";
 import type { StageLayout } from "./geometry.ts";
-import { clientFlights, drawClientMotion, type Drawn, drawMotion, looksTheSame, ringBox } from "./motion.ts";
+import { clientFlights, drawClientMotion, drawMotion, type Drawn, looksTheSame, ringBox } from "./motion.ts";
 import css from "./stage.module.css";
 import { carriedWords, cellWords, flightLabel } from "./words.ts";
 

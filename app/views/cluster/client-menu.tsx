@@ -5,7 +5,7 @@ import { letterOf } from "../../playback/store/lock-facts.ts";
 import { cuts as cutsOf, memberIds } from "../../playback/store/selectors.ts";
 import { useView } from "../../playback/store/use.ts";
 import { MenuAt, type MenuEntry } from "../../shared/ui/menu.tsx";
-import { whyEntry } from "../../features/why/ask.tsx";
+import { useWhyEntry } from "../why-button/why-button.tsx";
 import { linksOf } from "./gesture.ts";
 
 interface Props {
@@ -20,6 +20,7 @@ interface Props {
 export function ClientMenu({ id, ...at }: Props) {
   const text = useText();
   const player = usePlayer();
+  const whyEntry = useWhyEntry(id);
   const client = useView(({ lab }) => lab?.clients.find((one) => one.id === id) ?? null);
   const members = useView(memberIds);
   const cuts = useView(cutsOf);
@@ -51,7 +52,7 @@ export function ClientMenu({ id, ...at }: Props) {
       {...at}
       label={text("member.menu.label", { id: letterOf(id) })}
       title={letterOf(id)}
-      entries={[...entries, whyEntry(player, id)]}
+      entries={[...entries, whyEntry]}
       returnTo={document.querySelector<SVGElement>(`[data-client="${id}"]`)}
     />
   );

@@ -5,12 +5,12 @@ import { originOf } from "../../playback/store/origin.ts";
 import { flightOf } from "../../playback/store/selectors.ts";
 import { useView, useWorld } from "../../playback/store/use.ts";
 import { PopoverAt } from "../../shared/ui/popover.tsx";
-import { WhyButton } from "../../features/why/ask.tsx";
+import { WhyButton } from "../why-button/why-button.tsx";
 import { arrivalWords } from "./arrival.ts";
 import { FlightActs } from "./flight-acts.tsx";
+import { flightTitle } from "./flight-words.ts";
 import { GlyphIcon } from "./glyph-icon.tsx";
 import css from "./stage.module.css";
-import { flightTitle } from "./flight-words.ts";
 
 interface Props {
   readonly message: MessageId;

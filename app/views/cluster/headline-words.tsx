@@ -1,8 +1,8 @@
 import { type ReactNode, Suspense, useMemo } from "react";
-import { lazyPanel } from "../boundary/lazy-panel.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { inPast } from "../../playback/store/selectors.ts";
 import { useView, useWorld } from "../../playback/store/use.ts";
+import { lazyPanel } from "../boundary/lazy-panel.tsx";
 import { headlineSelector } from "./headline.ts";
 import css from "./stage.module.css";
 import { headlineDetails, newsWords, standingWords } from "./words.ts";
@@ -17,7 +17,7 @@ export function HeadlineWords({ children }: { readonly children: ReactNode }) {
   const { standing } = head;
   const news = useWorld(({ view, playing, speed }) =>
     standing.is === "leads"
-      ? newsWords(language, view, standing.leader, !playing || speed === "deserved" || Number(speed) < 0.1)
+      ? newsWords(language, view, standing.leader, !playing || speed === "auto" || Number(speed) < 0.1)
       : null,
   );
   return (

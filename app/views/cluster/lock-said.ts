@@ -39,7 +39,7 @@ export function saidSelector(): (world: Pick<WorldState, "view" | "playing" | "s
       lab: lab.lab,
     };
     const isNews = said !== null && last !== null && said.verdict.is !== last.verdict.is;
-    if (playing && speed !== "deserved" && isNews && PASSING.has(said.verdict.is)) {
+    if (playing && speed !== "auto" && isNews && PASSING.has(said.verdict.is)) {
       since ??= at;
       const lasted = (at - since) / (speed === "max" ? FASTEST : speed);
       if (lasted >= 0 && lasted < READABLE) return last;

@@ -4,7 +4,7 @@ import { usePlayer } from "../../playback/live/use.ts";
 import { confPlaceOf, cuts as cutsOf, leaderId, livenessOf, memberIds } from "../../playback/store/selectors.ts";
 import { useView } from "../../playback/store/use.ts";
 import { MenuAt, type MenuEntry } from "../../shared/ui/menu.tsx";
-import { whyEntry } from "../../features/why/ask.tsx";
+import { useWhyEntry } from "../why-button/why-button.tsx";
 import { linksOf } from "./gesture.ts";
 import { useSlowEntries } from "./use-slow-entries.ts";
 
@@ -24,6 +24,7 @@ interface Props {
 export function MemberMenu({ id, x, y, byKey, onClose, onWrite }: Props) {
   const text = useText();
   const player = usePlayer();
+  const whyEntry = useWhyEntry(id);
   const liveness = useView(livenessOf(id));
   const members = useView(memberIds);
   const cuts = useView(cutsOf);
@@ -126,7 +127,7 @@ export function MemberMenu({ id, x, y, byKey, onClose, onWrite }: Props) {
     <MenuAt
       label={text("member.menu.label", { id })}
       title={id}
-      entries={[...entries, whyEntry(player, id)]}
+      entries={[...entries, whyEntry]}
       x={x}
       y={y}
       byKey={byKey}

@@ -1,6 +1,6 @@
 /** Ties a `Pointer` to the stage: the browser's events go in; menus, strokes and commands come out. */
 import { isProcessId, type MessageId, type ProcessId } from "../../../engine/index.ts";
-import type { LivePlayback } from "../../playback/live/create.ts";
+import type { LivePlayback } from "../../playback/live/controls.ts";
 import { attentionOf } from "../../playback/store/attention.ts";
 import { readWorld } from "../../playback/store/worlds.ts";
 import { flightAt } from "./flight-at.ts";

@@ -1,11 +1,11 @@
 import { Suspense, useState } from "react";
-import { lazyPanel } from "../boundary/lazy-panel.ts";
 import { useText } from "../../i18n/use-text.ts";
 import { usePlayer } from "../../playback/live/use.ts";
-import { leaderOrPrimary, leaderKind } from "../../playback/store/leader.ts";
+import { leaderKind, leaderOrPrimary } from "../../playback/store/leader.ts";
 import { cuts } from "../../playback/store/selectors.ts";
 import { useView } from "../../playback/store/use.ts";
 import { Button } from "../../shared/ui/button.tsx";
+import { lazyPanel } from "../boundary/lazy-panel.tsx";
 import css from "./stage.module.css";
 
 const PartitionDialog = lazyPanel(() => import("./partition-dialog.tsx"));

@@ -4,7 +4,6 @@
  */
 import { Suspense, useCallback, useContext, useId, useMemo } from "react";
 import { isDown, type ProcessId } from "../../../engine/index.ts";
-import { lazyPanel } from "../boundary/lazy-panel.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { usePlayer } from "../../playback/live/use.ts";
 import { attentionOf, useAttention } from "../../playback/store/attention.ts";
@@ -15,19 +14,20 @@ import { readWorld } from "../../playback/store/worlds.ts";
 import { classes } from "../../shared/ui/css.ts";
 import { usePalette } from "../../shared/ui/use-palette.ts";
 import { useSize } from "../../shared/ui/use-size.ts";
+import { lazyPanel } from "../boundary/lazy-panel.tsx";
 import { Canvases } from "./canvases.tsx";
 import { Client } from "./client.tsx";
+import { StageExtension } from "./extension.ts";
 import { layoutStage } from "./geometry.ts";
 import type { Meaning } from "./gesture.ts";
 import { HeadlineWords } from "./headline-words.tsx";
 import { Links } from "./links.tsx";
 import { Member, type MemberActs } from "./member.tsx";
 import { layoutSplit } from "./split-layout.ts";
+import css from "./stage.module.css";
 import { Track } from "./track.tsx";
 import { useMoving } from "./use-moving.ts";
 import { usePointer } from "./use-pointer.ts";
-import { StageExtension } from "./extension.ts";
-import css from "./stage.module.css";
 
 const loadMenu = () => import("./process-menu.tsx");
 const loadPopover = () => import("./flight-popover.tsx");

@@ -5,8 +5,8 @@ import { usePlayer } from "../../playback/live/use.ts";
 import { originOf } from "../../playback/store/origin.ts";
 import { notes as notesOf } from "../../playback/store/selectors.ts";
 import { useView, useWorld } from "../../playback/store/use.ts";
-import { WhyButton } from "../../features/why/ask.tsx";
-import { NoteLine, noteKey } from "./note-line.tsx";
+import { WhyButton } from "../why-button/why-button.tsx";
+import { noteKey, NoteLine } from "./note-line.tsx";
 import css from "./panels.module.css";
 
 const LISTED = 80;

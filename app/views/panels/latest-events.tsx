@@ -1,12 +1,12 @@
 import { Suspense, useMemo } from "react";
 import { SECOND } from "../../../engine/index.ts";
-import { lazyPanel } from "../boundary/lazy-panel.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { originOf } from "../../playback/store/origin.ts";
 import { notes as notesOf, playingOf, violation as violationOf } from "../../playback/store/selectors.ts";
 import { useView, useWorld } from "../../playback/store/use.ts";
 import { usePaced } from "../../shared/ui/use-paced.ts";
-import { WhyButton } from "../../features/why/ask.tsx";
+import { lazyPanel } from "../boundary/lazy-panel.tsx";
+import { WhyButton } from "../why-button/why-button.tsx";
 import { latestNotes, noteKey, NoteLine } from "./note-line.tsx";
 import css from "./panels.module.css";
 

@@ -1,15 +1,14 @@
 /** Every member's log, entry by entry, with the words that each holds. Only a few rows are in the page at a time. */
+import "../../shared/ui/css.ts";
 import { Fragment, type KeyboardEvent, type PointerEvent, useState } from "react";
 import { isDown } from "../../../engine/index.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
-import { usePlayer } from "../../playback/live/use.ts";
 import { sidesOf } from "../../playback/store/sides.ts";
-import "../../shared/ui/css.ts";
 import { Range } from "../../shared/ui/field.tsx";
-import { askWhy, WhyButton } from "../../features/why/ask.tsx";
-import grid from "./log.module.css";
+import { useAskWhy, WhyButton } from "../why-button/why-button.tsx";
 import { type Box, cellWords, openWords, rowOf } from "./log-rows.ts";
 import { LogTable } from "./log-table.tsx";
+import grid from "./log.module.css";
 import css from "./panels.module.css";
 import { usePacedView } from "./use-paced-view.ts";
 
@@ -46,7 +45,7 @@ export default function LogPanel() {
   const first = Math.max(1, end - ROWS + 1);
   const rows = Array.from({ length: end - first + 1 }, (_, i) => rowOf(language, view, ids, first + i));
   const pointed = ids[cursor?.column ?? -1];
-  const player = usePlayer();
+  const askWhy = useAskWhy();
   const isEntry =
     cursor !== null && pointed !== undefined && cursor.index <= (view.members.get(pointed)?.lastIndex ?? 0);
   const question = isEntry ? ({ about: "entry", id: pointed, index: cursor.index } as const) : null;
@@ -63,7 +62,7 @@ export default function LogPanel() {
       setCursor({ column: ids.indexOf(id) + within(across, 0, span - 1), index });
     };
   const onKeyDown = (event: KeyboardEvent): void => {
-    if (event.key === "Enter" && question !== null) return askWhy(player, question);
+    if (event.key === "Enter" && question !== null) return askWhy(question);
     const move = MOVES[event.key];
     if (move === undefined) return;
     event.preventDefault();
@@ -85,7 +84,7 @@ export default function LogPanel() {
         aria-label={text("log.canvas")}
         onKeyDown={onKeyDown}
         onPointerUp={({ pointerType, button }) =>
-          pointerType === "mouse" && button === 0 && question && askWhy(player, question)
+          pointerType === "mouse" && button === 0 && question && askWhy(question)
         }
       >
         <span />

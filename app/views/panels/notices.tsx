@@ -1,7 +1,7 @@
 import { Suspense } from "react";
-import { lazyPanel } from "../boundary/lazy-panel.ts";
-import { problemsOf, loadedStoryOf } from "../../playback/store/selectors.ts";
+import { loadedStoryOf, problemsOf } from "../../playback/store/selectors.ts";
 import { useWorld } from "../../playback/store/use.ts";
+import { lazyPanel } from "../boundary/lazy-panel.tsx";
 import css from "./panels.module.css";
 
 const NoticeList = lazyPanel(() => import("./notice-list.tsx"));

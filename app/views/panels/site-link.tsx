@@ -1,13 +1,13 @@
 import type { ComponentProps } from "react";
-import { useLanguage } from "../../i18n/use-text.ts";
+import { useLang } from "../../i18n/store.ts";
 import { useTheme } from "../../shared/ui/theme.ts";
+import { withQuery } from "../../shared/url/location.ts";
 
-/** To another page of the site, in the language and the theme that this one is read in. */
+/** A link to another page of the site, in this page's language and theme. */
 export function SiteLink({ to, children, ...rest }: { readonly to: string } & ComponentProps<"a">) {
-  const theme = useTheme();
-  const looks = new URLSearchParams({ lang: useLanguage().lang, ...(theme !== "auto" && { theme }) });
+  const [lang, theme] = [useLang(), useTheme()];
   return (
-    <a href={`${to}?${looks.toString()}`} {...rest}>
+    <a href={withQuery(to, { lang, theme: theme === "auto" ? "" : theme })} {...rest}>
       {children}
     </a>
   );

@@ -1,28 +1,35 @@
+import "../../shared/ui/css.ts";
 import { scaleLinear } from "d3-scale";
-import { type KeyboardEvent, memo, type PointerEvent, Suspense, useContext, useEffect, useMemo, useRef } from "react";
-import { MS, type PrimarySpan, type LeadershipInterval } from "../../../engine/index.ts";
-import { lazyPanel } from "../boundary/lazy-panel.ts";
+import {
+  type ComponentType,
+  type KeyboardEvent,
+  memo,
+  type PointerEvent,
+  Suspense,
+  useContext,
+  useEffect,
+  useMemo,
+  useRef,
+} from "react";
+import { type LeadershipInterval, type Micros, MS, type PrimarySpan } from "../../../engine/index.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { usePlayer } from "../../playback/live/use.ts";
 import { leaderKind } from "../../playback/store/leader.ts";
 import { originOf } from "../../playback/store/origin.ts";
-import { withProgramNames } from "./program-names.ts";
 import { inPast } from "../../playback/store/selectors.ts";
 import { useView, useWorld, useWorldId } from "../../playback/store/use.ts";
 import { readWorld } from "../../playback/store/worlds.ts";
-import "../../shared/ui/css.ts";
 import { paced } from "../../shared/ui/paced.ts";
 import { usePalette } from "../../shared/ui/use-palette.ts";
 import { useSize } from "../../shared/ui/use-size.ts";
 import { LockLane } from "./lock/lock-lane.tsx";
 import { OwnLane } from "./own-lane.ts";
+import { withProgramNames } from "./program-names.ts";
 import { forksOf, piecesOf } from "./timeline-forks.ts";
 import { marksOf, placeMarks } from "./timeline-marks.ts";
 import { bandsOf, spanFor, ticksFor } from "./timeline-scale.ts";
 import { TimelineScenes } from "./timeline-scenes.tsx";
 import css from "./timeline.module.css";
-
-const Branches = lazyPanel(() => import("../../pages/sandbox/branch-strip.tsx"));
 
 /** In how many steps a span is drawn anew while time runs. */
 const COARSE = 50;
@@ -35,7 +42,7 @@ const LEFT = 72;
 const RIGHT = 24;
 
 /** Who led when, what went wrong when; and the slider that goes to any moment. */
-export default function Timeline() {
+export default function Timeline({ Branches }: { readonly Branches: ComponentType<TimelineRowProps> }) {
   const language = useLanguage();
   const { text, seconds } = language;
   const world = useWorldId();
@@ -269,4 +276,11 @@ const Lanes = memo(function Lanes({ width, span, from, end, scale, x }: LanesPro
 /** Each new primary has the next hue, as each new term has. */
 function primaryInterval({ server, from, to }: PrimarySpan, i: number): LeadershipInterval {
   return { leader: server, term: i + 1, from, to };
+}
+
+/** A row under the timeline, on the same scale. */
+export interface TimelineRowProps {
+  readonly x: (at: Micros) => number;
+  readonly left: number;
+  readonly width: number;
 }

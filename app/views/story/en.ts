@@ -10,8 +10,6 @@ export const EN = {
   sandboxes: "Sandboxes",
   share: "Share",
   close: "Close",
-  shareStory: "This story, from its start",
-  shareMoment: "This moment, with all that you did; it opens in the sandbox",
   embed: "Embed",
   realLock:
     "Real programs, and servers that answer as etcd does, all in this page. Locks on ZooKeeper and Redis fail the same way.",

@@ -11,8 +11,6 @@ export const ZH: typeof EN = {
   sandboxes: "沙盒",
   share: "分享",
   close: "关闭",
-  shareStory: "这个场景，从头播放",
-  shareMoment: "此刻，连同你做过的操作；在沙盒中打开",
   embed: "嵌入",
   realLock: "真实的程序，以及行为与 etcd 一致的服务器，都运行在这个页面里。ZooKeeper 和 Redis 的锁也有同样的问题。",
   realRaft: "Raft 的实现和模拟的网络，都运行在这个页面里。",

@@ -5,7 +5,7 @@
  * First each is told once, in the order in which they are offered, in a process that has told none: so a person comes to
  * them. Then again, when the engine is warm: after two more rounds V8 has compiled what it is going to compile.
  */
-import { LAB_STORIES } from "../../labs/stories/index.ts";
+import { LAB_STORIES } from "../../labs/all-stories.ts";
 import type { LabStory } from "../../labs/story.ts";
 import { runLabStory } from "../../verify/lab-story.ts";
 import { type Measured, median, stopwatch } from "./benchmark.ts";

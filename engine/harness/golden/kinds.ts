@@ -1,8 +1,7 @@
 /** What golden runs are made of, a dozen or more of each kind. Once written, they depend on none of this. */
 import { SECOND } from "../../base/units.ts";
-import { RELEASES } from "../../systems/etcd/core/releases.ts";
+import { LAB_STORIES } from "../../labs/all-stories.ts";
 import { familyOf, type LabConfig } from "../../labs/config.ts";
-import { LAB_STORIES } from "../../labs/stories/index.ts";
 import { programNamed } from "../../labs/systems.ts";
 import { DEFAULT_CONFIG, type RunConfig } from "../../scenario/config.ts";
 import { Run } from "../../scenario/run.ts";
@@ -10,6 +9,7 @@ import { STORIES } from "../../scenario/stories.ts";
 import { ALL_SYSTEMS } from "../../scenario/systems.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import { recordOf } from "../../story/record.ts";
+import { RELEASES } from "../../systems/etcd/core/releases.ts";
 import { fuzzCluster } from "../../verify/fuzz/cluster.ts";
 import type { ScenarioResult } from "../../verify/run.ts";
 import { gatewayRuns } from "./gateway-runs.ts";

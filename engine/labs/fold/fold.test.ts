@@ -2,9 +2,9 @@ import { describe, expect, it } from "vitest";
 import { present } from "../../base/assert.ts";
 import { SECOND } from "../../base/units.ts";
 import { applyPart } from "../../trace/part.ts";
-import { LAB_STORIES } from "../stories/index.ts";
-import type { LabStory } from "../story.ts";
 import { runLabStory } from "../../verify/lab-story.ts";
+import { LAB_STORIES } from "../all-stories.ts";
+import type { LabStory } from "../story.ts";
 import { LabFold } from "./fold.ts";
 
 function storyOf(id: string): LabStory {

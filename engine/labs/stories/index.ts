@@ -1,10 +1,6 @@
-/** All lock stories, in the order in which they are offered. */
-import { inOrder } from "../catalog.ts";
-import { FOUND } from "../generated/stories.ts";
 import type { LabStory } from "../story.ts";
 
-export const LAB_STORIES: readonly LabStory[] = [
-  // Those in the locks' folders are found by themselves. Stories that lie elsewhere are added to this list.
-  // oxlint-disable-next-line unicorn/no-useless-spread
-  ...inOrder(FOUND).flat(),
+/** Add stories here that are not in a lock's folder. Those are found automatically. */
+export const OTHER_STORIES: readonly LabStory[] = [
+  // ...MY_STORIES,
 ];

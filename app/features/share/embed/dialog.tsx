@@ -1,36 +1,43 @@
-/** Embed: two decisions and the line on one side, the real thing on the other. */
-import { createElement, type ReactNode, useId, useRef, useState } from "react";
+/** The Embed dialog: options and the snippet on one side, a live preview on the other. */
 import "../../../sdk/element.ts";
-import { Button } from "../../../shared/ui/button.tsx";
+import { createElement, type ReactNode, useId, useState } from "react";
+import { useLang } from "../../../i18n/store.ts";
 import { Dialog } from "../../../shared/ui/dialog.tsx";
 import { isLocal } from "../../../shared/ui/is-local.ts";
+import { siteUrl } from "../../../shared/url/site.ts";
+import { CopyField } from "../copy-field.tsx";
 import css from "./dialog.module.css";
 import { type Embedded, KINDS, lineFor, policyFor } from "./lines.ts";
-import { WORDS } from "./messages.ts";
+import { EMBED_MESSAGES } from "./messages.ts";
 
-export interface Props extends Omit<Embedded, "named"> {
+export interface EmbedSubject {
   readonly story: string | undefined;
-  /** The one shown, from 1, where the story has scenes. */
-  readonly scene?: number;
-  /** To the moment shown. */
-  readonly link: string | null;
-  /** For an embed of the link, if the story's title is not true of that run. */
-  readonly linkTitle?: string;
-  /** What must be decided before the link is handed on. */
-  readonly children?: ReactNode;
+  /** The scene on screen, counted from 1, if the story has scenes. */
+  readonly scene: number | undefined;
+  readonly title: string;
+  /** The title for an embed of the link. It differs if the story's title is not true of that run. */
+  readonly linkTitle: string;
+}
+
+interface Props extends EmbedSubject {
+  /** The link to the current moment. Null while it is being made, or if it cannot be. */
+  readonly fragment: string | null;
+  /** What the user must see before copying the link. */
+  readonly children: ReactNode;
   readonly onClose: () => void;
 }
 
-export default function EmbedDialog(props: Props) {
-  const { site, lang, story, scene, onClose } = props;
-  const words = WORDS[lang];
-  const openings = openingsOf(props);
+export function EmbedDialog(props: Props) {
+  const { story, scene, onClose } = props;
+  const [lang, site] = [useLang(), new URL(".", siteUrl("")).href];
+  const words = EMBED_MESSAGES[lang];
+  const openings = openingsOf(props, words);
   const [opening, setOpening] = useState(0);
   const [place, setPlace] = useState(0);
   const [width, setWidth] = useState(0);
-  const [kind, named] = [KINDS[place] ?? "HTML", openings[opening]?.named ?? {}];
-  const title = named.s === undefined ? props.title : (props.linkTitle ?? props.title);
-  const line = lineFor(kind, { ...props, title, named });
+  const [kind, named] = [KINDS[place] ?? "HTML", openings[opening]?.named ?? null];
+  const title = named?.s === undefined ? props.title : props.linkTitle;
+  const line = named && lineFor(kind, { site, lang, title, named });
   const shown =
     kind === "reveal.js"
       ? { size: "talk", keys: "own", start: "still" }
@@ -44,7 +51,7 @@ export default function EmbedDialog(props: Props) {
           <Choice label={words.opens} among={openings.map(({ label }) => label)} chosen={opening} choose={setOpening} />
           <Choice label={words.written} among={KINDS} chosen={place} choose={setPlace} />
           {props.children}
-          <Line key={line} line={line} lang={lang} />
+          {line === null ? null : <CopyField key={line} label={words.line} content={line} rows={6} />}
           {isLocal(site) ? <p>{words.local}</p> : null}
           <p>
             {words.policy} <code>{policyFor(kind, site).replaceAll("; ", ";\n")}</code>
@@ -62,20 +69,24 @@ export default function EmbedDialog(props: Props) {
         <div className={css["result"]} data-phone={width === 1 ? "" : undefined}>
           <p>{words.sees}</p>
           <Choice label={words.width} among={words.widths} chosen={width} choose={setWidth} />
-          {createElement(
-            "lockstep-story",
-            { key: JSON.stringify([shown, named, width]), site, ...shown, ...named },
-            <img alt={title} />,
-          )}
+          {named &&
+            createElement(
+              "lockstep-story",
+              { key: JSON.stringify([shown, named, width]), site, ...shown, ...named },
+              <img alt={title} />,
+            )}
         </div>
       </div>
     </Dialog>
   );
 }
 
-function openingsOf({ story, scene, link, lang }: Props): { label: string; named: Embedded["named"] }[] {
-  const words = WORDS[lang];
-  const moment = link === null ? [] : [{ label: words.moment, named: { s: link.replace(/^.*#s=/, "") } }];
+/** The choice of the current moment stays listed while its link is being made, so the selection does not jump. */
+function openingsOf(
+  { story, scene, fragment }: Props,
+  words: typeof EMBED_MESSAGES.en,
+): { label: string; named: Embedded["named"] | null }[] {
+  const moment = [{ label: words.moment, named: fragment === null ? null : { s: fragment.replace(/^s=/, "") } }];
   if (story === undefined) return moment;
   if (scene === undefined) return [...moment, { label: words.whole, named: { story } }];
   return [
@@ -104,25 +115,5 @@ function Choice({ label, among, chosen, choose }: ChoiceProps) {
         </label>
       ))}
     </fieldset>
-  );
-}
-
-function Line({ line, lang }: { readonly line: string; readonly lang: Props["lang"] }) {
-  const words = WORDS[lang];
-  const field = useRef<HTMLTextAreaElement>(null);
-  const [said, say] = useState("");
-  const copy = async (): Promise<void> => {
-    field.current?.select();
-    await navigator.clipboard.writeText(line);
-    say(words.copied);
-  };
-  return (
-    <div className={css["line"]}>
-      <textarea ref={field} aria-label={words.line} readOnly rows={6} value={line} />
-      <Button look="solid" onClick={() => void copy().catch(() => say(words.select))}>
-        {words.copy}
-      </Button>
-      <span role="status">{said}</span>
-    </div>
   );
 }

@@ -1,3 +1,5 @@
+import { defineMessages } from "../../../i18n/messages.ts";
+
 const EN = {
   heading: "Put it into your page",
   close: "Close",
@@ -8,9 +10,6 @@ const EN = {
   moment: "this moment",
   written: "Your page is written in",
   line: "The line to paste",
-  copy: "Copy the line",
-  copied: "Copied.",
-  select: "It is selected: copy it with the keyboard.",
   policy: "Does your site have a Content-Security-Policy? It must allow",
   fits: "Height, language, light and dark fit by themselves. Without scripts, readers get a link, and a story’s picture.",
   deck: "This is a whole slide. A story begins at its first scene, and each scene is one click.",
@@ -33,9 +32,6 @@ const ZH: typeof EN = {
   moment: "当前时刻",
   written: "你的页面用的是",
   line: "要粘贴的代码",
-  copy: "复制代码",
-  copied: "已复制。",
-  select: "已选中，请用键盘复制。",
   policy: "如果站点设置了 Content-Security-Policy，需要允许",
   fits: "高度、语言、深浅色都会自动适应。禁用脚本的读者会看到链接和场景的图片。",
   deck: "这是一整张幻灯片。场景从第一步开始，每按一下前进一步。",
@@ -48,4 +44,4 @@ const ZH: typeof EN = {
   widths: ["宽屏", "手机"],
 };
 
-export const WORDS = { en: EN, "zh-CN": ZH };
+export const EMBED_MESSAGES = defineMessages({ en: EN, zh: ZH });

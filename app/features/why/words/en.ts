@@ -1,5 +1,5 @@
 import type { Sentences } from "../../../../engine/explain.ts";
-import { ASKING } from "../../../views/why-button/messages.ts";
+import { MESSAGES } from "../../../views/why-button/messages.ts";
 
 /** Names, spans and entries come in words. */
 export type Sayings = {
@@ -174,8 +174,8 @@ export const EN = {
   logsAfter: "logs after",
   rushed: (span: string) => `${span}, fast-forward`,
 
-  diagram: ASKING.en.diagram,
-  why: ASKING.en.why,
+  diagram: MESSAGES.en.diagram,
+  why: MESSAGES.en.why,
   title: "Who told whom, and when",
   hint: "Time runs to the right; a line between lanes is a message. Drag, zoom, click anything to ask why.",
   keys: "← → events · ↑ ↓ along the causes · Enter why · + − zoom · Shift ← → move · 0 whole run",

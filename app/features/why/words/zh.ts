@@ -1,5 +1,5 @@
+import { MESSAGES } from "../../../views/why-button/messages.ts";
 import type { EN } from "./en.ts";
-import { ASKING } from "../../../views/why-button/messages.ts";
 
 export const ZH: typeof EN = {
   says: {
@@ -149,8 +149,8 @@ export const ZH: typeof EN = {
   logsAfter: "之后的日志",
   rushed: (span) => `${span}，快进`,
 
-  diagram: ASKING["zh-CN"].diagram,
-  why: ASKING["zh-CN"].why,
+  diagram: MESSAGES["zh-CN"].diagram,
+  why: MESSAGES["zh-CN"].why,
   title: "谁在何时告诉了谁",
   hint: "时间向右流逝，横线之间的连线是消息。可以拖动、缩放，点任何一处问为什么。",
   keys: "← → 事件 · ↑ ↓ 沿因果链 · Enter 为什么 · + − 缩放 · Shift ← → 平移 · 0 全程",

@@ -1,5 +1,6 @@
-/** The page's elements, and its address. */
+/** Finds the page's elements and query parameters. */
 import { present } from "../../../../engine/index.ts";
+import { queryParam } from "../../../shared/url/location.ts";
 
 export function all<Found extends Element = HTMLElement>(selector: string, within: ParentNode = document): Found[] {
   return [...within.querySelectorAll<Found>(selector)];
@@ -10,15 +11,5 @@ export function one(selector: string, within: ParentNode = document): HTMLElemen
 }
 
 export function asked(name: string): string {
-  return new URLSearchParams(location.search).get(name) ?? "";
-}
-
-/** Empty values are taken out. */
-export function putInAddress(values: Readonly<Record<string, string>>): void {
-  const address = new URL(location.href);
-  for (const [name, value] of Object.entries(values)) {
-    if (value === "") address.searchParams.delete(name);
-    else address.searchParams.set(name, value);
-  }
-  history.replaceState(null, "", address);
+  return queryParam(name) ?? "";
 }

@@ -1,6 +1,8 @@
 /** Language and theme: as the address has them, and handed on by every link. */
 import { pickLang } from "../../../i18n/lang.ts";
-import { all, asked, one, putInAddress } from "./document.ts";
+import { setQuery, withAppearance } from "../../../shared/url/location.ts";
+import { LANG_PARAMETER } from "../../../shared/url/site.ts";
+import { all, asked, one } from "./document.ts";
 
 export function showLanguage(): void {
   const lang = pickLang([asked("lang"), location.hash.slice(1), ...navigator.languages]);
@@ -13,21 +15,16 @@ export function followSwitch(): void {
   for (const link of links)
     link.addEventListener("click", (event) => {
       event.preventDefault();
-      putInAddress({ lang: link.lang });
+      setQuery({ lang: link.lang });
       showLanguage();
       carryLooks();
       links.find((other) => other !== link)?.focus();
     });
-  one(".no-language").hidden = /^(?:en|zh|auto|)(?:-|$)/i.test(asked("lang"));
+  one(".no-language").hidden = LANG_PARAMETER.test(asked("lang") || "auto");
   for (const sentence of all(".no-language span"))
     sentence.textContent = sentence.textContent.replace("…", () => asked("lang").slice(0, 20));
 }
 
 export function carryLooks(): void {
-  for (const name of ["lang", "theme"].filter(asked))
-    for (const link of all<HTMLAnchorElement>("a:not([lang])")) {
-      const address = new URL(link.href);
-      address.searchParams.set(name, name === "lang" ? document.documentElement.lang : asked(name));
-      link.href = address.href;
-    }
+  for (const link of all<HTMLAnchorElement>("a:not([lang])")) link.href = withAppearance(link.href);
 }

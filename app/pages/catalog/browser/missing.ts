@@ -1,3 +1,4 @@
+import { parseParams } from "../../../shared/url/location.ts";
 import { all, one } from "./document.ts";
 
 /** The 404 page is written for `story/ID/`, and served at any address: that tells where the site is, and what was meant. */
@@ -10,5 +11,5 @@ export function fitToAddress(): void {
   for (const element of all("[data-swap]")) element.toggleAttribute("hidden");
   const search = one("a[data-swap]") as HTMLAnchorElement;
   search.search = `q=${id}`;
-  one("q").textContent = new URLSearchParams(search.search).get("q");
+  one("q").textContent = parseParams(search.search).get("q");
 }

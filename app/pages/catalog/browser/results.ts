@@ -1,6 +1,7 @@
 /** The list's search: the rows that the page holds are its index, and copies of them its results. */
+import { setQuery } from "../../../shared/url/location.ts";
 import { axisFor, percent, ticksOf } from "../axis.ts";
-import { all, asked, one, putInAddress } from "./document.ts";
+import { all, asked, one } from "./document.ts";
 import { search, type Searchable } from "./search.ts";
 
 interface Entry extends Searchable {
@@ -14,7 +15,7 @@ export function followSearch(): void {
   const field = one("#q") as HTMLInputElement;
   const refresh = (ending: string): void => {
     show(entries, field.value, ending);
-    putInAddress({ q: field.value, ending: ending === "all" ? "" : ending });
+    setQuery({ q: field.value, ending: ending === "all" ? "" : ending });
   };
   // What was typed while the page came stays.
   field.value ||= asked("q");

@@ -1,7 +1,7 @@
 import { stillOf } from "../../../features/export/canvas.ts";
 import { snapshotOf } from "../../../features/export/snapshot.ts";
 import { saveFile } from "../../../shared/ui/save-file.ts";
-import { currentTheme } from "../../../shared/ui/theme.ts";
+import { resolvedTheme } from "../../../shared/ui/theme.ts";
 import { one } from "./document.ts";
 
 /** Buttons that save a comparison as it is shown. Without a script they would do nothing, so they are made here. */
@@ -10,7 +10,7 @@ export function offerSaving(chart: HTMLElement): void {
     Object.assign(document.createElement("button"), {
       textContent: `↓ ${as.toUpperCase()}`,
       onclick: async () =>
-        saveFile(await stillOf(snapshotOf(withHeading(chart), shownTheme()), as), `comparison.${as}`),
+        saveFile(await stillOf(snapshotOf(withHeading(chart), resolvedTheme()), as), `comparison.${as}`),
     }),
   );
   const row = Object.assign(document.createElement("p"), { className: "saves" });
@@ -21,9 +21,4 @@ export function offerSaving(chart: HTMLElement): void {
 function withHeading(chart: HTMLElement): DOMRect {
   const { x, y, width } = one("main").getBoundingClientRect();
   return new DOMRect(x, y, width, chart.getBoundingClientRect().bottom - y);
-}
-
-function shownTheme(): "light" | "dark" {
-  const chosen = currentTheme();
-  return chosen !== "auto" ? chosen : matchMedia("(prefers-color-scheme: dark)").matches ? "dark" : "light";
 }

@@ -1,164 +1,146 @@
-/** A case, a link or a plain cluster: the sandbox's stage, on a running engine. */
+/** Embeds a run without scenes, such as a link or a plain cluster. It shows the sandbox's stage on a running engine. */
 import type { ReactNode } from "react";
-import { type Command, type Micros, SECOND, type StepKind } from "../../../../engine/index.ts";
+import { type Micros, SECOND, type StepKind } from "../../../../engine/index.ts";
+import type { CaseOutcome } from "../../../../engine/outcomes.ts";
 import { languageOf, loadLang } from "../../../i18n/language.ts";
-import { startFrom } from "../../../playback/live/open-url.ts";
-import type { Mark } from "../../../sdk/protocol.ts";
-import { leaderOrPrimary } from "../../../playback/store/leader.ts";
+import { currentLang } from "../../../i18n/store.ts";
+import type { LivePlayback } from "../../../playback/live/controls.ts";
+import { createLivePlayback } from "../../../playback/live/create.ts";
+import { openParameters } from "../../../playback/live/open-url.ts";
 import { verdictOf } from "../../../playback/store/lock-facts.ts";
-import { originOf } from "../../../playback/store/origin.ts";
-import type { Speed } from "../../../shared/speed.ts";
-import { readWorld, type WorldState, worldsStore } from "../../../playback/store/worlds.ts";
-import { useWords } from "../../../views/story/strings.ts";
+import { readWorld } from "../../../playback/store/worlds.ts";
+import type { Mark } from "../../../sdk/protocol.ts";
+import { describeViolation } from "../../../views/panels/violation.ts";
+import { STORY_MESSAGES } from "../../../views/story/strings.ts";
+import { engine } from "../engine.ts";
+import { MESSAGES } from "../messages.ts";
 import type { EmbedOptions } from "../options.ts";
-import { type PictureAsked, Refused, type Show, type Sight } from "../show.ts";
-import { hold, useFrame } from "../state.ts";
-import { frameWords } from "../words.ts";
-import { factsIn, instantsIn, overlapIn } from "../../../playback/live/view.ts";
-import { FramePlayer, type GoOn } from "./player.ts";
+import { Refused, type Show, type ShowStatus } from "../show.ts";
+import { hold, reportAction, useFrame } from "../state.ts";
 import { type Subject, subjectOf, wordsOf } from "./subject.ts";
 import { LiveView } from "./view.tsx";
 
-export async function liveShow(asked: EmbedOptions, goOn: GoOn): Promise<Show | null> {
-  const [subject] = await Promise.all([subjectOf(asked), loadLang("en"), loadLang("zh-CN")]);
-  return subject && new LiveShow(subject, asked, goOn);
+/** Replaces the whole embed by another story, with its own title. */
+type SwitchStory = (story: string) => Promise<void>;
+
+let worlds = 0;
+
+/** @returns null if the options name an unknown story */
+export async function liveShow(options: EmbedOptions, switchStory: SwitchStory): Promise<Show | null> {
+  const [subject] = await Promise.all([subjectOf(options), loadLang("en"), loadLang("zh-CN")]);
+  return subject && new LiveShow(subject, switchStory);
 }
 
-const language = () => languageOf(useWords.getState().lang);
-
 class LiveShow implements Show {
+  readonly playback: LivePlayback;
   readonly view: ReactNode;
-  readonly #player: FramePlayer;
+  readonly acceptsCommands = true;
   readonly #subject: Subject;
+  /** Counted from the origin. */
   readonly #marks = new Map<Mark, Micros>([["start", 0]]);
-  readonly #leaves: (() => void)[] = [];
-  #asked: EmbedOptions;
+  readonly #unsubscribe: () => void;
   #opened: Promise<void> | null = null;
-  #lookedAt: Micros = 0;
+  #previousAt: Micros = 0;
 
-  constructor(subject: Subject, asked: EmbedOptions, goOn: GoOn) {
-    this.#player = new FramePlayer(goOn);
+  constructor(subject: Subject, switchStory: SwitchStory) {
+    const { coordinator, lastError, dispose } = engine;
+    worlds += 1;
+    this.playback = createLivePlayback(`frame-${worlds}`, {
+      connect: async (name) => ({ name, coordinator, lastError, dispose, inPageBecause: null }),
+      onDispatch: reportAction,
+      switchStory,
+    });
     this.#subject = subject;
-    this.#asked = asked;
-    const overlap = subject.outcome && overlapIn(subject.outcome);
+    const overlap = subject.outcome && firstOverlap(subject.outcome);
     if (typeof overlap === "number") this.#marks.set("overlap", overlap);
     if (subject.outcome !== null) this.#marks.set("verdict", subject.outcome.endsAt);
-    this.view = <LiveView key={this.#player.world} player={this.#player} subject={subject} show={this} />;
-    this.subscribe(() => this.#stopAtMarks());
-  }
-
-  get #world(): WorldState {
-    return readWorld(this.#player.world);
+    this.view = <LiveView key={this.playback.world} player={this.playback} subject={subject} show={this} />;
+    this.#unsubscribe = this.playback.subscribe(() => this.#stopAtMarks());
   }
 
   get #at(): Micros {
-    return this.#world.view.at - originOf(this.#world);
+    const { at, origin } = this.playback.position();
+    return at - origin;
   }
 
   get #landmark(): StepKind {
-    return this.#world.view.lab === null ? "role" : "lock";
+    return this.playback.view().lock === null ? "role" : "lock";
   }
 
   about() {
     const { outcome } = this.#subject;
-    const { title } = wordsOf(this.#subject, useWords.getState(), this.#world.isEdited);
+    const { title } = wordsOf(this.#subject, STORY_MESSAGES[currentLang()], this.playback.info().isEdited);
     return { title, steps: [], marks: [...this.#marks.keys()], endsAt: outcome && outcome.endsAt / SECOND };
   }
 
-  sight(): Sight {
-    const { view, playing, status, problems } = this.#world;
+  status(): ShowStatus {
+    const [{ view, status, problems, isEdited }, lang] = [readWorld(this.playback.world), currentLang()];
     const isOver =
       (view.lab !== null && verdictOf(view.lab).is === "over") ||
       this.#at >= (this.#marks.get("verdict") ?? Number.POSITIVE_INFINITY);
-    const says = () =>
-      this.#world.isEdited === true ? frameWords().changed : wordsOf(this.#subject, useWords.getState()).verdict;
+    const verdict = () =>
+      isEdited === true ? MESSAGES[lang].changed : wordsOf(this.#subject, STORY_MESSAGES[lang]).verdict;
     return {
-      position: { at: this.#at / SECOND, event: view.n, step: 0, playing },
       step: null,
       stopped: view.violation !== null ? "rule" : isOver ? "end" : null,
-      verdict: isOver ? says() : null,
+      verdict: isOver ? verdict() : null,
+      violation: view.violation && describeViolation(languageOf(lang), view.violation),
       failed: problems.findLast(({ kind }) => status === "failed" || kind === "link")?.kind ?? null,
     };
   }
 
-  subscribe(listener: () => void): () => void {
-    const leave = worldsStore.subscribe(listener);
-    this.#leaves.push(leave);
-    return leave;
-  }
-
-  factsAt = (at: Micros) => factsIn(this.#world.view, at + originOf(this.#world), language());
-  instants = () => instantsIn(this.#world.view).map((at) => at - originOf(this.#world));
-  programs = () => this.#world.view.lab?.clients.map(({ id }) => id) ?? [];
   pose = async () => undefined;
-  begin = () => (this.#opened ??= this.#open());
-  pause = () => this.#player.pause();
-  play = async () => this.#player.play();
-  next = () => this.step(this.#landmark, false);
-  back = () => this.step(this.#landmark, true);
-  step = (kind: StepKind, back: boolean) => (back ? this.#player.stepBack(kind) : this.#player.step(kind));
+  load = () => (this.#opened ??= this.#open());
+  begin = this.load;
+  play = () => this.playback.play();
+  next = () => this.playback.step(this.#landmark);
+  back = () => this.playback.stepBack(this.#landmark);
 
   async seek(to: Mark): Promise<void> {
-    const at = this.#instantOf(to);
+    const at = this.#timeOf(to);
     if (at === undefined) throw new Refused({ rule: "unknown-mark", allowed: [...this.#marks.keys()] });
-    this.pause();
-    await this.#player.reach(originOf(this.#world) + at);
-  }
-
-  async do(command: Command): Promise<void> {
-    const refusal = await this.#player.order(command);
-    if (refusal !== null) throw new Refused(refusal);
-    if (this.#world.status === "failed") throw new Refused({ rule: "failed" });
-  }
-
-  crashLeader(): void {
-    const process = leaderOrPrimary(this.#world.view);
-    if (process !== null) void this.#player.dispatch({ type: "crash", process });
-  }
-
-  setSpeed(speed: Speed): void {
-    this.#asked = { ...this.#asked, speed };
-    this.#player.setSpeed(speed);
-  }
-
-  async link(): Promise<string> {
-    await this.begin();
-    const link = await this.#player.share();
-    if (!link.ok) throw new Refused({ rule: "bad-link", ...link.problem });
-    return link.value.slice(link.value.indexOf("#") + 1);
-  }
-
-  async picture(asked: PictureAsked): Promise<Blob> {
-    await this.begin();
-    return await (await import("../../../features/export/capture.ts")).pictureOfRun(this.#player, asked);
+    this.playback.pause();
+    await this.playback.runTo(this.playback.position().origin + at);
   }
 
   close(): void {
-    for (const leave of this.#leaves) leave();
-    void this.#player.close();
+    this.#unsubscribe();
+    void this.playback.close();
   }
 
   async #open(): Promise<void> {
-    const { link = "", at, autoplay: _, ...named } = this.#asked;
-    const search = new URLSearchParams(Object.entries(named).map(([name, value]) => [name, String(value)]));
-    await startFrom(this.#player, { search: String(search), hash: link }, false);
+    const { link = "", at, autoplay: _, ...parameters } = useFrame.getState().asked;
+    await openParameters(this.playback, parameters, link, false);
     if (at !== undefined) await this.seek(at);
   }
 
-  #instantOf(mark: Mark | undefined): Micros | undefined {
+  #timeOf(mark: Mark | undefined): Micros | undefined {
     return typeof mark === "number" ? Math.round(mark * SECOND) : mark && this.#marks.get(mark);
   }
 
-  /** Once each: who plays on from there may. */
+  /** Playback stops only when it crosses a mark, so the user can play on from there. */
   #stopAtMarks(): void {
-    const [before, at] = [this.#lookedAt, this.#at];
-    this.#lookedAt = at;
-    if (!this.#world.playing || !useFrame.getState().begun) return;
-    const ends = [this.#instantOf(this.#asked.until), this.#instantOf("verdict")];
-    const end = ends.find((one) => one !== undefined && before < one && one <= at);
+    const [before, at] = [this.#previousAt, this.#at];
+    this.#previousAt = at;
+    const [{ playing, origin }, { begun, asked }] = [this.playback.position(), useFrame.getState()];
+    if (!playing || !begun) return;
+    const ends = [this.#timeOf(asked.until), this.#timeOf("verdict")];
+    const end = ends.find((time) => time !== undefined && before < time && time <= at);
     if (end === undefined) return;
-    if (end === ends[1]) this.pause();
+    if (end === ends[1]) this.playback.pause();
     else hold("until");
-    void this.#player.seek(originOf(this.#world) + end);
+    void this.playback.seek(origin + end);
   }
+}
+
+/** When two clients first think that they hold the lock. */
+function firstOverlap({ seen }: CaseOutcome): Micros | undefined {
+  const holds = ("lanes" in seen ? seen.lanes : []).flatMap(({ bands }) =>
+    bands.filter(({ kind }) => kind === "holds" || kind === "wrong"),
+  );
+  const isShared = (at: Micros): boolean => holds.filter(({ from, to }) => from <= at && at < to).length > 1;
+  return holds
+    .map(({ from }) => from)
+    .toSorted((a, b) => a - b)
+    .find(isShared);
 }

@@ -4,17 +4,17 @@ import { COURSE } from "virtual:course";
 import type { RunSpec } from "../../../../engine/index.ts";
 import type { CaseOutcome } from "../../../../engine/outcomes.ts";
 import { languageOf } from "../../../i18n/language.ts";
+import { oneLine } from "../../../i18n/messages.ts";
+import { FIRST_SPEC } from "../../../playback/live/first-spec.ts";
+import { specOf } from "../../../playback/live/open-url.ts";
+import { FIRST_LOCK_STORY } from "../../../playback/live/subjects.ts";
+import type { SharedRun } from "../../../shared/link/link.ts";
+import type { Words } from "../../../views/story/strings.ts";
 import { EN } from "../../catalog/en.ts";
 import { endingWords } from "../../catalog/entry.ts";
 import { ZH } from "../../catalog/zh.ts";
-import { specOf } from "../../../playback/live/open-url.ts";
-import { FIRST_SPEC } from "../../../playback/live/first-spec.ts";
-import type { SharedRun } from "../../../shared/link/link.ts";
-import { FIRST_LOCK_STORY } from "../../../playback/live/subjects.ts";
-import type { Words } from "../../../views/story/strings.ts";
-import { oneLine } from "../../talk/words.ts";
+import { MESSAGES } from "../messages.ts";
 import type { EmbedOptions } from "../options.ts";
-import { frameWords } from "../words.ts";
 
 export interface Subject {
   /** Only if the run is that story as written. */
@@ -53,7 +53,7 @@ export function wordsOf({ spec: { seed, config }, outcome, ...subject }: Subject
   return {
     title: told
       ? oneLine(words.of(told))
-      : (ofCase("") ?? frameWords(words).cluster(system, config.lab?.servers ?? config.members, seed)),
+      : (ofCase("") ?? MESSAGES[words.lang].cluster(system, config.lab?.servers ?? config.members, seed)),
     about: ofCase(".about") ?? "",
     verdict: ending && [ending.verdict, ending.more].filter(Boolean).join(" · "),
   };

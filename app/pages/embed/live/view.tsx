@@ -1,18 +1,17 @@
-import { lazy, Suspense, useEffect } from "react";
-import { setLang } from "../../../i18n/use-text.ts";
+import { lazy, Suspense } from "react";
 import { lanesOfCase } from "../../../features/export/case.ts";
-import type { LivePlayback } from "../../../playback/live/create.ts";
-import { PlayerContext } from "../../../playback/live/use.ts";
+import type { LivePlayback } from "../../../playback/live/controls.ts";
 import { useWorld, WorldContext } from "../../../playback/store/use.ts";
-import { useWords } from "../../../views/story/strings.ts";
+import { resolvedTheme } from "../../../shared/ui/theme.ts";
 import { useMedia } from "../../../shared/ui/use-media.ts";
 import { useSize } from "../../../shared/ui/use-size.ts";
+import { useWords } from "../../../views/story/strings.ts";
+import { PlaybackProvider } from "../../playback-provider.tsx";
 import css from "../frame.module.css";
 import { Card, PlayButton, Room, Stopped, WayOut } from "../frame.tsx";
-import { shownTheme } from "../appearance.ts";
+import { useFrameWords } from "../messages.ts";
 import type { Show } from "../show.ts";
 import { useFrame, useShows } from "../state.ts";
-import { useFrameWords } from "../words.ts";
 import { type Subject, wordsOf } from "./subject.ts";
 
 // A poster unpacks none of these.
@@ -28,17 +27,15 @@ interface Props {
 }
 
 export function LiveView({ player, subject, show }: Props) {
-  const words = useWords();
   const { begun, asked } = useFrame();
   const playing = useWorld((world) => world.playing, player.world);
   const replays = useWorld((world) => world.goal !== null, player.world);
   const transport = useShows("transport") && begun && asked.act !== "none";
-  useEffect(() => void setLang(words.lang), [words]);
   const named = ["story", "sandbox", "seed", "members", "timing"] as const;
   const query = named.flatMap((name) => (name in asked ? `${name}=${asked[name]}` : [])).join("&");
   return (
     <WorldContext value={player.world}>
-      <PlayerContext value={player}>
+      <PlaybackProvider playback={player}>
         <Card>
           <Room grows>
             <Suspense>{begun || replays ? <Running /> : <Poster subject={subject} />}</Suspense>
@@ -49,7 +46,7 @@ export function LiveView({ player, subject, show }: Props) {
             <WayOut path={asked.link?.replace(/^[^#]*#?/, "#") ?? `?${query || "sandbox"}`} />
           </div>
         </Card>
-      </PlayerContext>
+      </PlaybackProvider>
     </WorldContext>
   );
 }
@@ -59,7 +56,7 @@ function Poster({ subject }: Pick<Props, "subject">) {
   const [measure, size] = useSize();
   useMedia("(prefers-color-scheme: dark)");
   if (subject.outcome === null) return null;
-  const svg = size && lanesOfCase(subject.outcome, { lang: words.lang, theme: shownTheme() }, size);
+  const svg = size && lanesOfCase(subject.outcome, { lang: words.lang, theme: resolvedTheme() }, size);
   return (
     <div ref={measure} className={css["poster"]}>
       {svg && <img src={`data:image/svg+xml,${encodeURIComponent(svg)}`} alt={wordsOf(subject, words).verdict ?? ""} />}
@@ -73,10 +70,10 @@ function Caption({ subject, show }: Omit<Props, "player">) {
   const isEdited = useWorld((world) => world.isEdited);
   const { about } = wordsOf(subject, useWords(), isEdited);
   const lawless = useWorld(({ view }) => view.settings.broken.length > 0);
-  const narrated = useWorld(({ speed }) => speed === "deserved");
-  const verdict = useWorld(() => show.sight().verdict);
-  const why = useWorld(({ playing }) => (playing ? null : show.sight().stopped));
-  const broken = useWorld(({ view }) => view.violation && show.factsAt(view.at).broken?.why);
+  const narrated = useWorld(({ speed }) => speed === "auto");
+  const verdict = useWorld(() => show.status().verdict);
+  const why = useWorld(({ playing }) => (playing ? null : show.status().stopped));
+  const broken = useWorld(() => show.status().violation);
   return (
     <div className={css["about"]}>
       <Suspense>

@@ -1,31 +1,34 @@
 import { lengthOf } from "../../../../engine/replay.ts";
+import type { PresentationPlayback } from "../../../playback/replay/controls.ts";
 import {
   captionOf,
   isAnsweredWrongly,
   isAsking,
+  isFinished,
   isOver,
   type ReplayState,
-} from "../../../playback/replay/replay-player.ts";
+  sceneIndex,
+} from "../../../playback/replay/state.ts";
+import { useReplayPlayback, useReplayState } from "../../../playback/replay/use.ts";
+import { PlaybackContext } from "../../../playback/use.ts";
+import { Icon } from "../../../shared/ui/icon.tsx";
 import { Stage } from "../../../views/story/stage/stage.tsx";
-import { TurnControls } from "../../../views/story/turn-controls.tsx";
-import { ReplayContext, useReplayPlayback, useReplayState } from "../../../playback/replay/use.ts";
 import { instantWords, useWords } from "../../../views/story/strings.ts";
-import { type Presentation, isFinished, sceneIndex } from "../../../playback/replay/presentation.ts";
+import { TurnControls } from "../../../views/story/turn-controls.tsx";
+import { useTalkWords } from "../../talk/messages.ts";
 import { RunLanes } from "../../talk/run-lanes.tsx";
 import { Slide } from "../../talk/slide.tsx";
-import { useTalkWords } from "../../talk/words.ts";
-import { Icon } from "../../../shared/ui/icon.tsx";
 import css from "../frame.module.css";
 import { Card, PlayButton, Room, Stopped, WayOut } from "../frame.tsx";
-import type { Why } from "../show.ts";
+import { useFrameWords } from "../messages.ts";
+import type { PauseReason } from "../show.ts";
 import { useFrame, useShows } from "../state.ts";
-import { useFrameWords } from "../words.ts";
 
 interface Props {
-  readonly presentation: Presentation;
+  readonly presentation: PresentationPlayback;
 }
 
-export function whyStopped(state: ReplayState): Why | null {
+export function whyStopped(state: ReplayState): PauseReason | null {
   return isOver(state) ? (state.chapter.waits ? "turn" : "end") : null;
 }
 
@@ -35,7 +38,7 @@ export function StoryView({ presentation }: Props) {
   if (asked.size === "talk") return <Slide presentation={presentation} inert={(asked.act ?? "all") !== "all"} />;
   const steered = begun && asked.act !== "none";
   return (
-    <ReplayContext value={presentation}>
+    <PlaybackContext value={presentation}>
       <Card told>
         <Room>
           <Stage />
@@ -48,7 +51,7 @@ export function StoryView({ presentation }: Props) {
         {caption ? <Caption /> : null}
         <Bar presentation={presentation} steered={steered} />
       </Card>
-    </ReplayContext>
+    </PlaybackContext>
   );
 }
 
@@ -82,7 +85,7 @@ function Slider() {
       aria-valuetext={instantWords(words, player.state.at, 3)}
       onChange={({ target }) => {
         player.pause();
-        player.seek((target.valueAsNumber / 100) * length);
+        player.scrub((target.valueAsNumber / 100) * length);
       }}
     />
   );

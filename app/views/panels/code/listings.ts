@@ -8,7 +8,7 @@ import {
   variantsIn,
 } from "../../../../engine/lab-stories.ts";
 
-export const LISTING_FILES: ListingFiles = import.meta.glob<string>("../../../engine/labs/locks/*/listings/**/*", {
+export const LISTING_FILES: ListingFiles = import.meta.glob<string>("../../../../engine/labs/locks/*/listings/**/*", {
   query: "?raw",
   import: "default",
   eager: true,

@@ -7,7 +7,7 @@ import { LAB_STORIES } from "../../../../engine/lab-stories.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
 import { usePlayer } from "../../../playback/live/use.ts";
 import { useWorld } from "../../../playback/store/use.ts";
-import { showInAddress } from "../../../shared/ui/show-in-address.ts";
+import { setRunQuery } from "../../../shared/url/location.ts";
 import css from "./lab.module.css";
 
 /** As it should go, how it goes wrong, and what saves it. */
@@ -57,7 +57,7 @@ function Stories({ ids }: { readonly ids: readonly string[] }) {
   const tell = (event: MouseEvent, id: string): void => {
     if (event.ctrlKey || event.metaKey || event.shiftKey) return;
     event.preventDefault();
-    void player.openStory(id).then((stands) => stands && showInAddress({ sandbox: "locks", story: id }));
+    void player.openStory(id).then((stands) => stands && setRunQuery({ sandbox: "locks", story: id }));
   };
   return (
     <ul>

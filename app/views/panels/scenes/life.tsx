@@ -1,7 +1,7 @@
 /** Under the console: the life of its latest request, by the same numbers as in the Story tab, on the stage and in time. */
 import type { Micros } from "../../../../engine/index.ts";
 import { useBoth } from "../../../i18n/use-both.ts";
-import type { LivePlayback } from "../../../playback/live/create.ts";
+import type { LivePlayback } from "../../../playback/live/controls.ts";
 import { usePlayer } from "../../../playback/live/use.ts";
 import { isOver, lifeOf } from "../../../playback/store/life.ts";
 import { readWorld } from "../../../playback/store/worlds.ts";

@@ -2,7 +2,7 @@
 import type { RunScene } from "../../../../engine/index.ts";
 import { useBoth } from "../../../i18n/use-both.ts";
 import { usePlayer } from "../../../playback/live/use.ts";
-import { WhyButton } from "../../../features/why/ask.tsx";
+import { WhyButton } from "../../why-button/why-button.tsx";
 import css from "./scenes.module.css";
 import { useTell } from "./use-scenes.ts";
 

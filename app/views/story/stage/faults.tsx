@@ -1,5 +1,5 @@
-import page from "../../../pages/story/page.module.css";
 import { useReplayFrame, useReplayPlayback } from "../../../playback/replay/use.ts";
+import page from "../page.module.css";
 import { useWords } from "../strings.ts";
 import { buttonsAt } from "./actions.ts";
 import css from "./stage.module.css";
@@ -18,7 +18,7 @@ export function Faults({ open }: { readonly open: boolean }) {
           type="button"
           className={page["button"]}
           aria-disabled={!command}
-          onClick={() => void (command && player.act(command))}
+          onClick={() => void (command && player.dispatch(command))}
         >
           {label}
         </button>

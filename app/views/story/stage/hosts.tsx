@@ -31,7 +31,7 @@ export function Hosts() {
             data-link={from && (isCut ? "cut" : "whole")}
             aria-label={`${id}: ${said.filter(Boolean).join(", ")}`}
             title={runs ? words.crash(id) : words.bringBack(id)}
-            onClick={() => void player.act(toggle(host))}
+            onClick={() => void player.dispatch(toggle(host))}
           >
             <b>{id}</b>
             <i

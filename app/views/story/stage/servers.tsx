@@ -1,11 +1,19 @@
 /** The servers, alive: small in the lock's capsule, or large. A click crashes one. */
 import type { ProcessId } from "../../../../engine/index.ts";
-import { hearersOf, part, type Server, serversAt, sidesOf, type ReplayMessage } from "../../../../engine/replay.ts";
-import { useSize } from "../../../shared/ui/use-size.ts";
+import {
+  hearersOf,
+  part,
+  type ReplayMessage,
+  type Server,
+  serversAt,
+  sidesOf,
+  targetOf,
+} from "../../../../engine/replay.ts";
 import { useReplayFrame, useReplayPlayback } from "../../../playback/replay/use.ts";
+import { useSize } from "../../../shared/ui/use-size.ts";
 import { useWords } from "../strings.ts";
-import { Sides } from "./cluster/sides.tsx";
 import { toggle } from "./actions.ts";
+import { Sides } from "./cluster/sides.tsx";
 import { type Ring, ringOf } from "./ring.ts";
 import { entryIn, isSeen, linkBetween, standOf, timerLeft, visibleMessages } from "./server-state.ts";
 import css from "./servers.module.css";
@@ -114,7 +122,7 @@ function ServerButton({ server, ring }: { readonly server: Server; readonly ring
   const words = useWords();
   const player = useReplayPlayback();
   const moment = useReplayFrame();
-  const { at, asked } = moment;
+  const { at, pending } = moment;
   const { id, liveness, term } = server;
   const { x, y } = ring.placeOf(id);
   const runs = liveness === "running";
@@ -127,9 +135,11 @@ function ServerButton({ server, ring }: { readonly server: Server; readonly ring
       data-low={y > ring.middle ? "" : undefined}
       aria-label={`${id}: ${words.roles[stand]}, ${words.term(term)}`}
       title={runs ? words.crash(id) : words.bringBack(id)}
-      aria-busy={asked?.some((deed) => deed.at > at && "process" in deed.command && deed.command.process === id)}
+      aria-busy={
+        pending === "chapter" ? undefined : pending?.some((action) => action.at > at && targetOf(action.command) === id)
+      }
       style={{ left: x, top: y, width: 2 * ring.radius }}
-      onClick={() => void player.act(toggle(server))}
+      onClick={() => void player.dispatch(toggle(server))}
     >
       <svg viewBox="-50 -50 100 100" aria-hidden>
         <circle className={css["track"]} r="47" />

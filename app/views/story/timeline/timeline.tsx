@@ -1,14 +1,14 @@
 /** The time of a story: the play button, the true instant, and the whole chapter with the playhead on it. */
 import { SECOND } from "../../../../engine/index.ts";
 import { lengthOf, segmentAt } from "../../../../engine/replay.ts";
-import { Icon } from "../../../shared/ui/icon.tsx";
-import { Disc } from "../disc.tsx";
-import { isAsking } from "../../../playback/replay/replay-player.ts";
+import { isAsking } from "../../../playback/replay/state.ts";
 import { useReplayFrame, useReplayPlayback, useReplayState } from "../../../playback/replay/use.ts";
+import { Icon } from "../../../shared/ui/icon.tsx";
+import WhySuggestion from "../../why-button/suggestion.tsx";
+import { Disc } from "../disc.tsx";
 import { instantWords, useWords } from "../strings.ts";
-import { WhyOffer } from "../../../pages/story/why-offer.tsx";
-import { SpeedSegments } from "./speed-segments.tsx";
 import { Lanes } from "./lanes.tsx";
+import { SpeedSegments } from "./speed-segments.tsx";
 import css from "./timeline.module.css";
 
 export function Timeline() {
@@ -54,7 +54,7 @@ function Transport() {
           {words.bendAgain}
         </button>
       ) : null}
-      <WhyOffer />
+      <WhySuggestion />
     </div>
   );
 }
@@ -76,7 +76,7 @@ function Slider() {
       aria-valuetext={instantWords(words, player.state.at, 3)}
       onChange={({ target }) => {
         player.pause();
-        player.seek((target.valueAsNumber / SLIDER_STEPS) * length);
+        player.scrub((target.valueAsNumber / SLIDER_STEPS) * length);
       }}
     />
   );

@@ -1,4 +1,5 @@
-import { useWords, type Words } from "../../views/story/strings.ts";
+import { defineMessages } from "../../i18n/messages.ts";
+import { useMessages } from "../../i18n/store.ts";
 
 const EN = {
   count: (n: number, of: number) => `${n} of ${of}`,
@@ -58,8 +59,6 @@ const ZH: typeof EN = {
   unknown: (ids) => `没有名为“${ids}”的场景。可选的都在下面。`,
 };
 
-export const talkWords = ({ lang }: Words): typeof EN => (lang === "en" ? EN : ZH);
-export const useTalkWords = (): typeof EN => talkWords(useWords());
+export const TALK_MESSAGES = defineMessages({ en: EN, zh: ZH });
 
-/** A title's line breaks are for the story view's narrow column. */
-export const oneLine = (title: string): string => title.replaceAll(/(?<=[\u3000-\uffef])\n/g, "").replaceAll("\n", " ");
+export const useTalkWords = (): typeof EN => useMessages(TALK_MESSAGES);

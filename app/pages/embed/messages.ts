@@ -1,4 +1,5 @@
-import { useWords } from "../../views/story/strings.ts";
+import { defineMessages } from "../../i18n/messages.ts";
+import { useMessages } from "../../i18n/store.ts";
 
 const EN = {
   play: (title: string) => `Play: ${title}`,
@@ -40,5 +41,6 @@ const ZH: typeof EN = {
   cluster: (system, members, seed) => `${system}，${members} 台服务器，种子 ${seed}`,
 };
 
-export const frameWords = ({ lang } = useWords.getState()): typeof EN => (lang === "en" ? EN : ZH);
-export const useFrameWords = (): typeof EN => frameWords(useWords());
+export const MESSAGES = defineMessages({ en: EN, zh: ZH });
+
+export const useFrameWords = (): typeof EN => useMessages(MESSAGES);

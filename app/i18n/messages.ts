@@ -1,0 +1,26 @@
+/** How a feature declares its UI strings. They are bundled with the feature's own code. */
+import type { Localized } from "../../engine/replay.ts";
+import type { Lang } from "./lang.ts";
+
+export type Messages<Strings> = Readonly<Record<Lang, Strings>>;
+
+/** Both languages must have the same keys. A string with parameters is a function. */
+export function defineMessages<Strings>({
+  en,
+  zh,
+}: {
+  readonly en: Strings;
+  readonly zh: NoInfer<Strings>;
+}): Messages<Strings> {
+  return { en, "zh-CN": zh };
+}
+
+/** Story data has its text as pairs. A missing translation falls back to the other language. */
+export function localize([en, zh]: Localized, lang: Lang): string {
+  return lang === "en" ? en || zh : zh || en;
+}
+
+/** Removes the line breaks that titles have for the story page's narrow column. */
+export function oneLine(title: string): string {
+  return title.replaceAll(/(?<=[\u3000-\uffef])\n/g, "").replaceAll("\n", " ");
+}

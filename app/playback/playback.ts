@@ -1,0 +1,111 @@
+/**
+ * The interface between a run and the features built on it: sharing, export, "Why?", branches, embeds, talks and keyboard
+ * shortcuts. `replay/` implements it with a precomputed replay, and `live/` with a running simulation.
+ *
+ * Times are simulated microseconds since the run began. A page's clock shows them minus `Position.origin`.
+ */
+import type { Command, Coordinator, Micros, ProcessId, Recording, Refusal, StepKind } from "../../engine/index.ts";
+import type { Localized, Replay, ShownScene, Span, TimeScale } from "../../engine/replay.ts";
+import type { SharedView } from "../shared/link/link-body.ts";
+import type { Speed } from "../shared/speed.ts";
+
+export interface Playback {
+  position(): Position;
+  /** @param at no later than the current position, which is the default */
+  view(at?: Micros): RunView;
+  /** The times at which the view may change, in order. */
+  changeTimes(): readonly Micros[];
+  /** What is most worth asking "why?" about at the current position. */
+  topic(): Topic | null;
+  info(): RunInfo;
+  /** @returns a function that unsubscribes */
+  subscribe(listener: () => void): () => void;
+  play(): void;
+  pause(): void;
+  toggle(): void;
+  setSpeed(speed: Speed): void;
+  /** A time after `Position.end` goes to the end. */
+  seek(at: Micros): Promise<void>;
+  /** Pauses, and goes to the next event of that kind. */
+  step(kind: StepKind): Promise<void>;
+  stepBack(kind: StepKind): Promise<void>;
+  /** Runs a command at the current position. @returns null, or why it was refused. A refusal changes nothing. */
+  dispatch(command: Command): Promise<Refusal | null>;
+  /** Everything that is needed to reproduce the run up to the current position. Null until a run has opened. */
+  recording(): Promise<Recording | null>;
+  /** A replay that covers at least this span. The span and the replay count from the origin. */
+  replay(span: Span): Promise<Replay>;
+  /** Runs a computation on the engine. If it fails, the run is not affected. */
+  compute<Result>(task: (engine: Required<Coordinator>) => Promise<Result>): Promise<Result>;
+  /** Tells the user that a feature could not be loaded or run. */
+  reportError(error: unknown): void;
+}
+
+export type Compute = Playback["compute"];
+
+export interface Position {
+  readonly at: Micros;
+  /** How far the run has been simulated. */
+  readonly end: Micros;
+  /** Where the story starts, after the cluster's warm-up. */
+  readonly origin: Micros;
+  readonly playing: boolean;
+  /** The number of events so far. A replay does not count them. */
+  readonly event: number | null;
+}
+
+/** The state of a run at one time, in the same form for both kinds of playback. */
+export interface RunView {
+  /** Servers that hold no elections have a primary, which has no term. */
+  readonly leader: { readonly id: ProcessId | null; readonly term: number | null };
+  readonly clients: readonly ProcessId[];
+  /** The actual holder, and the clients that think they hold the lock. */
+  readonly lock: { readonly holds: ProcessId | null; readonly believes: readonly ProcessId[] } | null;
+  readonly committed: { readonly index: number; readonly value: string | null } | null;
+  /** The invariant that has been violated. */
+  readonly violation: string | null;
+}
+
+export type Topic =
+  | { readonly kind: "lost-write" | "refused-write" | "violation" | "refused-vote" | "no-leader" | "expiry" }
+  | { readonly kind: "leader" | "holder"; readonly process: ProcessId };
+
+export interface RunInfo {
+  /** What a link stores about the page, including the story's id. */
+  readonly view: SharedView;
+  /** The title of a story with scenes. Other stories have theirs in the dictionaries. */
+  readonly title: Localized | undefined;
+  /** The run differs from the story as written, so the story's title may be false of it. */
+  readonly isEdited: boolean;
+  /** The part of the run that can be exported, counted from the origin. */
+  readonly span: Span;
+  readonly narration?: Narration;
+  /** `connected`: real clients are using the run, so it must not be paused. `recorded`: it holds their data. */
+  readonly externalClients?: "connected" | "recorded" | undefined;
+  /** Set if the run has continued beyond the end of a full record. Nothing after this time can be replayed. */
+  readonly recordEndsAt?: Micros | undefined;
+  /** The page that opens links to this run. Default: the site's first page. */
+  readonly linkBase?: string;
+}
+
+export interface Narration {
+  readonly heading: Localized;
+  readonly timeScale: TimeScale;
+  readonly scenes: readonly ShownScene[];
+  /** The index in the script of the scene on screen. */
+  readonly scene: number;
+}
+
+/** The commit index and value of the server that has committed most. */
+export function committedOf(
+  servers: Iterable<{ readonly commit: number; readonly value: string | null }>,
+): RunView["committed"] {
+  const [most] = [...servers].toSorted((a, b) => b.commit - a.commit);
+  return most === undefined || most.commit === 0 ? null : { index: most.commit, value: most.value };
+}
+
+/** Does nothing while there is no leader or primary. */
+export function crashLeader(playback: Playback): void {
+  const process = playback.view().leader.id;
+  if (process !== null) void playback.dispatch({ type: "crash", process });
+}

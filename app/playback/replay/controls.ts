@@ -1,0 +1,70 @@
+/** What a story's own views and pages can do in addition to `Playback`. */
+import type { StoreApi } from "zustand/vanilla";
+import type { Micros } from "../../../engine/index.ts";
+import type { Plot, RecordedAction, Replay, ScriptedStory } from "../../../engine/replay.ts";
+import type { Playback } from "../playback.ts";
+import type { ReplayState } from "./state.ts";
+import type { Stop } from "./stops.ts";
+
+type ReadonlyStore<State> = Omit<StoreApi<State>, "setState">;
+
+export interface ReplayPlayback extends Playback {
+  readonly story: ScriptedStory;
+  readonly store: ReadonlyStore<ReplayState>;
+  readonly state: ReplayState;
+  /** The plot of the chapter on screen. */
+  readonly plot: Plot;
+  /** Moves the playhead to a playback time in seconds. */
+  scrub(playbackTime: number): void;
+  /** Goes to a scene of this chapter. An index before the first or after the last goes to the neighbouring chapter. */
+  show(scene: number): Promise<void>;
+  /** Goes to a scene of the script, and discards the user's actions. */
+  open(index: number): Promise<void>;
+  /** Replaces the user's actions, and continues at the first difference. */
+  redo(actions: readonly RecordedAction[]): Promise<void>;
+  /** Undoes a wrong answer and returns to the question. Answers to earlier turns stay. */
+  retry(): Promise<void>;
+  hint(): Promise<void>;
+  /** Answers the open turn for the user. */
+  showMe(): Promise<void>;
+  /** Plays the segments that start at these times at normal speed. An empty list restores all of them. */
+  straighten(segments: readonly Micros[]): void;
+}
+
+export interface StopPosition {
+  /** The index of the stop that playback is at or heading for. Off the script, the last one that it was at. */
+  readonly stop: number;
+  /** The playback time at which to wait, or null to play on. */
+  readonly limit: number | null;
+  readonly isOffScript: boolean;
+}
+
+/** A replay that plays from one stop to the next and waits there, for a clicker, a slide deck or a host page. */
+export interface PresentationPlayback extends ReplayPlayback {
+  readonly stops: readonly Stop[];
+  readonly progress: ReadonlyStore<StopPosition>;
+  readonly isWaiting: boolean;
+  /** While frozen, time does not pass even if the story is playing. */
+  isFrozen: boolean;
+  /** @param plays whether to play the scene that leads to the stop, or to jump there */
+  go(stop: number, plays?: boolean): Promise<void>;
+  /** Skips to the stop that is being approached, returns to the script, or plays the next scene. False at the story's end. */
+  next(): Promise<boolean>;
+  /** False at the story's start. */
+  back(): Promise<boolean>;
+  replayAt(stop: number): Promise<Replay>;
+  /** Computes the next stop's replay in advance. A failure is reported when that stop is entered. */
+  prepare(): void;
+}
+
+export interface ReplayOptions {
+  /** Whether playback may start without the play button. False if the user prefers reduced motion. */
+  readonly autoplay: boolean;
+  /** Called for each command that was accepted. */
+  readonly onDispatch?: (command: RecordedAction["command"]) => void;
+}
+
+export interface PresentationOptions extends ReplayOptions {
+  /** A playback time that ends an excerpt, and what to do on reaching it. */
+  readonly until?: { readonly time: () => number; readonly reached: () => void };
+}

@@ -1,0 +1,89 @@
+/** The state of a replay that is being played, and questions about it. */
+import type { Micros } from "../../../engine/index.ts";
+import {
+  type Chapter,
+  instantAt,
+  lengthOf,
+  type Localized,
+  openTurn,
+  playbackTimeAt,
+  type RecordedAction,
+  type Replay,
+  segmentAt,
+  type TimeScale,
+} from "../../../engine/replay.ts";
+
+export interface ReplayState {
+  readonly replay: Replay;
+  readonly chapter: Chapter;
+  readonly timeScale: TimeScale;
+  /** The start times of the slowed or hurried segments that the user has set to normal speed. */
+  readonly straight: readonly Micros[];
+  /** The playhead, in seconds of playback. */
+  readonly playbackTime: number;
+  /** The simulated time at the playhead, counted from the story's start. */
+  readonly at: Micros;
+  /** An index into `chapter.scenes`. */
+  readonly scene: number;
+  readonly playing: boolean;
+  /** For how many seconds the poster frame has been shown. Null once the story has started. */
+  readonly opening: number | null;
+  /** The replay that the engine is computing: one with these user actions, or that of another chapter. */
+  readonly pending: readonly RecordedAction[] | "chapter" | null;
+  readonly failed: boolean;
+  /** The user's earlier actions, if the user went back and acted differently. */
+  readonly undone: readonly RecordedAction[] | null;
+  /** The user has asked for the hint of the open turn. */
+  readonly isHinted: boolean;
+}
+
+export function isOver({ playbackTime, timeScale }: ReplayState): boolean {
+  return playbackTime >= lengthOf(timeScale);
+}
+
+/** Whether the chapter has played to its end, with no turn left to answer. */
+export function isFinished(state: ReplayState): boolean {
+  return isOver(state) && !state.chapter.waits;
+}
+
+/** Whether the scene on screen is a turn that the user has not answered. */
+export function isAsking({ chapter, scene }: ReplayState): boolean {
+  const { turn } = chapter.scenes[scene] ?? {};
+  return turn?.doneBy === null && !turn.isWrong;
+}
+
+export function isAnsweredWrongly({ chapter }: ReplayState): boolean {
+  return openTurn(chapter)?.turn.isWrong === true;
+}
+
+/** The index in the script of the scene on screen, or of the last one before an aside. */
+export function sceneIndex({ chapter, scene }: ReplayState): number {
+  return chapter.scenes.slice(0, scene + 1).findLast(({ index }) => index !== null)?.index ?? chapter.first;
+}
+
+/** The text under a scene's title where there is room for only one. */
+export function captionOf(state: ReplayState): Localized | undefined {
+  const scene = state.chapter.scenes[state.scene];
+  return state.isHinted && isAsking(state) ? scene?.turn?.hint : (scene?.caption ?? scene?.words);
+}
+
+/** The playback time of a simulated time. It aims at the middle of the microsecond, so rounding cannot miss it. */
+export function exactlyAt(timeScale: TimeScale, at: Micros): number {
+  return playbackTimeAt(timeScale, at + 0.5);
+}
+
+/** A playing scene starts at its beginning. A paused one shows the frame in which its text is true. */
+export function sceneEntry(
+  { chapter, timeScale }: Pick<ReplayState, "chapter" | "timeScale">,
+  scene: number,
+  playing: boolean,
+): number {
+  const { from = 0, soAt = 0 } = chapter.scenes[scene] ?? {};
+  if (!playing && soAt > from) return exactlyAt(timeScale, soAt);
+  return timeScale.find((segment) => segment.scene === scene)?.starts ?? 0;
+}
+
+export function playhead(timeScale: TimeScale, wanted: number): Pick<ReplayState, "playbackTime" | "at" | "scene"> {
+  const playbackTime = Math.max(0, Math.min(wanted, lengthOf(timeScale)));
+  return { playbackTime, at: instantAt(timeScale, playbackTime), scene: segmentAt(timeScale, playbackTime).scene };
+}

@@ -1,0 +1,35 @@
+/** Suggests a question about the current moment, next to the button that opens the space-time diagram. */
+import type { Question } from "../../../engine/explain.ts";
+import { clientName } from "../../../engine/index.ts";
+import { useMessages } from "../../i18n/store.ts";
+import type { Topic } from "../../playback/playback.ts";
+import { usePlaybackValue } from "../../playback/use.ts";
+import { MESSAGES } from "./messages.ts";
+import css from "./why-button.module.css";
+import { WhyButton } from "./why-button.tsx";
+
+const QUESTIONS = {
+  "lost-write": { about: "lost-write" },
+  "refused-write": { about: "lost-write" },
+  violation: { about: "breach" },
+  "refused-vote": { about: "refused-vote" },
+  "no-leader": { about: "leader" },
+  leader: { about: "leader" },
+  holder: { about: "holder" },
+  expiry: { about: "expiry" },
+} as const satisfies Record<Topic["kind"], Question>;
+
+export default function WhySuggestion({ stacked = false }: { readonly stacked?: boolean }) {
+  const { topics } = useMessages(MESSAGES);
+  const kind = usePlaybackValue((playback) => playback.topic()?.kind);
+  const label = usePlaybackValue((playback) => {
+    const topic = playback.topic();
+    return topic && ("process" in topic ? topics[topic.kind](clientName(topic.process)) : topics[topic.kind]);
+  });
+  return (
+    <div className={css["offer"]} data-stacked={stacked ? "" : undefined}>
+      {kind === undefined ? null : <WhyButton question={QUESTIONS[kind]}>{label}</WhyButton>}
+      <WhyButton />
+    </div>
+  );
+}
