@@ -1,8 +1,7 @@
 /** The site's entry point. The story page is bundled with it; the sandbox and talks are loaded on demand. */
 import "./shared/styles/base.css";
-import { COURSE } from "virtual:course";
+import { loadStoryBundle, STORY_IDS } from "./pages/load-story.ts";
 import { startStory } from "./pages/story/start.tsx";
-import type { StoryBundle } from "./playback/replay/bundle.ts";
 import { parseParams } from "./shared/url/location.ts";
 import { ownStory, routeOf } from "./shared/url/site.ts";
 
@@ -15,15 +14,10 @@ async function start(): Promise<void> {
     const isRedirected = await (await import("./shared/link/releases.ts")).goesToRelease();
     return isRedirected ? undefined : await startSandbox(root);
   }
-  const route = routeOf(
-    parseParams(location.search),
-    COURSE.map(({ id }) => id),
-    own,
-  );
-  if (route.page === "talk") return await (await import("./pages/talk/start.tsx")).startTalk(root);
-  const story = COURSE.find(({ id }) => route.page === "story" && id === route.id);
-  if (story === undefined) await startSandbox(root);
-  else startStory(root, (await story.load()).default as StoryBundle);
+  const route = routeOf(parseParams(location.search), STORY_IDS, own);
+  if (route.page === "story") startStory(root, await loadStoryBundle(route.id));
+  else if (route.page === "talk") await (await import("./pages/talk/start.tsx")).startTalk(root);
+  else await startSandbox(root);
 }
 
 async function startSandbox(root: HTMLElement): Promise<void> {

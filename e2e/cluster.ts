@@ -1,6 +1,6 @@
 /** The page as a person meets it: by role and by name. English, unless a test says otherwise. */
 import { inflateRawSync } from "node:zlib";
-import { type FrameLocator, type Locator, type Page } from "@playwright/test";
+import type { FrameLocator, Locator, Page } from "@playwright/test";
 import { expect } from "./harness.ts";
 
 type Root = Page | FrameLocator;
@@ -101,8 +101,8 @@ export async function logRows(page: Page): Promise<readonly string[]> {
 /** Pauses and gives the link that replays the run up to here. */
 export async function shareLink(page: Page): Promise<string> {
   await page.getByRole("button", { name: "Share" }).first().click();
-  const dialog = page.getByRole("dialog", { name: "A link to this moment" });
-  const link = await dialog.getByRole("textbox", { name: "Link" }).inputValue();
+  const dialog = page.getByRole("dialog", { name: "Share" });
+  const link = await dialog.getByRole("textbox", { name: "Link to this moment" }).inputValue();
   await dialog.getByRole("button", { name: "Close" }).click();
   return link;
 }

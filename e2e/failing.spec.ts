@@ -19,3 +19,19 @@ test("a panel that cannot be drawn says so, and the cluster runs on", async ({ p
   await openPanel(page, "Log");
   await expect(panel.getByRole("application")).toBeVisible();
 });
+
+for (const [name, url] of [
+  ["story page", "./"],
+  ["talk", "./?present&story=crash-the-leader"],
+  ["embed", "./embed.html#story=crash-the-leader"],
+] as const)
+  test(`a rendering error on the ${name} is shown, and does not blank the page`, async ({ page }) => {
+    // Every stage measures itself in an effect.
+    await page.addInitScript(() => {
+      ResizeObserver.prototype.observe = () => {
+        throw new Error("cannot measure");
+      };
+    });
+    await page.goto(url);
+    await expect(page.getByRole("alert")).toContainText("cannot measure");
+  });

@@ -10,7 +10,7 @@ test("a panel that cannot be fetched says so and can be asked for again; the run
   await expect(page.getByRole("button", { name: "Split…" })).toBeVisible();
   await context.setOffline(true);
   const panel = await openPanel(page, "Cases");
-  const again = panel.getByRole("button", { name: "Fetch it again" });
+  const again = panel.getByRole("button", { name: "Load it again" });
   await expect(again).toBeVisible();
   await expect(leader(page)).toHaveCount(1);
   await context.setOffline(false);

@@ -47,3 +47,13 @@ test("as it deserves, an election is slowed and its sentence stays, in the embed
   await pause(page);
   expect(await virtualTime(page)).toBeLessThan(0.25);
 });
+
+test("the language and theme that the user chooses survive a reload", async ({ page }) => {
+  await page.goto("./?sandbox=raft&theme=light");
+  await page.getByRole("button", { name: /^Theme/ }).click();
+  await page.getByRole("button", { name: /^中文/ }).click();
+  await expect(page.locator("html")).toHaveAttribute("lang", "zh-CN");
+  await page.reload();
+  await expect(page.getByRole("button", { name: "分享" })).toBeVisible();
+  await expect(page.locator("html")).toHaveAttribute("data-theme", "dark");
+});

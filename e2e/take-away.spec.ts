@@ -47,7 +47,7 @@ test("a story is saved as pictures, a video and a file, which opens as the same 
 
   await page.getByLabel("plays for").fill("-1");
   await page.getByRole("button", { name: "GIF" }).click();
-  await expect(page.getByRole("dialog")).toContainText("Choose a stretch between");
+  await expect(page.getByRole("dialog")).toContainText("Choose a range between");
   await page.getByLabel("plays for").fill("0.4");
   expect(await decoded(page, await saved(page, "stretch", "GIF"), "image/gif")).toEqual({
     frames: 4,

@@ -102,7 +102,9 @@ export function define(): void {
       const inFrame = (): unknown => this.ready.then((stage) => stage.set({ lang, theme })).catch(() => {});
       if (this.#stage || !story || at || start !== "poster") return void inFrame();
       const src = addressIn(site, `story/${story}/poster.${look}.svg`);
-      const button = make("button", { onclick: () => this.ready.then(play).catch(() => {}) });
+      const button = make("button", {
+        onclick: () => this.ready.then((stage) => (stage.frame.focus(), stage.play())).catch(() => {}),
+      });
       button.append(
         make("img", { src, alt, onerror: inFrame }),
         make("b", { textContent: lang === "en" ? "► Play" : "► 播放" }),
@@ -136,11 +138,6 @@ export function define(): void {
       },
     });
   customElements.define(NAME, Story);
-}
-
-function play(stage: Stage): unknown {
-  stage.frame.focus();
-  return stage.play();
 }
 
 function make(tag: string, properties: object): HTMLElement {

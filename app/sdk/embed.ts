@@ -80,7 +80,7 @@ export async function mount(where: string | Element, { site = SITE, ...options }
   if (!place) throw new Error(`Lockstep: no ${where as string}`);
   const frame = document.createElement("iframe");
   const given = new URLSearchParams({ ...lookOf(place), ...JSON.parse(JSON.stringify(options)) }); // without what is undefined
-  frame.setAttribute("sandbox", "allow-scripts");
+  frame.sandbox = "allow-scripts";
   frame.title = "Lockstep";
   frame.slot = "frame";
   frame.style.cssText = "display:block;width:100%;height:480px;border:0";
@@ -106,16 +106,14 @@ function greet(frame: HTMLIFrameElement): Promise<Stage> {
   const greeting = new AbortController();
   return new Promise<Stage>((resolve, reject) => {
     const { origin } = new URL(frame.src);
-    const fail = (): void => {
-      const chinese = lookOf(frame).lang !== "en";
+    const fail = (): void =>
       reject(
         new Error(
-          chinese
+          lookOf(frame).lang !== "en"
             ? `Lockstep 未能加载。请检查地址，允许 frame-src ${origin}，并去掉该站的 X-Frame-Options。`
             : `Lockstep did not load. Check its address, allow frame-src ${origin}, and send no X-Frame-Options there.`,
         ),
       );
-    };
     const hello = (): void => {
       const { port1, port2 } = new MessageChannel();
       port1.onmessage = ({ data }) => resolve(stageOf(frame, port1, data));
@@ -146,17 +144,16 @@ function greet(frame: HTMLIFrameElement): Promise<Stage> {
 function stageOf(frame: HTMLIFrameElement, port: MessagePort, ready: EventOf<"ready">): Stage {
   const listeners = new Set<(event: AnyEvent) => unknown>();
   const waiting = new Map<unknown, (answer: Answer) => void>();
-  let [serial, isOpen] = [0, true];
+  let serial = 0;
   const end = (): void => {
-    isOpen = false;
+    port.onmessage = null;
     stages.delete(frame);
-    port.close();
     for (const settle of waiting.values()) settle({ rule: "closed" } as never);
   };
   const refused = (why: { rule: string }): Error => Object.assign(new Error(`Lockstep: ${why.rule}`), why);
   const ask = <Value>(request: Request): Promise<Value> =>
     new Promise((resolve, reject) => {
-      if (!isOpen || !frame.isConnected) throw refused({ rule: "closed" });
+      if (!port.onmessage || !frame.isConnected) throw refused({ rule: "closed" });
       port.postMessage({ ...request, id: ++serial });
       waiting.set(serial, (answer) =>
         answer.type === "done" ? resolve((answer.value ?? answer) as Value) : reject(refused(answer)),
@@ -183,7 +180,8 @@ function stageOf(frame: HTMLIFrameElement, port: MessagePort, ready: EventOf<"re
       return () => listeners.delete(hear);
     },
     until(type, test = () => true, { within = Infinity } = {}) {
-      let [limit, off] = [Infinity, (): void => {}];
+      let limit = Infinity;
+      let off: () => void;
       return new Promise<never>((resolve, reject) => {
         off = stage.on("*", (event) => {
           if (event.at <= limit && event.type === type && test(event as never)) resolve(event as never);

@@ -104,3 +104,11 @@ test("talk.html alone tells the stories that are ticked, one after the other", a
   await page.keyboard.press("PageUp");
   await expect(page).not.toHaveTitle(/leader dies/);
 });
+
+test("L crashes the primary in a talk on Redis", async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await page.goto("./?present&story=redis-lock");
+  await expect(page.getByRole("main")).toHaveAttribute("data-stands", "1");
+  await page.keyboard.press("l");
+  await expect(page.getByRole("heading", { level: 1 })).toContainText("You crashed");
+});

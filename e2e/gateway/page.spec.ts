@@ -4,9 +4,9 @@ import { get, type IncomingMessage } from "node:http";
 import { join } from "node:path";
 import { inflateRawSync } from "node:zlib";
 import { AxeBuilder } from "@axe-core/playwright";
-import { ROOT } from "../../scripts/lib/files.mjs";
 import { filesIn } from "../../bin/server.mjs";
 import { Client } from "../../engine/harness/gateway/client.ts";
+import { ROOT } from "../../scripts/lib/files.mjs";
 import { hashIn, leader, shareLink } from "../cluster.ts";
 import { expect } from "../harness.ts";
 import { test } from "./fixtures.ts";
@@ -69,8 +69,8 @@ test("time goes on without frames; a shared run warns, masks, and replays withou
 
   await page.getByRole("button", { name: "Share" }).first().click();
   const dialog = page.getByRole("dialog");
-  const field = dialog.getByRole("textbox", { name: "Link", exact: true });
-  await expect(dialog).toContainText("passwords too");
+  const field = dialog.getByRole("textbox", { name: "Link to this moment" });
+  await expect(dialog).toContainText("including passwords");
   expect(bodyOf(await field.inputValue())).toContain("hunter2");
   await dialog.getByRole("checkbox", { name: "Mask values and passwords" }).check();
   await expect.poll(async () => bodyOf(await field.inputValue())).toContain("******0");
@@ -83,6 +83,19 @@ test("time goes on without frames; a shared run warns, masks, and replays withou
   await expect(page.getByText("From the record")).toBeVisible();
   await expect(new Client(gateway.endpoints[0] ?? "").call("KV/Range", { key: "pin" })).rejects.toThrow();
   expect(hashIn(await shareLink(page))).toBe(hashIn(link));
+});
+
+test("the Embed dialog keeps its masking ticked, and its snippet has no values", async ({ page, gateway }) => {
+  await new Client(gateway.endpoints[0] ?? "").call("KV/Put", { key: "pin", value: "hunter2" });
+  await page.getByRole("button", { name: "Embed", exact: true }).click();
+  const dialog = page.getByRole("dialog");
+  const body = async () => bodyOf(`#s=${/ s="([^"]+)"/.exec(await dialog.getByRole("textbox").inputValue())?.[1]}`);
+  expect(await body()).toContain("hunter2");
+  const mask = dialog.getByRole("checkbox", { name: "Mask values and passwords" });
+  await mask.check();
+  await expect.poll(body).toContain("******0");
+  expect(await body()).not.toContain("hunter2");
+  await expect(mask).toBeChecked();
 });
 
 test("a restarted program does not get the fault of its old card", async ({ page, gateway }) => {

@@ -12,7 +12,7 @@ export function measureBudgets(site) {
   const compressed = (/** @type {string} */ file) => gzip(readFileSync(file), { level: 9 }).length;
   const current = listFiles(site).filter((name) => !/^v\d+\/|\/preview\.[\w-]+\.png$/.test(name));
   return [
-    budget("Initial scripts, gzip", initialScripts(site).map(compressed), 150_000),
+    budget("Initial scripts, gzip", initialScripts(site).map(compressed), 120_000),
     budget("lockstep.js, gzip", [compressed(join(site, "lockstep.js"))], 3_000),
     budget(
       "Site without older engines and previews",

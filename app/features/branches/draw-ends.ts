@@ -1,10 +1,10 @@
 /** One line that forks: from what both futures share to how each of them stands. */
 import { type Both, both, type Micros } from "../../../engine/index.ts";
 import type { Fork } from "../../../engine/replay.ts";
-import type { Pen } from "../export/draw/pen.ts";
-import { type Box, circle, cross, path, rect, type Shapes, stroke } from "../export/draw/svg.ts";
-import { text } from "../export/draw/text.ts";
+import { type Box, circle, cross, path, rect, type Shapes, stroke } from "../../shared/draw/svg.ts";
 import { fileAt } from "../../views/story/stage/file-state.ts";
+import type { Pen } from "../export/draw/pen.ts";
+import { text } from "../export/draw/text.ts";
 import { type Aspect, aspectsOf } from "./aspects.ts";
 import { type Difference, standing } from "./difference.ts";
 import { when, type Words } from "./words.ts";

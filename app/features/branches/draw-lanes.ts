@@ -1,9 +1,10 @@
 /** What is the same is drawn once: a lane forks at a ring, with the first future above and the second below. */
 import { sum } from "d3-array";
 import type { Both } from "../../../engine/index.ts";
-import { type Axis, drawLane, drawTicks } from "../export/draw/lanes.ts";
+import type { TimeAxis } from "../../shared/draw/lanes.ts";
+import { circle, path, rect, type Shapes, stroke } from "../../shared/draw/svg.ts";
+import { drawLane, drawTicks } from "../export/draw/lanes.ts";
 import type { Pen } from "../export/draw/pen.ts";
-import { circle, path, rect, type Shapes, stroke } from "../export/draw/svg.ts";
 import { text } from "../export/draw/text.ts";
 import type { ForkedLane } from "./forked-lanes.ts";
 
@@ -21,7 +22,7 @@ export function drawForkedLanes(
   pen: Pen,
   lanes: readonly ForkedLane[],
   names: Both<string>,
-  axis: Axis,
+  axis: TimeAxis,
   room: number,
 ): Shapes {
   const row = rowOf(lanes);

@@ -1,9 +1,10 @@
 /** The picture of two futures at one width: for the page, and with its headline for a file. */
 import type { Both, Micros } from "../../../engine/index.ts";
 import type { Fork } from "../../../engine/replay.ts";
-import { drawPlayhead, evenAxis } from "../export/draw/lanes.ts";
+import { linearAxis } from "../../shared/draw/lanes.ts";
+import { joined, type Shapes, tag } from "../../shared/draw/svg.ts";
+import { drawPlayhead } from "../export/draw/lanes.ts";
 import { type Looks, penOf, sheet } from "../export/draw/pen.ts";
-import { joined, type Shapes, tag } from "../export/draw/svg.ts";
 import { text } from "../export/draw/text.ts";
 import { differenceOf } from "./difference.ts";
 import { drawEnds, ENDS_HEIGHT, WIDE_MIN } from "./draw-ends.ts";
@@ -32,7 +33,7 @@ export function figureOf(study: Study, names: Both<string>, theme: Looks["theme"
   const { fork, lanes, difference, words } = study;
   const pen = penOf({ lang: words.lang, theme });
   const margins = { left: lanes.some(({ name }) => name.length > 2) ? 64 : 42, right: width >= WIDE_MIN ? 140 : 6 };
-  const axis = evenAxis(fork, margins.left, width - margins.left - margins.right);
+  const axis = linearAxis(fork, margins.left, width - margins.left - margins.right);
   const height = lanesHeight(lanes);
   const bands = joined(drawForkedLanes(pen, lanes, names, axis, margins.right));
   const ends = (at: Micros): Shapes => drawEnds(pen, { ...study, names }, at, width);

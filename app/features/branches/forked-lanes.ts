@@ -2,12 +2,13 @@
 import { range } from "d3-array";
 import { type Both, both, type Micros } from "../../../engine/index.ts";
 import type { Fork } from "../../../engine/replay.ts";
-import { type Band, lanesOf } from "../../views/story/timeline/bands.ts";
+import { lanesOf } from "../../views/story/timeline/bands.ts";
+import type { StoryBand } from "../../views/story/timeline/lane.ts";
 import type { Words } from "./words.ts";
 
 export interface ForkedLane {
   readonly name: string;
-  readonly bands: Both<readonly Band[]>;
+  readonly bands: Both<readonly StoryBand[]>;
   /** Null when it never does. */
   readonly forksAt: Micros | null;
 }
@@ -24,9 +25,9 @@ export function forkedLanes({ replays, to }: Fork, words: Words): ForkedLane[] {
   });
 }
 
-const keyOf = ({ kind, from, label }: Band): string => `${kind} ${from} ${label}`;
+const keyOf = ({ kind, from, label }: StoryBand): string => `${kind} ${from} ${label}`;
 
-function agreeUntil(bands: readonly Band[], others: readonly Band[]): Micros {
+function agreeUntil(bands: readonly StoryBand[], others: readonly StoryBand[]): Micros {
   const twins = new Map(others.map((band) => [keyOf(band), band]));
   return bands.reduce(
     (first, band) => Math.min(first, partsAt(band, twins.get(keyOf(band)))),
@@ -34,13 +35,13 @@ function agreeUntil(bands: readonly Band[], others: readonly Band[]): Micros {
   );
 }
 
-function partsAt({ from, to, level }: Band, twin: Band | undefined): Micros {
+function partsAt({ from, to, fill }: StoryBand, twin: StoryBand | undefined): Micros {
   if (twin === undefined) return from;
   const end = Math.min(to, twin.to);
   const drained =
-    level &&
+    fill &&
     range(from, end, Math.ceil((end - from) / LEVELS)).find(
-      (at) => Math.abs(level(at) - (twin.level?.(at) ?? 0)) > 0.05,
+      (at) => Math.abs(fill.levelAt(at) - (twin.fill?.levelAt(at) ?? 0)) > 0.05,
     );
   return drained ?? (to === twin.to ? Number.POSITIVE_INFINITY : end);
 }
@@ -49,7 +50,7 @@ function partsAt({ from, to, level }: Band, twin: Band | undefined): Micros {
 export function rowsOf(lanes: readonly ForkedLane[]) {
   return lanes.flatMap(({ name, bands }) => {
     const ends = both(bands, (all) => new Map(all.map((band) => [keyOf(band), band.to])));
-    const isShared = (band: Band): boolean => ends.every((end) => end.get(keyOf(band)) === band.to);
+    const isShared = (band: StoryBand): boolean => ends.every((end) => end.get(keyOf(band)) === band.to);
     const own = both(bands, (all, side) =>
       all.filter((band) => !isShared(band)).map((band) => ({ ...band, name, side })),
     );

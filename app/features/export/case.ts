@@ -1,10 +1,11 @@
 /** The picture of a case: its whole run as lanes. It needs no engine. */
 import type { CaseOutcome } from "../../../engine/outcomes.ts";
+import { linearAxis } from "../../shared/draw/lanes.ts";
+import type { Box, Shapes } from "../../shared/draw/svg.ts";
 import { framed, type Lettering, WIDE } from "./draw/frame.ts";
-import { drawLanes, drawTicks, evenAxis } from "./draw/lanes.ts";
+import { drawLanes, drawTicks } from "./draw/lanes.ts";
 import { type Looks, type Pen, penOf, sheet } from "./draw/pen.ts";
 import { keptLanes } from "./kept-lanes.ts";
-import type { Box, Shapes } from "./draw/svg.ts";
 
 type Seen = Pick<CaseOutcome, "seen" | "endsAt">;
 
@@ -21,7 +22,7 @@ export function lanesOfCase(run: Seen, looks: Looks, { width, height }: Pick<Box
 
 function drawRun(pen: Pen, { seen, endsAt }: Seen, inside: Box): Shapes {
   const box = { ...inside, height: inside.height - 26 };
-  const axis = evenAxis({ from: 0, to: endsAt }, box.x + 32, box.width - 32);
+  const axis = linearAxis({ from: 0, to: endsAt }, box.x + 32, box.width - 32);
   return [drawLanes(pen, lanesIn(seen, pen), box, axis), drawTicks(pen, axis, box.y + box.height + 4)];
 }
 

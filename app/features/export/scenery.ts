@@ -6,28 +6,28 @@ import { range } from "d3-array";
 import { type Micros, SECOND } from "../../../engine/index.ts";
 import {
   type Chapter,
-  type Replay,
   heardLeader,
   hostsAt,
-  type Localized,
   instantAt,
-  lengthOf,
-  type TimeScale,
-  timeScaleOf,
+  type Localized,
+  playbackTimeAt,
+  type Replay,
   type Script,
+  segmentAt,
   type ShownScene,
   type Span,
-  segmentAt,
-  playbackTimeAt,
+  type TimeScale,
+  timeScaleOf,
 } from "../../../engine/replay.ts";
+import { playbackAxis } from "../../shared/draw/lanes.ts";
+import { type Box, cellOf, joined, type Shapes } from "../../shared/draw/svg.ts";
 import type { Watched } from "../../views/story/stage/server-state.ts";
 import { type Frame, framed, WIDE } from "./draw/frame.ts";
 import { drawLogs, drawStore } from "./draw/kept.ts";
-import { type Axis, drawLanes, drawPlayhead } from "./draw/lanes.ts";
+import { drawLanes, drawPlayhead } from "./draw/lanes.ts";
 import { type Looks, type Pen, penOf } from "./draw/pen.ts";
 import { drawPrograms } from "./draw/programs.ts";
 import { drawServers } from "./draw/servers.ts";
-import { type Box, cellOf, joined, type Shapes } from "./draw/svg.ts";
 import { keptLanes } from "./kept-lanes.ts";
 
 export interface Scenery {
@@ -81,7 +81,7 @@ function painterOf({ title, replay, timeScale, scenes }: Scenery, looks: Looks, 
   const height = isFull ? 0 : Math.min(78, 29 * lanes.length);
   const below = { ...inside, y: inside.y + inside.height - height, height };
   const gutter = lanes.some(({ name }) => name.length > 2) ? 56 : 32;
-  const axis = bentAxis(timeScale, inside.x + gutter, inside.width - gutter);
+  const axis = playbackAxis(timeScale, inside.x + gutter, inside.width - gutter);
   const bands = joined(drawLanes(pen, lanes, below, axis));
   return (playbackTime: number, at: Micros): string => {
     const moment = { replay, timeScale, playbackTime, at };
@@ -113,15 +113,4 @@ function whoLeads({ words, of }: Pen, { replay, at }: Watched): string {
   if (replay.lab !== undefined) return replay.lab.system;
   const leader = heardLeader(replay, at);
   return leader === null ? of(["Nobody leads", "没有领导者"]) : words.leads(leader.id, leader.term);
-}
-
-/** Width is watching time. */
-function bentAxis(timeScale: TimeScale, left: number, width: number): Axis {
-  const scale = width / lengthOf(timeScale);
-  return {
-    from: timeScale[0]?.from ?? 0,
-    to: timeScale.at(-1)?.to ?? 0,
-    xOf: (at) => left + playbackTimeAt(timeScale, at) * scale,
-    instantAt: (x) => instantAt(timeScale, (x - left) / scale),
-  };
 }

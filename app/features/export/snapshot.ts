@@ -3,8 +3,8 @@
  *
  * The whole document is copied, and the picture is a window on it: what a part looks like depends on all around it.
  */
+import { type Box, escaped, tag } from "../../shared/draw/svg.ts";
 import { addressOf } from "./canvas.ts";
-import { type Box, escaped, tag } from "./draw/svg.ts";
 
 export function snapshotOf({ x, y, width, height }: Box, theme: "light" | "dark"): string {
   const size = { width: Math.ceil(width), height: Math.ceil(height) };

@@ -1,19 +1,20 @@
-/** The picture of a run. Places are percentages in attributes: it takes any width, and the policy allows no inline style. */
+/** Small images of runs. Positions are percentages in attributes, because the page's policy allows no inline styles. */
 import { type Micros, present } from "../../../engine/index.ts";
-import type { Doing, Outcome, StoryOutcome } from "../../../engine/outcomes.ts";
-import { lengthOf, timeScaleOf, playbackTimeAt } from "../../../engine/replay.ts";
-import { type Band as ReplayBand, lanesOf } from "../../views/story/timeline/bands.ts";
+import type { Outcome, StoryOutcome } from "../../../engine/outcomes.ts";
+import { timeScaleOf } from "../../../engine/replay.ts";
+import {
+  type Band,
+  layoutLane,
+  linearAxis,
+  type PlacedBand,
+  playbackAxis,
+  type TimeAxis,
+} from "../../shared/draw/lanes.ts";
+import { lanesOf } from "../../views/story/timeline/bands.ts";
 import { percent, seconds, ticksOf } from "./axis.ts";
 import { Both, ENGLISH, type Words } from "./words.tsx";
 
-type Band = Omit<ReplayBand, "kind" | "label"> & {
-  readonly kind: ReplayBand["kind"] | Doing;
-  /** Where its level jumps. */
-  readonly renewals?: readonly Micros[];
-};
 type Kind = keyof Words["legend"];
-/** From an instant to its place, from 0 to 1. */
-type Scale = (at: Micros) => number;
 
 interface Lane {
   readonly name: string;
@@ -24,8 +25,6 @@ interface Lane {
 
 const KINDS = Object.keys(ENGLISH.legend) as Kind[];
 const NAMES_MAX = 5;
-/** Over the whole width. */
-const LEVEL_POINTS = 40;
 /** Every grant is preceded by a round trip of waiting and of not knowing yet. Below this part of the run it is left out. */
 const TOO_SHORT = 0.008;
 
@@ -38,40 +37,34 @@ function lanesIn({ seen, endsAt }: Outcome): Lane[] {
   return lanes.map(({ name, bands }) => ({ name, isServer, bands: bands.filter(isDrawn) }));
 }
 
-/** By the clock, on an axis that it shares. */
+/** A run in simulated time. `axis` is the length of the axis that it shares with other runs. */
 export function RunPicture({ outcome, axis }: { readonly outcome: Outcome; readonly axis: Micros }) {
   const { endsAt } = outcome;
   return (
     <Picture
       lanes={lanesIn(outcome)}
-      scale={(at) => Math.min(1, at / endsAt)}
+      axis={linearAxis({ from: 0, to: endsAt }, 0, 1)}
       width={endsAt / axis}
       end={`${seconds(endsAt)} s`}
     />
   );
 }
 
-/** Its first chapter, with time bent as it is watched. */
+/** A story's first chapter, on its playback axis. */
 export function StoryPicture({ story }: { readonly story: StoryOutcome }) {
   const chapter = present(story.chapters[0], "a chapter");
   const timeScale = timeScaleOf(chapter, story.script.speed);
-  const lanes = lanesIn(story).map(({ bands, ...lane }) => ({
-    ...lane,
-    bands: bands
-      .filter(({ from, to }) => to > chapter.from && from < chapter.to)
-      .map((band) => ({ ...band, to: Math.min(band.to, chapter.to) })),
-  }));
-  return <Picture lanes={lanes} scale={(at) => playbackTimeAt(timeScale, at) / lengthOf(timeScale)} width={1} />;
+  return <Picture lanes={lanesIn(story)} axis={playbackAxis(timeScale, 0, 1)} width={1} />;
 }
 
 interface PictureProps {
   readonly lanes: readonly Lane[];
-  readonly scale: Scale;
+  readonly axis: TimeAxis;
   readonly width: number;
   readonly end?: string;
 }
 
-function Picture({ lanes, scale, width, end }: PictureProps) {
+function Picture({ lanes, axis, width, end }: PictureProps) {
   const isCrowd = lanes.length > NAMES_MAX;
   return (
     <div className="picture" aria-hidden data-crowd={isCrowd || undefined}>
@@ -83,9 +76,7 @@ function Picture({ lanes, scale, width, end }: PictureProps) {
           {lanes.map(({ name, bands, isServer }, i) => (
             <svg key={name} y={percent((i + 0.11) / lanes.length)} height={percent(0.78 / lanes.length)}>
               {isServer === true && <line className="follows" x2="100%" y1="50%" y2="50%" />}
-              {bands.map((band) => (
-                <Mark key={`${band.kind} ${band.from} ${band.to}`} band={band} scale={scale} />
-              ))}
+              <Marks bands={bands} axis={axis} />
             </svg>
           ))}
         </svg>
@@ -94,35 +85,29 @@ function Picture({ lanes, scale, width, end }: PictureProps) {
   );
 }
 
-export function Mark({ band, scale }: { readonly band: Band; readonly scale: Scale }) {
-  const { kind, from, to, level } = band;
-  const x = percent(scale(from));
+/** @param axis maps times to parts of the width, from 0 to 1 */
+export function Marks({ bands, axis }: { readonly bands: readonly Band[]; readonly axis: TimeAxis }) {
+  return layoutLane(bands, axis, 0.001).map((placed, i) => <Mark key={i} {...placed} />);
+}
+
+function Mark({ band: { kind }, x, width, fill }: PlacedBand<Band>) {
   if (kind === "waits" || kind === "frozen" || kind === "down")
     return (
       <>
-        <line className={kind} x1={x} x2={percent(scale(to))} y1="50%" y2="50%" />
-        {kind === "down" && <use href="#cross" x={x} y="50%" />}
+        <line className={kind} x1={percent(x)} x2={percent(x + width)} y1="50%" y2="50%" />
+        {kind === "down" && <use href="#cross" x={percent(x)} y="50%" />}
       </>
     );
-  const width = percent(Math.max(0.001, scale(to) - scale(from)));
   return (
     <>
-      {level !== undefined && (
+      {fill !== null && (
         <svg className="level" viewBox="0 0 1 1" preserveAspectRatio="none">
-          <polygon points={levelPoints(band, scale)} />
+          <polygon points={fill.flatMap((point) => point.map((value) => value.toFixed(3))).join(" ")} />
         </svg>
       )}
-      <rect className={kind} x={x} width={width} height="100%" rx="2" />
+      <rect className={kind} x={percent(x)} width={percent(width)} height="100%" rx="2" />
     </>
   );
-}
-
-function levelPoints({ from, to, level, renewals = [] }: Band, scale: Scale): string {
-  const count = Math.max(1, Math.ceil(LEVEL_POINTS * (scale(to) - scale(from))));
-  const instants = Array.from({ length: count + 1 }, (_, i) => from + ((to - 1 - from) * i) / count);
-  const jumps = renewals.filter((at) => at > from && at < to).flatMap((at) => [at - 1, at]);
-  const top = [...instants, ...jumps].sort((a, b) => a - b).flatMap((at) => [scale(at), 1 - (level?.(at) ?? 0)]);
-  return [scale(from), 1, ...top, scale(to), 1].map((place) => place.toFixed(3)).join(" ");
 }
 
 export function Axis({ axis }: { readonly axis: Micros }) {
@@ -150,7 +135,7 @@ export function Legend({ of }: { readonly of: readonly Outcome[] }) {
       {KINDS.filter((kind) => used.has(kind)).map((kind) => (
         <li key={kind} data-kind={kind}>
           <svg>
-            <Mark band={{ kind, from: 0, to: 1 }} scale={(at) => at} />
+            <Mark band={{ kind, from: 0, to: 1 }} x={0} width={1} fill={null} />
           </svg>
           <Both say={({ legend }) => legend[kind]} />
         </li>

@@ -1,6 +1,5 @@
 /** Puts into the frame what is asked for, and starts it when and as that says. */
-import { COURSE } from "virtual:course";
-import type { StoryBundle } from "../../playback/replay/bundle.ts";
+import { loadStoryBundle, STORY_IDS } from "../load-story.ts";
 import { applyAppearance } from "./appearance.ts";
 import { keepSlot, quiet } from "./engine-slot.ts";
 import { engine } from "./engine.ts";
@@ -10,15 +9,13 @@ import { Refused, type Show } from "./show.ts";
 import { begin, play, useFrame } from "./state.ts";
 import { StoryShow } from "./story/show.tsx";
 
-const IDS = COURSE.map(({ id }) => id);
-
 /** What is wrong in an address is said, and left out. */
 export async function openAsked(asked: EmbedOptions, mistakes: readonly Mistake[]): Promise<void> {
   const show = await showOf(asked);
   if (show === null)
-    return await openAsked({ ...asked, story: IDS[0] ?? "" }, [
+    return await openAsked({ ...asked, story: STORY_IDS[0] ?? "" }, [
       ...mistakes,
-      mistake("story", asked.story ?? "", [...IDS, "…"]),
+      mistake("story", asked.story ?? "", [...STORY_IDS, "…"]),
     ]);
   const { marks } = show.about();
   for (const name of ["at", "until"] as const) {
@@ -44,14 +41,14 @@ export async function openOther({ story, s }: { readonly story?: string; readonl
   );
   const asked: EmbedOptions = { ...Object.fromEntries(kept), ...(story === undefined ? { link } : { story }) };
   const show = await showOf(asked);
-  if (show === null) throw new Refused({ rule: "unknown-story", allowed: IDS });
+  if (show === null) throw new Refused({ rule: "unknown-story", allowed: STORY_IDS });
   put(show, asked, []);
   await begin(show);
 }
 
 async function showOf(asked: EmbedOptions): Promise<Show | null> {
-  const told = COURSE.find(({ id }) => id === asked.story);
-  if (told !== undefined && !wantsLive(asked)) return new StoryShow((await told.load()).default as StoryBundle, asked);
+  const { story = "" } = asked;
+  if (STORY_IDS.includes(story) && !wantsLive(asked)) return new StoryShow(await loadStoryBundle(story), asked);
   return await (await import("./live/show.tsx")).liveShow(asked, (story) => openOther({ story }).then(play));
 }
 

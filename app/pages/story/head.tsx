@@ -7,7 +7,6 @@ import { useMedia } from "../../shared/ui/use-media.ts";
 import { siteUrl } from "../../shared/url/site.ts";
 import css from "../../views/story/page.module.css";
 import { useWords } from "../../views/story/strings.ts";
-import { openInSandbox } from "./open-file.ts";
 
 export function Head() {
   const words = useWords();
@@ -16,8 +15,13 @@ export function Head() {
   const other = otherLang(words.lang);
   const open = async (what: "share" | "embed"): Promise<void> => {
     player.pause();
-    const { default: ShareDialog } = await import("../../features/share/share-dialog.tsx");
-    setDialog(<ShareDialog what={what} onOpenFile={openInSandbox} onClose={() => setDialog(null)} />);
+    const [{ default: ShareDialog }, { openInSandbox }] = await Promise.all([
+      import("../../features/share/share-dialog.tsx"),
+      import("./open-file.ts"),
+    ]);
+    setDialog(
+      <ShareDialog what={what} onOpenFile={(file) => void openInSandbox(file)} onClose={() => setDialog(null)} />,
+    );
   };
   const fail = (error: unknown): void => player.reportError(error);
   const roomy = useMedia("(min-width: 56rem)");

@@ -1,6 +1,6 @@
 /** Starts the story page. */
 import { flushSync } from "react-dom";
-import { computeOn, startEngine } from "../../playback/engine/loader.ts";
+import type { Compute } from "../../playback/playback.ts";
 import type { StoryBundle } from "../../playback/replay/bundle.ts";
 import { createReplayPlayback } from "../../playback/replay/create.ts";
 import { onDroppedFile } from "../../shared/ui/dropped-files.ts";
@@ -10,13 +10,14 @@ import { siteUrl } from "../../shared/url/site.ts";
 import { renderRoot } from "../../views/boundary/error-boundary.tsx";
 import { PlaybackProvider } from "../playback-provider.tsx";
 import { followKeys } from "./keys.ts";
-import { openInSandbox } from "./open-file.ts";
 import { StoryPage } from "./story-page.tsx";
+
+const compute: Compute = async (task) => await (await import("../../playback/engine/loader.ts")).computeOnWorker(task);
 
 export function startStory(root: HTMLElement, bundle: StoryBundle): void {
   currentTheme();
   document.documentElement.dataset["view"] = "story";
-  const playback = createReplayPlayback(bundle, computeOn(startEngine));
+  const playback = createReplayPlayback(bundle, compute);
   if (queryParam("autoplay") === "0") playback.pause();
   flushSync(() =>
     renderRoot(
@@ -27,7 +28,7 @@ export function startStory(root: HTMLElement, bundle: StoryBundle): void {
     ),
   );
   followKeys(playback);
-  onDroppedFile(openInSandbox);
+  onDroppedFile((file) => void import("./open-file.ts").then(({ openInSandbox }) => openInSandbox(file)));
   addEventListener("hashchange", () => void followLink());
   // Prefetch the engine after the first paint. If that fails, its first real use tries again.
   requestAnimationFrame(() => setTimeout(() => void playback.compute(async () => null).catch(() => null)));

@@ -1,17 +1,16 @@
 /** `?present&story=a,b,c`, and `talk.html`: stories one after the other, by clicker. */
-import { COURSE } from "virtual:course";
 import { useEffect } from "react";
 import { useStore } from "zustand";
 import { oneLine } from "../../i18n/messages.ts";
 import { setLang } from "../../i18n/store.ts";
-import { computeOn, startEngine } from "../../playback/engine/loader.ts";
-import type { StoryBundle } from "../../playback/replay/bundle.ts";
+import { computeOnWorker } from "../../playback/engine/loader.ts";
 import { createPresentation } from "../../playback/replay/create-presentation.ts";
 import { asTheme, currentTheme, setTheme } from "../../shared/ui/theme.ts";
 import { parseParams, setFragmentParam } from "../../shared/url/location.ts";
 import { ownStory } from "../../shared/url/site.ts";
 import { renderRoot } from "../../views/boundary/error-boundary.tsx";
 import { useWords } from "../../views/story/strings.ts";
+import { loadStoryBundle, STORY_IDS } from "../load-story.ts";
 import { Chooser } from "./chooser.tsx";
 import { useTalkWords } from "./messages.ts";
 import css from "./slide.module.css";
@@ -26,11 +25,10 @@ export async function startTalk(root: HTMLElement): Promise<void> {
   setLang(given.get("lang"));
   addEventListener("hashchange", () => location.reload());
   const ids = [...new Set((given.get("story") ?? ownStory())?.split(","))];
-  const unknown = ids.filter((id) => COURSE.every((story) => story.id !== id));
+  const unknown = ids.filter((id) => !STORY_IDS.includes(id));
   if (ids.length === 0 || unknown.length > 0) return void renderRoot(root, <Chooser unknown={unknown} />);
-  const bundles = await Promise.all(ids.flatMap((id) => COURSE.find((story) => story.id === id)?.load() ?? []));
-  const compute = computeOn(startEngine);
-  const talk = new Talk(bundles.map((bundle) => createPresentation(bundle.default as StoryBundle, compute)));
+  const bundles = await Promise.all(ids.map(loadStoryBundle));
+  const talk = new Talk(bundles.map((bundle) => createPresentation(bundle, computeOnWorker)));
   await talk.begin(Number(given.get("stop")) || 1);
   html.dataset["view"] = "talk";
   addEventListener("keydown", (event) => talk.press(event));

@@ -48,3 +48,6 @@ export function computeOn(start: Connect): Compute {
     }
   };
 }
+
+/** The engine that a page of replays shares. */
+export const computeOnWorker = computeOn(startEngine);

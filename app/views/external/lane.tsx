@@ -1,8 +1,10 @@
-/** The programs' locks in time, a row for each program. Renewals make a lease a saw: where a tooth is missing, something was wrong. */
+/** The locks of external clients over time, one row per client. A lease's fill drains until its next renewal. */
 import type { ClaimView, Micros } from "../../../engine/index.ts";
-import type { LaneProps } from "../panels/own-lane.ts";
+import type { Span } from "../../../engine/replay.ts";
 import { useWorld } from "../../playback/store/use.ts";
+import { layoutLane } from "../../shared/draw/lanes.ts";
 import { usePaced } from "../../shared/ui/use-paced.ts";
+import type { LaneProps } from "../panels/own-lane.ts";
 import css from "./outside.module.css";
 
 const ROWS_MAX = 3;
@@ -24,7 +26,7 @@ export function LocksLane({ x, end }: LaneProps) {
             .filter(({ client }) => client === row)
             .flatMap(({ id, name, heldAt, goneAt, overAt, counts }) => [
               <span key={id} style={over(heldAt ?? 0, goneAt ?? end)}>
-                <i style={{ clipPath: sawOf(counts, goneAt ?? end, (at) => x(at) - x(heldAt ?? 0)) }} />
+                <i style={{ clipPath: leasePolygon(counts, { from: heldAt ?? 0, to: goneAt ?? end }, x) }} />
                 {rows.length < ROWS_MAX ? name : null}
               </span>,
               goneAt === overAt ? null : (
@@ -37,10 +39,12 @@ export function LocksLane({ x, end }: LaneProps) {
   );
 }
 
-function sawOf(counts: ClaimView["counts"], end: Micros, x: LaneProps["x"]): string {
-  const teeth = counts.map(({ at, left }, i) => {
-    const until = counts[i + 1]?.at ?? end;
-    return `${x(at)}px 0, ${x(until)}px ${Math.min(100, (100 * (until - at)) / left)}%`;
-  });
-  return `polygon(${["0 100%", "0 0", ...teeth, "100% 100%"].join()})`;
+function leasePolygon(renewals: ClaimView["counts"], held: Span, x: LaneProps["x"]): string {
+  const levelAt = (at: Micros): number => {
+    const renewal = renewals.findLast((each) => each.at <= at);
+    return renewal === undefined ? 1 : Math.max(0, 1 - (at - renewal.at) / renewal.left);
+  };
+  const fill = { levelAt, breaks: renewals.flatMap(({ at, left }) => [at, at + left]) };
+  const [placed] = layoutLane([{ ...held, fill }], { ...held, xOf: (at) => x(at) - x(held.from), breaks: [] });
+  return `polygon(${placed?.fill?.map(([left, y]) => `${left}px ${100 * y}%`).join() ?? "0 0"})`;
 }

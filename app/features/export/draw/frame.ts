@@ -1,6 +1,6 @@
 /** What stands around every picture: its title, one sentence, and our name. */
+import { type Box, path, type Shapes, stroke } from "../../../shared/draw/svg.ts";
 import { type Pen, sheet } from "./pen.ts";
-import { type Box, path, type Shapes, stroke } from "./svg.ts";
 import { text, twoLines } from "./text.ts";
 
 export interface Frame {

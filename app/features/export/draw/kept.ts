@@ -1,10 +1,10 @@
 /** Beside the servers: what was asked of them, and what they keep. */
 import { SECOND } from "../../../../engine/index.ts";
 import { callsAt, isStale, leaseLeft, logOf, type Server, serversAt, storeAt } from "../../../../engine/replay.ts";
+import { type Box, cellOf, rect, type Shapes, stroke } from "../../../shared/draw/svg.ts";
 import { answerOf } from "../../../views/story/stage/cluster/call-words.ts";
 import type { Watched } from "../../../views/story/stage/server-state.ts";
 import type { Pen } from "./pen.ts";
-import { type Box, cellOf, rect, type Shapes, stroke } from "./svg.ts";
 import { text } from "./text.ts";
 
 const PLACES = 6;

@@ -1,26 +1,14 @@
-/** The timeline's bands. A belief is an outline, and the truth is what fills it. */
-import { range, ticks } from "d3-array";
-import { type Micros, SECOND } from "../../../../engine/index.ts";
-import type { Span } from "../../../../engine/replay.ts";
-import type { Band } from "../../../views/story/timeline/bands.ts";
+/** Draws lanes as SVG. */
+import { ticks } from "d3-array";
+import { SECOND } from "../../../../engine/index.ts";
+import { type Band, layoutLane, type PlacedBand, type TimeAxis } from "../../../shared/draw/lanes.ts";
+import { type Box, circle, cross, path, rect, type Shapes, stroke } from "../../../shared/draw/svg.ts";
 import { type Color, HATCHING, type Pen } from "./pen.ts";
-import { type Box, circle, cross, path, rect, type Shapes, stroke } from "./svg.ts";
 import { text, widthOf } from "./text.ts";
 
-/** Of a story's timeline, or of a case's outcome. */
-export type AnyBand = Omit<Band, "kind"> & { readonly kind: string };
+type LabelledBand = Band & { readonly label: string };
 
-export interface Axis extends Span {
-  readonly xOf: (at: Micros) => number;
-  readonly instantAt: (x: number) => Micros;
-}
-
-export function evenAxis({ from, to }: Span, left: number, width: number): Axis {
-  const scale = width / Math.max(1, to - from);
-  return { from, to, xOf: (at) => left + (at - from) * scale, instantAt: (x) => from + (x - left) / scale };
-}
-
-/** With a fill it is a box; else a line, which may begin with a sign or lie above the lane. */
+/** A look with a fill is a box. Any other is a line, which may start with a marker or lie above the lane. */
 interface Look {
   readonly edge: Color;
   readonly fill?: Color | "hatching";
@@ -49,9 +37,9 @@ const LOOKS: Readonly<Record<string, Look>> = {
 
 export function drawLanes(
   pen: Pen,
-  lanes: readonly { name: string; bands: readonly AnyBand[] }[],
+  lanes: readonly { name: string; bands: readonly LabelledBand[] }[],
   box: Box,
-  axis: Axis,
+  axis: TimeAxis,
 ): Shapes {
   const pitch = Math.min(64, box.height / lanes.length);
   const top = box.y + (box.height - pitch * lanes.length) / 2;
@@ -62,39 +50,33 @@ export function drawLanes(
   });
 }
 
-/** What lies outside the axis is cut off. */
-export function drawLane(pen: Pen, bands: readonly AnyBand[], axis: Axis, y: number, height: number): Shapes {
-  const placed = bands
-    .filter(({ from, to }) => to > axis.from && from < axis.to)
-    .map((band) => {
-      const x = axis.xOf(Math.max(band.from, axis.from));
-      const width = Math.max(1, axis.xOf(Math.min(band.to, axis.to)) - x);
-      return { band, look: LOOKS[band.kind] ?? PLAIN, box: { x, y: y - height / 2, width, height } };
-    });
+export function drawLane(pen: Pen, bands: readonly LabelledBand[], axis: TimeAxis, y: number, height: number): Shapes {
+  const placed = layoutLane(bands, axis, 1).map(({ band, x, width, fill }) => ({
+    band,
+    fill,
+    look: LOOKS[band.kind] ?? PLAIN,
+    box: { x, y: y - height / 2, width, height },
+  }));
   return [
     path(`M${axis.xOf(axis.from)} ${y}H${axis.xOf(axis.to)}`, stroke(pen.line, 1)),
-    placed.map(({ band, look, box }) =>
-      look.fill ? boxed(pen, band, look, box, axis) : lined(pen, look, box, band.from >= axis.from),
+    placed.map(({ band, fill, look, box }) =>
+      look.fill ? boxed(pen, fill, look, box) : lined(pen, look, box, band.from >= axis.from),
     ),
     placed.map(({ band, look, box }, i) => {
-      // Its words end where the next band begins on top of it.
+      // A label ends where the next band begins on top of it.
       const next = placed.slice(i + 1, i + 4).find((other) => !other.look.above && other.box.x >= box.x);
       return label(pen, band.label, look, { ...box, width: Math.min(box.width, (next?.box.x ?? Infinity) - box.x) });
     }),
   ];
 }
 
-function boxed(pen: Pen, { level }: AnyBand, { edge, fill = "paper", dashes }: Look, box: Box, axis: Axis): Shapes {
+function boxed(pen: Pen, polygon: PlacedBand<Band>["fill"], { edge, fill = "paper", dashes }: Look, box: Box): Shapes {
   const outline = stroke(pen[edge], Math.min(1.4, box.height / 6), dashes);
   const color = fill === "hatching" ? HATCHING : pen[fill];
-  if (level === undefined) return rect(box, 3, color, outline);
-  const [right, bottom] = [box.x + box.width, box.y + box.height];
-  const points = [...range(box.x + 0.5, right, 3), right - 0.5].map(
-    (x) => `L${x} ${bottom - box.height * level(axis.instantAt(x))}`,
-  );
+  if (polygon === null) return rect(box, 3, color, outline);
   return [
     rect(box, 3, pen.paper),
-    path(`M${box.x} ${bottom}${points.join("")}V${bottom}`, { fill: color }),
+    path(`M${polygon.map(([x, y]) => `${x} ${box.y + y * box.height}`).join("L")}`, { fill: color }),
     rect(box, 3, "none", outline),
   ];
 }
@@ -129,7 +111,7 @@ function label(pen: Pen, words: string, { edge, fill, above }: Look, { x, y, wid
   ];
 }
 
-export function drawTicks(pen: Pen, { from, to, xOf }: Axis, y: number): Shapes {
+export function drawTicks(pen: Pen, { from, to, xOf }: TimeAxis, y: number): Shapes {
   const count = Math.max(2, (xOf(to) - xOf(from)) / 110);
   return [
     path(`M${xOf(from)} ${y}H${xOf(to)}`, stroke(pen["line-strong"], 1)),

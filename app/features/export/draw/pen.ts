@@ -3,10 +3,10 @@ import { convertOklabToRgb, serializeHex } from "culori/fn";
 import { present } from "../../../../engine/index.ts";
 import type { Localized } from "../../../../engine/replay.ts";
 import type { Lang } from "../../../i18n/lang.ts";
+import { escaped, path, rect, type Shapes, stroke, tag } from "../../../shared/draw/svg.ts";
+import tokens from "../../../shared/styles/tokens.css?raw";
 import { EN } from "../../../views/story/en.ts";
 import { ZH } from "../../../views/story/zh.ts";
-import tokens from "../../../shared/styles/tokens.css?raw";
-import { escaped, path, rect, type Shapes, stroke, tag } from "./svg.ts";
 
 export interface Looks {
   readonly lang: Lang;

@@ -10,12 +10,12 @@ import {
   rowAt,
   wakeUpsAt,
 } from "../../../../engine/replay.ts";
+import { type Box, cellOf, rect, type Shapes, stroke } from "../../../shared/draw/svg.ts";
 import { levelOf } from "../../../views/story/level.ts";
 import { cardWords, holderNames, wordsFor } from "../../../views/story/stage/card-words.ts";
-import type { Watched } from "../../../views/story/stage/server-state.ts";
 import { fileAt } from "../../../views/story/stage/file-state.ts";
+import type { Watched } from "../../../views/story/stage/server-state.ts";
 import { HATCHING, type Pen } from "./pen.ts";
-import { type Box, cellOf, rect, type Shapes, stroke } from "./svg.ts";
 import { text, twoLines } from "./text.ts";
 
 const FACTS_HEIGHT = 44;

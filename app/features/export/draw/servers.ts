@@ -1,5 +1,6 @@
 /** The ring of servers, with their links and messages. */
-import { hearersOf, part, type Server, serversAt, type ReplayMessage } from "../../../../engine/replay.ts";
+import { hearersOf, part, type ReplayMessage, type Server, serversAt } from "../../../../engine/replay.ts";
+import { type Box, circle, cross, path, rect, type Shapes, stroke, tag } from "../../../shared/draw/svg.ts";
 import { type Ring, ringOf } from "../../../views/story/stage/ring.ts";
 import {
   entryIn,
@@ -11,7 +12,6 @@ import {
   type Watched,
 } from "../../../views/story/stage/server-state.ts";
 import { type Color, HATCHING, type Pen } from "./pen.ts";
-import { type Box, circle, cross, path, rect, type Shapes, stroke, tag } from "./svg.ts";
 import { text, widthOf } from "./text.ts";
 
 /** More messages at once have no room for their words. */

@@ -1,5 +1,5 @@
 /** Words that fit their room. The typeface is the reader's and cannot be measured, so a wide one is reckoned with. */
-import { escaped, tag } from "./svg.ts";
+import { escaped, tag } from "../../../shared/draw/svg.ts";
 
 export interface Type {
   readonly size: number;

@@ -1,9 +1,10 @@
 /** The chain of causes as one unbroken line, and its few sentences where they happened. */
 import { least, pairs, sum } from "d3-array";
 import { covers } from "../../../../engine/explain.ts";
+import type { Box } from "../../../shared/draw/svg.ts";
 import { LOST } from "../../../views/cluster/glyphs.ts";
 import { drawCargo, drawGlyph, wayOf } from "./messages.ts";
-import { around, type Box, disc, overlap, type Pen, type Point, type Type } from "./pen.ts";
+import { around, disc, overlap, type Pen, type Point, type Type } from "./pen.ts";
 import { pointOf, type Sheet } from "./sheet.ts";
 import { drawWedge } from "./wedges.ts";
 

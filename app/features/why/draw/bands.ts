@@ -2,9 +2,10 @@
 import { cross } from "d3-array";
 import { meet, type Stretch } from "../../../../engine/explain.ts";
 import type { Micros } from "../../../../engine/index.ts";
+import type { Box } from "../../../shared/draw/svg.ts";
 import type { Token } from "../../../shared/ui/palette.ts";
 import type { Ribbon } from "../ribbons.ts";
-import type { Box, Paint } from "./pen.ts";
+import type { Paint } from "./pen.ts";
 import { isFree, type Sheet } from "./sheet.ts";
 
 export interface Placed {

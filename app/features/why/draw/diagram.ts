@@ -1,11 +1,12 @@
 /** The whole drawing, from the back to the front. */
 import { covers } from "../../../../engine/explain.ts";
+import type { Box } from "../../../shared/draw/svg.ts";
 import type { Palette } from "../../../shared/ui/palette.ts";
 import { drawChain, drawSteps } from "./answer.ts";
 import { clearBand, drawBand, nameBand, type Placed, placeRibbons } from "./bands.ts";
 import { drawEntries, drawLogs, drawNames } from "./margins.ts";
 import { drawMessages, wayOf } from "./messages.ts";
-import { around, type Box, disc, type Pen } from "./pen.ts";
+import { around, disc, type Pen } from "./pen.ts";
 import { drawOverview, drawRuler } from "./rulers.ts";
 import { pointOf, type Scene, type Sheet, sheetOf, within } from "./sheet.ts";
 import { drawGrants, drawSyncs, drawTimers } from "./wedges.ts";

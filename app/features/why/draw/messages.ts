@@ -1,7 +1,8 @@
 /** Messages. As they crowd, their glyphs go first and then their slants, until they are a grain. */
 import { cell, OPEN, type Passage } from "../../../../engine/explain.ts";
+import type { Box } from "../../../shared/draw/svg.ts";
 import { GLYPHS, LOST, type Stroke } from "../../../views/cluster/glyphs.ts";
-import { around, type Box, type Point } from "./pen.ts";
+import { around, type Point } from "./pen.ts";
 import { isFree, type Sheet, shortened, within } from "./sheet.ts";
 
 /** In pixels: how wide a message must be for each, and how much of the diagram's width each needs to itself. */

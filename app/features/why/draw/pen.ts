@@ -1,10 +1,5 @@
 /** The diagram is drawn once, with a pen that is a canvas or writes SVG. */
-export interface Box {
-  readonly x: number;
-  readonly y: number;
-  readonly width: number;
-  readonly height: number;
-}
+import type { Box } from "../../../shared/draw/svg.ts";
 
 export type Point = readonly [x: number, y: number];
 

@@ -2,9 +2,10 @@
 import { cumsum, sum } from "d3-array";
 import type { Chart, Spot, Stretch } from "../../../../engine/explain.ts";
 import type { Micros } from "../../../../engine/index.ts";
+import type { Box } from "../../../shared/draw/svg.ts";
 import type { Palette } from "../../../shared/ui/palette.ts";
 import type { Charted, Look } from "../inquiry.ts";
-import { around, type Box, overlap, type Pen, type Point, type Type } from "./pen.ts";
+import { around, overlap, type Pen, type Point, type Type } from "./pen.ts";
 
 export type Scene = Charted & Pick<Look, "answer" | "axis" | "window" | "picked" | "now">;
 

@@ -1,22 +1,5 @@
-import { BASELINE, type Box, type Paint, type Pen } from "./pen.ts";
-
-type Attributes = Readonly<Record<string, string | number | undefined>>;
-
-const short = (value: number): number => Math.round(value * 100) / 100;
-
-/** Labels hold what a reader typed. XML has no way to write a control character or half a pair. */
-function escaped(text: string): string {
-  return text
-    .replaceAll(/[\p{Cc}\p{Cs}\ufffe\uffff]/gu, " ")
-    .replaceAll(/[&<>"]/gu, (mark) => `&#${mark.codePointAt(0)};`);
-}
-
-function element(name: string, attributes: Attributes, content = ""): string {
-  const written = Object.entries(attributes).flatMap(([key, value]) =>
-    value === undefined ? [] : ` ${key}="${typeof value === "number" ? short(value) : escaped(value)}"`,
-  );
-  return `<${name}${written.join("")}${content === "" ? "/>" : `>${content}</${name}>`}\n`;
-}
+import { type Attributes, type Box, escaped, rounded, tag } from "../../../shared/draw/svg.ts";
+import { BASELINE, type Paint, type Pen } from "./pen.ts";
 
 function painted({ fill = "none", stroke, width, dash, alpha }: Paint): Attributes {
   return { fill, stroke, "stroke-width": width, "stroke-dasharray": dash?.join(" "), opacity: alpha };
@@ -29,15 +12,20 @@ interface Document extends Pick<Box, "width" | "height"> {
 }
 
 export function svgOf({ width, height, title, family, measure }: Document, draw: (pen: Pen) => void): string {
-  const parts = [element("title", {}, escaped(title))];
-  const add = (...written: Parameters<typeof element>): void => void parts.push(element(...written));
+  const parts = [tag("title", {}, escaped(title))];
+  const add = (...written: Parameters<typeof tag>): void => void parts.push(tag(...written));
   draw({
     measure,
-    line: (points, paint) => add("polyline", { points: points.flat().map(short).join(" "), ...painted(paint) }),
+    line: (points, paint) => add("polyline", { points: points.flat().map(rounded).join(" "), ...painted(paint) }),
     box: (box, paint, rx) => add("rect", { ...box, rx, ...painted(paint) }),
-    boxes: (boxes, paint) => add("g", painted(paint), boxes.map((box) => element("rect", { ...box })).join("")),
+    boxes: (boxes, paint) =>
+      add(
+        "g",
+        painted(paint),
+        boxes.map((box) => tag("rect", { ...box })),
+      ),
     shape: (d, at, scale, paint) =>
-      add("path", { d, transform: `translate(${at.map(short).join(" ")}) scale(${scale})`, ...painted(paint) }),
+      add("path", { d, transform: `translate(${at.map(rounded).join(" ")}) scale(${scale})`, ...painted(paint) }),
     text(text, [x, y], { fill, size, bold, centred }) {
       const type = {
         "font-size": size,
@@ -48,12 +36,12 @@ export function svgOf({ width, height, title, family, measure }: Document, draw:
     },
     clipped(box, inside) {
       const id = `clip${parts.length}`;
-      add("clipPath", { id }, element("rect", { ...box }));
+      add("clipPath", { id }, tag("rect", { ...box }));
       parts.push(`<g clip-path="url(#${id})">`);
       inside();
       parts.push("</g>");
     },
   });
   const frame = { xmlns: "http://www.w3.org/2000/svg", width, height, viewBox: `0 0 ${width} ${height}`, role: "img" };
-  return element("svg", { ...frame, "font-family": family, "stroke-linejoin": "round" }, parts.join(""));
+  return tag("svg", { ...frame, "font-family": family, "stroke-linejoin": "round" }, parts);
 }

@@ -1,7 +1,8 @@
 /** What runs out: election timers and leases, as levels that drain. And fsyncs, which are waited for too. */
 import { cell, type Grant, meet, type Stretch } from "../../../../engine/explain.ts";
 import type { Micros } from "../../../../engine/index.ts";
-import type { Box, Point } from "./pen.ts";
+import type { Box } from "../../../shared/draw/svg.ts";
+import type { Point } from "./pen.ts";
 import { label, type Sheet, within } from "./sheet.ts";
 
 /** Narrower ones are left out, in pixels. */

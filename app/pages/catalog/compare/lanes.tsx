@@ -3,8 +3,9 @@ import type { ReactNode } from "react";
 import type { Micros } from "../../../../engine/index.ts";
 import type { LabCourse, ProgramLane } from "../../../../engine/outcomes.ts";
 import { part } from "../../../../engine/replay.ts";
+import { linearAxis } from "../../../shared/draw/lanes.ts";
 import { percent } from "../axis.ts";
-import { Mark, RunPicture } from "../picture.tsx";
+import { Marks, RunPicture } from "../picture.tsx";
 import { Both, CHINESE, ENGLISH, type Said } from "../words.tsx";
 import { type LabCase, loses, type Row } from "./compared.ts";
 
@@ -34,9 +35,10 @@ export function Lanes({ row, axis }: { readonly row: Row; readonly axis: Micros 
       {outages.length > 0 && (
         <Lane name={<Both say={({ view }) => view.lab.hostsLane} />}>
           <line className="follows" x2={percent(run.endsAt / axis)} y1="50%" y2="50%" />
-          {outages.map((span) => (
-            <Mark key={span.server + span.from} band={{ ...span, kind: "down" }} scale={(at) => at / axis} />
-          ))}
+          <Marks
+            bands={outages.map((span) => ({ ...span, kind: "down" }))}
+            axis={linearAxis({ from: 0, to: axis }, 0, 1)}
+          />
         </Lane>
       )}
     </div>
@@ -58,20 +60,20 @@ interface ProgramProps extends Pick<LabCourse, "leases"> {
 }
 
 function Program({ lane: { name, bands }, leases, axis }: ProgramProps) {
-  const level = (at: Micros): number => {
+  const levelAt = (at: Micros): number => {
     const { expiresAt = null, span = null } = leases.findLast(({ from }) => from <= at) ?? {};
     return expiresAt === null || span === null ? 1 : part(expiresAt - at, span);
   };
-  const renewals = leases.map(({ from }) => from);
+  const fill = { levelAt, breaks: leases.flatMap(({ from, expiresAt }) => [from, expiresAt ?? from]) };
   return bands.map((band) => {
     const { kind, from, to } = band;
     const width = (to - from) / axis;
     if ((kind === "waits" || kind === "unaware") && width < WAIT_MIN) return null;
     return (
       <g key={`${kind} ${from} ${to}`}>
-        <Mark
-          band={kind === "holds" || kind === "unaware" ? { ...band, level, renewals } : band}
-          scale={(at) => at / axis}
+        <Marks
+          bands={[kind === "holds" || kind === "unaware" ? { ...band, fill } : band]}
+          axis={linearAxis({ from: 0, to: axis }, 0, 1)}
         />
         {kind === "wrong" && width >= WORDED_MIN && <Label x={from / axis} say={({ view }) => view.thinksSo(name)} />}
       </g>

@@ -1,19 +1,23 @@
-/** The lock's capsule between its programs; or opened, with the servers in it and what they keep. */
+/** A story's stage. It shows the lock between its clients, or the servers and their data. */
 import { CARDS_MAX, hasFile, hostsAt } from "../../../../engine/replay.ts";
-import { Disc } from "../disc.tsx";
 import { useReplayPlayback, useReplayState } from "../../../playback/replay/use.ts";
+import { Disc } from "../disc.tsx";
 import { useWords } from "../strings.ts";
 import { isOpen } from "./actions.ts";
-import { Kept } from "./cluster/kept.tsx";
-import { Crowd } from "./crowd.tsx";
 import { Faults } from "./faults.tsx";
 import { SharedFile } from "./file.tsx";
-import { Hosts } from "./hosts.tsx";
 import { Line } from "./lists.tsx";
 import { Prize, Queue } from "./lock-status.tsx";
 import { ProgramCard } from "./program-card.tsx";
 import { Servers } from "./servers.tsx";
 import css from "./stage.module.css";
+
+let extra: typeof import("./extra-views.ts") | undefined;
+
+/** Unlike React's `lazy`, loading these in advance needs no placeholder frame. */
+export async function loadExtraViews(): Promise<void> {
+  extra = await import("./extra-views.ts");
+}
 
 export function Stage() {
   const words = useWords();
@@ -44,12 +48,12 @@ export function Stage() {
       <div className={css["capsule"]} data-hosts={hasHosts ? "" : undefined}>
         {open ? null : <Prize />}
         {open || layout === "pair" ? null : <Queue />}
-        {hasHosts ? <Hosts /> : <Servers open={open} />}
+        {hasHosts ? extra && <extra.Hosts /> : <Servers open={open} />}
         {open && programs.length > 0 ? <Line /> : null}
-        {open && programs.length === 0 ? <Kept /> : null}
+        {open && programs.length === 0 ? extra && <extra.Kept /> : null}
       </div>
       <Faults open={open} />
-      {open ? null : layout === "crowd" ? <Crowd /> : <Cards inRow={layout === "row"} />}
+      {open ? null : layout === "crowd" ? extra && <extra.Crowd /> : <Cards inRow={layout === "row"} />}
     </section>
   );
 }

@@ -2,11 +2,11 @@
 import { isDown, type Micros } from "../../../../engine/index.ts";
 import {
   asks,
-  type Replay,
   heardLeader,
   hearersOf,
   instantsOf,
   majorityOf,
+  type Replay,
   type Server,
   serversAt,
   spansOf,
@@ -14,12 +14,10 @@ import {
 } from "../../../../engine/replay.ts";
 import type { EN } from "../en.ts";
 import { labLanes } from "./lab-bands.ts";
-import type { Band, Lane } from "./lane.ts";
+import type { StoryBand, StoryLane } from "./lane.ts";
 import { storeLanes } from "./store-lanes.ts";
 
-export type { Band, Lane };
-
-export function lanesOf(replay: Replay, words: typeof EN): Lane[] {
+export function lanesOf(replay: Replay, words: typeof EN): StoryLane[] {
   const servers = replay.servers.map(({ id }, place) => ({
     name: id,
     bands: serverBands(replay, place, words),
@@ -36,7 +34,7 @@ export function lanesOf(replay: Replay, words: typeof EN): Lane[] {
   return labLanes(replay, words, raft);
 }
 
-function serverBands(replay: Replay, place: number, words: typeof EN): Band[] {
+function serverBands(replay: Replay, place: number, words: typeof EN): StoryBand[] {
   const track = instantsOf(replay).map((at) => [at, serversAt(replay, at)[place] as Server] as const);
   const kindOf = (server: Server, at: Micros) => {
     if (isDown(server.liveness)) return "down";

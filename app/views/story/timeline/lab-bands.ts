@@ -2,13 +2,13 @@
 import { clientName, isDown, type Micros } from "../../../../engine/index.ts";
 import {
   CARDS_MAX,
-  type Replay,
   hasFile,
   instantsOf,
   isSo,
   primaryAt,
   type ProgramReplay,
   type ProgramSample,
+  type Replay,
   sightOf,
   spansOf,
   valueAt,
@@ -16,12 +16,12 @@ import {
 import type { EN } from "../en.ts";
 import { levelOf } from "../level.ts";
 import { sightWords, wordsFor } from "../stage/card-words.ts";
-import type { Band, Lane } from "./lane.ts";
+import type { StoryBand, StoryLane } from "./lane.ts";
 
 type Words = typeof EN;
 
 /** @param servers their elections and crashes */
-export function labLanes(replay: Replay, usual: Words, servers: Lane): Lane[] {
+export function labLanes(replay: Replay, usual: Words, servers: StoryLane): StoryLane[] {
   const words = wordsFor(usual, replay);
   const thin = replay.programs.length > CARDS_MAX;
   const programs = replay.programs.map((program) => ({
@@ -49,7 +49,7 @@ export function labLanes(replay: Replay, usual: Words, servers: Lane): Lane[] {
   ];
 }
 
-const mark = (kind: Band["kind"], at: Micros): Band => ({ kind, from: at, to: at + 1, label: "" });
+const mark = (kind: StoryBand["kind"], at: Micros): StoryBand => ({ kind, from: at, to: at + 1, label: "" });
 
 function beliefOf({ believes, place, state, liveness }: ProgramSample) {
   if (believes) return place === 0 ? "holds" : "wrong";
@@ -57,20 +57,25 @@ function beliefOf({ believes, place, state, liveness }: ProgramSample) {
   return state === "waiting" || state === "acquiring" ? "waits" : place === 0 && state !== "releasing" && "unaware";
 }
 
-function beliefBands({ endsAt, lab, programs }: Replay, { id, samples }: ProgramReplay, words: Words): Band[] {
+function beliefBands({ endsAt, lab, programs }: Replay, { id, samples }: ProgramReplay, words: Words): StoryBand[] {
   const name = clientName(id);
   const waits = lab?.prize === "version" ? words.getLock : words.waits;
   const labels = { holds: words.hasIt(name), wrong: words.thinksSo(name), unaware: words.lab.inItsName, waits };
-  const level = (at: Micros): number => levelOf(valueAt(samples, at), at);
+  const fill = {
+    levelAt: (at: Micros): number => levelOf(valueAt(samples, at), at),
+    breaks: spansOf(samples, endsAt, ({ place, lease }) => place === 0 && String(lease?.endsAt)).flatMap(
+      ({ from, to }) => [from, Math.min(to, valueAt(samples, from).lease?.endsAt ?? to), to],
+    ),
+  };
   return spansOf(samples, endsAt, beliefOf).map(({ key: kind, ...span }) => ({
     ...span,
     kind,
     label: labels[kind],
-    ...((kind === "holds" || kind === "unaware") && programs.length <= CARDS_MAX && { level }),
+    ...((kind === "holds" || kind === "unaware") && programs.length <= CARDS_MAX && { fill }),
   }));
 }
 
-function faultBands(replay: Replay, { id, samples, wire }: ProgramReplay, words: Words): Band[] {
+function faultBands(replay: Replay, { id, samples, wire }: ProgramReplay, words: Words): StoryBand[] {
   const { endsAt, cuts } = replay;
   const labels = { frozen: words.roles.paused, split: words.split };
   return [
@@ -83,13 +88,13 @@ function faultBands(replay: Replay, { id, samples, wire }: ProgramReplay, words:
   ];
 }
 
-function sightBands(replay: Replay, { id, knows }: ProgramReplay, words: Words): Band[] {
+function sightBands(replay: Replay, { id, knows }: ProgramReplay, words: Words): StoryBand[] {
   return spansOf(knows, replay.endsAt, (_, at) => sightWords(words, sightOf(replay, id, at)) || false).map(
     ({ key, ...span }) => ({ ...span, kind: "written", label: words.lab.sees(key) }),
   );
 }
 
-function fileBands({ writes, endsAt }: Replay, words: Words): Band[] {
+function fileBands({ writes, endsAt }: Replay, words: Words): StoryBand[] {
   return writes.map(({ at, client, taken, lostUpdate }) => ({
     from: at,
     to: writes.find((next) => next.at > at && next.taken)?.at ?? endsAt,
@@ -98,7 +103,7 @@ function fileBands({ writes, endsAt }: Replay, words: Words): Band[] {
   }));
 }
 
-function rowBands({ lab, endsAt }: Replay): Band[] {
+function rowBands({ lab, endsAt }: Replay): StoryBand[] {
   return spansOf(lab?.row ?? [], endsAt, (row) => row?.value ?? false).map(({ key: label, ...span }) => ({
     ...span,
     kind: "written",
@@ -106,7 +111,7 @@ function rowBands({ lab, endsAt }: Replay): Band[] {
   }));
 }
 
-function primaryBands(replay: Replay, words: Words): Band[] {
+function primaryBands(replay: Replay, words: Words): StoryBand[] {
   const primaries = instantsOf(replay).map((at) => [at, primaryAt(replay, at)] as const);
   return spansOf(primaries, replay.endsAt, (id) => id ?? false).map(({ key, ...span }) => ({
     ...span,

@@ -1,33 +1,32 @@
-import type { Micros } from "../../../../engine/index.ts";
-import type { Span } from "../../../../engine/replay.ts";
+/** The lanes of a story's timeline. */
+import type { Band } from "../../../shared/draw/lanes.ts";
 
-export interface Band extends Span {
-  readonly kind:
-    | "holds"
-    | "wrong"
-    | "unaware"
-    | "woken"
-    | "waits"
-    | "frozen"
-    | "leads"
-    | "asks"
-    | "down"
-    | "split"
-    | "value"
-    | "stored"
-    | "written"
-    | "lost"
-    | "refused";
+type BandKind =
+  | "holds"
+  | "wrong"
+  | "unaware"
+  | "woken"
+  | "waits"
+  | "frozen"
+  | "leads"
+  | "asks"
+  | "down"
+  | "split"
+  | "value"
+  | "stored"
+  | "written"
+  | "lost"
+  | "refused";
+
+export interface StoryBand extends Band<BandKind> {
   readonly label: string;
-  /** How far the truth fills it. */
-  readonly level?: (at: Micros) => number;
 }
 
-export interface Lane {
+export interface StoryLane {
   readonly name: string;
-  readonly bands: readonly Band[];
-  /** It is what the story is about. */
+  readonly bands: readonly StoryBand[];
+  /** The lane shows the story's subject, so small images keep it. */
   readonly main: boolean;
-  /** One of a crowd: there is no room for words. */
+  /** The lane is one of many, and has no room for labels. */
   readonly thin?: boolean;
 }

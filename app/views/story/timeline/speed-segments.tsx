@@ -1,10 +1,9 @@
-/** The ruler: where its ticks crowd, waiting is rushed; where the paper is blue, a moment is slowed. */
-import { range } from "d3-array";
+/** The time axis. It marks the segments that play slower or faster than the rest, and its ticks crowd where time is hurried. */
 import { type Micros, MS, SECOND } from "../../../../engine/index.ts";
-import type { TimeScale, Span } from "../../../../engine/replay.ts";
+import type { Span, TimeScale } from "../../../../engine/replay.ts";
 import { useReplayPlayback, useReplayState } from "../../../playback/replay/use.ts";
+import { playbackAxis } from "../../../shared/draw/lanes.ts";
 import { spanWords, useWords } from "../strings.ts";
-import { across, placed } from "./scale.ts";
 import css from "./timeline.module.css";
 
 interface Bend extends Span {
@@ -19,14 +18,23 @@ export function SpeedSegments() {
   const timeScale = useReplayState((state) => state.timeScale);
   const chapter = useReplayState((state) => state.chapter);
   const bends = bendsOf(timeScale);
+  const axis = playbackAxis(timeScale, 0, 100);
   const ticks = ({ from, to }: Span, every: Micros, length: number): string =>
-    range(Math.ceil(from / every) * every, to, every)
-      .map((at) => `M${across(timeScale, at)} 0v${length}`)
+    Array.from(
+      { length: Math.ceil(to / every) - Math.ceil(from / every) },
+      (_, i) => (Math.ceil(from / every) + i) * every,
+    )
+      .map((at) => `M${axis.xOf(at)} 0v${length}`)
       .join("");
   return (
     <>
       {bends.map((one) => (
-        <div key={one.from} className={css["bend"]} data-bend={one.bend} style={placed(timeScale, one)}>
+        <div
+          key={one.from}
+          className={css["bend"]}
+          data-bend={one.bend}
+          style={{ left: `${axis.xOf(one.from)}%`, width: `${axis.xOf(one.to) - axis.xOf(one.from)}%` }}
+        >
           <button
             type="button"
             title={words.straighten}

@@ -1,10 +1,10 @@
 /** The lanes of a story of etcd's store: its keys, or the way of its one put. */
 import { type Micros, SECOND } from "../../../../engine/index.ts";
-import { type Replay, leaseLeft, part, type StoreReplay } from "../../../../engine/replay.ts";
+import { leaseLeft, part, type Replay, type StoreReplay } from "../../../../engine/replay.ts";
 import type { CLUSTER_EN } from "../stage/cluster/en.ts";
-import type { Band, Lane } from "./lane.ts";
+import type { StoryBand, StoryLane } from "./lane.ts";
 
-export function storeLanes(replay: Replay, store: StoreReplay, words: typeof CLUSTER_EN): Lane[] {
+export function storeLanes(replay: Replay, store: StoreReplay, words: typeof CLUSTER_EN): StoryLane[] {
   const { changes, leases, told } = store;
   if (changes.length < 2 && leases.length === 0)
     return replay.servers.map(({ id }) => ({
@@ -23,7 +23,7 @@ export function storeLanes(replay: Replay, store: StoreReplay, words: typeof CLU
   }));
   const instants = [...new Set(told.map(({ at }) => at))];
   const bands = instants.map(
-    (from, i): Band => ({
+    (from, i): StoryBand => ({
       from,
       to: instants[i + 1] ?? replay.endsAt,
       kind: "written",
@@ -36,10 +36,10 @@ export function storeLanes(replay: Replay, store: StoreReplay, words: typeof CLU
   return told.length === 0 ? keys : [...keys, { name: words.watcher, main: false, bands }];
 }
 
-function keyBands(key: string, replay: Replay, { changes, leases }: StoreReplay): Band[] {
+function keyBands(key: string, replay: Replay, { changes, leases }: StoreReplay): StoryBand[] {
   const own = changes.filter((change) => change.key === key);
   const level = (at: Micros): number => part(leaseLeft(replay, at) ?? 0, (leases[0]?.ttl ?? 0) * SECOND);
-  return own.flatMap(({ type, at, value, lease }, i): Band[] =>
+  return own.flatMap(({ type, at, value, lease }, i): StoryBand[] =>
     type === "delete"
       ? []
       : [
@@ -53,7 +53,7 @@ function keyBands(key: string, replay: Replay, { changes, leases }: StoreReplay)
   );
 }
 
-function wayBands(way: StoreReplay["way"], endsAt: Micros, words: typeof CLUSTER_EN): Band[] {
+function wayBands(way: StoreReplay["way"], endsAt: Micros, words: typeof CLUSTER_EN): StoryBand[] {
   const [durable = endsAt, applied = endsAt] = ["durable", "applied"].map(
     (stage) => way.find((step) => step.stage === stage)?.at,
   );

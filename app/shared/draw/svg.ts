@@ -1,4 +1,4 @@
-/** Plain SVG as text: shapes and attributes only, which a browser, a slide program and resvg all read alike. */
+/** Writes SVG as text, using only shapes and attributes that browsers, slide programs and resvg all render alike. */
 
 export interface Box {
   readonly x: number;
@@ -8,16 +8,17 @@ export interface Box {
 }
 
 export type Attributes = Readonly<Record<string, string | number | false | undefined>>;
-/** Markup. Words get into it through `text` and `escaped` alone. */
+/** Markup. Text must go through `escaped`. */
 export type Shapes = string | false | undefined | null | readonly Shapes[];
 
+/** Labels can contain user input, and XML cannot represent control characters or lone surrogates. */
 export function escaped(words: string): string {
   return words
     .replaceAll(/[\p{Cc}\p{Cs}\uFFFE\uFFFF]/gu, " ")
     .replaceAll(/[<>&"]/g, (sign) => `&#${sign.charCodeAt(0)};`);
 }
 
-export const rounded = (figure: number): number => Math.round(figure * 10) / 10;
+export const rounded = (value: number): number => Math.round(value * 10) / 10;
 
 export function joined(shapes: Shapes): string {
   return typeof shapes === "string" ? shapes : shapes ? shapes.map(joined).join("") : "";
@@ -56,7 +57,7 @@ export function cross(x: number, y: number, r: number, color: string): string {
   return path(`M${x - r} ${y - r}L${x + r} ${y + r}M${x + r} ${y - r}L${x - r} ${y + r}`, stroke(color, 2));
 }
 
-/** The cell with this number, in a grid of equal ones. */
+/** Cell `i` of a grid that fills the box. */
 export function cellOf(box: Box, i: number, columns: number, rows: number, gap: number): Box {
   const [across, down] = [(box.width + gap) / columns, (box.height + gap) / rows];
   return {

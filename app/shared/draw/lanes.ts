@@ -1,0 +1,74 @@
+/**
+ * Lays out bands on a time axis. The story's timeline (DOM), exported images and the catalogue (SVG) all draw from this.
+ *
+ * A band's outline shows what a client believes. Its fill shows how much of the lease is actually left.
+ */
+import type { Micros } from "../../../engine/index.ts";
+import { lengthOf, playbackTimeAt, type Span, type TimeScale } from "../../../engine/replay.ts";
+
+/** A value from 0 to 1 that changes linearly between its breaks, and may jump at them. */
+export interface Fill {
+  readonly levelAt: (at: Micros) => number;
+  readonly breaks: readonly Micros[];
+}
+
+export interface Band<Kind extends string = string> extends Span {
+  readonly kind: Kind;
+  readonly fill?: Fill;
+}
+
+/** Maps times to positions, in any unit. It is linear between its breaks. */
+export interface TimeAxis extends Span {
+  readonly xOf: (at: Micros) => number;
+  readonly breaks: readonly Micros[];
+}
+
+export interface PlacedBand<Item> {
+  readonly band: Item;
+  readonly x: number;
+  readonly width: number;
+  /** The corners of the fill's polygon. `y` runs from 0 at the band's top to 1 at its bottom. */
+  readonly fill: readonly (readonly [x: number, y: number])[] | null;
+}
+
+export function linearAxis({ from, to }: Span, left: number, width: number): TimeAxis {
+  const scale = width / Math.max(1, to - from);
+  return { from, to, xOf: (at) => left + (at - from) * scale, breaks: [] };
+}
+
+/** On this axis, width is playback time, so a slowed moment is wide. */
+export function playbackAxis(timeScale: TimeScale, left: number, width: number): TimeAxis {
+  const scale = width / lengthOf(timeScale);
+  return {
+    from: timeScale[0]?.from ?? 0,
+    to: timeScale.at(-1)?.to ?? 0,
+    xOf: (at) => left + playbackTimeAt(timeScale, at) * scale,
+    breaks: timeScale.map(({ from }) => from),
+  };
+}
+
+/** Drops the bands that are outside the axis, and clips the others to it. */
+export function layoutLane<Item extends Span & Pick<Band, "fill">>(
+  bands: readonly Item[],
+  axis: TimeAxis,
+  minWidth = 0,
+): PlacedBand<Item>[] {
+  return bands
+    .filter(({ from, to }) => to > axis.from && from < axis.to)
+    .map((band) => {
+      const span = { from: Math.max(band.from, axis.from), to: Math.min(band.to, axis.to) };
+      const x = axis.xOf(span.from);
+      const width = Math.max(minWidth, axis.xOf(span.to) - x);
+      return { band, x, width, fill: band.fill === undefined ? null : fillPolygon(band.fill, span, axis) };
+    });
+}
+
+function fillPolygon({ levelAt, breaks }: Fill, { from, to }: Span, axis: TimeAxis): [number, number][] {
+  const inside = [...new Set([...breaks, ...axis.breaks])].filter((at) => at > from && at < to).sort((a, b) => a - b);
+  const times = [from, ...inside.flatMap((at) => [at - 1, at]), Math.max(from, to - 1)];
+  return [
+    [axis.xOf(from), 1],
+    ...times.map((at): [number, number] => [axis.xOf(at), 1 - levelAt(at)]),
+    [axis.xOf(to), 1],
+  ];
+}
