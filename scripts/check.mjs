@@ -12,6 +12,8 @@ const STATIC = {
   types: () => runPackage(TOOLS.tsc, ["-b"]),
   lint: () => runPackage(TOOLS.oxlint, []),
   format: () => runPackage(TOOLS.biome, ["format", "."]),
+  // The lock indexes are ignored by git, but they are what imports each lock.
+  "unused code": () => runPackage(TOOLS.knip, ["--no-gitignore"]),
   async layers() {
     const { code, modules, problems } = await checkLayers(ROOT);
     console.log([...problems, `${modules} modules, ${problems.length} problems`].join("\n"));

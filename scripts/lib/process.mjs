@@ -68,6 +68,7 @@ export function runSource(file, args, options) {
 
 export const TOOLS = {
   biome: "@biomejs/biome/bin/biome",
+  knip: "knip/bin/knip.js",
   oxlint: "oxlint/bin/oxlint",
   playwright: "@playwright/test/cli.js",
   tsc: "typescript/bin/tsc",
