@@ -81,7 +81,7 @@ test("a turn is done the reader's own way, and his moment is a link", async ({ p
   await button(page, "Freeze it").click();
   await expect(page.getByText("Done, your own way. You froze n5.")).toBeVisible();
   await button(page, "Share").click();
-  await page.goto(await page.getByRole("textbox", { name: /^This moment/ }).inputValue());
+  await page.goto(await page.getByRole("textbox", { name: "Link to this moment" }).inputValue());
   await expect(member(page, "n5")).toHaveAccessibleName(/paused/);
   await expect(page.getByRole("alert").filter({ hasText: /\S/ })).toHaveCount(0);
 });

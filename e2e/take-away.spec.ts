@@ -37,35 +37,35 @@ async function decoded(page: Page, file: Buffer, type: string) {
 test("a story is saved as pictures, a video and a file, which opens as the same run", async ({ page, context }) => {
   await page.goto("/?story=figure-8&autoplay=0");
   await page.getByRole("button", { name: "Share" }).click();
-  const hash = hashIn(await page.getByRole("textbox", { name: /^This moment/ }).inputValue());
-  expect(await decoded(page, await saved(page, "as a picture", "PNG"), "image/png")).toEqual({
+  const hash = hashIn(await page.getByRole("textbox", { name: "Link to this moment" }).inputValue());
+  expect(await decoded(page, await saved(page, "Image of this moment", "PNG"), "image/png")).toEqual({
     frames: 1,
     width: 1_600,
     isDrawn: true,
   });
-  expect(await decoded(page, await saved(page, "as it is shown", "PNG"), "image/png")).toMatchObject({ isDrawn: true });
+  expect(await decoded(page, await saved(page, "Screenshot", "PNG"), "image/png")).toMatchObject({ isDrawn: true });
 
   await page.getByLabel("plays for").fill("-1");
   await page.getByRole("button", { name: "GIF" }).click();
   await expect(page.getByRole("dialog")).toContainText("Choose a range between");
   await page.getByLabel("plays for").fill("0.4");
-  expect(await decoded(page, await saved(page, "stretch", "GIF"), "image/gif")).toEqual({
+  expect(await decoded(page, await saved(page, "Animation", "GIF"), "image/gif")).toEqual({
     frames: 4,
     width: 800,
     isDrawn: true,
   });
-  const webm = await saved(page, "stretch", "WebM");
+  const webm = await saved(page, "Animation", "WebM");
   const player = await context.newPage();
   await player.setContent(`<video src="data:video/webm;base64,${webm.toString("base64")}"></video>`);
   await expect(player.locator("video")).toHaveJSProperty("duration", 0.4);
   await player.close();
 
-  const file = await saved(page, "as a file", "Save");
+  const file = await saved(page, "Run file", "Save");
   await open(page, file);
   await expect(page.getByRole("button", { name: "Keep the rule", exact: true }).first()).toBeVisible();
   await page.getByRole("button", { name: "Share" }).click();
   await expect(page.getByRole("textbox", { name: /^This story/ })).toHaveValue(/\/story\/figure-8\/$/);
-  expect(String(await saved(page, "as a picture", "SVG"))).toContain("n2 leads term");
+  expect(String(await saved(page, "Image of this moment", "SVG"))).toContain("n2 leads term");
   await open(page, file.subarray(0, 200));
   await expect(page.getByText(/The file is cut short.*The run goes on as it was/)).toBeVisible();
   expect(hashIn(await shareLink(page))).toBe(hash);
