@@ -16,8 +16,14 @@ test("the subject outlasts a reload and a link, and the ways out keep the looks"
   await page.goto(link);
   await expect(page.getByRole("log")).toBeVisible();
   await page.getByRole("button", { name: /^中文/ }).click();
-  await expect(page.getByRole("link", { name: "全部场景" })).toHaveAttribute("href", "stories/?lang=zh-CN&theme=dark");
-  await expect(page.getByRole("link", { name: "Lockstep" })).toHaveAttribute("href", "./?lang=zh-CN&theme=dark");
+  await expect(page.getByRole("link", { name: "全部场景" })).toHaveAttribute(
+    "href",
+    new URL("stories/?lang=zh-CN&theme=dark", page.url()).href,
+  );
+  await expect(page.getByRole("link", { name: "Lockstep" })).toHaveAttribute(
+    "href",
+    new URL("./?lang=zh-CN&theme=dark", page.url()).href,
+  );
 });
 
 test("a story and a language that are not there are said, with the way on", async ({ page }) => {
