@@ -2,18 +2,18 @@ import { spawn } from "node:child_process";
 import { env, platform, stdout } from "node:process";
 
 /**
- * Says where the page is served.
+ * Prints the page's URL.
  *
  * @param {string} address
- * @param {boolean} open whether a browser is to show it
+ * @param {boolean} open whether to open it in a browser
  */
 export function announce(address, open) {
-  stdout.write(`\n  Lockstep: ${address}\n\n  Ctrl+C ends it.\n`);
+  stdout.write(`\n  Lockstep: ${address}\n\n  Press Ctrl+C to stop.\n`);
   if (open) openInBrowser(address);
 }
 
 /**
- * As far as there is a screen; where there is none, the printed address is enough.
+ * Opens the URL in the default browser. Does nothing on Linux without a display.
  *
  * @param {string} url
  */
@@ -26,6 +26,6 @@ function openInBrowser(url) {
         ? ["cmd", ["/c", "start", "", url]]
         : ["xdg-open", [url]];
   const child = spawn(program, args, { stdio: "ignore", detached: true });
-  child.on("error", () => stdout.write("  (no browser could be opened)\n"));
+  child.on("error", () => stdout.write("  (could not open a browser)\n"));
   child.unref();
 }

@@ -3,7 +3,7 @@ import { pathToFileURL } from "node:url";
 import { findArtifacts } from "./artifacts.mjs";
 
 /**
- * Loads the gateway's Node side.
+ * Loads the bundled Node host of the engine.
  *
  * @returns {Promise<typeof import("../engine/node/index.ts")>}
  */

@@ -5,18 +5,20 @@ export interface EtcdOptions {
   readonly seed?: number | undefined;
   /** 1 to 9. Default: 3. */
   readonly members?: number | undefined;
-  /** One for each member. Default: free ports. */
+  /** One port per member. Default: free ports. */
   readonly ports?: readonly number[] | undefined;
-  /** In PEM. The ports then accept TLS as well. Clients are not asked for a certificate. */
+  /** PEM text. The ports then accept TLS as well. Clients are not asked for a certificate. */
   readonly tls?: { readonly cert: string; readonly key: string } | undefined;
   /** Host names that HTTP/1 requests may use besides those of loopback, such as host.docker.internal. */
   readonly allowedHosts?: readonly string[] | undefined;
   readonly release?: "3.7.4" | "3.4.23" | undefined;
   /** The text of a fault file. */
   readonly faults?: string | undefined;
-  /** Receives each event as it happens. */
+  /** Called for each event as it happens. */
   readonly onEvent?: (event: RunEvent) => void;
-  /** Receives only the injections. `onEvent` includes them. */
+  /** Called for each injected fault. `onEvent` receives these too. */
+  onFault?: (injection: Injection) => void;
+  /** Alias of `onFault`. */
   readonly onStrike?: (injection: Injection) => void;
 }
 
@@ -29,7 +31,7 @@ export interface Timed {
 
 export interface FaultEvent extends Timed {
   readonly type: "injected" | "ended";
-  /** As it was written. */
+  /** The fault line as written. */
   readonly fault: string;
   /** Members by id, clients by name. */
   readonly targets: readonly string[];
@@ -101,17 +103,17 @@ export interface Report {
   readonly events: readonly RunEvent[];
   /** The invariants that were checked. They are about the simulated cluster, not about your program. */
   readonly invariants: readonly string[];
-  /** The first violation of one, as a sentence. */
+  /** A description of the first invariant violation, or null. */
   readonly violation: string | null;
   /** Seconds by which the cluster's clock fell behind the wall clock after the first connection. */
   readonly lag: number;
   /** The record reached its size limit. The cluster kept serving, and the run file ends there. */
   readonly isFull: boolean;
-  /** Of the run file. */
+  /** The trace hash of the run file. */
   readonly hash: string;
   /** The text of the file that the page replays. Unless masked, it holds everything that the clients sent. */
   runFile(options?: { readonly masked?: boolean }): string;
-  /** The same as a link to this page, or null if the run is too large for one. */
+  /** The run as a link to the given Lockstep page, or null if it is too large for a link. */
   link(page: string, options?: { readonly masked?: boolean }): string | null;
   /** Alias of `violation`. */
   readonly broken: string | null;

@@ -1,4 +1,4 @@
-/** `lockstep/etcd`; etcd.d.mts says what it does. */
+/** The entry point of `lockstep/etcd`. The API is documented in etcd.d.mts. */
 import { loadEngine } from "./engine.mjs";
 
 /** @param {import("./etcd.d.mts").EtcdOptions} [options] */

@@ -4,7 +4,7 @@ import { parseArgs } from "node:util";
 const OF_GATEWAY = ["ports", "cert-file", "key-file", "allow-host"];
 
 /**
- * Ends the program after `--help`, and after a sentence about a flag that is wrong.
+ * Parses the flags. Exits after printing `--help` or a usage error.
  *
  * @param {string[]} args
  * @param {string} help
@@ -44,5 +44,5 @@ export function readFlags(args, help, more) {
 function portOf(given) {
   if (typeof given !== "string") return undefined;
   if (/^\d+$/.test(given) && Number(given) <= 65_535) return Number(given);
-  throw new Error(`--port ${given}: a port is a number from 0 to 65535`);
+  throw new Error(`--port ${given}: the port must be a number from 0 to 65535`);
 }

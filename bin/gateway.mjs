@@ -1,4 +1,4 @@
-/** `--gateway`: the site, and beside it a page whose cluster real programs reach. */
+/** `--gateway`: serves the site plus a page whose simulated cluster accepts real etcd clients. */
 import { loadEngine } from "./engine.mjs";
 import { UserError } from "./errors.mjs";
 import { answer, fileAt, filesIn, siteHandler } from "./server.mjs";
@@ -6,8 +6,8 @@ import { answer, fileAt, filesIn, siteHandler } from "./server.mjs";
 const USUAL_PORTS = "2379,22379,32379";
 export const GATEWAY_HELP = `With --gateway, real etcd clients can connect to the page's cluster:
 
-  --ports A,B,C                one for each member; 0 for a free one (default: ${USUAL_PORTS})
-  --cert-file F --key-file F   those ports take TLS as well
+  --ports A,B,C                one port per member; 0 picks a free port (default: ${USUAL_PORTS})
+  --cert-file F --key-file F   also accept TLS on those ports
   --allow-host NAME            also serve HTTP/1 requests for this host name; repeatable`;
 const PAGE = "/gateway.html";
 
@@ -40,7 +40,7 @@ export async function gatewayHandler(artifacts, flags, server, host) {
     handler(request, response) {
       const { url = "/", headers } = request;
       if (headers.host !== host || (headers.origin ?? `http://${host}`) !== `http://${host}`)
-        response.writeHead(403).end(`Open the address that was printed: http://${host}/…\n`);
+        response.writeHead(403).end(`Open the URL that lockstep printed: http://${host}/…\n`);
       else if (own.has(fileAt(url)))
         answer((path) => own.get(path), url, response.setHeader("x-frame-options", "DENY"));
       else serveSite(request, response);

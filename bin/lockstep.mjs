@@ -11,12 +11,12 @@ import { serve } from "./serve.mjs";
 import { DEFAULT_PORT } from "./server.mjs";
 
 const HELP = `Usage: lockstep [--port N] [--no-open] [--gateway]
-       lockstep etcd [flags] -- COMMAND …     a cluster for tests; see lockstep etcd --help
+       lockstep etcd [flags] -- COMMAND …     run tests against a simulated cluster; see lockstep etcd --help
 
 Serves Lockstep's page on 127.0.0.1, and opens it in your browser.
 
-  -p, --port N    the port; 0 for any free one (default: ${DEFAULT_PORT}, or a free one if that is taken)
-      --no-open   only print the address
+  -p, --port N    port to listen on; 0 picks a free port (default: ${DEFAULT_PORT}, or a free one if that is taken)
+      --no-open   print the URL without opening a browser
   -v, --version   print the version
   -h, --help      print this help
 

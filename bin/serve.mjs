@@ -1,4 +1,4 @@
-/** What `lockstep` and `npm start` have in common: open the port, get the page ready, and print its URL. */
+/** Shared by `lockstep` and `npm start`: opens the port, prepares the page and prints its URL. */
 import { announce } from "./browser.mjs";
 import { gatewayHandler } from "./gateway.mjs";
 import { listen, siteHandler } from "./server.mjs";

@@ -1,4 +1,4 @@
-/** Serves a built site to this machine. Its files are listed once, so no path that is asked for reaches the disk. */
+/** A static file server on loopback. Files are loaded up front, so request paths never reach the file system. */
 import { createHash } from "node:crypto";
 import { once } from "node:events";
 import { readdirSync, readFileSync, statSync } from "node:fs";
@@ -32,7 +32,8 @@ export async function listen(port) {
   } catch (error) {
     const { code, message } = /** @type {NodeJS.ErrnoException} */ (error);
     const problem = `Port ${port ?? DEFAULT_PORT} ${code === "EADDRINUSE" ? "is in use" : `cannot be used (${message})`}`;
-    if (port !== undefined) throw new UserError(`${problem}. Choose another, or --port 0 for any free one.`);
+    if (port !== undefined)
+      throw new UserError(`${problem}. Choose another with --port, or use --port 0 to pick a free one.`);
     console.error(`${problem}, so a free port is used instead. Choose one with --port.`);
     return await listen(0);
   }
@@ -61,7 +62,7 @@ export function siteHandler(site) {
 }
 
 /**
- * As a static host does: with a file, with the way to a folder that lacks its slash, or with the site's 404 page.
+ * Responds like a static host: with the file, a redirect that adds a folder's trailing slash, or the 404 page.
  *
  * @param {(path: string) => Buffer | string | undefined} read
  * @param {string} url
@@ -77,7 +78,7 @@ export function answer(read, url, response) {
   } else if (read(`${path}/index.html`) === undefined) {
     response.writeHead(404, { "content-type": TYPES.get(".html") }).end(read("/404.html") ?? "There is no such page.");
   } else {
-    // Relative, so that it holds behind a proxy's prefix too.
+    // The redirect is relative, so that it also works behind a proxy's path prefix.
     response.writeHead(302, { location: url.replace(/^[^?]*\/([^?]*)/, "./$1/") }).end();
   }
 }

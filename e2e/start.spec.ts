@@ -54,7 +54,7 @@ test("npm start serves every file of the site, rebuilds nothing the second time,
     const { port } = new URL(url);
     expect(await run(process.execPath, [...START, "--port", port], { output: "keep" })).toEqual({
       code: 1,
-      output: `Port ${port} is in use. Choose another, or --port 0 for any free one.\n`,
+      output: `Port ${port} is in use. Choose another with --port, or use --port 0 to pick a free one.\n`,
     });
   });
   // The notices depend on every bundle.

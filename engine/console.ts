@@ -1,4 +1,4 @@
-/** The door to how a console's lines are edited, which a page fetches when it shows one. */
+/** Engine entry point for console line editing, completion and history. The app loads it when it shows a console. */
 export { completions } from "./systems/etcd/core/ctl/complete.ts";
 export { EMPTY_HISTORY, entered, type History, shownLine, walked } from "./systems/etcd/core/shell/history.ts";
 export { PASTED_LINES_MAX } from "./systems/etcd/core/shell/shell.ts";

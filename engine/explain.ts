@@ -1,4 +1,4 @@
-/** The door to what a page needs to draw a chart and to answer "why?" from it. Nothing behind it runs a world. */
+/** Engine entry point for drawing the space-time diagram and answering "Why?". It includes no simulator code. */
 export * from "./chart/chart.ts";
 export { cell } from "./chart/table.ts";
 export type { TraceFormat } from "./chart/trace-text.ts";

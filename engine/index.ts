@@ -1,6 +1,4 @@
-/**
- * The engine's front door: what the app may import. `app/playback/live` alone also reaches into `worker/`, to start it.
- */
+/** The engine's main entry point for the app. Only `app/playback` also imports from `worker/`, to start the engine. */
 export { assert, AssertionError, present, unreachable } from "./base/assert.ts";
 export { type Both, both } from "./base/both.ts";
 export type { Brand } from "./base/brand.ts";

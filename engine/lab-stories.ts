@@ -1,4 +1,4 @@
-/** The door to the lock labs, which a page fetches when it shows one. */
+/** Engine entry point for the lock labs. The app loads it when it shows one. */
 export {
   checkLab,
   DEFAULT_PARAMS,

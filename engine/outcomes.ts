@@ -1,2 +1,2 @@
-/** The door to what came of each story's run. Types only: the build runs them, with `cli/outcomes.ts`. */
+/** Engine entry point for the types of story outcomes, which the build computes by running each story. */
 export type * from "./story/outcome/outcome.ts";

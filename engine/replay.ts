@@ -1,4 +1,4 @@
-/** The door to what a page needs to tell a story from its film. Nothing behind it runs a world. */
+/** Engine entry point for playing a story from its precomputed replay. It includes no simulator code. */
 export { describeAction } from "./story/asides.ts";
 export * from "./story/chapter.ts";
 export type { Claim } from "./story/claims.ts";

@@ -1,2 +1,2 @@
-/** The engine's second door: the stories themselves. A page fetches it when somebody asks for one. */
+/** Engine entry point for the stories about Raft's rules. The app loads it when the user opens one. */
 export { STORIES } from "./scenario/stories.ts";

@@ -1,4 +1,6 @@
-/** The door to the words that stand beside what they tell of, and to the keys that the page's dictionaries must have. */
+/**
+ * Engine entry point for UI strings declared next to commands and locks, and for the keys that dictionaries must have.
+ */
 import type { LAB_NOTES } from "./labs/notes.ts";
 import type { CLUSTER_NOTES } from "./scenario/fold/cluster-notes.ts";
 import type { Refusal } from "./sim/command.ts";

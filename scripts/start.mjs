@@ -12,7 +12,7 @@ import { log } from "./lib/log.mjs";
 
 const USAGE = `Usage: npm start -- [--port N] [--no-open] [--dev] [--gateway]
 
-  --port N    the port; 0 for any free one (default: ${DEFAULT_PORT}, or a free one if that is taken)
+  --port N    port to listen on; 0 picks a free port (default: ${DEFAULT_PORT}, or a free one if that is taken)
   --no-open   only print the URL
   --dev       serve the sources, and reload as they change
 

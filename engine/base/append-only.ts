@@ -1,11 +1,10 @@
 /**
- * As much of a list as a checkpoint holds. The list itself is only ever appended to, so whoever goes on with it shares the
- * array, and the checkpoint notes its length; whoever cuts it, or puts something in another one's place, makes another
- * array first.
+ * A checkpoint of an append-only list: the shared array and its length at the time. The owner may keep appending, but
+ * must copy the array before it truncates or overwrites items.
  */
 export interface AppendOnly<T> {
   readonly appendOnly: readonly T[];
-  /** Only so many of them belong to the checkpoint. */
+  /** Only the first `length` items belong to the checkpoint. */
   readonly length: number;
 }
 
@@ -13,7 +12,7 @@ export function appendOnly<T>(list: readonly T[]): AppendOnly<T> {
   return { appendOnly: list, length: list.length };
 }
 
-/** A list of one's own. */
+/** Returns the checkpointed items as a new array. */
 export function copyOf<T>({ appendOnly: list, length }: AppendOnly<T>): T[] {
   return list.slice(0, length);
 }

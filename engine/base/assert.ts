@@ -1,4 +1,4 @@
-/** A bug of ours, found: stops the run, and the trace shows where. Never used for an answer or a simulated fault. */
+/** Signals a bug in the engine and stops the run. Never used for a protocol error or a simulated fault. */
 export class AssertionError extends Error {
   override readonly name = "AssertionError";
 }
@@ -7,12 +7,12 @@ export function assert(condition: unknown, message: string): asserts condition {
   if (!condition) throw new AssertionError(message);
 }
 
-/** Closes a union: a case that was forgotten does not compile, and one that slips in at run time is named. */
+/** Exhaustiveness check: a missing case fails to compile, and an unexpected value throws at run time. */
 export function unreachable(value: never): never {
   throw new AssertionError(`unreachable: ${JSON.stringify(value)}`);
 }
 
-/** For a value that must be there by an invariant which the type cannot say. */
+/** Returns a value that an invariant guarantees to be non-null, and throws otherwise. */
 export function present<T>(value: T | null | undefined, what: string): T {
   if (value === null || value === undefined) throw new AssertionError(`missing: ${what}`);
   return value;

@@ -1,4 +1,4 @@
 declare const brand: unique symbol;
 
-/** A name that must not be mixed up with another: same at run time, another type at compile time. */
+/** A nominal type: `T` at run time, but not interchangeable with other `T`s at compile time. */
 export type Brand<T, Name extends string> = T & { readonly [brand]: Name };

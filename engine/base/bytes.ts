@@ -1,4 +1,7 @@
-/** Bytes in and out: little-endian integers, lengths before strings, CRC-32C. */
+/**
+ * Binary encoding: `ByteWriter` and `ByteReader` (little-endian integers, varints, length-prefixed strings), UTF-8 and
+ * CRC-32C.
+ */
 import { assert } from "./assert.ts";
 import { type ByteSequence, type Chunk, copyText, isSpliced, type Splice, SPLICE_MIN } from "./spliced-bytes.ts";
 
@@ -8,27 +11,27 @@ export function sameBytes(a: Uint8Array, b: Uint8Array): boolean {
   return true;
 }
 
-/** Up to so many bytes are copied one by one: what does it for many costs more than that before it begins. */
+/** Up to this length, a copy loop is faster than `TypedArray.set`. */
 const FEW = 64;
 
-/** Puts `from` into `to`, at a place that has room for it. */
+/** Copies `from` into `to` at offset `at`. `to` must be large enough. */
 export function copyInto(to: Uint8Array, at: number, from: Uint8Array): void {
   const { length } = from;
   if (length > FEW) to.set(from, at);
   else for (let i = 0; i < length; i += 1) to[at + i] = from[i] as number;
 }
 
-/** What a view costs, in bytes that are copied one by one. */
+/** Creating a subarray costs about as much as copying this many bytes. */
 const VIEW_COSTS = 24;
 
-/** Lengths below this have a view that is kept. */
+/** Subarrays are cached for lengths below this. */
 const VIEWS_MAX = 256;
 
-/** Grows as it is written; `take` gives a copy of exactly what was written and starts again. */
+/** A growable output buffer. `take` returns a copy of its contents and resets it. */
 export class ByteWriter {
   #bytes: Uint8Array;
   #length = 0;
-  /** Views of the first so many bytes, made once for each length: a view costs more than the bytes that most hold. */
+  /** Cached subarrays by length, because creating one costs more than writing a typical record. */
   #views: (Uint8Array | undefined)[] = [];
   /** Null if the writer copies everything. */
   #splices: Splice[] | null;
@@ -75,7 +78,7 @@ export class ByteWriter {
     }
   }
 
-  /** What is written, with room behind it. */
+  /** The backing array, including unused capacity. */
   protected get buffer(): Uint8Array {
     return this.#bytes;
   }
@@ -91,10 +94,10 @@ export class ByteWriter {
     this.#length += 4;
   }
 
-  /** A safe integer of at least 0, seven bits a byte. */
+  /** Writes a non-negative safe integer, seven bits per byte. */
   varint(value: number): void {
     if (value >= 0 && value < 128 && value === (value | 0)) return this.u8(value);
-    assert(Number.isSafeInteger(value) && value >= 0, "a varint is a safe integer of at least 0");
+    assert(Number.isSafeInteger(value) && value >= 0, "a varint must be a non-negative safe integer");
     let rest = value;
     while (rest >= 128) {
       this.u8((rest % 128) | 128);
@@ -134,7 +137,7 @@ export class ByteWriter {
     this.byteString(value);
   }
 
-  /** A string that has one character a byte (U+0000 to U+00FF), with its length before it. */
+  /** Writes a length-prefixed string that has one character per byte (U+0000 to U+00FF). */
   byteString(value: string): void {
     const { length } = value;
     this.varint(length);
@@ -144,7 +147,6 @@ export class ByteWriter {
     this.#length += length;
   }
 
-  /** Forgets what was written. */
   clear(): void {
     this.#length = 0;
     if (this.#splices !== null && this.#splices.length > 0) this.#splices = [];
@@ -181,7 +183,7 @@ export class ByteWriter {
     return { length, inline: this.takeView(), splices };
   }
 
-  /** What was written, to be read before anything else is written; starts again. */
+  /** Returns the contents without copying and resets the writer. The view is valid only until the next write. */
   takeView(): Uint8Array {
     const length = this.#length;
     this.#length = 0;
@@ -210,7 +212,7 @@ export class ByteWriter {
   }
 }
 
-/** Bytes that end too early or hold what cannot be. */
+/** Thrown for truncated or invalid input. */
 export class MalformedBytes extends Error {
   override readonly name = "MalformedBytes";
 }
@@ -265,7 +267,7 @@ export class ByteReader {
     }
   }
 
-  /** Few bytes are a copy, many a view: to be read, not to be written. */
+  /** Reads a length-prefixed field. The result may be a view of the input, so do not modify it. */
   bytes(): Uint8Array {
     return this.raw(this.varint());
   }
@@ -274,7 +276,7 @@ export class ByteReader {
     this.#need(length);
     const from = this.#at;
     this.#at += length;
-    // A view moves what it looks at out of the engine's own heap, which costs more than to copy a few bytes.
+    // Creating a view moves the buffer off the JavaScript heap, which costs more than copying a few bytes.
     if (length > VIEW_COSTS) return this.#bytes.subarray(from, this.#at);
     const copy = new Uint8Array(length);
     for (let i = 0; i < length; i += 1) copy[i] = this.#bytes[from + i] as number;
@@ -290,7 +292,7 @@ export class ByteReader {
   }
 }
 
-/** UTF-8 of a string; a lone surrogate becomes U+FFFD. (The engine has no TextEncoder: it knows no host.) */
+/** Encodes UTF-8; a lone surrogate becomes U+FFFD. The engine uses no host APIs, so it has no TextEncoder. */
 export function utf8Encode(text: string): Uint8Array {
   if (isAsciiText(text)) {
     const ascii = new Uint8Array(text.length);
@@ -321,7 +323,7 @@ export function utf8Encode(text: string): Uint8Array {
   return out.slice(0, n);
 }
 
-/** Of its UTF-8, in bytes. */
+/** The length of the text in UTF-8 bytes. */
 export function utf8Length(text: string): number {
   return isAsciiText(text) ? text.length : utf8Encode(text).length;
 }
@@ -331,7 +333,9 @@ function isAsciiText(text: string): boolean {
   return true;
 }
 
-/** Most text is ASCII, and as one call it makes one string; as many arguments as every engine takes. */
+/**
+ * ASCII up to this length is decoded in one `fromCharCode` call. Every JavaScript engine accepts this many arguments.
+ */
 const ASCII_MAX = 1_024;
 
 function isShortAscii(bytes: Uint8Array): boolean {
@@ -340,7 +344,7 @@ function isShortAscii(bytes: Uint8Array): boolean {
   return true;
 }
 
-/** The string of UTF-8 bytes; throws on what is not UTF-8. */
+/** Decodes UTF-8. Throws `MalformedBytes` on invalid input. */
 export function utf8Decode(bytes: Uint8Array): string {
   if (isShortAscii(bytes)) return String.fromCharCode.apply(null, bytes as unknown as number[]);
   let text = "";
@@ -348,7 +352,7 @@ export function utf8Decode(bytes: Uint8Array): string {
     const byte = bytes[i] as number;
     const length = byte < 0x80 ? 1 : byte < 0xc2 ? 0 : byte < 0xe0 ? 2 : byte < 0xf0 ? 3 : byte < 0xf5 ? 4 : 0;
     if (length === 0) throw new MalformedBytes("not UTF-8");
-    // A lead byte of n bytes has 7 - n bits of its own; each that follows has 6.
+    // The lead byte of an n-byte sequence has 7 - n payload bits; each continuation byte has 6.
     let code = length === 1 ? byte : byte & (0x7f >> length);
     for (let k = 1; k < length; k += 1) {
       const next = bytes[i + k];
@@ -362,7 +366,7 @@ export function utf8Decode(bytes: Uint8Array): string {
   return text;
 }
 
-/** Of a byte, and of a byte that one, two or three others follow: four bytes are looked up at once ("slicing by four"). */
+/** Lookup tables for the slicing-by-4 algorithm, which processes four bytes per step. */
 const CRC_TABLES: readonly [Int32Array, Int32Array, Int32Array, Int32Array] = (() => {
   const tables = [new Int32Array(256), new Int32Array(256), new Int32Array(256), new Int32Array(256)] as const;
   for (let n = 0; n < 256; n += 1) {

@@ -1,19 +1,20 @@
-/** Arrays that are used again: one that is made anew, or emptied by its length, gets new memory at the next push. */
+/**
+ * In-place array removal that keeps the capacity. A new array, or one emptied with `length = 0`, would allocate again
+ * on the next push.
+ */
 
-/** Takes the first `count` items out, in place and without giving the array's memory back. For short lists. */
+/** Removes the first `count` items. Intended for short lists. */
 export function removeFirst(list: unknown[], count: number): void {
   const left = list.length - count;
   for (let i = 0; i < left; i += 1) list[i] = list[i + count];
   while (list.length > left) list.pop();
 }
 
-/** Takes one item out, in place. */
 export function removeAt(list: unknown[], at: number): void {
   for (let i = at + 1; i < list.length; i += 1) list[i - 1] = list[i];
   list.pop();
 }
 
-/** Takes everything out. */
 export function removeAll(list: unknown[]): void {
   while (list.length > 0) list.pop();
 }

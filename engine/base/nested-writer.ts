@@ -1,14 +1,14 @@
-/** Bytes with parts whose length stands before them, and is known only when they are written. */
+/** A `ByteWriter` for nested, varint-length-prefixed fields whose length is known only after they are written. */
 import { ByteWriter } from "./bytes.ts";
 
 export class NestedWriter extends ByteWriter {
-  /** What is written from now until `closeLength` will have its length before it. */
+  /** Starts a length-prefixed field, which `closeLength` ends. */
   openLength(): number {
     this.u8(0);
     return this.length;
   }
 
-  /** @param start what `openLength` gave */
+  /** @param start the result of `openLength` */
   closeLength(start: number): void {
     const size = this.lengthFrom(start);
     if (size < 128) {

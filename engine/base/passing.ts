@@ -1,17 +1,17 @@
 /**
- * Things that come and go, by a number that only grows: messages on their way, requests that wait.
+ * A map for short-lived items with increasing integer ids, such as messages in flight or pending requests.
  *
- * A `Map` would do, but for its memory: each time the table of one is outgrown or full of deleted keys, V8 makes another
- * one and lets the old point to it. Once an old table has been moved to the old generation, the whole chain is kept
- * until the next full collection, with all that passed through. Here two arrays are used again and again.
+ * It avoids `Map` for memory reasons. When a `Map` grows or fills with deleted keys, V8 allocates a new table and links
+ * the old one to it. Once an old table reaches the old generation, the whole chain and its contents survive until the
+ * next full collection. This class reuses two arrays instead.
  */
-/** That many places may be empty before they are closed up, however little is left. */
+/** Number of empty slots that are always tolerated before compaction. */
 const EMPTY_MAX = 32;
 
 export class Passing<T> {
   /** Ascending. */
   readonly #ids: number[] = [];
-  /** Undefined where one has gone. */
+  /** Undefined for a removed item. */
   readonly #items: (T | undefined)[] = [];
   #size = 0;
 
@@ -19,7 +19,7 @@ export class Passing<T> {
     return this.#size;
   }
 
-  /** @param id larger than all before it that are still here */
+  /** @param id must be larger than every id in the map */
   add(id: number, item: T): void {
     this.#ids.push(id);
     this.#items.push(item);
@@ -31,12 +31,12 @@ export class Passing<T> {
     return at < 0 ? undefined : this.#items[at];
   }
 
-  /** @param id of one that is here */
+  /** @param id must be in the map */
   replace(id: number, item: T): void {
     this.#items[this.#find(id)] = item;
   }
 
-  /** It is not here any more. @returns undefined when it was not */
+  /** Removes and returns an item, or returns undefined if it is absent. */
   take(id: number): T | undefined {
     const at = this.#find(id);
     if (at < 0) return undefined;
@@ -48,12 +48,12 @@ export class Passing<T> {
     return item;
   }
 
-  /** All that are here, in the order of their numbers; a list of its own. */
+  /** A new array of all items, in id order. */
   values(): T[] {
     return this.#items.filter((item) => item !== undefined);
   }
 
-  /** The place of `id`, or -1. */
+  /** Binary search. Returns the position of `id`, or -1. */
   #find(id: number): number {
     const ids = this.#ids;
     let low = 0;

@@ -1,17 +1,17 @@
 /**
- * What tells the releases of a system apart. A rule is named by what it says, stands in one table with the releases that
- * brought it, and is looked up where it applies: nothing else compares versions.
+ * Feature flags for the releases of a simulated system. Each behaviour has a name and a table row that lists the
+ * releases that introduced it. No other code compares versions.
  */
 
 type Version = `${number}.${number}.${number}`;
 
 /**
- * By rule the releases that brought it, the oldest first: what reached older lines in a patch has one for each line, and
- * the last holds for all lines after it.
+ * For each rule, the releases that introduced it, oldest first. A backported rule has one entry per release line, and
+ * the last entry applies to all later lines.
  */
 export type BroughtBy<Rule extends string = string> = Readonly<Record<Rule, readonly Version[]>>;
 
-/** Makes the function that tells which rules of the table a release keeps. */
+/** Returns a cached function from a release to its flags. */
 export function rulesFrom<Rule extends string>(
   table: BroughtBy<Rule>,
 ): (release: string) => Readonly<Record<Rule, boolean>> {
@@ -30,7 +30,7 @@ export function rulesFrom<Rule extends string>(
   };
 }
 
-/** The line of a release: 3.7 of 3.7.4. */
+/** The release line: "3.7" for 3.7.4. */
 export function lineOf(release: string): string {
   return release.split(".").slice(0, 2).join(".");
 }

@@ -1,8 +1,8 @@
 /**
- * Seeded streams of integers: xoroshiro128+ from the package `pure-rand`.
+ * Seeded random number streams (xoroshiro128+ from `pure-rand`).
  *
- * Only integers are drawn, with operations that IEEE 754 fixes to the last bit, so that a seed means the same run in
- * every browser. One stream serves one link or one process: a draw more in one place changes no other place.
+ * They produce only integers, with operations that IEEE 754 defines exactly, so a seed gives the same run in every
+ * browser. Each link and process has its own stream, so an extra draw in one does not affect the others.
  */
 import { xoroshiro128plusFromState } from "pure-rand/generator/xoroshiro128plus";
 import { mixString, mixWord } from "./hash.ts";
@@ -11,11 +11,11 @@ import { mixString, mixWord } from "./hash.ts";
 export type RngState = readonly number[];
 
 export interface Rng {
-  /** A uniform integer of [0, n); n from 1 to 2^32. */
+  /** A uniform integer in [0, n), for n from 1 to 2^32. */
   below(n: number): number;
-  /** A uniform integer of [min, max], both included. */
+  /** A uniform integer in [min, max]. */
   between(min: number, max: number): number;
-  /** True with a probability of `perMillion` in a million; draws nothing at 0. */
+  /** True with probability `perMillion` / 1,000,000. At 0 it does not advance the stream. */
   rng(perMillion: number): boolean;
   state(): RngState;
 }
@@ -51,7 +51,7 @@ export function rngFor(seed: number, name: string): Rng {
   const words = [1, 2, 3, 4].map((lane) =>
     mixString(mixWord(mixWord(lane, seed >>> 0), Math.floor(seed / TWO_32)), name),
   );
-  words[0] = (words[0] ?? 0) | 1; // the all-zero state is the one that the generator never leaves
+  words[0] = (words[0] ?? 0) | 1; // the generator would be stuck in the all-zero state
   return new Stream(words);
 }
 

@@ -1,8 +1,8 @@
 /**
- * Structural sharing: `after`, but with every part that equals its counterpart in `before` taken from `before`.
+ * Structural sharing: returns `after`, reusing every subtree of `before` that is deeply equal.
  *
- * What comes from a worker is a copy, new down to the last leaf. Selectors compare by identity; without this, each
- * keyframe would render everything. For plain data only: objects, arrays and primitives.
+ * Data from a worker is a deep copy, and selectors compare by identity, so without this each keyframe would rerender
+ * everything. For plain data only: objects, arrays and primitives.
  */
 export function share<T>(before: unknown, after: T): T;
 export function share(before: unknown, after: unknown): unknown {
@@ -29,7 +29,7 @@ export function isEqual(a: unknown, b: unknown): boolean {
   return true;
 }
 
-/** A list counts as an object whose keys are its places. */
+/** Arrays count as objects keyed by index. */
 function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
   return typeof value === "object" && value !== null;
 }

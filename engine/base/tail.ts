@@ -1,11 +1,11 @@
 /**
- * The tail of a list that is indexed from 1: what came before its start is forgotten, what comes is appended.
+ * A 1-based list that can drop its prefix, like a compacted log.
  *
- * A checkpoint shares the array and notes its length; cutting off what a checkpoint holds copies first. Forgetting moves
- * a mark, and the array is trimmed when half of it is dead, so that no operation costs more for a longer list.
+ * A checkpoint shares the array and stores its length, so truncating checkpointed items copies first. Dropping a prefix
+ * only moves an index, and the array is trimmed once half of it is unused, which keeps operations amortized O(1).
  */
 export interface TailState<T> {
-  /** Shared with the list that goes on: only the first `length` belong to the checkpoint. */
+  /** Shared with the live list. Only the first `length` items belong to the checkpoint. */
   readonly items: readonly T[];
   readonly length: number;
   readonly offset: number;
@@ -16,9 +16,9 @@ export class Tail<T> {
   #items: T[] = [];
   /** The index of the array's first element. */
   #offset: number;
-  /** The first index that is not forgotten. */
+  /** The first index that has not been dropped. */
   #start: number;
-  /** How much of the array some checkpoint holds. */
+  /** Length of the array prefix that checkpoints share. */
   #shared = 0;
 
   constructor(start: number) {
@@ -30,7 +30,7 @@ export class Tail<T> {
     return this.#start;
   }
 
-  /** The last index; the one before the start when nothing is there. */
+  /** The last index, or `start - 1` if the list is empty. */
   get last(): number {
     return this.#offset + this.#items.length - 1;
   }
@@ -43,12 +43,12 @@ export class Tail<T> {
     this.#items.push(item);
   }
 
-  /** All of them from `from` on; a list of its own. */
+  /** A new array of the items from index `from` on. */
   from(from: number): T[] {
     return this.#items.slice(Math.max(from, this.#start) - this.#offset);
   }
 
-  /** Everything from `from` on is gone. */
+  /** Truncates the list from index `from` on. */
   cut(from: number): void {
     const keep = Math.max(0, from - this.#offset);
     if (keep >= this.#items.length) return;
@@ -59,7 +59,7 @@ export class Tail<T> {
     }
   }
 
-  /** Everything up to `index` is forgotten. */
+  /** Drops all items up to and including `index`. */
   forget(index: number): void {
     if (index < this.#start) return;
     this.#start = index + 1;
@@ -71,7 +71,7 @@ export class Tail<T> {
     this.#shared = 0;
   }
 
-  /** Empty again, and the next to come is `start`. */
+  /** Empties the list. The next item gets index `start`. */
   restart(start: number): void {
     this.#items = [];
     this.#shared = 0;

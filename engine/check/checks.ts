@@ -1,9 +1,8 @@
 /**
- * The Raft invariants, checked on the events of a trace as they come.
+ * Checks the Raft invariants incrementally against the trace.
  *
- * Every rule is judged from what is on record, never from inside a process, at a cost per event that does not grow with
- * the log. The first violation stays; what comes after it is not judged. The state is plain data: a run goes back to a
- * checkpoint and its checks go with it.
+ * The checks use only trace events, never a process's internals, and their cost per event does not grow with the log.
+ * They stop at the first violation. Their state is plain data, so it is saved and restored with a run's checkpoints.
  */
 import type { Message } from "../raft/types.ts";
 import type { ReplicaEvent } from "../replica/events.ts";
@@ -45,10 +44,10 @@ export type MachineCheck = (cluster: Cluster, member: Member, event: AnyEvent) =
 
 export class Checks {
   #cluster: Cluster;
-  /** Whose event was the last: several of one member follow each other, and a map is slower than a look at it. */
+  /** Caches the member of the last event. Events of one member come in runs, and this is faster than a map lookup. */
   #recent: Member | undefined;
   #violation: Violation | null;
-  /** The event of the newest command by which somebody ended a process as panicked. */
+  /** The trace event of the last `panic` command, whose panic is not a violation. */
   #panicAsked: number;
 
   readonly #machine: MachineCheck | null;
@@ -63,7 +62,7 @@ export class Checks {
     this.#panicAsked = state?.panicAsked ?? 0;
   }
 
-  /** What broke first, if anything did. */
+  /** The first violation, or null. */
   get violation(): Violation | null {
     return this.#violation;
   }
@@ -94,7 +93,7 @@ export class Checks {
     return this.#judgeMember(traced, member, event);
   }
 
-  /** What happens at every write or heartbeat has a switch to itself: to look at an event's type is what costs most. */
+  /** The events of every write or heartbeat have their own switch, because dispatch on the type is the main cost. */
   #judgeMember(traced: TraceEvent, member: Member, event: AnyEvent): ViolatedInvariant | null {
     const cluster = this.#cluster;
     switch (event.type) {
@@ -117,7 +116,7 @@ export class Checks {
       case "entries-shown":
         return onEntries(cluster, member, event.entries);
       case "match-advanced":
-        // A leader counts itself like any member: when its entries are durable.
+        // A leader may count its own entries only once they are durable.
         return event.peer === member.node ? ackTooEarly(member, member.term, event.match) : null;
       case "commit-advanced":
         return onCommit(cluster, member, event);

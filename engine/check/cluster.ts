@@ -1,9 +1,9 @@
 /**
- * What the checks know of all members together: who voted for whom and who led, which entry was made where, what is
- * committed, and what the machines have come to.
+ * The invariant checker's model of the whole cluster: votes, leaders, entries by term, the committed log and state
+ * machine hashes.
  *
- * Memory is bounded: entries are forgotten once every member's disk is past them, or when too many are kept for the
- * sake of one that stays away; terms are forgotten when many newer ones have come.
+ * Memory is bounded. Entries are dropped once every member has compacted past them, or when too many are kept for a
+ * lagging member. Old terms are dropped too.
  */
 import type { ConfState, EntryId, Index, NodeId, Term } from "../raft/types.ts";
 import type { ProcessId } from "../sim/command.ts";
@@ -14,7 +14,7 @@ import { Tail, type TailState } from "../base/tail.ts";
 const TERMS_KEPT = 256;
 /** Committed entries kept for a member that is far behind. */
 const HISTORY_KEPT = 50_000;
-/** How many commits pass between two looks at what may be forgotten. */
+/** Number of commits between two pruning passes. */
 const FORGET_EVERY = 256;
 
 export interface Leadership {
@@ -22,7 +22,7 @@ export interface Leadership {
   readonly incarnation: number;
 }
 
-/** A configuration, and the entry that put it in force. */
+/** A configuration and the index of the entry that activated it. */
 export interface ConfAt {
   readonly index: Index;
   readonly conf: ConfState;
@@ -43,19 +43,19 @@ export interface ClusterState {
 
 export class Cluster {
   readonly members = new Map<ProcessId, Member>();
-  /** What leaders have committed, in order. It only grows: whoever commits something else breaks a rule. */
+  /** The committed log. Committing a different entry at an existing index is a violation. */
   committed = new Tail<Link>(1);
-  /** A hash of the machine's state behind each entry, from whoever applied it first. */
+  /** A hash of the state machine after each entry, from the first member that applied it. */
   machines = new Tail<number>(1);
   /** A digest of what each entry changed in etcd's store, from the member that applied it first. */
   changes = new Tail<number>(1);
-  /** The entries that each term's leader made, by index: one leader makes them, in order. */
+  /** The entries that each term's leader created, by index. */
   readonly made = new Map<Term, Tail<Link>>();
   readonly leaders = new Map<Term, Leadership>();
   readonly votes = new Map<Term, Map<ProcessId, NodeId>>();
-  /** How far each term's leader committed. */
+  /** The highest index that each term's leader committed. */
   readonly commits = new Map<Term, Index>();
-  /** Configurations by the committed entry that put them in force; the first one is that of index 0. */
+  /** The history of committed configurations, starting at index 0. */
   confs: ConfAt[] = [];
   #sinceForget = 0;
 
@@ -67,7 +67,7 @@ export class Cluster {
     return index === 0 ? ROOT : this.committed.at(index);
   }
 
-  /** One that is founded from a backup: its history begins with a snapshot that no leader of its own committed. */
+  /** Starts the history at a snapshot, for a cluster restored from a backup. */
   beginAt(snapshot: EntryId): void {
     this.committed.restart(snapshot.index);
     this.committed.push({ ...ROOT, ...snapshot });
@@ -84,12 +84,12 @@ export class Cluster {
     return member;
   }
 
-  /** The configuration in force behind an entry; null when that is not known. */
+  /** The configuration in effect after an entry, or null if unknown. */
   confAt(index: Index): ConfState | null {
     return this.confs.findLast((known) => known.index <= index)?.conf ?? null;
   }
 
-  /** The entry of this id as its term's leader made it. */
+  /** The entry as its term's leader created it. */
   madeAt(term: Term, index: Index): Link | undefined {
     return this.made.get(term)?.at(index);
   }
@@ -108,7 +108,7 @@ export class Cluster {
       if (map.size > TERMS_KEPT) for (const old of map.keys()) if (old < term - TERMS_KEPT / 2) map.delete(old);
   }
 
-  /** Looks now and then at what nobody needs any more. */
+  /** Counts commits and periodically prunes history that no member needs. */
   noteCommits(count: number): void {
     this.#sinceForget += count;
     if (this.#sinceForget < FORGET_EVERY) return;
@@ -161,7 +161,7 @@ export class Cluster {
   }
 }
 
-/** Whether a majority of each half of the configuration is among those that `has` names; an empty half agrees. */
+/** Whether `has` holds for a majority of both halves of the configuration. An empty half always agrees. */
 export function hasQuorum(conf: ConfState, has: (id: NodeId) => boolean): boolean {
   return isMajority(conf.voters, has) && isMajority(conf.votersOutgoing, has);
 }

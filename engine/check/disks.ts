@@ -1,4 +1,7 @@
-/** What must hold of disks, and of promises that rest on them. Each function judges one event, then takes it into account. */
+/**
+ * Durability invariants: messages must wait for their fsync, and durable data must survive a crash. Each function
+ * checks one event and then updates the model.
+ */
 import { removeFirst } from "../base/lists.ts";
 import type { EntryId, Message, Term } from "../raft/types.ts";
 import type { ReplicaEvent } from "../replica/events.ts";
@@ -26,7 +29,7 @@ function linksOf(log: CheckedLog, entries: EventOf<"persist-begun">["entries"]):
   return links;
 }
 
-/** A snapshot of the own machine: the sync that makes it durable has just begun. */
+/** The member took a snapshot. The sync that makes it durable has just begun. */
 export function onSnapshotTaken(member: Member, { last }: EventOf<"snapshot-taken">): void {
   const token = member.writing.at(-1)?.token ?? null;
   member.writing.push({ token, hardState: null, links: NO_LINKS, snapshot: null, compact: last.index });
@@ -61,7 +64,7 @@ function settle(member: Member, { hardState, links, snapshot, compact }: Writing
   if (compact > 0) disk.compact(compact);
 }
 
-/** Votes and acknowledgements leave for others only when what they rest on is durable. */
+/** Checks that a vote or acknowledgement is sent only after the state that it reports is durable. */
 export function onSent(cluster: Cluster, member: Member, message: Message): ViolatedInvariant | null {
   if (message.type === "AppendEntriesReply")
     return message.rejected ? null : ackTooEarly(member, message.term, message.index);
@@ -73,7 +76,7 @@ export function onSent(cluster: Cluster, member: Member, message: Message): Viol
   return onVote(cluster, member.id, term, to) ?? voteTooEarly(member, term, to);
 }
 
-/** What only a candidate or a leader of its term says. */
+/** Whether only a candidate or leader sends this message. */
 function leadsOrAsks(message: Message): boolean {
   switch (message.type) {
     case "RequestVote":
@@ -87,17 +90,17 @@ function leadsOrAsks(message: Message): boolean {
   }
 }
 
-/** Could it stand once more in this term after a crash, and be elected twice? */
+/** The term must be durable, or the member could campaign in it again after a crash and be elected twice. */
 function termTooEarly({ diskTerm }: Member, term: Term): ViolatedInvariant | null {
   return diskTerm >= term ? null : violated("promise-before-fsync", { promise: "term", term, diskTerm });
 }
 
-/** The own vote counts like anybody's: when it is durable. */
+/** A candidate's own vote also counts only once it is durable. */
 export function onOwnVote(cluster: Cluster, member: Member, term: Term): ViolatedInvariant | null {
   return onVote(cluster, member.id, term, member.node) ?? voteTooEarly(member, term, member.node);
 }
 
-/** Could it vote for another one in this term after a crash? */
+/** The vote must be durable, or the member could vote again in this term after a crash. */
 function voteTooEarly({ diskTerm, diskVote }: Member, term: Term, candidate: string): ViolatedInvariant | null {
   return diskTerm > term || (diskTerm === term && diskVote === candidate)
     ? null
@@ -105,8 +108,8 @@ function voteTooEarly({ diskTerm, diskVote }: Member, term: Term, candidate: str
 }
 
 /**
- * Could it lack the entry, or follow an older leader, after a crash? An entry that a later leader replaced before it was
- * ever written is not lacking: what that leader sent is durable in its place.
+ * The term and entry must be durable, or after a crash the member could lack the entry or follow an older leader. An
+ * entry that a later leader replaced before it was written is fine, since the replacement is durable.
  */
 export function ackTooEarly({ diskTerm, disk }: Member, term: Term, index: number): ViolatedInvariant | null {
   return diskTerm >= term && (disk.last.index >= index || disk.last.term > term)
@@ -114,7 +117,7 @@ export function ackTooEarly({ diskTerm, disk }: Member, term: Term, index: numbe
     : violated("promise-before-fsync", { promise: "entries", term, index, diskTerm, diskLast: disk.last.index });
 }
 
-/** What it finds on its disk: all that was durable, and perhaps a part of what was on its way. */
+/** Checks that recovery found all durable data. It may also find some of the unsynced writes. */
 export function onRecoveredDisk(
   member: Member,
   event: EventOf<"recovered">,
@@ -138,7 +141,7 @@ function lostDurable(
   const { term, vote } = event;
   if (term < diskTerm || (term === diskTerm && diskVote !== null && vote !== diskVote))
     return violated("durable-is-kept", { term, vote, diskTerm, diskVote });
-  // Writes on their way may have replaced entries, or all of the log.
+  // Unsynced writes may have replaced some entries, or the whole log.
   let sureTo = disk.last.index;
   for (const { links, snapshot } of writing) {
     const first = snapshot?.index ?? links[0]?.index;

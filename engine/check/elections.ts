@@ -1,4 +1,4 @@
-/** What must hold of terms, votes and roles. Each function judges one event, then takes it into account. */
+/** Election invariants: terms, votes and roles. Each function checks one event and then updates the model. */
 import type { RaftEvent } from "../raft/events.ts";
 import type { NodeId, Term } from "../raft/types.ts";
 import type { ProcessId } from "../sim/command.ts";
@@ -27,7 +27,7 @@ export function onRole(
   return onLeader(cluster, member, incarnation);
 }
 
-/** A pre-vote is about a term that nobody has reached: it is no reason to reach it. */
+/** A pre-vote names a future term and must not make any member adopt it. */
 export function onHigherTerm({ message, term }: EventOf<"higher-term-seen">): ViolatedInvariant | null {
   const asks = message.type === "RequestVote" && message.pre;
   const grants = message.type === "RequestVoteReply" && message.pre && message.granted;
@@ -37,8 +37,8 @@ export function onHigherTerm({ message, term }: EventOf<"higher-term-seen">): Vi
 }
 
 /**
- * A vote that left, or a candidate's own that was counted. (One that stands and crashes before its own vote is durable
- * has not given it: it may vote for another one when it is back.)
+ * Records a vote that was sent, or a candidate's own vote once counted. A candidate that crashes before its vote is
+ * durable has not voted, and may vote for another member after restarting.
  */
 export function onVote(cluster: Cluster, voter: ProcessId, term: Term, candidate: NodeId): ViolatedInvariant | null {
   let votes = cluster.votes.get(term);
@@ -66,7 +66,7 @@ function onLeader(cluster: Cluster, member: Member, incarnation: number): Violat
   return lacksCommitted(cluster, member) ?? olderLeaderCanCommit(cluster, member);
 }
 
-/** Leader completeness, for all that was committed in terms before. */
+/** Leader Completeness: a new leader must have every entry committed in earlier terms. */
 function lacksCommitted(cluster: Cluster, { log, term }: Member): ViolatedInvariant | null {
   let index = 0;
   for (const [older, commit] of cluster.commits) if (older < term && commit > index) index = commit;
@@ -82,7 +82,7 @@ function lacksCommitted(cluster: Cluster, { log, term }: Member): ViolatedInvari
   });
 }
 
-/** Members that have not reached the new term are all that an older leader may still hear from. */
+/** Checks that the members still in older terms do not form a quorum for an old leader. */
 function olderLeaderCanCommit(cluster: Cluster, { term, id }: Member): ViolatedInvariant | null {
   for (const old of cluster.members.values()) {
     const { conf } = old;
@@ -94,7 +94,7 @@ function olderLeaderCanCommit(cluster: Cluster, { term, id }: Member): ViolatedI
   return null;
 }
 
-/** A leader hands over only to one that lacks nothing of its log. */
+/** A leader may send TimeoutNow only to a member that has its whole log. */
 export function onTimeoutNow(
   cluster: Cluster,
   { log }: Member,

@@ -12,7 +12,7 @@ import { mixWord } from "../base/hash.ts";
 import type { Micros } from "../base/units.ts";
 
 export interface Operation<Input, Output> {
-  /** Who asked; it has one operation at a time. */
+  /** Each client has one operation at a time. */
   readonly client: string;
   readonly input: Input;
   /** Null when no answer came: it may or may not have happened. */
@@ -22,18 +22,18 @@ export interface Operation<Input, Output> {
   readonly return: Micros | null;
 }
 
-/** What a correct system would do, one operation after the other. */
+/** The sequential specification. */
 export interface Model<State, Input, Output> {
   readonly initial: State;
-  /** The state after it, given what it answered; null when it cannot have answered that. `output` null: unknown. */
+  /** Returns the next state, or null if `output` is impossible. A null `output` means that the result is unknown. */
   step(state: State, input: Input, output: Output | null): State | null;
-  /** Whether it explains all that is known besides the answers; left out: it does. An order ends in such a state. */
+  /** An extra condition on the final state of a linearization. Default: always true. */
   readonly isEnough?: (state: State) => boolean;
   /** Equal for equal states only. */
   identity(state: State): string;
   /**
-   * A figure of the state that never falls, and that figure in an answer, when the system tells it (etcd's revision).
-   * It cuts off orders in which operations of unknown outcome have come too early.
+   * A monotonic counter, such as etcd's revision, read from a state (`of`) and from an output (`told`). It prunes
+   * orders in which operations of unknown outcome come too early.
    */
   readonly progress?: {
     of(state: State): number;
@@ -61,7 +61,7 @@ export const STATES_MAX = 300_000;
 interface Node<Input, Output> {
   readonly operation: Operation<Input, Output>;
   readonly index: number;
-  /** The node of its return; null at a return, and for what has none. */
+  /** The matching return node. Null for a return node, and for a call that never returned. */
   readonly returns: Node<Input, Output> | null;
   readonly isReturn: boolean;
   previous: Node<Input, Output> | null;
@@ -70,7 +70,7 @@ interface Node<Input, Output> {
 
 interface Choice<State, Input, Output> {
   readonly node: Node<Input, Output>;
-  /** Before it. */
+  /** The state before the operation. */
   readonly state: State;
 }
 
@@ -85,7 +85,7 @@ export function checkLinearizable<State, Input, Output>(
   const chosen: Choice<State, Input, Output>[] = [];
   let best: readonly Operation<Input, Output>[] = [];
   let stuck: Operation<Input, Output> | null = null;
-  /** The one whose answer tells less than the state that was about to be: it should have come before. */
+  /** A pending operation whose reported progress is behind the candidate state, so it must come earlier. */
   let late: Operation<Input, Output> | null = null;
   let state = model.initial;
   let node = head.next;
@@ -107,7 +107,7 @@ export function checkLinearizable<State, Input, Output>(
       node = node.next;
       continue;
     }
-    // A return is reached whose operation fits nowhere before it, or nothing is left: one choice back.
+    // Backtrack: the search reached the return of an operation that fits nowhere, or ran out of candidates.
     if (chosen.length >= best.length) {
       best = chosen.map((choice) => choice.node.operation);
       stuck = late ?? node?.operation ?? null;
@@ -122,7 +122,7 @@ export function checkLinearizable<State, Input, Output>(
   return { result: "linearizable", order: chosen.map((choice) => choice.node.operation), state };
 }
 
-/** One history for each part, such as a key, where parts have nothing to do with one another. */
+/** Splits the history into independent parts, such as keys, and checks each. */
 export function checkByPart<State, Input, Output>(
   model: Model<State, Input, Output>,
   history: readonly Operation<Input, Output>[],
@@ -139,7 +139,7 @@ export function checkByPart<State, Input, Output>(
   return new Map([...parts].map(([part, operations]) => [part, checkLinearizable(model, operations, statesMax)]));
 }
 
-/** The state after it; null when it does not fit here, or changes nothing and need not have happened. */
+/** The state after the operation. Null if it does not fit here, or if it has no known outcome and no effect. */
 function tried<State, Input, Output>(
   model: Model<State, Input, Output>,
   state: State,
@@ -165,7 +165,7 @@ function linked<Input, Output>(history: readonly Operation<Input, Output>[]): { 
     moments.push({ at: operation.call, node: { ...bare, returns, isReturn: false } });
     if (returns !== null && operation.return !== null) moments.push({ at: operation.return, node: returns });
   });
-  // What touches at one instant overlaps: calls come first. What never returned is tried last of what was called then.
+  // Operations that touch at one instant overlap, so calls sort before returns.
   moments.sort(
     (a, b) => a.at - b.at || Number(a.node.isReturn) - Number(b.node.isReturn) || a.node.index - b.node.index,
   );
@@ -202,16 +202,16 @@ function putBack<Input, Output>(node: Node<Input, Output>): void {
   if (next !== null) next.previous = node;
 }
 
-// ── what is done, and what was seen ──
+// ── the linearized set and the cache of visited states ──
 
-/** The operations of the order so far, as a set of bits. */
+/** The operations linearized so far, as a bit set. */
 class Done {
   missing: number;
   readonly #bits: Uint32Array;
   readonly #answered: readonly boolean[];
-  /** Operations whose answer tells the model's progress, by that figure. */
+  /** Operations whose output reports the model's progress, sorted by that value. */
   readonly #told: readonly { readonly index: number; readonly figure: number }[];
-  /** All before it are done. */
+  /** All reporting operations before this position are linearized. */
   #first = 0;
 
   constructor(
@@ -226,7 +226,7 @@ class Done {
         const figure = output === null ? null : (progress?.told(output as never) ?? null);
         return figure === null ? [] : [{ index, figure, call }];
       })
-      // Of equals the latest first: it is the one to be named when it does not fit.
+      // Among ties the latest call comes first, because that is the one to report if it does not fit.
       .sort((a, b) => a.figure - b.figure || b.call - a.call);
   }
 
@@ -245,14 +245,14 @@ class Done {
     this.#first = 0;
   }
 
-  /** A copy with one more in it. */
+  /** A copy of the bit set with `index` added. */
   with(index: number): Uint32Array {
     const bits = this.#bits.slice();
     bits[index >>> 5] = (bits[index >>> 5] as number) | (1 << (index & 31));
     return bits;
   }
 
-  /** An operation that is still to come, `index` not counted, and tells less than this progress; null if there is none. */
+  /** A pending operation, other than `index`, that reports less than this progress; null if there is none. */
   earlier(index: number, progress: number | undefined): number | null {
     if (progress === undefined) return null;
     while (this.#first < this.#told.length && this.has(this.#told[this.#first]?.index as number)) this.#first += 1;
@@ -273,7 +273,7 @@ class Seen {
   size = 0;
   readonly #buckets = new Map<number, { readonly bits: Uint32Array; readonly identity: string }[]>();
 
-  /** Whether it was not there; it is from now on. */
+  /** Adds the pair, and returns whether it was new. */
   isNew(bits: Uint32Array, identity: string): boolean {
     let hash = 0;
     for (const word of bits) hash = mixWord(hash, word);

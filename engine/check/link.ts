@@ -1,17 +1,17 @@
 /**
- * Entries as the checks know them: links of chains, each with a hash over itself and all before it.
+ * Log entries as a hash chain: each link hashes its entry and all earlier ones.
  *
- * Two logs are equal up to an index exactly when their links there are equal, so no check ever walks a log.
+ * Two logs match up to an index exactly when their links at that index are equal, so no check has to walk a log.
  */
 import { mixString, mixWord } from "../base/hash.ts";
 import type { EntryId, EntryType, Index, Term } from "../raft/types.ts";
 import type { EntryShown } from "../replica/events.ts";
 
 export interface Link extends EntryId {
-  /** Over this entry and all before it; null when what came before is not known. */
+  /** The hash of this entry and all before it; null if the prefix is unknown. */
   readonly hash: number | null;
   readonly type: EntryType;
-  /** Which request it stands for. */
+  /** The key of the client request in the entry. */
   readonly request: string | null;
 }
 
@@ -25,12 +25,12 @@ export function linkAfter({ hash: before }: Link, { term, index, type, label, re
   return { term, index, hash, type, request };
 }
 
-/** A link of which only the id is known. */
+/** A link for an entry of which only the term and index are known. */
 export function bareLink({ term, index }: EntryId): Link {
   return { term, index, hash: null, type: "normal", request: null };
 }
 
-/** Equal as far as both are known. */
+/** Compares ids, and hashes if both are known. */
 export function sameLink(a: Link, b: Link): boolean {
   return (
     a === b || (a.term === b.term && a.index === b.index && (a.hash === null || b.hash === null || a.hash === b.hash))

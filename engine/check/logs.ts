@@ -1,4 +1,4 @@
-/** What must hold of logs and of what is committed in them. Each function judges one event, then takes it into account. */
+/** Log and commit invariants. Each function checks one event and then updates the model. */
 import type { RaftEvent } from "../raft/events.ts";
 import type { EntryId, Index } from "../raft/types.ts";
 import type { EntryShown } from "../replica/events.ts";
@@ -45,7 +45,7 @@ export function onEntries(cluster: Cluster, member: Member, entries: readonly En
   return null;
 }
 
-/** Log matching: whoever holds an entry of this id holds the same chain up to it. */
+/** Log Matching: all logs with an entry of this term and index must have the same prefix. */
 function appendChecked(cluster: Cluster, log: CheckedLog, entry: EntryShown): ViolatedInvariant | null {
   const before = log.last;
   if (entry.index !== before.index + 1 || entry.term < before.term)
@@ -58,7 +58,7 @@ function appendChecked(cluster: Cluster, log: CheckedLog, entry: EntryShown): Vi
   return null;
 }
 
-/** What a disk held at the start, as a log. */
+/** Checks the log that a member recovered from its disk. */
 export function onRecoveredLog(
   cluster: Cluster,
   member: Member,
@@ -75,13 +75,13 @@ export function onRecoveredLog(
   return null;
 }
 
-/** The link of a snapshot's last entry, from wherever it is known. */
+/** Finds the link of a snapshot's last entry in any log that has it. */
 function linkOf(cluster: Cluster, { disk }: Member, id: EntryId): Link {
   const known = [cluster.committedAt(id.index), cluster.madeAt(id.term, id.index), disk.at(id.index)];
   return known.find((link) => link?.term === id.term) ?? bareLink(id);
 }
 
-/** The log begins anew behind a snapshot: that stands for committed entries only. */
+/** A snapshot replaces the log. It may cover only committed entries. */
 export function onSnapshot(
   cluster: Cluster,
   member: Member,
@@ -116,7 +116,7 @@ export function onCommit(
   return member.role === "leader" ? onLeaderCommit(cluster, member, link) : notCommitted(cluster, to, link);
 }
 
-/** A follower commits what a leader committed, and nothing else. */
+/** A follower may commit only entries that a leader committed. */
 function notCommitted(cluster: Cluster, index: Index, link: Link): ViolatedInvariant | null {
   if (index > cluster.commit)
     return violated("state-machine-safety", { index, entry: idText(link), committed: cluster.commit });
@@ -163,7 +163,9 @@ function onLeaderCommit(cluster: Cluster, member: Member, link: Link): ViolatedI
   return laterLeaderLacks(cluster, term, link);
 }
 
-/** A leader may commit when a later one is elected already: acknowledgements travel. The later one has the entry. */
+/**
+ * Delayed acknowledgements can let a leader commit after its successor is elected. The successor must have the entry.
+ */
 function laterLeaderLacks(cluster: Cluster, term: number, link: Link): ViolatedInvariant | null {
   for (const later of cluster.members.values()) {
     if (later.role !== "leader" || later.term <= term || later.log.base.index >= link.index) continue;

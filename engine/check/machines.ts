@@ -1,4 +1,4 @@
-/** What must hold of machines, configurations, answers and reads: of what applied entries do. */
+/** Invariants of applied entries: state machines, configurations, client responses and reads. */
 import { removeAt } from "../base/lists.ts";
 import { mixString } from "../base/hash.ts";
 import type { RaftEvent } from "../raft/events.ts";
@@ -18,7 +18,7 @@ export function onApplied(member: Member, { from, to }: EventOf<"applied">): Vio
   return null;
 }
 
-/** State-machine safety: each command once, in order, and everybody's machine comes to the same state. */
+/** State Machine Safety: each command is applied once, in order, and gives the same state on every member. */
 export function onCommand(
   cluster: Cluster,
   member: Member,
@@ -39,7 +39,7 @@ export function onCommand(
   return otherState(cluster, index, state);
 }
 
-/** From a snapshot, or from the disk at the start. */
+/** Checks a state machine restored from a snapshot or at boot. */
 export function onMachineRestored(
   cluster: Cluster,
   member: Member,
@@ -49,7 +49,7 @@ export function onMachineRestored(
   member.machine = index;
   const state = mixString(0, summary ?? "");
   const { machines } = cluster;
-  // The first word of a cluster that begins at a snapshot.
+  // The first known state of a cluster that starts from a snapshot.
   if (index === machines.start && machines.last < index) machines.push(state);
   return otherState(cluster, index, state);
 }
@@ -68,7 +68,7 @@ function otherState(cluster: Cluster, index: Index, state: number): ViolatedInva
   });
 }
 
-/** A configuration comes into force: by an applied entry, a snapshot, or at the start. */
+/** Checks a configuration that takes effect through an applied entry, a snapshot or a boot. */
 export function onConf(cluster: Cluster, member: Member, conf: ConfState): ViolatedInvariant | null {
   const from = member.confFrom;
   member.confFrom = null;
@@ -81,7 +81,7 @@ export function onConf(cluster: Cluster, member: Member, conf: ConfState): Viola
     return null;
   }
   const known = cluster.confAt(index);
-  // One that joins a cluster starts empty.
+  // A joining member starts with an empty configuration.
   if (known === null || sameConf(known, conf) || (index === 0 && conf.voters.length === 0)) return null;
   return violated("configuration-agrees", {
     index,
@@ -109,7 +109,7 @@ export function onRequest(member: Member, { client, request, key }: EventOf<"req
   const asked = member.request(client, request);
   if (asked === null) requests.push({ client, request, keys: [key] });
   else asked.keys = [...asked.keys.slice(-KEYS_KEPT), key];
-  // Many are never answered: their connection broke.
+  // Bound the list, because requests on a broken connection are never answered.
   if (requests.length > REQUESTS_KEPT) removeAt(requests, 0);
 }
 
@@ -136,7 +136,7 @@ export function onAnswered(
   return null;
 }
 
-/** A leader is asked for a read index: by now, so much is committed. */
+/** Remembers the cluster's commit index when a leader receives a ReadIndex request. */
 export function onReadAsked(cluster: Cluster, member: Member, context: string): void {
   if (!member.reads.has(context)) member.reads.set(context, cluster.commit);
 }

@@ -1,7 +1,7 @@
 /**
- * A member as the trace shows it: its log in memory, what of it is durable, and its part in the cluster.
+ * The invariant checker's model of one member: its log in memory, its log on disk, and its role.
  *
- * Nothing here asks a process anything. The durable side follows `persist-begun`, `sync-began` and `synced`.
+ * It is built from the trace alone. The disk follows the `persist-begun`, `sync-began` and `synced` events.
  */
 import { removeAt } from "../base/lists.ts";
 import type { ConfState, HardState, Index, NodeId, Role, Term } from "../raft/types.ts";
@@ -14,7 +14,7 @@ export interface LogState {
   readonly links: TailState<Link>;
 }
 
-/** A log from behind its base: the last entry that is compacted away or covered by a snapshot. */
+/** The log after `base`, which is the last entry compacted or covered by a snapshot. */
 export class CheckedLog {
   base: Link = ROOT;
   #links = new Tail<Link>(1);
@@ -59,20 +59,20 @@ export class CheckedLog {
   }
 }
 
-/** A write on its way to the disk. */
+/** A write that is not yet durable. */
 export interface Writing {
   /** The sync that makes it durable; null until one has begun. */
   token: number | null;
   readonly hardState: HardState | null;
-  /** In place of everything from the first on. */
+  /** Entries that replace the log from the first one's index on. */
   readonly links: readonly Link[];
-  /** A received snapshot, behind which the log begins anew. */
+  /** A received snapshot, which replaces the log. */
   readonly snapshot: Link | null;
-  /** A snapshot of the own machine: what it covers is not needed any more. */
+  /** The index of a local snapshot, up to which the log can be compacted. */
   readonly compact: Index;
 }
 
-/** A client's request that was taken and not answered, and the entries that may stand for it. */
+/** An unanswered client request and the keys of the entries that may carry it. */
 export interface Asked {
   readonly client: string;
   readonly request: number;
@@ -82,20 +82,20 @@ export interface Asked {
 interface MemberFields {
   readonly id: ProcessId;
   up: boolean;
-  /** Somebody wiped its disk or turned a bit over: what it promised may be gone. */
+  /** A fault wiped or corrupted the disk, so durable data may be missing. */
   damaged: boolean;
   role: Role;
   term: Term;
   commit: Index;
   applied: Index;
-  /** The last entry that its machine has. */
+  /** The last index applied to the state machine. */
   machine: Index;
   conf: ConfState | null;
   diskTerm: Term;
   diskVote: NodeId | null;
-  /** The last change of membership in its log. */
+  /** The index of the last membership change in the log. */
   lastConfChange: Index;
-  /** Where the next configuration comes from: an entry that is applied, or a snapshot. */
+  /** The source of the next configuration: an applied entry or a snapshot. */
   confFrom: { readonly index: Index; readonly applied: boolean } | null;
 }
 
@@ -110,7 +110,7 @@ export interface MemberState extends Readonly<MemberFields> {
 
 export class Member implements MemberFields {
   readonly id: ProcessId;
-  /** The same id as Raft names it. */
+  /** The same id, typed as a Raft `NodeId`. */
   readonly node: NodeId;
   log = new CheckedLog();
   disk = new CheckedLog();
@@ -128,11 +128,11 @@ export class Member implements MemberFields {
   confFrom: MemberFields["confFrom"] = null;
   readonly writing: Writing[] = [];
   /**
-   * Requests that were taken and not answered: which entry each stands for. Several, when a client that was restarted
-   * counts from one again while its old connection is not known to be gone.
+   * Unanswered requests. One can have several keys, because a restarted client numbers its requests from 1 again while
+   * its old connection still appears open.
    */
   readonly requests: Asked[] = [];
-  /** Reads that are not confirmed: what was committed, anywhere, when they came. */
+  /** For each unconfirmed read, the cluster's commit index when it arrived. */
   readonly reads = new Map<string, Index>();
   /** The request key of each etcd call that was proposed here and is not yet applied. */
   readonly proposals = new Map<string, string>();
@@ -142,7 +142,7 @@ export class Member implements MemberFields {
     this.node = id as string as NodeId;
   }
 
-  /** Its memory is gone. */
+  /** Discards the volatile state after a crash. */
   goDown(): void {
     this.up = false;
     this.role = "follower";
@@ -152,7 +152,7 @@ export class Member implements MemberFields {
     this.proposals.clear();
   }
 
-  /** Mostly there are one or two: looking is faster than a map, and leaves less behind. */
+  /** There are usually one or two requests, so a linear search is faster than a map and allocates less. */
   request(client: string, request: number): Asked | null {
     return this.requests.find((asked) => asked.request === request && asked.client === client) ?? null;
   }

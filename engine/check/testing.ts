@@ -1,4 +1,4 @@
-/** Hand-made traces for tests: the events of a small cluster, one by one, given to the checks. */
+/** Test helper that builds the trace of a small cluster, event by event, and feeds it to the invariant checks. */
 import type { ConfState, HardState, NodeId, Role, Term } from "../raft/types.ts";
 import type { EntryShown, ReplicaEvent } from "../replica/events.ts";
 import type { ProcessId } from "../sim/command.ts";
@@ -49,7 +49,7 @@ export class Story {
     return this.event(id, { type: "entries-shown", entries });
   }
 
-  /** A write, and its sync when it is to be durable. */
+  /** Emits a write and, if `durable`, the completion of its sync. */
   write(id: NodeId, hardState: HardState | null, entries: readonly EntryShown[], durable = true): this {
     const [first, last] = [entries[0], entries.at(-1)];
     const span = first === undefined || last === undefined ? null : { first, last };
@@ -72,7 +72,7 @@ export class Story {
     return this.event(from, { type: "sent", ...message, body: { from, to, ...body } });
   }
 
-  /** Its own vote is counted. */
+  /** The candidate counts its own vote. */
   ownVote(id: NodeId, term: Term): this {
     const counts = { granted: 1, refused: 0, answers: [] };
     return this.event(id, { type: "votes-tallied", from: id, answer: true, pre: false, term, ...counts });
@@ -90,7 +90,7 @@ export class Story {
     return this.event(id, { type: "commit-advanced", from, to });
   }
 
-  /** One of three is elected by itself and another, appends, and commits what both hold. */
+  /** Elects `leader` with the vote of `follower`, then replicates and commits `entries` on both. */
   leadership(leader: NodeId, follower: NodeId, term: Term, entries: readonly EntryShown[], commitFrom = 0): this {
     this.role(leader, "candidate", term).write(leader, { term, vote: leader, commit: 0 }, []);
     this.role(follower, "follower", term).write(follower, { term, vote: leader, commit: 0 }, []);

@@ -1,10 +1,8 @@
-/**
- * What must hold, by name, and how it is told that something did not.
- */
+/** The names of the Raft invariants, and the type that describes a violation. */
 import type { Micros } from "../base/units.ts";
 import type { ProcessId } from "../sim/command.ts";
 
-/** Every rule and its source, in the order in which a page may show them. Sections are of the extended Raft paper. */
+/** Each invariant and its source, in display order. Sections refer to the extended Raft paper. */
 export const RULES = {
   /** At most one leader can be elected in a term. */
   "election-safety": "§5.2, Figure 3",
@@ -12,25 +10,25 @@ export const RULES = {
   "leader-append-only": "§5.3, Figure 3",
   /** Two logs that hold an entry of the same index and term are equal up to it. */
   "log-matching": "§5.3, Figure 3",
-  /** What was committed in a term is in the logs of the leaders of all later terms. */
+  /** An entry committed in a term is in the logs of the leaders of all later terms. */
   "leader-completeness": "§5.4, Figure 3",
-  /** No two machines apply different entries at one index, or come to different states there. */
+  /** No two state machines apply different entries, or reach different states, at one index. */
   "state-machine-safety": "§5.4.3, Figure 3",
   /** A leader commits entries of older terms only along with one of its own. */
   "commit-own-term": "§5.4.2, Figure 8",
-  /** A member gives one vote a term, restarts or not. */
+  /** A member votes at most once per term, even across restarts. */
   "one-vote-a-term": "§5.2, Figure 2",
-  /** A vote or an acknowledgement leaves, or counts, only when what it rests on is durable. */
+  /** A vote or acknowledgement is sent or counted only after the state that it reports is durable. */
   "promise-before-fsync": "Figure 2, thesis §3.8",
-  /** What was durable is there after a restart. */
+  /** Durable data survives a restart. */
   "durable-is-kept": "Figure 2, persistent state",
-  /** A member's term never falls. */
+  /** A member's term never decreases. */
   "term-goes-back": "§5.1",
-  /** A member's commit index never falls while it runs, and what it applies is committed. */
+  /** A running member's commit index never decreases, and it applies only committed entries. */
   "commit-goes-back": "§5.3",
-  /** While a leader of a later term is there, no quorum is left for an older one. */
+  /** Once a later term has a leader, no quorum remains for an older leader. */
   "one-leader-commits": "§5.4",
-  /** Who leads was voted for, and what is committed is durable, by a majority of each half of the configuration. */
+  /** Every election and commit has a majority of each half of the configuration. */
   "quorum-overlap": "§6, thesis §4.3",
   /** Only voters stand for election. */
   "only-voters-stand": "thesis §4.2.1",
@@ -40,13 +38,13 @@ export const RULES = {
   "one-change-at-a-time": "thesis §4.1",
   /** Asking for a pre-vote raises nobody's term. */
   "pre-vote-is-free": "thesis §9.6",
-  /** Who is told to take over holds all of the leader's log. */
+  /** The target of a leadership transfer has the leader's whole log. */
   "transfer-to-complete": "thesis §3.10",
-  /** A read waits for everything that was committed when it was asked. */
+  /** A read reflects every entry that was committed when it was issued. */
   "linearizable-read": "§8, thesis §6.4",
-  /** A request that was answered stands in the log as committed, where it was said to. */
+  /** An acknowledged write is committed at the index that was reported. */
   "acknowledged-write": "§8",
-  /** No member finds a contradiction in what it holds, unless somebody damaged its disk. */
+  /** No member panics, unless a fault damaged its disk. */
   "no-panic": "§5",
 } as const;
 
@@ -55,14 +53,14 @@ export type RuleName = keyof typeof RULES;
 export type Detail = number | string | null | readonly string[];
 export type Details = Readonly<Record<string, Detail>>;
 
-/** A rule that does not hold, and what it was judged by. */
+/** A violated invariant. `figures` holds the values involved. */
 export interface ViolatedInvariant {
   readonly rule: RuleName;
   readonly figures: Details;
 }
 
 export interface Violation extends ViolatedInvariant {
-  /** The trace event that broke it. */
+  /** The id of the violating trace event. */
   readonly event: number;
   readonly at: Micros;
   readonly process: ProcessId | null;

@@ -1,4 +1,4 @@
-/** Ends the record where a run file would be full. The page and `lockstep etcd` both keep serving after that. */
+/** Stops recording when the run file would exceed its limits. The cluster keeps serving afterwards. */
 import type { HashedPosition, RecordGuard } from "../scenario/record-guard.ts";
 import type { RunLimits } from "../scenario/run-file.ts";
 import type { Command } from "../sim/command.ts";

@@ -1,4 +1,4 @@
-/** External clients as the scenario layer sees them, and their lock events as the report lists them. */
+/** Tracks external clients and their locks, for fault conditions and for the run's report. */
 import type { ProcessId } from "../sim/command.ts";
 import type { TraceEvent } from "../sim/events.ts";
 import { slotOf } from "../systems/etcd/external/calls.ts";
@@ -10,11 +10,11 @@ import type { LockNotice } from "./notices.ts";
 
 export class ExternalClients implements LockClients {
   readonly ids = SLOTS;
-  /** Of every client that has connected. */
+  /** The names of all clients that have connected. */
   readonly names = new Set<string>();
   readonly #tracker = new LockTracker((event) => this.#lockEvent(event));
   readonly #listener: (notice: Omit<LockNotice, "time">) => void;
-  /** Predicates read the claims after every round. Null after a change. */
+  /** Cached, because predicates read the claims after every round. Null after a change. */
   #claims: readonly LockClaim[] | null = null;
 
   constructor(listener: (notice: Omit<LockNotice, "time">) => void) {

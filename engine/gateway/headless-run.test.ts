@@ -76,7 +76,9 @@ it.each([
   for (let i = 0; i < 30; i += 1)
     expect(await test.ask(1, "KV/Put", { key: "k", value: '\0\xff"'.repeat(200) })).not.toBe("");
   const { record } = test.run;
-  expect(test.notices).toMatchObject([{ type: "warning", message: expect.stringContaining("the record is full") }]);
+  expect(test.notices).toMatchObject([
+    { type: "warning", message: expect.stringContaining("the recording hit its size limit") },
+  ]);
   expect(test.run.commands.length).toBeLessThan(30);
   expect(Buffer.byteLength(runFileOf(record))).toBeLessThan(limits.bytes + 1_000);
   expect(replayed(record).hash).toBe(record.hash);

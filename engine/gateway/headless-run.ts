@@ -1,4 +1,4 @@
-/** A run without a page: a simulation whose faults start at the first connection, with the record that replays it. */
+/** A run without a page: a simulation whose fault schedule starts at the first connection, and its recording. */
 import { type Micros, MS, SECOND } from "../base/units.ts";
 import { Checks } from "../check/checks.ts";
 import type { Violation } from "../check/violation.ts";
@@ -25,7 +25,7 @@ import { impairedSlots, targetedSlots } from "./slot-faults.ts";
 export interface HeadlessOptions {
   readonly faults: readonly Fault[];
   readonly onNotice: (notice: Notice) => void;
-  /** A fault has hit this slot because of the client that uses it. */
+  /** Called when a fault aimed at a specific client hits its slot. */
   readonly onClientFault?: (slot: ProcessId) => void;
   readonly limits?: RunLimits | undefined;
 }
@@ -43,14 +43,14 @@ export class HeadlessRun implements SessionRun {
   readonly #options: HeadlessOptions;
   readonly #hash = new TraceHash();
   readonly #checks: Checks;
-  /** The slots that a fault has hit because of the client that used them. */
+  /** The slots hit by a fault that was aimed at a specific client. */
   readonly #targeted = new Set<ProcessId>();
 
   constructor(registry: SystemRegistry, spec: RunSpec, options: HeadlessOptions) {
     this.#checks = new Checks(null, registry.machineCheck);
     this.spec = spec;
     this.#options = options;
-    const message = "the record is full, so the run file ends here; the cluster keeps serving";
+    const message = "the recording hit its size limit, so the run file ends here; the cluster keeps serving";
     this.guard = new BoundedRecord(options.limits, () =>
       options.onNotice({ time: this.time, type: "warning", message }),
     );

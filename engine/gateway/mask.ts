@@ -1,6 +1,6 @@
 /**
- * Takes values and passwords out of what programs sent. A mask is as long as its value, and two are equal only if the
- * values were; those of one length also keep their order. Keys and names stay.
+ * Masks the values and passwords that external clients sent. Masks preserve length, equality, and the order among
+ * values of one length. Keys and names are not masked.
  */
 import { MalformedBytes } from "../base/bytes.ts";
 import { type Bytes, fromArray, fromText, toArray } from "../systems/etcd/core/api/bytes.ts";
@@ -9,7 +9,7 @@ import { decode, type Descriptor, encode, type Field } from "../systems/etcd/cor
 import type { Recorded } from "../sim/command.ts";
 
 const SECRET_FIELDS = new Set(["value", "password", "hashedPassword"]);
-/** One that a member gave out. It follows from the seed, and the replay needs it. */
+/** An auth token issued by a simulated member. It derives from the seed and the replay needs it, so it is kept. */
 const OWN_TOKEN = /^[A-Za-z]{16}\.\d+$/;
 
 type Swap = (secret: Bytes) => Bytes;
@@ -24,7 +24,7 @@ export function maskValues<One extends Recorded>(commands: readonly One[]): One[
   return swapAll(commands, (secret) => masks.get(secret) ?? "");
 }
 
-/** By rank among those of its length: nothing of a value goes into its mask. */
+/** Derives each mask from the value's rank among values of its length, never from its content. */
 function masksOf(secrets: ReadonlySet<Bytes>): Map<Bytes, Bytes> {
   const counts = new Map<number, number>();
   const ranked = [...secrets].sort().map((secret) => {
@@ -37,7 +37,7 @@ function masksOf(secrets: ReadonlySet<Bytes>): Map<Bytes, Bytes> {
   );
 }
 
-/** In letters behind stars, unless there are more values than letters can tell apart. */
+/** Writes the rank in base 36, padded with stars, or in raw bytes if base 36 does not fit. */
 function spell(rank: number, count: number, length: number): Bytes {
   const digitsIn = (base: number): number => (count - 1).toString(base).length;
   if (length === 0) return "";
@@ -61,7 +61,7 @@ function swapAll<One extends Recorded>(commands: readonly One[], swap: Swap): On
   });
 }
 
-/** What cannot be read may hold anything, and becomes other bytes that cannot. */
+/** An undecodable message may contain secrets, so it is replaced by other undecodable bytes. */
 function swapInBytes(method: string, bytes: Bytes, swap: Swap): Bytes {
   const unreadable = "\xff".repeat(bytes.length);
   if (!isMethod(method)) return unreadable;

@@ -9,7 +9,9 @@ import { maskValues } from "./mask.ts";
 
 type OneBranch = Pick<RunToShare, "spec" | "commands" | "at" | "n" | "hash">;
 
-/** With masks for values, and the hash that this gives. It is told anew, since a transaction may compare values by order. */
+/**
+ * Returns the run with masked values and its new hash. It is rerun, because transactions may compare values by order.
+ */
 export function maskedRun(registry: SystemRegistry, { spec, commands: given, at }: OneBranch): OneBranch {
   const tale = { spec, commands: maskValues(markMessages(registry, spec, given)), at, eventsMax: NO_LIMIT };
   const { commands, n } = present(retell(registry, tale), "a run without a limit");

@@ -1,4 +1,4 @@
-/** What a run without a page reports as it happens. `bin/etcd.d.mts` publishes and documents the same shapes. */
+/** The events that a headless run reports. `bin/etcd.d.mts` publishes and documents the same shapes. */
 import type { Ending } from "../systems/etcd/ownership.ts";
 
 interface Timed {

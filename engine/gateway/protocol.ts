@@ -1,4 +1,4 @@
-/** What passes between the ports and the world, in one process or as JSON over the page's socket. */
+/** Messages between the TCP ports and the simulation, passed in-process or as JSON over the page's WebSocket. */
 import type { Bytes } from "../systems/etcd/core/api/bytes.ts";
 import type { EtcdError } from "../systems/etcd/core/api/errors.ts";
 import type { Release } from "../systems/etcd/core/releases.ts";
@@ -7,9 +7,9 @@ import type { CommandOf, ProcessId } from "../sim/command.ts";
 export type ClientMessage = CommandOf<"outside">;
 
 export type ServerMessage =
-  /** The first pong of a connection says that the member serves it. */
+  /** The first pong of a connection means that the member has accepted it. */
   | { readonly is: "pong" | "closed"; readonly connection: number }
-  /** `weight`: what it takes of a watch's window. */
+  /** `weight`: the bytes that it uses of a watch's flow-control window. */
   | {
       readonly is: "message";
       readonly connection: number;
@@ -18,21 +18,21 @@ export type ServerMessage =
       readonly weight: number;
     }
   | { readonly is: "end"; readonly connection: number; readonly call: number; readonly error: EtcdError | null }
-  /** So many of the things that were said are dealt with: the ports read on. */
+  /** Number of inputs processed, used for backpressure. */
   | { readonly is: "taken"; readonly count: number }
   /** The slots that new processes should avoid from here on. */
   | { readonly is: "faulted"; readonly slots: readonly ProcessId[] }
-  /** Which etcd answers from here on. */
+  /** The etcd release being simulated. */
   | { readonly is: "release"; readonly release: Release };
 
 export interface GatewayStatus {
-  /** Of real programs, now; the view also has those that are replayed. */
+  /** Number of live external connections. The view also shows replayed ones. */
   readonly connections: number;
-  /** `past`: it stands still at an earlier moment. The others are of the page's socket. */
+  /** `past`: the run is paused at an earlier position. The other values are states of the page's WebSocket. */
   readonly door: "open" | "past" | "opening" | "replaced" | "ended";
-  /** The slots in which a process suffers a fault that was there before it connected. */
+  /** The slots whose process inherited a fault that was injected before it connected. */
   readonly inherited: readonly ProcessId[];
 }
 
-/** WebSocket's code for the page whose place a newer one has taken. */
+/** The WebSocket close code sent to a page that a newer page has replaced. */
 export const REPLACED = 4_000;

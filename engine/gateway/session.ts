@@ -1,6 +1,6 @@
 /**
- * A run with real programs in it: it follows a clock, takes what they say between its rounds, and gives back what they
- * hear. Whoever has the clock calls `turn`: Node's timers, or those of the page's worker.
+ * Connects external clients to a run. It paces the run by the wall clock, applies client input between rounds, and
+ * collects the responses. The owner calls `turn` from a timer, in Node or in the page's worker.
  */
 import * as v from "valibot";
 import { isEqual } from "../base/share.ts";
@@ -22,12 +22,12 @@ import { LogCompactor } from "./log-compactor.ts";
 import type { GatewayStatus, ServerMessage, ClientMessage } from "./protocol.ts";
 import { impairedSlots } from "./slot-faults.ts";
 
-/** A machine that slept has not let leases run out: the programs slept too. */
+/** Caps a gap in real time, so that leases do not expire while the machine, and so the clients, were suspended. */
 const GAP_MS_MAX = 1_000;
 const TURN_MS_MAX = 50;
-/** Of answers in one turn: whoever asks for more at once is hung up on. */
+/** Limit on response bytes per turn. A connection that exceeds it is closed. */
 const ANSWER_BYTES_MAX = 80 * 1024 * 1024;
-/** A log is compacted when it reaches this part of the record's size limit, which is 8 MiB. */
+/** A log is compacted when it reaches this fraction of the record's size limit (8 MiB by default). */
 const LOG_SHARE = 1 / 32;
 
 /** The page's `Run`, or a `HeadlessRun`. */
@@ -54,11 +54,11 @@ export class Session {
   #inherited: readonly ProcessId[] = [];
   #speed = 1;
   #turnedMs: number;
-  /** What the clock is ahead of the run. */
+  /** Virtual time that the run must still advance to catch up with the wall clock. */
   #owed: Micros = 0;
   #skipped: Micros = 0;
   #answerBytes = 0;
-  /** The run was taken to another moment, and has connections whose programs are not there. */
+  /** Set after a seek or disconnect, when the simulation may hold connections that no real client has. */
   #hasMoved = false;
 
   /** @param onInherit called when a process gets a slot that has another process's fault */
@@ -73,7 +73,7 @@ export class Session {
     run.listener = this.#listener;
   }
 
-  /** 0 stands still. */
+  /** Speed relative to real time. 0 pauses the run. */
   get speed(): number {
     return this.#speed;
   }
@@ -88,12 +88,12 @@ export class Session {
     return { connections: this.#connections.size, door, inherited: this.#inherited };
   }
 
-  /** How far the run has fallen behind the wall clock for good. */
+  /** Time by which the run has permanently fallen behind the wall clock. */
   get skipped(): Micros {
     return this.#skipped;
   }
 
-  /** Until the next turn is due. */
+  /** Milliseconds until the next turn is due. */
   get restMs(): number {
     if (this.#inbox.length > 0) return 0;
     const ahead = (this.#run.nextAt - this.#run.position.at - this.#owed) / MS;
@@ -154,7 +154,7 @@ export class Session {
     const { connection } = given;
     if (given.do !== "open" && !this.#connections.has(connection)) return;
     this.#connections.set(connection, client);
-    // As a link will have it, field by field: the hash goes by their order.
+    // Parse with the link schema to normalize the field order, on which the hash depends.
     const { success, output: input } = v.safeParse(this.#input, given);
     if (!success || this.status.door !== "open") return this.#closed(connection);
     this.#clearSeats();
@@ -193,7 +193,7 @@ export class Session {
 
   #answer({ connection, method, frame }: RelayEvent & { type: "outside-heard" }): void {
     if (!this.#connections.has(connection)) return;
-    // The ports answer this with a `close`, by which it ends in the world.
+    // The ports respond with a `close`, which ends the connection in the simulation.
     if (this.#answerBytes > ANSWER_BYTES_MAX) return void this.#outbox.push({ is: "closed", connection });
     const { call } = frame;
     if ("body" in frame) {

@@ -1,8 +1,8 @@
-/** The run that real programs meet: etcd's own timing, on a network and disks as quick as one machine's. */
+/** The run config for external clients: etcd's default timing, with the latencies of a single machine. */
 import type { Release } from "../systems/etcd/core/releases.ts";
 import { DEFAULT_CONFIG, type RunSpec } from "../scenario/config.ts";
 
-/** Every member's store is in one heap: etcd's own alarm comes before that is full. */
+/** All members' stores share one heap, so etcd's NOSPACE alarm must fire before that is full. */
 const QUOTA_BYTES = 64 * 1024 * 1024;
 
 /** @param ports one for each member */

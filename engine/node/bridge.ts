@@ -1,4 +1,4 @@
-/** The gateway with a page: the world runs there, and what programs say goes over a WebSocket. One page at a time. */
+/** Relays external clients over a WebSocket to a simulation that runs in the browser. One page at a time. */
 import { randomBytes, timingSafeEqual } from "node:crypto";
 import type { IncomingMessage } from "node:http";
 import type { Duplex } from "node:stream";
@@ -8,7 +8,7 @@ import { checkOptions, type PortFlags, portOptions } from "./options.ts";
 import { Ports } from "./ports.ts";
 import { Switchboard } from "./connection-manager.ts";
 
-/** The whole store in one answer, in JSON's longest spelling. */
+/** Large enough for a response with the whole store, in the worst-case JSON encoding. */
 const PAYLOAD_BYTES_MAX = 500_000_000;
 
 export class Bridge {
@@ -27,7 +27,7 @@ export class Bridge {
     this.#say = say;
   }
 
-  /** For the page's server. Its own origin is the only one. */
+  /** Handles the page server's `upgrade` event. Requires the token and that server's own origin. */
   upgrade(request: IncomingMessage, socket: Duplex, head: Buffer): void {
     const [given, wanted] = [Buffer.from(request.url ?? ""), Buffer.from(`/gateway/${this.token}`)];
     const hasToken = given.length === wanted.length && timingSafeEqual(given, wanted);
@@ -42,7 +42,7 @@ export class Bridge {
     this.ports.board?.hangUp();
     const board = new Switchboard((said) => page.send(JSON.stringify(said)));
     this.ports.board = board;
-    this.#say("The page is open: programs can connect.");
+    this.#say("The page is connected. etcd clients can connect now.");
     page.on("error", () => page.terminate());
     page.on("message", (data: Buffer) => {
       try {
@@ -55,7 +55,7 @@ export class Bridge {
       board.hangUp();
       if (this.ports.board !== board) return;
       this.ports.board = null;
-      this.#say("The page has left: its cluster is gone.");
+      this.#say("The page disconnected, so its cluster has stopped.");
     });
   }
 }

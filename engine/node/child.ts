@@ -5,7 +5,7 @@ import spawn from "cross-spawn";
 import { withoutEndpointConflict } from "./etcdctl-env.ts";
 import { SignalRelay, SIGNALS } from "./signals.ts";
 
-/** After a second signal. */
+/** How long the command may take to exit after a second signal. */
 const GRACE_MS = 3_000;
 
 export interface ChildOptions {

@@ -1,4 +1,4 @@
-/** One connection of a real program, as its twin in the world: calls go in as commands, and their answers come back. */
+/** One connection from an external client. Its calls become simulator commands, and responses are routed back. */
 import { performance } from "node:perf_hooks";
 import type { Bytes } from "../systems/etcd/core/api/bytes.ts";
 import type { EtcdError } from "../systems/etcd/core/api/errors.ts";
@@ -9,7 +9,7 @@ import type { ServerMessage } from "../gateway/protocol.ts";
 import { NAME_LENGTH_MAX, type OutsideInput, TOKEN_LENGTH_MAX } from "../sim/commands/outside.ts";
 
 export interface Caller {
-  /** @param taken to be called when the program has taken it: a watch sends no faster */
+  /** @param taken call this once the client has consumed the message; it provides flow control for watches */
   message(bytes: Bytes, taken: () => void): void;
   end(error: EtcdError | null): void;
 }
@@ -20,7 +20,7 @@ export interface Call {
   readonly cancel: () => void;
 }
 
-/** What a line needs of the switchboard. */
+/** What a `ClientConnection` needs from the `ConnectionManager`. */
 export interface Exchange {
   readonly release: Release;
   readonly say: (input: OutsideInput) => void;
@@ -30,7 +30,9 @@ export interface Exchange {
   readonly drop: () => void;
 }
 
-/** Libraries ping behind nearly every answer, to measure the line. A member that has just spoken need not be asked. */
+/**
+ * gRPC libraries ping after most responses to measure the link. Answer directly if the member responded this recently.
+ */
 const FRESH_MS = 100;
 const PINGS_MAX = 1_000;
 
@@ -41,11 +43,11 @@ export class Line {
   readonly #pings: (() => void)[];
   #count = 0;
   #heardMs = 0;
-  /** Since then. */
+  /** Pings since the member's last message. */
   #pinged = 0;
   #isIntroduced = false;
 
-  /** @param onOpen when the member serves it */
+  /** @param onOpen called when the member accepts the connection */
   constructor(connection: number, exchange: Exchange, onOpen: (line: Line) => void) {
     this.#connection = connection;
     this.#exchange = exchange;
@@ -56,7 +58,7 @@ export class Line {
     return this.#exchange.release;
   }
 
-  /** The world is behind with what was said: nothing more is to be read until `whenFree`. */
+  /** Whether the simulation is behind on input. Stop reading until `onceDrained` fires. */
   get isCrowded(): boolean {
     return this.#exchange.isCrowded();
   }
@@ -65,7 +67,7 @@ export class Line {
     this.#exchange.whenFree(goOn);
   }
 
-  /** So many bytes more, or fewer, are kept in memory for this connection. */
+  /** Adjusts the count of bytes buffered for this connection. Negative values release them. */
   hold(bytes: number): void {
     this.#exchange.hold(bytes);
   }

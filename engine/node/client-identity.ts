@@ -1,4 +1,7 @@
-/** Which program has the other end of a connection: Linux tells in `/proc`, macOS through `lsof`, Windows through `netstat`. */
+/**
+ * Identifies the process at the other end of a connection: via `/proc` on Linux, `lsof` on macOS and `netstat` on
+ * Windows.
+ */
 import { execFile } from "node:child_process";
 import { readdirSync, readFileSync, readlinkSync } from "node:fs";
 import { basename } from "node:path";
@@ -19,7 +22,10 @@ const FLAGS_WITH_VALUE =
 
 let lastPid = process.pid;
 
-/** @param from the program's port; `to` is ours */
+/**
+ * @param from the client's port
+ * @param to the member's port
+ */
 export async function programAt(from: number, to: number): Promise<Program> {
   try {
     if (process.platform === "linux") return inProc(from, to);
@@ -38,7 +44,7 @@ export function isRunning({ pid }: Program): boolean {
   }
 }
 
-/** For an interpreter: its script, or its main class. No other argument is kept. */
+/** Names a process. For an interpreter, uses its script or main class. No other argument is kept. */
 export function nameOf([path = "", ...args]: readonly string[]): string {
   const own = basename(path);
   const at = args.findIndex((arg, i) => !/^(?:-|@|run$)/.test(arg) && !FLAGS_WITH_VALUE.test(args[i - 1] ?? ""));
@@ -64,7 +70,7 @@ function inProc(from: number, to: number): Program {
   return { pid, name: nameOf(readFileSync(`/proc/${pid}/cmdline`, "utf8").split("\0")) };
 }
 
-/** Processes and their files come and go meanwhile, and those of other users cannot be seen. */
+/** Ignores errors: processes and descriptors disappear during the scan, and other users' are unreadable. */
 function hasOpen(pid: number, target: string): boolean {
   const unlessGone = <T>(read: () => T): T | undefined => {
     try {

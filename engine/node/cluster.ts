@@ -93,7 +93,7 @@ export class Cluster implements Etcd {
       const event = this.#events.findLast(({ type }) => type === "injected");
       return event?.type === "injected" ? injectionOf(event) : null;
     };
-    return await this.#when(attempt, withinMs, `"${text}" could not be done`);
+    return await this.#when(attempt, withinMs, `"${text}" could not be injected`);
   }
 
   strike(text: string, withinMs?: number): Promise<Injection> {
@@ -125,7 +125,9 @@ export class Cluster implements Etcd {
       const event = this.#events[this.#delivered] as Logged;
       this.#delivered += 1;
       this.#options.onEvent?.(event);
-      if (event.type === "injected") this.#options.onStrike?.(injectionOf(event));
+      if (event.type !== "injected") continue;
+      this.#options.onFault?.(injectionOf(event));
+      this.#options.onStrike?.(injectionOf(event));
     }
   }
 

@@ -44,7 +44,7 @@ describe("a mistake is one line and exit code 2, before the command starts", () 
     [["--faults", folder], ": it is a directory."],
     [["--out", folder], "name a file, not a directory."],
     [["--out", join(folder, "no", "run.json")], "there is no directory"],
-    [["--allow-host", "http://a"], "An allowed host is a name"],
+    [["--allow-host", "http://a"], "An allowed host must be a name"],
     [["--faults", good, "--fault", "bad", "--"], 'lockstep: --fault: Cannot read "bad"'],
     [["--fault", "crash n1", "--fault", "crash n9"], "--fault number 2: There is no n9"],
     [["--faults", file("bad.txt", "#\rcrash n9"), "--faults", good], "bad.txt, line 2: There is no n9"],
@@ -106,6 +106,7 @@ it("the library reports events under their standard names and the released ones"
     faults: "at 1h, crash n1\nresume n2",
     allowedHosts: ["etcd.test"],
     onEvent: (event) => events.push(event),
+    onFault: (injection) => injections.push(injection),
     onStrike: (strike) => strikes.push(strike),
   });
   const endpoint = etcd.endpoints[0] as string;

@@ -1,4 +1,4 @@
-/** `lockstep etcd`: a cluster for as long as a command runs. Its own lines go to standard error. */
+/** `lockstep etcd`: runs a simulated cluster for the duration of a command. It logs to stderr. */
 import { createWriteStream, mkdtempSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve as absolute } from "node:path";
@@ -55,7 +55,7 @@ async function run(line: CommandLine): Promise<number> {
   const { faults, warnings } = checkedFaults(line, gatewaySpec(options.seed, options.ports).config);
   setFlagsFromString(`--heap-growing-percent=${HEAP_GROWTH_PERCENT}`);
   const cluster = await Cluster.start(options, faults);
-  // A reader that has gone, such as `head`, must not cost the run file.
+  // A closed pipe, as with `| head`, must not prevent the run file from being written.
   for (const stream of [process.stdout, process.stderr]) stream.on("error", () => undefined);
   // The first line tells scripts that the ports are open, so the signal handlers are installed in the same tick.
   log(`etcd at ${cluster.endpoints.join()}`);
@@ -126,7 +126,7 @@ Case, articles and the comma are optional. docs/faults.md lists the synonyms.`;
   return [intro, ...lists].join("\n\n");
 }
 
-/** Resolves once the text has left, because the process exits next and a pipe can be slow. */
+/** Resolves once the text is flushed, because the process exits next and a pipe can be slow. */
 function write(stream: NodeJS.WriteStream, text: string): Promise<void> {
   return new Promise((resolve) => void stream.write(`${text}\n`, () => resolve()));
 }

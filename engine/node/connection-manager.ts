@@ -1,4 +1,7 @@
-/** All lines into one world: which seat each program has, and how much they may say and keep in memory. */
+/**
+ * Manages all external connections to one simulation: assigns each process a client slot, applies backpressure, and
+ * limits buffered memory.
+ */
 import type { Socket } from "node:net";
 import { setImmediate } from "node:timers";
 import { NEWEST, type Release } from "../systems/etcd/core/releases.ts";
@@ -8,9 +11,9 @@ import { SLOTS } from "../systems/etcd/external/view.ts";
 import { type Exchange, Line } from "./client-connection.ts";
 import { isRunning, type Program, UNKNOWN } from "./client-identity.ts";
 
-/** Beyond this, the connection that holds most is closed. */
+/** Above this total, the connection that buffers the most is closed. */
 const HELD_BYTES_MAX = 256 * 1024 * 1024;
-/** What may be on its way to the world: some thousand small things, or a few large ones. */
+/** The limit on unprocessed input, and the overhead charged per message: about 1,000 small ones, or a few large. */
 const [UNTAKEN_BYTES_MAX, SAID_BYTES] = [4 * 1024 * 1024, 4_096];
 
 interface Plug {
@@ -25,7 +28,7 @@ export class Switchboard {
   readonly #send: (said: readonly ClientMessage[]) => void;
   readonly #instances = new Map<string, number>();
   readonly #plugs = new Map<number, Plug>();
-  /** Who sat where last; the seat that was taken longest ago comes first. */
+  /** The last process in each slot, least recently used first. */
   readonly #seats = new Map<ProcessId, Program | null>(SLOTS.map((seat) => [seat, null]));
   readonly #unsent: ClientMessage[] = [];
   readonly #untaken: number[] = [];
@@ -108,7 +111,7 @@ export class Switchboard {
     if (this.#unsent.push(said) === 1) setImmediate(() => this.#send(this.#unsent.splice(0)));
   }
 
-  /** In turn: one that floods goes to the end of the queue. */
+  /** Resumes waiting readers in FIFO order, so that a flooding client goes to the back of the queue. */
   #taken(count: number): void {
     for (const bytes of this.#untaken.splice(0, count)) this.#untakenBytes -= bytes;
     while (this.#untakenBytes <= UNTAKEN_BYTES_MAX && this.#waiting.length > 0) this.#waiting.shift()?.();
@@ -123,7 +126,7 @@ export class Switchboard {
       this.#drop([...this.#plugs].reduce((most, one) => (one[1].held > most[1].held ? one : most))[0]);
   }
 
-  /** Without a GOAWAY: a member that dies says nothing. What it had said before still leaves. */
+  /** Closes without GOAWAY, as a crashed member would. Data already written is flushed first. */
   #drop(connection: number): void {
     const plug = this.#plugs.get(connection);
     if (plug === undefined) return;

@@ -1,4 +1,4 @@
-/** The command line of `lockstep etcd`. Every mistake is one sentence, found before the cluster starts. */
+/** Flags and help text of `lockstep etcd`. Usage errors are reported before the cluster starts. */
 import { accessSync, constants, existsSync, statSync } from "node:fs";
 import { dirname } from "node:path";
 import { parseArgs } from "node:util";
@@ -19,19 +19,19 @@ Without a command it serves until Ctrl+C. The command finds the members in ETCDC
 ETCD_ENDPOINTS (host:port,…) and in ETCD_URLS (http://host:port,…).
 
   --fault LINE    a fault such as "after 2s, kill the leader"; repeatable
-  --faults FILE   a file of such lines; repeatable
-  --list-faults   print the forms that a line can have
+  --faults FILE   a file with one fault per line; repeatable
+  --list-faults   print the syntax of fault lines
   --strict        exit 3 if the command succeeded but a fault never triggered, no client connected or
-                  the record filled up; exit 2 at once if a fault can never trigger
+                  the recording hit its size limit; exit 2 at once if a fault can never trigger
   --json          print a report on standard output; the command's output goes to standard error
-  --seed N        fixes the cluster's timeouts, delays and ids (default: 1)
-  --members N     1 to 9 (default: 3)
-  --ports A,B,C   one for each member (default: free ones)
-  --cert-file F, --key-file F   the ports accept TLS as well
+  --seed N        random seed for the cluster's timeouts, delays and ids (default: 1)
+  --members N     cluster size, 1 to 9 (default: 3)
+  --ports A,B,C   one port per member (default: free ports)
+  --cert-file F, --key-file F   also accept TLS on the ports
   --allow-host NAME             also serve HTTP/1 requests for this host name; repeatable
-  --release R     ${RELEASES.join(" (default) or ")}
-  --out FILE      where the run file goes (default: a temporary folder)
-  --page URL      print a link to this Lockstep page, if the run fits one
+  --release R     etcd version to simulate: ${RELEASES.join(" (default) or ")}
+  --out FILE      where to save the run file (default: a temporary folder)
+  --page URL      print a link to this Lockstep page, if the run fits in a link
   --mask          mask values and passwords in the file and the link
   -v, --version   print the version
   -h, --help      print this help`;
@@ -115,7 +115,7 @@ function checkOption({ name, rawName, value }: { name: string; rawName: string; 
 
 export function optionsOf({ seed, members, release, page, out, ...rest }: Flags): EtcdOptions {
   if (page !== undefined && !(/^https?:/.test(page) && URL.canParse(page)))
-    throw new UsageError(`--page ${page}: a URL begins with http:// or https://.`);
+    throw new UsageError(`--page ${page}: the URL must start with http:// or https://.`);
   if (out !== undefined) checkWritable(out);
   return {
     seed: seed === undefined ? undefined : numberIn(seed),

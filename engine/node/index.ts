@@ -1,4 +1,4 @@
-/** What `bin/` needs of the engine. It is bundled into one file, so that the package depends on nothing. */
+/** The engine API used by `bin/`. It is bundled into one file, so that the package has no runtime dependencies. */
 export { Bridge } from "./bridge.ts";
 export { startEtcd } from "./cluster.ts";
 export { etcdCommand } from "./command.ts";

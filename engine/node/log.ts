@@ -1,7 +1,7 @@
 /** The lines that `lockstep etcd` prints during and after a run. */
 import type { LockEvent, Report, RunEvent } from "../../bin/etcd.mjs";
 
-/** Of each kind that a busy client causes by the thousand. */
+/** The maximum number of lines for each event type that a busy client produces in bulk. */
 const ROUTINE_LINES_MAX = 20;
 const ROUTINE: readonly RunEvent["type"][] = ["acquired", "released", "stale-write"];
 
@@ -58,7 +58,7 @@ export function findings({ clients, untriggered, stuck, isFull, lag, violation, 
   return [
     ...untriggered.map((line) => `never triggered: ${line}`),
     ...stuck.map(({ client, lock }) => `still stuck without a lease: ${lock}, of ${client}`),
-    ...(isFull ? ["the record filled up, so the run file lacks the end of the run"] : []),
+    ...(isFull ? ["the recording hit its size limit, so the run file lacks the end of the run"] : []),
     ...(lag >= 0.5 ? [`the cluster's clock fell ${lag.toFixed(1)} s behind the wall clock`] : []),
     ...(violation === null ? (clients.length === 0 ? [] : [checked]) : [`the simulated cluster failed: ${violation}`]),
   ];

@@ -1,4 +1,4 @@
-/** What both forms of the gateway are told, checked. */
+/** Validates the options shared by `lockstep --gateway`, `lockstep etcd` and `startEtcd`. */
 import * as v from "valibot";
 import { readTextFile } from "./text-file.ts";
 import type { EtcdOptions } from "../../bin/etcd.mjs";
@@ -9,28 +9,29 @@ import { UsageError } from "./usage.ts";
 
 const Options = v.strictObject(
   {
-    seed: v.optional(v.message(integer(0), "A seed is a whole number, 0 or more."), 1),
-    members: v.optional(v.message(integer(1, MEMBERS_MAX), `A cluster has 1 to ${MEMBERS_MAX} members.`)),
+    seed: v.optional(v.message(integer(0), "The seed must be a non-negative integer."), 1),
+    members: v.optional(v.message(integer(1, MEMBERS_MAX), `A cluster must have 1 to ${MEMBERS_MAX} members.`)),
     ports: v.optional(
       v.message(
         v.pipe(v.array(integer(0, 65_535)), v.minLength(1), v.maxLength(MEMBERS_MAX)),
-        `Ports are 1 to ${MEMBERS_MAX} numbers from 0 to 65535, one for each member.`,
+        `Ports must be 1 to ${MEMBERS_MAX} numbers from 0 to 65535, one for each member.`,
       ),
     ),
-    release: v.optional(v.picklist(RELEASES, `The releases are ${RELEASES.join(" and ")}.`)),
-    faults: v.optional(v.string("Faults are the text of a faults file."), ""),
+    release: v.optional(v.picklist(RELEASES, `The supported releases are ${RELEASES.join(" and ")}.`)),
+    faults: v.optional(v.string("faults must be a string with the text of a fault file."), ""),
     tls: v.optional(
-      v.message(v.strictObject({ cert: v.string(), key: v.string() }), "tls is { cert, key }, as PEM text."),
+      v.message(v.strictObject({ cert: v.string(), key: v.string() }), "tls must be { cert, key }, as PEM text."),
     ),
     allowedHosts: v.optional(
       v.message(
         v.array(v.pipe(v.string(), v.regex(/^(?:[\w.-]+|\[[\da-f:.]+\])(?::\d+)?$/i))),
-        "An allowed host is a name such as host.docker.internal, without a scheme or a wildcard.",
+        "An allowed host must be a name such as host.docker.internal, without a scheme or a wildcard.",
       ),
       [],
     ),
-    onEvent: v.optional(v.function("onEvent is a function.")),
-    onStrike: v.optional(v.function("onStrike is a function.")),
+    onEvent: v.optional(v.function("onEvent must be a function.")),
+    onFault: v.optional(v.function("onFault must be a function.")),
+    onStrike: v.optional(v.function("onStrike must be a function.")),
   },
   ({ received }) => `There is no option ${received}.`,
 );
@@ -43,7 +44,7 @@ export function checkOptions(given: EtcdOptions) {
   return { ...checked.output, ports };
 }
 
-/** Of a flag. `Number` alone would take "" and "0x10". */
+/** Parses a flag's integer value. `Number` alone would accept "" and "0x10". */
 export function numberIn(text: string): number {
   return /^\d+$/.test(text) ? Number(text) : Number.NaN;
 }
@@ -52,14 +53,14 @@ export interface PortFlags extends Readonly<Partial<Record<"ports" | "cert-file"
   readonly "allow-host"?: readonly string[];
 }
 
-/** Of the flags that both forms have. */
+/** Converts the flags shared by `lockstep --gateway` and `lockstep etcd`. */
 export function portOptions({
   ports,
   "cert-file": cert,
   "key-file": key,
   "allow-host": allowedHosts,
 }: PortFlags): EtcdOptions {
-  if (!cert !== !key) throw new UsageError("--cert-file and --key-file go together.");
+  if (!cert !== !key) throw new UsageError("--cert-file and --key-file must be used together.");
   const tls =
     cert && key ? { cert: readTextFile(cert, "--cert-file"), key: readTextFile(key, "--key-file") } : undefined;
   return { ports: ports?.split(",").map(numberIn), tls, allowedHosts };

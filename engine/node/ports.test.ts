@@ -255,7 +255,7 @@ describe("the library", () => {
     const gone = new Promise((resolve) => one.session.on("close", resolve));
     expect((await own.strike("crash the leader")).struck).toEqual(["n1"]);
     await gone;
-    await expect(own.strike("crash the leader", 0)).rejects.toThrow("could not be done");
+    await expect(own.strike("crash the leader", 0)).rejects.toThrow("could not be injected");
     await own.stop();
     await expect(own.until("n1 runs")).rejects.toThrow("stopped");
   });

@@ -1,4 +1,7 @@
-/** The members' ports, on loopback only. A connection reaches the world once it has begun to speak HTTP. */
+/**
+ * Listens on the members' ports, on loopback only. Detects HTTP/1, HTTP/2 or TLS from a connection's first bytes, then
+ * passes the connection to the simulation.
+ */
 import { once } from "node:events";
 import { type AddressInfo, createServer, type Server, type Socket } from "node:net";
 import { createSecureContext, type SecureContext, TLSSocket } from "node:tls";
@@ -13,18 +16,18 @@ import { serveConnection } from "./wire/connection.ts";
 
 const CONNECTIONS_MAX = 1_000;
 const SILENT_MAX = 500;
-/** For a connection's first words, and for the member to take it up. */
+/** Time allowed for a connection to send its first bytes, and for the member to accept it. */
 const OPENS_WITHIN_MS = 30_000;
 const SNIFFED_BYTES = 4;
 const TLS_HANDSHAKE = 0x16;
 
 export class Ports {
-  /** Null while there is no world: connections are closed. */
+  /** Null while there is no simulation. New connections are then closed. */
   board: Switchboard | null = null;
   #tls: SecureContext | undefined;
   #allowedHosts: readonly string[] = [];
   readonly #servers: Server[] = [];
-  /** Those that are not on the board yet, the oldest first. */
+  /** Sockets not yet passed to the manager, oldest first. */
   readonly #silent = new Set<Socket>();
 
   /**
@@ -46,9 +49,9 @@ export class Ports {
       await once(server.listen(port, "127.0.0.1"), "listening").catch(({ code, message }: NodeJS.ErrnoException) => {
         ports.close();
         const why = code === "EADDRINUSE" ? "is in use, perhaps by an etcd" : `cannot be used (${message})`;
-        throw new UsageError(`Port ${port} ${why}. Choose others with --ports; 0,0,0 takes free ones.`);
+        throw new UsageError(`Port ${port} ${why}. Choose others with --ports; 0,0,0 picks free ports.`);
       });
-      server.on("error", () => undefined); // out of files: that connection is lost
+      server.on("error", () => undefined); // out of file descriptors: only that connection is lost
     }
     return ports;
   }
@@ -86,7 +89,7 @@ export class Ports {
 
   #secure(socket: Socket, member: ProcessId): void {
     this.#silent.delete(socket.setTimeout(0));
-    // gRPC offers only HTTP/2. Whoever offers both wants JSON.
+    // gRPC clients offer only HTTP/2. A client that offers both is using the JSON API.
     const options = { isServer: true, secureContext: this.#tls, ALPNProtocols: ["http/1.1", "h2"] };
     this.#accept(new TLSSocket(socket, options), member);
   }

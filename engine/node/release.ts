@@ -1,7 +1,7 @@
-/** Which of the page's etcds a recording is held against, and which JSON gateway it came through. */
+/** Maps a real etcd version to the simulated release and to its grpc-gateway version. */
 import { NEWEST, type Release, RELEASES } from "../systems/etcd/core/releases.ts";
 
-/** @param release as the first line of a recording names it; one that cannot be played is held to the newest */
+/** @param release the version in a recording's first line; an unsupported one maps to the newest release */
 export function releaseOf(release = "3.4.23"): Release {
   return RELEASES.find((known) => known === release) ?? NEWEST;
 }

@@ -10,7 +10,7 @@ import { maskedRun } from "../gateway/masked-run.ts";
 import { bodyOf, LINK_LIMITS, runFileOf, type RunToShare } from "../scenario/run-file.ts";
 import { ALL_SYSTEMS } from "../scenario/systems.ts";
 
-/** Packed. The page takes more, but a terminal is no place for it. */
+/** The limit after compression. The page accepts longer links, but they are unusable in a terminal. */
 const LINK_BYTES_MAX = 24_000;
 
 const LOSSES: readonly string[] = [

@@ -1,3 +1,5 @@
+// Reads a text file named on the command line, detecting the encodings that Windows tools write.
+
 import { isUtf8 } from "node:buffer";
 import { readFileSync } from "node:fs";
 import { UsageError } from "./usage.ts";

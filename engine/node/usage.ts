@@ -1,4 +1,4 @@
-/** The command line can't be followed: the program ends with 2, and this message. */
+/** An invalid command line. The program prints the message and exits with code 2. */
 export class UsageError extends Error {
   override readonly name = "UsageError";
 }

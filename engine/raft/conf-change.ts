@@ -1,15 +1,14 @@
 /**
- * A change of membership as data, and the bytes that carry it in an entry.
+ * Membership changes and their encoding in log entries. `configuration.ts` applies them.
  *
- * etcd has two forms: the old one holds one operation, the new one any number and a transition (thesis §4.1, §4.3).
- * The bytes are the protobuf encoding of etcd's ConfChange and ConfChangeV2, so that sizes agree with etcd's for
- * hexadecimal ids; any other id travels as a string in the same field, which protobuf's wire types keep apart.
- * What a change does to a membership is in `configuration.ts`.
+ * etcd has two forms: ConfChange holds one operation, and ConfChangeV2 holds any number and a transition (thesis §4.1,
+ * §4.3). The encoding is etcd's protobuf, so sizes match etcd's for hexadecimal ids. Any other id is written as a
+ * string in the same field, distinguished by its wire type.
  */
 import type { EntryType, NodeId, Proposal } from "./types.ts";
 import { NO_DATA, nodeId } from "./types.ts";
 
-/** `update` changes nothing that raft knows; etcd carries addresses with it. */
+/** `update` has no effect on Raft; etcd uses it to change addresses. */
 export type ConfOperation = "add-voter" | "remove" | "update" | "add-learner";
 
 /** ConfChangeSingle. */
@@ -18,14 +17,17 @@ export interface ConfStep {
   readonly id: NodeId;
 }
 
-/** `auto` goes through a joint configuration only if it must; the other two always do, and leave by themselves or not. */
+/**
+ * `auto` uses a joint configuration only if needed. `implicit` always does and leaves it automatically; `explicit`
+ * always does and waits for the application to leave it.
+ */
 export type Transition = "auto" | "implicit" | "explicit";
 
 /** ConfChangeV2; an old-style change is one with a single step and `auto`. */
 export interface ConfChange {
   readonly transition: Transition;
   readonly steps: readonly ConfStep[];
-  /** For the application; raft does not look into it. */
+  /** Opaque to Raft. */
   readonly context: Uint8Array;
 }
 
@@ -39,12 +41,12 @@ export function leavesJoint(change: ConfChange): boolean {
   return change.steps.length === 0 && change.transition === "auto";
 }
 
-/** The change as the application applies it when it refuses its steps: they name nobody (etcd sets their ids to 0). */
+/** Turns a change that the application rejected into a no-op by setting its ids to 0, as etcd does. */
 export function withoutSteps(change: ConfChange): ConfChange {
   return { ...change, steps: change.steps.map((step) => ({ ...step, id: NOBODY })) };
 }
 
-/** Whether nobody would be left to vote. */
+/** Whether the change would remove every voter. */
 export function leavesNoVoter(voters: readonly NodeId[], { steps }: ConfChange): boolean {
   const left = new Set(voters);
   for (const { operation, id } of steps) {
@@ -54,7 +56,7 @@ export function leavesNoVoter(voters: readonly NodeId[], { steps }: ConfChange):
   return left.size === 0;
 }
 
-/** Whether the change goes through a joint configuration: it is asked to, or one step at a time would not be safe. */
+/** Whether the change uses a joint configuration, either by request or because it has several steps. */
 export function entersJoint(change: ConfChange): boolean {
   return change.transition !== "auto" || change.steps.length > 1;
 }
@@ -64,7 +66,7 @@ export class ConfChangeMalformed extends Error {
   override readonly name = "ConfChangeMalformed";
 }
 
-/** The proposal that carries a change in etcd's new form, or in its old one, which holds exactly one step. */
+/** Encodes a change as a proposal, as ConfChangeV2 or as the single-step ConfChange. */
 export function confChangeProposal(
   change: ConfChange,
   form: "conf-change" | "conf-change-v2" = "conf-change-v2",
@@ -76,7 +78,7 @@ export function confChangeProposal(
   return { type: form, data: encodeV1(step, change.context) };
 }
 
-/** Reads the change out of an entry's data; no data at all is the change that leaves a joint configuration. */
+/** Decodes an entry's data. Empty data is the change that leaves a joint configuration. */
 export function decodeConfChange(type: EntryType, data: Uint8Array): ConfChange {
   if (type === "conf-change") return decodeV1(data);
   if (type === "conf-change-v2") return decodeV2(data);

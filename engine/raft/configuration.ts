@@ -1,12 +1,11 @@
 /**
- * Who is a member, and how one change turns a membership into the next (thesis §4; etcd confchange.Changer).
+ * Computes the next configuration from a membership change (thesis §4; etcd confchange.Changer).
  *
- * A change is worked out on a draft and takes effect as a whole or not at all. The progress of a member that stays is
- * kept, so that a demoted or promoted one need not be probed again.
+ * A change is applied to a draft, so it takes effect atomically. Members that stay keep their progress, so a promoted
+ * or demoted member need not be probed again.
  *
- * In a joint configuration (thesis §4.3) the new voters are the incoming half, the old ones the outgoing half. A voter
- * of the outgoing half can't be a learner at the same time: it is staged in `learnersNext` until the joint
- * configuration is left.
+ * In a joint configuration (thesis §4.3) the new voters are the incoming half and the old ones the outgoing half. An
+ * outgoing voter cannot also be a learner, so it is staged in `learnersNext` until the joint configuration ends.
  */
 import { byLengthThenUnits } from "../base/compare.ts";
 import type { ConfStep } from "./conf-change.ts";
@@ -14,7 +13,7 @@ import type { Progress } from "./progress.ts";
 import { newProgress } from "./progress.ts";
 import type { ConfState, NodeId } from "./types.ts";
 
-/** A membership and the progress of each of its members; both are replaced together, never changed. */
+/** A configuration and its members' progress. The two are replaced together, not mutated. */
 export interface Members {
   readonly conf: ConfState;
   readonly progress: ReadonlyMap<NodeId, Progress>;
@@ -23,7 +22,7 @@ export interface Members {
 export const NO_CONF: ConfState = { voters: [], votersOutgoing: [], learners: [], learnersNext: [], autoLeave: false };
 export const NO_MEMBERS: Members = { conf: NO_CONF, progress: new Map() };
 
-/** The change can't be made from this membership. Its rule names which of the conditions failed. */
+/** The change is invalid for this configuration. `rule` names the failed condition. */
 export class ConfChangeRefused extends Error {
   override readonly name = "ConfChangeRefused";
   readonly rule: ConfChangeRule;
@@ -56,13 +55,13 @@ export function allVoters(conf: ConfState): readonly NodeId[] {
   return sorted(new Set([...conf.voters, ...conf.votersOutgoing]));
 }
 
-/** Makes the progress of a member that joins. */
+/** Creates the progress for a new member. */
 export type Join = (id: NodeId) => Progress;
 
 /**
- * A change that is safe without a joint configuration: at most one voter comes or goes (thesis §4.1).
+ * Applies a change without a joint configuration, which is safe if at most one voter changes (thesis §4.1).
  *
- * @param most how many may come or go; more than one is not safe
+ * @param most the number of voters that may change; more than one is unsafe
  */
 export function changeSimply(members: Members, steps: readonly ConfStep[], join: Join, most = 1): Members {
   if (isJoint(members.conf)) throw new ConfChangeRefused("simple-in-joint");
@@ -75,7 +74,7 @@ export function changeSimply(members: Members, steps: readonly ConfStep[], join:
   return settle(draft);
 }
 
-/** Any change: from now on both the old and the new majority must agree (thesis §4.3). */
+/** Enters a joint configuration, in which the old and the new majority must both agree (thesis §4.3). */
 export function enterJoint(members: Members, steps: readonly ConfStep[], autoLeave: boolean, join: Join): Members {
   if (isJoint(members.conf)) throw new ConfChangeRefused("already-joint");
   if (members.conf.voters.length === 0) throw new ConfChangeRefused("zero-voter-joint");
@@ -86,7 +85,7 @@ export function enterJoint(members: Members, steps: readonly ConfStep[], autoLea
   return settle(draft);
 }
 
-/** The new half stands alone; who was only in the old one is gone. */
+/** Leaves the joint configuration and drops members that were only in the outgoing half. */
 export function leaveJoint(members: Members): Members {
   if (!isJoint(members.conf)) throw new ConfChangeRefused("not-joint");
   const draft = draftOf(members);
@@ -102,7 +101,7 @@ function stepsFor(ids: readonly NodeId[], operation: ConfStep["operation"]): rea
   return ids.map((id) => ({ operation, id }));
 }
 
-/** The membership that a snapshot names, all of its members new (etcd confchange.Restore). */
+/** Rebuilds the membership from a snapshot's configuration, with fresh progress (etcd confchange.Restore). */
 export function membersOf(conf: ConfState, join: Join): Members {
   let members = NO_MEMBERS;
   const oneByOne = (steps: readonly ConfStep[]): void => {
@@ -123,7 +122,7 @@ export function membersOf(conf: ConfState, join: Join): Members {
   return enterJoint(members, steps, conf.autoLeave, join);
 }
 
-/** Whether somebody who follows the rules could have come to this membership. */
+/** Whether a sequence of valid changes could produce this configuration. */
 export function isCoherent(conf: ConfState): boolean {
   try {
     const made = membersOf(conf, (id) => newProgress(id, 1, NO_WINDOW)).conf;
@@ -161,7 +160,7 @@ function draftOf({ conf, progress }: Members): Draft {
   };
 }
 
-/** Later steps see what earlier ones did; all work on the incoming half. */
+/** Applies the steps in order to the incoming half. */
 function applySteps(draft: Draft, steps: readonly ConfStep[], join: Join): void {
   for (const { operation, id } of steps) {
     if (id === "0" || id === "") continue; // etcd's way to say that the application refused the step

@@ -1,6 +1,4 @@
-/**
- * Standing for election, and voting (§5.2, §5.4.1; PreVote: thesis §9.6; leader lease: thesis §4.2.3).
- */
+/** Campaigning and voting (§5.2, §5.4.1; PreVote: thesis §9.6; leader lease: thesis §4.2.3). */
 import { allVoters } from "./configuration.ts";
 import type { Reason, VoteFigures } from "./events.ts";
 import { compareEntryId } from "./log.ts";
@@ -15,8 +13,8 @@ import { NO_DATA } from "./types.ts";
 const EMPTY_ENTRY = [{ type: "normal", data: NO_DATA }] as const;
 
 /**
- * Stands for election if it may (etcd MsgHup): not as leader, only as a member that can lead, and only when no
- * committed change of membership waits to be applied, for it says who votes.
+ * Starts an election (etcd MsgHup), unless the peer is already leader, is not promotable, or has a committed but
+ * unapplied membership change, which could alter the voters.
  */
 export function standForElection(peer: PeerState, why: Reason): void {
   const refusal = whyNotStand(peer);
@@ -42,7 +40,7 @@ function whyNotStand(peer: PeerState): Reason | null {
   return null;
 }
 
-/** Asks every voter of both halves. A pre-vote names the term that the real election would have. */
+/** Requests votes from both halves of the configuration. A pre-vote carries the term of the would-be election. */
 function campaign(peer: PeerState, pre: boolean, why: Reason): void {
   if (pre) becomePreCandidate(peer, why);
   else becomeCandidate(peer, why);
@@ -51,7 +49,7 @@ function campaign(peer: PeerState, pre: boolean, why: Reason): void {
   const transfer = why.rule === "leadership-transfer";
   for (const to of allVoters(peer.conf)) {
     if (to === peer.id) {
-      // Its own vote counts when it is durable, like anybody's.
+      // The candidate's own vote also counts only once it is durable.
       sendAfterPersist(peer, { type: "RequestVoteReply", from: peer.id, to, term, pre, granted: true });
       continue;
     }
@@ -61,8 +59,9 @@ function campaign(peer: PeerState, pre: boolean, why: Reason): void {
 }
 
 /**
- * One vote a term, and only for a log at least as up to date as ours (§5.2, §5.4.1). A pre-vote binds nobody, so it may
- * be given to anyone who stands for a later term. Who votes need not know that it is a voter: the candidate does.
+ * Grants one vote per term, and only to a log at least as up to date as ours (§5.2, §5.4.1). A pre-vote is not binding,
+ * so any candidate for a later term may get one. The peer does not check that it is a voter itself; the candidate's
+ * configuration decides that.
  */
 export function answerVote(peer: PeerState, ask: RequestVote): void {
   const free =
@@ -99,7 +98,7 @@ function replyVote(peer: PeerState, ask: RequestVote, term: Term, granted: boole
   sendAfterPersist(peer, { type: "RequestVoteReply", from: peer.id, to: ask.from, term, pre: ask.pre, granted });
 }
 
-/** Whether a leader heard from lately protects its term from this candidate; if so, it gets no answer. */
+/** Ignores a vote request if a leader was heard from within the election timeout. Returns whether it did. */
 export function ignoredByLease(peer: PeerState, ask: RequestVote): boolean {
   const { electionTicks } = peer.constants;
   const leased = peer.checkQuorum && peer.leader !== null && peer.electionElapsed < electionTicks;
@@ -112,7 +111,7 @@ export function ignoredByLease(peer: PeerState, ask: RequestVote): boolean {
   return true;
 }
 
-/** A voter's first answer counts. Won: lead, or after a pre-vote stand for real. Lost: follow at the own term. */
+/** Counts each voter's first reply. On a win, becomes leader, or candidate after a pre-vote. On a loss, follower. */
 export function tallyVote(peer: PeerState, reply: RequestVoteReply): void {
   if (!peer.votes.has(reply.from)) peer.votes.set(reply.from, reply.granted);
   const { granted, refused } = countVotes(peer);
@@ -132,13 +131,13 @@ export function tallyVote(peer: PeerState, reply: RequestVoteReply): void {
   if (result !== "won") return;
   if (peer.role === "pre-candidate") return campaign(peer, false, { rule: "pre-votes-won", granted, refused });
   becomeLeader(peer, { rule: "votes-won", granted, refused }, () => {
-    // The empty entry would travel with the old ones, and hide that they are counted.
+    // The no-op would be replicated with the old entries and hide the bug.
     if (!peer.broken.has("commit-old-term-by-counting")) appendOwn(peer, EMPTY_ENTRY);
   });
   broadcastAppend(peer);
 }
 
-/** Answers of learners are not counted, should one come. */
+/** Ignores replies from learners. */
 function countVotes(peer: PeerState): { readonly granted: number; readonly refused: number } {
   let granted = 0;
   let refused = 0;

@@ -1,45 +1,47 @@
 /**
- * What a peer does, as it does it: the events of a trace.
+ * The trace events of a Raft peer.
  *
- * A peer calls `emit` in the order in which things happen. An event is plain data that nothing mutates afterwards. The
- * figures are complete: go.etcd.io/raft's log lines and a picture of the cluster can both be drawn from them, but no
- * wording is made here. Whatever is refused, waits or steps down says `why`.
+ * The peer emits them in order, as immutable plain data. They hold enough to reproduce go.etcd.io/raft's log lines and
+ * to draw the cluster, but no text. Every rejection, wait or step-down has a `why`.
  */
 import type { ConfChange } from "./conf-change.ts";
 import type { ConfState, Entry, EntryId, Index, Message, MessageType, NodeId, Role, Term } from "./types.ts";
 
-/** A peer's copy of Progress at one moment (etcd tracker.Progress). */
+/** A snapshot of one member's `Progress` (etcd tracker.Progress). */
 export interface ProgressView {
   readonly state: ProgressState;
   readonly match: Index;
   readonly next: Index;
   readonly learner: boolean;
-  /** No append may leave for it now. */
+  /** Whether sending appends is paused. */
   readonly paused: boolean;
-  /** The index of the snapshot that is on its way; 0 when none is. */
+  /** The index of the snapshot in flight, or 0. */
   readonly pendingSnapshot: Index;
-  /** Heard from since the last check of the quorum. */
+  /** Whether the member has responded since the last quorum check. */
   readonly active: boolean;
-  /** Appends on their way, and whether no more may be. */
+  /** Number of appends in flight, and whether the flow-control window is full. */
   readonly inflight: number;
   readonly full: boolean;
 }
 
-/** How a leader feeds a follower: one append a round, a stream, or not at all while a snapshot travels. */
+/** How a leader replicates to a follower: one append at a time, pipelined, or paused while a snapshot is in flight. */
 export type ProgressState = "probe" | "replicate" | "snapshot";
 
 /** Why a leader's view of a follower changed. */
 export type ProgressCause =
-  | "replicating" // a probe found the match: stream from here
-  | "decreased" // a refusal lowered next
-  | "probing" // a stream was refused: back to one append a round
-  | "recovered" // an acknowledged entry made the snapshot on its way unnecessary, or proved that it arrived
+  | "replicating" // a probe found the match index
+  | "decreased" // a rejection lowered the next index
+  | "probing" // a pipelined append was rejected
+  | "recovered" // an acknowledgement showed that the snapshot arrived or is not needed
   | "snapshot-succeeded"
   | "snapshot-failed"
   | "unreachable"
   | "heartbeat-answered";
 
-/** Why something was refused, waits or ended. Each rule names its source; the figures are those it was judged by. */
+/**
+ * Why the peer rejected something, waited or changed role. `rule` names the Raft rule, and the other fields hold the
+ * values that it was applied to.
+ */
 export type Reason =
   /** One vote a term; and none while a leader of the term is known (§5.2, Figure 2 RequestVote 2). */
   | { readonly rule: "one-vote-a-term"; readonly vote: NodeId | null; readonly leader: NodeId | null }
@@ -52,23 +54,23 @@ export type Reason =
       readonly elapsedTicks: number;
       readonly electionTicks: number;
     }
-  /** A message of an older term is from a past that is over (§5.1). */
+  /** The message is from an older term (§5.1). */
   | { readonly rule: "lower-term"; readonly theirs: Term; readonly ours: Term }
-  /** A higher term ends every role of the old one (§5.1). */
+  /** A higher term makes the peer a follower (§5.1). */
   | { readonly rule: "higher-term"; readonly theirs: Term; readonly ours: Term; readonly message: MessageType }
-  /** An append or heartbeat of this term proves that somebody else won it (§5.2). */
+  /** An append or heartbeat in this term shows that another member won it (§5.2). */
   | { readonly rule: "leader-exists"; readonly leader: NodeId }
   /** A leader that did not hear from a majority within an election timeout may be cut off (thesis §6.2; CheckQuorum). */
   | { readonly rule: "quorum-inactive"; readonly active: readonly NodeId[]; readonly voters: readonly NodeId[] }
   | { readonly rule: "votes-won"; readonly granted: number; readonly refused: number }
   | { readonly rule: "votes-lost"; readonly granted: number; readonly refused: number }
-  /** Nothing was heard for the randomised timeout (§5.2). */
+  /** The randomized election timeout elapsed (§5.2). */
   | { readonly rule: "election-timeout"; readonly ticks: number }
-  /** Somebody asked for an election by hand (etcd MsgHup). */
+  /** The host requested an election (etcd MsgHup). */
   | { readonly rule: "campaign-asked" }
-  /** The leader hands over and lets its successor start at once (thesis §3.10). */
+  /** The leader is transferring leadership to this peer (thesis §3.10). */
   | { readonly rule: "leadership-transfer"; readonly from: NodeId }
-  /** Enough would vote for us: the real election may raise the term (thesis §9.6). */
+  /** A majority granted the pre-vote, so the real election can start (thesis §9.6). */
   | { readonly rule: "pre-votes-won"; readonly granted: number; readonly refused: number }
   | { readonly rule: "started" }
   | { readonly rule: "already-leader" }
@@ -76,14 +78,14 @@ export type Reason =
   | { readonly rule: "not-promotable"; readonly member: boolean; readonly learner: boolean; readonly snapshot: boolean }
   /** A committed change of membership must be applied before we count voters (etcd). */
   | { readonly rule: "unapplied-conf-change"; readonly applied: Index; readonly commit: Index }
-  /** Nobody is known to lead: there is nobody to ask (§8). */
+  /** No leader is known (§8). */
   | { readonly rule: "no-leader" }
   | { readonly rule: "forwarding-off"; readonly leader: NodeId }
-  /** No proposals while leadership is handed over, so that the successor can catch up (thesis §3.10). */
+  /** Proposals are dropped during a leadership transfer, so that the target can catch up (thesis §3.10). */
   | { readonly rule: "transfer-in-progress"; readonly to: NodeId }
   /** A leader that left the configuration appends no more (thesis §4.2.2). */
   | { readonly rule: "not-a-member" }
-  /** More is uncommitted already than the limit allows (etcd MaxUncommittedEntriesSize). */
+  /** The uncommitted entries would exceed the size limit (etcd MaxUncommittedEntriesSize). */
   | {
       readonly rule: "uncommitted-limit";
       readonly bytes: number;
@@ -92,23 +94,23 @@ export type Reason =
     }
   /** One change of membership at a time (thesis §4.1). */
   | { readonly rule: "conf-change-pending"; readonly index: Index; readonly applied: Index }
-  /** Without a voter nobody could agree on anything again: the application refuses the step (etcd, at apply). */
+  /** The change would remove the last voter, so the application rejects it on apply, as etcd does. */
   | { readonly rule: "last-voter" }
   /** In a joint configuration the only change is to leave it (thesis §4.3). */
   | { readonly rule: "leave-joint-first" }
   | { readonly rule: "not-joint" }
   /** The log holds no entry of that index and term: appending behind it would break log matching (§5.3). */
   | { readonly rule: "log-matching"; readonly prev: EntryId; readonly ours: EntryId; readonly last: EntryId }
-  /** What arrived is older than what is committed here. */
+  /** The message's index is already committed here. */
   | { readonly rule: "behind-commit"; readonly index: Index; readonly commit: Index }
   /** The log already holds the snapshot's last entry: only the commit moves. */
   | { readonly rule: "already-in-log"; readonly commit: Index }
   | { readonly rule: "not-in-snapshot-conf"; readonly conf: ConfState }
-  /** A write was overtaken: the entry is no longer unstable, or another one stands at its index (etcd unstable). */
+  /** A completed write is stale: its entry is no longer unstable, or was replaced (etcd unstable). */
   | { readonly rule: "write-overtaken"; readonly found: "missing" | "snapshot" | "mismatch"; readonly ours: EntryId }
-  /** Lease-based reads rest on the leader that is known: it must not be forgotten (etcd ReadOnlyLeaseBased). */
+  /** Lease-based reads rely on followers not forgetting the leader (etcd ReadOnlyLeaseBased). */
   | { readonly rule: "lease-based-reads" }
-  /** A snapshot is not sent to one that has not been heard from. */
+  /** Snapshots are sent only to members that have responded recently. */
   | { readonly rule: "not-recently-active" }
   /** The host has no snapshot to give now. */
   | { readonly rule: "snapshot-unavailable" }
@@ -119,37 +121,37 @@ export type Reason =
   | { readonly rule: "learner"; readonly id: NodeId }
   /** The successor did not take over within an election timeout (thesis §3.10). */
   | { readonly rule: "transfer-timeout" }
-  /** A transition of role ends a transfer. */
+  /** A role change aborts a leadership transfer. */
   | { readonly rule: "role-changed"; readonly role: Role }
-  /** The target is no voter any more. */
+  /** The transfer target is no longer a voter. */
   | { readonly rule: "target-removed"; readonly to: NodeId }
   /** Removed from the configuration, or made a learner, while leading (thesis §4.2.2; etcd StepDownOnRemoval). */
   | { readonly rule: "removed"; readonly learner: boolean }
-  /** No entry of this term is committed yet: what is committed is not known for sure (thesis §6.4, §5.4.2). */
+  /** The leader has not committed an entry in its term, so its commit index may be stale (thesis §6.4, §5.4.2). */
   | { readonly rule: "commit-own-term-first"; readonly term: Term; readonly commit: Index }
-  /** Who sent it is not in our configuration. */
+  /** The sender is not in the configuration. */
   | { readonly rule: "unknown-member"; readonly id: NodeId }
   /** The message has no meaning in this role. */
   | { readonly rule: "not-for-role"; readonly role: Role }
-  /** The message contradicts itself, or is addressed to somebody else. */
+  /** The message is inconsistent or addressed to another member. */
   | { readonly rule: "malformed"; readonly detail: string };
 
 export type RuleName = Reason["rule"];
 
-/** Who asks for a vote, and all that the answer depends on. */
+/** The inputs to a vote decision. */
 export interface VoteFigures {
   readonly candidate: NodeId;
   readonly pre: boolean;
   readonly theirs: EntryId;
   readonly ours: EntryId;
   readonly voteBefore: NodeId | null;
-  /** The voter's, and the one that it is asked about: a pre-vote asks about a later one. */
+  /** The voter's term, and the term in the request, which is later for a pre-vote. */
   readonly term: Term;
   readonly askedTerm: Term;
 }
 
 export type RaftEvent =
-  /** The end of creation. */
+  /** The peer has been created. */
   | {
       readonly type: "started";
       readonly voters: readonly NodeId[];
@@ -165,11 +167,11 @@ export type RaftEvent =
       readonly term: Term;
       readonly why: Reason;
     }
-  /** The leader that this peer knows, or that it knows none any more. */
+  /** The known leader changed. Null means none is known. */
   | { readonly type: "leader-changed"; readonly leader: NodeId | null; readonly term: Term }
   /**
-   * Nothing resets the timer but these: a granted vote, a leader's message, a transition (§5.2). When only the timeout
-   * is another one, `elapsedTicks` of it are over already; they are 0 otherwise.
+   * The timer is reset by a granted vote, a leader's message or a role change (§5.2). `elapsedTicks` is 0 unless only
+   * the timeout changed.
    */
   | { readonly type: "election-timer-reset"; readonly timeoutTicks: number; readonly elapsedTicks: number }
   | { readonly type: "heartbeat-timer-reset"; readonly timeoutTicks: number }
@@ -188,14 +190,14 @@ export type RaftEvent =
       readonly to: NodeId;
       readonly pre: boolean;
       readonly last: EntryId;
-      /** The asker's own term; a pre-vote's message names the next one. */
+      /** The candidate's current term. A pre-vote message carries the next one. */
       readonly term: Term;
     }
   | (VoteFigures & { readonly type: "vote-cast" })
   | (VoteFigures & { readonly type: "vote-refused"; readonly why: Reason })
-  /** No answer at all: the lease of the leader stands. */
+  /** The request gets no reply, because the leader's lease is still valid. */
   | (VoteFigures & { readonly type: "vote-ignored"; readonly why: Reason & { readonly rule: "leader-lease" } })
-  /** An answer came in; the counts are those with it. */
+  /** A vote reply arrived. The counts include it. */
   | {
       readonly type: "votes-tallied";
       readonly from: NodeId;
@@ -209,7 +211,7 @@ export type RaftEvent =
 
   // Terms
   | { readonly type: "higher-term-seen"; readonly message: Message; readonly term: Term }
-  /** A leader was told something by or about one that is not in its configuration. */
+  /** A leader received a message from or about a member outside its configuration. */
   | { readonly type: "member-unknown"; readonly id: NodeId }
   | { readonly type: "message-ignored"; readonly message: Message; readonly term: Term; readonly why: Reason }
   | {
@@ -221,7 +223,7 @@ export type RaftEvent =
   // The log
   | { readonly type: "entries-appended"; readonly entries: readonly Entry[] }
   | { readonly type: "conflict-found"; readonly index: Index; readonly existing: Term; readonly conflicting: Term }
-  /** Everything from `from` on is gone; `unstable` says what that did to the part that was not yet known durable. */
+  /** The log was truncated from `from` on. `unstable` gives the effect on the part not yet known to be durable. */
   | {
       readonly type: "entries-truncated";
       readonly from: Index;
@@ -232,7 +234,7 @@ export type RaftEvent =
   | { readonly type: "apply-handed-out"; readonly from: Index; readonly to: Index }
   | { readonly type: "applied"; readonly from: Index; readonly to: Index }
   | { readonly type: "log-compacted"; readonly upTo: EntryId }
-  /** The world reported entries up to `last` durable. */
+  /** The host reported that entries up to `to` are durable. */
   | { readonly type: "stable-advanced"; readonly from: Index; readonly to: Index }
   | {
       readonly type: "write-ignored";
@@ -254,13 +256,13 @@ export type RaftEvent =
       readonly index: Index;
       readonly hint: EntryId;
     }
-  /** A reply moved what a member is known to hold. It is the most frequent change by far, and so it is short. */
+  /** A reply advanced a member's match index. By far the most frequent progress change, so the event is small. */
   | { readonly type: "match-advanced"; readonly peer: NodeId; readonly match: Index; readonly next: Index }
   | {
       readonly type: "progress-changed";
       readonly peer: NodeId;
       readonly cause: ProgressCause;
-      /** Only when it recovered from a snapshot; else what the events before say. */
+      /** Set only for the cause "recovered". Otherwise earlier events imply it. */
       readonly before: ProgressView | null;
       readonly after: ProgressView;
     }
@@ -313,13 +315,13 @@ export type RaftEvent =
   | { readonly type: "transfer-started"; readonly to: NodeId; readonly term: Term }
   | { readonly type: "transfer-refused"; readonly to: NodeId; readonly term: Term; readonly why: Reason }
   | { readonly type: "transfer-aborted"; readonly to: NodeId; readonly term: Term; readonly why: Reason }
-  /** `after` tells whether the target had everything at once or had to catch up first. */
+  /** `after`: whether the target was up to date at the request, or had to catch up first. */
   | { readonly type: "timeout-now-sent"; readonly to: NodeId; readonly after: "request" | "caught-up" }
   | { readonly type: "timeout-now-received"; readonly from: NodeId; readonly term: Term }
   | { readonly type: "timeout-now-ignored"; readonly from: NodeId; readonly term: Term; readonly role: Role }
   | { readonly type: "transfer-dropped"; readonly term: Term; readonly why: Reason }
 
-  // Forgetting, reading
+  // ForgetLeader and ReadIndex
   | { readonly type: "leader-forgotten"; readonly leader: NodeId; readonly term: Term }
   | { readonly type: "forget-refused"; readonly term: Term; readonly why: Reason }
   | { readonly type: "read-index-asked"; readonly context: string; readonly from: NodeId; readonly index: Index }
@@ -329,7 +331,7 @@ export type RaftEvent =
 
 export type Emit = (event: RaftEvent) => void;
 
-/** What the protocol rules out was found: data was lost, or somebody breaks the rules. The peer must not go on. */
+/** The peer reached a state that Raft rules out, because of data loss or a faulty member. It must stop. */
 export class RaftPanic extends Error {
   override readonly name = "RaftPanic";
 }

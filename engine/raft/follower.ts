@@ -1,7 +1,7 @@
 /**
- * What a follower does with a leader's messages, and with what it passes on to its leader (Figure 2, receivers).
+ * The follower's handling of leader messages, and forwarding of requests to the leader (Figure 2, receivers).
  *
- * `takeAppend`, `takeHeartbeat` and `takeSnapshot` serve a candidate too, after it has become a follower.
+ * A candidate also uses these handlers, after it has stepped down.
  */
 import type { Reason } from "./events.ts";
 import { ZERO } from "./log.ts";
@@ -12,18 +12,18 @@ import type { PeerState, ReadRequest } from "./state.ts";
 import { emit, send, sendAfterPersist, setLeader } from "./state.ts";
 import type { AppendEntries, EntryId, Heartbeat, Index, InstallSnapshot, NodeId, Proposal, Snapshot } from "./types.ts";
 
-/** Answers with the last entry that is known to match, or says where the logs may agree (§5.3). */
+/** Handles AppendEntries. Replies with the last matching index, or rejects with a hint (§5.3). */
 export function takeAppend(peer: PeerState, append: AppendEntries): void {
   const { prev, entries, from } = append;
   const log = peer.log;
-  // What is committed matches any leader's log (§5.4.3): nothing to check, and nothing to take.
+  // Committed entries match every leader's log (§5.4.3), so there is nothing to check or append.
   if (prev.index < log.commit) return acknowledge(peer, from, log.commit);
   const longEnough = peer.broken.has("append-without-matching") && prev.index <= log.lastIndex;
   if (!log.holds(prev) && !longEnough) return refuseAppend(peer, from, prev);
   const keeps = peer.broken.has("keep-conflicting-entries");
   log.takeAppend(keeps ? entries.filter(({ index }) => index > log.lastIndex) : entries);
   const lastNew = prev.index + entries.length;
-  // Only what this append vouches for is committed here: behind it the log may differ (Figure 2 AppendEntries 5).
+  // Commit only up to the last new entry, because later entries may differ (Figure 2 AppendEntries 5).
   log.commitTo(Math.min(append.leaderCommit, lastNew));
   acknowledge(peer, from, lastNew);
 }
@@ -53,7 +53,7 @@ function refuseAppend(peer: PeerState, to: NodeId, prev: EntryId): void {
         last: log.last(),
       },
     });
-  // Our entries of a larger term than the leader's at `prev` can't be in its log: pass over them.
+  // Skip our entries with a higher term than `prev`, which cannot match the leader's.
   const hint = log.lastIndexWithin(Math.min(prev.index, log.lastIndex), prev.term);
   sendAfterPersist(peer, {
     type: "AppendEntriesReply",
@@ -77,12 +77,12 @@ export function takeHeartbeat(peer: PeerState, heartbeat: Heartbeat): void {
   });
 }
 
-/** §7, Figure 13. */
+/** Handles InstallSnapshot (§7, Figure 13). */
 export function takeSnapshot(peer: PeerState, message: InstallSnapshot): void {
   acknowledge(peer, message.from, restore(peer, message.snapshot) ? peer.log.lastIndex : peer.log.commit);
 }
 
-/** False when the snapshot brings nothing: it is older than the commit, or the log leads up to it already. */
+/** Returns false if the snapshot is ignored, for example because the log already contains its last entry. */
 function restore(peer: PeerState, snapshot: Snapshot): boolean {
   const { last, conf } = snapshot;
   const log = peer.log;
@@ -108,7 +108,7 @@ function restore(peer: PeerState, snapshot: Snapshot): boolean {
   return true;
 }
 
-/** Only a leader appends: the proposal goes on to it, under its proposer's name. */
+/** Forwards a proposal to the leader, keeping the original proposer as the sender. */
 export function forwardProposal(peer: PeerState, from: NodeId, entries: readonly Proposal[]): Reason | null {
   const to = peer.leader;
   if (to === null) return dropProposal(peer, { rule: "no-leader" });
@@ -133,7 +133,9 @@ export function dropRead(peer: PeerState, context: string, why: Reason): void {
   emit(peer, { type: "read-index-dropped", context, term: peer.term, why });
 }
 
-/** Somebody knows that the leader is gone: votes may be given at once. The election timer runs on (etcd MsgForgetLeader). */
+/**
+ * Forgets the leader, so that votes can be granted at once. The election timer keeps running (etcd MsgForgetLeader).
+ */
 export function forgetLeader(peer: PeerState): void {
   if (peer.readOnly === "lease-based")
     return emit(peer, { type: "forget-refused", term: peer.term, why: { rule: "lease-based-reads" } });

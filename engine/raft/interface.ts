@@ -1,4 +1,4 @@
-/** What a peer takes in, what it asks for, what it is made from: the shapes at the border of the Raft core. */
+/** The Raft core's API types: configuration, inputs, and the `Ready` that tells the host what to do. */
 import type { BrokenRules } from "./broken.ts";
 import type { ConfChange } from "./conf-change.ts";
 import type { Emit, Reason } from "./events.ts";
@@ -17,7 +17,7 @@ import type {
   Term,
 } from "./types.ts";
 
-/** What a peer starts from: all zero and empty for a new one, else what its disk held. */
+/** The state that a peer recovered from disk. All zero and empty for a new peer. */
 export interface Restored {
   readonly hardState: HardState | null;
   /** The membership as of `applied`. */
@@ -25,29 +25,29 @@ export interface Restored {
   /** The entry just before `entries`: 0/0, or the last one that a snapshot covers. */
   readonly base: EntryId;
   readonly entries: readonly Entry[];
-  /** How far the state machine is; never below `base`. */
+  /** The state machine's applied index; never below `base`. */
   readonly applied: Index;
 }
 
 /** Sizes in bytes of the protobuf encoding, as etcd counts them; Infinity where there is no limit. */
 export interface Limits {
-  /** Entries of one append (MaxSizePerMsg). One entry always passes. */
+  /** Maximum size of the entries in one append (MaxSizePerMsg). At least one entry is always sent. */
   readonly maxMessageBytes: number;
-  /** Appends on their way to one follower (MaxInflightMsgs, MaxInflightBytes). */
+  /** Limits on appends in flight to one follower (MaxInflightMsgs, MaxInflightBytes). */
   readonly maxInflightMessages: number;
   readonly maxInflightBytes: number;
   /** Data of the leader's uncommitted entries; beyond it proposals are dropped (MaxUncommittedEntriesSize). */
   readonly maxUncommittedBytes: number;
-  /** Entries handed out and not reported applied (MaxCommittedSizePerReady). One entry always passes. */
+  /** Limit on entries being applied (MaxCommittedSizePerReady). At least one entry is always returned. */
   readonly maxCommittedBytesPerReady: number;
 }
 
-/** How a leader makes sure that it still leads before it answers a read (thesis §6.4, §6.4.1). */
+/** How a leader confirms its leadership before it serves a read (thesis §6.4, §6.4.1). */
 export type ReadOnlyMode = "safe" | "lease-based";
 
 export interface PeerConfig {
   readonly id: NodeId;
-  /** The least election timeout; also the lease, the term of a quorum check and of a transfer. */
+  /** The minimum election timeout. Also the leader lease, the CheckQuorum interval and the transfer timeout. */
   readonly electionTicks: number;
   /** The timeout is drawn from [electionTicks, electionTicks + electionSpreadTicks - 1]; electionTicks when left out. */
   readonly electionSpreadTicks?: number;
@@ -59,11 +59,11 @@ export interface PeerConfig {
   readonly disableProposalForwarding?: boolean;
   readonly disableConfChangeValidation?: boolean;
   readonly limits?: Partial<Limits>;
-  /** Rules that are switched off; none when left out. */
+  /** Rules to disable. Default: none. */
   readonly broken?: BrokenRules;
-  /** Writes and applies are reported when they are done, and several may be outstanding; otherwise each Ready in turn. */
+  /** If true, several writes and applies may be outstanding. Otherwise the host finishes each Ready before the next. */
   readonly asyncStorage: boolean;
-  /** An integer of [0, n), from the host's generator. */
+  /** Returns a random integer in [0, n). */
   readonly draw: (n: number) => number;
   /** The newest snapshot of the state machine, for a follower that needs one; null when there is none now. */
   readonly snapshot: () => Snapshot | null;
@@ -80,9 +80,9 @@ export type Input =
   /** MsgHup: stand for election now. */
   | { readonly type: "campaign" }
   | { readonly type: "propose"; readonly proposals: readonly Proposal[] }
-  /** In etcd's new form; an old-style one is proposed with `confChangeProposal(change, "conf-change")`. */
+  /** Proposes a ConfChangeV2. For a ConfChange, propose `confChangeProposal(change, "conf-change")`. */
   | { readonly type: "propose-conf-change"; readonly change: ConfChange }
-  /** Asks for an index that a linearizable read has to wait for; `context`, unique in the cluster, names its answer. */
+  /** Requests the index that a linearizable read must wait for. `context` must be unique in the cluster. */
   | { readonly type: "read-index"; readonly context: string }
   | { readonly type: "transfer-leadership"; readonly to: NodeId }
   | { readonly type: "forget-leader" }
@@ -91,13 +91,13 @@ export type Input =
   /** Whether a snapshot sent to this peer arrived. */
   | { readonly type: "snapshot-status"; readonly peer: NodeId; readonly ok: boolean };
 
-/** An input that was not taken; the peer is unchanged. */
+/** Why an input was rejected. The peer is unchanged. */
 export type StepError =
   | { readonly error: "proposal-dropped"; readonly why: Reason }
   | { readonly error: "peer-not-found"; readonly why: Reason }
   | { readonly error: "malformed-message"; readonly why: Reason };
 
-/** What is known without asking the log; it need not survive (etcd SoftState). */
+/** Volatile state, which need not be persisted (etcd SoftState). */
 export interface SoftState {
   readonly leader: NodeId | null;
   readonly role: Role;
@@ -112,17 +112,18 @@ export interface Written {
 }
 
 /**
- * One write. `then` is etcd's msgsAfterAppend made a shape: a vote or an acknowledgement can only leave from inside the
- * write it rests on (thesis §3.8). Writes are durable in the order in which they are handed out, also those that have
- * nothing to write and are there for their `then` alone.
+ * One disk write. `then` is etcd's msgsAfterAppend: votes and acknowledgements are only available through the write
+ * that they depend on (thesis §3.8). Writes must complete in order, including empty ones that only carry `then`.
  */
 export interface Persist {
   readonly hardState: HardState | null;
   readonly entries: readonly Entry[];
   readonly snapshot: Snapshot | null;
-  /** False when only the commit moved: losing that costs nothing. */
+  /** False if neither entries, term nor vote changed. Losing a commit index update is harmless. */
   readonly mustSync: boolean;
-  /** Leave when the write is durable: those for others through the network, those for the peer itself in `advance`. */
+  /**
+   * Messages to deliver once the write is durable: to other members over the network, and to the peer via `advance`.
+   */
   readonly then: readonly Ack[];
   readonly written: Written | null;
 }
@@ -133,7 +134,7 @@ export interface ReadState {
   readonly index: Index;
 }
 
-/** Everything but acknowledgements: these may leave at once, also before the write beside them is durable. */
+/** All messages but acknowledgements. They may be sent before the write in the same Ready is durable. */
 export type Sendable = Exclude<Message, Ack>;
 
 export interface Ready {
@@ -147,7 +148,7 @@ export interface Ready {
 }
 
 export type Done =
-  /** A `Persist` is durable: `{ type: "persisted", ...persist }`. Acks for others are left alone here. */
+  /** A `Persist` is durable: `{ type: "persisted", ...persist }`. The host sends acks for other members itself. */
   | { readonly type: "persisted"; readonly then: readonly Ack[]; readonly written: Written | null }
   /** Entries of a Ready's `apply` are applied: `{ type: "applied", entries: ready.apply }`. */
   | { readonly type: "applied"; readonly entries: readonly Entry[] };

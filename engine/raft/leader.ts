@@ -1,6 +1,4 @@
-/**
- * What a leader does with a reply, a report or a request (Figure 2, rules for leaders; etcd stepLeader).
- */
+/** The leader's handling of replies, reports and requests (Figure 2, rules for leaders; etcd stepLeader). */
 import type { Reason } from "./events.ts";
 import { RaftPanic } from "./events.ts";
 import type { Progress } from "./progress.ts";
@@ -20,7 +18,6 @@ import type { PeerState } from "./state.ts";
 import { emit, resetElectionTimer } from "./state.ts";
 import type { AppendEntriesReply, HeartbeatReply, NodeId } from "./types.ts";
 
-/** A follower took an append, or refused it. */
 export function takeAppendReply(peer: PeerState, from: Progress, reply: AppendEntriesReply): void {
   from.active = true;
   if (reply.rejected) return takeRefusal(peer, from, reply);
@@ -36,7 +33,7 @@ export function takeAppendReply(peer: PeerState, from: Progress, reply: AppendEn
   } else if (from.state === "replicate") {
     freeInflight(from, reply.index);
   } else if (from.match + 1 >= peer.log.firstIndex) {
-    // Whether or not the snapshot arrived: what the follower holds touches our log again.
+    // The follower's log reaches ours again, whether or not the snapshot arrived.
     changeProgress(peer, from, "recovered", () => {
       becomeProbe(from);
       becomeReplicate(from);
@@ -49,14 +46,14 @@ export function takeAppendReply(peer: PeerState, from: Progress, reply: AppendEn
     sendAppend(peer, from, true);
   }
   if (from.id === peer.id) return;
-  while (sendAppend(peer, from, false)); // its window has room again
+  while (sendAppend(peer, from, false)); // refill the flow-control window
   if (from.id === peer.transferee && from.match === peer.log.lastIndex) {
     emit(peer, { type: "timeout-now-sent", to: from.id, after: "caught-up" });
     sendTimeoutNow(peer, from.id);
   }
 }
 
-/** §5.3: go back to where the logs may agree, a term at a time and not an entry at a time. */
+/** Handles a rejected append by moving the next index back, a whole term at a time (§5.3). */
 function takeRefusal(peer: PeerState, from: Progress, reply: AppendEntriesReply): void {
   const { hint, index } = reply;
   emit(peer, { type: "append-refusal-received", from: from.id, index, hint });
@@ -68,7 +65,7 @@ function takeRefusal(peer: PeerState, from: Progress, reply: AppendEntriesReply)
   sendAppend(peer, from, true);
 }
 
-/** Alive: whatever was lost on the way, one more append may go, even when the window is full. */
+/** A heartbeat reply unpauses the follower: one more append may be sent, even if its window is full. */
 export function takeHeartbeatReply(peer: PeerState, from: Progress, reply: HeartbeatReply): void {
   if (from.paused || !from.active)
     changeProgress(peer, from, "heartbeat-answered", () => {
@@ -79,14 +76,14 @@ export function takeHeartbeatReply(peer: PeerState, from: Progress, reply: Heart
   noteHeartbeatAnswer(peer, reply);
 }
 
-/** Appends to it were lost: find out again where it is. */
+/** Appends may have been lost, so go back to probing. */
 export function noteUnreachable(peer: PeerState, member: Progress): void {
   changeProgress(peer, member, "unreachable", () => {
     if (member.state === "replicate") becomeProbe(member);
   });
 }
 
-/** The snapshot's journey ended. The next append waits for an answer or a heartbeat. */
+/** A snapshot arrived or failed. The next append waits for an append reply or a heartbeat reply. */
 export function noteSnapshotStatus(peer: PeerState, member: Progress, ok: boolean): void {
   if (member.state !== "snapshot") return;
   changeProgress(peer, member, ok ? "snapshot-succeeded" : "snapshot-failed", () => {
@@ -96,7 +93,7 @@ export function noteSnapshotStatus(peer: PeerState, member: Progress, ok: boolea
   member.paused = true;
 }
 
-/** Hands leadership over, as soon as the target holds all of the log (thesis §3.10). */
+/** Transfers leadership once the target has the whole log (thesis §3.10). */
 export function transferTo(peer: PeerState, target: Progress): void {
   const to = target.id;
   const refuse = (why: Reason): void => emit(peer, { type: "transfer-refused", to, term: peer.term, why });
@@ -105,7 +102,7 @@ export function transferTo(peer: PeerState, target: Progress): void {
   if (peer.transferee !== null) abortTransfer(peer, { rule: "new-target", to });
   if (to === peer.id) return refuse({ rule: "to-self" });
   emit(peer, { type: "transfer-started", to, term: peer.term });
-  resetElectionTimer(peer); // it gets one election timeout
+  resetElectionTimer(peer); // the transfer must finish within one election timeout
   peer.transferee = to;
   if (target.match < peer.log.lastIndex) {
     sendAppend(peer, target, true);
@@ -115,7 +112,7 @@ export function transferTo(peer: PeerState, target: Progress): void {
   sendTimeoutNow(peer, to);
 }
 
-/** Once in an election timeout: a leader that a quorum does not answer may be cut off, and steps down (thesis §6.2). */
+/** CheckQuorum, run once per election timeout: steps down unless a quorum has responded (thesis §6.2). */
 export function checkQuorumActive(peer: PeerState): void {
   const silent = (half: readonly Progress[]): boolean => {
     let active = 0;

@@ -1,5 +1,5 @@
 /**
- * A peer's log, and how far each thing has come in it (§5.3; etcd raftLog and unstable).
+ * A peer's in-memory log, with its stable, commit and applied indexes (§5.3; etcd raftLog and unstable).
  *
  * ```
  *   before │ first … applied … applying … commit … unstableFrom … inProgressTo … last
@@ -7,7 +7,7 @@
  *           │                  to apply              durable         to the disk yet
  * ```
  *
- * The marks move by themselves: `unstableFrom` when a write is reported durable, `inProgressTo` when a write is handed
+ * The indexes advance independently: `unstableFrom` when a write is reported durable, `inProgressTo` when a write is handed
  * out, `commit` when a leader says so. With asynchronous storage `commit` may be beyond what is durable here.
  *
  * Entries live in one array that is only ever appended to. A checkpoint shares it and notes its length; cutting off a
@@ -32,12 +32,12 @@ export class RaftLog {
   emit: Emit | null = null;
   readonly maxApplyingBytes: number;
 
-  /** The array, and the index of its first element; elements before `first` are dead and wait for trimming. */
+  /** The backing array and the index of its first element. Compacted entries stay until the array is trimmed. */
   private entries: Entry[];
   private offset: Index;
-  /** Length of `entries` that some checkpoint holds. */
+  /** Length of the prefix of `entries` that checkpoints share. */
   private shared = 0;
-  /** What was appended last, as it came: mostly the disk, the followers and the machine want just that, uncopied. */
+  /** The last batch appended. Storage, replication and apply usually ask for exactly this slice, which saves a copy. */
   private newest: readonly Entry[] = NO_ENTRIES;
 
   /** The last entry that is compacted away or covered by a snapshot; 0/0 at first. */
@@ -46,18 +46,18 @@ export class RaftLog {
 
   unstableFrom: Index;
   inProgressTo: Index;
-  /** A snapshot that was received and is not durable yet; the log starts behind it already. */
+  /** A received snapshot that is not yet durable. The log already starts after it. */
   pendingSnapshot: Snapshot | null = null;
   snapshotInProgress = false;
 
   commit: Index;
   applying: Index;
   applied: Index;
-  /** Encoded size of what was handed out to apply and not reported yet, and whether that is enough for now. */
+  /** Encoded size of the entries being applied, and whether that has reached the limit. */
   applyingBytes = 0;
   applyingPaused = false;
 
-  /** The entries are copied: their owner may go on. */
+  /** Copies `entries`. */
   constructor(before: EntryId, entries: readonly Entry[], maxApplyingBytes: number) {
     this.before = before;
     this.offset = before.index + 1;
@@ -95,7 +95,7 @@ export class RaftLog {
     return this.lastIndex >= this.unstableFrom;
   }
 
-  /** Null where it is not known: compacted, or beyond the end. */
+  /** Null if the index is compacted or beyond the end. */
   termAt(index: Index): Term | null {
     if (index <= this.before.index) return index === this.before.index ? this.before.term : null;
     return index > this.lastIndex ? null : this.at(index).term;
@@ -110,14 +110,14 @@ export class RaftLog {
     return this.termAt(id.index) === id.term;
   }
 
-  /** From `from` on, as many as fit into `maxBytes`, but one at least if there is one. */
+  /** The entries from `from` on that fit in `maxBytes`, but at least one if any exist. */
   entriesFrom(from: Index, maxBytes: number): readonly Entry[] {
     return this.slice(from, this.lastIndex, maxBytes);
   }
 
   /**
-   * The largest index up to `from` whose term may be `term`: entries of a larger term are passed over, for they can't
-   * match (§5.3, the optimisation that skips a term a round). Stops where the term is not known.
+   * The last entry up to `from` whose term is at most `term`. Entries of higher terms cannot match (§5.3; etcd
+   * findConflictByTerm). Stops at an index whose term is unknown.
    */
   lastIndexWithin(from: Index, term: Term): EntryId {
     for (let index = from; index > 0; index -= 1) {
@@ -129,8 +129,8 @@ export class RaftLog {
   }
 
   /**
-   * Takes what a leader sent behind an entry that matches (Figure 2 AppendEntries 3 to 5): skips what is here, cuts off
-   * what conflicts, appends the rest.
+   * Merges a leader's entries (Figure 2 AppendEntries 3 to 5): skips those present, truncates at a conflict, and
+   * appends the rest.
    */
   takeAppend(entries: readonly Entry[]): void {
     const known = entries.findIndex((entry) => !this.holds(entry));
@@ -150,7 +150,7 @@ export class RaftLog {
     this.append(known === 0 ? entries : entries.slice(known));
   }
 
-  /** Appends, in place of all that stands from the first entry's index on. */
+  /** Appends entries, first truncating any existing ones from the same index on. */
   append(entries: readonly Entry[]): void {
     const first = entries[0];
     if (first === undefined) return;
@@ -171,14 +171,14 @@ export class RaftLog {
     this.commit = index;
   }
 
-  /** A committed change of membership that was not applied yet hides who the voters are. */
+  /** Whether a committed membership change is still unapplied, in which case the voters are uncertain. */
   hasUnappliedConfChange(): boolean {
     for (let index = this.applied + 1; index <= this.commit; index += 1)
       if (this.at(index).type !== "normal") return true;
     return false;
   }
 
-  // What goes out to the disk, and comes back
+  // ── storage ──
 
   get hasNextUnstable(): boolean {
     return this.lastIndex >= this.inProgressTo;
@@ -188,7 +188,7 @@ export class RaftLog {
     return this.pendingSnapshot !== null && !this.snapshotInProgress;
   }
 
-  /** What was not handed out yet, which by this call it is. */
+  /** Returns the entries not yet passed to storage, and marks them as in progress. */
   takeUnstable(): readonly Entry[] {
     if (!this.hasNextUnstable) return NO_ENTRIES;
     const entries = this.slice(this.inProgressTo, this.lastIndex, Number.POSITIVE_INFINITY);
@@ -202,7 +202,7 @@ export class RaftLog {
     return this.pendingSnapshot;
   }
 
-  /** A write is durable. It says nothing about entries that were replaced since it was handed out. */
+  /** Marks entries up to `id` as durable. Ignored if that entry was replaced after the write began. */
   stableTo(id: EntryId): void {
     const known = id.index >= this.unstableFrom && id.index <= this.lastIndex;
     if (!known || this.at(id.index).term !== id.term) {
@@ -220,7 +220,7 @@ export class RaftLog {
     this.snapshotInProgress = false;
   }
 
-  /** The log starts anew behind a snapshot that was received. */
+  /** Replaces the log with a received snapshot. */
   restore(snapshot: Snapshot): void {
     if (this.emit !== null)
       this.emit({
@@ -247,9 +247,9 @@ export class RaftLog {
     this.commit = index;
   }
 
-  // What goes out to the state machine, and comes back
+  // ── applying ──
 
-  /** The last entry that may be applied; what is not durable here only if the caller waits for each write in turn. */
+  /** The last index that may be applied. Unstable entries qualify only if the host writes synchronously. */
   private appliableTo(unstableToo: boolean): Index {
     return unstableToo ? this.commit : Math.min(this.commit, this.unstableFrom - 1);
   }
@@ -258,7 +258,7 @@ export class RaftLog {
     return !this.applyingPaused && this.pendingSnapshot === null && this.applying < this.appliableTo(unstableToo);
   }
 
-  /** Committed entries that were not handed out yet, which by this call they are. */
+  /** Returns the next committed entries, and marks them as being applied. */
   takeToApply(unstableToo: boolean): readonly Entry[] {
     if (!this.hasNextToApply(unstableToo)) return NO_ENTRIES;
     const end = this.appliableTo(unstableToo);
@@ -281,14 +281,14 @@ export class RaftLog {
     this.applyingPaused = this.applyingBytes >= this.maxApplyingBytes;
   }
 
-  /** Entries up to `index` are covered by a snapshot of the host; a snapshot that was received may cover more already. */
+  /** Discards entries up to `index`, which the host has snapshotted. A received snapshot may already cover more. */
   compact(index: Index): void {
     if (index <= this.before.index) return;
     const term = this.termAt(index);
     if (term === null || index > this.commit)
       throw new RaftPanic(`can't compact at ${index}: the log is (${this.before.index}, ${this.lastIndex}]`);
     this.before = { term, index };
-    // What waits for the disk or for being applied stays at hand, though the log begins behind it.
+    // Keep compacted entries in the array until they have been written and applied.
     const dead = Math.min(index, this.applied, this.unstableFrom - 1) - this.offset + 1;
     if (dead * 2 >= this.entries.length && dead > 0) {
       this.entries = this.entries.slice(dead);
@@ -298,7 +298,7 @@ export class RaftLog {
     if (this.emit !== null) this.emit({ type: "log-compacted", upTo: this.before });
   }
 
-  // The array
+  // ── the backing array ──
 
   private at(index: Index): Entry {
     const entry = this.entries[index - this.offset];
@@ -348,7 +348,7 @@ export class RaftLog {
     };
   }
 
-  // Checkpoints
+  // ── checkpoints ──
 
   save() {
     this.shared = Math.max(this.shared, this.entries.length);

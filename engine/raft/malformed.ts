@@ -1,6 +1,6 @@
 /**
- * What no peer that follows the rules could have sent: it is refused before it is looked at. Each answer is null, or says
- * what is wrong.
+ * Validates messages and proposals before the peer handles them. Each function returns null, or a description of why no
+ * correct peer could have sent the input.
  */
 import { ConfChangeMalformed, decodeConfChange } from "./conf-change.ts";
 import { isCoherent } from "./configuration.ts";
@@ -11,7 +11,7 @@ function isCounter(value: number): boolean {
   return Number.isSafeInteger(value) && value >= 0;
 }
 
-/** @param id who received it */
+/** @param id the receiver */
 export function whyMalformed(id: NodeId, message: Message): string | null {
   if (message.to !== id) return `addressed to ${message.to}`;
   if (!isCounter(message.term)) return `term ${message.term}`;
@@ -49,7 +49,7 @@ export function whyMalformed(id: NodeId, message: Message): string | null {
   }
 }
 
-/** Entries follow one another and never fall in term; no entry is of a term that its leader has not reached. */
+/** Indexes must be consecutive, and terms must not decrease or exceed the leader's. */
 function whyBadAppend({ prev, entries, term, leaderCommit }: AppendEntries): string | null {
   if (!isCounter(prev.index) || !isCounter(prev.term)) return `prev ${prev.term}/${prev.index}`;
   if (!isCounter(leaderCommit)) return `commit ${leaderCommit}`;

@@ -1,6 +1,6 @@
 /**
- * Putting a membership in force: when its entry is applied (thesis §4.1 has it earlier, when it is appended; etcd
- * differs and so does this), or when a snapshot brings it.
+ * Activates a configuration, from an applied entry or a snapshot. As in etcd, a change takes effect when it is applied,
+ * not when it is appended as in thesis §4.1.
  */
 import { byLengthThenUnits } from "../base/compare.ts";
 import type { ConfChange } from "./conf-change.ts";
@@ -26,7 +26,6 @@ import { emit } from "./state.ts";
 import type { ConfState, NodeId } from "./types.ts";
 import { NO_DATA } from "./types.ts";
 
-/** An applied entry changes the membership. */
 export function applyConfChange(peer: PeerState, change: ConfChange): ConfState {
   putInForce(peer, changed(peer, change));
   return peer.conf;
@@ -36,7 +35,8 @@ function changed(peer: PeerState, change: ConfChange): Members {
   const members: Members = { conf: peer.conf, progress: peer.progress };
   const join = joiner(peer);
   try {
-    // An empty change with a transition passes the check of proposals; where etcd would stop, it leaves all the same.
+    // An empty change with a transition passes proposal validation. etcd would panic here; this leaves the joint
+    // configuration instead.
     if (leavesJoint(change) || (change.steps.length === 0 && isJoint(peer.conf))) return leaveJoint(members);
     if (peer.broken.has("change-majority-at-once"))
       return changeSimply(members, change.steps, join, Number.POSITIVE_INFINITY);
@@ -49,18 +49,18 @@ function changed(peer: PeerState, change: ConfChange): Members {
   }
 }
 
-/** The membership of a snapshot, or of the disk at the start. */
+/** Activates the configuration from a snapshot or from disk. */
 export function restoreMembers(peer: PeerState, conf: ConfState): void {
   putInForce(peer, membersOf(conf, joiner(peer)));
 }
 
-/** Who joins is tried first with the end of the log: it may have got it with a snapshot. */
+/** New members are first probed at the end of the log, since they may have it from a snapshot. */
 function joiner(peer: PeerState): (id: NodeId) => Progress {
   const next = Math.max(peer.log.lastIndex, 1);
   return (id) => newProgress(id, next, peer.constants.limits);
 }
 
-/** Takes over the members and what follows from them, without acting on it. */
+/** Stores the membership and its derived fields, with no other effects. */
 export function setMembers(peer: PeerState, members: Members): void {
   peer.conf = members.conf;
   peer.progress = members.progress;
@@ -79,12 +79,12 @@ function putInForce(peer: PeerState, members: Members): void {
   if (peer.role !== "leader") return;
   const { own } = peer;
   if (own === null || own.learner) {
-    // It may go on leading until the change is committed under the new quorum, without counting itself (thesis §4.2.2).
+    // A removed leader may keep leading until the change commits, without counting itself (thesis §4.2.2).
     if (peer.constants.stepDownOnRemoval)
       becomeFollower(peer, peer.term, null, { rule: "removed", learner: own?.learner ?? false });
     return;
   }
-  // A smaller quorum may have committed more already; a larger one has members to catch up.
+  // A smaller quorum may commit more entries. Otherwise, start replicating to any new members.
   if (advanceCommit(peer)) broadcastAppend(peer);
   else for (const progress of peer.peers) if (progress.id !== peer.id) sendAppend(peer, progress, false);
   if (peer.transferee !== null && !isVoter(peer.conf, peer.transferee))
@@ -92,8 +92,8 @@ function putInForce(peer: PeerState, members: Members): void {
 }
 
 /**
- * Entries, or a snapshot, are applied. A leader whose joint configuration wants to be left by itself proposes that
- * now, if the entry that entered it is among the applied (thesis §4.3; etcd AutoLeave).
+ * Advances the applied index. A leader that has applied the entry that entered an auto-leave joint configuration then
+ * proposes to leave it (thesis §4.3; etcd AutoLeave).
  */
 export function appliedTo(peer: PeerState, index: number, bytes: number): void {
   const log = peer.log;

@@ -1,9 +1,8 @@
 /**
- * The front door of the Raft core: one peer, made, driven, kept and continued.
+ * The entry point of the Raft core: `Peer` (like etcd's RawNode), with functions to create and restore one.
  *
- * A peer is pure. It has no clock (it is ticked), no disk (it says what to write and is told when that is durable), no
- * network (it says what to send) and no randomness of its own (`draw`). One input is handled at a time; what is to be
- * done about it is taken with `ready()`, after one input or after a batch of them, which is group commit.
+ * A peer is a deterministic state machine with no clock, disk, network or RNG of its own. The host calls `tick` and
+ * `step`, then takes the resulting writes and messages from `ready()`. Calling it once per batch gives group commit.
  */
 import { assert } from "../base/assert.ts";
 import { ALL_KEPT, type BrokenRules } from "./broken.ts";
@@ -51,24 +50,24 @@ export type {
 } from "./interface.ts";
 
 export interface Peer {
-  /** Takes one input, or says why not; a refused message changes nothing. */
+  /** Handles one input. A rejected input returns an error and changes nothing. */
   step(input: Input): undefined | StepError;
-  /** Time passes: at most `ticksUntilDue()` ticks at once. The same as that many calls with 1. */
+  /** Advances time by at most `ticksUntilDue()` ticks. Equivalent to that many calls with 1. */
   tick(ticks: number): void;
-  /** How many ticks until a tick does something by itself; Infinity when none ever does. */
+  /** Ticks until the next timer fires; Infinity if none will. */
   ticksUntilDue(): number;
 
   hasReady(): boolean;
-  /** What to do now, or null. What was handed out is under way and does not come again. */
+  /** Returns the pending work, or null. Each item is returned only once. */
   ready(): Ready | null;
-  /** Something that a Ready asked for is done. Own acknowledgements are taken here, never through the network. */
+  /** Reports that work from a Ready is done. The peer receives its own acknowledgements here, not over the network. */
   advance(done: Done): void;
 
   /** To be called when an entry that changes the membership is applied; returns the membership now in force. */
   applyConfChange(change: ConfChange): ConfState;
-  /** Forgets entries up to `index`, which a snapshot of the host covers. */
+  /** Discards entries up to `index`, which a snapshot of the host covers. */
   compact(index: Index): void;
-  /** Cheap: the log is shared by length, truncation copies. */
+  /** Returns the peer's state. Cheap, because the log is shared and copied only on truncation. */
   checkpoint(): PeerCheckpoint;
 
   readonly id: NodeId;
@@ -83,24 +82,23 @@ export interface Peer {
   readonly conf: ConfState;
   status(): PeerStatus;
   entry(index: Index): Entry | null;
-  /** What it knows about each member, in order of id; only a leader's is meaningful. */
+  /** The replication progress of each member, in id order. Meaningful only on a leader. */
   progress(): readonly { readonly id: NodeId; readonly progress: ProgressView }[];
 
   setPreVote(on: boolean): void;
   setCheckQuorum(on: boolean): void;
   setReadOnly(mode: ReadOnlyMode): void;
-  /** Switches rules off, and all others on again. */
+  /** Disables these rules and enables all others. */
   setBroken(rules: BrokenRules): void;
-  /** Holds until the next transition draws anew. */
+  /** Overrides the randomized timeout until the next role change. */
   setElectionTimeout(ticks: number): void;
 }
 
-/** A config that asks for what can't be. */
 export class PeerConfigInvalid extends Error {
   override readonly name = "PeerConfigInvalid";
 }
 
-/** A peer as its disk left it: a follower that knows no leader. */
+/** Creates a peer from its persisted state, as a follower with no known leader. */
 export function createPeer(config: PeerStart): Peer {
   const { restored } = config;
   if (!isCoherent(restored.conf)) throw new PeerConfigInvalid("the restored membership contradicts itself");
@@ -125,7 +123,7 @@ export function createPeer(config: PeerStart): Peer {
   return new RaftPeer(peer);
 }
 
-/** `forget-vote` forgets here and not when the vote is written, or the checks would stop the run at the first vote. */
+/** `forget-vote` drops the vote on load, not on write, or the invariant checks would fail at the first vote. */
 function loadHardState(peer: PeerState, { term, vote, commit }: HardState): void {
   if (commit > peer.log.lastIndex)
     throw new RaftPanic(
@@ -133,7 +131,7 @@ function loadHardState(peer: PeerState, { term, vote, commit }: HardState): void
     );
   peer.term = term;
   peer.vote = peer.broken.has("forget-vote") ? null : vote;
-  peer.log.commit = Math.max(commit, peer.log.commit); // what a snapshot covers is committed, whoever wrote it first
+  peer.log.commit = Math.max(commit, peer.log.commit); // a snapshot's entries are committed even if the hard state lags
 }
 
 function constantsOf(config: PeerConfig): Constants {
@@ -211,7 +209,7 @@ function newState(config: PeerConfig, constants: Constants, log: RaftLog): PeerS
   return peer;
 }
 
-/** The lease is what a quorum check renews; without the check it would never end (thesis §6.4.1). */
+/** CheckQuorum renews the lease; without it the lease would never end (thesis §6.4.1). */
 function checkLease(readOnly: ReadOnlyMode, checkQuorum: boolean): void {
   if (readOnly === "lease-based" && !checkQuorum)
     throw new PeerConfigInvalid("lease-based reads need the quorum check");
@@ -229,7 +227,7 @@ class RaftPeer implements Peer {
   }
 
   tick(ticks: number): void {
-    assert(ticks >= 1 && ticks <= ticksUntilDue(this.#peer), "ticks are taken up to the next that does something");
+    assert(ticks >= 1 && ticks <= ticksUntilDue(this.#peer), "ticks must be between 1 and ticksUntilDue()");
     tick(this.#peer, ticks);
   }
 
@@ -346,14 +344,13 @@ class RaftPeer implements Peer {
   }
 
   setElectionTimeout(ticks: number): void {
-    assert(Number.isSafeInteger(ticks) && ticks > 0, "an election timeout is a number of ticks");
+    assert(Number.isSafeInteger(ticks) && ticks > 0, "the election timeout must be a positive integer");
     this.#peer.electionTimeout = ticks;
   }
 }
 
 /**
- * All of a peer as plain data, to be posted or kept; `restorePeer` goes on from it exactly as the peer would have. Only
- * the config, and the host's generator, are not in it.
+ * A peer's complete state as plain data, except its config and the host's RNG. `restorePeer` resumes from it exactly.
  */
 export type PeerCheckpoint = Readonly<ReturnType<typeof save>>;
 
@@ -389,9 +386,8 @@ function save(peer: PeerState) {
   };
 }
 
-/** Goes on where a checkpoint was taken. */
 export function restorePeer(config: PeerConfig, saved: PeerCheckpoint): Peer {
-  assert(config.id === saved.id, "a checkpoint belongs to one peer");
+  assert(config.id === saved.id, "the checkpoint belongs to another peer");
   const constants = constantsOf(config);
   const log = RaftLog.load(saved.log, constants.limits.maxCommittedBytesPerReady);
   const peer = newState(config, constants, log);

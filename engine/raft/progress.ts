@@ -1,16 +1,16 @@
 /**
- * What a leader knows about one member, and how fast it may feed it (Figure 2 nextIndex and matchIndex; etcd
+ * A leader's replication state and flow control for one member (Figure 2 nextIndex and matchIndex; etcd
  * tracker.Progress and tracker.Inflights).
  *
- * - probe: where the logs agree is not known; one append a round, then wait.
- * - replicate: a stream; `next` moves on as appends leave, as many as the window of flow control holds.
- * - snapshot: what the member needs next was compacted away; nothing leaves until the snapshot is there.
+ * - probe: the match index is unknown, so the leader sends one append and waits.
+ * - replicate: appends are pipelined up to the flow-control window, and `next` advances as they are sent.
+ * - snapshot: the entries that the member needs were compacted, so appends wait until a snapshot arrives.
  */
 import { removeAll } from "../base/lists.ts";
 import type { ProgressState, ProgressView } from "./events.ts";
 import type { Index, NodeId } from "./types.ts";
 
-/** The window of appends on their way: the last index and the bytes of each, oldest at `head`. */
+/** The appends in flight: the last index and size of each, oldest at `head`. */
 interface Window {
   readonly maxMessages: number;
   readonly maxBytes: number;
@@ -25,9 +25,9 @@ export interface Progress {
   state: ProgressState;
   match: Index;
   next: Index;
-  /** The highest commit index that it was told; what is beyond is worth an empty append. */
+  /** The highest commit index sent to the member. A higher one justifies an empty append. */
   sentCommit: Index;
-  /** Sending waits: a probe is out, or the window was full after the last append. */
+  /** Sending is paused, because a probe is in flight or the window is full. */
   paused: boolean;
   pendingSnapshot: Index;
   active: boolean;
@@ -41,7 +41,7 @@ export interface WindowLimits {
   readonly maxInflightBytes: number;
 }
 
-/** A member that joins: nothing is known, but it gets the time of one quorum check to show itself. */
+/** Progress for a new member. It starts as active, so that it has one CheckQuorum interval to respond. */
 export function newProgress(id: NodeId, next: Index, limits: WindowLimits): Progress {
   return {
     id,
@@ -64,7 +64,7 @@ export function newProgress(id: NodeId, next: Index, limits: WindowLimits): Prog
   };
 }
 
-/** A change of role forgets all that was known but who is a learner. */
+/** Resets the progress on a role change, except for the learner flag. */
 export function resetProgress(progress: Progress, match: Index, next: Index): void {
   enter(progress, "probe");
   progress.match = match;
@@ -77,7 +77,7 @@ export function inflightCount(progress: Progress): number {
   return progress.window.ends.length - progress.window.head;
 }
 
-/** A limit on bytes lets one more append start below it: the last may exceed it. */
+/** As in etcd, the last append may exceed the byte limit if it started below it. */
 export function windowFull(progress: Progress): boolean {
   const window = progress.window;
   return window.ends.length - window.head >= window.maxMessages || window.bytes >= window.maxBytes;
@@ -101,7 +101,7 @@ export function viewOf(progress: Progress): ProgressView {
   };
 }
 
-/** After a snapshot, probing starts behind it: it arrived, or what is known to match is further still. */
+/** After a snapshot, probing resumes after the snapshot's index or the match index, whichever is higher. */
 export function becomeProbe(progress: Progress): void {
   const pending = progress.state === "snapshot" ? progress.pendingSnapshot : 0;
   enter(progress, "probe");
@@ -121,7 +121,7 @@ export function becomeSnapshot(progress: Progress, index: Index): void {
   progress.sentCommit = index;
 }
 
-/** An append with these entries left; an empty one takes no place in the window and does not pause a probe. */
+/** Records a sent append. An empty one does not use the window or pause a probe. */
 export function noteSent(progress: Progress, entries: number, bytes: number): void {
   if (progress.state === "probe") {
     if (entries > 0) progress.paused = true;
@@ -136,7 +136,7 @@ export function noteSent(progress: Progress, entries: number, bytes: number): vo
   progress.paused = windowFull(progress);
 }
 
-/** The member holds everything up to `index` (Figure 2). False when that was known. */
+/** Advances the match index to `index` (Figure 2). Returns false if it was already there. */
 export function noteMatch(progress: Progress, index: Index): boolean {
   if (index <= progress.match) return false;
   progress.match = index;
@@ -145,7 +145,7 @@ export function noteMatch(progress: Progress, index: Index): boolean {
   return true;
 }
 
-/** Appends up to `index` arrived: their places in the window are free again. */
+/** Frees the window slots of appends up to `index`. */
 export function freeInflight(progress: Progress, index: Index): void {
   const window = progress.window;
   while (window.head < window.ends.length && (window.ends[window.head] ?? 0) <= index) {
@@ -162,8 +162,8 @@ export function freeInflight(progress: Progress, index: Index): void {
 }
 
 /**
- * An append was refused: go back, at once to where the logs may agree (§5.3). False when the refusal is of an append
- * that is not the last word: the stream has been acknowledged past it, or the probe it answers is not the current one.
+ * Lowers the next index after a rejection, using the follower's hint (§5.3). Returns false for a stale rejection: one
+ * at or below the match index, or for an earlier probe.
  */
 export function noteRefused(progress: Progress, refused: Index, mayMatch: Index): boolean {
   if (progress.state === "replicate") {
@@ -178,7 +178,7 @@ export function noteRefused(progress: Progress, refused: Index, mayMatch: Index)
   return true;
 }
 
-/** The commit index is news to the member, and it holds entries that the news is about or will soon. */
+/** Whether sending `commit` could advance the member's commit index. */
 export function commitIsNews(progress: Progress, commit: Index): boolean {
   return commit > progress.sentCommit && progress.sentCommit < progress.next - 1;
 }
@@ -201,7 +201,7 @@ function emptyWindow(window: Window): void {
   window.bytes = 0;
 }
 
-/** A copy, the window without what was acknowledged. */
+/** Copies the progress, omitting acknowledged window slots. */
 export function copyOfProgress(progress: Progress): Progress {
   const { window } = progress;
   const [ends, sizes] = [window.ends.slice(window.head), window.sizes.slice(window.head)];

@@ -1,6 +1,4 @@
-/**
- * Proposals: what a leader lets into the log (§8), and the rules for changes of membership among them (thesis §4.1).
- */
+/** The leader's handling of proposals (§8), including validation of membership changes (thesis §4.1). */
 import { assert } from "../base/assert.ts";
 import type { ConfChange } from "./conf-change.ts";
 import { decodeConfChange } from "./conf-change.ts";
@@ -15,9 +13,9 @@ import { NO_DATA } from "./types.ts";
 const REFUSED: Proposal = { type: "normal", data: NO_DATA, refused: true };
 
 /**
- * Appends and sends out at once, or drops all of it.
+ * Appends and broadcasts the proposals, or drops them all.
  *
- * @returns null, or why it was dropped
+ * @returns null, or why they were dropped
  */
 export function proposeAsLeader(peer: PeerState, proposals: readonly Proposal[]): Reason | null {
   assert(peer.role === "leader", "only a leader appends");
@@ -41,8 +39,8 @@ export function dropProposal(peer: PeerState, why: Reason): Reason {
 }
 
 /**
- * A change of membership that may not be made now becomes an empty entry, so that its proposer sees it come back
- * without effect. The check is against what is applied here; what is not applied yet may differ (hence the switch).
+ * Replaces each invalid membership change with an empty entry. Validation uses the applied configuration, which may
+ * lag, so `disableConfChangeValidation` can turn it off.
  */
 function screenConfChanges(peer: PeerState, proposals: readonly Proposal[]): readonly Proposal[] {
   if (proposals.every((proposal) => proposal.type === "normal")) return proposals;

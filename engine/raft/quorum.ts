@@ -1,22 +1,22 @@
 /**
- * What a majority has agreed on: how far the log is committed, and who won a vote (§5.2, §5.3; thesis §4.3).
+ * Quorum arithmetic: the commit index and the result of a vote (§5.2, §5.3; thesis §4.3).
  *
- * A joint configuration has two halves, and a decision needs a majority of each. An empty half agrees with everything,
- * so that a configuration which is not joint is one whose outgoing half is empty.
+ * A joint configuration has two halves, and a decision needs a majority of each. An empty half always agrees, so an
+ * ordinary configuration is one whose outgoing half is empty.
  */
 import type { Index, NodeId } from "./types.ts";
 
 export type VoteResult = "won" | "lost" | "pending";
 
-/** Reused by `committedIndex`, which runs for every acknowledgement: nothing is kept in it. */
+/** Scratch space for `committedIndex`, which runs for every acknowledgement. */
 const descending: Index[] = [];
 
 /**
- * The largest index that a majority of the half acknowledged; Infinity for an empty half.
+ * The highest index that a majority of the half has acknowledged; Infinity for an empty half.
  *
- * Sorting by insertion: a half has at most nine voters in practice, and nothing is allocated.
+ * Uses insertion sort, because a half has at most nine voters in practice and this allocates nothing.
  *
- * @param voters how many a majority is of; fewer than `half` has when others are let to stand in for them
+ * @param voters the voter count; smaller than `half.length` when the `count-learners` bug adds learners
  */
 export function committedIndex(half: readonly { readonly match: Index }[], voters = half.length): Index {
   const n = half.length;
@@ -40,7 +40,7 @@ export function jointCommittedIndex(
   return Math.min(committedIndex(incoming), committedIndex(outgoing));
 }
 
-/** Won as soon as a majority said yes, lost as soon as one can't any more. */
+/** Won once a majority has granted the vote; lost once that is impossible. */
 export function voteResult(half: readonly NodeId[], votes: ReadonlyMap<NodeId, boolean>): VoteResult {
   const needed = half.length === 0 ? 0 : Math.floor(half.length / 2) + 1;
   let granted = 0;

@@ -1,10 +1,10 @@
 /**
- * Linearizable reads without writing to the log (thesis §6.4; lease-based: §6.4.1).
+ * ReadIndex: linearizable reads that bypass the log (thesis §6.4; lease-based: §6.4.1).
  *
- * "safe": the leader notes its commit index and proves by a round of heartbeats that nobody else leads. The request
- * travels with them as their context; an answer counts for it and for every request before it. "lease-based": the leader
- * trusts that a quorum which it heard from within the election timeout elects nobody else, which is only as good as the
- * clocks.
+ * "safe": the leader notes its commit index and confirms its leadership with a round of heartbeats that carry the
+ * request's context. A reply counts for that request and all earlier ones.
+ * "lease-based": the leader assumes that a quorum it heard from within the election timeout has elected no other
+ * leader, which depends on the clocks.
  */
 import { jointVoteResult } from "./quorum.ts";
 import { broadcastHeartbeat, committedInOwnTerm } from "./replication.ts";
@@ -12,7 +12,7 @@ import type { PeerState, ReadRequest } from "./state.ts";
 import { emit, send } from "./state.ts";
 import type { HeartbeatReply, Index, NodeId } from "./types.ts";
 
-/** A leader is asked. Until an entry of its own term is committed it does not know what is (§8, §5.4.2). */
+/** Handles a read on the leader. It waits until an entry of the leader's term is committed (§8, §5.4.2). */
 export function askReadAsLeader(peer: PeerState, request: ReadRequest): void {
   if (!committedInOwnTerm(peer)) {
     emit(peer, {
@@ -27,7 +27,7 @@ export function askReadAsLeader(peer: PeerState, request: ReadRequest): void {
   serveRead(peer, request);
 }
 
-/** Nobody else can lead. (etcd answers then even before the own term's first commit: after a restart that may be old.) */
+/** Whether there is a single voter. etcd then replies even before the term's first commit, which can be stale. */
 function isAlone({ incoming, outgoing }: PeerState): boolean {
   return outgoing.length === 0 && incoming.length === 1;
 }
@@ -38,7 +38,7 @@ function serveRead(peer: PeerState, request: ReadRequest): void {
   emit(peer, { type: "read-index-asked", context: request.context, from: request.from, index });
   if (peer.readOnly === "lease-based" || peer.broken.has("read-without-quorum")) return confirm(peer, request, index);
   const { context, from } = request;
-  // One that waits already is not asked a second time.
+  // Ignore a duplicate request.
   if (peer.pendingReads.some((read) => read.context === context)) return;
   const acks = new Map<NodeId, boolean>();
   acks.set(peer.id, true);
@@ -46,7 +46,7 @@ function serveRead(peer: PeerState, request: ReadRequest): void {
   broadcastHeartbeat(peer, context);
 }
 
-/** The first commit of the own term has come. */
+/** Serves the reads that were waiting for the first commit of this term. */
 export function serveEarlyReads(peer: PeerState): void {
   if (peer.earlyReads.length === 0 || !committedInOwnTerm(peer)) return;
   const requests = peer.earlyReads;
@@ -54,7 +54,7 @@ export function serveEarlyReads(peer: PeerState): void {
   for (const request of requests) serveRead(peer, request);
 }
 
-/** The context for the next heartbeats: the newest read, which proves the older ones with it. */
+/** The context for heartbeats: that of the newest read, which also confirms the older ones. */
 export function heartbeatContext(peer: PeerState): string | null {
   return peer.pendingReads.length === 0 ? null : (peer.pendingReads.at(-1)?.context ?? null);
 }

@@ -1,6 +1,6 @@
 /**
- * What goes out, and what comes back about it (etcd RawNode: Ready and Advance; asynchronous: MsgStorageAppend and
- * MsgStorageApply, as messages to two threads).
+ * Builds each `Ready` and handles the host's completion reports (etcd RawNode's Ready and Advance, or MsgStorageAppend
+ * and MsgStorageApply with asynchronous storage).
  */
 import { assert } from "../base/assert.ts";
 import type { Done, Persist, ReadState, Ready, Sendable, Written } from "./interface.ts";
@@ -35,7 +35,7 @@ export function hasReady(peer: PeerState): boolean {
   );
 }
 
-/** Takes all there is to do. What was taken is under way: it does not come a second time. */
+/** Collects all pending work and marks it as in progress, so that it is returned only once. */
 export function takeReady(peer: PeerState): Ready | null {
   const soft =
     peer.givenRole === peer.role && peer.givenLeader === peer.leader ? null : { leader: peer.leader, role: peer.role };
@@ -66,7 +66,7 @@ function takePersist(peer: PeerState): Persist | null {
   }
   const snapshot = log.takeSnapshot();
   const nothing = hardState === null && snapshot === null && acks.length === 0 && !log.hasNextUnstable;
-  // Who waits for each write in turn is told to report also what an earlier report could not settle.
+  // A synchronous host must also report unstable entries that an earlier report could not mark as stable.
   if (nothing && (peer.constants.asyncStorage || !log.hasUnstable)) return null;
   const written: Written | null =
     log.hasUnstable || snapshot !== null
@@ -77,7 +77,7 @@ function takePersist(peer: PeerState): Persist | null {
   return { hardState, entries, snapshot, mustSync, then: acks.length > 0 ? acks : NO_ACKS, written };
 }
 
-/** With asynchronous storage only what is durable here may be applied; its report may come before the write's. */
+/** With asynchronous storage, only durable entries are applied, because an apply could overtake the write. */
 function takeApply(peer: PeerState): readonly Entry[] {
   return peer.log.takeToApply(!peer.constants.asyncStorage);
 }
@@ -95,9 +95,8 @@ export function advance(peer: PeerState, done: Done): void {
 }
 
 /**
- * A write is durable. If the term has moved on since it was asked for, its entries may have been replaced by others of
- * the same index: it vouches for nothing, and a later report will (etcd MsgStorageAppendResp). A snapshot is committed
- * state and can't be replaced.
+ * Handles a completed write. If the term has changed since it began, its entries may have been replaced, so they are
+ * left for a later report (etcd MsgStorageAppendResp). A snapshot is committed state and is always accepted.
  */
 function takeWritten(peer: PeerState, written: Written): void {
   assert(written.term <= peer.term, "a write was asked for in a term that is still to come");

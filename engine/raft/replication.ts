@@ -1,6 +1,4 @@
-/**
- * What a leader does to bring every log to its own, and to find out what is committed (§5.3, §5.4.2).
- */
+/** Log replication on the leader: sending appends, snapshots and heartbeats, and committing (§5.3, §5.4.2). */
 import type { ProgressCause, Reason } from "./events.ts";
 import { RaftPanic } from "./events.ts";
 import { NO_ENTRIES, ZERO } from "./log.ts";
@@ -12,7 +10,7 @@ import type { PeerState } from "./state.ts";
 import { emit, send, sendAfterPersist } from "./state.ts";
 import type { Entry, Index, NodeId, Proposal } from "./types.ts";
 
-/** Changes a progress and tells the trace what it is then. */
+/** Runs `change` and traces the resulting progress. */
 export function changeProgress(peer: PeerState, progress: Progress, cause: ProgressCause, change: () => void): void {
   if (peer.emit === null) return change();
   const before = cause === "recovered" ? viewOf(progress) : null;
@@ -21,15 +19,15 @@ export function changeProgress(peer: PeerState, progress: Progress, cause: Progr
 }
 
 /**
- * Appends what was proposed, with the leader's term, and acknowledges it to itself like any member: by a message that
- * counts when the write is durable (thesis §10.2.1, writing to the leader's disk in parallel).
+ * Appends proposals to the leader's log. The leader acknowledges them to itself once they are durable, so its disk
+ * write runs in parallel with replication (thesis §10.2.1).
  *
  * @returns null, or why nothing was appended
  */
 export function appendOwn(peer: PeerState, proposals: readonly Proposal[]): Reason | null {
   const bytes = payloadBytes(proposals);
   const limit = peer.constants.limits.maxUncommittedBytes;
-  // A proposal is let in whatever its size if nothing else is uncommitted, and empty entries always are.
+  // The limit does not apply if nothing else is uncommitted, or to empty entries.
   if (peer.uncommittedBytes > 0 && bytes > 0 && peer.uncommittedBytes + bytes > limit)
     return { rule: "uncommitted-limit", bytes, uncommitted: peer.uncommittedBytes, limit };
   peer.uncommittedBytes += bytes;
@@ -59,10 +57,10 @@ export function broadcastAppend(peer: PeerState): void {
 }
 
 /**
- * Sends one append, as flow control allows; a snapshot if what comes before it was compacted away (§7).
+ * Sends one append if flow control allows, or a snapshot if the previous entry was compacted (§7).
  *
- * @param evenEmpty an append without entries is worth sending: it carries the commit, or probes
- * @returns whether something was sent
+ * @param evenEmpty send even without entries, to carry the commit index or to probe
+ * @returns whether a message was sent
  */
 export function sendAppend(peer: PeerState, to: Progress, evenEmpty: boolean): boolean {
   if (isPaused(to)) return false;
@@ -99,7 +97,7 @@ function sendSnapshot(peer: PeerState, to: Progress): boolean {
     emit(peer, { type: "snapshot-not-sent", to: to.id, why: { rule: "snapshot-unavailable" } });
     return false;
   }
-  // One that ends before the log begins is sent all the same: the host may have a newer one when it is asked again.
+  // A snapshot that ends before the log starts is still sent; the host may have a newer one on the next attempt.
   if (snapshot.last.index === 0) throw new RaftPanic("the snapshot to be sent is empty");
   const before = viewOf(to);
   becomeSnapshot(to, snapshot.last.index);
@@ -117,7 +115,7 @@ function sendSnapshot(peer: PeerState, to: Progress): boolean {
   return true;
 }
 
-/** Never tells a member of a commit beyond what it is known to hold: behind that, its log may differ. */
+/** Caps the commit index at each member's match index, because its log may differ beyond that. */
 export function broadcastHeartbeat(peer: PeerState, context: string | null): void {
   const commit = peer.log.commit;
   for (const progress of peer.peers) {
@@ -142,7 +140,7 @@ export function advanceCommit(peer: PeerState): boolean {
   return true;
 }
 
-/** How far enough members hold the log. */
+/** The highest index that a quorum has stored. */
 function agreedIndex(peer: PeerState): Index {
   const { broken, incoming, outgoing } = peer;
   if (broken.has("commit-without-majority")) return peer.own?.match ?? 0;

@@ -1,6 +1,4 @@
-/**
- * Follower, pre-candidate, candidate, leader: the transitions (§5.1, Figure 4; pre-candidate: thesis §9.6).
- */
+/** Role transitions: follower, pre-candidate, candidate and leader (§5.1, Figure 4; PreVote: thesis §9.6). */
 import { assert, present } from "../base/assert.ts";
 import type { Reason } from "./events.ts";
 import { becomeReplicate, resetProgress } from "./progress.ts";
@@ -8,7 +6,7 @@ import type { PeerState } from "./state.ts";
 import { emit, resetElectionTimer, setLeader } from "./state.ts";
 import type { NodeId, Role, Term } from "./types.ts";
 
-/** Every transition but that to pre-candidate starts a term's part anew; a new term has given no vote yet. */
+/** Resets per-role state on every transition except to pre-candidate. A new term also clears the vote. */
 function reset(peer: PeerState, term: Term, next: Role): void {
   if (peer.term !== term) {
     peer.term = term;
@@ -45,7 +43,7 @@ export function becomeFollower(peer: PeerState, term: Term, leader: NodeId | nul
   enter(peer, "follower", leader, why);
 }
 
-/** Asks whether an election could be won, before the term is raised for it: nothing durable changes (thesis §9.6). */
+/** Starts a pre-vote, which changes neither the term nor any other durable state (thesis §9.6). */
 export function becomePreCandidate(peer: PeerState, why: Reason): void {
   assert(peer.role !== "leader", "a leader does not campaign");
   peer.votes.clear();
@@ -61,10 +59,9 @@ export function becomeCandidate(peer: PeerState, why: Reason): void {
 }
 
 /**
- * Leads its term. What the log holds may contain an unapplied change of membership anywhere, so that none may be
- * proposed before all of it is applied.
+ * Becomes leader. Any entry could be an unapplied membership change, so new ones wait until the log is applied.
  *
- * @param appendFirst appends the empty entry, by which entries of older terms can be committed (§5.4.2, §8)
+ * @param appendFirst appends the no-op entry that lets entries of older terms commit (§5.4.2, §8)
  */
 export function becomeLeader(peer: PeerState, why: Reason, appendFirst: () => void): void {
   assert(peer.role !== "follower", "a follower has to be elected first");

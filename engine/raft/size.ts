@@ -1,8 +1,8 @@
 /**
- * How large things are: the length of etcd's protobuf encoding, by arithmetic alone.
+ * Computes the sizes of entries in etcd's protobuf encoding, without encoding them.
  *
- * The limits of flow control count these bytes (etcd entsSize, payloadsSize; as of raft 3.7). An entry encodes its term
- * and index always, its type when it was given one (which proposals of data are not), and its data when there is any.
+ * Flow control counts these bytes (etcd entsSize and payloadsSize, as of raft 3.7). An entry always encodes its term
+ * and index, its type only if one was set (normal proposals have none), and its data if there is any.
  */
 import type { Entry } from "./types.ts";
 
@@ -26,7 +26,7 @@ export function entriesBytes(entries: readonly Entry[]): number {
   return bytes;
 }
 
-/** Data alone, without what an entry adds: what a leader counts as uncommitted, and as in flight. */
+/** The size of the data alone, which the limits on uncommitted and in-flight bytes count. */
 export function payloadBytes(entries: readonly { readonly data: Uint8Array }[]): number {
   let bytes = 0;
   for (const entry of entries) bytes += entry.data.length;

@@ -1,9 +1,9 @@
 /**
- * All that a peer knows, in one place, and the small things every chapter does with it: send, emit, hand out.
+ * The state of a Raft peer, and helpers to queue messages and emit events.
  *
- * The chapters that follow are functions over this state, in the order in which an engineer may read them: `roles`
- * (transitions), `elections`, `replication`, `proposals`, `membership`, `reading`, what a `follower` and a `leader` do
- * with a message, who gets it by its term and role (`step`), time (`ticks`) and what goes out (`ready`). The state is changed in place: a spread for each step costs a hundred times as much.
+ * The other modules are functions over this state. A good reading order is `roles`, `elections`, `replication`,
+ * `proposals`, `membership`, `read-index`, `follower`, `leader`, `step` (dispatch by term and role), `ticks` and
+ * `ready`. The state is mutated in place, because copying it on each step is a hundred times slower.
  */
 import type { BrokenRules } from "./broken.ts";
 import type { Emit, RaftEvent } from "./events.ts";
@@ -12,21 +12,21 @@ import type { RaftLog } from "./log.ts";
 import type { Progress } from "./progress.ts";
 import type { Ack, ConfState, HardState, Index, NodeId, Role, Snapshot, Term } from "./types.ts";
 
-/** Somebody waits for proof that the leader still leads. */
+/** A ReadIndex request. */
 export interface ReadRequest {
   readonly context: string;
-  /** Who asked: the peer itself, or a follower that forwarded. */
+  /** The peer itself, or the follower that forwarded the request. */
   readonly from: NodeId;
 }
 
-/** The request has noted the commit index of its moment. */
+/** A read awaiting heartbeat replies. `index` is the commit index when it was served. */
 export interface PendingRead extends ReadRequest {
   readonly index: Index;
-  /** Who answered a heartbeat of this context, the leader itself included. */
+  /** The members that acknowledged a heartbeat for it, including the leader. */
   readonly acks: Map<NodeId, boolean>;
 }
 
-/** What never changes while a peer lives. */
+/** Configuration that is fixed for the peer's lifetime. */
 export interface Constants {
   readonly electionTicks: number;
   readonly electionSpreadTicks: number;
@@ -56,21 +56,21 @@ export interface PeerState {
   vote: NodeId | null;
   leader: NodeId | null;
 
-  /** The membership in force, and what a leader knows of each member. The next four follow from it. */
+  /** The active configuration and each member's progress. The next four fields are derived from them. */
   conf: ConfState;
   progress: ReadonlyMap<NodeId, Progress>;
-  /** The peer's own; null when it is no member. It is asked for at every tick and message. */
+  /** The peer's own progress, or null if it is not a member. Cached, because every tick and message needs it. */
   own: Progress | null;
   /** In ascending order of id: the order of every broadcast. */
   peers: readonly Progress[];
   incoming: readonly Progress[];
   outgoing: readonly Progress[];
 
-  /** A candidate's answers so far; only the first of each voter counts. */
+  /** The vote replies that a candidate has received. Only each voter's first reply counts. */
   readonly votes: Map<NodeId, boolean>;
 
   transferee: NodeId | null;
-  /** The newest change of membership in the log may be here; only one may be unapplied. */
+  /** An upper bound on the index of the last membership change. Only one may be unapplied. */
   pendingConfIndex: Index;
   uncommittedBytes: number;
 
@@ -80,14 +80,14 @@ export interface PeerState {
   electionTimeout: number;
 
   pendingReads: PendingRead[];
-  /** Asked before this leader committed an entry of its term. As in etcd, they outlast the term and wait for the next. */
+  /** Reads received before the leader's first commit in its term. As in etcd, they survive a change of term. */
   earlyReads: ReadRequest[];
   readStates: ReadState[];
 
-  /** Empty, or a list of their own: a Ready takes them as they are. */
+  /** Outgoing messages. A Ready takes these arrays without copying, and an empty one may be a shared constant. */
   send: Sendable[];
   acks: Ack[];
-  /** What was last handed out: only changes are. */
+  /** The values in the last Ready, used to report only changes. */
   givenRole: Role;
   givenLeader: NodeId | null;
   givenHardState: HardState;
@@ -97,13 +97,13 @@ export function emit(peer: PeerState, event: RaftEvent): void {
   if (peer.emit !== null) peer.emit(event);
 }
 
-/** An array that grows from nothing gets room for seventeen; most of these hold one message. */
+/** Queues a message. The first uses an array literal, because a push to an empty array reserves 17 slots. */
 export function send(peer: PeerState, message: Sendable): void {
   if (peer.send.length === 0) peer.send = [message];
   else peer.send.push(message);
 }
 
-/** May leave only when all that was handed out with it, and before it, is durable (thesis §3.8). */
+/** Queues a message that may be sent only after this Ready's write and all earlier ones are durable (thesis §3.8). */
 export function sendAfterPersist(peer: PeerState, message: Ack): void {
   if (peer.acks.length === 0) peer.acks = [message];
   else peer.acks.push(message);
@@ -120,7 +120,7 @@ export function resetElectionTimer(peer: PeerState): void {
   tellElectionTimer(peer);
 }
 
-/** It runs out when it has come from `elapsedTicks` to `timeoutTicks`. */
+/** Traces the election timer's timeout and elapsed ticks. */
 export function tellElectionTimer({ emit: tell, electionTimeout, electionElapsed }: PeerState): void {
   if (tell !== null)
     tell({ type: "election-timer-reset", timeoutTicks: electionTimeout, elapsedTicks: electionElapsed });

@@ -1,6 +1,4 @@
-/**
- * One input: first the rules of terms, which are the same in every role (§5.1), then what the role does with it.
- */
+/** Dispatches one input: first the term rules common to all roles (§5.1), then the current role's handler. */
 import { unreachable } from "../base/assert.ts";
 import { confChangeProposal } from "./conf-change.ts";
 import { answerVote, ignoredByLease, refuseVote, standForElection, tallyVote } from "./elections.ts";
@@ -59,7 +57,7 @@ export function step(peer: PeerState, input: Input): undefined | StepError {
   }
 }
 
-/** From the network: what contradicts itself is refused, and answers of those that were never asked are too. */
+/** Handles a network message. Rejects malformed messages and replies from unknown members. */
 function stepMessage(peer: PeerState, message: Message): undefined | StepError {
   const detail = whyMalformed(peer.id, message);
   if (detail !== null) return { error: "malformed-message", why: { rule: "malformed", detail } };
@@ -80,7 +78,9 @@ function isReply(message: Message): boolean {
   }
 }
 
-/** The rules of terms (§5.1). Term 0 belongs to no term: proposals and reads are for whoever leads. */
+/**
+ * Applies the term rules (§5.1) and dispatches by role. Forwarded proposals and reads have term 0 and skip the rules.
+ */
 export function receive(peer: PeerState, message: Message): undefined | StepError {
   const { term } = message;
   if (term !== peer.term && term !== 0) {
@@ -99,7 +99,7 @@ export function receive(peer: PeerState, message: Message): undefined | StepErro
   return stepCandidate(peer, message);
 }
 
-/** A higher term ends the own one, unless it is only asked about. False: go no further. */
+/** Steps down for a higher term, except for pre-votes. Returns false if the message must be ignored. */
 function receiveNew(peer: PeerState, message: Message): boolean {
   if (message.type === "RequestVote") {
     if (ignoredByLease(peer, message)) return false;
@@ -116,8 +116,8 @@ function receiveNew(peer: PeerState, message: Message): boolean {
 }
 
 /**
- * From a term that is over. A leader of an old term is told of ours, if otherwise it might never learn it: with
- * CheckQuorum or PreVote we may be unable to depose it by an election (etcd; thesis §9.6).
+ * Handles a message from an older term. With CheckQuorum or PreVote, an election might never depose the stale leader,
+ * so reply to it with our term (etcd; thesis §9.6).
  */
 function receiveOld(peer: PeerState, message: Message): void {
   const why: Reason = { rule: "lower-term", theirs: message.term, ours: peer.term };
@@ -172,7 +172,7 @@ function stepFollower(peer: PeerState, message: Message): undefined | StepError 
 
 function stepCandidate(peer: PeerState, message: Message): undefined | StepError {
   if (isFromLeader(message)) {
-    // Somebody else won this term (§5.2).
+    // Another member won this term (§5.2).
     becomeFollower(peer, message.term, message.from, { rule: "leader-exists", leader: message.from });
     takeFromLeader(peer, message);
   } else if (message.type === "RequestVoteReply" && message.pre === (peer.role === "pre-candidate"))
@@ -190,7 +190,7 @@ function takeFromLeader(peer: PeerState, message: LeaderMessage): void {
   else takeSnapshot(peer, message);
 }
 
-/** The leader hands over: campaign without waiting, and without asking whether it would do harm (thesis §3.10). */
+/** Leadership transfer: campaign immediately, skipping the pre-vote (thesis §3.10). */
 function takeTimeoutNow(peer: PeerState, { from }: TimeoutNow): void {
   emit(peer, { type: "timeout-now-received", from, term: peer.term });
   standForElection(peer, { rule: "leadership-transfer", from });
@@ -224,7 +224,7 @@ function transfer(peer: PeerState, to: NodeId): void {
   else emit(peer, { type: "transfer-refused", to, term: peer.term, why: { rule: "not-for-role", role: peer.role } });
 }
 
-/** A report or a request about a member means something to a leader only. */
+/** Runs `act` with the member's progress. Does nothing unless the peer is the leader. */
 function aboutMember(peer: PeerState, id: NodeId, act: (member: Progress) => void): void {
   if (peer.role !== "leader") return;
   const member = peer.progress.get(id);

@@ -1,9 +1,8 @@
 /**
- * Fixtures for tests of the Raft core, and a small world that drives several peers through random inputs.
+ * Test fixtures for the Raft core, and a minimal cluster that drives several peers with random inputs.
  *
- * The world is the host at its plainest: messages in a bag, writes and applies in queues that are worked off when the
- * test says so. It checks what must hold while it runs (Figure 3): one leader a term, log matching, leader
- * completeness, state-machine safety.
+ * The cluster keeps messages unordered, and completes queued writes and applies when the test says so. It checks the
+ * properties of Figure 3: Election Safety, Log Matching, Leader Completeness and State Machine Safety.
  */
 import { appendOnly, copyOf } from "../base/append-only.ts";
 import { assert } from "../base/assert.ts";
@@ -69,7 +68,7 @@ export function follower(fixture: Fixture = {}): Peer {
   return createPeer(configOf(fixture));
 }
 
-/** Does all that a Ready asks for at once, and returns what left for others, acknowledgements included. */
+/** Completes all Readys immediately, and returns the messages for other members, including acknowledgements. */
 export function settle(peer: Peer): readonly Message[] {
   const sent: Message[] = [];
   for (let ready = peer.ready(); ready !== null; ready = peer.ready()) {
@@ -93,7 +92,7 @@ export function accept(from: NodeId, to: NodeId, term: number, index: number): A
   return { type: "AppendEntriesReply", from, to, term, rejected: false, index, hint: { term: 0, index: 0 } };
 }
 
-/** Elected in the term after its last, its empty entry held by every other voter and committed. */
+/** A leader elected in the next term, with its no-op entry committed on all members. */
 export function leader(fixture: Fixture = {}): Peer {
   const peer = follower({ ...fixture, preVote: false });
   peer.step({ type: "campaign" });
@@ -113,13 +112,13 @@ export function appended(peer: Peer, ...data: readonly string[]): void {
     peer.step({ type: "propose", proposals: [{ type: "normal", data: new Uint8Array(text.length).fill(97) }] });
 }
 
-/** A checkpoint without what its log array holds beyond it: for comparing. */
+/** A checkpoint with its shared log array trimmed to length, for comparisons. */
 export function canonical(peer: Peer): PeerCheckpoint {
   const saved = peer.checkpoint();
   return { ...saved, log: { ...saved.log, entries: appendOnly(copyOf(saved.log.entries)) } };
 }
 
-// The world
+// ── the test cluster ──
 
 interface Disk {
   hardState: HardState;
@@ -144,15 +143,15 @@ export interface WorldOptions {
   readonly seed: number;
   readonly members: number;
   readonly config?: Fixture;
-  /** Instead of all ticks at once as far as they do nothing: one by one. */
+  /** Deliver ticks one at a time instead of in batches. */
   readonly singleTicks?: boolean;
-  /** Posts a checkpoint to somewhere else and back: structuredClone, which the engine itself does not have. */
+  /** Deep-copies a checkpoint. Pass `structuredClone`, which engine code cannot use directly. */
   readonly clone: (saved: PeerCheckpoint) => PeerCheckpoint;
-  /** Every so many operations each peer is replaced by one that goes on from its checkpoint; 0 for never. */
+  /** Restore every peer from its checkpoint after this many operations. 0: never. */
   readonly restoreEvery?: number;
 }
 
-/** One thing that happens; numbers choose among what there is. */
+/** A random operation. `a` and `b` select its member, message or amount. */
 export type Operation = readonly [kind: number, a: number, b: number];
 
 const PEER_EVENTS_MAX = 1_000_000;
@@ -163,7 +162,7 @@ export class World {
   readonly #members: Member[] = [];
   #messages: Message[] = [];
   readonly #leaders = new Map<number, NodeId>();
-  /** By index: what was applied there, and the term of the member that was first to do so. */
+  /** For each index, the entry applied and the term of the first member to apply it. */
   readonly #applied = new Map<number, { readonly text: string; readonly term: number }>();
   #count = 0;
 
@@ -275,7 +274,7 @@ export class World {
     }
   }
 
-  /** As many messages and as much work as `b` says, so that most runs get somewhere. */
+  /** Delivers several messages and completes pending work, so that most runs make progress. */
   #flow(a: number, b: number): void {
     for (let i = 0; i < (b % 16) + 1; i += 1) {
       for (const member of this.#members) this.#workOff(member, 2);
@@ -393,7 +392,7 @@ export class World {
     peer.compact(last.index);
   }
 
-  /** Memory is gone, and every write that was not finished. */
+  /** Restarts the member, losing its memory and unfinished writes. */
   #crash(member: Member): void {
     const { disk, id } = member;
     member.writes = [];
@@ -428,8 +427,8 @@ export class World {
   }
 
   /**
-   * Leader completeness (§5.4): what was committed in earlier terms is in a leader's log. Its votes may come so late that
-   * a later term has begun and committed something: of that it knows nothing.
+   * Leader Completeness (§5.4): a leader has all entries committed in earlier terms. Entries of later terms are exempt,
+   * because delayed votes can elect a leader after those were committed.
    */
   #checkCompleteness(peer: Peer): void {
     for (const [index, { text, term }] of this.#applied) {
@@ -458,7 +457,7 @@ function snapshotOf({ last, conf, applied }: Member): Snapshot | null {
   return last.index === 0 ? null : { last, conf, data: bytesOf(JSON.stringify(applied)) };
 }
 
-/** Of text that is ASCII. */
+/** Encodes ASCII text. */
 function bytesOf(text: string): Uint8Array {
   return Uint8Array.from(text, (char) => char.charCodeAt(0));
 }

@@ -1,8 +1,8 @@
 /**
- * Time, in ticks (§5.2; etcd tickElection, tickHeartbeat).
+ * Election and heartbeat timers, in ticks (§5.2; etcd tickElection, tickHeartbeat).
  *
- * Ticks that do nothing need not be delivered one by one: `ticksUntilDue` says how many may be taken at once, so that
- * an idle cluster costs a step for each heartbeat and none for a tick.
+ * Ticks can be delivered in batches of up to `ticksUntilDue`, so an idle cluster costs one step per heartbeat instead
+ * of one per tick.
  */
 import { standForElection } from "./elections.ts";
 import { checkQuorumActive } from "./leader.ts";
@@ -12,7 +12,7 @@ import { abortTransfer } from "./roles.ts";
 import type { PeerState } from "./state.ts";
 import { isPromotable, resetElectionTimer } from "./state.ts";
 
-/** Infinity for one that can't stand for election: nothing it does depends on time. Its timer runs all the same. */
+/** Ticks until a timer fires. Infinity for a peer that cannot campaign, although its timer keeps counting. */
 export function ticksUntilDue(peer: PeerState): number {
   const { electionTicks, heartbeatTicks } = peer.constants;
   if (peer.role === "leader")

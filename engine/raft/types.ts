@@ -1,9 +1,8 @@
 /**
- * The words of the Raft core: entries, messages, what a peer takes in and what it asks for.
+ * The Raft core's data types: entries, snapshots, hard state and messages.
  *
- * Named as in the Raft paper (Ongaro and Ousterhout, extended version, Figures 2 and 13) and in go.etcd.io/raft, whose
- * name stands beside each message. Everything here is plain data: it can be posted to a worker, kept in a trace and
- * replayed. Whether and when a message arrives, a write is durable or a tick passes is decided elsewhere.
+ * Names follow the Raft paper (Ongaro and Ousterhout, extended version, Figures 2 and 13), and each message's comment
+ * gives its name in go.etcd.io/raft. Everything is plain data, so it can be posted to a worker, traced and replayed.
  */
 import { assert } from "../base/assert.ts";
 import type { Brand } from "../base/brand.ts";
@@ -15,19 +14,18 @@ function isNodeId(text: string): text is NodeId {
   return text.length > 0;
 }
 
-/** Names a member by any text but the empty one. */
+/** Converts any non-empty string to a member id. */
 export function nodeId(text: string): NodeId {
-  assert(isNodeId(text), "a member has a name");
+  assert(isNodeId(text), "a member id must not be empty");
   return text;
 }
 
-/** What an entry without data holds. */
 export const NO_DATA: Uint8Array = new Uint8Array(0);
 
 export type Term = number;
 export type Index = number;
 
-/** Names one entry for good: two logs that hold an entry of the same id are equal up to it (§5.3, log matching). */
+/** Uniquely identifies an entry: two logs that share an id are equal up to it (§5.3, Log Matching). */
 export interface EntryId {
   readonly term: Term;
   readonly index: Index;
@@ -40,11 +38,11 @@ export interface Entry extends EntryId {
   readonly type: EntryType;
   /** What the state machine is given; empty for the entry that a new leader appends (§8). */
   readonly data: Uint8Array;
-  /** A change of membership that was refused stood here: etcd writes this entry's type out, which counts in its size. */
+  /** Marks an empty entry that replaced a rejected membership change. etcd encodes its type, which affects its size. */
   readonly refused?: true;
 }
 
-/** A peer's part in a term (§5.1); a pre-candidate asks whether an election would have a chance (thesis §9.6). */
+/** A peer's role (§5.1). A pre-candidate is running a pre-vote (thesis §9.6). */
 export type Role = "follower" | "pre-candidate" | "candidate" | "leader";
 
 /** What must survive a crash besides the log (Figure 2, persistent state). `commit` may lag; it only saves work. */
@@ -63,7 +61,7 @@ export interface ConfState {
   readonly autoLeave: boolean;
 }
 
-/** The state machine up to and with entry `last`. */
+/** The state machine as of entry `last`, inclusive. */
 export interface Snapshot {
   readonly last: EntryId;
   readonly conf: ConfState;
@@ -81,7 +79,7 @@ export interface RequestVote extends Envelope {
   readonly type: "RequestVote";
   readonly pre: boolean;
   readonly last: EntryId;
-  /** Campaigns on behalf of a leader that hands over: a lease does not stop it (thesis §3.10). */
+  /** Set for a leadership transfer, which overrides the leader lease (thesis §3.10). */
   readonly transfer: boolean;
 }
 /** MsgVoteResp, MsgPreVoteResp. */
@@ -103,7 +101,7 @@ export interface AppendEntriesReply extends Envelope {
   readonly type: "AppendEntriesReply";
   readonly rejected: boolean;
   readonly index: Index;
-  /** Where the logs may agree, so that probing takes one round a term and not one an entry; 0/0 when accepted. */
+  /** The last entry that might match, so that probing skips a term at a time; 0/0 when accepted. */
   readonly hint: EntryId;
 }
 /** MsgHeartbeat. `context` carries a ReadIndex request's id. */
@@ -131,7 +129,7 @@ export interface ForwardProposal extends Envelope {
   readonly type: "ForwardProposal";
   readonly entries: readonly Proposal[];
 }
-/** MsgTransferLeader that a follower forwards; `from` is the one that shall lead. */
+/** MsgTransferLeader, forwarded by a follower. `from` is the transfer target. */
 export interface ForwardTransfer extends Envelope {
   readonly type: "ForwardTransfer";
 }
@@ -147,7 +145,7 @@ export interface ReadIndexReply extends Envelope {
   readonly index: Index;
 }
 
-/** Replies that promise something the disk must already hold: they leave only from inside `Persist.then`. */
+/** Replies that depend on durable state. They are sent only through `Persist.then`. */
 export type Ack = RequestVoteReply | AppendEntriesReply;
 
 export type Message =
@@ -165,14 +163,14 @@ export type Message =
 
 export type MessageType = Message["type"];
 
-/** What only the leader of its term sends: it proves that there is one (§5.2). */
+/** Messages that only a leader sends, and that therefore identify the term's leader (§5.2). */
 export type LeaderMessage = AppendEntries | Heartbeat | InstallSnapshot;
 
 export function isFromLeader(message: Message): message is LeaderMessage {
   return message.type === "AppendEntries" || message.type === "Heartbeat" || message.type === "InstallSnapshot";
 }
 
-/** What is asked to be appended; it has no term and index yet. */
+/** An entry that has no term and index yet. */
 export interface Proposal {
   readonly type: EntryType;
   readonly data: Uint8Array;

@@ -1,15 +1,15 @@
 /**
- * A client that writes and reads the register: a program of labelled steps over plain state, so that it can be stepped,
- * kept and shown.
+ * A client that reads and writes the register. It is a state machine over plain data, so that it can be stepped,
+ * checkpointed and displayed. Its steps are:
  *
- *     idle      a request is in the queue: connect
- *     connect   to the member that was asked for, or to the one that served last: send, or back-off when refused
- *     send      the request goes out: await
- *     await     the answer ends the request; silence or a reset leaves its outcome unknown, for it may still happen
- *     back-off  after a refused connection, a moment, then connect to the next member
+ * - idle: wait for a queued request, then connect.
+ * - connect: open a connection to the requested member, or the last one used. Then send, or back off if refused.
+ * - send: transmit the request, then await.
+ * - await: wait for the response. After a timeout or reset the outcome is unknown, since the request may still apply.
+ * - back-off: wait briefly, then connect to the next member.
  *
- * A write that was sent is never sent again by itself: it could then happen twice (etcd's clientv3 retries writes only
- * when they have surely not been sent).
+ * A write that was sent is never retried, because it could apply twice. etcd's clientv3 likewise retries only writes
+ * that were certainly not sent.
  */
 import { assert, unreachable } from "../base/assert.ts";
 import { type Rng, rngFromState, type RngState } from "../base/rng.ts";
@@ -22,7 +22,7 @@ import type { RegisterAnswer, RegisterRequest } from "./register.ts";
 
 export interface ClientConfig {
   readonly members: readonly ProcessId[];
-  /** How long it waits for a connection, and then for an answer. */
+  /** Applies separately to connecting and to waiting for the response. */
   readonly timeout: Micros;
 }
 
@@ -36,7 +36,7 @@ export type ClientReason =
   | { readonly rule: "request-timeout"; readonly member: ProcessId; readonly timeout: Micros }
   | { readonly rule: "too-many-requests"; readonly limit: number };
 
-/** `write-…` and `read-…`: what became of a request. An unknown outcome may still happen. */
+/** `write-…` and `read-…` report a request's progress. A request with an unknown outcome may still take effect. */
 export type ClientEvent =
   | {
       readonly type: "client-step";
@@ -76,20 +76,20 @@ declare module "../sim/events.ts" {
 interface Task {
   readonly request: number;
   readonly body: RegisterRequest;
-  /** Where it was asked to go; null: wherever the client likes. */
+  /** The member to use, or null for any. */
   readonly member: ProcessId | null;
-  /** Members that refused the connection so far. */
+  /** Number of members that have refused the connection. */
   readonly tried: number;
 }
 
 interface State {
   step: ClientStep;
-  /** The first is the one at hand unless idle. */
+  /** Unless the client is idle, the first task is in progress. */
   queue: Task[];
   requests: number;
   connections: number;
   connection: { readonly id: ConnectionId; readonly member: ProcessId; readonly open: boolean } | null;
-  /** Its place in the list of members. */
+  /** The position in `members` of the member to try next. */
   next: number;
   deadline: Micros | null;
 }
@@ -105,7 +105,7 @@ export class RegisterClient implements Process {
   readonly #emit: ((event: ClientEvent) => void) | null;
   #rng: Rng;
   #incarnation = 0;
-  /** Awake time of the input at hand. */
+  /** The `awake` time of the current input. */
   #now: Micros = 0;
   #state: State = { step: "idle", queue: [], requests: 0, connections: 0, connection: null, next: 0, deadline: null };
 
@@ -214,7 +214,7 @@ export class RegisterClient implements Process {
     this.#finish();
   }
 
-  /** The connection is gone. */
+  /** Handles a closed connection. */
   #lost(): void {
     const state = this.#state;
     const { member } = this.#connection();
@@ -246,14 +246,14 @@ export class RegisterClient implements Process {
     }
   }
 
-  /** It may have happened: it is not asked for again. */
+  /** Gives up without retrying, because the request may have taken effect. */
   #unknown(why: ClientReason): void {
     this.#tell(this.#task(), "unknown", why);
     this.#state.next += 1;
     this.#finish();
   }
 
-  /** Nothing was sent: another member may be tried, unless this one was asked for, or all have been tried. */
+  /** Nothing was sent, so try the next member, unless a specific one was requested or all have been tried. */
   #elsewhere(why: ClientReason): void {
     const state = this.#state;
     const task = this.#task();

@@ -1,9 +1,6 @@
-/** A command of the log, and what a service reads it as. */
+/** The payload of a log entry, with a cache of its decoded form. */
 
-/**
- * What a log holds never changes, and members in one thread share it: what one has read its bytes as serves them all.
- * Whoever reads it keeps its hands off what it gets.
- */
+/** Entries are immutable and shared by the members in one thread, so each is decoded once. Do not mutate the result. */
 export class Command {
   readonly bytes: Uint8Array;
   #reader: ((bytes: Uint8Array) => unknown) | null = null;

@@ -1,21 +1,21 @@
 /**
- * Checkpoints that came from other threads hold copies of what every member's log has. Here each entry becomes one object
- * again, for all members and for the checkpoints before: a recording keeps dozens of them.
+ * Deduplicates log entries in checkpoints that come from workers. Each worker sends its own copy of every entry, and a
+ * run keeps dozens of checkpoints.
  */
 import { sameBytes } from "../base/bytes.ts";
 import type { Entry, Index } from "../raft/types.ts";
 import type { ReplicaCheckpoint } from "./replica.ts";
 
-/** How many entries that no log holds any more may be kept before the pool is looked through. */
+/** Number of compacted entries that may accumulate before the pool is pruned. */
 const STALE_MAX = 4_096;
 
 export class EntryPool {
   #pool = new Map<Index, Entry>();
   #lookedThrough: Index = 0;
-  /** How far each list has been gone through: it only grows. */
+  /** Number of items already pooled in each append-only list. */
   readonly #done = new WeakMap<readonly Entry[], number>();
 
-  /** The processes' checkpoints at one moment. Their lists are their own: an entry is put in the place of its equal. */
+  /** Replaces each entry in these checkpoints, in place, with its pooled equal. */
   share(checkpoints: readonly unknown[]): void {
     let lowest = Number.POSITIVE_INFINITY;
     for (const checkpoint of checkpoints) {
@@ -32,7 +32,7 @@ export class EntryPool {
     this.#pool = new Map([...this.#pool].filter(([index]) => index >= lowest));
   }
 
-  /** Where a rule of Raft is broken, entries of one index and term may differ. */
+  /** Compares contents too, because entries with the same index and term can differ when a Raft rule is disabled. */
   #pooled(entry: Entry): Entry {
     const known = this.#pool.get(entry.index);
     if (known !== undefined && isSame(known, entry)) return known;

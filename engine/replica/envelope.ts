@@ -1,14 +1,14 @@
-/** What the log carries for the service: a command, and which member's client asked for it, so that member can answer. */
+/** The encoding of a log entry's data: a command, plus the id of the proposal so that its proposer can respond. */
 import { ByteReader, ByteWriter } from "../base/bytes.ts";
 import type { Entry, NodeId } from "../raft/types.ts";
 import { Command } from "./command.ts";
 import type { EntryShown, RequestKey } from "./events.ts";
 
-/** Names a proposal for good. */
+/** Uniquely identifies a proposal. */
 export interface Origin {
   readonly origin: NodeId;
   readonly incarnation: number;
-  /** Counts the requests of one incarnation of one member. */
+  /** Numbers the requests of one incarnation of one member. */
   readonly serial: number;
 }
 
@@ -16,7 +16,7 @@ export interface Envelope extends Origin {
   readonly command: Command;
 }
 
-/** Empty between calls. */
+/** A scratch buffer, empty between calls. */
 const out = new ByteWriter();
 
 export function encodeEnvelope({ origin, incarnation, serial }: Origin, command: Uint8Array): Uint8Array {
@@ -38,21 +38,21 @@ export function decodeEnvelope(data: Uint8Array): Envelope {
 interface Remembered {
   readonly data: Uint8Array;
   readonly envelope: Envelope;
-  /** The last entry with these bytes, as a picture of the log needs it. */
+  /** The cached display form of the last entry with these bytes. */
   shown: EntryShown | null;
 }
 
-/** As many as one batch may bring, so that the last member to apply it still finds what the first one read. */
+/** Cache size: as large as one batch, so that the last member to apply an entry still finds it. */
 const REMEMBERED = 512;
-/** Only a few long ones are remembered. That still lets the members' stores share one copy of a large value. */
+/** Only a few large entries are cached. That still lets the members' stores share one copy of a large value. */
 const LONG = 16_384;
 const LONG_REMEMBERED = 8;
 const rememberedLong = Array.from({ length: LONG_REMEMBERED }, (): Remembered | null => null);
 const remembered = Array.from({ length: REMEMBERED }, (): Remembered | null => null);
 
 /**
- * The envelope in an entry. The last ones are remembered: in one thread all members share an entry's bytes, and each
- * reads them when it appends the entry and when it applies it.
+ * Decodes an entry's envelope. Results are cached, because members in one thread share the bytes, and each decodes them
+ * on append and again on apply.
  */
 export function envelopeOf(entry: Entry): Envelope {
   return recall(entry).envelope;
@@ -67,7 +67,7 @@ function recall({ index, data }: Entry): Remembered {
   return read;
 }
 
-/** An entry as a picture of the log needs it: the very same object for all members that share its bytes. */
+/** The display form of an entry. Members that share the entry's bytes get the same object. */
 export function shownOf(entry: Entry, label: (command: Command) => string): EntryShown {
   const { term, index, type, data } = entry;
   if (type !== "normal" || data.length === 0) return { term, index, type, label: "", request: null };
@@ -78,7 +78,7 @@ export function shownOf(entry: Entry, label: (command: Command) => string): Entr
   return known.shown;
 }
 
-/** Names a request in the record. */
+/** The key that identifies a request in the trace. */
 export function requestKey({ origin, incarnation, serial }: Origin): RequestKey {
   return `${origin}/${incarnation}/${serial}`;
 }

@@ -1,42 +1,42 @@
-/** What a replica puts on record: all that its Raft peer says, and what goes on around it. */
+/** The trace events of a replica: those of its Raft peer, plus storage, apply and client request events. */
 import type { Micros } from "../base/units.ts";
 import type { Settings } from "../sim/command.ts";
 import type { RaftEvent, Reason } from "../raft/events.ts";
 import type { EntryId, EntryType, HardState, Index, NodeId, Term } from "../raft/types.ts";
 
-/** An entry as a picture of the log needs it. */
+/** A log entry as the trace and the UI show it. */
 export interface EntryShown extends EntryId {
   readonly type: EntryType;
-  /** The machine's few characters; empty for an entry that says nothing to it. */
+  /** A short label from the state machine; empty if the entry has no command. */
   readonly label: string;
-  /** Which request it stands for, as `request-received` names it; null for an entry of Raft's own. */
+  /** The key from `request-received`; null for an entry that Raft itself created. */
   readonly request: RequestKey | null;
 }
 
-/** Origin, incarnation and serial of a request, apart by slashes. */
+/** "origin/incarnation/serial". */
 export type RequestKey = string;
 
 export type ReplicaEvent =
-  /** Passed on as they are. Entries come as `entries-shown`, timers as `timer-set`; what is handed out is soon applied. */
+  /**
+   * Raft events pass through, except that entries become `entries-shown`, timers become `timer-set`, and
+   * `apply-handed-out` is dropped.
+   */
   | Exclude<
       RaftEvent,
       { type: "entries-appended" | "election-timer-reset" | "heartbeat-timer-reset" | "apply-handed-out" }
     >
   | { readonly type: "entries-shown"; readonly entries: readonly EntryShown[] }
   | { readonly type: "timer-set"; readonly timer: "election" | "heartbeat"; readonly firesIn: Micros }
-  /**
-   * Handed to the log on disk, in one write. It is durable when the sync that begins next has ended; none begins when
-   * only the commit moved.
-   */
+  /** One WAL write. It is durable when the next sync completes. A change of only the commit index starts no sync. */
   | {
       readonly type: "persist-begun";
       readonly hardState: HardState | null;
-      /** The first and the last of its entries, which stand in place of all that stood from the first on. */
+      /** The first and last entries written. They replace the log from the first one on. */
       readonly entries: { readonly first: EntryId; readonly last: EntryId } | null;
-      /** A snapshot that was received, up to here; the log begins behind it. */
+      /** The last entry of a received snapshot, after which the log restarts. */
       readonly snapshot: EntryId | null;
     }
-  /** What the disk held at the start. */
+  /** The state recovered from disk at boot. */
   | {
       readonly type: "recovered";
       readonly term: Term;
@@ -48,12 +48,12 @@ export type ReplicaEvent =
       readonly summary: string | null;
     }
   | { readonly type: "command-applied"; readonly index: Index; readonly label: string; readonly summary: string | null }
-  /** A change of membership; `conf-switched` says what comes of it. */
+  /** A membership change was applied. `conf-switched` has the result. */
   | { readonly type: "conf-change-applied"; readonly index: Index }
   | { readonly type: "settings-taken"; readonly settings: Settings }
   | { readonly type: "snapshot-taken"; readonly last: EntryId; readonly bytes: number }
   | { readonly type: "machine-restored"; readonly last: EntryId; readonly summary: string | null }
-  /** A client's request will be proposed; it stands in a log once `entries-shown` names its key. */
+  /** A client request is about to be proposed. `entries-shown` reports its key once it is in a log. */
   | {
       readonly type: "request-received";
       readonly client: string;

@@ -1,4 +1,7 @@
-/** What a service proposes: each under a ticket, in an envelope by which its member knows it again when it is committed. */
+/**
+ * Batches a service's proposals. Each gets a ticket, stored in its envelope, by which the member recognizes it when it
+ * is applied.
+ */
 import { type ConfChange, confChangeProposal } from "../raft/conf-change.ts";
 import type { Peer } from "../raft/peer.ts";
 import type { Entry, NodeId, Proposal } from "../raft/types.ts";
@@ -8,9 +11,9 @@ import type { RequestKey } from "./events.ts";
 import type { Applied, Service, Ticket } from "./service.ts";
 
 export class Proposals {
-  /** Of its member. */
+  /** The member's incarnation. */
   incarnation = 0;
-  /** The last that was given out. */
+  /** The last ticket issued. */
   tickets: Ticket = 0;
   readonly #id: NodeId;
   #batch: { readonly ticket: Ticket; readonly proposal: Proposal }[] = [];
@@ -41,7 +44,7 @@ export class Proposals {
     return ticket;
   }
 
-  /** What came in at one instant is proposed as one: one append to each follower, one write to the disk. */
+  /** Proposes the batch at once, so that it takes one append per follower and one disk write. */
   flush(peer: Peer, service: Service, stamp: Stamp): void {
     const batch = this.#batch;
     if (batch.length === 0) return;

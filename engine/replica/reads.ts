@@ -1,4 +1,4 @@
-/** Linearizable reads that wait: for their index, then for that entry to be applied (thesis §6.4). */
+/** Pending linearizable reads. Each waits for its ReadIndex, then for that index to be applied (thesis §6.4). */
 import type { Micros } from "../base/units.ts";
 import type { Peer } from "../raft/peer.ts";
 import type { Index } from "../raft/types.ts";
@@ -12,20 +12,20 @@ interface Read {
 }
 
 export class Reads {
-  /** Awake time at which those without an index are asked for again. */
+  /** The `awake` time at which reads without an index are retried. */
   askAgainAt: Micros | null = null;
-  /** By the context that the peer knows them by. */
+  /** Keyed by ReadIndex context. */
   waiting = new Map<string, Read>();
   readonly #names: Proposals;
   readonly #patience: Micros;
 
-  /** @param names gives out tickets, which reads and proposals count together */
+  /** @param names issues tickets, from one counter for reads and proposals */
   constructor(names: Proposals, patience: Micros) {
     this.#names = names;
     this.#patience = patience;
   }
 
-  /** Null when there is no leader to ask. */
+  /** Starts a read. Returns null if no leader is known. */
   begin(peer: Peer, now: Micros): Ticket | null {
     if (peer.leader === null) return null;
     const ticket = this.#names.nextTicket();
@@ -38,7 +38,7 @@ export class Reads {
     for (const [context, read] of this.waiting) if (read.ticket === ticket) this.waiting.delete(context);
   }
 
-  /** The read may be answered once entry `index` is applied. @returns whether that is news */
+  /** Sets the index that the read must wait for. @returns false if the read is unknown or already has one */
   place(context: string, index: Index): boolean {
     const read = this.waiting.get(context);
     if (read === undefined || read.index !== null) return false;
@@ -57,8 +57,8 @@ export class Reads {
   }
 
   /**
-   * The question or its answer may be lost (etcd asks again every 500 ms). Under a new name, so that a late answer to the
-   * first question is not taken for one to the second.
+   * Retries, because the request or response may be lost (etcd retries every 500 ms). A retry uses a new context, so
+   * that a late response to the first attempt is not mistaken for its own.
    */
   askAgainIfDue(peer: Peer, now: Micros): void {
     if (this.askAgainAt === null || now < this.askAgainAt) return;

@@ -1,4 +1,4 @@
-/** What a replica puts on record of its peer's doings. */
+/** Converts the Raft peer's events into the replica's trace events. */
 import type { Micros } from "../base/units.ts";
 import type { RaftEvent } from "../raft/events.ts";
 import type { Persist } from "../raft/peer.ts";
@@ -7,7 +7,7 @@ import type { Command } from "./command.ts";
 import { shownOf } from "./envelope.ts";
 import type { ReplicaEvent } from "./events.ts";
 
-/** Passes on what the peer says; entries get their label, timers an instant (`until` that many ticks have passed). */
+/** Wraps `emit`, adding labels to entries and converting timers from ticks to time with `until`. */
 export function passingOn(
   emit: (event: ReplicaEvent) => void,
   label: (command: Command) => string,

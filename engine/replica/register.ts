@@ -1,4 +1,6 @@
-/** One register: a write replaces its value. The first service, and the smallest that shows what replication does. */
+/**
+ * A replicated register, whose value each write replaces. It is the smallest `Service` that demonstrates replication.
+ */
 import { present } from "../base/assert.ts";
 import { ByteReader, ByteWriter, utf8Decode, utf8Encode } from "../base/bytes.ts";
 import type { Reason } from "../raft/events.ts";
@@ -10,7 +12,7 @@ import type { Applied, Service, ServiceHost, Ticket } from "./service.ts";
 
 export type RegisterRequest =
   | { readonly type: "write"; readonly value: string }
-  /** `serializable`: what this member has, which may be old. */
+  /** `serializable`: read the member's local value, which may be stale. */
   | { readonly type: "read"; readonly serializable: boolean };
 
 /** The value as of the write, or of the read; null before the first write. */
@@ -24,7 +26,7 @@ interface Asked {
   readonly request: number;
 }
 
-/** One that is not answered yet, and the ticket that its answer comes under. */
+/** An unanswered request and the ticket of its proposal or read. */
 interface Waiting extends Asked {
   readonly ticket: Ticket;
 }
@@ -35,13 +37,13 @@ interface RegisterCheckpoint {
   readonly clients: readonly (readonly [ConnectionId, ProcessId])[];
 }
 
-/** Empty between calls. */
+/** A scratch buffer, empty between calls. */
 const out = new ByteWriter();
 
 export class Register implements Service {
   #host: ServiceHost | null = null;
   #value: string | null = null;
-  /** Mostly one or none: a map gives its memory back each time that it is emptied, which takes longer than to look. */
+  /** Usually has at most one item. An array beats a map here, because an emptied map frees its memory. */
   #waiting: Waiting[] = [];
   readonly #clients = new Map<ConnectionId, ProcessId>();
 

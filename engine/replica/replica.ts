@@ -1,12 +1,12 @@
 /**
- * One replicated process: a Raft peer, its write-ahead log and a service above them, driven by the world's inputs.
+ * One cluster member as a simulated process: a Raft peer, its write-ahead log, and a service on top.
  *
- * It owns what the peer leaves to others: ticks are counted from the process's clock, `Persist` goes to the WAL and is
- * reported when its fsync has ended, acknowledgements leave then and not before, committed entries go to the service.
+ * The replica does the peer's I/O. It derives ticks from the clock, writes `Persist` to the WAL, sends acknowledgements
+ * only after the fsync, and passes committed entries to the service.
  *
- * A write holds up the loop, as in etcd (server/etcdserver/raft.go): until its fsync has ended the peer hears what arrives,
- * but nothing is taken from it, not even a heartbeat. So a leader whose disk hangs loses its place, and what gathered
- * meanwhile is one Ready, which is group commit.
+ * As in etcd (server/etcdserver/raft.go), a write blocks the Ready loop. Until the fsync completes, the peer receives
+ * messages but sends nothing, not even heartbeats. A leader with a stalled disk therefore loses leadership, and work
+ * that accumulates meanwhile forms one Ready (group commit).
  */
 import { present } from "../base/assert.ts";
 import { type Rng, rngFromState } from "../base/rng.ts";
@@ -47,7 +47,7 @@ import {
 } from "./snapshot-file.ts";
 
 export interface ReplicaConfig {
-  /** The voters of a cluster that starts anew. */
+  /** The initial voters of a new cluster. */
   readonly voters: readonly NodeId[];
   readonly tick: Micros;
   readonly electionTicks: number;
@@ -55,23 +55,23 @@ export interface ReplicaConfig {
   readonly heartbeatTicks: number;
   /** A snapshot is taken each time this many entries were applied since the last (etcd's --snapshot-count). */
   readonly snapshotEntries: number;
-  /** Entries kept in memory behind a snapshot, for followers that lag (etcd's SnapshotCatchUpEntries). */
+  /** Entries kept in memory after a snapshot, for lagging followers (etcd's SnapshotCatchUpEntries). */
   readonly catchUpEntries: number;
 }
 
-/** What goes between the services of two members, beside Raft's messages. */
+/** A message between the services of two members, outside Raft. */
 export interface ServiceMessage {
   readonly type: "service";
   readonly data: unknown;
 }
 
-/** A write on its way to the disk, with what may happen when it is there. */
+/** A write that is waiting for its fsync, and the work to do afterwards. */
 interface Write {
   readonly token: number;
   readonly persist: Pick<Persist, "then" | "written" | "snapshot">;
-  /** A snapshot of our own service that this write makes durable, and how many entries before its end stay. */
+  /** A local snapshot that this write makes durable, and the number of entries before its end to keep. */
   readonly taken: { readonly last: EntryId; readonly keep: number } | null;
-  /** Messages that wait for it, because it makes a new term or vote durable; null when it does not. */
+  /** Messages held until this write makes a new term or vote durable; null if it changes neither. */
   readonly held: readonly Sendable[] | null;
 }
 
@@ -92,29 +92,29 @@ export class Replica implements Process {
   /** The instant of the last tick, in awake time. */
   #tickedAt: Micros = 0;
   #wakeAt: Micros | null = null;
-  /** The awake time of the input at hand. */
+  /** The `awake` time of the current input. */
   #now: Micros = 0;
-  /** The last entry that the service has. */
+  /** The last entry applied to the service. */
   #applied: EntryId = ZERO;
   /** The last entry of the newest durable snapshot. Only the disk keeps its data. */
   #snapshot: EntryId | null = null;
   #tokens = 0;
-  /** The term and the vote of the last write that had any. */
+  /** The term and vote last written to the WAL. */
   #pledge: Pick<HardState, "term" | "vote"> = { term: 0, vote: null };
   #writes: Write[] = [];
   readonly #proposals: Proposals;
   readonly #reads: Reads;
-  /** Awake time by which a snapshot on its way to a member must have been acknowledged. */
+  /** For each snapshot in flight, the `awake` time by which it must be acknowledged. */
   readonly #snapshotsDue = new Map<NodeId, Micros>();
   #settings: Settings = NO_SETTINGS;
   /** Awake time at which the service wants to be woken. */
   #serviceWakeAt: Micros | null = null;
   #serviceTimers: readonly Micros[] = [];
-  /** The fsync that the loop waits for; 0 while it runs. */
+  /** The token of the fsync that blocks the Ready loop, or 0. */
   #awaited = 0;
-  /** While it waits, ticks after this awake time are lost: etcd's ticker keeps one, which is a heartbeat long. */
+  /** While blocked, ticks after this `awake` time are dropped. etcd's ticker buffers one, which is a heartbeat long. */
   #ticksEndAt: Micros = NO_END;
-  /** The total length of its pauses, as of the last flush. */
+  /** Total time spent paused, as of the last flush. */
   #pausedFor: Micros = 0;
   /** Forwarded proposals that arrived during a pause, until the flush (`Service.proposesAside`). */
   readonly #lateProposals: Message[] = [];
@@ -171,7 +171,7 @@ export class Replica implements Process {
       if (ready.apply.length > 0) this.#apply(ready.apply, stamp);
       for (const { context, index } of ready.readStates)
         if (this.#reads.place(context, index)) this.#reads.answer(this.#applied.index, this.#service, stamp);
-      // What the service made of it belongs to this batch too.
+      // Include any proposals that the service made while applying.
       this.#proposals.flush(peer, this.#service, stamp);
     }
     this.#askForWake();
@@ -272,7 +272,7 @@ export class Replica implements Process {
       tornBytes,
       summary: this.#service.summary(),
     });
-    // Machines are not switched on at the same instant: the first tick comes after a part of a tick.
+    // Randomize the tick phase, because real machines do not start at the same instant.
     this.#tickedAt = this.#now - this.#rng.below(this.#config.tick);
     const conf = stored?.conf ?? { ...NO_CONF, voters: refounded ? [] : this.#config.voters };
     const restored = { hardState, conf, base: snapshot, entries, applied: snapshot.index };
@@ -328,7 +328,7 @@ export class Replica implements Process {
       preVote,
       checkQuorum,
       readOnly,
-      // One that went on leading would take no proposals and let nobody else lead.
+      // A removed leader that kept leading would reject proposals and prevent an election.
       stepDownOnRemoval: true,
       broken: brokenIn(this.#settings),
       asyncStorage: true,
@@ -344,7 +344,7 @@ export class Replica implements Process {
 
   // ── time ──
 
-  /** Brings the peer's ticks up to the present instant, and wakes the service when its time has come. */
+  /** Delivers the ticks that have elapsed, and wakes the service if its timer is due. */
   #tick(stamp: Stamp): void {
     const peer = this.#running();
     const { tick } = this.#config;
@@ -356,7 +356,7 @@ export class Replica implements Process {
       ticks -= some;
     }
     if (this.#now > this.#ticksEndAt) this.#tickedAt = this.#now - ((this.#now - this.#tickedAt) % tick);
-    // Asked first: to walk through an empty map makes an iterator, and time passes at every input.
+    // This runs on every input, so avoid allocating an iterator for an empty map.
     if (this.#snapshotsDue.size > 0)
       for (const [member, due] of this.#snapshotsDue) if (this.#now >= due) this.#snapshotIsLate(member);
     this.#reads.askAgainIfDue(peer, this.#now);
@@ -366,7 +366,7 @@ export class Replica implements Process {
     }
   }
 
-  /** The time until the tick that many ticks from now. */
+  /** The time until the given number of ticks have elapsed. */
   #until(ticks: number): Micros {
     return this.#tickedAt + ticks * this.#config.tick - this.#now;
   }
@@ -388,8 +388,8 @@ export class Replica implements Process {
   }
 
   /**
-   * A leader feeds a member nothing while a snapshot travels to it, so somebody has to say that it got lost (etcd
-   * ReportSnapshot). Of one that has arrived the leader knows, and takes no notice.
+   * Reports a snapshot as failed (etcd ReportSnapshot), because the leader sends that member no entries until it knows
+   * the result. The leader ignores the report if the snapshot has arrived.
    */
   #snapshotIsLate(member: NodeId): void {
     this.#snapshotsDue.delete(member);
@@ -397,8 +397,8 @@ export class Replica implements Process {
   }
 
   /**
-   * Nobody hears of a term or vote that is not durable: a candidate that wins by the votes of others, crashes and forgets
-   * could be elected twice in one term. A leader's entries need not wait for its disk (thesis §10.2.1), as in etcd.
+   * Holds messages until a new term or vote is durable. Otherwise a candidate could win, crash, forget the term and win
+   * it again. As in etcd, a leader's entries need not wait for its own disk (thesis §10.2.1).
    */
   #sendOrHold(messages: readonly Sendable[]): void {
     let last = this.#writes.length - 1;
@@ -428,7 +428,7 @@ export class Replica implements Process {
     }
     const held = hardState !== null && this.#isNewPledge(hardState) ? [] : null;
     const syncs = mustSync || snapshot !== null;
-    // Without a sync of its own it waits for the last one: what it promises rests on the writes before it.
+    // A write without its own sync waits for the previous one, because its acknowledgements depend on earlier writes.
     const write = { token: syncs ? this.#sync() : this.#tokens, persist, taken: null, held };
     if (syncs || this.#writes.length > 0) this.#writes.push(write);
     else this.#written(write);
@@ -440,7 +440,7 @@ export class Replica implements Process {
     this.#ticksEndAt = this.#now + this.#config.heartbeatTicks * this.#config.tick;
   }
 
-  /** If ticks were lost, the peer's timer ends later than it has said. */
+  /** Unblocks the Ready loop. If ticks were dropped, traces the peer's new, later deadline. */
   #goOn(): void {
     const lostTicks = this.#now > this.#ticksEndAt;
     this.#awaited = 0;
@@ -452,7 +452,7 @@ export class Replica implements Process {
     if (firesIn !== NO_END) this.#emit?.({ type: "timer-set", timer, firesIn });
   }
 
-  /** Whether the term or the vote is another than in the write before. */
+  /** Remembers the term and vote, and returns whether either differs from the previous write. */
   #isNewPledge({ term, vote }: HardState): boolean {
     const before = this.#pledge;
     if (term === before.term && vote === before.vote) return false;
@@ -461,8 +461,8 @@ export class Replica implements Process {
   }
 
   /**
-   * The broken rule `answer-before-fsync`: a vote or an acknowledgement leaves when what it rests on is durable (Figure
-   * 2, thesis §3.8). Without it a crash takes back what others count on: a write that was confirmed is gone.
+   * Implements the bug `answer-before-fsync`. Votes and acknowledgements must wait for the fsync (Figure 2, thesis
+   * §3.8); sent early, they let a crash lose an acknowledged write.
    */
   #answeredEarly(persist: Persist): Persist {
     this.#answer(persist.then);
@@ -486,7 +486,7 @@ export class Replica implements Process {
     }
   }
 
-  /** A write is durable: what rested on it may happen. */
+  /** Does the work that was waiting for this write to be durable. */
   #written({ persist, taken, held }: Write): void {
     const { then, written, snapshot } = persist;
     if (taken !== null) {
@@ -550,7 +550,7 @@ export class Replica implements Process {
     }
   }
 
-  /** A person asks this member to do something. What the peer refuses, it says itself. */
+  /** Handles a command addressed to this member. The peer traces any rejection itself. */
   #asked(ask: Ask): void {
     const peer = this.#running();
     switch (ask.type) {
@@ -585,7 +585,7 @@ export class Replica implements Process {
 
   // ── snapshots ──
 
-  /** Of all that is applied; entries before the last `keep` are then forgotten. One at a time. */
+  /** Snapshots the applied state, then compacts all but the last `keep` entries. Only one snapshot runs at a time. */
   #takeSnapshot(keep: number): void {
     const underWay = this.#writes.some(({ taken, persist }) => taken !== null || persist.snapshot !== null);
     if (underWay || this.#applied.index <= (this.#snapshot?.index ?? 0)) return;
@@ -597,7 +597,7 @@ export class Replica implements Process {
     this.#emit?.({ type: "snapshot-taken", last: snapshot.last, bytes: snapshot.data.length });
   }
 
-  /** A follower is sent the state as of now, not the newest file: that may not know of the follower yet. */
+  /** Sends the current state, because the newest snapshot file may predate the follower's membership. */
   #snapshotToSend(): Snapshot {
     const snapshot = this.#snapshotNow();
     return { ...snapshot, data: flatten(snapshot.data) };
@@ -607,7 +607,7 @@ export class Replica implements Process {
     return { last: this.#applied, conf: this.#running().status().conf, data: this.#service.snapshot() };
   }
 
-  /** What a crash left of snapshots that never became durable: the next one of that index begins a new file. */
+  /** Removes snapshot files left over from a crash, so that a new snapshot at the same index starts an empty file. */
   #removeSnapshotsBut(kept: EntryId, files: readonly DiskFile[]): void {
     for (const { name } of files) if (isSnapshotFile(name) && name !== snapshotFileName(kept)) this.#out.remove(name);
   }
@@ -616,7 +616,7 @@ export class Replica implements Process {
     this.#out.append(snapshotFileName(snapshot.last), encodeSnapshot(snapshot));
   }
 
-  /** It is durable: what it covers may go. */
+  /** Called once a snapshot is durable. Removes the previous one and the WAL segments that it covers. */
   #keepSnapshot(last: EntryId): void {
     if (this.#snapshot !== null) this.#out.remove(snapshotFileName(this.#snapshot));
     this.#snapshot = last;

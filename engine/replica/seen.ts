@@ -1,18 +1,17 @@
 /**
- * Which proposals have been applied, so that one that came twice is applied once. Between real members a proposal
- * travels on a stream, which doubles nothing; here it is a datagram, and the network may. Replicated: all members that
- * applied the same entries have seen the same.
+ * Remembers applied proposals, so that a duplicate is applied only once. Real members forward proposals over a stream,
+ * but here they are datagrams, which the network may duplicate. This state is replicated.
  */
 import type { ByteReader, ByteWriter } from "../base/bytes.ts";
 import type { Origin } from "./envelope.ts";
 
-/** Of each member the last life counts, and of that the last so many tickets: what is older counts as seen. */
+/** Tickets tracked per member, for its latest incarnation only. Anything older counts as a duplicate. */
 const WINDOW = 4_096;
 
 interface Life {
   incarnation: number;
   max: number;
-  /** A bit for each ticket above `max - WINDOW`, at its place in a ring. */
+  /** A ring with one bit for each ticket above `max - WINDOW`. */
   readonly bits: Uint32Array;
 }
 
@@ -21,7 +20,7 @@ export type SeenCheckpoint = readonly (readonly [string, number, number, readonl
 export class Seen {
   readonly #lives = new Map<string, Life>();
 
-  /** Notes it. @returns whether it is the first time */
+  /** Records a proposal. @returns false if it is a duplicate */
   add({ origin, incarnation, serial }: Origin): boolean {
     let life = this.#lives.get(origin);
     if (life === undefined || incarnation > life.incarnation) {
@@ -84,7 +83,7 @@ function set({ bits }: Life, ticket: number): void {
   bits[at >>> 5] = (bits[at >>> 5] as number) | (1 << (at & 31));
 }
 
-/** A newer ticket than any so far pushes as many old ones out of the window: their places are free. */
+/** Sets a ticket's bit. A new maximum slides the window, which clears the bits that it passes. */
 function note(life: Life, ticket: number): void {
   const { bits, max } = life;
   if (ticket - max >= WINDOW) bits.fill(0);
@@ -97,7 +96,7 @@ function note(life: Life, ticket: number): void {
   set(life, ticket);
 }
 
-/** Those of the window, in order. */
+/** The tickets seen within the window, in order. */
 function seenOf(life: Life): number[] {
   const tickets: number[] = [];
   for (let ticket = Math.max(1, life.max - WINDOW + 1); ticket <= life.max; ticket += 1)

@@ -1,14 +1,12 @@
 /**
- * What a replica runs above its log: a deterministic state that the log's commands change, and what is offered to
- * clients on top of it.
+ * The interface between a replica and the replicated state machine on top of it, such as etcd's server, ZooKeeper's
+ * server or the register (`register.ts`).
  *
- * etcd's member and ZooKeeper's server are such services; the register (`register.ts`) is the smallest. The replicated
- * part (`snapshot`) is changed by `apply` and `confApplied` alone: services that are told the same in the same order are
- * in the same state. Everything else (who is connected, what waits) is one member's own, gone when it crashes.
+ * Only `apply` and `confApplied` may change the replicated state (`snapshot`), and they must be deterministic. All
+ * other state, such as connections and pending requests, is local and lost in a crash.
  *
- * A service is called by its replica and calls its `ServiceHost`; neither waits. What is asked of the host is named by a
- * ticket, and a service keeps plain data by ticket, so that a checkpoint holds all that is under way. (A callback cannot be
- * posted or kept, nor a generator.)
+ * The replica calls the `Service`, and the service calls its `ServiceHost`. Neither blocks. Asynchronous operations are
+ * identified by tickets, because callbacks and generators cannot be stored in a checkpoint.
  */
 import type { Rng } from "../base/rng.ts";
 import type { ByteSequence } from "../base/spliced-bytes.ts";
@@ -24,15 +22,15 @@ import type { Command } from "./command.ts";
 import type { Origin } from "./envelope.ts";
 import type { RequestKey } from "./events.ts";
 
-/** Names what a service asked of its host; unique in one incarnation of a member, from 1 up. */
+/** Identifies a proposal or read. Counts from 1 in each incarnation of a member. */
 export type Ticket = number;
 
-/** Where a committed entry stands, and whether it is one that this member proposed since it started. */
+/** The position and origin of an entry that is being applied. */
 export interface Applied {
   readonly entry: EntryId;
-  /** What `propose` gave for it; null when another member, or an earlier life of this one, proposed it. */
+  /** The ticket that `propose` returned; null if another member or an earlier incarnation proposed the entry. */
   readonly ticket: Ticket | null;
-  /** Who proposed it; null of a change of membership that no service proposed. */
+  /** The proposer; null for a membership change that no service proposed. */
   readonly origin: Origin | null;
 }
 
@@ -41,86 +39,86 @@ export interface ServiceHost {
   /** Counts this member's starts. */
   readonly incarnation: number;
   /**
-   * Puts a command into the log; its bytes are copied. What is proposed at one instant is proposed as one. In the end comes `apply` with this
-   * ticket, or `refused`; or nothing, when it was lost on its way to the leader or with it.
+   * Proposes a command; its bytes are copied. Proposals made at one instant are batched. The result is `apply` or
+   * `refused` with this ticket, or nothing if the proposal is lost in transit or with its leader.
    */
   propose(command: Uint8Array): Ticket;
-  /** Likewise a change of membership: `confApplied` or `refused`. `context` is the service's own. */
+  /** Proposes a membership change, which results in `confApplied` or `refused`. `context` is for the service's use. */
   proposeConfChange(change: ConfChange): Ticket;
   /**
-   * Asks for a linearizable read: `readable` comes when this member has applied all that was committed when it was
-   * asked. Asked again by the replica while no answer comes. Null when there is no leader to ask.
+   * Starts a linearizable read. `readable` is called once this member has applied everything that was committed at the
+   * time of the call. The replica retries as needed. Returns null if no leader is known.
    */
   readIndex(): Ticket | null;
-  /** What this ticket was for is no longer wanted; nothing more is said of it. */
+  /** Cancels a pending read. No callback follows for this ticket. */
   forget(ticket: Ticket): void;
-  /** How a proposal of this member is named in the record. */
+  /** The key that identifies this member's proposal in the trace. */
   keyOf(ticket: Ticket): RequestKey;
-  /** Asks the leader to hand over to this member. */
+  /** Requests a leadership transfer to member `to`. */
   transferTo(to: NodeId): void;
-  /** To the service of another member: a datagram. */
+  /** Sends a datagram to another member's service. */
   send(to: NodeId, data: unknown): void;
   /** Opens a connection to the service of another member: `connected` or `closed` follows. */
   open(connection: ConnectionId, to: NodeId): void;
   transmit(connection: ConnectionId, data: unknown): void;
   close(connection: ConnectionId): void;
-  /** `woke` comes when this member's awake time reaches `awake`; as `Out.wake`. */
+  /** Requests a call to `woke` at this `awake` time. See `Out.wake`. */
   wakeAt(awake: Micros | null, timers?: readonly Micros[]): void;
   /** The last entry that was applied here. */
   readonly applied: EntryId;
-  /** The last that is known to be committed. */
+  /** The commit index known to this member. */
   readonly commit: Index;
   readonly term: Term;
   status(): PeerStatus;
-  /** As leader: what it knows of each member. Empty otherwise. */
+  /** The replication progress of each member. Meaningful only on a leader. */
   progress(): readonly { readonly id: NodeId; readonly progress: ProgressView }[];
-  /** Entries of the log up to the applied one may be forgotten, as if the snapshot count had been reached. */
+  /** Takes a snapshot and compacts the log, as if the snapshot count had been reached. */
   takeSnapshot(): void;
-  /** Draws are part of the member's state. */
+  /** The member's RNG, whose state is checkpointed. */
   readonly rng: Rng;
-  /** Null when nobody listens. */
+  /** Null when there is no trace listener. */
   readonly emit: ((event: AnyEvent) => void) | null;
 }
 
 export interface Service {
-  /** Its real model writes the log on a thread of its own, so that a slow disk holds up nothing else. */
+  /** Set if the real system writes its log on a separate thread, so that a slow disk blocks nothing else. */
   readonly logsAside?: true;
   /**
-   * Its real model queues forwarded proposals apart from other messages. A leader that wakes from a pause therefore learns of
-   * the new term first, and passes the proposals on to its successor.
+   * Set if the real system queues forwarded proposals separately from other messages. A leader that resumes from a
+   * pause then learns of the new term first, and forwards the proposals to its successor.
    */
   readonly proposesAside?: boolean;
-  /** Before anything else, after `restore` if the disk held a snapshot, or after `resume`. */
+  /** Called before any input, but after `restore` (if the disk held a snapshot) or `resume`. */
   start(host: ServiceHost): void;
   accepted(connection: ConnectionId, from: ProcessId): void;
   received(connection: ConnectionId, data: unknown, stamp: Stamp): void;
   /** A connection that this service asked for is open. */
   connected?(connection: ConnectionId, stamp: Stamp): void;
   closed(connection: ConnectionId, stamp: Stamp): void;
-  /** From the service of another member. */
+  /** A datagram from another member's service. */
   message(from: NodeId, data: unknown, stamp: Stamp): void;
 
   /** Applies one committed command. */
   apply(command: Command, applied: Applied, stamp: Stamp): void;
-  /** Whether a committed change of membership is against the service's own rules: then it changes nothing in Raft. */
+  /** Whether the service rejects a committed membership change. Raft then applies it as a no-op. */
   vetoes?(change: ConfChange): boolean;
-  /** A change of membership has taken effect; `conf` is what holds now. */
+  /** A membership change took effect, resulting in `conf`. */
   confApplied(change: ConfChange, conf: ConfState, applied: Applied, stamp: Stamp): void;
   readable(ticket: Ticket, stamp: Stamp): void;
-  /** What the ticket names was not done, and will not be. */
+  /** The proposal was dropped and will not be applied. */
   refused(ticket: Ticket, why: Reason, stamp: Stamp): void;
-  /** Its member's role, or the leader that it knows of, is another. */
+  /** The member's role or known leader changed. */
   roleChanged(status: PeerStatus, stamp: Stamp): void;
   woke(stamp: Stamp): void;
 
-  /** A few characters that tell a command in a picture of the log. */
+  /** A short label for the command in the log view. */
   label(command: Command): string;
-  /** The state in a few characters, for a picture of the member; null when there is nothing yet. */
+  /** A short summary of the state for the member view; null if there is none yet. */
   summary(): string | null;
-  /** The replicated part, equal on all members that have applied as much. The service never changes these bytes afterwards. */
+  /** Serializes the replicated state, which is equal on all members at one index. The bytes must not change later. */
   snapshot(): ByteSequence;
   restore(snapshot: Uint8Array): void;
-  /** All of it, cheap, as plain data that can be posted. */
+  /** All state, replicated and local, as plain data that can be posted to a worker. Must be cheap. */
   checkpoint(): unknown;
   resume(checkpoint: unknown): void;
 }

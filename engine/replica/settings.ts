@@ -1,4 +1,4 @@
-/** A run's settings, as a peer takes them. */
+/** Applies a run's Raft settings to a peer. */
 import { type BrokenRules, isRaftRule } from "../raft/broken.ts";
 import type { Peer } from "../raft/peer.ts";
 import type { Settings } from "../sim/command.ts";
@@ -7,14 +7,14 @@ export const NO_SETTINGS: Settings = { preVote: false, checkQuorum: false, readO
 
 export function takeSettings(peer: Peer, settings: Settings): void {
   peer.setPreVote(settings.preVote);
-  // A lease is never without the check, also not between the two.
+  // Lease-based reads require CheckQuorum, so leave that mode while the two settings change.
   peer.setReadOnly("safe");
   peer.setCheckQuorum(settings.checkQuorum);
   peer.setReadOnly(settings.readOnly);
   peer.setBroken(brokenIn(settings));
 }
 
-/** Those that are Raft's; the rest are kept, or not, by the replica. */
+/** The disabled rules that belong to the Raft core. The replica handles the others. */
 export function brokenIn({ broken }: Settings): BrokenRules {
   return new Set(broken.filter(isRaftRule));
 }

@@ -1,6 +1,6 @@
 /**
- * A snapshot on disk: where it stands, the membership there, the machine's bytes; before that the file's length, by
- * which a torn write is told from damage, and a CRC-32C over all that follows it.
+ * The snapshot file format: a CRC-32C of the rest, the file length, the last entry's id, the membership, and the state
+ * machine's bytes. The length distinguishes a torn write from corruption.
  */
 import { ByteReader, ByteWriter, crc32c } from "../base/bytes.ts";
 import type { ByteSequence } from "../base/spliced-bytes.ts";
@@ -41,7 +41,7 @@ export function encodeSnapshot({ last, conf, data }: SnapshotToWrite): ByteSeque
   return out.takeSequence();
 }
 
-/** Whether the file has come to the disk as a whole; what then does not fit its checksum is damaged. */
+/** Whether the file was written completely. A complete file with a bad checksum is corrupt, not torn. */
 export function isWholeSnapshot(bytes: Uint8Array): boolean {
   return bytes.length >= HEAD_BYTES && bytes.length >= new ByteReader(bytes, 4).u32();
 }

@@ -1,4 +1,4 @@
-/** Futures of one run: records that begin alike. */
+/** Branches of a run: command logs that share a prefix. */
 import { isEqual } from "../base/share.ts";
 import type { Micros } from "../base/units.ts";
 import type { Recorded } from "../sim/command.ts";
@@ -6,7 +6,7 @@ import { comparePositions, type Position } from "./position.ts";
 
 export const BRANCH_NAME_MAX = 60;
 
-/** A whole record, and how far it has gone: `n` events, with the clock at `at`. */
+/** A complete command log and how far it has run: `n` events, up to time `at`. */
 export interface Branch {
   readonly name?: string | undefined;
   readonly commands: readonly Recorded[];
@@ -15,13 +15,13 @@ export interface Branch {
 }
 
 export interface Branches {
-  /** Of the one that is shown. */
+  /** The name of the current branch. */
   readonly name?: string | undefined;
-  /** The others, in the order in which they were left. */
+  /** The other branches, in the order in which they were left. Links store them under this field name. */
   readonly futures?: readonly Branch[] | undefined;
 }
 
-/** The last moment that two records have in common; null when they are the same. */
+/** The last position that two command logs share, or null if they are identical. */
 export function divergenceOf(one: readonly Recorded[], other: readonly Recorded[]): Position | null {
   let commands = 0;
   while (isSame(one[commands], other[commands])) commands += 1;
@@ -35,7 +35,7 @@ function isSame(a: Recorded | undefined, b: Recorded | undefined): boolean {
   return a !== undefined && a.n === b?.n && a.at === b.at && isEqual(a.command, b.command);
 }
 
-/** After `n` events and the commands up to there. */
+/** The position after `n` events and the commands recorded up to then. */
 export function positionOf({ commands, n, at }: Branch): Position {
   const ahead = commands.findIndex((recorded) => recorded.n > n || recorded.at > at);
   return { n, at, commands: ahead < 0 ? commands.length : ahead };

@@ -1,4 +1,4 @@
-/** The plainest world, Raft with the register on it: for the first page, for campaigns and for benchmarks. */
+/** Builds the simplest simulation, a register replicated by Raft. Used by the first page, fuzzing and benchmarks. */
 import type { Build } from "../sim/process.ts";
 import { buildFrom } from "../sim/program.ts";
 import type { WorldConfig } from "../sim/world.ts";

@@ -1,20 +1,20 @@
-/** The checkpoints of one future: when another is due, and which of them are kept. */
+/** The checkpoints of one branch: when to take the next one, and which to evict. */
 import type { Recorded } from "../sim/command.ts";
 import { divergenceOf } from "./branches.ts";
 import type { Checkpoint } from "./live.ts";
 import { comparePositions, isOnTheWay, NO_LIMIT } from "./position.ts";
 
-/** To replay as many takes some 15 ms; to take and keep a checkpoint costs as much as three hundred events. */
+/** Replaying this many events takes about 15 ms. A checkpoint costs as much as 300 events. */
 const CHECKPOINT_EVENTS = 8_000;
 const CHECKPOINTS_MAX = 64;
-/** So many on either side of the newest are kept: whoever goes somewhere looks round there. */
+/** Checkpoints this close to the last one added are not evicted, because users tend to seek nearby. */
 const CHECKPOINTS_NEAR = 4;
 
 export class Checkpoints {
   readonly #every: number;
   /** In order of position. */
   #kept: Checkpoint[] = [];
-  /** From a checkpoint's event on, up to another, none is due: asked after every round, the list is not looked through. */
+  /** Caches an event range in which no checkpoint is due, because `isDue` is called after every round. */
   #calmFrom = 0;
   #calmUntil = 0;
 
@@ -39,7 +39,7 @@ export class Checkpoints {
     this.#kept.splice(at + 1, 0, checkpoint);
     this.#calmUntil = 0;
     if (this.#kept.length <= CHECKPOINTS_MAX) return;
-    // The one goes whose neighbours are closest together: wherever one goes, there is one not far before.
+    // Evict the checkpoint whose neighbours are closest together, so that the rest stay evenly spread.
     const gaps = this.#kept.map((_, i, { [i - 1]: before, [i + 1]: after }) =>
       after === undefined || Math.abs(i - at) < CHECKPOINTS_NEAR
         ? NO_LIMIT
@@ -48,7 +48,7 @@ export class Checkpoints {
     this.#kept.splice(gaps.indexOf(Math.min(...gaps)), 1);
   }
 
-  /** One record takes the place of another: only what lies before the first command in which they differ holds for both. */
+  /** On a switch between command logs, drops the checkpoints after the first command in which they differ. */
   keepShared(one: readonly Recorded[], other: readonly Recorded[]): void {
     const parting = divergenceOf(one, other);
     if (parting !== null) this.#kept = this.#kept.filter(({ position }) => isOnTheWay(position, parting));

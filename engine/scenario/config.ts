@@ -1,15 +1,13 @@
-/**
- * What a run starts from, besides its seed. Everything has a range; `app/playback/live` and `scenario` refuse what is outside.
- */
+/** The configuration of a run. Every field has a range, which `app/playback/live` and `scenario` enforce. */
 import { MS } from "../base/units.ts";
 import type { LabConfig } from "../labs/config.ts";
 import type { SystemName } from "../systems/all/about.ts";
 import type { ClusterConfig } from "../systems/contract/config.ts";
 
 export interface RunConfig extends ClusterConfig {
-  /** The register when left out. */
+  /** Default: the register. */
   readonly system?: SystemName;
-  /** A lock lab: then `members` are its servers, and its clients are its own. */
+  /** Set for a lock lab. `members` then counts its servers, and the lab defines the clients. */
   readonly lab?: LabConfig;
 }
 
@@ -23,9 +21,9 @@ export const DEFAULT_CONFIG: RunConfig = {
   clients: 1,
 };
 
-/** The start of a recording, and the whole of it once its commands are added. */
+/** Together with a command log, this determines a run. */
 export interface RunSpec {
-  /** An integer of [0, 2^53). */
+  /** An integer in [0, 2^53). */
   readonly seed: number;
   readonly config: RunConfig;
   /** Set only for a run that an older engine recorded. The run and all its branches keep that engine's rules. */

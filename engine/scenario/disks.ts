@@ -1,6 +1,6 @@
 /**
- * The files of the members' disks, read for a picture. A segment is read on from where it was left the last time: what
- * stands in a buffer of the disk never changes (`sim/disk.ts`), so what was read of one is kept beside it.
+ * Parses the members' WAL and snapshot files for display. Disk buffers are append-only (`sim/disk.ts`), so results are
+ * cached per buffer and parsing resumes where it stopped.
  */
 import { flatten } from "../base/spliced-bytes.ts";
 import type { Index } from "../raft/types.ts";
@@ -12,11 +12,11 @@ import { readRecord } from "../wal/record.ts";
 
 interface FileShown extends FileState {
   readonly name: string;
-  /** How much of it a crash would leave for certain. */
+  /** Number of bytes guaranteed to survive a crash. */
   readonly durable: number;
 }
 
-/** What a segment holds up to `at`. */
+/** The contents of a segment up to byte offset `at`. */
 interface SegmentRead {
   at: number;
   readonly counts: { -readonly [K in keyof RecordCounts]: number };
@@ -33,7 +33,7 @@ interface SnapshotRead {
 const SEGMENTS = new WeakMap<FileState["buffer"], SegmentRead>();
 const SNAPSHOTS = new WeakMap<FileState["buffer"], SnapshotRead & { readonly length: number }>();
 
-/** Those of members that have files: of etcd, ZooKeeper and the register. */
+/** The disks of all members that have files: those of etcd, ZooKeeper and the register. */
 export function showDisks(world: World): readonly DiskView[] {
   return world
     .disks()
@@ -41,7 +41,7 @@ export function showDisks(world: World): readonly DiskView[] {
     .filter(({ files }) => files.length > 0);
 }
 
-/** By name. What a crash would bring back (a removal that is not durable) is not among them. */
+/** Sorted by name. Omits files whose removal is not yet durable. */
 function filesOf({ files, undo }: DiskState): FileShown[] {
   return files
     .map(([name, { buffer, length }]) => {
@@ -70,7 +70,7 @@ function showFiles(files: readonly FileShown[]): readonly DiskFileView[] {
 function showSegment(file: FileShown, before: Index): DiskFileView {
   const { counts, entries, at } = readSegment(file);
   const firstIndex = entries[0]?.index ?? 0;
-  // etcd counts segments from 0; the second half of a name is the first entry that was to come.
+  // etcd numbers segments from 0. The second half of the name is the index of the next entry at creation.
   const number = Number(file.name.slice(4)) - 1;
   const toCome = number === 0 ? 0 : firstIndex > 0 ? firstIndex : before + 1;
   return {
@@ -105,7 +105,7 @@ function readSegment(file: FileState): SegmentRead {
   }
 }
 
-/** Bytes that are none may say anything, also of their own lengths. */
+/** Returns null for corrupt bytes, whose length fields cannot be trusted either. */
 function recordAt(bytes: Uint8Array, at: number): ReturnType<typeof readRecord> {
   try {
     return readRecord(bytes, at);
@@ -135,7 +135,7 @@ function readSnapshot(file: FileShown): SnapshotRead {
   try {
     read = { ...decodeSnapshot(file.name, flatten(sequenceOf(file))).last, sound: true };
   } catch {
-    // Torn or damaged: that is what is shown.
+    // A torn or corrupt snapshot is displayed as invalid.
   }
   SNAPSHOTS.set(file.buffer, { ...read, length: file.length });
   return read;

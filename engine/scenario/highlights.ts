@@ -1,4 +1,4 @@
-/** What deserves to be watched slowly, found before it happens. */
+/** Looks ahead in a run for important events, so that Auto speed can slow down before they happen. */
 import type { Micros } from "../base/units.ts";
 import { clientName } from "../labs/names.ts";
 import type { Recorded } from "../sim/command.ts";
@@ -6,7 +6,7 @@ import type { Delta, Note } from "../trace/view.ts";
 import type { Live } from "./live.ts";
 import { NO_LIMIT } from "./position.ts";
 
-/** Notes that decide something, with the seconds that their sentence takes to read. Faults and landmarks count too. */
+/** Decisive notes, with the seconds needed to read each. Faults and landmarks are highlights too. */
 export const HIGHLIGHTS: Readonly<Record<string, number>> = {
   "election-started": 6,
   voted: 8,
@@ -29,10 +29,10 @@ export interface Highlight {
 }
 
 /**
- * The next one after this instant; null when there is none up to `until`.
+ * Returns the next highlight, or null if there is none up to `until`.
  *
- * @param scout a copy of the run, which is used up
- * @param last the one before
+ * @param scout a disposable copy of the run, which this function advances
+ * @param last the previous highlight
  */
 export function nextHighlight(
   scout: Live,
@@ -54,14 +54,14 @@ export function nextHighlight(
 }
 
 function isNews({ what, figures }: Note, last: Note | null, inLab: boolean): boolean {
-  // In a lab the lock is the subject.
+  // Lock labs focus on the lock, not on replication.
   if (what === "committed") return !inLab;
   if (what !== "voted" && what !== "vote-refused") return true;
-  // One answer stands for those like it, and one that comes after the count decides nothing.
+  // Show one vote of each kind per term, and none after the election is decided.
   return last?.figures["term"] !== figures["term"] || (last?.what !== what && last?.what !== "became-leader");
 }
 
-/** A hold may run out with no event to tell of it, as a key of Redis does. */
+/** Synthesizes notes for locks that expire without a trace event, as Redis keys do. */
 function expiriesIn({ parts }: Delta): readonly Note[] {
   return (parts?.lab?.fields.held ?? []).flatMap(({ expired, to, client, identity, event }): Note[] => {
     if (expired !== true || to === null) return [];

@@ -1,18 +1,14 @@
-/**
- * Counts what one can step to in a lock lab: the steps of each client's program, and the changes of who believes that it
- * holds the lock; and notices when a program comes to a step that has a breakpoint.
- */
+/** Debugger support for lock labs: counts program steps and changes of the believed holder, and detects breakpoints. */
 import type { TraceEvent } from "../sim/events.ts";
 import type { ProcessId } from "../sim/command.ts";
 
-/** A program that has come to a step with a breakpoint. */
 export interface BreakpointHit {
   readonly client: ProcessId;
   readonly step: string;
   readonly event: number;
 }
 
-/** `step:` and a client's id, or `step:*`: a step of that client's program, of anybody's. `lock`: who believes to hold it. */
+/** `step:ID`: a step of that client's program. `step:*`: of any client. `lock`: a change of the believed holder. */
 export type LabStepKind = "lock" | `step:${string}`;
 
 export class LabSteps {
@@ -20,10 +16,10 @@ export class LabSteps {
   #all = 0;
   #locks = 0;
   #hit: BreakpointHit | null = null;
-  /** Labels of steps. */
+  /** The step labels to break at. */
   breakpoints: ReadonlySet<string> = new Set();
 
-  /** Tells, from now on, whether somebody has begun or ceased to believe, or that client's program has made a step. */
+  /** Returns a predicate that becomes true once a step of this kind has happened. */
   happens(kind: LabStepKind): () => boolean {
     if (kind === "lock") {
       const locks = this.#locks;
@@ -34,7 +30,7 @@ export class LabSteps {
     return () => this.#stepsOf(client) > steps;
   }
 
-  /** How many steps a client has come to; `*`: all clients together. */
+  /** The number of steps that a client has reached. `*` counts all clients. */
   #stepsOf(client: string): number {
     return client === "*" ? this.#all : (this.#steps.get(client) ?? 0);
   }
@@ -44,14 +40,14 @@ export class LabSteps {
     if (type === "lock-believes") this.#locks += 1;
     if (type !== "program-step" || process === null) return;
     const { step, waits } = event;
-    // A step is come to once; that it then waits is told besides.
+    // A step that blocks emits a second event, which must not be counted.
     if (step === null || waits !== null) return;
     this.#all += 1;
     this.#steps.set(process, this.#stepsOf(process) + 1);
     if (this.#hit === null && this.breakpoints.has(step)) this.#hit = { client: process, step, event: id };
   }
 
-  /** The first breakpoint that was come to since the last call. */
+  /** Returns the first breakpoint hit since the last call. */
   takeHit(): BreakpointHit | null {
     const hit = this.#hit;
     this.#hit = null;

@@ -1,8 +1,7 @@
-/** Lock labs as runs: from a lab's config to a run's. */
+/** Converts a lock lab's config into a run config. */
 import { clusterOf, type LabConfig } from "../labs/config.ts";
 import type { RunConfig } from "./config.ts";
 
-/** The run of a lab: what is not the lab's own is as in its world. */
 export function labRunConfig(lab: LabConfig): RunConfig {
   return { ...clusterOf(lab), lab };
 }

@@ -1,4 +1,4 @@
-/** One pass through a record, from its start or from a checkpoint. */
+/** One execution of a command log, from the start or from a checkpoint. */
 import type { Micros } from "../base/units.ts";
 import { Checks, type ChecksState } from "../check/checks.ts";
 import type { ProcessId, Recorded } from "../sim/command.ts";
@@ -12,8 +12,7 @@ import type { LabStepKind, LabSteps } from "./lab-steps.ts";
 import type { Position } from "./position.ts";
 
 /**
- * What a step runs to: the next event, the next sending or arrival of a message, the next change of a role; in a lab the
- * next change of who believes that it holds the lock, or the next step of a client's program (`step:c1`; `step:*`: of any).
+ * What a debugger step runs to: the next event, message send or arrival, or role change. Lock labs add `LabStepKind`.
  */
 export type StepKind = "event" | "message" | "role" | LabStepKind;
 
@@ -26,12 +25,12 @@ export interface Checkpoint {
   readonly checks: ChecksState;
 }
 
-/** A recording that does not come to what it says: it was made by another version, or damaged. */
+/** Thrown when a replay does not match its recording, which is damaged or comes from another engine version. */
 export class Diverged extends Error {
   override readonly name = "Diverged";
 }
 
-/** A world with what is derived from it, and how far it is in its record. */
+/** A simulator with its trace consumers (view, hash, invariant checks) and its position in the command log. */
 export class Live {
   readonly world: World;
   readonly fold: Fold;
@@ -39,7 +38,7 @@ export class Live {
   readonly checks: Checks;
   readonly labSteps: LabSteps | null;
   readonly inline: InlineHost;
-  /** Commands of the record that are carried out. */
+  /** Number of recorded commands executed. */
   done: number;
   listener: Listener | null = null;
 
@@ -73,7 +72,7 @@ export class Live {
     return { n: this.world.n, at: this.world.now, commands: this.done };
   }
 
-  /** What comes next on the way to `limit`: a command of the record, a round, or nothing. */
+  /** The next thing to do before `limit`: a recorded command, a round, or nothing. */
   next(commands: readonly Recorded[], limit: Position): Recorded | "round" | null {
     const { world } = this;
     const command = commands[this.done];
@@ -82,11 +81,11 @@ export class Live {
     return world.n < limit.n && world.nextAt <= limit.at ? "round" : null;
   }
 
-  /** Carries out a command of the record: the world must have come to the very moment that it names. */
+  /** Executes a recorded command. Throws `Diverged` unless the simulator is exactly at the recorded position. */
   redo({ n, at, command }: Recorded, stopper: Stopper): void {
     const { world } = this;
     if (world.n !== n || at < world.now || at > world.nextAt) {
-      throw new Diverged(`the command after event ${n} does not fit: the world is at event ${world.n}`);
+      throw new Diverged(`the command after event ${n} cannot be replayed: the simulation is at event ${world.n}`);
     }
     world.idleUntil(at);
     const refusal = world.command(command, stopper);
@@ -94,7 +93,7 @@ export class Live {
     this.done += 1;
   }
 
-  /** One thing of the record, here. False when there is none on the way to `limit`. */
+  /** Executes one command or round in this thread. Returns false if there is none before `limit`. */
   replayOne(commands: readonly Recorded[], limit: Position): boolean {
     const next = this.next(commands, limit);
     if (next === null) return false;
@@ -103,7 +102,7 @@ export class Live {
     return true;
   }
 
-  /** The clock goes on to `at` if nothing happens before. */
+  /** Advances the clock to `at` if no event comes first. */
   idleUntil(at: Micros): void {
     if (at > this.world.now && at <= this.world.nextAt) this.world.idleUntil(at);
   }
@@ -129,7 +128,7 @@ export function makeCheckpoint(live: Live, processes: Checkpoint["processes"]): 
   };
 }
 
-/** Tells, from now on, whether `kind` has happened. */
+/** Returns a predicate that becomes true once a step of this kind has happened. */
 export function happens(kind: StepKind, { fold, labSteps }: Live): () => boolean {
   const { messages, roles } = fold.counts;
   switch (kind) {

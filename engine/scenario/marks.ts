@@ -1,6 +1,7 @@
 /**
- * Names a message by what it is. Its number holds only in the very run that gave it; "the second Heartbeat from n1 to n2
- * since the third command" is found again where the rules, or an earlier command, are others (`retell.ts`).
+ * Identifies messages independently of their ids. An id is valid only in the run that assigned it, but a mark such as
+ * "the second Heartbeat from n1 to n2 after the third command" still works when the engine or an earlier command
+ * changes (see `retell.ts`).
  */
 import { assert } from "../base/assert.ts";
 import type { Command, LinkEnds, MessageId, ProcessId, Recorded } from "../sim/command.ts";
@@ -11,25 +12,25 @@ import type { RunSpec } from "./config.ts";
 import type { SystemRegistry } from "./registry.ts";
 
 export interface Sort extends LinkEnds {
-  /** Its `type` on the wire. Links hold it: a type that is renamed is not found again. */
+  /** The message's `type`. Links store it, so renaming a message type breaks their marks. */
   readonly kind: string;
 }
 
 export interface Mark extends Sort {
-  /** How many commands had been given when it was sent. */
+  /** Number of commands executed before the message was sent. */
   readonly after: number;
-  /** Which one of its sort it was since the last of them, from 1. */
+  /** Its ordinal, from 1, among messages with the same ends and kind since the last of those commands. */
   readonly count: number;
 }
 
 export interface Marked extends Recorded {
-  /** Of the message that the command is about. */
+  /** Identifies the message that the command targets. */
   readonly mark?: Mark;
 }
 
 export type Sent = WorldEvent & { readonly type: "sent" };
 
-/** Null for a command that is about no message. */
+/** The id of the message that the command targets, or null. */
 export function messageIn(command: Command): MessageId | null {
   return "message" in command && typeof command.message === "number" ? command.message : null;
 }
@@ -44,7 +45,7 @@ export function sortKey({ from, to, kind }: Sort): string {
   return `${from} ${to} ${kind}`;
 }
 
-/** The record of a run with a mark for each message that it names. The run is replayed until the last of them is sent. */
+/** Adds a mark to each command that targets a message, by replaying the run until the last such message is sent. */
 export function markMessages(
   registry: SystemRegistry,
   spec: RunSpec,

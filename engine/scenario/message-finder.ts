@@ -1,26 +1,26 @@
-/** Listens to a run that is told anew, and knows which of its messages stand for those of the first telling. */
+/** Listens to a rerun and uses marks (see `marks.ts`) to match its messages to those of the original run. */
 import type { Micros } from "../base/units.ts";
 import type { MessageId } from "../sim/command.ts";
 import type { TraceEvent } from "../sim/events.ts";
 import { type Mark, type Sent, sortKey, sortOf } from "./marks.ts";
 
 export class MessageFinder {
-  /** Today's number of each message that was found, by its number then. */
+  /** Maps original message ids to ids in this run. */
   readonly found = new Map<MessageId, MessageId>();
-  /** When each of those will arrive, by today's number, while it moves. */
+  /** Arrival times of messages in flight, by their id in this run. */
   readonly #arrivals = new Map<MessageId, Micros | null>();
-  /** How many of each sort were sent. */
+  /** Number of messages sent, by ends and kind. */
   readonly #counts = new Map<string, number>();
-  /** By sort and count. */
+  /** Original ids of the messages to find, by ends, kind and ordinal. */
   readonly #sought = new Map<string, MessageId>();
 
-  /** Counts from here on. */
+  /** Starts looking for a message, counting from the current position. */
   seek(then: MessageId, mark: Mark): void {
     const sort = sortKey(mark);
     this.#sought.set(`${sort} ${(this.#counts.get(sort) ?? 0) + mark.count}`, then);
   }
 
-  /** Null while it is not found, stands still, or is gone. */
+  /** The arrival time, or null if the message has not been found, is held or stalled, or was lost. */
   arrivalOf(then: MessageId): Micros | null {
     return this.#arrivals.get(this.found.get(then) ?? 0) ?? null;
   }

@@ -1,6 +1,8 @@
+// Positions in a run, and their order.
+
 import type { Micros } from "../base/units.ts";
 
-/** A moment: after `n` world events and the first `commands` commands, with the clock at `at`. */
+/** A position in a run: after `n` events and `commands` commands, at virtual time `at`. */
 export interface Position {
   readonly n: number;
   readonly at: Micros;

@@ -1,3 +1,5 @@
+// The interface through which a run's recording is limited in size (see `gateway/bounded-record.ts`).
+
 import type { Command } from "../sim/command.ts";
 import type { Position } from "./position.ts";
 import type { RunLimits } from "./run-file.ts";
@@ -9,11 +11,11 @@ export interface HashedPosition extends Position {
 /** Ends a run's record while the run continues. The unrecorded part cannot be replayed. */
 export interface RecordGuard {
   readonly limits: RunLimits;
-  /** The last recorded moment. Null while the whole run is recorded. */
+  /** The last recorded position. Null while the whole run is recorded. */
   readonly end: HashedPosition | null;
   /** Returns whether the command is recorded. If it is the first that is not, the record ends at `before`. */
   admit(command: Command, before: HashedPosition): boolean;
-  /** Reports the run's furthest moment, because events also count against the limit. */
+  /** Reports the run's furthest position, because events also count against the limit. */
   reached(head: HashedPosition): void;
   /** Reports that the run has dropped its unrecorded part. */
   rewound(): void;

@@ -1,9 +1,8 @@
 /**
- * What a run needs to know of the system that its members run: how its world is made up, how a process is built from its
- * spec, and what is folded for the page besides members, logs and messages.
+ * The registry tells a run how to configure a system, build its processes and reduce its trace.
  *
- * The first page shows Raft with a register on it, and must not carry the programs of all other systems: it is given
- * `REGISTER_KIT`; `systems.ts` has the kit that knows all of them.
+ * The first page shows only Raft with a register and must not bundle the other systems, so it uses `REGISTER_ONLY`.
+ * `systems.ts` has the full registry.
  */
 import type { Build } from "../sim/process.ts";
 import type { World, WorldConfig } from "../sim/world.ts";
@@ -19,12 +18,12 @@ import type { LabSteps } from "./lab-steps.ts";
 export interface SystemRegistry {
   readonly build: Build;
   readonly world: (spec: RunSpec) => WorldConfig;
-  /** @param states where other folds of the same config left off; null at the start of a run */
+  /** @param states saved reducer states to resume from, or null at the start of a run */
   readonly parts: (config: RunConfig, states: PartStates | null, engine?: number) => Parts;
   readonly machineCheck: MachineCheck | null;
-  /** What lies on the members' disks; null where nobody looks. */
+  /** Parses the members' disks for display; null if this registry does not support that. */
   readonly disks: ((world: World) => readonly DiskView[]) | null;
-  /** Counts what one can step to in a lock lab; null where there is none. */
+  /** Creates the step counter for a lock lab. Returns null for other runs. */
   readonly labSteps: (config: RunConfig) => LabSteps | null;
 }
 

@@ -1,9 +1,10 @@
 /**
- * Carries out commands by time and meaning, and writes the record that this engine replays event for event: for the link
- * of another engine, a story, or a run with something changed.
+ * Reruns commands by time instead of by event number, and produces a command log that this engine replays exactly. Used
+ * for links from other engine versions, for stories and for edited runs.
  *
- * A command is given at its time. One about a message is given as near to its time as that message travels: just before
- * it would arrive, or as soon as it is sent. What is refused, or whose message does not come, is left out and listed.
+ * Each command runs at its time. A command that targets a message runs as close to its time as possible while that
+ * message is in flight: just before it arrives, or as soon as it is sent. Commands that are rejected, or whose message
+ * never appears, are skipped and reported.
  */
 import { type Micros, SECOND } from "../base/units.ts";
 import type { Command, MessageId, Recorded, Refusal } from "../sim/command.ts";
@@ -19,9 +20,9 @@ export interface Told {
   readonly at: Micros;
   readonly command: Command;
   readonly mark?: Mark;
-  /** After how many events it was first given. While that still fits, it keeps its place within its instant. */
+  /** The original event number. While it still matches, the command keeps its order within its instant. */
   readonly n?: number;
-  /** It is not given, and keeps its place for the marks that count from it. */
+  /** The command is not executed, but still counts for the `after` field of marks. */
   readonly skipped?: boolean;
 }
 
@@ -29,34 +30,34 @@ export interface Tale {
   readonly spec: RunSpec;
   /** In order of time. */
   readonly commands: readonly Told[];
-  /** The instant that is to be shown; commands behind it are carried out too. */
+  /** The time to display. Later commands are executed too. */
   readonly at: Micros;
   readonly eventsMax: number;
-  /** The story that the run began as, as it goes today. */
+  /** The current version of the story that the run started from. */
   readonly story?: RecordedStory | undefined;
 }
 
 export interface LeftOut extends Told {
-  /** Null: its message was not found. */
+  /** Null if the command's message was not found. */
   readonly why: Refusal | null;
 }
 
 export interface Retold {
   readonly commands: readonly Recorded[];
-  /** Events up to the instant that is to be shown. */
+  /** Number of events up to the time to display. */
   readonly n: number;
   readonly leftOut: readonly LeftOut[];
 }
 
-/** So long after its time a command waits for its message: the longest election timeout. */
+/** How long after its time a command waits for its message: the longest election timeout. */
 const PATIENCE: Micros = 2 * SECOND;
 
-/** Null when it takes more than `eventsMax` events. */
+/** Reruns the commands. Returns null if that takes more than `eventsMax` events. */
 export function retell(registry: SystemRegistry, tale: Tale): Retold | null {
   return new Retelling(registry, { ...tale, commands: withMarksOfStory(registry, tale) }).toTheEnd();
 }
 
-/** Links of engine 7 have no marks. As far as one follows a lock story, that story knows which messages are meant. */
+/** Links from engine 7 have no marks. For as long as a link follows a lock story, borrow that story's marks. */
 function withMarksOfStory(registry: SystemRegistry, { commands, story }: Tale): readonly Told[] {
   const lacksMark = commands.some(({ command, mark }) => mark === undefined && messageIn(command) !== null);
   if (story === undefined || !lacksMark) return commands;
@@ -74,7 +75,7 @@ class Retelling {
   readonly #host: InlineHost;
   readonly #world: World;
   readonly #finder = new MessageFinder();
-  /** Commands whose message is being looked for, with its number then and whether their time has come. */
+  /** Commands waiting for their message, with its original id and whether they are due. */
   readonly #waiting = new Map<Told, { readonly message: MessageId; due: boolean }>();
   readonly #commands: Recorded[] = [];
   readonly #leftOut: LeftOut[] = [];
@@ -100,7 +101,7 @@ class Retelling {
     return { commands: this.#commands, n: this.#shown, leftOut: this.#leftOut.toSorted((a, b) => a.at - b.at) };
   }
 
-  /** For the messages that were sent after so many commands. */
+  /** Starts looking for the messages that were originally sent after `given` commands. */
   #lookOut(marked: readonly Told[], given: number): void {
     for (const told of marked) {
       const message = messageIn(told.command);
@@ -110,7 +111,7 @@ class Retelling {
     }
   }
 
-  /** False when the events run out. */
+  /** Returns false if the event limit is reached. */
   #runTo(at: Micros, n?: number): boolean {
     const world = this.#world;
     for (;;) {
@@ -124,7 +125,7 @@ class Retelling {
     return true;
   }
 
-  /** Gives the commands that cannot wait for another round on the way to `until`. */
+  /** Executes the waiting commands that cannot wait another round. */
   #catchMessages(until: Micros): void {
     const world = this.#world;
     for (const [told, { message, due }] of this.#waiting) {
@@ -142,7 +143,7 @@ class Retelling {
       if (waiting !== undefined) waiting.due = true;
       return;
     }
-    // A bare number may be another message's today. It is believed while the run has had just as many events as then.
+    // Without a mark, the id may now denote another message. Trust it only if the event count is unchanged.
     if (message !== null && this.#world.n === told.n && !this.#finder.found.has(message))
       this.#finder.found.set(message, message);
     this.#give(told);

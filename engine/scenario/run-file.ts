@@ -1,17 +1,17 @@
-/** A run as it is handed to somebody else: the body of a link, or a file. `app/playback/live` reads both; docs/links.md has the fields. */
+/** Serializes a run for a shared link or a run file. docs/links.md describes the fields. */
 import type { RunSpec } from "./config.ts";
 import { type Branch, type Branches, divergenceOf } from "./branches.ts";
 import { ENGINE_VERSION, HASH_RECIPE } from "./version.ts";
 
 export interface RunLimits {
-  /** Of its JSON. */
+  /** Size of the JSON. */
   readonly bytes: number;
   readonly commands: number;
   readonly events: number;
   readonly futures: number;
 }
 
-/** Whoever opens a link sees its events replayed first: for some six seconds with Raft, twenty with etcd. */
+/** Opening a link replays its events first. At the limit that takes about 6 s for Raft and 20 s for etcd. */
 export const LINK_LIMITS: RunLimits = { bytes: 2 ** 20, commands: 10_000, events: 2_000_000, futures: 50 };
 export const FILE_LIMITS: RunLimits = { bytes: 2 ** 28, commands: 1_000_000, events: 50_000_000, futures: 50 };
 
@@ -21,11 +21,11 @@ export const RUN_FILE_ENDING = ".lockstep.json";
 export interface RunToShare extends Branch, Branches {
   readonly spec: RunSpec;
   readonly hash: string;
-  /** How the page looked. */
+  /** UI state, such as the speed and the selected panel. */
   readonly view?: object;
 }
 
-/** The versions stand first, so that they are known of one that was cut short. */
+/** The version fields come first, so that they can be read from a truncated link. */
 export function bodyOf({ spec, commands, at, n, hash, view, name, futures = [] }: RunToShare): object {
   const others = futures.slice(-LINK_LIMITS.futures).map((future) => {
     const after = divergenceOf(commands, future.commands)?.commands ?? commands.length;

@@ -1,12 +1,10 @@
 /**
- * A run that is being looked at: a world, its record, and any moment of it.
+ * An interactive run: a simulation with a command log, seeking, stepping and branches.
  *
- * The record is the seed, the config and the commands; everything else is derived. Checkpoints on the way make a moment
- * cheap to reach: the nearest one before it is restored in this thread and the rest is replayed. Going on from a moment
- * of the past with a new command starts a new future; the old one stays as a branch.
+ * Only the seed, config and commands are recorded; the rest is derived. A seek restores the nearest earlier checkpoint
+ * in this thread and replays from there. A command issued in the past starts a new branch and keeps the old one.
  *
- * The processes are in this thread or at an `AsyncHost`; the run moves between the two at any moment, and its hash does
- * not change.
+ * The processes can move between this thread and an `AsyncHost` at any time without changing the hash.
  */
 import { assert } from "../base/assert.ts";
 import type { Micros } from "../base/units.ts";
@@ -25,21 +23,21 @@ import { type Checkpoint, checkpointHere, Diverged, happens, Live, makeCheckpoin
 import { comparePositions, isOnTheWay, NO_LIMIT, type Position } from "./position.ts";
 import type { RecordGuard } from "./record-guard.ts";
 
-/** How far a step looks for what it steps to. */
+/** How far ahead a step searches for its target. */
 const STEP_SPAN_MAX: Micros = 60_000_000;
 
-/** A host elsewhere, with what a run asks of it besides. */
+/** An `AsyncHost` that can also report hung processes and be cleared. */
 export interface RemoteHost extends AsyncHost {
   checkpoint(id: ProcessId): Promise<unknown>;
-  /** Those that have not answered in time since the last call: they are as good as dead. */
+  /** Returns the processes that have timed out since the last call. They are treated as panicked. */
   takeHung(): readonly ProcessId[];
-  /** Ends every process. */
+  /** Stops every process. */
   clear(): void;
 }
 
 export class Run {
   readonly spec: RunSpec;
-  /** Of this future, if the reader gave it one; and the futures that were left. */
+  /** The user's name for the current branch. `branches` holds the others. */
   name: string | undefined;
   branches: readonly Branch[] = [];
   /** Limits the record. Going back drops whatever happened after the record's end. */
@@ -52,10 +50,10 @@ export class Run {
   #head: Position = { n: 0, at: 0, commands: 0 };
   readonly #checkpoints: Checkpoints;
   readonly #entries = new EntryPool();
-  /** The record as `plan` last made it: what lies ahead in it can be made again. */
+  /** The command log as `plan` last left it. Its future commands can be regenerated, so they need no branch. */
   #planned: readonly Recorded[] | null = null;
   #keyframeDue = true;
-  /** The event of the violation that the run has met; 0 before any. */
+  /** The trace event of the last violation encountered, or 0. */
   #stoppedAt = 0;
   #breakpoints: ReadonlySet<string> = new Set();
   #brokeAt: BreakpointHit | null = null;
@@ -76,7 +74,7 @@ export class Run {
   get position(): Position {
     return this.#live.position;
   }
-  /** The furthest moment of this future that was reached. */
+  /** The furthest position reached on this branch. */
   get head(): Position {
     return this.#head;
   }
@@ -93,7 +91,7 @@ export class Run {
   get nextAt(): Micros {
     return this.#live.world.nextAt;
   }
-  /** Hears each event, until the run is taken to another moment: then there is none. */
+  /** Called for each trace event. A seek clears it. */
   get listener(): Live["listener"] {
     return this.#live.listener;
   }
@@ -105,7 +103,6 @@ export class Run {
     return this.#live.world.links();
   }
 
-  /** What lies on the members' disks at this moment. */
   disks(): readonly DiskView[] {
     return this.#registry.disks?.(this.#live.world) ?? [];
   }
@@ -119,7 +116,7 @@ export class Run {
     return fold.keyframe();
   }
 
-  /** Everything, whatever was told before. */
+  /** The complete view, regardless of earlier deltas. */
   keyframe(): Delta {
     this.#keyframeDue = true;
     return this.delta();
@@ -127,7 +124,7 @@ export class Run {
 
   // ── forwards ──
 
-  /** Steps of lab programs, by their labels: the run stops when a program comes to one of them. */
+  /** Step labels at which a lab program stops the run. */
   set breakpoints(labels: ReadonlySet<string>) {
     this.#breakpoints = labels;
   }
@@ -137,18 +134,18 @@ export class Run {
     return this.#brokeAt;
   }
 
-  /** Runs to the instant `to`, or until `expired` says to give back; recorded commands are carried out on the way. */
+  /** Runs to time `to`, or until `expired` returns true, executing recorded commands on the way. */
   async advance(to: Micros, expired: () => boolean = never): Promise<void> {
     if (await this.#run(to, expired)) this.#live.idleUntil(to);
     this.#reached();
   }
 
-  /** Runs until `kind` has happened once more. False when that is not within a virtual minute: then nothing has moved. */
+  /** Runs to the next `kind`. Returns false, without moving, if there is none within a virtual minute. */
   async step(kind: StepKind): Promise<boolean> {
     const limit = this.#live.world.now + STEP_SPAN_MAX;
     const happened = happens(kind, this.#live);
     if (kind !== "event" && kind !== "message") {
-      // It may never come: look for it in a copy first.
+      // It may never happen, so search in a copy first.
       const scout = await this.scout();
       const found = happens(kind, scout);
       const end = { n: NO_LIMIT, at: limit, commands: NO_LIMIT };
@@ -159,12 +156,12 @@ export class Run {
     return !ended;
   }
 
-  /** A copy at this moment, to look ahead in. */
+  /** Copies the simulation at this position, for looking ahead. */
   async scout(): Promise<Live> {
     return new Live(this.spec, await this.#checkpoint(), this.#registry);
   }
 
-  /** Carries out a command at the present moment. */
+  /** Executes and records a command at the current position. */
   command(command: Command): Refusal | null {
     const { position: before, hash } = this;
     const refusal = this.#live.world.command(command, this.#remote ?? this.#live.inline);
@@ -180,14 +177,14 @@ export class Run {
     return null;
   }
 
-  /** Right after a command: these are to follow it, when their time comes. */
+  /** Schedules future commands. Call it directly after `command`. */
   plan(commands: readonly Recorded[]): void {
-    assert(this.#live.done === this.#commands.length, "nothing lies ahead");
+    assert(this.#live.done === this.#commands.length, "no recorded commands may be pending");
     this.#commands.push(...commands);
     this.#planned = this.#commands;
   }
 
-  /** @returns true when it came to `to`, false when it was stopped before */
+  /** @returns true if it reached `to`, false if it stopped early */
   async #run(to: Micros, expired: () => boolean): Promise<boolean> {
     const live = this.#live;
     const limit = { n: NO_LIMIT, at: to, commands: NO_LIMIT };
@@ -196,7 +193,7 @@ export class Run {
     for (let next = live.next(this.#commands, limit); next !== null; next = live.next(this.#commands, limit)) {
       if (next !== "round") live.redo(next, this.#remote ?? live.inline);
       else if (this.#remote === null) live.world.runRoundHere(live.inline);
-      // One round after the other: that is what makes a run repeatable.
+      // Rounds must run sequentially for the run to be deterministic.
       // oxlint-disable-next-line no-await-in-loop
       else await this.#remoteRound(this.#remote);
       // oxlint-disable-next-line no-await-in-loop
@@ -207,7 +204,7 @@ export class Run {
     return true;
   }
 
-  /** A rule was broken that nobody switched off: the run stops there once, and goes on when it is told to. */
+  /** Stops once at an invariant violation, unless a Raft rule was deliberately disabled. */
   #mustStop({ world, checks: { violation } }: Live): boolean {
     if (violation === null || violation.event === this.#stoppedAt) return false;
     this.#stoppedAt = violation.event;
@@ -250,9 +247,9 @@ export class Run {
     this.#head = head;
   }
 
-  // ── any moment ──
+  // ── seeking ──
 
-  /** Shows the moment at an instant, no further than the head. The processes are then in this thread. */
+  /** Moves to time `at`, but not past the head. This brings the processes into this thread. */
   seek(at: Micros): void {
     // An unrecorded head cannot be rebuilt, and the run is already there.
     if (this.guard?.end && at >= this.#head.at) return;
@@ -263,26 +260,26 @@ export class Run {
   }
 
   /**
-   * On to the moment that a link names: after `n` events and the commands up to there, with the clock at `at`. Commands
-   * behind it are the future, and are carried out when their time comes. The processes must be in this thread.
+   * Replays to the position in a link: `n` events, at time `at`. Later commands stay scheduled. The processes must be
+   * in this thread.
    *
-   * @returns whether it is there; false when `expired` said to give back on the way
+   * @returns true on arrival, false if `expired` interrupted the replay
    */
   replay(n: number, at: Micros, expired: () => boolean = never): boolean {
-    assert(this.#remote === null, "the run is here");
+    assert(this.#remote === null, "the processes must be in this thread");
     const target = positionOf({ commands: this.#commands, n, at });
     const there = this.#replayTo(target, this.#live, expired);
     this.#cameTo(this.#live);
     if (there && comparePositions(this.position, target) !== 0) {
       const { position } = this;
       throw new Diverged(
-        `event ${n} at ${at} µs is not reached: the world is at event ${position.n}, at ${position.at} µs`,
+        `event ${n} at ${at} µs was not reached: the simulation is at event ${position.n}, at ${position.at} µs`,
       );
     }
     return there;
   }
 
-  /** The last moment before this one at which `kind` had just happened; the start when there is none. */
+  /** Moves back to just after the previous `kind`, or to the start if there is none. */
   stepBack(kind: StepKind): void {
     if (this.#dropUnrecorded()) this.#goTo(this.#head);
     const here = this.position;
@@ -291,7 +288,7 @@ export class Run {
     for (const start of [null, ...this.#checkpoints.all].toReversed()) {
       if (start !== null && comparePositions(start.position, here) >= 0) continue;
       const before = start?.fold.counts.roles ?? 0;
-      // A change of role may be a million events away: a stretch without any is left out.
+      // A role change may be a million events away, so skip intervals that have none.
       const found = kind === "role" && before === roles ? null : this.#lastBefore(here, end, start, kind);
       if (found !== null) return this.#goTo(found);
       end = start?.position ?? end;
@@ -300,7 +297,7 @@ export class Run {
     this.#goTo({ n: 0, at: 0, commands: 0 });
   }
 
-  /** Goes to where another future parts from this one, which becomes a branch in its place. */
+  /** Swaps the current branch with another and moves to the point where they diverge. */
   switchTo(branch: number): void {
     const chosen = this.branches[branch];
     assert(chosen !== undefined, "a branch that exists");
@@ -317,7 +314,7 @@ export class Run {
     return { name: this.name, commands: this.#commands, n: this.#head.n, at: this.#head.at };
   }
 
-  /** The picture at the head; the moment shown stays. */
+  /** The view at the head. The current position does not change. */
   furthest(): Delta {
     const { fold, world, checks } = this.#liveAt(this.#head);
     fold.settle(world.now, world.n, checks.violation);
@@ -338,7 +335,7 @@ export class Run {
     this.#cameTo(live);
   }
 
-  /** False when `expired` said to give back on the way. */
+  /** Returns false if `expired` interrupted the replay. */
   #replayTo(target: Position, live: Live, expired: () => boolean): boolean {
     while (live.replayOne(this.#commands, target)) {
       if (this.#checkpoints.isDue(live.world.n)) this.#checkpoints.add(checkpointHere(live));
@@ -348,7 +345,7 @@ export class Run {
     return true;
   }
 
-  /** Shows the moment at which `live` stands. What was broken on the way there does not stop the run once more. */
+  /** Makes `live` the current simulation. A violation on the way there does not stop the run again. */
   #cameTo(live: Live): void {
     this.#live = live;
     this.#stoppedAt = live.checks.violation?.event ?? 0;
@@ -356,7 +353,7 @@ export class Run {
     this.#reached();
   }
 
-  /** The last moment of the way from `start` to `end`, and before `here`, at which `kind` had just happened. */
+  /** The last position between `start` and `end`, and before `here`, that directly follows a `kind`. */
   #lastBefore(here: Position, end: Position, start: Checkpoint | null, kind: StepKind): Position | null {
     const live = new Live(this.spec, start, this.#registry);
     let found: Position | null = null;
@@ -371,9 +368,9 @@ export class Run {
 
   // ── placement ──
 
-  /** Moves the processes to a host elsewhere. */
+  /** Moves the processes to a remote host. */
   moveTo(remote: RemoteHost): void {
-    assert(this.#remote === null, "the run is here");
+    assert(this.#remote === null, "the processes must be in this thread");
     const { world, inline } = this.#live;
     for (const spec of world.living()) {
       remote.restore(spec, inline.get(spec.id).checkpoint());

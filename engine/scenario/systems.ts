@@ -1,6 +1,6 @@
 /**
- * The kit that knows all systems. It is for Node, for tests, and for the page's second program, which is fetched when a
- * run asks for more than the register.
+ * The registry of all systems. Used by Node, by tests, and by the larger worker bundle that the page loads when a run
+ * needs more than the register.
  */
 import { clientIds, clusterOf, type LabConfig } from "../labs/config.ts";
 import { callIn, describeLab } from "../labs/describe.ts";

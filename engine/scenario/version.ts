@@ -1,12 +1,10 @@
-/**
- * By what a run was made. A link carries both numbers, and golden runs are kept by them.
- */
+/** The engine and hash versions. Links store both, and golden runs are keyed by them. */
 
-/** Raised whenever the same seed, config and commands may give another run than before. */
+/** Increment whenever the same seed, config and commands may produce a different run. */
 export const ENGINE_VERSION = 9;
 /** Runs of this engine and later ones replay exactly: processes keep the older rules, and select them with `predates`. */
 export const OLDEST_EXACT_ENGINE = 8;
-/** Of the hash (`trace/hash.ts`): raised whenever the same run may have another one, as when a new event is put on record. */
+/** Increment whenever the same run may get a different hash (`trace/hash.ts`), as when a trace event is added. */
 export const HASH_RECIPE = 2;
 
 export function replaysExactly(engine: number): boolean {

@@ -1,4 +1,4 @@
-/** What the world keeps for each process, and for each event that is still to happen. */
+/** The simulator's record for each process (`SimProcess`) and for each queued event (`Pending`). */
 import { assert } from "../base/assert.ts";
 import type { Rng, RngState } from "../base/rng.ts";
 import type { Micros } from "../base/units.ts";
@@ -12,12 +12,12 @@ import type { Timers, TimersState } from "./timers.ts";
 export const NEVER = Number.POSITIVE_INFINITY;
 
 /**
- * Running: it takes inputs. Paused: they wait. Down, by a crash or a panic: only its disk is left. Booting: about to run.
- * Absent: a machine that is not there.
+ * `running`: handles inputs. `paused`: inputs are buffered. `crashed`, `panicked`: only the disk is left. `booting`:
+ * about to run. `absent`: the machine has not been spawned, or was retired.
  */
 export type CellState = "absent" | "booting" | "running" | "paused" | "crashed" | "panicked";
 
-/** To another process. */
+/** A cached destination process and the link that leads to it. */
 export interface Way {
   readonly to: Cell;
   readonly link: Link;
@@ -27,7 +27,7 @@ export interface Cell {
   readonly id: ProcessId;
   readonly spec: ProcessSpec;
   readonly out: Out;
-  /** Where something was sent from here, found again with one look. */
+  /** Routes by destination id, so that a send takes one lookup. */
   readonly ways: Map<ProcessId, Way>;
   state: CellState;
   incarnation: number;
@@ -35,41 +35,41 @@ export interface Cell {
   disk: Disk;
   diskQuality: DiskQuality;
   readonly diskRng: Rng;
-  /** When the last fsync that was asked for ends: one follows the other. */
+  /** When the last requested fsync completes. Fsyncs run one after another. */
   syncEndsAt: Micros;
-  /** The awake time at which it wants to be woken; null when not. */
+  /** The requested wake-up, on the process's `awake` clock (see `Stamp`), or null. */
   wakeAwake: Micros | null;
-  /** The same as an instant, NEVER when none. A wake that is queued earlier is put off when it comes. */
+  /** The same wake-up in virtual time, or NEVER. A wake event queued for an earlier time is requeued when it fires. */
   wakeAt: Micros;
   wakeQueuedAt: Micros;
   timers: Timers;
-  /** What arrived while it was paused. */
+  /** Inputs that arrived while the process was paused. */
   waiting: Pending[];
-  /** Its inputs of the present round. */
+  /** Inputs for the current round. */
   batch: Pending[];
 }
 
 export type PendingKind = "datagram" | "segment" | "wake" | "synced" | "boot" | "asked" | "thawed";
 
-/** An event of the queue. All kinds have one shape, which keeps the queue fast. */
+/** A queued event. All kinds share one object shape, which keeps the queue fast. */
 export interface Pending {
   readonly at: Micros;
   readonly seq: number;
   readonly kind: PendingKind;
-  /** Whom it concerns: the receiver of a message, the owner of a timer. */
+  /** The target process: the receiver of a message or the owner of a timer. */
   readonly cell: Cell;
-  /** The incarnation that it was meant for; it says nothing for messages. */
+  /** The incarnation of the target when the event was queued. Ignored for messages. */
   readonly incarnation: number;
-  /** The sender of a message; null for all else. */
+  /** The sender of a message; null for other events. */
   readonly from: Cell | null;
-  /** A message's number, or a sync's token. */
+  /** The message id, or the token of a sync. */
   readonly id: number;
   readonly body: unknown;
-  /** The trace event that led to it; of a wake that is known when it is due. */
+  /** The id of the trace event that caused it. For a wake, it is filled in when the wake is due. */
   cause: number;
-  /** What its process is given of it; null until its time has come. */
+  /** The input passed to the process; null until the event is due. */
   input: Input | null;
-  /** Cleared when it is taken back: it stays in the queue and is passed over. */
+  /** False once cancelled. A cancelled event stays in the queue and is skipped. */
   live: boolean;
 }
 
@@ -82,7 +82,7 @@ export function savePending(event: Pending): PendingState {
   return { ...event, cell: event.cell.id, from: event.from?.id ?? null };
 }
 
-/** It is there, and only its disk is left of it. */
+/** Whether the machine exists but its process has died. */
 export function isDown(state: CellState | null | undefined): state is "crashed" | "panicked" {
   return state === "crashed" || state === "panicked";
 }
@@ -112,7 +112,7 @@ export interface SavedCell {
 }
 
 export function saveCell(cell: Cell): SavedCell {
-  assert(cell.batch.length === 0, "a world is kept between rounds");
+  assert(cell.batch.length === 0, "the simulator can be saved only between rounds");
   return {
     id: cell.id,
     state: cell.state,

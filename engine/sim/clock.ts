@@ -6,7 +6,7 @@
 import { type Micros, MILLION } from "../base/units.ts";
 import type { Stamp } from "./process.ts";
 
-/** Clients' and members' calendars start together; the figure only has to look like a date. */
+/** The initial wall clock of every process. The value only has to look like a date. */
 export const WALL_AT_START: Micros = 1_800_000_000_000_000;
 
 export interface ClockState {
@@ -14,7 +14,7 @@ export interface ClockState {
   readonly baseMono: Micros;
   readonly driftPpm: number;
   readonly wallOffset: Micros;
-  /** Own time spent paused, in whole. */
+  /** Total time spent paused, on this clock. */
   readonly paused: Micros;
   readonly pausedSince: Micros | null;
 }
@@ -31,7 +31,7 @@ export class Clock {
     return new Clock({ baseAt: at, baseMono: 0, driftPpm: 0, wallOffset, paused: 0, pausedSince: null });
   }
 
-  /** The same object at every call. */
+  /** Returns the same object on every call, to avoid allocation. */
   stamp(at: Micros): Stamp {
     const { paused, wallOffset } = this.#state;
     const mono = this.mono(at);

@@ -1,30 +1,31 @@
 /**
- * What a person can do to a world. A run is a seed, a config and a list of these; nothing else comes in from outside.
+ * Commands: the faults and requests that can be applied to a simulation. A run is fully determined by its seed, its
+ * config and a list of commands.
  *
- * A command that makes no sense now is answered with a `Refusal` and is not recorded. Messages are named by the number
- * that the network gave them, links by their two ends, one direction at a time.
+ * A command that is invalid in the current state returns a `Refusal` and is not recorded. Messages are identified by
+ * the id that the network assigned, and links by their two ends, one direction at a time.
  */
 import type { Brand } from "../base/brand.ts";
 import type { Micros } from "../base/units.ts";
 
-/** A process of the world: a member ("n1") or a client ("c1"). */
+/** The id of a simulated process: a member ("n1") or a client ("c1"). */
 export type ProcessId = Brand<string, "ProcessId">;
 /**
- * `n1`, `n2` … or `c1`, `c2` …, each the very string that is the name of a property. There is one of each of those in an
- * engine, so that ids, which are compared at every event, are compared by where they stand and not letter by letter.
+ * Returns `n1`, `n2` … or `c1`, `c2` …. Using each as a property key makes the JavaScript engine intern it, so the id
+ * comparisons at every event are pointer comparisons.
  */
 export function processIds(kind: "n" | "c", count: number): ProcessId[] {
   return Array.from({ length: count }, (_, i) => Object.keys({ [kind + (i + 1)]: 0 })[0] as ProcessId);
 }
 
-/** Whether a text has the shape of a process's name. Whether there is such a process, a world says. */
+/** Checks the syntax only, not that the process exists. */
 export function isProcessId(text: string): text is ProcessId {
   return /^[a-z][a-z0-9-]{0,15}$/.test(text);
 }
 
 export const MEMBERS_MAX = 9;
 
-/** The number of a message in one run, from 1 up, in order of sending. */
+/** Messages are numbered from 1, in the order in which they are sent. */
 export type MessageId = number;
 
 /** One direction of a link. */
@@ -33,41 +34,41 @@ export interface LinkEnds {
   readonly to: ProcessId;
 }
 
-/** Names a direction in maps. */
+/** The map key for one direction of a link. */
 export function linkKey(link: LinkEnds): string {
   return `${link.from}>${link.to}`;
 }
 
-/** How datagrams fare on a link. Probabilities in millionths. */
+/** Latency and failure rates of a link. Probabilities are in millionths. */
 export interface LinkQuality {
   readonly latencyMin: Micros;
   readonly latencyMax: Micros;
   readonly lossPerMillion: number;
   readonly duplicatePerMillion: number;
-  /** The chance that a message may overtake those before it; without it a link keeps order. */
+  /** The probability that a message may overtake earlier ones. At 0 the link is FIFO. */
   readonly reorderPerMillion: number;
 }
 
 export interface DiskQuality {
   readonly fsyncMin: Micros;
   readonly fsyncMax: Micros;
-  /** Whether a crash may leave a part of the last, not yet fsynced write: the torn record that a WAL must find. */
+  /** Whether a crash may leave part of an unsynced write on disk: a torn record, which the WAL must detect. */
   readonly tornWrites: boolean;
 }
 
-/** How members run, and may be told to run otherwise while they do. A member that restarts takes the present ones. */
+/** Raft options that can be changed during a run. A restarted member uses the current values. */
 export interface Settings {
   readonly preVote: boolean;
   readonly checkQuorum: boolean;
-  /** How a leader makes sure that it still leads before it answers a read. */
+  /** How a leader confirms its leadership before it serves a read. */
   readonly readOnly: "safe" | "lease-based";
-  /** Rules that are switched off, to show what they are for. None by default, and loudly marked when there are any. */
+  /** Raft rules that are deliberately disabled, to show why they exist. Empty by default; the UI warns otherwise. */
   readonly broken: readonly BrokenRule[];
 }
 
 /**
- * The mistakes that teach. Each names a rule that a member no longer keeps; what goes wrong then, and where the rule
- * stands, is told in `raft/broken.ts` and in the replica.
+ * Bugs that can be switched on for teaching. Each disables one Raft rule; `raft/broken.ts` and the replica describe the
+ * rule and the consequence.
  */
 export const BROKEN_RULES = [
   "forget-vote",
@@ -92,9 +93,8 @@ export interface MembershipStep {
 }
 
 /**
- * What a person does at a console. `line`: a command line, or input for the command that runs. `run`: a command by its
- * words, with what is piped into it (bytes, one character
- * each; null: it reads from the keyboard). `eof`: Ctrl-D. `interrupt`: Ctrl-C.
+ * Console input. `line`: a command line, or input for the running command. `run`: a command as an argument list, with
+ * piped stdin (one character per byte; null reads from the keyboard). `eof`: Ctrl-D. `interrupt`: Ctrl-C.
  */
 export type ConsoleInput =
   | { readonly do: "line"; readonly text: string }
@@ -103,14 +103,14 @@ export type ConsoleInput =
   | { readonly do: "eof" }
   | { readonly do: "interrupt" };
 
-/** The fields of each command, by its type. Each file of `commands/` adds its own, beside their entries. */
+/** The fields of each command, by type. Each file in `commands/` augments this interface next to its handlers. */
 export interface Commands {}
 
 export type CommandType = keyof Commands;
 export type CommandOf<Type extends CommandType> = { readonly type: Type } & Readonly<Commands[Type]>;
 export type Command = { [Type in CommandType]: CommandOf<Type> }[CommandType];
 
-/** Why a command was not carried out. `rule` names it; the page has a sentence for each. */
+/** Why a command was rejected. `rule` is the error code, for which the UI has a message. */
 export type Refusal =
   | { readonly rule: "unknown-process"; readonly process: string }
   | { readonly rule: "already-down"; readonly process: ProcessId }
@@ -128,17 +128,17 @@ export type Refusal =
   | { readonly rule: "no-such-message"; readonly message: MessageId }
   | { readonly rule: "message-is-held"; readonly message: MessageId }
   | { readonly rule: "message-not-held"; readonly message: MessageId }
-  /** A connection keeps order and loses nothing: only data that travels on it can be held or dropped, and nothing doubled. */
+  /** Connections are ordered and reliable: only data segments can be held or dropped, and none can be duplicated. */
   | { readonly rule: "message-on-connection"; readonly message: MessageId }
   | { readonly rule: "no-such-link"; readonly from: string; readonly to: string }
   | { readonly rule: "links-already-cut" }
   | { readonly rule: "nothing-to-mend" }
-  /** The command itself is malformed: a figure out of range, an empty value, one too long. */
+  /** The command is malformed: a field is out of range, empty or too long. */
   | { readonly rule: "invalid"; readonly field: string; readonly problem: string };
 
 /**
- * A command in a recording: it applies when the world has processed event `n` and its clock has come to `at`. Both are
- * needed: time passes between two events, and what a command sends leaves at an instant of that time.
+ * A recorded command. It applies after event `n`, at virtual time `at`. Both are needed because time passes between
+ * events, and messages that the command sends depend on the exact time.
  */
 export interface Recorded {
   readonly n: number;

@@ -1,11 +1,11 @@
 /**
- * Connections between clients and members, with TCP's promise: in order, nothing lost or doubled while both ends live.
+ * Simulated TCP connections: ordered, with no loss or duplication while both ends are alive.
  *
- * A cut link makes what is on it wait; when the link is mended it is sent again. A segment that is held or lost by hand
- * leaves a gap: what was sent behind it waits at the receiver's kernel, until the gap is filled. One that was lost is sent
- * again after a timeout. An end that dies resets the connection, and the other end hears of it only when that can reach
- * it: until then the connection is half open, for as long as it takes (TCP would give up after a quarter of an hour).
- * Opening takes a round trip, and the kernel of a paused process still accepts.
+ * Segments on a cut link stall and are resent when the link heals. A segment that a command holds or drops leaves a
+ * gap, and later segments wait until it is filled. A dropped segment is retransmitted after a timeout. A process that
+ * dies resets its connections, but the peer finds out only when the reset reaches it. Until then the connection is
+ * half-open, with no time limit (real TCP gives up after about 15 minutes). Opening takes one round trip, and the
+ * kernel of a paused process still accepts connections.
  */
 import { present } from "../base/assert.ts";
 import type { Micros } from "../base/units.ts";
@@ -15,23 +15,23 @@ import type { Lost, Segment, SegmentPart } from "./events.ts";
 import { type Link, RETRANSMIT_AFTER } from "./network.ts";
 import type { ConnectionId, Input } from "./process.ts";
 
-/** What connections need of the world. */
+/** The network operations that `TcpConnections` is built on. */
 export interface Carrier {
   readonly now: Micros;
   link(from: Cell, to: Cell): Link;
   cell(id: ProcessId): Cell;
-  /** Sends a part: on its way when `arrivesAt` is given, else it waits. `copyOf`: it is sent again. */
+  /** Sends a segment, or stalls it if `arrivesAt` is null. `copyOf` marks a retransmission. */
   segment(from: Cell, to: Cell, part: Segment, arrivesAt: Micros | null, copyOf: MessageId | null): Pending;
-  /** Parts of a half that are on their way, in order. */
+  /** The segments in flight in one direction, in order. */
   onTheWay(from: Cell, to: Cell, connection: ConnectionId): readonly Pending[];
-  /** Takes a part off its way: it waits from now on. */
+  /** Stalls a segment that is in flight. */
   stop(part: Pending): void;
-  /** Puts a waiting part on its way. */
+  /** Puts a stalled segment back in flight. */
   release(part: Pending, arrivesAt: Micros): void;
   deliver(cell: Cell, input: Input, event: Pending): void;
-  /** It has arrived, and is not for the process. */
+  /** Records the arrival of a segment that the process never sees. */
   takenByKernel(event: Pending): void;
-  /** A part that nobody waits for any more has arrived. */
+  /** Records the arrival of a segment that has no receiver. */
   ignore(event: Pending, why: Lost): void;
 }
 
@@ -39,13 +39,13 @@ interface Half {
   readonly from: Cell;
   readonly to: Cell;
   lastArrival: Micros;
-  /** What waits for the link to be mended, or for a gap before it to be filled; in order. */
+  /** Segments waiting for the link to heal or for an earlier gap to be filled, in order. */
   stalled: Pending[];
-  /** Sequence numbers of what somebody holds. */
+  /** Sequence numbers of held segments. */
   gaps: readonly number[];
-  /** How many parts were sent. */
+  /** Number of segments sent. */
   sent: number;
-  /** The receiving end still takes what comes. */
+  /** Whether the receiving end still accepts segments. */
   open: boolean;
 }
 
@@ -96,7 +96,7 @@ export class Connections {
     this.#send(connection.toServer, id, { part: "open" });
   }
 
-  /** Data from this end; nothing happens when the connection is gone, as with a socket that was reset. */
+  /** Sends data from `from`. Does nothing if the connection is closed or reset. */
   transmit(id: ConnectionId, from: Cell, data: unknown): void {
     const half = this.#halfFrom(id, from);
     if (half?.open) this.#send(half, id, { part: "data", data });
@@ -112,7 +112,7 @@ export class Connections {
     if (half?.open) this.#end(id, from, "close");
   }
 
-  /** All connections of a process that died. */
+  /** Resets all connections of a process that died. */
   endDies(cell: Cell): void {
     for (const { id, toServer, toClient } of this.#connections.values()) {
       if (toServer.from === cell || toClient.from === cell) this.#end(id, cell, "reset");
@@ -169,7 +169,7 @@ export class Connections {
     }
   }
 
-  /** A link was cut: the parts that were on it wait from now on, before those that waited already. */
+  /** Stalls the segments that were in flight when a link was cut, keeping sequence order. */
   stall(parts: readonly Pending[]): void {
     for (const part of parts) {
       const half = this.#halfFrom((part.body as Segment).connection, part.from as Cell);
@@ -177,7 +177,7 @@ export class Connections {
     }
   }
 
-  /** A part was taken off its way by hand: what was sent behind it has to wait for it. */
+  /** A command held this segment, so later segments must wait for it. */
   held(part: Pending): void {
     const { connection, seq } = part.body as Segment;
     const half = this.#halfFrom(connection, part.from as Cell);
@@ -189,7 +189,7 @@ export class Connections {
     }
   }
 
-  /** Let go by hand: it goes on, and what waited for it, as far as nothing before it is missing. */
+  /** A command released this segment. It and those behind it continue, up to the next gap. */
   letGo(part: Pending): void {
     const { connection, seq } = part.body as Segment;
     const half = this.#halfFrom(connection, part.from as Cell);
@@ -200,9 +200,9 @@ export class Connections {
   }
 
   /**
-   * Lost by hand, on its way or held: it is sent again after a timeout, and what was sent behind it comes after it.
+   * A command dropped this segment. It is retransmitted after a timeout, and later segments arrive after it.
    *
-   * @param swallowed somebody between the two ends has it: nobody misses it
+   * @param swallowed a proxy acknowledged the segment, so it is not retransmitted
    */
   lost(part: Pending, swallowed: boolean): void {
     const segment = part.body as Segment;
@@ -223,7 +223,7 @@ export class Connections {
     this.#flow(half);
   }
 
-  /** A link was mended: what waited for it is sent again, in order. */
+  /** Resends, in order, the segments that were waiting for this link to heal. */
   mended(link: Link): void {
     for (const { toServer, toClient } of this.#connections.values()) {
       for (const half of [toServer, toClient]) {
@@ -268,7 +268,7 @@ export class Connections {
     }
   }
 
-  /** This end takes and gives no more, and tells the other. */
+  /** Closes this end in both directions and notifies the peer. */
   #end(id: ConnectionId, cell: Cell, part: "close" | "refuse" | "reset"): void {
     const connection = present(this.#connections.get(id), "the connection that ends");
     const [outward, inward] =
@@ -285,14 +285,14 @@ export class Connections {
     const waits = link.cut || half.stalled.length > 0 || half.gaps.length > 0;
     half.sent += 1;
     const seq = half.sent;
-    // Not by spreading: a copy that then grows costs a microsecond, and every request and answer comes through here.
+    // Avoid object spread: extending a copy costs a microsecond, and every request and response passes through here.
     const segment: Segment =
       part.part === "data" ? { part: "data", connection, seq, data: part.data } : { part: part.part, connection, seq };
     const sent = this.#carrier.segment(half.from, half.to, segment, waits ? null : this.#arrival(half, link), null);
     if (waits) half.stalled.push(sent);
   }
 
-  /** Everything that waits goes on, up to the first gap. */
+  /** Releases stalled segments up to the first gap. */
   #flow(half: Half): void {
     const link = this.#carrier.link(half.from, half.to);
     if (link.cut) return;
@@ -301,7 +301,7 @@ export class Connections {
     for (const part of going) this.#carrier.release(part, this.#arrival(half, link));
   }
 
-  /** Whether something before it is held. */
+  /** Whether an earlier segment is held. */
   #isMissing({ gaps }: Half, seq: number): boolean {
     return gaps.some((gap) => gap < seq);
   }

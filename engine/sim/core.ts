@@ -1,4 +1,4 @@
-/** What all parts of a world work on: its time, its processes, the queue of what is to happen, the record of what has. */
+/** The state shared by all parts of the simulator: virtual time, the processes, the event queue and the trace. */
 import TinyQueue from "tinyqueue";
 import { present } from "../base/assert.ts";
 import type { Micros } from "../base/units.ts";
@@ -6,27 +6,27 @@ import { type Cell, earlier, NEVER, type Pending, type PendingKind } from "./cel
 import type { ProcessId, Settings } from "./command.ts";
 import type { AnyEvent, TraceEvent } from "./events.ts";
 
-/** Hears of each event when it happens. The object is the same at every call: read it, or keep a copy. */
+/** Called for each trace event. The object is reused between calls, so copy it to keep it. */
 export type Listener = (traced: TraceEvent) => void;
 
 export class Core {
   readonly cells = new Map<ProcessId, Cell>();
   readonly queue = new TinyQueue<Pending>([], earlier);
-  /** Whether anybody listens: if not, events need not be built. */
+  /** Whether there is a trace listener. Without one, events need not be built. */
   readonly isHeard: boolean;
   settings: Settings;
   /**
-   * Instants outgrow what an engine keeps as small integers after some minutes. A field that has held `NEVER` holds
-   * doubles, and so does what is first reckoned from it: nothing has to be compiled again when that moment comes.
+   * Virtual time exceeds the small-integer range after a few minutes. Initializing the field with `NEVER` makes the
+   * JavaScript engine store it as a double from the start, which avoids a deoptimization at that point.
    */
   now: Micros = NEVER;
-  /** How many events were queued so far, and how many put on record. */
+  /** Numbers of events queued (`seq`) and traced (`traced`) so far. */
   seq = 0;
   traced = 0;
-  /** The trace event that what happens now is put down to. */
+  /** The id of the trace event being handled, which is the cause of new events. */
   cause = 0;
   readonly #listener: Listener | null;
-  /** What the listener is told, filled in anew for each event: there are a hundred of them for one write. */
+  /** Reused for every trace event, because one write produces about a hundred. */
   readonly #told = { id: 0, cause: 0, at: 0, process: null as ProcessId | null, incarnation: 0, event: {} as AnyEvent };
 
   constructor(settings: Settings, listener: Listener | null) {
@@ -68,12 +68,12 @@ export class Core {
     return { at, seq: this.seq, kind, cell, incarnation, from, id, body, cause, input: null, live: true };
   }
 
-  /** Puts an event on record, as an effect of what happens now. */
+  /** Adds an event to the trace, caused by the event being handled. */
   tell(cell: Cell | null, event: AnyEvent): number {
     return this.emit(cell, this.cause, event);
   }
 
-  /** @returns the event's id; 0 when nobody listens */
+  /** @returns the event's id, or 0 if there is no listener */
   emit(cell: Cell | null, cause: number, event: AnyEvent): number {
     if (this.#listener === null) return 0;
     this.traced += 1;

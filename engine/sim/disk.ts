@@ -1,13 +1,13 @@
 /**
- * A member's disk: named files of bytes, a write cache, and what a crash does to it.
+ * A simulated disk: named byte files behind a write cache. It outlives its process.
  *
- * Writes are in order. `sync` is one barrier for the whole disk: when it has ended, everything that was asked before it
- * began is durable, removals too. A crash undoes what is not durable; with torn writes on, a prefix of the appended
- * bytes that were not yet durable may survive, cut anywhere. The disk outlives its process.
+ * Writes are ordered. `sync` is a barrier for the whole disk: when it completes, every operation issued before it began
+ * is durable, including removals. A crash undoes the rest. With torn writes on, any prefix of the unsynced appended
+ * bytes may survive.
  *
- * A file is a length in a buffer that is only ever appended to, so a checkpoint and what an undo needs share it. Who
- * appends behind another's length copies the buffer first. Large chunks are kept by reference (`base/spliced-bytes.ts`)
- * and may be on other disks too, so a bit flip works on a copy.
+ * A file is a length within an append-only buffer, so checkpoints and undo records can share the buffer. Appending to
+ * an older version copies the buffer first. Large chunks are kept by reference (`base/spliced-bytes.ts`) and may be on
+ * other disks too, so a bit flip works on a copy.
  */
 import { assert } from "../base/assert.ts";
 import { copyInto } from "../base/bytes.ts";
@@ -28,11 +28,11 @@ interface Buffer {
   readonly splices: Splice[];
   /** The part of `used` that is in `inline`. */
   inlineUsed: number;
-  /** How far somebody has written: only who stands there may write on. */
+  /** The high-water mark. Only a file of exactly this length may append in place. */
   used: number;
 }
 
-/** A file at one moment; a write makes another. */
+/** An immutable version of a file. Each write creates a new one. */
 export interface FileState {
   readonly buffer: Buffer;
   readonly length: number;
@@ -43,10 +43,10 @@ interface File {
   now: FileState;
 }
 
-/** Something done since the last ended sync, as far as a crash must undo it. */
+/** An unsynced change, with the data needed to undo it in a crash. */
 interface Undone {
   readonly file: string;
-  /** The file before; null when it was not there. */
+  /** The previous version, or null if the file did not exist. */
   readonly before: FileState | null;
 }
 
@@ -61,7 +61,7 @@ const SPARE_FOR_ONE_WRITE = 65_536;
 
 export class Disk {
   readonly #files = new Map<string, File>();
-  /** The file that was written last is mostly written next, and to look at it is faster than a map. */
+  /** Caches the last file written, which is usually the next one too. This is faster than a map lookup. */
   #newest: File | undefined;
   /** Oldest first: undoing goes backwards. */
   readonly #undo: Undone[] = [];
@@ -85,7 +85,7 @@ export class Disk {
     return this.#files.get(name)?.now.length ?? 0;
   }
 
-  /** Copies the bytes, except spliced chunks: the caller may use them again. */
+  /** Copies the bytes, except spliced chunks, so the caller may reuse its buffer. */
   append(name: string, bytes: ByteSequence): void {
     const file = this.#newest?.name === name ? this.#newest : this.#files.get(name);
     const before = file?.now ?? null;
@@ -114,7 +114,7 @@ export class Disk {
     this.#barriers.push(this.#undo.length);
   }
 
-  /** The oldest sync ends. */
+  /** Completes the oldest pending sync. */
   syncEnds(): void {
     const durable = this.#barriers.shift();
     assert(durable !== undefined, "a sync ends that never began");
@@ -123,7 +123,7 @@ export class Disk {
     for (let i = 0; i < barriers.length; i += 1) barriers[i] = (barriers[i] as number) - durable;
   }
 
-  /** What is left after a crash. Draws only with torn writes and something to tear. */
+  /** Discards unsynced changes. Uses `rng` only if torn writes are on and there is an unsynced append. */
   crash(torn: boolean, rng: Rng): void {
     const atCrash = new Map(this.state().files);
     for (const { file, before } of this.#undo.toReversed()) {
@@ -147,7 +147,7 @@ export class Disk {
     this.#forgetUndo();
   }
 
-  /** Turns one bit over in a file: what a bad sector or a cosmic ray does. */
+  /** Flips one bit of a file, as a bad sector would. */
   flip(name: string, offset: number, bit: number): void {
     const file = this.#files.get(name);
     assert(file !== undefined && offset < file.now.length, "a bit is flipped inside a file");

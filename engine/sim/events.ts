@@ -1,30 +1,28 @@
-/**
- * What the world itself puts on record. Every event of a trace, the world's or a process's, stands in a `TraceEvent`.
- */
+/** The trace events that the simulator itself emits, and `TraceEvent`, the envelope around every event. */
 import type { Micros } from "../base/units.ts";
 import type { Command, DiskQuality, LinkEnds, LinkQuality, MessageId, ProcessId, Settings } from "./command.ts";
 
-/** Names a connection: its client's id, incarnation and count. */
+/** Built from the client's id, its incarnation and a counter. */
 export type ConnectionId = string;
 
-/** What travels on a connection. `data` is the only part that processes see; the rest is TCP's. */
+/** A TCP segment. Processes see only `data`; the other kinds are control segments. */
 export type Segment = { readonly connection: ConnectionId; readonly seq: number } & SegmentPart;
 export type SegmentPart =
   | { readonly part: "open" | "accept" | "refuse" | "close" | "reset" | "keep-alive" | "ack" }
   | { readonly part: "data"; readonly data: unknown };
 
-/** `closed`: its connection has ended. */
+/** Why a message was lost. `closed`: its connection had ended. */
 export type Lost = "cut" | "loss" | "dropped" | "receiver-down" | "closed";
 
 export type WorldEvent =
   | { readonly type: "command"; readonly command: Command }
-  /** A machine that was not there is now, and one that was is not. */
+  /** A machine was added (`spawned`) or removed (`retired`). */
   | { readonly type: "spawned" }
   | { readonly type: "retired" }
-  /** All machines were taken away for a new cluster, which begins on this one. */
+  /** All machines were removed, and a new cluster starts on `machine`. */
   | { readonly type: "founded"; readonly machine: ProcessId }
   | { readonly type: "booted"; readonly bytes: number }
-  /** `lostBytes`: what its disk had not yet made durable. */
+  /** `lostBytes`: unsynced bytes that the crash discarded. */
   | { readonly type: "crashed"; readonly lostBytes: number }
   | { readonly type: "panicked"; readonly lostBytes: number; readonly message: string; readonly stack: string }
   | { readonly type: "paused" }
@@ -35,27 +33,27 @@ export type WorldEvent =
       readonly type: "sent";
       readonly message: MessageId;
       readonly to: ProcessId;
-      /** When it arrives, or would have; null while it waits for a cut to be mended. */
+      /** The arrival time, also for a lost message. Null while it is stalled on a cut link. */
       readonly arrivesAt: Micros | null;
       readonly lost: Lost | null;
       readonly copyOf: MessageId | null;
       readonly body: unknown;
-      /** A datagram, or part of a connection. */
+      /** Null for a datagram. */
       readonly segment: Segment | null;
     }
   | { readonly type: "delivered"; readonly message: MessageId; readonly from: ProcessId }
-  /** It has arrived at a paused process, which has not looked at it yet. */
+  /** The message reached a paused process and waits to be handled. */
   | { readonly type: "buffered"; readonly message: MessageId; readonly from: ProcessId }
   | { readonly type: "lost"; readonly message: MessageId; readonly why: Lost }
   | { readonly type: "held"; readonly message: MessageId }
-  /** A held or waiting message is on its way again. */
+  /** A held or stalled message is in flight again. */
   | { readonly type: "released"; readonly message: MessageId; readonly arrivesAt: Micros }
-  /** Part of a connection waits: its link was cut under it. */
+  /** A segment in flight stalled, for example because its link was cut. */
   | { readonly type: "stalled"; readonly message: MessageId }
   | { readonly type: "woke" }
   | { readonly type: "asked" }
   | { readonly type: "wrote"; readonly file: string; readonly bytes: number }
-  /** `bytes`: how many it lost. */
+  /** `bytes`: the number of bytes removed. */
   | { readonly type: "truncated-file"; readonly file: string; readonly bytes: number }
   | { readonly type: "removed-file"; readonly file: string; readonly bytes: number }
   | { readonly type: "sync-began"; readonly token: number; readonly endsAt: Micros }
@@ -68,21 +66,21 @@ export type WorldEvent =
   | { readonly type: "disk"; readonly quality: DiskQuality }
   | { readonly type: "clock"; readonly driftPpm: number; readonly jumpUs: Micros };
 
-/** The events of each owner, who adds them beside their type. What is not among them cannot be put on record. */
+/** All trace event types, by owning module. Each module augments this interface; other events cannot be emitted. */
 export interface Events {
   world: WorldEvent;
 }
 export type AnyEvent = Events[keyof Events];
 
 export interface TraceEvent<E = AnyEvent> {
-  /** From 1 up, without gaps. */
+  /** Consecutive, starting at 1. */
   readonly id: number;
-  /** The event that led to this one; 0 for what nothing in the world caused. */
+  /** The id of the event that caused this one, or 0 for an external cause. */
   readonly cause: number;
   readonly at: Micros;
-  /** Null for what concerns no single process. */
+  /** Null if the event concerns no single process. */
   readonly process: ProcessId | null;
   readonly incarnation: number;
-  /** Plain data that nobody changes afterwards: it may be kept. */
+  /** Immutable plain data, so listeners may keep it. */
   readonly event: E;
 }

@@ -1,8 +1,8 @@
 /**
- * Where processes run. A host keeps the processes that are up, hands them their inputs and gives back their effects.
+ * Hosts hold the running processes, pass inputs to them and return their effects.
  *
- * `SyncHost` keeps them in the calling thread, with `Out`s that act at once. `AsyncHost` may keep them anywhere and
- * answers with their effects written down.
+ * A `SyncHost` runs them in the calling thread, and their effects apply immediately. An `AsyncHost` may run them
+ * anywhere, such as in Web Workers, and returns their effects as data.
  */
 import { present } from "../base/assert.ts";
 import { type Rng, rngFromState, type RngState } from "../base/rng.ts";
@@ -19,15 +19,15 @@ import {
 } from "./process.ts";
 
 export interface StepResult {
-  /** For each input the effects it had; those of the flush stand with the last input. Shorter after an error. */
+  /** The effects of each input. Those of the flush are added to the last input's. Shorter after an error. */
   readonly effects: readonly (readonly Effect[])[];
-  /** What the process threw, if it did: it is then as good as dead. */
+  /** The exception that the process threw, if any. The process then panics. */
   readonly error: { readonly message: string; readonly stack: string } | null;
 }
 
 export interface SyncHost {
   start(spec: ProcessSpec, rng: Rng, out: Out): void;
-  /** The process is gone at once, with all it knew. */
+  /** Discards the process and its memory immediately. */
   stop(id: ProcessId): void;
   get(id: ProcessId): Process;
 }
@@ -37,11 +37,11 @@ export interface AsyncHost {
   stop(id: ProcessId): void;
   step(id: ProcessId, inputs: readonly Input[], stamp: Stamp): StepResult | Promise<StepResult>;
   checkpoint(id: ProcessId): unknown;
-  /** Starts the process where a checkpoint left it. */
+  /** Starts the process from a checkpoint. */
   restore(spec: ProcessSpec, checkpoint: unknown): void;
 }
 
-/** The processes in this thread. */
+/** Runs processes in the calling thread. */
 export class InlineHost implements SyncHost {
   readonly #build: Build;
   readonly #processes = new Map<ProcessId, Process>();
@@ -69,7 +69,7 @@ export class InlineHost implements SyncHost {
   }
 }
 
-/** A process whose effects are written down: what a host elsewhere keeps for each. */
+/** Wraps a process and collects its effects as data, for use by an `AsyncHost`. */
 export class RecordedProcess {
   readonly #list: EffectList;
   readonly #process: Process;
@@ -105,10 +105,10 @@ export class RecordedProcess {
   }
 }
 
-/** A generator's state for a process that is restored: its own comes with the checkpoint. */
+/** A placeholder RNG state for a restored process. The checkpoint overwrites it. */
 export const NO_RNG: RngState = [1, 2, 3, 4];
 
-/** A thrown value in words. `stack` may differ between browsers: it is shown, and is never part of a hash. */
+/** Converts a thrown value to text. `stack` differs between browsers, so it is displayed but never hashed. */
 export function describeError(error: unknown): { readonly message: string; readonly stack: string } {
   if (error instanceof Error) return { message: `${error.name}: ${error.message}`, stack: error.stack ?? "" };
   return { message: String(error), stack: "" };

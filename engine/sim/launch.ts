@@ -1,14 +1,14 @@
 /**
- * A member's machine is started from a console, with what its disk holds or with files that are put there.
+ * Types for starting a member from the console, from its own disk or from an image such as a restored backup.
  *
- * A world has one cluster. Files of another one found it anew: the old machines are taken away with their disks and
- * their messages, so two clusters never meet.
+ * A simulation has one cluster. An image of a different cluster replaces it: the old machines are removed with their
+ * disks and messages, so two clusters never meet.
  */
 import type { ProcessId } from "./command.ts";
 
 export interface Launch {
   readonly machine: ProcessId;
-  /** In place of what its disk holds. */
+  /** Files that replace the contents of the disk. */
   readonly image: {
     /** Equal for the images that make up one cluster. */
     readonly cluster: string;
@@ -16,16 +16,16 @@ export interface Launch {
   } | null;
 }
 
-/** The machine's answer, which comes as a message. */
+/** The result, delivered to the requester as a message. */
 export type Launched = "started" | "founded" | "already-running";
 
-/** A cluster that was founded from images, and the machines that have had theirs. */
+/** A cluster that was bootstrapped from images, and the machines that have received theirs. */
 export interface Founding {
   readonly cluster: string;
   readonly machines: readonly ProcessId[];
 }
 
-/** An image that is used a second time turns the cluster back to it, which is a new cluster too. */
+/** Whether the launch starts a new cluster. Reusing an image on a machine rolls the cluster back, which counts too. */
 export function founds({ machine, image }: Launch, founding: Founding | null): boolean {
   return image !== null && (image.cluster !== founding?.cluster || founding.machines.includes(machine));
 }

@@ -1,4 +1,4 @@
-/** Carries out what `launch.ts` tells of, between two rounds. */
+/** Queues requests to start a member (see `launch.ts`) and executes them between rounds. */
 import { type Cell, isUp } from "./cell.ts";
 import type { ProcessId } from "./command.ts";
 import type { Insides } from "./insides.ts";

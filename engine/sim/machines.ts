@@ -1,4 +1,4 @@
-/** What happens to the machine of a process: it starts, goes down, is woken, and waits for its disk. */
+/** The lifecycle of simulated machines: boot, crash and resume, plus scheduling of wake-ups and fsyncs. */
 import type { Micros } from "../base/units.ts";
 import { type Cell, earlier, isUp, NEVER, type Pending } from "./cell.ts";
 import { Clock, WALL_AT_START } from "./clock.ts";
@@ -8,7 +8,7 @@ import type { Core } from "./core.ts";
 import type { Ask } from "./process.ts";
 import { Timers } from "./timers.ts";
 
-/** What ends processes: all that a command needs of a host. */
+/** The only host operation that commands need. */
 export interface Stopper {
   stop(id: ProcessId): void;
 }
@@ -16,7 +16,7 @@ export interface Stopper {
 export class Machines {
   readonly #core: Core;
   readonly #connections: Connections;
-  /** Those that went down, and are still at their host. */
+  /** Processes that went down and have not yet been stopped at their host. */
   #ended: ProcessId[] = [];
 
   constructor(core: Core, connections: Connections) {
@@ -49,7 +49,7 @@ export class Machines {
     this.#core.tell(cell, { type: "retired" });
   }
 
-  /** @returns the bytes that its disk lost */
+  /** @returns the number of unsynced bytes lost */
   goDown(cell: Cell, state: "crashed" | "panicked"): number {
     const before = cell.disk.bytes;
     cell.disk.crash(cell.diskQuality.tornWrites, cell.diskRng);
@@ -88,7 +88,7 @@ export class Machines {
     for (const { from, id, body, cause, input } of waiting) {
       this.#core.push("thawed", cell, from, id, body, cause).input = input;
     }
-    // Its monotonic clock went on: what was due meanwhile is due now, and only the process knows what that is.
+    // The monotonic clock kept running. Wake the process now, since only it knows which timers have expired.
     if (cell.wakeAwake !== null) this.setWake(cell, cell.clock.stamp(this.#core.now).awake);
   }
 
@@ -113,7 +113,7 @@ export class Machines {
     this.#core.push("wake", cell, null, 0, null, 0, cell.wakeAt);
   }
 
-  /** A queued wake that is not due is forgotten; if the process wants to be woken later, it is queued for then. */
+  /** Drops a queued wake that is not due, and queues a new one if the process asked for a later time. */
   putOffWake({ cell, at, incarnation }: Pending): void {
     if (at !== cell.wakeQueuedAt || incarnation !== cell.incarnation) return;
     cell.wakeQueuedAt = NEVER;
@@ -130,7 +130,7 @@ export class Machines {
     this.#core.push("synced", cell, null, token, null, cause, cell.syncEndsAt);
   }
 
-  /** A disk that was made quicker does not go on hanging in the fsync that it had begun. */
+  /** Shortens pending fsyncs after the disk was made faster. */
   hastenSyncs(cell: Cell): void {
     const latest = this.#core.now + cell.diskQuality.fsyncMax;
     if (cell.syncEndsAt <= latest) return;
@@ -143,7 +143,7 @@ export class Machines {
   }
 }
 
-/** Wakes are not taken back when the process changes its mind: one that comes is looked at again. */
+/** Wake events are not cancelled when a process changes its timer, so each is checked when it fires. */
 export function wakeIsDue({ at, cell, incarnation }: Pending): boolean {
   return incarnation === cell.incarnation && at === cell.wakeQueuedAt && cell.wakeAt <= at && cell.state === "running";
 }

@@ -1,16 +1,17 @@
 /**
- * What a note means to a reader. `fault`: something was done to the cluster, or undone; the timeline has a lane for it.
- * `harm`: a fault that hurts. `news`: worth the line under the stage. `quiet`: only listed, since others say it better.
+ * The category of a note (a line in the UI's event log). `fault`: a fault was injected or repaired; shown on the
+ * timeline. `harm`: a fault that does damage. `news`: shown in the caption under the stage. `quiet`: only listed,
+ * because other notes cover it.
  */
 export type Meaning = "harm" | "fault" | "news" | "quiet";
 
-/** Notes by name. */
+/** The category of each note, by note name. */
 export type Meanings = Readonly<Record<string, Meaning>>;
 
-/** The keys that dictionaries need for such notes: a sentence for each, and for a fault a word on the timeline. */
+/** The dictionary keys that these notes need: a message for each, and a timeline label for each fault. */
 export type NoteKeys<Notes> = {
   [Name in keyof Notes & string]: `note.${Name}` | (Notes[Name] extends "harm" | "fault" ? `fault.${Name}` : never);
 }[keyof Notes & string];
 
-/** A dictionary that has those keys, among others. */
+/** A dictionary that has at least those keys. */
 export type WordsFor<Notes> = Record<NoteKeys<Notes>, unknown> & Record<string, unknown>;

@@ -18,7 +18,7 @@ export class Link {
   readonly rng: Rng;
   quality: LinkQuality;
   cut = false;
-  /** The latest arrival so far: what keeps order arrives after it. */
+  /** The latest scheduled arrival. In-order messages arrive after it. */
   lastArrival: Micros = 0;
 
   constructor(from: ProcessId, to: ProcessId, quality: LinkQuality, rng: Rng) {
@@ -61,7 +61,7 @@ export class Network {
   readonly #seed: number;
   readonly #links = new Map<string, Link>();
   readonly #members: readonly ProcessId[];
-  /** What links get that are not there yet: those of clients, and those between members. */
+  /** Quality for links that have not been created yet: those of clients, and those between members. */
   readonly #ofClients: LinkQuality;
   #ofMembers: LinkQuality;
 
@@ -88,7 +88,7 @@ export class Network {
     return made;
   }
 
-  /** It makes no link: a command that is refused must leave nothing behind. */
+  /** Does not create the link, because a rejected command must not change any state. */
   isCut(ends: LinkEnds): boolean {
     return this.#links.get(linkKey(ends))?.cut ?? false;
   }

@@ -1,4 +1,4 @@
-/** What a process asks of the world, handed to the part that does it. */
+/** Builds a process's `Out` interface, which routes each effect to the network, disk or scheduler. */
 import type { Cell } from "./cell.ts";
 import type { Insides } from "./insides.ts";
 import type { Launcher } from "./launcher.ts";

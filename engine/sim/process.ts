@@ -1,9 +1,9 @@
 /**
- * What the world knows of the programs in it: inputs in, effects out.
+ * The interface between the simulator and a simulated process: inputs in, effects out.
  *
- * A process never sees a clock, a random source, a socket or a disk. Each input comes with a stamp of the process's own
- * clocks; its generator is part of its state; what it wants of the world it says through `Out`, and the world turns that
- * into later inputs, its own or others'. Whatever runs the process (this thread, a worker) cannot show in a run.
+ * A process never touches a real clock, random source, socket or disk. Each input carries a reading of the process's
+ * clocks, and its RNG is part of its state. It requests effects through `Out`, and the simulator turns them into later
+ * inputs. A run is therefore the same whether the process executes in this thread or in a worker.
  */
 import { type ByteSequence, isSpliced } from "../base/spliced-bytes.ts";
 import type { Rng } from "../base/rng.ts";
@@ -12,13 +12,13 @@ import type { Command, ProcessId, Settings } from "./command.ts";
 import type { AnyEvent, ConnectionId } from "./events.ts";
 import type { Launch } from "./launch.ts";
 
-/** The process's own clocks at an input. The object is used again: read it, do not keep it. */
+/** The process's clocks at the time of an input. The object is reused, so do not keep it. */
 export interface Stamp {
-  /** Since the process's machine was started; drifts with its clock. */
+  /** Monotonic time since the machine started. Subject to drift. */
   mono: Micros;
-  /** What its calendar clock says; drifts and jumps. */
+  /** Wall-clock time. Subject to drift and jumps. */
   wall: Micros;
-  /** Like `mono`, but it stood still while the process was paused: a ticker of a stopped process drops its ticks. */
+  /** Like `mono`, but excludes time spent paused, because the ticker of a stopped process drops its ticks. */
   awake: Micros;
 }
 
@@ -30,17 +30,17 @@ export interface DiskFile {
 }
 
 export type Input =
-  /** The first input of every incarnation: what its disk holds. */
+  /** The first input of every incarnation, with the contents of the disk. */
   | {
       readonly type: "boot";
       readonly incarnation: number;
       readonly files: readonly DiskFile[];
       readonly settings: Settings;
-      /** The cluster that the run began with is gone: an empty disk makes nobody a member of it. */
+      /** The run's original cluster was replaced, so a member with an empty disk must not bootstrap into it. */
       readonly refounded?: true;
     }
   | { readonly type: "message"; readonly from: ProcessId; readonly message: unknown }
-  /** The instant asked for with `Out.wake` has come. */
+  /** The time requested with `Out.wake` has come. */
   | { readonly type: "wake" }
   /** All that was written before `Out.sync(token)` is durable. */
   | { readonly type: "synced"; readonly token: number }
@@ -49,12 +49,12 @@ export type Input =
   /** The connection that this process asked for is open. */
   | { readonly type: "connected"; readonly connection: ConnectionId }
   | { readonly type: "received"; readonly connection: ConnectionId; readonly data: unknown }
-  /** Closed by the other end; `reset` when that end died, or never was there. */
+  /** The peer closed the connection. `reset` is true if the peer died or was not running. */
   | { readonly type: "closed"; readonly connection: ConnectionId; readonly reset: boolean }
-  /** A person's command that is for this process to carry out. */
+  /** A command addressed to this process. */
   | { readonly type: "asked"; readonly ask: Ask };
 
-/** The commands that are not for the world to carry out: the process that they name is asked, in the same words. */
+/** Commands that the simulator forwards unchanged to the process that they name. */
 export type Ask = Extract<
   Command,
   {
@@ -73,19 +73,20 @@ export type Ask = Extract<
   }
 >;
 
-/** What a process may ask of the world. Calls take effect in the order in which they are made. */
+/** The effects that a process can request. They apply in call order. */
 export interface Out {
-  /** A datagram: it may be lost, doubled or overtaken. */
+  /** Sends a datagram, which may be lost, duplicated or reordered. */
   send(to: ProcessId, message: unknown): void;
   /**
-   * Asks for a `wake` when its own awake time reaches `awake`; replaces what was asked before. Null: no wake.
+   * Requests a `wake` input when the `awake` clock reaches this time. Replaces the previous request; null cancels.
    *
-   * @param timers the ends of all its timers, if it has several: by them the trace knows which event set each
+   * @param timers all of the process's deadlines, if it has several, so that the trace can attribute each to the event
+   * that set it
    */
   wake(awake: Micros | null, timers?: readonly Micros[]): void;
   /**
-   * Adds bytes to a file, which is made if it was not there. Durable only after a `sync` that follows. The bytes are
-   * copied, except spliced chunks: the caller may use them again.
+   * Appends to a file, creating it if needed. Durable only after a later `sync`. The bytes are copied, except spliced
+   * chunks, so the caller may reuse its buffer.
    */
   append(file: string, bytes: ByteSequence): void;
   truncate(file: string, length: number): void;
@@ -95,15 +96,15 @@ export interface Out {
   open(connection: ConnectionId, to: ProcessId): void;
   transmit(connection: ConnectionId, data: unknown): void;
   close(connection: ConnectionId): void;
-  /** A keep-alive of TCP. The other end's kernel answers, also for a paused process; that comes as `connected`. */
+  /** Sends a TCP keep-alive. The peer's kernel replies even if the process is paused; the reply is `connected`. */
   probe?(connection: ConnectionId): void;
-  /** Starts a member's machine when this round has ended. A world can; what stands in for one need not. */
+  /** Starts a member's machine after this round. Optional, so that test doubles can omit it. */
   launch?(launch: Launch): void;
-  /** Null when nobody listens: then events are not even built. */
+  /** Emits a trace event. Null when there is no listener, so that `emit?.(…)` skips building the event. */
   readonly emit: ((event: AnyEvent) => void) | null;
 }
 
-/** One call of an `Out` method as plain data, in the order of the method's parameters: how a worker's effects travel. */
+/** A call to an `Out` method as plain data (name, then arguments), so that a worker can post it. */
 export type Effect =
   | readonly ["send", ProcessId, unknown]
   | readonly ["wake", Micros | null, (readonly Micros[] | undefined)?]
@@ -120,23 +121,23 @@ export type Effect =
 
 export interface Process {
   step(input: Input, stamp: Stamp): void;
-  /** The batch of one instant has ended: time for what is better done once (group commit). */
+  /** Called after the last input of a batch, for work such as group commit. */
   flush(stamp: Stamp): void;
-  /** Plain data that can be posted to a worker; cheap. */
+  /** Returns the process's state as plain data that can be posted to a worker. Must be cheap. */
   checkpoint(): unknown;
-  /** Only on a new process, in place of its boot. */
+  /** Called on a new process instead of the `boot` input. */
   restore(checkpoint: unknown): void;
 }
 
-/** How to make a process, as plain data. */
+/** Describes a process as plain data. */
 export interface ProcessSpec {
   readonly id: ProcessId;
   readonly kind: "member" | "client";
-  /** Whether it is there from the start; else it has to be spawned. */
+  /** Whether it runs from the start. Otherwise it must be spawned. */
   readonly present: boolean;
-  /** What it runs (`program.ts`). Left out by a test bench that builds its processes itself. */
+  /** The program's name (see `program.ts`). Omitted by tests that build their own processes. */
   readonly program?: string;
-  /** The program's own. */
+  /** Program-specific configuration. */
   readonly config: unknown;
   /** The older engine whose rules the process follows. Default: the current engine. */
   readonly engine?: number;
@@ -144,7 +145,7 @@ export interface ProcessSpec {
 
 export interface Env {
   readonly id: ProcessId;
-  /** The process's own; its state is part of the process's checkpoint. */
+  /** The process's private RNG, whose state it must include in its checkpoint. */
   readonly rng: Rng;
   readonly out: Out;
   /** From the process's spec. Read it with `predates`. */
@@ -161,7 +162,7 @@ export function predates(version: number, { engine = version }: Pick<Env, "engin
 
 export type Build = (spec: ProcessSpec, env: Env) => Process;
 
-/** An `Out` that writes down what it is told. */
+/** An `Out` that records calls as `ProcessEffect`s. */
 export class EffectList implements Out {
   effects: Effect[] = [];
   readonly emit = (event: AnyEvent): void => void this.effects.push(["emit", event]);
@@ -207,7 +208,7 @@ export class EffectList implements Out {
   }
 }
 
-/** Does to `out` what was written down. */
+/** Applies a recorded effect to `out`. */
 export function carryOut(effect: Effect, out: Out): void {
   switch (effect[0]) {
     case "send":

@@ -1,4 +1,4 @@
-/** Programs by name. A spec is posted to a worker as plain data; the name in it is how its config finds its code again. */
+/** Named process programs. A spec is posted to a worker as plain data, and the name selects the code to run. */
 import { present } from "../base/assert.ts";
 import type { ProcessId } from "./command.ts";
 import type { Build, Env, Process, ProcessSpec } from "./process.ts";

@@ -1,8 +1,8 @@
 /**
- * Which event set each timer of a process, so that what wakes it has a cause.
+ * Tracks which trace event set each timer of a process, so that a wake-up has a cause.
  *
- * A process asks for one wake, that of its nearest timer, and names the others with it. A timer is known by its end on the
- * monotonic clock, which a pause does not move; it was set by the event at which that end was first named.
+ * A process requests one wake, for its earliest timer, and lists its other deadlines. A timer is identified by its
+ * deadline on the monotonic clock, which a pause does not move. Its cause is the event that first listed it.
  */
 import type { Micros } from "../base/units.ts";
 
@@ -19,7 +19,7 @@ const NONE: readonly Timer[] = [];
 const NO_END = Number.POSITIVE_INFINITY;
 
 export class Timers {
-  /** The nearest stands apart: most processes have no other, and set it anew at every heartbeat. */
+  /** The earliest timer is stored separately: most processes have only one and reset it at every heartbeat. */
   #endsAt: Micros;
   #cause: number;
   #others: readonly Timer[];
@@ -30,15 +30,15 @@ export class Timers {
     this.#others = state?.others ?? NONE;
   }
 
-  /** The event that set the nearest. */
+  /** The event that set the earliest timer. */
   get cause(): number {
     return this.#cause;
   }
 
   /**
-   * These run, and no others; those that are new were set by `cause`.
+   * Replaces the set of active timers. New ones are attributed to `cause`.
    *
-   * @param paused what turns their awake times into monotonic ones
+   * @param paused total paused time, which converts `awake` times to monotonic ones
    */
   run(nearest: Micros | null, all: readonly Micros[] | undefined, paused: Micros, cause: number): void {
     const others = all?.map((awake) => ({ endsAt: awake + paused, cause: this.#causeOf(awake + paused) ?? cause }));
@@ -59,12 +59,12 @@ export class Timers {
   }
 }
 
-/** Of timers, some of which may not be set, those that run. */
+/** Filters out timers that are not set. */
 export function running(timers: readonly (Micros | null)[]): Micros[] {
   return timers.filter((at): at is Micros => at !== null && at !== NO_END);
 }
 
-/** Null when there is none. */
+/** The earliest deadline, or null if there is none. */
 export function nearest(timers: readonly Micros[]): Micros | null {
   return timers.length === 0 ? null : timers.reduce((least, at) => Math.min(least, at));
 }

@@ -1,4 +1,4 @@
-/** Messages on their way: datagrams and parts of connections, over links that can be cut, and hands that can hold them. */
+/** Messages in flight: sends datagrams and TCP segments over links, and applies cuts, holds and drops to them. */
 import { present } from "../base/assert.ts";
 import type { Micros } from "../base/units.ts";
 import { type Cell, earlier, type Pending, type PendingState, savePending, type Way } from "./cell.ts";
@@ -23,7 +23,7 @@ export class Traffic implements Carrier {
   readonly connections: Connections = new Connections(this);
   readonly held = new Map<MessageId, Pending>();
   readonly deliver: Carrier["deliver"];
-  /** The number of the newest. */
+  /** The id of the last message sent. */
   messages: MessageId = 0;
   readonly #core: Core;
 
@@ -46,7 +46,7 @@ export class Traffic implements Carrier {
 
   send(from: Cell, id: ProcessId, body: unknown): void {
     const way = from.ways.get(id) ?? this.#findWay(from, id);
-    // An address at which there is no machine: nobody will ever know.
+    // A message to an unknown address is silently dropped.
     if (way === undefined) return;
     const { to, link } = way;
     const arrivesAt = link.arrival(this.#core.now);
@@ -92,7 +92,7 @@ export class Traffic implements Carrier {
     return way;
   }
 
-  // ── by hand ──
+  // ── fault injection ──
 
   cut(links: readonly LinkEnds[]): void {
     const cut = links.filter((link) => !this.network.isCut(link));
@@ -153,7 +153,7 @@ export class Traffic implements Carrier {
     return this.#core.queue.data.find((event) => travels(event) && event.id === message);
   }
 
-  // ── what `Connections` asks ──
+  // ── SegmentTransport, for `TcpConnections` ──
 
   get now(): Micros {
     return this.#core.now;
@@ -211,7 +211,7 @@ export class Traffic implements Carrier {
   }
 }
 
-/** A message on its way; one that waited at a paused process has arrived. */
+/** Whether the event is a message in flight. One that was buffered at a paused process has already arrived. */
 function travels({ live, kind, from }: Pending): boolean {
   return live && from !== null && kind !== "thawed";
 }

@@ -1,10 +1,10 @@
 /**
- * The world: virtual time, a queue of events ordered by (at, seq), and everything that turns effects into later inputs.
+ * The discrete-event simulator: virtual time and an event queue ordered by (at, seq).
  *
- * It advances in rounds. A round takes every event of one instant that was in the queue when the round began, gives each
- * process its batch of inputs, and carries out the effects in the order in which the processes were met. What effects
- * put at the same instant makes the next round. The processes run in this thread (`runRoundHere`) or wherever an
- * `AsyncHost` keeps them (`runRound`): the order of effects is the same, so the run is the same.
+ * It advances in rounds. A round takes all events already queued for the next instant, gives each process its batch of
+ * inputs, and applies the effects in the order in which the processes first appeared. Events that those effects queue
+ * for the same instant form the next round. Processes run in this thread (`runRoundHere`) or on an `AsyncHost`
+ * (`runRound`). The order of effects, and so the run, is the same either way.
  */
 import { assert, unreachable } from "../base/assert.ts";
 import { removeAll } from "../base/lists.ts";
@@ -48,7 +48,7 @@ export interface WorldConfig {
   readonly settings: Settings;
 }
 
-/** The whole world between two rounds, but for the processes' own states, which their host gives. */
+/** A snapshot of the simulator between rounds. The processes' own states come from their host. */
 export interface WorldState extends TrafficState {
   readonly now: Micros;
   readonly n: number;
@@ -73,7 +73,7 @@ export class World {
   readonly #round: Cell[] = [];
   readonly #started: Cell[] = [];
 
-  /** With `state` it goes on from there; the caller restores the living processes at their host. */
+  /** With `state`, resumes from that snapshot. The caller must restore the running processes on their host. */
   constructor(config: WorldConfig, listener: Listener | null, state: WorldState | null = null) {
     const members = config.processes.filter(({ kind }) => kind === "member").map(({ id }) => id);
     const network = new Network(config.seed, config.network, members, state?.network ?? null);
@@ -94,17 +94,17 @@ export class World {
   get now(): Micros {
     return this.#core.now;
   }
-  /** World events processed so far; it names the moment between two rounds. */
+  /** Number of events processed so far. It identifies a point between two rounds. */
   get n(): number {
     return this.#n;
   }
 
-  /** The number of the newest message. */
+  /** The id of the last message sent. */
   get messages(): MessageId {
     return this.#traffic.messages;
   }
 
-  /** The instant of the next event; NEVER when nothing is left to happen. */
+  /** The time of the next event, or NEVER if there is none. */
   get nextAt(): Micros {
     for (let next = this.#core.queue.peek(); next !== undefined; next = this.#core.queue.peek()) {
       if (next.live && (next.kind !== "wake" || wakeIsDue(next))) return next.at;
@@ -118,13 +118,13 @@ export class World {
     return this.#core.settings;
   }
 
-  /** Lets time pass in which nothing happens. */
+  /** Advances the clock over an interval that has no events. */
   idleUntil(to: Micros): void {
-    assert(to >= this.#core.now && to <= this.nextAt, "time passes only up to the next event");
+    assert(to >= this.#core.now && to <= this.nextAt, "the clock cannot go back or skip an event");
     this.#core.now = to;
   }
 
-  /** Those that a host keeps now. */
+  /** The processes that are running or paused. */
   living(): ProcessSpec[] {
     return [...this.#core.cells.values()].filter(isUp).map((cell) => cell.spec);
   }
@@ -140,12 +140,12 @@ export class World {
     return this.#traffic.messageState(id);
   }
 
-  /** For a picture of what lies on each. */
+  /** The state of every disk, for display. */
   disks(): readonly { readonly id: ProcessId; readonly disk: DiskState }[] {
     return Array.from(this.#core.cells.values(), ({ id, disk }) => ({ id, disk: disk.state() }));
   }
 
-  /** Carries out a command now, or says why not and changes nothing. */
+  /** Executes a command, or returns why it was rejected and changes nothing. */
   command(command: Command, host: Stopper): Refusal | null {
     const handler = handlerOf(command);
     const refusal = handler.check(command, this.#insides);
@@ -220,7 +220,7 @@ export class World {
 
   // ── rounds ──
 
-  /** One round with the processes in this thread. */
+  /** Runs one round with the processes in this thread. */
   runRoundHere(host: SyncHost): void {
     this.#gather();
     for (const cell of this.#started) host.start(cell.spec, this.#rngOf(cell), cell.out);
@@ -242,13 +242,13 @@ export class World {
     this.#endRound(host);
   }
 
-  /** All rounds up to and with the instant `to`; the clock then stands there. */
+  /** Runs all rounds up to and including time `to`, then sets the clock to `to`. */
   runHere(host: SyncHost, to: Micros): void {
     while (this.nextAt <= to) this.runRoundHere(host);
     if (this.#core.now < to) this.#core.now = to;
   }
 
-  /** One round with the processes at a host that answers when it can. */
+  /** Runs one round on an asynchronous host. */
   async runRound(host: AsyncHost): Promise<void> {
     this.#gather();
     for (const cell of this.#started) host.start(cell.spec, this.#rngOf(cell).state());
@@ -259,7 +259,7 @@ export class World {
       return { cell, batch, result: host.step(cell.id, inputs, { ...cell.clock.stamp(this.#core.now) }) };
     });
     for (const { cell, batch, result } of round) {
-      // All are at work by now; whoever is first, effects are taken in the order of the round.
+      // The processes run concurrently, but effects apply in round order, whichever finishes first.
       // oxlint-disable-next-line no-await-in-loop
       const { effects, error } = result instanceof Promise ? await result : result;
       for (const [i, list] of effects.entries()) {
@@ -292,7 +292,7 @@ export class World {
     this.#machines.stopEnded(host);
   }
 
-  /** An event's time has come: what it means for its process. */
+  /** Turns a due event into an input for its process. */
   #admit(event: Pending): void {
     const { cell } = event;
     switch (event.kind) {
@@ -359,7 +359,7 @@ export class World {
     cell.batch.push(event);
   }
 
-  /** Puts the input itself on record; what the process does about it has that for its cause. */
+  /** Traces the input and makes it the cause of the effects that follow. */
   #begin(cell: Cell, event: Pending): void {
     if (!this.#core.isHeard) return;
     this.#core.cause = this.#core.emit(cell, event.cause, inputEvent(event));

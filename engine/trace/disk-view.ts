@@ -1,8 +1,7 @@
 /**
- * What lies on a member's disk, for a picture: its write-ahead log's segments and its snapshots.
+ * View model of a member's disk: its WAL segments and snapshots.
  *
- * It is no part of the view that is told each frame: who shows it asks for it (`Coordinator.disks`), since it is read from
- * the files themselves.
+ * It is parsed from the files, so it is fetched on demand (`Coordinator.disks`) and not sent with each frame.
  */
 import type { ProcessId } from "../sim/command.ts";
 
@@ -20,9 +19,9 @@ interface FileFacts {
   /** Its name on this disk. */
   readonly file: string;
   readonly bytes: number;
-  /** From its start: what an fsync has made durable, and a crash leaves. */
+  /** Length of the prefix that is fsynced and would survive a crash. */
   readonly durableBytes: number;
-  /** At its end: no whole and sound record, or a snapshot whose checksum does not fit. */
+  /** Length of the invalid tail: a torn or corrupt record, or a whole snapshot with a bad checksum. */
   readonly badBytes: number;
 }
 
@@ -30,7 +29,7 @@ export type DiskFileView =
   | (FileFacts & {
       readonly kind: "wal";
       readonly records: RecordCounts;
-      /** Of its entries, in the order in which they were written; 0 when it has none. */
+      /** Indexes of the first and last entries written; 0 if there are none. */
       readonly firstIndex: number;
       readonly lastIndex: number;
       /** The last entry that is durable here; 0 when none is. */
@@ -38,7 +37,7 @@ export type DiskFileView =
     })
   | (FileFacts & {
       readonly kind: "snapshot";
-      /** What it covers: everything up to here. 0/0 when it is not whole. */
+      /** The last entry that the snapshot covers; 0/0 if the file is invalid. */
       readonly term: number;
       readonly index: number;
     });

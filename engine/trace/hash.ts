@@ -1,28 +1,27 @@
 /**
- * The hash of a trace: equal when every event is equal, whoever ran the world.
+ * A running hash of the trace, used to check that two runs produced identical events.
  *
- * 64 bits in two lanes over a walk of each event: strings, numbers, bytes, in order. Names of fields are not in it: they
- * follow from the event's type and are our own code's, the same on every machine. Not for security. What a browser words
- * in its own way (an error's stack) is left out.
+ * It is 64 bits, in two 32-bit lanes, over each event's values in field order. Field names are not hashed, because the
+ * event type determines them. Stack traces are skipped, because they differ between browsers. Not cryptographic.
  */
 import type { Micros } from "../base/units.ts";
 import type { TraceEvent, WorldEvent } from "../sim/events.ts";
 
-/** The two lanes, and the moment of the last event. */
+/** The two lanes and the time of the last event. */
 export type TraceHashState = readonly [number, number, Micros];
 
 /**
- * The lane that is being mixed. It lies here, and is not handed from function to function: engines put a number of 32 bits
- * on the heap for that, which in Chromium is half of what hashing costs.
+ * The lane being mixed. It is a module-level array because passing 32-bit numbers between functions boxes them on the
+ * heap, which accounts for half the cost of hashing in Chromium.
  */
 const lane = new Int32Array(1);
 
 export class TraceHash {
-  /** Both lanes, and a word for whose event was the last and in which of its lives: several of one follow each other. */
+  /** The two lanes, then a cached hash of the last event's process and incarnation, which often repeat. */
   readonly #words: Int32Array;
   #process: string | null = null;
   #incarnation = 0;
-  /** Those of one round happen at the same moment, which is mixed in once. */
+  /** The time of the last event. Events of one round share it, so it is mixed in once. */
   #at: Micros;
 
   constructor([a, b, at]: TraceHashState = [0x243f6a88, 0x13198a2e, -1]) {
@@ -38,7 +37,7 @@ export class TraceHash {
       words[2] = process === null ? incarnation : wordOf(process) ^ Math.imul(incarnation, 0x85ebca6b);
     }
     lane[0] = (words[0] as number) ^ (words[2] as number);
-    // An event's id is its place in the trace: what is left to say is how far back its cause lies.
+    // The id is implied by the position in the trace, so only the distance to the cause is hashed.
     if (at === this.#at) mix((id - cause) | 0);
     else {
       mix(~(id - cause));
@@ -66,8 +65,8 @@ export class TraceHash {
 }
 
 /**
- * One 32-bit word. The state is a chain of many, so that a multiplication, which carries each bit to those above it, and
- * a turn, which brings the uppermost down, are mixing enough.
+ * Mixes in one 32-bit word. Over a long chain, a multiply (which spreads bits upward) and a rotate (which brings the
+ * top bits down) are enough.
  */
 function mixed(hash: number, word: number): number {
   const h = Math.imul(hash ^ word, 0x9e3779b1);
@@ -78,14 +77,14 @@ function mix(word: number): void {
   lane[0] = mixed(lane[0] as number, word);
 }
 
-/** Says of what kind the next word is, which costs no word of its own: words are mostly small, and this is not. */
+/** Tags the type of the next word without a mixing step. Most words are small and the tag is large. */
 function kind(of: number): void {
   lane[0] = (lane[0] as number) ^ Math.imul(of, 0xc2b2ae35);
 }
 
 const HIGH = 2 ** -32;
 
-/** A whole number: one word where 32 bits hold it, and else one for those, which `|` takes of any number, and the rest. */
+/** Mixes in an integer: one word if it fits in 32 bits, otherwise its low and high words. */
 function mixNumber(value: number): void {
   const low = value | 0;
   if (low === value) return mix(low);
@@ -94,7 +93,7 @@ function mixNumber(value: number): void {
   mix(Math.floor(value * HIGH));
 }
 
-/** Two at once: where both are small, the second is multiplied beside the first, which takes no longer than one. */
+/** Mixes in two integers. If both fit in 32 bits, the two multiplications run in parallel and cost as much as one. */
 function mixNumbers(first: number, second: number): void {
   const [a, b] = [first | 0, second | 0];
   if (a === first && b === second) {
@@ -110,18 +109,18 @@ function mixText(text: string): void {
   mix(wordOf(text));
 }
 
-/** The last texts by the end of their length, and their words. */
+/** A cache of recent strings and their hashes, indexed by length modulo 8. */
 const texts: string[] = Array.from({ length: 8 }, () => "");
 const words = new Int32Array(texts.length);
 
-/** Names of processes have two or three characters, which are a word; of others each two characters are mixed as one. */
+/** Hashes a string. Process ids (two or three characters) are packed into a word; other strings mix two at a time. */
 function wordOf(text: string): number {
   const { length } = text;
   if (length === 2 || length === 3) {
     const last = length === 3 ? text.charCodeAt(2) : 0;
     return text.charCodeAt(0) | (text.charCodeAt(1) << 10) | (last << 20) | (length << 30);
   }
-  // What one member says of an entry, the others say, too; and a file has the same name all the time.
+  // Strings repeat: all members report the same entry label, and file names rarely change.
   const place = length & 7;
   if (length > 0 && text === texts[place]) return words[place] as number;
   const even = length & ~1;
@@ -133,7 +132,7 @@ function wordOf(text: string): number {
   return h;
 }
 
-/** One of a few fixed names, no two of which begin and are as long alike. */
+/** A cheap hash for a small fixed set of names that differ in length or first character. */
 function wordOfName(name: string): number {
   return name.length | (name.charCodeAt(0) << 8);
 }
@@ -143,7 +142,7 @@ interface Id {
   readonly index: number;
 }
 
-/** What a member's replica says at every write; the shapes are those of `replica/events.ts`, which lies above. */
+/** Events emitted on every write. The shapes are copied from `replica/events.ts`, which is in a higher layer. */
 type FrequentEvent =
   | WorldEvent
   | { readonly type: "timer-set"; readonly timer: string; readonly firesIn: number }
@@ -173,7 +172,7 @@ interface EntryShown extends Id {
   readonly request: string | null;
 }
 
-/** The most frequent events by name, which is three times as fast as by walking through them. */
+/** Hashes the most frequent events with specialized code, three times as fast as the generic field walk. */
 function mixEvent(event: FrequentEvent, process: string | null): void {
   switch (event.type) {
     case "delivered":
@@ -204,7 +203,7 @@ function mixEvent(event: FrequentEvent, process: string | null): void {
     case "persist-begun": {
       const { hardState, entries, snapshot } = event;
       kind(15);
-      // Which of them are there has a word: without it the figures of one could stand for those of another.
+      // A presence mask, so that the values of one optional field cannot be mistaken for those of another.
       mix((hardState === null ? 0 : 1) | (entries === null ? 0 : 2) | (snapshot === null ? 0 : 4));
       if (hardState !== null) {
         mixNumbers(hardState.term, hardState.commit);
@@ -262,7 +261,7 @@ interface Envelope {
   readonly term: number;
 }
 
-/** Raft's messages of every write, of the shapes of `raft/types.ts`. */
+/** The Raft messages sent on every write. The shapes are copied from `raft/types.ts`. */
 type FrequentBody = Envelope &
   (
     | {
@@ -280,7 +279,7 @@ type FrequentBody = Envelope &
     | { readonly type: "HeartbeatReply"; readonly context: string | null }
   );
 
-/** From whom and to whom a message says that it is: all but always by whom and to whom it is sent. */
+/** `from` and `to` almost always equal the actual sender and receiver, and are hashed only when they differ. */
 function mixEnvelope({ from, to, term }: Envelope, sender: string | null, receiver: string): void {
   if (from !== sender || to !== receiver) {
     kind(28);
@@ -335,7 +334,7 @@ function mixFields(value: object): void {
   const record = value as Record<string, unknown>;
   for (const key in record) {
     const field = record[key];
-    // The two most frequent kinds stay in this loop: a call for each field is half of what hashing costs.
+    // Numbers and strings are handled inline, because a call per field accounts for half the cost of hashing.
     if (typeof field === "number") mixNumber(field);
     else if (typeof field !== "string") mixValue(field);
     else if (key !== "stack") mixText(field);
@@ -366,7 +365,7 @@ function mixValue(value: unknown): void {
 let bytesBefore: Uint8Array = new Uint8Array();
 let hashBefore = 0;
 
-/** A leader sends every follower the very same bytes: the last ones are remembered. What an event holds never changes. */
+/** Caches the last result, since a leader sends the same array to every follower. Event data is immutable. */
 function hashOfBytes(bytes: Uint8Array): number {
   if (bytes === bytesBefore) return hashBefore;
   let h = 6;

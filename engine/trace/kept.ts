@@ -1,4 +1,4 @@
-/** Views by id, in the order in which they were put last, and which of them changed since the picture was told. */
+/** An insertion-ordered map of view items that tracks which have changed since the last delta. */
 import type { TableChange } from "./part.ts";
 
 export class Kept<Id, Item extends { readonly id: Id }> {
@@ -27,7 +27,7 @@ export class Kept<Id, Item extends { readonly id: Id }> {
     this.#changed.add(view.id);
   }
 
-  /** The same, and it counts as the newest. */
+  /** Like `put`, but also moves the item to the end. */
   putLast(view: Item): void {
     this.#views.delete(view.id);
     this.put(view);
@@ -39,7 +39,7 @@ export class Kept<Id, Item extends { readonly id: Id }> {
     this.#gone.push(id);
   }
 
-  /** The oldest go while there are more than `most`. */
+  /** Evicts the oldest items until at most `most` remain. */
   limit(most: number): void {
     if (this.#views.size <= most) return;
     let over = this.#views.size - most;
@@ -54,7 +54,7 @@ export class Kept<Id, Item extends { readonly id: Id }> {
     for (const id of Array.from(this.#views.keys())) this.remove(id);
   }
 
-  /** Null when nothing changed. One that went and came again has changed, and is not gone. */
+  /** Returns and resets the changes, or null if there are none. An item removed and re-added counts as changed. */
   takeChanges(): TableChange<Item> | null {
     if (this.#changed.size === 0 && this.#gone.length === 0) return null;
     const changed: Item[] = [];

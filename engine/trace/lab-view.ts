@@ -1,9 +1,9 @@
 /**
- * What a lock lab looks like: the programs of the clients and where each stands, the queue for the lock, who believes
- * that it holds it and who really does, and the resource that the lock protects.
+ * View model of a lock lab: the clients' programs, the wait queue, who believes it holds the lock, who actually holds
+ * it, and the protected resource.
  *
- * The same for every system: what an etcd revision, a ZooKeeper sequence number and a Redis token have in common is
- * that they order the queue and tell an owner.
+ * It is the same for every system. An etcd revision, a ZooKeeper sequence number and a Redis token all serve to order
+ * the queue or identify an owner.
  */
 import type { Micros } from "../base/units.ts";
 import type { ProcessId } from "../sim/command.ts";
@@ -12,11 +12,11 @@ import type { Liveness } from "./liveness.ts";
 /** One flow of control in a client's program: the main one, or a timer's. */
 export interface ThreadView {
   readonly name: string;
-  /** The label of the step at which it stands; null when it has ended. */
+  /** The label of the current step; null after the thread has ended. */
   readonly step: string | null;
-  /** When it came there. */
+  /** When the thread reached that step. */
   readonly since: Micros;
-  /** What the step waits for; null when it is about to run. `held`: somebody holds the client back. */
+  /** What the step is blocked on; null if it is runnable. `held`: suspended by the `hold-back` command. */
   readonly waits: "answer" | "event" | "time" | "held" | null;
 }
 
@@ -25,42 +25,42 @@ export interface LabClientView {
   readonly liveness: Liveness;
   readonly program: string;
   readonly threads: readonly ThreadView[];
-  /** `working`: it holds the lock as it thinks, and does what the lock is for. */
+  /** `working`: the client believes it holds the lock and is in its critical section. */
   readonly state: "not-started" | "acquiring" | "waiting" | "working" | "releasing" | "done" | "gave-up" | "failed";
-  /** What the program knows, in its own names: key, revision, lease, watches. In the order in which it learned them. */
+  /** The program's variables (key, revision, lease, watches), in the order in which they were first set. */
   readonly knows: readonly { readonly name: string; readonly value: string }[];
   readonly believes: boolean;
   /** The fencing token of its grant. */
   readonly token: string | null;
-  /** What the servers know it by: its key, its node, its token. */
+  /** How the servers identify the client: its key, znode or token. */
   readonly identity: string | null;
-  /** Until when it thinks that its hold lasts; null when it keeps no such count. */
+  /** When the client believes its lock expires; null if it does not track that. */
   readonly deadline: Micros | null;
-  /** Held back: its main program stops before its next step. */
+  /** Whether the main thread is suspended before its next step. */
   readonly held: boolean;
   /** Why its program failed. */
   readonly error: string | null;
-  /** Events that woke it while it waited. */
+  /** Number of watch events that woke the client while it waited. */
   readonly notifications: number;
 }
 
-/** One place in the queue, as the servers have it. */
+/** One entry in the servers' wait queue. */
 export interface QueuePlace {
   readonly identity: string;
   /** Null for a key that no client of this lab made. */
   readonly client: ProcessId | null;
   /** Revision or sequence number: what orders the queue. Null where nothing does (Redis). */
   readonly order: number | null;
-  /** Whom its client watches; null when it watches nobody. `*`: all of them (the herd). */
+  /** The entry that this client watches, or null. `*`: all of them (thundering herd). */
   readonly watches: string | null;
-  /** When its lease, session or time runs out unless renewed; null when nothing ends it. */
+  /** When the lease, session or TTL expires unless renewed; null if it never does. */
   readonly expiresAt: Micros | null;
   readonly renewedAt: Micros | null;
-  /** What the ring drains: the length of a lease, session or time. */
+  /** The full length of the lease, session or TTL, for the countdown ring. */
   readonly span: Micros | null;
 }
 
-/** A stretch of time in which a client believed that it held the lock, or really did. */
+/** An interval in which a client held the lock, either in its own belief or according to the servers. */
 export interface Hold {
   readonly client: ProcessId | null;
   readonly identity: string | null;
@@ -69,36 +69,36 @@ export interface Hold {
   /** Null while it lasts. */
   readonly to: Micros | null;
   readonly event: number;
-  /** Of a belief: it is about another lock than the lab's, whose truth is not followed. */
+  /** Believed holds only: the belief concerns a different lock, which the oracle does not track. */
   readonly otherLock?: boolean;
-  /** Of a belief: when the servers granted the lock that it rests on. Absent if they had not. */
+  /** Believed holds only: when the servers granted the lock. Absent if they did not. */
   readonly grantedAt?: Micros;
-  /** Of a belief: another client was ahead in the servers' queue. */
+  /** Believed holds only: another client was ahead in the servers' queue. */
   readonly outOfTurn?: true;
-  /** Of a real hold: a client deleted the lock's key or node. */
+  /** Actual holds only: a client deleted the lock's key or znode. */
   readonly deleted?: true;
-  /** Of a real hold: the time that it had left, from each renewal on. The last `LEASES_SHOWN`. */
+  /** Actual holds only: the expiry time after each of the last `LEASES_SHOWN` renewals. */
   readonly leases?: readonly HoldLease[];
-  /** It ended because that time was up. */
+  /** Whether the hold ended by expiry. */
   readonly expired?: boolean;
 }
 
 export interface HoldLease {
   readonly from: Micros;
-  /** Null while nothing ends it. */
+  /** Null if there is no expiry. */
   readonly expiresAt: Micros | null;
   readonly span: Micros | null;
 }
 
-/** Two believed at once. */
+/** An interval in which two clients both believed that they held the lock. */
 export interface Overlap {
   readonly first: ProcessId;
   readonly second: ProcessId;
   readonly from: Micros;
   readonly to: Micros | null;
-  /** The event with which it began. */
+  /** The trace event that started the overlap. */
   readonly event: number;
-  /** Whose belief was wrong when it began, and why the servers had given the lock away; names a sentence. */
+  /** The message key that explains whose belief was wrong and why the servers had reassigned the lock. */
   readonly why: string;
 }
 
@@ -109,7 +109,7 @@ export interface ResourceWrite {
   readonly at: Micros;
   readonly event: number;
   readonly taken: boolean;
-  /** The greatest token that it had seen, when it refused. */
+  /** For a rejected write, the largest token that the resource had seen. */
   readonly greatest: string | null;
   /** See `isLostUpdate` in `labs/fold/resource.ts`. */
   readonly lostUpdate: boolean;
@@ -122,19 +122,19 @@ export interface ResourceView {
   readonly value: string | null;
   readonly writer: ProcessId | null;
   readonly greatest: string | null;
-  /** The last ones, oldest first. */
+  /** The most recent writes, oldest first. */
   readonly writes: readonly ResourceWrite[];
   readonly lostUpdates: number;
   readonly refused: number;
 }
 
-/** A server that takes no part in Raft or Zab: one of Redis. */
+/** A server that runs neither Raft nor Zab, such as Redis. */
 export interface ServerView {
   readonly id: ProcessId;
   readonly role: "primary" | "replica";
 }
 
-/** A stretch of time in which a server took writes, as a reign is one of a leader. */
+/** An interval in which a server was the primary. */
 export interface PrimarySpan {
   readonly server: ProcessId;
   readonly from: Micros;
@@ -142,7 +142,7 @@ export interface PrimarySpan {
   readonly to: Micros | null;
 }
 
-/** What programs without a lock read, and write if its version is still the same. */
+/** The row that optimistic clients read, and update only if its version is unchanged. */
 export interface VersionedRow {
   readonly value: string;
   readonly version: number;
@@ -151,12 +151,12 @@ export interface VersionedRow {
 
 export interface SessionView {
   readonly id: number;
-  /** Who has it now. */
+  /** The client that is using the session. */
   readonly client: ProcessId | null;
   readonly isPooled: boolean;
-  /** In its server's words. */
+  /** The state as the server reports it. */
   readonly state: string;
-  /** For whom it holds the lock, in the order in which they took it; null: for somebody at a terminal. */
+  /** The clients for which the session holds the lock, in acquisition order. Null stands for a terminal user. */
   readonly takenBy: readonly (ProcessId | null)[];
   readonly waits: boolean;
 }
@@ -171,23 +171,23 @@ export interface LabView {
   /** Which lab: `etcd-fair`, `etcd-txn`, `etcd-mutex`, `etcd-election`, `zookeeper`, `redis-timestamp`, `redis-token`, `redlock`, `optimistic` … */
   readonly lab: string;
   readonly variant: string;
-  /** When its clients may start: the instants of stories are counted from here. */
+  /** When the clients may start. Story times are relative to this. */
   readonly startsAt: Micros;
   /** The name of the lock. */
   readonly lock: string;
-  /** Servers that have a role without an election, in order of their start; none where members elect a leader. */
+  /** Servers whose role is assigned, in start order. Empty for systems that elect a leader. */
   readonly servers: readonly ServerView[];
-  /** They do not replicate each other, so none is the chief. */
+  /** True if the servers do not replicate to each other, so none is the primary. */
   readonly independent: boolean;
-  /** Who was primary when, oldest first; the last `HOLDS_SHOWN`. */
+  /** The last `HOLDS_SHOWN` primary intervals, oldest first. */
   readonly primaries: readonly PrimarySpan[];
   readonly clients: readonly LabClientView[];
   readonly queue: readonly QueuePlace[];
-  /** Where servers can differ on it: whose the lock is by each that has it. */
+  /** The holder according to each server, for systems whose servers can disagree. */
   readonly copies?: Readonly<Record<ProcessId, ProcessId>>;
   readonly row?: VersionedRow;
   readonly sessions?: readonly SessionView[];
-  /** Those that have been used. */
+  /** Only the terminals that have been used. */
   readonly terminals?: Readonly<Record<ProcessId, TerminalView>>;
   /** Both oldest first; the last `HOLDS_SHOWN` of each. */
   readonly believed: readonly Hold[];
@@ -197,9 +197,9 @@ export interface LabView {
   /** Watch events delivered to waiting clients, all together. */
   readonly notifications: number;
   readonly messages: number;
-  /** Time in which somebody wanted the lock and nobody really held it. */
+  /** Total time in which a client wanted the lock and no client actually held it. */
   readonly withoutHolder: Micros;
-  /** How the queue was kept: grants that came before an earlier one in the queue. */
+  /** Number of grants that violated queue order. */
   readonly outOfTurn: number;
 }
 

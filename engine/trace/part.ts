@@ -1,7 +1,7 @@
-/** Parts of the view besides the cluster's own. Deltas and the store know them by id, and nothing of what is in them. */
+/** Optional, system-specific parts of the view, and their deltas. Deltas and the store treat each part as opaque. */
 import { share } from "../base/share.ts";
 
-/** The view of each part, by its id. Each adds its own, beside its type. */
+/** The view type of each part, by id. Each part augments this interface. */
 export interface PartViews {}
 export type PartId = keyof PartViews;
 
@@ -16,17 +16,17 @@ export interface TableChange<Item extends Identified = Identified> {
 
 type Table = ReadonlyMap<unknown, unknown>;
 
-/** What changed of a view, as plain JSON. In a keyframe: all its fields and tables. */
+/** The changes to one part, as plain JSON. A keyframe includes all fields and tables. */
 export interface PartChange<Shown> {
-  /** In place of what they were. */
+  /** Fields to replace. */
   readonly fields: { readonly [K in keyof Shown as Shown[K] extends Table ? never : K]?: Shown[K] };
-  /** Its maps of items by id. */
+  /** Changes to the part's maps. */
   readonly tables?: {
     readonly [K in keyof Shown]?: Shown[K] extends ReadonlyMap<unknown, infer Item extends Identified>
       ? TableChange<Item>
       : never;
   };
-  /** Items of its lists, each in place of the one with its id. */
+  /** List items that replace the item with the same id. */
   readonly rows?: { readonly [K in keyof Shown]?: Shown[K] extends readonly Identified[] ? Shown[K] : never };
 }
 
@@ -34,7 +34,7 @@ export type PartChanges = { readonly [Id in PartId]?: PartChange<PartViews[Id]> 
 /** Null: the run has no such part. */
 export type PartsShown = { readonly [Id in PartId]: PartViews[Id] | null };
 
-/** The one reducer for all parts. What did not change keeps its identity, also across a keyframe (`whole`). */
+/** The reducer for every part. Unchanged objects keep their identity, even across a keyframe (`whole`). */
 export function applyPart<Shown>(
   before: Shown | null,
   { fields, tables = {}, rows = {} }: PartChange<Shown>,
@@ -52,7 +52,7 @@ export function applyPart<Shown>(
   return (isSame ? before : after) as Shown;
 }
 
-/** Puts `changed` and takes `gone` away; gives `before` back when nothing came of it. */
+/** Upserts `changed` and removes `gone`. Returns `before` itself if nothing changed. */
 export function applyById<Id, Item extends { readonly id: Id }>(
   before: ReadonlyMap<Id, Item>,
   changed: readonly Item[] | undefined,

@@ -1,8 +1,8 @@
 /**
- * What a world looks like at one instant: the fold of its trace, and the deltas that carry it to the page.
+ * The view model of a simulation at one instant, and the deltas that carry it to the page.
  *
- * Facts only, no pixels: when a message was sent and when it will arrive, not where it is drawn. Everything is plain
- * data. The fold (`scenario/fold/`) is the only writer; the page mirrors it with `applyDelta`.
+ * It is plain data with no layout: a message has send and arrival times, not coordinates. The trace reducer
+ * (`scenario/fold/`) is the only writer, and the page mirrors it with `applyDelta`.
  */
 import type { Micros } from "../base/units.ts";
 import type { LinkEnds, LinkQuality, MessageId, ProcessId, Settings } from "../sim/command.ts";
@@ -15,7 +15,7 @@ export type Role = "follower" | "pre-candidate" | "candidate" | "leader" | "lear
 /** One vote as its candidate has counted it. */
 export type Ballot = "asked" | "granted" | "refused";
 
-/** An election or heartbeat timer, for the draining arc: it runs out at `firesAt` unless it is set anew before. */
+/** An election or heartbeat timer, for the countdown arc. It fires at `firesAt` unless it is reset. */
 export interface TimerView {
   readonly kind: "election" | "heartbeat";
   readonly setAt: Micros;
@@ -26,34 +26,34 @@ export interface LogCell {
   readonly term: number;
   /** `no-op`: the entry that a new leader appends; `config`: a membership change. */
   readonly kind: "write" | "no-op" | "config";
-  /** What the entry says, short: the value written. Empty for a no-op. */
+  /** A short label, such as the value written. Empty for a no-op. */
   readonly label: string;
 }
 
 export interface MemberView {
   readonly id: ProcessId;
-  /** Counts its starts, from 1. */
+  /** Starts at 1 and increases with each restart. */
   readonly incarnation: number;
   readonly liveness: Liveness;
   readonly panic: { readonly message: string; readonly stack: string } | null;
   readonly role: Role;
   readonly term: number;
   readonly votedFor: ProcessId | null;
-  /** Whom it takes for the leader. */
+  /** The leader, as far as this member knows. */
   readonly leader: ProcessId | null;
   /** While it campaigns: each member's answer, itself included. */
   readonly ballots: Readonly<Record<string, Ballot>> | null;
   readonly timer: TimerView | null;
-  /** The membership that it counts by; null before it has one. */
+  /** The member's current configuration; null before it has one. */
   readonly conf: ConfView | null;
   readonly commit: number;
   readonly applied: number;
-  /** The last index that its disk holds for certain. */
+  /** The last log index that is fsynced. */
   readonly durable: number;
   readonly lastIndex: number;
   /** What its state machine holds: the register's value, null before the first write. */
   readonly value: string | null;
-  /** As leader: what it knows of each follower. */
+  /** On a leader, the replication progress of each follower. */
   readonly progress: Readonly<Record<string, { readonly match: number; readonly next: number }>> | null;
   /** Fsyncs that were begun and have not ended. */
   readonly fsyncs: number;
@@ -68,7 +68,7 @@ export interface ConfView {
   readonly learnersNext: readonly ProcessId[];
 }
 
-/** What a message is, for shape, colour and label. Raft's kinds, and what goes between clients and members. */
+/** Selects a message's shape, colour and label. Covers Raft messages and client traffic. */
 export type FlightKind =
   | "vote-request"
   | "pre-vote-request"
@@ -96,9 +96,9 @@ export interface Flight {
   readonly to: ProcessId;
   readonly term: number;
   readonly sentAt: Micros;
-  /** When it arrives or, if `lost`, would have: a lost message is drawn until half way. Null if it waits at its sender. */
+  /** The arrival time, also if `lost` (a lost message is drawn up to half way). Null while stalled at its sender. */
   readonly arrivesAt: Micros | null;
-  /** Since when it stands still, held by hand or by a cut under its connection; null while it moves. */
+  /** When the message was held or stalled; null while it moves. */
   readonly heldAt: Micros | null;
   /** Why it will not arrive; null when it will. */
   readonly lost: "cut" | "loss" | "dropped" | "receiver-down" | "closed" | null;
@@ -106,20 +106,20 @@ export interface Flight {
   /** The terms of the entries that it carries (an append draws a square for each), at most 8 of them. */
   readonly entryTerms: readonly number[];
   readonly entryCount: number;
-  /** A few figures for the label, already named: prev, commit, last, hint, value, error … */
+  /** Parameters for the label: prev, commit, last, hint, value, error … */
   readonly figures: Readonly<Record<string, string | number>>;
 }
 
-/** A client's program as data: where it stands and what it knows. */
+/** A client's current step and its recent requests. */
 export interface ClientView {
   readonly id: ProcessId;
   readonly liveness: Liveness;
-  /** The label of the step at which its program stands. */
+  /** The label of the current step. */
   readonly step: "idle" | "connect" | "send" | "await" | "back-off";
   readonly member: ProcessId | null;
-  /** The writes that it was asked for, oldest first; the last 20. */
+  /** The last 20 writes, oldest first. */
   readonly writes: readonly WriteView[];
-  /** Likewise the reads. */
+  /** The last 20 reads, oldest first. */
   readonly reads: readonly ReadView[];
 }
 
@@ -129,7 +129,7 @@ export interface ReadView {
   readonly member: ProcessId | null;
   readonly askedAt: Micros;
   readonly outcome: "pending" | "done" | "refused" | "unknown";
-  /** What was read, once done; null is a register that nobody wrote. */
+  /** The value read, once done. Null if the register was never written. */
   readonly value: string | null;
   readonly why: string | null;
 }
@@ -142,37 +142,37 @@ export interface WriteView {
   /** `unknown`: the client gave up waiting, and the write may still happen. */
   readonly outcome: "pending" | "done" | "refused" | "unknown";
   readonly why: string | null;
-  /** Where it stands in the log, once some leader appended it. */
+  /** The log position, once a leader has appended the write. */
   readonly entry: { readonly term: number; readonly index: number } | null;
 }
 
-/** One line of what happened, for the line under the stage and for the timeline. */
+/** One line of the UI's event log, also shown under the stage and on the timeline. */
 export interface Note extends Omit<NoteContent, "landmark"> {
-  /** The id of the trace event that it tells of. */
+  /** The id of the trace event that the note describes. */
   readonly event: number;
   readonly at: Micros;
   readonly process: ProcessId | null;
 }
 
 export interface NoteContent {
-  /** The name of a sentence, the same in every language. */
+  /** The message key. */
   readonly what: string;
   readonly means: Meaning;
-  /** It decides something: the timeline marks it, and it is watched slowly. */
+  /** A decisive event: the timeline marks it, and Auto speed slows down for it. */
   readonly landmark?: true;
   readonly figures: Readonly<Record<string, string | number | null>>;
 }
 
-/** A note that changes the course of the run, with its number among those. */
+/** A note that changes the course of the run. `n` is its scene number. */
 export interface RunScene extends Note {
   readonly n: number;
-  /** After a fault of the cluster; of a campaign, the candidate's side. */
+  /** The quorum after a cluster fault or, for an election, on the candidate's side. */
   readonly quorum: Quorum | null;
 }
 
-/** In voters. */
+/** Voter counts: `together` can reach each other, out of `all`, and a majority is `needs`. */
 export interface Quorum {
-  /** The one that reaches a majority. Any other only believes that it leads. */
+  /** The leader that can reach a majority, if any. Any other leader is stale. */
   readonly leader: ProcessId | null;
   readonly together: number;
   readonly all: number;
@@ -187,7 +187,7 @@ export interface LeadershipInterval {
   readonly to: Micros | null;
 }
 
-/** A rule that was broken: which, by what event, and the figures that it was judged by. */
+/** An invariant violation: the invariant, the event that violated it, and the values involved. */
 export interface ViolationView {
   readonly rule: string;
   readonly event: number;
@@ -196,7 +196,7 @@ export interface ViolationView {
   readonly figures: Readonly<Record<string, number | string | null | readonly string[]>>;
 }
 
-/** Disks and links that were made slower than the others, each with the longest that an fsync or a message takes. */
+/** Disks and links that were slowed down, with their maximum fsync time or latency. */
 export interface SlowView {
   readonly disks: readonly { readonly id: ProcessId; readonly takes: Micros }[];
   readonly links: readonly (LinkEnds & { readonly takes: Micros })[];
@@ -204,27 +204,27 @@ export interface SlowView {
 
 export interface View extends PartsShown {
   readonly at: Micros;
-  /** World events processed so far: the moment's name in links and commands. */
+  /** Number of simulator events processed. Links and commands use it as a position. */
   readonly n: number;
   readonly members: ReadonlyMap<ProcessId, MemberView>;
-  /** For each member its log's cells; the first stands for index `firstIndex`. */
+  /** Each member's log. The first cell is at `firstIndex`. */
   readonly logs: ReadonlyMap<ProcessId, LogView>;
   readonly clients: ReadonlyMap<ProcessId, ClientView>;
   readonly flights: ReadonlyMap<MessageId, Flight>;
-  /** Directions that are cut, as `linkKey` names them. */
+  /** The cut directions, as `linkKey` strings. */
   readonly cuts: ReadonlySet<string>;
   readonly network: LinkQuality;
   readonly slow: SlowView;
   readonly upkeep: UpkeepView;
   readonly settings: Settings;
-  /** The first rule that was broken; null while all hold. */
+  /** The first invariant violation, or null. */
   readonly violation: ViolationView | null;
   readonly leaderships: readonly LeadershipInterval[];
   /** The latest notes, oldest first, at most `NOTES_KEPT`. */
   readonly notes: readonly Note[];
-  /** Those among all notes that tell of a fault or its end, at most `FAULTS_KEPT`. */
+  /** Notes about a fault or its repair, at most `FAULTS_KEPT`. */
   readonly faults: readonly Note[];
-  /** Likewise those of elections and expiries. */
+  /** Notes about elections and expiries, at most `FAULTS_KEPT`. */
   readonly landmarks: readonly Note[];
   /** The last `SCENES_KEPT`, oldest first. */
   readonly scenes: readonly RunScene[];
@@ -232,17 +232,16 @@ export interface View extends PartsShown {
 
 export interface LogView {
   readonly firstIndex: number;
-  /** At most `LOG_WINDOW` cells: older ones are cut off in front. */
+  /** At most `LOG_WINDOW` cells; older ones are dropped. */
   readonly cells: readonly LogCell[];
 }
 
 export const LOG_WINDOW = 512;
-/** A view keeps this many notes, and this many faults. */
 export const NOTES_KEPT = 200;
 export const FAULTS_KEPT = 500;
 export const SCENES_KEPT = 100;
 
-/** Cells from index `from` on replace what stood there and behind it. */
+/** `cells` replaces the log from index `from` on. */
 export interface LogChange {
   readonly from: number;
   readonly firstIndex: number;
@@ -250,8 +249,8 @@ export interface LogChange {
 }
 
 /**
- * What changed since the last delta, as plain JSON; what is absent did not. With `whole` set it is a keyframe: the receiver
- * forgets everything before it takes the rest.
+ * The changes since the last delta, as plain JSON. Absent fields are unchanged. If `whole` is set, the delta is a
+ * keyframe and replaces the receiver's state.
  */
 export interface Delta {
   readonly whole: boolean;
@@ -269,7 +268,7 @@ export interface Delta {
   readonly upkeep?: UpkeepView;
   readonly settings?: Settings;
   readonly violation?: ViolationView | null;
-  /** All reigns from this position on. */
+  /** Replaces the leadership intervals from position `from` on. */
   readonly leaderships?: { readonly from: number; readonly leaderships: readonly LeadershipInterval[] };
   readonly notes?: readonly Note[];
   readonly faults?: readonly Note[];
@@ -279,13 +278,13 @@ export interface Delta {
 }
 
 export interface UpkeepView {
-  /** Machines whose disks were wiped, damaged or taken away, until they are filled again or added anew. */
+  /** Machines whose disks were wiped, corrupted or removed, until they catch up or are added again. */
   readonly lost: readonly ProcessId[];
-  /** How often the cluster was founded anew, from a backup. */
+  /** How many times the cluster was restored from a backup. */
   readonly foundings: number;
 }
 
-/** Before any event of its own. */
+/** The view of a member before its first event. */
 export function newMember(id: ProcessId): MemberView {
   return {
     id,

@@ -9,7 +9,7 @@ import { SPLICE_MIN } from "../base/spliced-bytes.ts";
 import type { Entry, EntryId, EntryType, HardState, NodeId } from "../raft/types.ts";
 
 export type WalRecord =
-  /** The first record of every segment: whose log this is. */
+  /** The first record of every segment, naming the member that owns the log. */
   | { readonly type: "metadata"; readonly node: NodeId }
   | { readonly type: "entry"; readonly entry: Entry }
   | { readonly type: "state"; readonly state: HardState }
@@ -50,7 +50,7 @@ export function writeSnapshot(out: ByteWriter, { term, index }: EntryId): void {
   end(out, start);
 }
 
-/** @returns where the record starts; its head is filled in at its end */
+/** @returns the record's offset, for `end` to fill in the header */
 function begin(out: ByteWriter, type: number): number {
   const start = out.length;
   out.u32(0);
@@ -64,7 +64,7 @@ function end(out: ByteWriter, start: number): void {
   out.patchU32(start + 4, out.crc(start + HEAD_BYTES));
 }
 
-/** A record and where the next one starts; null when no whole and sound record stands at `at`. */
+/** Reads the record at `at` and the offset of the next. Returns null if it is incomplete or invalid. */
 export function readRecord(
   bytes: Uint8Array,
   at: number,

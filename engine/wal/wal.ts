@@ -1,8 +1,8 @@
 /**
- * A member's write-ahead log: segments of records, written before anything is promised, read once at the start.
+ * A member's write-ahead log: segment files of records, written before any acknowledgement and read once at boot.
  *
- * Entries are only ever appended; one that replaces others has a lower index than the last, and reading cuts there, as
- * in etcd. Old segments are removed once a snapshot covers all that they hold.
+ * Records are only appended. As in etcd, an entry that overwrites others is appended with its lower index, and recovery
+ * truncates there. Old segments are removed once a snapshot covers them.
  */
 import { assert } from "../base/assert.ts";
 import { ByteWriter } from "../base/bytes.ts";
@@ -10,10 +10,10 @@ import type { ByteSequence } from "../base/spliced-bytes.ts";
 import type { Entry, EntryId, HardState, Index, NodeId } from "../raft/types.ts";
 import { readRecord, type WalRecord, writeEntry, writeMetadata, writeSnapshot, writeState } from "./record.ts";
 
-/** A new segment is begun by the first write that finds this many bytes in the last one. etcd's are 64 MB. */
+/** The next write starts a new segment once the current one reaches this size. etcd's segments are 64 MB. */
 export const SEGMENT_BYTES = 64_000;
 
-/** What the log needs of a disk; `sim` calls the same `Out`. */
+/** The disk operations that the WAL uses. The simulator's `Out` implements them. */
 export interface WalDisk {
   /** Copies the bytes, except spliced chunks. */
   append(file: string, bytes: ByteSequence): void;
@@ -26,7 +26,6 @@ export interface WalFile {
   readonly bytes: Uint8Array;
 }
 
-/** What a write adds to the log. */
 export interface WalWrite {
   readonly hardState: HardState | null;
   readonly entries: readonly Entry[];
@@ -35,15 +34,18 @@ export interface WalWrite {
 
 export interface Recovered {
   readonly hardState: HardState | null;
-  /** Where the newest snapshot mark stands; 0/0 when there is none. */
+  /** The position of the newest snapshot record; 0/0 if there is none. */
   readonly snapshot: EntryId;
-  /** Those behind the snapshot, without a gap. */
+  /** The contiguous entries after the snapshot. */
   readonly entries: readonly Entry[];
-  /** Bytes of a torn last record, cut off. */
+  /** Number of bytes truncated from a torn tail. */
   readonly tornBytes: number;
 }
 
-/** Not a torn tail but damage: sound records stand behind the bad one, or what they say cannot be. The member must not start. */
+/**
+ * Corruption, as opposed to a torn tail: valid records follow a bad one, or the records are inconsistent. The member
+ * must not start.
+ */
 export class WalCorrupt extends Error {
   override readonly name = "WalCorrupt";
 }
@@ -51,7 +53,7 @@ export class WalCorrupt extends Error {
 interface Segment {
   readonly name: string;
   bytes: number;
-  /** The last entry that was written when the segment was left; what a snapshot must cover before it may go. */
+  /** The last entry written to the segment. A snapshot must cover it before the segment can be removed. */
   lastIndex: Index;
 }
 
@@ -93,7 +95,7 @@ export class Wal {
     this.#disk.append(segment.name, bytes);
   }
 
-  /** Removes the segments all of whose entries stand at or before `index`; never the newest. */
+  /** Removes the segments that end at or before `index`, but never the newest. */
   release(index: Index): void {
     let keepFrom = 0;
     while (keepFrom < this.#segments.length - 1 && (this.#segments[keepFrom] as Segment).lastIndex <= index)
@@ -103,13 +105,13 @@ export class Wal {
   }
 
   /**
-   * Reads what the disk held at the start, and cuts off a torn tail so that writing can go on behind it.
+   * Reads the log at boot and truncates a torn tail, so that writing can continue.
    *
-   * A snapshot's file and its mark are durable with the same sync, but a crash before that may keep the one and tear the
-   * other. So a mark whose file is not whole was never durable, nor was what follows it: it counts as torn. (The file of
-   * a mark that a newer one stands behind may be gone.)
+   * A snapshot file and its WAL record become durable in the same sync, so a crash may keep one and tear the other. A
+   * snapshot record with an incomplete file was therefore never durable, and it and everything after it count as torn.
+   * (The file of a superseded snapshot record may have been removed.)
    *
-   * @param isWhole whether the snapshot file that a mark names is all there
+   * @param isWhole whether the snapshot file for a record is complete
    */
   recover(files: readonly WalFile[], isWhole: (last: EntryId) => boolean = () => true): Recovered {
     assert(this.#segments.length === 0, "a log is recovered before it is written");
@@ -151,7 +153,7 @@ export class Wal {
     return { hardState, snapshot, entries, tornBytes: all - kept };
   }
 
-  /** Keeps the segments up to a place, and of that one what stands before it. */
+  /** Discards everything from position `end` on. */
   #cut(segments: readonly WalFile[], end: Place): void {
     for (const [k, { name, bytes }] of segments.entries()) {
       if (k > end.segment) this.#disk.remove(name);
@@ -177,7 +179,7 @@ export class Wal {
     this.#state = state;
   }
 
-  /** A segment can be read without those before it: it starts with whose it is, and with the hard state. */
+  /** Starts a segment with the metadata and hard state, so that it can be read without earlier segments. */
   #begin(): void {
     const number = this.#segments.length === 0 ? 1 : Number((this.#segments.at(-1) as Segment).name.slice(4)) + 1;
     this.#segments.push({ name: `wal-${String(number).padStart(8, "0")}`, bytes: 0, lastIndex: this.#lastIndex });
@@ -196,7 +198,7 @@ interface Placed {
   readonly at: Place;
 }
 
-/** All sound records, and where they end. */
+/** Reads all valid records and the position at which they end. */
 function readSegments(segments: readonly WalFile[]): { readonly records: readonly Placed[]; readonly end: Place } {
   const records: Placed[] = [];
   for (const [segment, { name, bytes }] of segments.entries()) {
@@ -216,8 +218,8 @@ function readSegments(segments: readonly WalFile[]): { readonly records: readonl
 }
 
 /**
- * A torn write leaves a prefix of what was written, so nothing sound can stand behind its bad record. Every offset is
- * tried, since a damaged length says nothing of where the next record starts.
+ * A torn write leaves a prefix, so a valid record after a bad one means corruption. Every offset is tried, because a
+ * damaged length field cannot locate the next record.
  */
 function soundRecordBehind(bytes: Uint8Array, badAt: number): boolean {
   for (let at = badAt + 1; at < bytes.length; at += 1) if (readRecordOrNull(bytes, at) !== null) return true;
@@ -234,7 +236,7 @@ function readRecordOrNull(bytes: Uint8Array, at: number): WalRecord | null {
 
 function appendRecovered(entries: Entry[], snapshot: EntryId, entry: Entry, file: string): Entry[] {
   if (entry.index <= snapshot.index) return entries;
-  // The oldest segment that is left may start anywhere; whether a snapshot covers what is gone is seen at the end.
+  // The oldest remaining segment may start at any index. `recover` checks that a snapshot covers the gap.
   const first = entries[0]?.index ?? entry.index;
   const at = entry.index - first;
   if (at < 0 || at > entries.length) {
@@ -245,7 +247,7 @@ function appendRecovered(entries: Entry[], snapshot: EntryId, entry: Entry, file
   return entries;
 }
 
-/** What is left of the entries when a snapshot up to `last` stands: those behind it, if the log agrees with it. */
+/** The entries after a snapshot at `last`, or none if the log conflicts with the snapshot. */
 function entriesBehind(entries: readonly Entry[], last: EntryId): Entry[] {
   if (entries[0]?.index === last.index + 1) return [...entries];
   const at = entries.findIndex((entry) => entry.index === last.index);

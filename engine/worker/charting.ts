@@ -1,4 +1,4 @@
-/** What the space-time diagram asks of its worker. Only the program that knows every system has it. */
+/** The worker API for the space-time diagram. Only the worker bundle with all systems provides it. */
 import type { Micros } from "../base/units.ts";
 import type { Chart, Wanted } from "../chart/chart.ts";
 import { Charter } from "../chart/charter.ts";
@@ -6,13 +6,13 @@ import { traceText } from "../chart/trace-text.ts";
 import { chartWithout } from "../chart/without.ts";
 
 export interface Charting {
-  /** After about `budgetMs` of wall time it tells only how far it has come: then ask again. */
+  /** After about `budgetMs` of real time it returns the virtual time reached instead. Call again to continue. */
   chart(wanted: Wanted, budgetMs: number): Promise<Chart | Micros>;
   without(...wanted: Parameters<typeof chartWithout>): Promise<Chart | null>;
   trace(...wanted: Parameters<typeof traceText>): Promise<Blob>;
 }
 
-/** Without a worker this is the page's own thread, which must get its turn. */
+/** Yields to the event loop, because without a worker this code runs on the page's main thread. */
 const turn = (): Promise<void> => new Promise((resolve) => setTimeout(resolve));
 
 export function createCharting(): Charting {

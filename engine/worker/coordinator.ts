@@ -1,8 +1,7 @@
 /**
- * The coordinator: all open worlds, what the page asks of them, and where their members run.
+ * The coordinator owns all open simulations, serves the page's calls, and decides where members run.
  *
- * Calls for one world are carried out one after the other, in the order in which they came: a command that arrives while
- * the world is being advanced waits for that frame to end.
+ * Calls for one simulation execute in arrival order, so a command waits for the frame that is being computed.
  */
 import { present } from "../base/assert.ts";
 import type { RunSpec } from "../scenario/config.ts";
@@ -27,23 +26,23 @@ import { WorkerHost } from "./worker-host.ts";
 
 interface Opened {
   readonly run: Run;
-  /** Where the members shall run while time passes. */
+  /** Where the members should run during playback. */
   wanted: Placement;
-  /** The members' threads: coming up, up, not to be had here, or not wanted. Unless they are up, the run is here. */
+  /** The member workers: starting, ready, unavailable or disabled. Unless they are ready, members run inline. */
   threads: "coming" | "up" | "none" | "forgone";
   readonly host: WorkerHost | null;
-  /** The moment of a link that is still to be replayed to. */
+  /** The link position that the run is still replaying to. */
   goal: Goal | null;
-  /** The call that is being carried out, or the last one. */
+  /** The current or last call. */
   busy: Promise<unknown>;
 }
 
 export type Turns = <T>(world: WorldId, call: (opened: Pick<Opened, "run" | "wanted">) => T | Promise<T>) => Promise<T>;
 
 /**
- * @param kit what the runs of this coordinator may be made of
- * @param makeWorker starts the thread of a process; null where there are no workers
- * @param lend is given a way to take turns with the page
+ * @param registry the systems that runs may use
+ * @param makeWorker starts a worker for one process; null if workers are unavailable
+ * @param lend receives a function that queues calls in order with the page's calls
  */
 export function createCoordinator(
   registry: SystemRegistry,
@@ -54,7 +53,7 @@ export function createCoordinator(
   let forgone = false;
   lend?.(inTurn);
 
-  /** The page need not wait for the threads: the first moments run here. */
+  /** Members run inline until their workers are ready, so the page does not wait. */
   function openWith(run: Run, wanted: Placement, host: WorkerHost | null, goal: Goal | null): Opened {
     const threads = forgone ? "forgone" : host === null ? "none" : "coming";
     const opened: Opened = { run, wanted, threads, host, goal, busy: Promise.resolve() };
@@ -64,7 +63,7 @@ export function createCoordinator(
     return opened;
   }
 
-  /** One call of a world at a time. A call that fails does not stop the next. */
+  /** Queues a call on one simulation. A failed call does not block the next. */
   function inTurn<T>(world: WorldId, call: (opened: Opened) => T | Promise<T>): Promise<T> {
     const opened = present(worlds.get(world), `world ${world}`);
     const turn = opened.busy.then(() => call(opened));
@@ -72,7 +71,7 @@ export function createCoordinator(
     return turn;
   }
 
-  /** Likewise one that moves the run: it goes on from there, and no further to the moment of its link. */
+  /** Queues a call that moves the run, which cancels any pending replay to a link's position. */
   function moveInTurn<T>(world: WorldId, call: (opened: Opened) => T | Promise<T>): Promise<T> {
     return inTurn(world, (opened) => {
       opened.goal = null;
@@ -105,7 +104,7 @@ export function createCoordinator(
     });
   }
 
-  /** Before time passes, the members go where they are wanted. */
+  /** Moves the members to the requested placement before time advances. */
   async function settle({ run, host, threads, wanted }: Opened): Promise<void> {
     if (wanted === "workers" && host !== null && threads === "up") {
       if (!run.isRemote) run.moveTo(host);
@@ -140,7 +139,7 @@ export function createCoordinator(
     replay: (world, budgetMs) =>
       inTurn(world, async (opened) => {
         const { run, goal } = opened;
-        // Where this is the page's own thread, it has its turn.
+        // Yield to the event loop, in case this is the page's main thread.
         await new Promise((resolve) => setTimeout(resolve));
         await run.moveHere();
         if (goal !== null && run.replay(goal.n, goal.at, after(budgetMs))) opened.goal = null;
@@ -161,7 +160,7 @@ export function createCoordinator(
         if (refused !== null) return { refused, moment: moment(opened) };
         const { commands = [], leftOut = [] } = plot === undefined ? {} : resume(registry, plot, run.commands);
         run.plan(commands);
-        // What happens at this very instant is shown at once, also while time stands still.
+        // Process the events of this instant, so that the effect is visible even while paused.
         await run.advance(run.position.at);
         return { refused, leftOut, moment: moment(opened) };
       }),
@@ -223,7 +222,7 @@ export function createCoordinator(
   };
 }
 
-/** Whether so much wall time has passed since now. */
+/** Returns a predicate that becomes true after `budgetMs` of real time. */
 function after(budgetMs: number): () => boolean {
   const until = performance.now() + budgetMs;
   return () => performance.now() >= until;

@@ -1,6 +1,6 @@
 /**
- * The coordinator of the gateway's page. It holds the socket and keeps time itself: a hidden tab gets no animation
- * frames, but its workers' timers go on.
+ * The coordinator for the gateway's page. It owns the WebSocket and drives the clock itself, because a hidden tab gets
+ * no animation frames but its workers' timers keep running.
  */
 import { type GatewayStatus, type ServerMessage, REPLACED, type ClientMessage } from "../gateway/protocol.ts";
 import { Session } from "../gateway/session.ts";
@@ -9,9 +9,9 @@ import { createCoordinator, type Turns } from "./coordinator.ts";
 import type { Coordinator, WorldId } from "./protocol.ts";
 
 export interface GatewayCoordinator extends Coordinator {
-  /** Lets real programs into this world, until it is closed. `tell` hears of each change, and once a second. */
+  /** Connects external clients to this simulation until it is closed. `onStatus` fires on changes and once a second. */
   attach(world: WorldId, url: string, tell: (status: GatewayStatus) => unknown): Promise<void>;
-  /** By the wall clock; at 0 only the page moves it. */
+  /** Sets the speed relative to real time. At 0, only the page advances the run. */
   pace(world: WorldId, speed: number): Promise<void>;
 }
 
@@ -28,7 +28,7 @@ export function createGatewayCoordinator(
   return {
     ...usual,
     async attach(world, url, tell) {
-      // No thread stands between a request and its answer.
+      // Run members inline, so that worker round trips add no request latency.
       const session = await inTurn(world, async (opened) => {
         opened.wanted = "inline";
         await opened.run.moveHere();
@@ -119,7 +119,7 @@ class Door {
     }
   }
 
-  /** Large answers go one by one: together they could be longer than a string can be. */
+  /** Large responses are sent one by one, because a batch could exceed the maximum string length. */
   #send(heard: readonly ServerMessage[]): void {
     if (heard.length === 0 || this.#socket.readyState !== WebSocket.OPEN) return;
     const hasLarge = heard.some((one) => one.is === "message" && one.bytes.length > LARGE_BYTES);

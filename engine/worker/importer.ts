@@ -1,4 +1,6 @@
-/** What links and stories need of an engine. The first page's program goes without: it is not needed before the first leader. */
+/**
+ * The worker API for links and stories. The first page's bundle omits it, since the first election does not need it.
+ */
 import { maskedRun } from "../gateway/masked-run.ts";
 import type { SystemRegistry } from "../scenario/registry.ts";
 import { markMessages } from "../scenario/marks.ts";

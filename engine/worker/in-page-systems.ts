@@ -1,4 +1,4 @@
-/** The coordinator of `program-systems.ts`, in the page's own thread. */
+/** The coordinator of `program-systems.ts`, running on the page's main thread. */
 import { ALL_SYSTEMS } from "../scenario/systems.ts";
 import { createCharting } from "./charting.ts";
 import { createCoordinator } from "./coordinator.ts";

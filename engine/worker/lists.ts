@@ -1,16 +1,16 @@
 /**
- * Checkpoints on their way between two threads, without what the other side has already.
+ * Delta-encodes checkpoints that are posted between threads.
  *
- * What makes a checkpoint large are lists that are only ever appended to: a log's entries, the changes of a store. They
- * are shared within a thread, and would be copied whole each time they are posted. So the sender remembers how far each
- * has been sent, and the receiver goes on appending to what it got.
+ * Most of a checkpoint is append-only lists, such as log entries and store revisions. They are shared within a thread,
+ * but `postMessage` would copy them in full. The sender therefore posts only the new items, and the receiver appends
+ * them to its copy.
  */
 import { assert } from "../base/assert.ts";
 import { type AppendOnly, copyOf, isAppendOnly } from "../base/append-only.ts";
 
-/** In the place of a list. */
+/** Replaces a list in the posted checkpoint. */
 interface Abridged {
-  /** How many of its items were sent before; 0: it is another list. */
+  /** Number of items sent earlier. 0 starts a new list. */
   readonly known: number;
   readonly added: readonly unknown[];
 }
@@ -19,7 +19,7 @@ function isAbridged(value: object): value is Abridged {
   return "known" in value && "added" in value;
 }
 
-/** Lists are told apart by the order in which they stand in a checkpoint. */
+/** Lists are identified by their order within the checkpoint. */
 export class ListSender {
   #sent: AppendOnly<unknown>[] = [];
 
@@ -55,12 +55,12 @@ export class ListReceiver {
   }
 }
 
-/** A checkpoint with lists of its own: others may have appended to them since. */
+/** Copies each list up to its checkpointed length, since items may have been appended afterwards. */
 export function withWholeLists(checkpoint: unknown): unknown {
   return withEach(checkpoint, isAppendOnly, (list) => ({ appendOnly: copyOf(list), length: list.length }));
 }
 
-/** A copy of plain data in which each object of one kind is replaced. */
+/** Deep-copies plain data, replacing each object that matches `isOne`. */
 function withEach<T extends object>(
   value: unknown,
   isOne: (value: object) => value is T,
@@ -68,7 +68,7 @@ function withEach<T extends object>(
 ): unknown {
   if (typeof value !== "object" || value === null) return value;
   if (Array.isArray(value)) return value.map((item) => withEach(item, isOne, put));
-  // A map, a set, bytes: as it is.
+  // Maps, sets and typed arrays are not traversed.
   if (Object.prototype.toString.call(value) !== "[object Object]") return value;
   if (isOne(value)) return put(value);
   const copy: Record<string, unknown> = {};

@@ -1,4 +1,4 @@
-/** The thread of one process. Everything volatile that the process knows is here, and is gone when this is terminated. */
+/** The worker side of one simulated process. It holds all volatile state, which is lost when the worker terminates. */
 import { present } from "../base/assert.ts";
 import { describeError, NO_RNG, RecordedProcess } from "../sim/host.ts";
 import type { Build } from "../sim/process.ts";

@@ -1,4 +1,4 @@
-/** The program of workers that run any system; the page fetches it when a run asks for more than the register. */
+/** The worker bundle with all systems. The page loads it when a run needs more than the register. */
 import { ALL_SYSTEMS } from "../scenario/systems.ts";
 import { createCharting } from "./charting.ts";
 import { createImporter } from "./importer.ts";

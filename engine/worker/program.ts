@@ -1,6 +1,6 @@
 /**
- * The program of the first page's workers: Raft and the register, and nothing that these do not need. Comlink comes first
- * in it, and so right behind the page's own copy, where it packs to next to nothing.
+ * The first page's worker bundle: only Raft and the register. Comlink is imported first, so that it lands next to the
+ * page's own copy and compresses to almost nothing.
  */
 import { runProgram } from "./run-program.ts";
 import { REGISTER_ONLY } from "../scenario/registry.ts";

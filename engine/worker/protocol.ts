@@ -1,6 +1,6 @@
 /**
- * What the page may ask of the coordinator worker, through Comlink. Once a frame: `advance`, and a `Delta` comes back.
- * Several worlds can be open at once; each call names its own.
+ * The coordinator worker's API, which the page calls through Comlink. The page calls `advance` once per frame and gets
+ * a `Delta`. Several simulations can be open at once, and each call names one.
  */
 import type { Both } from "../base/both.ts";
 import type { Micros } from "../base/units.ts";
@@ -28,82 +28,79 @@ export type WorldId = string;
 /** Where the members run: each in a worker of its own, or all in the coordinator's thread. */
 export type Placement = "workers" | "inline";
 
-/** Everything that a run is, and where in it one stands. */
+/** A complete run and the current position in it. */
 export interface Recording extends Branches {
   readonly spec: RunSpec;
-  /** Those behind the moment too: they are its future. */
+  /** Includes commands after the current position. */
   readonly commands: readonly Recorded[];
-  /** The moment that is shown. */
+  /** The current virtual time. */
   readonly at: Micros;
   readonly n: number;
-  /** Sixteen hexadecimal digits over every trace event up to this moment. */
+  /** The trace hash at this position, as 16 hex digits. */
   readonly hash: string;
 }
 
-/** The moment that a link names: after `n` events, with the clock at `at`. */
+/** The position stored in a link: after `n` events, at time `at`. */
 export interface Goal {
   readonly n: number;
   readonly at: Micros;
 }
 
-/** How a call left the world. */
+/** The state of a run after a call. */
 export interface Moment {
   readonly delta: Delta;
   readonly hash: string;
-  /** The furthest moment that was reached: where "now" is when the past is shown. */
+  /** The furthest time reached, which the timeline shows as "now". */
   readonly headAt: Micros;
   readonly headN: number;
   /** Set while the run continues beyond the end of a full record. */
   readonly recordEndsAt?: Micros | undefined;
-  /** The picture there, when the page cannot have seen it: that of another future. */
+  /** The view at the head, if the page cannot have seen it, as after switching branches. */
   readonly furthest?: Delta;
   readonly placement: Placement;
-  /** False once it is known that workers cannot be had here. */
+  /** False once workers are known to be unavailable. */
   readonly workers: boolean;
-  /** How many futures were left for others. */
+  /** Number of other branches. */
   readonly branches: number;
   /** The breakpoint at which time stopped in this call; null when it did not. */
   readonly brokeAt: BreakpointHit | null;
-  /** The moment of the link that the run is on its way to; null when it is there, or was moved elsewhere meanwhile. */
+  /** The link position still being replayed to; null after arrival or any other move. */
   readonly goal: Goal | null;
 }
 
 export interface Dispatched {
-  /** Why the command was not carried out; null when it was. */
+  /** Why the command was rejected, or null. */
   readonly refused: Refusal | null;
-  /** Deeds of the story that will make no sense after it. */
+  /** The story's remaining faults that this command made invalid. */
   readonly leftOut?: readonly SkippedFault[];
   readonly moment: Moment;
 }
 
 export interface Stepped {
-  /** False when what was stepped to does not happen within a virtual minute: then nothing has moved. */
+  /** False if the step's target does not occur within a virtual minute. The run has then not moved. */
   readonly found: boolean;
   readonly moment: Moment;
 }
 
-/** Only the program that knows every system has these. */
+/** Only the worker bundle with all systems provides these calls. */
 export interface Importer {
-  /** A record with what finds its messages again in another engine. */
+  /** Adds marks that identify the commands' messages in another engine version. */
   markMessages(spec: RunSpec, commands: readonly Recorded[]): Promise<readonly Marked[]>;
-  /** The future that is shown, with masks for the values and passwords that real programs sent. */
+  /** Returns the current branch with the values and passwords of external clients masked. */
   mask(run: Recording): Promise<Recording>;
-  /** Commands by time and meaning, as a record that can be opened; null when it takes too many events. */
+  /** Reruns commands by time and returns an exact command log, or null if that takes too many events. */
   retell(tale: Tale): Promise<Retold | null>;
-  /** A story from its start to its end, with what the reader did to it. */
+  /** Records a replay of a whole story, including the user's actions. */
   recordReplay(plot: Plot, own: readonly RecordedAction[]): Promise<Replay>;
-  /** One moment of that, by the story's clock, as a link holds it. */
+  /** Returns that story as a shareable run, positioned at story time `at`. */
   momentOf(plot: Plot, own: readonly RecordedAction[], at: Micros): Promise<Recording>;
   replayOf(run: RecordedStory, excerpt: Excerpt): Promise<Replay>;
-  /** Two futures compared up to `until`, on a clock that shows 0 at `origin`. */
+  /** Compares two branches up to `until`, with times relative to `origin`. */
   forkOf(runs: Both<RecordedStory>, origin: Micros, until: Micros): Promise<Fork>;
 }
 
 export interface Coordinator extends Partial<Importer> {
-  /**
-   * Starts a world, or one that a link describes, and answers with a keyframe: of the link's moment, or of where the
-   * replay has come to after about `budgetMs` of wall time.
-   */
+  /** Opens a simulation and returns a keyframe. With a `goal`, replays towards it for about `budgetMs` of real time. */
   open(
     world: WorldId,
     spec: RunSpec,
@@ -111,38 +108,38 @@ export interface Coordinator extends Partial<Importer> {
     goal: Goal | null,
     budgetMs?: number,
   ): Promise<Moment>;
-  /** Runs that are opened from here on keep their members in this thread: a frame has little memory to spend. */
+  /** Runs opened after this call keep their members inline, to save memory in an iframe. */
   forgoThreads?(): Promise<void>;
-  /** Goes on to the moment of the world's link, and gives back likewise. Any other call that moves the run ends that. */
+  /** Continues the replay to the link's position for about `budgetMs`. Any other call that moves the run cancels it. */
   replay(world: WorldId, budgetMs: number): Promise<Moment>;
-  /** Runs until virtual time `to`, but gives back after about `budgetMs` of wall time, wherever it is then. */
+  /** Runs to virtual time `to`, but returns early after about `budgetMs` of real time. */
   advance(world: WorldId, to: Micros, budgetMs: number): Promise<Moment>;
   /**
-   * Carries out a command at the present moment. In the past it starts a new future; the old one stays as a branch.
+   * Executes a command at the current position. In the past, this starts a new branch.
    *
-   * @param plot of the story that is told: its remaining deeds stay due
+   * @param plot the story being played, whose remaining faults stay scheduled
    */
   dispatch(world: WorldId, command: Command, plot?: Plot): Promise<Dispatched>;
-  /** What next deserves slow motion, up to `until`, if `last` was shown before. Nothing moves. */
+  /** Finds the next event to show in slow motion, after `last` and up to `until`. Does not move the run. */
   foresee(world: WorldId, until: Micros, last: Note | null): Promise<Highlight | null>;
   step(world: WorldId, kind: StepKind): Promise<Stepped>;
-  /** Steps of lab programs, by label, at which time stops from now on. */
+  /** Sets the step labels at which lab programs stop the run. */
   setBreakpoints(world: WorldId, labels: readonly string[]): Promise<void>;
-  /** The last moment before this one at which `kind` happened; derived again from a checkpoint. */
+  /** Moves back to just after the previous `kind`, by replaying from a checkpoint. */
   stepBack(world: WorldId, kind: StepKind): Promise<Moment>;
-  /** Shows any moment of the run, forwards as far as `headAt`. */
+  /** Moves to any time up to `headAt`. */
   seek(world: WorldId, at: Micros): Promise<Moment>;
   /** Moves the members between workers and the coordinator's own thread. The hash does not change. */
   place(world: WorldId, placement: Placement): Promise<Moment>;
-  /** Names, adds or deletes futures. Nothing moves. */
+  /** Renames, adds or deletes branches. Does not move the run. */
   setBranches(world: WorldId, futures: Branches): Promise<Moment>;
-  /** Goes to where this branch was left, with its future ahead; the present future becomes the branch. */
+  /** Swaps the current branch with this one and moves to the point where they diverge. */
   switchBranch(world: WorldId, branch: number): Promise<Moment>;
-  /** Beyond the end of a full record, its moment is that end. */
+  /** If the run has continued past a full record, the position returned is the record's end. */
   recording(world: WorldId): Promise<Recording>;
-  /** What lies on the members' disks now: read when it is asked for, so ask a few times a second at most. */
+  /** Parses the members' disks on each call, so call it at most a few times a second. */
   disks(world: WorldId): Promise<readonly DiskView[]>;
-  /** The commands with which a run tells this plot by itself. */
+  /** Converts a story's plot into a command log. */
   perform(plot: Plot): Promise<readonly Recorded[]>;
   close(world: WorldId): Promise<void>;
 }

@@ -1,9 +1,9 @@
 /**
- * What every worker does. Its name tells which part it plays: the coordinator, or the thread of a process.
+ * The entry point of every worker. The worker's name selects its role: coordinator or simulated process.
  *
- * The coordinator starts the other threads itself, from the very text that it runs: the page puts that text in front
- * of it as a string (`start.ts`). So the program is sent over the network once, and a worker inside a worker
- * can be made from file:// and in a sandboxed frame, where only a blob of the worker's own will do.
+ * The coordinator starts the process workers from its own source text, which the page prepends as a string
+ * (`start.ts`). The bundle is therefore downloaded once, and nested workers also work from file:// and in sandboxed
+ * frames, which allow only a blob that the worker created itself.
  */
 import { expose } from "comlink";
 import type { SystemRegistry } from "../scenario/registry.ts";

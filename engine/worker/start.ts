@@ -1,4 +1,4 @@
-/** Starts the coordinator's worker with one of its programs. The page's side of `run-program.ts`. */
+/** Starts the coordinator worker from a bundle. This is the page's side of `run-program.ts`. */
 
 /** A classic worker from a blob: the only kind that every browser allows from file:// and in a sandboxed frame. */
 export function startCoordinatorWorker(program: string): Worker {

@@ -1,8 +1,9 @@
 /**
- * Each member in a worker of its own. Stopping one is `terminate()`: what it knew exists nowhere else.
+ * Runs each member in its own Web Worker. Stopping a member terminates the worker, so its memory is really lost.
+ * Clients stay in this thread.
  *
- * The host keeps the table of pending calls itself, since nothing ever answers for a dead worker, and watches them: a
- * worker that does not answer in time is terminated and named by `takeHung`. Clients stay in this thread.
+ * A dead worker never responds, so the host tracks pending calls itself. Processes that time out are reported by
+ * `takeHung`, and the run then stops them.
  */
 import { present } from "../base/assert.ts";
 import type { RngState } from "../base/rng.ts";
@@ -13,14 +14,14 @@ import type { Build, Input, ProcessSpec, Stamp } from "../sim/process.ts";
 import { ListReceiver, withWholeLists } from "./lists.ts";
 import type { FromThread, ToThread } from "./thread.ts";
 
-/** How often calls are looked after. One timer for all: a timer for each call would cost more than the call. */
+/** The watchdog interval. All calls share one timer, because a timer per call would cost more than the call. */
 const WATCH_EVERY_MS = 1_000;
 /**
- * How many looks a worker may take for one batch, which is work of a millisecond, before it counts as hung. A busy machine
- * may well take seconds, and must not cost a member its life.
+ * Watchdog ticks before a worker counts as hung. A batch takes about a millisecond, but a busy machine may need seconds
+ * and must not kill a member.
  */
 const ANSWER_WITHIN = 60;
-/** Threads are made after the page has shown its first moments: each reads the whole program, and would keep it waiting. */
+/** Delay before starting workers. Each parses the whole bundle, which would slow the first frames. */
 const FIRST_MOMENTS_MS = 500;
 
 interface Call {
@@ -28,14 +29,14 @@ interface Call {
   looksLeft: number;
 }
 
-/** A worker and the calls that wait for it. */
+/** A worker and its pending calls. */
 class Thread {
   readonly #worker: Worker;
   readonly #calls = new Map<number, Call>();
   #next = 1;
-  /** What the checkpoints of its process have brought. */
+  /** The append-only lists received in earlier checkpoints. */
   lists = new ListReceiver();
-  /** What went wrong outside any call: the worker could not be loaded, or threw while it was being told something. */
+  /** An error outside any call: the worker failed to load, or threw while handling a one-way message. */
   #broken: string | null = null;
 
   constructor(make: () => Worker) {
@@ -52,7 +53,7 @@ class Thread {
     this.#worker.postMessage(message);
   }
 
-  /** Resolves to null when no answer comes before it was looked after so often. */
+  /** Resolves to null if there is no response within the given number of watchdog ticks. */
   ask(message: (call: number) => ToThread, looks: number): Promise<FromThread | null> {
     const call = this.#next;
     this.#next += 1;
@@ -94,7 +95,7 @@ export class WorkerHost implements RemoteHost {
   readonly #build: Build;
   readonly #threads = new Map<ProcessId, Thread>();
   readonly #here = new Map<ProcessId, RecordedProcess>();
-  /** Threads whose process moved away, or is still to come. */
+  /** Idle workers. */
   #spare: Thread[] = [];
   #hung: ProcessId[] = [];
   #ended = false;
@@ -110,8 +111,8 @@ export class WorkerHost implements RemoteHost {
   }
 
   /**
-   * Brings up threads for that many processes, a while after it is asked. False when workers cannot be had here, which
-   * shows at once; however long they take to come up, nobody waits for them.
+   * Starts `count` workers after a short delay. Resolves to false if workers are unavailable. There is no timeout,
+   * because nothing blocks on the result.
    */
   async warm(count: number): Promise<boolean> {
     await new Promise((resolve) => void setTimeout(resolve, FIRST_MOMENTS_MS));
@@ -167,7 +168,7 @@ export class WorkerHost implements RemoteHost {
     const thread = present(this.#threads.get(id), `the thread of ${id}`);
     const answer = await thread.ask((call) => ({ type: "checkpoint", call }), ANSWER_WITHIN);
     if (answer?.type === "checkpoint") return thread.lists.complete(answer.checkpoint);
-    throw new Error(`${id} gave no checkpoint: ${answer?.type === "failed" ? answer.message : "no answer"}`);
+    throw new Error(`${id} failed to return a checkpoint: ${answer?.type === "failed" ? answer.message : "no answer"}`);
   }
 
   takeHung(): readonly ProcessId[] {
@@ -177,14 +178,14 @@ export class WorkerHost implements RemoteHost {
     return hung;
   }
 
-  /** The processes have moved away; their threads stay for the next ones. */
+  /** Forgets all processes and keeps their workers for reuse. */
   clear(): void {
     this.#spare.push(...this.#threads.values());
     this.#threads.clear();
     this.#here.clear();
   }
 
-  /** For good. */
+  /** Terminates all workers. The host cannot be used again. */
   end(): void {
     this.#ended = true;
     clearInterval(this.#watch);

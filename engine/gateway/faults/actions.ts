@@ -1,4 +1,4 @@
-/** The forms of faults, and the actions that they stand for. */
+/** Grammar rules for the action in a fault line, such as "isolate the leader". */
 import { type Micros, MILLION, MS } from "../../base/units.ts";
 import type { RunConfig } from "../../scenario/config.ts";
 import type { CommandTemplate, Metadata } from "../../sim/commands/entry.ts";

@@ -1,4 +1,4 @@
-/** The forms of conditions, and the predicates that they stand for. */
+/** Grammar rules for the condition in a fault line, such as "a client holds the lock". */
 import { fromText } from "../../systems/etcd/core/api/bytes.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import { keyText } from "../../systems/etcd/key-text.ts";

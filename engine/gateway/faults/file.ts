@@ -10,7 +10,7 @@ import { tokenize } from "./tokens.ts";
 
 export interface FaultSource {
   readonly text: string;
-  /** How messages refer to a line of it, counted from 1. */
+  /** Formats a line number, counted from 1, for error messages. */
   readonly place: (line: number) => string;
 }
 

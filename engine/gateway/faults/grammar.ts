@@ -84,7 +84,7 @@ export function grammarOf(config: RunConfig): Grammar {
   return grammar;
 }
 
-/** The standard form of everything that a line can say, by rule. */
+/** The canonical form of every phrase, by grammar rule, for `--list-faults`. */
 export function vocabulary(config: RunConfig): Readonly<Record<string, readonly string[]>> {
   const standard = (forms: Forms<unknown>): string[] => Object.keys(forms).map((all) => all.split(" | ")[0] ?? all);
   return {

@@ -70,7 +70,7 @@ export function oneOf<Value>(forms: Forms<Value>, ruleNamed: (name: string) => R
     }
     if (isOptional) yield [[], at];
   }
-  // Keeping one reading for each end, and remembering it, prevents exponential time on long lists.
+  // Memoizing one parse per end position prevents exponential time on long lists.
   const memos = new WeakMap<Input, Map<number, Match<Value>[]>>();
   const matchAll = (input: Input, at: number): Match<Value>[] => {
     const byEnd = new Map<number, Match<Value>>();
@@ -87,7 +87,7 @@ export function oneOf<Value>(forms: Forms<Value>, ruleNamed: (name: string) => R
   };
 }
 
-/** The first reading that uses every token. */
+/** Returns the first parse that consumes every token. */
 export function parseAll<Value>(rule: Rule<Value>, input: Input): Value | undefined {
   for (const [value, end] of rule(input, 0)) {
     if (end === input.tokens.length) return value;

@@ -1,4 +1,4 @@
-/** The forms that name members and clients. */
+/** Grammar rules for the target in a fault line: members and clients. */
 import type { ProcessId } from "../../sim/command.ts";
 import type { Target } from "../../verify/target.ts";
 import type { Forms } from "./parser.ts";

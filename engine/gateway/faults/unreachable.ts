@@ -12,7 +12,7 @@ const LEADER: Predicate = { is: "leader" };
 const QUORUM: Predicate = { is: "quorum" };
 const REPAIRS: readonly Command["type"][] = ["heal", "resume", "transfer"];
 
-/** @returns one sentence for each such fault */
+/** @returns an error message for each such fault */
 export function unreachableFaults(faults: readonly FaultLine[], members: number): string[] {
   const reachable = new Set<FaultLine>();
   const reasonOf = (fault: FaultLine, index: number): string | null => {
@@ -39,7 +39,7 @@ export function unreachableFaults(faults: readonly FaultLine[], members: number)
   );
 }
 
-/** The atoms, and what follows from them. */
+/** Returns the atomic predicates and everything that they imply. */
 function implied(atoms: readonly Predicate[]): Predicate[] {
   return atoms.flatMap((atom): Predicate[] => {
     if (atom.is === "leader") return [atom, QUORUM];

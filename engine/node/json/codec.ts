@@ -1,9 +1,9 @@
 /**
- * JSON as etcd's gateway writes it, and up to 3.5 reads it: proto3's mapping (Go's jsonpb behind grpc-gateway 1.9), from the
- * same tables as the binary form. `protojson.ts` reads as newer ones do.
+ * The proto3 JSON mapping of etcd's gateway (Go's jsonpb behind grpc-gateway 1.9), driven by the same descriptors as
+ * the binary codec. Encoding applies to all releases. Decoding matches etcd up to 3.5; see `protojson.ts` for later.
  *
- * Reading is liberal in names (snake_case and camelCase, unknown ones are ignored) and strict in types. Writing leaves
- * zero values out, has 64-bit integers as strings, and bytes in base64.
+ * Decoding accepts snake_case and camelCase names, ignores unknown ones, and is strict about types. Encoding omits zero
+ * values, and writes 64-bit integers as strings and bytes as base64.
  */
 import { type Bytes, fromArray, toArray } from "../../systems/etcd/core/api/bytes.ts";
 import {
@@ -22,23 +22,23 @@ export type Json = null | boolean | number | string | readonly Json[] | { readon
 
 // ── reading ──
 
-/** An empty text is an empty message; what stands behind the first value is not looked at. */
+/** Empty text is an empty message. Anything after the first value is ignored. */
 export function readMessage<T>(of: Descriptor<T>, text: string): T {
   return messageOf(of, firstValue(text)) as T;
 }
 
-/** Of a stream: one message after the other. */
+/** Reads the concatenated messages of a streaming request. */
 export function readMessages<T>(of: Descriptor<T>, text: string): readonly T[] {
   return allValues(text).map((value) => messageOf(of, value) as T);
 }
 
 function messageOf(of: Descriptor, given: Value): object {
   if (given === null) return create(of) as object;
-  if (!(given instanceof Map)) throw new JsonProblem(`${of.name} is no object`);
+  if (!(given instanceof Map)) throw new JsonProblem(`${of.name} must be an object`);
   const value: Record<string, unknown> = { ...(create(of) as object) };
   for (const [key, field] of Object.entries(of.fields)) {
     const proto = protoName(key, field);
-    // If both names are there, the camelCase one counts.
+    // If both names are present, the camelCase one wins.
     const item = (given.get(camel(proto)) ?? given.get(proto)) as Value | undefined;
     if (item === undefined || item === null) continue;
     value[key] = field.repeated ? listOf(field, item) : valueOf(field, item);
@@ -79,7 +79,7 @@ function valueOf(field: Field, given: Value): unknown {
   }
 }
 
-/** Standard base64 with its padding; line ends within are skipped. Or a list of bytes, which Go's decoder takes too. */
+/** Accepts padded standard base64, ignoring line breaks, or an array of bytes, as Go's decoder does. */
 function bytesOf(given: Value): Bytes {
   if (Array.isArray(given)) return String.fromCharCode(...(given as readonly Value[]).map(byteOf));
   if (typeof given !== "string") throw new JsonProblem("base64 is needed");
@@ -97,12 +97,12 @@ function byteOf(given: Value): number {
   return Number(digits);
 }
 
-/** A whole number; in quotes it is JSON once more. */
+/** Parses an integer. The contents of a quoted value are parsed as JSON again. */
 function integerOf(given: Value, signed: boolean): bigint {
   if (typeof given === "string") {
     const [inner, ...more] = allValues(given);
     if (inner === undefined || typeof inner === "string" || more.length > 0)
-      throw new JsonProblem(`${given} is no whole number`);
+      throw new JsonProblem(`${given} is not an integer`);
     return inner === null ? 0n : integerOf(inner, signed);
   }
   const digits = writtenOf(given)?.digits;
@@ -117,12 +117,12 @@ export function writtenOf(given: Value): Written | null {
   return given !== null && typeof given === "object" && "digits" in given ? given : null;
 }
 
-/** By its name, or by its number. */
+/** Accepts an enum value's name or number. */
 function enumOf(field: Field, given: Value): string {
   const written = writtenOf(given);
   if (written !== null) return enumName(field, Number(integerOf(written, true)));
   const known = field.names?.find((name) => name === given && name !== UNRECOGNIZED);
-  if (known === undefined) throw new JsonProblem("no value of this enum");
+  if (known === undefined) throw new JsonProblem("unknown enum value");
   return known;
 }
 

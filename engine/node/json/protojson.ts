@@ -1,7 +1,9 @@
 /**
- * JSON as the gateway of etcd 3.6 and newer reads it (Go's protojson behind grpc-gateway 2): each field at most once, one
- * of a oneof; whole numbers however they are written, but not in a string with blanks; base64 of either alphabet, with its
- * padding or without; names of enums that it does not know count as not given. `json.ts` is what older ones do.
+ * Decodes JSON as the gateway of etcd 3.6 and later does (Go's protojson behind grpc-gateway 2). See `codec.ts` for
+ * older releases.
+ *
+ * Duplicate fields and multiple members of a oneof are errors. Integers may use any numeric notation, but a quoted one
+ * may not contain spaces. Base64 may use either alphabet, with or without padding. Unknown enum names are ignored.
  */
 import { type Bytes, fromArray } from "../../systems/etcd/core/api/bytes.ts";
 import {
@@ -16,25 +18,25 @@ import {
 import { camel, writtenOf } from "./codec.ts";
 import { allValues, Fields, firstValue, JsonProblem, type Value } from "./text.ts";
 
-/** Of which at most one may be given, by message. */
+/** The oneof fields of each message type. */
 const ONE_OFS: Readonly<Record<string, readonly string[]>> = {
   RequestOp: ["requestRange", "requestPut", "requestDeleteRange", "requestTxn"],
   WatchRequest: ["createRequest", "cancelRequest", "progressRequest"],
   Compare: ["version", "createRevision", "modRevision", "value", "lease"],
 };
 
-/** An empty text is an empty message; what stands behind the first value is not looked at. */
+/** Empty text is an empty message. Anything after the first value is ignored. */
 export function readMessage<T>(of: Descriptor<T>, text: string): T {
   return text.trim() === "" ? create(of) : (messageOf(of, firstValue(text)) as T);
 }
 
-/** Of a stream: one message after the other. */
+/** Reads the concatenated messages of a streaming request. */
 export function readMessages<T>(of: Descriptor<T>, text: string): readonly T[] {
   return allValues(text).map((value) => messageOf(of, value) as T);
 }
 
 function messageOf(of: Descriptor, fields: Value): object {
-  if (!(fields instanceof Fields)) throw new JsonProblem(`${of.name} is no object`);
+  if (!(fields instanceof Fields)) throw new JsonProblem(`${of.name} must be an object`);
   const value: Record<string, unknown> = { ...(create(of) as object) };
   const set = new Set<string>();
   for (const [key, field] of Object.entries(of.fields)) {
@@ -48,7 +50,7 @@ function messageOf(of: Descriptor, fields: Value): object {
     else value[key] = valueOf(field, item) ?? value[key];
   }
   if ((ONE_OFS[of.name] ?? []).filter((key) => set.has(key)).length > 1)
-    throw new JsonProblem(`${of.name} is one of several`);
+    throw new JsonProblem(`${of.name} has more than one field of a oneof`);
   return value;
 }
 
@@ -57,7 +59,7 @@ function listOf(field: Field, given: Value): readonly unknown[] {
   return (given as readonly Value[]).map((item) => valueOf(field, item)).filter((item) => item !== undefined);
 }
 
-/** Undefined when it counts as not given. */
+/** Returns undefined for a value that is ignored. */
 function valueOf(field: Field, given: Value): unknown {
   switch (field.kind) {
     case "bytes":
@@ -87,7 +89,7 @@ function bytesOf(given: Value): Bytes {
   if (typeof given !== "string") throw new JsonProblem("base64 is needed");
   const isUrl = /[-_]/u.test(given);
   const text = given.replaceAll(/[\r\n]/gu, "");
-  // Whether padding is needed goes by the length as it is given, line ends and all.
+  // The raw length, including line breaks, decides whether padding is expected.
   const shape = given.length % 4 === 0 ? /^(?:.{4})*(?:..==|...=)?$/u : /^(?:.{4})*(?:..|...)?$/u;
   const alphabet = isUrl ? /^[-A-Za-z0-9_]*={0,2}$/u : /^[A-Za-z0-9+/]*={0,2}$/u;
   if (!shape.test(text) || !alphabet.test(text) || (given.length % 4 !== 0 && text.includes("=")))
@@ -95,13 +97,13 @@ function bytesOf(given: Value): Bytes {
   return fromArray(Buffer.from(text, isUrl ? "base64url" : "base64"));
 }
 
-/** 10, 10.0 and 1e1 are the same; in quotes it is JSON once more. */
+/** 10, 10.0 and 1e1 are equivalent. The contents of a quoted value are parsed as JSON again. */
 function integerOf(given: Value, signed: boolean): bigint {
   if (typeof given === "string") {
     const inner = given.trim() === given && given !== "" ? firstValue(given) : null;
     const digits = writtenOf(inner)?.digits;
     if (digits === undefined || /[-+.\w]/u.test(given.charAt(digits.length)))
-      throw new JsonProblem(`${given} is no whole number`);
+      throw new JsonProblem(`${given} is not an integer`);
     return integerOf(inner, signed);
   }
   const [, minus, whole, fraction = "", exponent = "0"] =

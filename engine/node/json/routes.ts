@@ -1,4 +1,4 @@
-/** etcd's JSON gateway: which path is which call, and which HTTP status an error has (grpc-gateway 1.9). */
+/** Routes of etcd's JSON gateway, and its mapping from gRPC codes to HTTP statuses (grpc-gateway 1.9). */
 import { CODES, type EtcdError } from "../../systems/etcd/core/api/errors.ts";
 import type { StreamMethod, UnaryMethod } from "../../systems/etcd/core/api/methods.ts";
 import type { Rules } from "../../systems/etcd/core/releases.ts";
@@ -9,7 +9,7 @@ const LEASE_CALLS = {
   leases: "Lease/LeaseLeases",
 } as const;
 
-/** Both `/v3/lease/…` and `/v3/kv/lease/…` lead to the same. */
+/** These calls are served under both `/v3/lease/…` and `/v3/kv/lease/…`. */
 const leasePaths = Object.fromEntries(
   Object.entries(LEASE_CALLS).flatMap(([path, method]) => [
     [`/v3/lease/${path}`, method],
@@ -17,7 +17,7 @@ const leasePaths = Object.fromEntries(
   ]),
 );
 
-/** Those of 3.4, with HashKV where newer ones have it. */
+/** The routes of etcd 3.4, with HashKV at the path that later releases use. */
 const PATHS: Readonly<Record<string, UnaryMethod>> = {
   ...leasePaths,
   "/v3/kv/range": "KV/Range",
@@ -63,7 +63,7 @@ const PATHS: Readonly<Record<string, UnaryMethod>> = {
   "/v3/auth/role/revoke": "Auth/RoleRevokePermission",
 };
 
-/** They are still below the name that they had before, too. */
+/** The unary method at a path. The legacy `/v3beta/` prefix is accepted too. */
 export function unaryAt(path: string, rules: Rules): UnaryMethod | undefined {
   const method = PATHS[path.replace(/^\/v3beta\//u, "/v3/")];
   if (method === "Auth/AuthStatus" && !rules.authStatusCall) return undefined;
@@ -97,7 +97,7 @@ export function httpStatus({ code }: Pick<EtcdError, "code">, gateway: 1 | 2): n
   return STATUS[code] ?? 500;
 }
 
-/** What stands where no call is: below the gateway's paths it answers, elsewhere Go's server. */
+/** The 404 response. It comes from grpc-gateway under `/v3/`, and from Go's HTTP server elsewhere. */
 export function notFound(path: string, gateway: 1 | 2): object {
   const isOurs = /^\/v3(?:beta)?\//u.test(path);
   if (gateway === 2 && isOurs) return { status: 404, err: { code: CODES.NotFound, message: "Not Found" } };

@@ -1,32 +1,31 @@
 /**
- * JSON text as Go's decoder reads it: one value after the other, with nothing needed between them. Numbers stay as they
- * are written, since a reader of 64-bit integers takes `10` and not `1e1`.
+ * A JSON parser that behaves like Go's decoder: it reads consecutive values with no separator. Numbers keep their
+ * source text, because the 64-bit integer decoder accepts `10` but not `1e1`.
  */
 
-/** The text is no JSON, or not of the message that it should be. Only that it is so is compared, not Go's words for it. */
+/** Invalid JSON, or JSON that does not match the message type. The messages do not imitate Go's. */
 export class JsonProblem extends Error {
   override readonly name = "JsonProblem";
 }
 
-/** A number as it is written. */
+/** A number as source text. */
 export interface Written {
   readonly digits: string;
 }
 
 export type Value = null | boolean | string | Written | readonly Value[] | ReadonlyMap<string, Value>;
 
-/** An object, which knows the names that stood in it twice. */
+/** A JSON object that remembers its duplicate keys. */
 export class Fields extends Map<string, Value> {
   readonly repeated = new Set<string>();
 }
 
-/** The first value of a text; null when there is none. What stands behind it is not looked at. */
+/** Parses the first value and ignores the rest. Returns null for empty text. */
 export function firstValue(text: string): Value | null {
   const reader = new TextReader(text);
   return reader.atEnd() ? null : reader.value();
 }
 
-/** All of them. */
 export function allValues(text: string): readonly Value[] {
   const reader = new TextReader(text);
   const values: Value[] = [];
@@ -62,7 +61,7 @@ class TextReader {
     return digits === null ? this.#string() : { digits };
   }
 
-  /** Of two fields of one name the later counts. */
+  /** If a key is repeated, the last value wins. */
   #object(): ReadonlyMap<string, Value> {
     const fields = new Fields();
     if (this.#has("}")) return fields;
@@ -97,7 +96,7 @@ class TextReader {
   }
 
   #need(char: string): void {
-    if (!this.#has(char)) throw new JsonProblem(`${char} is needed at ${this.#at}`);
+    if (!this.#has(char)) throw new JsonProblem(`${char} expected at offset ${this.#at}`);
   }
 
   #has(char: string): boolean {

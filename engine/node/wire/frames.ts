@@ -1,4 +1,4 @@
-/** HTTP/2's frames (RFC 9113 §4, §6), and header blocks as a server may write them: all literal (RFC 7541 §6.2.2). */
+/** HTTP/2 framing (RFC 9113 §4, §6) and a header encoder that writes only literals (RFC 7541 §6.2.2). */
 export const PREFACE = Buffer.from("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n");
 export const HEAD_BYTES = 9;
 export const PAYLOAD_BYTES_MAX = 16_384;
@@ -14,7 +14,7 @@ export interface Frame {
   readonly payload: Buffer;
 }
 
-/** What ends a connection, with GOAWAY's code. */
+/** An HTTP/2 connection error. `code` is sent in GOAWAY. */
 export class Breach extends Error {
   override readonly name = "Breach";
   readonly code: number;
@@ -29,7 +29,7 @@ export function demand(isSo: boolean, code = ERROR.protocol): asserts isSo {
   if (!isSo) throw new Breach(code);
 }
 
-/** Null while it is not whole. */
+/** Parses the first frame, or returns null if it is incomplete. */
 export function firstFrame(bytes: Buffer): Frame | null {
   if (bytes.length < HEAD_BYTES) return null;
   const length = bytes.readUIntBE(0, 3);
@@ -39,7 +39,7 @@ export function firstFrame(bytes: Buffer): Frame | null {
   return { type: bytes.readUInt8(3), flags: bytes.readUInt8(4), stream: bytes.readUInt32BE(5) & 0x7fffffff, payload };
 }
 
-/** Of DATA and HEADERS: without padding and priority. */
+/** The payload of a DATA or HEADERS frame, without padding and priority fields. */
 export function contentOf({ type, flags, payload }: Frame): Buffer {
   const isPadded = (flags & FLAG.padded) !== 0;
   const from = (isPadded ? 1 : 0) + (type === TYPE.headers && flags & FLAG.priority ? 5 : 0);
@@ -69,7 +69,7 @@ export function headerBlock(headers: Readonly<Record<string, string>>): Buffer {
   return Buffer.from(fields.join(""), "latin1");
 }
 
-/** Of at most 16,000 bytes. */
+/** Encodes an HPACK string literal of at most 16,000 bytes. */
 function literal(text: string): string {
   const over = text.length - 127;
   const length = over < 0 ? [text.length] : over < 128 ? [127, over] : [127, 128 | (over & 127), over >> 7];

@@ -1,4 +1,4 @@
-/** gRPC's messages in a stream's bytes: each behind a flag for compression and its length. The errors are grpc-go's. */
+/** gRPC message framing: a compression flag and a length before each message. Error texts match grpc-go. */
 import { unzipSync } from "node:zlib";
 import type { Bytes } from "../../systems/etcd/core/api/bytes.ts";
 import { CODES, type EtcdError } from "../../systems/etcd/core/api/errors.ts";
@@ -29,12 +29,12 @@ export class MessageReader {
     this.#encoding = encoding;
   }
 
-  /** Bytes of a message that is not whole. */
+  /** Number of buffered bytes of an incomplete message. */
   get held(): number {
     return this.#unread.length;
   }
 
-  /** Nothing is to be read behind an error. */
+  /** Yields complete messages. The caller must stop reading after an error. */
   *read(bytes: Buffer): Generator<Bytes | EtcdError> {
     this.#unread += bytes.toString("latin1");
     while (this.#unread.length >= this.#needed) {

@@ -1,4 +1,4 @@
-/** One gRPC call, from a stream of HTTP/2 to a line into the world. Its messages pass unread. */
+/** Serves one gRPC call by relaying its messages, undecoded, between an HTTP/2 stream and the simulation. */
 import { clearTimeout, setTimeout } from "node:timers";
 import { type Bytes, fromText } from "../../systems/etcd/core/api/bytes.ts";
 import { CODES, type EtcdError } from "../../systems/etcd/core/api/errors.ts";
@@ -15,7 +15,7 @@ const PATHS = new Map<string, AnyMethod | "health" | "watch-health">([
   ["/grpc.health.v1.Health/Check", "health"],
   ["/grpc.health.v1.Health/Watch", "watch-health"],
 ]);
-/** HealthCheckResponse. */
+/** Encoded HealthCheckResponse messages. */
 const [SERVING, SERVICE_UNKNOWN] = ["\x08\x01", "\x08\x03"];
 const HEAD = { ":status": "200", "content-type": "application/grpc", "grpc-accept-encoding": ENCODINGS.join() };
 const UNIT_MS: Readonly<Record<string, number>> = { H: 3_600_000, M: 60_000, S: 1_000, m: 1, u: 1e-3, n: 1e-6 };
@@ -30,7 +30,7 @@ export class GrpcCall implements Request {
   readonly #line: Line;
   readonly #reply: Reply;
   readonly #reader: MessageReader;
-  /** What becomes of the next message; null when no more are taken. */
+  /** The handler for the next request message; null when no more are accepted. */
   #take: ((message: Bytes) => void) | null = null;
   #call: Call | null = null;
   #deadline: NodeJS.Timeout | undefined;
@@ -102,7 +102,7 @@ export class GrpcCall implements Request {
     };
   }
 
-  /** etcd says only that its process answers, and knows no service but the one without a name. */
+  /** etcd's health service reports only that the process responds, and knows only the empty service name. */
   #health(request: Bytes, watches: boolean): void {
     const isKnown = request === "" || request === "\n\0";
     if (isKnown || watches) this.#caller.message(isKnown ? SERVING : SERVICE_UNKNOWN, () => undefined);
@@ -111,7 +111,7 @@ export class GrpcCall implements Request {
 
   #setDeadline(timeout: string): void {
     const [, count, unit = ""] = /^(\d{1,8})([HMSmun])$/.exec(timeout) ?? [];
-    // A little late: a client that counts too has its own error for it, and a member that is cut off says nothing.
+    // Fire slightly late, so that a client with its own timer reports its own error, as with a partitioned member.
     const ms = Number(count) * (UNIT_MS[unit] ?? 0) + 500;
     const error = { code: CODES.DeadlineExceeded, message: "context deadline exceeded" };
     if (ms < TIMER_MS_MAX) this.#deadline = setTimeout(() => this.#finish(error), ms);

@@ -1,7 +1,7 @@
 declare module "hpack.js" {
   interface Decompressor {
     write(block: Buffer): void;
-    /** Throws on what is malformed. */
+    /** Throws on a malformed header block. */
     execute(): void;
     read(): { readonly name: string; readonly value: string } | null;
   }

@@ -1,4 +1,4 @@
-/** A connection to a member's port that speaks HTTP/1. */
+/** Serves HTTP/1 on a member's port: the JSON gateway, WebSocket upgrades and health probes. */
 import { createServer, IncomingMessage, type ServerResponse } from "node:http";
 import type { Socket } from "node:net";
 import type { Line } from "../client-connection.ts";
@@ -36,7 +36,7 @@ export function serveHttp1(socket: Socket, line: Line, options: HttpOptions): vo
   const server = createServer({ keepAliveTimeout: IDLE_MS, IncomingMessage: Request }, (request, response) => {
     open += 1;
     if (open > PIPELINED_MAX) return void socket.destroy();
-    request.on("end", () => response.writableEnded || socket.setTimeout(0)); // a watch or a lock may say nothing for long
+    request.on("end", () => response.writableEnded || socket.setTimeout(0)); // a watch or a lock call may be idle for a long time
     response.on("close", () => (open -= 1));
     serve(line, request, response, options).catch(() => socket.destroy());
   });

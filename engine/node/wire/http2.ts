@@ -1,6 +1,6 @@
 /**
- * A server's side of HTTP/2, as far as gRPC needs it. Node's own will not do: it refuses the `:authority` that some clients
- * make of `http://…` endpoints, and answers pings itself, which a paused member must not.
+ * A minimal HTTP/2 server for gRPC. `node:http2` is unsuitable: it rejects the `:authority` that some clients derive
+ * from `http://…` endpoints, and it answers pings itself, which a paused member must not do.
  */
 import type { Socket } from "node:net";
 import hpack from "hpack.js";
@@ -25,17 +25,17 @@ import { type Reply, Replies } from "./replies.ts";
 
 export type Headers = ReadonlyMap<string, string>;
 
-/** Takes what comes on one stream. */
+/** Receives the request data of one stream. */
 export interface Request {
   data(bytes: Buffer): void;
   end(): void;
-  /** Whoever ended the stream. */
+  /** Called when either side closes the stream. */
   closed(): void;
 }
 
 const STREAMS_MAX = 10_000;
 const HEADER_BYTES_MAX = 65_536;
-/** Room is given back when so much has come, of HTTP/2's first window of 65,535. */
+/** A WINDOW_UPDATE is sent after this many bytes. The initial window is 65,535. */
 const GIVE_BACK_BYTES = 16_384;
 const SETTING = { table: 1, streams: 3, window: 4 };
 
@@ -57,7 +57,7 @@ export class Http2Connection {
   #unread: Buffer = Buffer.alloc(0);
   #hasPreface = false;
   #lastStream = 0;
-  /** HEADERS whose block goes on in the next frame. */
+  /** A HEADERS frame that awaits its CONTINUATION. */
   #begun: Frame | null = null;
 
   constructor(socket: Socket, line: Line, clock: Clock, serve: (headers: Headers, reply: Reply) => Request) {

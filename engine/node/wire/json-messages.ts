@@ -1,4 +1,4 @@
-/** The texts of etcd's JSON gateway, which are the same over HTTP and over WebSocket. */
+/** Request and response bodies of etcd's JSON gateway, shared by HTTP and WebSocket. */
 import { STATUS_CODES } from "node:http";
 import { type Bytes, fromArray, toArray } from "../../systems/etcd/core/api/bytes.ts";
 import { CODES, type EtcdError } from "../../systems/etcd/core/api/errors.ts";
@@ -13,7 +13,7 @@ import * as protojson from "../json/protojson.ts";
 import { gatewayOf } from "../release.ts";
 import { tooLarge } from "./grpc-messages.ts";
 
-/** The largest message in base64, with room. */
+/** Fits the largest message in base64, with headroom. */
 export const BODY_BYTES_MAX = 2 * MESSAGE_BYTES_MAX;
 const MESSAGES_MAX = 10_000;
 

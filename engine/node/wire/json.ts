@@ -1,4 +1,6 @@
-/** etcd's JSON gateway. As there, a request is turned into protobuf and goes the way of any other. */
+/**
+ * Serves etcd's JSON gateway over HTTP. As in etcd, a request is converted to protobuf and handled like a gRPC call.
+ */
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { EtcdError } from "../../systems/etcd/core/api/errors.ts";
 import { type AnyMethod, isStream } from "../../systems/etcd/core/api/methods.ts";
@@ -46,7 +48,7 @@ export async function serveJson(
   call.halfClose();
 }
 
-/** All is read, so that the client listens; no more is kept than may be. */
+/** Drains an oversized body without buffering it, so that the client goes on to read the error response. */
 async function bodyOf(line: Line, request: IncomingMessage): Promise<string | EtcdError> {
   let [text, length] = ["", 0];
   for await (const chunk of request.setEncoding("utf8") as AsyncIterable<string>) {

@@ -25,7 +25,7 @@ type Probe = (request: ProbeRequest) => Promise<{ readonly status: number; reado
 type Check = (request: ProbeRequest) => Promise<string | null>;
 
 const REQUEST_TIMEOUT_MS = 7_000;
-/** Of the request that 3.4's `/health` sends through the log. */
+/** The timeout of the quorum read that `/health` performs in etcd 3.4. */
 const QUORUM_GET_TIMEOUT_MS = 1_000;
 const DEADLINE_EXCEEDED: EtcdError = { code: CODES.DeadlineExceeded, message: "context deadline exceeded" };
 

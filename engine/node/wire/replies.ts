@@ -1,4 +1,4 @@
-/** What goes out on an HTTP/2 connection, as fast as the client's windows allow (RFC 9113 §5.2). */
+/** Writes the responses of an HTTP/2 connection, subject to flow control (RFC 9113 §5.2). */
 import type { Socket } from "node:net";
 import type { Line } from "../client-connection.ts";
 import { demand, ERROR, FLAG, frame, headerBlock, PAYLOAD_BYTES_MAX, TYPE, words } from "./frames.ts";
@@ -7,7 +7,7 @@ type Fields = Readonly<Record<string, string>>;
 
 export interface Reply {
   head(headers: Fields): void;
-  /** @param sent when the client's windows have taken all of it */
+  /** @param sent called once flow control has let all the bytes through */
   data(bytes: Buffer, sent?: () => void): void;
   end(trailers: Fields): void;
 }
@@ -21,7 +21,7 @@ interface Stream {
 
 const FIRST_WINDOW = 65_535;
 const WINDOW_MAX = 2 ** 31 - 1;
-/** About what the objects of a stream, and of a write, take. */
+/** Approximate memory overhead of a stream and of a write. */
 const [STREAM_BYTES, WRITE_BYTES] = [4_096, 512];
 const EMPTY_TABLE = Buffer.of(0x20);
 
@@ -89,12 +89,12 @@ export class Replies {
     this.#firstWindow = bytes;
   }
 
-  /** A client that names a size for its table must be told one, though we never use it (RFC 7541 §4.2). */
+  /** After SETTINGS_HEADER_TABLE_SIZE, send a table size update even though the table is unused (RFC 7541 §4.2). */
   emptyTable(): void {
     this.#owesTableSize = true;
   }
 
-  /** All frames of one turn leave together. */
+  /** Corks the socket, so that all frames written in one tick are sent together. */
   write(bytes: Buffer): void {
     const socket = this.#socket;
     if (!socket.writable) return;

@@ -1,6 +1,7 @@
 /**
- * The scenes of a run that nobody scripted: the few notes that change its course, numbered from its start. They are part
- * of the fold, so they are the same however the run was played, replayed or gone back in.
+ * Picks the scenes of an unscripted run: the few notes that change its course, numbered from the start.
+ *
+ * This is part of the trace reducer, so the scenes are the same after any replay or seek.
  */
 import { type Micros, MS } from "../../base/units.ts";
 import { linkKey, type ProcessId } from "../../sim/command.ts";
@@ -11,7 +12,7 @@ import type { RunConfig } from "../config.ts";
 
 export interface ChronicleState {
   readonly scenes: readonly RunScene[];
-  /** What was told, and is no news again until somebody acts or is elected. */
+  /** Keys of scenes already reported. They are not repeated until the next fault or election. */
   readonly said: readonly string[];
 }
 
@@ -20,7 +21,7 @@ interface Cluster {
   readonly cuts: readonly string[];
 }
 
-/** Beside every fault and its end. */
+/** Notes that can become scenes, in addition to all faults and repairs. */
 const HEARD = new Set([
   ...["write", "read"].flatMap((call) => ["asked", "done", "refused", "unknown"].map((how) => `${call}-${how}`)),
   "became-leader",
@@ -43,7 +44,7 @@ export class Chronicle {
   #said: readonly string[];
   #heard: Note[] = [];
   #fresh = 0;
-  /** What comes before only sets the stage. */
+  /** Notes before this time belong to the warm-up and are ignored. */
   readonly #from: Micros;
   readonly #tick: Micros;
   readonly #cluster: () => Cluster;
@@ -56,13 +57,13 @@ export class Chronicle {
     this.#cluster = cluster;
   }
 
-  /** Any note. Most are no scene. */
+  /** Called for every note; keeps those that may become scenes. */
   hear(note: Note): void {
     const isHeard = HEARD.has(note.what) || note.what.startsWith("outside-");
     if (isFault(note) || isHeard || CAMPAIGNS.has(note.what) || isBehind(note)) this.tell(note);
   }
 
-  /** Only a process that recovers a log has a note of its restart. */
+  /** Adds a restart note, which otherwise only processes that recover a log would have. */
   see({ id, at, process, event, incarnation }: TraceEvent): void {
     if (event.type === "booted" && incarnation > 1)
       this.tell({ event: id, at, process, what: "restarted", means: "fault", figures: {} });
@@ -72,7 +73,7 @@ export class Chronicle {
     if (note.at >= this.#from) this.#heard.push(note);
   }
 
-  /** Once the event has changed the picture: a scene says how the cluster stands after it. */
+  /** Call after the event has updated the view, because a scene describes the cluster after its event. */
   settle(): void {
     if (this.#heard.length === 0) return;
     for (const note of this.#heard) this.#judge(note);
@@ -90,7 +91,7 @@ export class Chronicle {
 
   #fault(note: Note): void {
     const last = this.#scenes.at(-1);
-    // A start is told by the machine that is switched on, by its process, and by the log that it recovers.
+    // A start is reported up to three times: by the machine, by the process and by log recovery.
     if (note.what === "restarted" && last?.process === note.process && /^(restarted|spawned)$/.test(last.what)) return;
     this.#said = [];
     const cluster = this.#cluster();
@@ -98,7 +99,7 @@ export class Chronicle {
     this.#add(note, isOfCluster ? quorumOf(cluster) : null);
   }
 
-  /** One that cannot win asks for ever, and is told of once. */
+  /** A candidate without a quorum campaigns forever, so it is reported only once. */
   #campaign(note: Note): void {
     const quorum = quorumOf(this.#cluster(), note.process);
     if (quorum !== null && quorum.together < quorum.needs) {
@@ -126,7 +127,7 @@ export class Chronicle {
     this.#fresh += 1;
   }
 
-  /** Those since the last call. */
+  /** Returns the scenes added since the last call. */
   takeFresh(): readonly RunScene[] {
     const fresh = this.#fresh === 0 ? [] : this.#scenes.slice(-this.#fresh);
     this.#fresh = 0;
@@ -139,9 +140,9 @@ export class Chronicle {
 }
 
 /**
- * Null where one count says nothing: servers that do not vote, and two majorities at once.
+ * Counts connected voters. Null if one count is meaningless: without voters, or in a joint configuration.
  *
- * @param around whose side is counted; left out, the leader's or else the largest
+ * @param around the member whose side is counted. Default: the leader's side, or else the largest
  */
 function quorumOf({ members, cuts }: Cluster, around: ProcessId | null = null): Quorum | null {
   const conf = members.toSorted((a, b) => b.applied - a.applied).find((member) => member.conf?.voters[0])?.conf;

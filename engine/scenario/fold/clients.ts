@@ -1,4 +1,4 @@
-/** The clients: where their programs stand, and what became of their requests. */
+/** Reduces trace events to the view of each client: its current step and the outcomes of its requests. */
 import type { ReplicaEvent, RequestKey } from "../../replica/events.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { AnyEvent, TraceEvent } from "../../sim/events.ts";
@@ -7,7 +7,7 @@ import { type Notes, reasonFigures } from "./notes.ts";
 
 export type ClientDraft = { -readonly [K in keyof ClientView]: ClientView[K] } & {
   changed: boolean;
-  /** Lists that nobody was told of yet: they may change in place. */
+  /** Lists that have not been published in a view yet, and so can be mutated in place. */
   untold: { writes: boolean; reads: boolean };
 };
 
@@ -40,7 +40,10 @@ export class Clients {
     for (const [key, owner] of state.owners) this.#owners.set(key, owner);
   }
 
-  /** For an event of this client's; null when it is no client. There are few: looking is faster than a map. */
+  /**
+   * Returns the client's mutable view and marks it changed, or null if `id` is not a client. There are few clients, so
+   * a linear search beats a map.
+   */
   draft(id: ProcessId): ClientDraft | null {
     const client = this.#find(id);
     if (client !== null) client.changed = true;
@@ -111,24 +114,24 @@ export class Clients {
     }
   }
 
-  /** Its program is gone with all it knew. */
+  /** Resets the view after the client crashed. */
   wentDown(client: ClientDraft): void {
     client.step = "idle";
     client.member = null;
   }
 
-  /** Whose request an entry with this key will be. */
+  /** Remembers which client request the entry with this key belongs to. */
   owns({ client, request, key }: ReplicaEvent & { type: "request-received" }): void {
     this.#owners.set(key, { client: client as ProcessId, request });
     if (this.#owners.size > OWNERS_KEPT) deleteOldest(this.#owners);
   }
 
-  /** Some log holds the entry of a request. */
+  /** Called when a request's entry is appended to a log. */
   found(key: RequestKey, term: number, index: number): void {
     const owner = this.#owners.get(key);
     const client = owner === undefined ? null : this.#find(owner.client);
     const write = client?.writes.find(({ request }) => request === owner?.request);
-    if (owner !== undefined) this.#owners.delete(key); // the first log to hold it tells where it stands
+    if (owner !== undefined) this.#owners.delete(key); // the first append determines the position
     if (client === null || write === undefined || write.entry !== null) return;
     set(client, "writes", write.request, { entry: { term, index } });
     client.changed = true;
@@ -149,7 +152,7 @@ export class Clients {
   }
 }
 
-/** What it shows is told from now on, and does not change any more. */
+/** Publishes the draft. Its lists must be copied before the next change. */
 function viewOf(client: ClientDraft): ClientView {
   const { id, liveness, step, member, writes, reads, untold } = client;
   untold.writes = false;
@@ -167,7 +170,7 @@ function own<Kind extends Requests>(client: ClientDraft, kind: Kind): RequestOf<
   return list as RequestOf<Kind>[];
 }
 
-/** The oldest goes when there are too many. */
+/** Appends a request and evicts the oldest beyond `REQUESTS_SHOWN`. */
 function add<Kind extends Requests>(client: ClientDraft, kind: Kind, request: RequestOf<Kind>): void {
   const list = own(client, kind);
   list.push(request);

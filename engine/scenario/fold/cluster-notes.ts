@@ -1,6 +1,6 @@
 import type { Meanings } from "../../sim/meaning.ts";
 
-/** The notes of every cluster, with what each means. Commands and systems have their own. */
+/** The category of each note that any cluster can produce. Commands and systems define further notes. */
 export const CLUSTER_NOTES = {
   partitioned: "harm",
   cut: "harm",

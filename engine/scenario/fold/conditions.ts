@@ -1,4 +1,4 @@
-/** The conditions under which a cluster works: what is cut, what is slow, how its members are set. */
+/** Reduces trace events to the cluster's environment: cut links, slow links and disks, and member settings. */
 import { byLengthThenUnits } from "../../base/compare.ts";
 import { type Micros, MS } from "../../base/units.ts";
 import { type LinkEnds, linkKey, type LinkQuality, type ProcessId, type Settings } from "../../sim/command.ts";
@@ -11,7 +11,7 @@ import type { Members } from "./members.ts";
 import type { Notes } from "./notes.ts";
 import { NO_UPKEEP, upkeepAfter } from "./upkeep.ts";
 
-/** What is not the same object as before has changed. */
+/** Fields are immutable, so changes are detected by identity. */
 export interface ConditionsView {
   readonly cuts: readonly string[];
   readonly network: LinkQuality;
@@ -46,7 +46,7 @@ export class Conditions {
     this.#notes = notes;
   }
 
-  /** Before the member's own picture changes. */
+  /** Call before the event updates the member's view. */
   addUpkeep(member: MemberView, event: AnyEvent): void {
     const upkeep = upkeepAfter(this.view.upkeep, member, event);
     if (upkeep !== this.view.upkeep) this.view = { ...this.view, upkeep };
@@ -92,7 +92,7 @@ export class Conditions {
     }
   }
 
-  /** An fsync that outlasts a heartbeat is news: it is why a leader falls silent. */
+  /** Notes an fsync that takes longer than a heartbeat interval, because it explains a silent leader. */
   syncBegan(traced: TraceEvent, endsAt: Micros): void {
     const takes = endsAt - traced.at;
     if (takes > this.#heartbeat) this.#notes.add(traced, "disk-waits", { ms: inMs(takes) });
@@ -117,7 +117,7 @@ export class Conditions {
     this.view = { ...this.view, slow: { ...this.view.slow, ...change } };
   }
 
-  /** @param ways all that is cut now, or all that carries again */
+  /** @param ways the keys of all links that are cut, or of those just restored */
   #noteLinks(traced: TraceEvent, what: "cut" | "mended", links: readonly LinkEnds[], ways: readonly string[]): void {
     const [first] = links;
     if (first === undefined) return;
@@ -128,12 +128,12 @@ export class Conditions {
       return this.#notes.add(traced, "healed", {});
     if (links.length <= 2) return this.#notes.add(traced, what, { from: first.from, to: first.to });
     const groups = what === "cut" ? this.#groups() : [];
-    // Members that still reach each other by another way, or of whom none was meant, are not split.
+    // It is not a partition if the members are still connected indirectly, or if only client links were cut.
     if (groups.length < 2) return this.#notes.add(traced, `${what}-many`, { count: links.length });
     this.#notes.add(traced, "partitioned", { count: links.length, groups: groups.join(" | ") });
   }
 
-  /** Whether `links` are all its own, and `ways` all that there are between it and the members. */
+  /** Whether all `links` touch `id`, and `ways` includes every link between `id` and the members. */
   #isAlone(id: ProcessId, links: readonly LinkEnds[], ways: readonly string[]): boolean {
     const isWay = (from: ProcessId, to: ProcessId): boolean => ways.includes(linkKey({ from, to }));
     return (
@@ -142,7 +142,7 @@ export class Conditions {
     );
   }
 
-  /** The processes that can still reach each other, both ways or one: a group is a few names apart by blanks. */
+  /** The connected components of the members, counting one-way links. Each is a space-separated list of ids. */
   #groups(): string[] {
     const cut = new Set(this.view.cuts);
     const left = new Set(this.#members.all().map(({ id }) => id));

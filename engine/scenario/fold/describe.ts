@@ -1,4 +1,4 @@
-/** Raft's messages and the parts of a connection, for the stage. What they carry, its system describes. */
+/** Labels Raft messages and TCP segments for display. Each system labels its own payloads. */
 import { unreachable } from "../../base/assert.ts";
 import type { Message } from "../../raft/types.ts";
 import type { ServiceMessage } from "../../replica/replica.ts";

@@ -1,4 +1,4 @@
-/** Messages on their way. Each is kept as the trace told of it, and described only if a picture is taken while it travels. */
+/** Tracks messages in flight. Each is stored as its trace event and labelled only if a frame shows it. */
 import { Passing } from "../../base/passing.ts";
 import type { Micros } from "../../base/units.ts";
 import type { Message } from "../../raft/types.ts";
@@ -15,16 +15,16 @@ export interface Travelling {
   readonly from: ProcessId;
   readonly sentAt: Micros;
   readonly heldAt: Micros | null;
-  /** What the trace told of it; `arrivesAt` and `lost` as they are now. */
+  /** The `sent` event, with `arrivesAt` and `lost` kept up to date. */
   readonly event: Sent;
 }
 
-/** What is kept of one; whether the page has heard of it, and whether it has changed since. */
+/** `known`: the page has received this message. `changed`: it has changed since the last delta. */
 type Kept = Travelling & { known: boolean; changed: boolean };
 
-/** How long a message that was taken from its way is still shown there. */
+/** How long a message dropped in flight stays visible. */
 const LOST_LINGERS: Micros = 10_000;
-/** Lost messages are looked through when there are more than this, though no picture was taken. */
+/** Above this many messages, lost ones are pruned without waiting for the next delta. */
 const PRUNED_ABOVE = 10_000;
 
 export class Flights {
@@ -56,19 +56,19 @@ export class Flights {
     if (flight === undefined) return;
     const { sentAt, event } = flight;
     const { arrivesAt } = event;
-    // What is lost on arrival has been seen to travel; what is taken from its way is shown as lost where it was.
+    // A message lost on arrival has finished its trip. One dropped in flight is shown as lost where it was.
     if (why === "receiver-down" || why === "closed" || arrivesAt === null || arrivesAt <= at) return this.land(id);
     const gone = { ...event, lost: why, arrivesAt: sentAt + 2 * (at - sentAt) + LOST_LINGERS };
     this.#change(flight, { heldAt: null, event: gone });
   }
 
-  /** It stays where it is until it is released. */
+  /** Freezes a message in place until it is released. */
   stopped(at: Micros, id: MessageId): void {
     const flight = this.#travelling.get(id);
     if (flight !== undefined) this.#change(flight, { heldAt: at });
   }
 
-  /** It goes on from where it stood, as if it had been sent so long ago that it is there now. */
+  /** Backdates `sentAt` so that the message continues from where it stopped. */
   released(at: Micros, id: MessageId, arrivesAt: Micros): void {
     const flight = this.#travelling.get(id);
     if (flight === undefined) return;
@@ -83,7 +83,7 @@ export class Flights {
     return this.#travelling.values().map((flight) => this.#describe(flight));
   }
 
-  /** What came and went since the last call. */
+  /** Returns the messages that changed or landed since the last call. */
   takeChanges(at: Micros): { readonly flights: Flight[]; readonly landed: MessageId[] } {
     this.#prune(at);
     const flights: Flight[] = [];

@@ -1,11 +1,10 @@
 /**
- * The fold: from the events of a trace to the picture's facts, and what changed since the picture was last told.
+ * The trace reducer: folds trace events into the view model and produces deltas for the page.
  *
- * Nothing here asks a process anything; what is not in the trace is not in the picture. Drafts are changed in place (a
- * fold at full speed sees hundreds of thousands of events a second) and copied when a delta is taken, once a frame.
+ * It never queries a process, so the view shows only what is in the trace. It handles hundreds of thousands of events a
+ * second, so drafts are mutated in place and copied once per frame, when a delta is taken.
  *
- * It stands here and not beside the view in `trace/`: what a picture shows needs the events of Raft, of clients and of each
- * system, and only this floor knows them all.
+ * It is here and not in `trace/` because it needs the event types of Raft, the clients and every system.
  */
 import { Tail } from "../../base/tail.ts";
 import type { Micros } from "../../base/units.ts";
@@ -33,13 +32,13 @@ import { Notes, type NotesState } from "./notes.ts";
 import { fromEach, type Parts } from "./parts.ts";
 import { Leaderships } from "./leaderships.ts";
 
-/** How often what one can step to has happened. */
+/** Counts of message events and role changes, used to step to the next one. */
 export interface Counts {
   readonly messages: number;
   readonly roles: number;
 }
 
-/** Everything that the fold knows, as plain data. */
+/** The reducer's complete state, as plain data. */
 export interface FoldState {
   readonly at: Micros;
   readonly n: number;
@@ -61,7 +60,7 @@ export class Fold {
   #n = 0;
   #messages: number;
   #violation: ViolationView | null;
-  /** What the page was told last; what is not the same object has changed. */
+  /** The values in the last delta. Changes are detected by identity. */
   #told: Partial<Delta>;
   readonly #conditions: Conditions;
   readonly #notes: Notes;
@@ -97,7 +96,7 @@ export class Fold {
     return { messages: this.#messages, roles: this.#members.roles };
   }
 
-  /** The moment up to which it has seen everything, and what the checks say. */
+  /** Sets the position that the reducer has reached and the current invariant violation. */
   settle(at: Micros, n: number, violation: ViolationView | null): void {
     this.#at = at;
     this.#n = n;
@@ -117,13 +116,13 @@ export class Fold {
     const { process, event } = traced;
     if (this.#addMessage(traced, event)) return;
     if (process === null) return this.#conditions.add(traced, event);
-    // Nine of ten of the others are a member's, so it is looked for before the clients.
+    // Nine in ten of the remaining events belong to members, so look there first.
     const member = this.#members.draft(process);
     if (member !== null) return this.#addMember(traced, process, member);
     const { type } = event;
     if (type === "spawned") return this.#members.spawn(traced, process);
     const client = this.#clients.draft(process);
-    // Others have no part in the picture of the cluster: a lab's resource, a sentinel.
+    // Other processes, such as a lab's resource or a Redis sentinel, are not in the cluster view.
     if (client === null) return;
     this.#notes.addAsItIs(traced);
     this.#chronicle.see(traced);
@@ -186,7 +185,7 @@ export class Fold {
     return delta;
   }
 
-  /** Everything, for one that knows nothing. */
+  /** The complete view, for a receiver with no prior state. */
   keyframe(): Delta {
     this.delta();
     return {
@@ -224,7 +223,7 @@ export class Fold {
     };
   }
 
-  /** @returns whether the event was one of a message's coming and going */
+  /** @returns whether the event was a message event */
   #addMessage(traced: TraceEvent, event: AnyEvent): boolean {
     switch (event.type) {
       case "sent":
@@ -255,7 +254,7 @@ export class Fold {
   }
 }
 
-/** How any process is after each of these, member or client. */
+/** The liveness of a member or client after each of these events. */
 const LIVENESS: Readonly<Partial<Record<AnyEvent["type"], Liveness>>> = {
   booted: "running",
   resumed: "running",

@@ -1,4 +1,4 @@
-/** Who led when. Two may overlap: a leader that was cut off does not know yet. */
+/** Tracks leadership intervals. Two can overlap, because a partitioned leader does not know that it was replaced. */
 import type { Micros } from "../../base/units.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { LeadershipInterval } from "../../trace/view.ts";
@@ -32,7 +32,7 @@ export class Leaderships {
     return [...this.#leaderships];
   }
 
-  /** Those from the first that changed since the last call on; null when none did. */
+  /** Returns the intervals from the first one changed since the last call, or null if none changed. */
   takeChanges(): { readonly from: number; readonly leaderships: readonly LeadershipInterval[] } | null {
     const from = this.#changedFrom;
     if (from === NONE) return null;

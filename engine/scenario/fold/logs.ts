@@ -1,4 +1,4 @@
-/** Each member's log as cells, the newest `LOG_WINDOW` of them at least. */
+/** The view of each member's log. At least the newest `LOG_WINDOW` entries are kept. */
 import { assert, present } from "../../base/assert.ts";
 import { Tail, type TailState } from "../../base/tail.ts";
 import type { EntryShown } from "../../replica/events.ts";
@@ -17,7 +17,7 @@ export type LogsState = readonly (readonly [ProcessId, TailState<LogCell>])[];
 
 export class Logs {
   readonly #logs = new Map<ProcessId, Log>();
-  /** What was appended last, and as what: the members of a cluster append the same entries. */
+  /** Caches the last entry and its cell, because all members append the same entries. */
   #recent: EntryShown | null = null;
   #cell: LogCell = { term: 0, kind: "no-op", label: "" };
 
@@ -25,7 +25,7 @@ export class Logs {
     for (const [id, cells] of state) this.#logs.set(id, { cells: Tail.from(cells), changedFrom: NONE });
   }
 
-  /** The log of `id` is empty, and begins behind entry `index`. */
+  /** Empties the log of `id`, which then starts after `index`. */
   reset(id: ProcessId, index: number): void {
     this.#logs.set(id, { cells: new Tail(index + 1), changedFrom: index + 1 });
   }
@@ -48,7 +48,7 @@ export class Logs {
     if (index - cells.start >= 2 * LOG_WINDOW) cells.forget(index - LOG_WINDOW);
   }
 
-  /** Cells from `index` on are gone. False when there were none. */
+  /** Truncates the log from `index` on. Returns false if there was nothing to remove. */
   cut(id: ProcessId, index: number): boolean {
     const log = this.#of(id);
     if (index > log.cells.last) return false;
@@ -57,7 +57,7 @@ export class Logs {
     return true;
   }
 
-  /** Cells up to `index` are gone. */
+  /** Drops the cells up to `index`. */
   compact(id: ProcessId, index: number): void {
     const log = this.#of(id);
     log.cells.forget(Math.min(index, log.cells.last));

@@ -1,4 +1,4 @@
-/** The members: role, term, log, timers, disk, as their events tell. */
+/** Reduces trace events to the view of each member: role, term, log, timers and disk. */
 import type { ConfState, NodeId } from "../../raft/types.ts";
 import type { EntryShown, ReplicaEvent } from "../../replica/events.ts";
 import type { ProcessId } from "../../sim/command.ts";
@@ -9,7 +9,7 @@ import type { Logs } from "./logs.ts";
 import { entryText, type Notes, reasonFigures } from "./notes.ts";
 import type { Leaderships } from "./leaderships.ts";
 
-/** Its progress is its own object, and changes in place: a leader learns something five times for each write. */
+/** A mutable member view. `progress` is updated in place, because a leader changes it five times per write. */
 export type MemberDraft = { -readonly [K in keyof Omit<MemberView, "progress">]: MemberView[K] } & {
   progress: Record<string, ProgressShown> | null;
 };
@@ -18,20 +18,20 @@ type Of<Type extends ReplicaEvent["type"]> = Extract<ReplicaEvent, { type: Type 
 
 interface Kept {
   readonly draft: MemberDraft;
-  /** Since the last delta. */
+  /** Whether it changed since the last delta. */
   changed: boolean;
 }
 
 export class Members {
   readonly #members = new Map<ProcessId, Kept>();
-  /** Whose event was the last: several of one member follow each other, and a map is slower than a look at it. */
+  /** Caches the member of the last event. Events of one member come in runs, and this is faster than a map lookup. */
   #recent: Kept | undefined;
   #gone: ProcessId[] = [];
   readonly #logs: Logs;
   readonly #clients: Clients;
   readonly #leaderships: Leaderships;
   readonly #notes: Notes;
-  /** How often a role has changed. */
+  /** Number of role changes so far. */
   roles: number;
 
   constructor(
@@ -47,7 +47,7 @@ export class Members {
     for (const member of members) this.#members.set(member.id, { draft: copyOf(member), changed: false });
   }
 
-  /** For an event of this member's; null when it is no member. */
+  /** Returns the member's mutable view and marks it changed, or null if `id` is not a member. */
   draft(id: ProcessId): MemberDraft | null {
     const recent = this.#recent;
     const kept = recent?.draft.id === id ? recent : this.#members.get(id);
@@ -67,7 +67,7 @@ export class Members {
       if (kept.changed) members.push(viewOf(kept.draft));
       kept.changed = false;
     }
-    // A machine may be taken away and switched on again between two pictures.
+    // A machine may be retired and spawned again between two deltas.
     const gone = this.#gone.filter((id) => !this.#members.has(id));
     this.#gone = [];
     return { members, gone };
@@ -92,10 +92,10 @@ export class Members {
   }
 
   /**
-   * What happens at every write or heartbeat: nine of ten events. A switch over strings looks at one case after the
-   * other, so these have one to themselves.
+   * Handles the events of every write or heartbeat, nine in ten of all. A string switch tests its cases in order, so
+   * these have their own.
    *
-   * @returns false when it is none of these
+   * @returns false for any other event
    */
   addFrequent(traced: TraceEvent, member: MemberDraft, event: AnyEvent): boolean {
     switch (event.type) {
@@ -140,7 +140,7 @@ export class Members {
     }
   }
 
-  /** What the world does to a member, besides what it does to any process. */
+  /** Handles the simulator's lifecycle and disk events for a member. */
   addWorld(traced: TraceEvent, member: MemberDraft, event: AnyEvent): void {
     switch (event.type) {
       case "booted":
@@ -236,7 +236,7 @@ export class Members {
     }
   }
 
-  /** What changes nothing in the picture of the member and is worth a line. */
+  /** Handles events that produce a note but do not change the member's view. */
   #noteOnly(traced: TraceEvent, event: AnyEvent): void {
     const notes = this.#notes;
     switch (event.type) {
@@ -312,7 +312,7 @@ export class Members {
       this.#leaderships.begin(member.id, term, traced.at);
     }
     if (role === "follower" && from === "follower") return;
-    // A pre-candidate asks about the next term, and stays in its own.
+    // A pre-candidate asks for votes in the next term without incrementing its own.
     this.#notes.add(traced, `became-${role}`, {
       term: role === "pre-candidate" ? term + 1 : term,
       ...reasonFigures(event.why),
@@ -336,14 +336,14 @@ export class Members {
     this.#notes.add(traced, "truncated", { index: from, count });
   }
 
-  /** Entries from `index` on are gone. */
+  /** Truncates the log from `index` on. */
   #cutLog(member: MemberDraft, index: number): void {
     if (!this.#logs.cut(member.id, index)) return;
     member.lastIndex = index - 1;
     member.durable = Math.min(member.durable, member.lastIndex);
   }
 
-  /** The leader's word for all: every member switches when it applies the entry. */
+  /** Every member switches configuration when it applies the entry, so only the leader's switch gets a note. */
   #confNote(traced: TraceEvent, { role, conf }: MemberView): void {
     if (role !== "leader" || conf === null) return;
     this.#notes.add(traced, conf.votersOutgoing.length > 0 ? "conf-joint" : "conf-switched", {
@@ -358,7 +358,7 @@ function copyOf(member: MemberView): MemberDraft {
   return { ...member, progress: member.progress === null ? null : { ...member.progress } };
 }
 
-/** A copy for the picture, where a learner is called one. */
+/** Returns a copy for publishing, in which a learner has the role "learner". */
 function viewOf(member: MemberView): MemberView {
   const view = copyOf(member);
   if (view.role === "follower" && view.conf?.learners.includes(view.id) === true) view.role = "learner";

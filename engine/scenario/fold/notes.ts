@@ -1,4 +1,4 @@
-/** The latest notes: one line each of what happened, named by a sentence that the page has in every language. */
+/** Collects the most recent notes: the lines of the UI's event log, each a message key with parameters. */
 import type { EntryId } from "../../raft/types.ts";
 import { commandNotes } from "../../sim/commands/handlers.ts";
 import type { TraceEvent } from "../../sim/events.ts";
@@ -33,7 +33,7 @@ export class Notes {
     this.tell(traced, { what, means: CLUSTER_NOTES[what], figures });
   }
 
-  /** If the event is one that its command wants told as it is. */
+  /** Adds a note for the event if a command handler lists its type under `notes`. */
   addAsItIs(traced: TraceEvent): void {
     const { event } = traced;
     const means = OF_COMMANDS.get(event.type);
@@ -54,7 +54,7 @@ export class Notes {
       this.#landmarks = [...this.#landmarks, note].slice(-FAULTS_KEPT);
       this.#freshLandmarks = [...this.#freshLandmarks, note].slice(-FAULTS_KEPT);
     }
-    // Cut now and then, not at each note: an array that is shifted is copied.
+    // Trim in batches, because shifting an array copies it.
     if (this.#kept.length > 2 * NOTES_KEPT) this.#kept = this.#kept.slice(-NOTES_KEPT);
     if (this.#fresh.length > 2 * NOTES_KEPT) this.#fresh = this.#fresh.slice(-NOTES_KEPT);
   }
@@ -63,7 +63,7 @@ export class Notes {
     return { notes: [...this.#kept], faults: [...this.#faults], landmarks: this.#landmarks };
   }
 
-  /** Those since the last call. */
+  /** Returns the notes added since the last call. */
   takeFresh(): NotesState {
     const fresh = { notes: this.#fresh, faults: this.#freshFaults, landmarks: this.#freshLandmarks };
     this.#fresh = [];
@@ -77,7 +77,7 @@ export function entryText({ term, index }: EntryId): string {
   return `${term}/${index}`;
 }
 
-/** A reason, or an event, as flat figures: entries become "term/index", lists are joined by blanks. */
+/** Flattens a reason or event into message parameters. Entry ids become "term/index"; lists are space-separated. */
 export function reasonFigures(why: object): Record<string, string | number | null> {
   const figures: Record<string, string | number | null> = {};
   for (const [name, value] of Object.entries(why)) {

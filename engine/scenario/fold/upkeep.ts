@@ -1,11 +1,11 @@
-/** Whose disks were lost, and how often the cluster was founded anew: what the page offers a way out of. */
+/** Tracks lost disks and restores from backup, so that the page can offer recovery actions. */
 import type { ProcessId } from "../../sim/command.ts";
 import type { AnyEvent } from "../../sim/events.ts";
 import type { MemberView, UpkeepView } from "../../trace/view.ts";
 
 export const NO_UPKEEP: UpkeepView = { lost: [], foundings: 0 };
 
-/** @param member whose event it is, as it was before */
+/** @param member the view of the event's member, before the event */
 export function upkeepAfter(upkeep: UpkeepView, member: MemberView, event: AnyEvent): UpkeepView {
   const { id, role, conf } = member;
   switch (event.type) {
@@ -13,7 +13,7 @@ export function upkeepAfter(upkeep: UpkeepView, member: MemberView, event: AnyEv
     case "corrupted":
     case "retired":
       return upkeep.lost.includes(id) ? upkeep : { ...upkeep, lost: [...upkeep.lost, id] };
-    // A leader that never counted on its old log has filled it again.
+    // The member has caught up from a leader that never relied on its old log.
     case "commit-advanced":
     case "snapshot-restored":
       return without(upkeep, (lost) => lost === id);

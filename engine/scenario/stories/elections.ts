@@ -1,4 +1,4 @@
-/** Stories of votes and terms: what makes one leader of many members, and no more than one. */
+/** Stories about the election rules, which ensure that there is a leader and at most one per term. */
 import { MS } from "../../base/units.ts";
 import { DEFAULT_CONFIG } from "../config.ts";
 import {
@@ -18,7 +18,7 @@ import {
   write,
 } from "./story.ts";
 
-/** Every message takes 10 ms and every fsync 2 ms: nothing but their timers tells the members apart. */
+/** Every message takes 10 ms and every fsync 2 ms, so members differ only in their timers. */
 const EVEN = {
   network: { ...DEFAULT_CONFIG.network, latencyMin: 10 * MS, latencyMax: 10 * MS },
   disk: { ...DEFAULT_CONFIG.disk, fsyncMin: 2 * MS, fsyncMax: 2 * MS },
@@ -31,12 +31,12 @@ export const ELECTION_STORIES = [
     spec: cluster(28),
     commands: [
       breakRule(0, "forget-vote"),
-      // n3 is cut off. n1 stands in term 1, has the vote of n2 and leads.
+      // n3 is partitioned. n1 wins term 1 with the vote of n2.
       split(0, [N1, N2], [N3]),
-      // n2 crashes right after its vote, before it hears from its leader. Now n1 is the one that is cut off.
+      // n2 crashes right after voting, before it hears from the leader. Then n1 is partitioned instead of n3.
       crash(190, N2),
       split(190, [N1], [N2, N3]),
-      // n2 is back when the timer of n3 runs out, who has heard nothing of term 1 and stands in it: a second vote?
+      // n2 restarts before n3 times out and campaigns in term 1. n2 may now vote a second time.
       restart(200, N2),
     ],
     kept: { broken: [] },
@@ -49,10 +49,10 @@ export const ELECTION_STORIES = [
     spec: cluster(10),
     commands: [
       breakRule(0, "vote-without-log-check"),
-      // n3 misses a write that n1 and n2 hold, and that the client is told of.
+      // n3 misses a write that n1 and n2 commit and acknowledge to the client.
       split(250, [N1, N2], [N3]),
       write(260, "x", N1),
-      // The leader is gone and n3 is back: n2 has x, n3 does not, and the timer of n3 runs out first.
+      // The leader crashes and the partition heals. Only n2 has x, but n3 times out first.
       crash(350, N1),
       heal(360),
     ],
@@ -68,10 +68,10 @@ export const ELECTION_STORIES = [
       // Reads rest on the leader's lease, which lasts as long as a majority answers it.
       breakRule(0, "ignore-higher-term", { readOnly: "lease-based" }),
       write(300, "old", N1),
-      // No fault at all: n1 hands over to n2, which leads term 2 and takes a write.
+      // With no fault, n1 transfers leadership to n2, which accepts a write in term 2.
       at(400, { type: "transfer", to: N2 }),
       write(500, "new", N2),
-      // Does n1 know that it has handed over?
+      // n1 serves a stale read if it has ignored the new term.
       read(600, N1),
     ],
     kept: { broken: [] },
@@ -84,7 +84,7 @@ export const ELECTION_STORIES = [
     spec: cluster(10, { members: 5, ...EVEN }),
     commands: [
       breakRule(0, "same-election-timeouts"),
-      // Somebody should be there to take it by now.
+      // A leader should have been elected by this time.
       write(1_000, "x", null),
     ],
     kept: { broken: [] },
@@ -97,9 +97,9 @@ export const ELECTION_STORIES = [
     spec: cluster(10),
     commands: [
       settle(0, { preVote: false, checkQuorum: false }),
-      // n3 is cut off: it stands again and again, and its term rises. n1 leads on with n2.
+      // n3 is partitioned and campaigns repeatedly, raising its term. n1 keeps leading with n2.
       split(300, [N1, N2], [N3]),
-      // It comes back with a term above that of a leader with whom nothing is wrong.
+      // n3 rejoins with a higher term than the healthy leader.
       heal(1_500),
     ],
     kept: { preVote: true },

@@ -1,9 +1,9 @@
-/** Stories of the log: when an entry is committed, and what a follower may take. */
+/** Stories about the log rules: when an entry is committed, and which entries a follower may accept. */
 import { MS } from "../../base/units.ts";
 import { DEFAULT_CONFIG } from "../config.ts";
 import { at, breakRule, cluster, crash, heal, N1, N2, N3, restart, split, type Story, write } from "./story.ts";
 
-/** Its fsync takes long enough to crash in between. */
+/** An fsync slow enough for a crash to interrupt it. */
 const SLOW_DISK = { fsyncMin: 300 * MS, fsyncMax: 300 * MS, tornWrites: false };
 
 export const LOG_STORIES = [
@@ -13,14 +13,14 @@ export const LOG_STORIES = [
     spec: cluster(10),
     commands: [
       breakRule(300, "answer-before-fsync"),
-      // The leader n1 and n2, whose disk is slow, are the majority that there is.
+      // The only available majority is the leader n1 and n2, whose disk is slow.
       at(310, { type: "disk", process: N2, quality: SLOW_DISK }),
       split(310, [N1, N2], [N3]),
       write(320, "x", N1),
       // Both crash, before x is on the disk of n2.
       crash(400, N1),
       crash(400, N2),
-      // n2 comes back, its disk as quick as before. With n3 it is a majority again.
+      // n2 restarts with a normal disk and forms a majority with n3.
       at(420, { type: "disk", process: N2, quality: DEFAULT_CONFIG.disk }),
       restart(420, N2),
       heal(420),
@@ -56,10 +56,10 @@ export const LOG_STORIES = [
       split(260, [N1], [N2, N3]),
       write(260, "x", N1),
       crash(330, N1),
-      // (b) n3 votes for n2 in term 2. Before it hears more of it, the way there is cut: n2 appends y, alone.
+      // (b) n3 votes for n2 in term 2, then the link from n2 to n3 is cut. Only n2 appends y.
       at(420, { type: "cut", links: [{ from: N2, to: N3 }] }),
       write(440, "y", N2),
-      // (c) n2 crashes and n1 is back. It leads again, by the vote of n3, and gives it x: a majority holds x.
+      // (c) n2 crashes and n1 restarts. n1 wins with the vote of n3 and replicates x to it, so a majority has x.
       crash(500, N2),
       heal(510),
       restart(510, N1),
@@ -77,10 +77,10 @@ export const LOG_STORIES = [
     spec: cluster(27),
     commands: [
       breakRule(0, "append-without-matching"),
-      // The leader is cut off and appends x at index 2. At index 2 the others have what n2 begins its term with.
+      // The partitioned leader appends x at index 2, where the others have the no-op entry of n2.
       split(250, [N1], [N2, N3]),
       write(260, "x", N1),
-      // n2 crashes and n1 is back: n3 leads and sends what stands behind index 2.
+      // n2 crashes and n1 rejoins. n3 becomes leader and sends the entries after index 2.
       crash(600, N2),
       heal(600),
     ],
@@ -94,7 +94,7 @@ export const LOG_STORIES = [
     spec: cluster(27),
     commands: [
       breakRule(0, "keep-conflicting-entries"),
-      // The leader is cut off and appends x at index 2. At index 2 the others have what n2 begins its term with.
+      // The partitioned leader appends x at index 2, where the others have the no-op entry of n2.
       split(250, [N1], [N2, N3]),
       write(260, "x", N1),
       // n1 is back, and n2 sends it the entry of index 2.

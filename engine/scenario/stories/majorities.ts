@@ -1,4 +1,4 @@
-/** Stories of who counts: changes of membership, learners, and how a leader knows that it may answer. */
+/** Stories about quorums: membership changes, learners, and confirming leadership for reads. */
 import { MS } from "../../base/units.ts";
 import { at, breakRule, cluster, heal, N1, N2, N3, N4, N5, read, settle, split, type Story, write } from "./story.ts";
 
@@ -21,10 +21,10 @@ export const MAJORITY_STORIES = [
           { operation: "add-voter", id: N5 },
         ],
       }),
-      // The leader counts five by now: it is one of three with the new ones. n2 and n3 still count three: they are two.
+      // n1 and the new members are three of the new five. n2 and n3 are two of the old three.
       split(335, [N1, N4, N5], [N2, N3]),
       write(400, "x", N1),
-      // n2 and n3 have elected one of them, too.
+      // n2 and n3 have elected their own leader.
       heal(800),
     ],
     kept: { broken: [] },
@@ -43,7 +43,7 @@ export const MAJORITY_STORIES = [
       // The leader is left with the learner alone.
       split(500, [N1, N4], [N2, N3]),
       write(510, "x", N1),
-      // The two voters on the other side have elected one of them.
+      // The two voters on the other side have elected their own leader.
       heal(900),
     ],
     kept: { broken: [] },
@@ -55,7 +55,7 @@ export const MAJORITY_STORIES = [
     rule: "read-without-quorum",
     spec: cluster(10),
     commands: [
-      // Without the quorum check n1 takes itself for the leader as long as it hears of no other.
+      // Without CheckQuorum, n1 remains leader until it sees a higher term.
       breakRule(0, "read-without-quorum", { checkQuorum: false }),
       write(300, "old", N1),
       // It is cut off. The others elect n2, which takes a write.
@@ -75,12 +75,12 @@ export const MAJORITY_STORIES = [
     commands: [
       settle(0, { readOnly: "lease-based" }),
       write(300, "old", N1),
-      // The leader is paused, as by a long garbage collection, and cut off. Its clock stands still; its lease ends.
+      // The leader is paused, as in a long GC, and partitioned. Its ticks stop while its lease runs out.
       at(400, { type: "pause", process: N1 }),
       split(400, [N1], [N2, N3]),
       // The others elect n2, which takes a write.
       write(900, "new", N2),
-      // A read reaches n1 while it sleeps. It wakes up, and by its clock the lease is as good as ever.
+      // A read reaches n1 during the pause. After it resumes, n1 still considers its lease valid.
       read(1_000, N1),
       at(1_050, { type: "resume", process: N1 }),
     ],

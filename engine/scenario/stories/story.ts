@@ -1,9 +1,9 @@
 /**
- * A story: a few commands to a small cluster, that show what a rule is for. Plain data; its prose is in the page's
- * dictionaries, under `story.<id>` and `story.<id>.about`.
+ * Types and builders for stories that show why a Raft rule exists. A story is a few commands for a small cluster; its
+ * text is in the app's dictionaries under `story.<id>` and `story.<id>.about`.
  *
- * It is told twice. Its first command switches something off, or another way than is safe; told so, harm is done. In
- * the control that one command is given with what `kept` says, all the others stay, and no harm is done.
+ * Each has two variants. In "broken", the first command disables a rule or picks an unsafe setting, and an anomaly
+ * follows. In the control, "kept", that command takes the settings in `kept`, and no anomaly occurs.
  */
 import { assert } from "../../base/assert.ts";
 import { MS, type Micros } from "../../base/units.ts";
@@ -11,21 +11,21 @@ import type { RuleName } from "../../check/violation.ts";
 import type { BrokenRule, Command, ProcessId, Recorded, Settings } from "../../sim/command.ts";
 import { DEFAULT_CONFIG, type RunConfig, type RunSpec } from "../config.ts";
 
-/** What anybody who looks at the cluster can see went wrong, whether or not a check caught its cause. */
+/** A visible failure, whether or not an invariant check caught its cause. */
 export type Harm =
   | { readonly type: "two-leaders-of-a-term" }
-  /** All the time, and though a majority runs and reaches each other. */
+  /** No leader is ever elected, although a majority is running and connected. */
   | { readonly type: "no-leader" }
-  /** A leader that nothing was wrong with did not stay the only one. */
+  /** A healthy leader was replaced. */
   | { readonly type: "leader-deposed" }
-  /** A client was told that this is written, and the newest leader has never heard of it. */
+  /** An acknowledged write is missing from the newest leader's log. */
   | { readonly type: "lost-write"; readonly value: string }
-  /** Two machines that run and have applied as many entries hold different values. */
+  /** Two running state machines have the same applied index but different values. */
   | { readonly type: "machines-differ" }
-  /** A client read this, after another value was written and confirmed. */
+  /** A client read this value after a newer write was acknowledged. */
   | { readonly type: "stale-read"; readonly value: string };
 
-/** The start of a recording: a run that is opened with it, at its beginning, tells the story by itself. */
+/** A story as a command log, which a run can replay from the start. */
 export interface RecordedStory {
   readonly spec: RunSpec;
   readonly commands: readonly Recorded[];
@@ -38,18 +38,18 @@ export interface StoryCommand {
 
 export interface Story {
   readonly id: string;
-  /** The broken rule that it is about; null when it compares two ways to run, both of which are offered. */
+  /** The rule that the story disables; null if it compares two supported settings. */
   readonly rule: BrokenRule | null;
   readonly spec: RunSpec;
   /** In order of time. The first is a `settings`. */
   readonly commands: readonly StoryCommand[];
-  /** What the control's settings have instead. */
+  /** The settings that the control variant overrides. */
   readonly kept: Partial<Settings>;
   readonly endsAt: Micros;
   readonly expect: {
-    /** Who leads, one after the other, as its prose tells: harm that comes about another way is another story. */
+    /** The sequence of leaders that the story's text describes. */
     readonly leaders?: readonly ProcessId[];
-    /** The first rule that the checks find broken; null when it is none of theirs (`harm` is still seen). */
+    /** The first invariant violated; null if the anomaly violates none. */
     readonly violation: RuleName | null;
     readonly harm: Harm;
   };
@@ -57,7 +57,7 @@ export interface Story {
 
 export type Telling = "broken" | "kept";
 
-/** The story as it is told one way or the other. */
+/** The commands of one variant. */
 export function commandsOf({ commands, kept }: Story, telling: Telling): readonly StoryCommand[] {
   const [first, ...rest] = commands;
   assert(first?.command.type === "settings", "a story begins with settings");
@@ -65,7 +65,7 @@ export function commandsOf({ commands, kept }: Story, telling: Telling): readonl
   return [{ at: first.at, command: { type: "settings", settings: { ...first.command.settings, ...kept } } }, ...rest];
 }
 
-// ── what stories are put together from ──
+// ── story builders ──
 
 export const N1 = "n1" as ProcessId;
 export const N2 = "n2" as ProcessId;
@@ -80,14 +80,14 @@ export function cluster(seed: number, config: Partial<RunConfig> = {}): RunSpec 
   return { seed, config: { ...DEFAULT_CONFIG, members: 3, ...config } };
 }
 
-/** `at` in milliseconds of virtual time. */
+/** Schedules a command at `ms` milliseconds of virtual time. */
 export function at(ms: number, command: Command): StoryCommand {
   return { at: ms * MS, command };
 }
 
 const USUAL: Settings = { preVote: false, checkQuorum: true, readOnly: "safe", broken: [] };
 
-/** The first command of a story: from `ms` on the members run as usual, but for this. */
+/** A story's first command: applies the default settings with these overrides at `ms`. */
 export function settle(ms: number, settings: Partial<Settings>): StoryCommand {
   return at(ms, { type: "settings", settings: { ...USUAL, ...settings } });
 }

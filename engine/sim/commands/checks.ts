@@ -1,4 +1,4 @@
-/** What several commands ask before they are carried out. Each gives null when it is so. */
+/** Preconditions shared by command handlers. Each returns null if it holds and a `Refusal` otherwise. */
 import { isDown, isUp } from "../cell.ts";
 import type { ProcessId, Refusal } from "../command.ts";
 import type { Insides } from "../insides.ts";
@@ -27,7 +27,7 @@ export function known(process: ProcessId, { core }: Insides): Refusal | null {
   return unless((core.cells.get(process)?.state ?? "absent") !== "absent", { rule: "unknown-process", process });
 }
 
-/** A member's, whether it is switched on or not. */
+/** Requires a member's machine, whether or not it has been spawned. */
 export function machine(process: ProcessId, { core }: Insides): Refusal | null {
   return unless(core.cells.get(process)?.spec.kind === "member", { rule: "unknown-process", process });
 }

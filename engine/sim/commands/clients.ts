@@ -1,4 +1,4 @@
-/** What clients are asked to do. The world only passes it on. */
+/** Commands addressed to clients. The simulator only forwards them. */
 import type { ConsoleInput, ProcessId, Refusal } from "../command.ts";
 import type { Insides } from "../insides.ts";
 import { memberThatIsUp, unless, valid } from "./checks.ts";
@@ -6,22 +6,24 @@ import type { Handlers } from "./entry.ts";
 
 declare module "../command.ts" {
   interface Commands {
-    /** At `member`, or wherever the client thinks best when null. */
+    /** Writes through `member`. If that is null, the client chooses one. */
     write: { client: ProcessId; member: ProcessId | null; value: string };
-    /** `serializable` takes the member's own value, which may be old. */
+    /** A `serializable` read returns the member's local value, which may be stale. */
     read: { client: ProcessId; member: ProcessId | null; serializable: boolean };
     console: { client: ProcessId; input: ConsoleInput };
-    /** A client's program stops before its next step, or goes on; its timers, library and messages go on all the while. */
+    /**
+     * Suspends a client's program before its next step, or resumes it. Its timers, library and messages keep running.
+     */
     "hold-back": { client: ProcessId; on: boolean };
-    /** One that is held back takes one step. */
+    /** Runs one step of a suspended program. */
     "step-client": { client: ProcessId };
-    /** Whether the shared resource refuses a token smaller than the greatest one that it has seen. */
+    /** Turns fencing on or off: the shared resource rejects any token smaller than the largest it has seen. */
     fence: { process: ProcessId; on: boolean };
   }
 }
 
 export const VALUE_LENGTH_MAX = 1_000;
-/** More than etcd takes in one request. */
+/** Larger than etcd's request size limit. */
 export const CONSOLE_TEXT_MAX = 4_000_000;
 export const CONSOLE_WORDS_MAX = 10_000;
 
@@ -55,7 +57,7 @@ export const CLIENTS = {
   },
 } as const satisfies Partial<Handlers>;
 
-/** @param at the member that it shall go to, if it is told */
+/** @param at the member that the request must go to, or null for any */
 function canBeAsked(process: ProcessId, at: ProcessId | null, world: Insides): Refusal | null {
   const cell = world.core.cells.get(process);
   if (cell === undefined) return { rule: "unknown-process", process };

@@ -1,11 +1,11 @@
-/** A process's clocks go wrong. */
+/** The command that makes a process's clock drift or jump. */
 import { HOUR, type Micros } from "../../base/units.ts";
 import { known, within } from "./checks.ts";
 import type { Handlers } from "./entry.ts";
 
 declare module "../command.ts" {
   interface Commands {
-    /** `driftPpm`: how many millionths faster (or slower, below 0) they run from now on. Only the calendar jumps. */
+    /** `driftPpm`: parts per million by which the clocks run fast (slow if negative). Only the wall clock jumps. */
     clock: { process: ProcessId; driftPpm: number; jumpUs: Micros };
   }
 }

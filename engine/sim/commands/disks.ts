@@ -1,4 +1,4 @@
-/** A member's disk is made slow, emptied or damaged. */
+/** Commands that slow down, wipe or corrupt a member's disk. */
 import { present } from "../../base/assert.ts";
 import { isDown } from "../cell.ts";
 import type { ProcessId, Refusal } from "../command.ts";
@@ -10,9 +10,9 @@ import { FSYNC_MAX } from "./ranges.ts";
 declare module "../command.ts" {
   interface Commands {
     disk: { process: ProcessId; quality: DiskQuality };
-    /** The disk of a member that is down is emptied. */
+    /** Erases the disk of a member that is down. */
     wipe: { process: ProcessId };
-    /** One bit of the newest file of a member that is down turns over, `back` bytes before its end. */
+    /** Flips one bit in the newest file of a member that is down, `back` bytes before the end. */
     corrupt: { process: ProcessId; back: number };
   }
 }

@@ -1,4 +1,7 @@
-/** A command is a handler and its metadata. docs/extending.md, "A fault", has an example. */
+/**
+ * The interfaces that a command implements: a handler and its metadata. docs/extending.md has an example. The field
+ * names are public, because users add commands of their own.
+ */
 import type { GenericSchema } from "valibot";
 import type { Command, CommandOf, Commands, CommandType, DiskQuality, ProcessId, Refusal } from "../command.ts";
 import type { AnyEvent } from "../events.ts";
@@ -8,35 +11,38 @@ import type { Act, RandomFault } from "./random-fault.ts";
 
 /** The part of a command that a simulation runs. */
 export interface Handler<Given> {
-  /** Why it makes no sense now; null when it does. It changes nothing. */
+  /** Returns why the command is invalid in the current state, or null. Must have no side effects. */
   check(command: Given, world: Insides): Refusal | null;
+  /** Executes the command. Called only after `check` has returned null. */
   carryOut(command: Given, world: Insides): void;
   /**
    * For a lasting fault on one process: returns the command that puts all the `active` faults of this type into effect,
    * or that repairs the process if there are none. Scenarios use it to stack faults and to end them.
    */
   combine?(active: readonly Given[], process: ProcessId, usualDisk: DiskQuality): Command;
-  /** Those of its events that are told as they are: as a note of the same name, with their fields as figures. */
+  /**
+   * Trace events to show directly as notes. The note takes the event's type as its name and its fields as parameters.
+   */
   readonly notes?: { readonly [Type in AnyEvent["type"]]?: Meaning };
 }
 
 type WithoutProcess<Given> = Given extends { readonly process: ProcessId } ? Omit<Given, "process"> : never;
-/** A command for a process that is chosen later. */
+/** A command whose target process is chosen later. */
 export type CommandTemplate = WithoutProcess<Command> | { readonly type: "transfer" };
 
 type Localized = readonly [english: string, chinese: string];
 
 /** The part that links, fuzz runs and the UI use. */
 export interface Metadata<Type extends CommandType> {
-  /** What a link may hold in each field. */
+  /** The schema of each field, used to validate shared links. */
   readonly range: { readonly [Field in keyof Commands[Type]]-?: GenericSchema<unknown, Commands[Type][Field]> };
   /** Its forms in a fault file, such as "crash MEMBER". Alternative spellings follow after " | ". */
   readonly phrases?: Readonly<Record<string, CommandTemplate>>;
-  /** How campaigns use it, by the names under which they count that; or why they do not. */
+  /** Random fault generators for fuzzing, keyed by the name used in reports, or the reason why there are none. */
   readonly storms: Readonly<Record<string, Act>> | string;
-  /** What puts it right when a storm ends. */
+  /** Returns the commands that repair this fault at the end of a fuzz run's fault phase. */
   readonly calm?: (storm: RandomFault) => readonly Command[];
-  /** Its title, and the sentences of its notes, by their keys in the page's dictionaries. */
+  /** UI strings by dictionary key: the command's title and the messages for its notes. */
   readonly words: Readonly<Record<`command.${Type}`, Localized> & Record<string, Localized>>;
 }
 

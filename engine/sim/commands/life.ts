@@ -1,4 +1,4 @@
-/** A process stops and starts; its machine comes and goes. */
+/** Process lifecycle commands: crash, restart, pause, resume, and adding or removing a machine. */
 import { isDown } from "../cell.ts";
 import { known, machine, member, unless, up } from "./checks.ts";
 import type { Handlers } from "./entry.ts";
@@ -9,11 +9,13 @@ declare module "../command.ts" {
     restart: { process: ProcessId };
     pause: { process: ProcessId };
     resume: { process: ProcessId };
-    /** A machine that was not there is switched on, with an empty disk. It is a member only once the members agree. */
+    /** Starts a new machine with an empty disk. It joins the cluster only through a membership change. */
     spawn: { process: ProcessId };
-    /** A machine is taken away, with its disk. */
+    /** Removes a machine and its disk. */
     retire: { process: ProcessId };
-    /** The watchdog's or a worker's own verdict: the process threw or hung. Recorded, since wall time decided it. */
+    /**
+     * The process threw or hung, as reported by its worker or the watchdog. Recorded because it depends on real time.
+     */
     panic: { process: ProcessId; message: string; stack: string };
   }
 }

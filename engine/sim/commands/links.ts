@@ -1,4 +1,4 @@
-/** Links are cut and mended, and made better or worse. */
+/** Network commands: partition, cut and heal links, and change their latency and loss. */
 import { MILLION } from "../../base/units.ts";
 import type { LinkEnds, LinkQuality, ProcessId, Refusal } from "../command.ts";
 import type { Insides } from "../insides.ts";
@@ -8,14 +8,14 @@ import { LATENCY_MAX } from "./ranges.ts";
 
 declare module "../command.ts" {
   interface Commands {
-    /** Cuts every link between a process of one group and one of another; links inside a group are mended. */
+    /** Cuts all links between the groups and restores those within each group. */
     partition: { groups: readonly (readonly ProcessId[])[] };
-    /** Exactly these directions (both, when both are named). */
+    /** Cuts only the listed directions. `mend` restores them. */
     cut: { links: readonly LinkEnds[] };
     mend: { links: readonly LinkEnds[] };
-    /** Mends every cut link. */
+    /** Restores every cut link. */
     heal: object;
-    /** The quality of all links between members, from now on; messages in flight keep their arrival. */
+    /** Sets the quality of all links between members. Messages in flight keep their arrival times. */
     network: { quality: LinkQuality };
     link: { link: LinkEnds; quality: LinkQuality };
   }

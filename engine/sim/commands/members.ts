@@ -1,4 +1,4 @@
-/** What members are asked to do. The world only passes it on. */
+/** Commands addressed to members. The simulator only forwards them. */
 import { isUp } from "../cell.ts";
 import { BROKEN_RULES } from "../command.ts";
 import { each, machine, memberThatIsUp, namedOnce, valid } from "./checks.ts";
@@ -6,13 +6,13 @@ import type { Handlers } from "./entry.ts";
 
 declare module "../command.ts" {
   interface Commands {
-    /** A member asks the leader to hand over to it. */
+    /** Member `to` asks the leader to transfer leadership to it. */
     transfer: { to: ProcessId };
-    /** A member takes a snapshot now and forgets the log up to it. */
+    /** The member takes a snapshot and compacts its log. */
     snapshot: { process: ProcessId };
-    /** All members, from now on. */
+    /** Changes the settings of all members. */
     settings: { settings: Settings };
-    /** A member is asked to propose a change of membership; no steps: to leave a joint configuration. */
+    /** The member proposes a membership change. Empty `steps` leaves a joint configuration. */
     membership: { member: ProcessId; transition: Transition; steps: readonly MembershipStep[] };
   }
 }
@@ -31,7 +31,7 @@ export const MEMBERS = {
   },
   settings: {
     check: ({ settings: { readOnly, checkQuorum, broken } }) =>
-      // A lease is renewed by the quorum check.
+      // Lease-based reads need CheckQuorum, which renews the lease.
       valid(readOnly === "safe" || (readOnly === "lease-based" && checkQuorum), "readOnly", "unknown") ??
       each(broken, (rule) => valid(BROKEN_RULES.includes(rule), "broken", "unknown")),
     carryOut(command, { core, machines }) {

@@ -1,4 +1,4 @@
-/** One message is held, dropped or doubled. Data on a connection that is held or lost stalls what is behind it, as with TCP. */
+/** Commands that hold, drop or duplicate one message. As in TCP, held or lost data blocks the data behind it. */
 import type { Micros } from "../../base/units.ts";
 import type { Cell, Pending } from "../cell.ts";
 import type { MessageId, Refusal } from "../command.ts";
@@ -11,8 +11,8 @@ declare module "../command.ts" {
     hold: { message: MessageId };
     release: { message: MessageId };
     /**
-     * Part of a connection that is lost is sent again. `swallow`: whoever stands between the two ends, a proxy, has
-     * taken it as arrived and keeps it: nobody sends it again.
+     * A dropped segment is retransmitted, unless `swallow` is set. That models a proxy that acknowledges the segment
+     * and discards it.
      */
     drop: { message: MessageId; swallow?: true };
     duplicate: { message: MessageId };
@@ -57,14 +57,14 @@ export const MESSAGES = {
   },
 } as const satisfies Partial<Handlers>;
 
-/** Of a connection only data may be kept from arriving, as if somebody between the two ends had taken it out. */
+/** Checks that the message can be intercepted. On a connection, only data segments can. */
 function inReach(message: MessageId, { traffic }: Insides): Refusal | null {
   const state = traffic.messageState(message);
   if (state === "gone") return { rule: "no-such-message", message };
   return unless(state !== "on-connection", { rule: "message-on-connection", message });
 }
 
-/** If it sets out now. */
+/** The arrival time of the message if it were sent now. */
 function arrival({ from, cell }: Pending, { core, traffic }: Insides): Micros {
   return core.now + traffic.link(from as Cell, cell).latency();
 }

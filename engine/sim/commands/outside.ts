@@ -1,4 +1,7 @@
-/** What a real program said to the gateway. It cannot be derived, so it is on record; a client of the world says it again. */
+/**
+ * The `outside` command records what an external client sent to the gateway. That input cannot be derived from the
+ * seed, so it is stored, and a simulated client replays it.
+ */
 import * as v from "valibot";
 import { machine, unless, up } from "./checks.ts";
 import type { Handlers } from "./entry.ts";
@@ -10,7 +13,7 @@ declare module "../command.ts" {
   }
 }
 
-/** What etcd's gRPC server takes in one message. */
+/** The largest message that etcd's gRPC server accepts. */
 export const MESSAGE_BYTES_MAX = 2 * 1024 * 1024;
 export const NAME_LENGTH_MAX = 80;
 export const TOKEN_LENGTH_MAX = 4_096;
@@ -19,7 +22,7 @@ export type OutsideInput = v.InferOutput<ReturnType<typeof outsideInput>>;
 
 export function outsideInput() {
   const [connection, call, name] = [integer(1), integer(1), text(NAME_LENGTH_MAX)];
-  /** A message as it came, one character a byte. */
+  /** The raw message, one character per byte. */
   const bytes = v.pipe(
     text(MESSAGE_BYTES_MAX),
     v.check((given) => !/[\u0100-\uffff]/.test(given)),
@@ -32,7 +35,7 @@ export function outsideInput() {
       method: name,
       token: v.nullable(text(TOKEN_LENGTH_MAX)),
       hasLeader: v.boolean(),
-      // Null: it is a stream, and its messages follow.
+      // Null for a streaming call, whose messages follow as `send`.
       bytes: v.nullable(bytes),
     }),
     v.strictObject({ do: v.literal("send"), connection, call, bytes }),
@@ -42,7 +45,7 @@ export function outsideInput() {
     v.strictObject({ do: v.literal("open"), connection, to: processId(), name, instance: v.exactOptional(integer(1)) }),
     v.strictObject({ do: v.literal("agent"), connection, agent: name }),
     v.strictObject({ do: v.picklist(["ping", "close"]), connection }),
-    // All its connections end: the program is not in this future.
+    // Closes all of the client's connections, because the external program is not part of this branch.
     v.strictObject({ do: v.literal("hang-up") }),
   ]);
 }

@@ -1,4 +1,7 @@
-/** What random campaigns (`verify/fuzz`) draw commands from. One that makes no sense is refused, which is fine. */
+/**
+ * Types and helpers for the fuzzer's random faults (`verify/fuzz`). A generator may return invalid commands; the
+ * simulator rejects them.
+ */
 import type { Rng } from "../../base/rng.ts";
 import type { Micros } from "../../base/units.ts";
 import type { CellState } from "../cell.ts";
@@ -10,9 +13,9 @@ export interface RandomFaultContext {
 }
 
 export interface Act {
-  /** How often, compared with the others, when the seed uses it. */
+  /** Relative frequency among the faults that a seed enables. */
   readonly weight: number;
-  /** Half of the seeds use it, or each of them does. */
+  /** Enabled for every seed. Default: for half of the seeds. */
   readonly always?: true;
   /** Lock fuzzing skips it: it repairs a fault, needs Raft, or picks a message by its number. */
   readonly clusterOnly?: true;
@@ -21,7 +24,7 @@ export interface Act {
 
 export interface RandomFault {
   readonly rng: Rng;
-  /** As the run began. */
+  /** The initial members. */
   readonly members: readonly ProcessId[];
   readonly clients: readonly ProcessId[];
   readonly settings: Settings;
@@ -33,10 +36,10 @@ export interface RandomFault {
   /** The largest clock jump, in seconds. */
   readonly jumpMax: number;
   readonly held: MessageId[];
-  /** Those that were switched on since; those that are to be removed, once each, never the first. */
+  /** Members spawned during the run, and members chosen for removal (each once, never the first). */
   readonly spawned: ProcessId[];
   readonly removed: ProcessId[];
-  /** The last storm is over. */
+  /** Whether the last fault phase has ended. */
   isOver: boolean;
 }
 

@@ -1,4 +1,4 @@
-/** Ranges that several commands have in links, and configs too. */
+/** Field schemas shared by commands and run configs, for validating links. */
 import * as v from "valibot";
 import { HOUR, type Micros, MILLION, SECOND } from "../../base/units.ts";
 import { isProcessId } from "../command.ts";
@@ -6,7 +6,7 @@ import { isProcessId } from "../command.ts";
 export const LATENCY_MAX: Micros = 10 * SECOND;
 export const FSYNC_MAX: Micros = HOUR;
 
-/** A safe integer of [min, max]. */
+/** A safe integer in [min, max]. */
 export function integer(min: number, max = Number.MAX_SAFE_INTEGER) {
   return v.pipe(v.number(), v.safeInteger(), v.minValue(min), v.maxValue(max));
 }

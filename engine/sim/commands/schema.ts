@@ -2,7 +2,7 @@ import * as v from "valibot";
 import type { Command } from "../command.ts";
 import { COMMANDS } from "./table.ts";
 
-/** Any command, as a link may hold it. That each range fits its command, the entries' type holds. */
+/** Validates any command in a link. The `Metadata` type guarantees that each schema matches its command. */
 export const CommandSchema = v.variant(
   "type",
   Object.entries(COMMANDS).map(([type, { range }]) => v.strictObject({ type: v.literal(type), ...range })),

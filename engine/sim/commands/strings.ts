@@ -1,4 +1,4 @@
-/** The words of all commands, as parts of the page's dictionaries. */
+/** Collects the UI strings of all commands for the app's dictionaries. */
 import type { CommandType } from "../command.ts";
 import type { NoteKeys } from "../meaning.ts";
 import { COMMANDS } from "./table.ts";

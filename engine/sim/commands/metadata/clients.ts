@@ -12,7 +12,7 @@ export const CLIENTS_METADATA = {
       member: v.nullable(processId()),
       value: v.pipe(text(VALUE_LENGTH_MAX), v.minLength(1)),
     },
-    // Campaigns write all the time; in a storm a writer may die before it is answered.
+    // The fuzzer writes continuously. This fault crashes a client, possibly before its write is answered.
     storms: {
       "client-crash": { weight: 1, commands: ({ rng, clients }) => [{ type: "crash", process: pick(rng, clients) }] },
     },

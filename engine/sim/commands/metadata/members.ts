@@ -82,8 +82,8 @@ export const MEMBERS_METADATA = {
 } as const satisfies Partial<MetadataTable>;
 
 /**
- * The settings of the start. In the last calm pre-vote is on where a member was removed and nothing else guards the
- * leader: one that does not know that it was removed stands for ever, and no leader would last (thesis §4.2.3).
+ * The initial settings. The final recovery phase turns on PreVote if a member was removed and nothing else protects the
+ * leader: a member unaware of its removal campaigns forever and deposes every leader (thesis §4.2.3).
  */
 function calmSettings({ settings, removed, isOver }: RandomFault): Settings {
   const unguarded = removed.length > 0 && !settings.preVote && !settings.checkQuorum;
@@ -94,7 +94,7 @@ function membership(member: ProcessId, steps: readonly MembershipStep[], transit
   return { type: "membership", member, transition, steps };
 }
 
-/** A new machine joins, as a learner first or at once as a voter. */
+/** Adds a new machine as a learner or a voter. */
 function addMember({ rng, members, spawned }: RandomFault): readonly Command[] {
   const id = processIds("n", MEMBERS_MAX)[members.length + spawned.length];
   if (id === undefined || spawned.length >= 2) return [];
@@ -103,7 +103,7 @@ function addMember({ rng, members, spawned }: RandomFault): readonly Command[] {
   return [{ type: "spawn", process: id }, membership(pick(rng, members), [{ operation, id }])];
 }
 
-/** One of those that were there from the start, but the first: somebody stays. */
+/** Picks an initial member to remove. Never the first, so that one always remains. */
 function removable({ rng, members, removed }: RandomFault): ProcessId | null {
   const left = members.slice(1).filter((id) => !removed.includes(id));
   if (left.length === 0) return null;
@@ -117,7 +117,7 @@ function removeMember(storm: RandomFault): readonly Command[] {
   return id === null ? [] : [membership(pick(storm.rng, storm.members), [{ operation: "remove", id }])];
 }
 
-/** Two changes at once go through a joint configuration, which is left by itself, or when `leave-joint` comes. */
+/** Two simultaneous changes use a joint configuration, which ends automatically or on `leave-joint`. */
 function replaceMember(storm: RandomFault): readonly Command[] {
   const { rng, members, spawned } = storm;
   const joins = spawned.at(-1);
