@@ -1,7 +1,7 @@
 /** The flags that `lockstep` and `npm start` have in common. */
 import { parseArgs } from "node:util";
 
-const OF_GATEWAY = ["ports", "cert-file", "key-file", "allow-host"];
+const GATEWAY_FLAGS = ["ports", "cert-file", "key-file", "allow-host"];
 
 /**
  * Parses the flags. Exits after printing `--help` or a usage error.
@@ -20,14 +20,14 @@ export function readFlags(args, help, more) {
         open: { type: "boolean", default: true },
         port: { type: "string", short: "p" },
         gateway: { type: "boolean" },
-        ...Object.fromEntries(OF_GATEWAY.map((flag) => [flag, { type: "string" }])),
+        ...Object.fromEntries(GATEWAY_FLAGS.map((flag) => [flag, { type: "string" }])),
         "allow-host": { type: "string", multiple: true },
         ...more,
       },
       allowNegative: true,
     }).values;
     const gateway = values["gateway"] === true;
-    const stray = OF_GATEWAY.find((flag) => flag in values && !gateway);
+    const stray = GATEWAY_FLAGS.find((flag) => flag in values && !gateway);
     if (stray !== undefined) throw new Error(`--${stray} needs --gateway`);
     if (values["help"] !== true)
       return { gateway, port: portOf(values["port"]), open: values["open"] === true, more: values };

@@ -3,15 +3,15 @@ import { loadEngine } from "./engine.mjs";
 import { UserError } from "./errors.mjs";
 import { answer, fileAt, filesIn, siteHandler } from "./server.mjs";
 
-const USUAL_PORTS = "2379,22379,32379";
+const DEFAULT_PORTS = "2379,22379,32379";
 export const GATEWAY_HELP = `With --gateway, real etcd clients can connect to the page's cluster:
 
-  --ports A,B,C                one port per member; 0 picks a free port (default: ${USUAL_PORTS})
+  --ports A,B,C                one port per member; 0 picks a free port (default: ${DEFAULT_PORTS})
   --cert-file F --key-file F   also accept TLS on those ports
   --allow-host NAME            also serve HTTP/1 requests for this host name; repeatable`;
 const PAGE = "/gateway.html";
 
-const say = (/** @type {string} */ line) => void process.stdout.write(`  ${line}\n`);
+const log = (/** @type {string} */ line) => void process.stdout.write(`  ${line}\n`);
 
 /**
  * Opens the members' ports, and serves the gateway's page in front of the site.
@@ -24,7 +24,7 @@ const say = (/** @type {string} */ line) => void process.stdout.write(`  ${line}
  */
 export async function gatewayHandler(artifacts, flags, server, host) {
   const { Bridge } = await loadEngine();
-  const bridge = await Bridge.open({ ports: USUAL_PORTS, ...flags }, say).catch(({ message }) => {
+  const bridge = await Bridge.open({ ports: DEFAULT_PORTS, ...flags }, log).catch(({ message }) => {
     throw new UserError(message);
   });
   server.on("upgrade", (request, socket, head) => bridge.upgrade(request, socket, head));

@@ -54,7 +54,7 @@ export {
   type Settings,
 } from "./sim/command.ts";
 export { isDown } from "./sim/cell.ts";
-export { CONSOLE_TEXT_MAX, CONSOLE_WORDS_MAX, VALUE_LENGTH_MAX } from "./sim/commands/clients.ts";
+export { CONSOLE_TEXT_MAX, CONSOLE_ARGS_MAX, VALUE_LENGTH_MAX } from "./sim/commands/clients.ts";
 export { DRIFT_PPM_MAX } from "./sim/commands/clocks.ts";
 export { diskQuality, FSYNC_MAX, integer, LATENCY_MAX, linkQuality, processId } from "./sim/commands/ranges.ts";
 export { CommandSchema } from "./sim/commands/schema.ts";

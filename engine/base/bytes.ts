@@ -12,12 +12,12 @@ export function sameBytes(a: Uint8Array, b: Uint8Array): boolean {
 }
 
 /** Up to this length, a copy loop is faster than `TypedArray.set`. */
-const FEW = 64;
+const LOOP_COPY_MAX = 64;
 
 /** Copies `from` into `to` at offset `at`. `to` must be large enough. */
 export function copyInto(to: Uint8Array, at: number, from: Uint8Array): void {
   const { length } = from;
-  if (length > FEW) to.set(from, at);
+  if (length > LOOP_COPY_MAX) to.set(from, at);
   else for (let i = 0; i < length; i += 1) to[at + i] = from[i] as number;
 }
 
@@ -67,7 +67,7 @@ export class ByteWriter {
 
   /** Moves everything written since a position forward by `count` bytes. */
   protected insertGap(from: number, count: number): void {
-    this.#room(count);
+    this.#reserve(count);
     this.#bytes.copyWithin(from + count, from, this.#length);
     this.#length += count;
     const splices = this.#splices;
@@ -84,12 +84,12 @@ export class ByteWriter {
   }
 
   u8(value: number): void {
-    this.#room(1);
+    this.#reserve(1);
     this.#bytes[this.#length++] = value;
   }
 
   u32(value: number): void {
-    this.#room(4);
+    this.#reserve(4);
     this.patchU32(this.#length, value);
     this.#length += 4;
   }
@@ -127,7 +127,7 @@ export class ByteWriter {
   }
 
   raw(value: Uint8Array): void {
-    this.#room(value.length);
+    this.#reserve(value.length);
     copyInto(this.#bytes, this.#length, value);
     this.#length += value.length;
   }
@@ -142,7 +142,7 @@ export class ByteWriter {
     const { length } = value;
     this.varint(length);
     if (this.#trySplice(value)) return;
-    this.#room(length);
+    this.#reserve(length);
     copyText(this.#bytes, this.#length, value);
     this.#length += length;
   }
@@ -202,7 +202,7 @@ export class ByteWriter {
     return taken;
   }
 
-  #room(more: number): void {
+  #reserve(more: number): void {
     const need = this.#length + more;
     if (need <= this.#bytes.length) return;
     const grown = new Uint8Array(Math.max(need, this.#bytes.length * 2));

@@ -1,9 +1,9 @@
 import { expect, it } from "vitest";
 import { rngFor } from "./rng.ts";
-import { Passing } from "./passing.ts";
+import { SequentialMap } from "./passing.ts";
 
-it("finds what is here, in the order of its numbers, and nothing that has gone", () => {
-  const passing = new Passing<string>();
+it("returns present items in id order, and no removed ones", () => {
+  const passing = new SequentialMap<string>();
   for (const id of [2, 3, 7]) passing.add(id, `item ${id}`);
   passing.replace(3, "another");
   passing.take(2);
@@ -19,9 +19,9 @@ it("finds what is here, in the order of its numbers, and nothing that has gone",
   expect(passing.size).toBe(2);
 });
 
-it("holds the same as a map, whatever comes and goes", () => {
+it("behaves like a Map under random adds and removals", () => {
   const rng = rngFor(1, "passing");
-  const passing = new Passing<number>();
+  const passing = new SequentialMap<number>();
   const map = new Map<number, number>();
   for (let id = 1; id <= 2_000; id += 1) {
     passing.add(id, id * 10);

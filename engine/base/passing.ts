@@ -8,7 +8,7 @@
 /** Number of empty slots that are always tolerated before compaction. */
 const EMPTY_MAX = 32;
 
-export class Passing<T> {
+export class SequentialMap<T> {
   /** Ascending. */
   readonly #ids: number[] = [];
   /** Undefined for a removed item. */
@@ -44,7 +44,7 @@ export class Passing<T> {
     if (item === undefined) return undefined;
     this.#items[at] = undefined;
     this.#size -= 1;
-    if (this.#items.length > 2 * this.#size + EMPTY_MAX) this.#closeUp();
+    if (this.#items.length > 2 * this.#size + EMPTY_MAX) this.#compact();
     return item;
   }
 
@@ -68,7 +68,7 @@ export class Passing<T> {
     return -1;
   }
 
-  #closeUp(): void {
+  #compact(): void {
     const ids = this.#ids;
     const items = this.#items;
     let to = 0;

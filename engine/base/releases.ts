@@ -15,16 +15,16 @@ export type BroughtBy<Rule extends string = string> = Readonly<Record<Rule, read
 export function rulesFrom<Rule extends string>(
   table: BroughtBy<Rule>,
 ): (release: string) => Readonly<Record<Rule, boolean>> {
-  const made = new Map<string, Record<Rule, boolean>>();
+  const cache = new Map<string, Record<Rule, boolean>>();
   return (release) => {
-    let rules = made.get(release);
+    let rules = cache.get(release);
     if (rules === undefined) {
-      const rows = Object.entries<readonly Version[]>(table).map(([rule, brought]) => [
+      const rows = Object.entries<readonly Version[]>(table).map(([rule, introduced]) => [
         rule,
-        isSince(release, brought),
+        isSince(release, introduced),
       ]);
       rules = Object.fromEntries(rows) as Record<Rule, boolean>;
-      made.set(release, rules);
+      cache.set(release, rules);
     }
     return rules;
   };
@@ -35,9 +35,9 @@ export function lineOf(release: string): string {
   return release.split(".").slice(0, 2).join(".");
 }
 
-function isSince(release: string, brought: readonly string[]): boolean {
-  const own = brought.find((other) => lineOf(other) === lineOf(release));
-  return order(release, own ?? (brought.at(-1) as string)) >= 0;
+function isSince(release: string, introduced: readonly string[]): boolean {
+  const own = introduced.find((other) => lineOf(other) === lineOf(release));
+  return order(release, own ?? (introduced.at(-1) as string)) >= 0;
 }
 
 function order(a: string, b: string): number {

@@ -2,7 +2,7 @@ import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { isEqual, share } from "./share.ts";
 
-it("what equals its counterpart is the counterpart, at any depth", () => {
+it("reuses equal subtrees at any depth", () => {
   const before = { a: { x: [1, 2, { y: 3 }] }, b: { z: 1 } };
   const after = share(before, structuredClone({ ...before, b: { z: 2 } }));
   expect(after).not.toBe(before);
@@ -10,7 +10,7 @@ it("what equals its counterpart is the counterpart, at any depth", () => {
   expect(after.b).toStrictEqual({ z: 2 });
 });
 
-it("tells a missing key from an undefined one, and a list from an object", () => {
+it("distinguishes a missing key from an undefined one, and an array from an object", () => {
   const before: unknown = { a: undefined };
   expect(share(before, { b: undefined })).toStrictEqual({ b: undefined });
   expect(share([], {})).toStrictEqual({});
@@ -18,7 +18,7 @@ it("tells a missing key from an undefined one, and a list from an object", () =>
   expect(share(null, {})).toStrictEqual({});
 });
 
-it("never changes what is said: the answer equals `after`, whatever was before", () => {
+it("returns a value equal to `after`, for any `before`", () => {
   fc.assert(
     fc.property(fc.jsonValue(), fc.jsonValue(), (before, after) => {
       expect(share(before, after)).toStrictEqual(after);
@@ -27,7 +27,7 @@ it("never changes what is said: the answer equals `after`, whatever was before",
   );
 });
 
-it("isEqual tells plain values apart by content", () => {
+it("isEqual compares plain values by content", () => {
   const values = [null, 0, "0", [], {}, [1], [1, 2], { 0: 1 }, { a: null }, { a: [{ b: 1 }] }, { a: [{ b: 1, c: 2 }] }];
   for (const a of values) for (const b of values) expect(isEqual(a, structuredClone(b))).toBe(a === b);
 });

@@ -1,29 +1,29 @@
 import { describe, expect, it } from "vitest";
 import type { EntryShown } from "../replica/events.ts";
 import { Checks } from "./checks.ts";
-import { A, B, C, CONF, D, shown, Story } from "./testing.ts";
+import { A, B, C, CONF, D, shown, TraceBuilder } from "./testing.ts";
 import { RULES, type RuleName } from "./violation.ts";
 
 const ONE = [shown(1, 1)];
 
 /** For each rule a trace that breaks it, and nothing before it. */
-const BAD: Readonly<Record<RuleName, () => Story>> = {
+const BAD: Readonly<Record<RuleName, () => TraceBuilder>> = {
   "election-safety": () =>
-    Story.booted()
+    TraceBuilder.booted()
       .leadership(A, B, 1, ONE)
       .role(C, "candidate", 1)
       .write(C, { term: 1, vote: C, commit: 0 }, [])
       .role(C, "leader", 1),
   "leader-append-only": () =>
-    Story.booted()
+    TraceBuilder.booted()
       .leadership(A, B, 1, ONE)
       .event(A, { type: "entries-truncated", from: 1, last: ONE[0] ?? shown(1, 1), unstable: "truncated" }),
   "log-matching": () =>
-    Story.booted()
+    TraceBuilder.booted()
       .append(A, shown(1, 1), shown(1, 2))
       .append(B, shown(1, 1, { label: "x" })),
   "leader-completeness": () => {
-    const story = Story.booted().leadership(A, B, 1, ONE);
+    const story = TraceBuilder.booted().leadership(A, B, 1, ONE);
     story.role(B, "follower", 2).write(B, { term: 2, vote: C, commit: 0 }, []).grant(B, C, 2);
     return story
       .role(C, "candidate", 2)
@@ -31,9 +31,9 @@ const BAD: Readonly<Record<RuleName, () => Story>> = {
       .ownVote(C, 2)
       .role(C, "leader", 2);
   },
-  "state-machine-safety": () => Story.booted().leadership(A, B, 1, ONE).append(C, shown(0, 1)).commit(C, 0, 1),
+  "state-machine-safety": () => TraceBuilder.booted().leadership(A, B, 1, ONE).append(C, shown(0, 1)).commit(C, 0, 1),
   "commit-own-term": () => {
-    const story = Story.booted()
+    const story = TraceBuilder.booted()
       .append(A, ...ONE)
       .write(A, null, ONE)
       .leadership(A, B, 2, []);
@@ -43,23 +43,24 @@ const BAD: Readonly<Record<RuleName, () => Story>> = {
       .commit(A, 0, 1);
   },
   "one-vote-a-term": () =>
-    Story.booted()
+    TraceBuilder.booted()
       .write(C, { term: 1, vote: A, commit: 0 }, [])
       .grant(C, A, 1)
       .write(C, { term: 1, vote: B, commit: 0 }, [])
       .grant(C, B, 1),
-  "promise-before-fsync": () => Story.booted().write(C, { term: 1, vote: A, commit: 0 }, [], false).grant(C, A, 1),
+  "promise-before-fsync": () =>
+    TraceBuilder.booted().write(C, { term: 1, vote: A, commit: 0 }, [], false).grant(C, A, 1),
   "durable-is-kept": () =>
-    Story.booted()
+    TraceBuilder.booted()
       .append(A, ...ONE)
       .write(A, null, ONE)
       .event(A, { type: "crashed", lostBytes: 0 })
       .boot(A),
-  "term-goes-back": () => Story.booted().role(A, "follower", 3).role(A, "follower", 2),
-  "commit-goes-back": () => Story.booted().leadership(A, B, 1, ONE).commit(A, 0, 1),
+  "term-goes-back": () => TraceBuilder.booted().role(A, "follower", 3).role(A, "follower", 2),
+  "commit-goes-back": () => TraceBuilder.booted().leadership(A, B, 1, ONE).commit(A, 0, 1),
   "one-leader-commits": () => {
     const odd = { ...CONF, voters: [C, D] };
-    const story = Story.booted().boot(D).leadership(A, B, 1, ONE).event(C, { type: "conf-switched", conf: odd });
+    const story = TraceBuilder.booted().boot(D).leadership(A, B, 1, ONE).event(C, { type: "conf-switched", conf: odd });
     story
       .append(C, ...ONE)
       .role(C, "candidate", 2)
@@ -69,31 +70,31 @@ const BAD: Readonly<Record<RuleName, () => Story>> = {
       .grant(D, C, 2);
     return story.role(C, "leader", 2);
   },
-  "quorum-overlap": () => Story.booted().role(A, "candidate", 1).role(A, "leader", 1),
-  "only-voters-stand": () => Story.booted().boot(D, {}).role(D, "candidate", 1),
-  "configuration-agrees": () => new Story().boot(A).boot(B, {}, { ...CONF, voters: [A, B] }),
+  "quorum-overlap": () => TraceBuilder.booted().role(A, "candidate", 1).role(A, "leader", 1),
+  "only-voters-stand": () => TraceBuilder.booted().boot(D, {}).role(D, "candidate", 1),
+  "configuration-agrees": () => new TraceBuilder().boot(A).boot(B, {}, { ...CONF, voters: [A, B] }),
   "one-change-at-a-time": () =>
-    Story.booted()
+    TraceBuilder.booted()
       .leadership(A, B, 1, ONE)
       .append(A, shown(1, 2, { type: "conf-change" }))
       .append(A, shown(1, 3, { type: "conf-change" })),
-  "pre-vote-is-free": () => Story.booted().role(A, "pre-candidate", 1),
+  "pre-vote-is-free": () => TraceBuilder.booted().role(A, "pre-candidate", 1),
   "transfer-to-complete": () =>
-    Story.booted().leadership(A, B, 1, ONE).event(A, { type: "timeout-now-sent", to: C, after: "request" }),
+    TraceBuilder.booted().leadership(A, B, 1, ONE).event(A, { type: "timeout-now-sent", to: C, after: "request" }),
   "linearizable-read": () =>
-    Story.booted()
+    TraceBuilder.booted()
       .leadership(A, B, 1, ONE)
       .event(A, { type: "read-index-asked", context: "r", from: A, index: 0 })
       .event(A, { type: "read-index-confirmed", context: "r", to: A, index: 0 }),
   "acknowledged-write": () =>
-    Story.booted()
+    TraceBuilder.booted()
       .leadership(A, B, 1, ONE)
       .append(A, shown(1, 2))
       .event(A, { type: "request-answered", client: "c1", request: 1, index: 2 }),
-  "no-panic": () => Story.booted().event(A, { type: "panicked", lostBytes: 0, message: "RaftPanic", stack: "" }),
+  "no-panic": () => TraceBuilder.booted().event(A, { type: "panicked", lostBytes: 0, message: "RaftPanic", stack: "" }),
 };
 
-describe("a trace that breaks a rule", () => {
+describe("a trace that violates an invariant", () => {
   for (const rule of Object.keys(RULES) as RuleName[])
     it(`${rule}: is found, by name and at its last event`, () => {
       const story = BAD[rule]();
@@ -103,9 +104,12 @@ describe("a trace that breaks a rule", () => {
     });
 });
 
-describe("a sound trace", () => {
-  it("breaks nothing: election, replication, commit, a change of leader, a crash and a recovery", () => {
-    const story = Story.booted().leadership(A, B, 1, [shown(1, 1), shown(1, 2, { label: "x", request: "n1/1/1" })]);
+describe("a valid trace", () => {
+  it("passes: election, replication, commit, a leader change, a crash and a recovery", () => {
+    const story = TraceBuilder.booted().leadership(A, B, 1, [
+      shown(1, 1),
+      shown(1, 2, { label: "x", request: "n1/1/1" }),
+    ]);
     story.event(A, { type: "request-received", client: "c1", request: 1, key: "n1/1/1", label: "x" });
     story.event(A, { type: "command-applied", index: 2, label: "x", summary: "x" });
     story
@@ -118,8 +122,8 @@ describe("a sound trace", () => {
     expect(story.checks.violation).toBe(null);
   });
 
-  it("a late acknowledgement may commit after a newer leader is elected: that one has the entry", () => {
-    const story = Story.booted()
+  it("a late acknowledgement may commit after a newer leader that has the entry is elected", () => {
+    const story = TraceBuilder.booted()
       .leadership(A, B, 1, [])
       .append(A, ...ONE)
       .write(A, null, ONE)
@@ -130,21 +134,21 @@ describe("a sound trace", () => {
   });
 
   it("§5.2: a member that votes twice for the same candidate after a restart gives one vote", () => {
-    const story = Story.booted().write(C, { term: 1, vote: A, commit: 0 }, []).grant(C, A, 1);
+    const story = TraceBuilder.booted().write(C, { term: 1, vote: A, commit: 0 }, []).grant(C, A, 1);
     story.event(C, { type: "crashed", lostBytes: 0 }).boot(C, { term: 1, vote: A }).grant(C, A, 1);
     expect(story.checks.violation).toBe(null);
   });
 
-  it("§5.2: one that stands and crashes before its own vote is durable may vote for another", () => {
-    const story = Story.booted().role(C, "candidate", 1).write(C, { term: 1, vote: C, commit: 0 }, [], false);
+  it("§5.2: a candidate that crashes before its own vote is durable may vote for another", () => {
+    const story = TraceBuilder.booted().role(C, "candidate", 1).write(C, { term: 1, vote: C, commit: 0 }, [], false);
     story.event(C, { type: "crashed", lostBytes: 0 }).boot(C).role(C, "follower", 1);
     story.write(C, { term: 1, vote: A, commit: 0 }, []).grant(C, A, 1);
     expect(story.checks.violation).toBe(null);
   });
 
-  it("thesis §3.8: what was written and not synced may be lost, and may be there", () => {
+  it("thesis §3.8: an unsynced write may or may not survive a crash", () => {
     for (const entries of [[], ONE]) {
-      const story = Story.booted()
+      const story = TraceBuilder.booted()
         .append(A, ...ONE)
         .write(A, null, ONE, false)
         .event(A, { type: "crashed", lostBytes: 0 });
@@ -152,9 +156,9 @@ describe("a sound trace", () => {
     }
   });
 
-  it("thesis §3.8: an acknowledgement may leave with the write of a later leader's entry in its place (sim seed 6708)", () => {
-    const acknowledge = (later: EntryShown): Story => {
-      const story = Story.booted().append(C, ...ONE, shown(1, 2));
+  it("thesis §3.8: an entry may be acknowledged after a later leader's entry replaced it (sim seed 6708)", () => {
+    const acknowledge = (later: EntryShown): TraceBuilder => {
+      const story = TraceBuilder.booted().append(C, ...ONE, shown(1, 2));
       story.event(C, { type: "entries-truncated", from: 1, last: shown(1, 2), unstable: "replaced" });
       return story.append(C, later).write(C, { term: 2, vote: null, commit: 0 }, [later]).accept(C, A, 1, 2);
     };
@@ -163,7 +167,7 @@ describe("a sound trace", () => {
   });
 
   it("§8: a restarted client's request has the number of an older one, and each is answered (sim seed 50543)", () => {
-    const story = Story.booted().leadership(A, B, 1, [
+    const story = TraceBuilder.booted().leadership(A, B, 1, [
       shown(1, 1, { request: "n1/1/1" }),
       shown(1, 2, { request: "n1/1/2" }),
     ]);
@@ -173,8 +177,8 @@ describe("a sound trace", () => {
     expect(story.checks.violation).toBe(null);
   });
 
-  it("a wiped disk excuses what it forgot", () => {
-    const story = Story.booted()
+  it("data loss on a wiped disk is not a violation", () => {
+    const story = TraceBuilder.booted()
       .append(A, ...ONE)
       .write(A, null, ONE)
       .event(A, { type: "crashed", lostBytes: 0 });
@@ -184,8 +188,8 @@ describe("a sound trace", () => {
 
 describe("a joint configuration", () => {
   const joint = { ...CONF, voters: [A, B, D], votersOutgoing: [A, B, C] };
-  const inJoint = (): Story => {
-    const story = new Story();
+  const inJoint = (): TraceBuilder => {
+    const story = new TraceBuilder();
     for (const id of [A, B, C, D]) story.boot(id, {}, joint);
     return story;
   };
@@ -207,8 +211,8 @@ describe("a joint configuration", () => {
 });
 
 describe("the state of the checks", () => {
-  it("goes on from a checkpoint, however the future went that was left", () => {
-    const story = Story.booted().leadership(A, B, 1, ONE);
+  it("resumes from a checkpoint, unaffected by the abandoned branch", () => {
+    const story = TraceBuilder.booted().leadership(A, B, 1, ONE);
     const state = story.checks.state();
     story.append(A, shown(1, 2, { label: "left" })).write(A, null, [shown(1, 2)]);
     story.checks = new Checks(structuredClone(state));

@@ -7,7 +7,7 @@
 import type { Message } from "../raft/types.ts";
 import type { ReplicaEvent } from "../replica/events.ts";
 import type { AnyEvent, TraceEvent } from "../sim/events.ts";
-import { Cluster, type ClusterState } from "./cluster.ts";
+import { Cluster, type ClusterModelState } from "./cluster.ts";
 import {
   ackTooEarly,
   onOwnVote,
@@ -34,9 +34,9 @@ import type { Member } from "./member.ts";
 import { type ViolatedInvariant, violated, type RuleName, type Violation } from "./violation.ts";
 
 export interface ChecksState {
-  readonly cluster: ClusterState;
+  readonly cluster: ClusterModelState;
   readonly violation: Violation | null;
-  readonly panicAsked: number;
+  readonly panicCommand: number;
 }
 
 /** Checks the events of a state machine that has its own, such as a key-value store. */
@@ -48,7 +48,7 @@ export class Checks {
   #recent: Member | undefined;
   #violation: Violation | null;
   /** The trace event of the last `panic` command, whose panic is not a violation. */
-  #panicAsked: number;
+  #panicCommand: number;
 
   readonly #machine: MachineCheck | null;
   readonly #only: RuleName | undefined;
@@ -59,7 +59,7 @@ export class Checks {
     this.#only = only;
     this.#cluster = state === null ? new Cluster() : Cluster.from(state.cluster);
     this.#violation = state?.violation ?? null;
-    this.#panicAsked = state?.panicAsked ?? 0;
+    this.#panicCommand = state?.panicCommand ?? 0;
   }
 
   /** The first violation, or null. */
@@ -69,18 +69,18 @@ export class Checks {
 
   add(traced: TraceEvent): void {
     if (this.#violation !== null) return;
-    const found = this.#judge(traced, traced.event);
+    const found = this.#check(traced, traced.event);
     if (found === null || found.rule !== (this.#only ?? found.rule)) return;
     this.#violation = { ...found, event: traced.id, at: traced.at, process: traced.process };
   }
 
   state(): ChecksState {
-    return { cluster: this.#cluster.state(), violation: this.#violation, panicAsked: this.#panicAsked };
+    return { cluster: this.#cluster.state(), violation: this.#violation, panicCommand: this.#panicCommand };
   }
 
-  #judge(traced: TraceEvent, event: AnyEvent): ViolatedInvariant | null {
+  #check(traced: TraceEvent, event: AnyEvent): ViolatedInvariant | null {
     if (traced.process === null) {
-      if (event.type === "command" && event.command.type === "panic") this.#panicAsked = traced.id;
+      if (event.type === "command" && event.command.type === "panic") this.#panicCommand = traced.id;
       if (event.type === "founded") [this.#cluster, this.#recent] = [new Cluster(), undefined];
       return null;
     }
@@ -90,11 +90,11 @@ export class Checks {
     if (member === undefined)
       return event.type === "recovered" ? this.#recovered(this.#cluster.member(process), event) : null;
     this.#recent = member;
-    return this.#judgeMember(traced, member, event);
+    return this.#checkMember(traced, member, event);
   }
 
   /** The events of every write or heartbeat have their own switch, because dispatch on the type is the main cost. */
-  #judgeMember(traced: TraceEvent, member: Member, event: AnyEvent): ViolatedInvariant | null {
+  #checkMember(traced: TraceEvent, member: Member, event: AnyEvent): ViolatedInvariant | null {
     const cluster = this.#cluster;
     switch (event.type) {
       case "delivered":
@@ -125,11 +125,11 @@ export class Checks {
       case "command-applied":
         return onCommand(cluster, member, event);
       default:
-        return this.#judgeRare(traced, member, event);
+        return this.#checkRare(traced, member, event);
     }
   }
 
-  #judgeRare(traced: TraceEvent, member: Member, event: AnyEvent): ViolatedInvariant | null {
+  #checkRare(traced: TraceEvent, member: Member, event: AnyEvent): ViolatedInvariant | null {
     const cluster = this.#cluster;
     switch (event.type) {
       case "recovered":
@@ -163,11 +163,11 @@ export class Checks {
         member.log.compact(event.upTo.index);
         return null;
       default:
-        return this.#judgeMachine(member, event);
+        return this.#checkMachine(member, event);
     }
   }
 
-  #judgeMachine(member: Member, event: AnyEvent): ViolatedInvariant | null {
+  #checkMachine(member: Member, event: AnyEvent): ViolatedInvariant | null {
     const cluster = this.#cluster;
     switch (event.type) {
       case "machine-restored":
@@ -215,7 +215,7 @@ export class Checks {
   }
 
   #panicked(member: Member, cause: number, message: string): ViolatedInvariant | null {
-    const excused = member.damaged || (cause !== 0 && cause === this.#panicAsked);
+    const excused = member.damaged || (cause !== 0 && cause === this.#panicCommand);
     member.goDown();
     return excused ? null : violated("no-panic", { message });
   }

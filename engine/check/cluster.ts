@@ -7,7 +7,7 @@
  */
 import type { ConfState, EntryId, Index, NodeId, Term } from "../raft/types.ts";
 import type { ProcessId } from "../sim/command.ts";
-import { type Link, ROOT } from "./link.ts";
+import { type ChainLink, ROOT } from "./link.ts";
 import { Member, type MemberState } from "./member.ts";
 import { Tail, type TailState } from "../base/tail.ts";
 
@@ -17,7 +17,7 @@ const HISTORY_KEPT = 50_000;
 /** Number of commits between two pruning passes. */
 const FORGET_EVERY = 256;
 
-export interface Leadership {
+export interface TermLeader {
   readonly id: ProcessId;
   readonly incarnation: number;
 }
@@ -28,13 +28,13 @@ export interface ConfAt {
   readonly conf: ConfState;
 }
 
-export interface ClusterState {
+export interface ClusterModelState {
   readonly members: readonly MemberState[];
-  readonly committed: TailState<Link>;
+  readonly committed: TailState<ChainLink>;
   readonly machines: TailState<number>;
   readonly changes: TailState<number>;
-  readonly made: readonly (readonly [Term, TailState<Link>])[];
-  readonly leaders: readonly (readonly [Term, Leadership])[];
+  readonly entriesByTerm: readonly (readonly [Term, TailState<ChainLink>])[];
+  readonly leaders: readonly (readonly [Term, TermLeader])[];
   readonly votes: readonly (readonly [Term, readonly (readonly [ProcessId, NodeId])[]])[];
   readonly commits: readonly (readonly [Term, Index])[];
   readonly confs: readonly ConfAt[];
@@ -44,14 +44,14 @@ export interface ClusterState {
 export class Cluster {
   readonly members = new Map<ProcessId, Member>();
   /** The committed log. Committing a different entry at an existing index is a violation. */
-  committed = new Tail<Link>(1);
+  committed = new Tail<ChainLink>(1);
   /** A hash of the state machine after each entry, from the first member that applied it. */
   machines = new Tail<number>(1);
   /** A digest of what each entry changed in etcd's store, from the member that applied it first. */
   changes = new Tail<number>(1);
   /** The entries that each term's leader created, by index. */
-  readonly made = new Map<Term, Tail<Link>>();
-  readonly leaders = new Map<Term, Leadership>();
+  readonly entriesByTerm = new Map<Term, Tail<ChainLink>>();
+  readonly leaders = new Map<Term, TermLeader>();
   readonly votes = new Map<Term, Map<ProcessId, NodeId>>();
   /** The highest index that each term's leader committed. */
   readonly commits = new Map<Term, Index>();
@@ -63,7 +63,7 @@ export class Cluster {
     return this.committed.last;
   }
 
-  committedAt(index: Index): Link | undefined {
+  committedAt(index: Index): ChainLink | undefined {
     return index === 0 ? ROOT : this.committed.at(index);
   }
 
@@ -90,16 +90,16 @@ export class Cluster {
   }
 
   /** The entry as its term's leader created it. */
-  madeAt(term: Term, index: Index): Link | undefined {
-    return this.made.get(term)?.at(index);
+  createdAt(term: Term, index: Index): ChainLink | undefined {
+    return this.entriesByTerm.get(term)?.at(index);
   }
 
-  noteMade(link: Link): void {
-    const tail = this.made.get(link.term);
+  noteCreated(link: ChainLink): void {
+    const tail = this.entriesByTerm.get(link.term);
     if (tail === undefined) {
-      const first = new Tail<Link>(link.index);
+      const first = new Tail<ChainLink>(link.index);
       first.push(link);
-      this.made.set(link.term, first);
+      this.entriesByTerm.set(link.term, first);
     } else if (tail.last + 1 === link.index) tail.push(link);
   }
 
@@ -122,21 +122,21 @@ export class Cluster {
     this.committed.forget(index);
     this.changes.forget(Math.min(index, this.changes.last - 1));
     this.machines.forget(Math.min(index, this.machines.last - 1));
-    for (const [term, tail] of this.made) {
+    for (const [term, tail] of this.entriesByTerm) {
       tail.forget(index);
-      if (tail.last <= index) this.made.delete(term);
+      if (tail.last <= index) this.entriesByTerm.delete(term);
     }
     const needed = this.confs.findLastIndex((known) => known.index <= index);
     if (needed > 0) this.confs = this.confs.slice(needed);
   }
 
-  state(): ClusterState {
+  state(): ClusterModelState {
     return {
       members: [...this.members.values()].map((member) => member.state()),
       committed: this.committed.state(),
       changes: this.changes.state(),
       machines: this.machines.state(),
-      made: [...this.made].map(([term, tail]) => [term, tail.state()] as const),
+      entriesByTerm: [...this.entriesByTerm].map(([term, tail]) => [term, tail.state()] as const),
       leaders: [...this.leaders],
       votes: [...this.votes].map(([term, votes]) => [term, [...votes]] as const),
       commits: [...this.commits],
@@ -145,13 +145,13 @@ export class Cluster {
     };
   }
 
-  static from(state: ClusterState): Cluster {
+  static from(state: ClusterModelState): Cluster {
     const cluster = new Cluster();
     for (const member of state.members) cluster.members.set(member.id, Member.from(member));
     cluster.committed = Tail.from(state.committed);
     cluster.changes = Tail.from(state.changes);
     cluster.machines = Tail.from(state.machines);
-    for (const [term, tail] of state.made) cluster.made.set(term, Tail.from(tail));
+    for (const [term, tail] of state.entriesByTerm) cluster.entriesByTerm.set(term, Tail.from(tail));
     for (const [term, leadership] of state.leaders) cluster.leaders.set(term, leadership);
     for (const [term, votes] of state.votes) cluster.votes.set(term, new Map(votes));
     for (const [term, index] of state.commits) cluster.commits.set(term, index);

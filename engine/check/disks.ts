@@ -7,8 +7,8 @@ import type { EntryId, Message, Term } from "../raft/types.ts";
 import type { ReplicaEvent } from "../replica/events.ts";
 import type { Cluster } from "./cluster.ts";
 import { onVote } from "./elections.ts";
-import { bareLink, idText, type Link, sameLink } from "./link.ts";
-import type { CheckedLog, Member, Writing } from "./member.ts";
+import { bareLink, idText, type ChainLink, sameLink } from "./link.ts";
+import type { CheckedLog, Member, PendingWrite } from "./member.ts";
 import { type ViolatedInvariant, violated } from "./violation.ts";
 
 type EventOf<Type extends ReplicaEvent["type"]> = Extract<ReplicaEvent, { type: Type }>;
@@ -19,11 +19,11 @@ export function onPersist({ log, writing }: Member, event: EventOf<"persist-begu
   writing.push({ token: null, hardState, links: linksOf(log, entries), snapshot: base, compact: 0 });
 }
 
-const NO_LINKS: readonly Link[] = [];
+const NO_LINKS: readonly ChainLink[] = [];
 
-function linksOf(log: CheckedLog, entries: EventOf<"persist-begun">["entries"]): readonly Link[] {
+function linksOf(log: CheckedLog, entries: EventOf<"persist-begun">["entries"]): readonly ChainLink[] {
   if (entries === null) return NO_LINKS;
-  const linkAt = (index: number): Link => log.at(index) ?? bareLink({ term: 0, index });
+  const linkAt = (index: number): ChainLink => log.at(index) ?? bareLink({ term: 0, index });
   const links = [linkAt(entries.first.index)];
   for (let index = entries.first.index + 1; index <= entries.last.index; index += 1) links.push(linkAt(index));
   return links;
@@ -44,12 +44,12 @@ export function onSynced(member: Member, token: number): void {
   for (const write of member.writing) {
     if (write.token === null || write.token > token) break;
     count += 1;
-    settle(member, write);
+    makeDurable(member, write);
   }
   removeFirst(member.writing, count);
 }
 
-function settle(member: Member, { hardState, links, snapshot, compact }: Writing): void {
+function makeDurable(member: Member, { hardState, links, snapshot, compact }: PendingWrite): void {
   const { disk } = member;
   if (hardState !== null) {
     member.diskTerm = hardState.term;
@@ -68,7 +68,7 @@ function settle(member: Member, { hardState, links, snapshot, compact }: Writing
 export function onSent(cluster: Cluster, member: Member, message: Message): ViolatedInvariant | null {
   if (message.type === "AppendEntriesReply")
     return message.rejected ? null : ackTooEarly(member, message.term, message.index);
-  if (leadsOrAsks(message)) return termTooEarly(member, message.term);
+  if (isFromCandidateOrLeader(message)) return termTooEarly(member, message.term);
   if (message.type !== "RequestVoteReply" || !message.granted || message.pre) return null;
   const { term, to } = message;
   if (member.term === term && (member.role === "candidate" || member.role === "leader"))
@@ -77,7 +77,7 @@ export function onSent(cluster: Cluster, member: Member, message: Message): Viol
 }
 
 /** Whether only a candidate or leader sends this message. */
-function leadsOrAsks(message: Message): boolean {
+function isFromCandidateOrLeader(message: Message): boolean {
   switch (message.type) {
     case "RequestVote":
       return !message.pre;

@@ -61,7 +61,7 @@ describe("the whole store, ordered by revision", () => {
     expect(judge([put("k", "1", 2, 0), get("k", kv("k", "1", 2), 2, 5)])).toBe("linearizable");
   });
 
-  it("a stale read is found, and named", () => {
+  it("reports a stale read", () => {
     const verdict = checkLinearizable(ETCD_MODEL, [put("k", "1", 2, 0), get("k", null, 1, 5)]);
     expect(verdict).toMatchObject({ result: "not-linearizable", stuck: { client: "b" } });
   });
@@ -88,7 +88,7 @@ describe("the whole store, ordered by revision", () => {
     expect(judge([get("k", kv("k", "1", 2), 2, 0), put("k", "1", null, 5)])).toBe("not-linearizable");
   });
 
-  it("revisions that skip one need a write that nobody heard of", () => {
+  it("a skipped revision needs a write of unknown outcome", () => {
     expect(judge([put("k", "1", 3, 0)])).toBe("not-linearizable");
     expect(judge([put("x", "?", null, 0), put("k", "1", 3, 0)])).toBe("linearizable");
   });
@@ -97,14 +97,14 @@ describe("the whole store, ordered by revision", () => {
     expect(judge([put("k", "1", 2, 0, 10), put("l", "1", 2, 0, 10)])).toBe("not-linearizable");
   });
 
-  it("many writes of unknown outcome do not drown the search", () => {
+  it("many writes of unknown outcome do not blow up the search", () => {
     const unknown = Array.from({ length: 24 }, (_, i) => put(`u${i}`, "?", null, 0));
     const history = [...unknown, put("k", "1", 2, 5), put("k", "2", 3, 10), get("k", kv("k", "2", 3, 2, 2), 3, 20)];
     expect(judge(history)).toBe("linearizable");
     expect(judge([...history, get("k", kv("k", "1", 2), 2, 30)])).toBe("not-linearizable");
   });
 
-  it("says undecided when the bound is met, and not what it does not know", () => {
+  it("returns undecided when the state limit is reached", () => {
     const unknown = Array.from({ length: 12 }, (_, i) => put(`u${i}`, "?", null, 0));
     const history = [...unknown, get("k", kv("k", "?", 9), 9, 5)];
     expect(checkLinearizable(ETCD_MODEL, history, 100).result).toBe("undecided");
@@ -222,7 +222,7 @@ const history = fc
   });
 
 describe("generated histories", () => {
-  it("what a sequential store answered is linearizable, whatever overlaps and whatever was not heard of", () => {
+  it("a sequential store's history is linearizable, despite overlaps and lost responses", () => {
     fc.assert(
       fc.property(history, ({ operations }) => {
         expect(checkLinearizable(ETCD_MODEL, operations).result).toBe("linearizable");
@@ -231,7 +231,7 @@ describe("generated histories", () => {
     );
   });
 
-  it("with a stale read planted at the end it is not", () => {
+  it("a history that ends in a planted stale read is not linearizable", () => {
     fc.assert(
       fc.property(history, fc.nat(), ({ operations, state }, draw) => {
         fc.pre(state.revision > 1 && operations.every(({ output }) => output !== null));
@@ -261,7 +261,7 @@ describe("key by key", () => {
   const results = (operations: readonly RegisterOp[]) =>
     [...checkByPart(REGISTER_MODEL, operations, ({ key }) => key)].map(([key, { result }]) => [key, result]);
 
-  it("a lock that two got is found in its key, and the other key is fine", () => {
+  it("a lock granted twice fails its own key and no other", () => {
     expect(results([nx("k", "1", true, 0), nx("l", "1", true, 0), nx("k", "2", true, 5)])).toEqual([
       ["k", "not-linearizable"],
       ["l", "linearizable"],
@@ -280,22 +280,22 @@ describe("key by key", () => {
   });
 });
 
-describe("what is known besides the answers", () => {
+describe("a condition on the final state", () => {
   const lost = [put("k", "x", null, 0), put("l", "y", null, 0)];
   const event: m.Event = { type: "PUT", kv: kv("l", "y", 2), prevKv: null };
 
-  it("decides which of two writes without an answer it was", () => {
+  it("decides which of two unanswered writes took effect", () => {
     const history = [...lost, put("m", "1", 3, 5)];
     const verdict = checkLinearizable(modelWith([event], []), history);
     expect(verdict).toMatchObject({ result: "linearizable", order: [{ input: { body: { key: "l" } } }, {}] });
   });
 
-  it("makes the order go on until it has happened", () => {
+  it("extends the order until the condition holds", () => {
     const verdict = checkLinearizable(modelWith([event], []), lost);
     expect(verdict).toMatchObject({ result: "linearizable", order: [{ input: { body: { key: "l" } } }] });
   });
 
-  it("is not to be explained when nobody can have done it", () => {
+  it("fails when no operation can satisfy it", () => {
     expect(checkLinearizable(modelWith([{ ...event, kv: kv("z", "y", 2) }], []), lost).result).toBe("not-linearizable");
   });
 });

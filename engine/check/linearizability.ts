@@ -80,8 +80,8 @@ export function checkLinearizable<State, Input, Output>(
   statesMax: number = STATES_MAX,
 ): Verdict<State, Input, Output> {
   const head = linked(history);
-  const done = new Done(history, model);
-  const seen = new Seen();
+  const done = new LinearizedSet(history, model);
+  const seen = new VisitedStates();
   const chosen: Choice<State, Input, Output>[] = [];
   let best: readonly Operation<Input, Output>[] = [];
   let stuck: Operation<Input, Output> | null = null;
@@ -205,7 +205,7 @@ function putBack<Input, Output>(node: Node<Input, Output>): void {
 // ── the linearized set and the cache of visited states ──
 
 /** The operations linearized so far, as a bit set. */
-class Done {
+class LinearizedSet {
   missing: number;
   readonly #bits: Uint32Array;
   readonly #answered: readonly boolean[];
@@ -223,8 +223,8 @@ class Done {
     this.missing = this.#answered.filter(Boolean).length;
     this.#told = history
       .flatMap(({ output, call }, index) => {
-        const figure = output === null ? null : (progress?.told(output as never) ?? null);
-        return figure === null ? [] : [{ index, figure, call }];
+        const reported = output === null ? null : (progress?.told(output as never) ?? null);
+        return reported === null ? [] : [{ index, figure: reported, call }];
       })
       // Among ties the latest call comes first, because that is the one to report if it does not fit.
       .sort((a, b) => a.figure - b.figure || b.call - a.call);
@@ -269,7 +269,7 @@ class Done {
   }
 }
 
-class Seen {
+class VisitedStates {
   size = 0;
   readonly #buckets = new Map<number, { readonly bits: Uint32Array; readonly identity: string }[]>();
 

@@ -7,7 +7,7 @@ import { mixString, mixWord } from "../base/hash.ts";
 import type { EntryId, EntryType, Index, Term } from "../raft/types.ts";
 import type { EntryShown } from "../replica/events.ts";
 
-export interface Link extends EntryId {
+export interface ChainLink extends EntryId {
   /** The hash of this entry and all before it; null if the prefix is unknown. */
   readonly hash: number | null;
   readonly type: EntryType;
@@ -15,23 +15,23 @@ export interface Link extends EntryId {
   readonly request: string | null;
 }
 
-export const ROOT: Link = { term: 0, index: 0, hash: 0, type: "normal", request: null };
+export const ROOT: ChainLink = { term: 0, index: 0, hash: 0, type: "normal", request: null };
 
 const TYPES: Readonly<Record<EntryType, number>> = { normal: 0, "conf-change": 1, "conf-change-v2": 2 };
 
-export function linkAfter({ hash: before }: Link, { term, index, type, label, request }: EntryShown): Link {
+export function linkAfter({ hash: before }: ChainLink, { term, index, type, label, request }: EntryShown): ChainLink {
   const hash =
     before === null ? null : mixString(mixString(mixWord(mixWord(before, term), TYPES[type]), label), request ?? "");
   return { term, index, hash, type, request };
 }
 
 /** A link for an entry of which only the term and index are known. */
-export function bareLink({ term, index }: EntryId): Link {
+export function bareLink({ term, index }: EntryId): ChainLink {
   return { term, index, hash: null, type: "normal", request: null };
 }
 
 /** Compares ids, and hashes if both are known. */
-export function sameLink(a: Link, b: Link): boolean {
+export function sameLink(a: ChainLink, b: ChainLink): boolean {
   return (
     a === b || (a.term === b.term && a.index === b.index && (a.hash === null || b.hash === null || a.hash === b.hash))
   );

@@ -4,7 +4,7 @@ import type { EntryId, Index } from "../raft/types.ts";
 import type { EntryShown } from "../replica/events.ts";
 import type { ProcessId } from "../sim/command.ts";
 import { type Cluster, hasQuorum } from "./cluster.ts";
-import { bareLink, idText, type Link, linkAfter, sameLink } from "./link.ts";
+import { bareLink, idText, type ChainLink, linkAfter, sameLink } from "./link.ts";
 import type { CheckedLog, Member } from "./member.ts";
 import { type ViolatedInvariant, violated } from "./violation.ts";
 
@@ -51,9 +51,9 @@ function appendChecked(cluster: Cluster, log: CheckedLog, entry: EntryShown): Vi
   if (entry.index !== before.index + 1 || entry.term < before.term)
     return violated("log-matching", { entry: idText(entry), before: idText(before) });
   const link = linkAfter(before, entry);
-  const made = cluster.madeAt(entry.term, entry.index);
+  const made = cluster.createdAt(entry.term, entry.index);
   if (made !== undefined && !sameLink(made, link)) return violated("log-matching", { entry: idText(entry) });
-  if (made === undefined && link.hash !== null) cluster.noteMade(link);
+  if (made === undefined && link.hash !== null) cluster.noteCreated(link);
   log.push(made ?? link);
   return null;
 }
@@ -76,8 +76,8 @@ export function onRecoveredLog(
 }
 
 /** Finds the link of a snapshot's last entry in any log that has it. */
-function linkOf(cluster: Cluster, { disk }: Member, id: EntryId): Link {
-  const known = [cluster.committedAt(id.index), cluster.madeAt(id.term, id.index), disk.at(id.index)];
+function linkOf(cluster: Cluster, { disk }: Member, id: EntryId): ChainLink {
+  const known = [cluster.committedAt(id.index), cluster.createdAt(id.term, id.index), disk.at(id.index)];
   return known.find((link) => link?.term === id.term) ?? bareLink(id);
 }
 
@@ -117,7 +117,7 @@ export function onCommit(
 }
 
 /** A follower may commit only entries that a leader committed. */
-function notCommitted(cluster: Cluster, index: Index, link: Link): ViolatedInvariant | null {
+function notCommitted(cluster: Cluster, index: Index, link: ChainLink): ViolatedInvariant | null {
   if (index > cluster.commit)
     return violated("state-machine-safety", { index, entry: idText(link), committed: cluster.commit });
   const committed = cluster.committedAt(index);
@@ -138,7 +138,7 @@ export function onRecoveredCommit(
   return link === undefined ? null : notCommitted(cluster, member.commit, link);
 }
 
-function onLeaderCommit(cluster: Cluster, member: Member, link: Link): ViolatedInvariant | null {
+function onLeaderCommit(cluster: Cluster, member: Member, link: ChainLink): ViolatedInvariant | null {
   const { term, log, conf } = member;
   if (link.term !== term) return violated("commit-own-term", { entry: idText(link), term });
   const known = Math.min(link.index, cluster.commit);
@@ -166,7 +166,7 @@ function onLeaderCommit(cluster: Cluster, member: Member, link: Link): ViolatedI
 /**
  * Delayed acknowledgements can let a leader commit after its successor is elected. The successor must have the entry.
  */
-function laterLeaderLacks(cluster: Cluster, term: number, link: Link): ViolatedInvariant | null {
+function laterLeaderLacks(cluster: Cluster, term: number, link: ChainLink): ViolatedInvariant | null {
   for (const later of cluster.members.values()) {
     if (later.role !== "leader" || later.term <= term || later.log.base.index >= link.index) continue;
     const held = later.log.at(link.index);
@@ -176,7 +176,7 @@ function laterLeaderLacks(cluster: Cluster, term: number, link: Link): ViolatedI
   return null;
 }
 
-function holdsDurably(member: Member | undefined, link: Link): boolean {
+function holdsDurably(member: Member | undefined, link: ChainLink): boolean {
   if (member === undefined) return false;
   const { disk } = member;
   if (disk.base.index >= link.index) return true;

@@ -6,28 +6,28 @@
 import { removeAt } from "../base/lists.ts";
 import type { ConfState, HardState, Index, NodeId, Role, Term } from "../raft/types.ts";
 import type { ProcessId } from "../sim/command.ts";
-import { type Link, ROOT } from "./link.ts";
+import { type ChainLink, ROOT } from "./link.ts";
 import { Tail, type TailState } from "../base/tail.ts";
 
-export interface LogState {
-  readonly base: Link;
-  readonly links: TailState<Link>;
+export interface CheckedLogState {
+  readonly base: ChainLink;
+  readonly links: TailState<ChainLink>;
 }
 
 /** The log after `base`, which is the last entry compacted or covered by a snapshot. */
 export class CheckedLog {
-  base: Link = ROOT;
-  #links = new Tail<Link>(1);
+  base: ChainLink = ROOT;
+  #links = new Tail<ChainLink>(1);
 
-  get last(): Link {
+  get last(): ChainLink {
     return this.#links.at(this.#links.last) ?? this.base;
   }
 
-  at(index: Index): Link | undefined {
+  at(index: Index): ChainLink | undefined {
     return index === this.base.index ? this.base : this.#links.at(index);
   }
 
-  push(link: Link): void {
+  push(link: ChainLink): void {
     this.#links.push(link);
   }
 
@@ -42,16 +42,16 @@ export class CheckedLog {
     this.#links.forget(index);
   }
 
-  restart(base: Link): void {
+  restart(base: ChainLink): void {
     this.base = base;
     this.#links.restart(base.index + 1);
   }
 
-  state(): LogState {
+  state(): CheckedLogState {
     return { base: this.base, links: this.#links.state() };
   }
 
-  static from({ base, links }: LogState): CheckedLog {
+  static from({ base, links }: CheckedLogState): CheckedLog {
     const log = new CheckedLog();
     log.base = base;
     log.#links = Tail.from(links);
@@ -60,20 +60,20 @@ export class CheckedLog {
 }
 
 /** A write that is not yet durable. */
-export interface Writing {
+export interface PendingWrite {
   /** The sync that makes it durable; null until one has begun. */
   token: number | null;
   readonly hardState: HardState | null;
   /** Entries that replace the log from the first one's index on. */
-  readonly links: readonly Link[];
+  readonly links: readonly ChainLink[];
   /** A received snapshot, which replaces the log. */
-  readonly snapshot: Link | null;
+  readonly snapshot: ChainLink | null;
   /** The index of a local snapshot, up to which the log can be compacted. */
   readonly compact: Index;
 }
 
 /** An unanswered client request and the keys of the entries that may carry it. */
-export interface Asked {
+export interface PendingRequest {
   readonly client: string;
   readonly request: number;
   keys: readonly string[];
@@ -100,10 +100,10 @@ interface MemberFields {
 }
 
 export interface MemberState extends Readonly<MemberFields> {
-  readonly log: LogState;
-  readonly disk: LogState;
-  readonly writing: readonly Writing[];
-  readonly requests: readonly Asked[];
+  readonly log: CheckedLogState;
+  readonly disk: CheckedLogState;
+  readonly writing: readonly PendingWrite[];
+  readonly requests: readonly PendingRequest[];
   readonly reads: readonly (readonly [string, Index])[];
   readonly proposals: readonly (readonly [string, string])[];
 }
@@ -126,12 +126,12 @@ export class Member implements MemberFields {
   diskVote: NodeId | null = null;
   lastConfChange: Index = 0;
   confFrom: MemberFields["confFrom"] = null;
-  readonly writing: Writing[] = [];
+  readonly writing: PendingWrite[] = [];
   /**
    * Unanswered requests. One can have several keys, because a restarted client numbers its requests from 1 again while
    * its old connection still appears open.
    */
-  readonly requests: Asked[] = [];
+  readonly requests: PendingRequest[] = [];
   /** For each unconfirmed read, the cluster's commit index when it arrived. */
   readonly reads = new Map<string, Index>();
   /** The request key of each etcd call that was proposed here and is not yet applied. */
@@ -153,7 +153,7 @@ export class Member implements MemberFields {
   }
 
   /** There are usually one or two requests, so a linear search is faster than a map and allocates less. */
-  request(client: string, request: number): Asked | null {
+  request(client: string, request: number): PendingRequest | null {
     return this.requests.find((asked) => asked.request === request && asked.client === client) ?? null;
   }
 

@@ -19,7 +19,7 @@ export function shown(term: Term, index: number, rest: Partial<EntryShown> = {})
   return { term, index, type: "normal", label: "", request: null, ...rest };
 }
 
-export class Story {
+export class TraceBuilder {
   checks = new Checks();
   #id = 0;
   #token = 0;
@@ -101,7 +101,7 @@ export class Story {
     return this.accept(follower, leader, term, last).commit(leader, commitFrom, last);
   }
 
-  static booted(): Story {
-    return new Story().boot(A).boot(B).boot(C);
+  static booted(): TraceBuilder {
+    return new TraceBuilder().boot(A).boot(B).boot(C);
   }
 }

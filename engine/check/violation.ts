@@ -50,13 +50,13 @@ export const RULES = {
 
 export type RuleName = keyof typeof RULES;
 
-export type Detail = number | string | null | readonly string[];
-export type Details = Readonly<Record<string, Detail>>;
+export type ViolationDetail = number | string | null | readonly string[];
+export type ViolationDetails = Readonly<Record<string, ViolationDetail>>;
 
 /** A violated invariant. `figures` holds the values involved. */
 export interface ViolatedInvariant {
   readonly rule: RuleName;
-  readonly figures: Details;
+  readonly figures: ViolationDetails;
 }
 
 export interface Violation extends ViolatedInvariant {
@@ -66,6 +66,6 @@ export interface Violation extends ViolatedInvariant {
   readonly process: ProcessId | null;
 }
 
-export function violated(rule: RuleName, figures: Details): ViolatedInvariant {
+export function violated(rule: RuleName, figures: ViolationDetails): ViolatedInvariant {
   return { rule, figures };
 }

@@ -30,7 +30,7 @@ class Bench extends TestSession<Run> {
 }
 
 describe("time", () => {
-  it("follows the clock, stands at speed 0, and leaps no more than a second after a sleep", async () => {
+  it("follows the clock, pauses at speed 0, and catches up at most a second after a sleep", async () => {
     const bench = await Bench.start();
     const before = bench.run.position.at;
     await bench.pass(2_000);
@@ -45,7 +45,7 @@ describe("time", () => {
     expect(bench.heard.at(-1)).toMatchObject({ is: "end", error: null });
   });
 
-  it("going back hangs up and turns programs away; going on takes them into a new future", async () => {
+  it("seeking back disconnects and refuses clients; resuming accepts them on a new branch", async () => {
     const bench = await Bench.start();
     await bench.ask(1, "KV/Put", { key: "k", value: "early" });
     const { at } = bench.run.position;
@@ -75,7 +75,7 @@ describe("time", () => {
   });
 });
 
-it("masks keep lengths and equality: comparisons and logins go as they went, with another hash", async () => {
+it("masks preserve length and equality: comparisons and logins are unchanged, but the hash differs", async () => {
   const bench = await Bench.start();
   await bench.ask(1, "KV/Put", { key: "k", value: "secret-1" }, "Basic secret");
   for (const value of ["secret-2", "secret-1"])
@@ -95,7 +95,7 @@ it("masks keep lengths and equality: comparisons and logins go as they went, wit
   expect(keys).toEqual(["k=*******0", "if 1=*******0", "as root="]);
 });
 
-describe("any bytes", () => {
+describe("arbitrary request bytes", () => {
   it("are read as protobuf reads them: unknown fields skipped, lists unpacked, the last of a oneof", () => {
     const unknown = "\x79........\x7d....\x7b\x08\x01\x7c\x08\x05";
     expect(decode(m.WatchCreateRequest, toArray(`\n\x01k${unknown}\x28\x01\x28\x00`))).toMatchObject({
@@ -106,7 +106,7 @@ describe("any bytes", () => {
   });
 
   it.each(Array.from({ length: Number(process.env["GATEWAY_SEEDS"] ?? 3) }, (_, i) => i))(
-    "end no process, and break no rule: seed %i",
+    "crash no process and violate no invariant: seed %i",
     async (seed) => {
       const rng = rngFor(seed, "requests");
       const bench = await Bench.start();

@@ -70,7 +70,7 @@ it.each([
   ["bytes", { bytes: 20_000 }],
   ["commands", { commands: 5 }],
   ["events", { events: 500 }],
-])("at the limit of %s it says so, keeps serving, and keeps a record that replays", async (_, limit) => {
+])("at the limit of %s it warns, keeps serving, and keeps a record that replays", async (_, limit) => {
   const limits = { ...FILE_LIMITS, ...limit };
   const test = await headless("", limits);
   for (let i = 0; i < 30; i += 1)

@@ -4,7 +4,7 @@ import { Checks } from "../check/checks.ts";
 import type { Violation } from "../check/violation.ts";
 import type { RunSpec } from "../scenario/config.ts";
 import type { SystemRegistry } from "../scenario/registry.ts";
-import type { Position } from "../scenario/position.ts";
+import type { RunPosition } from "../scenario/position.ts";
 import type { HashedPosition } from "../scenario/record-guard.ts";
 import type { RunLimits, RunToShare } from "../scenario/run-file.ts";
 import type { Command, ProcessId, Recorded, Refusal } from "../sim/command.ts";
@@ -95,12 +95,12 @@ export class HeadlessRun implements SessionRun {
     return this.#simulation.commands;
   }
 
-  get position(): Position {
+  get position(): RunPosition {
     const { world, commands } = this.#simulation;
     return { n: world.n, at: world.now, commands: commands.length };
   }
 
-  get head(): Position {
+  get head(): RunPosition {
     return this.position;
   }
 

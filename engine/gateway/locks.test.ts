@@ -104,7 +104,7 @@ describe("how a lock ends", () => {
 });
 
 describe("after a loss", () => {
-  it("writes are reported until the client lets go, and a blind unlock names its victim", async () => {
+  it("writes are reported until the client unlocks, and a blind unlock names its victim", async () => {
     const test = await headless();
     await test.tryLock(1, "l", 2);
     await test.ask(1, "KV/Put", { key: "in time" });

@@ -10,7 +10,7 @@ import type { Recorded } from "../sim/command.ts";
 
 const SECRET_FIELDS = new Set(["value", "password", "hashedPassword"]);
 /** An auth token issued by a simulated member. It derives from the seed and the replay needs it, so it is kept. */
-const OWN_TOKEN = /^[A-Za-z]{16}\.\d+$/;
+const SIMULATED_TOKEN = /^[A-Za-z]{16}\.\d+$/;
 
 type Swap = (secret: Bytes) => Bytes;
 
@@ -33,12 +33,12 @@ function masksOf(secrets: ReadonlySet<Bytes>): Map<Bytes, Bytes> {
     return { secret, rank };
   });
   return new Map(
-    ranked.map(({ secret, rank }) => [secret, spell(rank, counts.get(secret.length) ?? 0, secret.length)]),
+    ranked.map(({ secret, rank }) => [secret, encodeRank(rank, counts.get(secret.length) ?? 0, secret.length)]),
   );
 }
 
 /** Writes the rank in base 36, padded with stars, or in raw bytes if base 36 does not fit. */
-function spell(rank: number, count: number, length: number): Bytes {
+function encodeRank(rank: number, count: number, length: number): Bytes {
   const digitsIn = (base: number): number => (count - 1).toString(base).length;
   if (length === 0) return "";
   if (digitsIn(36) <= length) return rank.toString(36).padStart(digitsIn(36), "0").padStart(length, "*");
@@ -54,7 +54,7 @@ function swapAll<One extends Recorded>(commands: readonly One[], swap: Swap): On
     const call = `${input.connection}/${input.call}`;
     if (input.do === "call") {
       methods.set(call, input.method);
-      if (input.token !== null && !OWN_TOKEN.test(input.token)) input.token = swap(fromText(input.token));
+      if (input.token !== null && !SIMULATED_TOKEN.test(input.token)) input.token = swap(fromText(input.token));
     }
     if (input.bytes !== null) input.bytes = swapInBytes(methods.get(call) ?? "", input.bytes, swap);
     return { ...recorded, command: { ...command, input } };

@@ -13,8 +13,8 @@ type OneBranch = Pick<RunToShare, "spec" | "commands" | "at" | "n" | "hash">;
  * Returns the run with masked values and its new hash. It is rerun, because transactions may compare values by order.
  */
 export function maskedRun(registry: SystemRegistry, { spec, commands: given, at }: OneBranch): OneBranch {
-  const tale = { spec, commands: maskValues(markMessages(registry, spec, given)), at, eventsMax: NO_LIMIT };
-  const { commands, n } = present(retell(registry, tale), "a run without a limit");
+  const request = { spec, commands: maskValues(markMessages(registry, spec, given)), at, eventsMax: NO_LIMIT };
+  const { commands, n } = present(retell(registry, request), "a run without a limit");
   const run = new Run(spec, commands, NO_LIMIT, registry);
   run.replay(n, at);
   return { spec, commands, at, n, hash: run.hash };

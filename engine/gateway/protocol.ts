@@ -4,7 +4,7 @@ import type { EtcdError } from "../systems/etcd/core/api/errors.ts";
 import type { Release } from "../systems/etcd/core/releases.ts";
 import type { CommandOf, ProcessId } from "../sim/command.ts";
 
-export type ClientMessage = CommandOf<"outside">;
+export type GatewayInput = CommandOf<"outside">;
 
 export type ServerMessage =
   /** The first pong of a connection means that the member has accepted it. */

@@ -19,14 +19,14 @@ import { outsideInput } from "../sim/commands/outside.ts";
 import type { TraceEvent } from "../sim/events.ts";
 import { BoundedRecord } from "./bounded-record.ts";
 import { LogCompactor } from "./log-compactor.ts";
-import type { GatewayStatus, ServerMessage, ClientMessage } from "./protocol.ts";
+import type { GatewayStatus, ServerMessage, GatewayInput } from "./protocol.ts";
 import { impairedSlots } from "./slot-faults.ts";
 
 /** Caps a gap in real time, so that leases do not expire while the machine, and so the clients, were suspended. */
 const GAP_MS_MAX = 1_000;
 const TURN_MS_MAX = 50;
 /** Limit on response bytes per turn. A connection that exceeds it is closed. */
-const ANSWER_BYTES_MAX = 80 * 1024 * 1024;
+const RESPONSE_BYTES_MAX = 80 * 1024 * 1024;
 /** A log is compacted when it reaches this fraction of the record's size limit (8 MiB by default). */
 const LOG_SHARE = 1 / 32;
 
@@ -47,17 +47,17 @@ export class Session {
   readonly #connections = new Map<number, ProcessId>();
   /** The processes that have used each slot, by instance number. */
   readonly #users = new Map<ProcessId, Set<number | undefined>>();
-  readonly #listener = (traced: TraceEvent): void => this.#hear(traced);
-  #inbox: ClientMessage[] = [];
+  readonly #listener = (traced: TraceEvent): void => this.#onTraceEvent(traced);
+  #inbox: GatewayInput[] = [];
   #outbox: ServerMessage[];
   #faulted: readonly ProcessId[] = [];
   #inherited: readonly ProcessId[] = [];
   #speed = 1;
   #turnedMs: number;
   /** Virtual time that the run must still advance to catch up with the wall clock. */
-  #owed: Micros = 0;
+  #backlog: Micros = 0;
   #skipped: Micros = 0;
-  #answerBytes = 0;
+  #responseBytes = 0;
   /** Set after a seek or disconnect, when the simulation may hold connections that no real client has. */
   #hasMoved = false;
 
@@ -80,12 +80,12 @@ export class Session {
   set speed(speed: number) {
     this.#speed = speed;
     this.#turnedMs = this.#nowMs();
-    this.#owed = 0;
+    this.#backlog = 0;
   }
 
   get status(): GatewayStatus {
-    const door = this.#speed === 0 && this.#isInPast ? "past" : "open";
-    return { connections: this.#connections.size, door, inherited: this.#inherited };
+    const state = this.#speed === 0 && this.#isInPast ? "past" : "open";
+    return { connections: this.#connections.size, door: state, inherited: this.#inherited };
   }
 
   /** Time by which the run has permanently fallen behind the wall clock. */
@@ -94,33 +94,33 @@ export class Session {
   }
 
   /** Milliseconds until the next turn is due. */
-  get restMs(): number {
+  get idleMs(): number {
     if (this.#inbox.length > 0) return 0;
-    const ahead = (this.#run.nextAt - this.#run.position.at - this.#owed) / MS;
+    const ahead = (this.#run.nextAt - this.#run.position.at - this.#backlog) / MS;
     return this.#speed === 0 ? TURN_MS_MAX : Math.max(0, Math.min(TURN_MS_MAX, ahead / this.#speed));
   }
 
-  say(said: readonly ClientMessage[]): void {
-    this.#inbox = this.#inbox.concat(said);
+  say(message: readonly GatewayInput[]): void {
+    this.#inbox = this.#inbox.concat(message);
   }
 
   async turn(): Promise<readonly ServerMessage[]> {
     const run = this.#run;
-    if (run.listener !== this.#listener) this.hangUp();
+    if (run.listener !== this.#listener) this.disconnectAll();
     if (!this.#isInPast) for (const process of this.#compactor.takeDue()) run.command({ type: "snapshot", process });
     await this.#keepTime();
-    if (!this.#isInPast) this.#clearSeats();
+    if (!this.#isInPast) this.#clearSlots();
     const inbox = this.#inbox.splice(0);
     if (inbox.some(({ input }) => input.do === "open")) this.#updateFaulted();
-    for (const said of inbox) this.#take(said);
+    for (const message of inbox) this.#applyInput(message);
     if (inbox.length > 0) this.#outbox.push({ is: "taken", count: inbox.length });
     if (inbox.length > 0 && !this.#isInPast) await run.advance(run.position.at);
     this.#updateFaulted();
-    this.#answerBytes = 0;
+    this.#responseBytes = 0;
     return this.#outbox.splice(0);
   }
 
-  hangUp(): void {
+  disconnectAll(): void {
     for (const connection of this.#connections.keys()) this.#closed(connection);
     this.#run.listener = this.#listener;
     this.#hasMoved = true;
@@ -133,23 +133,23 @@ export class Session {
   async #keepTime(): Promise<void> {
     const nowMs = this.#nowMs();
     const pace = MS * this.#speed;
-    const owed = this.#owed + (nowMs - this.#turnedMs) * pace;
-    this.#owed = Math.min(GAP_MS_MAX * pace, owed);
-    this.#skipped += owed - this.#owed;
+    const backlog = this.#backlog + (nowMs - this.#turnedMs) * pace;
+    this.#backlog = Math.min(GAP_MS_MAX * pace, backlog);
+    this.#skipped += backlog - this.#backlog;
     this.#turnedMs = nowMs;
     if (pace === 0) return;
     const from = this.#run.position.at;
-    await this.#run.advance(from + Math.floor(this.#owed), () => this.#nowMs() > nowMs + TURN_MS_MAX);
-    this.#owed -= this.#run.position.at - from;
+    await this.#run.advance(from + Math.floor(this.#backlog), () => this.#nowMs() > nowMs + TURN_MS_MAX);
+    this.#backlog -= this.#run.position.at - from;
   }
 
-  #clearSeats(): void {
+  #clearSlots(): void {
     if (!this.#hasMoved) return;
     this.#hasMoved = false;
     for (const client of this.#users.keys()) this.#run.command({ type: "outside", client, input: { do: "hang-up" } });
   }
 
-  #take({ client, input: given }: ClientMessage): void {
+  #applyInput({ client, input: given }: GatewayInput): void {
     if (given.do === "hang-up") return;
     const { connection } = given;
     if (given.do !== "open" && !this.#connections.has(connection)) return;
@@ -157,7 +157,7 @@ export class Session {
     // Parse with the link schema to normalize the field order, on which the hash depends.
     const { success, output: input } = v.safeParse(this.#input, given);
     if (!success || this.status.door !== "open") return this.#closed(connection);
-    this.#clearSeats();
+    this.#clearSlots();
     if (this.#run.command({ type: "outside", client, input }) !== null) this.#closed(connection);
     else if (input.do === "open") this.#opened(client, input.name, input.instance);
   }
@@ -181,25 +181,25 @@ export class Session {
     this.#outbox.push({ is: "faulted", slots });
   }
 
-  #hear(traced: TraceEvent): void {
+  #onTraceEvent(traced: TraceEvent): void {
     const { process, event } = traced;
     this.#compactor.add(traced);
-    if (event.type === "outside-heard") this.#answer(event);
+    if (event.type === "outside-heard") this.#forwardResponse(event);
     else if (event.type === "outside-closed") this.#closed(event.connection);
     else if (event.type === "outside-pong") this.#outbox.push({ is: "pong", connection: event.connection });
     else if (event.type === "crashed" || event.type === "panicked")
       for (const [connection, client] of this.#connections) if (client === process) this.#closed(connection);
   }
 
-  #answer({ connection, method, frame }: RelayEvent & { type: "outside-heard" }): void {
+  #forwardResponse({ connection, method, frame }: RelayEvent & { type: "outside-heard" }): void {
     if (!this.#connections.has(connection)) return;
     // The ports respond with a `close`, which ends the connection in the simulation.
-    if (this.#answerBytes > ANSWER_BYTES_MAX) return void this.#outbox.push({ is: "closed", connection });
+    if (this.#responseBytes > RESPONSE_BYTES_MAX) return void this.#outbox.push({ is: "closed", connection });
     const { call } = frame;
     if ("body" in frame) {
       const bytes = fromArray(encode(METHODS[method].response, frame.body));
       const weight = method === "Watch/Watch" ? watchBytes(frame.body as WatchResponse) : 0;
-      this.#answerBytes += bytes.length;
+      this.#responseBytes += bytes.length;
       this.#outbox.push({ is: "message", connection, call, bytes, weight });
     }
     if (frame.type !== "message")

@@ -14,17 +14,17 @@ const PAYLOAD_BYTES_MAX = 500_000_000;
 export class Bridge {
   readonly token = randomBytes(16).toString("hex");
   readonly ports: Ports;
-  readonly #say: (line: string) => void;
+  readonly #log: (line: string) => void;
   readonly #sockets = new WebSocketServer({ noServer: true, maxPayload: PAYLOAD_BYTES_MAX });
 
-  static async open(flags: PortFlags, say: (line: string) => void): Promise<Bridge> {
+  static async open(flags: PortFlags, log: (line: string) => void): Promise<Bridge> {
     const { ports, tls, allowedHosts } = checkOptions(portOptions(flags));
-    return new Bridge(await Ports.listen(ports, tls, allowedHosts), say);
+    return new Bridge(await Ports.listen(ports, tls, allowedHosts), log);
   }
 
-  private constructor(ports: Ports, say: (line: string) => void) {
+  private constructor(ports: Ports, log: (line: string) => void) {
     this.ports = ports;
-    this.#say = say;
+    this.#log = log;
   }
 
   /** Handles the page server's `upgrade` event. Requires the token and that server's own origin. */
@@ -39,23 +39,23 @@ export class Bridge {
 
   #attach(page: WebSocket): void {
     for (const other of this.#sockets.clients) if (other !== page) other.close(REPLACED);
-    this.ports.board?.hangUp();
-    const board = new Switchboard((said) => page.send(JSON.stringify(said)));
-    this.ports.board = board;
-    this.#say("The page is connected. etcd clients can connect now.");
+    this.ports.manager?.hangUp();
+    const manager = new Switchboard((inputs) => page.send(JSON.stringify(inputs)));
+    this.ports.manager = manager;
+    this.#log("The page is connected. etcd clients can connect now.");
     page.on("error", () => page.terminate());
     page.on("message", (data: Buffer) => {
       try {
-        board.hear(JSON.parse(data.toString()) as readonly ServerMessage[]);
+        manager.hear(JSON.parse(data.toString()) as readonly ServerMessage[]);
       } catch {
         page.terminate();
       }
     });
     page.on("close", () => {
-      board.hangUp();
-      if (this.ports.board !== board) return;
-      this.ports.board = null;
-      this.#say("The page disconnected, so its cluster has stopped.");
+      manager.hangUp();
+      if (this.ports.manager !== manager) return;
+      this.ports.manager = null;
+      this.#log("The page disconnected, so its cluster has stopped.");
     });
   }
 }

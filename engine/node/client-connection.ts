@@ -8,25 +8,25 @@ import type { Release } from "../systems/etcd/core/releases.ts";
 import type { ServerMessage } from "../gateway/protocol.ts";
 import { NAME_LENGTH_MAX, type OutsideInput, TOKEN_LENGTH_MAX } from "../sim/commands/outside.ts";
 
-export interface Caller {
+export interface ResponseSink {
   /** @param taken call this once the client has consumed the message; it provides flow control for watches */
   message(bytes: Bytes, taken: () => void): void;
   end(error: EtcdError | null): void;
 }
 
-export interface Call {
+export interface RpcCall {
   readonly send: (bytes: Bytes) => void;
   readonly halfClose: () => void;
   readonly cancel: () => void;
 }
 
 /** What a `ClientConnection` needs from the `ConnectionManager`. */
-export interface Exchange {
+export interface ConnectionHost {
   readonly release: Release;
-  readonly say: (input: OutsideInput) => void;
-  readonly hold: (bytes: number) => void;
-  readonly isCrowded: () => boolean;
-  readonly whenFree: (goOn: () => void) => void;
+  readonly submit: (input: OutsideInput) => void;
+  readonly trackBuffered: (bytes: number) => void;
+  readonly isBackpressured: () => boolean;
+  readonly onceDrained: (resume: () => void) => void;
   readonly drop: () => void;
 }
 
@@ -36,92 +36,92 @@ export interface Exchange {
 const FRESH_MS = 100;
 const PINGS_MAX = 1_000;
 
-export class Line {
+export class ClientConnection {
   readonly #connection: number;
-  readonly #exchange: Exchange;
-  readonly #calls = new Map<number, { readonly caller: Caller; taken: number }>();
+  readonly #host: ConnectionHost;
+  readonly #calls = new Map<number, { readonly sink: ResponseSink; taken: number }>();
   readonly #pings: (() => void)[];
   #count = 0;
-  #heardMs = 0;
+  #lastOutputMs = 0;
   /** Pings since the member's last message. */
   #pinged = 0;
-  #isIntroduced = false;
+  #hasUserAgent = false;
 
   /** @param onOpen called when the member accepts the connection */
-  constructor(connection: number, exchange: Exchange, onOpen: (line: Line) => void) {
+  constructor(connection: number, host: ConnectionHost, onOpen: (connection: ClientConnection) => void) {
     this.#connection = connection;
-    this.#exchange = exchange;
+    this.#host = host;
     this.#pings = [() => onOpen(this)];
   }
 
   get release(): Release {
-    return this.#exchange.release;
+    return this.#host.release;
   }
 
   /** Whether the simulation is behind on input. Stop reading until `onceDrained` fires. */
-  get isCrowded(): boolean {
-    return this.#exchange.isCrowded();
+  get isBackpressured(): boolean {
+    return this.#host.isBackpressured();
   }
 
-  whenFree(goOn: () => void): void {
-    this.#exchange.whenFree(goOn);
+  onceDrained(resume: () => void): void {
+    this.#host.onceDrained(resume);
   }
 
   /** Adjusts the count of bytes buffered for this connection. Negative values release them. */
-  hold(bytes: number): void {
-    this.#exchange.hold(bytes);
+  trackBuffered(bytes: number): void {
+    this.#host.trackBuffered(bytes);
   }
 
-  introduce(agent: string | undefined): void {
-    if (this.#isIntroduced || agent === undefined) return;
-    this.#isIntroduced = true;
-    this.#exchange.say({ do: "agent", connection: this.#connection, agent: agent.slice(0, NAME_LENGTH_MAX) });
+  setUserAgent(agent: string | undefined): void {
+    if (this.#hasUserAgent || agent === undefined) return;
+    this.#hasUserAgent = true;
+    this.#host.submit({ do: "agent", connection: this.#connection, agent: agent.slice(0, NAME_LENGTH_MAX) });
   }
 
   ping(pong: () => void): void {
     this.#pinged += 1;
-    if (this.#pinged > PINGS_MAX) return this.#exchange.drop();
-    if (performance.now() - this.#heardMs < FRESH_MS) return pong();
-    if (this.#pings.push(pong) === 1) this.#exchange.say({ do: "ping", connection: this.#connection });
+    if (this.#pinged > PINGS_MAX) return this.#host.drop();
+    if (performance.now() - this.#lastOutputMs < FRESH_MS) return pong();
+    if (this.#pings.push(pong) === 1) this.#host.submit({ do: "ping", connection: this.#connection });
   }
 
   /** @param request null for a stream */
-  call(method: AnyMethod, { token, hasLeader }: Metadata, request: Bytes | null, caller: Caller): Call {
+  call(method: AnyMethod, { token, hasLeader }: Metadata, request: Bytes | null, sink: ResponseSink): RpcCall {
     this.#count += 1;
     const of = { connection: this.#connection, call: this.#count };
-    const say = (input: OutsideInput): void => void (this.#calls.has(of.call) && this.#exchange.say(input));
-    this.#calls.set(of.call, { caller, taken: 0 });
-    say({ do: "call", ...of, method, token: token?.slice(0, TOKEN_LENGTH_MAX) ?? null, hasLeader, bytes: request });
+    const submit = (input: OutsideInput): void => void (this.#calls.has(of.call) && this.#host.submit(input));
+    this.#calls.set(of.call, { sink, taken: 0 });
+    submit({ do: "call", ...of, method, token: token?.slice(0, TOKEN_LENGTH_MAX) ?? null, hasLeader, bytes: request });
     return {
-      send: (bytes) => say({ do: "send", ...of, bytes }),
-      halfClose: () => say({ do: "half-close", ...of }),
+      send: (bytes) => submit({ do: "send", ...of, bytes }),
+      halfClose: () => submit({ do: "half-close", ...of }),
       cancel: () => {
-        say({ do: "cancel", ...of });
+        submit({ do: "cancel", ...of });
         this.#calls.delete(of.call);
       },
     };
   }
 
-  hear(heard: ServerMessage): void {
-    [this.#heardMs, this.#pinged] = [performance.now(), 0];
-    if (heard.is === "pong") for (const pong of this.#pings.splice(0)) pong();
-    else if (heard.is === "closed") this.#exchange.drop();
-    else if (heard.is === "message") {
-      const { call, bytes, weight } = heard;
-      this.#calls.get(call)?.caller.message(bytes, () => this.#took(call, weight));
-    } else if (heard.is === "end") {
-      const open = this.#calls.get(heard.call);
-      this.#calls.delete(heard.call);
-      open?.caller.end(heard.error);
+  receive(output: ServerMessage): void {
+    [this.#lastOutputMs, this.#pinged] = [performance.now(), 0];
+    if (output.is === "pong") for (const pong of this.#pings.splice(0)) pong();
+    else if (output.is === "closed") this.#host.drop();
+    else if (output.is === "message") {
+      const { call, bytes, weight } = output;
+      this.#calls.get(call)?.sink.message(bytes, () => this.#acknowledge(call, weight));
+    } else if (output.is === "end") {
+      const open = this.#calls.get(output.call);
+      this.#calls.delete(output.call);
+      open?.sink.end(output.error);
     }
   }
 
-  #took(call: number, weight: number): void {
+  #acknowledge(call: number, weight: number): void {
     const open = this.#calls.get(call);
     if (open === undefined) return;
     open.taken += weight;
     if (open.taken < GIVE_BACK_BYTES) return;
-    this.#exchange.say({ do: "window", connection: this.#connection, call, taken: open.taken });
+    this.#host.submit({ do: "window", connection: this.#connection, call, taken: open.taken });
     open.taken = 0;
   }
 }

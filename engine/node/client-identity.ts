@@ -8,12 +8,12 @@ import { basename } from "node:path";
 import { promisify } from "node:util";
 import { NAME_LENGTH_MAX } from "../sim/commands/outside.ts";
 
-export interface Program {
+export interface ClientProcess {
   readonly pid: number;
   readonly name: string;
 }
 
-export const UNKNOWN: Program = { pid: 0, name: "client" };
+export const UNKNOWN: ClientProcess = { pid: 0, name: "client" };
 /** The connection waits for the lookup. On a busy machine, that is better than confusing two clients. */
 const LOOKUP_MS = 5_000;
 const INTERPRETERS = /^(?:node|nodejs|bun|deno|java|dotnet|ruby|perl|php|python)[\d.]*$/i;
@@ -26,7 +26,7 @@ let lastPid = process.pid;
  * @param from the client's port
  * @param to the member's port
  */
-export async function programAt(from: number, to: number): Promise<Program> {
+export async function clientProcessAt(from: number, to: number): Promise<ClientProcess> {
   try {
     if (process.platform === "linux") return inProc(from, to);
     return await (process.platform === "win32" ? byNetstat(from, to) : byLsof(from));
@@ -35,7 +35,7 @@ export async function programAt(from: number, to: number): Promise<Program> {
   }
 }
 
-export function isRunning({ pid }: Program): boolean {
+export function isRunning({ pid }: ClientProcess): boolean {
   try {
     // Signal 0 only tests whether the process exists.
     return pid !== UNKNOWN.pid && process.kill(pid, 0);
@@ -54,7 +54,7 @@ export function nameOf([path = "", ...args]: readonly string[]): string {
   return (name || own || UNKNOWN.name).slice(0, NAME_LENGTH_MAX);
 }
 
-function inProc(from: number, to: number): Program {
+function inProc(from: number, to: number): ClientProcess {
   const hex = (port: number): string => port.toString(16).toUpperCase().padStart(4, "0");
   const row = new RegExp(`:${hex(from)} \\w+:${hex(to)} 01(?: +\\S+){5} +(\\d+)`);
   const inTable = (table: string) => row.exec(readFileSync(`/proc/net/${table}`, "latin1"))?.[1];
@@ -83,13 +83,13 @@ function hasOpen(pid: number, target: string): boolean {
   return files.some((file) => unlessGone(() => readlinkSync(`/proc/${pid}/fd/${file}`)) === target);
 }
 
-async function byLsof(from: number): Promise<Program> {
+async function byLsof(from: number): Promise<ClientProcess> {
   const pids = (await output("lsof", "-nPt", `-iTCP:${from}`)).split(/\s+/).map(Number);
   const pid = pids.find((one) => one !== process.pid) ?? process.pid;
   return { pid, name: nameOf((await output("ps", "-o", "args=", "-p", String(pid))).split(/\s+/)) };
 }
 
-async function byNetstat(from: number, to: number): Promise<Program> {
+async function byNetstat(from: number, to: number): Promise<ClientProcess> {
   const pid = pidInNetstat(await output("netstat", "-ano", "-p", "TCP"), from, to);
   if (pid === null) return UNKNOWN;
   const tasks = await output("tasklist", "/FI", `PID eq ${pid}`, "/FO", "CSV", "/NH");

@@ -3,7 +3,7 @@ import { performance } from "node:perf_hooks";
 import { clearTimeout, setTimeout } from "node:timers";
 import type { Etcd, EtcdOptions, Injection, Report } from "../../bin/etcd.mjs";
 import { SECOND } from "../base/units.ts";
-import { type FaultLine, readCondition, readEffect, readFaults } from "../gateway/faults/file.ts";
+import { type ParsedFault, readCondition, readEffect, readFaults } from "../gateway/faults/file.ts";
 import { unreachableFaults } from "../gateway/faults/unreachable.ts";
 import { HeadlessRun } from "../gateway/headless-run.ts";
 import type { Notice } from "../gateway/notices.ts";
@@ -20,19 +20,19 @@ import { Switchboard } from "./connection-manager.ts";
 
 type Options = ReturnType<typeof checkOptions>;
 
-const WITHIN_MS = 30_000;
+const DEFAULT_TIMEOUT_MS = 30_000;
 /** In seconds. The warning repeats each time the lag doubles. */
 const FIRST_LAG_WARNING = 0.5;
 
 export async function startEtcd(given: EtcdOptions = {}): Promise<Etcd> {
   const options = checkOptions(given);
   const faults = readFaults(options.faults, gatewaySpec(options.seed, options.ports).config);
-  const cluster = await Cluster.start(options, faults);
+  const cluster = await HeadlessCluster.start(options, faults);
   for (const message of unreachableFaults(faults, options.ports.length)) cluster.warn(message);
   return cluster;
 }
 
-export class Cluster implements Etcd {
+export class HeadlessCluster implements Etcd {
   readonly endpoints: string[];
   readonly #options: Options;
   readonly #ports: Ports;
@@ -46,11 +46,11 @@ export class Cluster implements Etcd {
   #nextLagWarning = FIRST_LAG_WARNING;
   #wake = (): void => undefined;
 
-  static async start(options: Options, faults: readonly FaultLine[]): Promise<Cluster> {
-    return new Cluster(options, faults, await Ports.listen(options.ports, options.tls, options.allowedHosts));
+  static async start(options: Options, faults: readonly ParsedFault[]): Promise<HeadlessCluster> {
+    return new HeadlessCluster(options, faults, await Ports.listen(options.ports, options.tls, options.allowedHosts));
   }
 
-  private constructor(options: Options, faults: readonly FaultLine[], ports: Ports) {
+  private constructor(options: Options, faults: readonly ParsedFault[], ports: Ports) {
     this.endpoints = ports.endpoints;
     this.#options = options;
     this.#ports = ports;
@@ -65,11 +65,11 @@ export class Cluster implements Etcd {
       () => performance.now(),
       (name) => this.warn(`${name} inherits an earlier client's fault, because all eight client slots are taken`),
     );
-    ports.board = new Switchboard((said) => {
-      this.#session.say(said);
+    ports.manager = new Switchboard((inputs) => {
+      this.#session.say(inputs);
       this.#wake();
     });
-    this.#ended = this.#keepTurning();
+    this.#ended = this.#runLoop();
   }
 
   get env(): Etcd["env"] {
@@ -85,7 +85,7 @@ export class Cluster implements Etcd {
     return this.#run.record;
   }
 
-  async inject(text: string, withinMs = WITHIN_MS): Promise<Injection> {
+  async inject(text: string, withinMs = DEFAULT_TIMEOUT_MS): Promise<Injection> {
     const effect = readEffect(text, this.#run.spec.config);
     const attempt = (canInject: boolean): Injection | null => {
       const fault = { trigger: { on: "time", at: 0 }, ...effect, waits: true, label: text } as const;
@@ -100,7 +100,7 @@ export class Cluster implements Etcd {
     return this.inject(text, withinMs);
   }
 
-  async until(text: string, withinMs = WITHIN_MS): Promise<void> {
+  async until(text: string, withinMs = DEFAULT_TIMEOUT_MS): Promise<void> {
     const predicate = readCondition(text, this.#run.spec.config);
     await this.#when(() => holds(predicate, this.#run.state) || null, withinMs, `"${text}" did not hold`);
   }
@@ -132,7 +132,7 @@ export class Cluster implements Etcd {
   }
 
   #checkSharing(slot: ProcessId): void {
-    if (this.#ports.board?.isShared(slot) !== true) return;
+    if (this.#ports.manager?.isShared(slot) !== true) return;
     const [name] = this.#run.clients.namesAt(slot);
     this.warn(
       `that fault hits every process that counts as "${name}": they cannot be told apart, or more than eight are connected`,
@@ -148,18 +148,18 @@ export class Cluster implements Etcd {
     );
   }
 
-  async #keepTurning(): Promise<void> {
-    while (this.#ports.board !== null) {
+  async #runLoop(): Promise<void> {
+    while (this.#ports.manager !== null) {
       const { skipped } = this.#session;
       const hadClient = this.#run.injector.origin !== null;
-      const heard = await this.#session.turn();
-      this.#ports.board?.hear(heard);
+      const outputs = await this.#session.turn();
+      this.#ports.manager?.hear(outputs);
       if (hadClient) this.#checkLag(this.#session.skipped - skipped);
       this.#deliver();
       let timer: NodeJS.Timeout | undefined;
       await new Promise<void>((resolve) => {
         this.#wake = resolve;
-        timer = setTimeout(resolve, this.#session.restMs);
+        timer = setTimeout(resolve, this.#session.idleMs);
       });
       clearTimeout(timer);
     }
@@ -172,7 +172,7 @@ export class Cluster implements Etcd {
     const endsMs = performance.now() + withinMs;
     return new Promise((resolve, reject) => {
       const observer = (canInject: boolean): boolean => {
-        const isStopped = this.#ports.board === null;
+        const isStopped = this.#ports.manager === null;
         const found = isStopped ? null : attempt(canInject);
         if (found !== null) resolve(found);
         else if (isStopped) reject(new Error(`${failure} before the cluster was stopped`));
@@ -180,7 +180,7 @@ export class Cluster implements Etcd {
         else return false;
         return true;
       };
-      if (this.#ports.board === null) observer(false);
+      if (this.#ports.manager === null) observer(false);
       else this.#run.observers.add(observer);
       this.#wake();
     });

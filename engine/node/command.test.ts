@@ -7,7 +7,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it, vi } from "vitest";
 import type { Report, RunEvent } from "../../bin/etcd.mjs";
-import type { ClientMessage } from "../gateway/protocol.ts";
+import type { GatewayInput } from "../gateway/protocol.ts";
 import { Client } from "../harness/gateway/client.ts";
 import { startEtcd } from "./cluster.ts";
 import { etcdCommand, exitCodeOf } from "./command.ts";
@@ -31,7 +31,7 @@ function file(name: string, content: string | Buffer): string {
   return join(folder, name);
 }
 
-describe("a mistake is one line and exit code 2, before the command starts", () => {
+describe("a usage error is one line and exit code 2, before the command starts", () => {
   const good = file("good.txt", "at 1s, crash n1\n");
 
   it.each([
@@ -100,8 +100,8 @@ it("a fault file may be UTF-16 without a byte order mark, or Windows-1252", () =
   expect(files.map((bytes) => readTextFile(file("encoded", bytes)))).toEqual([text, text, text]);
 });
 
-it("the library reports events under their standard names and the released ones", async () => {
-  const [events, strikes] = [[] as RunEvent[], [] as unknown[]];
+it("the library reports events under their standard names and their aliases", async () => {
+  const [events, injections, strikes] = [[] as RunEvent[], [] as unknown[], [] as unknown[]];
   const etcd = await startEtcd({
     faults: "at 1h, crash n1\nresume n2",
     allowedHosts: ["etcd.test"],
@@ -137,6 +137,7 @@ it("the library reports events under their standard names and the released ones"
     broken: null,
     lost: [{ cause: "expired", lock: "job", held: true, client: injection.targets[0], name: injection.struck[0] }],
   });
+  expect(injections).toEqual([injection]);
   expect(report.lag).toBeGreaterThan(0.5);
   expect(lastLine(report)).toBe("1 fault injected, 2 never triggered, 1 lock lost");
 
@@ -162,7 +163,7 @@ it("a run file that is written in pieces is the same text", async () => {
 
 describe("client identity", () => {
   it("a new process avoids the slot of an ended one that has a fault", async () => {
-    const opened: ClientMessage[] = [];
+    const opened: GatewayInput[] = [];
     const board = new Switchboard((said) => opened.push(...said.filter(({ input }) => input.do === "open")));
     // No process has such an id, so each counts as ended.
     const visit = async (n: number): Promise<string | undefined> => {

@@ -5,7 +5,7 @@ import { join, resolve as absolute } from "node:path";
 import { pipeline } from "node:stream/promises";
 import { setFlagsFromString } from "node:v8";
 import type { Report } from "../../bin/etcd.mjs";
-import { type FaultLine, hasNoFaults, readFaults } from "../gateway/faults/file.ts";
+import { type ParsedFault, hasNoFaults, readFaults } from "../gateway/faults/file.ts";
 import { vocabulary } from "../gateway/faults/grammar.ts";
 import { FaultProblem } from "../gateway/faults/problem.ts";
 import { unreachableFaults } from "../gateway/faults/unreachable.ts";
@@ -14,7 +14,7 @@ import { DEFAULT_CONFIG, type RunConfig } from "../scenario/config.ts";
 import { RUN_FILE_ENDING, type RunToShare } from "../scenario/run-file.ts";
 import { UsageError } from "./usage.ts";
 import { runChild } from "./child.ts";
-import { Cluster } from "./cluster.ts";
+import { HeadlessCluster } from "./cluster.ts";
 import { type CommandLine, faultSources, type Flags, HELP, optionsOf, readCommandLine } from "./flags.ts";
 import { eventLogger, findings, lastLine, whyUntested } from "./log.ts";
 import { checkOptions } from "./options.ts";
@@ -54,7 +54,7 @@ async function run(line: CommandLine): Promise<number> {
   const options = checkOptions({ ...optionsOf(flags), onEvent: eventLogger(log) });
   const { faults, warnings } = checkedFaults(line, gatewaySpec(options.seed, options.ports).config);
   setFlagsFromString(`--heap-growing-percent=${HEAP_GROWTH_PERCENT}`);
-  const cluster = await Cluster.start(options, faults);
+  const cluster = await HeadlessCluster.start(options, faults);
   // A closed pipe, as with `| head`, must not prevent the run file from being written.
   for (const stream of [process.stdout, process.stderr]) stream.on("error", () => undefined);
   // The first line tells scripts that the ports are open, so the signal handlers are installed in the same tick.
@@ -72,7 +72,7 @@ async function run(line: CommandLine): Promise<number> {
   return exitCode;
 }
 
-function checkedFaults(line: CommandLine, config: RunConfig): { faults: FaultLine[]; warnings: string[] } {
+function checkedFaults(line: CommandLine, config: RunConfig): { faults: ParsedFault[]; warnings: string[] } {
   const sources = faultSources(line);
   const faults = readFaults(sources, config);
   const empty = sources.filter(({ text }) => hasNoFaults(text));

@@ -5,7 +5,7 @@ import { parseArgs } from "node:util";
 import type { EtcdOptions } from "../../bin/etcd.mjs";
 import { RELEASES } from "../systems/etcd/core/releases.ts";
 import { distance } from "../gateway/faults/diagnose.ts";
-import type { FaultSource } from "../gateway/faults/file.ts";
+import type { FaultFile } from "../gateway/faults/file.ts";
 import { UsageError } from "./usage.ts";
 import { numberIn, portOptions } from "./options.ts";
 import { readTextFile, reasonOf } from "./text-file.ts";
@@ -125,7 +125,7 @@ export function optionsOf({ seed, members, release, page, out, ...rest }: Flags)
   };
 }
 
-export function faultSources({ faults }: CommandLine): (FaultSource & { readonly name: string })[] {
+export function faultSources({ faults }: CommandLine): (FaultFile & { readonly name: string })[] {
   const inline = faults.filter(({ isFile }) => !isFile);
   return faults.map((fault) => {
     const { isFile, value } = fault;

@@ -12,18 +12,18 @@ export function eventLogger(log: (line: string) => void): (event: RunEvent) => v
     const over = ROUTINE.includes(event.type) ? seen - ROUTINE_LINES_MAX : -1;
     counts.set(event.type, seen);
     if (over <= 0)
-      log(`${event.time.toFixed(3)} s: ${sentenceOf(event)}${over === 0 ? " (--json lists further ones)" : ""}`);
+      log(`${event.time.toFixed(3)} s: ${describeEvent(event)}${over === 0 ? " (--json lists further ones)" : ""}`);
   };
 }
 
-function sentenceOf(event: RunEvent): string {
+function describeEvent(event: RunEvent): string {
   if (event.type === "warning") return `warning: ${event.message}`;
-  if ("lock" in event) return lockSentence(event);
+  if ("lock" in event) return describeLockEvent(event);
   const targets = event.targets.length === 0 ? "" : ` (${event.targets.join(", ")})`;
   return `${event.type}: ${event.fault}${targets}`;
 }
 
-function lockSentence({ type, client, lock, held, by, key }: LockEvent): string {
+function describeLockEvent({ type, client, lock, held, by, key }: LockEvent): string {
   const other = by === client ? `another ${client} process` : by;
   const lost = `${client} lost ${held ? lock : `its place in the queue for ${lock}`}`;
   switch (type) {

@@ -13,7 +13,7 @@ import { startEtcd } from "./cluster.ts";
 import { Ports } from "./ports.ts";
 import { Switchboard } from "./connection-manager.ts";
 import { nameOf } from "./client-identity.ts";
-import { FLAG, frame, headerBlock, PREFACE, TYPE, words } from "./wire/frames.ts";
+import { FLAG, frame, headerBlock, PREFACE, TYPE, uint32s } from "./wire/frames.ts";
 import { pathOf } from "./wire/grpc.ts";
 import { framed } from "./wire/grpc-messages.ts";
 
@@ -48,7 +48,7 @@ function call(authority: string): Buffer {
   const block = headerBlock({ ":path": PUT, ":authority": authority, "content-type": "application/grpc" });
   return Buffer.concat([
     frame(TYPE.headers, 0, 1, block.subarray(0, 9)),
-    frame(TYPE.more, FLAG.endHeaders, 1, block.subarray(9)),
+    frame(TYPE.continuation, FLAG.endHeaders, 1, block.subarray(9)),
     frame(TYPE.data, FLAG.endStream, 1, framed(put("raw"))),
   ]);
 }
@@ -68,7 +68,7 @@ describe("gRPC", () => {
   it.each([
     ["gzip", gzipSync],
     ["deflate", deflateSync],
-  ])("unpacks %s", async (encoding, pack) => {
+  ])("decompresses %s", async (encoding, pack) => {
     await client.send(PUT, packed(pack(Buffer.from(put(encoding), "latin1"))), { "grpc-encoding": encoding });
     expect((await client.call("KV/Range", { key: "k" })).kvs[0]?.value).toBe(encoding);
   });
@@ -79,7 +79,7 @@ describe("gRPC", () => {
     );
   });
 
-  it("goes on with a watch far beyond its window, after the client's last request", async () => {
+  it("continues a watch far beyond its flow-control window, after the client's last request", async () => {
     const watch = client.open(pathOf("Watch/Watch")).end(framed("\n\x03\n\x01w"));
     await once(watch, "response");
     for (const end of ["a", "b", "c", "last"])
@@ -94,7 +94,7 @@ describe("gRPC", () => {
     follower.session.destroy();
   });
 
-  it("lists the members where they listen, and says that it serves", async () => {
+  it("lists the members with their real addresses, and reports SERVING", async () => {
     const { members } = await client.call("Cluster/MemberList", {});
     expect(members.flatMap(({ clientUrls }) => clientUrls).sort()).toEqual(etcd.env["ETCD_URLS"]?.split(",").sort());
     expect([...(await client.send("/grpc.health.v1.Health/Check", framed(""))).body]).toEqual([8, 1]);
@@ -121,7 +121,7 @@ describe("gRPC", () => {
 });
 
 describe("a hostile connection", () => {
-  const endless = Array.from({ length: 5 }, () => frame(TYPE.more, 0, 1, Buffer.alloc(16_000)));
+  const endless = Array.from({ length: 5 }, () => frame(TYPE.continuation, 0, 1, Buffer.alloc(16_000)));
   it.each([
     ["TLS", [Buffer.from([0x16, 3, 1, 0, 9])]],
     ["a wrong preface", [Buffer.from("PRI * HTTP/2.0\r\n\r\nXX\r\n\r\n")]],
@@ -129,15 +129,15 @@ describe("a hostile connection", () => {
     ["data on no stream", [PREFACE, frame(TYPE.data, 0, 7)]],
     ["headers that are none", [PREFACE, frame(TYPE.headers, FLAG.endHeaders, 1, Buffer.alloc(9, 0xff))]],
     ["headers without end", [PREFACE, frame(TYPE.headers, 0, 1), ...endless]],
-    ["a window too wide", [PREFACE, frame(TYPE.window, 0, 0, words(2 ** 31 - 1))]],
+    ["a window too wide", [PREFACE, frame(TYPE.windowUpdate, 0, 0, uint32s(2 ** 31 - 1))]],
     ["a flood of pings", [PREFACE, ...Array.from({ length: 20_000 }, () => frame(TYPE.ping, 0, 0, Buffer.alloc(8)))]],
     ["broken HTTP/1", [Buffer.from("POST \0\r\n\r\n")]],
-  ])("is closed, and others go on: %s", async (_, parts) => {
+  ])("is closed without affecting others: %s", async (_, parts) => {
     await closed(raw(...parts));
     expect((await client.call("KV/Put", { key: "on" })).header?.revision).toBeGreaterThan(1);
   });
 
-  it("harms nobody by damaged frames, or by saying nothing", async () => {
+  it("does not affect other clients by sending damaged frames or nothing", async () => {
     const rng = rngFor(1, "frames");
     const silent = Array.from({ length: 100 }, () => raw());
     for (let i = 0; i < 60; i += 1) {
@@ -170,14 +170,14 @@ describe("HTTP/1", () => {
   ])("refuses with %i at %s", async (status, path, body) => expect((await post(path, body)).status).toBe(status));
 
   it.each([{ origin: "https://elsewhere.example" }, { host: "elsewhere.example" }, { "sec-fetch-site": "cross-site" }])(
-    "turns a page away: %o",
+    "refuses a request from a web page: %o",
     async (headers) => {
       const [response] = await once(get(`http://${at}/version`, { headers, agent: false }), "response");
       expect(response.resume().statusCode).toBe(403);
     },
   );
 
-  it("serves the hosts that it was told to allow, and tells others how to be allowed", async () => {
+  it("serves allowed hosts, and explains --allow-host to others", async () => {
     const ports = await Ports.listen([0], undefined, ["Host.Docker.Internal"]);
     // `/version` needs only a member that answers pings.
     const board = new Switchboard((said) =>
@@ -185,7 +185,7 @@ describe("HTTP/1", () => {
         said.flatMap(({ input }) => ("connection" in input ? { is: "pong", connection: input.connection } : [])),
       ),
     );
-    ports.board = board;
+    ports.manager = board;
     const ask = async (headers: Record<string, string>): Promise<string> => {
       const [response] = await once(get(`http://${ports.endpoints[0]}/version`, { headers, agent: false }), "response");
       return `${response.statusCode} ${await textOf(response)}`;
@@ -202,7 +202,7 @@ describe("HTTP/1", () => {
     }
   });
 
-  it("turns a page's WebSocket away, and says why", async () => {
+  it("refuses a WebSocket from a web page, with the reason", async () => {
     const socket = new WebSocket(`ws://${at}/v3/watch`, { origin: "https://elsewhere.example" });
     const [, response] = await once(socket, "unexpected-response");
     expect(`${response.statusCode} ${await textOf(response)}`).toMatch(/^403 .*Origin/);
@@ -248,7 +248,7 @@ describe("HTTP/1", () => {
 });
 
 describe("the library", () => {
-  it("ends the connections of a member that it crashes, and gives up on what cannot be", async () => {
+  it("closes the connections of a crashed member, and times out on an impossible fault", async () => {
     const own = await startEtcd({ members: 1, release: "3.4.23" });
     const one = new Client(own.endpoints[0] ?? "");
     expect((await one.call("Maintenance/Status", {})).version).toBe("3.4.23");
@@ -260,7 +260,7 @@ describe("the library", () => {
     await expect(own.until("n1 runs")).rejects.toThrow("stopped");
   });
 
-  it("names an option that is wrong, and a port that is taken", async () => {
+  it("reports an invalid option and a port in use", async () => {
     await expect(startEtcd({ seed: -1 })).rejects.toThrow("A seed");
     await expect(startEtcd({ members: 2, ports: [0] })).rejects.toThrow("2 ports");
     await expect(startEtcd({ ports: [0, Number(at.split(":")[1])] })).rejects.toThrow("is in use");

@@ -10,12 +10,12 @@ import type { ProcessId } from "../sim/command.ts";
 import { MEMBER_IDS } from "../systems/contract/cluster.ts";
 import { UsageError } from "./usage.ts";
 import type { Switchboard } from "./connection-manager.ts";
-import { programAt } from "./client-identity.ts";
+import { clientProcessAt } from "./client-identity.ts";
 import { WALL_CLOCK } from "./wire/clock.ts";
 import { serveConnection } from "./wire/connection.ts";
 
 const CONNECTIONS_MAX = 1_000;
-const SILENT_MAX = 500;
+const UNIDENTIFIED_MAX = 500;
 /** Time allowed for a connection to send its first bytes, and for the member to accept it. */
 const OPENS_WITHIN_MS = 30_000;
 const SNIFFED_BYTES = 4;
@@ -23,12 +23,12 @@ const TLS_HANDSHAKE = 0x16;
 
 export class Ports {
   /** Null while there is no simulation. New connections are then closed. */
-  board: Switchboard | null = null;
+  manager: Switchboard | null = null;
   #tls: SecureContext | undefined;
   #allowedHosts: readonly string[] = [];
   readonly #servers: Server[] = [];
   /** Sockets not yet passed to the manager, oldest first. */
-  readonly #silent = new Set<Socket>();
+  readonly #unidentified = new Set<Socket>();
 
   /**
    * @param wanted one for each member; 0 for any free one
@@ -66,14 +66,14 @@ export class Ports {
 
   close(): void {
     for (const server of this.#servers) server.close();
-    for (const socket of this.#silent) socket.destroy();
-    this.board?.hangUp();
-    this.board = null;
+    for (const socket of this.#unidentified) socket.destroy();
+    this.manager?.hangUp();
+    this.manager = null;
   }
 
   #accept(socket: Socket, member: ProcessId): void {
-    const end = (of: Socket | undefined): void => void (of && this.#silent.delete(of.destroy()));
-    if (this.#silent.add(socket).size > SILENT_MAX) end(this.#silent.values().next().value);
+    const end = (of: Socket | undefined): void => void (of && this.#unidentified.delete(of.destroy()));
+    if (this.#unidentified.add(socket).size > UNIDENTIFIED_MAX) end(this.#unidentified.values().next().value);
     for (const event of ["error", "close", "timeout"]) socket.on(event, () => end(socket));
     let first = Buffer.alloc(0);
     socket.setTimeout(OPENS_WITHIN_MS).on("data", (chunk: Buffer) => {
@@ -81,25 +81,27 @@ export class Ports {
       if (first.length < SNIFFED_BYTES) return;
       socket.pause().removeAllListeners("data").unshift(first);
       const word = first.toString("latin1", 0, SNIFFED_BYTES);
-      if (/^[A-Z]{3}[A-Z ]$/.test(word)) void this.#plugIn(socket, member, word === "PRI ");
+      if (/^[A-Z]{3}[A-Z ]$/.test(word)) void this.#handOver(socket, member, word === "PRI ");
       else if (first[0] === TLS_HANDSHAKE && this.#tls && !(socket instanceof TLSSocket)) this.#secure(socket, member);
       else end(socket);
     });
   }
 
   #secure(socket: Socket, member: ProcessId): void {
-    this.#silent.delete(socket.setTimeout(0));
+    this.#unidentified.delete(socket.setTimeout(0));
     // gRPC clients offer only HTTP/2. A client that offers both is using the JSON API.
     const options = { isServer: true, secureContext: this.#tls, ALPNProtocols: ["http/1.1", "h2"] };
     this.#accept(new TLSSocket(socket, options), member);
   }
 
-  async #plugIn(socket: Socket, member: ProcessId, isHttp2: boolean): Promise<void> {
-    const program = await programAt(socket.remotePort ?? 0, socket.localPort ?? 0);
-    this.#silent.delete(socket);
-    if (this.board === null || socket.destroyed) return void socket.destroy();
+  async #handOver(socket: Socket, member: ProcessId, isHttp2: boolean): Promise<void> {
+    const program = await clientProcessAt(socket.remotePort ?? 0, socket.localPort ?? 0);
+    this.#unidentified.delete(socket);
+    if (this.manager === null || socket.destroyed) return void socket.destroy();
     const options = { allowedHosts: this.#allowedHosts, clock: WALL_CLOCK };
-    this.board.connect(socket, member, program, (line) => serveConnection(socket, line, isHttp2, options));
+    this.manager.connect(socket, member, program, (connection) =>
+      serveConnection(socket, connection, isHttp2, options),
+    );
   }
 }
 

@@ -21,7 +21,7 @@ import type { Message } from "./types.ts";
 const ZERO = { term: 0, index: 0 };
 const append = { type: "AppendEntries", from: N2, to: N1, term: 2, prev: ZERO, entries: [], leaderCommit: 0 } as const;
 
-describe("a message that contradicts itself", () => {
+describe("a malformed message", () => {
   const malformed: Readonly<Record<string, Message>> = {
     "is for somebody else": { ...append, to: N4 },
     "has a negative term": { ...append, term: -1 },
@@ -69,21 +69,21 @@ describe("a message that contradicts itself", () => {
     });
 });
 
-describe("a stranger", () => {
-  it("etcd: gets no answer taken from it, whatever its term", () => {
+describe("a sender outside the configuration", () => {
+  it("etcd: has its replies rejected, whatever its term", () => {
     const peer = leader();
     expect(peer.step(message(accept(N4, N1, 9, 1)))).toMatchObject({ error: "peer-not-found" });
     expect(peer).toMatchObject({ role: "leader", term: 1 });
   });
 
-  it("etcd: is followed when it leads: the configuration may not have come this far", () => {
+  it("etcd: is followed as leader, because the local configuration may be stale", () => {
     const peer = follower();
     peer.step(message({ ...append, from: N4 }));
     expect(peer.leader).toBe(N4);
   });
 });
 
-describe("what the protocol rules out stops the peer", () => {
+describe("an impossible state panics the peer", () => {
   it("a heartbeat that commits what this log has lost", () => {
     const peer = follower();
     const lost = { type: "Heartbeat", from: N2, to: N1, term: 1, leaderCommit: 5, context: null } as const;
@@ -111,8 +111,8 @@ describe("what the protocol rules out stops the peer", () => {
   });
 });
 
-describe("a config that can't be", () => {
-  it("is named", () => {
+describe("an invalid config", () => {
+  it("is rejected with a reason", () => {
     expect(() => createPeer(configOf({ heartbeatTicks: 0 }))).toThrow(PeerConfigInvalid);
     expect(() => createPeer(configOf({ electionTicks: 1 }))).toThrow(PeerConfigInvalid);
     expect(() => createPeer(configOf({ electionSpreadTicks: 0 }))).toThrow(PeerConfigInvalid);
@@ -121,7 +121,7 @@ describe("a config that can't be", () => {
 });
 
 describe("time", () => {
-  it("is not taken further than to the next thing that happens", () => {
+  it("cannot advance past the next timer", () => {
     const peer = follower();
     expect(() => peer.tick(11)).toThrow(/ticks are taken/);
     expect(() => peer.tick(0)).toThrow(/ticks are taken/);

@@ -56,14 +56,14 @@ export function allVoters(conf: ConfState): readonly NodeId[] {
 }
 
 /** Creates the progress for a new member. */
-export type Join = (id: NodeId) => Progress;
+export type ProgressFactory = (id: NodeId) => Progress;
 
 /**
  * Applies a change without a joint configuration, which is safe if at most one voter changes (thesis §4.1).
  *
  * @param most the number of voters that may change; more than one is unsafe
  */
-export function changeSimply(members: Members, steps: readonly ConfStep[], join: Join, most = 1): Members {
+export function changeSimply(members: Members, steps: readonly ConfStep[], join: ProgressFactory, most = 1): Members {
   if (isJoint(members.conf)) throw new ConfChangeRefused("simple-in-joint");
   const draft = draftOf(members);
   applySteps(draft, steps, join);
@@ -71,18 +71,23 @@ export function changeSimply(members: Members, steps: readonly ConfStep[], join:
   const differing = [...before].filter((id) => !draft.incoming.has(id)).length;
   const added = [...draft.incoming].filter((id) => !before.has(id)).length;
   if (differing + added > most) throw new ConfChangeRefused("more-than-one-voter");
-  return settle(draft);
+  return finalize(draft);
 }
 
 /** Enters a joint configuration, in which the old and the new majority must both agree (thesis §4.3). */
-export function enterJoint(members: Members, steps: readonly ConfStep[], autoLeave: boolean, join: Join): Members {
+export function enterJoint(
+  members: Members,
+  steps: readonly ConfStep[],
+  autoLeave: boolean,
+  join: ProgressFactory,
+): Members {
   if (isJoint(members.conf)) throw new ConfChangeRefused("already-joint");
   if (members.conf.voters.length === 0) throw new ConfChangeRefused("zero-voter-joint");
   const draft = draftOf(members);
   draft.outgoing = new Set(draft.incoming);
   applySteps(draft, steps, join);
   draft.autoLeave = autoLeave;
-  return settle(draft);
+  return finalize(draft);
 }
 
 /** Leaves the joint configuration and drops members that were only in the outgoing half. */
@@ -94,7 +99,7 @@ export function leaveJoint(members: Members): Members {
   for (const id of draft.outgoing) if (!draft.incoming.has(id) && !draft.learners.has(id)) draft.progress.delete(id);
   draft.outgoing.clear();
   draft.autoLeave = false;
-  return settle(draft);
+  return finalize(draft);
 }
 
 function stepsFor(ids: readonly NodeId[], operation: ConfStep["operation"]): readonly ConfStep[] {
@@ -102,7 +107,7 @@ function stepsFor(ids: readonly NodeId[], operation: ConfStep["operation"]): rea
 }
 
 /** Rebuilds the membership from a snapshot's configuration, with fresh progress (etcd confchange.Restore). */
-export function membersOf(conf: ConfState, join: Join): Members {
+export function membersOf(conf: ConfState, join: ProgressFactory): Members {
   let members = NO_MEMBERS;
   const oneByOne = (steps: readonly ConfStep[]): void => {
     for (const step of steps) members = changeSimply(members, [step], join);
@@ -161,7 +166,7 @@ function draftOf({ conf, progress }: Members): Draft {
 }
 
 /** Applies the steps in order to the incoming half. */
-function applySteps(draft: Draft, steps: readonly ConfStep[], join: Join): void {
+function applySteps(draft: Draft, steps: readonly ConfStep[], join: ProgressFactory): void {
   for (const { operation, id } of steps) {
     if (id === "0" || id === "") continue; // etcd's way to say that the application refused the step
     if (operation === "add-voter") addVoter(draft, id, join);
@@ -171,14 +176,14 @@ function applySteps(draft: Draft, steps: readonly ConfStep[], join: Join): void 
   if (draft.incoming.size === 0) throw new ConfChangeRefused("removed-all-voters");
 }
 
-function addVoter(draft: Draft, id: NodeId, join: Join): void {
+function addVoter(draft: Draft, id: NodeId, join: ProgressFactory): void {
   if (!draft.progress.has(id)) draft.progress.set(id, join(id));
   draft.learners.delete(id);
   draft.learnersNext.delete(id);
   draft.incoming.add(id);
 }
 
-function addLearner(draft: Draft, id: NodeId, join: Join): void {
+function addLearner(draft: Draft, id: NodeId, join: ProgressFactory): void {
   const known = draft.progress.get(id);
   if (draft.learners.has(id)) return;
   remove(draft, id);
@@ -194,7 +199,7 @@ function remove(draft: Draft, id: NodeId): void {
   if (!draft.outgoing.has(id)) draft.progress.delete(id);
 }
 
-function settle(draft: Draft): Members {
+function finalize(draft: Draft): Members {
   for (const id of draft.learners)
     if (draft.incoming.has(id) || draft.outgoing.has(id)) throw new ConfChangeRefused("voter-and-learner");
   const conf: ConfState = {

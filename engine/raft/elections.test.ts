@@ -58,7 +58,7 @@ describe("voting", () => {
     expect(peer.ready()?.persist?.then).toMatchObject([{ granted: true }]);
   });
 
-  it("thesis §3.8: a vote leaves only from inside the write that records it", () => {
+  it("thesis §3.8: a vote is sent only with the write that records it", () => {
     const peer = follower();
     peer.step(message(ask()));
     const ready = peer.ready();
@@ -66,7 +66,7 @@ describe("voting", () => {
     expect(ready?.persist).toMatchObject({ hardState: { vote: N2 }, then: [{ type: "RequestVoteReply" }] });
   });
 
-  it("§5.2: a granted vote puts the own election off, a refused one does not", () => {
+  it("§5.2: a granted vote resets the election timer, a refused one does not", () => {
     const peer = follower({ restored: { entries: log(1) } });
     peer.step(heartbeat(N3, 1));
     peer.tick(5);
@@ -77,7 +77,7 @@ describe("voting", () => {
     expect(peer.ticksUntilDue()).toBe(5);
   });
 
-  it("thesis §9.6: a pre-vote raises no term, binds nobody and is not written down", () => {
+  it("thesis §9.6: a pre-vote raises no term, is not binding and is not persisted", () => {
     const peer = follower();
     peer.step(message(ask({ pre: true, term: 5, from: N2 })));
     peer.step(message(ask({ pre: true, term: 5, from: N3 })));
@@ -107,8 +107,8 @@ describe("voting", () => {
   });
 });
 
-describe("standing for election", () => {
-  it("§5.2: after the timeout raises the term, votes for itself in the write, asks the others", () => {
+describe("campaigning", () => {
+  it("§5.2: on timeout, increments the term, persists its own vote and requests votes", () => {
     const peer = follower();
     peer.tick(10);
     const ready = peer.ready();
@@ -153,7 +153,7 @@ describe("standing for election", () => {
     expect(peer).toMatchObject({ role: "follower", term: 1, leader: null });
   });
 
-  it("§5.2: steps back for the leader of its own term", () => {
+  it("§5.2: steps down for the leader of its own term", () => {
     const peer = follower();
     peer.step({ type: "campaign" });
     peer.step(heartbeat(N3, 1));
@@ -183,7 +183,7 @@ describe("standing for election", () => {
     expect(peer.ready()?.persist?.entries).toEqual([entry({ term: 2, index: 2 })]);
   });
 
-  it("thesis §4.2.1: a learner does not stand, but votes", () => {
+  it("thesis §4.2.1: a learner does not campaign, but votes", () => {
     const peer = follower({ restored: { conf: conf([N2, N3], { learners: [N1] }) } });
     expect(peer.ticksUntilDue()).toBe(Number.POSITIVE_INFINITY);
     peer.step({ type: "campaign" });

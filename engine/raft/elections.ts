@@ -1,6 +1,6 @@
 /** Campaigning and voting (§5.2, §5.4.1; PreVote: thesis §9.6; leader lease: thesis §4.2.3). */
 import { allVoters } from "./configuration.ts";
-import type { Reason, VoteFigures } from "./events.ts";
+import type { Reason, VoteDetails } from "./events.ts";
 import { compareEntryId } from "./log.ts";
 import { jointVoteResult } from "./quorum.ts";
 import { appendOwn, broadcastAppend } from "./replication.ts";
@@ -16,15 +16,15 @@ const EMPTY_ENTRY = [{ type: "normal", data: NO_DATA }] as const;
  * Starts an election (etcd MsgHup), unless the peer is already leader, is not promotable, or has a committed but
  * unapplied membership change, which could alter the voters.
  */
-export function standForElection(peer: PeerState, why: Reason): void {
-  const refusal = whyNotStand(peer);
+export function startElection(peer: PeerState, why: Reason): void {
+  const refusal = whyNotCampaign(peer);
   if (refusal !== null) return emit(peer, { type: "campaign-refused", term: peer.term, why: refusal });
   const pre = peer.preVote && why.rule !== "leadership-transfer";
   if (peer.emit !== null) peer.emit({ type: "election-started", term: peer.term, pre, last: peer.log.last(), why });
   campaign(peer, pre, why);
 }
 
-function whyNotStand(peer: PeerState): Reason | null {
+function whyNotCampaign(peer: PeerState): Reason | null {
   if (peer.role === "leader") return { rule: "already-leader" };
   if (!isPromotable(peer)) {
     const { own } = peer;
@@ -63,21 +63,23 @@ function campaign(peer: PeerState, pre: boolean, why: Reason): void {
  * so any candidate for a later term may get one. The peer does not check that it is a voter itself; the candidate's
  * configuration decides that.
  */
-export function answerVote(peer: PeerState, ask: RequestVote): void {
+export function handleRequestVote(peer: PeerState, request: RequestVote): void {
   const free =
-    peer.vote === ask.from || (peer.vote === null && peer.leader === null) || (ask.pre && ask.term > peer.term);
+    peer.vote === request.from ||
+    (peer.vote === null && peer.leader === null) ||
+    (request.pre && request.term > peer.term);
   const ours = peer.log.last();
-  if (!free) return refuseVote(peer, ask, { rule: "one-vote-a-term", vote: peer.vote, leader: peer.leader });
-  if (compareEntryId(ask.last, ours) < 0 && !peer.broken.has("vote-without-log-check"))
-    return refuseVote(peer, ask, { rule: "log-up-to-date", theirs: ask.last, ours });
-  emit(peer, { type: "vote-cast", ...figuresOf(peer, ask) });
-  replyVote(peer, ask, ask.term, true);
-  if (ask.pre) return;
+  if (!free) return refuseVote(peer, request, { rule: "one-vote-a-term", vote: peer.vote, leader: peer.leader });
+  if (compareEntryId(request.last, ours) < 0 && !peer.broken.has("vote-without-log-check"))
+    return refuseVote(peer, request, { rule: "log-up-to-date", theirs: request.last, ours });
+  emit(peer, { type: "vote-cast", ...voteDetails(peer, request) });
+  replyVote(peer, request, request.term, true);
+  if (request.pre) return;
   resetElectionTimer(peer);
-  peer.vote = ask.from;
+  peer.vote = request.from;
 }
 
-function figuresOf(peer: PeerState, { from, pre, last, term: askedTerm }: RequestVote): VoteFigures {
+function voteDetails(peer: PeerState, { from, pre, last, term: askedTerm }: RequestVote): VoteDetails {
   return {
     candidate: from,
     pre,
@@ -89,23 +91,30 @@ function figuresOf(peer: PeerState, { from, pre, last, term: askedTerm }: Reques
   };
 }
 
-export function refuseVote(peer: PeerState, ask: RequestVote, why: Reason): void {
-  emit(peer, { type: "vote-refused", ...figuresOf(peer, ask), why });
-  replyVote(peer, ask, peer.term, false);
+export function refuseVote(peer: PeerState, request: RequestVote, why: Reason): void {
+  emit(peer, { type: "vote-refused", ...voteDetails(peer, request), why });
+  replyVote(peer, request, peer.term, false);
 }
 
-function replyVote(peer: PeerState, ask: RequestVote, term: Term, granted: boolean): void {
-  sendAfterPersist(peer, { type: "RequestVoteReply", from: peer.id, to: ask.from, term, pre: ask.pre, granted });
+function replyVote(peer: PeerState, request: RequestVote, term: Term, granted: boolean): void {
+  sendAfterPersist(peer, {
+    type: "RequestVoteReply",
+    from: peer.id,
+    to: request.from,
+    term,
+    pre: request.pre,
+    granted,
+  });
 }
 
 /** Ignores a vote request if a leader was heard from within the election timeout. Returns whether it did. */
-export function ignoredByLease(peer: PeerState, ask: RequestVote): boolean {
+export function ignoredByLease(peer: PeerState, request: RequestVote): boolean {
   const { electionTicks } = peer.constants;
   const leased = peer.checkQuorum && peer.leader !== null && peer.electionElapsed < electionTicks;
-  if (!leased || ask.transfer || peer.leader === null) return false;
+  if (!leased || request.transfer || peer.leader === null) return false;
   emit(peer, {
     type: "vote-ignored",
-    ...figuresOf(peer, ask),
+    ...voteDetails(peer, request),
     why: { rule: "leader-lease", leader: peer.leader, elapsedTicks: peer.electionElapsed, electionTicks },
   });
   return true;

@@ -136,10 +136,10 @@ export type Reason =
   /** The message is inconsistent or addressed to another member. */
   | { readonly rule: "malformed"; readonly detail: string };
 
-export type RuleName = Reason["rule"];
+export type ReasonName = Reason["rule"];
 
 /** The inputs to a vote decision. */
-export interface VoteFigures {
+export interface VoteDetails {
   readonly candidate: NodeId;
   readonly pre: boolean;
   readonly theirs: EntryId;
@@ -193,10 +193,10 @@ export type RaftEvent =
       /** The candidate's current term. A pre-vote message carries the next one. */
       readonly term: Term;
     }
-  | (VoteFigures & { readonly type: "vote-cast" })
-  | (VoteFigures & { readonly type: "vote-refused"; readonly why: Reason })
+  | (VoteDetails & { readonly type: "vote-cast" })
+  | (VoteDetails & { readonly type: "vote-refused"; readonly why: Reason })
   /** The request gets no reply, because the leader's lease is still valid. */
-  | (VoteFigures & { readonly type: "vote-ignored"; readonly why: Reason & { readonly rule: "leader-lease" } })
+  | (VoteDetails & { readonly type: "vote-ignored"; readonly why: Reason & { readonly rule: "leader-lease" } })
   /** A vote reply arrived. The counts include it. */
   | {
       readonly type: "votes-tallied";

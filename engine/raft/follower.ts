@@ -13,7 +13,7 @@ import { emit, send, sendAfterPersist, setLeader } from "./state.ts";
 import type { AppendEntries, EntryId, Heartbeat, Index, InstallSnapshot, NodeId, Proposal, Snapshot } from "./types.ts";
 
 /** Handles AppendEntries. Replies with the last matching index, or rejects with a hint (§5.3). */
-export function takeAppend(peer: PeerState, append: AppendEntries): void {
+export function handleAppendEntries(peer: PeerState, append: AppendEntries): void {
   const { prev, entries, from } = append;
   const log = peer.log;
   // Committed entries match every leader's log (§5.4.3), so there is nothing to check or append.
@@ -21,7 +21,7 @@ export function takeAppend(peer: PeerState, append: AppendEntries): void {
   const longEnough = peer.broken.has("append-without-matching") && prev.index <= log.lastIndex;
   if (!log.holds(prev) && !longEnough) return refuseAppend(peer, from, prev);
   const keeps = peer.broken.has("keep-conflicting-entries");
-  log.takeAppend(keeps ? entries.filter(({ index }) => index > log.lastIndex) : entries);
+  log.mergeEntries(keeps ? entries.filter(({ index }) => index > log.lastIndex) : entries);
   const lastNew = prev.index + entries.length;
   // Commit only up to the last new entry, because later entries may differ (Figure 2 AppendEntries 5).
   log.commitTo(Math.min(append.leaderCommit, lastNew));
@@ -66,7 +66,7 @@ function refuseAppend(peer: PeerState, to: NodeId, prev: EntryId): void {
   });
 }
 
-export function takeHeartbeat(peer: PeerState, heartbeat: Heartbeat): void {
+export function handleHeartbeat(peer: PeerState, heartbeat: Heartbeat): void {
   peer.log.commitTo(heartbeat.leaderCommit);
   send(peer, {
     type: "HeartbeatReply",
@@ -78,7 +78,7 @@ export function takeHeartbeat(peer: PeerState, heartbeat: Heartbeat): void {
 }
 
 /** Handles InstallSnapshot (§7, Figure 13). */
-export function takeSnapshot(peer: PeerState, message: InstallSnapshot): void {
+export function handleSnapshot(peer: PeerState, message: InstallSnapshot): void {
   acknowledge(peer, message.from, restore(peer, message.snapshot) ? peer.log.lastIndex : peer.log.commit);
 }
 

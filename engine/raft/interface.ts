@@ -147,7 +147,7 @@ export interface Ready {
   readonly readStates: readonly ReadState[];
 }
 
-export type Done =
+export type Completion =
   /** A `Persist` is durable: `{ type: "persisted", ...persist }`. The host sends acks for other members itself. */
   | { readonly type: "persisted"; readonly then: readonly Ack[]; readonly written: Written | null }
   /** Entries of a Ready's `apply` are applied: `{ type: "applied", entries: ready.apply }`. */

@@ -5,7 +5,7 @@ import type { Progress } from "./progress.ts";
 import {
   becomeProbe,
   becomeReplicate,
-  commitIsNews,
+  canBumpCommit,
   freeInflight,
   noteMatch,
   noteRefused,
@@ -18,9 +18,9 @@ import type { PeerState } from "./state.ts";
 import { emit, resetElectionTimer } from "./state.ts";
 import type { AppendEntriesReply, HeartbeatReply, NodeId } from "./types.ts";
 
-export function takeAppendReply(peer: PeerState, from: Progress, reply: AppendEntriesReply): void {
+export function handleAppendReply(peer: PeerState, from: Progress, reply: AppendEntriesReply): void {
   from.active = true;
-  if (reply.rejected) return takeRefusal(peer, from, reply);
+  if (reply.rejected) return handleRejection(peer, from, reply);
   if (reply.index > peer.log.lastIndex)
     throw new RaftPanic(
       `${reply.from} acknowledges ${reply.index}, beyond the leader's last entry ${peer.log.lastIndex}`,
@@ -42,7 +42,7 @@ export function takeAppendReply(peer: PeerState, from: Progress, reply: AppendEn
   if (advanceCommit(peer)) {
     serveEarlyReads(peer);
     broadcastAppend(peer);
-  } else if (from.id !== peer.id && commitIsNews(from, peer.log.commit)) {
+  } else if (from.id !== peer.id && canBumpCommit(from, peer.log.commit)) {
     sendAppend(peer, from, true);
   }
   if (from.id === peer.id) return;
@@ -54,7 +54,7 @@ export function takeAppendReply(peer: PeerState, from: Progress, reply: AppendEn
 }
 
 /** Handles a rejected append by moving the next index back, a whole term at a time (§5.3). */
-function takeRefusal(peer: PeerState, from: Progress, reply: AppendEntriesReply): void {
+function handleRejection(peer: PeerState, from: Progress, reply: AppendEntriesReply): void {
   const { hint, index } = reply;
   emit(peer, { type: "append-refusal-received", from: from.id, index, hint });
   const mayMatch = hint.term > 0 ? peer.log.lastIndexWithin(hint.index, hint.term).index : hint.index;
@@ -66,7 +66,7 @@ function takeRefusal(peer: PeerState, from: Progress, reply: AppendEntriesReply)
 }
 
 /** A heartbeat reply unpauses the follower: one more append may be sent, even if its window is full. */
-export function takeHeartbeatReply(peer: PeerState, from: Progress, reply: HeartbeatReply): void {
+export function handleHeartbeatReply(peer: PeerState, from: Progress, reply: HeartbeatReply): void {
   if (from.paused || !from.active)
     changeProgress(peer, from, "heartbeat-answered", () => {
       from.active = true;

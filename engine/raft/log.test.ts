@@ -11,7 +11,7 @@ function logOf(...terms: readonly number[]): RaftLog {
 }
 
 describe("the log", () => {
-  it("a checkpoint keeps the tail that is cut off later", () => {
+  it("a checkpoint keeps entries that are truncated later", () => {
     const one = logOf(1, 1, 1);
     const saved = one.save();
     one.append([entry({ term: 2, index: 2 })]);
@@ -20,7 +20,7 @@ describe("the log", () => {
     expect([one.lastIndex, one.termAt(2)]).toEqual([2, 2]);
   });
 
-  it("two that go on from one checkpoint do not meet", () => {
+  it("two logs restored from one checkpoint are independent", () => {
     const one = logOf(1);
     const two = RaftLog.load(one.save(), NO_LIMIT);
     one.append([entry({ term: 2, index: 2 })]);
@@ -28,7 +28,7 @@ describe("the log", () => {
     expect([one.termAt(2), two.termAt(2)]).toEqual([2, 3]);
   });
 
-  it("compaction keeps the id of the last entry that is gone, and nothing before", () => {
+  it("compaction keeps only the id of the last compacted entry", () => {
     const one = logOf(1, 2, 2);
     one.commitTo(3);
     one.appliedTo(3, 0);
@@ -37,7 +37,7 @@ describe("the log", () => {
     expect(one.entriesFrom(3, NO_LIMIT)).toMatchObject([{ index: 3 }]);
   });
 
-  it("etcd unstable: replacing what was being written hands it out again", () => {
+  it("etcd unstable: entries that replace an in-progress write are written again", () => {
     const one = logOf();
     one.append(log(1, 1, 1));
     expect(one.takeUnstable()).toHaveLength(3);
@@ -52,7 +52,7 @@ describe("the log", () => {
   it("Figure 3: a committed entry is never replaced", () => {
     const one = logOf(1);
     one.commitTo(1);
-    expect(() => one.takeAppend([entry({ term: 2, index: 1 })])).toThrow(RaftPanic);
+    expect(() => one.mergeEntries([entry({ term: 2, index: 1 })])).toThrow(RaftPanic);
   });
 
   it("a size limit cuts the entries but never all of them", () => {

@@ -7,12 +7,12 @@
  *           │                  to apply              durable         to the disk yet
  * ```
  *
- * The indexes advance independently: `unstableFrom` when a write is reported durable, `inProgressTo` when a write is handed
- * out, `commit` when a leader says so. With asynchronous storage `commit` may be beyond what is durable here.
+ * The indexes advance independently: `unstableFrom` when a write is reported durable, `inProgressTo` when a write is
+ * passed to storage, and `commit` when the leader commits. With asynchronous storage `commit` may exceed the stable log.
  *
- * Entries live in one array that is only ever appended to. A checkpoint shares it and notes its length; cutting off a
- * tail that a checkpoint holds copies first. Compaction moves a mark, and the array is trimmed when half of it is dead,
- * so that no operation costs more for a longer log.
+ * Entries are kept in one append-only array. A checkpoint shares it and stores its length, so truncating checkpointed
+ * entries copies first. Compaction only moves an index, and the array is trimmed once half of it is unused, so the
+ * amortized cost of an operation does not grow with the log.
  */
 import { appendOnly, copyOf } from "../base/append-only.ts";
 import type { Emit } from "./events.ts";
@@ -132,7 +132,7 @@ export class RaftLog {
    * Merges a leader's entries (Figure 2 AppendEntries 3 to 5): skips those present, truncates at a conflict, and
    * appends the rest.
    */
-  takeAppend(entries: readonly Entry[]): void {
+  mergeEntries(entries: readonly Entry[]): void {
     const known = entries.findIndex((entry) => !this.holds(entry));
     const first = known < 0 ? undefined : entries[known];
     if (first === undefined) return;

@@ -31,14 +31,14 @@ describe("a change of membership", () => {
     expect(peer.entry(3)?.type).toBe("normal");
   });
 
-  it("etcd: what is left of a refused one writes its type out, and is larger by it than a new leader's empty entry", () => {
+  it("etcd: the empty entry for a rejected change encodes its type, so it is larger than a no-op", () => {
     const peer = leader();
     peer.step({ type: "propose-conf-change", change: change() });
     const sizes = [peer.entry(1), peer.entry(2)].map((one) => (one === null ? 0 : entryBytes(one)));
     expect(sizes).toEqual([4, 6]);
   });
 
-  it("thesis §4.1: takes force when it is applied", () => {
+  it("thesis §4.1: takes effect when it is applied", () => {
     const peer = leader();
     peer.step({ type: "propose-conf-change", change: change({ operation: "add-voter", id: N4 }) });
     settle(peer);
@@ -118,7 +118,7 @@ describe("a change of membership", () => {
     expect(refused).toMatchObject({ error: "proposal-dropped", why: { rule: "not-a-member" } });
   });
 
-  it("thesis §4.2.1: learners get the log and count for nothing", () => {
+  it("thesis §4.2.1: learners receive the log and do not count towards a quorum", () => {
     const peer = leader({ restored: { conf: conf([N1, N2, N3], { learners: [N4] }) } });
     appended(peer, "a");
     expect(settle(peer).filter(({ to }) => to === N4)).toHaveLength(1);
@@ -126,7 +126,7 @@ describe("a change of membership", () => {
     expect(peer.commit).toBe(1);
   });
 
-  it("etcd: a committed change that is not applied yet keeps its member from standing for election", () => {
+  it("etcd: a committed but unapplied change prevents campaigning", () => {
     const peer = follower({
       restored: {
         hardState: { term: 1, vote: null, commit: 1 },
@@ -199,8 +199,8 @@ describe("the changer", () => {
   });
 });
 
-describe("the bytes of a change", () => {
-  it("give back what was put in, for hexadecimal ids and any other", () => {
+describe("the encoding of a change", () => {
+  it("round-trips hexadecimal and other ids", () => {
     const ids = ["1", "ff", "8e9e05c52164694d", "n1", "0f", "Ünïque"].map(nodeId);
     for (const transition of ["auto", "implicit", "explicit"] as const)
       for (const context of [new Uint8Array(0), Uint8Array.of(1, 2, 3)]) {
@@ -219,7 +219,7 @@ describe("the bytes of a change", () => {
     expect(decodeConfChange(old.type, old.data)).toEqual(change({ operation: "remove", id: N3 }));
   });
 
-  it("have the size that etcd's have", () => {
+  it("has the same size as etcd's", () => {
     expect(confChangeProposal(change({ operation: "add-voter", id: N3 })).data).toEqual(
       Uint8Array.of(8, 0, 18, 4, 8, 0, 16, 3),
     );

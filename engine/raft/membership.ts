@@ -27,7 +27,7 @@ import type { ConfState, NodeId } from "./types.ts";
 import { NO_DATA } from "./types.ts";
 
 export function applyConfChange(peer: PeerState, change: ConfChange): ConfState {
-  putInForce(peer, changed(peer, change));
+  switchToConfig(peer, changed(peer, change));
   return peer.conf;
 }
 
@@ -51,7 +51,7 @@ function changed(peer: PeerState, change: ConfChange): Members {
 
 /** Activates the configuration from a snapshot or from disk. */
 export function restoreMembers(peer: PeerState, conf: ConfState): void {
-  putInForce(peer, membersOf(conf, joiner(peer)));
+  switchToConfig(peer, membersOf(conf, joiner(peer)));
 }
 
 /** New members are first probed at the end of the log, since they may have it from a snapshot. */
@@ -73,7 +73,7 @@ export function setMembers(peer: PeerState, members: Members): void {
   peer.outgoing = half(members.conf.votersOutgoing);
 }
 
-function putInForce(peer: PeerState, members: Members): void {
+function switchToConfig(peer: PeerState, members: Members): void {
   setMembers(peer, members);
   emit(peer, { type: "conf-switched", conf: peer.conf });
   if (peer.role !== "leader") return;

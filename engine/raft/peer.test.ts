@@ -23,7 +23,7 @@ function heartbeat(term: number, from = N2) {
 }
 
 describe("a Ready", () => {
-  it("is null when there is nothing to do, and what was handed out does not come again", () => {
+  it("is null when there is no work, and returns each item once", () => {
     const peer = leader();
     expect([peer.hasReady(), peer.ready()]).toEqual([false, null]);
     appended(peer, "a");
@@ -66,7 +66,7 @@ describe("a Ready", () => {
   });
 });
 
-describe("switches of a running peer", () => {
+describe("settings of a running peer", () => {
   it("thesis §9.6: pre-vote holds from the next election on", () => {
     const peer = follower();
     peer.setPreVote(true);
@@ -94,7 +94,7 @@ describe("switches of a running peer", () => {
 });
 
 describe("a checkpoint", () => {
-  it("holds what is in the outboxes and on its way", () => {
+  it("includes queued messages and work in progress", () => {
     const peer = leader({ limits: { maxInflightMessages: 2 } });
     appended(peer, "a", "b", "c");
     peer.step({ type: "read-index", context: "r" });
@@ -110,7 +110,7 @@ function record(): { readonly events: RaftEvent[]; readonly emit: (event: RaftEv
 }
 
 describe("events", () => {
-  it("tell why a role changed, each time", () => {
+  it("give the reason for each role change", () => {
     const { events, emit } = record();
     const peer = createPeer(configOf({ emit }));
     peer.tick(10);
@@ -143,7 +143,7 @@ describe("events", () => {
     });
   });
 
-  it("tell of the leader that is known, and that it is lost", () => {
+  it("report when the leader becomes known or unknown", () => {
     const { events, emit } = record();
     const peer = createPeer(configOf({ emit }));
     peer.step(heartbeat(1));
@@ -152,7 +152,7 @@ describe("events", () => {
     expect(leaders).toEqual([N2, null]);
   });
 
-  it("make no difference to the run, whether somebody listens or not", () => {
+  it("do not change behaviour, with or without a listener", () => {
     const { events, emit } = record();
     const loud = leader({ emit });
     const quiet = leader();

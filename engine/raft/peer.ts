@@ -11,7 +11,7 @@ import { allVoters, isCoherent, NO_CONF } from "./configuration.ts";
 import type { ProgressView } from "./events.ts";
 import { RaftPanic } from "./events.ts";
 import type {
-  Done,
+  Completion,
   Input,
   Limits,
   PeerConfig,
@@ -26,13 +26,13 @@ import { applyConfChange, appliedTo, restoreMembers, setMembers } from "./member
 import { copyOfProgress, viewOf } from "./progress.ts";
 import { advance, hasReady, takeReady } from "./ready.ts";
 import { becomeFollower, drawElectionTimeout } from "./roles.ts";
-import { type Constants, type PeerState, tellElectionTimer } from "./state.ts";
+import { type Constants, type PeerState, emitElectionTimer } from "./state.ts";
 import { step } from "./step.ts";
 import { tick, ticksUntilDue } from "./ticks.ts";
 import type { ConfState, Entry, HardState, Index, NodeId, Role, Term } from "./types.ts";
 
 export type {
-  Done,
+  Completion,
   Input,
   Limits,
   PeerConfig,
@@ -61,7 +61,7 @@ export interface Peer {
   /** Returns the pending work, or null. Each item is returned only once. */
   ready(): Ready | null;
   /** Reports that work from a Ready is done. The peer receives its own acknowledgements here, not over the network. */
-  advance(done: Done): void;
+  advance(done: Completion): void;
 
   /** To be called when an entry that changes the membership is applied; returns the membership now in force. */
   applyConfChange(change: ConfChange): ConfState;
@@ -243,7 +243,7 @@ class RaftPeer implements Peer {
     return takeReady(this.#peer);
   }
 
-  advance(done: Done): void {
+  advance(done: Completion): void {
     advance(this.#peer, done);
   }
 
@@ -340,7 +340,7 @@ class RaftPeer implements Peer {
     peer.broken = rules;
     if (rules.has("same-election-timeouts") === same) return;
     drawElectionTimeout(peer);
-    tellElectionTimer(peer);
+    emitElectionTimer(peer);
   }
 
   setElectionTimeout(ticks: number): void {

@@ -179,7 +179,7 @@ export function noteRefused(progress: Progress, refused: Index, mayMatch: Index)
 }
 
 /** Whether sending `commit` could advance the member's commit index. */
-export function commitIsNews(progress: Progress, commit: Index): boolean {
+export function canBumpCommit(progress: Progress, commit: Index): boolean {
   return commit > progress.sentCommit && progress.sentCommit < progress.next - 1;
 }
 

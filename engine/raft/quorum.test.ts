@@ -21,7 +21,7 @@ describe("a majority", () => {
     expect(committedIndex([])).toBe(Number.POSITIVE_INFINITY);
   });
 
-  it("§5.2: is lost as soon as it can't come about any more", () => {
+  it("§5.2: is lost as soon as it becomes impossible", () => {
     expect(voteResult([N1, N2, N3], new Map([[N1, false]]))).toBe("pending");
     expect(
       voteResult(

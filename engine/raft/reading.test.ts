@@ -48,7 +48,7 @@ describe("linearizable reads", () => {
     expect(peer.ready()?.readStates).toEqual([{ context: "r1", index: 1 }]);
   });
 
-  it("thesis §6.4: one round proves every request before it", () => {
+  it("thesis §6.4: one heartbeat round confirms all earlier requests", () => {
     const peer = leader();
     peer.step({ type: "read-index", context: "r1" });
     peer.step({ type: "read-index", context: "r2" });

@@ -3,7 +3,7 @@
  * and MsgStorageApply with asynchronous storage).
  */
 import { assert } from "../base/assert.ts";
-import type { Done, Persist, ReadState, Ready, Sendable, Written } from "./interface.ts";
+import type { Completion, Persist, ReadState, Ready, Sendable, Written } from "./interface.ts";
 import { NO_ENTRIES } from "./log.ts";
 import { appliedTo } from "./membership.ts";
 import { entriesBytes, payloadBytes } from "./size.ts";
@@ -82,7 +82,7 @@ function takeApply(peer: PeerState): readonly Entry[] {
   return peer.log.takeToApply(!peer.constants.asyncStorage);
 }
 
-export function advance(peer: PeerState, done: Done): void {
+export function advance(peer: PeerState, done: Completion): void {
   if (done.type === "applied") {
     const last = done.entries.at(-1);
     if (last === undefined) return;
@@ -91,14 +91,14 @@ export function advance(peer: PeerState, done: Done): void {
     return;
   }
   for (const ack of done.then) if (ack.to === peer.id) receive(peer, ack);
-  if (done.written !== null) takeWritten(peer, done.written);
+  if (done.written !== null) handleWritten(peer, done.written);
 }
 
 /**
  * Handles a completed write. If the term has changed since it began, its entries may have been replaced, so they are
  * left for a later report (etcd MsgStorageAppendResp). A snapshot is committed state and is always accepted.
  */
-function takeWritten(peer: PeerState, written: Written): void {
+function handleWritten(peer: PeerState, written: Written): void {
   assert(written.term <= peer.term, "a write was asked for in a term that is still to come");
   if (written.last !== null) {
     if (written.term < peer.term)

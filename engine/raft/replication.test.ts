@@ -54,13 +54,13 @@ function compactedTo(index: number): { readonly peer: Peer; readonly snapshot: S
 }
 
 describe("a follower", () => {
-  it("§5.3: refuses an append behind an entry that it lacks, and says where the logs may agree", () => {
+  it("§5.3: rejects an append whose previous entry it lacks, with a hint", () => {
     const peer = follower({ restored: { entries: log(1, 1) } });
     peer.step(message(append({ prev: { term: 2, index: 5 } })));
     expect(peer.ready()?.persist?.then).toMatchObject([{ rejected: true, index: 5, hint: { term: 1, index: 2 } }]);
   });
 
-  it("§5.3: passes over its entries of newer terms in one round", () => {
+  it("§5.3: skips its entries of newer terms in one round", () => {
     const peer = follower({ restored: { entries: log(1, 3, 3, 3), hardState: { term: 3, vote: null, commit: 0 } } });
     peer.step(message(append({ term: 4, prev: { term: 2, index: 4 } })));
     expect(peer.ready()?.persist?.then).toMatchObject([{ rejected: true, hint: { term: 1, index: 1 } }]);
@@ -77,14 +77,14 @@ describe("a follower", () => {
     expect(peer.lastIndex).toBe(3);
   });
 
-  it("Figure 2: an append that arrives late cuts nothing off", () => {
+  it("Figure 2: a delayed append truncates nothing", () => {
     const peer = follower({ restored: { entries: log(1, 1, 1) } });
     peer.step(message(append({ prev: { term: 1, index: 1 }, entries: [entry({ term: 1, index: 2 })] })));
     expect(peer.lastIndex).toBe(3);
     expect(peer.ready()?.persist?.then).toMatchObject([{ index: 2 }]);
   });
 
-  it("Figure 2: commits no further than the append vouches for", () => {
+  it("Figure 2: commits no further than the last entry of the append", () => {
     const peer = follower({ restored: { entries: log(1, 1, 1) } });
     peer.step(message(append({ prev: { term: 1, index: 1 }, leaderCommit: 3 })));
     expect(peer.commit).toBe(1);
@@ -107,7 +107,7 @@ describe("a follower", () => {
     expect(peer.ready()?.apply).toMatchObject([{ index: 1 }]);
   });
 
-  it("etcd: a report about a write of an older term vouches for nothing, even if the same entry stands there again", () => {
+  it("etcd: ignores a write report from an older term, even if the same entry is there again", () => {
     const peer = follower();
     const take = (term: number, from: NodeId, entryTerm: number, leaderCommit: number) => {
       const entries = [entry({ term: entryTerm, index: 1 })];
@@ -121,7 +121,7 @@ describe("a follower", () => {
     expect(peer.ready()?.apply).toMatchObject([{ term: 2, index: 1 }]);
   });
 
-  it("etcd: a report about entries that were replaced vouches for nothing", () => {
+  it("etcd: ignores a write report for entries that were replaced", () => {
     const peer = follower();
     peer.step(message(append({ term: 2, entries: [entry({ term: 2, index: 1 })] })));
     const write = peer.ready()?.persist;
@@ -221,7 +221,7 @@ describe("a leader", () => {
     expect(settle(peer)).toMatchObject([{ type: "InstallSnapshot", to: N3 }]);
   });
 
-  it("etcd: stops at the window's count of appends, and goes on when one is acknowledged", () => {
+  it("etcd: pauses at the in-flight message limit, and resumes on an acknowledgement", () => {
     const peer = leader({ limits: { maxInflightMessages: 2 } });
     appended(peer, "a", "b", "c");
     expect(appendsTo(N2, settle(peer))).toHaveLength(2);
@@ -229,7 +229,7 @@ describe("a leader", () => {
     expect(appendsTo(N2, settle(peer)).flatMap(({ entries }) => entries)).toMatchObject([{ index: 4 }]);
   });
 
-  it("etcd: stops at the window's bytes", () => {
+  it("etcd: pauses at the in-flight byte limit", () => {
     const peer = leader({ limits: { maxInflightBytes: 5 } });
     appended(peer, "aaa", "bbb", "ccc");
     expect(appendsTo(N2, settle(peer))).toHaveLength(2);
@@ -304,7 +304,7 @@ describe("a leader", () => {
 });
 
 describe("sync mode", () => {
-  it("etcd: applies in the Ready that hands out the write, which its host does first", () => {
+  it("etcd: returns entries to apply in the same Ready as their write", () => {
     const peer = createPeer(configOf({ asyncStorage: false, restored: { conf: conf([N1]) } }));
     peer.step({ type: "campaign" });
     settle(peer);

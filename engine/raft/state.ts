@@ -117,13 +117,13 @@ export function setLeader(peer: PeerState, leader: NodeId | null): void {
 
 export function resetElectionTimer(peer: PeerState): void {
   peer.electionElapsed = 0;
-  tellElectionTimer(peer);
+  emitElectionTimer(peer);
 }
 
 /** Traces the election timer's timeout and elapsed ticks. */
-export function tellElectionTimer({ emit: tell, electionTimeout, electionElapsed }: PeerState): void {
-  if (tell !== null)
-    tell({ type: "election-timer-reset", timeoutTicks: electionTimeout, elapsedTicks: electionElapsed });
+export function emitElectionTimer({ emit: listener, electionTimeout, electionElapsed }: PeerState): void {
+  if (listener !== null)
+    listener({ type: "election-timer-reset", timeoutTicks: electionTimeout, elapsedTicks: electionElapsed });
 }
 
 /** May become leader: a voter (also of the outgoing half), and not waiting for a snapshot to be stored. */

@@ -1,7 +1,7 @@
 /** Dispatches one input: first the term rules common to all roles (§5.1), then the current role's handler. */
 import { unreachable } from "../base/assert.ts";
 import { confChangeProposal } from "./conf-change.ts";
-import { answerVote, ignoredByLease, refuseVote, standForElection, tallyVote } from "./elections.ts";
+import { handleRequestVote, ignoredByLease, refuseVote, startElection, tallyVote } from "./elections.ts";
 import type { Reason } from "./events.ts";
 import {
   dropRead,
@@ -9,12 +9,12 @@ import {
   forwardProposal,
   forwardRead,
   forwardTransfer,
-  takeAppend,
-  takeHeartbeat,
-  takeSnapshot,
+  handleAppendEntries,
+  handleHeartbeat,
+  handleSnapshot,
 } from "./follower.ts";
 import type { Input, StepError } from "./interface.ts";
-import { noteSnapshotStatus, noteUnreachable, takeAppendReply, takeHeartbeatReply, transferTo } from "./leader.ts";
+import { noteSnapshotStatus, noteUnreachable, handleAppendReply, handleHeartbeatReply, transferTo } from "./leader.ts";
 import { ZERO } from "./log.ts";
 import { whyBadProposals, whyMalformed } from "./malformed.ts";
 import type { Progress } from "./progress.ts";
@@ -31,7 +31,7 @@ export function step(peer: PeerState, input: Input): undefined | StepError {
     case "message":
       return stepMessage(peer, input.message);
     case "campaign":
-      standForElection(peer, { rule: "campaign-asked" });
+      startElection(peer, { rule: "campaign-asked" });
       return undefined;
     case "propose":
       return propose(peer, peer.id, input.proposals);
@@ -47,10 +47,10 @@ export function step(peer: PeerState, input: Input): undefined | StepError {
       if (peer.role === "follower") forgetLeader(peer);
       return undefined;
     case "unreachable":
-      aboutMember(peer, input.peer, (member) => noteUnreachable(peer, member));
+      withProgress(peer, input.peer, (member) => noteUnreachable(peer, member));
       return undefined;
     case "snapshot-status":
-      aboutMember(peer, input.peer, (member) => noteSnapshotStatus(peer, member, input.ok));
+      withProgress(peer, input.peer, (member) => noteSnapshotStatus(peer, member, input.ok));
       return undefined;
     default:
       return unreachable(input);
@@ -85,13 +85,13 @@ export function receive(peer: PeerState, message: Message): undefined | StepErro
   const { term } = message;
   if (term !== peer.term && term !== 0) {
     if (term < peer.term) {
-      receiveOld(peer, message);
+      receiveLowerTerm(peer, message);
       return undefined;
     }
-    if (!receiveNew(peer, message)) return undefined;
+    if (!receiveHigherTerm(peer, message)) return undefined;
   }
   if (message.type === "RequestVote") {
-    answerVote(peer, message);
+    handleRequestVote(peer, message);
     return undefined;
   }
   if (peer.role === "leader") return stepLeader(peer, message);
@@ -100,7 +100,7 @@ export function receive(peer: PeerState, message: Message): undefined | StepErro
 }
 
 /** Steps down for a higher term, except for pre-votes. Returns false if the message must be ignored. */
-function receiveNew(peer: PeerState, message: Message): boolean {
+function receiveHigherTerm(peer: PeerState, message: Message): boolean {
   if (message.type === "RequestVote") {
     if (ignoredByLease(peer, message)) return false;
     if (message.pre) return true;
@@ -119,7 +119,7 @@ function receiveNew(peer: PeerState, message: Message): boolean {
  * Handles a message from an older term. With CheckQuorum or PreVote, an election might never depose the stale leader,
  * so reply to it with our term (etcd; thesis §9.6).
  */
-function receiveOld(peer: PeerState, message: Message): void {
+function receiveLowerTerm(peer: PeerState, message: Message): void {
   const why: Reason = { rule: "lower-term", theirs: message.term, ours: peer.term };
   if ((peer.checkQuorum || peer.preVote) && (message.type === "Heartbeat" || message.type === "AppendEntries")) {
     sendAfterPersist(peer, {
@@ -149,8 +149,8 @@ function stepLeader(peer: PeerState, message: Message): undefined | StepError {
     emit(peer, { type: "member-unknown", id: message.from });
     return undefined;
   }
-  if (message.type === "AppendEntriesReply") takeAppendReply(peer, from, message);
-  else if (message.type === "HeartbeatReply") takeHeartbeatReply(peer, from, message);
+  if (message.type === "AppendEntriesReply") handleAppendReply(peer, from, message);
+  else if (message.type === "HeartbeatReply") handleHeartbeatReply(peer, from, message);
   else if (message.type === "ForwardTransfer") transferTo(peer, from);
   else ignoreInRole(peer, message);
   return undefined;
@@ -160,8 +160,8 @@ function stepFollower(peer: PeerState, message: Message): undefined | StepError 
   if (isFromLeader(message)) {
     resetElectionTimer(peer);
     setLeader(peer, message.from);
-    takeFromLeader(peer, message);
-  } else if (message.type === "TimeoutNow") takeTimeoutNow(peer, message);
+    handleLeaderMessage(peer, message);
+  } else if (message.type === "TimeoutNow") handleTimeoutNow(peer, message);
   else if (message.type === "ForwardProposal") return dropped(forwardProposal(peer, message.from, message.entries));
   else if (message.type === "ForwardTransfer") forwardTransfer(peer, message.from);
   else if (message.type === "ReadIndex") forwardRead(peer, message);
@@ -174,7 +174,7 @@ function stepCandidate(peer: PeerState, message: Message): undefined | StepError
   if (isFromLeader(message)) {
     // Another member won this term (§5.2).
     becomeFollower(peer, message.term, message.from, { rule: "leader-exists", leader: message.from });
-    takeFromLeader(peer, message);
+    handleLeaderMessage(peer, message);
   } else if (message.type === "RequestVoteReply" && message.pre === (peer.role === "pre-candidate"))
     tallyVote(peer, message);
   else if (message.type === "TimeoutNow")
@@ -184,16 +184,16 @@ function stepCandidate(peer: PeerState, message: Message): undefined | StepError
   return undefined;
 }
 
-function takeFromLeader(peer: PeerState, message: LeaderMessage): void {
-  if (message.type === "Heartbeat") takeHeartbeat(peer, message);
-  else if (message.type === "AppendEntries") takeAppend(peer, message);
-  else takeSnapshot(peer, message);
+function handleLeaderMessage(peer: PeerState, message: LeaderMessage): void {
+  if (message.type === "Heartbeat") handleHeartbeat(peer, message);
+  else if (message.type === "AppendEntries") handleAppendEntries(peer, message);
+  else handleSnapshot(peer, message);
 }
 
 /** Leadership transfer: campaign immediately, skipping the pre-vote (thesis §3.10). */
-function takeTimeoutNow(peer: PeerState, { from }: TimeoutNow): void {
+function handleTimeoutNow(peer: PeerState, { from }: TimeoutNow): void {
   emit(peer, { type: "timeout-now-received", from, term: peer.term });
-  standForElection(peer, { rule: "leadership-transfer", from });
+  startElection(peer, { rule: "leadership-transfer", from });
 }
 
 function ignoreInRole(peer: PeerState, message: Message): void {
@@ -219,13 +219,13 @@ function askRead(peer: PeerState, request: ReadRequest): void {
 }
 
 function transfer(peer: PeerState, to: NodeId): void {
-  if (peer.role === "leader") aboutMember(peer, to, (target) => transferTo(peer, target));
+  if (peer.role === "leader") withProgress(peer, to, (target) => transferTo(peer, target));
   else if (peer.role === "follower") forwardTransfer(peer, to);
   else emit(peer, { type: "transfer-refused", to, term: peer.term, why: { rule: "not-for-role", role: peer.role } });
 }
 
 /** Runs `act` with the member's progress. Does nothing unless the peer is the leader. */
-function aboutMember(peer: PeerState, id: NodeId, act: (member: Progress) => void): void {
+function withProgress(peer: PeerState, id: NodeId, act: (member: Progress) => void): void {
   if (peer.role !== "leader") return;
   const member = peer.progress.get(id);
   if (member === undefined) emit(peer, { type: "member-unknown", id });

@@ -139,7 +139,7 @@ interface Member {
   last: EntryId;
 }
 
-export interface WorldOptions {
+export interface TestClusterOptions {
   readonly seed: number;
   readonly members: number;
   readonly config?: Fixture;
@@ -152,13 +152,13 @@ export interface WorldOptions {
 }
 
 /** A random operation. `a` and `b` select its member, message or amount. */
-export type Operation = readonly [kind: number, a: number, b: number];
+export type RandomOperation = readonly [kind: number, a: number, b: number];
 
 const PEER_EVENTS_MAX = 1_000_000;
 
-export class World {
+export class TestCluster {
   readonly events: RaftEvent[] = [];
-  readonly #options: WorldOptions;
+  readonly #options: TestClusterOptions;
   readonly #members: Member[] = [];
   #messages: Message[] = [];
   readonly #leaders = new Map<number, NodeId>();
@@ -166,7 +166,7 @@ export class World {
   readonly #applied = new Map<number, { readonly text: string; readonly term: number }>();
   #count = 0;
 
-  constructor(options: WorldOptions) {
+  constructor(options: TestClusterOptions) {
     this.#options = options;
     const ids = Array.from({ length: options.members }, (_, i) => nodeId(String(i + 1)));
     const voters = ids.slice(0, Math.max(1, options.members - 1));
@@ -186,7 +186,7 @@ export class World {
     return this.#leaders.size;
   }
 
-  run(operations: readonly Operation[]): this {
+  run(operations: readonly RandomOperation[]): this {
     for (const operation of operations) {
       this.#count += 1;
       this.#perform(operation);
@@ -234,7 +234,7 @@ export class World {
     };
   }
 
-  #perform([kind, a, b]: Operation): void {
+  #perform([kind, a, b]: RandomOperation): void {
     const member = this.#members[a % this.#members.length];
     assert(member !== undefined, "there is a member");
     const other = this.#members[b % this.#members.length]?.id ?? member.id;
@@ -268,7 +268,7 @@ export class World {
       case 14:
         return void member.peer.step({ type: "snapshot-status", peer: other, ok: b % 3 === 0 });
       case 15:
-        return this.#workOff(member, b);
+        return this.#completeWork(member, b);
       default:
         return this.#flow(a, b);
     }
@@ -277,7 +277,7 @@ export class World {
   /** Delivers several messages and completes pending work, so that most runs make progress. */
   #flow(a: number, b: number): void {
     for (let i = 0; i < (b % 16) + 1; i += 1) {
-      for (const member of this.#members) this.#workOff(member, 2);
+      for (const member of this.#members) this.#completeWork(member, 2);
       this.#deliver(a + i * 7);
     }
   }
@@ -332,7 +332,7 @@ export class World {
   }
 
   /** Takes a Ready, and finishes the oldest writes and applies. */
-  #workOff(member: Member, b: number): void {
+  #completeWork(member: Member, b: number): void {
     const ready = member.peer.ready();
     if (ready !== null) {
       this.#messages.push(...ready.send);

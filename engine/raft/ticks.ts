@@ -4,7 +4,7 @@
  * Ticks can be delivered in batches of up to `ticksUntilDue`, so an idle cluster costs one step per heartbeat instead
  * of one per tick.
  */
-import { standForElection } from "./elections.ts";
+import { startElection } from "./elections.ts";
 import { checkQuorumActive } from "./leader.ts";
 import { heartbeatContext } from "./reading.ts";
 import { broadcastHeartbeat } from "./replication.ts";
@@ -26,7 +26,7 @@ export function tick(peer: PeerState, ticks: number): void {
   if (peer.electionElapsed < peer.electionTimeout || !isPromotable(peer)) return;
   const waited = peer.electionElapsed;
   resetElectionTimer(peer);
-  standForElection(peer, { rule: "election-timeout", ticks: waited });
+  startElection(peer, { rule: "election-timeout", ticks: waited });
 }
 
 function tickLeader(peer: PeerState, ticks: number): void {

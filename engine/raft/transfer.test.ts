@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { accept, appended, conf, follower, leader, message, N1, N2, N3, N4, settle } from "./testing.ts";
 
 describe("leadership transfer", () => {
-  it("thesis §3.10: tells a target that has everything to stand at once", () => {
+  it("thesis §3.10: sends TimeoutNow to an up-to-date target at once", () => {
     const peer = leader();
     peer.step({ type: "transfer-leadership", to: N2 });
     expect(peer.ready()?.send).toEqual([{ type: "TimeoutNow", from: N1, to: N2, term: 1 }]);
@@ -27,21 +27,21 @@ describe("leadership transfer", () => {
     expect(peer.step({ type: "propose", proposals: [{ type: "normal", data: new Uint8Array(1) }] })).toBeUndefined();
   });
 
-  it("thesis §3.10: the target stands without a pre-vote and says why", () => {
+  it("thesis §3.10: the target campaigns without a pre-vote and traces the reason", () => {
     const peer = follower({ preVote: true });
     peer.step(message({ type: "TimeoutNow", from: N2, to: N1, term: 1 }));
     expect(peer).toMatchObject({ role: "candidate", term: 2 });
     expect(peer.ready()?.send).toMatchObject([{ pre: false, transfer: true }, { transfer: true }]);
   });
 
-  it("thesis §4.2.1: is not made to a learner, to itself or to a stranger", () => {
+  it("thesis §4.2.1: is refused for a learner, the leader itself or an unknown member", () => {
     const peer = leader({ restored: { conf: conf([N1, N2], { learners: [N3] }) } });
     for (const to of [N1, N3, N4]) peer.step({ type: "transfer-leadership", to });
     expect(peer.hasReady()).toBe(false);
     expect(peer.status().transferee).toBeNull();
   });
 
-  it("etcd: a follower passes the wish on to its leader", () => {
+  it("etcd: a follower forwards the request to its leader", () => {
     const peer = follower();
     peer.step(message({ type: "Heartbeat", from: N2, to: N1, term: 1, leaderCommit: 0, context: null }));
     settle(peer);

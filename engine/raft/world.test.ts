@@ -1,13 +1,16 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { canonical, type Operation, World, type WorldOptions } from "./testing.ts";
+import { canonical, type RandomOperation, TestCluster, type TestClusterOptions } from "./testing.ts";
 
-const operations: fc.Arbitrary<readonly Operation[]> = fc.array(fc.tuple(fc.nat(1000), fc.nat(1000), fc.nat(1000)), {
-  minLength: 50,
-  maxLength: 400,
-});
+const operations: fc.Arbitrary<readonly RandomOperation[]> = fc.array(
+  fc.tuple(fc.nat(1000), fc.nat(1000), fc.nat(1000)),
+  {
+    minLength: 50,
+    maxLength: 400,
+  },
+);
 
-const configs: fc.Arbitrary<NonNullable<WorldOptions["config"]>> = fc.record({
+const configs: fc.Arbitrary<NonNullable<TestClusterOptions["config"]>> = fc.record({
   preVote: fc.boolean(),
   checkQuorum: fc.boolean(),
   stepDownOnRemoval: fc.boolean(),
@@ -20,20 +23,20 @@ const configs: fc.Arbitrary<NonNullable<WorldOptions["config"]>> = fc.record({
   }),
 });
 
-const options: fc.Arbitrary<WorldOptions> = fc.record({
+const options: fc.Arbitrary<TestClusterOptions> = fc.record({
   seed: fc.nat(),
   members: fc.integer({ min: 1, max: 5 }),
   config: configs,
   clone: fc.constant(structuredClone),
 });
 
-describe("random worlds", () => {
+describe("random clusters", () => {
   it("Figure 3: elections are safe, logs match, leaders are complete, machines agree, under crashes and lost messages", () => {
     let applied = 0;
     let terms = 0;
     fc.assert(
       fc.property(options, operations, (world, steps) => {
-        const end = new World(world).run(steps);
+        const end = new TestCluster(world).run(steps);
         applied += end.appliedCount;
         terms += end.termsLed;
       }),
@@ -43,8 +46,8 @@ describe("random worlds", () => {
     expect(terms).toBeGreaterThan(100);
   });
 
-  it("§5.4: who is elected late, when a later term has begun, need not hold what that one committed", () => {
-    const world = new World({ seed: 0, members: 4, config: { checkQuorum: true }, clone: structuredClone });
+  it("§5.4: a leader elected late need not have entries committed in a later term", () => {
+    const world = new TestCluster({ seed: 0, members: 4, config: { checkQuorum: true }, clone: structuredClone });
     world.run([
       [0, 2, 23], // the third member stands for terms 1 and 2
       [0, 1, 16], // the second one for term 1
@@ -57,8 +60,8 @@ describe("random worlds", () => {
   it("a tick of n is n ticks of one, in every role and state", () => {
     fc.assert(
       fc.property(options, operations, (world, steps) => {
-        const coalesced = new World(world).run(steps);
-        const single = new World({ ...world, singleTicks: true }).run(steps);
+        const coalesced = new TestCluster(world).run(steps);
+        const single = new TestCluster({ ...world, singleTicks: true }).run(steps);
         expect(coalesced.peers.map(canonical)).toEqual(single.peers.map(canonical));
         expect(coalesced.events.length).toBe(single.events.length);
       }),
@@ -66,11 +69,11 @@ describe("random worlds", () => {
     );
   });
 
-  it("goes on from a checkpoint as if nothing had been", () => {
+  it("a peer restored from a checkpoint behaves identically", () => {
     fc.assert(
       fc.property(options, operations, fc.integer({ min: 1, max: 9 }), (world, steps, restoreEvery) => {
-        const straight = new World(world).run(steps);
-        const restored = new World({ ...world, restoreEvery }).run(steps);
+        const straight = new TestCluster(world).run(steps);
+        const restored = new TestCluster({ ...world, restoreEvery }).run(steps);
         expect(restored.peers.map(canonical)).toEqual(straight.peers.map(canonical));
         expect(restored.events).toEqual(straight.events);
       }),

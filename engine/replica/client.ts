@@ -16,7 +16,7 @@ import { type Rng, rngFromState, type RngState } from "../base/rng.ts";
 import { MS, type Micros } from "../base/units.ts";
 import type { Reason } from "../raft/events.ts";
 import type { ProcessId } from "../sim/command.ts";
-import type { Ask, ConnectionId, Env, Input, Out, Process, Stamp } from "../sim/process.ts";
+import type { ForwardedCommand, ConnectionId, Env, Input, Out, Process, Stamp } from "../sim/process.ts";
 import type { Response } from "./protocol.ts";
 import type { RegisterAnswer, RegisterRequest } from "./register.ts";
 
@@ -159,7 +159,7 @@ export class RegisterClient implements Process {
     this.#incarnation = saved.incarnation;
   }
 
-  #asked(ask: Ask): void {
+  #asked(ask: ForwardedCommand): void {
     if (ask.type !== "write" && ask.type !== "read") return;
     const state = this.#state;
     state.requests += 1;
@@ -171,7 +171,7 @@ export class RegisterClient implements Process {
     if (body.type === "write") this.#emit?.({ type: "write-asked", request, value: body.value, member });
     else this.#emit?.({ type: "read-asked", request, serializable: body.serializable, member });
     if (state.queue.length >= QUEUE_MAX)
-      return this.#tell(task, "refused", { rule: "too-many-requests", limit: QUEUE_MAX });
+      return this.#emitFailure(task, "refused", { rule: "too-many-requests", limit: QUEUE_MAX });
     state.queue.push(task);
     if (state.step === "idle") this.#connect();
   }
@@ -205,7 +205,7 @@ export class RegisterClient implements Process {
     const task = this.#task();
     const { request, body } = task;
     if (response.request !== request) return;
-    if (response.type === "refused") this.#tell(task, "refused", response.why);
+    if (response.type === "refused") this.#emitFailure(task, "refused", response.why);
     else if (body.type === "write") this.#emit?.({ type: "write-done", request, value: body.value });
     else {
       const { value } = response.answer as RegisterAnswer;
@@ -220,7 +220,7 @@ export class RegisterClient implements Process {
     const { member } = this.#connection();
     state.connection = null;
     if (state.step === "await") this.#unknown({ rule: "connection-reset", member });
-    else if (state.step === "connect") this.#elsewhere({ rule: "connection-refused", member });
+    else if (state.step === "connect") this.#tryNextMember({ rule: "connection-refused", member });
   }
 
   #woke(): void {
@@ -234,7 +234,7 @@ export class RegisterClient implements Process {
         this.#out.close(id);
         state.connection = null;
         if (state.step === "await") return this.#unknown({ rule: "request-timeout", member, timeout });
-        return this.#elsewhere({ rule: "connect-timeout", member, timeout });
+        return this.#tryNextMember({ rule: "connect-timeout", member, timeout });
       }
       case "back-off":
         return this.#connect();
@@ -248,18 +248,18 @@ export class RegisterClient implements Process {
 
   /** Gives up without retrying, because the request may have taken effect. */
   #unknown(why: ClientReason): void {
-    this.#tell(this.#task(), "unknown", why);
+    this.#emitFailure(this.#task(), "unknown", why);
     this.#state.next += 1;
     this.#finish();
   }
 
   /** Nothing was sent, so try the next member, unless a specific one was requested or all have been tried. */
-  #elsewhere(why: ClientReason): void {
+  #tryNextMember(why: ClientReason): void {
     const state = this.#state;
     const task = this.#task();
     state.next += 1;
     if (task.member !== null || task.tried + 1 >= this.#config.members.length) {
-      this.#tell(task, "refused", why);
+      this.#emitFailure(task, "refused", why);
       return this.#finish();
     }
     state.queue[0] = { ...task, tried: task.tried + 1 };
@@ -287,7 +287,7 @@ export class RegisterClient implements Process {
     this.#out.wake(this.#state.deadline);
   }
 
-  #tell({ request, body }: Task, outcome: "refused" | "unknown", why: Reason | ClientReason): void {
+  #emitFailure({ request, body }: Task, outcome: "refused" | "unknown", why: Reason | ClientReason): void {
     if (body.type === "write") this.#emit?.({ type: `write-${outcome}`, request, value: body.value, why });
     else this.#emit?.({ type: `read-${outcome}`, request, why });
   }

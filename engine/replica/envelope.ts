@@ -35,7 +35,7 @@ export function decodeEnvelope(data: Uint8Array): Envelope {
   return { origin, incarnation, serial, command: new Command(reader.raw(reader.left)) };
 }
 
-interface Remembered {
+interface CacheEntry {
   readonly data: Uint8Array;
   readonly envelope: Envelope;
   /** The cached display form of the last entry with these bytes. */
@@ -43,23 +43,23 @@ interface Remembered {
 }
 
 /** Cache size: as large as one batch, so that the last member to apply an entry still finds it. */
-const REMEMBERED = 512;
+const CACHE_SIZE = 512;
 /** Only a few large entries are cached. That still lets the members' stores share one copy of a large value. */
 const LONG = 16_384;
-const LONG_REMEMBERED = 8;
-const rememberedLong = Array.from({ length: LONG_REMEMBERED }, (): Remembered | null => null);
-const remembered = Array.from({ length: REMEMBERED }, (): Remembered | null => null);
+const LONG_CACHE_SIZE = 8;
+const longCache = Array.from({ length: LONG_CACHE_SIZE }, (): CacheEntry | null => null);
+const cache = Array.from({ length: CACHE_SIZE }, (): CacheEntry | null => null);
 
 /**
  * Decodes an entry's envelope. Results are cached, because members in one thread share the bytes, and each decodes them
  * on append and again on apply.
  */
 export function envelopeOf(entry: Entry): Envelope {
-  return recall(entry).envelope;
+  return cached(entry).envelope;
 }
 
-function recall({ index, data }: Entry): Remembered {
-  const slots = data.length <= LONG ? remembered : rememberedLong;
+function cached({ index, data }: Entry): CacheEntry {
+  const slots = data.length <= LONG ? cache : longCache;
   const known = slots[index % slots.length];
   if (known?.data === data) return known;
   const read = { data, envelope: decodeEnvelope(data), shown: null };
@@ -71,7 +71,7 @@ function recall({ index, data }: Entry): Remembered {
 export function shownOf(entry: Entry, label: (command: Command) => string): EntryShown {
   const { term, index, type, data } = entry;
   if (type !== "normal" || data.length === 0) return { term, index, type, label: "", request: null };
-  const known = recall(entry);
+  const known = cached(entry);
   const { shown, envelope } = known;
   if (shown?.index === index && shown.term === term) return shown;
   known.shown = { term, index, type, label: label(envelope.command), request: requestKey(envelope) };

@@ -10,7 +10,7 @@ import { encodeEnvelope, type Envelope, type Origin, requestKey } from "./envelo
 import type { RequestKey } from "./events.ts";
 import type { Applied, Service, Ticket } from "./service.ts";
 
-export class Proposals {
+export class ProposalBatcher {
   /** The member's incarnation. */
   incarnation = 0;
   /** The last ticket issued. */

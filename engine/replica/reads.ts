@@ -3,7 +3,7 @@ import type { Micros } from "../base/units.ts";
 import type { Peer } from "../raft/peer.ts";
 import type { Index } from "../raft/types.ts";
 import type { Stamp } from "../sim/process.ts";
-import { Proposals } from "./proposals.ts";
+import { ProposalBatcher } from "./proposals.ts";
 import type { Service, Ticket } from "./service.ts";
 
 interface Read {
@@ -11,18 +11,18 @@ interface Read {
   readonly index: Index | null;
 }
 
-export class Reads {
+export class PendingReads {
   /** The `awake` time at which reads without an index are retried. */
-  askAgainAt: Micros | null = null;
+  retryAt: Micros | null = null;
   /** Keyed by ReadIndex context. */
   waiting = new Map<string, Read>();
-  readonly #names: Proposals;
-  readonly #patience: Micros;
+  readonly #names: ProposalBatcher;
+  readonly #retryAfter: Micros;
 
   /** @param names issues tickets, from one counter for reads and proposals */
-  constructor(names: Proposals, patience: Micros) {
+  constructor(names: ProposalBatcher, retryAfter: Micros) {
     this.#names = names;
-    this.#patience = patience;
+    this.#retryAfter = retryAfter;
   }
 
   /** Starts a read. Returns null if no leader is known. */
@@ -30,7 +30,7 @@ export class Reads {
     if (peer.leader === null) return null;
     const ticket = this.#names.nextTicket();
     this.#ask(peer, { ticket, index: null });
-    this.askAgainAt ??= now + this.#patience;
+    this.retryAt ??= now + this.#retryAfter;
     return ticket;
   }
 
@@ -39,7 +39,7 @@ export class Reads {
   }
 
   /** Sets the index that the read must wait for. @returns false if the read is unknown or already has one */
-  place(context: string, index: Index): boolean {
+  setIndex(context: string, index: Index): boolean {
     const read = this.waiting.get(context);
     if (read === undefined || read.index !== null) return false;
     this.waiting.set(context, { ...read, index });
@@ -53,16 +53,16 @@ export class Reads {
       this.waiting.delete(context);
       service.readable(read.ticket, stamp);
     }
-    if (this.waiting.size === 0) this.askAgainAt = null;
+    if (this.waiting.size === 0) this.retryAt = null;
   }
 
   /**
    * Retries, because the request or response may be lost (etcd retries every 500 ms). A retry uses a new context, so
    * that a late response to the first attempt is not mistaken for its own.
    */
-  askAgainIfDue(peer: Peer, now: Micros): void {
-    if (this.askAgainAt === null || now < this.askAgainAt) return;
-    this.askAgainAt = now + this.#patience;
+  retryIfDue(peer: Peer, now: Micros): void {
+    if (this.retryAt === null || now < this.retryAt) return;
+    this.retryAt = now + this.#retryAfter;
     for (const [context, read] of Array.from(this.waiting)) {
       if (read.index !== null) continue;
       this.waiting.delete(context);

@@ -8,7 +8,7 @@ import { shownOf } from "./envelope.ts";
 import type { ReplicaEvent } from "./events.ts";
 
 /** Wraps `emit`, adding labels to entries and converting timers from ticks to time with `until`. */
-export function passingOn(
+export function translateEvents(
   emit: (event: ReplicaEvent) => void,
   label: (command: Command) => string,
   until: (ticks: number) => Micros,

@@ -21,13 +21,13 @@ export interface RegisterAnswer {
 }
 
 /** A client's request, by its connection and number. */
-interface Asked {
+interface RequestRef {
   readonly connection: ConnectionId;
   readonly request: number;
 }
 
 /** An unanswered request and the ticket of its proposal or read. */
-interface Waiting extends Asked {
+interface Waiting extends RequestRef {
   readonly ticket: Ticket;
 }
 
@@ -143,14 +143,14 @@ export class Register implements Service {
     host.emit?.({ type: "request-received", client, request, key: host.keyOf(ticket), label: value });
   }
 
-  #answerRead({ connection, request }: Asked, mode: "linearizable" | "serializable"): void {
+  #answerRead({ connection, request }: RequestRef, mode: "linearizable" | "serializable"): void {
     const host = this.#running();
     const client = this.#clientOf(connection);
     host.emit?.({ type: "read-answered", client, request, index: host.applied.index, mode });
     this.#respond(connection, { type: "answer", request, answer: { value: this.#value } });
   }
 
-  #refuse({ connection, request }: Asked, why: Reason): void {
+  #refuse({ connection, request }: RequestRef, why: Reason): void {
     this.#running().emit?.({ type: "request-refused", client: this.#clientOf(connection), request, why });
     this.#respond(connection, { type: "refused", request, why });
   }

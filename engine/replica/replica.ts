@@ -17,7 +17,7 @@ import { NO_CONF } from "../raft/configuration.ts";
 import { ZERO } from "../raft/log.ts";
 import {
   createPeer,
-  type Done,
+  type Completion,
   type Peer,
   type PeerConfig,
   type Persist,
@@ -26,17 +26,17 @@ import {
 } from "../raft/peer.ts";
 import type { Entry, EntryId, HardState, Message, NodeId, Snapshot } from "../raft/types.ts";
 import type { ProcessId, Settings } from "../sim/command.ts";
-import type { Ask, DiskFile, Env, Input, Out, Process, Stamp } from "../sim/process.ts";
+import type { ForwardedCommand, DiskFile, Env, Input, Out, Process, Stamp } from "../sim/process.ts";
 import { running } from "../sim/timers.ts";
 import { Wal } from "../wal/wal.ts";
 import type { Command } from "./command.ts";
 import { decodeEnvelope, envelopeOf, shownOf } from "./envelope.ts";
 import type { ReplicaEvent } from "./events.ts";
-import { Proposals } from "./proposals.ts";
-import { Reads } from "./reads.ts";
-import { passingOn, persistBegun } from "./record.ts";
+import { ProposalBatcher } from "./proposals.ts";
+import { PendingReads } from "./reads.ts";
+import { translateEvents, persistBegun } from "./record.ts";
 import type { Service, ServiceHost } from "./service.ts";
-import { brokenIn, NO_SETTINGS, takeSettings } from "./settings.ts";
+import { brokenIn, NO_SETTINGS, applySettings } from "./settings.ts";
 import {
   encodeSnapshot,
   hasWholeSnapshot,
@@ -100,10 +100,10 @@ export class Replica implements Process {
   #snapshot: EntryId | null = null;
   #tokens = 0;
   /** The term and vote last written to the WAL. */
-  #pledge: Pick<HardState, "term" | "vote"> = { term: 0, vote: null };
+  #writtenTermAndVote: Pick<HardState, "term" | "vote"> = { term: 0, vote: null };
   #writes: Write[] = [];
-  readonly #proposals: Proposals;
-  readonly #reads: Reads;
+  readonly #proposals: ProposalBatcher;
+  readonly #reads: PendingReads;
   /** For each snapshot in flight, the `awake` time by which it must be acknowledged. */
   readonly #snapshotsDue = new Map<NodeId, Micros>();
   #settings: Settings = NO_SETTINGS;
@@ -126,8 +126,8 @@ export class Replica implements Process {
     this.#out = env.out;
     this.#emit = env.out.emit;
     this.#rng = env.rng;
-    this.#proposals = new Proposals(this.#id);
-    this.#reads = new Reads(this.#proposals, config.electionTicks * config.tick);
+    this.#proposals = new ProposalBatcher(this.#id);
+    this.#reads = new PendingReads(this.#proposals, config.electionTicks * config.tick);
     this.#wal = new Wal(this.#id, env.out);
   }
 
@@ -170,7 +170,7 @@ export class Replica implements Process {
       if (ready.send.length > 0) this.#sendOrHold(ready.send);
       if (ready.apply.length > 0) this.#apply(ready.apply, stamp);
       for (const { context, index } of ready.readStates)
-        if (this.#reads.place(context, index)) this.#reads.answer(this.#applied.index, this.#service, stamp);
+        if (this.#reads.setIndex(context, index)) this.#reads.answer(this.#applied.index, this.#service, stamp);
       // Include any proposals that the service made while applying.
       this.#proposals.flush(peer, this.#service, stamp);
     }
@@ -180,17 +180,17 @@ export class Replica implements Process {
   #askForWake(): void {
     const due = this.#tickedAt + this.#running().ticksUntilDue() * this.#config.tick;
     const tickAt = this.#now > this.#ticksEndAt ? NO_END : due;
-    if (this.#reads.askAgainAt !== null || this.#serviceWakeAt !== null) return this.#askForNearest(tickAt);
+    if (this.#reads.retryAt !== null || this.#serviceWakeAt !== null) return this.#askForNearest(tickAt);
     if (tickAt === this.#wakeAt) return;
     this.#wakeAt = tickAt;
     this.#out.wake(tickAt === NO_END ? null : tickAt);
   }
 
   #askForNearest(tickAt: Micros): void {
-    const { askAgainAt } = this.#reads;
-    const wakeAt = Math.min(tickAt, askAgainAt ?? NO_END, this.#serviceWakeAt ?? NO_END);
+    const { retryAt } = this.#reads;
+    const wakeAt = Math.min(tickAt, retryAt ?? NO_END, this.#serviceWakeAt ?? NO_END);
     if (this.#emit !== null)
-      this.#out.wake(wakeAt, running([tickAt, askAgainAt, this.#serviceWakeAt, ...this.#serviceTimers]));
+      this.#out.wake(wakeAt, running([tickAt, retryAt, this.#serviceWakeAt, ...this.#serviceTimers]));
     else if (wakeAt !== this.#wakeAt) this.#out.wake(wakeAt);
     this.#wakeAt = wakeAt;
   }
@@ -207,11 +207,11 @@ export class Replica implements Process {
       applied: this.#applied,
       snapshot: this.#snapshot,
       tokens: this.#tokens,
-      pledge: this.#pledge,
+      writtenTermAndVote: this.#writtenTermAndVote,
       writes: [...this.#writes],
       tickets: this.#proposals.tickets,
       reads: [...this.#reads.waiting],
-      askAgainAt: this.#reads.askAgainAt,
+      askAgainAt: this.#reads.retryAt,
       snapshotsDue: [...this.#snapshotsDue],
       settings: this.#settings,
       serviceWakeAt: this.#serviceWakeAt,
@@ -233,11 +233,11 @@ export class Replica implements Process {
     this.#wakeAt = saved.wakeAt;
     this.#applied = saved.applied;
     this.#tokens = saved.tokens;
-    this.#pledge = saved.pledge;
+    this.#writtenTermAndVote = saved.writtenTermAndVote;
     this.#writes = [...saved.writes];
     this.#proposals.tickets = saved.tickets;
     this.#reads.waiting = new Map(saved.reads);
-    this.#reads.askAgainAt = saved.askAgainAt;
+    this.#reads.retryAt = saved.askAgainAt;
     for (const [member, due] of saved.snapshotsDue) this.#snapshotsDue.set(member, due);
     this.#settings = saved.settings;
     this.#serviceWakeAt = saved.serviceWakeAt;
@@ -261,7 +261,7 @@ export class Replica implements Process {
     if (stored !== null) this.#service.restore(stored.data);
     this.#applied = recovered.snapshot;
     const { hardState, snapshot, entries, tornBytes } = recovered;
-    this.#pledge = { term: hardState?.term ?? 0, vote: hardState?.vote ?? null };
+    this.#writtenTermAndVote = { term: hardState?.term ?? 0, vote: hardState?.vote ?? null };
     this.#emit?.({
       type: "recovered",
       term: hardState?.term ?? 0,
@@ -334,7 +334,7 @@ export class Replica implements Process {
       asyncStorage: true,
       draw: (n) => this.#rng.below(n),
       snapshot: () => (this.#applied.index === 0 ? null : this.#snapshotToSend()),
-      emit: this.#emit === null ? null : passingOn(this.#emit, this.#label, (ticks) => this.#until(ticks)),
+      emit: this.#emit === null ? null : translateEvents(this.#emit, this.#label, (ticks) => this.#until(ticks)),
     };
   }
 
@@ -359,7 +359,7 @@ export class Replica implements Process {
     // This runs on every input, so avoid allocating an iterator for an empty map.
     if (this.#snapshotsDue.size > 0)
       for (const [member, due] of this.#snapshotsDue) if (this.#now >= due) this.#snapshotIsLate(member);
-    this.#reads.askAgainIfDue(peer, this.#now);
+    this.#reads.retryIfDue(peer, this.#now);
     if (this.#serviceWakeAt !== null && this.#now >= this.#serviceWakeAt) {
       this.#serviceWakeAt = null;
       this.#service.woke(stamp);
@@ -418,21 +418,21 @@ export class Replica implements Process {
   // ── the disk ──
 
   #persist(asked: Persist): void {
-    const careless = this.#settings.broken.includes("answer-before-fsync");
-    const persist = careless ? this.#answeredEarly(asked) : asked;
+    const acksEarly = this.#settings.broken.includes("answer-before-fsync");
+    const persist = acksEarly ? this.#ackEarly(asked) : asked;
     const { hardState, entries, snapshot, mustSync } = persist;
     if (snapshot !== null) this.#writeSnapshotFile(snapshot);
     if (hardState !== null || entries.length > 0 || snapshot !== null) {
       this.#emit?.(persistBegun(persist));
       this.#wal.write({ hardState, entries, snapshot: snapshot?.last ?? null });
     }
-    const held = hardState !== null && this.#isNewPledge(hardState) ? [] : null;
+    const held = hardState !== null && this.#isNewTermOrVote(hardState) ? [] : null;
     const syncs = mustSync || snapshot !== null;
     // A write without its own sync waits for the previous one, because its acknowledgements depend on earlier writes.
     const write = { token: syncs ? this.#sync() : this.#tokens, persist, taken: null, held };
     if (syncs || this.#writes.length > 0) this.#writes.push(write);
     else this.#written(write);
-    if (syncs && !careless && this.#service.logsAside !== true) this.#waitFor(write.token);
+    if (syncs && !acksEarly && this.#service.logsAside !== true) this.#waitFor(write.token);
   }
 
   #waitFor(token: number): void {
@@ -441,7 +441,7 @@ export class Replica implements Process {
   }
 
   /** Unblocks the Ready loop. If ticks were dropped, traces the peer's new, later deadline. */
-  #goOn(): void {
+  #unblock(): void {
     const lostTicks = this.#now > this.#ticksEndAt;
     this.#awaited = 0;
     this.#ticksEndAt = NO_END;
@@ -453,10 +453,10 @@ export class Replica implements Process {
   }
 
   /** Remembers the term and vote, and returns whether either differs from the previous write. */
-  #isNewPledge({ term, vote }: HardState): boolean {
-    const before = this.#pledge;
+  #isNewTermOrVote({ term, vote }: HardState): boolean {
+    const before = this.#writtenTermAndVote;
     if (term === before.term && vote === before.vote) return false;
-    this.#pledge = { term, vote };
+    this.#writtenTermAndVote = { term, vote };
     return true;
   }
 
@@ -464,12 +464,12 @@ export class Replica implements Process {
    * Implements the bug `answer-before-fsync`. Votes and acknowledgements must wait for the fsync (Figure 2, thesis
    * §3.8); sent early, they let a crash lose an acknowledged write.
    */
-  #answeredEarly(persist: Persist): Persist {
-    this.#answer(persist.then);
+  #ackEarly(persist: Persist): Persist {
+    this.#sendAcks(persist.then);
     return { ...persist, then: persist.then.filter(({ to }) => to === this.#id) };
   }
 
-  #answer(acks: Persist["then"]): void {
+  #sendAcks(acks: Persist["then"]): void {
     for (const ack of acks) if (ack.to !== this.#id) this.#out.send(ack.to as string as ProcessId, ack);
   }
 
@@ -480,7 +480,7 @@ export class Replica implements Process {
   }
 
   #synced(token: number): void {
-    if (token === this.#awaited) this.#goOn();
+    if (token === this.#awaited) this.#unblock();
     while (this.#writes.length > 0 && (this.#writes[0] as Write).token <= token) {
       this.#written(this.#writes.shift() as Write);
     }
@@ -501,11 +501,11 @@ export class Replica implements Process {
       this.#emit?.({ type: "machine-restored", last: snapshot.last, summary: this.#service.summary() });
     }
     if (held !== null) this.#sendAll(held);
-    this.#answer(then);
+    this.#sendAcks(then);
     this.#advance({ type: "persisted", then, written });
   }
 
-  #advance(done: Done): void {
+  #advance(done: Completion): void {
     this.#running().advance(done);
   }
 
@@ -551,7 +551,7 @@ export class Replica implements Process {
   }
 
   /** Handles a command addressed to this member. The peer traces any rejection itself. */
-  #asked(ask: Ask): void {
+  #asked(ask: ForwardedCommand): void {
     const peer = this.#running();
     switch (ask.type) {
       case "membership": {
@@ -569,7 +569,7 @@ export class Replica implements Process {
         return this.#takeSnapshot(0);
       case "settings":
         this.#settings = ask.settings;
-        takeSettings(peer, ask.settings);
+        applySettings(peer, ask.settings);
         this.#emit?.({ type: "settings-taken", settings: ask.settings });
         return;
       case "write":

@@ -8,28 +8,32 @@ import type { Origin } from "./envelope.ts";
 /** Tickets tracked per member, for its latest incarnation only. Anything older counts as a duplicate. */
 const WINDOW = 4_096;
 
-interface Life {
+interface TicketWindow {
   incarnation: number;
   max: number;
   /** A ring with one bit for each ticket above `max - WINDOW`. */
   readonly bits: Uint32Array;
 }
 
-export type SeenCheckpoint = readonly (readonly [string, number, number, readonly number[]])[];
+export type DeduplicatorCheckpoint = readonly (readonly [string, number, number, readonly number[]])[];
 
 export class Seen {
-  readonly #lives = new Map<string, Life>();
+  readonly #windows = new Map<string, TicketWindow>();
 
   /** Records a proposal. @returns false if it is a duplicate */
   add({ origin, incarnation, serial }: Origin): boolean {
-    let life = this.#lives.get(origin);
-    if (life === undefined || incarnation > life.incarnation) {
-      life = { incarnation, max: 0, bits: new Uint32Array(WINDOW / 32) };
-      this.#lives.set(origin, life);
+    let window = this.#windows.get(origin);
+    if (window === undefined || incarnation > window.incarnation) {
+      window = { incarnation, max: 0, bits: new Uint32Array(WINDOW / 32) };
+      this.#windows.set(origin, window);
     }
-    if (incarnation < life.incarnation || serial <= life.max - WINDOW || (serial <= life.max && has(life, serial)))
+    if (
+      incarnation < window.incarnation ||
+      serial <= window.max - WINDOW ||
+      (serial <= window.max && has(window, serial))
+    )
       return false;
-    note(life, serial);
+    note(window, serial);
     return true;
   }
 
@@ -57,49 +61,49 @@ export class Seen {
     );
   }
 
-  checkpoint(): SeenCheckpoint {
-    return [...this.#lives]
+  checkpoint(): DeduplicatorCheckpoint {
+    return [...this.#windows]
       .sort(([a], [b]) => (a < b ? -1 : 1))
-      .map(([id, life]) => [id, life.incarnation, life.max, seenOf(life)] as const);
+      .map(([id, window]) => [id, window.incarnation, window.max, seenOf(window)] as const);
   }
 
-  resume(saved: SeenCheckpoint): void {
-    this.#lives.clear();
+  resume(saved: DeduplicatorCheckpoint): void {
+    this.#windows.clear();
     for (const [id, incarnation, max, tickets] of saved) {
-      const life = { incarnation, max, bits: new Uint32Array(WINDOW / 32) };
-      for (const ticket of tickets) set(life, ticket);
-      this.#lives.set(id, life);
+      const window = { incarnation, max, bits: new Uint32Array(WINDOW / 32) };
+      for (const ticket of tickets) set(window, ticket);
+      this.#windows.set(id, window);
     }
   }
 }
 
-function has({ bits }: Life, ticket: number): boolean {
+function has({ bits }: TicketWindow, ticket: number): boolean {
   const at = ticket % WINDOW;
   return ((bits[at >>> 5] as number) & (1 << (at & 31))) !== 0;
 }
 
-function set({ bits }: Life, ticket: number): void {
+function set({ bits }: TicketWindow, ticket: number): void {
   const at = ticket % WINDOW;
   bits[at >>> 5] = (bits[at >>> 5] as number) | (1 << (at & 31));
 }
 
 /** Sets a ticket's bit. A new maximum slides the window, which clears the bits that it passes. */
-function note(life: Life, ticket: number): void {
-  const { bits, max } = life;
+function note(window: TicketWindow, ticket: number): void {
+  const { bits, max } = window;
   if (ticket - max >= WINDOW) bits.fill(0);
   else
     for (let passed = max + 1; passed < ticket; passed += 1) {
       const at = passed % WINDOW;
       bits[at >>> 5] = (bits[at >>> 5] as number) & ~(1 << (at & 31));
     }
-  if (ticket > max) life.max = ticket;
-  set(life, ticket);
+  if (ticket > max) window.max = ticket;
+  set(window, ticket);
 }
 
 /** The tickets seen within the window, in order. */
-function seenOf(life: Life): number[] {
+function seenOf(window: TicketWindow): number[] {
   const tickets: number[] = [];
-  for (let ticket = Math.max(1, life.max - WINDOW + 1); ticket <= life.max; ticket += 1)
-    if (has(life, ticket)) tickets.push(ticket);
+  for (let ticket = Math.max(1, window.max - WINDOW + 1); ticket <= window.max; ticket += 1)
+    if (has(window, ticket)) tickets.push(ticket);
   return tickets;
 }

@@ -5,7 +5,7 @@ import type { Settings } from "../sim/command.ts";
 
 export const NO_SETTINGS: Settings = { preVote: false, checkQuorum: false, readOnly: "safe", broken: [] };
 
-export function takeSettings(peer: Peer, settings: Settings): void {
+export function applySettings(peer: Peer, settings: Settings): void {
   peer.setPreVote(settings.preVote);
   // Lease-based reads require CheckQuorum, so leave that mode while the two settings change.
   peer.setReadOnly("safe");

@@ -2,7 +2,7 @@
 import { isEqual } from "../base/share.ts";
 import type { Micros } from "../base/units.ts";
 import type { Recorded } from "../sim/command.ts";
-import { comparePositions, type Position } from "./position.ts";
+import { comparePositions, type RunPosition } from "./position.ts";
 
 export const BRANCH_NAME_MAX = 60;
 
@@ -22,7 +22,7 @@ export interface Branches {
 }
 
 /** The last position that two command logs share, or null if they are identical. */
-export function divergenceOf(one: readonly Recorded[], other: readonly Recorded[]): Position | null {
+export function divergenceOf(one: readonly Recorded[], other: readonly Recorded[]): RunPosition | null {
   let commands = 0;
   while (isSame(one[commands], other[commands])) commands += 1;
   const next = [one[commands], other[commands]].flatMap((first) =>
@@ -36,7 +36,7 @@ function isSame(a: Recorded | undefined, b: Recorded | undefined): boolean {
 }
 
 /** The position after `n` events and the commands recorded up to then. */
-export function positionOf({ commands, n, at }: Branch): Position {
+export function positionOf({ commands, n, at }: Branch): RunPosition {
   const ahead = commands.findIndex((recorded) => recorded.n > n || recorded.at > at);
   return { n, at, commands: ahead < 0 ? commands.length : ahead };
 }

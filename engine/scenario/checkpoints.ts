@@ -2,7 +2,7 @@
 import type { Recorded } from "../sim/command.ts";
 import { divergenceOf } from "./branches.ts";
 import type { Checkpoint } from "./live.ts";
-import { comparePositions, isOnTheWay, NO_LIMIT } from "./position.ts";
+import { comparePositions, isAtOrBefore, NO_LIMIT } from "./position.ts";
 
 /** Replaying this many events takes about 15 ms. A checkpoint costs as much as 300 events. */
 const CHECKPOINT_EVENTS = 8_000;
@@ -15,8 +15,8 @@ export class Checkpoints {
   /** In order of position. */
   #kept: Checkpoint[] = [];
   /** Caches an event range in which no checkpoint is due, because `isDue` is called after every round. */
-  #calmFrom = 0;
-  #calmUntil = 0;
+  #notDueFrom = 0;
+  #notDueUntil = 0;
 
   constructor(every = CHECKPOINT_EVENTS) {
     this.#every = every;
@@ -27,17 +27,17 @@ export class Checkpoints {
   }
 
   isDue(n: number): boolean {
-    if (n >= this.#calmFrom && n < this.#calmUntil) return false;
+    if (n >= this.#notDueFrom && n < this.#notDueUntil) return false;
     const before = this.#kept.findLast((checkpoint) => checkpoint.position.n <= n);
-    this.#calmFrom = before?.position.n ?? 0;
-    this.#calmUntil = this.#calmFrom + this.#every;
-    return n >= this.#calmUntil;
+    this.#notDueFrom = before?.position.n ?? 0;
+    this.#notDueUntil = this.#notDueFrom + this.#every;
+    return n >= this.#notDueUntil;
   }
 
   add(checkpoint: Checkpoint): void {
     const at = this.#kept.findLastIndex(({ position }) => comparePositions(position, checkpoint.position) <= 0);
     this.#kept.splice(at + 1, 0, checkpoint);
-    this.#calmUntil = 0;
+    this.#notDueUntil = 0;
     if (this.#kept.length <= CHECKPOINTS_MAX) return;
     // Evict the checkpoint whose neighbours are closest together, so that the rest stay evenly spread.
     const gaps = this.#kept.map((_, i, { [i - 1]: before, [i + 1]: after }) =>
@@ -50,8 +50,8 @@ export class Checkpoints {
 
   /** On a switch between command logs, drops the checkpoints after the first command in which they differ. */
   keepShared(one: readonly Recorded[], other: readonly Recorded[]): void {
-    const parting = divergenceOf(one, other);
-    if (parting !== null) this.#kept = this.#kept.filter(({ position }) => isOnTheWay(position, parting));
-    this.#calmUntil = 0;
+    const divergence = divergenceOf(one, other);
+    if (divergence !== null) this.#kept = this.#kept.filter(({ position }) => isAtOrBefore(position, divergence));
+    this.#notDueUntil = 0;
   }
 }

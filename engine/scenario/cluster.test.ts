@@ -115,7 +115,7 @@ describe("a crashed leader", () => {
 });
 
 describe("a follower's timer", () => {
-  it("is shown to run out when the follower stands", async () => {
+  it("is shown expiring when the follower campaigns", async () => {
     const cluster = await started(2, { members: 3 });
     cluster.order({ type: "crash", process: cluster.leader });
     await cluster.go(20); // what was in flight has arrived
@@ -127,7 +127,7 @@ describe("a follower's timer", () => {
 });
 
 describe("a minority", () => {
-  it("takes a write and never commits it; mended, its log is made equal to the majority's", async () => {
+  it("accepts a write but never commits it, and its log is repaired after the partition heals", async () => {
     const cluster = await started(3);
     await cluster.write("before");
     const old = cluster.leader;
@@ -150,7 +150,7 @@ describe("a minority", () => {
 });
 
 describe("a member's disk", () => {
-  it("damaged in the middle makes it panic with the reason when it starts, and the others go on", async () => {
+  it("when corrupted in the middle, makes it panic at boot while the others continue", async () => {
     const cluster = await started(4);
     await cluster.write("a");
     await cluster.write("b");
@@ -166,7 +166,7 @@ describe("a member's disk", () => {
     expect(cluster.member(cluster.leader).value).toBe("c");
   });
 
-  it("wiped comes back knowing nothing, and panics when it hears of commits that it has promised to hold, as etcd does", async () => {
+  it("when wiped, makes it panic on a commit index beyond its log, as etcd does", async () => {
     const cluster = await started(4);
     await cluster.write("a");
     const [victim] = cluster.followers() as [ProcessId];
@@ -182,7 +182,7 @@ describe("a member's disk", () => {
 });
 
 describe("membership", () => {
-  it("a learner is fed and does not vote, promoted it does, removed it is gone from the configuration", async () => {
+  it("a learner replicates without voting, votes once promoted, and leaves the configuration when removed", async () => {
     const cluster = await started(5, { members: 3 });
     await cluster.write("a");
     cluster.order({ type: "spawn", process: id("n4") });
@@ -203,7 +203,7 @@ describe("membership", () => {
     expect(cluster.member("n4").value).toBe("b");
   });
 
-  it("two at a time go through a joint configuration that is left by itself, or when asked", async () => {
+  it("two changes at once use a joint configuration, which ends automatically or on request", async () => {
     const cluster = await started(6, { members: 3 });
     for (const name of ["n4", "n5"]) cluster.order({ type: "spawn", process: id(name) });
     await cluster.change([
@@ -260,7 +260,7 @@ describe("membership", () => {
 });
 
 describe("leadership", () => {
-  it("is handed over to a follower that asks for it, without an election timeout", async () => {
+  it("is transferred to a follower on request, without an election timeout", async () => {
     const cluster = await started(9);
     const [heir] = cluster.followers() as [ProcessId];
     cluster.order({ type: "transfer", to: heir });
@@ -315,7 +315,7 @@ describe("a read", () => {
     }
   });
 
-  it("through a leader that is cut off is not answered; a serializable one is, with what it has", async () => {
+  it("through a partitioned leader is not answered, unless it is serializable", async () => {
     const cluster = await started(13);
     await cluster.write("old");
     const cut = cluster.leader;
@@ -358,7 +358,7 @@ describe("a read", () => {
 });
 
 describe("the lease", () => {
-  it("goes with the quorum check that renews it; there is none without", async () => {
+  it("requires CheckQuorum, which renews it", async () => {
     const cluster = await started(16);
     const set = (checkQuorum: boolean, readOnly: "safe" | "lease-based") =>
       cluster.run.command({ type: "settings", settings: { preVote: false, checkQuorum, readOnly, broken: [] } });
@@ -393,7 +393,7 @@ describe("a message", () => {
   const way = ({ sentAt, arrivesAt, heldAt }: Flight, now: number): number =>
     ((heldAt ?? now) - sentAt) / ((arrivesAt ?? Number.POSITIVE_INFINITY) - sentAt);
 
-  it("held by hand stands still, and released goes on from where it stood", async () => {
+  it("stops while held, and continues from the same place when released", async () => {
     const cluster = await started(18);
     const { run } = cluster;
     for (let i = 0; i < 200 && travelling(run) === undefined; i += 1) await cluster.go(1);
@@ -415,7 +415,7 @@ describe("a message", () => {
   });
 });
 
-it("a split is told with the groups that can still reach each other, and stays among the faults", async () => {
+it("a partition is noted with its groups, and listed among the faults", async () => {
   const cluster = await started(19);
   cluster.order({ type: "partition", groups: [["n1", "n3"].map(id), ["n2", "n4", "n5"].map(id)] });
   await cluster.go(20_000);
@@ -425,7 +425,7 @@ it("a split is told with the groups that can still reach each other, and stays a
   });
 });
 
-it("links that are cut are no split while the members still reach each other", async () => {
+it("cut links are not a partition while the members remain connected", async () => {
   const cluster = await started(19);
   const links = [id("n1"), id("n2")].map((from) => ({ from, to: id("n3") }));
   cluster.order({ type: "cut", links: [...links, ...links.map(({ from, to }) => ({ from: to, to: from }))] });
@@ -433,7 +433,7 @@ it("links that are cut are no split while the members still reach each other", a
   expect(cluster.run.keyframe().faults?.at(0)).toMatchObject({ what: "cut-many", figures: { count: 4 } });
 });
 
-it("a process that is split off from all others is told by its name, and so is its return", async () => {
+it("an isolated process is noted by name, and so is its return", async () => {
   const cluster = await started(19);
   const others = ["n1", "n2", "n4", "n5"].map(id);
   cluster.order({ type: "partition", groups: [[id("n3")], others] });
@@ -456,7 +456,7 @@ it("a process that is split off from all others is told by its name, and so is i
   ]);
 });
 
-it("two runs in turn do not touch each other", async () => {
+it("two interleaved runs are independent", async () => {
   const alone = new Run({ seed: 16, config: DEFAULT_CONFIG });
   await alone.advance(1 * SECOND);
   const one = new Run({ seed: 16, config: DEFAULT_CONFIG });
@@ -475,7 +475,7 @@ describe("a slow disk", () => {
     quality: { fsyncMin: takes, fsyncMax: takes, tornWrites: false },
   });
 
-  it.each(["paper", "etcd"] as const)("%s: costs a leader its place with the first write", async (timing) => {
+  it.each(["paper", "etcd"] as const)("%s: makes a leader lose leadership on the first write", async (timing) => {
     const cluster = new Cluster(3, { members: 3, timing });
     await cluster.elected();
     const old = cluster.leader;
@@ -506,8 +506,8 @@ describe("a slow disk", () => {
   });
 });
 
-describe("the picture", () => {
-  it("has a slow link until it, or the whole network, is set anew", () => {
+describe("the view", () => {
+  it("shows a slow link until it or the whole network is reconfigured", () => {
     const cluster = new Cluster(3);
     const link = { from: id("n1"), to: id("n2") };
     const quality = DEFAULT_CONFIG.network;
@@ -522,7 +522,7 @@ describe("the picture", () => {
     }
   });
 
-  it("has a member that was paused run again when it is resumed", async () => {
+  it("shows a paused member as running after it resumes", async () => {
     const cluster = new Cluster(3);
     await cluster.elected();
     cluster.order({ type: "pause", process: id("n1") });
@@ -533,7 +533,7 @@ describe("the picture", () => {
     expect(cluster.member("n1").liveness).toBe("running");
   });
 
-  it("thesis §9.6: tells a pre-vote by the term that it asks about", async () => {
+  it("thesis §9.6: notes a pre-vote with the term that it asks about", async () => {
     const cluster = new Cluster(3, { members: 4, preVote: true });
     await cluster.elected();
     cluster.order({ type: "crash", process: cluster.leader });

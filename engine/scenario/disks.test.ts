@@ -21,7 +21,7 @@ const filesOf = (run: Run, member = N1) => run.disks().find((disk) => disk.membe
 const sum = (run: Run): number => filesOf(run).reduce((total, { bytes }) => total + bytes, 0);
 const diskBytes = (run: Run): number | undefined => run.keyframe().members?.find(({ id }) => id === N1)?.diskBytes;
 
-describe("what lies on a member's disk", () => {
+describe("the view of a member's disk", () => {
   it("is one segment at first, named as etcd names it, and its entries are durable once nothing is under way", async () => {
     const run = await written(3);
     expect(filesOf(run)).toMatchObject([

@@ -31,29 +31,29 @@ export interface Highlight {
 /**
  * Returns the next highlight, or null if there is none up to `until`.
  *
- * @param scout a disposable copy of the run, which this function advances
+ * @param lookahead a disposable copy of the run, which this function advances
  * @param last the previous highlight
  */
 export function nextHighlight(
-  scout: Live,
+  lookahead: Live,
   commands: readonly Recorded[],
   until: Micros,
   last: Note | null,
 ): Highlight | null {
-  const { now } = scout.world;
-  const inLab = scout.labSteps !== null;
-  while (scout.replayOne(commands, { n: NO_LIMIT, at: until, commands: NO_LIMIT })) {
-    const delta = scout.fold.delta();
+  const { now } = lookahead.world;
+  const inLab = lookahead.labSteps !== null;
+  while (lookahead.replayOne(commands, { n: NO_LIMIT, at: until, commands: NO_LIMIT })) {
+    const delta = lookahead.fold.delta();
     for (const note of [...expiriesIn(delta), ...(delta.notes ?? [])]) {
       const isMarked = note.means === "harm" || note.means === "fault" || delta.landmarks?.includes(note) === true;
       const seconds = HIGHLIGHTS[note.what] ?? (isMarked ? MARKED_SECONDS : undefined);
-      if (seconds !== undefined && note.at > now && isNews(note, last, inLab)) return { note, seconds };
+      if (seconds !== undefined && note.at > now && isWorthShowing(note, last, inLab)) return { note, seconds };
     }
   }
   return null;
 }
 
-function isNews({ what, figures }: Note, last: Note | null, inLab: boolean): boolean {
+function isWorthShowing({ what, figures }: Note, last: Note | null, inLab: boolean): boolean {
   // Lock labs focus on the lock, not on replication.
   if (what === "committed") return !inLab;
   if (what !== "voted" && what !== "vote-refused") return true;

@@ -9,7 +9,7 @@ import type { RunSpec } from "./config.ts";
 import { Fold, type FoldState } from "./fold/fold.ts";
 import type { SystemRegistry } from "./registry.ts";
 import type { LabStepKind, LabSteps } from "./lab-steps.ts";
-import type { Position } from "./position.ts";
+import type { RunPosition } from "./position.ts";
 
 /**
  * What a debugger step runs to: the next event, message send or arrival, or role change. Lock labs add `LabStepKind`.
@@ -17,7 +17,7 @@ import type { Position } from "./position.ts";
 export type StepKind = "event" | "message" | "role" | LabStepKind;
 
 export interface Checkpoint {
-  readonly position: Position;
+  readonly position: RunPosition;
   readonly world: WorldState;
   readonly processes: readonly (readonly [ProcessId, unknown])[];
   readonly fold: FoldState;
@@ -68,12 +68,12 @@ export class Live {
     }
   }
 
-  get position(): Position {
+  get position(): RunPosition {
     return { n: this.world.n, at: this.world.now, commands: this.done };
   }
 
   /** The next thing to do before `limit`: a recorded command, a round, or nothing. */
-  next(commands: readonly Recorded[], limit: Position): Recorded | "round" | null {
+  next(commands: readonly Recorded[], limit: RunPosition): Recorded | "round" | null {
     const { world } = this;
     const command = commands[this.done];
     if (command !== undefined && this.done < limit.commands && world.n >= command.n)
@@ -94,7 +94,7 @@ export class Live {
   }
 
   /** Executes one command or round in this thread. Returns false if there is none before `limit`. */
-  replayOne(commands: readonly Recorded[], limit: Position): boolean {
+  replayOne(commands: readonly Recorded[], limit: RunPosition): boolean {
     const next = this.next(commands, limit);
     if (next === null) return false;
     if (next === "round") this.world.runRoundHere(this.inline);

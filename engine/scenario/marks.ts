@@ -11,12 +11,12 @@ import { World } from "../sim/world.ts";
 import type { RunSpec } from "./config.ts";
 import type { SystemRegistry } from "./registry.ts";
 
-export interface Sort extends LinkEnds {
+export interface MessageSignature extends LinkEnds {
   /** The message's `type`. Links store it, so renaming a message type breaks their marks. */
   readonly kind: string;
 }
 
-export interface Mark extends Sort {
+export interface MessageMark extends MessageSignature {
   /** Number of commands executed before the message was sent. */
   readonly after: number;
   /** Its ordinal, from 1, among messages with the same ends and kind since the last of those commands. */
@@ -25,7 +25,7 @@ export interface Mark extends Sort {
 
 export interface Marked extends Recorded {
   /** Identifies the message that the command targets. */
-  readonly mark?: Mark;
+  readonly mark?: MessageMark;
 }
 
 export type Sent = WorldEvent & { readonly type: "sent" };
@@ -35,13 +35,13 @@ export function messageIn(command: Command): MessageId | null {
   return "message" in command && typeof command.message === "number" ? command.message : null;
 }
 
-export function sortOf({ process }: TraceEvent, { to, body, segment }: Sent): Sort {
-  const said = segment === null ? body : segment.part === "data" ? segment.data : { type: segment.part };
-  const { type = "data" } = Object(said) as { readonly type?: string };
+export function signatureOf({ process }: TraceEvent, { to, body, segment }: Sent): MessageSignature {
+  const payload = segment === null ? body : segment.part === "data" ? segment.data : { type: segment.part };
+  const { type = "data" } = Object(payload) as { readonly type?: string };
   return { from: process as ProcessId, to, kind: type };
 }
 
-export function sortKey({ from, to, kind }: Sort): string {
+export function signatureKey({ from, to, kind }: MessageSignature): string {
   return `${from} ${to} ${kind}`;
 }
 
@@ -52,17 +52,17 @@ export function markMessages(
   commands: readonly Recorded[],
 ): readonly Marked[] {
   const wanted = new Set(commands.flatMap(({ command }) => messageIn(command) ?? []));
-  const marks = new Map<MessageId | null, Mark>();
+  const marks = new Map<MessageId | null, MessageMark>();
   const counts = new Map<string, number>();
   let after = 0;
   const host = new InlineHost(registry.build);
   const world = new World(registry.world(spec), (traced) => {
     const { event } = traced;
     if (event.type !== "sent") return;
-    const sort = sortOf(traced, event);
-    const count = (counts.get(sortKey(sort)) ?? 0) + 1;
-    counts.set(sortKey(sort), count);
-    if (wanted.delete(event.message)) marks.set(event.message, { ...sort, after, count });
+    const signature = signatureOf(traced, event);
+    const count = (counts.get(signatureKey(signature)) ?? 0) + 1;
+    counts.set(signatureKey(signature), count);
+    if (wanted.delete(event.message)) marks.set(event.message, { ...signature, after, count });
   });
   for (const { n, at, command } of commands) {
     while (wanted.size > 0 && world.n < n) world.runRoundHere(host);

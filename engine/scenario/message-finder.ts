@@ -2,7 +2,7 @@
 import type { Micros } from "../base/units.ts";
 import type { MessageId } from "../sim/command.ts";
 import type { TraceEvent } from "../sim/events.ts";
-import { type Mark, type Sent, sortKey, sortOf } from "./marks.ts";
+import { type MessageMark, type Sent, signatureKey, signatureOf } from "./marks.ts";
 
 export class MessageFinder {
   /** Maps original message ids to ids in this run. */
@@ -15,14 +15,14 @@ export class MessageFinder {
   readonly #sought = new Map<string, MessageId>();
 
   /** Starts looking for a message, counting from the current position. */
-  seek(then: MessageId, mark: Mark): void {
-    const sort = sortKey(mark);
-    this.#sought.set(`${sort} ${(this.#counts.get(sort) ?? 0) + mark.count}`, then);
+  seek(originalId: MessageId, mark: MessageMark): void {
+    const signature = signatureKey(mark);
+    this.#sought.set(`${signature} ${(this.#counts.get(signature) ?? 0) + mark.count}`, originalId);
   }
 
   /** The arrival time, or null if the message has not been found, is held or stalled, or was lost. */
-  arrivalOf(then: MessageId): Micros | null {
-    return this.#arrivals.get(this.found.get(then) ?? 0) ?? null;
+  arrivalOf(originalId: MessageId): Micros | null {
+    return this.#arrivals.get(this.found.get(originalId) ?? 0) ?? null;
   }
 
   add(traced: TraceEvent): void {
@@ -34,12 +34,12 @@ export class MessageFinder {
   }
 
   #sent(traced: TraceEvent, event: Sent): void {
-    const sort = sortKey(sortOf(traced, event));
-    const count = (this.#counts.get(sort) ?? 0) + 1;
-    this.#counts.set(sort, count);
-    const then = this.#sought.get(`${sort} ${count}`);
-    if (then === undefined) return;
-    this.found.set(then, event.message);
+    const signature = signatureKey(signatureOf(traced, event));
+    const count = (this.#counts.get(signature) ?? 0) + 1;
+    this.#counts.set(signature, count);
+    const originalId = this.#sought.get(`${signature} ${count}`);
+    if (originalId === undefined) return;
+    this.found.set(originalId, event.message);
     this.#arrivals.set(event.message, event.arrivesAt);
   }
 }

@@ -1,10 +1,10 @@
 // The interface through which a run's recording is limited in size (see `gateway/bounded-record.ts`).
 
 import type { Command } from "../sim/command.ts";
-import type { Position } from "./position.ts";
+import type { RunPosition } from "./position.ts";
 import type { RunLimits } from "./run-file.ts";
 
-export interface HashedPosition extends Position {
+export interface HashedPosition extends RunPosition {
   readonly hash: string;
 }
 

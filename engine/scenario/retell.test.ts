@@ -41,14 +41,14 @@ async function meddled(): Promise<Run> {
   return run;
 }
 
-describe("commands told anew", () => {
+describe("commands rerun by time", () => {
   it("give the same record where nothing has changed, with marks and without", async () => {
     const { commands, position } = await meddled();
     for (const told of [commands, markMessages(ALL_SYSTEMS, SPEC, commands)])
       expect(anew(SPEC, told)).toStrictEqual({ commands, n: position.n, leftOut: [] });
   });
 
-  it("do so for what lock stories lose and hold on connections", () => {
+  it("give the same record for lock stories that drop and hold TCP segments", () => {
     const stories = LAB_STORIES.filter(({ steps }) => steps.some(({ deed }) => "message" in deed));
     expect(stories.length).toBeGreaterThan(3);
     for (const { id } of stories) {
@@ -76,7 +76,7 @@ describe("commands told anew", () => {
     expect(new Run(spec, commands).replay(n, SECOND)).toBe(true);
   });
 
-  it("do not believe a bare number once the run has gone another way", async () => {
+  it("do not trust an unmarked message id once the run has diverged", async () => {
     const { commands } = await meddled();
     const retold = anew(
       SPEC,
@@ -85,7 +85,7 @@ describe("commands told anew", () => {
     expect(retold).toMatchObject({ commands: [], leftOut: commands.map(() => ({ why: null })) });
   });
 
-  it("find the messages of a lock story by that story, where they have no marks", () => {
+  it("borrow a lock story's marks when they have none", () => {
     const story = recordOf("missed-delete-published");
     const { spec, commands } = story;
     const tale = { spec, commands: commands.map(({ at, command }) => ({ at, command })), at: 0, eventsMax: 100_000 };
@@ -93,7 +93,7 @@ describe("commands told anew", () => {
     expect(retell(ALL_SYSTEMS, { ...tale, story })?.commands).toMatchObject(tale.commands);
   });
 
-  it("leave out and list what is refused or not found, and go on", () => {
+  it("skip and list those that are rejected or not found", () => {
     const mark = { from: N1, to: "n2" as ProcessId, kind: "TimeoutNow", after: 0, count: 1 };
     const { commands, leftOut } = anew(SPEC, [
       { at: 100 * MS, command: { type: "drop", message: 1 }, mark },
@@ -104,7 +104,7 @@ describe("commands told anew", () => {
     expect(commands).toMatchObject([{ at: 1_500 * MS, command: { type: "crash" } }]);
   });
 
-  it("end at the limit of events", () => {
+  it("stop at the event limit", () => {
     expect(retell(ALL_SYSTEMS, { spec: SPEC, commands: [], at: 86_400 * SECOND, eventsMax: 1_000 })).toBeNull();
   });
 });

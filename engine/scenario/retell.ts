@@ -12,21 +12,21 @@ import { InlineHost } from "../sim/host.ts";
 import { World } from "../sim/world.ts";
 import type { RunSpec } from "./config.ts";
 import type { SystemRegistry } from "./registry.ts";
-import { type Mark, markMessages, messageIn } from "./marks.ts";
+import { type MessageMark, markMessages, messageIn } from "./marks.ts";
 import { MessageFinder } from "./message-finder.ts";
 import type { RecordedStory } from "./stories/story.ts";
 
 export interface Told {
   readonly at: Micros;
   readonly command: Command;
-  readonly mark?: Mark;
+  readonly mark?: MessageMark;
   /** The original event number. While it still matches, the command keeps its order within its instant. */
   readonly n?: number;
   /** The command is not executed, but still counts for the `after` field of marks. */
   readonly skipped?: boolean;
 }
 
-export interface Tale {
+export interface RerunRequest {
   readonly spec: RunSpec;
   /** In order of time. */
   readonly commands: readonly Told[];
@@ -42,7 +42,7 @@ export interface LeftOut extends Told {
   readonly why: Refusal | null;
 }
 
-export interface Retold {
+export interface RerunResult {
   readonly commands: readonly Recorded[];
   /** Number of events up to the time to display. */
   readonly n: number;
@@ -50,28 +50,28 @@ export interface Retold {
 }
 
 /** How long after its time a command waits for its message: the longest election timeout. */
-const PATIENCE: Micros = 2 * SECOND;
+const MESSAGE_WAIT: Micros = 2 * SECOND;
 
 /** Reruns the commands. Returns null if that takes more than `eventsMax` events. */
-export function retell(registry: SystemRegistry, tale: Tale): Retold | null {
-  return new Retelling(registry, { ...tale, commands: withMarksOfStory(registry, tale) }).toTheEnd();
+export function retell(registry: SystemRegistry, request: RerunRequest): RerunResult | null {
+  return new Rerun(registry, { ...request, commands: withMarksOfStory(registry, request) }).run();
 }
 
 /** Links from engine 7 have no marks. For as long as a link follows a lock story, borrow that story's marks. */
-function withMarksOfStory(registry: SystemRegistry, { commands, story }: Tale): readonly Told[] {
+function withMarksOfStory(registry: SystemRegistry, { commands, story }: RerunRequest): readonly Told[] {
   const lacksMark = commands.some(({ command, mark }) => mark === undefined && messageIn(command) !== null);
   if (story === undefined || !lacksMark) return commands;
   const own = markMessages(registry, story.spec, story.commands);
   let follows = true;
-  return commands.map((told, i) => {
+  return commands.map((timed, i) => {
     const twin = own[i];
-    follows &&= twin?.command.type === told.command.type && Math.abs(twin.at - told.at) < PATIENCE;
-    return follows && twin?.mark !== undefined ? { mark: twin.mark, ...told } : told;
+    follows &&= twin?.command.type === timed.command.type && Math.abs(twin.at - timed.at) < MESSAGE_WAIT;
+    return follows && twin?.mark !== undefined ? { mark: twin.mark, ...timed } : timed;
   });
 }
 
-class Retelling {
-  readonly #tale: Tale;
+class Rerun {
+  readonly #request: RerunRequest;
   readonly #host: InlineHost;
   readonly #world: World;
   readonly #finder = new MessageFinder();
@@ -81,33 +81,33 @@ class Retelling {
   readonly #leftOut: LeftOut[] = [];
   #shown = 0;
 
-  constructor(registry: SystemRegistry, tale: Tale) {
-    this.#tale = tale;
+  constructor(registry: SystemRegistry, request: RerunRequest) {
+    this.#request = request;
     this.#host = new InlineHost(registry.build);
-    this.#world = new World(registry.world(tale.spec), (traced) => this.#finder.add(traced));
+    this.#world = new World(registry.world(request.spec), (traced) => this.#finder.add(traced));
   }
 
-  toTheEnd(): Retold | null {
-    const { commands, at } = this.#tale;
+  run(): RerunResult | null {
+    const { commands, at } = this.#request;
     const marked = commands.filter(({ mark }) => mark !== undefined);
-    this.#lookOut(marked, 0);
-    for (const [i, told] of commands.entries()) {
-      if (!this.#runTo(told.at, told.n)) return null;
-      this.#lookOut(marked, i + 1);
-      if (told.skipped !== true) this.#itsTime(told);
+    this.#seekMessages(marked, 0);
+    for (const [i, timed] of commands.entries()) {
+      if (!this.#runTo(timed.at, timed.n)) return null;
+      this.#seekMessages(marked, i + 1);
+      if (timed.skipped !== true) this.#onDue(timed);
     }
-    if (!this.#runTo(Math.max(at, this.#world.now + (this.#waiting.size > 0 ? PATIENCE : 0)))) return null;
-    for (const told of this.#waiting.keys()) this.#give(told);
+    if (!this.#runTo(Math.max(at, this.#world.now + (this.#waiting.size > 0 ? MESSAGE_WAIT : 0)))) return null;
+    for (const timed of this.#waiting.keys()) this.#execute(timed);
     return { commands: this.#commands, n: this.#shown, leftOut: this.#leftOut.toSorted((a, b) => a.at - b.at) };
   }
 
   /** Starts looking for the messages that were originally sent after `given` commands. */
-  #lookOut(marked: readonly Told[], given: number): void {
-    for (const told of marked) {
-      const message = messageIn(told.command);
-      if (told.mark?.after !== given || message === null) continue;
-      this.#finder.seek(message, told.mark);
-      this.#waiting.set(told, { message, due: false });
+  #seekMessages(marked: readonly Told[], given: number): void {
+    for (const timed of marked) {
+      const message = messageIn(timed.command);
+      if (timed.mark?.after !== given || message === null) continue;
+      this.#finder.seek(message, timed.mark);
+      this.#waiting.set(timed, { message, due: false });
     }
   }
 
@@ -117,9 +117,9 @@ class Retelling {
     for (;;) {
       this.#catchMessages(at);
       if (world.nextAt > at || (world.nextAt === at && world.n === n)) break;
-      if (world.n >= this.#tale.eventsMax) return false;
+      if (world.n >= this.#request.eventsMax) return false;
       world.runRoundHere(this.#host);
-      if (world.now <= this.#tale.at) this.#shown = world.n;
+      if (world.now <= this.#request.at) this.#shown = world.n;
     }
     world.idleUntil(at);
     return true;
@@ -128,40 +128,40 @@ class Retelling {
   /** Executes the waiting commands that cannot wait another round. */
   #catchMessages(until: Micros): void {
     const world = this.#world;
-    for (const [told, { message, due }] of this.#waiting) {
+    for (const [timed, { message, due }] of this.#waiting) {
       const arrival = this.#finder.arrivalOf(message);
-      const slipsAway = arrival !== null && arrival < told.at && arrival <= Math.min(until, world.nextAt);
-      if (slipsAway || (due && (this.#finder.found.has(message) || world.nextAt > told.at + PATIENCE)))
-        this.#give(told);
+      const slipsAway = arrival !== null && arrival < timed.at && arrival <= Math.min(until, world.nextAt);
+      if (slipsAway || (due && (this.#finder.found.has(message) || world.nextAt > timed.at + MESSAGE_WAIT)))
+        this.#execute(timed);
     }
   }
 
-  #itsTime(told: Told): void {
-    const message = messageIn(told.command);
-    if (message !== null && told.mark !== undefined) {
-      const waiting = this.#waiting.get(told);
+  #onDue(timed: Told): void {
+    const message = messageIn(timed.command);
+    if (message !== null && timed.mark !== undefined) {
+      const waiting = this.#waiting.get(timed);
       if (waiting !== undefined) waiting.due = true;
       return;
     }
     // Without a mark, the id may now denote another message. Trust it only if the event count is unchanged.
-    if (message !== null && this.#world.n === told.n && !this.#finder.found.has(message))
+    if (message !== null && this.#world.n === timed.n && !this.#finder.found.has(message))
       this.#finder.found.set(message, message);
-    this.#give(told);
+    this.#execute(timed);
   }
 
-  #give(told: Told): void {
-    this.#waiting.delete(told);
-    const command = this.#today(told.command);
+  #execute(timed: Told): void {
+    this.#waiting.delete(timed);
+    const command = this.#withCurrentId(timed.command);
     const { n, now } = this.#world;
     const why = command === null ? null : this.#world.command(command, this.#host);
     if (command !== null && why === null) this.#commands.push({ n, at: now, command });
-    else this.#leftOut.push({ ...told, why });
+    else this.#leftOut.push({ ...timed, why });
   }
 
-  #today(command: Command): Command | null {
-    const then = messageIn(command);
-    if (then === null) return command;
-    const message = this.#finder.found.get(then);
+  #withCurrentId(command: Command): Command | null {
+    const originalId = messageIn(command);
+    if (originalId === null) return command;
+    const message = this.#finder.found.get(originalId);
     return message === undefined ? null : ({ ...command, message } as Command);
   }
 }

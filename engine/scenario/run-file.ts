@@ -27,9 +27,9 @@ export interface RunToShare extends Branch, Branches {
 
 /** The version fields come first, so that they can be read from a truncated link. */
 export function bodyOf({ spec, commands, at, n, hash, view, name, futures = [] }: RunToShare): object {
-  const others = futures.slice(-LINK_LIMITS.futures).map((future) => {
-    const after = divergenceOf(commands, future.commands)?.commands ?? commands.length;
-    return { name: future.name, after, commands: future.commands.slice(after), n: future.n, at: future.at };
+  const others = futures.slice(-LINK_LIMITS.futures).map((branch) => {
+    const after = divergenceOf(commands, branch.commands)?.commands ?? commands.length;
+    return { name: branch.name, after, commands: branch.commands.slice(after), n: branch.n, at: branch.at };
   });
   const { engine = ENGINE_VERSION, seed, config } = spec;
   const run = { v: engine, recipe: HASH_RECIPE, seed, config, commands, at, n, hash, view, name };

@@ -92,7 +92,7 @@ describe("the same seed, config and commands", () => {
     expect(there.hash).toBe(here.hash);
   });
 
-  it("give the same panic here and there: the member is down with its error, and the others go on", async () => {
+  it("give the same panic on either host: the member is down with its error, and the others continue", async () => {
     const damaged = async (run: Run): Promise<Run> => {
       await run.advance(400 * MS);
       for (const value of ["a", "b", "c"]) {
@@ -133,7 +133,7 @@ describe("the same seed, config and commands", () => {
 
 describe("a checkpoint", () => {
   it.each([1, 7, 50, 300])(
-    "taken every %i events and gone back to leads to the hash of the run that never stopped",
+    "taken every %i events and restored gives the hash of an uninterrupted run",
     async (every) => {
       const still = new Run({ seed: 9, config: config() }, [], 1_000_000);
       await eventful(still);
@@ -148,7 +148,7 @@ describe("a checkpoint", () => {
     },
   );
 
-  it("at a host elsewhere is as good as one taken here", async () => {
+  it("from a remote host is equivalent to a local one", async () => {
     const still = new Run({ seed: 9, config: config() });
     await eventful(still);
     const run = new Run({ seed: 9, config: config() }, still.commands, 40);
@@ -160,7 +160,7 @@ describe("a checkpoint", () => {
   });
 });
 
-describe("going back", () => {
+describe("stepping back", () => {
   it("event by event reaches the start, and forward again the same hash", async () => {
     const run = new Run({ seed: 3, config: config({ members: 3 }) });
     await run.advance(300 * MS);
@@ -256,7 +256,7 @@ describe("a step", () => {
 });
 
 describe("a command in the past", () => {
-  it("starts a new future and leaves the old one as a branch that can be gone back to", async () => {
+  it("starts a new branch and keeps the old one, which can be restored", async () => {
     const run = new Run({ seed: 4, config: config() });
     await eventful(run);
     const old = { hash: run.hash, head: run.head };
@@ -294,17 +294,17 @@ describe("a command in the past", () => {
     return run;
   }
 
-  it("keeps no checkpoint of the future that it left", async () => {
+  it("drops the checkpoints of the branch that it left", async () => {
     expect(await falseMoments(await forked(650))).toStrictEqual([]);
   });
 
-  it("keeps none either on the way back to a future that was left later than this one began", async () => {
+  it("also drops them when switching back to a branch that diverged later", async () => {
     const run = await forked(400, 2_000, 300);
     run.switchTo(1);
     expect(await falseMoments(run)).toStrictEqual([]);
   });
 
-  it("that is refused leaves the future as it was", async () => {
+  it("that is rejected leaves the branch unchanged", async () => {
     const run = new Run({ seed: 4, config: config() });
     await eventful(run);
     const { hash } = run;
@@ -330,7 +330,7 @@ describe("a recording", () => {
     expect({ hash: again.hash, position: again.position }).toEqual(end);
   });
 
-  it("replayed in parts is the same, and shows where it is in between", async () => {
+  it("replayed in parts is the same, and reports its progress", async () => {
     const run = new Run({ seed: 8, config: config() });
     await eventful(run);
     const again = new Run(run.spec, run.commands, 100);
@@ -346,12 +346,12 @@ describe("a recording", () => {
     expect({ hash: again.hash, position: again.position }).toEqual({ hash: run.hash, position: run.position });
   });
 
-  it("that names a moment which is never reached says so", async () => {
+  it("with an unreachable position throws", async () => {
     const run = new Run({ seed: 8, config: config() });
     expect(() => run.replay(1_000, 10)).toThrow(Diverged);
   });
 
-  it("whose command does not fit says so", async () => {
+  it("whose command cannot be replayed throws", async () => {
     const run = new Run({ seed: 8, config: config() }, [
       { n: 6, at: 10, command: { type: "restart", process: "n1" as ProcessId } },
     ]);

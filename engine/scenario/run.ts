@@ -20,7 +20,7 @@ import { type Branch, divergenceOf, positionOf } from "./branches.ts";
 import { type SystemRegistry, REGISTER_ONLY } from "./registry.ts";
 import type { BreakpointHit } from "./lab-steps.ts";
 import { type Checkpoint, checkpointHere, Diverged, happens, Live, makeCheckpoint, type StepKind } from "./live.ts";
-import { comparePositions, isOnTheWay, NO_LIMIT, type Position } from "./position.ts";
+import { comparePositions, isAtOrBefore, NO_LIMIT, type RunPosition } from "./position.ts";
 import type { RecordGuard } from "./record-guard.ts";
 
 /** How far ahead a step searches for its target. */
@@ -47,7 +47,7 @@ export class Run {
   /** Where the processes are; null when they are in this thread. */
   #remote: RemoteHost | null = null;
   #commands: Recorded[];
-  #head: Position = { n: 0, at: 0, commands: 0 };
+  #head: RunPosition = { n: 0, at: 0, commands: 0 };
   readonly #checkpoints: Checkpoints;
   readonly #entries = new EntryPool();
   /** The command log as `plan` last left it. Its future commands can be regenerated, so they need no branch. */
@@ -71,11 +71,11 @@ export class Run {
     this.#live = new Live(spec, null, registry);
   }
 
-  get position(): Position {
+  get position(): RunPosition {
     return this.#live.position;
   }
   /** The furthest position reached on this branch. */
-  get head(): Position {
+  get head(): RunPosition {
     return this.#head;
   }
   get commands(): readonly Recorded[] {
@@ -146,10 +146,10 @@ export class Run {
     const happened = happens(kind, this.#live);
     if (kind !== "event" && kind !== "message") {
       // It may never happen, so search in a copy first.
-      const scout = await this.scout();
-      const found = happens(kind, scout);
+      const lookahead = await this.lookahead();
+      const found = happens(kind, lookahead);
       const end = { n: NO_LIMIT, at: limit, commands: NO_LIMIT };
-      while (!found()) if (!scout.replayOne(this.#commands, end)) return false;
+      while (!found()) if (!lookahead.replayOne(this.#commands, end)) return false;
     }
     const ended = await this.#run(limit, happened);
     this.#reached();
@@ -157,7 +157,7 @@ export class Run {
   }
 
   /** Copies the simulation at this position, for looking ahead. */
-  async scout(): Promise<Live> {
+  async lookahead(): Promise<Live> {
     return new Live(this.spec, await this.#checkpoint(), this.#registry);
   }
 
@@ -235,13 +235,13 @@ export class Run {
     return true;
   }
 
-  #fork(at: Position, recorded: readonly Recorded[]): void {
-    this.branches = [...this.branches, this.#future];
+  #fork(at: RunPosition, recorded: readonly Recorded[]): void {
+    this.branches = [...this.branches, this.#currentBranch];
     this.name = undefined;
     this.#follow([...this.#commands.slice(0, at.commands), ...recorded], at);
   }
 
-  #follow(commands: Recorded[], head: Position): void {
+  #follow(commands: Recorded[], head: RunPosition): void {
     this.#checkpoints.keepShared(this.#commands, commands);
     this.#commands = commands;
     this.#head = head;
@@ -269,7 +269,7 @@ export class Run {
     assert(this.#remote === null, "the processes must be in this thread");
     const target = positionOf({ commands: this.#commands, n, at });
     const there = this.#replayTo(target, this.#live, expired);
-    this.#cameTo(this.#live);
+    this.#adopt(this.#live);
     if (there && comparePositions(this.position, target) !== 0) {
       const { position } = this;
       throw new Diverged(
@@ -303,14 +303,14 @@ export class Run {
     assert(chosen !== undefined, "a branch that exists");
     this.#dropUnrecorded();
     const head = positionOf(chosen);
-    const parting = divergenceOf(this.#commands, chosen.commands) ?? head;
-    this.branches = this.branches.with(branch, this.#future);
+    const divergence = divergenceOf(this.#commands, chosen.commands) ?? head;
+    this.branches = this.branches.with(branch, this.#currentBranch);
     this.name = chosen.name;
     this.#follow([...chosen.commands], head);
-    this.#goTo(isOnTheWay(parting, head) ? parting : head);
+    this.#goTo(isAtOrBefore(divergence, head) ? divergence : head);
   }
 
-  get #future(): Branch {
+  get #currentBranch(): Branch {
     return { name: this.name, commands: this.#commands, n: this.#head.n, at: this.#head.at };
   }
 
@@ -321,22 +321,22 @@ export class Run {
     return fold.keyframe();
   }
 
-  #liveAt(target: Position): Live {
-    const start = this.#checkpoints.all.findLast(({ position }) => isOnTheWay(position, target)) ?? null;
+  #liveAt(target: RunPosition): Live {
+    const start = this.#checkpoints.all.findLast(({ position }) => isAtOrBefore(position, target)) ?? null;
     const live = new Live(this.spec, start, this.#registry);
     this.#replayTo(target, live, never);
     return live;
   }
 
-  #goTo(target: Position): void {
+  #goTo(target: RunPosition): void {
     const live = this.#liveAt(target);
     this.#remote?.clear();
     this.#remote = null;
-    this.#cameTo(live);
+    this.#adopt(live);
   }
 
   /** Returns false if `expired` interrupted the replay. */
-  #replayTo(target: Position, live: Live, expired: () => boolean): boolean {
+  #replayTo(target: RunPosition, live: Live, expired: () => boolean): boolean {
     while (live.replayOne(this.#commands, target)) {
       if (this.#checkpoints.isDue(live.world.n)) this.#checkpoints.add(checkpointHere(live));
       if (expired()) return false;
@@ -346,7 +346,7 @@ export class Run {
   }
 
   /** Makes `live` the current simulation. A violation on the way there does not stop the run again. */
-  #cameTo(live: Live): void {
+  #adopt(live: Live): void {
     this.#live = live;
     this.#stoppedAt = live.checks.violation?.event ?? 0;
     this.#keyframeDue = true;
@@ -354,9 +354,9 @@ export class Run {
   }
 
   /** The last position between `start` and `end`, and before `here`, that directly follows a `kind`. */
-  #lastBefore(here: Position, end: Position, start: Checkpoint | null, kind: StepKind): Position | null {
+  #lastBefore(here: RunPosition, end: RunPosition, start: Checkpoint | null, kind: StepKind): RunPosition | null {
     const live = new Live(this.spec, start, this.#registry);
-    let found: Position | null = null;
+    let found: RunPosition | null = null;
     for (;;) {
       const happened = happens(kind, live);
       if (!live.replayOne(this.#commands, end)) return found;

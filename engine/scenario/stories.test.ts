@@ -17,7 +17,7 @@ import { STORIES, type Story, type Telling } from "./stories.ts";
 import { commandsOf } from "./stories/story.ts";
 
 describe.each(STORIES)("$id", (story) => {
-  it("without the rule: the check meant for it finds it, and the harm is seen", async () => {
+  it("without the rule: the expected invariant is violated and the anomaly occurs", async () => {
     const run = await tellStory(story, "broken");
     expect(run.keyframe().violation?.rule ?? null).toBe(story.expect.violation);
     expect(runScenario(ruleScenario(story, "broken")).failures).toEqual([]);
@@ -25,7 +25,7 @@ describe.each(STORIES)("$id", (story) => {
     expect(run.commands).toHaveLength(story.commands.length);
   });
 
-  it("with the rule: the same commands break nothing, and there is no harm", async () => {
+  it("with the rule: the same commands cause no violation and no anomaly", async () => {
     const run = await tellStory(story, "kept");
     expect(run.keyframe().violation).toBeNull();
     expect(runScenario(ruleScenario(story, "kept")).failures).toEqual([]);
@@ -45,7 +45,7 @@ describe.each(STORIES)("$id", (story) => {
     expect(opened.hash).toBe(told.hash);
   });
 
-  it("is short, begins with its settings, and tells its commands in order of time", () => {
+  it("is short, begins with its settings, and lists its commands in time order", () => {
     expect(story.endsAt).toBeLessThanOrEqual(5 * SECOND);
     const [first] = story.commands;
     expect(first?.command).toMatchObject({
@@ -71,7 +71,7 @@ it("every rule that can be switched off has its story, and is Raft's or the repl
   expect([...Object.keys(RAFT_RULES), "answer-before-fsync"].sort()).toEqual([...BROKEN_RULES].sort());
 });
 
-describe("a switch", () => {
+describe("disabling a rule", () => {
   const usual = { preVote: false, checkQuorum: true, readOnly: "safe" } as const;
   const set = (run: Run, ...broken: BrokenRule[]) =>
     expect(run.command({ type: "settings", settings: { ...usual, broken } })).toBeNull();
@@ -80,7 +80,7 @@ describe("a switch", () => {
   // That one has a say in when the next draw is.
   const inert = BROKEN_RULES.filter((rule) => rule !== "same-election-timeouts");
 
-  it.each(inert)("%s: off and on again, and everything goes as if it had never been off", async (rule) => {
+  it.each(inert)("%s: disabling and re-enabling it has no lasting effect", async (rule) => {
     const outcome = async (...broken: BrokenRule[]) => {
       const run = new Run({ seed: 18, config: { ...DEFAULT_CONFIG, members: 3 } });
       await run.advance(500 * MS);
@@ -107,7 +107,7 @@ describe("a switch", () => {
     expect(run.keyframe().violation?.rule).toBe("one-vote-a-term");
   });
 
-  it("same-election-timeouts: the timers that run are set alike, and drawn anew when the rule is back", async () => {
+  it("same-election-timeouts: running timers become equal, and are randomized again when the rule is restored", async () => {
     const run = new Run({ seed: 18, config: DEFAULT_CONFIG });
     await run.advance(10 * MS);
     const ends = () => new Set(run.keyframe().members?.map(({ timer }) => Math.round((timer?.firesAt ?? 0) / MS / 2)));

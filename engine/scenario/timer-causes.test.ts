@@ -39,16 +39,13 @@ describe("a wake", () => {
     },
   );
 
-  it("for the first election names the start of its member", () => {
+  it("for the first election is caused by its member's boot", () => {
     expect(wakes(traceOf(DEFAULT_CONFIG, SECOND))[0]?.set?.event.type).toBe("booted");
   });
 
-  it.each(LABS)(
-    "%s: at the end of the work names its beginning, whatever shorter timers ended between",
-    (_, config) => {
-      const own = wakes(traceOf(config, 20 * SECOND)).filter(({ woke }) => woke.process === "c1");
-      const longest = Math.max(...own.map(({ woke, set }) => woke.at - (set?.at ?? 0)));
-      expect(longest / SECOND).toBeCloseTo(WORK / SECOND);
-    },
-  );
+  it.each(LABS)("%s: at the end of the work is caused by its start, despite shorter timers in between", (_, config) => {
+    const own = wakes(traceOf(config, 20 * SECOND)).filter(({ woke }) => woke.process === "c1");
+    const longest = Math.max(...own.map(({ woke, set }) => woke.at - (set?.at ?? 0)));
+    expect(longest / SECOND).toBeCloseTo(WORK / SECOND);
+  });
 });

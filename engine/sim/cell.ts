@@ -5,9 +5,9 @@ import type { Micros } from "../base/units.ts";
 import type { Clock, ClockState } from "./clock.ts";
 import type { DiskQuality, ProcessId } from "./command.ts";
 import type { Disk, DiskState } from "./disk.ts";
-import type { Link } from "./network.ts";
+import type { NetworkLink } from "./network.ts";
 import type { Input, Out, ProcessSpec } from "./process.ts";
-import type { Timers, TimersState } from "./timers.ts";
+import type { TimerCauses, TimerCausesState } from "./timers.ts";
 
 export const NEVER = Number.POSITIVE_INFINITY;
 
@@ -15,21 +15,21 @@ export const NEVER = Number.POSITIVE_INFINITY;
  * `running`: handles inputs. `paused`: inputs are buffered. `crashed`, `panicked`: only the disk is left. `booting`:
  * about to run. `absent`: the machine has not been spawned, or was retired.
  */
-export type CellState = "absent" | "booting" | "running" | "paused" | "crashed" | "panicked";
+export type LifecycleState = "absent" | "booting" | "running" | "paused" | "crashed" | "panicked";
 
 /** A cached destination process and the link that leads to it. */
-export interface Way {
-  readonly to: Cell;
-  readonly link: Link;
+export interface PeerRoute {
+  readonly to: SimProcess;
+  readonly link: NetworkLink;
 }
 
-export interface Cell {
+export interface SimProcess {
   readonly id: ProcessId;
   readonly spec: ProcessSpec;
   readonly out: Out;
   /** Routes by destination id, so that a send takes one lookup. */
-  readonly ways: Map<ProcessId, Way>;
-  state: CellState;
+  readonly routes: Map<ProcessId, PeerRoute>;
+  state: LifecycleState;
   incarnation: number;
   clock: Clock;
   disk: Disk;
@@ -42,7 +42,7 @@ export interface Cell {
   /** The same wake-up in virtual time, or NEVER. A wake event queued for an earlier time is requeued when it fires. */
   wakeAt: Micros;
   wakeQueuedAt: Micros;
-  timers: Timers;
+  timers: TimerCauses;
   /** Inputs that arrived while the process was paused. */
   waiting: Pending[];
   /** Inputs for the current round. */
@@ -57,11 +57,11 @@ export interface Pending {
   readonly seq: number;
   readonly kind: PendingKind;
   /** The target process: the receiver of a message or the owner of a timer. */
-  readonly cell: Cell;
+  readonly cell: SimProcess;
   /** The incarnation of the target when the event was queued. Ignored for messages. */
   readonly incarnation: number;
   /** The sender of a message; null for other events. */
-  readonly from: Cell | null;
+  readonly from: SimProcess | null;
   /** The message id, or the token of a sync. */
   readonly id: number;
   readonly body: unknown;
@@ -83,11 +83,11 @@ export function savePending(event: Pending): PendingState {
 }
 
 /** Whether the machine exists but its process has died. */
-export function isDown(state: CellState | null | undefined): state is "crashed" | "panicked" {
+export function isDown(state: LifecycleState | null | undefined): state is "crashed" | "panicked" {
   return state === "crashed" || state === "panicked";
 }
 
-export function isUp(cell: Cell): boolean {
+export function isUp(cell: SimProcess): boolean {
   return cell.state === "running" || cell.state === "paused";
 }
 
@@ -95,9 +95,9 @@ export function earlier(a: Pending, b: Pending): number {
   return a.at - b.at || a.seq - b.seq;
 }
 
-export interface SavedCell {
+export interface SavedProcess {
   readonly id: ProcessId;
-  readonly state: CellState;
+  readonly state: LifecycleState;
   readonly incarnation: number;
   readonly clock: ClockState;
   readonly disk: DiskState;
@@ -107,11 +107,11 @@ export interface SavedCell {
   readonly wakeAwake: Micros | null;
   readonly wakeAt: Micros;
   readonly wakeQueuedAt: Micros;
-  readonly timers: TimersState;
+  readonly timers: TimerCausesState;
   readonly waiting: readonly PendingState[];
 }
 
-export function saveCell(cell: Cell): SavedCell {
+export function saveProcess(cell: SimProcess): SavedProcess {
   assert(cell.batch.length === 0, "the simulator can be saved only between rounds");
   return {
     id: cell.id,

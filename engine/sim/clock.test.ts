@@ -9,7 +9,7 @@ it("awake time stands still while the process is paused, monotonic time does not
   expect(clock.stamp(500)).toEqual({ mono: 500, wall: 1_500, awake: 200 });
 });
 
-it("a jump moves the calendar only", () => {
+it("a jump moves only the wall clock", () => {
   const clock = Clock.started(0, 0);
   clock.jump(-7);
   expect(clock.stamp(10)).toEqual({ mono: 10, wall: 3, awake: 10 });

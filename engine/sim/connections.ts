@@ -9,35 +9,41 @@
  */
 import { present } from "../base/assert.ts";
 import type { Micros } from "../base/units.ts";
-import { type Cell, isUp, type Pending, type PendingState, savePending } from "./cell.ts";
+import { type SimProcess, isUp, type Pending, type PendingState, savePending } from "./cell.ts";
 import type { MessageId, ProcessId } from "./command.ts";
-import type { Lost, Segment, SegmentPart } from "./events.ts";
-import { type Link, RETRANSMIT_AFTER } from "./network.ts";
+import type { LossReason, TcpSegment, SegmentPart } from "./events.ts";
+import { type NetworkLink, RETRANSMIT_AFTER } from "./network.ts";
 import type { ConnectionId, Input } from "./process.ts";
 
 /** The network operations that `TcpConnections` is built on. */
-export interface Carrier {
+export interface SegmentTransport {
   readonly now: Micros;
-  link(from: Cell, to: Cell): Link;
-  cell(id: ProcessId): Cell;
+  link(from: SimProcess, to: SimProcess): NetworkLink;
+  cell(id: ProcessId): SimProcess;
   /** Sends a segment, or stalls it if `arrivesAt` is null. `copyOf` marks a retransmission. */
-  segment(from: Cell, to: Cell, part: Segment, arrivesAt: Micros | null, copyOf: MessageId | null): Pending;
+  segment(
+    from: SimProcess,
+    to: SimProcess,
+    part: TcpSegment,
+    arrivesAt: Micros | null,
+    copyOf: MessageId | null,
+  ): Pending;
   /** The segments in flight in one direction, in order. */
-  onTheWay(from: Cell, to: Cell, connection: ConnectionId): readonly Pending[];
+  inFlight(from: SimProcess, to: SimProcess, connection: ConnectionId): readonly Pending[];
   /** Stalls a segment that is in flight. */
   stop(part: Pending): void;
   /** Puts a stalled segment back in flight. */
   release(part: Pending, arrivesAt: Micros): void;
-  deliver(cell: Cell, input: Input, event: Pending): void;
+  deliver(cell: SimProcess, input: Input, event: Pending): void;
   /** Records the arrival of a segment that the process never sees. */
   takenByKernel(event: Pending): void;
   /** Records the arrival of a segment that has no receiver. */
-  ignore(event: Pending, why: Lost): void;
+  ignore(event: Pending, why: LossReason): void;
 }
 
-interface Half {
-  readonly from: Cell;
-  readonly to: Cell;
+interface HalfConnection {
+  readonly from: SimProcess;
+  readonly to: SimProcess;
   lastArrival: Micros;
   /** Segments waiting for the link to heal or for an earlier gap to be filled, in order. */
   stalled: Pending[];
@@ -51,8 +57,8 @@ interface Half {
 
 interface Connection {
   readonly id: ConnectionId;
-  readonly toServer: Half;
-  readonly toClient: Half;
+  readonly toServer: HalfConnection;
+  readonly toClient: HalfConnection;
 }
 
 interface HalfState {
@@ -73,19 +79,19 @@ export interface ConnectionsState {
   }[];
 }
 
-export class Connections {
-  readonly #carrier: Carrier;
+export class TcpConnections {
+  readonly #transport: SegmentTransport;
   readonly #connections = new Map<ConnectionId, Connection>();
 
-  constructor(carrier: Carrier) {
-    this.#carrier = carrier;
+  constructor(transport: SegmentTransport) {
+    this.#transport = transport;
   }
 
-  open(id: ConnectionId, client: Cell, server: Cell): void {
-    const half = (from: Cell, to: Cell): Half => ({
+  open(id: ConnectionId, client: SimProcess, server: SimProcess): void {
+    const half = (from: SimProcess, to: SimProcess): HalfConnection => ({
       from,
       to,
-      lastArrival: this.#carrier.now,
+      lastArrival: this.#transport.now,
       stalled: [],
       gaps: [],
       sent: 0,
@@ -97,30 +103,30 @@ export class Connections {
   }
 
   /** Sends data from `from`. Does nothing if the connection is closed or reset. */
-  transmit(id: ConnectionId, from: Cell, data: unknown): void {
+  transmit(id: ConnectionId, from: SimProcess, data: unknown): void {
     const half = this.#halfFrom(id, from);
     if (half?.open) this.#send(half, id, { part: "data", data });
   }
 
-  probe(id: ConnectionId, from: Cell): void {
+  probe(id: ConnectionId, from: SimProcess): void {
     const half = this.#halfFrom(id, from);
     if (half?.open) this.#send(half, id, { part: "keep-alive" });
   }
 
-  close(id: ConnectionId, from: Cell): void {
+  close(id: ConnectionId, from: SimProcess): void {
     const half = this.#halfFrom(id, from);
     if (half?.open) this.#end(id, from, "close");
   }
 
   /** Resets all connections of a process that died. */
-  endDies(cell: Cell): void {
+  resetAllOf(cell: SimProcess): void {
     for (const { id, toServer, toClient } of this.#connections.values()) {
       if (toServer.from === cell || toClient.from === cell) this.#end(id, cell, "reset");
     }
   }
 
   arrives(event: Pending): void {
-    const segment = event.body as Segment;
+    const segment = event.body as TcpSegment;
     const connection = this.#connections.get(segment.connection);
     const half =
       connection === undefined
@@ -128,21 +134,21 @@ export class Connections {
         : event.cell === connection.toServer.to
           ? connection.toServer
           : connection.toClient;
-    if (connection === undefined || half === null || !half.open) return this.#carrier.ignore(event, "closed");
+    if (connection === undefined || half === null || !half.open) return this.#transport.ignore(event, "closed");
     switch (segment.part) {
       case "open":
         if (!isUp(half.to)) {
-          this.#carrier.ignore(event, "receiver-down");
+          this.#transport.ignore(event, "receiver-down");
           return this.#end(segment.connection, half.to, "refuse");
         }
         this.#send(connection.toClient, segment.connection, { part: "accept" });
-        return this.#carrier.deliver(
+        return this.#transport.deliver(
           half.to,
           { type: "accepted", connection: segment.connection, from: half.from.id },
           event,
         );
       case "keep-alive":
-        this.#carrier.takenByKernel(event);
+        this.#transport.takenByKernel(event);
         return this.#send(
           half === connection.toServer ? connection.toClient : connection.toServer,
           segment.connection,
@@ -150,9 +156,9 @@ export class Connections {
         );
       case "ack":
       case "accept":
-        return this.#carrier.deliver(half.to, { type: "connected", connection: segment.connection }, event);
+        return this.#transport.deliver(half.to, { type: "connected", connection: segment.connection }, event);
       case "data":
-        return this.#carrier.deliver(
+        return this.#transport.deliver(
           half.to,
           { type: "received", connection: segment.connection, data: segment.data },
           event,
@@ -161,7 +167,7 @@ export class Connections {
       case "reset":
       case "close":
         this.#connections.delete(segment.connection);
-        return this.#carrier.deliver(
+        return this.#transport.deliver(
           half.to,
           { type: "closed", connection: segment.connection, reset: segment.part !== "close" },
           event,
@@ -172,31 +178,31 @@ export class Connections {
   /** Stalls the segments that were in flight when a link was cut, keeping sequence order. */
   stall(parts: readonly Pending[]): void {
     for (const part of parts) {
-      const half = this.#halfFrom((part.body as Segment).connection, part.from as Cell);
+      const half = this.#halfFrom((part.body as TcpSegment).connection, part.from as SimProcess);
       if (half !== null) putInOrder(half.stalled, part);
     }
   }
 
   /** A command held this segment, so later segments must wait for it. */
   held(part: Pending): void {
-    const { connection, seq } = part.body as Segment;
-    const half = this.#halfFrom(connection, part.from as Cell);
+    const { connection, seq } = part.body as TcpSegment;
+    const half = this.#halfFrom(connection, part.from as SimProcess);
     if (half === null) return;
     half.gaps = [...half.gaps, seq];
     for (const each of this.#behind(half, connection, seq)) {
-      this.#carrier.stop(each);
+      this.#transport.stop(each);
       putInOrder(half.stalled, each);
     }
   }
 
   /** A command released this segment. It and those behind it continue, up to the next gap. */
-  letGo(part: Pending): void {
-    const { connection, seq } = part.body as Segment;
-    const half = this.#halfFrom(connection, part.from as Cell);
-    if (half === null) return this.#carrier.release(part, this.#carrier.now + 1);
+  released(part: Pending): void {
+    const { connection, seq } = part.body as TcpSegment;
+    const half = this.#halfFrom(connection, part.from as SimProcess);
+    if (half === null) return this.#transport.release(part, this.#transport.now + 1);
     half.gaps = half.gaps.filter((gap) => gap !== seq);
     putInOrder(half.stalled, part);
-    this.#flow(half);
+    this.#releaseStalled(half);
   }
 
   /**
@@ -205,29 +211,29 @@ export class Connections {
    * @param swallowed a proxy acknowledged the segment, so it is not retransmitted
    */
   lost(part: Pending, swallowed: boolean): void {
-    const segment = part.body as Segment;
-    const half = this.#halfFrom(segment.connection, part.from as Cell);
+    const segment = part.body as TcpSegment;
+    const half = this.#halfFrom(segment.connection, part.from as SimProcess);
     if (half === null) return;
-    const link = this.#carrier.link(half.from, half.to);
+    const link = this.#transport.link(half.from, half.to);
     half.gaps = half.gaps.filter((gap) => gap !== segment.seq);
-    if (swallowed) return this.#flow(half);
+    if (swallowed) return this.#releaseStalled(half);
     const behind = this.#behind(half, segment.connection, segment.seq);
-    const waits = link.cut || this.#isMissing(half, segment.seq);
+    const waits = link.cut || this.#isBehindGap(half, segment.seq);
     const arrivesAt = waits ? null : this.#arrival(half, link, RETRANSMIT_AFTER);
-    const again = this.#carrier.segment(half.from, half.to, segment, arrivesAt, part.id);
+    const again = this.#transport.segment(half.from, half.to, segment, arrivesAt, part.id);
     if (waits) putInOrder(half.stalled, again);
     for (const each of behind) {
-      this.#carrier.stop(each);
+      this.#transport.stop(each);
       putInOrder(half.stalled, each);
     }
-    this.#flow(half);
+    this.#releaseStalled(half);
   }
 
   /** Resends, in order, the segments that were waiting for this link to heal. */
-  mended(link: Link): void {
+  healed(link: NetworkLink): void {
     for (const { toServer, toClient } of this.#connections.values()) {
       for (const half of [toServer, toClient]) {
-        if (half.from.id === link.from && half.to.id === link.to) this.#flow(half);
+        if (half.from.id === link.from && half.to.id === link.to) this.#releaseStalled(half);
       }
     }
   }
@@ -241,7 +247,7 @@ export class Connections {
   }
 
   state(): ConnectionsState {
-    const save = (half: Half): HalfState => ({
+    const save = (half: HalfConnection): HalfState => ({
       ...half,
       from: half.from.id,
       to: half.to.id,
@@ -257,10 +263,10 @@ export class Connections {
   }
 
   restore(state: ConnectionsState, load: (event: PendingState) => Pending): void {
-    const half = (saved: HalfState): Half => ({
+    const half = (saved: HalfState): HalfConnection => ({
       ...saved,
-      from: this.#carrier.cell(saved.from),
-      to: this.#carrier.cell(saved.to),
+      from: this.#transport.cell(saved.from),
+      to: this.#transport.cell(saved.to),
       stalled: saved.stalled.map(load),
     });
     for (const { id, toServer, toClient } of state.connections) {
@@ -269,7 +275,7 @@ export class Connections {
   }
 
   /** Closes this end in both directions and notifies the peer. */
-  #end(id: ConnectionId, cell: Cell, part: "close" | "refuse" | "reset"): void {
+  #end(id: ConnectionId, cell: SimProcess, part: "close" | "refuse" | "reset"): void {
     const connection = present(this.#connections.get(id), "the connection that ends");
     const [outward, inward] =
       connection.toServer.from === cell
@@ -280,43 +286,43 @@ export class Connections {
     else this.#connections.delete(id);
   }
 
-  #send(half: Half, connection: ConnectionId, part: SegmentPart): void {
-    const link = this.#carrier.link(half.from, half.to);
+  #send(half: HalfConnection, connection: ConnectionId, part: SegmentPart): void {
+    const link = this.#transport.link(half.from, half.to);
     const waits = link.cut || half.stalled.length > 0 || half.gaps.length > 0;
     half.sent += 1;
     const seq = half.sent;
     // Avoid object spread: extending a copy costs a microsecond, and every request and response passes through here.
-    const segment: Segment =
+    const segment: TcpSegment =
       part.part === "data" ? { part: "data", connection, seq, data: part.data } : { part: part.part, connection, seq };
-    const sent = this.#carrier.segment(half.from, half.to, segment, waits ? null : this.#arrival(half, link), null);
+    const sent = this.#transport.segment(half.from, half.to, segment, waits ? null : this.#arrival(half, link), null);
     if (waits) half.stalled.push(sent);
   }
 
   /** Releases stalled segments up to the first gap. */
-  #flow(half: Half): void {
-    const link = this.#carrier.link(half.from, half.to);
+  #releaseStalled(half: HalfConnection): void {
+    const link = this.#transport.link(half.from, half.to);
     if (link.cut) return;
-    const going = half.stalled.filter(({ body }) => !this.#isMissing(half, (body as Segment).seq));
+    const going = half.stalled.filter(({ body }) => !this.#isBehindGap(half, (body as TcpSegment).seq));
     half.stalled = half.stalled.slice(going.length);
-    for (const part of going) this.#carrier.release(part, this.#arrival(half, link));
+    for (const part of going) this.#transport.release(part, this.#arrival(half, link));
   }
 
   /** Whether an earlier segment is held. */
-  #isMissing({ gaps }: Half, seq: number): boolean {
+  #isBehindGap({ gaps }: HalfConnection, seq: number): boolean {
     return gaps.some((gap) => gap < seq);
   }
 
-  #behind({ from, to }: Half, connection: ConnectionId, seq: number): readonly Pending[] {
-    return this.#carrier.onTheWay(from, to, connection).filter(({ body }) => (body as Segment).seq > seq);
+  #behind({ from, to }: HalfConnection, connection: ConnectionId, seq: number): readonly Pending[] {
+    return this.#transport.inFlight(from, to, connection).filter(({ body }) => (body as TcpSegment).seq > seq);
   }
 
-  #arrival(half: Half, link: Link, delay: Micros = 0): Micros {
+  #arrival(half: HalfConnection, link: NetworkLink, delay: Micros = 0): Micros {
     const again = link.rng.rng(link.quality.lossPerMillion) ? RETRANSMIT_AFTER : 0;
-    half.lastArrival = Math.max(half.lastArrival + 1, this.#carrier.now + delay + link.latency() + again);
+    half.lastArrival = Math.max(half.lastArrival + 1, this.#transport.now + delay + link.latency() + again);
     return half.lastArrival;
   }
 
-  #halfFrom(id: ConnectionId, from: Cell): Half | null {
+  #halfFrom(id: ConnectionId, from: SimProcess): HalfConnection | null {
     const connection = this.#connections.get(id);
     if (connection === undefined) return null;
     return connection.toServer.from === from
@@ -328,7 +334,7 @@ export class Connections {
 }
 
 function putInOrder(parts: Pending[], part: Pending): void {
-  const { seq } = part.body as Segment;
-  const at = parts.findIndex(({ body }) => (body as Segment).seq > seq);
+  const { seq } = part.body as TcpSegment;
+  const at = parts.findIndex(({ body }) => (body as TcpSegment).seq > seq);
   parts.splice(at < 0 ? parts.length : at, 0, part);
 }

@@ -2,7 +2,7 @@
 import TinyQueue from "tinyqueue";
 import { present } from "../base/assert.ts";
 import type { Micros } from "../base/units.ts";
-import { type Cell, earlier, NEVER, type Pending, type PendingKind } from "./cell.ts";
+import { type SimProcess, earlier, NEVER, type Pending, type PendingKind } from "./cell.ts";
 import type { ProcessId, Settings } from "./command.ts";
 import type { AnyEvent, TraceEvent } from "./events.ts";
 
@@ -10,10 +10,10 @@ import type { AnyEvent, TraceEvent } from "./events.ts";
 export type Listener = (traced: TraceEvent) => void;
 
 export class Core {
-  readonly cells = new Map<ProcessId, Cell>();
+  readonly cells = new Map<ProcessId, SimProcess>();
   readonly queue = new TinyQueue<Pending>([], earlier);
   /** Whether there is a trace listener. Without one, events need not be built. */
-  readonly isHeard: boolean;
+  readonly isTracing: boolean;
   settings: Settings;
   /**
    * Virtual time exceeds the small-integer range after a few minutes. Initializing the field with `NEVER` makes the
@@ -27,23 +27,30 @@ export class Core {
   cause = 0;
   readonly #listener: Listener | null;
   /** Reused for every trace event, because one write produces about a hundred. */
-  readonly #told = { id: 0, cause: 0, at: 0, process: null as ProcessId | null, incarnation: 0, event: {} as AnyEvent };
+  readonly #envelope = {
+    id: 0,
+    cause: 0,
+    at: 0,
+    process: null as ProcessId | null,
+    incarnation: 0,
+    event: {} as AnyEvent,
+  };
 
   constructor(settings: Settings, listener: Listener | null) {
     this.settings = settings;
     this.now = 0;
-    this.isHeard = listener !== null;
+    this.isTracing = listener !== null;
     this.#listener = listener;
   }
 
-  cell(id: ProcessId): Cell {
+  cell(id: ProcessId): SimProcess {
     return present(this.cells.get(id), `process ${id}`);
   }
 
   push(
     kind: PendingKind,
-    cell: Cell,
-    from: Cell | null,
+    cell: SimProcess,
+    from: SimProcess | null,
     id: number,
     body: unknown,
     cause: number,
@@ -56,8 +63,8 @@ export class Core {
 
   pending(
     kind: PendingKind,
-    cell: Cell,
-    from: Cell | null,
+    cell: SimProcess,
+    from: SimProcess | null,
     id: number,
     body: unknown,
     cause: number,
@@ -69,22 +76,27 @@ export class Core {
   }
 
   /** Adds an event to the trace, caused by the event being handled. */
-  tell(cell: Cell | null, event: AnyEvent): number {
-    return this.emit(cell, this.cause, event);
+  emit(cell: SimProcess | null, event: AnyEvent): number {
+    return this.emitWithCause(cell, this.cause, event);
+  }
+
+  /** Alias of `emit`, for command handlers that users have written. */
+  tell(cell: SimProcess | null, event: AnyEvent): number {
+    return this.emit(cell, event);
   }
 
   /** @returns the event's id, or 0 if there is no listener */
-  emit(cell: Cell | null, cause: number, event: AnyEvent): number {
+  emitWithCause(cell: SimProcess | null, cause: number, event: AnyEvent): number {
     if (this.#listener === null) return 0;
     this.traced += 1;
-    const told = this.#told;
-    told.id = this.traced;
-    told.cause = cause;
-    told.at = this.now;
-    told.process = cell === null ? null : cell.id;
-    told.incarnation = cell === null ? 0 : cell.incarnation;
-    told.event = event;
-    this.#listener(told);
+    const envelope = this.#envelope;
+    envelope.id = this.traced;
+    envelope.cause = cause;
+    envelope.at = this.now;
+    envelope.process = cell === null ? null : cell.id;
+    envelope.incarnation = cell === null ? 0 : cell.incarnation;
+    envelope.event = event;
+    this.#listener(envelope);
     return this.traced;
   }
 }

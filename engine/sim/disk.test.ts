@@ -8,7 +8,7 @@ const contents = (disk: Disk): Record<string, number[]> =>
   Object.fromEntries(disk.read().map(({ name, bytes: held }) => [name, [...held]]));
 
 describe("a crash", () => {
-  it("loses what no ended sync covers", () => {
+  it("loses unsynced writes", () => {
     const disk = new Disk();
     disk.append("a", bytes(1, 2));
     disk.syncBegins();
@@ -19,7 +19,7 @@ describe("a crash", () => {
     expect(contents(disk)).toEqual({ a: [1, 2] });
   });
 
-  it("loses what a sync covers that has begun and not ended", () => {
+  it("loses writes whose sync is still in progress", () => {
     const disk = new Disk();
     disk.append("a", bytes(1));
     disk.syncBegins();
@@ -68,7 +68,7 @@ describe("a crash", () => {
   });
 });
 
-describe("a disk that is kept", () => {
+describe("a disk checkpoint", () => {
   it("is not touched by what the original does after a crash", () => {
     const disk = new Disk();
     disk.append("a", bytes(1));
@@ -85,7 +85,7 @@ describe("a disk that is kept", () => {
     expect(contents(disk)).toEqual({ a: [1, 3, 3] });
   });
 
-  it("goes on from its state as if nothing had been, and leaves the original alone", () => {
+  it("resumes identically, without affecting the original", () => {
     const disk = new Disk();
     disk.append("a", bytes(1));
     disk.syncBegins();

@@ -44,7 +44,7 @@ interface File {
 }
 
 /** An unsynced change, with the data needed to undo it in a crash. */
-interface Undone {
+interface UndoRecord {
   readonly file: string;
   /** The previous version, or null if the file did not exist. */
   readonly before: FileState | null;
@@ -52,7 +52,7 @@ interface Undone {
 
 export interface DiskState {
   readonly files: readonly (readonly [string, FileState])[];
-  readonly undo: readonly Undone[];
+  readonly undo: readonly UndoRecord[];
   readonly barriers: readonly number[];
 }
 
@@ -64,7 +64,7 @@ export class Disk {
   /** Caches the last file written, which is usually the next one too. This is faster than a map lookup. */
   #newest: File | undefined;
   /** Oldest first: undoing goes backwards. */
-  readonly #undo: Undone[] = [];
+  readonly #undo: UndoRecord[] = [];
   /** For each sync that has begun and not ended, how many of `#undo` it makes durable. */
   readonly #barriers: number[] = [];
 

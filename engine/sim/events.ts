@@ -6,13 +6,13 @@ import type { Command, DiskQuality, LinkEnds, LinkQuality, MessageId, ProcessId,
 export type ConnectionId = string;
 
 /** A TCP segment. Processes see only `data`; the other kinds are control segments. */
-export type Segment = { readonly connection: ConnectionId; readonly seq: number } & SegmentPart;
+export type TcpSegment = { readonly connection: ConnectionId; readonly seq: number } & SegmentPart;
 export type SegmentPart =
   | { readonly part: "open" | "accept" | "refuse" | "close" | "reset" | "keep-alive" | "ack" }
   | { readonly part: "data"; readonly data: unknown };
 
 /** Why a message was lost. `closed`: its connection had ended. */
-export type Lost = "cut" | "loss" | "dropped" | "receiver-down" | "closed";
+export type LossReason = "cut" | "loss" | "dropped" | "receiver-down" | "closed";
 
 export type WorldEvent =
   | { readonly type: "command"; readonly command: Command }
@@ -35,16 +35,16 @@ export type WorldEvent =
       readonly to: ProcessId;
       /** The arrival time, also for a lost message. Null while it is stalled on a cut link. */
       readonly arrivesAt: Micros | null;
-      readonly lost: Lost | null;
+      readonly lost: LossReason | null;
       readonly copyOf: MessageId | null;
       readonly body: unknown;
       /** Null for a datagram. */
-      readonly segment: Segment | null;
+      readonly segment: TcpSegment | null;
     }
   | { readonly type: "delivered"; readonly message: MessageId; readonly from: ProcessId }
   /** The message reached a paused process and waits to be handled. */
   | { readonly type: "buffered"; readonly message: MessageId; readonly from: ProcessId }
-  | { readonly type: "lost"; readonly message: MessageId; readonly why: Lost }
+  | { readonly type: "lost"; readonly message: MessageId; readonly why: LossReason }
   | { readonly type: "held"; readonly message: MessageId }
   /** A held or stalled message is in flight again. */
   | { readonly type: "released"; readonly message: MessageId; readonly arrivesAt: Micros }

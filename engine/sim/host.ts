@@ -9,7 +9,7 @@ import { type Rng, rngFromState, type RngState } from "../base/rng.ts";
 import type { ProcessId } from "./command.ts";
 import {
   type Build,
-  type Effect,
+  type ProcessEffect,
   EffectList,
   type Input,
   type Out,
@@ -20,7 +20,7 @@ import {
 
 export interface StepResult {
   /** The effects of each input. Those of the flush are added to the last input's. Shorter after an error. */
-  readonly effects: readonly (readonly Effect[])[];
+  readonly effects: readonly (readonly ProcessEffect[])[];
   /** The exception that the process threw, if any. The process then panics. */
   readonly error: { readonly message: string; readonly stack: string } | null;
 }
@@ -80,7 +80,7 @@ export class RecordedProcess {
   }
 
   step(inputs: readonly Input[], stamp: Stamp): StepResult {
-    const effects: Effect[][] = [];
+    const effects: ProcessEffect[][] = [];
     try {
       for (const [i, input] of inputs.entries()) {
         effects.push(this.#list.effects);

@@ -3,7 +3,7 @@ import type { Machines } from "./machines.ts";
 import type { Traffic } from "./traffic.ts";
 
 /** The simulator's components, as passed to command handlers and used to apply process effects. */
-export interface Insides {
+export interface SimContext {
   readonly core: Core;
   readonly traffic: Traffic;
   readonly machines: Machines;

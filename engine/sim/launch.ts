@@ -26,6 +26,6 @@ export interface Founding {
 }
 
 /** Whether the launch starts a new cluster. Reusing an image on a machine rolls the cluster back, which counts too. */
-export function founds({ machine, image }: Launch, founding: Founding | null): boolean {
+export function startsNewCluster({ machine, image }: Launch, founding: Founding | null): boolean {
   return image !== null && (image.cluster !== founding?.cluster || founding.machines.includes(machine));
 }

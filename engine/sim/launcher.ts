@@ -1,26 +1,26 @@
 /** Queues requests to start a member (see `launch.ts`) and executes them between rounds. */
-import { type Cell, isUp } from "./cell.ts";
+import { type SimProcess, isUp } from "./cell.ts";
 import type { ProcessId } from "./command.ts";
-import type { Insides } from "./insides.ts";
-import { type Founding, founds, type Launch, type Launched } from "./launch.ts";
+import type { SimContext } from "./insides.ts";
+import { type Founding, startsNewCluster, type Launch, type Launched } from "./launch.ts";
 
 export class Launcher {
   founding: Founding | null = null;
-  readonly #world: Insides;
-  readonly #asked: { readonly by: Cell; readonly launch: Launch; readonly cause: number }[] = [];
+  readonly #world: SimContext;
+  readonly #requests: { readonly by: SimProcess; readonly launch: Launch; readonly cause: number }[] = [];
 
-  constructor(world: Insides) {
+  constructor(world: SimContext) {
     this.#world = world;
   }
 
-  ask(by: Cell, launch: Launch): void {
-    this.#asked.push({ by, launch, cause: this.#world.core.cause });
+  request(by: SimProcess, launch: Launch): void {
+    this.#requests.push({ by, launch, cause: this.#world.core.cause });
   }
 
   launchAll(): void {
-    if (this.#asked.length === 0) return;
+    if (this.#requests.length === 0) return;
     const { core } = this.#world;
-    for (const { by, launch, cause } of this.#asked.splice(0)) {
+    for (const { by, launch, cause } of this.#requests.splice(0)) {
       core.cause = cause;
       const message = this.#launch(launch);
       core.push("thawed", by, null, 0, null, cause).input = { type: "message", from: launch.machine, message };
@@ -31,7 +31,7 @@ export class Launcher {
     const { machine, image } = launch;
     const { core, machines } = this.#world;
     const cell = core.cell(machine);
-    const isFirst = founds(launch, this.founding);
+    const isFirst = startsNewCluster(launch, this.founding);
     if (isFirst) this.#endCluster(machine);
     else if (isUp(cell) || cell.state === "booting") return "already-running";
     if (image !== null) {
@@ -52,6 +52,6 @@ export class Launcher {
     for (const cell of core.cells.values())
       if (cell.spec.kind === "member" && cell.state !== "absent") machines.retire(cell);
     this.founding = null;
-    core.cause = core.tell(null, { type: "founded", machine });
+    core.cause = core.emit(null, { type: "founded", machine });
   }
 }

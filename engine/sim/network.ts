@@ -12,7 +12,7 @@ import { type LinkEnds, type LinkQuality, linkKey, type ProcessId } from "./comm
 /** What TCP waits before it sends a lost segment again (RFC 6298's lower bound is 1 s; Linux uses 200 ms). */
 export const RETRANSMIT_AFTER: Micros = 200 * MS;
 
-export class Link {
+export class NetworkLink {
   readonly from: ProcessId;
   readonly to: ProcessId;
   readonly rng: Rng;
@@ -41,9 +41,9 @@ export class Link {
   }
 }
 
-export type LinkCondition = Readonly<Pick<Link, "from" | "to" | "quality" | "cut">>;
+export type LinkCondition = Readonly<Pick<NetworkLink, "from" | "to" | "quality" | "cut">>;
 
-export interface LinkState {
+export interface NetworkLinkState {
   readonly from: ProcessId;
   readonly to: ProcessId;
   readonly quality: LinkQuality;
@@ -53,13 +53,13 @@ export interface LinkState {
 }
 
 export interface NetworkState {
-  readonly links: readonly LinkState[];
+  readonly links: readonly NetworkLinkState[];
   readonly quality: LinkQuality;
 }
 
 export class Network {
   readonly #seed: number;
-  readonly #links = new Map<string, Link>();
+  readonly #links = new Map<string, NetworkLink>();
   readonly #members: readonly ProcessId[];
   /** Quality for links that have not been created yet: those of clients, and those between members. */
   readonly #ofClients: LinkQuality;
@@ -71,19 +71,19 @@ export class Network {
     this.#ofClients = quality;
     this.#ofMembers = state?.quality ?? quality;
     for (const link of state?.links ?? []) {
-      const made = new Link(link.from, link.to, link.quality, rngFromState(link.rng));
+      const made = new NetworkLink(link.from, link.to, link.quality, rngFromState(link.rng));
       made.cut = link.cut;
       made.lastArrival = link.lastArrival;
       this.#links.set(linkKey(link), made);
     }
   }
 
-  link(from: ProcessId, to: ProcessId): Link {
+  link(from: ProcessId, to: ProcessId): NetworkLink {
     const key = `${from}>${to}`;
     const known = this.#links.get(key);
     if (known !== undefined) return known;
     const quality = this.#joinsMembers({ from, to }) ? this.#ofMembers : this.#ofClients;
-    const made = new Link(from, to, quality, rngFor(this.#seed, `link/${key}`));
+    const made = new NetworkLink(from, to, quality, rngFor(this.#seed, `link/${key}`));
     this.#links.set(key, made);
     return made;
   }
@@ -102,7 +102,7 @@ export class Network {
     return this.#members.includes(from) && this.#members.includes(to);
   }
 
-  all(): IterableIterator<Link> {
+  all(): IterableIterator<NetworkLink> {
     return this.#links.values();
   }
 

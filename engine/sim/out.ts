@@ -1,37 +1,37 @@
 /** Builds a process's `Out` interface, which routes each effect to the network, disk or scheduler. */
-import type { Cell } from "./cell.ts";
-import type { Insides } from "./insides.ts";
+import type { SimProcess } from "./cell.ts";
+import type { SimContext } from "./insides.ts";
 import type { Launcher } from "./launcher.ts";
 import type { Out } from "./process.ts";
 
-export function outOf(self: () => Cell, { core, traffic, machines }: Insides, launcher: Launcher): Out {
+export function outOf(self: () => SimProcess, { core, traffic, machines }: SimContext, launcher: Launcher): Out {
   return {
     send: (to, message) => traffic.send(self(), to, message),
     wake: (awake, timers) => {
       const cell = self();
-      if (core.isHeard) cell.timers.run(awake, timers, cell.clock.state().paused, core.cause);
+      if (core.isTracing) cell.timers.run(awake, timers, cell.clock.state().paused, core.cause);
       machines.setWake(cell, awake);
     },
     append: (file, bytes) => {
       self().disk.append(file, bytes);
-      if (core.isHeard) core.tell(self(), { type: "wrote", file, bytes: bytes.length });
+      if (core.isTracing) core.emit(self(), { type: "wrote", file, bytes: bytes.length });
     },
     truncate: (file, length) => {
       const bytes = self().disk.size(file) - length;
       self().disk.truncate(file, length);
-      core.tell(self(), { type: "truncated-file", file, bytes });
+      core.emit(self(), { type: "truncated-file", file, bytes });
     },
     remove: (file) => {
       const bytes = self().disk.size(file);
       self().disk.remove(file);
-      core.tell(self(), { type: "removed-file", file, bytes });
+      core.emit(self(), { type: "removed-file", file, bytes });
     },
     sync: (token) => machines.sync(self(), token),
     open: (connection, to) => traffic.connections.open(connection, self(), core.cell(to)),
     transmit: (connection, data) => traffic.connections.transmit(connection, self(), data),
     close: (connection) => traffic.connections.close(connection, self()),
     probe: (connection) => traffic.connections.probe(connection, self()),
-    launch: (launch) => launcher.ask(self(), launch),
-    emit: core.isHeard ? (event) => void core.tell(self(), event) : null,
+    launch: (launch) => launcher.request(self(), launch),
+    emit: core.isTracing ? (event) => void core.emit(self(), event) : null,
   };
 }

@@ -52,10 +52,10 @@ export type Input =
   /** The peer closed the connection. `reset` is true if the peer died or was not running. */
   | { readonly type: "closed"; readonly connection: ConnectionId; readonly reset: boolean }
   /** A command addressed to this process. */
-  | { readonly type: "asked"; readonly ask: Ask };
+  | { readonly type: "asked"; readonly ask: ForwardedCommand };
 
 /** Commands that the simulator forwards unchanged to the process that they name. */
-export type Ask = Extract<
+export type ForwardedCommand = Extract<
   Command,
   {
     readonly type:
@@ -105,7 +105,7 @@ export interface Out {
 }
 
 /** A call to an `Out` method as plain data (name, then arguments), so that a worker can post it. */
-export type Effect =
+export type ProcessEffect =
   | readonly ["send", ProcessId, unknown]
   | readonly ["wake", Micros | null, (readonly Micros[] | undefined)?]
   | readonly ["append", string, ByteSequence]
@@ -164,10 +164,10 @@ export type Build = (spec: ProcessSpec, env: Env) => Process;
 
 /** An `Out` that records calls as `ProcessEffect`s. */
 export class EffectList implements Out {
-  effects: Effect[] = [];
+  effects: ProcessEffect[] = [];
   readonly emit = (event: AnyEvent): void => void this.effects.push(["emit", event]);
 
-  take(): Effect[] {
+  take(): ProcessEffect[] {
     const taken = this.effects;
     this.effects = [];
     return taken;
@@ -209,7 +209,7 @@ export class EffectList implements Out {
 }
 
 /** Applies a recorded effect to `out`. */
-export function carryOut(effect: Effect, out: Out): void {
+export function applyEffect(effect: ProcessEffect, out: Out): void {
   switch (effect[0]) {
     case "send":
       return out.send(effect[1], effect[2]);

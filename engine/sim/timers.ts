@@ -11,20 +11,20 @@ interface Timer {
   readonly cause: number;
 }
 
-export interface TimersState extends Timer {
+export interface TimerCausesState extends Timer {
   readonly others: readonly Timer[];
 }
 
 const NONE: readonly Timer[] = [];
 const NO_END = Number.POSITIVE_INFINITY;
 
-export class Timers {
+export class TimerCauses {
   /** The earliest timer is stored separately: most processes have only one and reset it at every heartbeat. */
   #endsAt: Micros;
   #cause: number;
   #others: readonly Timer[];
 
-  constructor(state?: TimersState) {
+  constructor(state?: TimerCausesState) {
     this.#endsAt = state?.endsAt ?? NO_END;
     this.#cause = state?.cause ?? 0;
     this.#others = state?.others ?? NONE;
@@ -48,7 +48,7 @@ export class Timers {
     this.#others = others ?? NONE;
   }
 
-  state(): TimersState {
+  state(): TimerCausesState {
     return { endsAt: this.#endsAt, cause: this.#cause, others: this.#others };
   }
 

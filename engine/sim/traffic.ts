@@ -1,12 +1,12 @@
 /** Messages in flight: sends datagrams and TCP segments over links, and applies cuts, holds and drops to them. */
 import { present } from "../base/assert.ts";
 import type { Micros } from "../base/units.ts";
-import { type Cell, earlier, type Pending, type PendingState, savePending, type Way } from "./cell.ts";
+import { type SimProcess, earlier, type Pending, type PendingState, savePending, type PeerRoute } from "./cell.ts";
 import { type LinkEnds, linkKey, type MessageId, type ProcessId } from "./command.ts";
-import { type Carrier, Connections, type ConnectionsState } from "./connections.ts";
+import { type SegmentTransport, TcpConnections, type ConnectionsState } from "./connections.ts";
 import type { Core } from "./core.ts";
-import type { Lost, Segment } from "./events.ts";
-import type { Link, Network, NetworkState } from "./network.ts";
+import type { LossReason, TcpSegment } from "./events.ts";
+import type { NetworkLink, Network, NetworkState } from "./network.ts";
 import type { ConnectionId } from "./process.ts";
 
 export type MessageState = "travelling" | "held" | "data-on-connection" | "on-connection" | "gone";
@@ -18,16 +18,16 @@ export interface TrafficState {
   readonly network: NetworkState;
 }
 
-export class Traffic implements Carrier {
+export class Traffic implements SegmentTransport {
   readonly network: Network;
-  readonly connections: Connections = new Connections(this);
+  readonly connections: TcpConnections = new TcpConnections(this);
   readonly held = new Map<MessageId, Pending>();
-  readonly deliver: Carrier["deliver"];
+  readonly deliver: SegmentTransport["deliver"];
   /** The id of the last message sent. */
   messages: MessageId = 0;
   readonly #core: Core;
 
-  constructor(core: Core, network: Network, deliver: Carrier["deliver"]) {
+  constructor(core: Core, network: Network, deliver: SegmentTransport["deliver"]) {
     this.#core = core;
     this.network = network;
     this.deliver = deliver;
@@ -44,11 +44,11 @@ export class Traffic implements Carrier {
     this.connections.restore(connections, load);
   }
 
-  send(from: Cell, id: ProcessId, body: unknown): void {
-    const way = from.ways.get(id) ?? this.#findWay(from, id);
+  send(from: SimProcess, id: ProcessId, body: unknown): void {
+    const route = from.routes.get(id) ?? this.#findRoute(from, id);
     // A message to an unknown address is silently dropped.
-    if (way === undefined) return;
-    const { to, link } = way;
+    if (route === undefined) return;
+    const { to, link } = route;
     const arrivesAt = link.arrival(this.#core.now);
     const lost = link.cut ? "cut" : link.rng.rng(link.quality.lossPerMillion) ? "loss" : null;
     const first = this.datagram(from, to, body, arrivesAt, lost, null);
@@ -58,18 +58,18 @@ export class Traffic implements Carrier {
   }
 
   datagram(
-    from: Cell,
-    to: Cell,
+    from: SimProcess,
+    to: SimProcess,
     body: unknown,
     arrivesAt: Micros,
-    lost: Lost | null,
+    lost: LossReason | null,
     copyOf: MessageId | null,
   ): MessageId {
     this.messages += 1;
     const message = this.messages;
     let cause = 0;
-    if (this.#core.isHeard) {
-      cause = this.#core.tell(from, {
+    if (this.#core.isTracing) {
+      cause = this.#core.emit(from, {
         type: "sent",
         message,
         to: to.id,
@@ -84,12 +84,12 @@ export class Traffic implements Carrier {
     return message;
   }
 
-  #findWay(from: Cell, id: ProcessId): Way | undefined {
+  #findRoute(from: SimProcess, id: ProcessId): PeerRoute | undefined {
     const to = this.#core.cells.get(id);
     if (to === undefined) return undefined;
-    const way = { to, link: this.network.link(from.id, id) };
-    from.ways.set(id, way);
-    return way;
+    const route = { to, link: this.network.link(from.id, id) };
+    from.routes.set(id, route);
+    return route;
   }
 
   // ── fault injection ──
@@ -97,16 +97,16 @@ export class Traffic implements Carrier {
   cut(links: readonly LinkEnds[]): void {
     const cut = links.filter((link) => !this.network.isCut(link));
     if (cut.length === 0) return;
-    this.#core.tell(null, { type: "cut", links: cut });
+    this.#core.emit(null, { type: "cut", links: cut });
     const keys = new Set(cut.map(linkKey));
     for (const { from, to } of cut) this.network.link(from, to).cut = true;
     const caught = this.#core.queue.data
-      .filter((event) => travels(event) && event.from !== null && keys.has(`${event.from.id}>${event.cell.id}`))
+      .filter((event) => isInFlight(event) && event.from !== null && keys.has(`${event.from.id}>${event.cell.id}`))
       .sort(earlier);
     for (const event of caught) {
       event.live = false;
-      if (event.kind === "datagram") this.#core.tell(event.from, { type: "lost", message: event.id, why: "cut" });
-      else this.#core.tell(event.from, { type: "stalled", message: event.id });
+      if (event.kind === "datagram") this.#core.emit(event.from, { type: "lost", message: event.id, why: "cut" });
+      else this.#core.emit(event.from, { type: "stalled", message: event.id });
     }
     this.connections.stall(caught.filter((event) => event.kind === "segment"));
   }
@@ -114,11 +114,11 @@ export class Traffic implements Carrier {
   mend(links: readonly LinkEnds[]): void {
     const mended = links.filter((link) => this.network.isCut(link));
     if (mended.length === 0) return;
-    this.#core.tell(null, { type: "mended", links: mended });
+    this.#core.emit(null, { type: "mended", links: mended });
     for (const { from, to } of mended) {
       const link = this.network.link(from, to);
       link.cut = false;
-      this.connections.mended(link);
+      this.connections.healed(link);
     }
   }
 
@@ -126,12 +126,12 @@ export class Traffic implements Carrier {
     const event = this.message(id);
     this.held.delete(id);
     event.live = false;
-    this.#core.tell(event.from, { type: "lost", message: id, why: "dropped" });
+    this.#core.emit(event.from, { type: "lost", message: id, why: "dropped" });
     if (event.kind === "segment") this.connections.lost(event, swallow);
   }
 
   dropDatagrams(): void {
-    const messages = [...this.#core.queue.data.filter(travels), ...this.held.values()].sort((a, b) => a.id - b.id);
+    const messages = [...this.#core.queue.data.filter(isInFlight), ...this.held.values()].sort((a, b) => a.id - b.id);
     for (const { kind, id } of messages) if (kind === "datagram") this.drop(id, false);
   }
 
@@ -144,13 +144,13 @@ export class Traffic implements Carrier {
     const event = this.#find(id);
     if (event !== undefined) {
       if (event.kind !== "segment") return "travelling";
-      return (event.body as Segment).part === "data" ? "data-on-connection" : "on-connection";
+      return (event.body as TcpSegment).part === "data" ? "data-on-connection" : "on-connection";
     }
     return this.connections.isWaiting(id) ? "on-connection" : "gone";
   }
 
   #find(message: MessageId): Pending | undefined {
-    return this.#core.queue.data.find((event) => travels(event) && event.id === message);
+    return this.#core.queue.data.find((event) => isInFlight(event) && event.id === message);
   }
 
   // ── SegmentTransport, for `TcpConnections` ──
@@ -159,19 +159,25 @@ export class Traffic implements Carrier {
     return this.#core.now;
   }
 
-  cell(id: ProcessId): Cell {
+  cell(id: ProcessId): SimProcess {
     return this.#core.cell(id);
   }
 
-  link(from: Cell, to: Cell): Link {
-    const way = from.ways.get(to.id) ?? this.#findWay(from, to.id);
-    return present(way, "a process of this world").link;
+  link(from: SimProcess, to: SimProcess): NetworkLink {
+    const route = from.routes.get(to.id) ?? this.#findRoute(from, to.id);
+    return present(route, "a process of this world").link;
   }
 
-  segment(from: Cell, to: Cell, segment: Segment, arrivesAt: Micros | null, copyOf: MessageId | null): Pending {
+  segment(
+    from: SimProcess,
+    to: SimProcess,
+    segment: TcpSegment,
+    arrivesAt: Micros | null,
+    copyOf: MessageId | null,
+  ): Pending {
     this.messages += 1;
     const message = this.messages;
-    const cause = this.#core.tell(from, {
+    const cause = this.#core.emit(from, {
       type: "sent",
       message,
       to: to.id,
@@ -185,33 +191,37 @@ export class Traffic implements Carrier {
     return this.#core.pending("segment", to, from, message, segment, cause, this.#core.now);
   }
 
-  onTheWay(from: Cell, to: Cell, connection: ConnectionId): readonly Pending[] {
+  inFlight(from: SimProcess, to: SimProcess, connection: ConnectionId): readonly Pending[] {
     return this.#core.queue.data
       .filter((event) => event.live && event.kind === "segment" && event.from === from && event.cell === to)
-      .filter(({ body }) => (body as Segment).connection === connection)
+      .filter(({ body }) => (body as TcpSegment).connection === connection)
       .sort(earlier);
   }
 
   stop(part: Pending): void {
     part.live = false;
-    this.#core.tell(part.from, { type: "stalled", message: part.id });
+    this.#core.emit(part.from, { type: "stalled", message: part.id });
   }
 
   release(part: Pending, arrivesAt: Micros): void {
-    this.#core.tell(part.from, { type: "released", message: part.id, arrivesAt });
+    this.#core.emit(part.from, { type: "released", message: part.id, arrivesAt });
     this.#core.push(part.kind, part.cell, part.from, part.id, part.body, part.cause, arrivesAt);
   }
 
   takenByKernel({ cell, cause, id, from }: Pending): void {
-    this.#core.cause = this.#core.emit(cell, cause, { type: "delivered", message: id, from: (from as Cell).id });
+    this.#core.cause = this.#core.emitWithCause(cell, cause, {
+      type: "delivered",
+      message: id,
+      from: (from as SimProcess).id,
+    });
   }
 
-  ignore(event: Pending, why: Lost): void {
-    this.#core.emit(event.cell, event.cause, { type: "lost", message: event.id, why });
+  ignore(event: Pending, why: LossReason): void {
+    this.#core.emitWithCause(event.cell, event.cause, { type: "lost", message: event.id, why });
   }
 }
 
 /** Whether the event is a message in flight. One that was buffered at a paused process has already arrived. */
-function travels({ live, kind, from }: Pending): boolean {
+function isInFlight({ live, kind, from }: Pending): boolean {
   return live && from !== null && kind !== "thawed";
 }

@@ -104,7 +104,7 @@ describe("datagrams", () => {
     expect(inOrder(1_000_000)).toBe(false);
   });
 
-  it("are lost and doubled as often as the link's quality says", () => {
+  it("are lost and duplicated at the link's configured rates", () => {
     start({ lossPerMillion: 300_000, duplicatePerMillion: 500_000 });
     for (let i = 0; i < 2_000; i += 1) probe(A).env.out.send(B, i);
     run(100);
@@ -134,7 +134,7 @@ describe("datagrams", () => {
     expect(happened("lost").map(({ event }) => event)).toEqual([{ type: "lost", message: 1, why: "receiver-down" }]);
   });
 
-  it("can be held, released, dropped and doubled by hand", () => {
+  it("can be held, released, dropped and duplicated by commands", () => {
     for (const word of ["held", "dropped", "doubled"]) probe(A).env.out.send(B, word);
     expect(order({ type: "hold", message: 1 })).toBeNull();
     expect(order({ type: "drop", message: 2 })).toBeNull();
@@ -148,7 +148,7 @@ describe("datagrams", () => {
 });
 
 describe("a paused process", () => {
-  it("takes nothing until it is resumed, then everything in order, and its awake time has stood still", () => {
+  it("buffers inputs until it resumes, then handles them in order, with its awake clock unchanged", () => {
     order({ type: "pause", process: B });
     probe(A).env.out.send(B, 1);
     probe(A).env.out.send(B, 2);
@@ -160,7 +160,7 @@ describe("a paused process", () => {
     expect(probe(B).seen.at(-1)?.stamp).toMatchObject({ mono: 50 * MS, awake: 0 });
   });
 
-  it("is woken when it is resumed, to see what was due meanwhile, and then as much later as it was paused", () => {
+  it("is woken on resume, and its timer is postponed by the length of the pause", () => {
     probe(B).env.out.wake(30 * MS);
     run(10);
     order({ type: "pause", process: B });
@@ -191,7 +191,7 @@ describe("a wake", () => {
     ).toEqual([20 * MS]);
   });
 
-  it("does not come when it was called off", () => {
+  it("does not fire after it is cancelled", () => {
     probe(A).env.out.wake(10 * MS);
     probe(A).env.out.wake(null);
     run(100);
@@ -274,7 +274,7 @@ describe("a connection", () => {
     expect(ends().client).toEqual(["reset"]);
   });
 
-  it("waits under a cut and loses nothing: what was sent arrives in order when the link is mended", () => {
+  it("stalls on a cut link and delivers everything in order once it heals", () => {
     probe(C).env.out.open("c1/1/1", A);
     run(20);
     probe(C).env.out.transmit("c1/1/1", "on its way");
@@ -288,7 +288,7 @@ describe("a connection", () => {
     expect(ends().server).toEqual(["accepted", "on its way", "into the cut", "after"]);
   });
 
-  it("is half open when an end dies behind a cut, and reset when the other can hear of it", () => {
+  it("is half-open when one end dies behind a cut, and resets once the link heals", () => {
     probe(C).env.out.open("c1/1/1", A);
     run(20);
     order({ type: "cut", links: [{ from: A, to: C }] });
@@ -323,7 +323,7 @@ describe("a connection", () => {
     for (const word of words) probe(C).env.out.transmit("c1/1/1", word);
   };
 
-  it("of which a segment is held keeps what was sent behind it from arriving, and the other half goes on", () => {
+  it("with a held segment blocks later segments in that direction only", () => {
     opened();
     say("a", "b", "c");
     order({ type: "hold", message: carrying("b") });
@@ -336,7 +336,7 @@ describe("a connection", () => {
     expect(ends().server).toEqual(["accepted", "a", "b", "c", "d"]);
   });
 
-  it("of which two segments are held waits for the first, in whatever order they are let go", () => {
+  it("with two held segments waits for the first, in any release order", () => {
     opened();
     say("a", "b", "c", "d");
     order({ type: "hold", message: carrying("c") });
@@ -350,7 +350,7 @@ describe("a connection", () => {
     expect(ends().server).toEqual(["accepted", "a", "b", "c", "d"]);
   });
 
-  it("of which a segment is lost sends it again after 200 ms, and nothing overtakes it", () => {
+  it("retransmits a lost segment after 200 ms, and nothing overtakes it", () => {
     opened();
     say("a", "b", "c");
     order({ type: "drop", message: carrying("b") });
@@ -362,7 +362,7 @@ describe("a connection", () => {
     expect(happened("lost")[0]?.event).toMatchObject({ why: "dropped" });
   });
 
-  it("of which a segment is swallowed on the way misses nothing: the rest arrives as if it had", () => {
+  it("with a swallowed segment delivers the rest without a gap", () => {
     opened();
     say("a", "b", "c");
     order({ type: "drop", message: carrying("b"), swallow: true });
@@ -370,7 +370,7 @@ describe("a connection", () => {
     expect(ends().server).toEqual(["accepted", "a", "c"]);
   });
 
-  it("of which a held segment is lost under a cut sends it when the link is mended", () => {
+  it("retransmits a held segment that was dropped during a cut once the link heals", () => {
     opened();
     say("a", "b");
     order({ type: "hold", message: carrying("a") });
@@ -383,13 +383,13 @@ describe("a connection", () => {
     expect(ends().server).toEqual(["accepted", "a", "b"]);
   });
 
-  it("cannot be held, dropped or doubled in parts", () => {
+  it("rejects holding, dropping or duplicating control segments", () => {
     probe(C).env.out.open("c1/1/1", A);
     expect(order({ type: "drop", message: 1 })).toEqual({ rule: "message-on-connection", message: 1 });
   });
 });
 
-describe("a command that makes no sense now", () => {
+describe("an invalid command", () => {
   const refusals: readonly (readonly [string, Command, string])[] = [
     ["a process that is not there", { type: "crash", process: "n9" as ProcessId }, "unknown-process"],
     ["restarting what runs", { type: "restart", process: A }, "already-running"],
@@ -437,7 +437,7 @@ describe("a command that makes no sense now", () => {
     ["damaging a disk in use", { type: "corrupt", process: A, back: 1 }, "must-be-down"],
   ];
 
-  it.each(refusals)("%s: is answered with a reason and changes nothing", (_what, command, rule) => {
+  it.each(refusals)("%s: is rejected with a reason and changes nothing", (_what, command, rule) => {
     const before = JSON.stringify(world.state());
     const told = events.length;
     expect(order(command)).toMatchObject({ rule });

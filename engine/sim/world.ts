@@ -11,14 +11,14 @@ import { removeAll } from "../base/lists.ts";
 import { type Rng, rngFor, rngFromState } from "../base/rng.ts";
 import type { Micros } from "../base/units.ts";
 import {
-  type Cell,
-  type CellState,
+  type SimProcess,
+  type LifecycleState,
   isUp,
   NEVER,
   type Pending,
   type PendingState,
-  saveCell,
-  type SavedCell,
+  saveProcess,
+  type SavedProcess,
   savePending,
 } from "./cell.ts";
 import { Clock, WALL_AT_START } from "./clock.ts";
@@ -28,14 +28,14 @@ import { Core, type Listener } from "./core.ts";
 import { Disk, type DiskState } from "./disk.ts";
 import type { WorldEvent } from "./events.ts";
 import { type AsyncHost, describeError, type SyncHost } from "./host.ts";
-import type { Insides } from "./insides.ts";
+import type { SimContext } from "./insides.ts";
 import type { Founding } from "./launch.ts";
 import { Launcher } from "./launcher.ts";
 import { Machines, type Stopper, wakeIsDue } from "./machines.ts";
 import { type LinkCondition, Network } from "./network.ts";
 import { outOf } from "./out.ts";
-import { type Ask, carryOut, type Input, type Out, type ProcessSpec } from "./process.ts";
-import { Timers } from "./timers.ts";
+import { type ForwardedCommand, applyEffect, type Input, type Out, type ProcessSpec } from "./process.ts";
+import { TimerCauses } from "./timers.ts";
 import { type MessageState, Traffic, type TrafficState } from "./traffic.ts";
 
 export type { Listener, Stopper };
@@ -55,7 +55,7 @@ export interface WorldState extends TrafficState {
   readonly seq: number;
   readonly traced: number;
   readonly queue: readonly PendingState[];
-  readonly cells: readonly SavedCell[];
+  readonly cells: readonly SavedProcess[];
   readonly settings: Settings;
   readonly founding: Founding | null;
 }
@@ -67,11 +67,11 @@ export class World {
   readonly #core: Core;
   readonly #traffic: Traffic;
   readonly #machines: Machines;
-  readonly #insides: Insides;
+  readonly #context: SimContext;
   readonly #launcher: Launcher;
   #n = 0;
-  readonly #round: Cell[] = [];
-  readonly #started: Cell[] = [];
+  readonly #round: SimProcess[] = [];
+  readonly #started: SimProcess[] = [];
 
   /** With `state`, resumes from that snapshot. The caller must restore the running processes on their host. */
   constructor(config: WorldConfig, listener: Listener | null, state: WorldState | null = null) {
@@ -82,10 +82,10 @@ export class World {
     this.#core = core;
     this.#traffic = new Traffic(core, network, (cell, input, event) => this.#arrive(cell, input, event));
     this.#machines = new Machines(core, this.#traffic.connections);
-    this.#insides = { core, traffic: this.#traffic, machines: this.#machines };
-    this.#launcher = new Launcher(this.#insides);
+    this.#context = { core, traffic: this.#traffic, machines: this.#machines };
+    this.#launcher = new Launcher(this.#context);
     const saved = new Map(state?.cells.map((cell) => [cell.id, cell]));
-    for (const spec of config.processes) core.cells.set(spec.id, this.#makeCell(spec, saved.get(spec.id) ?? null));
+    for (const spec of config.processes) core.cells.set(spec.id, this.#makeProcess(spec, saved.get(spec.id) ?? null));
     if (state !== null) this.#restore(state);
     else for (const cell of core.cells.values()) if (cell.spec.present) this.#machines.boot(cell);
   }
@@ -109,7 +109,7 @@ export class World {
     for (let next = this.#core.queue.peek(); next !== undefined; next = this.#core.queue.peek()) {
       if (next.live && (next.kind !== "wake" || wakeIsDue(next))) return next.at;
       this.#core.queue.pop();
-      if (next.live) this.#machines.putOffWake(next);
+      if (next.live) this.#machines.postponeWake(next);
     }
     return NEVER;
   }
@@ -132,7 +132,7 @@ export class World {
     return this.#core.cell(id).out;
   }
 
-  stateOf(id: ProcessId): CellState | null {
+  stateOf(id: ProcessId): LifecycleState | null {
     return this.#core.cells.get(id)?.state ?? null;
   }
 
@@ -148,10 +148,10 @@ export class World {
   /** Executes a command, or returns why it was rejected and changes nothing. */
   command(command: Command, host: Stopper): Refusal | null {
     const handler = handlerOf(command);
-    const refusal = handler.check(command, this.#insides);
+    const refusal = handler.check(command, this.#context);
     if (refusal !== null) return refusal;
-    this.#core.cause = this.#core.emit(null, 0, { type: "command", command });
-    handler.carryOut(command, this.#insides);
+    this.#core.cause = this.#core.emitWithCause(null, 0, { type: "command", command });
+    handler.carryOut(command, this.#context);
     this.#core.cause = 0;
     this.#machines.stopEnded(host);
     return null;
@@ -170,7 +170,7 @@ export class World {
       traced,
       settings,
       queue: queue.data.filter((event) => event.live).map(savePending),
-      cells: [...cells.values()].map(saveCell),
+      cells: [...cells.values()].map(saveProcess),
       founding: this.#launcher.founding,
       ...this.#traffic.state(),
     };
@@ -194,13 +194,13 @@ export class World {
     core.settings = state.settings;
   }
 
-  #makeCell(spec: ProcessSpec, saved: SavedCell | null): Cell {
+  #makeProcess(spec: ProcessSpec, saved: SavedProcess | null): SimProcess {
     const { id } = spec;
-    const cell: Cell = {
+    const cell: SimProcess = {
       id,
       spec,
-      out: outOf(() => cell, this.#insides, this.#launcher),
-      ways: new Map(),
+      out: outOf(() => cell, this.#context, this.#launcher),
+      routes: new Map(),
       state: saved?.state ?? (spec.present ? "booting" : "absent"),
       incarnation: saved?.incarnation ?? 1,
       clock: saved === null ? Clock.started(0, WALL_AT_START) : new Clock(saved.clock),
@@ -211,7 +211,7 @@ export class World {
       wakeAwake: saved?.wakeAwake ?? null,
       wakeAt: saved?.wakeAt ?? NEVER,
       wakeQueuedAt: saved?.wakeQueuedAt ?? NEVER,
-      timers: new Timers(saved?.timers),
+      timers: new TimerCauses(saved?.timers),
       waiting: [],
       batch: [],
     };
@@ -222,7 +222,7 @@ export class World {
 
   /** Runs one round with the processes in this thread. */
   runRoundHere(host: SyncHost): void {
-    this.#gather();
+    this.#collectRound();
     for (const cell of this.#started) host.start(cell.spec, this.#rngOf(cell), cell.out);
     for (const cell of this.#round) {
       const { batch } = cell;
@@ -250,7 +250,7 @@ export class World {
 
   /** Runs one round on an asynchronous host. */
   async runRound(host: AsyncHost): Promise<void> {
-    this.#gather();
+    this.#collectRound();
     for (const cell of this.#started) host.start(cell.spec, this.#rngOf(cell).state());
     const round = this.#round.map((cell) => {
       const batch = cell.batch;
@@ -264,14 +264,14 @@ export class World {
       const { effects, error } = result instanceof Promise ? await result : result;
       for (const [i, list] of effects.entries()) {
         this.#begin(cell, batch[i] as Pending);
-        for (const effect of list) carryOut(effect, cell.out);
+        for (const effect of list) applyEffect(effect, cell.out);
       }
       if (error !== null) this.#machines.panic(cell, error);
     }
     this.#endRound(host);
   }
 
-  #gather(): void {
+  #collectRound(): void {
     const at = this.nextAt;
     assert(at !== NEVER, "a round needs an event");
     this.#core.now = at;
@@ -299,15 +299,15 @@ export class World {
       case "datagram":
         this.#n += 1;
         if (isUp(cell))
-          this.#arrive(cell, { type: "message", from: (event.from as Cell).id, message: event.body }, event);
-        else this.#core.emit(cell, event.cause, { type: "lost", message: event.id, why: "receiver-down" });
+          this.#arrive(cell, { type: "message", from: (event.from as SimProcess).id, message: event.body }, event);
+        else this.#core.emitWithCause(cell, event.cause, { type: "lost", message: event.id, why: "receiver-down" });
         return;
       case "segment":
         this.#n += 1;
         this.#core.cause = event.cause;
         return this.#traffic.connections.arrives(event);
       case "wake":
-        if (!wakeIsDue(event)) return this.#machines.putOffWake(event);
+        if (!wakeIsDue(event)) return this.#machines.postponeWake(event);
         this.#n += 1;
         cell.wakeQueuedAt = NEVER;
         cell.wakeAt = NEVER;
@@ -327,31 +327,31 @@ export class World {
         return this.#arrive(cell, this.#bootInput(cell), event);
       case "asked":
         this.#n += 1;
-        if (isUp(cell)) this.#arrive(cell, { type: "asked", ask: event.body as Ask }, event);
+        if (isUp(cell)) this.#arrive(cell, { type: "asked", ask: event.body as ForwardedCommand }, event);
         return;
       case "thawed":
         if (event.incarnation !== cell.incarnation || !isUp(cell)) return;
         this.#n += 1;
-        return this.#hand(cell, event);
+        return this.#enqueueInput(cell, event);
       default:
         unreachable(event.kind);
     }
   }
 
-  #bootInput({ incarnation, disk }: Cell): Input {
+  #bootInput({ incarnation, disk }: SimProcess): Input {
     const boot = { type: "boot", incarnation, files: disk.read(), settings: this.#core.settings } as const;
     return this.#launcher.founding === null ? boot : { ...boot, refounded: true };
   }
 
-  #arrive(cell: Cell, input: Input, event: Pending): void {
+  #arrive(cell: SimProcess, input: Input, event: Pending): void {
     event.input = input;
-    this.#hand(cell, event);
+    this.#enqueueInput(cell, event);
   }
 
-  #hand(cell: Cell, event: Pending): void {
+  #enqueueInput(cell: SimProcess, event: Pending): void {
     if (cell.state === "paused") {
       const { id, cause, from } = event;
-      if (from !== null) this.#core.emit(cell, cause, { type: "buffered", message: id, from: from.id });
+      if (from !== null) this.#core.emitWithCause(cell, cause, { type: "buffered", message: id, from: from.id });
       cell.waiting.push(event);
       return;
     }
@@ -360,12 +360,12 @@ export class World {
   }
 
   /** Traces the input and makes it the cause of the effects that follow. */
-  #begin(cell: Cell, event: Pending): void {
-    if (!this.#core.isHeard) return;
-    this.#core.cause = this.#core.emit(cell, event.cause, inputEvent(event));
+  #begin(cell: SimProcess, event: Pending): void {
+    if (!this.#core.isTracing) return;
+    this.#core.cause = this.#core.emitWithCause(cell, event.cause, inputEvent(event));
   }
 
-  #rngOf(cell: Cell): Rng {
+  #rngOf(cell: SimProcess): Rng {
     return rngFor(this.config.seed, `process/${cell.id}/${cell.incarnation}`);
   }
 }

@@ -90,7 +90,7 @@ describe("the hash of a trace", () => {
     expect(hashOf(sent({ refused: true }))).not.toBe(hashOf(sent({})));
   });
 
-  it("tells apart what begins to be written though the figures are the same, in the same order", () => {
+  it("distinguishes persist-begun events that have the same values in different fields", () => {
     const id = (term: number, index: number) => ({ term, index });
     const begun = { type: "persist-begun", hardState: null, entries: null, snapshot: null };
     const state = { ...begun, hardState: { term: 4, commit: 9, vote: null }, snapshot: id(5, 4) };
@@ -103,11 +103,11 @@ describe("the hash of a trace", () => {
   });
 
   it.each([{ id: 2 }, { cause: 1 }, { at: 5_000_000_000 }, { process: N2 }, { process: null }, { incarnation: 2 }])(
-    "changes with when, where and why: %o",
+    "changes with the time, process and cause: %o",
     (header) => expect(hashOf({ type: "woke" }, header)).not.toBe(hashOf({ type: "woke" })),
   );
 
-  it("is the same when it is taken up again from its state at any event", () => {
+  it("is the same when resumed from its state at any event", () => {
     const events = [N1, null, N2, N2, null].map((process, i) => {
       const event: object = { type: "woke" };
       return { id: i + 1, cause: i, at: 10 * i, process, incarnation: process === null ? 0 : 1, event };
@@ -123,7 +123,7 @@ describe("the hash of a trace", () => {
     }
   });
 
-  it("tells apart whether events of a round follow each other at one moment, or a later one comes later", () => {
+  it("distinguishes events at the same time from events at different times", () => {
     const hashes = [0, 1, 5_000_000_000].map((later) => {
       const hash = new TraceHash();
       for (const at of [7, 7 + later])
@@ -138,7 +138,7 @@ describe("the hash of a trace", () => {
     expect(new Set(moments.map((at) => hashOf({ type: "woke" }, { at }))).size).toBe(moments.length);
   });
 
-  it("leaves out a stack, which each browser words in its own way", () => {
+  it("ignores stack traces, which differ between browsers", () => {
     const panicked = { type: "panicked", lostBytes: 0, message: "no", stack: "here" };
     expect(hashOf({ ...panicked, stack: "there" })).toBe(hashOf(panicked));
   });

@@ -167,11 +167,11 @@ export interface NoteContent {
 export interface RunScene extends Note {
   readonly n: number;
   /** The quorum after a cluster fault or, for an election, on the candidate's side. */
-  readonly quorum: Quorum | null;
+  readonly quorum: QuorumView | null;
 }
 
 /** Voter counts: `together` can reach each other, out of `all`, and a majority is `needs`. */
-export interface Quorum {
+export interface QuorumView {
   /** The leader that can reach a majority, if any. Any other leader is stale. */
   readonly leader: ProcessId | null;
   readonly together: number;
@@ -215,7 +215,7 @@ export interface View extends PartsShown {
   readonly cuts: ReadonlySet<string>;
   readonly network: LinkQuality;
   readonly slow: SlowView;
-  readonly upkeep: UpkeepView;
+  readonly upkeep: RecoveryView;
   readonly settings: Settings;
   /** The first invariant violation, or null. */
   readonly violation: ViolationView | null;
@@ -265,7 +265,7 @@ export interface Delta {
   readonly cuts?: readonly string[];
   readonly network?: LinkQuality;
   readonly slow?: SlowView;
-  readonly upkeep?: UpkeepView;
+  readonly upkeep?: RecoveryView;
   readonly settings?: Settings;
   readonly violation?: ViolationView | null;
   /** Replaces the leadership intervals from position `from` on. */
@@ -277,7 +277,7 @@ export interface Delta {
   readonly parts?: PartChanges;
 }
 
-export interface UpkeepView {
+export interface RecoveryView {
   /** Machines whose disks were wiped, corrupted or removed, until they catch up or are added again. */
   readonly lost: readonly ProcessId[];
   /** How many times the cluster was restored from a backup. */

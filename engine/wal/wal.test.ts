@@ -47,7 +47,7 @@ describe("recovery", () => {
     });
   });
 
-  it("an entry written over an older one replaces it and all behind it", () => {
+  it("an overwriting entry truncates the log from its index", () => {
     const disk = new Bytes();
     const wal = new Wal(N1, disk);
     write(wal, { entries: [entry(1), entry(2), entry(3)] });
@@ -55,7 +55,7 @@ describe("recovery", () => {
     expect(recover(disk).entries).toEqual([entry(1), entry(2, 5)]);
   });
 
-  it("cut at any byte of its last write it finds all before it, and a write after that is found again", () => {
+  it("after a tear at any byte of the last write, keeps all earlier data and accepts new writes", () => {
     const disk = new Bytes();
     const wal = new Wal(N1, disk);
     write(wal, { entries: [entry(1)] });
@@ -109,7 +109,7 @@ describe("recovery", () => {
     expect(() => recover(late)).toThrow(/entry 3 does not follow 0/);
   });
 
-  it("starts behind the newest snapshot mark", () => {
+  it("starts after the newest snapshot record", () => {
     const disk = new Bytes();
     const wal = new Wal(N1, disk);
     write(wal, { entries: [entry(1), entry(2), entry(3)] });
@@ -118,7 +118,7 @@ describe("recovery", () => {
     expect({ snapshot, entries }).toEqual({ snapshot: { term: 1, index: 2 }, entries: [entry(3)] });
   });
 
-  it("takes a mark whose snapshot file is not whole for torn, with all that follows it (sim seed 189)", () => {
+  it("treats a snapshot record with an incomplete file, and all that follows, as torn (sim seed 189)", () => {
     const disk = new Bytes();
     const wal = new Wal(N1, disk);
     write(wal, { entries: [entry(1), entry(2)] });
@@ -131,7 +131,7 @@ describe("recovery", () => {
     expect(recover(disk).entries).toEqual([entry(1), entry(2), entry(3, 2)]);
   });
 
-  it("passes over a mark whose file is gone when a newer one stands behind it", () => {
+  it("skips a superseded snapshot record whose file is gone", () => {
     const disk = new Bytes();
     const wal = new Wal(N1, disk);
     write(wal, { entries: [entry(1), entry(2), entry(3)] });
@@ -179,7 +179,7 @@ describe("segments", () => {
     });
   });
 
-  it("damage at the end of one that others follow is no torn tail", () => {
+  it("damage at the end of an earlier segment is corruption, not a torn tail", () => {
     const { disk } = fill();
     const [first] = disk.read() as [WalFile];
     disk.truncate(first.name, first.bytes.length - 1);

@@ -139,7 +139,7 @@ export class Wal {
           break;
         case "snapshot":
           snapshot = record.last;
-          entries = entriesBehind(entries, snapshot);
+          entries = entriesAfter(entries, snapshot);
           break;
       }
       this.#lastIndex = entries.at(-1)?.index ?? snapshot.index;
@@ -206,7 +206,7 @@ function readSegments(segments: readonly WalFile[]): { readonly records: readonl
     while (offset < bytes.length) {
       const read = readRecord(bytes, offset);
       if (read === null) {
-        if (segment < segments.length - 1 || soundRecordBehind(bytes, offset))
+        if (segment < segments.length - 1 || hasValidRecordAfter(bytes, offset))
           throw new WalCorrupt(`${name}: the record at byte ${offset} is damaged and sound ones follow it`);
         return { records, end: { segment, offset } };
       }
@@ -221,7 +221,7 @@ function readSegments(segments: readonly WalFile[]): { readonly records: readonl
  * A torn write leaves a prefix, so a valid record after a bad one means corruption. Every offset is tried, because a
  * damaged length field cannot locate the next record.
  */
-function soundRecordBehind(bytes: Uint8Array, badAt: number): boolean {
+function hasValidRecordAfter(bytes: Uint8Array, badAt: number): boolean {
   for (let at = badAt + 1; at < bytes.length; at += 1) if (readRecordOrNull(bytes, at) !== null) return true;
   return false;
 }
@@ -248,7 +248,7 @@ function appendRecovered(entries: Entry[], snapshot: EntryId, entry: Entry, file
 }
 
 /** The entries after a snapshot at `last`, or none if the log conflicts with the snapshot. */
-function entriesBehind(entries: readonly Entry[], last: EntryId): Entry[] {
+function entriesAfter(entries: readonly Entry[], last: EntryId): Entry[] {
   if (entries[0]?.index === last.index + 1) return [...entries];
   const at = entries.findIndex((entry) => entry.index === last.index);
   return at >= 0 && entries[at]?.term === last.term ? entries.slice(at + 1) : [];

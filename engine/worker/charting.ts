@@ -13,18 +13,18 @@ export interface Charting {
 }
 
 /** Yields to the event loop, because without a worker this code runs on the page's main thread. */
-const turn = (): Promise<void> => new Promise((resolve) => setTimeout(resolve));
+const yieldToEventLoop = (): Promise<void> => new Promise((resolve) => setTimeout(resolve));
 
 export function createCharting(): Charting {
   const charter = new Charter();
   return {
     async chart(wanted, budgetMs) {
-      await turn();
+      await yieldToEventLoop();
       const until = performance.now() + budgetMs;
       return charter.chart(wanted, () => performance.now() >= until);
     },
     async without(...wanted) {
-      await turn();
+      await yieldToEventLoop();
       return chartWithout(...wanted);
     },
     trace: async (...wanted) => new Blob([traceText(...wanted)], { type: "text/plain" }),

@@ -17,7 +17,7 @@ async function onItsWay() {
   return { coordinator, opened, hash: run.hash, goal: { n, at } };
 }
 
-it("a link is replayed in parts that are as long as the page says, up to its moment and hash", async () => {
+it("a link is replayed within the page's time budget per call, up to its position and hash", async () => {
   const { coordinator, opened, hash, goal } = await onItsWay();
   expect(opened).toMatchObject({ goal, delta: { whole: true } });
   const next = await coordinator.replay("w", 0);
@@ -26,7 +26,7 @@ it("a link is replayed in parts that are as long as the page says, up to its mom
   expect(await coordinator.replay("w", Number.POSITIVE_INFINITY)).toMatchObject({ goal: null, hash, delta: goal });
 });
 
-it("a run that is moved on its way to a link's moment stays there", async () => {
+it("moving a run cancels its replay to a link's position", async () => {
   const { coordinator, opened, goal } = await onItsWay();
   expect(await coordinator.recording("w")).toMatchObject({ n: opened.delta.n });
   expect(await coordinator.replay("w", 0)).toMatchObject({ goal });

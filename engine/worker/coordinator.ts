@@ -24,7 +24,7 @@ import type {
 } from "./protocol.ts";
 import { WorkerHost } from "./worker-host.ts";
 
-interface Opened {
+interface OpenRun {
   readonly run: Run;
   /** Where the members should run during playback. */
   wanted: Placement;
@@ -37,7 +37,10 @@ interface Opened {
   busy: Promise<unknown>;
 }
 
-export type Turns = <T>(world: WorldId, call: (opened: Pick<Opened, "run" | "wanted">) => T | Promise<T>) => Promise<T>;
+export type Enqueue = <T>(
+  world: WorldId,
+  call: (opened: Pick<OpenRun, "run" | "wanted">) => T | Promise<T>,
+) => Promise<T>;
 
 /**
  * @param registry the systems that runs may use
@@ -47,16 +50,16 @@ export type Turns = <T>(world: WorldId, call: (opened: Pick<Opened, "run" | "wan
 export function createCoordinator(
   registry: SystemRegistry,
   makeWorker: (() => Worker) | null,
-  lend?: (turns: Turns) => void,
+  lend?: (turns: Enqueue) => void,
 ): Coordinator {
-  const worlds = new Map<WorldId, Opened>();
-  let forgone = false;
-  lend?.(inTurn);
+  const worlds = new Map<WorldId, OpenRun>();
+  let workersDisabled = false;
+  lend?.(enqueue);
 
   /** Members run inline until their workers are ready, so the page does not wait. */
-  function openWith(run: Run, wanted: Placement, host: WorkerHost | null, goal: Goal | null): Opened {
-    const threads = forgone ? "forgone" : host === null ? "none" : "coming";
-    const opened: Opened = { run, wanted, threads, host, goal, busy: Promise.resolve() };
+  function openWith(run: Run, wanted: Placement, host: WorkerHost | null, goal: Goal | null): OpenRun {
+    const threads = workersDisabled ? "forgone" : host === null ? "none" : "coming";
+    const opened: OpenRun = { run, wanted, threads, host, goal, busy: Promise.resolve() };
     void host?.warm(run.spec.config.members).then((up) => {
       opened.threads = up ? "up" : "none";
     });
@@ -64,7 +67,7 @@ export function createCoordinator(
   }
 
   /** Queues a call on one simulation. A failed call does not block the next. */
-  function inTurn<T>(world: WorldId, call: (opened: Opened) => T | Promise<T>): Promise<T> {
+  function enqueue<T>(world: WorldId, call: (opened: OpenRun) => T | Promise<T>): Promise<T> {
     const opened = present(worlds.get(world), `world ${world}`);
     const turn = opened.busy.then(() => call(opened));
     opened.busy = turn.catch(() => undefined);
@@ -72,14 +75,14 @@ export function createCoordinator(
   }
 
   /** Queues a call that moves the run, which cancels any pending replay to a link's position. */
-  function moveInTurn<T>(world: WorldId, call: (opened: Opened) => T | Promise<T>): Promise<T> {
-    return inTurn(world, (opened) => {
+  function enqueueMove<T>(world: WorldId, call: (opened: OpenRun) => T | Promise<T>): Promise<T> {
+    return enqueue(world, (opened) => {
       opened.goal = null;
       return call(opened);
     });
   }
 
-  function moment({ run, threads, goal }: Opened): Moment {
+  function updateOf({ run, threads, goal }: OpenRun): Moment {
     return {
       delta: run.delta(),
       hash: run.hash,
@@ -96,16 +99,16 @@ export function createCoordinator(
 
   /** Going back drops an unrecorded part, and then the page's view of the head is out of date. */
   function goBack(world: WorldId, move: (run: Run) => void): Promise<Moment> {
-    return moveInTurn(world, (opened) => {
+    return enqueueMove(world, (opened) => {
       const { run } = opened;
       const { head } = run;
       move(run);
-      return run.head === head ? moment(opened) : { ...moment(opened), furthest: run.furthest() };
+      return run.head === head ? updateOf(opened) : { ...updateOf(opened), furthest: run.furthest() };
     });
   }
 
   /** Moves the members to the requested placement before time advances. */
-  async function settle({ run, host, threads, wanted }: Opened): Promise<void> {
+  async function applyPlacement({ run, host, threads, wanted }: OpenRun): Promise<void> {
     if (wanted === "workers" && host !== null && threads === "up") {
       if (!run.isRemote) run.moveTo(host);
     } else {
@@ -115,7 +118,7 @@ export function createCoordinator(
 
   return {
     async forgoThreads() {
-      forgone = true;
+      workersDisabled = true;
     },
 
     async open(
@@ -126,57 +129,58 @@ export function createCoordinator(
       budgetMs = Number.POSITIVE_INFINITY,
     ): Promise<Moment> {
       const run = new Run(spec, commands, undefined, registry);
-      const there = goal === null || run.replay(goal.n, goal.at, after(budgetMs));
+      const there = goal === null || run.replay(goal.n, goal.at, deadlineIn(budgetMs));
       const before = worlds.get(world);
       await before?.busy;
       before?.host?.clear();
-      const host = before?.host ?? (makeWorker === null || forgone ? null : new WorkerHost(makeWorker, registry.build));
+      const host =
+        before?.host ?? (makeWorker === null || workersDisabled ? null : new WorkerHost(makeWorker, registry.build));
       const opened = openWith(run, before?.wanted ?? "workers", host, there ? null : goal);
       worlds.set(world, opened);
-      return moment(opened);
+      return updateOf(opened);
     },
 
     replay: (world, budgetMs) =>
-      inTurn(world, async (opened) => {
+      enqueue(world, async (opened) => {
         const { run, goal } = opened;
         // Yield to the event loop, in case this is the page's main thread.
         await new Promise((resolve) => setTimeout(resolve));
         await run.moveHere();
-        if (goal !== null && run.replay(goal.n, goal.at, after(budgetMs))) opened.goal = null;
-        return moment(opened);
+        if (goal !== null && run.replay(goal.n, goal.at, deadlineIn(budgetMs))) opened.goal = null;
+        return updateOf(opened);
       }),
 
     advance: (world, to, budgetMs) =>
-      moveInTurn(world, async (opened) => {
-        await settle(opened);
-        await opened.run.advance(to, after(budgetMs));
-        return moment(opened);
+      enqueueMove(world, async (opened) => {
+        await applyPlacement(opened);
+        await opened.run.advance(to, deadlineIn(budgetMs));
+        return updateOf(opened);
       }),
 
     dispatch: (world, command: Command, plot): Promise<Dispatched> =>
-      moveInTurn(world, async (opened) => {
+      enqueueMove(world, async (opened) => {
         const { run } = opened;
         const refused = run.command(command);
-        if (refused !== null) return { refused, moment: moment(opened) };
+        if (refused !== null) return { refused, moment: updateOf(opened) };
         const { commands = [], leftOut = [] } = plot === undefined ? {} : resume(registry, plot, run.commands);
         run.plan(commands);
         // Process the events of this instant, so that the effect is visible even while paused.
         await run.advance(run.position.at);
-        return { refused, leftOut, moment: moment(opened) };
+        return { refused, leftOut, moment: updateOf(opened) };
       }),
 
     step: (world, kind: StepKind): Promise<Stepped> =>
-      moveInTurn(world, async (opened) => {
-        await settle(opened);
+      enqueueMove(world, async (opened) => {
+        await applyPlacement(opened);
         const found = await opened.run.step(kind);
-        return { found, moment: moment(opened) };
+        return { found, moment: updateOf(opened) };
       }),
 
     foresee: (world, until, last) =>
-      inTurn(world, async ({ run }) => nextHighlight(await run.scout(), run.commands, until, last)),
+      enqueue(world, async ({ run }) => nextHighlight(await run.lookahead(), run.commands, until, last)),
 
     setBreakpoints: (world, labels) =>
-      inTurn(world, ({ run }) => {
+      enqueue(world, ({ run }) => {
         run.breakpoints = new Set(labels);
       }),
 
@@ -185,37 +189,37 @@ export function createCoordinator(
     seek: (world, at) => goBack(world, (run) => run.seek(at)),
 
     place: (world, placement) =>
-      inTurn(world, async (opened) => {
+      enqueue(world, async (opened) => {
         opened.wanted = placement;
-        await settle(opened);
-        return moment(opened);
+        await applyPlacement(opened);
+        return updateOf(opened);
       }),
 
     setBranches: (world, { name, futures = [] }) =>
-      inTurn(world, (opened) => {
+      enqueue(world, (opened) => {
         opened.run.name = name;
         opened.run.branches = futures;
-        return moment(opened);
+        return updateOf(opened);
       }),
 
     switchBranch: (world, branch) =>
-      moveInTurn(world, (opened) => {
+      enqueueMove(world, (opened) => {
         opened.run.switchTo(branch);
-        return { ...moment(opened), furthest: opened.run.furthest() };
+        return { ...updateOf(opened), furthest: opened.run.furthest() };
       }),
 
     perform: async (plot) => perform(registry, plot, []).commands,
 
     recording: (world): Promise<Recording> =>
-      inTurn(world, ({ run }) => {
+      enqueue(world, ({ run }) => {
         const { n, at, hash } = run.guard?.end ?? { ...run.position, hash: run.hash };
         return { spec: run.spec, commands: run.commands, at, n, hash, name: run.name, futures: run.branches };
       }),
 
-    disks: (world) => inTurn(world, ({ run }) => run.disks()),
+    disks: (world) => enqueue(world, ({ run }) => run.disks()),
 
     close: (world) =>
-      inTurn(world, (opened) => {
+      enqueue(world, (opened) => {
         opened.host?.end();
         worlds.delete(world);
       }),
@@ -223,7 +227,7 @@ export function createCoordinator(
 }
 
 /** Returns a predicate that becomes true after `budgetMs` of real time. */
-function after(budgetMs: number): () => boolean {
+function deadlineIn(budgetMs: number): () => boolean {
   const until = performance.now() + budgetMs;
   return () => performance.now() >= until;
 }

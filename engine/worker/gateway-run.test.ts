@@ -7,13 +7,13 @@ import { FILE_LIMITS, runFileOf, type RunLimits } from "../scenario/run-file.ts"
 import type { Run } from "../scenario/run.ts";
 import { ALL_SYSTEMS } from "../scenario/systems.ts";
 import type { ProcessId } from "../sim/command.ts";
-import { createCoordinator, type Turns } from "./coordinator.ts";
+import { createCoordinator, type Enqueue } from "./coordinator.ts";
 
 const WORLD = "w";
 const [P1, P2, N1] = ["p1", "p2", "n1"] as [ProcessId, ProcessId, ProcessId];
 
 async function start(limits: Partial<RunLimits> = {}) {
-  let inTurn: Turns | undefined;
+  let inTurn: Enqueue | undefined;
   const page = createCoordinator(ALL_SYSTEMS, null, (turns) => (inTurn = turns));
   await page.open(WORLD, SPEC, [], null);
   const run: Run = await present(inTurn, "turns")(WORLD, (opened) => opened.run);

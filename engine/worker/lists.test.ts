@@ -16,9 +16,9 @@ function road() {
     posted,
     send: (...lists: readonly (readonly number[])[]): number[][] => {
       const parts = lists.map((list) => ({ list: appendOnly(list), bytes: Uint8Array.of(lists.length) }));
-      const abridged = structuredClone(sender.abridge({ name: "n1", parts } satisfies Kept));
+      const abridged = structuredClone(sender.encode({ name: "n1", parts } satisfies Kept));
       posted.push(JSON.stringify(abridged).length);
-      const kept = receiver.complete(abridged) as Kept;
+      const kept = receiver.decode(abridged) as Kept;
       expect(kept.name).toBe("n1");
       return kept.parts.map(({ list, bytes }) => {
         expect(bytes).toEqual(Uint8Array.of(lists.length));
@@ -30,8 +30,8 @@ function road() {
   };
 }
 
-describe("lists on their way between threads", () => {
-  it("come whole at first, and then only what is new", () => {
+describe("append-only lists posted between threads", () => {
+  it("are sent in full first, and then as deltas", () => {
     const { send, posted } = road();
     const list = Array.from({ length: 1_000 }, (_, i) => i);
     expect(send(list)).toEqual([list]);
@@ -40,7 +40,7 @@ describe("lists on their way between threads", () => {
     expect(posted[1]).toBeLessThan((posted[0] ?? 0) / 10);
   });
 
-  it("come whole again when another array has taken their place", () => {
+  it("are sent in full again when the array is replaced", () => {
     const { send } = road();
     const list = [1, 2, 3];
     send(list);
@@ -62,10 +62,10 @@ describe("lists on their way between threads", () => {
     expect(send(a, b)).toEqual([a, b]);
   });
 
-  it("an earlier checkpoint keeps what it had, though the list goes on", () => {
+  it("an earlier checkpoint is unaffected by later appends", () => {
     const { sender, receiver } = road();
     const list = [1, 2];
-    const post = () => receiver.complete(structuredClone(sender.abridge({ list: appendOnly(list) })));
+    const post = () => receiver.decode(structuredClone(sender.encode({ list: appendOnly(list) })));
     const early = post() as { readonly list: ReturnType<typeof appendOnly<number>> };
     list.push(3);
     post();
@@ -73,18 +73,18 @@ describe("lists on their way between threads", () => {
     expect(withWholeLists(early)).toEqual({ list: { appendOnly: [1, 2], length: 2 } });
   });
 
-  it("what else can be posted is left as it is", () => {
+  it("other data is passed through unchanged", () => {
     const other = { map: new Map([[1, new Set(["a"])]]), bytes: Uint8Array.of(7), none: null };
     const { sender, receiver } = road();
-    expect(receiver.complete(structuredClone(sender.abridge(other)))).toEqual(other);
+    expect(receiver.decode(structuredClone(sender.encode(other)))).toEqual(other);
     expect(withWholeLists(other)).toEqual(other);
   });
 
-  it("what does not follow on what was sent is not taken", () => {
+  it("a delta that does not continue the list is rejected", () => {
     const { sender, receiver } = road();
     const list = [1];
-    sender.abridge({ list: appendOnly(list) });
+    sender.encode({ list: appendOnly(list) });
     list.push(2);
-    expect(() => receiver.complete(sender.abridge({ list: appendOnly(list) }))).toThrow(/where it was left/);
+    expect(() => receiver.decode(sender.encode({ list: appendOnly(list) }))).toThrow(/where it was left/);
   });
 });

@@ -9,13 +9,13 @@ import { assert } from "../base/assert.ts";
 import { type AppendOnly, copyOf, isAppendOnly } from "../base/append-only.ts";
 
 /** Replaces a list in the posted checkpoint. */
-interface Abridged {
+interface ListDelta {
   /** Number of items sent earlier. 0 starts a new list. */
   readonly known: number;
   readonly added: readonly unknown[];
 }
 
-function isAbridged(value: object): value is Abridged {
+function isListDelta(value: object): value is ListDelta {
   return "known" in value && "added" in value;
 }
 
@@ -23,27 +23,27 @@ function isAbridged(value: object): value is Abridged {
 export class ListSender {
   #sent: AppendOnly<unknown>[] = [];
 
-  abridge(checkpoint: unknown): unknown {
+  encode(checkpoint: unknown): unknown {
     const before = this.#sent;
     const sent: AppendOnly<unknown>[] = [];
-    const abridged = withEach(checkpoint, isAppendOnly, (list): Abridged => {
+    const encoded = withEach(checkpoint, isAppendOnly, (list): ListDelta => {
       const last = before[sent.length];
       const known = last?.appendOnly === list.appendOnly ? last.length : 0;
       sent.push(list);
       return { known, added: list.appendOnly.slice(known, list.length) };
     });
     this.#sent = sent;
-    return abridged;
+    return encoded;
   }
 }
 
 export class ListReceiver {
   #lists: unknown[][] = [];
 
-  complete(abridged: unknown): unknown {
+  decode(encoded: unknown): unknown {
     const before = this.#lists;
     const lists: unknown[][] = [];
-    const completed = withEach(abridged, isAbridged, ({ known, added }): AppendOnly<unknown> => {
+    const decoded = withEach(encoded, isListDelta, ({ known, added }): AppendOnly<unknown> => {
       const list = known === 0 ? [] : (before[lists.length] ?? []);
       assert(list.length === known, "a list goes on where it was left");
       for (const item of added) list.push(item);
@@ -51,7 +51,7 @@ export class ListReceiver {
       return { appendOnly: list, length: list.length };
     });
     this.#lists = lists;
-    return completed;
+    return decoded;
   }
 }
 

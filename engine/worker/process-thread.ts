@@ -35,7 +35,7 @@ export function runProcessThread(scope: ThreadScope, build: Build): void {
           result: present(process, "a process").step(message.inputs, message.stamp),
         };
       case "checkpoint": {
-        const checkpoint = lists.abridge(present(process, "a process").checkpoint());
+        const checkpoint = lists.encode(present(process, "a process").checkpoint());
         return { type: "checkpoint", call: message.call, checkpoint };
       }
     }

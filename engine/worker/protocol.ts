@@ -10,7 +10,7 @@ import type { Branches } from "../scenario/branches.ts";
 import type { Highlight } from "../scenario/highlights.ts";
 import type { BreakpointHit } from "../scenario/lab-steps.ts";
 import type { Marked } from "../scenario/marks.ts";
-import type { Retold, Tale } from "../scenario/retell.ts";
+import type { RerunResult, RerunRequest } from "../scenario/retell.ts";
 import type { StepKind } from "../scenario/live.ts";
 import type { RecordedStory } from "../scenario/stories/story.ts";
 import type { Command, Recorded, Refusal } from "../sim/command.ts";
@@ -89,7 +89,7 @@ export interface Importer {
   /** Returns the current branch with the values and passwords of external clients masked. */
   mask(run: Recording): Promise<Recording>;
   /** Reruns commands by time and returns an exact command log, or null if that takes too many events. */
-  retell(tale: Tale): Promise<Retold | null>;
+  retell(tale: RerunRequest): Promise<RerunResult | null>;
   /** Records a replay of a whole story, including the user's actions. */
   recordReplay(plot: Plot, own: readonly RecordedAction[]): Promise<Replay>;
   /** Returns that story as a shareable run, positioned at story time `at`. */

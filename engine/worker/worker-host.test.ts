@@ -105,7 +105,7 @@ describe("a run with its processes in workers", () => {
   });
 });
 
-describe("whether workers are to be had", () => {
+describe("worker availability", () => {
   afterEach(() => void vi.useRealTimers());
 
   /** A worker that says nothing until it is made to. */
@@ -134,7 +134,7 @@ describe("whether workers are to be had", () => {
     return { workers, up: () => up };
   }
 
-  it("those that are slow to come up are waited for", async () => {
+  it("waits for workers that start slowly", async () => {
     const { workers, up } = await warmed();
     expect([workers.length, up()]).toStrictEqual([3, null]);
     for (const { onmessage, calls } of workers) onmessage?.({ data: { type: "hello", call: calls[0] } });
@@ -142,7 +142,7 @@ describe("whether workers are to be had", () => {
     expect(up()).toBe(true);
   });
 
-  it("one that is refused shows that there are none", async () => {
+  it("reports none when the browser refuses to create one", async () => {
     const { workers, up } = await warmed();
     for (const { onerror } of workers) onerror?.({ message: "", preventDefault: () => undefined });
     await vi.advanceTimersByTimeAsync(0);

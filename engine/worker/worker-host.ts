@@ -20,13 +20,13 @@ const WATCH_EVERY_MS = 1_000;
  * Watchdog ticks before a worker counts as hung. A batch takes about a millisecond, but a busy machine may need seconds
  * and must not kill a member.
  */
-const ANSWER_WITHIN = 60;
+const TIMEOUT_TICKS = 60;
 /** Delay before starting workers. Each parses the whole bundle, which would slow the first frames. */
-const FIRST_MOMENTS_MS = 500;
+const STARTUP_DELAY_MS = 500;
 
 interface Call {
   readonly resolve: (answer: FromThread | null) => void;
-  looksLeft: number;
+  ticksLeft: number;
 }
 
 /** A worker and its pending calls. */
@@ -49,25 +49,25 @@ class Thread {
     };
   }
 
-  tell(message: ToThread): void {
+  post(message: ToThread): void {
     this.#worker.postMessage(message);
   }
 
   /** Resolves to null if there is no response within the given number of watchdog ticks. */
-  ask(message: (call: number) => ToThread, looks: number): Promise<FromThread | null> {
+  request(message: (call: number) => ToThread, timeoutTicks: number): Promise<FromThread | null> {
     const call = this.#next;
     this.#next += 1;
     if (this.#broken !== null) return Promise.resolve(this.#failure(call));
     return new Promise((resolve) => {
-      this.#calls.set(call, { resolve, looksLeft: looks });
+      this.#calls.set(call, { resolve, ticksLeft: timeoutTicks });
       this.#worker.postMessage(message(call));
     });
   }
 
-  look(): void {
+  checkTimeouts(): void {
     for (const [id, call] of this.#calls) {
-      call.looksLeft -= 1;
-      if (call.looksLeft <= 0) this.#settle(id, null);
+      call.ticksLeft -= 1;
+      if (call.ticksLeft <= 0) this.#settle(id, null);
     }
   }
 
@@ -105,8 +105,8 @@ export class WorkerHost implements RemoteHost {
     this.#make = make;
     this.#build = build;
     this.#watch = setInterval(() => {
-      for (const thread of this.#threads.values()) thread.look();
-      for (const thread of this.#spare) thread.look();
+      for (const thread of this.#threads.values()) thread.checkTimeouts();
+      for (const thread of this.#spare) thread.checkTimeouts();
     }, WATCH_EVERY_MS);
   }
 
@@ -115,7 +115,7 @@ export class WorkerHost implements RemoteHost {
    * because nothing blocks on the result.
    */
   async warm(count: number): Promise<boolean> {
-    await new Promise((resolve) => void setTimeout(resolve, FIRST_MOMENTS_MS));
+    await new Promise((resolve) => void setTimeout(resolve, STARTUP_DELAY_MS));
     if (this.#ended) return false;
     try {
       while (this.#spare.length < count) this.#spare.push(new Thread(this.#make));
@@ -123,13 +123,13 @@ export class WorkerHost implements RemoteHost {
       return false; // the browser refuses to make one
     }
     const hello = (call: number): ToThread => ({ type: "hello", call });
-    const answers = await Promise.all(this.#spare.map((thread) => thread.ask(hello, Number.POSITIVE_INFINITY)));
+    const answers = await Promise.all(this.#spare.map((thread) => thread.request(hello, Number.POSITIVE_INFINITY)));
     return answers.every((answer) => answer?.type === "hello");
   }
 
   start(spec: ProcessSpec, rng: RngState): void {
     if (spec.kind === "client") this.#here.set(spec.id, new RecordedProcess(this.#build, spec, rng));
-    else this.#newThread(spec.id).tell({ type: "start", spec, rng });
+    else this.#newThread(spec.id).post({ type: "start", spec, rng });
   }
 
   restore(spec: ProcessSpec, checkpoint: unknown): void {
@@ -138,7 +138,7 @@ export class WorkerHost implements RemoteHost {
       process.restore(checkpoint);
       this.#here.set(spec.id, process);
     } else {
-      this.#newThread(spec.id).tell({ type: "restore", spec, checkpoint: withWholeLists(checkpoint) });
+      this.#newThread(spec.id).post({ type: "restore", spec, checkpoint: withWholeLists(checkpoint) });
     }
   }
 
@@ -155,7 +155,7 @@ export class WorkerHost implements RemoteHost {
 
   async #stepThere(id: ProcessId, inputs: readonly Input[], stamp: Stamp): Promise<StepResult> {
     const thread = present(this.#threads.get(id), `the thread of ${id}`);
-    const answer = await thread.ask((call) => ({ type: "step", call, inputs, stamp }), ANSWER_WITHIN);
+    const answer = await thread.request((call) => ({ type: "step", call, inputs, stamp }), TIMEOUT_TICKS);
     if (answer?.type === "stepped") return answer.result;
     if (answer?.type === "failed") return { effects: [], error: { message: answer.message, stack: answer.stack } };
     this.#hung.push(id);
@@ -166,8 +166,8 @@ export class WorkerHost implements RemoteHost {
     const here = this.#here.get(id);
     if (here !== undefined) return here.checkpoint();
     const thread = present(this.#threads.get(id), `the thread of ${id}`);
-    const answer = await thread.ask((call) => ({ type: "checkpoint", call }), ANSWER_WITHIN);
-    if (answer?.type === "checkpoint") return thread.lists.complete(answer.checkpoint);
+    const answer = await thread.request((call) => ({ type: "checkpoint", call }), TIMEOUT_TICKS);
+    if (answer?.type === "checkpoint") return thread.lists.decode(answer.checkpoint);
     throw new Error(`${id} failed to return a checkpoint: ${answer?.type === "failed" ? answer.message : "no answer"}`);
   }
 

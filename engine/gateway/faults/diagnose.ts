@@ -1,7 +1,7 @@
 /** Explains why a line did not parse, and suggests a correction. */
-import { Input, parseAll, type Rule } from "./parser.ts";
+import { ParserInput, parseAll, type GrammarRule } from "./parser.ts";
 import { FaultProblem } from "./problem.ts";
-import { type Token, tokenize } from "./tokens.ts";
+import { type FaultToken, tokenize } from "./tokens.ts";
 
 /** Faults that people ask for and that Lockstep cannot inject, with what to use instead. */
 const UNSUPPORTED: readonly (readonly [RegExp, string])[] = [
@@ -46,7 +46,7 @@ const EXPECTED: readonly (readonly [rule: string, description: string])[] = [
 
 const TYPOS_MAX = 3;
 
-export function diagnose(rule: Rule<unknown>, text: string, input: Input): FaultProblem {
+export function diagnose(rule: GrammarRule<unknown>, text: string, input: ParserInput): FaultProblem {
   const words = input.tokens.map(({ word }) => word ?? "_").join(" ");
   const [, unsupported] = UNSUPPORTED.find(([pattern]) => pattern.test(words)) ?? [];
   const suggestion = correct(rule, text, TYPOS_MAX);
@@ -59,7 +59,7 @@ export function diagnose(rule: Rule<unknown>, text: string, input: Input): Fault
   );
 }
 
-function expectation({ rules, expected, furthest }: Input): string {
+function expectation({ rules, expected, furthest }: ParserInput): string {
   const isWholeLine = furthest === 0 && rules.has("TRIGGER");
   const [, description] = EXPECTED.find(([rule]) => (rule === "LINE" ? isWholeLine : rules.has(rule))) ?? [];
   const words = [...expected].filter((word) => /^[a-z]+$/.test(word)).slice(0, 6);
@@ -68,8 +68,8 @@ function expectation({ rules, expected, furthest }: Input): string {
 }
 
 /** Replaces the word at which parsing stopped by similar keywords, until the whole line parses. */
-function correct(rule: Rule<unknown>, text: string, typos: number, after = -1): string | null {
-  const input = new Input(tokenize(text).tokens);
+function correct(rule: GrammarRule<unknown>, text: string, typos: number, after = -1): string | null {
+  const input = new ParserInput(tokenize(text).tokens);
   try {
     if (parseAll(rule, input) !== undefined) return text;
   } catch (error) {
@@ -84,8 +84,8 @@ function correct(rule: Rule<unknown>, text: string, typos: number, after = -1): 
   return null;
 }
 
-function candidates(text: string, { tokens, furthest, expected }: Input): string[] {
-  const replace = ({ start, raw }: Token, by: string): string =>
+function candidates(text: string, { tokens, furthest, expected }: ParserInput): string[] {
+  const replace = ({ start, raw }: FaultToken, by: string): string =>
     text.slice(0, start) + by + text.slice(start + raw.length);
   const [before, token] = [tokens[furthest - 1], tokens[furthest]];
   const withUnit =

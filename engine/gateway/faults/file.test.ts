@@ -185,7 +185,7 @@ it.each([
   ["expire the lease", "lease directly is not supported"],
   ["compact", "not supported"],
   ["explore", "not supported"],
-])("%j is refused with %j", (file, message) => expect(() => read(file)).toThrow(message));
+])("%j is rejected with %j", (file, message) => expect(() => read(file)).toThrow(message));
 
 it.each([
   "at 1s, isolate client NAME for 2s",

@@ -3,18 +3,18 @@ import type { RunConfig } from "../../scenario/config.ts";
 import type { Fault } from "../../verify/fault.ts";
 import type { Predicate } from "../../verify/predicate.ts";
 import { diagnose } from "./diagnose.ts";
-import { type Effect, grammarOf } from "./grammar.ts";
-import { Input, parseAll, type Rule } from "./parser.ts";
+import { type FaultEffect, grammarOf } from "./grammar.ts";
+import { ParserInput, parseAll, type GrammarRule } from "./parser.ts";
 import { FaultProblem } from "./problem.ts";
 import { tokenize } from "./tokens.ts";
 
-export interface FaultSource {
+export interface FaultFile {
   readonly text: string;
   /** Formats a line number, counted from 1, for error messages. */
   readonly place: (line: number) => string;
 }
 
-export interface FaultLine extends Fault {
+export interface ParsedFault extends Fault {
   /** The line as written, without its comment. */
   readonly label: string;
   readonly place: string;
@@ -23,9 +23,9 @@ export interface FaultLine extends Fault {
 const LINE_LENGTH_MAX = 1_000;
 
 /** @throws FaultProblem that names the line */
-export function readFaults(sources: string | readonly FaultSource[], config: RunConfig): FaultLine[] {
+export function readFaults(sources: string | readonly FaultFile[], config: RunConfig): ParsedFault[] {
   const { LINE } = grammarOf(config);
-  const faults: FaultLine[] = [];
+  const faults: ParsedFault[] = [];
   const all = typeof sources === "string" ? [{ text: sources, place: (line: number) => `line ${line}` }] : sources;
   for (const { text: file, place } of all)
     for (const [i, line] of linesOf(file).entries()) {
@@ -48,7 +48,7 @@ export function hasNoFaults(file: string): boolean {
 }
 
 /** A fault without a trigger, such as "crash the leader for 2s". */
-export function readEffect(text: string, config: RunConfig): Effect {
+export function readEffect(text: string, config: RunConfig): FaultEffect {
   return parse(grammarOf(config).EFFECT, text);
 }
 
@@ -65,9 +65,9 @@ function textOf(line: string): string {
   return tokenize(line).text;
 }
 
-function parse<Value>(rule: Rule<Value>, line: string): Value {
+function parse<Value>(rule: GrammarRule<Value>, line: string): Value {
   const text = textOf(line);
-  const input = new Input(tokenize(line).tokens);
+  const input = new ParserInput(tokenize(line).tokens);
   const value = parseAll(rule, input);
   if (value === undefined) throw diagnose(rule, text, input);
   return value;

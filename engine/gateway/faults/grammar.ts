@@ -6,17 +6,17 @@ import { isLasting } from "../../verify/layers.ts";
 import type { Predicate } from "../../verify/predicate.ts";
 import { actionForms } from "./actions.ts";
 import { CONDITION_FORMS, CONJUNCTION_FORMS } from "./conditions.ts";
-import { type Forms, FREE_TEXT, oneOf, type Rule } from "./parser.ts";
+import { type Forms, FREE_TEXT, oneOf, type GrammarRule } from "./parser.ts";
 import { FaultProblem } from "./problem.ts";
 import { CLIENT_FORMS, listForms, MEMBER_FORMS } from "./targets.ts";
 import { memberId, name, percent, time, within } from "./values.ts";
 
-export type Effect = Pick<Fault, "action" | "duration">;
+export type FaultEffect = Pick<Fault, "action" | "duration">;
 
 export interface Grammar {
-  readonly LINE: Rule<Fault>;
-  readonly EFFECT: Rule<Effect>;
-  readonly CONDITION: Rule<Predicate>;
+  readonly LINE: GrammarRule<Fault>;
+  readonly EFFECT: GrammarRule<FaultEffect>;
+  readonly CONDITION: GrammarRule<Predicate>;
 }
 
 const AT_ONCE: Trigger = { on: "time", at: 0 };
@@ -47,12 +47,12 @@ const TRIGGER_FORMS: Forms<Trigger> = {
   }),
 };
 
-const EFFECT_FORMS: Forms<Effect> = { FAULT: (action: Action) => ({ action }), "FAULT for TIME": lasting };
+const EFFECT_FORMS: Forms<FaultEffect> = { FAULT: (action: Action) => ({ action }), "FAULT for TIME": lasting };
 
 const LINE_FORMS: Forms<Fault> = {
-  "TRIGGER [,/:/-/->] [then] EFFECT": (trigger: Trigger, effect: Effect) => faultOf(trigger, effect),
-  EFFECT: (effect: Effect) => faultOf(AT_ONCE, effect),
-  "EFFECT [,] TRIGGER": (effect: Effect, trigger: Trigger) => {
+  "TRIGGER [,/:/-/->] [then] EFFECT": (trigger: Trigger, effect: FaultEffect) => faultOf(trigger, effect),
+  EFFECT: (effect: FaultEffect) => faultOf(AT_ONCE, effect),
+  "EFFECT [,] TRIGGER": (effect: FaultEffect, trigger: Trigger) => {
     if (effect.duration === undefined && "heldFor" in trigger)
       throw new FaultProblem(
         'The last "for" could belong to the fault or to the condition. Put the condition first: "when CONDITION, FAULT for TIME".',
@@ -64,8 +64,11 @@ const LINE_FORMS: Forms<Fault> = {
 };
 
 export function grammarOf(config: RunConfig): Grammar {
-  const rule = <Value>(forms: Forms<Value>): Rule<Value> =>
-    oneOf(forms, (ruleName) => (rules as Readonly<Record<string, Rule<unknown>>>)[ruleName] as Rule<unknown>);
+  const rule = <Value>(forms: Forms<Value>): GrammarRule<Value> =>
+    oneOf(
+      forms,
+      (ruleName) => (rules as Readonly<Record<string, GrammarRule<unknown>>>)[ruleName] as GrammarRule<unknown>,
+    );
   const grammar: Grammar = { LINE: rule(LINE_FORMS), EFFECT: rule(EFFECT_FORMS), CONDITION: rule(CONJUNCTION_FORMS) };
   const rules: object = {
     ...grammar,
@@ -96,7 +99,7 @@ export function vocabulary(config: RunConfig): Readonly<Record<string, readonly 
   };
 }
 
-function lasting(action: Action, duration: Micros): Effect {
+function lasting(action: Action, duration: Micros): FaultEffect {
   const { type } = mainCommand(action);
   if (isLasting({ type })) return { action, duration };
   throw new FaultProblem(
@@ -104,6 +107,6 @@ function lasting(action: Action, duration: Micros): Effect {
   );
 }
 
-function faultOf(trigger: Trigger, effect: Effect): Fault {
+function faultOf(trigger: Trigger, effect: FaultEffect): Fault {
   return { trigger, ...effect, waits: true };
 }

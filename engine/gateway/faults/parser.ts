@@ -4,10 +4,10 @@
  * In a form, a word in capitals names a rule, `a/b` is a choice of words, `[a]` is optional, and " | " separates a form
  * from its aliases. Articles are optional.
  */
-import type { Token } from "./tokens.ts";
+import type { FaultToken } from "./tokens.ts";
 
-export type Match<Value> = readonly [value: Value, end: number];
-export type Rule<Value> = (input: Input, at: number) => Iterable<Match<Value>>;
+export type ParseMatch<Value> = readonly [value: Value, end: number];
+export type GrammarRule<Value> = (input: ParserInput, at: number) => Iterable<ParseMatch<Value>>;
 /** Each builder receives the values of its form's rules, in order. */
 export type Forms<Value> = Readonly<Record<string, (...values: never[]) => Value>>;
 
@@ -18,15 +18,15 @@ const ARTICLES = new Set<string | null | undefined>(["the", "a", "an"]);
 const BEFORE_NAME = new Set<string | null | undefined>(["client", "lock", "key"]);
 
 /** The tokens of one line. It remembers how far any form got, for the error message. */
-export class Input {
-  readonly tokens: readonly Token[];
+export class ParserInput {
+  readonly tokens: readonly FaultToken[];
   furthest = 0;
   /** The keywords that would have continued a form at `furthest`. */
   readonly expected = new Set<string>();
   /** The rules that were entered at `furthest`, or just before its article. */
   readonly rules = new Set<string>();
 
-  constructor(tokens: readonly Token[]) {
+  constructor(tokens: readonly FaultToken[]) {
     this.tokens = tokens;
   }
 
@@ -47,17 +47,24 @@ export class Input {
   }
 }
 
-export function oneOf<Value>(forms: Forms<Value>, ruleNamed: (name: string) => Rule<unknown>): Rule<Value> {
+export function oneOf<Value>(
+  forms: Forms<Value>,
+  ruleNamed: (name: string) => GrammarRule<unknown>,
+): GrammarRule<Value> {
   const all = Object.entries(forms).flatMap(([aliases, build]) =>
     aliases.split(" | ").map((form) => ({ parts: form.split(" ").filter((part) => !ARTICLES.has(part)), build })),
   );
-  function* sequence(input: Input, parts: readonly string[], at: number): Generator<Match<readonly unknown[]>> {
+  function* sequence(
+    input: ParserInput,
+    parts: readonly string[],
+    at: number,
+  ): Generator<ParseMatch<readonly unknown[]>> {
     const [part, ...rest] = parts;
     if (part === undefined) return yield [[], at];
     for (const [values, next] of matchPart(input, part, at))
       for (const [more, end] of sequence(input, rest, next)) yield [[...values, ...more], end];
   }
-  function* matchPart(input: Input, part: string, at: number): Generator<Match<readonly unknown[]>> {
+  function* matchPart(input: ParserInput, part: string, at: number): Generator<ParseMatch<readonly unknown[]>> {
     const isOptional = part.startsWith("[");
     const name = isOptional ? part.slice(1, -1) : part;
     const isName = FREE_TEXT.includes(name) || BEFORE_NAME.has(input.tokens[at - 1]?.word);
@@ -71,16 +78,16 @@ export function oneOf<Value>(forms: Forms<Value>, ruleNamed: (name: string) => R
     if (isOptional) yield [[], at];
   }
   // Memoizing one parse per end position prevents exponential time on long lists.
-  const memos = new WeakMap<Input, Map<number, Match<Value>[]>>();
-  const matchAll = (input: Input, at: number): Match<Value>[] => {
-    const byEnd = new Map<number, Match<Value>>();
+  const memos = new WeakMap<ParserInput, Map<number, ParseMatch<Value>[]>>();
+  const matchAll = (input: ParserInput, at: number): ParseMatch<Value>[] => {
+    const byEnd = new Map<number, ParseMatch<Value>>();
     for (const { parts, build } of all)
       for (const [values, end] of sequence(input, parts, at))
         if (!byEnd.has(end)) byEnd.set(end, [build(...(values as never[])), end]);
     return [...byEnd.values()];
   };
   return (input, at) => {
-    const memo = memos.get(input) ?? new Map<number, Match<Value>[]>();
+    const memo = memos.get(input) ?? new Map<number, ParseMatch<Value>[]>();
     const matches = memo.get(at) ?? matchAll(input, at);
     memos.set(input, memo.set(at, matches));
     return matches;
@@ -88,7 +95,7 @@ export function oneOf<Value>(forms: Forms<Value>, ruleNamed: (name: string) => R
 }
 
 /** Returns the first parse that consumes every token. */
-export function parseAll<Value>(rule: Rule<Value>, input: Input): Value | undefined {
+export function parseAll<Value>(rule: GrammarRule<Value>, input: ParserInput): Value | undefined {
   for (const [value, end] of rule(input, 0)) {
     if (end === input.tokens.length) return value;
     input.reach(end);

@@ -1,7 +1,7 @@
 /** Splits a fault line into words, quoted strings and commas. */
 import { FaultProblem } from "./problem.ts";
 
-export interface Token {
+export interface FaultToken {
   /** As typed, with its quotes. */
   readonly raw: string;
   /** Without its quotes. */
@@ -17,7 +17,7 @@ const INVISIBLE = /[\u200b-\u200d\u2060\ufeff]/gu;
 const LIST_MARKER = /^\s*(?:[-*•]|\d+[.)])\s+/u;
 
 /** @returns the line without its comment and its final full stop, and its tokens */
-export function tokenize(line: string): { readonly text: string; readonly tokens: readonly Token[] } {
+export function tokenize(line: string): { readonly text: string; readonly tokens: readonly FaultToken[] } {
   const visible = line
     .replace(INVISIBLE, "")
     .replace(/^\s*\/\/.*/u, "")
@@ -38,7 +38,7 @@ function tokenOf({
   4: backtick,
   6: stray,
   index: start,
-}: RegExpExecArray): Token {
+}: RegExpExecArray): FaultToken {
   if (stray !== undefined) throw new FaultProblem(`The quote ${stray} is not closed.`);
   const quoted = double ?? curly ?? single ?? backtick;
   if (quoted !== undefined) return { raw, text: quoted, word: null, start };

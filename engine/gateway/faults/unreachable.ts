@@ -5,7 +5,7 @@ import { type Action, mainCommand } from "../../verify/fault.ts";
 import { not, type Predicate } from "../../verify/predicate.ts";
 import type { Target } from "../../verify/target.ts";
 import { atomsOf } from "./conditions.ts";
-import type { FaultLine } from "./file.ts";
+import type { ParsedFault } from "./file.ts";
 import { partsOf } from "./targets.ts";
 
 const LEADER: Predicate = { is: "leader" };
@@ -13,12 +13,12 @@ const QUORUM: Predicate = { is: "quorum" };
 const REPAIRS: readonly Command["type"][] = ["heal", "resume", "transfer"];
 
 /** @returns an error message for each such fault */
-export function unreachableFaults(faults: readonly FaultLine[], members: number): string[] {
-  const reachable = new Set<FaultLine>();
-  const reasonOf = (fault: FaultLine, index: number): string | null => {
+export function unreachableFaults(faults: readonly ParsedFault[], members: number): string[] {
+  const reachable = new Set<ParsedFault>();
+  const reasonOf = (fault: ParsedFault, index: number): string | null => {
     const { trigger, action } = fault;
     const atoms = trigger.on === "state" ? atomsOf(trigger.predicate) : [];
-    if (trigger.on === "previous" && !reachable.has(faults[index - 1] as FaultLine))
+    if (trigger.on === "previous" && !reachable.has(faults[index - 1] as ParsedFault))
       return "the fault before it never does";
     const others = Array.from(reachable, (other) => other.action);
     return (

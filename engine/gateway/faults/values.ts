@@ -1,7 +1,7 @@
 /** The rules of a fault line that read one value: a duration, a percentage, a member's id or a name. */
 import { HOUR, type Micros, MS, SECOND } from "../../base/units.ts";
 import type { ProcessId } from "../../sim/command.ts";
-import type { Input, Match, Rule } from "./parser.ts";
+import type { ParserInput, ParseMatch, GrammarRule } from "./parser.ts";
 import { FaultProblem } from "./problem.ts";
 
 const NUMBER = String.raw`(?:\d+(?:\.\d+)?|\.\d+)`;
@@ -23,7 +23,7 @@ function numberIn(word: string): number | null {
 }
 
 /** "1.5s", "1m30s", "5 seconds", "a minute" or "1 min 30 s". */
-export function* time(input: Input, at: number): Generator<Match<Micros>> {
+export function* time(input: ParserInput, at: number): Generator<ParseMatch<Micros>> {
   const [first, next] = timePart(input, at) ?? [];
   if (first === undefined || next === undefined) return;
   const [second, end] = input.tokens[next]?.word?.match(/^\d/) ? (timePart(input, next) ?? []) : [];
@@ -31,7 +31,7 @@ export function* time(input: Input, at: number): Generator<Match<Micros>> {
   yield [within(first), next];
 }
 
-function timePart(input: Input, at: number): Match<Micros> | null {
+function timePart(input: ParserInput, at: number): ParseMatch<Micros> | null {
   const word = input.tokens[at]?.word ?? "";
   const count = numberIn(word);
   if (count !== null) {
@@ -57,7 +57,7 @@ function timeText(duration: Micros): string {
   return duration < SECOND ? `${duration / MS}ms` : `${duration / SECOND}s`;
 }
 
-export function* percent(input: Input, at: number): Generator<Match<number>> {
+export function* percent(input: ParserInput, at: number): Generator<ParseMatch<number>> {
   const word = input.tokens[at]?.word ?? "";
   const value = numberIn(word.replace(/%$/, ""));
   if (value === null || !(word.endsWith("%") || input.accepts(at + 1, ["%", "percent"]))) return;
@@ -66,7 +66,7 @@ export function* percent(input: Input, at: number): Generator<Match<number>> {
 }
 
 /** "n2", "node2", "node 2" or "member n2". */
-export function memberId(members: number): Rule<ProcessId> {
+export function memberId(members: number): GrammarRule<ProcessId> {
   return function* (input, at) {
     const hasNoun = input.accepts(at, ["member", "node", "server"]);
     const from = hasNoun ? at + 1 : at;
@@ -82,7 +82,7 @@ export function memberId(members: number): Rule<ProcessId> {
 }
 
 /** A key, a value, a lock or a client. */
-export function* name({ tokens }: Input, at: number): Generator<Match<string>> {
+export function* name({ tokens }: ParserInput, at: number): Generator<ParseMatch<string>> {
   const token = tokens[at];
   if (token !== undefined && token.word !== ",") yield [token.text, at + 1];
 }

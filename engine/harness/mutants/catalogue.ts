@@ -21,15 +21,15 @@ export const MUTANTS: readonly Mutant[] = [
   {
     name: "votes for whoever asks",
     file: "raft/elections.ts",
-    find: "peer.vote === ask.from || (peer.vote === null && peer.leader === null) || (ask.pre && ask.term > peer.term);",
+    find: "peer.vote === request.from ||\n    (peer.vote === null && peer.leader === null) ||\n    (request.pre && request.term > peer.term);",
     replace: "true;",
     meant: ["one-vote-a-term"],
   },
   {
     name: "votes without looking at the candidate's log (§5.4.1)",
     file: "raft/elections.ts",
-    find: "if (compareEntryId(ask.last, ours) < 0 && ",
-    replace: "if (compareEntryId(ask.last, ours) < -Infinity && ",
+    find: "if (compareEntryId(request.last, ours) < 0 && ",
+    replace: "if (compareEntryId(request.last, ours) < -Infinity && ",
     meant: ["leader-completeness"],
   },
   {
@@ -42,7 +42,7 @@ export const MUTANTS: readonly Mutant[] = [
   {
     name: "forgets its vote while it runs",
     file: "raft/elections.ts",
-    find: "  resetElectionTimer(peer);\n  peer.vote = ask.from;",
+    find: "  resetElectionTimer(peer);\n  peer.vote = request.from;",
     replace: "  resetElectionTimer(peer);",
     meant: ["promise-before-fsync", "one-vote-a-term"],
   },
@@ -184,8 +184,8 @@ export const MUTANTS: readonly Mutant[] = [
   {
     name: "takes a refused append for an accepted one",
     file: "raft/leader.ts",
-    find: "if (reply.rejected) return takeRefusal(peer, from, reply);",
-    replace: "if (reply.rejected && reply.index < 0) return takeRefusal(peer, from, reply);",
+    find: "if (reply.rejected) return handleRejection(peer, from, reply);",
+    replace: "if (reply.rejected && reply.index < 0) return handleRejection(peer, from, reply);",
     meant: ["quorum-overlap", "no-panic"],
   },
   {

@@ -13,17 +13,17 @@ import { JsonProblem } from "./text.ts";
 const range = (text: string) => readMessage(RangeRequest, text);
 
 describe("reading as the gateway of 3.4.23 does", () => {
-  it("an empty text, blanks and null are a message with nothing in it", () => {
+  it("empty text, whitespace and null are an empty message", () => {
     for (const text of ["", " ", "null", "{}"]) expect(range(text)).toEqual(create(RangeRequest));
   });
 
-  it("takes the first value and looks no further, but a stream takes all", () => {
+  it("reads only the first value, or all values of a stream", () => {
     expect(range('{"key":"Zm9v"} trailing').key).toBe("foo");
     const ids = readMessages(LeaseKeepAliveRequest, '{"ID":9}{"ID":"10"}\n{}').map(({ id }) => id);
     expect(ids).toEqual(["9", "10", "0"]);
   });
 
-  it("names in snake_case and camelCase, of which the latter counts; others are ignored, as are names in other letters", () => {
+  it("accepts snake_case and camelCase names, prefers camelCase, and ignores unknown or wrongly cased ones", () => {
     expect(range('{"range_end":"YQ==","Key":"YQ==","bogus":[{}]}')).toMatchObject({ key: "", rangeEnd: "a" });
     expect(range('{"countOnly":true,"count_only":false}').countOnly).toBe(true);
     expect(range('{"count_only":false,"countOnly":true}').countOnly).toBe(true);
@@ -85,14 +85,14 @@ describe("reading as the gateway of 3.4.23 does", () => {
     expect(range('{"sort_order":77}').sortOrder).toBe("UNRECOGNIZED");
   });
 
-  it("what is null is left out, a list of objects is a list of messages", () => {
+  it("omits null fields, and reads an array of objects as messages", () => {
     const { compare, success } = readMessage(TxnRequest, '{"compare":[{"key":"YQ==","version":"1"}],"success":null}');
     expect([compare, success]).toEqual([[create(Compare, { key: "a", version: 1 })], []]);
     expect(() => readMessage(TxnRequest, '{"compare":{}}')).toThrow(JsonProblem);
   });
 });
 
-it("writes zero values not at all, 64-bit integers as strings, bytes in base64", () => {
+it("omits zero values, and writes 64-bit integers as strings and bytes as base64", () => {
   const kv = create(KeyValue, { key: "\xff", modRevision: 2 ** 40, lease: "-1" as KeyValue["lease"] });
   expect(writeMessage(KeyValue, kv)).toEqual({ key: "/w==", mod_revision: "1099511627776", lease: "-1" });
 });

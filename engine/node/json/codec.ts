@@ -16,7 +16,7 @@ import {
   UNRECOGNIZED,
   zeroOf,
 } from "../../systems/etcd/core/api/proto.ts";
-import { allValues, firstValue, JsonProblem, type Value, type Written } from "./text.ts";
+import { allValues, firstValue, JsonProblem, type JsonValue, type NumberLiteral } from "./text.ts";
 
 export type Json = null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json | undefined };
 
@@ -32,14 +32,14 @@ export function readMessages<T>(of: Descriptor<T>, text: string): readonly T[] {
   return allValues(text).map((value) => messageOf(of, value) as T);
 }
 
-function messageOf(of: Descriptor, given: Value): object {
+function messageOf(of: Descriptor, given: JsonValue): object {
   if (given === null) return create(of) as object;
   if (!(given instanceof Map)) throw new JsonProblem(`${of.name} must be an object`);
   const value: Record<string, unknown> = { ...(create(of) as object) };
   for (const [key, field] of Object.entries(of.fields)) {
     const proto = protoName(key, field);
     // If both names are present, the camelCase one wins.
-    const item = (given.get(camel(proto)) ?? given.get(proto)) as Value | undefined;
+    const item = (given.get(camel(proto)) ?? given.get(proto)) as JsonValue | undefined;
     if (item === undefined || item === null) continue;
     value[key] = field.repeated ? listOf(field, item) : valueOf(field, item);
   }
@@ -50,12 +50,12 @@ export function camel(name: string): string {
   return name.replace(/_(\w)/gu, (_match, letter: string) => letter.toUpperCase());
 }
 
-function listOf(field: Field, given: Value): readonly unknown[] {
+function listOf(field: Field, given: JsonValue): readonly unknown[] {
   if (!Array.isArray(given)) throw new JsonProblem("a list is needed");
-  return (given as readonly Value[]).map((item) => valueOf(field, item));
+  return (given as readonly JsonValue[]).map((item) => valueOf(field, item));
 }
 
-function valueOf(field: Field, given: Value): unknown {
+function valueOf(field: Field, given: JsonValue): unknown {
   switch (field.kind) {
     case "bytes":
       return bytesOf(given);
@@ -80,8 +80,8 @@ function valueOf(field: Field, given: Value): unknown {
 }
 
 /** Accepts padded standard base64, ignoring line breaks, or an array of bytes, as Go's decoder does. */
-function bytesOf(given: Value): Bytes {
-  if (Array.isArray(given)) return String.fromCharCode(...(given as readonly Value[]).map(byteOf));
+function bytesOf(given: JsonValue): Bytes {
+  if (Array.isArray(given)) return String.fromCharCode(...(given as readonly JsonValue[]).map(byteOf));
   if (typeof given !== "string") throw new JsonProblem("base64 is needed");
   const text = given.replaceAll(/[\r\n]/gu, "");
   if (!/^(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?$/u.test(text))
@@ -89,23 +89,23 @@ function bytesOf(given: Value): Bytes {
   return fromArray(Buffer.from(text, "base64"));
 }
 
-function byteOf(given: Value): number {
+function byteOf(given: JsonValue): number {
   if (given === null) return 0;
-  const digits = writtenOf(given)?.digits;
+  const digits = literalOf(given)?.digits;
   if (digits === undefined || !/^\d+$/u.test(digits) || Number(digits) > 0xff)
     throw new JsonProblem("a number of one byte is needed");
   return Number(digits);
 }
 
 /** Parses an integer. The contents of a quoted value are parsed as JSON again. */
-function integerOf(given: Value, signed: boolean): bigint {
+function integerOf(given: JsonValue, signed: boolean): bigint {
   if (typeof given === "string") {
     const [inner, ...more] = allValues(given);
     if (inner === undefined || typeof inner === "string" || more.length > 0)
       throw new JsonProblem(`${given} is not an integer`);
     return inner === null ? 0n : integerOf(inner, signed);
   }
-  const digits = writtenOf(given)?.digits;
+  const digits = literalOf(given)?.digits;
   if (digits === undefined || !/^-?\d+$/u.test(digits)) throw new JsonProblem("a whole number is needed");
   const value = BigInt(digits);
   const fits = signed ? BigInt.asIntN(64, value) === value : BigInt.asUintN(64, value) === value;
@@ -113,13 +113,13 @@ function integerOf(given: Value, signed: boolean): bigint {
   return value;
 }
 
-export function writtenOf(given: Value): Written | null {
+export function literalOf(given: JsonValue): NumberLiteral | null {
   return given !== null && typeof given === "object" && "digits" in given ? given : null;
 }
 
 /** Accepts an enum value's name or number. */
-function enumOf(field: Field, given: Value): string {
-  const written = writtenOf(given);
+function enumOf(field: Field, given: JsonValue): string {
+  const written = literalOf(given);
   if (written !== null) return enumName(field, Number(integerOf(written, true)));
   const known = field.names?.find((name) => name === given && name !== UNRECOGNIZED);
   if (known === undefined) throw new JsonProblem("unknown enum value");

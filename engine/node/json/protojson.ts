@@ -15,8 +15,8 @@ import {
   safe,
   UNRECOGNIZED,
 } from "../../systems/etcd/core/api/proto.ts";
-import { camel, writtenOf } from "./codec.ts";
-import { allValues, Fields, firstValue, JsonProblem, type Value } from "./text.ts";
+import { camel, literalOf } from "./codec.ts";
+import { allValues, Fields, firstValue, JsonProblem, type JsonValue } from "./text.ts";
 
 /** The oneof fields of each message type. */
 const ONE_OFS: Readonly<Record<string, readonly string[]>> = {
@@ -35,7 +35,7 @@ export function readMessages<T>(of: Descriptor<T>, text: string): readonly T[] {
   return allValues(text).map((value) => messageOf(of, value) as T);
 }
 
-function messageOf(of: Descriptor, fields: Value): object {
+function messageOf(of: Descriptor, fields: JsonValue): object {
   if (!(fields instanceof Fields)) throw new JsonProblem(`${of.name} must be an object`);
   const value: Record<string, unknown> = { ...(create(of) as object) };
   const set = new Set<string>();
@@ -54,13 +54,13 @@ function messageOf(of: Descriptor, fields: Value): object {
   return value;
 }
 
-function listOf(field: Field, given: Value): readonly unknown[] {
+function listOf(field: Field, given: JsonValue): readonly unknown[] {
   if (!Array.isArray(given)) throw new JsonProblem("a list is needed");
-  return (given as readonly Value[]).map((item) => valueOf(field, item)).filter((item) => item !== undefined);
+  return (given as readonly JsonValue[]).map((item) => valueOf(field, item)).filter((item) => item !== undefined);
 }
 
 /** Returns undefined for a value that is ignored. */
-function valueOf(field: Field, given: Value): unknown {
+function valueOf(field: Field, given: JsonValue): unknown {
   switch (field.kind) {
     case "bytes":
       return bytesOf(given);
@@ -85,7 +85,7 @@ function valueOf(field: Field, given: Value): unknown {
   }
 }
 
-function bytesOf(given: Value): Bytes {
+function bytesOf(given: JsonValue): Bytes {
   if (typeof given !== "string") throw new JsonProblem("base64 is needed");
   const isUrl = /[-_]/u.test(given);
   const text = given.replaceAll(/[\r\n]/gu, "");
@@ -98,23 +98,23 @@ function bytesOf(given: Value): Bytes {
 }
 
 /** 10, 10.0 and 1e1 are equivalent. The contents of a quoted value are parsed as JSON again. */
-function integerOf(given: Value, signed: boolean): bigint {
+function integerOf(given: JsonValue, signed: boolean): bigint {
   if (typeof given === "string") {
     const inner = given.trim() === given && given !== "" ? firstValue(given) : null;
-    const digits = writtenOf(inner)?.digits;
+    const digits = literalOf(inner)?.digits;
     if (digits === undefined || /[-+.\w]/u.test(given.charAt(digits.length)))
       throw new JsonProblem(`${given} is not an integer`);
     return integerOf(inner, signed);
   }
   const [, minus, whole, fraction = "", exponent = "0"] =
-    /^(-?)(\d+)(?:\.(\d+))?(?:[eE]([+-]?\d+))?$/u.exec(writtenOf(given)?.digits ?? "") ?? [];
+    /^(-?)(\d+)(?:\.(\d+))?(?:[eE]([+-]?\d+))?$/u.exec(literalOf(given)?.digits ?? "") ?? [];
   if (whole === undefined) throw new JsonProblem("a whole number is needed");
   const places = Number(exponent) - fraction.replace(/0+$/u, "").length;
-  const figures = whole + fraction.replace(/0+$/u, "");
-  const zeros = /0*$/u.exec(figures)?.[0].length ?? 0;
-  if (Math.abs(places) > 1_000 || (places < -zeros && !/^0*$/u.test(figures)))
+  const significand = whole + fraction.replace(/0+$/u, "");
+  const zeros = /0*$/u.exec(significand)?.[0].length ?? 0;
+  if (Math.abs(places) > 1_000 || (places < -zeros && !/^0*$/u.test(significand)))
     throw new JsonProblem("a whole number is needed");
-  const size = places >= 0 ? BigInt(figures) * 10n ** BigInt(places) : BigInt(figures.slice(0, places) || "0");
+  const size = places >= 0 ? BigInt(significand) * 10n ** BigInt(places) : BigInt(significand.slice(0, places) || "0");
   const value = minus === "-" ? -size : size;
   const fits = signed ? BigInt.asIntN(64, value) === value : BigInt.asUintN(64, value) === value;
   if (!fits) throw new JsonProblem(`${value} has more than 64 bits`);

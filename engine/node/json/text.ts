@@ -9,26 +9,26 @@ export class JsonProblem extends Error {
 }
 
 /** A number as source text. */
-export interface Written {
+export interface NumberLiteral {
   readonly digits: string;
 }
 
-export type Value = null | boolean | string | Written | readonly Value[] | ReadonlyMap<string, Value>;
+export type JsonValue = null | boolean | string | NumberLiteral | readonly JsonValue[] | ReadonlyMap<string, JsonValue>;
 
 /** A JSON object that remembers its duplicate keys. */
-export class Fields extends Map<string, Value> {
+export class Fields extends Map<string, JsonValue> {
   readonly repeated = new Set<string>();
 }
 
 /** Parses the first value and ignores the rest. Returns null for empty text. */
-export function firstValue(text: string): Value | null {
+export function firstValue(text: string): JsonValue | null {
   const reader = new TextReader(text);
   return reader.atEnd() ? null : reader.value();
 }
 
-export function allValues(text: string): readonly Value[] {
+export function allValues(text: string): readonly JsonValue[] {
   const reader = new TextReader(text);
-  const values: Value[] = [];
+  const values: JsonValue[] = [];
   while (!reader.atEnd()) values.push(reader.value());
   return values;
 }
@@ -51,7 +51,7 @@ class TextReader {
     return this.#at === this.#text.length;
   }
 
-  value(): Value {
+  value(): JsonValue {
     this.#take(SPACE);
     if (this.#has("{")) return this.#object();
     if (this.#has("[")) return this.#list();
@@ -62,7 +62,7 @@ class TextReader {
   }
 
   /** If a key is repeated, the last value wins. */
-  #object(): ReadonlyMap<string, Value> {
+  #object(): ReadonlyMap<string, JsonValue> {
     const fields = new Fields();
     if (this.#has("}")) return fields;
     do {
@@ -76,8 +76,8 @@ class TextReader {
     return fields;
   }
 
-  #list(): readonly Value[] {
-    const items: Value[] = [];
+  #list(): readonly JsonValue[] {
+    const items: JsonValue[] = [];
     if (this.#has("]")) return items;
     do items.push(this.value());
     while (this.#has(","));

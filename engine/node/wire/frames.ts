@@ -1,13 +1,31 @@
 /** HTTP/2 framing (RFC 9113 §4, §6) and a header encoder that writes only literals (RFC 7541 §6.2.2). */
 export const PREFACE = Buffer.from("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n");
-export const HEAD_BYTES = 9;
+export const FRAME_HEADER_BYTES = 9;
 export const PAYLOAD_BYTES_MAX = 16_384;
 
-export const TYPE = { data: 0, headers: 1, reset: 3, settings: 4, push: 5, ping: 6, goAway: 7, window: 8, more: 9 };
+export const TYPE = {
+  data: 0,
+  headers: 1,
+  rstStream: 3,
+  settings: 4,
+  pushPromise: 5,
+  ping: 6,
+  goAway: 7,
+  windowUpdate: 8,
+  continuation: 9,
+};
 export const FLAG = { endStream: 1, ack: 1, endHeaders: 4, padded: 8, priority: 32 };
-export const ERROR = { none: 0, protocol: 1, flow: 3, frameSize: 6, refused: 7, compression: 9, calm: 11 };
+export const ERROR = {
+  none: 0,
+  protocol: 1,
+  flowControl: 3,
+  frameSize: 6,
+  refusedStream: 7,
+  compression: 9,
+  enhanceYourCalm: 11,
+};
 
-export interface Frame {
+export interface Http2Frame {
   readonly type: number;
   readonly flags: number;
   readonly stream: number;
@@ -15,7 +33,7 @@ export interface Frame {
 }
 
 /** An HTTP/2 connection error. `code` is sent in GOAWAY. */
-export class Breach extends Error {
+export class ConnectionError extends Error {
   override readonly name = "Breach";
   readonly code: number;
 
@@ -25,40 +43,40 @@ export class Breach extends Error {
   }
 }
 
-export function demand(isSo: boolean, code = ERROR.protocol): asserts isSo {
-  if (!isSo) throw new Breach(code);
+export function ensure(condition: boolean, code = ERROR.protocol): asserts condition {
+  if (!condition) throw new ConnectionError(code);
 }
 
 /** Parses the first frame, or returns null if it is incomplete. */
-export function firstFrame(bytes: Buffer): Frame | null {
-  if (bytes.length < HEAD_BYTES) return null;
+export function firstFrame(bytes: Buffer): Http2Frame | null {
+  if (bytes.length < FRAME_HEADER_BYTES) return null;
   const length = bytes.readUIntBE(0, 3);
-  demand(length <= PAYLOAD_BYTES_MAX, ERROR.frameSize);
-  if (bytes.length < HEAD_BYTES + length) return null;
-  const payload = bytes.subarray(HEAD_BYTES, HEAD_BYTES + length);
+  ensure(length <= PAYLOAD_BYTES_MAX, ERROR.frameSize);
+  if (bytes.length < FRAME_HEADER_BYTES + length) return null;
+  const payload = bytes.subarray(FRAME_HEADER_BYTES, FRAME_HEADER_BYTES + length);
   return { type: bytes.readUInt8(3), flags: bytes.readUInt8(4), stream: bytes.readUInt32BE(5) & 0x7fffffff, payload };
 }
 
 /** The payload of a DATA or HEADERS frame, without padding and priority fields. */
-export function contentOf({ type, flags, payload }: Frame): Buffer {
+export function contentOf({ type, flags, payload }: Http2Frame): Buffer {
   const isPadded = (flags & FLAG.padded) !== 0;
   const from = (isPadded ? 1 : 0) + (type === TYPE.headers && flags & FLAG.priority ? 5 : 0);
   const to = payload.length - (isPadded ? (payload[0] ?? 0) : 0);
-  demand(from <= to);
+  ensure(from <= to);
   return payload.subarray(from, to);
 }
 
 export function frame(type: number, flags: number, stream: number, payload: Buffer = Buffer.alloc(0)): Buffer {
-  const bytes = Buffer.allocUnsafe(HEAD_BYTES + payload.length);
+  const bytes = Buffer.allocUnsafe(FRAME_HEADER_BYTES + payload.length);
   bytes.writeUIntBE(payload.length, 0, 3);
   bytes[3] = type;
   bytes[4] = flags;
   bytes.writeUInt32BE(stream, 5);
-  payload.copy(bytes, HEAD_BYTES);
+  payload.copy(bytes, FRAME_HEADER_BYTES);
   return bytes;
 }
 
-export function words(...values: readonly number[]): Buffer {
+export function uint32s(...values: readonly number[]): Buffer {
   const bytes = Buffer.allocUnsafe(4 * values.length);
   for (const [i, value] of values.entries()) bytes.writeUInt32BE(value, 4 * i);
   return bytes;

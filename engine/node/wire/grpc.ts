@@ -3,10 +3,10 @@ import { clearTimeout, setTimeout } from "node:timers";
 import { type Bytes, fromText } from "../../systems/etcd/core/api/bytes.ts";
 import { CODES, type EtcdError } from "../../systems/etcd/core/api/errors.ts";
 import { type AnyMethod, isStream, METHODS } from "../../systems/etcd/core/api/methods.ts";
-import type { Call, Caller, Line } from "../client-connection.ts";
+import type { RpcCall, ResponseSink, ClientConnection } from "../client-connection.ts";
 import { ENCODINGS, framed, MessageReader } from "./grpc-messages.ts";
-import type { Headers, Request } from "./http2.ts";
-import type { Reply } from "./replies.ts";
+import type { Http2Headers, StreamHandler } from "./http2.ts";
+import type { ResponseWriter } from "./replies.ts";
 import { tokenIn } from "./token.ts";
 
 const PACKAGES: Readonly<Record<string, string>> = { Lock: "v3lockpb", Election: "v3electionpb" };
@@ -26,17 +26,17 @@ export function pathOf(method: AnyMethod): string {
   return `/${PACKAGES[method.slice(0, method.indexOf("/"))] ?? "etcdserverpb"}.${method}`;
 }
 
-export class GrpcCall implements Request {
-  readonly #line: Line;
-  readonly #reply: Reply;
+export class GrpcCall implements StreamHandler {
+  readonly #connection: ClientConnection;
+  readonly #reply: ResponseWriter;
   readonly #reader: MessageReader;
   /** The handler for the next request message; null when no more are accepted. */
   #take: ((message: Bytes) => void) | null = null;
-  #call: Call | null = null;
+  #call: RpcCall | null = null;
   #deadline: NodeJS.Timeout | undefined;
   #held = 0;
   #state: "new" | "answering" | "over" = "new";
-  readonly #caller: Caller = {
+  readonly #sink: ResponseSink = {
     message: (bytes, taken) => {
       if (this.#state === "over") return;
       if (this.#state === "new") this.#reply.head(HEAD);
@@ -46,8 +46,8 @@ export class GrpcCall implements Request {
     end: (error) => this.#finish(error),
   };
 
-  constructor(line: Line, headers: Headers, reply: Reply) {
-    this.#line = line;
+  constructor(connection: ClientConnection, headers: Http2Headers, reply: ResponseWriter) {
+    this.#connection = connection;
     this.#reply = reply;
     const encoding = headers.get("grpc-encoding") ?? "identity";
     const type = headers.get("content-type") ?? "";
@@ -81,31 +81,31 @@ export class GrpcCall implements Request {
     this.#call?.cancel();
   }
 
-  #begin(headers: Headers): void {
+  #begin(headers: Http2Headers): void {
     const path = headers.get(":path") ?? "";
     const method = PATHS.get(path);
     if (method === undefined) return this.#finish(unknown(path));
-    this.#line.introduce(headers.get("user-agent"));
+    this.#connection.setUserAgent(headers.get("user-agent"));
     this.#setDeadline(headers.get("grpc-timeout") ?? "");
-    const token = tokenIn(headers.get("token") ?? headers.get("authorization"), this.#line.release);
+    const token = tokenIn(headers.get("token") ?? headers.get("authorization"), this.#connection.release);
     const metadata = { token, hasLeader: headers.get("hasleader") === "true" };
     if (isStream(method)) {
-      this.#call = this.#line.call(method, metadata, null, this.#caller);
+      this.#call = this.#connection.call(method, metadata, null, this.#sink);
       this.#take = this.#call.send;
       return;
     }
     this.#take = (message) => {
       this.#take = null;
       if (method === "health" || method === "watch-health")
-        this.#line.ping(() => this.#health(message, method === "watch-health"));
-      else this.#call = this.#line.call(method, metadata, message, this.#caller);
+        this.#connection.ping(() => this.#health(message, method === "watch-health"));
+      else this.#call = this.#connection.call(method, metadata, message, this.#sink);
     };
   }
 
   /** etcd's health service reports only that the process responds, and knows only the empty service name. */
   #health(request: Bytes, watches: boolean): void {
     const isKnown = request === "" || request === "\n\0";
-    if (isKnown || watches) this.#caller.message(isKnown ? SERVING : SERVICE_UNKNOWN, () => undefined);
+    if (isKnown || watches) this.#sink.message(isKnown ? SERVING : SERVICE_UNKNOWN, () => undefined);
     if (!watches) this.#finish(isKnown ? null : { code: CODES.NotFound, message: "unknown service" });
   }
 
@@ -118,7 +118,7 @@ export class GrpcCall implements Request {
   }
 
   #hold(bytes: number): void {
-    this.#line.hold(bytes - this.#held);
+    this.#connection.trackBuffered(bytes - this.#held);
     this.#held = bytes;
   }
 

@@ -1,7 +1,7 @@
 /** Serves HTTP/1 on a member's port: the JSON gateway, WebSocket upgrades and health probes. */
 import { createServer, IncomingMessage, type ServerResponse } from "node:http";
 import type { Socket } from "node:net";
-import type { Line } from "../client-connection.ts";
+import type { ClientConnection } from "../client-connection.ts";
 import type { Clock } from "./clock.ts";
 import { serveJson } from "./json.ts";
 import { isGatewayPath, JSON_TYPE, TEXT_TYPE } from "./json-messages.ts";
@@ -31,14 +31,14 @@ class Request extends IncomingMessage {
   set upgrade(_: boolean) {}
 }
 
-export function serveHttp1(socket: Socket, line: Line, options: HttpOptions): void {
+export function serveHttp1(socket: Socket, connection: ClientConnection, options: HttpOptions): void {
   let open = 0;
   const server = createServer({ keepAliveTimeout: IDLE_MS, IncomingMessage: Request }, (request, response) => {
     open += 1;
     if (open > PIPELINED_MAX) return void socket.destroy();
     request.on("end", () => response.writableEnded || socket.setTimeout(0)); // a watch or a lock call may be idle for a long time
     response.on("close", () => (open -= 1));
-    serve(line, request, response, options).catch(() => socket.destroy());
+    serve(connection, request, response, options).catch(() => socket.destroy());
   });
   server.on("upgrade", (request: IncomingMessage, _: unknown, head: Buffer) => {
     const refusal = refusalOf(request, options.allowedHosts);
@@ -46,8 +46,8 @@ export function serveHttp1(socket: Socket, line: Line, options: HttpOptions): vo
       socket.write(`HTTP/1.1 403 Forbidden\r\nConnection: close\r\nContent-Type: ${TEXT_TYPE}\r\n\r\n${refusal}\n`);
       return socket.destroySoon();
     }
-    line.introduce(request.headers["user-agent"]);
-    serveWebSocket(line, request.url?.split("?")[0] ?? "", request, head);
+    connection.setUserAgent(request.headers["user-agent"]);
+    serveWebSocket(connection, request.url?.split("?")[0] ?? "", request, head);
   });
   server.emit("connection", socket);
 }
@@ -75,7 +75,7 @@ function hostName(host: string): string {
 }
 
 async function serve(
-  line: Line,
+  connection: ClientConnection,
   request: IncomingMessage,
   response: ServerResponse,
   { allowedHosts, clock }: HttpOptions,
@@ -84,12 +84,12 @@ async function serve(
     void response.writeHead(status, { "content-type": type }).end(body);
   const refusal = refusalOf(request, allowedHosts);
   if (refusal !== null) return answer(403, `${refusal}\n`);
-  line.introduce(request.headers["user-agent"]);
+  connection.setUserAgent(request.headers["user-agent"]);
   const { pathname, searchParams } = new URL(request.url ?? "/", "http://127.0.0.1");
-  if (isGatewayPath(pathname)) return await serveJson(line, pathname, request, response);
-  const probe = probeAt(pathname, line.release);
+  if (isGatewayPath(pathname)) return await serveJson(connection, pathname, request, response);
+  const probe = probeAt(pathname, connection.release);
   if (probe === undefined) return answer(404, "404 page not found\n");
   if (request.method !== "GET") return answer(405, "Method Not Allowed\n");
-  const { status, body } = await probe({ line, clock, query: searchParams });
+  const { status, body } = await probe({ connection, clock, query: searchParams });
   answer(status, body, pathname === "/version" ? JSON_TYPE : TEXT_TYPE);
 }

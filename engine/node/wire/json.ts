@@ -4,7 +4,7 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { EtcdError } from "../../systems/etcd/core/api/errors.ts";
 import { type AnyMethod, isStream } from "../../systems/etcd/core/api/methods.ts";
-import type { Caller, Line } from "../client-connection.ts";
+import type { ResponseSink, ClientConnection } from "../client-connection.ts";
 import { tooLarge } from "./grpc-messages.ts";
 import {
   BODY_BYTES_MAX,
@@ -20,27 +20,27 @@ import {
 import { tokenIn } from "./token.ts";
 
 export async function serveJson(
-  line: Line,
+  connection: ClientConnection,
   path: string,
   request: IncomingMessage,
   response: ServerResponse,
 ): Promise<void> {
-  const { release } = line;
+  const { release } = connection;
   response.setHeader("content-type", JSON_TYPE);
   const method = methodAt(path, release);
   if (method === undefined) return fail(response, routingFailure(404, release));
   if (request.method !== "POST") return fail(response, routingFailure(405, release));
-  const body = await bodyOf(line, request);
-  while (line.isCrowded) await new Promise<void>((resolve) => line.whenFree(resolve));
+  const body = await bodyOf(connection, request);
+  while (connection.isBackpressured) await new Promise<void>((resolve) => connection.onceDrained(resolve));
   const messages = typeof body === "string" ? requestsIn(body, method, release) : body;
   if ("code" in messages) return fail(response, requestFailure(messages, release));
   const { authorization, "grpc-metadata-token": token, "grpc-metadata-hasleader": hasLeader } = request.headers;
   const metadata = { token: tokenIn(authorization ?? token?.toString(), release), hasLeader: hasLeader === "true" };
-  const call = line.call(
+  const call = connection.call(
     method,
     metadata,
     isStream(method) ? null : (messages[0] ?? ""),
-    callerOf(line, method, response),
+    sinkOf(connection, method, response),
   );
   response.on("close", call.cancel);
   if (!isStream(method)) return;
@@ -49,32 +49,32 @@ export async function serveJson(
 }
 
 /** Drains an oversized body without buffering it, so that the client goes on to read the error response. */
-async function bodyOf(line: Line, request: IncomingMessage): Promise<string | EtcdError> {
+async function bodyOf(connection: ClientConnection, request: IncomingMessage): Promise<string | EtcdError> {
   let [text, length] = ["", 0];
   for await (const chunk of request.setEncoding("utf8") as AsyncIterable<string>) {
     length += chunk.length;
     if (length > BODY_BYTES_MAX) continue;
     text += chunk;
-    line.hold(chunk.length);
+    connection.trackBuffered(chunk.length);
   }
-  line.hold(-text.length);
+  connection.trackBuffered(-text.length);
   return length > BODY_BYTES_MAX ? tooLarge(length) : text;
 }
 
-function callerOf(line: Line, method: AnyMethod, response: ServerResponse): Caller {
+function sinkOf(connection: ClientConnection, method: AnyMethod, response: ServerResponse): ResponseSink {
   return {
     message(bytes, taken) {
       const text = responseText(method, bytes);
       if (!isStream(method)) response.setHeader("content-length", Buffer.byteLength(text));
-      line.hold(text.length);
+      connection.trackBuffered(text.length);
       response.write(text, () => {
-        line.hold(-text.length);
+        connection.trackBuffered(-text.length);
         taken();
       });
     },
     end(error) {
       if (error === null) response.end();
-      else fail(response, callFailure(method, error, line.release));
+      else fail(response, callFailure(method, error, connection.release));
     },
   };
 }

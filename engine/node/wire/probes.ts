@@ -11,11 +11,11 @@ import {
 } from "../../systems/etcd/core/api/methods.ts";
 import { create, decode, encode } from "../../systems/etcd/core/api/proto.ts";
 import { type Release, rulesOf } from "../../systems/etcd/core/releases.ts";
-import type { Line } from "../client-connection.ts";
+import type { ClientConnection } from "../client-connection.ts";
 import type { Clock } from "./clock.ts";
 
 interface ProbeRequest {
-  readonly line: Line;
+  readonly connection: ClientConnection;
   readonly clock: Clock;
   readonly query: URLSearchParams;
 }
@@ -69,14 +69,14 @@ async function runChecks(request: ProbeRequest, checks: readonly (readonly [stri
 
 async function health(request: ProbeRequest): ReturnType<Probe> {
   const failure = await healthFailure(request);
-  const reason = rulesOf(request.line.release).healthByRange ? (failure ?? "") : undefined;
+  const reason = rulesOf(request.connection.release).healthByRange ? (failure ?? "") : undefined;
   const body = JSON.stringify({ health: String(failure === null), reason });
   return failure === null ? { status: 200, body } : { status: 503, body: `${body}\n` };
 }
 
 async function healthFailure(request: ProbeRequest): Promise<string | null> {
-  const { line, query } = request;
-  const { healthByRange } = rulesOf(line.release);
+  const { connection, query } = request;
+  const { healthByRange } = rulesOf(connection.release);
   const serializable = healthByRange && query.get("serializable") === "true";
   const { alarms, hasLeader } = await stateOf(request);
   const alarm = alarms.find((name) => !query.getAll("exclude").includes(name));
@@ -89,11 +89,11 @@ async function healthFailure(request: ProbeRequest): Promise<string | null> {
   return failure === null ? null : `RANGE ERROR:${failure}`;
 }
 
-async function version({ line }: ProbeRequest): ReturnType<Probe> {
-  await new Promise<void>((resolve) => line.ping(resolve));
-  const etcdcluster = line.release.replace(/\d+$/, "0");
-  const storage = rulesOf(line.release).statusTellsMore ? etcdcluster : undefined;
-  return { status: 200, body: JSON.stringify({ etcdserver: line.release, etcdcluster, storage }) };
+async function version({ connection }: ProbeRequest): ReturnType<Probe> {
+  await new Promise<void>((resolve) => connection.ping(resolve));
+  const etcdcluster = connection.release.replace(/\d+$/, "0");
+  const storage = rulesOf(connection.release).statusTellsMore ? etcdcluster : undefined;
+  return { status: 200, body: JSON.stringify({ etcdserver: connection.release, etcdcluster, storage }) };
 }
 
 async function stateOf(request: ProbeRequest): Promise<{ alarms: string[]; hasLeader: boolean; isLearner: boolean }> {
@@ -112,7 +112,7 @@ function failureOf(answer: object): string | null {
 }
 
 function ask<Method extends UnaryMethod>(
-  { line, clock }: ProbeRequest,
+  { connection, clock }: ProbeRequest,
   method: Method,
   fields: Partial<RequestOf<Method>>,
   timeoutMs?: number,
@@ -120,7 +120,7 @@ function ask<Method extends UnaryMethod>(
   const { request, response } = METHODS[method];
   const bytes = fromArray(encode(request, create(request, fields)));
   return new Promise((resolve) => {
-    const call = line.call(method, { token: PROBE_TOKEN, hasLeader: false }, bytes, {
+    const call = connection.call(method, { token: PROBE_TOKEN, hasLeader: false }, bytes, {
       message: (answer) => resolve(decode(response, toArray(answer)) as ResponseOf<Method>),
       end: (error) => {
         cancelTimer?.();

@@ -1,11 +1,11 @@
 /** Writes the responses of an HTTP/2 connection, subject to flow control (RFC 9113 §5.2). */
 import type { Socket } from "node:net";
-import type { Line } from "../client-connection.ts";
-import { demand, ERROR, FLAG, frame, headerBlock, PAYLOAD_BYTES_MAX, TYPE, words } from "./frames.ts";
+import type { ClientConnection } from "../client-connection.ts";
+import { ensure, ERROR, FLAG, frame, headerBlock, PAYLOAD_BYTES_MAX, TYPE, uint32s } from "./frames.ts";
 
 type Fields = Readonly<Record<string, string>>;
 
-export interface Reply {
+export interface ResponseWriter {
   head(headers: Fields): void;
   /** @param sent called once flow control has let all the bytes through */
   data(bytes: Buffer, sent?: () => void): void;
@@ -19,7 +19,7 @@ interface Stream {
   hasRequestEnded: boolean;
 }
 
-const FIRST_WINDOW = 65_535;
+const INITIAL_WINDOW = 65_535;
 const WINDOW_MAX = 2 ** 31 - 1;
 /** Approximate memory overhead of a stream and of a write. */
 const [STREAM_BYTES, WRITE_BYTES] = [4_096, 512];
@@ -27,30 +27,30 @@ const EMPTY_TABLE = Buffer.of(0x20);
 
 export class Replies {
   readonly #socket: Socket;
-  readonly #line: Line;
+  readonly #connection: ClientConnection;
   readonly #onEnd: (id: number) => void;
   readonly #streams = new Map<number, Stream>();
   readonly #onSent: () => void;
-  #window = FIRST_WINDOW;
-  #firstWindow = FIRST_WINDOW;
+  #window = INITIAL_WINDOW;
+  #initialWindow = INITIAL_WINDOW;
   #owesTableSize = false;
 
   /** @param onSent called for every HEADERS or DATA frame */
-  constructor(socket: Socket, line: Line, onEnd: (id: number) => void, onSent: () => void) {
+  constructor(socket: Socket, connection: ClientConnection, onEnd: (id: number) => void, onSent: () => void) {
     this.#socket = socket;
-    this.#line = line;
+    this.#connection = connection;
     this.#onEnd = onEnd;
     this.#onSent = onSent;
   }
 
-  open(id: number): Reply {
-    const stream: Stream = { window: this.#firstWindow, waiting: [], trailers: null, hasRequestEnded: false };
+  open(id: number): ResponseWriter {
+    const stream: Stream = { window: this.#initialWindow, waiting: [], trailers: null, hasRequestEnded: false };
     this.#streams.set(id, stream);
-    this.#line.hold(STREAM_BYTES);
+    this.#connection.trackBuffered(STREAM_BYTES);
     return {
       head: (headers) => this.#writeHeaders(id, headers, 0),
       data: (bytes, sent) => {
-        this.#line.hold(bytes.length);
+        this.#connection.trackBuffered(bytes.length);
         stream.waiting.push({ bytes, sent });
         this.#flow(id);
       },
@@ -67,26 +67,26 @@ export class Replies {
   }
 
   forget(id: number): void {
-    for (const { bytes } of this.#streams.get(id)?.waiting ?? []) this.#line.hold(-bytes.length);
-    if (this.#streams.delete(id)) this.#line.hold(-STREAM_BYTES);
+    for (const { bytes } of this.#streams.get(id)?.waiting ?? []) this.#connection.trackBuffered(-bytes.length);
+    if (this.#streams.delete(id)) this.#connection.trackBuffered(-STREAM_BYTES);
   }
 
-  widen(id: number, bytes: number): void {
+  increaseWindow(id: number, bytes: number): void {
     const stream = this.#streams.get(id);
     const wasShut = this.#window === 0;
     if (id === 0) this.#window += bytes;
     else if (stream !== undefined) stream.window += bytes;
-    demand(bytes > 0 && this.#window <= WINDOW_MAX && (stream?.window ?? 0) <= WINDOW_MAX, ERROR.flow);
+    ensure(bytes > 0 && this.#window <= WINDOW_MAX && (stream?.window ?? 0) <= WINDOW_MAX, ERROR.flowControl);
     for (const each of id === 0 && wasShut ? this.#streams.keys() : [id]) this.#flow(each);
   }
 
-  setFirstWindow(bytes: number): void {
-    demand(bytes <= WINDOW_MAX, ERROR.flow);
+  setInitialWindow(bytes: number): void {
+    ensure(bytes <= WINDOW_MAX, ERROR.flowControl);
     for (const [id, stream] of this.#streams) {
-      stream.window += bytes - this.#firstWindow;
+      stream.window += bytes - this.#initialWindow;
       this.#flow(id);
     }
-    this.#firstWindow = bytes;
+    this.#initialWindow = bytes;
   }
 
   /** After SETTINGS_HEADER_TABLE_SIZE, send a table size update even though the table is unused (RFC 7541 §4.2). */
@@ -102,8 +102,8 @@ export class Replies {
       socket.cork();
       process.nextTick(() => socket.uncork());
     }
-    socket.write(bytes, () => this.#line.hold(-bytes.length - WRITE_BYTES));
-    this.#line.hold(bytes.length + WRITE_BYTES);
+    socket.write(bytes, () => this.#connection.trackBuffered(-bytes.length - WRITE_BYTES));
+    this.#connection.trackBuffered(bytes.length + WRITE_BYTES);
   }
 
   #writeHeaders(id: number, headers: Fields, flags: number): void {
@@ -119,7 +119,7 @@ export class Replies {
     for (let [next] = stream.waiting; next !== undefined; [next] = stream.waiting) {
       const length = Math.min(next.bytes.length, stream.window, this.#window, PAYLOAD_BYTES_MAX);
       if (length <= 0) return;
-      this.#line.hold(-length);
+      this.#connection.trackBuffered(-length);
       this.write(frame(TYPE.data, 0, id, next.bytes.subarray(0, length)));
       this.#onSent();
       stream.window -= length;
@@ -129,7 +129,7 @@ export class Replies {
     }
     if (stream.trailers === null) return;
     this.#writeHeaders(id, stream.trailers, FLAG.endStream);
-    if (!stream.hasRequestEnded) this.write(frame(TYPE.reset, 0, id, words(ERROR.none)));
+    if (!stream.hasRequestEnded) this.write(frame(TYPE.rstStream, 0, id, uint32s(ERROR.none)));
     this.#onEnd(id);
   }
 }

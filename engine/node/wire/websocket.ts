@@ -7,7 +7,7 @@ import type { Socket } from "node:net";
 import { type WebSocket, WebSocketServer } from "ws";
 import { type AnyMethod, isStream, type Metadata } from "../../systems/etcd/core/api/methods.ts";
 import { gatewayOf } from "../release.ts";
-import type { Caller, Line } from "../client-connection.ts";
+import type { ResponseSink, ClientConnection } from "../client-connection.ts";
 import {
   BODY_BYTES_MAX,
   callFailure,
@@ -29,17 +29,22 @@ const HANDSHAKES = new WebSocketServer({
 });
 
 /** @param head what followed the request's headers */
-export function serveWebSocket(line: Line, path: string, request: IncomingMessage, head: Buffer): void {
+export function serveWebSocket(
+  connection: ClientConnection,
+  path: string,
+  request: IncomingMessage,
+  head: Buffer,
+): void {
   const { socket } = request;
-  const metadata = { token: tokenIn(authorizationOf(request), line.release), hasLeader: false };
+  const metadata = { token: tokenIn(authorizationOf(request), connection.release), hasLeader: false };
   HANDSHAKES.handleUpgrade(request, socket, head, (webSocket) => {
     const proxy = new WebSocketProxy(
-      line,
+      connection,
       socket,
       webSocket.on("error", () => socket.destroy()),
     );
-    const method = methodAt(path, line.release);
-    if (method === undefined) proxy.close(routingFailure(404, line.release));
+    const method = methodAt(path, connection.release);
+    if (method === undefined) proxy.close(routingFailure(404, connection.release));
     else if (takesManyRequests(method)) proxy.serveRequests(method, metadata);
     else proxy.serveOneRequest(method, metadata);
   });
@@ -54,43 +59,43 @@ function authorizationOf({ headers }: IncomingMessage): string | undefined {
 }
 
 class WebSocketProxy {
-  readonly #line: Line;
+  readonly #connection: ClientConnection;
   readonly #socket: Socket;
   readonly #webSocket: WebSocket;
 
-  constructor(line: Line, socket: Socket, webSocket: WebSocket) {
-    this.#line = line;
+  constructor(connection: ClientConnection, socket: Socket, webSocket: WebSocket) {
+    this.#connection = connection;
     this.#socket = socket;
     this.#webSocket = webSocket;
   }
 
   serveRequests(method: AnyMethod, metadata: Metadata): void {
-    const line = this.#line;
+    const connection = this.#connection;
     const webSocket = this.#webSocket;
-    const call = line.call(method, metadata, null, this.#callerOf(method));
+    const call = connection.call(method, metadata, null, this.#sinkOf(method));
     webSocket.on("message", (data: Buffer) => {
-      const requests = requestsIn(data.toString(), method, line.release);
+      const requests = requestsIn(data.toString(), method, connection.release);
       if ("code" in requests) {
         // grpc-gateway only logs the error, and stops reading.
         webSocket.removeAllListeners("message");
         return call.halfClose();
       }
       requests.forEach(call.send);
-      if (!line.isCrowded || webSocket.isPaused) return;
+      if (!connection.isBackpressured || webSocket.isPaused) return;
       webSocket.pause();
-      line.whenFree(() => webSocket.resume());
+      connection.onceDrained(() => webSocket.resume());
     });
   }
 
   serveOneRequest(method: AnyMethod, metadata: Metadata): void {
-    const line = this.#line;
+    const connection = this.#connection;
     this.#webSocket.once("message", (data: Buffer) => {
-      const requests = requestsIn(data.toString(), method, line.release);
-      if ("code" in requests) return this.close(requestFailure(requests, line.release));
+      const requests = requestsIn(data.toString(), method, connection.release);
+      if ("code" in requests) return this.close(requestFailure(requests, connection.release));
       // Version 2 of grpc-gateway first reads the body to its end, which a WebSocket never reaches. So etcd never answers.
-      if (gatewayOf(line.release) === 2) return;
+      if (gatewayOf(connection.release) === 2) return;
       const [request = ""] = requests;
-      const call = line.call(method, metadata, isStream(method) ? null : request, this.#callerOf(method));
+      const call = connection.call(method, metadata, isStream(method) ? null : request, this.#sinkOf(method));
       if (isStream(method)) call.send(request);
     });
   }
@@ -102,18 +107,18 @@ class WebSocketProxy {
   }
 
   /** Nothing cancels the call: it ends with the connection, which carries no other. */
-  #callerOf(method: AnyMethod): Caller {
-    const line = this.#line;
+  #sinkOf(method: AnyMethod): ResponseSink {
+    const connection = this.#connection;
     return {
       message: (bytes, taken) => {
         const text = responseText(method, bytes).trimEnd();
-        line.hold(text.length);
+        connection.trackBuffered(text.length);
         this.#webSocket.send(text, () => {
-          line.hold(-text.length);
+          connection.trackBuffered(-text.length);
           taken();
         });
       },
-      end: (error) => this.close(error && callFailure(method, error, line.release)),
+      end: (error) => this.close(error && callFailure(method, error, connection.release)),
     };
   }
 }

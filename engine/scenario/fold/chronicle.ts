@@ -7,13 +7,13 @@ import { type Micros, MS } from "../../base/units.ts";
 import { linkKey, type ProcessId } from "../../sim/command.ts";
 import type { TraceEvent } from "../../sim/events.ts";
 import { TIMINGS } from "../../systems/contract/config.ts";
-import { type MemberView, type Note, type Quorum, type RunScene, SCENES_KEPT } from "../../trace/view.ts";
+import { type MemberView, type Note, type QuorumView, type RunScene, SCENES_KEPT } from "../../trace/view.ts";
 import type { RunConfig } from "../config.ts";
 
-export interface ChronicleState {
+export interface SceneDetectorState {
   readonly scenes: readonly RunScene[];
   /** Keys of scenes already reported. They are not repeated until the next fault or election. */
-  readonly said: readonly string[];
+  readonly reported: readonly string[];
 }
 
 interface Cluster {
@@ -22,7 +22,7 @@ interface Cluster {
 }
 
 /** Notes that can become scenes, in addition to all faults and repairs. */
-const HEARD = new Set([
+const SCENE_NOTES = new Set([
   ...["write", "read"].flatMap((call) => ["asked", "done", "refused", "unknown"].map((how) => `${call}-${how}`)),
   "became-leader",
   "stepped-down",
@@ -34,58 +34,59 @@ const HEARD = new Set([
   "transfer-started",
 ]);
 const CAMPAIGNS = new Set(["election-started", "pre-election-started"]);
-const IN_VAIN = "in vain";
+const NO_QUORUM = "in vain";
 
 const isFault = ({ means }: Note): boolean => means === "harm" || means === "fault";
 const isBehind = ({ what, figures }: Note): boolean => what === "vote-refused" && figures["rule"] === "log-up-to-date";
 
-export class Chronicle {
+export class SceneDetector {
   #scenes: readonly RunScene[];
-  #said: readonly string[];
-  #heard: Note[] = [];
+  #reported: readonly string[];
+  #candidates: Note[] = [];
   #fresh = 0;
   /** Notes before this time belong to the warm-up and are ignored. */
   readonly #from: Micros;
   readonly #tick: Micros;
   readonly #cluster: () => Cluster;
 
-  constructor({ scenes, said }: ChronicleState, { lab, timing }: RunConfig, cluster: () => Cluster) {
+  constructor({ scenes, reported }: SceneDetectorState, { lab, timing }: RunConfig, cluster: () => Cluster) {
     this.#scenes = scenes;
-    this.#said = said;
+    this.#reported = reported;
     this.#from = lab?.warmUp ?? 0;
     this.#tick = TIMINGS[timing].tick;
     this.#cluster = cluster;
   }
 
   /** Called for every note; keeps those that may become scenes. */
-  hear(note: Note): void {
-    const isHeard = HEARD.has(note.what) || note.what.startsWith("outside-");
-    if (isFault(note) || isHeard || CAMPAIGNS.has(note.what) || isBehind(note)) this.tell(note);
+  onNote(note: Note): void {
+    const isSceneNote = SCENE_NOTES.has(note.what) || note.what.startsWith("outside-");
+    if (isFault(note) || isSceneNote || CAMPAIGNS.has(note.what) || isBehind(note)) this.addCandidate(note);
   }
 
   /** Adds a restart note, which otherwise only processes that recover a log would have. */
-  see({ id, at, process, event, incarnation }: TraceEvent): void {
+  onEvent({ id, at, process, event, incarnation }: TraceEvent): void {
     if (event.type === "booted" && incarnation > 1)
-      this.tell({ event: id, at, process, what: "restarted", means: "fault", figures: {} });
+      this.addCandidate({ event: id, at, process, what: "restarted", means: "fault", figures: {} });
   }
 
-  tell(note: Note): void {
-    if (note.at >= this.#from) this.#heard.push(note);
+  addCandidate(note: Note): void {
+    if (note.at >= this.#from) this.#candidates.push(note);
   }
 
   /** Call after the event has updated the view, because a scene describes the cluster after its event. */
   settle(): void {
-    if (this.#heard.length === 0) return;
-    for (const note of this.#heard) this.#judge(note);
-    this.#heard = [];
+    if (this.#candidates.length === 0) return;
+    for (const note of this.#candidates) this.#classify(note);
+    this.#candidates = [];
   }
 
-  #judge(note: Note): void {
+  #classify(note: Note): void {
     if (isFault(note)) return this.#fault(note);
     if (CAMPAIGNS.has(note.what)) return this.#campaign(note);
-    if (isBehind(note) && !this.#isNews(`behind ${note.figures["for"]}`)) return;
+    if (isBehind(note) && !this.#isFirstReport(`behind ${note.figures["for"]}`)) return;
     if (note.what === "higher-term" && !this.#leads(note.process)) return;
-    if (note.what === "became-leader") this.#said = this.#said.filter((said) => said.startsWith(IN_VAIN));
+    if (note.what === "became-leader")
+      this.#reported = this.#reported.filter((reported) => reported.startsWith(NO_QUORUM));
     this.#add(note);
   }
 
@@ -93,7 +94,7 @@ export class Chronicle {
     const last = this.#scenes.at(-1);
     // A start is reported up to three times: by the machine, by the process and by log recovery.
     if (note.what === "restarted" && last?.process === note.process && /^(restarted|spawned)$/.test(last.what)) return;
-    this.#said = [];
+    this.#reported = [];
     const cluster = this.#cluster();
     const isOfCluster = note.process === null || cluster.members.some(({ id }) => id === note.process);
     this.#add(note, isOfCluster ? quorumOf(cluster) : null);
@@ -103,24 +104,24 @@ export class Chronicle {
   #campaign(note: Note): void {
     const quorum = quorumOf(this.#cluster(), note.process);
     if (quorum !== null && quorum.together < quorum.needs) {
-      if (this.#isNews(`${IN_VAIN} ${note.process}`)) this.#add({ ...note, what: "asks-in-vain" }, quorum);
-    } else if (this.#isNews(`${note.what} ${note.process}`)) {
+      if (this.#isFirstReport(`${NO_QUORUM} ${note.process}`)) this.#add({ ...note, what: "asks-in-vain" }, quorum);
+    } else if (this.#isFirstReport(`${note.what} ${note.process}`)) {
       const waited = (Number(note.figures["ticks"] ?? 0) * this.#tick) / MS;
       this.#add({ ...note, figures: { ...note.figures, waited } }, quorum);
-    } else if (this.#isNews("again")) this.#add({ ...note, what: "asks-again" }, quorum);
+    } else if (this.#isFirstReport("again")) this.#add({ ...note, what: "asks-again" }, quorum);
   }
 
   #leads(who: ProcessId | null): boolean {
     return this.#cluster().members.some(({ id, role }) => id === who && role === "leader");
   }
 
-  #isNews(said: string): boolean {
-    if (this.#said.includes(said)) return false;
-    this.#said = [...this.#said, said];
+  #isFirstReport(reported: string): boolean {
+    if (this.#reported.includes(reported)) return false;
+    this.#reported = [...this.#reported, reported];
     return true;
   }
 
-  #add({ event, at, process, what, means, figures }: Note, quorum: Quorum | null = null): void {
+  #add({ event, at, process, what, means, figures }: Note, quorum: QuorumView | null = null): void {
     const scenes = this.#scenes.slice(1 - SCENES_KEPT);
     scenes.push({ event, at, process, what, means, figures, quorum, n: (scenes.at(-1)?.n ?? 0) + 1 });
     this.#scenes = scenes;
@@ -134,8 +135,8 @@ export class Chronicle {
     return fresh;
   }
 
-  state(): ChronicleState {
-    return { scenes: this.#scenes, said: this.#said };
+  state(): SceneDetectorState {
+    return { scenes: this.#scenes, reported: this.#reported };
   }
 }
 
@@ -144,7 +145,7 @@ export class Chronicle {
  *
  * @param around the member whose side is counted. Default: the leader's side, or else the largest
  */
-function quorumOf({ members, cuts }: Cluster, around: ProcessId | null = null): Quorum | null {
+function quorumOf({ members, cuts }: Cluster, around: ProcessId | null = null): QuorumView | null {
   const conf = members.toSorted((a, b) => b.applied - a.applied).find((member) => member.conf?.voters[0])?.conf;
   if (!conf || conf.votersOutgoing.length > 0) return null;
   const running = members.filter(({ liveness }) => liveness === "running");

@@ -22,7 +22,7 @@ function oneClient(): { readonly clients: Clients; readonly tell: (event: AnyEve
 const asked = (request: number): ClientEvent => ({ type: "write-asked", request, value: `v${request}`, member: null });
 const done = (request: number): ClientEvent => ({ type: "write-done", request, value: `v${request}` });
 
-it.each(["takeChanges", "all", "state"] as const)("what was told by %s stays as it was told", (how) => {
+it.each(["takeChanges", "all", "state"] as const)("a view published by %s is never mutated", (how) => {
   const { clients, tell } = oneClient();
   tell(asked(1));
   const told = clients[how]();
@@ -33,7 +33,7 @@ it.each(["takeChanges", "all", "state"] as const)("what was told by %s stays as 
   expect(clients.takeChanges()[0]?.writes.map(({ outcome }) => outcome)).toStrictEqual(["done", "pending"]);
 });
 
-it("a list that did not change is the very same one when something else did", () => {
+it("an unchanged list keeps its identity when another field changes", () => {
   const { clients, tell } = oneClient();
   tell(asked(1));
   const [before] = clients.takeChanges();
@@ -42,7 +42,7 @@ it("a list that did not change is the very same one when something else did", ()
   expect(after?.writes).toBe(before?.writes);
 });
 
-it("the oldest requests go when there are more than are shown", () => {
+it("evicts the oldest requests beyond the display limit", () => {
   const { clients, tell } = oneClient();
   for (let request = 1; request <= 25; request += 1) tell(asked(request));
   const writes = clients.takeChanges()[0]?.writes ?? [];

@@ -3,12 +3,12 @@ import type { ReplicaEvent, RequestKey } from "../../replica/events.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { AnyEvent, TraceEvent } from "../../sim/events.ts";
 import type { ClientView } from "../../trace/view.ts";
-import { type Notes, reasonFigures } from "./notes.ts";
+import { type Notes, reasonParams } from "./notes.ts";
 
 export type ClientDraft = { -readonly [K in keyof ClientView]: ClientView[K] } & {
   changed: boolean;
   /** Lists that have not been published in a view yet, and so can be mutated in place. */
-  untold: { writes: boolean; reads: boolean };
+  unpublished: { writes: boolean; reads: boolean };
 };
 
 /** Which client's request a log entry stands for. */
@@ -35,7 +35,7 @@ export class Clients {
     this.#clients = state.clients.map((client) => ({
       ...client,
       changed: false,
-      untold: { writes: false, reads: false },
+      unpublished: { writes: false, reads: false },
     }));
     for (const [key, owner] of state.owners) this.#owners.set(key, owner);
   }
@@ -102,13 +102,13 @@ export class Clients {
       case "write-unknown": {
         const outcome = event.type === "write-refused" ? "refused" : "unknown";
         set(client, "writes", event.request, { outcome, why: event.why.rule });
-        return this.#notes.add(traced, event.type, { value: event.value, ...reasonFigures(event.why) });
+        return this.#notes.add(traced, event.type, { value: event.value, ...reasonParams(event.why) });
       }
       case "read-refused":
       case "read-unknown": {
         const outcome = event.type === "read-refused" ? "refused" : "unknown";
         set(client, "reads", event.request, { outcome, why: event.why.rule });
-        return this.#notes.add(traced, event.type, reasonFigures(event.why));
+        return this.#notes.add(traced, event.type, reasonParams(event.why));
       }
       default:
     }
@@ -154,9 +154,9 @@ export class Clients {
 
 /** Publishes the draft. Its lists must be copied before the next change. */
 function viewOf(client: ClientDraft): ClientView {
-  const { id, liveness, step, member, writes, reads, untold } = client;
-  untold.writes = false;
-  untold.reads = false;
+  const { id, liveness, step, member, writes, reads, unpublished } = client;
+  unpublished.writes = false;
+  unpublished.reads = false;
   return { id, liveness, step, member, writes, reads };
 }
 
@@ -164,8 +164,8 @@ type Requests = "writes" | "reads";
 type RequestOf<Kind extends Requests> = ClientView[Kind][number];
 
 function own<Kind extends Requests>(client: ClientDraft, kind: Kind): RequestOf<Kind>[] {
-  const list = client.untold[kind] ? client[kind] : [...client[kind]];
-  client.untold[kind] = true;
+  const list = client.unpublished[kind] ? client[kind] : [...client[kind]];
+  client.unpublished[kind] = true;
   client[kind] = list as ClientDraft[Kind];
   return list as RequestOf<Kind>[];
 }

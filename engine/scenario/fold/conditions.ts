@@ -5,18 +5,18 @@ import { type LinkEnds, linkKey, type LinkQuality, type ProcessId, type Settings
 import type { AnyEvent, TraceEvent } from "../../sim/events.ts";
 import { MEMBER_IDS, startSettings } from "../../systems/contract/cluster.ts";
 import { TIMINGS } from "../../systems/contract/config.ts";
-import type { MemberView, SlowView, UpkeepView } from "../../trace/view.ts";
+import type { MemberView, SlowView, RecoveryView } from "../../trace/view.ts";
 import type { RunConfig } from "../config.ts";
-import type { Members } from "./members.ts";
+import type { MemberViews } from "./members.ts";
 import type { Notes } from "./notes.ts";
-import { NO_UPKEEP, upkeepAfter } from "./upkeep.ts";
+import { NO_RECOVERY, recoveryAfter } from "./upkeep.ts";
 
 /** Fields are immutable, so changes are detected by identity. */
 export interface ConditionsView {
   readonly cuts: readonly string[];
   readonly network: LinkQuality;
   readonly slow: SlowView;
-  readonly upkeep: UpkeepView;
+  readonly upkeep: RecoveryView;
   readonly settings: Settings;
 }
 
@@ -25,7 +25,7 @@ export function startConditions(config: RunConfig): ConditionsView {
     cuts: [],
     network: config.network,
     slow: { disks: [], links: [] },
-    upkeep: NO_UPKEEP,
+    upkeep: NO_RECOVERY,
     settings: startSettings(config),
   };
 }
@@ -34,10 +34,10 @@ export class Conditions {
   view: ConditionsView;
   readonly #config: RunConfig;
   readonly #heartbeat: Micros;
-  readonly #members: Members;
+  readonly #members: MemberViews;
   readonly #notes: Notes;
 
-  constructor(config: RunConfig, members: Members, notes: Notes, view: ConditionsView) {
+  constructor(config: RunConfig, members: MemberViews, notes: Notes, view: ConditionsView) {
     const { tick, heartbeatTicks } = TIMINGS[config.timing];
     this.view = view;
     this.#config = config;
@@ -47,9 +47,9 @@ export class Conditions {
   }
 
   /** Call before the event updates the member's view. */
-  addUpkeep(member: MemberView, event: AnyEvent): void {
-    const upkeep = upkeepAfter(this.view.upkeep, member, event);
-    if (upkeep !== this.view.upkeep) this.view = { ...this.view, upkeep };
+  addRecovery(member: MemberView, event: AnyEvent): void {
+    const recovery = recoveryAfter(this.view.upkeep, member, event);
+    if (recovery !== this.view.upkeep) this.view = { ...this.view, upkeep: recovery };
   }
 
   add(traced: TraceEvent, event: AnyEvent): void {
@@ -88,7 +88,7 @@ export class Conditions {
         });
       }
       default:
-        return this.#notes.addAsItIs(traced);
+        return this.#notes.addCommandNote(traced);
     }
   }
 

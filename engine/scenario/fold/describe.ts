@@ -2,7 +2,7 @@
 import { unreachable } from "../../base/assert.ts";
 import type { Message } from "../../raft/types.ts";
 import type { ServiceMessage } from "../../replica/replica.ts";
-import type { Segment } from "../../sim/events.ts";
+import type { TcpSegment } from "../../sim/events.ts";
 import { type Described, type DescribeData, plain } from "../../systems/contract/describe.ts";
 
 const SHOWN_ENTRIES = 8;
@@ -68,7 +68,7 @@ export function describeMessage(message: Message | ServiceMessage, describeData:
   }
 }
 
-export function describeSegment(segment: Segment, describeData: DescribeData): Described {
+export function describeSegment(segment: TcpSegment, describeData: DescribeData): Described {
   switch (segment.part) {
     case "open":
     case "accept":

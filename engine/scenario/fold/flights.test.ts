@@ -16,13 +16,13 @@ function flights(): Flights {
   return made;
 }
 
-it("a message that came and went between two pictures is in neither", () => {
+it("a message sent and delivered between two deltas is in neither", () => {
   const made = flights();
   made.land(1);
   expect(made.takeChanges(100)).toEqual({ flights: [], landed: [] });
 });
 
-it("a message that was shown, has changed since and has landed is told as landed", () => {
+it("a published message that changed and then arrived is reported as landed", () => {
   const made = flights();
   expect(made.takeChanges(0).flights).toMatchObject([{ id: 1, kind: "heartbeat", arrivesAt: 100 }]);
   made.stopped(50, 1);

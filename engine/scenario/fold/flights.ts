@@ -1,10 +1,10 @@
 /** Tracks messages in flight. Each is stored as its trace event and labelled only if a frame shows it. */
-import { Passing } from "../../base/passing.ts";
+import { SequentialMap } from "../../base/passing.ts";
 import type { Micros } from "../../base/units.ts";
 import type { Message } from "../../raft/types.ts";
 import type { ServiceMessage } from "../../replica/replica.ts";
 import type { MessageId, ProcessId } from "../../sim/command.ts";
-import type { Lost, TraceEvent, WorldEvent } from "../../sim/events.ts";
+import type { LossReason, TraceEvent, WorldEvent } from "../../sim/events.ts";
 import type { DescribeData } from "../../systems/contract/describe.ts";
 import type { Flight } from "../../trace/view.ts";
 import { describeMessage, describeSegment } from "./describe.ts";
@@ -20,7 +20,7 @@ export interface Travelling {
 }
 
 /** `known`: the page has received this message. `changed`: it has changed since the last delta. */
-type Kept = Travelling & { known: boolean; changed: boolean };
+type TrackedFlight = Travelling & { known: boolean; changed: boolean };
 
 /** How long a message dropped in flight stays visible. */
 const LOST_LINGERS: Micros = 10_000;
@@ -28,7 +28,7 @@ const LOST_LINGERS: Micros = 10_000;
 const PRUNED_ABOVE = 10_000;
 
 export class Flights {
-  readonly #travelling = new Passing<Kept>();
+  readonly #travelling = new SequentialMap<TrackedFlight>();
   #landed: MessageId[] = [];
 
   readonly #describeData: DescribeData;
@@ -51,7 +51,7 @@ export class Flights {
     if (this.#travelling.take(id)?.known === true) this.#landed.push(id);
   }
 
-  lost(at: Micros, id: MessageId, why: Lost): void {
+  lost(at: Micros, id: MessageId, why: LossReason): void {
     const flight = this.#travelling.get(id);
     if (flight === undefined) return;
     const { sentAt, event } = flight;
@@ -111,7 +111,7 @@ export class Flights {
     return { id, from, to, sentAt, arrivesAt, heldAt, lost, copyOf, ...described };
   }
 
-  #change(flight: Kept, change: Partial<Travelling>): void {
+  #change(flight: TrackedFlight, change: Partial<Travelling>): void {
     this.#travelling.replace(flight.event.message, { ...flight, ...change, changed: true });
   }
 

@@ -22,12 +22,12 @@ import {
   type ViolationView,
 } from "../../trace/view.ts";
 import type { RunConfig } from "../config.ts";
-import { Chronicle, type ChronicleState } from "./chronicle.ts";
+import { SceneDetector, type SceneDetectorState } from "./chronicle.ts";
 import { Clients, type ClientsState, newClient } from "./clients.ts";
 import { Conditions, type ConditionsView, startConditions } from "./conditions.ts";
 import { Flights, type Travelling } from "./flights.ts";
 import { Logs, type LogsState } from "./logs.ts";
-import { type MemberDraft, Members } from "./members.ts";
+import { type MemberDraft, MemberViews } from "./members.ts";
 import { Notes, type NotesState } from "./notes.ts";
 import { fromEach, type Parts } from "./parts.ts";
 import { Leaderships } from "./leaderships.ts";
@@ -50,7 +50,7 @@ export interface FoldState {
   readonly travelling: readonly Travelling[];
   readonly leaderships: readonly LeadershipInterval[];
   readonly notes: NotesState;
-  readonly chronicle: ChronicleState;
+  readonly sceneDetector: SceneDetectorState;
   readonly counts: Counts;
   readonly parts: PartStates;
 }
@@ -61,14 +61,14 @@ export class Fold {
   #messages: number;
   #violation: ViolationView | null;
   /** The values in the last delta. Changes are detected by identity. */
-  #told: Partial<Delta>;
+  #published: Partial<Delta>;
   readonly #conditions: Conditions;
   readonly #notes: Notes;
-  readonly #chronicle: Chronicle;
+  readonly #sceneDetector: SceneDetector;
   readonly #leaderships: Leaderships;
   readonly #logs: Logs;
   readonly #clients: Clients;
-  readonly #members: Members;
+  readonly #members: MemberViews;
   readonly #flights: Flights;
   readonly #parts: Parts;
   readonly #folds: readonly PartFold<unknown>[];
@@ -77,17 +77,17 @@ export class Fold {
     this.#folds = Object.values<PartFold<unknown>>(parts.folds);
     this.#parts = parts;
     this.#violation = state.violation;
-    this.#told = { ...state.conditions, violation: state.violation };
+    this.#published = { ...state.conditions, violation: state.violation };
     this.#messages = state.counts.messages;
     const cluster = () => ({ members: this.#members.all(), cuts: this.#conditions.view.cuts });
-    this.#chronicle = new Chronicle(state.chronicle, config, cluster);
-    this.#folds.at(-1)?.tellScenes?.((scene) => this.#chronicle.tell(scene));
-    this.#notes = new Notes(state.notes, (note) => this.#chronicle.hear(note));
+    this.#sceneDetector = new SceneDetector(state.sceneDetector, config, cluster);
+    this.#folds.at(-1)?.tellScenes?.((scene) => this.#sceneDetector.addCandidate(scene));
+    this.#notes = new Notes(state.notes, (note) => this.#sceneDetector.onNote(note));
     this.#leaderships = new Leaderships(state.leaderships);
     this.#logs = new Logs(state.logs);
     this.#clients = new Clients(this.#notes, state.clients);
     const seenBy = { logs: this.#logs, clients: this.#clients, leaderships: this.#leaderships, notes: this.#notes };
-    this.#members = new Members(seenBy, state.members, state.counts.roles);
+    this.#members = new MemberViews(seenBy, state.members, state.counts.roles);
     this.#conditions = new Conditions(config, this.#members, this.#notes, state.conditions);
     this.#flights = new Flights(parts.describe, state.travelling);
   }
@@ -101,13 +101,13 @@ export class Fold {
     this.#at = at;
     this.#n = n;
     for (const fold of this.#folds) fold.settle(at);
-    this.#chronicle.settle();
+    this.#sceneDetector.settle();
     if (violation?.event !== this.#violation?.event) this.#violation = violation;
   }
 
   add(traced: TraceEvent): void {
     this.#add(traced);
-    this.#chronicle.settle();
+    this.#sceneDetector.settle();
   }
 
   #add(traced: TraceEvent): void {
@@ -124,8 +124,8 @@ export class Fold {
     const client = this.#clients.draft(process);
     // Other processes, such as a lab's resource or a Redis sentinel, are not in the cluster view.
     if (client === null) return;
-    this.#notes.addAsItIs(traced);
-    this.#chronicle.see(traced);
+    this.#notes.addCommandNote(traced);
+    this.#sceneDetector.onEvent(traced);
     client.liveness = LIVENESS[type] ?? client.liveness;
     if (type === "crashed" || type === "panicked") return this.#clients.wentDown(client);
     this.#clients.add(traced, client, event);
@@ -134,16 +134,16 @@ export class Fold {
   #addToParts(traced: TraceEvent): void {
     let note: NoteContent | null = null;
     for (const fold of this.#folds) note = fold.add(traced);
-    if (note !== null) this.#notes.tell(traced, note);
+    if (note !== null) this.#notes.emit(traced, note);
   }
 
   #addMember(traced: TraceEvent, process: MemberDraft["id"], member: MemberDraft): void {
     const { event } = traced;
     if (event.type === "sync-began") this.#conditions.syncBegan(traced, event.endsAt);
-    this.#conditions.addUpkeep(member, event);
+    this.#conditions.addRecovery(member, event);
     if (this.#members.addFrequent(traced, member, event)) return;
-    this.#notes.addAsItIs(traced);
-    this.#chronicle.see(traced);
+    this.#notes.addCommandNote(traced);
+    this.#sceneDetector.onEvent(traced);
     if (event.type === "disk") return this.#conditions.add(traced, event);
     if (event.type === "retired") return this.#members.retire(traced, process);
     member.liveness = LIVENESS[event.type] ?? member.liveness;
@@ -160,7 +160,7 @@ export class Fold {
     const leaderships = this.#leaderships.takeChanges();
     const { notes, faults, landmarks } = this.#notes.takeFresh();
     const parts = fromEach(this.#parts, (fold) => fold.delta());
-    const scenes = this.#chronicle.takeFresh();
+    const scenes = this.#sceneDetector.takeFresh();
     const lists = {
       members,
       gone,
@@ -175,13 +175,13 @@ export class Fold {
       scenes,
       parts,
     };
-    const told = this.#told;
-    this.#told = { ...this.#conditions.view, violation: this.#violation };
+    const published = this.#published;
+    this.#published = { ...this.#conditions.view, violation: this.#violation };
     const delta: Delta & Record<string, unknown> = { whole: false, at: this.#at, n: this.#n };
     for (const [name, list] of Object.entries(lists satisfies { [K in keyof Delta]?: Delta[K] | null }))
       if ((Array.isArray(list) ? list : Object.keys(list ?? {})).length > 0) delta[name] = list;
-    for (const [name, value] of Object.entries(this.#told))
-      if (value !== told[name as keyof Delta]) delta[name] = value;
+    for (const [name, value] of Object.entries(this.#published))
+      if (value !== published[name as keyof Delta]) delta[name] = value;
     return delta;
   }
 
@@ -200,7 +200,7 @@ export class Fold {
       violation: this.#violation,
       leaderships: { from: 0, leaderships: this.#leaderships.all },
       ...this.#notes.state(),
-      scenes: this.#chronicle.state().scenes,
+      scenes: this.#sceneDetector.state().scenes,
       parts: fromEach(this.#parts, (fold) => fold.keyframe()),
     };
   }
@@ -217,7 +217,7 @@ export class Fold {
       travelling: this.#flights.state(),
       leaderships: this.#leaderships.all,
       notes: this.#notes.state(),
-      chronicle: this.#chronicle.state(),
+      sceneDetector: this.#sceneDetector.state(),
       counts: this.counts,
       parts: fromEach(this.#parts, (fold) => fold.state()),
     };
@@ -276,7 +276,7 @@ function startState(config: RunConfig, { clients }: Parts): FoldState {
     travelling: [],
     leaderships: [],
     notes: { notes: [], faults: [], landmarks: [] },
-    chronicle: { scenes: [], said: [] },
+    sceneDetector: { scenes: [], reported: [] },
     counts: { messages: 0, roles: 0 },
     parts: {},
   };

@@ -6,7 +6,7 @@ import type { AnyEvent, TraceEvent, WorldEvent } from "../../sim/events.ts";
 import { type Ballot, type ConfView, type MemberView, newMember } from "../../trace/view.ts";
 import type { Clients } from "./clients.ts";
 import type { Logs } from "./logs.ts";
-import { entryText, type Notes, reasonFigures } from "./notes.ts";
+import { entryText, type Notes, reasonParams } from "./notes.ts";
 import type { Leaderships } from "./leaderships.ts";
 
 /** A mutable member view. `progress` is updated in place, because a leader changes it five times per write. */
@@ -16,16 +16,16 @@ export type MemberDraft = { -readonly [K in keyof Omit<MemberView, "progress">]:
 type ProgressShown = NonNullable<MemberView["progress"]>[string];
 type Of<Type extends ReplicaEvent["type"]> = Extract<ReplicaEvent, { type: Type }>;
 
-interface Kept {
+interface TrackedMember {
   readonly draft: MemberDraft;
   /** Whether it changed since the last delta. */
   changed: boolean;
 }
 
-export class Members {
-  readonly #members = new Map<ProcessId, Kept>();
+export class MemberViews {
+  readonly #members = new Map<ProcessId, TrackedMember>();
   /** Caches the member of the last event. Events of one member come in runs, and this is faster than a map lookup. */
-  #recent: Kept | undefined;
+  #recent: TrackedMember | undefined;
   #gone: ProcessId[] = [];
   readonly #logs: Logs;
   readonly #clients: Clients;
@@ -80,7 +80,7 @@ export class Members {
   spawn(traced: TraceEvent, id: ProcessId): void {
     this.#members.set(id, { draft: newMember(id), changed: true });
     this.#logs.reset(id, 0);
-    this.#notes.addAsItIs(traced);
+    this.#notes.addCommandNote(traced);
   }
 
   retire(traced: TraceEvent, id: ProcessId): void {
@@ -133,7 +133,7 @@ export class Members {
         member.value = event.summary;
         return true;
       case "match-advanced":
-        knowProgress(member, event.peer, event);
+        setProgress(member, event.peer, event);
         return true;
       default:
         return false;
@@ -179,7 +179,7 @@ export class Members {
       case "entries-truncated":
         return this.#truncated(traced, member, event.from);
       case "progress-changed":
-        return knowProgress(member, event.peer, event.after);
+        return setProgress(member, event.peer, event.after);
       case "log-compacted":
         return this.#logs.compact(member.id, event.upTo.index);
       case "snapshot-restored":
@@ -204,7 +204,7 @@ export class Members {
       case "election-started": {
         const term = event.term + 1;
         const what = event.pre ? "pre-election-started" : "election-started";
-        return this.#notes.add(traced, what, { term, ...reasonFigures(event.why) });
+        return this.#notes.add(traced, what, { term, ...reasonParams(event.why) });
       }
       case "vote-asked":
         member.ballots = { ...member.ballots, [event.to]: "asked" };
@@ -225,10 +225,10 @@ export class Members {
         return this.#notes.add(traced, "vote-refused", {
           for: event.candidate,
           term: event.askedTerm,
-          ...reasonFigures(event.why),
+          ...reasonParams(event.why),
         });
       case "step-down":
-        return this.#notes.add(traced, "stepped-down", { term: event.term, ...reasonFigures(event.why) });
+        return this.#notes.add(traced, "stepped-down", { term: event.term, ...reasonParams(event.why) });
       case "higher-term-seen":
         return this.#notes.add(traced, "higher-term", { from: event.message.from, term: event.message.term });
       default:
@@ -241,14 +241,14 @@ export class Members {
     const notes = this.#notes;
     switch (event.type) {
       case "append-refused": {
-        const figures = { from: event.from, index: event.why.prev.index, ...reasonFigures(event.why) };
+        const figures = { from: event.from, index: event.why.prev.index, ...reasonParams(event.why) };
         return notes.add(traced, "append-refused", figures);
       }
       case "proposal-dropped":
       case "conf-change-refused":
       case "transfer-dropped":
       case "read-index-waits":
-        return notes.add(traced, event.type, reasonFigures(event.why));
+        return notes.add(traced, event.type, reasonParams(event.why));
       case "snapshot-taken":
         return notes.add(traced, "snapshot-taken", { index: event.last.index, bytes: event.bytes });
       case "snapshot-sent":
@@ -257,7 +257,7 @@ export class Members {
         return notes.add(traced, "transfer-started", { to: event.to, term: event.term });
       case "transfer-aborted":
       case "transfer-refused":
-        return notes.add(traced, event.type, { to: event.to, ...reasonFigures(event.why) });
+        return notes.add(traced, event.type, { to: event.to, ...reasonParams(event.why) });
       case "timeout-now-received":
         return notes.add(traced, "timeout-now-received", { from: event.from });
       case "read-answered":
@@ -315,7 +315,7 @@ export class Members {
     // A pre-candidate asks for votes in the next term without incrementing its own.
     this.#notes.add(traced, `became-${role}`, {
       term: role === "pre-candidate" ? term + 1 : term,
-      ...reasonFigures(event.why),
+      ...reasonParams(event.why),
     });
   }
 
@@ -375,7 +375,7 @@ function confView({ voters, votersOutgoing, learners, learnersNext }: ConfState)
   };
 }
 
-function knowProgress(member: MemberDraft, peer: NodeId, { match, next }: ProgressShown): void {
+function setProgress(member: MemberDraft, peer: NodeId, { match, next }: ProgressShown): void {
   member.progress ??= {};
   member.progress[peer] = { match, next };
 }

@@ -5,7 +5,7 @@ import type { TraceEvent } from "../../sim/events.ts";
 import { FAULTS_KEPT, type Note, NOTES_KEPT, type NoteContent } from "../../trace/view.ts";
 import { CLUSTER_NOTES } from "./cluster-notes.ts";
 
-const OF_COMMANDS = new Map(Object.entries(commandNotes()));
+const COMMAND_NOTES = new Map(Object.entries(commandNotes()));
 
 export interface NotesState {
   readonly notes: readonly Note[];
@@ -30,17 +30,17 @@ export class Notes {
   }
 
   add(traced: TraceEvent, what: keyof typeof CLUSTER_NOTES, figures: Note["figures"]): void {
-    this.tell(traced, { what, means: CLUSTER_NOTES[what], figures });
+    this.emit(traced, { what, means: CLUSTER_NOTES[what], figures });
   }
 
   /** Adds a note for the event if a command handler lists its type under `notes`. */
-  addAsItIs(traced: TraceEvent): void {
+  addCommandNote(traced: TraceEvent): void {
     const { event } = traced;
-    const means = OF_COMMANDS.get(event.type);
-    if (means !== undefined) this.tell(traced, { what: event.type, means, figures: reasonFigures(event) });
+    const means = COMMAND_NOTES.get(event.type);
+    if (means !== undefined) this.emit(traced, { what: event.type, means, figures: reasonParams(event) });
   }
 
-  tell({ id, at, process }: TraceEvent, { what, means, figures, landmark }: NoteContent): void {
+  emit({ id, at, process }: TraceEvent, { what, means, figures, landmark }: NoteContent): void {
     const note: Note = { event: id, at, process, what, means, figures };
     this.#listener?.(note);
     this.#kept.push(note);
@@ -78,7 +78,7 @@ export function entryText({ term, index }: EntryId): string {
 }
 
 /** Flattens a reason or event into message parameters. Entry ids become "term/index"; lists are space-separated. */
-export function reasonFigures(why: object): Record<string, string | number | null> {
+export function reasonParams(why: object): Record<string, string | number | null> {
   const figures: Record<string, string | number | null> = {};
   for (const [name, value] of Object.entries(why)) {
     if (typeof value === "string" || typeof value === "number" || value === null) figures[name] = value;

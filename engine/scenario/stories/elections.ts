@@ -12,7 +12,7 @@ import {
   N3,
   read,
   restart,
-  settle,
+  configure,
   split,
   type Story,
   write,
@@ -96,7 +96,7 @@ export const ELECTION_STORIES = [
     rule: null,
     spec: cluster(10),
     commands: [
-      settle(0, { preVote: false, checkQuorum: false }),
+      configure(0, { preVote: false, checkQuorum: false }),
       // n3 is partitioned and campaigns repeatedly, raising its term. n1 keeps leading with n2.
       split(300, [N1, N2], [N3]),
       // n3 rejoins with a higher term than the healthy leader.

@@ -1,6 +1,21 @@
 /** Stories about quorums: membership changes, learners, and confirming leadership for reads. */
 import { MS } from "../../base/units.ts";
-import { at, breakRule, cluster, heal, N1, N2, N3, N4, N5, read, settle, split, type Story, write } from "./story.ts";
+import {
+  at,
+  breakRule,
+  cluster,
+  heal,
+  N1,
+  N2,
+  N3,
+  N4,
+  N5,
+  read,
+  configure,
+  split,
+  type Story,
+  write,
+} from "./story.ts";
 
 export const MAJORITY_STORIES = [
   {
@@ -73,7 +88,7 @@ export const MAJORITY_STORIES = [
     rule: null,
     spec: cluster(10),
     commands: [
-      settle(0, { readOnly: "lease-based" }),
+      configure(0, { readOnly: "lease-based" }),
       write(300, "old", N1),
       // The leader is paused, as in a long GC, and partitioned. Its ticks stop while its lease runs out.
       at(400, { type: "pause", process: N1 }),

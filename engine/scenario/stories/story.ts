@@ -58,10 +58,10 @@ export interface Story {
 export type Telling = "broken" | "kept";
 
 /** The commands of one variant. */
-export function commandsOf({ commands, kept }: Story, telling: Telling): readonly StoryCommand[] {
+export function commandsOf({ commands, kept }: Story, variant: Telling): readonly StoryCommand[] {
   const [first, ...rest] = commands;
   assert(first?.command.type === "settings", "a story begins with settings");
-  if (telling === "broken") return commands;
+  if (variant === "broken") return commands;
   return [{ at: first.at, command: { type: "settings", settings: { ...first.command.settings, ...kept } } }, ...rest];
 }
 
@@ -85,15 +85,15 @@ export function at(ms: number, command: Command): StoryCommand {
   return { at: ms * MS, command };
 }
 
-const USUAL: Settings = { preVote: false, checkQuorum: true, readOnly: "safe", broken: [] };
+const DEFAULT_SETTINGS: Settings = { preVote: false, checkQuorum: true, readOnly: "safe", broken: [] };
 
 /** A story's first command: applies the default settings with these overrides at `ms`. */
-export function settle(ms: number, settings: Partial<Settings>): StoryCommand {
-  return at(ms, { type: "settings", settings: { ...USUAL, ...settings } });
+export function configure(ms: number, settings: Partial<Settings>): StoryCommand {
+  return at(ms, { type: "settings", settings: { ...DEFAULT_SETTINGS, ...settings } });
 }
 
 export function breakRule(ms: number, rule: BrokenRule, settings: Partial<Settings> = {}): StoryCommand {
-  return settle(ms, { ...settings, broken: [rule] });
+  return configure(ms, { ...settings, broken: [rule] });
 }
 
 export function write(ms: number, value: string, member: ProcessId | null, client = C1): StoryCommand {

@@ -1,14 +1,14 @@
 /** Preconditions shared by command handlers. Each returns null if it holds and a `Refusal` otherwise. */
 import { isDown, isUp } from "../cell.ts";
 import type { ProcessId, Refusal } from "../command.ts";
-import type { Insides } from "../insides.ts";
+import type { SimContext } from "../insides.ts";
 
-export function unless(isSo: boolean, refusal: Refusal): Refusal | null {
-  return isSo ? null : refusal;
+export function unless(condition: boolean, refusal: Refusal): Refusal | null {
+  return condition ? null : refusal;
 }
 
-export function valid(isSo: boolean, field: string, problem: string): Refusal | null {
-  return unless(isSo, { rule: "invalid", field, problem });
+export function valid(condition: boolean, field: string, problem: string): Refusal | null {
+  return unless(condition, { rule: "invalid", field, problem });
 }
 
 export function within(field: string, value: number, min: number, max: number): Refusal | null {
@@ -23,23 +23,23 @@ export function namedOnce(field: string, ids: readonly ProcessId[]): Refusal | n
   return valid(new Set(ids).size === ids.length, field, "named-twice");
 }
 
-export function known(process: ProcessId, { core }: Insides): Refusal | null {
+export function known(process: ProcessId, { core }: SimContext): Refusal | null {
   return unless((core.cells.get(process)?.state ?? "absent") !== "absent", { rule: "unknown-process", process });
 }
 
 /** Requires a member's machine, whether or not it has been spawned. */
-export function machine(process: ProcessId, { core }: Insides): Refusal | null {
+export function machine(process: ProcessId, { core }: SimContext): Refusal | null {
   return unless(core.cells.get(process)?.spec.kind === "member", { rule: "unknown-process", process });
 }
 
-export function member(process: ProcessId, world: Insides): Refusal | null {
+export function member(process: ProcessId, world: SimContext): Refusal | null {
   return known(process, world) ?? unless(machine(process, world) === null, { rule: "not-a-member", process });
 }
 
-export function memberThatIsUp(process: ProcessId, world: Insides): Refusal | null {
+export function memberIsUp(process: ProcessId, world: SimContext): Refusal | null {
   return member(process, world) ?? unless(!isDown(world.core.cell(process).state), { rule: "member-down", process });
 }
 
-export function up(process: ProcessId, world: Insides): Refusal | null {
+export function up(process: ProcessId, world: SimContext): Refusal | null {
   return known(process, world) ?? unless(isUp(world.core.cell(process)), { rule: "already-down", process });
 }

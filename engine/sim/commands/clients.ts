@@ -1,7 +1,7 @@
 /** Commands addressed to clients. The simulator only forwards them. */
 import type { ConsoleInput, ProcessId, Refusal } from "../command.ts";
-import type { Insides } from "../insides.ts";
-import { memberThatIsUp, unless, valid } from "./checks.ts";
+import type { SimContext } from "../insides.ts";
+import { memberIsUp, unless, valid } from "./checks.ts";
 import type { Handlers } from "./entry.ts";
 
 declare module "../command.ts" {
@@ -25,52 +25,51 @@ declare module "../command.ts" {
 export const VALUE_LENGTH_MAX = 1_000;
 /** Larger than etcd's request size limit. */
 export const CONSOLE_TEXT_MAX = 4_000_000;
-export const CONSOLE_WORDS_MAX = 10_000;
+export const CONSOLE_ARGS_MAX = 10_000;
 
 export const CLIENTS = {
   write: {
     check: ({ client, member, value }, world) =>
-      canBeAsked(client, member, world) ??
+      clientIsReady(client, member, world) ??
       valid(value.length > 0, "value", "empty") ??
       valid(value.length <= VALUE_LENGTH_MAX, "value", "too-long"),
     carryOut: (command, { machines }) => machines.ask(command.client, command),
   },
   read: {
-    check: ({ client, member }, world) => canBeAsked(client, member, world),
+    check: ({ client, member }, world) => clientIsReady(client, member, world),
     carryOut: (command, { machines }) => machines.ask(command.client, command),
   },
   console: {
-    check: ({ client, input }, world) => canBeAsked(client, null, world) ?? isShort(input),
+    check: ({ client, input }, world) => clientIsReady(client, null, world) ?? withinSizeLimits(input),
     carryOut: (command, { machines }) => machines.ask(command.client, command),
   },
   "hold-back": {
-    check: ({ client }, world) => canBeAsked(client, null, world),
+    check: ({ client }, world) => clientIsReady(client, null, world),
     carryOut: (command, { machines }) => machines.ask(command.client, command),
   },
   "step-client": {
-    check: ({ client }, world) => canBeAsked(client, null, world),
+    check: ({ client }, world) => clientIsReady(client, null, world),
     carryOut: (command, { machines }) => machines.ask(command.client, command),
   },
   fence: {
-    check: ({ process }, world) => canBeAsked(process, null, world),
+    check: ({ process }, world) => clientIsReady(process, null, world),
     carryOut: (command, { machines }) => machines.ask(command.process, command),
   },
 } as const satisfies Partial<Handlers>;
 
 /** @param at the member that the request must go to, or null for any */
-function canBeAsked(process: ProcessId, at: ProcessId | null, world: Insides): Refusal | null {
+function clientIsReady(process: ProcessId, at: ProcessId | null, world: SimContext): Refusal | null {
   const cell = world.core.cells.get(process);
   if (cell === undefined) return { rule: "unknown-process", process };
   if (cell.spec.kind !== "client") return { rule: "not-a-client", process };
-  const problem = at === null ? null : memberThatIsUp(at, world);
+  const problem = at === null ? null : memberIsUp(at, world);
   return problem ?? unless(cell.state === "running", { rule: "already-down", process });
 }
 
-function isShort(input: ConsoleInput): Refusal | null {
+function withinSizeLimits(input: ConsoleInput): Refusal | null {
   const texts = input.do === "run" ? [...input.args, input.stdin ?? ""] : "text" in input ? [input.text] : [];
   const length = texts.reduce((sum, typed) => sum + typed.length, 0);
   return (
-    valid(texts.length <= CONSOLE_WORDS_MAX, "args", "too-many") ??
-    valid(length <= CONSOLE_TEXT_MAX, "text", "too-long")
+    valid(texts.length <= CONSOLE_ARGS_MAX, "args", "too-many") ?? valid(length <= CONSOLE_TEXT_MAX, "text", "too-long")
   );
 }

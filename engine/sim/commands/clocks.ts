@@ -23,7 +23,7 @@ export const CLOCKS = {
       cell.clock.drift(core.now, driftPpm);
       cell.clock.jump(jumpUs);
       if (cell.state === "running") machines.setWake(cell, cell.wakeAwake);
-      core.tell(cell, { type: "clock", driftPpm, jumpUs });
+      core.emit(cell, { type: "clock", driftPpm, jumpUs });
     },
     combine(active, process) {
       const [largest] = active.toSorted((a, b) => Math.abs(b.driftPpm) - Math.abs(a.driftPpm));

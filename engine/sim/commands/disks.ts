@@ -2,7 +2,7 @@
 import { present } from "../../base/assert.ts";
 import { isDown } from "../cell.ts";
 import type { ProcessId, Refusal } from "../command.ts";
-import type { Insides } from "../insides.ts";
+import type { SimContext } from "../insides.ts";
 import { member, unless, within } from "./checks.ts";
 import type { Handlers } from "./entry.ts";
 import { FSYNC_MAX } from "./ranges.ts";
@@ -26,18 +26,18 @@ export const DISKS = {
     carryOut({ process, quality }, { core, machines }) {
       const cell = core.cell(process);
       cell.diskQuality = quality;
-      core.tell(cell, { type: "disk", quality });
-      machines.hastenSyncs(cell);
+      core.emit(cell, { type: "disk", quality });
+      machines.shortenSyncs(cell);
     },
     combine: (active, process, quality) =>
       active.toSorted((a, b) => b.quality.fsyncMax - a.quality.fsyncMax)[0] ?? { type: "disk", process, quality },
   },
   wipe: {
-    check: ({ process }, world) => memberThatIsDown(process, world),
+    check: ({ process }, world) => memberIsDown(process, world),
     carryOut({ process }, { core }) {
       const cell = core.cell(process);
       cell.disk.wipe();
-      core.tell(cell, { type: "wiped" });
+      core.emit(cell, { type: "wiped" });
     },
     notes: { wiped: "harm" },
   },
@@ -45,7 +45,7 @@ export const DISKS = {
     check({ process, back }, world) {
       const bytes = world.core.cells.get(process)?.disk.read().at(-1)?.bytes.length ?? 0;
       return (
-        memberThatIsDown(process, world) ??
+        memberIsDown(process, world) ??
         within("back", back, 1, Number.MAX_SAFE_INTEGER) ??
         unless(back <= bytes, { rule: "disk-too-short", process, bytes })
       );
@@ -56,12 +56,12 @@ export const DISKS = {
       const offset = file.bytes.length - back;
       const bit = cell.diskRng.below(8);
       cell.disk.flip(file.name, offset, bit);
-      core.tell(cell, { type: "corrupted", file: file.name, offset, bit });
+      core.emit(cell, { type: "corrupted", file: file.name, offset, bit });
     },
     notes: { corrupted: "harm" },
   },
 } as const satisfies Partial<Handlers>;
 
-function memberThatIsDown(process: ProcessId, world: Insides): Refusal | null {
+function memberIsDown(process: ProcessId, world: SimContext): Refusal | null {
   return member(process, world) ?? unless(isDown(world.core.cell(process).state), { rule: "must-be-down", process });
 }

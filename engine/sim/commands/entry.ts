@@ -5,16 +5,16 @@
 import type { GenericSchema } from "valibot";
 import type { Command, CommandOf, Commands, CommandType, DiskQuality, ProcessId, Refusal } from "../command.ts";
 import type { AnyEvent } from "../events.ts";
-import type { Insides } from "../insides.ts";
+import type { SimContext } from "../insides.ts";
 import type { Meaning } from "../meaning.ts";
 import type { Act, RandomFault } from "./random-fault.ts";
 
 /** The part of a command that a simulation runs. */
-export interface Handler<Given> {
+export interface CommandHandler<Given> {
   /** Returns why the command is invalid in the current state, or null. Must have no side effects. */
-  check(command: Given, world: Insides): Refusal | null;
+  check(command: Given, world: SimContext): Refusal | null;
   /** Executes the command. Called only after `check` has returned null. */
-  carryOut(command: Given, world: Insides): void;
+  carryOut(command: Given, world: SimContext): void;
   /**
    * For a lasting fault on one process: returns the command that puts all the `active` faults of this type into effect,
    * or that repairs the process if there are none. Scenarios use it to stack faults and to end them.
@@ -41,11 +41,11 @@ export interface Metadata<Type extends CommandType> {
   /** Random fault generators for fuzzing, keyed by the name used in reports, or the reason why there are none. */
   readonly storms: Readonly<Record<string, Act>> | string;
   /** Returns the commands that repair this fault at the end of a fuzz run's fault phase. */
-  readonly calm?: (storm: RandomFault) => readonly Command[];
+  readonly calm?: (fuzz: RandomFault) => readonly Command[];
   /** UI strings by dictionary key: the command's title and the messages for its notes. */
   readonly words: Readonly<Record<`command.${Type}`, Localized> & Record<string, Localized>>;
 }
 
 /** Metadata may also be written inline with its handler. It is then bundled into the workers. */
-export type Handlers = { readonly [Type in CommandType]: Handler<CommandOf<Type>> & Partial<Metadata<Type>> };
+export type Handlers = { readonly [Type in CommandType]: CommandHandler<CommandOf<Type>> & Partial<Metadata<Type>> };
 export type MetadataTable = { readonly [Type in CommandType]: Metadata<Type> };

@@ -4,15 +4,15 @@ import type { Meanings } from "../meaning.ts";
 import { CLIENTS } from "./clients.ts";
 import { CLOCKS } from "./clocks.ts";
 import { DISKS } from "./disks.ts";
-import type { Handler, Handlers } from "./entry.ts";
-import { LIFE } from "./life.ts";
+import type { CommandHandler, Handlers } from "./entry.ts";
+import { LIFECYCLE } from "./life.ts";
 import { LINKS } from "./links.ts";
 import { MEMBERS } from "./members.ts";
 import { MESSAGES } from "./messages.ts";
 import { OUTSIDE } from "./outside.ts";
 
 export const HANDLERS = {
-  ...LIFE,
+  ...LIFECYCLE,
   ...CLIENTS,
   ...LINKS,
   ...DISKS,
@@ -22,13 +22,13 @@ export const HANDLERS = {
   ...OUTSIDE,
 } as const satisfies Handlers;
 
-export function handlerOf({ type }: Command): Handler<Command> {
+export function handlerOf({ type }: Command): CommandHandler<Command> {
   return HANDLERS[type];
 }
 
 /** The events that commands show as notes. */
 export function commandNotes(): Meanings {
   return Object.fromEntries(
-    Object.values<Handler<Command>>(HANDLERS).flatMap(({ notes = {} }) => Object.entries(notes)),
+    Object.values<CommandHandler<Command>>(HANDLERS).flatMap(({ notes = {} }) => Object.entries(notes)),
   );
 }

@@ -20,12 +20,12 @@ declare module "../command.ts" {
   }
 }
 
-export const LIFE = {
+export const LIFECYCLE = {
   crash: {
     check: ({ process }, world) => up(process, world),
     carryOut({ process }, { core, machines }) {
       const cell = core.cell(process);
-      core.tell(cell, { type: "crashed", lostBytes: machines.goDown(cell, "crashed") });
+      core.emit(cell, { type: "crashed", lostBytes: machines.goDown(cell, "crashed") });
     },
     combine: (active, process) => active[0] ?? { type: "restart", process },
     notes: { crashed: "harm" },
@@ -42,7 +42,7 @@ export const LIFE = {
       const cell = core.cell(process);
       cell.state = "paused";
       cell.clock.pause(core.now);
-      core.tell(cell, { type: "paused" });
+      core.emit(cell, { type: "paused" });
     },
     combine: (active, process) => active[0] ?? { type: "resume", process },
     notes: { paused: "harm" },

@@ -1,7 +1,7 @@
 /** Network commands: partition, cut and heal links, and change their latency and loss. */
 import { MILLION } from "../../base/units.ts";
 import type { LinkEnds, LinkQuality, ProcessId, Refusal } from "../command.ts";
-import type { Insides } from "../insides.ts";
+import type { SimContext } from "../insides.ts";
 import { each, known, namedOnce, unless, valid, within } from "./checks.ts";
 import type { Handlers } from "./entry.ts";
 import { LATENCY_MAX } from "./ranges.ts";
@@ -50,17 +50,17 @@ export const LINKS = {
     carryOut: (_, { traffic }) => traffic.mend(Array.from(traffic.network.all(), ({ from, to }) => ({ from, to }))),
   },
   network: {
-    check: ({ quality }) => isPossible(quality),
+    check: ({ quality }) => validQuality(quality),
     carryOut({ quality }, { core, traffic }) {
       traffic.network.setBetweenMembers(quality);
-      core.tell(null, { type: "network", quality });
+      core.emit(null, { type: "network", quality });
     },
   },
   link: {
-    check: ({ link, quality }, world) => exist([link], world) ?? isPossible(quality),
+    check: ({ link, quality }, world) => exist([link], world) ?? validQuality(quality),
     carryOut({ link, quality }, { core, traffic }) {
       traffic.network.link(link.from, link.to).quality = quality;
-      core.tell(null, { type: "link", link, quality });
+      core.emit(null, { type: "link", link, quality });
     },
   },
 } as const satisfies Partial<Handlers>;
@@ -73,7 +73,7 @@ export function linksAcross(groups: readonly (readonly ProcessId[])[]): LinkEnds
   return groups.flatMap((group) => groups.flatMap((other) => (other === group ? [] : between(group, other))));
 }
 
-function exist(links: readonly LinkEnds[], { core: { cells } }: Insides): Refusal | null {
+function exist(links: readonly LinkEnds[], { core: { cells } }: SimContext): Refusal | null {
   return (
     valid(links.length > 0, "links", "empty") ??
     each(links, ({ from, to }) =>
@@ -82,11 +82,11 @@ function exist(links: readonly LinkEnds[], { core: { cells } }: Insides): Refusa
   );
 }
 
-function anyCut(links: readonly LinkEnds[], { traffic }: Insides): Refusal | null {
+function anyCut(links: readonly LinkEnds[], { traffic }: SimContext): Refusal | null {
   return links.some((link) => traffic.network.isCut(link)) ? null : { rule: "nothing-to-mend" };
 }
 
-function isPossible(quality: LinkQuality): Refusal | null {
+function validQuality(quality: LinkQuality): Refusal | null {
   const chances = ["lossPerMillion", "duplicatePerMillion", "reorderPerMillion"] as const;
   return (
     within("latencyMin", quality.latencyMin, 1, LATENCY_MAX) ??

@@ -1,7 +1,7 @@
 /** Commands addressed to members. The simulator only forwards them. */
 import { isUp } from "../cell.ts";
 import { BROKEN_RULES } from "../command.ts";
-import { each, machine, memberThatIsUp, namedOnce, valid } from "./checks.ts";
+import { each, machine, memberIsUp, namedOnce, valid } from "./checks.ts";
 import type { Handlers } from "./entry.ts";
 
 declare module "../command.ts" {
@@ -13,20 +13,20 @@ declare module "../command.ts" {
     /** Changes the settings of all members. */
     settings: { settings: Settings };
     /** The member proposes a membership change. Empty `steps` leaves a joint configuration. */
-    membership: { member: ProcessId; transition: Transition; steps: readonly MembershipStep[] };
+    membership: { member: ProcessId; transition: MembershipTransition; steps: readonly MembershipStep[] };
   }
 }
 
 export const TRANSITIONS = ["auto", "implicit", "explicit"] as const;
-export type Transition = (typeof TRANSITIONS)[number];
+export type MembershipTransition = (typeof TRANSITIONS)[number];
 
 export const MEMBERS = {
   transfer: {
-    check: ({ to }, world) => memberThatIsUp(to, world),
+    check: ({ to }, world) => memberIsUp(to, world),
     carryOut: (command, { machines }) => machines.ask(command.to, command),
   },
   snapshot: {
-    check: ({ process }, world) => memberThatIsUp(process, world),
+    check: ({ process }, world) => memberIsUp(process, world),
     carryOut: (command, { machines }) => machines.ask(command.process, command),
   },
   settings: {
@@ -36,7 +36,7 @@ export const MEMBERS = {
       each(broken, (rule) => valid(BROKEN_RULES.includes(rule), "broken", "unknown")),
     carryOut(command, { core, machines }) {
       core.settings = command.settings;
-      core.tell(null, { type: "settings", settings: command.settings });
+      core.emit(null, { type: "settings", settings: command.settings });
       for (const cell of core.cells.values())
         if (cell.spec.kind === "member" && isUp(cell)) machines.ask(cell.id, command);
     },
@@ -44,7 +44,7 @@ export const MEMBERS = {
   membership: {
     check({ member, steps }, world) {
       const ids = steps.map(({ id }) => id);
-      return memberThatIsUp(member, world) ?? each(ids, (id) => machine(id, world)) ?? namedOnce("steps", ids);
+      return memberIsUp(member, world) ?? each(ids, (id) => machine(id, world)) ?? namedOnce("steps", ids);
     },
     carryOut: (command, { machines }) => machines.ask(command.member, command),
   },

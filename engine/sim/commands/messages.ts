@@ -1,8 +1,8 @@
 /** Commands that hold, drop or duplicate one message. As in TCP, held or lost data blocks the data behind it. */
 import type { Micros } from "../../base/units.ts";
-import type { Cell, Pending } from "../cell.ts";
+import type { SimProcess, Pending } from "../cell.ts";
 import type { MessageId, Refusal } from "../command.ts";
-import type { Insides } from "../insides.ts";
+import type { SimContext } from "../insides.ts";
 import { unless } from "./checks.ts";
 import type { Handlers } from "./entry.ts";
 
@@ -22,49 +22,49 @@ declare module "../command.ts" {
 export const MESSAGES = {
   hold: {
     check: ({ message }, world) =>
-      inReach(message, world) ?? unless(!world.traffic.held.has(message), { rule: "message-is-held", message }),
+      interceptable(message, world) ?? unless(!world.traffic.held.has(message), { rule: "message-is-held", message }),
     carryOut({ message }, { core, traffic }) {
       const event = traffic.message(message);
       traffic.held.set(message, { ...event });
       event.live = false;
-      core.tell(event.from, { type: "held", message });
+      core.emit(event.from, { type: "held", message });
       if (event.kind === "segment") traffic.connections.held(event);
     },
   },
   release: {
     check: ({ message }, world) =>
-      inReach(message, world) ?? unless(world.traffic.held.has(message), { rule: "message-not-held", message }),
+      interceptable(message, world) ?? unless(world.traffic.held.has(message), { rule: "message-not-held", message }),
     carryOut({ message }, world) {
       const { traffic } = world;
       const event = traffic.message(message);
       traffic.held.delete(message);
-      if (event.kind === "segment") traffic.connections.letGo(event);
+      if (event.kind === "segment") traffic.connections.released(event);
       else traffic.release(event, arrival(event, world));
     },
   },
   drop: {
-    check: ({ message }, world) => inReach(message, world),
+    check: ({ message }, world) => interceptable(message, world),
     carryOut: ({ message, swallow }, { traffic }) => traffic.drop(message, swallow === true),
   },
   duplicate: {
     check: ({ message }, world) =>
-      inReach(message, world) ??
+      interceptable(message, world) ??
       unless(world.traffic.message(message).kind === "datagram", { rule: "message-on-connection", message }),
     carryOut({ message }, world) {
       const event = world.traffic.message(message);
-      world.traffic.datagram(event.from as Cell, event.cell, event.body, arrival(event, world), null, message);
+      world.traffic.datagram(event.from as SimProcess, event.cell, event.body, arrival(event, world), null, message);
     },
   },
 } as const satisfies Partial<Handlers>;
 
 /** Checks that the message can be intercepted. On a connection, only data segments can. */
-function inReach(message: MessageId, { traffic }: Insides): Refusal | null {
+function interceptable(message: MessageId, { traffic }: SimContext): Refusal | null {
   const state = traffic.messageState(message);
   if (state === "gone") return { rule: "no-such-message", message };
   return unless(state !== "on-connection", { rule: "message-on-connection", message });
 }
 
 /** The arrival time of the message if it were sent now. */
-function arrival({ from, cell }: Pending, { core, traffic }: Insides): Micros {
-  return core.now + traffic.link(from as Cell, cell).latency();
+function arrival({ from, cell }: Pending, { core, traffic }: SimContext): Micros {
+  return core.now + traffic.link(from as SimProcess, cell).latency();
 }

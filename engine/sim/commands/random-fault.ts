@@ -4,11 +4,11 @@
  */
 import type { Rng } from "../../base/rng.ts";
 import type { Micros } from "../../base/units.ts";
-import type { CellState } from "../cell.ts";
+import type { LifecycleState } from "../cell.ts";
 import type { Command, DiskQuality, LinkQuality, MessageId, ProcessId, Settings } from "../command.ts";
 
 export interface RandomFaultContext {
-  stateOf(id: ProcessId): CellState | null;
+  stateOf(id: ProcessId): LifecycleState | null;
   readonly messages: MessageId;
 }
 
@@ -19,7 +19,7 @@ export interface Act {
   readonly always?: true;
   /** Lock fuzzing skips it: it repairs a fault, needs Raft, or picks a message by its number. */
   readonly clusterOnly?: true;
-  readonly commands: (storm: RandomFault, world: RandomFaultContext) => readonly Command[];
+  readonly commands: (fuzz: RandomFault, world: RandomFaultContext) => readonly Command[];
 }
 
 export interface RandomFault {

@@ -28,14 +28,14 @@ export function linkEnds() {
 }
 
 export function linkQuality() {
-  const [latency, rng] = [integer(1, LATENCY_MAX), integer(0, MILLION)];
+  const [latency, probability] = [integer(1, LATENCY_MAX), integer(0, MILLION)];
   return v.pipe(
     v.strictObject({
       latencyMin: latency,
       latencyMax: latency,
-      lossPerMillion: rng,
-      duplicatePerMillion: rng,
-      reorderPerMillion: rng,
+      lossPerMillion: probability,
+      duplicatePerMillion: probability,
+      reorderPerMillion: probability,
     }),
     v.check(({ latencyMin, latencyMax }) => latencyMin <= latencyMax),
   );

@@ -5,14 +5,14 @@ import { HANDLERS } from "./handlers.ts";
 import { CLIENTS_METADATA } from "./metadata/clients.ts";
 import { CLOCKS_METADATA } from "./metadata/clocks.ts";
 import { DISKS_METADATA } from "./metadata/disks.ts";
-import { LIFE_METADATA } from "./metadata/life.ts";
+import { LIFECYCLE_METADATA } from "./metadata/life.ts";
 import { LINKS_METADATA } from "./metadata/links.ts";
 import { MEMBERS_METADATA } from "./metadata/members.ts";
 import { MESSAGES_METADATA } from "./metadata/messages.ts";
 import { OUTSIDE_METADATA } from "./metadata/outside.ts";
 
 const METADATA = {
-  ...LIFE_METADATA,
+  ...LIFECYCLE_METADATA,
   ...CLIENTS_METADATA,
   ...LINKS_METADATA,
   ...DISKS_METADATA,

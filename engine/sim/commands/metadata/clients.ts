@@ -3,7 +3,7 @@ import * as v from "valibot";
 import type { MetadataTable } from "../entry.ts";
 import { list, processId, text } from "../ranges.ts";
 import { pick } from "../random-fault.ts";
-import { VALUE_LENGTH_MAX, CONSOLE_TEXT_MAX, CONSOLE_WORDS_MAX } from "../clients.ts";
+import { VALUE_LENGTH_MAX, CONSOLE_TEXT_MAX, CONSOLE_ARGS_MAX } from "../clients.ts";
 
 export const CLIENTS_METADATA = {
   write: {
@@ -30,7 +30,7 @@ export const CLIENTS_METADATA = {
         v.strictObject({ do: v.picklist(["line", "type"]), text: text(CONSOLE_TEXT_MAX) }),
         v.strictObject({
           do: v.literal("run"),
-          args: list(text(CONSOLE_TEXT_MAX), CONSOLE_WORDS_MAX),
+          args: list(text(CONSOLE_TEXT_MAX), CONSOLE_ARGS_MAX),
           stdin: v.nullable(text(CONSOLE_TEXT_MAX)),
         }),
         v.strictObject({ do: v.picklist(["eof", "interrupt"]) }),

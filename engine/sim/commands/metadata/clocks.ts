@@ -12,14 +12,14 @@ export const CLOCKS_METADATA = {
     storms: {
       "clock-drift": {
         weight: 2,
-        commands: (storm) => [clock(someMember(storm), storm.rng.between(...storm.driftPpm), 0)],
+        commands: (fuzz) => [clock(someMember(fuzz), fuzz.rng.between(...fuzz.driftPpm), 0)],
       },
       "clock-jump": {
         weight: 1,
-        commands: (storm) => [clock(someMember(storm), 0, storm.rng.between(-storm.jumpMax, storm.jumpMax) * SECOND)],
+        commands: (fuzz) => [clock(someMember(fuzz), 0, fuzz.rng.between(-fuzz.jumpMax, fuzz.jumpMax) * SECOND)],
       },
     },
-    calm: (storm) => allMembers(storm).map((process) => clock(process, 0, 0)),
+    calm: (fuzz) => allMembers(fuzz).map((process) => clock(process, 0, 0)),
     words: {
       "command.clock": ["Change its clock", "更改时钟"],
       "note.clock": ["The clock of {process} was changed.", "{process} 的时钟已改变。"],

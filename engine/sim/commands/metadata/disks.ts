@@ -9,10 +9,10 @@ export const DISKS_METADATA = {
   disk: {
     range: { process: processId(), quality: diskQuality() },
     storms: {
-      disk: { weight: 3, commands: (storm) => [{ type: "disk", process: someMember(storm), quality: badDisk(storm) }] },
+      disk: { weight: 3, commands: (fuzz) => [{ type: "disk", process: someMember(fuzz), quality: badDisk(fuzz) }] },
     },
-    calm: (storm) =>
-      allMembers(storm).map((process) => ({ type: "disk", process, quality: { ...storm.disk, tornWrites: true } })),
+    calm: (fuzz) =>
+      allMembers(fuzz).map((process) => ({ type: "disk", process, quality: { ...fuzz.disk, tornWrites: true } })),
     words: { "command.disk": ["Change its disk's speed", "更改磁盘速度"] },
   },
   wipe: {

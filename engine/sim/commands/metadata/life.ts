@@ -5,14 +5,14 @@ import type { MetadataTable } from "../entry.ts";
 import { processId, text } from "../ranges.ts";
 import { allMembers, pick, someMember, type RandomFault, type RandomFaultContext } from "../random-fault.ts";
 
-export const LIFE_METADATA = {
+export const LIFECYCLE_METADATA = {
   crash: {
     range: { process: processId() },
     phrases: { "crash MEMBER | kill MEMBER | kill -9 MEMBER | stop MEMBER | take down MEMBER": { type: "crash" } },
     storms: {
-      crash: { weight: 4, always: true, commands: (storm) => [{ type: "crash", process: someMember(storm) }] },
+      crash: { weight: 4, always: true, commands: (fuzz) => [{ type: "crash", process: someMember(fuzz) }] },
     },
-    calm: (storm) => [...allMembers(storm), ...storm.clients].map((process) => ({ type: "restart", process })),
+    calm: (fuzz) => [...allMembers(fuzz), ...fuzz.clients].map((process) => ({ type: "restart", process })),
     words: {
       "command.crash": ["Crash", "宕机"],
       "note.crashed": [
@@ -31,8 +31,8 @@ export const LIFE_METADATA = {
   pause: {
     range: { process: processId() },
     phrases: { "pause MEMBER | freeze MEMBER | suspend MEMBER | hang MEMBER": { type: "pause" } },
-    storms: { pause: { weight: 3, commands: (storm) => [{ type: "pause", process: someMember(storm) }] } },
-    calm: (storm) => allMembers(storm).map((process) => ({ type: "resume", process })),
+    storms: { pause: { weight: 3, commands: (fuzz) => [{ type: "pause", process: someMember(fuzz) }] } },
+    calm: (fuzz) => allMembers(fuzz).map((process) => ({ type: "resume", process })),
     words: {
       "command.pause": ["Pause", "停顿"],
       "note.paused": ["{process} is paused: it neither hears nor answers.", "{process} 停顿：既不接收也不答复。"],
@@ -47,7 +47,7 @@ export const LIFE_METADATA = {
         weight: 4,
         clusterOnly: true,
         always: true,
-        commands: (storm) => [{ type: "resume", process: someMember(storm) }],
+        commands: (fuzz) => [{ type: "resume", process: someMember(fuzz) }],
       },
     },
     words: {

@@ -14,22 +14,22 @@ export const LINKS_METADATA = {
   partition: {
     range: { groups: list(list(processId(), PROCESSES_MAX), 16) },
     storms: {
-      partition: { weight: 3, commands: (storm) => [{ type: "partition", groups: twoGroups(storm) }] },
-      "partition-one-way": { weight: 2, commands: (storm) => [{ type: "cut", links: between(...twoGroups(storm)) }] },
+      partition: { weight: 3, commands: (fuzz) => [{ type: "partition", groups: twoGroups(fuzz) }] },
+      "partition-one-way": { weight: 2, commands: (fuzz) => [{ type: "cut", links: between(...twoGroups(fuzz)) }] },
       isolate: { weight: 2, commands: isolate },
     },
     words: { "command.partition": ["Split the cluster", "分割集群"] },
   },
   cut: {
     range: { links: list(linkEnds(), LINKS_MAX) },
-    storms: { cut: { weight: 3, commands: (storm) => [{ type: "cut", links: [someLink(storm)] }] } },
+    storms: { cut: { weight: 3, commands: (fuzz) => [{ type: "cut", links: [someLink(fuzz)] }] } },
     calm: () => [{ type: "heal" }],
     words: { "command.cut": ["Cut links", "切断链路"] },
   },
   mend: {
     range: { links: list(linkEnds(), LINKS_MAX) },
     storms: {
-      mend: { weight: 2, clusterOnly: true, commands: (storm) => [{ type: "mend", links: [someLink(storm)] }] },
+      mend: { weight: 2, clusterOnly: true, commands: (fuzz) => [{ type: "mend", links: [someLink(fuzz)] }] },
     },
     words: { "command.mend": ["Mend links", "修复链路"] },
   },
@@ -40,7 +40,7 @@ export const LINKS_METADATA = {
   },
   network: {
     range: { quality: linkQuality() },
-    storms: { network: { weight: 3, commands: (storm) => [{ type: "network", quality: badNetwork(storm) }] } },
+    storms: { network: { weight: 3, commands: (fuzz) => [{ type: "network", quality: badNetwork(fuzz) }] } },
     calm: ({ network }) => [{ type: "network", quality: { ...network, lossPerMillion: 0 } }],
     words: { "command.network": ["Change the network", "更改网络"] },
   },
@@ -49,8 +49,8 @@ export const LINKS_METADATA = {
     storms: {
       link: {
         weight: 2,
-        commands: (storm) => [
-          { type: "link", link: { from: someMember(storm), to: someMember(storm) }, quality: badNetwork(storm) },
+        commands: (fuzz) => [
+          { type: "link", link: { from: someMember(fuzz), to: someMember(fuzz) }, quality: badNetwork(fuzz) },
         ],
       },
     },
@@ -58,9 +58,9 @@ export const LINKS_METADATA = {
   },
 } as const satisfies Partial<MetadataTable>;
 
-function isolate(storm: RandomFault): readonly Command[] {
-  const alone = someMember(storm);
-  return [{ type: "partition", groups: [[alone], [...storm.members, ...storm.clients].filter((id) => id !== alone)] }];
+function isolate(fuzz: RandomFault): readonly Command[] {
+  const alone = someMember(fuzz);
+  return [{ type: "partition", groups: [[alone], [...fuzz.members, ...fuzz.clients].filter((id) => id !== alone)] }];
 }
 
 function twoGroups({ rng, members, clients }: RandomFault): [ProcessId[], ProcessId[]] {

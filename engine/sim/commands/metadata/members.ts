@@ -12,7 +12,7 @@ import {
 import type { MetadataTable } from "../entry.ts";
 import { list, processId } from "../ranges.ts";
 import { pick, someMember, type RandomFault } from "../random-fault.ts";
-import { type Transition, TRANSITIONS } from "../members.ts";
+import { type MembershipTransition, TRANSITIONS } from "../members.ts";
 
 export const MEMBERS_METADATA = {
   transfer: {
@@ -23,7 +23,7 @@ export const MEMBERS_METADATA = {
       },
     },
     storms: {
-      transfer: { weight: 3, clusterOnly: true, commands: (storm) => [{ type: "transfer", to: someMember(storm) }] },
+      transfer: { weight: 3, clusterOnly: true, commands: (fuzz) => [{ type: "transfer", to: someMember(fuzz) }] },
     },
     words: { "command.transfer": ["Hand leadership over to it", "把领导权移交给它"] },
   },
@@ -33,7 +33,7 @@ export const MEMBERS_METADATA = {
       snapshot: {
         weight: 2,
         clusterOnly: true,
-        commands: (storm) => [{ type: "snapshot", process: someMember(storm) }],
+        commands: (fuzz) => [{ type: "snapshot", process: someMember(fuzz) }],
       },
     },
     words: { "command.snapshot": ["Take a snapshot", "生成快照"] },
@@ -54,7 +54,7 @@ export const MEMBERS_METADATA = {
         commands: ({ rng, settings }) => [{ type: "settings", settings: { ...settings, preVote: rng.below(2) === 0 } }],
       },
     },
-    calm: (storm) => [{ type: "settings", settings: calmSettings(storm) }],
+    calm: (fuzz) => [{ type: "settings", settings: recoverySettings(fuzz) }],
     words: { "command.settings": ["Change the members' settings", "更改成员设置"] },
   },
   membership: {
@@ -71,11 +71,11 @@ export const MEMBERS_METADATA = {
       promote: {
         weight: 2,
         clusterOnly: true,
-        commands: (storm) => storm.spawned.map((id) => membership(someMember(storm), [{ operation: "add-voter", id }])),
+        commands: (fuzz) => fuzz.spawned.map((id) => membership(someMember(fuzz), [{ operation: "add-voter", id }])),
       },
       "remove-member": { weight: 1, clusterOnly: true, commands: removeMember },
       replace: { weight: 2, clusterOnly: true, commands: replaceMember },
-      "leave-joint": { weight: 2, clusterOnly: true, commands: (storm) => [membership(someMember(storm), [])] },
+      "leave-joint": { weight: 2, clusterOnly: true, commands: (fuzz) => [membership(someMember(fuzz), [])] },
     },
     words: { "command.membership": ["Change the membership", "变更成员"] },
   },
@@ -85,12 +85,16 @@ export const MEMBERS_METADATA = {
  * The initial settings. The final recovery phase turns on PreVote if a member was removed and nothing else protects the
  * leader: a member unaware of its removal campaigns forever and deposes every leader (thesis §4.2.3).
  */
-function calmSettings({ settings, removed, isOver }: RandomFault): Settings {
+function recoverySettings({ settings, removed, isOver }: RandomFault): Settings {
   const unguarded = removed.length > 0 && !settings.preVote && !settings.checkQuorum;
   return unguarded && isOver ? { ...settings, preVote: true } : settings;
 }
 
-function membership(member: ProcessId, steps: readonly MembershipStep[], transition: Transition = "auto"): Command {
+function membership(
+  member: ProcessId,
+  steps: readonly MembershipStep[],
+  transition: MembershipTransition = "auto",
+): Command {
   return { type: "membership", member, transition, steps };
 }
 
@@ -112,16 +116,16 @@ function removable({ rng, members, removed }: RandomFault): ProcessId | null {
   return id;
 }
 
-function removeMember(storm: RandomFault): readonly Command[] {
-  const id = removable(storm);
-  return id === null ? [] : [membership(pick(storm.rng, storm.members), [{ operation: "remove", id }])];
+function removeMember(fuzz: RandomFault): readonly Command[] {
+  const id = removable(fuzz);
+  return id === null ? [] : [membership(pick(fuzz.rng, fuzz.members), [{ operation: "remove", id }])];
 }
 
 /** Two simultaneous changes use a joint configuration, which ends automatically or on `leave-joint`. */
-function replaceMember(storm: RandomFault): readonly Command[] {
-  const { rng, members, spawned } = storm;
+function replaceMember(fuzz: RandomFault): readonly Command[] {
+  const { rng, members, spawned } = fuzz;
   const joins = spawned.at(-1);
-  const leaves = joins === undefined ? null : removable(storm);
+  const leaves = joins === undefined ? null : removable(fuzz);
   if (joins === undefined || leaves === null) return [];
   const steps: readonly MembershipStep[] = [
     { operation: "add-voter", id: joins },

@@ -29,7 +29,7 @@ export const MESSAGES_METADATA = {
       drop: {
         weight: 2,
         clusterOnly: true,
-        commands: (storm, world) => [{ type: "drop", message: recent(storm, world) }],
+        commands: (fuzz, world) => [{ type: "drop", message: recent(fuzz, world) }],
       },
     },
     words: { "command.drop": ["Drop a message", "丢弃消息"] },
@@ -40,7 +40,7 @@ export const MESSAGES_METADATA = {
       duplicate: {
         weight: 2,
         clusterOnly: true,
-        commands: (storm, world) => [{ type: "duplicate", message: recent(storm, world) }],
+        commands: (fuzz, world) => [{ type: "duplicate", message: recent(fuzz, world) }],
       },
     },
     words: { "command.duplicate": ["Send a message twice", "复制消息"] },
@@ -51,8 +51,8 @@ function recent({ rng }: RandomFault, world: RandomFaultContext): MessageId {
   return Math.max(1, world.messages - rng.below(10));
 }
 
-function holdSome(storm: RandomFault, world: RandomFaultContext): readonly Command[] {
-  const message = recent(storm, world);
-  storm.held.push(message);
+function holdSome(fuzz: RandomFault, world: RandomFaultContext): readonly Command[] {
+  const message = recent(fuzz, world);
+  fuzz.held.push(message);
   return [{ type: "hold", message }];
 }
