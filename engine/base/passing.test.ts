@@ -26,7 +26,7 @@ it("behaves like a Map under random adds and removals", () => {
   for (let id = 1; id <= 2_000; id += 1) {
     passing.add(id, id * 10);
     map.set(id, id * 10);
-    // As many go as come, in any order: empty places are closed up again and again.
+    // Adds and removals balance out, so the map is compacted repeatedly.
     while (rng.rng(500_000) || map.size > 60) {
       const gone = id - rng.below(80);
       expect(passing.take(gone)).toBe(map.get(gone));

@@ -6,7 +6,7 @@ import { RULES, type RuleName } from "./violation.ts";
 
 const ONE = [shown(1, 1)];
 
-/** For each rule a trace that breaks it, and nothing before it. */
+/** For each invariant, a trace that violates it first. */
 const BAD: Readonly<Record<RuleName, () => TraceBuilder>> = {
   "election-safety": () =>
     TraceBuilder.booted()

@@ -180,7 +180,7 @@ const request: fc.Arbitrary<StoreInput> = fc.oneof(
   ),
 );
 
-/** What a store that does one thing after the other answers: read off the states, not asked of the model's judgement. */
+/** The response of a sequential store, derived from the states and not from the model under test. */
 function answerOf(before: StoreState, after: StoreState, { method, body }: StoreInput): StoreOutput {
   const at = header(after.revision);
   const prevs = after === before ? [] : after.events.map(({ prevKv }) => prevKv);

@@ -14,7 +14,7 @@ import type { EtcdView } from "../systems/etcd/view.ts";
 import { applyPart } from "../trace/part.ts";
 import { maskedRun } from "./masked-run.ts";
 
-/** The page's kind of run. */
+/** A gateway session on an interactive `Run`, as the page uses it. */
 class Bench extends TestSession<Run> {
   static async start(): Promise<Bench> {
     const bench = new Bench(new Run(SPEC, [], 200, ALL_SYSTEMS));

@@ -261,7 +261,7 @@ describe("the library", () => {
   });
 
   it("reports an invalid option and a port in use", async () => {
-    await expect(startEtcd({ seed: -1 })).rejects.toThrow("A seed");
+    await expect(startEtcd({ seed: -1 })).rejects.toThrow("The seed must be a non-negative integer.");
     await expect(startEtcd({ members: 2, ports: [0] })).rejects.toThrow("2 ports");
     await expect(startEtcd({ ports: [0, Number(at.split(":")[1])] })).rejects.toThrow("is in use");
   });

@@ -123,8 +123,8 @@ describe("an invalid config", () => {
 describe("time", () => {
   it("cannot advance past the next timer", () => {
     const peer = follower();
-    expect(() => peer.tick(11)).toThrow(/ticks are taken/);
-    expect(() => peer.tick(0)).toThrow(/ticks are taken/);
+    expect(() => peer.tick(11)).toThrow(/ticks must be between 1 and/);
+    expect(() => peer.tick(0)).toThrow(/ticks must be between 1 and/);
   });
 
   it("§5.2: is due for a follower at its timeout, for a leader at its heartbeat", () => {

@@ -8,7 +8,7 @@
  * ```
  *
  * The indexes advance independently: `unstableFrom` when a write is reported durable, `inProgressTo` when a write is
- * passed to storage, and `commit` when the leader commits. With asynchronous storage `commit` may exceed the stable log.
+ * passed to storage, and `commit` when the leader commits. With asynchronous storage `commit` may be unstable.
  *
  * Entries are kept in one append-only array. A checkpoint shares it and stores its length, so truncating checkpointed
  * entries copies first. Compaction only moves an index, and the array is trimmed once half of it is unused, so the

@@ -29,7 +29,7 @@ function askedTooEarly(): Peer {
   return peer;
 }
 
-/** Of the heartbeats that are to be sent. */
+/** The contexts of the outgoing heartbeats. */
 function contextsOf(peer: Peer): readonly (string | null)[] {
   return peer.ready()?.send.flatMap((sent) => (sent.type === "Heartbeat" ? [sent.context] : [])) ?? [];
 }

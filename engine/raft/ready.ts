@@ -99,7 +99,7 @@ export function advance(peer: PeerState, done: Completion): void {
  * left for a later report (etcd MsgStorageAppendResp). A snapshot is committed state and is always accepted.
  */
 function handleWritten(peer: PeerState, written: Written): void {
-  assert(written.term <= peer.term, "a write was asked for in a term that is still to come");
+  assert(written.term <= peer.term, "a write report has a future term");
   if (written.last !== null) {
     if (written.term < peer.term)
       emit(peer, {

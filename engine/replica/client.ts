@@ -294,13 +294,13 @@ export class RegisterClient implements Process {
 
   #task(): Task {
     const task = this.#state.queue[0];
-    assert(task !== undefined, "the client is not idle");
+    assert(task !== undefined, "the client must have a request in progress");
     return task;
   }
 
   #connection(): { readonly id: ConnectionId; readonly member: ProcessId; readonly open: boolean } {
     const { connection } = this.#state;
-    assert(connection !== null, "the client has a connection");
+    assert(connection !== null, "the client must have a connection");
     return connection;
   }
 

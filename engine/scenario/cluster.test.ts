@@ -1,4 +1,4 @@
-/** Whole clusters, as a person drives them, seen through the view that the page gets. */
+/** Drives whole clusters with user commands and checks the view that the page receives. */
 import { describe, expect, it } from "vitest";
 import { present } from "../base/assert.ts";
 import { MS, SECOND } from "../base/units.ts";
@@ -342,7 +342,7 @@ describe("a read", () => {
       await cluster.write("new", other?.id ?? null);
       cluster.order({ type: "read", client: C1, member: paused, serializable: false });
       await cluster.go(50);
-      // It wakes up, cut off, and its ticks tell it that no time has passed.
+      // The leader resumes while partitioned, and by its ticks no time has passed.
       cluster.order({ type: "resume", process: paused });
       await cluster.go(100);
       return { read: cluster.client.reads.at(-1), violation: cluster.violation };

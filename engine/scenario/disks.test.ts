@@ -28,7 +28,7 @@ describe("the view of a member's disk", () => {
       { kind: "wal", name: "0000000000000000-0000000000000000.wal", firstIndex: 1, badBytes: 0 },
     ]);
     const [file] = filesOf(run);
-    // What moves the commit index only need not be synced.
+    // A write that changes only the commit index is not synced.
     expect(file?.durableBytes).toBeLessThanOrEqual(file?.bytes ?? 0);
     // The leader's empty entry, and the three.
     expect(file).toMatchObject({ lastIndex: 4, durableIndex: 4, records: { metadata: 1, entry: 4 } });
@@ -62,7 +62,7 @@ describe("the view of a member's disk", () => {
     expect(run.command({ type: "corrupt", process: N1, back: 40 })).toBeNull();
     const [file] = filesOf(run);
     expect(file?.badBytes).toBeGreaterThan(0);
-    // The crash took of what was not durable; a torn write leaves some of it.
+    // The crash discarded unsynced bytes, though a torn write may leave some.
     expect(file?.bytes).toBeGreaterThanOrEqual(before?.durableBytes ?? 0);
   });
 });

@@ -1,4 +1,4 @@
-/** A lab in a run: shown, gone back in, and gone on from a checkpoint like any other. */
+/** A lock lab can be viewed, rewound and resumed from a checkpoint like any other run. */
 import { describe, expect, it } from "vitest";
 import { SECOND } from "../base/units.ts";
 import { LAB_STORIES } from "../labs/all-stories.ts";
@@ -8,7 +8,7 @@ import { labRunConfig } from "./labs.ts";
 import { Run } from "./run.ts";
 import { ALL_SYSTEMS } from "./systems.ts";
 
-/** Each for something that a checkpoint has to keep. */
+/** Each case covers some state that a checkpoint must keep. */
 const chosen = [
   "three-clients-mended",
   "pause-open-write",

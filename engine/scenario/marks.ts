@@ -70,7 +70,7 @@ export function markMessages(
     after += 1;
     counts.clear();
     world.idleUntil(at);
-    assert(world.command(command, host) === null, "a record fits its run");
+    assert(world.command(command, host) === null, "a recorded command was rejected on replay");
   }
   return commands.map(({ n, at, command }) => {
     const mark = marks.get(messageIn(command));

@@ -23,7 +23,7 @@ function anew(spec: RunSpec, commands: readonly Told[]) {
   return present(retell(ALL_SYSTEMS, { spec, commands, at: SECOND, eventsMax: 100_000 }), "a short run");
 }
 
-/** Of two heartbeats on their way one is dropped; the other is held, copied and let go. */
+/** Drops one heartbeat in flight, and holds, duplicates and releases another. */
 async function meddled(): Promise<Run> {
   const run = new Run(SPEC);
   await run.advance(500 * MS);

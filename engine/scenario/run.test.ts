@@ -11,7 +11,7 @@ import { type RemoteHost, Run } from "./run.ts";
 
 const C1 = "c1" as ProcessId;
 
-/** A host as a worker is one: processes with their effects written down, and nothing but copies going in and out. */
+/** A host that behaves like a worker: it returns effects as data and copies everything in and out. */
 function copyingHost(): RemoteHost {
   const processes = new Map<ProcessId, RecordedProcess>();
   const make = (spec: ProcessSpec, rng: readonly number[]): RecordedProcess => {
@@ -199,7 +199,7 @@ describe("stepping back", () => {
 });
 
 describe("in a long run", () => {
-  /** Two hundred times as long as a checkpoint is due, with an election at its start only; and what it cost since. */
+  /** A run of 200 checkpoint intervals with one election, at its start, and a measure of the replay cost. */
   async function longRun() {
     let events = 0;
     const add = (): null => {
@@ -271,7 +271,7 @@ describe("a command in the past", () => {
     expect(run.hash).toBe(old.hash);
   });
 
-  /** The instants at which it is not what a run without checkpoints makes of the same record. */
+  /** The times at which the run differs from a replay of its record without checkpoints. */
   async function falseMoments(run: Run): Promise<number[]> {
     const found: number[] = [];
     const straight = new Run(run.spec, run.commands);

@@ -215,7 +215,7 @@ export class Run {
     await this.#live.world.runRound(remote);
     for (const process of remote.takeHung()) {
       const refusal = this.command({ type: "panic", process, message: "it did not answer in time", stack: "" });
-      assert(refusal === null || refusal.rule === "already-down", "a hung process can be ended");
+      assert(refusal === null || refusal.rule === "already-down", "failed to stop a hung process");
     }
   }
 
@@ -300,7 +300,7 @@ export class Run {
   /** Swaps the current branch with another and moves to the point where they diverge. */
   switchTo(branch: number): void {
     const chosen = this.branches[branch];
-    assert(chosen !== undefined, "a branch that exists");
+    assert(chosen !== undefined, "the branch does not exist");
     this.#dropUnrecorded();
     const head = positionOf(chosen);
     const divergence = divergenceOf(this.#commands, chosen.commands) ?? head;

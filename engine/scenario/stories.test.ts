@@ -1,4 +1,4 @@
-/** Each story told both ways, and what must hold of the switches themselves. */
+/** Runs both variants of each story, and tests disabling and re-enabling rules. */
 import { present } from "../base/assert.ts";
 import { describe, expect, it } from "vitest";
 import { MS, SECOND } from "../base/units.ts";

@@ -1,4 +1,4 @@
-/** What wakes a process names the event that set its timer. */
+/** The cause of a wake-up is the event that set the timer. */
 import { describe, expect, it } from "vitest";
 import { MS, type Micros, SECOND } from "../base/units.ts";
 import { labOf, who } from "../labs/stories/parts.ts";

@@ -98,7 +98,7 @@ export class Disk {
 
   truncate(name: string, length: number): void {
     const before = this.#files.get(name)?.now;
-    assert(before !== undefined && length >= 0 && length <= before.length, "a file is truncated to less than it has");
+    assert(before !== undefined && length >= 0 && length <= before.length, "truncate: no such file or bad length");
     this.#undo.push({ file: name, before });
     this.#put(name, { ...before, length });
   }
@@ -117,7 +117,7 @@ export class Disk {
   /** Completes the oldest pending sync. */
   syncEnds(): void {
     const durable = this.#barriers.shift();
-    assert(durable !== undefined, "a sync ends that never began");
+    assert(durable !== undefined, "no sync is in progress");
     removeFirst(this.#undo, durable);
     const barriers = this.#barriers;
     for (let i = 0; i < barriers.length; i += 1) barriers[i] = (barriers[i] as number) - durable;
@@ -150,7 +150,7 @@ export class Disk {
   /** Flips one bit of a file, as a bad sector would. */
   flip(name: string, offset: number, bit: number): void {
     const file = this.#files.get(name);
-    assert(file !== undefined && offset < file.now.length, "a bit is flipped inside a file");
+    assert(file !== undefined && offset < file.now.length, "flip: the offset is outside the file");
     const bytes = contents(file.now);
     bytes[offset] = (bytes[offset] ?? 0) ^ (1 << bit);
     const { length } = bytes;

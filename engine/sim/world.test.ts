@@ -18,7 +18,7 @@ const STEADY: LinkQuality = {
 };
 const SETTINGS: Settings = { preVote: false, checkQuorum: true, readOnly: "safe", broken: [] };
 
-/** Writes down its inputs, and does what it is asked to. */
+/** A test process that records its inputs and performs scripted effects. */
 class Probe implements Process {
   readonly seen: { readonly input: Input; readonly stamp: Stamp }[] = [];
   readonly env: Env;

@@ -273,7 +273,7 @@ export class World {
 
   #collectRound(): void {
     const at = this.nextAt;
-    assert(at !== NEVER, "a round needs an event");
+    assert(at !== NEVER, "cannot run a round: the event queue is empty");
     this.#core.now = at;
     const { queue, seq: limit } = this.#core;
     let next = queue.peek();

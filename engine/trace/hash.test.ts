@@ -58,7 +58,7 @@ function hashOf(event: object, header: Partial<TraceEvent> = {}): string {
   return hash.digits();
 }
 
-/** Another value in place of each, wherever it stands. */
+/** Variants of a value, each with one nested field changed. */
 function* variants(value: unknown): Generator {
   if (typeof value === "number") yield value + 1;
   else if (typeof value === "string") yield `${value}x`;

@@ -114,7 +114,7 @@ export class Wal {
    * @param isWhole whether the snapshot file for a record is complete
    */
   recover(files: readonly WalFile[], isWhole: (last: EntryId) => boolean = () => true): Recovered {
-    assert(this.#segments.length === 0, "a log is recovered before it is written");
+    assert(this.#segments.length === 0, "the WAL must be recovered before it is written");
     const segments = files.filter(({ name }) => name.startsWith("wal-"));
     const read = readSegments(segments);
     const newest = read.records.findLastIndex(({ record }) => record.type === "snapshot" && isWhole(record.last));

@@ -14,7 +14,7 @@ export function createImporter(registry: SystemRegistry): Importer {
   return {
     markMessages: async (spec, commands) => markMessages(registry, spec, commands),
     mask: async (run) => maskedRun(registry, run),
-    retell: async (tale) => retell(registry, tale),
+    retell: async (request) => retell(registry, request),
     replayOf: async (run, excerpt) => replayOf(registry, run, excerpt),
     forkOf: async (runs, origin, until) => forkOf(registry, runs, origin, until),
     recordReplay: async (plot, own) => recordReplay(registry, plot, own),

@@ -7,7 +7,7 @@ interface Kept {
   readonly parts: readonly { readonly list: ReturnType<typeof appendOnly<number>>; readonly bytes: Uint8Array }[];
 }
 
-/** What two threads do: what is posted is a copy. */
+/** A sender and a receiver that copy each message, as `postMessage` does. */
 function road() {
   const sender = new ListSender();
   const receiver = new ListReceiver();
@@ -85,6 +85,8 @@ describe("append-only lists posted between threads", () => {
     const list = [1];
     sender.encode({ list: appendOnly(list) });
     list.push(2);
-    expect(() => receiver.decode(sender.encode({ list: appendOnly(list) }))).toThrow(/where it was left/);
+    expect(() => receiver.decode(sender.encode({ list: appendOnly(list) }))).toThrow(
+      /does not continue the received list/,
+    );
   });
 });

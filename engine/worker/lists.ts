@@ -45,7 +45,7 @@ export class ListReceiver {
     const lists: unknown[][] = [];
     const decoded = withEach(encoded, isListDelta, ({ known, added }): AppendOnly<unknown> => {
       const list = known === 0 ? [] : (before[lists.length] ?? []);
-      assert(list.length === known, "a list goes on where it was left");
+      assert(list.length === known, "the delta does not continue the received list");
       for (const item of added) list.push(item);
       lists.push(list);
       return { appendOnly: list, length: list.length };

@@ -89,7 +89,7 @@ export interface Importer {
   /** Returns the current branch with the values and passwords of external clients masked. */
   mask(run: Recording): Promise<Recording>;
   /** Reruns commands by time and returns an exact command log, or null if that takes too many events. */
-  retell(tale: RerunRequest): Promise<RerunResult | null>;
+  retell(request: RerunRequest): Promise<RerunResult | null>;
   /** Records a replay of a whole story, including the user's actions. */
   recordReplay(plot: Plot, own: readonly RecordedAction[]): Promise<Replay>;
   /** Returns that story as a shareable run, positioned at story time `at`. */

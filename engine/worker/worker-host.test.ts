@@ -1,4 +1,4 @@
-/** A host of workers, and the threads behind it, with nothing between the two but copies: runs of every system. */
+/** Runs every system through `WorkerHost` and fake workers that exchange only copies. */
 import { afterEach, describe, expect, it, vi } from "vitest";
 import { SECOND } from "../base/units.ts";
 import { LAB_STORIES } from "../labs/all-stories.ts";
@@ -11,7 +11,7 @@ import { runLabStory } from "../verify/lab-story.ts";
 import { runProcessThread, type ThreadScope } from "./process-thread.ts";
 import { WorkerHost } from "./worker-host.ts";
 
-/** A thread in this one: what is posted is copied, and comes later. */
+/** A fake worker in this thread. Messages are copied and delivered asynchronously. */
 function makeWorker(): Worker {
   const worker = { onmessage: null, onerror: null } as unknown as Worker;
   const scope = {
@@ -108,7 +108,7 @@ describe("a run with its processes in workers", () => {
 describe("worker availability", () => {
   afterEach(() => void vi.useRealTimers());
 
-  /** A worker that says nothing until it is made to. */
+  /** A worker that does not respond until the test lets it. */
   class Silent {
     onmessage: ((event: Pick<MessageEvent, "data">) => void) | null = null;
     onerror: ((event: Pick<ErrorEvent, "message" | "preventDefault">) => void) | null = null;

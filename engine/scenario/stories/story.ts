@@ -60,7 +60,7 @@ export type Telling = "broken" | "kept";
 /** The commands of one variant. */
 export function commandsOf({ commands, kept }: Story, variant: Telling): readonly StoryCommand[] {
   const [first, ...rest] = commands;
-  assert(first?.command.type === "settings", "a story begins with settings");
+  assert(first?.command.type === "settings", "a story must begin with a settings command");
   if (variant === "broken") return commands;
   return [{ at: first.at, command: { type: "settings", settings: { ...first.command.settings, ...kept } } }, ...rest];
 }

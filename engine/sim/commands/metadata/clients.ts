@@ -20,7 +20,7 @@ export const CLIENTS_METADATA = {
   },
   read: {
     range: { client: processId(), member: v.nullable(processId()), serializable: v.boolean() },
-    storms: "campaigns read all the time",
+    storms: "the fuzzer reads continuously",
     words: { "command.read": ["Read", "读取"] },
   },
   console: {

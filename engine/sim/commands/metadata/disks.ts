@@ -17,7 +17,7 @@ export const DISKS_METADATA = {
   },
   wipe: {
     range: { process: processId() },
-    storms: "Raft promises nothing where a disk forgets",
+    storms: "Raft does not tolerate the loss of durable data",
     words: {
       "command.wipe": ["Wipe its disk", "清空磁盘"],
       "note.wiped": [
@@ -29,7 +29,7 @@ export const DISKS_METADATA = {
   },
   corrupt: {
     range: { process: processId(), back: integer(1) },
-    storms: "Raft promises nothing where a disk lies",
+    storms: "Raft does not tolerate disk corruption",
     words: {
       "command.corrupt": ["Flip a bit on its disk", "翻转磁盘上的一个比特"],
       "note.corrupted": ["A bit on the disk of {process} turned over.", "{process} 的磁盘上有一位翻转。"],

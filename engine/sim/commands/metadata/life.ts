@@ -58,7 +58,7 @@ export const LIFECYCLE_METADATA = {
   },
   spawn: {
     range: { process: processId() },
-    storms: "it comes with a change of membership",
+    storms: "it is generated as part of a membership change",
     words: {
       "command.spawn": ["Switch the machine on", "启动机器"],
       "note.spawned": ["The machine {process} is switched on.", "机器 {process} 启动。"],
@@ -67,7 +67,7 @@ export const LIFECYCLE_METADATA = {
   },
   retire: {
     range: { process: processId() },
-    storms: "no calm could bring its disk back",
+    storms: "the recovery phase could not restore its disk",
     words: {
       "command.retire": ["Take the machine away", "移走这台机器"],
       "note.retired": ["The machine {process} is taken away, with its disk.", "机器 {process} 连同磁盘被移走。"],
@@ -76,7 +76,7 @@ export const LIFECYCLE_METADATA = {
   },
   panic: {
     range: { process: processId(), message: text(1_000), stack: text(20_000) },
-    storms: "a panic is what campaigns look for",
+    storms: "the fuzzer looks for panics and does not inject them",
     words: {
       "command.panic": ["End a process that hangs", "终止无响应的进程"],
       "note.panicked": ["{process} panicked: {message}", "{process} 异常终止：{message}"],

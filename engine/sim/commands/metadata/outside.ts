@@ -6,7 +6,7 @@ import { outsideInput } from "../outside.ts";
 export const OUTSIDE_METADATA = {
   outside: {
     range: { client: processId(), input: outsideInput() },
-    storms: "real clients and random bytes are put to the gateway instead",
+    storms: "the gateway is tested with real clients and random bytes instead",
     words: { "command.outside": ["From a program outside", "来自外部程序"] },
   },
 } as const satisfies Partial<MetadataTable>;
