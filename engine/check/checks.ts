@@ -1,14 +1,13 @@
 /**
- * The Raft invariants, checked on the events of a trace as they come.
+ * Checks the Raft invariants incrementally against the trace.
  *
- * Every rule is judged from what is on record, never from inside a process, at a cost per event that does not grow with
- * the log. The first violation stays; what comes after it is not judged. The state is plain data: a run goes back to a
- * checkpoint and its checks go with it.
+ * The checks use only trace events, never a process's internals, and their cost per event does not grow with the log.
+ * They stop at the first violation. Their state is plain data, so it is saved and restored with a run's checkpoints.
  */
 import type { Message } from "../raft/types.ts";
 import type { ReplicaEvent } from "../replica/events.ts";
 import type { AnyEvent, TraceEvent } from "../sim/events.ts";
-import { Cluster, type ClusterState } from "./cluster.ts";
+import { Cluster, type ClusterModelState } from "./cluster.ts";
 import {
   ackTooEarly,
   onOwnVote,
@@ -35,9 +34,9 @@ import type { Member } from "./member.ts";
 import { type ViolatedInvariant, violated, type RuleName, type Violation } from "./violation.ts";
 
 export interface ChecksState {
-  readonly cluster: ClusterState;
+  readonly cluster: ClusterModelState;
   readonly violation: Violation | null;
-  readonly panicAsked: number;
+  readonly panicCommand: number;
 }
 
 /** Checks the events of a state machine that has its own, such as a key-value store. */
@@ -45,11 +44,11 @@ export type MachineCheck = (cluster: Cluster, member: Member, event: AnyEvent) =
 
 export class Checks {
   #cluster: Cluster;
-  /** Whose event was the last: several of one member follow each other, and a map is slower than a look at it. */
+  /** Caches the member of the last event. Events of one member come in runs, and this is faster than a map lookup. */
   #recent: Member | undefined;
   #violation: Violation | null;
-  /** The event of the newest command by which somebody ended a process as panicked. */
-  #panicAsked: number;
+  /** The trace event of the last `panic` command, whose panic is not a violation. */
+  #panicCommand: number;
 
   readonly #machine: MachineCheck | null;
   readonly #only: RuleName | undefined;
@@ -60,28 +59,28 @@ export class Checks {
     this.#only = only;
     this.#cluster = state === null ? new Cluster() : Cluster.from(state.cluster);
     this.#violation = state?.violation ?? null;
-    this.#panicAsked = state?.panicAsked ?? 0;
+    this.#panicCommand = state?.panicCommand ?? 0;
   }
 
-  /** What broke first, if anything did. */
+  /** The first violation, or null. */
   get violation(): Violation | null {
     return this.#violation;
   }
 
   add(traced: TraceEvent): void {
     if (this.#violation !== null) return;
-    const found = this.#judge(traced, traced.event);
+    const found = this.#check(traced, traced.event);
     if (found === null || found.rule !== (this.#only ?? found.rule)) return;
     this.#violation = { ...found, event: traced.id, at: traced.at, process: traced.process };
   }
 
   state(): ChecksState {
-    return { cluster: this.#cluster.state(), violation: this.#violation, panicAsked: this.#panicAsked };
+    return { cluster: this.#cluster.state(), violation: this.#violation, panicCommand: this.#panicCommand };
   }
 
-  #judge(traced: TraceEvent, event: AnyEvent): ViolatedInvariant | null {
+  #check(traced: TraceEvent, event: AnyEvent): ViolatedInvariant | null {
     if (traced.process === null) {
-      if (event.type === "command" && event.command.type === "panic") this.#panicAsked = traced.id;
+      if (event.type === "command" && event.command.type === "panic") this.#panicCommand = traced.id;
       if (event.type === "founded") [this.#cluster, this.#recent] = [new Cluster(), undefined];
       return null;
     }
@@ -91,11 +90,11 @@ export class Checks {
     if (member === undefined)
       return event.type === "recovered" ? this.#recovered(this.#cluster.member(process), event) : null;
     this.#recent = member;
-    return this.#judgeMember(traced, member, event);
+    return this.#checkMember(traced, member, event);
   }
 
-  /** What happens at every write or heartbeat has a switch to itself: to look at an event's type is what costs most. */
-  #judgeMember(traced: TraceEvent, member: Member, event: AnyEvent): ViolatedInvariant | null {
+  /** The events of every write or heartbeat have their own switch, because dispatch on the type is the main cost. */
+  #checkMember(traced: TraceEvent, member: Member, event: AnyEvent): ViolatedInvariant | null {
     const cluster = this.#cluster;
     switch (event.type) {
       case "delivered":
@@ -117,7 +116,7 @@ export class Checks {
       case "entries-shown":
         return onEntries(cluster, member, event.entries);
       case "match-advanced":
-        // A leader counts itself like any member: when its entries are durable.
+        // A leader may count its own entries only once they are durable.
         return event.peer === member.node ? ackTooEarly(member, member.term, event.match) : null;
       case "commit-advanced":
         return onCommit(cluster, member, event);
@@ -126,11 +125,11 @@ export class Checks {
       case "command-applied":
         return onCommand(cluster, member, event);
       default:
-        return this.#judgeRare(traced, member, event);
+        return this.#checkRare(traced, member, event);
     }
   }
 
-  #judgeRare(traced: TraceEvent, member: Member, event: AnyEvent): ViolatedInvariant | null {
+  #checkRare(traced: TraceEvent, member: Member, event: AnyEvent): ViolatedInvariant | null {
     const cluster = this.#cluster;
     switch (event.type) {
       case "recovered":
@@ -164,11 +163,11 @@ export class Checks {
         member.log.compact(event.upTo.index);
         return null;
       default:
-        return this.#judgeMachine(member, event);
+        return this.#checkMachine(member, event);
     }
   }
 
-  #judgeMachine(member: Member, event: AnyEvent): ViolatedInvariant | null {
+  #checkMachine(member: Member, event: AnyEvent): ViolatedInvariant | null {
     const cluster = this.#cluster;
     switch (event.type) {
       case "machine-restored":
@@ -216,7 +215,7 @@ export class Checks {
   }
 
   #panicked(member: Member, cause: number, message: string): ViolatedInvariant | null {
-    const excused = member.damaged || (cause !== 0 && cause === this.#panicAsked);
+    const excused = member.damaged || (cause !== 0 && cause === this.#panicCommand);
     member.goDown();
     return excused ? null : violated("no-panic", { message });
   }

@@ -1,40 +1,40 @@
 /**
- * What the checks know of all members together: who voted for whom and who led, which entry was made where, what is
- * committed, and what the machines have come to.
+ * The invariant checker's model of the whole cluster: votes, leaders, entries by term, the committed log and state
+ * machine hashes.
  *
- * Memory is bounded: entries are forgotten once every member's disk is past them, or when too many are kept for the
- * sake of one that stays away; terms are forgotten when many newer ones have come.
+ * Memory is bounded. Entries are dropped once every member has compacted past them, or when too many are kept for a
+ * lagging member. Old terms are dropped too.
  */
 import type { ConfState, EntryId, Index, NodeId, Term } from "../raft/types.ts";
 import type { ProcessId } from "../sim/command.ts";
-import { type Link, ROOT } from "./link.ts";
+import { type ChainLink, ROOT } from "./link.ts";
 import { Member, type MemberState } from "./member.ts";
 import { Tail, type TailState } from "../base/tail.ts";
 
 const TERMS_KEPT = 256;
 /** Committed entries kept for a member that is far behind. */
 const HISTORY_KEPT = 50_000;
-/** How many commits pass between two looks at what may be forgotten. */
+/** Number of commits between two pruning passes. */
 const FORGET_EVERY = 256;
 
-export interface Leadership {
+export interface TermLeader {
   readonly id: ProcessId;
   readonly incarnation: number;
 }
 
-/** A configuration, and the entry that put it in force. */
+/** A configuration and the index of the entry that activated it. */
 export interface ConfAt {
   readonly index: Index;
   readonly conf: ConfState;
 }
 
-export interface ClusterState {
+export interface ClusterModelState {
   readonly members: readonly MemberState[];
-  readonly committed: TailState<Link>;
+  readonly committed: TailState<ChainLink>;
   readonly machines: TailState<number>;
   readonly changes: TailState<number>;
-  readonly made: readonly (readonly [Term, TailState<Link>])[];
-  readonly leaders: readonly (readonly [Term, Leadership])[];
+  readonly entriesByTerm: readonly (readonly [Term, TailState<ChainLink>])[];
+  readonly leaders: readonly (readonly [Term, TermLeader])[];
   readonly votes: readonly (readonly [Term, readonly (readonly [ProcessId, NodeId])[]])[];
   readonly commits: readonly (readonly [Term, Index])[];
   readonly confs: readonly ConfAt[];
@@ -43,19 +43,19 @@ export interface ClusterState {
 
 export class Cluster {
   readonly members = new Map<ProcessId, Member>();
-  /** What leaders have committed, in order. It only grows: whoever commits something else breaks a rule. */
-  committed = new Tail<Link>(1);
-  /** A hash of the machine's state behind each entry, from whoever applied it first. */
+  /** The committed log. Committing a different entry at an existing index is a violation. */
+  committed = new Tail<ChainLink>(1);
+  /** A hash of the state machine after each entry, from the first member that applied it. */
   machines = new Tail<number>(1);
   /** A digest of what each entry changed in etcd's store, from the member that applied it first. */
   changes = new Tail<number>(1);
-  /** The entries that each term's leader made, by index: one leader makes them, in order. */
-  readonly made = new Map<Term, Tail<Link>>();
-  readonly leaders = new Map<Term, Leadership>();
+  /** The entries that each term's leader created, by index. */
+  readonly entriesByTerm = new Map<Term, Tail<ChainLink>>();
+  readonly leaders = new Map<Term, TermLeader>();
   readonly votes = new Map<Term, Map<ProcessId, NodeId>>();
-  /** How far each term's leader committed. */
+  /** The highest index that each term's leader committed. */
   readonly commits = new Map<Term, Index>();
-  /** Configurations by the committed entry that put them in force; the first one is that of index 0. */
+  /** The history of committed configurations, starting at index 0. */
   confs: ConfAt[] = [];
   #sinceForget = 0;
 
@@ -63,11 +63,11 @@ export class Cluster {
     return this.committed.last;
   }
 
-  committedAt(index: Index): Link | undefined {
+  committedAt(index: Index): ChainLink | undefined {
     return index === 0 ? ROOT : this.committed.at(index);
   }
 
-  /** One that is founded from a backup: its history begins with a snapshot that no leader of its own committed. */
+  /** Starts the history at a snapshot, for a cluster restored from a backup. */
   beginAt(snapshot: EntryId): void {
     this.committed.restart(snapshot.index);
     this.committed.push({ ...ROOT, ...snapshot });
@@ -84,22 +84,22 @@ export class Cluster {
     return member;
   }
 
-  /** The configuration in force behind an entry; null when that is not known. */
+  /** The configuration in effect after an entry, or null if unknown. */
   confAt(index: Index): ConfState | null {
     return this.confs.findLast((known) => known.index <= index)?.conf ?? null;
   }
 
-  /** The entry of this id as its term's leader made it. */
-  madeAt(term: Term, index: Index): Link | undefined {
-    return this.made.get(term)?.at(index);
+  /** The entry as its term's leader created it. */
+  createdAt(term: Term, index: Index): ChainLink | undefined {
+    return this.entriesByTerm.get(term)?.at(index);
   }
 
-  noteMade(link: Link): void {
-    const tail = this.made.get(link.term);
+  noteCreated(link: ChainLink): void {
+    const tail = this.entriesByTerm.get(link.term);
     if (tail === undefined) {
-      const first = new Tail<Link>(link.index);
+      const first = new Tail<ChainLink>(link.index);
       first.push(link);
-      this.made.set(link.term, first);
+      this.entriesByTerm.set(link.term, first);
     } else if (tail.last + 1 === link.index) tail.push(link);
   }
 
@@ -108,7 +108,7 @@ export class Cluster {
       if (map.size > TERMS_KEPT) for (const old of map.keys()) if (old < term - TERMS_KEPT / 2) map.delete(old);
   }
 
-  /** Looks now and then at what nobody needs any more. */
+  /** Counts commits and periodically prunes history that no member needs. */
   noteCommits(count: number): void {
     this.#sinceForget += count;
     if (this.#sinceForget < FORGET_EVERY) return;
@@ -122,21 +122,21 @@ export class Cluster {
     this.committed.forget(index);
     this.changes.forget(Math.min(index, this.changes.last - 1));
     this.machines.forget(Math.min(index, this.machines.last - 1));
-    for (const [term, tail] of this.made) {
+    for (const [term, tail] of this.entriesByTerm) {
       tail.forget(index);
-      if (tail.last <= index) this.made.delete(term);
+      if (tail.last <= index) this.entriesByTerm.delete(term);
     }
     const needed = this.confs.findLastIndex((known) => known.index <= index);
     if (needed > 0) this.confs = this.confs.slice(needed);
   }
 
-  state(): ClusterState {
+  state(): ClusterModelState {
     return {
       members: [...this.members.values()].map((member) => member.state()),
       committed: this.committed.state(),
       changes: this.changes.state(),
       machines: this.machines.state(),
-      made: [...this.made].map(([term, tail]) => [term, tail.state()] as const),
+      entriesByTerm: [...this.entriesByTerm].map(([term, tail]) => [term, tail.state()] as const),
       leaders: [...this.leaders],
       votes: [...this.votes].map(([term, votes]) => [term, [...votes]] as const),
       commits: [...this.commits],
@@ -145,13 +145,13 @@ export class Cluster {
     };
   }
 
-  static from(state: ClusterState): Cluster {
+  static from(state: ClusterModelState): Cluster {
     const cluster = new Cluster();
     for (const member of state.members) cluster.members.set(member.id, Member.from(member));
     cluster.committed = Tail.from(state.committed);
     cluster.changes = Tail.from(state.changes);
     cluster.machines = Tail.from(state.machines);
-    for (const [term, tail] of state.made) cluster.made.set(term, Tail.from(tail));
+    for (const [term, tail] of state.entriesByTerm) cluster.entriesByTerm.set(term, Tail.from(tail));
     for (const [term, leadership] of state.leaders) cluster.leaders.set(term, leadership);
     for (const [term, votes] of state.votes) cluster.votes.set(term, new Map(votes));
     for (const [term, index] of state.commits) cluster.commits.set(term, index);
@@ -161,7 +161,7 @@ export class Cluster {
   }
 }
 
-/** Whether a majority of each half of the configuration is among those that `has` names; an empty half agrees. */
+/** Whether `has` holds for a majority of both halves of the configuration. An empty half always agrees. */
 export function hasQuorum(conf: ConfState, has: (id: NodeId) => boolean): boolean {
   return isMajority(conf.voters, has) && isMajority(conf.votersOutgoing, has);
 }

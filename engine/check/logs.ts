@@ -1,10 +1,10 @@
-/** What must hold of logs and of what is committed in them. Each function judges one event, then takes it into account. */
+/** Log and commit invariants. Each function checks one event and then updates the model. */
 import type { RaftEvent } from "../raft/events.ts";
 import type { EntryId, Index } from "../raft/types.ts";
 import type { EntryShown } from "../replica/events.ts";
 import type { ProcessId } from "../sim/command.ts";
 import { type Cluster, hasQuorum } from "./cluster.ts";
-import { bareLink, idText, type Link, linkAfter, sameLink } from "./link.ts";
+import { bareLink, idText, type ChainLink, linkAfter, sameLink } from "./link.ts";
 import type { CheckedLog, Member } from "./member.ts";
 import { type ViolatedInvariant, violated } from "./violation.ts";
 
@@ -45,20 +45,20 @@ export function onEntries(cluster: Cluster, member: Member, entries: readonly En
   return null;
 }
 
-/** Log matching: whoever holds an entry of this id holds the same chain up to it. */
+/** Log Matching: all logs with an entry of this term and index must have the same prefix. */
 function appendChecked(cluster: Cluster, log: CheckedLog, entry: EntryShown): ViolatedInvariant | null {
   const before = log.last;
   if (entry.index !== before.index + 1 || entry.term < before.term)
     return violated("log-matching", { entry: idText(entry), before: idText(before) });
   const link = linkAfter(before, entry);
-  const made = cluster.madeAt(entry.term, entry.index);
+  const made = cluster.createdAt(entry.term, entry.index);
   if (made !== undefined && !sameLink(made, link)) return violated("log-matching", { entry: idText(entry) });
-  if (made === undefined && link.hash !== null) cluster.noteMade(link);
+  if (made === undefined && link.hash !== null) cluster.noteCreated(link);
   log.push(made ?? link);
   return null;
 }
 
-/** What a disk held at the start, as a log. */
+/** Checks the log that a member recovered from its disk. */
 export function onRecoveredLog(
   cluster: Cluster,
   member: Member,
@@ -75,13 +75,13 @@ export function onRecoveredLog(
   return null;
 }
 
-/** The link of a snapshot's last entry, from wherever it is known. */
-function linkOf(cluster: Cluster, { disk }: Member, id: EntryId): Link {
-  const known = [cluster.committedAt(id.index), cluster.madeAt(id.term, id.index), disk.at(id.index)];
+/** Finds the link of a snapshot's last entry in any log that has it. */
+function linkOf(cluster: Cluster, { disk }: Member, id: EntryId): ChainLink {
+  const known = [cluster.committedAt(id.index), cluster.createdAt(id.term, id.index), disk.at(id.index)];
   return known.find((link) => link?.term === id.term) ?? bareLink(id);
 }
 
-/** The log begins anew behind a snapshot: that stands for committed entries only. */
+/** A snapshot replaces the log. It may cover only committed entries. */
 export function onSnapshot(
   cluster: Cluster,
   member: Member,
@@ -116,8 +116,8 @@ export function onCommit(
   return member.role === "leader" ? onLeaderCommit(cluster, member, link) : notCommitted(cluster, to, link);
 }
 
-/** A follower commits what a leader committed, and nothing else. */
-function notCommitted(cluster: Cluster, index: Index, link: Link): ViolatedInvariant | null {
+/** A follower may commit only entries that a leader committed. */
+function notCommitted(cluster: Cluster, index: Index, link: ChainLink): ViolatedInvariant | null {
   if (index > cluster.commit)
     return violated("state-machine-safety", { index, entry: idText(link), committed: cluster.commit });
   const committed = cluster.committedAt(index);
@@ -138,7 +138,7 @@ export function onRecoveredCommit(
   return link === undefined ? null : notCommitted(cluster, member.commit, link);
 }
 
-function onLeaderCommit(cluster: Cluster, member: Member, link: Link): ViolatedInvariant | null {
+function onLeaderCommit(cluster: Cluster, member: Member, link: ChainLink): ViolatedInvariant | null {
   const { term, log, conf } = member;
   if (link.term !== term) return violated("commit-own-term", { entry: idText(link), term });
   const known = Math.min(link.index, cluster.commit);
@@ -163,8 +163,10 @@ function onLeaderCommit(cluster: Cluster, member: Member, link: Link): ViolatedI
   return laterLeaderLacks(cluster, term, link);
 }
 
-/** A leader may commit when a later one is elected already: acknowledgements travel. The later one has the entry. */
-function laterLeaderLacks(cluster: Cluster, term: number, link: Link): ViolatedInvariant | null {
+/**
+ * Delayed acknowledgements can let a leader commit after its successor is elected. The successor must have the entry.
+ */
+function laterLeaderLacks(cluster: Cluster, term: number, link: ChainLink): ViolatedInvariant | null {
   for (const later of cluster.members.values()) {
     if (later.role !== "leader" || later.term <= term || later.log.base.index >= link.index) continue;
     const held = later.log.at(link.index);
@@ -174,7 +176,7 @@ function laterLeaderLacks(cluster: Cluster, term: number, link: Link): ViolatedI
   return null;
 }
 
-function holdsDurably(member: Member | undefined, link: Link): boolean {
+function holdsDurably(member: Member | undefined, link: ChainLink): boolean {
   if (member === undefined) return false;
   const { disk } = member;
   if (disk.base.index >= link.index) return true;

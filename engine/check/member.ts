@@ -1,33 +1,33 @@
 /**
- * A member as the trace shows it: its log in memory, what of it is durable, and its part in the cluster.
+ * The invariant checker's model of one member: its log in memory, its log on disk, and its role.
  *
- * Nothing here asks a process anything. The durable side follows `persist-begun`, `sync-began` and `synced`.
+ * It is built from the trace alone. The disk follows the `persist-begun`, `sync-began` and `synced` events.
  */
 import { removeAt } from "../base/lists.ts";
 import type { ConfState, HardState, Index, NodeId, Role, Term } from "../raft/types.ts";
 import type { ProcessId } from "../sim/command.ts";
-import { type Link, ROOT } from "./link.ts";
+import { type ChainLink, ROOT } from "./link.ts";
 import { Tail, type TailState } from "../base/tail.ts";
 
-export interface LogState {
-  readonly base: Link;
-  readonly links: TailState<Link>;
+export interface CheckedLogState {
+  readonly base: ChainLink;
+  readonly links: TailState<ChainLink>;
 }
 
-/** A log from behind its base: the last entry that is compacted away or covered by a snapshot. */
+/** The log after `base`, which is the last entry compacted or covered by a snapshot. */
 export class CheckedLog {
-  base: Link = ROOT;
-  #links = new Tail<Link>(1);
+  base: ChainLink = ROOT;
+  #links = new Tail<ChainLink>(1);
 
-  get last(): Link {
+  get last(): ChainLink {
     return this.#links.at(this.#links.last) ?? this.base;
   }
 
-  at(index: Index): Link | undefined {
+  at(index: Index): ChainLink | undefined {
     return index === this.base.index ? this.base : this.#links.at(index);
   }
 
-  push(link: Link): void {
+  push(link: ChainLink): void {
     this.#links.push(link);
   }
 
@@ -42,16 +42,16 @@ export class CheckedLog {
     this.#links.forget(index);
   }
 
-  restart(base: Link): void {
+  restart(base: ChainLink): void {
     this.base = base;
     this.#links.restart(base.index + 1);
   }
 
-  state(): LogState {
+  state(): CheckedLogState {
     return { base: this.base, links: this.#links.state() };
   }
 
-  static from({ base, links }: LogState): CheckedLog {
+  static from({ base, links }: CheckedLogState): CheckedLog {
     const log = new CheckedLog();
     log.base = base;
     log.#links = Tail.from(links);
@@ -59,21 +59,21 @@ export class CheckedLog {
   }
 }
 
-/** A write on its way to the disk. */
-export interface Writing {
+/** A write that is not yet durable. */
+export interface PendingWrite {
   /** The sync that makes it durable; null until one has begun. */
   token: number | null;
   readonly hardState: HardState | null;
-  /** In place of everything from the first on. */
-  readonly links: readonly Link[];
-  /** A received snapshot, behind which the log begins anew. */
-  readonly snapshot: Link | null;
-  /** A snapshot of the own machine: what it covers is not needed any more. */
+  /** Entries that replace the log from the first one's index on. */
+  readonly links: readonly ChainLink[];
+  /** A received snapshot, which replaces the log. */
+  readonly snapshot: ChainLink | null;
+  /** The index of a local snapshot, up to which the log can be compacted. */
   readonly compact: Index;
 }
 
-/** A client's request that was taken and not answered, and the entries that may stand for it. */
-export interface Asked {
+/** An unanswered client request and the keys of the entries that may carry it. */
+export interface PendingRequest {
   readonly client: string;
   readonly request: number;
   keys: readonly string[];
@@ -82,35 +82,35 @@ export interface Asked {
 interface MemberFields {
   readonly id: ProcessId;
   up: boolean;
-  /** Somebody wiped its disk or turned a bit over: what it promised may be gone. */
+  /** A fault wiped or corrupted the disk, so durable data may be missing. */
   damaged: boolean;
   role: Role;
   term: Term;
   commit: Index;
   applied: Index;
-  /** The last entry that its machine has. */
+  /** The last index applied to the state machine. */
   machine: Index;
   conf: ConfState | null;
   diskTerm: Term;
   diskVote: NodeId | null;
-  /** The last change of membership in its log. */
+  /** The index of the last membership change in the log. */
   lastConfChange: Index;
-  /** Where the next configuration comes from: an entry that is applied, or a snapshot. */
+  /** The source of the next configuration: an applied entry or a snapshot. */
   confFrom: { readonly index: Index; readonly applied: boolean } | null;
 }
 
 export interface MemberState extends Readonly<MemberFields> {
-  readonly log: LogState;
-  readonly disk: LogState;
-  readonly writing: readonly Writing[];
-  readonly requests: readonly Asked[];
+  readonly log: CheckedLogState;
+  readonly disk: CheckedLogState;
+  readonly writing: readonly PendingWrite[];
+  readonly requests: readonly PendingRequest[];
   readonly reads: readonly (readonly [string, Index])[];
   readonly proposals: readonly (readonly [string, string])[];
 }
 
 export class Member implements MemberFields {
   readonly id: ProcessId;
-  /** The same id as Raft names it. */
+  /** The same id, typed as a Raft `NodeId`. */
   readonly node: NodeId;
   log = new CheckedLog();
   disk = new CheckedLog();
@@ -126,13 +126,13 @@ export class Member implements MemberFields {
   diskVote: NodeId | null = null;
   lastConfChange: Index = 0;
   confFrom: MemberFields["confFrom"] = null;
-  readonly writing: Writing[] = [];
+  readonly writing: PendingWrite[] = [];
   /**
-   * Requests that were taken and not answered: which entry each stands for. Several, when a client that was restarted
-   * counts from one again while its old connection is not known to be gone.
+   * Unanswered requests. One can have several keys, because a restarted client numbers its requests from 1 again while
+   * its old connection still appears open.
    */
-  readonly requests: Asked[] = [];
-  /** Reads that are not confirmed: what was committed, anywhere, when they came. */
+  readonly requests: PendingRequest[] = [];
+  /** For each unconfirmed read, the cluster's commit index when it arrived. */
   readonly reads = new Map<string, Index>();
   /** The request key of each etcd call that was proposed here and is not yet applied. */
   readonly proposals = new Map<string, string>();
@@ -142,7 +142,7 @@ export class Member implements MemberFields {
     this.node = id as string as NodeId;
   }
 
-  /** Its memory is gone. */
+  /** Discards the volatile state after a crash. */
   goDown(): void {
     this.up = false;
     this.role = "follower";
@@ -152,8 +152,8 @@ export class Member implements MemberFields {
     this.proposals.clear();
   }
 
-  /** Mostly there are one or two: looking is faster than a map, and leaves less behind. */
-  request(client: string, request: number): Asked | null {
+  /** There are usually one or two requests, so a linear search is faster than a map and allocates less. */
+  request(client: string, request: number): PendingRequest | null {
     return this.requests.find((asked) => asked.request === request && asked.client === client) ?? null;
   }
 

@@ -1,10 +1,10 @@
-/** A run without a page: a simulation whose faults start at the first connection, with the record that replays it. */
+/** A run without a page: a simulation whose fault schedule starts at the first connection, and its recording. */
 import { type Micros, MS, SECOND } from "../base/units.ts";
 import { Checks } from "../check/checks.ts";
 import type { Violation } from "../check/violation.ts";
 import type { RunSpec } from "../scenario/config.ts";
 import type { SystemRegistry } from "../scenario/registry.ts";
-import type { Position } from "../scenario/position.ts";
+import type { RunPosition } from "../scenario/position.ts";
 import type { HashedPosition } from "../scenario/record-guard.ts";
 import type { RunLimits, RunToShare } from "../scenario/run-file.ts";
 import type { Command, ProcessId, Recorded, Refusal } from "../sim/command.ts";
@@ -25,7 +25,7 @@ import { impairedSlots, targetedSlots } from "./slot-faults.ts";
 export interface HeadlessOptions {
   readonly faults: readonly Fault[];
   readonly onNotice: (notice: Notice) => void;
-  /** A fault has hit this slot because of the client that uses it. */
+  /** Called when a fault aimed at a specific client hits its slot. */
   readonly onClientFault?: (slot: ProcessId) => void;
   readonly limits?: RunLimits | undefined;
 }
@@ -43,14 +43,14 @@ export class HeadlessRun implements SessionRun {
   readonly #options: HeadlessOptions;
   readonly #hash = new TraceHash();
   readonly #checks: Checks;
-  /** The slots that a fault has hit because of the client that used them. */
+  /** The slots hit by a fault that was aimed at a specific client. */
   readonly #targeted = new Set<ProcessId>();
 
   constructor(registry: SystemRegistry, spec: RunSpec, options: HeadlessOptions) {
     this.#checks = new Checks(null, registry.machineCheck);
     this.spec = spec;
     this.#options = options;
-    const message = "the record is full, so the run file ends here; the cluster keeps serving";
+    const message = "the recording hit its size limit, so the run file ends here; the cluster keeps serving";
     this.guard = new BoundedRecord(options.limits, () =>
       options.onNotice({ time: this.time, type: "warning", message }),
     );
@@ -95,12 +95,12 @@ export class HeadlessRun implements SessionRun {
     return this.#simulation.commands;
   }
 
-  get position(): Position {
+  get position(): RunPosition {
     const { world, commands } = this.#simulation;
     return { n: world.n, at: world.now, commands: commands.length };
   }
 
-  get head(): Position {
+  get head(): RunPosition {
     return this.position;
   }
 

@@ -1,4 +1,4 @@
-/** One connection of a real program, as its twin in the world: calls go in as commands, and their answers come back. */
+/** One connection from an external client. Its calls become simulator commands, and responses are routed back. */
 import { performance } from "node:perf_hooks";
 import type { Bytes } from "../systems/etcd/core/api/bytes.ts";
 import type { EtcdError } from "../systems/etcd/core/api/errors.ts";
@@ -8,118 +8,120 @@ import type { Release } from "../systems/etcd/core/releases.ts";
 import type { ServerMessage } from "../gateway/protocol.ts";
 import { NAME_LENGTH_MAX, type OutsideInput, TOKEN_LENGTH_MAX } from "../sim/commands/outside.ts";
 
-export interface Caller {
-  /** @param taken to be called when the program has taken it: a watch sends no faster */
+export interface ResponseSink {
+  /** @param taken call this once the client has consumed the message; it provides flow control for watches */
   message(bytes: Bytes, taken: () => void): void;
   end(error: EtcdError | null): void;
 }
 
-export interface Call {
+export interface RpcCall {
   readonly send: (bytes: Bytes) => void;
   readonly halfClose: () => void;
   readonly cancel: () => void;
 }
 
-/** What a line needs of the switchboard. */
-export interface Exchange {
+/** What a `ClientConnection` needs from the `ConnectionManager`. */
+export interface ConnectionHost {
   readonly release: Release;
-  readonly say: (input: OutsideInput) => void;
-  readonly hold: (bytes: number) => void;
-  readonly isCrowded: () => boolean;
-  readonly whenFree: (goOn: () => void) => void;
+  readonly submit: (input: OutsideInput) => void;
+  readonly trackBuffered: (bytes: number) => void;
+  readonly isBackpressured: () => boolean;
+  readonly onceDrained: (resume: () => void) => void;
   readonly drop: () => void;
 }
 
-/** Libraries ping behind nearly every answer, to measure the line. A member that has just spoken need not be asked. */
+/**
+ * gRPC libraries ping after most responses to measure the link. Answer directly if the member responded this recently.
+ */
 const FRESH_MS = 100;
 const PINGS_MAX = 1_000;
 
-export class Line {
+export class ClientConnection {
   readonly #connection: number;
-  readonly #exchange: Exchange;
-  readonly #calls = new Map<number, { readonly caller: Caller; taken: number }>();
+  readonly #host: ConnectionHost;
+  readonly #calls = new Map<number, { readonly sink: ResponseSink; taken: number }>();
   readonly #pings: (() => void)[];
   #count = 0;
-  #heardMs = 0;
-  /** Since then. */
+  #lastOutputMs = 0;
+  /** Pings since the member's last message. */
   #pinged = 0;
-  #isIntroduced = false;
+  #hasUserAgent = false;
 
-  /** @param onOpen when the member serves it */
-  constructor(connection: number, exchange: Exchange, onOpen: (line: Line) => void) {
+  /** @param onOpen called when the member accepts the connection */
+  constructor(connection: number, host: ConnectionHost, onOpen: (connection: ClientConnection) => void) {
     this.#connection = connection;
-    this.#exchange = exchange;
+    this.#host = host;
     this.#pings = [() => onOpen(this)];
   }
 
   get release(): Release {
-    return this.#exchange.release;
+    return this.#host.release;
   }
 
-  /** The world is behind with what was said: nothing more is to be read until `whenFree`. */
-  get isCrowded(): boolean {
-    return this.#exchange.isCrowded();
+  /** Whether the simulation is behind on input. Stop reading until `onceDrained` fires. */
+  get isBackpressured(): boolean {
+    return this.#host.isBackpressured();
   }
 
-  whenFree(goOn: () => void): void {
-    this.#exchange.whenFree(goOn);
+  onceDrained(resume: () => void): void {
+    this.#host.onceDrained(resume);
   }
 
-  /** So many bytes more, or fewer, are kept in memory for this connection. */
-  hold(bytes: number): void {
-    this.#exchange.hold(bytes);
+  /** Adjusts the count of bytes buffered for this connection. Negative values release them. */
+  trackBuffered(bytes: number): void {
+    this.#host.trackBuffered(bytes);
   }
 
-  introduce(agent: string | undefined): void {
-    if (this.#isIntroduced || agent === undefined) return;
-    this.#isIntroduced = true;
-    this.#exchange.say({ do: "agent", connection: this.#connection, agent: agent.slice(0, NAME_LENGTH_MAX) });
+  setUserAgent(agent: string | undefined): void {
+    if (this.#hasUserAgent || agent === undefined) return;
+    this.#hasUserAgent = true;
+    this.#host.submit({ do: "agent", connection: this.#connection, agent: agent.slice(0, NAME_LENGTH_MAX) });
   }
 
   ping(pong: () => void): void {
     this.#pinged += 1;
-    if (this.#pinged > PINGS_MAX) return this.#exchange.drop();
-    if (performance.now() - this.#heardMs < FRESH_MS) return pong();
-    if (this.#pings.push(pong) === 1) this.#exchange.say({ do: "ping", connection: this.#connection });
+    if (this.#pinged > PINGS_MAX) return this.#host.drop();
+    if (performance.now() - this.#lastOutputMs < FRESH_MS) return pong();
+    if (this.#pings.push(pong) === 1) this.#host.submit({ do: "ping", connection: this.#connection });
   }
 
   /** @param request null for a stream */
-  call(method: AnyMethod, { token, hasLeader }: Metadata, request: Bytes | null, caller: Caller): Call {
+  call(method: AnyMethod, { token, hasLeader }: Metadata, request: Bytes | null, sink: ResponseSink): RpcCall {
     this.#count += 1;
     const of = { connection: this.#connection, call: this.#count };
-    const say = (input: OutsideInput): void => void (this.#calls.has(of.call) && this.#exchange.say(input));
-    this.#calls.set(of.call, { caller, taken: 0 });
-    say({ do: "call", ...of, method, token: token?.slice(0, TOKEN_LENGTH_MAX) ?? null, hasLeader, bytes: request });
+    const submit = (input: OutsideInput): void => void (this.#calls.has(of.call) && this.#host.submit(input));
+    this.#calls.set(of.call, { sink, taken: 0 });
+    submit({ do: "call", ...of, method, token: token?.slice(0, TOKEN_LENGTH_MAX) ?? null, hasLeader, bytes: request });
     return {
-      send: (bytes) => say({ do: "send", ...of, bytes }),
-      halfClose: () => say({ do: "half-close", ...of }),
+      send: (bytes) => submit({ do: "send", ...of, bytes }),
+      halfClose: () => submit({ do: "half-close", ...of }),
       cancel: () => {
-        say({ do: "cancel", ...of });
+        submit({ do: "cancel", ...of });
         this.#calls.delete(of.call);
       },
     };
   }
 
-  hear(heard: ServerMessage): void {
-    [this.#heardMs, this.#pinged] = [performance.now(), 0];
-    if (heard.is === "pong") for (const pong of this.#pings.splice(0)) pong();
-    else if (heard.is === "closed") this.#exchange.drop();
-    else if (heard.is === "message") {
-      const { call, bytes, weight } = heard;
-      this.#calls.get(call)?.caller.message(bytes, () => this.#took(call, weight));
-    } else if (heard.is === "end") {
-      const open = this.#calls.get(heard.call);
-      this.#calls.delete(heard.call);
-      open?.caller.end(heard.error);
+  receive(output: ServerMessage): void {
+    [this.#lastOutputMs, this.#pinged] = [performance.now(), 0];
+    if (output.is === "pong") for (const pong of this.#pings.splice(0)) pong();
+    else if (output.is === "closed") this.#host.drop();
+    else if (output.is === "message") {
+      const { call, bytes, weight } = output;
+      this.#calls.get(call)?.sink.message(bytes, () => this.#acknowledge(call, weight));
+    } else if (output.is === "end") {
+      const open = this.#calls.get(output.call);
+      this.#calls.delete(output.call);
+      open?.sink.end(output.error);
     }
   }
 
-  #took(call: number, weight: number): void {
+  #acknowledge(call: number, weight: number): void {
     const open = this.#calls.get(call);
     if (open === undefined) return;
     open.taken += weight;
     if (open.taken < GIVE_BACK_BYTES) return;
-    this.#exchange.say({ do: "window", connection: this.#connection, call, taken: open.taken });
+    this.#host.submit({ do: "window", connection: this.#connection, call, taken: open.taken });
     open.taken = 0;
   }
 }

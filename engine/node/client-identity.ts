@@ -1,16 +1,19 @@
-/** Which program has the other end of a connection: Linux tells in `/proc`, macOS through `lsof`, Windows through `netstat`. */
+/**
+ * Identifies the process at the other end of a connection: via `/proc` on Linux, `lsof` on macOS and `netstat` on
+ * Windows.
+ */
 import { execFile } from "node:child_process";
 import { readdirSync, readFileSync, readlinkSync } from "node:fs";
 import { basename } from "node:path";
 import { promisify } from "node:util";
 import { NAME_LENGTH_MAX } from "../sim/commands/outside.ts";
 
-export interface Program {
+export interface ClientProcess {
   readonly pid: number;
   readonly name: string;
 }
 
-export const UNKNOWN: Program = { pid: 0, name: "client" };
+export const UNKNOWN: ClientProcess = { pid: 0, name: "client" };
 /** The connection waits for the lookup. On a busy machine, that is better than confusing two clients. */
 const LOOKUP_MS = 5_000;
 const INTERPRETERS = /^(?:node|nodejs|bun|deno|java|dotnet|ruby|perl|php|python)[\d.]*$/i;
@@ -19,8 +22,11 @@ const FLAGS_WITH_VALUE =
 
 let lastPid = process.pid;
 
-/** @param from the program's port; `to` is ours */
-export async function programAt(from: number, to: number): Promise<Program> {
+/**
+ * @param from the client's port
+ * @param to the member's port
+ */
+export async function clientProcessAt(from: number, to: number): Promise<ClientProcess> {
   try {
     if (process.platform === "linux") return inProc(from, to);
     return await (process.platform === "win32" ? byNetstat(from, to) : byLsof(from));
@@ -29,7 +35,7 @@ export async function programAt(from: number, to: number): Promise<Program> {
   }
 }
 
-export function isRunning({ pid }: Program): boolean {
+export function isRunning({ pid }: ClientProcess): boolean {
   try {
     // Signal 0 only tests whether the process exists.
     return pid !== UNKNOWN.pid && process.kill(pid, 0);
@@ -38,7 +44,7 @@ export function isRunning({ pid }: Program): boolean {
   }
 }
 
-/** For an interpreter: its script, or its main class. No other argument is kept. */
+/** Names a process. For an interpreter, uses its script or main class. No other argument is kept. */
 export function nameOf([path = "", ...args]: readonly string[]): string {
   const own = basename(path);
   const at = args.findIndex((arg, i) => !/^(?:-|@|run$)/.test(arg) && !FLAGS_WITH_VALUE.test(args[i - 1] ?? ""));
@@ -48,7 +54,7 @@ export function nameOf([path = "", ...args]: readonly string[]): string {
   return (name || own || UNKNOWN.name).slice(0, NAME_LENGTH_MAX);
 }
 
-function inProc(from: number, to: number): Program {
+function inProc(from: number, to: number): ClientProcess {
   const hex = (port: number): string => port.toString(16).toUpperCase().padStart(4, "0");
   const row = new RegExp(`:${hex(from)} \\w+:${hex(to)} 01(?: +\\S+){5} +(\\d+)`);
   const inTable = (table: string) => row.exec(readFileSync(`/proc/net/${table}`, "latin1"))?.[1];
@@ -64,7 +70,7 @@ function inProc(from: number, to: number): Program {
   return { pid, name: nameOf(readFileSync(`/proc/${pid}/cmdline`, "utf8").split("\0")) };
 }
 
-/** Processes and their files come and go meanwhile, and those of other users cannot be seen. */
+/** Ignores errors: processes and descriptors disappear during the scan, and other users' are unreadable. */
 function hasOpen(pid: number, target: string): boolean {
   const unlessGone = <T>(read: () => T): T | undefined => {
     try {
@@ -77,13 +83,13 @@ function hasOpen(pid: number, target: string): boolean {
   return files.some((file) => unlessGone(() => readlinkSync(`/proc/${pid}/fd/${file}`)) === target);
 }
 
-async function byLsof(from: number): Promise<Program> {
+async function byLsof(from: number): Promise<ClientProcess> {
   const pids = (await output("lsof", "-nPt", `-iTCP:${from}`)).split(/\s+/).map(Number);
   const pid = pids.find((one) => one !== process.pid) ?? process.pid;
   return { pid, name: nameOf((await output("ps", "-o", "args=", "-p", String(pid))).split(/\s+/)) };
 }
 
-async function byNetstat(from: number, to: number): Promise<Program> {
+async function byNetstat(from: number, to: number): Promise<ClientProcess> {
   const pid = pidInNetstat(await output("netstat", "-ano", "-p", "TCP"), from, to);
   if (pid === null) return UNKNOWN;
   const tasks = await output("tasklist", "/FI", `PID eq ${pid}`, "/FO", "CSV", "/NH");

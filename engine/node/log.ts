@@ -1,7 +1,7 @@
 /** The lines that `lockstep etcd` prints during and after a run. */
 import type { LockEvent, Report, RunEvent } from "../../bin/etcd.mjs";
 
-/** Of each kind that a busy client causes by the thousand. */
+/** The maximum number of lines for each event type that a busy client produces in bulk. */
 const ROUTINE_LINES_MAX = 20;
 const ROUTINE: readonly RunEvent["type"][] = ["acquired", "released", "stale-write"];
 
@@ -12,18 +12,18 @@ export function eventLogger(log: (line: string) => void): (event: RunEvent) => v
     const over = ROUTINE.includes(event.type) ? seen - ROUTINE_LINES_MAX : -1;
     counts.set(event.type, seen);
     if (over <= 0)
-      log(`${event.time.toFixed(3)} s: ${sentenceOf(event)}${over === 0 ? " (--json lists further ones)" : ""}`);
+      log(`${event.time.toFixed(3)} s: ${describeEvent(event)}${over === 0 ? " (--json lists further ones)" : ""}`);
   };
 }
 
-function sentenceOf(event: RunEvent): string {
+function describeEvent(event: RunEvent): string {
   if (event.type === "warning") return `warning: ${event.message}`;
-  if ("lock" in event) return lockSentence(event);
+  if ("lock" in event) return describeLockEvent(event);
   const targets = event.targets.length === 0 ? "" : ` (${event.targets.join(", ")})`;
   return `${event.type}: ${event.fault}${targets}`;
 }
 
-function lockSentence({ type, client, lock, held, by, key }: LockEvent): string {
+function describeLockEvent({ type, client, lock, held, by, key }: LockEvent): string {
   const other = by === client ? `another ${client} process` : by;
   const lost = `${client} lost ${held ? lock : `its place in the queue for ${lock}`}`;
   switch (type) {
@@ -58,7 +58,7 @@ export function findings({ clients, untriggered, stuck, isFull, lag, violation, 
   return [
     ...untriggered.map((line) => `never triggered: ${line}`),
     ...stuck.map(({ client, lock }) => `still stuck without a lease: ${lock}, of ${client}`),
-    ...(isFull ? ["the record filled up, so the run file lacks the end of the run"] : []),
+    ...(isFull ? ["the recording hit its size limit, so the run file lacks the end of the run"] : []),
     ...(lag >= 0.5 ? [`the cluster's clock fell ${lag.toFixed(1)} s behind the wall clock`] : []),
     ...(violation === null ? (clients.length === 0 ? [] : [checked]) : [`the simulated cluster failed: ${violation}`]),
   ];

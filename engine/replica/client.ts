@@ -1,28 +1,28 @@
 /**
- * A client that writes and reads the register: a program of labelled steps over plain state, so that it can be stepped,
- * kept and shown.
+ * A client that reads and writes the register. It is a state machine over plain data, so that it can be stepped,
+ * checkpointed and displayed. Its steps are:
  *
- *     idle      a request is in the queue: connect
- *     connect   to the member that was asked for, or to the one that served last: send, or back-off when refused
- *     send      the request goes out: await
- *     await     the answer ends the request; silence or a reset leaves its outcome unknown, for it may still happen
- *     back-off  after a refused connection, a moment, then connect to the next member
+ * - idle: wait for a queued request, then connect.
+ * - connect: open a connection to the requested member, or the last one used. Then send, or back off if refused.
+ * - send: transmit the request, then await.
+ * - await: wait for the response. After a timeout or reset the outcome is unknown, since the request may still apply.
+ * - back-off: wait briefly, then connect to the next member.
  *
- * A write that was sent is never sent again by itself: it could then happen twice (etcd's clientv3 retries writes only
- * when they have surely not been sent).
+ * A write that was sent is never retried, because it could apply twice. etcd's clientv3 likewise retries only writes
+ * that were certainly not sent.
  */
 import { assert, unreachable } from "../base/assert.ts";
 import { type Rng, rngFromState, type RngState } from "../base/rng.ts";
 import { MS, type Micros } from "../base/units.ts";
 import type { Reason } from "../raft/events.ts";
 import type { ProcessId } from "../sim/command.ts";
-import type { Ask, ConnectionId, Env, Input, Out, Process, Stamp } from "../sim/process.ts";
+import type { ForwardedCommand, ConnectionId, Env, Input, Out, Process, Stamp } from "../sim/process.ts";
 import type { Response } from "./protocol.ts";
 import type { RegisterAnswer, RegisterRequest } from "./register.ts";
 
 export interface ClientConfig {
   readonly members: readonly ProcessId[];
-  /** How long it waits for a connection, and then for an answer. */
+  /** Applies separately to connecting and to waiting for the response. */
   readonly timeout: Micros;
 }
 
@@ -36,7 +36,7 @@ export type ClientReason =
   | { readonly rule: "request-timeout"; readonly member: ProcessId; readonly timeout: Micros }
   | { readonly rule: "too-many-requests"; readonly limit: number };
 
-/** `write-…` and `read-…`: what became of a request. An unknown outcome may still happen. */
+/** `write-…` and `read-…` report a request's progress. A request with an unknown outcome may still take effect. */
 export type ClientEvent =
   | {
       readonly type: "client-step";
@@ -76,20 +76,20 @@ declare module "../sim/events.ts" {
 interface Task {
   readonly request: number;
   readonly body: RegisterRequest;
-  /** Where it was asked to go; null: wherever the client likes. */
+  /** The member to use, or null for any. */
   readonly member: ProcessId | null;
-  /** Members that refused the connection so far. */
+  /** Number of members that have refused the connection. */
   readonly tried: number;
 }
 
 interface State {
   step: ClientStep;
-  /** The first is the one at hand unless idle. */
+  /** Unless the client is idle, the first task is in progress. */
   queue: Task[];
   requests: number;
   connections: number;
   connection: { readonly id: ConnectionId; readonly member: ProcessId; readonly open: boolean } | null;
-  /** Its place in the list of members. */
+  /** The position in `members` of the member to try next. */
   next: number;
   deadline: Micros | null;
 }
@@ -105,7 +105,7 @@ export class RegisterClient implements Process {
   readonly #emit: ((event: ClientEvent) => void) | null;
   #rng: Rng;
   #incarnation = 0;
-  /** Awake time of the input at hand. */
+  /** The `awake` time of the current input. */
   #now: Micros = 0;
   #state: State = { step: "idle", queue: [], requests: 0, connections: 0, connection: null, next: 0, deadline: null };
 
@@ -159,7 +159,7 @@ export class RegisterClient implements Process {
     this.#incarnation = saved.incarnation;
   }
 
-  #asked(ask: Ask): void {
+  #asked(ask: ForwardedCommand): void {
     if (ask.type !== "write" && ask.type !== "read") return;
     const state = this.#state;
     state.requests += 1;
@@ -171,7 +171,7 @@ export class RegisterClient implements Process {
     if (body.type === "write") this.#emit?.({ type: "write-asked", request, value: body.value, member });
     else this.#emit?.({ type: "read-asked", request, serializable: body.serializable, member });
     if (state.queue.length >= QUEUE_MAX)
-      return this.#tell(task, "refused", { rule: "too-many-requests", limit: QUEUE_MAX });
+      return this.#emitFailure(task, "refused", { rule: "too-many-requests", limit: QUEUE_MAX });
     state.queue.push(task);
     if (state.step === "idle") this.#connect();
   }
@@ -205,7 +205,7 @@ export class RegisterClient implements Process {
     const task = this.#task();
     const { request, body } = task;
     if (response.request !== request) return;
-    if (response.type === "refused") this.#tell(task, "refused", response.why);
+    if (response.type === "refused") this.#emitFailure(task, "refused", response.why);
     else if (body.type === "write") this.#emit?.({ type: "write-done", request, value: body.value });
     else {
       const { value } = response.answer as RegisterAnswer;
@@ -214,13 +214,13 @@ export class RegisterClient implements Process {
     this.#finish();
   }
 
-  /** The connection is gone. */
+  /** Handles a closed connection. */
   #lost(): void {
     const state = this.#state;
     const { member } = this.#connection();
     state.connection = null;
     if (state.step === "await") this.#unknown({ rule: "connection-reset", member });
-    else if (state.step === "connect") this.#elsewhere({ rule: "connection-refused", member });
+    else if (state.step === "connect") this.#tryNextMember({ rule: "connection-refused", member });
   }
 
   #woke(): void {
@@ -234,7 +234,7 @@ export class RegisterClient implements Process {
         this.#out.close(id);
         state.connection = null;
         if (state.step === "await") return this.#unknown({ rule: "request-timeout", member, timeout });
-        return this.#elsewhere({ rule: "connect-timeout", member, timeout });
+        return this.#tryNextMember({ rule: "connect-timeout", member, timeout });
       }
       case "back-off":
         return this.#connect();
@@ -246,20 +246,20 @@ export class RegisterClient implements Process {
     }
   }
 
-  /** It may have happened: it is not asked for again. */
+  /** Gives up without retrying, because the request may have taken effect. */
   #unknown(why: ClientReason): void {
-    this.#tell(this.#task(), "unknown", why);
+    this.#emitFailure(this.#task(), "unknown", why);
     this.#state.next += 1;
     this.#finish();
   }
 
-  /** Nothing was sent: another member may be tried, unless this one was asked for, or all have been tried. */
-  #elsewhere(why: ClientReason): void {
+  /** Nothing was sent, so try the next member, unless a specific one was requested or all have been tried. */
+  #tryNextMember(why: ClientReason): void {
     const state = this.#state;
     const task = this.#task();
     state.next += 1;
     if (task.member !== null || task.tried + 1 >= this.#config.members.length) {
-      this.#tell(task, "refused", why);
+      this.#emitFailure(task, "refused", why);
       return this.#finish();
     }
     state.queue[0] = { ...task, tried: task.tried + 1 };
@@ -287,20 +287,20 @@ export class RegisterClient implements Process {
     this.#out.wake(this.#state.deadline);
   }
 
-  #tell({ request, body }: Task, outcome: "refused" | "unknown", why: Reason | ClientReason): void {
+  #emitFailure({ request, body }: Task, outcome: "refused" | "unknown", why: Reason | ClientReason): void {
     if (body.type === "write") this.#emit?.({ type: `write-${outcome}`, request, value: body.value, why });
     else this.#emit?.({ type: `read-${outcome}`, request, why });
   }
 
   #task(): Task {
     const task = this.#state.queue[0];
-    assert(task !== undefined, "the client is not idle");
+    assert(task !== undefined, "the client must have a request in progress");
     return task;
   }
 
   #connection(): { readonly id: ConnectionId; readonly member: ProcessId; readonly open: boolean } {
     const { connection } = this.#state;
-    assert(connection !== null, "the client has a connection");
+    assert(connection !== null, "the client must have a connection");
     return connection;
   }
 

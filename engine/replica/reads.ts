@@ -1,9 +1,9 @@
-/** Linearizable reads that wait: for their index, then for that entry to be applied (thesis §6.4). */
+/** Pending linearizable reads. Each waits for its ReadIndex, then for that index to be applied (thesis §6.4). */
 import type { Micros } from "../base/units.ts";
 import type { Peer } from "../raft/peer.ts";
 import type { Index } from "../raft/types.ts";
 import type { Stamp } from "../sim/process.ts";
-import { Proposals } from "./proposals.ts";
+import { ProposalBatcher } from "./proposals.ts";
 import type { Service, Ticket } from "./service.ts";
 
 interface Read {
@@ -11,26 +11,26 @@ interface Read {
   readonly index: Index | null;
 }
 
-export class Reads {
-  /** Awake time at which those without an index are asked for again. */
-  askAgainAt: Micros | null = null;
-  /** By the context that the peer knows them by. */
+export class PendingReads {
+  /** The `awake` time at which reads without an index are retried. */
+  retryAt: Micros | null = null;
+  /** Keyed by ReadIndex context. */
   waiting = new Map<string, Read>();
-  readonly #names: Proposals;
-  readonly #patience: Micros;
+  readonly #names: ProposalBatcher;
+  readonly #retryAfter: Micros;
 
-  /** @param names gives out tickets, which reads and proposals count together */
-  constructor(names: Proposals, patience: Micros) {
+  /** @param names issues tickets, from one counter for reads and proposals */
+  constructor(names: ProposalBatcher, retryAfter: Micros) {
     this.#names = names;
-    this.#patience = patience;
+    this.#retryAfter = retryAfter;
   }
 
-  /** Null when there is no leader to ask. */
+  /** Starts a read. Returns null if no leader is known. */
   begin(peer: Peer, now: Micros): Ticket | null {
     if (peer.leader === null) return null;
     const ticket = this.#names.nextTicket();
     this.#ask(peer, { ticket, index: null });
-    this.askAgainAt ??= now + this.#patience;
+    this.retryAt ??= now + this.#retryAfter;
     return ticket;
   }
 
@@ -38,8 +38,8 @@ export class Reads {
     for (const [context, read] of this.waiting) if (read.ticket === ticket) this.waiting.delete(context);
   }
 
-  /** The read may be answered once entry `index` is applied. @returns whether that is news */
-  place(context: string, index: Index): boolean {
+  /** Sets the index that the read must wait for. @returns false if the read is unknown or already has one */
+  setIndex(context: string, index: Index): boolean {
     const read = this.waiting.get(context);
     if (read === undefined || read.index !== null) return false;
     this.waiting.set(context, { ...read, index });
@@ -53,16 +53,16 @@ export class Reads {
       this.waiting.delete(context);
       service.readable(read.ticket, stamp);
     }
-    if (this.waiting.size === 0) this.askAgainAt = null;
+    if (this.waiting.size === 0) this.retryAt = null;
   }
 
   /**
-   * The question or its answer may be lost (etcd asks again every 500 ms). Under a new name, so that a late answer to the
-   * first question is not taken for one to the second.
+   * Retries, because the request or response may be lost (etcd retries every 500 ms). A retry uses a new context, so
+   * that a late response to the first attempt is not mistaken for its own.
    */
-  askAgainIfDue(peer: Peer, now: Micros): void {
-    if (this.askAgainAt === null || now < this.askAgainAt) return;
-    this.askAgainAt = now + this.#patience;
+  retryIfDue(peer: Peer, now: Micros): void {
+    if (this.retryAt === null || now < this.retryAt) return;
+    this.retryAt = now + this.#retryAfter;
     for (const [context, read] of Array.from(this.waiting)) {
       if (read.index !== null) continue;
       this.waiting.delete(context);

@@ -21,14 +21,14 @@ const filesOf = (run: Run, member = N1) => run.disks().find((disk) => disk.membe
 const sum = (run: Run): number => filesOf(run).reduce((total, { bytes }) => total + bytes, 0);
 const diskBytes = (run: Run): number | undefined => run.keyframe().members?.find(({ id }) => id === N1)?.diskBytes;
 
-describe("what lies on a member's disk", () => {
+describe("the view of a member's disk", () => {
   it("is one segment at first, named as etcd names it, and its entries are durable once nothing is under way", async () => {
     const run = await written(3);
     expect(filesOf(run)).toMatchObject([
       { kind: "wal", name: "0000000000000000-0000000000000000.wal", firstIndex: 1, badBytes: 0 },
     ]);
     const [file] = filesOf(run);
-    // What moves the commit index only need not be synced.
+    // A write that changes only the commit index is not synced.
     expect(file?.durableBytes).toBeLessThanOrEqual(file?.bytes ?? 0);
     // The leader's empty entry, and the three.
     expect(file).toMatchObject({ lastIndex: 4, durableIndex: 4, records: { metadata: 1, entry: 4 } });
@@ -62,7 +62,7 @@ describe("what lies on a member's disk", () => {
     expect(run.command({ type: "corrupt", process: N1, back: 40 })).toBeNull();
     const [file] = filesOf(run);
     expect(file?.badBytes).toBeGreaterThan(0);
-    // The crash took of what was not durable; a torn write leaves some of it.
+    // The crash discarded unsynced bytes, though a torn write may leave some.
     expect(file?.bytes).toBeGreaterThanOrEqual(before?.durableBytes ?? 0);
   });
 });

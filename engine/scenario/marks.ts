@@ -1,6 +1,7 @@
 /**
- * Names a message by what it is. Its number holds only in the very run that gave it; "the second Heartbeat from n1 to n2
- * since the third command" is found again where the rules, or an earlier command, are others (`retell.ts`).
+ * Identifies messages independently of their ids. An id is valid only in the run that assigned it, but a mark such as
+ * "the second Heartbeat from n1 to n2 after the third command" still works when the engine or an earlier command
+ * changes (see `retell.ts`).
  */
 import { assert } from "../base/assert.ts";
 import type { Command, LinkEnds, MessageId, ProcessId, Recorded } from "../sim/command.ts";
@@ -10,58 +11,58 @@ import { World } from "../sim/world.ts";
 import type { RunSpec } from "./config.ts";
 import type { SystemRegistry } from "./registry.ts";
 
-export interface Sort extends LinkEnds {
-  /** Its `type` on the wire. Links hold it: a type that is renamed is not found again. */
+export interface MessageSignature extends LinkEnds {
+  /** The message's `type`. Links store it, so renaming a message type breaks their marks. */
   readonly kind: string;
 }
 
-export interface Mark extends Sort {
-  /** How many commands had been given when it was sent. */
+export interface MessageMark extends MessageSignature {
+  /** Number of commands executed before the message was sent. */
   readonly after: number;
-  /** Which one of its sort it was since the last of them, from 1. */
+  /** Its ordinal, from 1, among messages with the same ends and kind since the last of those commands. */
   readonly count: number;
 }
 
 export interface Marked extends Recorded {
-  /** Of the message that the command is about. */
-  readonly mark?: Mark;
+  /** Identifies the message that the command targets. */
+  readonly mark?: MessageMark;
 }
 
 export type Sent = WorldEvent & { readonly type: "sent" };
 
-/** Null for a command that is about no message. */
+/** The id of the message that the command targets, or null. */
 export function messageIn(command: Command): MessageId | null {
   return "message" in command && typeof command.message === "number" ? command.message : null;
 }
 
-export function sortOf({ process }: TraceEvent, { to, body, segment }: Sent): Sort {
-  const said = segment === null ? body : segment.part === "data" ? segment.data : { type: segment.part };
-  const { type = "data" } = Object(said) as { readonly type?: string };
+export function signatureOf({ process }: TraceEvent, { to, body, segment }: Sent): MessageSignature {
+  const payload = segment === null ? body : segment.part === "data" ? segment.data : { type: segment.part };
+  const { type = "data" } = Object(payload) as { readonly type?: string };
   return { from: process as ProcessId, to, kind: type };
 }
 
-export function sortKey({ from, to, kind }: Sort): string {
+export function signatureKey({ from, to, kind }: MessageSignature): string {
   return `${from} ${to} ${kind}`;
 }
 
-/** The record of a run with a mark for each message that it names. The run is replayed until the last of them is sent. */
+/** Adds a mark to each command that targets a message, by replaying the run until the last such message is sent. */
 export function markMessages(
   registry: SystemRegistry,
   spec: RunSpec,
   commands: readonly Recorded[],
 ): readonly Marked[] {
   const wanted = new Set(commands.flatMap(({ command }) => messageIn(command) ?? []));
-  const marks = new Map<MessageId | null, Mark>();
+  const marks = new Map<MessageId | null, MessageMark>();
   const counts = new Map<string, number>();
   let after = 0;
   const host = new InlineHost(registry.build);
   const world = new World(registry.world(spec), (traced) => {
     const { event } = traced;
     if (event.type !== "sent") return;
-    const sort = sortOf(traced, event);
-    const count = (counts.get(sortKey(sort)) ?? 0) + 1;
-    counts.set(sortKey(sort), count);
-    if (wanted.delete(event.message)) marks.set(event.message, { ...sort, after, count });
+    const signature = signatureOf(traced, event);
+    const count = (counts.get(signatureKey(signature)) ?? 0) + 1;
+    counts.set(signatureKey(signature), count);
+    if (wanted.delete(event.message)) marks.set(event.message, { ...signature, after, count });
   });
   for (const { n, at, command } of commands) {
     while (wanted.size > 0 && world.n < n) world.runRoundHere(host);
@@ -69,7 +70,7 @@ export function markMessages(
     after += 1;
     counts.clear();
     world.idleUntil(at);
-    assert(world.command(command, host) === null, "a record fits its run");
+    assert(world.command(command, host) === null, "a recorded command was rejected on replay");
   }
   return commands.map(({ n, at, command }) => {
     const mark = marks.get(messageIn(command));

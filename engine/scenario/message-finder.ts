@@ -1,28 +1,28 @@
-/** Listens to a run that is told anew, and knows which of its messages stand for those of the first telling. */
+/** Listens to a rerun and uses marks (see `marks.ts`) to match its messages to those of the original run. */
 import type { Micros } from "../base/units.ts";
 import type { MessageId } from "../sim/command.ts";
 import type { TraceEvent } from "../sim/events.ts";
-import { type Mark, type Sent, sortKey, sortOf } from "./marks.ts";
+import { type MessageMark, type Sent, signatureKey, signatureOf } from "./marks.ts";
 
 export class MessageFinder {
-  /** Today's number of each message that was found, by its number then. */
+  /** Maps original message ids to ids in this run. */
   readonly found = new Map<MessageId, MessageId>();
-  /** When each of those will arrive, by today's number, while it moves. */
+  /** Arrival times of messages in flight, by their id in this run. */
   readonly #arrivals = new Map<MessageId, Micros | null>();
-  /** How many of each sort were sent. */
+  /** Number of messages sent, by ends and kind. */
   readonly #counts = new Map<string, number>();
-  /** By sort and count. */
+  /** Original ids of the messages to find, by ends, kind and ordinal. */
   readonly #sought = new Map<string, MessageId>();
 
-  /** Counts from here on. */
-  seek(then: MessageId, mark: Mark): void {
-    const sort = sortKey(mark);
-    this.#sought.set(`${sort} ${(this.#counts.get(sort) ?? 0) + mark.count}`, then);
+  /** Starts looking for a message, counting from the current position. */
+  seek(originalId: MessageId, mark: MessageMark): void {
+    const signature = signatureKey(mark);
+    this.#sought.set(`${signature} ${(this.#counts.get(signature) ?? 0) + mark.count}`, originalId);
   }
 
-  /** Null while it is not found, stands still, or is gone. */
-  arrivalOf(then: MessageId): Micros | null {
-    return this.#arrivals.get(this.found.get(then) ?? 0) ?? null;
+  /** The arrival time, or null if the message has not been found, is held or stalled, or was lost. */
+  arrivalOf(originalId: MessageId): Micros | null {
+    return this.#arrivals.get(this.found.get(originalId) ?? 0) ?? null;
   }
 
   add(traced: TraceEvent): void {
@@ -34,12 +34,12 @@ export class MessageFinder {
   }
 
   #sent(traced: TraceEvent, event: Sent): void {
-    const sort = sortKey(sortOf(traced, event));
-    const count = (this.#counts.get(sort) ?? 0) + 1;
-    this.#counts.set(sort, count);
-    const then = this.#sought.get(`${sort} ${count}`);
-    if (then === undefined) return;
-    this.found.set(then, event.message);
+    const signature = signatureKey(signatureOf(traced, event));
+    const count = (this.#counts.get(signature) ?? 0) + 1;
+    this.#counts.set(signature, count);
+    const originalId = this.#sought.get(`${signature} ${count}`);
+    if (originalId === undefined) return;
+    this.found.set(originalId, event.message);
     this.#arrivals.set(event.message, event.arrivesAt);
   }
 }

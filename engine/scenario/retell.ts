@@ -1,9 +1,10 @@
 /**
- * Carries out commands by time and meaning, and writes the record that this engine replays event for event: for the link
- * of another engine, a story, or a run with something changed.
+ * Reruns commands by time instead of by event number, and produces a command log that this engine replays exactly. Used
+ * for links from other engine versions, for stories and for edited runs.
  *
- * A command is given at its time. One about a message is given as near to its time as that message travels: just before
- * it would arrive, or as soon as it is sent. What is refused, or whose message does not come, is left out and listed.
+ * Each command runs at its time. A command that targets a message runs as close to its time as possible while that
+ * message is in flight: just before it arrives, or as soon as it is sent. Commands that are rejected, or whose message
+ * never appears, are skipped and reported.
  */
 import { type Micros, SECOND } from "../base/units.ts";
 import type { Command, MessageId, Recorded, Refusal } from "../sim/command.ts";
@@ -11,156 +12,156 @@ import { InlineHost } from "../sim/host.ts";
 import { World } from "../sim/world.ts";
 import type { RunSpec } from "./config.ts";
 import type { SystemRegistry } from "./registry.ts";
-import { type Mark, markMessages, messageIn } from "./marks.ts";
+import { type MessageMark, markMessages, messageIn } from "./marks.ts";
 import { MessageFinder } from "./message-finder.ts";
 import type { RecordedStory } from "./stories/story.ts";
 
 export interface Told {
   readonly at: Micros;
   readonly command: Command;
-  readonly mark?: Mark;
-  /** After how many events it was first given. While that still fits, it keeps its place within its instant. */
+  readonly mark?: MessageMark;
+  /** The original event number. While it still matches, the command keeps its order within its instant. */
   readonly n?: number;
-  /** It is not given, and keeps its place for the marks that count from it. */
+  /** The command is not executed, but still counts for the `after` field of marks. */
   readonly skipped?: boolean;
 }
 
-export interface Tale {
+export interface RerunRequest {
   readonly spec: RunSpec;
   /** In order of time. */
   readonly commands: readonly Told[];
-  /** The instant that is to be shown; commands behind it are carried out too. */
+  /** The time to display. Later commands are executed too. */
   readonly at: Micros;
   readonly eventsMax: number;
-  /** The story that the run began as, as it goes today. */
+  /** The current version of the story that the run started from. */
   readonly story?: RecordedStory | undefined;
 }
 
 export interface LeftOut extends Told {
-  /** Null: its message was not found. */
+  /** Null if the command's message was not found. */
   readonly why: Refusal | null;
 }
 
-export interface Retold {
+export interface RerunResult {
   readonly commands: readonly Recorded[];
-  /** Events up to the instant that is to be shown. */
+  /** Number of events up to the time to display. */
   readonly n: number;
   readonly leftOut: readonly LeftOut[];
 }
 
-/** So long after its time a command waits for its message: the longest election timeout. */
-const PATIENCE: Micros = 2 * SECOND;
+/** How long after its time a command waits for its message: the longest election timeout. */
+const MESSAGE_WAIT: Micros = 2 * SECOND;
 
-/** Null when it takes more than `eventsMax` events. */
-export function retell(registry: SystemRegistry, tale: Tale): Retold | null {
-  return new Retelling(registry, { ...tale, commands: withMarksOfStory(registry, tale) }).toTheEnd();
+/** Reruns the commands. Returns null if that takes more than `eventsMax` events. */
+export function retell(registry: SystemRegistry, request: RerunRequest): RerunResult | null {
+  return new Rerun(registry, { ...request, commands: withMarksOfStory(registry, request) }).run();
 }
 
-/** Links of engine 7 have no marks. As far as one follows a lock story, that story knows which messages are meant. */
-function withMarksOfStory(registry: SystemRegistry, { commands, story }: Tale): readonly Told[] {
+/** Links from engine 7 have no marks. For as long as a link follows a lock story, borrow that story's marks. */
+function withMarksOfStory(registry: SystemRegistry, { commands, story }: RerunRequest): readonly Told[] {
   const lacksMark = commands.some(({ command, mark }) => mark === undefined && messageIn(command) !== null);
   if (story === undefined || !lacksMark) return commands;
   const own = markMessages(registry, story.spec, story.commands);
   let follows = true;
-  return commands.map((told, i) => {
+  return commands.map((timed, i) => {
     const twin = own[i];
-    follows &&= twin?.command.type === told.command.type && Math.abs(twin.at - told.at) < PATIENCE;
-    return follows && twin?.mark !== undefined ? { mark: twin.mark, ...told } : told;
+    follows &&= twin?.command.type === timed.command.type && Math.abs(twin.at - timed.at) < MESSAGE_WAIT;
+    return follows && twin?.mark !== undefined ? { mark: twin.mark, ...timed } : timed;
   });
 }
 
-class Retelling {
-  readonly #tale: Tale;
+class Rerun {
+  readonly #request: RerunRequest;
   readonly #host: InlineHost;
   readonly #world: World;
   readonly #finder = new MessageFinder();
-  /** Commands whose message is being looked for, with its number then and whether their time has come. */
+  /** Commands waiting for their message, with its original id and whether they are due. */
   readonly #waiting = new Map<Told, { readonly message: MessageId; due: boolean }>();
   readonly #commands: Recorded[] = [];
   readonly #leftOut: LeftOut[] = [];
   #shown = 0;
 
-  constructor(registry: SystemRegistry, tale: Tale) {
-    this.#tale = tale;
+  constructor(registry: SystemRegistry, request: RerunRequest) {
+    this.#request = request;
     this.#host = new InlineHost(registry.build);
-    this.#world = new World(registry.world(tale.spec), (traced) => this.#finder.add(traced));
+    this.#world = new World(registry.world(request.spec), (traced) => this.#finder.add(traced));
   }
 
-  toTheEnd(): Retold | null {
-    const { commands, at } = this.#tale;
+  run(): RerunResult | null {
+    const { commands, at } = this.#request;
     const marked = commands.filter(({ mark }) => mark !== undefined);
-    this.#lookOut(marked, 0);
-    for (const [i, told] of commands.entries()) {
-      if (!this.#runTo(told.at, told.n)) return null;
-      this.#lookOut(marked, i + 1);
-      if (told.skipped !== true) this.#itsTime(told);
+    this.#seekMessages(marked, 0);
+    for (const [i, timed] of commands.entries()) {
+      if (!this.#runTo(timed.at, timed.n)) return null;
+      this.#seekMessages(marked, i + 1);
+      if (timed.skipped !== true) this.#onDue(timed);
     }
-    if (!this.#runTo(Math.max(at, this.#world.now + (this.#waiting.size > 0 ? PATIENCE : 0)))) return null;
-    for (const told of this.#waiting.keys()) this.#give(told);
+    if (!this.#runTo(Math.max(at, this.#world.now + (this.#waiting.size > 0 ? MESSAGE_WAIT : 0)))) return null;
+    for (const timed of this.#waiting.keys()) this.#execute(timed);
     return { commands: this.#commands, n: this.#shown, leftOut: this.#leftOut.toSorted((a, b) => a.at - b.at) };
   }
 
-  /** For the messages that were sent after so many commands. */
-  #lookOut(marked: readonly Told[], given: number): void {
-    for (const told of marked) {
-      const message = messageIn(told.command);
-      if (told.mark?.after !== given || message === null) continue;
-      this.#finder.seek(message, told.mark);
-      this.#waiting.set(told, { message, due: false });
+  /** Starts looking for the messages that were originally sent after `given` commands. */
+  #seekMessages(marked: readonly Told[], given: number): void {
+    for (const timed of marked) {
+      const message = messageIn(timed.command);
+      if (timed.mark?.after !== given || message === null) continue;
+      this.#finder.seek(message, timed.mark);
+      this.#waiting.set(timed, { message, due: false });
     }
   }
 
-  /** False when the events run out. */
+  /** Returns false if the event limit is reached. */
   #runTo(at: Micros, n?: number): boolean {
     const world = this.#world;
     for (;;) {
       this.#catchMessages(at);
       if (world.nextAt > at || (world.nextAt === at && world.n === n)) break;
-      if (world.n >= this.#tale.eventsMax) return false;
+      if (world.n >= this.#request.eventsMax) return false;
       world.runRoundHere(this.#host);
-      if (world.now <= this.#tale.at) this.#shown = world.n;
+      if (world.now <= this.#request.at) this.#shown = world.n;
     }
     world.idleUntil(at);
     return true;
   }
 
-  /** Gives the commands that cannot wait for another round on the way to `until`. */
+  /** Executes the waiting commands that cannot wait another round. */
   #catchMessages(until: Micros): void {
     const world = this.#world;
-    for (const [told, { message, due }] of this.#waiting) {
+    for (const [timed, { message, due }] of this.#waiting) {
       const arrival = this.#finder.arrivalOf(message);
-      const slipsAway = arrival !== null && arrival < told.at && arrival <= Math.min(until, world.nextAt);
-      if (slipsAway || (due && (this.#finder.found.has(message) || world.nextAt > told.at + PATIENCE)))
-        this.#give(told);
+      const slipsAway = arrival !== null && arrival < timed.at && arrival <= Math.min(until, world.nextAt);
+      if (slipsAway || (due && (this.#finder.found.has(message) || world.nextAt > timed.at + MESSAGE_WAIT)))
+        this.#execute(timed);
     }
   }
 
-  #itsTime(told: Told): void {
-    const message = messageIn(told.command);
-    if (message !== null && told.mark !== undefined) {
-      const waiting = this.#waiting.get(told);
+  #onDue(timed: Told): void {
+    const message = messageIn(timed.command);
+    if (message !== null && timed.mark !== undefined) {
+      const waiting = this.#waiting.get(timed);
       if (waiting !== undefined) waiting.due = true;
       return;
     }
-    // A bare number may be another message's today. It is believed while the run has had just as many events as then.
-    if (message !== null && this.#world.n === told.n && !this.#finder.found.has(message))
+    // Without a mark, the id may now denote another message. Trust it only if the event count is unchanged.
+    if (message !== null && this.#world.n === timed.n && !this.#finder.found.has(message))
       this.#finder.found.set(message, message);
-    this.#give(told);
+    this.#execute(timed);
   }
 
-  #give(told: Told): void {
-    this.#waiting.delete(told);
-    const command = this.#today(told.command);
+  #execute(timed: Told): void {
+    this.#waiting.delete(timed);
+    const command = this.#withCurrentId(timed.command);
     const { n, now } = this.#world;
     const why = command === null ? null : this.#world.command(command, this.#host);
     if (command !== null && why === null) this.#commands.push({ n, at: now, command });
-    else this.#leftOut.push({ ...told, why });
+    else this.#leftOut.push({ ...timed, why });
   }
 
-  #today(command: Command): Command | null {
-    const then = messageIn(command);
-    if (then === null) return command;
-    const message = this.#finder.found.get(then);
+  #withCurrentId(command: Command): Command | null {
+    const originalId = messageIn(command);
+    if (originalId === null) return command;
+    const message = this.#finder.found.get(originalId);
     return message === undefined ? null : ({ ...command, message } as Command);
   }
 }

@@ -1,75 +1,75 @@
-/** What the world keeps for each process, and for each event that is still to happen. */
+/** The simulator's record for each process (`SimProcess`) and for each queued event (`Pending`). */
 import { assert } from "../base/assert.ts";
 import type { Rng, RngState } from "../base/rng.ts";
 import type { Micros } from "../base/units.ts";
 import type { Clock, ClockState } from "./clock.ts";
 import type { DiskQuality, ProcessId } from "./command.ts";
 import type { Disk, DiskState } from "./disk.ts";
-import type { Link } from "./network.ts";
+import type { NetworkLink } from "./network.ts";
 import type { Input, Out, ProcessSpec } from "./process.ts";
-import type { Timers, TimersState } from "./timers.ts";
+import type { TimerCauses, TimerCausesState } from "./timers.ts";
 
 export const NEVER = Number.POSITIVE_INFINITY;
 
 /**
- * Running: it takes inputs. Paused: they wait. Down, by a crash or a panic: only its disk is left. Booting: about to run.
- * Absent: a machine that is not there.
+ * `running`: handles inputs. `paused`: inputs are buffered. `crashed`, `panicked`: only the disk is left. `booting`:
+ * about to run. `absent`: the machine has not been spawned, or was retired.
  */
-export type CellState = "absent" | "booting" | "running" | "paused" | "crashed" | "panicked";
+export type LifecycleState = "absent" | "booting" | "running" | "paused" | "crashed" | "panicked";
 
-/** To another process. */
-export interface Way {
-  readonly to: Cell;
-  readonly link: Link;
+/** A cached destination process and the link that leads to it. */
+export interface PeerRoute {
+  readonly to: SimProcess;
+  readonly link: NetworkLink;
 }
 
-export interface Cell {
+export interface SimProcess {
   readonly id: ProcessId;
   readonly spec: ProcessSpec;
   readonly out: Out;
-  /** Where something was sent from here, found again with one look. */
-  readonly ways: Map<ProcessId, Way>;
-  state: CellState;
+  /** Routes by destination id, so that a send takes one lookup. */
+  readonly routes: Map<ProcessId, PeerRoute>;
+  state: LifecycleState;
   incarnation: number;
   clock: Clock;
   disk: Disk;
   diskQuality: DiskQuality;
   readonly diskRng: Rng;
-  /** When the last fsync that was asked for ends: one follows the other. */
+  /** When the last requested fsync completes. Fsyncs run one after another. */
   syncEndsAt: Micros;
-  /** The awake time at which it wants to be woken; null when not. */
+  /** The requested wake-up, on the process's `awake` clock (see `Stamp`), or null. */
   wakeAwake: Micros | null;
-  /** The same as an instant, NEVER when none. A wake that is queued earlier is put off when it comes. */
+  /** The same wake-up in virtual time, or NEVER. A wake event queued for an earlier time is requeued when it fires. */
   wakeAt: Micros;
   wakeQueuedAt: Micros;
-  timers: Timers;
-  /** What arrived while it was paused. */
+  timers: TimerCauses;
+  /** Inputs that arrived while the process was paused. */
   waiting: Pending[];
-  /** Its inputs of the present round. */
+  /** Inputs for the current round. */
   batch: Pending[];
 }
 
 export type PendingKind = "datagram" | "segment" | "wake" | "synced" | "boot" | "asked" | "thawed";
 
-/** An event of the queue. All kinds have one shape, which keeps the queue fast. */
+/** A queued event. All kinds share one object shape, which keeps the queue fast. */
 export interface Pending {
   readonly at: Micros;
   readonly seq: number;
   readonly kind: PendingKind;
-  /** Whom it concerns: the receiver of a message, the owner of a timer. */
-  readonly cell: Cell;
-  /** The incarnation that it was meant for; it says nothing for messages. */
+  /** The target process: the receiver of a message or the owner of a timer. */
+  readonly cell: SimProcess;
+  /** The incarnation of the target when the event was queued. Ignored for messages. */
   readonly incarnation: number;
-  /** The sender of a message; null for all else. */
-  readonly from: Cell | null;
-  /** A message's number, or a sync's token. */
+  /** The sender of a message; null for other events. */
+  readonly from: SimProcess | null;
+  /** The message id, or the token of a sync. */
   readonly id: number;
   readonly body: unknown;
-  /** The trace event that led to it; of a wake that is known when it is due. */
+  /** The id of the trace event that caused it. For a wake, it is filled in when the wake is due. */
   cause: number;
-  /** What its process is given of it; null until its time has come. */
+  /** The input passed to the process; null until the event is due. */
   input: Input | null;
-  /** Cleared when it is taken back: it stays in the queue and is passed over. */
+  /** False once cancelled. A cancelled event stays in the queue and is skipped. */
   live: boolean;
 }
 
@@ -82,12 +82,12 @@ export function savePending(event: Pending): PendingState {
   return { ...event, cell: event.cell.id, from: event.from?.id ?? null };
 }
 
-/** It is there, and only its disk is left of it. */
-export function isDown(state: CellState | null | undefined): state is "crashed" | "panicked" {
+/** Whether the machine exists but its process has died. */
+export function isDown(state: LifecycleState | null | undefined): state is "crashed" | "panicked" {
   return state === "crashed" || state === "panicked";
 }
 
-export function isUp(cell: Cell): boolean {
+export function isUp(cell: SimProcess): boolean {
   return cell.state === "running" || cell.state === "paused";
 }
 
@@ -95,9 +95,9 @@ export function earlier(a: Pending, b: Pending): number {
   return a.at - b.at || a.seq - b.seq;
 }
 
-export interface SavedCell {
+export interface SavedProcess {
   readonly id: ProcessId;
-  readonly state: CellState;
+  readonly state: LifecycleState;
   readonly incarnation: number;
   readonly clock: ClockState;
   readonly disk: DiskState;
@@ -107,12 +107,12 @@ export interface SavedCell {
   readonly wakeAwake: Micros | null;
   readonly wakeAt: Micros;
   readonly wakeQueuedAt: Micros;
-  readonly timers: TimersState;
+  readonly timers: TimerCausesState;
   readonly waiting: readonly PendingState[];
 }
 
-export function saveCell(cell: Cell): SavedCell {
-  assert(cell.batch.length === 0, "a world is kept between rounds");
+export function saveProcess(cell: SimProcess): SavedProcess {
+  assert(cell.batch.length === 0, "the simulator can be saved only between rounds");
   return {
     id: cell.id,
     state: cell.state,

@@ -1,24 +1,24 @@
 /**
- * The world: virtual time, a queue of events ordered by (at, seq), and everything that turns effects into later inputs.
+ * The discrete-event simulator: virtual time and an event queue ordered by (at, seq).
  *
- * It advances in rounds. A round takes every event of one instant that was in the queue when the round began, gives each
- * process its batch of inputs, and carries out the effects in the order in which the processes were met. What effects
- * put at the same instant makes the next round. The processes run in this thread (`runRoundHere`) or wherever an
- * `AsyncHost` keeps them (`runRound`): the order of effects is the same, so the run is the same.
+ * It advances in rounds. A round takes all events already queued for the next instant, gives each process its batch of
+ * inputs, and applies the effects in the order in which the processes first appeared. Events that those effects queue
+ * for the same instant form the next round. Processes run in this thread (`runRoundHere`) or on an `AsyncHost`
+ * (`runRound`). The order of effects, and so the run, is the same either way.
  */
 import { assert, unreachable } from "../base/assert.ts";
 import { removeAll } from "../base/lists.ts";
 import { type Rng, rngFor, rngFromState } from "../base/rng.ts";
 import type { Micros } from "../base/units.ts";
 import {
-  type Cell,
-  type CellState,
+  type SimProcess,
+  type LifecycleState,
   isUp,
   NEVER,
   type Pending,
   type PendingState,
-  saveCell,
-  type SavedCell,
+  saveProcess,
+  type SavedProcess,
   savePending,
 } from "./cell.ts";
 import { Clock, WALL_AT_START } from "./clock.ts";
@@ -28,14 +28,14 @@ import { Core, type Listener } from "./core.ts";
 import { Disk, type DiskState } from "./disk.ts";
 import type { WorldEvent } from "./events.ts";
 import { type AsyncHost, describeError, type SyncHost } from "./host.ts";
-import type { Insides } from "./insides.ts";
+import type { SimContext } from "./insides.ts";
 import type { Founding } from "./launch.ts";
 import { Launcher } from "./launcher.ts";
 import { Machines, type Stopper, wakeIsDue } from "./machines.ts";
 import { type LinkCondition, Network } from "./network.ts";
 import { outOf } from "./out.ts";
-import { type Ask, carryOut, type Input, type Out, type ProcessSpec } from "./process.ts";
-import { Timers } from "./timers.ts";
+import { type ForwardedCommand, applyEffect, type Input, type Out, type ProcessSpec } from "./process.ts";
+import { TimerCauses } from "./timers.ts";
 import { type MessageState, Traffic, type TrafficState } from "./traffic.ts";
 
 export type { Listener, Stopper };
@@ -48,14 +48,14 @@ export interface WorldConfig {
   readonly settings: Settings;
 }
 
-/** The whole world between two rounds, but for the processes' own states, which their host gives. */
+/** A snapshot of the simulator between rounds. The processes' own states come from their host. */
 export interface WorldState extends TrafficState {
   readonly now: Micros;
   readonly n: number;
   readonly seq: number;
   readonly traced: number;
   readonly queue: readonly PendingState[];
-  readonly cells: readonly SavedCell[];
+  readonly cells: readonly SavedProcess[];
   readonly settings: Settings;
   readonly founding: Founding | null;
 }
@@ -67,13 +67,13 @@ export class World {
   readonly #core: Core;
   readonly #traffic: Traffic;
   readonly #machines: Machines;
-  readonly #insides: Insides;
+  readonly #context: SimContext;
   readonly #launcher: Launcher;
   #n = 0;
-  readonly #round: Cell[] = [];
-  readonly #started: Cell[] = [];
+  readonly #round: SimProcess[] = [];
+  readonly #started: SimProcess[] = [];
 
-  /** With `state` it goes on from there; the caller restores the living processes at their host. */
+  /** With `state`, resumes from that snapshot. The caller must restore the running processes on their host. */
   constructor(config: WorldConfig, listener: Listener | null, state: WorldState | null = null) {
     const members = config.processes.filter(({ kind }) => kind === "member").map(({ id }) => id);
     const network = new Network(config.seed, config.network, members, state?.network ?? null);
@@ -82,10 +82,10 @@ export class World {
     this.#core = core;
     this.#traffic = new Traffic(core, network, (cell, input, event) => this.#arrive(cell, input, event));
     this.#machines = new Machines(core, this.#traffic.connections);
-    this.#insides = { core, traffic: this.#traffic, machines: this.#machines };
-    this.#launcher = new Launcher(this.#insides);
+    this.#context = { core, traffic: this.#traffic, machines: this.#machines };
+    this.#launcher = new Launcher(this.#context);
     const saved = new Map(state?.cells.map((cell) => [cell.id, cell]));
-    for (const spec of config.processes) core.cells.set(spec.id, this.#makeCell(spec, saved.get(spec.id) ?? null));
+    for (const spec of config.processes) core.cells.set(spec.id, this.#makeProcess(spec, saved.get(spec.id) ?? null));
     if (state !== null) this.#restore(state);
     else for (const cell of core.cells.values()) if (cell.spec.present) this.#machines.boot(cell);
   }
@@ -94,22 +94,22 @@ export class World {
   get now(): Micros {
     return this.#core.now;
   }
-  /** World events processed so far; it names the moment between two rounds. */
+  /** Number of events processed so far. It identifies a point between two rounds. */
   get n(): number {
     return this.#n;
   }
 
-  /** The number of the newest message. */
+  /** The id of the last message sent. */
   get messages(): MessageId {
     return this.#traffic.messages;
   }
 
-  /** The instant of the next event; NEVER when nothing is left to happen. */
+  /** The time of the next event, or NEVER if there is none. */
   get nextAt(): Micros {
     for (let next = this.#core.queue.peek(); next !== undefined; next = this.#core.queue.peek()) {
       if (next.live && (next.kind !== "wake" || wakeIsDue(next))) return next.at;
       this.#core.queue.pop();
-      if (next.live) this.#machines.putOffWake(next);
+      if (next.live) this.#machines.postponeWake(next);
     }
     return NEVER;
   }
@@ -118,13 +118,13 @@ export class World {
     return this.#core.settings;
   }
 
-  /** Lets time pass in which nothing happens. */
+  /** Advances the clock over an interval that has no events. */
   idleUntil(to: Micros): void {
-    assert(to >= this.#core.now && to <= this.nextAt, "time passes only up to the next event");
+    assert(to >= this.#core.now && to <= this.nextAt, "the clock cannot go back or skip an event");
     this.#core.now = to;
   }
 
-  /** Those that a host keeps now. */
+  /** The processes that are running or paused. */
   living(): ProcessSpec[] {
     return [...this.#core.cells.values()].filter(isUp).map((cell) => cell.spec);
   }
@@ -132,7 +132,7 @@ export class World {
     return this.#core.cell(id).out;
   }
 
-  stateOf(id: ProcessId): CellState | null {
+  stateOf(id: ProcessId): LifecycleState | null {
     return this.#core.cells.get(id)?.state ?? null;
   }
 
@@ -140,18 +140,18 @@ export class World {
     return this.#traffic.messageState(id);
   }
 
-  /** For a picture of what lies on each. */
+  /** The state of every disk, for display. */
   disks(): readonly { readonly id: ProcessId; readonly disk: DiskState }[] {
     return Array.from(this.#core.cells.values(), ({ id, disk }) => ({ id, disk: disk.state() }));
   }
 
-  /** Carries out a command now, or says why not and changes nothing. */
+  /** Executes a command, or returns why it was rejected and changes nothing. */
   command(command: Command, host: Stopper): Refusal | null {
     const handler = handlerOf(command);
-    const refusal = handler.check(command, this.#insides);
+    const refusal = handler.check(command, this.#context);
     if (refusal !== null) return refusal;
-    this.#core.cause = this.#core.emit(null, 0, { type: "command", command });
-    handler.carryOut(command, this.#insides);
+    this.#core.cause = this.#core.emitWithCause(null, 0, { type: "command", command });
+    handler.carryOut(command, this.#context);
     this.#core.cause = 0;
     this.#machines.stopEnded(host);
     return null;
@@ -170,7 +170,7 @@ export class World {
       traced,
       settings,
       queue: queue.data.filter((event) => event.live).map(savePending),
-      cells: [...cells.values()].map(saveCell),
+      cells: [...cells.values()].map(saveProcess),
       founding: this.#launcher.founding,
       ...this.#traffic.state(),
     };
@@ -194,13 +194,13 @@ export class World {
     core.settings = state.settings;
   }
 
-  #makeCell(spec: ProcessSpec, saved: SavedCell | null): Cell {
+  #makeProcess(spec: ProcessSpec, saved: SavedProcess | null): SimProcess {
     const { id } = spec;
-    const cell: Cell = {
+    const cell: SimProcess = {
       id,
       spec,
-      out: outOf(() => cell, this.#insides, this.#launcher),
-      ways: new Map(),
+      out: outOf(() => cell, this.#context, this.#launcher),
+      routes: new Map(),
       state: saved?.state ?? (spec.present ? "booting" : "absent"),
       incarnation: saved?.incarnation ?? 1,
       clock: saved === null ? Clock.started(0, WALL_AT_START) : new Clock(saved.clock),
@@ -211,7 +211,7 @@ export class World {
       wakeAwake: saved?.wakeAwake ?? null,
       wakeAt: saved?.wakeAt ?? NEVER,
       wakeQueuedAt: saved?.wakeQueuedAt ?? NEVER,
-      timers: new Timers(saved?.timers),
+      timers: new TimerCauses(saved?.timers),
       waiting: [],
       batch: [],
     };
@@ -220,9 +220,9 @@ export class World {
 
   // ── rounds ──
 
-  /** One round with the processes in this thread. */
+  /** Runs one round with the processes in this thread. */
   runRoundHere(host: SyncHost): void {
-    this.#gather();
+    this.#collectRound();
     for (const cell of this.#started) host.start(cell.spec, this.#rngOf(cell), cell.out);
     for (const cell of this.#round) {
       const { batch } = cell;
@@ -242,15 +242,15 @@ export class World {
     this.#endRound(host);
   }
 
-  /** All rounds up to and with the instant `to`; the clock then stands there. */
+  /** Runs all rounds up to and including time `to`, then sets the clock to `to`. */
   runHere(host: SyncHost, to: Micros): void {
     while (this.nextAt <= to) this.runRoundHere(host);
     if (this.#core.now < to) this.#core.now = to;
   }
 
-  /** One round with the processes at a host that answers when it can. */
+  /** Runs one round on an asynchronous host. */
   async runRound(host: AsyncHost): Promise<void> {
-    this.#gather();
+    this.#collectRound();
     for (const cell of this.#started) host.start(cell.spec, this.#rngOf(cell).state());
     const round = this.#round.map((cell) => {
       const batch = cell.batch;
@@ -259,21 +259,21 @@ export class World {
       return { cell, batch, result: host.step(cell.id, inputs, { ...cell.clock.stamp(this.#core.now) }) };
     });
     for (const { cell, batch, result } of round) {
-      // All are at work by now; whoever is first, effects are taken in the order of the round.
+      // The processes run concurrently, but effects apply in round order, whichever finishes first.
       // oxlint-disable-next-line no-await-in-loop
       const { effects, error } = result instanceof Promise ? await result : result;
       for (const [i, list] of effects.entries()) {
         this.#begin(cell, batch[i] as Pending);
-        for (const effect of list) carryOut(effect, cell.out);
+        for (const effect of list) applyEffect(effect, cell.out);
       }
       if (error !== null) this.#machines.panic(cell, error);
     }
     this.#endRound(host);
   }
 
-  #gather(): void {
+  #collectRound(): void {
     const at = this.nextAt;
-    assert(at !== NEVER, "a round needs an event");
+    assert(at !== NEVER, "cannot run a round: the event queue is empty");
     this.#core.now = at;
     const { queue, seq: limit } = this.#core;
     let next = queue.peek();
@@ -292,22 +292,22 @@ export class World {
     this.#machines.stopEnded(host);
   }
 
-  /** An event's time has come: what it means for its process. */
+  /** Turns a due event into an input for its process. */
   #admit(event: Pending): void {
     const { cell } = event;
     switch (event.kind) {
       case "datagram":
         this.#n += 1;
         if (isUp(cell))
-          this.#arrive(cell, { type: "message", from: (event.from as Cell).id, message: event.body }, event);
-        else this.#core.emit(cell, event.cause, { type: "lost", message: event.id, why: "receiver-down" });
+          this.#arrive(cell, { type: "message", from: (event.from as SimProcess).id, message: event.body }, event);
+        else this.#core.emitWithCause(cell, event.cause, { type: "lost", message: event.id, why: "receiver-down" });
         return;
       case "segment":
         this.#n += 1;
         this.#core.cause = event.cause;
         return this.#traffic.connections.arrives(event);
       case "wake":
-        if (!wakeIsDue(event)) return this.#machines.putOffWake(event);
+        if (!wakeIsDue(event)) return this.#machines.postponeWake(event);
         this.#n += 1;
         cell.wakeQueuedAt = NEVER;
         cell.wakeAt = NEVER;
@@ -327,31 +327,31 @@ export class World {
         return this.#arrive(cell, this.#bootInput(cell), event);
       case "asked":
         this.#n += 1;
-        if (isUp(cell)) this.#arrive(cell, { type: "asked", ask: event.body as Ask }, event);
+        if (isUp(cell)) this.#arrive(cell, { type: "asked", ask: event.body as ForwardedCommand }, event);
         return;
       case "thawed":
         if (event.incarnation !== cell.incarnation || !isUp(cell)) return;
         this.#n += 1;
-        return this.#hand(cell, event);
+        return this.#enqueueInput(cell, event);
       default:
         unreachable(event.kind);
     }
   }
 
-  #bootInput({ incarnation, disk }: Cell): Input {
+  #bootInput({ incarnation, disk }: SimProcess): Input {
     const boot = { type: "boot", incarnation, files: disk.read(), settings: this.#core.settings } as const;
     return this.#launcher.founding === null ? boot : { ...boot, refounded: true };
   }
 
-  #arrive(cell: Cell, input: Input, event: Pending): void {
+  #arrive(cell: SimProcess, input: Input, event: Pending): void {
     event.input = input;
-    this.#hand(cell, event);
+    this.#enqueueInput(cell, event);
   }
 
-  #hand(cell: Cell, event: Pending): void {
+  #enqueueInput(cell: SimProcess, event: Pending): void {
     if (cell.state === "paused") {
       const { id, cause, from } = event;
-      if (from !== null) this.#core.emit(cell, cause, { type: "buffered", message: id, from: from.id });
+      if (from !== null) this.#core.emitWithCause(cell, cause, { type: "buffered", message: id, from: from.id });
       cell.waiting.push(event);
       return;
     }
@@ -359,13 +359,13 @@ export class World {
     cell.batch.push(event);
   }
 
-  /** Puts the input itself on record; what the process does about it has that for its cause. */
-  #begin(cell: Cell, event: Pending): void {
-    if (!this.#core.isHeard) return;
-    this.#core.cause = this.#core.emit(cell, event.cause, inputEvent(event));
+  /** Traces the input and makes it the cause of the effects that follow. */
+  #begin(cell: SimProcess, event: Pending): void {
+    if (!this.#core.isTracing) return;
+    this.#core.cause = this.#core.emitWithCause(cell, event.cause, inputEvent(event));
   }
 
-  #rngOf(cell: Cell): Rng {
+  #rngOf(cell: SimProcess): Rng {
     return rngFor(this.config.seed, `process/${cell.id}/${cell.incarnation}`);
   }
 }

@@ -1,4 +1,6 @@
-/** What links and stories need of an engine. The first page's program goes without: it is not needed before the first leader. */
+/**
+ * The worker API for links and stories. The first page's bundle omits it, since the first election does not need it.
+ */
 import { maskedRun } from "../gateway/masked-run.ts";
 import type { SystemRegistry } from "../scenario/registry.ts";
 import { markMessages } from "../scenario/marks.ts";
@@ -12,7 +14,7 @@ export function createImporter(registry: SystemRegistry): Importer {
   return {
     markMessages: async (spec, commands) => markMessages(registry, spec, commands),
     mask: async (run) => maskedRun(registry, run),
-    retell: async (tale) => retell(registry, tale),
+    retell: async (request) => retell(registry, request),
     replayOf: async (run, excerpt) => replayOf(registry, run, excerpt),
     forkOf: async (runs, origin, until) => forkOf(registry, runs, origin, until),
     recordReplay: async (plot, own) => recordReplay(registry, plot, own),

@@ -1,66 +1,66 @@
 /**
- * Checkpoints on their way between two threads, without what the other side has already.
+ * Delta-encodes checkpoints that are posted between threads.
  *
- * What makes a checkpoint large are lists that are only ever appended to: a log's entries, the changes of a store. They
- * are shared within a thread, and would be copied whole each time they are posted. So the sender remembers how far each
- * has been sent, and the receiver goes on appending to what it got.
+ * Most of a checkpoint is append-only lists, such as log entries and store revisions. They are shared within a thread,
+ * but `postMessage` would copy them in full. The sender therefore posts only the new items, and the receiver appends
+ * them to its copy.
  */
 import { assert } from "../base/assert.ts";
 import { type AppendOnly, copyOf, isAppendOnly } from "../base/append-only.ts";
 
-/** In the place of a list. */
-interface Abridged {
-  /** How many of its items were sent before; 0: it is another list. */
+/** Replaces a list in the posted checkpoint. */
+interface ListDelta {
+  /** Number of items sent earlier. 0 starts a new list. */
   readonly known: number;
   readonly added: readonly unknown[];
 }
 
-function isAbridged(value: object): value is Abridged {
+function isListDelta(value: object): value is ListDelta {
   return "known" in value && "added" in value;
 }
 
-/** Lists are told apart by the order in which they stand in a checkpoint. */
+/** Lists are identified by their order within the checkpoint. */
 export class ListSender {
   #sent: AppendOnly<unknown>[] = [];
 
-  abridge(checkpoint: unknown): unknown {
+  encode(checkpoint: unknown): unknown {
     const before = this.#sent;
     const sent: AppendOnly<unknown>[] = [];
-    const abridged = withEach(checkpoint, isAppendOnly, (list): Abridged => {
+    const encoded = withEach(checkpoint, isAppendOnly, (list): ListDelta => {
       const last = before[sent.length];
       const known = last?.appendOnly === list.appendOnly ? last.length : 0;
       sent.push(list);
       return { known, added: list.appendOnly.slice(known, list.length) };
     });
     this.#sent = sent;
-    return abridged;
+    return encoded;
   }
 }
 
 export class ListReceiver {
   #lists: unknown[][] = [];
 
-  complete(abridged: unknown): unknown {
+  decode(encoded: unknown): unknown {
     const before = this.#lists;
     const lists: unknown[][] = [];
-    const completed = withEach(abridged, isAbridged, ({ known, added }): AppendOnly<unknown> => {
+    const decoded = withEach(encoded, isListDelta, ({ known, added }): AppendOnly<unknown> => {
       const list = known === 0 ? [] : (before[lists.length] ?? []);
-      assert(list.length === known, "a list goes on where it was left");
+      assert(list.length === known, "the delta does not continue the received list");
       for (const item of added) list.push(item);
       lists.push(list);
       return { appendOnly: list, length: list.length };
     });
     this.#lists = lists;
-    return completed;
+    return decoded;
   }
 }
 
-/** A checkpoint with lists of its own: others may have appended to them since. */
+/** Copies each list up to its checkpointed length, since items may have been appended afterwards. */
 export function withWholeLists(checkpoint: unknown): unknown {
   return withEach(checkpoint, isAppendOnly, (list) => ({ appendOnly: copyOf(list), length: list.length }));
 }
 
-/** A copy of plain data in which each object of one kind is replaced. */
+/** Deep-copies plain data, replacing each object that matches `isOne`. */
 function withEach<T extends object>(
   value: unknown,
   isOne: (value: object) => value is T,
@@ -68,7 +68,7 @@ function withEach<T extends object>(
 ): unknown {
   if (typeof value !== "object" || value === null) return value;
   if (Array.isArray(value)) return value.map((item) => withEach(item, isOne, put));
-  // A map, a set, bytes: as it is.
+  // Maps, sets and typed arrays are not traversed.
   if (Object.prototype.toString.call(value) !== "[object Object]") return value;
   if (isOne(value)) return put(value);
   const copy: Record<string, unknown> = {};

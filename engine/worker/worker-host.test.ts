@@ -1,4 +1,4 @@
-/** A host of workers, and the threads behind it, with nothing between the two but copies: runs of every system. */
+/** Runs every system through `WorkerHost` and fake workers that exchange only copies. */
 import { afterEach, describe, expect, it, vi } from "vitest";
 import { SECOND } from "../base/units.ts";
 import { LAB_STORIES } from "../labs/all-stories.ts";
@@ -11,7 +11,7 @@ import { runLabStory } from "../verify/lab-story.ts";
 import { runProcessThread, type ThreadScope } from "./process-thread.ts";
 import { WorkerHost } from "./worker-host.ts";
 
-/** A thread in this one: what is posted is copied, and comes later. */
+/** A fake worker in this thread. Messages are copied and delivered asynchronously. */
 function makeWorker(): Worker {
   const worker = { onmessage: null, onerror: null } as unknown as Worker;
   const scope = {
@@ -105,10 +105,10 @@ describe("a run with its processes in workers", () => {
   });
 });
 
-describe("whether workers are to be had", () => {
+describe("worker availability", () => {
   afterEach(() => void vi.useRealTimers());
 
-  /** A worker that says nothing until it is made to. */
+  /** A worker that does not respond until the test lets it. */
   class Silent {
     onmessage: ((event: Pick<MessageEvent, "data">) => void) | null = null;
     onerror: ((event: Pick<ErrorEvent, "message" | "preventDefault">) => void) | null = null;
@@ -134,7 +134,7 @@ describe("whether workers are to be had", () => {
     return { workers, up: () => up };
   }
 
-  it("those that are slow to come up are waited for", async () => {
+  it("waits for workers that start slowly", async () => {
     const { workers, up } = await warmed();
     expect([workers.length, up()]).toStrictEqual([3, null]);
     for (const { onmessage, calls } of workers) onmessage?.({ data: { type: "hello", call: calls[0] } });
@@ -142,7 +142,7 @@ describe("whether workers are to be had", () => {
     expect(up()).toBe(true);
   });
 
-  it("one that is refused shows that there are none", async () => {
+  it("reports none when the browser refuses to create one", async () => {
     const { workers, up } = await warmed();
     for (const { onerror } of workers) onerror?.({ message: "", preventDefault: () => undefined });
     await vi.advanceTimersByTimeAsync(0);

@@ -5,20 +5,20 @@ import { type Action, mainCommand } from "../../verify/fault.ts";
 import { not, type Predicate } from "../../verify/predicate.ts";
 import type { Target } from "../../verify/target.ts";
 import { atomsOf } from "./conditions.ts";
-import type { FaultLine } from "./file.ts";
+import type { ParsedFault } from "./file.ts";
 import { partsOf } from "./targets.ts";
 
 const LEADER: Predicate = { is: "leader" };
 const QUORUM: Predicate = { is: "quorum" };
 const REPAIRS: readonly Command["type"][] = ["heal", "resume", "transfer"];
 
-/** @returns one sentence for each such fault */
-export function unreachableFaults(faults: readonly FaultLine[], members: number): string[] {
-  const reachable = new Set<FaultLine>();
-  const reasonOf = (fault: FaultLine, index: number): string | null => {
+/** @returns an error message for each such fault */
+export function unreachableFaults(faults: readonly ParsedFault[], members: number): string[] {
+  const reachable = new Set<ParsedFault>();
+  const reasonOf = (fault: ParsedFault, index: number): string | null => {
     const { trigger, action } = fault;
     const atoms = trigger.on === "state" ? atomsOf(trigger.predicate) : [];
-    if (trigger.on === "previous" && !reachable.has(faults[index - 1] as FaultLine))
+    if (trigger.on === "previous" && !reachable.has(faults[index - 1] as ParsedFault))
       return "the fault before it never does";
     const others = Array.from(reachable, (other) => other.action);
     return (
@@ -39,7 +39,7 @@ export function unreachableFaults(faults: readonly FaultLine[], members: number)
   );
 }
 
-/** The atoms, and what follows from them. */
+/** Returns the atomic predicates and everything that they imply. */
 function implied(atoms: readonly Predicate[]): Predicate[] {
   return atoms.flatMap((atom): Predicate[] => {
     if (atom.is === "leader") return [atom, QUORUM];

@@ -1,35 +1,34 @@
 /**
- * JSON text as Go's decoder reads it: one value after the other, with nothing needed between them. Numbers stay as they
- * are written, since a reader of 64-bit integers takes `10` and not `1e1`.
+ * A JSON parser that behaves like Go's decoder: it reads consecutive values with no separator. Numbers keep their
+ * source text, because the 64-bit integer decoder accepts `10` but not `1e1`.
  */
 
-/** The text is no JSON, or not of the message that it should be. Only that it is so is compared, not Go's words for it. */
+/** Invalid JSON, or JSON that does not match the message type. The messages do not imitate Go's. */
 export class JsonProblem extends Error {
   override readonly name = "JsonProblem";
 }
 
-/** A number as it is written. */
-export interface Written {
+/** A number as source text. */
+export interface NumberLiteral {
   readonly digits: string;
 }
 
-export type Value = null | boolean | string | Written | readonly Value[] | ReadonlyMap<string, Value>;
+export type JsonValue = null | boolean | string | NumberLiteral | readonly JsonValue[] | ReadonlyMap<string, JsonValue>;
 
-/** An object, which knows the names that stood in it twice. */
-export class Fields extends Map<string, Value> {
+/** A JSON object that remembers its duplicate keys. */
+export class Fields extends Map<string, JsonValue> {
   readonly repeated = new Set<string>();
 }
 
-/** The first value of a text; null when there is none. What stands behind it is not looked at. */
-export function firstValue(text: string): Value | null {
+/** Parses the first value and ignores the rest. Returns null for empty text. */
+export function firstValue(text: string): JsonValue | null {
   const reader = new TextReader(text);
   return reader.atEnd() ? null : reader.value();
 }
 
-/** All of them. */
-export function allValues(text: string): readonly Value[] {
+export function allValues(text: string): readonly JsonValue[] {
   const reader = new TextReader(text);
-  const values: Value[] = [];
+  const values: JsonValue[] = [];
   while (!reader.atEnd()) values.push(reader.value());
   return values;
 }
@@ -52,7 +51,7 @@ class TextReader {
     return this.#at === this.#text.length;
   }
 
-  value(): Value {
+  value(): JsonValue {
     this.#take(SPACE);
     if (this.#has("{")) return this.#object();
     if (this.#has("[")) return this.#list();
@@ -62,8 +61,8 @@ class TextReader {
     return digits === null ? this.#string() : { digits };
   }
 
-  /** Of two fields of one name the later counts. */
-  #object(): ReadonlyMap<string, Value> {
+  /** If a key is repeated, the last value wins. */
+  #object(): ReadonlyMap<string, JsonValue> {
     const fields = new Fields();
     if (this.#has("}")) return fields;
     do {
@@ -77,8 +76,8 @@ class TextReader {
     return fields;
   }
 
-  #list(): readonly Value[] {
-    const items: Value[] = [];
+  #list(): readonly JsonValue[] {
+    const items: JsonValue[] = [];
     if (this.#has("]")) return items;
     do items.push(this.value());
     while (this.#has(","));
@@ -97,7 +96,7 @@ class TextReader {
   }
 
   #need(char: string): void {
-    if (!this.#has(char)) throw new JsonProblem(`${char} is needed at ${this.#at}`);
+    if (!this.#has(char)) throw new JsonProblem(`${char} expected at offset ${this.#at}`);
   }
 
   #has(char: string): boolean {

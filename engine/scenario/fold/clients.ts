@@ -1,14 +1,14 @@
-/** The clients: where their programs stand, and what became of their requests. */
+/** Reduces trace events to the view of each client: its current step and the outcomes of its requests. */
 import type { ReplicaEvent, RequestKey } from "../../replica/events.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { AnyEvent, TraceEvent } from "../../sim/events.ts";
 import type { ClientView } from "../../trace/view.ts";
-import { type Notes, reasonFigures } from "./notes.ts";
+import { type Notes, reasonParams } from "./notes.ts";
 
 export type ClientDraft = { -readonly [K in keyof ClientView]: ClientView[K] } & {
   changed: boolean;
-  /** Lists that nobody was told of yet: they may change in place. */
-  untold: { writes: boolean; reads: boolean };
+  /** Lists that have not been published in a view yet, and so can be mutated in place. */
+  unpublished: { writes: boolean; reads: boolean };
 };
 
 /** Which client's request a log entry stands for. */
@@ -35,12 +35,15 @@ export class Clients {
     this.#clients = state.clients.map((client) => ({
       ...client,
       changed: false,
-      untold: { writes: false, reads: false },
+      unpublished: { writes: false, reads: false },
     }));
     for (const [key, owner] of state.owners) this.#owners.set(key, owner);
   }
 
-  /** For an event of this client's; null when it is no client. There are few: looking is faster than a map. */
+  /**
+   * Returns the client's mutable view and marks it changed, or null if `id` is not a client. There are few clients, so
+   * a linear search beats a map.
+   */
   draft(id: ProcessId): ClientDraft | null {
     const client = this.#find(id);
     if (client !== null) client.changed = true;
@@ -99,36 +102,36 @@ export class Clients {
       case "write-unknown": {
         const outcome = event.type === "write-refused" ? "refused" : "unknown";
         set(client, "writes", event.request, { outcome, why: event.why.rule });
-        return this.#notes.add(traced, event.type, { value: event.value, ...reasonFigures(event.why) });
+        return this.#notes.add(traced, event.type, { value: event.value, ...reasonParams(event.why) });
       }
       case "read-refused":
       case "read-unknown": {
         const outcome = event.type === "read-refused" ? "refused" : "unknown";
         set(client, "reads", event.request, { outcome, why: event.why.rule });
-        return this.#notes.add(traced, event.type, reasonFigures(event.why));
+        return this.#notes.add(traced, event.type, reasonParams(event.why));
       }
       default:
     }
   }
 
-  /** Its program is gone with all it knew. */
+  /** Resets the view after the client crashed. */
   wentDown(client: ClientDraft): void {
     client.step = "idle";
     client.member = null;
   }
 
-  /** Whose request an entry with this key will be. */
+  /** Remembers which client request the entry with this key belongs to. */
   owns({ client, request, key }: ReplicaEvent & { type: "request-received" }): void {
     this.#owners.set(key, { client: client as ProcessId, request });
     if (this.#owners.size > OWNERS_KEPT) deleteOldest(this.#owners);
   }
 
-  /** Some log holds the entry of a request. */
+  /** Called when a request's entry is appended to a log. */
   found(key: RequestKey, term: number, index: number): void {
     const owner = this.#owners.get(key);
     const client = owner === undefined ? null : this.#find(owner.client);
     const write = client?.writes.find(({ request }) => request === owner?.request);
-    if (owner !== undefined) this.#owners.delete(key); // the first log to hold it tells where it stands
+    if (owner !== undefined) this.#owners.delete(key); // the first append determines the position
     if (client === null || write === undefined || write.entry !== null) return;
     set(client, "writes", write.request, { entry: { term, index } });
     client.changed = true;
@@ -149,11 +152,11 @@ export class Clients {
   }
 }
 
-/** What it shows is told from now on, and does not change any more. */
+/** Publishes the draft. Its lists must be copied before the next change. */
 function viewOf(client: ClientDraft): ClientView {
-  const { id, liveness, step, member, writes, reads, untold } = client;
-  untold.writes = false;
-  untold.reads = false;
+  const { id, liveness, step, member, writes, reads, unpublished } = client;
+  unpublished.writes = false;
+  unpublished.reads = false;
   return { id, liveness, step, member, writes, reads };
 }
 
@@ -161,13 +164,13 @@ type Requests = "writes" | "reads";
 type RequestOf<Kind extends Requests> = ClientView[Kind][number];
 
 function own<Kind extends Requests>(client: ClientDraft, kind: Kind): RequestOf<Kind>[] {
-  const list = client.untold[kind] ? client[kind] : [...client[kind]];
-  client.untold[kind] = true;
+  const list = client.unpublished[kind] ? client[kind] : [...client[kind]];
+  client.unpublished[kind] = true;
   client[kind] = list as ClientDraft[Kind];
   return list as RequestOf<Kind>[];
 }
 
-/** The oldest goes when there are too many. */
+/** Appends a request and evicts the oldest beyond `REQUESTS_SHOWN`. */
 function add<Kind extends Requests>(client: ClientDraft, kind: Kind, request: RequestOf<Kind>): void {
   const list = own(client, kind);
   list.push(request);

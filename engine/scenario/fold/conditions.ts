@@ -1,22 +1,22 @@
-/** The conditions under which a cluster works: what is cut, what is slow, how its members are set. */
+/** Reduces trace events to the cluster's environment: cut links, slow links and disks, and member settings. */
 import { byLengthThenUnits } from "../../base/compare.ts";
 import { type Micros, MS } from "../../base/units.ts";
 import { type LinkEnds, linkKey, type LinkQuality, type ProcessId, type Settings } from "../../sim/command.ts";
 import type { AnyEvent, TraceEvent } from "../../sim/events.ts";
 import { MEMBER_IDS, startSettings } from "../../systems/contract/cluster.ts";
 import { TIMINGS } from "../../systems/contract/config.ts";
-import type { MemberView, SlowView, UpkeepView } from "../../trace/view.ts";
+import type { MemberView, SlowView, RecoveryView } from "../../trace/view.ts";
 import type { RunConfig } from "../config.ts";
-import type { Members } from "./members.ts";
+import type { MemberViews } from "./members.ts";
 import type { Notes } from "./notes.ts";
-import { NO_UPKEEP, upkeepAfter } from "./upkeep.ts";
+import { NO_RECOVERY, recoveryAfter } from "./upkeep.ts";
 
-/** What is not the same object as before has changed. */
+/** Fields are immutable, so changes are detected by identity. */
 export interface ConditionsView {
   readonly cuts: readonly string[];
   readonly network: LinkQuality;
   readonly slow: SlowView;
-  readonly upkeep: UpkeepView;
+  readonly upkeep: RecoveryView;
   readonly settings: Settings;
 }
 
@@ -25,7 +25,7 @@ export function startConditions(config: RunConfig): ConditionsView {
     cuts: [],
     network: config.network,
     slow: { disks: [], links: [] },
-    upkeep: NO_UPKEEP,
+    upkeep: NO_RECOVERY,
     settings: startSettings(config),
   };
 }
@@ -34,10 +34,10 @@ export class Conditions {
   view: ConditionsView;
   readonly #config: RunConfig;
   readonly #heartbeat: Micros;
-  readonly #members: Members;
+  readonly #members: MemberViews;
   readonly #notes: Notes;
 
-  constructor(config: RunConfig, members: Members, notes: Notes, view: ConditionsView) {
+  constructor(config: RunConfig, members: MemberViews, notes: Notes, view: ConditionsView) {
     const { tick, heartbeatTicks } = TIMINGS[config.timing];
     this.view = view;
     this.#config = config;
@@ -46,10 +46,10 @@ export class Conditions {
     this.#notes = notes;
   }
 
-  /** Before the member's own picture changes. */
-  addUpkeep(member: MemberView, event: AnyEvent): void {
-    const upkeep = upkeepAfter(this.view.upkeep, member, event);
-    if (upkeep !== this.view.upkeep) this.view = { ...this.view, upkeep };
+  /** Call before the event updates the member's view. */
+  addRecovery(member: MemberView, event: AnyEvent): void {
+    const recovery = recoveryAfter(this.view.upkeep, member, event);
+    if (recovery !== this.view.upkeep) this.view = { ...this.view, upkeep: recovery };
   }
 
   add(traced: TraceEvent, event: AnyEvent): void {
@@ -88,11 +88,11 @@ export class Conditions {
         });
       }
       default:
-        return this.#notes.addAsItIs(traced);
+        return this.#notes.addCommandNote(traced);
     }
   }
 
-  /** An fsync that outlasts a heartbeat is news: it is why a leader falls silent. */
+  /** Notes an fsync that takes longer than a heartbeat interval, because it explains a silent leader. */
   syncBegan(traced: TraceEvent, endsAt: Micros): void {
     const takes = endsAt - traced.at;
     if (takes > this.#heartbeat) this.#notes.add(traced, "disk-waits", { ms: inMs(takes) });
@@ -117,7 +117,7 @@ export class Conditions {
     this.view = { ...this.view, slow: { ...this.view.slow, ...change } };
   }
 
-  /** @param ways all that is cut now, or all that carries again */
+  /** @param ways the keys of all links that are cut, or of those just restored */
   #noteLinks(traced: TraceEvent, what: "cut" | "mended", links: readonly LinkEnds[], ways: readonly string[]): void {
     const [first] = links;
     if (first === undefined) return;
@@ -128,12 +128,12 @@ export class Conditions {
       return this.#notes.add(traced, "healed", {});
     if (links.length <= 2) return this.#notes.add(traced, what, { from: first.from, to: first.to });
     const groups = what === "cut" ? this.#groups() : [];
-    // Members that still reach each other by another way, or of whom none was meant, are not split.
+    // It is not a partition if the members are still connected indirectly, or if only client links were cut.
     if (groups.length < 2) return this.#notes.add(traced, `${what}-many`, { count: links.length });
     this.#notes.add(traced, "partitioned", { count: links.length, groups: groups.join(" | ") });
   }
 
-  /** Whether `links` are all its own, and `ways` all that there are between it and the members. */
+  /** Whether all `links` touch `id`, and `ways` includes every link between `id` and the members. */
   #isAlone(id: ProcessId, links: readonly LinkEnds[], ways: readonly string[]): boolean {
     const isWay = (from: ProcessId, to: ProcessId): boolean => ways.includes(linkKey({ from, to }));
     return (
@@ -142,7 +142,7 @@ export class Conditions {
     );
   }
 
-  /** The processes that can still reach each other, both ways or one: a group is a few names apart by blanks. */
+  /** The connected components of the members, counting one-way links. Each is a space-separated list of ids. */
   #groups(): string[] {
     const cut = new Set(this.view.cuts);
     const left = new Set(this.#members.all().map(({ id }) => id));

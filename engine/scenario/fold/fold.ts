@@ -1,11 +1,10 @@
 /**
- * The fold: from the events of a trace to the picture's facts, and what changed since the picture was last told.
+ * The trace reducer: folds trace events into the view model and produces deltas for the page.
  *
- * Nothing here asks a process anything; what is not in the trace is not in the picture. Drafts are changed in place (a
- * fold at full speed sees hundreds of thousands of events a second) and copied when a delta is taken, once a frame.
+ * It never queries a process, so the view shows only what is in the trace. It handles hundreds of thousands of events a
+ * second, so drafts are mutated in place and copied once per frame, when a delta is taken.
  *
- * It stands here and not beside the view in `trace/`: what a picture shows needs the events of Raft, of clients and of each
- * system, and only this floor knows them all.
+ * It is here and not in `trace/` because it needs the event types of Raft, the clients and every system.
  */
 import { Tail } from "../../base/tail.ts";
 import type { Micros } from "../../base/units.ts";
@@ -23,23 +22,23 @@ import {
   type ViolationView,
 } from "../../trace/view.ts";
 import type { RunConfig } from "../config.ts";
-import { Chronicle, type ChronicleState } from "./chronicle.ts";
+import { SceneDetector, type SceneDetectorState } from "./chronicle.ts";
 import { Clients, type ClientsState, newClient } from "./clients.ts";
 import { Conditions, type ConditionsView, startConditions } from "./conditions.ts";
 import { Flights, type Travelling } from "./flights.ts";
 import { Logs, type LogsState } from "./logs.ts";
-import { type MemberDraft, Members } from "./members.ts";
+import { type MemberDraft, MemberViews } from "./members.ts";
 import { Notes, type NotesState } from "./notes.ts";
 import { fromEach, type Parts } from "./parts.ts";
 import { Leaderships } from "./leaderships.ts";
 
-/** How often what one can step to has happened. */
+/** Counts of message events and role changes, used to step to the next one. */
 export interface Counts {
   readonly messages: number;
   readonly roles: number;
 }
 
-/** Everything that the fold knows, as plain data. */
+/** The reducer's complete state, as plain data. */
 export interface FoldState {
   readonly at: Micros;
   readonly n: number;
@@ -51,7 +50,7 @@ export interface FoldState {
   readonly travelling: readonly Travelling[];
   readonly leaderships: readonly LeadershipInterval[];
   readonly notes: NotesState;
-  readonly chronicle: ChronicleState;
+  readonly sceneDetector: SceneDetectorState;
   readonly counts: Counts;
   readonly parts: PartStates;
 }
@@ -61,15 +60,15 @@ export class Fold {
   #n = 0;
   #messages: number;
   #violation: ViolationView | null;
-  /** What the page was told last; what is not the same object has changed. */
-  #told: Partial<Delta>;
+  /** The values in the last delta. Changes are detected by identity. */
+  #published: Partial<Delta>;
   readonly #conditions: Conditions;
   readonly #notes: Notes;
-  readonly #chronicle: Chronicle;
+  readonly #sceneDetector: SceneDetector;
   readonly #leaderships: Leaderships;
   readonly #logs: Logs;
   readonly #clients: Clients;
-  readonly #members: Members;
+  readonly #members: MemberViews;
   readonly #flights: Flights;
   readonly #parts: Parts;
   readonly #folds: readonly PartFold<unknown>[];
@@ -78,17 +77,17 @@ export class Fold {
     this.#folds = Object.values<PartFold<unknown>>(parts.folds);
     this.#parts = parts;
     this.#violation = state.violation;
-    this.#told = { ...state.conditions, violation: state.violation };
+    this.#published = { ...state.conditions, violation: state.violation };
     this.#messages = state.counts.messages;
     const cluster = () => ({ members: this.#members.all(), cuts: this.#conditions.view.cuts });
-    this.#chronicle = new Chronicle(state.chronicle, config, cluster);
-    this.#folds.at(-1)?.tellScenes?.((scene) => this.#chronicle.tell(scene));
-    this.#notes = new Notes(state.notes, (note) => this.#chronicle.hear(note));
+    this.#sceneDetector = new SceneDetector(state.sceneDetector, config, cluster);
+    this.#folds.at(-1)?.tellScenes?.((scene) => this.#sceneDetector.addCandidate(scene));
+    this.#notes = new Notes(state.notes, (note) => this.#sceneDetector.onNote(note));
     this.#leaderships = new Leaderships(state.leaderships);
     this.#logs = new Logs(state.logs);
     this.#clients = new Clients(this.#notes, state.clients);
     const seenBy = { logs: this.#logs, clients: this.#clients, leaderships: this.#leaderships, notes: this.#notes };
-    this.#members = new Members(seenBy, state.members, state.counts.roles);
+    this.#members = new MemberViews(seenBy, state.members, state.counts.roles);
     this.#conditions = new Conditions(config, this.#members, this.#notes, state.conditions);
     this.#flights = new Flights(parts.describe, state.travelling);
   }
@@ -97,18 +96,18 @@ export class Fold {
     return { messages: this.#messages, roles: this.#members.roles };
   }
 
-  /** The moment up to which it has seen everything, and what the checks say. */
+  /** Sets the position that the reducer has reached and the current invariant violation. */
   settle(at: Micros, n: number, violation: ViolationView | null): void {
     this.#at = at;
     this.#n = n;
     for (const fold of this.#folds) fold.settle(at);
-    this.#chronicle.settle();
+    this.#sceneDetector.settle();
     if (violation?.event !== this.#violation?.event) this.#violation = violation;
   }
 
   add(traced: TraceEvent): void {
     this.#add(traced);
-    this.#chronicle.settle();
+    this.#sceneDetector.settle();
   }
 
   #add(traced: TraceEvent): void {
@@ -117,16 +116,16 @@ export class Fold {
     const { process, event } = traced;
     if (this.#addMessage(traced, event)) return;
     if (process === null) return this.#conditions.add(traced, event);
-    // Nine of ten of the others are a member's, so it is looked for before the clients.
+    // Nine in ten of the remaining events belong to members, so look there first.
     const member = this.#members.draft(process);
     if (member !== null) return this.#addMember(traced, process, member);
     const { type } = event;
     if (type === "spawned") return this.#members.spawn(traced, process);
     const client = this.#clients.draft(process);
-    // Others have no part in the picture of the cluster: a lab's resource, a sentinel.
+    // Other processes, such as a lab's resource or a Redis sentinel, are not in the cluster view.
     if (client === null) return;
-    this.#notes.addAsItIs(traced);
-    this.#chronicle.see(traced);
+    this.#notes.addCommandNote(traced);
+    this.#sceneDetector.onEvent(traced);
     client.liveness = LIVENESS[type] ?? client.liveness;
     if (type === "crashed" || type === "panicked") return this.#clients.wentDown(client);
     this.#clients.add(traced, client, event);
@@ -135,16 +134,16 @@ export class Fold {
   #addToParts(traced: TraceEvent): void {
     let note: NoteContent | null = null;
     for (const fold of this.#folds) note = fold.add(traced);
-    if (note !== null) this.#notes.tell(traced, note);
+    if (note !== null) this.#notes.emit(traced, note);
   }
 
   #addMember(traced: TraceEvent, process: MemberDraft["id"], member: MemberDraft): void {
     const { event } = traced;
     if (event.type === "sync-began") this.#conditions.syncBegan(traced, event.endsAt);
-    this.#conditions.addUpkeep(member, event);
+    this.#conditions.addRecovery(member, event);
     if (this.#members.addFrequent(traced, member, event)) return;
-    this.#notes.addAsItIs(traced);
-    this.#chronicle.see(traced);
+    this.#notes.addCommandNote(traced);
+    this.#sceneDetector.onEvent(traced);
     if (event.type === "disk") return this.#conditions.add(traced, event);
     if (event.type === "retired") return this.#members.retire(traced, process);
     member.liveness = LIVENESS[event.type] ?? member.liveness;
@@ -161,7 +160,7 @@ export class Fold {
     const leaderships = this.#leaderships.takeChanges();
     const { notes, faults, landmarks } = this.#notes.takeFresh();
     const parts = fromEach(this.#parts, (fold) => fold.delta());
-    const scenes = this.#chronicle.takeFresh();
+    const scenes = this.#sceneDetector.takeFresh();
     const lists = {
       members,
       gone,
@@ -176,17 +175,17 @@ export class Fold {
       scenes,
       parts,
     };
-    const told = this.#told;
-    this.#told = { ...this.#conditions.view, violation: this.#violation };
+    const published = this.#published;
+    this.#published = { ...this.#conditions.view, violation: this.#violation };
     const delta: Delta & Record<string, unknown> = { whole: false, at: this.#at, n: this.#n };
     for (const [name, list] of Object.entries(lists satisfies { [K in keyof Delta]?: Delta[K] | null }))
       if ((Array.isArray(list) ? list : Object.keys(list ?? {})).length > 0) delta[name] = list;
-    for (const [name, value] of Object.entries(this.#told))
-      if (value !== told[name as keyof Delta]) delta[name] = value;
+    for (const [name, value] of Object.entries(this.#published))
+      if (value !== published[name as keyof Delta]) delta[name] = value;
     return delta;
   }
 
-  /** Everything, for one that knows nothing. */
+  /** The complete view, for a receiver with no prior state. */
   keyframe(): Delta {
     this.delta();
     return {
@@ -201,7 +200,7 @@ export class Fold {
       violation: this.#violation,
       leaderships: { from: 0, leaderships: this.#leaderships.all },
       ...this.#notes.state(),
-      scenes: this.#chronicle.state().scenes,
+      scenes: this.#sceneDetector.state().scenes,
       parts: fromEach(this.#parts, (fold) => fold.keyframe()),
     };
   }
@@ -218,13 +217,13 @@ export class Fold {
       travelling: this.#flights.state(),
       leaderships: this.#leaderships.all,
       notes: this.#notes.state(),
-      chronicle: this.#chronicle.state(),
+      sceneDetector: this.#sceneDetector.state(),
       counts: this.counts,
       parts: fromEach(this.#parts, (fold) => fold.state()),
     };
   }
 
-  /** @returns whether the event was one of a message's coming and going */
+  /** @returns whether the event was a message event */
   #addMessage(traced: TraceEvent, event: AnyEvent): boolean {
     switch (event.type) {
       case "sent":
@@ -255,7 +254,7 @@ export class Fold {
   }
 }
 
-/** How any process is after each of these, member or client. */
+/** The liveness of a member or client after each of these events. */
 const LIVENESS: Readonly<Partial<Record<AnyEvent["type"], Liveness>>> = {
   booted: "running",
   resumed: "running",
@@ -277,7 +276,7 @@ function startState(config: RunConfig, { clients }: Parts): FoldState {
     travelling: [],
     leaderships: [],
     notes: { notes: [], faults: [], landmarks: [] },
-    chronicle: { scenes: [], said: [] },
+    sceneDetector: { scenes: [], reported: [] },
     counts: { messages: 0, roles: 0 },
     parts: {},
   };

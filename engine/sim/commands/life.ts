@@ -1,4 +1,4 @@
-/** A process stops and starts; its machine comes and goes. */
+/** Process lifecycle commands: crash, restart, pause, resume, and adding or removing a machine. */
 import { isDown } from "../cell.ts";
 import { known, machine, member, unless, up } from "./checks.ts";
 import type { Handlers } from "./entry.ts";
@@ -9,21 +9,23 @@ declare module "../command.ts" {
     restart: { process: ProcessId };
     pause: { process: ProcessId };
     resume: { process: ProcessId };
-    /** A machine that was not there is switched on, with an empty disk. It is a member only once the members agree. */
+    /** Starts a new machine with an empty disk. It joins the cluster only through a membership change. */
     spawn: { process: ProcessId };
-    /** A machine is taken away, with its disk. */
+    /** Removes a machine and its disk. */
     retire: { process: ProcessId };
-    /** The watchdog's or a worker's own verdict: the process threw or hung. Recorded, since wall time decided it. */
+    /**
+     * The process threw or hung, as reported by its worker or the watchdog. Recorded because it depends on real time.
+     */
     panic: { process: ProcessId; message: string; stack: string };
   }
 }
 
-export const LIFE = {
+export const LIFECYCLE = {
   crash: {
     check: ({ process }, world) => up(process, world),
     carryOut({ process }, { core, machines }) {
       const cell = core.cell(process);
-      core.tell(cell, { type: "crashed", lostBytes: machines.goDown(cell, "crashed") });
+      core.emit(cell, { type: "crashed", lostBytes: machines.goDown(cell, "crashed") });
     },
     combine: (active, process) => active[0] ?? { type: "restart", process },
     notes: { crashed: "harm" },
@@ -40,7 +42,7 @@ export const LIFE = {
       const cell = core.cell(process);
       cell.state = "paused";
       cell.clock.pause(core.now);
-      core.tell(cell, { type: "paused" });
+      core.emit(cell, { type: "paused" });
     },
     combine: (active, process) => active[0] ?? { type: "resume", process },
     notes: { paused: "harm" },

@@ -3,7 +3,7 @@ import * as v from "valibot";
 import type { MetadataTable } from "../entry.ts";
 import { list, processId, text } from "../ranges.ts";
 import { pick } from "../random-fault.ts";
-import { VALUE_LENGTH_MAX, CONSOLE_TEXT_MAX, CONSOLE_WORDS_MAX } from "../clients.ts";
+import { VALUE_LENGTH_MAX, CONSOLE_TEXT_MAX, CONSOLE_ARGS_MAX } from "../clients.ts";
 
 export const CLIENTS_METADATA = {
   write: {
@@ -12,7 +12,7 @@ export const CLIENTS_METADATA = {
       member: v.nullable(processId()),
       value: v.pipe(text(VALUE_LENGTH_MAX), v.minLength(1)),
     },
-    // Campaigns write all the time; in a storm a writer may die before it is answered.
+    // The fuzzer writes continuously. This fault crashes a client, possibly before its write is answered.
     storms: {
       "client-crash": { weight: 1, commands: ({ rng, clients }) => [{ type: "crash", process: pick(rng, clients) }] },
     },
@@ -20,7 +20,7 @@ export const CLIENTS_METADATA = {
   },
   read: {
     range: { client: processId(), member: v.nullable(processId()), serializable: v.boolean() },
-    storms: "campaigns read all the time",
+    storms: "the fuzzer reads continuously",
     words: { "command.read": ["Read", "读取"] },
   },
   console: {
@@ -30,7 +30,7 @@ export const CLIENTS_METADATA = {
         v.strictObject({ do: v.picklist(["line", "type"]), text: text(CONSOLE_TEXT_MAX) }),
         v.strictObject({
           do: v.literal("run"),
-          args: list(text(CONSOLE_TEXT_MAX), CONSOLE_WORDS_MAX),
+          args: list(text(CONSOLE_TEXT_MAX), CONSOLE_ARGS_MAX),
           stdin: v.nullable(text(CONSOLE_TEXT_MAX)),
         }),
         v.strictObject({ do: v.picklist(["eof", "interrupt"]) }),
