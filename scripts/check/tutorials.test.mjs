@@ -51,14 +51,14 @@ const INJECT = `
 import { en } from "./app/i18n/en.ts";
 import { readFaults } from "./engine/gateway/faults/file.ts";
 import { gatewaySpec } from "./engine/gateway/spec.ts";
-import { SYSTEMS_KIT } from "./engine/scenario/systems.ts";
+import { ALL_SYSTEMS } from "./engine/scenario/systems.ts";
 import { GENERATORS } from "./engine/verify/fuzz/generators.ts";
 import { lockScenario } from "./engine/verify/fuzz/locks.ts";
 import { Simulation } from "./engine/verify/simulation.ts";
 
 const spec = gatewaySpec(1, [1, 2, 3]);
 const faults = readFaults("at 4s, stop the clock of the leader for 5s", spec.config);
-const simulation = new Simulation(SYSTEMS_KIT, { spec, faults });
+const simulation = new Simulation(ALL_SYSTEMS, { spec, faults });
 simulation.runUntil(10_000_000);
 const [start] = simulation.injector.events;
 const lockFaults = Array.from({ length: 200 }, (_, seed) => lockScenario(seed).faults).flat();
