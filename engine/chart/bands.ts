@@ -1,11 +1,11 @@
-/** What each process was, from when to when, and which links were cut. */
+/** Builds a chart's bands (the intervals in which a process had a role or state) and link cuts from the trace. */
 import type { LinkEnds } from "../sim/command.ts";
 import type { TraceEvent } from "../sim/events.ts";
 import type { LockSystem } from "../systems/contract/system.ts";
 import { type Band, type Cut, OPEN } from "./chart.ts";
 import type { Lanes } from "./lanes.ts";
 
-/** A lane has at most one band of each at a time. */
+/** A lane has at most one open band per slot. */
 type Slot = "role" | "life" | "wish" | "belief" | "reach";
 type Begun = Pick<Band, "kind" | "term" | "others">;
 
@@ -14,7 +14,7 @@ export class Bands {
   readonly cuts: Cut[] = [];
   readonly #lanes: Lanes;
   readonly #roleIn: LockSystem["roleIn"];
-  /** The places in `all` and in `cuts` of those that last. */
+  /** The indexes, in `all` and in `cuts`, of the intervals that are still open. */
   readonly #open = new Map<`${number} ${Slot}`, number>();
   readonly #cut = new Map<string, number>();
 
@@ -79,7 +79,7 @@ export class Bands {
     }
   }
 
-  /** A cut is told on the smaller side: that of the end which has lost more. */
+  /** Marks a partition on its minority side: the end of each cut link that has lost more peers. */
   #reach(traced: TraceEvent): void {
     const lanes = this.#lanes.all;
     const lost = lanes.map(() => new Set<number>());

@@ -1,8 +1,9 @@
 /**
- * A run laid out in space and time: all that a diagram draws and a "why?" is answered from. Plain data.
+ * A chart is the plain data behind the space-time diagram and the "Why?" explanations. Its summary (bands, grants,
+ * cuts, writes, faults) covers the whole run; its detail tables may cover only a window.
  *
- * Its summary (bands, holds, cuts, writes, faults) is of the whole run; its detail may be of a stretch only. Lanes are
- * named by their place in `lanes`, texts in tables by theirs in `texts`, events by their id in the trace; 0 is no event.
+ * Lanes are referred to by their index in `lanes`, strings in tables by their index in `texts`, and events by their
+ * trace id. Event 0 means none.
  */
 import type { Micros } from "../base/units.ts";
 import type { RunSpec } from "../scenario/config.ts";
@@ -11,9 +12,9 @@ import type { HoldLease, Overlap, ResourceWrite } from "../trace/lab-view.ts";
 import type { Note, ViolationView } from "../trace/view.ts";
 import type { Table } from "./table.ts";
 
-/** The end of what still lasts. */
+/** The end time of an interval that has not ended. */
 export const OPEN = Number.POSITIVE_INFINITY;
-/** The lane of what concerns no single process. */
+/** The lane of events that belong to no single process. */
 export const NO_LANE = -1;
 
 export interface Stretch {
@@ -25,7 +26,7 @@ export interface Wanted {
   readonly spec: RunSpec;
   readonly commands: readonly Recorded[];
   readonly until: Micros;
-  /** The instant that must be in the detail. */
+  /** A time that the detail window must include. */
   readonly around: Micros;
 }
 
@@ -33,24 +34,24 @@ export interface Lane {
   readonly id: string;
   readonly name: string;
   readonly kind: "client" | "resource" | "server" | "leases";
-  /** False for a machine that was never switched on, and a client that never spoke. */
+  /** False for a server that was never started and for a client that never sent a message. */
   readonly used: boolean;
 }
 
 export interface Band extends Stretch {
   readonly lane: number;
   readonly kind: "leads" | "asks" | "primary" | "down" | "paused" | "cut" | "waits" | "believes";
-  /** The events with which it began and ended. */
+  /** The ids of the events that began and ended the band. */
   readonly began: number;
   readonly ended: number;
   readonly term?: number;
-  /** Of a cut: the lanes that this one has lost. */
+  /** For a `cut` band: the lanes that this lane cannot reach. */
   readonly others?: readonly number[];
-  /** Of a belief in a lock whose truth is not followed. */
+  /** For a `believes` band: true if the oracle does not track this lock. */
   readonly unjudged?: boolean;
 }
 
-/** What the servers grant: a lock on its holder's lane, or a lease. */
+/** An interval in which the servers granted a lock (on the holder's lane) or a lease. */
 export interface Grant extends Stretch {
   readonly lane: number;
   readonly name: string;
@@ -59,7 +60,7 @@ export interface Grant extends Stretch {
   readonly expired: boolean;
 }
 
-/** One direction of a link. */
+/** An interval in which one direction of a link was cut. */
 export interface Cut extends Stretch {
   readonly sender: number;
   readonly receiver: number;
@@ -69,12 +70,12 @@ export interface Cut extends Stretch {
 
 export const COLUMNS = {
   events: ["at", "cause", "lane", "type"],
-  /** `leftAt` is later than `sentAt` if it had to wait. `lost` names why; then `endsAt` is when it would have arrived. */
+  /** `leftAt` is after `sentAt` if the message was held. If `lost` gives a reason, `endsAt` is its due arrival time. */
   messages: ["id", "sent", "ended", "from", "to", "sentAt", "leftAt", "endsAt", "kind", "label", "term", "lost"],
-  /** Election timers: `to` is when one was set anew, or ran out. */
+  /** Election timers. `to` is when the timer was reset or fired. */
   timers: ["lane", "from", "to", "firesAt"],
   syncs: ["lane", "from", "to", "began"],
-  /** Each copy of each log entry. */
+  /** One row per log entry per server. */
   entries: ["lane", "from", "to", "began", "ended", "index", "term", "label"],
 } as const;
 
@@ -88,9 +89,9 @@ export interface Chart extends Tables {
   readonly cuts: readonly Cut[];
   readonly writes: readonly ResourceWrite[];
   readonly overlaps: readonly Overlap[];
-  /** By event. Outside the detail, only faults. */
+  /** Sorted by event id. Outside the detail window, only faults are kept. */
   readonly notes: readonly Note[];
-  /** The event with which each command of the record was given. */
+  /** The id of the trace event for each recorded command. */
   readonly commands: readonly number[];
   readonly violation: ViolationView | null;
   readonly detail: Stretch;

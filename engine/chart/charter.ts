@@ -1,9 +1,11 @@
-/** Makes charts, and keeps the last survey: a run that has only gone on is not replayed from its start. */
+/**
+ * Builds charts incrementally. It keeps the last pass, so a run that has only advanced is not replayed from the start.
+ */
 import type { Micros } from "../base/units.ts";
 import type { Chart, Wanted } from "./chart.ts";
 import { Survey } from "./survey.ts";
 
-/** Trace events in the detail of a chart: some 40 MB. */
+/** The maximum number of trace events in a chart's detail window, about 40 MB. */
 export const DETAIL_MAX = 600_000;
 
 export class Charter {
@@ -14,7 +16,7 @@ export class Charter {
     this.#most = most;
   }
 
-  /** @returns the instant that it has come to, if `expired` said to give back: then ask again */
+  /** @returns the chart, or the time reached so far if `expired` asked to yield. Call again to continue. */
   chart(wanted: Wanted, expired: () => boolean = () => false): Chart | Micros {
     const { spec, commands, until, around } = wanted;
     let survey = this.#kept(wanted) ?? new Survey(spec, 0, this.#most);
@@ -23,7 +25,8 @@ export class Charter {
       this.#last = { survey, wanted };
       const isThere = survey.run(commands, until, () => misses() || expired());
       if (!misses()) return isThere ? survey.chart() : survey.live.world.now;
-      // So long a stretch fills the detail. Where events are denser, the next try is at most half as far off.
+      // The detail window filled up too early. Restart with a window of that length centred on the target. If events
+      // are denser there, the next attempt is at most half as far off.
       const { from, to } = survey.detailed;
       survey = new Survey(spec, Math.min(around, until) - Math.floor((to - from) / 2), this.#most);
     }

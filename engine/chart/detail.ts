@@ -1,4 +1,4 @@
-/** Every event, message, timer, fsync and log entry of a stretch of a run. */
+/** Builds a chart's detail tables: every event, message, timer, fsync and log entry in a window of the run. */
 import type { Micros } from "../base/units.ts";
 import type { Message } from "../raft/types.ts";
 import type { EntryShown } from "../replica/events.ts";
@@ -25,12 +25,15 @@ export class Detail {
   readonly #timers = new Rows(COLUMNS.timers);
   readonly #syncs = new Rows(COLUMNS.syncs);
   readonly #entries = new Rows(COLUMNS.entries);
-  /** By lane: the row of its running timer, and the rows of its log. */
+  /** Per lane: the table row of its running timer, and the rows of its log. */
   readonly #timerOf = new Map<number, number>();
   readonly #logs: number[][] = [];
-  /** A leader's election timer starts no election. The last is kept: it is set just before its leader steps down. */
+  /**
+   * A leader's election timer starts no election, so it is not charted. Its latest deadline is kept because the timer
+   * is reset just before the leader steps down.
+   */
   readonly #leaders = new Map<number, Micros>();
-  /** By "term/index". */
+  /** Entry labels, keyed by "term/index". */
   readonly #labels = new Map<string, string>();
 
   constructor(lanes: Lanes, describe: DescribeData) {
@@ -77,7 +80,7 @@ export class Detail {
       case "delivered":
       case "lost":
         return this.#change(event.message, (row) => {
-          // What a paused process takes up later has arrived before.
+          // A message buffered for a paused process keeps its first arrival time.
           if (ended[row] === 0) [leftAt[row], endsAt[row]] = [Math.min(cell(leftAt, row), at), at];
           if (event.type === "lost") lost[row] = this.#texts.numberOf(event.why);
           ended[row] = id;

@@ -1,4 +1,4 @@
-/** What the servers granted in a whole run, and what came of it. A lab's view has the latest only: here they add up. */
+/** Accumulates a run's lock grants, leases, overlaps and writes. A lab's view keeps only the latest of each. */
 import type { TraceEvent } from "../sim/events.ts";
 import type { LeaseNews } from "../systems/contract/system.ts";
 import type { Hold, HoldLease, LabView, Overlap, ResourceWrite } from "../trace/lab-view.ts";
@@ -10,7 +10,7 @@ type Growing = Grant & { readonly leases: HoldLease[] };
 export class Grants {
   overlaps: readonly Overlap[] = [];
   readonly writes: ResourceWrite[] = [];
-  /** The events with which beliefs in other locks began. */
+  /** The ids of the events at which a client began to believe in a lock other than the lab's own. */
   readonly unjudged = new Set<number>();
   readonly #lanes: Lanes;
   readonly #lasting = new Map<string, Growing>();

@@ -1,4 +1,4 @@
-/** One order for every run and zoom: clients, what they guard, leases, servers. */
+/** A chart's lanes, in the same order for every run and zoom level: clients, the shared resource, leases, servers. */
 import { RESOURCE } from "../labs/config.ts";
 import { clientName } from "../labs/names.ts";
 import type { ProcessId } from "../sim/command.ts";
@@ -12,7 +12,7 @@ export class Lanes {
   all: readonly Lane[];
   readonly #places: ReadonlyMap<string | null, number>;
 
-  /** @param programs the clients of a lab; null outside one */
+  /** @param programs the lab's clients, or null if the run is not a lab */
   constructor(processes: readonly ProcessSpec[], programs: readonly ProcessId[] | null) {
     const leases: Lane = { id: LEASES, name: LEASES, kind: "leases", used: false };
     const lanes = [...processes.map((process) => laneOf(process, programs)), leases];

@@ -1,4 +1,4 @@
-/** One pass through a record that makes its chart. It can be broken off, and goes on when the run has. */
+/** One replay of a recorded run that collects its chart. The pass can be interrupted, and resumed as the run grows. */
 import type { Micros } from "../base/units.ts";
 import { isLock } from "../labs/catalog.ts";
 import { systemOf } from "../labs/systems.ts";
@@ -17,11 +17,11 @@ import { Detail } from "./detail.ts";
 import { Grants } from "./grants.ts";
 import { Lanes } from "./lanes.ts";
 
-/** The fold keeps only its latest notes, holds and writes: it is asked before it can have dropped one. */
+/** The fold keeps only its latest notes, holds and writes, so it is read often enough that none is dropped. */
 const FOLD_EVERY = 80;
 
 export class Survey {
-  /** It ends where the detail is full. */
+  /** The detail window. It is closed when the event limit is reached. */
   detailed: Stretch;
   readonly live: Live;
   readonly #most: number;
@@ -31,12 +31,12 @@ export class Survey {
   readonly #grants: Grants;
   readonly #notes: Note[] = [];
   readonly #commands: number[] = [];
-  /** Null in a lab, which shows its locks and names its programs. */
+  /** Null in a lab, which supplies its own locks and client names. */
   readonly #system: ClusterSystem | null;
   readonly #isJudged: boolean;
   #unfolded = 0;
 
-  /** @param most so many events are kept in detail, from the instant `from` on */
+  /** @param most the maximum number of events kept in detail, starting at time `from` */
   constructor(spec: RunSpec, from: Micros, most: number) {
     const { lab, system = "register" } = spec.config;
     const { clients, describe } = ALL_SYSTEMS.parts(spec.config, null);
@@ -52,7 +52,7 @@ export class Survey {
     this.live.listener = (traced) => this.#add(traced);
   }
 
-  /** @returns whether it came to `until`, and was not told to stop before */
+  /** @returns true if the pass reached `until`, and false if `stops` interrupted it */
   run(commands: readonly Recorded[], until: Micros, stops: () => boolean): boolean {
     const limit = { n: NO_LIMIT, at: until, commands: NO_LIMIT };
     while (this.live.replayOne(commands, limit)) {

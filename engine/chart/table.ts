@@ -1,4 +1,4 @@
-/** Rows of numbers, kept by column: half a million of them cross to the page in a few milliseconds. */
+/** A columnar table of numbers. Half a million rows transfer from the worker to the page in a few milliseconds. */
 export type Table<Name extends string> = { readonly [N in Name]: Float64Array } & { readonly size: number };
 
 export class Rows<Name extends string> {
@@ -12,7 +12,7 @@ export class Rows<Name extends string> {
     this.columns = this.#each(() => new Float64Array(this.#room));
   }
 
-  /** @returns the row's number */
+  /** @returns the row's index */
   add(row: Readonly<Record<Name, number>>): number {
     if (this.size === this.#room) this.#grow();
     for (const name of this.#names) this.columns[name][this.size] = row[name];
@@ -37,12 +37,12 @@ export class Rows<Name extends string> {
   }
 }
 
-/** NaN outside the table, so that no comparison holds of a row that is not there. */
+/** Returns NaN for a missing row, so that every comparison with it is false. */
 export function cell(column: Float64Array, row: number): number {
   return column[row] ?? Number.NaN;
 }
 
-/** The first of `size` rows that `isPast`, where all behind it are too; `size` if none is. */
+/** Binary search for the first row that satisfies the monotonic predicate `isPast`. Returns `size` if none does. */
 export function firstRow(size: number, isPast: (row: number) => boolean): number {
   let [low, high] = [0, size];
   while (low < high) {
@@ -53,7 +53,7 @@ export function firstRow(size: number, isPast: (row: number) => boolean): number
   return low;
 }
 
-/** Texts by number, for the cells of tables. The empty one is 0. */
+/** Interns strings so that table cells can refer to them by index. The empty string is 0. */
 export class Texts {
   readonly all = [""];
   readonly #numbers = new Map([["", 0]]);

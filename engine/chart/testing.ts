@@ -1,4 +1,4 @@
-/** For tests: a story's run, its chart, and its trace as the world told it. */
+/** Test helpers that produce a story's run, its chart and its raw trace. */
 import { assert, present } from "../base/assert.ts";
 import { Live } from "../scenario/live.ts";
 import { NO_LIMIT } from "../scenario/position.ts";

@@ -1,4 +1,4 @@
-/** The trace for other tools, straight from the world: a chart has no part in it, and so can be checked against it. */
+/** Exports the trace as JSON Lines or for ShiViz. It does not use the chart, so tests can check a chart against it. */
 import { Live } from "../scenario/live.ts";
 import { NO_LIMIT } from "../scenario/position.ts";
 import { ALL_SYSTEMS } from "../scenario/systems.ts";
@@ -9,10 +9,10 @@ import { describeSent } from "./detail.ts";
 
 export type TraceFormat = "jsonl" | "shiviz";
 
-/** A file for ShiViz begins with the pattern of its events, and a line for what parts executions: there is only one. */
+/** A ShiViz file begins with the regular expression for its events, then an execution delimiter (empty here). */
 const SHIVIZ_HEAD = String.raw`(?<host>\S+) (?<clock>\{[^}]*\}) (?<id>\d+) (?<micros>\d+) (?<event>.*)`;
 
-/** The events of a stretch, both ends included, a line each. */
+/** The events in a time range, both ends included, one per line. */
 export function traceText(
   { spec, commands }: Pick<Wanted, "spec" | "commands">,
   { from, to }: Stretch,
@@ -39,7 +39,7 @@ function jsonLine(traced: TraceEvent): string {
 
 type Clock = Readonly<Record<string, number>>;
 
-/** Vector clocks: a host counts its own events from 1, and learns those of others from the messages that it takes. */
+/** Adds vector clocks: a host counts its own events from 1 and merges the clock of each message that it receives. */
 function shivizLines(describe: DescribeData): (traced: TraceEvent) => string {
   const clocks = new Map<string, Clock>();
   const travelling = new Map<number, Clock>();

@@ -6,12 +6,12 @@ import type { Chart, Wanted } from "./chart.ts";
 import { DETAIL_MAX } from "./charter.ts";
 import { Survey } from "./survey.ts";
 
-/** A reader waits for each replay. */
+/** The limit on events, because the user waits for each replay. */
 const EVENTS_MAX = 500_000;
 
 /**
- * The detail starts at `around`.
- * @param left indexes of `commands`
+ * The detail window starts at `around`.
+ * @param left the indexes in `commands` to omit
  * @returns null if the run is too long
  */
 export function chartWithout({ spec, commands, until, around }: Wanted, left: readonly number[]): Chart | null {

@@ -1,4 +1,4 @@
-/** The scenes for a user's action: what was done, and the election or failover that follows. */
+/** Generates the scenes (asides) that narrate a user's action and the election or failover that follows it. */
 import type { Micros } from "../base/units.ts";
 import { processName } from "../labs/names.ts";
 import type { Command, ProcessId } from "../sim/command.ts";
@@ -13,7 +13,7 @@ const LED = not({ is: "leaderless" });
 /** Playback time for a vote. */
 const VOTE_SECONDS = 9;
 
-/** @param before the time of the next user action, or of the next scene that tells the same */
+/** @param before the time of the next user action, or of the next scripted scene that covers the same events */
 export function asidesOf(deed: RecordedAction, replay: Replay, before: Micros): Aside[] {
   const { at, command } = deed;
   const effect = clientEffects(command, replay, at).find(

@@ -1,4 +1,4 @@
-/** Stories of locks and of Raft's rules are written in short forms of their own. Here they take the one shape. */
+/** Converts lock-lab stories and Raft safety-rule stories, which have their own compact formats, to `Story`. */
 import { present } from "../base/assert.ts";
 import { SECOND } from "../base/units.ts";
 import { LAB_STORIES } from "../labs/all-stories.ts";

@@ -1,4 +1,4 @@
-/** Every story there is. */
+/** The list of all stories: the scripted course first, then the unscripted cases. */
 import { CASES } from "./cases.ts";
 import { ETCD_STORIES } from "./scripts/etcd/index.ts";
 import { LOCK_STORIES, USE_STORIES } from "./scripts/locks/index.ts";
@@ -6,10 +6,10 @@ import { RAFT_STORIES } from "./scripts/raft/index.ts";
 import { TODAY_STORIES } from "./scripts/today/index.ts";
 import type { ScriptedStory, Story } from "./story.ts";
 
-/** Who may write, who decides, and what a majority is for. */
+/** The introductory stories: locks, leader election and quorums. */
 const BASICS = [...LOCK_STORIES.slice(0, 2), ...RAFT_STORIES.slice(0, 3)];
 
-/** Those with scenes, in the order in which one learns by them. The site opens with the first. */
+/** The scripted stories, in teaching order. The site opens with the first. */
 export const COURSE: readonly ScriptedStory[] = [
   ...new Set([...BASICS, ...RAFT_STORIES, ...ETCD_STORIES, ...LOCK_STORIES, ...USE_STORIES, ...TODAY_STORIES]),
 ];

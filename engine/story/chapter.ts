@@ -1,4 +1,7 @@
-/** Lays a story's scenes on a film. A scene is shown only while its claims hold, and asides describe the rest. */
+/**
+ * Lays out a chapter: assigns each scripted scene a time span in a replay. A scene is shown only while its claims hold.
+ * Generated scenes (asides) narrate the rest of the run.
+ */
 import { type Micros, SECOND } from "../base/units.ts";
 import { asidesOf } from "./asides.ts";
 import { violatedAt, witnessedAt } from "./claims.ts";
@@ -10,13 +13,15 @@ import { type Aside, hasSingleLock, isServing, lockStatus, statusAt } from "./st
 import type { Localized, Moment, Scene, Script, Turn } from "./story.ts";
 import { targetOf } from "./turn.ts";
 
-/** A scene as it is shown. */
+/** A scene with its time span resolved and its placeholders filled in. */
 export interface ShownScene extends Span, Pick<Scene, "title" | "words" | "says" | "show" | "caption" | "note"> {
   /** Its index in the script, or null for an aside. */
   readonly index: number | null;
-  /** The frame for a user who steps from scene to scene. */
+  /** The time of the still frame that is shown when the user steps from scene to scene. */
   readonly soAt: Micros;
-  /** The script chose that frame, so a player that would otherwise stop at the scene's end stops there too. */
+  /**
+   * True if the script chose the still frame. A player that would otherwise stop at the scene's end stops there too.
+   */
   readonly hasStill: boolean;
   readonly turn?: JudgedTurn;
 }
@@ -30,7 +35,7 @@ export interface JudgedTurn extends Turn {
 }
 
 export interface Chapter extends Span, Headings {
-  /** The place of its first scene among the script's. */
+  /** The index of the chapter's first scene in the script. */
   readonly first: number;
   readonly scenes: readonly ShownScene[];
   readonly slowed: readonly (Span & { readonly seconds: number })[];
@@ -46,10 +51,10 @@ interface Placed extends Aside, Pick<Scene, "caption" | "note" | "still">, Pick<
   readonly endsAt?: Micros | null;
 }
 
-/** The last scene goes on for at least so many seconds of unbent watching. */
+/** The minimum length of the last scene, in seconds of playback at the script's base speed. */
 const TAIL_SECONDS = 1.5;
 
-/** The places of the scenes of the chapter that this one is in. */
+/** The indexes of all scenes in the chapter that contains scene `index`. */
 export function chapterOf({ scenes }: Script, index: number): number[] {
   const starts = (upTo: number): number => scenes.slice(0, upTo + 1).filter(({ offer }) => offer !== undefined).length;
   return [...scenes.keys()].filter((other) => starts(other) === starts(index));
@@ -87,14 +92,14 @@ export function layOut(script: Script, index: number, replay: Replay): Chapter {
   };
 }
 
-/** The scene whose turn is not solved. */
+/** The scene that is still waiting for the user to act, if any. */
 export function openTurn({ scenes }: Chapter): (ShownScene & { readonly turn: JudgedTurn }) | undefined {
   return scenes.find((scene): scene is ShownScene & { turn: JudgedTurn } => scene.turn?.doneBy === null);
 }
 
 const tailOf = ({ speed }: Script): Micros => TAIL_SECONDS * speed * SECOND;
 
-/** The script's scenes, up to the first whose claims fail or whose turn is not solved. */
+/** Assigns start times to the scripted scenes, stopping at the first whose claims fail or whose turn is unsolved. */
 function place(script: Script, places: readonly number[], replay: Replay): Placed[] {
   const placed: Placed[] = [];
   let from = 0;
@@ -137,7 +142,7 @@ function place(script: Script, places: readonly number[], replay: Replay): Place
   return placed;
 }
 
-/** An action from before the turn counts too, if it leads to the outcome. */
+/** Decides whether the user solved a turn. An action taken before the turn counts too, if it leads to the outcome. */
 function judge(turn: Turn, replay: Replay, from: Micros): JudgedTurn {
   const since = Math.max(from, replay.own[0]?.at ?? replay.endsAt + 1);
   const doneAt = since > replay.endsAt ? null : firstAt(turn.goal ?? turn.until, replay, since);
@@ -146,7 +151,7 @@ function judge(turn: Turn, replay: Replay, from: Micros): JudgedTurn {
   return { ...turn, doneAt, doneBy: replay.own.findLast(({ at }) => at <= decidedAt) ?? null, isWrong: false };
 }
 
-/** The script itself tells what follows from a solved turn, as far as it has scenes for that. */
+/** The asides for user actions. Actions that solve a turn are skipped where the script has scenes for the result. */
 function asides(replay: Replay, own: readonly Placed[], isOffPath: boolean): Aside[] {
   const answered = own.slice(0, -1).flatMap(({ at, turn }) => (turn?.doneBy && turn.doneBy.at > at ? turn.doneBy : []));
   const toldUntil = isOffPath ? 0 : (own.at(-1)?.at ?? 0);
@@ -157,7 +162,7 @@ function asides(replay: Replay, own: readonly Placed[], isOffPath: boolean): Asi
   });
 }
 
-/** What each user action leads to, after the last scene that the script can tell. */
+/** The asides for the consequences of each user action, after the last scripted scene that still applies. */
 function consequences(script: Script, replay: Replay, own: readonly Placed[], told: readonly Aside[]): Aside[] {
   const last = own.at(-1);
   const isWrong = last?.turn?.isWrong === true;
@@ -169,7 +174,7 @@ function consequences(script: Script, replay: Replay, own: readonly Placed[], to
   });
   const actedAt = replay.own.at(-1)?.at ?? 0;
   if (!isWrong || !hasSingleLock(replay) || events.some(({ at }) => at > actedAt)) return events;
-  // A wrong answer that changes nothing ends with who has the lock, if the servers can say.
+  // A wrong answer that changes nothing ends with the lock's status, if the servers are available.
   const at = Math.round(Math.max(...told.map((aside) => aside.at)) + tailOf(script));
   return at < replay.endsAt && isServing(replay, at) ? [...events, lockStatus(replay, at)] : events;
 }
@@ -185,7 +190,7 @@ function opening({ scenes }: Script, first: number, replay: Replay, before: Micr
   return at === null || at >= before ? [] : whileTrue({ ...statusAt(replay, at, show), index: null }, before, replay);
 }
 
-/** The scene, followed by the current status whenever the words on screen stop being true before `to`. */
+/** The scene, followed by a status aside whenever the text on screen stops being true before `to`. */
 function whileTrue(scene: Placed, to: Micros, replay: Replay): Placed[] {
   const violation = violatedAt(scene.says, replay, { from: scene.at + 1, to });
   const at = Math.min(violation ?? to, scene.endsAt ?? to);

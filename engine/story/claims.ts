@@ -1,4 +1,7 @@
-/** A claim is what a sentence states about the run: a fact, with a temporal operator over the sentence's scene. */
+/**
+ * Checks claims against a replay. A claim is what a scene's text states about the run: a fact, with a temporal operator
+ * (always, eventually, never) over the scene's time span.
+ */
 import type { Micros } from "../base/units.ts";
 import { eventually, Monitor, type Temporal } from "../verify/temporal.ts";
 import { type Fact, instantsOf, isSo } from "./facts.ts";

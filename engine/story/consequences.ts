@@ -1,4 +1,7 @@
-/** Off the script, and after a wrong answer, the run is played out: these are the events that are worth a scene. */
+/**
+ * Generates scenes for notable events (lock handovers, lost updates, call results) once the run has left the script or
+ * the user has answered a turn wrongly.
+ */
 import { type Micros, SECOND } from "../base/units.ts";
 import { clientName } from "../labs/names.ts";
 import { always, never } from "./claims.ts";
@@ -6,7 +9,7 @@ import { all, holderAt, programInstants, storeAt } from "./facts.ts";
 import { type Replay, type Span, spansOf, valueAt } from "./replay.ts";
 import { type Aside, hasSingleLock, lockStatus, prizeWords } from "./status.ts";
 
-/** Per user action. What comes later is the run's ordinary course. */
+/** The limit per user action. Later events are part of the run's ordinary course. */
 const EVENTS_MAX = 4;
 /** A lock is free, or unclaimed by its holder, for a moment in every handover. */
 const HANDOVER: Micros = SECOND / 4;

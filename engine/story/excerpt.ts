@@ -1,4 +1,7 @@
-/** The film of a stretch of any record, however long: it is looked at some thousand times, at even steps. */
+/**
+ * Records a replay of a time window of any recorded run. The state is sampled on a grid of a few thousand points, so
+ * the replay's size is bounded however long the window is.
+ */
 import type { Micros } from "../base/units.ts";
 import type { SystemRegistry } from "../scenario/registry.ts";
 import { Live } from "../scenario/live.ts";
@@ -8,14 +11,14 @@ import { State } from "../verify/state.ts";
 import { ReplayRecorder } from "./recorder.ts";
 import type { Replay, Span } from "./replay.ts";
 
-/** By the clock of the page, which shows 0 at the run's own `origin`. */
+/** A window in display time. Display time 0 corresponds to simulation time `origin`. */
 export interface Excerpt extends Span {
   readonly origin: Micros;
 }
 
 const LOOKS_MAX = 5_000;
 
-/** Instants of the film are rounded up to this power of ten. */
+/** The sampling interval, a power of ten. Times in the replay are rounded up to a multiple of it. */
 export function grainOf({ from, to }: Span): Micros {
   let grain = 1;
   while (grain * LOOKS_MAX < to - from) grain *= 10;

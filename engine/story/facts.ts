@@ -1,4 +1,7 @@
-/** The closed list of what can be said of a run: scenes begin by these, are held to them, and end a reader's turn by them. */
+/**
+ * Facts are predicates over a replay at a given time. Scripts use them to start scenes, to check what a scene's text
+ * claims, and to decide when the user has solved a turn.
+ */
 import type { Micros } from "../base/units.ts";
 import { isDown } from "../sim/cell.ts";
 import type { ProcessId } from "../sim/command.ts";
@@ -17,7 +20,7 @@ export type Fact =
   | ProgramFact
   | ServerFact
   | StoreFact
-  /** Of any process. */
+  /** The liveness of any process, server or client. */
   | { readonly is: "runs" | "frozen" | "down"; readonly who: ProcessId }
   /** The user has acted, at any time so far. */
   | { readonly is: "acted" }
@@ -46,14 +49,14 @@ export function isSo(fact: Fact, replay: Replay, at: Micros): boolean {
   return (JUDGES[fact.is] as typeof isSo)(fact, replay, at);
 }
 
-/** The first instant from `from` on at which it is so; null when there is none. */
+/** The first time at or after `from` at which the fact holds, or null. */
 export function firstAt(fact: Fact, replay: Replay, from: Micros): Micros | null {
   return [from, ...instantsOf(replay).filter((at) => at > from)].find((at) => isSo(fact, replay, at)) ?? null;
 }
 
 const instantsByReplay = new WeakMap<Replay, readonly Micros[]>();
 
-/** All at which a fact can change, in order. */
+/** The times at which any fact can change, in ascending order. */
 export function instantsOf(replay: Replay): readonly Micros[] {
   const instants =
     instantsByReplay.get(replay) ??

@@ -1,6 +1,6 @@
 /**
- * Two futures, side by side. They are compared by what each process sends, to whom and when: numbers of events and
- * messages shift with every command, and say nothing.
+ * Compares two branches of a run by what each process sends, to whom and when. Event and message ids are ignored,
+ * because every command shifts them.
  */
 import { type Both, both } from "../base/both.ts";
 import type { Micros } from "../base/units.ts";
@@ -14,24 +14,24 @@ import type { TraceEvent } from "../sim/events.ts";
 import { replayOf, grainOf } from "./excerpt.ts";
 import type { Replay, Span } from "./replay.ts";
 
-/** Instants are by the page's clock. */
+/** Times are in display time. */
 export interface Fork extends Span {
   readonly replays: Both<Replay>;
   readonly grain: Micros;
-  /** They were too long to be compared up to the instant that was asked for. */
+  /** True if the branches were too long to compare up to the requested time. */
   readonly isCut: boolean;
-  /** When the first message differs; null when none does. */
+  /** The time of the first message that differs, or null. */
   readonly partsAt: Micros | null;
-  /** How many messages each has from `from` on, and how many of them both have. */
+  /** The number of messages in each branch since `from`. `same` counts those common to both. */
   readonly messages: Both<number>;
   readonly same: number;
-  /** Who sends anything else in one than in the other. */
+  /** The processes whose messages differ between the branches. */
   readonly differing: readonly ProcessId[];
-  /** The first rule that each breaks. */
+  /** The first invariant violation in each branch. */
   readonly broken: Both<{ readonly rule: string; readonly at: Micros } | null>;
 }
 
-/** Of each future, behind their parting: a reader waits for it. */
+/** The limit on events per branch after the divergence, because the user waits for the result. */
 export const FORK_EVENTS_MAX = 200_000;
 
 interface Message {
@@ -40,7 +40,7 @@ interface Message {
   readonly whole: string;
 }
 
-/** @param until the run's own time, as `origin` is */
+/** @param until in simulation time, like `origin` */
 export function forkOf(
   registry: SystemRegistry,
   runs: Both<RecordedStory>,
@@ -50,7 +50,7 @@ export function forkOf(
 ): Fork {
   const parting = divergenceOf(runs[0].commands, runs[1].commands) ?? { n: 0, at: 0 };
   const forksAt = Math.min(parting.at, until);
-  // Of a long past, twice as much as of the futures; and no more than so many events hold.
+  // Include history of at most twice the branches' length, and of at most about `eventsMax` events.
   const lead = Math.min(2 * (until - forksAt), (forksAt * eventsMax) / (parting.n + 1));
   const start = Math.min(until - 1, Math.max(origin, Math.floor(forksAt - lead)));
   const heard = both(runs, (run) => listen(registry, run, { from: start, to: until }, parting.n + eventsMax));
@@ -91,7 +91,7 @@ function listen(registry: SystemRegistry, { spec, commands }: RecordedStory, { f
 
 const plain = (_: string, value: unknown): unknown => (typeof value === "bigint" ? String(value) : value);
 
-/** Those of `some` that `others` lack; a copy counts by itself. */
+/** Multiset difference: the messages of `some` that are not in `others`. */
 function lacking(some: readonly Message[], others: readonly Message[]): Message[] {
   const left = new Map<string, number>();
   for (const { whole } of others) left.set(whole, (left.get(whole) ?? 0) + 1);

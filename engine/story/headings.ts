@@ -1,4 +1,7 @@
-/** A title may state an outcome. After a user action it is shown only if that outcome is part of the run on screen. */
+/**
+ * Chooses a story's title and a chapter's heading. A title may state an outcome, so after a user action it is shown
+ * only if that outcome still occurs in the run.
+ */
 import type { Micros } from "../base/units.ts";
 import { type Claim, violatedAt, witnessedAt } from "./claims.ts";
 import type { Replay } from "./replay.ts";

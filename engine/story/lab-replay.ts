@@ -1,52 +1,55 @@
-/** What a film has of a lab, whatever its system. */
+/** The lock-lab part of a replay. It has the same shape for every backing system. */
 import type { Micros } from "../base/units.ts";
 import type { Prize } from "../labs/lock.ts";
 import type { ProcessId } from "../sim/command.ts";
 import type { LabClientView, ServerView, SessionView, VersionedRow } from "../trace/lab-view.ts";
 import type { Track } from "./track.ts";
 
-/** More programs are a crowd. Its film grows with the square of their number, so it has only what a crowd's stage shows. */
+/**
+ * A lab with more clients than this is crowded. Its replay would grow quadratically with the number of clients, so it
+ * keeps only the data that the compact stage shows.
+ */
 export const CARDS_MAX = 4;
 
 export interface LabReplay {
   readonly prize: Prize;
-  /** What its servers are called. */
+  /** The display name of the backing system. */
   readonly system: string;
-  /** Servers that elect no leader; none where they do. */
+  /** The servers of a system without leader election. Empty for Raft-based systems. */
   readonly hosts: Track<readonly HostSample[]>;
   readonly row: Track<VersionedRow | null>;
 }
 
 export interface HostSample {
   readonly id: ProcessId;
-  /** `alone`: it copies no other. */
+  /** `alone` is a standalone server that takes no part in replication. */
   readonly role: ServerView["role"] | "alone";
-  /** Whose the lock is by this server; left out where that is not followed. */
+  /** The lock holder according to this server. Omitted where that is not tracked. */
   readonly keeps?: ProcessId | null;
-  /** Of an only server whose sessions hold the lock. In a crowd, the first two. */
+  /** Set for a single server whose sessions hold the lock. A crowded lab keeps only the first two. */
   readonly sessions?: readonly SessionView[];
 }
 
 export interface ProgramSample extends Pick<LabClientView, "liveness" | "state" | "token"> {
-  /** That it has the prize. */
+  /** Whether the client believes that it holds the lock (or the lab's other `Prize`). */
   readonly believes: boolean;
-  /** The step at which its main thread stands. */
+  /** The current step of the client's main thread. */
   readonly step: string | null;
-  /** As the servers have it: 0 has the prize, 1 is next. Null when it is not in line. In a crowd, at most 2. */
+  /** The queue position according to the servers: 0 is the holder, null is not queued. Capped at 2 in a crowded lab. */
   readonly place: number | null;
   readonly lease: { readonly endsAt: Micros; readonly span: Micros } | null;
-  /** The number that orders the line. */
+  /** The number by which the queue is sorted, such as etcd's create revision. */
   readonly order?: number;
   readonly watches?: ProcessId | "all";
 }
 
 export interface ProgramReplay {
   readonly id: ProcessId;
-  /** Of one that only looks on: the name by which it knows what it sees. */
+  /** For an observer: the key in `knows` that holds the observed value. */
   readonly sees: string | null;
   readonly samples: Track<ProgramSample>;
   readonly knows: Track<Readonly<Record<string, string>>>;
-  /** Each time that a server told it of a change. */
+  /** The times at which a server notified the client of a change. */
   readonly woken: readonly Micros[];
   readonly wire: readonly Signal[];
 }
@@ -55,7 +58,7 @@ export interface ProgramReplay {
 export interface Signal {
   readonly at: Micros;
   readonly takes: Micros;
-  /** The first word of what the program sends; null for what comes back. */
+  /** The first word of a request, or null for a response. */
   readonly asks: string | null;
   readonly lost?: true;
 }

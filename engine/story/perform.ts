@@ -1,4 +1,4 @@
-/** From a plot, and what a reader did to it, to the record of that run. */
+/** Simulates a story's scripted steps together with the user's actions, and returns the commands that were executed. */
 import { inMicros, type Micros, SECOND } from "../base/units.ts";
 import { clientIds, paramsOf } from "../labs/config.ts";
 import type { SystemRegistry } from "../scenario/registry.ts";
@@ -18,7 +18,7 @@ export interface UserAction {
   readonly command: Command;
 }
 
-/** Instants are the run's own. */
+/** Times are in simulation time, not relative to the story's start. */
 export interface Performance {
   readonly commands: readonly Recorded[];
   readonly own: readonly UserAction[];
@@ -27,7 +27,7 @@ export interface Performance {
   readonly endsAt: Micros;
 }
 
-/** Receives a run as it is simulated. */
+/** Observes a run while it is simulated. */
 export interface Recorder {
   readonly listener: Observers["listener"];
   /**

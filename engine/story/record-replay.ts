@@ -1,4 +1,7 @@
-/** Makes the film of a plot: the run is carried out with every check on, and its fold is looked at after each instant. */
+/**
+ * Records the replay of a plot. The run is simulated with all invariant checks on, and the view is sampled after each
+ * instant.
+ */
 import type { Micros } from "../base/units.ts";
 import { Checks } from "../check/checks.ts";
 import { Fold } from "../scenario/fold/fold.ts";
@@ -45,7 +48,7 @@ export function recordReplay(registry: SystemRegistry, plot: Plot, deeds: readon
   };
 }
 
-/** What a link to one moment of that film holds. */
+/** The data for a link to one moment of the replay. */
 export function momentOf(registry: SystemRegistry, plot: Plot, deeds: readonly RecordedAction[], shown: Micros) {
   const { commands } = perform(registry, plot, shifted(deeds, plot.startsAt));
   const at = plot.startsAt + shown;

@@ -3,7 +3,7 @@ import { ALL_SYSTEMS } from "../scenario/systems.ts";
 import { caseNamed } from "./cases.ts";
 import { perform } from "./perform.ts";
 
-/** A case as it goes when nobody acts: for golden runs, benchmarks and tests. */
+/** The recorded commands of a case without user actions, for golden runs, benchmarks and tests. */
 export function recordOf(id: string): RecordedStory {
   const story = caseNamed(id);
   return { spec: story.spec, commands: perform(ALL_SYSTEMS, story, []).commands };

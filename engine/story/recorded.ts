@@ -1,4 +1,7 @@
-/** A film omits what its stage does not show. A claim about that would be judged on missing data, and could not fail. */
+/**
+ * Finds facts that a replay has no data for. A replay omits what its stage does not show, so a claim about such data
+ * would be vacuous.
+ */
 import { type Fact, hasFile } from "./facts.ts";
 import { PROGRAM_JUDGES } from "./facts/programs.ts";
 import { STORE_JUDGES } from "./facts/store.ts";
@@ -18,7 +21,7 @@ const NEED_A_FILE: ReadonlySet<Fact["is"]> = new Set([
   "lost-update",
 ]);
 
-/** The parts of a fact that the film has no data for. */
+/** The parts of a fact that the replay has no data for. */
 export function unrecordedIn(fact: Fact, replay: Replay): Fact[] {
   if ("fact" in fact) return unrecordedIn(fact.fact, replay);
   if ("facts" in fact) return fact.facts.flatMap((one) => unrecordedIn(one, replay));
@@ -36,7 +39,7 @@ function isRecorded(fact: Fact, replay: Replay): boolean {
   return fact.is === "unreachable" || !(fact.is in PROGRAM_JUDGES) || lab !== undefined;
 }
 
-/** A film has no heartbeat replies. In a lab it has only those client messages that go to or from the file. */
+/** A replay has no heartbeat replies. In a lab, its only client messages are those to or from the file. */
 function isOnStage({ kind, from, to }: Fact & { readonly is: "sent" }, { lab, servers, programs }: Replay): boolean {
   if (kind === "heartbeat-ok" || kind === "connect" || kind === "close") return false;
   if (lab === undefined || (kind !== "request" && kind !== "response")) return true;

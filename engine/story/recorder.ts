@@ -1,6 +1,6 @@
 /**
- * Records the tracks of a film. The view supplies what it has in full at each instant. Lists that it truncates, such as
- * logs, keys and client calls, come from the simulation state and the trace, because claims are judged on the film.
+ * Records the tracks of a replay. Most data is sampled from the view. Lists that the view truncates, such as logs, keys
+ * and client calls, come from the simulation state and the trace, because claims are checked against the replay.
  */
 import type { Micros } from "../base/units.ts";
 import type { EntryShown } from "../replica/events.ts";
@@ -41,7 +41,7 @@ export class ReplayRecorder {
   readonly #beginsAt: Micros;
   #now: Micros = 0;
 
-  /** @param beginsAt the film's first instant, on the story's clock. Earlier events are recorded at that instant. */
+  /** @param beginsAt the replay's first instant, on the story's clock. Earlier events are recorded at that instant. */
   constructor(startsAt: Micros, beginsAt: Micros = 0) {
     this.#beginsAt = beginsAt;
     this.#startsAt = startsAt;

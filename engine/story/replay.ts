@@ -1,8 +1,7 @@
 /**
- * A whole run as a story shows it: what each server and program was from instant to instant. The picture of any moment
- * is a look-up, so the timeline knows what lies ahead, and a build can ship one as JSON.
- *
- * Instants count from the story's start.
+ * The replay format: a precomputed run, stored as the state of each server and client over time. Any frame is a
+ * look-up, so the timeline can show what lies ahead and the build can ship a replay as JSON. Times are relative to the
+ * story's start.
  */
 import type { Micros } from "../base/units.ts";
 import type { SkippedFault } from "../verify/injector.ts";
@@ -21,19 +20,19 @@ export interface ServerSample {
   readonly liveness: Liveness;
   readonly role: Role;
   readonly term: number;
-  /** Granted so far, while it asks for them. */
+  /** The votes granted so far in the current campaign. */
   readonly votes: number;
   readonly commit: number;
-  /** What its state machine holds. */
+  /** The value of the server's state machine. */
   readonly value: string | null;
 }
 
 export interface ServerReplay {
   readonly id: ProcessId;
   readonly samples: Track<ServerSample>;
-  /** From index 1 on. An entry that it has only in a snapshot is of term 0. */
+  /** The log from index 1. Entries that exist only in a snapshot have term 0. */
   readonly log: Track<readonly LogCell[]>;
-  /** Each time that its election timer is set: for how long; null while it has none. */
+  /** One item per reset of the election timer, with the timeout. The timeout is null while no timer runs. */
   readonly timer: readonly (readonly [setAt: Micros, span: Micros | null])[];
 }
 
@@ -44,13 +43,13 @@ export interface ReplayMessage {
   readonly to: ProcessId;
   readonly at: Micros;
   readonly takes: Micros;
-  /** It ends half way. */
+  /** The message is dropped, and is drawn as ending half way. */
   readonly lost?: true;
-  /** The words of the entries that it carries. */
+  /** The labels of the log entries in the message. */
   readonly carries?: string;
 }
 
-/** An entry of the servers' log that changed the line for the lock. */
+/** A log entry that changed the lock queue. */
 export interface LineEntry {
   readonly at: Micros;
   readonly index: number;
@@ -59,13 +58,13 @@ export interface LineEntry {
   readonly what: "joins" | "expires" | "leaves";
 }
 
-/** What a client asked of Raft's register. */
+/** A client's write or read of the replicated register. */
 export interface Call extends Span {
   readonly does: "write" | "read";
   readonly member: ProcessId | null;
-  /** Written, or read. */
+  /** The value written or read. */
   readonly value: string | null;
-  /** From `to` on. */
+  /** The outcome from time `to` on. Before that the call is pending. */
   readonly outcome: WriteView["outcome"];
 }
 
@@ -84,7 +83,7 @@ export interface Replay {
   /** In order of sending. */
   readonly trips: readonly ReplayMessage[];
   readonly cluster: Track<ClusterState>;
-  /** Directions, as `linkKey` names them. */
+  /** The directed links that are cut, as `linkKey` strings. */
   readonly cuts: Track<readonly string[]>;
   readonly fenced: Track<boolean>;
   readonly writes: readonly ResourceWrite[];
@@ -93,10 +92,10 @@ export interface Replay {
   readonly calls?: readonly Call[];
   readonly lab?: LabReplay;
   readonly store?: StoreReplay;
-  /** The first rule that the run broke. */
+  /** The run's first invariant violation. */
   readonly broken?: { readonly at: Micros; readonly rule: string };
   readonly own: readonly RecordedAction[];
-  /** Why the last deed that was asked for is not among them. */
+  /** Why the simulator refused the user's latest action, if it did. */
   readonly refused?: Refusal;
   readonly leftOut: readonly SkippedFault[];
 }

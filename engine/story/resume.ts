@@ -1,6 +1,7 @@
 /**
- * What is still to come of a plot, after a past that is on record. The record does not say which of its commands were the
- * story's, nor need it: it may come from a link. The injector goes through that past too, to know what is left to do.
+ * Computes the remaining scripted commands of a plot after a recorded prefix of its run. The prefix may come from a
+ * link and does not mark which commands were scripted, so the fault injector replays it to find out which steps are
+ * left.
  */
 import { assert } from "../base/assert.ts";
 import { inMicros, type Micros } from "../base/units.ts";
@@ -17,7 +18,7 @@ export interface Sequel {
   readonly leftOut: readonly SkippedFault[];
 }
 
-/** @param past up to and with what the reader has just done */
+/** @param past the commands so far, including the user's latest action */
 export function resume(registry: SystemRegistry, plot: Plot, past: readonly Recorded[]): Sequel {
   const now = past.at(-1)?.at ?? 0;
   const end = lastDue(plot);
@@ -28,14 +29,14 @@ export function resume(registry: SystemRegistry, plot: Plot, past: readonly Reco
   return { commands: run.commands.slice(past.length), leftOut: run.injector.skipped.filter(({ at }) => at >= now) };
 }
 
-/** A reader waits for this, so the run goes no further than a deed can come. */
+/** The latest time at which a step can fire. The user waits for this simulation, so it runs no further. */
 function lastDue({ steps, endsAt }: Plot): Micros {
   return inMicros(
     Math.max(0, ...steps.map(({ when, deed }) => ("at" in when && !("message" in deed) ? when.at : endsAt))),
   );
 }
 
-/** Until its past is used up, just that happens, whatever it is told. */
+/** A simulation that executes only the recorded commands until they are used up, whatever the injector requests. */
 class ResumedRun extends Simulation {
   readonly #past: readonly Recorded[];
 
@@ -50,7 +51,7 @@ class ResumedRun extends Simulation {
 
   override command(command: Command): Refusal | null {
     for (let next = this.#next; next !== undefined; next = this.#next) {
-      // It was not done then. Any reason will do: what was left out in the past is not told.
+      // The recorded run did not execute this command. Any refusal will do: past skips are not reported.
       if (next.n !== this.world.n || next.at !== this.world.now) return { rule: "no-leader" };
       this.#redo(next);
       if (isEqual(command, next.command)) return null;

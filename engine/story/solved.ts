@@ -5,7 +5,7 @@ import { recordReplay } from "./record-replay.ts";
 import { plotOf, type ScriptedStory } from "./story.ts";
 import { solutionOf } from "./turn.ts";
 
-/** The chapter that begins with this scene, with each turn done as "Show me" does it. */
+/** Lays out the chapter that begins with scene `first`, solving each turn as "Show me" does. */
 export function solved(
   registry: SystemRegistry,
   story: ScriptedStory,

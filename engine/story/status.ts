@@ -1,4 +1,4 @@
-/** Describes the state at one instant, for the times that no scene of the script covers. */
+/** Generates a scene that describes the current state, for times that no scripted scene covers. */
 import type { Micros } from "../base/units.ts";
 import { clientName } from "../labs/names.ts";
 import { always, never } from "./claims.ts";
@@ -28,7 +28,7 @@ export interface Aside extends Pick<Scene, "title" | "words" | "says" | "show" |
 
 type Text = Pick<Aside, "title" | "words" | "says">;
 
-/** The lock's state if the stage shows the lock and the servers have no news, and the servers' state otherwise. */
+/** The lock's status if the stage shows the lock and leadership is stable, and the servers' status otherwise. */
 export function statusAt(replay: Replay, at: Micros, show: Scene["show"]): Aside {
   const [before, now] = [at - 1, at].map((one) => heardLeader(replay, one)?.id ?? primaryAt(replay, one));
   const isSteady = before === now && isServing(replay, at);
@@ -40,13 +40,13 @@ export function isServing(replay: Replay, at: Micros): boolean {
   return isIndependent || (heardLeader(replay, at) ?? primaryAt(replay, at)) !== null;
 }
 
-/** A crowd hands its lock over too often to narrate. */
+/** A crowded lab hands its lock over too often to narrate. */
 export const hasSingleLock = (replay: Replay): boolean => hasFile(replay) && replay.programs.length <= CARDS_MAX;
 
 export const prizeWords = ({ lab }: Replay): Localized =>
   lab?.prize === "lead" ? ["the job", "任务"] : ["the lock", "锁"];
 
-/** @param asNews whether a leader or primary that is new at this instant is told as taking over */
+/** @param asNews whether a leader or primary that is new at this instant is described as taking over */
 export function serverStatus(replay: Replay, at: Micros, asNews = true): Aside {
   return hostsAt(replay, at).length > 0
     ? { at, show: "lock", ...hostStatus(replay, at, asNews) }

@@ -1,4 +1,4 @@
-/** The part of a film that shows etcd's store, and the console from which it is used. */
+/** The part of a replay that holds etcd's key-value store and the etcdctl console. */
 import type { Micros } from "../base/units.ts";
 import type { ConsoleLine, Delivered, KeyChange, LeaseView, RequestStep } from "../systems/etcd/view.ts";
 
@@ -15,10 +15,10 @@ export interface StoreReplay {
   readonly lines: Timed<Pick<ConsoleLine, "stream" | "text">>;
   readonly changes: Timed<StoreChange>;
   readonly compactions: Timed<{ readonly revision: number }>;
-  /** Each time that one is granted, counted anew or ended. `left` is null while no leader counts. */
+  /** One item each time a lease is granted, renewed or ended. `left` is null while no leader is counting it down. */
   readonly leases: Timed<Pick<LeaseView, "id" | "ttl" | "state" | "by"> & { readonly left: Micros | null }>;
-  /** The way of the first request. */
+  /** The stages that the run's first request passed through. */
   readonly way: Timed<Pick<RequestStep, "stage" | "process">>;
-  /** What was sent to a watcher. */
+  /** The events delivered to watchers. */
   readonly told: Timed<Pick<Delivered, "key" | "revision">>;
 }

@@ -1,4 +1,4 @@
-/** The one shape of all that is told: a run, its deeds, its other futures, and what is said of it. docs/stories.md has more. */
+/** The story format: a run, its scripted steps, its alternative branches and its narration. See docs/stories.md. */
 import type { Micros } from "../base/units.ts";
 import type { StoryStep } from "../labs/story-data.ts";
 import type { RunSpec } from "../scenario/config.ts";
@@ -6,16 +6,19 @@ import type { Command, ProcessId } from "../sim/command.ts";
 import type { Claim } from "./claims.ts";
 import type { Fact } from "./facts.ts";
 
-/** `{leader}`, `{term}` and `{asker}` are filled in from the run, as it is when the scene begins. An empty one is told in the other language. */
+/**
+ * `{leader}`, `{term}` and `{asker}` are filled in from the run's state at the start of the scene. An empty string
+ * falls back to the other language.
+ */
 export type Localized = readonly [english: string, chinese: string];
 
-/** Seconds of the story, or the first time from there on that a fact is so. */
+/** A time in seconds on the story's clock, or a fact, which stands for the next time at which it holds. */
 export type Moment = number | Fact;
 
-/** A run and what is done to it. */
+/** A run's configuration and the steps that are applied to it. */
 export interface Plot {
   readonly spec: RunSpec;
-  /** The run's own time at which the story's clock shows 0. */
+  /** The simulation time at which the story's clock shows 0. */
   readonly startsAt: Micros;
   readonly steps: readonly StoryStep[];
   /** In seconds of the story. */
@@ -24,40 +27,40 @@ export interface Plot {
 
 export interface Story extends Plot {
   readonly id: string;
-  /** Other deeds for the same run, by name. */
+  /** Branches: alternative steps for the same run, by name. */
   readonly futures: Readonly<Record<string, readonly StoryStep[]>>;
-  /** Other runs that a chapter may tell as it would a future: another program, other servers. */
+  /** Branches that need a different run, such as another client program or other servers, by name. */
   readonly reruns?: Readonly<Record<string, Plot>>;
-  /** Without one it is a case: a run with an outcome, shown in the sandbox. */
+  /** The narration. A story without a script is a case: a run with an outcome, shown in the sandbox. */
   readonly script?: Script;
 }
 
 export interface Script {
-  /** Its column in the list. */
+  /** The story's column in the catalogue. */
   readonly part: "lock" | "raft" | "etcd" | "today";
-  /** A line break stands where one reads best. */
+  /** A newline marks the preferred line break. */
   readonly title: Localized;
   /** The outcome that the title states, as claims about the whole run. Empty if the title states none. */
   readonly titleSays: readonly Claim[];
-  /** What an expert would search for. It replaces a title or heading whose outcome the user has prevented. */
+  /** The technical term for the topic. It replaces a title or heading whose outcome the user has prevented. */
   readonly term: Localized;
-  /** Its best moment, in seconds: the first picture. */
+  /** The time of the poster frame, which is shown before playback starts, in seconds. */
   readonly poster: number;
-  /** Seconds of the run in a second of watching, where time is not bent. */
+  /** The base speed: simulated seconds per second of playback, outside slowed and fast-forwarded segments. */
   readonly speed: number;
   readonly scenes: readonly Scene[];
   readonly staging?: Staging;
-  /** Where it leads whoever wants more: cases or stories, by id, each with a few words. */
+  /** Related cases or stories, by id, each with a short label. */
   readonly cases?: Readonly<Record<string, Localized>>;
 }
 
-/** What the stage shows of a lab's programs, beyond the usual. */
+/** Optional extras that the stage shows for a lab's clients. */
 export interface Staging {
-  /** Their program in up to six short lines, each with the steps that it stands for. */
+  /** The client program as up to six short lines, each with the program steps that it stands for. */
   readonly lines?: readonly { readonly words: Localized; readonly steps: readonly string[] }[];
-  /** What the number is called that orders the line. The line is then shown, for three programs or more. */
+  /** The label of the number that orders the queue. If set, the queue is shown for three or more clients. */
   readonly order?: Localized;
-  /** The buttons strike this program, not the leader. */
+  /** The client that the fault buttons target instead of the leader. */
   readonly victim?: ProcessId;
 }
 
@@ -65,21 +68,23 @@ export interface Scene {
   readonly when: Moment;
   readonly title: Localized;
   readonly words: Localized;
-  /** For where there is room for one sentence, if not the title; and for a speaker. */
+  /** `caption` replaces the title where only one sentence fits. `note` is a speaker note. */
   readonly caption?: Localized;
   readonly note?: Localized;
-  /** What its texts state about the run. The scene is shown only if every claim holds while it lasts. */
+  /** The claims that the scene's text makes about the run. The scene is shown only while they all hold. */
   readonly says: readonly Claim[];
   /** The frame at which the story page, a talk and an embed all stop in this scene. */
   readonly still?: Moment;
   readonly show: "lock" | "servers";
-  /** What decides in it, and is slowed. The rest takes as long as its words take to read. */
+  /** The decisive spans, which play in slow motion. The rest of the scene lasts as long as its text takes to read. */
   readonly pace?: readonly Slowed[];
-  /** The reader is asked for it: it begins a chapter, which goes up to the next such scene. */
+  /** Makes the scene the start of a chapter that the user can choose. The chapter ends before the next such scene. */
   readonly offer?: Offer;
-  /** Of the first scene of a chapter: the future that it tells. */
+  /** On a chapter's first scene: the name of the branch (in `futures` or `reruns`) that the chapter plays. */
   readonly future?: string;
-  /** Of the last: it goes on at least until this second. Of a turn: the run waits until then, and stands. */
+  /**
+   * In seconds. A chapter's last scene lasts at least until then. On a turn, the run continues until then and pauses.
+   */
   readonly until?: number;
   readonly turn?: Turn;
 }
@@ -93,21 +98,21 @@ export interface Offer {
 }
 
 export interface Slowed {
-  /** Left out: from the scene's beginning. */
+  /** Default: the start of the scene. */
   readonly from?: Moment;
   readonly to: Moment;
-  /** Of watching. */
+  /** The playback time that the span takes. */
   readonly seconds: number;
 }
 
-/** The user is asked to act. Any actions count that lead to the outcome. */
+/** A point at which the user is asked to act. Any actions that lead to the outcome solve the turn. */
 export interface Turn {
   /** The action has taken effect, and the script continues. */
   readonly until: Fact;
   /** The outcome that the scene asks for, if that comes later. Default: `until`. */
   readonly goal?: Fact;
   readonly hint: Localized;
-  /** What "Show me" does: to the leader, or as it is given. */
+  /** The action that "Show me" takes: a fault applied to the leader, or an explicit command. */
   readonly solve: "crash" | "pause" | "cut-off" | Command;
 }
 

@@ -1,14 +1,14 @@
 /**
- * Time that bends. The playhead keeps its pace, and the ruler says which instant of the run it is at: what decides is
- * slowed, waiting is rushed, and each scene lasts until its words were read.
+ * Maps playback time to story time. The playhead moves at a constant rate while the simulation speed varies: decisive
+ * moments are slowed down, waits are fast-forwarded, and each scene lasts long enough to read its text.
  */
 import { type Micros, SECOND } from "../base/units.ts";
 import type { Chapter, ShownScene } from "./chapter.ts";
 import type { Span } from "./replay.ts";
 
-/** A stretch of the run that passes evenly. `starts` and `lasts` are in seconds of watching. */
+/** A span of the run that plays at constant speed. `starts` and `lasts` are in seconds of playback. */
 export interface Segment extends Span {
-  /** Its scene's place in the chapter. */
+  /** The index of the segment's scene in the chapter. */
   readonly scene: number;
   readonly starts: number;
   readonly lasts: number;
@@ -19,16 +19,16 @@ export type TimeScale = readonly Segment[];
 
 const WORDS_A_SECOND = 200 / 60;
 const HAN_A_SECOND = 6;
-/** To look from the words to the stage. */
+/** Extra time per scene for the user to look from the text to the stage. */
 const GLANCE_SECONDS = 1;
-/** No wait is watched for longer, unless there is more to read. */
+/** The maximum playback time of a wait, unless the text takes longer to read. */
 const WAIT_SECONDS = 3;
-/** How long the run goes on while it waits for the reader. */
+/** The playback time of a scene that waits for the user to act. */
 const TURN_SECONDS = 20;
-/** So much faster than usual is called a bend. */
+/** A segment that is faster than the base speed by more than this factor is marked as fast-forwarded. */
 const FAST = 1.5;
 
-/** In the language in which it takes longer, so that a change of language moves nothing. */
+/** The reading time in the slower of the two languages, so that switching language does not change the timing. */
 export function readingSeconds({ title, words }: Pick<ShownScene, "title" | "words">): number {
   const english = `${title[0]} ${words[0]}`.split(" ").length / WORDS_A_SECOND;
   const chinese = ((title[1] + words[1]).match(/\p{Script=Han}|\w+/gu)?.length ?? 0) / HAN_A_SECOND;
@@ -36,8 +36,8 @@ export function readingSeconds({ title, words }: Pick<ShownScene, "title" | "wor
 }
 
 /**
- * @param speed of unbent time
- * @param straight the beginnings of the stretches whose bend was taken out
+ * @param speed the script's base speed
+ * @param straight the start times of the segments that were reset to the base speed
  */
 export function timeScaleOf({ scenes, slowed }: Chapter, speed: number, straight: readonly Micros[] = []): TimeScale {
   let starts = 0;
@@ -91,13 +91,13 @@ export function segmentAt(timeScale: TimeScale, watched: number): Segment {
   return (timeScale.findLast(({ starts }) => starts <= watched) ?? timeScale[0]) as Segment;
 }
 
-/** The instant that is shown after so many seconds of watching. */
+/** The story time shown at a playback time in seconds. */
 export function instantAt(timeScale: TimeScale, watched: number): Micros {
   const { from, to, starts, lasts } = segmentAt(timeScale, watched);
   return from + Math.floor(part(watched - starts, lasts) * (to - from));
 }
 
-/** After how many seconds of watching an instant is shown. */
+/** The playback time, in seconds, at which a story time is shown. */
 export function playbackTimeAt(timeScale: TimeScale, at: Micros): number {
   const { from, to, starts, lasts } = (timeScale.findLast((stretch) => stretch.from <= at) ?? timeScale[0]) as Segment;
   return starts + part(at - from, to - from) * lasts;
@@ -108,7 +108,7 @@ export function stillOf(timeScale: TimeScale, { soAt }: Pick<ShownScene, "soAt">
   return playbackTimeAt(timeScale, soAt + 0.5);
 }
 
-/** From 0 to 1. */
+/** The ratio, clamped to the range 0 to 1. */
 export function part(some: number, of: number): number {
   return some <= 0 ? 0 : Math.min(1, some / of);
 }

@@ -1,7 +1,7 @@
-/** A value that changes in time. */
+/** A track is a step function of time, stored as a list of changes. */
 import type { Micros } from "../base/units.ts";
 
-/** Each value holds from its instant until the next one's; the first also before. */
+/** Each value holds from its time until the next entry. The first value also holds before its time. */
 export type Track<Value> = readonly (readonly [from: Micros, value: Value])[];
 
 export function entryAt<Value>(track: Track<Value>, at: Micros): Track<Value>[number] {
@@ -17,7 +17,7 @@ export interface Span {
   readonly to: Micros;
 }
 
-/** The stretches in which `keyOf` stays the same, but for those where it gives false. */
+/** The maximal spans over which `keyOf` is constant, omitting those for which it returns false. */
 export function spansOf<Value, Key>(
   track: Track<Value>,
   endsAt: Micros,

@@ -1,11 +1,11 @@
-/** A reader's turn, done for him. */
+/** Builds the command that solves a turn when the user presses "Show me". */
 import type { Micros } from "../base/units.ts";
 import type { Command, ProcessId } from "../sim/command.ts";
 import { heardLeader } from "./facts.ts";
 import type { Replay } from "./replay.ts";
 import type { Turn } from "./story.ts";
 
-/** What "Show me" does at this instant; null while there is no leader to do it to. */
+/** The command that "Show me" issues at this time. Null if it targets the leader and there is none. */
 export function solutionOf({ solve }: Turn, replay: Replay, at: Micros): Command | null {
   if (typeof solve !== "string") return solve;
   const process = heardLeader(replay, at)?.id;
@@ -17,7 +17,7 @@ export function isAsMeant({ solve }: Turn, { type }: Command): boolean {
   return type === (typeof solve !== "string" ? solve.type : solve === "cut-off" ? "cut" : solve);
 }
 
-/** From every other server, both ways. */
+/** A command that partitions a process from every other server, in both directions. */
 export function cutOff(id: ProcessId, { servers }: Replay): Command {
   const others = servers.map((other) => other.id).filter((other) => other !== id);
   return {

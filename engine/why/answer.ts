@@ -1,15 +1,15 @@
-/** Questions and answers as data. The words are the page's. */
+/** The data types of "Why?" questions and their answers. The page turns them into text. */
 import type { Micros } from "../base/units.ts";
 import type { Note, ViolationView } from "../trace/view.ts";
 import type { Reader, Spot } from "./reader.ts";
 
-/** `at` is the moment that it is asked of: the one that is shown, when left out. */
+/** `at` is the time that the question refers to. Default: the time on screen. */
 export type Question = { readonly at?: Micros } & (
   | { readonly about: "event"; readonly event: number }
   | { readonly about: "message"; readonly id: number }
   | { readonly about: "process"; readonly id: string }
   | { readonly about: "entry"; readonly id: string; readonly index: number }
-  /** `leader`: why this one leads, or why none does. The others ask of the latest. */
+  /** `leader` asks why the leader was elected, or why there is none. The others ask about the latest occurrence. */
   | { readonly about: "leader" | "holder" | "lost-write" | "refused-vote" | "breach" }
   | { readonly about: "expiry"; readonly name?: string }
 );
@@ -21,7 +21,7 @@ type Termed = Who & { readonly term: number };
 type Entry = { readonly entry: string };
 type None = object;
 
-/** Every sentence with its figures. `who` and `other` are ids of lanes, several apart by blanks. */
+/** The parameters of each sentence template. `who` and `other` are lane ids, separated by spaces if several. */
 export interface Sentences {
   whyThis: None;
   whyWon: Termed;
@@ -112,40 +112,44 @@ export interface Sentences {
 
 export type Phrase =
   | { [Says in keyof Sentences]: { readonly says: Says } & Sentences[Says] }[keyof Sentences]
-  /** What there is to say of any event; the rule that a note names, or that broke; why two believed at once. */
+  /**
+   * Generic phrases: any event, the Raft rule that a note names, an invariant violation, and the cause of an overlap.
+   */
   | { readonly says: "event"; readonly event: number }
   | { readonly says: "rule"; readonly note: Note }
   | { readonly says: "breach"; readonly violation: ViolationView }
   | { readonly says: "overlap"; readonly why: string };
 
-/** A sentence where it happened. */
+/** One step of an explanation: a phrase, with the time and lane that it refers to. */
 export interface Step extends Spot {
   readonly phrase: Phrase;
 }
 
 export interface Reasons {
   readonly title: Phrase;
-  /** All of it in one sentence. */
+  /** A one-sentence summary. */
   readonly gist: Phrase;
   readonly steps: readonly (Step | undefined)[];
-  /** The events whose chains are lit, and how far back if not to the first step. Two chains are a race. */
+  /**
+   * The events whose causal chains are highlighted, back to `since` (default: the first step). Two chains show a race.
+   */
   readonly ends: readonly (readonly [event: number, since?: Micros])[];
 }
 
-/** What an answer explains, as a test of another run. */
+/** The outcome that an answer explains, as a predicate that can be tested on another run. */
 export interface Claim {
   /** Faults after this instant cannot be its cause. */
   readonly at: Micros;
-  /** The other run's detail must begin here. By default: `at - SLACK`. */
+  /** The start of the other run's detail window. Default: `at - SLACK`. */
   readonly since?: Micros;
   /** `other` must reach `at + SLACK`. */
   holdsIn(other: Reader): boolean;
 }
 
 export interface Answer extends Pick<Reasons, "title" | "gist"> {
-  /** In the order of time. */
+  /** In chronological order. */
   readonly steps: readonly Step[];
-  /** Each event is followed by its cause, as the trace names it. */
+  /** Causal chains of event ids. Each event is followed by its cause in the trace. */
   readonly chains: readonly (readonly number[])[];
   readonly claim: Claim | null;
 }

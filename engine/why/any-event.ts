@@ -1,4 +1,4 @@
-/** What can be said of an event of any kind: what set it off, what decided on the way, and what held it up. */
+/** The generic explanation for any event: its trigger, the decisions along its causal chain, and any delay. */
 import { MS } from "../base/units.ts";
 import { NO_LANE } from "../chart/chart.ts";
 import type { Note } from "../trace/view.ts";
@@ -8,9 +8,9 @@ import { expiryAlong, requestBefore } from "./locks.ts";
 import { obstacle, outageStep, serversOf } from "./obstacles.ts";
 import type { Reader } from "./reader.ts";
 
-/** A timer that is shorter is a program going on to its next line. */
+/** A shorter timer is only a client program advancing to its next step. */
 const WAIT_MIN = 2 * MS;
-/** Of the notes on the way, the last so many. */
+/** The number of notes shown from the end of the causal chain. */
 const NOTES_TOLD = 2;
 
 export function whyAny(reader: Reader, event: number): Reasons {
@@ -23,7 +23,7 @@ export function whyAny(reader: Reader, event: number): Reasons {
   if (reader.type(root) === "command" && takes === 0 && reader.messageOf(event) === undefined)
     return { title, gist: { says: "fromOutside" }, steps: [stepAt(reader, event)], ends: [[event]] };
   const notes = reader.notesAlong(chain).filter(({ at, means }) => at < reader.at(event) && means !== "quiet");
-  // An election has an answer of its own: this one begins with who won.
+  // An election has its own explanation, so this one starts from the winner.
   const won = notes.findLast(({ what }) => what === "became-leader");
   const decided = [...new Map<number, Note>(notes.map((note) => [note.at, note])).values()].filter(
     ({ at }) => at > (won?.at ?? 0),
@@ -45,7 +45,7 @@ export function whyAny(reader: Reader, event: number): Reasons {
   return { title, gist: { says: "event", event }, steps: onePerSpot, ends: [[event, won?.at ?? reader.at(root) - 1]] };
 }
 
-/** Of a commit: the disk that it had waited for. */
+/** For a commit: the fsync that it waited for. */
 function quorumOf(reader: Reader, chain: readonly number[]): Step | undefined {
   if (reader.note(chain[0] ?? 0)?.what !== "committed") return undefined;
   return stepAt(reader, chain.slice(0, 4).find((link) => reader.type(link) === "synced") ?? 0);
@@ -68,7 +68,7 @@ function originOf(reader: Reader, chain: readonly number[]): (Step | undefined)[
   return [stepAt(reader, told ?? request ?? chain.at(-2) ?? root)];
 }
 
-/** Why a link came so long after its cause, if not for the usual way of a message. */
+/** Explains a delay between an event and its cause: a pause, a slow fsync or a held message. */
 function delayAt(reader: Reader, link: number): Step | undefined {
   const { at, lane } = reader.spot(link);
   const [who, span] = [reader.id(lane), at - reader.at(reader.cause(link))];
@@ -80,7 +80,7 @@ function delayAt(reader: Reader, link: number): Step | undefined {
   return stepAt(reader, message.sent, { says: "travels", who: reader.id(message.from), other: who, span });
 }
 
-/** What stood in the way of a message that was lost, of an entry that is missing, or of a call that got no answer. */
+/** The fault behind a lost message, a missing log entry or an unanswered call. */
 function failureOf(reader: Reader, event: number, root: number): Step | undefined {
   const { at, lane } = reader.spot(event);
   const message = reader.messageOf(event);

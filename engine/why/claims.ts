@@ -1,11 +1,11 @@
-/** What an answer explains, as a test that can be put to another run: does it happen there too? */
+/** Turns the outcome that an answer explains into a predicate, to test whether it also occurs in another run. */
 import { type Micros, SECOND } from "../base/units.ts";
 import { type Band, covers } from "../chart/chart.ts";
 import type { Claim, Phrase } from "./answer.ts";
 import { entryLostInViolation } from "./entries.ts";
 import type { Reader } from "./reader.ts";
 
-/** Leaving out a fault shifts every later timer a little. The same thing this much later still counts. */
+/** Omitting a fault shifts every later timer a little, so the same outcome still counts if it is this much later. */
 export const SLACK: Micros = 2 * SECOND;
 
 /** The number of times that something happened, up to an instant. */
@@ -40,7 +40,7 @@ export function claimOf(reader: Reader, title: Phrase, event: number, at: Micros
   return count && { at: when, holdsIn: (other) => count(other, when + SLACK) >= count(reader, when) };
 }
 
-/** A paused leader leads nobody. */
+/** The leader or primary at a given time. A paused leader does not count. */
 export function leaderAt(reader: Reader, at: Micros): Band | undefined {
   const paused = reader.bandsAt(at, "paused").map(({ lane }) => lane);
   return reader
@@ -48,7 +48,7 @@ export function leaderAt(reader: Reader, at: Micros): Band | undefined {
     .findLast(({ lane, kind }) => kind === "primary" || !paused.includes(lane));
 }
 
-/** The process has been in this state for as long. A belief must also be as right or as wrong. */
+/** Claims that the process is in this state over the same period. A belief must also be equally right or wrong. */
 function lasts(reader: Reader, { kind, lane, from }: Band, at: Micros): Claim {
   const isGranted = ({ chart }: Reader, when: Micros): boolean =>
     kind === "believes" && chart.grants.some((grant) => grant.lane === lane && covers(grant, when));

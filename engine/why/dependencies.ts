@@ -10,7 +10,7 @@ export const REPLAYS_MAX = 120;
 
 /** Faults are named by their index in the run's commands. */
 export interface Dependencies {
-  /** Without any one of these it does not happen. */
+  /** The outcome does not occur if any one of these faults is omitted. */
   readonly needed: readonly number[];
   /** Each of these can be left out, because others take its place. They cannot all be left out. */
   readonly redundant: readonly number[];
@@ -18,7 +18,7 @@ export interface Dependencies {
   readonly isComplete: boolean;
 }
 
-/** Whether it happens with these commands left out; null if the run is too long to replay. */
+/** Whether the outcome still occurs with these commands omitted. Null if the run is too long to replay. */
 export type HappensWithout = (left: readonly number[]) => Promise<boolean | null>;
 
 /** Commands that use or repair the system. Every other command is a fault, so a new one needs no entry. */

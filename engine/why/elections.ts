@@ -1,4 +1,4 @@
-/** Why one leads, why none does, why a vote was refused. */
+/** Explains elections: why a server won or stepped down, why there is no leader, and why a vote was refused. */
 import type { Micros } from "../base/units.ts";
 import type { Band } from "../chart/chart.ts";
 import { cell, firstRow } from "../chart/table.ts";
@@ -10,18 +10,18 @@ import type { Reader } from "./reader.ts";
 
 const isTimeout = ({ what, figures }: Note): boolean =>
   what.endsWith("election-started") && figures["rule"] === "election-timeout";
-/** Of a place in a log, "term/index". */
+/** Parses the term from a log position written as "term/index". */
 const termIn = (place: unknown): number => Number.parseInt(String(place), 10);
 
 interface Timeout {
   readonly silencer: Step | undefined;
   readonly step: Step | undefined;
   readonly isFirst: boolean;
-  /** When the last message that was heard set out. */
+  /** When the last message that reset the timer was sent. */
   readonly since: Micros;
 }
 
-/** The election timer whose end led to this event, if the nearest timer on its chain is one. */
+/** The election timeout that led to this event, if the nearest timer on its causal chain is an election timer. */
 export function timeoutBefore(reader: Reader, event: number): Timeout | undefined {
   const woke = reader.chain(event).find((link) => reader.type(link) === "woke") ?? 0;
   const { at, lane } = reader.spot(woke);
@@ -64,7 +64,7 @@ export function whyWon(reader: Reader, { event, process, figures }: Note): Reaso
     const steps = [told === event ? undefined : stepAt(reader, told), wins];
     return { title, gist: { says: "event", event: told }, steps, ends: [[event]] };
   }
-  // Logs that end alike decide nothing.
+  // If both logs end in the same term, they did not decide the election and are not mentioned.
   const logs =
     vote === undefined || theirs === ours
       ? []
@@ -100,7 +100,7 @@ export function whyRefused(reader: Reader, note: Note): Reasons {
   };
 }
 
-/** How the voter came by what it judged by: its vote, or the entry that the candidate lacks. */
+/** The reason for a refusal: the voter's earlier vote, or the log entry that the candidate lacks. */
 function groundsOf(reader: Reader, { at, process, figures }: Note): (Step | undefined)[] {
   if (figures["rule"] === "one-vote-a-term") {
     const isVote = (note: Note): boolean => note.what === "voted" || note.what === "became-candidate";
@@ -168,7 +168,7 @@ function slowDisks(reader: Reader, at: Micros): Step[] {
   return [...steps.values()];
 }
 
-/** How an election stands. A vote counts once the candidate has it. */
+/** The current tally of an election. A vote counts once it has reached the candidate. */
 function ballot(reader: Reader, stood: Note, at: Micros): Pick<Reasons, "steps" | "ends"> {
   const [who, candidate] = [stood.process ?? "", reader.laneOf(stood.process)];
   const answers = reader
@@ -225,7 +225,7 @@ export function whyPrimary(reader: Reader, { lane, began, from }: Band): Reasons
   };
 }
 
-/** How a leader came to be out of date without knowing; nothing if it is not. */
+/** Explains how a leader became stale without noticing. Empty if it is not stale. */
 export function deposition(reader: Reader, lane: number, at: Micros): (Step | undefined)[] {
   const leaderships = reader.bandsAt(at, "leads");
   const heir = leaderships.at(-1);

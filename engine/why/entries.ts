@@ -1,17 +1,17 @@
-/** Why an entry that stood in a log is gone. */
+/** Explains why a log entry was overwritten or is missing from a new leader's log. */
 import { type Band, covers } from "../chart/chart.ts";
 import { type Reasons, stepAt } from "./answer.ts";
 import { timeoutBefore } from "./elections.ts";
 import { idsOf, obstacle, reunion, serversOf } from "./obstacles.ts";
 import type { Copy, Reader } from "./reader.ts";
 
-/** Of the entries that this event took away, the first that somebody wrote. */
+/** The first entry with a client's value among those that this event truncated, or else the first of them. */
 export function entryLostBy(reader: Reader, event: number): Copy | undefined {
   const gone = reader.copies("ended", event);
   return gone.find(({ label }) => label !== "") ?? gone[0];
 }
 
-/** If a rule broke and the next leader won without an entry that counted as committed: that entry, as lost there and then. */
+/** The committed entry, if any, that is missing from the first leader elected after an invariant violation. */
 export function entryLostInViolation(reader: Reader): Copy | undefined {
   const leadership = reader.chart.bands.find(
     ({ kind, from }) => kind === "leads" && from >= (reader.chart.violation?.at ?? Infinity),
@@ -21,13 +21,13 @@ export function entryLostInViolation(reader: Reader): Copy | undefined {
   const copies = reader.copies("index", Number(commit.figures["index"]));
   const theirs = copies.find((copy) => reader.id(copy.lane) === commit.process && covers(copy, commit.at));
   const own = copies.find((copy) => copy.lane === leadership.lane && covers(copy, leadership.from - 1));
-  // A log that begins behind it has it in a snapshot.
+  // If the leader's log starts after the entry, the entry is in its snapshot.
   const [last] = reader.logAt(leadership.lane, leadership.from - 1, 1);
   const isKept = own === undefined ? (last?.index ?? Infinity) > (theirs?.index ?? 0) : own.term === theirs?.term;
   return theirs === undefined || isKept ? undefined : { ...theirs, to: leadership.from, ended: leadership.began };
 }
 
-/** The reign that began with this event, or whose message led to it. */
+/** The leadership that began with this event, or whose message caused it. */
 function leadershipBehind(reader: Reader, event: number): Band | undefined {
   const append = reader.messageOf(reader.cause(event));
   const begun = reader.chart.bands.find(({ began }) => began === event);
@@ -43,7 +43,7 @@ export function whyEntryLost(reader: Reader, lost: Copy): Reasons | undefined {
   const [origin = lost, last = lost] = [copies[0], copies.at(-1)];
   const { spread, isCommitted, isOnMost } = spreadOf(reader, lost, copies);
   const rival = all.find((copy) => copy.lane === leadership.lane && copy.term > term && copy.from < leadership.from);
-  // An entry that most servers hold gives way only to one of a newer term: Figure 8 of the Raft paper.
+  // An entry stored on a majority can be overwritten only by one from a later term: Figure 8 of the Raft paper.
   const isOutranked = isOnMost && rival !== undefined;
   const decisive =
     reader.chart.bands.find((band) => !isOutranked && band.kind === "leads" && band.term === rival?.term) ?? leadership;
@@ -80,7 +80,7 @@ export function whyEntryLost(reader: Reader, lost: Copy): Reasons | undefined {
   };
 }
 
-/** How far it had come. */
+/** How far the entry was replicated, and whether it was committed. */
 function spreadOf(reader: Reader, lost: Copy, copies: readonly Copy[]) {
   const { index, term, label: entry, to } = lost;
   const holders = [...new Set(copies.map(({ lane }) => lane))];

@@ -1,4 +1,4 @@
-/** From a question to its answer. */
+/** The entry point of "Why?": finds the event that a question is about and dispatches to its explanation. */
 import type { Micros } from "../base/units.ts";
 import { type Band, covers } from "../chart/chart.ts";
 import { type Answer, type Question, type Reasons, type Step, stepAt } from "./answer.ts";
@@ -10,7 +10,7 @@ import { grantAt, whyBelieves, whyExpired, whyStillBelieves, whyTooLate } from "
 import type { Reader } from "./reader.ts";
 import { whyWaits } from "./waiting.ts";
 
-/** Null when the run has no such thing by the moment `now`, or the chart's detail does not reach it. */
+/** Returns null if the subject has not occurred by `now`, or lies outside the chart's detail window. */
 export function explain(reader: Reader, question: Question, now: Micros): Answer | null {
   const reasons = reasonsFor(reader, question, question.at ?? now);
   if (reasons === undefined) return null;
@@ -32,7 +32,7 @@ function reasonsFor(reader: Reader, question: Question, at: Micros): (Reasons & 
     const grant = ended.sort((a, b) => a.to - b.to).at(-1);
     return grant && { ...whyExpired(reader, grant), about: { event: 0, at: grant.to } };
   }
-  // A lock that ends by the clock alone has no event.
+  // A lock that expires purely by the clock has no trace event.
   if (question.about === "event" && question.event === 0) return reasonsFor(reader, { about: "expiry" }, at);
   const subject = subjectOf(reader, question, at);
   if (subject === undefined)
@@ -43,7 +43,7 @@ function reasonsFor(reader: Reader, question: Question, at: Micros): (Reasons & 
   return reasons && { ...reasons, about: { event: subject.event, at } };
 }
 
-/** @param reasons those of the event at which it broke */
+/** @param reasons the explanation of the event at which the invariant was violated */
 function whyBreach(reader: Reader, reasons: Reasons): Reasons | undefined {
   const { violation } = reader.chart;
   if (violation === null) return undefined;
@@ -68,7 +68,7 @@ interface Subject {
 const beginningOf = (span?: Pick<Band, "began" | "from">): Subject | undefined =>
   span && { event: span.began, at: span.from };
 
-/** The event that a question is about. It may lie outside the detail. */
+/** The event that a question is about. It may lie outside the detail window. */
 export function subjectOf(reader: Reader, question: Question, at: Micros): Subject | undefined {
   const { messages, writes } = reader.chart;
   const latest = (what: string): Subject | undefined => reader.notesIn(0, at).findLast((note) => note.what === what);
@@ -87,7 +87,7 @@ export function subjectOf(reader: Reader, question: Question, at: Micros): Subje
       );
     case "process": {
       const bands = reader.chart.bands.filter((band) => reader.id(band.lane) === question.id && covers(band, at));
-      // What a client thinks of the lock says more than that it is paused or cut off.
+      // A client's view of the lock is more informative than its being paused or partitioned.
       const ofLock = bands.find(({ kind }) => kind === "believes") ?? bands.find(({ kind }) => kind === "waits");
       return (
         beginningOf(ofLock ?? bands.at(-1)) ??
@@ -118,7 +118,7 @@ function lastOn(reader: Reader, id: string, at: Micros): Subject | undefined {
   return row < 0 || reader.laneOf(id) < 0 ? undefined : { event: first + row, at: reader.at(first + row) };
 }
 
-/** Events of which more can be said than their chain. */
+/** The specific explanation for this event, if its kind has one. */
 function whyKnown(reader: Reader, event: number, at: Micros): Reasons | undefined {
   const { bands, writes, grants } = reader.chart;
   const band = bands.findLast(({ began }) => began === event);

@@ -1,4 +1,4 @@
-/** Why a lock or a lease ended, why one holds it, why a write was lost or refused. */
+/** Explains why a lock or lease ended, why a client holds the lock, and why a write was lost or refused. */
 import type { Micros } from "../base/units.ts";
 import { type Band, covers, type Grant, meet } from "../chart/chart.ts";
 import type { ResourceWrite } from "../trace/lab-view.ts";
@@ -7,14 +7,14 @@ import { losses, obstacle, outageStep, serversOf } from "./obstacles.ts";
 import type { Reader } from "./reader.ts";
 import { hindrance } from "./waiting.ts";
 
-/** The last time that a client asked for what led to this event; 0 if a timer came between. */
+/** The nearest client event on this event's causal chain, or 0 if a timer comes first. */
 export function requestBefore(reader: Reader, event: number): number {
   const isClients = (link: number): boolean => reader.chart.lanes[reader.lane(link)]?.kind === "client";
   const link = reader.chain(event).find((one) => isClients(one) || reader.type(one) === "woke") ?? 0;
   return isClients(link) ? link : 0;
 }
 
-/** How a grant ended, after what kept its holder from keeping it. */
+/** The steps that explain how a grant ended, preceded by the fault that made its holder lose it. */
 function endOf(reader: Reader, grant: Grant): (Step | undefined)[] {
   const { lane, to, expired } = grant;
   const who = reader.id(lane);
@@ -37,7 +37,7 @@ function endOf(reader: Reader, grant: Grant): (Step | undefined)[] {
   ];
 }
 
-/** The end of a lock or a lease whose expiry lies on this chain. */
+/** The steps for a lock or lease expiry that lies on this causal chain. */
 export function expiryAlong(reader: Reader, chain: readonly number[]): readonly (Step | undefined)[] | undefined {
   const [from, to] = [reader.at(chain.at(-1) ?? 0), reader.at(chain[0] ?? 0)];
   const grant = reader.chart.grants.find(
@@ -46,13 +46,13 @@ export function expiryAlong(reader: Reader, chain: readonly number[]): readonly 
   return grant && whyExpired(reader, grant).steps.slice(-2);
 }
 
-/** The timer that set off what a server did at this instant; 0 if none did, or it was a client's. */
+/** The server timer that triggered the server activity at this time, or 0 if there is none. */
 function timerBefore(reader: Reader, at: Micros): number {
   const woke = reader.chain(reader.serverEventAt(at)).find((link) => reader.type(link) === "woke") ?? 0;
   return reader.chart.lanes[reader.lane(woke)]?.kind === "server" ? woke : 0;
 }
 
-/** What kept a holder from renewing. Of faults that it had lived with, only a cut that cost a message counts. */
+/** The fault that kept a holder from renewing. Of the faults it had survived, only a cut that lost a message counts. */
 function unrenewed(reader: Reader, { lane, from, to, leases }: Grant): Step | undefined {
   const during = { from: leases.at(-1)?.from ?? from, to };
   const step = obstacle(reader, lane, serversOf(reader), during);
@@ -62,7 +62,7 @@ function unrenewed(reader: Reader, { lane, from, to, leases }: Grant): Step | un
   return isCut && losses(reader, (sender) => sender === lane, during) ? step : undefined;
 }
 
-/** What made the servers lose or end a grant before its time: a crash while it lasted, or a clock that goes wrong. */
+/** The fault that made the servers drop a grant early: a crash during the grant, or a clock change. */
 function undoing(reader: Reader, { lane, from, to }: Grant): Step | undefined {
   const servers = serversOf(reader);
   const down = reader.chart.bands.findLast(
@@ -128,7 +128,7 @@ export function grantAt({ chart }: Reader, lane: number, at: Micros): Grant | un
   return chart.grants.findLast((grant) => grant.lane === lane && covers(grant, at));
 }
 
-/** When a program last began to act of its own accord. */
+/** The first message that the client sent on the causal chain that led to this belief. */
 function setOutFor(reader: Reader, { lane, began }: Band): number {
   const since =
     reader.chart.bands.findLast((band) => band.lane === lane && band.kind === "believes" && band.began < began)?.to ??
@@ -190,7 +190,7 @@ export function whyStillBelieves(reader: Reader, { lane, began, from }: Band, at
   };
 }
 
-/** The write that one which came too late wiped out, or would have. */
+/** The write that a stale write overwrote, or would have overwritten. */
 export function writeBefore({ chart }: Reader, { event, client }: ResourceWrite): ResourceWrite | undefined {
   return chart.writes.findLast((write) => write.event < event && write.taken && write.client !== client);
 }

@@ -1,13 +1,13 @@
 /**
- * Why something did not happen. A chain of causes cannot tell that: the crash of a leader is no link in the chain of
- * the election, yet without it there would have been none.
+ * Finds the fault that prevented something. Causal chains cannot show this: a leader's crash is not on the causal chain
+ * of the next election, yet without it there would have been no election.
  */
 import { type Band, type Cut, meet, OPEN, type Stretch } from "../chart/chart.ts";
 import { cell } from "../chart/table.ts";
 import { type Step, stepAt } from "./answer.ts";
 import type { Reader } from "./reader.ts";
 
-/** What kept a lane and `others` from hearing each other: of crashes, pauses and cuts, the one that did so longest. */
+/** The crash, pause or cut that kept `lane` and `others` from communicating for the longest time. */
 export function obstacle(reader: Reader, lane: number, others: readonly number[], during: Stretch): Step | undefined {
   const { bands, cuts } = reader.chart;
   const joins = (a: number, b: number): boolean =>
@@ -35,7 +35,7 @@ export function outageStep(reader: Reader, { kind, lane, from, to, began }: Band
   return stepAt(reader, began, reader.note(began)?.what === "crashed" ? { says: "crashes", who } : undefined);
 }
 
-/** Told of its smaller side, where the diagram marks it. */
+/** Describes a partition from its minority side, where the diagram marks it. */
 export function cutStep(reader: Reader, { began, from, sender, receiver }: Cut, near: number): Step {
   const sides = reader.chart.bands.filter((band) => band.kind === "cut" && band.began === began);
   const far = near === sender ? receiver : sender;
@@ -57,7 +57,7 @@ export function serversOf({ chart }: Reader, but = -1): number[] {
   return chart.lanes.flatMap(({ kind, used }, lane) => (kind === "server" && used && lane !== but ? [lane] : []));
 }
 
-/** The end of the cut, crash or pause that kept two apart, if it ended in this stretch. */
+/** The end of the cut, crash or pause that separated two processes, if it ended within this interval. */
 export function reunion(reader: Reader, sender: number, receiver: number, { from, to }: Stretch): Step | undefined {
   const { cuts, bands } = reader.chart;
   const ended = (one: Stretch): boolean => from <= one.to && one.to <= to;
@@ -71,7 +71,7 @@ export function reunion(reader: Reader, sender: number, receiver: number, { from
   return cut && { at: cut.to, lane: receiver, phrase: { says: "event", event: cut.ended } };
 }
 
-/** Messages that were lost, or were still held when the stretch was over. */
+/** Messages that were lost, or were still held at the end of the interval. */
 export function losses(reader: Reader, joins: (a: number, b: number) => boolean, during: Stretch): Step | undefined {
   const { size, lost, from, to, sentAt, leftAt } = reader.chart.messages;
   const rows: number[] = [];
@@ -90,7 +90,7 @@ export function losses(reader: Reader, joins: (a: number, b: number) => boolean,
   });
 }
 
-/** A disk that was waited for, a clock that was changed, or a link that was slow. */
+/** A slow disk, a clock change or a slow link. */
 function slowness(reader: Reader, lanes: readonly number[], { from, to }: Stretch): Step | undefined {
   const isOurs = (id: unknown): boolean => lanes.includes(reader.laneOf(id));
   const note = reader.notesIn(0, to).findLast(({ what, at, process, figures }) => {

@@ -1,4 +1,4 @@
-/** The questions that a run raises. */
+/** Suggests the "Why?" questions that apply to a run. */
 import type { Micros } from "../base/units.ts";
 import type { Band } from "../chart/chart.ts";
 import type { Phrase, Question } from "./answer.ts";
@@ -11,7 +11,7 @@ export interface Offer {
   readonly question: Question;
 }
 
-/** One of each kind, the gravest first: the last up to the moment `now`, or else the next. None from before `since`. */
+/** One question per kind, most severe first: about the latest occurrence from `since` to `now`, or else the next. */
 export function offersAt(reader: Reader, now: Micros, since: Micros = 0): Offer[] {
   const { bands, writes, grants, notes, timers, violation } = reader.chart;
   const near = <Item>(items: readonly Item[], atOf: (item: Item) => Micros): Item | undefined =>

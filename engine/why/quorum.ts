@@ -1,4 +1,4 @@
-/** Whether a majority of the servers can work together at an instant, and the faults that are in the way. */
+/** Checks whether a quorum of servers can communicate at a given time, and lists the faults in the way. */
 import type { Micros } from "../base/units.ts";
 import { covers } from "../chart/chart.ts";
 import type { Phrase, Step } from "./answer.ts";

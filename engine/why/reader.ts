@@ -1,4 +1,4 @@
-/** Looks things up in a chart. */
+/** Query helpers over a chart's tables: events, causal chains, notes, messages and log entries. */
 import type { Micros } from "../base/units.ts";
 import { type Band, type Chart, covers, isFault, NO_LANE } from "../chart/chart.ts";
 import { cell, firstRow } from "../chart/table.ts";
@@ -21,7 +21,7 @@ export class Reader {
     this.faults = chart.notes.filter(isFault);
   }
 
-  /** Whether the event is in the detail. */
+  /** Whether the event is in the detail window. */
   has(event: number): boolean {
     return event >= this.chart.first && event < this.chart.first + this.chart.events.size;
   }
@@ -46,7 +46,9 @@ export class Reader {
     return this.#text(this.chart.events.type, event - this.chart.first);
   }
 
-  /** The event, its cause, and so on: back to the first that is not later than `since`, with what led to it at once. */
+  /**
+   * The causal chain, newest first. It ends at the first event at or before `since`, plus its causes at that instant.
+   */
   chain(event: number, since: Micros = -1): number[] {
     const chain: number[] = [];
     for (let link = event; this.has(link); link = this.cause(link)) {
@@ -56,13 +58,13 @@ export class Reader {
     return chain;
   }
 
-  /** The first event that is not earlier. */
+  /** The first event at or after `at`. */
   eventFrom(at: Micros): number {
     const { events, first } = this.chart;
     return first + firstRow(events.size, (row) => cell(events.at, row) >= at);
   }
 
-  /** The first thing that a server did at this very instant; 0 if none did anything. */
+  /** The first server event at exactly this time, or 0. */
   serverEventAt(at: Micros): number {
     for (let event = this.eventFrom(at); this.at(event) === at; event += 1)
       if (this.chart.lanes[this.lane(event)]?.kind === "server") return event;
@@ -89,7 +91,7 @@ export class Reader {
     return notes.slice(place(from), place(to + 1));
   }
 
-  /** What was told of the links of a chain, or of what they did besides; oldest first. */
+  /** The notes on a chain's events and on their direct effects, oldest first. */
   notesAlong(chain: readonly number[]): Note[] {
     const [links, last = 0] = [new Set(chain), chain[0]];
     return this.notesIn(this.at(chain.at(-1) ?? 0), this.at(last)).filter(
@@ -119,7 +121,7 @@ export class Reader {
     };
   }
 
-  /** The message that this event sent, took or lost. */
+  /** The message that this event sent, received or lost. */
   messageOf(event: number): Passage | undefined {
     const { sent, ended, size } = this.chart.messages;
     const type = this.type(event);
@@ -143,7 +145,7 @@ export class Reader {
     };
   }
 
-  /** The copies of log entries that have this value, oldest first. */
+  /** The log entry copies whose `column` equals `value`, oldest first. */
   copies(column: "index" | "began" | "ended", value: number): Copy[] {
     const [values, copies] = [this.chart.entries[column], [] as Copy[]];
     for (let row = values.indexOf(value); row >= 0; row = values.indexOf(value, row + 1)) copies.push(this.copy(row));

@@ -1,4 +1,4 @@
-/** Why a client is still waiting for a lock. */
+/** Explains why a client is still waiting for a lock. */
 import type { Micros } from "../base/units.ts";
 import { type Band, covers, meet } from "../chart/chart.ts";
 import { type Phrase, type Reasons, type Step, stepAt } from "./answer.ts";
@@ -26,7 +26,7 @@ export function whyWaits(reader: Reader, { lane, began }: Band, at: Micros): Rea
   return { title: { says: "whyWaits", who }, gist, steps, ends: [[began]] };
 }
 
-/** What keeps a client from talking to the servers at `at`. One that crashed after `since` has forgotten its lock. */
+/** The fault that keeps a client from the servers at `at`. A crash after `since` counts: it has forgotten its lock. */
 export function hindrance(reader: Reader, lane: number, since: Micros, at: Micros): Step | undefined {
   const { bands, cuts } = reader.chart;
   const outage = bands.findLast(

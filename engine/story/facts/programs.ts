@@ -1,4 +1,4 @@
-/** What can be said of a lab's programs, their lock and their file. */
+/** Facts about a lab's client programs, their lock, and the shared file that the lock protects. */
 import { type Micros, MS, SECOND } from "../../base/units.ts";
 import { linkKey, type ProcessId } from "../../sim/command.ts";
 import type { VersionedRow } from "../../trace/lab-view.ts";
@@ -8,30 +8,30 @@ import type { HostSample, ProgramSample } from "../lab-replay.ts";
 import type { Judges } from "./judges.ts";
 
 export type ProgramFact =
-  /** Of a program: what it thinks; what the servers say; what became of its last write. */
+  /** About one client: its own belief, its position according to the servers, or the result of its last write. */
   | { readonly is: "believes" | "holds" | "next" | "expired" | "wrote" | "refused"; readonly who: ProcessId }
   | { readonly is: "before"; readonly who: ProcessId; readonly step: string }
   | { readonly is: "lease"; readonly who: ProcessId; readonly seconds: number }
   | { readonly is: "token"; readonly who: ProcessId; readonly token: string }
-  /** Two believe at once; a write took the place of the holder's. */
+  /** Two clients believe that they hold the lock; a stale write has overwritten the holder's write. */
   | { readonly is: "overlap" | "lost-update" }
-  /** Nobody has it; two have believed at once, at any time so far. */
+  /** Nobody holds the lock; an overlap has occurred at any time so far. */
   | { readonly is: "free" | "overlapped" }
-  /** Just these have believed so far, in this order; so many stand in line. */
+  /** Exactly these clients have believed that they hold the lock, in this order; the queue has `count` clients. */
   | { readonly is: "served"; readonly order: readonly ProcessId[] }
   | { readonly is: "in-line"; readonly count: number }
-  /** Before the latest program began to believe, nobody had believed for so many seconds, rounded. */
+  /** The gap, in rounded seconds, between the two latest periods in which a client believed that it held the lock. */
   | { readonly is: "idled"; readonly seconds: number }
-  /** Its lease has been renewed; its write is on the way to the file. */
+  /** The client's lease has been renewed; its write to the file is in flight. */
   | { readonly is: "renewed" | "writing"; readonly who: ProcessId }
   | { readonly is: "state"; readonly who: ProcessId; readonly state: ProgramSample["state"] }
   | { readonly is: "knows"; readonly who: ProcessId; readonly name: string; readonly value: string }
-  /** Of its place in line: the number that orders it, and whose it watches. */
+  /** The number that orders the client's queue entry; the client whose entry it watches. */
   | { readonly is: "numbered"; readonly who: ProcessId; readonly order: number }
   | { readonly is: "watches"; readonly who: ProcessId; readonly whom: ProcessId | "all" }
-  /** Just so often so far; all together, when none is named. */
+  /** Exactly `count` notifications so far, summed over all clients if `who` is omitted. */
   | { readonly is: "woken"; readonly who?: ProcessId; readonly count: number }
-  /** It has sent the servers at least so many messages that begin with this word. */
+  /** The client has sent the servers at least `count` messages that begin with `word`. */
   | {
       readonly is: "called";
       readonly who: ProcessId;
@@ -39,23 +39,23 @@ export type ProgramFact =
       readonly count?: number;
       readonly lost?: true;
     }
-  /** Its last two such messages were so far apart, to a tenth of a second. */
+  /** The client's last two messages that begin with `word` were `seconds` apart, within 0.1 s. */
   | { readonly is: "repeats"; readonly who: ProcessId; readonly word: string; readonly seconds: number }
-  /** Its lease has so many seconds left, rounded. */
+  /** The time left on the client's lease, in rounded seconds. */
   | { readonly is: "left"; readonly who: ProcessId; readonly seconds: number }
-  /** Of an onlooker. */
+  /** The clients that an observer currently sees. */
   | { readonly is: "sees"; readonly who: ProcessId; readonly whom: readonly ProcessId[] }
-  /** Cut off from this process; from every server, when none is named. */
+  /** The process is partitioned from `from`, or from every server if `from` is omitted. */
   | { readonly is: "unreachable"; readonly who: ProcessId; readonly from?: ProcessId }
-  /** Where no leader is elected: this server, or any, runs as the primary; just these have a program's lock. */
+  /** For primary-replica systems: this server (or any, if `who` is omitted) is the running primary. */
   | { readonly is: "primary"; readonly who?: ProcessId }
-  /** So many running servers act as a primary. */
+  /** The number of running servers that act as a primary. */
   | { readonly is: "primaries"; readonly count: number }
   | { readonly is: "kept"; readonly who: ProcessId; readonly on: readonly ProcessId[] }
-  /** This program has a session now (null: nobody has it), which holds the lock for just these. */
+  /** A session that is used by `client` (null if idle) holds the lock on behalf of exactly the clients in `takenBy`. */
   | { readonly is: "session"; readonly client: ProcessId | null; readonly takenBy: readonly ProcessId[] }
   | { readonly is: "row"; readonly value: string; readonly version?: number }
-  /** So many servers have the entry that changes the line so. */
+  /** The number of servers whose log has the entry for this change to the lock queue. */
   | { readonly is: "listed"; readonly count: number; readonly who: ProcessId; readonly what: "joins" | "expires" };
 
 export const PROGRAM_JUDGES: Judges<ProgramFact> = {
@@ -137,7 +137,7 @@ export const PROGRAM_JUDGES: Judges<ProgramFact> = {
   },
 };
 
-/** All at which one of these facts can change. */
+/** The times at which a `ProgramFact` can change. */
 export function programInstants({ programs, writes, trips, lab }: Replay): Micros[] {
   if (lab === undefined) return [];
   const tracks = [lab.hosts, lab.row, ...programs.flatMap(({ samples, knows }) => [samples, knows])];
@@ -151,7 +151,7 @@ export function programInstants({ programs, writes, trips, lab }: Replay): Micro
 
 const replayOf = ({ programs }: Replay, who: ProcessId) => programs.find(({ id }) => id === who);
 
-/** Its programs take turns, for the sake of a file. */
+/** Whether the lab's clients need mutual exclusion to protect a shared file. */
 export const hasFile = ({ lab }: Replay): boolean => lab?.prize === "lock" || lab?.prize === "lead";
 
 function overlaps(replay: Replay, at: Micros): boolean {
@@ -173,18 +173,18 @@ export function holderAt(replay: Replay, at: Micros): ProcessId | null {
   return replay.programs.find(({ samples }) => valueAt(samples, at).place === 0)?.id ?? null;
 }
 
-/** Rounded. Cards and claims share it, so that both name the same number. */
+/** Rounded. The stage and the claims both use this function, so that they agree on the number. */
 export function secondsLeft(lease: ProgramSample["lease"], at: Micros): number {
   return Math.round(((lease?.endsAt ?? at) - at) / SECOND);
 }
 
-/** When the servers took it out of the line because its time was over; null when they have not. */
+/** When the servers removed the client from the queue because its lease expired, or null if they have not. */
 export function expiredAt({ line }: Replay, who: ProcessId, at: Micros): Micros | null {
   const last = line.findLast((entry) => entry.who === who && entry.at <= at);
   return last?.what === "expires" ? last.at : null;
 }
 
-/** A new leader counts from a little ahead, which is no renewal. */
+/** When the lease was last renewed, or null. A new leader's extension starts in the future and is not a renewal. */
 export function renewedAt(replay: Replay, who: ProcessId, at: Micros): Micros | null {
   const lease = programAt(replay, who, at)?.lease ?? null;
   if (lease === null) return null;
@@ -202,7 +202,7 @@ export function knownAt(replay: Replay, who: ProcessId, at: Micros): Readonly<Re
   return program === undefined ? {} : valueAt(program.knows, at);
 }
 
-/** What an onlooker sees, and the programs that are named in it. */
+/** The value that an observer sees, and the clients named in that value. */
 export function sightOf(replay: Replay, who: ProcessId, at: Micros): { text: string; whom: ProcessId[] } {
   const text = knownAt(replay, who, at)[replayOf(replay, who)?.sees ?? ""] ?? "";
   return { text, whom: replay.programs.map(({ id }) => id).filter((id) => text.split(/\W/).includes(id)) };
@@ -225,7 +225,7 @@ export function hostsAt({ lab, servers }: Replay, at: Micros): (HostSample & { r
   );
 }
 
-/** An old primary that restarts acts as one until it is told otherwise. */
+/** A former primary that restarts acts as a primary until it is demoted. */
 export function primariesAt(replay: Replay, at: Micros): ProcessId[] {
   return hostsAt(replay, at).flatMap(({ id, role, liveness }) =>
     role === "primary" && liveness === "running" ? id : [],

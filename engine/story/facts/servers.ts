@@ -1,4 +1,4 @@
-/** What can be said of Raft's servers and their logs. */
+/** Facts about Raft servers and their logs. */
 import { type Micros, MS } from "../../base/units.ts";
 import { linkKey, type ProcessId } from "../../sim/command.ts";
 import type { FlightKind, LogCell, Role } from "../../trace/view.ts";
@@ -7,29 +7,29 @@ import type { Judges } from "./judges.ts";
 import { hostsAt } from "./programs.ts";
 
 export type ServerFact =
-  /** No majority hears a leader; a majority is together; no link is cut; all logs are alike. */
+  /** No leader reaches a quorum; a quorum is connected; no link is cut; all logs are equal. */
   | { readonly is: "leaderless" | "majority" | "connected" | "same-logs" }
   /** The latest leader is down, paused or partitioned from the majority. Losing its followers does not count. */
   | { readonly is: "leader-stopped" }
-  /** So many that run have this role. */
+  /** The number of running servers in this role. */
   | { readonly is: "roles"; readonly role: Role; readonly count: number; readonly term?: number }
-  /** It has so many votes; so many hear it, itself included. */
+  /** The server's vote count; the number of servers it can reach, itself included. */
   | { readonly is: "votes" | "reaches"; readonly who: ProcessId; readonly count: number }
-  /** Exactly so many votes, its own included, have reached the leader since it last asked for them. */
+  /** The number of votes, its own included, that have reached the leader since its last vote request. */
   | { readonly is: "elected"; readonly votes: number }
-  /** The election timers that run are all within these bounds. */
+  /** Every running election timer has a timeout within these bounds. */
   | { readonly is: "timers"; readonly fromMs: number; readonly toMs: number }
-  /** Such a message has left, at any time so far. */
+  /** A matching message has been sent, at any time so far. */
   | { readonly is: "sent"; readonly kind: FlightKind; readonly from?: ProcessId; readonly to?: ProcessId }
-  /** What has come of a client's write or read. */
+  /** The outcome of a client's write or read. */
   | { readonly is: "call"; readonly does: Call["does"]; readonly value?: string; readonly outcome: Call["outcome"] }
-  /** Of a server; of any, when none is named. */
+  /** The role of one server, or of any server if `who` is omitted. */
   | { readonly is: "leads" | "asks" | "follows"; readonly who?: ProcessId; readonly term?: number }
   | { readonly is: "refuses-vote"; readonly who: ProcessId; readonly rule: string }
   | { readonly is: "committed" | "applied"; readonly who: ProcessId; readonly entry: string }
-  /** The leader knows of exactly so many copies of its entry: its own, and those acknowledged to it. */
+  /** The number of copies of an entry that the leader knows of: its own, plus those acknowledged to it. */
   | { readonly is: "acknowledged"; readonly who: ProcessId; readonly entry: string; readonly count: number }
-  /** So many servers have an entry with these words in their logs. */
+  /** The number of servers whose log has an entry with this label. */
   | {
       readonly is: "copies";
       readonly count: number;
@@ -122,7 +122,7 @@ export const SERVER_JUDGES: Judges<ServerFact> = {
   },
 };
 
-/** All at which one of these facts can change. */
+/** The times at which a `ServerFact` can change. */
 export function serverInstants({ servers, cluster, cuts, refusals, trips, calls = [] }: Replay): Micros[] {
   const tracks = [cluster, cuts, ...servers.flatMap(({ samples, log }) => [samples, log])];
   const firstSent = new Map(trips.toReversed().map(({ kind, from, to, at }) => [kind + from + to, at]));
@@ -157,7 +157,7 @@ export function majorityOf({ servers }: Replay): number {
   return Math.floor(servers.length / 2) + 1;
 }
 
-/** Those that run and get what this one sends, itself too. */
+/** The running servers that can receive this server's messages, itself included. */
 export function hearersOf({ id: from, liveness }: Server, replay: Replay, at: Micros): Server[] {
   const cuts = valueAt(replay.cuts, at);
   if (liveness !== "running") return [];
@@ -166,18 +166,18 @@ export function hearersOf({ id: from, liveness }: Server, replay: Replay, at: Mi
   );
 }
 
-/** The leader that reaches a quorum in its term. Any other only believes that it leads. */
+/** The leader that reaches a quorum in its term, or null. Any other server in the leader role is stale. */
 export function heardLeader(replay: Replay, at: Micros): Server | null {
   const { leader } = valueAt(replay.cluster, at);
   return serversAt(replay, at).find(({ id }) => id === leader) ?? null;
 }
 
-/** Those that were made by then, as they stand then. */
+/** The calls started by time `at`, with the outcome they had at that time. */
 export function callsAt({ calls = [] }: Replay, at: Micros): Call[] {
   return calls.filter(({ from }) => from <= at).map((call) => (at < call.to ? { ...call, outcome: "pending" } : call));
 }
 
-/** A read that gave another value than the last write that was confirmed before it, with none under way. */
+/** Whether a read returned neither the last write acknowledged before it nor any write that may be concurrent. */
 export function isStale({ does, value, outcome, from, to }: Call, replay: Replay): boolean {
   const writes = callsAt(replay, to).filter((call) => call.does === "write");
   const settled = writes.findLastIndex((write) => write.outcome === "done" && write.to <= from);
@@ -185,7 +185,7 @@ export function isStale({ does, value, outcome, from, to }: Call, replay: Replay
   return does === "read" && outcome === "done" && settled >= 0 && possible.every((write) => write.value !== value);
 }
 
-/** The groups that the network is split into; one while it is whole. */
+/** The servers grouped by network partition. A fully connected cluster is one group. */
 export function sidesOf(replay: Replay, at: Micros): Server[][] {
   const cuts = valueAt(replay.cuts, at);
   return serversAt(replay, at).reduce<Server[][]>((sides, server) => {
@@ -194,7 +194,7 @@ export function sidesOf(replay: Replay, at: Micros): Server[][] {
   }, []);
 }
 
-/** Two servers take different entries for committed at one place. */
+/** Whether two servers have committed different entries at the same log index. */
 export function commitsDiffer(replay: Replay, at: Micros): boolean {
   const logs = serversAt(replay, at).map((server) => logOf(server, replay, at).slice(0, server.commit));
   return logs.some((a) => logs.some((b) => a.some(({ term }, i) => term > 0 && term < (b[i]?.term ?? 0))));

@@ -1,4 +1,4 @@
-/** What can be said of etcd's store and its console. */
+/** Facts about etcd's key-value store and the etcdctl console. */
 import { type Micros, SECOND } from "../../base/units.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { Replay } from "../replay.ts";
@@ -11,19 +11,19 @@ export type StoreFact =
   | { readonly is: "printed"; readonly lines: readonly string[] }
   /** Any command so far has printed this line. */
   | { readonly is: "ever-printed"; readonly text: string }
-  /** Its value, or null when there is no such key; and the revision that made it so. */
+  /** The key's value (null if it does not exist) and the revision of its last change. */
   | { readonly is: "key"; readonly key: string; readonly value: string | null; readonly revision?: number }
   | { readonly is: "compacted"; readonly revision: number }
-  /** Watchers were sent just these. */
+  /** Exactly these revisions have been delivered to watchers. */
   | { readonly is: "watched"; readonly revisions: readonly number[] }
-  /** The first request has come so far: on this server, or on just so many. */
+  /** The run's first request has reached this stage, on server `who` or on exactly `count` servers. */
   | {
       readonly is: "reached";
       readonly stage: StoreReplay["way"][number]["stage"];
       readonly who?: ProcessId;
       readonly count?: number;
     }
-  /** The lease's time was last set by this, to so many seconds. */
+  /** The cause of the latest change to a lease's expiry, and the seconds that were left after it. */
   | { readonly is: "lease-set"; readonly by: StoreReplay["leases"][number]["by"]; readonly seconds: number };
 
 export const STORE_JUDGES: Judges<StoreFact> = {
@@ -58,14 +58,14 @@ export const STORE_JUDGES: Judges<StoreFact> = {
   },
 };
 
-/** All at which one of these facts can change. */
+/** The times at which a `StoreFact` can change. */
 export function storeInstants({ store }: Replay): Micros[] {
   return Object.values({ ...store })
     .flat()
     .map(({ at }) => at);
 }
 
-/** One of its lists, as far as it has come. */
+/** The items of one `StoreReplay` list, up to time `at`. */
 export function storeAt<Name extends keyof StoreReplay>(
   { store }: Replay,
   name: Name,
@@ -75,7 +75,7 @@ export function storeAt<Name extends keyof StoreReplay>(
   return list.filter((item) => item.at <= at);
 }
 
-/** Null while no leader counts, and when it has ended. */
+/** The time left on the lease. Null if the lease has ended or no leader is counting it down. */
 export function leaseLeft(replay: Replay, at: Micros): Micros | null {
   const last = storeAt(replay, "leases", at).at(-1);
   return last === undefined || last.left === null ? null : Math.max(0, last.at + last.left - at);

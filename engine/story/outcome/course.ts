@@ -1,4 +1,4 @@
-/** What a comparison shows of a lab's run, beside its programs' lanes. */
+/** Summarizes a lab's run (leases, writes, outages, message counts) for the comparison pages. */
 import type { Micros } from "../../base/units.ts";
 import { familyOf, type LabConfig } from "../../labs/config.ts";
 import { clientName } from "../../labs/names.ts";

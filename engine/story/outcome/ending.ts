@@ -1,4 +1,4 @@
-/** How a lab's run ended: of all that is true of it, the gravest. */
+/** Classifies how a lab's run ended. If several endings apply, the most severe is chosen. */
 import { SECOND } from "../../base/units.ts";
 import { declared, isLock } from "../../labs/catalog.ts";
 import { type LabConfig, paramsOf } from "../../labs/config.ts";
@@ -8,9 +8,9 @@ import type { LabClientView, LabView, ResourceWrite } from "../../trace/lab-view
 import { covers, type InVain, waits } from "./lanes.ts";
 import type { Ending, ProgramLane } from "./outcome.ts";
 
-/** News of one's turn may take a while to come. */
+/** A shorter wait on a client's own lock is ignored, because the notification may take a while to arrive. */
 const IN_VAIN_MIN = 2 * SECOND;
-/** Wake-ups for each turn, among more than three programs. */
+/** The wake-ups per acquisition that count as a thundering herd, given more than three acquisitions. */
 const HERD_MIN = 1.5;
 
 export function endingOf(
@@ -63,11 +63,11 @@ function ofProgress({ clients, believed }: LabView): Ending | null {
   return believed.length === 0 ? { is: "nobody-holds" } : null;
 }
 
-/** Never two at once, and still not what anybody wanted. */
+/** Endings in which mutual exclusion held but time was wasted or nobody took over. */
 function ofWaste({ clients, held }: LabView, inVain: readonly InVain[]): Ending | null {
   const wait = inVain.find(({ span }) => span >= IN_VAIN_MIN);
   if (wait !== undefined) return { is: "own-lock", ...wait };
-  // Taken by hand: no program's belief tells of it.
+  // A lock taken from a terminal has no client, so no belief records it.
   if (held.some(({ client, expired }) => client === null && expired === true)) return { is: "runs-out" };
   const last = clients.find(({ id }) => id === held.at(-1)?.client);
   return last?.liveness === "crashed" && clients.some(({ state }) => state === "gave-up") ? { is: "no-heir" } : null;
@@ -79,7 +79,7 @@ function inTurn({ clients, believed, withoutHolder, notifications }: LabView): E
   return { is: "in-turn", unused: withoutHolder, gaveUp, herd };
 }
 
-// Without a lock, the ending is in what the programs know.
+// In a lab without a lock, the ending is derived from the clients' variables.
 
 function known({ knows }: LabClientView, fact: string): string | undefined {
   return knows.find(({ name }) => name === fact)?.value;

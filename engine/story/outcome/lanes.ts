@@ -1,4 +1,4 @@
-/** What each program of a lab did when, and whether what it believed was so. */
+/** Builds a timeline lane for each client of a lab: what it was doing, and whether its belief in the lock was right. */
 import type { Micros } from "../../base/units.ts";
 import { isLock, prizeOf } from "../../labs/catalog.ts";
 import { type LabConfig, lockOf, serverIds } from "../../labs/config.ts";
@@ -18,7 +18,7 @@ interface Change<Value> {
 export const covers = ({ from, to }: Hold, at: Micros): boolean => from <= at && (to === null || at < to);
 export const waits = (state?: LabClientView["state"]): boolean => state === "waiting" || state === "acquiring";
 
-/** For so long a program waited for its turn while the lock was in its own name. */
+/** How long a client waited for a lock that the servers had already granted to it. */
 export interface InVain {
   readonly who: string;
   readonly span: Micros;
@@ -79,7 +79,7 @@ export class ProgramLanes {
     const states = this.#states.filter(({ process }) => process === id);
     const believed = view.believed.filter(({ client }) => client === id);
     const held = view.held.filter(({ client }) => client === id);
-    // The truth is known of the lab's own lock only.
+    // The oracle tracks only the lab's own lock.
     const isJudged = isLock(this.#lab.system) && lockOf(this.#lab, id) === view.lock;
     const doingAt = (at: Micros): Doing | false => {
       const holds = held.some((hold) => covers(hold, at));

@@ -1,4 +1,4 @@
-/** What came of a story's run, as plain data for the list of stories. Instants count from the story's start. */
+/** The outcome of a story's run, as plain data for the story catalogue. Times are relative to the story's start. */
 import type { Micros } from "../../base/units.ts";
 import type { Harm } from "../../scenario/stories/story.ts";
 import type { LabSetup } from "../../systems/contract/config.ts";
@@ -7,7 +7,7 @@ import type { Chapter } from "../chapter.ts";
 import type { Replay, Span } from "../replay.ts";
 import type { Script } from "../story.ts";
 
-/** `wrong`: it believes that it holds the lock, and does not. `unaware`: the other way round. */
+/** `wrong`: the client believes that it holds the lock but does not. `unaware`: it holds the lock without knowing. */
 export type Doing = "holds" | "wrong" | "unaware" | "works" | "waits" | "frozen" | "down";
 
 export interface ProgramLane {
@@ -25,7 +25,7 @@ export type Ending =
       readonly who: string;
     }
   | { readonly is: "without-lock"; readonly who: string; readonly from: Micros }
-  /** `herd`: how many wake-ups there were, if far more than turns. */
+  /** `herd` is the number of wake-ups if they far exceed the acquisitions, and null otherwise. */
   | {
       readonly is: "in-turn";
       readonly herd: number | null;
@@ -42,29 +42,29 @@ interface Run {
   readonly endsAt: Micros;
 }
 
-/** What a comparison shows of a lab's run, beside its programs' lanes. */
+/** The data that a comparison shows for a lab's run, in addition to the client lanes. */
 export interface LabCourse {
-  /** What its servers are called. */
+  /** The display name of the backing system. */
   readonly system: string;
   readonly servers: number;
   readonly setup: LabSetup;
-  /** Of whoever held the lock then. */
+  /** The leases of each successive lock holder. */
   readonly leases: readonly HoldLease[];
-  /** `lost`: it took the place of the holder's. */
+  /** `lost` marks a write that overwrote the holder's write (a lost update). */
   readonly writes: readonly {
     readonly at: Micros;
     readonly who: string;
     readonly came: "taken" | "refused" | "lost";
   }[];
   readonly outages: readonly (Span & { readonly server: string })[];
-  /** For how long somebody wanted the lock, and no live program had it. */
+  /** The total time during which a client wanted the lock and no live client held it. */
   readonly unused: Micros;
   readonly messages: number;
   readonly wakeUps: number;
 }
 
 export interface CaseOutcome extends Run {
-  /** A film takes far longer to make than a lab's lanes, and there are many labs. */
+  /** Labs use lanes, because a replay takes far longer to record and there are many labs. */
   readonly seen: { readonly lanes: readonly ProgramLane[] } | { readonly replay: Replay };
   readonly ending: Ending;
   readonly course?: LabCourse;
@@ -72,11 +72,11 @@ export interface CaseOutcome extends Run {
 
 export interface StoryOutcome extends Run {
   readonly script: Script;
-  /** Where its run is a row of a comparison. */
+  /** Set if the story's run is also a row in a comparison. */
   readonly asCase?: CaseOutcome;
-  /** Of its first chapter. */
+  /** The replay of the first chapter. */
   readonly seen: { readonly replay: Replay };
-  /** With every turn done as "Show me" does it. */
+  /** The chapters, with every turn solved as "Show me" solves it. */
   readonly chapters: readonly Chapter[];
 }
 

@@ -1,4 +1,4 @@
-/** Runs a story to its end, for its outcome. */
+/** Runs a story to its end and computes its outcome for the story catalogue. */
 import { present } from "../../base/assert.ts";
 import { inMicros } from "../../base/units.ts";
 import { familyOf } from "../../labs/catalog.ts";

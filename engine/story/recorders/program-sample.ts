@@ -1,4 +1,4 @@
-/** One picture of a lab, in a film's terms. */
+/** Converts one frame of a lab's view to the samples that a replay stores. */
 import type { Micros } from "../../base/units.ts";
 import { type LabSystem, prizeOf } from "../../labs/catalog.ts";
 import { isDown } from "../../sim/cell.ts";
@@ -28,7 +28,9 @@ export function sampleOf(client: LabClientView, lab: LabView, startsAt: Micros):
   return { ...sample, step: null, place: place && Math.min(place, 2), lease: place === 0 ? sample.lease : null };
 }
 
-/** Where there is no lock, a program still goes by something that may not be so. */
+/**
+ * The client's belief and position. Labs without a lock map these to a registration or to the row version last read.
+ */
 function claimOf(client: LabClientView, { lab, row }: LabView, place: number | null) {
   const prize = prizeOf(lab as LabSystem);
   if (prize === "listing") {

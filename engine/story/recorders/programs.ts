@@ -1,4 +1,4 @@
-/** Films a lab: its programs, their line for the lock, and their file. */
+/** Records the lock-lab part of a replay: the client programs, the lock queue and the writes to the shared file. */
 import { isEqual } from "../../base/share.ts";
 import type { Micros } from "../../base/units.ts";
 import { declared, familyOf, type LabSystem, prizeOf } from "../../labs/catalog.ts";
@@ -21,7 +21,7 @@ interface ProgramTracks {
   readonly wire: Map<MessageId, Signal>;
 }
 
-/** What opens and closes a stream, as `Watch/Watch` or `RST_STREAM`: it tells nothing of the program. */
+/** Matches messages that only open or close a stream, such as `Watch/Watch` or `RST_STREAM`. They are not recorded. */
 const FRAMING = /\/|^[A-Z]+_[A-Z]+$/;
 
 export class ProgramsRecorder {
@@ -103,7 +103,9 @@ export class ProgramsRecorder {
     });
   }
 
-  /** The line is as the server has it that has applied most, so it was changed by that one's last entry. */
+  /**
+   * The queue is read from the server with the highest applied index, so that server's last entry caused the change.
+   */
   #lineChanged(who: ProcessId, what: LineEntry["what"], { members = [] }: Delta, logs: State["logs"]): void {
     const { id, applied: index } = members.reduce((most, member) => (member.applied > most.applied ? member : most));
     const term = logs.get(id)?.at(index)?.term ?? 0;

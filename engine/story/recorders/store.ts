@@ -47,7 +47,7 @@ export class StoreRecorder {
     this.#screen = new Screen({ ...view, lines: view.lines.slice(-1) }, UNLIMITED);
   }
 
-  /** @param at the picture's instant, by the story's clock */
+  /** @param at the frame's time on the story's clock */
   look(picture: Delta, at: Micros): void {
     const { fields, tables = {} } = picture.parts?.etcd ?? {};
     if (fields?.console === undefined || fields.console === null) return;
@@ -68,7 +68,7 @@ export class StoreRecorder {
     return this.#lists.lines.length === 0 ? {} : { store: this.#lists };
   }
 
-  /** When it is first seen. */
+  /** Appends an item, unless one with the same identity has been recorded. */
   #note<Name extends keyof StoreReplay>(
     name: Name,
     identity: readonly unknown[],

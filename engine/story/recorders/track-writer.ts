@@ -1,10 +1,10 @@
 import { isEqual } from "../../base/share.ts";
 import type { Micros } from "../../base/units.ts";
 
-/** A track that is being filmed. */
+/** A track that is still being recorded. */
 export type TrackWriter<Value> = (readonly [Micros, Value])[];
 
-/** If it is another than the last. */
+/** Appends the value if it differs from the track's last value. */
 export function keep<Value>(track: TrackWriter<Value>, at: Micros, value: Value): void {
   if (!isEqual(track.at(-1)?.[1], value)) track.push([at, value]);
 }
