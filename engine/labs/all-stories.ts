@@ -1,4 +1,4 @@
-/** All lock stories, in the order in which they are offered. */
+/** All lock stories, in the order in which the UI lists them. */
 import { inOrder } from "./catalog.ts";
 import { FOUND } from "./generated/stories.ts";
 import { OTHER_STORIES } from "./stories/index.ts";

@@ -1,4 +1,4 @@
-/** Which locks and programs there are, by what their folders declare. */
+/** The index of locks and their client programs, built from the `lock.ts` in each folder of `locks/`. */
 import { present } from "../base/assert.ts";
 import type { Family } from "../systems/all/about.ts";
 import type { Options } from "../systems/contract/options.ts";
@@ -10,7 +10,7 @@ import type { LockParams } from "./program.ts";
 /** The id of a lock. Links and stories call it a lab's `system`. */
 export type LabSystem = (typeof FOUND)[keyof typeof FOUND]["id"];
 
-/** A program as it is declared: what its variant does not say, its lock does. */
+/** A variant's declaration, with defaults filled in from its lock. */
 export interface Declared extends Variant {
   readonly id: string;
   readonly lock: Lock & { readonly id: LabSystem };
@@ -41,7 +41,7 @@ export const LAB_VARIANTS = Object.fromEntries<readonly string[]>(
   LAB_SYSTEMS.map((id) => [id, DECLARED.filter(({ lock }) => lock.id === id).map(({ variant }) => variant)]),
 ) as Readonly<Record<LabSystem, readonly string[]>>;
 
-/** Whose servers each program speaks to, by its id. */
+/** The backing system (etcd, Redis, ...) of each program, by program id. */
 export const SPEAKS_TO: ReadonlyMap<string, Family> = new Map([
   ...DECLARED.map(({ id, lock }) => [id, lock.system] as const),
   ...TERMINALS.map(({ id, system }) => [id, system] as const),
@@ -63,12 +63,12 @@ export function prizeOf(id: LabSystem): Prize {
   return lockNamed(id).prize ?? "lock";
 }
 
-/** Undefined for a terminal, and for an id that is none. */
+/** Looks up a program's declaration. Returns undefined for a terminal program or an unknown id. */
 export function declared(program: string): Declared | undefined {
   return DECLARED.find(({ id }) => id === program);
 }
 
-/** What was found in the locks' folders, by its path, in the order in which the locks are offered. */
+/** Sorts modules found in the lock folders, keyed by path, by the rank of their lock. */
 export function inOrder<Found>(found: Readonly<Record<string, Found>>): readonly Found[] {
   return RANKED.flatMap(([folder]) =>
     Object.entries(found)

@@ -1,13 +1,16 @@
-/** Which cases tell the same of different systems, or of one program as published and mended. */
+/**
+ * Comparisons group the cases that run one scenario on different systems, or on a program's published and fixed
+ * variants.
+ */
 import { inOrder } from "./catalog.ts";
 import { FOUND } from "./generated/comparisons.ts";
 import type { Comparisons } from "./lock.ts";
 
 export interface Comparison {
-  /** Its name is `lab.compare.<id>`. */
+  /** The display name is the UI string `lab.compare.<id>`. */
   readonly id: string;
   readonly rows: readonly (readonly [story: string, fenced?: string])[];
-  /** Those of all rows. */
+  /** The story ids of all rows. */
   readonly stories: readonly string[];
 }
 

@@ -1,4 +1,4 @@
-/** What a lab starts from: which system and program, who takes part, and the figures; each has a range. */
+/** The configuration of a lock lab (lock, client program, servers, clients and parameters), and its validation. */
 import { HOUR, type Micros, MS, SECOND } from "../base/units.ts";
 import { MEMBERS_MAX, type ProcessId, processIds } from "../sim/command.ts";
 import { SERVERS_OF } from "../systems/all/about.ts";
@@ -10,31 +10,31 @@ import type { LockParams } from "./program.ts";
 export { familyOf, LAB_SYSTEMS, LAB_VARIANTS, type LabSystem } from "./catalog.ts";
 
 export interface LabClientSpec {
-  /** From the start of the story. */
+  /** Relative to the start of the story. */
   readonly startAt: Micros;
-  /** What differs for it from the lab's. */
+  /** Overrides of the lab's parameters for this client. */
   readonly params?: Partial<LockParams>;
   readonly variant?: string;
-  /** A program of another kind, by its whole name. */
+  /** The full id of a program to run instead of one of the lock's variants. */
   readonly program?: string;
-  /** The only server that it talks to, by its place; left out: all of them. */
+  /** The index of the only server that the client connects to. Default: all servers. */
   readonly server?: number;
 }
 
 export interface LabConfig {
   readonly system: LabSystem;
-  /** `published` or `mended`, and others that a system has; names the program with the system. */
+  /** `published`, `mended` (the fixed version), or another variant of the lock. The program id is `system-variant`. */
   readonly variant: string;
   readonly lock: string;
   readonly servers: number;
   readonly fenced: boolean;
   readonly params: LockParams;
   readonly clients: readonly LabClientSpec[];
-  /** How long a line of a program takes. */
+  /** The simulated time that one program step takes. */
   readonly stepTime: Micros;
-  /** When the story begins: the cluster has had a leader for a while. */
+  /** The simulation time before the story begins, which lets the cluster elect a leader. */
   readonly warmUp: Micros;
-  /** How its servers are set up, where that is not as they come. */
+  /** Server settings that differ from the defaults. */
   readonly setup?: LabSetup;
 }
 
@@ -71,11 +71,11 @@ export interface OutOfRange {
   readonly min: number;
   readonly max: number;
   readonly given: number;
-  /** Of a time; a count has none. */
+  /** Set for durations. A count has no unit. */
   readonly unit?: "µs";
 }
 
-/** A figure as a person reads it: 20 µs, 1 ms, 3600 s. */
+/** Formats a value for an error message: 20 µs, 1 ms, 3600 s. */
 export function figure(given: number, unit: OutOfRange["unit"]): string {
   if (unit === undefined) return String(given);
   if (given % SECOND === 0 && given !== 0) return `${given / SECOND} s`;
@@ -84,7 +84,7 @@ export function figure(given: number, unit: OutOfRange["unit"]): string {
 
 const COUNTS: ReadonlySet<string> = new Set(["clients", "servers", "server", "sequenceFrom", "replicas", "rounds"]);
 
-/** A client is to run a program that there is not, or not for these servers. */
+/** A client names a program that does not exist, or that is for another backing system. */
 export interface NoProgram {
   readonly field: "program";
   readonly program: string;
@@ -105,7 +105,7 @@ export interface UnknownField {
 
 export type LabProblem = OutOfRange | NoProgram | NoRelease | BadOption | UnknownField;
 
-/** The first figure outside its range, or program or release that there is not; null when all is well. */
+/** Validates a lab. Returns the first problem, such as a value out of range or an unknown program, or null. */
 export function checkLab(lab: LabConfig): LabProblem | null {
   const { clients, servers, params, stepTime, warmUp } = lab;
   const stray = unknownFieldOf(lab);
@@ -164,7 +164,7 @@ function unknownIn(parent: string, given: object | undefined, known: readonly st
   return names.map((name) => ({ field: "unknown", path: `${parent}.${name}`, known }));
 }
 
-/** Any variant's will do: a lab may keep an option that its present clients do not heed. */
+/** Accepts the options of any variant of the lock, because a lab may keep one that its current clients ignore. */
 function checkOptions(lab: LabConfig): BadOption | null {
   const variants = DECLARED.filter(({ lock }) => lock.id === lab.system);
   const known = { ...merged(variants), ...optionsOf(lab) };
@@ -172,7 +172,7 @@ function checkOptions(lab: LabConfig): BadOption | null {
   return ofClients.find((bad) => bad !== null) ?? badOption(serverOptionsOf(lab), lab.setup?.options);
 }
 
-/** Those that the programs of its clients heed. */
+/** The options that the programs of the lab's clients use. */
 export function optionsOf(lab: LabConfig): Options {
   return merged(lab.clients.flatMap((_, i) => declared(programOf(lab, i)) ?? []));
 }
@@ -191,7 +191,7 @@ export function consoleOf({ system }: LabConfig): LabConsole | undefined {
   return about.console;
 }
 
-/** For a developer, or behind a link that does not open; the page says it in its own languages. */
+/** The English error message, for developers and for links that fail to open. The page has its own translations. */
 export function labProblem(bad: LabProblem): string {
   if ("path" in bad) return `there is no field ${bad.path}; the fields are ${bad.known.join(", ")}`;
   if ("option" in bad)
@@ -204,7 +204,7 @@ export function labProblem(bad: LabProblem): string {
     : `${bad.field} is ${figure(bad.given, bad.unit)}, and may be from ${figure(bad.min, bad.unit)} to ${figure(bad.max, bad.unit)}`;
 }
 
-/** Which release its servers are. */
+/** The server release that the lab simulates. */
 export function releaseOf(lab: LabConfig): string {
   const { system, variant } = lab;
   return chosenRelease(lab) ?? declared(`${system}-${variant}`)?.release ?? SERVERS_OF[familyOf(system)].releases[0];
@@ -217,12 +217,12 @@ export function chosenRelease({ system, setup }: LabConfig): string | undefined 
   return release ?? (compat && compatReleases && (compatReleases[compat] ?? compat));
 }
 
-/** As the page names them: "Redis 8.8.0". */
+/** The servers' display name, such as "Redis 8.8.0". */
 export function serversNamed(lab: LabConfig): string {
   return `${SERVERS_OF[familyOf(lab.system)].name} ${releaseOf(lab)}`;
 }
 
-/** The conditions of every lab: even, so that a story's instants can be reckoned. */
+/** Every lab has constant network and disk latency, so that the times in a story can be calculated. */
 export function clusterOf({ servers }: LabConfig): ClusterConfig {
   return {
     members: servers,
@@ -253,7 +253,7 @@ export function programOf({ system, variant, clients }: LabConfig, client: numbe
   return clients[client]?.program ?? `${system}-${clients[client]?.variant ?? variant}`;
 }
 
-/** How many servers there are is the lab's, whatever its parameters say. */
+/** A client's effective parameters. `servers` always comes from the lab. */
 export function paramsOf({ params, lock, clients, servers }: LabConfig, client: number): LockParams {
   const own = clients[client]?.params;
   const options = own?.options !== undefined && { options: { ...params.options, ...own.options } };
@@ -264,7 +264,7 @@ export function lockOf(config: LabConfig, id: ProcessId): string {
   return paramsOf(config, Number(id.slice(1)) - 1).lock;
 }
 
-/** A line of a program takes this long, unless a lab says otherwise. */
+/** The default duration of one program step. */
 export const STEP_TIME: Micros = 100;
 export const WARM_UP: Micros = 5 * SECOND;
 

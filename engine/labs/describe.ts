@@ -1,11 +1,11 @@
-/** What travels in a lock lab, as a picture needs it: words of its system, and writes to the resource. */
+/** Describes a lock lab's messages for display: the backing system's protocol, and writes to the shared resource. */
 import { type DescribeData, plain } from "../systems/contract/describe.ts";
 import type { CallNamed, LockSystem } from "../systems/contract/system.ts";
 import type { WriteAnswer, WriteRequest } from "./resource.ts";
 
 type ResourceSaid = WriteRequest | WriteAnswer;
 
-/** @param others of the lab's system */
+/** @param others describes the messages of the lab's backing system */
 export function describeLab(others: DescribeData): DescribeData {
   return (data) => {
     const said = data as ResourceSaid;
@@ -16,7 +16,7 @@ export function describeLab(others: DescribeData): DescribeData {
   };
 }
 
-/** By which a story picks a message. */
+/** The name and number of a call, which story steps use to select a message. */
 export function callIn(system: LockSystem, data: unknown): CallNamed {
   const { type, n } = data as ResourceSaid;
   return type === "resource-write" || type === "resource-answer" ? { name: type, number: n } : system.callIn(data);

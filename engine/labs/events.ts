@@ -1,6 +1,6 @@
 /**
- * What every lock program tells, whatever the system: where it stands, what it knows, and what it believes. Checks and
- * the lock view read these, and never a program's own state.
+ * The trace events that every lock client emits, whatever its backing system: its current step, its variables and
+ * whether it believes that it holds the lock. Checkers and the lock view read these, never a program's own state.
  */
 import type { Micros } from "../base/units.ts";
 import type { ProcessId } from "../sim/command.ts";
@@ -15,28 +15,28 @@ export type LabState =
   | "gave-up"
   | "failed";
 
-/** What a thread's step waits for; null when it is about to run. `held`: somebody holds the client back. */
+/** What a thread is blocked on, or null if it is about to run. `held` means that a `hold-back` command stopped it. */
 export type Waits = "answer" | "event" | "time" | "held" | null;
 
 export type LabEvent =
-  /** A thread has come to a step; `step` null: it has ended. */
+  /** A thread has reached a step. `step` is null when the thread ends. */
   | { readonly type: "program-step"; readonly thread: string; readonly step: string | null; readonly waits: Waits }
-  /** `value` null: it knows it no more. */
+  /** A displayed variable has changed. `value` is null when it is cleared. */
   | { readonly type: "program-knows"; readonly name: string; readonly value: string | null }
   | { readonly type: "program-state"; readonly state: LabState }
   | { readonly type: "program-failed"; readonly error: string }
-  /** What the servers know it by: its key, its node, its token. */
+  /** The client's identity on the servers: its key, znode or token. */
   | { readonly type: "lock-identity"; readonly identity: string | null }
-  /** Whom it watches, as the servers know them; `*`: all. */
+  /** The identity that the client watches, or `*` for all. */
   | { readonly type: "lock-watches"; readonly identity: string | null }
   | { readonly type: "lock-believes"; readonly holds: boolean; readonly token: string | null }
-  /** In how long its own count of its hold ends; null: it keeps none. */
+  /** The time until the client's own deadline for its lock, or null if it tracks none. */
   | { readonly type: "own-deadline"; readonly endsIn: Micros | null }
-  /** An event of a watch has come to the program; `local`: no server sent it, its own library tells of the connection. */
+  /** A watch event has reached the program. `local` marks a connection event from the client library itself. */
   | { readonly type: "notified"; readonly what: string; readonly local: boolean }
   | { readonly type: "held-back"; readonly on: boolean };
 
-/** What the shared resource tells. */
+/** The trace events of the shared resource. */
 export type ResourceEvent =
   | {
       readonly type: "resource-wrote";

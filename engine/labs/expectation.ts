@@ -6,9 +6,13 @@ export type Expectation =
   /** Once all faults have healed, no running client waits longer than `seconds` for the lock; or one does. */
   | { readonly says: "progress" | "no-progress"; readonly seconds: number };
 
-/** A statement over the end of a story. Instants are seconds, `[from, to]` both included. */
+/**
+ * An assertion that is checked when a story ends. Times are in seconds, and ranges `[from, to]` are inclusive.
+ *
+ * A client "believes" while its program acts as the lock holder, and "holds" while the servers say that it is.
+ */
 export type OutcomeExpectation =
-  /** The nth time (from 0) that it begins to believe. */
+  /** The client starts to believe that it holds the lock, for the nth time (from 0). */
   | {
       readonly says: "believes";
       readonly client: ProcessId;
@@ -28,26 +32,26 @@ export type OutcomeExpectation =
       readonly clients: readonly [ProcessId, ProcessId];
       readonly from: readonly [number, number];
       readonly to?: readonly [number, number];
-      /** Why one of them was wrong: a sentence of the page has that name. */
+      /** The cause of the overlap, as the key of a UI string. */
       readonly why?: string;
     }
-  /** The two never believed at once, whoever else did. */
+  /** These two clients never overlapped, whatever the others did. */
   | { readonly says: "apart"; readonly clients: readonly [ProcessId, ProcessId] }
-  /** Really held by it until then. */
+  /** According to the servers, the client's hold ended in this range. */
   | { readonly says: "loses"; readonly client: ProcessId; readonly within: readonly [number, number] }
   | { readonly says: "notifications"; readonly count: number; readonly client?: ProcessId }
   | { readonly says: "lost-updates"; readonly count: number }
   | { readonly says: "refused"; readonly count: number; readonly client?: ProcessId }
   | { readonly says: "value-of"; readonly client: ProcessId }
   | { readonly says: "tokens-rise" }
-  /** The nth event of a watch that came to it (from 0). */
+  /** The client received its nth watch event (from 0) in this range. */
   | {
       readonly says: "woken";
       readonly client: ProcessId;
       readonly within: readonly [number, number];
       readonly nth?: number;
     }
-  /** At the end; `within`: since when, for the first time. */
+  /** The client's final state. `within` bounds the time at which it first reached that state. */
   | {
       readonly says: "state";
       readonly client: ProcessId;
@@ -61,7 +65,7 @@ export type OutcomeExpectation =
       readonly value: string | null;
       readonly within?: readonly [number, number];
     }
-  /** It came to know that, whatever it knew later. */
+  /** The client's variable took this value in this range, whatever it was later. */
   | {
       readonly says: "learned";
       readonly client: ProcessId;
@@ -69,29 +73,29 @@ export type OutcomeExpectation =
       readonly value: string;
       readonly within: readonly [number, number];
     }
-  /** What all clients know under that name at the end, as numbers, comes to that. */
+  /** The final values of this variable, summed over all clients. */
   | { readonly says: "known-in-all"; readonly name: string; readonly sum: number }
-  /** The two know the same under that name at the end. */
+  /** The two clients end with the same value in this variable. */
   | { readonly says: "know-the-same"; readonly clients: readonly [ProcessId, ProcessId]; readonly name: string }
   | { readonly says: "without-holder"; readonly within: readonly [number, number] }
   | { readonly says: "out-of-turn"; readonly count: number }
-  /** Leases of the store, at an instant. */
+  /** The number of leases in the store at time `at`. */
   | { readonly says: "leases"; readonly at: number; readonly count: number }
-  /** A leader that took over gave so many leases their TTL anew, and this much more. */
+  /** A new leader reset `count` leases to their TTL plus `by` seconds. */
   | { readonly says: "leases-extended"; readonly count: number; readonly by: number }
-  /** Events of watches of this type that came to programs, until an instant or the end. */
+  /** The number of watch events of type `what` that programs received, up to `until` or the end. */
   | { readonly says: "told"; readonly what: string; readonly count: number; readonly until?: number }
-  /** A process other than `not` begins to lead, or this one ceases to. */
+  /** A process other than `not` becomes leader in this range. */
   | { readonly says: "new-leader"; readonly not?: ProcessId; readonly within: readonly [number, number] }
   | { readonly says: "steps-down"; readonly process: ProcessId; readonly within: readonly [number, number] }
-  /** Who really held it, one after the other; null: a key of nobody's. */
+  /** The sequence of holders according to the servers. Null is a key that belongs to no client. */
   | { readonly says: "holders"; readonly clients: readonly (ProcessId | null)[] }
-  /** At the end it really holds; null: a key of nobody's, or nobody. */
+  /** The final holder according to the servers. Null is nobody, or a key that belongs to no client. */
   | { readonly says: "really-holds"; readonly client: ProcessId | null }
   | { readonly says: "same-token"; readonly clients: readonly [ProcessId, ProcessId] }
-  /** Writes of it that the resource took. */
+  /** The number of the client's writes that the resource accepted. */
   | { readonly says: "writes-taken"; readonly client: ProcessId; readonly count: number }
-  /** Its nth write (from 0) came to the resource. */
+  /** The client's nth write (from 0) reached the resource in this range. */
   | {
       readonly says: "writes";
       readonly client: ProcessId;

@@ -1,6 +1,7 @@
 /**
- * What the Lab's form does to a lab. What it shows is what runs: a new lab takes nothing from a story, a figure that is set
- * for all holds for all, and whatever else a story or a link has set is listed as an exception.
+ * The edits that the lab form makes to a `LabConfig`. The form must show exactly what runs: a new lab inherits nothing
+ * from a story, a value set for all clients applies to all, and anything else that a story or link has set is listed as
+ * an override.
  */
 import { type Micros, SECOND } from "../base/units.ts";
 import type { OptionValues } from "../systems/contract/options.ts";
@@ -18,7 +19,7 @@ import {
 import type { LabField } from "./lock.ts";
 import type { LockParams } from "./program.ts";
 
-/** A lab of another program, with that one's usual figures. The number of clients, the fence and a chosen release stay. */
+/** A lab for another program, with that program's defaults. The client count, fencing and a chosen release are kept. */
 export function withProgram(
   before: LabConfig,
   { lock, variant, params, release, looksAt, setup }: Declared,
@@ -40,14 +41,17 @@ export function withProgram(
   return withClients(lab, Math.max(before.clients.length, lab.clients.length + 1));
 }
 
-/** Clients come a tenth of a second apart. */
+/** By default, clients start 0.1 s apart. */
 const usualStart = (client: number): Micros => (client * SECOND) / 10;
 
 export function withClients(lab: LabConfig, count: number): LabConfig {
   return { ...lab, clients: Array.from({ length: count }, (_, i) => lab.clients[i] ?? { startAt: usualStart(i) }) };
 }
 
-/** A client whose only server is gone talks to all. Who waited for all replicas, as Redisson does, goes on doing so. */
+/**
+ * Changes the server count. A client pinned to a removed server is unpinned. A lab that waited for all replicas, as
+ * Redisson does, still waits for all.
+ */
 export function withServers(lab: LabConfig, servers: number): LabConfig {
   const clients = lab.clients.map((client) => ((client.server ?? 0) < servers ? client : omit(client, ["server"])));
   const waitsForAll = fieldsOf(lab).includes("replicas") && lab.params.replicas === lab.servers - 1;
@@ -55,13 +59,13 @@ export function withServers(lab: LabConfig, servers: number): LabConfig {
   return { ...lab, servers, clients, params: { ...lab.params, replicas } };
 }
 
-/** For all clients, also those that had figures of their own. */
+/** Sets parameters for all clients, removing any per-client overrides of them. */
 export function withParams(lab: LabConfig, part: Partial<LockParams>): LabConfig {
   const clients = lab.clients.map((client) => withoutParams(client, Object.keys(part)));
   return { ...lab, clients, params: { ...lab.params, ...part } };
 }
 
-/** Likewise. */
+/** Sets options for all clients, removing any per-client overrides of them. */
 export function withOptions(lab: LabConfig, part: OptionValues): LabConfig {
   const clients = lab.clients.map((client) => {
     const options = omit(client.params?.options ?? {}, Object.keys(part));
@@ -72,7 +76,7 @@ export function withOptions(lab: LabConfig, part: OptionValues): LabConfig {
   return { ...lab, clients, params: { ...lab.params, options: { ...lab.params.options, ...part } } };
 }
 
-/** What the programs of its clients heed. */
+/** The form fields that the clients' programs use. */
 export function fieldsOf(lab: LabConfig): readonly LabField[] {
   const heeded = lab.clients.flatMap((_, i) => {
     const fields = declared(programOf(lab, i))?.fields ?? [];
@@ -82,7 +86,7 @@ export function fieldsOf(lab: LabConfig): readonly LabField[] {
   return [...new Set(heeded)];
 }
 
-/** Something that the controls for the whole lab do not show. */
+/** A setting that the lab-wide controls do not show. */
 export interface Exception {
   readonly name:
     | Exclude<keyof LockParams, "servers" | "orders">
@@ -93,7 +97,7 @@ export interface Exception {
     | "warmUp"
     | "sequenceFrom";
   readonly value: string | number | boolean | null | readonly number[] | OptionValues;
-  /** By their places; none: it is the lab's. */
+  /** The indexes of the clients that it applies to. Empty for a setting of the lab itself. */
   readonly clients: readonly number[];
 }
 
@@ -101,7 +105,7 @@ type Figures = Partial<Record<Exception["name"], Exception["value"]>>;
 
 const USUAL = { writes: DEFAULT_PARAMS.writes, stepTime: STEP_TIME, warmUp: WARM_UP, sequenceFrom: 0 };
 
-/** Clients that have the same one share an entry. */
+/** Clients with the same override share an entry. */
 export function exceptionsOf(lab: LabConfig): readonly Exception[] {
   const { params, stepTime, warmUp, setup } = lab;
   const ofClients = new Map<string, Exception>();
@@ -116,7 +120,7 @@ export function exceptionsOf(lab: LabConfig): readonly Exception[] {
 
 function ownOf(lab: LabConfig, { params = {}, startAt, server }: LabClientSpec, i: number): readonly Exception[] {
   const program = programOf(lab, i);
-  // A terminal has its orders, and heeds no figures.
+  // A terminal only runs its `orders`, and ignores the other parameters.
   const heeded = declared(program) === undefined ? {} : omit(params, ["servers", "orders"]);
   return differences(
     { program, startAt, server: server ?? null, ...heeded },
@@ -156,7 +160,7 @@ function withoutParams(client: LabClientSpec, names: readonly string[]): LabClie
   return client.params === undefined ? client : { ...client, params: omit(client.params, names) };
 }
 
-/** @param names of fields that may be left out */
+/** @param names must be optional fields of `T` */
 function omit<T extends object>(all: T, names: readonly string[]): T {
   return Object.fromEntries(Object.entries(all).filter(([name]) => !names.includes(name))) as T;
 }

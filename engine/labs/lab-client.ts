@@ -1,8 +1,9 @@
 /**
- * A client as a process: runs a program over its system's client library, and tells what the program does and believes.
+ * The simulated process of a lock client. It interprets a step program (see program.ts) on top of the backing system's
+ * client library, and emits the program's progress to the trace.
  *
- * A line of a program takes `stepTime`: that is when it can be stopped. Held back, its main thread stops before its next
- * step, while timers, the library and messages go on; a step at a time lets it pass just that one.
+ * Each step takes `stepTime`, and the client can be stopped between steps. A `hold-back` command stops the main thread
+ * before its next step while timers, the library and messages continue. `step-client` lets it run one step.
  */
 import { present } from "../base/assert.ts";
 import { rngFromState, type RngState } from "../base/rng.ts";
@@ -18,24 +19,24 @@ import type { WriteAnswer, WriteRequest } from "./resource.ts";
 import { twice } from "./twice.ts";
 
 export interface LabClientConfig {
-  /** Names the program. */
+  /** The program id. */
   readonly program: string;
   readonly params: LockParams;
-  /** By its own monotonic clock. */
+  /** On the client's monotonic clock. */
   readonly startAt: Micros;
   readonly stepTime: Micros;
   readonly resource: ProcessId;
-  /** Where its system is. */
+  /** The servers that the client connects to. */
   readonly servers: readonly ProcessId[];
   readonly release: string;
 }
 
-/** What a thread is at. */
+/** What a thread is running or waiting for. */
 type Doing =
   /** About to run its step. */
   | { readonly type: "ready"; readonly at: Micros }
   | { readonly type: "call"; readonly ticket: number }
-  /** `tickets`: those that are still open. */
+  /** `tickets` lists the calls that are still pending. */
   | { readonly type: "call-all"; readonly tickets: readonly number[]; readonly bodies: readonly object[] }
   | { readonly type: "await"; readonly watch: number; readonly until: Micros | null }
   | { readonly type: "sleep"; readonly until: Micros }
@@ -49,16 +50,16 @@ interface Thread {
 
 interface State {
   incarnation: number;
-  /** The program's own: it reads them, and its turns say what they become. Changed in place, and copied. */
+  /** The program's variables. Mutated in place, and copied for a checkpoint. */
   locals: CommonLocals | null;
   threads: readonly Thread[];
-  /** Events of watches that nobody has awaited yet, by the watch; changed in place, and copied for a checkpoint. */
+  /** Watch events not yet consumed, by watch id. Mutated in place, and copied for a checkpoint. */
   mail: Map<number, object[]>;
   held: boolean;
-  /** How many steps the main thread may take though it is held. */
+  /** The number of steps that the main thread may take while it is held back. */
   passes: number;
   startAt: Micros;
-  /** By its monotonic clock; null: it waits as long as it takes, or has not begun, or need not wait any more. */
+  /** When `limit` expires, on the monotonic clock. Null if there is no limit, or the client is not waiting. */
   givesUpAt: Micros | null;
   knows: Readonly<Record<string, string | null>>;
   connection: ConnectionId | null;
@@ -71,7 +72,7 @@ interface State {
 }
 
 const MAIN = "main";
-/** It wants the lock, and has not got it. */
+/** The states in which the client wants the lock and does not have it. */
 const WAITS: ReadonlySet<CommonLocals["state"]> = new Set(["not-started", "acquiring", "waiting"]);
 
 function copyOf(state: State): State {
@@ -86,7 +87,7 @@ export class LabClient implements Process {
   readonly #env: Env;
   readonly #driver: Driver;
   readonly #emit: ((event: LabEvent) => void) | null;
-  /** At the input at hand. */
+  /** The clock readings for the current input. */
   readonly #stamp: Stamp = { mono: 0, wall: 0, awake: 0 };
   readonly #here: { -readonly [K in keyof Here]: Here[K] };
   #state: State;
@@ -123,7 +124,7 @@ export class LabClient implements Process {
     const state = this.#state;
     if (input.type === "boot") {
       state.incarnation = input.incarnation;
-      // One that comes back begins at once.
+      // A restarted client starts at once.
       if (input.incarnation > 1) state.startAt = Math.max(state.startAt, stamp.mono);
     }
     if (input.type === "asked") {
@@ -169,7 +170,7 @@ export class LabClient implements Process {
 
   // ── threads ──
 
-  /** Everything whose time has come. */
+  /** Runs every thread that is due. */
   #go(): void {
     const state = this.#state;
     const { mono } = this.#stamp;
@@ -179,7 +180,7 @@ export class LabClient implements Process {
       this.#attempt(() => this.#begin());
     }
     if (state.givesUpAt !== null && state.givesUpAt <= mono) this.#giveUp();
-    // A step may make another one ready at this instant, when lines take no time.
+    // If steps take no time, one step may make another ready at the same instant.
     for (let again = true; again && !state.failed; ) {
       again = false;
       const { threads } = state;
@@ -193,7 +194,7 @@ export class LabClient implements Process {
     }
   }
 
-  /** A program's own mistake is its client's state, and never breaks a run. */
+  /** An exception in the program puts the client in the `failed` state. It never aborts the simulation. */
   #attempt(work: () => void): void {
     try {
       work();
@@ -221,7 +222,7 @@ export class LabClient implements Process {
     this.#state.givesUpAt = this.#program.gaveUp === undefined || limit === null ? null : this.#stamp.mono + limit;
   }
 
-  /** Its limit is over. Who has had the lock meanwhile has waited no longer than that. */
+  /** Handles the expiry of `limit`. It has no effect if the client has acquired the lock in the meantime. */
   #giveUp(): void {
     const state = this.#state;
     const { locals } = state;
@@ -419,7 +420,7 @@ export class LabClient implements Process {
     if (tickets.length === 0) this.#attempt(() => this.#then(waiting, { type: "answers", bodies }));
   }
 
-  // ── what is told ──
+  // ── trace events ──
 
   #change(locals: CommonLocals, set: Partial<CommonLocals>): void {
     const { identity, watches, believes, deadline, state } = locals;
@@ -495,13 +496,13 @@ export class LabClient implements Process {
   }
 }
 
-/** The calls that it waits for. */
+/** The calls that a thread is waiting for. */
 function ticketsOf(doing: Doing | undefined): readonly number[] {
   if (doing?.type === "call") return [doing.ticket];
   return doing?.type === "call-all" ? doing.tickets : [];
 }
 
-/** A few words for an event of a watch: its type, if it has one. */
+/** A label for a watch event: its type, if it has one. */
 function whatHappened(event: object): string {
   return "type" in event && typeof event.type === "string" ? event.type : "event";
 }

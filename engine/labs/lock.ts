@@ -1,13 +1,13 @@
 /**
- * What a folder of `locks/` declares in its `lock.ts`. Plain data that imports no program: the form and the reader of links
- * need it, and run nothing.
+ * The declaration that each folder of `locks/` exports from its `lock.ts`. It is plain data and imports no program,
+ * because the lab form and the link parser need it without running anything.
  */
 import type { Family } from "../systems/all/about.ts";
 import type { LabSetup } from "../systems/contract/config.ts";
 import type { Options } from "../systems/contract/options.ts";
 import type { LockParams } from "./program.ts";
 
-/** A control of the Lab's form, named by the parameter that it sets. `renews`: whether `beatFirst` is null. */
+/** A control in the lab form, named after the parameter that it sets. `renews` is off when `beatFirst` is null. */
 export type LabField =
   | "ttl"
   | "work"
@@ -21,87 +21,92 @@ export type LabField =
   | "rounds"
   | "twice";
 
-/** What a campaign holds a program to. */
+/** A guarantee that fuzz runs check for a program. */
 export type Promised =
-  /** Its servers agree on an order, and it takes nothing for its turn that is not. */
+  /** Clients acquire the lock in the order that the servers agree on, never out of turn. */
   | "fairness"
-  /** Its tokens are of that order: a fence that checks them lets no update be lost. */
+  /** Tokens follow that order, so a resource that checks them loses no update. */
   | "fencing"
-  /** It adds to a counter, and each addition is in it once. */
+  /** The program increments a counter, and each increment is applied exactly once. */
   | "count"
-  /** It counts its own hold: only a pause or a clock that runs wrong makes two believe. */
+  /** The client tracks its own deadline, so only a pause or a faulty clock can cause an overlap. */
   | "exclusion";
 
-/** One program of a lock. Its id is `<lock>-<variant>`. */
+/** One client program of a lock. Its id is `<lock>-<variant>`. */
 export interface Variant {
-  /** In place of the lock's. */
+  /** Replaces the lock's `fields`. */
   readonly fields?: readonly LabField[];
-  /** In place of the lock's. */
+  /** Replaces the lock's `options`. */
   readonly options?: Options;
-  /** How the servers of a new lab are set up. */
+  /** The server settings of a new lab. */
   readonly setup?: LabSetup;
-  /** Over the lock's. */
+  /** Merged over the lock's `params`. */
   readonly params?: Partial<LockParams>;
-  /** Of its servers unless the lab names one; left out: the newest. */
+  /** The server release, unless the lab names one. Default: the newest. */
   readonly release?: string;
-  /** The engine that changed its behaviour. The texts of its cases do not describe the runs of older engines. */
+  /** The engine version that changed the program's behaviour. Its cases' texts do not describe older engines' runs. */
   readonly revisedIn?: number;
-  /** It only looks on: in a new lab the first client runs this other variant. */
+  /** Marks an observer program. In a new lab, the first client runs the variant named here, for it to observe. */
   readonly looksAt?: string;
-  /** Of such a one: the name by which it knows what it sees. */
+  /** For an observer: the variable in `knows` that holds the observed value. */
   readonly sees?: string;
-  /** Left out: campaigns do not run it. */
+  /** The guarantees that fuzz runs check. If omitted, the program is not fuzzed. */
   readonly promises?: readonly Promised[];
   /** Every fuzzed program must have these properties, unless it lists them here. */
   readonly lacks?: readonly ("progress" | "safe-release" | "no-exception" | "token-order")[];
-  /** Over what a campaign draws. */
+  /** Parameters that override those that a fuzz run picks at random. */
   readonly campaign?: Partial<LockParams>;
-  /** A campaign draws one; left out: `setup`. What it promises must hold with each. */
+  /** A fuzz run picks one of these, and `promises` must hold with each. Default: `setup`. */
   readonly campaignSetups?: readonly LabSetup[];
-  /** In place of the lock's, where it promises something of these only. */
+  /** Replaces the lock's `campaign.servers`, if the guarantees hold only for these server counts. */
   readonly campaignServers?: Between;
 }
 
 /**
- * What the programs are after, and so what a stage lets them say. `listing`: to be in the servers' list, with any number of
- * others. `version`: to write a row that has not changed since their step `read`; they know its `value` and `version`.
+ * What the clients compete for, which determines the wording on the stage.
+ *
+ * - `listing`: an entry in a service registry, which any number of clients can have.
+ * - `version`: a write to a row that is unchanged since the `read` step. Clients expose `value` and `version`.
  */
 export type Prize = "lock" | "lead" | "listing" | "version";
 
-/** Both included. */
+/** An inclusive range. */
 export type Between = readonly [min: number, max: number];
 
 export interface Lock {
-  /** The name of its folder; a folder with the id of another adds its variants to that one. */
+  /** The folder's name. A folder that uses another lock's id adds its variants to that lock. */
   readonly id: string;
   readonly system: Family;
-  /** Its place in the page's lists; left out: behind the others. */
+  /** The sort order in the UI's lists. Default: last. */
   readonly rank?: number;
-  /** False: nobody holds anything, and many may work at once. */
+  /** False if there is no mutual exclusion and many clients may work at once. Default: true. */
   readonly excludes?: boolean;
-  /** Left out: a lock. */
+  /** Default: "lock". */
   readonly prize?: Prize;
-  /** Its servers do not replicate each other. */
+  /** True if the servers do not replicate each other. */
   readonly independent?: boolean;
-  /** What its programs need to find on the servers, in their system's language: tables, for one. */
+  /** Statements that initialize the servers, in the system's own language, such as CREATE TABLE. */
   readonly prepared?: readonly string[];
-  /** The case that "See what saves it" opens, by why two believed at once. Left out: that of the fencing token. */
+  /** The case that demonstrates the fix for an overlap, by the overlap's cause. Default: the fencing token case. */
   readonly savedBy?: Readonly<Record<string, string>>;
-  /** How many servers a new lab has. */
+  /** The number of servers in a new lab. */
   readonly servers: number;
-  /** The figures of a new lab, over `DEFAULT_PARAMS`. */
+  /** The parameters of a new lab, merged over `DEFAULT_PARAMS`. */
   readonly params: Partial<LockParams>;
-  /** What its programs heed; the form shows these and no others. */
+  /** The parameters that the programs use. The form shows only these. */
   readonly fields: readonly LabField[];
-  /** Parameters of its own, which its programs find in `params.options`. */
+  /** Lock-specific options, which programs read from `params.options`. */
   readonly options?: Options;
   readonly variants: Readonly<Record<string, Variant>>;
-  /** What a campaign draws from. Left out: `servers` servers, 2 to 6 s, no drift, and renewals if a new lab has them. */
+  /**
+   * The ranges for fuzz runs. Defaults: `servers` servers, a TTL of 2 to 6 s, no drift, and renewals if a new lab has
+   * them.
+   */
   readonly campaign?: { readonly servers?: Between; readonly ttlSeconds?: Between; readonly driftPpm?: Between };
 }
 
 /**
- * Cases that tell the same. Those of all locks under one id are the rows of one comparison, named `lab.compare.<id>`.
- * A pair is one row with two verdicts.
+ * The lock's cases, by comparison id. The cases of all locks under one id form the rows of one comparison, whose name
+ * is the UI string `lab.compare.<id>`. A pair is one row with two verdicts: without and with fencing.
  */
 export type Comparisons = Readonly<Record<string, readonly (string | readonly [open: string, fenced: string])[]>>;

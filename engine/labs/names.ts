@@ -1,4 +1,4 @@
-/** What a client of a lab is called: c1 is A, c27 is AA. */
+/** The display name of a lab client: c1 is A, c27 is AA. */
 export function clientName(id: string): string {
   let n = Number(id.slice(1));
   if (!Number.isSafeInteger(n) || n < 1) return id;
@@ -7,5 +7,5 @@ export function clientName(id: string): string {
   return letters;
 }
 
-/** A server goes by its id. */
+/** The display name of any process. A server is shown by its id. */
 export const processName = (id: string): string => (id.startsWith("c") ? clientName(id) : id);

@@ -1,4 +1,4 @@
-/** What a reader of a lock lab wants to be told as it happens: beliefs, wake-ups, writes. */
+/** Maps a lock lab's trace events (beliefs, wake-ups, writes) to notes for the event log. */
 import type { TraceEvent } from "../sim/events.ts";
 import type { Meanings } from "../sim/meaning.ts";
 import { notesOf } from "../systems/contract/fold.ts";

@@ -1,12 +1,11 @@
 /**
- * How a client's program is written: labelled steps over plain state.
+ * The format of a lock client's program: a state machine of labelled steps over plain data. Each step returns an action
+ * (`act`). When the action completes, `then` updates the locals and names the next step. Nothing else runs in between,
+ * so a program can be stopped before any step, checkpointed, posted to a worker and displayed.
  *
- * A step says what it does (`act`) and, when that has come to something, how the locals change and where the thread goes
- * next (`then`). Nothing else runs in between, so a program can be stopped before any step, kept, posted and shown.
+ *   ready ── act ──► waiting for a response, an event or a time ── then ──► ready at the next step, or ended
  *
- *     ready ── act ──► waiting for an answer, an event, a time ── then ──► ready at the next step, or ended
- *
- * Several threads (the main one, a heartbeat) share the locals.
+ * Several threads (such as the main thread and a heartbeat) share the locals.
  */
 import type { Rng } from "../base/rng.ts";
 import type { Micros } from "../base/units.ts";
@@ -19,17 +18,17 @@ import type { LabState } from "./events.ts";
 /** Names a step within its program. */
 export type Label = string;
 
-/** What a program of this folder keeps whatever its system: it is told to the trace whenever it changes. */
+/** The locals that every program has, whatever its backing system. Each change is emitted to the trace. */
 export interface CommonLocals {
   readonly state: LabState;
-  /** What the servers know it by. */
+  /** The client's identity on the servers: its key, znode or token. */
   readonly identity: string | null;
-  /** Whom it watches, as the servers know them. */
+  /** The identity that the client watches. */
   readonly watches: string | null;
   readonly believes: boolean;
-  /** Its fencing token. */
+  /** The fencing token. */
   readonly token: string | null;
-  /** Until when its hold lasts, by its own monotonic clock; null when it keeps no count. */
+  /** When the client considers its lock expired, on its monotonic clock. Null if it does not track that. */
   readonly deadline: Micros | null;
 }
 
@@ -42,53 +41,53 @@ export const NEW_LOCALS: CommonLocals = {
   deadline: null,
 };
 
-/** The client's own clocks and chance, and who it is. */
+/** The context of a step: the client's clocks, RNG and identity. */
 export interface Here {
   readonly mono: Micros;
   readonly wall: Micros;
   readonly rng: Rng;
   readonly self: ProcessId;
-  /** Whose step it is. */
+  /** The thread that runs the step. */
   readonly thread: string;
-  /** Of the servers that it speaks to. */
+  /** The release of the servers. */
   readonly release: string;
-  /** Read it with `predates`. */
+  /** The engine version being emulated. Test it with `predates`. */
   readonly engine?: number;
 }
 
-/** A name that nobody else has, as programs draw one. */
+/** A random id of eight hex digits. */
 export function hexId({ rng }: Here): string {
   return rng.below(4_294_967_296).toString(16).padStart(8, "0");
 }
 
-/** What a step does. `Request` is the system's own. */
+/** The action of a step. `Request` is the backing system's request type. */
 export type Act<Request> =
-  /** `timeout` null: it waits as long as it takes. `detached`: its answer is of no interest. */
+  /** A null `timeout` waits indefinitely. A `detached` call ignores its response. */
   | {
       readonly do: "call";
       readonly request: Request;
       readonly timeout?: Micros | null;
       readonly detached?: boolean;
     }
-  /** Sends all at once, and waits until each is answered or has failed. */
+  /** Sends all requests at once, and waits until each is answered or has failed. */
   | { readonly do: "call-all"; readonly requests: readonly Request[]; readonly timeout: Micros }
-  /** Goes on at once with the watch's number. */
+  /** Starts a watch and continues at once with its id. */
   | { readonly do: "watch"; readonly request: Request }
   /** Waits for the next event of a watch, at most until `until`. */
   | { readonly do: "await"; readonly watch: number; readonly until: Micros | null }
   | { readonly do: "unwatch"; readonly watch: number }
-  /** `until` is of the monotonic clock. */
+  /** `until` is on the monotonic clock. */
   | { readonly do: "sleep"; readonly until: Micros }
   /** A write to the shared resource. */
   | { readonly do: "write"; readonly value: string; readonly token: string | null }
   | { readonly do: "decide" };
 
-/** What came of it. */
+/** The result of an action. */
 export type Got =
   | { readonly type: "answer"; readonly body: object }
-  /** Of calls made at once: those that were answered, in the order in which they were. */
+  /** For `call-all`: the successful responses, in order of arrival. */
   | { readonly type: "answers"; readonly bodies: readonly object[] }
-  /** `unknown`: it may have been carried out all the same. */
+  /** If `unknown` is true, the request may have taken effect despite the error. */
   | { readonly type: "error"; readonly error: string; readonly unknown: boolean }
   | { readonly type: "watching"; readonly watch: number }
   | { readonly type: "event"; readonly event: object }
@@ -96,17 +95,17 @@ export type Got =
   | { readonly type: "written"; readonly taken: boolean }
   | { readonly type: "done" };
 
-/** Where a thread goes, and what changes on the way. */
+/** A thread's next step, and the changes to make before it. */
 export interface Turn<L> {
-  /** Null: the thread ends. */
+  /** Null ends the thread. */
   readonly to: Label | null;
   readonly set?: Partial<L>;
-  /** Threads that begin, at their first step. */
+  /** Threads to start, each at its first step. */
   readonly start?: readonly string[];
   readonly stop?: readonly string[];
-  /** Other threads that leave what they wait for, and go on at that step. */
+  /** Other threads to interrupt. Each abandons its wait and continues at the given step. */
   readonly interrupt?: Readonly<Record<string, Label>>;
-  /** It asks for the lock once more: `limit` counts from here. */
+  /** Marks a new attempt to acquire the lock, which restarts `limit`. */
   readonly asksAgain?: boolean;
 }
 
@@ -117,74 +116,74 @@ export interface Step<L, Request> {
 
 export interface Program<L extends CommonLocals, Request> {
   readonly id: string;
-  /** The first step of each thread; `main` begins. */
+  /** The first step of each thread. Only `main` starts automatically. */
   readonly threads: Readonly<Record<string, Label>> & { readonly main: Label };
   readonly begin: (params: LockParams, here: Here) => L;
   readonly steps: Readonly<Record<Label, Step<L, Request>>>;
   /**
-   * Where its main thread clears up when `limit` is over before it has the lock: it has given up by then, whatever it was
-   * at. Left out: it waits for no lock, or looks at the clock itself.
+   * The clean-up step to which the main thread jumps, from any step, if `limit` expires before it has the lock. The
+   * state is already `gave-up` by then. Omit it if the program waits for no lock or checks the clock itself.
    */
   readonly gaveUp?: Label;
-  /** What two mutexes of one client have in common (`twice.ts`). Left out: nothing. */
+  /** The state that two mutexes in one client share (see `twice` in `LockParams`). Default: none. */
   readonly session?: {
-    /** The first step once the session is open, and the one that closes it. */
+    /** `opened` is the first step after the session is open. `closes` is the step that closes it. */
     readonly opened: Label;
     readonly closes: Label;
     readonly shared: (locals: L) => Partial<L>;
   };
-  /** How its system's client library is set up, where that is not as it comes. */
+  /** Client library settings that differ from the defaults. */
   readonly library?: object;
-  /** A client library of its own, in place of its system's. */
+  /** A custom client library that replaces the backing system's. */
   readonly driver?: (config: DriverConfig, env: Env) => Driver;
-  /** What it knows, by names of its own, in the order in which it learns them. */
+  /** The variables to display, by name, in the order in which the program learns them. */
   readonly knows: (locals: L) => Readonly<Record<string, string | null>>;
 }
 
 export type AnyProgram = Program<CommonLocals, object>;
 
-/** Hides a program's own locals: who runs it hands back what it was given. */
+/** Erases a program's types. This is safe because the interpreter only passes a program its own locals. */
 export function anyProgram<L extends CommonLocals, Request extends object>(program: Program<L, Request>): AnyProgram {
   return program as unknown as AnyProgram;
 }
 
-/** What a lab's clients are told. Each program uses those that mean something to it. */
+/** The parameters of a lab's clients. Each program uses those that apply to it. */
 export interface LockParams {
   /** The name of the lock. */
   readonly lock: string;
-  /** Of the lease, session or key. */
+  /** The TTL of the lease, session or key. */
   readonly ttl: Micros;
   readonly work: Micros;
-  /** When it writes to the resource, from when it believes. */
+  /** The times of the writes to the resource, relative to when the client believes that it acquired the lock. */
   readonly writes: readonly Micros[];
-  /** The first renewal, counted from the start, and the time between two. Null: no renewals. */
+  /** The delay before the first renewal, or null for no renewals. `beatEvery` is the interval between renewals. */
   readonly beatFirst: Micros | null;
   readonly beatEvery: Micros;
-  /** Between two tries. */
+  /** The delay between attempts. */
   readonly retry: Micros;
-  /** How long it waits for its turn at most; null: as long as it takes. */
+  /** The maximum time to wait for the lock, or null to wait indefinitely. */
   readonly limit: Micros | null;
-  /** Whether it stops by its own count of its hold. */
+  /** Whether the client tracks the lock's expiry locally and stops working at that deadline. */
   readonly ownDeadline: boolean;
-  /** For Redis: WAIT for this many replicas before it believes. */
+  /** For Redis: the number of replicas to WAIT for before treating the lock as acquired. */
   readonly replicas: number;
-  /** For Redlock: the servers; for others: none. */
+  /** The number of servers. Redlock uses it to compute the majority. */
   readonly servers: number;
-  /** How often the whole is done. */
+  /** The number of times that the program repeats. */
   readonly rounds: number;
-  /** Once it holds the lock it asks for it again, through a second mutex of the same name. */
+  /** While it holds the lock, the client acquires it again through a second mutex of the same name. */
   readonly twice?: boolean;
-  /** Of those that its lock declares. */
+  /** Values for the options that the lock declares. */
   readonly options?: OptionValues;
-  /** What a client by hand asks, one after the other. */
+  /** The requests that a terminal client sends, in order. */
   readonly orders?: readonly HandOrder[];
 }
 
-/** Something that a person asks of a server by hand. */
+/** A request that a simulated operator types at a terminal. */
 export interface HandOrder {
-  /** From the client's start. */
+  /** Relative to the client's start. */
   readonly at: Micros;
-  /** The system's own. */
+  /** In the backing system's request format. */
   readonly request: object;
   readonly timeout?: Micros;
 }

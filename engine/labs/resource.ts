@@ -1,6 +1,7 @@
 /**
- * What the lock protects: a register that takes writes from whoever comes. Open, it takes all of them; fenced, it refuses
- * a token smaller than the greatest one that it has seen. It compares tokens as numbers; a write without one is taken.
+ * The shared resource that the lock protects: a register that any client can write. Without fencing it accepts every
+ * write. With fencing it rejects a token smaller than the greatest it has seen. Tokens are compared as numbers, and a
+ * write without a token is always accepted.
  */
 import type { ProcessId } from "../sim/command.ts";
 import type { ConnectionId, Env, Input, Process } from "../sim/process.ts";

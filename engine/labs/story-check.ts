@@ -1,6 +1,6 @@
 /**
- * What a story says that cannot be meant, each in a line for whoever wrote it: a figure in another unit, somebody who is not
- * there, what would be done after the end. A test of such a story would hold whatever came of it.
+ * Lints a lock story for mistakes that would make its test vacuous: a time in the wrong unit, an unknown process, or a
+ * step after the end. Each mistake is reported as one line for the story's author.
  */
 import { type Micros, MS, SECOND } from "../base/units.ts";
 import type { ProcessId } from "../sim/command.ts";
@@ -11,13 +11,13 @@ import { programNamed } from "./systems.ts";
 import { serverSpecs } from "./world.ts";
 
 const TIMES = ["ttl", "work", "beatFirst", "beatEvery", "retry", "limit"] as const;
-/** In seconds: a day. */
+/** One day, in seconds. */
 const LONGEST = 86_400;
 
 interface Mistakes {
-  /** It can be told all the same. */
+  /** Mistakes that do not prevent the story from running. */
   readonly wrong: readonly string[];
-  /** What is waited for never comes, or only in years. */
+  /** A mistake that does: the run would wait forever, or for years. */
   readonly never?: string | undefined;
 }
 
@@ -41,7 +41,7 @@ function neverComes(when: When, lab: LabConfig): string | null {
   return isStep ? null : `the program of ${when.client} has no step ${when.step}`;
 }
 
-/** A program's times are microseconds; no story is about less than one of a thousand. */
+/** Parameters are in microseconds, so a value below 1 ms is taken to be a unit mistake. */
 function figuresOf({ params, clients }: LabConfig, endsAt: number): readonly string[] {
   const all = [["", params] as const, ...clients.map((client, i) => [`c${i + 1}: `, client.params ?? {}] as const)];
   const small = all.flatMap(([whose, given]) =>

@@ -1,8 +1,6 @@
 /**
- * A lock story: a lab, what is done to it and when, and what must come of it. Plain data: it is told in the page, in the
- * tests and from a link. Its words are under `labstory.<id>`.
- *
- * Instants are virtual seconds of the story.
+ * The format of a lock story: a lab, timed steps, and expected results. It is plain data, so that the page, the tests
+ * and links can all run it. Its UI strings are under `labstory.<id>`. Times are simulated seconds from its start.
  */
 import type { Micros } from "../base/units.ts";
 import type { Command, ProcessId } from "../sim/command.ts";
@@ -19,7 +17,7 @@ export interface MessageMatch {
   readonly answer?: boolean;
 }
 
-/** When something is done: at an instant, or when something has come to pass. */
+/** The trigger of a step: a time, or a client reaching a program step. */
 export type When =
   | { readonly at: number }
   /** The client's thread is about to run this step, for the first time from `from` on. */
@@ -27,10 +25,10 @@ export type When =
 
 export type StoryAction =
   | { readonly do: "command"; readonly command: Command }
-  /** To whoever leads then. */
+  /** Applies to the server that is leader at that time. */
   | { readonly do: "to-leader"; readonly type: "crash" | "pause" | "resume" }
   | { readonly do: "leader-clock"; readonly driftPpm: number; readonly jumpUs: Micros }
-  /** The next message of a client in these words, or the next answer to one, is lost, or kept until an instant. */
+  /** Drops the next matching message (`lose`), or delays it until a given time (`keep`). */
   | { readonly do: "lose"; readonly message: MessageMatch }
   | { readonly do: "keep"; readonly message: MessageMatch; readonly until: number };
 

@@ -1,4 +1,4 @@
-/** Which programs there are, over which client library, and who says who holds. */
+/** Looks up the runtime parts of a lab: its programs, their client libraries, and the oracle that knows the holder. */
 import { present } from "../base/assert.ts";
 import type { Micros } from "../base/units.ts";
 import type { ProcessId } from "../sim/command.ts";

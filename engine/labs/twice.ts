@@ -1,10 +1,10 @@
 /**
- * Two mutexes of one name in one client, for any lock program:
+ * Wraps any lock program so that one client takes two mutexes of the same name:
  *
- *     first.lock();  second.lock();  work;  second.unlock();  work;  first.unlock();
+ *   first.lock();  second.lock();  work;  second.unlock();  work;  first.unlock();
  *
- * The main thread runs the same steps over a second set of locals, as a function that calls itself. The second mutex has
- * timers of its own, and shares with the first what the program calls its `session`.
+ * The main thread runs the same steps over a second set of locals, like a recursive call. The second mutex has its own
+ * timer threads, and shares the program's `session` state with the first.
  */
 import {
   anyProgram,
@@ -20,18 +20,18 @@ import { believing, type WorkLocals } from "./steps/work.ts";
 
 interface Twice extends CommonLocals {
   readonly first: WorkLocals;
-  /** Null while the main thread is at the first. */
+  /** Null while the main thread is running the first mutex. */
   readonly second: WorkLocals | null;
   readonly hasAsked: boolean;
 }
 
 type Once = Program<WorkLocals, object>;
 
-/** Before the names of the second mutex's threads. */
+/** The prefix for the names of the second mutex's threads. */
 const SECONDS = "second ";
 
 export function twice(program: AnyProgram): AnyProgram {
-  // Who does no work under a lock has none to take again.
+  // A program without a critical section has no lock to take twice.
   if (!Object.hasOwn(program.steps, "work")) return program;
   const once = program as unknown as Once;
   return anyProgram<Twice, object>({
@@ -50,14 +50,14 @@ function timersOfSecond({ threads: { main: _main, ...timers } }: Once): Readonly
   return Object.fromEntries(Object.entries(timers).map(([name, label]) => [SECONDS + name, label]));
 }
 
-/** The client believes while either does, and is in the state of the one that its main thread is at. */
+/** Merges both mutexes' locals. The client believes if either does, and its state is that of the active mutex. */
 function told(first: WorkLocals, second: WorkLocals | null): Omit<Twice, "hasAsked"> {
   const { identity, watches, believes, token, deadline } = second?.believes === true ? second : first;
   const state = second?.state === "done" ? "releasing" : (second ?? first).state;
   return { first, second, state, identity, watches, believes, token, deadline };
 }
 
-/** Whose locals a thread works on. When the limit is over it is the client's state that says so. */
+/** Selects the locals that a thread works on. `state` is taken from the client, because `limit` may have changed it. */
 function localsOf(
   { session }: Once,
   { first, second, state }: Twice,
@@ -69,7 +69,7 @@ function localsOf(
 }
 
 function eitherStep(once: Once, label: Label, step: Step<WorkLocals, object>): Step<Twice, object> {
-  // The session is for the first to close.
+  // Only the first mutex closes the session.
   const ofSecond: typeof step =
     label === once.session?.closes ? { act: () => ({ do: "decide" }), then: () => ({ to: null }) } : step;
   return {

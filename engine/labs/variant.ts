@@ -1,13 +1,13 @@
-/** A program written as what it does otherwise than another. */
+/** Defines a program variant by its differences from a base program. */
 import type { CommonLocals, Label, Program, Step } from "./program.ts";
 
 interface Difference<L extends CommonLocals, Request> extends Partial<Program<L, Request>> {
   readonly id: string;
-  /** Steps of the other that this one never comes to. */
+  /** Steps of the base program that the variant never reaches. */
   readonly without?: readonly Label[];
 }
 
-/** Its `steps` are added to the other's, or take the place of those with the same label. */
+/** The variant's `steps` are added to the base program's, replacing those with the same label. */
 export function variantOf<L extends CommonLocals, Request>(
   other: Program<L, Request>,
   { steps, without = [], ...rest }: NoInfer<Difference<L, Request>>,
@@ -16,7 +16,7 @@ export function variantOf<L extends CommonLocals, Request>(
   return { ...other, ...rest, steps: { ...Object.fromEntries(kept), ...steps } };
 }
 
-/** The same step, but where it would go on at `from` it goes on at `to`. */
+/** A copy of a step that jumps to `to` wherever the original jumps to `from`. */
 export function rerouted<L, Request>({ act, then }: Step<L, Request>, from: Label, to: Label): Step<L, Request> {
   return {
     act,

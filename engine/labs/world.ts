@@ -1,4 +1,4 @@
-/** From a lab's config to its world: servers, clients and the resource, and how each is built. */
+/** Builds the simulated processes of a lab (servers, clients and the resource) from its configuration. */
 import type { ProcessId } from "../sim/command.ts";
 import type { Env, Process, ProcessSpec } from "../sim/process.ts";
 import { buildFrom, type ProcessProgram, processProgram } from "../sim/program.ts";
@@ -11,7 +11,7 @@ import { LabClient, type LabClientConfig } from "./lab-client.ts";
 import { Resource, type ResourceConfig } from "./resource.ts";
 import { driverOf, programNamed, systemOf } from "./systems.ts";
 
-/** What a lab's world is made of: what a run's kit needs of it. */
+/** The functions that a run's system registry needs in order to build a lab. */
 export interface LabRegistry {
   world(config: LabConfig, seed: number): WorldConfig;
   build(spec: ProcessSpec, env: Env): Process;
@@ -38,7 +38,7 @@ export const LAB_PROGRAMS: readonly ProcessProgram[] = [
 
 export const LAB_REGISTRY: LabRegistry = { world: labWorld, build: buildFrom(LAB_PROGRAMS) };
 
-/** As real servers have it. */
+/** The default on real servers. */
 const SNAPSHOT_ENTRIES = 10_000;
 
 function labWorld(config: LabConfig, seed: number): WorldConfig {
@@ -46,7 +46,7 @@ function labWorld(config: LabConfig, seed: number): WorldConfig {
   return worldOf(seed, clusterOf(config), [...serverSpecs(config), ...clientSpecs(config), resource]);
 }
 
-/** With whatever stands beside them. */
+/** The servers, including auxiliary processes such as a sentinel or a connection pool. */
 export function serverSpecs(config: LabConfig): readonly ProcessSpec[] {
   return systemOf(config).servers({
     cluster: { ...clusterOf(config), snapshotEntries: SNAPSHOT_ENTRIES },
@@ -73,7 +73,7 @@ function clientSpecs(config: LabConfig): readonly ProcessSpec[] {
   });
 }
 
-/** Each talks to all servers; which comes first may be said, and else they take turns. */
+/** A client's endpoints: the one that its spec names, or else all servers, starting round robin. */
 function serversFor(config: LabConfig, client: number): readonly ProcessId[] {
   const servers = serverIds(config);
   if (!systemOf(config).anyServer) return servers;

@@ -31,7 +31,7 @@ export interface HostSample {
 }
 
 export interface ProgramSample extends Pick<LabClientView, "liveness" | "state" | "token"> {
-  /** Whether the client believes that it holds the lock (or the lab's other `Prize`). */
+  /** Whether the client believes that it holds the lock (or the lab's other `LabGoal`). */
   readonly believes: boolean;
   /** The current step of the client's main thread. */
   readonly step: string | null;

@@ -1,3 +1,4 @@
+/** Records the commands of a case's run. */
 import type { RecordedStory } from "../scenario/stories/story.ts";
 import { ALL_SYSTEMS } from "../scenario/systems.ts";
 import { caseNamed } from "./cases.ts";

@@ -1,3 +1,4 @@
+/** Plays a chapter to its end by solving each of its turns automatically. */
 import type { SystemRegistry } from "../scenario/registry.ts";
 import { type Chapter, layOut } from "./chapter.ts";
 import type { Replay, RecordedAction } from "./replay.ts";

@@ -200,7 +200,7 @@ export function isLasting(command: Pick<Command, "type">): boolean {
   );
 }
 
-/** `partition` also mends the links inside each group, which would cancel other faults. */
+/** `partition` also heals the links inside each group, which would cancel other faults. */
 function asCut(command: Command): Command {
   return command.type === "partition" ? { type: "cut", links: linksAcross(command.groups) } : command;
 }

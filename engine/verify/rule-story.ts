@@ -1,4 +1,4 @@
-/** Parses a story about a Raft rule into a scenario, with the rule switched off or kept. */
+/** Converts a story about a Raft safety rule into a scenario, with the rule either disabled or enforced. */
 import { commandsOf, type Story, type Telling } from "../scenario/stories/story.ts";
 import { commandsAt } from "./fault.ts";
 import type { Scenario } from "./scenario.ts";

@@ -1,8 +1,8 @@
-/** What is new in a lab's view since it was last told. */
+/** Computes the delta between two successive views of a lab. */
 import type { LabView, QueuePlace } from "../../trace/lab-view.ts";
 import type { PartChange } from "../../trace/part.ts";
 
-/** What stands in a view is never changed: a part that is the same object says the same. The queue is made anew each time. */
+/** Views are immutable, so fields are compared by identity. The queue is rebuilt each time and is compared by value. */
 export function changesOf(told: LabView, { clients, queue, ...rest }: LabView): PartChange<LabView> {
   const before = new Map(told.clients.map((client) => [client.id, client]));
   const others = clients.filter((client) => before.get(client.id) !== client);

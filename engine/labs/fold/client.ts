@@ -1,12 +1,9 @@
-/** One client of a lab: where its program stands and what it knows. */
+/** Tracks one lab client's view (threads, variables, liveness) from its trace events. */
 import type { ProcessId } from "../../sim/command.ts";
 import type { TraceEvent } from "../../sim/events.ts";
 import type { LabClientView, ThreadView } from "../../trace/lab-view.ts";
 
-/**
- * A client as it is now, changed in place from event to event, and as it was last shown: null when it has changed since.
- * What is shown never changes.
- */
+/** `now` is mutated by each event. `shown` caches an immutable copy, and is null if `now` has changed since. */
 export interface Client {
   readonly id: ProcessId;
   readonly now: { -readonly [Key in keyof LabClientView]: LabClientView[Key] } & {
@@ -16,7 +13,7 @@ export interface Client {
   shown: LabClientView | null;
 }
 
-/** @returns whether the event changed it */
+/** @returns whether the event changed the client */
 export function follow({ id, now }: Client, { at, event }: TraceEvent): boolean {
   switch (event.type) {
     case "program-step":
@@ -62,7 +59,7 @@ export function follow({ id, now }: Client, { at, event }: TraceEvent): boolean 
   }
 }
 
-/** Whether somebody who is up asks for the lock, or waits for it. */
+/** Whether any running client is acquiring or waiting for the lock. */
 export function isWanted(clients: ReadonlyMap<ProcessId, Client>): boolean {
   for (const { now } of clients.values())
     if (now.liveness === "running" && (now.state === "acquiring" || now.state === "waiting")) return true;
@@ -97,7 +94,7 @@ export function newClient(id: ProcessId, program: string): LabClientView {
   };
 }
 
-/** In place of the one of this name, or behind all others. */
+/** Replaces the item with the same name, or appends it. */
 function put<Item extends { readonly name: string }>(items: Item[], item: Item): void {
   const at = items.findIndex(({ name }) => name === item.name);
   if (at < 0) items.push(item);

@@ -1,8 +1,8 @@
 /**
- * From the events of a run to what the lock view shows: who believes and who really holds, overlaps with their reason,
- * the queue, the programs' cursors, and what became of the resource.
+ * Folds a run's trace events into the lock view: which clients believe that they hold the lock, the actual holder
+ * according to the oracle, overlaps and their causes, the queue, each program's current step, and the resource.
  *
- * Its state is plain data. With fifty clients most events concern one of them: the two maps are changed in place.
+ * The state is plain data. Its maps are mutated in place, because with fifty clients most events concern only one.
  */
 import { share } from "../../base/share.ts";
 import type { Micros } from "../../base/units.ts";
@@ -38,22 +38,22 @@ import { labScenes } from "./scenes.ts";
 import { primariesAfter, withServer } from "./servers.ts";
 import { withPrinted } from "./terminals.ts";
 
-/** The fold's own: copied when it is handed out or taken. But for its maps, what stands in it is never changed. */
+/** Copied when it is saved or restored. Except for the maps, the values in it are immutable. */
 interface State {
   at: Micros;
   servers: readonly ServerView[];
   primaries: readonly PrimarySpan[];
   readonly clients: Map<ProcessId, Client>;
   readonly watches: Map<ProcessId, string | null>;
-  /** With what event a client's program goes on at this step, as a reason has it. */
+  /** The event that woke each client at its current step, as an overlap cause. */
   readonly woken: Map<ProcessId, string>;
-  /** What each took for its turn when it last began to believe. */
+  /** What each client took as the signal that it had the lock, when it last began to believe so. */
   readonly turns: Map<ProcessId, string>;
   believed: readonly Hold[];
   held: readonly Hold[];
   overlaps: readonly Overlap[];
   resource: ResourceView;
-  /** When each client's latest tenure began, and the latest of those that has written. */
+  /** When each client's latest tenure began. `writtenTenure` is the latest tenure that has written. */
   tenures: Readonly<Record<ProcessId, Micros>>;
   writtenTenure: Micros;
   notifications: number;
@@ -63,7 +63,7 @@ interface State {
   terminals: NonNullable<LabView["terminals"]>;
 }
 
-/** As a checkpoint keeps it. */
+/** The checkpoint format. */
 interface Saved {
   readonly state: Omit<State, "clients"> & { readonly clients: readonly LabClientView[] };
   readonly truth: unknown;
@@ -72,7 +72,7 @@ interface Saved {
 /** How much history the page keeps. Checkers keep all of it. */
 const SHOWN = { holds: HOLDS_SHOWN, writes: WRITES_SHOWN };
 const MAIN = "main";
-/** What it means to take this event of a watch for one's turn; all others are changes of another's key. */
+/** The overlap cause if a client mistakes this watch event for the lock. Any other event maps to "changed". */
 const EARLY: Readonly<Record<string, string>> = {
   DELETE: "not-first",
   NodeDeleted: "not-first",
@@ -82,14 +82,14 @@ const EARLY: Readonly<Record<string, string>> = {
 export class LabFold implements PartFold<LabView> {
   readonly #config: LabConfig;
   readonly #system: LockSystem;
-  readonly #truth: Oracle;
+  readonly #oracle: Oracle;
   readonly #waitsForDelete: boolean;
   readonly #kept: typeof SHOWN;
   #state: State;
   #changed = true;
-  /** What was told last. */
+  /** The last view that was emitted, as the base of the next delta. */
   #told: LabView | null = null;
-  /** Whether somebody wants the lock; null: to be looked up again. */
+  /** Caches whether any client wants the lock. Null means that it must be recomputed. */
   #isWanted: boolean | null = null;
   readonly #servers: ReadonlySet<ProcessId>;
   #lastProcess: ProcessId | null = null;
@@ -100,8 +100,8 @@ export class LabFold implements PartFold<LabView> {
     this.#kept = kept;
     this.#config = config;
     this.#system = systemOf(config);
-    this.#truth = oracleOf(config);
-    this.#waitsForDelete = this.#truth.deletesLazily === true && engine === 8;
+    this.#oracle = oracleOf(config);
+    this.#waitsForDelete = this.#oracle.deletesLazily === true && engine === 8;
     this.#servers = new Set(serverIds(config));
     if (saved !== null) {
       const { state, truth } = saved as Saved;
@@ -113,7 +113,7 @@ export class LabFold implements PartFold<LabView> {
         woken: new Map(state.woken),
         turns: new Map(state.turns),
       };
-      this.#truth.restore(truth);
+      this.#oracle.restore(truth);
       return;
     }
     this.#state = {
@@ -141,7 +141,7 @@ export class LabFold implements PartFold<LabView> {
   add(traced: TraceEvent): NoteContent | null {
     this.#pass(traced.at);
     const { process, event } = traced;
-    if (this.#truth.add(traced)) this.#settleHolder(traced.id);
+    if (this.#oracle.add(traced)) this.#settleHolder(traced.id);
     const client = this.#clientAt(process);
     if (client !== undefined) this.#client(client, event, traced);
     else if (process === RESOURCE) this.#resource(traced);
@@ -178,7 +178,7 @@ export class LabFold implements PartFold<LabView> {
     const { clients, watches, woken, turns } = this.#state;
     const copies = { watches: new Map(watches), woken: new Map(woken), turns: new Map(turns) };
     const state = { ...this.#state, ...copies, clients: Array.from(clients.values(), shown) };
-    return { state, truth: this.#truth.state() } satisfies Saved;
+    return { state, truth: this.#oracle.state() } satisfies Saved;
   }
 
   view(): LabView {
@@ -193,10 +193,10 @@ export class LabFold implements PartFold<LabView> {
       primaries: rest.primaries,
       clients: Array.from(clients.values(), shown),
       queue: this.#queue(),
-      ...(this.#truth.copies && { copies: share(this.#told?.copies, this.#truth.copies()) }),
-      ...(this.#truth.sessions && { sessions: share(this.#told?.sessions, this.#truth.sessions()) }),
+      ...(this.#oracle.copies && { copies: share(this.#told?.copies, this.#oracle.copies()) }),
+      ...(this.#oracle.sessions && { sessions: share(this.#told?.sessions, this.#oracle.sessions()) }),
       ...(consoleOf(this.#config) && { terminals: rest.terminals }),
-      ...(this.#truth.row && { row: share(this.#told?.row, this.#truth.row()) }),
+      ...(this.#oracle.row && { row: share(this.#told?.row, this.#oracle.row()) }),
       believed,
       held,
       overlaps: rest.overlaps,
@@ -210,11 +210,11 @@ export class LabFold implements PartFold<LabView> {
 
   // ── time ──
 
-  /** Time has passed in which nothing was told; a hold that ends by itself ends on the way. */
+  /** Advances time without an event. A hold that expires in the meantime is closed at its expiry time. */
   #pass(to: Micros): void {
     const { at } = this.#state;
     if (to <= at) return;
-    const end = this.#waitsForDelete ? null : this.#truth.endsAt(at);
+    const end = this.#waitsForDelete ? null : this.#oracle.endsAt(at);
     if (end !== null && end <= to) {
       this.#count(end);
       this.#settleHolder(0);
@@ -250,7 +250,7 @@ export class LabFold implements PartFold<LabView> {
     this.#changed = true;
     if (!isLock(this.#config.system)) return;
     const { held, at } = this.#state;
-    const [first] = this.#truth.queue(at);
+    const [first] = this.#oracle.queue(at);
     const last = held.at(-1);
     const open = last?.to === null ? last : null;
     if ((open?.identity ?? null) === (first?.identity ?? null)) {
@@ -259,7 +259,7 @@ export class LabFold implements PartFold<LabView> {
       return this.#nameHolder();
     }
     const closed =
-      open === null ? held : [...held.slice(0, -1), ended(open, this.#truth.whyGone(open.identity ?? ""), at)];
+      open === null ? held : [...held.slice(0, -1), ended(open, this.#oracle.whyGone(open.identity ?? ""), at)];
     if (first === undefined) return this.#set({ held: closed });
     const hold: Hold = {
       client: this.#clientOf(first),
@@ -272,17 +272,17 @@ export class LabFold implements PartFold<LabView> {
     this.#set({ held: [...closed, renewed(hold, first, at)].slice(-this.#kept.holds) });
   }
 
-  /** An identity is told after the servers know of it, in some systems. */
+  /** Fills in the holder's client late: in some systems a client reports its identity after the servers have it. */
   #nameHolder(): void {
     const { held, at } = this.#state;
     const last = held.at(-1);
     if (last?.to !== null || last.client !== null) return;
-    const place = this.#truth.queue(at).find(({ identity }) => identity === last.identity);
+    const place = this.#oracle.queue(at).find(({ identity }) => identity === last.identity);
     const client = place === undefined ? null : this.#clientOf(place);
     if (client !== null) this.#set({ held: [...held.slice(0, -1), { ...last, client }] });
   }
 
-  /** Who goes by that name; a client that does not know of its place is known by its session. */
+  /** The client with this identity. A client that does not know of its queue entry is found through its session. */
   #clientOf({ identity, owner }: Place): ProcessId | null {
     for (const { id, now } of this.#state.clients.values()) if (now.identity === identity) return id;
     return owner !== null && this.#state.clients.has(owner) ? owner : null;
@@ -292,7 +292,7 @@ export class LabFold implements PartFold<LabView> {
     const byIdentity = new Map<string | null, ProcessId>();
     for (const { id, now } of this.#state.clients.values())
       if (!byIdentity.has(now.identity)) byIdentity.set(now.identity, id);
-    return this.#truth.queue(this.#state.at).map(({ owner, identity, order, expiresAt, renewedAt, span }) => {
+    return this.#oracle.queue(this.#state.at).map(({ owner, identity, order, expiresAt, renewedAt, span }) => {
       const known = byIdentity.get(identity) ?? null;
       const client = known ?? (owner !== null && this.#state.clients.has(owner) ? owner : null);
       const watches = known === null ? null : (this.#state.watches.get(known) ?? null);
@@ -300,7 +300,7 @@ export class LabFold implements PartFold<LabView> {
     });
   }
 
-  /** The present holder, as the servers have it. */
+  /** The current holder according to the servers. */
   get holder(): Hold | null {
     const last = this.#state.held.at(-1);
     return last?.to === null ? last : null;
@@ -308,7 +308,7 @@ export class LabFold implements PartFold<LabView> {
 
   // ── clients ──
 
-  /** What a client's event means for the lock. */
+  /** Applies a client's event to the lock state. */
   #client(client: Client, event: AnyEvent, traced: TraceEvent): void {
     const { state, liveness } = client.now;
     if (follow(client, traced)) this.#touch(client);
@@ -335,7 +335,7 @@ export class LabFold implements PartFold<LabView> {
     }
   }
 
-  /** Several events of one process follow each other, and a map is slower than a look at the last. */
+  /** Caches the last look-up, because consecutive events often come from one process and this is faster than a map. */
   #clientAt(process: ProcessId | null): Client | undefined {
     if (process !== this.#lastProcess) {
       this.#lastProcess = process;
@@ -360,7 +360,7 @@ export class LabFold implements PartFold<LabView> {
     const found = others.map((other): Overlap => {
       return { first: other.id, second: client.id, from: at, to: null, event: id, why: this.#why(other.now, now) };
     });
-    const queue = this.#truth.queue(at);
+    const queue = this.#oracle.queue(at);
     const place = queue.findIndex(({ identity }) => identity === now.identity);
     const isEarly = place > 0 && queue[0]?.order !== null;
     const grant = this.#grantTo(now);
@@ -408,17 +408,19 @@ export class LabFold implements PartFold<LabView> {
     });
   }
 
-  /** Whose belief is wrong, and how the servers see it. */
+  /** The cause of an overlap: finds the client whose belief is wrong, and why according to the servers. */
   #why(first: Client["now"], second: Client["now"]): string {
     const holder = this.holder?.identity ?? null;
     const wrong = holder !== null && holder === second.identity ? first : second;
     if (wrong.identity === null) return "no-place";
-    const isQueued = this.#truth.queue(this.#state.at).some(({ identity }) => identity === wrong.identity);
+    const isQueued = this.#oracle.queue(this.#state.at).some(({ identity }) => identity === wrong.identity);
     if (isQueued) return holder === wrong.identity ? "both" : (this.#state.turns.get(wrong.id) ?? "misread");
-    return this.#truth.whyGone(wrong.identity) ?? "no-place";
+    return this.#oracle.whyGone(wrong.identity) ?? "no-place";
   }
 
-  /** What one that begins to believe takes for its turn: only where it stands behind another is that a mistake. */
+  /**
+   * What the client took as the signal that it had the lock. This is a mistake only if it is not first in the queue.
+   */
   #turnOf({ id, threads }: Client["now"]): string {
     const woken = this.#state.woken.get(id);
     if (woken !== undefined) return woken;
@@ -439,7 +441,7 @@ export class LabFold implements PartFold<LabView> {
     return from !== null && this.#servers.has(from) && this.#state.clients.has(to);
   }
 
-  /** One more between a client and a server. */
+  /** Counts a message between a client and a server. */
   #counts(): void {
     this.#state.messages += 1;
     this.#changed = true;

@@ -1,9 +1,9 @@
-/** How much time a real hold had left, as it went on. */
+/** Records the lease history of a hold: each renewal, and how the hold ended. */
 import type { Micros } from "../../base/units.ts";
 import type { Gone, Place } from "../../systems/contract/oracle.ts";
 import { type Hold, LEASES_SHOWN } from "../../trace/lab-view.ts";
 
-/** The same hold, if it ends when it did before. */
+/** Returns the same object if the expiry time has not changed. */
 export function renewed(hold: Hold, { expiresAt, span }: Place, from: Micros): Hold {
   const { leases = [] } = hold;
   if (leases.at(-1)?.expiresAt === expiresAt) return hold;

@@ -1,4 +1,4 @@
-/** What became of the resource that a lock protects. */
+/** Folds the writes to the resource that a lock protects, and detects lost updates. */
 import type { Micros } from "../../base/units.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { TraceEvent } from "../../sim/events.ts";
@@ -10,11 +10,11 @@ export function newResource(fenced: boolean): ResourceView {
   return { id: RESOURCE, fenced, value: null, writer: null, greatest: null, writes: [], lostUpdates: 0, refused: 0 };
 }
 
-/** Who owns the lock, and since when each client has or had it. */
+/** The lock's owner and the tenure times that decide whether a write is a lost update. */
 export interface Tenures {
   /** According to the servers. */
   readonly owner: ProcessId | null;
-  /** When the writer's latest tenure began: at the servers' grant, or else when it assumed one. */
+  /** When the writer's latest tenure began: at the servers' grant, or else when the writer assumed that it had one. */
   readonly writer: Micros;
   /** The same for the latest tenure that has written. */
   readonly written: Micros;

@@ -1,4 +1,4 @@
-/** Which changes of a lab's picture are scenes of its run. */
+/** Derives the notes for the sandbox's list of scenes from changes in a lab's state. */
 import type { Micros } from "../../base/units.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { Hold, LabView, ResourceWrite } from "../../trace/lab-view.ts";
@@ -7,7 +7,7 @@ import type { Note } from "../../trace/view.ts";
 type Facts = Pick<LabView, "believed" | "held" | "overlaps" | "resource" | "primaries"> & { readonly at: Micros };
 type Told = readonly [what: string, who: ProcessId | null, event: number, figures?: Note["figures"]];
 
-/** @param runs whether a client does: one that crashed does not let go, it just believes nothing */
+/** @param runs whether a client is running. A crashed client stops believing without releasing the lock. */
 export function labScenes(before: Facts, changes: Partial<Facts>, runs: (id: ProcessId) => boolean): Note[] {
   const { believed, held, overlaps, resource, primaries } = changes;
   const told: Told[] = [];
@@ -38,7 +38,7 @@ function ended(before: readonly Hold[], after: readonly Hold[]): Hold[] {
     .filter(({ to }) => to !== null);
 }
 
-/** A hold that ends by itself, or behind its holder's back. */
+/** Notes for holds that expired, or that ended without the holder noticing. */
 function lost({ held, believed }: Facts, after: readonly Hold[]): Told[] {
   return ended(held, after).flatMap(({ client, expired, event, from }): Told[] => {
     const believes = believed.some((belief) => belief.client === client && belief.to === null);
@@ -58,7 +58,7 @@ function taken(before: Facts, belief: Hold | undefined, overlap: Facts["overlaps
   return [[hold?.to === null && hold.client === client ? "lock-taken" : "lock-believed", client, event, { token }]];
 }
 
-/** One that goes on writing is told of once. */
+/** Consecutive writes by one client with the same token and result produce one note. */
 function written(write: ResourceWrite, last: ResourceWrite | undefined): Told[] {
   const { client, event, taken: isTaken, lostUpdate, value, token, greatest } = write;
   if (last?.client === client && last.taken === isTaken && last.token === token) return [];

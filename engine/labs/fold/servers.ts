@@ -1,4 +1,4 @@
-/** The roles of servers that elect no leader, and who was primary when. */
+/** Tracks the roles of servers in a primary-replica system, and each primary's time span. */
 import type { Micros } from "../../base/units.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import { HOLDS_SHOWN, type PrimarySpan, type ServerView } from "../../trace/lab-view.ts";

@@ -1,4 +1,4 @@
-/** What the terminals beside a lab have printed. */
+/** Keeps the latest output of a lab's terminals. */
 import type { ProcessId } from "../../sim/command.ts";
 import type { Printed } from "../../systems/contract/terminal.ts";
 import type { LabView } from "../../trace/lab-view.ts";

@@ -1,15 +1,16 @@
 /**
- * A variant as a unified diff. Unlike `patch` and the libraries, this reads no line numbers or counts: a hunk goes where
- * its old lines stand. So a diff can be edited by hand, and outlives changes elsewhere in the file.
+ * Parses and applies the unified diffs that define listing variants. Unlike `patch` and the libraries, it ignores line
+ * numbers and counts and places a hunk where its old lines match. A diff can therefore be edited by hand, and survives
+ * changes elsewhere in the file.
  */
 export interface FileDiff {
   /** The path after `---`. */
   readonly from: string;
-  /** The lines of each, with their signs. */
+  /** The lines of each hunk, with their leading space, + or -. */
   readonly hunks: readonly (readonly string[])[];
 }
 
-/** What stands before the first `---` is for the reader. */
+/** Text before the first `---` is a comment. */
 export function parseDiff(text: string): readonly FileDiff[] {
   const [, ...files] = text.replaceAll(/^diff .*\n/gmu, "").split(/^--- /mu);
   return files.map((file) => {
@@ -19,8 +20,8 @@ export function parseDiff(text: string): readonly FileDiff[] {
 }
 
 /**
- * @param name of the diff, for the error
- * @throws unless each hunk fits in exactly one place
+ * @param name the diff's name, for error messages
+ * @throws unless each hunk matches in exactly one place
  */
 export function applyDiff(source: string, { from, hunks }: FileDiff, name: string): string {
   const lines = source.split("\n");

@@ -1,21 +1,22 @@
 /**
- * What the page shows of a listing's file. A mark is a comment that begins with `@`: at the end of a line it names the
- * line's steps and `!notes`; `[show]` and `[hide]`, each on a line of its own, keep imports and frame off the page.
+ * Extracts the displayed lines of a code listing. A mark is a comment that begins with `@`. At the end of a line it
+ * names the line's program steps and `!notes`. `[show]` and `[hide]`, each on a line of its own, exclude imports and
+ * boilerplate.
  *
  * @see docs/listings.md
  */
 export interface MarkedLine {
   readonly text: string;
-  /** None for a comment or a brace. */
+  /** The program steps that the line implements. Empty for a comment or a brace. */
   readonly steps: readonly string[];
-  /** What is wrong with the line, or was mended in it: the page has a sentence for each, `lab.note.<name>`. */
+  /** The line's bugs or fixes. Each has a UI string, `lab.note.<name>`. */
   readonly notes: readonly string[];
 }
 
-/** Formatters put a blank after `//`, so one may stand there. */
+/** Formatters put a space after `//`, so one is allowed. */
 const MARK = /(?:^|\s)(?:\/\/|#) ?@ (.*)$/u;
 
-/** A file without `[show]` is shown from its first line. A part loses as much indentation as its `[show]` has. */
+/** A file without `[show]` is shown from its first line. Each part is dedented by the indentation of its `[show]`. */
 export function shownLines(source: string): readonly MarkedLine[] {
   const lines = source.trimEnd().split("\n");
   const shown: MarkedLine[] = [];

@@ -1,6 +1,6 @@
 /**
- * The listings of the lock programs, made of the files under `locks/NAME/listings/`. Whoever asks brings the files: the
- * page has them from its bundler, the compilers from the disk, and a worker never has them.
+ * Builds the code listings of the lock programs from the files under `locks/NAME/listings/`. The caller supplies the
+ * files: the page gets them from the bundler and the compile checks from disk. Workers never load them.
  *
  * @see docs/listings.md
  */
@@ -18,11 +18,11 @@ export const FILE_NAMES: Readonly<Record<ListingLanguage, string>> = {
   cli: "listing.sh",
 };
 
-/** Texts by their paths. */
+/** File contents by path. */
 export type ListingFiles = Readonly<Record<string, string>>;
 
 export interface ListingLine extends MarkedLine {
-  /** The variant that this one is compared with has no such line. */
+  /** True if the variant named in `against` lacks this line. */
   readonly differs: boolean;
 }
 
@@ -30,20 +30,20 @@ export interface ListingLine extends MarkedLine {
 interface Entry {
   readonly variant: string;
   readonly against?: string;
-  /** Those in which people write this lock; left out: all. */
+  /** The languages in which this lock is used in practice. Default: all. */
   readonly languages?: readonly ListingLanguage[];
-  /** Those whose library takes minutes to build: only the lock's live comparison compiles them. */
+  /** Languages whose library takes minutes to build. Only the lock's live conformance run compiles them. */
   readonly heavy?: readonly ListingLanguage[];
 }
 
 export interface Variant extends Entry {
-  /** The path of its `listings`. */
+  /** The path of the lock's `listings` folder. */
   readonly folder: string;
 }
 
 const INDEX = "/programs.json";
 
-/** By the program's id. */
+/** The listing variants, by program id. */
 export function variantsIn(files: ListingFiles): ReadonlyMap<string, Variant> {
   const variants = new Map<string, Variant>();
   for (const [path, text] of Object.entries(files)) {
@@ -60,7 +60,7 @@ export function languagesOf(variant: Variant | undefined): readonly ListingLangu
   return variant?.languages ?? LANGUAGES;
 }
 
-/** The whole file: the variant's own, or what its diff makes of another variant's. */
+/** The full source: the variant's own file, or another variant's file with this variant's diff applied. */
 export function sourceOf(files: ListingFiles, { folder, variant }: Variant, language: ListingLanguage): string {
   const name = FILE_NAMES[language];
   const read = (path: string) => files[`${folder}/${path}`]?.replaceAll("\r\n", "\n");
@@ -76,7 +76,7 @@ export function sourceOf(files: ListingFiles, { folder, variant }: Variant, lang
   return resolve(variant, []);
 }
 
-/** Empty when the program has none. */
+/** Empty if the program has no listing in this language. */
 export function listingIn(files: ListingFiles, program: string, language: ListingLanguage): readonly ListingLine[] {
   const found = variantsIn(files).get(program);
   if (found === undefined || !languagesOf(found).includes(language)) return [];

@@ -1,4 +1,4 @@
-/** What programs on etcd have in common: calls that are given up after a while, leases and their renewal. */
+/** Steps shared by the etcd programs: calls with a timeout, and granting, renewing and revoking leases. */
 import { type Micros, SECOND } from "../../base/units.ts";
 import type { LeaseId } from "../../systems/etcd/core/api/ids.ts";
 import type { ResponseHeader } from "../../systems/etcd/core/api/messages.ts";
@@ -35,7 +35,7 @@ interface Beating {
   readonly beats: Micros;
 }
 
-/** From one renewal to the next: one that comes late puts off those after it. */
+/** Sleeps until the next renewal. A late renewal delays all later ones. */
 export function beatSleep<L extends Beating>(): Step<L, EtcdRequest> {
   return {
     act: (l) => ({ do: "sleep", until: l.beats + l.params.beatEvery }),

@@ -1,4 +1,4 @@
-/** What programs on PostgreSQL share: a query as a step, and the life of a lock that a session holds. */
+/** Steps shared by the PostgreSQL programs: queries, and the life cycle of a session-held lock. */
 import { type Micros, MS, SECOND } from "../../base/units.ts";
 import { type Answer, resultIn, type TextRow } from "../../systems/postgres/core/protocol.ts";
 import type { PostgresRequest } from "../../systems/postgres/driver.ts";
@@ -18,7 +18,7 @@ import { believing, NO_WORK, type WorkLocals, workSteps } from "./work.ts";
 
 export interface SqlLocals extends WorkLocals {
   readonly identity: string;
-  /** No later than when its present query went out. */
+  /** A lower bound on the time at which the current query was sent. */
   readonly sentAt: Micros;
   /** The last error or warning. */
   readonly told: string | null;
@@ -29,7 +29,7 @@ export type SqlProgram = Program<SqlLocals, PostgresRequest>;
 
 const QUERY_TIMEOUT: Micros = 3 * SECOND;
 
-/** Its application_name. */
+/** The client's application_name. */
 export const nameFor = (here: Here): string => `${here.self}/${hexId(here).slice(0, 4)}`;
 export const ttlMs = ({ ttl }: LockParams): number => Math.ceil(ttl / MS);
 
@@ -47,17 +47,17 @@ export const SQL_PROGRAM = {
   gaveUp: "close",
 } as const satisfies Partial<SqlProgram>;
 
-/** The first of a session. It waits as long as it takes, as client libraries do unless told otherwise. */
+/** The first query of a session. It has no timeout, which is the default in client libraries. */
 export function connecting(name: string, sql: string, direct = false): Act<PostgresRequest> {
   return { do: "call", request: { sql, login: { name, direct } } };
 }
 
-/** It fails when the session has ended. */
+/** A query in the current session. It fails if the session has ended. */
 export function inSession(sql: string, timeout: Micros | null = null): Act<PostgresRequest> {
   return { do: "call", request: { sql }, timeout };
 }
 
-/** For what any session can do. */
+/** A query that can run in any session, reconnecting if necessary. */
 export function anySession(name: string, sql: string): Act<PostgresRequest> {
   return { do: "call", request: { sql, login: { name, direct: false } }, timeout: QUERY_TIMEOUT };
 }
@@ -73,7 +73,7 @@ export function noted({ told }: SqlLocals, got: Got, { mono }: Here): Partial<Sq
 
 type Next = (locals: SqlLocals, row: TextRow | undefined, here: Here) => Turn<SqlLocals> | null;
 
-/** A step on the way to the lock. After an error, or when `next` gives null, it goes to `again`. */
+/** A step in acquiring the lock. It jumps to `again` after an error, or if `next` returns null. */
 export function asking(act: SqlStep["act"], next: Next): SqlStep {
   return {
     act,
@@ -91,7 +91,9 @@ export function holding({ params }: SqlLocals, here: Here): Turn<SqlLocals> {
   return { to: "work", set: believing(here, params, null) as Partial<SqlLocals> };
 }
 
-/** With a token, a deadline and a heartbeat. Null if the answer took so long that the hold may be over. */
+/**
+ * Starts the work with a token, deadline and heartbeat. Null if the response came so late that the lock may be gone.
+ */
 export function holdingFor({ params, sentAt }: SqlLocals, token: string | null, here: Here): Turn<SqlLocals> | null {
   const deadline = sentAt + params.ttl;
   if (deadline <= here.mono) return null;
@@ -111,7 +113,7 @@ export function sleeping(span: "retry" | "beatEvery", to: Label): SqlStep {
 
 export const closing = (): Act<PostgresRequest> => ({ do: "call", request: { close: true } });
 
-/** From the work to the end. */
+/** The steps after the lock is acquired: work, release, and close the session. */
 export function holdingSteps(release: SqlStep["act"]): Readonly<Record<Label, SqlStep>> {
   return {
     ...workSteps<SqlLocals, PostgresRequest>({ done: "release", lost: "close" }),
@@ -127,12 +129,12 @@ export function holdingSteps(release: SqlStep["act"]): Readonly<Record<Label, Sq
   };
 }
 
-/** A new session is the one sure way to hold nothing. */
+/** Retries in a new session, which is the only sure way to hold no lock. */
 export function startingOver(first: Label): Readonly<Record<Label, SqlStep>> {
   return { again: { act: closing, then: () => ({ to: "pause" }) }, pause: sleeping("retry", first) };
 }
 
-/** @param needsSession whether an error means that the lock is gone; an answer without a row always does */
+/** @param needsSession whether an error means that the lock is lost. An empty result always does. */
 export function heartbeatSteps(beat: SqlStep["act"], needsSession: boolean): Readonly<Record<Label, SqlStep>> {
   return {
     "beat-sleep": sleeping("beatEvery", "beat"),

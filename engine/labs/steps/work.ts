@@ -1,4 +1,4 @@
-/** What every lock is for: the steps between believing that one holds it and giving it back. */
+/** The critical section shared by all lock programs: the steps between acquiring the lock and releasing it. */
 import type { Micros } from "../../base/units.ts";
 import type { CommonLocals, Here, LockParams, Step, Turn } from "../program.ts";
 
@@ -7,7 +7,7 @@ export interface WorkLocals extends CommonLocals {
   readonly workUntil: Micros;
   readonly believesSince: Micros;
   readonly written: number;
-  /** How often it has held the lock. */
+  /** The number of times that the client has completed its work under the lock. */
   readonly held: number;
   /** The last write was refused. */
   readonly refused: boolean;
@@ -15,7 +15,7 @@ export interface WorkLocals extends CommonLocals {
 
 export const NO_WORK = { workUntil: 0, believesSince: 0, written: 0, held: 0, refused: false };
 
-/** Into the work: what changes when it believes. */
+/** The changes to the locals when the client starts to believe that it holds the lock. */
 export function believing({ mono }: Here, params: LockParams, token: string | null): Partial<WorkLocals> {
   return {
     state: "working",
@@ -34,12 +34,12 @@ function nextWrite({ params, written, believesSince }: WorkLocals): Micros {
 }
 
 interface Ways {
-  /** Where it goes when its work is done, and when it finds that its hold is over. */
+  /** `done` is the step after the work is finished. `lost` is the step after the client finds its deadline passed. */
   readonly done: string;
   readonly lost: string;
 }
 
-/** `work`, `check`, `write`: the mended programs look at their own deadline before each write. */
+/** The steps `work`, `check` and `write`. With `ownDeadline`, the client checks its deadline before each write. */
 export function workSteps<L extends WorkLocals, Request>({
   done,
   lost,
@@ -57,7 +57,7 @@ export function workSteps<L extends WorkLocals, Request>({
         if (isOver(l, here)) return gone;
         if (nextWrite(l) <= here.mono) return { to: "check" };
         if (here.mono < l.workUntil) return { to: "work" };
-        // Its work is done: whether or not the servers come to hear of it, it makes no more use of the lock.
+        // The work is done. The client stops using the lock, whether or not its release reaches the servers.
         return { to: done, set: { held: l.held + 1, believes: false, state: "releasing" } as Partial<L> };
       },
     },

@@ -1,4 +1,4 @@
-/** What somebody asks at a terminal, at its moments. */
+/** Helpers for story clients that send timed requests from a terminal, as an operator would. */
 import type { LabClientSpec } from "../config.ts";
 import type { HandOrder } from "../program.ts";
 import { seconds, who } from "./parts.ts";
@@ -12,11 +12,11 @@ export function redisCli(when: number, line: string): HandOrder {
   return { at: seconds(when), request: { args: line.split(" ") } };
 }
 
-/** Somebody at etcdctl, from the start of the story. */
+/** An etcdctl client that starts with the story. */
 export function hand(orders: readonly HandOrder[], server?: number): LabClientSpec {
   return who(0, { orders, lock: "by hand" }, { program: "etcd-by-hand", ...(server === undefined ? {} : { server }) });
 }
 
-/** Lease 4660 is 0x1234: with a lease of one's own choice one knows the key. */
+/** 4660 is 0x1234. Choosing the lease id makes the lock key predictable. */
 export const LEASE = "4660";
 export const LOCK = { name: "q", lease: LEASE };

@@ -1,4 +1,4 @@
-/** What lock stories are made of: who takes part, what is done when, and labs with the figures that most of them have. */
+/** Building blocks for lock stories: process ids, timed steps, and lab configurations with common defaults. */
 import { MS, SECOND } from "../../base/units.ts";
 import type { Command, ProcessId } from "../../sim/command.ts";
 import { DEFAULT_PARAMS, type LabClientSpec, type LabConfig, STEP_TIME, WARM_UP } from "../config.ts";
@@ -18,7 +18,7 @@ export const SERVERS: readonly ProcessId[] = [N1, N2, N3];
 /** A seed with which n1 wins the first election of three members. */
 export const LEADER_IS_N1 = 5;
 export { STEP_TIME, WARM_UP } from "../config.ts";
-/** Work that goes on while the story happens. */
+/** Work that lasts for most of a story. */
 export const LONG = { work: 40 * SECOND };
 
 export function seconds(s: number): number {
@@ -37,7 +37,7 @@ export function at(when: number, command: Command): StoryStep {
   return doing(when, { do: "command", command });
 }
 
-/** From 2 to 45 client A reaches server n1 alone, and all others reach each other. */
+/** From 2 s to 45 s, client A and server n1 are partitioned from the other processes. */
 export const A_WITH_N1_ALONE: readonly StoryStep[] = [
   at(2, {
     type: "partition",
@@ -53,7 +53,7 @@ export function doing(when: number, deed: StoryAction): StoryStep {
   return { when: { at: when }, deed };
 }
 
-/** Just before the client's program runs this step, for the first time from an instant on. */
+/** Crashes or pauses the client just before it first runs this step at or after `from`. */
 export function before(step: string, client: ProcessId, from: number, type: "crash" | "pause"): StoryStep {
   return { when: { step, client, from }, deed: { do: "command", command: { type, process: client } } };
 }
@@ -80,7 +80,7 @@ export function labOf(
   };
 }
 
-/** A lock's own program, by what articles publish or as it was mended. */
+/** A lab of the etcd fair lock, with the program as published in articles or the fixed one (`mended`). */
 export function fairLab(
   variant: "published" | "mended",
   clients: readonly LabClientSpec[],
@@ -89,7 +89,7 @@ export function fairLab(
   return labOf("etcd-fair", variant, clients, { ownDeadline: variant === "mended" }, { lock: "/lock/mylock", ...more });
 }
 
-/** Clients that try again each 200 ms and do not renew, before a fence. */
+/** A Redis lab with a fenced resource, whose clients retry every 200 ms and do not renew. */
 export function redisLab(
   system: LabConfig["system"],
   variant: string,

@@ -1,4 +1,4 @@
-/** Plots that several locks tell, each with its own program and figures. */
+/** Story templates that several locks share, each with its own program and parameters. */
 import { MS, SECOND } from "../../base/units.ts";
 import { NO_LEASE } from "../../systems/etcd/core/api/ids.ts";
 import type { LabClientSpec, LabConfig } from "../config.ts";
@@ -9,11 +9,11 @@ import { A, A_WITH_N1_ALONE, at, B, before, C, doing, labOf, LEADER_IS_N1, LONG,
 
 export const lostAnswer = (words: string) => doing(0, { do: "lose", message: { from: A, words, answer: true } });
 
-/** A program with its figures; its name ends the ids of its stories. */
+/** A program and its parameters. `name` is the suffix of its story ids. */
 interface Cast {
   readonly name: string;
   readonly lab: (clients: readonly LabClientSpec[], more?: Partial<LabConfig>) => LabConfig;
-  /** What one of its renewals is called on the way. */
+  /** The name of its renewal request, for `MessageMatch.words`. */
   readonly renewal: string;
 }
 
@@ -26,7 +26,7 @@ export function castOf(
   return { name, renewal, lab: (clients, more = {}) => labOf(kind, variant, clients, params, more) };
 }
 
-/** Nobody has noticed anything: B has it when A is done. */
+/** The fault has no visible effect: B gets the lock when A is done. */
 const NOTHING: LabStory["expect"] = [
   { says: "stops", client: A, within: [40, 40.3] },
   { says: "believes", client: B, within: [40, 41.4] },
@@ -38,7 +38,7 @@ function harmless({ name, lab }: Cast, what: string, steps: readonly StoryStep[]
   return { id: `${what}-${name}`, lab: lab([who(0, LONG), who(1)]), seed: 2, steps, endsAt: 48, expect };
 }
 
-/** A has looked at its deadline, and is paused until 20 just before its write. */
+/** A checks its deadline, then is paused just before its write until 20 s. */
 export function holderPauses({ name, lab }: Cast, taken: readonly [number, number]): LabStory {
   const clients = [who(0, { ...LONG, writes: [1_900 * MS], ownDeadline: true }), who(1, LONG)];
   return {
@@ -57,7 +57,7 @@ export function holderPauses({ name, lab }: Cast, taken: readonly [number, numbe
   };
 }
 
-/** From 2 to 45 A sees only n1, which led. Its own deadline is that of its last renewal there. */
+/** From 2 s to 45 s, A reaches only n1, the old leader. Its deadline runs from its last renewal there. */
 export function holderCutOff(
   { name, lab }: Cast,
   stops: readonly [number, number],
@@ -98,11 +98,11 @@ interface Ending {
   readonly variant: string;
   readonly servers: number;
   readonly params: Partial<LockParams>;
-  /** How much later than the end another may come to know. */
+  /** The extra seconds that a polling waiter may need to notice the release. */
   readonly poll: number;
 }
 
-/** An orderly end frees the lock at once. */
+/** A clean release frees the lock at once. */
 export function holderEnds({ name, system, variant, servers, params, poll }: Ending): LabStory {
   return {
     id: `holder-ends-${name}`,
@@ -119,7 +119,7 @@ export function holderEnds({ name, system, variant, servers, params, poll }: End
   };
 }
 
-/** Power is gone from 9 to 10. */
+/** All servers are down from 9 s to 10 s. */
 export function powerCut({ servers }: LabConfig): readonly StoryStep[] {
   const all = SERVERS.slice(0, servers);
   return [
@@ -128,7 +128,7 @@ export function powerCut({ servers }: LabConfig): readonly StoryStep[] {
   ];
 }
 
-/** The lock is still there, and nobody has noticed but by a call that took longer. */
+/** The lock survives the outage. Clients notice only a slow call. */
 export function outlivesPowerCut(id: string, lab: LabConfig): LabStory {
   return {
     id,

@@ -1,4 +1,4 @@
-/** What the cases of the locks on PostgreSQL are made of. */
+/** Building blocks for the cases of the PostgreSQL locks. */
 import { present } from "../../base/assert.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { PostgresOptions } from "../../systems/postgres/about.ts";
@@ -9,7 +9,7 @@ import { A, at, B, before, labOf, LONG, N1, seconds, who } from "./parts.ts";
 
 type More = PostgresOptions & { readonly servers?: number; readonly fenced?: boolean };
 
-/** With the figures of a new lab of that program, on one server unless said. */
+/** A lab with the program's default parameters. Default: one server. */
 export function sqlLab(
   program: string,
   clients: readonly LabClientSpec[],
@@ -29,7 +29,7 @@ export function sqlCase(
   return { id, lab, seed: 1, steps, endsAt, expect };
 }
 
-/** Somebody at a terminal: what is typed, and at which second. */
+/** A psql client that types each statement at the given second. */
 export function psql(...typed: readonly (readonly [at: number, sql: string])[]): LabClientSpec {
   const orders = typed.map(([when, sql]) => ({ at: seconds(when), request: { sql } }));
   return who(0, { orders }, { program: "postgres-by-hand" });
@@ -44,7 +44,7 @@ export const A_HOLDS_B_WAITS = [who(0, LONG), who(1, LONG)];
 export const A_WRITES_LATE = [who(0, { ...LONG, writes: [seconds(1.9)] }), who(1, LONG)];
 export const A_PAUSES = [before("write", A, 1.5, "pause"), at(20, { type: "resume", process: A })];
 
-/** The pause, before an open resource and a fenced one. */
+/** The paused-holder case, without and with fencing. */
 export function pauseCases(lock: string, why: string): LabStory[] {
   return [false, true].map((fenced) =>
     sqlCase(
@@ -61,7 +61,7 @@ export function pauseCases(lock: string, why: string): LabStory[] {
   );
 }
 
-/** What becomes of any lock that a session holds when its client dies, or its server. */
+/** The cases for any session-held lock: the client crashes, the primary fails over, and the server restarts. */
 export function sessionCases(lock: string): LabStory[] {
   const lab = (servers: number) => sqlLab(`${lock}-published`, A_HOLDS_B_WAITS, { servers, synchronous: servers > 1 });
   return [

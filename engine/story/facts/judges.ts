@@ -1,3 +1,4 @@
+/** The type of the tables that evaluate story facts. */
 import type { Micros } from "../../base/units.ts";
 import type { Replay } from "../replay.ts";
 

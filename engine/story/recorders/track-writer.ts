@@ -1,3 +1,4 @@
+/** Builds a replay's tracks, storing only changes. */
 import { isEqual } from "../../base/share.ts";
 import type { Micros } from "../../base/units.ts";
 

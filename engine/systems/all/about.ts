@@ -1,6 +1,6 @@
 /**
- * The list of systems. The files beside this one gather what runs, what is shown and what is said of them: apart, so that a
- * worker carries no words and a form no servers.
+ * The registry of simulated systems. Their runtime code and view types are listed in separate files in this folder, so
+ * that a worker does not bundle UI strings and a form does not bundle servers.
  */
 import { ABOUT_ETCD } from "../etcd/about.ts";
 import { ABOUT_KUBERNETES } from "../kubernetes/about.ts";
@@ -8,11 +8,11 @@ import { ABOUT_POSTGRES } from "../postgres/about.ts";
 import { ABOUT_REDIS } from "../redis/about.ts";
 import { ABOUT_ZOOKEEPER } from "../zookeeper/about.ts";
 
-/** Those that a run can be about. */
+/** The systems that can run as a standalone cluster. */
 export const SYSTEM_NAMES = ["register", "etcd"] as const;
 export type SystemName = (typeof SYSTEM_NAMES)[number];
 
-/** Those that locks can be kept on. */
+/** The systems that can back a lock lab. */
 export const SERVERS_OF = {
   etcd: ABOUT_ETCD,
   zookeeper: ABOUT_ZOOKEEPER,

@@ -1,4 +1,4 @@
-/** What runs of each system that `about.ts` lists. */
+/** The runtime implementation of each system listed in `about.ts`. */
 import type { MachineCheck } from "../../check/checks.ts";
 import type { ClusterSystem, LockSystem } from "../contract/system.ts";
 import { checkStore } from "../etcd/invariants.ts";

@@ -1,4 +1,4 @@
-/** The parts of the view, for the page. */
+/** The system-specific parts of the view, as types for the page. */
 import type { PartId } from "../../trace/part.ts";
 
 export type * from "../etcd/view.ts";

@@ -1,4 +1,4 @@
-/** What follows from a cluster's config, whatever its members run. */
+/** Values derived from a cluster's configuration that are the same for every system. */
 import type { Micros } from "../../base/units.ts";
 import type { NodeId } from "../../raft/types.ts";
 import type { ReplicaConfig } from "../../replica/replica.ts";
@@ -7,10 +7,10 @@ import type { ProcessSpec } from "../../sim/process.ts";
 import type { WorldConfig } from "../../sim/world.ts";
 import { type ClusterConfig, TIMINGS } from "./config.ts";
 
-/** etcd's 10,000 and 5,000 are for a server; a page shows compaction sooner. */
+/** etcd's defaults (10,000, with 5,000 kept) suit a server. A lower value lets the user see compaction sooner. */
 const SNAPSHOT_ENTRIES = 1_000;
 
-/** All machines that there can be: those that a run does not start with can be spawned later. */
+/** All possible members. Those that a run does not start with can be spawned later. */
 export const MEMBER_IDS: readonly ProcessId[] = processIds("n", MEMBERS_MAX);
 
 export function memberIds(config: ClusterConfig): readonly ProcessId[] {
@@ -21,7 +21,7 @@ export function clientIds(config: ClusterConfig): ProcessId[] {
   return processIds("c", config.clients);
 }
 
-/** How long a client waits for an answer: time for two elections, as etcd's 7 s are for its timing. */
+/** A client's request timeout: enough for two elections, like etcd's 7 s with its default timing. */
 export function clientTimeout(config: ClusterConfig): Micros {
   const { tick, electionTicks, electionSpreadTicks } = TIMINGS[config.timing];
   return 4 * (electionTicks + electionSpreadTicks) * tick;

@@ -1,4 +1,4 @@
-/** What a system is told of the run that it takes part in. */
+/** The configuration that a run passes to a system, and the metadata that a system declares. */
 import { type Micros, MS } from "../../base/units.ts";
 import type { RuleName } from "../../check/violation.ts";
 import type { DiskQuality, LinkQuality, ProcessId } from "../../sim/command.ts";
@@ -14,7 +14,10 @@ export interface Timing {
   readonly heartbeatTicks: number;
 }
 
-/** `paper`: Raft §9.3; `wide`: what many articles and RaftScope-like pages use; `etcd`: its defaults. */
+/**
+ * `paper` follows the Raft paper, §9.3. `wide` is common in articles and RaftScope-like pages. `etcd` is etcd's
+ * default.
+ */
 export type TimingProfile = "paper" | "wide" | "etcd";
 
 export const TIMINGS: Readonly<Record<TimingProfile, Timing>> = {
@@ -23,7 +26,7 @@ export const TIMINGS: Readonly<Record<TimingProfile, Timing>> = {
   etcd: { tick: 100 * MS, electionTicks: 10, electionSpreadTicks: 10, heartbeatTicks: 1 },
 };
 
-/** A system with options adds a field of its name, in its `about.ts`. */
+/** A system with options adds a field under its own name, by module augmentation in its `about.ts`. */
 export interface ClusterConfig {
   /** 1 to `MEMBERS_MAX`. Their ids are n1, n2, … */
   readonly members: number;
@@ -34,15 +37,15 @@ export interface ClusterConfig {
   readonly disk: DiskQuality;
   /** 0 to 3. Their ids are c1, c2, … */
   readonly clients: number;
-  /** A member takes a snapshot each time it has applied this many entries; 1,000 when left out. */
+  /** The number of applied entries between snapshots. Default: 1,000. */
   readonly snapshotEntries?: number;
 }
 
-/** How a lab's servers are set up. A system adds its own fields, in its `about.ts`. */
+/** The settings of a lab's servers. A system adds its own fields, by module augmentation in its `about.ts`. */
 export interface LabSetup {
-  /** One of its system's; the newest unless said, or told by the variant. */
+  /** One of the system's releases. Default: the variant's release, or else the newest. */
   readonly release?: string;
-  /** Of those that its `About` declares. */
+  /** Values for the server options that the system declares in its `about.ts`. */
   readonly options?: OptionValues;
 }
 
@@ -51,21 +54,21 @@ export interface LabServers {
   readonly cluster: ClusterConfig;
   readonly release: string;
   readonly setup: LabSetup;
-  /** They do not replicate each other. */
+  /** True if the servers do not replicate each other. */
   readonly independent: boolean;
-  /** What its lock needs to find there, and the names under which the clients lock. */
+  /** `prepared` are the statements that initialize the servers. `locks` are the lock names that the clients use. */
   readonly prepared: readonly string[];
   readonly locks: readonly string[];
 }
 
-/** What forms and links know of a system: plain data that imports nothing that runs. */
+/** A system's metadata, for forms and links. It is plain data and imports no runtime code. */
 export interface About {
   readonly name: string;
   /** The newest first. */
   readonly releases: readonly [string, ...string[]];
   /** The release that each value of the older `setup.compat` selects. */
   readonly compatReleases?: Readonly<Record<string, string>>;
-  /** Those fields of `LabSetup` that the form offers as switches. */
+  /** The `LabSetup` fields that the form shows as switches. */
   readonly switches: readonly (keyof LabSetup)[];
   readonly options?: Options;
   readonly console?: LabConsole;
@@ -73,7 +76,10 @@ export interface About {
   readonly raft?: { readonly unchecked: readonly RuleName[] };
 }
 
-/** Terminals that stand beside a lab: they take `console` commands, and emit `Printed`. Its words are `lab.console.<name>`. */
+/**
+ * A lab's interactive terminals. They accept `console` commands and emit `terminal-printed` events. The UI strings are
+ * under `lab.console.<name>`.
+ */
 export interface LabConsole {
   readonly name: string;
   readonly prompt: string;

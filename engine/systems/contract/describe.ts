@@ -1,12 +1,12 @@
-/** What travels, as a picture needs it: a kind for shape and colour, and a few named figures for the label. */
+/** Describes a message for display: a kind that selects its shape and colour, and named fields for its label. */
 import type { Flight, FlightKind } from "../../trace/view.ts";
 
 export type Described = Pick<Flight, "kind" | "term" | "entryTerms" | "entryCount" | "figures">;
 
-/** Tells what the service of some system sends: over a connection, or to another member. */
+/** Describes a system's application message, sent over a connection or to another member. */
 export type DescribeData = (data: unknown) => Described;
 
-/** One that carries no entries; of term 0 when it is of none. */
+/** Describes a message without log entries. Pass term 0 if it has no term. */
 export function plain(kind: FlightKind, term: number, figures: Described["figures"]): Described {
   return { kind, term, entryTerms: [], entryCount: 0, figures };
 }

@@ -1,9 +1,9 @@
-/** What a lab client needs of a system's client library: calls and watches by number, and what comes of them. */
+/** The interface between a lab client and a system's client library: numbered calls and watches, and their outcomes. */
 import type { Micros } from "../../base/units.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { Input, Stamp } from "../../sim/process.ts";
 
-/** Keeps the stamp of the input at hand: the world's own is another one at the next. */
+/** Copies the current input's clock readings, because the simulator reuses its own object for the next input. */
 export function keepStamp(kept: Stamp, { mono, wall, awake }: Stamp): void {
   kept.mono = mono;
   kept.wall = wall;
@@ -17,29 +17,29 @@ export type DriverOutcome =
 
 export interface DriverConfig {
   readonly servers: readonly ProcessId[];
-  /** How long a session asks to last in silence, where the library keeps one. */
+  /** The requested session timeout, if the library keeps a session. */
   readonly ttl: Micros;
-  /** What the program sets otherwise than the library comes. */
+  /** The program's overrides of the library's defaults. */
   readonly library: object;
 }
 
 export interface Driver {
-  /** @param timeout null: as long as it takes */
+  /** @param timeout null to wait indefinitely */
   call(request: object, timeout: Micros | null): number;
   watch(request: object): number;
   unwatch(watch: number): void;
-  /** Nothing more is said of it; it is carried out all the same. */
+  /** Discards the call's outcome. The call is still executed. */
   forget(ticket: number): void;
-  /** Nothing more is said of it, and what can still be taken back is. */
+  /** Discards the call's outcome, and aborts the call as far as the protocol allows. */
   cancel(ticket: number): void;
   on(input: Input, stamp: Stamp): readonly DriverOutcome[];
-  /** What came of things without another input. */
+  /** Returns the outcomes that became ready without new input. */
   take(): readonly DriverOutcome[];
-  /** When its timers end, in awake time. */
+  /** The deadlines of the library's timers, on the `awake` clock, which stops while the process is paused. */
   timers(): Micros[];
   checkpoint(): unknown;
   restore(checkpoint: unknown): void;
 }
 
-/** What comes of most inputs. */
+/** A shared empty result, because most inputs produce no outcome. */
 export const NO_OUTCOMES: readonly DriverOutcome[] = [];

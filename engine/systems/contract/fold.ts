@@ -1,4 +1,6 @@
-/** A fold over the trace beside the cluster's own: what of it changed goes to the page with each delta. */
+/**
+ * A fold over the trace that builds one system-specific part of the view. Its changes go to the page with each delta.
+ */
 import type { Micros } from "../../base/units.ts";
 import type { TraceEvent } from "../../sim/events.ts";
 import type { Meaning } from "../../sim/meaning.ts";
@@ -6,25 +8,25 @@ import type { PartChange, PartId, PartViews } from "../../trace/part.ts";
 import type { Note, NoteContent } from "../../trace/view.ts";
 
 export interface PartFold<Shown> {
-  /** @returns the note that the event is worth, if any */
+  /** @returns a note for the event log, or null */
   add(traced: TraceEvent): NoteContent | null;
-  /** Of the part that the run is about: whom it tells what changes the course of the run. */
+  /** Registers a listener for the key events of the run. Used for the run's main part only. */
   tellScenes?(listener: (scene: Note) => void): void;
-  /** The moment up to which it has seen everything. */
+  /** Advances the fold to time `at`. It has received every event up to then. */
   settle(at: Micros): void;
   /** What changed since the last call; null when nothing did. */
   delta(): PartChange<Shown> | null;
-  /** Everything, whatever was told before. */
+  /** The complete view, regardless of earlier deltas. */
   keyframe(): PartChange<Shown>;
-  /** Plain data, from which another one goes on. */
+  /** A plain-data checkpoint from which another fold can resume. */
   state(): unknown;
 }
 
 export type PartFolds = { readonly [Id in PartId]?: PartFold<PartViews[Id]> };
-/** Where other folds of the same run left off; empty at its start. */
+/** The checkpoints to resume from. Empty at the start of a run. */
 export type PartStates = { readonly [Id in PartId]?: unknown };
 
-/** Makes the notes that `meanings` lists, and no others. */
+/** Returns a note constructor that accepts only the names in `meanings`. */
 export function notesOf<Name extends string>(meanings: Readonly<Record<Name, Meaning>>) {
   return (what: Name, figures: NoteContent["figures"]): NoteContent => ({ what, means: meanings[what], figures });
 }

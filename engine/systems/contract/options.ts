@@ -1,12 +1,12 @@
 /**
- * What one lock, or one system's servers, can be told besides what all can. The form, links and the ranges follow from
- * the declaration; its words are `lab.option.<name>`.
+ * Declares the options that are specific to one lock or one system's servers. The form, the link parser and validation
+ * are driven by these declarations. The UI strings are `lab.option.<name>`, and `usual` is the default value.
  */
 
 export type Option =
   | { readonly kind: "switch"; readonly usual: boolean }
   | { readonly kind: "choice"; readonly of: readonly string[]; readonly usual: string }
-  /** A time is in microseconds. `step` is the form's: a story may say any whole number in the range. */
+  /** A time is in microseconds. `step` applies only to the form: a story may use any integer in the range. */
   | {
       readonly kind: "time" | "count";
       readonly min: number;
@@ -17,7 +17,7 @@ export type Option =
 
 export type Options = Readonly<Record<string, Option>>;
 export type OptionValue = Option["usual"];
-/** By name; what is left out is as usual. */
+/** Values by option name. Omitted options take their default. */
 export type OptionValues = Readonly<Record<string, OptionValue>>;
 
 export type Chosen<All extends Options> = {
@@ -37,7 +37,7 @@ export interface BadOption {
   readonly field: "option";
   readonly option: string;
   readonly value: OptionValue;
-  /** Null: there is none of that name. */
+  /** The allowed values as text, or null if no option has this name. */
   readonly may: string | null;
 }
 

@@ -1,13 +1,16 @@
-/** Who really holds a lock, read off what the servers say. Each system has its own way; a lock picks one in its `truth.ts`. */
+/**
+ * An oracle derives a lock's actual holder and queue from the servers' trace events, whatever the clients believe. Each
+ * system implements one, and each lock selects one in its `truth.ts`.
+ */
 import type { Micros } from "../../base/units.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { TraceEvent } from "../../sim/events.ts";
 import type { SessionView, VersionedRow } from "../../trace/lab-view.ts";
 
-/** One place in the queue, as the servers have it. */
+/** One entry in a lock's queue, according to the servers. */
 export interface Place {
   readonly identity: string;
-  /** By whose session or request it stands there, as the servers know, whatever its client knows of it; null: not known. */
+  /** The client whose session or request created the entry, even if that client is unaware of it. Null if unknown. */
   readonly owner: ProcessId | null;
   readonly order: number | null;
   readonly expiresAt: Micros | null;
@@ -15,7 +18,7 @@ export interface Place {
   readonly span: Micros | null;
 }
 
-/** Why an identity is in no queue any more. */
+/** Why an identity is no longer in the queue. */
 export type Gone =
   | "deleted"
   | "lease-ended"
@@ -27,33 +30,33 @@ export type Gone =
   | "same-session";
 
 export interface Oracle {
-  /** @returns whether the queue may be another one now */
+  /** @returns whether the queue may have changed */
   add(traced: TraceEvent): boolean;
-  /** In order; the first really holds. */
+  /** The queue in order. The first entry is the holder. */
   queue(now: Micros): readonly Place[];
-  /** When the queue changes by itself; null: it does not. */
+  /** When the queue will change through expiry alone, or null. */
   endsAt(now: Micros): Micros | null;
   /** Engine 8 ignored `endsAt` here, and ended a hold only when the server deleted the key. */
   readonly deletesLazily?: boolean;
   whyGone(identity: string): Gone | null;
-  /** Where servers can differ on it: whose the lock is by each that has it. */
+  /** For systems whose servers can disagree: the holder according to each server that has the lock. */
   copies?(): Readonly<Record<ProcessId, ProcessId>>;
-  /** Where a version takes the place of a lock. */
+  /** For labs that use a version check instead of a lock: the current row. */
   row?(): VersionedRow;
-  /** Where a session holds the lock, and a pool may pass that session on. */
+  /** For session-held locks: the sessions, which a connection pool may pass between clients. */
   sessions?(): readonly SessionView[];
   state(): unknown;
   restore(state: unknown): void;
 }
 
-/** A lease or a session, as its leader counts it. */
+/** A lease's or session's countdown on the leader. */
 export interface Counted {
   readonly at: Micros;
   readonly expiresAt: Micros;
   readonly span: Micros;
 }
 
-/** Connections are named by who opened them. */
+/** The client that opened a connection. A connection's name begins with that client's id. */
 export function clientOf(connection: string): ProcessId {
   return connection.slice(0, connection.indexOf("/")) as ProcessId;
 }

@@ -1,4 +1,4 @@
-/** What a system declares in its `system.ts`. Whoever stands above asks this, and names no system. */
+/** The interface that each system implements in its `system.ts`. Higher layers use it and name no concrete system. */
 import type { Micros } from "../../base/units.ts";
 import type { AnyEvent, TraceEvent } from "../../sim/events.ts";
 import type { Env, ProcessSpec } from "../../sim/process.ts";
@@ -11,54 +11,54 @@ import type { PartFolds, PartStates } from "./fold.ts";
 import type { Terminal } from "./terminal.ts";
 
 export interface System {
-  /** What its processes run. */
+  /** The programs that the system's processes run. */
   readonly programs: readonly ProcessProgram[];
-  /** Its messages, as the stage shows them. */
+  /** Describes the system's messages for display. */
   readonly describe: DescribeData;
-  /** By which a story picks a message. */
+  /** Identifies the call that a message belongs to, so that a story can select it. */
   readonly callIn: (data: unknown) => CallNamed;
-  /** What its panels show, folded from the trace. */
+  /** The folds that build the system's panels from the trace. */
   readonly folds?: (config: ClusterConfig, saved: PartStates) => PartFolds;
 }
 
-/** One that a run can be about. */
+/** A system that can run as a standalone cluster. */
 export interface ClusterSystem extends System {
-  /** All machines, also those that can be switched on later, and the clients. */
+  /** The clients and all members, including those that can be spawned later. */
   readonly cluster: (config: ClusterConfig) => readonly ProcessSpec[];
   /** What this event does to a lease, for the space-time diagram. */
   readonly leaseIn?: (event: AnyEvent) => LeaseNews | null;
-  /** The name that a client goes by from this event on, for its lane. */
+  /** The client's display name from this event on, for its lane. */
   readonly nameIn?: (event: AnyEvent) => string | null;
 }
 
-/** A lease is counted anew and has so much `left`, or it is over. */
+/** A lease was granted or renewed and has `left` to run, or it has ended. */
 export type LeaseNews = { readonly name: string } & ({ readonly left: Micros } | { readonly expired: boolean });
 
-/** One that locks can be kept on. */
+/** A system that can back a lock lab. */
 export interface LockSystem extends System {
-  /** With whatever stands beside them. */
+  /** The servers, including auxiliary processes such as a sentinel or terminals. */
   readonly servers: (wanted: LabServers) => readonly ProcessSpec[];
-  /** Whether any server will do for a client. If not, it is given all of them, in their order. */
+  /** Whether a client can use any server. If not, it is given all servers in their fixed order. */
   readonly anyServer: boolean;
   readonly driver: (config: DriverConfig, env: Env) => Driver;
   readonly terminal: Terminal;
-  /** Where no leader is elected: the role that a server takes with this event, if it takes one. */
+  /** For primary-replica systems: the role that a server takes with this event, or null. */
   readonly roleIn?: (event: AnyEvent) => ServerView["role"] | null;
-  /** Where there are leases. */
+  /** Present if the system has leases. */
   readonly leases?: () => LeaseFacts;
 }
 
 export interface CallNamed {
   /** A method, a command, or the kind of a frame. */
   readonly name: string;
-  /** The same in a question and its answer; null in what is neither. */
+  /** Equal for a request and its response. Null for any other message. */
   readonly number: number | null;
 }
 
-/** What a story may expect of leases. */
+/** The lease history that story expectations can check. */
 export interface LeaseFacts {
   add(traced: TraceEvent): void;
   countAt(at: Micros): number;
-  /** What a leader that took over gave each lease besides its TTL. */
+  /** The extension beyond its TTL that a new leader gave each lease. */
   readonly extended: readonly Micros[];
 }

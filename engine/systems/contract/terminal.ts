@@ -1,13 +1,15 @@
-/** What somebody asks by hand, as it comes from a story or a link, and what they are answered. */
+/** The interface for manual requests to a system. They come as untyped data from a story or a link. */
 
 export type Given = Readonly<Record<string, unknown>>;
 
 export interface Terminal {
-  /** Made whole and typed, as a client library would. What none could send is refused with the field that is wrong. */
+  /**
+   * Validates a request and fills in defaults, as a client library would. Throws an error that names an invalid field.
+   */
   readonly order: (given: Given) => object;
-  /** What came back, as the system's own terminal would have it in a line. */
+  /** Formats a response as one line, in the style of the system's own CLI. */
   readonly inOneLine: (body: object) => string;
-  /** Where answers tell the store's revision. */
+  /** Extracts the store's revision, if the system's responses have one. */
   readonly revisionIn?: (body: object) => number | null;
 }
 
@@ -22,9 +24,9 @@ export function isRecord(value: unknown): value is Given {
 export interface Printed {
   readonly type: "terminal-printed";
   readonly text: string;
-  /** Of what was typed. */
+  /** True if the text is an echo of the user's input. */
   readonly isEcho: boolean;
-  /** From now on; null while it waits for an answer. */
+  /** The new prompt, or null while the terminal waits for a response. */
   readonly prompt: string | null;
 }
 

@@ -1,31 +1,31 @@
-/** What forms and links know of etcd. */
+/** etcd's metadata and options, for forms and links. */
 import type { Micros } from "../../base/units.ts";
 import { NEWEST, type Release, RELEASES } from "./core/releases.ts";
 import type { About } from "../contract/config.ts";
 
 export interface EtcdOptions {
-  /** Of servers and console; the newest when left out. */
+  /** The release of the servers and of etcdctl. Default: the newest. */
   readonly release?: Release;
   /** Bytes; --quota-backend-bytes. */
   readonly quotaBytes?: number;
-  /** How often quiet watches are told of progress, if they asked for it. */
+  /** The interval of progress notifications to idle watches that requested them. */
   readonly progressEvery?: Micros;
-  /** How long a token holds without being used; 300 s when left out. */
+  /** How long an unused auth token stays valid. Default: 300 s. */
   readonly authTokenTtl?: Micros;
   readonly leaseCheckpoints?: boolean;
-  /** Whether a person's console stands beside the clients; it is the last of them. */
+  /** Whether to add an interactive console, as the last client. */
   readonly console?: boolean;
-  /** Real programs take part. They reach n1, n2 … at these ports of loopback. */
+  /** Set if external clients connect. They reach n1, n2, … at these loopback ports. */
   readonly outside?: { readonly ports: readonly number[] };
 }
 
 declare module "../contract/config.ts" {
   interface ClusterConfig {
-    /** How etcd is set up, where it is not as usual. */
+    /** etcd settings that differ from the defaults. */
     readonly etcd?: EtcdOptions;
   }
   interface LabSetup {
-    /** Whether the leader tells the others what is left of long leases. */
+    /** Whether the leader checkpoints the remaining TTL of long leases to the other members. */
     readonly checkpoints?: boolean;
     /** The older name of `release`. */
     readonly compat?: Compat;

@@ -1,4 +1,4 @@
-/** etcd's processes, and which of them a cluster or a lab has. */
+/** Defines etcd's simulated processes (member, workload, console, relay) and builds a cluster or a lab from them. */
 import { MS } from "../../base/units.ts";
 import { etcdClientConfig } from "./core/client/config.ts";
 import { Relay } from "./core/client/relay.ts";
@@ -44,7 +44,7 @@ export const CONSOLE = processProgram(
 );
 export const RELAY = processProgram("etcd-relay", "client", (_: null, env) => new Relay(env));
 
-/** Where a member says that it listens. */
+/** The client address that a member advertises. */
 function addressOf(id: ProcessId, { etcd }: ClusterConfig): string {
   const port = etcd?.outside?.ports[MEMBER_IDS.indexOf(id)];
   return port === undefined ? `${id}:2379` : `127.0.0.1:${port}`;
@@ -86,7 +86,7 @@ export function servers({ cluster: config, release, setup }: LabServers): readon
   return memberIds(config).map((id) => MEMBER.spec(id, { replica: replicaConfig(config), etcd }));
 }
 
-/** Where a person types: the last of the clients. Null without a console. */
+/** The console's process id, which follows the workload clients. Null without a console. */
 export function consoleId({ clients, etcd }: ClusterConfig): ProcessId | null {
   return etcd?.console === true ? (processIds("c", clients + 1).at(-1) ?? null) : null;
 }
@@ -101,7 +101,7 @@ export function workloadConfig(config: ClusterConfig): WorkloadConfig {
   };
 }
 
-/** It knows each machine by its name, and the first also as etcdctl's own default has it. */
+/** The console resolves each member by name, and resolves etcdctl's default endpoint to the first member. */
 function consoleConfig(config: ClusterConfig): ConsoleConfig {
   const [first] = MEMBER_IDS as readonly [ProcessId];
   const machines = MEMBER_IDS.flatMap((id) => [`${id}:2379`, addressOf(id, config)].map((at) => [at, id] as const));

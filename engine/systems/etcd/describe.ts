@@ -1,4 +1,4 @@
-/** What etcd's clients and members say to each other, as a picture needs it. */
+/** Describes etcd's client and peer messages for display. */
 import { leaseHex, memberHex } from "./core/api/ids.ts";
 import type {
   LeaderResponse,
@@ -19,7 +19,7 @@ type Said = ClientFrame | ServerFrame | PeerMessage;
 
 export function describeEtcd(data: unknown): Described {
   const said = data as Said;
-  // What a stream carries is told apart by its fields.
+  // Stream messages are distinguished by their fields.
   switch (said.type) {
     case "call":
       return plain("request", 0, { request: said.call, value: callLabel(said.method, said.body) });
@@ -55,17 +55,17 @@ export function describeEtcd(data: unknown): Described {
   }
 }
 
-/** What HTTP/2 calls them, which gRPC runs on. */
+/** The names of the HTTP/2 frames that gRPC uses for these. */
 const FRAMES = { "half-close": "END_STREAM", window: "WINDOW_UPDATE", cancel: "RST_STREAM" } as const;
 
-/** Only the leader's clock counts for leases: other members pass on what they are asked. */
+/** Only the leader tracks lease expiry, so other members forward these requests to it. */
 function questionLabel(question: LeaseQuestion): string {
   return question.type === "renew"
     ? `keep-alive ${leaseHex(question.lease)}`
     : `time-to-live ${leaseHex(question.request.id)}`;
 }
 
-/** One that was asked and does not lead answers with null. */
+/** A member that is not the leader replies with null. */
 function replyLabel(reply: LeaseReply | null): string {
   if (reply === null) return "not leader";
   if (reply.type === "renewed") return `keep-alive ${leaseHex(reply.lease)} ${reply.ttl} s`;

@@ -1,4 +1,6 @@
-/** An etcd client for lab programs: calls, one keep-alive as jetcd's `keepAliveOnce`, and watches event by event. */
+/**
+ * The etcd client for lab programs: unary calls, a single keep-alive like jetcd's `keepAliveOnce`, and watch events.
+ */
 import { type Micros, SECOND } from "../../base/units.ts";
 import type { Bytes } from "./core/api/bytes.ts";
 import type { LeaseId } from "./core/api/ids.ts";
@@ -19,13 +21,13 @@ export type EtcdRequest =
   | { readonly type: "keep-alive"; readonly lease: LeaseId }
   | { readonly type: "watch"; readonly key: Bytes; readonly options: WatchOptions };
 
-/** A watch has ended: nothing more comes. `compacted`: the store has forgotten where it was to begin. */
+/** The last event of a watch. `compacted` means that its start revision has been compacted. */
 export interface WatchOver {
   readonly type: "watch-over";
   readonly compacted: boolean;
 }
 
-/** Its lease is over: asking again will not help. */
+/** Whether a call failed because its lease has ended, so that a retry cannot succeed. */
 export function isLeaseGone(got: { readonly type: string; readonly error?: string }): boolean {
   return got.type === "error" && (got.error?.endsWith("requested lease not found") ?? false);
 }
@@ -42,7 +44,7 @@ interface Saved {
   readonly forgotten: readonly number[];
 }
 
-/** Beats have numbers of their own, far from the client's tickets. */
+/** Keep-alives are numbered from here, so that they do not collide with the client's tickets. */
 const BEATS_FROM = 1_000_000_000;
 
 export class EtcdDriver implements Driver {

@@ -1,4 +1,4 @@
-/** Bytes as text for people: UTF-8 as it is, what is not, and what cannot be seen, escaped. */
+/** Formats keys and values for display. Valid UTF-8 is shown as is; invalid and control bytes are escaped. */
 import { mixString } from "../../base/hash.ts";
 import { type Bytes, runeLength, toText } from "./core/api/bytes.ts";
 
@@ -19,20 +19,20 @@ export function textOf(bytes: Bytes): string {
   return text;
 }
 
-/** At most so many characters, the last of them an ellipsis when some were cut. */
+/** Truncates to `most` characters, the last of which is an ellipsis if any were cut. */
 export function shortText(bytes: Bytes, most: number): string {
-  // A character has at most four bytes: no more of a long value need be looked at.
+  // A character has at most four bytes, so the rest of a long value need not be decoded.
   const text = textOf(bytes.length > 4 * most ? bytes.slice(0, 4 * most) : bytes);
   return text.length > most ? `${text.slice(0, most - 1)}…` : text;
 }
 
-/** Bytes of a key that are shown: longer ones lose their middle. */
+/** Keys longer than this many bytes are shown without their middle. */
 const KEY_SHOWN = 200;
 const KEY_ENDS = 60;
 
 /**
- * The text that stands for a key on the page, where it is also the key's name. A long one is its beginning and its end,
- * with its length and a hash between them, so that two that differ only in the middle stay two.
+ * A key's display text, which is also its id in the view. A long key is shown as its start and end with its length and
+ * a hash between them, so that keys which differ only in the middle stay distinct.
  */
 export function keyText(key: Bytes): string {
   if (key.length <= KEY_SHOWN) return textOf(key);
@@ -41,7 +41,7 @@ export function keyText(key: Bytes): string {
   return `${textOf(key.slice(0, runeStart(key, KEY_ENDS)))}…(${key.length} B, ${hash})…${textOf(key.slice(runeStart(key, end)))}`;
 }
 
-/** The beginning of the character that a byte belongs to. */
+/** The offset of the UTF-8 character that contains this byte. */
 function runeStart(bytes: Bytes, at: number): number {
   let start = at;
   while (start > at - 3 && (bytes.charCodeAt(start) & 0xc0) === 0x80) start -= 1;

@@ -1,4 +1,4 @@
-/** How many leases there were when, and what new leaders added to them: for stories to be judged by. */
+/** Records the number of leases over time and their extensions by new leaders, for story expectations. */
 import { type Micros, SECOND } from "../../base/units.ts";
 import { leaseHex } from "./core/api/ids.ts";
 import type { AnyEvent, TraceEvent } from "../../sim/events.ts";
@@ -7,7 +7,7 @@ import type { LeaseFacts, LeaseNews } from "../contract/system.ts";
 export class EtcdLeaseFacts implements LeaseFacts {
   readonly extended: Micros[] = [];
   #index = 0;
-  /** From each instant on. */
+  /** A step function: each count holds from its time on. */
   readonly #counts: { readonly at: Micros; readonly count: number }[] = [];
 
   add({ at, event }: TraceEvent): void {

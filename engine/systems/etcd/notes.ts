@@ -1,4 +1,4 @@
-/** etcd's notes, with what each means. The compiler asks `en.ts` for their sentences. */
+/** The names and categories of etcd's event log notes. The type checker requires a string for each in `en.ts`. */
 import type { Meanings } from "../../sim/meaning.ts";
 
 export const ETCD_NOTES = {

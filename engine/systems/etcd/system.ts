@@ -1,4 +1,4 @@
-/** etcd: a cluster of its own with a console, and the servers of labs. */
+/** Registers etcd both as a standalone cluster with a console and as a backing system for lock labs. */
 import type { ClusterSystem, LockSystem } from "../contract/system.ts";
 import { cluster, CONSOLE, consoleId, MEMBER, RELAY, servers, WORKLOAD } from "./cluster.ts";
 import { callIn, describeEtcd } from "./describe.ts";

@@ -1,4 +1,4 @@
-/** Asking etcd by hand. */
+/** Validates manual etcd requests from stories and links, and formats their responses. */
 import { UNARY } from "./core/api/methods.ts";
 import { type Descriptor, type Field, zeroOf } from "./core/api/proto.ts";
 import { type Given, isRecord, refuse, type Terminal } from "../contract/terminal.ts";
@@ -12,7 +12,7 @@ function etcdOrder({ type, method, body, lease }: Given): object {
   return { type, method, body: whole(known.request, body ?? {}, "body") };
 }
 
-/** With all its fields, also inside: those that are left out are zero. */
+/** Validates a message recursively, and fills in omitted fields with their zero values. */
 function whole(of: Descriptor, given: unknown, path: string): object {
   if (!isRecord(given)) return refuse(path, `a ${of.name}`);
   const unknown = Object.keys(given).find((key) => !Object.hasOwn(of.fields, key));

@@ -1,9 +1,9 @@
 /**
- * What an etcd cluster looks like: its keyspace with all that happened to each key, its leases, its watches, and the way
- * of each request. Facts from the trace, as the rest of the view.
+ * The etcd part of the view: the keyspace with each key's history, leases, watches, and each request's progress. Like
+ * the rest of the view, it is derived from the trace.
  *
- * The keyspace is that of the member that has applied most; what each single member has is in
- * `members`. Keys and values are text for people: bytes that are not UTF-8 are escaped.
+ * The keyspace is that of the member with the highest applied index; `members` has each member's own status. Keys and
+ * values are display text, with invalid UTF-8 escaped.
  */
 import type { Micros } from "../../base/units.ts";
 import type { ProcessId } from "../../sim/command.ts";
@@ -22,11 +22,11 @@ export interface KeyChange {
   readonly value: string;
   /** Counts the puts of a generation from 1; 0 for a delete. */
   readonly version: number;
-  /** Where the generation began; 0 for a delete. */
+  /** The revision at which the key's generation began; 0 for a delete. */
   readonly createRevision: number;
-  /** Hexadecimal; null without one. */
+  /** The lease id in hexadecimal, or null. */
   readonly lease: string | null;
-  /** Who asked for it; null for what a lease's end did, or is not known. */
+  /** The requesting client. Null if it is unknown, or if the end of a lease caused the change. */
   readonly client: ProcessId | null;
 }
 
@@ -37,7 +37,7 @@ export const CHANGES_SHOWN = 40;
 
 export interface KeyView {
   readonly id: string;
-  /** Oldest first; those that compaction took are gone. */
+  /** Oldest first, without compacted changes. */
   readonly changes: readonly KeyChange[];
   /** Whether older changes were left out though they are not compacted. */
   readonly cut: boolean;
@@ -49,16 +49,16 @@ export interface LeaseView {
   /** Seconds. */
   readonly ttl: number;
   readonly grantedTo: ProcessId | null;
-  /** When the leader will find it expired, if nobody renews; null while no leader counts. */
+  /** When the lease expires unless it is renewed. Null while no leader is counting it down. */
   readonly expiresAt: Micros | null;
-  /** The start of what the ring drains: the last grant, renewal or extension. */
+  /** The time of the last grant, renewal or extension, from which the UI's countdown ring starts. */
   readonly renewedAt: Micros;
-  /** What set its time last. */
+  /** The cause of the last change to the expiry time. */
   readonly by: "grant" | "keep-alive" | "leader-change" | "checkpoint";
   readonly renewals: number;
   readonly keys: readonly string[];
   readonly state: "alive" | "expiring" | "revoked" | "expired";
-  /** When it ended; null while it lives. Ended leases stay for a while, to be seen. */
+  /** Null while the lease is alive. Ended leases stay visible for a while. */
   readonly endedAt: Micros | null;
 }
 
@@ -78,11 +78,14 @@ export interface WatchView {
   readonly client: ProcessId;
   readonly member: ProcessId;
   readonly watchId: number;
-  /** What is watched, for people: a key, a prefix with *, a range [a, b). */
+  /** The watched range as display text: a key, a prefix with *, or a range [a, b). */
   readonly target: string;
   readonly startRevision: number;
   readonly since: Micros;
-  /** `unsynced`: it catches up with the past. `slow`: its client does not keep up, and the stream is full (etcd's victims). */
+  /**
+   * `unsynced`: catching up on past revisions. `slow`: the client is not reading and the stream is full (etcd's
+   * victims).
+   */
   readonly state: "synced" | "unsynced" | "slow" | "cancelled";
   readonly why: string | null;
   readonly delivered: readonly Delivered[];
@@ -90,9 +93,9 @@ export interface WatchView {
 }
 
 /**
- * A request's way: `received` by a member, `forwarded` to the leader, `proposed` into its log, `durable` in the WAL of
- * a member, `committed`, `applied` on a member, `confirmed` (a read's round of heartbeats), `answered`; `refused` and
- * `lost` end it otherwise.
+ * The stages of a request: `received` by a member, `forwarded` to the leader, `proposed` to its log, `durable` in a
+ * member's WAL, `committed`, `applied` on a member, `confirmed` (a read's ReadIndex round), and `answered`. It can also
+ * end as `refused` or `lost`.
  */
 export type RequestStage =
   | "received"
@@ -110,7 +113,7 @@ export interface RequestStep {
   readonly stage: RequestStage;
   readonly at: Micros;
   readonly process: ProcessId;
-  /** The trace event, to go to. */
+  /** The id of the trace event, for seeking to it. */
   readonly event: number;
 }
 
@@ -119,25 +122,25 @@ export interface RequestView {
   readonly id: string;
   readonly client: ProcessId;
   readonly member: ProcessId;
-  /** etcd's name of the call: KV/Put, Lease/LeaseGrant … */
+  /** The gRPC method, such as KV/Put or Lease/LeaseGrant. */
   readonly method: string;
-  /** What it asks, short: put k=v. */
+  /** A short summary, such as "put k=v". */
   readonly label: string;
   readonly sentAt: Micros;
   readonly steps: readonly RequestStep[];
-  /** Its place in the log; null for what needs none. */
+  /** The request's log entry, or null if it needs none. */
   readonly entry: { readonly term: number; readonly index: number } | null;
   readonly outcome: "pending" | "done" | "failed" | "unknown";
-  /** etcd's text of an error; the header's revision of an answer. */
+  /** etcd's error message. `revision` is the revision in the response header. */
   readonly error: string | null;
   readonly revision: number | null;
-  /** Of a transaction: a comparison was false, and its failure branch ran. */
+  /** Set for a transaction whose comparison was false, so that its failure branch ran. */
   readonly otherwise?: true;
 }
 
 export const REQUESTS_SHOWN = 60;
 
-/** What one member has of the store. */
+/** The status of one member's store. */
 export interface EtcdMemberView {
   readonly id: ProcessId;
   readonly revision: number;
@@ -149,18 +152,18 @@ export interface EtcdMemberView {
   readonly alarms: readonly string[];
   readonly watchers: number;
   readonly isLearner: boolean;
-  /** It serves no clients until it has reached a quorum. */
+  /** Set while the member serves no clients because it has not yet reached a quorum. */
   readonly isStarting?: true;
 }
 
-/** A line on a console's screen; the last one of a stream may not be whole yet. */
+/** A line on a console's screen. The last line of a stream may be incomplete. */
 export interface ConsoleLine {
-  /** Counts the lines from 0: older ones are cut off in front. */
+  /** The line number from 0, which stays the same when older lines are dropped. */
   readonly n: number;
-  /** What the person entered: `typed` at the prompt, `input` for the command that runs. */
+  /** User input is `typed` at the prompt, and `input` if it goes to the running command. */
   readonly stream: "typed" | "input" | "stdout" | "stderr";
   readonly text: string;
-  /** Of the shell itself: the rule that its sentence is about, for other languages. */
+  /** For the shell's own messages: the message id and parameters, for translation. */
   readonly said?: { readonly rule: string; readonly figures: Readonly<Record<string, string | number>> };
 }
 
@@ -171,9 +174,9 @@ export interface ConsoleView {
   readonly busy: boolean;
   /** Lines that were typed ahead, or pasted, and not read yet. */
   readonly waiting: number;
-  /** The command at the prompt is not whole yet: the next line goes on with it. */
+  /** True if the command at the prompt is incomplete and continues on the next line. */
   readonly isOpen: boolean;
-  /** Its files that are snapshots, and the restored folders that no member has started from yet. */
+  /** The console's snapshot files. `folders` are restored data directories that no member has started from yet. */
   readonly backups: readonly string[];
   readonly folders: readonly string[];
   /** The exit code of the last command; null before the first. */
@@ -184,7 +187,7 @@ export const CONSOLE_LINES_SHOWN = 400;
 
 export interface EtcdView {
   readonly revision: number;
-  /** -1 before the first. */
+  /** -1 before the first compaction. */
   readonly compactRevision: number;
   readonly keys: ReadonlyMap<string, KeyView>;
   readonly leases: ReadonlyMap<string, LeaseView>;
@@ -192,9 +195,9 @@ export interface EtcdView {
   /** Newest last. */
   readonly requests: ReadonlyMap<string, RequestView>;
   readonly members: ReadonlyMap<ProcessId, EtcdMemberView>;
-  /** Null where there is none. */
+  /** Null if the run has no console. */
   readonly console: ConsoleView | null;
-  /** Only where real programs take part. */
+  /** Present only if external clients can connect. */
   readonly programs?: ReadonlyMap<ProcessId, ProgramView>;
   readonly claims?: ReadonlyMap<string, ClaimView>;
 }

@@ -1,4 +1,4 @@
-/** What forms and links know of Kubernetes. */
+/** Kubernetes's metadata, for forms and links. */
 import type { About } from "../contract/config.ts";
 
 export const ABOUT_KUBERNETES = {

@@ -1,6 +1,6 @@
 /**
- * A node of the control plane, stacked as kubeadm sets one up: an API server, and the etcd member that it speaks to over
- * loopback. Clients' connections go to the first, all else to the second; a fault meets both.
+ * A control plane node in kubeadm's stacked topology: an API server and the etcd member that it reaches over loopback.
+ * Client connections go to the API server and all other input to the member. A fault affects both.
  */
 import type { ServerFrame } from "../etcd/core/api/methods.ts";
 import type { ProcessId } from "../../sim/command.ts";
@@ -20,7 +20,7 @@ export class ControlPlaneNode implements Process {
   readonly #member: Process;
   readonly #api: ApiServer;
   #loopback: ConnectionId = "";
-  /** What is on the loopback. It takes no time, so both are empty after a flush. */
+  /** Messages on the loopback connection. It has no latency, so both queues are empty after a flush. */
   readonly #toEtcd: Input[] = [];
   readonly #fromEtcd: ServerFrame[] = [];
 
@@ -60,7 +60,7 @@ export class ControlPlaneNode implements Process {
   }
 }
 
-/** The member's only connection is the loopback, which the world does not know. */
+/** Captures the member's responses. Its only connection is the loopback, which the simulated network does not model. */
 function answeringInto(frames: ServerFrame[], out: Out): Out {
   return {
     send: out.send.bind(out),

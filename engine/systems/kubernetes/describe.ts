@@ -1,4 +1,4 @@
-/** What clients and API servers say to each other. Between nodes only Raft travels. */
+/** Describes the HTTP messages between clients and API servers for display. Nodes exchange only Raft messages. */
 import { type Described, plain } from "../contract/describe.ts";
 import type { CallNamed } from "../contract/system.ts";
 import { type ApiFrame, type Lease, nameIn } from "./core/api.ts";

@@ -1,6 +1,6 @@
 /**
- * client-go's transport: one HTTP/2 connection to whichever API server takes it. A request that times out does not end the
- * connection, so a client stays with a silent server until the health check gives that up.
+ * Models client-go's transport: one HTTP/2 connection to whichever API server accepts it. A request timeout does not
+ * close the connection, so a client stays with an unresponsive server until the health check fails.
  */
 import { present } from "../../base/assert.ts";
 import { type Micros, SECOND } from "../../base/units.ts";
@@ -10,19 +10,19 @@ import { running } from "../../sim/timers.ts";
 import { type Driver, type DriverOutcome, keepStamp, NO_OUTCOMES } from "../contract/driver.ts";
 import type { ApiFrame, ApiRequest } from "./core/api.ts";
 
-/** A ping after 30 s without a frame, and 15 s for its answer. */
+/** The health check: a ping after 30 s without a frame, and 15 s for the reply. */
 const SILENCE_MAX: Micros = 45 * SECOND;
 
 interface Call {
   readonly stream: number;
   readonly request: ApiRequest;
-  /** By the monotonic clock, as a context's is. */
+  /** On the monotonic clock, like a Go context's deadline. */
   readonly deadline: Micros | null;
 }
 
 interface State {
   incarnation: number;
-  /** Each goes to the next server. */
+  /** The number of connection attempts. Each goes to the next server. */
   dials: number;
   refusals: number;
   connection: ConnectionId | null;

@@ -1,6 +1,7 @@
 /**
- * Who really leads: whom the Lease names, by the highest index that any member has applied. A place "expires" when a
- * candidate with a true clock may take it at the earliest; it stays until one does.
+ * The oracle for a Kubernetes election. The leader is the holder named in the Lease, at the highest index that any
+ * member has applied. `expiresAt` is the earliest time at which a candidate with an accurate clock may take over; the
+ * holder remains until one does.
  */
 import { type Micros, SECOND } from "../../base/units.ts";
 import type { TraceEvent } from "../../sim/events.ts";

@@ -1,4 +1,6 @@
-/** Kubernetes, as the servers of labs: a control plane whose every node has an API server and a member of etcd. */
+/**
+ * Registers Kubernetes as a backing system for lock labs. Each control plane node has an API server and an etcd member.
+ */
 import { NEWEST } from "../etcd/core/releases.ts";
 import { processProgram } from "../../sim/program.ts";
 import type { LockSystem } from "../contract/system.ts";

@@ -1,4 +1,7 @@
-/** Asking an API server by hand. What is not of a Lease's types is refused here, as a typed client could not send it. */
+/**
+ * Validates manual API server requests. Fields of the wrong type are rejected here, as a typed client could not send
+ * them.
+ */
 import { type Given, isRecord, refuse, type Terminal } from "../contract/terminal.ts";
 import { type ApiRequest, type ApiResponse, type Lease, METHODS } from "./core/api.ts";
 import { inShort } from "./describe.ts";
@@ -44,7 +47,7 @@ function leaseOf(lease: unknown): Lease {
   };
 }
 
-/** Unknown ones are dropped, as the server drops them. */
+/** Unknown fields are dropped, as the server would drop them. */
 function fieldsOf(path: string, kinds: Readonly<Record<string, Kind>>, given: unknown = {}): object {
   if (!isRecord(given)) return refuse(path, "an object");
   return Object.fromEntries(

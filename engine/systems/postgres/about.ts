@@ -1,4 +1,4 @@
-/** What forms and links know of PostgreSQL. */
+/** PostgreSQL's metadata and server options, for forms and links. */
 import { SECOND } from "../../base/units.ts";
 import { RELEASE } from "./core/protocol.ts";
 import type { ProcessId } from "../../sim/command.ts";
@@ -35,7 +35,7 @@ export const ABOUT_POSTGRES = {
 
 export type PostgresOptions = Partial<Chosen<typeof ABOUT_POSTGRES.options>>;
 
-/** For campaigns: each kind of pool. */
+/** One setup per pool mode, for fuzz runs. */
 export function withEachPool(options: PostgresOptions): readonly LabSetup[] {
   return ABOUT_POSTGRES.options.pool.of.map((pool) => ({ options: { ...options, pool, poolSize: 3 } }));
 }

@@ -1,4 +1,4 @@
-/** What clients and servers of PostgreSQL say to each other. */
+/** Describes PostgreSQL's client and replication messages for display. */
 import type { Check, Health } from "./core/monitor.ts";
 import { inOneLine } from "./core/printing.ts";
 import type { ClientMessage, ServerMessage } from "./core/protocol.ts";
@@ -18,7 +18,7 @@ const ASKS: ReadonlySet<Said["type"]> = new Set([
   "pg-check",
 ]);
 
-/** Of its last statement, the words that matter to a lock: the function, the locking clause, or the verb. */
+/** A label for a query's last statement: its advisory lock function, its locking clause, or else its verb. */
 function gist(sql: string): string {
   const last = sql.split(";").findLast((part) => part.trim() !== "") ?? "";
   return (/pg_\w*advisory\w+|FOR UPDATE/i.exec(last) ?? /\w+/.exec(last))?.[0] ?? "";

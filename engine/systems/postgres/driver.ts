@@ -1,4 +1,7 @@
-/** One connection for a lab program. An answer's body is an `Answer`; one with an error in it comes as that error. */
+/**
+ * The PostgreSQL client for lab programs, with one connection. A response that contains an error is reported as that
+ * error.
+ */
 import type { Micros } from "../../base/units.ts";
 import { type Asked, type Came, type ClientState, PostgresClient } from "./core/client.ts";
 import { errorIn } from "./core/protocol.ts";
@@ -10,7 +13,7 @@ export type PostgresRequest = Asked | { readonly close: true };
 
 export class PostgresDriver implements Driver {
   readonly #client: PostgresClient;
-  /** Set by each input, before any timer is asked for. */
+  /** The offset between the monotonic and awake clocks. Each input sets it before `timers` is called. */
   #paused: Micros = 0;
 
   constructor(servers: readonly ProcessId[], env: Env) {
@@ -27,7 +30,7 @@ export class PostgresDriver implements Driver {
 
   unwatch(): void {}
 
-  /** An answer that no thread waits for is passed over. */
+  /** Nothing to do: the lab client ignores a response that no thread waits for. */
   forget(): void {}
 
   cancel(ticket: number): void {

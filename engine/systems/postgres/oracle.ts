@@ -1,4 +1,7 @@
-/** What the servers have told of their sessions and of one row. The server that was promoted last is right. */
+/**
+ * The base oracle for PostgreSQL locks. It tracks each server's sessions and one row, and trusts the latest promoted
+ * primary.
+ */
 import type { Micros } from "../../base/units.ts";
 import type { ToldSession } from "./core/events.ts";
 import type { TextRow } from "./core/protocol.ts";
@@ -23,11 +26,11 @@ interface Facts {
 
 const NEW_SERVER: Server = { sessions: [], row: null, clock: Clock.started(0, WALL_AT_START).state() };
 
-/** A program's name begins as its connections' do; a name without that is of somebody at a terminal. */
+/** A program's application_name begins with its client id. Any other name belongs to a terminal. */
 export const ownerOf = (name: string): ProcessId | null => (/^c\d+\//.test(name) ? clientOf(name) : null);
 
 export abstract class PostgresOracle implements Oracle {
-  /** As events name it: a row, or an advisory lock. */
+  /** The row or advisory lock, as trace events name it. */
   protected readonly lock: string;
   protected facts: Facts = { primary: null, timeline: 0, servers: new Map(), places: [], gone: new Map() };
 
@@ -36,7 +39,7 @@ export abstract class PostgresOracle implements Oracle {
   }
 
   protected abstract placesOn(server: Server, now: Micros): readonly Place[];
-  /** The primary has changed from `before`, and who was first is so no more. */
+  /** Why the holder lost the lock when the primary's state changed from `before`. */
   protected abstract whyLost(place: Place, before: Server, now: Micros): Gone;
 
   protected get primary(): Server {
@@ -53,7 +56,7 @@ export abstract class PostgresOracle implements Oracle {
       const server = this.#after(this.#server(process), traced);
       if (server === null) return false;
       this.facts = { ...this.facts, servers: new Map(this.facts.servers).set(process, server) };
-      // One that starts tells all its rows anew, at this instant.
+      // A server that boots emits all its rows again at this instant.
       if (event.type === "booted") return false;
     }
     const [places, [first]] = [this.placesOn(this.primary, at), this.facts.places];
@@ -95,7 +98,7 @@ export abstract class PostgresOracle implements Oracle {
     return (id && this.facts.servers.get(id)) ?? NEW_SERVER;
   }
 
-  /** Null: the event is none of its business. */
+  /** The server's state after the event, or null if the event is irrelevant. */
   #after(server: Server, { event, at }: TraceEvent): Server | null {
     switch (event.type) {
       case "pg-sessions": {

@@ -1,4 +1,4 @@
-/** Somebody at psql. What is entered goes as one query, as with `psql -c`, so it needs no semicolon. */
+/** The simulated psql terminal. Each input is sent as one query, as with `psql -c`, so it needs no semicolon. */
 import { type Came, type ClientState, PostgresClient } from "./core/client.ts";
 import { printed } from "./core/printing.ts";
 import type { Answer } from "./core/protocol.ts";
@@ -14,7 +14,7 @@ export interface PsqlConfig {
 interface State {
   readonly direct: boolean;
   readonly host: { readonly server?: number };
-  /** As it last heard. Null: the next query connects. */
+  /** The last transaction status received. Null if the next query must connect first. */
   readonly status: Answer["status"];
 }
 

@@ -1,4 +1,7 @@
-/** A lock that a session holds. It is counted as that client's who took it, wherever the pool has put the session since. */
+/**
+ * The oracle for a session-held lock. The holder is the client that took it, even if the pool has reassigned the
+ * session.
+ */
 import type { ToldSession } from "./core/events.ts";
 import { Clock } from "../../sim/clock.ts";
 import type { SessionView } from "../../trace/lab-view.ts";

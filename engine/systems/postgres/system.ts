@@ -1,4 +1,6 @@
-/** PostgreSQL as the servers of labs: a primary, its replicas and what promotes one, and two terminals. */
+/**
+ * Registers PostgreSQL as a backing system for lock labs: a primary, replicas, a failover monitor and two terminals.
+ */
 import { MS } from "../../base/units.ts";
 import { Monitor, type MonitorConfig } from "./core/monitor.ts";
 import { quoted } from "./core/protocol.ts";
@@ -38,7 +40,7 @@ export const POSTGRES: LockSystem = {
   roleIn: (event) => (event.type === "pg-role" ? event.role : null),
 };
 
-/** A line with `$1` is run for each lock's name. */
+/** Expands the setup statements. One that contains `$1` is run once per lock name. */
 export function preparing({ prepared, locks }: Pick<LabServers, "prepared" | "locks">): string[] {
   return prepared.flatMap((sql) =>
     sql.includes("$1") ? locks.map((name) => sql.replace("$1", () => quoted(name))) : sql,

@@ -1,4 +1,4 @@
-/** Asking PostgreSQL by hand, in a story. */
+/** Validates manual PostgreSQL requests from stories, and formats their responses. */
 import { inOneLine } from "./core/printing.ts";
 import type { Answer } from "./core/protocol.ts";
 import { type Given, refuse, type Terminal } from "../contract/terminal.ts";

@@ -1,10 +1,10 @@
-/** What forms and links know of Redis. */
+/** Redis's metadata and options, for forms and links. */
 import { RELEASES } from "./core/releases.ts";
 import type { About } from "../contract/config.ts";
 
 declare module "../contract/config.ts" {
   interface LabSetup {
-    /** Whether a server puts each write on its disk before it answers. */
+    /** Whether a server fsyncs each write before it replies. */
     readonly durable?: boolean;
   }
 }

@@ -1,4 +1,4 @@
-/** What clients and servers of Redis say to each other. */
+/** Describes Redis commands and replies for display. */
 import type { ClientCommand, ServerMessage } from "./core/protocol.ts";
 import { type Described, plain } from "../contract/describe.ts";
 import type { CallNamed } from "../contract/system.ts";
@@ -16,7 +16,7 @@ export function describeRedis(data: unknown): Described {
   return plain("response", 0, { value: said.type });
 }
 
-/** A script by the commands that it calls: its text is long, and all begin alike. */
+/** Labels a script by the commands that it calls, because scripts are long and all begin alike. */
 function commandWords(args: readonly string[]): string {
   const [name = "", script = "", , ...rest] = args;
   if (name.toUpperCase() !== "EVAL") return args.join(" ");

@@ -1,6 +1,6 @@
 /**
- * A Redis client for lab programs: a connection to each server that is spoken to. A call without a server of its own goes
- * to the one that it takes for the primary; when that one is gone, or says that it only follows, the next one's turn comes.
+ * The Redis client for lab programs, with one connection per server in use. A call that names no server goes to the
+ * presumed primary. If that server is unreachable or replies READONLY, the client moves on to the next.
  */
 import { type Micros, MS } from "../../base/units.ts";
 import { type ConnEvent, RedisConn, type RedisConnCheckpoint } from "./core/client.ts";
@@ -12,11 +12,11 @@ import type { Driver, DriverOutcome } from "../contract/driver.ts";
 
 export interface RedisRequest {
   readonly args: readonly string[];
-  /** By its place among the servers; left out: the primary. */
+  /** The server's index. Default: the primary. */
   readonly server?: number;
 }
 
-/** An answer's body. */
+/** The body of a successful call. */
 export interface RedisAnswer {
   readonly reply: Reply;
 }
@@ -73,7 +73,7 @@ export class RedisDriver implements Driver {
     this.#asked = this.#asked.filter((one) => one.number !== number);
   }
 
-  /** What was sent cannot be taken back. */
+  /** A command that was sent cannot be aborted. */
   cancel(number: number): void {
     this.forget(number);
   }
@@ -155,7 +155,7 @@ export class RedisDriver implements Driver {
   }
 }
 
-/** As text or number; null for nil. */
+/** The reply as a string or number, or null for nil. */
 export function valueOf(body: object): string | number | null {
   const { reply } = body as RedisAnswer;
   return "value" in reply ? reply.value : null;

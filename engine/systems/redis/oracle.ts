@@ -1,4 +1,4 @@
-/** Who really holds a lock on Redis: by the present primary, or by most of the servers. */
+/** The oracle for Redis locks: the holder according to the current primary, or to a majority of the servers. */
 import { type Micros, MS } from "../../base/units.ts";
 import { textToBytes } from "./core/bytes.ts";
 import type { RedisEvent } from "./core/events.ts";
@@ -9,22 +9,25 @@ import { clientOf, type Gone, type Place, type Oracle } from "../contract/oracle
 
 interface RedisFacts {
   primary: ProcessId;
-  /** What each server has under the lock's name. */
+  /** The value of the lock key on each server. */
   values: ReadonlyMap<ProcessId, { readonly value: string; readonly expireAt: number | null; readonly at: Micros }>;
   gone: ReadonlyMap<string, Gone>;
-  /** `timestamp`: what the one who won the lock wrote; a loser may have written over it. */
+  /** In `timestamp` mode: the value that the winner wrote. A loser may have overwritten it since. */
   owner: string | null;
-  /** What GET last showed on each connection. */
+  /** The last GET result on each connection. */
   shown: ReadonlyMap<string, string | null>;
-  /** Who wrote each value. */
+  /** The client that wrote each value. */
   writers: ReadonlyMap<string, ProcessId>;
-  /** Those that were changed: a key expires by its server's calendar. */
+  /** The clocks that a fault has changed. A key expires by its server's wall clock. */
   clocks: ReadonlyMap<ProcessId, ClockState>;
 }
 
 /**
- * `value`: whose token the primary has. `timestamp`: who set it first, or whose GETSET gave back what GET had shown; what
- * they wrote says until when. `majority`: whose token most of the servers have.
+ * The holder depends on the mode:
+ * - `value`: the token on the primary.
+ * - `timestamp`: the client that set the key first, or whose GETSET returned what its GET had read, until the time that
+ * it wrote.
+ * - `majority`: the token on a majority of the servers.
  */
 export class RedisOracle implements Oracle {
   readonly deletesLazily: boolean;
@@ -93,7 +96,7 @@ export class RedisOracle implements Oracle {
     }
     if (told.type === "redis-started") {
       const before = this.#facts.values.get(process);
-      // What it has loaded from its disk was told at this instant.
+      // Keys loaded from disk were emitted at this same instant.
       if (before === undefined || before.at === traced.at) return false;
       if (process === this.#facts.primary) this.#disown("forgotten");
       this.#lose(before.value, "forgotten");
@@ -165,7 +168,10 @@ export class RedisOracle implements Oracle {
     return state === undefined ? Clock.started(0, WALL_AT_START) : new Clock(state);
   }
 
-  /** A command is told after what it has changed. @returns whether it is news whose value that is */
+  /**
+   * Attributes a value to its writer. A command's event follows the events for the changes that it made.
+   * @returns whether the writer was not known before
+   */
   #isWriter(server: ProcessId, connection: string, at: Micros): boolean {
     const { values, writers } = this.#facts;
     const held = values.get(server);
@@ -184,7 +190,7 @@ export class RedisOracle implements Oracle {
     const { owner, shown } = this.#facts;
     const [name, key, value] = args;
     if (name === "EVAL") {
-      // The owner found another's value, and left it: nobody owns it until that one's time is over.
+      // The owner's release found another value and left it, so nobody owns the lock until that value expires.
       if (reply !== "0" || owner === null || !args.includes(owner)) return false;
       this.#disown("overwritten");
       return true;

@@ -1,4 +1,6 @@
-/** Redis, as the servers of labs: a primary with replicas and a sentinel, or servers that each stand alone. */
+/**
+ * Registers Redis as a backing system for lock labs: a primary with replicas and a sentinel, or independent servers.
+ */
 import { present } from "../../base/assert.ts";
 import { MS } from "../../base/units.ts";
 import type { RedisServerConfig } from "./core/config.ts";
@@ -17,11 +19,11 @@ import { TERMINAL } from "./terminal.ts";
 const SERVER = processProgram("redis", "member", (config: RedisServerConfig, env) => new RedisServer(config, env));
 const SENTINEL = processProgram("redis-sentinel", "client", (config: SentinelConfig, env) => new Sentinel(config, env));
 
-/** A primary that was silent for so long is replaced by a replica. */
+/** The sentinel promotes a replica after the primary has been unreachable for this long. */
 const DOWN_AFTER = 450 * MS;
 const SENTINEL_PERIOD = 100 * MS;
 
-/** Every write is on the disk before it is answered. */
+/** Every write is fsynced before the reply. */
 const DURABLE = ["--appendonly", "yes", "--appendfsync", "always"];
 
 export const REDIS: LockSystem = {

@@ -1,4 +1,4 @@
-/** Asking Redis by hand. */
+/** Validates manual Redis commands from stories and links, and formats their replies. */
 import { inOneLine } from "./core/wording.ts";
 import { type Given, refuse, type Terminal } from "../contract/terminal.ts";
 import type { RedisAnswer } from "./driver.ts";

@@ -1,4 +1,4 @@
-/** What the register's clients and members say to each other. */
+/** Describes the register's requests and responses for display. */
 import type { Request, Response } from "../../replica/protocol.ts";
 import type { RegisterAnswer, RegisterRequest } from "../../replica/register.ts";
 import { type Described, plain } from "../contract/describe.ts";

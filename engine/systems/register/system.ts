@@ -1,4 +1,4 @@
-/** One value on Raft: the smallest system, and the only one that the first page carries. */
+/** A single value replicated by Raft. It is the smallest system, and the only one that the first page bundles. */
 import { type ClientConfig, RegisterClient } from "../../replica/client.ts";
 import { Register } from "../../replica/register.ts";
 import { Replica, type ReplicaConfig } from "../../replica/replica.ts";

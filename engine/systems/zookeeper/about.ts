@@ -1,10 +1,10 @@
-/** What forms and links know of ZooKeeper. */
+/** ZooKeeper's metadata and options, for forms and links. */
 import { RELEASES } from "./core/releases.ts";
 import type { About } from "../contract/config.ts";
 
 declare module "../contract/config.ts" {
   interface LabSetup {
-    /** The number of the first node under the locks' root. */
+    /** The sequence number of the first node under the locks' root. */
     readonly sequenceFrom?: number;
   }
 }

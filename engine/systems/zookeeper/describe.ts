@@ -1,4 +1,4 @@
-/** What clients and servers of ZooKeeper say to each other. */
+/** Describes ZooKeeper's client messages for display. */
 import type { ToClient, ToServer } from "./core/api.ts";
 import { type Described, plain } from "../contract/describe.ts";
 import type { CallNamed } from "../contract/system.ts";

@@ -1,6 +1,6 @@
 /**
- * A ZooKeeper client for lab programs. A watch here is a listener for one path (a latch): what sets the server's watch is a
- * call that asks for it. Listeners hear also of the connection's own events, as a Java program's Watcher does.
+ * The ZooKeeper client for lab programs. A driver watch is only a local listener (a latch) for one path; the server's
+ * watch is set by a call with the watch flag. Like a Java Watcher, listeners also receive connection events.
  */
 import { rngFromState } from "../../base/rng.ts";
 import type { Micros } from "../../base/units.ts";
@@ -11,11 +11,11 @@ import { type Driver, type DriverOutcome, keepStamp, NO_OUTCOMES } from "../cont
 
 export type ZkRequest =
   | { readonly type: "call"; readonly call: Call }
-  /** Answered (`ZkRenewed`) once something was answered that was sent after `after`. */
+  /** Completes with a `ZkRenewed` once the server has answered a message that was sent after `after`. */
   | { readonly type: "renewed"; readonly after: Micros }
   | { readonly type: "listen"; readonly path: string };
 
-/** An event of a node, or of the connection: that one is the library's own. */
+/** A node event, or a connection event (`local`) that the library generates itself. */
 export interface ZkTold {
   readonly type: string;
   readonly local?: true;
@@ -43,20 +43,20 @@ interface Saved {
   readonly stamp: Stamp;
 }
 
-/** Waits for a renewal have numbers of their own, far from the library's. */
+/** Waits for a renewal are numbered from here, so that they do not collide with the library's xids. */
 const RENEWALS_FROM = 1_000_000_000;
 
-/** What a call ends with that took longer than it was given. */
+/** The error of a call that timed out. */
 export const NO_ANSWER = "no answer in time";
 
 export class ZkDriver implements Driver {
   readonly #conn: ZkConn;
-  /** At the input at hand. */
+  /** The clock readings for the current input. */
   readonly #stamp: Stamp = { mono: 0, wall: 0, awake: 0 };
   #listeners = new Map<number, string>();
   #count = 0;
   #forgotten = new Set<number>();
-  /** Until when a call may take, by its number. */
+  /** Each call's deadline, by ticket. */
   #deadlines = new Map<number, Micros>();
   #renewals: readonly Renewal[] = [];
 
@@ -97,7 +97,7 @@ export class ZkDriver implements Driver {
     else this.#forgotten.add(ticket);
   }
 
-  /** What was sent cannot be taken back. */
+  /** A request that was sent cannot be aborted. */
   cancel(ticket: number): void {
     this.forget(ticket);
   }

@@ -1,4 +1,4 @@
-/** Who really holds a lock on ZooKeeper: by the highest zxid that any server has applied. */
+/** The oracle for ZooKeeper locks, as of the highest zxid that any server has applied. */
 import type { ProcessId } from "../../sim/command.ts";
 import type { TraceEvent } from "../../sim/events.ts";
 import type { SessionId } from "./core/api.ts";
@@ -13,13 +13,13 @@ interface ZkNode {
 interface ZkFacts {
   zxid: number;
   readonly nodes: Map<string, ZkNode>;
-  /** As the leader counts them. */
+  /** The sessions' countdowns on the leader. */
   readonly sessions: Map<SessionId, Counted>;
   readonly owners: Map<SessionId, ProcessId>;
   readonly gone: Map<string, Gone>;
 }
 
-/** The lock's nodes under the root; the lowest number holds. */
+/** Tracks the lock's nodes under the root. The node with the lowest sequence number is the holder. */
 export class ZooKeeperOracle implements Oracle {
   readonly #root: string;
   readonly #lock: string;
@@ -45,7 +45,7 @@ export class ZooKeeperOracle implements Oracle {
       return false;
     }
     if (told.type !== "znode-created" && told.type !== "znode-deleted") return false;
-    // One write may change several nodes: the same again from another member changes nothing.
+    // One write may change several nodes under one zxid. The same change from another member is ignored below.
     if (told.zxid < this.#facts.zxid || !told.path.startsWith(`${this.#root}/`)) return false;
     this.#facts.zxid = told.zxid;
     const [node] = lockQueue([told.path.slice(this.#root.length + 1)], this.#lock);

@@ -1,4 +1,4 @@
-/** ZooKeeper, as the servers of labs. */
+/** Registers ZooKeeper as a backing system for lock labs. */
 import { Replica, type ReplicaConfig } from "../../replica/replica.ts";
 import { processProgram } from "../../sim/program.ts";
 import { ZK_ROOT } from "./core/recipes.ts";

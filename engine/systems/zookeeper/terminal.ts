@@ -1,4 +1,4 @@
-/** Asking ZooKeeper by hand. */
+/** Validates manual ZooKeeper requests from stories and links, and formats their responses. */
 import type { Answer } from "./core/api.ts";
 import { isRecord, refuse, type Terminal } from "../contract/terminal.ts";
 
@@ -17,7 +17,7 @@ const CHECKS = {
 } as const;
 type ZooKeeperField = keyof typeof CHECKS;
 
-/** What zkCli can ask, each with its fields. */
+/** The calls that zkCli can make, each with its fields. */
 const CALLS: Readonly<Record<string, readonly ZooKeeperField[]>> = {
   create: ["path", "data", "mode"],
   delete: ["path", "version"],

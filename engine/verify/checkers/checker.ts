@@ -1,3 +1,4 @@
+/** The interface that every property checker implements. */
 import type { Micros } from "../../base/units.ts";
 import type { TraceEvent } from "../../sim/events.ts";
 import type { PropertyViolation } from "../scenario.ts";

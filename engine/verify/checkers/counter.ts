@@ -1,3 +1,4 @@
+/** Checks that a shared counter contains each acknowledged increment exactly once. */
 import type { LabView } from "../../trace/lab-view.ts";
 import type { Checker } from "./checker.ts";
 

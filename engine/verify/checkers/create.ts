@@ -1,3 +1,4 @@
+/** Creates the checker for each kind of scenario property. */
 import { present } from "../../base/assert.ts";
 import { Checks } from "../../check/checks.ts";
 import { invariantsOf } from "../../scenario/invariants.ts";

@@ -5,7 +5,7 @@ import type { ProcessId } from "../../sim/command.ts";
 import type { Hold, LabView } from "../../trace/lab-view.ts";
 import { STATE, type StoryFacts } from "./story-facts.ts";
 
-/** Null when it holds; else what is there instead. */
+/** Returns null if the expectation holds, and otherwise a message with the actual value. */
 export function judge(
   expectation: OutcomeExpectation,
   view: LabView,
@@ -82,7 +82,7 @@ export function judge(
       return tokens.every((token, i) => i === 0 || token > (tokens[i - 1] ?? 0)) ? null : say(tokens);
     }
     case "woken": {
-      const times = facts.told.filter((one) => one.client === expectation.client).map(({ at }) => at);
+      const times = facts.notifications.filter((one) => one.client === expectation.client).map(({ at }) => at);
       return isIn(times[expectation.nth ?? 0] ?? null, expectation.within) ? null : say(times.map(seconds));
     }
     case "state": {
@@ -129,7 +129,7 @@ export function judge(
     }
     case "told": {
       const { what, count, until = Number.POSITIVE_INFINITY } = expectation;
-      const found = facts.told.filter((one) => one.what === what && (one.at - warmUp) / SECOND <= until);
+      const found = facts.notifications.filter((one) => one.what === what && (one.at - warmUp) / SECOND <= until);
       return found.length === count ? null : say(found.length);
     }
     case "new-leader": {

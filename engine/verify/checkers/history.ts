@@ -1,3 +1,4 @@
+/** Checks an etcd workload's history: linearizability, serializable reads and watch guarantees. */
 import { EtcdHistory } from "../../systems/etcd/check/history.ts";
 import type { Checker } from "./checker.ts";
 

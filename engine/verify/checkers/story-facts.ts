@@ -1,4 +1,6 @@
-/** What a story may be judged by besides its last view: told as it happened, by the servers and the programs. */
+/**
+ * Collects the history that story expectations need beyond the final view: watch events, variables, roles and leases.
+ */
 import type { Micros } from "../../base/units.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { TraceEvent } from "../../sim/events.ts";
@@ -12,14 +14,14 @@ export interface RoleChange {
   readonly leads: boolean;
 }
 
-/** Under this name a client's state is among what it learned: no program gives anything that name. */
+/** The pseudo-variable under which a client's state changes are recorded. No program uses this name. */
 export const STATE = "(state)";
 
 export class StoryFacts {
   readonly roles: RoleChange[] = [];
-  /** Events of watches that came to programs. */
-  readonly told: { readonly at: Micros; readonly client: ProcessId | null; readonly what: string }[] = [];
-  /** When programs came to know something, and into which state. */
+  /** The watch events that programs received. */
+  readonly notifications: { readonly at: Micros; readonly client: ProcessId | null; readonly what: string }[] = [];
+  /** Each change of a program's variables or state. */
   readonly learned: {
     readonly at: Micros;
     readonly client: ProcessId | null;
@@ -27,7 +29,7 @@ export class StoryFacts {
     readonly value: string | null;
   }[] = [];
 
-  /** Null where its system has none. */
+  /** Null if the backing system has no leases. */
   readonly leases: LeaseFacts | null;
 
   constructor(lab: LabConfig) {
@@ -36,7 +38,7 @@ export class StoryFacts {
 
   add(traced: TraceEvent): void {
     const told = traced.event;
-    if (told.type === "notified") this.told.push({ at: traced.at, client: traced.process, what: told.what });
+    if (told.type === "notified") this.notifications.push({ at: traced.at, client: traced.process, what: told.what });
     else if (told.type === "program-knows") this.#learns(traced, told.name, told.value);
     else if (told.type === "program-state") this.#learns(traced, STATE, told.state);
     else if (told.type === "role-changed" && traced.process !== null)
@@ -48,7 +50,7 @@ export class StoryFacts {
     this.learned.push({ at, client, name, value });
   }
 
-  /** When a client first came to know that, or into that state (`STATE`); null: never. */
+  /** When the client's variable (or `STATE`) first had this value, or null if it never did. */
   learnedAt(client: ProcessId, name: string, value: string | null): Micros | null {
     return this.learned.find((one) => one.client === client && one.name === name && one.value === value)?.at ?? null;
   }

@@ -1,3 +1,4 @@
+/** Checks an `always`, `eventually` or `never` property over an interval of a run. */
 import type { Micros } from "../../base/units.ts";
 import { NEVER } from "../../sim/cell.ts";
 import { holds } from "../predicate.ts";

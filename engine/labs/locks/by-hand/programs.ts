@@ -1,6 +1,6 @@
 /**
- * Somebody at a terminal: asks what its orders say, each at its moment, and keeps in a few words what came of each. For
- * keys put by hand, compactions, and looks at what one server says.
+ * The program of a terminal client. It sends each of its `orders` at the given time and keeps a one-line result.
+ * Stories use it to put keys manually, to compact, and to read from one particular server.
  */
 import type { Micros } from "../../../base/units.ts";
 import { LOCK_SYSTEMS } from "../../../systems/all/running.ts";
@@ -19,11 +19,11 @@ interface ByHand extends CommonLocals {
   readonly params: LockParams;
   readonly startedAt: Micros;
   readonly done: readonly string[];
-  /** Of the store, by the last answer that told one. */
+  /** The store's revision, from the last response that had one. */
   readonly revision: number;
 }
 
-/** Where a request says "the revision that the last answer told". */
+/** A placeholder in a request for the revision of the last response. */
 export const LAST_REVISION = "last-revision";
 
 function nextOrder({ params, done }: ByHand): HandOrder | null {

@@ -1,8 +1,8 @@
-/** No lock, and so no lab of its own: a person at a terminal can join any lab of that system. */
+/** The terminal programs, one per backing system. They implement no lock, and can join any lab of that system. */
 import { FAMILIES, type Family } from "../../../systems/all/about.ts";
 
 export interface Terminal {
-  /** Of its program. */
+  /** The program id. */
   readonly id: string;
   readonly system: Family;
 }

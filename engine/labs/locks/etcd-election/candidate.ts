@@ -1,8 +1,9 @@
 /**
- * etcd's own election (client/v3/concurrency): the mutex's queue, where each key carries its candidate's value. Campaign
- * is to enter the queue and wait, resign to leave it, observe to follow the oldest key.
+ * A candidate in etcd's election (client/v3/concurrency). It uses the mutex's queue, with the candidate's value in each
+ * key: Campaign joins the queue and waits, Resign leaves it, and Observe follows the oldest key.
  *
- * As published a candidate whose session ended while it waited is elected all the same; mended, it reads its own key.
+ * In the published variant, a candidate whose session ended while it waited is still elected. The fixed variant reads
+ * its own key first.
  */
 import type { ResponseOf } from "../../../systems/etcd/core/api/methods.ts";
 import { campaignTxn, resignTxn } from "../../../systems/etcd/core/concurrency/election.ts";

@@ -1,4 +1,4 @@
-/** The election of etcd's Go client. */
+/** Declares the election of etcd's Go client. */
 import { SECOND } from "../../../base/units.ts";
 import type { Lock } from "../../lock.ts";
 

@@ -1,4 +1,4 @@
-/** Follows who leads, and never campaigns. */
+/** An election observer: it follows the current leader and never campaigns. */
 import { prefixEnd } from "../../../systems/etcd/core/api/bytes.ts";
 import type { Event } from "../../../systems/etcd/core/api/messages.ts";
 import type { ResponseOf } from "../../../systems/etcd/core/api/methods.ts";
@@ -9,12 +9,12 @@ import { calling, revisionOf } from "../../steps/etcd.ts";
 
 interface Observer extends CommonLocals {
   readonly params: LockParams;
-  /** The oldest key; null while there is none. */
+  /** The leader's key, which is the oldest, or null if there is none. */
   readonly key: string | null;
   readonly leader: string | null;
   readonly readAt: number;
   readonly watch: number;
-  /** How many leaders it has seen. */
+  /** The number of leaders seen so far. */
   readonly seen: number;
 }
 
@@ -53,7 +53,7 @@ export const OBSERVER: Program<Observer, EtcdRequest> = {
       then: ({ key }, got) => {
         if (got.type !== "event") return { to: "await" };
         const event = got.event as Event | WatchOver;
-        // A leader that proclaims another value leads on.
+        // A leader that proclaims a new value is still the leader.
         if (key !== null && event.type === "PUT") return { to: "await", set: { leader: event.kv?.value ?? null } };
         return { to: "unwatch", set: { watches: null } };
       },

@@ -1,4 +1,4 @@
-/** The candidate whose key has the lowest create revision leads. */
+/** The oracle: the candidate whose key has the lowest create revision is the leader. */
 import type { Oracle } from "../../../systems/contract/oracle.ts";
 import { EtcdOracle } from "../../../systems/etcd/oracle.ts";
 import type { LabConfig } from "../../config.ts";

@@ -1,4 +1,4 @@
-/** What the article's program and the corrected one have in common: their locals, the work, the timer. */
+/** The locals and steps shared by the published and fixed variants of the fair lock. */
 import { type Bytes, prefixEnd } from "../../../systems/etcd/core/api/bytes.ts";
 import { type LeaseId, NO_LEASE } from "../../../systems/etcd/core/api/ids.ts";
 import type { ResponseOf } from "../../../systems/etcd/core/api/methods.ts";
@@ -10,19 +10,19 @@ import { NO_WORK, type WorkLocals, workSteps } from "../../steps/work.ts";
 export interface Fair extends WorkLocals {
   readonly key: Bytes;
   readonly lease: LeaseId;
-  /** When the renewal, or the grant, that was answered last was sent. */
+  /** The send time of the last grant or renewal that was answered. */
   readonly renewed: number;
   readonly beats: number;
   readonly startedAt: number;
-  /** Of its own key. */
+  /** The revision of the client's own key. */
   readonly revision: number;
   readonly readAt: number;
   readonly before: Bytes | null;
   readonly watch: number | null;
   readonly wokenBy: string | null;
-  /** What its last renewal was answered with; null: it never looks. */
+  /** The response to the last renewal. Null if the program ignores responses. */
   readonly renewal: string | null;
-  /** What came of its guarded writes. */
+  /** The results of the guarded writes. */
   readonly guard: string | null;
 }
 
@@ -70,8 +70,8 @@ export const COMMON: Program<Fair, EtcdRequest> = {
       act: () => ({ do: "decide" }),
       then: () => ({ to: "give-back", set: { state: "releasing" }, stop: ["heartbeat"] }),
     },
-    // Who held it gives up: whether work that was begun may be done again only the work knows. Who only waited has lost its
-    // place, and takes another, with another lease.
+    // A holder gives up, because only the application knows whether started work can be repeated. A waiter has only
+    // lost its queue position, and queues again with a new lease.
     lost: {
       act: () => ({ do: "decide" }),
       then: ({ state, watch }) => ({
@@ -124,7 +124,7 @@ export function watching(watches: string | null, got: Got): Turn<Fair> {
 export const awaiting: FairStep["act"] = ({ watch }) => ({ do: "await", watch: watch ?? 0, until: null });
 export const unwatching: FairStep["act"] = ({ watch }) => ({ do: "unwatch", watch: watch ?? 0 });
 
-/** It ends, or queues again if it has only lost its place. */
+/** After the release, the program ends, or queues again if it only lost its position. */
 export function gaveBack({ state, wokenBy }: Fair, got: Got): Turn<Fair> {
   if (state === "acquiring") return { to: "begin" };
   const wasGone = got.type === "answer" && "deleted" in got.body && Number(got.body.deleted) === 0;

@@ -1,3 +1,4 @@
+/** The cases that this lock contributes to each comparison, by comparison id. */
 import type { Comparisons } from "../../lock.ts";
 
 export const COMPARISONS: Comparisons = {

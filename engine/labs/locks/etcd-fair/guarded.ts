@@ -1,4 +1,4 @@
-/** The corrected program, with etcd itself as the resource. */
+/** The fixed fair lock, with etcd itself as the protected resource. */
 import { Compare, PutRequest, RequestOp } from "../../../systems/etcd/core/api/messages.ts";
 import type { ResponseOf } from "../../../systems/etcd/core/api/methods.ts";
 import { create } from "../../../systems/etcd/core/api/proto.ts";
@@ -7,7 +7,7 @@ import { variantOf } from "../../variant.ts";
 import type { FairStep } from "./common.ts";
 import { FIXED } from "./mended.ts";
 
-/** Into the store itself, if its own key is still the one that it made. */
+/** Writes to etcd in a transaction that checks the create revision of the client's lock key. */
 const GUARDED_WRITE: FairStep = {
   act: ({ params, key, token, written }, { self }) =>
     calling("KV/Txn", {

@@ -1,4 +1,6 @@
-/** The corrected program with one watch on the whole prefix, kept until its turn: every change wakes everyone. */
+/**
+ * A thundering-herd variant of the fixed fair lock. Each waiter watches the whole prefix, so every change wakes all.
+ */
 import { prefixEnd } from "../../../systems/etcd/core/api/bytes.ts";
 import type { Event } from "../../../systems/etcd/core/api/messages.ts";
 import type { WatchOver } from "../../../systems/etcd/driver.ts";

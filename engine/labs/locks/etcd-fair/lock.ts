@@ -1,4 +1,4 @@
-/** A fair lock on etcd, built by hand from a prefix, leases, revisions and watches. */
+/** Declares a fair lock on etcd, built from a key prefix, leases, revisions and watches. */
 import type { Lock } from "../../lock.ts";
 
 export const LOCK = {

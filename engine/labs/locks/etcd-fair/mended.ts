@@ -1,4 +1,7 @@
-/** The fair lock, corrected: a key with a lease under a prefix, in order of creation, and a watch on the one before. */
+/**
+ * The fixed fair lock. Each client puts a leased key under a prefix. Keys queue by create revision, and each waiter
+ * watches its predecessor.
+ */
 import { SECOND } from "../../../base/units.ts";
 import type { Bytes } from "../../../systems/etcd/core/api/bytes.ts";
 import type { Event } from "../../../systems/etcd/core/api/messages.ts";

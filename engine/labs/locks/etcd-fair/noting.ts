@@ -1,11 +1,11 @@
-/** Either program, noting its progress as the value of its own key, where others may read it. */
+/** A variant of either fair lock program that stores its progress in its own lock key, where others can read it. */
 import type { EtcdRequest } from "../../../systems/etcd/driver.ts";
 import type { Program } from "../../program.ts";
 import { calling } from "../../steps/etcd.ts";
 import { variantOf } from "../../variant.ts";
 import type { Fair, FairStep } from "./common.ts";
 
-/** On its own key, with its lease: the key keeps its create revision, and gets another mod revision. */
+/** A put on the client's own key and lease. It keeps the create revision and changes the mod revision. */
 const NOTED_WRITE: FairStep = {
   act: ({ key, lease, held, written }, { self }) =>
     calling("KV/Put", { key, value: `${self}: part ${held + written + 1}`, lease }),

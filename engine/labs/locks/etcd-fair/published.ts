@@ -1,4 +1,4 @@
-/** The fair lock as an article has it (the jetcd demo's way). Each comment marks a mistake. */
+/** The fair lock as published in an article (following the jetcd demo). Each comment below marks a bug. */
 import type { Event } from "../../../systems/etcd/core/api/messages.ts";
 import type { ResponseOf } from "../../../systems/etcd/core/api/methods.ts";
 import type { WatchOver } from "../../../systems/etcd/driver.ts";
@@ -12,16 +12,16 @@ export const PUBLISHED = variantOf(COMMON, {
   steps: {
     grant: {
       act: ({ params }) => granting(params),
-      // Without a lease it puts a key that stays.
+      // If the grant fails, it puts a key without a lease, which never expires.
       then: (l, got) => (got.type === "answer" ? granted(l, got.body) : { to: "put" }),
     },
     put: {
       act: putting,
-      // An error is printed and forgotten: its revision stays 0.
+      // An error is logged and ignored, so the revision stays 0.
       then: (_l, got) => (got.type === "answer" ? queued(got.body) : { to: "read" }),
     },
     read: {
-      // No slash behind the name, and an order that a second put changes.
+      // The prefix lacks a trailing slash, and sorting by mod revision lets a second put change the order.
       act: ({ params }) => listing(params.lock, "MOD"),
       then: (l, got, here) => {
         if (got.type !== "answer") return { to: "read" };
@@ -29,13 +29,13 @@ export const PUBLISHED = variantOf(COMMON, {
         const [first] = kvs;
         if (first === undefined || first.modRevision === l.revision)
           return { to: "work", set: believing(here, l.params, String(l.revision)) };
-        // If it is not in the list, it watches the first.
+        // If its own key is missing from the list, it watches the first key.
         const mine = kvs.findIndex(({ key }) => key === l.key);
         return { to: "watch", set: { before: kvs[Math.max(0, mine - 1)]?.key ?? null } };
       },
     },
     watch: {
-      // From now on, not from the revision that it has read.
+      // The watch starts now instead of at the revision of the read, so it can miss the delete.
       act: ({ before }) => ({ do: "watch", request: { type: "watch", key: before ?? "", options: {} } }),
       then: ({ before }, got) => watching(before, got),
     },
@@ -43,17 +43,17 @@ export const PUBLISHED = variantOf(COMMON, {
       act: awaiting,
       then: (l, got, here) => {
         if (got.type !== "event") return { to: "await" };
-        // Any event of the one before is taken for the lock.
+        // Any event on the predecessor's key is treated as acquiring the lock.
         const { type } = got.event as Event | WatchOver;
         return { to: "unwatch", set: { wokenBy: type, ...believing(here, l.params, String(l.revision)) } };
       },
     },
     unwatch: { act: unwatching, then: () => ({ to: "work", set: { watch: null } }) },
-    // It leaves, and its key stays, kept alive by a timer that nobody stops.
+    // It gives up but leaves its key, which the heartbeat thread keeps alive.
     "unwatch-lost": { act: unwatching, then: () => ({ to: null, set: { watch: null, watches: null } }) },
-    // The lease is left to run out.
+    // The lease is not revoked.
     "give-back": { act: ({ key }) => calling("KV/DeleteRange", { key }), then: gaveBack },
-    // Nobody reads the answer.
+    // The keep-alive response is ignored.
     beat: { act: ({ lease }) => ({ ...renewing(lease), detached: true }), then: () => ({ to: "beat-sleep" }) },
   },
 });

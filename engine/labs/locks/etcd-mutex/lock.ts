@@ -1,4 +1,4 @@
-/** The mutex of etcd's Go client, whose session lasts 60 s and is renewed after each third. */
+/** Declares the mutex of etcd's Go client. Its session has a TTL of 60 s and is renewed every third of that. */
 import { SECOND } from "../../../base/units.ts";
 import type { Lock } from "../../lock.ts";
 

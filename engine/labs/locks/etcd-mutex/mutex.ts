@@ -1,6 +1,6 @@
 /**
- * etcd's own mutex (client/v3/concurrency), as 3.4 has it: a session's lease names the key, the key's create revision is the
- * place in the queue, and a waiter watches the last key before its own.
+ * etcd's mutex (client/v3/concurrency) as of 3.4. The key is named after the session's lease, its create revision is
+ * the queue position, and a waiter watches the last key before its own.
  */
 import { SECOND } from "../../../base/units.ts";
 import { prefixEnd } from "../../../systems/etcd/core/api/bytes.ts";
@@ -59,7 +59,10 @@ const ENTER: MutexStep = {
   },
 };
 
-/** Looks for the last key before its own. @param first where it goes when there is none */
+/**
+ * Reads the last key before the client's own.
+ * @param first the transition if there is none
+ */
 export function readBefore(first: (l: Mutex, here: Here) => Turn<Mutex>): MutexStep {
   return {
     act: (l) => {
@@ -88,7 +91,7 @@ export function owns({ params, revision }: Mutex, here: Here): Turn<Mutex> {
   return { to: "work", set: believing(here, params, String(revision)) };
 }
 
-/** Out of the queue of its own will: its work is done, or its limit was over. */
+/** Leaves the queue voluntarily, because the work is done or `limit` has expired. */
 export function left({ state }: Mutex): Turn<Mutex> {
   return {
     to: "close",
@@ -108,7 +111,7 @@ export const GIVE_UP: MutexStep = {
   then: () => ({ to: "unlock", set: { watches: null } }),
 };
 
-/** The session names the key: two mutexes of one name and one session are one place in the queue. */
+/** The key is named after the session, so two mutexes with one name and session share a queue entry. */
 export const SESSION = {
   opened: "txn",
   closes: "close",
@@ -180,7 +183,7 @@ export const MUTEX: Program<Mutex, EtcdRequest> = {
       then: (l, got) => {
         if (got.type !== "answer") return { to: "beat-sleep" };
         const { ttl } = got.body as ResponseOf<"Lease/LeaseKeepAlive">;
-        // The session is done: a program that heeds it stops.
+        // The session has expired. A program with `ownDeadline` stops.
         if (ttl <= 0) return l.params.ownDeadline ? { to: null, interrupt: { main: "expired" } } : { to: null };
         return { to: "beat-sleep", set: { deadline: l.params.ownDeadline ? l.beats + ttl * SECOND : null } };
       },

@@ -1,4 +1,6 @@
-/** What 3.5 added: a waiter reads its own key before it believes, since its session may have ended meanwhile. */
+/**
+ * The check that etcd 3.5 added: a waiter reads its own key before it takes the lock, as its session may have ended.
+ */
 import type { ResponseOf } from "../../../systems/etcd/core/api/methods.ts";
 import type { Label } from "../../program.ts";
 import { calling } from "../../steps/etcd.ts";

@@ -1,4 +1,4 @@
-/** The lab that the stories of the Lock service are told in. */
+/** The lab configuration for the cases of etcd's Lock service. */
 import { SECOND } from "../../../base/units.ts";
 import type { LabClientSpec, LabConfig } from "../../config.ts";
 import { labOf } from "../../stories/parts.ts";

@@ -1,4 +1,6 @@
-/** etcd's Lock service. It keeps the mutex's own queue, so it is one more variant of that lock, and the two can be mixed. */
+/**
+ * Declares etcd's Lock service. It uses the mutex's queue, so it is a variant of that lock and the two can be mixed.
+ */
 import type { Lock } from "../../lock.ts";
 import { LOCK as MUTEX } from "../etcd-mutex/lock.ts";
 

@@ -1,6 +1,6 @@
 /**
- * etcd's Lock service: the mutex runs inside a server, on the caller's lease; the caller waits for one answer, which names
- * the key. It is not told whether its lease is still good.
+ * A client of etcd's Lock service. The mutex runs inside the server, on the caller's lease. The caller waits for a
+ * single response, which names the key but does not say whether the lease is still valid.
  */
 import { leaseHex, type LeaseId, NO_LEASE } from "../../../systems/etcd/core/api/ids.ts";
 import type { ResponseOf } from "../../../systems/etcd/core/api/methods.ts";
@@ -12,7 +12,7 @@ import { believing, NO_WORK, type WorkLocals, workSteps } from "../../steps/work
 interface Service extends WorkLocals {
   readonly lease: LeaseId;
   readonly key: string;
-  /** Of the answer. */
+  /** The revision in the Lock response's header. */
   readonly revision: number;
   readonly beats: number;
   readonly error: string | null;
@@ -21,7 +21,7 @@ interface Service extends WorkLocals {
 const program: Program<Service, EtcdRequest> = {
   id: "etcd-mutex-service",
   threads: { main: "grant", heartbeat: "beat" },
-  // The call is cancelled: the server that waits in its name takes the key back.
+  // Giving up cancels the call, and the server then deletes the key.
   gaveUp: "close",
   session: { opened: "lock", closes: "close", shared: ({ lease, identity }) => ({ lease, identity }) },
   begin: (params, { mono }) => ({
@@ -67,7 +67,7 @@ const program: Program<Service, EtcdRequest> = {
         return { to: "read-token", set: { key, revision, ...believing(here, l.params, null) } };
       },
     },
-    /** The answer has no token: the key's create revision is one, if it is still there. */
+    /** The response has no fencing token, so the client reads the key's create revision, if the key still exists. */
     "read-token": {
       act: ({ key }) => calling("KV/Range", { key }),
       then: (_l, got) => {

@@ -1,4 +1,4 @@
-/** A lock on etcd by one transaction on one key. */
+/** Declares a lock on etcd that is acquired with one transaction on a single key. */
 import { SECOND } from "../../../base/units.ts";
 import type { Lock } from "../../lock.ts";
 

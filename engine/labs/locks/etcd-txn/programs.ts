@@ -1,3 +1,4 @@
+/** The client programs of this lock, one per variant in lock.ts. */
 import { anyProgram } from "../../program.ts";
 import { PUBLISHED } from "./published.ts";
 import { RETRY } from "./retry.ts";

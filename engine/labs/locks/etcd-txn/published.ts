@@ -1,9 +1,12 @@
-/** As an article has it (the Go demo's way): a loser gives up, and a lease that ends takes the process with it. */
+/**
+ * The transaction lock as published in an article (following the Go demo). A client that loses gives up, and an expired
+ * lease crashes the process.
+ */
 import { renewing } from "../../steps/etcd.ts";
 import { rerouted, variantOf } from "../../variant.ts";
 import { renewed, RETRY, TRY, ttlIn } from "./retry.ts";
 
-/** What Go says of it. */
+/** Go's panic message. */
 const NIL = "panic: runtime error: invalid memory address or nil pointer dereference";
 
 export const PUBLISHED = variantOf(RETRY, {

@@ -1,4 +1,6 @@
-/** The transaction lock: whoever creates the key holds. A loser tries again after a while. */
+/**
+ * The transaction lock with retries. The client that creates the key holds the lock; the others retry after a delay.
+ */
 import { SECOND } from "../../../base/units.ts";
 import { type LeaseId, NO_LEASE } from "../../../systems/etcd/core/api/ids.ts";
 import { Compare, PutRequest, RangeRequest, RequestOp } from "../../../systems/etcd/core/api/messages.ts";
@@ -13,7 +15,7 @@ interface Txn extends WorkLocals {
   readonly lease: LeaseId;
   readonly renewed: number;
   readonly beats: number;
-  /** When the library closes its channel of answers: the last answered renewal was sent, and TTL later. */
+  /** When the library closes its keep-alive channel: one TTL after the last answered renewal was sent. */
   readonly channelUntil: number;
   readonly readAt: number;
   readonly holder: string | null;
@@ -33,20 +35,20 @@ function createOnce(key: string, value: string, lease: LeaseId): RequestOf<"KV/T
 export const TRY: TxnStep = {
   act: ({ params, lease }, { self }) => calling("KV/Txn", createOnce(params.lock, self, lease)),
   then: (l, got, here) => {
-    // From the start, with another lease.
+    // Start again with a new lease.
     if (isLeaseGone(got)) return { to: "begin", set: { believes: false }, stop: ["heartbeat"] };
     if (got.type !== "answer") return { to: "txn" };
     const { succeeded, responses, header } = got.body as ResponseOf<"KV/Txn">;
     const found = responses[0]?.responseRange?.kvs[0];
     const revision = revisionOf(header);
     if (succeeded) return { to: "work", set: { holder: here.self, ...believing(here, l.params, String(revision)) } };
-    // The same lease: an answer that was lost had taken it.
+    // The key has this client's lease, so an earlier attempt succeeded and its response was lost.
     if (found?.lease === l.lease) return { to: "work", set: believing(here, l.params, String(found.createRevision)) };
     return { to: "pause", set: { holder: found?.value ?? null, readAt: revision, state: "waiting" } };
   },
 };
 
-/** In seconds; null: the renewal was not answered. */
+/** The TTL in a keep-alive response, in seconds, or null if there was no response. */
 export function ttlIn(got: Got): number | null {
   return got.type === "answer" ? (got.body as ResponseOf<"Lease/LeaseKeepAlive">).ttl : null;
 }
@@ -54,7 +56,7 @@ export function ttlIn(got: Got): number | null {
 export function renewed(l: Txn, got: Got): Turn<Txn> {
   const ttl = ttlIn(got);
   if (ttl === null) return { to: "beat-sleep" };
-  // A reader that only prints that the lease is gone, and the work goes on.
+  // Without `ownDeadline`, the program only logs that the lease is gone, and the work continues.
   if (ttl <= 0) return l.params.ownDeadline ? { to: null, interrupt: { main: "lost" } } : { to: null };
   const channelUntil = l.beats + ttl * SECOND;
   return { to: "beat-sleep", set: { channelUntil, deadline: l.params.ownDeadline ? channelUntil : null } };

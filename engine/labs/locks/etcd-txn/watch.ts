@@ -1,4 +1,4 @@
-/** A loser watches the key, and so every release wakes all of them. */
+/** The transaction lock with a watch. Every waiter watches the key, so each release wakes all of them. */
 import type { Event } from "../../../systems/etcd/core/api/messages.ts";
 import type { WatchOver } from "../../../systems/etcd/driver.ts";
 import { rerouted, variantOf } from "../../variant.ts";

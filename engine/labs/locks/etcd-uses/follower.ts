@@ -1,4 +1,4 @@
-/** Follows the services, or a configuration. Who watches the services also watches who is alive. */
+/** A client that watches a prefix: a service registry (and so the services' liveness) or a configuration. */
 import { prefixEnd } from "../../../systems/etcd/core/api/bytes.ts";
 import type { Event } from "../../../systems/etcd/core/api/messages.ts";
 import type { ResponseOf } from "../../../systems/etcd/core/api/methods.ts";
@@ -8,7 +8,7 @@ import { calling, revisionOf } from "../../steps/etcd.ts";
 
 interface Follower extends CommonLocals {
   readonly params: LockParams;
-  /** What is under the prefix: names and values. */
+  /** The names and values under the prefix. */
   readonly known: Readonly<Record<string, string>>;
   readonly lost: string | null;
   readonly revision: number;
@@ -18,7 +18,7 @@ interface Follower extends CommonLocals {
 
 const nameIn = (key: string): string => key.slice(key.lastIndexOf("/") + 1);
 
-/** Reads what is there, then follows every change from the revision after: nothing is missed in between. */
+/** Reads the prefix, then watches from the next revision, so that no change is missed in between. */
 export const FOLLOWER: Program<Follower, EtcdRequest> = {
   id: "etcd-uses-follower",
   threads: { main: "read" },

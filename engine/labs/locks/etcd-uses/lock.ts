@@ -1,4 +1,4 @@
-/** What leases and watches are for besides locks: finding services, and publishing a configuration. */
+/** Declares two uses of leases and watches other than locking: service discovery and configuration publishing. */
 import { SECOND } from "../../../base/units.ts";
 import type { Lock } from "../../lock.ts";
 

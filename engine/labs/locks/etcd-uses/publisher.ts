@@ -1,4 +1,4 @@
-/** Publishes a configuration. */
+/** A client that publishes successive versions of a configuration. */
 import type { Micros } from "../../../base/units.ts";
 import { PutRequest } from "../../../systems/etcd/core/api/messages.ts";
 import type { ResponseOf } from "../../../systems/etcd/core/api/methods.ts";
@@ -14,7 +14,7 @@ interface Publisher extends CommonLocals {
   readonly revision: number;
 }
 
-/** A new version each `work`, `rounds` times. */
+/** Publishes `rounds` versions, `work` apart. */
 export const PUBLISHER: Program<Publisher, EtcdRequest> = {
   id: "etcd-uses-publisher",
   threads: { main: "put" },

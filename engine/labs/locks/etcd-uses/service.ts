@@ -1,4 +1,4 @@
-/** A service that registers itself: a key with a lease, for as long as it serves. */
+/** A service that registers itself in etcd with a leased key for as long as it runs. */
 import type { Micros } from "../../../base/units.ts";
 import { leaseHex, type LeaseId, NO_LEASE } from "../../../systems/etcd/core/api/ids.ts";
 import { PutRequest } from "../../../systems/etcd/core/api/messages.ts";
@@ -17,7 +17,7 @@ interface Service extends CommonLocals {
   readonly beats: Micros;
 }
 
-/** When its lease is lost it serves on, and nobody finds it any more. */
+/** Ignores the loss of its lease, so it keeps serving but can no longer be discovered. */
 export const PUBLISHED: Program<Service, EtcdRequest> = {
   id: "etcd-uses-published",
   threads: { main: "grant", heartbeat: "beat-sleep" },
@@ -67,7 +67,7 @@ export const PUBLISHED: Program<Service, EtcdRequest> = {
   },
 };
 
-/** Reads the answer to its renewal, and registers again. */
+/** Checks each keep-alive response, and registers again if the lease is gone. */
 export const FIXED = variantOf(PUBLISHED, {
   id: "etcd-uses-mended",
   steps: {

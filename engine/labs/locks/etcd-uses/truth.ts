@@ -1,4 +1,4 @@
-/** Nobody holds; the keys under the name are shown in order of their creation. */
+/** The oracle: there is no holder. The keys under the prefix are listed by create revision. */
 import type { Oracle } from "../../../systems/contract/oracle.ts";
 import { EtcdOracle } from "../../../systems/etcd/oracle.ts";
 import type { LabConfig } from "../../config.ts";

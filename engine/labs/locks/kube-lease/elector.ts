@@ -1,6 +1,7 @@
 /**
- * What client-go's LeaderElector keeps, and how it judges a Lease. The times in the object count only in that they change:
- * a Lease is over when this client has seen no change for its duration, by its own monotonic clock.
+ * The state of client-go's LeaderElector, and its test for an expired Lease. The timestamps in the object matter only
+ * in that they change: a Lease has expired when this client has seen no change for its duration, on its own monotonic
+ * clock.
  *
  * @see k8s.io/client-go tools/leaderelection
  */
@@ -15,18 +16,18 @@ import { LOCK } from "./lock.ts";
 export const JITTER_FACTOR = 1.2;
 
 export interface Elector extends WorkLocals {
-  /** As it last came from the server: an update is made of it. */
+  /** The Lease as last received from the server. Updates are based on it. */
   readonly lease: Lease | null;
   readonly observed: LeaseSpec;
   readonly observedAt: Micros;
-  /** What a GET last showed. */
+  /** The serialized record from the last GET. */
   readonly raw: string;
-  /** When the present try began, and what it writes. */
+  /** When the current attempt began. `record` is what it writes. */
   readonly triedAt: Micros;
   readonly record: LeaseSpec;
-  /** When the present renewal or release began, which has RenewDeadline; null in a candidate. */
+  /** When the current renewal or release began, which RenewDeadline bounds. Null for a candidate. */
   readonly roundAt: Micros | null;
-  /** How far its Run is. */
+  /** The progress of LeaderElector.Run. */
   readonly run: "running" | "leaving" | "returned";
   /** Why the last request failed. */
   readonly error: string | null;
@@ -34,7 +35,7 @@ export interface Elector extends WorkLocals {
 
 export const settingsOf = (params: LockParams) => chosen(LOCK.options, params.options);
 
-/** Refuses what NewLeaderElector refuses. */
+/** Validates the parameters as NewLeaderElector does. */
 export function newElector(params: LockParams, here: Here): Elector {
   const { renewDeadline } = settingsOf(params);
   if (params.ttl <= renewDeadline) throw new Error("leaseDuration must be greater than renewDeadline");
@@ -68,7 +69,7 @@ export function roundEnd({ roundAt, params }: Elector): Micros {
   return roundAt === null ? Number.POSITIVE_INFINITY : roundAt + settingsOf(params).renewDeadline;
 }
 
-/** Records are compared as JSON, whose times have whole seconds: two renewals within one look the same. */
+/** Records are compared as JSON, whose times are whole seconds, so two renewals within a second look the same. */
 export function afterReading({ raw: before }: Elector, lease: Lease, { mono }: Here): Partial<Elector> {
   const { holderIdentity = "", leaseDurationSeconds = 0, leaseTransitions = 0, acquireTime, renewTime } = lease.spec;
   const raw = [
@@ -81,7 +82,7 @@ export function afterReading({ raw: before }: Elector, lease: Lease, { mono }: H
   return { lease, error: null, ...(raw !== before && { raw, observed: lease.spec, observedAt: mono }) };
 }
 
-/** What a try sets out to write. */
+/** The record that an attempt starts with. */
 export function newRecord({ identity, params }: Elector, { wall }: Here): LeaseSpec {
   const time = microTime(wall);
   const leaseDurationSeconds = Math.floor(params.ttl / SECOND);
@@ -94,18 +95,18 @@ export function newRecord({ identity, params }: Elector, { wall }: Here): LeaseS
   };
 }
 
-/** The try's record as the successor of another. What it takes over stays in it, should this write fail. */
+/** The attempt's record as the successor of another. Inherited fields stay in it even if this write fails. */
 export function following(l: Elector, { acquireTime, leaseTransitions = 0 }: LeaseSpec = {}): LeaseSpec {
   return isLeader(l)
     ? { ...l.record, ...(acquireTime !== undefined && { acquireTime }), leaseTransitions }
     : { ...l.record, leaseTransitions: leaseTransitions + 1 };
 }
 
-/** Half of RenewDeadline, as NewFromKubeconfig has it: one hung request must not cost the lead. */
+/** Half of RenewDeadline, as in NewFromKubeconfig, so that one hung request does not cost the leadership. */
 export const requestTimeout = ({ params }: Elector): Micros =>
   Math.max(SECOND, Math.floor(settingsOf(params).renewDeadline / 2));
 
-/** Nothing is sent once the round's time is over. */
+/** Sends a request, unless RenewDeadline has passed. */
 export function asking(l: Elector, { mono }: Here, request: ApiRequest): Act<ApiRequest> {
   const timeout = Math.min(requestTimeout(l), roundEnd(l) - mono);
   return timeout > 0 ? { do: "call", request, timeout } : { do: "decide" };
@@ -117,7 +118,7 @@ export function updating(l: Elector, here: Here, spec: LeaseSpec): Act<ApiReques
   return asking(l, here, { method: "PUT", name: l.params.lock, lease: { metadata: l.lease.metadata, spec } });
 }
 
-/** Without an answer its code is 0. */
+/** The code is 0 if there was no response. */
 export function responseIn(got: Got): ApiResponse {
   if (got.type === "answer") return got.body as ApiResponse;
   return got.type === "error" ? { code: 0, message: got.error } : { code: 0 };

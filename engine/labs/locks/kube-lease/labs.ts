@@ -1,9 +1,10 @@
+/** The lab configuration for the cases of the Kubernetes Lease election. */
 import type { LabClientSpec, LabConfig } from "../../config.ts";
 import type { LockParams } from "../../program.ts";
 import { labOf } from "../../stories/parts.ts";
 import { LOCK } from "./lock.ts";
 
-/** With 15 / 10 / 2 s. The resource is fenced for the variant that has a token. */
+/** Uses client-go's usual 15 / 10 / 2 s. The resource is fenced for the variant that has a token. */
 export function leaseLab(
   variant: keyof typeof LOCK.variants,
   clients: readonly LabClientSpec[],

@@ -1,8 +1,8 @@
-/** Leader election by a Lease of Kubernetes, as client-go does it. `ttl` is its LeaseDuration, `retry` its RetryPeriod. */
+/** Declares client-go's leader election with a Kubernetes Lease. `ttl` is LeaseDuration and `retry` is RetryPeriod. */
 import { MS, SECOND } from "../../../base/units.ts";
 import type { Lock } from "../../lock.ts";
 
-/** Shorter than 15 / 10 / 2 s, so that a campaign sees several leaders. */
+/** Shorter than 15 / 10 / 2 s, so that a fuzz run sees several leaders. */
 const campaign = { retry: 500 * MS, options: { renewDeadline: 2 * SECOND } };
 
 export const LOCK = {

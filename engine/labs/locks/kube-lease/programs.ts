@@ -1,16 +1,17 @@
+/** The variants of the Kubernetes Lease election. */
 import { anyProgram } from "../../program.ts";
 import { believing } from "../../steps/work.ts";
 import { variantOf } from "../../variant.ts";
 import { requestTimeout, responseIn } from "./elector.ts";
 import { deciding, PUBLISHED } from "./published.ts";
 
-/** OnStoppedLeading only logs, and the work does not look at its context. */
+/** OnStoppedLeading only logs, and the work ignores its cancelled context. */
 const CARRIES_ON = variantOf(PUBLISHED, {
   id: "kube-lease-carries-on",
   steps: { stopped: deciding(({ held }) => ({ to: null, set: held > 0 ? { state: "done" } : { run: "returned" } })) },
 });
 
-/** Each write carries the count of transitions. client-go does not tell it, so the new leader reads its Lease once more. */
+/** Uses leaseTransitions as a fencing token. client-go does not expose it, so a new leader reads its Lease again. */
 const FENCED = variantOf(PUBLISHED, {
   id: "kube-lease-fenced",
   steps: {

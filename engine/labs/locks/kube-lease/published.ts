@@ -1,7 +1,6 @@
 /**
- * Leader election as kube-controller-manager has it: who stops leading exits.
- *
- * A try is the same steps in a candidate's main thread and in a leader's thread `renew`, which runs beside the work.
+ * Leader election as in kube-controller-manager: a process that stops leading exits. The same attempt steps run in a
+ * candidate's main thread and in a leader's `renew` thread, which runs alongside the work.
  */
 import { type ApiRequest, NAMESPACE } from "../../../systems/kubernetes/core/api.ts";
 import type { Got, Here, Label, Program, Step, Turn } from "../../program.ts";
@@ -32,7 +31,7 @@ export const deciding = (then: (l: Elector, here: Here) => Turn<Elector>): Step<
 const getting = (l: Elector, here: Here) => asking(l, here, { method: "GET", name: l.params.lock });
 const afterFailure = ({ roundAt }: Elector): Label => (roundAt === null ? "pause" : "retry");
 
-/** @param failed where it goes if the write did not succeed */
+/** @param failed the transition if the write did not succeed */
 function afterWriting(l: Elector, got: Got, { mono }: Here, failed: Turn<Elector>): Turn<Elector> {
   const { lease, message = l.error } = responseIn(got);
   if (lease === undefined) return { ...failed, set: { ...failed.set, error: message } };
@@ -40,7 +39,7 @@ function afterWriting(l: Elector, got: Got, { mono }: Here, failed: Turn<Elector
   return l.roundAt === null ? { to: "lead", set, start: ["renew"] } : { to: "rest", set };
 }
 
-/** Run returns. It releases first, also when the lead was lost, and the work is told only after that. */
+/** Run returns. It releases the Lease first, even if leadership was lost, and only then cancels the work. */
 function leaving({ params }: Elector, { mono }: Here): Turn<Elector> {
   return { to: settingsOf(params).releaseOnCancel ? "release-get" : "stopped", set: { roundAt: mono, run: "leaving" } };
 }
@@ -84,7 +83,7 @@ const TRY: Steps = {
   },
 };
 
-/** A leader that reads another's name goes on trying, and leading, until its deadline. */
+/** A leader that reads another holder's name keeps retrying, and keeps leading, until RenewDeadline. */
 const RENEW: Steps = {
   round: deciding((_l, { mono }) => ({ to: "try", set: { roundAt: mono } })),
   retry: {
@@ -100,7 +99,7 @@ const RENEW: Steps = {
   },
 };
 
-/** Whether it leads is judged by what it observed before, not by what it reads here. */
+/** Leadership is decided from the record observed earlier, not from the one read here. */
 const RELEASE: Steps = {
   "release-get": {
     act: getting,

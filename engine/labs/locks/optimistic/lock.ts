@@ -1,4 +1,4 @@
-/** No lock: a counter in etcd that is written only if its version is still the one that was read. */
+/** Declares optimistic concurrency on etcd: a counter that is written only if its version is still the one read. */
 import { SECOND } from "../../../base/units.ts";
 import type { Lock } from "../../lock.ts";
 

@@ -1,4 +1,4 @@
-/** No lock at all: a counter under a version, as a database row with a version column; on conflict it reads again. */
+/** Increments a counter without a lock, by compare-and-swap on its version. On a conflict it reads again. */
 import { NO_LEASE } from "../../../systems/etcd/core/api/ids.ts";
 import { Compare, PutRequest, RequestOp } from "../../../systems/etcd/core/api/messages.ts";
 import type { ResponseOf } from "../../../systems/etcd/core/api/methods.ts";

@@ -1,4 +1,4 @@
-/** Nobody holds anything. What is so is the counter's value and version. */
+/** The oracle: there is no holder, only the counter's value and version. */
 import type { Place, Oracle } from "../../../systems/contract/oracle.ts";
 import { EtcdOracle } from "../../../systems/etcd/oracle.ts";
 import type { VersionedRow } from "../../../trace/lab-view.ts";

@@ -1,4 +1,4 @@
-/** PostgreSQL's advisory lock: a number that a session, or a transaction, holds in the server's memory. */
+/** Declares PostgreSQL's advisory lock: a numeric key that a session or transaction holds in the server's memory. */
 import { MS, SECOND } from "../../../base/units.ts";
 import { withEachPool } from "../../../systems/postgres/about.ts";
 import type { Lock } from "../../lock.ts";

@@ -1,3 +1,4 @@
+/** Client programs for PostgreSQL's advisory lock: session-level, transaction-level, and with a fencing token. */
 import { quoted, type TextRow } from "../../../systems/postgres/core/protocol.ts";
 import { chosen } from "../../../systems/contract/options.ts";
 import { anyProgram } from "../../program.ts";
@@ -19,7 +20,7 @@ import { variantOf } from "../../variant.ts";
 import { LOCK } from "./lock.ts";
 
 const keyOf = ({ params }: SqlLocals): string => `hashtext(${quoted(params.lock)})`;
-/** The function that waits answers with nothing at all. */
+/** The blocking function returns void, and the try function returns "t" or "f". */
 const isGranted = (row: TextRow | undefined): boolean => row?.[0] !== "f";
 
 function locking(l: SqlLocals, scope: "" | "_xact"): string {
@@ -41,7 +42,7 @@ const PUBLISHED: SqlProgram = {
   },
 };
 
-/** A pool keeps a transaction on one session. */
+/** A transaction-level lock. It is safe behind a pool, which keeps a transaction on one session. */
 const XACT = variantOf(PUBLISHED, {
   id: "pg-advisory-xact",
   threads: { main: "begin" },
@@ -59,7 +60,7 @@ const XACT = variantOf(PUBLISHED, {
   },
 });
 
-/** The token is drawn in the session that holds the lock, so nobody draws one without it. */
+/** The token is incremented in the session that holds the lock, so only a holder can get one. */
 const FIXED = variantOf(PUBLISHED, {
   id: "pg-advisory-mended",
   threads: { main: "begin", heartbeat: "beat-sleep" },

@@ -1,3 +1,4 @@
+/** The oracle: the holder is the session that has the advisory lock. */
 import { hashtext } from "../../../systems/postgres/core/hashtext.ts";
 import { advisoryTag } from "../../../systems/postgres/core/locks.ts";
 import type { Oracle } from "../../../systems/contract/oracle.ts";

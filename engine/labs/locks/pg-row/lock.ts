@@ -1,4 +1,4 @@
-/** A row of PostgreSQL that a transaction has selected FOR UPDATE. */
+/** Declares PostgreSQL's row lock: a row that a transaction has selected FOR UPDATE. */
 import { MS, SECOND } from "../../../base/units.ts";
 import { withEachPool } from "../../../systems/postgres/about.ts";
 import type { Lock } from "../../lock.ts";

@@ -1,3 +1,4 @@
+/** Client programs for PostgreSQL's row lock: in a transaction, in autocommit mode, and with a fencing token. */
 import { quoted } from "../../../systems/postgres/core/protocol.ts";
 import { chosen } from "../../../systems/contract/options.ts";
 import { anyProgram } from "../../program.ts";
@@ -59,8 +60,8 @@ const AUTOCOMMIT = variantOf(PUBLISHED, {
 });
 
 /**
- * A token that is drawn inside the transaction would be rolled back with it, and drawn again by the next. So it is
- * committed first, and the row is locked only if nobody has drawn a later one.
+ * A token incremented inside the transaction would be rolled back with it and reused. So the token is committed first,
+ * and the row is locked only if nobody has taken a later one.
  */
 const FIXED = variantOf(PUBLISHED, {
   id: "pg-row-mended",

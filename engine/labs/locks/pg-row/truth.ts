@@ -1,3 +1,4 @@
+/** The oracle: the holder is the session that has the row lock. */
 import { rowName } from "../../../systems/postgres/core/events.ts";
 import type { Oracle } from "../../../systems/contract/oracle.ts";
 import { SessionOracle } from "../../../systems/postgres/session-oracle.ts";

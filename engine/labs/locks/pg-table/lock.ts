@@ -1,4 +1,6 @@
-/** A row of PostgreSQL that names an owner, and says until when. It needs no session and no open transaction. */
+/**
+ * Declares a PostgreSQL lock table: a row with an owner and an expiry time. It needs no session or open transaction.
+ */
 import { MS, SECOND } from "../../../base/units.ts";
 import { withEachPool } from "../../../systems/postgres/about.ts";
 import type { Lock } from "../../lock.ts";

@@ -1,3 +1,4 @@
+/** Client programs for the PostgreSQL lock table. The published one uses the client's clock and an unchecked DELETE. */
 import { quoted } from "../../../systems/postgres/core/protocol.ts";
 import { instantText } from "../../../systems/postgres/core/time.ts";
 import { anyProgram } from "../../program.ts";
@@ -43,7 +44,7 @@ const PUBLISHED: SqlProgram = {
   },
 };
 
-/** The row stays, since its token must never begin again. */
+/** The row is never deleted, because its token must never restart. */
 const FIXED = variantOf(PUBLISHED, {
   id: "pg-table-mended",
   threads: { main: "lock", heartbeat: "beat-sleep" },

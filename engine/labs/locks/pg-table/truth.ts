@@ -1,4 +1,4 @@
-/** Whom the primary's row names, until its time is over by that server's calendar. */
+/** The oracle: the holder is the owner in the primary's row, until the row expires on that server's wall clock. */
 import type { Micros } from "../../../base/units.ts";
 import { rowName } from "../../../systems/postgres/core/events.ts";
 import { Clock } from "../../../sim/clock.ts";
@@ -7,7 +7,7 @@ import type { Gone, Place, Oracle } from "../../../systems/contract/oracle.ts";
 import { ownerOf, PostgresOracle, type Server } from "../../../systems/postgres/oracle.ts";
 import type { LabConfig } from "../../config.ts";
 
-/** Somebody at psql may have made another table of that name. */
+/** Tolerates an invalid value, because a psql user may have created a different table with this name. */
 function wallIn(until: string | null | undefined): Micros {
   try {
     return Number(instantFrom(until ?? ""));

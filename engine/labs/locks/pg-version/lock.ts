@@ -1,9 +1,9 @@
-/** No lock: a row of PostgreSQL that is updated only if its version column is still what was read. */
+/** Declares optimistic concurrency on PostgreSQL: a row is updated only if its version column is still the one read. */
 import { MS, SECOND } from "../../../base/units.ts";
 import { withEachPool } from "../../../systems/postgres/about.ts";
 import type { Lock } from "../../lock.ts";
 
-/** So busy that a fault finds a query on its way. */
+/** Keeps the clients busy enough that faults hit queries in flight. */
 const campaign = { work: 50 * MS, rounds: 40 };
 
 export const LOCK = {

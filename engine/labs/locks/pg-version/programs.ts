@@ -1,3 +1,4 @@
+/** Client programs that increment a PostgreSQL counter: with a version check, without one, and idempotently. */
 import { SECOND } from "../../../base/units.ts";
 import { quoted } from "../../../systems/postgres/core/protocol.ts";
 import type { PostgresRequest } from "../../../systems/postgres/driver.ts";
@@ -27,7 +28,7 @@ type CounterStep = Step<Locals, PostgresRequest>;
 
 const ENDS_WITHIN = 3 * SECOND;
 const byName = ({ params }: Locals): string => `WHERE name = ${quoted(params.lock)}`;
-/** The same in every attempt at one addition. */
+/** An idempotency key: the same for every attempt at one increment. */
 const idOf = ({ name, added }: Locals): string => quoted(`${name}#${added + 1}`);
 const update = (l: Locals): string =>
   `UPDATE counters SET value = ${l.value + 1}, version = version + 1, writer = ${quoted(l.name)} ${byName(l)}`;
@@ -37,7 +38,7 @@ function oneMore({ added, params }: Locals): Turn<Locals> {
   return { to: added + 1 < params.rounds ? "read" : "close", set: { added: added + 1 } };
 }
 
-/** A third column says that this addition is done already. */
+/** An optional third column reports that this increment has already been applied. */
 function reading(columns: (locals: Locals) => string): CounterStep {
   return {
     act: (l) => anySession(l.name, `SELECT ${columns(l)} FROM counters ${byName(l)}`),
@@ -102,7 +103,7 @@ const UNCHECKED = variantOf(PUBLISHED, {
   steps: { update: updating(update, oneMore, "read") },
 });
 
-/** Each addition leaves its id in the same transaction, so one whose answer was lost can be looked up. */
+/** Each increment stores its id in the same transaction, so it can be looked up if its response is lost. */
 const FIXED = variantOf(PUBLISHED, {
   id: "pg-version-mended",
   steps: {

@@ -1,4 +1,4 @@
-/** Nobody holds anything. What is so is the counter's row. */
+/** The oracle: there is no holder, only the counter's row. */
 import { rowName } from "../../../systems/postgres/core/events.ts";
 import type { Gone, Place, Oracle } from "../../../systems/contract/oracle.ts";
 import { ownerOf, PostgresOracle } from "../../../systems/postgres/oracle.ts";

@@ -1,4 +1,4 @@
-/** Deletes the key only if its time is not over. For a late owner, that is the time of the next one. */
+/** A variant that deletes the key only if it has not expired. A late owner then deletes its successor's key. */
 import { isTimestampOver } from "../../../systems/redis/core/recipes.ts";
 import { type RedisRequest, valueOf } from "../../../systems/redis/driver.ts";
 import { workSteps } from "../../steps/work.ts";

@@ -1,4 +1,4 @@
-/** A lock on Redis by SETNX and a timestamp. */
+/** Declares a Redis lock that uses SETNX with an expiry timestamp as the value. */
 import { MS, SECOND } from "../../../base/units.ts";
 import type { Lock } from "../../lock.ts";
 

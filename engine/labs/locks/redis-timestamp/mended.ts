@@ -1,4 +1,6 @@
-/** Tries again at once when the key has gone, and deletes only what is still its own. */
+/**
+ * The fixed timestamp lock. It retries at once if the key has gone, and deletes the key only if it is still its own.
+ */
 import { RELEASE_SCRIPT } from "../../../systems/redis/core/recipes.ts";
 import { variantOf } from "../../variant.ts";
 import { DONE, getStep, PUBLISHED } from "./published.ts";

@@ -1,22 +1,21 @@
-/** Never asks for the lock: it polls, and tells its listeners when somebody acquires it and when its time is over. */
+/** An observer that polls the lock key, and notifies its listeners when the lock is acquired, released or expires. */
 import { isTimestampOver } from "../../../systems/redis/core/recipes.ts";
 import { type RedisRequest, valueOf } from "../../../systems/redis/driver.ts";
 import { type CommonLocals, type LockParams, NEW_LOCALS, type Program } from "../../program.ts";
 import { wallMs } from "./published.ts";
 
-/** What a listener is told. */
 type Told = "acquired" | "released" | "expired";
 
 interface Observer extends CommonLocals {
   readonly params: LockParams;
-  /** The value that was there last. */
+  /** The last value read. */
   readonly seen: string | null;
   readonly told: Told | null;
-  /** How often each was told. */
+  /** The number of notifications of each kind. */
   readonly counts: Readonly<Record<Told, number>>;
 }
 
-/** What has become of the lock since the last look; null: nothing new. */
+/** The change since the last poll, or null. */
 function newsOf({ seen, told }: Observer, value: string | null, nowMs: number): Told | null {
   if (value !== null && value !== seen) return "acquired";
   if (seen === null || told === "expired") return null;

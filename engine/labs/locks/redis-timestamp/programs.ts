@@ -1,3 +1,4 @@
+/** The client programs of this lock, one per variant in lock.ts. */
 import { anyProgram } from "../../program.ts";
 import { IF_LIVE } from "./if-live.ts";
 import { FIXED } from "./mended.ts";

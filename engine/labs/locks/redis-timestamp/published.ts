@@ -1,6 +1,6 @@
 /**
- * Redis, the old way: the value says until when the lock is held, by its owner's clock, and who finds that past takes
- * over with GETSET. It is given back with a plain DEL, whoever has it by then.
+ * The old Redis lock pattern. The value is the expiry time on the owner's clock, and a client that finds it past takes
+ * over with GETSET. The lock is released with a plain DEL, whoever holds it by then.
  */
 import { MS } from "../../../base/units.ts";
 import { isTimestampOver, wonTakeover } from "../../../systems/redis/core/recipes.ts";
@@ -10,7 +10,7 @@ import { believing, NO_WORK, type WorkLocals, workSteps } from "../../steps/work
 
 export interface Timestamp extends WorkLocals {
   readonly startedAt: number;
-  /** What it wrote, or would. */
+  /** The value that the client wrote or is about to write. */
   readonly mine: string | null;
   readonly shown: string | null;
   readonly tried: number;
@@ -28,7 +28,10 @@ function owns({ params, tried }: Timestamp, here: Here): Turn<Timestamp> {
   return { to: "expire", set: { ...believing(here, params, null), deadline } };
 }
 
-/** Reads until when it is held. @param ifGone where it goes when the key has gone meanwhile */
+/**
+ * Reads the lock's expiry time.
+ * @param ifGone the transition if the key no longer exists
+ */
 export function getStep(ifGone: Turn<Timestamp>): Step<Timestamp, RedisRequest> {
   return {
     act: (l) => ({ do: "call", request: { args: ["GET", l.params.lock] } }),
@@ -74,7 +77,7 @@ export const PUBLISHED: Program<Timestamp, RedisRequest> = {
         return valueOf(got.body) === 1 ? owns(l, here) : { to: "get", set: { state: "waiting" } };
       },
     },
-    // It expects a number, and fails to parse nil.
+    // The published code expects a number, and fails to parse nil.
     get: getStep({ to: "get-nil", set: { shown: null } }),
     "get-nil": { act: () => ({ do: "decide" }), then: () => ({ to: "pause" }) },
     getset: {

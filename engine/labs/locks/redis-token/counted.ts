@@ -1,4 +1,4 @@
-/** With a fencing number, which a script counts up beside the lock. */
+/** The token lock with a fencing token, which a Lua script increments in a second key. */
 import { MS } from "../../../base/units.ts";
 import { acquireFencedCommand } from "../../../systems/redis/core/recipes.ts";
 import { variantOf } from "../../variant.ts";

@@ -1,4 +1,4 @@
-/** A lock on Redis by SET NX PX and a random token. */
+/** Declares a Redis lock that uses SET NX PX with a random token. */
 import { MS, SECOND } from "../../../base/units.ts";
 import type { Lock } from "../../lock.ts";
 

@@ -1,6 +1,6 @@
 /**
- * Redis as it is used today: SET with NX and PX and a random token, renewed and given back only while the key still holds
- * that token. With `replicas` it believes only when so many have the write (WAIT).
+ * The standard Redis lock: SET NX PX with a random token, renewed and released only while the key still has that token.
+ * With `replicas`, the lock counts as acquired only once that many replicas have the write (WAIT).
  */
 import { MS } from "../../../base/units.ts";
 import { acquireCommand, releaseCommand, renewCommand, wasRenewed } from "../../../systems/redis/core/recipes.ts";
@@ -13,11 +13,11 @@ interface Token extends WorkLocals {
   readonly sentAt: number;
   readonly beats: number;
   readonly number: string | null;
-  /** What its release came to: 0 when the lock was another's by then, or nobody's. */
+  /** The result of the release: 0 if the lock was no longer this client's. */
   readonly released: string | null;
 }
 
-/** As long as Redisson waits for replicas; its answer may take as long again. */
+/** The same WAIT timeout as Redisson's. The call times out after twice as long. */
 const WAIT_MS = 1_000;
 
 function owns({ params, sentAt }: Token, here: Here, number: string | null): Turn<Token> {
@@ -28,7 +28,10 @@ function owns({ params, sentAt }: Token, here: Here, number: string | null): Tur
   };
 }
 
-/** One try, by a command that answers nil when the lock is taken. @param numberIn the fencing number in another answer */
+/**
+ * One attempt to acquire, with a command that returns nil if the lock is taken.
+ * @param numberIn extracts the fencing token from any other reply
+ */
 export function acquireStep(
   command: (l: Token) => readonly string[],
   numberIn: (answer: string | number) => string | null,

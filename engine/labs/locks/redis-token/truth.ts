@@ -1,4 +1,4 @@
-/** The token that the primary has holds. */
+/** The oracle: the token stored on the primary holds the lock. */
 import type { Oracle } from "../../../systems/contract/oracle.ts";
 import { RedisOracle } from "../../../systems/redis/oracle.ts";
 import { type LabConfig, serverIds } from "../../config.ts";

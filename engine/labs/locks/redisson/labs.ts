@@ -1,9 +1,10 @@
+/** The lab configuration for the cases of Redisson's locks. */
 import type { LabClientSpec, LabConfig } from "../../config.ts";
 import type { LockParams } from "../../program.ts";
 import { labOf } from "../../stories/parts.ts";
 import { LOCK } from "./lock.ts";
 
-/** With Redisson's own figures, on one server. */
+/** Uses Redisson's defaults, on one server. */
 export function redissonLab(
   variant: keyof typeof LOCK.variants,
   clients: readonly LabClientSpec[],

@@ -1,4 +1,4 @@
-/** What a thread that uses one of Redisson's locks keeps, and how it calls a script. */
+/** The locals of a thread that uses a Redisson lock, and helpers to call its scripts. */
 import { type Micros, MS } from "../../../base/units.ts";
 import { chosen } from "../../../systems/contract/options.ts";
 import type { RedisAnswer } from "../../../systems/redis/driver.ts";
@@ -9,18 +9,18 @@ import { OPTIONS } from "./lock.ts";
 import { type Asking, beside } from "./scripts.ts";
 
 export interface Locker extends WorkLocals {
-  /** How often it has locked and not unlocked, by its own count. */
+  /** The client's own count of lock() calls without a matching unlock(). */
   readonly entries: number;
-  /** How many calls of unlock() are still to come. */
+  /** The number of unlock() calls still to come. */
   readonly unlocks: number;
-  /** Whether the watchdog has this lock on its list, and how often. */
+  /** The number of times that this lock is registered with the watchdog. */
   readonly watched: number;
-  /** When tryLock's time is over, by the calendar; null in lock(). */
+  /** When tryLock times out, on the wall clock. Null for lock(). */
   readonly givesUpAt: Micros | null;
-  /** How long Redis last said to wait, in ms; below 0: the key has no expiry. */
+  /** The wait time that Redis last returned, in ms. Negative if the key has no expiry. */
   readonly left: number;
   readonly subscription: number | null;
-  /** Of the present call, for want of replicas. */
+  /** Retries of the current call because no replica acknowledged it. */
   readonly retries: number;
   readonly request: string;
   readonly exception: string | null;
@@ -63,7 +63,7 @@ export function askingOf(l: Locker, { wall }: Here): Asking {
   };
 }
 
-/** With a WAIT behind it a script is part of a batch, and every batch is sent again when its answer is late. */
+/** Runs a script. With WAIT it is part of a batch, and Redisson resends any batch whose response times out. */
 export function running(script: (asking: Asking) => readonly string[], repeats = false) {
   return (l: Locker, here: Here): Act<RedissonRequest> => {
     const args = script(askingOf(l, here));
@@ -76,7 +76,7 @@ export function running(script: (asking: Asking) => readonly string[], repeats =
   };
 }
 
-/** None for nil. */
+/** The integers in a reply. Empty for nil. */
 export function numbersIn(body: object): readonly number[] {
   const { reply } = body as RedisAnswer;
   return (reply.type === "array" ? reply.items : [reply]).flatMap((item) => (item.type === "int" ? [item.value] : []));

@@ -1,10 +1,10 @@
-/** The locks of Redisson. `ttl` is its lockWatchdogTimeout, or the lease time that is given by hand. */
+/** Declares Redisson's locks. `ttl` is lockWatchdogTimeout, or the explicit lease time. */
 import { SECOND } from "../../../base/units.ts";
 import type { Options } from "../../../systems/contract/options.ts";
 import type { Lock } from "../../lock.ts";
 
 const COMMON = {
-  /** useSingleServer never waits for replicas; `unchecked` waits, and does not heed the result. */
+  /** useSingleServer never waits for replicas. `unchecked` waits but ignores the result. */
   redissonServers: { kind: "choice", of: ["sentinel", "unchecked", "single"], usual: "sentinel" },
   reentry: { kind: "choice", of: ["none", "balanced", "forgotten"], usual: "none" },
 } as const satisfies Options;
@@ -26,7 +26,7 @@ export const LOCK = {
     watchdog: { promises: [] },
     "lease-time": { promises: [], params: { ttl: 10 * SECOND } },
     fair: { promises: [], options: OPTIONS, campaign: { options: { fairLockWaitTimeout: 2 * SECOND } } },
-    // Its counter is as safe as the server that has it.
+    // The fencing counter is only as durable as the server that stores it.
     fenced: { promises: ["fencing"], campaignServers: [1, 1], campaignSetups: [{ durable: true }] },
   },
   campaign: { servers: [1, 3] },

@@ -1,4 +1,6 @@
-/** lock() and tryLock(): try, subscribe, try again, and sleep until a message comes or the holder's time is over. */
+/**
+ * Redisson's lock() and tryLock(): try, subscribe, try again, and sleep until a message arrives or the lock expires.
+ */
 import { present } from "../../../base/assert.ts";
 import { type Micros, MS } from "../../../base/units.ts";
 import { type Here, hexId, type Label, type Turn } from "../../program.ts";
@@ -7,13 +9,13 @@ import { NOT_SYNCED, RETRY_ATTEMPTS, RETRY_DELAY } from "./library/settings.ts";
 import { askingOf, type Locker, numbersIn, running, settingsOf, type Steps } from "./locals.ts";
 import type { Scripts } from "./scripts.ts";
 
-/** What tells Redisson's locks apart. */
+/** The differences between Redisson's lock types. */
 export interface Kind {
   readonly scripts: Scripts;
   readonly hasWatchdog: boolean;
-  /** Whether a lock that reached no replica is given back and tried again. */
+  /** Whether a lock that reached no replica is released and retried. */
   readonly undoes: boolean;
-  /** Where tryLock goes when its time is over. */
+  /** The step to which tryLock jumps when it times out. */
   readonly timedOut: Label;
 }
 
@@ -76,7 +78,7 @@ function entered(l: Locker, { hasWatchdog }: Kind, token: number | undefined): T
   };
 }
 
-/** Back in the application. */
+/** The transition after lock() returns to the application. */
 function returned(l: Locker, here: Here): Turn<Locker> {
   if (l.entries === 0) return { to: null, set: { state: "gave-up" } };
   if (l.exception !== null) return { to: "release" };

@@ -1,4 +1,4 @@
-/** One thread of an application around each of Redisson's locks. */
+/** The client programs for Redisson's locks: one application thread that locks, works and unlocks. */
 import { anyProgram, type AnyProgram } from "../../program.ts";
 import { workSteps } from "../../steps/work.ts";
 import { RedissonDriver, type RedissonRequest } from "./library/driver.ts";
@@ -7,7 +7,7 @@ import { type Kind, lockingSteps } from "./locking.ts";
 import { FAIR, FENCED, leaveQueue, PLAIN, renew } from "./scripts.ts";
 import { unlockingSteps } from "./unlocking.ts";
 
-/** It goes on after an error, and ends when the lock is gone. The working thread hears of neither. */
+/** The watchdog continues after an error and ends when the lock is gone. It reports neither to the working thread. */
 const WATCHDOG: Steps = {
   "beat-sleep": {
     act: ({ params }, { mono }) => ({ do: "sleep", until: mono + Math.floor(params.ttl / 3) }),

@@ -1,7 +1,6 @@
 /**
- * What Redisson has Redis do. Keys, arguments and effects are Redisson's; the Lua is written anew.
- *
- * The lock is a hash of one field, "client:thread", whose value counts the entries. Times are milliseconds.
+ * The Lua scripts of Redisson's locks. Keys, arguments and effects match Redisson's; the Lua itself is our own. The
+ * lock is a hash with one field, "client:thread", whose value is the hold count. Times are in milliseconds.
  */
 import { ACQUIRE_REENTRANT_SCRIPT } from "../../../systems/redis/core/recipes.ts";
 
@@ -9,29 +8,29 @@ export interface Asking {
   readonly lock: string;
   readonly owner: string;
   readonly lease: number;
-  /** How long the fair lock keeps a waiter's place after its turn should have come. */
+  /** How long the fair lock keeps a waiter queued after its turn should have come. */
   readonly patience: number;
-  /** By the client's calendar. */
+  /** On the client's wall clock. */
   readonly now: number;
-  /** Keeps an unlock's answer, so that one that is sent again counts down only once. */
+  /** The key that caches an unlock's result, so that a resent unlock decrements only once. */
   readonly latch: string;
 }
 
 type Command = (asking: Asking) => readonly string[];
 
 export interface Scripts {
-  /** Answers nil, or how long to wait. */
+  /** Returns nil on success, or else the time to wait. */
   readonly acquire: Command;
-  /** Answers 1: free; 0: held still; nil: not the owner's. */
+  /** Returns 1 if the lock is now free, 0 if it is still held, and nil if the caller is not the owner. */
   readonly release: Command;
   readonly channel: (asking: Asking) => string;
 }
 
-/** Redisson reckons it from its timeouts and retries. */
+/** Redisson derives this from its timeouts and retries. */
 const LATCH_MS = 18_000;
 const UNLOCKED = 0;
 
-/** In the lock's slot of a cluster. */
+/** The name of a related key, with a hash tag that puts it in the lock's cluster slot. */
 export const beside = (prefix: string, lock: string): string =>
   `redisson_${prefix}:${lock.includes("{") ? lock : `{${lock}}`}`;
 export const queueOf = (lock: string): string => beside("lock_queue", lock);
@@ -75,13 +74,13 @@ const ACQUIRE_FENCED = `local left = (function() ${ACQUIRE_REENTRANT_SCRIPT} end
 if left then return {left, -1} end
 return {-1, redis.call('incr', KEYS[2])}`;
 
-/** Its `acquire` answers how long to wait and the token, one of them -1. */
+/** Here `acquire` returns the time to wait and the fencing token, one of which is -1. */
 export const FENCED: Scripts = {
   ...PLAIN,
   acquire: ({ lock, lease, owner }) => evaluating(ACQUIRE_FENCED, [lock, beside("lock_token", lock)], lease, owner),
 };
 
-/** A list has the waiters' order, a sorted set the instant at which each is taken for dead. */
+/** A list holds the waiters' order, and a sorted set holds the time at which each is presumed dead. */
 const FIND_FIRST = `local queue, ends, now = KEYS[2], KEYS[3], tonumber(ARGV[4])
 local function endOf(waiter) return waiter and tonumber(redis.call('zscore', ends, waiter)) end
 local function dropFirst() redis.call('zrem', ends, redis.call('lpop', queue)) end

@@ -1,4 +1,6 @@
-/** The field of the primary's hash holds, whatever its count. Behind it stand those in the fair lock's list. */
+/**
+ * The oracle: the field in the primary's hash holds the lock, whatever its count. The fair lock's list is the queue.
+ */
 import type { Micros } from "../../../base/units.ts";
 import type { TraceEvent } from "../../../sim/events.ts";
 import type { Place, Oracle } from "../../../systems/contract/oracle.ts";
@@ -7,7 +9,7 @@ import { type LabConfig, serverIds } from "../../config.ts";
 import { queueOf } from "./scripts.ts";
 
 class RedissonOracle extends RedisOracle {
-  /** Its one place is named by the whole list, as far as the trace shows that. */
+  /** Tracks the list key. Its single entry's identity is the whole list, as far as the trace shows it. */
   readonly #list: Oracle;
 
   constructor(config: LabConfig) {

@@ -1,4 +1,4 @@
-/** unlock(): only here does a holder learn that it had lost the lock. */
+/** Redisson's unlock(). This is the only point at which a holder learns that it had lost the lock. */
 import { type Got, type Here, hexId, type Turn } from "../../program.ts";
 import { NOT_MINE, NOT_SYNCED, RETRY_ATTEMPTS, RETRY_DELAY } from "./library/settings.ts";
 import { askingOf, type Locker, numbersIn, running, type Steps } from "./locals.ts";
@@ -8,7 +8,7 @@ export function unlockingSteps({ release }: Scripts): Steps {
   return {
     release: {
       act: running(release),
-      // Whatever came of it, the watchdog's count goes down.
+      // The watchdog's count is decremented whatever the result.
       then: (l, got, here) => {
         const { to, set } = released(l, got, here);
         return { to, set: { ...set, watched: Math.max(0, l.watched - 1) }, stop: l.watched > 1 ? [] : ["watchdog"] };

@@ -1,4 +1,4 @@
-/** The token lock on a majority of independent servers of Redis. */
+/** Declares Redlock: the token lock on a majority of independent Redis servers. */
 import { MS, SECOND } from "../../../base/units.ts";
 import type { Lock } from "../../lock.ts";
 

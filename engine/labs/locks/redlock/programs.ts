@@ -1,4 +1,4 @@
-/** Redlock: the token lock on several independent servers; a majority within the time that the lock is good for. */
+/** The Redlock client. It must acquire the token lock on a majority of independent servers within the lock's TTL. */
 import { MS } from "../../../base/units.ts";
 import { acquireCommand, judgeRedlock, releaseCommand } from "../../../systems/redis/core/recipes.ts";
 import { type RedisRequest, valueOf } from "../../../systems/redis/driver.ts";
@@ -14,7 +14,7 @@ interface Redlock extends WorkLocals {
 /** A server that does not answer must not use up the lock's time. */
 const SERVER_TIMEOUT = 50 * MS;
 
-/** To all servers in parallel. */
+/** Sends a command to all servers in parallel. */
 function everywhere({ servers }: LockParams, args: readonly string[]): Act<RedisRequest> {
   const requests = Array.from({ length: servers }, (_, server) => ({ args, server }));
   return { do: "call-all", requests, timeout: SERVER_TIMEOUT };
@@ -48,7 +48,8 @@ const program: Program<Redlock, RedisRequest> = {
         return { to: "judge", set: { granted: bodies.filter((body) => valueOf(body) !== null).length } };
       },
     },
-    // As Redis' page and redsync have it. node-redlock's acquire() counts the votes, and does not check that time is left.
+    // Follows Redis's documentation and redsync. node-redlock's acquire() counts the votes but does not check that time
+    // is left.
     judge: {
       act: () => ({ do: "decide" }),
       then: (l, _got, here) => {

@@ -1,4 +1,4 @@
-/** What all programs of this lock have in common: their locals, how a node is made and placed, and how they end. */
+/** The locals and steps shared by all ZooKeeper lock programs: creating a node, finding its position, and closing. */
 import type { ZkRequest, ZkTold } from "../../../systems/zookeeper/driver.ts";
 import type { Answer, Call, CreateMode, ErrorName, Result, SessionId } from "../../../systems/zookeeper/core/api.ts";
 import { lockQueue, parseLockNode, placeOf, ZK_ROOT } from "../../../systems/zookeeper/core/recipes.ts";
@@ -9,21 +9,21 @@ export interface Zk extends WorkLocals {
   readonly guid: string;
   readonly node: string | null;
   readonly before: string | null;
-  /** A node of its guid, and the session that it ends with. */
+  /** A node found with this client's guid. `owner` is the session that owns it. */
   readonly found: string | null;
   readonly owner: SessionId | null;
   readonly watch: number;
-  /** What hears of the session. */
+  /** The id of the watch for session events. */
   readonly session: number;
   readonly since: number;
   readonly wokenBy: string | null;
-  /** When what was answered last was sent. */
+  /** The send time of the last request that was answered. */
   readonly renewed: number;
 }
 
 export type ZkStep = Step<Zk, ZkRequest>;
 
-/** A step that is one call. Once the session has expired nothing more can be asked. */
+/** A step that makes one call. It jumps to `expired` if the session has expired. */
 export function asking(call: (l: Zk, here: Here) => Call, then: ZkStep["then"]): ZkStep {
   return {
     act: (l, here) => sending(call(l, here)),
@@ -64,25 +64,25 @@ export function creation(path: string, { self }: Here): Call {
   return { call: "create", path, data: self, mode: "EPHEMERAL_SEQUENTIAL" };
 }
 
-/** This node is its place in the queue. */
+/** Records this node as the client's queue entry. */
 export function queuedAs(node: string | null = null): Turn<Zk> {
   return { to: "children", set: { node, identity: node } };
 }
 
-/** The number of its node is its fencing token. */
+/** Starts the work, with the node's sequence number as the fencing token. */
 export function owns({ node, params }: Zk, here: Here): Turn<Zk> {
   return { to: "work", set: believing(here, params, node === null ? null : String(parseLockNode(node)?.number)) };
 }
 
 export interface Placing {
   readonly order: "serial" | "text";
-  /** Whether reading the root's children also watches them. */
+  /** Whether getChildren also sets a watch. */
   readonly watch: boolean;
   readonly first: (l: Zk, here: Here) => Turn<Zk>;
   readonly behind: (before: string) => Turn<Zk>;
 }
 
-/** Reads the queue, and goes on by where its node stands in it. */
+/** Reads the queue, and branches on the position of the client's node. */
 export function findPlace({ order, watch, first, behind }: Placing): ZkStep {
   return asking(
     () => ({ call: "getChildren", path: ZK_ROOT, watch }),
@@ -99,7 +99,7 @@ export function findPlace({ order, watch, first, behind }: Placing): ZkStep {
 export const COMMON: Program<Zk, ZkRequest> = {
   id: "zookeeper",
   threads: { main: "begin" },
-  // The library keeps the session; each mutex makes a node of its own.
+  // The library owns the session, and each mutex creates its own node.
   session: { opened: "begin", closes: "close", shared: () => ({}) },
   begin: (params, { mono }) => ({
     ...NEW_LOCALS,

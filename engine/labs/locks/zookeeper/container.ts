@@ -1,13 +1,13 @@
-/** The corrected program under a root that goes when it is idle, as Curator makes it. */
+/** Variants of the fixed ZooKeeper lock whose root is a container node, as in Curator, and is deleted when empty. */
 import { believing } from "../../steps/work.ts";
 import { variantOf } from "../../variant.ts";
 import { asking, findPlace, makeRoot, resultOf } from "./common.ts";
 import { FIXED, PLACING } from "./mended.ts";
 
-/** The next root counts from 0 again, so the number of a node is no fencing token. */
+/** A recreated root restarts its sequence at 0, so the sequence number is not a valid fencing token. */
 export const CONTAINER = variantOf(FIXED, { id: "zookeeper-container", steps: { root: makeRoot("CONTAINER") } });
 
-/** Its token is the id of the transaction that made its node, which only ever grows. */
+/** Uses the node's czxid as the token, which only ever increases. */
 export const CZXID = variantOf(CONTAINER, {
   id: "zookeeper-czxid",
   steps: {

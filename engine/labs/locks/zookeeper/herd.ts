@@ -1,4 +1,4 @@
-/** The corrected program with a watch on the root: every change wakes everyone. */
+/** A thundering-herd variant of the fixed ZooKeeper lock. Each waiter watches the root, so every change wakes all. */
 import { ZK_ROOT } from "../../../systems/zookeeper/core/recipes.ts";
 import { rerouted, variantOf } from "../../variant.ts";
 import { findPlace, listening, queuedAs, watchIn } from "./common.ts";
@@ -19,7 +19,7 @@ export const HERD = variantOf(FIXED, {
       watch: true,
       behind: () => ({ to: "await", set: { state: "waiting", watches: "*" } }),
     }),
-    // It looks at once, and thereby watches again.
+    // It rereads the children at once, which also sets the watch again.
     await: awaitEvent((wokenBy) => ({ to: "children", set: { wokenBy } })),
   },
 });

@@ -1,4 +1,4 @@
-/** ZooKeeper's lock by ephemeral sequential nodes. A new lab asks for Curator's session of 60 s. */
+/** Declares ZooKeeper's lock recipe with ephemeral sequential nodes. A new lab uses Curator's 60 s session timeout. */
 import { SECOND } from "../../../base/units.ts";
 import type { Lock } from "../../lock.ts";
 

@@ -1,4 +1,4 @@
-/** The lock by ephemeral sequential nodes, corrected: with Curator's guid and its watch by getData. */
+/** The fixed ZooKeeper lock. Like Curator, it puts a guid in the node's name and watches with getData. */
 import type { ZkRequest } from "../../../systems/zookeeper/driver.ts";
 import { findByGuid, lockPath, watchFor, ZK_ROOT } from "../../../systems/zookeeper/core/recipes.ts";
 import type { Turn } from "../../program.ts";
@@ -28,12 +28,12 @@ export const CREATE: ZkStep = asking(
   ({ params, guid }, here) => creation(lockPath(ZK_ROOT, params.lock, guid), here),
   (_l, got) => {
     if (got.type === "answer") return queuedAs(resultOf(got.body).path);
-    // Unless the root has gone, it may have been done all the same.
+    // Unless the root is gone, the create may have succeeded despite the error.
     return { to: failedWith(got, "NoNode") ? "root" : "find" };
   },
 );
 
-/** Looks for the node of a create that was not answered. */
+/** Searches by guid for the node of a create that got no response. */
 export function findNode(found: (node: string) => Turn<Zk>): ZkStep {
   return asking(
     () => ({ call: "getChildren", path: ZK_ROOT, watch: false }),
@@ -52,7 +52,7 @@ export const PLACING: Placing = {
   behind: (before) => ({ to: "listen", set: { before } }),
 };
 
-/** Waits for an event that is more than a broken connection. */
+/** Waits for a watch event, ignoring Disconnected. */
 export function awaitEvent(woken: (wokenBy: string) => Turn<Zk>): ZkStep {
   return {
     act: ({ watch }) => ({ do: "await", watch, until: null }),
@@ -95,7 +95,7 @@ export const FIXED = variantOf(COMMON, {
     ...workSteps<Zk, ZkRequest>({ done: "delete", lost: "give-up" }),
     "give-up": {
       act: () => ({ do: "decide" }),
-      // Without a node that it knows of there is nothing to delete but with the session.
+      // If the client knows of no node, closing the session is the only way to delete one.
       then: ({ node }) => ({
         to: node === null ? "close" : "delete",
         set: { state: "gave-up", believes: false, watches: null },

@@ -1,4 +1,6 @@
-/** The corrected program over a library that opens a new session while the old one may still live, as Curator does. */
+/**
+ * Variants of the fixed ZooKeeper lock whose library, like Curator, opens a new session while the old one may be alive.
+ */
 import type { ZkRenewed } from "../../../systems/zookeeper/driver.ts";
 import type { ZkConfig } from "../../../systems/zookeeper/core/client.ts";
 import { variantOf } from "../../variant.ts";
@@ -10,7 +12,7 @@ export const TAKES_FOUND = variantOf(FIXED, {
   library: { givesUp: true } satisfies Partial<ZkConfig>,
 });
 
-/** A node that it finds may belong to the old session, and go with that one: it asks first. */
+/** Checks a found node's owner first, because a node of the old session is deleted with that session. */
 export const ASKS_OWNER = variantOf(TAKES_FOUND, {
   id: "zookeeper-asks-owner",
   steps: {

@@ -1,4 +1,4 @@
-/** All programs of this lock; those that differ in one line stand here. */
+/** The list of ZooKeeper lock programs. Variants that differ in a single line are defined here. */
 import type { ZkConfig } from "../../../systems/zookeeper/core/client.ts";
 import { anyProgram } from "../../program.ts";
 import { variantOf } from "../../variant.ts";
@@ -10,19 +10,19 @@ import { ASKS_OWNER, TAKES_FOUND } from "./new-session.ts";
 import { PUBLISHED } from "./published.ts";
 import { awaitSession } from "./session.ts";
 
-/** Over a library that does not set its watches again on a new connection. */
+/** Uses a library that does not restore its watches after reconnecting. */
 const NO_REWATCH = variantOf(FIXED, {
   id: "zookeeper-no-rewatch",
   library: { watchesAgain: false } satisfies Partial<ZkConfig>,
 });
 
-/** Sorts the numbers of the nodes as text. */
+/** Sorts the nodes' sequence numbers as text. */
 const BY_TEXT = variantOf(FIXED, {
   id: "zookeeper-by-text",
   steps: { children: findPlace({ ...PLACING, order: "text" }) },
 });
 
-/** Works on after Disconnected, and stops only on Expired. */
+/** Keeps working after Disconnected, and stops only on Expired. */
 const EXPIRED_ONLY = variantOf(FIXED, {
   id: "zookeeper-expired-only",
   steps: { "session-await": awaitSession(false) },

@@ -1,4 +1,4 @@
-/** The lock by ephemeral sequential nodes as an article has it. Each comment marks a mistake. */
+/** The ZooKeeper lock as published in an article. Each comment below marks a bug. */
 import type { ZkRequest } from "../../../systems/zookeeper/driver.ts";
 import { lockPath, ZK_ROOT } from "../../../systems/zookeeper/core/recipes.ts";
 import { workSteps } from "../../steps/work.ts";
@@ -26,7 +26,7 @@ export const PUBLISHED = variantOf(COMMON, {
     begin: { act: () => ({ do: "decide" }), then: (_l, _got, here) => begun(here) },
     create: asking(
       ({ params }, here) => creation(lockPath(ZK_ROOT, params.lock), here),
-      // Without an answer it makes another node, though the first may be there.
+      // Without a response it creates another node, although the first may exist.
       (_l, got) => (got.type === "answer" ? queuedAs(resultOf(got.body).path) : { to: "create" }),
     ),
     children: findPlace({
@@ -39,11 +39,11 @@ export const PUBLISHED = variantOf(COMMON, {
       ({ before }) => ({ call: "exists", path: before ?? "", watch: true }),
       (l, got, here) => {
         if (got.type === "answer") return { to: "listen", set: { state: "waiting", watches: l.before } };
-        // Gone means mine.
+        // A missing predecessor is treated as acquiring the lock.
         return failedWith(got, "NoNode") ? owns(l, here) : { to: "look" };
       },
     ),
-    // The latch comes after the watch, and its limit only begins here.
+    // The latch is created after the watch is set, and the timeout starts only here.
     listen: {
       act: ({ before }) => listening(before ?? ""),
       then: ({ before }, got, { mono }) => ({
@@ -57,7 +57,7 @@ export const PUBLISHED = variantOf(COMMON, {
         watch,
         until: limit === null ? null : since + limit,
       }),
-      // Any event will do, and so will none.
+      // Any event, and even a timeout, is treated as acquiring the lock.
       then: (l, got, here) => ({ to: "unlisten", set: { wokenBy: eventIn(got), ...owns(l, here).set } }),
     },
     unlisten: { act: unlistening, then: () => ({ to: "work" }) },

@@ -1,4 +1,4 @@
-/** The threads beside the main one: they hear from the library that the session was renewed, or is over. */
+/** The background threads of the ZooKeeper lock, which handle session renewals and session loss. */
 import { predates } from "../../../sim/process.ts";
 import type { ZkRenewed } from "../../../systems/zookeeper/driver.ts";
 import { eventIn, listening, watchIn, type ZkStep } from "./common.ts";
@@ -27,7 +27,7 @@ export const SESSION_STEPS: Record<string, ZkStep> = {
     then: (_l, got) => ({ to: "session-await", set: { session: watchIn(got) } }),
   },
   "session-await": awaitSession(true),
-  // For one that keeps its own deadline: each answer moves it, from when the question was sent.
+  // With `ownDeadline`, each response moves the deadline to one session timeout after its request was sent.
   "session-renewed": {
     act: ({ renewed }) => ({ do: "call", request: { type: "renewed", after: renewed } }),
     then: (_l, got) => {

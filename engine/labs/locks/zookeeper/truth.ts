@@ -1,4 +1,4 @@
-/** The node with the lowest number holds. */
+/** The oracle: the node with the lowest sequence number holds the lock. */
 import type { Oracle } from "../../../systems/contract/oracle.ts";
 import { ZooKeeperOracle } from "../../../systems/zookeeper/oracle.ts";
 import { ZK_ROOT } from "../../../systems/zookeeper/core/recipes.ts";

@@ -1,6 +1,6 @@
 /**
- * For tests: one process that answers as an etcd member with a store of its own in memory, and makes the mistakes that
- * it is told to make. No log, no peers: what clients and checks need to be tried out on.
+ * A test double: a single process that serves etcd's API from an in-memory store, without a log or peers. It can inject
+ * bugs at given rates, to test the clients and the history checkers.
  */
 import { type Rng, rngFromState, type RngState } from "../../../base/rng.ts";
 import { etcdError } from "../core/api/errors.ts";
@@ -21,7 +21,7 @@ import {
 } from "./model.ts";
 import * as m from "../core/api/messages.ts";
 
-/** Each in a million. */
+/** Rates in parts per million. */
 export interface Mistakes {
   readonly staleReads: number;
   readonly lostEvents: number;
@@ -30,7 +30,7 @@ export interface Mistakes {
 
 export const NO_MISTAKES: Mistakes = { staleReads: 0, lostEvents: 0, doubledWrites: 0 };
 
-/** What a store that does one thing after the other answers, read off the states before and after. */
+/** The response of a sequential store, derived from its states before and after the request. */
 export function storeAnswer(before: StoreState, after: StoreState, { method, body }: StoreInput): StoreOutput {
   const header = create(m.ResponseHeader, { revision: after.revision });
   const changed = after.revision > before.revision ? after.events : [];
@@ -84,7 +84,7 @@ interface Saved {
   readonly rng: RngState;
 }
 
-/** What outlives the process, as a disk would keep it. */
+/** The state that survives a restart of the process, standing in for a disk. */
 export class FakeStore {
   state: StoreState = EMPTY_STORE;
   leases = 0;
@@ -193,7 +193,7 @@ export class FakeEtcd implements Process {
   }
 }
 
-/** A request that changes nothing though it should have. */
+/** Whether a request that should have changed the store left it unchanged. */
 function refused(before: StoreState, after: StoreState, { method }: StoreInput): boolean {
   return after === before && (method === "KV/Put" || method === "KV/Compact" || method === "Lease/LeaseRevoke");
 }

@@ -1,4 +1,7 @@
-/** The history that workload clients leave in a trace, put together from its events, and all that is judged of it. */
+/**
+ * Collects the workload clients' history from the trace, and checks its linearizability, serializable reads and
+ * watches.
+ */
 import { checkLinearizable, type Operation, type Verdict } from "../../../check/linearizability.ts";
 import type { RangeRequest, RangeResponse, WatchCreateRequest } from "../core/api/messages.ts";
 import type { TraceEvent } from "../../../sim/events.ts";
@@ -15,12 +18,12 @@ import { type WatchViolation, watchViolations, type WatchResponseSeen, type Watc
 
 export interface HistoryVerdict {
   readonly operations: number;
-  /** Of those, how many nobody knows the outcome of. */
+  /** The number of operations whose outcome is unknown. */
   readonly unknown: number;
   readonly localReads: number;
   readonly watchResponses: number;
   readonly store: Verdict<StoreState, StoreInput, StoreOutput>;
-  /** Empty too when there is no order to judge them by. */
+  /** Also empty if no linearization was found to check the reads against. */
   readonly wrongLocalReads: readonly LocalRead[];
   readonly watchViolations: readonly WatchViolation[];
 }
@@ -44,7 +47,7 @@ export class EtcdHistory {
 
   #count = 0;
 
-  /** Answered so far. */
+  /** The number of operations answered so far. */
   get answered(): number {
     return this.#count;
   }
@@ -78,7 +81,7 @@ export class EtcdHistory {
 
   judge(): HistoryVerdict {
     const operations = [...this.#operations];
-    // What was under way when the run, or the client, ended.
+    // Operations that were still pending when the run or the client ended.
     for (const [client, { input, call }] of this.#open)
       operations.push({ client, input, output: null, call, return: null });
     const watches = [...this.#watches].map(([client, watch]) => seen(client, watch));
@@ -86,7 +89,7 @@ export class EtcdHistory {
     const history = operations.filter(isJudged);
     let judged = this.#judgeWith(checkLinearizable(ETCD_MODEL, history), watches);
     if (unknown > 0 && (judged.watchViolations.length > 0 || judged.wrongLocalReads.length > 0)) {
-      // Several orders may explain the answers. One that agrees with what else was seen is as good, and clears it.
+      // Several linearizations may explain the responses. Accept any that also agrees with the watches and local reads.
       const watched = watches.flatMap(({ responses }) => responses.flatMap(({ events }) => events));
       const model = modelWith(watched, this.#localReads);
       const other = this.#judgeWith(checkLinearizable(model, history), watches);
@@ -135,7 +138,7 @@ export class EtcdHistory {
   }
 }
 
-/** Reads without an answer say nothing. */
+/** A read without a response constrains nothing. */
 function isJudged({ input, output }: Operation<StoreInput, StoreOutput>): boolean {
   return output !== null || input.method !== "KV/Range";
 }

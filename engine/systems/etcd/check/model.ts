@@ -1,9 +1,9 @@
 /**
- * What an etcd store would answer, one request after the other: the model that histories are compared with. Written
- * from the description of the API and not from our store, so that a fault of the one is not a fault of the other.
+ * A sequential model of etcd's store, against which histories are checked for linearizability. It is written from the
+ * API documentation and shares no code with the simulated store, so that the two do not share bugs.
  *
- * A state knows the one before its revision, so that reads at older revisions can be judged too, and so that an order of
- * operations can be replayed into the events that watches must have seen.
+ * Each state links to the previous revision's state. That allows checking reads at older revisions, and deriving from a
+ * linearization the events that watches must have seen.
  */
 import { unreachable } from "../../../base/assert.ts";
 import { mixString, mixWord } from "../../../base/hash.ts";
@@ -23,7 +23,7 @@ import type {
 import type { RequestOf, ResponseOf } from "../core/api/methods.ts";
 import type { Model } from "../../../check/linearizability.ts";
 
-/** The methods that are judged. */
+/** The methods that the model covers. */
 export type StoreMethod =
   | "KV/Range"
   | "KV/Put"
@@ -36,21 +36,21 @@ export type StoreMethod =
 export type StoreInput = {
   readonly [M in StoreMethod]: { readonly method: M; readonly body: RequestOf<M> };
 }[StoreMethod];
-/** The body of the answer. Requests that were refused for good changed nothing and are not part of a history. */
+/** The response body. Requests that definitely failed changed nothing, and are not part of a history. */
 export type StoreOutput = ResponseOf<StoreMethod>;
 
 export interface StoreState {
   readonly revision: number;
-  /** -1 before the first. */
+  /** -1 before the first compaction. */
   readonly compactRevision: number;
-  /** In no order. */
+  /** Unordered. */
   readonly keys: ReadonlyMap<Bytes, KeyValue>;
   readonly leases: ReadonlySet<LeaseId>;
-  /** The state at the revision before; null at the start. */
+  /** The state at the previous revision, or null for the initial state. */
   readonly before: StoreState | null;
-  /** What changed with this revision, in order, each with the value before it. */
+  /** This revision's changes in order, each with the previous value. */
   readonly events: readonly Event[];
-  /** Of all that ever changed: two words. */
+  /** A 64-bit hash of all changes so far, as two words. */
   readonly chain: readonly [number, number];
 }
 
@@ -72,8 +72,8 @@ export const ETCD_MODEL: Model<StoreState, StoreInput, StoreOutput> = {
 };
 
 /**
- * The same model, for histories of which more is known than the answers: events that watches saw, and what local reads
- * found or missed. Only orders in which each of them is so, at its revision, are taken.
+ * The same model with extra constraints: the events that watches saw, and the results of serializable reads. It accepts
+ * only linearizations that agree with each of them at its revision.
  */
 export function modelWith(
   known: readonly Event[],
@@ -116,11 +116,11 @@ function step(state: StoreState, input: StoreInput, output: StoreOutput | null):
 
 interface Done {
   readonly state: StoreState;
-  /** Whether the answer is the right one, its header aside. */
+  /** Whether a response is correct, ignoring its header. */
   readonly fits: (output: StoreOutput) => boolean;
 }
 
-/** Null when it is refused and changes nothing. */
+/** Returns null if the request is rejected and changes nothing. */
 function apply(state: StoreState, input: StoreInput, output: StoreOutput | null): Done | null {
   switch (input.method) {
     case "KV/Range": {
@@ -144,7 +144,7 @@ function apply(state: StoreState, input: StoreInput, output: StoreOutput | null)
       return { state: touched({ ...state, compactRevision: revision }, "compact", revision), fits: () => true };
     }
     case "Lease/LeaseGrant": {
-      // Chosen by the member and not heard of: nobody can have used it.
+      // If the member chose the id and the response was lost, nobody can have used the lease.
       const id = output === null ? input.body.id : (output as ResponseOf<"Lease/LeaseGrant">).id;
       if (id !== NO_LEASE && state.leases.has(id)) return null;
       return { state: id === NO_LEASE ? state : granted(state, id), fits: () => true };
@@ -165,7 +165,7 @@ function granted(state: StoreState, id: LeaseId): StoreState {
   return touched({ ...state, leases: new Set([...state.leases, id]) }, `grant ${id}`, 0);
 }
 
-/** The state at a revision, 0 for now; null when it is compacted, or still to come. */
+/** The state at a revision (0 for the current one). Null if that revision is compacted or in the future. */
 export function stateAt(state: StoreState, revision: number): StoreState | null {
   if (revision <= 0) return state;
   if (revision > state.revision || revision < state.compactRevision) return null;
@@ -174,14 +174,14 @@ export function stateAt(state: StoreState, revision: number): StoreState | null 
   return at;
 }
 
-/** All events of a state's past, oldest first. */
+/** All events in a state's history, oldest first. */
 export function eventsOf(state: StoreState): readonly Event[] {
   const revisions: (readonly Event[])[] = [];
   for (let at: StoreState | null = state; at !== null; at = at.before) revisions.push(at.events);
   return revisions.reverse().flat();
 }
 
-/** The answer to a range request in that state, without a header. */
+/** The response to a range request in this state, without a header. */
 export function rangeIn({ keys }: StoreState, request: RangeRequest): Omit<RangeResponse, "header"> {
   const found = [...keys.values()].filter(({ key }) => isIn(key, request.key, request.rangeEnd));
   found.sort((a, b) => order(a.key, b.key));
@@ -195,7 +195,7 @@ export function rangeIn({ keys }: StoreState, request: RangeRequest): Omit<Range
   ];
   const asked = filters.filter(([figure]) => figure !== 0);
   const { limit, sortOrder, sortTarget } = request;
-  // Without order and filter the limit is met in key order, before anything is sorted.
+  // Without a sort order or a filter, the limit applies in key order, before any sorting.
   const early = limit > 0 && sortOrder === "NONE" && asked.length === 0 ? found.slice(0, limit + 1) : found;
   let kvs = early.filter((kv) => asked.every(([, holds]) => holds(kv)));
   if (sortTarget !== "KEY" || sortOrder === "DESCEND") {
@@ -237,7 +237,7 @@ function order(a: Bytes, b: Bytes): number {
 
 type Answer =
   | { readonly type: "range"; readonly asked: RangeRequest; readonly range: Omit<RangeResponse, "header"> }
-  /** `asked`: the value before it was asked for. */
+  /** `asked` is true if the request set prev_kv. */
   | { readonly type: "put"; readonly before: KeyValue | null; readonly asked: boolean }
   | { readonly type: "delete"; readonly before: readonly KeyValue[]; readonly asked: boolean }
   | { readonly type: "txn"; readonly succeeded: boolean; readonly answers: readonly Answer[] };
@@ -248,7 +248,7 @@ class Draft {
   readonly #keys: Map<Bytes, KeyValue>;
   #leases: ReadonlySet<LeaseId>;
   readonly #events: Event[] = [];
-  /** A put was to keep what the same transaction had deleted. */
+  /** Set if a put with ignore_value or ignore_lease targets a key that the same transaction deleted. */
   #lost = false;
 
   constructor(old: StoreState) {
@@ -275,7 +275,7 @@ class Draft {
     return next;
   }
 
-  /** Null when it is refused: nothing of it must count then. */
+  /** Returns null if the request is rejected, in which case the draft must be discarded. */
   run(op: RequestOp): Answer | null {
     const path = new Map<TxnRequest, boolean>();
     if (!this.#decide(op, path)) return null;
@@ -289,7 +289,7 @@ class Draft {
     for (const { key } of attached.sort((a, b) => order(a.key, b.key))) this.#delete(key);
   }
 
-  /** All compares are decided, and all puts checked, on the state before: whether it goes ahead. */
+  /** Evaluates all compares and validates all puts against the old state. Returns whether the request can proceed. */
   #decide({ requestPut, requestTxn, requestRange }: RequestOp, path: Map<TxnRequest, boolean>): boolean {
     if (requestRange !== null) return stateAt(this.#old, requestRange.revision) !== null;
     if (requestPut !== null) {
@@ -343,7 +343,7 @@ class Draft {
     this.#events.push({ type: "PUT", kv, prevKv: before });
   }
 
-  /** A watch reads what was there before from the revision before, even where the same transaction had put the key. */
+  /** A watch reads prev_kv from the previous revision, even if the same transaction has put the key. */
   #delete(key: Bytes): void {
     this.#keys.delete(key);
     const kv: KeyValue = {
@@ -364,7 +364,7 @@ function holds({ keys }: StoreState, compare: Compare): boolean {
   return found.every((kv) => holdsFor(kv, compare));
 }
 
-/** A key that is not there counts as zeros. */
+/** A missing key compares as zero values. */
 function holdsFor(kv: KeyValue | null, compare: Compare): boolean {
   switch (compare.target) {
     case "VERSION":
@@ -406,7 +406,7 @@ function touched(state: StoreState, what: string, figure: number): StoreState {
   return { ...state, chain: [mixWord(mixString(a, what), figure), mixWord(mixString(b ^ 0x5bd1e995, what), figure)] };
 }
 
-// ── comparing answers ──
+// ── comparing responses ──
 
 type Write = Extract<StoreInput, { readonly method: "KV/Put" | "KV/DeleteRange" | "KV/Txn" }>;
 
@@ -464,7 +464,7 @@ function sameAnswer(told: ResponseOp, right: Answer): boolean {
   }
 }
 
-/** Keys without their values come with their leases or without: that is the release's affair. */
+/** Leases are ignored for keys_only, because releases differ in whether they return them. */
 function sameRange(
   told: Omit<RangeResponse, "header">,
   right: Omit<RangeResponse, "header">,
@@ -492,7 +492,7 @@ export function sameKv(a: KeyValue | null, b: KeyValue | null): boolean {
 
 // ── serializable reads ──
 
-/** A read that was served from one member's state. */
+/** A serializable read, served from one member's local state. */
 export interface LocalRead {
   readonly client: string;
   readonly request: RangeRequest;
@@ -500,10 +500,9 @@ export interface LocalRead {
 }
 
 /**
- * Serializable reads see the store as it once was: each must be the answer at the revision that it names, its own or the
- * one that it asked for. Those that saw a revision which the history does not have are returned too.
- *
- * @param last the state that the history ends in
+ * Returns the serializable reads that do not match the store at their revision: the requested one, or else the one in
+ * the response header. Reads at a revision that the history lacks are returned too.
+ * @param last the final state of the history
  */
 export function wrongLocalReads(last: StoreState, reads: readonly LocalRead[]): readonly LocalRead[] {
   const everything: StoreState = { ...last, compactRevision: -1 };

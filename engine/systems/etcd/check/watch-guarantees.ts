@@ -1,43 +1,45 @@
 /**
- * What etcd promises of its watches, each promise judged by itself on what a client recorded, against all events that
- * there were (etcd.io/docs, "API guarantees"; tests/robustness/validate).
+ * Checks each of etcd's watch guarantees separately, by comparing what a client recorded with the store's full event
+ * history (etcd.io/docs, "API guarantees"; tests/robustness/validate).
  */
 import type { Event, ResponseHeader, WatchCreateRequest } from "../core/api/messages.ts";
 import { eventsOf, isIn, sameKv, type StoreState } from "./model.ts";
 
 export const WATCH_GUARANTEES = {
-  /** Every event is one that was asked for. */
+  /** Every event matches the watch's key range and filters. */
   filter: "events match the request",
-  /** Revisions never fall. */
+  /** Revisions never decrease. */
   ordered: "API guarantees: ordered",
-  /** No event twice. */
+  /** No event is delivered twice. */
   unique: "API guarantees: unique",
   /** The events of one revision come in one response. */
   atomic: "API guarantees: atomic",
-  /** After a progress notification for a revision nothing up to it comes, and progress never falls. */
+  /** No event at or below a progress notification's revision follows it, and progress never decreases. */
   bookmarkable: "API guarantees: bookmarkable",
-  /** A watch from a revision begins with the first event from there on. */
+  /** A watch with a start revision begins with the first event at or after it. */
   resumable: "API guarantees: resumable",
-  /** Between the first and the last that was seen nothing is missing. */
+  /** No event is missing between the first and the last one delivered. */
   reliable: "API guarantees: reliable",
-  /** The value before, when it comes along, is the right one. */
+  /** The previous value, if included, is correct. */
   "prev-kv": "WatchCreateRequest.prev_kv",
-  /** An event makes a key (version 1) exactly if it was not there. */
+  /** An event has version 1 exactly if the key did not exist before. */
   "is-create": "KeyValue.version",
 } as const;
 export type WatchGuarantee = keyof typeof WATCH_GUARANTEES;
 
 export interface WatchResponseSeen {
   readonly header: ResponseHeader | null;
-  /** None: a progress notification. */
+  /** Empty for a progress notification. */
   readonly events: readonly Event[];
 }
 
-/** One watch as a client saw it; what the client resumed by itself is still one watch. */
+/** One watch as a client saw it. A watch that the client library resumed still counts as one. */
 export interface WatchSeen {
   readonly client: string;
   readonly request: WatchCreateRequest;
-  /** The first revision that it must see: the one asked for, or the one after its creation; 0 when it was never created. */
+  /**
+   * The first revision that it must see: the requested one, or the one after its creation. 0 if it was never created.
+   */
   readonly from: number;
   readonly responses: readonly WatchResponseSeen[];
 }
@@ -45,12 +47,12 @@ export interface WatchSeen {
 export interface WatchViolation {
   readonly guarantee: WatchGuarantee;
   readonly client: string;
-  /** The revision at which it shows. */
+  /** The revision at which the violation appears. */
   readonly revision: number;
   readonly key: string;
 }
 
-/** @param last the state that the history ends in, which knows its past */
+/** @param last the final state of the history, which links to all earlier states */
 export function watchViolations(last: StoreState, watches: readonly WatchSeen[]): readonly WatchViolation[] {
   const past = eventsOf(last);
   return watches.flatMap((watch) => Object.values(CHECKS).flatMap((check) => check(watch, past)));
@@ -117,7 +119,7 @@ const CHECKS: Readonly<Record<WatchGuarantee, Check>> = {
     if (watch.from === 0 || reached === 0) return [];
     const expected = past.find((event) => revisionOf(event) >= watch.from && matches(event, watch.request));
     if (expected === undefined || (first !== undefined && nameOf(first) === nameOf(expected))) return [];
-    // With progress alone it may simply not have come that far.
+    // If the watch has had only progress notifications, it may not have reached that revision yet.
     if (first === undefined && revisionOf(expected) > reached) return [];
     return [breach(watch, "resumable", expected)];
   },
@@ -155,7 +157,7 @@ function seenBy({ responses }: WatchSeen): readonly Event[] {
   return responses.flatMap(({ events }) => events);
 }
 
-/** The newest revision up to which it has told everything. */
+/** The highest revision up to which the watch claims to have delivered everything. */
 function reachedBy({ responses }: WatchSeen): number {
   let reached = 0;
   for (const { header, events } of responses) {

@@ -1,4 +1,4 @@
-/** The locks of external clients: who waits, who holds, and who has lost a lock and not let go of it. */
+/** Tracks external clients' claims on locks: who waits, who holds, and who has lost a lock without releasing it. */
 import type { Micros } from "../../../base/units.ts";
 import type { Bytes } from "../core/api/bytes.ts";
 import type { LeaseId } from "../core/api/ids.ts";
@@ -16,7 +16,10 @@ export interface Claim {
   readonly key: Bytes;
   readonly lease: LeaseId;
   readonly created: number;
-  /** `holds`: it is first, and its client has had a response since. `lost`: its key is gone, and its client has not let go. */
+  /**
+   * `holds`: the claim is first in the queue, and its client has had a response since. `lost`: its key is gone, and its
+   * client has not released it.
+   */
   readonly state: "waits" | "holds" | "lost" | "over";
   /** The revision from which the client can know its place in the queue. */
   readonly movedAt: number;
@@ -29,7 +32,9 @@ export interface Claim {
 }
 
 export interface LockEvent {
-  /** `write`: the client changed `key` after losing the lock. `let-go`: it tried to release a lost lock, or asked again. */
+  /**
+   * `write`: the client changed `key` after losing the lock. `let-go`: it tried to release or reacquire a lost lock.
+   */
   readonly type: "waits" | "acquired" | Ending | "stuck" | "write" | "let-go" | "changed";
   readonly at: Micros;
   readonly claim: Claim;
@@ -70,7 +75,7 @@ export class Claims {
     return this.#state.live.get(key);
   }
 
-  /** Nobody is ahead of it, and only the response is missing. */
+  /** Whether the claim is first in its queue and only the response to the client is missing. */
   isGranted({ id, key }: Claim): boolean {
     return this.#heads.has(key) && this.at(key)?.id === id;
   }

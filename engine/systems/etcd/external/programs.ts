@@ -1,4 +1,4 @@
-/** Who is connected from outside, and what each has asked. */
+/** Tracks the external programs that are connected through the gateway, and their recent requests. */
 import type { Micros } from "../../../base/units.ts";
 import type * as m from "../core/api/messages.ts";
 import { isStream } from "../core/api/methods.ts";
@@ -88,7 +88,7 @@ function afterAsking(
   calls.set(call, counter);
   const n = (program.asked.at(-1)?.n ?? 0) + 1;
   const asked = [...program.asked, { n, at, method: method.slice(method.indexOf("/") + 1), about: aboutOf(body) }];
-  // Repetitions go first: renewals would else push out the request that took the lock.
+  // Drop repeated requests first, or renewals would push out the request that took the lock.
   const repeated = asked.findIndex((one, i) => asked.findLastIndex((other) => isSame(one, other)) > i);
   if (asked.length > ASKED_SHOWN) asked.splice(Math.max(0, repeated), 1);
   return { ...program, member, [counter]: open, asked };

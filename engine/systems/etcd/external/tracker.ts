@@ -60,13 +60,13 @@ export class LockTracker {
     );
   }
 
-  /** Those that are not over. */
+  /** The claims that have not ended. */
   get claims(): Claim[] {
     const all = [...this.#claims.all, ...this.#waiters.all];
     return all.map((claim) => this.#current(claim)).filter(({ state }) => state !== "over");
   }
 
-  /** Whether another claim is in its way. */
+  /** Whether another claim is ahead of this one. */
   isBlocked(claim: Claim): boolean {
     return claim.state === "waits" && !this.#claims.isGranted(claim);
   }

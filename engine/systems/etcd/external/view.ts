@@ -1,41 +1,41 @@
-/** Real programs as the cluster sees them. What goes on inside them is not known. */
+/** The view of external clients: real programs, of which the cluster sees only connections and requests. */
 import type { Micros } from "../../../base/units.ts";
 import type { ProcessId } from "../../../sim/command.ts";
 import type { Ending } from "../ownership.ts";
 
-/** The processes that stand for them. More programs than these share the last. */
+/** The simulated processes that represent external clients. Any further programs share the last slot. */
 export const SLOTS = ["p1", "p2", "p3", "p4", "p5", "p6", "p7", "p8"] as readonly string[] as readonly ProcessId[];
 
 export interface Asked {
-  /** Counts the program's requests from 1. */
+  /** The request's sequence number within its program, from 1. */
   readonly n: number;
   readonly at: Micros;
-  /** Without its service: Put, LeaseGrant. */
+  /** Without the service name: Put, LeaseGrant. */
   readonly method: string;
-  /** Its key, name or time. */
+  /** The request's key, lock name or TTL. */
   readonly about: string;
 }
 
 export interface ProgramView {
   readonly id: ProcessId;
-  /** As its machine calls it; and with a number, where that name is taken. */
+  /** The operating system's name for the program. `name` adds a number if that is already taken. */
   readonly program: string;
   readonly name: string;
-  /** What its library calls itself; empty before its first call. */
+  /** The client library's user agent. Empty before the first call. */
   readonly agent: string;
   readonly connections: number;
-  /** Whom it asked last. */
+  /** The member that received the last request. */
   readonly member: ProcessId;
-  /** Calls that wait for their one answer, and streams. */
+  /** The number of pending unary calls. `streams` counts the open streams. */
   readonly waiting: number;
   readonly streams: number;
-  /** Its last requests, with fewer of those that it repeats. */
+  /** The latest requests. Repeated ones are dropped first. */
   readonly asked: readonly Asked[];
 }
 
-/** A key by which a program has a lock, or stands in line for it. */
+/** A key with which a program holds or waits for a lock. */
 export interface ClaimView {
-  /** The revision that made the key, and the key. */
+  /** The revision that created the key, followed by the key. */
   readonly id: string;
   readonly client: ProcessId;
   readonly name: string;
@@ -43,8 +43,8 @@ export interface ClaimView {
   /** Hexadecimal. */
   readonly lease: string;
   /**
-   * `holds`: it is first, and the program has been answered since. `lost`: its key is gone, whether it held or waited, and the program has
-   * neither let go nor left.
+   * `holds`: the claim is first in the queue, and the program has had a response since. `lost`: its key is gone,
+   * whether it held or waited, and the program has neither released it nor disconnected.
    */
   readonly state: "waits" | "holds" | "lost" | "over";
   /** A put removed its lease, so it never expires. */
@@ -54,8 +54,8 @@ export interface ClaimView {
   readonly heldAt: Micros | null;
   readonly goneAt: Micros | null;
   readonly overAt: Micros | null;
-  /** When its program first wrote after the loss. */
+  /** When the program first wrote after losing the lock. */
   readonly wroteAt: Micros | null;
-  /** The last times that a leader set its lease's time. */
+  /** The latest times at which a leader reset the lease's expiry. */
   readonly counts: readonly { readonly at: Micros; readonly left: Micros; readonly renewed: boolean }[];
 }

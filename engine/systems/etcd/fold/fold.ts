@@ -1,8 +1,6 @@
 /**
- * What an etcd cluster looks like, from its members' events and Raft's: the keyspace, leases, watches, the way of each
- * request, and what each member has.
- *
- * Everything it keeps is plain data that is replaced and never changed, so its state costs no copies.
+ * Folds etcd and Raft trace events into the etcd view: the keyspace, leases, watches, each request's progress and each
+ * member's status. Its data is plain and immutable, so a checkpoint needs no deep copy.
  */
 import type { Micros } from "../../../base/units.ts";
 import { leaseHex, memberHex } from "../core/api/ids.ts";
@@ -33,7 +31,7 @@ interface EtcdFoldState {
   readonly watches: WatchesState;
   readonly requests: RequestsState;
   readonly members: readonly EtcdMemberView[];
-  /** The last change of membership that was told, and of whom: one entry may change several. */
+  /** The index of the last membership change that was noted, and its members. One entry may change several. */
   readonly changed: { readonly index: number; readonly members: readonly string[] };
   readonly console: ConsoleView | null;
   readonly outside?: OutsideState | undefined;
@@ -60,13 +58,13 @@ export class EtcdFold implements PartFold<EtcdView> {
   #changed: EtcdFoldState["changed"];
   #toldRevision = -1;
   #toldCompact = -1;
-  /** What the event at hand is worth telling. */
+  /** The note for the current event, if any. */
   #note: NoteContent | null = null;
   #onScene: ((scene: Note) => void) | null = null;
 
   /**
-   * @param console where a person types; null without one
-   * @param state of another one that goes on here; null at the start of a run
+   * @param console the console's process id, or null
+   * @param state a checkpoint to resume from, or null at the start of a run
    */
   constructor(console: ProcessId | null, state: unknown = null, hasOutside = false) {
     const known = (state as EtcdFoldState | null) ?? NOTHING;
@@ -81,7 +79,7 @@ export class EtcdFold implements PartFold<EtcdView> {
     this.#screen = console === null ? null : new Screen(screen ?? emptyConsole(console));
   }
 
-  /** Of what the reader asks for at the console: other clients are the background. */
+  /** Reports only the user's requests at the console. Other clients are background load. */
   tellScenes(listener: (scene: Note) => void): void {
     const reader = this.#screen?.view.id;
     this.#onScene = listener;
@@ -246,7 +244,7 @@ export class EtcdFold implements PartFold<EtcdView> {
     }
   }
 
-  /** All members apply it, and again after a restart; the first one's word is noted. */
+  /** Every member applies the change, and again after a restart. Only the first application is noted. */
   #memberChanged({ index, change, id, member }: EtcdEvent & { type: "etcd-member-changed" }): void {
     const told = this.#changed;
     if (index < told.index || (index === told.index && told.members.includes(member))) return;

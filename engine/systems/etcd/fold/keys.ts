@@ -1,4 +1,4 @@
-/** The keyspace with its history, as the member has it that has applied most. */
+/** Tracks the keyspace and its history, as on the member with the highest applied index. */
 import type { Micros } from "../../../base/units.ts";
 import { leaseHex, NO_LEASE } from "../core/api/ids.ts";
 import type { Change } from "../core/mvcc/history.ts";
@@ -10,7 +10,7 @@ import { keyText, shortText } from "../key-text.ts";
 
 export interface KeysState {
   readonly applied: number;
-  /** The last entries that were applied, by index: which one stood there. */
+  /** The request keys of the most recently applied entries, by log index. */
   readonly entries: readonly (readonly [number, RequestKey])[];
   readonly revision: number;
   readonly compactRevision: number;
@@ -19,14 +19,14 @@ export interface KeysState {
 
 export const NO_KEYS: KeysState = { applied: 0, entries: [], revision: 1, compactRevision: -1, keys: [] };
 
-/** A log that is written anew is written anew at its end. */
+/** Only the tail of a log can be overwritten, so older entries need not be kept. */
 const ENTRIES_KEPT = 1_000;
 
 export class Keys {
   readonly kept: Kept<string, KeyView>;
   revision: number;
   compactRevision: number;
-  /** The last entry whose changes are in it. */
+  /** The index of the last entry reflected in the keyspace. */
   #applied: number;
   readonly #entries: Map<number, RequestKey>;
 
@@ -39,13 +39,13 @@ export class Keys {
   }
 
   /**
-   * @returns `new` for an entry that nobody applied before; `again` for one that somebody did; `instead` for one that
-   *   stands where another one stood that was applied: committed entries were lost, which only a broken rule can do
+   * @returns `new` if no member has applied the entry before, `again` if one has, and `instead` if a different entry
+   * was applied at this index. The last means that committed entries were lost, which takes a disabled safety rule.
    */
   advance(index: number, key: RequestKey, revision: number): "new" | "again" | "instead" {
     const isNew = index > this.#applied;
     const stood = this.#entries.get(index);
-    // What stood there longer ago than is kept was the same.
+    // Entries older than the kept window are assumed to match.
     const isKept = stood !== undefined || (this.#entries.keys().next().value ?? index + 1) < index;
     if (!isNew && (!isKept || stood === key)) return "again";
     if (!isNew) for (const each of Array.from(this.#entries.keys())) if (each >= index) this.#entries.delete(each);
@@ -57,7 +57,10 @@ export class Keys {
     return isNew ? "new" : "instead";
   }
 
-  /** What came behind a revision has never been. @returns the keys that are others now, and what they hang on */
+  /**
+   * Discards all changes after a revision.
+   * @returns the keys that changed, with the lease that each is now attached to
+   */
   rewind(revision: number): readonly { readonly id: string; readonly lease: string | null }[] {
     const others: { readonly id: string; readonly lease: string | null }[] = [];
     for (const key of this.kept.all()) {
@@ -81,7 +84,7 @@ export class Keys {
     return shown;
   }
 
-  /** What nobody can read any more goes: all before the last put at or below it, and that too if it was a delete. */
+  /** Drops each key's changes before its last one at or below the revision, and that one too if it is a delete. */
   compact(revision: number): void {
     this.compactRevision = Math.max(this.compactRevision, revision);
     for (const key of this.kept.all()) {
@@ -93,14 +96,14 @@ export class Keys {
     }
   }
 
-  /** A member took its store from a snapshot that is ahead of all that was applied; its changes follow. */
+  /** Resets the keyspace for a snapshot that is ahead of all applied entries. The snapshot's changes follow. */
   clear(revision: number, compactRevision: number): void {
     this.kept.clear();
     this.revision = revision;
     this.compactRevision = compactRevision;
   }
 
-  /** A new cluster has a log of its own, and whatever store it begins with is ahead. */
+  /** Resets for a newly founded cluster, which has a new log. Any store that it starts with counts as newer. */
   founded(): void {
     this.clear(0, -1);
     this.#applied = 0;

@@ -1,7 +1,6 @@
 /**
- * Leases: the leader's count in the world's time, the keys that hang on each, and how it ended.
- *
- * A leader counts by its own clock, so what is left of a lease is stretched by that clock's drift.
+ * Tracks leases: their expiry in simulation time, their attached keys, and how they ended. The leader counts down on
+ * its own clock, so the remaining time is scaled by that clock's drift.
  */
 import { type Micros, MILLION, SECOND } from "../../../base/units.ts";
 import { leaseHex, type LeaseId } from "../core/api/ids.ts";
@@ -19,19 +18,19 @@ export interface LeasesState {
 
 export const NO_LEASES: LeasesState = { leases: [], attached: [], drifts: [], counter: null };
 
-/** An ended lease stays so long, to be seen. */
+/** How long an ended lease stays visible. */
 const LINGERS: Micros = 30 * SECOND;
 const LEASES_SHOWN = 200;
 
 export class Leases {
   readonly kept: Kept<string, LeaseView>;
-  /** Which lease a key hangs on. */
+  /** The lease that each key is attached to. */
   readonly #attached: Map<string, string>;
-  /** Clocks that do not run as the world's, in parts per million. */
+  /** Clock drift by process, in parts per million. */
   readonly #drifts: Map<ProcessId, number>;
-  /** Who counts them. */
+  /** The leader that is counting the leases down. */
   #counter: ProcessId | null;
-  /** Before this instant no ended lease goes. */
+  /** The earliest time at which an ended lease is removed. */
   #nextGone: Micros = 0;
 
   constructor({ leases, attached, drifts, counter }: LeasesState) {
@@ -44,7 +43,7 @@ export class Leases {
   granted(lease: LeaseId, ttl: number, at: Micros, client: ProcessId | null): void {
     const id = leaseHex(lease);
     const known = this.kept.get(id);
-    // The leader may have counted it already.
+    // The leader may already have started the countdown.
     const before = known !== undefined && known.endedAt === null ? known : newLease(id, ttl, at);
     this.kept.put({ ...before, ttl, grantedTo: before.grantedTo ?? client });
     this.kept.limit(LEASES_SHOWN);
@@ -65,7 +64,7 @@ export class Leases {
     });
   }
 
-  /** Nobody counts any more, if it was this one who did. */
+  /** Stops all countdowns, if `by` is the member that was running them. */
   uncounted(by: ProcessId): void {
     if (by !== this.#counter) return;
     this.#counter = null;
@@ -87,7 +86,7 @@ export class Leases {
     this.#nextGone = 0;
   }
 
-  /** @param lease hexadecimal; null when it hangs on none from now on, or is deleted */
+  /** @param lease in hexadecimal, or null if the key is detached or deleted */
   attach(key: string, lease: string | null): void {
     const before = this.#attached.get(key) ?? null;
     if (before === lease) return;
@@ -122,7 +121,7 @@ export class Leases {
     this.#nextGone = next;
   }
 
-  /** @param leases all that a snapshot holds */
+  /** @param leases all leases in a snapshot */
   replace(leases: readonly { readonly lease: LeaseId; readonly ttl: number }[], at: Micros): void {
     const now = new Set(leases.map(({ lease }) => leaseHex(lease)));
     for (const { lease, ttl } of leases) this.granted(lease, ttl, at, null);

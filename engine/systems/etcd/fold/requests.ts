@@ -1,6 +1,6 @@
 /**
- * The way of each request, from the client's sending to the member's answer: what the member says of the call, and what
- * Raft says of the entry that stands for it.
+ * Tracks each request from the client's send to the member's response, by joining the member's events for the call with
+ * Raft's events for its log entry.
  */
 import { CODES } from "../core/api/errors.ts";
 import type { ClientFrame, ServerFrame } from "../core/api/methods.ts";
@@ -14,7 +14,7 @@ import { Kept } from "../../../trace/kept.ts";
 import { REQUESTS_SHOWN, type RequestStage, type RequestView } from "../view.ts";
 import type { Turn } from "./scenes.ts";
 
-/** A request whose entry is followed. */
+/** A request whose log entry is being tracked. */
 interface Followed {
   readonly call: CallId;
   readonly key: RequestKey;
@@ -36,7 +36,7 @@ export class Requests {
   readonly kept: Kept<CallId, RequestView>;
   onTurn: ((traced: TraceEvent, request: RequestView, turn: Turn) => void) | null = null;
   readonly #followed: Map<RequestKey, Followed>;
-  /** Calls on their way to a member, by the message that carries each. */
+  /** The calls in flight to a member, by message id. */
   readonly #travelling: Map<MessageId, CallId>;
 
   constructor({ requests, followed, travelling }: RequestsState) {
@@ -45,20 +45,20 @@ export class Requests {
     this.#travelling = new Map(travelling);
   }
 
-  /** Whose request an entry stands for; null when it is nobody's, or forgotten. */
+  /** The client whose request created an entry. Null if there is none or it is no longer tracked. */
   ownerOf(key: RequestKey): ProcessId | null {
     const followed = this.#followed.get(key);
     return followed === undefined ? null : (this.kept.get(followed.call)?.client ?? null);
   }
 
-  // ── on the way ──
+  // ── network events ──
 
   sent(traced: TraceEvent, { message, to, segment, lost }: Sent): void {
     const { at, process } = traced;
     if (process === null || segment === null) return;
     if (segment.part !== "data") return;
     const frame = segment.data as ClientFrame | ServerFrame;
-    if (frame.type === "answer") return this.#told(traced, callId(segment.connection, frame.call), frame.body);
+    if (frame.type === "answer") return this.#responded(traced, callId(segment.connection, frame.call), frame.body);
     if (frame.type === "cancel") return this.#givenUp(traced, callId(segment.connection, frame.call));
     if (frame.type !== "call") return;
     const id = callId(segment.connection, frame.call);
@@ -82,14 +82,14 @@ export class Requests {
     this.#limit();
   }
 
-  /** Only the answer itself says which branch of a transaction ran. */
-  #told(traced: TraceEvent, id: CallId, body: object): void {
+  /** Only the response shows which branch of a transaction ran. */
+  #responded(traced: TraceEvent, id: CallId, body: object): void {
     const request = this.kept.get(id);
     if (request === undefined) return;
-    const told: RequestView =
+    const updated: RequestView =
       "succeeded" in body && body.succeeded === false ? { ...request, otherwise: true } : request;
-    if (told !== request) this.kept.put(told);
-    this.onTurn?.(traced, told, "told");
+    if (updated !== request) this.kept.put(updated);
+    this.onTurn?.(traced, updated, "told");
   }
 
   #givenUp(traced: TraceEvent, id: CallId): void {
@@ -109,7 +109,7 @@ export class Requests {
     if (request?.outcome === "pending") this.#step(traced, request, "lost", { outcome: "unknown" });
   }
 
-  // ── what the member says ──
+  // ── member events ──
 
   received(traced: TraceEvent, { call }: EtcdEvent & { type: "etcd-received" }): void {
     this.#stepOf(traced, call, "received");
@@ -129,7 +129,7 @@ export class Requests {
     const request = this.kept.get(call);
     if (request === undefined || request.outcome !== "pending") return;
     if (error === null) return this.#step(traced, request, "answered", { outcome: "done", revision });
-    // What stands in a log may yet be carried out.
+    // A request that is already in a log may still be applied.
     const open = error.code === CODES.Unavailable || error.code === CODES.DeadlineExceeded;
     const outcome = open && request.entry !== null ? "unknown" : "failed";
     this.#step(traced, request, "refused", { outcome, error: error.message });
@@ -140,7 +140,7 @@ export class Requests {
     if (followed !== undefined) this.#once(traced, followed, "applied");
   }
 
-  // ── what Raft says ──
+  // ── Raft events ──
 
   shown(traced: TraceEvent, { entries }: ReplicaEvent & { type: "entries-shown" }): void {
     const { process } = traced;
@@ -171,7 +171,7 @@ export class Requests {
     }
   }
 
-  /** A member or a client: what the one was working on, and what the other waited for, is answered to nobody. */
+  /** Marks as lost the pending requests that a crashed member had received, or that a crashed client had sent. */
   processDown(traced: TraceEvent, process: ProcessId): void {
     for (const request of this.kept.all()) {
       const reached = request.member === process && request.steps.length > 0;
@@ -180,12 +180,12 @@ export class Requests {
     }
   }
 
-  /** The entries of the old cluster go no further. */
+  /** A new cluster was founded, so the old cluster's entries make no further progress. */
   founded(): void {
     this.#followed.clear();
   }
 
-  /** @param members how many there are: an entry that all of them applied is followed no further */
+  /** @param members the cluster size. An entry that all members have applied is no longer tracked. */
   settle(members: number): void {
     for (const { key, call } of this.#followed.values()) {
       const request = this.kept.get(call);
@@ -212,7 +212,7 @@ export class Requests {
     }
   }
 
-  /** Committed is once for all, the others once a member. */
+  /** Records a stage once per member, except `committed`, which is recorded once per request. */
   #once(traced: TraceEvent, { call }: Followed, stage: "durable" | "committed" | "applied"): void {
     const request = this.kept.get(call);
     if (request === undefined) return;
@@ -227,10 +227,10 @@ export class Requests {
     if (request !== undefined) this.#step(traced, request, stage, {});
   }
 
-  #step(traced: TraceEvent, request: RequestView, stage: RequestStage, told: Partial<RequestView>): void {
+  #step(traced: TraceEvent, request: RequestView, stage: RequestStage, changes: Partial<RequestView>): void {
     const { id, at, process } = traced;
     const step = { stage, at, process: process ?? request.member, event: id };
-    const after = { ...request, ...told, steps: [...request.steps, step] };
+    const after = { ...request, ...changes, steps: [...request.steps, step] };
     this.kept.put(after);
     this.onTurn?.(traced, after, stage);
   }

@@ -1,9 +1,9 @@
-/** The life of a request from the console, as scenes of the run: asked, written down, committed, answered. */
+/** Turns the stages of a console request (sent, proposed, committed, answered) into notes for the list of scenes. */
 import type { TraceEvent } from "../../../sim/events.ts";
 import type { Note } from "../../../trace/view.ts";
 import type { RequestStage, RequestView } from "../view.ts";
 
-/** Beside its steps: it leaves the client, its answer leaves the member, the client stops waiting. */
+/** In addition to the stages: the client sends it, the member sends its response (`told`), or the client gives up. */
 export type Turn = RequestStage | "sent" | "told" | "given-up";
 
 const SCENES = new Set<Turn>(["sent", "proposed", "committed", "confirmed", "told", "refused", "lost", "given-up"]);

@@ -1,10 +1,10 @@
-/** A console's screen: what was typed, and what the commands wrote. */
+/** Builds a console's screen from the trace: the user's input and the commands' output. */
 import { toText } from "../core/api/bytes.ts";
 import type { Command, ConsoleInput, ProcessId } from "../../../sim/command.ts";
 import type { TraceEvent } from "../../../sim/events.ts";
 import { CONSOLE_LINES_SHOWN, type ConsoleLine, type ConsoleView } from "../view.ts";
 
-/** Longer lines are cut: nobody reads them, and they would fill the page. */
+/** Longer lines are truncated, because they would fill the page. */
 const LINE_MAX = 4_000;
 const LIMITS = { lines: CONSOLE_LINES_SHOWN, lineLength: LINE_MAX };
 
@@ -34,22 +34,21 @@ export class Screen {
   }
 
   add({ process, event }: TraceEvent): void {
-    const told = event;
-    if (told.type === "command") return this.#typed(told.command);
+    if (event.type === "command") return this.#typed(event.command);
     if (process !== this.#view.id) return;
-    switch (told.type) {
+    switch (event.type) {
       case "console-started":
         return this.#set({ busy: true });
       case "console-read":
-        return this.#read(told.by, told.text);
+        return this.#read(event.by, event.text);
       case "console-waits":
-        return this.#set({ waiting: told.lines, isOpen: told.isOpen });
+        return this.#set({ waiting: event.lines, isOpen: event.isOpen });
       case "console-output":
-        return this.#write(told.stream, toText(told.text), told.said);
+        return this.#write(event.stream, toText(event.text), event.said);
       case "console-exit":
-        return this.#set({ busy: false, code: told.code });
+        return this.#set({ busy: false, code: event.code });
       case "console-backups":
-        return this.#set({ backups: told.backups, folders: told.folders });
+        return this.#set({ backups: event.backups, folders: event.folders });
       case "crashed":
       case "panicked":
         return this.#set({ busy: false, waiting: 0, isOpen: false, backups: [], folders: [] });
@@ -57,7 +56,7 @@ export class Screen {
     }
   }
 
-  /** Of a command of several lines the first stands at the prompt. */
+  /** The first line of a multi-line command is shown at the prompt. */
   #read(by: "prompt" | "command", text: string): void {
     const first = by === "prompt" ? text.indexOf("\n") + 1 : 0;
     if (first > 0) this.#write("typed", text.slice(0, first));
@@ -70,7 +69,7 @@ export class Screen {
     if (text !== null) this.#write(this.#view.busy ? "input" : "typed", `${text}\n`);
   }
 
-  /** Goes on where the last line ended, if that is of the same stream and was not whole. */
+  /** Appends text, continuing the last line if it is unterminated and from the same stream. */
   #write(stream: ConsoleLine["stream"], text: string, said?: ConsoleLine["said"]): void {
     const { lines: linesMax, lineLength } = this.#limits;
     const lines = [...this.#view.lines];
@@ -82,7 +81,7 @@ export class Screen {
       n = last.n;
       rest = last.text + text;
     }
-    // of very much only the end is shown
+    // Only the end of a long output is shown.
     for (const line of rest.split(/(?<=\n)/).slice(-linesMax)) {
       const shown = line.length > lineLength ? `${line.slice(0, lineLength)}…\n` : line;
       lines.push({ n, stream, text: shown, ...(said === undefined ? {} : { said }) });
@@ -97,7 +96,7 @@ export class Screen {
   }
 }
 
-/** What is seen at once; a line is when it is read. */
+/** The immediate echo of an input. Lines are echoed later, when the shell reads them. */
 function echo(input: ConsoleInput): string | null {
   switch (input.do) {
     case "line":

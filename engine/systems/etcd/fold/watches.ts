@@ -1,4 +1,4 @@
-/** Watches: who watches what at which member, and what was delivered. */
+/** Tracks watches: their client, member and key range, and the events delivered. */
 import { type Micros, SECOND } from "../../../base/units.ts";
 import type { EtcdEvent } from "../core/events.ts";
 import { spanText } from "../core/mvcc/span.ts";
@@ -17,14 +17,14 @@ export const NO_WATCHES: WatchesState = { watches: [], ended: [], behind: [] };
 
 const WATCHES_SHOWN = 100;
 const LINGERS: Micros = 30 * SECOND;
-/** A member looks at watches that lag ten times a second: one that was told nothing by then has caught up. */
+/** A member syncs lagging watches ten times a second, so a watch with no events after this long has caught up. */
 const CAUGHT_UP_AFTER: Micros = SECOND;
 
 export class Watches {
   readonly kept: Kept<string, WatchView>;
-  /** When each that is over was. */
+  /** The end time of each ended watch. */
   readonly #ended: Map<string, Micros>;
-  /** Since when each that catches up does. */
+  /** When each unsynced watch fell behind. */
   readonly #behind: Map<string, Micros>;
 
   constructor({ watches, ended, behind }: WatchesState) {
@@ -76,12 +76,12 @@ export class Watches {
   slowed(at: Micros, { watch, slow }: EtcdEvent & { type: "etcd-watch-slowed" }): void {
     const known = this.kept.get(watch);
     if (known === undefined || known.state === "cancelled") return;
-    // With room again it catches up with what it missed.
+    // Once the stream has room again, the watch catches up on what it missed.
     if (slow) this.kept.put({ ...known, state: "slow" });
     else this.#fallBehind(known, at);
   }
 
-  /** A member took its store from a snapshot: its watches catch up with what came by it, but for those of the future. */
+  /** After a member restores a snapshot, its watches must catch up, except those that start at a future revision. */
   restored(member: ProcessId, revision: number, at: Micros): void {
     for (const watch of this.kept.all()) {
       const next = Math.max(watch.startRevision, (watch.delivered.at(-1)?.revision ?? 0) + 1);
@@ -101,7 +101,7 @@ export class Watches {
     this.kept.put({ ...known, state: "cancelled", why });
   }
 
-  /** Its memory is gone, and with it whom it had to tell. */
+  /** Watches are kept in memory, so a member's crash ends them. */
   memberDown(member: ProcessId, at: Micros): void {
     for (const watch of this.kept.all()) if (watch.member === member) this.ended(watch.id, null, at);
   }

@@ -1,18 +1,23 @@
-/** Models of one key: a register with the conditional writes that locks use. For Redis, where keys are independent. */
+/**
+ * A linearizability model of one key, with the conditional writes that locks use. It suits Redis, whose keys are
+ * independent.
+ */
 import { unreachable } from "../../../base/assert.ts";
 import type { Model } from "../../../check/linearizability.ts";
 
 export type RegisterInput =
   | { readonly type: "get"; readonly key: string }
   | { readonly type: "set"; readonly key: string; readonly value: string }
-  /** SET NX: only if there is none. */
+  /** SET NX: sets the key only if it does not exist. */
   | { readonly type: "set-nx"; readonly key: string; readonly value: string }
   | { readonly type: "delete"; readonly key: string }
-  /** Only if it has that value: how a lock with a token is released. */
+  /** Deletes the key only if it has this value, which is how a token lock is released. */
   | { readonly type: "delete-if"; readonly key: string; readonly value: string }
   | { readonly type: "get-set"; readonly key: string; readonly value: string };
 
-/** `value`: of get and get-set. `done`: whether the others changed anything; true for a plain set. */
+/**
+ * `value` answers get and get-set. `done` says whether another operation changed anything, and is true for a plain set.
+ */
 export type RegisterOutput =
   | { readonly type: "value"; readonly value: string | null }
   | { readonly type: "done"; readonly done: boolean };
@@ -32,7 +37,7 @@ export const REGISTER_MODEL: Model<Value, RegisterInput, RegisterOutput> = {
   identity: ({ value }) => (value === null ? "-" : `=${value}`),
 };
 
-/** The value after it, and the answer. */
+/** Returns the new value and the response. */
 function apply(value: string | null, input: RegisterInput): readonly [string | null, RegisterOutput] {
   const done = (after: string | null, did: boolean) => [after, { type: "done", done: did }] as const;
   switch (input.type) {

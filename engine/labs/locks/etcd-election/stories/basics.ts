@@ -1,4 +1,4 @@
-/** Stories of elections. */
+/** Cases for etcd's election. */
 import { SECOND } from "../../../../base/units.ts";
 import type { LabClientSpec, LabConfig } from "../../../config.ts";
 import type { LockParams } from "../../../program.ts";
@@ -42,7 +42,7 @@ function expired(variant: "published" | "mended"): LabStory {
 const LINK = { lossPerMillion: 0, duplicatePerMillion: 0, reorderPerMillion: 0 };
 const LATE = { ttl: 10 * SECOND, beatFirst: 0, beatEvery: 3_333_333, ...LONG };
 
-/** From 3 on what A sends is on its way for eight seconds: each renewal comes when the lease is over. */
+/** From 3 s on, A's messages take eight seconds, so each renewal arrives after the lease has expired. */
 function lateRenewal(ownDeadline: boolean): LabStory {
   const clients = [who(0, { ownDeadline }), who(0.1)];
   const slow = { ...LINK, latencyMin: 8 * SECOND, latencyMax: 8 * SECOND };
@@ -70,7 +70,7 @@ export const STORIES: readonly LabStory[] = [
     endsAt: 20,
     expect: [
       { says: "believes", client: A, within: [0, 0.3] },
-      // A's last renewal was at 0 or 3.3: its key goes within a second after ten more.
+      // A's last renewal was at 0 or 3.3 s. Its key is deleted within a second of the 10 s TTL expiring.
       { says: "believes", client: B, within: [10, 11.2] },
       { says: "never-believes", client: C },
       { says: "knows", client: D, name: "leader", value: "c2" },

@@ -1,4 +1,4 @@
-/** The fair lock as it should go, and under a lost renewal, a pause, a death, a missed event, a neighbour. */
+/** Cases for the fair lock: normal operation, a lost renewal, a pause, a crash, a missed event, and a prefix clash. */
 import { MS, SECOND } from "../../../../base/units.ts";
 import { DEFAULT_PARAMS, type LabConfig } from "../../../config.ts";
 import type { LockParams } from "../../../program.ts";
@@ -67,7 +67,7 @@ function pause(fenced: boolean, ownDeadline: boolean, pausedAt: "write" | "check
       { says: "writes", client: B, within: [16, 16.9] },
       { says: "overlap", clients: [A, B], from: [16, 16.9], to: [20, 20.3], why: "lease-ended" },
       { says: "stops", client: A, within: [20, 20.3] },
-      // Which is sent on waking, overdue; unless its own deadline was looked at before.
+      // The overdue renewal is sent on resuming, unless the client checks its deadline first.
       ...(pausedAt === "write"
         ? ([{ says: "learned", client: A, name: "renewal", value: "TTL 0", within: [20, 20.3] }] as const)
         : []),
@@ -140,7 +140,7 @@ function missed(variant: "published" | "mended"): LabStory {
             { says: "state", client: B, state: "waiting" },
             { says: "state", client: C, state: "waiting" },
             { says: "told", what: "DELETE", count: 0 },
-            // It holds and does not know; its key and that of C live on.
+            // B holds the lock without knowing it. Its key and C's stay alive.
             { says: "holders", clients: [A, B] },
             { says: "really-holds", client: B },
             { says: "leases", at: 119, count: 2 },
@@ -154,7 +154,7 @@ function missed(variant: "published" | "mended"): LabStory {
   };
 }
 
-/** c1 is D, of the neighbour's lock; c2 is A. */
+/** c1 takes another lock whose name has this lock's name as a prefix. c2 takes this lock. */
 function neighbour(variant: "published" | "mended"): LabStory {
   return {
     id: `neighbour-${variant}`,
@@ -202,7 +202,7 @@ export const STORIES: readonly LabStory[] = [
     { says: "stops", client: A, within: [25, 25.3] },
   ]),
   {
-    // The servers have renewed it, and only the answer is lost: it stops by its own count, and gives the lock back.
+    // The renewal succeeds but its response is lost. A stops at its own deadline and releases the lock.
     id: "lost-heartbeat-answered",
     lab: holder("mended"),
     seed: 1,

@@ -1,4 +1,4 @@
-/** The fair lock when the leader dies, the holder is cut off, or a clock is wrong. */
+/** Cases for the fair lock: a leader crash, a partitioned holder, and clock faults. */
 import { SECOND } from "../../../../base/units.ts";
 import type { ProcessId } from "../../../../sim/command.ts";
 import { A, A_WITH_N1_ALONE, at, B, doing, fairLab, LEADER_IS_N1, LONG, who } from "../../../stories/parts.ts";
@@ -37,7 +37,7 @@ export const STORIES: readonly LabStory[] = [
     endsAt: 48,
     expect: [
       { says: "new-leader", within: [10, 13] },
-      // One election timeout, for the leases of A and of B.
+      // The extension is one election timeout, for both A's and B's lease.
       { says: "leases-extended", count: 2, by: 1 },
       { says: "holders", clients: [A, B] },
       { says: "leases", at: 39, count: 2 },

@@ -1,4 +1,4 @@
-/** The fair lock beside somebody who looks, puts or compacts by hand, and with fifty clients. */
+/** Cases for the fair lock with manual reads, puts and compactions, and with fifty clients. */
 import { SECOND } from "../../../../base/units.ts";
 import { prefixEnd } from "../../../../systems/etcd/core/api/bytes.ts";
 import type { LabClientSpec } from "../../../config.ts";
@@ -26,7 +26,7 @@ import { LAST_REVISION } from "../../by-hand/programs.ts";
 const PREFIX = "/lock/mylock/";
 const READ = { key: PREFIX, rangeEnd: prefixEnd(PREFIX) };
 
-/** The first holds until all have arrived and looked. */
+/** The first client holds the lock until all others have joined and read the queue. */
 function fifty(): readonly LabClientSpec[] {
   return Array.from({ length: 50 }, (_, i) => who(0.1 * i, { work: i === 0 ? 10 * SECOND : SECOND / 10 }));
 }

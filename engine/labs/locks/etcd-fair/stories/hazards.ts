@@ -1,4 +1,4 @@
-/** Answers that are lost, places that outlive their owner, keys that are written again, leaders that wake late. */
+/** Cases for the fair lock: lost responses, orphaned queue entries, rewritten keys, and a stale leader. */
 import { SECOND } from "../../../../base/units.ts";
 import { NEWEST } from "../../../../systems/etcd/core/releases.ts";
 import { DEFAULT_PARAMS } from "../../../config.ts";
@@ -6,7 +6,7 @@ import { A, at, B, C, fairLab, LONG, N1, who } from "../../../stories/parts.ts";
 import { holderEnds, lostAnswer } from "../../../stories/plots.ts";
 import type { LabStory } from "../../../story.ts";
 
-/** A's put is done, and it is never told. */
+/** A's put succeeds, but the response is lost. */
 function lostPut(variant: "published" | "mended"): LabStory {
   return {
     id: `lost-reply-fair-${variant}`,
@@ -17,7 +17,7 @@ function lostPut(variant: "published" | "mended"): LabStory {
     expect:
       variant === "published"
         ? [
-            // Its own key is the first of the list, and it watches that.
+            // A's key is first in the queue, so A watches its own key.
             { says: "never-believes", client: A },
             { says: "never-believes", client: B },
             { says: "state", client: A, state: "waiting" },
@@ -44,7 +44,7 @@ function abandoned(variant: "published" | "mended"): LabStory {
       { says: "no-overlap" },
       ...(variant === "published"
         ? ([
-            // Its timer still renews the lease: the lock is with one that does not want it.
+            // B's heartbeat still renews the lease, so the lock passes to a client that no longer wants it.
             { says: "never-believes", client: C },
             { says: "holders", clients: [A, B] },
             { says: "really-holds", client: B },
@@ -58,7 +58,7 @@ function abandoned(variant: "published" | "mended"): LabStory {
   };
 }
 
-/** A notes in its own key what it does, at 3; C comes at 4. */
+/** A rewrites its own key at 3 s. C arrives at 4 s. */
 function noted(variant: "published" | "mended"): LabStory {
   return {
     id: `noted-in-key-${variant}`,
@@ -79,7 +79,7 @@ function noted(variant: "published" | "mended"): LabStory {
             { says: "woken", client: B, within: [3, 3.3] },
             { says: "knows", client: B, name: "woken", value: "PUT", within: [3, 3.3] },
             { says: "overlap", clients: [A, B], from: [3, 3.3], to: [13, 13.4], why: "changed" },
-            // By mod revision A stands last: C waits for it, and believes when B deletes nothing that concerns it.
+            // By mod revision A is now last in the queue. C waits for A, and B takes the lock out of turn.
             { says: "out-of-turn", count: 1 },
           ]
         : [
@@ -92,7 +92,7 @@ function noted(variant: "published" | "mended"): LabStory {
   };
 }
 
-/** n1 leads, sleeps longer than the leases last, and wakes. C comes after that. */
+/** The leader n1 is paused for longer than the lease TTL and then resumes. C arrives after that. */
 function oldLeader(compat: "3.4" | "3.5"): LabStory {
   const clients = [
     who(0, { work: 60 * SECOND }, { server: 1 }),
@@ -108,7 +108,7 @@ function oldLeader(compat: "3.4" | "3.5"): LabStory {
     expect:
       compat === "3.4"
         ? [
-            // Both leases were renewed at the new leader, and are ended all the same: B has to queue again.
+            // The new leader renewed both leases, but the stale leader revokes them. B has to queue again.
             { says: "leases", at: 29.9, count: 2 },
             { says: "leases", at: 30.05, count: 0 },
             { says: "loses", client: A, within: [30, 30.3] },
@@ -139,7 +139,7 @@ export const STORIES: readonly LabStory[] = [
   lostPut("published"),
   lostPut("mended"),
   {
-    // A dies and is back at once: under another name, as far as the servers know, and so behind itself.
+    // A crashes and restarts at once. It gets a new identity, and so queues behind its own old key.
     id: "ghost-fair",
     lab: fairLab("mended", [who(0, { work: 10 * SECOND }), who(1)]),
     seed: 1,

@@ -1,4 +1,4 @@
-/** Leases over changes of leaders and members, and a timer that hangs. */
+/** Cases for the fair lock: leases across leader and membership changes, and a stuck heartbeat. */
 import { SECOND } from "../../../../base/units.ts";
 import { memberOf } from "../../../../systems/etcd/core/member/config.ts";
 import type { NodeId } from "../../../../raft/types.ts";
@@ -7,12 +7,12 @@ import { call, hand } from "../../../stories/hand.ts";
 import { A, at, B, fairLab, LEADER_IS_N1, LONG, N2, N3, who } from "../../../stories/parts.ts";
 import type { LabStory } from "../../../story.ts";
 
-/** A seed with which n2 leads: the member at which B watches. */
+/** A seed with which n2, the member that serves B's watch, is elected. */
 const LEADER_IS_N2 = 7;
 
 /**
- * A takes a lease of ten minutes, never renews it and dies. Somebody else is made leader each `every` seconds: each gives
- * the lease what is left of it by the last checkpoint, and all of it where there is none.
+ * A takes a ten-minute lease, never renews it, and crashes. Leadership is transferred every `every` seconds. Each new
+ * leader resets the lease to the TTL remaining at the last checkpoint, or to the full TTL if there is no checkpoint.
  */
 export function longLease(id: string, checkpoints: boolean, every: number, expect: LabStory["expect"]): LabStory {
   const params = { ...DEFAULT_PARAMS, ttl: 600 * SECOND, beatFirst: null, ownDeadline: true };
@@ -37,7 +37,7 @@ export function longLease(id: string, checkpoints: boolean, every: number, expec
 
 const ENDS_AT = 1_250;
 
-/** Its timer hangs after the first renewal. */
+/** A's heartbeat hangs after the first renewal. */
 function stuckTimer(variant: "published" | "mended"): LabStory {
   const clients = [who(0, { ...LONG, beatEvery: 3_600 * SECOND }), who(1, LONG)];
   return {
@@ -59,7 +59,7 @@ function stuckTimer(variant: "published" | "mended"): LabStory {
 
 export const STORIES: readonly LabStory[] = [
   {
-    // B's own member is the leader that dies: its watch goes on at another, and misses nothing.
+    // The crashed leader served B's watch. The watch resumes on another member and misses nothing.
     id: "leader-dies-watched",
     lab: fairLab("mended", [who(0, LONG), who(1)]),
     seed: LEADER_IS_N2,
@@ -82,12 +82,12 @@ export const STORIES: readonly LabStory[] = [
     { says: "really-holds", client: A },
   ]),
   longLease("long-lease-checkpoints", true, 400, [
-    // At 300 half of it was left, and that is what the leader of 400 gives it, and one second.
+    // The checkpoint at 300 s recorded half the TTL. The leader elected at 400 s grants that plus one second.
     { says: "loses", client: A, within: [700, 703] },
     { says: "believes", client: B, within: [700, 704] },
   ]),
   {
-    // While A holds and B waits, n3 leaves the cluster.
+    // n3 is removed from the cluster while A holds the lock and B waits.
     id: "member-leaves",
     lab: fairLab("mended", [
       who(0, { work: 30 * SECOND }, { server: 0 }),

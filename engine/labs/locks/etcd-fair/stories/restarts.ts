@@ -1,12 +1,12 @@
-/** All servers go down and come back; a waiter loses its place. */
+/** Cases for the fair lock: a restart of all servers, and a waiter that loses its queue position. */
 import { SECOND } from "../../../../base/units.ts";
 import { A, at, B, C, fairLab, LONG, SERVERS, who } from "../../../stories/parts.ts";
 import { outlivesPowerCut } from "../../../stories/plots.ts";
 import type { LabStory } from "../../../story.ts";
 
 /**
- * B waits, and is cut off for longer than its lease lasts: its place is gone, and C's turn comes first. Back again, the
- * mended one takes another place; the published one takes the next event for its turn.
+ * B is partitioned for longer than its lease while it waits, so its key expires and C moves ahead. After the partition
+ * heals, the fixed program queues again. The published one treats the next event as acquiring the lock.
  */
 function lostPlace(variant: "published" | "mended"): LabStory {
   return {
@@ -28,7 +28,7 @@ function lostPlace(variant: "published" | "mended"): LabStory {
         : [
             { says: "overlap", clients: [A, C], from: [16.1, 16.9], to: [22, 23], why: "not-first" },
             { says: "believes", client: B, within: [25, 25.3] },
-            // It has no key any more: nobody holds the lock that it believes to hold.
+            // B's key is gone, so nobody holds the lock that B believes it holds.
             { says: "really-holds", client: null },
           ],
   };

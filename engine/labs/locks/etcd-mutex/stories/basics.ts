@@ -1,4 +1,4 @@
-/** Stories of etcd's own mutex. */
+/** Cases for etcd's mutex. */
 import { SECOND } from "../../../../base/units.ts";
 import { A, at, B, C, D, E, labOf, LONG, who } from "../../../stories/parts.ts";
 import {
@@ -16,7 +16,7 @@ import type { LabStory } from "../../../story.ts";
 const MUTEX = { ttl: 10 * SECOND, beatFirst: 0, beatEvery: 3_333_333 };
 const QUEUE = { ttl: 60 * SECOND, beatFirst: 0, beatEvery: 20 * SECOND, work: 2 * SECOND };
 
-/** The key of B goes at 5.1, and nobody tells it. */
+/** B's key expires at 5.1 s, and B is not notified. */
 const GONE: LabStory["expect"] = [
   { says: "leases", at: 5, count: 3 },
   { says: "leases", at: 5.9, count: 2 },
@@ -88,7 +88,7 @@ export const STORIES: readonly LabStory[] = [
     lab: labOf(
       "etcd-mutex",
       "3.5",
-      // All at the leader: elsewhere each hand-over has its reads confirmed first, and takes some hundredths longer.
+      // All clients use the leader. On a follower, ReadIndex adds tens of milliseconds to each handover.
       [0, 0.1, 0.2, 0.3, 0.4].map((start) => who(start, {}, { server: 0 })),
       QUEUE,
     ),
@@ -132,7 +132,7 @@ export const STORIES: readonly LabStory[] = [
     poll: 0,
   }),
   {
-    // It asks again, with the same key: it has it already.
+    // A retries with the same key, and finds that it already holds the lock.
     id: "lost-reply-mutex",
     lab: labOf("etcd-mutex", "3.5", [who(0), who(1)], MUTEX),
     seed: 1,
@@ -151,7 +151,7 @@ export const STORIES: readonly LabStory[] = [
   clockJumps(MUTEX_CAST),
   holderCutOff(MUTEX_CAST, [10, 13.4], [14, 18]),
   {
-    // Woken, it looks again: A's key is still there.
+    // C is woken, reads the queue again, and finds A's key still there.
     id: "waiter-dies-mutex",
     lab: MUTEX_CAST.lab([who(0, { work: 25 * SECOND }), who(0.1), who(0.2)]),
     seed: 1,
@@ -178,7 +178,7 @@ export const STORIES: readonly LabStory[] = [
     expect: [{ says: "no-overlap" }, { says: "tokens-rise" }, { says: "told", what: "DELETE", count: 49 }],
   },
   {
-    // Found by a campaign, and made as short as it goes.
+    // Found by a fuzz run and shrunk.
     id: "found-pause-mutex",
     lab: DRAWN,
     seed: 92,

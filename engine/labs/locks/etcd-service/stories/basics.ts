@@ -1,4 +1,4 @@
-/** The Lock service: its queue, one lease that locks twice, a waiter that has lost its place. */
+/** Cases for the Lock service: queueing, locking twice on one lease, and a waiter whose lease has expired. */
 import { SECOND } from "../../../../base/units.ts";
 import { NO_LEASE } from "../../../../systems/etcd/core/api/ids.ts";
 import { call, hand, LEASE, LOCK } from "../../../stories/hand.ts";
@@ -28,7 +28,7 @@ function expiredInService(compat: "3.4" | "3.5"): LabStory {
             { says: "leases", at: 5.9, count: 2 },
             { says: "believes", client: B, within: [20, 20.3] },
             { says: "believes", client: C, within: [20, 20.3] },
-            // Of the answer's header.
+            // The revision comes from the response header.
             { says: "know-the-same", clients: [B, C], name: "revision" },
             { says: "overlap", clients: [B, C], from: [20, 20.3], why: "lease-ended" },
           ]
@@ -44,7 +44,7 @@ function expiredInService(compat: "3.4" | "3.5"): LabStory {
 
 export const STORIES: readonly LabStory[] = [
   {
-    // A lock of the service without a lease of the caller's: the server grants one of its own, and nobody renews it.
+    // A Lock call without a lease. The server grants one itself, and nobody renews it.
     id: "service-no-lease",
     lab: serviceLab([hand([call(0, "Lock/Lock", { name: "q", lease: NO_LEASE })]), who(1, {}, SERVICE)]),
     seed: 1,
@@ -58,7 +58,7 @@ export const STORIES: readonly LabStory[] = [
   },
   foreignKey("foreign-key-service", serviceLab([who(1, {}, SERVICE), who(1.1, {}, SERVICE)])),
   {
-    // All at the leader: elsewhere each hand-over has its reads confirmed first, and takes some hundredths longer.
+    // All clients use the leader. On a follower, ReadIndex adds tens of milliseconds to each handover.
     id: "service-queue",
     lab: serviceLab([0, 0.1, 0.2, 0.3, 0.4].map((start) => who(start, {}, { ...SERVICE, server: 0 }))),
     seed: 1,
@@ -92,7 +92,7 @@ export const STORIES: readonly LabStory[] = [
     endsAt: 10,
     expect: [
       { says: "knows", client: A, name: "2", value: "q/1234" },
-      // At once, as it holds already.
+      // Returns at once, because A already holds the lock.
       { says: "knows", client: A, name: "3", value: "q/1234", within: [0.5, 0.6] },
       { says: "believes", client: B, within: [3, 3.3] },
       { says: "knows", client: A, name: "5", value: "OK" },

@@ -1,4 +1,4 @@
-/** Calls of the Lock service that are cancelled, cut off, or answered in vain. */
+/** Cases for the Lock service: calls that are cancelled, are partitioned or lose their response. */
 import { MS, SECOND } from "../../../../base/units.ts";
 import type { ProcessId } from "../../../../sim/command.ts";
 import type { LabClientSpec, LabConfig } from "../../../config.ts";
@@ -12,7 +12,7 @@ const LAST = "c50" as ProcessId;
 const caller = (startAt: number, params: Partial<LabConfig["params"]> = {}): LabClientSpec =>
   who(startAt, params, { program: "etcd-mutex-service" });
 
-/** B waits at most until a moment about that of its turn. C must have its own at once, whichever way B's went. */
+/** B's wait limit expires at about the time it gets the lock. C must get the lock promptly either way. */
 export function cancelled(limit: number): LabStory {
   return {
     id: "cancelled-at-its-turn",
@@ -26,7 +26,7 @@ export function cancelled(limit: number): LabStory {
 
 export const STORIES: readonly LabStory[] = [
   {
-    // Its call is cancelled as the lock has just been given to it: the answer is on its way. The key is taken back.
+    // B cancels just after the lock was granted, with the response in flight. Its key is removed.
     ...cancelled(1_965 * MS),
     expect: [
       { says: "never-believes", client: B },
@@ -37,7 +37,7 @@ export const STORIES: readonly LabStory[] = [
     ],
   },
   {
-    // The caller's own time is over; the service takes its key back, and nobody waits for it.
+    // B's wait limit expires. The service deletes its key, so nobody waits for it.
     id: "abandoned-service",
     lab: serviceLab([caller(0, { work: 6 * SECOND }), caller(1, { limit: 3 * SECOND }), caller(2)]),
     seed: 1,
@@ -67,7 +67,7 @@ export const STORIES: readonly LabStory[] = [
     ],
   },
   {
-    // Cut off from all of them while it waits, its call ends with its own time; its key ends with its lease.
+    // B is partitioned from all servers while it waits. Its call ends at its limit, and its key with its lease.
     id: "cut-off-waiting",
     lab: serviceLab([
       caller(0, { work: 8 * SECOND }),
@@ -86,7 +86,7 @@ export const STORIES: readonly LabStory[] = [
     ],
   },
   {
-    // A asks to unlock, is not told, locks again with the same session, and asks once more to unlock.
+    // A unlocks but loses the response, locks again in the same session, and then retries the unlock.
     id: "unlock-again",
     lab: serviceLab([
       hand([
@@ -104,7 +104,7 @@ export const STORIES: readonly LabStory[] = [
     expect: [
       { says: "learned", client: A, name: "3", value: "no answer", within: [3, 3.1] },
       { says: "learned", client: A, name: "4", value: "q/1234", within: [3.5, 3.6] },
-      // It holds by its fourth call; the second "unlock" was meant for the first.
+      // A holds the lock from its fourth call. The retried unlock, meant for the first hold, releases it.
       { says: "learned", client: A, name: "5", value: "OK", within: [5, 5.1] },
       { says: "believes", client: B, within: [5, 5.3] },
     ],

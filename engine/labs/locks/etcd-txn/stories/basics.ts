@@ -1,4 +1,4 @@
-/** Stories of the transaction lock. */
+/** Cases for the transaction lock. */
 import { SECOND } from "../../../../base/units.ts";
 import { A, at, B, labOf, LONG, N1, N2, N3, who } from "../../../stories/parts.ts";
 import {
@@ -14,7 +14,7 @@ import type { LabStory } from "../../../story.ts";
 
 const TXN = { ttl: 5 * SECOND, beatFirst: 0, beatEvery: 1 * SECOND, retry: 1 * SECOND };
 
-/** A is cut off from all servers from 2 on. */
+/** A is partitioned from all servers from 2.5 s to 20 s. */
 function closedChannel(id: string, variant: string, ownDeadline: boolean, expect: LabStory["expect"]): LabStory {
   const clients = [who(0, { ...LONG, ownDeadline }, { variant }), who(1, LONG, { variant: "retry" })];
   return {
@@ -59,7 +59,7 @@ export const STORIES: readonly LabStory[] = [
     seed: 1,
     steps: [],
     endsAt: 30,
-    // Each release wakes all that are left.
+    // Each release wakes all remaining waiters.
     expect: [{ says: "no-overlap" }, { says: "notifications", count: 6 }],
   },
   holderEnds({
@@ -71,7 +71,7 @@ export const STORIES: readonly LabStory[] = [
     poll: 0,
   }),
   closedChannel("closed-channel-published", "published", false, [
-    // It falls over the answer that is none, in the middle of its work.
+    // A panics on the nil keep-alive response, in the middle of its work.
     { says: "state", client: A, state: "failed", within: [7, 8.2] },
     { says: "stops", client: A, within: [7, 8.2] },
   ]),

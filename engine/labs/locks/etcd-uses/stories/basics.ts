@@ -1,4 +1,4 @@
-/** Stories of services, a configuration, and monitoring. */
+/** Cases for service discovery, configuration publishing and liveness monitoring. */
 import { SECOND } from "../../../../base/units.ts";
 import type { LabClientSpec, LabConfig } from "../../../config.ts";
 import type { LockParams } from "../../../program.ts";
@@ -19,7 +19,7 @@ function discovery(variant: "published" | "mended"): LabStory {
     id: `discovery-${variant}`,
     lab: lab(variant, "/services/web", [who(0), who(0.1), following(1)], SERVICE),
     seed: 1,
-    // The last renewal that is answered is A's at 20: its lease ends at 50, and it is cut off until 65.
+    // A's last successful renewal is at 20 s, so its lease expires at 50 s. It is partitioned until 65 s.
     steps: [at(25, { type: "partition", groups: [[A], others] }), at(65, { type: "heal" })],
     endsAt: 90,
     expect:
@@ -54,7 +54,7 @@ export const STORIES: readonly LabStory[] = [
       {},
     ),
     seed: 1,
-    // C is away while three versions are published, and is told of each afterwards.
+    // C is partitioned while three versions are published, and receives each of them afterwards.
     steps: [at(6, { type: "partition", groups: [[C], [...SERVERS, A, B]] }), at(18, { type: "heal" })],
     endsAt: 30,
     expect: [

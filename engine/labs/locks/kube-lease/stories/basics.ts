@@ -1,4 +1,4 @@
-/** What an election by a Lease withstands, and what it does not promise. */
+/** Cases for the Kubernetes Lease election: the faults that it tolerates, and those that cause two leaders. */
 import { HOUR } from "../../../../base/units.ts";
 import type { LabConfig } from "../../../config.ts";
 import { A, at, B, before, doing, seconds, SERVERS, who } from "../../../stories/parts.ts";
@@ -6,7 +6,7 @@ import { powerCut } from "../../../stories/plots.ts";
 import type { LabStory, StoryStep } from "../../../story.ts";
 import { leaseLab } from "../labs.ts";
 
-/** With it, B’s jitter lets it look soon after its count is over. */
+/** With this seed, B's jitter makes it poll soon after it considers the Lease expired. */
 const SEED = 10;
 const TWO = [who(0), who(1)];
 const PAIR = leaseLab("published", TWO);

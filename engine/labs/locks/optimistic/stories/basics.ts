@@ -1,4 +1,4 @@
-/** No lock: whoever finds the version changed reads again. Nobody waits for anybody, and a pause hurts nobody. */
+/** Cases for optimistic concurrency. A client that finds the version changed retries, so a pause blocks nobody. */
 import { MS, SECOND } from "../../../../base/units.ts";
 import type { ProcessId } from "../../../../sim/command.ts";
 import type { LabClientSpec, LabConfig } from "../../../config.ts";
@@ -9,7 +9,7 @@ function counter(clients: readonly LabClientSpec[], work: number): LabConfig {
   return labOf("optimistic", "published", clients, { lock: "counter", work }, { lock: "counter" });
 }
 
-/** They read at once and write at once: of those that are left one succeeds each time. */
+/** All clients read and write at the same time, so exactly one succeeds in each round. */
 export function inLockstep(count: number): LabStory {
   const clients = Array.from({ length: count }, () => who(0));
   const sum = (count * (count + 1)) / 2;
@@ -21,7 +21,7 @@ export function inLockstep(count: number): LabStory {
     endsAt: 5,
     expect: [
       { says: "known-in-all", name: "attempts", sum },
-      // Each has written another value: 1, 2, 3, …
+      // Each client wrote a different value: 1, 2, 3, …
       { says: "known-in-all", name: "value", sum },
       ...clients.map((_, i) => ({ says: "state", client: `c${i + 1}` as ProcessId, state: "done" }) as const),
     ],
@@ -39,14 +39,14 @@ export const STORIES: readonly LabStory[] = [
     expect: [
       { says: "state", client: B, state: "done", within: [3, 3.6] },
       { says: "knows", client: B, name: "attempts", value: "3" },
-      // What it had worked out is of an old version: refused, and worked out anew.
+      // A's update is based on an old version, so it is rejected and recomputed.
       { says: "learned", client: A, name: "attempts", value: "1", within: [20, 20.1] },
       { says: "knows", client: A, name: "value", value: "4", within: [21, 21.3] },
       { says: "knows", client: A, name: "attempts", value: "2" },
     ],
   },
   {
-    // Whether its write was done it cannot tell by the version alone, and does it again.
+    // The version alone cannot show whether A's write succeeded, so A increments again.
     id: "optimistic-lost-reply",
     lab: counter([who(0), who(15)], 1 * SECOND),
     seed: 1,

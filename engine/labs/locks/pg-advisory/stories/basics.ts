@@ -1,3 +1,4 @@
+/** Cases for PostgreSQL's advisory lock: connection pools, silent holders, pauses and server failures. */
 import { A, at, B, C, LONG, N1, seconds, who } from "../../../stories/parts.ts";
 import {
   A_HOLDS_B_WAITS,

@@ -1,3 +1,4 @@
+/** Cases for PostgreSQL's row lock: queueing, timeouts, a full pool, a deadlock, pauses and server failures. */
 import { A, B, C, seconds, who } from "../../../stories/parts.ts";
 import {
   A_HOLDS_B_WAITS,

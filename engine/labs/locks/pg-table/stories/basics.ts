@@ -1,3 +1,4 @@
+/** Cases for the PostgreSQL lock table: late releases, clock skew, lost commits, pauses and server failures. */
 import { A, at, B, C, LONG, N1, N2, N3, seconds, who } from "../../../stories/parts.ts";
 import { A_HOLDS_B_WAITS, crash, pauseCases, sqlCase, sqlLab } from "../../../stories/postgres.ts";
 import type { LabStory } from "../../../story.ts";

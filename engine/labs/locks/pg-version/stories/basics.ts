@@ -1,3 +1,4 @@
+/** Cases for PostgreSQL's version column: conflicts, lost responses, pauses and server failures. */
 import { A, at, B, N1, seconds, who } from "../../../stories/parts.ts";
 import { lostAnswer } from "../../../stories/plots.ts";
 import { crash, sqlCase, sqlLab } from "../../../stories/postgres.ts";

@@ -1,4 +1,4 @@
-/** Stories of the timestamp lock. */
+/** Cases for the Redis timestamp lock. */
 import { MS, SECOND } from "../../../../base/units.ts";
 import { WALL_AT_START } from "../../../../sim/clock.ts";
 import type { ProcessId } from "../../../../sim/command.ts";
@@ -7,12 +7,12 @@ import { A, at, B, before, C, doing, LONG, N1, redisLab, WARM_UP, who } from "..
 import { holderEnds } from "../../../stories/plots.ts";
 import type { LabStory, StoryStep } from "../../../story.ts";
 
-/** The calendar at the start of a story, in milliseconds. */
+/** The wall clock at the start of a story, in milliseconds. */
 const WALL_MS = (WALL_AT_START + WARM_UP) / MS;
 
 const TEN = { ttl: 10 * SECOND };
 
-/** Links of a tenth of a millisecond, for a story that is told in milliseconds. */
+/** Links with 0.1 ms latency, for a story that depends on millisecond timing. */
 function quickLinks(clients: readonly ProcessId[]): readonly StoryStep[] {
   const quality = { latencyMin: 100, latencyMax: 100, lossPerMillion: 0, duplicatePerMillion: 0, reorderPerMillion: 0 };
   return clients.flatMap((client) => [
@@ -22,8 +22,8 @@ function quickLinks(clients: readonly ProcessId[]): readonly StoryStep[] {
 }
 
 /**
- * A took it at 1 until 2, and died. B and C have both read that, B's GETSET runs before C's: C loses, and has still moved
- * what B's value says. C looks again at 2.15, 2.35, … 3.15, 3.35.
+ * A locks from 1 s until 2 s and crashes. B and C both read the expired value, and B's GETSET runs first. C loses, but
+ * its GETSET still overwrites B's value. C polls again at 2.15, 2.35, … 3.15, 3.35.
  */
 function loserOverwrites(variant: "published" | "mended"): LabStory {
   const clients = [who(0.9999, LONG), who(2.0992, { work: 450_000 }), who(2.1492, { retry: 199_300, work: 900 * MS })];
@@ -48,7 +48,7 @@ function loserOverwrites(variant: "published" | "mended"): LabStory {
       ...(variant === "published"
         ? ([{ says: "believes", client: C, within: [2.75, 2.753] }] as const)
         : ([
-            // What the key says: its own GETSET of before.
+            // C reads the value from its own earlier GETSET.
             { says: "learned", client: C, name: "shown", value: String(WALL_MS + 3_150), within: [2.35, 2.352] },
             { says: "believes", client: C, within: [3.35, 3.353] },
             { says: "without-holder", within: [0.75, 0.81] },
@@ -58,7 +58,7 @@ function loserOverwrites(variant: "published" | "mended"): LabStory {
   };
 }
 
-/** B takes over from A and dies before its own EXPIRE: GETSET has taken away what A had set. */
+/** B takes over from A and crashes before its EXPIRE. GETSET has removed the TTL that A set. */
 const NO_EXPIRY: LabStory = {
   id: "getset-drops-ttl",
   lab: redisLab(
@@ -73,7 +73,7 @@ const NO_EXPIRY: LabStory = {
   ),
   seed: 1,
   steps: [
-    // A's own safety net is set longer, by hand, so that the key is there to be taken over.
+    // The terminal has extended A's TTL, so that the key still exists when B takes over.
     before("expire", B, 0.9, "crash"),
   ],
   endsAt: 4,
@@ -94,7 +94,7 @@ function clockBehind(): LabStory {
   };
 }
 
-/** A took the lock for a second and works longer; B takes over; A comes back late and gives "its" lock back. */
+/** A locks for one second and works longer. B takes over, and then A releases the lock late. */
 function lateRelease(variant: "published" | "mended" | "if-live"): LabStory {
   const clients = [
     who(0, { work: 1_200 * MS }),
@@ -106,7 +106,7 @@ function lateRelease(variant: "published" | "mended" | "if-live"): LabStory {
     lab: redisLab("redis-timestamp", variant, clients, { ttl: 1 * SECOND }),
     seed: 1,
     steps: [],
-    // Before the time of B is over.
+    // Before B's lock expires.
     endsAt: 2,
     expect:
       variant !== "mended"
@@ -123,7 +123,7 @@ function lateRelease(variant: "published" | "mended" | "if-live"): LabStory {
   };
 }
 
-/** A takes the lock and dies; B comes when its time is over. C only tells its listeners. */
+/** A takes the lock and crashes. B arrives after it has expired. C is an observer. */
 const LISTENERS: LabStory = {
   id: "listeners-told",
   lab: redisLab(

@@ -1,4 +1,4 @@
-/** The token lock under pauses, deaths, wrong clocks and failovers. */
+/** Cases for the Redis token lock: pauses, crashes, clock faults and failovers. */
 import { MS, SECOND } from "../../../../base/units.ts";
 import { redisCli } from "../../../stories/hand.ts";
 import { A, at, B, before, C, LONG, N1, N2, redisLab, who } from "../../../stories/parts.ts";
@@ -6,7 +6,7 @@ import type { LabStory } from "../../../story.ts";
 
 const TEN = { ttl: 10 * SECOND };
 
-/** Paused before it looks at its own deadline, it does not write. */
+/** A is paused before it checks its deadline, so it does not write. */
 const PAUSE_CHECK: LabStory = {
   id: "pause-redis-token-check",
   lab: redisLab(
@@ -28,9 +28,9 @@ const PAUSE_CHECK: LabStory = {
 
 function failover(waits: boolean): LabStory {
   const clients = [
-    // Its second of WAIT is over before the primary dies.
+    // A's one-second WAIT ends before the primary crashes.
     who(waits ? 0.2 : 1, { work: 10 * SECOND, replicas: waits ? 1 : 0 }),
-    // Where A has heeded WAIT and given the lock back, it is not to have it of the dying primary.
+    // If A releases the lock after WAIT fails, B must start late enough not to get it from the old primary.
     who(waits ? 1.6 : 1.2, { work: (waits ? 8 : 12) * SECOND, writes: [500 * MS] }),
   ];
   return {
@@ -59,7 +59,7 @@ function failover(waits: boolean): LabStory {
           { says: "believes", client: A, within: [1, 1.2] },
           { says: "believes", client: B, within: [2, 2.2] },
           { says: "overlap", clients: [A, B], from: [2, 2.2], to: [11, 11.2], why: "forgotten" },
-          // Both have the same number, and the fence takes both.
+          // Both clients have the same fencing token, so the resource accepts both writes.
           { says: "same-token", clients: [A, B] },
           { says: "refused", count: 0 },
           { says: "writes-taken", client: A, count: 1 },
@@ -68,7 +68,7 @@ function failover(waits: boolean): LabStory {
   };
 }
 
-/** A's work hangs, and its timer does not know. */
+/** A's main thread hangs while its watchdog keeps renewing. */
 const WATCHDOG_OF_THE_DEAD: LabStory = {
   id: "watchdog-outlives",
   lab: redisLab("redis-token", "published", [who(0), who(1)], { ...TEN, beatFirst: 3 * SECOND, beatEvery: 3 * SECOND }),
@@ -82,7 +82,7 @@ const WATCHDOG_OF_THE_DEAD: LabStory = {
   ],
 };
 
-/** A's timer is gone and its work is not: as when the thread of the watchdog has died. */
+/** A keeps working without renewals, as if its watchdog thread had died. */
 function watchdogStops(heeded: boolean): LabStory {
   const clients = [who(0, { ...LONG, ownDeadline: heeded, beatFirst: null }), who(1, heeded ? {} : LONG)];
   return {
@@ -97,14 +97,14 @@ function watchdogStops(heeded: boolean): LabStory {
         ? ([{ says: "stops", client: A, within: [9.9, 10.1] }, { says: "no-overlap" }] as const)
         : ([
             { says: "overlap", clients: [A, B], from: [10, 10.3], to: [40, 40.2], why: "expired" },
-            // Only at the end it hears that the lock had not been its own any more.
+            // A learns only from its release that it had lost the lock.
             { says: "knows", client: A, name: "released", value: "0", within: [40, 40.2] },
           ] as const)),
     ],
   };
 }
 
-/** As `pause-redis-token`, with the number that is counted beside the lock, and a resource that looks at it. */
+/** Like `pause-redis-token`, with a fencing token and a resource that checks it. */
 const PAUSE_COUNTED: LabStory = {
   id: "pause-redis-counted",
   lab: redisLab("redis-token", "counted", [who(0, { ...LONG, writes: [1_900 * MS] }), who(1, LONG)], TEN),
@@ -126,7 +126,7 @@ export const STORIES: readonly LabStory[] = [
   watchdogStops(false),
   watchdogStops(true),
   {
-    // SETNX, and its client dies before the EXPIRE that should have followed.
+    // A client sends SETNX and crashes before the EXPIRE that should follow.
     id: "no-expiry",
     lab: redisLab(
       "redis-token",
@@ -145,7 +145,7 @@ export const STORIES: readonly LabStory[] = [
       { says: "never-believes", client: B },
       { says: "knows", client: C, name: "1", value: "-1" },
       { says: "really-holds", client: A },
-      // Kept for a dead client from 1 on.
+      // From 1 s on, the lock belongs to a crashed client.
       { says: "without-holder", within: [58.9, 59] },
     ],
   },
@@ -171,7 +171,7 @@ export const STORIES: readonly LabStory[] = [
       { says: "believes", client: B, within: [10, 10.3] },
       { says: "loses", client: A, within: [10, 10.1] },
       { says: "overlap", clients: [A, B], from: [10, 10.3], why: "expired" },
-      // It has no number to refuse by.
+      // There is no fencing token, so the resource cannot reject the write.
       { says: "writes", client: A, within: [20, 20.1] },
       { says: "refused", count: 0 },
       { says: "lost-updates", count: 1 },
@@ -180,7 +180,7 @@ export const STORIES: readonly LabStory[] = [
   },
   PAUSE_CHECK,
   {
-    // A counts for itself how long it may trust its lock: ten seconds, by a clock that did not jump.
+    // A's own deadline is ten seconds away, on a clock that did not jump.
     id: "server-clock-jumps",
     lab: redisLab("redis-token", "published", [who(0, { ...LONG, ownDeadline: true }), who(1, LONG)], TEN),
     seed: 1,

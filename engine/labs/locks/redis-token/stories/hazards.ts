@@ -1,4 +1,4 @@
-/** The token lock at an orderly end, with a lost answer, and over a power cut. */
+/** Cases for the Redis token lock: a clean release, a lost response, and a power cut. */
 import { MS, SECOND } from "../../../../base/units.ts";
 import { A, B, labOf, who } from "../../../stories/parts.ts";
 import { holderEnds, lostAnswer, powerCut } from "../../../stories/plots.ts";
@@ -40,7 +40,7 @@ export const STORIES: readonly LabStory[] = [
     poll: 0.25,
   }),
   {
-    // Its own token is in its way until the time of that is over.
+    // A is blocked by its own token until that expires.
     id: "lost-reply-redis",
     lab: labOf("redis-token", "published", [who(0), who(1)], REDIS, { servers: 1 }),
     seed: 1,

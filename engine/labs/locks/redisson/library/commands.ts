@@ -1,7 +1,6 @@
 /**
- * How Redisson sends a command: again after a failure, and with a WAIT behind it where it knows of replicas.
- *
- * It waits for those that the primary counts as connected, and is content with one. When none is, it stops waiting.
+ * Redisson's command executor. It retries after a failure, and appends WAIT if it knows of replicas. It waits for the
+ * replicas that the primary reports as connected, and accepts one acknowledgement. With none connected, it omits WAIT.
  */
 import { type Micros, MS } from "../../../../base/units.ts";
 import type { ConnEvent, RedisConn, Ticket } from "../../../../systems/redis/core/client.ts";
@@ -20,9 +19,9 @@ import {
 
 export interface Command {
   readonly args: readonly string[];
-  /** Left out: it does not wait for replicas. */
+  /** If omitted, the command does not wait for replicas. */
   readonly sync?: "checked" | "unchecked";
-  /** Whether it is sent again though it may have been carried out. */
+  /** Whether the command is retried even if it may already have been executed. */
   readonly repeats: boolean;
 }
 
@@ -46,7 +45,7 @@ export class Commands {
   readonly #conn: RedisConn;
   readonly #tell: (outcome: DriverOutcome) => void;
   #open = new Map<number, Call & { readonly stage: Stage }>();
-  /** Null: to be counted anew. */
+  /** The number of connected replicas. Null if it must be queried again. */
   #replicas: number | null = null;
 
   constructor(conn: RedisConn, tell: (outcome: DriverOutcome) => void) {

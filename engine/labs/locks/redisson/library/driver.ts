@@ -1,6 +1,6 @@
 /**
- * Redisson's connections: one for commands and one for a subscription, both to the primary. Which that is, it asks the
- * sentinel each second; that also stands for a single address that a provider moves to the new primary.
+ * Redisson's connections: one for commands and one for pub/sub, both to the primary. It asks the sentinel for the
+ * primary every second. That also models a single endpoint that a provider moves to the new primary.
  */
 import { present } from "../../../../base/assert.ts";
 import type { Micros } from "../../../../base/units.ts";
@@ -13,7 +13,7 @@ import type { Driver, DriverOutcome } from "../../../../systems/contract/driver.
 import { type Command, Commands } from "./commands.ts";
 import { NOT_SUBSCRIBED, RECONNECTION_DELAY, SCAN_INTERVAL, SUBSCRIPTION_TIMEOUT, TIMEOUT } from "./settings.ts";
 
-/** A subscription is answered with `{ watch }`, under which its messages come. */
+/** A subscription is answered with `{ watch }`, the id under which its messages arrive. */
 export type RedissonRequest = Command | { readonly channel: string };
 
 export const SENTINEL = "s1" as ProcessId;
@@ -24,7 +24,7 @@ interface State {
   now: Micros;
   calls: number;
   scanAt: Micros | null;
-  /** `confirmBy` is null once it is confirmed. */
+  /** `confirmBy` is null once the server has confirmed the subscription. */
   subscription: { readonly watch: number; readonly channel: string; readonly confirmBy: Micros | null } | null;
 }
 
@@ -105,7 +105,7 @@ export class RedissonDriver implements Driver {
     for (const [i, conn] of this.#conns().entries()) conn.restore(present(conns[i], "a connection"));
   }
 
-  /** Their names have the incarnation in them. */
+  /** Recreated at each boot, because connection names include the incarnation. */
   #newParts() {
     const { id, out } = this.#env;
     const conn = (use: string, to = present(this.#servers[0], "a server")) =>

@@ -1,4 +1,4 @@
-/** Redisson's figures as they come, and the exceptions that its locks throw. */
+/** Redisson's default settings, and the exceptions that its locks throw. */
 import { type Micros, MS, SECOND } from "../../../../base/units.ts";
 
 export const TIMEOUT: Micros = 3 * SECOND;
@@ -6,7 +6,7 @@ export const SUBSCRIPTION_TIMEOUT: Micros = 7_500 * MS;
 export const SLAVES_SYNC_TIMEOUT: Micros = SECOND;
 export const SCAN_INTERVAL: Micros = SECOND;
 export const RETRY_ATTEMPTS = 4;
-/** Redisson draws each from 1 to 2 s. */
+/** Redisson picks each delay at random from 1 to 2 s. */
 export const RETRY_DELAY: Micros = 1_500 * MS;
 export const RECONNECTION_DELAY: Micros = 500 * MS;
 

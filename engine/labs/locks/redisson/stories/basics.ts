@@ -1,4 +1,4 @@
-/** What Redisson's locks do for whom nothing fails but a client. */
+/** Cases for Redisson's locks with healthy servers: renewal, lease time, reentry, fairness and client crashes. */
 import { A, at, B, C, D, redisLab, seconds, who } from "../../../stories/parts.ts";
 import type { LabStory } from "../../../story.ts";
 import { redissonLab } from "../labs.ts";

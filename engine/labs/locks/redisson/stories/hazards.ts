@@ -1,4 +1,4 @@
-/** A paused holder, and servers that fail. */
+/** Cases for Redisson's locks: a paused holder and server failures. */
 import type { OptionValues } from "../../../../systems/contract/options.ts";
 import { A, at, B, before, N1, N2, seconds, who } from "../../../stories/parts.ts";
 import { powerCut } from "../../../stories/plots.ts";

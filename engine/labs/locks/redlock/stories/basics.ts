@@ -1,4 +1,4 @@
-/** Stories of Redlock. */
+/** Cases for Redlock. */
 import { SECOND } from "../../../../base/units.ts";
 import type { ProcessId } from "../../../../sim/command.ts";
 import { A, at, B, LONG, N1, N2, N3, redisLab, who } from "../../../stories/parts.ts";
@@ -9,9 +9,9 @@ const N5 = "n5" as ProcessId;
 const TEN = { ttl: 10 * SECOND };
 
 /**
- * A has three of five, for it cannot reach the other two; then one of the three dies and comes back. What it took with it
- * makes the difference: everything; nothing, as each write is on its disk first; or nothing that counts any more, as it
- * stays away for longer than the lock lasts.
+ * A locks three of five servers and cannot reach the other two. One of the three then crashes and restarts. It loses
+ * the lock (`published`), keeps it because every write is fsynced (`durable`), or stays down until the lock has expired
+ * (`late`).
  */
 function majorityForgets(how: "published" | "durable" | "late"): LabStory {
   const isPublished = how === "published";
@@ -43,7 +43,7 @@ function majorityForgets(how: "published" | "durable" | "late"): LabStory {
   };
 }
 
-/** Each can ask two of the five servers, and one is down: both give back what they got, and try again later. */
+/** Each client reaches two of five servers and the fifth is isolated. Both release what they got and retry later. */
 const SPLIT: LabStory = {
   id: "redlock-split",
   lab: redisLab("redlock", "published", [who(0, { work: 1 * SECOND }), who(0, { work: 1 * SECOND })], TEN, 5),

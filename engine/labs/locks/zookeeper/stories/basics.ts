@@ -1,4 +1,4 @@
-/** ZooKeeper's lock: its queue, its sessions, its watches and its numbers. */
+/** Cases for the ZooKeeper lock: queueing, sessions, watches and sequence numbers. */
 import { SECOND } from "../../../../base/units.ts";
 import type { ProcessId } from "../../../../sim/command.ts";
 import type { LabClientSpec, LabConfig } from "../../../config.ts";
@@ -27,7 +27,7 @@ const AT_N2 = 1;
 const SIXTY = { work: 60 * SECOND };
 const TIMED_OUT = [who(0, SIXTY), who(1), who(2)];
 
-/** A counts for itself how long its session lasts: from when it sent what was answered last. */
+/** A tracks its session's expiry itself, from the send time of the last request that was answered. */
 function pauseZk(id: string, fenced: boolean, pausedAt: "write" | "check"): LabStory {
   const clients = [who(0, { work: 80 * SECOND, writes: [1_900_000], ownDeadline: true }), who(1, SIXTY)];
   return {
@@ -65,7 +65,7 @@ function pauseZk(id: string, fenced: boolean, pausedAt: "write" | "check"): LabS
   };
 }
 
-/** A is paused from 2 to 60: as published it never hears that its session is over, or does not listen. */
+/** A is paused from 2 s to 60 s. The published program ignores the expiry of its session. */
 function sessionLost(variant: "published" | "mended"): LabStory {
   return {
     id: `session-lost-${variant}`,
@@ -85,7 +85,7 @@ function sessionLost(variant: "published" | "mended"): LabStory {
   };
 }
 
-/** A is cut off from 2 to 60, and runs on. */
+/** A is partitioned from 2 s to 60 s and keeps running. */
 function cutOffZk(id: string, variant: "published" | "expired-only" | "mended"): LabStory {
   const clients = [who(0, { work: 50 * SECOND }), who(1, SIXTY)];
   return {
@@ -110,7 +110,7 @@ function cutOffZk(id: string, variant: "published" | "expired-only" | "mended"):
   };
 }
 
-/** B waits at n2, which dies at 3. */
+/** B's watch is on n2, which crashes at 3 s. */
 function disconnected(id: string, variant: "published" | "mended" | "no-rewatch"): LabStory {
   const clients = [who(0, { work: 10 * SECOND }, { server: 0 }), who(1), who(2, {}, { server: 0 })];
   const limit = variant === "published" ? 100 * SECOND : null;
@@ -123,7 +123,7 @@ function disconnected(id: string, variant: "published" | "mended" | "no-rewatch"
     expect:
       variant === "published"
         ? [
-            // That its connection is gone is an event too.
+            // The disconnect is delivered as a watch event too.
             { says: "knows", client: B, name: "woken", value: "Disconnected" },
             { says: "overlap", clients: [A, B], from: [3, 3.3], to: [9, 9.4], why: "connection" },
           ]
@@ -134,7 +134,7 @@ function disconnected(id: string, variant: "published" | "mended" | "no-rewatch"
               { says: "no-overlap" },
             ]
           : [
-              // Where it is connected now nobody knows what it waits for.
+              // B's new server does not have its watch.
               { says: "never-believes", client: B },
               { says: "never-believes", client: C },
               { says: "state", client: B, state: "waiting" },
@@ -144,7 +144,7 @@ function disconnected(id: string, variant: "published" | "mended" | "no-rewatch"
   };
 }
 
-/** A gives the lock back between B's look and B's latch. */
+/** A releases the lock after B sets its watch and before B creates its latch. */
 function beforeLatch(variant: "published" | "mended"): LabStory {
   const step = variant === "published" ? "listen" : "await";
   return {
@@ -162,7 +162,7 @@ function beforeLatch(variant: "published" | "mended"): LabStory {
     expect:
       variant === "published"
         ? [
-            // Nobody comes any more; after half a minute it believes all the same.
+            // No further event arrives. B times out after 30 s and assumes that it has the lock.
             { says: "knows", client: B, name: "woken", value: "timeout" },
             { says: "believes", client: B, within: [36, 37] },
             { says: "holders", clients: [A, B, C] },
@@ -175,7 +175,7 @@ function beforeLatch(variant: "published" | "mended"): LabStory {
   };
 }
 
-/** The root has seen 2147483646 nodes: the next numbers are the last two, and then the count begins below 0. */
+/** The root's sequence counter is at 2147483646. After two more nodes it overflows to negative numbers. */
 function overflow(id: string, variant: "mended" | "by-text"): LabStory {
   return {
     id,
@@ -192,7 +192,7 @@ function overflow(id: string, variant: "mended" | "by-text"): LabStory {
             { says: "lost-updates", count: 0 },
           ]
         : [
-            // A minus sorts before every digit.
+            // A minus sign sorts before every digit.
             { says: "overlap", clients: [A, C], from: [2, 2.3], why: "misread" },
             { says: "out-of-turn", count: 1 },
           ],
@@ -200,8 +200,8 @@ function overflow(id: string, variant: "mended" | "by-text"): LabStory {
 }
 
 /**
- * A's only server dies when it has made A's node and before it says so, and is back at 31. At 30.2 A's library gives its
- * session up, by its own clock; a new leader, from 12 on, gives that session its whole time anew.
+ * A's only server crashes after creating A's node but before responding, and restarts at 31 s. At 30.2 s A's library
+ * abandons the session, by its own clock. A new leader, from 12 s on, has given that session a full timeout again.
  */
 function oldSession(id: string, variant: "takes-found" | "asks-owner"): LabStory {
   const [n1, n2] = SERVERS as readonly [ProcessId, ProcessId];
@@ -225,20 +225,20 @@ function oldSession(id: string, variant: "takes-found" | "asks-owner"): LabStory
         ? [
             { says: "believes", client: A, within: [31, 33.5] },
             { says: "believes", client: B, within: [41, 46] },
-            // Its session lives, its node does not: nothing tells it.
+            // A's new session is alive but its node is gone, and nothing notifies it.
             { says: "overlap", clients: [A, B], from: [41, 46], to: [51, 54], why: "lease-ended" },
           ]
         : [
             { says: "believes", client: B, within: [31, 34] },
             { says: "believes", client: A, within: [46, 50] },
-            // The first node is A's, and A does not know of it.
+            // The first node is A's, although A does not know of it.
             { says: "holders", clients: [A, B, A] },
             { says: "no-overlap" },
           ],
   };
 }
 
-/** All servers are down from 0.5 on; B and C come later, and will wait two seconds. */
+/** All servers are down from 0.5 s on. B starts later, with a wait limit of two seconds. */
 function serversAway(variant: "published" | "mended"): LabStory {
   return {
     id: `servers-away-${variant}`,
@@ -255,7 +255,7 @@ function serversAway(variant: "published" | "mended"): LabStory {
   };
 }
 
-/** All fifty nodes are there before anybody looks: nobody is woken by one who comes. */
+/** All fifty nodes exist before any client reads the queue, so arrivals wake nobody. */
 function fiftyAtOnce(): LabStory {
   const clients = Array.from({ length: 50 }, (_, i) => who(0, i === 0 ? { work: 10 * SECOND } : { work: SECOND / 10 }));
   const ids = clients.map((_, i) => `c${i + 1}` as ProcessId);
@@ -272,7 +272,7 @@ function fiftyAtOnce(): LabStory {
   };
 }
 
-/** A and B hold in turn. The leader removes empty containers once a minute, and C comes after that. */
+/** A and B hold the lock in turn. The leader removes empty containers once a minute, and C arrives after that. */
 function idleRoot(id: string, variant: string, expect: LabStory["expect"]): LabStory {
   const lab = zk(variant, [who(0), who(1), who(62)], {}, true);
   return {
@@ -369,7 +369,7 @@ export const STORIES: readonly LabStory[] = [
     endsAt: 45,
     expect: [
       { says: "state", client: B, state: "gave-up", within: [31, 31.3] },
-      // B's node goes: C is woken, looks, and watches A for what is left of its limit.
+      // B's node is deleted. C wakes, rereads the queue, and watches A for the rest of its limit.
       { says: "woken", client: C, within: [31, 31.4] },
       { says: "state", client: C, state: "gave-up", within: [32, 32.3] },
       { says: "never-believes", client: B },
@@ -393,7 +393,7 @@ export const STORIES: readonly LabStory[] = [
   ...(["mended", "herd"] as const).map(
     (variant): LabStory => ({
       id: `fifty-${variant}`,
-      // The first holds until all have arrived and looked.
+      // The first client holds the lock until all others have joined and read the queue.
       lab: zk(
         variant,
         Array.from({ length: 50 }, (_, i) => who(0.1 * i, i === 0 ? { work: 10 * SECOND } : { work: SECOND / 10 })),

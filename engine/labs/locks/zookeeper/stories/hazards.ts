@@ -1,4 +1,4 @@
-/** ZooKeeper's lock under lost answers, restarts, and the faults that every lock is put through. */
+/** Cases for the ZooKeeper lock: lost responses, restarts, and the faults that are applied to every lock. */
 import { SECOND } from "../../../../base/units.ts";
 import { A, at, B, doing, labOf, LONG, N2, who } from "../../../stories/parts.ts";
 import { castOf, clockJumps, holderEnds, leaderDies, outlivesPowerCut, renewalLost } from "../../../stories/plots.ts";
@@ -6,7 +6,7 @@ import type { LabStory } from "../../../story.ts";
 
 const ZOOKEEPER = { ttl: 30 * SECOND, beatFirst: null };
 
-/** A's server dies when it has made A's node and before it says so. */
+/** A's server crashes after creating A's node but before responding. */
 function lostCreate(variant: "published" | "mended"): LabStory {
   return {
     id: `lost-reply-zookeeper-${variant}`,
@@ -24,7 +24,7 @@ function lostCreate(variant: "published" | "mended"): LabStory {
     expect:
       variant === "published"
         ? [
-            // It waits for the node that it made first, and does not know that this one is its own.
+            // A waits for the node that it created first, without knowing that the node is its own.
             { says: "never-believes", client: A },
             { says: "never-believes", client: B },
             { says: "state", client: A, state: "waiting" },
@@ -67,7 +67,7 @@ export const STORIES: readonly LabStory[] = [
   lostCreate("published"),
   lostCreate("mended"),
   {
-    // The number in the node's name is of one grant: whoever asks twice to delete it deletes nothing else.
+    // A node's name is unique to one acquisition, so a repeated delete cannot remove another client's node.
     id: "lost-release-zookeeper",
     lab: labOf("zookeeper", "mended", [who(0, {}, { server: 1 }), who(1, {}, { server: 2 })], ZOOKEEPER),
     seed: 1,
@@ -86,7 +86,7 @@ export const STORIES: readonly LabStory[] = [
     ],
   },
   {
-    // A dies and is back at once: under another name, as far as the servers know, and so behind itself.
+    // A crashes and restarts at once. It gets a new identity, and so queues behind its own old node.
     id: "ghost-zookeeper",
     lab: labOf("zookeeper", "mended", [who(0, { work: 10 * SECOND }), who(1)], ZOOKEEPER),
     seed: 1,
@@ -107,7 +107,7 @@ export const STORIES: readonly LabStory[] = [
     [40, 45],
   ),
   {
-    // Found by a campaign, and made as short as it goes.
+    // Found by a fuzz run and shrunk.
     id: "found-turn-zookeeper",
     lab: labOf("zookeeper", "published", [who(2.445604), who(0.774387)], {
       ttl: 4 * SECOND,
@@ -120,7 +120,7 @@ export const STORIES: readonly LabStory[] = [
     seed: 36,
     steps: [at(9.473, { type: "crash", process: B })],
     endsAt: 11,
-    // Its wait was over, and it took that for its turn; the dead one's node was still before it.
+    // A's wait timed out and it assumed that it had the lock, with the crashed client's node still ahead.
     expect: [
       { says: "no-overlap" },
       { says: "out-of-turn", count: 1 },
