@@ -3,7 +3,7 @@ import type { LinkEnds } from "../sim/command.ts";
 import type { TraceEvent } from "../sim/events.ts";
 import type { LockSystem } from "../systems/contract/system.ts";
 import { type Band, type Cut, OPEN } from "./chart.ts";
-import type { Lanes } from "./lanes.ts";
+import type { LaneIndex } from "./lanes.ts";
 
 /** A lane has at most one open band per slot. */
 type Slot = "role" | "life" | "wish" | "belief" | "reach";
@@ -12,13 +12,13 @@ type Begun = Pick<Band, "kind" | "term" | "others">;
 export class Bands {
   readonly all: Band[] = [];
   readonly cuts: Cut[] = [];
-  readonly #lanes: Lanes;
+  readonly #lanes: LaneIndex;
   readonly #roleIn: LockSystem["roleIn"];
   /** The indexes, in `all` and in `cuts`, of the intervals that are still open. */
   readonly #open = new Map<`${number} ${Slot}`, number>();
   readonly #cut = new Map<string, number>();
 
-  constructor(lanes: Lanes, roleIn: LockSystem["roleIn"]) {
+  constructor(lanes: LaneIndex, roleIn: LockSystem["roleIn"]) {
     this.#lanes = lanes;
     this.#roleIn = roleIn;
   }

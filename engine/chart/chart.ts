@@ -10,7 +10,7 @@ import type { RunSpec } from "../scenario/config.ts";
 import type { Recorded } from "../sim/command.ts";
 import type { HoldLease, Overlap, ResourceWrite } from "../trace/lab-view.ts";
 import type { Note, ViolationView } from "../trace/view.ts";
-import type { Table } from "./table.ts";
+import type { ColumnTable } from "./table.ts";
 
 /** The end time of an interval that has not ended. */
 export const OPEN = Number.POSITIVE_INFINITY;
@@ -30,7 +30,7 @@ export interface Wanted {
   readonly around: Micros;
 }
 
-export interface Lane {
+export interface ChartLane {
   readonly id: string;
   readonly name: string;
   readonly kind: "client" | "resource" | "server" | "leases";
@@ -79,11 +79,11 @@ export const COLUMNS = {
   entries: ["lane", "from", "to", "began", "ended", "index", "term", "label"],
 } as const;
 
-export type Tables = { readonly [Name in keyof typeof COLUMNS]: Table<(typeof COLUMNS)[Name][number]> };
+export type Tables = { readonly [Name in keyof typeof COLUMNS]: ColumnTable<(typeof COLUMNS)[Name][number]> };
 
 export interface Chart extends Tables {
   readonly endsAt: Micros;
-  readonly lanes: readonly Lane[];
+  readonly lanes: readonly ChartLane[];
   readonly bands: readonly Band[];
   readonly grants: readonly Grant[];
   readonly cuts: readonly Cut[];

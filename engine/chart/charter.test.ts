@@ -3,8 +3,8 @@ import { SECOND } from "../base/units.ts";
 import type { TraceEvent } from "../sim/events.ts";
 import { covers, isFault, OPEN } from "./chart.ts";
 import { Charter } from "./charter.ts";
-import { Detail } from "./detail.ts";
-import type { Lanes } from "./lanes.ts";
+import { DetailBuilder } from "./detail.ts";
+import type { LaneIndex } from "./lanes.ts";
 import { chartOf, runOf, traceOf } from "./testing.ts";
 
 const RUN = runOf("pause-open-write");
@@ -32,7 +32,7 @@ describe("a chart", () => {
   });
 
   it("shows the recovered entries after a crash that lost their unsynced replacements", () => {
-    const detail = new Detail({} as Lanes, () => ({}) as never);
+    const detail = new DetailBuilder({} as LaneIndex, () => ({}) as never);
     const entry = (index: number, term: number) => ({ index, term, label: `${term}/${index}` });
     const events = [
       { type: "entries-shown", entries: [entry(1, 1), entry(2, 1)] },

@@ -6,8 +6,8 @@ import { describeMessage, describeSegment } from "../scenario/fold/describe.ts";
 import type { TraceEvent, WorldEvent } from "../sim/events.ts";
 import type { Described, DescribeData } from "../systems/contract/describe.ts";
 import { type Chart, COLUMNS, OPEN, type Tables } from "./chart.ts";
-import type { Lanes } from "./lanes.ts";
-import { cell, firstRow, Rows, Texts } from "./table.ts";
+import type { LaneIndex } from "./lanes.ts";
+import { cell, firstRow, TableBuilder, StringPool } from "./table.ts";
 
 type Sent = WorldEvent & { readonly type: "sent" };
 
@@ -15,16 +15,16 @@ export function describeSent({ segment, body }: Sent, describe: DescribeData): D
   return segment === null ? describeMessage(body as Message, describe) : describeSegment(segment, describe);
 }
 
-export class Detail {
+export class DetailBuilder {
   first = 0;
-  readonly #lanes: Lanes;
+  readonly #lanes: LaneIndex;
   readonly #describe: DescribeData;
-  readonly #texts = new Texts();
-  readonly #events = new Rows(COLUMNS.events);
-  readonly #messages = new Rows(COLUMNS.messages);
-  readonly #timers = new Rows(COLUMNS.timers);
-  readonly #syncs = new Rows(COLUMNS.syncs);
-  readonly #entries = new Rows(COLUMNS.entries);
+  readonly #texts = new StringPool();
+  readonly #events = new TableBuilder(COLUMNS.events);
+  readonly #messages = new TableBuilder(COLUMNS.messages);
+  readonly #timers = new TableBuilder(COLUMNS.timers);
+  readonly #syncs = new TableBuilder(COLUMNS.syncs);
+  readonly #entries = new TableBuilder(COLUMNS.entries);
   /** Per lane: the table row of its running timer, and the rows of its log. */
   readonly #timerOf = new Map<number, number>();
   readonly #logs: number[][] = [];
@@ -36,7 +36,7 @@ export class Detail {
   /** Entry labels, keyed by "term/index". */
   readonly #labels = new Map<string, string>();
 
-  constructor(lanes: Lanes, describe: DescribeData) {
+  constructor(lanes: LaneIndex, describe: DescribeData) {
     this.#lanes = lanes;
     this.#describe = describe;
   }

@@ -1,9 +1,9 @@
 /** Accumulates a run's lock grants, leases, overlaps and writes. A lab's view keeps only the latest of each. */
 import type { TraceEvent } from "../sim/events.ts";
-import type { LeaseNews } from "../systems/contract/system.ts";
+import type { LeaseChange } from "../systems/contract/system.ts";
 import type { Hold, HoldLease, LabView, Overlap, ResourceWrite } from "../trace/lab-view.ts";
 import { type Grant, OPEN } from "./chart.ts";
-import { type Lanes, LEASES } from "./lanes.ts";
+import { type LaneIndex, LEASES } from "./lanes.ts";
 
 type Growing = Grant & { readonly leases: HoldLease[] };
 
@@ -12,17 +12,17 @@ export class Grants {
   readonly writes: ResourceWrite[] = [];
   /** The ids of the events at which a client began to believe in a lock other than the lab's own. */
   readonly unjudged = new Set<number>();
-  readonly #lanes: Lanes;
-  readonly #lasting = new Map<string, Growing>();
-  readonly #over: Grant[] = [];
+  readonly #lanes: LaneIndex;
+  readonly #open = new Map<string, Growing>();
+  readonly #closed: Grant[] = [];
   readonly #seen = new WeakSet<Hold>();
 
-  constructor(lanes: Lanes) {
+  constructor(lanes: LaneIndex) {
     this.#lanes = lanes;
   }
 
   get all(): Grant[] {
-    return [...this.#over, ...this.#lasting.values()].sort((a, b) => a.from - b.from);
+    return [...this.#closed, ...this.#open.values()].sort((a, b) => a.from - b.from);
   }
 
   addLab({ held = [], believed = [], overlaps = this.overlaps, resource }: Partial<LabView>): void {
@@ -33,29 +33,29 @@ export class Grants {
     this.writes.push(...(resource?.writes.filter(({ event }) => event > last) ?? []));
   }
 
-  addLease({ id, at }: TraceEvent, news: LeaseNews): void {
-    const { name } = news;
-    const known = this.#lasting.get(name);
-    if ("left" in news) {
+  addLease({ id, at }: TraceEvent, change: LeaseChange): void {
+    const { name } = change;
+    const known = this.#open.get(name);
+    if ("left" in change) {
       const lane = this.#lanes.of(LEASES);
       const lease: Growing = known ?? { lane, name, from: at, to: OPEN, began: id, leases: [], expired: false };
-      lease.leases.push({ from: at, expiresAt: at + news.left, span: news.left });
-      this.#lasting.set(name, lease);
+      lease.leases.push({ from: at, expiresAt: at + change.left, span: change.left });
+      this.#open.set(name, lease);
       this.#lanes.use(lane);
     } else if (known !== undefined) {
-      this.#over.push({ ...known, to: at, expired: news.expired });
-      this.#lasting.delete(name);
+      this.#closed.push({ ...known, to: at, expired: change.expired });
+      this.#open.delete(name);
     }
   }
 
   #addHold(hold: Hold): void {
     const { client, identity, from, to, event, expired = false } = hold;
     const key = `${from} ${identity}`;
-    const leases = this.#lasting.get(key)?.leases ?? [];
+    const leases = this.#open.get(key)?.leases ?? [];
     const last = leases.at(-1);
     leases.push(...(hold.leases?.slice(last === undefined ? 0 : hold.leases.indexOf(last) + 1) ?? []));
     const lane = this.#lanes.of(client);
-    this.#lasting.set(key, { lane, name: identity ?? "", from, to: to ?? OPEN, began: event, leases, expired });
+    this.#open.set(key, { lane, name: identity ?? "", from, to: to ?? OPEN, began: event, leases, expired });
     this.#seen.add(hold);
   }
 }

@@ -3,25 +3,25 @@ import { RESOURCE } from "../labs/config.ts";
 import { clientName } from "../labs/names.ts";
 import type { ProcessId } from "../sim/command.ts";
 import type { ProcessSpec } from "../sim/process.ts";
-import { type Lane, NO_LANE } from "./chart.ts";
+import { type ChartLane, NO_LANE } from "./chart.ts";
 
 export const LEASES = "leases";
-const ORDER: readonly Lane["kind"][] = ["client", "resource", "leases", "server"];
+const ORDER: readonly ChartLane["kind"][] = ["client", "resource", "leases", "server"];
 
-export class Lanes {
-  all: readonly Lane[];
-  readonly #places: ReadonlyMap<string | null, number>;
+export class LaneIndex {
+  all: readonly ChartLane[];
+  readonly #indexes: ReadonlyMap<string | null, number>;
 
   /** @param programs the lab's clients, or null if the run is not a lab */
   constructor(processes: readonly ProcessSpec[], programs: readonly ProcessId[] | null) {
-    const leases: Lane = { id: LEASES, name: LEASES, kind: "leases", used: false };
+    const leases: ChartLane = { id: LEASES, name: LEASES, kind: "leases", used: false };
     const lanes = [...processes.map((process) => laneOf(process, programs)), leases];
     this.all = ORDER.flatMap((kind) => lanes.filter((lane) => lane.kind === kind));
-    this.#places = new Map(this.all.map(({ id }, place) => [id, place]));
+    this.#indexes = new Map(this.all.map(({ id }, place) => [id, place]));
   }
 
   of(id: string | null): number {
-    return this.#places.get(id) ?? NO_LANE;
+    return this.#indexes.get(id) ?? NO_LANE;
   }
 
   use(place: number, name?: string): void {
@@ -31,7 +31,7 @@ export class Lanes {
   }
 }
 
-function laneOf({ id, kind, present }: ProcessSpec, programs: readonly ProcessId[] | null): Lane {
+function laneOf({ id, kind, present }: ProcessSpec, programs: readonly ProcessId[] | null): ChartLane {
   if (programs === null && kind === "client") return { id, name: id, kind, used: false };
   if (programs?.includes(id) === true) return { id, name: clientName(id), kind: "client", used: true };
   return {

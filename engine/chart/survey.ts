@@ -13,20 +13,20 @@ import type { ClusterSystem } from "../systems/contract/system.ts";
 import type { Note } from "../trace/view.ts";
 import { Bands } from "./bands.ts";
 import { type Band, type Chart, covers, isFault, OPEN, type Stretch } from "./chart.ts";
-import { Detail } from "./detail.ts";
+import { DetailBuilder } from "./detail.ts";
 import { Grants } from "./grants.ts";
-import { Lanes } from "./lanes.ts";
+import { LaneIndex } from "./lanes.ts";
 
 /** The fold keeps only its latest notes, holds and writes, so it is read often enough that none is dropped. */
 const FOLD_EVERY = 80;
 
-export class Survey {
+export class ChartPass {
   /** The detail window. It is closed when the event limit is reached. */
   detailed: Stretch;
   readonly live: Live;
-  readonly #most: number;
-  readonly #lanes: Lanes;
-  readonly #detail: Detail;
+  readonly #maxEvents: number;
+  readonly #lanes: LaneIndex;
+  readonly #detail: DetailBuilder;
   readonly #bands: Bands;
   readonly #grants: Grants;
   readonly #notes: Note[] = [];
@@ -36,16 +36,16 @@ export class Survey {
   readonly #isJudged: boolean;
   #unfolded = 0;
 
-  /** @param most the maximum number of events kept in detail, starting at time `from` */
-  constructor(spec: RunSpec, from: Micros, most: number) {
+  /** @param maxEvents the maximum number of events kept in detail, starting at time `from` */
+  constructor(spec: RunSpec, from: Micros, maxEvents: number) {
     const { lab, system = "register" } = spec.config;
     const { clients, describe } = ALL_SYSTEMS.parts(spec.config, null);
     this.detailed = { from, to: OPEN };
-    this.#most = most;
+    this.#maxEvents = maxEvents;
     this.#system = lab === undefined ? CLUSTER_SYSTEMS[system] : null;
     this.#isJudged = lab !== undefined && isLock(lab.system);
-    this.#lanes = new Lanes(ALL_SYSTEMS.world(spec).processes, lab === undefined ? null : clients);
-    this.#detail = new Detail(this.#lanes, describe);
+    this.#lanes = new LaneIndex(ALL_SYSTEMS.world(spec).processes, lab === undefined ? null : clients);
+    this.#detail = new DetailBuilder(this.#lanes, describe);
     this.#bands = new Bands(this.#lanes, lab && systemOf(lab).roleIn);
     this.#grants = new Grants(this.#lanes);
     this.live = new Live(spec, null, ALL_SYSTEMS);
@@ -98,7 +98,7 @@ export class Survey {
     if (lease) this.#grants.addLease(traced, lease);
     if (!covers(this.detailed, at)) return;
     this.#detail.add(traced, lane);
-    if (this.#detail.size === this.#most) this.detailed = { ...this.detailed, to: at + 1 };
+    if (this.#detail.size === this.#maxEvents) this.detailed = { ...this.detailed, to: at + 1 };
   }
 
   #fold(): void {

@@ -1,32 +1,32 @@
 /** A columnar table of numbers. Half a million rows transfer from the worker to the page in a few milliseconds. */
-export type Table<Name extends string> = { readonly [N in Name]: Float64Array } & { readonly size: number };
+export type ColumnTable<Name extends string> = { readonly [N in Name]: Float64Array } & { readonly size: number };
 
-export class Rows<Name extends string> {
+export class TableBuilder<Name extends string> {
   size = 0;
   readonly columns: Record<Name, Float64Array>;
   readonly #names: readonly Name[];
-  #room = 256;
+  #capacity = 256;
 
   constructor(names: readonly Name[]) {
     this.#names = names;
-    this.columns = this.#each(() => new Float64Array(this.#room));
+    this.columns = this.#each(() => new Float64Array(this.#capacity));
   }
 
   /** @returns the row's index */
   add(row: Readonly<Record<Name, number>>): number {
-    if (this.size === this.#room) this.#grow();
+    if (this.size === this.#capacity) this.#grow();
     for (const name of this.#names) this.columns[name][this.size] = row[name];
     return this.size++;
   }
 
-  table(): Table<Name> {
+  table(): ColumnTable<Name> {
     return { ...this.#each((name) => this.columns[name].slice(0, this.size)), size: this.size };
   }
 
   #grow(): void {
-    this.#room *= 2;
+    this.#capacity *= 2;
     for (const name of this.#names) {
-      const column = new Float64Array(this.#room);
+      const column = new Float64Array(this.#capacity);
       column.set(this.columns[name]);
       this.columns[name] = column;
     }
@@ -54,7 +54,7 @@ export function firstRow(size: number, isPast: (row: number) => boolean): number
 }
 
 /** Interns strings so that table cells can refer to them by index. The empty string is 0. */
-export class Texts {
+export class StringPool {
   readonly all = [""];
   readonly #numbers = new Map([["", 0]]);
 

@@ -23,8 +23,8 @@ export function runOf(id: string, future?: string, own: readonly RecordedAction[
   return { spec: plot.spec, commands, until: endsAt, around: 0 };
 }
 
-export function chartOf(wanted: Wanted, charter = new Charter()): Chart {
-  const chart = charter.chart(wanted);
+export function chartOf(request: Wanted, builder = new Charter()): Chart {
+  const chart = builder.chart(request);
   assert(typeof chart !== "number", "nobody told it to give back");
   return chart;
 }

@@ -42,30 +42,30 @@ type Clock = Readonly<Record<string, number>>;
 /** Adds vector clocks: a host counts its own events from 1 and merges the clock of each message that it receives. */
 function shivizLines(describe: DescribeData): (traced: TraceEvent) => string {
   const clocks = new Map<string, Clock>();
-  const travelling = new Map<number, Clock>();
+  const inFlight = new Map<number, Clock>();
   return (traced) => {
     const { id, at, process, event } = traced;
     const host = process ?? "world";
     const clock = { ...clocks.get(host) };
     if (event.type === "delivered") {
-      const heard = Object.entries(travelling.get(event.message) ?? {});
-      for (const [other, time] of heard) clock[other] = Math.max(clock[other] ?? 0, time);
-      travelling.delete(event.message);
+      const received = Object.entries(inFlight.get(event.message) ?? {});
+      for (const [other, time] of received) clock[other] = Math.max(clock[other] ?? 0, time);
+      inFlight.delete(event.message);
     }
     clock[host] = (clock[host] ?? 0) + 1;
     clocks.set(host, clock);
-    if (event.type === "sent") travelling.set(event.message, clock);
-    return `${host} ${JSON.stringify(clock)} ${id} ${at} ${wordsOf(traced, describe)}`;
+    if (event.type === "sent") inFlight.set(event.message, clock);
+    return `${host} ${JSON.stringify(clock)} ${id} ${at} ${describeEvent(traced, describe)}`;
   };
 }
 
-function wordsOf({ event }: TraceEvent, describe: DescribeData): string {
+function describeEvent({ event }: TraceEvent, describe: DescribeData): string {
   const { type, ...own } = event;
   const sent = event.type === "sent" ? describeSent(event, describe) : null;
-  const figures = {
+  const fields = {
     ...(sent && { kind: sent.kind, ...sent.figures }),
     ...(event.type === "command" ? event.command : own),
   };
-  const plain = Object.entries(figures).filter(([, value]) => typeof value !== "object" && value !== undefined);
-  return [type, ...plain.map((figure) => figure.join("="))].join(" ").replaceAll(/\s+/gu, " ");
+  const plain = Object.entries(fields).filter(([, value]) => typeof value !== "object" && value !== undefined);
+  return [type, ...plain.map((field) => field.join("="))].join(" ").replaceAll(/\s+/gu, " ");
 }

@@ -1,9 +1,9 @@
 /** The index of locks and their client programs, built from the `lock.ts` in each folder of `locks/`. */
 import { present } from "../base/assert.ts";
-import type { Family } from "../systems/all/about.ts";
+import type { BackingSystem } from "../systems/all/about.ts";
 import type { Options } from "../systems/contract/options.ts";
 import { FOUND } from "./generated/lock.ts";
-import type { LabField, Lock, Prize, Variant } from "./lock.ts";
+import type { LabField, Lock, LabGoal, LockVariant } from "./lock.ts";
 import { TERMINALS } from "./locks/by-hand/terminals.ts";
 import type { LockParams } from "./program.ts";
 
@@ -11,7 +11,7 @@ import type { LockParams } from "./program.ts";
 export type LabSystem = (typeof FOUND)[keyof typeof FOUND]["id"];
 
 /** A variant's declaration, with defaults filled in from its lock. */
-export interface Declared extends Variant {
+export interface Declared extends LockVariant {
   readonly id: string;
   readonly lock: Lock & { readonly id: LabSystem };
   readonly variant: string;
@@ -42,7 +42,7 @@ export const LAB_VARIANTS = Object.fromEntries<readonly string[]>(
 ) as Readonly<Record<LabSystem, readonly string[]>>;
 
 /** The backing system (etcd, Redis, ...) of each program, by program id. */
-export const SPEAKS_TO: ReadonlyMap<string, Family> = new Map([
+export const SYSTEM_BY_PROGRAM: ReadonlyMap<string, BackingSystem> = new Map([
   ...DECLARED.map(({ id, lock }) => [id, lock.system] as const),
   ...TERMINALS.map(({ id, system }) => [id, system] as const),
 ]);
@@ -51,7 +51,7 @@ export function lockNamed(id: LabSystem): Lock {
   return present(FOUND[id], `lock ${id}`);
 }
 
-export function familyOf(id: LabSystem): Family {
+export function familyOf(id: LabSystem): BackingSystem {
   return lockNamed(id).system;
 }
 
@@ -59,7 +59,7 @@ export function isLock(id: LabSystem): boolean {
   return lockNamed(id).excludes ?? true;
 }
 
-export function prizeOf(id: LabSystem): Prize {
+export function goalOf(id: LabSystem): LabGoal {
   return lockNamed(id).prize ?? "lock";
 }
 

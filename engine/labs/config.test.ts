@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { SECOND } from "../base/units.ts";
 import { LAB_STORIES } from "./all-stories.ts";
-import { SPEAKS_TO } from "./catalog.ts";
+import { SYSTEM_BY_PROGRAM } from "./catalog.ts";
 import { checkLab, type LabConfig, paramsOf } from "./config.ts";
 import { PROGRAMS } from "./systems.ts";
 
@@ -10,7 +10,7 @@ const LAB = (LAB_STORIES[0] as { readonly lab: LabConfig }).lab;
 
 describe("a lab's config", () => {
   it("knows the ids of all programs, and no other", () => {
-    expect([...SPEAKS_TO.keys()].toSorted()).toEqual(Object.keys(PROGRAMS).toSorted());
+    expect([...SYSTEM_BY_PROGRAM.keys()].toSorted()).toEqual(Object.keys(PROGRAMS).toSorted());
   });
   it.each(LAB_STORIES.map(({ id, lab }) => [id, lab] as const))("of story %s is allowed", (_id, lab) => {
     expect(checkLab(lab)).toBeNull();

@@ -4,7 +4,7 @@ import { MEMBERS_MAX, type ProcessId, processIds } from "../sim/command.ts";
 import { SERVERS_OF } from "../systems/all/about.ts";
 import type { About, ClusterConfig, LabConsole, LabSetup } from "../systems/contract/config.ts";
 import { type BadOption, badOption, type Options } from "../systems/contract/options.ts";
-import { DECLARED, declared, familyOf, type LabSystem, SPEAKS_TO } from "./catalog.ts";
+import { DECLARED, declared, familyOf, type LabSystem, SYSTEM_BY_PROGRAM } from "./catalog.ts";
 import type { LockParams } from "./program.ts";
 
 export { familyOf, LAB_SYSTEMS, LAB_VARIANTS, type LabSystem } from "./catalog.ts";
@@ -108,15 +108,15 @@ export type LabProblem = OutOfRange | NoProgram | NoRelease | BadOption | Unknow
 /** Validates a lab. Returns the first problem, such as a value out of range or an unknown program, or null. */
 export function checkLab(lab: LabConfig): LabProblem | null {
   const { clients, servers, params, stepTime, warmUp } = lab;
-  const stray = unknownFieldOf(lab);
-  if (stray !== null) return stray;
+  const unknownField = unknownFieldOf(lab);
+  if (unknownField !== null) return unknownField;
   const unknown = clients
     .map((_, i) => programOf(lab, i))
-    .find((program) => SPEAKS_TO.get(program) !== familyOf(lab.system));
+    .find((program) => SYSTEM_BY_PROGRAM.get(program) !== familyOf(lab.system));
   if (unknown !== undefined) return { field: "program", program: unknown };
   const [release, { releases }] = [releaseOf(lab), SERVERS_OF[familyOf(lab.system)]];
   if (!releases.some((known) => known === release)) return { field: "release", release, releases };
-  const figures: (readonly [string, number, number, number])[] = [
+  const bounds: (readonly [string, number, number, number])[] = [
     ["clients", clients.length, 1, LAB_CLIENTS_MAX],
     ["servers", servers, 1, LAB_SERVERS_MAX],
     ["stepTime", stepTime, 0, SECOND],
@@ -128,14 +128,14 @@ export function checkLab(lab: LabConfig): LabProblem | null {
   for (const one of [params, ...clients.map((client) => client.params ?? {})])
     for (const [field, [min, max]] of Object.entries(RANGES)) {
       const given = one[field as keyof typeof RANGES];
-      if (given !== undefined && given !== null) figures.push([field, given, min, max]);
+      if (given !== undefined && given !== null) bounds.push([field, given, min, max]);
     }
   for (const { writes } of [params, ...clients.map((client) => client.params ?? {})]) {
     if (writes === undefined) continue;
     if (writes.length > LAB_WRITES_MAX) return { field: "writes", given: writes.length, min: 0, max: LAB_WRITES_MAX };
-    for (const write of writes) figures.push(["writes", write, 0, HOUR]);
+    for (const write of writes) bounds.push(["writes", write, 0, HOUR]);
   }
-  const bad = figures.find(([, given, min, max]) => !Number.isSafeInteger(given) || given < min || given > max);
+  const bad = bounds.find(([, given, min, max]) => !Number.isSafeInteger(given) || given < min || given > max);
   if (bad === undefined) return checkOptions(lab);
   const [field, given, min, max] = bad;
   return { field, min, max, given, ...(COUNTS.has(field) ? {} : { unit: "µs" }) };

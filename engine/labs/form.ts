@@ -42,10 +42,10 @@ export function withProgram(
 }
 
 /** By default, clients start 0.1 s apart. */
-const usualStart = (client: number): Micros => (client * SECOND) / 10;
+const defaultStart = (client: number): Micros => (client * SECOND) / 10;
 
 export function withClients(lab: LabConfig, count: number): LabConfig {
-  return { ...lab, clients: Array.from({ length: count }, (_, i) => lab.clients[i] ?? { startAt: usualStart(i) }) };
+  return { ...lab, clients: Array.from({ length: count }, (_, i) => lab.clients[i] ?? { startAt: defaultStart(i) }) };
 }
 
 /**
@@ -78,12 +78,12 @@ export function withOptions(lab: LabConfig, part: OptionValues): LabConfig {
 
 /** The form fields that the clients' programs use. */
 export function fieldsOf(lab: LabConfig): readonly LabField[] {
-  const heeded = lab.clients.flatMap((_, i) => {
+  const used = lab.clients.flatMap((_, i) => {
     const fields = declared(programOf(lab, i))?.fields ?? [];
     const isSwitchedOff = fields.includes("renews") && paramsOf(lab, i).beatFirst === null;
     return isSwitchedOff ? fields.filter((field) => field !== "beatFirst" && field !== "beatEvery") : fields;
   });
-  return [...new Set(heeded)];
+  return [...new Set(used)];
 }
 
 /** A setting that the lab-wide controls do not show. */
@@ -101,9 +101,9 @@ export interface Exception {
   readonly clients: readonly number[];
 }
 
-type Figures = Partial<Record<Exception["name"], Exception["value"]>>;
+type Values = Partial<Record<Exception["name"], Exception["value"]>>;
 
-const USUAL = { writes: DEFAULT_PARAMS.writes, stepTime: STEP_TIME, warmUp: WARM_UP, sequenceFrom: 0 };
+const DEFAULTS = { writes: DEFAULT_PARAMS.writes, stepTime: STEP_TIME, warmUp: WARM_UP, sequenceFrom: 0 };
 
 /** Clients with the same override share an entry. */
 export function exceptionsOf(lab: LabConfig): readonly Exception[] {
@@ -115,27 +115,27 @@ export function exceptionsOf(lab: LabConfig): readonly Exception[] {
       ofClients.set(key, { ...one, clients: [...(ofClients.get(key)?.clients ?? []), i] });
     }
   const ofLab = { writes: params.writes, stepTime, warmUp, sequenceFrom: setup?.sequenceFrom ?? 0 };
-  return [...differences(ofLab, USUAL), ...ofClients.values()];
+  return [...differences(ofLab, DEFAULTS), ...ofClients.values()];
 }
 
 function ownOf(lab: LabConfig, { params = {}, startAt, server }: LabClientSpec, i: number): readonly Exception[] {
   const program = programOf(lab, i);
   // A terminal only runs its `orders`, and ignores the other parameters.
-  const heeded = declared(program) === undefined ? {} : omit(params, ["servers", "orders"]);
+  const used = declared(program) === undefined ? {} : omit(params, ["servers", "orders"]);
   return differences(
-    { program, startAt, server: server ?? null, ...heeded },
+    { program, startAt, server: server ?? null, ...used },
     {
       twice: false,
       ...lab.params,
       lock: lab.lock,
       program: `${lab.system}-${lab.variant}`,
-      startAt: usualStart(i),
+      startAt: defaultStart(i),
       server: null,
     },
   );
 }
 
-function differences(own: Figures, usual: Figures): readonly Exception[] {
+function differences(own: Values, usual: Values): readonly Exception[] {
   return (Object.entries(own) as [Exception["name"], Exception["value"]][])
     .filter(([name, value]) => JSON.stringify(value) !== JSON.stringify(usual[name]))
     .map(([name, value]) => ({ name, value, clients: [] }));
@@ -144,13 +144,13 @@ function differences(own: Figures, usual: Figures): readonly Exception[] {
 export function without(lab: LabConfig, { name, clients }: Exception): LabConfig {
   if (clients.length > 0)
     return { ...lab, clients: lab.clients.map((client, i) => (clients.includes(i) ? reset(client, i, name) : client)) };
-  if (name === "stepTime" || name === "warmUp") return { ...lab, [name]: USUAL[name] };
-  if (name === "writes") return { ...lab, params: { ...lab.params, writes: USUAL.writes } };
+  if (name === "stepTime" || name === "warmUp") return { ...lab, [name]: DEFAULTS[name] };
+  if (name === "writes") return { ...lab, params: { ...lab.params, writes: DEFAULTS.writes } };
   return { ...lab, setup: omit(lab.setup ?? {}, [name]) };
 }
 
 function reset(client: LabClientSpec, i: number, name: Exception["name"]): LabClientSpec {
-  if (name === "startAt") return { ...client, startAt: usualStart(i) };
+  if (name === "startAt") return { ...client, startAt: defaultStart(i) };
   if (name === "server") return omit(client, [name]);
   if (name !== "program") return withoutParams(client, [name]);
   return omit(client, client.params?.orders === undefined ? ["program", "variant"] : ["program", "variant", "params"]);

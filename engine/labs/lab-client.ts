@@ -14,9 +14,9 @@ import type { ConnectionId, Env, Input, Process, Stamp } from "../sim/process.ts
 import { nearest, running } from "../sim/timers.ts";
 import { type Driver, type DriverOutcome, keepStamp } from "../systems/contract/driver.ts";
 import type { LabEvent, Waits } from "./events.ts";
-import type { AnyProgram, CommonLocals, Got, Here, Label, LockParams, Turn } from "./program.ts";
+import type { AnyProgram, CommonLocals, StepResult, StepContext, Label, LockParams, Transition } from "./program.ts";
 import type { WriteAnswer, WriteRequest } from "./resource.ts";
-import { twice } from "./twice.ts";
+import { withNestedLock } from "./twice.ts";
 
 export interface LabClientConfig {
   /** The program id. */
@@ -32,7 +32,7 @@ export interface LabClientConfig {
 }
 
 /** What a thread is running or waiting for. */
-type Doing =
+type Activity =
   /** About to run its step. */
   | { readonly type: "ready"; readonly at: Micros }
   | { readonly type: "call"; readonly ticket: number }
@@ -45,7 +45,7 @@ type Doing =
 interface Thread {
   readonly name: string;
   readonly step: Label;
-  readonly doing: Doing;
+  readonly doing: Activity;
 }
 
 interface State {
@@ -89,12 +89,12 @@ export class LabClient implements Process {
   readonly #emit: ((event: LabEvent) => void) | null;
   /** The clock readings for the current input. */
   readonly #stamp: Stamp = { mono: 0, wall: 0, awake: 0 };
-  readonly #here: { -readonly [K in keyof Here]: Here[K] };
+  readonly #here: { -readonly [K in keyof StepContext]: StepContext[K] };
   #state: State;
 
   constructor(config: LabClientConfig, program: AnyProgram, driver: Driver, env: Env) {
     this.#config = config;
-    this.#program = config.params.twice === true ? twice(program) : program;
+    this.#program = config.params.twice === true ? withNestedLock(program) : program;
     this.#driver = driver;
     this.#env = env;
     this.#emit = env.out.emit;
@@ -132,20 +132,20 @@ export class LabClient implements Process {
         state.held = input.ask.on;
         state.passes = 0;
         this.#emit?.({ type: "held-back", on: state.held });
-        this.#tellMain();
+        this.#emitMainStep();
       } else if (input.ask.type === "step-client") state.passes += 1;
     }
     const outcomes = this.#driver.on(input, stamp);
     this.#resourceInput(input);
-    for (const outcome of outcomes) this.#heard(outcome);
-    this.#go();
+    for (const outcome of outcomes) this.#onOutcome(outcome);
+    this.#runDueThreads();
   }
 
   flush(stamp: Stamp): void {
     this.#now(stamp);
     for (let outcomes = this.#driver.take(); outcomes.length > 0; outcomes = this.#driver.take()) {
-      for (const outcome of outcomes) this.#heard(outcome);
-      this.#go();
+      for (const outcome of outcomes) this.#onOutcome(outcome);
+      this.#runDueThreads();
     }
     const timers = this.#timers();
     this.#env.out.wake(nearest(timers), timers);
@@ -171,7 +171,7 @@ export class LabClient implements Process {
   // ── threads ──
 
   /** Runs every thread that is due. */
-  #go(): void {
+  #runDueThreads(): void {
     const state = this.#state;
     const { mono } = this.#stamp;
     if (state.failed) return;
@@ -213,7 +213,7 @@ export class LabClient implements Process {
     const locals = { ...this.#program.begin(this.#config.params, this.#here) };
     state.locals = locals;
     this.#startLimit();
-    this.#tellChange(null, locals);
+    this.#emitChanges(null, locals);
     this.#start(MAIN, this.#program.threads.main);
   }
 
@@ -229,7 +229,7 @@ export class LabClient implements Process {
     state.givesUpAt = null;
     if (locals === null || this.#program.gaveUp === undefined || !WAITS.has(locals.state)) return;
     this.#change(locals, { state: "gave-up" });
-    this.#leave(MAIN, this.#program.gaveUp);
+    this.#interrupt(MAIN, this.#program.gaveUp);
   }
 
   #start(name: string, step: Label): void {
@@ -244,7 +244,7 @@ export class LabClient implements Process {
     this.#emit?.({ type: "program-step", thread: thread.name, step: thread.step, waits: this.#waits(thread) });
   }
 
-  #tellMain(): void {
+  #emitMainStep(): void {
     const main = this.#state.threads.find(({ name }) => name === MAIN);
     if (main !== undefined)
       this.#emit?.({ type: "program-step", thread: MAIN, step: main.step, waits: this.#waits(main) });
@@ -294,7 +294,7 @@ export class LabClient implements Process {
       case "await": {
         const event = state.mail.get(doing.watch)?.shift();
         if (event === undefined) return this.#then(thread, { type: "time" });
-        this.#emit?.({ type: "notified", what: whatHappened(event), local: "local" in event });
+        this.#emit?.({ type: "notified", what: eventLabel(event), local: "local" in event });
         return this.#then(thread, { type: "event", event });
       }
       case "call":
@@ -342,12 +342,15 @@ export class LabClient implements Process {
     }
   }
 
-  #then(thread: Thread, got: Got): void {
+  #then(thread: Thread, got: StepResult): void {
     const step = this.#stepAt(thread.step);
     this.#here.thread = thread.name;
     // A step of a program, not a promise.
     // oxlint-disable-next-line promise/valid-params
-    this.#turn(thread, step.then(present(this.#state.locals, "locals of a program that runs"), got, this.#here));
+    this.#applyTransition(
+      thread,
+      step.then(present(this.#state.locals, "locals of a program that runs"), got, this.#here),
+    );
   }
 
   #stepAt(label: Label): AnyProgram["steps"][Label] {
@@ -356,7 +359,7 @@ export class LabClient implements Process {
     return step;
   }
 
-  #turn(thread: Thread, { to, set, start, stop, interrupt, asksAgain }: Turn<CommonLocals>): void {
+  #applyTransition(thread: Thread, { to, set, start, stop, interrupt, asksAgain }: Transition<CommonLocals>): void {
     const state = this.#state;
     if (set !== undefined) this.#change(present(state.locals, "locals of a program that runs"), set);
     if (asksAgain === true) this.#startLimit();
@@ -365,13 +368,13 @@ export class LabClient implements Process {
     else if (stop === undefined || !stop.includes(thread.name)) this.#start(thread.name, to);
     if (interrupt !== undefined)
       for (const [name, label] of Object.entries(interrupt))
-        if (state.threads.some((one) => one.name === name)) this.#leave(name, label);
+        if (state.threads.some((one) => one.name === name)) this.#interrupt(name, label);
     if (start === undefined) return;
     for (const name of start)
       this.#start(name, present(this.#program.threads[name], `thread ${name} of ${this.#program.id}`));
   }
 
-  #leave(name: string, label: Label): void {
+  #interrupt(name: string, label: Label): void {
     this.#forgetCall(name);
     this.#start(name, label);
   }
@@ -389,7 +392,7 @@ export class LabClient implements Process {
     for (const ticket of ticketsOf(doing)) this.#driver.cancel(ticket);
   }
 
-  #heard(outcome: DriverOutcome): void {
+  #onOutcome(outcome: DriverOutcome): void {
     const state = this.#state;
     if (state.failed) return;
     if (outcome.type === "event") {
@@ -400,17 +403,17 @@ export class LabClient implements Process {
     }
     const thread = state.threads.find(({ doing }) => ticketsOf(doing).includes(outcome.ticket));
     if (thread === undefined) return;
-    if (thread.doing.type === "call-all") return this.#heardOne(thread, thread.doing, outcome);
-    const got: Got =
+    if (thread.doing.type === "call-all") return this.#onCallAllOutcome(thread, thread.doing, outcome);
+    const got: StepResult =
       outcome.type === "answer"
         ? { type: "answer", body: outcome.body }
         : { type: "error", error: outcome.error, unknown: outcome.unknown };
     this.#attempt(() => this.#then(thread, got));
   }
 
-  #heardOne(
+  #onCallAllOutcome(
     thread: Thread,
-    calls: Extract<Doing, { type: "call-all" }>,
+    calls: Extract<Activity, { type: "call-all" }>,
     outcome: Exclude<DriverOutcome, { type: "event" }>,
   ): void {
     const tickets = calls.tickets.filter((ticket) => ticket !== outcome.ticket);
@@ -425,10 +428,10 @@ export class LabClient implements Process {
   #change(locals: CommonLocals, set: Partial<CommonLocals>): void {
     const { identity, watches, believes, deadline, state } = locals;
     Object.assign(locals, set);
-    this.#tellChange({ identity, watches, believes, deadline, state }, locals);
+    this.#emitChanges({ identity, watches, believes, deadline, state }, locals);
   }
 
-  #tellChange(before: Omit<CommonLocals, "token"> | null, after: CommonLocals): void {
+  #emitChanges(before: Omit<CommonLocals, "token"> | null, after: CommonLocals): void {
     const emit = this.#emit;
     if (emit === null) return;
     if (before?.identity !== after.identity && (before !== null || after.identity !== null))
@@ -497,12 +500,12 @@ export class LabClient implements Process {
 }
 
 /** The calls that a thread is waiting for. */
-function ticketsOf(doing: Doing | undefined): readonly number[] {
+function ticketsOf(doing: Activity | undefined): readonly number[] {
   if (doing?.type === "call") return [doing.ticket];
   return doing?.type === "call-all" ? doing.tickets : [];
 }
 
 /** A label for a watch event: its type, if it has one. */
-function whatHappened(event: object): string {
+function eventLabel(event: object): string {
   return "type" in event && typeof event.type === "string" ? event.type : "event";
 }

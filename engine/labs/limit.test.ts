@@ -42,7 +42,7 @@ describe("a holder that is cut off before it gives the lock back", () => {
     const cut = { type: "partition", groups: [[A], [...SERVERS]] } as const;
     const ends = { says: "state", client: A, within: [5 + waits, 5 + waits + 0.1], state: "done" } as const;
     const story: LabStory = { id: "cut-off", lab, seed: 5, steps: [at(3, cut)], endsAt: 40, expect: [ends] };
-    expect(runLabStory(story).broken).toEqual([]);
+    expect(runLabStory(story).problems).toEqual([]);
     expect(listingOf(`${system}-${variant}`, "pseudo")[0]?.text).toContain(says);
   });
 });

@@ -2,7 +2,7 @@
  * The declaration that each folder of `locks/` exports from its `lock.ts`. It is plain data and imports no program,
  * because the lab form and the link parser need it without running anything.
  */
-import type { Family } from "../systems/all/about.ts";
+import type { BackingSystem } from "../systems/all/about.ts";
 import type { LabSetup } from "../systems/contract/config.ts";
 import type { Options } from "../systems/contract/options.ts";
 import type { LockParams } from "./program.ts";
@@ -22,7 +22,7 @@ export type LabField =
   | "twice";
 
 /** A guarantee that fuzz runs check for a program. */
-export type Promised =
+export type Guarantee =
   /** Clients acquire the lock in the order that the servers agree on, never out of turn. */
   | "fairness"
   /** Tokens follow that order, so a resource that checks them loses no update. */
@@ -33,7 +33,7 @@ export type Promised =
   | "exclusion";
 
 /** One client program of a lock. Its id is `<lock>-<variant>`. */
-export interface Variant {
+export interface LockVariant {
   /** Replaces the lock's `fields`. */
   readonly fields?: readonly LabField[];
   /** Replaces the lock's `options`. */
@@ -51,7 +51,7 @@ export interface Variant {
   /** For an observer: the variable in `knows` that holds the observed value. */
   readonly sees?: string;
   /** The guarantees that fuzz runs check. If omitted, the program is not fuzzed. */
-  readonly promises?: readonly Promised[];
+  readonly promises?: readonly Guarantee[];
   /** Every fuzzed program must have these properties, unless it lists them here. */
   readonly lacks?: readonly ("progress" | "safe-release" | "no-exception" | "token-order")[];
   /** Parameters that override those that a fuzz run picks at random. */
@@ -68,7 +68,7 @@ export interface Variant {
  * - `listing`: an entry in a service registry, which any number of clients can have.
  * - `version`: a write to a row that is unchanged since the `read` step. Clients expose `value` and `version`.
  */
-export type Prize = "lock" | "lead" | "listing" | "version";
+export type LabGoal = "lock" | "lead" | "listing" | "version";
 
 /** An inclusive range. */
 export type Between = readonly [min: number, max: number];
@@ -76,13 +76,13 @@ export type Between = readonly [min: number, max: number];
 export interface Lock {
   /** The folder's name. A folder that uses another lock's id adds its variants to that lock. */
   readonly id: string;
-  readonly system: Family;
+  readonly system: BackingSystem;
   /** The sort order in the UI's lists. Default: last. */
   readonly rank?: number;
   /** False if there is no mutual exclusion and many clients may work at once. Default: true. */
   readonly excludes?: boolean;
   /** Default: "lock". */
-  readonly prize?: Prize;
+  readonly prize?: LabGoal;
   /** True if the servers do not replicate each other. */
   readonly independent?: boolean;
   /** Statements that initialize the servers, in the system's own language, such as CREATE TABLE. */
@@ -97,7 +97,7 @@ export interface Lock {
   readonly fields: readonly LabField[];
   /** Lock-specific options, which programs read from `params.options`. */
   readonly options?: Options;
-  readonly variants: Readonly<Record<string, Variant>>;
+  readonly variants: Readonly<Record<string, LockVariant>>;
   /**
    * The ranges for fuzz runs. Defaults: `servers` servers, a TTL of 2 to 6 s, no drift, and renewals if a new lab has
    * them.

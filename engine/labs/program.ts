@@ -42,7 +42,7 @@ export const NEW_LOCALS: CommonLocals = {
 };
 
 /** The context of a step: the client's clocks, RNG and identity. */
-export interface Here {
+export interface StepContext {
   readonly mono: Micros;
   readonly wall: Micros;
   readonly rng: Rng;
@@ -56,12 +56,12 @@ export interface Here {
 }
 
 /** A random id of eight hex digits. */
-export function hexId({ rng }: Here): string {
+export function hexId({ rng }: StepContext): string {
   return rng.below(4_294_967_296).toString(16).padStart(8, "0");
 }
 
 /** The action of a step. `Request` is the backing system's request type. */
-export type Act<Request> =
+export type StepAction<Request> =
   /** A null `timeout` waits indefinitely. A `detached` call ignores its response. */
   | {
       readonly do: "call";
@@ -83,7 +83,7 @@ export type Act<Request> =
   | { readonly do: "decide" };
 
 /** The result of an action. */
-export type Got =
+export type StepResult =
   | { readonly type: "answer"; readonly body: object }
   /** For `call-all`: the successful responses, in order of arrival. */
   | { readonly type: "answers"; readonly bodies: readonly object[] }
@@ -96,7 +96,7 @@ export type Got =
   | { readonly type: "done" };
 
 /** A thread's next step, and the changes to make before it. */
-export interface Turn<L> {
+export interface Transition<L> {
   /** Null ends the thread. */
   readonly to: Label | null;
   readonly set?: Partial<L>;
@@ -109,17 +109,17 @@ export interface Turn<L> {
   readonly asksAgain?: boolean;
 }
 
-export interface Step<L, Request> {
-  readonly act: (locals: L, here: Here) => Act<Request>;
-  readonly then: (locals: L, got: Got, here: Here) => Turn<L>;
+export interface ProgramStep<L, Request> {
+  readonly act: (locals: L, here: StepContext) => StepAction<Request>;
+  readonly then: (locals: L, got: StepResult, here: StepContext) => Transition<L>;
 }
 
 export interface Program<L extends CommonLocals, Request> {
   readonly id: string;
   /** The first step of each thread. Only `main` starts automatically. */
   readonly threads: Readonly<Record<string, Label>> & { readonly main: Label };
-  readonly begin: (params: LockParams, here: Here) => L;
-  readonly steps: Readonly<Record<Label, Step<L, Request>>>;
+  readonly begin: (params: LockParams, here: StepContext) => L;
+  readonly steps: Readonly<Record<Label, ProgramStep<L, Request>>>;
   /**
    * The clean-up step to which the main thread jumps, from any step, if `limit` expires before it has the lock. The
    * state is already `gave-up` by then. Omit it if the program waits for no lock or checks the clock itself.
@@ -176,11 +176,11 @@ export interface LockParams {
   /** Values for the options that the lock declares. */
   readonly options?: OptionValues;
   /** The requests that a terminal client sends, in order. */
-  readonly orders?: readonly HandOrder[];
+  readonly orders?: readonly TerminalRequest[];
 }
 
 /** A request that a simulated operator types at a terminal. */
-export interface HandOrder {
+export interface TerminalRequest {
   /** Relative to the client's start. */
   readonly at: Micros;
   /** In the backing system's request format. */

@@ -46,9 +46,9 @@ export class Resource implements Process {
   step(input: Input): void {
     switch (input.type) {
       case "accepted":
-        return this.#meet(input.connection, input.from);
+        return this.#onConnect(input.connection, input.from);
       case "closed":
-        return this.#part(input.connection);
+        return this.#onClose(input.connection);
       case "received":
         return this.#write(input.connection, input.data as WriteRequest);
       case "asked":
@@ -69,11 +69,11 @@ export class Resource implements Process {
     this.#state = checkpoint as State;
   }
 
-  #meet(connection: ConnectionId, from: ProcessId): void {
+  #onConnect(connection: ConnectionId, from: ProcessId): void {
     this.#state = { ...this.#state, peers: new Map(this.#state.peers).set(connection, from) };
   }
 
-  #part(connection: ConnectionId): void {
+  #onClose(connection: ConnectionId): void {
     const peers = new Map(this.#state.peers);
     peers.delete(connection);
     this.#state = { ...this.#state, peers };

@@ -35,7 +35,7 @@ describe("lock stories", () => {
     expect(LAB_STORIES.filter((story) => storyOf(story.id) !== story).map(({ id }) => id)).toEqual([]);
   });
   it.each(LAB_STORIES.map((story) => [story.id, story] as const))("%s", (_id, story) => {
-    expect(runLabStory(story).broken).toEqual([]);
+    expect(runLabStory(story).problems).toEqual([]);
   });
 });
 
@@ -70,7 +70,7 @@ describe("the queue", () => {
   it("none is woken at ZooKeeper while others arrive, when each watches the one before", () => {
     const story = storyOf("fifty-mended");
     const told = runLabStory({ ...story, expect: [{ says: "told", what: "NodeDeleted", count: 0, until: 9.9 }] });
-    expect(told.broken).toEqual([]);
+    expect(told.problems).toEqual([]);
   });
   it("of the Lock service has keys that are named by the lock and the lease in hex", () => {
     const { view } = runLabStory({ ...storyOf("service-queue"), endsAt: 7 });
@@ -105,7 +105,7 @@ describe("a leader that takes over gives each lease its whole time and a second"
 
 describe("writers in lockstep, without a lock", () => {
   it.each([2, 5, 20])("%i of them need n(n + 1)/2 attempts, and lose no update", (n) => {
-    expect(runLabStory(inLockstep(n)).broken).toEqual([]);
+    expect(runLabStory(inLockstep(n)).problems).toEqual([]);
   });
 });
 
@@ -113,17 +113,17 @@ describe("a time to live that is no whole number of seconds", () => {
   it("is rounded up for etcd, which knows no others", () => {
     const story = storyOf("holder-ends-fair");
     const lab = { ...story.lab, params: { ...story.lab.params, ttl: 1.5 * SECOND, beatFirst: 0.5 * SECOND } };
-    expect(runLabStory({ ...story, lab: { ...lab, params: { ...lab.params, beatEvery: SECOND / 2 } } }).broken).toEqual(
-      [],
-    );
+    expect(
+      runLabStory({ ...story, lab: { ...lab, params: { ...lab.params, beatEvery: SECOND / 2 } } }).problems,
+    ).toEqual([]);
   });
 });
 
 describe("a call that is cancelled about the moment of its turn", () => {
   const limits = Array.from({ length: 25 }, (_, i) => 1.9 * SECOND + i * 10_000);
   it.each(limits)("after %i µs leaves the lock with it or with the next, and nothing behind", (limit) => {
-    const { view, broken } = runLabStory(cancelled(limit));
-    expect(broken).toEqual([]);
+    const { view, problems } = runLabStory(cancelled(limit));
+    expect(problems).toEqual([]);
     const [b] = view.believed.filter(({ client }) => client === "c2");
     const [c] = view.believed.filter(({ client }) => client === "c3");
     // B works for one second, when it is answered in time.
@@ -140,7 +140,7 @@ describe("a long lease whose leader changes", () => {
         { says: "never-believes", client: "c2" as ProcessId },
         { says: "really-holds", client: "c1" as ProcessId },
       ]);
-      expect(runLabStory({ ...story, endsAt: 1_000 }).broken).toEqual([]);
+      expect(runLabStory({ ...story, endsAt: 1_000 }).problems).toEqual([]);
     }
   });
 });

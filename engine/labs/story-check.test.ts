@@ -24,8 +24,8 @@ describe("a lab's setup", () => {
   };
 
   it("selects the release by its older name, compat", () => {
-    expect(runLabStory(oldLeader({ compat: "3.4" })).broken).toEqual([]);
-    expect(runLabStory(oldLeader({ compat: "3.5" })).broken).not.toEqual([]);
+    expect(runLabStory(oldLeader({ compat: "3.4" })).problems).toEqual([]);
+    expect(runLabStory(oldLeader({ compat: "3.5" })).problems).not.toEqual([]);
     expect(releaseOf(labOf("etcd-mutex", "3.4", [who(0)], {}, { setup: { compat: "3.5" } }))).toBe("3.7.4");
     expect(() => runLabStory(oldLeader({ compat: "3.3" }))).toThrow("release is 3.3, and may be");
   });
@@ -43,16 +43,16 @@ describe("a lab's setup", () => {
 
 describe("a story", () => {
   it("as the README has it comes out", () => {
-    expect(runLabStory(MINE).broken).toEqual([]);
+    expect(runLabStory(MINE).problems).toEqual([]);
   });
   it("may expect progress, or its violation", () => {
     const stuck = LAB_STORIES.find(({ id }) => id === "disconnected-no-rewatch") as LabStory;
     const healed = { ...stuck, steps: [...stuck.steps, at(4, { type: "restart", process: N2 })] };
-    expect(runLabStory({ ...healed, expect: [{ says: "no-progress", seconds: 30 }] }).broken).toEqual([]);
-    expect(runLabStory({ ...healed, expect: [{ says: "progress", seconds: 30 }] }).broken).toEqual([
+    expect(runLabStory({ ...healed, expect: [{ says: "no-progress", seconds: 30 }] }).problems).toEqual([]);
+    expect(runLabStory({ ...healed, expect: [{ says: "progress", seconds: 30 }] }).problems).toEqual([
       "c2 waited longer than 30 s",
     ]);
-    expect(runLabStory({ ...MINE, expect: [{ says: "progress", seconds: 30 }] }).broken).toEqual([]);
+    expect(runLabStory({ ...MINE, expect: [{ says: "progress", seconds: 30 }] }).problems).toEqual([]);
   });
   it("of ours has no such mistake", () => {
     expect(LAB_STORIES.flatMap((story) => checkStory(story).wrong.map((line) => [story.id, line]))).toEqual([]);
@@ -80,9 +80,9 @@ describe("a story", () => {
     ["a step after the end", { steps: [at(50, { type: "pause", process: A })] }, "a step at 50 s comes after the end"],
   ];
   it.each(cases)("with %s says so", (_what, part, says) => {
-    const { broken } = runLabStory({ ...MINE, steps: [], expect: [], ...part });
-    expect(broken).toHaveLength(1);
-    expect(broken[0]).toContain(says);
+    const { problems } = runLabStory({ ...MINE, steps: [], expect: [], ...part });
+    expect(problems).toHaveLength(1);
+    expect(problems[0]).toContain(says);
   });
   it("that ends in microseconds, or waits for a step that there is not, is not begun", () => {
     expect(() => runLabStory({ ...MINE, endsAt: 40_000_000 })).toThrow("endsAt is 40000000 s");

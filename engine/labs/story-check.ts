@@ -26,7 +26,7 @@ export function checkStory({ lab, steps, endsAt, expect }: LabStory): Mistakes {
     return { wrong: [], never: `endsAt is ${endsAt} s, and may be up to ${LONGEST} s` };
   const known = new Set<ProcessId>([...clientIds(lab), ...serverSpecs(lab).map(({ id }) => id), RESOURCE]);
   const wrong = [
-    ...figuresOf(lab, endsAt),
+    ...checkTimes(lab, endsAt),
     ...steps.flatMap((step) => checkStep(step, endsAt)),
     ...expect.flatMap((one) => checkExpectation(one, known, endsAt)),
   ];
@@ -42,7 +42,7 @@ function neverComes(when: When, lab: LabConfig): string | null {
 }
 
 /** Parameters are in microseconds, so a value below 1 ms is taken to be a unit mistake. */
-function figuresOf({ params, clients }: LabConfig, endsAt: number): readonly string[] {
+function checkTimes({ params, clients }: LabConfig, endsAt: number): readonly string[] {
   const all = [["", params] as const, ...clients.map((client, i) => [`c${i + 1}: `, client.params ?? {}] as const)];
   const small = all.flatMap(([whose, given]) =>
     TIMES.flatMap((name) => tooSmall(`${whose}${name}`, given[name] ?? 0)).concat(
@@ -63,12 +63,12 @@ function tooSmall(name: string, given: Micros): readonly string[] {
   return [`${name} is ${given} µs: ${given} s would be seconds(${given})`];
 }
 
-function checkStep({ when, deed }: StoryStep, endsAt: number): readonly string[] {
+function checkStep({ when, deed: action }: StoryStep, endsAt: number): readonly string[] {
   const start = "at" in when ? when.at : when.from;
   const found: string[] = [];
   if (start > endsAt) found.push(`a step at ${start} s comes after the end, at ${endsAt} s`);
-  if (deed.do === "keep" && deed.until <= start)
-    found.push(`at ${start} s a message is to be kept until ${deed.until} s, which is past`);
+  if (action.do === "keep" && action.until <= start)
+    found.push(`at ${start} s a message is to be kept until ${action.until} s, which is past`);
   return found;
 }
 

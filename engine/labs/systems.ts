@@ -7,7 +7,7 @@ import { LOCK_SYSTEMS } from "../systems/all/running.ts";
 import type { Driver } from "../systems/contract/driver.ts";
 import type { LockSystem } from "../systems/contract/system.ts";
 import type { Oracle } from "../systems/contract/oracle.ts";
-import { familyOf, SPEAKS_TO } from "./catalog.ts";
+import { familyOf, SYSTEM_BY_PROGRAM } from "./catalog.ts";
 import type { LabConfig } from "./config.ts";
 import { FOUND as FOUND_PROGRAMS } from "./generated/programs.ts";
 import { FOUND as ORACLES } from "./generated/truth.ts";
@@ -28,7 +28,7 @@ export function systemOf({ system }: LabConfig): LockSystem {
 }
 
 export function driverOf(program: string, servers: readonly ProcessId[], ttl: Micros, env: Env): Driver {
-  const system = LOCK_SYSTEMS[present(SPEAKS_TO.get(program), `program ${program}`)];
+  const system = LOCK_SYSTEMS[present(SYSTEM_BY_PROGRAM.get(program), `program ${program}`)];
   const { driver = system.driver, library = {} } = programNamed(program);
   return driver({ servers, ttl, library }, env);
 }

@@ -10,48 +10,48 @@ import {
   anyProgram,
   type AnyProgram,
   type CommonLocals,
-  type Here,
+  type StepContext,
   type Label,
   type Program,
-  type Step,
-  type Turn,
+  type ProgramStep,
+  type Transition,
 } from "./program.ts";
 import { believing, type WorkLocals } from "./steps/work.ts";
 
-interface Twice extends CommonLocals {
+interface NestedLocals extends CommonLocals {
   readonly first: WorkLocals;
   /** Null while the main thread is running the first mutex. */
   readonly second: WorkLocals | null;
   readonly hasAsked: boolean;
 }
 
-type Once = Program<WorkLocals, object>;
+type BaseProgram = Program<WorkLocals, object>;
 
 /** The prefix for the names of the second mutex's threads. */
-const SECONDS = "second ";
+const SECOND_PREFIX = "second ";
 
-export function twice(program: AnyProgram): AnyProgram {
+export function withNestedLock(program: AnyProgram): AnyProgram {
   // A program without a critical section has no lock to take twice.
   if (!Object.hasOwn(program.steps, "work")) return program;
-  const once = program as unknown as Once;
-  return anyProgram<Twice, object>({
-    id: once.id,
-    ...(once.gaveUp !== undefined && { gaveUp: once.gaveUp }),
-    threads: { ...once.threads, ...timersOfSecond(once) },
-    begin: (params, here) => ({ ...told(once.begin(params, here), null), hasAsked: false }),
-    knows: ({ first, second }) => ({ ...once.knows(first), second: second?.identity ?? null }),
+  const base = program as unknown as BaseProgram;
+  return anyProgram<NestedLocals, object>({
+    id: base.id,
+    ...(base.gaveUp !== undefined && { gaveUp: base.gaveUp }),
+    threads: { ...base.threads, ...timersOfSecond(base) },
+    begin: (params, here) => ({ ...mergedLocals(base.begin(params, here), null), hasAsked: false }),
+    knows: ({ first, second }) => ({ ...base.knows(first), second: second?.identity ?? null }),
     steps: Object.fromEntries(
-      Object.entries(once.steps).map(([label, step]) => [label, eitherStep(once, label, step)]),
+      Object.entries(base.steps).map(([label, step]) => [label, eitherStep(base, label, step)]),
     ),
   });
 }
 
-function timersOfSecond({ threads: { main: _main, ...timers } }: Once): Readonly<Record<string, Label>> {
-  return Object.fromEntries(Object.entries(timers).map(([name, label]) => [SECONDS + name, label]));
+function timersOfSecond({ threads: { main: _main, ...timers } }: BaseProgram): Readonly<Record<string, Label>> {
+  return Object.fromEntries(Object.entries(timers).map(([name, label]) => [SECOND_PREFIX + name, label]));
 }
 
 /** Merges both mutexes' locals. The client believes if either does, and its state is that of the active mutex. */
-function told(first: WorkLocals, second: WorkLocals | null): Omit<Twice, "hasAsked"> {
+function mergedLocals(first: WorkLocals, second: WorkLocals | null): Omit<NestedLocals, "hasAsked"> {
   const { identity, watches, believes, token, deadline } = second?.believes === true ? second : first;
   const state = second?.state === "done" ? "releasing" : (second ?? first).state;
   return { first, second, state, identity, watches, believes, token, deadline };
@@ -59,53 +59,75 @@ function told(first: WorkLocals, second: WorkLocals | null): Omit<Twice, "hasAsk
 
 /** Selects the locals that a thread works on. `state` is taken from the client, because `limit` may have changed it. */
 function localsOf(
-  { session }: Once,
-  { first, second, state }: Twice,
-  { thread }: Here,
+  { session }: BaseProgram,
+  { first, second, state }: NestedLocals,
+  { thread }: StepContext,
 ): { readonly own: WorkLocals; readonly isSecond: boolean } {
   if (second === null) return { own: { ...first, state }, isSecond: false };
-  if (thread !== "main" && !thread.startsWith(SECONDS)) return { own: first, isSecond: false };
+  if (thread !== "main" && !thread.startsWith(SECOND_PREFIX)) return { own: first, isSecond: false };
   return { own: { ...second, ...session?.shared(first), state }, isSecond: true };
 }
 
-function eitherStep(once: Once, label: Label, step: Step<WorkLocals, object>): Step<Twice, object> {
+function eitherStep(
+  base: BaseProgram,
+  label: Label,
+  step: ProgramStep<WorkLocals, object>,
+): ProgramStep<NestedLocals, object> {
   // Only the first mutex closes the session.
   const ofSecond: typeof step =
-    label === once.session?.closes ? { act: () => ({ do: "decide" }), then: () => ({ to: null }) } : step;
+    label === base.session?.closes ? { act: () => ({ do: "decide" }), then: () => ({ to: null }) } : step;
   return {
     act: (l, here) => {
-      const { own, isSecond } = localsOf(once, l, here);
+      const { own, isSecond } = localsOf(base, l, here);
       return (isSecond ? ofSecond : step).act(own, here);
     },
     then: (l, got, here) => {
-      const { own, isSecond } = localsOf(once, l, here);
+      const { own, isSecond } = localsOf(base, l, here);
       const { then } = isSecond ? ofSecond : step;
       const { set, ...turn } = then(own, got, here);
       const after = { ...own, ...set };
-      return isSecond ? turnOfSecond(once, l.first, after, turn, here) : turnOfFirst(once, l, after, turn, here);
+      return isSecond
+        ? transitionOfSecond(base, l.first, after, turn, here)
+        : transitionOfFirst(base, l, after, turn, here);
     },
   };
 }
 
-type Way = Omit<Turn<unknown>, "set">;
+type Jump = Omit<Transition<unknown>, "set">;
 
-function turnOfFirst(once: Once, l: Twice, first: WorkLocals, way: Way, here: Here): Turn<Twice> {
-  if (way.to === "work" && !l.hasAsked) {
-    const second: WorkLocals = { ...once.begin(first.params, here), state: "acquiring" };
-    const to = once.session?.opened ?? once.threads.main;
-    return { ...way, to, set: { ...told(first, second), hasAsked: true }, asksAgain: true };
+function transitionOfFirst(
+  base: BaseProgram,
+  l: NestedLocals,
+  first: WorkLocals,
+  jump: Jump,
+  here: StepContext,
+): Transition<NestedLocals> {
+  if (jump.to === "work" && !l.hasAsked) {
+    const second: WorkLocals = { ...base.begin(first.params, here), state: "acquiring" };
+    const to = base.session?.opened ?? base.threads.main;
+    return { ...jump, to, set: { ...mergedLocals(first, second), hasAsked: true }, asksAgain: true };
   }
-  if (way.interrupt?.["main"] === undefined)
-    return { ...way, set: told(first, l.second === null ? null : { ...l.second, state: l.state }) };
+  if (jump.interrupt?.["main"] === undefined)
+    return { ...jump, set: mergedLocals(first, l.second === null ? null : { ...l.second, state: l.state }) };
   // The first is lost, which unwinds the second as an exception would.
-  return { ...way, set: told(first, null), stop: [...(way.stop ?? []), ...Object.keys(timersOfSecond(once))] };
+  return {
+    ...jump,
+    set: mergedLocals(first, null),
+    stop: [...(jump.stop ?? []), ...Object.keys(timersOfSecond(base))],
+  };
 }
 
-function turnOfSecond(once: Once, first: WorkLocals, second: WorkLocals, way: Way, here: Here): Turn<Twice> {
-  if (way.to !== null || here.thread !== "main") {
-    const named = (threads: readonly string[] = []) => threads.map((name) => SECONDS + name);
-    return { ...way, set: told(first, second), start: named(way.start), stop: named(way.stop) };
+function transitionOfSecond(
+  base: BaseProgram,
+  first: WorkLocals,
+  second: WorkLocals,
+  jump: Jump,
+  here: StepContext,
+): Transition<NestedLocals> {
+  if (jump.to !== null || here.thread !== "main") {
+    const named = (threads: readonly string[] = []) => threads.map((name) => SECOND_PREFIX + name);
+    return { ...jump, set: mergedLocals(first, second), start: named(jump.start), stop: named(jump.stop) };
   }
   const working = { ...first, ...believing(here, first.params, first.token), held: second.held };
-  return { to: "work", set: told(working, null), stop: Object.keys(timersOfSecond(once)) };
+  return { to: "work", set: mergedLocals(working, null), stop: Object.keys(timersOfSecond(base)) };
 }

@@ -1,5 +1,5 @@
 /** Defines a program variant by its differences from a base program. */
-import type { CommonLocals, Label, Program, Step } from "./program.ts";
+import type { CommonLocals, Label, Program, ProgramStep } from "./program.ts";
 
 interface Difference<L extends CommonLocals, Request> extends Partial<Program<L, Request>> {
   readonly id: string;
@@ -9,15 +9,19 @@ interface Difference<L extends CommonLocals, Request> extends Partial<Program<L,
 
 /** The variant's `steps` are added to the base program's, replacing those with the same label. */
 export function variantOf<L extends CommonLocals, Request>(
-  other: Program<L, Request>,
+  base: Program<L, Request>,
   { steps, without = [], ...rest }: NoInfer<Difference<L, Request>>,
 ): Program<L, Request> {
-  const kept = Object.entries(other.steps).filter(([label]) => !without.includes(label));
-  return { ...other, ...rest, steps: { ...Object.fromEntries(kept), ...steps } };
+  const kept = Object.entries(base.steps).filter(([label]) => !without.includes(label));
+  return { ...base, ...rest, steps: { ...Object.fromEntries(kept), ...steps } };
 }
 
 /** A copy of a step that jumps to `to` wherever the original jumps to `from`. */
-export function rerouted<L, Request>({ act, then }: Step<L, Request>, from: Label, to: Label): Step<L, Request> {
+export function rerouted<L, Request>(
+  { act, then }: ProgramStep<L, Request>,
+  from: Label,
+  to: Label,
+): ProgramStep<L, Request> {
   return {
     act,
     then: (locals, got, here) => {

@@ -28,11 +28,15 @@ const CLIENT = processProgram(
       env,
     ),
 );
-const GUARDED = processProgram("lab-resource", "client", (config: ResourceConfig, env) => new Resource(config, env));
+const RESOURCE_PROGRAM = processProgram(
+  "lab-resource",
+  "client",
+  (config: ResourceConfig, env) => new Resource(config, env),
+);
 
 export const LAB_PROGRAMS: readonly ProcessProgram[] = [
   CLIENT,
-  GUARDED,
+  RESOURCE_PROGRAM,
   ...Object.values(LOCK_SYSTEMS).flatMap(({ programs }) => programs),
 ];
 
@@ -42,7 +46,7 @@ export const LAB_REGISTRY: LabRegistry = { world: labWorld, build: buildFrom(LAB
 const SNAPSHOT_ENTRIES = 10_000;
 
 function labWorld(config: LabConfig, seed: number): WorldConfig {
-  const resource = GUARDED.spec(RESOURCE, { fenced: config.fenced });
+  const resource = RESOURCE_PROGRAM.spec(RESOURCE, { fenced: config.fenced });
   return worldOf(seed, clusterOf(config), [...serverSpecs(config), ...clientSpecs(config), resource]);
 }
 

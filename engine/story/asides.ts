@@ -9,17 +9,17 @@ import { type Aside, serverStatus } from "./status.ts";
 import type { Localized } from "./story.ts";
 import { targetOf } from "./turn.ts";
 
-const LED = not({ is: "leaderless" });
+const HAS_LEADER = not({ is: "leaderless" });
 /** Playback time for a vote. */
 const VOTE_SECONDS = 9;
 
 /** @param before the time of the next user action, or of the next scripted scene that covers the same events */
-export function asidesOf(deed: RecordedAction, replay: Replay, before: Micros): Aside[] {
-  const { at, command } = deed;
+export function asidesOf(action: RecordedAction, replay: Replay, before: Micros): Aside[] {
+  const { at, command } = action;
   const effect = clientEffects(command, replay, at).find(
     ({ says }) => violatedAt(says, replay, { from: at, to: at }) === null,
   );
-  const title = describeAction(deed);
+  const title = describeAction(action);
   if (effect !== undefined) return [{ ...effect, at, title, show: "lock" }];
   const recovery = hostsAt(replay, at).length > 0 ? failover(replay, at) : election(replay, at);
   return [{ ...serverStatus(replay, at, false), title }, ...recovery.filter((aside) => aside.at < before)];
@@ -96,12 +96,12 @@ function failover(replay: Replay, from: Micros): Aside[] {
 
 /** The campaign that is won, and its result. Campaigns that fail before it are fast-forwarded. */
 function election(replay: Replay, from: Micros): Aside[] {
-  const wonAt = firstAt(LED, replay, from);
+  const wonAt = firstAt(HAS_LEADER, replay, from);
   const winner = wonAt === null ? null : heardLeader(replay, wonAt);
   if (wonAt === null || wonAt === from || winner === null) return [];
   const { id, term } = winner;
   const won = serverStatus(replay, wonAt);
-  const requests = replay.trips.filter((trip) => trip.from === id && trip.at > from && trip.at < wonAt);
+  const requests = replay.trips.filter((message) => message.from === id && message.at > from && message.at < wonAt);
   const at =
     requests.findLast(({ kind }) => kind === "pre-vote-request")?.at ??
     firstAt({ is: "asks", who: id, term }, replay, from);
@@ -115,9 +115,9 @@ function election(replay: Replay, from: Micros): Aside[] {
         `Its timer ran out. It needs ${needs} votes of ${all}, and one is its own.`,
         `它的计时器到期了。${all} 票中它需要 ${needs} 票，其中一票是它自己的。`,
       ],
-      says: [always({ is: "asks", who: id }), never(LED)],
+      says: [always({ is: "asks", who: id }), never(HAS_LEADER)],
       show: "servers",
-      pace: [{ to: LED, seconds: VOTE_SECONDS }],
+      pace: [{ to: HAS_LEADER, seconds: VOTE_SECONDS }],
     },
     won,
   ];

@@ -11,8 +11,8 @@ import { commandsOf, type Story as RuleStory, type StoryCommand, type Telling } 
 import type { Story } from "./story.ts";
 
 export function ofLab({ id, lab, seed, steps, endsAt }: LabStory): Story {
-  const futures = lab.fenced ? {} : { fence: [at(0, { type: "fence", process: RESOURCE, on: true }), ...steps] };
-  return { id, spec: { seed, config: labRunConfig(lab) }, startsAt: lab.warmUp, steps, endsAt, futures };
+  const branches = lab.fenced ? {} : { fence: [at(0, { type: "fence", process: RESOURCE, on: true }), ...steps] };
+  return { id, spec: { seed, config: labRunConfig(lab) }, startsAt: lab.warmUp, steps, endsAt, futures: branches };
 }
 
 export function ofRule(story: RuleStory): Story {

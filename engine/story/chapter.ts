@@ -10,7 +10,7 @@ import { asks, firstAt, heardLeader, isSo, serversAt } from "./facts.ts";
 import type { Replay, RecordedAction, Span } from "./replay.ts";
 import { type Headings, headingsOf } from "./headings.ts";
 import { type Aside, hasSingleLock, isServing, lockStatus, statusAt } from "./status.ts";
-import type { Localized, Moment, Scene, Script, Turn } from "./story.ts";
+import type { Localized, SceneTime, Scene, Script, UserTurn } from "./story.ts";
 import { targetOf } from "./turn.ts";
 
 /** A scene with its time span resolved and its placeholders filled in. */
@@ -26,7 +26,7 @@ export interface ShownScene extends Span, Pick<Scene, "title" | "words" | "says"
   readonly turn?: JudgedTurn;
 }
 
-export interface JudgedTurn extends Turn {
+export interface JudgedTurn extends UserTurn {
   /** When the outcome is reached, and the action that led there. Both are null if it is not reached. */
   readonly doneAt: Micros | null;
   readonly doneBy: RecordedAction | null;
@@ -61,30 +61,30 @@ export function chapterOf({ scenes }: Script, index: number): number[] {
 }
 
 export function layOut(script: Script, index: number, replay: Replay): Chapter {
-  const places = chapterOf(script, index);
-  const own = place(script, places, replay);
-  const missed = places.slice(own.length);
+  const sceneIndexes = chapterOf(script, index);
+  const own = place(script, sceneIndexes, replay);
+  const missed = sceneIndexes.slice(own.length);
   const turn = own.at(-1)?.turn;
   const waits = turn?.doneBy === null;
   const isOffScript = waits ? turn.isWrong : missed.length > 0;
   const ofActions = asides(replay, own, missed.length > 0);
   const generated = [...ofActions, ...(isOffScript ? consequences(script, replay, own, ofActions) : [])];
-  const told = [...own, ...generated.map((aside) => ({ ...aside, index: null }))].sort((a, b) => a.at - b.at);
-  const { until } = script.scenes[places.at(waits ? own.length - 1 : -1) ?? 0] ?? {};
+  const narrated = [...own, ...generated.map((aside) => ({ ...aside, index: null }))].sort((a, b) => a.at - b.at);
+  const { until } = script.scenes[sceneIndexes.at(waits ? own.length - 1 : -1) ?? 0] ?? {};
   const isAsking = waits && !isOffScript;
   const planned = until === undefined ? (isAsking ? replay.endsAt : 0) : until * SECOND;
   const tail = isAsking ? 1 : tailOf(script);
   const outcomes = own.flatMap((scene) => [scene.trueAt ?? 0, scene.turn?.doneAt ?? 0]);
-  const to = Math.round(Math.min(replay.endsAt, Math.max(planned, (told.at(-1)?.at ?? 0) + tail, ...outcomes)));
+  const to = Math.round(Math.min(replay.endsAt, Math.max(planned, (narrated.at(-1)?.at ?? 0) + tail, ...outcomes)));
   const all = [
-    ...opening(script, places[0] ?? 0, replay, told[0]?.at ?? to),
-    ...told.flatMap((scene, i) => whileTrue(scene, told[i + 1]?.at ?? to + 1, replay)),
+    ...opening(script, sceneIndexes[0] ?? 0, replay, narrated[0]?.at ?? to),
+    ...narrated.flatMap((scene, i) => whileTrue(scene, narrated[i + 1]?.at ?? to + 1, replay)),
   ];
   return {
     from: all[0]?.at ?? 0,
     to,
-    first: places[0] ?? 0,
-    ...headingsOf(script, places[0] ?? 0, replay, to),
+    first: sceneIndexes[0] ?? 0,
+    ...headingsOf(script, sceneIndexes[0] ?? 0, replay, to),
     scenes: all.map((scene, i) => shown(scene, all[i + 1]?.at ?? to, replay)),
     slowed: all.flatMap((scene) => slowedIn(scene, replay)),
     missed,
@@ -100,10 +100,10 @@ export function openTurn({ scenes }: Chapter): (ShownScene & { readonly turn: Ju
 const tailOf = ({ speed }: Script): Micros => TAIL_SECONDS * speed * SECOND;
 
 /** Assigns start times to the scripted scenes, stopping at the first whose claims fail or whose turn is unsolved. */
-function place(script: Script, places: readonly number[], replay: Replay): Placed[] {
+function place(script: Script, sceneIndexes: readonly number[], replay: Replay): Placed[] {
   const placed: Placed[] = [];
   let from = 0;
-  for (const index of places) {
+  for (const index of sceneIndexes) {
     const { turn, when, until, ...scene } = script.scenes[index] as Scene;
     const { says } = scene;
     const due = instantOf(when, replay, from);
@@ -118,9 +118,9 @@ function place(script: Script, places: readonly number[], replay: Replay): Place
         violatedAt(says, replay, { from: at - 1, to: at }) === null,
     );
     const at = Math.min(due, (early?.at ?? due + 1) - 1);
-    const next = places.includes(index + 1) ? script.scenes[index + 1] : undefined;
+    const next = sceneIndexes.includes(index + 1) ? script.scenes[index + 1] : undefined;
     const nextAt = next === undefined ? null : instantOf(next.when, replay, at);
-    const actedAt = replay.own.find((deed) => deed.at > at)?.at ?? Number.POSITIVE_INFINITY;
+    const actedAt = replay.own.find((action) => action.at > at)?.at ?? Number.POSITIVE_INFINITY;
     // A user action may delay what the scene announces, and its aside ends the scene's invariants.
     const trueAt = witnessedAt(says, replay, {
       from: at,
@@ -143,7 +143,7 @@ function place(script: Script, places: readonly number[], replay: Replay): Place
 }
 
 /** Decides whether the user solved a turn. An action taken before the turn counts too, if it leads to the outcome. */
-function judge(turn: Turn, replay: Replay, from: Micros): JudgedTurn {
+function judge(turn: UserTurn, replay: Replay, from: Micros): JudgedTurn {
   const since = Math.max(from, replay.own[0]?.at ?? replay.endsAt + 1);
   const doneAt = since > replay.endsAt ? null : firstAt(turn.goal ?? turn.until, replay, since);
   if (doneAt === null) return { ...turn, doneAt, doneBy: null, isWrong: replay.own.some(({ at }) => at > from) };
@@ -154,20 +154,20 @@ function judge(turn: Turn, replay: Replay, from: Micros): JudgedTurn {
 /** The asides for user actions. Actions that solve a turn are skipped where the script has scenes for the result. */
 function asides(replay: Replay, own: readonly Placed[], isOffPath: boolean): Aside[] {
   const answered = own.slice(0, -1).flatMap(({ at, turn }) => (turn?.doneBy && turn.doneBy.at > at ? turn.doneBy : []));
-  const toldUntil = isOffPath ? 0 : (own.at(-1)?.at ?? 0);
-  return replay.own.flatMap((deed, i) => {
-    if (answered.includes(deed)) return [];
-    const isTold = answered.some(({ at }) => at < deed.at) && deed.at < toldUntil;
-    return asidesOf(deed, replay, isTold ? deed.at : (replay.own[i + 1]?.at ?? replay.endsAt));
+  const scriptedUntil = isOffPath ? 0 : (own.at(-1)?.at ?? 0);
+  return replay.own.flatMap((action, i) => {
+    if (answered.includes(action)) return [];
+    const isScripted = answered.some(({ at }) => at < action.at) && action.at < scriptedUntil;
+    return asidesOf(action, replay, isScripted ? action.at : (replay.own[i + 1]?.at ?? replay.endsAt));
   });
 }
 
 /** The asides for the consequences of each user action, after the last scripted scene that still applies. */
-function consequences(script: Script, replay: Replay, own: readonly Placed[], told: readonly Aside[]): Aside[] {
+function consequences(script: Script, replay: Replay, own: readonly Placed[], narrated: readonly Aside[]): Aside[] {
   const last = own.at(-1);
   const isWrong = last?.turn?.isWrong === true;
   // If only followers were disturbed, the lock's later history would pass for a consequence of that.
-  const withLock = !isWrong || !replay.own.every((deed) => isAtFollower(deed, replay));
+  const withLock = !isWrong || !replay.own.every((action) => isAtFollower(action, replay));
   const events = replay.own.flatMap(({ at }, i) => {
     const from = Math.max(at, last?.trueAt ?? last?.at ?? 0);
     return consequencesIn(replay, { from, to: replay.own[i + 1]?.at ?? replay.endsAt }, withLock);
@@ -175,7 +175,7 @@ function consequences(script: Script, replay: Replay, own: readonly Placed[], to
   const actedAt = replay.own.at(-1)?.at ?? 0;
   if (!isWrong || !hasSingleLock(replay) || events.some(({ at }) => at > actedAt)) return events;
   // A wrong answer that changes nothing ends with the lock's status, if the servers are available.
-  const at = Math.round(Math.max(...told.map((aside) => aside.at)) + tailOf(script));
+  const at = Math.round(Math.max(...narrated.map((aside) => aside.at)) + tailOf(script));
   return at < replay.endsAt && isServing(replay, at) ? [...events, lockStatus(replay, at)] : events;
 }
 
@@ -205,13 +205,13 @@ function shown(
   replay: Replay,
 ): ShownScene {
   const leader = heardLeader(replay, at);
-  const figures: Readonly<Record<string, string | number | undefined>> = {
+  const placeholders: Readonly<Record<string, string | number | undefined>> = {
     leader: leader?.id,
     term: leader?.term,
     asker: serversAt(replay, at).find(asks)?.id,
   };
   const fill = (text: string): string =>
-    text.replaceAll(/\{(\w+)\}/g, (_, name: string) => String(figures[name] ?? "…"));
+    text.replaceAll(/\{(\w+)\}/g, (_, name: string) => String(placeholders[name] ?? "…"));
   const both = ([en, zh]: Localized): Localized => [fill(en), fill(zh)];
   const stillAt = still === undefined ? null : instantOf(still, replay, at);
   return {
@@ -238,6 +238,6 @@ function slowedIn({ at, pace = [] }: Placed, replay: Replay): Chapter["slowed"] 
   });
 }
 
-function instantOf(moment: Moment, replay: Replay, from: Micros): Micros | null {
+function instantOf(moment: SceneTime, replay: Replay, from: Micros): Micros | null {
   return typeof moment === "number" ? Math.max(from, Math.round(moment * SECOND)) : firstAt(moment, replay, from);
 }

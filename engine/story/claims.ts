@@ -3,7 +3,7 @@
  * (always, eventually, never) over the scene's time span.
  */
 import type { Micros } from "../base/units.ts";
-import { eventually, Monitor, type Temporal } from "../verify/temporal.ts";
+import { eventually, TemporalMonitor, type Temporal } from "../verify/temporal.ts";
 import { type Fact, instantsOf, isSo } from "./facts.ts";
 import type { Replay, Span } from "./replay.ts";
 
@@ -32,8 +32,8 @@ export function violatedAt(claims: readonly Claim[], replay: Replay, span: Span)
   return times.length === 0 ? null : Math.min(...times);
 }
 
-function monitor({ is, predicate }: Temporal<Fact>, replay: Replay, { from, to }: Span): Monitor {
-  const result = new Monitor(is);
+function monitor({ is, predicate }: Temporal<Fact>, replay: Replay, { from, to }: Span): TemporalMonitor {
+  const result = new TemporalMonitor(is);
   for (const at of [from, ...changesOf(replay).filter((one) => from < one && one < to)]) {
     result.observe(at, isSo(predicate, replay, at));
     if (result.decidedAt !== null) break;

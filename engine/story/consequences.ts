@@ -7,7 +7,7 @@ import { clientName } from "../labs/names.ts";
 import { always, never } from "./claims.ts";
 import { all, holderAt, programInstants, storeAt } from "./facts.ts";
 import { type Replay, type Span, spansOf, valueAt } from "./replay.ts";
-import { type Aside, hasSingleLock, lockStatus, prizeWords } from "./status.ts";
+import { type Aside, hasSingleLock, lockStatus, goalLabel } from "./status.ts";
 
 /** The limit per user action. Later events are part of the run's ordinary course. */
 const EVENTS_MAX = 4;
@@ -37,7 +37,7 @@ function handovers(replay: Replay): Aside[] {
 
 /** A holder gives up by itself, for example at its own deadline, while the servers still list it. */
 function withdrawals(replay: Replay): Aside[] {
-  const [prize, prizeZh] = prizeWords(replay);
+  const [subject, subjectZh] = goalLabel(replay);
   return replay.programs.flatMap(({ id: who, samples }) =>
     spansOf(samples, replay.endsAt, ({ believes }) => believes)
       .filter(({ to }) => {
@@ -49,8 +49,8 @@ function withdrawals(replay: Replay): Aside[] {
           at,
           title: [`${clientName(who)} stops by itself.`, `${clientName(who)} 自己停了下来。`],
           words: [
-            `It no longer claims ${prize}, although the servers still list it as the holder.`,
-            `它不再认为${prizeZh}在自己手里，尽管服务器上记的持有者还是它。`,
+            `It no longer claims ${subject}, although the servers still list it as the holder.`,
+            `它不再认为${subjectZh}在自己手里，尽管服务器上记的持有者还是它。`,
           ],
           says: [never({ is: "believes", who }), always({ is: "holds", who })],
           show: "lock",
@@ -148,7 +148,8 @@ function commandResults(replay: Replay): Aside[] {
       return [{ ...result, title: ["etcdctl reports an error.", "etcdctl 报错了。"], words }];
     }
     const typed = lines[i - 1];
-    const wasInterrupted = typed?.stream === "typed" && replay.own.some((deed) => typed.at <= deed.at && deed.at < at);
+    const wasInterrupted =
+      typed?.stream === "typed" && replay.own.some((action) => typed.at <= action.at && action.at < at);
     if (stream !== "stdout" || !wasInterrupted) return [];
     return [
       {

@@ -16,12 +16,12 @@ export interface Excerpt extends Span {
   readonly origin: Micros;
 }
 
-const LOOKS_MAX = 5_000;
+const SAMPLES_MAX = 5_000;
 
 /** The sampling interval, a power of ten. Times in the replay are rounded up to a multiple of it. */
-export function grainOf({ from, to }: Span): Micros {
+export function sampleIntervalOf({ from, to }: Span): Micros {
   let grain = 1;
-  while (grain * LOOKS_MAX < to - from) grain *= 10;
+  while (grain * SAMPLES_MAX < to - from) grain *= 10;
   return grain;
 }
 
@@ -37,11 +37,11 @@ export function replayOf(
     state.add(event);
     recorder.add(event, state);
   };
-  const grain = grainOf({ from, to });
+  const grain = sampleIntervalOf({ from, to });
   for (let at = from; ; ) {
     while (live.replayOne(commands, { n: NO_LIMIT, at: origin + at, commands: NO_LIMIT }));
     live.fold.settle(origin + at, live.world.n, live.checks.violation);
-    recorder.look(live.fold.keyframe(), state);
+    recorder.sample(live.fold.keyframe(), state);
     if (at >= to) return { ...recorder.replay(), endsAt: to, own: [], leftOut: [] };
     const next = Math.min(live.world.nextAt, commands[live.done]?.at ?? NO_LIMIT) - origin;
     at = Math.min(to, Math.ceil(Math.max(next, at + 1) / grain) * grain);

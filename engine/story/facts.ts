@@ -6,10 +6,10 @@ import type { Micros } from "../base/units.ts";
 import { isDown } from "../sim/cell.ts";
 import type { ProcessId } from "../sim/command.ts";
 import type { Liveness } from "../trace/liveness.ts";
-import type { Judges } from "./facts/judges.ts";
-import { PROGRAM_JUDGES, type ProgramFact, programInstants, programsAt } from "./facts/programs.ts";
-import { SERVER_JUDGES, type ServerFact, serverInstants, serversAt } from "./facts/servers.ts";
-import { STORE_JUDGES, type StoreFact, storeInstants } from "./facts/store.ts";
+import type { Evaluators } from "./facts/judges.ts";
+import { PROGRAM_EVALUATORS, type ProgramFact, programInstants, programsAt } from "./facts/programs.ts";
+import { SERVER_EVALUATORS, type ServerFact, serverInstants, serversAt } from "./facts/servers.ts";
+import { STORE_EVALUATORS, type StoreFact, storeInstants } from "./facts/store.ts";
 import type { Replay } from "./replay.ts";
 
 export * from "./facts/programs.ts";
@@ -27,14 +27,14 @@ export type Fact =
   | { readonly is: "not"; readonly fact: Fact }
   | { readonly is: "all" | "any"; readonly facts: readonly Fact[] };
 
-const JUDGES: Judges<Fact> = {
-  ...PROGRAM_JUDGES,
-  ...SERVER_JUDGES,
-  ...STORE_JUDGES,
+const EVALUATORS: Evaluators<Fact> = {
+  ...PROGRAM_EVALUATORS,
+  ...SERVER_EVALUATORS,
+  ...STORE_EVALUATORS,
   runs: ({ who }, replay, at) => livenessOf(who, replay, at) === "running",
   frozen: ({ who }, replay, at) => livenessOf(who, replay, at) === "paused",
   down: ({ who }, replay, at) => isDown(livenessOf(who, replay, at) ?? "running"),
-  acted: (_, { own }, at) => own.some((deed) => deed.at <= at),
+  acted: (_, { own }, at) => own.some((action) => action.at <= at),
   not: ({ fact }, replay, at) => !isSo(fact, replay, at),
   all: ({ facts }, replay, at) => facts.every((one) => isSo(one, replay, at)),
   any: ({ facts }, replay, at) => facts.some((one) => isSo(one, replay, at)),
@@ -46,7 +46,7 @@ export const all = (...facts: readonly Fact[]): Fact => ({ is: "all", facts });
 export const any = (...facts: readonly Fact[]): Fact => ({ is: "any", facts });
 
 export function isSo(fact: Fact, replay: Replay, at: Micros): boolean {
-  return (JUDGES[fact.is] as typeof isSo)(fact, replay, at);
+  return (EVALUATORS[fact.is] as typeof isSo)(fact, replay, at);
 }
 
 /** The first time at or after `from` at which the fact holds, or null. */

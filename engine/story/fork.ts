@@ -11,7 +11,7 @@ import { NO_LIMIT } from "../scenario/position.ts";
 import type { RecordedStory } from "../scenario/stories/story.ts";
 import type { ProcessId } from "../sim/command.ts";
 import type { TraceEvent } from "../sim/events.ts";
-import { replayOf, grainOf } from "./excerpt.ts";
+import { replayOf, sampleIntervalOf } from "./excerpt.ts";
 import type { Replay, Span } from "./replay.ts";
 
 /** Times are in display time. */
@@ -37,7 +37,7 @@ export const FORK_EVENTS_MAX = 200_000;
 interface Message {
   readonly at: Micros;
   readonly from: ProcessId;
-  readonly whole: string;
+  readonly key: string;
 }
 
 /** @param until in simulation time, like `origin` */
@@ -48,33 +48,35 @@ export function forkOf(
   until: Micros,
   eventsMax = FORK_EVENTS_MAX,
 ): Fork {
-  const parting = divergenceOf(runs[0].commands, runs[1].commands) ?? { n: 0, at: 0 };
-  const forksAt = Math.min(parting.at, until);
+  const divergence = divergenceOf(runs[0].commands, runs[1].commands) ?? { n: 0, at: 0 };
+  const forksAt = Math.min(divergence.at, until);
   // Include history of at most twice the branches' length, and of at most about `eventsMax` events.
-  const lead = Math.min(2 * (until - forksAt), (forksAt * eventsMax) / (parting.n + 1));
+  const lead = Math.min(2 * (until - forksAt), (forksAt * eventsMax) / (divergence.n + 1));
   const start = Math.min(until - 1, Math.max(origin, Math.floor(forksAt - lead)));
-  const heard = both(runs, (run) => listen(registry, run, { from: start, to: until }, parting.n + eventsMax));
-  const end = Math.max(start + 1, Math.min(...heard.map(({ to }) => to)));
-  const sent = both(heard, ({ messages }) => messages.filter(({ at }) => at <= end));
-  const alone = [lacking(sent[0], sent[1]), lacking(sent[1], sent[0])] as const;
-  const first = Math.min(...alone.map(([message]) => message?.at ?? NO_LIMIT));
+  const captured = both(runs, (run) =>
+    captureMessages(registry, run, { from: start, to: until }, divergence.n + eventsMax),
+  );
+  const end = Math.max(start + 1, Math.min(...captured.map(({ to }) => to)));
+  const sent = both(captured, ({ messages }) => messages.filter(({ at }) => at <= end));
+  const unmatched = [difference(sent[0], sent[1]), difference(sent[1], sent[0])] as const;
+  const first = Math.min(...unmatched.map(([message]) => message?.at ?? NO_LIMIT));
   const span = { from: start - origin, to: end - origin };
   return {
     ...span,
     replays: both(runs, (run) => replayOf(registry, run, { ...span, origin })),
-    grain: grainOf(span),
+    grain: sampleIntervalOf(span),
     isCut: end < until,
     partsAt: first === NO_LIMIT ? null : first - origin,
     messages: both(sent, ({ length }) => length),
-    same: sent[0].length - alone[0].length,
-    differing: [...new Set(alone.flat().map(({ from }) => from))].toSorted(),
-    broken: both(heard, ({ broken }) =>
+    same: sent[0].length - unmatched[0].length,
+    differing: [...new Set(unmatched.flat().map(({ from }) => from))].toSorted(),
+    broken: both(captured, ({ broken }) =>
       broken && broken.at <= end ? { rule: broken.rule, at: broken.at - origin } : null,
     ),
   };
 }
 
-function listen(registry: SystemRegistry, { spec, commands }: RecordedStory, { from, to }: Span, n: number) {
+function captureMessages(registry: SystemRegistry, { spec, commands }: RecordedStory, { from, to }: Span, n: number) {
   const live = new Live(spec, null, registry);
   const messages: Message[] = [];
   live.listener = ({ at, process, event }: TraceEvent) => {
@@ -82,7 +84,7 @@ function listen(registry: SystemRegistry, { spec, commands }: RecordedStory, { f
     messages.push({
       at,
       from: process,
-      whole: JSON.stringify([at, process, event.to, event.body, event.segment], plain),
+      key: JSON.stringify([at, process, event.to, event.body, event.segment], plain),
     });
   };
   while (live.replayOne(commands, { n, at: to, commands: NO_LIMIT }));
@@ -92,12 +94,12 @@ function listen(registry: SystemRegistry, { spec, commands }: RecordedStory, { f
 const plain = (_: string, value: unknown): unknown => (typeof value === "bigint" ? String(value) : value);
 
 /** Multiset difference: the messages of `some` that are not in `others`. */
-function lacking(some: readonly Message[], others: readonly Message[]): Message[] {
+function difference(some: readonly Message[], others: readonly Message[]): Message[] {
   const left = new Map<string, number>();
-  for (const { whole } of others) left.set(whole, (left.get(whole) ?? 0) + 1);
-  return some.filter(({ whole }) => {
-    const count = left.get(whole) ?? 0;
-    left.set(whole, count - 1);
+  for (const { key } of others) left.set(key, (left.get(key) ?? 0) + 1);
+  return some.filter(({ key }) => {
+    const count = left.get(key) ?? 0;
+    left.set(key, count - 1);
     return count <= 0;
   });
 }

@@ -1,6 +1,6 @@
 /** The lock-lab part of a replay. It has the same shape for every backing system. */
 import type { Micros } from "../base/units.ts";
-import type { Prize } from "../labs/lock.ts";
+import type { LabGoal } from "../labs/lock.ts";
 import type { ProcessId } from "../sim/command.ts";
 import type { LabClientView, ServerView, SessionView, VersionedRow } from "../trace/lab-view.ts";
 import type { Track } from "./track.ts";
@@ -12,7 +12,7 @@ import type { Track } from "./track.ts";
 export const CARDS_MAX = 4;
 
 export interface LabReplay {
-  readonly prize: Prize;
+  readonly prize: LabGoal;
   /** The display name of the backing system. */
   readonly system: string;
   /** The servers of a system without leader election. Empty for Raft-based systems. */
@@ -51,11 +51,11 @@ export interface ProgramReplay {
   readonly knows: Track<Readonly<Record<string, string>>>;
   /** The times at which a server notified the client of a change. */
   readonly woken: readonly Micros[];
-  readonly wire: readonly Signal[];
+  readonly wire: readonly ClientServerMessage[];
 }
 
 /** A message between a program and a server. */
-export interface Signal {
+export interface ClientServerMessage {
   readonly at: Micros;
   readonly takes: Micros;
   /** The first word of a request, or null for a response. */

@@ -19,7 +19,7 @@ export interface UserAction {
 }
 
 /** Times are in simulation time, not relative to the story's start. */
-export interface Performance {
+export interface PlotResult {
   readonly commands: readonly Recorded[];
   readonly own: readonly UserAction[];
   readonly refused: Refusal | null;
@@ -28,7 +28,7 @@ export interface Performance {
 }
 
 /** Observes a run while it is simulated. */
-export interface Recorder {
+export interface RunObserver {
   readonly listener: Observers["listener"];
   /**
    * Called after the last event and command of each instant, from the story's start on.
@@ -46,8 +46,8 @@ export function perform(
   registry: SystemRegistry,
   plot: Plot,
   own: readonly UserAction[],
-  recorder?: Recorder,
-): Performance {
+  recorder?: RunObserver,
+): PlotResult {
   const { spec, startsAt, steps, endsAt } = plot;
   const end = Math.max(inMicros(endsAt), ...own.map(({ at, command }) => at - startsAt + aftermathOf(command, spec)));
   const actions = own.map(({ at, command }) => commandsAt(at - startsAt, command));

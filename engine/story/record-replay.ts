@@ -15,12 +15,12 @@ import type { Plot } from "./story.ts";
 
 const ALL = Number.POSITIVE_INFINITY;
 
-export function recordReplay(registry: SystemRegistry, plot: Plot, deeds: readonly RecordedAction[] = []): Replay {
+export function recordReplay(registry: SystemRegistry, plot: Plot, actions: readonly RecordedAction[] = []): Replay {
   const { config, engine } = plot.spec;
   const fold = new Fold(config, registry.parts(config, null, engine));
   const checks = new Checks(null, registry.machineCheck);
   const recorder = new ReplayRecorder(plot.startsAt);
-  const { own, refused, leftOut, endsAt } = perform(registry, plot, shifted(deeds, plot.startsAt), {
+  const { own, refused, leftOut, endsAt } = perform(registry, plot, shifted(actions, plot.startsAt), {
     listener(event, state) {
       fold.add(event);
       checks.add(event);
@@ -28,10 +28,10 @@ export function recordReplay(registry: SystemRegistry, plot: Plot, deeds: readon
     },
     afterInstant(at, { world, state }) {
       fold.settle(at, world.n, checks.violation);
-      const picture = fold.keyframe();
-      recorder.look(picture, state);
+      const frame = fold.keyframe();
+      recorder.sample(frame, state);
       // A key in Redis expires without an event.
-      const { queue = [] } = (picture.parts?.lab?.fields ?? {}) as Partial<LabView>;
+      const { queue = [] } = (frame.parts?.lab?.fields ?? {}) as Partial<LabView>;
       return Math.min(...queue.flatMap(({ expiresAt }) => (expiresAt !== null && expiresAt > at ? expiresAt : [])));
     },
   });
@@ -49,8 +49,8 @@ export function recordReplay(registry: SystemRegistry, plot: Plot, deeds: readon
 }
 
 /** The data for a link to one moment of the replay. */
-export function momentOf(registry: SystemRegistry, plot: Plot, deeds: readonly RecordedAction[], shown: Micros) {
-  const { commands } = perform(registry, plot, shifted(deeds, plot.startsAt));
+export function momentOf(registry: SystemRegistry, plot: Plot, actions: readonly RecordedAction[], shown: Micros) {
+  const { commands } = perform(registry, plot, shifted(actions, plot.startsAt));
   const at = plot.startsAt + shown;
   const live = new Live(plot.spec, null, registry);
   while (live.replayOne(commands, { n: ALL, at, commands: ALL }));

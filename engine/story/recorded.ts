@@ -3,8 +3,8 @@
  * would be vacuous.
  */
 import { type Fact, hasFile } from "./facts.ts";
-import { PROGRAM_JUDGES } from "./facts/programs.ts";
-import { STORE_JUDGES } from "./facts/store.ts";
+import { PROGRAM_EVALUATORS } from "./facts/programs.ts";
+import { STORE_EVALUATORS } from "./facts/store.ts";
 import type { Replay } from "./replay.ts";
 import { CARDS_MAX } from "./lab-replay.ts";
 
@@ -35,8 +35,8 @@ function isRecorded(fact: Fact, replay: Replay): boolean {
   if (NEED_A_FILE.has(fact.is)) return hasFile(replay);
   if (fact.is === "sent") return isOnStage(fact, replay);
   if (fact.is === "call") return calls !== undefined;
-  if (fact.is in STORE_JUDGES) return store !== undefined;
-  return fact.is === "unreachable" || !(fact.is in PROGRAM_JUDGES) || lab !== undefined;
+  if (fact.is in STORE_EVALUATORS) return store !== undefined;
+  return fact.is === "unreachable" || !(fact.is in PROGRAM_EVALUATORS) || lab !== undefined;
 }
 
 /** A replay has no heartbeat replies. In a lab, its only client messages are those to or from the file. */

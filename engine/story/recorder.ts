@@ -9,14 +9,14 @@ import type { MessageId, ProcessId } from "../sim/command.ts";
 import type { TraceEvent } from "../sim/events.ts";
 import type { LabView } from "../trace/lab-view.ts";
 import type { Delta, Flight, LogCell, MemberView } from "../trace/view.ts";
-import type { RaftLog } from "../verify/raft-log.ts";
+import type { TracedLog } from "../verify/raft-log.ts";
 import type { State } from "../verify/state.ts";
 import { CallsRecorder } from "./recorders/calls.ts";
 import { isCrowded } from "./recorders/program-sample.ts";
 import { ProgramsRecorder } from "./recorders/programs.ts";
-import { keep, type TrackWriter } from "./recorders/track-writer.ts";
+import { appendIfChanged, type TrackWriter } from "./recorders/track-writer.ts";
 import { StoreRecorder } from "./recorders/store.ts";
-import type { ClusterState, Replay, ServerSample, ReplayMessage } from "./replay.ts";
+import type { ClusterSample, Replay, ServerSample, ReplayMessage } from "./replay.ts";
 
 interface ServerTracks {
   readonly id: ProcessId;
@@ -31,8 +31,8 @@ export class ReplayRecorder {
   readonly #programs: ProgramsRecorder;
   readonly #calls = new CallsRecorder();
   readonly #store = new StoreRecorder();
-  readonly #trips = new Map<MessageId, ReplayMessage>();
-  readonly #cluster: TrackWriter<ClusterState> = [];
+  readonly #messages = new Map<MessageId, ReplayMessage>();
+  readonly #cluster: TrackWriter<ClusterSample> = [];
   readonly #cuts: TrackWriter<readonly string[]> = [];
   readonly #refusals: Replay["refusals"][number][] = [];
   readonly #logVersions = new Map<ProcessId, number>();
@@ -55,19 +55,19 @@ export class ReplayRecorder {
     this.#store.add(traced, at, state);
   }
 
-  look(picture: Delta, { leader, hasQuorum, logs }: State): void {
-    const { members = [], flights = [], notes = [], cuts = [] } = picture;
-    const lab = picture.parts?.lab?.fields as LabView | undefined;
-    this.#now = picture.at - this.#startsAt;
+  sample(frame: Delta, { leader, hasQuorum, logs }: State): void {
+    const { members = [], flights = [], notes = [], cuts = [] } = frame;
+    const lab = frame.parts?.lab?.fields as LabView | undefined;
+    this.#now = frame.at - this.#startsAt;
     for (const member of members) this.#server(member, isCrowded(lab) ? undefined : logs.get(member.id));
-    for (const flight of flights) if (this.#isShown(flight, lab)) this.#trip(flight);
+    for (const flight of flights) if (this.#isShown(flight, lab)) this.#message(flight);
     for (const { what, at, process: by, figures } of notes)
-      if (at === picture.at && what === "vote-refused" && by !== null)
+      if (at === frame.at && what === "vote-refused" && by !== null)
         this.#refusals.push({ at: this.#now, by, rule: String(figures["rule"]) });
-    keep(this.#cluster, this.#now, { leader, hasQuorum });
-    keep(this.#cuts, this.#now, cuts);
-    this.#programs.look(picture, logs);
-    if (lab === undefined) this.#store.look(picture, this.#now);
+    appendIfChanged(this.#cluster, this.#now, { leader, hasQuorum });
+    appendIfChanged(this.#cuts, this.#now, cuts);
+    this.#programs.sample(frame, logs);
+    if (lab === undefined) this.#store.sample(frame, this.#now);
   }
 
   replay(): Omit<Replay, "endsAt" | "own" | "leftOut"> {
@@ -76,27 +76,28 @@ export class ReplayRecorder {
       ...this.#programs.replay(),
       ...this.#calls.replay(this.#now),
       ...this.#store.replay(),
-      trips: [...this.#trips.values()],
+      trips: [...this.#messages.values()],
       cluster: this.#cluster,
       cuts: this.#cuts,
       refusals: this.#refusals,
     };
   }
 
-  #server({ id, liveness, role, term, ballots, commit, value, timer }: MemberView, log: RaftLog | undefined): void {
+  #server({ id, liveness, role, term, ballots, commit, value, timer }: MemberView, log: TracedLog | undefined): void {
     const tracks = this.#servers.get(id) ?? { id, samples: [], log: [], timer: [] };
     this.#servers.set(id, tracks);
     const votes = Object.values(ballots ?? {}).filter((ballot) => ballot === "granted").length;
-    keep(tracks.samples, this.#now, { liveness, role, term, votes, commit, value });
+    appendIfChanged(tracks.samples, this.#now, { liveness, role, term, votes, commit, value });
     const version = log?.version ?? 0;
-    if (version !== this.#logVersions.get(id)) keep(tracks.log, this.#now, log === undefined ? [] : this.#cellsOf(log));
+    if (version !== this.#logVersions.get(id))
+      appendIfChanged(tracks.log, this.#now, log === undefined ? [] : this.#cellsOf(log));
     this.#logVersions.set(id, version);
-    if (timer?.kind !== "election" || liveness !== "running") return keep(tracks.timer, this.#now, null);
+    if (timer?.kind !== "election" || liveness !== "running") return appendIfChanged(tracks.timer, this.#now, null);
     const setAt = timer.setAt - this.#startsAt;
     if (setAt > (tracks.timer.at(-1)?.[0] ?? setAt - 1)) tracks.timer.push([setAt, timer.firesAt - timer.setAt]);
   }
 
-  #cellsOf(log: RaftLog): LogCell[] {
+  #cellsOf(log: TracedLog): LogCell[] {
     const cells = log.entries().map((entry) => {
       const cell = this.#cells.get(entry) ?? cellOf(entry);
       this.#cells.set(entry, cell);
@@ -112,7 +113,7 @@ export class ReplayRecorder {
     return kind !== "heartbeat-ok" && this.#servers.has(from) && this.#servers.has(to);
   }
 
-  #trip({ id, kind, from, to, sentAt, arrivesAt, lost, entryCount, figures }: Flight): void {
+  #message({ id, kind, from, to, sentAt, arrivesAt, lost, entryCount, figures }: Flight): void {
     if (arrivesAt === null) return;
     const first = Number(figures["prevIndex"]);
     const log = kind === "append" ? this.#servers.get(from)?.log.at(-1)?.[1] : undefined;
@@ -121,14 +122,18 @@ export class ReplayRecorder {
         ?.slice(first, first + entryCount)
         .map(({ label }) => label || "·")
         .join(" ") ?? "";
-    const trip = this.#trips.get(id) ?? {
+    const message = this.#messages.get(id) ?? {
       kind,
       from,
       to,
       at: sentAt - this.#startsAt,
       ...(carries !== "" && { carries }),
     };
-    this.#trips.set(id, { ...trip, takes: arrivesAt - this.#startsAt - trip.at, ...(lost !== null && { lost: true }) });
+    this.#messages.set(id, {
+      ...message,
+      takes: arrivesAt - this.#startsAt - message.at,
+      ...(lost !== null && { lost: true }),
+    });
   }
 }
 

@@ -50,7 +50,7 @@ export interface ReplayMessage {
 }
 
 /** A log entry that changed the lock queue. */
-export interface LineEntry {
+export interface QueueChange {
   readonly at: Micros;
   readonly index: number;
   readonly term: number;
@@ -74,7 +74,7 @@ export interface RecordedAction {
 }
 
 /** Copied from the simulation state, so that stories and scenarios share one definition of both. */
-export type ClusterState = Pick<State, "leader" | "hasQuorum">;
+export type ClusterSample = Pick<State, "leader" | "hasQuorum">;
 
 export interface Replay {
   readonly endsAt: Micros;
@@ -82,12 +82,12 @@ export interface Replay {
   readonly programs: readonly ProgramReplay[];
   /** In order of sending. */
   readonly trips: readonly ReplayMessage[];
-  readonly cluster: Track<ClusterState>;
+  readonly cluster: Track<ClusterSample>;
   /** The directed links that are cut, as `linkKey` strings. */
   readonly cuts: Track<readonly string[]>;
   readonly fenced: Track<boolean>;
   readonly writes: readonly ResourceWrite[];
-  readonly line: readonly LineEntry[];
+  readonly line: readonly QueueChange[];
   readonly refusals: readonly { readonly at: Micros; readonly by: ProcessId; readonly rule: string }[];
   readonly calls?: readonly Call[];
   readonly lab?: LabReplay;

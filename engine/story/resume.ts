@@ -13,13 +13,13 @@ import { Simulation } from "../verify/simulation.ts";
 import { faultsOf } from "../verify/story-steps.ts";
 import type { Plot } from "./story.ts";
 
-export interface Sequel {
+export interface RemainingSteps {
   readonly commands: readonly Recorded[];
   readonly leftOut: readonly SkippedFault[];
 }
 
 /** @param past the commands so far, including the user's latest action */
-export function resume(registry: SystemRegistry, plot: Plot, past: readonly Recorded[]): Sequel {
+export function resume(registry: SystemRegistry, plot: Plot, past: readonly Recorded[]): RemainingSteps {
   const now = past.at(-1)?.at ?? 0;
   const end = lastDue(plot);
   if (now > plot.startsAt + end) return { commands: [], leftOut: [] };
@@ -32,7 +32,7 @@ export function resume(registry: SystemRegistry, plot: Plot, past: readonly Reco
 /** The latest time at which a step can fire. The user waits for this simulation, so it runs no further. */
 function lastDue({ steps, endsAt }: Plot): Micros {
   return inMicros(
-    Math.max(0, ...steps.map(({ when, deed }) => ("at" in when && !("message" in deed) ? when.at : endsAt))),
+    Math.max(0, ...steps.map(({ when, deed: action }) => ("at" in when && !("message" in action) ? when.at : endsAt))),
   );
 }
 

@@ -43,22 +43,22 @@ export function isServing(replay: Replay, at: Micros): boolean {
 /** A crowded lab hands its lock over too often to narrate. */
 export const hasSingleLock = (replay: Replay): boolean => hasFile(replay) && replay.programs.length <= CARDS_MAX;
 
-export const prizeWords = ({ lab }: Replay): Localized =>
+export const goalLabel = ({ lab }: Replay): Localized =>
   lab?.prize === "lead" ? ["the job", "任务"] : ["the lock", "锁"];
 
-/** @param asNews whether a leader or primary that is new at this instant is described as taking over */
-export function serverStatus(replay: Replay, at: Micros, asNews = true): Aside {
+/** @param announceChange whether a leader or primary that is new at this instant is described as taking over */
+export function serverStatus(replay: Replay, at: Micros, announceChange = true): Aside {
   return hostsAt(replay, at).length > 0
-    ? { at, show: "lock", ...hostStatus(replay, at, asNews) }
-    : { at, show: "servers", ...raftStatus(replay, at, asNews) };
+    ? { at, show: "lock", ...hostStatus(replay, at, announceChange) }
+    : { at, show: "servers", ...raftStatus(replay, at, announceChange) };
 }
 
-function raftStatus(replay: Replay, at: Micros, asNews: boolean): Text {
+function raftStatus(replay: Replay, at: Micros, announceChange: boolean): Text {
   const leader = heardLeader(replay, at);
   const [needs, total] = [majorityOf(replay), replay.servers.length];
   if (leader !== null) {
     const { id, term } = leader;
-    if (asNews && isSo({ is: "asks", who: id }, replay, at - 1)) return elected(leader, replay, at);
+    if (announceChange && isSo({ is: "asks", who: id }, replay, at - 1)) return elected(leader, replay, at);
     const count = hearersOf(leader, replay, at).length;
     return {
       title: [`Term ${term} has a leader.`, `任期 ${term} 有领导者。`],
@@ -111,7 +111,7 @@ function elected({ id, term }: Server, replay: Replay, at: Micros): Text {
   };
 }
 
-function hostStatus(replay: Replay, at: Micros, asNews: boolean): Text {
+function hostStatus(replay: Replay, at: Micros, announceChange: boolean): Text {
   const hosts = hostsAt(replay, at);
   if (hosts.every(({ role }) => role === "alone")) {
     const up = hosts.filter(({ liveness }) => liveness === "running").length;
@@ -141,7 +141,7 @@ function hostStatus(replay: Replay, at: Micros, asNews: boolean): Text {
       says: [always({ is: "primaries", count })],
     };
   const isPrimary = always(all({ is: "primary", who: id }, { is: "primaries", count }));
-  if (!asNews || primaryAt(replay, at - 1) === id)
+  if (!announceChange || primaryAt(replay, at - 1) === id)
     return {
       title: [`${id} accepts writes.`, `${id} 接受写入。`],
       words: [`${id} is the primary.`, `${id} 是主节点。`],
@@ -159,7 +159,7 @@ function hostStatus(replay: Replay, at: Micros, asNews: boolean): Text {
 }
 
 export function lockStatus(replay: Replay, at: Micros): Aside {
-  const [prize, prizeZh] = prizeWords(replay);
+  const [subject, subjectZh] = goalLabel(replay);
   const [before, holder] = [holderAt(replay, at - 1), holderAt(replay, at)];
   const others = programsAt(replay, at).filter(({ id }) => id !== holder);
   const stale = others.find(({ believes }) => believes)?.id;
@@ -167,17 +167,20 @@ export function lockStatus(replay: Replay, at: Micros): Aside {
   const name = clientName(holder ?? "");
   const title: Localized =
     holder === null
-      ? [`Nobody has ${prize}.`, `${prizeZh}不在任何程序手里。`]
+      ? [`Nobody has ${subject}.`, `${subjectZh}不在任何程序手里。`]
       : holder === before
-        ? [`${name} has ${prize}.`, `${prizeZh}在 ${name} 手里。`]
-        : [`${name} gets ${prize}.`, `${name} 拿到了${prizeZh}。`];
+        ? [`${name} has ${subject}.`, `${subjectZh}在 ${name} 手里。`]
+        : [`${name} gets ${subject}.`, `${name} 拿到了${subjectZh}。`];
   const cause: Localized =
     expired === null
       ? ["", ""]
       : [`${clientName(expired)}’s lease has expired. `, `${clientName(expired)} 的租约已过期。`];
   const belief: Localized =
     stale !== undefined
-      ? [`${clientName(stale)} still thinks that it has ${prize}.`, `${clientName(stale)} 还以为${prizeZh}在自己手里。`]
+      ? [
+          `${clientName(stale)} still thinks that it has ${subject}.`,
+          `${clientName(stale)} 还以为${subjectZh}在自己手里。`,
+        ]
       : holder === null
         ? ["No program claims it.", "也没有程序自认为持有它。"]
         : ["No other program claims it.", "没有别的程序自认为持有它。"];

@@ -13,7 +13,7 @@ import type { Fact } from "./facts.ts";
 export type Localized = readonly [english: string, chinese: string];
 
 /** A time in seconds on the story's clock, or a fact, which stands for the next time at which it holds. */
-export type Moment = number | Fact;
+export type SceneTime = number | Fact;
 
 /** A run's configuration and the steps that are applied to it. */
 export interface Plot {
@@ -65,7 +65,7 @@ export interface Staging {
 }
 
 export interface Scene {
-  readonly when: Moment;
+  readonly when: SceneTime;
   readonly title: Localized;
   readonly words: Localized;
   /** `caption` replaces the title where only one sentence fits. `note` is a speaker note. */
@@ -74,22 +74,22 @@ export interface Scene {
   /** The claims that the scene's text makes about the run. The scene is shown only while they all hold. */
   readonly says: readonly Claim[];
   /** The frame at which the story page, a talk and an embed all stop in this scene. */
-  readonly still?: Moment;
+  readonly still?: SceneTime;
   readonly show: "lock" | "servers";
   /** The decisive spans, which play in slow motion. The rest of the scene lasts as long as its text takes to read. */
-  readonly pace?: readonly Slowed[];
+  readonly pace?: readonly SlowMotion[];
   /** Makes the scene the start of a chapter that the user can choose. The chapter ends before the next such scene. */
-  readonly offer?: Offer;
+  readonly offer?: ChapterOffer;
   /** On a chapter's first scene: the name of the branch (in `futures` or `reruns`) that the chapter plays. */
   readonly future?: string;
   /**
    * In seconds. A chapter's last scene lasts at least until then. On a turn, the run continues until then and pauses.
    */
   readonly until?: number;
-  readonly turn?: Turn;
+  readonly turn?: UserTurn;
 }
 
-export interface Offer {
+export interface ChapterOffer {
   readonly label: Localized;
   readonly term: Localized;
   readonly heading: Localized;
@@ -97,16 +97,16 @@ export interface Offer {
   readonly headingSays: readonly Claim[];
 }
 
-export interface Slowed {
+export interface SlowMotion {
   /** Default: the start of the scene. */
-  readonly from?: Moment;
-  readonly to: Moment;
+  readonly from?: SceneTime;
+  readonly to: SceneTime;
   /** The playback time that the span takes. */
   readonly seconds: number;
 }
 
 /** A point at which the user is asked to act. Any actions that lead to the outcome solve the turn. */
-export interface Turn {
+export interface UserTurn {
   /** The action has taken effect, and the script continues. */
   readonly until: Fact;
   /** The outcome that the scene asks for, if that comes later. Default: `until`. */

@@ -7,7 +7,7 @@ import type { Chapter, ShownScene } from "./chapter.ts";
 import type { Span } from "./replay.ts";
 
 /** A span of the run that plays at constant speed. `starts` and `lasts` are in seconds of playback. */
-export interface Segment extends Span {
+export interface SpeedSegment extends Span {
   /** The index of the segment's scene in the chapter. */
   readonly scene: number;
   readonly starts: number;
@@ -15,7 +15,7 @@ export interface Segment extends Span {
   readonly bend: "slow" | "fast" | null;
 }
 
-export type TimeScale = readonly Segment[];
+export type TimeScale = readonly SpeedSegment[];
 
 const WORDS_A_SECOND = 200 / 60;
 const HAN_A_SECOND = 6;
@@ -37,48 +37,53 @@ export function readingSeconds({ title, words }: Pick<ShownScene, "title" | "wor
 
 /**
  * @param speed the script's base speed
- * @param straight the start times of the segments that were reset to the base speed
+ * @param atBaseSpeed the start times of the segments that were reset to the base speed
  */
-export function timeScaleOf({ scenes, slowed }: Chapter, speed: number, straight: readonly Micros[] = []): TimeScale {
+export function timeScaleOf(
+  { scenes, slowed }: Chapter,
+  speed: number,
+  atBaseSpeed: readonly Micros[] = [],
+): TimeScale {
   let starts = 0;
   return scenes
     .flatMap((shown, scene) =>
-      stretchesOf(shown, slowed, speed * SECOND, straight).map((stretch) => ({ ...stretch, scene })),
+      segmentsOf(shown, slowed, speed * SECOND, atBaseSpeed).map((segment) => ({ ...segment, scene })),
     )
-    .map((stretch) => {
-      const laid = { ...stretch, starts };
-      starts += stretch.lasts;
+    .map((segment) => {
+      const laid = { ...segment, starts };
+      starts += segment.lasts;
       return laid;
     });
 }
 
-function stretchesOf(
+function segmentsOf(
   scene: ShownScene,
   slowed: Chapter["slowed"],
-  usual: Micros,
-  straight: readonly Micros[],
-): Omit<Segment, "starts" | "scene">[] {
+  baseRate: Micros,
+  atBaseSpeed: readonly Micros[],
+): Omit<SpeedSegment, "starts" | "scene">[] {
   const inside = slowed.flatMap(({ from, to }) => [from, to]).filter((at) => at > scene.from && at < scene.to);
   const edges = [...new Set([scene.from, ...inside])].sort((a, b) => a - b);
   const pieces = edges.map((from, i) => {
     const to = edges[i + 1] ?? scene.to;
-    const unbent = (to - from) / usual;
+    const baseSeconds = (to - from) / baseRate;
     const slow = slowed.find((one) => one.from <= from && from < one.to);
-    if (straight.includes(from)) return { from, to, unbent, lasts: unbent, kind: "straight" };
-    if (slow === undefined) return { from, to, unbent, lasts: Math.min(unbent, WAIT_SECONDS), kind: "wait" };
-    return { from, to, unbent, lasts: (slow.seconds * (to - from)) / (slow.to - slow.from), kind: "slow" };
+    if (atBaseSpeed.includes(from)) return { from, to, unbent: baseSeconds, lasts: baseSeconds, kind: "straight" };
+    if (slow === undefined)
+      return { from, to, unbent: baseSeconds, lasts: Math.min(baseSeconds, WAIT_SECONDS), kind: "wait" };
+    return { from, to, unbent: baseSeconds, lasts: (slow.seconds * (to - from)) / (slow.to - slow.from), kind: "slow" };
   });
   const needs = scene.turn?.doneBy === null && !scene.turn.isWrong ? TURN_SECONDS : readingSeconds(scene);
-  const lacks = Math.max(0, needs - pieces.reduce((sum, { lasts }) => sum + lasts, 0));
-  const stays = pieces.findLast(({ kind }) => kind !== "straight");
+  const shortfall = Math.max(0, needs - pieces.reduce((sum, { lasts }) => sum + lasts, 0));
+  const padded = pieces.findLast(({ kind }) => kind !== "straight");
   return pieces.map((piece) => {
-    const lasts = piece.lasts + (piece === stays ? lacks : 0);
+    const lasts = piece.lasts + (piece === padded ? shortfall : 0);
     const isSlow = piece.kind === "slow" && lasts > piece.unbent;
     return {
       from: piece.from,
       to: piece.to,
       lasts,
-      bend: isSlow ? "slow" : piece.unbent > FAST * lasts ? "fast" : null,
+      speedChange: isSlow ? "slow" : piece.unbent > FAST * lasts ? "fast" : null,
     };
   });
 }
@@ -87,19 +92,20 @@ export function lengthOf(timeScale: TimeScale): number {
   return timeScale.reduce((sum, { lasts }) => sum + lasts, 0);
 }
 
-export function segmentAt(timeScale: TimeScale, watched: number): Segment {
-  return (timeScale.findLast(({ starts }) => starts <= watched) ?? timeScale[0]) as Segment;
+export function segmentAt(timeScale: TimeScale, playbackTime: number): SpeedSegment {
+  return (timeScale.findLast(({ starts }) => starts <= playbackTime) ?? timeScale[0]) as SpeedSegment;
 }
 
 /** The story time shown at a playback time in seconds. */
-export function instantAt(timeScale: TimeScale, watched: number): Micros {
-  const { from, to, starts, lasts } = segmentAt(timeScale, watched);
-  return from + Math.floor(part(watched - starts, lasts) * (to - from));
+export function instantAt(timeScale: TimeScale, playbackTime: number): Micros {
+  const { from, to, starts, lasts } = segmentAt(timeScale, playbackTime);
+  return from + Math.floor(part(playbackTime - starts, lasts) * (to - from));
 }
 
 /** The playback time, in seconds, at which a story time is shown. */
 export function playbackTimeAt(timeScale: TimeScale, at: Micros): number {
-  const { from, to, starts, lasts } = (timeScale.findLast((stretch) => stretch.from <= at) ?? timeScale[0]) as Segment;
+  const { from, to, starts, lasts } = (timeScale.findLast((segment) => segment.from <= at) ??
+    timeScale[0]) as SpeedSegment;
   return starts + part(at - from, to - from) * lasts;
 }
 

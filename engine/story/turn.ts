@@ -3,17 +3,17 @@ import type { Micros } from "../base/units.ts";
 import type { Command, ProcessId } from "../sim/command.ts";
 import { heardLeader } from "./facts.ts";
 import type { Replay } from "./replay.ts";
-import type { Turn } from "./story.ts";
+import type { UserTurn } from "./story.ts";
 
 /** The command that "Show me" issues at this time. Null if it targets the leader and there is none. */
-export function solutionOf({ solve }: Turn, replay: Replay, at: Micros): Command | null {
+export function solutionOf({ solve }: UserTurn, replay: Replay, at: Micros): Command | null {
   if (typeof solve !== "string") return solve;
   const process = heardLeader(replay, at)?.id;
   if (process === undefined) return null;
   return solve === "cut-off" ? cutOff(process, replay) : { type: solve, process };
 }
 
-export function isAsMeant({ solve }: Turn, { type }: Command): boolean {
+export function isAsMeant({ solve }: UserTurn, { type }: Command): boolean {
   return type === (typeof solve !== "string" ? solve.type : solve === "cut-off" ? "cut" : solve);
 }
 

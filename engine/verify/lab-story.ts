@@ -15,7 +15,7 @@ import { faultsOf } from "./story-steps.ts";
 export interface LabStoryResult extends ScenarioResult {
   readonly view: LabView;
   /** One line for each mistake in the story, skipped step and unmet expectation. */
-  readonly broken: readonly string[];
+  readonly problems: readonly string[];
 }
 
 export function scenarioOf({ lab, seed, steps, endsAt, expect }: LabStory): Scenario {
@@ -50,7 +50,7 @@ export function runLabStory(story: LabStory, listener?: Listener): LabStoryResul
   return {
     ...result,
     view: present(result.lab ?? undefined, "the lab"),
-    broken: [...wrong, ...result.skipped.map(describeSkipped), ...unmet.map(describeUnmet)],
+    problems: [...wrong, ...result.skipped.map(describeSkipped), ...unmet.map(describeUnmet)],
   };
 }
 

@@ -16,7 +16,7 @@ import { handlerOf } from "../sim/commands/handlers.ts";
 import { between, linksAcross } from "../sim/commands/links.ts";
 import type { WorldConfig } from "../sim/world.ts";
 
-export type Execute = (command: Command) => Refusal | null;
+export type CommandSink = (command: Command) => Refusal | null;
 /** Identifies one injection. Null owns the layers that no timer removes. */
 export type Owner = object | null;
 
@@ -30,13 +30,13 @@ type QualityCommand = CommandOf<"link"> | CommandOf<"network">;
 
 export class Layers {
   readonly #config: WorldConfig;
-  readonly #execute: Execute;
+  readonly #execute: CommandSink;
   readonly #members: ReadonlySet<ProcessId>;
   #layers: readonly Layer[] = [];
   /** Restarted processes that another fault still pauses. They accept the command once they have booted. */
   #toPause: readonly Layer[] = [];
 
-  constructor(config: WorldConfig, execute: Execute) {
+  constructor(config: WorldConfig, execute: CommandSink) {
     this.#config = config;
     this.#execute = execute;
     this.#members = new Set(config.processes.filter(({ kind }) => kind === "member").map(({ id }) => id));
@@ -175,8 +175,8 @@ export class Layers {
     }
   }
 
-  #forgetCuts(mended: readonly LinkEnds[]): void {
-    const keys = new Set(mended.map(linkKey));
+  #forgetCuts(healed: readonly LinkEnds[]): void {
+    const keys = new Set(healed.map(linkKey));
     this.#layers = this.#layers.flatMap((layer): Layer[] => {
       if (layer.command.type !== "cut") return [layer];
       const links = layer.command.links.filter((link) => !keys.has(linkKey(link)));

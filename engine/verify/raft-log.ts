@@ -3,7 +3,7 @@ import { Tail } from "../base/tail.ts";
 import type { EntryShown } from "../replica/events.ts";
 import type { AnyEvent } from "../sim/events.ts";
 
-export class RaftLog {
+export class TracedLog {
   /** Grows with every change, so that a reader can skip an unchanged log. */
   version = 0;
   readonly #entries = new Tail<EntryShown>(1);

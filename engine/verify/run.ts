@@ -15,7 +15,7 @@ import { Simulation } from "./simulation.ts";
 import { isStateBoundary } from "./state.ts";
 
 /** Generates faults during a run, for those that depend on it, such as dropping a message that is in flight. */
-export interface FaultSource {
+export interface DynamicFaultSource {
   /** On the scenario's clock. */
   readonly nextAt: Micros;
   next(world: World): Fault;
@@ -24,7 +24,7 @@ export interface FaultSource {
 export interface RunOptions {
   readonly registry?: SystemRegistry | undefined;
   readonly listener?: Listener | undefined;
-  readonly source?: FaultSource;
+  readonly source?: DynamicFaultSource;
 }
 
 export interface ScenarioResult {

@@ -7,7 +7,7 @@ import type { ConfState, Role } from "../raft/types.ts";
 import { linkKey, type ProcessId } from "../sim/command.ts";
 import type { TraceEvent } from "../sim/events.ts";
 import type { WorldConfig } from "../sim/world.ts";
-import { RaftLog } from "./raft-log.ts";
+import { TracedLog } from "./raft-log.ts";
 
 export type ProcessStatus = "running" | "paused" | "down";
 
@@ -44,7 +44,7 @@ export class State {
   /** The winner of the latest election, even if it has crashed since. */
   lastElected: ProcessId | null = null;
   /** Each member's Raft log. It stays empty where the servers do not run Raft. */
-  readonly logs: ReadonlyMap<ProcessId, RaftLog>;
+  readonly logs: ReadonlyMap<ProcessId, TracedLog>;
   /** The changes that brought the etcd store to its highest revision. Each new revision has a new array. */
   latestChanges: readonly Change[] = [];
   readonly #machines: readonly ProcessState[];
@@ -67,7 +67,7 @@ export class State {
     const ids = all.filter(({ kind }) => kind === "client").map(({ id }) => id);
     this.processes = new Map(all.map((process) => [process.id, process]));
     this.#machines = all.filter(({ kind }) => kind === "member");
-    this.logs = new Map(this.#machines.map(({ id }) => [id, new RaftLog()]));
+    this.logs = new Map(this.#machines.map(({ id }) => [id, new TracedLog()]));
     this.clients = clients ?? { ids, named: (name) => ids.filter((id) => id === name), claims: () => [] };
   }
 

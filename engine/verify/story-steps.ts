@@ -4,28 +4,32 @@ import type { StoryAction, StoryStep, When } from "../labs/story-data.ts";
 import type { Action, Fault, Trigger } from "./fault.ts";
 
 export function faultsOf(steps: readonly StoryStep[]): Fault[] {
-  return steps.map(({ when, deed }) => ({ trigger: triggerOf(when), action: actionOf(deed), scripted: true }));
+  return steps.map(({ when, deed: action }) => ({
+    trigger: triggerOf(when),
+    action: actionOf(action),
+    scripted: true,
+  }));
 }
 
 function triggerOf(when: When): Trigger {
   return "at" in when ? { on: "time", at: inMicros(when.at) } : { on: "step", ...when, from: inMicros(when.from) };
 }
 
-function actionOf(deed: StoryAction): Action {
-  switch (deed.do) {
+function actionOf(action: StoryAction): Action {
+  switch (action.do) {
     case "command":
-      return { do: "commands", commands: [deed.command] };
+      return { do: "commands", commands: [action.command] };
     case "to-leader":
-      return { do: "each", target: "last-elected", command: { type: deed.type } };
+      return { do: "each", target: "last-elected", command: { type: action.type } };
     case "leader-clock":
       return {
         do: "each",
         target: "last-elected",
-        command: { type: "clock", driftPpm: deed.driftPpm, jumpUs: deed.jumpUs },
+        command: { type: "clock", driftPpm: action.driftPpm, jumpUs: action.jumpUs },
       };
     case "lose":
-      return { do: "drop-message", message: deed.message };
+      return { do: "drop-message", message: action.message };
     case "keep":
-      return { do: "hold-message", message: deed.message, until: inMicros(deed.until) };
+      return { do: "hold-message", message: action.message, until: inMicros(action.until) };
   }
 }

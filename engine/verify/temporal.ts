@@ -13,7 +13,7 @@ export const eventually = <Predicate>(predicate: Predicate): Temporal<Predicate>
 export const never = <Predicate>(predicate: Predicate): Temporal<Predicate> => ({ is: "never", predicate });
 
 /** Decides a temporal property from its predicate's value at each state of an interval, in order. */
-export class Monitor {
+export class TemporalMonitor {
   /** The time of the state that settled the result: a witness for `eventually`, a counterexample otherwise. */
   decidedAt: Micros | null = null;
   readonly #modality: Modality;

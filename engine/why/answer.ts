@@ -121,7 +121,7 @@ export type Phrase =
   | { readonly says: "overlap"; readonly why: string };
 
 /** One step of an explanation: a phrase, with the time and lane that it refers to. */
-export interface Step extends Spot {
+export interface ExplanationStep extends Spot {
   readonly phrase: Phrase;
 }
 
@@ -129,7 +129,7 @@ export interface Reasons {
   readonly title: Phrase;
   /** A one-sentence summary. */
   readonly gist: Phrase;
-  readonly steps: readonly (Step | undefined)[];
+  readonly steps: readonly (ExplanationStep | undefined)[];
   /**
    * The events whose causal chains are highlighted, back to `since` (default: the first step). Two chains show a race.
    */
@@ -148,13 +148,17 @@ export interface Claim {
 
 export interface Answer extends Pick<Reasons, "title" | "gist"> {
   /** In chronological order. */
-  readonly steps: readonly Step[];
+  readonly steps: readonly ExplanationStep[];
   /** Causal chains of event ids. Each event is followed by its cause in the trace. */
   readonly chains: readonly (readonly number[])[];
   readonly claim: Claim | null;
 }
 
-export function stepAt(reader: Reader, event: number, phrase: Phrase = { says: "event", event }): Step | undefined {
+export function stepAt(
+  reader: Reader,
+  event: number,
+  phrase: Phrase = { says: "event", event },
+): ExplanationStep | undefined {
   const note = reader.note(event);
   if (note !== undefined) return { at: note.at, lane: reader.laneOf(note.process), phrase };
   return reader.has(event) ? { ...reader.spot(event), phrase } : undefined;

@@ -2,7 +2,7 @@
 import { MS } from "../base/units.ts";
 import { NO_LANE } from "../chart/chart.ts";
 import type { Note } from "../trace/view.ts";
-import { type Reasons, type Step, stepAt } from "./answer.ts";
+import { type Reasons, type ExplanationStep, stepAt } from "./answer.ts";
 import { timeoutBefore } from "./elections.ts";
 import { expiryAlong, requestBefore } from "./locks.ts";
 import { obstacle, outageStep, serversOf } from "./obstacles.ts";
@@ -11,7 +11,7 @@ import type { Reader } from "./reader.ts";
 /** A shorter timer is only a client program advancing to its next step. */
 const WAIT_MIN = 2 * MS;
 /** The number of notes shown from the end of the causal chain. */
-const NOTES_TOLD = 2;
+const NOTES_SHOWN = 2;
 
 export function whyAny(reader: Reader, event: number): Reasons {
   const whole = reader.chain(event);
@@ -34,7 +34,7 @@ export function whyAny(reader: Reader, event: number): Reasons {
     ...(won ? [stepAt(reader, won.event)] : (expiryAlong(reader, chain) ?? originOf(reader, chain))),
     stepAt(reader, event),
     slowest === undefined ? undefined : delayAt(reader, slowest),
-    ...decided.slice(-NOTES_TOLD).map((note) => stepAt(reader, note.event)),
+    ...decided.slice(-NOTES_SHOWN).map((note) => stepAt(reader, note.event)),
     quorumOf(reader, chain),
   ];
   const onePerSpot = steps.filter(
@@ -46,12 +46,12 @@ export function whyAny(reader: Reader, event: number): Reasons {
 }
 
 /** For a commit: the fsync that it waited for. */
-function quorumOf(reader: Reader, chain: readonly number[]): Step | undefined {
+function quorumOf(reader: Reader, chain: readonly number[]): ExplanationStep | undefined {
   if (reader.note(chain[0] ?? 0)?.what !== "committed") return undefined;
   return stepAt(reader, chain.slice(0, 4).find((link) => reader.type(link) === "synced") ?? 0);
 }
 
-function originOf(reader: Reader, chain: readonly number[]): (Step | undefined)[] {
+function originOf(reader: Reader, chain: readonly number[]): (ExplanationStep | undefined)[] {
   const root = chain.at(-1) ?? 0;
   const timeout = timeoutBefore(reader, root);
   if (timeout !== undefined) return [timeout.silencer, timeout.step];
@@ -63,13 +63,13 @@ function originOf(reader: Reader, chain: readonly number[]): (Step | undefined)[
       reader.messageOf(asked)?.label ? stepAt(reader, asked) : undefined,
     ];
   if (reader.type(root) !== "command") return [stepAt(reader, root)];
-  const told = reader.notesAlong(chain).find(({ at }) => at === reader.at(root))?.event;
+  const noted = reader.notesAlong(chain).find(({ at }) => at === reader.at(root))?.event;
   const request = chain.findLast((link) => (reader.messageOf(link)?.label ?? "") !== "");
-  return [stepAt(reader, told ?? request ?? chain.at(-2) ?? root)];
+  return [stepAt(reader, noted ?? request ?? chain.at(-2) ?? root)];
 }
 
 /** Explains a delay between an event and its cause: a pause, a slow fsync or a held message. */
-function delayAt(reader: Reader, link: number): Step | undefined {
+function delayAt(reader: Reader, link: number): ExplanationStep | undefined {
   const { at, lane } = reader.spot(link);
   const [who, span] = [reader.id(lane), at - reader.at(reader.cause(link))];
   const pause = reader.bandsAt(at - 1, "paused").find((band) => band.lane === lane);
@@ -81,7 +81,7 @@ function delayAt(reader: Reader, link: number): Step | undefined {
 }
 
 /** The fault behind a lost message, a missing log entry or an unanswered call. */
-function failureOf(reader: Reader, event: number, root: number): Step | undefined {
+function failureOf(reader: Reader, event: number, root: number): ExplanationStep | undefined {
   const { at, lane } = reader.spot(event);
   const message = reader.messageOf(event);
   if (message?.lost === "cut") return obstacle(reader, message.from, [message.to], { from: at, to: message.endsAt });

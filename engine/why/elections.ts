@@ -3,8 +3,8 @@ import type { Micros } from "../base/units.ts";
 import type { Band } from "../chart/chart.ts";
 import { cell, firstRow } from "../chart/table.ts";
 import type { Note } from "../trace/view.ts";
-import { type Reasons, type Step, stepAt } from "./answer.ts";
-import { obstacle, outageStep, reunion, serversOf } from "./obstacles.ts";
+import { type Reasons, type ExplanationStep, stepAt } from "./answer.ts";
+import { obstacle, outageStep, reconnection, serversOf } from "./obstacles.ts";
 import { quorumAt } from "./quorum.ts";
 import type { Reader } from "./reader.ts";
 
@@ -14,8 +14,8 @@ const isTimeout = ({ what, figures }: Note): boolean =>
 const termIn = (place: unknown): number => Number.parseInt(String(place), 10);
 
 interface Timeout {
-  readonly silencer: Step | undefined;
-  readonly step: Step | undefined;
+  readonly silencer: ExplanationStep | undefined;
+  readonly step: ExplanationStep | undefined;
   readonly isFirst: boolean;
   /** When the last message that reset the timer was sent. */
   readonly since: Micros;
@@ -40,15 +40,21 @@ export function timeoutBefore(reader: Reader, event: number): Timeout | undefine
   };
 }
 
-function silencerOf(reader: Reader, leadership: Band, lane: number, from: Micros, to: Micros): Step | undefined {
+function silencerOf(
+  reader: Reader,
+  leadership: Band,
+  lane: number,
+  from: Micros,
+  to: Micros,
+): ExplanationStep | undefined {
   const found = obstacle(reader, leadership.lane, [lane], { from, to });
   return found ?? (leadership.to <= to ? endOf(reader, leadership) : undefined);
 }
 
-function endOf(reader: Reader, { ended, to }: Band): Step | undefined {
+function endOf(reader: Reader, { ended, to }: Band): ExplanationStep | undefined {
   const down = reader.chart.bands.find((band) => band.kind === "down" && band.began === ended);
-  const told = reader.notesIn(to, to).find(({ what }) => what === "stepped-down" || what === "higher-term");
-  return down === undefined ? stepAt(reader, told?.event ?? ended) : outageStep(reader, down);
+  const noted = reader.notesIn(to, to).find(({ what }) => what === "stepped-down" || what === "higher-term");
+  return down === undefined ? stepAt(reader, noted?.event ?? ended) : outageStep(reader, down);
 }
 
 export function whyWon(reader: Reader, { event, process, figures }: Note): Reasons {
@@ -60,9 +66,9 @@ export function whyWon(reader: Reader, { event, process, figures }: Note): Reaso
   const title = { says: "whyWon", who, term } as const;
   const wins = stepAt(reader, event, { says: "wins", who, term, count: Number(figures["granted"]) });
   if (timeout === undefined) {
-    const told = along.findLast(({ what }) => what === "timeout-now-received")?.event ?? event;
-    const steps = [told === event ? undefined : stepAt(reader, told), wins];
-    return { title, gist: { says: "event", event: told }, steps, ends: [[event]] };
+    const noted = along.findLast(({ what }) => what === "timeout-now-received")?.event ?? event;
+    const steps = [noted === event ? undefined : stepAt(reader, noted), wins];
+    return { title, gist: { says: "event", event: noted }, steps, ends: [[event]] };
   }
   // If both logs end in the same term, they did not decide the election and are not mentioned.
   const logs =
@@ -101,7 +107,7 @@ export function whyRefused(reader: Reader, note: Note): Reasons {
 }
 
 /** The reason for a refusal: the voter's earlier vote, or the log entry that the candidate lacks. */
-function groundsOf(reader: Reader, { at, process, figures }: Note): (Step | undefined)[] {
+function groundsOf(reader: Reader, { at, process, figures }: Note): (ExplanationStep | undefined)[] {
   if (figures["rule"] === "one-vote-a-term") {
     const isVote = (note: Note): boolean => note.what === "voted" || note.what === "became-candidate";
     const vote = reader
@@ -121,45 +127,47 @@ function groundsOf(reader: Reader, { at, process, figures }: Note): (Step | unde
 export function whySteppedDown(reader: Reader, note: Note): Reasons {
   const { at, lane } = reader.spot(note.event);
   const from = reader.bandsAt(at - 1, "leads").find((band) => band.lane === lane)?.from ?? at;
-  const heir = reader.bandsAt(at, "leads").findLast((band) => band.lane !== lane);
+  const successor = reader.bandsAt(at, "leads").findLast((band) => band.lane !== lane);
   const others = serversOf(reader, lane);
-  const hindered =
+  const fault =
     obstacle(reader, lane, others, { from: at - 1, to: at }) ?? obstacle(reader, lane, others, { from, to: at });
-  const news = reader.messageOf(reader.cause(note.event));
-  const told =
-    news === undefined ? [] : [heir && stepAt(reader, heir.began), reunion(reader, news.from, lane, { from, to: at })];
+  const message = reader.messageOf(reader.cause(note.event));
+  const noted =
+    message === undefined
+      ? []
+      : [successor && stepAt(reader, successor.began), reconnection(reader, message.from, lane, { from, to: at })];
   return {
     title: { says: "whySteppedDown", who: reader.id(lane) },
     gist: { says: "rule", note },
-    steps: [hindered, ...told, stepAt(reader, note.event)],
-    ends: [news === undefined ? [note.event] : [note.event, news.sentAt]],
+    steps: [fault, ...noted, stepAt(reader, note.event)],
+    ends: [message === undefined ? [note.event] : [note.event, message.sentAt]],
   };
 }
 
 export function whyNoLeader(reader: Reader, at: Micros): Reasons {
   const leadership = reader.chart.bands.findLast((band) => band.kind === "leads" && band.from <= at);
   const notes = reader.notesIn(Math.min(leadership?.to ?? 0, at), at);
-  const stood = notes.findLast(({ what }) => what === "became-candidate" || what === "became-pre-candidate");
+  const candidacy = notes.findLast(({ what }) => what === "became-candidate" || what === "became-pre-candidate");
   const { lost, faults } = quorumAt(reader, at);
   const disks = slowDisks(reader, at);
-  const waiting = stood ? (disks.length > 0 ? "votesWaitForDisk" : "noMajorityYet") : "noTimerYet";
-  const { steps, ends } = stood === undefined ? nextTimer(reader, at) : ballot(reader, stood, at);
+  const waiting = candidacy ? (disks.length > 0 ? "votesWaitForDisk" : "noMajorityYet") : "noTimerYet";
+  const { steps, ends } = candidacy === undefined ? nextTimer(reader, at) : ballot(reader, candidacy, at);
   const end = leadership && leadership.to <= at ? endOf(reader, leadership) : undefined;
   return {
     title: { says: "whyNoLeader" },
     gist: lost ?? { says: waiting },
-    steps: [end, ...(lost || !end ? faults : []), ...(lost || !stood ? [] : disks), ...steps],
+    steps: [end, ...(lost || !end ? faults : []), ...(lost || !candidacy ? [] : disks), ...steps],
     ends,
   };
 }
 
 /** The servers that are waiting for a slow disk. A vote is sent only once it is on disk. */
-function slowDisks(reader: Reader, at: Micros): Step[] {
+function slowDisks(reader: Reader, at: Micros): ExplanationStep[] {
   const { lane, from, to, size } = reader.chart.syncs;
   const isSlow = (id: string): boolean =>
     reader.faults.findLast((note) => note.what.startsWith("disk-") && note.process === id && note.at <= at)?.what ===
     "disk-slow";
-  const steps = new Map<string, Step>();
+  const steps = new Map<string, ExplanationStep>();
   for (let row = 0; row < size && cell(from, row) <= at; row += 1) {
     const [who, span] = [reader.id(cell(lane, row)), at - cell(from, row)];
     if (cell(to, row) > at && isSlow(who) && !steps.has(who))
@@ -169,17 +177,17 @@ function slowDisks(reader: Reader, at: Micros): Step[] {
 }
 
 /** The current tally of an election. A vote counts once it has reached the candidate. */
-function ballot(reader: Reader, stood: Note, at: Micros): Pick<Reasons, "steps" | "ends"> {
-  const [who, candidate] = [stood.process ?? "", reader.laneOf(stood.process)];
+function ballot(reader: Reader, candidacy: Note, at: Micros): Pick<Reasons, "steps" | "ends"> {
+  const [who, candidate] = [candidacy.process ?? "", reader.laneOf(candidacy.process)];
   const answers = reader
-    .notesIn(stood.at, at)
-    .filter(({ figures }) => figures["for"] === who && figures["term"] === stood.figures["term"]);
-  const yes = answers.filter(({ what }) => what === (stood.what === "became-candidate" ? "voted" : "pre-voted"));
+    .notesIn(candidacy.at, at)
+    .filter(({ figures }) => figures["for"] === who && figures["term"] === candidacy.figures["term"]);
+  const yes = answers.filter(({ what }) => what === (candidacy.what === "became-candidate" ? "voted" : "pre-voted"));
   const count = 1 + yes.filter((vote) => hasArrived(reader, vote, candidate, at)).length;
   const refusal = answers.findLast(({ what }) => what === "vote-refused");
-  const tally: Step = { at, lane: candidate, phrase: { says: "hasVotes", who, count } };
-  const steps = [timeoutBefore(reader, stood.event)?.step, refusal && stepAt(reader, refusal.event), tally];
-  return { steps, ends: [[(refusal ?? answers.at(-1) ?? stood).event]] };
+  const tally: ExplanationStep = { at, lane: candidate, phrase: { says: "hasVotes", who, count } };
+  const steps = [timeoutBefore(reader, candidacy.event)?.step, refusal && stepAt(reader, refusal.event), tally];
+  return { steps, ends: [[(refusal ?? answers.at(-1) ?? candidacy).event]] };
 }
 
 function hasArrived(reader: Reader, vote: Note, candidate: number, at: Micros): boolean {
@@ -212,24 +220,23 @@ function nextTimer(reader: Reader, at: Micros): Pick<Reasons, "steps" | "ends"> 
 export function whyPrimary(reader: Reader, { lane, began, from }: Band): Reasons {
   const who = reader.id(lane);
   const before = reader.chart.bands.findLast((band) => band.kind === "primary" && band.from < from);
-  const hindered =
-    before && obstacle(reader, before.lane, serversOf(reader, before.lane), { from: from - 1, to: from });
+  const fault = before && obstacle(reader, before.lane, serversOf(reader, before.lane), { from: from - 1, to: from });
   const order = reader.messageOf(reader.cause(began));
   const becomes = { says: "becomesPrimary", who } as const;
-  const steps = [hindered, stepAt(reader, order?.sent ?? reader.cause(began)), stepAt(reader, began, becomes)];
+  const steps = [fault, stepAt(reader, order?.sent ?? reader.cause(began)), stepAt(reader, began, becomes)];
   return {
     title: { says: "whyPrimary", who },
-    gist: hindered && before.lane !== lane ? { says: "tookOver", who: reader.id(before.lane) } : becomes,
+    gist: fault && before.lane !== lane ? { says: "tookOver", who: reader.id(before.lane) } : becomes,
     steps,
     ends: [[began]],
   };
 }
 
 /** Explains how a leader became stale without noticing. Empty if it is not stale. */
-export function deposition(reader: Reader, lane: number, at: Micros): (Step | undefined)[] {
+export function deposition(reader: Reader, lane: number, at: Micros): (ExplanationStep | undefined)[] {
   const leaderships = reader.bandsAt(at, "leads");
-  const heir = leaderships.at(-1);
-  if (heir === undefined || heir.lane === lane || leaderships.every((leadership) => leadership.lane !== lane))
+  const successor = leaderships.at(-1);
+  if (successor === undefined || successor.lane === lane || leaderships.every((leadership) => leadership.lane !== lane))
     return [];
-  return [obstacle(reader, lane, [heir.lane], { from: heir.from, to: at }), stepAt(reader, heir.began)];
+  return [obstacle(reader, lane, [successor.lane], { from: successor.from, to: at }), stepAt(reader, successor.began)];
 }

@@ -2,17 +2,17 @@
 import { type Band, covers } from "../chart/chart.ts";
 import { type Reasons, stepAt } from "./answer.ts";
 import { timeoutBefore } from "./elections.ts";
-import { idsOf, obstacle, reunion, serversOf } from "./obstacles.ts";
-import type { Copy, Reader } from "./reader.ts";
+import { idsOf, obstacle, reconnection, serversOf } from "./obstacles.ts";
+import type { EntryCopy, Reader } from "./reader.ts";
 
 /** The first entry with a client's value among those that this event truncated, or else the first of them. */
-export function entryLostBy(reader: Reader, event: number): Copy | undefined {
+export function entryLostBy(reader: Reader, event: number): EntryCopy | undefined {
   const gone = reader.copies("ended", event);
   return gone.find(({ label }) => label !== "") ?? gone[0];
 }
 
 /** The committed entry, if any, that is missing from the first leader elected after an invariant violation. */
-export function entryLostInViolation(reader: Reader): Copy | undefined {
+export function entryLostInViolation(reader: Reader): EntryCopy | undefined {
   const leadership = reader.chart.bands.find(
     ({ kind, from }) => kind === "leads" && from >= (reader.chart.violation?.at ?? Infinity),
   );
@@ -34,7 +34,7 @@ function leadershipBehind(reader: Reader, event: number): Band | undefined {
   return begun ?? (append && reader.bandsAt(append.sentAt, "leads").find((band) => band.lane === append.from));
 }
 
-export function whyEntryLost(reader: Reader, lost: Copy): Reasons | undefined {
+export function whyEntryLost(reader: Reader, lost: EntryCopy): Reasons | undefined {
   const { index, term, label: entry, lane, ended, to } = lost;
   const leadership = leadershipBehind(reader, ended);
   if (leadership === undefined) return undefined;
@@ -47,13 +47,13 @@ export function whyEntryLost(reader: Reader, lost: Copy): Reasons | undefined {
   const isOutranked = isOnMost && rival !== undefined;
   const decisive =
     reader.chart.bands.find((band) => !isOutranked && band.kind === "leads" && band.term === rival?.term) ?? leadership;
-  const stores = ({ began, lane, term, label }: Copy) =>
+  const stores = ({ began, lane, term, label }: EntryCopy) =>
     stepAt(reader, began, { says: "appends", who: reader.id(lane), term, entry: label });
   const hindered = (until: number) =>
     obstacle(reader, origin.lane, [decisive.lane], { from: origin.from, to: Math.max(origin.from, until) });
   const says = isOutranked ? "winsByNewer" : "winsWithout";
   const overwritten = [
-    reunion(reader, leadership.lane, lane, { from: decisive.from, to }),
+    reconnection(reader, leadership.lane, lane, { from: decisive.from, to }),
     stepAt(reader, ended, { says: "overwrites", who: reader.id(lane), other: reader.id(leadership.lane), entry }),
   ];
   return {
@@ -81,7 +81,7 @@ export function whyEntryLost(reader: Reader, lost: Copy): Reasons | undefined {
 }
 
 /** How far the entry was replicated, and whether it was committed. */
-function spreadOf(reader: Reader, lost: Copy, copies: readonly Copy[]) {
+function spreadOf(reader: Reader, lost: EntryCopy, copies: readonly EntryCopy[]) {
   const { index, term, label: entry, to } = lost;
   const holders = [...new Set(copies.map(({ lane }) => lane))];
   const isOnMost = 2 * holders.length > serversOf(reader).length;

@@ -1,12 +1,12 @@
 /** The entry point of "Why?": finds the event that a question is about and dispatches to its explanation. */
 import type { Micros } from "../base/units.ts";
 import { type Band, covers } from "../chart/chart.ts";
-import { type Answer, type Question, type Reasons, type Step, stepAt } from "./answer.ts";
+import { type Answer, type Question, type Reasons, type ExplanationStep, stepAt } from "./answer.ts";
 import { whyAny } from "./any-event.ts";
 import { claimOf, leaderAt } from "./claims.ts";
 import { deposition, whyNoLeader, whyPrimary, whyRefused, whySteppedDown, whyWon } from "./elections.ts";
 import { entryLostBy, entryLostInViolation, whyEntryLost } from "./entries.ts";
-import { grantAt, whyBelieves, whyExpired, whyStillBelieves, whyTooLate } from "./locks.ts";
+import { grantAt, whyBelieves, whyExpired, whyStillBelieves, whyStaleWrite } from "./locks.ts";
 import type { Reader } from "./reader.ts";
 import { whyWaits } from "./waiting.ts";
 
@@ -15,10 +15,10 @@ export function explain(reader: Reader, question: Question, now: Micros): Answer
   const reasons = reasonsFor(reader, question, question.at ?? now);
   if (reasons === undefined) return null;
   const { title, gist, about } = reasons;
-  const told = reasons.steps.filter((step) => step !== undefined);
-  const steps = [...new Map<string, Step>(told.map((step) => [JSON.stringify(step), step])).values()].sort(
-    (a, b) => a.at - b.at,
-  );
+  const present = reasons.steps.filter((step) => step !== undefined);
+  const steps = [
+    ...new Map<string, ExplanationStep>(present.map((step) => [JSON.stringify(step), step])).values(),
+  ].sort((a, b) => a.at - b.at);
   const chains = reasons.ends.map(([event, since]) => reader.chain(event, since ?? steps[0]?.at));
   const claim = claimOf(reader, title, about.event, about.at);
   return { title, gist, steps, chains: chains.filter((chain) => chain.length > 0), claim };
@@ -127,7 +127,7 @@ function whyKnown(reader: Reader, event: number, at: Micros): Reasons | undefine
   if (band?.kind === "primary") return whyPrimary(reader, band);
   if (band?.kind === "waits") return whyWaits(reader, band, covers(band, at) ? at : band.from);
   const write = writes.find((one) => one.event === event && (one.lostUpdate || !one.taken));
-  if (write !== undefined) return whyTooLate(reader, write);
+  if (write !== undefined) return whyStaleWrite(reader, write);
   const note = reader.note(event);
   switch (note?.what) {
     case "became-leader":
@@ -146,9 +146,9 @@ function whyKnown(reader: Reader, event: number, at: Micros): Reasons | undefine
     }
     default: {
       const named = Object.values(note?.figures ?? {});
-      const isUntold = note === undefined && reader.messageOf(event) === undefined;
+      const isBare = note === undefined && reader.messageOf(event) === undefined;
       const grant = grants.find(
-        ({ expired, to, name }) => expired && to === reader.at(event) && (isUntold || named.includes(name)),
+        ({ expired, to, name }) => expired && to === reader.at(event) && (isBare || named.includes(name)),
       );
       return grant && whyExpired(reader, grant, event);
     }

@@ -2,7 +2,7 @@
 import type { Micros } from "../base/units.ts";
 import { type Band, covers, type Grant, meet } from "../chart/chart.ts";
 import type { ResourceWrite } from "../trace/lab-view.ts";
-import { type Phrase, type Reasons, type Step, stepAt } from "./answer.ts";
+import { type Phrase, type Reasons, type ExplanationStep, stepAt } from "./answer.ts";
 import { losses, obstacle, outageStep, serversOf } from "./obstacles.ts";
 import type { Reader } from "./reader.ts";
 import { hindrance } from "./waiting.ts";
@@ -15,7 +15,7 @@ export function requestBefore(reader: Reader, event: number): number {
 }
 
 /** The steps that explain how a grant ended, preceded by the fault that made its holder lose it. */
-function endOf(reader: Reader, grant: Grant): (Step | undefined)[] {
+function endOf(reader: Reader, grant: Grant): (ExplanationStep | undefined)[] {
   const { lane, to, expired } = grant;
   const who = reader.id(lane);
   const request = requestBefore(reader, reader.serverEventAt(to));
@@ -25,20 +25,23 @@ function endOf(reader: Reader, grant: Grant): (Step | undefined)[] {
     const found = timerBefore(reader, to);
     const spot = found === 0 ? { at: to, lane } : reader.spot(found);
     const says = wasUnused(reader, grant) ? "waiterExpires" : "lockExpires";
-    return [unrenewed(reader, grant) ?? lastRenewal(reader, grant), { ...spot, phrase: { says, who } }];
+    return [renewalObstacle(reader, grant) ?? lastRenewal(reader, grant), { ...spot, phrase: { says, who } }];
   }
-  const heir = reader.chart.bands.find((band) => band.kind === "primary" && band.from === to);
+  const successor = reader.chart.bands.find((band) => band.kind === "primary" && band.from === to);
   const gone = { says: "lockGone", who } as const;
-  const because = stepAt(reader, isUp ? request : 0) ?? undoing(reader, grant);
+  const because = stepAt(reader, isUp ? request : 0) ?? earlyLossCause(reader, grant);
   return [
     because,
-    heir && stepAt(reader, heir.began, { says: "becomesPrimary", who: reader.id(heir.lane) }),
+    successor && stepAt(reader, successor.began, { says: "becomesPrimary", who: reader.id(successor.lane) }),
     { at: to, lane, phrase: gone },
   ];
 }
 
 /** The steps for a lock or lease expiry that lies on this causal chain. */
-export function expiryAlong(reader: Reader, chain: readonly number[]): readonly (Step | undefined)[] | undefined {
+export function expiryAlong(
+  reader: Reader,
+  chain: readonly number[],
+): readonly (ExplanationStep | undefined)[] | undefined {
   const [from, to] = [reader.at(chain.at(-1) ?? 0), reader.at(chain[0] ?? 0)];
   const grant = reader.chart.grants.find(
     (one) => one.expired && from <= one.to && one.to <= to && timerBefore(reader, one.to) === chain.at(-1),
@@ -53,7 +56,7 @@ function timerBefore(reader: Reader, at: Micros): number {
 }
 
 /** The fault that kept a holder from renewing. Of the faults it had survived, only a cut that lost a message counts. */
-function unrenewed(reader: Reader, { lane, from, to, leases }: Grant): Step | undefined {
+function renewalObstacle(reader: Reader, { lane, from, to, leases }: Grant): ExplanationStep | undefined {
   const during = { from: leases.at(-1)?.from ?? from, to };
   const step = obstacle(reader, lane, serversOf(reader), during);
   const isCut = step?.phrase.says === "cutFrom";
@@ -63,7 +66,7 @@ function unrenewed(reader: Reader, { lane, from, to, leases }: Grant): Step | un
 }
 
 /** The fault that made the servers drop a grant early: a crash during the grant, or a clock change. */
-function undoing(reader: Reader, { lane, from, to }: Grant): Step | undefined {
+function earlyLossCause(reader: Reader, { lane, from, to }: Grant): ExplanationStep | undefined {
   const servers = serversOf(reader);
   const down = reader.chart.bands.findLast(
     (band) => band.kind === "down" && from <= band.from && band.from <= to && [lane, ...servers].includes(band.lane),
@@ -75,7 +78,7 @@ function undoing(reader: Reader, { lane, from, to }: Grant): Step | undefined {
   return clock ? stepAt(reader, clock.event) : obstacle(reader, lane, servers, { from, to });
 }
 
-function lastRenewal(reader: Reader, grant: Grant): Step | undefined {
+function lastRenewal(reader: Reader, grant: Grant): ExplanationStep | undefined {
   const { lane, leases } = grant;
   const last = leases.findLast(({ expiresAt }) => expiresAt !== null);
   if (last === undefined) return undefined;
@@ -114,10 +117,10 @@ export function whyExpired(reader: Reader, grant: Grant, end = reader.serverEven
   } as const;
   if (reader.chart.lanes[lane]?.kind !== "leases") return { ...both, steps: [renewal, ...endOf(reader, grant)] };
   const asked = request || requestBefore(reader, began);
-  const told = reader.notesIn(from, from).findLast(({ figures }) => Object.values(figures).includes(grant.name));
+  const noted = reader.notesIn(from, from).findLast(({ figures }) => Object.values(figures).includes(grant.name));
   const steps = [
     stepAt(reader, asked),
-    told === undefined ? renewal : stepAt(reader, told.event),
+    noted === undefined ? renewal : stepAt(reader, noted.event),
     obstacle(reader, reader.lane(asked), [reader.lane(end)], { from, to }),
     stepAt(reader, end, { says: "leaseExpires" }),
   ];
@@ -129,7 +132,7 @@ export function grantAt({ chart }: Reader, lane: number, at: Micros): Grant | un
 }
 
 /** The first message that the client sent on the causal chain that led to this belief. */
-function setOutFor(reader: Reader, { lane, began }: Band): number {
+function firstRequestFor(reader: Reader, { lane, began }: Band): number {
   const since =
     reader.chart.bands.findLast((band) => band.lane === lane && band.kind === "believes" && band.began < began)?.to ??
     0;
@@ -140,7 +143,7 @@ export function whyBelieves(reader: Reader, belief: Band): Reasons {
   const { lane, began, from } = belief;
   const { grants, overlaps, bands } = reader.chart;
   const [who, ends] = [reader.id(lane), [[began]] as const];
-  const asks = stepAt(reader, setOutFor(reader, belief), { says: "asksForLock", who });
+  const asks = stepAt(reader, firstRequestFor(reader, belief), { says: "asksForLock", who });
   const own = grantAt(reader, lane, from);
   if (own === undefined) {
     const why = overlaps.find(({ event }) => event === began)?.why;
@@ -195,7 +198,7 @@ export function writeBefore({ chart }: Reader, { event, client }: ResourceWrite)
   return chart.writes.findLast((write) => write.event < event && write.taken && write.client !== client);
 }
 
-export function whyTooLate(reader: Reader, write: ResourceWrite): Reasons | undefined {
+export function whyStaleWrite(reader: Reader, write: ResourceWrite): Reasons | undefined {
   const { client: who, event, at, taken } = write;
   const victim = writeBefore(reader, write);
   if (victim === undefined) return undefined;
@@ -210,7 +213,7 @@ export function whyTooLate(reader: Reader, write: ResourceWrite): Reasons | unde
   const pause = reader.chart.bands.findLast(
     (band) => band.lane === lane && band.kind === "paused" && victim.at <= band.to && band.to <= sentAt,
   );
-  const delayed: Step = {
+  const delayed: ExplanationStep = {
     at: sentAt,
     lane,
     phrase: { says: "travels", who, other: reader.id(reader.lane(event)), span: at - sentAt },

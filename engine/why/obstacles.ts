@@ -4,11 +4,16 @@
  */
 import { type Band, type Cut, meet, OPEN, type Stretch } from "../chart/chart.ts";
 import { cell } from "../chart/table.ts";
-import { type Step, stepAt } from "./answer.ts";
+import { type ExplanationStep, stepAt } from "./answer.ts";
 import type { Reader } from "./reader.ts";
 
 /** The crash, pause or cut that kept `lane` and `others` from communicating for the longest time. */
-export function obstacle(reader: Reader, lane: number, others: readonly number[], during: Stretch): Step | undefined {
+export function obstacle(
+  reader: Reader,
+  lane: number,
+  others: readonly number[],
+  during: Stretch,
+): ExplanationStep | undefined {
   const { bands, cuts } = reader.chart;
   const joins = (a: number, b: number): boolean =>
     (a === lane && others.includes(b)) || (b === lane && others.includes(a));
@@ -28,7 +33,7 @@ export function isOutage({ kind }: Band): boolean {
   return kind === "down" || kind === "paused";
 }
 
-export function outageStep(reader: Reader, { kind, lane, from, to, began }: Band): Step | undefined {
+export function outageStep(reader: Reader, { kind, lane, from, to, began }: Band): ExplanationStep | undefined {
   const who = reader.id(lane);
   if (kind === "paused")
     return stepAt(reader, began, to === OPEN ? { says: "frozen", who } : { says: "freezes", who, span: to - from });
@@ -36,7 +41,7 @@ export function outageStep(reader: Reader, { kind, lane, from, to, began }: Band
 }
 
 /** Describes a partition from its minority side, where the diagram marks it. */
-export function cutStep(reader: Reader, { began, from, sender, receiver }: Cut, near: number): Step {
+export function cutStep(reader: Reader, { began, from, sender, receiver }: Cut, near: number): ExplanationStep {
   const sides = reader.chart.bands.filter((band) => band.kind === "cut" && band.began === began);
   const far = near === sender ? receiver : sender;
   const { lane = near, others = [far] } =
@@ -58,7 +63,12 @@ export function serversOf({ chart }: Reader, but = -1): number[] {
 }
 
 /** The end of the cut, crash or pause that separated two processes, if it ended within this interval. */
-export function reunion(reader: Reader, sender: number, receiver: number, { from, to }: Stretch): Step | undefined {
+export function reconnection(
+  reader: Reader,
+  sender: number,
+  receiver: number,
+  { from, to }: Stretch,
+): ExplanationStep | undefined {
   const { cuts, bands } = reader.chart;
   const ended = (one: Stretch): boolean => from <= one.to && one.to <= to;
   const cut = cuts.findLast((one) => one.sender === sender && one.receiver === receiver && ended(one));
@@ -72,7 +82,11 @@ export function reunion(reader: Reader, sender: number, receiver: number, { from
 }
 
 /** Messages that were lost, or were still held at the end of the interval. */
-export function losses(reader: Reader, joins: (a: number, b: number) => boolean, during: Stretch): Step | undefined {
+export function losses(
+  reader: Reader,
+  joins: (a: number, b: number) => boolean,
+  during: Stretch,
+): ExplanationStep | undefined {
   const { size, lost, from, to, sentAt, leftAt } = reader.chart.messages;
   const rows: number[] = [];
   for (let row = 0; row < size && cell(sentAt, row) < during.to; row += 1) {
@@ -91,7 +105,7 @@ export function losses(reader: Reader, joins: (a: number, b: number) => boolean,
 }
 
 /** A slow disk, a clock change or a slow link. */
-function slowness(reader: Reader, lanes: readonly number[], { from, to }: Stretch): Step | undefined {
+function slowness(reader: Reader, lanes: readonly number[], { from, to }: Stretch): ExplanationStep | undefined {
   const isOurs = (id: unknown): boolean => lanes.includes(reader.laneOf(id));
   const note = reader.notesIn(0, to).findLast(({ what, at, process, figures }) => {
     if (what === "disk-waits") return at + Number(figures["ms"]) * 1_000 > from && isOurs(process);

@@ -10,7 +10,7 @@ export interface Spot {
 }
 
 export type Passage = NonNullable<ReturnType<Reader["message"]>>;
-export type Copy = ReturnType<Reader["copy"]>;
+export type EntryCopy = ReturnType<Reader["copy"]>;
 
 export class Reader {
   readonly chart: Chart;
@@ -146,15 +146,15 @@ export class Reader {
   }
 
   /** The log entry copies whose `column` equals `value`, oldest first. */
-  copies(column: "index" | "began" | "ended", value: number): Copy[] {
-    const [values, copies] = [this.chart.entries[column], [] as Copy[]];
+  copies(column: "index" | "began" | "ended", value: number): EntryCopy[] {
+    const [values, copies] = [this.chart.entries[column], [] as EntryCopy[]];
     for (let row = values.indexOf(value); row >= 0; row = values.indexOf(value, row + 1)) copies.push(this.copy(row));
     return copies;
   }
 
   /** The last entries of a log, oldest first. */
-  logAt(lane: number, at: Micros, most: number): Copy[] {
-    const [table, log] = [this.chart.entries, [] as Copy[]];
+  logAt(lane: number, at: Micros, most: number): EntryCopy[] {
+    const [table, log] = [this.chart.entries, [] as EntryCopy[]];
     for (
       let row = firstRow(table.size, (one) => cell(table.from, one) > at) - 1;
       row >= 0 && log.length < most;

@@ -1,7 +1,7 @@
 /** Explains why a client is still waiting for a lock. */
 import type { Micros } from "../base/units.ts";
 import { type Band, covers, meet } from "../chart/chart.ts";
-import { type Phrase, type Reasons, type Step, stepAt } from "./answer.ts";
+import { type Phrase, type Reasons, type ExplanationStep, stepAt } from "./answer.ts";
 import { cutStep, outageStep, serversOf } from "./obstacles.ts";
 import { quorumAt } from "./quorum.ts";
 import type { Reader } from "./reader.ts";
@@ -27,7 +27,7 @@ export function whyWaits(reader: Reader, { lane, began }: Band, at: Micros): Rea
 }
 
 /** The fault that keeps a client from the servers at `at`. A crash after `since` counts: it has forgotten its lock. */
-export function hindrance(reader: Reader, lane: number, since: Micros, at: Micros): Step | undefined {
+export function hindrance(reader: Reader, lane: number, since: Micros, at: Micros): ExplanationStep | undefined {
   const { bands, cuts } = reader.chart;
   const outage = bands.findLast(
     (band) =>

@@ -3,12 +3,12 @@ import type { LabView, QueuePlace } from "../../trace/lab-view.ts";
 import type { PartChange } from "../../trace/part.ts";
 
 /** Views are immutable, so fields are compared by identity. The queue is rebuilt each time and is compared by value. */
-export function changesOf(told: LabView, { clients, queue, ...rest }: LabView): PartChange<LabView> {
-  const before = new Map(told.clients.map((client) => [client.id, client]));
+export function changesOf(previous: LabView, { clients, queue, ...rest }: LabView): PartChange<LabView> {
+  const before = new Map(previous.clients.map((client) => [client.id, client]));
   const others = clients.filter((client) => before.get(client.id) !== client);
-  const fields = Object.entries(rest).filter(([name, value]) => told[name as keyof LabView] !== value);
+  const fields = Object.entries(rest).filter(([name, value]) => previous[name as keyof LabView] !== value);
   const isSameQueue =
-    queue.length === told.queue.length && queue.every((place, i) => isSamePlace(place, told.queue[i]));
+    queue.length === previous.queue.length && queue.every((place, i) => isSamePlace(place, previous.queue[i]));
   return {
     fields: { ...Object.fromEntries(fields), ...(!isSameQueue && { queue }) },
     ...(others.length > 0 && { rows: { clients: others } }),

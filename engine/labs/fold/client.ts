@@ -4,7 +4,7 @@ import type { TraceEvent } from "../../sim/events.ts";
 import type { LabClientView, ThreadView } from "../../trace/lab-view.ts";
 
 /** `now` is mutated by each event. `shown` caches an immutable copy, and is null if `now` has changed since. */
-export interface Client {
+export interface TrackedClient {
   readonly id: ProcessId;
   readonly now: { -readonly [Key in keyof LabClientView]: LabClientView[Key] } & {
     threads: ThreadView[];
@@ -14,14 +14,14 @@ export interface Client {
 }
 
 /** @returns whether the event changed the client */
-export function follow({ id, now }: Client, { at, event }: TraceEvent): boolean {
+export function applyClientEvent({ id, now }: TrackedClient, { at, event }: TraceEvent): boolean {
   switch (event.type) {
     case "program-step":
-      put(now.threads, { name: event.thread, step: event.step, since: at, waits: event.waits });
+      upsert(now.threads, { name: event.thread, step: event.step, since: at, waits: event.waits });
       return true;
     case "program-knows":
       if (event.value === null) now.knows = now.knows.filter((fact) => fact.name !== event.name);
-      else put(now.knows, { name: event.name, value: event.value });
+      else upsert(now.knows, { name: event.name, value: event.value });
       return true;
     case "program-state":
       now.state = event.state;
@@ -60,17 +60,17 @@ export function follow({ id, now }: Client, { at, event }: TraceEvent): boolean 
 }
 
 /** Whether any running client is acquiring or waiting for the lock. */
-export function isWanted(clients: ReadonlyMap<ProcessId, Client>): boolean {
+export function isWanted(clients: ReadonlyMap<ProcessId, TrackedClient>): boolean {
   for (const { now } of clients.values())
     if (now.liveness === "running" && (now.state === "acquiring" || now.state === "waiting")) return true;
   return false;
 }
 
-export function clientFrom(view: LabClientView): Client {
+export function clientFrom(view: LabClientView): TrackedClient {
   return { id: view.id, now: { ...view, threads: [...view.threads], knows: [...view.knows] }, shown: view };
 }
 
-export function shown(client: Client): LabClientView {
+export function shown(client: TrackedClient): LabClientView {
   const { now } = client;
   client.shown ??= { ...now, threads: [...now.threads], knows: [...now.knows] };
   return client.shown;
@@ -95,7 +95,7 @@ export function newClient(id: ProcessId, program: string): LabClientView {
 }
 
 /** Replaces the item with the same name, or appends it. */
-function put<Item extends { readonly name: string }>(items: Item[], item: Item): void {
+function upsert<Item extends { readonly name: string }>(items: Item[], item: Item): void {
   const at = items.findIndex(({ name }) => name === item.name);
   if (at < 0) items.push(item);
   else items[at] = item;

@@ -11,7 +11,7 @@ import type { ProcessId } from "../../sim/command.ts";
 import type { AnyEvent, TraceEvent } from "../../sim/events.ts";
 import type { PartFold } from "../../systems/contract/fold.ts";
 import type { LockSystem } from "../../systems/contract/system.ts";
-import type { Place, Oracle } from "../../systems/contract/oracle.ts";
+import type { QueueEntry, Oracle } from "../../systems/contract/oracle.ts";
 import {
   type Hold,
   HOLDS_SHOWN,
@@ -31,7 +31,7 @@ import { clientIds, consoleOf, type LabConfig, lockOf, programOf, RESOURCE, serv
 import { labNote } from "../notes.ts";
 import { systemOf, oracleOf } from "../systems.ts";
 import { changesOf } from "./changes.ts";
-import { type Client, clientFrom, follow, isWanted, newClient, shown } from "./client.ts";
+import { type TrackedClient, clientFrom, applyClientEvent, isWanted, newClient, shown } from "./client.ts";
 import { ended, renewed } from "./leases.ts";
 import { newResource, resourceAfter } from "./resource.ts";
 import { labScenes } from "./scenes.ts";
@@ -43,12 +43,12 @@ interface State {
   at: Micros;
   servers: readonly ServerView[];
   primaries: readonly PrimarySpan[];
-  readonly clients: Map<ProcessId, Client>;
+  readonly clients: Map<ProcessId, TrackedClient>;
   readonly watches: Map<ProcessId, string | null>;
   /** The event that woke each client at its current step, as an overlap cause. */
   readonly woken: Map<ProcessId, string>;
   /** What each client took as the signal that it had the lock, when it last began to believe so. */
-  readonly turns: Map<ProcessId, string>;
+  readonly acquireSignals: Map<ProcessId, string>;
   believed: readonly Hold[];
   held: readonly Hold[];
   overlaps: readonly Overlap[];
@@ -73,7 +73,7 @@ interface Saved {
 const SHOWN = { holds: HOLDS_SHOWN, writes: WRITES_SHOWN };
 const MAIN = "main";
 /** The overlap cause if a client mistakes this watch event for the lock. Any other event maps to "changed". */
-const EARLY: Readonly<Record<string, string>> = {
+const CAUSE_BY_EVENT: Readonly<Record<string, string>> = {
   DELETE: "not-first",
   NodeDeleted: "not-first",
   "watch-over": "watch-over",
@@ -88,12 +88,12 @@ export class LabFold implements PartFold<LabView> {
   #state: State;
   #changed = true;
   /** The last view that was emitted, as the base of the next delta. */
-  #told: LabView | null = null;
+  #lastView: LabView | null = null;
   /** Caches whether any client wants the lock. Null means that it must be recomputed. */
   #isWanted: boolean | null = null;
   readonly #servers: ReadonlySet<ProcessId>;
   #lastProcess: ProcessId | null = null;
-  #lastClient: Client | undefined;
+  #lastClient: TrackedClient | undefined;
   #onScene: ((scene: Note) => void) | null = null;
 
   constructor(config: LabConfig, saved: unknown = null, kept = SHOWN, engine?: number) {
@@ -111,7 +111,7 @@ export class LabFold implements PartFold<LabView> {
         clients,
         watches: new Map(state.watches),
         woken: new Map(state.woken),
-        turns: new Map(state.turns),
+        acquireSignals: new Map(state.acquireSignals),
       };
       this.#oracle.restore(truth);
       return;
@@ -123,7 +123,7 @@ export class LabFold implements PartFold<LabView> {
       clients: new Map(clientIds(config).map((id, i) => [id, clientFrom(newClient(id, programOf(config, i)))])),
       watches: new Map(),
       woken: new Map(),
-      turns: new Map(),
+      acquireSignals: new Map(),
       believed: [],
       held: [],
       overlaps: [],
@@ -139,7 +139,7 @@ export class LabFold implements PartFold<LabView> {
   }
 
   add(traced: TraceEvent): NoteContent | null {
-    this.#pass(traced.at);
+    this.#advanceTo(traced.at);
     const { process, event } = traced;
     if (this.#oracle.add(traced)) this.#settleHolder(traced.id);
     const client = this.#clientAt(process);
@@ -149,7 +149,7 @@ export class LabFold implements PartFold<LabView> {
       this.#set({ terminals: withPrinted(this.#state.terminals, process, traced.id, event) });
     else if (process !== null) this.#server(process, event);
     if (event.type !== "sent") return labNote(traced);
-    if (client === undefined ? this.#isToClient(process, event.to) : this.#servers.has(event.to)) this.#counts();
+    if (client === undefined ? this.#isToClient(process, event.to) : this.#servers.has(event.to)) this.#countMessage();
     return null;
   }
 
@@ -158,25 +158,25 @@ export class LabFold implements PartFold<LabView> {
   }
 
   settle(at: Micros): void {
-    this.#pass(at);
+    this.#advanceTo(at);
   }
 
   delta(): PartChange<LabView> | null {
     if (!this.#changed) return null;
-    const told = this.#told;
+    const lastView = this.#lastView;
     const whole = this.keyframe();
-    return told === null ? whole : changesOf(told, whole.fields);
+    return lastView === null ? whole : changesOf(lastView, whole.fields);
   }
 
   keyframe(): { readonly fields: LabView } {
     this.#changed = false;
-    this.#told = this.view();
-    return { fields: this.#told };
+    this.#lastView = this.view();
+    return { fields: this.#lastView };
   }
 
   state(): unknown {
-    const { clients, watches, woken, turns } = this.#state;
-    const copies = { watches: new Map(watches), woken: new Map(woken), turns: new Map(turns) };
+    const { clients, watches, woken, acquireSignals } = this.#state;
+    const copies = { watches: new Map(watches), woken: new Map(woken), acquireSignals: new Map(acquireSignals) };
     const state = { ...this.#state, ...copies, clients: Array.from(clients.values(), shown) };
     return { state, truth: this.#oracle.state() } satisfies Saved;
   }
@@ -193,10 +193,10 @@ export class LabFold implements PartFold<LabView> {
       primaries: rest.primaries,
       clients: Array.from(clients.values(), shown),
       queue: this.#queue(),
-      ...(this.#oracle.copies && { copies: share(this.#told?.copies, this.#oracle.copies()) }),
-      ...(this.#oracle.sessions && { sessions: share(this.#told?.sessions, this.#oracle.sessions()) }),
+      ...(this.#oracle.copies && { copies: share(this.#lastView?.copies, this.#oracle.copies()) }),
+      ...(this.#oracle.sessions && { sessions: share(this.#lastView?.sessions, this.#oracle.sessions()) }),
       ...(consoleOf(this.#config) && { terminals: rest.terminals }),
-      ...(this.#oracle.row && { row: share(this.#told?.row, this.#oracle.row()) }),
+      ...(this.#oracle.row && { row: share(this.#lastView?.row, this.#oracle.row()) }),
       believed,
       held,
       overlaps: rest.overlaps,
@@ -211,7 +211,7 @@ export class LabFold implements PartFold<LabView> {
   // ── time ──
 
   /** Advances time without an event. A hold that expires in the meantime is closed at its expiry time. */
-  #pass(to: Micros): void {
+  #advanceTo(to: Micros): void {
     const { at } = this.#state;
     if (to <= at) return;
     const end = this.#waitsForDelete ? null : this.#oracle.endsAt(at);
@@ -283,7 +283,7 @@ export class LabFold implements PartFold<LabView> {
   }
 
   /** The client with this identity. A client that does not know of its queue entry is found through its session. */
-  #clientOf({ identity, owner }: Place): ProcessId | null {
+  #clientOf({ identity, owner }: QueueEntry): ProcessId | null {
     for (const { id, now } of this.#state.clients.values()) if (now.identity === identity) return id;
     return owner !== null && this.#state.clients.has(owner) ? owner : null;
   }
@@ -309,9 +309,9 @@ export class LabFold implements PartFold<LabView> {
   // ── clients ──
 
   /** Applies a client's event to the lock state. */
-  #client(client: Client, event: AnyEvent, traced: TraceEvent): void {
+  #client(client: TrackedClient, event: AnyEvent, traced: TraceEvent): void {
     const { state, liveness } = client.now;
-    if (follow(client, traced)) this.#touch(client);
+    if (applyClientEvent(client, traced)) this.#touch(client);
     if (client.now.state !== state || client.now.liveness !== liveness) this.#isWanted = null;
     switch (event.type) {
       case "program-step":
@@ -323,20 +323,20 @@ export class LabFold implements PartFold<LabView> {
         this.#state.watches.set(client.id, event.identity);
         return this.#set({});
       case "lock-believes":
-        return event.holds ? this.#believes(client, event.token, traced) : this.#doubts(client);
+        return event.holds ? this.#believes(client, event.token, traced) : this.#stopBelieving(client);
       case "notified":
-        this.#state.woken.set(client.id, event.local ? "connection" : (EARLY[event.what] ?? "changed"));
+        this.#state.woken.set(client.id, event.local ? "connection" : (CAUSE_BY_EVENT[event.what] ?? "changed"));
         if (!event.local) this.#state.notifications += 1;
         return;
       case "crashed":
       case "panicked":
-        return this.#doubts(client);
+        return this.#stopBelieving(client);
       default:
     }
   }
 
   /** Caches the last look-up, because consecutive events often come from one process and this is faster than a map. */
-  #clientAt(process: ProcessId | null): Client | undefined {
+  #clientAt(process: ProcessId | null): TrackedClient | undefined {
     if (process !== this.#lastProcess) {
       this.#lastProcess = process;
       this.#lastClient = process === null ? undefined : this.#state.clients.get(process);
@@ -344,16 +344,16 @@ export class LabFold implements PartFold<LabView> {
     return this.#lastClient;
   }
 
-  #touch(client: Client): void {
+  #touch(client: TrackedClient): void {
     client.shown = null;
     this.#changed = true;
   }
 
-  #believes(client: Client, token: string | null, { at, id }: TraceEvent): void {
+  #believes(client: TrackedClient, token: string | null, { at, id }: TraceEvent): void {
     const { clients, believed, overlaps, outOfTurn } = this.#state;
     const { now } = client;
     const lock = lockOf(this.#config, client.id);
-    this.#state.turns.set(client.id, this.#turnOf(now));
+    this.#state.acquireSignals.set(client.id, this.#acquireSignalOf(now));
     const others = [...clients.values()].filter(
       (other) => other.now.believes && other !== client && lockOf(this.#config, other.id) === lock,
     );
@@ -387,13 +387,13 @@ export class LabFold implements PartFold<LabView> {
   }
 
   /** The hold that a client's new belief rests on. It has already ended if the response was delayed. */
-  #grantTo({ id, identity }: Client["now"]): Hold | undefined {
+  #grantTo({ id, identity }: TrackedClient["now"]): Hold | undefined {
     const { held, tenures } = this.#state;
     const hold = held.findLast((one) => (identity === null ? one.client === id : one.identity === identity));
     return hold !== undefined && (hold.to === null || hold.from > (tenures[id] ?? -1)) ? hold : undefined;
   }
 
-  #doubts(client: Client): void {
+  #stopBelieving(client: TrackedClient): void {
     const { at, believed, overlaps } = this.#state;
     const { id, now } = client;
     if (!now.believes) return;
@@ -409,19 +409,19 @@ export class LabFold implements PartFold<LabView> {
   }
 
   /** The cause of an overlap: finds the client whose belief is wrong, and why according to the servers. */
-  #why(first: Client["now"], second: Client["now"]): string {
+  #why(first: TrackedClient["now"], second: TrackedClient["now"]): string {
     const holder = this.holder?.identity ?? null;
     const wrong = holder !== null && holder === second.identity ? first : second;
     if (wrong.identity === null) return "no-place";
     const isQueued = this.#oracle.queue(this.#state.at).some(({ identity }) => identity === wrong.identity);
-    if (isQueued) return holder === wrong.identity ? "both" : (this.#state.turns.get(wrong.id) ?? "misread");
+    if (isQueued) return holder === wrong.identity ? "both" : (this.#state.acquireSignals.get(wrong.id) ?? "misread");
     return this.#oracle.whyGone(wrong.identity) ?? "no-place";
   }
 
   /**
    * What the client took as the signal that it had the lock. This is a mistake only if it is not first in the queue.
    */
-  #turnOf({ id, threads }: Client["now"]): string {
+  #acquireSignalOf({ id, threads }: TrackedClient["now"]): string {
     const woken = this.#state.woken.get(id);
     if (woken !== undefined) return woken;
     const main = threads.find(({ name }) => name === MAIN);
@@ -442,7 +442,7 @@ export class LabFold implements PartFold<LabView> {
   }
 
   /** Counts a message between a client and a server. */
-  #counts(): void {
+  #countMessage(): void {
     this.#state.messages += 1;
     this.#changed = true;
   }

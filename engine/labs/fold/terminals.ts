@@ -1,6 +1,6 @@
 /** Keeps the latest output of a lab's terminals. */
 import type { ProcessId } from "../../sim/command.ts";
-import type { Printed } from "../../systems/contract/terminal.ts";
+import type { TerminalOutput } from "../../systems/contract/terminal.ts";
 import type { LabView } from "../../trace/lab-view.ts";
 
 type Terminals = NonNullable<LabView["terminals"]>;
@@ -11,7 +11,7 @@ export function withPrinted(
   terminals: Terminals,
   process: ProcessId,
   event: number,
-  { text, isEcho, prompt }: Printed,
+  { text, isEcho, prompt }: TerminalOutput,
 ): Terminals {
   const before = terminals[process]?.lines ?? [];
   return {

@@ -36,7 +36,7 @@ interface Entry {
   readonly heavy?: readonly ListingLanguage[];
 }
 
-export interface Variant extends Entry {
+export interface ListingVariant extends Entry {
   /** The path of the lock's `listings` folder. */
   readonly folder: string;
 }
@@ -44,8 +44,8 @@ export interface Variant extends Entry {
 const INDEX = "/programs.json";
 
 /** The listing variants, by program id. */
-export function variantsIn(files: ListingFiles): ReadonlyMap<string, Variant> {
-  const variants = new Map<string, Variant>();
+export function variantsIn(files: ListingFiles): ReadonlyMap<string, ListingVariant> {
+  const variants = new Map<string, ListingVariant>();
   for (const [path, text] of Object.entries(files)) {
     if (!path.endsWith(INDEX)) continue;
     for (const [program, entry] of Object.entries(JSON.parse(text) as Record<string, Entry>)) {
@@ -56,12 +56,12 @@ export function variantsIn(files: ListingFiles): ReadonlyMap<string, Variant> {
   return variants;
 }
 
-export function languagesOf(variant: Variant | undefined): readonly ListingLanguage[] {
+export function languagesOf(variant: ListingVariant | undefined): readonly ListingLanguage[] {
   return variant?.languages ?? LANGUAGES;
 }
 
 /** The full source: the variant's own file, or another variant's file with this variant's diff applied. */
-export function sourceOf(files: ListingFiles, { folder, variant }: Variant, language: ListingLanguage): string {
+export function sourceOf(files: ListingFiles, { folder, variant }: ListingVariant, language: ListingLanguage): string {
   const name = FILE_NAMES[language];
   const read = (path: string) => files[`${folder}/${path}`]?.replaceAll("\r\n", "\n");
   function resolve(wanted: string, passed: readonly string[]): string {

@@ -4,7 +4,7 @@ import type { LeaseId } from "../../systems/etcd/core/api/ids.ts";
 import type { ResponseHeader } from "../../systems/etcd/core/api/messages.ts";
 import type { RequestOf, UnaryMethod } from "../../systems/etcd/core/api/methods.ts";
 import type { EtcdRequest } from "../../systems/etcd/driver.ts";
-import type { Act, LockParams, Step } from "../program.ts";
+import type { StepAction, LockParams, ProgramStep } from "../program.ts";
 
 const CALL_TIMEOUT: Micros = 10 * SECOND;
 const BEAT_TIMEOUT: Micros = 1 * SECOND;
@@ -13,30 +13,30 @@ export function calling<M extends UnaryMethod>(
   method: M,
   body: Partial<RequestOf<M>>,
   timeout: Micros | null = CALL_TIMEOUT,
-): Act<EtcdRequest> {
+): StepAction<EtcdRequest> {
   return { do: "call", request: { type: "call", method, body } as EtcdRequest, timeout };
 }
 
-export function granting({ ttl }: LockParams): Act<EtcdRequest> {
+export function granting({ ttl }: LockParams): StepAction<EtcdRequest> {
   return calling("Lease/LeaseGrant", { ttl: Math.ceil(ttl / SECOND) });
 }
 
-export function revoking(lease: LeaseId): Act<EtcdRequest> {
+export function revoking(lease: LeaseId): StepAction<EtcdRequest> {
   return calling("Lease/LeaseRevoke", { id: lease });
 }
 
-export function renewing(lease: LeaseId): Act<EtcdRequest> {
+export function renewing(lease: LeaseId): StepAction<EtcdRequest> {
   return { do: "call", request: { type: "keep-alive", lease }, timeout: BEAT_TIMEOUT };
 }
 
-interface Beating {
+interface HeartbeatLocals {
   readonly params: LockParams;
   /** When the last renewal was due. */
   readonly beats: Micros;
 }
 
 /** Sleeps until the next renewal. A late renewal delays all later ones. */
-export function beatSleep<L extends Beating>(): Step<L, EtcdRequest> {
+export function beatSleep<L extends HeartbeatLocals>(): ProgramStep<L, EtcdRequest> {
   return {
     act: (l) => ({ do: "sleep", until: l.beats + l.params.beatEvery }),
     then: (l, _got, { mono }) => ({

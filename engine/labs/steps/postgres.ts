@@ -3,16 +3,16 @@ import { type Micros, MS, SECOND } from "../../base/units.ts";
 import { type Answer, resultIn, type TextRow } from "../../systems/postgres/core/protocol.ts";
 import type { PostgresRequest } from "../../systems/postgres/driver.ts";
 import {
-  type Act,
-  type Got,
-  type Here,
+  type StepAction,
+  type StepResult,
+  type StepContext,
   hexId,
   type Label,
   type LockParams,
   NEW_LOCALS,
   type Program,
-  type Step,
-  type Turn,
+  type ProgramStep,
+  type Transition,
 } from "../program.ts";
 import { believing, NO_WORK, type WorkLocals, workSteps } from "./work.ts";
 
@@ -24,13 +24,13 @@ export interface SqlLocals extends WorkLocals {
   readonly told: string | null;
 }
 
-export type SqlStep = Step<SqlLocals, PostgresRequest>;
+export type SqlStep = ProgramStep<SqlLocals, PostgresRequest>;
 export type SqlProgram = Program<SqlLocals, PostgresRequest>;
 
 const QUERY_TIMEOUT: Micros = 3 * SECOND;
 
 /** The client's application_name. */
-export const nameFor = (here: Here): string => `${here.self}/${hexId(here).slice(0, 4)}`;
+export const nameFor = (here: StepContext): string => `${here.self}/${hexId(here).slice(0, 4)}`;
 export const ttlMs = ({ ttl }: LockParams): number => Math.ceil(ttl / MS);
 
 export const SQL_PROGRAM = {
@@ -48,33 +48,33 @@ export const SQL_PROGRAM = {
 } as const satisfies Partial<SqlProgram>;
 
 /** The first query of a session. It has no timeout, which is the default in client libraries. */
-export function connecting(name: string, sql: string, direct = false): Act<PostgresRequest> {
+export function connecting(name: string, sql: string, direct = false): StepAction<PostgresRequest> {
   return { do: "call", request: { sql, login: { name, direct } } };
 }
 
 /** A query in the current session. It fails if the session has ended. */
-export function inSession(sql: string, timeout: Micros | null = null): Act<PostgresRequest> {
+export function inSession(sql: string, timeout: Micros | null = null): StepAction<PostgresRequest> {
   return { do: "call", request: { sql }, timeout };
 }
 
 /** A query that can run in any session, reconnecting if necessary. */
-export function anySession(name: string, sql: string): Act<PostgresRequest> {
+export function anySession(name: string, sql: string): StepAction<PostgresRequest> {
   return { do: "call", request: { sql, login: { name, direct: false } }, timeout: QUERY_TIMEOUT };
 }
 
-export function firstRow(got: Got): TextRow | undefined {
+export function firstRow(got: StepResult): TextRow | undefined {
   return got.type === "answer" ? resultIn(got.body as Answer)?.rows?.[0] : undefined;
 }
 
-export function noted({ told }: SqlLocals, got: Got, { mono }: Here): Partial<SqlLocals> {
+export function noted({ told }: SqlLocals, got: StepResult, { mono }: StepContext): Partial<SqlLocals> {
   const warning = got.type === "answer" ? (got.body as Answer).said.find((one) => "code" in one)?.message : undefined;
   return { sentAt: mono, told: got.type === "error" ? got.error : (warning ?? told) };
 }
 
-type Next = (locals: SqlLocals, row: TextRow | undefined, here: Here) => Turn<SqlLocals> | null;
+type Next = (locals: SqlLocals, row: TextRow | undefined, here: StepContext) => Transition<SqlLocals> | null;
 
 /** A step in acquiring the lock. It jumps to `again` after an error, or if `next` returns null. */
-export function asking(act: SqlStep["act"], next: Next): SqlStep {
+export function acquireStep(act: SqlStep["act"], next: Next): SqlStep {
   return {
     act,
     then: (l, got, here) => {
@@ -87,14 +87,18 @@ export function asking(act: SqlStep["act"], next: Next): SqlStep {
   };
 }
 
-export function holding({ params }: SqlLocals, here: Here): Turn<SqlLocals> {
+export function holding({ params }: SqlLocals, here: StepContext): Transition<SqlLocals> {
   return { to: "work", set: believing(here, params, null) as Partial<SqlLocals> };
 }
 
 /**
  * Starts the work with a token, deadline and heartbeat. Null if the response came so late that the lock may be gone.
  */
-export function holdingFor({ params, sentAt }: SqlLocals, token: string | null, here: Here): Turn<SqlLocals> | null {
+export function holdingFor(
+  { params, sentAt }: SqlLocals,
+  token: string | null,
+  here: StepContext,
+): Transition<SqlLocals> | null {
   const deadline = sentAt + params.ttl;
   if (deadline <= here.mono) return null;
   return {
@@ -111,7 +115,7 @@ export function sleeping(span: "retry" | "beatEvery", to: Label): SqlStep {
   };
 }
 
-export const closing = (): Act<PostgresRequest> => ({ do: "call", request: { close: true } });
+export const closing = (): StepAction<PostgresRequest> => ({ do: "call", request: { close: true } });
 
 /** The steps after the lock is acquired: work, release, and close the session. */
 export function holdingSteps(release: SqlStep["act"]): Readonly<Record<Label, SqlStep>> {
@@ -130,7 +134,7 @@ export function holdingSteps(release: SqlStep["act"]): Readonly<Record<Label, Sq
 }
 
 /** Retries in a new session, which is the only sure way to hold no lock. */
-export function startingOver(first: Label): Readonly<Record<Label, SqlStep>> {
+export function retrySteps(first: Label): Readonly<Record<Label, SqlStep>> {
   return { again: { act: closing, then: () => ({ to: "pause" }) }, pause: sleeping("retry", first) };
 }
 

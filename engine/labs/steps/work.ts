@@ -1,6 +1,6 @@
 /** The critical section shared by all lock programs: the steps between acquiring the lock and releasing it. */
 import type { Micros } from "../../base/units.ts";
-import type { CommonLocals, Here, LockParams, Step, Turn } from "../program.ts";
+import type { CommonLocals, StepContext, LockParams, ProgramStep, Transition } from "../program.ts";
 
 export interface WorkLocals extends CommonLocals {
   readonly params: LockParams;
@@ -16,7 +16,7 @@ export interface WorkLocals extends CommonLocals {
 export const NO_WORK = { workUntil: 0, believesSince: 0, written: 0, held: 0, refused: false };
 
 /** The changes to the locals when the client starts to believe that it holds the lock. */
-export function believing({ mono }: Here, params: LockParams, token: string | null): Partial<WorkLocals> {
+export function believing({ mono }: StepContext, params: LockParams, token: string | null): Partial<WorkLocals> {
   return {
     state: "working",
     believes: true,
@@ -33,7 +33,7 @@ function nextWrite({ params, written, believesSince }: WorkLocals): Micros {
   return offset === undefined ? Number.POSITIVE_INFINITY : believesSince + offset;
 }
 
-interface Ways {
+interface ExitSteps {
   /** `done` is the step after the work is finished. `lost` is the step after the client finds its deadline passed. */
   readonly done: string;
   readonly lost: string;
@@ -43,10 +43,10 @@ interface Ways {
 export function workSteps<L extends WorkLocals, Request>({
   done,
   lost,
-}: Ways): Readonly<Record<string, Step<L, Request>>> {
-  const isOver = ({ params, deadline }: L, { mono }: Here): boolean =>
+}: ExitSteps): Readonly<Record<string, ProgramStep<L, Request>>> {
+  const isOver = ({ params, deadline }: L, { mono }: StepContext): boolean =>
     params.ownDeadline && deadline !== null && mono >= deadline;
-  const gone = { to: lost, set: { believes: false } as Partial<L> } satisfies Turn<L>;
+  const gone = { to: lost, set: { believes: false } as Partial<L> } satisfies Transition<L>;
   return {
     work: {
       act: (l) => {

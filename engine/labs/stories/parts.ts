@@ -49,8 +49,8 @@ export const A_WITH_N1_ALONE: readonly StoryStep[] = [
   at(45, { type: "heal" }),
 ];
 
-export function doing(when: number, deed: StoryAction): StoryStep {
-  return { when: { at: when }, deed };
+export function doing(when: number, action: StoryAction): StoryStep {
+  return { when: { at: when }, deed: action };
 }
 
 /** Crashes or pauses the client just before it first runs this step at or after `from`. */

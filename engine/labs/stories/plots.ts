@@ -4,42 +4,47 @@ import { NO_LEASE } from "../../systems/etcd/core/api/ids.ts";
 import type { LabClientSpec, LabConfig } from "../config.ts";
 import type { LockParams } from "../program.ts";
 import type { LabStory, StoryStep } from "../story.ts";
-import { call, hand } from "./hand.ts";
+import { call, etcdctlClient } from "./hand.ts";
 import { A, A_WITH_N1_ALONE, at, B, before, C, doing, labOf, LEADER_IS_N1, LONG, SERVERS, who } from "./parts.ts";
 
 export const lostAnswer = (words: string) => doing(0, { do: "lose", message: { from: A, words, answer: true } });
 
 /** A program and its parameters. `name` is the suffix of its story ids. */
-interface Cast {
+interface ProgramPreset {
   readonly name: string;
   readonly lab: (clients: readonly LabClientSpec[], more?: Partial<LabConfig>) => LabConfig;
   /** The name of its renewal request, for `MessageMatch.words`. */
   readonly renewal: string;
 }
 
-export function castOf(
+export function presetOf(
   name: string,
   renewal: string,
   [kind, variant]: readonly [LabConfig["system"], string],
   params: Partial<LockParams>,
-): Cast {
+): ProgramPreset {
   return { name, renewal, lab: (clients, more = {}) => labOf(kind, variant, clients, params, more) };
 }
 
 /** The fault has no visible effect: B gets the lock when A is done. */
-const NOTHING: LabStory["expect"] = [
+const NO_EFFECT: LabStory["expect"] = [
   { says: "stops", client: A, within: [40, 40.3] },
   { says: "believes", client: B, within: [40, 41.4] },
   { says: "holders", clients: [A, B] },
   { says: "no-overlap" },
 ];
 
-function harmless({ name, lab }: Cast, what: string, steps: readonly StoryStep[], expect = NOTHING): LabStory {
+function harmless(
+  { name, lab }: ProgramPreset,
+  what: string,
+  steps: readonly StoryStep[],
+  expect = NO_EFFECT,
+): LabStory {
   return { id: `${what}-${name}`, lab: lab([who(0, LONG), who(1)]), seed: 2, steps, endsAt: 48, expect };
 }
 
 /** A checks its deadline, then is paused just before its write until 20 s. */
-export function holderPauses({ name, lab }: Cast, taken: readonly [number, number]): LabStory {
+export function holderPauses({ name, lab }: ProgramPreset, taken: readonly [number, number]): LabStory {
   const clients = [who(0, { ...LONG, writes: [1_900 * MS], ownDeadline: true }), who(1, LONG)];
   return {
     id: `pause-${name}`,
@@ -59,7 +64,7 @@ export function holderPauses({ name, lab }: Cast, taken: readonly [number, numbe
 
 /** From 2 s to 45 s, A reaches only n1, the old leader. Its deadline runs from its last renewal there. */
 export function holderCutOff(
-  { name, lab }: Cast,
+  { name, lab }: ProgramPreset,
   stops: readonly [number, number],
   taken: readonly [number, number],
 ): LabStory {
@@ -78,21 +83,21 @@ export function holderCutOff(
   };
 }
 
-export const leaderDies = (one: Cast): LabStory =>
+export const leaderDies = (one: ProgramPreset): LabStory =>
   harmless(
     one,
     "leader-dies",
     [doing(9, { do: "to-leader", type: "crash" })],
-    [{ says: "new-leader", within: [10, 13] }, ...NOTHING],
+    [{ says: "new-leader", within: [10, 13] }, ...NO_EFFECT],
   );
 
-export const renewalLost = (one: Cast): LabStory =>
+export const renewalLost = (one: ProgramPreset): LabStory =>
   harmless(one, "lost-heartbeat", [doing(8, { do: "lose", message: { from: A, words: one.renewal } })]);
 
-export const clockJumps = (one: Cast): LabStory =>
+export const clockJumps = (one: ProgramPreset): LabStory =>
   harmless(one, "clock-jumps", [doing(2, { do: "leader-clock", driftPpm: 0, jumpUs: 3_600 * SECOND })]);
 
-interface Ending {
+interface HolderEndsOptions {
   readonly name: string;
   readonly system: LabConfig["system"];
   readonly variant: string;
@@ -103,7 +108,7 @@ interface Ending {
 }
 
 /** A clean release frees the lock at once. */
-export function holderEnds({ name, system, variant, servers, params, poll }: Ending): LabStory {
+export function holderEnds({ name, system, variant, servers, params, poll }: HolderEndsOptions): LabStory {
   return {
     id: `holder-ends-${name}`,
     lab: labOf(system, variant, [who(0, { work: 2_900 * MS }), who(1)], params, { servers }),
@@ -150,7 +155,7 @@ export function foreignKey(id: string, lab: LabConfig): LabStory {
   const put = call(0, "KV/Put", { key: `${lab.lock}/foreign`, value: "by hand", lease: NO_LEASE });
   return {
     id,
-    lab: { ...lab, clients: [hand([put]), ...lab.clients] },
+    lab: { ...lab, clients: [etcdctlClient([put]), ...lab.clients] },
     seed: 1,
     steps: [],
     endsAt: 60,

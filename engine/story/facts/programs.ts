@@ -5,7 +5,7 @@ import type { VersionedRow } from "../../trace/lab-view.ts";
 import type { Liveness } from "../../trace/liveness.ts";
 import { type Replay, spansOf, valueAt } from "../replay.ts";
 import type { HostSample, ProgramSample } from "../lab-replay.ts";
-import type { Judges } from "./judges.ts";
+import type { Evaluators } from "./judges.ts";
 
 export type ProgramFact =
   /** About one client: its own belief, its position according to the servers, or the result of its last write. */
@@ -58,7 +58,7 @@ export type ProgramFact =
   /** The number of servers whose log has the entry for this change to the lock queue. */
   | { readonly is: "listed"; readonly count: number; readonly who: ProcessId; readonly what: "joins" | "expires" };
 
-export const PROGRAM_JUDGES: Judges<ProgramFact> = {
+export const PROGRAM_EVALUATORS: Evaluators<ProgramFact> = {
   believes: ({ who }, replay, at) => programAt(replay, who, at)?.believes === true,
   holds: ({ who }, replay, at) => programAt(replay, who, at)?.place === 0,
   next: ({ who }, replay, at) => programAt(replay, who, at)?.place === 1,
@@ -94,17 +94,17 @@ export const PROGRAM_JUDGES: Judges<ProgramFact> = {
   "in-line": ({ count }, replay, at) => programsAt(replay, at).filter(({ place }) => place !== null).length === count,
   renewed: ({ who }, replay, at) => renewedAt(replay, who, at) !== null,
   writing: ({ who }, { trips }, at) =>
-    trips.some((trip) => trip.from === who && trip.at <= at && at < trip.at + trip.takes),
+    trips.some((message) => message.from === who && message.at <= at && at < message.at + message.takes),
   state: ({ who, state }, replay, at) => programAt(replay, who, at)?.state === state,
   knows: ({ who, name, value }, replay, at) => knownAt(replay, who, at)[name] === value,
   numbered: ({ who, order }, replay, at) => programAt(replay, who, at)?.order === order,
   watches: ({ who, whom }, replay, at) => programAt(replay, who, at)?.watches === whom,
   woken: ({ who, count }, replay, at) => wakeUpsAt(replay, at, who) === count,
   called: ({ who, word, count = 1, lost }, replay, at) =>
-    (replayOf(replay, who)?.wire ?? []).filter((one) => one.at <= at && one.asks === word && one.lost === lost)
+    (programReplayOf(replay, who)?.wire ?? []).filter((one) => one.at <= at && one.asks === word && one.lost === lost)
       .length >= count,
   repeats({ who, word, seconds }, replay, at) {
-    const [one, next] = (replayOf(replay, who)?.wire ?? [])
+    const [one, next] = (programReplayOf(replay, who)?.wire ?? [])
       .filter((sent) => sent.at <= at && sent.asks === word)
       .slice(-2);
     return one !== undefined && next !== undefined && Math.abs(next.at - one.at - seconds * SECOND) < 100 * MS;
@@ -149,7 +149,7 @@ export function programInstants({ programs, writes, trips, lab }: Replay): Micro
   ];
 }
 
-const replayOf = ({ programs }: Replay, who: ProcessId) => programs.find(({ id }) => id === who);
+const programReplayOf = ({ programs }: Replay, who: ProcessId) => programs.find(({ id }) => id === who);
 
 /** Whether the lab's clients need mutual exclusion to protect a shared file. */
 export const hasFile = ({ lab }: Replay): boolean => lab?.prize === "lock" || lab?.prize === "lead";
@@ -165,7 +165,7 @@ export function programsAt(replay: Replay, at: Micros): Program[] {
 }
 
 export function programAt(replay: Replay, who: ProcessId, at: Micros): ProgramSample | undefined {
-  const program = replayOf(replay, who);
+  const program = programReplayOf(replay, who);
   return program && valueAt(program.samples, at);
 }
 
@@ -194,17 +194,17 @@ export function renewedAt(replay: Replay, who: ProcessId, at: Micros): Micros | 
 }
 
 export function hasBelieved(replay: Replay, who: ProcessId, at: Micros): boolean {
-  return replayOf(replay, who)?.samples.some(([from, { believes }]) => from <= at && believes) === true;
+  return programReplayOf(replay, who)?.samples.some(([from, { believes }]) => from <= at && believes) === true;
 }
 
 export function knownAt(replay: Replay, who: ProcessId, at: Micros): Readonly<Record<string, string>> {
-  const program = replayOf(replay, who);
+  const program = programReplayOf(replay, who);
   return program === undefined ? {} : valueAt(program.knows, at);
 }
 
 /** The value that an observer sees, and the clients named in that value. */
 export function sightOf(replay: Replay, who: ProcessId, at: Micros): { text: string; whom: ProcessId[] } {
-  const text = knownAt(replay, who, at)[replayOf(replay, who)?.sees ?? ""] ?? "";
+  const text = knownAt(replay, who, at)[programReplayOf(replay, who)?.sees ?? ""] ?? "";
   return { text, whom: replay.programs.map(({ id }) => id).filter((id) => text.split(/\W/).includes(id)) };
 }
 

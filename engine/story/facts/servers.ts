@@ -3,7 +3,7 @@ import { type Micros, MS } from "../../base/units.ts";
 import { linkKey, type ProcessId } from "../../sim/command.ts";
 import type { FlightKind, LogCell, Role } from "../../trace/view.ts";
 import { type Call, type Replay, type ServerSample, valueAt } from "../replay.ts";
-import type { Judges } from "./judges.ts";
+import type { Evaluators } from "./judges.ts";
 import { hostsAt } from "./programs.ts";
 
 export type ServerFact =
@@ -38,7 +38,7 @@ export type ServerFact =
       readonly index?: number;
     };
 
-export const SERVER_JUDGES: Judges<ServerFact> = {
+export const SERVER_EVALUATORS: Evaluators<ServerFact> = {
   leaderless: (_, replay, at) => heardLeader(replay, at) === null,
   majority: (_, replay, at) =>
     // Servers that do not run Raft have no voter configuration.
@@ -59,26 +59,26 @@ export const SERVER_JUDGES: Judges<ServerFact> = {
   connected: (_, { cuts }, at) => valueAt(cuts, at).length === 0,
   "same-logs": (_, { servers }, at) => new Set(servers.map(({ log }) => JSON.stringify(valueAt(log, at)))).size === 1,
   roles: (fact, replay, at) =>
-    meant(fact, replay, at).filter(({ role, liveness }) => role === fact.role && liveness === "running").length ===
-    fact.count,
-  votes: (fact, replay, at) => meant(fact, replay, at).some(({ votes }) => votes === fact.count),
+    matchingServers(fact, replay, at).filter(({ role, liveness }) => role === fact.role && liveness === "running")
+      .length === fact.count,
+  votes: (fact, replay, at) => matchingServers(fact, replay, at).some(({ votes }) => votes === fact.count),
   elected({ votes }, replay, at) {
     const id = heardLeader(replay, at)?.id;
     const askedAt = replay.trips.findLast(
-      (trip) => trip.kind === "vote-request" && trip.from === id && trip.at <= at,
+      (message) => message.kind === "vote-request" && message.from === id && message.at <= at,
     )?.at;
     const granted = replay.trips.filter(
-      (trip) =>
-        trip.kind === "vote-granted" &&
-        trip.to === id &&
-        !trip.lost &&
-        trip.at > (askedAt ?? at) &&
-        trip.at + trip.takes <= at,
+      (message) =>
+        message.kind === "vote-granted" &&
+        message.to === id &&
+        !message.lost &&
+        message.at > (askedAt ?? at) &&
+        message.at + message.takes <= at,
     );
     return id !== undefined && granted.length + 1 === votes;
   },
   reaches: (fact, replay, at) =>
-    meant(fact, replay, at).some((server) => hearersOf(server, replay, at).length === fact.count),
+    matchingServers(fact, replay, at).some((server) => hearersOf(server, replay, at).length === fact.count),
   timers({ fromMs, toMs }, { servers }, at) {
     const spans = servers.flatMap(({ timer }) => valueAt(timer, at) ?? []).map((span) => Math.round(span / MS));
     return spans.length > 0 && spans.every((span) => fromMs <= span && span <= toMs);
@@ -93,21 +93,22 @@ export const SERVER_JUDGES: Judges<ServerFact> = {
       ({ does, value, outcome }) => does === fact.does && value === (fact.value ?? value) && outcome === fact.outcome,
     ),
   follows: (fact, replay, at) =>
-    meant(fact, replay, at).some(({ role, liveness }) => role === "follower" && liveness === "running"),
-  leads: (fact, replay, at) => meant(fact, replay, at).some(({ role }) => role === "leader"),
-  asks: (fact, replay, at) => meant(fact, replay, at).some(asks),
+    matchingServers(fact, replay, at).some(({ role, liveness }) => role === "follower" && liveness === "running"),
+  leads: (fact, replay, at) => matchingServers(fact, replay, at).some(({ role }) => role === "leader"),
+  isCampaigning: (fact, replay, at) => matchingServers(fact, replay, at).some(asks),
   "refuses-vote": ({ who, rule }, { refusals }, at) =>
     refusals.some((one) => one.at <= at && one.by === who && one.rule === rule),
   committed: (fact, replay, at) =>
-    meant(fact, replay, at).some((server) =>
+    matchingServers(fact, replay, at).some((server) =>
       logOf(server, replay, at)
         .slice(0, server.commit)
         .some(({ label }) => label === fact.entry),
     ),
-  applied: (fact, replay, at) => meant(fact, replay, at).some(({ value }) => value === fact.entry),
+  applied: (fact, replay, at) => matchingServers(fact, replay, at).some(({ value }) => value === fact.entry),
   acknowledged({ who, entry, count }, { servers, trips }, at) {
     const acks = trips.filter(
-      (trip) => trip.kind === "append-ok" && trip.to === who && !trip.lost && trip.at + trip.takes <= at,
+      (message) =>
+        message.kind === "append-ok" && message.to === who && !message.lost && message.at + message.takes <= at,
     );
     const known = servers.filter(({ id, log }) => {
       const reportedAt = id === who ? at : acks.findLast(({ from }) => from === id)?.at;
@@ -116,9 +117,9 @@ export const SERVER_JUDGES: Judges<ServerFact> = {
     return known.length === count;
   },
   copies({ count, entry, ...where }, { servers }, at) {
-    const isIt = ({ label, term }: LogCell, i: number): boolean =>
+    const isMatch = ({ label, term }: LogCell, i: number): boolean =>
       label === entry && term === (where.term ?? term) && i + 1 === (where.index ?? i + 1);
-    return servers.filter(({ log }) => valueAt(log, at).some(isIt)).length === count;
+    return servers.filter(({ log }) => valueAt(log, at).some(isMatch)).length === count;
   },
 };
 
@@ -134,7 +135,11 @@ export function serverInstants({ servers, cluster, cuts, refusals, trips, calls 
   ];
 }
 
-function meant(fact: { readonly who?: ProcessId; readonly term?: number }, replay: Replay, at: Micros): Server[] {
+function matchingServers(
+  fact: { readonly who?: ProcessId; readonly term?: number },
+  replay: Replay,
+  at: Micros,
+): Server[] {
   return serversAt(replay, at).filter(({ id, term }) => id === (fact.who ?? id) && term === (fact.term ?? term));
 }
 

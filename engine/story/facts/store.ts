@@ -3,7 +3,7 @@ import { type Micros, SECOND } from "../../base/units.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { Replay } from "../replay.ts";
 import type { StoreReplay } from "../store-replay.ts";
-import type { Judges } from "./judges.ts";
+import type { Evaluators } from "./judges.ts";
 
 export type StoreFact =
   /** The last command has this text; its output has these lines, in this order. */
@@ -26,7 +26,7 @@ export type StoreFact =
   /** The cause of the latest change to a lease's expiry, and the seconds that were left after it. */
   | { readonly is: "lease-set"; readonly by: StoreReplay["leases"][number]["by"]; readonly seconds: number };
 
-export const STORE_JUDGES: Judges<StoreFact> = {
+export const STORE_EVALUATORS: Evaluators<StoreFact> = {
   typed: ({ text }, replay, at) => lastCommand(replay, at)[0]?.text.includes(text) === true,
   printed: ({ lines }, replay, at) =>
     lastCommand(replay, at)

@@ -6,7 +6,7 @@ import { SERVERS_OF } from "../../systems/all/about.ts";
 import type { LabView } from "../../trace/lab-view.ts";
 import type { LabCourse } from "./outcome.ts";
 
-export function courseOf(lab: LabConfig, view: LabView, outages: LabCourse["outages"]): LabCourse {
+export function summaryOf(lab: LabConfig, view: LabView, outages: LabCourse["outages"]): LabCourse {
   const since = (at: Micros): Micros => at - view.startsAt;
   return {
     system: SERVERS_OF[familyOf(lab.system)].name,

@@ -5,11 +5,11 @@ import { type LabConfig, paramsOf } from "../../labs/config.ts";
 import { clientName } from "../../labs/names.ts";
 import { isDown } from "../../sim/cell.ts";
 import type { LabClientView, LabView, ResourceWrite } from "../../trace/lab-view.ts";
-import { covers, type InVain, waits } from "./lanes.ts";
+import { covers, type SelfWait, waits } from "./lanes.ts";
 import type { Ending, ProgramLane } from "./outcome.ts";
 
 /** A shorter wait on a client's own lock is ignored, because the notification may take a while to arrive. */
-const IN_VAIN_MIN = 2 * SECOND;
+const SELF_WAIT_MIN = 2 * SECOND;
 /** The wake-ups per acquisition that count as a thundering herd, given more than three acquisitions. */
 const HERD_MIN = 1.5;
 
@@ -17,10 +17,10 @@ export function endingOf(
   lab: LabConfig,
   view: LabView,
   lanes: readonly ProgramLane[],
-  inVain: readonly InVain[],
+  selfWaits: readonly SelfWait[],
 ): Ending {
   if (!isLock(lab.system)) return ofRegistry(view) ?? ofCounter(lab, view) ?? ofWork(view);
-  return ofWrites(view) ?? ofBeliefs(view, lanes) ?? ofProgress(view) ?? ofWaste(view, inVain) ?? inTurn(view);
+  return ofWrites(view) ?? ofBeliefs(view, lanes) ?? ofProgress(view) ?? ofWaste(view, selfWaits) ?? inTurn(view);
 }
 
 function ofWrites({ resource, held }: LabView): Ending | null {
@@ -64,8 +64,8 @@ function ofProgress({ clients, believed }: LabView): Ending | null {
 }
 
 /** Endings in which mutual exclusion held but time was wasted or nobody took over. */
-function ofWaste({ clients, held }: LabView, inVain: readonly InVain[]): Ending | null {
-  const wait = inVain.find(({ span }) => span >= IN_VAIN_MIN);
+function ofWaste({ clients, held }: LabView, selfWaits: readonly SelfWait[]): Ending | null {
+  const wait = selfWaits.find(({ span }) => span >= SELF_WAIT_MIN);
   if (wait !== undefined) return { is: "own-lock", ...wait };
   // A lock taken from a terminal has no client, so no belief records it.
   if (held.some(({ client, expired }) => client === null && expired === true)) return { is: "runs-out" };

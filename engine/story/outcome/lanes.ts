@@ -1,6 +1,6 @@
 /** Builds a timeline lane for each client of a lab: what it was doing, and whether its belief in the lock was right. */
 import type { Micros } from "../../base/units.ts";
-import { isLock, prizeOf } from "../../labs/catalog.ts";
+import { isLock, goalOf } from "../../labs/catalog.ts";
 import { type LabConfig, lockOf, serverIds } from "../../labs/config.ts";
 import { clientName } from "../../labs/names.ts";
 import type { ProcessId } from "../../sim/command.ts";
@@ -19,7 +19,7 @@ export const covers = ({ from, to }: Hold, at: Micros): boolean => from <= at &&
 export const waits = (state?: LabClientView["state"]): boolean => state === "waiting" || state === "acquiring";
 
 /** How long a client waited for a lock that the servers had already granted to it. */
-export interface InVain {
+export interface SelfWait {
   readonly who: string;
   readonly span: Micros;
 }
@@ -46,7 +46,7 @@ export class ProgramLanes {
   lanes(view: LabView, endsAt: Micros): ProgramLane[] {
     return view.clients.map(({ id }) => ({
       name: clientName(id),
-      bands: [this.#doings(id, view), this.#faults.filter(({ process }) => process === id)]
+      bands: [this.#activities(id, view), this.#faults.filter(({ process }) => process === id)]
         .map((changes) => changes.map(({ at, value }) => [Math.max(0, at - view.startsAt), value] as const))
         .flatMap((track) => spansOf<Doing | false, Doing>(track, endsAt, (kind) => kind))
         .map(({ key: kind, ...span }) => ({ kind, ...span })),
@@ -59,7 +59,7 @@ export class ProgramLanes {
     );
   }
 
-  inVain({ held, startsAt }: LabView, endsAt: Micros): InVain[] {
+  selfWaits({ held, startsAt }: LabView, endsAt: Micros): SelfWait[] {
     return held.flatMap(({ client, from, to }) =>
       this.#while(this.#states, client, "waiting", endsAt).map((wait) => ({
         who: clientName(client ?? ""),
@@ -75,22 +75,22 @@ export class ProgramLanes {
     return spansOf(track, endsAt, (value) => value === wanted);
   }
 
-  #doings(id: ProcessId, view: LabView): Change<Doing | false>[] {
+  #activities(id: ProcessId, view: LabView): Change<Doing | false>[] {
     const states = this.#states.filter(({ process }) => process === id);
     const believed = view.believed.filter(({ client }) => client === id);
     const held = view.held.filter(({ client }) => client === id);
     // The oracle tracks only the lab's own lock.
     const isJudged = isLock(this.#lab.system) && lockOf(this.#lab, id) === view.lock;
-    const doingAt = (at: Micros): Doing | false => {
+    const activityAt = (at: Micros): Doing | false => {
       const holds = held.some((hold) => covers(hold, at));
       if (isJudged && believed.some((hold) => covers(hold, at))) return holds ? "holds" : "wrong";
       const state = states.findLast((change) => change.at <= at)?.value;
       if (holds) return "unaware";
-      if (state === "acquiring" && prizeOf(this.#lab.system) === "version") return "works";
+      if (state === "acquiring" && goalOf(this.#lab.system) === "version") return "works";
       return waits(state) ? "waits" : !isJudged && state === "working" && "works";
     };
     return [...states.map(({ at }) => at), ...[...believed, ...held].flatMap(({ from, to }) => [from, to ?? from])]
       .sort((a, b) => a - b)
-      .map((at) => ({ at, process: id, value: doingAt(at) }));
+      .map((at) => ({ at, process: id, value: activityAt(at) }));
   }
 }

@@ -12,12 +12,12 @@ import { faultsOf } from "../../verify/story-steps.ts";
 import { recordReplay } from "../record-replay.ts";
 import { solved } from "../solved.ts";
 import type { Story } from "../story.ts";
-import { courseOf } from "./course.ts";
+import { summaryOf } from "./course.ts";
 import { endingOf } from "./ending.ts";
 import { ProgramLanes } from "./lanes.ts";
 import type { CaseOutcome, Outcome } from "./outcome.ts";
 
-type Came = Pick<CaseOutcome, "seen" | "ending" | "course">;
+type RunResult = Pick<CaseOutcome, "seen" | "ending" | "course">;
 
 export function outcomeOf(story: Story): Outcome {
   const { id, script } = story;
@@ -29,33 +29,33 @@ export function outcomeOf(story: Story): Outcome {
     endsAt: inMicros(story.endsAt),
   } as const;
   if (script === undefined) return { ...about, ...(lab === undefined ? ofRule(story) : ofLab(story, lab)) };
-  const told = script.scenes.flatMap(({ offer }, i) =>
+  const solvedChapters = script.scenes.flatMap(({ offer }, i) =>
     i === 0 || offer !== undefined ? solved(ALL_SYSTEMS, { ...story, script }, i) : [],
   );
-  const { replay } = present(told[0], `a scene of ${id}`);
+  const { replay } = present(solvedChapters[0], `a scene of ${id}`);
   const isCompared = lab !== undefined && COMPARISONS.some(({ stories }) => stories.includes(id));
   return {
     ...about,
     ...(isCompared && { asCase: { ...about, ...ofLab(story, lab) } }),
     script,
     seen: { replay },
-    chapters: told.map(({ chapter }) => chapter),
+    chapters: solvedChapters.map(({ chapter }) => chapter),
   };
 }
 
-function ofLab({ spec, steps, endsAt }: Story, lab: LabConfig): Came {
+function ofLab({ spec, steps, endsAt }: Story, lab: LabConfig): RunResult {
   const programs = new ProgramLanes(lab);
   const scenario = { spec, startsAt: lab.warmUp, endsAt: inMicros(endsAt), faults: faultsOf(steps), properties: [] };
   const view = present(run(scenario, { listener: (event) => programs.add(event) }).lab ?? undefined, "the lab");
   const lanes = programs.lanes(view, inMicros(endsAt));
   return {
     seen: { lanes },
-    ending: endingOf(lab, view, lanes, programs.inVain(view, inMicros(endsAt))),
-    course: courseOf(lab, view, programs.outages(inMicros(endsAt))),
+    ending: endingOf(lab, view, lanes, programs.selfWaits(view, inMicros(endsAt))),
+    course: summaryOf(lab, view, programs.outages(inMicros(endsAt))),
   };
 }
 
-function ofRule(story: Story): Came {
+function ofRule(story: Story): RunResult {
   const rule = present(
     STORIES.find(({ id }) => id === story.id),
     `the rule of ${story.id}`,

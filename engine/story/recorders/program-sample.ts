@@ -1,6 +1,6 @@
 /** Converts one frame of a lab's view to the samples that a replay stores. */
 import type { Micros } from "../../base/units.ts";
-import { type LabSystem, prizeOf } from "../../labs/catalog.ts";
+import { type LabSystem, goalOf } from "../../labs/catalog.ts";
 import { isDown } from "../../sim/cell.ts";
 import type { LabClientView, LabView } from "../../trace/lab-view.ts";
 import { CARDS_MAX, type HostSample, type ProgramSample } from "../lab-replay.ts";
@@ -32,7 +32,7 @@ export function sampleOf(client: LabClientView, lab: LabView, startsAt: Micros):
  * The client's belief and position. Labs without a lock map these to a registration or to the row version last read.
  */
 function claimOf(client: LabClientView, { lab, row }: LabView, place: number | null) {
-  const prize = prizeOf(lab as LabSystem);
+  const prize = goalOf(lab as LabSystem);
   if (prize === "listing") {
     const believes = client.state === "working" && client.identity !== null && !isDown(client.liveness);
     return { believes, place: place === null ? null : 0 };

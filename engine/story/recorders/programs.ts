@@ -1,16 +1,16 @@
 /** Records the lock-lab part of a replay: the client programs, the lock queue and the writes to the shared file. */
 import { isEqual } from "../../base/share.ts";
 import type { Micros } from "../../base/units.ts";
-import { declared, familyOf, type LabSystem, prizeOf } from "../../labs/catalog.ts";
+import { declared, familyOf, type LabSystem, goalOf } from "../../labs/catalog.ts";
 import type { MessageId, ProcessId } from "../../sim/command.ts";
 import { SERVERS_OF } from "../../systems/all/about.ts";
 import type { LabClientView, LabView, ResourceWrite, VersionedRow } from "../../trace/lab-view.ts";
 import type { Delta, Flight } from "../../trace/view.ts";
 import type { State } from "../../verify/state.ts";
-import type { Replay, LineEntry } from "../replay.ts";
-import type { HostSample, ProgramSample, Signal } from "../lab-replay.ts";
+import type { Replay, QueueChange } from "../replay.ts";
+import type { HostSample, ProgramSample, ClientServerMessage } from "../lab-replay.ts";
 import { hostsOf, isCrowded, knownBy, sampleOf } from "./program-sample.ts";
-import { keep, type TrackWriter } from "./track-writer.ts";
+import { appendIfChanged, type TrackWriter } from "./track-writer.ts";
 
 interface ProgramTracks {
   readonly id: ProcessId;
@@ -18,7 +18,7 @@ interface ProgramTracks {
   readonly samples: TrackWriter<ProgramSample>;
   readonly knows: TrackWriter<Readonly<Record<string, string>>>;
   readonly woken: Micros[];
-  readonly wire: Map<MessageId, Signal>;
+  readonly wire: Map<MessageId, ClientServerMessage>;
 }
 
 /** Matches messages that only open or close a stream, such as `Watch/Watch` or `RST_STREAM`. They are not recorded. */
@@ -31,7 +31,7 @@ export class ProgramsRecorder {
   readonly #fenced: TrackWriter<boolean> = [];
   readonly #hosts: TrackWriter<readonly HostSample[]> = [];
   readonly #row: TrackWriter<VersionedRow | null> = [];
-  readonly #line: LineEntry[] = [];
+  readonly #queueChanges: QueueChange[] = [];
   #lock: LabSystem | null = null;
   #seen: unknown = null;
   #now: Micros = 0;
@@ -40,23 +40,23 @@ export class ProgramsRecorder {
     this.#startsAt = startsAt;
   }
 
-  look(picture: Delta, logs: State["logs"]): void {
-    const lab = picture.parts?.lab?.fields as LabView | undefined;
-    this.#now = picture.at - this.#startsAt;
-    keep(this.#fenced, this.#now, lab?.resource?.fenced ?? false);
+  sample(frame: Delta, logs: State["logs"]): void {
+    const lab = frame.parts?.lab?.fields as LabView | undefined;
+    this.#now = frame.at - this.#startsAt;
+    appendIfChanged(this.#fenced, this.#now, lab?.resource?.fenced ?? false);
     if (lab === undefined) return;
     this.#lock = lab.lab as LabSystem;
-    keep(this.#hosts, this.#now, hostsOf(lab));
-    keep(this.#row, this.#now, lab.row ?? null);
+    appendIfChanged(this.#hosts, this.#now, hostsOf(lab));
+    appendIfChanged(this.#row, this.#now, lab.row ?? null);
     // Most instants are heartbeats between servers.
     const seen = [lab.clients, lab.queue, lab.row];
-    if (!isEqual(seen, this.#seen)) for (const client of lab.clients) this.#program(client, lab, picture, logs);
+    if (!isEqual(seen, this.#seen)) for (const client of lab.clients) this.#program(client, lab, frame, logs);
     this.#seen = seen;
     for (const write of lab.resource?.writes ?? [])
       this.#writes.set(write.event, { ...write, at: write.at - this.#startsAt });
     if (isCrowded(lab)) return;
-    for (const flight of picture.flights ?? [])
-      if (flight.from !== lab.resource?.id && flight.to !== lab.resource?.id) this.#signal(flight);
+    for (const flight of frame.flights ?? [])
+      if (flight.from !== lab.resource?.id && flight.to !== lab.resource?.id) this.#recordMessage(flight);
   }
 
   replay(): Pick<Replay, "programs" | "writes" | "fenced" | "line" | "lab"> {
@@ -65,23 +65,23 @@ export class ProgramsRecorder {
       programs: Array.from(this.#programs.values(), (tracks) => ({ ...tracks, wire: [...tracks.wire.values()] })),
       writes: [...this.#writes.values()],
       fenced: this.#fenced,
-      line: this.#line,
+      line: this.#queueChanges,
       ...(lock !== null && {
-        lab: { prize: prizeOf(lock), system: SERVERS_OF[familyOf(lock)].name, hosts: this.#hosts, row: this.#row },
+        lab: { prize: goalOf(lock), system: SERVERS_OF[familyOf(lock)].name, hosts: this.#hosts, row: this.#row },
       }),
     };
   }
 
-  #program(client: LabClientView, lab: LabView, picture: Delta, logs: State["logs"]): void {
+  #program(client: LabClientView, lab: LabView, frame: Delta, logs: State["logs"]): void {
     const { id, samples, knows, woken } = this.#programs.get(client.id) ?? this.#load(client);
     const before = samples.at(-1)?.[1];
     const sample = sampleOf(client, lab, this.#startsAt);
-    keep(samples, this.#now, sample);
-    keep(knows, this.#now, isCrowded(lab) ? {} : knownBy(client));
+    appendIfChanged(samples, this.#now, sample);
+    appendIfChanged(knows, this.#now, isCrowded(lab) ? {} : knownBy(client));
     while (woken.length < client.notifications) woken.push(this.#now);
     if (before === undefined || lab.row !== undefined || (before.place === null) === (sample.place === null)) return;
     const isOver = before.lease !== null && before.lease.endsAt <= this.#now;
-    this.#lineChanged(id, sample.place !== null ? "joins" : isOver ? "expires" : "leaves", picture, logs);
+    this.#queueChanged(id, sample.place !== null ? "joins" : isOver ? "expires" : "leaves", frame, logs);
   }
 
   #load({ id, program }: LabClientView): ProgramTracks {
@@ -91,7 +91,7 @@ export class ProgramsRecorder {
     return tracks;
   }
 
-  #signal({ id, kind, from, to, sentAt, arrivesAt, lost, figures }: Flight): void {
+  #recordMessage({ id, kind, from, to, sentAt, arrivesAt, lost, figures }: Flight): void {
     if (arrivesAt === null || (kind !== "request" && kind !== "response")) return;
     const [word = ""] = String(figures["value"] ?? "").split(" ");
     if (FRAMING.test(word)) return;
@@ -106,9 +106,9 @@ export class ProgramsRecorder {
   /**
    * The queue is read from the server with the highest applied index, so that server's last entry caused the change.
    */
-  #lineChanged(who: ProcessId, what: LineEntry["what"], { members = [] }: Delta, logs: State["logs"]): void {
+  #queueChanged(who: ProcessId, what: QueueChange["what"], { members = [] }: Delta, logs: State["logs"]): void {
     const { id, applied: index } = members.reduce((most, member) => (member.applied > most.applied ? member : most));
     const term = logs.get(id)?.at(index)?.term ?? 0;
-    this.#line.push({ at: this.#now, index, term, who, what });
+    this.#queueChanges.push({ at: this.#now, index, term, who, what });
   }
 }

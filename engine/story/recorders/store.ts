@@ -6,7 +6,7 @@ import type { Micros } from "../../base/units.ts";
 import { leaseHex, NO_LEASE } from "../../systems/etcd/core/api/ids.ts";
 import type { Change } from "../../systems/etcd/core/mvcc/history.ts";
 import type { TraceEvent } from "../../sim/events.ts";
-import { emptyConsole, Screen } from "../../systems/etcd/fold/screen.ts";
+import { emptyConsole, ConsoleScreen } from "../../systems/etcd/fold/screen.ts";
 import { keyText, shortText, textOf } from "../../systems/etcd/key-text.ts";
 import { VALUE_SHOWN } from "../../systems/etcd/view.ts";
 import type { Delta } from "../../trace/view.ts";
@@ -21,7 +21,7 @@ const UNLIMITED = { lines: Number.POSITIVE_INFINITY, lineLength: Number.POSITIVE
 export class StoreRecorder {
   readonly #lists: Lists = { lines: [], changes: [], compactions: [], leases: [], way: [], told: [] };
   readonly #seen = new Set<string>();
-  #screen: Screen | null = null;
+  #screen: ConsoleScreen | null = null;
   #recorded: readonly Change[] = [];
   #firstRequest: string | undefined;
 
@@ -33,9 +33,9 @@ export class StoreRecorder {
     this.#recorded = latestChanges;
     if (event.type === "etcd-watch-told")
       for (const { key, revision } of event.events)
-        this.#note("told", [event.watch, key, revision], { at, key: keyText(key), revision });
+        this.#recordOnce("told", [event.watch, key, revision], { at, key: keyText(key), revision });
     if (event.type === "command" && event.command.type === "console")
-      this.#screen ??= new Screen(emptyConsole(event.command.client), UNLIMITED);
+      this.#screen ??= new ConsoleScreen(emptyConsole(event.command.client), UNLIMITED);
     this.#screen?.add(traced);
     const view = this.#screen?.takeChange() ?? null;
     if (view === null) return;
@@ -44,24 +44,24 @@ export class StoreRecorder {
       if (this.#lists.lines[n]?.text !== line.text) this.#lists.lines[n] = line;
     }
     // Later output can continue only the last line.
-    this.#screen = new Screen({ ...view, lines: view.lines.slice(-1) }, UNLIMITED);
+    this.#screen = new ConsoleScreen({ ...view, lines: view.lines.slice(-1) }, UNLIMITED);
   }
 
   /** @param at the frame's time on the story's clock */
-  look(picture: Delta, at: Micros): void {
-    const { fields, tables = {} } = picture.parts?.etcd ?? {};
+  sample(frame: Delta, at: Micros): void {
+    const { fields, tables = {} } = frame.parts?.etcd ?? {};
     if (fields?.console === undefined || fields.console === null) return;
     const { compactRevision = -1 } = fields;
-    if (compactRevision > 0) this.#note("compactions", [compactRevision], { at, revision: compactRevision });
+    if (compactRevision > 0) this.#recordOnce("compactions", [compactRevision], { at, revision: compactRevision });
     for (const { id, ttl, state, by, expiresAt, renewedAt } of tables.leases?.changed ?? []) {
-      const left = expiresAt === null ? null : expiresAt - picture.at;
-      this.#note("leases", [id, state, expiresAt, renewedAt], { at, id, ttl, state, by, left });
+      const left = expiresAt === null ? null : expiresAt - frame.at;
+      this.#recordOnce("leases", [id, state, expiresAt, renewedAt], { at, id, ttl, state, by, left });
     }
     const requests = tables.requests?.changed ?? [];
     // The view drops its oldest requests, so its first row does not stay the run's first request.
     this.#firstRequest ??= requests[0]?.id;
     for (const { stage, process } of requests.find(({ id }) => id === this.#firstRequest)?.steps ?? [])
-      this.#note("way", [stage, process], { at, stage, process });
+      this.#recordOnce("way", [stage, process], { at, stage, process });
   }
 
   replay(): Pick<Replay, "store"> {
@@ -69,7 +69,7 @@ export class StoreRecorder {
   }
 
   /** Appends an item, unless one with the same identity has been recorded. */
-  #note<Name extends keyof StoreReplay>(
+  #recordOnce<Name extends keyof StoreReplay>(
     name: Name,
     identity: readonly unknown[],
     item: StoreReplay[Name][number],

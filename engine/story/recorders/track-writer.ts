@@ -6,6 +6,6 @@ import type { Micros } from "../../base/units.ts";
 export type TrackWriter<Value> = (readonly [Micros, Value])[];
 
 /** Appends the value if it differs from the track's last value. */
-export function keep<Value>(track: TrackWriter<Value>, at: Micros, value: Value): void {
+export function appendIfChanged<Value>(track: TrackWriter<Value>, at: Micros, value: Value): void {
   if (!isEqual(track.at(-1)?.[1], value)) track.push([at, value]);
 }

@@ -20,5 +20,5 @@ export const SERVERS_OF = {
   postgres: ABOUT_POSTGRES,
   kubernetes: ABOUT_KUBERNETES,
 };
-export type Family = keyof typeof SERVERS_OF;
-export const FAMILIES = Object.keys(SERVERS_OF) as readonly Family[];
+export type BackingSystem = keyof typeof SERVERS_OF;
+export const BACKING_SYSTEMS = Object.keys(SERVERS_OF) as readonly BackingSystem[];

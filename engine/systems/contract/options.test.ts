@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { badOption, chosen, type Options } from "./options.ts";
+import { badOption, resolveOptions, type Options } from "./options.ts";
 
 const OPTIONS = {
   fair: { kind: "switch", usual: true },
@@ -8,7 +8,7 @@ const OPTIONS = {
 } as const satisfies Options;
 
 it("what is left out is as usual", () => {
-  expect(chosen(OPTIONS, { fair: false })).toEqual({ fair: false, mode: "a", size: 2 });
+  expect(resolveOptions(OPTIONS, { fair: false })).toEqual({ fair: false, mode: "a", size: 2 });
   expect(badOption(OPTIONS, { fair: false, mode: "b", size: 3 })).toBeNull();
 });
 

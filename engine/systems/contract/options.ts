@@ -20,7 +20,7 @@ export type OptionValue = Option["usual"];
 /** Values by option name. Omitted options take their default. */
 export type OptionValues = Readonly<Record<string, OptionValue>>;
 
-export type Chosen<All extends Options> = {
+export type ResolvedOptions<All extends Options> = {
   readonly [Name in keyof All]: All[Name] extends { readonly of: readonly (infer Word)[] }
     ? Word
     : All[Name]["kind"] extends "switch"
@@ -28,9 +28,9 @@ export type Chosen<All extends Options> = {
       : number;
 };
 
-export function chosen<All extends Options>(options: All, given: OptionValues = {}): Chosen<All> {
+export function resolveOptions<All extends Options>(options: All, given: OptionValues = {}): ResolvedOptions<All> {
   const values = Object.entries(options).map(([name, { usual }]) => [name, given[name] ?? usual]);
-  return Object.fromEntries(values) as Chosen<All>;
+  return Object.fromEntries(values) as ResolvedOptions<All>;
 }
 
 export interface BadOption {

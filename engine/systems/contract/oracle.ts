@@ -8,7 +8,7 @@ import type { TraceEvent } from "../../sim/events.ts";
 import type { SessionView, VersionedRow } from "../../trace/lab-view.ts";
 
 /** One entry in a lock's queue, according to the servers. */
-export interface Place {
+export interface QueueEntry {
   readonly identity: string;
   /** The client whose session or request created the entry, even if that client is unaware of it. Null if unknown. */
   readonly owner: ProcessId | null;
@@ -19,7 +19,7 @@ export interface Place {
 }
 
 /** Why an identity is no longer in the queue. */
-export type Gone =
+export type LossReason =
   | "deleted"
   | "lease-ended"
   | "expired"
@@ -33,12 +33,12 @@ export interface Oracle {
   /** @returns whether the queue may have changed */
   add(traced: TraceEvent): boolean;
   /** The queue in order. The first entry is the holder. */
-  queue(now: Micros): readonly Place[];
+  queue(now: Micros): readonly QueueEntry[];
   /** When the queue will change through expiry alone, or null. */
   endsAt(now: Micros): Micros | null;
   /** Engine 8 ignored `endsAt` here, and ended a hold only when the server deleted the key. */
   readonly deletesLazily?: boolean;
-  whyGone(identity: string): Gone | null;
+  whyGone(identity: string): LossReason | null;
   /** For systems whose servers can disagree: the holder according to each server that has the lock. */
   copies?(): Readonly<Record<ProcessId, ProcessId>>;
   /** For labs that use a version check instead of a lock: the current row. */
@@ -50,7 +50,7 @@ export interface Oracle {
 }
 
 /** A lease's or session's countdown on the leader. */
-export interface Counted {
+export interface Countdown {
   readonly at: Micros;
   readonly expiresAt: Micros;
   readonly span: Micros;

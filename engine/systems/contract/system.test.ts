@@ -3,7 +3,7 @@ import { expect, expectTypeOf, it } from "vitest";
 import { LAB_PROGRAMS } from "../../labs/world.ts";
 import type { Core } from "../../sim/core.ts";
 import type { Out } from "../../sim/process.ts";
-import { FAMILIES } from "../all/about.ts";
+import { BACKING_SYSTEMS } from "../all/about.ts";
 import { CLUSTER_SYSTEMS } from "../all/running.ts";
 
 const ROOT = new URL("../../../", import.meta.url);
@@ -16,7 +16,7 @@ const MAY_NAME = /\/(locks|stories|steps|listings|generated)\/|(\.test|testing|s
 const NO_NAMING = /\/\*[^]*?\*\/|\/\/.*|timing: "etcd"|etcd: \{ tick|"wide"(,| \|) "etcd"/g;
 
 it.each([...MACHINERY, "app/playback/store/"])("%s names no system", (folder) => {
-  const names = new RegExp([...FAMILIES, "redlock"].join("|"), "i");
+  const names = new RegExp([...BACKING_SYSTEMS, "redlock"].join("|"), "i");
   const files = readdirSync(new URL(folder, ROOT), { recursive: true, encoding: "utf8" })
     .map((name) => folder + name.replaceAll("\\", "/"))
     .filter((file) => file.endsWith(".ts") && !MAY_NAME.test(file));

@@ -8,7 +8,7 @@ import type { ClusterConfig, LabServers } from "./config.ts";
 import type { DescribeData } from "./describe.ts";
 import type { Driver, DriverConfig } from "./driver.ts";
 import type { PartFolds, PartStates } from "./fold.ts";
-import type { Terminal } from "./terminal.ts";
+import type { TerminalAdapter } from "./terminal.ts";
 
 export interface System {
   /** The programs that the system's processes run. */
@@ -16,7 +16,7 @@ export interface System {
   /** Describes the system's messages for display. */
   readonly describe: DescribeData;
   /** Identifies the call that a message belongs to, so that a story can select it. */
-  readonly callIn: (data: unknown) => CallNamed;
+  readonly callIn: (data: unknown) => CallInfo;
   /** The folds that build the system's panels from the trace. */
   readonly folds?: (config: ClusterConfig, saved: PartStates) => PartFolds;
 }
@@ -26,13 +26,13 @@ export interface ClusterSystem extends System {
   /** The clients and all members, including those that can be spawned later. */
   readonly cluster: (config: ClusterConfig) => readonly ProcessSpec[];
   /** What this event does to a lease, for the space-time diagram. */
-  readonly leaseIn?: (event: AnyEvent) => LeaseNews | null;
+  readonly leaseIn?: (event: AnyEvent) => LeaseChange | null;
   /** The client's display name from this event on, for its lane. */
   readonly nameIn?: (event: AnyEvent) => string | null;
 }
 
 /** A lease was granted or renewed and has `left` to run, or it has ended. */
-export type LeaseNews = { readonly name: string } & ({ readonly left: Micros } | { readonly expired: boolean });
+export type LeaseChange = { readonly name: string } & ({ readonly left: Micros } | { readonly expired: boolean });
 
 /** A system that can back a lock lab. */
 export interface LockSystem extends System {
@@ -41,14 +41,14 @@ export interface LockSystem extends System {
   /** Whether a client can use any server. If not, it is given all servers in their fixed order. */
   readonly anyServer: boolean;
   readonly driver: (config: DriverConfig, env: Env) => Driver;
-  readonly terminal: Terminal;
+  readonly terminal: TerminalAdapter;
   /** For primary-replica systems: the role that a server takes with this event, or null. */
   readonly roleIn?: (event: AnyEvent) => ServerView["role"] | null;
   /** Present if the system has leases. */
   readonly leases?: () => LeaseFacts;
 }
 
-export interface CallNamed {
+export interface CallInfo {
   /** A method, a command, or the kind of a frame. */
   readonly name: string;
   /** Equal for a request and its response. Null for any other message. */

@@ -1,12 +1,12 @@
 /** The interface for manual requests to a system. They come as untyped data from a story or a link. */
 
-export type Given = Readonly<Record<string, unknown>>;
+export type RawRequest = Readonly<Record<string, unknown>>;
 
-export interface Terminal {
+export interface TerminalAdapter {
   /**
    * Validates a request and fills in defaults, as a client library would. Throws an error that names an invalid field.
    */
-  readonly order: (given: Given) => object;
+  readonly order: (given: RawRequest) => object;
   /** Formats a response as one line, in the style of the system's own CLI. */
   readonly inOneLine: (body: object) => string;
   /** Extracts the store's revision, if the system's responses have one. */
@@ -17,11 +17,11 @@ export function refuse(field: string, must: string): never {
   throw new Error(`${field} must be ${must}`);
 }
 
-export function isRecord(value: unknown): value is Given {
+export function isRecord(value: unknown): value is RawRequest {
   return typeof value === "object" && value !== null && !Array.isArray(value);
 }
 
-export interface Printed {
+export interface TerminalOutput {
   readonly type: "terminal-printed";
   readonly text: string;
   /** True if the text is an echo of the user's input. */
@@ -32,6 +32,6 @@ export interface Printed {
 
 declare module "../../sim/events.ts" {
   interface Events {
-    terminal: Printed;
+    terminal: TerminalOutput;
   }
 }

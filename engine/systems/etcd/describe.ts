@@ -12,32 +12,32 @@ import type { LeaseQuestion, LeaseReply, PeerMessage } from "./core/member/peer-
 import { callLabel } from "./core/member/requests.ts";
 import { spanText } from "./core/mvcc/span.ts";
 import { type Described, plain } from "../contract/describe.ts";
-import type { CallNamed } from "../contract/system.ts";
+import type { CallInfo } from "../contract/system.ts";
 import { keyText } from "./key-text.ts";
 
-type Said = ClientFrame | ServerFrame | PeerMessage;
+type EtcdMessage = ClientFrame | ServerFrame | PeerMessage;
 
 export function describeEtcd(data: unknown): Described {
-  const said = data as Said;
+  const message = data as EtcdMessage;
   // Stream messages are distinguished by their fields.
-  switch (said.type) {
+  switch (message.type) {
     case "call":
-      return plain("request", 0, { request: said.call, value: callLabel(said.method, said.body) });
+      return plain("request", 0, { request: message.call, value: callLabel(message.method, message.body) });
     case "open":
-      return plain("request", 0, { request: said.call, value: said.method });
+      return plain("request", 0, { request: message.call, value: message.method });
     case "send":
-      return plain("request", 0, { request: said.call, value: sentLabel(said.body) });
+      return plain("request", 0, { request: message.call, value: sentLabel(message.body) });
     case "half-close":
     case "window":
     case "cancel":
-      return plain("request", 0, { request: said.call, value: FRAMES[said.type] });
+      return plain("request", 0, { request: message.call, value: FRAMES[message.type] });
     case "message":
-      return plain("response", 0, { request: said.call, value: messageLabel(said.body) });
+      return plain("response", 0, { request: message.call, value: messageLabel(message.body) });
     case "answer":
     case "end":
-      return plain("response", 0, { request: said.call, value: "OK" });
+      return plain("response", 0, { request: message.call, value: "OK" });
     case "error":
-      return plain("response", 0, { request: said.call, error: said.error.message });
+      return plain("response", 0, { request: message.call, error: message.error.message });
     case "ping":
       return plain("request", 0, { value: "PING" });
     case "pong":
@@ -45,11 +45,11 @@ export function describeEtcd(data: unknown): Described {
     case "settings":
       return plain("response", 0, { value: "SETTINGS" });
     case "lease-ask":
-      return plain("request", 0, { value: questionLabel(said.question) });
+      return plain("request", 0, { value: questionLabel(message.question) });
     case "lease-reply":
-      return plain("response", 0, { value: replyLabel(said.reply) });
+      return plain("response", 0, { value: replyLabel(message.reply) });
     case "promote-ask":
-      return plain("request", 0, { value: `promote ${memberHex(said.id)}` });
+      return plain("request", 0, { value: `promote ${memberHex(message.id)}` });
     case "promote-reply":
       return plain("response", 0, { value: "promote" });
   }
@@ -103,7 +103,7 @@ function messageLabel(body: object): string {
   return "remainingBytes" in body ? "snapshot" : "message";
 }
 
-export function callIn(data: unknown): CallNamed {
+export function callIn(data: unknown): CallInfo {
   const frame = data as ClientFrame | ServerFrame;
   return { name: nameOf(frame), number: "call" in frame ? frame.call : null };
 }

@@ -32,7 +32,7 @@ export function isLeaseGone(got: { readonly type: string; readonly error?: strin
   return got.type === "error" && (got.error?.endsWith("requested lease not found") ?? false);
 }
 
-interface Beat {
+interface KeepAlive {
   readonly ticket: number;
   readonly stream: number;
   readonly deadline: Micros | null;
@@ -40,7 +40,7 @@ interface Beat {
 
 interface Saved {
   readonly client: unknown;
-  readonly beats: readonly Beat[];
+  readonly beats: readonly KeepAlive[];
   readonly forgotten: readonly number[];
 }
 
@@ -49,7 +49,7 @@ const BEATS_FROM = 1_000_000_000;
 
 export class EtcdDriver implements Driver {
   readonly #client: EtcdClient;
-  #beats: Beat[] = [];
+  #beats: KeepAlive[] = [];
   #beatCount = 0;
   #forgotten = new Set<number>();
 
@@ -129,22 +129,22 @@ export class EtcdDriver implements Driver {
 
   #translate(outcomes: readonly ClientOutcome[]): readonly DriverOutcome[] {
     if (outcomes.length === 0) return NO_OUTCOMES;
-    const told: DriverOutcome[] = [];
+    const results: DriverOutcome[] = [];
     for (const outcome of outcomes) {
       switch (outcome.type) {
         case "answer":
-          this.#tell(told, { type: "answer", ticket: outcome.ticket, body: outcome.body });
+          this.#report(results, { type: "answer", ticket: outcome.ticket, body: outcome.body });
           break;
         case "failed": {
           const { ticket, error, unknown } = outcome;
-          this.#tell(told, { type: "error", ticket, error: error.message, unknown });
+          this.#report(results, { type: "error", ticket, error: error.message, unknown });
           break;
         }
         case "message": {
           const beat = this.#beats.find(({ stream }) => stream === outcome.ticket);
           if (beat === undefined) break;
           this.#endBeat(beat);
-          this.#tell(told, { type: "answer", ticket: beat.ticket, body: outcome.body });
+          this.#report(results, { type: "answer", ticket: beat.ticket, body: outcome.body });
           break;
         }
         case "ended": {
@@ -152,39 +152,39 @@ export class EtcdDriver implements Driver {
           if (beat === undefined) break;
           this.#beats = this.#beats.filter((one) => one !== beat);
           const error = outcome.error?.message ?? "the stream ended";
-          this.#tell(told, { type: "error", ticket: beat.ticket, error, unknown: true });
+          this.#report(results, { type: "error", ticket: beat.ticket, error, unknown: true });
           break;
         }
         case "watch-events":
-          for (const event of outcome.events) told.push({ type: "event", watch: outcome.watch, event });
+          for (const event of outcome.events) results.push({ type: "event", watch: outcome.watch, event });
           break;
         case "watch-closed": {
           const event: WatchOver = { type: "watch-over", compacted: outcome.compactRevision > 0 };
-          told.push({ type: "event", watch: outcome.watch, event });
+          results.push({ type: "event", watch: outcome.watch, event });
           break;
         }
         default:
           break;
       }
     }
-    return told;
+    return results;
   }
 
-  #tell(told: DriverOutcome[], outcome: Exclude<DriverOutcome, { readonly type: "event" }>): void {
-    if (!this.#forgotten.delete(outcome.ticket)) told.push(outcome);
+  #report(results: DriverOutcome[], outcome: Exclude<DriverOutcome, { readonly type: "event" }>): void {
+    if (!this.#forgotten.delete(outcome.ticket)) results.push(outcome);
   }
 
   #lateBeats(): DriverOutcome[] {
-    const told: DriverOutcome[] = [];
+    const results: DriverOutcome[] = [];
     for (const beat of this.#beats) {
       if (beat.deadline === null || beat.deadline > this.#client.now) continue;
       this.#endBeat(beat);
-      this.#tell(told, { type: "error", ticket: beat.ticket, error: "no answer in time", unknown: true });
+      this.#report(results, { type: "error", ticket: beat.ticket, error: "no answer in time", unknown: true });
     }
-    return told;
+    return results;
   }
 
-  #endBeat(beat: Beat): void {
+  #endBeat(beat: KeepAlive): void {
     this.#client.discard(beat.stream);
     this.#beats = this.#beats.filter((one) => one !== beat);
   }

@@ -2,7 +2,7 @@
 import { type Micros, SECOND } from "../../base/units.ts";
 import { leaseHex } from "./core/api/ids.ts";
 import type { AnyEvent, TraceEvent } from "../../sim/events.ts";
-import type { LeaseFacts, LeaseNews } from "../contract/system.ts";
+import type { LeaseFacts, LeaseChange } from "../contract/system.ts";
 
 export class EtcdLeaseFacts implements LeaseFacts {
   readonly extended: Micros[] = [];
@@ -24,7 +24,7 @@ export class EtcdLeaseFacts implements LeaseFacts {
   }
 }
 
-export function leaseIn(event: AnyEvent): LeaseNews | null {
+export function leaseIn(event: AnyEvent): LeaseChange | null {
   if (event.type === "etcd-lease-counted") return { name: leaseHex(event.lease), left: event.expiresIn };
   if (event.type === "etcd-lease-expired") return { name: leaseHex(event.lease), expired: true };
   return event.type === "etcd-applied" && event.ended !== null ? { name: leaseHex(event.ended), expired: false } : null;

@@ -3,15 +3,15 @@ import { SECOND } from "../../base/units.ts";
 import type { LeaseId } from "./core/api/ids.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { TraceEvent } from "../../sim/events.ts";
-import { clientOf, type Counted, type Gone, type Place, type Oracle } from "../contract/oracle.ts";
+import { clientOf, type Countdown, type LossReason, type QueueEntry, type Oracle } from "../contract/oracle.ts";
 import { byCreation, type OwnedKey, Ownership, type OwnershipScope, type OwnershipState } from "./ownership.ts";
 
 type EtcdKey = OwnedKey<ProcessId>;
 
 interface Saved {
   readonly ownership: OwnershipState<ProcessId>;
-  readonly leases: ReadonlyMap<LeaseId, Counted>;
-  readonly gone: ReadonlyMap<string, Gone>;
+  readonly leases: ReadonlyMap<LeaseId, Countdown>;
+  readonly gone: ReadonlyMap<string, LossReason>;
 }
 
 /** `prefix`: the lock is the keys under its name. `key`: it is one key, and a holder is identified by its lease. */
@@ -23,10 +23,10 @@ export class EtcdOracle implements Oracle {
     clientOf,
   };
   #ownership = new Ownership(this.#scope);
-  #leases = new Map<LeaseId, Counted>();
-  #gone = new Map<string, Gone>();
+  #leases = new Map<LeaseId, Countdown>();
+  #gone = new Map<string, LossReason>();
   /** Cached. Null after a change. */
-  #queue: readonly Place[] | null = null;
+  #queue: readonly QueueEntry[] | null = null;
 
   constructor(name: string, mode: "prefix" | "key") {
     this.#name = name;
@@ -49,10 +49,10 @@ export class EtcdOracle implements Oracle {
     return true;
   }
 
-  queue(): readonly Place[] {
+  queue(): readonly QueueEntry[] {
     this.#queue ??= [...this.#ownership.keys]
       .sort(([, a], [, b]) => byCreation(a, b))
-      .map(([key, held]): Place => {
+      .map(([key, held]): QueueEntry => {
         const counted = this.#leases.get(held.lease);
         return {
           identity: this.#identity(key, held),
@@ -75,7 +75,7 @@ export class EtcdOracle implements Oracle {
     return null;
   }
 
-  whyGone(identity: string): Gone | null {
+  whyGone(identity: string): LossReason | null {
     return this.#gone.get(identity) ?? null;
   }
 

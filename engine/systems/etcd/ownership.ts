@@ -29,7 +29,7 @@ export interface OwnedKey<Client> {
  */
 export type Ending = "released" | "expired" | "revoked" | "deleted" | "overwritten" | "forgotten";
 
-export interface KeyChange<Client> {
+export interface OwnershipChange<Client> {
   readonly key: Bytes;
   readonly before: OwnedKey<Client> | null;
   readonly after: OwnedKey<Client> | null;
@@ -44,7 +44,7 @@ export interface AppliedEntry<Client> {
   readonly endsLease: boolean;
   readonly revision: number;
   /** Only those of followed keys. */
-  readonly changes: readonly KeyChange<Client>[];
+  readonly changes: readonly OwnershipChange<Client>[];
 }
 
 export interface OwnershipScope<Client> {
@@ -100,7 +100,7 @@ export class Ownership<Client> {
     state.proposals.delete(key);
     if (granted !== null && caller !== null) state.lessees.set(granted.lease, caller);
     if (endsLease) state.lessees.delete(ended);
-    const followed = changes.flatMap((change): KeyChange<Client>[] => {
+    const followed = changes.flatMap((change): OwnershipChange<Client>[] => {
       const { tombstone, kv } = change;
       const before = state.keys.get(kv.key) ?? null;
       if (before === null && (tombstone || !this.#scope.follows(kv))) return [];
@@ -132,7 +132,7 @@ export class Ownership<Client> {
         keys.set(key, this.#put(known, change, known?.owner ?? null));
     }
     Object.assign(this.#state, { revision, keys });
-    const changes = Array.from(new Set([...old.keys(), ...keys.keys()]), (key): KeyChange<Client> => {
+    const changes = Array.from(new Set([...old.keys(), ...keys.keys()]), (key): OwnershipChange<Client> => {
       const [before = null, after = null] = [old.get(key), keys.get(key)];
       return { key, before, after, ending: after === null ? "forgotten" : null, by: null };
     });

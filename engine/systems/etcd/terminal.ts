@@ -1,19 +1,19 @@
 /** Validates manual etcd requests from stories and links, and formats their responses. */
 import { UNARY } from "./core/api/methods.ts";
 import { type Descriptor, type Field, zeroOf } from "./core/api/proto.ts";
-import { type Given, isRecord, refuse, type Terminal } from "../contract/terminal.ts";
+import { type RawRequest, isRecord, refuse, type TerminalAdapter } from "../contract/terminal.ts";
 
-export const TERMINAL: Terminal = { order: etcdOrder, inOneLine: ofEtcd, revisionIn };
+export const TERMINAL: TerminalAdapter = { order: etcdOrder, inOneLine: ofEtcd, revisionIn };
 
-function etcdOrder({ type, method, body, lease }: Given): object {
+function etcdOrder({ type, method, body, lease }: RawRequest): object {
   if (type === "keep-alive") return { type, lease: isInt64(lease) ? lease : refuse("lease", "a decimal text") };
   const known = typeof method === "string" && Object.hasOwn(UNARY, method) ? UNARY[method as keyof typeof UNARY] : null;
   if (type !== "call" || known === null) return refuse("method", "a call of etcd's");
-  return { type, method, body: whole(known.request, body ?? {}, "body") };
+  return { type, method, body: completeMessage(known.request, body ?? {}, "body") };
 }
 
 /** Validates a message recursively, and fills in omitted fields with their zero values. */
-function whole(of: Descriptor, given: unknown, path: string): object {
+function completeMessage(of: Descriptor, given: unknown, path: string): object {
   if (!isRecord(given)) return refuse(path, `a ${of.name}`);
   const unknown = Object.keys(given).find((key) => !Object.hasOwn(of.fields, key));
   if (unknown !== undefined) return refuse(`${path}.${unknown}`, `a field of ${of.name}`);
@@ -32,7 +32,7 @@ function valueOf(field: Field, given: unknown, path: string): unknown {
 function oneOf({ kind, names, message }: Field, given: unknown, path: string): unknown {
   switch (kind) {
     case "message":
-      return message === null ? null : whole(message(), given, path);
+      return message === null ? null : completeMessage(message(), given, path);
     case "bytes":
       return typeof given === "string" && /^[\0-\xff]*$/u.test(given) ? given : refuse(path, "a text of bytes");
     case "string":

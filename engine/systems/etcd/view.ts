@@ -9,7 +9,7 @@ import type { Micros } from "../../base/units.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { ClaimView, ProgramView } from "./external/view.ts";
 
-export type { Asked, ClaimView, ProgramView } from "./external/view.ts";
+export type { ExternalRequest, ClaimView, ProgramView } from "./external/view.ts";
 
 /** One change of a key: a put, or the tombstone of a delete. */
 export interface KeyChange {

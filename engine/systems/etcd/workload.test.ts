@@ -7,7 +7,7 @@ import { DEFAULT_CONFIG } from "../../scenario/config.ts";
 import { InlineHost } from "../../sim/host.ts";
 import { World, type WorldConfig } from "../../sim/world.ts";
 import { TraceHash } from "../../trace/hash.ts";
-import { FakeEtcd, FakeStore, NO_MISTAKES } from "./check/fake-etcd.ts";
+import { FakeEtcd, FakeStore, NO_BUGS } from "./check/fake-etcd.ts";
 
 const END = 6 * SECOND;
 
@@ -27,7 +27,7 @@ const config = ((): WorldConfig => {
 function hostOf(): InlineHost {
   const store = new FakeStore();
   return new InlineHost((spec, env) =>
-    spec.kind === "client" ? new Workload(spec.config as WorkloadConfig, env) : new FakeEtcd(NO_MISTAKES, store, env),
+    spec.kind === "client" ? new Workload(spec.config as WorkloadConfig, env) : new FakeEtcd(NO_BUGS, store, env),
   );
 }
 

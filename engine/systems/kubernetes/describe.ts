@@ -1,6 +1,6 @@
 /** Describes the HTTP messages between clients and API servers for display. Nodes exchange only Raft messages. */
 import { type Described, plain } from "../contract/describe.ts";
-import type { CallNamed } from "../contract/system.ts";
+import type { CallInfo } from "../contract/system.ts";
 import { type ApiFrame, type Lease, nameIn } from "./core/api.ts";
 
 export function describeKubernetes(data: unknown): Described {
@@ -25,7 +25,7 @@ export function inShort({ metadata: { resourceVersion }, spec }: Lease): string 
   return `holder=${spec.holderIdentity || '""'}${resourceVersion === undefined ? "" : ` rv=${resourceVersion}`}`;
 }
 
-export function callIn(data: unknown): CallNamed {
+export function callIn(data: unknown): CallInfo {
   const frame = data as ApiFrame;
   return { name: frame.type === "http-request" ? frame.request.method : frame.type, number: frame.stream };
 }

@@ -74,7 +74,7 @@ export class KubernetesDriver implements Driver {
     if (input.type === "boot") this.#state.incarnation = input.incarnation;
     const late = this.#timeOut();
     return "connection" in input && input.connection === this.#state.connection
-      ? [...late, ...this.#heard(input)]
+      ? [...late, ...this.#onInput(input)]
       : late;
   }
 
@@ -95,7 +95,7 @@ export class KubernetesDriver implements Driver {
     this.#state = { ...(checkpoint as State) };
   }
 
-  #heard(input: Input): readonly DriverOutcome[] {
+  #onInput(input: Input): readonly DriverOutcome[] {
     const state = this.#state;
     if (input.type === "closed") return this.#closed();
     state.heardAt = this.#stamp.mono;
@@ -124,16 +124,16 @@ export class KubernetesDriver implements Driver {
     const late = calls.filter(({ deadline }) => deadline !== null && deadline <= mono);
     if (late.length === 0 || connection === null) return NO_OUTCOMES;
     for (const { stream } of late) this.cancel(stream);
-    const told = this.#failures(late, "context deadline exceeded");
-    if (heardAt !== null && mono < heardAt + SILENCE_MAX) return told;
+    const failures = this.#failures(late, "context deadline exceeded");
+    if (heardAt !== null && mono < heardAt + SILENCE_MAX) return failures;
     this.#env.out.close(connection);
-    return [...told, ...this.#lose("http2: client connection lost")];
+    return [...failures, ...this.#lose("http2: client connection lost")];
   }
 
   #lose(error: string): readonly DriverOutcome[] {
-    const told = this.#failures(this.#state.calls, error);
+    const failures = this.#failures(this.#state.calls, error);
     this.#state = { ...this.#state, connection: null, heardAt: null, refusals: 0, calls: [] };
-    return told;
+    return failures;
   }
 
   #failures(calls: readonly Call[], error: string): readonly DriverOutcome[] {

@@ -5,14 +5,14 @@
  */
 import { type Micros, SECOND } from "../../base/units.ts";
 import type { TraceEvent } from "../../sim/events.ts";
-import type { Gone, Place, Oracle } from "../contract/oracle.ts";
+import type { LossReason, QueueEntry, Oracle } from "../contract/oracle.ts";
 import type { LeaseSpec } from "./core/api.ts";
 import { decoded, storageKey } from "./core/storage.ts";
 
 interface Facts {
   readonly index: number;
-  readonly queue: readonly Place[];
-  readonly gone: ReadonlyMap<string, Gone>;
+  readonly queue: readonly QueueEntry[];
+  readonly gone: ReadonlyMap<string, LossReason>;
 }
 
 export class LeaseOracle implements Oracle {
@@ -36,7 +36,7 @@ export class LeaseOracle implements Oracle {
     return true;
   }
 
-  queue(): readonly Place[] {
+  queue(): readonly QueueEntry[] {
     return this.#facts.queue;
   }
 
@@ -44,7 +44,7 @@ export class LeaseOracle implements Oracle {
     return null;
   }
 
-  whyGone(identity: string): Gone | null {
+  whyGone(identity: string): LossReason | null {
     return this.#facts.gone.get(identity) ?? null;
   }
 
@@ -60,7 +60,7 @@ export class LeaseOracle implements Oracle {
 function placesOf(
   { holderIdentity: identity = "", leaseDurationSeconds = 0 }: LeaseSpec,
   at: Micros,
-): readonly Place[] {
+): readonly QueueEntry[] {
   const span = leaseDurationSeconds * SECOND;
   return identity === "" ? [] : [{ identity, owner: null, order: null, renewedAt: at, expiresAt: at + span, span }];
 }

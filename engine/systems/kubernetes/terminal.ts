@@ -2,12 +2,12 @@
  * Validates manual API server requests. Fields of the wrong type are rejected here, as a typed client could not send
  * them.
  */
-import { type Given, isRecord, refuse, type Terminal } from "../contract/terminal.ts";
+import { type RawRequest, isRecord, refuse, type TerminalAdapter } from "../contract/terminal.ts";
 import { type ApiRequest, type ApiResponse, type Lease, METHODS } from "./core/api.ts";
 import { inShort } from "./describe.ts";
 import { MICRO_TIME } from "./core/micro-time.ts";
 
-export const TERMINAL: Terminal = {
+export const TERMINAL: TerminalAdapter = {
   order,
   inOneLine(body) {
     const { lease, reason, message } = body as ApiResponse;
@@ -30,7 +30,7 @@ const SPEC = {
   leaseTransitions: INT32,
 };
 
-function order({ method: given, name, lease, preconditions }: Given): ApiRequest {
+function order({ method: given, name, lease, preconditions }: RawRequest): ApiRequest {
   const method = METHODS.find((one) => one === given) ?? refuse("method", METHODS.join(" or "));
   if (method === "POST") return { method, lease: leaseOf(lease) };
   if (typeof name !== "string" || !/^[^/%]+$/.test(name)) return refuse("name", "a text without / and %");

@@ -3,7 +3,7 @@ import { SECOND } from "../../base/units.ts";
 import { RELEASE } from "./core/protocol.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { About, LabSetup } from "../contract/config.ts";
-import type { Chosen } from "../contract/options.ts";
+import type { ResolvedOptions } from "../contract/options.ts";
 
 const TIMEOUT = { kind: "time", min: 0, max: 60 * SECOND, step: SECOND / 2, usual: 0 } as const;
 
@@ -33,7 +33,7 @@ export const ABOUT_POSTGRES = {
   },
 } as const satisfies About;
 
-export type PostgresOptions = Partial<Chosen<typeof ABOUT_POSTGRES.options>>;
+export type PostgresOptions = Partial<ResolvedOptions<typeof ABOUT_POSTGRES.options>>;
 
 /** One setup per pool mode, for fuzz runs. */
 export function withEachPool(options: PostgresOptions): readonly LabSetup[] {

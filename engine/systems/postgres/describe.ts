@@ -4,12 +4,12 @@ import { inOneLine } from "./core/printing.ts";
 import type { ClientMessage, ServerMessage } from "./core/protocol.ts";
 import type { StreamMessage } from "./core/replication.ts";
 import { type Described, plain } from "../contract/describe.ts";
-import type { CallNamed } from "../contract/system.ts";
+import type { CallInfo } from "../contract/system.ts";
 
-type Said = ClientMessage | ServerMessage | StreamMessage | Check | Health;
+type PgMessage = ClientMessage | ServerMessage | StreamMessage | Check | Health;
 
 const SHOWN = 32;
-const ASKS: ReadonlySet<Said["type"]> = new Set([
+const ASKS: ReadonlySet<PgMessage["type"]> = new Set([
   "pg-startup",
   "pg-query",
   "pg-cancel",
@@ -25,15 +25,15 @@ function gist(sql: string): string {
 }
 
 export function describePostgres(data: unknown): Described {
-  const said = data as Said;
-  const value = said.type === "pg-answer" ? inOneLine(said) : callIn(said).name;
-  return plain(ASKS.has(said.type) ? "request" : "response", 0, { value: value.slice(0, SHOWN) });
+  const message = data as PgMessage;
+  const value = message.type === "pg-answer" ? inOneLine(message) : callIn(message).name;
+  return plain(ASKS.has(message.type) ? "request" : "response", 0, { value: value.slice(0, SHOWN) });
 }
 
-export function callIn(data: unknown): CallNamed {
-  const said = data as Said;
+export function callIn(data: unknown): CallInfo {
+  const message = data as PgMessage;
   return {
-    name: said.type === "pg-query" ? gist(said.sql) : said.type.replace("pg-", ""),
-    number: "n" in said ? said.n : null,
+    name: message.type === "pg-query" ? gist(message.sql) : message.type.replace("pg-", ""),
+    number: "n" in message ? message.n : null,
   };
 }

@@ -8,9 +8,9 @@ import type { TextRow } from "./core/protocol.ts";
 import { Clock, type ClockState, WALL_AT_START } from "../../sim/clock.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { TraceEvent } from "../../sim/events.ts";
-import { clientOf, type Gone, type Place, type Oracle } from "../contract/oracle.ts";
+import { clientOf, type LossReason, type QueueEntry, type Oracle } from "../contract/oracle.ts";
 
-export interface Server {
+export interface PgServerState {
   readonly sessions: readonly ToldSession[];
   readonly row: TextRow | null;
   readonly clock: ClockState;
@@ -19,12 +19,12 @@ export interface Server {
 interface Facts {
   readonly primary: ProcessId | null;
   readonly timeline: number;
-  readonly servers: ReadonlyMap<ProcessId, Server>;
-  readonly places: readonly Place[];
-  readonly gone: ReadonlyMap<string, Gone>;
+  readonly servers: ReadonlyMap<ProcessId, PgServerState>;
+  readonly places: readonly QueueEntry[];
+  readonly gone: ReadonlyMap<string, LossReason>;
 }
 
-const NEW_SERVER: Server = { sessions: [], row: null, clock: Clock.started(0, WALL_AT_START).state() };
+const NEW_SERVER: PgServerState = { sessions: [], row: null, clock: Clock.started(0, WALL_AT_START).state() };
 
 /** A program's application_name begins with its client id. Any other name belongs to a terminal. */
 export const ownerOf = (name: string): ProcessId | null => (/^c\d+\//.test(name) ? clientOf(name) : null);
@@ -38,11 +38,11 @@ export abstract class PostgresOracle implements Oracle {
     this.lock = lock;
   }
 
-  protected abstract placesOn(server: Server, now: Micros): readonly Place[];
+  protected abstract placesOn(server: PgServerState, now: Micros): readonly QueueEntry[];
   /** Why the holder lost the lock when the primary's state changed from `before`. */
-  protected abstract whyLost(place: Place, before: Server, now: Micros): Gone;
+  protected abstract whyLost(place: QueueEntry, before: PgServerState, now: Micros): LossReason;
 
-  protected get primary(): Server {
+  protected get primary(): PgServerState {
     return this.#server(this.facts.primary);
   }
 
@@ -69,7 +69,7 @@ export abstract class PostgresOracle implements Oracle {
     return true;
   }
 
-  queue(_now: Micros): readonly Place[] {
+  queue(_now: Micros): readonly QueueEntry[] {
     return this.facts.places;
   }
 
@@ -77,7 +77,7 @@ export abstract class PostgresOracle implements Oracle {
     return null;
   }
 
-  whyGone(identity: string): Gone | null {
+  whyGone(identity: string): LossReason | null {
     return this.facts.gone.get(identity) ?? null;
   }
 
@@ -94,12 +94,12 @@ export abstract class PostgresOracle implements Oracle {
     this.facts = state as Facts;
   }
 
-  #server(id: ProcessId | null): Server {
+  #server(id: ProcessId | null): PgServerState {
     return (id && this.facts.servers.get(id)) ?? NEW_SERVER;
   }
 
   /** The server's state after the event, or null if the event is irrelevant. */
-  #after(server: Server, { event, at }: TraceEvent): Server | null {
+  #after(server: PgServerState, { event, at }: TraceEvent): PgServerState | null {
     switch (event.type) {
       case "pg-sessions": {
         const all = new Map([...server.sessions, ...event.changed].map((session) => [session.pid, session]));

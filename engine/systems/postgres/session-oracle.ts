@@ -5,13 +5,13 @@
 import type { ToldSession } from "./core/events.ts";
 import { Clock } from "../../sim/clock.ts";
 import type { SessionView } from "../../trace/lab-view.ts";
-import { clientOf, type Gone, type Place } from "../contract/oracle.ts";
-import { ownerOf, PostgresOracle, type Server } from "./oracle.ts";
+import { clientOf, type LossReason, type QueueEntry } from "../contract/oracle.ts";
+import { ownerOf, PostgresOracle, type PgServerState } from "./oracle.ts";
 
 const ENDLESS = { order: null, expiresAt: null, renewedAt: null, span: null };
 
 export class SessionOracle extends PostgresOracle {
-  override whyGone(identity: string): Gone | null {
+  override whyGone(identity: string): LossReason | null {
     return this.primary.sessions.some((session) => this.#takers(session).indexOf(identity) > 0)
       ? "same-session"
       : super.whyGone(identity);
@@ -28,7 +28,7 @@ export class SessionOracle extends PostgresOracle {
     }));
   }
 
-  protected placesOn({ sessions, clock }: Server): readonly Place[] {
+  protected placesOn({ sessions, clock }: PgServerState): readonly QueueEntry[] {
     const holder = sessions.find((session) => this.#takers(session).length > 0);
     if (holder === undefined) return [];
     const waiters = sessions
@@ -41,14 +41,14 @@ export class SessionOracle extends PostgresOracle {
       renewedAt: own.instantOf(holder.timeout.at - holder.timeout.span),
       span: holder.timeout.span,
     };
-    const placeOf = (identity: string): Place => {
+    const placeOf = (identity: string): QueueEntry => {
       const connection = [holder, ...sessions].find(({ name }) => name === identity)?.connection;
       return { ...ENDLESS, identity, owner: ownerOf(identity) ?? (connection ? clientOf(connection) : null) };
     };
     return [{ ...placeOf(first), ...ends }, ...rest.map(placeOf)];
   }
 
-  protected whyLost({ identity }: Place, before: Server): Gone {
+  protected whyLost({ identity }: QueueEntry, before: PgServerState): LossReason {
     const had = before.sessions.find((session) => this.#takers(session).includes(identity));
     return this.primary.sessions.some(({ pid }) => pid === had?.pid) ? "released" : "session-ended";
   }

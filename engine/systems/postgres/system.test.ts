@@ -10,7 +10,7 @@ import type { ProcessId } from "../../sim/command.ts";
 
 const ADVISORY = "pg-advisory-published";
 type Case = Parameters<typeof sqlCase> extends [string, ...infer Rest] ? Rest : never;
-const brokenIn = (...rest: Case) => runLabStory(sqlCase("test", ...rest)).broken;
+const brokenIn = (...rest: Case) => runLabStory(sqlCase("test", ...rest)).problems;
 
 describe("a client that is cut off", () => {
   it("keeps its lock for 7200 + 9 × 75 s", () => {

@@ -10,7 +10,7 @@ import type { ProcessSpec } from "../../sim/process.ts";
 import { processProgram } from "../../sim/program.ts";
 import { memberIds } from "../contract/cluster.ts";
 import type { LabServers } from "../contract/config.ts";
-import { chosen } from "../contract/options.ts";
+import { resolveOptions } from "../contract/options.ts";
 import type { LockSystem } from "../contract/system.ts";
 import { ABOUT_POSTGRES } from "./about.ts";
 import { callIn, describePostgres } from "./describe.ts";
@@ -49,7 +49,7 @@ export function preparing({ prepared, locks }: Pick<LabServers, "prepared" | "lo
 
 function servers(wanted: LabServers): readonly ProcessSpec[] {
   const ids = memberIds(wanted.cluster);
-  const options = chosen(ABOUT_POSTGRES.options, wanted.setup.options);
+  const options = resolveOptions(ABOUT_POSTGRES.options, wanted.setup.options);
   const isAlone = ids.length === 1;
   const synchronous = options.synchronous && !isAlone;
   const pool = options.pool === "none" ? null : { mode: options.pool, size: options.poolSize };

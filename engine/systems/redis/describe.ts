@@ -1,19 +1,19 @@
 /** Describes Redis commands and replies for display. */
 import type { ClientCommand, ServerMessage } from "./core/protocol.ts";
 import { type Described, plain } from "../contract/describe.ts";
-import type { CallNamed } from "../contract/system.ts";
+import type { CallInfo } from "../contract/system.ts";
 
 const SHOWN = 32;
 
 export function describeRedis(data: unknown): Described {
-  const said = data as ClientCommand | ServerMessage | { readonly type: string };
-  if (said.type === "cmd" && "args" in said)
-    return plain("request", 0, { value: commandWords(said.args).slice(0, SHOWN) });
-  if (said.type === "reply" && "reply" in said) {
-    const { reply } = said;
+  const message = data as ClientCommand | ServerMessage | { readonly type: string };
+  if (message.type === "cmd" && "args" in message)
+    return plain("request", 0, { value: commandWords(message.args).slice(0, SHOWN) });
+  if (message.type === "reply" && "reply" in message) {
+    const { reply } = message;
     return plain("response", 0, { value: "value" in reply ? String(reply.value).slice(0, SHOWN) : reply.type });
   }
-  return plain("response", 0, { value: said.type });
+  return plain("response", 0, { value: message.type });
 }
 
 /** Labels a script by the commands that it calls, because scripts are long and all begin alike. */
@@ -26,7 +26,10 @@ function commandWords(args: readonly string[]): string {
   return `EVAL {${[...calls].join(" ")}} ${rest.join(" ")}`;
 }
 
-export function callIn(data: unknown): CallNamed {
-  const said = data as ClientCommand | ServerMessage;
-  return { name: "args" in said ? String(said.args[0]) : said.type, number: "n" in said ? said.n : null };
+export function callIn(data: unknown): CallInfo {
+  const message = data as ClientCommand | ServerMessage;
+  return {
+    name: "args" in message ? String(message.args[0]) : message.type,
+    number: "n" in message ? message.n : null,
+  };
 }

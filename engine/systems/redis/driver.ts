@@ -83,7 +83,7 @@ export class RedisDriver implements Driver {
     if (input.type === "boot") this.#incarnation = input.incarnation;
     const outcomes: DriverOutcome[] = [];
     for (const [server, conn] of this.#conns)
-      for (const event of conn.on(input, stamp.awake)) this.#heard(server, event, outcomes);
+      for (const event of conn.on(input, stamp.awake)) this.#onEvent(server, event, outcomes);
     return outcomes;
   }
 
@@ -128,7 +128,7 @@ export class RedisDriver implements Driver {
     return conn;
   }
 
-  #heard(server: number, event: ConnEvent, outcomes: DriverOutcome[]): void {
+  #onEvent(server: number, event: ConnEvent, outcomes: DriverOutcome[]): void {
     if (event.type === "disconnected") return this.#leave(server);
     if (event.type !== "reply" && event.type !== "lost") return;
     const asked = this.#asked.find((one) => one.server === server && one.ticket === event.ticket);

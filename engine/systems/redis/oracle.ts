@@ -5,13 +5,13 @@ import type { RedisEvent } from "./core/events.ts";
 import { Clock, type ClockState, WALL_AT_START } from "../../sim/clock.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { TraceEvent } from "../../sim/events.ts";
-import { clientOf, type Gone, type Place, type Oracle } from "../contract/oracle.ts";
+import { clientOf, type LossReason, type QueueEntry, type Oracle } from "../contract/oracle.ts";
 
 interface RedisFacts {
   primary: ProcessId;
   /** The value of the lock key on each server. */
   values: ReadonlyMap<ProcessId, { readonly value: string; readonly expireAt: number | null; readonly at: Micros }>;
-  gone: ReadonlyMap<string, Gone>;
+  gone: ReadonlyMap<string, LossReason>;
   /** In `timestamp` mode: the value that the winner wrote. A loser may have overwritten it since. */
   owner: string | null;
   /** The last GET result on each connection. */
@@ -55,17 +55,17 @@ export class RedisOracle implements Oracle {
 
   add(traced: TraceEvent): boolean {
     const { process } = traced;
-    const told = traced.event;
+    const event = traced.event;
     if (process === null) return false;
-    if (told.type === "clock") {
+    if (event.type === "clock") {
       const clock = this.#clockOf(process);
-      clock.drift(traced.at, told.driftPpm);
-      clock.jump(told.jumpUs);
+      clock.drift(traced.at, event.driftPpm);
+      clock.jump(event.jumpUs);
       this.#facts.clocks = new Map(this.#facts.clocks).set(process, clock.state());
       return true;
     }
-    if (told.type === "redis-role") {
-      if (told.role !== "primary" || told.why.rule === "configured" || this.#mode === "majority") return false;
+    if (event.type === "redis-role") {
+      if (event.role !== "primary" || event.why.rule === "configured" || this.#mode === "majority") return false;
       const before = this.#facts.values.get(this.#facts.primary);
       this.#facts.primary = process;
       const now = this.#facts.values.get(process);
@@ -73,28 +73,28 @@ export class RedisOracle implements Oracle {
       this.#facts.owner = now?.value ?? null;
       return true;
     }
-    if (told.type === "redis-key" && told.key === this.#key) {
+    if (event.type === "redis-key" && event.key === this.#key) {
       const before = this.#facts.values.get(process);
-      if (before !== undefined && before.value !== told.value) this.#lose(before.value, "overwritten");
-      const value = { value: told.value, expireAt: told.expireAt, at: traced.at };
+      if (before !== undefined && before.value !== event.value) this.#lose(before.value, "overwritten");
+      const value = { value: event.value, expireAt: event.expireAt, at: traced.at };
       this.#facts.values = new Map(this.#facts.values).set(process, value);
       return true;
     }
-    if (told.type === "redis-key-gone" && told.key === this.#key) {
+    if (event.type === "redis-key-gone" && event.key === this.#key) {
       const before = this.#facts.values.get(process);
-      if (before !== undefined) this.#lose(before.value, told.why);
-      if (process === this.#facts.primary) this.#disown(told.why);
+      if (before !== undefined) this.#lose(before.value, event.why);
+      if (process === this.#facts.primary) this.#disown(event.why);
       const values = new Map(this.#facts.values);
       values.delete(process);
       this.#facts.values = values;
       return true;
     }
-    if (told.type === "redis-command") {
-      const isNamed = this.#isWriter(process, told.connection, traced.at);
-      const isTaken = this.#mode === "timestamp" && process === this.#facts.primary && this.#command(told, traced.at);
+    if (event.type === "redis-command") {
+      const isNamed = this.#isWriter(process, event.connection, traced.at);
+      const isTaken = this.#mode === "timestamp" && process === this.#facts.primary && this.#command(event, traced.at);
       return isNamed || isTaken;
     }
-    if (told.type === "redis-started") {
+    if (event.type === "redis-started") {
       const before = this.#facts.values.get(process);
       // Keys loaded from disk were emitted at this same instant.
       if (before === undefined || before.at === traced.at) return false;
@@ -108,7 +108,7 @@ export class RedisOracle implements Oracle {
     return false;
   }
 
-  queue(now: Micros): readonly Place[] {
+  queue(now: Micros): readonly QueueEntry[] {
     const { values, primary } = this.#facts;
     if (this.#mode === "majority") {
       const counts = new Map<string, number>();
@@ -143,7 +143,7 @@ export class RedisOracle implements Oracle {
     return end !== null && end > now ? end : null;
   }
 
-  whyGone(identity: string): Gone | null {
+  whyGone(identity: string): LossReason | null {
     const { gone, values, primary } = this.#facts;
     if (this.#mode === "value" && values.get(primary)?.value === identity) return "expired";
     return gone.get(identity) ?? null;
@@ -180,7 +180,7 @@ export class RedisOracle implements Oracle {
     return true;
   }
 
-  #place(identity: string, rest: Omit<Place, "identity" | "owner">): Place {
+  #place(identity: string, rest: Omit<QueueEntry, "identity" | "owner">): QueueEntry {
     return { identity, owner: this.#facts.writers.get(identity) ?? null, ...rest };
   }
 
@@ -208,7 +208,7 @@ export class RedisOracle implements Oracle {
     return true;
   }
 
-  #owned(now: Micros): readonly Place[] {
+  #owned(now: Micros): readonly QueueEntry[] {
     const { owner, values, primary } = this.#facts;
     const expiresAt = this.#ownersEnd();
     if (owner === null || expiresAt === null || expiresAt <= now) return [];
@@ -222,12 +222,12 @@ export class RedisOracle implements Oracle {
     return Number.isSafeInteger(until) ? until * MS - WALL_AT_START : null;
   }
 
-  #disown(why: Gone): void {
+  #disown(why: LossReason): void {
     if (this.#facts.owner !== null) this.#lose(this.#facts.owner, why);
     this.#facts.owner = null;
   }
 
-  #lose(identity: string, why: Gone): void {
+  #lose(identity: string, why: LossReason): void {
     this.#facts.gone = new Map(this.#facts.gone).set(identity, why);
   }
 }

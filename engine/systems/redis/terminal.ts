@@ -1,14 +1,14 @@
 /** Validates manual Redis commands from stories and links, and formats their replies. */
 import { inOneLine } from "./core/wording.ts";
-import { type Given, refuse, type Terminal } from "../contract/terminal.ts";
+import { type RawRequest, refuse, type TerminalAdapter } from "../contract/terminal.ts";
 import type { RedisAnswer } from "./driver.ts";
 
-export const TERMINAL: Terminal = {
+export const TERMINAL: TerminalAdapter = {
   order: redisOrder,
   inOneLine: (body) => inOneLine((body as RedisAnswer).reply) || '""',
 };
 
-function redisOrder({ args, server }: Given): object {
+function redisOrder({ args, server }: RawRequest): object {
   if (!Array.isArray(args) || args.length === 0 || !args.every((arg) => typeof arg === "string"))
     return refuse("args", "texts, one at least");
   if (server !== undefined && !Number.isSafeInteger(server)) return refuse("server", "a whole number");

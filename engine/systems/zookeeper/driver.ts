@@ -16,7 +16,7 @@ export type ZkRequest =
   | { readonly type: "listen"; readonly path: string };
 
 /** A node event, or a connection event (`local`) that the library generates itself. */
-export interface ZkTold {
+export interface ZkWatchEvent {
   readonly type: string;
   readonly local?: true;
 }
@@ -110,10 +110,10 @@ export class ZkDriver implements Driver {
   }
 
   take(): readonly DriverOutcome[] {
-    const told = this.#notices();
+    const notices = this.#notices();
     const late = this.#deadlines.size === 0 ? [] : this.#late();
     const renewed = this.#renewals.length === 0 ? [] : this.#renewed();
-    return late.length === 0 && renewed.length === 0 ? told : [...told, ...late, ...renewed];
+    return late.length === 0 && renewed.length === 0 ? notices : [...notices, ...late, ...renewed];
   }
 
   #late(): readonly DriverOutcome[] {
@@ -153,14 +153,14 @@ export class ZkDriver implements Driver {
         case "event": {
           const { type, path: of } = notice.event;
           for (const [watch, path] of this.#listeners)
-            if (path === of) outcomes.push({ type: "event", watch, event: { type } satisfies ZkTold });
+            if (path === of) outcomes.push({ type: "event", watch, event: { type } satisfies ZkWatchEvent });
           break;
         }
         case "state": {
           const { state: type } = notice;
           if (type === "SyncConnected") break;
           for (const watch of this.#listeners.keys())
-            outcomes.push({ type: "event", watch, event: { type, local: true } satisfies ZkTold });
+            outcomes.push({ type: "event", watch, event: { type, local: true } satisfies ZkWatchEvent });
         }
       }
     }

@@ -3,7 +3,7 @@ import type { ProcessId } from "../../sim/command.ts";
 import type { TraceEvent } from "../../sim/events.ts";
 import type { SessionId } from "./core/api.ts";
 import { lockQueue } from "./core/recipes.ts";
-import type { Counted, Gone, Place, Oracle } from "../contract/oracle.ts";
+import type { Countdown, LossReason, QueueEntry, Oracle } from "../contract/oracle.ts";
 
 interface ZkNode {
   readonly number: number;
@@ -14,16 +14,16 @@ interface ZkFacts {
   zxid: number;
   readonly nodes: Map<string, ZkNode>;
   /** The sessions' countdowns on the leader. */
-  readonly sessions: Map<SessionId, Counted>;
+  readonly sessions: Map<SessionId, Countdown>;
   readonly owners: Map<SessionId, ProcessId>;
-  readonly gone: Map<string, Gone>;
+  readonly gone: Map<string, LossReason>;
 }
 
 /** Tracks the lock's nodes under the root. The node with the lowest sequence number is the holder. */
 export class ZooKeeperOracle implements Oracle {
   readonly #root: string;
   readonly #lock: string;
-  #queue: readonly Place[] | null = null;
+  #queue: readonly QueueEntry[] | null = null;
   #facts: ZkFacts = { zxid: 0, nodes: new Map(), sessions: new Map(), owners: new Map(), gone: new Map() };
 
   constructor(root: string, lock: string) {
@@ -32,40 +32,40 @@ export class ZooKeeperOracle implements Oracle {
   }
 
   add(traced: TraceEvent): boolean {
-    const told = traced.event;
-    if (told.type === "session-counted") {
+    const event = traced.event;
+    if (event.type === "session-counted") {
       const { at } = traced;
-      const { session, expiresIn, timeout: span } = told;
+      const { session, expiresIn, timeout: span } = event;
       this.#facts.sessions.set(session, { at, expiresAt: at + expiresIn, span });
       this.#queue = null;
       return [...this.#facts.nodes.values()].some(({ owner }) => owner === session);
     }
-    if (told.type === "zk-client-connected") {
-      this.#facts.owners.set(told.session, told.client);
+    if (event.type === "zk-client-connected") {
+      this.#facts.owners.set(event.session, event.client);
       return false;
     }
-    if (told.type !== "znode-created" && told.type !== "znode-deleted") return false;
+    if (event.type !== "znode-created" && event.type !== "znode-deleted") return false;
     // One write may change several nodes under one zxid. The same change from another member is ignored below.
-    if (told.zxid < this.#facts.zxid || !told.path.startsWith(`${this.#root}/`)) return false;
-    this.#facts.zxid = told.zxid;
-    const [node] = lockQueue([told.path.slice(this.#root.length + 1)], this.#lock);
+    if (event.zxid < this.#facts.zxid || !event.path.startsWith(`${this.#root}/`)) return false;
+    this.#facts.zxid = event.zxid;
+    const [node] = lockQueue([event.path.slice(this.#root.length + 1)], this.#lock);
     if (node === undefined) return false;
-    const isKnown = this.#facts.nodes.has(told.path);
-    if (isKnown === (told.type === "znode-created")) return false;
+    const isKnown = this.#facts.nodes.has(event.path);
+    if (isKnown === (event.type === "znode-created")) return false;
     this.#queue = null;
     const { nodes, gone } = this.#facts;
-    if (told.type === "znode-created") nodes.set(told.path, { number: node.number, owner: told.owner });
-    else if (nodes.delete(told.path)) {
-      const why = told.session === null ? "deleted" : "lease-ended";
-      gone.set(told.path, why);
+    if (event.type === "znode-created") nodes.set(event.path, { number: node.number, owner: event.owner });
+    else if (nodes.delete(event.path)) {
+      const why = event.session === null ? "deleted" : "lease-ended";
+      gone.set(event.path, why);
     }
     return true;
   }
 
-  queue(): readonly Place[] {
+  queue(): readonly QueueEntry[] {
     this.#queue ??= [...this.#facts.nodes]
       .sort(([, a], [, b]) => (a.number - b.number) | 0)
-      .map(([identity, { number: order, owner }]): Place => {
+      .map(([identity, { number: order, owner }]): QueueEntry => {
         const counted = owner === null ? undefined : this.#facts.sessions.get(owner);
         return {
           identity,
@@ -83,7 +83,7 @@ export class ZooKeeperOracle implements Oracle {
     return null;
   }
 
-  whyGone(identity: string): Gone | null {
+  whyGone(identity: string): LossReason | null {
     return this.#facts.gone.get(identity) ?? null;
   }
 

@@ -1,8 +1,8 @@
 /** Validates manual ZooKeeper requests from stories and links, and formats their responses. */
 import type { Answer } from "./core/api.ts";
-import { isRecord, refuse, type Terminal } from "../contract/terminal.ts";
+import { isRecord, refuse, type TerminalAdapter } from "../contract/terminal.ts";
 
-export const TERMINAL: Terminal = {
+export const TERMINAL: TerminalAdapter = {
   order: ({ call }) => ({ type: "call", call: zooKeeperCall(call, "call") }),
   inOneLine: (body) => ofZooKeeper(body as Answer),
 };

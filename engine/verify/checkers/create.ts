@@ -8,7 +8,7 @@ import type { Simulation } from "../simulation.ts";
 import { AnomalyChecker } from "./anomaly.ts";
 import type { Checker } from "./checker.ts";
 import { counterChecker } from "./counter.ts";
-import { judge } from "./expectation.ts";
+import { checkExpectation } from "./expectation.ts";
 import { historyChecker } from "./history.ts";
 import { checkLock, exceptionChecker } from "./locks.ts";
 import { ProgressChecker } from "./progress.ts";
@@ -56,7 +56,7 @@ export function createChecker(
     case "outcome":
       return {
         result(at) {
-          const mismatch = judge(property.expectation, lab.history(at), startsAt, lab.facts);
+          const mismatch = checkExpectation(property.expectation, lab.history(at), startsAt, lab.facts);
           return mismatch === null ? "holds" : { rule: property.expectation.says, at, figures: { mismatch } };
         },
       };

@@ -6,7 +6,7 @@ import type { Hold, LabView } from "../../trace/lab-view.ts";
 import { STATE, type StoryFacts } from "./story-facts.ts";
 
 /** Returns null if the expectation holds, and otherwise a message with the actual value. */
-export function judge(
+export function checkExpectation(
   expectation: OutcomeExpectation,
   view: LabView,
   warmUp: Micros,
@@ -18,7 +18,7 @@ export function judge(
     return s !== null && s >= from - 1e-9 && s <= to + 1e-9;
   };
   const holdsOf = (client: ProcessId): readonly Hold[] => view.believed.filter((hold) => hold.client === client);
-  const say = (what: unknown): string => `${JSON.stringify(expectation)}: ${JSON.stringify(what)}`;
+  const mismatch = (what: unknown): string => `${JSON.stringify(expectation)}: ${JSON.stringify(what)}`;
   const client = (id: ProcessId | undefined) => view.clients.find((one) => one.id === id);
   switch (expectation.says) {
     case "believes":
@@ -28,16 +28,16 @@ export function judge(
       const at = expectation.says === "believes" ? hold?.from : hold?.to;
       return isIn(at ?? null, expectation.within)
         ? null
-        : say(holds.map(({ from, to }) => [seconds(from), seconds(to)]));
+        : mismatch(holds.map(({ from, to }) => [seconds(from), seconds(to)]));
     }
     case "never-believes": {
       const holds = holdsOf(expectation.client);
-      return holds.length === 0 ? null : say(holds.map(({ from }) => seconds(from)));
+      return holds.length === 0 ? null : mismatch(holds.map(({ from }) => seconds(from)));
     }
     case "no-overlap":
       return view.overlaps.length === 0
         ? null
-        : say(view.overlaps.map((one) => [one.first, one.second, seconds(one.from)]));
+        : mismatch(view.overlaps.map((one) => [one.first, one.second, seconds(one.from)]));
     case "overlap": {
       const [a, b] = expectation.clients;
       const found = view.overlaps.some(
@@ -49,118 +49,120 @@ export function judge(
       );
       return found
         ? null
-        : say(view.overlaps.map((one) => [one.first, one.second, seconds(one.from), seconds(one.to), one.why]));
+        : mismatch(view.overlaps.map((one) => [one.first, one.second, seconds(one.from), seconds(one.to), one.why]));
     }
     case "apart": {
       const found = view.overlaps.filter(
         ({ first, second }) => expectation.clients.includes(first) && expectation.clients.includes(second),
       );
-      return found.length === 0 ? null : say(found.map(({ from }) => seconds(from)));
+      return found.length === 0 ? null : mismatch(found.map(({ from }) => seconds(from)));
     }
     case "loses": {
       const holds = view.held.filter((hold) => hold.client === expectation.client);
       return holds.some(({ to }) => isIn(to, expectation.within))
         ? null
-        : say(holds.map(({ from, to }) => [seconds(from), seconds(to)]));
+        : mismatch(holds.map(({ from, to }) => [seconds(from), seconds(to)]));
     }
     case "notifications": {
       const count = expectation.client === undefined ? view.notifications : client(expectation.client)?.notifications;
-      return count === expectation.count ? null : say(count);
+      return count === expectation.count ? null : mismatch(count);
     }
     case "lost-updates":
-      return view.resource?.lostUpdates === expectation.count ? null : say(view.resource?.writes);
+      return view.resource?.lostUpdates === expectation.count ? null : mismatch(view.resource?.writes);
     case "refused": {
       const writes = view.resource?.writes.filter(
         ({ taken, client: by }) => !taken && (expectation.client === undefined || by === expectation.client),
       );
-      return writes?.length === expectation.count ? null : say(view.resource?.writes);
+      return writes?.length === expectation.count ? null : mismatch(view.resource?.writes);
     }
     case "value-of":
-      return view.resource?.writer === expectation.client ? null : say(view.resource?.writer);
+      return view.resource?.writer === expectation.client ? null : mismatch(view.resource?.writer);
     case "tokens-rise": {
       const tokens = view.believed.map(({ token }) => Number(token));
-      return tokens.every((token, i) => i === 0 || token > (tokens[i - 1] ?? 0)) ? null : say(tokens);
+      return tokens.every((token, i) => i === 0 || token > (tokens[i - 1] ?? 0)) ? null : mismatch(tokens);
     }
     case "woken": {
       const times = facts.notifications.filter((one) => one.client === expectation.client).map(({ at }) => at);
-      return isIn(times[expectation.nth ?? 0] ?? null, expectation.within) ? null : say(times.map(seconds));
+      return isIn(times[expectation.nth ?? 0] ?? null, expectation.within) ? null : mismatch(times.map(seconds));
     }
     case "state": {
       const { client: id, state, within } = expectation;
-      if (client(id)?.state !== state) return say(client(id)?.state);
+      if (client(id)?.state !== state) return mismatch(client(id)?.state);
       const since = facts.learnedAt(id, STATE, state);
-      return within === undefined || isIn(since, within) ? null : say(seconds(since));
+      return within === undefined || isIn(since, within) ? null : mismatch(seconds(since));
     }
     case "knows": {
       const { client: id, name, within } = expectation;
       const value = client(id)?.knows.find((one) => one.name === name)?.value ?? null;
-      if (value !== expectation.value) return say(value);
+      if (value !== expectation.value) return mismatch(value);
       const since = facts.learnedAt(id, name, value);
-      return within === undefined || isIn(since, within) ? null : say(seconds(since));
+      return within === undefined || isIn(since, within) ? null : mismatch(seconds(since));
     }
     case "learned": {
       const { client: id, name, value, within } = expectation;
       const at = facts.learnedAt(id, name, value);
-      return isIn(at, within) ? null : say(seconds(at));
+      return isIn(at, within) ? null : mismatch(seconds(at));
     }
     case "known-in-all": {
       const known = view.clients.map(({ knows }) => knows.find(({ name }) => name === expectation.name)?.value ?? null);
-      return known.reduce((sum, value) => sum + Number(value), 0) === expectation.sum ? null : say(known);
+      return known.reduce((sum, value) => sum + Number(value), 0) === expectation.sum ? null : mismatch(known);
     }
     case "know-the-same": {
       const [a, b] = expectation.clients.map(
         (id) => client(id)?.knows.find(({ name }) => name === expectation.name)?.value ?? null,
       );
-      return a !== null && a === b ? null : say([a, b]);
+      return a !== null && a === b ? null : mismatch([a, b]);
     }
     case "without-holder":
-      return isIn(view.withoutHolder + warmUp, expectation.within) ? null : say(view.withoutHolder / SECOND);
+      return isIn(view.withoutHolder + warmUp, expectation.within) ? null : mismatch(view.withoutHolder / SECOND);
     case "out-of-turn":
-      return view.outOfTurn === expectation.count ? null : say(view.outOfTurn);
+      return view.outOfTurn === expectation.count ? null : mismatch(view.outOfTurn);
     case "leases": {
       const count = facts.leases?.countAt(expectation.at * SECOND + warmUp) ?? 0;
-      return count === expectation.count ? null : say(count);
+      return count === expectation.count ? null : mismatch(count);
     }
     case "leases-extended": {
       const extended = facts.leases?.extended ?? [];
       const right = extended.filter((more) => more === expectation.by * SECOND);
-      const isSo = right.length === expectation.count && right.length === extended.length;
-      return isSo ? null : say(extended);
+      const isMet = right.length === expectation.count && right.length === extended.length;
+      return isMet ? null : mismatch(extended);
     }
     case "told": {
       const { what, count, until = Number.POSITIVE_INFINITY } = expectation;
       const found = facts.notifications.filter((one) => one.what === what && (one.at - warmUp) / SECOND <= until);
-      return found.length === count ? null : say(found.length);
+      return found.length === count ? null : mismatch(found.length);
     }
     case "new-leader": {
       const leaders = facts.roles.filter(({ process, leads }) => leads && process !== expectation.not);
-      return leaders.some(({ at }) => isIn(at, expectation.within)) ? null : say(leaders.map(({ at }) => seconds(at)));
+      return leaders.some(({ at }) => isIn(at, expectation.within))
+        ? null
+        : mismatch(leaders.map(({ at }) => seconds(at)));
     }
     case "steps-down": {
       const ends = facts.roles.filter(({ process, leads }) => !leads && process === expectation.process);
-      return ends.some(({ at }) => isIn(at, expectation.within)) ? null : say(ends.map(({ at }) => seconds(at)));
+      return ends.some(({ at }) => isIn(at, expectation.within)) ? null : mismatch(ends.map(({ at }) => seconds(at)));
     }
     case "holders": {
       const holders = view.held.map((hold) => hold.client);
-      return JSON.stringify(holders) === JSON.stringify(expectation.clients) ? null : say(holders);
+      return JSON.stringify(holders) === JSON.stringify(expectation.clients) ? null : mismatch(holders);
     }
     case "really-holds": {
       const last = view.held.at(-1);
       const holder = last?.to === null ? last.client : null;
-      return holder === expectation.client ? null : say(holder);
+      return holder === expectation.client ? null : mismatch(holder);
     }
     case "same-token": {
       const [a, b] = expectation.clients.map((one) => holdsOf(one)[0]?.token ?? null);
-      return a !== null && a === b ? null : say([a, b]);
+      return a !== null && a === b ? null : mismatch([a, b]);
     }
     case "writes-taken": {
       const taken = view.resource?.writes.filter((write) => write.taken && write.client === expectation.client);
-      return taken?.length === expectation.count ? null : say(taken?.length);
+      return taken?.length === expectation.count ? null : mismatch(taken?.length);
     }
     case "writes": {
       const writes = view.resource?.writes.filter((write) => write.client === expectation.client) ?? [];
       const write = writes[expectation.nth ?? 0];
-      return isIn(write?.at ?? null, expectation.within) ? null : say(writes.map(({ at }) => seconds(at)));
+      return isIn(write?.at ?? null, expectation.within) ? null : mismatch(writes.map(({ at }) => seconds(at)));
     }
   }
 }

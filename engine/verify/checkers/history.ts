@@ -9,7 +9,7 @@ export function historyChecker(): Checker {
     counts,
     add: (traced) => history.add(traced),
     result(at) {
-      const { store, wrongLocalReads, watchViolations, ...checked } = history.judge();
+      const { store, wrongLocalReads, watchViolations, ...checked } = history.check();
       Object.assign(counts, checked);
       if (store.result === "not-linearizable") {
         const { stuck: operation, order } = store;

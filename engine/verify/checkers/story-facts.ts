@@ -37,16 +37,16 @@ export class StoryFacts {
   }
 
   add(traced: TraceEvent): void {
-    const told = traced.event;
-    if (told.type === "notified") this.notifications.push({ at: traced.at, client: traced.process, what: told.what });
-    else if (told.type === "program-knows") this.#learns(traced, told.name, told.value);
-    else if (told.type === "program-state") this.#learns(traced, STATE, told.state);
-    else if (told.type === "role-changed" && traced.process !== null)
-      this.roles.push({ at: traced.at, process: traced.process, leads: told.role === "leader" });
+    const event = traced.event;
+    if (event.type === "notified") this.notifications.push({ at: traced.at, client: traced.process, what: event.what });
+    else if (event.type === "program-knows") this.#recordValue(traced, event.name, event.value);
+    else if (event.type === "program-state") this.#recordValue(traced, STATE, event.state);
+    else if (event.type === "role-changed" && traced.process !== null)
+      this.roles.push({ at: traced.at, process: traced.process, leads: event.role === "leader" });
     else this.leases?.add(traced);
   }
 
-  #learns({ at, process: client }: TraceEvent, name: string, value: string | null): void {
+  #recordValue({ at, process: client }: TraceEvent, name: string, value: string | null): void {
     this.learned.push({ at, client, name, value });
   }
 

@@ -4,13 +4,13 @@ import { NEVER } from "../../sim/cell.ts";
 import { holds } from "../predicate.ts";
 import type { TemporalProperty } from "../scenario.ts";
 import type { State } from "../state.ts";
-import { Monitor } from "../temporal.ts";
+import { TemporalMonitor } from "../temporal.ts";
 import type { Checker } from "./checker.ts";
 
 export function temporalChecker(property: TemporalProperty, state: State, startsAt: Micros): Checker {
   const from = startsAt + (property.from ?? 0);
   const until = startsAt + (property.until ?? NEVER);
-  const monitor = new Monitor(property.is);
+  const monitor = new TemporalMonitor(property.is);
   /** The value that the interval starts with, unless an event falls on its first instant. */
   let initial: boolean | null = null;
   const observe = (now: Micros): boolean => {

@@ -2,11 +2,11 @@ import { describe, expect, it } from "vitest";
 import { SECOND } from "../../base/units.ts";
 import type { SystemRegistry } from "../../scenario/registry.ts";
 import { ALL_SYSTEMS } from "../../scenario/systems.ts";
-import { FakeEtcd, FakeStore, type Mistakes, NO_MISTAKES } from "../../systems/etcd/check/fake-etcd.ts";
+import { FakeEtcd, FakeStore, type BugRates, NO_BUGS } from "../../systems/etcd/check/fake-etcd.ts";
 import { fuzzCluster } from "./cluster.ts";
 
 /** One fake member, n1, which keeps its store through crashes. */
-function fakeRegistry(mistakes: Mistakes): SystemRegistry {
+function fakeRegistry(mistakes: BugRates): SystemRegistry {
   const store = new FakeStore();
   return {
     ...ALL_SYSTEMS,
@@ -19,7 +19,7 @@ function fakeRegistry(mistakes: Mistakes): SystemRegistry {
   };
 }
 
-const fuzz = (seed: number, mistakes: Mistakes) =>
+const fuzz = (seed: number, mistakes: BugRates) =>
   fuzzCluster(seed, {
     system: "etcd",
     length: 3 * SECOND,
@@ -30,7 +30,7 @@ const SEEDS = Array.from({ length: 12 }, (_, i) => i + 1);
 
 describe("the history checker, on a fake etcd member", () => {
   it("passes a store that applies one request after the other, whatever the network does", () => {
-    const results = SEEDS.map((seed) => fuzz(seed, NO_MISTAKES));
+    const results = SEEDS.map((seed) => fuzz(seed, NO_BUGS));
     expect(results.map(({ verdicts }) => verdicts[0]?.status)).toEqual(SEEDS.map(() => "holds"));
     for (const name of ["operations", "localReads", "watchResponses"])
       expect(results.reduce((total, { counts }) => total + (counts[name] ?? 0), 0)).toBeGreaterThan(20);
@@ -41,11 +41,11 @@ describe("the history checker, on a fake etcd member", () => {
     ["doubledWrites", "linearizability"],
     ["lostEvents", "watch-guarantees"],
   ])("finds %s as a violation of %s", (mistake, rule) => {
-    const mistakes = { ...NO_MISTAKES, [mistake]: 200_000 };
+    const mistakes = { ...NO_BUGS, [mistake]: 200_000 };
     expect(SEEDS.some((seed) => fuzz(seed, mistakes).failures[0]?.violation?.rule === rule)).toBe(true);
   });
 
   it("gives the same result for the same seed", () => {
-    expect(fuzz(7, NO_MISTAKES)).toEqual(fuzz(7, NO_MISTAKES));
+    expect(fuzz(7, NO_BUGS)).toEqual(fuzz(7, NO_BUGS));
   });
 });

@@ -11,7 +11,7 @@ import { NEVER } from "../../sim/cell.ts";
 import type { Command, ProcessId } from "../../sim/command.ts";
 import { pick, type RandomFault, type RandomFaultContext } from "../../sim/commands/random-fault.ts";
 import { commandsAt, type Fault } from "../fault.ts";
-import type { FaultSource } from "../run.ts";
+import type { DynamicFaultSource } from "../run.ts";
 import { drawGenerator, type FaultGenerator, generatorContext, GENERATORS, repairs } from "./generators.ts";
 
 type Labelled = readonly [label: string, commands: readonly Command[]];
@@ -19,7 +19,7 @@ type Labelled = readonly [label: string, commands: readonly Command[]];
 /** Other systems' clients generate their own requests, and etcd changes its membership through its API. */
 const REGISTER_ONLY: readonly Command["type"][] = ["membership", "spawn", "write", "read"];
 
-export class Nemesis implements FaultSource {
+export class Nemesis implements DynamicFaultSource {
   readonly #context: RandomFault;
   readonly #length: Micros;
   readonly #excluded: readonly Command["type"][];

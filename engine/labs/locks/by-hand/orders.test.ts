@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import type { ProcessId } from "../../../sim/command.ts";
 import { LOCK_SYSTEMS } from "../../../systems/all/running.ts";
-import { call, hand } from "../../stories/hand.ts";
+import { call, etcdctlClient } from "../../stories/hand.ts";
 import { fairLab, who } from "../../stories/parts.ts";
 import { runLabStory } from "../../../verify/lab-story.ts";
 
@@ -36,7 +36,7 @@ describe("an order by hand", () => {
     expect(() => LOCK_SYSTEMS[family].terminal.order(request)).toThrow(`${field} must be`);
   });
   it("that is refused is its client's error, and nobody else's", () => {
-    const lab = fairLab("mended", [hand([call(0, "KV/Put", { key: 5 })]), who(0)]);
+    const lab = fairLab("mended", [etcdctlClient([call(0, "KV/Put", { key: 5 })]), who(0)]);
     const { view } = runLabStory({ id: "order", lab, seed: 1, steps: [], endsAt: 8, expect: [] });
     const [one, other] = view.clients;
     expect(one).toMatchObject({

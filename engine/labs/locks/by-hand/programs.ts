@@ -4,18 +4,18 @@
  */
 import type { Micros } from "../../../base/units.ts";
 import { LOCK_SYSTEMS } from "../../../systems/all/running.ts";
-import type { Given } from "../../../systems/contract/terminal.ts";
+import type { RawRequest } from "../../../systems/contract/terminal.ts";
 import {
   anyProgram,
   type AnyProgram,
   type CommonLocals,
-  type HandOrder,
+  type TerminalRequest,
   type LockParams,
   NEW_LOCALS,
 } from "../../program.ts";
-import { type Terminal, TERMINALS } from "./terminals.ts";
+import { type TerminalProgram, TERMINALS } from "./terminals.ts";
 
-interface ByHand extends CommonLocals {
+interface TerminalLocals extends CommonLocals {
   readonly params: LockParams;
   readonly startedAt: Micros;
   readonly done: readonly string[];
@@ -26,17 +26,17 @@ interface ByHand extends CommonLocals {
 /** A placeholder in a request for the revision of the last response. */
 export const LAST_REVISION = "last-revision";
 
-function nextOrder({ params, done }: ByHand): HandOrder | null {
+function nextOrder({ params, done }: TerminalLocals): TerminalRequest | null {
   return params.orders?.[done.length] ?? null;
 }
 
-function byHand({ id, system }: Terminal): AnyProgram {
+function terminalProgram({ id, system }: TerminalProgram): AnyProgram {
   const { terminal } = LOCK_SYSTEMS[system];
-  return anyProgram<ByHand, object>({
+  return anyProgram<TerminalLocals, object>({
     id,
     threads: { main: "wait" },
     begin: (params, { mono }) => ({ ...NEW_LOCALS, params, startedAt: mono, done: [], revision: 0 }),
-    knows: ({ done }) => Object.fromEntries(done.map((came, i) => [String(i + 1), came])),
+    knows: ({ done }) => Object.fromEntries(done.map((result, i) => [String(i + 1), result])),
     steps: {
       wait: {
         act: (l) => ({ do: "sleep", until: l.startedAt + (nextOrder(l)?.at ?? 0) }),
@@ -52,21 +52,24 @@ function byHand({ id, system }: Terminal): AnyProgram {
           if (got.type === "error")
             return { to: "wait", set: { done: [...l.done, got.unknown ? "no answer" : got.error] } };
           const body = got.type === "answer" ? got.body : {};
-          const came = terminal.inOneLine(body);
-          return { to: "wait", set: { done: [...l.done, came], revision: terminal.revisionIn?.(body) ?? l.revision } };
+          const result = terminal.inOneLine(body);
+          return {
+            to: "wait",
+            set: { done: [...l.done, result], revision: terminal.revisionIn?.(body) ?? l.revision },
+          };
         },
       },
     },
   });
 }
 
-function filled(request: object, revision: number): Given {
+function filled(request: object, revision: number): RawRequest {
   const fill = (value: unknown): unknown => {
     if (value === LAST_REVISION) return revision;
     if (typeof value !== "object" || value === null || Array.isArray(value)) return value;
     return Object.fromEntries(Object.entries(value).map(([name, inner]) => [name, fill(inner)]));
   };
-  return fill(request) as Given;
+  return fill(request) as RawRequest;
 }
 
-export const PROGRAMS = TERMINALS.map(byHand);
+export const PROGRAMS = TERMINALS.map(terminalProgram);

@@ -1,10 +1,13 @@
 /** The terminal programs, one per backing system. They implement no lock, and can join any lab of that system. */
-import { FAMILIES, type Family } from "../../../systems/all/about.ts";
+import { BACKING_SYSTEMS, type BackingSystem } from "../../../systems/all/about.ts";
 
-export interface Terminal {
+export interface TerminalProgram {
   /** The program id. */
   readonly id: string;
-  readonly system: Family;
+  readonly system: BackingSystem;
 }
 
-export const TERMINALS: readonly Terminal[] = FAMILIES.map((system) => ({ id: `${system}-by-hand`, system }));
+export const TERMINALS: readonly TerminalProgram[] = BACKING_SYSTEMS.map((system) => ({
+  id: `${system}-by-hand`,
+  system,
+}));

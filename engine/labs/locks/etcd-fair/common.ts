@@ -3,11 +3,20 @@ import { type Bytes, prefixEnd } from "../../../systems/etcd/core/api/bytes.ts";
 import { type LeaseId, NO_LEASE } from "../../../systems/etcd/core/api/ids.ts";
 import type { ResponseOf } from "../../../systems/etcd/core/api/methods.ts";
 import type { EtcdRequest } from "../../../systems/etcd/driver.ts";
-import { type Act, type Got, type Here, hexId, NEW_LOCALS, type Program, type Step, type Turn } from "../../program.ts";
+import {
+  type StepAction,
+  type StepResult,
+  type StepContext,
+  hexId,
+  NEW_LOCALS,
+  type Program,
+  type ProgramStep,
+  type Transition,
+} from "../../program.ts";
 import { calling, revisionOf } from "../../steps/etcd.ts";
 import { NO_WORK, type WorkLocals, workSteps } from "../../steps/work.ts";
 
-export interface Fair extends WorkLocals {
+export interface FairLocals extends WorkLocals {
   readonly key: Bytes;
   readonly lease: LeaseId;
   /** The send time of the last grant or renewal that was answered. */
@@ -26,9 +35,9 @@ export interface Fair extends WorkLocals {
   readonly guard: string | null;
 }
 
-export type FairStep = Step<Fair, EtcdRequest>;
+export type FairStep = ProgramStep<FairLocals, EtcdRequest>;
 
-export const COMMON: Program<Fair, EtcdRequest> = {
+export const COMMON: Program<FairLocals, EtcdRequest> = {
   id: "etcd-fair",
   threads: { main: "begin", heartbeat: "beat-first" },
   gaveUp: "unwatch-lost",
@@ -65,7 +74,7 @@ export const COMMON: Program<Fair, EtcdRequest> = {
         set: named(l, here),
       }),
     },
-    ...workSteps<Fair, EtcdRequest>({ done: "stop-heartbeat", lost: "lost" }),
+    ...workSteps<FairLocals, EtcdRequest>({ done: "stop-heartbeat", lost: "lost" }),
     "stop-heartbeat": {
       act: () => ({ do: "decide" }),
       then: () => ({ to: "give-back", set: { state: "releasing" }, stop: ["heartbeat"] }),
@@ -96,12 +105,12 @@ export const COMMON: Program<Fair, EtcdRequest> = {
   },
 };
 
-function named({ params }: Fair, here: Here): Partial<Fair> {
+function named({ params }: FairLocals, here: StepContext): Partial<FairLocals> {
   const key = `${params.lock}/${hexId(here)}`;
   return { state: "acquiring", renewed: here.mono, key, identity: key };
 }
 
-export function granted({ params, renewed }: Fair, body: object): Turn<Fair> {
+export function granted({ params, renewed }: FairLocals, body: object): Transition<FairLocals> {
   const { id } = body as ResponseOf<"Lease/LeaseGrant">;
   const deadline = params.ownDeadline ? renewed + params.ttl : null;
   return { to: "put", set: { lease: id, deadline }, start: params.beatFirst === null ? [] : ["heartbeat"] };
@@ -109,15 +118,15 @@ export function granted({ params, renewed }: Fair, body: object): Turn<Fair> {
 
 export const putting: FairStep["act"] = ({ key, lease }, { self }) => calling("KV/Put", { key, value: self, lease });
 
-export function queued(body: object): Turn<Fair> {
+export function queued(body: object): Transition<FairLocals> {
   return { to: "read", set: { revision: revisionOf((body as ResponseOf<"KV/Put">).header) } };
 }
 
-export function listing(prefix: Bytes, sortTarget: "CREATE" | "MOD"): Act<EtcdRequest> {
+export function listing(prefix: Bytes, sortTarget: "CREATE" | "MOD"): StepAction<EtcdRequest> {
   return calling("KV/Range", { key: prefix, rangeEnd: prefixEnd(prefix), sortTarget, sortOrder: "ASCEND" });
 }
 
-export function watching(watches: string | null, got: Got): Turn<Fair> {
+export function watching(watches: string | null, got: StepResult): Transition<FairLocals> {
   return { to: "await", set: { watch: got.type === "watching" ? got.watch : null, watches, state: "waiting" } };
 }
 
@@ -125,10 +134,10 @@ export const awaiting: FairStep["act"] = ({ watch }) => ({ do: "await", watch: w
 export const unwatching: FairStep["act"] = ({ watch }) => ({ do: "unwatch", watch: watch ?? 0 });
 
 /** After the release, the program ends, or queues again if it only lost its position. */
-export function gaveBack({ state, wokenBy }: Fair, got: Got): Turn<Fair> {
+export function afterRelease({ state, wokenBy }: FairLocals, got: StepResult): Transition<FairLocals> {
   if (state === "acquiring") return { to: "begin" };
   const wasGone = got.type === "answer" && "deleted" in got.body && Number(got.body.deleted) === 0;
-  const set: Partial<Fair> = {
+  const set: Partial<FairLocals> = {
     ...NEW_LOCALS,
     state: state === "gave-up" ? state : "done",
     wokenBy: wasGone ? "deleted nothing" : wokenBy,

@@ -21,8 +21,8 @@ const GUARDED_WRITE: FairStep = {
     }),
   then: (l, got) => {
     const succeeded = got.type === "answer" && (got.body as ResponseOf<"KV/Txn">).succeeded;
-    const came = got.type === "answer" ? (succeeded ? "succeeded" : "not succeeded") : "no answer";
-    const set = { written: l.written + 1, guard: l.guard === null ? came : `${l.guard}, ${came}` };
+    const result = got.type === "answer" ? (succeeded ? "succeeded" : "not succeeded") : "no answer";
+    const set = { written: l.written + 1, guard: l.guard === null ? result : `${l.guard}, ${result}` };
     return { to: got.type === "answer" && !succeeded ? "lost" : "work", set };
   },
 };

@@ -7,16 +7,16 @@ import type { Bytes } from "../../../systems/etcd/core/api/bytes.ts";
 import type { Event } from "../../../systems/etcd/core/api/messages.ts";
 import type { ResponseOf } from "../../../systems/etcd/core/api/methods.ts";
 import type { WatchOver } from "../../../systems/etcd/driver.ts";
-import type { Got, Here, Turn } from "../../program.ts";
+import type { StepResult, StepContext, Transition } from "../../program.ts";
 import { granting, renewing, revisionOf, revoking } from "../../steps/etcd.ts";
 import { believing } from "../../steps/work.ts";
 import { variantOf } from "../../variant.ts";
 import {
   awaiting,
   COMMON,
-  type Fair,
+  type FairLocals,
   type FairStep,
-  gaveBack,
+  afterRelease,
   granted,
   listing,
   putting,
@@ -25,11 +25,11 @@ import {
   watching,
 } from "./common.ts";
 
-export const prefixOf = ({ params }: Fair): Bytes => `${params.lock}/`;
+export const prefixOf = ({ params }: FairLocals): Bytes => `${params.lock}/`;
 
 export const readingQueue: FairStep["act"] = (l) => listing(prefixOf(l), "CREATE");
 
-export function findPlace(l: Fair, got: Got, here: Here): Turn<Fair> {
+export function findPlace(l: FairLocals, got: StepResult, here: StepContext): Transition<FairLocals> {
   if (got.type !== "answer") return { to: "read" };
   const { header, kvs } = got.body as ResponseOf<"KV/Range">;
   const at = kvs.findIndex(({ key }) => key === l.key);
@@ -40,7 +40,7 @@ export function findPlace(l: Fair, got: Got, here: Here): Turn<Fair> {
   return { to: "work", set: { readAt, ...believing(here, l.params, String(mine.createRevision)) } };
 }
 
-export function woken(_l: Fair, got: Got): Turn<Fair> {
+export function woken(_l: FairLocals, got: StepResult): Transition<FairLocals> {
   if (got.type !== "event") return { to: "await" };
   const { type } = got.event as Event | WatchOver;
   return type === "PUT" ? { to: "await" } : { to: "unwatch", set: { watches: null, wokenBy: type } };
@@ -71,7 +71,7 @@ export const FIXED = variantOf(COMMON, {
     await: { act: awaiting, then: woken },
     unwatch: { act: unwatching, then: () => ({ to: "read", set: { watch: null } }) },
     "unwatch-lost": { act: unwatching, then: () => ({ to: "give-back", set: { watch: null, watches: null } }) },
-    "give-back": { act: ({ lease }) => revoking(lease), then: gaveBack },
+    "give-back": { act: ({ lease }) => revoking(lease), then: afterRelease },
     beat: {
       act: ({ lease }) => renewing(lease),
       then: (l, got) => {

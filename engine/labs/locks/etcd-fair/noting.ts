@@ -3,7 +3,7 @@ import type { EtcdRequest } from "../../../systems/etcd/driver.ts";
 import type { Program } from "../../program.ts";
 import { calling } from "../../steps/etcd.ts";
 import { variantOf } from "../../variant.ts";
-import type { Fair, FairStep } from "./common.ts";
+import type { FairLocals, FairStep } from "./common.ts";
 
 /** A put on the client's own key and lease. It keeps the create revision and changes the mod revision. */
 const NOTED_WRITE: FairStep = {
@@ -12,6 +12,6 @@ const NOTED_WRITE: FairStep = {
   then: (l) => ({ to: "work", set: { written: l.written + 1 } }),
 };
 
-export function noting(program: Program<Fair, EtcdRequest>): Program<Fair, EtcdRequest> {
+export function noting(program: Program<FairLocals, EtcdRequest>): Program<FairLocals, EtcdRequest> {
   return variantOf(program, { id: `${program.id}-noting`, steps: { write: NOTED_WRITE } });
 }

@@ -5,7 +5,7 @@ import type { WatchOver } from "../../../systems/etcd/driver.ts";
 import { calling, granting, renewing } from "../../steps/etcd.ts";
 import { believing } from "../../steps/work.ts";
 import { variantOf } from "../../variant.ts";
-import { awaiting, COMMON, gaveBack, granted, listing, putting, queued, unwatching, watching } from "./common.ts";
+import { awaiting, COMMON, afterRelease, granted, listing, putting, queued, unwatching, watching } from "./common.ts";
 
 export const PUBLISHED = variantOf(COMMON, {
   id: "etcd-fair-published",
@@ -52,7 +52,7 @@ export const PUBLISHED = variantOf(COMMON, {
     // It gives up but leaves its key, which the heartbeat thread keeps alive.
     "unwatch-lost": { act: unwatching, then: () => ({ to: null, set: { watch: null, watches: null } }) },
     // The lease is not revoked.
-    "give-back": { act: ({ key }) => calling("KV/DeleteRange", { key }), then: gaveBack },
+    "give-back": { act: ({ key }) => calling("KV/DeleteRange", { key }), then: afterRelease },
     // The keep-alive response is ignored.
     beat: { act: ({ lease }) => ({ ...renewing(lease), detached: true }), then: () => ({ to: "beat-sleep" }) },
   },

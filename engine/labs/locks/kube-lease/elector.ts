@@ -6,10 +6,17 @@
  * @see k8s.io/client-go tools/leaderelection
  */
 import { type Micros, SECOND } from "../../../base/units.ts";
-import { chosen } from "../../../systems/contract/options.ts";
+import { resolveOptions } from "../../../systems/contract/options.ts";
 import type { ApiRequest, ApiResponse, Lease, LeaseSpec } from "../../../systems/kubernetes/core/api.ts";
 import { microTime, wholeSeconds } from "../../../systems/kubernetes/core/micro-time.ts";
-import { type Act, type Got, type Here, hexId, type LockParams, NEW_LOCALS } from "../../program.ts";
+import {
+  type StepAction,
+  type StepResult,
+  type StepContext,
+  hexId,
+  type LockParams,
+  NEW_LOCALS,
+} from "../../program.ts";
 import { NO_WORK, type WorkLocals } from "../../steps/work.ts";
 import { LOCK } from "./lock.ts";
 
@@ -33,10 +40,10 @@ export interface Elector extends WorkLocals {
   readonly error: string | null;
 }
 
-export const settingsOf = (params: LockParams) => chosen(LOCK.options, params.options);
+export const settingsOf = (params: LockParams) => resolveOptions(LOCK.options, params.options);
 
 /** Validates the parameters as NewLeaderElector does. */
-export function newElector(params: LockParams, here: Here): Elector {
+export function newElector(params: LockParams, here: StepContext): Elector {
   const { renewDeadline } = settingsOf(params);
   if (params.ttl <= renewDeadline) throw new Error("leaseDuration must be greater than renewDeadline");
   if (renewDeadline <= JITTER_FACTOR * params.retry)
@@ -70,7 +77,7 @@ export function roundEnd({ roundAt, params }: Elector): Micros {
 }
 
 /** Records are compared as JSON, whose times are whole seconds, so two renewals within a second look the same. */
-export function afterReading({ raw: before }: Elector, lease: Lease, { mono }: Here): Partial<Elector> {
+export function afterReading({ raw: before }: Elector, lease: Lease, { mono }: StepContext): Partial<Elector> {
   const { holderIdentity = "", leaseDurationSeconds = 0, leaseTransitions = 0, acquireTime, renewTime } = lease.spec;
   const raw = [
     holderIdentity,
@@ -83,7 +90,7 @@ export function afterReading({ raw: before }: Elector, lease: Lease, { mono }: H
 }
 
 /** The record that an attempt starts with. */
-export function newRecord({ identity, params }: Elector, { wall }: Here): LeaseSpec {
+export function newRecord({ identity, params }: Elector, { wall }: StepContext): LeaseSpec {
   const time = microTime(wall);
   const leaseDurationSeconds = Math.floor(params.ttl / SECOND);
   return {
@@ -107,19 +114,19 @@ export const requestTimeout = ({ params }: Elector): Micros =>
   Math.max(SECOND, Math.floor(settingsOf(params).renewDeadline / 2));
 
 /** Sends a request, unless RenewDeadline has passed. */
-export function asking(l: Elector, { mono }: Here, request: ApiRequest): Act<ApiRequest> {
+export function requesting(l: Elector, { mono }: StepContext, request: ApiRequest): StepAction<ApiRequest> {
   const timeout = Math.min(requestTimeout(l), roundEnd(l) - mono);
   return timeout > 0 ? { do: "call", request, timeout } : { do: "decide" };
 }
 
-export function updating(l: Elector, here: Here, spec: LeaseSpec): Act<ApiRequest> {
+export function updating(l: Elector, here: StepContext, spec: LeaseSpec): StepAction<ApiRequest> {
   // A create that failed leaves an empty object behind, which the client refuses to send.
   if (l.lease === null) return { do: "decide" };
-  return asking(l, here, { method: "PUT", name: l.params.lock, lease: { metadata: l.lease.metadata, spec } });
+  return requesting(l, here, { method: "PUT", name: l.params.lock, lease: { metadata: l.lease.metadata, spec } });
 }
 
 /** The code is 0 if there was no response. */
-export function responseIn(got: Got): ApiResponse {
+export function responseIn(got: StepResult): ApiResponse {
   if (got.type === "answer") return got.body as ApiResponse;
   return got.type === "error" ? { code: 0, message: got.error } : { code: 0 };
 }

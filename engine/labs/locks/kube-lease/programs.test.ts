@@ -18,7 +18,7 @@ describe("a candidate", () => {
     ["pause", "when its health check fails", [46, 60]],
   ] as const)("whose API server meets a %s goes to another %s", (type, _, within) => {
     expect(
-      told(lab, [at(2, { type, process: N2 })], within[1], { says: "believes", client: B, within }).broken,
+      told(lab, [at(2, { type, process: N2 })], within[1], { says: "believes", client: B, within }).problems,
     ).toEqual([]);
   });
 
@@ -26,7 +26,7 @@ describe("a candidate", () => {
     const steps = [at(1, { type: "crash", process: A }), at(2, { type: "restart", process: A })];
     expect(
       told(leaseLab("published", [who(0)]), steps, 22, { says: "believes", client: A, nth: 1, within: [17, 22] })
-        .broken,
+        .problems,
     ).toEqual([]);
   });
 });

@@ -3,11 +3,11 @@
  * candidate's main thread and in a leader's `renew` thread, which runs alongside the work.
  */
 import { type ApiRequest, NAMESPACE } from "../../../systems/kubernetes/core/api.ts";
-import type { Got, Here, Label, Program, Step, Turn } from "../../program.ts";
+import type { StepResult, StepContext, Label, Program, ProgramStep, Transition } from "../../program.ts";
 import { believing, workSteps } from "../../steps/work.ts";
 import {
   afterReading,
-  asking,
+  requesting,
   type Elector,
   following,
   isLeader,
@@ -21,18 +21,25 @@ import {
   updating,
 } from "./elector.ts";
 
-type Steps = Readonly<Record<Label, Step<Elector, ApiRequest>>>;
+type Steps = Readonly<Record<Label, ProgramStep<Elector, ApiRequest>>>;
 
-export const deciding = (then: (l: Elector, here: Here) => Turn<Elector>): Step<Elector, ApiRequest> => ({
+export const deciding = (
+  then: (l: Elector, here: StepContext) => Transition<Elector>,
+): ProgramStep<Elector, ApiRequest> => ({
   act: () => ({ do: "decide" }),
   then: (l, _got, here) => then(l, here),
 });
 
-const getting = (l: Elector, here: Here) => asking(l, here, { method: "GET", name: l.params.lock });
+const getting = (l: Elector, here: StepContext) => requesting(l, here, { method: "GET", name: l.params.lock });
 const afterFailure = ({ roundAt }: Elector): Label => (roundAt === null ? "pause" : "retry");
 
 /** @param failed the transition if the write did not succeed */
-function afterWriting(l: Elector, got: Got, { mono }: Here, failed: Turn<Elector>): Turn<Elector> {
+function afterWriting(
+  l: Elector,
+  got: StepResult,
+  { mono }: StepContext,
+  failed: Transition<Elector>,
+): Transition<Elector> {
   const { lease, message = l.error } = responseIn(got);
   if (lease === undefined) return { ...failed, set: { ...failed.set, error: message } };
   const set = { lease, observed: lease.spec, observedAt: mono, error: null };
@@ -40,7 +47,7 @@ function afterWriting(l: Elector, got: Got, { mono }: Here, failed: Turn<Elector
 }
 
 /** Run returns. It releases the Lease first, even if leadership was lost, and only then cancels the work. */
-function leaving({ params }: Elector, { mono }: Here): Turn<Elector> {
+function leaving({ params }: Elector, { mono }: StepContext): Transition<Elector> {
   return { to: settingsOf(params).releaseOnCancel ? "release-get" : "stopped", set: { roundAt: mono, run: "leaving" } };
 }
 
@@ -66,7 +73,7 @@ const TRY: Steps = {
   },
   create: {
     act: (l, here) =>
-      asking(l, here, {
+      requesting(l, here, {
         method: "POST",
         lease: { metadata: { name: l.params.lock, namespace: NAMESPACE }, spec: l.record },
       }),

@@ -1,11 +1,11 @@
 /** The oracle: there is no holder, only the counter's value and version. */
-import type { Place, Oracle } from "../../../systems/contract/oracle.ts";
+import type { QueueEntry, Oracle } from "../../../systems/contract/oracle.ts";
 import { EtcdOracle } from "../../../systems/etcd/oracle.ts";
 import type { VersionedRow } from "../../../trace/lab-view.ts";
 import type { LabConfig } from "../../config.ts";
 
 class CounterOracle extends EtcdOracle {
-  override queue(): readonly Place[] {
+  override queue(): readonly QueueEntry[] {
     return [];
   }
 

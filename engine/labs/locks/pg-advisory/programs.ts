@@ -1,9 +1,9 @@
 /** Client programs for PostgreSQL's advisory lock: session-level, transaction-level, and with a fencing token. */
 import { quoted, type TextRow } from "../../../systems/postgres/core/protocol.ts";
-import { chosen } from "../../../systems/contract/options.ts";
+import { resolveOptions } from "../../../systems/contract/options.ts";
 import { anyProgram } from "../../program.ts";
 import {
-  asking,
+  acquireStep,
   connecting,
   heartbeatSteps,
   holding,
@@ -13,7 +13,7 @@ import {
   SQL_PROGRAM,
   type SqlLocals,
   type SqlProgram,
-  startingOver,
+  retrySteps,
   ttlMs,
 } from "../../steps/postgres.ts";
 import { variantOf } from "../../variant.ts";
@@ -24,7 +24,7 @@ const keyOf = ({ params }: SqlLocals): string => `hashtext(${quoted(params.lock)
 const isGranted = (row: TextRow | undefined): boolean => row?.[0] !== "f";
 
 function locking(l: SqlLocals, scope: "" | "_xact"): string {
-  return `SELECT pg${chosen(LOCK.options, l.params.options).tryLock ? "_try" : ""}_advisory${scope}_lock(${keyOf(l)})`;
+  return `SELECT pg${resolveOptions(LOCK.options, l.params.options).tryLock ? "_try" : ""}_advisory${scope}_lock(${keyOf(l)})`;
 }
 
 const PUBLISHED: SqlProgram = {
@@ -33,11 +33,11 @@ const PUBLISHED: SqlProgram = {
   threads: { main: "lock" },
   begin: (params, here) => ({ ...SQL_PROGRAM.begin(params, here), state: "waiting" }),
   steps: {
-    lock: asking(
+    lock: acquireStep(
       (l) => connecting(l.identity, locking(l, "")),
       (l, row, here) => (isGranted(row) ? holding(l, here) : null),
     ),
-    ...startingOver("lock"),
+    ...retrySteps("lock"),
     ...holdingSteps((l) => inSession(`SELECT pg_advisory_unlock(${keyOf(l)})`)),
   },
 };
@@ -47,15 +47,15 @@ const XACT = variantOf(PUBLISHED, {
   id: "pg-advisory-xact",
   threads: { main: "begin" },
   steps: {
-    begin: asking(
+    begin: acquireStep(
       (l) => connecting(l.identity, "BEGIN"),
       () => ({ to: "lock" }),
     ),
-    lock: asking(
+    lock: acquireStep(
       (l) => inSession(locking(l, "_xact")),
       (l, row, here) => (isGranted(row) ? holding(l, here) : null),
     ),
-    ...startingOver("begin"),
+    ...retrySteps("begin"),
     ...holdingSteps(() => inSession("COMMIT")),
   },
 });
@@ -65,20 +65,20 @@ const FIXED = variantOf(PUBLISHED, {
   id: "pg-advisory-mended",
   threads: { main: "begin", heartbeat: "beat-sleep" },
   steps: {
-    begin: asking(
+    begin: acquireStep(
       (l) => connecting(l.identity, `SET idle_session_timeout = ${ttlMs(l.params)}`, true),
       () => ({ to: "lock" }),
     ),
-    lock: asking(
+    lock: acquireStep(
       (l) => inSession(locking(l, "")),
       (_l, row) => (isGranted(row) ? { to: "token" } : null),
     ),
-    token: asking(
+    token: acquireStep(
       ({ params }) =>
         inSession(`UPDATE jobs SET token = token + 1 WHERE name = ${quoted(params.lock)} RETURNING token`),
       (l, row, here) => (row === undefined ? null : holdingFor(l, row[0] ?? null, here)),
     ),
-    ...startingOver("begin"),
+    ...retrySteps("begin"),
     ...heartbeatSteps(() => inSession("SELECT 1"), true),
   },
 });

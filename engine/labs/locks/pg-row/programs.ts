@@ -1,9 +1,9 @@
 /** Client programs for PostgreSQL's row lock: in a transaction, in autocommit mode, and with a fencing token. */
 import { quoted } from "../../../systems/postgres/core/protocol.ts";
-import { chosen } from "../../../systems/contract/options.ts";
+import { resolveOptions } from "../../../systems/contract/options.ts";
 import { anyProgram } from "../../program.ts";
 import {
-  asking,
+  acquireStep,
   connecting,
   heartbeatSteps,
   holding,
@@ -13,7 +13,7 @@ import {
   SQL_PROGRAM,
   type SqlLocals,
   type SqlProgram,
-  startingOver,
+  retrySteps,
   ttlMs,
 } from "../../steps/postgres.ts";
 import { variantOf } from "../../variant.ts";
@@ -22,7 +22,7 @@ import { LOCK } from "./lock.ts";
 const byName = ({ params }: SqlLocals): string => `WHERE name = ${quoted(params.lock)}`;
 
 function locking(l: SqlLocals): string {
-  const { ifLocked } = chosen(LOCK.options, l.params.options);
+  const { ifLocked } = resolveOptions(LOCK.options, l.params.options);
   return `SELECT name FROM jobs ${byName(l)} FOR UPDATE${ifLocked === "wait" ? "" : ` ${ifLocked}`}`;
 }
 
@@ -32,15 +32,15 @@ const PUBLISHED: SqlProgram = {
   threads: { main: "begin" },
   begin: (params, here) => ({ ...SQL_PROGRAM.begin(params, here), state: "waiting" }),
   steps: {
-    begin: asking(
+    begin: acquireStep(
       (l) => connecting(l.identity, "BEGIN"),
       () => ({ to: "lock" }),
     ),
-    lock: asking(
+    lock: acquireStep(
       (l) => inSession(locking(l)),
       (l, row, here) => (row === undefined ? null : holding(l, here)),
     ),
-    ...startingOver("begin"),
+    ...retrySteps("begin"),
     ...holdingSteps(() => inSession("COMMIT")),
   },
 };
@@ -50,11 +50,11 @@ const AUTOCOMMIT = variantOf(PUBLISHED, {
   threads: { main: "lock" },
   without: ["begin"],
   steps: {
-    lock: asking(
+    lock: acquireStep(
       (l) => connecting(l.identity, locking(l)),
       (l, row, here) => (row === undefined ? null : holding(l, here)),
     ),
-    ...startingOver("lock"),
+    ...retrySteps("lock"),
     ...holdingSteps(() => ({ do: "decide" })),
   },
 });
@@ -67,19 +67,19 @@ const FIXED = variantOf(PUBLISHED, {
   id: "pg-row-mended",
   threads: { main: "token", heartbeat: "beat-sleep" },
   steps: {
-    token: asking(
+    token: acquireStep(
       (l) => connecting(l.identity, `UPDATE jobs SET token = token + 1 ${byName(l)} RETURNING token`),
       (_l, row) => (row === undefined ? null : { to: "begin", set: { token: row[0] ?? null } }),
     ),
-    begin: asking(
+    begin: acquireStep(
       ({ params }) => inSession(`BEGIN; SET LOCAL idle_in_transaction_session_timeout = ${ttlMs(params)}`),
       () => ({ to: "lock" }),
     ),
-    lock: asking(
+    lock: acquireStep(
       (l) => inSession(`SELECT name FROM jobs ${byName(l)} AND token = ${l.token} FOR UPDATE`),
       (l, row, here) => (row === undefined ? null : holdingFor(l, l.token, here)),
     ),
-    ...startingOver("token"),
+    ...retrySteps("token"),
     ...heartbeatSteps(() => inSession("SELECT 1"), true),
   },
 });

@@ -4,7 +4,7 @@ import { instantText } from "../../../systems/postgres/core/time.ts";
 import { anyProgram } from "../../program.ts";
 import {
   anySession,
-  asking,
+  acquireStep,
   heartbeatSteps,
   holding,
   holdingFor,
@@ -31,7 +31,7 @@ const PUBLISHED: SqlProgram = {
   id: "pg-table-published",
   threads: { main: "lock" },
   steps: {
-    lock: asking(
+    lock: acquireStep(
       (l, { wall }) =>
         anySession(
           l.identity,
@@ -49,7 +49,7 @@ const FIXED = variantOf(PUBLISHED, {
   id: "pg-table-mended",
   threads: { main: "lock", heartbeat: "beat-sleep" },
   steps: {
-    lock: asking(
+    lock: acquireStep(
       (l) =>
         anySession(
           l.identity,

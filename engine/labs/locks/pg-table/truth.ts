@@ -3,8 +3,8 @@ import type { Micros } from "../../../base/units.ts";
 import { rowName } from "../../../systems/postgres/core/events.ts";
 import { Clock } from "../../../sim/clock.ts";
 import { instantFrom } from "../../../systems/postgres/core/time.ts";
-import type { Gone, Place, Oracle } from "../../../systems/contract/oracle.ts";
-import { ownerOf, PostgresOracle, type Server } from "../../../systems/postgres/oracle.ts";
+import type { LossReason, QueueEntry, Oracle } from "../../../systems/contract/oracle.ts";
+import { ownerOf, PostgresOracle, type PgServerState } from "../../../systems/postgres/oracle.ts";
 import type { LabConfig } from "../../config.ts";
 
 /** Tolerates an invalid value, because a psql user may have created a different table with this name. */
@@ -17,7 +17,7 @@ function wallIn(until: string | null | undefined): Micros {
 }
 
 class TableOracle extends PostgresOracle {
-  override queue(now: Micros): readonly Place[] {
+  override queue(now: Micros): readonly QueueEntry[] {
     return this.facts.places.filter(({ expiresAt }) => (expiresAt ?? 0) > now);
   }
 
@@ -25,11 +25,11 @@ class TableOracle extends PostgresOracle {
     return this.queue(now)[0]?.expiresAt ?? null;
   }
 
-  override whyGone(identity: string): Gone | null {
+  override whyGone(identity: string): LossReason | null {
     return this.facts.places[0]?.identity === identity ? "expired" : super.whyGone(identity);
   }
 
-  protected placesOn({ row, clock }: Server, now: Micros): readonly Place[] {
+  protected placesOn({ row, clock }: PgServerState, now: Micros): readonly QueueEntry[] {
     const [, identity = null, until] = row ?? [];
     if (identity === null) return [];
     const expiresAt = new Clock(clock).instantOf(wallIn(until) - clock.wallOffset);
@@ -39,7 +39,7 @@ class TableOracle extends PostgresOracle {
     ];
   }
 
-  protected whyLost({ expiresAt }: Place, _before: Server, now: Micros): Gone {
+  protected whyLost({ expiresAt }: QueueEntry, _before: PgServerState, now: Micros): LossReason {
     if ((expiresAt ?? 0) <= now) return "expired";
     return this.primary.row?.[1] ? "overwritten" : "deleted";
   }

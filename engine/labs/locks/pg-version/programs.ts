@@ -9,8 +9,8 @@ import {
   type LockParams,
   NEW_LOCALS,
   type Program,
-  type Step,
-  type Turn,
+  type ProgramStep,
+  type Transition,
 } from "../../program.ts";
 import { anySession, closing, firstRow, inSession } from "../../steps/postgres.ts";
 import { variantOf } from "../../variant.ts";
@@ -24,7 +24,7 @@ interface Locals extends CommonLocals {
   readonly added: number;
 }
 
-type CounterStep = Step<Locals, PostgresRequest>;
+type CounterStep = ProgramStep<Locals, PostgresRequest>;
 
 const ENDS_WITHIN = 3 * SECOND;
 const byName = ({ params }: Locals): string => `WHERE name = ${quoted(params.lock)}`;
@@ -34,7 +34,7 @@ const update = (l: Locals): string =>
   `UPDATE counters SET value = ${l.value + 1}, version = version + 1, writer = ${quoted(l.name)} ${byName(l)}`;
 const ifUnchanged = (l: Locals): string => `${update(l)} AND version = ${l.version}`;
 
-function oneMore({ added, params }: Locals): Turn<Locals> {
+function oneMore({ added, params }: Locals): Transition<Locals> {
   return { to: added + 1 < params.rounds ? "read" : "close", set: { added: added + 1 } };
 }
 
@@ -51,7 +51,11 @@ function reading(columns: (locals: Locals) => string): CounterStep {
   };
 }
 
-function updating(sql: (locals: Locals) => string, won: (locals: Locals) => Turn<Locals>, lost: string): CounterStep {
+function updating(
+  sql: (locals: Locals) => string,
+  won: (locals: Locals) => Transition<Locals>,
+  lost: string,
+): CounterStep {
   return {
     act: (l) => anySession(l.name, `${sql(l)} RETURNING version`),
     then: (l, got) => {

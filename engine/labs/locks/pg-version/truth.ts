@@ -1,6 +1,6 @@
 /** The oracle: there is no holder, only the counter's row. */
 import { rowName } from "../../../systems/postgres/core/events.ts";
-import type { Gone, Place, Oracle } from "../../../systems/contract/oracle.ts";
+import type { LossReason, QueueEntry, Oracle } from "../../../systems/contract/oracle.ts";
 import { ownerOf, PostgresOracle } from "../../../systems/postgres/oracle.ts";
 import type { VersionedRow } from "../../../trace/lab-view.ts";
 import type { LabConfig } from "../../config.ts";
@@ -11,11 +11,11 @@ class CounterOracle extends PostgresOracle {
     return { value: value ?? "0", version: Number(version) || 0, writer: ownerOf(writer ?? "") };
   }
 
-  protected placesOn(): readonly Place[] {
+  protected placesOn(): readonly QueueEntry[] {
     return [];
   }
 
-  protected whyLost(): Gone {
+  protected whyLost(): LossReason {
     return "overwritten";
   }
 }

@@ -4,19 +4,19 @@ import { type RedisRequest, valueOf } from "../../../systems/redis/driver.ts";
 import { type CommonLocals, type LockParams, NEW_LOCALS, type Program } from "../../program.ts";
 import { wallMs } from "./published.ts";
 
-type Told = "acquired" | "released" | "expired";
+type LockNotification = "acquired" | "released" | "expired";
 
 interface Observer extends CommonLocals {
   readonly params: LockParams;
   /** The last value read. */
   readonly seen: string | null;
-  readonly told: Told | null;
+  readonly told: LockNotification | null;
   /** The number of notifications of each kind. */
-  readonly counts: Readonly<Record<Told, number>>;
+  readonly counts: Readonly<Record<LockNotification, number>>;
 }
 
 /** The change since the last poll, or null. */
-function newsOf({ seen, told }: Observer, value: string | null, nowMs: number): Told | null {
+function changeOf({ seen, told }: Observer, value: string | null, nowMs: number): LockNotification | null {
   if (value !== null && value !== seen) return "acquired";
   if (seen === null || told === "expired") return null;
   if (isTimestampOver(seen, nowMs)) return "expired";
@@ -46,7 +46,7 @@ export const OBSERVER: Program<Observer, RedisRequest> = {
         if (got.type !== "answer") return { to: "pause" };
         const value = valueOf(got.body);
         const seen = value === null ? null : String(value);
-        const told = newsOf(l, seen, wallMs(here));
+        const told = changeOf(l, seen, wallMs(here));
         return told === null ? { to: "pause", set: { seen } } : { to: "tell", set: { seen, told } };
       },
     },

@@ -5,7 +5,7 @@
 import { MS } from "../../../base/units.ts";
 import { acquireCommand, releaseCommand, renewCommand, wasRenewed } from "../../../systems/redis/core/recipes.ts";
 import { type RedisRequest, valueOf } from "../../../systems/redis/driver.ts";
-import { type Here, hexId, NEW_LOCALS, type Program, type Step, type Turn } from "../../program.ts";
+import { type StepContext, hexId, NEW_LOCALS, type Program, type ProgramStep, type Transition } from "../../program.ts";
 import { believing, NO_WORK, type WorkLocals, workSteps } from "../../steps/work.ts";
 
 interface Token extends WorkLocals {
@@ -20,7 +20,7 @@ interface Token extends WorkLocals {
 /** The same WAIT timeout as Redisson's. The call times out after twice as long. */
 const WAIT_MS = 1_000;
 
-function owns({ params, sentAt }: Token, here: Here, number: string | null): Turn<Token> {
+function owns({ params, sentAt }: Token, here: StepContext, number: string | null): Transition<Token> {
   return {
     to: "work",
     set: { ...believing(here, params, number), deadline: params.ownDeadline ? sentAt + params.ttl : null },
@@ -35,7 +35,7 @@ function owns({ params, sentAt }: Token, here: Here, number: string | null): Tur
 export function acquireStep(
   command: (l: Token) => readonly string[],
   numberIn: (answer: string | number) => string | null,
-): Step<Token, RedisRequest> {
+): ProgramStep<Token, RedisRequest> {
   return {
     act: (l) => ({ do: "call", request: { args: command(l) } }),
     then: (l, got, here) => {

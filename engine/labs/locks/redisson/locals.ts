@@ -1,12 +1,20 @@
 /** The locals of a thread that uses a Redisson lock, and helpers to call its scripts. */
 import { type Micros, MS } from "../../../base/units.ts";
-import { chosen } from "../../../systems/contract/options.ts";
+import { resolveOptions } from "../../../systems/contract/options.ts";
 import type { RedisAnswer } from "../../../systems/redis/driver.ts";
-import { type Act, type Here, hexId, type Label, type LockParams, NEW_LOCALS, type Step } from "../../program.ts";
+import {
+  type StepAction,
+  type StepContext,
+  hexId,
+  type Label,
+  type LockParams,
+  NEW_LOCALS,
+  type ProgramStep,
+} from "../../program.ts";
 import { NO_WORK, type WorkLocals } from "../../steps/work.ts";
 import type { RedissonRequest } from "./library/driver.ts";
 import { OPTIONS } from "./lock.ts";
-import { type Asking, beside } from "./scripts.ts";
+import { type ScriptArgs, relatedKey } from "./scripts.ts";
 
 export interface Locker extends WorkLocals {
   /** The client's own count of lock() calls without a matching unlock(). */
@@ -26,11 +34,11 @@ export interface Locker extends WorkLocals {
   readonly exception: string | null;
 }
 
-export type Steps = Readonly<Record<Label, Step<Locker, RedissonRequest>>>;
+export type Steps = Readonly<Record<Label, ProgramStep<Locker, RedissonRequest>>>;
 
-export const settingsOf = ({ params }: Locker) => chosen(OPTIONS, params.options);
+export const settingsOf = ({ params }: Locker) => resolveOptions(OPTIONS, params.options);
 
-export function newLocker(params: LockParams, here: Here): Locker {
+export function newLocker(params: LockParams, here: StepContext): Locker {
   return {
     ...NEW_LOCALS,
     ...NO_WORK,
@@ -49,7 +57,7 @@ export function newLocker(params: LockParams, here: Here): Locker {
   };
 }
 
-export function askingOf(l: Locker, { wall }: Here): Asking {
+export function scriptArgsOf(l: Locker, { wall }: StepContext): ScriptArgs {
   const { lock, ttl, limit } = l.params;
   const patience = l.givesUpAt !== null && limit !== null && limit > 0 ? limit : settingsOf(l).fairLockWaitTimeout;
   const [lease, now] = [Math.floor(ttl / MS), Math.floor(wall / MS)];
@@ -59,14 +67,14 @@ export function askingOf(l: Locker, { wall }: Here): Asking {
     lease,
     now,
     patience: Math.floor(patience / MS),
-    latch: `${beside("unlock_latch", lock)}:${l.request}`,
+    latch: `${relatedKey("unlock_latch", lock)}:${l.request}`,
   };
 }
 
 /** Runs a script. With WAIT it is part of a batch, and Redisson resends any batch whose response times out. */
-export function running(script: (asking: Asking) => readonly string[], repeats = false) {
-  return (l: Locker, here: Here): Act<RedissonRequest> => {
-    const args = script(askingOf(l, here));
+export function running(script: (scriptArgs: ScriptArgs) => readonly string[], repeats = false) {
+  return (l: Locker, here: StepContext): StepAction<RedissonRequest> => {
+    const args = script(scriptArgsOf(l, here));
     const { redissonServers } = settingsOf(l);
     if (redissonServers === "single" || l.params.servers === 1) return { do: "call", request: { args, repeats } };
     return {

@@ -3,15 +3,15 @@
  */
 import { present } from "../../../base/assert.ts";
 import { type Micros, MS } from "../../../base/units.ts";
-import { type Here, hexId, type Label, type Turn } from "../../program.ts";
+import { type StepContext, hexId, type Label, type Transition } from "../../program.ts";
 import { believing } from "../../steps/work.ts";
 import { NOT_SYNCED, RETRY_ATTEMPTS, RETRY_DELAY } from "./library/settings.ts";
-import { askingOf, type Locker, numbersIn, running, settingsOf, type Steps } from "./locals.ts";
-import type { Scripts } from "./scripts.ts";
+import { scriptArgsOf, type Locker, numbersIn, running, settingsOf, type Steps } from "./locals.ts";
+import type { LockScripts } from "./scripts.ts";
 
 /** The differences between Redisson's lock types. */
-export interface Kind {
-  readonly scripts: Scripts;
+export interface RedissonLockKind {
+  readonly scripts: LockScripts;
   readonly hasWatchdog: boolean;
   /** Whether a lock that reached no replica is released and retried. */
   readonly undoes: boolean;
@@ -19,11 +19,12 @@ export interface Kind {
   readonly timedOut: Label;
 }
 
-const timeLeft = ({ givesUpAt }: Locker, { wall }: Here): Micros => (givesUpAt ?? Number.POSITIVE_INFINITY) - wall;
-const throwing = (exception: string): Turn<Locker> => ({ to: "unsubscribe", set: { exception, retries: 0 } });
+const timeLeft = ({ givesUpAt }: Locker, { wall }: StepContext): Micros =>
+  (givesUpAt ?? Number.POSITIVE_INFINITY) - wall;
+const throwing = (exception: string): Transition<Locker> => ({ to: "unsubscribe", set: { exception, retries: 0 } });
 
-export function lockingSteps(kind: Kind): Steps {
-  const inTime = (l: Locker, here: Here, to: Label): Label => (timeLeft(l, here) > 0 ? to : kind.timedOut);
+export function lockingSteps(kind: RedissonLockKind): Steps {
+  const inTime = (l: Locker, here: StepContext, to: Label): Label => (timeLeft(l, here) > 0 ? to : kind.timedOut);
   return {
     acquire: {
       act: running(kind.scripts.acquire),
@@ -38,7 +39,7 @@ export function lockingSteps(kind: Kind): Steps {
       },
     },
     subscribe: {
-      act: (l, here) => ({ do: "call", request: { channel: kind.scripts.channel(askingOf(l, here)) } }),
+      act: (l, here) => ({ do: "call", request: { channel: kind.scripts.channel(scriptArgsOf(l, here)) } }),
       then: (l, got, here) => {
         if (got.type === "answer")
           return { to: inTime(l, here, "acquire"), set: { subscription: (got.body as { watch: number }).watch } };
@@ -68,7 +69,7 @@ export function lockingSteps(kind: Kind): Steps {
   };
 }
 
-function entered(l: Locker, { hasWatchdog }: Kind, token: number | undefined): Turn<Locker> {
+function entered(l: Locker, { hasWatchdog }: RedissonLockKind, token: number | undefined): Transition<Locker> {
   const entries = l.entries + 1;
   const unlocks = settingsOf(l).reentry === "forgotten" ? 1 : entries;
   return {
@@ -79,14 +80,14 @@ function entered(l: Locker, { hasWatchdog }: Kind, token: number | undefined): T
 }
 
 /** The transition after lock() returns to the application. */
-function returned(l: Locker, here: Here): Turn<Locker> {
+function returned(l: Locker, here: StepContext): Transition<Locker> {
   if (l.entries === 0) return { to: null, set: { state: "gave-up" } };
   if (l.exception !== null) return { to: "release" };
   if (l.entries === 1 && settingsOf(l).reentry !== "none") return { to: "reenter" };
   return { to: "work", set: believing(here, l.params, l.token) };
 }
 
-function undoSteps({ release }: Scripts): Steps {
+function undoSteps({ release }: LockScripts): Steps {
   return {
     undo: {
       act: running(release),

@@ -3,7 +3,7 @@ import { anyProgram, type AnyProgram } from "../../program.ts";
 import { workSteps } from "../../steps/work.ts";
 import { RedissonDriver, type RedissonRequest } from "./library/driver.ts";
 import { type Locker, newLocker, numbersIn, running, type Steps } from "./locals.ts";
-import { type Kind, lockingSteps } from "./locking.ts";
+import { type RedissonLockKind, lockingSteps } from "./locking.ts";
 import { FAIR, FENCED, leaveQueue, PLAIN, renew } from "./scripts.ts";
 import { unlockingSteps } from "./unlocking.ts";
 
@@ -22,8 +22,14 @@ const WATCHDOG: Steps = {
   },
 };
 
-function programOf(variant: string, differs: Partial<Kind>, further: Steps = {}): AnyProgram {
-  const kind: Kind = { scripts: PLAIN, hasWatchdog: true, undoes: true, timedOut: "unsubscribe", ...differs };
+function programOf(variant: string, differs: Partial<RedissonLockKind>, further: Steps = {}): AnyProgram {
+  const kind: RedissonLockKind = {
+    scripts: PLAIN,
+    hasWatchdog: true,
+    undoes: true,
+    timedOut: "unsubscribe",
+    ...differs,
+  };
   return anyProgram<Locker, RedissonRequest>({
     id: `redisson-${variant}`,
     driver: ({ servers }, env) => new RedissonDriver(servers, env),

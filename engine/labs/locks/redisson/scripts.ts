@@ -4,7 +4,7 @@
  */
 import { ACQUIRE_REENTRANT_SCRIPT } from "../../../systems/redis/core/recipes.ts";
 
-export interface Asking {
+export interface ScriptArgs {
   readonly lock: string;
   readonly owner: string;
   readonly lease: number;
@@ -16,14 +16,14 @@ export interface Asking {
   readonly latch: string;
 }
 
-type Command = (asking: Asking) => readonly string[];
+type Command = (scriptArgs: ScriptArgs) => readonly string[];
 
-export interface Scripts {
+export interface LockScripts {
   /** Returns nil on success, or else the time to wait. */
   readonly acquire: Command;
   /** Returns 1 if the lock is now free, 0 if it is still held, and nil if the caller is not the owner. */
   readonly release: Command;
-  readonly channel: (asking: Asking) => string;
+  readonly channel: (scriptArgs: ScriptArgs) => string;
 }
 
 /** Redisson derives this from its timeouts and retries. */
@@ -31,11 +31,11 @@ const LATCH_MS = 18_000;
 const UNLOCKED = 0;
 
 /** The name of a related key, with a hash tag that puts it in the lock's cluster slot. */
-export const beside = (prefix: string, lock: string): string =>
+export const relatedKey = (prefix: string, lock: string): string =>
   `redisson_${prefix}:${lock.includes("{") ? lock : `{${lock}}`}`;
-export const queueOf = (lock: string): string => beside("lock_queue", lock);
-const channelOf = (lock: string): string => beside("lock__channel", lock);
-const waitersOf = (lock: string): readonly string[] => [queueOf(lock), beside("lock_timeout", lock)];
+export const queueOf = (lock: string): string => relatedKey("lock_queue", lock);
+const channelOf = (lock: string): string => relatedKey("lock__channel", lock);
+const waitersOf = (lock: string): readonly string[] => [queueOf(lock), relatedKey("lock_timeout", lock)];
 
 function evaluating(script: string, keys: readonly string[], ...args: readonly (string | number)[]): readonly string[] {
   return ["EVAL", script, String(keys.length), ...keys, ...args.map(String)];
@@ -63,7 +63,7 @@ local free = countDown()
 if free == 1 then redis.call(ARGV[4], KEYS[2], ARGV[1]) end
 ${LATCH}`;
 
-export const PLAIN: Scripts = {
+export const PLAIN: LockScripts = {
   acquire: ({ lock, lease, owner }) => evaluating(ACQUIRE_REENTRANT_SCRIPT, [lock], lease, owner),
   release: ({ lock, latch, lease, owner }) =>
     evaluating(RELEASE, [lock, channelOf(lock), latch], UNLOCKED, lease, owner, "PUBLISH", LATCH_MS),
@@ -75,9 +75,9 @@ if left then return {left, -1} end
 return {-1, redis.call('incr', KEYS[2])}`;
 
 /** Here `acquire` returns the time to wait and the fencing token, one of which is -1. */
-export const FENCED: Scripts = {
+export const FENCED: LockScripts = {
   ...PLAIN,
-  acquire: ({ lock, lease, owner }) => evaluating(ACQUIRE_FENCED, [lock, beside("lock_token", lock)], lease, owner),
+  acquire: ({ lock, lease, owner }) => evaluating(ACQUIRE_FENCED, [lock, relatedKey("lock_token", lock)], lease, owner),
 };
 
 /** A list holds the waiters' order, and a sorted set holds the time at which each is presumed dead. */
@@ -125,7 +125,7 @@ redis.call('lrem', KEYS[1], 0, ARGV[1])
 redis.call('zrem', KEYS[2], ARGV[1])`;
 
 /** Each waiter has a channel of its own, so only the first is woken. */
-export const FAIR: Scripts = {
+export const FAIR: LockScripts = {
   acquire: ({ lock, lease, owner, patience, now }) =>
     evaluating(ACQUIRE_FAIR, [lock, ...waitersOf(lock)], lease, owner, patience, now),
   release: ({ lock, latch, lease, owner, now }) =>

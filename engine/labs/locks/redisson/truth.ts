@@ -3,7 +3,7 @@
  */
 import type { Micros } from "../../../base/units.ts";
 import type { TraceEvent } from "../../../sim/events.ts";
-import type { Place, Oracle } from "../../../systems/contract/oracle.ts";
+import type { QueueEntry, Oracle } from "../../../systems/contract/oracle.ts";
 import { RedisOracle } from "../../../systems/redis/oracle.ts";
 import { type LabConfig, serverIds } from "../../config.ts";
 import { queueOf } from "./scripts.ts";
@@ -26,7 +26,7 @@ class RedissonOracle extends RedisOracle {
     return this.#list.add(traced) || changed;
   }
 
-  override queue(now: Micros): readonly Place[] {
+  override queue(now: Micros): readonly QueueEntry[] {
     const [holder] = super.queue(now);
     if (holder === undefined) return [];
     const listed = this.#list.queue(now)[0]?.identity.split(", ") ?? [];

@@ -1,10 +1,10 @@
 /** Redisson's unlock(). This is the only point at which a holder learns that it had lost the lock. */
-import { type Got, type Here, hexId, type Turn } from "../../program.ts";
+import { type StepResult, type StepContext, hexId, type Transition } from "../../program.ts";
 import { NOT_MINE, NOT_SYNCED, RETRY_ATTEMPTS, RETRY_DELAY } from "./library/settings.ts";
-import { askingOf, type Locker, numbersIn, running, type Steps } from "./locals.ts";
-import type { Scripts } from "./scripts.ts";
+import { scriptArgsOf, type Locker, numbersIn, running, type Steps } from "./locals.ts";
+import type { LockScripts } from "./scripts.ts";
 
-export function unlockingSteps({ release }: Scripts): Steps {
+export function unlockingSteps({ release }: LockScripts): Steps {
   return {
     release: {
       act: running(release),
@@ -21,7 +21,7 @@ export function unlockingSteps({ release }: Scripts): Steps {
     tidy: {
       act: (l, here) => ({
         do: "call",
-        request: { args: ["DEL", askingOf(l, here).latch], repeats: true },
+        request: { args: ["DEL", scriptArgsOf(l, here).latch], repeats: true },
         detached: true,
       }),
       then: (l, _got, here) => returned(l, here, l.exception),
@@ -29,7 +29,7 @@ export function unlockingSteps({ release }: Scripts): Steps {
   };
 }
 
-function released(l: Locker, got: Got, here: Here): Turn<Locker> {
+function released(l: Locker, got: StepResult, here: StepContext): Transition<Locker> {
   if (got.type !== "error")
     return {
       to: "tidy",
@@ -40,7 +40,7 @@ function released(l: Locker, got: Got, here: Here): Turn<Locker> {
   return returned(l, here, got.error);
 }
 
-function returned({ entries, unlocks, held }: Locker, here: Here, exception: string | null): Turn<Locker> {
+function returned({ entries, unlocks, held }: Locker, here: StepContext, exception: string | null): Transition<Locker> {
   const set = { entries: entries - 1, unlocks: unlocks - 1, retries: 0, request: hexId(here), exception };
   return unlocks > 1 ? { to: "release", set } : { to: null, set: { ...set, state: held > 0 ? "done" : "gave-up" } };
 }

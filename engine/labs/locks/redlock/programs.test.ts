@@ -8,7 +8,7 @@ import { runLabStory } from "../../../verify/lab-story.ts";
 function broken(ttl: number, expected: LabStory["expect"]): readonly string[] {
   const lab = labOf("redlock", "published", [who(1)], { ttl }, { servers: 5 });
   const steps = [N1, N2].map((process) => at(0, { type: "pause", process }));
-  return runLabStory({ id: "silent", lab, seed: 1, steps, endsAt: 3, expect: expected }).broken;
+  return runLabStory({ id: "silent", lab, seed: 1, steps, endsAt: 3, expect: expected }).problems;
 }
 
 describe("Redlock with two of five servers silent", () => {

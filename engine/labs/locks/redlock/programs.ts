@@ -2,7 +2,15 @@
 import { MS } from "../../../base/units.ts";
 import { acquireCommand, judgeRedlock, releaseCommand } from "../../../systems/redis/core/recipes.ts";
 import { type RedisRequest, valueOf } from "../../../systems/redis/driver.ts";
-import { type Act, anyProgram, type Here, hexId, type LockParams, NEW_LOCALS, type Program } from "../../program.ts";
+import {
+  type StepAction,
+  anyProgram,
+  type StepContext,
+  hexId,
+  type LockParams,
+  NEW_LOCALS,
+  type Program,
+} from "../../program.ts";
 import { believing, NO_WORK, type WorkLocals, workSteps } from "../../steps/work.ts";
 
 interface Redlock extends WorkLocals {
@@ -15,12 +23,12 @@ interface Redlock extends WorkLocals {
 const SERVER_TIMEOUT = 50 * MS;
 
 /** Sends a command to all servers in parallel. */
-function everywhere({ servers }: LockParams, args: readonly string[]): Act<RedisRequest> {
+function everywhere({ servers }: LockParams, args: readonly string[]): StepAction<RedisRequest> {
   const requests = Array.from({ length: servers }, (_, server) => ({ args, server }));
   return { do: "call-all", requests, timeout: SERVER_TIMEOUT };
 }
 
-function releasing({ params, mine }: Redlock, { release }: Here): Act<RedisRequest> {
+function releasing({ params, mine }: Redlock, { release }: StepContext): StepAction<RedisRequest> {
   return everywhere(params, releaseCommand(params.lock, mine, release));
 }
 

@@ -1,11 +1,20 @@
 /** The locals and steps shared by all ZooKeeper lock programs: creating a node, finding its position, and closing. */
-import type { ZkRequest, ZkTold } from "../../../systems/zookeeper/driver.ts";
+import type { ZkRequest, ZkWatchEvent } from "../../../systems/zookeeper/driver.ts";
 import type { Answer, Call, CreateMode, ErrorName, Result, SessionId } from "../../../systems/zookeeper/core/api.ts";
 import { lockQueue, parseLockNode, placeOf, ZK_ROOT } from "../../../systems/zookeeper/core/recipes.ts";
-import { type Act, type Got, type Here, hexId, NEW_LOCALS, type Program, type Step, type Turn } from "../../program.ts";
+import {
+  type StepAction,
+  type StepResult,
+  type StepContext,
+  hexId,
+  NEW_LOCALS,
+  type Program,
+  type ProgramStep,
+  type Transition,
+} from "../../program.ts";
 import { believing, NO_WORK, type WorkLocals } from "../../steps/work.ts";
 
-export interface Zk extends WorkLocals {
+export interface ZkLocals extends WorkLocals {
   readonly guid: string;
   readonly node: string | null;
   readonly before: string | null;
@@ -21,21 +30,21 @@ export interface Zk extends WorkLocals {
   readonly renewed: number;
 }
 
-export type ZkStep = Step<Zk, ZkRequest>;
+export type ZkStep = ProgramStep<ZkLocals, ZkRequest>;
 
 /** A step that makes one call. It jumps to `expired` if the session has expired. */
-export function asking(call: (l: Zk, here: Here) => Call, then: ZkStep["then"]): ZkStep {
+export function callStep(call: (l: ZkLocals, here: StepContext) => Call, then: ZkStep["then"]): ZkStep {
   return {
     act: (l, here) => sending(call(l, here)),
     then: (l, got, here) => (failedWith(got, "SessionExpired") ? { to: "expired" } : then(l, got, here)),
   };
 }
 
-function sending(call: Call): Act<ZkRequest> {
+function sending(call: Call): StepAction<ZkRequest> {
   return { do: "call", request: { type: "call", call } };
 }
 
-export function failedWith(got: Got, error: ErrorName): boolean {
+export function failedWith(got: StepResult, error: ErrorName): boolean {
   return got.type === "error" && got.error === error;
 }
 
@@ -44,47 +53,48 @@ export function resultOf(body: object): Result {
   return answer.err === "OK" ? answer.result : {};
 }
 
-export const listening = (path: string): Act<ZkRequest> => ({ do: "watch", request: { type: "listen", path } });
+export const listening = (path: string): StepAction<ZkRequest> => ({ do: "watch", request: { type: "listen", path } });
 export const unlistening: ZkStep["act"] = ({ watch }) => ({ do: "unwatch", watch });
-export const watchIn = (got: Got): number => (got.type === "watching" ? got.watch : 0);
-export const eventIn = (got: Got): string => (got.type === "event" ? (got.event as ZkTold).type : "timeout");
+export const watchIn = (got: StepResult): number => (got.type === "watching" ? got.watch : 0);
+export const eventIn = (got: StepResult): string =>
+  got.type === "event" ? (got.event as ZkWatchEvent).type : "timeout";
 
-export function begun(here: Here): Turn<Zk> {
+export function begun(here: StepContext): Transition<ZkLocals> {
   return { to: "root", set: { state: "acquiring", guid: hexId(here), since: here.mono } };
 }
 
 export function makeRoot(mode: CreateMode): ZkStep {
-  return asking(
+  return callStep(
     () => ({ call: "create", path: ZK_ROOT, data: "", mode }),
     (_l, got) => ({ to: got.type === "answer" || failedWith(got, "NodeExists") ? "create" : "root" }),
   );
 }
 
-export function creation(path: string, { self }: Here): Call {
+export function creation(path: string, { self }: StepContext): Call {
   return { call: "create", path, data: self, mode: "EPHEMERAL_SEQUENTIAL" };
 }
 
 /** Records this node as the client's queue entry. */
-export function queuedAs(node: string | null = null): Turn<Zk> {
+export function queuedAs(node: string | null = null): Transition<ZkLocals> {
   return { to: "children", set: { node, identity: node } };
 }
 
 /** Starts the work, with the node's sequence number as the fencing token. */
-export function owns({ node, params }: Zk, here: Here): Turn<Zk> {
+export function owns({ node, params }: ZkLocals, here: StepContext): Transition<ZkLocals> {
   return { to: "work", set: believing(here, params, node === null ? null : String(parseLockNode(node)?.number)) };
 }
 
-export interface Placing {
+export interface QueueStepOptions {
   readonly order: "serial" | "text";
   /** Whether getChildren also sets a watch. */
   readonly watch: boolean;
-  readonly first: (l: Zk, here: Here) => Turn<Zk>;
-  readonly behind: (before: string) => Turn<Zk>;
+  readonly first: (l: ZkLocals, here: StepContext) => Transition<ZkLocals>;
+  readonly behind: (before: string) => Transition<ZkLocals>;
 }
 
 /** Reads the queue, and branches on the position of the client's node. */
-export function findPlace({ order, watch, first, behind }: Placing): ZkStep {
-  return asking(
+export function findPlace({ order, watch, first, behind }: QueueStepOptions): ZkStep {
+  return callStep(
     () => ({ call: "getChildren", path: ZK_ROOT, watch }),
     (l, got, here) => {
       if (failedWith(got, "NoNode")) return { to: "expired" };
@@ -96,7 +106,7 @@ export function findPlace({ order, watch, first, behind }: Placing): ZkStep {
   );
 }
 
-export const COMMON: Program<Zk, ZkRequest> = {
+export const COMMON: Program<ZkLocals, ZkRequest> = {
   id: "zookeeper",
   threads: { main: "begin" },
   // The library owns the session, and each mutex creates its own node.

@@ -1,8 +1,8 @@
 /** Variants of the fixed ZooKeeper lock whose root is a container node, as in Curator, and is deleted when empty. */
 import { believing } from "../../steps/work.ts";
 import { variantOf } from "../../variant.ts";
-import { asking, findPlace, makeRoot, resultOf } from "./common.ts";
-import { FIXED, PLACING } from "./mended.ts";
+import { callStep, findPlace, makeRoot, resultOf } from "./common.ts";
+import { FIXED, QUEUE_STEP_OPTIONS } from "./mended.ts";
 
 /** A recreated root restarts its sequence at 0, so the sequence number is not a valid fencing token. */
 export const CONTAINER = variantOf(FIXED, { id: "zookeeper-container", steps: { root: makeRoot("CONTAINER") } });
@@ -11,8 +11,8 @@ export const CONTAINER = variantOf(FIXED, { id: "zookeeper-container", steps: { 
 export const CZXID = variantOf(CONTAINER, {
   id: "zookeeper-czxid",
   steps: {
-    children: findPlace({ ...PLACING, first: () => ({ to: "czxid" }) }),
-    czxid: asking(
+    children: findPlace({ ...QUEUE_STEP_OPTIONS, first: () => ({ to: "czxid" }) }),
+    czxid: callStep(
       ({ node }) => ({ call: "exists", path: node ?? "", watch: false }),
       ({ params }, got, here) => {
         const stat = got.type === "answer" ? resultOf(got.body).stat : undefined;

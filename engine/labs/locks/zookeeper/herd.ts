@@ -2,7 +2,7 @@
 import { ZK_ROOT } from "../../../systems/zookeeper/core/recipes.ts";
 import { rerouted, variantOf } from "../../variant.ts";
 import { findPlace, listening, queuedAs, watchIn } from "./common.ts";
-import { awaitEvent, CREATE, findNode, FIXED, PLACING } from "./mended.ts";
+import { awaitEvent, CREATE, findNode, FIXED, QUEUE_STEP_OPTIONS } from "./mended.ts";
 
 export const HERD = variantOf(FIXED, {
   id: "zookeeper-herd",
@@ -15,7 +15,7 @@ export const HERD = variantOf(FIXED, {
       then: (_l, got) => ({ to: "children", set: { watch: watchIn(got), watches: "*" } }),
     },
     children: findPlace({
-      ...PLACING,
+      ...QUEUE_STEP_OPTIONS,
       watch: true,
       behind: () => ({ to: "await", set: { state: "waiting", watches: "*" } }),
     }),

@@ -1,11 +1,11 @@
 /** The fixed ZooKeeper lock. Like Curator, it puts a guid in the node's name and watches with getData. */
 import type { ZkRequest } from "../../../systems/zookeeper/driver.ts";
 import { findByGuid, lockPath, watchFor, ZK_ROOT } from "../../../systems/zookeeper/core/recipes.ts";
-import type { Turn } from "../../program.ts";
+import type { Transition } from "../../program.ts";
 import { workSteps } from "../../steps/work.ts";
 import { variantOf } from "../../variant.ts";
 import {
-  asking,
+  callStep,
   begun,
   COMMON,
   creation,
@@ -14,17 +14,17 @@ import {
   findPlace,
   listening,
   owns,
-  type Placing,
+  type QueueStepOptions,
   queuedAs,
   resultOf,
   unlistening,
   watchIn,
-  type Zk,
+  type ZkLocals,
   type ZkStep,
 } from "./common.ts";
 import { SESSION_STEPS } from "./session.ts";
 
-export const CREATE: ZkStep = asking(
+export const CREATE: ZkStep = callStep(
   ({ params, guid }, here) => creation(lockPath(ZK_ROOT, params.lock, guid), here),
   (_l, got) => {
     if (got.type === "answer") return queuedAs(resultOf(got.body).path);
@@ -34,8 +34,8 @@ export const CREATE: ZkStep = asking(
 );
 
 /** Searches by guid for the node of a create that got no response. */
-export function findNode(found: (node: string) => Turn<Zk>): ZkStep {
-  return asking(
+export function findNode(found: (node: string) => Transition<ZkLocals>): ZkStep {
+  return callStep(
     () => ({ call: "getChildren", path: ZK_ROOT, watch: false }),
     ({ guid }, got) => {
       if (got.type !== "answer") return { to: failedWith(got, "NoNode") ? "root" : "find" };
@@ -45,7 +45,7 @@ export function findNode(found: (node: string) => Turn<Zk>): ZkStep {
   );
 }
 
-export const PLACING: Placing = {
+export const QUEUE_STEP_OPTIONS: QueueStepOptions = {
   order: "serial",
   watch: false,
   first: owns,
@@ -53,7 +53,7 @@ export const PLACING: Placing = {
 };
 
 /** Waits for a watch event, ignoring Disconnected. */
-export function awaitEvent(woken: (wokenBy: string) => Turn<Zk>): ZkStep {
+export function awaitEvent(woken: (wokenBy: string) => Transition<ZkLocals>): ZkStep {
   return {
     act: ({ watch }) => ({ do: "await", watch, until: null }),
     then: (_l, got) => {
@@ -78,12 +78,12 @@ export const FIXED = variantOf(COMMON, {
     },
     create: CREATE,
     find: findNode(queuedAs),
-    children: findPlace(PLACING),
+    children: findPlace(QUEUE_STEP_OPTIONS),
     listen: {
       act: ({ before }) => listening(before ?? ""),
       then: ({ before }, got) => ({ to: "look", set: { watch: watchIn(got), watches: before } }),
     },
-    look: asking(
+    look: callStep(
       ({ before }) => watchFor({ type: "waiter", predecessor: before ?? "", ahead: 1 }, ZK_ROOT, "predecessor"),
       ({ before }, got) =>
         got.type === "answer"
@@ -92,7 +92,7 @@ export const FIXED = variantOf(COMMON, {
     ),
     await: awaitEvent((wokenBy) => ({ to: "unlisten", set: { wokenBy, watches: null } })),
     unlisten: { act: unlistening, then: () => ({ to: "children" }) },
-    ...workSteps<Zk, ZkRequest>({ done: "delete", lost: "give-up" }),
+    ...workSteps<ZkLocals, ZkRequest>({ done: "delete", lost: "give-up" }),
     "give-up": {
       act: () => ({ do: "decide" }),
       // If the client knows of no node, closing the session is the only way to delete one.

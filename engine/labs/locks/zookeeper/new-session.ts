@@ -4,7 +4,7 @@
 import type { ZkRenewed } from "../../../systems/zookeeper/driver.ts";
 import type { ZkConfig } from "../../../systems/zookeeper/core/client.ts";
 import { variantOf } from "../../variant.ts";
-import { asking, failedWith, queuedAs, resultOf } from "./common.ts";
+import { callStep, failedWith, queuedAs, resultOf } from "./common.ts";
 import { findNode, FIXED } from "./mended.ts";
 
 export const TAKES_FOUND = variantOf(FIXED, {
@@ -17,7 +17,7 @@ export const ASKS_OWNER = variantOf(TAKES_FOUND, {
   id: "zookeeper-asks-owner",
   steps: {
     find: findNode((found) => ({ to: "whose", set: { found } })),
-    whose: asking(
+    whose: callStep(
       ({ found }) => ({ call: "exists", path: found ?? "", watch: false }),
       (_l, got) =>
         got.type === "answer"
@@ -31,7 +31,7 @@ export const ASKS_OWNER = variantOf(TAKES_FOUND, {
         return isOwn ? queuedAs(found) : { to: "clear" };
       },
     },
-    clear: asking(
+    clear: callStep(
       ({ found }) => ({ call: "delete", path: found ?? "", version: -1 }),
       (_l, got) => ({ to: got.type === "answer" || failedWith(got, "NoNode") ? "create" : "find" }),
     ),

@@ -5,7 +5,7 @@ import { variantOf } from "../../variant.ts";
 import { findPlace } from "./common.ts";
 import { CONTAINER, CZXID } from "./container.ts";
 import { HERD } from "./herd.ts";
-import { FIXED, PLACING } from "./mended.ts";
+import { FIXED, QUEUE_STEP_OPTIONS } from "./mended.ts";
 import { ASKS_OWNER, TAKES_FOUND } from "./new-session.ts";
 import { PUBLISHED } from "./published.ts";
 import { awaitSession } from "./session.ts";
@@ -19,7 +19,7 @@ const NO_REWATCH = variantOf(FIXED, {
 /** Sorts the nodes' sequence numbers as text. */
 const BY_TEXT = variantOf(FIXED, {
   id: "zookeeper-by-text",
-  steps: { children: findPlace({ ...PLACING, order: "text" }) },
+  steps: { children: findPlace({ ...QUEUE_STEP_OPTIONS, order: "text" }) },
 });
 
 /** Keeps working after Disconnected, and stops only on Expired. */

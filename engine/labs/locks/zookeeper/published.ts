@@ -4,7 +4,7 @@ import { lockPath, ZK_ROOT } from "../../../systems/zookeeper/core/recipes.ts";
 import { workSteps } from "../../steps/work.ts";
 import { variantOf } from "../../variant.ts";
 import {
-  asking,
+  callStep,
   begun,
   COMMON,
   creation,
@@ -17,14 +17,14 @@ import {
   resultOf,
   unlistening,
   watchIn,
-  type Zk,
+  type ZkLocals,
 } from "./common.ts";
 
 export const PUBLISHED = variantOf(COMMON, {
   id: "zookeeper-published",
   steps: {
     begin: { act: () => ({ do: "decide" }), then: (_l, _got, here) => begun(here) },
-    create: asking(
+    create: callStep(
       ({ params }, here) => creation(lockPath(ZK_ROOT, params.lock), here),
       // Without a response it creates another node, although the first may exist.
       (_l, got) => (got.type === "answer" ? queuedAs(resultOf(got.body).path) : { to: "create" }),
@@ -35,7 +35,7 @@ export const PUBLISHED = variantOf(COMMON, {
       first: owns,
       behind: (before) => ({ to: "look", set: { before } }),
     }),
-    look: asking(
+    look: callStep(
       ({ before }) => ({ call: "exists", path: before ?? "", watch: true }),
       (l, got, here) => {
         if (got.type === "answer") return { to: "listen", set: { state: "waiting", watches: l.before } };
@@ -61,6 +61,6 @@ export const PUBLISHED = variantOf(COMMON, {
       then: (l, got, here) => ({ to: "unlisten", set: { wokenBy: eventIn(got), ...owns(l, here).set } }),
     },
     unlisten: { act: unlistening, then: () => ({ to: "work" }) },
-    ...workSteps<Zk, ZkRequest>({ done: "delete", lost: "delete" }),
+    ...workSteps<ZkLocals, ZkRequest>({ done: "delete", lost: "delete" }),
   },
 });

@@ -22,13 +22,13 @@ import {
 import * as m from "../core/api/messages.ts";
 
 /** Rates in parts per million. */
-export interface Mistakes {
+export interface BugRates {
   readonly staleReads: number;
   readonly lostEvents: number;
   readonly doubledWrites: number;
 }
 
-export const NO_MISTAKES: Mistakes = { staleReads: 0, lostEvents: 0, doubledWrites: 0 };
+export const NO_BUGS: BugRates = { staleReads: 0, lostEvents: 0, doubledWrites: 0 };
 
 /** The response of a sequential store, derived from its states before and after the request. */
 export function storeAnswer(before: StoreState, after: StoreState, { method, body }: StoreInput): StoreOutput {
@@ -93,14 +93,14 @@ export class FakeStore {
 export class FakeEtcd implements Process {
   readonly #out: Out;
   #rng: Rng;
-  readonly #mistakes: Mistakes;
+  readonly #bugs: BugRates;
   readonly #store: FakeStore;
   #watches: Watching[] = [];
   #watchIds = 0;
 
-  constructor(mistakes: Mistakes, store: FakeStore, env: Env) {
+  constructor(bugs: BugRates, store: FakeStore, env: Env) {
     this.#store = store;
-    this.#mistakes = mistakes;
+    this.#bugs = bugs;
     this.#out = env.out;
     this.#rng = env.rng;
   }
@@ -132,7 +132,7 @@ export class FakeEtcd implements Process {
   }
 
   #frame(connection: ConnectionId, frame: ClientFrame): void {
-    if (frame.type === "ping") return this.#tell(connection, { type: "pong" });
+    if (frame.type === "ping") return this.#send(connection, { type: "pong" });
     if (frame.type === "send") return this.#watchRequest(connection, frame.call, frame.body as m.WatchRequest);
     if (frame.type === "call") this.#call(connection, frame.call, frame as unknown as StoreInput);
     if (frame.type === "cancel" || frame.type === "half-close")
@@ -146,17 +146,17 @@ export class FakeEtcd implements Process {
       input = { method: input.method, body: { ...input.body, id: String(this.#store.leases) as LeaseId } };
     }
     const before = this.#store.state;
-    if (input.method === "KV/Range" && before.before !== null && this.#rng.rng(this.#mistakes.staleReads)) {
+    if (input.method === "KV/Range" && before.before !== null && this.#rng.rng(this.#bugs.staleReads)) {
       const answer = storeAnswer(before.before, before.before, input);
-      return this.#tell(connection, { type: "answer", call, body: answer });
+      return this.#send(connection, { type: "answer", call, body: answer });
     }
     const after = ETCD_MODEL.step(before, input, null) ?? before;
     if (refused(before, after, input))
-      return this.#tell(connection, { type: "error", call, error: etcdError("LeaseNotFound") });
+      return this.#send(connection, { type: "error", call, error: etcdError("LeaseNotFound") });
     this.#store.state = after;
-    if (input.method === "KV/Put" && this.#rng.rng(this.#mistakes.doubledWrites))
+    if (input.method === "KV/Put" && this.#rng.rng(this.#bugs.doubledWrites))
       this.#store.state = ETCD_MODEL.step(after, input, null) ?? after;
-    this.#tell(connection, { type: "answer", call, body: storeAnswer(before, after, input) });
+    this.#send(connection, { type: "answer", call, body: storeAnswer(before, after, input) });
   }
 
   #watchRequest(connection: ConnectionId, call: number, { createRequest, cancelRequest }: m.WatchRequest): void {
@@ -171,7 +171,7 @@ export class FakeEtcd implements Process {
     const next = createRequest.startRevision === 0 ? this.#store.state.revision + 1 : createRequest.startRevision;
     this.#watches.push({ connection, call, watchId, request: createRequest, next });
     const body = create(m.WatchResponse, { header, watchId, created: true });
-    this.#tell(connection, { type: "message", call, body });
+    this.#send(connection, { type: "message", call, body });
   }
 
   #deliver(watching: Watching): void {
@@ -181,14 +181,14 @@ export class FakeEtcd implements Process {
     const events = eventsOf(this.#store.state)
       .filter(({ kv }) => kv !== null && kv.modRevision >= next && isIn(kv.key, request.key, request.rangeEnd))
       .filter(({ type }) => !request.filters.includes(type === "PUT" ? "NOPUT" : "NODELETE"))
-      .filter(() => !this.#rng.rng(this.#mistakes.lostEvents))
+      .filter(() => !this.#rng.rng(this.#bugs.lostEvents))
       .map((event) => (request.prevKv ? event : { ...event, prevKv: null }));
     if (events.length === 0) return;
     const header = create(m.ResponseHeader, { revision: this.#store.state.revision });
-    this.#tell(connection, { type: "message", call, body: create(m.WatchResponse, { header, watchId, events }) });
+    this.#send(connection, { type: "message", call, body: create(m.WatchResponse, { header, watchId, events }) });
   }
 
-  #tell(connection: ConnectionId, frame: ServerFrame): void {
+  #send(connection: ConnectionId, frame: ServerFrame): void {
     this.#out.transmit(connection, frame);
   }
 }

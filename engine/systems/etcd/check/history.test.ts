@@ -20,7 +20,7 @@ function wrongReads(deleted: string): number {
   const history = new EtcdHistory();
   for (const [at, [process, event]] of events.entries())
     history.add({ id: at + 1, cause: 0, at, process: process as ProcessId, incarnation: 1, event });
-  return history.judge().wrongLocalReads.length;
+  return history.check().wrongLocalReads.length;
 }
 
 describe("a local read that misses a key", () => {

@@ -79,20 +79,20 @@ export class EtcdHistory {
     }
   }
 
-  judge(): HistoryVerdict {
+  check(): HistoryVerdict {
     const operations = [...this.#operations];
     // Operations that were still pending when the run or the client ended.
     for (const [client, { input, call }] of this.#open)
       operations.push({ client, input, output: null, call, return: null });
     const watches = [...this.#watches].map(([client, watch]) => seen(client, watch));
     const unknown = operations.filter(({ output }) => output === null).length;
-    const history = operations.filter(isJudged);
-    let judged = this.#judgeWith(checkLinearizable(ETCD_MODEL, history), watches);
+    const history = operations.filter(isInformative);
+    let judged = this.#checkWith(checkLinearizable(ETCD_MODEL, history), watches);
     if (unknown > 0 && (judged.watchViolations.length > 0 || judged.wrongLocalReads.length > 0)) {
       // Several linearizations may explain the responses. Accept any that also agrees with the watches and local reads.
       const watched = watches.flatMap(({ responses }) => responses.flatMap(({ events }) => events));
       const model = modelWith(watched, this.#localReads);
-      const other = this.#judgeWith(checkLinearizable(model, history), watches);
+      const other = this.#checkWith(checkLinearizable(model, history), watches);
       const clears = other.watchViolations.length === 0 && other.wrongLocalReads.length === 0;
       if (other.store.result === "undecided" || (other.store.result === "linearizable" && clears)) judged = other;
     }
@@ -105,7 +105,7 @@ export class EtcdHistory {
     };
   }
 
-  #judgeWith(
+  #checkWith(
     store: HistoryVerdict["store"],
     watches: readonly WatchSeen[],
   ): Pick<HistoryVerdict, "store" | "wrongLocalReads" | "watchViolations"> {
@@ -139,7 +139,7 @@ export class EtcdHistory {
 }
 
 /** A read without a response constrains nothing. */
-function isJudged({ input, output }: Operation<StoreInput, StoreOutput>): boolean {
+function isInformative({ input, output }: Operation<StoreInput, StoreOutput>): boolean {
   return output !== null || input.method !== "KV/Range";
 }
 

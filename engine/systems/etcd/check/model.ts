@@ -127,8 +127,8 @@ function apply(state: StoreState, input: StoreInput, output: StoreOutput | null)
       const { revision } = input.body;
       const seen = stateAt(state, revision);
       if (seen === null) return null;
-      const right = rangeIn(seen, input.body);
-      return { state, fits: (output) => sameRange(output as RangeResponse, right, input.body) };
+      const expected = rangeIn(seen, input.body);
+      return { state, fits: (output) => sameRange(output as RangeResponse, expected, input.body) };
     }
     case "KV/Put":
     case "KV/DeleteRange":
@@ -193,7 +193,7 @@ export function rangeIn({ keys }: StoreState, request: RangeRequest): Omit<Range
     [request.minCreateRevision, (kv) => kv.createRevision >= request.minCreateRevision],
     [request.maxCreateRevision, (kv) => kv.createRevision <= request.maxCreateRevision],
   ];
-  const asked = filters.filter(([figure]) => figure !== 0);
+  const asked = filters.filter(([value]) => value !== 0);
   const { limit, sortOrder, sortTarget } = request;
   // Without a sort order or a filter, the limit applies in key order, before any sorting.
   const early = limit > 0 && sortOrder === "NONE" && asked.length === 0 ? found.slice(0, limit + 1) : found;
@@ -401,9 +401,9 @@ function compares<T extends number | string | bigint>(a: T, b: T, result: Compar
   }
 }
 
-function touched(state: StoreState, what: string, figure: number): StoreState {
+function touched(state: StoreState, what: string, value: number): StoreState {
   const [a, b] = state.chain;
-  return { ...state, chain: [mixWord(mixString(a, what), figure), mixWord(mixString(b ^ 0x5bd1e995, what), figure)] };
+  return { ...state, chain: [mixWord(mixString(a, what), value), mixWord(mixString(b ^ 0x5bd1e995, what), value)] };
 }
 
 // ── comparing responses ──
@@ -439,39 +439,43 @@ function asAnswer(method: Write["method"], output: StoreOutput): ResponseOp {
   }
 }
 
-function sameAnswer(told: ResponseOp, right: Answer): boolean {
-  switch (right.type) {
+function sameAnswer(actual: ResponseOp, expected: Answer): boolean {
+  switch (expected.type) {
     case "range":
-      return told.responseRange !== null && sameRange(told.responseRange, right.range, right.asked);
+      return actual.responseRange !== null && sameRange(actual.responseRange, expected.range, expected.asked);
     case "put": {
-      if (told.responsePut === null) return false;
-      const { prevKv } = told.responsePut;
-      return !right.asked || sameKv(prevKv, right.before);
+      if (actual.responsePut === null) return false;
+      const { prevKv } = actual.responsePut;
+      return !expected.asked || sameKv(prevKv, expected.before);
     }
     case "delete": {
-      if (told.responseDeleteRange === null) return false;
-      const { deleted, prevKvs } = told.responseDeleteRange;
-      return deleted === right.before.length && (!right.asked || sameKvs(prevKvs, right.before));
+      if (actual.responseDeleteRange === null) return false;
+      const { deleted, prevKvs } = actual.responseDeleteRange;
+      return deleted === expected.before.length && (!expected.asked || sameKvs(prevKvs, expected.before));
     }
     case "txn": {
-      const txn = told.responseTxn;
-      if (txn === null || txn.succeeded !== right.succeeded || txn.responses.length !== right.answers.length)
+      const txn = actual.responseTxn;
+      if (txn === null || txn.succeeded !== expected.succeeded || txn.responses.length !== expected.answers.length)
         return false;
-      return right.answers.every((answer, i) => sameAnswer(txn.responses[i] ?? NO_ANSWER, answer));
+      return expected.answers.every((answer, i) => sameAnswer(txn.responses[i] ?? NO_ANSWER, answer));
     }
     default:
-      return unreachable(right);
+      return unreachable(expected);
   }
 }
 
 /** Leases are ignored for keys_only, because releases differ in whether they return them. */
 function sameRange(
-  told: Omit<RangeResponse, "header">,
-  right: Omit<RangeResponse, "header">,
+  actual: Omit<RangeResponse, "header">,
+  expected: Omit<RangeResponse, "header">,
   { keysOnly }: RangeRequest,
 ): boolean {
   const shown = (kv: KeyValue): KeyValue => (keysOnly ? { ...kv, lease: NO_LEASE } : kv);
-  return told.count === right.count && told.more === right.more && sameKvs(told.kvs.map(shown), right.kvs.map(shown));
+  return (
+    actual.count === expected.count &&
+    actual.more === expected.more &&
+    sameKvs(actual.kvs.map(shown), expected.kvs.map(shown))
+  );
 }
 
 function sameKvs(a: readonly KeyValue[], b: readonly KeyValue[]): boolean {

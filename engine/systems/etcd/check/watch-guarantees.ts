@@ -64,14 +64,14 @@ const CHECKS: Readonly<Record<WatchGuarantee, Check>> = {
   filter: (watch) =>
     seenBy(watch)
       .filter((event) => !matches(event, watch.request))
-      .map((event) => breach(watch, "filter", event)),
+      .map((event) => violation(watch, "filter", event)),
 
   ordered: (watch) => {
     let newest = 0;
     return seenBy(watch).flatMap((event) => {
       const falls = revisionOf(event) < newest;
       newest = Math.max(newest, revisionOf(event));
-      return falls ? [breach(watch, "ordered", event)] : [];
+      return falls ? [violation(watch, "ordered", event)] : [];
     });
   },
 
@@ -79,7 +79,7 @@ const CHECKS: Readonly<Record<WatchGuarantee, Check>> = {
     const known = new Set<string>();
     return seenBy(watch).flatMap((event) => {
       const name = nameOf(event);
-      if (known.has(name)) return [breach(watch, "unique", event)];
+      if (known.has(name)) return [violation(watch, "unique", event)];
       known.add(name);
       return [];
     });
@@ -92,7 +92,7 @@ const CHECKS: Readonly<Record<WatchGuarantee, Check>> = {
       if (first === undefined) return [];
       const split = revisionOf(first) === lastOfBefore;
       lastOfBefore = revisionOf(events.at(-1) ?? first);
-      return split ? [breach(watch, "atomic", first)] : [];
+      return split ? [violation(watch, "atomic", first)] : [];
     });
   },
 
@@ -109,7 +109,7 @@ const CHECKS: Readonly<Record<WatchGuarantee, Check>> = {
       newest = Math.max(newest, ...events.map(revisionOf));
       return events
         .filter((event) => revisionOf(event) <= progress)
-        .map((event) => breach(watch, "bookmarkable", event));
+        .map((event) => violation(watch, "bookmarkable", event));
     });
   },
 
@@ -121,7 +121,7 @@ const CHECKS: Readonly<Record<WatchGuarantee, Check>> = {
     if (expected === undefined || (first !== undefined && nameOf(first) === nameOf(expected))) return [];
     // If the watch has had only progress notifications, it may not have reached that revision yet.
     if (first === undefined && revisionOf(expected) > reached) return [];
-    return [breach(watch, "resumable", expected)];
+    return [violation(watch, "resumable", expected)];
   },
 
   reliable: (watch, past) => {
@@ -133,7 +133,7 @@ const CHECKS: Readonly<Record<WatchGuarantee, Check>> = {
     return past
       .filter((event) => revisionOf(event) >= revisionOf(first) && revisionOf(event) <= reached)
       .filter((event) => matches(event, watch.request) && !known.has(nameOf(event)))
-      .map((event) => breach(watch, "reliable", event));
+      .map((event) => violation(watch, "reliable", event));
   },
 
   "prev-kv": (watch, past) => {
@@ -141,7 +141,7 @@ const CHECKS: Readonly<Record<WatchGuarantee, Check>> = {
     return seenBy(watch)
       .filter(({ prevKv }) => prevKv !== null)
       .filter((event) => !sameKv(event.prevKv, right.get(nameOf(event))?.prevKv ?? null))
-      .map((event) => breach(watch, "prev-kv", event));
+      .map((event) => violation(watch, "prev-kv", event));
   },
 
   "is-create": (watch, past) => {
@@ -149,7 +149,7 @@ const CHECKS: Readonly<Record<WatchGuarantee, Check>> = {
     return seenBy(watch)
       .filter(({ type }) => type === "PUT")
       .filter((event) => (event.kv?.version === 1) !== ((right.get(nameOf(event))?.prevKv ?? null) === null))
-      .map((event) => breach(watch, "is-create", event));
+      .map((event) => violation(watch, "is-create", event));
   },
 };
 
@@ -181,6 +181,6 @@ function nameOf(event: Event): string {
   return `${revisionOf(event)} ${event.type} ${event.kv?.key ?? ""}`;
 }
 
-function breach({ client }: WatchSeen, guarantee: WatchGuarantee, event: Event): WatchViolation {
+function violation({ client }: WatchSeen, guarantee: WatchGuarantee, event: Event): WatchViolation {
   return { guarantee, client, revision: revisionOf(event), key: event.kv?.key ?? "" };
 }

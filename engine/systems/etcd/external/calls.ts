@@ -25,7 +25,7 @@ export interface CallsState {
 /** A call can be applied after its connection has closed, so both are forgotten by age. */
 const REMEMBERED = 20_000;
 
-export class Calls {
+export class ExternalCalls {
   readonly #state: CallsState;
 
   constructor(state?: CallsState) {

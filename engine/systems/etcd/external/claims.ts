@@ -4,11 +4,11 @@ import type { Bytes } from "../core/api/bytes.ts";
 import type { LeaseId } from "../core/api/ids.ts";
 import { contains } from "../core/mvcc/span.ts";
 import { keyText } from "../key-text.ts";
-import { byCreation, type Ending, type KeyChange, type OwnedKey } from "../ownership.ts";
+import { byCreation, type Ending, type OwnershipChange, type OwnedKey } from "../ownership.ts";
 import { type ClientId, remember } from "./calls.ts";
 import type { Intent } from "./intent.ts";
 
-export interface Claim {
+export interface ExternalClaim {
   readonly id: string;
   readonly client: ClientId;
   readonly name: string;
@@ -37,7 +37,7 @@ export interface LockEvent {
    */
   readonly type: "waits" | "acquired" | Ending | "stuck" | "write" | "let-go" | "changed";
   readonly at: Micros;
-  readonly claim: Claim;
+  readonly claim: ExternalClaim;
   /** The name of the client that caused it. */
   readonly by?: string | undefined;
   readonly key?: string;
@@ -45,9 +45,9 @@ export interface LockEvent {
 
 export interface ClaimsState {
   /** By key. */
-  readonly live: Map<Bytes, Claim>;
+  readonly live: Map<Bytes, ExternalClaim>;
   /** By id. */
-  readonly lost: Map<string, Claim>;
+  readonly lost: Map<string, ExternalClaim>;
   readonly prefixes: Map<Bytes, true>;
 }
 
@@ -67,16 +67,16 @@ export class Claims {
     for (const claim of this.#state.live.values()) this.#enqueue(claim);
   }
 
-  get all(): Claim[] {
+  get all(): ExternalClaim[] {
     return [...this.#state.live.values(), ...this.#state.lost.values()];
   }
 
-  at(key: Bytes): Claim | undefined {
+  at(key: Bytes): ExternalClaim | undefined {
     return this.#state.live.get(key);
   }
 
   /** Whether the claim is first in its queue and only the response to the client is missing. */
-  isGranted({ id, key }: Claim): boolean {
+  isGranted({ id, key }: ExternalClaim): boolean {
     return this.#heads.has(key) && this.at(key)?.id === id;
   }
 
@@ -94,7 +94,12 @@ export class Claims {
   }
 
   /** @param isAcquire whether the request put this key only because it did not exist */
-  changed({ key, after, ending, by }: KeyChange<ClientId>, revision: number, isAcquire: boolean, at: Micros): void {
+  changed(
+    { key, after, ending, by }: OwnershipChange<ClientId>,
+    revision: number,
+    isAcquire: boolean,
+    at: Micros,
+  ): void {
     const claim = this.at(key);
     const byName = by === null ? undefined : this.#nameOf(by);
     if (claim !== undefined && ending !== null) this.#end(claim, ending, byName, revision, at);
@@ -146,7 +151,7 @@ export class Claims {
     this.#letGo(client, (lost) => lost.lock === lock, at);
     const names = { id: `${modified} ${keyText(key)}`, client, name: this.#nameOf(client), lock, key };
     const times = { askedAt: at, heldAt: null, goneAt: null, overAt: null };
-    const claim: Claim = {
+    const claim: ExternalClaim = {
       ...names,
       lease,
       created,
@@ -161,17 +166,17 @@ export class Claims {
   }
 
   /** The key looked like a lock of its own until its prefix was read. */
-  #move(claim: Claim, lock: string, at: Micros): void {
+  #move(claim: ExternalClaim, lock: string, at: Micros): void {
     this.#dequeue(claim);
     this.#state.live.set(claim.key, { ...claim, lock });
     this.#enqueue({ ...claim, lock });
     for (const [place, key] of (this.#queues.get(lock) ?? []).entries()) {
-      const one = this.at(key) as Claim;
+      const one = this.at(key) as ExternalClaim;
       this.#update("changed", place === 0 ? one : { ...one, state: "waits", heldAt: null }, at);
     }
   }
 
-  #end(claim: Claim, ending: Ending, by: string | undefined, revision: number, at: Micros): void {
+  #end(claim: ExternalClaim, ending: Ending, by: string | undefined, revision: number, at: Micros): void {
     const { live, lost } = this.#state;
     const wasFirst = this.#queues.get(claim.lock)?.[0] === claim.key;
     this.#dequeue(claim);
@@ -179,12 +184,18 @@ export class Claims {
     const next = wasFirst ? this.at(this.#queues.get(claim.lock)?.[0] ?? "") : undefined;
     if (next !== undefined) live.set(next.key, { ...next, movedAt: revision });
     const isLost = ending !== "released";
-    const ended: Claim = { ...claim, state: isLost ? "lost" : "over", ending, goneAt: at, overAt: isLost ? null : at };
+    const ended: ExternalClaim = {
+      ...claim,
+      state: isLost ? "lost" : "over",
+      ending,
+      goneAt: at,
+      overAt: isLost ? null : at,
+    };
     if (isLost) remember(lost, claim.id, ended);
     this.#listener({ type: ending, at, claim: ended, by });
   }
 
-  #letGo(client: ClientId, isMeant: (claim: Claim) => boolean, at: Micros): void {
+  #letGo(client: ClientId, isMeant: (claim: ExternalClaim) => boolean, at: Micros): void {
     for (const claim of this.#state.lost.values()) {
       if (claim.client !== client || !isMeant(claim)) continue;
       this.#state.lost.delete(claim.id);
@@ -192,18 +203,18 @@ export class Claims {
     }
   }
 
-  #update(type: LockEvent["type"], claim: Claim, at: Micros, by?: string): void {
+  #update(type: LockEvent["type"], claim: ExternalClaim, at: Micros, by?: string): void {
     this.#state.live.set(claim.key, claim);
     this.#listener({ type, at, claim, by });
   }
 
-  #enqueue(claim: Claim): void {
+  #enqueue(claim: ExternalClaim): void {
     const queue = this.#queues.get(claim.lock) ?? [];
-    const place = queue.findLastIndex((key) => byCreation(this.at(key) as Claim, claim) <= 0) + 1;
+    const place = queue.findLastIndex((key) => byCreation(this.at(key) as ExternalClaim, claim) <= 0) + 1;
     this.#setQueue(claim.lock, queue.toSpliced(place, 0, claim.key));
   }
 
-  #dequeue({ lock, key }: Claim): void {
+  #dequeue({ lock, key }: ExternalClaim): void {
     this.#setQueue(lock, this.#queues.get(lock)?.filter((other) => other !== key) ?? []);
   }
 
@@ -219,7 +230,7 @@ export class Claims {
 /** Bounds the search for a key's prefix. */
 const PREFIX_MAX = 4_096;
 
-function givesUp(intent: Intent, { key, lease }: Claim): boolean {
+function givesUp(intent: Intent, { key, lease }: ExternalClaim): boolean {
   if (intent.is === "delete") return contains(intent.span, key);
   return intent.is === "revoke" ? intent.lease === lease : intent.is === "acquire" && intent.key === key;
 }

@@ -17,14 +17,14 @@ const OVER_SHOWN = 100;
 const COUNTS_SHOWN = 60;
 const LEASES_KEPT = 300;
 
-export interface OutsideState {
+export interface ExternalState {
   readonly tracker: TrackerState;
   readonly claims: readonly ClaimView[];
   readonly counts: ReadonlyMap<string, ClaimView["counts"]>;
   readonly notes: readonly NoteContent[];
 }
 
-export class OutsideFold {
+export class ExternalFold {
   readonly #tracker: LockTracker;
   readonly #claims: Kept<string, ClaimView>;
   /** By lease, in hexadecimal. */
@@ -32,7 +32,7 @@ export class OutsideFold {
   /** An event has at most one note, but one entry can end several locks. The others go to the following events. */
   readonly #notes: NoteContent[];
 
-  constructor(state: OutsideState | undefined) {
+  constructor(state: ExternalState | undefined) {
     this.#tracker = new LockTracker((event) => this.#lockEvent(event), state?.tracker);
     this.#claims = new Kept(state?.claims);
     this.#counts = new Map(state?.counts);
@@ -58,7 +58,7 @@ export class OutsideFold {
     return this.#notes.shift() ?? null;
   }
 
-  state(): OutsideState {
+  state(): ExternalState {
     const counts = new Map(this.#counts);
     return { tracker: this.#tracker.state(), claims: this.#claims.all(), counts, notes: [...this.#notes] };
   }
@@ -70,8 +70,8 @@ export class OutsideFold {
       return;
     const before = this.#claims.get(id);
     const wroteAt = before?.wroteAt ?? (event.type === "write" ? event.at : null);
-    const told = event.type === "write" && (before?.wroteAt ?? null) !== null ? null : noteOf(event);
-    if (told !== null) this.#notes.push(told);
+    const content = event.type === "write" && (before?.wroteAt ?? null) !== null ? null : noteOf(event);
+    if (content !== null) this.#notes.push(content);
     const lease = leaseHex(event.claim.lease);
     const counts = before?.counts ?? this.#counts.get(lease) ?? [];
     const times = { askedAt, heldAt, goneAt, overAt, wroteAt };
@@ -92,7 +92,7 @@ export class OutsideFold {
 }
 
 function noteOf({ type, claim: { name, lock, heldAt }, by = "", key = "" }: LockEvent): NoteContent | null {
-  const landmark = (told: NoteContent): NoteContent => ({ ...told, landmark: true });
+  const landmark = (content: NoteContent): NoteContent => ({ ...content, landmark: true });
   switch (type) {
     case "waits":
     case "changed":

@@ -6,18 +6,18 @@ import type { RelayEvent } from "../core/client/relay.ts";
 import type { ProcessId } from "../../../sim/command.ts";
 import { Kept } from "../../../trace/kept.ts";
 import { shortText } from "../key-text.ts";
-import type { Asked, ProgramView } from "./view.ts";
+import type { ExternalRequest, ProgramView } from "./view.ts";
 
 type Counter = "waiting" | "streams";
 
-interface Line {
+interface Connection {
   readonly member: ProcessId;
   readonly calls: Map<number, Counter>;
 }
 
 export interface ProgramsState {
   readonly programs: readonly ProgramView[];
-  readonly lines: ReadonlyMap<number, Line>;
+  readonly lines: ReadonlyMap<number, Connection>;
 }
 
 const ASKED_SHOWN = 6;
@@ -25,7 +25,7 @@ const ABOUT_SHOWN = 40;
 
 export class Programs {
   readonly kept: Kept<ProcessId, ProgramView>;
-  readonly #lines: Map<number, Line>;
+  readonly #lines: Map<number, Connection>;
 
   constructor({ programs, lines }: ProgramsState = { programs: [], lines: new Map() }) {
     this.kept = new Kept(programs);
@@ -34,9 +34,9 @@ export class Programs {
 
   add(id: ProcessId, at: Micros, event: RelayEvent): void {
     if (event.type === "outside-opened") return this.#opened(id, event);
-    const [program, line] = [this.kept.get(id), this.#lines.get(event.connection)];
-    if (program === undefined || line === undefined) return;
-    this.kept.put(after(program, line, at, event));
+    const [program, conn] = [this.kept.get(id), this.#lines.get(event.connection)];
+    if (program === undefined || conn === undefined) return;
+    this.kept.put(after(program, conn, at, event));
     if (event.type === "outside-closed") this.#lines.delete(event.connection);
   }
 
@@ -55,23 +55,23 @@ export class Programs {
   }
 }
 
-function after(program: ProgramView, line: Line, at: Micros, event: RelayEvent): ProgramView {
+function after(program: ProgramView, conn: Connection, at: Micros, event: RelayEvent): ProgramView {
   const ended = (of: ProgramView, call: number): ProgramView => {
-    const counter = line.calls.get(call);
-    line.calls.delete(call);
+    const counter = conn.calls.get(call);
+    conn.calls.delete(call);
     return counter === undefined ? of : { ...of, [counter]: of[counter] - 1 };
   };
   switch (event.type) {
     case "outside-agent":
       return { ...program, agent: event.agent };
     case "outside-asked":
-      return afterAsking(program, line, at, event);
+      return afterAsking(program, conn, at, event);
     case "outside-heard":
       return event.frame.type === "message" ? program : ended(program, event.frame.call);
     case "outside-cancelled":
       return ended(program, event.call);
     case "outside-closed":
-      return { ...[...line.calls.keys()].reduce(ended, program), connections: program.connections - 1 };
+      return { ...[...conn.calls.keys()].reduce(ended, program), connections: program.connections - 1 };
     default:
       return program;
   }
@@ -79,7 +79,7 @@ function after(program: ProgramView, line: Line, at: Micros, event: RelayEvent):
 
 function afterAsking(
   program: ProgramView,
-  { member, calls }: Line,
+  { member, calls }: Connection,
   at: Micros,
   { call, method, body }: RelayEvent & { type: "outside-asked" },
 ): ProgramView {
@@ -94,7 +94,7 @@ function afterAsking(
   return { ...program, member, [counter]: open, asked };
 }
 
-function isSame(one: Asked, other: Asked): boolean {
+function isSame(one: ExternalRequest, other: ExternalRequest): boolean {
   return one.method === other.method && one.about === other.about;
 }
 
@@ -103,6 +103,6 @@ function aboutOf(body: Partial<m.LeaderKey & m.TxnRequest & m.WatchRequest & m.L
   return shortText(body.key ?? body.name ?? body.compare?.[0]?.key ?? body.createRequest?.key ?? "", ABOUT_SHOWN);
 }
 
-function copyOf(lines: ReadonlyMap<number, Line>): Map<number, Line> {
+function copyOf(lines: ReadonlyMap<number, Connection>): Map<number, Connection> {
   return new Map(Array.from(lines, ([n, { member, calls }]) => [n, { member, calls: new Map(calls) }]));
 }

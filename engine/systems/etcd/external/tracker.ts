@@ -7,8 +7,8 @@ import type { EtcdEvent } from "../core/events.ts";
 import type { CommandOf, ProcessId } from "../../../sim/command.ts";
 import type { TraceEvent } from "../../../sim/events.ts";
 import { type AppliedEntry, Ownership, type OwnershipState } from "../ownership.ts";
-import { Calls, type CallsState, type ClientId, remember, slotOf } from "./calls.ts";
-import { type Claim, Claims, type ClaimsState, type LockEvent } from "./claims.ts";
+import { ExternalCalls, type CallsState, type ClientId, remember, slotOf } from "./calls.ts";
+import { type ExternalClaim, Claims, type ClaimsState, type LockEvent } from "./claims.ts";
 import { intentsOf } from "./intent.ts";
 import { Programs, type ProgramsState } from "./programs.ts";
 import { Waiters, type WaitersState } from "./waiters.ts";
@@ -32,7 +32,7 @@ export interface TrackerState {
 
 export class LockTracker {
   readonly programs: Programs;
-  readonly #calls: Calls;
+  readonly #calls: ExternalCalls;
   readonly #ownership: Ownership<ClientId>;
   readonly #claims: Claims;
   readonly #waiters: Waiters;
@@ -42,7 +42,7 @@ export class LockTracker {
   readonly #listener: (event: LockEvent) => void;
 
   constructor(listener: (event: LockEvent) => void, state?: TrackerState) {
-    const calls = new Calls(state?.calls);
+    const calls = new ExternalCalls(state?.calls);
     this.#listener = (event) => listener({ ...event, claim: this.#current(event.claim) });
     this.programs = new Programs(state?.programs);
     this.#calls = calls;
@@ -61,13 +61,13 @@ export class LockTracker {
   }
 
   /** The claims that have not ended. */
-  get claims(): Claim[] {
+  get claims(): ExternalClaim[] {
     const all = [...this.#claims.all, ...this.#waiters.all];
     return all.map((claim) => this.#current(claim)).filter(({ state }) => state !== "over");
   }
 
   /** Whether another claim is ahead of this one. */
-  isBlocked(claim: Claim): boolean {
+  isBlocked(claim: ExternalClaim): boolean {
     return claim.state === "waits" && !this.#claims.isGranted(claim);
   }
 
@@ -110,7 +110,7 @@ export class LockTracker {
   }
 
   /** A client that has left no longer acts on a lost lock. If it connects again, the lock counts as lost again. */
-  #current(claim: Claim): Claim {
+  #current(claim: ExternalClaim): ExternalClaim {
     const leftAt = claim.state === "lost" ? (this.#clients.get(claim.client)?.leftAt ?? null) : null;
     return leftAt === null ? claim : { ...claim, state: "over", overAt: Math.max(leftAt, claim.goneAt ?? 0) };
   }

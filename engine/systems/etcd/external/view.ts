@@ -6,7 +6,7 @@ import type { Ending } from "../ownership.ts";
 /** The simulated processes that represent external clients. Any further programs share the last slot. */
 export const SLOTS = ["p1", "p2", "p3", "p4", "p5", "p6", "p7", "p8"] as readonly string[] as readonly ProcessId[];
 
-export interface Asked {
+export interface ExternalRequest {
   /** The request's sequence number within its program, from 1. */
   readonly n: number;
   readonly at: Micros;
@@ -30,7 +30,7 @@ export interface ProgramView {
   readonly waiting: number;
   readonly streams: number;
   /** The latest requests. Repeated ones are dropped first. */
-  readonly asked: readonly Asked[];
+  readonly asked: readonly ExternalRequest[];
 }
 
 /** A key with which a program holds or waits for a lock. */

@@ -6,7 +6,7 @@ import { contains, type Span } from "../core/mvcc/span.ts";
 import type { ProcessId } from "../../../sim/command.ts";
 import { keyText } from "../key-text.ts";
 import { type ClientId, remember } from "./calls.ts";
-import type { Claim, LockEvent } from "./claims.ts";
+import type { ExternalClaim, LockEvent } from "./claims.ts";
 
 interface Watch extends Span {
   readonly client: ClientId;
@@ -16,7 +16,7 @@ interface Watch extends Span {
 export interface WaitersState {
   readonly watches: Map<string, Watch>;
   /** Refused attempts, by claim id. The state is `over` while no watch covers the key. */
-  readonly refused: Map<string, Claim>;
+  readonly refused: Map<string, ExternalClaim>;
 }
 
 export class Waiters {
@@ -28,7 +28,7 @@ export class Waiters {
     this.#listener = listener;
   }
 
-  get all(): Claim[] {
+  get all(): ExternalClaim[] {
     return [...this.#state.refused.values()].filter(({ state }) => state === "waits");
   }
 
@@ -37,7 +37,7 @@ export class Waiters {
     if (this.#state.refused.has(id)) return;
     const fields = { lease: NO_LEASE, created: 0, movedAt: 0, isStuck: false, ending: null };
     const times = { askedAt: at, heldAt: null, goneAt: null, overAt: null };
-    const claim: Claim = { id, client, name, lock, key, state: "over", ...fields, ...times };
+    const claim: ExternalClaim = { id, client, name, lock, key, state: "over", ...fields, ...times };
     remember(this.#state.refused, id, claim);
     this.#review(claim, at);
   }
@@ -72,17 +72,17 @@ export class Waiters {
       if (claim.client === watch.client && contains(watch, claim.key)) this.#review(claim, at);
   }
 
-  #review(claim: Claim, at: Micros): void {
+  #review(claim: ExternalClaim, at: Micros): void {
     const waits = [...this.#state.watches.values()].some(
       (one) => one.client === claim.client && contains(one, claim.key),
     );
     if (waits === (claim.state === "waits")) return;
-    const changed: Claim = { ...claim, state: waits ? "waits" : "over", overAt: waits ? null : at };
+    const changed: ExternalClaim = { ...claim, state: waits ? "waits" : "over", overAt: waits ? null : at };
     this.#state.refused.set(claim.id, changed);
     this.#listener({ type: waits ? "waits" : "changed", at, claim: changed });
   }
 
-  #forget(claim: Claim, at: Micros): void {
+  #forget(claim: ExternalClaim, at: Micros): void {
     this.#state.refused.delete(claim.id);
     if (claim.state === "waits")
       this.#listener({ type: "changed", at, claim: { ...claim, state: "over", overAt: at } });

@@ -13,15 +13,15 @@ import type { PartChange } from "../../../trace/part.ts";
 import type { Note, NoteContent } from "../../../trace/view.ts";
 import { notesOf, type PartFold } from "../../contract/fold.ts";
 import { ETCD_NOTES } from "../notes.ts";
-import { OutsideFold, type OutsideState } from "../external/fold.ts";
+import { ExternalFold, type ExternalState } from "../external/fold.ts";
 import type { ConsoleView, EtcdMemberView, EtcdView } from "../view.ts";
-import { Keys, type KeysState, NO_KEYS } from "./keys.ts";
-import { Leases, type LeasesState, NO_LEASES } from "./leases.ts";
-import { NO_REQUESTS, Requests, type RequestsState } from "./requests.ts";
+import { KeyTracker, type KeysState, NO_KEYS } from "./keys.ts";
+import { LeaseTracker, type LeasesState, NO_LEASES } from "./leases.ts";
+import { NO_REQUESTS, RequestTracker, type RequestsState } from "./requests.ts";
 import { requestScene } from "./scenes.ts";
-import { emptyConsole, Screen } from "./screen.ts";
+import { emptyConsole, ConsoleScreen } from "./screen.ts";
 import { keyText } from "../key-text.ts";
-import { NO_WATCHES, Watches, type WatchesState } from "./watches.ts";
+import { NO_WATCHES, WatchTracker, type WatchesState } from "./watches.ts";
 
 const note = notesOf(ETCD_NOTES);
 
@@ -34,7 +34,7 @@ interface EtcdFoldState {
   /** The index of the last membership change that was noted, and its members. One entry may change several. */
   readonly changed: { readonly index: number; readonly members: readonly string[] };
   readonly console: ConsoleView | null;
-  readonly outside?: OutsideState | undefined;
+  readonly outside?: ExternalState | undefined;
 }
 
 const NOTHING: EtcdFoldState = {
@@ -48,16 +48,16 @@ const NOTHING: EtcdFoldState = {
 };
 
 export class EtcdFold implements PartFold<EtcdView> {
-  readonly #keys: Keys;
-  readonly #leases: Leases;
-  readonly #watches: Watches;
-  readonly #requests: Requests;
+  readonly #keys: KeyTracker;
+  readonly #leases: LeaseTracker;
+  readonly #watches: WatchTracker;
+  readonly #requests: RequestTracker;
   readonly #members: Kept<ProcessId, EtcdMemberView>;
-  readonly #screen: Screen | null;
-  readonly #outside: OutsideFold | null;
+  readonly #screen: ConsoleScreen | null;
+  readonly #outside: ExternalFold | null;
   #changed: EtcdFoldState["changed"];
-  #toldRevision = -1;
-  #toldCompact = -1;
+  #sentRevision = -1;
+  #sentCompact = -1;
   /** The note for the current event, if any. */
   #note: NoteContent | null = null;
   #onScene: ((scene: Note) => void) | null = null;
@@ -69,21 +69,21 @@ export class EtcdFold implements PartFold<EtcdView> {
   constructor(console: ProcessId | null, state: unknown = null, hasOutside = false) {
     const known = (state as EtcdFoldState | null) ?? NOTHING;
     const { keys, leases, watches, requests, members, console: screen } = known;
-    this.#keys = new Keys(keys);
-    this.#leases = new Leases(leases);
-    this.#watches = new Watches(watches);
-    this.#requests = new Requests(requests);
+    this.#keys = new KeyTracker(keys);
+    this.#leases = new LeaseTracker(leases);
+    this.#watches = new WatchTracker(watches);
+    this.#requests = new RequestTracker(requests);
     this.#members = new Kept(members);
     this.#changed = known.changed;
-    this.#outside = hasOutside ? new OutsideFold(known.outside) : null;
-    this.#screen = console === null ? null : new Screen(screen ?? emptyConsole(console));
+    this.#outside = hasOutside ? new ExternalFold(known.outside) : null;
+    this.#screen = console === null ? null : new ConsoleScreen(screen ?? emptyConsole(console));
   }
 
   /** Reports only the user's requests at the console. Other clients are background load. */
   tellScenes(listener: (scene: Note) => void): void {
     const reader = this.#screen?.view.id;
     this.#onScene = listener;
-    this.#requests.onTurn = (traced, request, turn) => {
+    this.#requests.onPhase = (traced, request, turn) => {
       const scene = request.client === reader ? requestScene(traced, request, turn) : null;
       if (scene !== null) listener(scene);
     };
@@ -133,10 +133,10 @@ export class EtcdFold implements PartFold<EtcdView> {
     const tables = changes.filter(([, change]) => change !== null);
     const screen = this.#screen?.takeChange() ?? null;
     const { revision, compactRevision } = this.#keys;
-    const same = revision === this.#toldRevision && compactRevision === this.#toldCompact;
+    const same = revision === this.#sentRevision && compactRevision === this.#sentCompact;
     if (same && tables.length === 0 && screen === null) return null;
-    this.#toldRevision = revision;
-    this.#toldCompact = compactRevision;
+    this.#sentRevision = revision;
+    this.#sentCompact = compactRevision;
     return {
       fields: { revision, compactRevision, ...(screen !== null && { console: screen }) },
       tables: Object.fromEntries(tables),
@@ -229,7 +229,7 @@ export class EtcdFold implements PartFold<EtcdView> {
       case "etcd-watch-created":
         return this.#watches.created(process, at, event);
       case "etcd-watch-told":
-        return this.#watches.told(at, event);
+        return this.#watches.delivered(at, event);
       case "etcd-watch-slowed":
         return this.#watches.slowed(at, event);
       case "etcd-watch-ended":
@@ -246,9 +246,9 @@ export class EtcdFold implements PartFold<EtcdView> {
 
   /** Every member applies the change, and again after a restart. Only the first application is noted. */
   #memberChanged({ index, change, id, member }: EtcdEvent & { type: "etcd-member-changed" }): void {
-    const told = this.#changed;
-    if (index < told.index || (index === told.index && told.members.includes(member))) return;
-    this.#changed = { index, members: index === told.index ? [...told.members, member] : [member] };
+    const last = this.#changed;
+    if (index < last.index || (index === last.index && last.members.includes(member))) return;
+    this.#changed = { index, members: index === last.index ? [...last.members, member] : [member] };
     this.#note = note(`etcd-member-${change}`, { member, id: memberHex(id) });
   }
 

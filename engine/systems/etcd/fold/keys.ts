@@ -22,7 +22,7 @@ export const NO_KEYS: KeysState = { applied: 0, entries: [], revision: 1, compac
 /** Only the tail of a log can be overwritten, so older entries need not be kept. */
 const ENTRIES_KEPT = 1_000;
 
-export class Keys {
+export class KeyTracker {
   readonly kept: Kept<string, KeyView>;
   revision: number;
   compactRevision: number;

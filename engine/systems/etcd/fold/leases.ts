@@ -22,7 +22,7 @@ export const NO_LEASES: LeasesState = { leases: [], attached: [], drifts: [], co
 const LINGERS: Micros = 30 * SECOND;
 const LEASES_SHOWN = 200;
 
-export class Leases {
+export class LeaseTracker {
   readonly kept: Kept<string, LeaseView>;
   /** The lease that each key is attached to. */
   readonly #attached: Map<string, string>;

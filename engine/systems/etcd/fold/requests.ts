@@ -12,7 +12,7 @@ import type { MessageId, ProcessId } from "../../../sim/command.ts";
 import type { TraceEvent, WorldEvent } from "../../../sim/events.ts";
 import { Kept } from "../../../trace/kept.ts";
 import { REQUESTS_SHOWN, type RequestStage, type RequestView } from "../view.ts";
-import type { Turn } from "./scenes.ts";
+import type { RequestPhase } from "./scenes.ts";
 
 /** A request whose log entry is being tracked. */
 interface Followed {
@@ -25,24 +25,24 @@ interface Followed {
 export interface RequestsState {
   readonly requests: readonly RequestView[];
   readonly followed: readonly Followed[];
-  readonly travelling: readonly (readonly [MessageId, CallId])[];
+  readonly inFlight: readonly (readonly [MessageId, CallId])[];
 }
 
-export const NO_REQUESTS: RequestsState = { requests: [], followed: [], travelling: [] };
+export const NO_REQUESTS: RequestsState = { requests: [], followed: [], inFlight: [] };
 
 type Sent = WorldEvent & { readonly type: "sent" };
 
-export class Requests {
+export class RequestTracker {
   readonly kept: Kept<CallId, RequestView>;
-  onTurn: ((traced: TraceEvent, request: RequestView, turn: Turn) => void) | null = null;
+  onPhase: ((traced: TraceEvent, request: RequestView, phase: RequestPhase) => void) | null = null;
   readonly #followed: Map<RequestKey, Followed>;
   /** The calls in flight to a member, by message id. */
-  readonly #travelling: Map<MessageId, CallId>;
+  readonly #inFlight: Map<MessageId, CallId>;
 
-  constructor({ requests, followed, travelling }: RequestsState) {
+  constructor({ requests, followed, inFlight }: RequestsState) {
     this.kept = new Kept(requests);
     this.#followed = new Map(followed.map((each) => [each.key, each]));
-    this.#travelling = new Map(travelling);
+    this.#inFlight = new Map(inFlight);
   }
 
   /** The client whose request created an entry. Null if there is none or it is no longer tracked. */
@@ -77,8 +77,8 @@ export class Requests {
       revision: null,
     };
     this.kept.put(request);
-    this.onTurn?.(traced, request, "sent");
-    if (lost === null) this.#travelling.set(message, id);
+    this.onPhase?.(traced, request, "sent");
+    if (lost === null) this.#inFlight.set(message, id);
     this.#limit();
   }
 
@@ -89,22 +89,22 @@ export class Requests {
     const updated: RequestView =
       "succeeded" in body && body.succeeded === false ? { ...request, otherwise: true } : request;
     if (updated !== request) this.kept.put(updated);
-    this.onTurn?.(traced, updated, "told");
+    this.onPhase?.(traced, updated, "told");
   }
 
   #givenUp(traced: TraceEvent, id: CallId): void {
     const request = this.kept.get(id);
-    if (request?.outcome === "pending") this.onTurn?.(traced, request, "given-up");
+    if (request?.outcome === "pending") this.onPhase?.(traced, request, "given-up");
   }
 
   delivered(message: MessageId): void {
-    this.#travelling.delete(message);
+    this.#inFlight.delete(message);
   }
 
   lost(traced: TraceEvent, message: MessageId): void {
-    const id = this.#travelling.get(message);
+    const id = this.#inFlight.get(message);
     if (id === undefined) return;
-    this.#travelling.delete(message);
+    this.#inFlight.delete(message);
     const request = this.kept.get(id);
     if (request?.outcome === "pending") this.#step(traced, request, "lost", { outcome: "unknown" });
   }
@@ -198,7 +198,7 @@ export class Requests {
     return {
       requests: this.kept.all(),
       followed: [...this.#followed.values()],
-      travelling: [...this.#travelling],
+      inFlight: [...this.#inFlight],
     };
   }
 
@@ -232,14 +232,13 @@ export class Requests {
     const step = { stage, at, process: process ?? request.member, event: id };
     const after = { ...request, ...changes, steps: [...request.steps, step] };
     this.kept.put(after);
-    this.onTurn?.(traced, after, stage);
+    this.onPhase?.(traced, after, stage);
   }
 
   #limit(): void {
     if (this.kept.size <= REQUESTS_SHOWN) return;
     this.kept.limit(REQUESTS_SHOWN);
     for (const [key, { call }] of this.#followed) if (this.kept.get(call) === undefined) this.#followed.delete(key);
-    for (const [message, call] of this.#travelling)
-      if (this.kept.get(call) === undefined) this.#travelling.delete(message);
+    for (const [message, call] of this.#inFlight) if (this.kept.get(call) === undefined) this.#inFlight.delete(message);
   }
 }

@@ -4,15 +4,28 @@ import type { Note } from "../../../trace/view.ts";
 import type { RequestStage, RequestView } from "../view.ts";
 
 /** In addition to the stages: the client sends it, the member sends its response (`told`), or the client gives up. */
-export type Turn = RequestStage | "sent" | "told" | "given-up";
+export type RequestPhase = RequestStage | "sent" | "told" | "given-up";
 
-const SCENES = new Set<Turn>(["sent", "proposed", "committed", "confirmed", "told", "refused", "lost", "given-up"]);
+const SCENES = new Set<RequestPhase>([
+  "sent",
+  "proposed",
+  "committed",
+  "confirmed",
+  "told",
+  "refused",
+  "lost",
+  "given-up",
+]);
 
-export function requestScene({ id: event, at, process }: TraceEvent, request: RequestView, turn: Turn): Note | null {
-  if (!SCENES.has(turn)) return null;
+export function requestScene(
+  { id: event, at, process }: TraceEvent,
+  request: RequestView,
+  phase: RequestPhase,
+): Note | null {
+  if (!SCENES.has(phase)) return null;
   const { id: call, member, label, entry, revision, error, steps, outcome, otherwise } = request;
   const disks = steps.flatMap((step) => (step.stage === "durable" ? [step.process] : [])).join(" ");
   const figures = { call, member, label, index: entry?.index ?? null, revision, error, disks, outcome };
-  const what = `call-${turn === "told" && otherwise === true ? "told-else" : turn}`;
+  const what = `call-${phase === "told" && otherwise === true ? "told-else" : phase}`;
   return { event, at, process, what, means: "news", figures };
 }

@@ -12,7 +12,7 @@ export function emptyConsole(id: ProcessId): ConsoleView {
   return { id, lines: [], busy: false, waiting: 0, isOpen: false, backups: [], folders: [], code: null };
 }
 
-export class Screen {
+export class ConsoleScreen {
   #view: ConsoleView;
   #changed = false;
   readonly #limits: typeof LIMITS;

@@ -20,7 +20,7 @@ const LINGERS: Micros = 30 * SECOND;
 /** A member syncs lagging watches ten times a second, so a watch with no events after this long has caught up. */
 const CAUGHT_UP_AFTER: Micros = SECOND;
 
-export class Watches {
+export class WatchTracker {
   readonly kept: Kept<string, WatchView>;
   /** The end time of each ended watch. */
   readonly #ended: Map<string, Micros>;
@@ -53,7 +53,7 @@ export class Watches {
     this.kept.limit(WATCHES_SHOWN);
   }
 
-  told(at: Micros, { watch, events }: EtcdEvent & { type: "etcd-watch-told" }): void {
+  delivered(at: Micros, { watch, events }: EtcdEvent & { type: "etcd-watch-told" }): void {
     const known = this.kept.get(watch);
     if (known === undefined) return;
     this.#behind.delete(watch);

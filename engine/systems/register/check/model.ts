@@ -58,7 +58,7 @@ function apply(value: string | null, input: RegisterInput): readonly [string | n
   }
 }
 
-function agree(told: RegisterOutput, right: RegisterOutput): boolean {
-  if (told.type === "value") return right.type === "value" && told.value === right.value;
-  return right.type === "done" && told.done === right.done;
+function agree(actual: RegisterOutput, expected: RegisterOutput): boolean {
+  if (actual.type === "value") return expected.type === "value" && actual.value === expected.value;
+  return expected.type === "done" && actual.done === expected.done;
 }

@@ -2,7 +2,7 @@
 import { SECOND } from "../../../../base/units.ts";
 import { prefixEnd } from "../../../../systems/etcd/core/api/bytes.ts";
 import type { LabClientSpec } from "../../../config.ts";
-import { call, hand } from "../../../stories/hand.ts";
+import { call, etcdctlClient } from "../../../stories/hand.ts";
 import {
   A,
   at,
@@ -40,7 +40,10 @@ export const STORIES: readonly LabStory[] = [
       who(0),
       who(5),
       who(5.5),
-      hand([call(6.5, "KV/Put", { key: "/other", value: "x" }), call(6.6, "KV/Compact", { revision: LAST_REVISION })]),
+      etcdctlClient([
+        call(6.5, "KV/Put", { key: "/other", value: "x" }),
+        call(6.6, "KV/Compact", { revision: LAST_REVISION }),
+      ]),
     ]),
     seed: 1,
     steps: [doing(5, { do: "keep", message: { from: B, words: "watch-create" }, until: 7 })],
@@ -62,7 +65,7 @@ export const STORIES: readonly LabStory[] = [
         { server: 0, variant: "guarded" },
       ),
       who(1, { writes: [] }, { server: 1 }),
-      hand(
+      etcdctlClient(
         [
           call(30, "KV/Range", { ...READ, serializable: true }, 5),
           call(30.5, "KV/Range", READ, 5),

@@ -3,7 +3,7 @@ import { SECOND } from "../../../../base/units.ts";
 import { memberOf } from "../../../../systems/etcd/core/member/config.ts";
 import type { NodeId } from "../../../../raft/types.ts";
 import { DEFAULT_PARAMS } from "../../../config.ts";
-import { call, hand } from "../../../stories/hand.ts";
+import { call, etcdctlClient } from "../../../stories/hand.ts";
 import { A, at, B, fairLab, LEADER_IS_N1, LONG, N2, N3, who } from "../../../stories/parts.ts";
 import type { LabStory } from "../../../story.ts";
 
@@ -92,7 +92,7 @@ export const STORIES: readonly LabStory[] = [
     lab: fairLab("mended", [
       who(0, { work: 30 * SECOND }, { server: 0 }),
       who(1, {}, { server: 1 }),
-      hand(
+      etcdctlClient(
         [call(5, "Cluster/MemberList", {}), call(8, "Cluster/MemberRemove", { id: memberOf("n3" as NodeId).id })],
         0,
       ),

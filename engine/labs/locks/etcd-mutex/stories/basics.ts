@@ -2,7 +2,7 @@
 import { SECOND } from "../../../../base/units.ts";
 import { A, at, B, C, D, E, labOf, LONG, who } from "../../../stories/parts.ts";
 import {
-  castOf,
+  presetOf,
   clockJumps,
   holderCutOff,
   holderEnds,
@@ -54,9 +54,9 @@ function expired(compat: "3.4" | "3.5"): LabStory {
   };
 }
 
-const MUTEX_CAST = castOf("mutex", "keep-alive", ["etcd-mutex", "3.5"], MUTEX);
+const MUTEX_PRESET = presetOf("mutex", "keep-alive", ["etcd-mutex", "3.5"], MUTEX);
 
-const DRAWN = labOf(
+const FUZZED = labOf(
   "etcd-mutex",
   "3.5",
   [who(1.894691), who(0.922857), who(2.699228)],
@@ -145,15 +145,15 @@ export const STORIES: readonly LabStory[] = [
       { says: "no-overlap" },
     ],
   },
-  holderPauses(MUTEX_CAST, [10, 10.9]),
-  leaderDies(MUTEX_CAST),
-  renewalLost(MUTEX_CAST),
-  clockJumps(MUTEX_CAST),
-  holderCutOff(MUTEX_CAST, [10, 13.4], [14, 18]),
+  holderPauses(MUTEX_PRESET, [10, 10.9]),
+  leaderDies(MUTEX_PRESET),
+  renewalLost(MUTEX_PRESET),
+  clockJumps(MUTEX_PRESET),
+  holderCutOff(MUTEX_PRESET, [10, 13.4], [14, 18]),
   {
     // C is woken, reads the queue again, and finds A's key still there.
     id: "waiter-dies-mutex",
-    lab: MUTEX_CAST.lab([who(0, { work: 25 * SECOND }), who(0.1), who(0.2)]),
+    lab: MUTEX_PRESET.lab([who(0, { work: 25 * SECOND }), who(0.1), who(0.2)]),
     seed: 1,
     steps: [at(3, { type: "crash", process: B })],
     endsAt: 35,
@@ -180,7 +180,7 @@ export const STORIES: readonly LabStory[] = [
   {
     // Found by a fuzz run and shrunk.
     id: "found-pause-mutex",
-    lab: DRAWN,
+    lab: FUZZED,
     seed: 92,
     steps: [at(1.365, { type: "pause", process: B })],
     endsAt: 8,

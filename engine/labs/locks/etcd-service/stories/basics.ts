@@ -1,7 +1,7 @@
 /** Cases for the Lock service: queueing, locking twice on one lease, and a waiter whose lease has expired. */
 import { SECOND } from "../../../../base/units.ts";
 import { NO_LEASE } from "../../../../systems/etcd/core/api/ids.ts";
-import { call, hand, LEASE, LOCK } from "../../../stories/hand.ts";
+import { call, etcdctlClient, LEASE, LOCK } from "../../../stories/hand.ts";
 import { A, B, C, D, E, who } from "../../../stories/parts.ts";
 import { foreignKey } from "../../../stories/plots.ts";
 import type { LabStory } from "../../../story.ts";
@@ -46,7 +46,7 @@ export const STORIES: readonly LabStory[] = [
   {
     // A Lock call without a lease. The server grants one itself, and nobody renews it.
     id: "service-no-lease",
-    lab: serviceLab([hand([call(0, "Lock/Lock", { name: "q", lease: NO_LEASE })]), who(1, {}, SERVICE)]),
+    lab: serviceLab([etcdctlClient([call(0, "Lock/Lock", { name: "q", lease: NO_LEASE })]), who(1, {}, SERVICE)]),
     seed: 1,
     steps: [],
     endsAt: 66,
@@ -78,7 +78,7 @@ export const STORIES: readonly LabStory[] = [
     // c1 is A, who calls twice on one lease; c2 is B.
     id: "service-same-session",
     lab: serviceLab([
-      hand([
+      etcdctlClient([
         call(0, "Lease/LeaseGrant", { ttl: 60, id: LEASE }),
         call(0.1, "Lock/Lock", LOCK),
         call(0.5, "Lock/Lock", LOCK),
@@ -103,8 +103,8 @@ export const STORIES: readonly LabStory[] = [
     id: "service-two-calls",
     lab: serviceLab([
       who(0, {}, SERVICE),
-      hand([call(0.2, "Lease/LeaseGrant", { ttl: 60, id: LEASE }), call(0.4, "Lock/Lock", LOCK)]),
-      hand([call(0.5, "Lock/Lock", LOCK)]),
+      etcdctlClient([call(0.2, "Lease/LeaseGrant", { ttl: 60, id: LEASE }), call(0.4, "Lock/Lock", LOCK)]),
+      etcdctlClient([call(0.5, "Lock/Lock", LOCK)]),
     ]),
     seed: 1,
     steps: [],

@@ -2,7 +2,7 @@
 import { MS, SECOND } from "../../../../base/units.ts";
 import type { ProcessId } from "../../../../sim/command.ts";
 import type { LabClientSpec, LabConfig } from "../../../config.ts";
-import { call, hand, LEASE, LOCK } from "../../../stories/hand.ts";
+import { call, etcdctlClient, LEASE, LOCK } from "../../../stories/hand.ts";
 import { A, at, B, C, doing, SERVERS, who } from "../../../stories/parts.ts";
 import type { LabStory } from "../../../story.ts";
 import { serviceLab } from "../labs.ts";
@@ -89,7 +89,7 @@ export const STORIES: readonly LabStory[] = [
     // A unlocks but loses the response, locks again in the same session, and then retries the unlock.
     id: "unlock-again",
     lab: serviceLab([
-      hand([
+      etcdctlClient([
         call(0, "Lease/LeaseGrant", { ttl: 60, id: LEASE }),
         call(0.1, "Lock/Lock", LOCK),
         call(2, "Lock/Unlock", { key: "q/1234" }, 1),

@@ -2,7 +2,7 @@
 import { SECOND } from "../../../../base/units.ts";
 import { A, at, B, labOf, LONG, N1, N2, N3, who } from "../../../stories/parts.ts";
 import {
-  castOf,
+  presetOf,
   clockJumps,
   holderCutOff,
   holderEnds,
@@ -27,7 +27,7 @@ function closedChannel(id: string, variant: string, ownDeadline: boolean, expect
   };
 }
 
-const TXN_CAST = castOf("txn", "keep-alive", ["etcd-txn", "retry"], TXN);
+const TXN_PRESET = presetOf("txn", "keep-alive", ["etcd-txn", "retry"], TXN);
 
 export const STORIES: readonly LabStory[] = [
   {
@@ -83,9 +83,9 @@ export const STORIES: readonly LabStory[] = [
     { says: "state", client: A, state: "gave-up" },
     { says: "no-overlap" },
   ]),
-  holderPauses(TXN_CAST, [5.9, 8.7]),
-  leaderDies(TXN_CAST),
-  renewalLost(TXN_CAST),
-  clockJumps(TXN_CAST),
-  holderCutOff(TXN_CAST, [5, 9], [9, 13]),
+  holderPauses(TXN_PRESET, [5.9, 8.7]),
+  leaderDies(TXN_PRESET),
+  renewalLost(TXN_PRESET),
+  clockJumps(TXN_PRESET),
+  holderCutOff(TXN_PRESET, [5, 9], [9, 13]),
 ];

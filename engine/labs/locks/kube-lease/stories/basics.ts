@@ -26,13 +26,13 @@ const DELETES = who(
 const CONFLICT =
   'Operation cannot be fulfilled on leases.coordination.k8s.io "leader": the object has been modified; please apply your changes to the latest version and try again';
 
-function told(id: string, lab: LabConfig, steps: readonly StoryStep[], ...expect: LabStory["expect"]): LabStory {
+function leaseCase(id: string, lab: LabConfig, steps: readonly StoryStep[], ...expect: LabStory["expect"]): LabStory {
   return { id, lab, seed: SEED, steps, endsAt: 28, expect };
 }
 
 function paused(id: string, variant: "published" | "fenced"): LabStory {
   return {
-    ...told(
+    ...leaseCase(
       id,
       leaseLab(variant, [who(0, { writes: [seconds(1.9)] }), who(1)]),
       [before("write", A, 1.5, "pause"), at(22, { type: "resume", process: A })],
@@ -44,21 +44,21 @@ function paused(id: string, variant: "published" | "fenced"): LabStory {
 }
 
 export const STORIES: readonly LabStory[] = [
-  told(
+  leaseCase(
     "holder-dies-kube",
     PAIR,
     [at(3, { type: "crash", process: A })],
     { says: "believes", client: B, within: [17, 26] },
     NEVER_TWO,
   ),
-  told(
+  leaseCase(
     "kube-hands-over",
     leaseLab("published", [who(0, { work: seconds(3) }), who(1)], RELEASES),
     [],
     { says: "believes", client: B, within: [3, 7.5] },
     NEVER_TWO,
   ),
-  told(
+  leaseCase(
     "kube-conflict",
     leaseLab("published", [who(0, { work: seconds(1) }), who(3.001), who(3)], RELEASES),
     [],
@@ -67,7 +67,7 @@ export const STORIES: readonly LabStory[] = [
   ),
   paused("pause-kube", "published"),
   paused("pause-kube-fenced", "fenced"),
-  told(
+  leaseCase(
     "kube-cut-off",
     PAIR,
     [CUT_OFF],
@@ -75,42 +75,47 @@ export const STORIES: readonly LabStory[] = [
     { says: "believes", client: B, within: [17, 26] },
     NEVER_TWO,
   ),
-  told("kube-carries-on", leaseLab("carries-on", TWO), [CUT_OFF], {
+  leaseCase("kube-carries-on", leaseLab("carries-on", TWO), [CUT_OFF], {
     says: "overlap",
     clients: [A, B],
     from: [17, 26],
     why: "overwritten",
   }),
-  told("kube-release-delays", leaseLab("published", [who(0), who(2.2)], RELEASES), [CUT_OFF], {
+  leaseCase("kube-release-delays", leaseLab("published", [who(0), who(2.2)], RELEASES), [CUT_OFF], {
     says: "overlap",
     clients: [A, B],
     from: [17, 19],
     to: [19, 19.2],
     why: "overwritten",
   }),
-  told(
+  leaseCase(
     "kube-fast-clock",
     leaseLab("published", [who(0), who(2.2)]),
     [at(2.2, { type: "clock", process: B, driftPpm: 500_000, jumpUs: 0 }), CUT_OFF],
     { says: "overlap", clients: [A, B], from: [12, 14], to: [14, 14.2], why: "overwritten" },
   ),
-  told("kube-clock-jumps", PAIR, [at(2, { type: "clock", process: B, driftPpm: 0, jumpUs: HOUR })], ...UNDISTURBED),
-  told("kube-deleted", leaseLab("published", [who(0), who(3), DELETES]), [], {
+  leaseCase(
+    "kube-clock-jumps",
+    PAIR,
+    [at(2, { type: "clock", process: B, driftPpm: 0, jumpUs: HOUR })],
+    ...UNDISTURBED,
+  ),
+  leaseCase("kube-deleted", leaseLab("published", [who(0), who(3), DELETES]), [], {
     says: "overlap",
     clients: [A, B],
     from: [3, 3.2],
     to: [14, 14.2],
     why: "deleted",
   }),
-  told(
+  leaseCase(
     "leader-dies-kube",
     PAIR,
     [doing(9, { do: "to-leader", type: "crash" })],
     { says: "new-leader", within: [10, 13] },
     ...UNDISTURBED,
   ),
-  told("power-cut-kube", PAIR, powerCut(PAIR), ...UNDISTURBED),
-  told(
+  leaseCase("power-cut-kube", PAIR, powerCut(PAIR), ...UNDISTURBED),
+  leaseCase(
     "kube-etcd-stalls",
     PAIR,
     [at(3, { type: "partition", groups: SERVERS.map((one) => [one]) }), at(16, { type: "heal" })],

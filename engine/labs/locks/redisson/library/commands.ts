@@ -17,7 +17,7 @@ import {
   TIMEOUT,
 } from "./settings.ts";
 
-export interface Command {
+export interface RedissonCommand {
   readonly args: readonly string[];
   /** If omitted, the command does not wait for replicas. */
   readonly sync?: "checked" | "unchecked";
@@ -31,7 +31,7 @@ type Stage =
   | { readonly is: "sent"; readonly ticket: Ticket; readonly wait: Ticket | null }
   | { readonly is: "syncing"; readonly ticket: Ticket; readonly reply: Reply };
 
-interface Call extends Command {
+interface Call extends RedissonCommand {
   readonly number: number;
   readonly attempts: number;
 }
@@ -41,19 +41,19 @@ export interface CommandsCheckpoint {
   readonly replicas: number | null;
 }
 
-export class Commands {
+export class CommandExecutor {
   readonly #conn: RedisConn;
-  readonly #tell: (outcome: DriverOutcome) => void;
+  readonly #emit: (outcome: DriverOutcome) => void;
   #open = new Map<number, Call & { readonly stage: Stage }>();
   /** The number of connected replicas. Null if it must be queried again. */
   #replicas: number | null = null;
 
-  constructor(conn: RedisConn, tell: (outcome: DriverOutcome) => void) {
+  constructor(conn: RedisConn, emit: (outcome: DriverOutcome) => void) {
     this.#conn = conn;
-    this.#tell = tell;
+    this.#emit = emit;
   }
 
-  call(number: number, command: Command, now: Micros): void {
+  call(number: number, command: RedissonCommand, now: Micros): void {
     this.#send({ ...command, number, attempts: 0 }, now);
   }
 
@@ -136,11 +136,11 @@ export class Commands {
 
   #answer({ number }: Call, reply: Reply): void {
     this.forget(number);
-    this.#tell({ type: "answer", ticket: number, body: { reply } });
+    this.#emit({ type: "answer", ticket: number, body: { reply } });
   }
 
   #fail({ number }: Call, error: string): void {
     this.forget(number);
-    this.#tell({ type: "error", ticket: number, error, unknown: true });
+    this.#emit({ type: "error", ticket: number, error, unknown: true });
   }
 }

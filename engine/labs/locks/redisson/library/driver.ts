@@ -10,11 +10,11 @@ import type { ProcessId } from "../../../../sim/command.ts";
 import type { Env, Input, Stamp } from "../../../../sim/process.ts";
 import { running } from "../../../../sim/timers.ts";
 import type { Driver, DriverOutcome } from "../../../../systems/contract/driver.ts";
-import { type Command, Commands } from "./commands.ts";
+import { type RedissonCommand, CommandExecutor } from "./commands.ts";
 import { NOT_SUBSCRIBED, RECONNECTION_DELAY, SCAN_INTERVAL, SUBSCRIPTION_TIMEOUT, TIMEOUT } from "./settings.ts";
 
 /** A subscription is answered with `{ watch }`, the id under which its messages arrive. */
-export type RedissonRequest = Command | { readonly channel: string };
+export type RedissonRequest = RedissonCommand | { readonly channel: string };
 
 export const SENTINEL = "s1" as ProcessId;
 const WHO_IS_PRIMARY = ["SENTINEL", "get-master-addr-by-name", "mymaster"];
@@ -115,7 +115,7 @@ export class RedissonDriver implements Driver {
         out,
       );
     const main = conn("commands");
-    const commands = new Commands(main, (outcome) => this.#outcomes.push(outcome));
+    const commands = new CommandExecutor(main, (outcome) => this.#outcomes.push(outcome));
     return { main, commands, pubSub: conn("pubsub"), sentinel: conn("sentinel", SENTINEL) };
   }
 

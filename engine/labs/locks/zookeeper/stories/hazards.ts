@@ -1,7 +1,7 @@
 /** Cases for the ZooKeeper lock: lost responses, restarts, and the faults that are applied to every lock. */
 import { SECOND } from "../../../../base/units.ts";
 import { A, at, B, doing, labOf, LONG, N2, who } from "../../../stories/parts.ts";
-import { castOf, clockJumps, holderEnds, leaderDies, outlivesPowerCut, renewalLost } from "../../../stories/plots.ts";
+import { presetOf, clockJumps, holderEnds, leaderDies, outlivesPowerCut, renewalLost } from "../../../stories/plots.ts";
 import type { LabStory } from "../../../story.ts";
 
 const ZOOKEEPER = { ttl: 30 * SECOND, beatFirst: null };
@@ -39,7 +39,7 @@ function lostCreate(variant: "published" | "mended"): LabStory {
   };
 }
 
-const ZOOKEEPER_CAST = castOf("zookeeper", "ping", ["zookeeper", "mended"], ZOOKEEPER);
+const ZOOKEEPER_PRESET = presetOf("zookeeper", "ping", ["zookeeper", "mended"], ZOOKEEPER);
 
 /** With other systems A keeps its lock through these faults. Here it is disconnected, and gives the lock up. */
 function stopsOnDisconnect(story: LabStory, stopsAt: number, within: readonly [number, number]): LabStory {
@@ -98,9 +98,9 @@ export const STORIES: readonly LabStory[] = [
       { says: "no-overlap" },
     ],
   },
-  stopsOnDisconnect(leaderDies(ZOOKEEPER_CAST), 9, [9, 13]),
-  stopsOnDisconnect(renewalLost(ZOOKEEPER_CAST), 20, [20, 22]),
-  clockJumps(ZOOKEEPER_CAST),
+  stopsOnDisconnect(leaderDies(ZOOKEEPER_PRESET), 9, [9, 13]),
+  stopsOnDisconnect(renewalLost(ZOOKEEPER_PRESET), 20, [20, 22]),
+  clockJumps(ZOOKEEPER_PRESET),
   stopsOnDisconnect(
     outlivesPowerCut("power-cut-zookeeper", labOf("zookeeper", "mended", [who(0, LONG), who(1)], { ttl: 30 * SECOND })),
     9,
