@@ -11,11 +11,11 @@ const RUN = runOf("pause-open-write");
 const WHOLE = chartOf(RUN);
 
 describe("a chart", () => {
-  it("has programs, then what they guard, then servers, and no lane for a machine that is off", () => {
+  it("orders lanes as clients, resource, servers, and has none for an unstarted server", () => {
     expect(WHOLE.lanes.filter(({ used }) => used).map(({ name }) => name)).toEqual(["A", "B", "r1", "n1", "n2", "n3"]);
   });
 
-  it("ends each message where it arrived, also at a process that takes it up later", () => {
+  it("ends each message at its arrival, even if the receiver handles it later", () => {
     const arrivals = new Map<number, number>();
     for (const { event, at } of traceOf(RUN).toReversed())
       if (event.type === "delivered" || event.type === "buffered") arrivals.set(event.message, at);
@@ -24,7 +24,7 @@ describe("a chart", () => {
     expect([...arrivals].filter(([message, at]) => endsAt[id.indexOf(message)] !== at)).toEqual([]);
   });
 
-  it("is the same when it was broken off, and when the run went on meanwhile", () => {
+  it("is the same if building was interrupted while the run advanced", () => {
     const charter = new Charter();
     expect(charter.chart(RUN, () => true)).toBeTypeOf("number");
     chartOf({ ...RUN, until: 12 * SECOND }, charter);
@@ -46,7 +46,7 @@ describe("a chart", () => {
     expect(log).toEqual(["1/1", "1/2"]);
   });
 
-  it("is made anew when the past is another", () => {
+  it("is rebuilt when earlier commands change", () => {
     const charter = new Charter();
     chartOf({ ...RUN, commands: [] }, charter);
     expect(chartOf(RUN, charter).bands).toEqual(WHOLE.bands);
@@ -54,7 +54,7 @@ describe("a chart", () => {
   });
 
   it.each([0, 21 * SECOND, RUN.until])(
-    "of a run that is too long has the whole summary, and the detail around %i µs",
+    "of a very long run has the whole summary, and the detail around %i µs",
     (around) => {
       const { detail, events, first, bands, grants, writes, notes } = chartOf({ ...RUN, around }, new Charter(500));
       expect(covers(detail, around)).toBe(true);

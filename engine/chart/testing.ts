@@ -25,7 +25,7 @@ export function runOf(id: string, future?: string, own: readonly RecordedAction[
 
 export function chartOf(request: Wanted, builder = new Charter()): Chart {
   const chart = builder.chart(request);
-  assert(typeof chart !== "number", "nobody told it to give back");
+  assert(typeof chart !== "number", "a chart without a time limit is complete");
   return chart;
 }
 

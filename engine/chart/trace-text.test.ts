@@ -18,7 +18,7 @@ describe("JSON Lines", () => {
   });
 });
 
-describe("the form for ShiViz", () => {
+describe("the ShiViz format", () => {
   function read(from: number) {
     const [pattern, delimiter, ...lines] = traceText(RUN, { from, to: RUN.until }, "shiviz").trimEnd().split("\n");
     expect(delimiter).toBe("");
@@ -29,7 +29,7 @@ describe("the form for ShiViz", () => {
   }
 
   it.each([0, 900 * MS])(
-    "from %i µs: each host counts from 1 without a gap, and knows of no event that is not there",
+    "from %i µs: each host's clock counts from 1 without gaps, and refers only to exported events",
     (from) => {
       const counts = new Map<string, number>();
       for (const { host, clock, event } of read(from)) {

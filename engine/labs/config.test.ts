@@ -15,16 +15,16 @@ describe("a lab's config", () => {
   it.each(LAB_STORIES.map(({ id, lab }) => [id, lab] as const))("of story %s is allowed", (_id, lab) => {
     expect(checkLab(lab)).toBeNull();
   });
-  it("is refused with the program that there is not", () => {
+  it("is rejected with the name of an unknown program", () => {
     expect(checkLab({ ...LAB, variant: "perfect" })).toEqual({ field: "program", program: "etcd-fair-perfect" });
     const clients = [{ startAt: 0, variant: "perfect" }];
     expect(checkLab({ ...LAB, clients })).toEqual({ field: "program", program: "etcd-fair-perfect" });
   });
-  it("is refused with a program that speaks to other servers", () => {
+  it("is rejected with a program for another backing system", () => {
     const clients = [{ startAt: 0, program: "zookeeper-mended" }];
     expect(checkLab({ ...LAB, clients })).toEqual({ field: "program", program: "zookeeper-mended" });
   });
-  it("is refused with a client of a server that there is not", () => {
+  it("is rejected with a client pinned to an unknown server", () => {
     const clients = [{ startAt: 0, server: 3 }];
     expect(checkLab({ ...LAB, servers: 3, clients })).toEqual({ field: "server", given: 3, min: 0, max: 2 });
   });
@@ -35,7 +35,7 @@ describe("a lab's config", () => {
     const clients = Array.from({ length: 51 }, () => ({ startAt: 0 }));
     expect(checkLab({ ...LAB, clients })).toEqual({ field: "clients", given: 51, min: 1, max: 50 });
   });
-  it("is refused with the figure that is outside its range", () => {
+  it("is rejected with the value that is out of range", () => {
     expect(checkLab({ ...LAB, params: { ...LAB.params, ttl: 0 } })).toEqual({
       field: "ttl",
       given: 0,

@@ -19,8 +19,8 @@ const BEFORE = labOf(
 );
 const chosen = (id: string, before = BEFORE): LabConfig => withProgram(before, present(declared(id), id));
 
-describe("a program that is chosen", () => {
-  it.each(DECLARED.filter(({ looksAt }) => looksAt === undefined))("$id brings no exception along", ({ id }) => {
+describe("choosing a program", () => {
+  it.each(DECLARED.filter(({ looksAt }) => looksAt === undefined))("$id has no overrides", ({ id }) => {
     expect(checkLab(chosen(id))).toBeNull();
     expect(exceptionsOf(chosen(id))).toEqual([]);
   });
@@ -45,7 +45,7 @@ describe("a program that is chosen", () => {
     expect(fieldsOf(lab)).not.toContain("beatEvery");
     expect(fieldsOf(withParams(lab, { beatFirst: SECOND }))).toContain("beatEvery");
   });
-  it("waits for the replicas that are added, unless told not to", () => {
+  it("waits for added replicas, unless configured not to", () => {
     const three = withServers(chosen("redis-token-published"), 3);
     expect(three.params.replicas).toBe(2);
     expect(withServers(withParams(three, { replicas: 0 }), 5).params.replicas).toBe(0);
@@ -62,10 +62,10 @@ describe("the lab of a story", () => {
       { name: "startAt", value: 9 * SECOND, clients: [1] },
     ]);
   });
-  it("gives a figure that is set for all to a client that had its own", () => {
+  it("applies a lab-wide value to a client that had an override", () => {
     expect(paramsOf(withParams(BEFORE, { work: 2 * SECOND }), 0).work).toBe(2 * SECOND);
   });
-  it("has clients that are all alike once its exceptions are dropped", () => {
+  it("has identical clients once its overrides are removed", () => {
     for (const story of LAB_STORIES) {
       let { lab } = story;
       for (let [one] = exceptionsOf(lab); one !== undefined; [one] = exceptionsOf(lab)) lab = without(lab, one);

@@ -14,7 +14,15 @@ import type { ConnectionId, Env, Input, Process, Stamp } from "../sim/process.ts
 import { nearest, running } from "../sim/timers.ts";
 import { type Driver, type DriverOutcome, keepStamp } from "../systems/contract/driver.ts";
 import type { LabEvent, Waits } from "./events.ts";
-import type { AnyProgram, CommonLocals, StepResult, StepContext, Label, LockParams, Transition } from "./program.ts";
+import type {
+  AnyProgram,
+  CommonLocals,
+  ActionResult,
+  StepContext,
+  Label,
+  LockParams,
+  StepTransition,
+} from "./program.ts";
 import type { WriteAnswer, WriteRequest } from "./resource.ts";
 import { withNestedLock } from "./twice.ts";
 
@@ -342,7 +350,7 @@ export class LabClient implements Process {
     }
   }
 
-  #then(thread: Thread, got: StepResult): void {
+  #then(thread: Thread, got: ActionResult): void {
     const step = this.#stepAt(thread.step);
     this.#here.thread = thread.name;
     // A step of a program, not a promise.
@@ -359,7 +367,7 @@ export class LabClient implements Process {
     return step;
   }
 
-  #applyTransition(thread: Thread, { to, set, start, stop, interrupt, asksAgain }: Transition<CommonLocals>): void {
+  #applyTransition(thread: Thread, { to, set, start, stop, interrupt, asksAgain }: StepTransition<CommonLocals>): void {
     const state = this.#state;
     if (set !== undefined) this.#change(present(state.locals, "locals of a program that runs"), set);
     if (asksAgain === true) this.#startLimit();
@@ -404,7 +412,7 @@ export class LabClient implements Process {
     const thread = state.threads.find(({ doing }) => ticketsOf(doing).includes(outcome.ticket));
     if (thread === undefined) return;
     if (thread.doing.type === "call-all") return this.#onCallAllOutcome(thread, thread.doing, outcome);
-    const got: StepResult =
+    const got: ActionResult =
       outcome.type === "answer"
         ? { type: "answer", body: outcome.body }
         : { type: "error", error: outcome.error, unknown: outcome.unknown };

@@ -1,4 +1,4 @@
-/** Whoever waits for a lock waits no longer than it was told to, whatever its program, and leaves nothing behind. */
+/** Every lock program stops waiting at its `limit`, and leaves nothing behind. */
 import { describe, expect, it } from "vitest";
 import { listingOf } from "../../app/views/panels/code/listings.ts";
 import { SECOND } from "../base/units.ts";
@@ -31,7 +31,7 @@ describe("a client that waits 3 s at most while another works for 20 s", () => {
   });
 });
 
-describe("a holder that is cut off before it gives the lock back", () => {
+describe("a holder that is partitioned before it releases the lock", () => {
   const cases = [
     ["etcd-txn", "retry", "ends after 10 s", 10],
     ["etcd-mutex", "3.5", "ends after 10 s", 20],

@@ -83,7 +83,7 @@ export type StepAction<Request> =
   | { readonly do: "decide" };
 
 /** The result of an action. */
-export type StepResult =
+export type ActionResult =
   | { readonly type: "answer"; readonly body: object }
   /** For `call-all`: the successful responses, in order of arrival. */
   | { readonly type: "answers"; readonly bodies: readonly object[] }
@@ -96,7 +96,7 @@ export type StepResult =
   | { readonly type: "done" };
 
 /** A thread's next step, and the changes to make before it. */
-export interface Transition<L> {
+export interface StepTransition<L> {
   /** Null ends the thread. */
   readonly to: Label | null;
   readonly set?: Partial<L>;
@@ -111,7 +111,7 @@ export interface Transition<L> {
 
 export interface ProgramStep<L, Request> {
   readonly act: (locals: L, here: StepContext) => StepAction<Request>;
-  readonly then: (locals: L, got: StepResult, here: StepContext) => Transition<L>;
+  readonly then: (locals: L, got: ActionResult, here: StepContext) => StepTransition<L>;
 }
 
 export interface Program<L extends CommonLocals, Request> {

@@ -1,4 +1,4 @@
-/** Why two believed at once is told as it was: each reason is held to what the servers and programs did before it. */
+/** Checks the reported cause of each overlap against what the servers and programs did before it. */
 import { describe, expect, it } from "vitest";
 import type { TraceEvent } from "../sim/events.ts";
 import type { Change } from "../systems/etcd/core/mvcc/history.ts";
@@ -88,8 +88,8 @@ const IN_SQL: typeof HOLDS = {
   overwritten: (run, overlap) => !wasLeftAlone(run, overlap),
 };
 
-describe("why two believed at once", () => {
-  it("is what had happened, in every story", () => {
+describe("the cause of an overlap", () => {
+  it("matches what happened, in every story", () => {
     const seen = new Set<string>();
     for (const story of LAB_STORIES) {
       if (!story.expect.some(({ says }) => says === "overlap")) continue;

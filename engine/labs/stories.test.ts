@@ -1,4 +1,4 @@
-/** Every lock story comes out as it is told; and what holds of a story for every figure in it. */
+/** Every lock story meets its expectations, and some do so over a range of parameters. */
 import { describe, expect, it } from "vitest";
 import { SECOND } from "../base/units.ts";
 import type { ProcessId } from "../sim/command.ts";
@@ -26,12 +26,12 @@ function crowdOf(id: string, count: number): LabStory {
 }
 
 describe("lock stories", () => {
-  it("that are said to save a lock are its own, and lose no update", () => {
+  it("that are named in savedBy belong to that lock, and lose no update", () => {
     for (const { id, savedBy = {} } of new Set(DECLARED.map(({ lock }) => lock)))
       for (const story of Object.values(savedBy))
         expect(runLabStory(storyOf(story)).view).toMatchObject({ lab: id, resource: { lostUpdates: 0 } });
   });
-  it("have ids of their own", () => {
+  it("have unique ids", () => {
     expect(LAB_STORIES.filter((story) => storyOf(story.id) !== story).map(({ id }) => id)).toEqual([]);
   });
   it.each(LAB_STORIES.map((story) => [story.id, story] as const))("%s", (_id, story) => {
@@ -39,15 +39,15 @@ describe("lock stories", () => {
   });
 });
 
-describe("a story that cannot be told", () => {
+describe("an invalid story", () => {
   const story = storyOf("holder-ends-fair");
   const pause = (at: number) =>
     ({ when: { at }, deed: { do: "command", command: { type: "pause", process: "c1" as ProcessId } } }) as const;
-  it("says which figure of its lab is outside its range", () => {
+  it("reports which lab parameter is out of range", () => {
     const lab = { ...story.lab, clients: Array.from({ length: 51 }, () => ({ startAt: 0 })) };
     expect(() => runLabStory({ ...story, lab })).toThrow("clients is 51, and may be from 1 to 50");
   });
-  it("says which step comes before the one that it follows", () => {
+  it("reports a step that is out of order", () => {
     expect(() => runLabStory({ ...story, steps: [pause(9), pause(3)] })).toThrow("3 s comes after a later step");
   });
 });
@@ -83,7 +83,7 @@ describe("the queue", () => {
   });
 });
 
-describe("a leader that takes over gives each lease its whole time and a second", () => {
+describe("a new leader extends each lease to its TTL plus one second", () => {
   const seeds = [1, 2, 3, 4, 5, 6];
   it.each(seeds)("so that a dead holder's key goes 16 to 16.8 s later, checkpoints or not: seed %i", (seed) => {
     const story = storyOf("leader-and-holder-die");
@@ -109,8 +109,8 @@ describe("writers in lockstep, without a lock", () => {
   });
 });
 
-describe("a time to live that is no whole number of seconds", () => {
-  it("is rounded up for etcd, which knows no others", () => {
+describe("a TTL that is not a whole number of seconds", () => {
+  it("is rounded up for etcd, which supports only whole seconds", () => {
     const story = storyOf("holder-ends-fair");
     const lab = { ...story.lab, params: { ...story.lab.params, ttl: 1.5 * SECOND, beatFirst: 0.5 * SECOND } };
     expect(
@@ -119,7 +119,7 @@ describe("a time to live that is no whole number of seconds", () => {
   });
 });
 
-describe("a call that is cancelled about the moment of its turn", () => {
+describe("a Lock call that is cancelled just as it is granted", () => {
   const limits = Array.from({ length: 25 }, (_, i) => 1.9 * SECOND + i * 10_000);
   it.each(limits)("after %i µs leaves the lock with it or with the next, and nothing behind", (limit) => {
     const { view, problems } = runLabStory(cancelled(limit));
@@ -134,7 +134,7 @@ describe("a call that is cancelled about the moment of its turn", () => {
 });
 
 describe("a long lease whose leader changes", () => {
-  it("each 200 s never ends, checkpoints or not: they come each five minutes of one leader", () => {
+  it("every 200 s never expires, because a checkpoint needs five minutes under one leader", () => {
     for (const checkpoints of [false, true]) {
       const story = longLease("each-200", checkpoints, 200, [
         { says: "never-believes", client: "c2" as ProcessId },

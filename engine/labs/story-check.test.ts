@@ -42,7 +42,7 @@ describe("a lab's setup", () => {
 });
 
 describe("a story", () => {
-  it("as the README has it comes out", () => {
+  it("from the README passes", () => {
     expect(runLabStory(MINE).problems).toEqual([]);
   });
   it("may expect progress, or its violation", () => {
@@ -54,7 +54,7 @@ describe("a story", () => {
     ]);
     expect(runLabStory({ ...MINE, expect: [{ says: "progress", seconds: 30 }] }).problems).toEqual([]);
   });
-  it("of ours has no such mistake", () => {
+  it("in this repository has no lint errors", () => {
     expect(LAB_STORIES.flatMap((story) => checkStory(story).wrong.map((line) => [story.id, line]))).toEqual([]);
   });
 
@@ -79,12 +79,12 @@ describe("a story", () => {
     ["words about nobody", { expect: [{ says: "never-believes", client: NOBODY }] }, "there is no c9"],
     ["a step after the end", { steps: [at(50, { type: "pause", process: A })] }, "a step at 50 s comes after the end"],
   ];
-  it.each(cases)("with %s says so", (_what, part, says) => {
+  it.each(cases)("with %s is reported", (_what, part, says) => {
     const { problems } = runLabStory({ ...MINE, steps: [], expect: [], ...part });
     expect(problems).toHaveLength(1);
     expect(problems[0]).toContain(says);
   });
-  it("that ends in microseconds, or waits for a step that there is not, is not begun", () => {
+  it("whose end is in microseconds, or that waits for an unknown step, is not run", () => {
     expect(() => runLabStory({ ...MINE, endsAt: 40_000_000 })).toThrow("endsAt is 40000000 s");
     const steps = [{ when: { step: "wrok", client: A, from: 0 }, deed: MINE.steps[0]!.deed }];
     expect(() => runLabStory({ ...MINE, steps })).toThrow("the program of c1 has no step wrok");

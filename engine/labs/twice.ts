@@ -14,7 +14,7 @@ import {
   type Label,
   type Program,
   type ProgramStep,
-  type Transition,
+  type StepTransition,
 } from "./program.ts";
 import { believing, type WorkLocals } from "./steps/work.ts";
 
@@ -93,7 +93,7 @@ function eitherStep(
   };
 }
 
-type Jump = Omit<Transition<unknown>, "set">;
+type Jump = Omit<StepTransition<unknown>, "set">;
 
 function transitionOfFirst(
   base: BaseProgram,
@@ -101,7 +101,7 @@ function transitionOfFirst(
   first: WorkLocals,
   jump: Jump,
   here: StepContext,
-): Transition<NestedLocals> {
+): StepTransition<NestedLocals> {
   if (jump.to === "work" && !l.hasAsked) {
     const second: WorkLocals = { ...base.begin(first.params, here), state: "acquiring" };
     const to = base.session?.opened ?? base.threads.main;
@@ -123,7 +123,7 @@ function transitionOfSecond(
   second: WorkLocals,
   jump: Jump,
   here: StepContext,
-): Transition<NestedLocals> {
+): StepTransition<NestedLocals> {
   if (jump.to !== null || here.thread !== "main") {
     const named = (threads: readonly string[] = []) => threads.map((name) => SECOND_PREFIX + name);
     return { ...jump, set: mergedLocals(first, second), start: named(jump.start), stop: named(jump.stop) };

@@ -1,4 +1,4 @@
-/** Every statement of every scene, held to the run that it tells of; and what becomes of a story when the reader acts. */
+/** Checks every claim of every scene against its run, and how a story responds to the user's actions. */
 import { beforeAll, describe, expect, it } from "vitest";
 import { SECOND } from "../base/units.ts";
 import { A, B, N1, N2 } from "../labs/stories/parts.ts";
@@ -20,7 +20,7 @@ import { momentOf, recordReplay } from "./record-replay.ts";
 import { solved } from "./solved.ts";
 import { plotOf, type Scene, type ScriptedStory } from "./story.ts";
 
-function told(story: ScriptedStory, index: number, ...own: RecordedAction[]) {
+function narrated(story: ScriptedStory, index: number, ...own: RecordedAction[]) {
   const replay = recordReplay(ALL_SYSTEMS, plotOf(story, story.script.scenes[index]?.future), own);
   const chapter = layOut(story.script, index, replay);
   return {
@@ -47,7 +47,7 @@ describe.each(CHAPTERS)("%s, from scene %i", (_, number, story) => {
     ({ replay, chapter } = solved(ALL_SYSTEMS, story, number - 1));
   }, 60_000);
 
-  it("comes to every scene, and all that each says is so", () => {
+  it("reaches every scene, and every claim holds", () => {
     expect({ missed: chapter.missed, waits: chapter.waits, leftOut: replay.leftOut }).toEqual({
       missed: [],
       waits: false,
@@ -61,8 +61,8 @@ describe.each(CHAPTERS)("%s, from scene %i", (_, number, story) => {
 
   it("needs no aside, unless it ends with a turn", () => {
     const last = chapter.scenes.findLastIndex(({ index }) => index !== null);
-    const told = chapter.scenes[last]?.turn === undefined ? chapter.scenes : chapter.scenes.slice(0, last);
-    expect(told.filter(({ index }) => index === null)).toEqual([]);
+    const narrated = chapter.scenes[last]?.turn === undefined ? chapter.scenes : chapter.scenes.slice(0, last);
+    expect(narrated.filter(({ index }) => index === null)).toEqual([]);
   });
 
   it("makes only claims that can fail", () => {
@@ -92,7 +92,7 @@ describe.each(CHAPTERS)("%s, from scene %i", (_, number, story) => {
     expect(claims.flatMap((claim) => unrecordedIn(temporalOf(claim).predicate, replay))).toEqual([]);
   });
 
-  it("has each scene in both languages, with every figure filled in", () => {
+  it("has each scene in both languages, with every placeholder filled in", () => {
     for (const [english, chinese] of chapter.scenes.flatMap(({ title, words }) => [title, words])) {
       expect(english + chinese).not.toMatch(/[{…]/);
       expect(chinese).toMatch(/\p{Script=Han}/u);
@@ -107,17 +107,17 @@ describe.each(CHAPTERS)("%s, from scene %i", (_, number, story) => {
     }
   });
 
-  it("has a film that JSON can carry", () => {
+  it("has a replay that survives JSON serialization", () => {
     expect(JSON.parse(JSON.stringify(replay))).toEqual(replay);
   });
 });
 
 describe("the first story", () => {
-  const { replay, chapter, timeScale } = told(TWO_OWNERS, 0);
+  const { replay, chapter, timeScale } = narrated(TWO_OWNERS, 0);
 
-  it("opens where two believe, and is told with its fence within a minute", () => {
+  it("opens on the overlap, and plays within a minute including the fencing chapter", () => {
     expect(isSo({ is: "overlap" }, replay, TWO_OWNERS.script.poster * SECOND)).toBe(true);
-    expect(lengthOf(timeScale) + lengthOf(told(TWO_OWNERS, 4).timeScale)).toBeLessThan(55);
+    expect(lengthOf(timeScale) + lengthOf(narrated(TWO_OWNERS, 4).timeScale)).toBeLessThan(55);
   });
 
   it.each<Claim>([
@@ -128,7 +128,7 @@ describe("the first story", () => {
     { is: "leaderless" },
     always({ is: "next", who: B }),
     never({ is: "next", who: B }),
-  ])("would not show its first scene if that said $is", (fact) => {
+  ])("would not show its first scene if that claimed $is", (fact) => {
     const scenes = TWO_OWNERS.script.scenes.map((scene, i) => (i === 0 ? { ...scene, says: [fact] } : scene));
     expect(layOut({ ...TWO_OWNERS.script, scenes }, 0, replay).missed).toContain(0);
   });
@@ -139,7 +139,7 @@ describe("the first story", () => {
     expect(layOut({ ...TWO_OWNERS.script, scenes }, 0, replay).missed).toEqual([]);
   });
 
-  it("rushes the wait and slows the expiry, and a bend that is taken out passes as the clock has it", () => {
+  it("fast-forwards the wait and slows the expiry, and plays a reset segment at the base speed", () => {
     expect(timeScale.slice(0, 3).map(({ bend }) => bend)).toEqual([null, "fast", "slow"]);
     const { from = 0, to = 0 } = timeScale[1] ?? {};
     expect(timeScaleOf(chapter, 1, [from])[1]).toMatchObject({ bend: null, lasts: (to - from) / SECOND });
@@ -148,9 +148,9 @@ describe("the first story", () => {
   });
 });
 
-describe("a reader who acts", () => {
-  it("is told of the election, sees its vote for eight seconds or more, and A still wakes", () => {
-    const { titles, chapter, timeScale, replay } = told(TWO_OWNERS, 0, crashes(17.3, N1));
+describe("a user who acts", () => {
+  it("gets a scene for the election, sees its vote for eight seconds or more, and A still wakes", () => {
+    const { titles, chapter, timeScale, replay } = narrated(TWO_OWNERS, 0, crashes(17.3, N1));
     expect(titles.slice(3)).toEqual([
       "You crashed n1.",
       "n3 asks for votes.",
@@ -163,8 +163,8 @@ describe("a reader who acts", () => {
     expect(programsAt(replay, from + SECOND / 10)[1]?.lease?.endsAt).toBeGreaterThan(from + 15 * SECOND);
   });
 
-  it("leaves the path when a new leader gives A's lease more time than A sleeps", () => {
-    const { chapter, replay } = told(TWO_OWNERS, 0, crashes(10, N1));
+  it("leaves the script when a new leader extends A's lease beyond A's pause", () => {
+    const { chapter, replay } = narrated(TWO_OWNERS, 0, crashes(10, N1));
     expect(chapter.missed).toEqual([2, 3]);
     expect(chapter.scenes.find(({ from }) => from === 20 * SECOND)).toMatchObject({
       title: ["A wakes up in time.", expect.any(String)],
@@ -174,34 +174,34 @@ describe("a reader who acts", () => {
   });
 
   it("in the first second only delays the story", () => {
-    expect(told(TWO_OWNERS, 0, crashes(0.6, N1)).chapter.missed).toEqual([]);
+    expect(narrated(TWO_OWNERS, 0, crashes(0.6, N1)).chapter.missed).toEqual([]);
   });
 
   it("is told whether a majority is left", () => {
-    const { chapter } = told(TWO_OWNERS, 0, crashes(17, N2), crashes(18, N1));
+    const { chapter } = narrated(TWO_OWNERS, 0, crashes(17, N2), crashes(18, N1));
     expect(chapter.scenes[3]?.words[0]).toBe("n1 leads. With 2 of 3 it has a majority.");
     expect(chapter.scenes[4]?.words[0]).toMatch(/^Quorum is lost/);
   });
 
-  it("makes a deed of the story senseless, which is left out", () => {
-    expect(told(FIGURE_8, 0, crashes(0.3, N1)).replay.leftOut).toMatchObject([
+  it("can make a scripted step impossible, which is then skipped", () => {
+    expect(narrated(FIGURE_8, 0, crashes(0.3, N1)).replay.leftOut).toMatchObject([
       { at: 330_000, why: { rule: "already-down" } },
     ]);
   });
 
-  it("ends his turn any way that makes its fact so, and no other", () => {
+  it("solves a turn with any action that makes its fact true, and no other", () => {
     const from = "n5" as ProcessId;
     const links = ["n1", "n2", "n3", "n4"].map((to) => ({ from, to: to as ProcessId }));
-    for (const deed of [
+    for (const action of [
       does(0.7, { type: "cut", links }),
       does(0.7, { type: "pause", process: from }),
       crashes(0.4, from),
     ])
-      expect(told(CRASH_THE_LEADER, 0, deed).chapter).toMatchObject({ waits: false, missed: [] });
-    expect(told(CRASH_THE_LEADER, 0, crashes(0.7, N1)).chapter.waits).toBe(true);
+      expect(narrated(CRASH_THE_LEADER, 0, action).chapter).toMatchObject({ waits: false, missed: [] });
+    expect(narrated(CRASH_THE_LEADER, 0, crashes(0.7, N1)).chapter.waits).toBe(true);
   });
 
-  it("can have the moment as a link, which replays to the same hash", () => {
+  it("can link to the moment, and the link replays to the same hash", () => {
     const { spec, commands, n, at, hash } = momentOf(ALL_SYSTEMS, TWO_OWNERS, [crashes(17.3, N1)], 19 * SECOND);
     const run = new Run(spec, commands, undefined, ALL_SYSTEMS);
     run.replay(n, at);
@@ -209,6 +209,6 @@ describe("a reader who acts", () => {
   });
 });
 
-describe("the one shape", () => {
+describe("the story catalogue", () => {
   it("has each id once", () => expect(new Set(ALL_STORIES.map(({ id }) => id)).size).toBe(ALL_STORIES.length));
 });

@@ -29,12 +29,12 @@ describe.each(COURSE)("$id", ({ script: { scenes, cases = {} } }) => {
       expect(named(`${title[1]} ${words[1]}`), title[0]).toEqual(named(`${title[0]} ${words[0]}`));
   });
 
-  it("leads only to cases that there are", () => {
+  it("links only to cases that exist", () => {
     expect(ALL_STORIES.map(({ id }) => id)).toEqual(expect.arrayContaining(Object.keys(cases)));
   });
 });
 
-describe("a turn, done early or late and any way, leads to every scene", () => {
+describe("a turn leads to every scene, whenever and however it is solved", () => {
   it.each<[ScriptedStory, number[], Command]>([
     [MINORITY, [1.01, 1.04, 1.07, 1.1], { type: "heal" }],
     [LEASE_AND_LEADER, [5, 10], { type: "crash", process: N1 }],
@@ -48,7 +48,7 @@ describe("a turn, done early or late and any way, leads to every scene", () => {
   });
 });
 
-describe("what is never so is never found", () => {
+describe("a fact that never holds is never found", () => {
   const split = recordReplay(ALL_SYSTEMS, MINORITY);
   const store = recordReplay(ALL_SYSTEMS, REVISIONS);
 
@@ -61,7 +61,7 @@ describe("what is never so is never found", () => {
     { is: "votes", who: N1, count: 3 },
     { is: "sent", kind: "snapshot" },
     { is: "timers", fromMs: 0, toMs: 100 },
-  ])("in a split: $is", (fact) => expect(firstAt(fact, split, 0)).toBeNull());
+  ])("in a partition: $is", (fact) => expect(firstAt(fact, split, 0)).toBeNull());
 
   it.each<Fact>([
     { is: "typed", text: "watch" },
@@ -73,7 +73,7 @@ describe("what is never so is never found", () => {
     { is: "lease-set", by: "grant", seconds: 10 },
   ])("in a store: $is", (fact) => expect(firstAt(fact, store, 0)).toBeNull());
 
-  it("a network has two sides only once it is split", () => {
+  it("a network has two sides only once it is partitioned", () => {
     expect([0, SECOND].map((at) => sidesOf(split, at).map(({ length }) => length))).toEqual([[5], [3, 2]]);
   });
 

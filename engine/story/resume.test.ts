@@ -7,7 +7,7 @@ import { caseNamed } from "./cases.ts";
 import { recordOf } from "./record.ts";
 import { resume } from "./resume.ts";
 
-/** Deeds by the clock, at a program's step, to the leader, and to a message that is kept or lost. */
+/** Steps triggered by time or by a program step, aimed at the leader, and delaying or dropping a message. */
 const KINDS = [
   "figure-8",
   "pause-open-write",
@@ -17,13 +17,13 @@ const KINDS = [
 ];
 const SLIGHT: Command = { type: "clock", process: "n3" as ProcessId, driftPpm: 0, jumpUs: 1 };
 
-it.each(KINDS)("%s: after any part of its record the rest follows, each deed once", (id) => {
+it.each(KINDS)("%s: resumes from any prefix of its recording, running each step once", (id) => {
   const { commands } = recordOf(id);
   for (let done = 0; done <= commands.length; done += 1)
     expect(resume(ALL_SYSTEMS, caseNamed(id), commands.slice(0, done)).commands).toEqual(commands.slice(done));
 });
 
-it.each(KINDS)("%s: a reader who acts at the very moment of a deed, before it, does not displace it", (id) => {
+it.each(KINDS)("%s: a user action just before a step, at the same instant, does not displace it", (id) => {
   const { spec, commands } = recordOf(id);
   for (const [i, due] of commands.entries()) {
     const past = [...commands.slice(0, i), { ...due, command: SLIGHT }];

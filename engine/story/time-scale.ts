@@ -7,7 +7,7 @@ import type { Chapter, ShownScene } from "./chapter.ts";
 import type { Span } from "./replay.ts";
 
 /** A span of the run that plays at constant speed. `starts` and `lasts` are in seconds of playback. */
-export interface SpeedSegment extends Span {
+export interface TimeScaleSegment extends Span {
   /** The index of the segment's scene in the chapter. */
   readonly scene: number;
   readonly starts: number;
@@ -15,7 +15,7 @@ export interface SpeedSegment extends Span {
   readonly bend: "slow" | "fast" | null;
 }
 
-export type TimeScale = readonly SpeedSegment[];
+export type TimeScale = readonly TimeScaleSegment[];
 
 const WORDS_A_SECOND = 200 / 60;
 const HAN_A_SECOND = 6;
@@ -61,7 +61,7 @@ function segmentsOf(
   slowed: Chapter["slowed"],
   baseRate: Micros,
   atBaseSpeed: readonly Micros[],
-): Omit<SpeedSegment, "starts" | "scene">[] {
+): Omit<TimeScaleSegment, "starts" | "scene">[] {
   const inside = slowed.flatMap(({ from, to }) => [from, to]).filter((at) => at > scene.from && at < scene.to);
   const edges = [...new Set([scene.from, ...inside])].sort((a, b) => a - b);
   const pieces = edges.map((from, i) => {
@@ -83,7 +83,7 @@ function segmentsOf(
       from: piece.from,
       to: piece.to,
       lasts,
-      speedChange: isSlow ? "slow" : piece.unbent > FAST * lasts ? "fast" : null,
+      bend: isSlow ? "slow" : piece.unbent > FAST * lasts ? "fast" : null,
     };
   });
 }
@@ -92,8 +92,8 @@ export function lengthOf(timeScale: TimeScale): number {
   return timeScale.reduce((sum, { lasts }) => sum + lasts, 0);
 }
 
-export function segmentAt(timeScale: TimeScale, playbackTime: number): SpeedSegment {
-  return (timeScale.findLast(({ starts }) => starts <= playbackTime) ?? timeScale[0]) as SpeedSegment;
+export function segmentAt(timeScale: TimeScale, playbackTime: number): TimeScaleSegment {
+  return (timeScale.findLast(({ starts }) => starts <= playbackTime) ?? timeScale[0]) as TimeScaleSegment;
 }
 
 /** The story time shown at a playback time in seconds. */
@@ -105,11 +105,14 @@ export function instantAt(timeScale: TimeScale, playbackTime: number): Micros {
 /** The playback time, in seconds, at which a story time is shown. */
 export function playbackTimeAt(timeScale: TimeScale, at: Micros): number {
   const { from, to, starts, lasts } = (timeScale.findLast((segment) => segment.from <= at) ??
-    timeScale[0]) as SpeedSegment;
+    timeScale[0]) as TimeScaleSegment;
   return starts + part(at - from, to - from) * lasts;
 }
 
-/** The playhead position of a scene's still frame. The extra half microsecond keeps rounding from showing an earlier one. */
+/**
+ * The playhead position of a scene's still frame. The extra half microsecond keeps rounding from showing an earlier
+ * one.
+ */
 export function stillOf(timeScale: TimeScale, { soAt }: Pick<ShownScene, "soAt">): number {
   return playbackTimeAt(timeScale, soAt + 0.5);
 }

@@ -39,7 +39,7 @@ import { COMPARISONS, LAB_STORIES } from "./engine/lab-stories.ts";
 import { runLabStory } from "./engine/verify/lab-story.ts";
 
 const told = LAB_STORIES.filter(({ id }) => process.argv.includes(id)).map((story) => [story.id, {
-  broken: runLabStory(story).broken,
+  broken: runLabStory(story).problems,
   isWorded: [en, zh].every((words) => Object.hasOwn(words, "labstory." + story.id)),
   compared: COMPARISONS.filter(({ stories }) => stories.includes(story.id)).map(({ id }) => id),
 }]);

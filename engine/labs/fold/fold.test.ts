@@ -20,26 +20,26 @@ function primariesIn(id: string): readonly (readonly [string, number, number | n
   return primaries.map(({ server, from, to }) => [server, seconds(from), to === null ? null : seconds(to)]);
 }
 
-describe("who was primary when", () => {
-  it("ends with the crash of one, and begins anew with the replica that takes its place", () => {
+describe("primary spans", () => {
+  it("end when the primary crashes, and start again with the promoted replica", () => {
     const story = primariesIn("failover-forgets");
     expect(story.map(([server]) => server)).toEqual(["n1", "n2"]);
     expect(story[0]?.[2]).toBe(2); // it crashed after 1.5 s
     expect(story[1]?.[2]).toBeNull();
   });
-  it("is all of them at once for servers that stand alone", () => {
+  it("cover all servers at once if they are standalone", () => {
     const story = primariesIn("redlock-at-once");
     expect(story.map(([server]) => server)).toEqual(["n1", "n2", "n3", "n4", "n5"]);
     expect(story.every(([, , to]) => to === null)).toBe(true);
   });
-  it("is nobody where members elect a leader", () => {
+  it("are absent where members elect a leader", () => {
     expect(primariesIn("holder-dies-fair")).toEqual([]);
   });
 });
 
-describe("what changed", () => {
+describe("view deltas", () => {
   it.each(["pause-fenced-write", "failover-forgets", "waiter-dies-zookeeper-published"])(
-    "adds up to the whole: %s",
+    "add up to the full view: %s",
     (id) => {
       const story = storyOf(id);
       const fold = new LabFold(story.lab);
@@ -60,7 +60,7 @@ describe("what changed", () => {
     },
   );
 
-  it("is everything for one that was never told anything", () => {
+  it("start with the full view", () => {
     const story = storyOf("pause-fenced-write");
     expect(new LabFold(story.lab).delta()).toEqual(new LabFold(story.lab).keyframe());
   });

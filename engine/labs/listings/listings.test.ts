@@ -9,7 +9,7 @@ describe("marks", () => {
       { text: "put() // why", steps: ["put", "ask"], notes: ["late"] },
     ]);
   });
-  it("hide the frame and its indentation, and leave a here-document whole", () => {
+  it("hide boilerplate and its indentation, and leave a here-document intact", () => {
     const source = "f() {\n  #@ [show]\n  a <<E\nE\n    b ${#@}\n  #@ [hide]\n}\n#@ [show]\nc\n";
     expect(shownLines(source).map(({ text }) => text)).toEqual(["a <<E", "E", "  b ${#@}", "c"]);
   });

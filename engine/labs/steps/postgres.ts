@@ -4,7 +4,7 @@ import { type Answer, resultIn, type TextRow } from "../../systems/postgres/core
 import type { PostgresRequest } from "../../systems/postgres/driver.ts";
 import {
   type StepAction,
-  type StepResult,
+  type ActionResult,
   type StepContext,
   hexId,
   type Label,
@@ -12,7 +12,7 @@ import {
   NEW_LOCALS,
   type Program,
   type ProgramStep,
-  type Transition,
+  type StepTransition,
 } from "../program.ts";
 import { believing, NO_WORK, type WorkLocals, workSteps } from "./work.ts";
 
@@ -62,16 +62,16 @@ export function anySession(name: string, sql: string): StepAction<PostgresReques
   return { do: "call", request: { sql, login: { name, direct: false } }, timeout: QUERY_TIMEOUT };
 }
 
-export function firstRow(got: StepResult): TextRow | undefined {
+export function firstRow(got: ActionResult): TextRow | undefined {
   return got.type === "answer" ? resultIn(got.body as Answer)?.rows?.[0] : undefined;
 }
 
-export function noted({ told }: SqlLocals, got: StepResult, { mono }: StepContext): Partial<SqlLocals> {
+export function noted({ told }: SqlLocals, got: ActionResult, { mono }: StepContext): Partial<SqlLocals> {
   const warning = got.type === "answer" ? (got.body as Answer).said.find((one) => "code" in one)?.message : undefined;
   return { sentAt: mono, told: got.type === "error" ? got.error : (warning ?? told) };
 }
 
-type Next = (locals: SqlLocals, row: TextRow | undefined, here: StepContext) => Transition<SqlLocals> | null;
+type Next = (locals: SqlLocals, row: TextRow | undefined, here: StepContext) => StepTransition<SqlLocals> | null;
 
 /** A step in acquiring the lock. It jumps to `again` after an error, or if `next` returns null. */
 export function acquireStep(act: SqlStep["act"], next: Next): SqlStep {
@@ -87,7 +87,7 @@ export function acquireStep(act: SqlStep["act"], next: Next): SqlStep {
   };
 }
 
-export function holding({ params }: SqlLocals, here: StepContext): Transition<SqlLocals> {
+export function holding({ params }: SqlLocals, here: StepContext): StepTransition<SqlLocals> {
   return { to: "work", set: believing(here, params, null) as Partial<SqlLocals> };
 }
 
@@ -98,7 +98,7 @@ export function holdingFor(
   { params, sentAt }: SqlLocals,
   token: string | null,
   here: StepContext,
-): Transition<SqlLocals> | null {
+): StepTransition<SqlLocals> | null {
   const deadline = sentAt + params.ttl;
   if (deadline <= here.mono) return null;
   return {

@@ -1,6 +1,6 @@
 /** The critical section shared by all lock programs: the steps between acquiring the lock and releasing it. */
 import type { Micros } from "../../base/units.ts";
-import type { CommonLocals, StepContext, LockParams, ProgramStep, Transition } from "../program.ts";
+import type { CommonLocals, StepContext, LockParams, ProgramStep, StepTransition } from "../program.ts";
 
 export interface WorkLocals extends CommonLocals {
   readonly params: LockParams;
@@ -46,7 +46,7 @@ export function workSteps<L extends WorkLocals, Request>({
 }: ExitSteps): Readonly<Record<string, ProgramStep<L, Request>>> {
   const isOver = ({ params, deadline }: L, { mono }: StepContext): boolean =>
     params.ownDeadline && deadline !== null && mono >= deadline;
-  const gone = { to: lost, set: { believes: false } as Partial<L> } satisfies Transition<L>;
+  const gone = { to: lost, set: { believes: false } as Partial<L> } satisfies StepTransition<L>;
   return {
     work: {
       act: (l) => {

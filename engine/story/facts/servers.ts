@@ -95,7 +95,7 @@ export const SERVER_EVALUATORS: Evaluators<ServerFact> = {
   follows: (fact, replay, at) =>
     matchingServers(fact, replay, at).some(({ role, liveness }) => role === "follower" && liveness === "running"),
   leads: (fact, replay, at) => matchingServers(fact, replay, at).some(({ role }) => role === "leader"),
-  isCampaigning: (fact, replay, at) => matchingServers(fact, replay, at).some(asks),
+  asks: (fact, replay, at) => matchingServers(fact, replay, at).some(asks),
   "refuses-vote": ({ who, rule }, { refusals }, at) =>
     refusals.some((one) => one.at <= at && one.by === who && one.rule === rule),
   committed: (fact, replay, at) =>

@@ -96,7 +96,9 @@ function ofRegistry({ clients }: LabView): Ending | null {
   return lists.length > 0 && lists.every(isCurrent) ? { is: "all-found" } : null;
 }
 
-/** A client that crashed may or may not have committed its last increment, so the count is known only within a range. */
+/**
+ * A client that crashed may or may not have committed its last increment, so the count is known only within a range.
+ */
 function ofCounter(lab: LabConfig, { clients }: LabView): Ending | null {
   const value = Math.max(
     ...clients.flatMap((client) => (client.state === "done" ? Number(known(client, "value")) : [])),

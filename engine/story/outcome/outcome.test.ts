@@ -46,7 +46,7 @@ it.each<[string, Partial<Ending>]>([
   expect(run(caseNamed(id)).ending).toMatchObject(ending);
 });
 
-it("the ending is the run's: other deeds in the same lab give another", () => {
+it("the ending depends on the run: other steps in the same lab change it", () => {
   const story = caseNamed("pause-open-write");
   expect(run({ ...story, steps: [] }).ending.is).toBe("in-turn");
   expect(run({ ...story, ...plotOf(story, "fence") }).ending.is).toBe("fenced");
@@ -68,7 +68,7 @@ it("a lane turns wrong when the lock goes to the other", () => {
   ]);
 });
 
-it.each(COURSE)("$id: comes to every scene, also behind the reader's turn", (story) => {
+it.each(COURSE)("$id: reaches every scene, including those after the user's turn", (story) => {
   const { chapters } = outcomeOf(story) as StoryOutcome;
   expect(chapters.flatMap(({ scenes }) => scenes.flatMap(({ index }) => index ?? []))).toEqual([
     ...story.script.scenes.keys(),

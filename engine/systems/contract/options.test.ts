@@ -7,7 +7,7 @@ const OPTIONS = {
   size: { kind: "count", min: 1, max: 3, step: 1, usual: 2 },
 } as const satisfies Options;
 
-it("what is left out is as usual", () => {
+it("omitted options take their defaults", () => {
   expect(resolveOptions(OPTIONS, { fair: false })).toEqual({ fair: false, mode: "a", size: 2 });
   expect(badOption(OPTIONS, { fair: false, mode: "b", size: 3 })).toBeNull();
 });
@@ -18,6 +18,6 @@ it.each([
   ["size", 4, "from 1 to 3"],
   ["size", 1.5, "from 1 to 3"],
   ["toString", 1, null],
-])("%s = %s is refused with what it may be", (option, value, may) => {
+])("%s = %s is rejected with the allowed values", (option, value, may) => {
   expect(badOption(OPTIONS, { [option]: value })).toMatchObject({ option, may });
 });

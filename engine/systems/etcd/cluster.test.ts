@@ -27,7 +27,7 @@ describe("a follower", () => {
     expect(new Set(cluster.hashes()).size).toBe(1);
   });
 
-  it("passes renewals and questions of leases on to the leader", () => {
+  it("forwards keep-alives and time-to-live requests to the leader", () => {
     const cluster = new Cluster(3);
     const { follower } = cluster;
     cluster.call(follower, "Lease/LeaseGrant", { id: lease(7), ttl: 5 });
@@ -136,7 +136,7 @@ describe("a watch", () => {
     expect(eventsOf(stream)).toEqual(Array.from({ length: 10 }, (_, i) => `PUT k${i}@${i + 2}`));
   });
 
-  it("opened again after its member's restart tells the past from its start revision on", () => {
+  it("reopened after its member's restart replays history from its start revision", () => {
     const cluster = new Cluster(1);
     for (let i = 0; i < 4; i += 1) cluster.call(N1, "KV/Put", { key: "a", value: `${i}` });
     cluster.order({ type: "crash", process: N1 });
@@ -148,7 +148,7 @@ describe("a watch", () => {
     expect(eventsOf(stream)).toEqual(["PUT a@3", "PUT a@4", "PUT a@5"]);
   });
 
-  it("on a member that was brought up to date by a snapshot hears of all that happened meanwhile", () => {
+  it("on a member that caught up by snapshot receives all events in between", () => {
     const cluster = new Cluster(3, { snapshotEntries: 20 });
     const watching = cluster.follower;
     const stream = cluster.watch(watching, { key: "a" });
@@ -165,7 +165,7 @@ describe("a watch", () => {
   });
 });
 
-describe("a client that takes nothing up", () => {
+describe("a client that stops reading", () => {
   const value = "x".repeat(1_000);
   const putMany = (cluster: Cluster, from: number, to: number): void => {
     for (let i = from; i < to; i += 1) cluster.call(N1, "KV/Put", { key: "a", value });
@@ -202,7 +202,7 @@ describe("a client that takes nothing up", () => {
     expect(eventsOf(slow).length).toBeLessThan(80);
   });
 
-  it("whose watch is compacted meanwhile is told what it kept, then that it is over", () => {
+  it("whose watch is compacted meanwhile receives the buffered events, then the cancellation", () => {
     const cluster = new Cluster(1);
     const stream = cluster.watch(N1, { key: "a" });
     stream.slow = true;
@@ -226,7 +226,7 @@ describe("leases and leaders", () => {
     expect(eventsOf(stream)).toEqual(["DELETE a@4", "DELETE b@4"]);
   });
 
-  it("a new leader counts from the start, and one election timeout more: never shorter", () => {
+  it("a new leader resets each lease to its TTL plus one election timeout", () => {
     const cluster = new Cluster(3);
     const { follower } = cluster;
     cluster.call(follower, "Lease/LeaseGrant", { id: lease(7), ttl: 10 });
@@ -257,7 +257,7 @@ describe("locks in the server", () => {
     expect(cluster.answer(second)).toMatchObject({ key: "m/2" });
   });
 
-  it("a waiter that is given up takes its key back", () => {
+  it("a waiter that is cancelled has its key deleted", () => {
     const cluster = new Cluster(1);
     for (const n of [1, 2]) cluster.call(N1, "Lease/LeaseGrant", { id: lease(n), ttl: 600 });
     cluster.call(N1, "Lock/Lock", { name: "m", lease: lease(1) });
@@ -289,7 +289,7 @@ describe("the quota", () => {
 describe("the size of the database", () => {
   const sizeOf = (cluster: Cluster) => cluster.call<m.StatusResponse>(N1, "Maintenance/Status").dbSize;
 
-  it("tells of a write once the backend has committed it, every 100 ms", () => {
+  it("includes a write once the backend has committed it, every 100 ms", () => {
     const cluster = new Cluster(1);
     cluster.pass(200 * MS);
     const before = sizeOf(cluster);
@@ -383,7 +383,7 @@ describe("a downgrade", () => {
     expect(ask(cluster, N1, "VALIDATE", "3.3")).toMatchObject({ code: 12 });
   });
 
-  it("is root's to ask for", () => {
+  it("requires the root role", () => {
     const cluster = new Cluster(1);
     for (const name of ["root", "eve"]) {
       cluster.call(N1, "Auth/UserAdd", { name, password: name });
@@ -430,7 +430,7 @@ describe("users and roles", () => {
     }
   });
 
-  it("who has no right to a key is refused, and root may do everything", () => {
+  it("a user without permission for a key is rejected, and root may do everything", () => {
     const cluster = new Cluster(3);
     for (const name of ["root", "eve"]) {
       cluster.call(N1, "Auth/UserAdd", { name, password: name });
@@ -500,7 +500,7 @@ describe("renewing a lease that is over and not ended yet", () => {
   });
 });
 
-it("a backup is whole pages and their SHA-256, which tells when a byte is another", () => {
+it("a backup is whole pages plus their SHA-256, which detects a changed byte", () => {
   const cluster = new Cluster(1);
   for (let i = 0; i < 50; i += 1) cluster.call(N1, "KV/Put", { key: `k${i}`, value: "x".repeat(2_000) });
   const stream = cluster.open(N1, "Maintenance/Snapshot");

@@ -8,7 +8,7 @@ const sent = (body: object): unknown => describeEtcd({ type: "send", call: 1, bo
 const told = (body: object): unknown => describeEtcd({ type: "message", call: 1, body }).figures["value"];
 const put = create(m.Event, { type: "PUT", kv: create(m.KeyValue, { key: "a", modRevision: 5 }) });
 
-it("a request on a stream is told by what it asks for", () => {
+it("a stream request is labelled by what it asks for", () => {
   const createRequest = create(m.WatchCreateRequest, { key: "a", rangeEnd: "b" });
   expect(sent(create(m.WatchRequest, { createRequest }))).toBe("watch a*");
   const cancelRequest = create(m.WatchCancelRequest, { watchId: 2 });
@@ -17,7 +17,7 @@ it("a request on a stream is told by what it asks for", () => {
   expect(sent(create(m.LeaseKeepAliveRequest, { id: "26" as LeaseId }))).toBe("keep-alive 1a");
 });
 
-it("a response of a stream is told by what it brings", () => {
+it("a stream response is labelled by its content", () => {
   const header = create(m.ResponseHeader, { revision: 9 });
   expect(told(create(m.WatchResponse, { header, created: true }))).toBe("created");
   expect(told(create(m.WatchResponse, { header, events: [put, put, put] }))).toBe("put a@5 +2");
@@ -26,7 +26,7 @@ it("a response of a stream is told by what it brings", () => {
   expect(told(create(m.LeaseKeepAliveResponse, { id: "26" as LeaseId, ttl: 10 }))).toBe("keep-alive 1a 10 s");
 });
 
-it("what one member asks another about a lease is told by the lease", () => {
+it("a lease request between members is labelled by the lease", () => {
   const lease = "26" as LeaseId;
   const label = (said: object): unknown => describeEtcd({ serial: 1, ...said }).figures["value"];
   expect(label({ type: "lease-ask", question: { type: "renew", lease } })).toBe("keep-alive 1a");

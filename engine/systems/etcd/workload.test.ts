@@ -31,7 +31,7 @@ function hostOf(): InlineHost {
   );
 }
 
-it("a client that goes on from a checkpoint does what the one that never stopped does", () => {
+it("a client restored from a checkpoint behaves like one that never stopped", () => {
   const hash = new TraceHash();
   let answers = 0;
   const world = new World(config, (event) => {

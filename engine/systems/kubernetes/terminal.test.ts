@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { microTime } from "./core/micro-time.ts";
 import { TERMINAL } from "./terminal.ts";
 
-describe("an order by hand", () => {
+describe("a terminal request", () => {
   it.each([
     [{ method: "PATCH", name: "a" }, "method must be GET or"],
     [{ method: "GET", name: "a/b" }, "name must be"],

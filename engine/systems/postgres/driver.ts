@@ -60,11 +60,11 @@ export class PostgresDriver implements Driver {
   }
 }
 
-function outcomeOf(came: Came): DriverOutcome {
-  const ticket = came.n;
-  if ("failure" in came) return { type: "error", ticket, error: came.failure, unknown: came.wasSent };
-  const error = errorIn(came.answer)?.message;
+function outcomeOf(result: Came): DriverOutcome {
+  const ticket = result.n;
+  if ("failure" in result) return { type: "error", ticket, error: result.failure, unknown: result.wasSent };
+  const error = errorIn(result.answer)?.message;
   return error === undefined
-    ? { type: "answer", ticket, body: came.answer }
+    ? { type: "answer", ticket, body: result.answer }
     : { type: "error", ticket, error, unknown: false };
 }

@@ -41,7 +41,7 @@ export class Psql implements Process {
   step(input: Input, stamp: Stamp): void {
     this.#client.on(input, stamp);
     if (input.type === "asked" && input.ask.type === "console") this.#typed(input.ask.input);
-    for (const came of this.#client.take()) this.#show(came);
+    for (const result of this.#client.take()) this.#show(result);
   }
 
   flush({ mono, awake }: Stamp): void {
@@ -104,9 +104,9 @@ export class Psql implements Process {
     return "";
   }
 
-  #show(came: Came): void {
-    this.#state = { ...this.#state, status: "answer" in came ? came.answer.status : null };
-    this.#print("answer" in came ? printed(came.answer) : came.failure);
+  #show(result: Came): void {
+    this.#state = { ...this.#state, status: "answer" in result ? result.answer.status : null };
+    this.#print("answer" in result ? printed(result.answer) : result.failure);
   }
 
   #print(all: string, isEcho = false): void {

@@ -114,9 +114,9 @@ describe.each([
   ["pg-advisory", "published"],
   ["pg-table", "published"],
   ["pg-version", "unchecked"],
-])("campaigns of %s", (lock, unsafe) => {
+])("fuzz runs of %s", (lock, unsafe) => {
   const seeds = (count: number) => Array.from({ length: count }, (_, i) => i + 1);
-  it("hold the mended program to its promises, and catch an unsafe one", () => {
+  it("hold the fixed program to its guarantees, and catch an unsafe one", () => {
     expect(seeds(4).flatMap((seed) => run(lockScenario(seed, `${lock}-mended`)).failures)).toEqual([]);
     expect(
       seeds(200).some((seed) =>

@@ -1,4 +1,6 @@
-/** A random scenario for a lock program. Violating a property that the program does not promise is reported, not failed. */
+/**
+ * A random scenario for a lock program. Violating a property that the program does not promise is reported, not failed.
+ */
 import { present } from "../../base/assert.ts";
 import { type Rng, rngFor } from "../../base/rng.ts";
 import { type Micros, MS, SECOND } from "../../base/units.ts";

@@ -6,8 +6,8 @@ import { call, etcdctlClient } from "../../stories/hand.ts";
 import { fairLab, who } from "../../stories/parts.ts";
 import { runLabStory } from "../../../verify/lab-story.ts";
 
-describe("an order by hand", () => {
-  it("to etcd is made whole, also inside", () => {
+describe("a terminal request", () => {
+  it("to etcd gets default values, also in nested messages", () => {
     const body = {
       compare: [{ target: "CREATE", key: "a", createRevision: 0 }],
       success: [{ requestPut: { key: "a", value: "b" } }],
@@ -35,7 +35,7 @@ describe("an order by hand", () => {
   ] as const)("to %s that no library could send, %j, is refused for %s", (family, request, field) => {
     expect(() => LOCK_SYSTEMS[family].terminal.order(request)).toThrow(`${field} must be`);
   });
-  it("that is refused is its client's error, and nobody else's", () => {
+  it("that is invalid fails only its own client", () => {
     const lab = fairLab("mended", [etcdctlClient([call(0, "KV/Put", { key: 5 })]), who(0)]);
     const { view } = runLabStory({ id: "order", lab, seed: 1, steps: [], endsAt: 8, expect: [] });
     const [one, other] = view.clients;

@@ -1,4 +1,4 @@
-/** Somebody at a terminal is told what came back. */
+/** A terminal client reports the response to each request. */
 import { describe, expect, it } from "vitest";
 import { SECOND } from "../../../base/units.ts";
 import type { LabSystem } from "../../config.ts";
@@ -15,8 +15,8 @@ function typed(system: LabSystem, requests: readonly object[]): readonly string[
   return known.map(({ value }) => value);
 }
 
-describe("by hand", () => {
-  it("a reply of Redis is shown by its kind: nil, a number, a text, a list, an error", () => {
+describe("terminal clients", () => {
+  it("a Redis reply is formatted by type: nil, integer, string, array, error", () => {
     const lines = [
       ["SET lock a NX", "OK"],
       ["SET lock b NX", "(nil)"],
@@ -39,7 +39,7 @@ describe("by hand", () => {
     expect(came).toEqual(lines.map(([, reply]) => reply));
     expect(typed("redis-token", [{ args: ["SET", "lock", ""] }, { args: ["GET", "lock"] }])).toEqual(["OK", '""']);
   });
-  it("an answer of ZooKeeper is shown by what it brings", () => {
+  it("a ZooKeeper response is formatted by its content", () => {
     const calls = [
       [{ call: "create", path: "/a", data: "x", mode: "PERSISTENT" }, "/a"],
       [{ call: "create", path: "/a", data: "x", mode: "PERSISTENT" }, "NodeExists"],

@@ -5,13 +5,13 @@ import type { ResponseOf } from "../../../systems/etcd/core/api/methods.ts";
 import type { EtcdRequest } from "../../../systems/etcd/driver.ts";
 import {
   type StepAction,
-  type StepResult,
+  type ActionResult,
   type StepContext,
   hexId,
   NEW_LOCALS,
   type Program,
   type ProgramStep,
-  type Transition,
+  type StepTransition,
 } from "../../program.ts";
 import { calling, revisionOf } from "../../steps/etcd.ts";
 import { NO_WORK, type WorkLocals, workSteps } from "../../steps/work.ts";
@@ -110,7 +110,7 @@ function named({ params }: FairLocals, here: StepContext): Partial<FairLocals> {
   return { state: "acquiring", renewed: here.mono, key, identity: key };
 }
 
-export function granted({ params, renewed }: FairLocals, body: object): Transition<FairLocals> {
+export function granted({ params, renewed }: FairLocals, body: object): StepTransition<FairLocals> {
   const { id } = body as ResponseOf<"Lease/LeaseGrant">;
   const deadline = params.ownDeadline ? renewed + params.ttl : null;
   return { to: "put", set: { lease: id, deadline }, start: params.beatFirst === null ? [] : ["heartbeat"] };
@@ -118,7 +118,7 @@ export function granted({ params, renewed }: FairLocals, body: object): Transiti
 
 export const putting: FairStep["act"] = ({ key, lease }, { self }) => calling("KV/Put", { key, value: self, lease });
 
-export function queued(body: object): Transition<FairLocals> {
+export function queued(body: object): StepTransition<FairLocals> {
   return { to: "read", set: { revision: revisionOf((body as ResponseOf<"KV/Put">).header) } };
 }
 
@@ -126,7 +126,7 @@ export function listing(prefix: Bytes, sortTarget: "CREATE" | "MOD"): StepAction
   return calling("KV/Range", { key: prefix, rangeEnd: prefixEnd(prefix), sortTarget, sortOrder: "ASCEND" });
 }
 
-export function watching(watches: string | null, got: StepResult): Transition<FairLocals> {
+export function watching(watches: string | null, got: ActionResult): StepTransition<FairLocals> {
   return { to: "await", set: { watch: got.type === "watching" ? got.watch : null, watches, state: "waiting" } };
 }
 
@@ -134,7 +134,7 @@ export const awaiting: FairStep["act"] = ({ watch }) => ({ do: "await", watch: w
 export const unwatching: FairStep["act"] = ({ watch }) => ({ do: "unwatch", watch: watch ?? 0 });
 
 /** After the release, the program ends, or queues again if it only lost its position. */
-export function afterRelease({ state, wokenBy }: FairLocals, got: StepResult): Transition<FairLocals> {
+export function afterRelease({ state, wokenBy }: FairLocals, got: ActionResult): StepTransition<FairLocals> {
   if (state === "acquiring") return { to: "begin" };
   const wasGone = got.type === "answer" && "deleted" in got.body && Number(got.body.deleted) === 0;
   const set: Partial<FairLocals> = {

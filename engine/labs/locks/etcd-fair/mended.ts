@@ -7,7 +7,7 @@ import type { Bytes } from "../../../systems/etcd/core/api/bytes.ts";
 import type { Event } from "../../../systems/etcd/core/api/messages.ts";
 import type { ResponseOf } from "../../../systems/etcd/core/api/methods.ts";
 import type { WatchOver } from "../../../systems/etcd/driver.ts";
-import type { StepResult, StepContext, Transition } from "../../program.ts";
+import type { ActionResult, StepContext, StepTransition } from "../../program.ts";
 import { granting, renewing, revisionOf, revoking } from "../../steps/etcd.ts";
 import { believing } from "../../steps/work.ts";
 import { variantOf } from "../../variant.ts";
@@ -29,7 +29,7 @@ export const prefixOf = ({ params }: FairLocals): Bytes => `${params.lock}/`;
 
 export const readingQueue: FairStep["act"] = (l) => listing(prefixOf(l), "CREATE");
 
-export function findPlace(l: FairLocals, got: StepResult, here: StepContext): Transition<FairLocals> {
+export function findPlace(l: FairLocals, got: ActionResult, here: StepContext): StepTransition<FairLocals> {
   if (got.type !== "answer") return { to: "read" };
   const { header, kvs } = got.body as ResponseOf<"KV/Range">;
   const at = kvs.findIndex(({ key }) => key === l.key);
@@ -40,7 +40,7 @@ export function findPlace(l: FairLocals, got: StepResult, here: StepContext): Tr
   return { to: "work", set: { readAt, ...believing(here, l.params, String(mine.createRevision)) } };
 }
 
-export function woken(_l: FairLocals, got: StepResult): Transition<FairLocals> {
+export function woken(_l: FairLocals, got: ActionResult): StepTransition<FairLocals> {
   if (got.type !== "event") return { to: "await" };
   const { type } = got.event as Event | WatchOver;
   return type === "PUT" ? { to: "await" } : { to: "unwatch", set: { watches: null, wokenBy: type } };

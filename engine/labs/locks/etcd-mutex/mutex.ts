@@ -9,7 +9,7 @@ import type { Event } from "../../../systems/etcd/core/api/messages.ts";
 import type { ResponseOf } from "../../../systems/etcd/core/api/methods.ts";
 import { mutexTxn } from "../../../systems/etcd/core/concurrency/mutex.ts";
 import { type EtcdRequest, isLeaseGone, type WatchOver } from "../../../systems/etcd/driver.ts";
-import { type StepContext, NEW_LOCALS, type Program, type ProgramStep, type Transition } from "../../program.ts";
+import { type StepContext, NEW_LOCALS, type Program, type ProgramStep, type StepTransition } from "../../program.ts";
 import { beatSleep, calling, granting, renewing, revisionOf, revoking } from "../../steps/etcd.ts";
 import { believing, NO_WORK, type WorkLocals, workSteps } from "../../steps/work.ts";
 
@@ -63,7 +63,7 @@ const ENTER: MutexStep = {
  * Reads the last key before the client's own.
  * @param first the transition if there is none
  */
-export function readBefore(first: (l: Mutex, here: StepContext) => Transition<Mutex>): MutexStep {
+export function readBefore(first: (l: Mutex, here: StepContext) => StepTransition<Mutex>): MutexStep {
   return {
     act: (l) => {
       const key = prefixOf(l);
@@ -87,12 +87,12 @@ export function readBefore(first: (l: Mutex, here: StepContext) => Transition<Mu
   };
 }
 
-export function owns({ params, revision }: Mutex, here: StepContext): Transition<Mutex> {
+export function owns({ params, revision }: Mutex, here: StepContext): StepTransition<Mutex> {
   return { to: "work", set: believing(here, params, String(revision)) };
 }
 
 /** Leaves the queue voluntarily, because the work is done or `limit` has expired. */
-export function left({ state }: Mutex): Transition<Mutex> {
+export function left({ state }: Mutex): StepTransition<Mutex> {
   return {
     to: "close",
     set: {

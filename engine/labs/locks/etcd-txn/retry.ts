@@ -7,7 +7,7 @@ import { Compare, PutRequest, RangeRequest, RequestOp } from "../../../systems/e
 import type { RequestOf, ResponseOf } from "../../../systems/etcd/core/api/methods.ts";
 import { create } from "../../../systems/etcd/core/api/proto.ts";
 import { type EtcdRequest, isLeaseGone } from "../../../systems/etcd/driver.ts";
-import { type StepResult, NEW_LOCALS, type Program, type ProgramStep, type Transition } from "../../program.ts";
+import { type ActionResult, NEW_LOCALS, type Program, type ProgramStep, type StepTransition } from "../../program.ts";
 import { beatSleep, calling, granting, renewing, revisionOf, revoking } from "../../steps/etcd.ts";
 import { believing, NO_WORK, type WorkLocals, workSteps } from "../../steps/work.ts";
 
@@ -49,11 +49,11 @@ export const TRY: TxnStep = {
 };
 
 /** The TTL in a keep-alive response, in seconds, or null if there was no response. */
-export function ttlIn(got: StepResult): number | null {
+export function ttlIn(got: ActionResult): number | null {
   return got.type === "answer" ? (got.body as ResponseOf<"Lease/LeaseKeepAlive">).ttl : null;
 }
 
-export function renewed(l: Txn, got: StepResult): Transition<Txn> {
+export function renewed(l: Txn, got: ActionResult): StepTransition<Txn> {
   const ttl = ttlIn(got);
   if (ttl === null) return { to: "beat-sleep" };
   // Without `ownDeadline`, the program only logs that the lease is gone, and the work continues.

@@ -11,7 +11,7 @@ import type { ApiRequest, ApiResponse, Lease, LeaseSpec } from "../../../systems
 import { microTime, wholeSeconds } from "../../../systems/kubernetes/core/micro-time.ts";
 import {
   type StepAction,
-  type StepResult,
+  type ActionResult,
   type StepContext,
   hexId,
   type LockParams,
@@ -126,7 +126,7 @@ export function updating(l: Elector, here: StepContext, spec: LeaseSpec): StepAc
 }
 
 /** The code is 0 if there was no response. */
-export function responseIn(got: StepResult): ApiResponse {
+export function responseIn(got: ActionResult): ApiResponse {
   if (got.type === "answer") return got.body as ApiResponse;
   return got.type === "error" ? { code: 0, message: got.error } : { code: 0 };
 }

@@ -31,9 +31,9 @@ describe("a candidate", () => {
   });
 });
 
-describe("a campaign of elections", () => {
+describe("fuzzing the election", () => {
   const seeds = [1, 2, 3, 4, 5, 47];
-  it("finds two leaders, but only where none is promised to be alone, and no lost update behind a fence", () => {
+  it("finds two leaders only in variants that do not promise exclusion, and no lost update with fencing", () => {
     const results = seeds.map((seed) => run(lockScenario(seed, "kube-lease-fenced")));
     expect(results.flatMap(({ failures }) => failures)).toEqual([]);
     expect(results.flatMap(({ lab }) => lab?.overlaps ?? [])).not.toEqual([]);

@@ -3,7 +3,7 @@
  * candidate's main thread and in a leader's `renew` thread, which runs alongside the work.
  */
 import { type ApiRequest, NAMESPACE } from "../../../systems/kubernetes/core/api.ts";
-import type { StepResult, StepContext, Label, Program, ProgramStep, Transition } from "../../program.ts";
+import type { ActionResult, StepContext, Label, Program, ProgramStep, StepTransition } from "../../program.ts";
 import { believing, workSteps } from "../../steps/work.ts";
 import {
   afterReading,
@@ -24,7 +24,7 @@ import {
 type Steps = Readonly<Record<Label, ProgramStep<Elector, ApiRequest>>>;
 
 export const deciding = (
-  then: (l: Elector, here: StepContext) => Transition<Elector>,
+  then: (l: Elector, here: StepContext) => StepTransition<Elector>,
 ): ProgramStep<Elector, ApiRequest> => ({
   act: () => ({ do: "decide" }),
   then: (l, _got, here) => then(l, here),
@@ -36,10 +36,10 @@ const afterFailure = ({ roundAt }: Elector): Label => (roundAt === null ? "pause
 /** @param failed the transition if the write did not succeed */
 function afterWriting(
   l: Elector,
-  got: StepResult,
+  got: ActionResult,
   { mono }: StepContext,
-  failed: Transition<Elector>,
-): Transition<Elector> {
+  failed: StepTransition<Elector>,
+): StepTransition<Elector> {
   const { lease, message = l.error } = responseIn(got);
   if (lease === undefined) return { ...failed, set: { ...failed.set, error: message } };
   const set = { lease, observed: lease.spec, observedAt: mono, error: null };
@@ -47,7 +47,7 @@ function afterWriting(
 }
 
 /** Run returns. It releases the Lease first, even if leadership was lost, and only then cancels the work. */
-function leaving({ params }: Elector, { mono }: StepContext): Transition<Elector> {
+function leaving({ params }: Elector, { mono }: StepContext): StepTransition<Elector> {
   return { to: settingsOf(params).releaseOnCancel ? "release-get" : "stopped", set: { roundAt: mono, run: "leaving" } };
 }
 

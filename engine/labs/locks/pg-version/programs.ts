@@ -10,7 +10,7 @@ import {
   NEW_LOCALS,
   type Program,
   type ProgramStep,
-  type Transition,
+  type StepTransition,
 } from "../../program.ts";
 import { anySession, closing, firstRow, inSession } from "../../steps/postgres.ts";
 import { variantOf } from "../../variant.ts";
@@ -34,7 +34,7 @@ const update = (l: Locals): string =>
   `UPDATE counters SET value = ${l.value + 1}, version = version + 1, writer = ${quoted(l.name)} ${byName(l)}`;
 const ifUnchanged = (l: Locals): string => `${update(l)} AND version = ${l.version}`;
 
-function oneMore({ added, params }: Locals): Transition<Locals> {
+function oneMore({ added, params }: Locals): StepTransition<Locals> {
   return { to: added + 1 < params.rounds ? "read" : "close", set: { added: added + 1 } };
 }
 
@@ -53,7 +53,7 @@ function reading(columns: (locals: Locals) => string): CounterStep {
 
 function updating(
   sql: (locals: Locals) => string,
-  won: (locals: Locals) => Transition<Locals>,
+  won: (locals: Locals) => StepTransition<Locals>,
   lost: string,
 ): CounterStep {
   return {

@@ -10,6 +10,7 @@ interface Observer extends CommonLocals {
   readonly params: LockParams;
   /** The last value read. */
   readonly seen: string | null;
+  /** The last notification. */
   readonly told: LockNotification | null;
   /** The number of notifications of each kind. */
   readonly counts: Readonly<Record<LockNotification, number>>;

@@ -5,7 +5,7 @@
 import { MS } from "../../../base/units.ts";
 import { isTimestampOver, wonTakeover } from "../../../systems/redis/core/recipes.ts";
 import { type RedisRequest, valueOf } from "../../../systems/redis/driver.ts";
-import { type StepContext, NEW_LOCALS, type Program, type ProgramStep, type Transition } from "../../program.ts";
+import { type StepContext, NEW_LOCALS, type Program, type ProgramStep, type StepTransition } from "../../program.ts";
 import { believing, NO_WORK, type WorkLocals, workSteps } from "../../steps/work.ts";
 
 export interface Timestamp extends WorkLocals {
@@ -23,7 +23,7 @@ function stamped({ params }: Timestamp, here: StepContext): Partial<Timestamp> {
   return { mine, identity: mine, tried: here.mono };
 }
 
-function owns({ params, tried }: Timestamp, here: StepContext): Transition<Timestamp> {
+function owns({ params, tried }: Timestamp, here: StepContext): StepTransition<Timestamp> {
   const deadline = params.ownDeadline ? tried + params.ttl : null;
   return { to: "expire", set: { ...believing(here, params, null), deadline } };
 }
@@ -32,7 +32,7 @@ function owns({ params, tried }: Timestamp, here: StepContext): Transition<Times
  * Reads the lock's expiry time.
  * @param ifGone the transition if the key no longer exists
  */
-export function getStep(ifGone: Transition<Timestamp>): ProgramStep<Timestamp, RedisRequest> {
+export function getStep(ifGone: StepTransition<Timestamp>): ProgramStep<Timestamp, RedisRequest> {
   return {
     act: (l) => ({ do: "call", request: { args: ["GET", l.params.lock] } }),
     then: (l, got, here) => {
@@ -46,7 +46,7 @@ export function getStep(ifGone: Transition<Timestamp>): ProgramStep<Timestamp, R
   };
 }
 
-export const DONE: Transition<Timestamp> = {
+export const DONE: StepTransition<Timestamp> = {
   to: null,
   set: { state: "done", believes: false, identity: null, deadline: null },
 };

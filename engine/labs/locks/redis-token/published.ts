@@ -5,7 +5,14 @@
 import { MS } from "../../../base/units.ts";
 import { acquireCommand, releaseCommand, renewCommand, wasRenewed } from "../../../systems/redis/core/recipes.ts";
 import { type RedisRequest, valueOf } from "../../../systems/redis/driver.ts";
-import { type StepContext, hexId, NEW_LOCALS, type Program, type ProgramStep, type Transition } from "../../program.ts";
+import {
+  type StepContext,
+  hexId,
+  NEW_LOCALS,
+  type Program,
+  type ProgramStep,
+  type StepTransition,
+} from "../../program.ts";
 import { believing, NO_WORK, type WorkLocals, workSteps } from "../../steps/work.ts";
 
 interface Token extends WorkLocals {
@@ -20,7 +27,7 @@ interface Token extends WorkLocals {
 /** The same WAIT timeout as Redisson's. The call times out after twice as long. */
 const WAIT_MS = 1_000;
 
-function owns({ params, sentAt }: Token, here: StepContext, number: string | null): Transition<Token> {
+function owns({ params, sentAt }: Token, here: StepContext, number: string | null): StepTransition<Token> {
   return {
     to: "work",
     set: { ...believing(here, params, number), deadline: params.ownDeadline ? sentAt + params.ttl : null },

@@ -3,7 +3,7 @@
  */
 import { present } from "../../../base/assert.ts";
 import { type Micros, MS } from "../../../base/units.ts";
-import { type StepContext, hexId, type Label, type Transition } from "../../program.ts";
+import { type StepContext, hexId, type Label, type StepTransition } from "../../program.ts";
 import { believing } from "../../steps/work.ts";
 import { NOT_SYNCED, RETRY_ATTEMPTS, RETRY_DELAY } from "./library/settings.ts";
 import { scriptArgsOf, type Locker, numbersIn, running, settingsOf, type Steps } from "./locals.ts";
@@ -21,7 +21,7 @@ export interface RedissonLockKind {
 
 const timeLeft = ({ givesUpAt }: Locker, { wall }: StepContext): Micros =>
   (givesUpAt ?? Number.POSITIVE_INFINITY) - wall;
-const throwing = (exception: string): Transition<Locker> => ({ to: "unsubscribe", set: { exception, retries: 0 } });
+const throwing = (exception: string): StepTransition<Locker> => ({ to: "unsubscribe", set: { exception, retries: 0 } });
 
 export function lockingSteps(kind: RedissonLockKind): Steps {
   const inTime = (l: Locker, here: StepContext, to: Label): Label => (timeLeft(l, here) > 0 ? to : kind.timedOut);
@@ -69,7 +69,7 @@ export function lockingSteps(kind: RedissonLockKind): Steps {
   };
 }
 
-function entered(l: Locker, { hasWatchdog }: RedissonLockKind, token: number | undefined): Transition<Locker> {
+function entered(l: Locker, { hasWatchdog }: RedissonLockKind, token: number | undefined): StepTransition<Locker> {
   const entries = l.entries + 1;
   const unlocks = settingsOf(l).reentry === "forgotten" ? 1 : entries;
   return {
@@ -80,7 +80,7 @@ function entered(l: Locker, { hasWatchdog }: RedissonLockKind, token: number | u
 }
 
 /** The transition after lock() returns to the application. */
-function returned(l: Locker, here: StepContext): Transition<Locker> {
+function returned(l: Locker, here: StepContext): StepTransition<Locker> {
   if (l.entries === 0) return { to: null, set: { state: "gave-up" } };
   if (l.exception !== null) return { to: "release" };
   if (l.entries === 1 && settingsOf(l).reentry !== "none") return { to: "reenter" };

@@ -26,12 +26,12 @@ describe("Redisson", () => {
     expect(told(redissonLab("watchdog", [who(3)]), crash, 10, thrown).problems).toEqual([]);
   });
 
-  it("has the fair lock's waiters in line behind the holder, whatever letters its name has", () => {
+  it("queues the fair lock's waiters behind the holder, whatever characters its name has", () => {
     const { queue } = told(redissonLab("fair", [who(0), who(2), who(1)], {}, { lock: "订单{7}" }), [], 3).view;
     expect(queue.map(({ client }) => client)).toEqual([A, C, B]);
   });
 
-  it("in a campaign has two holders, but loses no update behind a fence on one durable server", () => {
+  it("under fuzzing has two holders, but loses no update with fencing on one durable server", () => {
     const results = Array.from({ length: 30 }, (_, i) => run(lockScenario(i + 1, "redisson-fenced")));
     expect(results.flatMap(({ failures }) => failures)).toEqual([]);
     expect(results.flatMap(({ lab }) => lab?.overlaps ?? [])).not.toEqual([]);

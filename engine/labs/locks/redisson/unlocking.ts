@@ -1,5 +1,5 @@
 /** Redisson's unlock(). This is the only point at which a holder learns that it had lost the lock. */
-import { type StepResult, type StepContext, hexId, type Transition } from "../../program.ts";
+import { type ActionResult, type StepContext, hexId, type StepTransition } from "../../program.ts";
 import { NOT_MINE, NOT_SYNCED, RETRY_ATTEMPTS, RETRY_DELAY } from "./library/settings.ts";
 import { scriptArgsOf, type Locker, numbersIn, running, type Steps } from "./locals.ts";
 import type { LockScripts } from "./scripts.ts";
@@ -29,7 +29,7 @@ export function unlockingSteps({ release }: LockScripts): Steps {
   };
 }
 
-function released(l: Locker, got: StepResult, here: StepContext): Transition<Locker> {
+function released(l: Locker, got: ActionResult, here: StepContext): StepTransition<Locker> {
   if (got.type !== "error")
     return {
       to: "tidy",
@@ -40,7 +40,11 @@ function released(l: Locker, got: StepResult, here: StepContext): Transition<Loc
   return returned(l, here, got.error);
 }
 
-function returned({ entries, unlocks, held }: Locker, here: StepContext, exception: string | null): Transition<Locker> {
+function returned(
+  { entries, unlocks, held }: Locker,
+  here: StepContext,
+  exception: string | null,
+): StepTransition<Locker> {
   const set = { entries: entries - 1, unlocks: unlocks - 1, retries: 0, request: hexId(here), exception };
   return unlocks > 1 ? { to: "release", set } : { to: null, set: { ...set, state: held > 0 ? "done" : "gave-up" } };
 }

@@ -4,13 +4,13 @@ import type { Answer, Call, CreateMode, ErrorName, Result, SessionId } from "../
 import { lockQueue, parseLockNode, placeOf, ZK_ROOT } from "../../../systems/zookeeper/core/recipes.ts";
 import {
   type StepAction,
-  type StepResult,
+  type ActionResult,
   type StepContext,
   hexId,
   NEW_LOCALS,
   type Program,
   type ProgramStep,
-  type Transition,
+  type StepTransition,
 } from "../../program.ts";
 import { believing, NO_WORK, type WorkLocals } from "../../steps/work.ts";
 
@@ -44,7 +44,7 @@ function sending(call: Call): StepAction<ZkRequest> {
   return { do: "call", request: { type: "call", call } };
 }
 
-export function failedWith(got: StepResult, error: ErrorName): boolean {
+export function failedWith(got: ActionResult, error: ErrorName): boolean {
   return got.type === "error" && got.error === error;
 }
 
@@ -55,11 +55,11 @@ export function resultOf(body: object): Result {
 
 export const listening = (path: string): StepAction<ZkRequest> => ({ do: "watch", request: { type: "listen", path } });
 export const unlistening: ZkStep["act"] = ({ watch }) => ({ do: "unwatch", watch });
-export const watchIn = (got: StepResult): number => (got.type === "watching" ? got.watch : 0);
-export const eventIn = (got: StepResult): string =>
+export const watchIn = (got: ActionResult): number => (got.type === "watching" ? got.watch : 0);
+export const eventIn = (got: ActionResult): string =>
   got.type === "event" ? (got.event as ZkWatchEvent).type : "timeout";
 
-export function begun(here: StepContext): Transition<ZkLocals> {
+export function begun(here: StepContext): StepTransition<ZkLocals> {
   return { to: "root", set: { state: "acquiring", guid: hexId(here), since: here.mono } };
 }
 
@@ -75,12 +75,12 @@ export function creation(path: string, { self }: StepContext): Call {
 }
 
 /** Records this node as the client's queue entry. */
-export function queuedAs(node: string | null = null): Transition<ZkLocals> {
+export function queuedAs(node: string | null = null): StepTransition<ZkLocals> {
   return { to: "children", set: { node, identity: node } };
 }
 
 /** Starts the work, with the node's sequence number as the fencing token. */
-export function owns({ node, params }: ZkLocals, here: StepContext): Transition<ZkLocals> {
+export function owns({ node, params }: ZkLocals, here: StepContext): StepTransition<ZkLocals> {
   return { to: "work", set: believing(here, params, node === null ? null : String(parseLockNode(node)?.number)) };
 }
 
@@ -88,8 +88,8 @@ export interface QueueStepOptions {
   readonly order: "serial" | "text";
   /** Whether getChildren also sets a watch. */
   readonly watch: boolean;
-  readonly first: (l: ZkLocals, here: StepContext) => Transition<ZkLocals>;
-  readonly behind: (before: string) => Transition<ZkLocals>;
+  readonly first: (l: ZkLocals, here: StepContext) => StepTransition<ZkLocals>;
+  readonly behind: (before: string) => StepTransition<ZkLocals>;
 }
 
 /** Reads the queue, and branches on the position of the client's node. */

@@ -1,7 +1,7 @@
 /** The fixed ZooKeeper lock. Like Curator, it puts a guid in the node's name and watches with getData. */
 import type { ZkRequest } from "../../../systems/zookeeper/driver.ts";
 import { findByGuid, lockPath, watchFor, ZK_ROOT } from "../../../systems/zookeeper/core/recipes.ts";
-import type { Transition } from "../../program.ts";
+import type { StepTransition } from "../../program.ts";
 import { workSteps } from "../../steps/work.ts";
 import { variantOf } from "../../variant.ts";
 import {
@@ -34,7 +34,7 @@ export const CREATE: ZkStep = callStep(
 );
 
 /** Searches by guid for the node of a create that got no response. */
-export function findNode(found: (node: string) => Transition<ZkLocals>): ZkStep {
+export function findNode(found: (node: string) => StepTransition<ZkLocals>): ZkStep {
   return callStep(
     () => ({ call: "getChildren", path: ZK_ROOT, watch: false }),
     ({ guid }, got) => {
@@ -53,7 +53,7 @@ export const QUEUE_STEP_OPTIONS: QueueStepOptions = {
 };
 
 /** Waits for a watch event, ignoring Disconnected. */
-export function awaitEvent(woken: (wokenBy: string) => Transition<ZkLocals>): ZkStep {
+export function awaitEvent(woken: (wokenBy: string) => StepTransition<ZkLocals>): ZkStep {
   return {
     act: ({ watch }) => ({ do: "await", watch, until: null }),
     then: (_l, got) => {

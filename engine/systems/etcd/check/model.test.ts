@@ -144,7 +144,7 @@ function ask(store: Mvcc, lessor: Lessor, { method, body }: StoreInput): StoreOu
   }
 }
 
-it("the model takes every answer of the store, and no other revision, and refuses what it refuses", () => {
+it("the model accepts the store's responses at their revision only, and rejects the same requests", () => {
   fc.assert(
     fc.property(fc.array(request, { maxLength: 30 }), (requests) => {
       const lessor = new Lessor(2);

@@ -105,7 +105,7 @@ const FIELDS = {
   "Lease/LeaseRevoke": "leaseRevoke",
 } as const;
 
-/** One step of the store; what it told its watches goes to `told`. */
+/** Runs one step of the store, and appends the watch responses to `told`. */
 function step(bench: Bench, watchable: Watchable, asked: StoreInput, told: Told[]): object {
   if (asked.method === "KV/Range") return bench.state.range(asked.body);
   const { response, changes } = bench.apply({ [FIELDS[asked.method]]: asked.body });
@@ -158,7 +158,7 @@ interface WatchAsked extends Span {
   readonly back: number;
 }
 
-it("each watch hears of all that matches from its start on, in order, each revision whole, nothing twice", () => {
+it("each watch receives all matching events from its start, in order, atomically and once", () => {
   const watch = fc.record({
     key,
     rangeEnd: end,
@@ -205,7 +205,7 @@ it("each watch hears of all that matches from its start on, in order, each revis
 
 const plain = ({ type, kv }: Event): string => JSON.stringify([type, kv?.key, kv?.modRevision, kv?.value]);
 
-/** What is wrong with what a watch was told. One that is told of compaction has heard of all up to then. */
+/** The errors in what a watch received. A watch that is cancelled by compaction has received all earlier events. */
 function faultIn(responses: readonly WatchResponse[], past: readonly Event[]): string | null {
   const heard = responses.flatMap(({ events }) => events);
   const isEnded = responses.some(({ canceled }) => canceled);

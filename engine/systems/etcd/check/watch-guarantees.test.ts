@@ -64,7 +64,7 @@ describe("watch guarantees", () => {
     expect(broken([said(4, a4), said(4, b4)], { startRevision: 4 })).toEqual(["atomic"]);
   });
 
-  it("bookmarkable: an event at or below the progress that was told, or progress that falls", () => {
+  it("bookmarkable: an event at or below a notified progress revision, or progress that decreases", () => {
     expect(broken([said(3), said(3, a1, a2)])).toContain("bookmarkable");
     expect(broken([said(3, a1, a2), said(3), said(2)])).toEqual(["bookmarkable"]);
     expect(broken([said(3, a1, a2), said(2)])).toEqual(["bookmarkable"]);
@@ -80,7 +80,7 @@ describe("watch guarantees", () => {
     expect(broken([said(2, a1), said(3)])).toEqual(["reliable"]);
   });
 
-  it("prev-kv: a value before that was not the one before", () => {
+  it("prev-kv: a wrong previous value", () => {
     expect(broken([said(2, a1), said(3, { ...a2, prevKv: a6.kv })])).toEqual(["prev-kv"]);
     expect(broken([said(2, a1), said(3, { ...a2, prevKv: null })])).toEqual([]);
   });

@@ -1,4 +1,6 @@
-/** A single-key lock has no queue in the store. A client waits for it while it watches the key after a refused attempt. */
+/**
+ * A single-key lock has no queue in the store. A client waits for it while it watches the key after a refused attempt.
+ */
 import type { Micros } from "../../../base/units.ts";
 import type { Bytes } from "../core/api/bytes.ts";
 import { NO_LEASE } from "../core/api/ids.ts";

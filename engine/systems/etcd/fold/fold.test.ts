@@ -54,7 +54,7 @@ const shownKeys = (view: Listed): object =>
   );
 
 describe("the keyspace", () => {
-  it("has each put and delete, and who asked for it", async () => {
+  it("has each put and delete, with its client", async () => {
     const typed = new Typed();
     await typed.line("put a 1");
     await typed.line("put a 2");
@@ -172,13 +172,13 @@ it("a watch lists what was delivered, and ends with its command", async () => {
   expect(typed.view.watches).toMatchObject([{ state: "cancelled" }]);
 });
 
-describe("a request's way", () => {
+describe("a request's path", () => {
   const stages = async (typed: Typed, line: string): Promise<readonly string[]> => {
     const { requests } = await typed.line(line, 2);
     return present(requests.at(-1), "a request").steps.map(({ stage }) => stage);
   };
 
-  it("of a write leads through every log, disk and store", async () => {
+  it("of a write passes through every log, disk and store", async () => {
     const way = await stages(new Typed(), "put a 1");
     const count = (stage: string): number => way.filter((each) => each === stage).length;
     expect([count("proposed"), count("durable"), count("committed"), count("applied"), count("answered")]).toEqual([
@@ -188,20 +188,20 @@ describe("a request's way", () => {
     expect(way.indexOf("applied")).toBeGreaterThan(way.indexOf("committed"));
   });
 
-  it("of a read asks who leads and writes nothing; of a local read not even that", async () => {
+  it("of a read confirms the leader and writes nothing; a serializable read does neither", async () => {
     const typed = new Typed();
     expect(await stages(typed, "get a")).toEqual(["received", "confirmed", "answered"]);
     expect(await stages(typed, "get a --consistency=s")).toEqual(["received", "answered"]);
   });
 
-  it("that is refused ends with etcd's own words", async () => {
+  it("that is rejected ends with etcd's error message", async () => {
     const typed = new Typed();
     expect(await stages(typed, "compaction 99")).toContain("refused");
     expect(typed.view.requests?.at(-1)).toMatchObject({ outcome: "failed", error: expect.stringContaining("future") });
   });
 });
 
-it("the console's screen has what was typed and what came of it", async () => {
+it("the console's screen has the input and the output", async () => {
   const typed = new Typed();
   const { console: screen } = await typed.line("put a 1");
   expect(screen?.lines).toEqual([
@@ -211,7 +211,7 @@ it("the console's screen has what was typed and what came of it", async () => {
   expect(screen).toMatchObject({ busy: false, code: 0 });
 });
 
-it("after a jump to the past and back, the picture is the same", async () => {
+it("after seeking back and forward, the view is the same", async () => {
   const typed = new Typed();
   await typed.line("put a 1");
   await typed.line("lease grant 60");
@@ -223,13 +223,13 @@ it("after a jump to the past and back, the picture is the same", async () => {
   expect(typed.view).toEqual(before);
 });
 
-it("bytes that are no text are escaped", () => {
+it("bytes that are not text are escaped", () => {
   expect(textOf("plain")).toBe("plain");
   expect(textOf(fromText("grüß 锁"))).toBe("grüß 锁");
   expect(textOf("a\xff\n\x00")).toBe("a\\xff\\n\\x00");
 });
 
-it("a long key is shown by its ends, and still told from one that differs in the middle", () => {
+it("a long key is shown by its ends, and stays distinct from one that differs in the middle", () => {
   const key = (middle: string) => fromText(`/start/${"锁".repeat(3_000)}${middle}${"锁".repeat(3_000)}/end`);
   expect(keyText(key("a"))).toMatch(/^\/start\/锁+…\(18012 B, [0-9a-f]{8}\)…锁+\/end$/);
   expect(keyText(key("a")).length).toBeLessThan(100);

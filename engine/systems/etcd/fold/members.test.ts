@@ -128,7 +128,7 @@ describe("a follower that is brought up to date by a snapshot", () => {
     expect(member).toMatchObject({ revision, compactRevision, keys });
   });
 
-  it("shows the same to who has only that member's events", () => {
+  it("shows the same from only that member's events", () => {
     const { cluster, follower } = caughtUp();
     cluster.pass(5 * SECOND);
     const store = storeOf(cluster, follower);
@@ -151,7 +151,7 @@ describe("a follower that is brought up to date by a snapshot", () => {
     }
   });
 
-  it("shows its watch as one that lags until it has been told what it missed", () => {
+  it("shows its watch as unsynced until it has received the missed events", () => {
     const { cluster, watch, restoredAt } = caughtUp({ compacted: false });
     const fold = new EtcdFold(null);
     for (const traced of cluster.events.slice(0, restoredAt + 1)) fold.add(traced);
@@ -307,7 +307,7 @@ describe("a request that is too large", () => {
     expect(stages(view)).toEqual(["received", "refused"]);
   });
 
-  it("a lease of too long a time too, which is found out at the log's other end", () => {
+  it("a lease whose TTL is too long is rejected too, when the entry is applied", () => {
     const cluster = new Cluster(1);
     cluster.call(N1, "Lease/LeaseGrant", create(m.LeaseGrantRequest, { ttl: 9_000_000_001 }));
     const view = shownRequest(cluster);
@@ -372,7 +372,7 @@ describe("changes of membership", () => {
     expect(noted(cluster)).toEqual(wanted);
   });
 
-  it("are noted once also by a fold that was taken up on the way", () => {
+  it("are noted once by a fold that resumed from a checkpoint", () => {
     const { cluster, wanted } = changed();
     const applied = cluster.events.flatMap(({ event }, i) => (event.type === "etcd-member-changed" ? [i + 1] : []));
     expect(applied.length).toBeGreaterThan(wanted.length);
@@ -385,7 +385,7 @@ describe("changes of membership", () => {
     expect(noted(cluster)).toEqual([]);
   });
 
-  it("that a person asks Raft for, past etcd's service, are noted too", () => {
+  it("that are proposed directly to Raft, bypassing etcd's API, are noted too", () => {
     const cluster = new Cluster(3);
     const member = present(cluster.leader, "a leader");
     const ask = (operation: "add-learner" | "add-voter" | "remove"): void => {
@@ -402,7 +402,7 @@ describe("changes of membership", () => {
     ]);
   });
 
-  it("of one entry are noted for each who joins or leaves by it", () => {
+  it("in one entry are noted for each member that joins or leaves", () => {
     const cluster = new Cluster(3);
     const member = present(cluster.leader, "a leader");
     cluster.order({ type: "spawn", process: N4 });
