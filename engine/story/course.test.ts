@@ -84,7 +84,7 @@ describe.each(CHAPTERS)("%s, from scene %i", (_, number, story) => {
 
   it("keeps its heading after an action that changes nothing, and the heading's claims are recorded", () => {
     const { offer } = story.script.scenes[number - 1] as Scene;
-    const acted = { ...replay, own: [...replay.own, does(replay.endsAt / SECOND, { type: "heal" })] };
+    const acted: typeof replay = { ...replay, own: [...replay.own, does(replay.endsAt / SECOND, { type: "heal" })] };
     expect(headingsOf(story.script, number - 1, acted, chapter.to).heading).toEqual(
       offer?.heading ?? story.script.title,
     );
