@@ -1,4 +1,4 @@
-/** Every event, message, timer, fsync and log entry of a stretch of a run. */
+/** Builds a chart's detail tables: every event, message, timer, fsync and log entry in a window of the run. */
 import type { Micros } from "../base/units.ts";
 import type { Message } from "../raft/types.ts";
 import type { EntryShown } from "../replica/events.ts";
@@ -6,8 +6,8 @@ import { describeMessage, describeSegment } from "../scenario/fold/describe.ts";
 import type { TraceEvent, WorldEvent } from "../sim/events.ts";
 import type { Described, DescribeData } from "../systems/contract/describe.ts";
 import { type Chart, COLUMNS, OPEN, type Tables } from "./chart.ts";
-import type { Lanes } from "./lanes.ts";
-import { cell, firstRow, Rows, Texts } from "./table.ts";
+import type { LaneIndex } from "./lanes.ts";
+import { cell, firstRow, TableBuilder, StringPool } from "./table.ts";
 
 type Sent = WorldEvent & { readonly type: "sent" };
 
@@ -15,25 +15,28 @@ export function describeSent({ segment, body }: Sent, describe: DescribeData): D
   return segment === null ? describeMessage(body as Message, describe) : describeSegment(segment, describe);
 }
 
-export class Detail {
+export class DetailBuilder {
   first = 0;
-  readonly #lanes: Lanes;
+  readonly #lanes: LaneIndex;
   readonly #describe: DescribeData;
-  readonly #texts = new Texts();
-  readonly #events = new Rows(COLUMNS.events);
-  readonly #messages = new Rows(COLUMNS.messages);
-  readonly #timers = new Rows(COLUMNS.timers);
-  readonly #syncs = new Rows(COLUMNS.syncs);
-  readonly #entries = new Rows(COLUMNS.entries);
-  /** By lane: the row of its running timer, and the rows of its log. */
+  readonly #texts = new StringPool();
+  readonly #events = new TableBuilder(COLUMNS.events);
+  readonly #messages = new TableBuilder(COLUMNS.messages);
+  readonly #timers = new TableBuilder(COLUMNS.timers);
+  readonly #syncs = new TableBuilder(COLUMNS.syncs);
+  readonly #entries = new TableBuilder(COLUMNS.entries);
+  /** Per lane: the table row of its running timer, and the rows of its log. */
   readonly #timerOf = new Map<number, number>();
   readonly #logs: number[][] = [];
-  /** A leader's election timer starts no election. The last is kept: it is set just before its leader steps down. */
+  /**
+   * A leader's election timer starts no election, so it is not charted. Its latest deadline is kept because the timer
+   * is reset just before the leader steps down.
+   */
   readonly #leaders = new Map<number, Micros>();
-  /** By "term/index". */
+  /** Entry labels, keyed by "term/index". */
   readonly #labels = new Map<string, string>();
 
-  constructor(lanes: Lanes, describe: DescribeData) {
+  constructor(lanes: LaneIndex, describe: DescribeData) {
     this.#lanes = lanes;
     this.#describe = describe;
   }
@@ -77,7 +80,7 @@ export class Detail {
       case "delivered":
       case "lost":
         return this.#change(event.message, (row) => {
-          // What a paused process takes up later has arrived before.
+          // A message buffered for a paused process keeps its first arrival time.
           if (ended[row] === 0) [leftAt[row], endsAt[row]] = [Math.min(cell(leftAt, row), at), at];
           if (event.type === "lost") lost[row] = this.#texts.numberOf(event.why);
           ended[row] = id;

@@ -1,4 +1,4 @@
-/** For tests: a story's run, its chart, and its trace as the world told it. */
+/** Test helpers that produce a story's run, its chart and its raw trace. */
 import { assert, present } from "../base/assert.ts";
 import { Live } from "../scenario/live.ts";
 import { NO_LIMIT } from "../scenario/position.ts";
@@ -23,9 +23,9 @@ export function runOf(id: string, future?: string, own: readonly RecordedAction[
   return { spec: plot.spec, commands, until: endsAt, around: 0 };
 }
 
-export function chartOf(wanted: Wanted, charter = new Charter()): Chart {
-  const chart = charter.chart(wanted);
-  assert(typeof chart !== "number", "nobody told it to give back");
+export function chartOf(request: Wanted, builder = new Charter()): Chart {
+  const chart = builder.chart(request);
+  assert(typeof chart !== "number", "a chart without a time limit is complete");
   return chart;
 }
 

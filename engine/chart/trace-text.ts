@@ -1,4 +1,4 @@
-/** The trace for other tools, straight from the world: a chart has no part in it, and so can be checked against it. */
+/** Exports the trace as JSON Lines or for ShiViz. It does not use the chart, so tests can check a chart against it. */
 import { Live } from "../scenario/live.ts";
 import { NO_LIMIT } from "../scenario/position.ts";
 import { ALL_SYSTEMS } from "../scenario/systems.ts";
@@ -9,10 +9,10 @@ import { describeSent } from "./detail.ts";
 
 export type TraceFormat = "jsonl" | "shiviz";
 
-/** A file for ShiViz begins with the pattern of its events, and a line for what parts executions: there is only one. */
+/** A ShiViz file begins with the regular expression for its events, then an execution delimiter (empty here). */
 const SHIVIZ_HEAD = String.raw`(?<host>\S+) (?<clock>\{[^}]*\}) (?<id>\d+) (?<micros>\d+) (?<event>.*)`;
 
-/** The events of a stretch, both ends included, a line each. */
+/** The events in a time range, both ends included, one per line. */
 export function traceText(
   { spec, commands }: Pick<Wanted, "spec" | "commands">,
   { from, to }: Stretch,
@@ -39,33 +39,33 @@ function jsonLine(traced: TraceEvent): string {
 
 type Clock = Readonly<Record<string, number>>;
 
-/** Vector clocks: a host counts its own events from 1, and learns those of others from the messages that it takes. */
+/** Adds vector clocks: a host counts its own events from 1 and merges the clock of each message that it receives. */
 function shivizLines(describe: DescribeData): (traced: TraceEvent) => string {
   const clocks = new Map<string, Clock>();
-  const travelling = new Map<number, Clock>();
+  const inFlight = new Map<number, Clock>();
   return (traced) => {
     const { id, at, process, event } = traced;
     const host = process ?? "world";
     const clock = { ...clocks.get(host) };
     if (event.type === "delivered") {
-      const heard = Object.entries(travelling.get(event.message) ?? {});
-      for (const [other, time] of heard) clock[other] = Math.max(clock[other] ?? 0, time);
-      travelling.delete(event.message);
+      const received = Object.entries(inFlight.get(event.message) ?? {});
+      for (const [other, time] of received) clock[other] = Math.max(clock[other] ?? 0, time);
+      inFlight.delete(event.message);
     }
     clock[host] = (clock[host] ?? 0) + 1;
     clocks.set(host, clock);
-    if (event.type === "sent") travelling.set(event.message, clock);
-    return `${host} ${JSON.stringify(clock)} ${id} ${at} ${wordsOf(traced, describe)}`;
+    if (event.type === "sent") inFlight.set(event.message, clock);
+    return `${host} ${JSON.stringify(clock)} ${id} ${at} ${describeEvent(traced, describe)}`;
   };
 }
 
-function wordsOf({ event }: TraceEvent, describe: DescribeData): string {
+function describeEvent({ event }: TraceEvent, describe: DescribeData): string {
   const { type, ...own } = event;
   const sent = event.type === "sent" ? describeSent(event, describe) : null;
-  const figures = {
+  const fields = {
     ...(sent && { kind: sent.kind, ...sent.figures }),
     ...(event.type === "command" ? event.command : own),
   };
-  const plain = Object.entries(figures).filter(([, value]) => typeof value !== "object" && value !== undefined);
-  return [type, ...plain.map((figure) => figure.join("="))].join(" ").replaceAll(/\s+/gu, " ");
+  const plain = Object.entries(fields).filter(([, value]) => typeof value !== "object" && value !== undefined);
+  return [type, ...plain.map((field) => field.join("="))].join(" ").replaceAll(/\s+/gu, " ");
 }

@@ -1,17 +1,17 @@
-/** Which locks and programs there are, by what their folders declare. */
+/** The index of locks and their client programs, built from the `lock.ts` in each folder of `locks/`. */
 import { present } from "../base/assert.ts";
-import type { Family } from "../systems/all/about.ts";
+import type { BackingSystem } from "../systems/all/about.ts";
 import type { Options } from "../systems/contract/options.ts";
 import { FOUND } from "./generated/lock.ts";
-import type { LabField, Lock, Prize, Variant } from "./lock.ts";
+import type { LabField, Lock, LabGoal, LockVariant } from "./lock.ts";
 import { TERMINALS } from "./locks/by-hand/terminals.ts";
 import type { LockParams } from "./program.ts";
 
 /** The id of a lock. Links and stories call it a lab's `system`. */
 export type LabSystem = (typeof FOUND)[keyof typeof FOUND]["id"];
 
-/** A program as it is declared: what its variant does not say, its lock does. */
-export interface Declared extends Variant {
+/** A variant's declaration, with defaults filled in from its lock. */
+export interface Declared extends LockVariant {
   readonly id: string;
   readonly lock: Lock & { readonly id: LabSystem };
   readonly variant: string;
@@ -41,8 +41,8 @@ export const LAB_VARIANTS = Object.fromEntries<readonly string[]>(
   LAB_SYSTEMS.map((id) => [id, DECLARED.filter(({ lock }) => lock.id === id).map(({ variant }) => variant)]),
 ) as Readonly<Record<LabSystem, readonly string[]>>;
 
-/** Whose servers each program speaks to, by its id. */
-export const SPEAKS_TO: ReadonlyMap<string, Family> = new Map([
+/** The backing system (etcd, Redis, ...) of each program, by program id. */
+export const SYSTEM_BY_PROGRAM: ReadonlyMap<string, BackingSystem> = new Map([
   ...DECLARED.map(({ id, lock }) => [id, lock.system] as const),
   ...TERMINALS.map(({ id, system }) => [id, system] as const),
 ]);
@@ -51,7 +51,7 @@ export function lockNamed(id: LabSystem): Lock {
   return present(FOUND[id], `lock ${id}`);
 }
 
-export function familyOf(id: LabSystem): Family {
+export function familyOf(id: LabSystem): BackingSystem {
   return lockNamed(id).system;
 }
 
@@ -59,16 +59,16 @@ export function isLock(id: LabSystem): boolean {
   return lockNamed(id).excludes ?? true;
 }
 
-export function prizeOf(id: LabSystem): Prize {
+export function goalOf(id: LabSystem): LabGoal {
   return lockNamed(id).prize ?? "lock";
 }
 
-/** Undefined for a terminal, and for an id that is none. */
+/** Looks up a program's declaration. Returns undefined for a terminal program or an unknown id. */
 export function declared(program: string): Declared | undefined {
   return DECLARED.find(({ id }) => id === program);
 }
 
-/** What was found in the locks' folders, by its path, in the order in which the locks are offered. */
+/** Sorts modules found in the lock folders, keyed by path, by the rank of their lock. */
 export function inOrder<Found>(found: Readonly<Record<string, Found>>): readonly Found[] {
   return RANKED.flatMap(([folder]) =>
     Object.entries(found)

@@ -1,8 +1,9 @@
 /**
- * A client as a process: runs a program over its system's client library, and tells what the program does and believes.
+ * The simulated process of a lock client. It interprets a step program (see program.ts) on top of the backing system's
+ * client library, and emits the program's progress to the trace.
  *
- * A line of a program takes `stepTime`: that is when it can be stopped. Held back, its main thread stops before its next
- * step, while timers, the library and messages go on; a step at a time lets it pass just that one.
+ * Each step takes `stepTime`, and the client can be stopped between steps. A `hold-back` command stops the main thread
+ * before its next step while timers, the library and messages continue. `step-client` lets it run one step.
  */
 import { present } from "../base/assert.ts";
 import { rngFromState, type RngState } from "../base/rng.ts";
@@ -13,29 +14,37 @@ import type { ConnectionId, Env, Input, Process, Stamp } from "../sim/process.ts
 import { nearest, running } from "../sim/timers.ts";
 import { type Driver, type DriverOutcome, keepStamp } from "../systems/contract/driver.ts";
 import type { LabEvent, Waits } from "./events.ts";
-import type { AnyProgram, CommonLocals, Got, Here, Label, LockParams, Turn } from "./program.ts";
+import type {
+  AnyProgram,
+  CommonLocals,
+  ActionResult,
+  StepContext,
+  Label,
+  LockParams,
+  StepTransition,
+} from "./program.ts";
 import type { WriteAnswer, WriteRequest } from "./resource.ts";
-import { twice } from "./twice.ts";
+import { withNestedLock } from "./twice.ts";
 
 export interface LabClientConfig {
-  /** Names the program. */
+  /** The program id. */
   readonly program: string;
   readonly params: LockParams;
-  /** By its own monotonic clock. */
+  /** On the client's monotonic clock. */
   readonly startAt: Micros;
   readonly stepTime: Micros;
   readonly resource: ProcessId;
-  /** Where its system is. */
+  /** The servers that the client connects to. */
   readonly servers: readonly ProcessId[];
   readonly release: string;
 }
 
-/** What a thread is at. */
-type Doing =
+/** What a thread is running or waiting for. */
+type Activity =
   /** About to run its step. */
   | { readonly type: "ready"; readonly at: Micros }
   | { readonly type: "call"; readonly ticket: number }
-  /** `tickets`: those that are still open. */
+  /** `tickets` lists the calls that are still pending. */
   | { readonly type: "call-all"; readonly tickets: readonly number[]; readonly bodies: readonly object[] }
   | { readonly type: "await"; readonly watch: number; readonly until: Micros | null }
   | { readonly type: "sleep"; readonly until: Micros }
@@ -44,21 +53,21 @@ type Doing =
 interface Thread {
   readonly name: string;
   readonly step: Label;
-  readonly doing: Doing;
+  readonly doing: Activity;
 }
 
 interface State {
   incarnation: number;
-  /** The program's own: it reads them, and its turns say what they become. Changed in place, and copied. */
+  /** The program's variables. Mutated in place, and copied for a checkpoint. */
   locals: CommonLocals | null;
   threads: readonly Thread[];
-  /** Events of watches that nobody has awaited yet, by the watch; changed in place, and copied for a checkpoint. */
+  /** Watch events not yet consumed, by watch id. Mutated in place, and copied for a checkpoint. */
   mail: Map<number, object[]>;
   held: boolean;
-  /** How many steps the main thread may take though it is held. */
+  /** The number of steps that the main thread may take while it is held back. */
   passes: number;
   startAt: Micros;
-  /** By its monotonic clock; null: it waits as long as it takes, or has not begun, or need not wait any more. */
+  /** When `limit` expires, on the monotonic clock. Null if there is no limit, or the client is not waiting. */
   givesUpAt: Micros | null;
   knows: Readonly<Record<string, string | null>>;
   connection: ConnectionId | null;
@@ -71,7 +80,7 @@ interface State {
 }
 
 const MAIN = "main";
-/** It wants the lock, and has not got it. */
+/** The states in which the client wants the lock and does not have it. */
 const WAITS: ReadonlySet<CommonLocals["state"]> = new Set(["not-started", "acquiring", "waiting"]);
 
 function copyOf(state: State): State {
@@ -86,14 +95,14 @@ export class LabClient implements Process {
   readonly #env: Env;
   readonly #driver: Driver;
   readonly #emit: ((event: LabEvent) => void) | null;
-  /** At the input at hand. */
+  /** The clock readings for the current input. */
   readonly #stamp: Stamp = { mono: 0, wall: 0, awake: 0 };
-  readonly #here: { -readonly [K in keyof Here]: Here[K] };
+  readonly #here: { -readonly [K in keyof StepContext]: StepContext[K] };
   #state: State;
 
   constructor(config: LabClientConfig, program: AnyProgram, driver: Driver, env: Env) {
     this.#config = config;
-    this.#program = config.params.twice === true ? twice(program) : program;
+    this.#program = config.params.twice === true ? withNestedLock(program) : program;
     this.#driver = driver;
     this.#env = env;
     this.#emit = env.out.emit;
@@ -123,7 +132,7 @@ export class LabClient implements Process {
     const state = this.#state;
     if (input.type === "boot") {
       state.incarnation = input.incarnation;
-      // One that comes back begins at once.
+      // A restarted client starts at once.
       if (input.incarnation > 1) state.startAt = Math.max(state.startAt, stamp.mono);
     }
     if (input.type === "asked") {
@@ -131,20 +140,20 @@ export class LabClient implements Process {
         state.held = input.ask.on;
         state.passes = 0;
         this.#emit?.({ type: "held-back", on: state.held });
-        this.#tellMain();
+        this.#emitMainStep();
       } else if (input.ask.type === "step-client") state.passes += 1;
     }
     const outcomes = this.#driver.on(input, stamp);
     this.#resourceInput(input);
-    for (const outcome of outcomes) this.#heard(outcome);
-    this.#go();
+    for (const outcome of outcomes) this.#onOutcome(outcome);
+    this.#runDueThreads();
   }
 
   flush(stamp: Stamp): void {
     this.#now(stamp);
     for (let outcomes = this.#driver.take(); outcomes.length > 0; outcomes = this.#driver.take()) {
-      for (const outcome of outcomes) this.#heard(outcome);
-      this.#go();
+      for (const outcome of outcomes) this.#onOutcome(outcome);
+      this.#runDueThreads();
     }
     const timers = this.#timers();
     this.#env.out.wake(nearest(timers), timers);
@@ -169,8 +178,8 @@ export class LabClient implements Process {
 
   // ── threads ──
 
-  /** Everything whose time has come. */
-  #go(): void {
+  /** Runs every thread that is due. */
+  #runDueThreads(): void {
     const state = this.#state;
     const { mono } = this.#stamp;
     if (state.failed) return;
@@ -179,7 +188,7 @@ export class LabClient implements Process {
       this.#attempt(() => this.#begin());
     }
     if (state.givesUpAt !== null && state.givesUpAt <= mono) this.#giveUp();
-    // A step may make another one ready at this instant, when lines take no time.
+    // If steps take no time, one step may make another ready at the same instant.
     for (let again = true; again && !state.failed; ) {
       again = false;
       const { threads } = state;
@@ -193,7 +202,7 @@ export class LabClient implements Process {
     }
   }
 
-  /** A program's own mistake is its client's state, and never breaks a run. */
+  /** An exception in the program puts the client in the `failed` state. It never aborts the simulation. */
   #attempt(work: () => void): void {
     try {
       work();
@@ -212,7 +221,7 @@ export class LabClient implements Process {
     const locals = { ...this.#program.begin(this.#config.params, this.#here) };
     state.locals = locals;
     this.#startLimit();
-    this.#tellChange(null, locals);
+    this.#emitChanges(null, locals);
     this.#start(MAIN, this.#program.threads.main);
   }
 
@@ -221,14 +230,14 @@ export class LabClient implements Process {
     this.#state.givesUpAt = this.#program.gaveUp === undefined || limit === null ? null : this.#stamp.mono + limit;
   }
 
-  /** Its limit is over. Who has had the lock meanwhile has waited no longer than that. */
+  /** Handles the expiry of `limit`. It has no effect if the client has acquired the lock in the meantime. */
   #giveUp(): void {
     const state = this.#state;
     const { locals } = state;
     state.givesUpAt = null;
     if (locals === null || this.#program.gaveUp === undefined || !WAITS.has(locals.state)) return;
     this.#change(locals, { state: "gave-up" });
-    this.#leave(MAIN, this.#program.gaveUp);
+    this.#interrupt(MAIN, this.#program.gaveUp);
   }
 
   #start(name: string, step: Label): void {
@@ -243,7 +252,7 @@ export class LabClient implements Process {
     this.#emit?.({ type: "program-step", thread: thread.name, step: thread.step, waits: this.#waits(thread) });
   }
 
-  #tellMain(): void {
+  #emitMainStep(): void {
     const main = this.#state.threads.find(({ name }) => name === MAIN);
     if (main !== undefined)
       this.#emit?.({ type: "program-step", thread: MAIN, step: main.step, waits: this.#waits(main) });
@@ -293,7 +302,7 @@ export class LabClient implements Process {
       case "await": {
         const event = state.mail.get(doing.watch)?.shift();
         if (event === undefined) return this.#then(thread, { type: "time" });
-        this.#emit?.({ type: "notified", what: whatHappened(event), local: "local" in event });
+        this.#emit?.({ type: "notified", what: eventLabel(event), local: "local" in event });
         return this.#then(thread, { type: "event", event });
       }
       case "call":
@@ -341,12 +350,15 @@ export class LabClient implements Process {
     }
   }
 
-  #then(thread: Thread, got: Got): void {
+  #then(thread: Thread, got: ActionResult): void {
     const step = this.#stepAt(thread.step);
     this.#here.thread = thread.name;
     // A step of a program, not a promise.
     // oxlint-disable-next-line promise/valid-params
-    this.#turn(thread, step.then(present(this.#state.locals, "locals of a program that runs"), got, this.#here));
+    this.#applyTransition(
+      thread,
+      step.then(present(this.#state.locals, "locals of a program that runs"), got, this.#here),
+    );
   }
 
   #stepAt(label: Label): AnyProgram["steps"][Label] {
@@ -355,7 +367,7 @@ export class LabClient implements Process {
     return step;
   }
 
-  #turn(thread: Thread, { to, set, start, stop, interrupt, asksAgain }: Turn<CommonLocals>): void {
+  #applyTransition(thread: Thread, { to, set, start, stop, interrupt, asksAgain }: StepTransition<CommonLocals>): void {
     const state = this.#state;
     if (set !== undefined) this.#change(present(state.locals, "locals of a program that runs"), set);
     if (asksAgain === true) this.#startLimit();
@@ -364,13 +376,13 @@ export class LabClient implements Process {
     else if (stop === undefined || !stop.includes(thread.name)) this.#start(thread.name, to);
     if (interrupt !== undefined)
       for (const [name, label] of Object.entries(interrupt))
-        if (state.threads.some((one) => one.name === name)) this.#leave(name, label);
+        if (state.threads.some((one) => one.name === name)) this.#interrupt(name, label);
     if (start === undefined) return;
     for (const name of start)
       this.#start(name, present(this.#program.threads[name], `thread ${name} of ${this.#program.id}`));
   }
 
-  #leave(name: string, label: Label): void {
+  #interrupt(name: string, label: Label): void {
     this.#forgetCall(name);
     this.#start(name, label);
   }
@@ -388,7 +400,7 @@ export class LabClient implements Process {
     for (const ticket of ticketsOf(doing)) this.#driver.cancel(ticket);
   }
 
-  #heard(outcome: DriverOutcome): void {
+  #onOutcome(outcome: DriverOutcome): void {
     const state = this.#state;
     if (state.failed) return;
     if (outcome.type === "event") {
@@ -399,17 +411,17 @@ export class LabClient implements Process {
     }
     const thread = state.threads.find(({ doing }) => ticketsOf(doing).includes(outcome.ticket));
     if (thread === undefined) return;
-    if (thread.doing.type === "call-all") return this.#heardOne(thread, thread.doing, outcome);
-    const got: Got =
+    if (thread.doing.type === "call-all") return this.#onCallAllOutcome(thread, thread.doing, outcome);
+    const got: ActionResult =
       outcome.type === "answer"
         ? { type: "answer", body: outcome.body }
         : { type: "error", error: outcome.error, unknown: outcome.unknown };
     this.#attempt(() => this.#then(thread, got));
   }
 
-  #heardOne(
+  #onCallAllOutcome(
     thread: Thread,
-    calls: Extract<Doing, { type: "call-all" }>,
+    calls: Extract<Activity, { type: "call-all" }>,
     outcome: Exclude<DriverOutcome, { type: "event" }>,
   ): void {
     const tickets = calls.tickets.filter((ticket) => ticket !== outcome.ticket);
@@ -419,15 +431,15 @@ export class LabClient implements Process {
     if (tickets.length === 0) this.#attempt(() => this.#then(waiting, { type: "answers", bodies }));
   }
 
-  // ── what is told ──
+  // ── trace events ──
 
   #change(locals: CommonLocals, set: Partial<CommonLocals>): void {
     const { identity, watches, believes, deadline, state } = locals;
     Object.assign(locals, set);
-    this.#tellChange({ identity, watches, believes, deadline, state }, locals);
+    this.#emitChanges({ identity, watches, believes, deadline, state }, locals);
   }
 
-  #tellChange(before: Omit<CommonLocals, "token"> | null, after: CommonLocals): void {
+  #emitChanges(before: Omit<CommonLocals, "token"> | null, after: CommonLocals): void {
     const emit = this.#emit;
     if (emit === null) return;
     if (before?.identity !== after.identity && (before !== null || after.identity !== null))
@@ -495,13 +507,13 @@ export class LabClient implements Process {
   }
 }
 
-/** The calls that it waits for. */
-function ticketsOf(doing: Doing | undefined): readonly number[] {
+/** The calls that a thread is waiting for. */
+function ticketsOf(doing: Activity | undefined): readonly number[] {
   if (doing?.type === "call") return [doing.ticket];
   return doing?.type === "call-all" ? doing.tickets : [];
 }
 
-/** A few words for an event of a watch: its type, if it has one. */
-function whatHappened(event: object): string {
+/** A label for a watch event: its type, if it has one. */
+function eventLabel(event: object): string {
   return "type" in event && typeof event.type === "string" ? event.type : "event";
 }

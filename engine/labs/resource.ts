@@ -1,6 +1,7 @@
 /**
- * What the lock protects: a register that takes writes from whoever comes. Open, it takes all of them; fenced, it refuses
- * a token smaller than the greatest one that it has seen. It compares tokens as numbers; a write without one is taken.
+ * The shared resource that the lock protects: a register that any client can write. Without fencing it accepts every
+ * write. With fencing it rejects a token smaller than the greatest it has seen. Tokens are compared as numbers, and a
+ * write without a token is always accepted.
  */
 import type { ProcessId } from "../sim/command.ts";
 import type { ConnectionId, Env, Input, Process } from "../sim/process.ts";
@@ -45,9 +46,9 @@ export class Resource implements Process {
   step(input: Input): void {
     switch (input.type) {
       case "accepted":
-        return this.#meet(input.connection, input.from);
+        return this.#onConnect(input.connection, input.from);
       case "closed":
-        return this.#part(input.connection);
+        return this.#onClose(input.connection);
       case "received":
         return this.#write(input.connection, input.data as WriteRequest);
       case "asked":
@@ -68,11 +69,11 @@ export class Resource implements Process {
     this.#state = checkpoint as State;
   }
 
-  #meet(connection: ConnectionId, from: ProcessId): void {
+  #onConnect(connection: ConnectionId, from: ProcessId): void {
     this.#state = { ...this.#state, peers: new Map(this.#state.peers).set(connection, from) };
   }
 
-  #part(connection: ConnectionId): void {
+  #onClose(connection: ConnectionId): void {
     const peers = new Map(this.#state.peers);
     peers.delete(connection);
     this.#state = { ...this.#state, peers };

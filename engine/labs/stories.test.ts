@@ -1,4 +1,4 @@
-/** Every lock story comes out as it is told; and what holds of a story for every figure in it. */
+/** Every lock story meets its expectations, and some do so over a range of parameters. */
 import { describe, expect, it } from "vitest";
 import { SECOND } from "../base/units.ts";
 import type { ProcessId } from "../sim/command.ts";
@@ -26,28 +26,28 @@ function crowdOf(id: string, count: number): LabStory {
 }
 
 describe("lock stories", () => {
-  it("that are said to save a lock are its own, and lose no update", () => {
+  it("that are named in savedBy belong to that lock, and lose no update", () => {
     for (const { id, savedBy = {} } of new Set(DECLARED.map(({ lock }) => lock)))
       for (const story of Object.values(savedBy))
         expect(runLabStory(storyOf(story)).view).toMatchObject({ lab: id, resource: { lostUpdates: 0 } });
   });
-  it("have ids of their own", () => {
+  it("have unique ids", () => {
     expect(LAB_STORIES.filter((story) => storyOf(story.id) !== story).map(({ id }) => id)).toEqual([]);
   });
   it.each(LAB_STORIES.map((story) => [story.id, story] as const))("%s", (_id, story) => {
-    expect(runLabStory(story).broken).toEqual([]);
+    expect(runLabStory(story).problems).toEqual([]);
   });
 });
 
-describe("a story that cannot be told", () => {
+describe("an invalid story", () => {
   const story = storyOf("holder-ends-fair");
   const pause = (at: number) =>
     ({ when: { at }, deed: { do: "command", command: { type: "pause", process: "c1" as ProcessId } } }) as const;
-  it("says which figure of its lab is outside its range", () => {
+  it("reports which lab parameter is out of range", () => {
     const lab = { ...story.lab, clients: Array.from({ length: 51 }, () => ({ startAt: 0 })) };
     expect(() => runLabStory({ ...story, lab })).toThrow("clients is 51, and may be from 1 to 50");
   });
-  it("says which step comes before the one that it follows", () => {
+  it("reports a step that is out of order", () => {
     expect(() => runLabStory({ ...story, steps: [pause(9), pause(3)] })).toThrow("3 s comes after a later step");
   });
 });
@@ -70,7 +70,7 @@ describe("the queue", () => {
   it("none is woken at ZooKeeper while others arrive, when each watches the one before", () => {
     const story = storyOf("fifty-mended");
     const told = runLabStory({ ...story, expect: [{ says: "told", what: "NodeDeleted", count: 0, until: 9.9 }] });
-    expect(told.broken).toEqual([]);
+    expect(told.problems).toEqual([]);
   });
   it("of the Lock service has keys that are named by the lock and the lease in hex", () => {
     const { view } = runLabStory({ ...storyOf("service-queue"), endsAt: 7 });
@@ -83,7 +83,7 @@ describe("the queue", () => {
   });
 });
 
-describe("a leader that takes over gives each lease its whole time and a second", () => {
+describe("a new leader extends each lease to its TTL plus one second", () => {
   const seeds = [1, 2, 3, 4, 5, 6];
   it.each(seeds)("so that a dead holder's key goes 16 to 16.8 s later, checkpoints or not: seed %i", (seed) => {
     const story = storyOf("leader-and-holder-die");
@@ -105,25 +105,25 @@ describe("a leader that takes over gives each lease its whole time and a second"
 
 describe("writers in lockstep, without a lock", () => {
   it.each([2, 5, 20])("%i of them need n(n + 1)/2 attempts, and lose no update", (n) => {
-    expect(runLabStory(inLockstep(n)).broken).toEqual([]);
+    expect(runLabStory(inLockstep(n)).problems).toEqual([]);
   });
 });
 
-describe("a time to live that is no whole number of seconds", () => {
-  it("is rounded up for etcd, which knows no others", () => {
+describe("a TTL that is not a whole number of seconds", () => {
+  it("is rounded up for etcd, which supports only whole seconds", () => {
     const story = storyOf("holder-ends-fair");
     const lab = { ...story.lab, params: { ...story.lab.params, ttl: 1.5 * SECOND, beatFirst: 0.5 * SECOND } };
-    expect(runLabStory({ ...story, lab: { ...lab, params: { ...lab.params, beatEvery: SECOND / 2 } } }).broken).toEqual(
-      [],
-    );
+    expect(
+      runLabStory({ ...story, lab: { ...lab, params: { ...lab.params, beatEvery: SECOND / 2 } } }).problems,
+    ).toEqual([]);
   });
 });
 
-describe("a call that is cancelled about the moment of its turn", () => {
+describe("a Lock call that is cancelled just as it is granted", () => {
   const limits = Array.from({ length: 25 }, (_, i) => 1.9 * SECOND + i * 10_000);
   it.each(limits)("after %i µs leaves the lock with it or with the next, and nothing behind", (limit) => {
-    const { view, broken } = runLabStory(cancelled(limit));
-    expect(broken).toEqual([]);
+    const { view, problems } = runLabStory(cancelled(limit));
+    expect(problems).toEqual([]);
     const [b] = view.believed.filter(({ client }) => client === "c2");
     const [c] = view.believed.filter(({ client }) => client === "c3");
     // B works for one second, when it is answered in time.
@@ -134,13 +134,13 @@ describe("a call that is cancelled about the moment of its turn", () => {
 });
 
 describe("a long lease whose leader changes", () => {
-  it("each 200 s never ends, checkpoints or not: they come each five minutes of one leader", () => {
+  it("every 200 s never expires, because a checkpoint needs five minutes under one leader", () => {
     for (const checkpoints of [false, true]) {
       const story = longLease("each-200", checkpoints, 200, [
         { says: "never-believes", client: "c2" as ProcessId },
         { says: "really-holds", client: "c1" as ProcessId },
       ]);
-      expect(runLabStory({ ...story, endsAt: 1_000 }).broken).toEqual([]);
+      expect(runLabStory({ ...story, endsAt: 1_000 }).problems).toEqual([]);
     }
   });
 });

@@ -1,23 +1,27 @@
-/** A program written as what it does otherwise than another. */
-import type { CommonLocals, Label, Program, Step } from "./program.ts";
+/** Defines a program variant by its differences from a base program. */
+import type { CommonLocals, Label, Program, ProgramStep } from "./program.ts";
 
 interface Difference<L extends CommonLocals, Request> extends Partial<Program<L, Request>> {
   readonly id: string;
-  /** Steps of the other that this one never comes to. */
+  /** Steps of the base program that the variant never reaches. */
   readonly without?: readonly Label[];
 }
 
-/** Its `steps` are added to the other's, or take the place of those with the same label. */
+/** The variant's `steps` are added to the base program's, replacing those with the same label. */
 export function variantOf<L extends CommonLocals, Request>(
-  other: Program<L, Request>,
+  base: Program<L, Request>,
   { steps, without = [], ...rest }: NoInfer<Difference<L, Request>>,
 ): Program<L, Request> {
-  const kept = Object.entries(other.steps).filter(([label]) => !without.includes(label));
-  return { ...other, ...rest, steps: { ...Object.fromEntries(kept), ...steps } };
+  const kept = Object.entries(base.steps).filter(([label]) => !without.includes(label));
+  return { ...base, ...rest, steps: { ...Object.fromEntries(kept), ...steps } };
 }
 
-/** The same step, but where it would go on at `from` it goes on at `to`. */
-export function rerouted<L, Request>({ act, then }: Step<L, Request>, from: Label, to: Label): Step<L, Request> {
+/** A copy of a step that jumps to `to` wherever the original jumps to `from`. */
+export function rerouted<L, Request>(
+  { act, then }: ProgramStep<L, Request>,
+  from: Label,
+  to: Label,
+): ProgramStep<L, Request> {
   return {
     act,
     then: (locals, got, here) => {

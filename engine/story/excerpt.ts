@@ -1,4 +1,7 @@
-/** The film of a stretch of any record, however long: it is looked at some thousand times, at even steps. */
+/**
+ * Records a replay of a time window of any recorded run. The state is sampled on a grid of a few thousand points, so
+ * the replay's size is bounded however long the window is.
+ */
 import type { Micros } from "../base/units.ts";
 import type { SystemRegistry } from "../scenario/registry.ts";
 import { Live } from "../scenario/live.ts";
@@ -8,17 +11,17 @@ import { State } from "../verify/state.ts";
 import { ReplayRecorder } from "./recorder.ts";
 import type { Replay, Span } from "./replay.ts";
 
-/** By the clock of the page, which shows 0 at the run's own `origin`. */
+/** A window in display time. Display time 0 corresponds to simulation time `origin`. */
 export interface Excerpt extends Span {
   readonly origin: Micros;
 }
 
-const LOOKS_MAX = 5_000;
+const SAMPLES_MAX = 5_000;
 
-/** Instants of the film are rounded up to this power of ten. */
-export function grainOf({ from, to }: Span): Micros {
+/** The sampling interval, a power of ten. Times in the replay are rounded up to a multiple of it. */
+export function sampleIntervalOf({ from, to }: Span): Micros {
   let grain = 1;
-  while (grain * LOOKS_MAX < to - from) grain *= 10;
+  while (grain * SAMPLES_MAX < to - from) grain *= 10;
   return grain;
 }
 
@@ -34,11 +37,11 @@ export function replayOf(
     state.add(event);
     recorder.add(event, state);
   };
-  const grain = grainOf({ from, to });
+  const grain = sampleIntervalOf({ from, to });
   for (let at = from; ; ) {
     while (live.replayOne(commands, { n: NO_LIMIT, at: origin + at, commands: NO_LIMIT }));
     live.fold.settle(origin + at, live.world.n, live.checks.violation);
-    recorder.look(live.fold.keyframe(), state);
+    recorder.sample(live.fold.keyframe(), state);
     if (at >= to) return { ...recorder.replay(), endsAt: to, own: [], leftOut: [] };
     const next = Math.min(live.world.nextAt, commands[live.done]?.at ?? NO_LIMIT) - origin;
     at = Math.min(to, Math.ceil(Math.max(next, at + 1) / grain) * grain);

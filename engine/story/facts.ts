@@ -1,12 +1,15 @@
-/** The closed list of what can be said of a run: scenes begin by these, are held to them, and end a reader's turn by them. */
+/**
+ * Facts are predicates over a replay at a given time. Scripts use them to start scenes, to check what a scene's text
+ * claims, and to decide when the user has solved a turn.
+ */
 import type { Micros } from "../base/units.ts";
 import { isDown } from "../sim/cell.ts";
 import type { ProcessId } from "../sim/command.ts";
 import type { Liveness } from "../trace/liveness.ts";
-import type { Judges } from "./facts/judges.ts";
-import { PROGRAM_JUDGES, type ProgramFact, programInstants, programsAt } from "./facts/programs.ts";
-import { SERVER_JUDGES, type ServerFact, serverInstants, serversAt } from "./facts/servers.ts";
-import { STORE_JUDGES, type StoreFact, storeInstants } from "./facts/store.ts";
+import type { Evaluators } from "./facts/judges.ts";
+import { PROGRAM_EVALUATORS, type ProgramFact, programInstants, programsAt } from "./facts/programs.ts";
+import { SERVER_EVALUATORS, type ServerFact, serverInstants, serversAt } from "./facts/servers.ts";
+import { STORE_EVALUATORS, type StoreFact, storeInstants } from "./facts/store.ts";
 import type { Replay } from "./replay.ts";
 
 export * from "./facts/programs.ts";
@@ -17,21 +20,21 @@ export type Fact =
   | ProgramFact
   | ServerFact
   | StoreFact
-  /** Of any process. */
+  /** The liveness of any process, server or client. */
   | { readonly is: "runs" | "frozen" | "down"; readonly who: ProcessId }
   /** The user has acted, at any time so far. */
   | { readonly is: "acted" }
   | { readonly is: "not"; readonly fact: Fact }
   | { readonly is: "all" | "any"; readonly facts: readonly Fact[] };
 
-const JUDGES: Judges<Fact> = {
-  ...PROGRAM_JUDGES,
-  ...SERVER_JUDGES,
-  ...STORE_JUDGES,
+const EVALUATORS: Evaluators<Fact> = {
+  ...PROGRAM_EVALUATORS,
+  ...SERVER_EVALUATORS,
+  ...STORE_EVALUATORS,
   runs: ({ who }, replay, at) => livenessOf(who, replay, at) === "running",
   frozen: ({ who }, replay, at) => livenessOf(who, replay, at) === "paused",
   down: ({ who }, replay, at) => isDown(livenessOf(who, replay, at) ?? "running"),
-  acted: (_, { own }, at) => own.some((deed) => deed.at <= at),
+  acted: (_, { own }, at) => own.some((action) => action.at <= at),
   not: ({ fact }, replay, at) => !isSo(fact, replay, at),
   all: ({ facts }, replay, at) => facts.every((one) => isSo(one, replay, at)),
   any: ({ facts }, replay, at) => facts.some((one) => isSo(one, replay, at)),
@@ -43,17 +46,17 @@ export const all = (...facts: readonly Fact[]): Fact => ({ is: "all", facts });
 export const any = (...facts: readonly Fact[]): Fact => ({ is: "any", facts });
 
 export function isSo(fact: Fact, replay: Replay, at: Micros): boolean {
-  return (JUDGES[fact.is] as typeof isSo)(fact, replay, at);
+  return (EVALUATORS[fact.is] as typeof isSo)(fact, replay, at);
 }
 
-/** The first instant from `from` on at which it is so; null when there is none. */
+/** The first time at or after `from` at which the fact holds, or null. */
 export function firstAt(fact: Fact, replay: Replay, from: Micros): Micros | null {
   return [from, ...instantsOf(replay).filter((at) => at > from)].find((at) => isSo(fact, replay, at)) ?? null;
 }
 
 const instantsByReplay = new WeakMap<Replay, readonly Micros[]>();
 
-/** All at which a fact can change, in order. */
+/** The times at which any fact can change, in ascending order. */
 export function instantsOf(replay: Replay): readonly Micros[] {
   const instants =
     instantsByReplay.get(replay) ??

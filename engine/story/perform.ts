@@ -1,4 +1,4 @@
-/** From a plot, and what a reader did to it, to the record of that run. */
+/** Simulates a story's scripted steps together with the user's actions, and returns the commands that were executed. */
 import { inMicros, type Micros, SECOND } from "../base/units.ts";
 import { clientIds, paramsOf } from "../labs/config.ts";
 import type { SystemRegistry } from "../scenario/registry.ts";
@@ -18,8 +18,8 @@ export interface UserAction {
   readonly command: Command;
 }
 
-/** Instants are the run's own. */
-export interface Performance {
+/** Times are in simulation time, not relative to the story's start. */
+export interface PlotResult {
   readonly commands: readonly Recorded[];
   readonly own: readonly UserAction[];
   readonly refused: Refusal | null;
@@ -27,8 +27,8 @@ export interface Performance {
   readonly endsAt: Micros;
 }
 
-/** Receives a run as it is simulated. */
-export interface Recorder {
+/** Observes a run while it is simulated. */
+export interface RunObserver {
   readonly listener: Observers["listener"];
   /**
    * Called after the last event and command of each instant, from the story's start on.
@@ -46,8 +46,8 @@ export function perform(
   registry: SystemRegistry,
   plot: Plot,
   own: readonly UserAction[],
-  recorder?: Recorder,
-): Performance {
+  recorder?: RunObserver,
+): PlotResult {
   const { spec, startsAt, steps, endsAt } = plot;
   const end = Math.max(inMicros(endsAt), ...own.map(({ at, command }) => at - startsAt + aftermathOf(command, spec)));
   const actions = own.map(({ at, command }) => commandsAt(at - startsAt, command));

@@ -1,4 +1,7 @@
-/** Makes the film of a plot: the run is carried out with every check on, and its fold is looked at after each instant. */
+/**
+ * Records the replay of a plot. The run is simulated with all invariant checks on, and the view is sampled after each
+ * instant.
+ */
 import type { Micros } from "../base/units.ts";
 import { Checks } from "../check/checks.ts";
 import { Fold } from "../scenario/fold/fold.ts";
@@ -12,12 +15,12 @@ import type { Plot } from "./story.ts";
 
 const ALL = Number.POSITIVE_INFINITY;
 
-export function recordReplay(registry: SystemRegistry, plot: Plot, deeds: readonly RecordedAction[] = []): Replay {
+export function recordReplay(registry: SystemRegistry, plot: Plot, actions: readonly RecordedAction[] = []): Replay {
   const { config, engine } = plot.spec;
   const fold = new Fold(config, registry.parts(config, null, engine));
   const checks = new Checks(null, registry.machineCheck);
   const recorder = new ReplayRecorder(plot.startsAt);
-  const { own, refused, leftOut, endsAt } = perform(registry, plot, shifted(deeds, plot.startsAt), {
+  const { own, refused, leftOut, endsAt } = perform(registry, plot, shifted(actions, plot.startsAt), {
     listener(event, state) {
       fold.add(event);
       checks.add(event);
@@ -25,10 +28,10 @@ export function recordReplay(registry: SystemRegistry, plot: Plot, deeds: readon
     },
     afterInstant(at, { world, state }) {
       fold.settle(at, world.n, checks.violation);
-      const picture = fold.keyframe();
-      recorder.look(picture, state);
+      const frame = fold.keyframe();
+      recorder.sample(frame, state);
       // A key in Redis expires without an event.
-      const { queue = [] } = (picture.parts?.lab?.fields ?? {}) as Partial<LabView>;
+      const { queue = [] } = (frame.parts?.lab?.fields ?? {}) as Partial<LabView>;
       return Math.min(...queue.flatMap(({ expiresAt }) => (expiresAt !== null && expiresAt > at ? expiresAt : [])));
     },
   });
@@ -45,9 +48,9 @@ export function recordReplay(registry: SystemRegistry, plot: Plot, deeds: readon
   };
 }
 
-/** What a link to one moment of that film holds. */
-export function momentOf(registry: SystemRegistry, plot: Plot, deeds: readonly RecordedAction[], shown: Micros) {
-  const { commands } = perform(registry, plot, shifted(deeds, plot.startsAt));
+/** The data for a link to one moment of the replay. */
+export function momentOf(registry: SystemRegistry, plot: Plot, actions: readonly RecordedAction[], shown: Micros) {
+  const { commands } = perform(registry, plot, shifted(actions, plot.startsAt));
   const at = plot.startsAt + shown;
   const live = new Live(plot.spec, null, registry);
   while (live.replayOne(commands, { n: ALL, at, commands: ALL }));

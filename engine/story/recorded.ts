@@ -1,7 +1,10 @@
-/** A film omits what its stage does not show. A claim about that would be judged on missing data, and could not fail. */
+/**
+ * Finds facts that a replay has no data for. A replay omits what its stage does not show, so a claim about such data
+ * would be vacuous.
+ */
 import { type Fact, hasFile } from "./facts.ts";
-import { PROGRAM_JUDGES } from "./facts/programs.ts";
-import { STORE_JUDGES } from "./facts/store.ts";
+import { PROGRAM_EVALUATORS } from "./facts/programs.ts";
+import { STORE_EVALUATORS } from "./facts/store.ts";
 import type { Replay } from "./replay.ts";
 import { CARDS_MAX } from "./lab-replay.ts";
 
@@ -18,7 +21,7 @@ const NEED_A_FILE: ReadonlySet<Fact["is"]> = new Set([
   "lost-update",
 ]);
 
-/** The parts of a fact that the film has no data for. */
+/** The parts of a fact that the replay has no data for. */
 export function unrecordedIn(fact: Fact, replay: Replay): Fact[] {
   if ("fact" in fact) return unrecordedIn(fact.fact, replay);
   if ("facts" in fact) return fact.facts.flatMap((one) => unrecordedIn(one, replay));
@@ -32,11 +35,11 @@ function isRecorded(fact: Fact, replay: Replay): boolean {
   if (NEED_A_FILE.has(fact.is)) return hasFile(replay);
   if (fact.is === "sent") return isOnStage(fact, replay);
   if (fact.is === "call") return calls !== undefined;
-  if (fact.is in STORE_JUDGES) return store !== undefined;
-  return fact.is === "unreachable" || !(fact.is in PROGRAM_JUDGES) || lab !== undefined;
+  if (fact.is in STORE_EVALUATORS) return store !== undefined;
+  return fact.is === "unreachable" || !(fact.is in PROGRAM_EVALUATORS) || lab !== undefined;
 }
 
-/** A film has no heartbeat replies. In a lab it has only those client messages that go to or from the file. */
+/** A replay has no heartbeat replies. In a lab, its only client messages are those to or from the file. */
 function isOnStage({ kind, from, to }: Fact & { readonly is: "sent" }, { lab, servers, programs }: Replay): boolean {
   if (kind === "heartbeat-ok" || kind === "connect" || kind === "close") return false;
   if (lab === undefined || (kind !== "request" && kind !== "response")) return true;

@@ -1,3 +1,4 @@
+/** Plays a chapter to its end by solving each of its turns automatically. */
 import type { SystemRegistry } from "../scenario/registry.ts";
 import { type Chapter, layOut } from "./chapter.ts";
 import type { Replay, RecordedAction } from "./replay.ts";
@@ -5,7 +6,7 @@ import { recordReplay } from "./record-replay.ts";
 import { plotOf, type ScriptedStory } from "./story.ts";
 import { solutionOf } from "./turn.ts";
 
-/** The chapter that begins with this scene, with each turn done as "Show me" does it. */
+/** Lays out the chapter that begins with scene `first`, solving each turn as "Show me" does. */
 export function solved(
   registry: SystemRegistry,
   story: ScriptedStory,

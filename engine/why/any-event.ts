@@ -1,17 +1,17 @@
-/** What can be said of an event of any kind: what set it off, what decided on the way, and what held it up. */
+/** The generic explanation for any event: its trigger, the decisions along its causal chain, and any delay. */
 import { MS } from "../base/units.ts";
 import { NO_LANE } from "../chart/chart.ts";
 import type { Note } from "../trace/view.ts";
-import { type Reasons, type Step, stepAt } from "./answer.ts";
+import { type Reasons, type ExplanationStep, stepAt } from "./answer.ts";
 import { timeoutBefore } from "./elections.ts";
 import { expiryAlong, requestBefore } from "./locks.ts";
 import { obstacle, outageStep, serversOf } from "./obstacles.ts";
 import type { Reader } from "./reader.ts";
 
-/** A timer that is shorter is a program going on to its next line. */
+/** A shorter timer is only a client program advancing to its next step. */
 const WAIT_MIN = 2 * MS;
-/** Of the notes on the way, the last so many. */
-const NOTES_TOLD = 2;
+/** The number of notes shown from the end of the causal chain. */
+const NOTES_SHOWN = 2;
 
 export function whyAny(reader: Reader, event: number): Reasons {
   const whole = reader.chain(event);
@@ -23,7 +23,7 @@ export function whyAny(reader: Reader, event: number): Reasons {
   if (reader.type(root) === "command" && takes === 0 && reader.messageOf(event) === undefined)
     return { title, gist: { says: "fromOutside" }, steps: [stepAt(reader, event)], ends: [[event]] };
   const notes = reader.notesAlong(chain).filter(({ at, means }) => at < reader.at(event) && means !== "quiet");
-  // An election has an answer of its own: this one begins with who won.
+  // An election has its own explanation, so this one starts from the winner.
   const won = notes.findLast(({ what }) => what === "became-leader");
   const decided = [...new Map<number, Note>(notes.map((note) => [note.at, note])).values()].filter(
     ({ at }) => at > (won?.at ?? 0),
@@ -34,7 +34,7 @@ export function whyAny(reader: Reader, event: number): Reasons {
     ...(won ? [stepAt(reader, won.event)] : (expiryAlong(reader, chain) ?? originOf(reader, chain))),
     stepAt(reader, event),
     slowest === undefined ? undefined : delayAt(reader, slowest),
-    ...decided.slice(-NOTES_TOLD).map((note) => stepAt(reader, note.event)),
+    ...decided.slice(-NOTES_SHOWN).map((note) => stepAt(reader, note.event)),
     quorumOf(reader, chain),
   ];
   const onePerSpot = steps.filter(
@@ -45,13 +45,13 @@ export function whyAny(reader: Reader, event: number): Reasons {
   return { title, gist: { says: "event", event }, steps: onePerSpot, ends: [[event, won?.at ?? reader.at(root) - 1]] };
 }
 
-/** Of a commit: the disk that it had waited for. */
-function quorumOf(reader: Reader, chain: readonly number[]): Step | undefined {
+/** For a commit: the fsync that it waited for. */
+function quorumOf(reader: Reader, chain: readonly number[]): ExplanationStep | undefined {
   if (reader.note(chain[0] ?? 0)?.what !== "committed") return undefined;
   return stepAt(reader, chain.slice(0, 4).find((link) => reader.type(link) === "synced") ?? 0);
 }
 
-function originOf(reader: Reader, chain: readonly number[]): (Step | undefined)[] {
+function originOf(reader: Reader, chain: readonly number[]): (ExplanationStep | undefined)[] {
   const root = chain.at(-1) ?? 0;
   const timeout = timeoutBefore(reader, root);
   if (timeout !== undefined) return [timeout.silencer, timeout.step];
@@ -63,13 +63,13 @@ function originOf(reader: Reader, chain: readonly number[]): (Step | undefined)[
       reader.messageOf(asked)?.label ? stepAt(reader, asked) : undefined,
     ];
   if (reader.type(root) !== "command") return [stepAt(reader, root)];
-  const told = reader.notesAlong(chain).find(({ at }) => at === reader.at(root))?.event;
+  const noted = reader.notesAlong(chain).find(({ at }) => at === reader.at(root))?.event;
   const request = chain.findLast((link) => (reader.messageOf(link)?.label ?? "") !== "");
-  return [stepAt(reader, told ?? request ?? chain.at(-2) ?? root)];
+  return [stepAt(reader, noted ?? request ?? chain.at(-2) ?? root)];
 }
 
-/** Why a link came so long after its cause, if not for the usual way of a message. */
-function delayAt(reader: Reader, link: number): Step | undefined {
+/** Explains a delay between an event and its cause: a pause, a slow fsync or a held message. */
+function delayAt(reader: Reader, link: number): ExplanationStep | undefined {
   const { at, lane } = reader.spot(link);
   const [who, span] = [reader.id(lane), at - reader.at(reader.cause(link))];
   const pause = reader.bandsAt(at - 1, "paused").find((band) => band.lane === lane);
@@ -80,8 +80,8 @@ function delayAt(reader: Reader, link: number): Step | undefined {
   return stepAt(reader, message.sent, { says: "travels", who: reader.id(message.from), other: who, span });
 }
 
-/** What stood in the way of a message that was lost, of an entry that is missing, or of a call that got no answer. */
-function failureOf(reader: Reader, event: number, root: number): Step | undefined {
+/** The fault behind a lost message, a missing log entry or an unanswered call. */
+function failureOf(reader: Reader, event: number, root: number): ExplanationStep | undefined {
   const { at, lane } = reader.spot(event);
   const message = reader.messageOf(event);
   if (message?.lost === "cut") return obstacle(reader, message.from, [message.to], { from: at, to: message.endsAt });

@@ -1,21 +1,21 @@
-/** Why a lock or a lease ended, why one holds it, why a write was lost or refused. */
+/** Explains why a lock or lease ended, why a client holds the lock, and why a write was lost or refused. */
 import type { Micros } from "../base/units.ts";
 import { type Band, covers, type Grant, meet } from "../chart/chart.ts";
 import type { ResourceWrite } from "../trace/lab-view.ts";
-import { type Phrase, type Reasons, type Step, stepAt } from "./answer.ts";
+import { type Phrase, type Reasons, type ExplanationStep, stepAt } from "./answer.ts";
 import { losses, obstacle, outageStep, serversOf } from "./obstacles.ts";
 import type { Reader } from "./reader.ts";
 import { hindrance } from "./waiting.ts";
 
-/** The last time that a client asked for what led to this event; 0 if a timer came between. */
+/** The nearest client event on this event's causal chain, or 0 if a timer comes first. */
 export function requestBefore(reader: Reader, event: number): number {
   const isClients = (link: number): boolean => reader.chart.lanes[reader.lane(link)]?.kind === "client";
   const link = reader.chain(event).find((one) => isClients(one) || reader.type(one) === "woke") ?? 0;
   return isClients(link) ? link : 0;
 }
 
-/** How a grant ended, after what kept its holder from keeping it. */
-function endOf(reader: Reader, grant: Grant): (Step | undefined)[] {
+/** The steps that explain how a grant ended, preceded by the fault that made its holder lose it. */
+function endOf(reader: Reader, grant: Grant): (ExplanationStep | undefined)[] {
   const { lane, to, expired } = grant;
   const who = reader.id(lane);
   const request = requestBefore(reader, reader.serverEventAt(to));
@@ -25,20 +25,23 @@ function endOf(reader: Reader, grant: Grant): (Step | undefined)[] {
     const found = timerBefore(reader, to);
     const spot = found === 0 ? { at: to, lane } : reader.spot(found);
     const says = wasUnused(reader, grant) ? "waiterExpires" : "lockExpires";
-    return [unrenewed(reader, grant) ?? lastRenewal(reader, grant), { ...spot, phrase: { says, who } }];
+    return [renewalObstacle(reader, grant) ?? lastRenewal(reader, grant), { ...spot, phrase: { says, who } }];
   }
-  const heir = reader.chart.bands.find((band) => band.kind === "primary" && band.from === to);
+  const successor = reader.chart.bands.find((band) => band.kind === "primary" && band.from === to);
   const gone = { says: "lockGone", who } as const;
-  const because = stepAt(reader, isUp ? request : 0) ?? undoing(reader, grant);
+  const because = stepAt(reader, isUp ? request : 0) ?? earlyLossCause(reader, grant);
   return [
     because,
-    heir && stepAt(reader, heir.began, { says: "becomesPrimary", who: reader.id(heir.lane) }),
+    successor && stepAt(reader, successor.began, { says: "becomesPrimary", who: reader.id(successor.lane) }),
     { at: to, lane, phrase: gone },
   ];
 }
 
-/** The end of a lock or a lease whose expiry lies on this chain. */
-export function expiryAlong(reader: Reader, chain: readonly number[]): readonly (Step | undefined)[] | undefined {
+/** The steps for a lock or lease expiry that lies on this causal chain. */
+export function expiryAlong(
+  reader: Reader,
+  chain: readonly number[],
+): readonly (ExplanationStep | undefined)[] | undefined {
   const [from, to] = [reader.at(chain.at(-1) ?? 0), reader.at(chain[0] ?? 0)];
   const grant = reader.chart.grants.find(
     (one) => one.expired && from <= one.to && one.to <= to && timerBefore(reader, one.to) === chain.at(-1),
@@ -46,14 +49,14 @@ export function expiryAlong(reader: Reader, chain: readonly number[]): readonly 
   return grant && whyExpired(reader, grant).steps.slice(-2);
 }
 
-/** The timer that set off what a server did at this instant; 0 if none did, or it was a client's. */
+/** The server timer that triggered the server activity at this time, or 0 if there is none. */
 function timerBefore(reader: Reader, at: Micros): number {
   const woke = reader.chain(reader.serverEventAt(at)).find((link) => reader.type(link) === "woke") ?? 0;
   return reader.chart.lanes[reader.lane(woke)]?.kind === "server" ? woke : 0;
 }
 
-/** What kept a holder from renewing. Of faults that it had lived with, only a cut that cost a message counts. */
-function unrenewed(reader: Reader, { lane, from, to, leases }: Grant): Step | undefined {
+/** The fault that kept a holder from renewing. Of the faults it had survived, only a cut that lost a message counts. */
+function renewalObstacle(reader: Reader, { lane, from, to, leases }: Grant): ExplanationStep | undefined {
   const during = { from: leases.at(-1)?.from ?? from, to };
   const step = obstacle(reader, lane, serversOf(reader), during);
   const isCut = step?.phrase.says === "cutFrom";
@@ -62,8 +65,8 @@ function unrenewed(reader: Reader, { lane, from, to, leases }: Grant): Step | un
   return isCut && losses(reader, (sender) => sender === lane, during) ? step : undefined;
 }
 
-/** What made the servers lose or end a grant before its time: a crash while it lasted, or a clock that goes wrong. */
-function undoing(reader: Reader, { lane, from, to }: Grant): Step | undefined {
+/** The fault that made the servers drop a grant early: a crash during the grant, or a clock change. */
+function earlyLossCause(reader: Reader, { lane, from, to }: Grant): ExplanationStep | undefined {
   const servers = serversOf(reader);
   const down = reader.chart.bands.findLast(
     (band) => band.kind === "down" && from <= band.from && band.from <= to && [lane, ...servers].includes(band.lane),
@@ -75,7 +78,7 @@ function undoing(reader: Reader, { lane, from, to }: Grant): Step | undefined {
   return clock ? stepAt(reader, clock.event) : obstacle(reader, lane, servers, { from, to });
 }
 
-function lastRenewal(reader: Reader, grant: Grant): Step | undefined {
+function lastRenewal(reader: Reader, grant: Grant): ExplanationStep | undefined {
   const { lane, leases } = grant;
   const last = leases.findLast(({ expiresAt }) => expiresAt !== null);
   if (last === undefined) return undefined;
@@ -114,10 +117,10 @@ export function whyExpired(reader: Reader, grant: Grant, end = reader.serverEven
   } as const;
   if (reader.chart.lanes[lane]?.kind !== "leases") return { ...both, steps: [renewal, ...endOf(reader, grant)] };
   const asked = request || requestBefore(reader, began);
-  const told = reader.notesIn(from, from).findLast(({ figures }) => Object.values(figures).includes(grant.name));
+  const noted = reader.notesIn(from, from).findLast(({ figures }) => Object.values(figures).includes(grant.name));
   const steps = [
     stepAt(reader, asked),
-    told === undefined ? renewal : stepAt(reader, told.event),
+    noted === undefined ? renewal : stepAt(reader, noted.event),
     obstacle(reader, reader.lane(asked), [reader.lane(end)], { from, to }),
     stepAt(reader, end, { says: "leaseExpires" }),
   ];
@@ -128,8 +131,8 @@ export function grantAt({ chart }: Reader, lane: number, at: Micros): Grant | un
   return chart.grants.findLast((grant) => grant.lane === lane && covers(grant, at));
 }
 
-/** When a program last began to act of its own accord. */
-function setOutFor(reader: Reader, { lane, began }: Band): number {
+/** The first message that the client sent on the causal chain that led to this belief. */
+function firstRequestFor(reader: Reader, { lane, began }: Band): number {
   const since =
     reader.chart.bands.findLast((band) => band.lane === lane && band.kind === "believes" && band.began < began)?.to ??
     0;
@@ -140,7 +143,7 @@ export function whyBelieves(reader: Reader, belief: Band): Reasons {
   const { lane, began, from } = belief;
   const { grants, overlaps, bands } = reader.chart;
   const [who, ends] = [reader.id(lane), [[began]] as const];
-  const asks = stepAt(reader, setOutFor(reader, belief), { says: "asksForLock", who });
+  const asks = stepAt(reader, firstRequestFor(reader, belief), { says: "asksForLock", who });
   const own = grantAt(reader, lane, from);
   if (own === undefined) {
     const why = overlaps.find(({ event }) => event === began)?.why;
@@ -190,12 +193,12 @@ export function whyStillBelieves(reader: Reader, { lane, began, from }: Band, at
   };
 }
 
-/** The write that one which came too late wiped out, or would have. */
+/** The write that a stale write overwrote, or would have overwritten. */
 export function writeBefore({ chart }: Reader, { event, client }: ResourceWrite): ResourceWrite | undefined {
   return chart.writes.findLast((write) => write.event < event && write.taken && write.client !== client);
 }
 
-export function whyTooLate(reader: Reader, write: ResourceWrite): Reasons | undefined {
+export function whyStaleWrite(reader: Reader, write: ResourceWrite): Reasons | undefined {
   const { client: who, event, at, taken } = write;
   const victim = writeBefore(reader, write);
   if (victim === undefined) return undefined;
@@ -210,7 +213,7 @@ export function whyTooLate(reader: Reader, write: ResourceWrite): Reasons | unde
   const pause = reader.chart.bands.findLast(
     (band) => band.lane === lane && band.kind === "paused" && victim.at <= band.to && band.to <= sentAt,
   );
-  const delayed: Step = {
+  const delayed: ExplanationStep = {
     at: sentAt,
     lane,
     phrase: { says: "travels", who, other: reader.id(reader.lane(event)), span: at - sentAt },

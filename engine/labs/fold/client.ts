@@ -1,13 +1,10 @@
-/** One client of a lab: where its program stands and what it knows. */
+/** Tracks one lab client's view (threads, variables, liveness) from its trace events. */
 import type { ProcessId } from "../../sim/command.ts";
 import type { TraceEvent } from "../../sim/events.ts";
 import type { LabClientView, ThreadView } from "../../trace/lab-view.ts";
 
-/**
- * A client as it is now, changed in place from event to event, and as it was last shown: null when it has changed since.
- * What is shown never changes.
- */
-export interface Client {
+/** `now` is mutated by each event. `shown` caches an immutable copy, and is null if `now` has changed since. */
+export interface TrackedClient {
   readonly id: ProcessId;
   readonly now: { -readonly [Key in keyof LabClientView]: LabClientView[Key] } & {
     threads: ThreadView[];
@@ -16,15 +13,15 @@ export interface Client {
   shown: LabClientView | null;
 }
 
-/** @returns whether the event changed it */
-export function follow({ id, now }: Client, { at, event }: TraceEvent): boolean {
+/** @returns whether the event changed the client */
+export function applyClientEvent({ id, now }: TrackedClient, { at, event }: TraceEvent): boolean {
   switch (event.type) {
     case "program-step":
-      put(now.threads, { name: event.thread, step: event.step, since: at, waits: event.waits });
+      upsert(now.threads, { name: event.thread, step: event.step, since: at, waits: event.waits });
       return true;
     case "program-knows":
       if (event.value === null) now.knows = now.knows.filter((fact) => fact.name !== event.name);
-      else put(now.knows, { name: event.name, value: event.value });
+      else upsert(now.knows, { name: event.name, value: event.value });
       return true;
     case "program-state":
       now.state = event.state;
@@ -62,18 +59,18 @@ export function follow({ id, now }: Client, { at, event }: TraceEvent): boolean 
   }
 }
 
-/** Whether somebody who is up asks for the lock, or waits for it. */
-export function isWanted(clients: ReadonlyMap<ProcessId, Client>): boolean {
+/** Whether any running client is acquiring or waiting for the lock. */
+export function isWanted(clients: ReadonlyMap<ProcessId, TrackedClient>): boolean {
   for (const { now } of clients.values())
     if (now.liveness === "running" && (now.state === "acquiring" || now.state === "waiting")) return true;
   return false;
 }
 
-export function clientFrom(view: LabClientView): Client {
+export function clientFrom(view: LabClientView): TrackedClient {
   return { id: view.id, now: { ...view, threads: [...view.threads], knows: [...view.knows] }, shown: view };
 }
 
-export function shown(client: Client): LabClientView {
+export function shown(client: TrackedClient): LabClientView {
   const { now } = client;
   client.shown ??= { ...now, threads: [...now.threads], knows: [...now.knows] };
   return client.shown;
@@ -97,8 +94,8 @@ export function newClient(id: ProcessId, program: string): LabClientView {
   };
 }
 
-/** In place of the one of this name, or behind all others. */
-function put<Item extends { readonly name: string }>(items: Item[], item: Item): void {
+/** Replaces the item with the same name, or appends it. */
+function upsert<Item extends { readonly name: string }>(items: Item[], item: Item): void {
   const at = items.findIndex(({ name }) => name === item.name);
   if (at < 0) items.push(item);
   else items[at] = item;

@@ -1,45 +1,50 @@
-/** Plots that several locks tell, each with its own program and figures. */
+/** Story templates that several locks share, each with its own program and parameters. */
 import { MS, SECOND } from "../../base/units.ts";
 import { NO_LEASE } from "../../systems/etcd/core/api/ids.ts";
 import type { LabClientSpec, LabConfig } from "../config.ts";
 import type { LockParams } from "../program.ts";
 import type { LabStory, StoryStep } from "../story.ts";
-import { call, hand } from "./hand.ts";
+import { call, etcdctlClient } from "./hand.ts";
 import { A, A_WITH_N1_ALONE, at, B, before, C, doing, labOf, LEADER_IS_N1, LONG, SERVERS, who } from "./parts.ts";
 
 export const lostAnswer = (words: string) => doing(0, { do: "lose", message: { from: A, words, answer: true } });
 
-/** A program with its figures; its name ends the ids of its stories. */
-interface Cast {
+/** A program and its parameters. `name` is the suffix of its story ids. */
+interface ProgramPreset {
   readonly name: string;
   readonly lab: (clients: readonly LabClientSpec[], more?: Partial<LabConfig>) => LabConfig;
-  /** What one of its renewals is called on the way. */
+  /** The name of its renewal request, for `MessageMatch.words`. */
   readonly renewal: string;
 }
 
-export function castOf(
+export function presetOf(
   name: string,
   renewal: string,
   [kind, variant]: readonly [LabConfig["system"], string],
   params: Partial<LockParams>,
-): Cast {
+): ProgramPreset {
   return { name, renewal, lab: (clients, more = {}) => labOf(kind, variant, clients, params, more) };
 }
 
-/** Nobody has noticed anything: B has it when A is done. */
-const NOTHING: LabStory["expect"] = [
+/** The fault has no visible effect: B gets the lock when A is done. */
+const NO_EFFECT: LabStory["expect"] = [
   { says: "stops", client: A, within: [40, 40.3] },
   { says: "believes", client: B, within: [40, 41.4] },
   { says: "holders", clients: [A, B] },
   { says: "no-overlap" },
 ];
 
-function harmless({ name, lab }: Cast, what: string, steps: readonly StoryStep[], expect = NOTHING): LabStory {
+function harmless(
+  { name, lab }: ProgramPreset,
+  what: string,
+  steps: readonly StoryStep[],
+  expect = NO_EFFECT,
+): LabStory {
   return { id: `${what}-${name}`, lab: lab([who(0, LONG), who(1)]), seed: 2, steps, endsAt: 48, expect };
 }
 
-/** A has looked at its deadline, and is paused until 20 just before its write. */
-export function holderPauses({ name, lab }: Cast, taken: readonly [number, number]): LabStory {
+/** A checks its deadline, then is paused just before its write until 20 s. */
+export function holderPauses({ name, lab }: ProgramPreset, taken: readonly [number, number]): LabStory {
   const clients = [who(0, { ...LONG, writes: [1_900 * MS], ownDeadline: true }), who(1, LONG)];
   return {
     id: `pause-${name}`,
@@ -57,9 +62,9 @@ export function holderPauses({ name, lab }: Cast, taken: readonly [number, numbe
   };
 }
 
-/** From 2 to 45 A sees only n1, which led. Its own deadline is that of its last renewal there. */
+/** From 2 s to 45 s, A reaches only n1, the old leader. Its deadline runs from its last renewal there. */
 export function holderCutOff(
-  { name, lab }: Cast,
+  { name, lab }: ProgramPreset,
   stops: readonly [number, number],
   taken: readonly [number, number],
 ): LabStory {
@@ -78,32 +83,32 @@ export function holderCutOff(
   };
 }
 
-export const leaderDies = (one: Cast): LabStory =>
+export const leaderDies = (one: ProgramPreset): LabStory =>
   harmless(
     one,
     "leader-dies",
     [doing(9, { do: "to-leader", type: "crash" })],
-    [{ says: "new-leader", within: [10, 13] }, ...NOTHING],
+    [{ says: "new-leader", within: [10, 13] }, ...NO_EFFECT],
   );
 
-export const renewalLost = (one: Cast): LabStory =>
+export const renewalLost = (one: ProgramPreset): LabStory =>
   harmless(one, "lost-heartbeat", [doing(8, { do: "lose", message: { from: A, words: one.renewal } })]);
 
-export const clockJumps = (one: Cast): LabStory =>
+export const clockJumps = (one: ProgramPreset): LabStory =>
   harmless(one, "clock-jumps", [doing(2, { do: "leader-clock", driftPpm: 0, jumpUs: 3_600 * SECOND })]);
 
-interface Ending {
+interface HolderEndsOptions {
   readonly name: string;
   readonly system: LabConfig["system"];
   readonly variant: string;
   readonly servers: number;
   readonly params: Partial<LockParams>;
-  /** How much later than the end another may come to know. */
+  /** The extra seconds that a polling waiter may need to notice the release. */
   readonly poll: number;
 }
 
-/** An orderly end frees the lock at once. */
-export function holderEnds({ name, system, variant, servers, params, poll }: Ending): LabStory {
+/** A clean release frees the lock at once. */
+export function holderEnds({ name, system, variant, servers, params, poll }: HolderEndsOptions): LabStory {
   return {
     id: `holder-ends-${name}`,
     lab: labOf(system, variant, [who(0, { work: 2_900 * MS }), who(1)], params, { servers }),
@@ -119,7 +124,7 @@ export function holderEnds({ name, system, variant, servers, params, poll }: End
   };
 }
 
-/** Power is gone from 9 to 10. */
+/** All servers are down from 9 s to 10 s. */
 export function powerCut({ servers }: LabConfig): readonly StoryStep[] {
   const all = SERVERS.slice(0, servers);
   return [
@@ -128,7 +133,7 @@ export function powerCut({ servers }: LabConfig): readonly StoryStep[] {
   ];
 }
 
-/** The lock is still there, and nobody has noticed but by a call that took longer. */
+/** The lock survives the outage. Clients notice only a slow call. */
 export function outlivesPowerCut(id: string, lab: LabConfig): LabStory {
   return {
     id,
@@ -150,7 +155,7 @@ export function foreignKey(id: string, lab: LabConfig): LabStory {
   const put = call(0, "KV/Put", { key: `${lab.lock}/foreign`, value: "by hand", lease: NO_LEASE });
   return {
     id,
-    lab: { ...lab, clients: [hand([put]), ...lab.clients] },
+    lab: { ...lab, clients: [etcdctlClient([put]), ...lab.clients] },
     seed: 1,
     steps: [],
     endsAt: 60,

@@ -1,35 +1,35 @@
-/** What can be said of Raft's servers and their logs. */
+/** Facts about Raft servers and their logs. */
 import { type Micros, MS } from "../../base/units.ts";
 import { linkKey, type ProcessId } from "../../sim/command.ts";
 import type { FlightKind, LogCell, Role } from "../../trace/view.ts";
 import { type Call, type Replay, type ServerSample, valueAt } from "../replay.ts";
-import type { Judges } from "./judges.ts";
+import type { Evaluators } from "./judges.ts";
 import { hostsAt } from "./programs.ts";
 
 export type ServerFact =
-  /** No majority hears a leader; a majority is together; no link is cut; all logs are alike. */
+  /** No leader reaches a quorum; a quorum is connected; no link is cut; all logs are equal. */
   | { readonly is: "leaderless" | "majority" | "connected" | "same-logs" }
   /** The latest leader is down, paused or partitioned from the majority. Losing its followers does not count. */
   | { readonly is: "leader-stopped" }
-  /** So many that run have this role. */
+  /** The number of running servers in this role. */
   | { readonly is: "roles"; readonly role: Role; readonly count: number; readonly term?: number }
-  /** It has so many votes; so many hear it, itself included. */
+  /** The server's vote count; the number of servers it can reach, itself included. */
   | { readonly is: "votes" | "reaches"; readonly who: ProcessId; readonly count: number }
-  /** Exactly so many votes, its own included, have reached the leader since it last asked for them. */
+  /** The number of votes, its own included, that have reached the leader since its last vote request. */
   | { readonly is: "elected"; readonly votes: number }
-  /** The election timers that run are all within these bounds. */
+  /** Every running election timer has a timeout within these bounds. */
   | { readonly is: "timers"; readonly fromMs: number; readonly toMs: number }
-  /** Such a message has left, at any time so far. */
+  /** A matching message has been sent, at any time so far. */
   | { readonly is: "sent"; readonly kind: FlightKind; readonly from?: ProcessId; readonly to?: ProcessId }
-  /** What has come of a client's write or read. */
+  /** The outcome of a client's write or read. */
   | { readonly is: "call"; readonly does: Call["does"]; readonly value?: string; readonly outcome: Call["outcome"] }
-  /** Of a server; of any, when none is named. */
+  /** The role of one server, or of any server if `who` is omitted. */
   | { readonly is: "leads" | "asks" | "follows"; readonly who?: ProcessId; readonly term?: number }
   | { readonly is: "refuses-vote"; readonly who: ProcessId; readonly rule: string }
   | { readonly is: "committed" | "applied"; readonly who: ProcessId; readonly entry: string }
-  /** The leader knows of exactly so many copies of its entry: its own, and those acknowledged to it. */
+  /** The number of copies of an entry that the leader knows of: its own, plus those acknowledged to it. */
   | { readonly is: "acknowledged"; readonly who: ProcessId; readonly entry: string; readonly count: number }
-  /** So many servers have an entry with these words in their logs. */
+  /** The number of servers whose log has an entry with this label. */
   | {
       readonly is: "copies";
       readonly count: number;
@@ -38,7 +38,7 @@ export type ServerFact =
       readonly index?: number;
     };
 
-export const SERVER_JUDGES: Judges<ServerFact> = {
+export const SERVER_EVALUATORS: Evaluators<ServerFact> = {
   leaderless: (_, replay, at) => heardLeader(replay, at) === null,
   majority: (_, replay, at) =>
     // Servers that do not run Raft have no voter configuration.
@@ -59,26 +59,26 @@ export const SERVER_JUDGES: Judges<ServerFact> = {
   connected: (_, { cuts }, at) => valueAt(cuts, at).length === 0,
   "same-logs": (_, { servers }, at) => new Set(servers.map(({ log }) => JSON.stringify(valueAt(log, at)))).size === 1,
   roles: (fact, replay, at) =>
-    meant(fact, replay, at).filter(({ role, liveness }) => role === fact.role && liveness === "running").length ===
-    fact.count,
-  votes: (fact, replay, at) => meant(fact, replay, at).some(({ votes }) => votes === fact.count),
+    matchingServers(fact, replay, at).filter(({ role, liveness }) => role === fact.role && liveness === "running")
+      .length === fact.count,
+  votes: (fact, replay, at) => matchingServers(fact, replay, at).some(({ votes }) => votes === fact.count),
   elected({ votes }, replay, at) {
     const id = heardLeader(replay, at)?.id;
     const askedAt = replay.trips.findLast(
-      (trip) => trip.kind === "vote-request" && trip.from === id && trip.at <= at,
+      (message) => message.kind === "vote-request" && message.from === id && message.at <= at,
     )?.at;
     const granted = replay.trips.filter(
-      (trip) =>
-        trip.kind === "vote-granted" &&
-        trip.to === id &&
-        !trip.lost &&
-        trip.at > (askedAt ?? at) &&
-        trip.at + trip.takes <= at,
+      (message) =>
+        message.kind === "vote-granted" &&
+        message.to === id &&
+        !message.lost &&
+        message.at > (askedAt ?? at) &&
+        message.at + message.takes <= at,
     );
     return id !== undefined && granted.length + 1 === votes;
   },
   reaches: (fact, replay, at) =>
-    meant(fact, replay, at).some((server) => hearersOf(server, replay, at).length === fact.count),
+    matchingServers(fact, replay, at).some((server) => hearersOf(server, replay, at).length === fact.count),
   timers({ fromMs, toMs }, { servers }, at) {
     const spans = servers.flatMap(({ timer }) => valueAt(timer, at) ?? []).map((span) => Math.round(span / MS));
     return spans.length > 0 && spans.every((span) => fromMs <= span && span <= toMs);
@@ -93,21 +93,22 @@ export const SERVER_JUDGES: Judges<ServerFact> = {
       ({ does, value, outcome }) => does === fact.does && value === (fact.value ?? value) && outcome === fact.outcome,
     ),
   follows: (fact, replay, at) =>
-    meant(fact, replay, at).some(({ role, liveness }) => role === "follower" && liveness === "running"),
-  leads: (fact, replay, at) => meant(fact, replay, at).some(({ role }) => role === "leader"),
-  asks: (fact, replay, at) => meant(fact, replay, at).some(asks),
+    matchingServers(fact, replay, at).some(({ role, liveness }) => role === "follower" && liveness === "running"),
+  leads: (fact, replay, at) => matchingServers(fact, replay, at).some(({ role }) => role === "leader"),
+  asks: (fact, replay, at) => matchingServers(fact, replay, at).some(asks),
   "refuses-vote": ({ who, rule }, { refusals }, at) =>
     refusals.some((one) => one.at <= at && one.by === who && one.rule === rule),
   committed: (fact, replay, at) =>
-    meant(fact, replay, at).some((server) =>
+    matchingServers(fact, replay, at).some((server) =>
       logOf(server, replay, at)
         .slice(0, server.commit)
         .some(({ label }) => label === fact.entry),
     ),
-  applied: (fact, replay, at) => meant(fact, replay, at).some(({ value }) => value === fact.entry),
+  applied: (fact, replay, at) => matchingServers(fact, replay, at).some(({ value }) => value === fact.entry),
   acknowledged({ who, entry, count }, { servers, trips }, at) {
     const acks = trips.filter(
-      (trip) => trip.kind === "append-ok" && trip.to === who && !trip.lost && trip.at + trip.takes <= at,
+      (message) =>
+        message.kind === "append-ok" && message.to === who && !message.lost && message.at + message.takes <= at,
     );
     const known = servers.filter(({ id, log }) => {
       const reportedAt = id === who ? at : acks.findLast(({ from }) => from === id)?.at;
@@ -116,13 +117,13 @@ export const SERVER_JUDGES: Judges<ServerFact> = {
     return known.length === count;
   },
   copies({ count, entry, ...where }, { servers }, at) {
-    const isIt = ({ label, term }: LogCell, i: number): boolean =>
+    const isMatch = ({ label, term }: LogCell, i: number): boolean =>
       label === entry && term === (where.term ?? term) && i + 1 === (where.index ?? i + 1);
-    return servers.filter(({ log }) => valueAt(log, at).some(isIt)).length === count;
+    return servers.filter(({ log }) => valueAt(log, at).some(isMatch)).length === count;
   },
 };
 
-/** All at which one of these facts can change. */
+/** The times at which a `ServerFact` can change. */
 export function serverInstants({ servers, cluster, cuts, refusals, trips, calls = [] }: Replay): Micros[] {
   const tracks = [cluster, cuts, ...servers.flatMap(({ samples, log }) => [samples, log])];
   const firstSent = new Map(trips.toReversed().map(({ kind, from, to, at }) => [kind + from + to, at]));
@@ -134,7 +135,11 @@ export function serverInstants({ servers, cluster, cuts, refusals, trips, calls 
   ];
 }
 
-function meant(fact: { readonly who?: ProcessId; readonly term?: number }, replay: Replay, at: Micros): Server[] {
+function matchingServers(
+  fact: { readonly who?: ProcessId; readonly term?: number },
+  replay: Replay,
+  at: Micros,
+): Server[] {
   return serversAt(replay, at).filter(({ id, term }) => id === (fact.who ?? id) && term === (fact.term ?? term));
 }
 
@@ -157,7 +162,7 @@ export function majorityOf({ servers }: Replay): number {
   return Math.floor(servers.length / 2) + 1;
 }
 
-/** Those that run and get what this one sends, itself too. */
+/** The running servers that can receive this server's messages, itself included. */
 export function hearersOf({ id: from, liveness }: Server, replay: Replay, at: Micros): Server[] {
   const cuts = valueAt(replay.cuts, at);
   if (liveness !== "running") return [];
@@ -166,18 +171,18 @@ export function hearersOf({ id: from, liveness }: Server, replay: Replay, at: Mi
   );
 }
 
-/** The leader that reaches a quorum in its term. Any other only believes that it leads. */
+/** The leader that reaches a quorum in its term, or null. Any other server in the leader role is stale. */
 export function heardLeader(replay: Replay, at: Micros): Server | null {
   const { leader } = valueAt(replay.cluster, at);
   return serversAt(replay, at).find(({ id }) => id === leader) ?? null;
 }
 
-/** Those that were made by then, as they stand then. */
+/** The calls started by time `at`, with the outcome they had at that time. */
 export function callsAt({ calls = [] }: Replay, at: Micros): Call[] {
   return calls.filter(({ from }) => from <= at).map((call) => (at < call.to ? { ...call, outcome: "pending" } : call));
 }
 
-/** A read that gave another value than the last write that was confirmed before it, with none under way. */
+/** Whether a read returned neither the last write acknowledged before it nor any write that may be concurrent. */
 export function isStale({ does, value, outcome, from, to }: Call, replay: Replay): boolean {
   const writes = callsAt(replay, to).filter((call) => call.does === "write");
   const settled = writes.findLastIndex((write) => write.outcome === "done" && write.to <= from);
@@ -185,7 +190,7 @@ export function isStale({ does, value, outcome, from, to }: Call, replay: Replay
   return does === "read" && outcome === "done" && settled >= 0 && possible.every((write) => write.value !== value);
 }
 
-/** The groups that the network is split into; one while it is whole. */
+/** The servers grouped by network partition. A fully connected cluster is one group. */
 export function sidesOf(replay: Replay, at: Micros): Server[][] {
   const cuts = valueAt(replay.cuts, at);
   return serversAt(replay, at).reduce<Server[][]>((sides, server) => {
@@ -194,7 +199,7 @@ export function sidesOf(replay: Replay, at: Micros): Server[][] {
   }, []);
 }
 
-/** Two servers take different entries for committed at one place. */
+/** Whether two servers have committed different entries at the same log index. */
 export function commitsDiffer(replay: Replay, at: Micros): boolean {
   const logs = serversAt(replay, at).map((server) => logOf(server, replay, at).slice(0, server.commit));
   return logs.some((a) => logs.some((b) => a.some(({ term }, i) => term > 0 && term < (b[i]?.term ?? 0))));

@@ -1,12 +1,12 @@
 /**
- * What one lock, or one system's servers, can be told besides what all can. The form, links and the ranges follow from
- * the declaration; its words are `lab.option.<name>`.
+ * Declares the options that are specific to one lock or one system's servers. The form, the link parser and validation
+ * are driven by these declarations. The UI strings are `lab.option.<name>`, and `usual` is the default value.
  */
 
 export type Option =
   | { readonly kind: "switch"; readonly usual: boolean }
   | { readonly kind: "choice"; readonly of: readonly string[]; readonly usual: string }
-  /** A time is in microseconds. `step` is the form's: a story may say any whole number in the range. */
+  /** A time is in microseconds. `step` applies only to the form: a story may use any integer in the range. */
   | {
       readonly kind: "time" | "count";
       readonly min: number;
@@ -17,10 +17,10 @@ export type Option =
 
 export type Options = Readonly<Record<string, Option>>;
 export type OptionValue = Option["usual"];
-/** By name; what is left out is as usual. */
+/** Values by option name. Omitted options take their default. */
 export type OptionValues = Readonly<Record<string, OptionValue>>;
 
-export type Chosen<All extends Options> = {
+export type ResolvedOptions<All extends Options> = {
   readonly [Name in keyof All]: All[Name] extends { readonly of: readonly (infer Word)[] }
     ? Word
     : All[Name]["kind"] extends "switch"
@@ -28,16 +28,16 @@ export type Chosen<All extends Options> = {
       : number;
 };
 
-export function chosen<All extends Options>(options: All, given: OptionValues = {}): Chosen<All> {
+export function resolveOptions<All extends Options>(options: All, given: OptionValues = {}): ResolvedOptions<All> {
   const values = Object.entries(options).map(([name, { usual }]) => [name, given[name] ?? usual]);
-  return Object.fromEntries(values) as Chosen<All>;
+  return Object.fromEntries(values) as ResolvedOptions<All>;
 }
 
 export interface BadOption {
   readonly field: "option";
   readonly option: string;
   readonly value: OptionValue;
-  /** Null: there is none of that name. */
+  /** The allowed values as text, or null if no option has this name. */
   readonly may: string | null;
 }
 

@@ -1,4 +1,6 @@
-/** An etcd client for lab programs: calls, one keep-alive as jetcd's `keepAliveOnce`, and watches event by event. */
+/**
+ * The etcd client for lab programs: unary calls, a single keep-alive like jetcd's `keepAliveOnce`, and watch events.
+ */
 import { type Micros, SECOND } from "../../base/units.ts";
 import type { Bytes } from "./core/api/bytes.ts";
 import type { LeaseId } from "./core/api/ids.ts";
@@ -19,18 +21,18 @@ export type EtcdRequest =
   | { readonly type: "keep-alive"; readonly lease: LeaseId }
   | { readonly type: "watch"; readonly key: Bytes; readonly options: WatchOptions };
 
-/** A watch has ended: nothing more comes. `compacted`: the store has forgotten where it was to begin. */
+/** The last event of a watch. `compacted` means that its start revision has been compacted. */
 export interface WatchOver {
   readonly type: "watch-over";
   readonly compacted: boolean;
 }
 
-/** Its lease is over: asking again will not help. */
+/** Whether a call failed because its lease has ended, so that a retry cannot succeed. */
 export function isLeaseGone(got: { readonly type: string; readonly error?: string }): boolean {
   return got.type === "error" && (got.error?.endsWith("requested lease not found") ?? false);
 }
 
-interface Beat {
+interface KeepAlive {
   readonly ticket: number;
   readonly stream: number;
   readonly deadline: Micros | null;
@@ -38,16 +40,16 @@ interface Beat {
 
 interface Saved {
   readonly client: unknown;
-  readonly beats: readonly Beat[];
+  readonly beats: readonly KeepAlive[];
   readonly forgotten: readonly number[];
 }
 
-/** Beats have numbers of their own, far from the client's tickets. */
+/** Keep-alives are numbered from here, so that they do not collide with the client's tickets. */
 const BEATS_FROM = 1_000_000_000;
 
 export class EtcdDriver implements Driver {
   readonly #client: EtcdClient;
-  #beats: Beat[] = [];
+  #beats: KeepAlive[] = [];
   #beatCount = 0;
   #forgotten = new Set<number>();
 
@@ -127,22 +129,22 @@ export class EtcdDriver implements Driver {
 
   #translate(outcomes: readonly ClientOutcome[]): readonly DriverOutcome[] {
     if (outcomes.length === 0) return NO_OUTCOMES;
-    const told: DriverOutcome[] = [];
+    const results: DriverOutcome[] = [];
     for (const outcome of outcomes) {
       switch (outcome.type) {
         case "answer":
-          this.#tell(told, { type: "answer", ticket: outcome.ticket, body: outcome.body });
+          this.#report(results, { type: "answer", ticket: outcome.ticket, body: outcome.body });
           break;
         case "failed": {
           const { ticket, error, unknown } = outcome;
-          this.#tell(told, { type: "error", ticket, error: error.message, unknown });
+          this.#report(results, { type: "error", ticket, error: error.message, unknown });
           break;
         }
         case "message": {
           const beat = this.#beats.find(({ stream }) => stream === outcome.ticket);
           if (beat === undefined) break;
           this.#endBeat(beat);
-          this.#tell(told, { type: "answer", ticket: beat.ticket, body: outcome.body });
+          this.#report(results, { type: "answer", ticket: beat.ticket, body: outcome.body });
           break;
         }
         case "ended": {
@@ -150,39 +152,39 @@ export class EtcdDriver implements Driver {
           if (beat === undefined) break;
           this.#beats = this.#beats.filter((one) => one !== beat);
           const error = outcome.error?.message ?? "the stream ended";
-          this.#tell(told, { type: "error", ticket: beat.ticket, error, unknown: true });
+          this.#report(results, { type: "error", ticket: beat.ticket, error, unknown: true });
           break;
         }
         case "watch-events":
-          for (const event of outcome.events) told.push({ type: "event", watch: outcome.watch, event });
+          for (const event of outcome.events) results.push({ type: "event", watch: outcome.watch, event });
           break;
         case "watch-closed": {
           const event: WatchOver = { type: "watch-over", compacted: outcome.compactRevision > 0 };
-          told.push({ type: "event", watch: outcome.watch, event });
+          results.push({ type: "event", watch: outcome.watch, event });
           break;
         }
         default:
           break;
       }
     }
-    return told;
+    return results;
   }
 
-  #tell(told: DriverOutcome[], outcome: Exclude<DriverOutcome, { readonly type: "event" }>): void {
-    if (!this.#forgotten.delete(outcome.ticket)) told.push(outcome);
+  #report(results: DriverOutcome[], outcome: Exclude<DriverOutcome, { readonly type: "event" }>): void {
+    if (!this.#forgotten.delete(outcome.ticket)) results.push(outcome);
   }
 
   #lateBeats(): DriverOutcome[] {
-    const told: DriverOutcome[] = [];
+    const results: DriverOutcome[] = [];
     for (const beat of this.#beats) {
       if (beat.deadline === null || beat.deadline > this.#client.now) continue;
       this.#endBeat(beat);
-      this.#tell(told, { type: "error", ticket: beat.ticket, error: "no answer in time", unknown: true });
+      this.#report(results, { type: "error", ticket: beat.ticket, error: "no answer in time", unknown: true });
     }
-    return told;
+    return results;
   }
 
-  #endBeat(beat: Beat): void {
+  #endBeat(beat: KeepAlive): void {
     this.#client.discard(beat.stream);
     this.#beats = this.#beats.filter((one) => one !== beat);
   }

@@ -1,13 +1,13 @@
-/** How many leases there were when, and what new leaders added to them: for stories to be judged by. */
+/** Records the number of leases over time and their extensions by new leaders, for story expectations. */
 import { type Micros, SECOND } from "../../base/units.ts";
 import { leaseHex } from "./core/api/ids.ts";
 import type { AnyEvent, TraceEvent } from "../../sim/events.ts";
-import type { LeaseFacts, LeaseNews } from "../contract/system.ts";
+import type { LeaseFacts, LeaseChange } from "../contract/system.ts";
 
 export class EtcdLeaseFacts implements LeaseFacts {
   readonly extended: Micros[] = [];
   #index = 0;
-  /** From each instant on. */
+  /** A step function: each count holds from its time on. */
   readonly #counts: { readonly at: Micros; readonly count: number }[] = [];
 
   add({ at, event }: TraceEvent): void {
@@ -24,7 +24,7 @@ export class EtcdLeaseFacts implements LeaseFacts {
   }
 }
 
-export function leaseIn(event: AnyEvent): LeaseNews | null {
+export function leaseIn(event: AnyEvent): LeaseChange | null {
   if (event.type === "etcd-lease-counted") return { name: leaseHex(event.lease), left: event.expiresIn };
   if (event.type === "etcd-lease-expired") return { name: leaseHex(event.lease), expired: true };
   return event.type === "etcd-applied" && event.ended !== null ? { name: leaseHex(event.ended), expired: false } : null;

@@ -1,6 +1,6 @@
 /**
- * client-go's transport: one HTTP/2 connection to whichever API server takes it. A request that times out does not end the
- * connection, so a client stays with a silent server until the health check gives that up.
+ * Models client-go's transport: one HTTP/2 connection to whichever API server accepts it. A request timeout does not
+ * close the connection, so a client stays with an unresponsive server until the health check fails.
  */
 import { present } from "../../base/assert.ts";
 import { type Micros, SECOND } from "../../base/units.ts";
@@ -10,19 +10,19 @@ import { running } from "../../sim/timers.ts";
 import { type Driver, type DriverOutcome, keepStamp, NO_OUTCOMES } from "../contract/driver.ts";
 import type { ApiFrame, ApiRequest } from "./core/api.ts";
 
-/** A ping after 30 s without a frame, and 15 s for its answer. */
+/** The health check: a ping after 30 s without a frame, and 15 s for the reply. */
 const SILENCE_MAX: Micros = 45 * SECOND;
 
 interface Call {
   readonly stream: number;
   readonly request: ApiRequest;
-  /** By the monotonic clock, as a context's is. */
+  /** On the monotonic clock, like a Go context's deadline. */
   readonly deadline: Micros | null;
 }
 
 interface State {
   incarnation: number;
-  /** Each goes to the next server. */
+  /** The number of connection attempts. Each goes to the next server. */
   dials: number;
   refusals: number;
   connection: ConnectionId | null;
@@ -74,7 +74,7 @@ export class KubernetesDriver implements Driver {
     if (input.type === "boot") this.#state.incarnation = input.incarnation;
     const late = this.#timeOut();
     return "connection" in input && input.connection === this.#state.connection
-      ? [...late, ...this.#heard(input)]
+      ? [...late, ...this.#onInput(input)]
       : late;
   }
 
@@ -95,7 +95,7 @@ export class KubernetesDriver implements Driver {
     this.#state = { ...(checkpoint as State) };
   }
 
-  #heard(input: Input): readonly DriverOutcome[] {
+  #onInput(input: Input): readonly DriverOutcome[] {
     const state = this.#state;
     if (input.type === "closed") return this.#closed();
     state.heardAt = this.#stamp.mono;
@@ -124,16 +124,16 @@ export class KubernetesDriver implements Driver {
     const late = calls.filter(({ deadline }) => deadline !== null && deadline <= mono);
     if (late.length === 0 || connection === null) return NO_OUTCOMES;
     for (const { stream } of late) this.cancel(stream);
-    const told = this.#failures(late, "context deadline exceeded");
-    if (heardAt !== null && mono < heardAt + SILENCE_MAX) return told;
+    const failures = this.#failures(late, "context deadline exceeded");
+    if (heardAt !== null && mono < heardAt + SILENCE_MAX) return failures;
     this.#env.out.close(connection);
-    return [...told, ...this.#lose("http2: client connection lost")];
+    return [...failures, ...this.#lose("http2: client connection lost")];
   }
 
   #lose(error: string): readonly DriverOutcome[] {
-    const told = this.#failures(this.#state.calls, error);
+    const failures = this.#failures(this.#state.calls, error);
     this.#state = { ...this.#state, connection: null, heardAt: null, refusals: 0, calls: [] };
-    return told;
+    return failures;
   }
 
   #failures(calls: readonly Call[], error: string): readonly DriverOutcome[] {

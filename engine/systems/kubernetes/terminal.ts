@@ -1,10 +1,13 @@
-/** Asking an API server by hand. What is not of a Lease's types is refused here, as a typed client could not send it. */
-import { type Given, isRecord, refuse, type Terminal } from "../contract/terminal.ts";
+/**
+ * Validates manual API server requests. Fields of the wrong type are rejected here, as a typed client could not send
+ * them.
+ */
+import { type RawRequest, isRecord, refuse, type TerminalAdapter } from "../contract/terminal.ts";
 import { type ApiRequest, type ApiResponse, type Lease, METHODS } from "./core/api.ts";
 import { inShort } from "./describe.ts";
 import { MICRO_TIME } from "./core/micro-time.ts";
 
-export const TERMINAL: Terminal = {
+export const TERMINAL: TerminalAdapter = {
   order,
   inOneLine(body) {
     const { lease, reason, message } = body as ApiResponse;
@@ -27,7 +30,7 @@ const SPEC = {
   leaseTransitions: INT32,
 };
 
-function order({ method: given, name, lease, preconditions }: Given): ApiRequest {
+function order({ method: given, name, lease, preconditions }: RawRequest): ApiRequest {
   const method = METHODS.find((one) => one === given) ?? refuse("method", METHODS.join(" or "));
   if (method === "POST") return { method, lease: leaseOf(lease) };
   if (typeof name !== "string" || !/^[^/%]+$/.test(name)) return refuse("name", "a text without / and %");
@@ -44,7 +47,7 @@ function leaseOf(lease: unknown): Lease {
   };
 }
 
-/** Unknown ones are dropped, as the server drops them. */
+/** Unknown fields are dropped, as the server would drop them. */
 function fieldsOf(path: string, kinds: Readonly<Record<string, Kind>>, given: unknown = {}): object {
   if (!isRecord(given)) return refuse(path, "an object");
   return Object.fromEntries(

@@ -1,13 +1,16 @@
-/** What the servers have told of their sessions and of one row. The server that was promoted last is right. */
+/**
+ * The base oracle for PostgreSQL locks. It tracks each server's sessions and one row, and trusts the latest promoted
+ * primary.
+ */
 import type { Micros } from "../../base/units.ts";
 import type { ToldSession } from "./core/events.ts";
 import type { TextRow } from "./core/protocol.ts";
 import { Clock, type ClockState, WALL_AT_START } from "../../sim/clock.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { TraceEvent } from "../../sim/events.ts";
-import { clientOf, type Gone, type Place, type Oracle } from "../contract/oracle.ts";
+import { clientOf, type LossReason, type QueueEntry, type Oracle } from "../contract/oracle.ts";
 
-export interface Server {
+export interface PgServerState {
   readonly sessions: readonly ToldSession[];
   readonly row: TextRow | null;
   readonly clock: ClockState;
@@ -16,18 +19,18 @@ export interface Server {
 interface Facts {
   readonly primary: ProcessId | null;
   readonly timeline: number;
-  readonly servers: ReadonlyMap<ProcessId, Server>;
-  readonly places: readonly Place[];
-  readonly gone: ReadonlyMap<string, Gone>;
+  readonly servers: ReadonlyMap<ProcessId, PgServerState>;
+  readonly places: readonly QueueEntry[];
+  readonly gone: ReadonlyMap<string, LossReason>;
 }
 
-const NEW_SERVER: Server = { sessions: [], row: null, clock: Clock.started(0, WALL_AT_START).state() };
+const NEW_SERVER: PgServerState = { sessions: [], row: null, clock: Clock.started(0, WALL_AT_START).state() };
 
-/** A program's name begins as its connections' do; a name without that is of somebody at a terminal. */
+/** A program's application_name begins with its client id. Any other name belongs to a terminal. */
 export const ownerOf = (name: string): ProcessId | null => (/^c\d+\//.test(name) ? clientOf(name) : null);
 
 export abstract class PostgresOracle implements Oracle {
-  /** As events name it: a row, or an advisory lock. */
+  /** The row or advisory lock, as trace events name it. */
   protected readonly lock: string;
   protected facts: Facts = { primary: null, timeline: 0, servers: new Map(), places: [], gone: new Map() };
 
@@ -35,11 +38,11 @@ export abstract class PostgresOracle implements Oracle {
     this.lock = lock;
   }
 
-  protected abstract placesOn(server: Server, now: Micros): readonly Place[];
-  /** The primary has changed from `before`, and who was first is so no more. */
-  protected abstract whyLost(place: Place, before: Server, now: Micros): Gone;
+  protected abstract placesOn(server: PgServerState, now: Micros): readonly QueueEntry[];
+  /** Why the holder lost the lock when the primary's state changed from `before`. */
+  protected abstract whyLost(place: QueueEntry, before: PgServerState, now: Micros): LossReason;
 
-  protected get primary(): Server {
+  protected get primary(): PgServerState {
     return this.#server(this.facts.primary);
   }
 
@@ -53,7 +56,7 @@ export abstract class PostgresOracle implements Oracle {
       const server = this.#after(this.#server(process), traced);
       if (server === null) return false;
       this.facts = { ...this.facts, servers: new Map(this.facts.servers).set(process, server) };
-      // One that starts tells all its rows anew, at this instant.
+      // A server that boots emits all its rows again at this instant.
       if (event.type === "booted") return false;
     }
     const [places, [first]] = [this.placesOn(this.primary, at), this.facts.places];
@@ -66,7 +69,7 @@ export abstract class PostgresOracle implements Oracle {
     return true;
   }
 
-  queue(_now: Micros): readonly Place[] {
+  queue(_now: Micros): readonly QueueEntry[] {
     return this.facts.places;
   }
 
@@ -74,7 +77,7 @@ export abstract class PostgresOracle implements Oracle {
     return null;
   }
 
-  whyGone(identity: string): Gone | null {
+  whyGone(identity: string): LossReason | null {
     return this.facts.gone.get(identity) ?? null;
   }
 
@@ -91,12 +94,12 @@ export abstract class PostgresOracle implements Oracle {
     this.facts = state as Facts;
   }
 
-  #server(id: ProcessId | null): Server {
+  #server(id: ProcessId | null): PgServerState {
     return (id && this.facts.servers.get(id)) ?? NEW_SERVER;
   }
 
-  /** Null: the event is none of its business. */
-  #after(server: Server, { event, at }: TraceEvent): Server | null {
+  /** The server's state after the event, or null if the event is irrelevant. */
+  #after(server: PgServerState, { event, at }: TraceEvent): PgServerState | null {
     switch (event.type) {
       case "pg-sessions": {
         const all = new Map([...server.sessions, ...event.changed].map((session) => [session.pid, session]));

@@ -1,4 +1,6 @@
-/** PostgreSQL as the servers of labs: a primary, its replicas and what promotes one, and two terminals. */
+/**
+ * Registers PostgreSQL as a backing system for lock labs: a primary, replicas, a failover monitor and two terminals.
+ */
 import { MS } from "../../base/units.ts";
 import { Monitor, type MonitorConfig } from "./core/monitor.ts";
 import { quoted } from "./core/protocol.ts";
@@ -8,7 +10,7 @@ import type { ProcessSpec } from "../../sim/process.ts";
 import { processProgram } from "../../sim/program.ts";
 import { memberIds } from "../contract/cluster.ts";
 import type { LabServers } from "../contract/config.ts";
-import { chosen } from "../contract/options.ts";
+import { resolveOptions } from "../contract/options.ts";
 import type { LockSystem } from "../contract/system.ts";
 import { ABOUT_POSTGRES } from "./about.ts";
 import { callIn, describePostgres } from "./describe.ts";
@@ -38,7 +40,7 @@ export const POSTGRES: LockSystem = {
   roleIn: (event) => (event.type === "pg-role" ? event.role : null),
 };
 
-/** A line with `$1` is run for each lock's name. */
+/** Expands the setup statements. One that contains `$1` is run once per lock name. */
 export function preparing({ prepared, locks }: Pick<LabServers, "prepared" | "locks">): string[] {
   return prepared.flatMap((sql) =>
     sql.includes("$1") ? locks.map((name) => sql.replace("$1", () => quoted(name))) : sql,
@@ -47,7 +49,7 @@ export function preparing({ prepared, locks }: Pick<LabServers, "prepared" | "lo
 
 function servers(wanted: LabServers): readonly ProcessSpec[] {
   const ids = memberIds(wanted.cluster);
-  const options = chosen(ABOUT_POSTGRES.options, wanted.setup.options);
+  const options = resolveOptions(ABOUT_POSTGRES.options, wanted.setup.options);
   const isAlone = ids.length === 1;
   const synchronous = options.synchronous && !isAlone;
   const pool = options.pool === "none" ? null : { mode: options.pool, size: options.poolSize };

@@ -1,6 +1,6 @@
 /**
- * A Redis client for lab programs: a connection to each server that is spoken to. A call without a server of its own goes
- * to the one that it takes for the primary; when that one is gone, or says that it only follows, the next one's turn comes.
+ * The Redis client for lab programs, with one connection per server in use. A call that names no server goes to the
+ * presumed primary. If that server is unreachable or replies READONLY, the client moves on to the next.
  */
 import { type Micros, MS } from "../../base/units.ts";
 import { type ConnEvent, RedisConn, type RedisConnCheckpoint } from "./core/client.ts";
@@ -12,11 +12,11 @@ import type { Driver, DriverOutcome } from "../contract/driver.ts";
 
 export interface RedisRequest {
   readonly args: readonly string[];
-  /** By its place among the servers; left out: the primary. */
+  /** The server's index. Default: the primary. */
   readonly server?: number;
 }
 
-/** An answer's body. */
+/** The body of a successful call. */
 export interface RedisAnswer {
   readonly reply: Reply;
 }
@@ -73,7 +73,7 @@ export class RedisDriver implements Driver {
     this.#asked = this.#asked.filter((one) => one.number !== number);
   }
 
-  /** What was sent cannot be taken back. */
+  /** A command that was sent cannot be aborted. */
   cancel(number: number): void {
     this.forget(number);
   }
@@ -83,7 +83,7 @@ export class RedisDriver implements Driver {
     if (input.type === "boot") this.#incarnation = input.incarnation;
     const outcomes: DriverOutcome[] = [];
     for (const [server, conn] of this.#conns)
-      for (const event of conn.on(input, stamp.awake)) this.#heard(server, event, outcomes);
+      for (const event of conn.on(input, stamp.awake)) this.#onEvent(server, event, outcomes);
     return outcomes;
   }
 
@@ -128,7 +128,7 @@ export class RedisDriver implements Driver {
     return conn;
   }
 
-  #heard(server: number, event: ConnEvent, outcomes: DriverOutcome[]): void {
+  #onEvent(server: number, event: ConnEvent, outcomes: DriverOutcome[]): void {
     if (event.type === "disconnected") return this.#leave(server);
     if (event.type !== "reply" && event.type !== "lost") return;
     const asked = this.#asked.find((one) => one.server === server && one.ticket === event.ticket);
@@ -155,7 +155,7 @@ export class RedisDriver implements Driver {
   }
 }
 
-/** As text or number; null for nil. */
+/** The reply as a string or number, or null for nil. */
 export function valueOf(body: object): string | number | null {
   const { reply } = body as RedisAnswer;
   return "value" in reply ? reply.value : null;

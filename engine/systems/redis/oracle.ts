@@ -1,30 +1,33 @@
-/** Who really holds a lock on Redis: by the present primary, or by most of the servers. */
+/** The oracle for Redis locks: the holder according to the current primary, or to a majority of the servers. */
 import { type Micros, MS } from "../../base/units.ts";
 import { textToBytes } from "./core/bytes.ts";
 import type { RedisEvent } from "./core/events.ts";
 import { Clock, type ClockState, WALL_AT_START } from "../../sim/clock.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { TraceEvent } from "../../sim/events.ts";
-import { clientOf, type Gone, type Place, type Oracle } from "../contract/oracle.ts";
+import { clientOf, type LossReason, type QueueEntry, type Oracle } from "../contract/oracle.ts";
 
 interface RedisFacts {
   primary: ProcessId;
-  /** What each server has under the lock's name. */
+  /** The value of the lock key on each server. */
   values: ReadonlyMap<ProcessId, { readonly value: string; readonly expireAt: number | null; readonly at: Micros }>;
-  gone: ReadonlyMap<string, Gone>;
-  /** `timestamp`: what the one who won the lock wrote; a loser may have written over it. */
+  gone: ReadonlyMap<string, LossReason>;
+  /** In `timestamp` mode: the value that the winner wrote. A loser may have overwritten it since. */
   owner: string | null;
-  /** What GET last showed on each connection. */
+  /** The last GET result on each connection. */
   shown: ReadonlyMap<string, string | null>;
-  /** Who wrote each value. */
+  /** The client that wrote each value. */
   writers: ReadonlyMap<string, ProcessId>;
-  /** Those that were changed: a key expires by its server's calendar. */
+  /** The clocks that a fault has changed. A key expires by its server's wall clock. */
   clocks: ReadonlyMap<ProcessId, ClockState>;
 }
 
 /**
- * `value`: whose token the primary has. `timestamp`: who set it first, or whose GETSET gave back what GET had shown; what
- * they wrote says until when. `majority`: whose token most of the servers have.
+ * The holder depends on the mode:
+ * - `value`: the token on the primary.
+ * - `timestamp`: the client that set the key first, or whose GETSET returned what its GET had read, until the time that
+ * it wrote.
+ * - `majority`: the token on a majority of the servers.
  */
 export class RedisOracle implements Oracle {
   readonly deletesLazily: boolean;
@@ -52,17 +55,17 @@ export class RedisOracle implements Oracle {
 
   add(traced: TraceEvent): boolean {
     const { process } = traced;
-    const told = traced.event;
+    const event = traced.event;
     if (process === null) return false;
-    if (told.type === "clock") {
+    if (event.type === "clock") {
       const clock = this.#clockOf(process);
-      clock.drift(traced.at, told.driftPpm);
-      clock.jump(told.jumpUs);
+      clock.drift(traced.at, event.driftPpm);
+      clock.jump(event.jumpUs);
       this.#facts.clocks = new Map(this.#facts.clocks).set(process, clock.state());
       return true;
     }
-    if (told.type === "redis-role") {
-      if (told.role !== "primary" || told.why.rule === "configured" || this.#mode === "majority") return false;
+    if (event.type === "redis-role") {
+      if (event.role !== "primary" || event.why.rule === "configured" || this.#mode === "majority") return false;
       const before = this.#facts.values.get(this.#facts.primary);
       this.#facts.primary = process;
       const now = this.#facts.values.get(process);
@@ -70,30 +73,30 @@ export class RedisOracle implements Oracle {
       this.#facts.owner = now?.value ?? null;
       return true;
     }
-    if (told.type === "redis-key" && told.key === this.#key) {
+    if (event.type === "redis-key" && event.key === this.#key) {
       const before = this.#facts.values.get(process);
-      if (before !== undefined && before.value !== told.value) this.#lose(before.value, "overwritten");
-      const value = { value: told.value, expireAt: told.expireAt, at: traced.at };
+      if (before !== undefined && before.value !== event.value) this.#lose(before.value, "overwritten");
+      const value = { value: event.value, expireAt: event.expireAt, at: traced.at };
       this.#facts.values = new Map(this.#facts.values).set(process, value);
       return true;
     }
-    if (told.type === "redis-key-gone" && told.key === this.#key) {
+    if (event.type === "redis-key-gone" && event.key === this.#key) {
       const before = this.#facts.values.get(process);
-      if (before !== undefined) this.#lose(before.value, told.why);
-      if (process === this.#facts.primary) this.#disown(told.why);
+      if (before !== undefined) this.#lose(before.value, event.why);
+      if (process === this.#facts.primary) this.#disown(event.why);
       const values = new Map(this.#facts.values);
       values.delete(process);
       this.#facts.values = values;
       return true;
     }
-    if (told.type === "redis-command") {
-      const isNamed = this.#isWriter(process, told.connection, traced.at);
-      const isTaken = this.#mode === "timestamp" && process === this.#facts.primary && this.#command(told, traced.at);
+    if (event.type === "redis-command") {
+      const isNamed = this.#isWriter(process, event.connection, traced.at);
+      const isTaken = this.#mode === "timestamp" && process === this.#facts.primary && this.#command(event, traced.at);
       return isNamed || isTaken;
     }
-    if (told.type === "redis-started") {
+    if (event.type === "redis-started") {
       const before = this.#facts.values.get(process);
-      // What it has loaded from its disk was told at this instant.
+      // Keys loaded from disk were emitted at this same instant.
       if (before === undefined || before.at === traced.at) return false;
       if (process === this.#facts.primary) this.#disown("forgotten");
       this.#lose(before.value, "forgotten");
@@ -105,7 +108,7 @@ export class RedisOracle implements Oracle {
     return false;
   }
 
-  queue(now: Micros): readonly Place[] {
+  queue(now: Micros): readonly QueueEntry[] {
     const { values, primary } = this.#facts;
     if (this.#mode === "majority") {
       const counts = new Map<string, number>();
@@ -140,7 +143,7 @@ export class RedisOracle implements Oracle {
     return end !== null && end > now ? end : null;
   }
 
-  whyGone(identity: string): Gone | null {
+  whyGone(identity: string): LossReason | null {
     const { gone, values, primary } = this.#facts;
     if (this.#mode === "value" && values.get(primary)?.value === identity) return "expired";
     return gone.get(identity) ?? null;
@@ -165,7 +168,10 @@ export class RedisOracle implements Oracle {
     return state === undefined ? Clock.started(0, WALL_AT_START) : new Clock(state);
   }
 
-  /** A command is told after what it has changed. @returns whether it is news whose value that is */
+  /**
+   * Attributes a value to its writer. A command's event follows the events for the changes that it made.
+   * @returns whether the writer was not known before
+   */
   #isWriter(server: ProcessId, connection: string, at: Micros): boolean {
     const { values, writers } = this.#facts;
     const held = values.get(server);
@@ -174,7 +180,7 @@ export class RedisOracle implements Oracle {
     return true;
   }
 
-  #place(identity: string, rest: Omit<Place, "identity" | "owner">): Place {
+  #place(identity: string, rest: Omit<QueueEntry, "identity" | "owner">): QueueEntry {
     return { identity, owner: this.#facts.writers.get(identity) ?? null, ...rest };
   }
 
@@ -184,7 +190,7 @@ export class RedisOracle implements Oracle {
     const { owner, shown } = this.#facts;
     const [name, key, value] = args;
     if (name === "EVAL") {
-      // The owner found another's value, and left it: nobody owns it until that one's time is over.
+      // The owner's release found another value and left it, so nobody owns the lock until that value expires.
       if (reply !== "0" || owner === null || !args.includes(owner)) return false;
       this.#disown("overwritten");
       return true;
@@ -202,7 +208,7 @@ export class RedisOracle implements Oracle {
     return true;
   }
 
-  #owned(now: Micros): readonly Place[] {
+  #owned(now: Micros): readonly QueueEntry[] {
     const { owner, values, primary } = this.#facts;
     const expiresAt = this.#ownersEnd();
     if (owner === null || expiresAt === null || expiresAt <= now) return [];
@@ -216,12 +222,12 @@ export class RedisOracle implements Oracle {
     return Number.isSafeInteger(until) ? until * MS - WALL_AT_START : null;
   }
 
-  #disown(why: Gone): void {
+  #disown(why: LossReason): void {
     if (this.#facts.owner !== null) this.#lose(this.#facts.owner, why);
     this.#facts.owner = null;
   }
 
-  #lose(identity: string, why: Gone): void {
+  #lose(identity: string, why: LossReason): void {
     this.#facts.gone = new Map(this.#facts.gone).set(identity, why);
   }
 }

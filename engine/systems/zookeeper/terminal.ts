@@ -1,8 +1,8 @@
-/** Asking ZooKeeper by hand. */
+/** Validates manual ZooKeeper requests from stories and links, and formats their responses. */
 import type { Answer } from "./core/api.ts";
-import { isRecord, refuse, type Terminal } from "../contract/terminal.ts";
+import { isRecord, refuse, type TerminalAdapter } from "../contract/terminal.ts";
 
-export const TERMINAL: Terminal = {
+export const TERMINAL: TerminalAdapter = {
   order: ({ call }) => ({ type: "call", call: zooKeeperCall(call, "call") }),
   inOneLine: (body) => ofZooKeeper(body as Answer),
 };
@@ -17,7 +17,7 @@ const CHECKS = {
 } as const;
 type ZooKeeperField = keyof typeof CHECKS;
 
-/** What zkCli can ask, each with its fields. */
+/** The calls that zkCli can make, each with its fields. */
 const CALLS: Readonly<Record<string, readonly ZooKeeperField[]>> = {
   create: ["path", "data", "mode"],
   delete: ["path", "version"],

@@ -1,3 +1,4 @@
+/** Checks an etcd workload's history: linearizability, serializable reads and watch guarantees. */
 import { EtcdHistory } from "../../systems/etcd/check/history.ts";
 import type { Checker } from "./checker.ts";
 
@@ -8,7 +9,7 @@ export function historyChecker(): Checker {
     counts,
     add: (traced) => history.add(traced),
     result(at) {
-      const { store, wrongLocalReads, watchViolations, ...checked } = history.judge();
+      const { store, wrongLocalReads, watchViolations, ...checked } = history.check();
       Object.assign(counts, checked);
       if (store.result === "not-linearizable") {
         const { stuck: operation, order } = store;

@@ -1,34 +1,43 @@
-/** What the article's program and the corrected one have in common: their locals, the work, the timer. */
+/** The locals and steps shared by the published and fixed variants of the fair lock. */
 import { type Bytes, prefixEnd } from "../../../systems/etcd/core/api/bytes.ts";
 import { type LeaseId, NO_LEASE } from "../../../systems/etcd/core/api/ids.ts";
 import type { ResponseOf } from "../../../systems/etcd/core/api/methods.ts";
 import type { EtcdRequest } from "../../../systems/etcd/driver.ts";
-import { type Act, type Got, type Here, hexId, NEW_LOCALS, type Program, type Step, type Turn } from "../../program.ts";
+import {
+  type StepAction,
+  type ActionResult,
+  type StepContext,
+  hexId,
+  NEW_LOCALS,
+  type Program,
+  type ProgramStep,
+  type StepTransition,
+} from "../../program.ts";
 import { calling, revisionOf } from "../../steps/etcd.ts";
 import { NO_WORK, type WorkLocals, workSteps } from "../../steps/work.ts";
 
-export interface Fair extends WorkLocals {
+export interface FairLocals extends WorkLocals {
   readonly key: Bytes;
   readonly lease: LeaseId;
-  /** When the renewal, or the grant, that was answered last was sent. */
+  /** The send time of the last grant or renewal that was answered. */
   readonly renewed: number;
   readonly beats: number;
   readonly startedAt: number;
-  /** Of its own key. */
+  /** The revision of the client's own key. */
   readonly revision: number;
   readonly readAt: number;
   readonly before: Bytes | null;
   readonly watch: number | null;
   readonly wokenBy: string | null;
-  /** What its last renewal was answered with; null: it never looks. */
+  /** The response to the last renewal. Null if the program ignores responses. */
   readonly renewal: string | null;
-  /** What came of its guarded writes. */
+  /** The results of the guarded writes. */
   readonly guard: string | null;
 }
 
-export type FairStep = Step<Fair, EtcdRequest>;
+export type FairStep = ProgramStep<FairLocals, EtcdRequest>;
 
-export const COMMON: Program<Fair, EtcdRequest> = {
+export const COMMON: Program<FairLocals, EtcdRequest> = {
   id: "etcd-fair",
   threads: { main: "begin", heartbeat: "beat-first" },
   gaveUp: "unwatch-lost",
@@ -65,13 +74,13 @@ export const COMMON: Program<Fair, EtcdRequest> = {
         set: named(l, here),
       }),
     },
-    ...workSteps<Fair, EtcdRequest>({ done: "stop-heartbeat", lost: "lost" }),
+    ...workSteps<FairLocals, EtcdRequest>({ done: "stop-heartbeat", lost: "lost" }),
     "stop-heartbeat": {
       act: () => ({ do: "decide" }),
       then: () => ({ to: "give-back", set: { state: "releasing" }, stop: ["heartbeat"] }),
     },
-    // Who held it gives up: whether work that was begun may be done again only the work knows. Who only waited has lost its
-    // place, and takes another, with another lease.
+    // A holder gives up, because only the application knows whether started work can be repeated. A waiter has only
+    // lost its queue position, and queues again with a new lease.
     lost: {
       act: () => ({ do: "decide" }),
       then: ({ state, watch }) => ({
@@ -96,12 +105,12 @@ export const COMMON: Program<Fair, EtcdRequest> = {
   },
 };
 
-function named({ params }: Fair, here: Here): Partial<Fair> {
+function named({ params }: FairLocals, here: StepContext): Partial<FairLocals> {
   const key = `${params.lock}/${hexId(here)}`;
   return { state: "acquiring", renewed: here.mono, key, identity: key };
 }
 
-export function granted({ params, renewed }: Fair, body: object): Turn<Fair> {
+export function granted({ params, renewed }: FairLocals, body: object): StepTransition<FairLocals> {
   const { id } = body as ResponseOf<"Lease/LeaseGrant">;
   const deadline = params.ownDeadline ? renewed + params.ttl : null;
   return { to: "put", set: { lease: id, deadline }, start: params.beatFirst === null ? [] : ["heartbeat"] };
@@ -109,26 +118,26 @@ export function granted({ params, renewed }: Fair, body: object): Turn<Fair> {
 
 export const putting: FairStep["act"] = ({ key, lease }, { self }) => calling("KV/Put", { key, value: self, lease });
 
-export function queued(body: object): Turn<Fair> {
+export function queued(body: object): StepTransition<FairLocals> {
   return { to: "read", set: { revision: revisionOf((body as ResponseOf<"KV/Put">).header) } };
 }
 
-export function listing(prefix: Bytes, sortTarget: "CREATE" | "MOD"): Act<EtcdRequest> {
+export function listing(prefix: Bytes, sortTarget: "CREATE" | "MOD"): StepAction<EtcdRequest> {
   return calling("KV/Range", { key: prefix, rangeEnd: prefixEnd(prefix), sortTarget, sortOrder: "ASCEND" });
 }
 
-export function watching(watches: string | null, got: Got): Turn<Fair> {
+export function watching(watches: string | null, got: ActionResult): StepTransition<FairLocals> {
   return { to: "await", set: { watch: got.type === "watching" ? got.watch : null, watches, state: "waiting" } };
 }
 
 export const awaiting: FairStep["act"] = ({ watch }) => ({ do: "await", watch: watch ?? 0, until: null });
 export const unwatching: FairStep["act"] = ({ watch }) => ({ do: "unwatch", watch: watch ?? 0 });
 
-/** It ends, or queues again if it has only lost its place. */
-export function gaveBack({ state, wokenBy }: Fair, got: Got): Turn<Fair> {
+/** After the release, the program ends, or queues again if it only lost its position. */
+export function afterRelease({ state, wokenBy }: FairLocals, got: ActionResult): StepTransition<FairLocals> {
   if (state === "acquiring") return { to: "begin" };
   const wasGone = got.type === "answer" && "deleted" in got.body && Number(got.body.deleted) === 0;
-  const set: Partial<Fair> = {
+  const set: Partial<FairLocals> = {
     ...NEW_LOCALS,
     state: state === "gave-up" ? state : "done",
     wokenBy: wasGone ? "deleted nothing" : wokenBy,

@@ -1,4 +1,4 @@
-/** The corrected program, with etcd itself as the resource. */
+/** The fixed fair lock, with etcd itself as the protected resource. */
 import { Compare, PutRequest, RequestOp } from "../../../systems/etcd/core/api/messages.ts";
 import type { ResponseOf } from "../../../systems/etcd/core/api/methods.ts";
 import { create } from "../../../systems/etcd/core/api/proto.ts";
@@ -7,7 +7,7 @@ import { variantOf } from "../../variant.ts";
 import type { FairStep } from "./common.ts";
 import { FIXED } from "./mended.ts";
 
-/** Into the store itself, if its own key is still the one that it made. */
+/** Writes to etcd in a transaction that checks the create revision of the client's lock key. */
 const GUARDED_WRITE: FairStep = {
   act: ({ params, key, token, written }, { self }) =>
     calling("KV/Txn", {
@@ -21,8 +21,8 @@ const GUARDED_WRITE: FairStep = {
     }),
   then: (l, got) => {
     const succeeded = got.type === "answer" && (got.body as ResponseOf<"KV/Txn">).succeeded;
-    const came = got.type === "answer" ? (succeeded ? "succeeded" : "not succeeded") : "no answer";
-    const set = { written: l.written + 1, guard: l.guard === null ? came : `${l.guard}, ${came}` };
+    const result = got.type === "answer" ? (succeeded ? "succeeded" : "not succeeded") : "no answer";
+    const set = { written: l.written + 1, guard: l.guard === null ? result : `${l.guard}, ${result}` };
     return { to: got.type === "answer" && !succeeded ? "lost" : "work", set };
   },
 };

@@ -1,14 +1,13 @@
 /**
- * Leader election as kube-controller-manager has it: who stops leading exits.
- *
- * A try is the same steps in a candidate's main thread and in a leader's thread `renew`, which runs beside the work.
+ * Leader election as in kube-controller-manager: a process that stops leading exits. The same attempt steps run in a
+ * candidate's main thread and in a leader's `renew` thread, which runs alongside the work.
  */
 import { type ApiRequest, NAMESPACE } from "../../../systems/kubernetes/core/api.ts";
-import type { Got, Here, Label, Program, Step, Turn } from "../../program.ts";
+import type { ActionResult, StepContext, Label, Program, ProgramStep, StepTransition } from "../../program.ts";
 import { believing, workSteps } from "../../steps/work.ts";
 import {
   afterReading,
-  asking,
+  requesting,
   type Elector,
   following,
   isLeader,
@@ -22,26 +21,33 @@ import {
   updating,
 } from "./elector.ts";
 
-type Steps = Readonly<Record<Label, Step<Elector, ApiRequest>>>;
+type Steps = Readonly<Record<Label, ProgramStep<Elector, ApiRequest>>>;
 
-export const deciding = (then: (l: Elector, here: Here) => Turn<Elector>): Step<Elector, ApiRequest> => ({
+export const deciding = (
+  then: (l: Elector, here: StepContext) => StepTransition<Elector>,
+): ProgramStep<Elector, ApiRequest> => ({
   act: () => ({ do: "decide" }),
   then: (l, _got, here) => then(l, here),
 });
 
-const getting = (l: Elector, here: Here) => asking(l, here, { method: "GET", name: l.params.lock });
+const getting = (l: Elector, here: StepContext) => requesting(l, here, { method: "GET", name: l.params.lock });
 const afterFailure = ({ roundAt }: Elector): Label => (roundAt === null ? "pause" : "retry");
 
-/** @param failed where it goes if the write did not succeed */
-function afterWriting(l: Elector, got: Got, { mono }: Here, failed: Turn<Elector>): Turn<Elector> {
+/** @param failed the transition if the write did not succeed */
+function afterWriting(
+  l: Elector,
+  got: ActionResult,
+  { mono }: StepContext,
+  failed: StepTransition<Elector>,
+): StepTransition<Elector> {
   const { lease, message = l.error } = responseIn(got);
   if (lease === undefined) return { ...failed, set: { ...failed.set, error: message } };
   const set = { lease, observed: lease.spec, observedAt: mono, error: null };
   return l.roundAt === null ? { to: "lead", set, start: ["renew"] } : { to: "rest", set };
 }
 
-/** Run returns. It releases first, also when the lead was lost, and the work is told only after that. */
-function leaving({ params }: Elector, { mono }: Here): Turn<Elector> {
+/** Run returns. It releases the Lease first, even if leadership was lost, and only then cancels the work. */
+function leaving({ params }: Elector, { mono }: StepContext): StepTransition<Elector> {
   return { to: settingsOf(params).releaseOnCancel ? "release-get" : "stopped", set: { roundAt: mono, run: "leaving" } };
 }
 
@@ -67,7 +73,7 @@ const TRY: Steps = {
   },
   create: {
     act: (l, here) =>
-      asking(l, here, {
+      requesting(l, here, {
         method: "POST",
         lease: { metadata: { name: l.params.lock, namespace: NAMESPACE }, spec: l.record },
       }),
@@ -84,7 +90,7 @@ const TRY: Steps = {
   },
 };
 
-/** A leader that reads another's name goes on trying, and leading, until its deadline. */
+/** A leader that reads another holder's name keeps retrying, and keeps leading, until RenewDeadline. */
 const RENEW: Steps = {
   round: deciding((_l, { mono }) => ({ to: "try", set: { roundAt: mono } })),
   retry: {
@@ -100,7 +106,7 @@ const RENEW: Steps = {
   },
 };
 
-/** Whether it leads is judged by what it observed before, not by what it reads here. */
+/** Leadership is decided from the record observed earlier, not from the one read here. */
 const RELEASE: Steps = {
   "release-get": {
     act: getting,

@@ -1,9 +1,10 @@
+/** Client programs for the PostgreSQL lock table. The published one uses the client's clock and an unchecked DELETE. */
 import { quoted } from "../../../systems/postgres/core/protocol.ts";
 import { instantText } from "../../../systems/postgres/core/time.ts";
 import { anyProgram } from "../../program.ts";
 import {
   anySession,
-  asking,
+  acquireStep,
   heartbeatSteps,
   holding,
   holdingFor,
@@ -30,7 +31,7 @@ const PUBLISHED: SqlProgram = {
   id: "pg-table-published",
   threads: { main: "lock" },
   steps: {
-    lock: asking(
+    lock: acquireStep(
       (l, { wall }) =>
         anySession(
           l.identity,
@@ -43,12 +44,12 @@ const PUBLISHED: SqlProgram = {
   },
 };
 
-/** The row stays, since its token must never begin again. */
+/** The row is never deleted, because its token must never restart. */
 const FIXED = variantOf(PUBLISHED, {
   id: "pg-table-mended",
   threads: { main: "lock", heartbeat: "beat-sleep" },
   steps: {
-    lock: asking(
+    lock: acquireStep(
       (l) =>
         anySession(
           l.identity,

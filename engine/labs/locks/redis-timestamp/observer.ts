@@ -1,23 +1,23 @@
-/** Never asks for the lock: it polls, and tells its listeners when somebody acquires it and when its time is over. */
+/** An observer that polls the lock key, and notifies its listeners when the lock is acquired, released or expires. */
 import { isTimestampOver } from "../../../systems/redis/core/recipes.ts";
 import { type RedisRequest, valueOf } from "../../../systems/redis/driver.ts";
 import { type CommonLocals, type LockParams, NEW_LOCALS, type Program } from "../../program.ts";
 import { wallMs } from "./published.ts";
 
-/** What a listener is told. */
-type Told = "acquired" | "released" | "expired";
+type LockNotification = "acquired" | "released" | "expired";
 
 interface Observer extends CommonLocals {
   readonly params: LockParams;
-  /** The value that was there last. */
+  /** The last value read. */
   readonly seen: string | null;
-  readonly told: Told | null;
-  /** How often each was told. */
-  readonly counts: Readonly<Record<Told, number>>;
+  /** The last notification. */
+  readonly told: LockNotification | null;
+  /** The number of notifications of each kind. */
+  readonly counts: Readonly<Record<LockNotification, number>>;
 }
 
-/** What has become of the lock since the last look; null: nothing new. */
-function newsOf({ seen, told }: Observer, value: string | null, nowMs: number): Told | null {
+/** The change since the last poll, or null. */
+function changeOf({ seen, told }: Observer, value: string | null, nowMs: number): LockNotification | null {
   if (value !== null && value !== seen) return "acquired";
   if (seen === null || told === "expired") return null;
   if (isTimestampOver(seen, nowMs)) return "expired";
@@ -47,7 +47,7 @@ export const OBSERVER: Program<Observer, RedisRequest> = {
         if (got.type !== "answer") return { to: "pause" };
         const value = valueOf(got.body);
         const seen = value === null ? null : String(value);
-        const told = newsOf(l, seen, wallMs(here));
+        const told = changeOf(l, seen, wallMs(here));
         return told === null ? { to: "pause", set: { seen } } : { to: "tell", set: { seen, told } };
       },
     },

@@ -1,35 +1,38 @@
 /**
- * Redis, the old way: the value says until when the lock is held, by its owner's clock, and who finds that past takes
- * over with GETSET. It is given back with a plain DEL, whoever has it by then.
+ * The old Redis lock pattern. The value is the expiry time on the owner's clock, and a client that finds it past takes
+ * over with GETSET. The lock is released with a plain DEL, whoever holds it by then.
  */
 import { MS } from "../../../base/units.ts";
 import { isTimestampOver, wonTakeover } from "../../../systems/redis/core/recipes.ts";
 import { type RedisRequest, valueOf } from "../../../systems/redis/driver.ts";
-import { type Here, NEW_LOCALS, type Program, type Step, type Turn } from "../../program.ts";
+import { type StepContext, NEW_LOCALS, type Program, type ProgramStep, type StepTransition } from "../../program.ts";
 import { believing, NO_WORK, type WorkLocals, workSteps } from "../../steps/work.ts";
 
 export interface Timestamp extends WorkLocals {
   readonly startedAt: number;
-  /** What it wrote, or would. */
+  /** The value that the client wrote or is about to write. */
   readonly mine: string | null;
   readonly shown: string | null;
   readonly tried: number;
 }
 
-export const wallMs = ({ wall }: Here): number => Math.floor(wall / MS);
+export const wallMs = ({ wall }: StepContext): number => Math.floor(wall / MS);
 
-function stamped({ params }: Timestamp, here: Here): Partial<Timestamp> {
+function stamped({ params }: Timestamp, here: StepContext): Partial<Timestamp> {
   const mine = String(wallMs(here) + params.ttl / MS);
   return { mine, identity: mine, tried: here.mono };
 }
 
-function owns({ params, tried }: Timestamp, here: Here): Turn<Timestamp> {
+function owns({ params, tried }: Timestamp, here: StepContext): StepTransition<Timestamp> {
   const deadline = params.ownDeadline ? tried + params.ttl : null;
   return { to: "expire", set: { ...believing(here, params, null), deadline } };
 }
 
-/** Reads until when it is held. @param ifGone where it goes when the key has gone meanwhile */
-export function getStep(ifGone: Turn<Timestamp>): Step<Timestamp, RedisRequest> {
+/**
+ * Reads the lock's expiry time.
+ * @param ifGone the transition if the key no longer exists
+ */
+export function getStep(ifGone: StepTransition<Timestamp>): ProgramStep<Timestamp, RedisRequest> {
   return {
     act: (l) => ({ do: "call", request: { args: ["GET", l.params.lock] } }),
     then: (l, got, here) => {
@@ -43,7 +46,7 @@ export function getStep(ifGone: Turn<Timestamp>): Step<Timestamp, RedisRequest> 
   };
 }
 
-export const DONE: Turn<Timestamp> = {
+export const DONE: StepTransition<Timestamp> = {
   to: null,
   set: { state: "done", believes: false, identity: null, deadline: null },
 };
@@ -74,7 +77,7 @@ export const PUBLISHED: Program<Timestamp, RedisRequest> = {
         return valueOf(got.body) === 1 ? owns(l, here) : { to: "get", set: { state: "waiting" } };
       },
     },
-    // It expects a number, and fails to parse nil.
+    // The published code expects a number, and fails to parse nil.
     get: getStep({ to: "get-nil", set: { shown: null } }),
     "get-nil": { act: () => ({ do: "decide" }), then: () => ({ to: "pause" }) },
     getset: {

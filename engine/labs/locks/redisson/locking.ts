@@ -1,27 +1,30 @@
-/** lock() and tryLock(): try, subscribe, try again, and sleep until a message comes or the holder's time is over. */
+/**
+ * Redisson's lock() and tryLock(): try, subscribe, try again, and sleep until a message arrives or the lock expires.
+ */
 import { present } from "../../../base/assert.ts";
 import { type Micros, MS } from "../../../base/units.ts";
-import { type Here, hexId, type Label, type Turn } from "../../program.ts";
+import { type StepContext, hexId, type Label, type StepTransition } from "../../program.ts";
 import { believing } from "../../steps/work.ts";
 import { NOT_SYNCED, RETRY_ATTEMPTS, RETRY_DELAY } from "./library/settings.ts";
-import { askingOf, type Locker, numbersIn, running, settingsOf, type Steps } from "./locals.ts";
-import type { Scripts } from "./scripts.ts";
+import { scriptArgsOf, type Locker, numbersIn, running, settingsOf, type Steps } from "./locals.ts";
+import type { LockScripts } from "./scripts.ts";
 
-/** What tells Redisson's locks apart. */
-export interface Kind {
-  readonly scripts: Scripts;
+/** The differences between Redisson's lock types. */
+export interface RedissonLockKind {
+  readonly scripts: LockScripts;
   readonly hasWatchdog: boolean;
-  /** Whether a lock that reached no replica is given back and tried again. */
+  /** Whether a lock that reached no replica is released and retried. */
   readonly undoes: boolean;
-  /** Where tryLock goes when its time is over. */
+  /** The step to which tryLock jumps when it times out. */
   readonly timedOut: Label;
 }
 
-const timeLeft = ({ givesUpAt }: Locker, { wall }: Here): Micros => (givesUpAt ?? Number.POSITIVE_INFINITY) - wall;
-const throwing = (exception: string): Turn<Locker> => ({ to: "unsubscribe", set: { exception, retries: 0 } });
+const timeLeft = ({ givesUpAt }: Locker, { wall }: StepContext): Micros =>
+  (givesUpAt ?? Number.POSITIVE_INFINITY) - wall;
+const throwing = (exception: string): StepTransition<Locker> => ({ to: "unsubscribe", set: { exception, retries: 0 } });
 
-export function lockingSteps(kind: Kind): Steps {
-  const inTime = (l: Locker, here: Here, to: Label): Label => (timeLeft(l, here) > 0 ? to : kind.timedOut);
+export function lockingSteps(kind: RedissonLockKind): Steps {
+  const inTime = (l: Locker, here: StepContext, to: Label): Label => (timeLeft(l, here) > 0 ? to : kind.timedOut);
   return {
     acquire: {
       act: running(kind.scripts.acquire),
@@ -36,7 +39,7 @@ export function lockingSteps(kind: Kind): Steps {
       },
     },
     subscribe: {
-      act: (l, here) => ({ do: "call", request: { channel: kind.scripts.channel(askingOf(l, here)) } }),
+      act: (l, here) => ({ do: "call", request: { channel: kind.scripts.channel(scriptArgsOf(l, here)) } }),
       then: (l, got, here) => {
         if (got.type === "answer")
           return { to: inTime(l, here, "acquire"), set: { subscription: (got.body as { watch: number }).watch } };
@@ -66,7 +69,7 @@ export function lockingSteps(kind: Kind): Steps {
   };
 }
 
-function entered(l: Locker, { hasWatchdog }: Kind, token: number | undefined): Turn<Locker> {
+function entered(l: Locker, { hasWatchdog }: RedissonLockKind, token: number | undefined): StepTransition<Locker> {
   const entries = l.entries + 1;
   const unlocks = settingsOf(l).reentry === "forgotten" ? 1 : entries;
   return {
@@ -76,15 +79,15 @@ function entered(l: Locker, { hasWatchdog }: Kind, token: number | undefined): T
   };
 }
 
-/** Back in the application. */
-function returned(l: Locker, here: Here): Turn<Locker> {
+/** The transition after lock() returns to the application. */
+function returned(l: Locker, here: StepContext): StepTransition<Locker> {
   if (l.entries === 0) return { to: null, set: { state: "gave-up" } };
   if (l.exception !== null) return { to: "release" };
   if (l.entries === 1 && settingsOf(l).reentry !== "none") return { to: "reenter" };
   return { to: "work", set: believing(here, l.params, l.token) };
 }
 
-function undoSteps({ release }: Scripts): Steps {
+function undoSteps({ release }: LockScripts): Steps {
   return {
     undo: {
       act: running(release),

@@ -1,8 +1,8 @@
-/** The corrected program with a watch on the root: every change wakes everyone. */
+/** A thundering-herd variant of the fixed ZooKeeper lock. Each waiter watches the root, so every change wakes all. */
 import { ZK_ROOT } from "../../../systems/zookeeper/core/recipes.ts";
 import { rerouted, variantOf } from "../../variant.ts";
 import { findPlace, listening, queuedAs, watchIn } from "./common.ts";
-import { awaitEvent, CREATE, findNode, FIXED, PLACING } from "./mended.ts";
+import { awaitEvent, CREATE, findNode, FIXED, QUEUE_STEP_OPTIONS } from "./mended.ts";
 
 export const HERD = variantOf(FIXED, {
   id: "zookeeper-herd",
@@ -15,11 +15,11 @@ export const HERD = variantOf(FIXED, {
       then: (_l, got) => ({ to: "children", set: { watch: watchIn(got), watches: "*" } }),
     },
     children: findPlace({
-      ...PLACING,
+      ...QUEUE_STEP_OPTIONS,
       watch: true,
       behind: () => ({ to: "await", set: { state: "waiting", watches: "*" } }),
     }),
-    // It looks at once, and thereby watches again.
+    // It rereads the children at once, which also sets the watch again.
     await: awaitEvent((wokenBy) => ({ to: "children", set: { wokenBy } })),
   },
 });

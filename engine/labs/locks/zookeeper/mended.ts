@@ -1,11 +1,11 @@
-/** The lock by ephemeral sequential nodes, corrected: with Curator's guid and its watch by getData. */
+/** The fixed ZooKeeper lock. Like Curator, it puts a guid in the node's name and watches with getData. */
 import type { ZkRequest } from "../../../systems/zookeeper/driver.ts";
 import { findByGuid, lockPath, watchFor, ZK_ROOT } from "../../../systems/zookeeper/core/recipes.ts";
-import type { Turn } from "../../program.ts";
+import type { StepTransition } from "../../program.ts";
 import { workSteps } from "../../steps/work.ts";
 import { variantOf } from "../../variant.ts";
 import {
-  asking,
+  callStep,
   begun,
   COMMON,
   creation,
@@ -14,28 +14,28 @@ import {
   findPlace,
   listening,
   owns,
-  type Placing,
+  type QueueStepOptions,
   queuedAs,
   resultOf,
   unlistening,
   watchIn,
-  type Zk,
+  type ZkLocals,
   type ZkStep,
 } from "./common.ts";
 import { SESSION_STEPS } from "./session.ts";
 
-export const CREATE: ZkStep = asking(
+export const CREATE: ZkStep = callStep(
   ({ params, guid }, here) => creation(lockPath(ZK_ROOT, params.lock, guid), here),
   (_l, got) => {
     if (got.type === "answer") return queuedAs(resultOf(got.body).path);
-    // Unless the root has gone, it may have been done all the same.
+    // Unless the root is gone, the create may have succeeded despite the error.
     return { to: failedWith(got, "NoNode") ? "root" : "find" };
   },
 );
 
-/** Looks for the node of a create that was not answered. */
-export function findNode(found: (node: string) => Turn<Zk>): ZkStep {
-  return asking(
+/** Searches by guid for the node of a create that got no response. */
+export function findNode(found: (node: string) => StepTransition<ZkLocals>): ZkStep {
+  return callStep(
     () => ({ call: "getChildren", path: ZK_ROOT, watch: false }),
     ({ guid }, got) => {
       if (got.type !== "answer") return { to: failedWith(got, "NoNode") ? "root" : "find" };
@@ -45,15 +45,15 @@ export function findNode(found: (node: string) => Turn<Zk>): ZkStep {
   );
 }
 
-export const PLACING: Placing = {
+export const QUEUE_STEP_OPTIONS: QueueStepOptions = {
   order: "serial",
   watch: false,
   first: owns,
   behind: (before) => ({ to: "listen", set: { before } }),
 };
 
-/** Waits for an event that is more than a broken connection. */
-export function awaitEvent(woken: (wokenBy: string) => Turn<Zk>): ZkStep {
+/** Waits for a watch event, ignoring Disconnected. */
+export function awaitEvent(woken: (wokenBy: string) => StepTransition<ZkLocals>): ZkStep {
   return {
     act: ({ watch }) => ({ do: "await", watch, until: null }),
     then: (_l, got) => {
@@ -78,12 +78,12 @@ export const FIXED = variantOf(COMMON, {
     },
     create: CREATE,
     find: findNode(queuedAs),
-    children: findPlace(PLACING),
+    children: findPlace(QUEUE_STEP_OPTIONS),
     listen: {
       act: ({ before }) => listening(before ?? ""),
       then: ({ before }, got) => ({ to: "look", set: { watch: watchIn(got), watches: before } }),
     },
-    look: asking(
+    look: callStep(
       ({ before }) => watchFor({ type: "waiter", predecessor: before ?? "", ahead: 1 }, ZK_ROOT, "predecessor"),
       ({ before }, got) =>
         got.type === "answer"
@@ -92,10 +92,10 @@ export const FIXED = variantOf(COMMON, {
     ),
     await: awaitEvent((wokenBy) => ({ to: "unlisten", set: { wokenBy, watches: null } })),
     unlisten: { act: unlistening, then: () => ({ to: "children" }) },
-    ...workSteps<Zk, ZkRequest>({ done: "delete", lost: "give-up" }),
+    ...workSteps<ZkLocals, ZkRequest>({ done: "delete", lost: "give-up" }),
     "give-up": {
       act: () => ({ do: "decide" }),
-      // Without a node that it knows of there is nothing to delete but with the session.
+      // If the client knows of no node, closing the session is the only way to delete one.
       then: ({ node }) => ({
         to: node === null ? "close" : "delete",
         set: { state: "gave-up", believes: false, watches: null },

@@ -1,8 +1,10 @@
-/** The corrected program over a library that opens a new session while the old one may still live, as Curator does. */
+/**
+ * Variants of the fixed ZooKeeper lock whose library, like Curator, opens a new session while the old one may be alive.
+ */
 import type { ZkRenewed } from "../../../systems/zookeeper/driver.ts";
 import type { ZkConfig } from "../../../systems/zookeeper/core/client.ts";
 import { variantOf } from "../../variant.ts";
-import { asking, failedWith, queuedAs, resultOf } from "./common.ts";
+import { callStep, failedWith, queuedAs, resultOf } from "./common.ts";
 import { findNode, FIXED } from "./mended.ts";
 
 export const TAKES_FOUND = variantOf(FIXED, {
@@ -10,12 +12,12 @@ export const TAKES_FOUND = variantOf(FIXED, {
   library: { givesUp: true } satisfies Partial<ZkConfig>,
 });
 
-/** A node that it finds may belong to the old session, and go with that one: it asks first. */
+/** Checks a found node's owner first, because a node of the old session is deleted with that session. */
 export const ASKS_OWNER = variantOf(TAKES_FOUND, {
   id: "zookeeper-asks-owner",
   steps: {
     find: findNode((found) => ({ to: "whose", set: { found } })),
-    whose: asking(
+    whose: callStep(
       ({ found }) => ({ call: "exists", path: found ?? "", watch: false }),
       (_l, got) =>
         got.type === "answer"
@@ -29,7 +31,7 @@ export const ASKS_OWNER = variantOf(TAKES_FOUND, {
         return isOwn ? queuedAs(found) : { to: "clear" };
       },
     },
-    clear: asking(
+    clear: callStep(
       ({ found }) => ({ call: "delete", path: found ?? "", version: -1 }),
       (_l, got) => ({ to: got.type === "answer" || failedWith(got, "NoNode") ? "create" : "find" }),
     ),

@@ -1,43 +1,45 @@
 /**
- * What etcd promises of its watches, each promise judged by itself on what a client recorded, against all events that
- * there were (etcd.io/docs, "API guarantees"; tests/robustness/validate).
+ * Checks each of etcd's watch guarantees separately, by comparing what a client recorded with the store's full event
+ * history (etcd.io/docs, "API guarantees"; tests/robustness/validate).
  */
 import type { Event, ResponseHeader, WatchCreateRequest } from "../core/api/messages.ts";
 import { eventsOf, isIn, sameKv, type StoreState } from "./model.ts";
 
 export const WATCH_GUARANTEES = {
-  /** Every event is one that was asked for. */
+  /** Every event matches the watch's key range and filters. */
   filter: "events match the request",
-  /** Revisions never fall. */
+  /** Revisions never decrease. */
   ordered: "API guarantees: ordered",
-  /** No event twice. */
+  /** No event is delivered twice. */
   unique: "API guarantees: unique",
   /** The events of one revision come in one response. */
   atomic: "API guarantees: atomic",
-  /** After a progress notification for a revision nothing up to it comes, and progress never falls. */
+  /** No event at or below a progress notification's revision follows it, and progress never decreases. */
   bookmarkable: "API guarantees: bookmarkable",
-  /** A watch from a revision begins with the first event from there on. */
+  /** A watch with a start revision begins with the first event at or after it. */
   resumable: "API guarantees: resumable",
-  /** Between the first and the last that was seen nothing is missing. */
+  /** No event is missing between the first and the last one delivered. */
   reliable: "API guarantees: reliable",
-  /** The value before, when it comes along, is the right one. */
+  /** The previous value, if included, is correct. */
   "prev-kv": "WatchCreateRequest.prev_kv",
-  /** An event makes a key (version 1) exactly if it was not there. */
+  /** An event has version 1 exactly if the key did not exist before. */
   "is-create": "KeyValue.version",
 } as const;
 export type WatchGuarantee = keyof typeof WATCH_GUARANTEES;
 
 export interface WatchResponseSeen {
   readonly header: ResponseHeader | null;
-  /** None: a progress notification. */
+  /** Empty for a progress notification. */
   readonly events: readonly Event[];
 }
 
-/** One watch as a client saw it; what the client resumed by itself is still one watch. */
+/** One watch as a client saw it. A watch that the client library resumed still counts as one. */
 export interface WatchSeen {
   readonly client: string;
   readonly request: WatchCreateRequest;
-  /** The first revision that it must see: the one asked for, or the one after its creation; 0 when it was never created. */
+  /**
+   * The first revision that it must see: the requested one, or the one after its creation. 0 if it was never created.
+   */
   readonly from: number;
   readonly responses: readonly WatchResponseSeen[];
 }
@@ -45,12 +47,12 @@ export interface WatchSeen {
 export interface WatchViolation {
   readonly guarantee: WatchGuarantee;
   readonly client: string;
-  /** The revision at which it shows. */
+  /** The revision at which the violation appears. */
   readonly revision: number;
   readonly key: string;
 }
 
-/** @param last the state that the history ends in, which knows its past */
+/** @param last the final state of the history, which links to all earlier states */
 export function watchViolations(last: StoreState, watches: readonly WatchSeen[]): readonly WatchViolation[] {
   const past = eventsOf(last);
   return watches.flatMap((watch) => Object.values(CHECKS).flatMap((check) => check(watch, past)));
@@ -62,14 +64,14 @@ const CHECKS: Readonly<Record<WatchGuarantee, Check>> = {
   filter: (watch) =>
     seenBy(watch)
       .filter((event) => !matches(event, watch.request))
-      .map((event) => breach(watch, "filter", event)),
+      .map((event) => violation(watch, "filter", event)),
 
   ordered: (watch) => {
     let newest = 0;
     return seenBy(watch).flatMap((event) => {
       const falls = revisionOf(event) < newest;
       newest = Math.max(newest, revisionOf(event));
-      return falls ? [breach(watch, "ordered", event)] : [];
+      return falls ? [violation(watch, "ordered", event)] : [];
     });
   },
 
@@ -77,7 +79,7 @@ const CHECKS: Readonly<Record<WatchGuarantee, Check>> = {
     const known = new Set<string>();
     return seenBy(watch).flatMap((event) => {
       const name = nameOf(event);
-      if (known.has(name)) return [breach(watch, "unique", event)];
+      if (known.has(name)) return [violation(watch, "unique", event)];
       known.add(name);
       return [];
     });
@@ -90,7 +92,7 @@ const CHECKS: Readonly<Record<WatchGuarantee, Check>> = {
       if (first === undefined) return [];
       const split = revisionOf(first) === lastOfBefore;
       lastOfBefore = revisionOf(events.at(-1) ?? first);
-      return split ? [breach(watch, "atomic", first)] : [];
+      return split ? [violation(watch, "atomic", first)] : [];
     });
   },
 
@@ -107,7 +109,7 @@ const CHECKS: Readonly<Record<WatchGuarantee, Check>> = {
       newest = Math.max(newest, ...events.map(revisionOf));
       return events
         .filter((event) => revisionOf(event) <= progress)
-        .map((event) => breach(watch, "bookmarkable", event));
+        .map((event) => violation(watch, "bookmarkable", event));
     });
   },
 
@@ -117,9 +119,9 @@ const CHECKS: Readonly<Record<WatchGuarantee, Check>> = {
     if (watch.from === 0 || reached === 0) return [];
     const expected = past.find((event) => revisionOf(event) >= watch.from && matches(event, watch.request));
     if (expected === undefined || (first !== undefined && nameOf(first) === nameOf(expected))) return [];
-    // With progress alone it may simply not have come that far.
+    // If the watch has had only progress notifications, it may not have reached that revision yet.
     if (first === undefined && revisionOf(expected) > reached) return [];
-    return [breach(watch, "resumable", expected)];
+    return [violation(watch, "resumable", expected)];
   },
 
   reliable: (watch, past) => {
@@ -131,7 +133,7 @@ const CHECKS: Readonly<Record<WatchGuarantee, Check>> = {
     return past
       .filter((event) => revisionOf(event) >= revisionOf(first) && revisionOf(event) <= reached)
       .filter((event) => matches(event, watch.request) && !known.has(nameOf(event)))
-      .map((event) => breach(watch, "reliable", event));
+      .map((event) => violation(watch, "reliable", event));
   },
 
   "prev-kv": (watch, past) => {
@@ -139,7 +141,7 @@ const CHECKS: Readonly<Record<WatchGuarantee, Check>> = {
     return seenBy(watch)
       .filter(({ prevKv }) => prevKv !== null)
       .filter((event) => !sameKv(event.prevKv, right.get(nameOf(event))?.prevKv ?? null))
-      .map((event) => breach(watch, "prev-kv", event));
+      .map((event) => violation(watch, "prev-kv", event));
   },
 
   "is-create": (watch, past) => {
@@ -147,7 +149,7 @@ const CHECKS: Readonly<Record<WatchGuarantee, Check>> = {
     return seenBy(watch)
       .filter(({ type }) => type === "PUT")
       .filter((event) => (event.kv?.version === 1) !== ((right.get(nameOf(event))?.prevKv ?? null) === null))
-      .map((event) => breach(watch, "is-create", event));
+      .map((event) => violation(watch, "is-create", event));
   },
 };
 
@@ -155,7 +157,7 @@ function seenBy({ responses }: WatchSeen): readonly Event[] {
   return responses.flatMap(({ events }) => events);
 }
 
-/** The newest revision up to which it has told everything. */
+/** The highest revision up to which the watch claims to have delivered everything. */
 function reachedBy({ responses }: WatchSeen): number {
   let reached = 0;
   for (const { header, events } of responses) {
@@ -179,6 +181,6 @@ function nameOf(event: Event): string {
   return `${revisionOf(event)} ${event.type} ${event.kv?.key ?? ""}`;
 }
 
-function breach({ client }: WatchSeen, guarantee: WatchGuarantee, event: Event): WatchViolation {
+function violation({ client }: WatchSeen, guarantee: WatchGuarantee, event: Event): WatchViolation {
   return { guarantee, client, revision: revisionOf(event), key: event.kv?.key ?? "" };
 }

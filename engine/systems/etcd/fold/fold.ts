@@ -1,8 +1,6 @@
 /**
- * What an etcd cluster looks like, from its members' events and Raft's: the keyspace, leases, watches, the way of each
- * request, and what each member has.
- *
- * Everything it keeps is plain data that is replaced and never changed, so its state costs no copies.
+ * Folds etcd and Raft trace events into the etcd view: the keyspace, leases, watches, each request's progress and each
+ * member's status. Its data is plain and immutable, so a checkpoint needs no deep copy.
  */
 import type { Micros } from "../../../base/units.ts";
 import { leaseHex, memberHex } from "../core/api/ids.ts";
@@ -15,15 +13,15 @@ import type { PartChange } from "../../../trace/part.ts";
 import type { Note, NoteContent } from "../../../trace/view.ts";
 import { notesOf, type PartFold } from "../../contract/fold.ts";
 import { ETCD_NOTES } from "../notes.ts";
-import { OutsideFold, type OutsideState } from "../external/fold.ts";
+import { ExternalFold, type ExternalState } from "../external/fold.ts";
 import type { ConsoleView, EtcdMemberView, EtcdView } from "../view.ts";
-import { Keys, type KeysState, NO_KEYS } from "./keys.ts";
-import { Leases, type LeasesState, NO_LEASES } from "./leases.ts";
-import { NO_REQUESTS, Requests, type RequestsState } from "./requests.ts";
+import { KeyTracker, type KeysState, NO_KEYS } from "./keys.ts";
+import { LeaseTracker, type LeasesState, NO_LEASES } from "./leases.ts";
+import { NO_REQUESTS, RequestTracker, type RequestsState } from "./requests.ts";
 import { requestScene } from "./scenes.ts";
-import { emptyConsole, Screen } from "./screen.ts";
+import { emptyConsole, ConsoleScreen } from "./screen.ts";
 import { keyText } from "../key-text.ts";
-import { NO_WATCHES, Watches, type WatchesState } from "./watches.ts";
+import { NO_WATCHES, WatchTracker, type WatchesState } from "./watches.ts";
 
 const note = notesOf(ETCD_NOTES);
 
@@ -33,10 +31,10 @@ interface EtcdFoldState {
   readonly watches: WatchesState;
   readonly requests: RequestsState;
   readonly members: readonly EtcdMemberView[];
-  /** The last change of membership that was told, and of whom: one entry may change several. */
+  /** The index of the last membership change that was noted, and its members. One entry may change several. */
   readonly changed: { readonly index: number; readonly members: readonly string[] };
   readonly console: ConsoleView | null;
-  readonly outside?: OutsideState | undefined;
+  readonly outside?: ExternalState | undefined;
 }
 
 const NOTHING: EtcdFoldState = {
@@ -50,42 +48,42 @@ const NOTHING: EtcdFoldState = {
 };
 
 export class EtcdFold implements PartFold<EtcdView> {
-  readonly #keys: Keys;
-  readonly #leases: Leases;
-  readonly #watches: Watches;
-  readonly #requests: Requests;
+  readonly #keys: KeyTracker;
+  readonly #leases: LeaseTracker;
+  readonly #watches: WatchTracker;
+  readonly #requests: RequestTracker;
   readonly #members: Kept<ProcessId, EtcdMemberView>;
-  readonly #screen: Screen | null;
-  readonly #outside: OutsideFold | null;
+  readonly #screen: ConsoleScreen | null;
+  readonly #outside: ExternalFold | null;
   #changed: EtcdFoldState["changed"];
-  #toldRevision = -1;
-  #toldCompact = -1;
-  /** What the event at hand is worth telling. */
+  #sentRevision = -1;
+  #sentCompact = -1;
+  /** The note for the current event, if any. */
   #note: NoteContent | null = null;
   #onScene: ((scene: Note) => void) | null = null;
 
   /**
-   * @param console where a person types; null without one
-   * @param state of another one that goes on here; null at the start of a run
+   * @param console the console's process id, or null
+   * @param state a checkpoint to resume from, or null at the start of a run
    */
   constructor(console: ProcessId | null, state: unknown = null, hasOutside = false) {
     const known = (state as EtcdFoldState | null) ?? NOTHING;
     const { keys, leases, watches, requests, members, console: screen } = known;
-    this.#keys = new Keys(keys);
-    this.#leases = new Leases(leases);
-    this.#watches = new Watches(watches);
-    this.#requests = new Requests(requests);
+    this.#keys = new KeyTracker(keys);
+    this.#leases = new LeaseTracker(leases);
+    this.#watches = new WatchTracker(watches);
+    this.#requests = new RequestTracker(requests);
     this.#members = new Kept(members);
     this.#changed = known.changed;
-    this.#outside = hasOutside ? new OutsideFold(known.outside) : null;
-    this.#screen = console === null ? null : new Screen(screen ?? emptyConsole(console));
+    this.#outside = hasOutside ? new ExternalFold(known.outside) : null;
+    this.#screen = console === null ? null : new ConsoleScreen(screen ?? emptyConsole(console));
   }
 
-  /** Of what the reader asks for at the console: other clients are the background. */
+  /** Reports only the user's requests at the console. Other clients are background load. */
   tellScenes(listener: (scene: Note) => void): void {
     const reader = this.#screen?.view.id;
     this.#onScene = listener;
-    this.#requests.onTurn = (traced, request, turn) => {
+    this.#requests.onPhase = (traced, request, turn) => {
       const scene = request.client === reader ? requestScene(traced, request, turn) : null;
       if (scene !== null) listener(scene);
     };
@@ -135,10 +133,10 @@ export class EtcdFold implements PartFold<EtcdView> {
     const tables = changes.filter(([, change]) => change !== null);
     const screen = this.#screen?.takeChange() ?? null;
     const { revision, compactRevision } = this.#keys;
-    const same = revision === this.#toldRevision && compactRevision === this.#toldCompact;
+    const same = revision === this.#sentRevision && compactRevision === this.#sentCompact;
     if (same && tables.length === 0 && screen === null) return null;
-    this.#toldRevision = revision;
-    this.#toldCompact = compactRevision;
+    this.#sentRevision = revision;
+    this.#sentCompact = compactRevision;
     return {
       fields: { revision, compactRevision, ...(screen !== null && { console: screen }) },
       tables: Object.fromEntries(tables),
@@ -231,7 +229,7 @@ export class EtcdFold implements PartFold<EtcdView> {
       case "etcd-watch-created":
         return this.#watches.created(process, at, event);
       case "etcd-watch-told":
-        return this.#watches.told(at, event);
+        return this.#watches.delivered(at, event);
       case "etcd-watch-slowed":
         return this.#watches.slowed(at, event);
       case "etcd-watch-ended":
@@ -246,11 +244,11 @@ export class EtcdFold implements PartFold<EtcdView> {
     }
   }
 
-  /** All members apply it, and again after a restart; the first one's word is noted. */
+  /** Every member applies the change, and again after a restart. Only the first application is noted. */
   #memberChanged({ index, change, id, member }: EtcdEvent & { type: "etcd-member-changed" }): void {
-    const told = this.#changed;
-    if (index < told.index || (index === told.index && told.members.includes(member))) return;
-    this.#changed = { index, members: index === told.index ? [...told.members, member] : [member] };
+    const last = this.#changed;
+    if (index < last.index || (index === last.index && last.members.includes(member))) return;
+    this.#changed = { index, members: index === last.index ? [...last.members, member] : [member] };
     this.#note = note(`etcd-member-${change}`, { member, id: memberHex(id) });
   }
 

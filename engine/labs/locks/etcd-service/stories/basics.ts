@@ -1,7 +1,7 @@
-/** The Lock service: its queue, one lease that locks twice, a waiter that has lost its place. */
+/** Cases for the Lock service: queueing, locking twice on one lease, and a waiter whose lease has expired. */
 import { SECOND } from "../../../../base/units.ts";
 import { NO_LEASE } from "../../../../systems/etcd/core/api/ids.ts";
-import { call, hand, LEASE, LOCK } from "../../../stories/hand.ts";
+import { call, etcdctlClient, LEASE, LOCK } from "../../../stories/hand.ts";
 import { A, B, C, D, E, who } from "../../../stories/parts.ts";
 import { foreignKey } from "../../../stories/plots.ts";
 import type { LabStory } from "../../../story.ts";
@@ -28,7 +28,7 @@ function expiredInService(compat: "3.4" | "3.5"): LabStory {
             { says: "leases", at: 5.9, count: 2 },
             { says: "believes", client: B, within: [20, 20.3] },
             { says: "believes", client: C, within: [20, 20.3] },
-            // Of the answer's header.
+            // The revision comes from the response header.
             { says: "know-the-same", clients: [B, C], name: "revision" },
             { says: "overlap", clients: [B, C], from: [20, 20.3], why: "lease-ended" },
           ]
@@ -44,9 +44,9 @@ function expiredInService(compat: "3.4" | "3.5"): LabStory {
 
 export const STORIES: readonly LabStory[] = [
   {
-    // A lock of the service without a lease of the caller's: the server grants one of its own, and nobody renews it.
+    // A Lock call without a lease. The server grants one itself, and nobody renews it.
     id: "service-no-lease",
-    lab: serviceLab([hand([call(0, "Lock/Lock", { name: "q", lease: NO_LEASE })]), who(1, {}, SERVICE)]),
+    lab: serviceLab([etcdctlClient([call(0, "Lock/Lock", { name: "q", lease: NO_LEASE })]), who(1, {}, SERVICE)]),
     seed: 1,
     steps: [],
     endsAt: 66,
@@ -58,7 +58,7 @@ export const STORIES: readonly LabStory[] = [
   },
   foreignKey("foreign-key-service", serviceLab([who(1, {}, SERVICE), who(1.1, {}, SERVICE)])),
   {
-    // All at the leader: elsewhere each hand-over has its reads confirmed first, and takes some hundredths longer.
+    // All clients use the leader. On a follower, ReadIndex adds tens of milliseconds to each handover.
     id: "service-queue",
     lab: serviceLab([0, 0.1, 0.2, 0.3, 0.4].map((start) => who(start, {}, { ...SERVICE, server: 0 }))),
     seed: 1,
@@ -78,7 +78,7 @@ export const STORIES: readonly LabStory[] = [
     // c1 is A, who calls twice on one lease; c2 is B.
     id: "service-same-session",
     lab: serviceLab([
-      hand([
+      etcdctlClient([
         call(0, "Lease/LeaseGrant", { ttl: 60, id: LEASE }),
         call(0.1, "Lock/Lock", LOCK),
         call(0.5, "Lock/Lock", LOCK),
@@ -92,7 +92,7 @@ export const STORIES: readonly LabStory[] = [
     endsAt: 10,
     expect: [
       { says: "knows", client: A, name: "2", value: "q/1234" },
-      // At once, as it holds already.
+      // Returns at once, because A already holds the lock.
       { says: "knows", client: A, name: "3", value: "q/1234", within: [0.5, 0.6] },
       { says: "believes", client: B, within: [3, 3.3] },
       { says: "knows", client: A, name: "5", value: "OK" },
@@ -103,8 +103,8 @@ export const STORIES: readonly LabStory[] = [
     id: "service-two-calls",
     lab: serviceLab([
       who(0, {}, SERVICE),
-      hand([call(0.2, "Lease/LeaseGrant", { ttl: 60, id: LEASE }), call(0.4, "Lock/Lock", LOCK)]),
-      hand([call(0.5, "Lock/Lock", LOCK)]),
+      etcdctlClient([call(0.2, "Lease/LeaseGrant", { ttl: 60, id: LEASE }), call(0.4, "Lock/Lock", LOCK)]),
+      etcdctlClient([call(0.5, "Lock/Lock", LOCK)]),
     ]),
     seed: 1,
     steps: [],

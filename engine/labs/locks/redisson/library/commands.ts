@@ -1,7 +1,6 @@
 /**
- * How Redisson sends a command: again after a failure, and with a WAIT behind it where it knows of replicas.
- *
- * It waits for those that the primary counts as connected, and is content with one. When none is, it stops waiting.
+ * Redisson's command executor. It retries after a failure, and appends WAIT if it knows of replicas. It waits for the
+ * replicas that the primary reports as connected, and accepts one acknowledgement. With none connected, it omits WAIT.
  */
 import { type Micros, MS } from "../../../../base/units.ts";
 import type { ConnEvent, RedisConn, Ticket } from "../../../../systems/redis/core/client.ts";
@@ -18,11 +17,11 @@ import {
   TIMEOUT,
 } from "./settings.ts";
 
-export interface Command {
+export interface RedissonCommand {
   readonly args: readonly string[];
-  /** Left out: it does not wait for replicas. */
+  /** If omitted, the command does not wait for replicas. */
   readonly sync?: "checked" | "unchecked";
-  /** Whether it is sent again though it may have been carried out. */
+  /** Whether the command is retried even if it may already have been executed. */
   readonly repeats: boolean;
 }
 
@@ -32,7 +31,7 @@ type Stage =
   | { readonly is: "sent"; readonly ticket: Ticket; readonly wait: Ticket | null }
   | { readonly is: "syncing"; readonly ticket: Ticket; readonly reply: Reply };
 
-interface Call extends Command {
+interface Call extends RedissonCommand {
   readonly number: number;
   readonly attempts: number;
 }
@@ -42,19 +41,19 @@ export interface CommandsCheckpoint {
   readonly replicas: number | null;
 }
 
-export class Commands {
+export class CommandExecutor {
   readonly #conn: RedisConn;
-  readonly #tell: (outcome: DriverOutcome) => void;
+  readonly #emit: (outcome: DriverOutcome) => void;
   #open = new Map<number, Call & { readonly stage: Stage }>();
-  /** Null: to be counted anew. */
+  /** The number of connected replicas. Null if it must be queried again. */
   #replicas: number | null = null;
 
-  constructor(conn: RedisConn, tell: (outcome: DriverOutcome) => void) {
+  constructor(conn: RedisConn, emit: (outcome: DriverOutcome) => void) {
     this.#conn = conn;
-    this.#tell = tell;
+    this.#emit = emit;
   }
 
-  call(number: number, command: Command, now: Micros): void {
+  call(number: number, command: RedissonCommand, now: Micros): void {
     this.#send({ ...command, number, attempts: 0 }, now);
   }
 
@@ -137,11 +136,11 @@ export class Commands {
 
   #answer({ number }: Call, reply: Reply): void {
     this.forget(number);
-    this.#tell({ type: "answer", ticket: number, body: { reply } });
+    this.#emit({ type: "answer", ticket: number, body: { reply } });
   }
 
   #fail({ number }: Call, error: string): void {
     this.forget(number);
-    this.#tell({ type: "error", ticket: number, error, unknown: true });
+    this.#emit({ type: "error", ticket: number, error, unknown: true });
   }
 }

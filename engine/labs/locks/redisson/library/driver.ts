@@ -1,6 +1,6 @@
 /**
- * Redisson's connections: one for commands and one for a subscription, both to the primary. Which that is, it asks the
- * sentinel each second; that also stands for a single address that a provider moves to the new primary.
+ * Redisson's connections: one for commands and one for pub/sub, both to the primary. It asks the sentinel for the
+ * primary every second. That also models a single endpoint that a provider moves to the new primary.
  */
 import { present } from "../../../../base/assert.ts";
 import type { Micros } from "../../../../base/units.ts";
@@ -10,11 +10,11 @@ import type { ProcessId } from "../../../../sim/command.ts";
 import type { Env, Input, Stamp } from "../../../../sim/process.ts";
 import { running } from "../../../../sim/timers.ts";
 import type { Driver, DriverOutcome } from "../../../../systems/contract/driver.ts";
-import { type Command, Commands } from "./commands.ts";
+import { type RedissonCommand, CommandExecutor } from "./commands.ts";
 import { NOT_SUBSCRIBED, RECONNECTION_DELAY, SCAN_INTERVAL, SUBSCRIPTION_TIMEOUT, TIMEOUT } from "./settings.ts";
 
-/** A subscription is answered with `{ watch }`, under which its messages come. */
-export type RedissonRequest = Command | { readonly channel: string };
+/** A subscription is answered with `{ watch }`, the id under which its messages arrive. */
+export type RedissonRequest = RedissonCommand | { readonly channel: string };
 
 export const SENTINEL = "s1" as ProcessId;
 const WHO_IS_PRIMARY = ["SENTINEL", "get-master-addr-by-name", "mymaster"];
@@ -24,7 +24,7 @@ interface State {
   now: Micros;
   calls: number;
   scanAt: Micros | null;
-  /** `confirmBy` is null once it is confirmed. */
+  /** `confirmBy` is null once the server has confirmed the subscription. */
   subscription: { readonly watch: number; readonly channel: string; readonly confirmBy: Micros | null } | null;
 }
 
@@ -105,7 +105,7 @@ export class RedissonDriver implements Driver {
     for (const [i, conn] of this.#conns().entries()) conn.restore(present(conns[i], "a connection"));
   }
 
-  /** Their names have the incarnation in them. */
+  /** Recreated at each boot, because connection names include the incarnation. */
   #newParts() {
     const { id, out } = this.#env;
     const conn = (use: string, to = present(this.#servers[0], "a server")) =>
@@ -115,7 +115,7 @@ export class RedissonDriver implements Driver {
         out,
       );
     const main = conn("commands");
-    const commands = new Commands(main, (outcome) => this.#outcomes.push(outcome));
+    const commands = new CommandExecutor(main, (outcome) => this.#outcomes.push(outcome));
     return { main, commands, pubSub: conn("pubsub"), sentinel: conn("sentinel", SENTINEL) };
   }
 
