@@ -15,9 +15,14 @@ export function defineMessages<Strings>({
   return { en, "zh-CN": zh };
 }
 
-/** Story data has its text as pairs. A missing translation falls back to the other language. */
-export function localize([en, zh]: Localized, lang: Lang): string {
-  return lang === "en" ? en || zh : zh || en;
+/** Story data has its text as pairs. A missing translation is an empty string. */
+export function inLang([en, zh]: Localized, lang: Lang): string {
+  return lang === "en" ? en : zh;
+}
+
+/** Like `inLang`, but a missing translation falls back to the other language. */
+export function localize(text: Localized, lang: Lang): string {
+  return inLang(text, lang) || text[0] || text[1];
 }
 
 /** Removes the line breaks that titles have for the story page's narrow column. */

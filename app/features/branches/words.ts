@@ -1,5 +1,6 @@
 import { type Micros, SECOND } from "../../../engine/index.ts";
 import type { Lang } from "../../i18n/lang.ts";
+import { defineMessages } from "../../i18n/messages.ts";
 import { EN as STAGE_EN } from "../../views/story/en.ts";
 import { ZH as STAGE_ZH } from "../../views/story/zh.ts";
 import { EN } from "./en.ts";
@@ -7,10 +8,10 @@ import { ZH } from "./zh.ts";
 
 export type Words = typeof EN & { readonly lang: Lang; readonly stage: typeof STAGE_EN };
 
-export const WORDS: Readonly<Record<Lang, Words>> = {
+export const WORDS = defineMessages<Words>({
   en: { ...EN, lang: "en", stage: STAGE_EN },
-  "zh-CN": { ...ZH, lang: "zh-CN", stage: STAGE_ZH },
-};
+  zh: { ...ZH, lang: "zh-CN", stage: STAGE_ZH },
+});
 
 export function when({ stage }: Words, at: Micros): string {
   return stage.seconds(String(Number((at / SECOND).toFixed(3))));

@@ -20,6 +20,7 @@ import {
   segmentAt,
   playbackTimeAt,
 } from "../../../engine/replay.ts";
+import { defineMessages } from "../../i18n/messages.ts";
 import type { Watched } from "../../views/story/stage/server-state.ts";
 import { type Frame, framed, WIDE } from "./draw/frame.ts";
 import { drawLogs, drawStore } from "./draw/kept.ts";
@@ -109,10 +110,12 @@ function stage(pen: Pen, moment: Watched, show: ShownScene["show"] | undefined, 
   ];
 }
 
-function whoLeads({ words, of }: Pen, { replay, at }: Watched): string {
+const MESSAGES = defineMessages({ en: { noLeader: "No leader" }, zh: { noLeader: "没有领导者" } });
+
+function whoLeads({ words, lang }: Pen, { replay, at }: Watched): string {
   if (replay.lab !== undefined) return replay.lab.system;
   const leader = heardLeader(replay, at);
-  return leader === null ? of(["Nobody leads", "没有领导者"]) : words.leads(leader.id, leader.term);
+  return leader === null ? MESSAGES[lang].noLeader : words.leads(leader.id, leader.term);
 }
 
 /** Width is watching time. */

@@ -1,6 +1,6 @@
 /** The stories with scenes: the first by itself, the others by subject. */
 import type { StoryOutcome } from "../../../engine/outcomes.ts";
-import { termOf, titleOf } from "./entry.ts";
+import { headingOf, subtitleOf } from "./entry.ts";
 import { Legend, StoryPicture } from "./picture.tsx";
 import { Length, pageOf } from "./rows.tsx";
 import { Both } from "./words.tsx";
@@ -16,10 +16,10 @@ export function FirstStory({ story }: { readonly story: StoryOutcome }) {
       </div>
       <div>
         <h2>
-          <Both say={(words) => titleOf(story, words)} />
+          <Both say={(words) => headingOf(story, words)} />
         </h2>
         <p className="term">
-          <Both say={(words) => termOf(story, words)} />· <Length story={story} />
+          <Both say={(words) => subtitleOf(story, words)} />· <Length story={story} />
         </p>
         <a className="button play" href={pageOf(story)}>
           <Both say={({ start }) => start} />
@@ -59,10 +59,10 @@ function Card({ story }: { readonly story: StoryOutcome }) {
       <StoryPicture story={story} />
       <div>
         <a href={pageOf(story)}>
-          <Both say={(words) => titleOf(story, words).replace(/^([^.。]*)[.。]$/, "$1")} />
+          <Both say={(words) => headingOf(story, words)} />
         </a>
         <p>
-          <Both say={(words) => termOf(story, words)} />
+          <Both say={(words) => subtitleOf(story, words)} />
           <span className="term">
             <Length story={story} />
           </span>

@@ -22,7 +22,7 @@ export function textOf(outcome: Outcome, words: Words): string {
     .replaceAll(/(?<=[。？]) /g, "");
 }
 
-/** What an expert knows it by. */
+/** A story's topic, or the system or lock program of a case. */
 export function termOf(outcome: Outcome, words: Words): string {
   const { program } = outcome;
   if (isStory(outcome)) return words.of(outcome.script.term);
@@ -31,6 +31,12 @@ export function termOf(outcome: Outcome, words: Words): string {
   const isInTitle = titleOf(outcome, words).includes(variantName(words.sandbox, lock, variant));
   return (isInTitle && words.sandbox.find(`lab.system.${lock}`)) || programName(words.sandbox, lock, variant);
 }
+
+/** The catalogue lists a story under its topic, with its title as the subtitle. A case's title is its topic. */
+export const headingOf = (outcome: Outcome, words: Words): string =>
+  (isStory(outcome) ? termOf : titleOf)(outcome, words);
+export const subtitleOf = (outcome: Outcome, words: Words): string =>
+  (isStory(outcome) ? titleOf : termOf)(outcome, words);
 
 /** What a story is found by besides its row: its scenes, and its words in the sandbox. */
 export function moreOf(story: StoryOutcome, words: Words): string[] {

@@ -1,7 +1,7 @@
 /** A story or a case as one row of a list: words, picture, ending. */
 import type { Micros } from "../../../engine/index.ts";
 import type { Ending, Outcome, StoryOutcome } from "../../../engine/outcomes.ts";
-import { endingWords, isCase, minutesOf, moreOf, termOf, textOf, titleOf, toneOf } from "./entry.ts";
+import { endingWords, headingOf, isCase, minutesOf, moreOf, subtitleOf, textOf, toneOf } from "./entry.ts";
 import { RunPicture } from "./picture.tsx";
 import { Both, CHINESE, ENGLISH } from "./words.tsx";
 
@@ -19,10 +19,10 @@ export function Row({ outcome, axis }: { readonly outcome: Outcome; readonly axi
       data-more={[subject, ...Object.values(program ?? {}), ...more].join(" ")}
     >
       <a href={pageOf(outcome)}>
-        <Both say={(words) => titleOf(outcome, words)} />
+        <Both say={(words) => headingOf(outcome, words)} />
       </a>
       <p className="term">
-        <Both say={(words) => termOf(outcome, words)} />
+        <Both say={(words) => subtitleOf(outcome, words)} />
       </p>
       <p className="text">
         <Both say={(words) => textOf(outcome, words)} />

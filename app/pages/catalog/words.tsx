@@ -3,6 +3,7 @@ import type { ReactNode } from "react";
 import type { Localized } from "../../../engine/replay.ts";
 import type { Lang } from "../../i18n/lang.ts";
 import { type Language, languageOf, loadLang } from "../../i18n/language.ts";
+import { localize, oneLine } from "../../i18n/messages.ts";
 import { EN as EN_OF_STORY } from "../../views/story/en.ts";
 import { ZH as ZH_OF_STORY } from "../../views/story/zh.ts";
 import { EN } from "./en.ts";
@@ -26,13 +27,13 @@ export const ENGLISH: Words = {
   ...EN,
   view: EN_OF_STORY,
   sandbox: await whole("en"),
-  of: ([english, chinese]) => (english || chinese).replaceAll("\n", " "),
+  of: (text) => oneLine(localize(text, "en")),
 };
 export const CHINESE: Words = {
   ...ZH,
   view: ZH_OF_STORY,
   sandbox: await whole("zh-CN"),
-  of: ([english, chinese]) => (chinese || english).replaceAll("\n", ""),
+  of: (text) => oneLine(localize(text, "zh-CN")),
 };
 
 export function Both({ say }: { readonly say: Said<ReactNode> }) {

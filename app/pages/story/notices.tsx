@@ -1,3 +1,4 @@
+import { inLang } from "../../i18n/messages.ts";
 import { isAnsweredWrongly } from "../../playback/replay/state.ts";
 import { useReplayPlayback, useReplayState } from "../../playback/replay/use.ts";
 import { queryParam } from "../../shared/url/location.ts";
@@ -18,7 +19,7 @@ export function Notices() {
   const lang = queryParam("lang") ?? "auto";
   const { title, scenes } = player.story.script;
   const lacks = [title, ...scenes.flatMap((scene) => [scene.title, scene.words])].some(
-    (both) => both[words.lang === "en" ? 0 : 1] === "",
+    (text) => inLang(text, words.lang) === "",
   );
   return (
     <div className={css["notices"]} role="status">

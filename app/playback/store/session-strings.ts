@@ -1,8 +1,9 @@
-/** What is said of a session, in the sandbox and on a story's stage. */
+/** Labels for database sessions, in the sandbox and on a story's stage. */
 import { clientName, type SessionView } from "../../../engine/index.ts";
+import { defineMessages } from "../../i18n/messages.ts";
 
 const EN = {
-  title: "Sessions of the server",
+  title: "Server sessions",
   session: (id: number) => `session ${id}`,
   free: "in the pool",
   orphaned: "its client is gone",
@@ -25,7 +26,7 @@ const ZH: typeof EN = {
   waits: "在等锁",
 };
 
-export const SESSION_WORDS = [EN, ZH] as const;
+export const SESSION_WORDS = defineMessages({ en: EN, zh: ZH });
 
 export function sessionSaid(words: typeof EN, { client, isPooled, takenBy, waits }: SessionView) {
   const nameOf = (id: string | null): string => (id?.startsWith("c") ? clientName(id) : words.terminal);

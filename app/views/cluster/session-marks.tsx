@@ -1,5 +1,5 @@
 /** Under an only server: its sessions, as many as there is room for. The panel lists all, also for a screen reader. */
-import { useBoth } from "../../i18n/use-both.ts";
+import { useMessages } from "../../i18n/store.ts";
 import { SESSION_WORDS, sessionSaid } from "../../playback/store/session-strings.ts";
 import { useView } from "../../playback/store/use.ts";
 import type { StageLayout } from "./geometry.ts";
@@ -9,7 +9,7 @@ import { shorten } from "./words.ts";
 const [WIDTH, HEIGHT, STEP] = [210, 36, 41];
 
 export function SessionMarks({ layout }: { readonly layout: StageLayout }) {
-  const words = useBoth()(SESSION_WORDS);
+  const words = useMessages(SESSION_WORDS);
   const sessions = useView(({ lab }) => (lab?.servers.length === 1 ? lab.sessions : undefined)) ?? [];
   const { center, disc, scale, height, clientsBelow, clientBox } = layout;
   const top = center.y + disc + 18 * scale;

@@ -1,6 +1,7 @@
-import { useBoth } from "../../i18n/use-both.ts";
+import { defineMessages } from "../../i18n/messages.ts";
+import { useMessages } from "../../i18n/store.ts";
 
-type Three = readonly [title: string, says: string, deed: string];
+type Three = readonly [title: string, text: string, confirm: string];
 
 const EN = {
   yourMachine: "Your machine",
@@ -48,7 +49,7 @@ const EN = {
   mend: "Mend",
   slow: "Slow",
   quick: "Quick",
-  ofLine: (deed: string, name: string) => `${deed}: the line of ${name}`,
+  ofLine: (action: string, name: string) => `${action}: the line of ${name}`,
   asked: (name: string) => `What ${name} asked`,
   more: (count: number) => `${count} more`,
   onRecord: (names: string) => `All of it is in the record. A link replays it without ${names}.`,
@@ -136,7 +137,7 @@ const ZH: typeof EN = {
   mend: "接通",
   slow: "拖慢",
   quick: "恢复",
-  ofLine: (deed, name) => `${deed} ${name} 的线路`,
+  ofLine: (action, name) => `${action} ${name} 的线路`,
   asked: (name) => `${name} 的请求`,
   more: (count) => `另有 ${count} 个`,
   onRecord: (names) => `这些都已记录。没有 ${names}，链接也能重放。`,
@@ -167,6 +168,8 @@ const ZH: typeof EN = {
 
 export type Words = typeof EN;
 
+const MESSAGES = defineMessages({ en: EN, zh: ZH });
+
 export function useWords(): Words {
-  return useBoth()([EN, ZH]);
+  return useMessages(MESSAGES);
 }

@@ -1,4 +1,5 @@
 import type { Language } from "../../i18n/language.ts";
+import { defineMessages } from "../../i18n/messages.ts";
 import type { LinkProblem } from "../../shared/problem.ts";
 
 const EN = {
@@ -21,9 +22,11 @@ const ZH: typeof EN = {
   "not-replayable": "文件无法重放：{}。",
 };
 
+const MESSAGES = defineMessages({ en: EN, zh: ZH });
+
 /** Why a run file was not opened. */
 export function fileWords(language: Pick<Language, "lang" | "text" | "number">, problem: LinkProblem): string {
-  return (language.lang === "en" ? EN : ZH)[problem.why].replace("{}", () => {
+  return MESSAGES[language.lang][problem.why].replace("{}", () => {
     if (problem.why === "too-large")
       return language.text(`link.limit.${problem.of}`, { limit: language.number(problem.limit) });
     return "path" in problem ? problem.path : "detail" in problem ? problem.detail : "";

@@ -3,8 +3,9 @@ import { convertOklabToRgb, serializeHex } from "culori/fn";
 import { present } from "../../../../engine/index.ts";
 import type { Localized } from "../../../../engine/replay.ts";
 import type { Lang } from "../../../i18n/lang.ts";
-import { EN } from "../../../views/story/en.ts";
-import { ZH } from "../../../views/story/zh.ts";
+import { localize, oneLine } from "../../../i18n/messages.ts";
+import type { EN } from "../../../views/story/en.ts";
+import { STORY_MESSAGES } from "../../../views/story/strings.ts";
 import tokens from "../../../shared/styles/tokens.css?raw";
 import { escaped, path, rect, type Shapes, stroke, tag } from "./svg.ts";
 
@@ -56,8 +57,8 @@ export function penOf({ lang, theme }: Looks): Pen {
   return {
     ...(colors as Record<Color, string>),
     lang,
-    words: lang === "en" ? EN : ZH,
-    of: ([en, zh]) => (lang === "en" ? (en || zh).replaceAll("\n", " ") : (zh || en).replaceAll("\n", "")),
+    words: STORY_MESSAGES[lang],
+    of: (text) => oneLine(localize(text, lang)),
     term: (term) => rgbOf(declared("term-color").replaceAll("var(--term-hue)", String(term * step + first)), theme),
   };
 }

@@ -2,14 +2,14 @@
 import type { Phrase, Reader } from "../../../../engine/explain.ts";
 import { type Micros, MS, type Note, present, type Recorded, SECOND } from "../../../../engine/index.ts";
 import type { Language } from "../../../i18n/language.ts";
-import type { Lang } from "../../../i18n/lang.ts";
+import { defineMessages } from "../../../i18n/messages.ts";
 import { describeViolation } from "../../../views/panels/violation.ts";
 import type { Checked } from "../dependencies.ts";
 import { EN } from "./en.ts";
 import { ZH } from "./zh.ts";
 
 export type Words = typeof EN;
-export const WORDS: Readonly<Record<Lang, Words>> = { en: EN, "zh-CN": ZH };
+export const WORDS = defineMessages({ en: EN, zh: ZH });
 
 const NAMES_MAX = 5;
 const OF_MESSAGES = new Set(["sent", "delivered", "buffered", "lost"]);

@@ -4,7 +4,7 @@ import { COURSE } from "virtual:course";
 import type { RunSpec } from "../../../../engine/index.ts";
 import type { CaseOutcome } from "../../../../engine/outcomes.ts";
 import { languageOf } from "../../../i18n/language.ts";
-import { oneLine } from "../../../i18n/messages.ts";
+import { defineMessages, oneLine } from "../../../i18n/messages.ts";
 import { FIRST_SPEC } from "../../../playback/live/first-spec.ts";
 import { specOf } from "../../../playback/live/open-url.ts";
 import { FIRST_LOCK_STORY } from "../../../playback/live/subjects.ts";
@@ -15,6 +15,8 @@ import { endingWords } from "../../catalog/entry.ts";
 import { ZH } from "../../catalog/zh.ts";
 import { MESSAGES } from "../messages.ts";
 import type { EmbedOptions } from "../options.ts";
+
+const CATALOG_MESSAGES = defineMessages({ en: EN, zh: ZH });
 
 export interface Subject {
   /** Only if the run is that story as written. */
@@ -49,7 +51,7 @@ export function wordsOf({ spec: { seed, config }, outcome, ...subject }: Subject
   const ofCase = (part: string): string | null => find(`labstory.${story}${part}`) ?? find(`story.${story}${part}`);
   const told = COURSE.find(({ id }) => id === story)?.title;
   const system = find(`lab.system.${config.lab?.system}`) ?? (config.system === "etcd" ? "etcd" : "Raft");
-  const ending = outcome && endingWords(outcome.ending, words.lang === "en" ? EN : ZH);
+  const ending = outcome && endingWords(outcome.ending, CATALOG_MESSAGES[words.lang]);
   return {
     title: told
       ? oneLine(words.of(told))

@@ -22,6 +22,7 @@ import {
   walked,
 } from "../../../../engine/console.ts";
 import { CONSOLE_TEXT_MAX, type ConsoleLine } from "../../../../engine/index.ts";
+import { localize } from "../../../i18n/messages.ts";
 import { useLanguage, useText } from "../../../i18n/use-text.ts";
 import { usePlayer } from "../../../playback/live/use.ts";
 import { memberIds, playingOf, speedOf } from "../../../playback/store/selectors.ts";
@@ -98,7 +99,7 @@ function Screen({ console }: { readonly console: ConsoleActs }) {
 
 const Line = memo(function Line({ line: { stream, text, said } }: { readonly line: ConsoleLine }) {
   const { lang } = useLanguage();
-  const words = said === undefined || lang === "en" ? text : translated(said);
+  const words = said === undefined ? text : localize([text, translated(said)], lang);
   return (
     <div data-stream={stream} data-said={said?.rule}>
       {stream === "typed" ? <span aria-hidden="true">$ </span> : null}

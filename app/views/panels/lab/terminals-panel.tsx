@@ -1,7 +1,8 @@
 /** The terminals that a system puts beside a lab. What is typed is a command of the run, so a link replays it. */
 import { type KeyboardEvent, type SyntheticEvent, useEffect, useRef, useState } from "react";
 import type { LabConsole, ProcessId } from "../../../../engine/index.ts";
-import { useBoth } from "../../../i18n/use-both.ts";
+import { defineMessages } from "../../../i18n/messages.ts";
+import { useMessages } from "../../../i18n/store.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
 import { usePlayer } from "../../../playback/live/use.ts";
 import { useView } from "../../../playback/store/use.ts";
@@ -10,8 +11,10 @@ import shared from "../etcd/console.module.css";
 import css from "./terminals.module.css";
 
 const ROWS_MAX = 8;
-const EN = { run: "Run", cancel: "Cancel", output: "output", examples: "Examples" };
-const ZH = { run: "执行", cancel: "取消", output: "输出", examples: "示例" };
+const MESSAGES = defineMessages({
+  en: { run: "Run", cancel: "Cancel", output: "output", examples: "Examples" },
+  zh: { run: "执行", cancel: "取消", output: "输出", examples: "示例" },
+});
 
 export default function TerminalsPanel({ tool }: { readonly tool: LabConsole }) {
   const { find } = useLanguage();
@@ -33,7 +36,7 @@ interface Props {
 }
 
 function Terminal({ id, name, tool, examples }: Props) {
-  const words = useBoth()([EN, ZH]);
+  const words = useMessages(MESSAGES);
   const player = usePlayer();
   const { lines, prompt = tool.prompt } = useView(({ lab }) => lab?.terminals?.[id]) ?? {};
   const { text, setText, remember, onKeyDown } = useHistory();

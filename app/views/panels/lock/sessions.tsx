@@ -1,11 +1,11 @@
 /** Where a session holds the lock: whose each one is now, and for whom it took the lock. */
-import { useBoth } from "../../../i18n/use-both.ts";
+import { useMessages } from "../../../i18n/store.ts";
 import { SESSION_WORDS, sessionSaid } from "../../../playback/store/session-strings.ts";
 import { useView } from "../../../playback/store/use.ts";
 import css from "./sessions.module.css";
 
 export function Sessions() {
-  const words = useBoth()(SESSION_WORDS);
+  const words = useMessages(SESSION_WORDS);
   const sessions = useView(({ lab }) => lab?.sessions);
   if (sessions === undefined || sessions.length === 0) return null;
   return (

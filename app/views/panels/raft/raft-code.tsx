@@ -1,6 +1,7 @@
 /** Raft's code, with each member at its line. A rule is switched off where it stands. */
 import { BROKEN_RULES, type BrokenRule } from "../../../../engine/index.ts";
-import { useBoth } from "../../../i18n/use-both.ts";
+import { localize } from "../../../i18n/messages.ts";
+import { useLang } from "../../../i18n/store.ts";
 import { useText } from "../../../i18n/use-text.ts";
 import { usePlayer } from "../../../playback/live/use.ts";
 import { usePacedView } from "../use-paced-view.ts";
@@ -10,7 +11,7 @@ import css from "./raft-code.module.css";
 
 export default function RaftCode() {
   const text = useText();
-  const of = useBoth();
+  const lang = useLang();
   const view = usePacedView();
   const last = lastLines(view);
   return (
@@ -18,16 +19,16 @@ export default function RaftCode() {
       <p>{text("rules.switches.what")}</p>
       {LISTING.map(({ when, lines }) => (
         <div key={when[0]}>
-          <h3>{of(when)}</h3>
+          <h3>{localize(when, lang)}</h3>
           {lines.map((line) => {
             const here = view.memberIds.filter((id) => last.get(id) === line);
             return (
               <div key={line.code[0]} className={css["line"]} data-here={here.length > 0 ? "" : undefined}>
                 <b title={here.join(" ")}>{here.length > 2 ? `${here[0]} +${here.length - 1}` : here.join(" ")}</b>
                 {line.rule === undefined ? (
-                  <code>{of(line.code)}</code>
+                  <code>{localize(line.code, lang)}</code>
                 ) : (
-                  <Rule code={of(line.code)} rule={line.rule} />
+                  <Rule code={localize(line.code, lang)} rule={line.rule} />
                 )}
               </div>
             );

@@ -1,11 +1,12 @@
 /** Under the console: the life of its latest request, by the same numbers as in the Story tab, on the stage and in time. */
 import type { Micros } from "../../../../engine/index.ts";
-import { useBoth } from "../../../i18n/use-both.ts";
+import { useMessages } from "../../../i18n/store.ts";
 import type { LivePlayback } from "../../../playback/live/controls.ts";
 import { usePlayer } from "../../../playback/live/use.ts";
 import { isOver, lifeOf } from "../../../playback/store/life.ts";
 import { readWorld } from "../../../playback/store/worlds.ts";
 import { SceneList } from "./scene-list.tsx";
+import { MESSAGES } from "./messages.ts";
 import css from "./scenes.module.css";
 import { useScenes } from "./use-scenes.ts";
 
@@ -14,7 +15,7 @@ const SLOW = 0.01;
 const SLOWED_MAX: Micros = 300_000;
 
 export function Life() {
-  const of = useBoth();
+  const { panel } = useMessages(MESSAGES);
   const player = usePlayer();
   const { shown, all } = useScenes();
   const life = lifeOf(shown, all);
@@ -22,11 +23,11 @@ export function Life() {
   if (first === undefined || last === undefined) return null;
   return (
     <div className={css["life"]}>
-      <SceneList label={of(["Your last request", "你最近的请求"])} scenes={life} present={lifeOf(shown).at(-1)?.n} />
+      <SceneList label={panel.lastRequest} scenes={life} present={lifeOf(shown).at(-1)?.n} />
       {isOver(life) && last.at - first.at < SLOWED_MAX ? (
         <div className={css["links"]}>
           <button type="button" onClick={() => void watchSlowly(player, first.at, last.at)}>
-            {of(["Watch it in slow motion", "慢放一遍"])}
+            {panel.slowMotion}
           </button>
         </div>
       ) : null}

@@ -1,23 +1,21 @@
-/** Real programs, behind the gateway. */
+/** Scenes for external clients, which connect through the gateway. */
+import type { SceneMessages } from "./messages.ts";
 import type { Subject, Tellers, Telling } from "./telling.ts";
 
-const explained = ({ sentence }: Subject): Telling => ({
+const explained = ({ sentence }: Subject, { why }: SceneMessages): Telling => ({
   title: sentence(),
-  why: ["What led to it?", "这是怎么来的？"],
+  why: why.cause,
 });
 
-const loss = (scene: Subject): Telling => ({
-  ...explained(scene),
-  words: [
-    "Its key is gone. Whether it knows, only the program can tell.",
-    "它的键已被删除。它是否知情，只有程序自己知道。",
-  ],
+const loss = (scene: Subject, messages: SceneMessages): Telling => ({
+  ...explained(scene, messages),
+  words: messages.locks.externalLoss,
 });
 
 export const OF_PROGRAMS: Tellers = {
-  "outside-holds": ({ sentence }) => ({
+  "outside-holds": ({ sentence }, { why }) => ({
     title: sentence(),
-    why: ["Why?", "为什么？"],
+    why: why.plain,
   }),
   "outside-lost": loss,
   "outside-dropped": loss,

@@ -2,12 +2,14 @@
 import { COURSE } from "virtual:course";
 import { useState } from "react";
 import type { RunScene } from "../../../../engine/index.ts";
-import { useBoth } from "../../../i18n/use-both.ts";
+import { localize, oneLine } from "../../../i18n/messages.ts";
+import { useLang, useMessages } from "../../../i18n/store.ts";
 import { useView } from "../../../playback/store/use.ts";
 import { SiteLink } from "../site-link.tsx";
 import { NextActions } from "./next-actions.tsx";
 import { Questions } from "./questions.tsx";
 import { SceneList } from "./scene-list.tsx";
+import { MESSAGES } from "./messages.ts";
 import css from "./scenes.module.css";
 import { useScenes, useTell } from "./use-scenes.ts";
 
@@ -17,7 +19,7 @@ const AHEAD = 3;
 const LIKE_MAX = 3;
 
 export default function ScenesPanel() {
-  const of = useBoth();
+  const { panel } = useMessages(MESSAGES);
   const { shown, all } = useScenes();
   const [whole, setWhole] = useState(false);
   // What real programs asked stands in the place of the offers.
@@ -28,13 +30,11 @@ export default function ScenesPanel() {
       <div className={css["part"]}>
         {all.length > LISTED ? (
           <button type="button" className={css["more"]} aria-expanded={whole} onClick={() => setWhole(!whole)}>
-            {of(whole ? ["Fewer scenes", "收起"] : ["More scenes", "展开更多"])}
+            {whole ? panel.fewer : panel.more}
           </button>
         ) : null}
-        {all.length === 0 ? (
-          <p>{of(["What happens is told here, scene by scene.", "发生的事会在这里一步一步讲出来。"])}</p>
-        ) : null}
-        <SceneList label={of(["This run", "这次运行"])} scenes={listed} present={shown.at(-1)?.n}>
+        {all.length === 0 ? <p>{panel.empty}</p> : null}
+        <SceneList label={panel.thisRun} scenes={listed} present={shown.at(-1)?.n}>
           <Questions scenes={shown} />
         </SceneList>
       </div>
@@ -45,7 +45,8 @@ export default function ScenesPanel() {
 }
 
 function Like({ scenes }: { readonly scenes: readonly RunScene[] }) {
-  const of = useBoth();
+  const lang = useLang();
+  const { panel } = MESSAGES[lang];
   const tell = useTell();
   const ids = new Set(
     scenes
@@ -56,12 +57,12 @@ function Like({ scenes }: { readonly scenes: readonly RunScene[] }) {
   const stories = [...ids].flatMap((id) => COURSE.find((story) => story.id === id) ?? []).slice(0, LIKE_MAX);
   return stories.length === 0 ? null : (
     <div className={css["part"]}>
-      <h2>{of(["Stories like this", "相似的场景"])}</h2>
+      <h2>{panel.related}</h2>
       <div className={css["links"]}>
         {stories.map(({ id, title }) => (
           // Beside the run, which would be lost.
           <SiteLink key={id} to={`story/${id}/`} target="_blank">
-            {of([title[0], title[1].replaceAll("\n", "")])}
+            {oneLine(localize(title, lang))}
           </SiteLink>
         ))}
       </div>

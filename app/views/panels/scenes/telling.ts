@@ -1,31 +1,33 @@
 import type { ProcessId, RunScene } from "../../../../engine/index.ts";
-import type { Fact, Localized } from "../../../../engine/replay.ts";
+import type { Fact } from "../../../../engine/replay.ts";
 import type { Language } from "../../../i18n/language.ts";
+import type { SceneMessages } from "./messages.ts";
 
-/** A scene of the reader's own run, in words. Those that come from the dictionaries are in the page's language already. */
+/** The text for one scene of the user's own run, in the page's language. */
 export interface Telling {
-  readonly title: Localized | string;
-  readonly words?: Localized | string | undefined;
-  /** What title and words state, as a story's scene has it. The tests hold each to the film of the same run. */
+  readonly title: string;
+  readonly words?: string | undefined;
+  /** The facts that the text states. Tests check each against a replay of the same run. */
   readonly says?: readonly Fact[];
-  /** The stories that are like it, by id. */
+  /** Ids of related stories. */
   readonly like?: readonly string[];
-  /** Asks for its causes; for the run without it. */
-  readonly why?: Localized;
-  readonly whatIf?: Localized;
+  /** Label of the button that explains the scene's causes. */
+  readonly why?: string;
+  /** Label of the button that branches the run without this fault. */
+  readonly whatIf?: string;
 }
 
 export interface Subject extends RunScene {
-  /** Its process, and what the page calls that. */
+  /** The scene's process, and its display name. */
   readonly who: ProcessId;
   readonly name: string;
-  /** The reader did it, and neither a story nor who sent the link. */
+  /** True if this user caused the scene, rather than a story or the author of a shared link. */
   readonly own: boolean;
-  /** Its note's own sentence, and the reason alone. */
+  /** The dictionary's sentence for the scene's note, and only the reason that the note gives. */
   readonly sentence: () => string;
   readonly reason: () => string;
   readonly language: Language;
 }
 
-/** By the name of the scene. */
-export type Tellers = Readonly<Record<string, (scene: Subject) => Telling>>;
+/** Keyed by scene name. */
+export type Tellers = Readonly<Record<string, (scene: Subject, messages: SceneMessages) => Telling>>;

@@ -1,13 +1,13 @@
 import type { SessionView } from "../../../../engine/index.ts";
+import { useMessages } from "../../../i18n/store.ts";
 import { SESSION_WORDS, sessionSaid } from "../../../playback/store/session-strings.ts";
-import { useWords } from "../strings.ts";
 import css from "./sessions.module.css";
 
 const PLACES = [0, 1];
 
 /** The two sessions that a story is about. A place stays empty, so that nothing moves when one comes. */
 export function Sessions({ sessions }: { readonly sessions: readonly SessionView[] }) {
-  const words = SESSION_WORDS[useWords().lang === "en" ? 0 : 1];
+  const words = useMessages(SESSION_WORDS);
   return (
     <ul className={css["sessions"]} aria-label={words.title}>
       {PLACES.map((place) => {
