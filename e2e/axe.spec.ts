@@ -60,7 +60,7 @@ test("while the rest of the words is on its way, nothing stands on the page with
   await expect(page.getByRole("button", { name: /^n\d: leader/ })).toBeVisible();
   const { violations } = await new AxeBuilder({ page }).analyze();
   expect(violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html).join("; ")}`)).toEqual([]);
-  await expect(page.getByRole("button", { name: "Split…" })).toHaveCount(0);
+  await expect(page.getByRole("button", { name: "Partition…" })).toHaveCount(0);
   release();
-  await expect(page.getByRole("button", { name: "Split…" })).toBeVisible();
+  await expect(page.getByRole("button", { name: "Partition…" })).toBeVisible();
 });

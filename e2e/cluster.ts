@@ -54,9 +54,9 @@ const PANELS = {
   psql: ["Code", "terminals"],
   Requests: ["Code", "requests"],
   Raft: ["Code", "raft"],
-  Lab: ["Set-up", "setup"],
-  Network: ["Set-up", "network"],
-  Cluster: ["Set-up", "cluster"],
+  Lab: ["Settings", "setup"],
+  Network: ["Settings", "network"],
+  Cluster: ["Settings", "cluster"],
 } as const;
 
 /** Opens a panel's tab, and unfolds it. While another subject is on its way, the tabs are still those of the last. */
@@ -76,7 +76,7 @@ export async function openPanel(page: Page, name: keyof typeof PANELS): Promise<
 export async function write(page: Page, value: string, through?: string): Promise<void> {
   await openPanel(page, "Write");
   const panel = page.getByRole("region", { name: "Write" });
-  if (through !== undefined) await panel.getByLabel("Through").selectOption(through);
+  if (through !== undefined) await panel.getByLabel("Send to").selectOption(through);
   await panel.getByRole("textbox", { name: "Value" }).fill(value);
   await panel.getByRole("button", { name: "Write" }).click();
 }
@@ -93,7 +93,7 @@ export async function progressOf(page: Page, value: string): Promise<Record<stri
 export async function logRows(page: Page): Promise<readonly string[]> {
   const figures = (await openPanel(page, "Log")).locator("details");
   if ((await figures.getAttribute("open")) === null) await figures.locator("summary").click();
-  const rows = page.getByRole("table", { name: "Logs in figures" }).getByRole("row");
+  const rows = page.getByRole("table", { name: "Log indexes" }).getByRole("row");
   const texts = await rows.allInnerTexts();
   return texts.slice(1).map((text) => text.replace(/^\s*n\d\s*/, "").replaceAll(/\s+/g, " "));
 }

@@ -7,14 +7,14 @@ test("from the list: the locks on one axis, a verdict for each, and which to tak
   await page.goto("/stories/");
   await page.getByRole("link", { name: "etcd, ZooKeeper or Redis?" }).click();
   const row = (id: string) => page.locator(`.chart [data-id="${id}"]`);
-  await expect(row("pause-redis-token").getByRole("link", { name: "update lost no fence" })).toBeVisible();
-  await expect(row("pause-redis-token").getByRole("link", { name: "update kept with a fence" })).toBeVisible();
+  await expect(row("pause-redis-token").getByRole("link", { name: "update lost no fencing" })).toBeVisible();
+  await expect(row("pause-redis-token").getByRole("link", { name: "update kept with fencing" })).toBeVisible();
   // A has it for 31 s in one run and for 10 s in the other, and the runs differ in length.
   const held = async (id: string) => (await row(id).locator(".holds").first().boundingBox())?.width ?? Number.NaN;
   expect((await held("pause-zookeeper-open")) / (await held("pause-redis-token"))).toBeCloseTo(3.1, 0);
   await expect(page.getByRole("term").filter({ hasText: "Redlock" })).toBeVisible();
   await page.locator("summary").press("Enter");
-  await expect(page.getByRole("cell", { name: /only thinks so 16–20/ }).first()).toBeVisible();
+  await expect(page.getByRole("cell", { name: /stale claim 16–20/ }).first()).toBeVisible();
   await page.setViewportSize({ width: 320, height: 700 });
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(320);
   expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);

@@ -9,16 +9,16 @@ test.use({ contextOptions: { reducedMotion: "reduce" } });
 
 test("a split has two sides; the reader joins them, and the minority's entry goes", async ({ page }) => {
   await page.goto("/?story=minority");
-  await expect(page.getByText("2 of 5: too few")).toBeVisible();
+  await expect(page.getByText("2 of 5: no quorum")).toBeVisible();
   const copies = page.getByRole("table").getByText("b", { exact: true });
   await expect(copies).toHaveCount(2);
   await page
-    .getByRole("button", { name: /Join the two sides/ })
+    .getByRole("button", { name: /Heal the partition/ })
     .first()
     .click();
   await page.getByRole("button", { name: "Show me" }).click();
   await page
-    .getByRole("button", { name: /No promise was broken/ })
+    .getByRole("button", { name: /No acknowledged write was lost/ })
     .first()
     .click();
   await expect(copies).toHaveCount(0);
@@ -44,8 +44,8 @@ for (const [story, n, many] of [
     const top = async (locator: Locator) => (await locator.boundingBox())?.y ?? Number.NaN;
     const tops = await Promise.all([member(page, "n1"), member(page, many)].map((one) => top(one)));
     const middle = ((tops[0] ?? 0) + (tops[1] ?? 0)) / 2;
-    expect(await top(page.getByText(/: too few/))).toBeLessThan(middle);
-    expect(await top(page.getByText(/: a majority/))).toBeGreaterThan(middle);
+    expect(await top(page.getByText(/: no quorum/))).toBeLessThan(middle);
+    expect(await top(page.getByText(/: quorum/))).toBeGreaterThan(middle);
   });
 
 test("a paused scene shows what its words say", async ({ page }) => {

@@ -4,7 +4,7 @@ import { hashIn, leader, member, members, openCluster, openPanel, shareLink, who
 import { expect, test } from "./harness.ts";
 
 const press = (page: Page, name: string): Promise<void> => page.getByRole("button", { name, exact: true }).click();
-const wayOut = (page: Page) => page.getByRole("group", { name: "The way out" });
+const wayOut = (page: Page) => page.getByRole("group", { name: "Recovery" });
 
 async function openEtcd(page: Page): Promise<void> {
   await openCluster(page);
@@ -66,7 +66,7 @@ for (const [subject, open] of [
     await member(page, id).click();
     await expect(page.getByRole("alert").getByText(`${id} panicked`)).toBeVisible();
     await press(page, `Remove ${id}`);
-    await press(page, `Add ${id} anew`);
+    await press(page, `Add ${id} again`);
     await expect(wayOut(page)).toBeHidden();
     await expect(member(page, id)).toHaveAccessibleName(/follower, term [1-9]/);
   });
@@ -78,6 +78,6 @@ test("a member that was added and never started is switched on beside the senten
   await page.getByLabel("Database quota").press("Enter");
   await expect(members(page)).toHaveCount(1);
   await type(page, "member add n2 --peer-urls=http://n2:2380", /added to cluster/);
-  await press(page, "Switch on n2");
+  await press(page, "Start n2");
   await type(page, "put a 1", /OK/);
 });

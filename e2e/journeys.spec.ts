@@ -53,9 +53,9 @@ test("split: a write on the minority's side is never committed; healed, the logs
   // Time stands still meanwhile: a leader that hears from no majority steps down within an election timeout.
   await pause(page);
   const old = await whoLeads(page);
-  await page.getByRole("button", { name: "Split…" }).click();
-  const dialog = page.getByRole("dialog", { name: "Split the cluster" });
-  await dialog.getByRole("button", { name: "Split" }).click();
+  await page.getByRole("button", { name: "Partition…" }).click();
+  const dialog = page.getByRole("dialog", { name: "Partition the cluster" });
+  await dialog.getByRole("button", { name: "Partition" }).click();
   await write(page, "lost", old.id);
   await page.getByRole("button", { name: "Play", exact: true }).click();
   await expect.poll(async () => (await progressOf(page, "lost"))[old.id]).toBe("uncommitted");
@@ -68,7 +68,7 @@ test("split: a write on the minority's side is never committed; healed, the logs
     Object.values(await progressOf(page, "lost")).filter((stage) => /^(?:committed|applied)$/.test(stage)),
   ).toEqual([]);
 
-  await page.getByRole("button", { name: "Reconnect all" }).click();
+  await page.getByRole("button", { name: "Heal all links" }).click();
   await expect.poll(async () => new Set(await logRows(page)).size, { timeout: 30_000 }).toBe(1);
   await page.screenshot({ path: ".tmp/shots/healed.png" });
   const stages = Object.values(await progressOf(page, "lost"));
@@ -79,7 +79,7 @@ test("split: a write on the minority's side is never committed; healed, the logs
 test("a path drawn round a member splits it off, one drawn across a link cuts that", async ({ page }) => {
   await openCluster(page);
   await pause(page);
-  const heal = page.getByRole("button", { name: "Reconnect all" });
+  const heal = page.getByRole("button", { name: "Heal all links" });
   await expect(heal).toHaveCount(0);
 
   const box = (await member(page, "n3").boundingBox()) ?? { x: 0, y: 0, width: 0, height: 0 };
@@ -206,7 +206,7 @@ test("where workers are forbidden, the cluster runs in the page and says so", as
     Reflect.deleteProperty(globalThis, "Worker");
   });
   await openCluster(page);
-  await expect(page.getByRole("alert").filter({ hasText: "Workers do not start here" })).toBeVisible();
+  await expect(page.getByRole("alert").filter({ hasText: "Web Workers are unavailable here" })).toBeVisible();
 });
 
 test("a machine is added as a learner, catches up, is promoted, and counts", async ({ page }) => {
@@ -223,8 +223,8 @@ test("a machine is added as a learner, catches up, is promoted, and counts", asy
   await expect(member(page, "n6")).toHaveAccessibleName(/^n6: follower/);
   await expect(page.getByText("6 of 6 up")).toBeVisible();
   await menuOf(page, "n6", "Remove from the cluster");
-  await expect(member(page, "n6")).toHaveAccessibleName(/^n6: no member/);
-  await menuOf(page, "n6", "Take the machine away");
+  await expect(member(page, "n6")).toHaveAccessibleName(/^n6: non-member/);
+  await menuOf(page, "n6", "Remove the machine");
   await expect(members(page)).toHaveCount(5);
 });
 
@@ -232,7 +232,7 @@ test("leadership is handed over to a member, and a snapshot takes the place of i
   await openCluster(page);
   const { id, term } = await whoLeads(page);
   const heir = id === "n2" ? "n3" : "n2";
-  await menuOf(page, heir, "Hand leadership over to it");
+  await menuOf(page, heir, "Transfer leadership to it");
   await expect(member(page, heir)).toHaveAccessibleName(`${heir}: leader, term ${term + 1}`);
   await menuOf(page, heir, "Take a snapshot");
   await expect.poll(async () => (await logRows(page)).some((row) => row.startsWith("to "))).toBe(true);
@@ -242,14 +242,14 @@ test("a story with its rule broken stops where the rule is, and the list leads b
   await openCluster(page);
   await openPanel(page, "Cases");
   const stories = page.getByRole("region", { name: "Stories" });
-  await stories.getByText("Two leaders of one term").click();
-  await stories.getByRole("button", { name: "Two leaders of one term: Rule broken" }).click();
-  await expect(page.getByRole("note")).toContainText("Rules switched off: Forget the vote in a restart");
+  await stories.getByText("Two leaders in one term").click();
+  await stories.getByRole("button", { name: "Two leaders in one term: Rule off" }).click();
+  await expect(page.getByRole("note")).toContainText("Rules switched off: Forget the vote on restart");
 
-  await expect(page.getByRole("button", { name: /^Rule broken/ })).toBeVisible();
+  await expect(page.getByRole("button", { name: /^Invariant violated/ })).toBeVisible();
   await expect(page.getByRole("button", { name: "Play", exact: true })).toBeVisible();
-  await expect(page.getByRole("region", { name: "What just happened" })).toContainText("n1 had the vote");
-  await page.getByRole("button", { name: /^Rule broken/ }).click();
+  await expect(page.getByRole("region", { name: "What just happened" })).toContainText("voted for both n1");
+  await page.getByRole("button", { name: /^Invariant violated/ }).click();
   const jump = page.getByRole("button", { name: /^Go to event \d+/ });
   const at = Number(/at ([\d.]+) s/.exec(await jump.innerText())?.[1]);
   await page.getByRole("button", { name: "Play", exact: true }).click();
@@ -258,9 +258,9 @@ test("a story with its rule broken stops where the rule is, and the list leads b
   await expect.poll(() => virtualTime(page)).toBe(at);
 
   await openPanel(page, "Cases");
-  await stories.getByRole("button", { name: "Two leaders of one term: Rule kept" }).click();
+  await stories.getByRole("button", { name: "Two leaders in one term: Rule on" }).click();
   await expect.poll(() => virtualTime(page)).toBeGreaterThan(0.6);
-  await expect(page.getByRole("button", { name: /rules hold/ })).toBeVisible();
+  await expect(page.getByRole("button", { name: /invariants hold/ })).toBeVisible();
 });
 
 test("PreVote is switched on while it runs; a read is answered with the value", async ({ page }) => {
@@ -280,12 +280,12 @@ test("a command in the past leaves a future, and one can go back to it", async (
   await openCluster(page);
   await pause(page);
   const { id } = await whoLeads(page);
-  await page.getByRole("slider", { name: "Shown moment" }).press("Home");
+  await page.getByRole("slider", { name: "Playback position" }).press("Home");
   await expect.poll(() => virtualTime(page)).toBe(0);
   await member(page, id).click();
-  await page.getByRole("button", { name: "1 other future" }).click();
-  await page.getByRole("button", { name: /^Go there/ }).click();
-  const moment = page.getByRole("slider", { name: "Shown moment" });
+  await page.getByRole("button", { name: "1 other branch" }).click();
+  await page.getByRole("button", { name: /^Switch/ }).click();
+  const moment = page.getByRole("slider", { name: "Playback position" });
   // Its end is where that future has come to, once the page has been told.
   await expect(moment).not.toHaveAttribute("aria-valuemax", "0");
   await moment.press("End");
@@ -344,11 +344,11 @@ test("locks: a holder that was paused goes on believing, and its late write is t
   await page.getByRole("button", { name: "Locks", exact: true }).click();
   await openPanel(page, "Stories");
   await page.getByText("Redis: SET NX PX with a token").click();
-  await page.getByRole("link", { name: "The pause: Redis token" }).click();
+  await page.getByRole("link", { name: "Paused holder: Redis token" }).click();
   await expect(page.getByRole("heading", { name: /is the primary$/ })).toBeVisible();
   await page.getByRole("combobox", { name: "Speed" }).selectOption({ label: "10×" });
   await openPanel(page, "Lock");
-  await expect(page.getByRole("tabpanel").getByText(/^A and B both believed/)).toBeVisible();
+  await expect(page.getByRole("tabpanel").getByText(/^A and B both claimed the lock/)).toBeVisible();
   await expect(page.getByRole("tabpanel").getByText("1 update was lost")).toBeVisible();
   await page.screenshot({ path: ".tmp/shots/lock-overlap.png" });
 });

@@ -8,7 +8,7 @@ async function toOverlap(page: Page): Promise<void> {
   await page.goto("/?story=disconnected-published");
   await page.getByRole("combobox", { name: "Speed" }).selectOption({ label: "1×" });
   await openPanel(page, "Lock");
-  await expect(page.getByText("A and B both believe that they hold the lock")).toBeVisible({ timeout: 30_000 });
+  await expect(page.getByText("A and B both think they hold the lock")).toBeVisible({ timeout: 30_000 });
   await pause(page);
 }
 
@@ -33,7 +33,7 @@ test("a lab opens from a link at its moment, with the tab that was open, and goe
   expect(hashIn(await shareLink(other))).toBe(hashIn(link));
   await openPanel(other, "Lock");
   await expect(other.getByText("“Disconnected” is an event too (program from an article)")).toBeVisible();
-  await expect(other.getByText("A and B both believe that they hold the lock")).toBeVisible();
+  await expect(other.getByText("A and B both think they hold the lock")).toBeVisible();
 });
 
 test("a lab’s link opens in the single file from a disk, and in a sandboxed frame", async ({ page, context }) => {
@@ -58,15 +58,15 @@ test("a story made by hand: a client is cut off, and reconnected", async ({ page
   await page.goto(`/?seed=${SEED}`);
   await page.getByRole("button", { name: "Locks", exact: true }).click();
   await openPanel(page, "Lab");
-  const form = page.getByRole("form", { name: "Disturb" });
+  const form = page.getByRole("form", { name: "Inject a fault" });
   await form.getByRole("combobox", { name: "Process" }).selectOption({ label: "A" });
-  await form.getByRole("button", { name: "Do it" }).click();
-  await expect(form.getByRole("button", { name: "Do it" })).toBeDisabled();
-  await form.getByRole("combobox", { name: "Disturb" }).selectOption({ label: "reconnect" });
-  await form.getByRole("button", { name: "Do it" }).click();
-  await expect(form.getByRole("button", { name: "Do it" })).toBeDisabled();
-  await form.getByRole("combobox", { name: "Disturb" }).selectOption({ label: "its wall clock jumps ahead" });
-  await form.getByRole("button", { name: "Do it" }).click();
+  await form.getByRole("button", { name: "Inject" }).click();
+  await expect(form.getByRole("button", { name: "Inject" })).toBeDisabled();
+  await form.getByRole("combobox", { name: "Inject a fault" }).selectOption({ label: "reconnect" });
+  await form.getByRole("button", { name: "Inject" }).click();
+  await expect(form.getByRole("button", { name: "Inject" })).toBeDisabled();
+  await form.getByRole("combobox", { name: "Inject a fault" }).selectOption({ label: "wall clock jumps ahead" });
+  await form.getByRole("button", { name: "Inject" }).click();
   await openPanel(page, "Events");
   await expect(page.getByRole("tabpanel").getByText(/clock/i).first()).toBeVisible();
 });
@@ -77,9 +77,9 @@ test("the form shows a story’s own figures; a new lab has none of them, and it
 }) => {
   await page.goto("/?story=waiter-dies-zookeeper-published");
   await openPanel(page, "Lab");
-  const exceptions = page.getByRole("group", { name: "Exceptions in this lab" });
-  await expect(exceptions).toContainText("A · Work while holding: 60 s");
-  await page.getByRole("slider", { name: "Work while holding" }).fill("2");
+  const exceptions = page.getByRole("group", { name: "Overrides in this lab" });
+  await expect(exceptions).toContainText("A · Time in critical section: 60 s");
+  await page.getByRole("slider", { name: "Time in critical section" }).fill("2");
   await expect(exceptions).toHaveCount(0);
   await page.getByRole("combobox", { name: "Lock" }).selectOption("zookeeper/mended");
   await expect(page.getByRole("combobox", { name: "Release" })).toHaveValue("3.9.6");

@@ -23,8 +23,8 @@ test("with Redis it is the primary that is crashed with one button", async ({ pa
 
 test("Redlock’s servers stand alone: nobody is there whose crash would end it", async ({ page }) => {
   await openLab(page, "Redlock over five servers · program from an article");
-  await expect(page.getByRole("heading", { name: "5 servers, each on its own" })).toBeVisible();
-  await expect(page.getByRole("button", { name: "Split…" })).toBeVisible();
+  await expect(page.getByRole("heading", { name: "5 independent servers" })).toBeVisible();
+  await expect(page.getByRole("button", { name: "Partition…" })).toBeVisible();
   await expect(page.getByRole("button", { name: /^Crash the/ })).toHaveCount(0);
 });
 
@@ -34,25 +34,25 @@ test("a story that is over stands still and says so; it can be told again, or go
   await expect(page.getByRole("heading", { name: "A holds the lock" })).toBeVisible();
   const speed = page.getByRole("combobox", { name: "Speed" });
   await speed.selectOption({ label: "10×" });
-  await expect(page.getByRole("heading", { name: "All clients have ended" })).toBeVisible();
+  await expect(page.getByRole("heading", { name: "All clients have exited" })).toBeVisible();
   await expect(page.getByRole("button", { name: "Play", exact: true })).toBeVisible();
 
   // At ten times real time who holds it changes between two looks.
   await speed.selectOption({ label: "1×" });
-  await page.getByRole("button", { name: "Again", exact: true }).click();
+  await page.getByRole("button", { name: "Replay", exact: true }).click();
   await expect(page.getByRole("heading", { name: "A holds the lock" })).toBeVisible();
   await speed.selectOption({ label: "10×" });
-  await expect(page.getByRole("heading", { name: "All clients have ended" })).toBeVisible();
+  await expect(page.getByRole("heading", { name: "All clients have exited" })).toBeVisible();
 
-  await page.getByRole("button", { name: "Let it go wrong" }).click();
+  await page.getByRole("button", { name: "Show the failure" }).click();
   await expect(page.getByRole("tabpanel").getByText("The holder pauses: an update is lost")).toBeVisible();
   // The title appears first. The case resets the speed once its cluster has a leader.
   await expect(speed).toHaveValue("1");
   await speed.selectOption({ label: "10×" });
-  await expect(page.getByRole("heading", { name: "Two thought they held the lock" })).toBeVisible();
+  await expect(page.getByRole("heading", { name: "Two clients claimed the lock at once" })).toBeVisible();
   await expect(page.getByText("A and B, for 3.8 s: 1 update was lost.")).toBeVisible();
-  await page.getByRole("button", { name: "See what saves it" }).click();
-  await expect(page.getByRole("tabpanel").getByText("The holder pauses: the fence refuses it")).toBeVisible();
+  await page.getByRole("button", { name: "Show the fix" }).click();
+  await expect(page.getByRole("tabpanel").getByText("The holder pauses: fencing refuses its write")).toBeVisible();
 });
 
 test("the holder is paused by hand, where it stands, and another takes the lock", { tag: "@quick" }, async ({
@@ -64,7 +64,7 @@ test("the holder is paused by hand, where it stands, and another takes the lock"
   await page.getByRole("menuitem", { name: "Pause" }).click();
   await expect(page.getByRole("heading", { name: "A holds the lock, and is paused" })).toBeVisible();
   await page.getByRole("combobox", { name: "Speed" }).selectOption({ label: "10×" });
-  await expect(page.getByRole("button", { name: "A: believes, wrongly" })).toBeVisible();
+  await expect(page.getByRole("button", { name: "A: stale holder" })).toBeVisible();
 });
 
 test("a case leads to the comparisons that it is in", async ({ page }) => {
@@ -80,7 +80,7 @@ test("on a phone the panels take the place of the stage, and give it back", asyn
   await openPanel(page, "Code");
   const panel = page.getByRole("tabpanel");
   await expect(panel.getByText("start heartbeat")).toBeVisible();
-  const larger = page.getByRole("button", { name: "Panels in place of the stage" });
+  const larger = page.getByRole("button", { name: "Expand the panels" });
   await larger.click();
   await expect(member(page, "n1")).toBeHidden();
   await expect(panel.getByRole("listitem").nth(3)).toBeInViewport();
@@ -92,14 +92,14 @@ test("at its end a story names each reason why two believed at once", async ({ p
   await page.goto("/?story=disconnected-published");
   await expect(page.getByRole("button", { name: /^A: holds/ })).toBeVisible();
   await page.getByRole("combobox", { name: "Speed" }).selectOption({ label: "10×" });
-  await expect(page.getByRole("heading", { name: "Two thought they held the lock" })).toBeVisible();
-  await expect(page.getByText(/^A and B both believed.*news of its connection/)).toBeVisible();
-  await expect(page.getByText(/^A and C both believed.*another’s end/)).toBeVisible();
+  await expect(page.getByRole("heading", { name: "Two clients claimed the lock at once" })).toBeVisible();
+  await expect(page.getByText(/^A and B both claimed the lock.*a connection event/)).toBeVisible();
+  await expect(page.getByText(/^A and C both claimed the lock.*another waiter’s exit/)).toBeVisible();
 });
 
 test("a client is stepped line by line until it holds the lock", { tag: "@quick" }, async ({ page }) => {
   await page.goto("/?sandbox=locks&autoplay=0");
-  await expect(page.getByRole("heading", { name: "Nobody holds the lock" })).toBeVisible();
+  await expect(page.getByRole("heading", { name: "The lock is free" })).toBeVisible();
   const code = await openPanel(page, "Code");
   for (const line of ["grant(ttl)", "put(key", "range(lock", "I hold the lock"]) {
     await page.getByRole("button", { name: "Run to the next line of A" }).click();

@@ -21,7 +21,7 @@ test("a long run is seen on its way to its link's moment, and stays where it is 
   const progress = page.getByRole("progressbar", { name: "Replaying to 30,000 s" });
   await expect(progress).toBeVisible();
   await expect(leader(page)).toHaveCount(1);
-  await page.getByRole("button", { name: "Stay here" }).click();
+  await page.getByRole("button", { name: "Stop here" }).click();
   await expect(progress).toHaveCount(0);
   await expect(page.getByRole("button", { name: "Step forward: event" })).toBeEnabled();
   expect(await virtualTime(page)).toBeLessThan(30_000);

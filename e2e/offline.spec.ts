@@ -7,10 +7,10 @@ test("a panel that cannot be fetched says so and can be asked for again; the run
   await openCluster(page);
   await expect(page.getByRole("list", { name: "This run" })).toBeVisible();
   await expect(page.getByRole("slider")).toBeVisible();
-  await expect(page.getByRole("button", { name: "Split…" })).toBeVisible();
+  await expect(page.getByRole("button", { name: "Partition…" })).toBeVisible();
   await context.setOffline(true);
   const panel = await openPanel(page, "Cases");
-  const again = panel.getByRole("button", { name: "Fetch it again" });
+  const again = panel.getByRole("button", { name: "Load it again" });
   await expect(again).toBeVisible();
   await expect(leader(page)).toHaveCount(1);
   await context.setOffline(false);

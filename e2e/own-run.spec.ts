@@ -19,7 +19,7 @@ test("a crash is told and announced; a scene leads back to its moment; a rule is
   await expect(page.locator("aside > [aria-live]")).toHaveText(/^\d+\. n[1-4] leads\.$/);
   await press(page, /^3 You crashed n5\./);
   await expect(leader(page)).toHaveCount(0);
-  await expect(page.getByRole("button", { name: "What if n5 lived?" })).toBeVisible();
+  await expect(page.getByRole("button", { name: "What if n5 had not crashed?" })).toBeVisible();
   await expect(page.getByRole("tabpanel").getByRole("link").first()).toHaveAttribute(
     "href",
     /^story\/crash-the-leader\//,
@@ -27,7 +27,7 @@ test("a crash is told and announced; a scene leads back to its moment; a rule is
 
   await page.keyboard.press("3");
   await page.getByRole("checkbox", { name: "wait until a majority has it" }).click();
-  await expect(page.getByRole("note")).toContainText("Commit without a majority");
+  await expect(page.getByRole("note")).toContainText("Commit without a quorum");
 });
 
 test("on a phone the cluster is split into two sides, and reconnected", async ({ page }) => {
@@ -35,11 +35,11 @@ test("on a phone the cluster is split into two sides, and reconnected", async ({
   await openCluster(page);
   await pause(page);
   await expect(page.getByRole("button", { name: "Crash the leader" })).toBeInViewport();
-  await press(page, "Split…");
-  await press(page, "Split");
+  await press(page, "Partition…");
+  await press(page, "Partition");
   const sides = page.getByRole("group", { name: /^n\d n\d/ });
-  await expect(sides).toHaveText(["2 of 5 can decide nothing", "3 of 5 can carry on"]);
-  await press(page, "Reconnect all");
+  await expect(sides).toHaveText(["2 of 5: no quorum", "3 of 5: quorum"]);
+  await press(page, "Heal all links");
   await expect(sides).toHaveCount(0);
 });
 
@@ -61,10 +61,10 @@ test("a put has four scenes under the console, and a link that names a panel ope
   const life = page.getByRole("list", { name: "Your last request" }).getByRole("button");
   await expect(life).toHaveText([
     /You ask n\d: put greeting=hello/,
-    /the log/,
-    /disks have it: it counts/,
-    /tells you: OK/,
+    /appends it to the log|forwards it to n\d, the leader/,
+    /disks have it: committed/,
+    /answers: OK/,
   ]);
   await life.nth(1).click();
-  await expect(page.getByRole("heading", { name: "Your put is on its way to the disks" })).toBeVisible();
+  await expect(page.getByRole("heading", { name: "Your put is being replicated" })).toBeVisible();
 });

@@ -14,7 +14,7 @@ test("a pool in transaction mode lets all in, and psql answers in the server's w
   await expect(page.getByRole("heading", { name: "n1 is the primary" })).toBeVisible();
   await openPanel(page, "Lock");
   await expect(
-    page.getByText("The pool had lent both the same session.").filter({ visible: true }).first(),
+    page.getByText("The pool had given both clients the same session.").filter({ visible: true }).first(),
   ).toBeVisible();
 
   await openPanel(page, "psql");

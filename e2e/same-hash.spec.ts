@@ -45,7 +45,7 @@ async function threeWays(page: Page, span: number): Promise<void> {
     await expect.poll(() => virtualTime(page), { timeout: 200_000 }).toBeGreaterThan(span / SECOND);
     await pause(page);
     await openPanel(page, "Cluster");
-    await expect(page.getByText("one Web Worker for each member")).toBeVisible();
+    await expect(page.getByText("one Web Worker per member")).toBeVisible();
     played = await shareLink(page);
   } finally {
     for (const child of busy) child.kill();

@@ -5,7 +5,7 @@ import { EMBED_FILE, expect, test } from "./harness.ts";
 
 test("the subject outlasts a reload and a link, and the ways out keep the looks", async ({ page }) => {
   await page.goto("/?sandbox&story=crash-the-leader&theme=dark");
-  await expect(page.getByRole("banner")).toContainText("What if the leader dies?");
+  await expect(page.getByRole("banner")).toContainText("What if the leader crashes?");
   const etcd = page.getByRole("button", { name: "etcd", exact: true });
   await etcd.click();
   await expect(page).toHaveURL("/?sandbox=etcd&theme=dark");
@@ -29,21 +29,23 @@ test("a story and a language that are not there are said, with the way on", asyn
 
 test("a lock story counts from its start, keeps what lies ahead, and says what it leaves out", async ({ page }) => {
   await page.goto("/?sandbox&story=pause-open-write&speed=10");
-  await expect(page.getByRole("heading", { name: "Two thought they held the lock" })).toBeVisible({ timeout: 30_000 });
-  const slider = page.getByRole("slider", { name: "Shown moment" });
+  await expect(page.getByRole("heading", { name: "Two clients claimed the lock at once" })).toBeVisible({
+    timeout: 30_000,
+  });
+  const slider = page.getByRole("slider", { name: "Playback position" });
   await slider.press("Home");
   await expect.poll(() => virtualTime(page)).toBe(0);
   await expect(slider.getByTitle("expired")).toHaveCount(1);
   await slider.press("PageUp");
   await page.getByRole("button", { name: "A: holds the lock" }).click();
   await page.getByRole("menuitem", { name: "Crash" }).click();
-  await expect(page.getByRole("alert").filter({ hasText: "leaves out" })).toContainText("20 s");
+  await expect(page.getByRole("alert").filter({ hasText: "skips the steps" })).toContainText("20 s");
   expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
 });
 
 test("as it deserves, an election is slowed and its sentence stays, in the embed too", async ({ page }) => {
   await page.goto(`${EMBED_FILE}?story=crash-the-leader&speed=deserved&autoplay=1`);
-  await expect(page.getByRole("region", { name: "What just happened" })).toContainText("calls an election");
+  await expect(page.getByRole("region", { name: "What just happened" })).toContainText("starts an election");
   await pause(page);
   expect(await virtualTime(page)).toBeLessThan(0.25);
 });

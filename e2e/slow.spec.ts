@@ -8,13 +8,13 @@ test("a leader whose disk is made slow loses its place with the next write, and 
   await openCluster(page);
   const { id } = await whoLeads(page);
   await member(page, id).click({ button: "right" });
-  await page.getByRole("menuitem", { name: "Make its disk slow" }).click();
+  await page.getByRole("menuitem", { name: "Slow down its disk" }).click();
   await expect(page.getByText("slow disk: 4 s")).toBeVisible();
   await write(page, "x");
   await expect(member(page, id)).toHaveAccessibleName(/follower/);
   await expect(leader(page)).toHaveCount(1);
   await openPanel(page, "Network");
-  await page.getByLabel("An fsync takes").selectOption({ label: "as usual" });
+  await page.getByLabel("Fsync latency").selectOption({ label: "normal" });
   await expect(page.getByText("slow disk: 4 s")).toBeHidden();
   await expect.poll(async () => (await progressOf(page, "x"))[id]).toBe("applied");
 });
@@ -22,9 +22,9 @@ test("a leader whose disk is made slow loses its place with the next write, and 
 test("a link that is made slow says so on the stage", async ({ page }) => {
   await openCluster(page);
   await openPanel(page, "Network");
-  await page.getByLabel("A message takes").selectOption({ label: "100 ms" });
+  await page.getByLabel("Link latency").selectOption({ label: "100 ms" });
   await expect(page.getByText("slow: 100 ms")).toBeVisible();
-  await page.getByLabel("A message takes").selectOption({ label: "as usual" });
+  await page.getByLabel("Link latency").selectOption({ label: "normal" });
   await expect(page.getByText("slow: 100 ms")).toBeHidden();
 });
 
@@ -33,7 +33,7 @@ test("a write through the leader goes to whom the page calls so, also when that 
   await pause(page);
   const { id } = await whoLeads(page);
   await member(page, id).click({ button: "right" });
-  await page.getByRole("menuitem", { name: "Cut off from all" }).click();
+  await page.getByRole("menuitem", { name: "Isolate" }).click();
   await write(page, "x");
   await page.getByRole("button", { name: "Play", exact: true }).click();
   await expect.poll(async () => (await progressOf(page, "x"))[id]).toBe("uncommitted");
@@ -45,5 +45,5 @@ test("with two leaders the form says which one it means", async ({ page }) => {
   await member(page, id).click({ button: "right" });
   await page.getByRole("menuitem", { name: "Pause" }).click();
   await openPanel(page, "Write");
-  await expect(page.getByLabel("Through")).toContainText(new RegExp(`(?!${id})n\\d, the newest leader`));
+  await expect(page.getByLabel("Send to")).toContainText(new RegExp(`(?!${id})n\\d, the newest leader`));
 });

@@ -33,6 +33,6 @@ test("each member's segment is listed with its records; a snapshot taken by hand
 
   // What the disk holds is what is left of a member that is down.
   await member(page, id).click();
-  await expect(page.getByText("Down: this is what it will start from.")).toBeVisible();
+  await expect(page.getByText("Down. It will restart from this state.")).toBeVisible();
   await expect(snapshot).toHaveCount(1);
 });

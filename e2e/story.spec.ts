@@ -27,10 +27,10 @@ test("it plays before the engine is there, and a click on the leader waits for i
   await expect(page.locator("[aria-live]")).toContainText("Scene 1: A gets the lock.");
   expect(page.workers()).toEqual([]);
   await leader(page).click();
-  await expect(page.getByRole("status")).toContainText("One moment");
+  await expect(page.getByRole("status")).toContainText("Simulating what happens next");
   arrive();
   await expect(scene(page)).toContainText("You crashed n1.");
-  await expect(page.getByText("The list they keep")).toBeVisible();
+  await expect(page.getByText("Replicated log")).toBeVisible();
 });
 
 test("two believe, an update is lost, a fence saves it, and the lock outlives the leader", { tag: "@quick" }, async ({
@@ -39,13 +39,13 @@ test("two believe, an update is lost, a fence saves it, and the lock outlives th
   await openStill(page);
   await expect(page.getByText("“I have the lock.”")).toHaveCount(2);
   await expect(button(page, "Play")).toBeVisible();
-  await expect(page.getByText("servers that answer as etcd does")).toBeVisible();
+  await expect(page.getByText("a TypeScript implementation of etcd")).toBeVisible();
   await toTheEnd(page);
   await expect(file(page)).toContainText("B’s update lost");
   await button(page, "Make the file refuse A").click();
   await expect(scene(page)).toContainText("Again, with a fencing token.");
   await toTheEnd(page);
-  await expect(file(page)).toContainText(/B’s update\s*takes token 3 and up/);
+  await expect(file(page)).toContainText(/B’s update\s*accepts tokens ≥ 3/);
   await button(page, "Who decided that B was next?").click();
   await toTheEnd(page);
   await button(page, "Show me").click();
@@ -58,11 +58,11 @@ test("off the path it says so, and leads back", async ({ page }) => {
   await openStill(page);
   await page.getByRole("slider").fill("130");
   await page.keyboard.press("l");
-  await expect(page.getByRole("status")).toContainText("Off the path");
-  await button(page, "Back to 3").click();
-  await expect(scene(page)).toContainText("The time runs out.");
+  await expect(page.getByRole("status")).toContainText("Your action changes the ending");
+  await button(page, "back to scene 3").click();
+  await expect(scene(page)).toContainText("The lease expires.");
   await page.keyboard.press("PageDown");
-  await expect(scene(page)).toContainText("A wakes up");
+  await expect(scene(page)).toContainText("A resumes");
   // Standing still, the stage shows what the words say.
   await expect(file(page)).toContainText("B’s update lost");
 });
@@ -71,15 +71,15 @@ test("a click on a bend takes it out", async ({ page }) => {
   await openStill(page);
   await button(page, /^fast-forward/).click();
   await expect(button(page, /^fast-forward/)).toBeHidden();
-  await button(page, "Bend time again").click();
+  await button(page, "Use auto speed").click();
   await expect(button(page, /^fast-forward/)).toBeVisible();
 });
 
 test("a turn is done the reader's own way, and his moment is a link", async ({ page }) => {
   await openStill(page, "/?story=crash-the-leader");
   await page.keyboard.press("ArrowRight");
-  await button(page, "Freeze it").click();
-  await expect(page.getByText("Done, your own way. You froze n5.")).toBeVisible();
+  await button(page, "Pause it").click();
+  await expect(page.getByText("Done, your own way. You paused n5.")).toBeVisible();
   await button(page, "Share").click();
   await page.goto(await page.getByRole("textbox", { name: /^This moment/ }).inputValue());
   await expect(member(page, "n5")).toHaveAccessibleName(/paused/);

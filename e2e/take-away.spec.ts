@@ -62,11 +62,11 @@ test("a story is saved as pictures, a video and a file, which opens as the same 
 
   const file = await saved(page, "as a file", "Save");
   await open(page, file);
-  await expect(page.getByRole("button", { name: "Keep the rule", exact: true }).first()).toBeVisible();
+  await expect(page.getByRole("button", { name: "Turn the rule on", exact: true }).first()).toBeVisible();
   await page.getByRole("button", { name: "Share" }).click();
   await expect(page.getByRole("textbox", { name: /^This story/ })).toHaveValue(/\/story\/figure-8\/$/);
   expect(String(await saved(page, "as a picture", "SVG"))).toContain("n2 leads term");
   await open(page, file.subarray(0, 200));
-  await expect(page.getByText(/The file is cut short.*The run goes on as it was/)).toBeVisible();
+  await expect(page.getByText(/The file is truncated.*The current run is unchanged/)).toBeVisible();
   expect(hashIn(await shareLink(page))).toBe(hash);
 });

@@ -19,7 +19,7 @@ async function openScene(page: Page, story: string, n: number): Promise<void> {
 test("the expected action is not enough: a turn is done when its outcome is on screen", async ({ page }) => {
   await openScene(page, "redis-lock", 3);
   await button(page, "Reconnect").click();
-  await expect(scene(page)).toContainText("You reconnected them.");
+  await expect(scene(page)).toContainText("You healed the partition.");
   await toTheEnd(page);
   await button(page, "Crash the primary").click();
   await expect(scene(page)).toContainText("You crashed n1.");
@@ -39,9 +39,9 @@ test("a wrong answer is played out, and Try again brings back the question with 
   await openScene(page, "kubernetes-lease", 3);
   const heading = page.getByRole("heading", { level: 1 });
   await expect(heading).toContainText("both in charge");
-  await button(page, "Cut A off").click();
-  await expect(heading).toHaveText("Kubernetes’ Lease, client-go");
-  await expect(page).toHaveTitle(/^Kubernetes’ Lease/);
+  await button(page, "Isolate A").click();
+  await expect(heading).toHaveText("Kubernetes leader election (Lease, client-go)");
+  await expect(page).toHaveTitle(/^Kubernetes leader election/);
   await expect(page.getByRole("status")).toContainText(WRONG);
   await toTheEnd(page);
   await expect(scene(page)).toContainText("B gets the job.");
@@ -49,7 +49,7 @@ test("a wrong answer is played out, and Try again brings back the question with 
   await button(page, "Try again").click();
   await expect(scene(page)).toContainText("Your turn");
   await scene(page).getByRole("button", { name: "Hint" }).click();
-  await expect(scene(page)).toContainText("Freeze it.");
+  await expect(scene(page)).toContainText("Pause it.");
   await expect(scene(page).getByRole("button", { name: "Show me" })).toBeVisible();
 });
 
@@ -94,7 +94,7 @@ test("a talk offers a retry, which returns to the turn's stop", async ({ page })
 });
 
 test("a changed case loses the case's words, in the sandbox and in an embed of its link", async ({ page, hosts }) => {
-  const words = /Three clients, one lock|They hold in turn/;
+  const words = /Three clients, one lock|They hold the lock in turn/;
   const embed = async (link: string): Promise<FrameLocator> => {
     await page.goto(hosts.page(hosts.frame(new URL(link).hash.slice(1))));
     const frame = page.frameLocator("iframe");
@@ -118,6 +118,6 @@ test("a changed case loses the case's words, in the sandbox and in an embed of i
 test("a run on PostgreSQL has no words of Raft", async ({ page, hosts }) => {
   await page.goto(hosts.page(hosts.frame("story=pg-row-hangs&start=still&speed=deserved&at=0")));
   const frame = page.frameLocator("iframe");
-  await expect(frame.getByText("Nothing to report yet.")).toBeVisible();
+  await expect(frame.getByText("No events yet.")).toBeVisible();
   await expect(frame.locator("main")).not.toContainText(/follower|votes/);
 });

@@ -12,18 +12,18 @@ test("a story's question opens its answer, which can be read as a list and saved
   const view = page.getByRole("dialog", { name: "Space-time" });
   await expect(view.getByRole("heading")).toHaveText("Why does B hold the lock?");
   await view.getByRole("button", { name: "Why was B’s update lost?" }).click();
-  await expect(view.getByRole("listitem")).toHaveText([/A freezes/, /time is up/, /B has the lock/, /writes over/]);
+  await expect(view.getByRole("listitem")).toHaveText([/A freezes/, /TTL runs out/, /B has the lock/, /overwrites/]);
   expect((await new AxeBuilder({ page }).include("dialog").analyze()).violations).toEqual([]);
 
   await view.getByText("Save…").click();
-  const files = { SVG: /^<svg.*A wakes up/s, PNG: /^.PNG/, "JSON Lines": /^\{"id":1,"cause":0/, ShiViz: /^\(\?<host>/ };
+  const files = { SVG: /^<svg.*A resumes/s, PNG: /^.PNG/, "JSON Lines": /^\{"id":1,"cause":0/, ShiViz: /^\(\?<host>/ };
   for (const [name, begins] of Object.entries(files)) {
     const [file] = await Promise.all([page.waitForEvent("download"), view.getByRole("button", { name }).click()]);
     expect(await readFile(await file.path(), "utf8")).toMatch(begins);
   }
 
   await view.getByRole("button", { name: "As a list" }).click();
-  await expect(view.getByRole("table", { name: "Who was what" })).toContainText("A thinks it has it");
+  await expect(view.getByRole("table", { name: "States" })).toContainText("A claims the lock");
   await page.keyboard.press("Escape");
   await expect(page.getByRole("button", { name: "Why does B hold the lock?" })).toBeFocused();
 });
@@ -45,7 +45,7 @@ test("the sandbox asks why there is no leader; keys and a click move the run, th
   await diagram.press("Home");
   await diagram.press("PageDown");
   await diagram.press("Enter");
-  await expect(view.getByRole("listitem").first()).toContainText("Its timer ends first.");
+  await expect(view.getByRole("listitem").first()).toContainText("Its timer fires first.");
 
   await diagram.press("0");
   await diagram.click({ position: { x: 600, y: 4 } });

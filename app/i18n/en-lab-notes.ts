@@ -1,13 +1,13 @@
 /** English of the notes that the listings of several locks have: what is wrong with a line, or was mended in it. */
 export const enLabNotes = {
-  "lab.note.watch-from-read": "The watch begins just after what was read: nothing is missed.",
-  "lab.note.read-again": "Woken is not first: it reads again before it believes.",
-  "lab.note.answer-not-read": "An answer with TTL 0 says that the lease is gone. Nobody reads it.",
-  "lab.note.answer-read": "TTL 0 means lost; else its own deadline moves on.",
-  "lab.note.all-wake": "Each release wakes all who watch; one of them wins.",
-  "lab.note.own-key-not-read": "If its lease ended while it waited, it believes all the same.",
-  "lab.note.own-key-read": "Its own key says whether its lease outlived the wait.",
-  "lab.note.compare-and-delete": "Compared and deleted in one go: it only ever deletes its own.",
-  "lab.note.jetcd-on-error": "jetcd also calls this for each broken stream, and goes on renewing.",
-  "lab.note.jetcd-on-completed": "This is how jetcd says that the lease’s time is over.",
+  "lab.note.watch-from-read": "The watch starts at the revision after the read, so no event is missed.",
+  "lab.note.read-again": "Re-check after waking: an event does not mean that this client is first.",
+  "lab.note.answer-not-read": "A response with TTL 0 means that the lease is gone, but this code ignores it.",
+  "lab.note.answer-read": "TTL 0 means that the lease is lost. Otherwise the local deadline is extended.",
+  "lab.note.all-wake": "Each release wakes every watcher, and only one of them wins.",
+  "lab.note.own-key-not-read": "If its lease expired while it waited, the client still assumes that it has the lock.",
+  "lab.note.own-key-read": "If the client's own key still exists, its lease survived the wait.",
+  "lab.note.compare-and-delete": "Compare and delete are atomic, so a client deletes only its own lock.",
+  "lab.note.jetcd-on-error": "jetcd also calls this for each broken stream, and keeps renewing.",
+  "lab.note.jetcd-on-completed": "jetcd calls this when the lease has expired.",
 } as const;

@@ -64,7 +64,7 @@ describe("a sentence", () => {
   it("of a note carries its reason, with the places of entries in words", () => {
     const figures = { process: "n3", for: "n2", term: 4, rule: "log-up-to-date", theirs: "2/9", ours: "3/7" };
     expect(english.sayText("note", "vote-refused", figures)).toBe(
-      "n3 refuses n2 its vote in term 4: that log ends at term 2, index 9, behind its own at term 3, index 7 (§5.4.1).",
+      "n3 refuses to vote for n2 in term 4: the candidate's log ends at term 2, index 9, behind the voter's at term 3, index 7 (§5.4.1).",
     );
   });
   it("says nothing where a log holds no entry", () => {
@@ -81,7 +81,7 @@ describe("a sentence", () => {
         rule: "one-vote-a-term",
         vote: null,
       }),
-    ).toContain("it has already given its vote");
+    ).toContain("it has already voted, or knows a leader");
   });
   it("for something that the dictionary does not know still says its name", () => {
     expect(english.sayText("note", "levitated", { process: "n1" })).toBe("n1: levitated");
@@ -92,7 +92,7 @@ describe("a sentence", () => {
   it("keeps its figures apart from its words", () => {
     const parts = english.say("note", "paused", { process: "n4" });
     expect(parts[0]).toEqual({ name: "process", value: "n4" });
-    expect(joinParts(parts)).toBe("n4 is paused: it neither hears nor answers.");
+    expect(joinParts(parts)).toBe("n4 is paused: it processes no messages or timers.");
   });
 });
 

@@ -48,7 +48,9 @@ test("the fourth engine on a page ends the first, whose frame says why", async (
     await frame.getByRole("button", POSTER).press("Enter");
     await expect(frame.getByRole("button", PAUSE)).toBeVisible();
   }
-  await expect(page.locator("iframe").first().contentFrame().getByText("three others on this page")).toBeVisible();
+  await expect(
+    page.locator("iframe").first().contentFrame().getByText("three other embeds on this page"),
+  ).toBeVisible();
   await expect.poll(() => page.workers().length).toBe(3);
 });
 
@@ -71,7 +73,7 @@ test("out of view the engine is dropped, and comes back to the same event", asyn
 test("a run that stops at a broken rule says which", async ({ page, hosts }) => {
   await hosts.mount(page, { story: "figure-8", speed: 10 });
   await page.evaluate(() => mounted.until("rule-broken"));
-  await expect(page.frameLocator("iframe").getByText(/^A rule is broken: \w/)).toBeVisible();
+  await expect(page.frameLocator("iframe").getByText(/^Invariant violated: \w/)).toBeVisible();
   await expect.poll(() => eventsOf(page, "paused")).toMatchObject([{ why: "rule" }]);
 });
 

@@ -28,7 +28,7 @@ test("the article shows ten pictures, also in print, and fetches a frame only fo
 
 test("the MDX page plays", async ({ page, hosts }) => {
   await page.goto(`${hosts.examples}mdx/`);
-  await expect((await playFirst(page)).getByRole("heading", { level: 1 })).toHaveText(/leader dies/);
+  await expect((await playFirst(page)).getByRole("heading", { level: 1 })).toHaveText(/leader crashes/);
 });
 
 test("the VitePress page plays, and follows its theme switch", async ({ page, hosts }) => {

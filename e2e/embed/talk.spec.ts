@@ -47,10 +47,10 @@ test("the clicker goes on working after a click into a deck's stage", async ({ p
   const frame = page.frameLocator("[data-lockstep=crash-the-leader] iframe");
   await standing(frame.locator("main"), 5);
   await leader(frame).click();
-  await expect(frame.getByText("Off the script")).toBeVisible();
+  await expect(frame.getByText("Off script")).toBeVisible();
   await page.keyboard.press("PageUp");
   await standing(frame.locator("main"), 4);
-  for (const next of [frame.locator("[data-stands='5']"), page.locator(".present", { hasText: "entry count" })]) {
+  for (const next of [frame.locator("[data-stands='5']"), page.locator(".present", { hasText: "entry committed" })]) {
     await page.keyboard.press("PageDown");
     await expect(next).toBeVisible();
   }
@@ -86,7 +86,7 @@ test("?present has no type below 28 px, leaves the script and returns, blacks ou
     await expect(page.locator("[data-black]")).toHaveCount(count);
   }
   const [notes] = await Promise.all([page.waitForEvent("popup"), page.keyboard.press("n")]);
-  await expect(notes.getByRole("heading", { level: 3 })).toHaveText(/A wakes up/);
+  await expect(notes.getByRole("heading", { level: 3 })).toHaveText(/A resumes/);
   await notes.keyboard.press("PageDown");
   await standing(slide, 4);
 });
@@ -99,8 +99,8 @@ test("talk.html alone tells the stories that are ticked, one after the other", a
   await standing(page.getByRole("main"), 1);
   await page.keyboard.press("End");
   await expect(page.getByRole("button", { name: /crashed/ })).toBeVisible();
-  await expect(page).toHaveTitle(/leader dies/);
+  await expect(page).toHaveTitle(/leader crashes/);
   await page.keyboard.press("1");
   await page.keyboard.press("PageUp");
-  await expect(page).not.toHaveTitle(/leader dies/);
+  await expect(page).not.toHaveTitle(/leader crashes/);
 });

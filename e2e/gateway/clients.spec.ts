@@ -71,7 +71,7 @@ test("the Go lock outlasts the leader, and the printed link replays that on the 
   expect(done).toEqual(ended(0, "crash the leader (n2)"));
   await page.goto(/replay: (\S+)/.exec(done.output)?.[1] ?? "");
   await expect(leader(page)).toHaveAccessibleName(/^n[13]/);
-  await expect(page.getByText("From the record")).toBeVisible();
+  await expect(page.getByText("From the recording")).toBeVisible();
   expect(hashIn(await shareLink(page))).toBe(JSON.parse(readFileSync(runFile(), "utf8")).hash);
 });
 
@@ -116,18 +116,18 @@ for (const [name, command, faults, code, says] of [
   });
 
 for (const [name, command, seen, says] of [
-  ["Java", java, "Its place is gone", "Two worked at once."],
+  ["Java", java, "Dropped from the queue", "Two worked at once."],
   ["Go", () => go("10s"), "Its lock is gone", "the lock was gone"],
 ] as const)
   test(`${name}, cut off on the stage: ${says}`, { tag: "@long" }, async ({ page, gateway }) => {
     const done = gateway.start(command());
-    await page.getByText(name === "Go" ? "Has the lock" : "2 more in line", { exact: true }).waitFor();
+    await page.getByText(name === "Go" ? "Has the lock" : "2 more waiting", { exact: true }).waitFor();
     await page
       .getByText(name === "Go" ? "Txn" : "Watch", { exact: true })
       .nth(name === "Go" ? 0 : 1)
       .waitFor();
     await page.getByRole("button", { name: /^Cut: / }).click();
     await page.getByText(seen).waitFor();
-    await page.getByRole("button", { name: /^Mend: / }).click();
+    await page.getByRole("button", { name: /^Heal: / }).click();
     expect(await done).toEqual(ended(1, says));
   });

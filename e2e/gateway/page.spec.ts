@@ -44,13 +44,16 @@ test("a lock outlasts the leader; going back asks first, hangs up, and lets prog
   await client.call("Lock/Unlock", { key });
 
   await page.getByRole("button", { name: /released job/ }).click();
-  await page.getByRole("dialog", { name: "Go back, and hang up?" }).getByRole("button", { name: "Go back" }).click();
+  await page
+    .getByRole("dialog", { name: "Go back and disconnect clients?" })
+    .getByRole("button", { name: "Go back" })
+    .click();
   await hungUp;
-  await expect(page.getByText("Programs are turned away in the past.")).toBeVisible();
+  await expect(page.getByText("Clients cannot connect while the run is rewound.")).toBeVisible();
   expect((await new AxeBuilder({ page }).include("main").analyze()).violations).toEqual([]);
 
   await page.getByRole("button", { name: "Play", exact: true }).click();
-  await expect(page.getByText("by your clock", { exact: true })).toBeVisible();
+  await expect(page.getByText("real time", { exact: true })).toBeVisible();
   await expect(async () => void (await new Client(follower).call("KV/Range", { key, serializable: true }))).toPass();
 });
 
@@ -80,7 +83,7 @@ test("time goes on without frames; a shared run warns, masks, and replays withou
 
   // Even in the gateway's own tab, which has the token.
   await page.goto(link.replace("/#", "/gateway.html#"));
-  await expect(page.getByText("From the record")).toBeVisible();
+  await expect(page.getByText("From the recording")).toBeVisible();
   await expect(new Client(gateway.endpoints[0] ?? "").call("KV/Range", { key: "pin" })).rejects.toThrow();
   expect(hashIn(await shareLink(page))).toBe(hashIn(link));
 });
@@ -90,11 +93,11 @@ test("a restarted program does not get the fault of its old card", async ({ page
     .then((response) => process.exit(response.ok ? 0 : 1))`;
   const put = async () => (await gateway.start([process.execPath, "-e", script])).code;
   expect(await put()).toBe(0);
-  await page.getByRole("button", { name: /^Cut: the line of node$/ }).click();
-  const mend = page.getByRole("button", { name: /^Mend: the line of node$/ });
+  await page.getByRole("button", { name: /^Cut: node’s connection$/ }).click();
+  const mend = page.getByRole("button", { name: /^Heal: node’s connection$/ });
   await expect(mend).toBeVisible();
   expect(await put()).toBe(0);
-  await expect(page.getByRole("button", { name: "Cut: the line of node 2" })).toBeVisible();
+  await expect(page.getByRole("button", { name: "Cut: node 2’s connection" })).toBeVisible();
   await expect(mend).toBeVisible();
 });
 
@@ -107,11 +110,11 @@ test("a full record is announced, keeps serving, asks before going back, and sav
   // In a run file each of these bytes takes six, so 32 puts exceed 256 MiB.
   const value = "\0".repeat(1_400_000);
   for (let i = 0; i < 33; i += 1) await client.call("KV/Put", { key: "large", value });
-  const notice = page.getByText("The record is full and ends at");
+  const notice = page.getByText("The recording is full and ends at");
   await expect(notice).toBeVisible();
   await client.call("KV/Put", { key: "unrecorded" });
   client.session.close();
-  await expect(page.getByText("No program is connected.")).toBeVisible();
+  await expect(page.getByText("No client is connected.")).toBeVisible();
 
   await page.getByRole("button", { name: "Share" }).first().click();
   await expect(page.getByRole("dialog")).toContainText("The record filled up at");
@@ -120,14 +123,14 @@ test("a full record is announced, keeps serving, asks before going back, and sav
   const file = await (await download).path();
   await page.keyboard.press("Escape");
 
-  await page.getByRole("slider", { name: "Shown moment" }).press("Home");
+  await page.getByRole("slider", { name: "Playback position" }).press("Home");
   await page.getByRole("button", { name: "Discard and go back" }).click();
-  await expect(page.getByText("Programs are turned away in the past.")).toBeVisible();
+  await expect(page.getByText("Clients cannot connect while the run is rewound.")).toBeVisible();
   await expect(notice).toHaveCount(0);
 
   await page.getByRole("button", { name: "Share" }).first().click();
   await page.getByRole("dialog").locator("input[type=file]").setInputFiles(file);
-  await expect(page.getByText("From the record")).toBeVisible({ timeout: 120_000 });
+  await expect(page.getByText("From the recording")).toBeVisible({ timeout: 120_000 });
   await expect(page.getByText("31 requests")).toBeVisible({ timeout: 120_000 });
   await expect(page.getByRole("alert").filter({ hasText: /\S/ })).toHaveCount(0);
 });

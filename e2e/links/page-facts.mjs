@@ -13,7 +13,7 @@ const ROLES = {
   learner: /learner|学习者/,
   follower: /follower|跟随者/,
 };
-const OF_THE_MACHINE = /^(Workers do not start here|Worker 在这里无法启动)/;
+const OF_THE_MACHINE = /^(Workers do not start here|Web Workers are unavailable here|Worker 在这里无法启动)/;
 /** By then the summaries for screen readers are written. */
 const SUMMARY_MS = 3_600;
 const HOLDS = /holds the lock|believes that it holds|持有锁|持有该锁|认为自己持有/;

@@ -39,7 +39,7 @@ for (const [whose, link] of Object.entries({ "today's": NEW, "engine 7's": OLD }
     await page.evaluate(() => Object.assign(document.createElement("a"), { href: location.href }).click());
     await arrive(page, AT);
     await page.evaluate((cut) => location.assign(cut), link.slice(0, 100));
-    await expect(page.getByText("The link in the address is incomplete.")).toBeVisible();
+    await expect(page.getByText("The link is incomplete.")).toBeVisible();
   });
 
 for (const [whose, link] of Object.entries({ "today's": NEW, "engine 7's": OLD }))
@@ -60,14 +60,14 @@ for (const [whose, link] of Object.entries({ "today's": NEW, "engine 7's": OLD }
     await page.clock.runFor(60_000);
     await page.evaluate(() => dispatchEvent(new Event("up")));
     await arrive(page, AT);
-    await expect(page.getByRole("slider", { name: "Shown moment" })).toBeVisible();
-    await expect(page.getByText("Workers do not start here")).toHaveCount(0);
+    await expect(page.getByRole("slider", { name: "Playback position" })).toBeVisible();
+    await expect(page.getByText("Web Workers are unavailable here")).toHaveCount(0);
   });
 
 test("a link that is opened again brings its tab back", async ({ page }) => {
   await page.goto(`/${NEW}`);
   await expect(page.getByRole("button", { name: "Events", expanded: true })).toBeInViewport();
-  await page.getByRole("tab", { name: "Set-up" }).click();
+  await page.getByRole("tab", { name: "Settings" }).click();
   await page.goto(`/${NEW}`);
   await expect(page.getByRole("button", { name: "Events", expanded: true })).toBeInViewport();
 });
@@ -75,7 +75,7 @@ test("a link that is opened again brings its tab back", async ({ page }) => {
 test("the single file on a disk tells an older link anew", async ({ page }) => {
   await page.goto(EMBED_FILE + OLD);
   await arrive(page, AT);
-  await expect(page.getByText("it may end otherwise")).toBeVisible();
+  await expect(page.getByText("it may end differently")).toBeVisible();
 });
 
 test("in a sandboxed frame an older link finds its engine, and the way to today's", async ({ page, baseURL }) => {
@@ -86,5 +86,5 @@ test("in a sandboxed frame an older link finds its engine, and the way to today'
   const frame = page.frameLocator("iframe");
   await expect(leader(frame)).toHaveCount(1);
   await frame.getByRole("link", { name: "Tell it with today's" }).click();
-  await expect(frame.getByText("it may end otherwise")).toBeVisible();
+  await expect(frame.getByText("it may end differently")).toBeVisible();
 });

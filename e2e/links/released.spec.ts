@@ -34,6 +34,6 @@ for (const { name, address, locale, shown } of CORPUS)
     test("can be told anew, with one sentence about that", async ({ page }) => {
       await page.goto(`/${address.replace("#", "#anew&")}`);
       await arrive(page, body.at);
-      await expect(page.getByRole("alert").filter({ hasText: /may end otherwise|结局可能不同/ })).toBeVisible();
+      await expect(page.getByRole("alert").filter({ hasText: /may end differently|结局可能不同/ })).toBeVisible();
     });
   });

@@ -85,7 +85,7 @@ describe("a wrong answer is played out, and can be retried", () => {
   it.each<[string, (Command | "cut off A")[], RegExp]>([
     ["redis-lock", [{ type: "heal" }, crash("n1")], /n2 takes over\. It knows that the lock is A’s/],
     ["lease-and-leader", [crash("n2"), crash("n3")], /You crashed n3\. Quorum is lost/],
-    ["kubernetes-lease", ["cut off A"], /A stops by itself.*B gets the job.*No other program claims it/],
+    ["kubernetes-lease", ["cut off A"], /A stops by itself.*B gets the job.*No other client claims it/],
     ["job-election", [crash("c1")], /You crashed A.*B gets the job\. A’s lease has expired/],
   ])("%s", async (id, commands, consequence) => {
     const { explorer, player, problems, told } = await after(storyOf(id), ...commands);
@@ -124,7 +124,7 @@ it("a later chapter's heading gives way too", async () => {
     expect(await explorer.act(crash(id))).toEqual([]);
     headings.push(explorer.player.state.chapter.heading[0]);
   }
-  expect(headings).toEqual(["Chance breaks the tie.", "Chance breaks the tie.", "Split vote"]);
+  expect(headings).toEqual(["Randomness breaks the tie.", "Randomness breaks the tie.", "Split votes"]);
 });
 
 describe("the check fails", () => {

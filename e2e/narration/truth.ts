@@ -104,10 +104,10 @@ export const PHRASES: readonly Phrase[] = [
     "always",
     ({ believers }, name) => believers.some((id) => isNamed(id, name)),
   ],
-  [/Two owners|both think they have it|Both were told yes/, "eventually", hasTwoOwners],
-  [/never two owners|never both|one owner|One at a time/, "always", (state) => !hasTwoOwners(state)],
+  [/Two holders|both think they have it|Both were told yes/, "eventually", hasTwoOwners],
+  [/never two holders|never both|one holder|One at a time/, "always", (state) => !hasTwoOwners(state)],
   [/Nobody has the (?:lock|job)/, "always", ({ holder }) => holder === null],
-  [/never runs out/, "always", ({ holder }) => isNamed(holder, "A")],
+  [/never expires/, "always", ({ holder }) => isNamed(holder, "A")],
   [/It runs on,/, "always", ({ processes }) => processes.get("c1" as ProcessId)?.status === "running"],
 ];
 
@@ -115,11 +115,11 @@ const isMistaken = ({ believers, holder }: Snapshot): boolean => believers.some(
 
 /** The same for titles and chapter headings, which speak of the whole run. */
 export const HEADING_PHRASES: readonly Phrase[] = [
-  [/Both think they have it|two bosses|both in charge|Not impossible/, "eventually", hasTwoOwners],
+  [/Both think they have it|two leaders|both in charge|Not impossible/, "eventually", hasTwoOwners],
   [/Nobody wins/, "always", ({ leader }) => leader === null],
   [/breaks the tie/, "eventually", ({ leader }) => leader !== null],
   [/Leader dead/, "eventually", isLeaderStopped],
-  [/Dead, and still the owner/, "eventually", (state) => statusOf(state, state.holder ?? "") === "down"],
-  [/no longer the owner|that forgot|One forgets|and gone|that slept/, "eventually", isMistaken],
+  [/Dead, and still the holder/, "eventually", (state) => statusOf(state, state.holder ?? "") === "down"],
+  [/no longer the holder|that forgot|One forgets|and gone|that slept/, "eventually", isMistaken],
   [/seconds to spare/, "always", (state) => !hasTwoOwners(state)],
 ];

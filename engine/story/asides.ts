@@ -31,14 +31,14 @@ export function describeAction({ command }: RecordedAction): Localized {
     case "crash":
       return [`You crashed ${name}.`, `你让 ${name} 宕机了。`];
     case "pause":
-      return [`You froze ${name}.`, `你让 ${name} 停顿了。`];
+      return [`You paused ${name}.`, `你让 ${name} 停顿了。`];
     case "restart":
     case "resume":
       return [`You brought ${name} back.`, `你让 ${name} 恢复了。`];
     case "cut":
-      return [`You cut ${name} off.`, `你隔离了 ${name}。`];
+      return [`You isolated ${name}.`, `你隔离了 ${name}。`];
     case "heal":
-      return ["You reconnected them.", "你恢复了网络。"];
+      return ["You healed the partition.", "你恢复了网络。"];
     default:
       return ["You changed the run.", "你改变了这次运行。"];
   }
@@ -80,7 +80,7 @@ function effectsOn(who: ProcessId, { type }: Command): Effect[] {
     case "resume":
       return [
         {
-          words: ["It goes on at its next line, as if no time had passed.", "它接着执行下一行，仿佛时间没有流逝。"],
+          words: ["It continues at its next line, as if no time had passed.", "它接着执行下一行，仿佛时间没有流逝。"],
           says: [always(runs)],
         },
       ];
@@ -112,7 +112,7 @@ function election(replay: Replay, from: Micros): Aside[] {
       at,
       title: [`${id} asks for votes.`, `${id} 开始拉票。`],
       words: [
-        `Its timer ran out. It needs ${needs} votes of ${all}, and one is its own.`,
+        `Its election timer fired. It needs ${needs} votes of ${all}, including its own.`,
         `它的计时器到期了。${all} 票中它需要 ${needs} 票，其中一票是它自己的。`,
       ],
       says: [always({ is: "asks", who: id }), never(LED)],

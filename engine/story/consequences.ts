@@ -67,9 +67,9 @@ function luckyResumes(replay: Replay): Aside[] {
       .map(
         ({ to: at }): Aside => ({
           at,
-          title: [`${clientName(who)} wakes up in time.`, `${clientName(who)} 及时恢复了。`],
+          title: [`${clientName(who)} resumes in time.`, `${clientName(who)} 及时恢复了。`],
           words: [
-            "The servers had not ended its lease yet, so no update is lost. That was luck.",
+            "Its lease had not expired yet, so no update is lost. That was luck.",
             "服务器还没有让它的租约过期，所以没有更新丢失。这只是运气。",
           ],
           says: [all({ is: "runs", who }, { is: "holds", who }), never({ is: "lost-update" })],
@@ -87,7 +87,7 @@ function lostUpdates({ writes }: Replay): Aside[] {
     {
       at,
       title: ["An update is lost.", "一次更新丢了。"],
-      words: [`${clientName(who)} overwrites another program’s write.`, `${clientName(who)} 覆盖了另一个程序的写入。`],
+      words: [`${clientName(who)} overwrites another client’s write.`, `${clientName(who)} 覆盖了另一个客户端的写入。`],
       says: [all({ is: "wrote", who }, { is: "lost-update" })],
       show: "lock",
     },
@@ -103,7 +103,7 @@ function callResults({ calls = [] }: Replay): Aside[] {
         ? {
             ...result,
             title: [`The write of “${value}” succeeds.`, `“${value}”写入成功。`],
-            words: ["The client is told: OK.", "客户端收到了成功的回复。"],
+            words: ["The client gets an OK.", "客户端收到了成功的回复。"],
           }
         : {
             ...result,

@@ -155,11 +155,11 @@ describe("a reader who acts", () => {
       "You crashed n1.",
       "n3 asks for votes.",
       "n3 takes over.",
-      "A wakes up, and writes.",
+      "A resumes, and writes.",
     ]);
     expect(lengthOf(timeScale.filter(({ scene, bend }) => scene === 4 && bend === "slow"))).toBeGreaterThanOrEqual(8);
     const { from = 0, words } = chapter.scenes[5] ?? {};
-    expect(words?.[0]).toMatch(/B keeps the lock.*afresh/);
+    expect(words?.[0]).toMatch(/B keeps the lock.*restarts the full TTL/);
     expect(programsAt(replay, from + SECOND / 10)[1]?.lease?.endsAt).toBeGreaterThan(from + 15 * SECOND);
   });
 
@@ -167,7 +167,7 @@ describe("a reader who acts", () => {
     const { chapter, replay } = told(TWO_OWNERS, 0, crashes(10, N1));
     expect(chapter.missed).toEqual([2, 3]);
     expect(chapter.scenes.find(({ from }) => from === 20 * SECOND)).toMatchObject({
-      title: ["A wakes up in time.", expect.any(String)],
+      title: ["A resumes in time.", expect.any(String)],
       index: null,
     });
     expect(firstAt({ is: "overlap" }, replay, 0)).toBeNull();
@@ -179,7 +179,7 @@ describe("a reader who acts", () => {
 
   it("is told whether a majority is left", () => {
     const { chapter } = told(TWO_OWNERS, 0, crashes(17, N2), crashes(18, N1));
-    expect(chapter.scenes[3]?.words[0]).toBe("n1 leads. With 2 of 3 it has a majority.");
+    expect(chapter.scenes[3]?.words[0]).toBe("n1 leads. With 2 of 3 it has a quorum.");
     expect(chapter.scenes[4]?.words[0]).toMatch(/^Quorum is lost/);
   });
 

@@ -63,7 +63,7 @@ function raftStatus(replay: Replay, at: Micros, asNews: boolean): Text {
     return {
       title: [`Term ${term} has a leader.`, `任期 ${term} 有领导者。`],
       words: [
-        `${id} leads. With ${count} of ${total} it has a majority.`,
+        `${id} leads. With ${count} of ${total} it has a quorum.`,
         `${id} 是领导者。${total} 台中有 ${count} 台在一起，构成多数。`,
       ],
       says: [always({ is: "leads", who: id, term }), always({ is: "reaches", who: id, count }), never(LEADERLESS)],
@@ -81,7 +81,7 @@ function raftStatus(replay: Replay, at: Micros, asNews: boolean): Text {
   return {
     title: ["The cluster needs a leader.", "集群需要一个领导者。"],
     words: [
-      "No leader reaches a majority. Enough servers are connected to hold an election.",
+      "No leader reaches a quorum. Enough servers are connected to hold an election.",
       "没有哪个领导者联系得上多数派。连通的服务器足够举行一次选举。",
     ],
     says: [always(LEADERLESS), always({ is: "majority" })],
@@ -104,7 +104,7 @@ function elected({ id, term }: Server, replay: Replay, at: Micros): Text {
   return {
     title,
     words: [
-      `It has the same list, so ${name} keeps the lock. It cannot know how much time ${name} had left, and starts counting afresh.`,
+      `It has the same log, so ${name} keeps the lock. It cannot know how much of ${name}’s lease was left, and restarts the full TTL.`,
       `它有同一份日志，所以锁仍在 ${name} 手里。它不知道 ${name} 的租约还剩多久，于是重新计时。`,
     ],
     says: [...says, always({ is: "holds", who: holder.id })],
@@ -116,7 +116,7 @@ function hostStatus(replay: Replay, at: Micros, asNews: boolean): Text {
   if (hosts.every(({ role }) => role === "alone")) {
     const up = hosts.filter(({ liveness }) => liveness === "running").length;
     return {
-      title: ["The servers now.", "服务器的现状。"],
+      title: ["Server status.", "服务器的现状。"],
       words: [`Servers up: ${up} of ${hosts.length}.`, `${hosts.length} 台服务器中有 ${up} 台在运行。`],
       says: hosts.map(({ id, liveness }) =>
         (liveness === "running" ? always : never)({ is: "runs", who: id } as const),
@@ -167,7 +167,7 @@ export function lockStatus(replay: Replay, at: Micros): Aside {
   const name = clientName(holder ?? "");
   const title: Localized =
     holder === null
-      ? [`Nobody has ${prize}.`, `${prizeZh}不在任何程序手里。`]
+      ? [`Nobody has ${prize}.`, `${prizeZh}不在任何客户端手里。`]
       : holder === before
         ? [`${name} has ${prize}.`, `${prizeZh}在 ${name} 手里。`]
         : [`${name} gets ${prize}.`, `${name} 拿到了${prizeZh}。`];
@@ -179,8 +179,8 @@ export function lockStatus(replay: Replay, at: Micros): Aside {
     stale !== undefined
       ? [`${clientName(stale)} still thinks that it has ${prize}.`, `${clientName(stale)} 还以为${prizeZh}在自己手里。`]
       : holder === null
-        ? ["No program claims it.", "也没有程序自认为持有它。"]
-        : ["No other program claims it.", "没有别的程序自认为持有它。"];
+        ? ["No client claims it.", "也没有客户端自认为持有它。"]
+        : ["No other client claims it.", "没有别的客户端自认为持有它。"];
   return {
     at,
     title,

@@ -58,7 +58,7 @@ describe("the command", () => {
 
   it.each([
     [{ source: "no-such" }, /no story, no link and no file/],
-    [{ source: join(ROOT, "LICENSE") }, /not a run file/],
+    [{ source: join(ROOT, "LICENSE") }, /not a Lockstep run file/],
     [{ to: "99" }, /no moment here. There are the seconds .* poster, scene:1/],
     [{ to: "scene:99" }, /has the scenes 1 to/],
     [{ from: "verdict", to: "start" }, /must come before/],
@@ -80,7 +80,7 @@ describe("the build", () => {
   it("names a preview in the page's language, and none without an address", () => {
     const [, path = ""] =
       /"og:image" content="https:\/\/a.example\/b([^"]+)/.exec(tagsOf(outcome, CHINESE, "https://a.example/b/")) ?? [];
-    expect(files.get(path)).toContain("两个程序");
+    expect(files.get(path)).toContain("两个客户端");
     expect(tagsOf(outcome, CHINESE, undefined)).not.toContain("og:image");
   });
 

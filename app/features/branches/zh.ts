@@ -1,10 +1,10 @@
 import type { EN } from "./en.ts";
 
 export const ZH: typeof EN = {
-  heading: "两种未来",
-  others: (all) => `另外 ${all} 种未来`,
-  working: "正在运行两种未来…",
-  failed: "这两种未来无法对比运行。",
+  heading: "两个分支",
+  others: (all) => `另外 ${all} 个分支`,
+  working: "正在运行两个分支…",
+  failed: "这两个分支无法对比运行。",
   cut: (to) => `运行太长，只对比到 ${to}。`,
 
   nothing: "没有任何不同。",
@@ -13,11 +13,11 @@ export const ZH: typeof EN = {
   only: (who) => `只有 ${who} 的行为不同。`,
   leaderless: "只有一边有领导者。",
   comesTo: {
-    rules: "只有一边守住了规则。",
+    rules: "只有一边满足全部不变式。",
     lost: "只有一边丢了更新。",
     overlap: "只有一边同时有两个持有者。",
     file: "文件最后的内容不同。",
-    prize: "程序的结局不同。",
+    prize: "客户端的结局不同。",
     answer: "客户端得到的回答不同。",
     value: "服务器最后的数据不同。",
     leader: "选举的结果不同。",
@@ -28,7 +28,7 @@ export const ZH: typeof EN = {
 
   inBoth: "两边相同",
   until: (when) => `${when}之前，两边相同`,
-  rules: "规则",
+  rules: "不变式",
   hold: "全部成立",
   broken: "有一条被违反",
   owners: "持有者",
@@ -37,9 +37,9 @@ export const ZH: typeof EN = {
   nobody: "没有",
   stillThere: "还在",
   hasSeen: (token, seen) => `“${token}？我已经见过 ${seen} 了。”`,
-  lanes: "两种未来的时间线：相同的部分只画一次。下面的表格内容相同。",
+  lanes: "两个分支的时间线：相同的部分只画一次。下面的表格内容相同。",
   table: "以表格显示",
-  columns: ["谁", "哪种未来", "开始", "结束", "状态"],
+  columns: ["谁", "分支", "开始", "结束", "状态"],
   moreRows: (left) => `显示更多（还有 ${left} 行）`,
 
   name: "名称",
@@ -47,7 +47,7 @@ export const ZH: typeof EN = {
   compare: "对比",
   go: "切换过去",
   remove: "删除",
-  watch: "观看另一种",
+  watch: "观看另一个分支",
   back: "回到场景",
   inSandbox: "在沙盒中打开两者",
 

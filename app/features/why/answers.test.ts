@@ -60,11 +60,11 @@ describe("an answer", () => {
     expect(told(runOf("figure-8"), { about: "leader" })).toMatchInlineSnapshot(`
       [
         "Why did n2 win term 5?",
-        "Its timer ended first, and its last entry is from a newer term.",
+        "Its election timer fired first, and its last entry is from a newer term.",
         "n1 crashes.",
-        "n2 hears no leader for …. Its timer ends first.",
+        "n2 hears no leader for …. Its timer fires first.",
         "n2 asks for votes. Its last entry is from term 2.",
-        "n3 says yes: its own last entry is from term 1.",
+        "n3 grants its vote: its own last entry is from term 1.",
         "With 2 votes, n2 leads term 5.",
       ]
     `);
@@ -73,12 +73,12 @@ describe("an answer", () => {
     expect(told(runOf("figure-8"), { about: "breach" })).toMatchInlineSnapshot(`
       [
         "Why does the new leader lack “x”?",
-        "It counted as committed, yet the new leader did not have it.",
-        "Raft is broken on purpose: “Commit old entries by counting”.",
-        "n1 stores “x”, of term 1.",
-        "n2 stores “y”, of term 2.",
+        "It was marked as committed, yet the new leader did not have it.",
+        "This bug is switched on deliberately: “Commit old entries by counting replicas”.",
+        "n1 appends “x” in term 1.",
+        "n2 appends “y” in term 2.",
         "n3 gets “x” too: a majority has it.",
-        "n1 counts “x” as committed, though it is from an older term.",
+        "n1 marks “x” as committed, though it is from an older term.",
         "n2 wins term 5 without “x”: its last entry is from a newer term.",
       ]
     `);
@@ -87,11 +87,11 @@ describe("an answer", () => {
     expect(told(runOf("pause-open-write"), { about: "lost-write" })).toMatchInlineSnapshot(`
       [
         "Why was B’s update lost?",
-        "A wrote after B, without having the lock. The file took the write.",
-        "A freezes for …. It can send nothing.",
-        "A’s time is up. It loses the lock.",
+        "A wrote after B, without having the lock. The file accepted the write.",
+        "A is paused for …. It can send nothing.",
+        "A’s TTL runs out. It loses the lock.",
         "B has the lock now, and writes.",
-        "A wakes up, and writes over B’s update.",
+        "A resumes, and overwrites B’s update.",
       ]
     `);
   });
@@ -100,7 +100,7 @@ describe("an answer", () => {
     (at) => {
       const run = runOf("minority", undefined, [{ at, command: { type: "heal" } }]);
       expect(told(run, { about: "lost-write" }).slice(2).join("|")).toMatch(
-        /^The network cuts n1 and n5 off[^|]*\|n1 and n5 have “b”[^|]*\|n2 wins term 2 without “b”\.\|[^|]+\|n\d takes n\d’s log/u,
+        /^A partition separates n1 and n5 from[^|]*\|n1 and n5 have “b”[^|]*\|n2 wins term 2 without “b”\.\|[^|]+\|n\d adopts n\d’s log/u,
       );
     },
   );
@@ -108,16 +108,16 @@ describe("an answer", () => {
     expect(told(runOf("figure-8"), { about: "leader", at: SECOND })).toMatchInlineSnapshot(`
       [
         "Why is there no leader?",
-        "Nobody asks for votes until an election timer ends.",
+        "No server asks for votes until its election timer fires.",
         "n1 crashes.",
-        "n2’s timer is the next to end, in ….",
+        "n2’s election timer fires next, in ….",
       ]
     `);
     expect(told(runOf("servers-away-published"), { about: "leader" })).toContain("No server is running.");
   });
   it("of a lease that ran out begins with its last renewal", () => {
     expect(told(runOf("lease-and-leader"), { about: "expiry" }).slice(2).join()).toMatch(
-      /keep-alive.*No renewal follows.*time is up/u,
+      /keep-alive.*No renewal follows.*lease expires/u,
     );
   });
   it("blames no cut that the holder had lived with, and the crash that made the servers forget", () => {
@@ -127,7 +127,7 @@ describe("an answer", () => {
     expect(told(run, { about: "holder", at }).join()).toMatch(/n\d crashes.*no longer have A’s lock/u);
   });
   it("has a name for the owner of a key that is no program's", () => {
-    expect(told(runOf("service-no-lease"), { about: "expiry" }).join()).toContain("An unknown owner’s time is up.");
+    expect(told(runOf("service-no-lease"), { about: "expiry" }).join()).toContain("An unknown owner’s TTL runs out.");
   });
   it("is none for what the run does not have", () => {
     const reader = new Reader(chartOf(runOf("figure-8")));

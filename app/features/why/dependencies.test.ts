@@ -99,12 +99,12 @@ describe("an answer", () => {
     expect(await ask(run, { about: "process", id: "c2" })).toMatchInlineSnapshot(`
       [
         "Why does B wait?",
-        "A holds the lock and cannot release it. Without a majority, the servers cannot expire it.",
+        "A holds the lock and cannot release it. Without a quorum, the servers cannot expire it.",
         "A gets the lock.",
         "B asks for the lock.",
         "A crashes.",
         "n2 crashes.",
-        "n3 freezes. It can send nothing.",
+        "n3 is paused. It can send nothing.",
         "Replayed without any one of these faults, it does not happen: n2 crashed, n3 paused.",
       ]
     `);
@@ -118,8 +118,8 @@ describe("an answer", () => {
         "Why does A think it has the lock?",
         "A has lost the lock and has not found out yet.",
         "A gets the lock.",
-        "A freezes. It can send nothing.",
-        "A’s time is up. It loses the lock.",
+        "A is paused. It can send nothing.",
+        "A’s TTL runs out. It loses the lock.",
         "Replayed without this fault, it does not happen: A paused.",
       ]
     `);
@@ -132,9 +132,9 @@ describe("an answer", () => {
       [
         "Why did A’s lock expire?",
         "No renewal reached the servers in time.",
-        "A freezes. It can send nothing.",
+        "A is paused. It can send nothing.",
         "The new leader n3 restarts every lease. This one now has 16 s left.",
-        "A’s time is up. It loses the lock.",
+        "A’s TTL runs out. It loses the lock.",
         "Replayed without this fault, it does not happen: A paused.",
       ]
     `);
@@ -148,7 +148,7 @@ describe("an answer", () => {
         "Why did B’s lease expire?",
         "No renewal reached the servers in time.",
         "B crashes.",
-        "The lease is good for … from here. No renewal follows.",
+        "The lease is valid for … from here. No renewal follows.",
         "B’s lease expires. It never used the lock.",
         "Replayed without this fault, it does not happen: B crashed.",
       ]
@@ -162,7 +162,7 @@ describe("an answer", () => {
   });
   it("of Figure 8 depends on the broken rule", async () => {
     expect((await ask(runOf("figure-8"), { about: "breach" })).at(-1)).toMatchInlineSnapshot(
-      `"Replayed without any one of these faults, it does not happen: settings changed, n1 cut off, n1 crashed, cut, n2 crashed, n1 crashed."`,
+      `"Replayed without any one of these faults, it does not happen: settings changed, n1 isolated, n1 crashed, cut, n2 crashed, n1 crashed."`,
     );
   });
 });

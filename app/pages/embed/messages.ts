@@ -4,19 +4,19 @@ import { useMessages } from "../../i18n/store.ts";
 const EN = {
   play: (title: string) => `Play: ${title}`,
   lasts: (seconds: number) => `Play, ${seconds} s`,
-  before: "Scene before",
+  before: "Previous scene",
   open: "Open in Lockstep",
-  address: "The whole page is at this address:",
-  mistake: (given: string, allowed: string) => `${given} is not possible here. Allowed: ${allowed}`,
+  address: "The full page is at this URL:",
+  mistake: (given: string, allowed: string) => `${given} is not valid here. Allowed: ${allowed}`,
   workers:
-    "Workers are blocked here, so it runs more slowly. To allow them, add worker-src blob: to the policy of embed.html.",
+    "Web Workers are blocked here, so the simulation runs more slowly. To allow them, add worker-src blob: to the Content-Security-Policy of embed.html.",
   stopped: {
     end: "The end.",
     until: "This excerpt ends here.",
-    turn: "It waits for you.",
-    crowded: "Paused: three others on this page are running.",
+    turn: "Your turn.",
+    crowded: "Paused: three other embeds on this page are running.",
   } as Readonly<Record<string, string>>,
-  broken: "A rule is broken:",
+  broken: "Invariant violated:",
   changed: "You changed this run.",
   cluster: (system: string, members: number, seed: number) =>
     `${system}, ${members} ${members === 1 ? "server" : "servers"}, seed ${seed}`,
@@ -36,7 +36,7 @@ const ZH: typeof EN = {
     turn: "等你动手。",
     crowded: "已暂停：本页另有三个正在运行。",
   },
-  broken: "有规则被打破：",
+  broken: "不变式被违反：",
   changed: "你改动过这次运行。",
   cluster: (system, members, seed) => `${system}，${members} 台服务器，种子 ${seed}`,
 };

@@ -78,7 +78,7 @@ describe("a deed", () => {
 });
 
 it.each([
-  [9, "“I have the lock.” Yes, for 7 s more.", "“I am waiting.” Next in line."],
+  [9, "“I have the lock.” Yes, for 7 s more.", "“I am waiting.” Next in the queue."],
   [17.3, "“I have the lock.” No. It expired 1 s ago.", "“I have the lock.” Yes. Renewed 3 s ago."],
   [21, "“I lost the lock.” Too late: the write was sent.", "“I have the lock.” Yes. Renewed 6 s ago."],
 ])("at %d s the cards say what each believes, and what is so", (seconds, ...cards) => {
@@ -96,6 +96,6 @@ it("a card names the number of seconds that its scene does", () => {
   const { replay: shown, at, chapter, scene } = told.state;
   expect(chapter.scenes[scene]?.words[0]).toContain("5 seconds");
   expect(programsAt(shown, at).flatMap((program) => cardWords(EN, program, shown, at))).toContain(
-    "In its name for 5 s more.",
+    "Lease expires in 5 s.",
   );
 });

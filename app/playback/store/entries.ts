@@ -13,13 +13,7 @@ export function counts({ members, logs }: Pick<View, "members" | "logs">, id: Pr
   return false;
 }
 
-/** @param leads the words for the empty entry with which a leader begins */
-export function entryWords(
-  { kind, label, term }: LogCell,
-  { leaderships }: Pick<View, "leaderships">,
-  leads: (id: string) => string,
-): string {
-  if (kind !== "no-op") return label;
-  const leader = leaderships.findLast((leadership) => leadership.term === term)?.leader;
-  return leader === undefined ? "·" : leads(leader);
+/** @param noOp the label for the empty entry that a new leader appends */
+export function entryWords({ kind, label }: LogCell, noOp: string): string {
+  return kind === "no-op" ? noOp : label;
 }

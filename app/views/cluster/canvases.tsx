@@ -88,7 +88,7 @@ export function Canvases({ layout }: { readonly layout: StageLayout }) {
         const facts = tailFacts(view);
         if (facts.length === drawn.length && facts.every((fact, i) => fact === drawn[i])) return;
         drawn = facts;
-        drawTails(context, { view, layout, palette, words: (cell) => cellWords(language, view, cell) });
+        drawTails(context, { view, layout, palette, words: (cell) => cellWords(language, cell) });
       });
     });
     return () => {

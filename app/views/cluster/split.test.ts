@@ -42,8 +42,8 @@ describe("a split", () => {
   });
   it("leaves the minority with an entry that will never count", () => {
     const row = rowOf(languageOf("en"), view, [...FEW, ...MANY], 2);
-    expect(row.slice(1, 3).map(({ words, is }) => `${words}: ${is}`)).toEqual(["fig: open", "n2 leads: counts"]);
-    expect(openWords(languageOf("en"), [row])).toMatch(/^“fig” is on 2 of 5, and will never count/);
+    expect(row.slice(1, 3).map(({ words, is }) => `${words}: ${is}`)).toEqual(["fig: open", "no-op: counts"]);
+    expect(openWords(languageOf("en"), [row])).toMatch(/^“fig” is on 2 of 5, and will never commit/);
   });
   it("forks the leaders' lane", () => {
     const forks = forksOf(view.faults, view.memberIds, view.at);

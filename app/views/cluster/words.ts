@@ -46,10 +46,8 @@ export function flightLabel(language: Language, flight: Flight, broken: boolean)
 }
 
 /** Without a cell: of the snapshot that has taken its place. */
-export function cellWords({ text }: Language, view: View, cell: LogCell | undefined): string {
-  return cell === undefined
-    ? text("flight.snapshot")
-    : entryWords(cell, view, (leader) => text("entry.leads", { leader }));
+export function cellWords({ text }: Language, cell: LogCell | undefined): string {
+  return cell === undefined ? text("flight.snapshot") : entryWords(cell, text("entry.leads"));
 }
 
 /** The first entry of an append, and how many follow. */
@@ -60,7 +58,7 @@ export function carriedWords(
 ): string | null {
   const cell = cellAt(view.logs.get(from), Number(figures["prevIndex"]) + 1);
   if (cell === undefined || cell.term !== entryTerms[0]) return null;
-  const words = cellWords(language, view, cell);
+  const words = cellWords(language, cell);
   return entryCount > 1 ? `${shorten(words, 10)} +${entryCount - 1}` : words;
 }
 

@@ -3,11 +3,11 @@ import { defineMessages } from "../../i18n/messages.ts";
 import type { LinkProblem } from "../../shared/problem.ts";
 
 const EN = {
-  "not-a-link": "This is not a run file of Lockstep.",
-  "too-large": "The file is too large: at most {}.",
-  cut: "The file is cut short. Save or download it again.",
+  "not-a-link": "This is not a Lockstep run file.",
+  "too-large": "The file is too large: the limit is {}.",
+  cut: "The file is truncated. Save or download it again.",
   damaged: "The file is damaged.",
-  "not-valid": "The file is not valid at {}.",
+  "not-valid": "The file has an invalid value at {}.",
   newer: "The file is from a newer release of Lockstep than this one.",
   "not-replayable": "The file could not be replayed: {}.",
 };

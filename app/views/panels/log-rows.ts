@@ -26,7 +26,7 @@ export function rowOf({ text }: Language, view: Logs, ids: readonly ProcessId[],
     const isGone = log !== undefined && index < log.firstIndex;
     const is = cell ? (counts(view, id, index) ? "counts" : "open") : isGone ? "gone" : "none";
     const gone = isGone && !isCutShort(log) ? text("log.column.snapshot") : "";
-    const words = cell ? entryWords(cell, view, (leader) => text("entry.leads", { leader })) : gone;
+    const words = cell ? entryWords(cell, text("entry.leads")) : gone;
     const [last, term] = [row.at(-1), cell?.term ?? 0];
     if (last?.words === words && last.term === term && words.length * ids.length > LETTERS)
       row[row.length - 1] = { ...last, span: last.span + 1 };

@@ -11,7 +11,7 @@ export const enPostgres = {
   "lab.option.synchronous.what":
     "A commit waits until a replica has it. Needs two servers, and three to go on after a failover.",
   "lab.option.keepalives": "Short keep-alives",
-  "lab.option.keepalives.what": "A client that is cut off is given up after 8 s. Linux takes 2 h 11 min.",
+  "lab.option.keepalives.what": "The server drops an unreachable client after 8 s. The Linux default is 2 h 11 min.",
   "lab.option.lockTimeout": "lock_timeout",
   "lab.option.lockTimeout.0": "off",
   "lab.option.statementTimeout": "statement_timeout",
@@ -21,7 +21,7 @@ export const enPostgres = {
   "lab.option.idleTimeout.0": "off",
   "lab.console.psql":
     "Two sessions of your own, with the SQL that locks need. Other SQL is reported as not supported. \\? shows how to go through the pool.",
-  "lock.why.same-session": "The pool had lent both the same session.",
-  "lock.why.session-ended": "The server had ended a session, unnoticed.",
-  "lock.why.released": "The lock had been given back, unnoticed.",
+  "lock.why.same-session": "The pool had given both clients the same session.",
+  "lock.why.session-ended": "The server had closed the holder’s session, and it did not notice.",
+  "lock.why.released": "The lock had been released, and its holder did not notice.",
 } as const;

@@ -1,7 +1,7 @@
 /** English of Redis in the Lab's form. */
 export const enRedis = {
   "lab.field.replicas.redis":
-    "By WAIT, for 1 s at most, as Redisson does by default. If fewer answer, the client gives up.",
-  "lab.durable": "Each write on the disk first",
-  "lab.durable.what": "appendonly yes, appendfsync always: a server that comes back has forgotten nothing.",
+    "Uses WAIT with a 1 s timeout, as Redisson does by default. If fewer replicas confirm, the client gives up.",
+  "lab.durable": "Fsync every write",
+  "lab.durable.what": "appendonly yes, appendfsync always: a restarted server has lost nothing.",
 } as const;

@@ -66,7 +66,7 @@ it.each([
   ["pg-table-lost-commit", "asynchronous replication"],
   ["failover-forgets", "asynchronous replication"],
   ["power-cut-redis", "no persistence"],
-  ["power-cut-redis-durable", "every write on disk"],
+  ["power-cut-redis-durable", "fsync on every write"],
   ["leader-dies", ""],
 ])("the cell of %s states the setting that its verdict depends on", (story, setting) => {
   expect(cellWords(caseOf(story).run, COMPARE_EN)).toBe(setting);

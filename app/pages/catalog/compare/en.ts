@@ -4,9 +4,9 @@ import { seconds } from "../axis.ts";
 const all = (of: number): string => (of === 2 ? "Both" : `All ${of}`);
 
 export const COMPARE_EN = {
-  about: "The same fault on each lock, on one time axis, and which to take when.",
-  pauseAbout: "On each, A freezes one step before its write, and wakes up long after.",
-  oneAxis: "Each row is a run of its own. All share one time axis.",
+  about: "The same fault on each lock, on one time axis, and how to choose a lock.",
+  pauseAbout: "In each run, A pauses one step before its write and resumes much later.",
+  oneAxis: "Each row is a separate run. All share one time axis.",
   fence: (lost: number, saved: number, of: number): string =>
     saved === of
       ? "No lock saves the file. A fencing token does."
@@ -14,32 +14,31 @@ export const COMPARE_EN = {
   wrong: (count: number, of: number, where: string, how: string) =>
     `${count === of ? all(of) : `${count} of ${of}`} ${count === 1 ? "goes" : "go"} wrong${where && `, on ${where}`}${how && `: ${how}`}.`,
   idle: (least: number, most: number) =>
-    `All are safe, but the lock lies idle for ${seconds(least)} to ${seconds(most)} seconds.`,
-  wakeUps: (least: number, most: number) =>
-    `All are safe. It takes from ${least} to ${most.toLocaleString("en")} wake-ups.`,
+    `All are safe, but the lock is unused for ${seconds(least)} to ${seconds(most)} seconds.`,
+  wakeUps: (least: number, most: number) => `All are safe, and need ${least} to ${most.toLocaleString("en")} wake-ups.`,
   safe: (of: number) => `${all(of)} stay safe.`,
   expires: (span: number) => `expires after ${seconds(span)} s`,
   idleTimeout: (span: number) => `idle timeout set to ${seconds(span)} s`,
   noExpiry: "no expiry",
   synchronous: "synchronous replication",
   asynchronous: "asynchronous replication",
-  durable: "every write on disk",
+  durable: "fsync on every write",
   volatile: "no persistence",
-  open: "no fence",
-  fenced: "with a fence",
+  open: "no fencing",
+  fenced: "with fencing",
   lost: "update lost",
   kept: "update kept",
-  asTable: "The same as a table",
+  asTable: "Show as a table",
   columns: ["Run", "What happens, in seconds", "No live holder", "Messages", "Wake-ups"],
-  faults: "What else can happen",
+  faults: "Other faults",
   faultsAbout:
-    "Each verdict is that of one run, and opens it. Other settings can end otherwise: a column’s title leads to them. The waits follow from each lock’s expiry.",
+    "Each result comes from one run, and links to it. Other settings can give other results: a column’s title links to them. Waiting times depend on each lock’s TTL.",
   lock: "Lock",
   notRun: "not run",
-  which: "Which to take when",
+  which: "Choosing a lock",
   whichAbout:
-    "Ask first what two holders would cost. If only some double work, take what you already run. If damaged data, the storage must check a token or a version, whatever the lock.",
-  duty: "Your program must: ",
+    "First ask what two simultaneous holders would cost. If the cost is only duplicate work, use the system that you already run. If it is corrupted data, the storage must check a fencing token or a version, whichever lock you use.",
+  duty: "Your client must: ",
   within: "Compare: ",
   others: "All comparisons",
   play: "Open a row to run it yourself.",

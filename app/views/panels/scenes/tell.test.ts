@@ -101,57 +101,54 @@ describe("a run that nobody scripted", () => {
       ]
     `);
     expect(told(endOf(RUNS.crash).scenes[3] as RunScene, RUNS.crash).words).toMatchInlineSnapshot(
-      `"Its timer ran out after 156 ms without a heartbeat. It needs 3 votes of 5."`,
+      `"Its election timer fired after 156 ms without a heartbeat. It needs 3 votes of 5."`,
     );
   });
   it("tells a write that the minority loses", () =>
     expect(titles(RUNS.split)).toMatchInlineSnapshot(`
-    [
-      "n5 asks for votes.",
-      "n5 leads.",
-      "You write “pear”.",
-      "“pear” counts.",
-      "You split them: n1 n5 | n2 n3 n4.",
-      "You write “fig”.",
-      "n2 asks for votes.",
-      "n5 steps down.",
-      "n2 leads.",
-      "n1 asks for votes, in vain.",
-      "n5 asks for votes, in vain.",
-      "No answer for “fig”.",
-      "You reconnected them.",
-      "n2 steps down.",
-      "n5 asks for votes.",
-      "n2 refuses n5 its vote.",
-      "n4 asks for votes.",
-      "n5 asks again.",
-      "n2 asks for votes.",
-      "n2 leads.",
-      "n1 drops an entry.",
-      "n5 drops an entry.",
-    ]
-  `));
+      [
+        "n5 asks for votes.",
+        "n5 leads.",
+        "You write “pear”.",
+        "“pear” is committed.",
+        "You partitioned the cluster: n1 n5 | n2 n3 n4.",
+        "You write “fig”.",
+        "n2 asks for votes.",
+        "n5 steps down.",
+        "n2 leads.",
+        "n1 cannot reach a quorum.",
+        "n5 cannot reach a quorum.",
+        "No answer for “fig”.",
+        "You healed the partition.",
+        "n2 steps down.",
+        "n5 asks for votes.",
+        "n2 refuses to vote for n5.",
+        "n4 asks for votes.",
+        "n5 asks again.",
+        "n2 asks for votes.",
+        "n2 leads.",
+        "n1 drops an entry.",
+        "n5 drops an entry.",
+      ]
+    `));
   it("tells once of each that asks for votes in vain", () =>
-    expect(titles(RUNS.minority).slice(5).sort()).toEqual([
-      "n3 asks for votes, in vain.",
-      "n4 asks for votes, in vain.",
-    ]));
+    expect(titles(RUNS.minority).slice(5).sort()).toEqual(["n3 cannot reach a quorum.", "n4 cannot reach a quorum."]));
   it("tells the console's put in four scenes, and nothing of other clients", () =>
     expect(titles(RUNS.put).slice(3)).toMatchInlineSnapshot(`
       [
         "You ask n3: put a=1",
-        "n3 hands it to n2, for the log.",
-        "3 disks have it: it counts.",
-        "n3 tells you: OK.",
+        "n3 forwards it to n2, the leader.",
+        "3 disks have it: committed.",
+        "n3 answers: OK.",
       ]
     `));
   it("tells that a put without a majority gets no answer", () =>
     expect(titles(RUNS.unanswered).slice(5)).toMatchInlineSnapshot(`
       [
         "You ask n2: put a=1",
-        "n2 writes it into the log.",
+        "n2 appends it to the log.",
         "n2 steps down.",
-        "n2 asks for votes, in vain.",
+        "n2 cannot reach a quorum.",
         "etcdctl stops waiting.",
       ]
     `));
@@ -161,9 +158,9 @@ describe("a run that nobody scripted", () => {
         "A gets the lock.",
         "A is paused.",
         "A's lock expires.",
-        "B says “I have the lock.” So does A.",
+        "B and A both think they hold the lock.",
         "B writes to the resource.",
-        "A wakes up.",
+        "A resumes.",
         "A no longer claims the lock.",
         "A writes, and an update is lost.",
         "B no longer claims the lock.",

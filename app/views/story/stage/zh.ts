@@ -4,12 +4,12 @@ import type { LAB_EN } from "./en.ts";
 const quoted = (text: string): string => `“${text}。”`;
 
 export const LAB_ZH: typeof LAB_EN = {
-  real: (system) => `真实的程序，以及行为与 ${system} 一致的服务器，都运行在这个页面里。`,
+  real: (system) => `这是一段回放：客户端是模拟的，${system} 与锁有关的行为用 TypeScript 实现。`,
   names: (names) => names.join("、"),
   gaveUp: quoted("我放弃"),
   failed: quoted("我出错了"),
   crashed: "已宕机。",
-  stillHas: (left) => (left === null ? "仍记在它名下。" : `仍在它名下，还剩 ${left} 秒。`),
+  stillHas: (left) => (left === null ? "仍记在它名下。" : `租约 ${left} 秒后过期。`),
   forgotten: "其实服务器已经不认了。",
   watches: (who) => `正在监听 ${who}。`,
   looksOn: "监听变化",
@@ -22,7 +22,7 @@ export const LAB_ZH: typeof LAB_EN = {
   outdated: (value) => `其实已经是 ${value} 了。`,
   ownWrite: "它的写入已生效。",
   version: (version) => `版本 ${version}`,
-  programs: (count) => `${count} 个程序`,
+  programs: (count) => `${count} 个客户端`,
   wakeUps: "次唤醒",
   served: "个拿到过锁",
   crowdLegend: "名字下方是它被唤醒的次数。",
@@ -34,7 +34,7 @@ export const LAB_ZH: typeof LAB_EN = {
   crashServer: "让一台服务器宕机",
   freeze: (who) => `让 ${who} 停顿`,
   cutOff: (who) => `隔离 ${who}`,
-  which: "什么时候用哪种锁",
+  which: "如何选择锁",
   hostsLane: "服务器",
   isPrimary: (id) => `主节点 ${id}`,
   inItsName: "仍记在它名下",

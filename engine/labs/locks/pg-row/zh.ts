@@ -24,7 +24,7 @@ export const ZH: typeof EN = {
   "labstory.pg-row-idle.about": "在服务器看来，忙别的事的客户端就是空闲。A 到 COMMIT 时才知道会话已结束。",
   "labstory.pg-row-pool-full": "等待者占满连接池",
   "labstory.pg-row-pool-full.about": "两个会话被持有者和等待者占着。C 并不要锁，一条 SELECT 1 却等了 38 秒。",
-  "labstory.pg-row-deadlock": "两行，加锁顺序相反",
+  "labstory.pg-row-deadlock": "死锁：以相反的顺序锁两行",
   "labstory.pg-row-deadlock.about": "等了一秒后，A 发现死锁，自己被中止。",
   "labstory.pg-row-pause": "停顿：行锁",
   "labstory.pg-row-pause.about": "服务器结束了 A 空闲的事务，却管不了它对数据库之外的写入。",

@@ -13,7 +13,7 @@ export const ZH: typeof EN = {
   "labstory.listeners-told": "告知监听者",
   "labstory.listeners-told.about":
     "C 轮询，并告诉监听者：获得、过期、获得、释放。只有打开 notify-keyspace-events（默认关闭），Redis 才会自己发布 expired 和 del。",
-  "labstory.holder-dies-redis-timestamp": "持有者死亡：Redis 时间戳",
+  "labstory.holder-dies-redis-timestamp": "持有者宕机：Redis 时间戳",
   "labstory.holder-dies-redis-timestamp.about": "值已过期，GETSET 接管它。",
   "labstory.late-release-published": "迟到的 DEL（文章中的程序）",
   "labstory.late-release-published.about": "A 删除了已属于 B 的锁：C 取得它。",

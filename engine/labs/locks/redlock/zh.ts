@@ -13,7 +13,7 @@ export const ZH: typeof EN = {
   "labstory.redlock-majority-forgets-published.about": "A 只拿到五台中的三台，其中一台重启后是空的：B 也拿到三台。",
   "labstory.redlock-majority-forgets-durable": "Redlock：三台中那一台记得",
   "labstory.redlock-majority-forgets-durable.about": "每次写入先落盘再回复：重启后仍有 A 的锁。",
-  "labstory.redlock-majority-forgets-late": "Redlock：锁过期后才回来",
+  "labstory.redlock-majority-forgets-late": "Redlock：延迟重启",
   "labstory.redlock-majority-forgets-late.about": "服务器离开得比锁的时间还长：忘掉的已不算数。",
   "labstory.redlock-split": "Redlock：各得五台中的两台",
   "labstory.redlock-split.about": "谁也没有多数：都退还，随机等待后再试。",

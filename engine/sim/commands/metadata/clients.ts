@@ -42,16 +42,16 @@ export const CLIENTS_METADATA = {
   "hold-back": {
     range: { client: processId(), on: v.boolean() },
     storms: "only lock labs have programs",
-    words: { "command.hold-back": ["Hold a program back, or let it go", "拦住或放行程序"] },
+    words: { "command.hold-back": ["Hold back or continue a client", "拦住或放行程序"] },
   },
   "step-client": {
     range: { client: processId() },
     storms: "only lock labs have programs",
-    words: { "command.step-client": ["Take one step of a program", "单步执行程序"] },
+    words: { "command.step-client": ["Step a client", "单步执行程序"] },
   },
   fence: {
     range: { process: processId(), on: v.boolean() },
     storms: "only lock labs have a resource",
-    words: { "command.fence": ["Switch the fence", "开关防护 token 检查"] },
+    words: { "command.fence": ["Toggle fencing", "开关防护 token 检查"] },
   },
 } as const satisfies Partial<MetadataTable>;

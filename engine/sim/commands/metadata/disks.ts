@@ -21,7 +21,7 @@ export const DISKS_METADATA = {
     words: {
       "command.wipe": ["Wipe its disk", "清空磁盘"],
       "note.wiped": [
-        "The disk of {process} is wiped. If it restarts as the same member, it panics once the leader counts on entries that are gone.",
+        "The disk of {process} is wiped. If it restarts as the same member, it panics when the leader refers to the lost entries.",
         "{process} 的磁盘被清空。如果以原来的身份重启，一旦领导者用到已丢失的条目，它就会异常终止。",
       ],
       "fault.wiped": ["wiped", "清空"],
@@ -32,7 +32,7 @@ export const DISKS_METADATA = {
     storms: "Raft promises nothing where a disk lies",
     words: {
       "command.corrupt": ["Flip a bit on its disk", "翻转磁盘上的一个比特"],
-      "note.corrupted": ["A bit on the disk of {process} turned over.", "{process} 的磁盘上有一位翻转。"],
+      "note.corrupted": ["A bit flipped on the disk of {process}.", "{process} 的磁盘上有一位翻转。"],
       "fault.corrupted": ["bit flipped", "一位翻转"],
     },
   },

@@ -16,7 +16,7 @@ export const LIFE_METADATA = {
     words: {
       "command.crash": ["Crash", "宕机"],
       "note.crashed": [
-        "{process} crashed: its memory is gone, its disk is left.",
+        "{process} crashed: its memory is lost, its disk survives.",
         "{process} 宕机：内存全部丢失，只剩磁盘。",
       ],
       "fault.crashed": ["crashed", "已宕机"],
@@ -35,7 +35,10 @@ export const LIFE_METADATA = {
     calm: (storm) => allMembers(storm).map((process) => ({ type: "resume", process })),
     words: {
       "command.pause": ["Pause", "停顿"],
-      "note.paused": ["{process} is paused: it neither hears nor answers.", "{process} 停顿：既不接收也不答复。"],
+      "note.paused": [
+        "{process} is paused: it processes no messages or timers.",
+        "{process} 停顿：不处理任何消息和计时器。",
+      ],
       "fault.paused": ["paused", "已停顿"],
     },
   },
@@ -52,7 +55,7 @@ export const LIFE_METADATA = {
     },
     words: {
       "command.resume": ["Resume", "继续运行"],
-      "note.resumed": ["{process} runs again.", "{process} 继续运行。"],
+      "note.resumed": ["{process} resumes.", "{process} 继续运行。"],
       "fault.resumed": ["resumed", "继续"],
     },
   },
@@ -60,25 +63,25 @@ export const LIFE_METADATA = {
     range: { process: processId() },
     storms: "it comes with a change of membership",
     words: {
-      "command.spawn": ["Switch the machine on", "启动机器"],
-      "note.spawned": ["The machine {process} is switched on.", "机器 {process} 启动。"],
-      "fault.spawned": ["switched on", "启动"],
+      "command.spawn": ["Start the machine", "启动机器"],
+      "note.spawned": ["The machine {process} is started.", "机器 {process} 启动。"],
+      "fault.spawned": ["started", "启动"],
     },
   },
   retire: {
     range: { process: processId() },
     storms: "no calm could bring its disk back",
     words: {
-      "command.retire": ["Take the machine away", "移走这台机器"],
-      "note.retired": ["The machine {process} is taken away, with its disk.", "机器 {process} 连同磁盘被移走。"],
-      "fault.retired": ["taken away", "移走"],
+      "command.retire": ["Remove the machine", "移走这台机器"],
+      "note.retired": ["The machine {process} is removed, with its disk.", "机器 {process} 连同磁盘被移走。"],
+      "fault.retired": ["removed", "移走"],
     },
   },
   panic: {
     range: { process: processId(), message: text(1_000), stack: text(20_000) },
     storms: "a panic is what campaigns look for",
     words: {
-      "command.panic": ["End a process that hangs", "终止无响应的进程"],
+      "command.panic": ["Kill a hung process", "终止无响应的进程"],
       "note.panicked": ["{process} panicked: {message}", "{process} 异常终止：{message}"],
       "fault.panicked": ["panicked", "异常终止"],
     },

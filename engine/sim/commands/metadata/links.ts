@@ -18,7 +18,7 @@ export const LINKS_METADATA = {
       "partition-one-way": { weight: 2, commands: (storm) => [{ type: "cut", links: between(...twoGroups(storm)) }] },
       isolate: { weight: 2, commands: isolate },
     },
-    words: { "command.partition": ["Split the cluster", "分割集群"] },
+    words: { "command.partition": ["Partition the cluster", "分割集群"] },
   },
   cut: {
     range: { links: list(linkEnds(), LINKS_MAX) },
@@ -31,12 +31,12 @@ export const LINKS_METADATA = {
     storms: {
       mend: { weight: 2, clusterOnly: true, commands: (storm) => [{ type: "mend", links: [someLink(storm)] }] },
     },
-    words: { "command.mend": ["Mend links", "修复链路"] },
+    words: { "command.mend": ["Reconnect links", "修复链路"] },
   },
   heal: {
     range: {},
     storms: { heal: { weight: 2, clusterOnly: true, always: true, commands: () => [{ type: "heal" }] } },
-    words: { "command.heal": ["Mend every link", "修复所有链路"] },
+    words: { "command.heal": ["Heal all links", "修复所有链路"] },
   },
   network: {
     range: { quality: linkQuality() },

@@ -25,7 +25,7 @@ export const MEMBERS_METADATA = {
     storms: {
       transfer: { weight: 3, clusterOnly: true, commands: (storm) => [{ type: "transfer", to: someMember(storm) }] },
     },
-    words: { "command.transfer": ["Hand leadership over to it", "把领导权移交给它"] },
+    words: { "command.transfer": ["Transfer leadership to it", "把领导权移交给它"] },
   },
   snapshot: {
     range: { process: processId() },

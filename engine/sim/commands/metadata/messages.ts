@@ -21,7 +21,7 @@ export const MESSAGES_METADATA = {
         commands: ({ rng, held }) => held.splice(0, 1 + rng.below(3)).map((message) => ({ type: "release", message })),
       },
     },
-    words: { "command.release": ["Let a message go on", "放行消息"] },
+    words: { "command.release": ["Release a message", "放行消息"] },
   },
   drop: {
     range: { message: integer(1), swallow: v.exactOptional(v.literal(true)) },
@@ -43,7 +43,7 @@ export const MESSAGES_METADATA = {
         commands: (storm, world) => [{ type: "duplicate", message: recent(storm, world) }],
       },
     },
-    words: { "command.duplicate": ["Send a message twice", "复制消息"] },
+    words: { "command.duplicate": ["Duplicate a message", "复制消息"] },
   },
 } as const satisfies Partial<MetadataTable>;
 

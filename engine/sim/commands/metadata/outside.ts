@@ -7,6 +7,6 @@ export const OUTSIDE_METADATA = {
   outside: {
     range: { client: processId(), input: outsideInput() },
     storms: "real clients and random bytes are put to the gateway instead",
-    words: { "command.outside": ["From a program outside", "来自外部程序"] },
+    words: { "command.outside": ["From an external client", "来自外部客户端"] },
   },
 } as const satisfies Partial<MetadataTable>;

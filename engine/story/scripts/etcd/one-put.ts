@@ -16,7 +16,7 @@ export const ONE_PUT: ScriptedStory = {
     part: "etcd",
     title: ["One put,\nthree disks.", "一次 put，\n三块磁盘。"],
     titleSays: [{ is: "reached", stage: "durable", count: 3 }],
-    term: ["request path", "一个请求的完整路径"],
+    term: ["The write path in etcd", "etcd 的写入路径"],
     poster: 0.065,
     speed: 0.005,
     scenes: [
@@ -24,7 +24,7 @@ export const ONE_PUT: ScriptedStory = {
         when: { is: "typed", text: "put" },
         title: ["You ask any server.", "请求可以发给任何一台。"],
         words: [
-          "etcd is a store of keys and values, kept on three servers. etcdctl connects to n3 and calls its API. Then it waits.",
+          "etcd is a key-value store, replicated on three servers. etcdctl connects to n3 and calls its API. Then it waits.",
           "etcd 是一个键值存储，数据放在三台服务器上。etcdctl 连上 n3，调用它的 API，然后等待。",
         ],
         says: [{ is: "reached", stage: "received", who: N3 }, never({ is: "printed", lines: ["OK"] })],
@@ -32,7 +32,7 @@ export const ONE_PUT: ScriptedStory = {
       },
       {
         when: { is: "reached", stage: "forwarded" },
-        title: ["n3 passes it to the leader.", "n3 把它转给领导者。"],
+        title: ["n3 forwards it to the leader.", "n3 把它转给领导者。"],
         words: [
           "n3 does not touch its store. It hands the put to Raft, where only the leader decides the order of writes.",
           "n3 不会直接改自己的存储。它把 put 交给 Raft，而写入的顺序只由领导者决定。",
@@ -46,7 +46,7 @@ export const ONE_PUT: ScriptedStory = {
       },
       {
         when: { is: "reached", stage: "proposed" },
-        title: ["n1 writes it into its log.", "n1 把它写进日志。"],
+        title: ["n1 appends it to its log.", "n1 把它写进日志。"],
         words: [
           "It sends the entry to both followers. Meanwhile its own disk stores it, in the write-ahead log (WAL).",
           "它把条目发给两个跟随者，同时写入自己磁盘上的预写日志（WAL）。",
@@ -63,7 +63,7 @@ export const ONE_PUT: ScriptedStory = {
         when: { is: "reached", stage: "durable", count: 2 },
         title: ["First the disk, then the answer.", "先落盘，再回复。"],
         words: [
-          "Each follower waits until its disk has the entry. Only then does it say “Got it.” No store has the key yet.",
+          "Each follower waits until its disk has the entry. Only then does it acknowledge it. No store has the key yet.",
           "每个跟随者都要等条目落盘，才回复“已存下”。此时还没有哪个存储里有这个键。",
         ],
         says: [

@@ -26,7 +26,7 @@ export const REVISIONS: ScriptedStory = {
     part: "etcd",
     title: ["What was it\nyesterday?", "昨天它是多少？"],
     titleSays: [],
-    term: ["revisions, transactions", "revision、事务与压缩"],
+    term: ["Revisions, transactions and compaction", "revision、事务与压缩"],
     poster: 2.4,
     speed: 0.06,
     scenes: [
@@ -89,9 +89,9 @@ export const REVISIONS: ScriptedStory = {
       },
       {
         when: { is: "typed", text: "compact" },
-        title: ["Compaction ends the past.", "压缩之后，过去就没了。"],
+        title: ["Compaction discards history.", "压缩之后，过去就没了。"],
         words: [
-          "History would fill the disk. Compacting at 4 drops the older prices. The same read gets an error, and the present price stays.",
+          "History would fill the disk. Compacting at 4 drops the older prices. The same read gets an error, and the current price stays.",
           "历史会把磁盘占满。在 revision 4 压缩，更早的价格就被丢掉了。同样的读会报错，当前的价格不受影响。",
         ],
         says: [

@@ -23,9 +23,9 @@ export const WATCH: ScriptedStory = {
   id: "watch",
   script: {
     part: "etcd",
-    title: ["Told late,\ntold everything.", "通知会迟到，\n但不会漏。"],
+    title: ["Late events,\nbut none missed.", "事件会迟到，\n但不会漏掉。"],
     titleSays: [{ is: "watched", revisions: [3, 5, 6] }],
-    term: ["prefix, watch", "前缀、监听与配置订阅"],
+    term: ["Watches and key prefixes", "前缀、监听与配置订阅"],
     poster: 1.4,
     speed: 0.04,
     scenes: [
@@ -33,7 +33,7 @@ export const WATCH: ScriptedStory = {
         when: { is: "typed", text: "put" },
         title: ["Settings live under one prefix.", "配置放在同一个前缀下。"],
         words: [
-          "etcd has no folders. Keys are sorted, so all that begin with app/ stand together. The key “other” is not among them.",
+          "etcd has no folders. Keys are sorted, so all that begin with app/ are adjacent. The key “other” is not among them.",
           "etcd 没有目录。键是有序的，所以 app/ 开头的键都排在一起。“other”不在其中。",
         ],
         says: [
@@ -49,7 +49,7 @@ export const WATCH: ScriptedStory = {
         when: { is: "reaches", who: N3, count: 1 },
         title: ["n3 misses two changes.", "n3 错过了两次修改。"],
         words: [
-          "It is cut off. n1 and n2 are a majority, and go on: revision 5 changes the mode, revision 6 deletes the size.",
+          "It is isolated. n1 and n2 are a quorum, and continue: revision 5 changes the mode, revision 6 deletes the size.",
           "它被隔离了。n1 和 n2 是多数派，照常工作：revision 5 修改了 mode，revision 6 删除了 size。",
         ],
         says: [
@@ -67,8 +67,8 @@ export const WATCH: ScriptedStory = {
         when: { is: "typed", text: "watch" },
         title: ["A watch can begin in the past.", "监听可以从过去开始。"],
         words: [
-          "Say your program last saw revision 2. It asks n3 for all changes under app/ from 3 on. It gets 3, but not 4: that is another key.",
-          "假设你的程序上次看到的是 revision 2。它向 n3 监听 app/ 下从 3 开始的所有修改。它收到了 3，没有 4：那是别的键。",
+          "Suppose your client last saw revision 2. It asks n3 for all changes under app/ from 3 on. It gets 3, but not 4: that is another key.",
+          "假设你的客户端上次看到的是 revision 2。它向 n3 监听 app/ 下从 3 开始的所有修改。它收到了 3，没有 4：那是别的键。",
         ],
         says: [
           all({ is: "watched", revisions: [3] }, { is: "printed", lines: ["PUT", "app/size", "8"] }),
@@ -80,7 +80,7 @@ export const WATCH: ScriptedStory = {
         when: 1.35,
         title: ["Silence is not “nothing changed”.", "没有通知，不等于没有变化。"],
         words: [
-          "n3 cannot tell of what it does not have. The mode is already “night”, and the watcher does not know.",
+          "n3 cannot report changes that it does not have. The mode is already “night”, and the watcher does not know.",
           "n3 自己都没有的东西，自然无法通知。mode 已经是“night”了，监听的一方却还不知道。",
         ],
         says: [always({ is: "watched", revisions: [3] }), always({ is: "key", key: "app/mode", value: "night" })],
@@ -104,8 +104,8 @@ export const WATCH: ScriptedStory = {
         when: { is: "printed", lines: ["DELETE"] },
         title: ["Every change, once, in order.", "不漏，不重，不乱序。"],
         words: [
-          "Revisions 5 and 6 arrive. That is how programs follow their configuration. Only if the past was compacted must they read it all again.",
-          "revision 5 和 6 都到了。程序就是这样订阅配置的。只有当历史已被压缩时，才需要重新读一遍。",
+          "Revisions 5 and 6 arrive. That is how clients follow their configuration. Only if that history was compacted must they read it all again.",
+          "revision 5 和 6 都到了。客户端就是这样订阅配置的。只有当历史已被压缩时，才需要重新读一遍。",
         ],
         says: [always({ is: "watched", revisions: [3, 5, 6] }), { is: "printed", lines: ["night", "DELETE"] }],
         show: "servers",

@@ -34,7 +34,7 @@ export const FAILURE_DETECTION: ScriptedStory = {
     part: "etcd",
     title: ["Alive, and\ndeclared dead", "明明活着，\n却被判了死亡"],
     titleSays: [all(runs(A), expired(A))],
-    term: ["monitoring, heartbeats", "存活监控、心跳"],
+    term: ["Failure detection with leases", "用租约检测故障"],
     poster: 11,
     speed: 1,
     staging: { victim: A },
@@ -44,7 +44,7 @@ export const FAILURE_DETECTION: ScriptedStory = {
         title: ["A key means “I am alive”.", "键在，就表示“我还活着”。"],
         words: [
           "A and B each keep one, on a lease of 6 seconds, and renew it every 4. The monitor, C, only watches those keys.",
-          "A 和 B 各有一个键，租约 6 秒，每 4 秒续约一次。监控程序 C 只需监听这些键。",
+          "A 和 B 各有一个键，租约 6 秒，每 4 秒续约一次。监控方 C 只需监听这些键。",
         ],
         says: [all({ is: "lease", who: A, seconds: 6 }, { is: "lease", who: B, seconds: 6 }), always(sees(C, A, B))],
         show: "lock",
@@ -63,7 +63,7 @@ export const FAILURE_DETECTION: ScriptedStory = {
         when: expired(A),
         title: ["A is declared dead.", "A 被判定为死亡。"],
         words: [
-          "etcd deletes its key and tells C. All the while, A works on as if nothing had happened.",
+          "etcd deletes its key and tells C. All the while, A keeps working as if nothing had happened.",
           "etcd 删除它的键，并通知 C。而 A 一直在照常工作。",
         ],
         says: [sees(C, B), always(onlyThinks(A)), always(runs(A))],
@@ -72,10 +72,10 @@ export const FAILURE_DETECTION: ScriptedStory = {
       },
       {
         when: B_DOWN,
-        title: ["B really dies, and looks fine.", "B 真的宕机了，看起来却没事。"],
+        title: ["B really crashes, and looks fine.", "B 真的宕机了，看起来却没事。"],
         words: [
           "Its lease still has 5 seconds to run. For that long, C is wrong about both of them.",
-          "它的租约还剩 5 秒。这段时间里，C 对两个程序的判断都是错的。",
+          "它的租约还剩 5 秒。这段时间里，C 对两个客户端的判断都是错的。",
         ],
         says: [
           { is: "repeats", who: B, word: "keep-alive", seconds: 4 },
@@ -90,7 +90,7 @@ export const FAILURE_DETECTION: ScriptedStory = {
         when: expired(B),
         title: ["Both look the same to C.", "在 C 看来，两者一模一样。"],
         words: [
-          "A missing key does not mean “dead”. It means “not heard from lately”. Whatever you do about it must be safe if the program still runs.",
+          "A missing key does not mean “dead”. It means “not heard from lately”. Whatever you do about it must be safe if the client still runs.",
           "键消失不代表“已死”，只代表“最近没有消息”。无论怎么处置，都要考虑到它可能还在运行。",
         ],
         says: [all(sees(C), { is: "woken", who: C, count: 2 }), always(runs(A))],
@@ -99,7 +99,7 @@ export const FAILURE_DETECTION: ScriptedStory = {
       {
         offer: {
           label: ["Renew more often", "续约勤一些"],
-          term: ["Four heartbeats to a lease", "每个租约期四次心跳"],
+          term: ["Four heartbeats per TTL", "每个租约期四次心跳"],
           heading: ["Leave room for\na lost heartbeat.", "给丢失的心跳\n留出余地"],
           headingSays: [],
         },
@@ -120,9 +120,9 @@ export const FAILURE_DETECTION: ScriptedStory = {
       },
       {
         when: B_DOWN,
-        title: ["A real death still takes time.", "真的宕机，仍要过一阵才知道。"],
+        title: ["A real crash still takes time to detect.", "真的宕机，仍要过一阵才知道。"],
         words: [
-          "C learns of B’s only when the lease ends. More heartbeats mean fewer false alarms; a shorter lease means earlier news.",
+          "C learns of B’s crash only when the lease expires. More heartbeats mean fewer false alarms; a shorter TTL means faster detection.",
           "要等租约过期，C 才知道 B 宕机了。心跳越勤，误报越少；租约越短，发现越早。",
         ],
         says: [
@@ -137,7 +137,7 @@ export const FAILURE_DETECTION: ScriptedStory = {
     ],
     cases: {
       "lost-heartbeat-published": ["The same loss, under a lock", "持锁时丢了心跳"],
-      "third-forgives": ["Renewing at a third of the lease", "每三分之一租期续约一次"],
+      "third-forgives": ["Renewing at a third of the TTL", "每三分之一租期续约一次"],
     },
   },
 };

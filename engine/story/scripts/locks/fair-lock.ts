@@ -24,7 +24,7 @@ export const FAIR_LOCK: ScriptedStory = {
     part: "lock",
     title: ["Wait for the one\nbefore you", "只等前面那一个"],
     titleSays: [],
-    term: ["fair lock, by revision", "公平锁、revision"],
+    term: ["Fair lock by revision", "公平锁、revision"],
     poster: 2,
     speed: 1,
     staging: {
@@ -32,7 +32,7 @@ export const FAIR_LOCK: ScriptedStory = {
         { words: ["prepare", "准备"], steps: ["begin", "grant"] },
         { words: ["renew", "续约"], steps: [] },
         { words: ["put", "写入"], steps: ["put"] },
-        { words: ["judge", "判断"], steps: ["read"] },
+        { words: ["check", "判断"], steps: ["read"] },
         { words: ["work", "干活"], steps: ["work"] },
         { words: ["release", "释放"], steps: ["stop-heartbeat"] },
       ],
@@ -43,8 +43,8 @@ export const FAIR_LOCK: ScriptedStory = {
         when: atStep(A, "grant"),
         title: ["Prepare: a key and a lease.", "准备：一个键，一份租约。"],
         words: [
-          "Three programs want one lock. Each makes up a key of its own under the lock’s name, and asks etcd for a lease.",
-          "三个程序要同一把锁。它们各自以锁名为前缀起一个独有的键名，再向 etcd 申请租约。",
+          "Three clients want one lock. Each picks a unique key under the lock’s prefix, and asks etcd for a lease.",
+          "三个客户端要同一把锁。它们各自以锁名为前缀起一个独有的键名，再向 etcd 申请租约。",
         ],
         says: [atStep(B, "grant"), atStep(C, "grant"), always({ is: "free" })],
         show: "lock",
@@ -54,8 +54,8 @@ export const FAIR_LOCK: ScriptedStory = {
         when: atStep(A, "put"),
         title: ["Renew: from the very start.", "续约：一开始就要做。"],
         words: [
-          "A timer in the background keeps the lease alive. Those who wait need that too, or they lose their place.",
-          "后台的定时任务负责续约。排队的程序也得续，否则会丢掉自己的位置。",
+          "A timer in the background keeps the lease alive. Waiters need that too, or they lose their place.",
+          "后台的定时任务负责续约。排队的客户端也得续，否则会丢掉自己的位置。",
         ],
         says: [called(A, "keep-alive")],
         show: "lock",
@@ -65,7 +65,7 @@ export const FAIR_LOCK: ScriptedStory = {
         when: holds(A),
         title: ["Put: take a number.", "写入：取一个号。"],
         words: [
-          "Each writes its key. etcd numbers every change with a revision: A’s is 2, B’s 3, C’s 4. That is the line.",
+          "Each writes its key. etcd numbers every change with a revision: A’s is 2, B’s 3, C’s 4. That is the queue.",
           "各自写入自己的键。etcd 给每次修改编一个 revision：A 是 2，B 是 3，C 是 4。队列就这样排好了。",
         ],
         says: [all(...[A, B, C].map((one, i): Fact => ({ is: "numbered", who: one, order: i + 2 })))],
@@ -74,7 +74,7 @@ export const FAIR_LOCK: ScriptedStory = {
       },
       {
         when: called(A, "get"),
-        title: ["Judge: is mine the lowest?", "判断：我的号最小吗？"],
+        title: ["Check: is my revision lowest?", "判断：我的 revision 最小吗？"],
         words: [
           "Each reads all the keys. A’s is the oldest, so A has the lock. The others watch just the key before their own.",
           "各自读出所有的键。A 的 revision 最小，锁归 A。其余的只监听排在自己前面的那个键。",
@@ -85,7 +85,7 @@ export const FAIR_LOCK: ScriptedStory = {
       },
       {
         when: QUEUED,
-        title: ["Work: the others sleep.", "干活：其他程序安静等待。"],
+        title: ["Work: the others sleep.", "干活：其他客户端安静等待。"],
         words: [
           "A writes the file. B and C do not keep asking for the lock. They only renew.",
           "A 写文件。B 和 C 不用反复抢锁，只管续约。",
@@ -102,7 +102,7 @@ export const FAIR_LOCK: ScriptedStory = {
         when: atStep(A, "give-back"),
         title: ["Release: one wakes up.", "释放：只唤醒一个。"],
         words: [
-          "A ends its lease, and its key goes with it. etcd tells B. C sleeps on.",
+          "A revokes its lease, which deletes its key. etcd notifies B. C keeps sleeping.",
           "A 撤销租约，它的键随之删除。etcd 通知 B，C 不受打扰。",
         ],
         says: [all(not(holds(A)), { is: "woken", who: B, count: 1 }), always({ is: "woken", who: C, count: 0 })],
@@ -111,10 +111,10 @@ export const FAIR_LOCK: ScriptedStory = {
       },
       {
         when: atStep(B, "read"),
-        title: ["B looks again before it starts.", "B 先再看一眼，才开始干活。"],
+        title: ["B re-checks before it starts.", "B 先再看一眼，才开始干活。"],
         words: [
-          "A key also goes when a waiting program dies. So being woken proves nothing. B reads the line, and is first.",
-          "排队的程序宕机，它的键同样会消失，所以被唤醒不等于轮到自己。B 重新读取队列，确认自己排第一。",
+          "A key is also deleted when a waiter crashes. So being woken proves nothing. B reads the queue, and is first.",
+          "排队的客户端宕机，它的键同样会消失，所以被唤醒不等于轮到自己。B 重新读取队列，确认自己排第一。",
         ],
         says: [all(called(B, "get", 2), believes(B), holds(B))],
         show: "lock",
@@ -133,7 +133,7 @@ export const FAIR_LOCK: ScriptedStory = {
       },
     ],
     cases: {
-      "waiter-dies-published": ["If it does not look again", "如果不再看一眼"],
+      "waiter-dies-published": ["Without the re-check", "如果不再看一眼"],
       "holder-dies-mutex": ["etcd’s own Mutex", "etcd 自带的 Mutex"],
       "abandoned-service": ["etcd’s own Lock service", "etcd 自带的 Lock 服务"],
     },

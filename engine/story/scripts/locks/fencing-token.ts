@@ -28,7 +28,7 @@ export const FENCING_TOKEN: ScriptedStory = {
     part: "lock",
     title: ["The write that\ncame too late", "迟到的写入"],
     titleSays: [all(down(A), wrote(A), { is: "lost-update" })],
-    term: ["fencing token", "fencing token"],
+    term: ["Fencing tokens", "fencing token"],
     poster: 8,
     speed: 1,
     scenes: [
@@ -36,7 +36,7 @@ export const FENCING_TOKEN: ScriptedStory = {
         when: believes(A),
         title: ["A has the lock, and is careful.", "A 持有锁，而且很小心。"],
         words: [
-          "Before each write it checks that its time has not run out. Is that enough?",
+          "Before each write it checks that its lease has not expired. Is that enough?",
           "每次写入之前，它都先确认租约没有过期。这样够了吗？",
         ],
         says: [all(holds(A), waits(B)), atStep(A, "check"), always(holds(A))],
@@ -46,7 +46,7 @@ export const FENCING_TOKEN: ScriptedStory = {
         when: ON_ITS_WAY,
         title: ["Its write gets stuck on the way.", "写入堵在了路上。"],
         words: [
-          "A sends it in good time, and then crashes. But a network can hold a message back for seconds.",
+          "A sends it in good time, and then crashes. But a network can delay a message for seconds.",
           "A 及时发出了写入，随后宕机。可是消息可能在网络里耽搁好几秒。",
         ],
         says: [holds(A), down(A), always(ON_ITS_WAY)],
@@ -56,7 +56,7 @@ export const FENCING_TOKEN: ScriptedStory = {
         when: expired(A),
         title: ["The lock goes to B.", "锁交给了 B。"],
         words: [
-          "A’s time is up, and B writes the file. The lock has done its job: there were never two owners.",
+          "A’s lease expires, and B writes the file. The lock has done its job: there were never two holders.",
           "A 的租约过期，B 写了文件。锁没有失职：从未出现过两个持有者。",
         ],
         says: [all(holds(B), wrote(B)), NEVER_TWO],
@@ -67,7 +67,7 @@ export const FENCING_TOKEN: ScriptedStory = {
         when: wrote(A),
         title: ["Then A’s write arrives.", "这时，A 的写入到了。"],
         words: [
-          "The file knows nothing of locks, and takes it. B’s update is lost. No check inside A could have stopped that.",
+          "The file knows nothing of locks, and accepts it. B’s update is lost. No check inside A could have stopped that.",
           "文件不知道锁的存在，照单全收。B 的更新丢了。A 自己再怎么检查也拦不住。",
         ],
         says: [{ is: "lost-update" }, always(down(A)), NEVER_TWO],
@@ -77,7 +77,7 @@ export const FENCING_TOKEN: ScriptedStory = {
         offer: {
           label: ["Let the file check", "让文件来把关"],
           term: ["The same run, with a fencing token", "同一次运行，加上 fencing token"],
-          heading: ["The last word\nis the file’s.", "最后一关，\n由文件来把。"],
+          heading: ["The storage has\nthe last word.", "最后一关，\n由文件来把。"],
           headingSays: [{ is: "refused", who: A }, NO_LOST_UPDATE],
         },
         future: "fence",
@@ -94,7 +94,7 @@ export const FENCING_TOKEN: ScriptedStory = {
         when: believes(B),
         title: ["The file remembers the highest.", "文件记住见过的最大编号。"],
         words: [
-          "B writes with 3. From now on the file takes nothing lower.",
+          "B writes with 3. From now on the file accepts nothing lower.",
           "B 带着 3 号写入。从此，更小的编号文件一概不收。",
         ],
         says: [all({ is: "token", who: B, token: "3" }, wrote(B)), never(wrote(A))],
@@ -103,9 +103,9 @@ export const FENCING_TOKEN: ScriptedStory = {
       },
       {
         when: { is: "refused", who: A },
-        title: ["A’s write is turned away.", "A 的写入被拒绝。"],
+        title: ["A’s write is refused.", "A 的写入被拒绝。"],
         words: [
-          "2 is less than 3, so B’s update stays. It takes no clock, only storage that compares two numbers as it writes.",
+          "2 is less than 3, so B’s update stays. This needs no clock, only storage that compares two numbers as it writes.",
           "2 小于 3，B 的更新保住了。这不依赖任何时钟，只要存储端在写入的同时比较两个数。",
         ],
         says: [always(wrote(B)), NO_LOST_UPDATE],
@@ -114,8 +114,8 @@ export const FENCING_TOKEN: ScriptedStory = {
       },
     ],
     cases: {
-      "pause-redis-token": ["Redis’ random token is no fence", "Redis 的随机 token 起不到这个作用"],
-      "container-number": ["A number that starts again", "编号从头再来"],
+      "pause-redis-token": ["Redis’ random token cannot fence", "Redis 的随机 token 起不到这个作用"],
+      "container-number": ["A token counter that resets", "编号从头再来"],
       "cut-off-guarded": ["When the data is in etcd itself", "数据就在 etcd 里时"],
     },
   },

@@ -23,28 +23,28 @@ export const JOB_ELECTION: ScriptedStory = {
   reruns: { deadline: labPlot(candidates(true), 10, [at(2, cut(A, SERVERS))]) },
   script: {
     part: "etcd",
-    title: ["One job,\ntwo bosses", "一个任务，\n两个主"],
+    title: ["One job,\ntwo leaders", "一个任务，\n两个主"],
     titleSays: [OVERLAP],
-    term: ["electing a leader for a job", "应用选主"],
+    term: ["Leader election for applications", "应用选主"],
     poster: 2,
     speed: 1,
     staging: { victim: A },
     scenes: [
       {
         when: believes(A),
-        title: ["One copy should run the job.", "任务只该由一个实例来跑。"],
+        title: ["One instance should run the job.", "任务只该由一个实例来跑。"],
         words: [
-          "It writes a report every 3 seconds. To be elected, a program puts a key with a lease into etcd. The oldest key wins: A’s.",
-          "任务每 3 秒写一次报表。参选的程序向 etcd 写入一个带租约的键，最早的键当选，也就是 A。",
+          "It writes a report every 3 seconds. To be elected, a client puts a key with a lease into etcd. The oldest key wins: A’s.",
+          "任务每 3 秒写一次报表。参选的客户端向 etcd 写入一个带租约的键，最早的键当选，也就是 A。",
         ],
         says: [all(holds(A), wrote(A), { is: "lease", who: A, seconds: 5 }), always(holds(A))],
         show: "lock",
       },
       {
         when: waits(B),
-        title: ["B stands by.", "B 随时待命。"],
+        title: ["B is on standby.", "B 随时待命。"],
         words: [
-          "It watches A’s key. Servers vote for their leader, but programs only queue. This election is a lock by another name.",
+          "It watches A’s key. Servers vote for their leader, but clients only queue. This election is a lock by another name.",
           "它监听 A 的键。这和服务器选领导者不同，没有人投票：选主其实就是一把锁。",
         ],
         says: [all({ is: "watches", who: B, whom: A }, { is: "next", who: B }), always(holds(A)), never(believes(B))],
@@ -52,7 +52,7 @@ export const JOB_ELECTION: ScriptedStory = {
       },
       {
         when: 3.5,
-        title: ["Make both think they are in charge.", "让两个程序都认为自己是主。"],
+        title: ["Make both think they are in charge.", "让两个客户端都认为自己是主。"],
         words: ["Do something to A. Not every fault will do.", "对 A 做点什么。不是每种故障都管用。"],
         says: [always(believes(A)), always(holds(A))],
         show: "lock",
@@ -60,7 +60,7 @@ export const JOB_ELECTION: ScriptedStory = {
           until: SILENCED,
           goal: OVERLAP,
           hint: [
-            "A must stay alive, but unheard. Freeze it, or cut it off.",
+            "A must stay alive, but unheard. Pause it, or isolate it.",
             "要让 A 活着，却发不出消息：让它停顿，或者隔离它。",
           ],
           solve: cut(A, SERVERS),
@@ -70,7 +70,7 @@ export const JOB_ELECTION: ScriptedStory = {
         when: SILENCED,
         title: ["etcd hears nothing from A.", "etcd 收不到 A 的消息了。"],
         words: [
-          "No renewal arrives, and the lease drains. To the servers, this is just what a crash looks like.",
+          "No renewal arrives, and the lease runs down. To the servers, this is just what a crash looks like.",
           "续约不再送达，租约一点点耗尽。在服务器看来，这和宕机没有两样。",
         ],
         says: [always(SILENCED), holds(A), expired(A)],
@@ -80,7 +80,7 @@ export const JOB_ELECTION: ScriptedStory = {
         when: believes(B),
         title: ["B is elected. A has not heard.", "B 当选了，A 却不知道。"],
         words: [
-          "etcd knows only one boss at any time. But it cannot stop the old one, so the job can run twice.",
+          "etcd knows only one leader at any time. But it cannot stop the old one, so the job can run twice.",
           "任何时刻，etcd 都只认一个主。但它无法叫停原来的那个，任务就可能跑两份。",
         ],
         says: [always(holds(B)), always(onlyThinks(A))],
@@ -89,7 +89,7 @@ export const JOB_ELECTION: ScriptedStory = {
       {
         offer: {
           label: ["Let A step down in time", "让 A 及时退位"],
-          term: ["A deadline of its own", "自己记一个截止时间"],
+          term: ["A local deadline", "自己记一个截止时间"],
           heading: ["No answer?\nStep down.", "没有答复，\n就主动退位"],
           headingSays: [],
         },
@@ -97,7 +97,7 @@ export const JOB_ELECTION: ScriptedStory = {
         when: CUT_OFF,
         title: ["A counts the seconds itself.", "A 自己计时。"],
         words: [
-          "It is cut off. Its lease lasts 5 seconds, and it counts them from when it sent the last renewal that was answered.",
+          "It is isolated. Its lease lasts 5 seconds, and it counts them from when it sent the last acknowledged renewal.",
           "它被隔离了。租约是 5 秒，它从最后一次得到答复的续约发出时算起。",
         ],
         says: [{ is: "lease", who: A, seconds: 5 }, always(CUT_OFF), always(runs(A))],
@@ -107,8 +107,8 @@ export const JOB_ELECTION: ScriptedStory = {
         when: not(believes(A)),
         title: ["A stops before B starts.", "A 先停下，B 才开始。"],
         words: [
-          "For a moment nobody runs the job, and never both. A frozen program cannot stop itself, though. Against that, writes still need a fencing token.",
-          "有一小会儿没人跑任务，但从未同时跑。不过停顿的程序没法叫停自己，所以写入仍然需要 fencing token。",
+          "For a moment nobody runs the job, and never both. A paused client cannot stop itself, though. Against that, writes still need a fencing token.",
+          "有一小会儿没人跑任务，但从未同时跑。不过停顿的客户端没法叫停自己，所以写入仍然需要 fencing token。",
         ],
         says: [all(not(believes(A)), not(believes(B))), believes(B), always(runs(A)), never(believes(A)), NEVER_TWO],
         show: "lock",
@@ -116,9 +116,9 @@ export const JOB_ELECTION: ScriptedStory = {
       },
     ],
     cases: {
-      "job-two-leaders": ["A frozen boss, and a fence", "停顿的主与 fencing token"],
-      "election-resigns": ["Handing over in order", "主动交接"],
-      "election-leader-dies": ["The boss crashes", "主宕机"],
+      "job-two-leaders": ["A paused leader, with fencing", "停顿的主与 fencing token"],
+      "election-resigns": ["Clean handover", "主动交接"],
+      "election-leader-dies": ["The elected leader crashes", "主宕机"],
     },
   },
 };

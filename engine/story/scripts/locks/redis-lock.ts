@@ -29,7 +29,7 @@ export const REDIS_LOCK: ScriptedStory = {
     part: "lock",
     title: ["The server\nthat forgot", "健忘的服务器"],
     titleSays: [all({ is: "primary", who: N2 }, onlyThinks(A))],
-    term: ["Redis, SET NX, Redlock", "Redis、SET NX、Redlock"],
+    term: ["Redis locks: SET NX and Redlock", "Redis 锁：SET NX 与 Redlock"],
     poster: 2,
     speed: 1,
     scenes: [
@@ -37,7 +37,7 @@ export const REDIS_LOCK: ScriptedStory = {
         when: called(A, "SET"),
         title: ["One command takes the lock.", "一条命令就能加锁。"],
         words: [
-          "SET NX PX creates a key for 30 seconds, unless it exists. Its value is a random token, so that A never deletes another’s lock.",
+          "SET NX PX creates a key for 30 seconds, unless it exists. Its value is a random token, so that A never deletes another client’s lock.",
           "SET NX PX：键不存在才创建，30 秒后过期。值是一个随机 token，这样 A 就不会误删别人的锁。",
         ],
         says: [all(believes(A), holds(A), { is: "lease", who: A, seconds: 30 })],
@@ -48,7 +48,7 @@ export const REDIS_LOCK: ScriptedStory = {
         when: waits(B),
         title: ["The replica has not heard of it.", "副本还不知道这件事。"],
         words: [
-          "Redis answers without waiting for its replica. Here their link is down, so only n1 has the key. It turns B away.",
+          "Redis answers without waiting for its replica. Here their link is down, so only n1 has the key. It refuses B.",
           "Redis 不等副本确认就答复。此刻主从之间的连接断了，只有 n1 存有这个键。它拒绝了 B。",
         ],
         says: [
@@ -60,7 +60,7 @@ export const REDIS_LOCK: ScriptedStory = {
       },
       {
         when: 3,
-        title: ["Get B the lock too.", "让 B 也拿到锁。"],
+        title: ["Make B get the lock too.", "让 B 也拿到锁。"],
         words: ["Leave A alone. One fault is enough.", "不用动 A，一个故障就够了。"],
         says: [
           always({ is: "kept", who: A, on: [N1] }),
@@ -88,10 +88,10 @@ export const REDIS_LOCK: ScriptedStory = {
       },
       {
         when: believes(B),
-        title: ["Two owners, and no lease ran out.", "租约没过期，却有了两个持有者。"],
+        title: ["Two holders, and no lease expired.", "租约没过期，却有了两个持有者。"],
         words: [
           "Both were told yes. etcd and ZooKeeper answer only once a majority has the lock on disk, so their next leader knows it.",
-          "两个程序都被告知加锁成功。etcd 和 ZooKeeper 要等多数派落盘才答复，所以新的领导者一定知道这把锁。",
+          "两个客户端都被告知加锁成功。etcd 和 ZooKeeper 要等多数派落盘才答复，所以新的领导者一定知道这把锁。",
         ],
         says: [holds(B), always(OVERLAP), never(expired(A))],
         show: "lock",
@@ -107,7 +107,7 @@ export const REDIS_LOCK: ScriptedStory = {
         when: called(A, "SET"),
         title: ["Redlock asks five servers.", "Redlock 向五台服务器加锁。"],
         words: [
-          "None copies another. Whoever gets three has the lock. A cannot reach n4 and n5, and gets just three.",
+          "They are independent. A client that gets three has the lock. A cannot reach n4 and n5, and gets just three.",
           "它们互不复制，拿到三台就算持有锁。A 连不上 n4 和 n5，正好拿到三台。",
         ],
         says: [
@@ -135,7 +135,7 @@ export const REDIS_LOCK: ScriptedStory = {
         when: believes(B),
         title: ["B gets three as well.", "B 也拿到了三台。"],
         words: [
-          "A majority works only if servers remember. They must sync every write to disk, or stay down until all their locks have expired.",
+          "A majority works only if servers remember. They must fsync every write to disk, or stay down until all their locks have expired.",
           "服务器不忘事，多数派才管用。要么每次写入都落盘，要么等所有的锁过期之后再重启。",
         ],
         says: [all({ is: "overlap" }, { is: "kept", who: B, on: [N3, N4, N5] }), always(OVERLAP)],

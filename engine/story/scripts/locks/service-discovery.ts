@@ -25,16 +25,16 @@ export const SERVICE_DISCOVERY: ScriptedStory = {
   reruns: { mended: services("mended") },
   script: {
     part: "etcd",
-    title: ["The shop that\nnobody finds", "没人找得到的服务"],
+    title: ["Healthy, but\nnot registered", "服务正常，\n却没有注册"],
     titleSays: [all(runs(A), onlyThinks(A), sees(C, B))],
-    term: ["service discovery", "服务发现"],
+    term: ["Service discovery", "服务发现"],
     poster: 12,
     speed: 1,
     staging: { victim: A },
     scenes: [
       {
         when: called(A, "put"),
-        title: ["A shop puts up its address.", "服务登记自己的地址。"],
+        title: ["A service registers its address.", "服务注册自己的地址。"],
         words: [
           "A serves a web shop. It writes its address under /services/shop/, with a lease of 5 seconds, and keeps renewing it.",
           "A 是商店服务的一个实例。它把地址写到 /services/shop/ 下，带上 5 秒的租约，并不断续约。",
@@ -56,9 +56,9 @@ export const SERVICE_DISCOVERY: ScriptedStory = {
       },
       {
         when: called(B, "put"),
-        title: ["A second one opens.", "第二个实例上线。"],
+        title: ["A second instance starts.", "第二个实例启动了。"],
         words: [
-          "B registers, and etcd tells C at once. Configuration spreads the same way: one writes, and all who watch are told.",
+          "B registers, and etcd tells C at once. Configuration spreads the same way: one writes, and every watcher is notified.",
           "B 一注册，etcd 立刻通知 C。配置订阅也是这样：一方写入，所有监听者都收到通知。",
         ],
         says: [all(sees(C, A, B), { is: "woken", who: C, count: 1 }, not(called(C, "get", 2)))],
@@ -67,9 +67,9 @@ export const SERVICE_DISCOVERY: ScriptedStory = {
       },
       {
         when: CUT_OFF,
-        title: ["A is cut off, and drops out.", "A 被隔离，从列表中消失。"],
+        title: ["A is isolated, and drops out.", "A 被隔离，从列表中消失。"],
         words: [
-          "Its renewals do not arrive, so its lease ends and its key goes. C is left with B. So far, all is as intended.",
+          "Its renewals do not arrive, so its lease expires and its key is deleted. C is left with B. So far, all is as intended.",
           "续约送不到，租约过期，键被删除。C 的列表里只剩 B。到这里，一切都符合预期。",
         ],
         says: [all(expired(A), sees(C, B)), always(CUT_OFF)],

@@ -35,16 +35,16 @@ export const THUNDERING_HERD: ScriptedStory = {
     part: "lock",
     title: ["All wake up.\nOne may go.", "叫醒一群，\n只放行一个"],
     titleSays: [all({ is: "woken", count: 49 }, believes(B))],
-    term: ["ZooKeeper, herd effect", "ZooKeeper、惊群效应"],
+    term: ["Herd effect in ZooKeeper", "ZooKeeper 的惊群效应"],
     poster: 1.76,
     speed: 0.25,
     staging: { order: ["No.", "序号"] },
     scenes: [
       {
         when: 0,
-        title: ["Fifty programs take a number.", "五十个程序各取一个号。"],
+        title: ["Fifty clients take a number.", "五十个客户端各取一个号。"],
         words: [
-          "Each creates a node under the lock’s name, and ZooKeeper numbers them. A node lasts only as long as its program’s session.",
+          "Each creates a node under the lock’s name, and ZooKeeper numbers them. A node lasts only as long as its client’s session.",
           "各自在锁的路径下创建一个临时顺序节点，由 ZooKeeper 编号。会话结束，节点就消失。",
         ],
         says: [
@@ -56,7 +56,7 @@ export const THUNDERING_HERD: ScriptedStory = {
         when: believes(A),
         title: ["The lowest number has the lock.", "号最小的持有锁。"],
         words: [
-          "That is A. The other 49 do the obvious thing: they ask to be told whenever the list changes.",
+          "That is A. The other 49 do the obvious thing: they watch the whole list for changes.",
           "也就是 A。其余 49 个用了最直接的办法：监听整个列表，一有变化就通知自己。",
         ],
         says: [
@@ -91,22 +91,22 @@ export const THUNDERING_HERD: ScriptedStory = {
         when: ALL_SERVED,
         title: ["1,225 wake-ups for 49 handovers.", "49 次交接，1,225 次唤醒。"],
         words: [
-          "The lock was right throughout, only wasteful. Twice the programs would make four times the wake-ups. That is the herd effect.",
-          "锁始终没有出错，只是太浪费。程序多一倍，唤醒就是四倍。这就是惊群效应。",
+          "The lock was correct throughout, only wasteful. Twice the clients would make four times the wake-ups. That is the herd effect.",
+          "锁始终没有出错，只是太浪费。客户端多一倍，唤醒就是四倍。这就是惊群效应。",
         ],
         says: [always(woken(1_225)), NEVER_TWO],
         show: "lock",
       },
       {
         offer: {
-          label: ["Watch only the one before", "只监听前一个"],
+          label: ["Watch only the predecessor", "只监听前一个"],
           term: ["ZooKeeper’s own recipe", "ZooKeeper 官方的做法"],
           heading: ["One leaves.\nOne wakes up.", "走一个，\n醒一个"],
           headingSays: [all({ is: "woken", count: 1 }, believes(B))],
         },
         future: "neighbour",
         when: believes(A),
-        title: ["Each watches a single node.", "每个程序只监听一个节点。"],
+        title: ["Each watches a single node.", "每个客户端只监听一个节点。"],
         words: [
           "B watches A’s, C watches B’s, and so on. When A leaves, only B wakes up.",
           "B 监听 A 的，C 监听 B 的，依此类推。A 离开时，只有 B 被唤醒。",
@@ -123,7 +123,7 @@ export const THUNDERING_HERD: ScriptedStory = {
         when: B_LEAVES,
         title: ["49 wake-ups in all.", "总共只有 49 次唤醒。"],
         words: [
-          "The same fifty get the lock in the same order, and nobody is woken in vain.",
+          "The same fifty get the lock in the same order, and nobody is woken needlessly.",
           "还是这五十个，还是这个顺序，没有谁被白白叫醒。",
         ],
         says: [all(ALL_SERVED, woken(49)), NEVER_TWO],
@@ -133,8 +133,8 @@ export const THUNDERING_HERD: ScriptedStory = {
       },
     ],
     cases: {
-      "holder-dies-zookeeper": ["A session ends", "会话结束"],
-      "waiter-dies-zookeeper-published": ["The one before you dies", "前一个宕机了"],
+      "holder-dies-zookeeper": ["A session expires", "会话结束"],
+      "waiter-dies-zookeeper-published": ["The predecessor crashes", "前一个宕机了"],
       "lost-reply-zookeeper-published": ["Waiting behind your own node", "排在自己的节点后面"],
     },
   },

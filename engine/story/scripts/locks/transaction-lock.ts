@@ -20,9 +20,9 @@ export const TRANSACTION_LOCK: ScriptedStory = {
   futures: {},
   script: {
     part: "lock",
-    title: ["No queue:\nwhoever is quickest", "不排队，\n谁快归谁"],
+    title: ["No queue:\nthe quickest wins", "不排队，\n谁快归谁"],
     titleSays: [],
-    term: ["lock by transaction", "事务锁"],
+    term: ["Lock by etcd transaction", "etcd 事务锁"],
     poster: 5,
     speed: 1,
     staging: {
@@ -37,7 +37,7 @@ export const TRANSACTION_LOCK: ScriptedStory = {
         when: atStep(A, "grant"),
         title: ["The lock is a single key.", "锁就是一个键。"],
         words: [
-          "Whoever creates it has the lock. If A and B first looked and then wrote, both could find it missing, and both would write.",
+          "Whoever creates it has the lock. If A and B first checked and then wrote, both could find it missing, and both would write.",
           "谁创建了它，锁就归谁。如果 A 和 B 先查再写，就可能都发现键不存在，于是都去写。",
         ],
         says: [all(atStep(A, "grant"), atStep(B, "grant")), always({ is: "free" })],
@@ -46,7 +46,7 @@ export const TRANSACTION_LOCK: ScriptedStory = {
       },
       {
         when: called(A, "txn"),
-        title: ["So they look and write in one step.", "所以，查和写要一步完成。"],
+        title: ["So they check and write atomically.", "所以，查和写要一步完成。"],
         words: [
           "Each sends a transaction: “If the key does not exist, create it with my lease. Otherwise tell me whose it is.”",
           "各自发送一个事务：“如果键不存在，就带上我的租约创建它；否则告诉我它是谁的。”",
@@ -80,7 +80,7 @@ export const TRANSACTION_LOCK: ScriptedStory = {
         when: { is: "free" },
         title: ["A is done, and B is asleep.", "A 用完了，B 还在休眠。"],
         words: [
-          "A ends its lease, and the key goes with it. The lock is free, but nobody tells B.",
+          "A revokes its lease, which deletes the key. The lock is free, but nobody tells B.",
           "A 撤销租约，键随之删除。锁空出来了，却没有人通知 B。",
         ],
         says: [all(done(A), atStep(B, "pause")), always({ is: "free" }), always({ is: "woken", count: 0 })],
@@ -88,7 +88,7 @@ export const TRANSACTION_LOCK: ScriptedStory = {
       },
       {
         when: called(C, "txn"),
-        title: ["C walks in and takes it.", "C 刚来就把锁拿走了。"],
+        title: ["C arrives and takes it.", "C 刚来就把锁拿走了。"],
         words: [
           "B has waited from the start, C not at all. With enough newcomers, B might never get its turn.",
           "B 从一开始就在等，C 一点没等。如果不断有新来的，B 可能永远轮不上。",
@@ -101,7 +101,7 @@ export const TRANSACTION_LOCK: ScriptedStory = {
         when: believes(B),
         title: ["One at a time, but not fair.", "互斥做到了，公平没有。"],
         words: [
-          "B gets the lock at its fifth try. Take this lock when rivals are few, or when a loser can simply skip the job.",
+          "B gets the lock at its fifth try. Use this lock when contention is low, or when a loser can simply skip the job.",
           "B 试到第五次才拿到锁。竞争不多，或者没抢到就可以不做时，用这种锁正合适。",
         ],
         says: [all({ is: "served", order: [A, C, B] }, called(B, "txn", 5)), never(called(B, "txn", 6)), NEVER_TWO],
@@ -110,8 +110,8 @@ export const TRANSACTION_LOCK: ScriptedStory = {
     ],
     cases: {
       "txn-herd": ["Watching instead of sleeping", "用监听代替休眠"],
-      "holder-dies-txn": ["Its holder dies", "持有者宕机"],
-      "closed-channel-unheeded": ["Its holder is cut off", "持有者被隔离"],
+      "holder-dies-txn": ["Its holder crashes", "持有者宕机"],
+      "closed-channel-unheeded": ["Its holder is isolated", "持有者被隔离"],
     },
   },
 };

@@ -13,9 +13,9 @@ export const TWO_OWNERS: ScriptedStory = {
   ...caseNamed("pause-open-write"),
   script: {
     part: "lock",
-    title: ["Two programs.\nOne lock.\nBoth think\nthey have it.", "两个程序，一把锁，\n都认为锁在自己手里。"],
+    title: ["Two clients.\nOne lock.\nBoth think\nthey have it.", "两个客户端，一把锁，\n都认为锁在自己手里。"],
     titleSays: [OVERLAP],
-    term: ["lease, fencing token", "租约、fencing token"],
+    term: ["Lease expiry and fencing tokens", "租约过期与 fencing token"],
     poster: 17.3,
     speed: 1,
     scenes: [
@@ -23,11 +23,11 @@ export const TWO_OWNERS: ScriptedStory = {
         when: { is: "believes", who: A },
         title: ["A gets the lock. B waits.", "A 拿到锁，B 排队等待。"],
         words: [
-          "Three servers keep it. In case its holder dies, it expires after 15 seconds unless renewed.",
+          "Three servers keep it. In case its holder crashes, it expires after 15 seconds unless renewed.",
           "锁由三台服务器保管。为防持有者宕机，租约只有 15 秒，不续约就会过期。",
         ],
         note: [
-          "Point at the green level: it is the time that A has left. Without an expiry, a dead holder would block everybody for ever.",
+          "Point at the green level: it is the time that A has left. Without an expiry, a dead holder would block everybody forever.",
           "指一下绿色的水位：那是 A 剩下的时间。如果锁不会过期，持有者一死，所有人就得永远等下去。",
         ],
         says: [always(holds(A)), { is: "lease", who: A, seconds: 15 }, { is: "next", who: B }, never(believes(B))],
@@ -35,21 +35,21 @@ export const TWO_OWNERS: ScriptedStory = {
       },
       {
         when: { is: "frozen", who: A },
-        title: ["A freezes just before it writes.", "A 正要写入，整个进程停顿了。"],
+        title: ["A pauses just before it writes.", "A 正要写入，整个进程停顿了。"],
         words: [
-          "A long garbage collection can do that. Frozen, it cannot renew.",
+          "A long garbage collection can do that. Paused, it cannot renew.",
           "比如一次很长的 GC。续约线程也停了，没法续约。",
         ],
         note: [
-          "Ask the room: how could the servers tell a frozen program from a dead one? They cannot.",
-          "问问听众：服务器怎么区分停顿的程序和已经死掉的程序？分不清。",
+          "Ask the room: how could the servers tell a paused client from a dead one? They cannot.",
+          "问问听众：服务器怎么区分停顿的客户端和已经死掉的客户端？分不清。",
         ],
         says: [always(frozen(A)), always({ is: "before", who: A, step: "write" }), always(holds(A))],
         show: "lock",
       },
       {
         when: { is: "expired", who: A },
-        title: ["The time runs out. B is next.", "租约过期，轮到 B。"],
+        title: ["The lease expires. B is next.", "租约过期，轮到 B。"],
         words: ["B gets the lock and writes the file. A has not noticed a thing.", "B 拿到锁，写了文件。A 毫不知情。"],
         note: [
           "Read both cards aloud: they say the same. Nothing here has a bug.",
@@ -61,9 +61,9 @@ export const TWO_OWNERS: ScriptedStory = {
       },
       {
         when: { is: "runs", who: A },
-        title: ["A wakes up, and writes.", "A 恢复运行，照样写入。"],
+        title: ["A resumes, and writes.", "A 恢复运行，照样写入。"],
         words: [
-          "It had checked the lock before it froze, so it just goes on. B’s update is lost.",
+          "It checked the lock before the pause, so it just continues. B’s update is lost.",
           "它在停顿前已经检查过锁，于是接着执行下一行。B 的更新丢了。",
         ],
         note: [
@@ -81,7 +81,7 @@ export const TWO_OWNERS: ScriptedStory = {
       {
         offer: {
           label: ["Make the file refuse A", "让文件拒绝过期的写入"],
-          term: ["Add a fence: a fencing token", "加上 fencing token"],
+          term: ["Add a fencing token", "加上 fencing token"],
           heading: ["No lock can stop\u00a0A.\nThe\u00a0file\u00a0can.", "锁拦不住 A，\n文件可以。"],
           headingSays: [{ is: "refused", who: A }, NO_LOST_UPDATE],
         },
@@ -93,7 +93,7 @@ export const TWO_OWNERS: ScriptedStory = {
           "服务器给每个持锁者发一个递增的编号，写入时一并带上。存储端见过 B 的 3 号，就拒绝 A 的 2 号。",
         ],
         note: [
-          "The lock is unchanged. Only the storage can refuse a late write, so the cure belongs there.",
+          "The lock is unchanged. Only the storage can refuse a late write, so the fix belongs there.",
           "锁没有任何改动。只有存储端能拒绝迟到的写入，所以办法要落在存储端。",
         ],
         says: [
@@ -124,9 +124,9 @@ export const TWO_OWNERS: ScriptedStory = {
           headingSays: [expired(A), holds(B)],
         },
         when: { is: "listed", who: B, what: "joins", count: 1 },
-        title: ["Three servers keep one list.", "三台服务器维护同一份日志。"],
+        title: ["Three servers replicate one log.", "三台服务器维护同一份日志。"],
         words: [
-          "A asked first, B second. The leader writes that down and sends it round. Once it hears that two of the three have its new entry, that counts. That is Raft.",
+          "A asked first, B second. The leader appends that to its log and replicates it. Once it hears that two of three have its new entry, that is committed. This is Raft.",
           "A 先申请，B 后申请。领导者按顺序记下，再发给另外两台。它得知三台中有两台存下这条新记录，记录才算数。这就是 Raft。",
         ],
         says: [
@@ -144,9 +144,9 @@ export const TWO_OWNERS: ScriptedStory = {
       },
       {
         when: { is: "listed", who: A, what: "expires", count: 1 },
-        title: ["The leader strikes A off the list.", "领导者把 A 移出队列。"],
+        title: ["The leader revokes A’s lease.", "领导者撤销 A 的租约。"],
         words: [
-          "A has not renewed. That is an entry too, and once it counts, B is first in line.",
+          "A has not renewed. The revocation is a log entry too. Once it commits, B is first.",
           "A 没有续约。这同样是一条记录；记录一旦提交，B 就排在第一位。",
         ],
         says: [{ is: "expired", who: A }, { is: "holds", who: B }, always(frozen(A))],

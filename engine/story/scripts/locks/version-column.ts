@@ -19,7 +19,7 @@ export const VERSION_COLUMN: ScriptedStory = {
     part: "lock",
     title: ["No lock at all", "根本不用锁"],
     titleSays: [],
-    term: ["version column, optimistic locking", "版本号、乐观锁"],
+    term: ["Optimistic locking with a version", "用版本号实现乐观锁"],
     poster: 3,
     speed: 1,
     staging: {
@@ -33,7 +33,7 @@ export const VERSION_COLUMN: ScriptedStory = {
     scenes: [
       {
         when: atStep(A, "read"),
-        title: ["Both want to add one.", "两个程序都想加一。"],
+        title: ["Both want to add one.", "两个客户端都想加一。"],
         words: [
           "Nobody locks anything. A and B each read the count, 0, and note its version: a number that every write raises. Here it is etcd’s revision.",
           "谁也不加锁。A 和 B 都读到计数是 0，并记下它的版本号。每写一次，版本号就会变大；这里用的是 etcd 的 revision。",
@@ -44,9 +44,9 @@ export const VERSION_COLUMN: ScriptedStory = {
       },
       {
         when: { is: "frozen", who: A },
-        title: ["A freezes just before it writes.", "A 正要写入，停顿了。"],
+        title: ["A pauses just before it writes.", "A 正要写入，停顿了。"],
         words: [
-          "With a lock, B would now have to wait for A’s lease to end. Here B just carries on.",
+          "With a lock, B would now have to wait for A’s lease to expire. Here B just carries on.",
           "如果用锁，B 现在就得等 A 的租约过期。这里 B 只管继续。",
         ],
         says: [all(atStep(A, "compare-and-put"), atStep(B, "think")), always(frozen(A))],
@@ -65,7 +65,7 @@ export const VERSION_COLUMN: ScriptedStory = {
       },
       {
         when: { is: "runs", who: A },
-        title: ["A wakes up with old news.", "A 恢复了，手里的数据已经过时。"],
+        title: ["A resumes with a stale value.", "A 恢复了，手里的数据已经过时。"],
         words: [
           "It also sends “Make it 1, if the version is still 0.” Without that condition, one of the two increments would be lost.",
           "它也发出“如果版本还是 0，就改成 1”。要是没有这个条件，两次加一就会丢掉一次。",
@@ -89,7 +89,7 @@ export const VERSION_COLUMN: ScriptedStory = {
         when: { is: "row", value: "2" },
         title: ["The count is 2, as it should be.", "计数是 2，分毫不差。"],
         words: [
-          "In SQL this is a version column in the WHERE clause. Take it when the data is in one place, clashes are rare, and work can be redone.",
+          "In SQL this is a version column in the WHERE clause. Use it when the data is in one place, conflicts are rare, and work can be redone.",
           "在 SQL 里，就是在 WHERE 中带上版本号字段。数据在一处、冲突不多、计算可以重做时，就用它。",
         ],
         says: [all(done(A), done(B)), always({ is: "row", value: "2" })],

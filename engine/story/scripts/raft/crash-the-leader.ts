@@ -13,9 +13,9 @@ export const CRASH_THE_LEADER: ScriptedStory = {
   futures: {},
   script: {
     part: "raft",
-    title: ["What if the leader dies?", "领导者宕机了会怎样？"],
+    title: ["What if the leader crashes?", "领导者宕机了会怎样？"],
     titleSays: [],
-    term: ["leader election", "Raft 领导者选举"],
+    term: ["Leader failover", "领导者故障转移"],
     poster: 0.32,
     speed: 0.05,
     scenes: [
@@ -23,7 +23,7 @@ export const CRASH_THE_LEADER: ScriptedStory = {
         when: 0.32,
         title: ["{leader} leads.", "{leader} 是领导者。"],
         words: [
-          "It says so again and again. Each of these heartbeats refills a follower’s timer, the ring around it.",
+          "It sends regular heartbeats. Each one resets a follower’s election timer, the ring around it.",
           "它不停地发送心跳。每收到一次心跳，跟随者的计时器（外圈）就会重置。",
         ],
         says: [always(LED), { is: "sent", kind: "heartbeat" }],
@@ -41,7 +41,7 @@ export const CRASH_THE_LEADER: ScriptedStory = {
         when: { is: "leaderless" },
         title: ["Who takes over?", "谁来接手？"],
         words: [
-          "Nobody tells the others. They just hear nothing, and their timers run down. Each timer has a random length.",
+          "The followers get no warning. Heartbeats just stop, and their timers run down. Each timeout is random.",
           "没有人通知其他服务器。它们只是收不到心跳，计时器一点点走完。每个计时器的长短都是随机的。",
         ],
         says: [always(LEADERLESS), always(QUORUM)],
@@ -49,9 +49,9 @@ export const CRASH_THE_LEADER: ScriptedStory = {
       },
       {
         when: { is: "asks" },
-        title: ["One timer ends first.", "总有一个计时器先到期。"],
+        title: ["One timer fires first.", "总有一个计时器先到期。"],
         words: [
-          "{asker} begins a new term, a new round of voting, and asks for votes. Each server has one vote a term.",
+          "{asker} begins a new term, a new round of voting, and asks for votes. Each server has one vote per term.",
           "{asker} 开启新的任期，向大家拉票。每个任期里，每台服务器只有一票。",
         ],
         says: [{ is: "roles", role: "candidate", count: 1 }, always(LEADERLESS), always(QUORUM)],
@@ -60,7 +60,7 @@ export const CRASH_THE_LEADER: ScriptedStory = {
       },
       {
         when: LED,
-        title: ["Three votes of five are enough.", "五票中拿到三票就够了。"],
+        title: ["Three votes of five are a quorum.", "五票中的三票就是多数派。"],
         words: [
           "{leader} leads term {term}. Two servers cannot both get three, so no term has two leaders.",
           "{leader} 成为任期 {term} 的领导者。不可能有两台同时拿到三票，所以一个任期不会有两个领导者。",

@@ -12,14 +12,14 @@ export const FIGURE_8: ScriptedStory = {
     part: "raft",
     title: ["A majority had it.\nIt was not safe.", "多数派已经存下，\n却并不安全。"],
     titleSays: [all({ is: "applied", who: N3, entry: "x" }, { is: "applied", who: N2, entry: "y" })],
-    term: ["Figure 8 of the Raft paper", "Raft 论文图 8"],
+    term: ["Commit rule (Figure 8 of the Raft paper)", "提交规则（Raft 论文图 8）"],
     poster: 1.28,
     speed: 0.05,
     scenes: [
       {
         when: 0.26,
         title: ["One rule of Raft is off. A write, x, reaches only n1.", "关掉 Raft 的一条规则。写入 x 只到达了 n1。"],
-        words: ["It leads term 1, but it is cut off. Then it crashes.", "它是任期 1 的领导者，但已被隔离，随后宕机。"],
+        words: ["It leads term 1, but it is isolated. Then it crashes.", "它是任期 1 的领导者，但已被隔离，随后宕机。"],
         says: [
           { is: "leads", who: N1, term: 1 },
           { is: "leaderless" },
@@ -38,7 +38,7 @@ export const FIGURE_8: ScriptedStory = {
         when: { is: "leads", who: N2, term: 2 },
         title: ["Another, y, reaches only n2.", "另一个写入 y 只到达了 n2。"],
         words: [
-          "It leads term 2 and puts y in the place where n1 has x. It crashes too.",
+          "It leads term 2 and appends y at the index where n1 has x. It crashes too.",
           "它是任期 2 的领导者，把 y 写在 n1 存放 x 的位置上，随后也宕机了。",
         ],
         says: [
@@ -56,9 +56,9 @@ export const FIGURE_8: ScriptedStory = {
       },
       {
         when: { is: "leads", who: N1 },
-        title: ["n1 is back, and copies x to n3.", "n1 回来了，把 x 复制给 n3。"],
+        title: ["n1 is back, and replicates x to n3.", "n1 回来了，把 x 复制给 n3。"],
         words: [
-          "Two of three have it, so n1 calls it committed: it counts for good. The missing rule forbids that for an older term’s entry.",
+          "Two of three have it, so n1 marks it committed, meaning permanent. The missing rule forbids that for an older term’s entry.",
           "三台中有两台存下，n1 就宣布 x 已提交。被关掉的那条规则，正是禁止这样提交旧任期的条目。",
         ],
         says: [
@@ -83,9 +83,9 @@ export const FIGURE_8: ScriptedStory = {
       },
       {
         when: { is: "applied", who: N2, entry: "y" },
-        title: ["Two truths in one place.", "同一个位置，两种结果。"],
+        title: ["Two values committed at one index.", "同一索引提交了两个值。"],
         words: [
-          "n3 reports that place as committed, and means x. n2 has never heard of x, and applies y.",
+          "n3 reports that index as committed, and has x there. n2 has never received x, and applies y.",
           "n3 报告这个位置已提交，指的是 x。n2 从未见过 x，于是应用了 y。",
         ],
         says: [
@@ -104,16 +104,16 @@ export const FIGURE_8: ScriptedStory = {
       },
       {
         offer: {
-          label: ["Again, with the rule kept", "打开规则，再来一次"],
+          label: ["Replay with the rule on", "打开规则，再来一次"],
           term: ["§5.4.2 of the Raft paper", "Raft 论文 §5.4.2"],
-          heading: ["Count only entries\nof your own term.", "只对本任期的条目\n数副本。"],
+          heading: ["Count replicas only for\nthe current term.", "只对本任期的条目\n数副本。"],
           headingSays: [],
         },
         future: "kept",
         when: { is: "leads", who: N1, term: 4 },
         title: ["n1 adds an entry of its own term.", "n1 先追加一个本任期的条目。"],
         words: [
-          "It is empty. Only when two of three have that one is x, before it, committed too.",
+          "It is a no-op. Only when two of three have that entry is x, before it, committed too.",
           "这是个空条目。等三台中有两台存下它，排在前面的 x 才随之提交。",
         ],
         says: [

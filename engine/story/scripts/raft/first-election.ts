@@ -16,7 +16,7 @@ export const FIRST_ELECTION: ScriptedStory = {
     part: "raft",
     title: ["Nobody leads yet.", "还没有领导者。"],
     titleSays: [],
-    term: ["roles, first election", "Raft 的三种角色与第一次选举"],
+    term: ["Leader election and roles", "领导者选举与三种角色"],
     poster: 0.14,
     speed: 0.02,
     scenes: [
@@ -24,7 +24,7 @@ export const FIRST_ELECTION: ScriptedStory = {
         when: 0,
         title: ["Five servers, all followers.", "五台服务器，都是跟随者。"],
         words: [
-          "They must agree on every write, so one of them has to lead. Nobody is appointed. They count elections in terms, and this is term 0.",
+          "They must agree on every write, so they elect a leader. Elections are numbered by terms, and this is term 0.",
           "每次写入它们都要达成一致，所以得有一台来领导。没有谁被事先指定。选举按任期计数，现在是任期 0。",
         ],
         says: [always({ is: "roles", role: "follower", count: 5, term: 0 })],
@@ -34,7 +34,7 @@ export const FIRST_ELECTION: ScriptedStory = {
         when: 0.05,
         title: ["Each waits for a random time.", "各自随机等一段时间。"],
         words: [
-          "The ring around a server is its timer, drawn between 100 and 500 ms. No leader speaks, so all five run down.",
+          "The ring around a server is its election timeout, drawn between 100 and 500 ms. With no leader, all five run down.",
           "服务器的外圈是它的计时器，时长在 100 到 500 毫秒之间随机选取。没有领导者发话，五个计时器都在往下走。",
         ],
         says: [always({ is: "timers", fromMs: 100, toMs: 500 }), always({ is: "roles", role: "follower", count: 5 })],
@@ -44,7 +44,7 @@ export const FIRST_ELECTION: ScriptedStory = {
         when: { is: "asks", who: N5 },
         title: ["n5 becomes a candidate.", "n5 成为候选者。"],
         words: [
-          "Its timer ended first. It begins term 1, votes for itself, and asks the other four for their votes.",
+          "Its timer fired first. It begins term 1, votes for itself, and asks the other four for their votes.",
           "它的计时器最先到期。它开启任期 1，先投自己一票，再向另外四台拉票。",
         ],
         says: [
@@ -56,7 +56,7 @@ export const FIRST_ELECTION: ScriptedStory = {
       },
       {
         when: { is: "sent", kind: "vote-granted" },
-        title: ["Each server has one vote a term.", "每个任期，每台只有一票。"],
+        title: ["Each server has one vote per term.", "每个任期，每台只有一票。"],
         words: [
           "n5 is the first to ask, so they say yes. Each writes its vote to disk before it answers: even a crash cannot make it vote twice.",
           "n5 最先来问，所以大家都同意。回复之前，每台都先把这一票写入磁盘：就算宕机重启，也不会再投一次。",
@@ -72,7 +72,7 @@ export const FIRST_ELECTION: ScriptedStory = {
         when: { is: "leads", who: N5 },
         title: ["Three of five make it the leader.", "五票得三票，当选领导者。"],
         words: [
-          "That is a majority, and n5 does not wait for the rest. Only two votes are left, so nobody else can win this term.",
+          "That is a majority, or quorum, so n5 does not wait for the rest. Only two votes are left, so nobody else can win this term.",
           "三票就是多数派，n5 不必再等。剩下的只有两票，这个任期不可能再有别人当选。",
         ],
         says: [{ is: "elected", votes: 3 }, always({ is: "roles", role: "leader", count: 1, term: 1 })],
@@ -80,9 +80,9 @@ export const FIRST_ELECTION: ScriptedStory = {
       },
       {
         when: 0.2,
-        title: ["Heartbeats keep the peace.", "心跳让大家安心。"],
+        title: ["Heartbeats prevent new elections.", "心跳阻止新的选举。"],
         words: [
-          "The leader sends one again and again. Each refills a follower’s timer. While they arrive, there is no new election.",
+          "The leader sends them regularly. Each resets a follower’s election timer, so it never fires.",
           "领导者不停地发送心跳。每收到一次，跟随者的计时器就会重置。只要心跳不断，就不会有新的选举。",
         ],
         says: [

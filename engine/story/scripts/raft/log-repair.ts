@@ -30,12 +30,12 @@ export const LOG_REPAIR: ScriptedStory = {
   },
   script: {
     part: "raft",
-    title: ["A page torn out.", "撕掉的一页。"],
+    title: ["The leader’s log wins.", "以领导者的日志为准。"],
     titleSays: [
       copies("b", 1),
       all({ is: "call", does: "write", value: "b", outcome: "unknown" }, { is: "same-logs" }, copies("b", 0)),
     ],
-    term: ["log repair, snapshots", "日志修复与快照"],
+    term: ["Log repair and snapshots", "日志修复与快照"],
     poster: 1.07,
     speed: 0.02,
     scenes: [
@@ -43,7 +43,7 @@ export const LOG_REPAIR: ScriptedStory = {
         when: 0.35,
         title: ["n1 writes “b”, and crashes.", "n1 写下“b”，随即宕机。"],
         words: [
-          "It was the leader, but cut off. So “b” is in its own log and in no other. The client never gets an OK.",
+          "It was the leader, but isolated. So “b” is in its own log and in no other. The client never gets an OK.",
           "它是领导者，但已被隔离。所以“b”只在它自己的日志里。客户端始终没有收到成功的回复。",
         ],
         says: [
@@ -62,7 +62,7 @@ export const LOG_REPAIR: ScriptedStory = {
         when: { is: "asks", who: N2 },
         title: ["The others go on without it.", "其他两台继续前进。"],
         words: [
-          "n2 leads and commits “c”. Then it hands over to n3. Where n1 has “b”, they have an entry of term 2.",
+          "n2 leads and commits “c”. Then it transfers leadership to n3. Where n1 has “b”, they have an entry of term 2.",
           "n2 当选并提交了“c”，随后把领导权交给 n3。在 n1 存放“b”的位置上，它们存的是任期 2 的条目。",
         ],
         says: [
@@ -80,7 +80,7 @@ export const LOG_REPAIR: ScriptedStory = {
         when: { is: "runs", who: N1 },
         title: ["n1 is back, with “b” on its disk.", "n1 回来了，磁盘上还有“b”。"],
         words: [
-          "The leader sends new entries, and names the one before them by place and term. A follower must have that very entry.",
+          "The leader sends new entries, and identifies the previous one by index and term. The follower must have that exact entry.",
           "领导者发来新条目时，会注明前一个条目的位置和任期。跟随者必须正好有那个条目才行。",
         ],
         says: [always(copies("b", 1)), always(runs(N1)), { is: "sent", kind: "append", from: N3, to: N1 }],
@@ -88,7 +88,7 @@ export const LOG_REPAIR: ScriptedStory = {
       },
       {
         when: { is: "sent", kind: "append-refused", from: N1 },
-        title: ["“That does not fit.”", "“对不上。”"],
+        title: ["The logs do not match.", "日志不匹配。"],
         words: [
           "n1 refuses, and says where its log ends. The leader goes back to the last entry that both share, “a”, and sends all that follows.",
           "n1 拒绝了，并告知自己的日志止于何处。领导者退回到双方最后一个相同的条目“a”，把之后的全部发来。",
@@ -103,9 +103,9 @@ export const LOG_REPAIR: ScriptedStory = {
       },
       {
         when: { is: "copies", entry: "b", count: 0 },
-        title: ["“b” is torn out.", "“b”被撕掉了。"],
+        title: ["“b” is overwritten.", "“b”被覆盖了。"],
         words: [
-          "All three logs are the same again. Only an entry that was never committed can go this way.",
+          "All three logs match again. Only an uncommitted entry can be removed this way.",
           "三份日志又一致了。只有从未提交的条目才会这样被丢掉。",
         ],
         says: [always({ is: "same-logs" }), never(confirmed("b"))],
@@ -122,7 +122,7 @@ export const LOG_REPAIR: ScriptedStory = {
         when: 0.26,
         title: ["n3 is down for five writes.", "n3 宕机期间，错过了五次写入。"],
         words: [
-          "A log cannot grow for ever. The others save their state as a snapshot, and throw the oldest entries away.",
+          "A log cannot grow forever. The others save their state as a snapshot, and discard the oldest entries.",
           "日志不能无限增长。另外两台把当前状态存成快照，再丢掉最旧的条目。",
         ],
         says: [always(down(N3)), all(...["a", "b", "c", "d", "e"].map((value) => confirmed(value)), copies("a", 0))],
@@ -145,8 +145,8 @@ export const LOG_REPAIR: ScriptedStory = {
       },
     ],
     cases: {
-      "wrong-place": ["Without the check that it fits", "不检查是否对得上"],
-      "stubborn-entry": ["A follower that keeps its entry", "不肯丢掉条目的跟随者"],
+      "wrong-place": ["Without the consistency check", "没有一致性检查"],
+      "stubborn-entry": ["A follower keeps a conflicting entry", "不肯丢掉条目的跟随者"],
     },
   },
 };

@@ -20,9 +20,9 @@ export const MINORITY: ScriptedStory = {
   futures: {},
   script: {
     part: "raft",
-    title: ["Two of five\ndecide nothing.", "五台中的两台，\n什么也定不了。"],
+    title: ["Two of five\ncannot commit.", "五台中的两台\n无法提交。"],
     titleSays: [all({ is: "reaches", who: N5, count: 2 }, copies("b", 2)), never(confirmed("b"))],
-    term: ["majority, partition", "多数派、提交与网络分区"],
+    term: ["Quorum and network partitions", "多数派与网络分区"],
     poster: 0.76,
     speed: 0.03,
     scenes: [
@@ -30,7 +30,7 @@ export const MINORITY: ScriptedStory = {
         when: 0.42,
         title: ["A client writes “a”.", "客户端写入“a”。"],
         words: [
-          "The leader, n5, adds it to its log, the list of all writes. It sends a copy to each follower. So far “a” does not count.",
+          "The leader, n5, appends it to its log, the list of all writes. It replicates it to each follower. So far “a” is uncommitted.",
           "领导者 n5 把它追加到日志里，日志就是所有写入的清单。它给每个跟随者发一份副本。此时“a”还不算数。",
         ],
         says: [
@@ -45,7 +45,7 @@ export const MINORITY: ScriptedStory = {
         when: { is: "committed", who: N5, entry: "a" },
         title: ["Three of five confirm it: committed.", "五台中三台确认，即为提交。"],
         words: [
-          "n5 does not wait for the last two answers. An entry of the leader’s own term counts for good once a majority has it on disk. Only then is the client told: OK.",
+          "n5 does not wait for the last two answers. An entry of the leader’s own term is permanent once a majority, a quorum, has it on disk. Only then does the client get an OK.",
           "n5 不等最后两个回复。领导者本任期的条目，多数派写入磁盘后就永远算数。这时客户端才会收到成功的回复。",
         ],
         says: [
@@ -58,9 +58,9 @@ export const MINORITY: ScriptedStory = {
       },
       {
         when: { is: "reaches", who: N5, count: 2 },
-        title: ["The network splits.", "网络分区了。"],
+        title: ["The network is partitioned.", "网络分区了。"],
         words: [
-          "n5 still thinks it leads, and takes a write, “b”. It reaches only n1. Two copies are too few, so that client waits.",
+          "n5 still thinks it leads, and accepts a write, “b”. It reaches only n1. Two copies are too few, so that client waits.",
           "n5 还以为自己是领导者，收下了写入“b”。可它只联系得上 n1。两份副本不够，这个客户端只能等。",
         ],
         says: [
@@ -80,7 +80,7 @@ export const MINORITY: ScriptedStory = {
         when: { is: "asks", who: N2 },
         title: ["The other three elect n2.", "另外三台选出了 n2。"],
         words: [
-          "For a moment, two servers call themselves leader. That does no harm: only one side can have a majority.",
+          "For a moment, two servers call themselves leader. That does no harm: only one side can have a quorum.",
           "有那么一会儿，两台服务器都自称领导者。这并无害处：多数派只可能在一边。",
         ],
         says: [
@@ -94,7 +94,7 @@ export const MINORITY: ScriptedStory = {
         when: 0.92,
         title: ["Their side carries on.", "这一边照常工作。"],
         words: [
-          "Another client writes “c”, and three copies commit it. n5 has noticed that no majority answers, and has stepped down.",
+          "Another client writes “c”, and three copies commit it. n5 has noticed that it has lost quorum, and has stepped down.",
           "另一个客户端写入“c”，三份副本让它得以提交。n5 发现多数派不再回应，已经退位。",
         ],
         says: [all(copies("c", 3), confirmed("c")), never(leads(N5))],
@@ -102,7 +102,7 @@ export const MINORITY: ScriptedStory = {
       },
       {
         when: 1,
-        title: ["Join the two sides.", "把两边接回去。"],
+        title: ["Heal the partition.", "把两边接回去。"],
         words: ["One side has “b”, the other “c”. Which will stay?", "一边有“b”，一边有“c”。哪个会留下？"],
         says: [always(copies("b", 2)), always(copies("c", 3)), never(CONNECTED)],
         show: "servers",
@@ -112,7 +112,7 @@ export const MINORITY: ScriptedStory = {
         when: { is: "connected" },
         title: ["The majority’s log wins.", "以多数派的日志为准。"],
         words: [
-          "n1 and n5 hear from n2, and follow it. They drop “b” and take its entries.",
+          "n1 and n5 hear from n2, and follow it. They drop “b” and adopt its entries.",
           "n1 和 n5 收到了 n2 的消息，转而跟随它。它们丢掉“b”，换上 n2 的条目。",
         ],
         says: [
@@ -127,9 +127,9 @@ export const MINORITY: ScriptedStory = {
       },
       {
         when: { is: "copies", entry: "c", count: 5 },
-        title: ["No promise was broken.", "没有违背任何承诺。"],
+        title: ["No acknowledged write was lost.", "已确认的写入没有丢失。"],
         words: [
-          "Nobody was ever told that “b” is written. That is what a majority is for: two sides can never both decide.",
+          "No client was told that “b” was written. That is what a quorum is for: two sides can never both commit.",
           "从来没有人被告知“b”已写入。这就是多数派的用处：两边不可能各自做出决定。",
         ],
         says: [always(copies("b", 0)), never(confirmed("b"))],
@@ -138,8 +138,8 @@ export const MINORITY: ScriptedStory = {
     ],
     cases: {
       "leader-alone": ["A leader that commits alone", "独自提交的领导者"],
-      "two-majorities": ["Changing members: two majorities", "成员变更：两个多数派"],
-      "learner-counts": ["Changing members: a learner", "成员变更：学习者"],
+      "two-majorities": ["Membership change: two majorities", "成员变更：两个多数派"],
+      "learner-counts": ["Membership change: a learner", "成员变更：学习者"],
     },
   },
 };

@@ -12,7 +12,7 @@ export const PRE_VOTE: ScriptedStory = {
   id: "pre-vote",
   script: {
     part: "raft",
-    title: ["The one\nthat came back.", "回来捣乱的那一台。"],
+    title: ["A server rejoins,\nand disrupts.", "归来的服务器\n打断了领导者。"],
     titleSays: [isolated(N3), all(CONNECTED, { is: "follows", who: N1, term: 7 })],
     term: ["PreVote", "预投票（PreVote）"],
     poster: 1.3,
@@ -20,9 +20,9 @@ export const PRE_VOTE: ScriptedStory = {
     scenes: [
       {
         when: 0.3,
-        title: ["n3 is cut off.", "n3 被隔离了。"],
+        title: ["n3 is isolated.", "n3 被隔离了。"],
         words: [
-          "n1 leads term 1, and with n2 it has a majority. n3 hears no heartbeats. It cannot tell that from a dead leader.",
+          "n1 leads term 1, and with n2 it has a quorum. n3 hears no heartbeats. It cannot tell that from a dead leader.",
           "n1 是任期 1 的领导者，加上 n2 就是多数派。n3 收不到心跳，它分不清是网络断了还是领导者宕机了。",
         ],
         says: [
@@ -34,7 +34,7 @@ export const PRE_VOTE: ScriptedStory = {
       },
       {
         when: { is: "asks", who: N3 },
-        title: ["It calls one election after another.", "它一次又一次地发起选举。"],
+        title: ["It starts one election after another.", "它一次又一次地发起选举。"],
         words: [
           "Nobody hears it, so it never wins. But each try raises its term: 2, 3, 4, 5, 6.",
           "没人听得到，它自然赢不了。但每试一次，任期就加一：2、3、4、5、6。",
@@ -51,7 +51,7 @@ export const PRE_VOTE: ScriptedStory = {
         when: { is: "connected" },
         title: ["It comes back with term 7.", "它带着任期 7 回来了。"],
         words: [
-          "Raft has a strict rule: whoever sees a higher term takes it on, and becomes a follower.",
+          "Raft has a strict rule: a server that sees a higher term adopts it, and becomes a follower.",
           "Raft 有一条硬规则：谁看到更高的任期，就采用这个任期，并变成跟随者。",
         ],
         says: [{ is: "asks", who: N3, term: 7 }, { is: "follows", who: N1, term: 7 }, always(CONNECTED)],
@@ -71,7 +71,7 @@ export const PRE_VOTE: ScriptedStory = {
       },
       {
         offer: {
-          label: ["Again, with PreVote", "打开预投票，再来一次"],
+          label: ["Replay with PreVote", "打开预投票，再来一次"],
           term: ["etcd’s default since 3.5", "etcd 从 3.5 起默认开启"],
           heading: ["Ask before\nyou disturb.", "先问一声，\n再发起选举。"],
           headingSays: [],
@@ -80,7 +80,7 @@ export const PRE_VOTE: ScriptedStory = {
         when: 0.45,
         title: ["n3 asks first: “Would you vote?”", "n3 先问一句：“会投我吗？”"],
         words: [
-          "This poll changes no term. Only if a majority said yes would it begin a real election. Nobody answers, so it stays in term 1.",
+          "This pre-vote changes no term. Only if a majority said yes would it begin a real election. Nobody answers, so it stays in term 1.",
           "这次试探不改变任期。只有多数派答应了，它才会正式发起选举。没人回答，所以它停留在任期 1。",
         ],
         says: [

@@ -16,15 +16,15 @@ export const SPLIT_VOTE: ScriptedStory = {
     part: "raft",
     title: ["All ask for votes.\nNobody wins.", "都在拉票，\n谁也赢不了。"],
     titleSays: [{ is: "roles", role: "candidate", count: 5 }, always(LEADERLESS)],
-    term: ["split vote", "选票瓜分（split vote）"],
+    term: ["Split votes", "选票瓜分（split vote）"],
     poster: 0.154,
     speed: 0.03,
     scenes: [
       {
         when: 0,
-        title: ["What if all timers were the same?", "如果计时器都一样长呢？"],
+        title: ["What if all election timeouts were equal?", "如果计时器都一样长呢？"],
         words: [
-          "Raft draws them at random. Here that rule is off: each of the five servers waits 150 ms.",
+          "Raft randomizes them. Here that rule is off: each of the five servers waits 150 ms.",
           "Raft 的计时器本来是随机的。这里关掉了这条规则：五台服务器都等 150 毫秒。",
         ],
         says: [always({ is: "timers", fromMs: 149, toMs: 150 }), always({ is: "roles", role: "follower", count: 5 })],
@@ -48,7 +48,7 @@ export const SPLIT_VOTE: ScriptedStory = {
         when: { is: "sent", kind: "vote-refused" },
         title: ["Every answer is no.", "得到的全是拒绝。"],
         words: [
-          "A server has one vote a term, and each has spent it. One vote of five is no majority. Term 1 gets no leader.",
+          "A server has one vote per term, and each has used it. One vote of five is no majority. Term 1 gets no leader.",
           "每个任期只有一票，而大家都已经投给了自己。五票中的一票不是多数派，任期 1 没有领导者。",
         ],
         says: [
@@ -79,14 +79,14 @@ export const SPLIT_VOTE: ScriptedStory = {
       },
       {
         offer: {
-          label: ["Again, with random timers", "换成随机计时器，再来一次"],
+          label: ["Replay with random timeouts", "换成随机计时器，再来一次"],
           term: ["§5.2 of the Raft paper", "Raft 论文 §5.2"],
-          heading: ["Chance breaks the tie.", "随机性打破僵局。"],
+          heading: ["Randomness breaks the tie.", "随机性打破僵局。"],
           headingSays: [LED],
         },
         future: "kept",
         when: 0,
-        title: ["Each draws its own time.", "各抽各的等待时间。"],
+        title: ["Each draws its own timeout.", "各抽各的等待时间。"],
         words: [
           "The same five servers on the same network. This time each waits between 150 and 300 ms.",
           "还是这五台服务器，还是这个网络。这一次，等待时间在 150 到 300 毫秒之间。",
@@ -98,7 +98,7 @@ export const SPLIT_VOTE: ScriptedStory = {
         when: { is: "asks", who: N5 },
         title: ["n5 has a head start, and wins.", "n5 抢先一步，顺利当选。"],
         words: [
-          "Its requests arrive before another timer ends. Votes can still split by bad luck. Then all draw again.",
+          "Its requests arrive before another timer fires. Votes can still split by bad luck. Then all draw again.",
           "别的计时器还没到期，它的请求就到了。运气不好时选票仍会被瓜分，那就重新抽一次。",
         ],
         says: [

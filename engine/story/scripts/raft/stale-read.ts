@@ -17,9 +17,9 @@ export const STALE_READ: ScriptedStory = {
   futures: { kept: stepsOf([...DEEDS, read(1_100, N2, C2)]) },
   script: {
     part: "raft",
-    title: ["An answer\nfrom the past.", "来自过去的回答。"],
+    title: ["An old leader,\nan old value.", "旧的领导者，\n旧的值。"],
     titleSays: [all({ is: "call", does: "read", value: "old", outcome: "done" }, confirmed("new"))],
-    term: ["stale read, ReadIndex", "过期读与 ReadIndex"],
+    term: ["Stale reads and ReadIndex", "过期读与 ReadIndex"],
     poster: 0.97,
     speed: 0.03,
     scenes: [
@@ -43,7 +43,7 @@ export const STALE_READ: ScriptedStory = {
       },
       {
         when: { is: "reaches", who: N1, count: 1 },
-        title: ["n1 is cut off, and replaced.", "n1 被隔离，也被取代了。"],
+        title: ["n1 is isolated, and replaced.", "n1 被隔离，也被取代了。"],
         words: [
           "The other two elect n2. Nobody can tell n1, so it still thinks it leads.",
           "另外两台选出了 n2。没人能通知 n1，它还以为自己是领导者。",
@@ -55,7 +55,7 @@ export const STALE_READ: ScriptedStory = {
         when: 0.81,
         title: ["The client writes “new”.", "客户端写入“new”。"],
         words: [
-          "n2 and n3 store it, and the client is told: OK. From here on, no read should give “old”.",
+          "n2 and n3 store it, and the client gets an OK. From here on, no read should give “old”.",
           "n2 和 n3 存下了它，客户端收到成功的回复。从这一刻起，任何读都不该再返回“old”。",
         ],
         says: [
@@ -68,7 +68,7 @@ export const STALE_READ: ScriptedStory = {
         when: { is: "call", does: "read", outcome: "pending" },
         title: ["It asks n1, and reads “old”.", "它去问 n1，读到了“old”。"],
         words: [
-          "The client can still reach n1. The answer comes at once, from a leader, and it is wrong.",
+          "The client can still reach n1. The answer comes at once, from a leader, and it is wrong: a stale read.",
           "客户端仍然连得上 n1。回答来得很快，出自一个领导者，却是错的。",
         ],
         says: [
@@ -84,16 +84,16 @@ export const STALE_READ: ScriptedStory = {
       },
       {
         offer: {
-          label: ["Again, with the rule kept", "打开规则，再来一次"],
+          label: ["Replay with the rule on", "打开规则，再来一次"],
           term: ["ReadIndex: etcd’s default read", "ReadIndex：etcd 默认的读法"],
-          heading: ["A read needs\na majority too.", "读，也需要多数派。"],
+          heading: ["A read needs\na quorum too.", "读，也需要多数派。"],
           headingSays: [],
         },
         future: "kept",
         when: { is: "call", does: "read", outcome: "pending" },
         title: ["n1 checks: “Do I still lead?”", "n1 先确认：“我还是领导者吗？”"],
         words: [
-          "Before it answers, a majority must confirm a heartbeat. None does, so the client gets no answer. That is better than a wrong one.",
+          "Before it answers, a quorum must acknowledge a heartbeat. No follower does, so the client gets no answer. That is better than a wrong one.",
           "回答之前，必须有多数派确认一次心跳。没人确认，客户端就得不到回答。这总比答错好。",
         ],
         says: [always(leads(N1)), always(isolated(N1)), never({ is: "call", does: "read", outcome: "done" })],
@@ -119,7 +119,7 @@ export const STALE_READ: ScriptedStory = {
       },
     ],
     cases: {
-      "paused-leader": ["Reads by lease, and a frozen leader", "租约读遇上停顿的领导者"],
+      "paused-leader": ["Lease-based reads on a paused leader", "租约读遇上停顿的领导者"],
     },
   },
 };

@@ -17,9 +17,9 @@ export const VOTE_REFUSED: ScriptedStory = {
   futures: { unchecked: stepsOf([breakRule(0, "vote-without-log-check"), ...DEEDS]) },
   script: {
     part: "raft",
-    title: ["“Not you.”", "“不能选你。”"],
+    title: ["A stale log\ncannot win.", "日志落后，\n就不能当选。"],
     titleSays: [{ is: "refuses-vote", who: N2, rule: "log-up-to-date" }],
-    term: ["a vote refused", "什么时候拒绝投票"],
+    term: ["Election restriction", "选举限制"],
     poster: 0.595,
     speed: 0.02,
     scenes: [
@@ -27,7 +27,7 @@ export const VOTE_REFUSED: ScriptedStory = {
         when: 0.29,
         title: ["n3 misses a write.", "n3 错过了一次写入。"],
         words: [
-          "It is cut off when a client writes x. n1 and n2 store x. Two of three are enough, so the client is told: OK.",
+          "It is isolated when a client writes x. n1 and n2 store x. Two of three are enough, so the client gets an OK.",
           "客户端写入 x 时，它正被隔离。n1 和 n2 存下了 x。三台中有两台就够了，于是客户端收到成功的回复。",
         ],
         says: [all(copies("x", 2), confirmed("x")), always(isolated(N3))],
@@ -37,7 +37,7 @@ export const VOTE_REFUSED: ScriptedStory = {
         when: { is: "down", who: N1 },
         title: ["The leader crashes. n3 is back.", "领导者宕机，n3 回来了。"],
         words: [
-          "Two servers are left, and only n2 has x. Whoever leads next makes its own log everybody’s.",
+          "Two servers are left, and only n2 has x. The next leader’s log will become everybody’s.",
           "只剩两台，其中只有 n2 有 x。接下来谁当领导者，大家就以谁的日志为准。",
         ],
         says: [
@@ -56,9 +56,9 @@ export const VOTE_REFUSED: ScriptedStory = {
       },
       {
         when: { is: "asks", who: N3 },
-        title: ["The wrong one asks first.", "不该当选的先来拉票了。"],
+        title: ["The stale server asks first.", "不该当选的先来拉票了。"],
         words: [
-          "n3 does not know what it missed. Its request says where its log ends: in which term, and at which place.",
+          "n3 does not know what it missed. Its vote request gives the term and index of its last log entry.",
           "n3 不知道自己错过了什么。它在请求里写明自己的日志止于哪个任期、哪个位置。",
         ],
         says: [{ is: "sent", kind: "vote-request", from: N3, to: N2 }, always(LEADERLESS), always(copies("x", 2))],
@@ -84,7 +84,7 @@ export const VOTE_REFUSED: ScriptedStory = {
         when: { is: "asks", who: N2 },
         title: ["n2 wins, and x is safe.", "n2 当选，x 保住了。"],
         words: [
-          "A majority stored x, and a majority must vote. Any two majorities share a server, and that one votes for nobody who lacks x.",
+          "A majority stored x, and a majority must vote. Any two majorities share a server, and that server refuses any candidate that lacks x.",
           "存下 x 的是多数派，当选也要多数派。任意两个多数派至少有一台重合，而这一台不会投给缺少 x 的候选者。",
         ],
         says: [all({ is: "leads", who: N2 }, { is: "copies", entry: "x", count: 3 }), never(leads(N3))],
@@ -96,7 +96,7 @@ export const VOTE_REFUSED: ScriptedStory = {
         offer: {
           label: ["What if n2 said yes?", "如果 n2 同意了呢？"],
           term: ["Without §5.4.1 of the Raft paper", "去掉 Raft 论文 §5.4.1 的规则"],
-          heading: ["A confirmed write\nis lost.", "已确认的写入\n丢了。"],
+          heading: ["An acknowledged\nwrite is lost.", "已确认的写入\n丢了。"],
           headingSays: [
             all(leads(N3), confirmed("x"), { is: "copies", entry: "", count: 1, term: 2, index: 2 }),
             never(copies("x", 3)),
@@ -106,7 +106,7 @@ export const VOTE_REFUSED: ScriptedStory = {
         when: { is: "asks", who: N3 },
         title: ["n3 wins without x.", "n3 没有 x，却当选了。"],
         words: [
-          "With the rule off, n2 does not compare logs. The client was told that x is written, and the new leader has never heard of it.",
+          "With the rule off, n2 does not compare logs. The client was told that x is written, and the new leader does not have it.",
           "关掉这条规则，n2 就不再比较日志。客户端已被告知 x 写入成功，新领导者却从没见过它。",
         ],
         says: [
@@ -123,7 +123,7 @@ export const VOTE_REFUSED: ScriptedStory = {
       },
     ],
     cases: {
-      "promise-in-memory": ["An answer before the disk has it", "还没落盘就回复"],
+      "promise-in-memory": ["Acknowledging before fsync", "还没落盘就回复"],
     },
   },
 };

@@ -36,7 +36,7 @@ export const KUBERNETES_LEASE: ScriptedStory = {
     part: "today",
     title: ["Two pods,\nboth in charge", "两个 Pod，\n都认为自己是主"],
     titleSays: [OVERLAP],
-    term: ["Kubernetes’ Lease, client-go", "Kubernetes Lease、client-go 选主"],
+    term: ["Kubernetes leader election (Lease, client-go)", "Kubernetes Lease、client-go 选主"],
     poster: 3.5,
     speed: 1,
     staging: { victim: A },
@@ -55,7 +55,7 @@ export const KUBERNETES_LEASE: ScriptedStory = {
         when: waits(B),
         title: ["B reads it, and counts.", "B 一边读，一边计时。"],
         words: [
-          "No server ends a Lease. B may take it once it has seen no change for 15 seconds, by its own clock.",
+          "No server expires a Lease. B may take it once it has seen no change for 15 seconds, by its own clock.",
           "服务器不会让 Lease 过期。B 按自己的时钟，连续 15 秒没看到变化，就可以接手。",
         ],
         says: [all(called(B, "GET"), { is: "lease", who: A, seconds: 15 }), always(holds(A)), never(believes(B))],
@@ -70,7 +70,7 @@ export const KUBERNETES_LEASE: ScriptedStory = {
         turn: {
           until: FROZEN,
           goal: OVERLAP,
-          hint: ["Cut off, A would exit in time. Freeze it.", "被隔离时，A 会及时退出。让它停顿吧。"],
+          hint: ["If isolated, A would exit in time. Pause it.", "被隔离时，A 会及时退出。让它停顿吧。"],
           solve: { type: "pause", process: A },
         },
         until: 8,
@@ -90,7 +90,7 @@ export const KUBERNETES_LEASE: ScriptedStory = {
         when: believes(B),
         title: ["B is elected. A has not heard.", "B 当选了，A 却不知道。"],
         words: [
-          "When A wakes, it works on for up to 10 seconds while it tries to renew. client-go says itself that it does not guarantee a single leader.",
+          "When A resumes, it keeps working for up to 10 seconds while it tries to renew. client-go documents that it does not guarantee a single leader.",
           "A 恢复后会一边尝试续约，一边继续工作，最长 10 秒。client-go 自己也声明：不保证只有一个主。",
         ],
         says: [always(holds(B)), always(onlyThinks(A))],
@@ -98,7 +98,7 @@ export const KUBERNETES_LEASE: ScriptedStory = {
       },
       {
         offer: {
-          label: ["And if A is only cut off?", "如果 A 只是被隔离呢？"],
+          label: ["And if A is only isolated?", "如果 A 只是被隔离呢？"],
           term: ["RenewDeadline", "RenewDeadline"],
           heading: ["Three seconds\nto spare.", "三秒的余量"],
           headingSays: [believes(B), NEVER_TWO],
@@ -125,7 +125,7 @@ export const KUBERNETES_LEASE: ScriptedStory = {
         when: CUT_OFF,
         title: ["B starts before A exits.", "A 还没退出，B 就开始了。"],
         words: [
-          "A is cut off again, and B’s clock runs 50% fast. A clock that is merely set wrong would do no harm. Its rate counts.",
+          "A is isolated again, and B’s clock runs 50% fast. A clock that is merely set wrong would do no harm. Only its rate matters.",
           "A 又被隔离，而 B 的时钟走快了 50%。时间没对准并不要紧，要紧的是走得快慢。",
         ],
         says: [all({ is: "overlap" }, holds(B), not(expired(A))), always(CUT_OFF), never(frozen(A))],
@@ -144,7 +144,7 @@ export const KUBERNETES_LEASE: ScriptedStory = {
         when: believes(B),
         title: ["The file refuses A.", "文件拒绝了 A。"],
         words: [
-          "Each pod sends the Lease’s count with its writes. A froze with 0, and the file has seen B’s 1. You have to add this yourself, and deleting the Lease resets the count.",
+          "Each pod sends the Lease’s count with its writes. A paused with 0, and the file has seen B’s 1. You have to add this yourself, and deleting the Lease resets the count.",
           "每个 Pod 写入时都带上这个计数。A 带着 0 停顿，而文件已经见过 B 的 1。这一步需要你自己实现，而且删除 Lease 会让计数归零。",
         ],
         says: [

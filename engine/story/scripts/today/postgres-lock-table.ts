@@ -23,7 +23,7 @@ export const POSTGRES_LOCK_TABLE: ScriptedStory = {
     part: "today",
     title: ["Committed,\nand gone.", "提交了，\n却没了"],
     titleSays: [all({ is: "primary", who: N2 }, onlyThinks(A))],
-    term: ["Lock table, PostgreSQL failover", "锁表、PostgreSQL 主从切换"],
+    term: ["PostgreSQL lock table and failover", "锁表、PostgreSQL 主从切换"],
     poster: 1.5,
     speed: 1,
     scenes: [
@@ -39,7 +39,7 @@ export const POSTGRES_LOCK_TABLE: ScriptedStory = {
       },
       {
         when: 2,
-        title: ["Take the primary away.", "让主节点宕机。"],
+        title: ["Crash the primary.", "让主节点宕机。"],
         words: ["A replica will be promoted.", "会有一个副本被提升为主节点。"],
         says: [always({ is: "primary", who: N1 }), always(any(runs(N2), runs(N3)))],
         show: "lock",
@@ -50,7 +50,7 @@ export const POSTGRES_LOCK_TABLE: ScriptedStory = {
         when: NO_PRIMARY,
         title: ["n2 has never seen the row.", "n2 从没见过这一行。"],
         words: [
-          "So B inserts its own, and even draws the same token. No fence can tell the two apart.",
+          "So B inserts its own, and even gets the same token. Fencing cannot tell the two apart.",
           "于是 B 插入了自己的一行，连 token 都一样。fencing token 也分不出这两者。",
         ],
         says: [
@@ -88,7 +88,7 @@ export const POSTGRES_LOCK_TABLE: ScriptedStory = {
       },
       {
         when: NO_PRIMARY,
-        title: ["The lock outlasts the failover.", "锁挺过了主从切换。"],
+        title: ["The lock survives the failover.", "锁挺过了主从切换。"],
         words: [
           "That holds only if the promoted replica confirmed the commit, as n2 did. A renews there, and B waits. A row lock or an advisory lock would be gone even now.",
           "前提是被提升的副本确认过这次提交，n2 正是如此。A 在它上面续约，B 继续等。换成行锁或咨询锁，即便如此也保不住。",

@@ -22,7 +22,7 @@ export const POSTGRES_POOL: ScriptedStory = {
     part: "today",
     title: ["The pool lends out\nyour lock.", "连接池\n把锁借了出去"],
     titleSays: [{ is: "session", client: null, takenBy: [A, B] }],
-    term: ["pg_advisory_lock, PgBouncer", "pg_advisory_lock、PgBouncer"],
+    term: ["Advisory locks and PgBouncer (pg_advisory_lock)", "咨询锁与 PgBouncer（pg_advisory_lock）"],
     poster: 6,
     speed: 1,
     staging: { victim: A },
@@ -90,7 +90,7 @@ export const POSTGRES_POOL: ScriptedStory = {
       },
       {
         when: done(A),
-        title: ["COMMIT gives both back.", "COMMIT 把两样都还了回去。"],
+        title: ["COMMIT releases both.", "COMMIT 把两样都还了回去。"],
         words: ["The lock goes to B, and a clean session to the pool.", "锁交给 B，会话干干净净地回到池中。"],
         says: [all(session(null), session(B, B), believes(B)), NEVER_TWO],
         show: "lock",
@@ -100,7 +100,7 @@ export const POSTGRES_POOL: ScriptedStory = {
         offer: {
           label: ["And a pool like my application’s?", "应用自带的那种连接池呢？"],
           term: ["A leaked lock", "锁泄漏"],
-          heading: ["The lock outlives\nits owner.", "主人走了，\n锁还在"],
+          heading: ["The lock outlives\nits holder.", "主人走了，\n锁还在"],
           headingSays: [all(holds(A), session(null, A), not(believes(A)))],
         },
         future: "no-reset",
@@ -115,7 +115,7 @@ export const POSTGRES_POOL: ScriptedStory = {
       },
       {
         when: session(null, A),
-        title: ["A ends without unlocking.", "A 没解锁就结束了。"],
+        title: ["A exits without unlocking.", "A 没解锁就结束了。"],
         words: [
           "Its session lives on in the pool, and B waits for it. Unlock on every path, or close the connection for good.",
           "它的会话还活在池里，B 一直等。每条路径上都要解锁，否则就彻底关闭连接。",

@@ -24,7 +24,7 @@ export const POSTGRES_ROW_LOCK: ScriptedStory = {
     part: "today",
     title: ["Idle\nin transaction.", "事务开着，\n人却不动"],
     titleSays: [],
-    term: ["SELECT … FOR UPDATE", "SELECT … FOR UPDATE"],
+    term: ["Row locks (SELECT … FOR UPDATE)", "行锁（SELECT … FOR UPDATE）"],
     poster: 8,
     speed: 1,
     staging: { victim: A },
@@ -43,7 +43,7 @@ export const POSTGRES_ROW_LOCK: ScriptedStory = {
         when: FROZEN,
         title: ["A hangs.", "A 卡住了。"],
         words: [
-          "This lock never runs out. A’s connection is fine, so PostgreSQL waits, and so does B.",
+          "This lock never expires. A’s connection is fine, so PostgreSQL waits, and so does B.",
           "这把锁永不过期。A 的连接完好，所以 PostgreSQL 一直等，B 也一直等。",
         ],
         says: [always(FROZEN), always(holds(A)), always(waits(B)), always(CONNECTED)],
@@ -51,7 +51,7 @@ export const POSTGRES_ROW_LOCK: ScriptedStory = {
       },
       {
         when: 12,
-        title: ["Get B the lock.", "让 B 拿到锁。"],
+        title: ["Make B get the lock.", "让 B 拿到锁。"],
         words: ["What ends A’s transaction?", "怎样才能结束 A 的事务？"],
         says: [always(holds(A)), always(waits(B))],
         show: "lock",
@@ -85,9 +85,9 @@ export const POSTGRES_ROW_LOCK: ScriptedStory = {
       },
       {
         when: 14,
-        title: ["A wakes up, and writes.", "A 醒来，接着写。"],
+        title: ["A resumes, and writes.", "A 醒来，接着写。"],
         words: [
-          "A write in its transaction would fail now. But the file is outside the database, and takes it.",
+          "A write in its transaction would fail now. But the file is outside the database, and accepts it.",
           "若写在它的事务里，此时就会失败。可文件在数据库之外，照单全收。",
         ],
         says: [all(wrote(A), { is: "lost-update" }), always(runs(A))],
@@ -98,14 +98,14 @@ export const POSTGRES_ROW_LOCK: ScriptedStory = {
         offer: {
           label: ["Protect the file too", "把文件也保护起来"],
           term: ["Fencing token", "fencing token"],
-          heading: ["Draw a number\nfirst.", "先取一个号"],
+          heading: ["Get a token\nfirst.", "先取一个号"],
           headingSays: [],
         },
         future: "fenced",
         when: believes(A),
         title: ["A has token 1.", "A 的 token 是 1。"],
         words: [
-          "It increments a column and commits. Then it locks the row with “AND token = mine”, and starts over if another has drawn a token in between. After the timeout B has 2.",
+          "It increments a column and commits. Then it locks the row with “AND token = mine”, and starts over if another client got a token in between. After the timeout B has 2.",
           "它先把一列加一并提交，再带着条件“AND token = mine”锁住这一行；如果中间有别人取了号，就从头再来。超时之后，B 拿到的是 2。",
         ],
         says: [{ is: "token", who: A, token: "1" }, all({ is: "token", who: B, token: "2" }, wrote(B))],
@@ -114,7 +114,7 @@ export const POSTGRES_ROW_LOCK: ScriptedStory = {
       {
         when: 14,
         title: ["The late write is refused.", "迟到的写入被拒绝。"],
-        words: ["The file has seen 2, and takes nothing smaller.", "文件已经见过 2，不再接受更小的号。"],
+        words: ["The file has seen 2, and accepts nothing lower.", "文件已经见过 2，不再接受更小的号。"],
         says: [{ is: "refused", who: A }, NO_LOST_UPDATE],
         show: "lock",
         until: 16,

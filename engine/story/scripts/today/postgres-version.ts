@@ -22,7 +22,7 @@ export const POSTGRES_VERSION: ScriptedStory = {
     part: "today",
     title: ["One plus one\nis one.", "一加一\n等于一"],
     titleSays: [all(done(A), done(B), { is: "row", value: "1" })],
-    term: ["Lost update, optimistic locking in SQL", "丢失更新、SQL 乐观锁"],
+    term: ["Lost updates and optimistic locking in SQL", "丢失更新、SQL 乐观锁"],
     poster: 4,
     speed: 1,
     staging: {
@@ -47,7 +47,7 @@ export const POSTGRES_VERSION: ScriptedStory = {
       {
         when: counter(1),
         title: ["Both write 1.", "两者都写入 1。"],
-        words: ["PostgreSQL commits both, and one addition is lost.", "PostgreSQL 两次都提交了，结果少加了一次。"],
+        words: ["PostgreSQL commits both, and one increment is lost.", "PostgreSQL 两次都提交了，结果少加了一次。"],
         says: [all(done(A), done(B)), always(counter(1))],
         show: "lock",
         until: 6,
@@ -88,7 +88,7 @@ export const POSTGRES_VERSION: ScriptedStory = {
         when: counter(1),
         title: ["A hears nothing.", "A 没有收到回应。"],
         words: [
-          "Its addition is in. If A simply started over, it would count twice.",
+          "Its increment is committed. If A simply started over, it would count twice.",
           "这次加一已经生效。如果直接重来，就会算两遍。",
         ],
         says: [all(atStep(A, "commit"), counter(1)), never(done(A))],

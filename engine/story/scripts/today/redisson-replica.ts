@@ -39,7 +39,7 @@ export const REDISSON_REPLICA: ScriptedStory = {
     part: "today",
     title: ["Did the replica\nget it?", "副本收到了吗？"],
     titleSays: [],
-    term: ["Redisson, failover, WAIT", "Redisson、主从切换、WAIT"],
+    term: ["Redisson failover and WAIT", "Redisson、主从切换、WAIT"],
     poster: 1.5,
     speed: 1,
     scenes: [
@@ -70,7 +70,7 @@ export const REDISSON_REPLICA: ScriptedStory = {
       {
         when: NO_PRIMARY,
         title: ["The lock is gone with n1.", "锁随 n1 一起没了。"],
-        words: ["n2 takes over, and gives it to B. A works on.", "n2 接任主节点，把锁给了 B。A 还在继续工作。"],
+        words: ["n2 takes over, and gives it to B. A keeps working.", "n2 接任主节点，把锁给了 B。A 还在继续工作。"],
         says: [all({ is: "primary", who: N2 }, holds(B), onlyThinks(A)), always(believes(A))],
         show: "lock",
         until: 8.5,
@@ -86,7 +86,7 @@ export const REDISSON_REPLICA: ScriptedStory = {
         when: called(A, "WAIT"),
         title: ["lock() does not return yet.", "lock() 暂不返回。"],
         words: [
-          "Connected through Sentinel, Redisson sends WAIT after the script. No replica confirms within a second, so it gives the lock back.",
+          "Connected through Sentinel, Redisson sends WAIT after the script. No replica confirms within a second, so it releases the lock.",
           "哨兵模式下，Redisson 会在脚本之后发送 WAIT。一秒内没有副本确认，它就把锁退回去。",
         ],
         says: [holds(A), all(atStep(A, "undo"), { is: "free" }), never(believes(A))],
@@ -94,7 +94,7 @@ export const REDISSON_REPLICA: ScriptedStory = {
       },
       {
         when: NO_PRIMARY,
-        title: ["The same failover, one owner.", "同样的切换，只有一个持有者。"],
+        title: ["The same failover, one holder.", "同样的切换，只有一个持有者。"],
         words: ["A tries again, and gets the lock from n2. B waits.", "A 重试，从 n2 拿到锁。B 只能等待。"],
         says: [all({ is: "primary", who: N2 }, believes(A), waits(B)), never(believes(B)), NEVER_TWO],
         show: "lock",

@@ -26,7 +26,7 @@ export const REDISSON_WATCHDOG: ScriptedStory = {
     part: "today",
     title: ["The watchdog\nthat slept", "睡着的看门狗"],
     titleSays: [all(expired(A), believes(A))],
-    term: ["Redisson, watchdog, leaseTime", "Redisson、看门狗、leaseTime"],
+    term: ["Redisson watchdog and leaseTime", "Redisson、看门狗、leaseTime"],
     poster: 11,
     speed: 1,
     staging: { victim: A },
@@ -47,7 +47,7 @@ export const REDISSON_WATCHDOG: ScriptedStory = {
         when: called(B, "EVAL"),
         title: ["B subscribes, and sleeps.", "B 订阅频道，然后等待。"],
         words: [
-          "It does not poll. It asks again when an unlock is published, or when the lock’s time should be over.",
+          "It does not poll. It asks again when an unlock is published, or when the lock should have expired.",
           "它不轮询：收到解锁消息，或者锁该到期了，才再来申请。",
         ],
         says: [all(waits(B), called(B, "SUBSCRIBE")), never(called(B, "EVAL", 3))],
@@ -78,7 +78,7 @@ export const REDISSON_WATCHDOG: ScriptedStory = {
           until: SILENCED,
           goal: onlyThinks(A),
           hint: [
-            "The watchdog lives in A’s process. Freeze A, or cut it off.",
+            "The watchdog lives in A’s process. Pause A, or isolate it.",
             "看门狗就在 A 的进程里。让 A 停顿，或者隔离它。",
           ],
           solve: { type: "pause", process: A },
@@ -89,7 +89,7 @@ export const REDISSON_WATCHDOG: ScriptedStory = {
         when: SILENCED,
         title: ["No renewal, and no exception.", "没有续约，也没有异常。"],
         words: [
-          "The lock runs out, and B takes it. A failed renewal is only logged: nothing interrupts A’s thread. It will find out when it unlocks.",
+          "The lock expires, and B takes it. A failed renewal is only logged: nothing interrupts A’s thread. It will find out when it unlocks.",
           "锁到期，被 B 拿走。续约失败只会记一条日志，A 的线程不会被打断，要到解锁时才会发现。",
         ],
         says: [all(expired(A), believes(B), holds(B)), always(SILENCED)],
@@ -116,10 +116,10 @@ export const REDISSON_WATCHDOG: ScriptedStory = {
       },
       {
         when: believes(B),
-        title: ["Two owners, without any fault.", "没出任何故障，却有两个持有者。"],
+        title: ["Two holders, without any fault.", "没出任何故障，却有两个持有者。"],
         words: [
           "At the end A’s unlock() throws IllegalMonitorStateException. If you see that in a log, two may have worked at once.",
-          "最后，A 的 unlock() 抛出 IllegalMonitorStateException。日志里见到它，就可能有两个程序同时工作过。",
+          "最后，A 的 unlock() 抛出 IllegalMonitorStateException。日志里见到它，就可能有两个客户端同时工作过。",
         ],
         says: [{ is: "overlap" }, { is: "knows", who: A, name: "exception", value: NOT_MINE }, never({ is: "acted" })],
         show: "lock",
@@ -129,14 +129,14 @@ export const REDISSON_WATCHDOG: ScriptedStory = {
         offer: {
           label: ["What protects the file?", "怎样保护文件？"],
           term: ["RFencedLock", "RFencedLock"],
-          heading: ["Take the lock\nwith a number.", "换一把\n带编号的锁"],
+          heading: ["Take the lock\nwith a token.", "换一把\n带编号的锁"],
           headingSays: [],
         },
         future: "fenced",
         when: believes(B),
         title: ["The file refuses A.", "文件拒绝了 A。"],
         words: [
-          "A froze with token 1, and B got 2. RFencedLock hands out the numbers; your storage has to check them.",
+          "A paused with token 1, and B got 2. RFencedLock hands out the tokens; your storage has to check them.",
           "A 带着 1 号 token 停顿，B 拿到了 2 号。RFencedLock 只管发号，检查要靠你的存储端。",
         ],
         says: [

@@ -1,6 +1,6 @@
 /** English of a story without programs: clients' calls, sides of a split, etcd's store. */
 export const CLUSTER_EN = {
-  side: (has: number, of: number, decides: boolean) => `${has} of ${of}: ${decides ? "a majority" : "too few"}`,
+  side: (has: number, of: number, decides: boolean) => `${has} of ${of}: ${decides ? "quorum" : "no quorum"}`,
   snapshot: "snapshot",
   client: "client",
   write: (value: string) => `write “${value}”`,
@@ -15,9 +15,9 @@ export const CLUSTER_EN = {
   deleted: "deleted",
   compacted: "compacted",
   watcher: "watch",
-  told: "told",
+  told: "sent",
   lease: (seconds: number) => `Lease of ${seconds} s`,
   left: (seconds: string) => `${seconds} s left`,
-  uncounted: "no leader counts",
+  uncounted: "no leader to count",
   ended: "ended",
 };

@@ -1,7 +1,7 @@
 import type { CLUSTER_EN } from "./en.ts";
 
 export const CLUSTER_ZH: typeof CLUSTER_EN = {
-  side: (has, of, decides) => `${of} 台中的 ${has} 台：${decides ? "多数派" : "不够"}`,
+  side: (has, of, decides) => `${of} 台中的 ${has} 台：${decides ? "多数派" : "不足多数派"}`,
   snapshot: "快照",
   client: "客户端",
   write: (value) => `写入“${value}”`,
