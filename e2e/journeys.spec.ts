@@ -91,7 +91,7 @@ test("a path drawn round a member splits it off, one drawn across a link cuts th
       y + radius * Math.sin((i * Math.PI) / 12),
     ]),
   );
-  await expect(page.getByText(/up .* split 4 \| 1/)).toBeVisible();
+  await expect(page.getByText(/up .* partition 4 \| 1/)).toBeVisible();
   await heal.click();
   await expect(heal).toHaveCount(0);
   await expect(page.getByRole("region", { name: "The cluster" })).not.toHaveAttribute("aria-busy");
