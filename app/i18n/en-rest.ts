@@ -144,8 +144,8 @@ export const enRest = {
   "cluster.start": "Start this run",
   "cluster.restart": "Start over",
   "cluster.new-run": "Ends the current run and starts a new one at 0 s.",
-  "cluster.placement.workers": "one Web Worker per member",
-  "cluster.placement.inline": "all members in one thread",
+  "cluster.placement.workers": "At normal speeds, there is one Web Worker per member.",
+  "cluster.placement.inline": "This run has all members in one thread.",
 
   "partition.heading": "Partition the cluster",
   "partition.what":

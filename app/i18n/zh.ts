@@ -286,8 +286,8 @@ const zhRaft = {
   "cluster.start": "开始这次运行",
   "cluster.restart": "重新开始",
   "cluster.new-run": "结束当前运行，从 0 秒开始新的运行。",
-  "cluster.placement.workers": "每个成员一个 Web Worker",
-  "cluster.placement.inline": "所有成员在同一个线程",
+  "cluster.placement.workers": "正常速度下，每个成员一个 Web Worker。",
+  "cluster.placement.inline": "这次运行的所有成员在同一个线程。",
 
   "transport.label": "播放控制",
   "transport.play": "播放",

@@ -16,7 +16,7 @@ export const EN = {
   realRaft: "A replay of a TypeScript implementation of Raft on a simulated network.",
   noLanguage: (asked: string) => `The language “${asked}” is not available. Choose English or Chinese.`,
   starting: "Simulating what happens next…",
-  failed: "The simulator did not start, so you can watch the story but not change it.",
+  failed: "The simulator did not start. You can watch the story but not change it.",
   reload: "Reload the page",
 
   scenes: "Scenes",
@@ -58,7 +58,7 @@ export const EN = {
   no: "No.",
   expired: (ago: number) => (ago < 1 ? "No. It has just expired." : `No. It expired ${ago} s ago.`),
   nextInLine: "Next in the queue.",
-  notToldYet: "Granted, not yet notified.",
+  notToldYet: "Granted, not notified.",
   tooLate: "Too late: the write was sent.",
   noHarm: "Refused: no harm done.",
   getLock: "get the lock",

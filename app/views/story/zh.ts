@@ -13,8 +13,8 @@ export const ZH: typeof EN = {
   close: "关闭",
   embed: "嵌入",
   realLock:
-    "这是一段回放：客户端是模拟的，etcd 用 TypeScript 实现，并与真实的 etcd 对照测试过。ZooKeeper 和 Redis 的锁也有同样的问题。",
-  realRaft: "这是一段回放：Raft 用 TypeScript 实现，运行在模拟的网络上。",
+    "回放：模拟的客户端和 etcd 的 TypeScript 实现，已与真实的 etcd 对照测试。ZooKeeper 和 Redis 的锁也有同样的问题。",
+  realRaft: "回放：模拟的网络和 Raft 的 TypeScript 实现。",
   noLanguage: (asked) => `还没有“${asked}”版本，目前提供中文和英文。`,
   starting: "请稍候，正在计算……",
   failed: "引擎未能启动，目前只能观看，不能操作。",
@@ -34,7 +34,7 @@ export const ZH: typeof EN = {
   ownWay: "完成，用的是你自己的办法。",
   notTheAnswer: "这不是正确答案。",
   tryAgain: "再试一次",
-  offPath: "偏离了主线：你的操作改变了结局。",
+  offPath: "你的操作改变了结局。",
   backTo: (n) => `撤销，回到第 ${n} 步`,
   leftOut: (when) => `原定在 ${when}发生的操作已无意义，已跳过。`,
 
@@ -87,7 +87,7 @@ export const ZH: typeof EN = {
   term: (term) => `任期 ${term}`,
   votes: (has, of) => `${of} 票中已得 ${has} 票`,
   unheard: "已失去多数派",
-  clickServer: "点哪台服务器，哪台就宕机。",
+  clickServer: "点击服务器让它宕机。",
   crash: (id) => `让 ${id} 宕机`,
   crashLeader: "让领导者宕机",
   crashMore: "再宕机一台",

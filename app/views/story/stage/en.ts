@@ -2,8 +2,7 @@
 const quoted = (text: string): string => `“${text}.”`;
 
 export const LAB_EN = {
-  real: (system: string) =>
-    `A replay of simulated clients and a TypeScript implementation of ${system}’s locking behaviour.`,
+  real: (system: string) => `A replay of simulated clients and a TypeScript implementation of ${system}.`,
   names: (names: readonly string[]) => new Intl.ListFormat("en").format(names),
   gaveUp: quoted("I give up"),
   failed: quoted("I got an error"),

@@ -4,7 +4,7 @@ import type { LAB_EN } from "./en.ts";
 const quoted = (text: string): string => `“${text}。”`;
 
 export const LAB_ZH: typeof LAB_EN = {
-  real: (system) => `这是一段回放：客户端是模拟的，${system} 与锁有关的行为用 TypeScript 实现。`,
+  real: (system) => `回放：模拟的客户端和 ${system} 的 TypeScript 实现。`,
   names: (names) => names.join("、"),
   gaveUp: quoted("我放弃"),
   failed: quoted("我出错了"),
