@@ -18,7 +18,7 @@ export const MESSAGES = defineMessages({
     copied: "Copied.",
     noClipboard: "The clipboard is not available here. Copy the selected text with the keyboard.",
     recordFull: (time: string) =>
-      `The record filled up at ${time}. Links, run files, traces and images of the run end there; only a screenshot shows the present.`,
+      `The recording filled up at ${time}. Links, run files, traces and images of the run end there; only a screenshot shows the present.`,
     hasSecrets: "This run contains everything that your clients sent, including passwords.",
     mask: "Mask values and passwords",
     maskEffect:

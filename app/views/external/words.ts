@@ -1,35 +1,41 @@
-import { useBoth } from "../../i18n/use-both.ts";
+import { defineMessages } from "../../i18n/messages.ts";
+import { useMessages } from "../../i18n/store.ts";
 
-type Three = readonly [title: string, says: string, deed: string];
+type Three = readonly [title: string, text: string, confirm: string];
 
 const EN = {
   yourMachine: "Your machine",
-  recorded: "From the record",
-  clock: { real: "by your clock", still: "time stands still", other: "not by your clock" },
+  recorded: "From the recording",
+  clock: { real: "real time", still: "time is paused", other: "not real time" },
   point: "Point your etcd client at:",
   orTry: "Or try:",
   door: {
     opening: "Connecting to the gateway …",
-    past: "Programs are turned away in the past. Play to let them in from here.",
-    replaced: "A newer tab has the programs. Reload to take them back.",
-    ended: "No gateway answers. Open the address that it printed.",
+    past: "Clients cannot connect while the run is rewound. Press Play to accept them from this point.",
+    replaced: "A newer tab is serving the clients. Reload to take over again.",
+    ended: "The gateway is not responding. Open the URL that it printed.",
   },
-  recordFull: (time: string) => `The record is full and ends at ${time}. Clients are still served.`,
+  recordFull: (time: string) => `The recording is full and ends at ${time}. Clients are still served.`,
   inherited: "inherited a fault",
-  waiting: "Waiting for your program.",
-  nobodyYet: "No program has connected yet.",
+  waiting: "Waiting for your client.",
+  nobodyYet: "No client has connected yet.",
   connected: (names: string, count: number) => `${names} ${count === 1 ? "is" : "are"} connected.`,
-  allLeft: "No program is connected.",
+  allLeft: "No client is connected.",
   holds: (name: string, lock: string) => `${name} has ${lock}.`,
   holdsStuck: (name: string, lock: string) => `${name} has ${lock} without a lease. It never expires.`,
-  holdsOn: (name: string) => `Nobody leads. ${name} keeps its lock.`,
-  holdsCut: (name: string) => `${name} is cut off. Its lease is running out.`,
-  lost: (name: string) => `${name} has lost its lock, and has not let go.`,
-  lostTo: (name: string, other: string) => `${other} has the lock. ${name} has not let go.`,
-  dropped: (name: string) => `${name} has lost its place in line.`,
-  card: { holds: "Has the lock", waits: "Waits for the lock", lost: "Its lock is gone", dropped: "Its place is gone" },
-  atLeast: (time: string) => `for ${time} at least`,
-  uncounted: "nobody counts its lease",
+  holdsOn: (name: string) => `No leader. ${name} keeps its lock.`,
+  holdsCut: (name: string) => `${name} is isolated. Its lease is running out.`,
+  lost: (name: string) => `${name} has lost its lock, but has not released it.`,
+  lostTo: (name: string, other: string) => `${other} has the lock. ${name} has not released it.`,
+  dropped: (name: string) => `${name} has lost its place in the queue.`,
+  card: {
+    holds: "Has the lock",
+    waits: "Waits for the lock",
+    lost: "Its lock is gone",
+    dropped: "Dropped from the queue",
+  },
+  atLeast: (time: string) => `for at least ${time}`,
+  uncounted: "no leader to expire its lease",
   stuck: "no lease: it never expires",
   endings: {
     released: "Released",
@@ -39,19 +45,19 @@ const EN = {
     overwritten: "Overwritten",
     forgotten: "Not restored",
   },
-  notLetGo: (ending: string) => `${ending}. It has not let go.`,
-  inLine: (count: number) => `${count} more in line`,
+  notLetGo: (ending: string) => `${ending}. Not released yet.`,
+  inLine: (count: number) => `${count} more waiting`,
   left: "not connected",
   open: (count: number) => (count === 0 ? "connected" : `${count} open ${count === 1 ? "call" : "calls"}`),
   requests: (count: number) => `${count} ${count === 1 ? "request" : "requests"}`,
   cut: "Cut",
-  mend: "Mend",
+  mend: "Heal",
   slow: "Slow",
-  quick: "Quick",
-  ofLine: (deed: string, name: string) => `${deed}: the line of ${name}`,
-  asked: (name: string) => `What ${name} asked`,
+  quick: "Fast",
+  ofLine: (action: string, name: string) => `${action}: ${name}’s connection`,
+  asked: (name: string) => `Requests from ${name}`,
   more: (count: number) => `${count} more`,
-  onRecord: (names: string) => `All of it is in the record. A link replays it without ${names}.`,
+  onRecord: (names: string) => `Everything is recorded. A link replays it without ${names}.`,
   partlyOnRecord: (time: string) =>
     `Requests after ${time} are not recorded. Going back, “Why?” and sharing end there.`,
   close: "Close",
@@ -59,33 +65,33 @@ const EN = {
   harms: {
     pause: [
       "Pause the cluster?",
-      "Your programs run on. They get no answers, so their calls time out, and they may give their leases up. No lease expires while the cluster stands still.",
+      "Your clients keep running. They get no responses, so their calls time out, and they may give up their leases. No lease expires while the cluster is paused.",
       "Pause",
     ] as Three,
     slower: [
       "Slow the cluster down?",
-      "Your programs keep their own time. Answers and elections take longer, so their calls may time out. Leases last longer than they asked.",
+      "Your clients run in real time. Responses and elections take longer, so their calls may time out. Leases last longer than requested.",
       "Slow down",
     ] as Three,
     faster: [
       "Speed the cluster up?",
-      "Your programs keep their own time. Leases run out before they are renewed, and the locks go with them.",
+      "Your clients run in real time. Leases expire before they are renewed, and their locks are lost.",
       "Speed up",
     ] as Three,
     back: [
-      "Go back, and hang up?",
-      "Your programs cannot go back: their connections are closed. Play on, and they can connect again. They then find the keys and leases of that moment.",
+      "Go back and disconnect clients?",
+      "Your clients cannot be rewound, so their connections are closed. When you press Play they can reconnect, and will find the keys and leases of that moment.",
       "Go back",
     ] as Three,
     discard: [
       "Go back, and discard the unrecorded part?",
-      "The record is full. Everything after its end is lost, with the keys and leases written since, and you cannot return to the present. Your programs' connections are closed.",
+      "The recording is full. Everything after its end is lost, with the keys and leases written since, and you cannot return to the present. Your clients' connections are closed.",
       "Discard and go back",
     ] as Three,
     leave: [
-      "End this run, and hang up?",
-      "Your programs lose their connections. All keys and leases go with the run.",
-      "End it",
+      "End this run and disconnect clients?",
+      "Your clients are disconnected, and all keys and leases are lost.",
+      "End the run",
     ] as Three,
   },
 };
@@ -98,16 +104,16 @@ const ZH: typeof EN = {
   orTry: "或者试试：",
   door: {
     opening: "正在连接网关……",
-    past: "停在过去时，程序连不进来。播放后，它们可以从这里接入。",
-    replaced: "程序已由新的标签页接管。刷新即可收回。",
+    past: "停在过去时，客户端连不进来。播放后，它们可以从这里接入。",
+    replaced: "客户端已由新的标签页接管。刷新即可收回。",
     ended: "网关没有应答。请打开它打印出的地址。",
   },
   recordFull: (time) => `记录已满，到 ${time} 为止。客户端仍可正常使用。`,
   inherited: "沿用了先前进程的故障",
-  waiting: "等待你的程序连接。",
-  nobodyYet: "还没有程序连进来。",
+  waiting: "等待你的客户端连接。",
+  nobodyYet: "还没有客户端连进来。",
   connected: (names) => `${names} 已连接。`,
-  allLeft: "现在没有程序连着。",
+  allLeft: "现在没有客户端连着。",
   holds: (name, lock) => `${name} 持有 ${lock}。`,
   holdsStuck: (name, lock) => `${name} 持有 ${lock}，但没有租约，永不过期。`,
   holdsOn: (name) => `没有领导者，${name} 的锁还在。`,
@@ -136,7 +142,7 @@ const ZH: typeof EN = {
   mend: "接通",
   slow: "拖慢",
   quick: "恢复",
-  ofLine: (deed, name) => `${deed} ${name} 的线路`,
+  ofLine: (action, name) => `${action} ${name} 的连接`,
   asked: (name) => `${name} 的请求`,
   more: (count) => `另有 ${count} 个`,
   onRecord: (names) => `这些都已记录。没有 ${names}，链接也能重放。`,
@@ -146,27 +152,33 @@ const ZH: typeof EN = {
   harms: {
     pause: [
       "暂停集群？",
-      "你的程序还会继续运行。它们得不到答复，调用会超时，也可能自行放弃租约。集群暂停期间，租约不会过期。",
+      "你的客户端还会继续运行。它们得不到答复，调用会超时，也可能自行放弃租约。集群暂停期间，租约不会过期。",
       "暂停",
     ],
-    slower: ["放慢集群？", "你的程序仍按真实时间运行。答复和选举都会变慢，调用可能超时；租约会比申请的更长。", "放慢"],
-    faster: ["加快集群？", "你的程序仍按真实时间运行。租约来不及续约就会过期，锁也随之失效。", "加快"],
+    slower: [
+      "放慢集群？",
+      "你的客户端仍按真实时间运行。答复和选举都会变慢，调用可能超时；租约会比申请的更长。",
+      "放慢",
+    ],
+    faster: ["加快集群？", "你的客户端仍按真实时间运行。租约来不及续约就会过期，锁也随之失效。", "加快"],
     back: [
       "回到过去并断开连接？",
-      "你的程序回不到过去，它们的连接会被关闭。继续播放后可以重新连接，看到的是那一刻的键和租约。",
+      "你的客户端回不到过去，它们的连接会被关闭。继续播放后可以重新连接，看到的是那一刻的键和租约。",
       "回到过去",
     ],
     discard: [
       "回到过去并丢弃未记录的部分？",
-      "记录已满。记录结束之后的一切都会丢失，包括此后写入的键和租约，也无法再回到现在。你的程序会断开连接。",
+      "记录已满。记录结束之后的一切都会丢失，包括此后写入的键和租约，也无法再回到现在。你的客户端会断开连接。",
       "丢弃并回到过去",
     ],
-    leave: ["结束这次运行并断开连接？", "你的程序会断开连接，所有的键和租约都随这次运行消失。", "结束"],
+    leave: ["结束这次运行并断开连接？", "你的客户端会断开连接，所有的键和租约都随这次运行消失。", "结束"],
   },
 };
 
 export type Words = typeof EN;
 
+const MESSAGES = defineMessages({ en: EN, zh: ZH });
+
 export function useWords(): Words {
-  return useBoth()([EN, ZH]);
+  return useMessages(MESSAGES);
 }

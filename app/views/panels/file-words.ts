@@ -1,12 +1,13 @@
 import type { Language } from "../../i18n/language.ts";
+import { defineMessages } from "../../i18n/messages.ts";
 import type { LinkProblem } from "../../shared/problem.ts";
 
 const EN = {
-  "not-a-link": "This is not a run file of Lockstep.",
-  "too-large": "The file is too large: at most {}.",
-  cut: "The file is cut short. Save or download it again.",
+  "not-a-link": "This is not a Lockstep run file.",
+  "too-large": "The file is too large: the limit is {}.",
+  cut: "The file is truncated. Save or download it again.",
   damaged: "The file is damaged.",
-  "not-valid": "The file is not valid at {}.",
+  "not-valid": "The file has an invalid value at {}.",
   newer: "The file is from a newer release of Lockstep than this one.",
   "not-replayable": "The file could not be replayed: {}.",
 };
@@ -21,9 +22,11 @@ const ZH: typeof EN = {
   "not-replayable": "文件无法重放：{}。",
 };
 
+const MESSAGES = defineMessages({ en: EN, zh: ZH });
+
 /** Why a run file was not opened. */
 export function fileWords(language: Pick<Language, "lang" | "text" | "number">, problem: LinkProblem): string {
-  return (language.lang === "en" ? EN : ZH)[problem.why].replace("{}", () => {
+  return MESSAGES[language.lang][problem.why].replace("{}", () => {
     if (problem.why === "too-large")
       return language.text(`link.limit.${problem.of}`, { limit: language.number(problem.limit) });
     return "path" in problem ? problem.path : "detail" in problem ? problem.detail : "";
