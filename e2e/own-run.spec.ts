@@ -22,7 +22,7 @@ test("a crash is told and announced; a scene leads back to its moment; a rule is
   await expect(page.getByRole("button", { name: "What if n5 had not crashed?" })).toBeVisible();
   await expect(page.getByRole("tabpanel").getByRole("link").first()).toHaveAttribute(
     "href",
-    /^story\/crash-the-leader\//,
+    /\/story\/crash-the-leader\//,
   );
 
   await page.keyboard.press("3");
