@@ -1,6 +1,6 @@
 /**
- * What an etcd member puts on record besides what its replica says. The page's keys, leases, watches and the way of a
- * request are made of these. Keys and values are bytes; whoever shows them makes text of them.
+ * Trace events of an etcd member, in addition to those of its Raft replica. The UI derives keys, leases, watches and
+ * request paths from them. Keys and values are byte strings.
  */
 import type { Micros } from "../../../base/units.ts";
 import type { NodeId } from "../../../raft/types.ts";
@@ -13,7 +13,7 @@ import type { Change } from "./mvcc/history.ts";
 export type CallId = string;
 
 export type EtcdEvent =
-  /** A member has taken a request up. */
+  /** A member received a request. */
   | {
       readonly type: "etcd-received";
       readonly call: CallId;
@@ -21,7 +21,7 @@ export type EtcdEvent =
       readonly method: string;
       readonly label: string;
     }
-  /** It goes into the log under this name; `forwarded` when another member leads. */
+  /** The request was proposed under `key`; `forwarded` if another member is the leader. */
   | { readonly type: "etcd-proposed"; readonly call: CallId; readonly key: RequestKey; readonly forwarded: boolean }
   /** A linearizable read: this member has applied all that was committed when it was asked. */
   | { readonly type: "etcd-read-confirmed"; readonly call: CallId }
@@ -44,7 +44,7 @@ export type EtcdEvent =
       /** Up to where it compacted. */
       readonly compacted: number | null;
     }
-  /** Figures of this member's store, when they are others than before. */
+  /** The store's metrics, emitted when they change. */
   | {
       readonly type: "etcd-figures";
       readonly revision: number;
@@ -58,7 +58,7 @@ export type EtcdEvent =
       /** It serves no clients yet. */
       readonly isStarting?: true;
     }
-  /** The leader counts a lease: its time is over in `expiresIn`, by its own clock. */
+  /** The leader set a lease's expiry to `expiresIn` from now, on its own clock. */
   | {
       readonly type: "etcd-lease-counted";
       readonly lease: LeaseId;
@@ -68,7 +68,7 @@ export type EtcdEvent =
     }
   /** The leader found that a lease's time is over, and proposes to revoke it. */
   | { readonly type: "etcd-lease-expired"; readonly lease: LeaseId }
-  /** A member that led counts leases no more. */
+  /** A former leader stopped tracking lease expiry. */
   | { readonly type: "etcd-leases-uncounted" }
   | {
       readonly type: "etcd-watch-created";
@@ -86,7 +86,7 @@ export type EtcdEvent =
       readonly events: readonly { readonly type: "PUT" | "DELETE"; readonly key: string; readonly revision: number }[];
       readonly revision: number;
     }
-  /** Its stream takes no more, or takes again: the client does not keep up. */
+  /** The watch became, or stopped being, a slow watcher because its stream is full. */
   | { readonly type: "etcd-watch-slowed"; readonly watch: string; readonly slow: boolean }
   | { readonly type: "etcd-watch-ended"; readonly watch: string; readonly why: string | null }
   /** A change of membership, at this place in the log, was applied to this member's list; `member` is where it runs. */

@@ -1,7 +1,6 @@
 /**
- * The releases of etcd that a cluster here can be, and what tells them apart. A rule stands in one place: it is named
- * here by what it says, with the releases that brought it, and looked up where it applies. Another release is another
- * row of `RELEASES`, and the rules that came with it.
+ * The etcd releases that can be simulated, and how their behaviour differs. Each difference is a named rule, listed
+ * with the releases that introduced it. To add a release, extend `RELEASES` and add its rules.
  */
 import { type BroughtBy, rulesFrom } from "../../../base/releases.ts";
 
@@ -22,13 +21,13 @@ const BROUGHT_BY = {
   downgradeCall: ["3.5.0"],
   /** There is a call RangeStream. */
   rangeStreamCall: ["3.7.0"],
-  /** An order that is none is refused. */
+  /** An unknown sort order is rejected. */
   sortOrderChecked: ["3.6.0"],
   /** A time limit that ended within the server has gRPC's code for that. */
   deadlineCoded: ["3.5.0"],
   /** What a learner does not do is a failed precondition; before, it called itself unavailable. */
   learnerRefusesForGood: ["3.6.0"],
-  /** Status tells the quota, the storage's version and a downgrade as well. */
+  /** Status also reports the quota, the storage version and downgrade info. */
   statusTellsMore: ["3.6.0"],
   /** Alarms among Status's errors end without a blank, as Google's protobuf writes them. */
   statusErrorsTrimmed: ["3.7.0"],
@@ -80,9 +79,9 @@ const BROUGHT_BY = {
   negativeWatchRefused: ["3.4.38", "3.5.24", "3.6.6"],
   /** A watch from a key on needs the right to all of it; before, to its first key. */
   openWatchGuarded: ["3.5.33", "3.6.14", "3.7.1"],
-  /** Progress is told only when all watches of the stream are synced. */
+  /** Progress notifications are sent only when all watchers of the stream are synced. */
   progressWhenSynced: ["3.4.25", "3.5.8"],
-  /** Nor is it told to a watch that waits for a revision to come. */
+  /** No progress notification is sent to a watcher that starts at a future revision. */
   noProgressAhead: ["3.4.38", "3.5.22", "3.6.2"],
 
   // ── leases ──
@@ -90,7 +89,7 @@ const BROUGHT_BY = {
   expiryVerified: ["3.4.31", "3.5.13"],
 
   // ── users ──
-  /** Calls about leases, members, alarms and the state of a member are for those who have a name; compaction is root's. */
+  /** Lease, member, alarm and status calls need an authenticated user, and compaction needs root. */
   nobodyRefused: ["3.5.30", "3.6.9"],
   /** Whoever asks for the keys of a lease must be allowed to read them. */
   leaseKeysGuarded: ["3.5.9"],
@@ -100,9 +99,9 @@ const BROUGHT_BY = {
   txnPrevKvGuarded: ["3.5.30", "3.6.11"],
   /** What stands in a nested transaction needs the rights that it needs outside of one. */
   nestedTxnGuarded: ["3.5.28", "3.6.9"],
-  /** Moving the leader and downgrades are root's, and maintenance refuses in the words of the other services. */
+  /** MoveLeader and Downgrade need root, and Maintenance converts auth errors as the other services do. */
   maintenanceGuarded: ["3.6.0"],
-  /** A user that is gone is told so, rather than that it may not. */
+  /** A deleted user gets UserNotFound instead of PermissionDenied. */
   missingUserTold: ["3.5.0"],
   /** Role root says that it may do everything. */
   rootPermissionShown: ["3.5.0"],

@@ -1,7 +1,7 @@
 /**
- * All that a member replicates: the store, leases, users, alarms and the membership; and what each request of the log
- * does to them (etcd server/etcdserver/apply). Members that have applied the same entries hold the same, and answer
- * HashKV alike.
+ * The replicated state machine of an etcd member: MVCC store, leases, auth, alarms and membership, and the effect of
+ * each log entry on them (etcd server/etcdserver/apply). Members that have applied the same entries have the same state
+ * and the same HashKV.
  */
 import { ByteReader } from "../../../base/bytes.ts";
 import { NestedWriter } from "../../../base/nested-writer.ts";
@@ -43,7 +43,7 @@ export interface EtcdStateConfig {
   readonly members: readonly ClusterMember[];
 }
 
-/** What an entry came to. */
+/** The result of applying an entry. */
 export interface Outcome {
   /** A response, whose header knows the revision at most; or etcd's error. */
   readonly response: object | EtcdError;
@@ -119,7 +119,7 @@ export class EtcdState {
 
   // ── reading ──
 
-  /** Alarms forbid no reads: etcd answers them past the log, where alarms are looked at. */
+  /** Alarms do not block reads, because etcd checks alarms only when applying log entries. */
   range(request: RangeRequest): RangeResponse | EtcdError {
     const found = this.mvcc.range(request);
     return isError(found) ? found : { ...found.response, header: revisionHeader(found.revision) };
@@ -152,7 +152,7 @@ export class EtcdState {
     if (refused !== null) return { response: refused, changes: NONE };
     const room = this.hasRoom(request);
     const outcome = this.#change(request, info, index, now);
-    // Applied all the same: the quota is looked at before, and told after.
+    // As in etcd, a request over the quota is applied and then reported as NoSpace.
     if (!room && !isError(outcome.response)) return { ...outcome, response: etcdError("NoSpace") };
     return outcome;
   }
@@ -371,7 +371,7 @@ function costOf(
   return leaseGrant === null ? 0 : LEASE_OVERHEAD;
 }
 
-/** Of the dearer branch. */
+/** The cost of the more expensive branch. */
 function costOfTxn({ success, failure }: TxnRequest, nested: boolean): number {
   const cost = ({ requestPut, requestTxn }: RequestOp): number => {
     if (requestPut !== null) return costOfPut(requestPut);

@@ -1,4 +1,4 @@
-/** For tests: requests in few words, and a store that takes them. */
+/** Test helpers: request builders, and a fixture that applies requests to an `EtcdState`. */
 import type { Micros } from "../../../base/units.ts";
 import type { Bytes } from "./api/bytes.ts";
 import type { EtcdError } from "./api/errors.ts";

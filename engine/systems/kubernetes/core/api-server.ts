@@ -1,4 +1,7 @@
-/** kube-apiserver, for Leases. It keeps nothing but the requests under way: read from etcd, decide, write if unchanged. */
+/**
+ * A kube-apiserver that serves only Leases. It is stateless apart from requests in flight: each reads from etcd,
+ * decides, and writes if the key is unchanged.
+ */
 import { present } from "../../../base/assert.ts";
 import { rngFor } from "../../../base/rng.ts";
 import type { ClientFrame, ResponseOf, ServerFrame, UnaryMethod } from "../../etcd/core/api/methods.ts";
@@ -38,7 +41,9 @@ export class ApiServer {
     this.#call({ connection, stream, request, writing: null }, "KV/Range", reading(nameIn(request)));
   }
 
-  /** A write that etcd has proposed happens all the same. @param stream null: all of them */
+  /**
+   * Cancels a request, or all of a connection's if `stream` is null. A write that etcd has proposed is still applied.
+   */
   giveUp(connection: ConnectionId, stream: number | null): void {
     for (const [call, one] of this.#open) {
       if (one.connection !== connection || one.stream !== (stream ?? one.stream)) continue;

@@ -1,4 +1,4 @@
-/** The Lease of `coordination.k8s.io/v1`, and what is said about one over HTTP. There is one namespace. */
+/** The Lease of `coordination.k8s.io/v1` and its HTTP API. There is one namespace. */
 
 export const NAMESPACE = "default";
 export const METHODS = ["GET", "POST", "PUT", "DELETE"] as const;
@@ -11,7 +11,7 @@ export interface LeaseSpec {
   readonly leaseTransitions?: number;
 }
 
-/** Which object, and which state of it. The version is etcd's mod revision of its key. */
+/** Identifies an object and its version. The resource version is the mod revision of its etcd key. */
 export interface Version {
   readonly uid?: string;
   readonly resourceVersion?: string;

@@ -1,4 +1,4 @@
-/** A Lease's instants: RFC 3339 with six decimals. */
+/** Formats a Lease's timestamps (MicroTime): RFC 3339 with six decimals. */
 import { HOUR, type Micros, SECOND } from "../../../base/units.ts";
 
 const DAY = 24 * HOUR;

@@ -1,7 +1,7 @@
 /**
- * What the API server makes of a request, given what etcd has: an answer, or a write that must find the key unchanged.
+ * The API server's handling of a request, given the stored Lease: a response, or a conditional write.
  *
- * It never looks at the holder or at a time. A Lease does not expire, and anybody may write it.
+ * It never checks the holder or a time. A Lease does not expire, and any client may write it.
  *
  * @see k8s.io/apiserver pkg/registry/generic/registry/store.go
  */
@@ -59,7 +59,7 @@ function update(name: string, { metadata, spec }: Lease, stored: Lease | null, n
   if (given !== "" && given !== uid) return conflict(name, otherObject(name, given, uid));
   if (!/^\d*$/.test(resourceVersion))
     return { code: 500, message: `strconv.ParseUint: parsing "${resourceVersion}": invalid syntax` };
-  // Few kinds are made by a PUT; the Lease is one.
+  // The Lease is one of the few kinds that a PUT can create.
   if (stored === null) return create({ metadata: { name }, spec }, null, newUid);
   if (Number(resourceVersion) === 0)
     return invalid(RESOURCE, name, [invalidValue("metadata.resourceVersion", 0, "must be specified for an update")]);

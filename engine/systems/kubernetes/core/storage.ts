@@ -27,7 +27,7 @@ export function versioned({ metadata, spec }: Lease, revision: number): Lease {
   return { metadata: { ...metadata, resourceVersion: String(revision) }, spec };
 }
 
-/** If another came first, it reads what that one wrote. */
+/** If the comparison fails, the transaction reads the current value instead. */
 export function replacing(name: string, before: Lease | null, after: Lease | null): TxnRequest {
   const key = storageKey(name);
   const modRevision = Number(before?.metadata.resourceVersion ?? 0);

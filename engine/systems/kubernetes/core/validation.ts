@@ -1,4 +1,4 @@
-/** What is wrong with a Lease's fields, in the API server's words. */
+/** Validates a Lease's fields, with the API server's error messages. */
 import type { Lease, LeaseSpec } from "./api.ts";
 
 const SUBDOMAIN = String.raw`[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*`;

@@ -1,4 +1,4 @@
-/** Expressions whose types are settled, and the conversions between those types. */
+/** Typed expressions, and the casts between types. */
 import { isEngine8 } from "./engine8.ts";
 import { fail, unsupported } from "./errors.ts";
 import { roundedQuotient, scaled, withPrecision } from "./numeric.ts";

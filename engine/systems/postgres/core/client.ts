@@ -1,6 +1,7 @@
 /**
- * A connection as libpq keeps one: a query at a time, to whichever of its hosts takes writes. It never connects again
- * unasked, since a new session has none of the old one's locks. A query that times out takes the connection with it.
+ * A PostgreSQL client connection that behaves like libpq: one query at a time, to the first host that accepts writes.
+ * It never reconnects by itself, because a new session would not hold the old one's locks. A query timeout closes the
+ * connection.
  */
 import { type Micros, SECOND } from "../../../base/units.ts";
 import type { ProcessId } from "../../../sim/command.ts";
@@ -10,9 +11,9 @@ import { type Answer, type ClientMessage, errorIn, type Login, type ServerMessag
 
 export interface Asked {
   readonly sql: string;
-  /** If there is no connection, one is made; without a name, as psql. Left out: the query fails then. */
+  /** Credentials for connecting if there is no connection. Without them the query fails in that case. */
   readonly login?: Login;
-  /** For that: this host, by its place, even if it is a replica. */
+  /** The index of the host to connect to, even if it is a replica. */
   readonly server?: number;
 }
 
@@ -78,7 +79,7 @@ export class PostgresClient {
     return n;
   }
 
-  /** One that was sent is still answered, with an error if the server was in time. */
+  /** A query that was already sent still gets a response: an error if the cancel request arrived in time. */
   cancel(n: number): void {
     const { calls, phase } = this.state;
     if (calls[0]?.n === n && phase === "busy") return this.#send({ type: "pg-cancel" });

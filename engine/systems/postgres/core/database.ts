@@ -1,6 +1,6 @@
 /**
- * Sessions and their transactions: a query comes in, runs until it has to wait, and is answered. It knows no network and
- * no disk. The methods only note what has happened; `settle` does what follows.
+ * The database's sessions and transactions: a query runs until it finishes or has to wait. Network and disk are left to
+ * `server.ts`. The methods only record events, and `settle` advances the sessions.
  */
 import { present } from "../../../base/assert.ts";
 import type { Micros } from "../../../base/units.ts";
@@ -19,12 +19,12 @@ import { CLIENT_LOST, timeoutsOf } from "./timeouts.ts";
 
 export interface Surroundings {
   readonly now: Stamp;
-  /** Whether `synchronous_standby_names` names anybody. */
+  /** Whether `synchronous_standby_names` is set. */
   readonly isSynchronous: boolean;
   answer(pid: Pid, answer: Answer): void;
-  /** @returns its place in the log */
+  /** @returns the commit's LSN */
   log(changes: readonly Redo[]): number;
-  /** Up to where the log is on this disk, and on a replica's. */
+  /** The LSN flushed locally; `replicated` is the LSN flushed by a replica. */
   flushed(): number;
   replicated(): number;
 }
@@ -76,7 +76,7 @@ export class Database {
     );
   }
 
-  /** Only when its last one is answered. */
+  /** The session's previous query must have finished. */
   ask(pid: Pid, sql: string): void {
     const session = this.session(pid);
     const { mono, wall } = this.#around.now;
@@ -103,7 +103,7 @@ export class Database {
     this.session(pid).abandonedAt = this.#around.now.mono;
   }
 
-  /** Until all wait. Of several that can go on, the one whose query is oldest does: on a real server they race. */
+  /** Advances sessions until all are waiting. The oldest runnable query goes first; on a real server they race. */
   settle(): void {
     const age = ({ query }: Session): Micros => query?.cameAt ?? 0;
     while (this.state.sessions.toSorted((a, b) => age(a) - age(b)).some((session) => this.#advance(session)));
@@ -180,7 +180,7 @@ export class Database {
     else query.wait = { on: "commit", lsn, needsReplica: this.#around.isSynchronous && level !== "local" };
   }
 
-  /** Until then it keeps its locks, and nobody sees what it wrote. It cannot be taken back, only not waited for. */
+  /** Until the commit is durable it keeps its locks and its writes are invisible. A cancel ends only the wait. */
   #awaitCommit(session: Session, query: Query, { lsn, needsReplica }: Wait & { on: "commit" }): boolean {
     if (this.#around.flushed() < lsn) return false;
     const { signal } = session;
@@ -203,7 +203,7 @@ export class Database {
     release(this.state.locks, pid, ({ scope }) => scope === "transaction");
   }
 
-  /** The transaction's locks go at the error, not at the ROLLBACK after it. Those of the session go only with the session. */
+  /** Transaction-level locks are released at the error, not at the later ROLLBACK. Session-level locks stay. */
   #fail(session: Session, notice: Notice): void {
     const { transaction, query } = session;
     this.#end(session, false);

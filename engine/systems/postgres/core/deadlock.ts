@@ -1,6 +1,6 @@
 /**
- * A session looks for a deadlock once in each wait, after `deadlock_timeout`, and is itself the victim. A circle that
- * runs through a place in a queue, and not through held locks alone, is undone by letting somebody go first.
+ * Deadlock detection. A session checks once per wait, after `deadlock_timeout`, and aborts itself if it is in a cycle
+ * of the wait-for graph. A cycle that depends on queue order (a soft edge) is resolved by reordering the wait queue.
  */
 import { error } from "./errors.ts";
 import { blockersOf, clash, type LockRequest, type Locks, moveUp, overtaken, type Pid, waitOf } from "./locks.ts";
@@ -21,7 +21,7 @@ export function checkDeadlock(locks: Locks, pid: Pid): Notice | null {
   return null;
 }
 
-/** Two who share a lock and both want more of it are told without any wait. */
+/** Two sessions that share a lock and both try to upgrade it deadlock at once, without the timeout. */
 export function deadlockAtOnce(locks: Locks, request: LockRequest): Notice | null {
   const other = overtaken(locks, request);
   if (other === undefined || !locks.held.some((lock) => lock.pid === other.pid && clash(lock, request))) return null;
@@ -42,7 +42,7 @@ function circleFrom(locks: Locks, start: Pid, pid = start, seen = new Set<Pid>()
   return null;
 }
 
-/** An order of the queues in which none of `concerned` is in a circle. */
+/** Finds an order of the wait queues in which none of `concerned` is in a cycle. */
 function untangled(locks: Locks, concerned: readonly Pid[], moves: number): Locks["waiting"] | null {
   const circle = concerned.map((pid) => circleFrom(locks, pid)).find((found) => found !== null);
   if (circle === undefined) return locks.waiting;

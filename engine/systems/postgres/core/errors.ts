@@ -1,4 +1,4 @@
-/** An error leaves its statement from any depth, as `ereport` does. `database.ts` makes an answer of it. */
+/** SQL errors. Like `ereport`, they are thrown from any depth; `database.ts` turns them into responses. */
 import { isEngine8 } from "./engine8.ts";
 import type { Notice } from "./protocol.ts";
 
@@ -25,7 +25,7 @@ export function fail(code: string, message: string, more: More = {}): never {
   throw new SqlError(error(code, message, more));
 }
 
-/** PostgreSQL has it, and this model has not: that must not look like the user's mistake. */
+/** For features that PostgreSQL has and the simulation lacks, so that they do not look like user errors. */
 export function unsupported(what: string, hint?: string): never {
   return fail(
     "0A000",

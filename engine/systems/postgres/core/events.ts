@@ -1,4 +1,4 @@
-/** What a server puts on record: its role, and what has changed of its sessions and its committed rows. */
+/** Trace events of a PostgreSQL server: its role, and changes to its sessions and committed rows. */
 import type { Micros } from "../../../base/units.ts";
 import type { ConnectionId } from "../../../sim/process.ts";
 import type { Pid } from "./locks.ts";
@@ -7,7 +7,7 @@ import type { TextRow } from "./protocol.ts";
 export interface ToldLock {
   /** An advisory lock's tag, or `rowName`. */
   readonly lock: string;
-  /** The application_name under which it was asked for. */
+  /** The application_name that requested the lock. */
   readonly by: string;
 }
 

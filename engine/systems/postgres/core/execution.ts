@@ -1,9 +1,9 @@
 /**
- * One attempt at a statement.
+ * One attempt at executing a statement.
  *
- * A statement may have to wait at any depth, and a checkpoint cannot hold a stack. So whatever it does to the database, or
- * learns from it, goes through `once` into a journal. To wait, it throws `SUSPENDED`; afterwards it runs again from its
- * start, is given what the journal has, and so comes to the same place.
+ * A statement may block at any depth, and a checkpoint cannot hold a call stack. So every read or write of the database
+ * goes through `once`, which records its result in a journal. To wait, the statement throws `SUSPENDED`. It is later
+ * rerun from the start, and the journal replays the earlier results up to the same point.
  */
 import { present } from "../../../base/assert.ts";
 import type { Stamp } from "../../../sim/process.ts";
@@ -40,7 +40,9 @@ export class Execution {
     this.now = now;
   }
 
-  /** @param deed returns plain data and calls no `once`. If it waits it is called again, and told so. */
+  /**
+   * @param action returns plain data and must not call `once`. After a wait it is called again with `hasWaited` set.
+   */
   once<Outcome>(deed: (hasWaited: boolean) => Outcome): Outcome {
     const { journal, wait } = this.query;
     if (this.#read === journal.length) {
@@ -84,7 +86,7 @@ export class Execution {
     if (this.db.isStandby) fail("25006", `cannot execute ${what} in a read-only transaction`);
   }
 
-  /** A transaction holds a lock on its own id: to wait for a row is to wait for that. */
+  /** A transaction holds a lock on its own XID. Waiting for a row means waiting for that lock. */
   xid(): Xid {
     if (this.transaction.xid === null) {
       this.transaction.xid = this.db.nextXid++;
@@ -104,7 +106,7 @@ export class Execution {
 
   tryLock(wanted: Wanted): boolean {
     const request = this.#request(wanted);
-    // Only those of a session are counted.
+    // Only advisory locks count repeated acquisitions.
     return (wanted.kind !== "advisory" && holds(this.db.locks, request)) || tryLock(this.db.locks, request);
   }
 

@@ -1,4 +1,4 @@
-/** Settles the names and types of an expression, and returns the function that evaluates it. */
+/** Resolves the names and types of an expression, and compiles it to a function. */
 import { aggregate, isAggregate } from "./aggregates.ts";
 import { argumentOf, cast, constant, strict, type Typed, withModifiers } from "./casts.ts";
 import { isEngine8 } from "./engine8.ts";
@@ -14,7 +14,7 @@ import { fromText, type Row, typeNamed, type Value } from "./values.ts";
 export interface Context {
   readonly run: Execution;
   readonly scope: Scope;
-  /** @param needed so many rows tell the caller all that it asks */
+  /** @param needed the maximum number of rows that the caller needs */
   readonly subquery: (select: Select, scope: Scope, needed?: number) => Plan;
 }
 

@@ -1,4 +1,4 @@
-/** The functions: advisory locks, clocks, and what an administrator finds and ends a holder with. */
+/** Built-in SQL functions: advisory locks, clocks, and the administrative functions that find and end a lock holder. */
 import { SECOND } from "../../../base/units.ts";
 import { extreme } from "./aggregates.ts";
 import { cast, commonType, isImplicit, strict, type Typed } from "./casts.ts";
@@ -43,7 +43,7 @@ function advisory(takes: readonly Type[], mode: LockMode, suffix: string): Built
   ];
 }
 
-/** One of the times that it was taken: this client's, if the session has had several. */
+/** Releases one acquisition, preferring this client's if the pooled session has served several. */
 function unlock(run: Execution, tag: string, mode: LockMode): boolean {
   const { pid, settings } = run.session;
   const own = run.db.locks.held.filter(

@@ -1,4 +1,4 @@
-/** `hashtext`, by which programs make an advisory lock's number of its name: Bob Jenkins' lookup3, on a little-endian machine. */
+/** `hashtext`, which programs use to derive an advisory lock key from a name: Bob Jenkins' lookup3, little-endian. */
 import { utf8Encode } from "../../../base/bytes.ts";
 
 const turned = (word: number, by: number): number => (word << by) | (word >>> (32 - by));

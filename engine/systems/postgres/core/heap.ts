@@ -1,6 +1,6 @@
 /**
- * Tables, and the versions of their rows. Commits are counted, and a snapshot is that count: it sees what was made by
- * then and not yet removed. What a transaction has done is written in the versions, and nowhere else.
+ * MVCC storage: tables and row versions. Commits are numbered, and a snapshot is a commit number: it sees the versions
+ * created by then and not yet deleted. A transaction's changes are recorded only in the versions' xmin and xmax.
  */
 import { present } from "../../../base/assert.ts";
 import { FIRST_OID } from "./locks.ts";
@@ -12,7 +12,7 @@ import { fromText, type Row, rowText, type Type } from "./values.ts";
 export type Xid = number;
 export type Column = ColumnDefinition & { readonly type: Type };
 
-/** Who did it, and with which commit; null while its transaction runs. */
+/** A version's xmin or xmax: the transaction, and its commit number (null while it is running). */
 export interface RowChange {
   readonly xid: Xid;
   commit: number | null;
@@ -28,7 +28,7 @@ export interface Version extends Versioned {
   /** The same in all versions of a row. */
   readonly row: number;
   readonly values: Row;
-  /** Whoever removed it had the row FOR UPDATE, as one has who deletes it or changes a key. */
+  /** The deleting transaction held the row FOR UPDATE, as a DELETE or a change of a key does. */
   keyGone: boolean;
 }
 
@@ -70,7 +70,7 @@ export interface Heap {
   nextId: number;
 }
 
-/** As the log keeps it. Null: it is removed. */
+/** A WAL record. Null means that the table or row is removed. */
 export type Redo =
   | { readonly table: number; readonly name: string; readonly columns: readonly Column[] | null }
   | { readonly table: number; readonly row: number; readonly values: TextRow | null }

@@ -1,4 +1,4 @@
-/** How Linux finds out that the other end of a connection is gone. It never finds out that its program hangs. */
+/** Linux's TCP keepalive and retransmission timeouts. They detect a dead host, but never a hung process. */
 import { type Micros, MS, SECOND } from "../../../base/units.ts";
 import type { Settings } from "./settings.ts";
 
@@ -6,7 +6,7 @@ export interface Liveness {
   readonly heardAt: Micros;
   readonly probes: number;
   readonly probedAt: Micros;
-  /** While data waits to be acknowledged it is sent again, and no keep-alive is. */
+  /** While data is unacknowledged, the kernel retransmits it instead of sending keepalives. */
   readonly unackedSince: Micros | null;
 }
 

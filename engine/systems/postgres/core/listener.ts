@@ -1,4 +1,4 @@
-/** The clients' connections to one machine, each with a session of its own or with one that the pool has lent it. */
+/** The client connections of one server. Each has its own session, or borrows one from the pool. */
 import type { Micros } from "../../../base/units.ts";
 import type { ConnectionId, Out, Stamp } from "../../../sim/process.ts";
 import type { Database } from "./database.ts";
@@ -19,13 +19,13 @@ export interface Client {
   askedAt: Micros;
   /** That query, while it waits for a session. */
   queued: string | null;
-  /** Its connection has ended. The pool does not look until its turn comes. */
+  /** The client has disconnected. The pool notices only when the client's turn comes. */
   isGone?: true;
   liveness: Liveness;
 }
 
 const MAX_CONNECTIONS = 100;
-/** The world has no acknowledgements. An answer so late that its client may be gone asks for one. */
+/** The simulated network has no TCP ACKs. A response this late requests one, since its client may be gone. */
 const LATE: Micros = 100_000;
 
 export class Listener {
@@ -80,7 +80,7 @@ export class Listener {
     this.#hangUp(connection);
   }
 
-  /** What a session has said. */
+  /** Sends a session's response to its client. */
   answered(pid: Pid, answer: Answer): void {
     const client = this.state.find((one) => one.pid === pid);
     if (answer.status === null) this.#pool?.forget(pid);
@@ -144,7 +144,7 @@ export class Listener {
     return true;
   }
 
-  /** What a client sets through the pool concerns the pool's socket, and not its own. */
+  /** A pooled client's settings apply to the pool's server connection, not to its own socket. */
   #nextLook({ liveness, isPooled, pid }: Client): ReturnType<typeof nextLook> {
     return nextLook(liveness, isPooled || pid === null ? this.#settings : this.#database.session(pid).settings);
   }

@@ -1,6 +1,6 @@
 /**
- * The lock manager: tables, advisory locks, and what a wait for a row is made of. It lives in memory, so none of it
- * outlasts a restart or reaches a replica. A session never conflicts with itself.
+ * The lock manager: relation, tuple, transaction ID and advisory locks. Locks are in memory only, so they survive no
+ * restart and reach no replica. A session never conflicts with itself.
  */
 import { conflicts, type LockMode } from "./modes.ts";
 
@@ -12,7 +12,7 @@ export interface LockRequest {
   readonly tag: string;
   readonly mode: LockMode;
   readonly pid: Pid;
-  /** `instant`: it only waits until it could have it. */
+  /** `instant`: waits until the lock could be granted, without keeping it. */
   readonly scope: "session" | "transaction" | "instant";
   /** The session's application_name when it asked: behind a pool, another client may have the session by now. */
   readonly by: string;
@@ -33,7 +33,7 @@ export function holds({ held }: Locks, { pid, tag, mode }: LockRequest): boolean
   return held.some((one) => one.pid === pid && one.tag === tag && one.mode === mode);
 }
 
-/** The first who waits for a lock that the asker has: the asker goes before that one. */
+/** The first waiter that conflicts with a lock the requester already holds. The requester is queued ahead of it. */
 export function overtaken({ held, waiting }: Locks, { pid, tag }: LockRequest): LockRequest | undefined {
   return waiting.find((waiter) => waiter.tag === tag && held.some((own) => own.pid === pid && clash(own, waiter)));
 }
@@ -58,7 +58,7 @@ export function enqueue(locks: Locks, request: LockRequest): void {
   locks.waiting = locks.waiting.toSpliced(placeOf(locks, request), 0, request);
 }
 
-/** Those of one session. It also leaves the queue in which it stands. */
+/** Releases the matching locks of one session, and removes it from any wait queue. */
 export function release(locks: Locks, pid: Pid, which: (lock: LockRequest) => boolean): void {
   locks.held = locks.held.filter((lock) => lock.pid !== pid || !which(lock));
   locks.waiting = locks.waiting.filter((waiter) => waiter.pid !== pid);
@@ -75,7 +75,7 @@ export function waitOf({ waiting }: Locks, pid: Pid): LockRequest | undefined {
   return waiting.find((waiter) => waiter.pid === pid);
 }
 
-/** Holders first, then who stands before it. */
+/** Conflicting holders first, then conflicting waiters ahead in the queue. */
 export function blockersOf({ held, waiting }: Locks, waiter: LockRequest): readonly LockRequest[] {
   return [...held, ...waiting.slice(0, waiting.indexOf(waiter))].filter((other) => clash(other, waiter));
 }

@@ -1,4 +1,4 @@
-/** The write-ahead log: a line for each commit, behind its checksum. A place in it (an LSN) counts commits. */
+/** The write-ahead log: one checksummed line per commit. An LSN is a count of commits. */
 import { crc32c, utf8Decode, utf8Encode } from "../../../base/bytes.ts";
 import type { DiskFile, Out } from "../../../sim/process.ts";
 import type { Redo } from "./heap.ts";
@@ -12,7 +12,7 @@ export interface Commit {
 export interface LogState {
   readonly commits: readonly Commit[];
   readonly flushed: number;
-  /** Up to where each fsync that has begun reaches. */
+  /** The LSN that each fsync in progress covers. */
   readonly syncing: readonly number[];
 }
 
@@ -34,7 +34,7 @@ export class Log {
     this.#out = out;
   }
 
-  /** It ends before the first record that is torn or spoiled. */
+  /** Recovery stops at the first torn or corrupt record. */
   recover(files: readonly DiskFile[]): void {
     const bytes = files.find(({ name }) => name === FILE)?.bytes ?? new Uint8Array();
     const commits: Commit[] = [];

@@ -1,4 +1,4 @@
-/** Which locks exclude which: the two tables of the manual's chapter "Explicit Locking". */
+/** Lock conflicts, from the two tables in the manual's chapter "Explicit Locking". */
 
 /** Columns are in the order of the rows. */
 const CONFLICTS = {
@@ -19,7 +19,7 @@ export function conflicts(a: LockMode, b: LockMode): boolean {
   return CONFLICTS[a][LOCK_MODES.indexOf(b)] === "X";
 }
 
-/** Locks of rows conflict as these do, and whoever waits for a row queues in this mode. */
+/** Row lock modes conflict like these table modes, which are also used for the tuple lock while waiting. */
 export const ROW_MODES = {
   "key share": "AccessShare",
   share: "RowShare",

@@ -92,7 +92,8 @@ export function planChange(run: Execution, change: Change): () => Result {
       patience: "wait",
       by: "change",
     });
-    // Another transaction was first, and the condition is evaluated on its version. A version column rests on this.
+    // EvalPlanQual: a concurrent update won, so the condition is rechecked on its version. Optimistic locking with a
+    // version column relies on this.
     if (locked?.id !== seen.id)
       return locked !== null && passes([...locked.values, ...joined]) ? changed(locked, joined) : [];
     removeVersion(run, table, seen);
@@ -193,7 +194,7 @@ function arbiters(table: Table, key: OnConflict["key"]): readonly Key[] {
     : fail("42P10", "there is no unique or exclusion constraint matching the ON CONFLICT specification");
 }
 
-/** DO UPDATE locks the row that is in the way, also when its WHERE then says no. */
+/** DO UPDATE locks the conflicting row even if its WHERE clause is false. */
 function upserter(
   run: Execution,
   table: Table,

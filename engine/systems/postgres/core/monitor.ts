@@ -1,6 +1,6 @@
 /**
- * PostgreSQL promotes no replica by itself. This stands for the tool that does, and copies none: when the primary is
- * silent it has the others stop following, and promotes the one with the newest log.
+ * A failover manager, since PostgreSQL never promotes a replica by itself. It models no particular tool: when the
+ * primary stops responding, it detaches the replicas and promotes the one with the newest WAL.
  */
 import { type Micros, MS } from "../../../base/units.ts";
 import type { ProcessId } from "../../../sim/command.ts";
@@ -21,12 +21,12 @@ export type Health = {
   readonly lsn: number;
 };
 
-/** What is not Raft's travels between machines in this envelope. */
+/** The envelope for datagrams other than Raft messages. */
 export const datagram = (data: Check | Health) => ({ type: "service", data });
 
 export interface MonitorConfig {
   readonly servers: readonly ProcessId[];
-  /** A commit is then on two servers, so all but one must be heard to find it. */
+  /** With synchronous replication a commit is on two servers, so all but one must respond before a promotion. */
   readonly synchronous: boolean;
 }
 

@@ -1,6 +1,6 @@
 /**
- * PgBouncer, on the server's machine: which of a few sessions a client is lent, and for how long. It knows of
- * transactions, and nothing of locks or settings: those stay with the session, whoever gets it next.
+ * A model of PgBouncer on the server's machine, which lends a few server sessions to clients. It tracks transactions,
+ * but not locks or settings: those stay with the session and pass to its next client.
  */
 import { type Micros, SECOND } from "../../../base/units.ts";
 import type { Stamp } from "../../../sim/process.ts";
@@ -29,7 +29,7 @@ const endOf = ({ openedAt, freeSince }: Pooled): Micros =>
   freeSince === null ? Number.POSITIVE_INFINITY : Math.min(freeSince + SERVER_IDLE_TIMEOUT, openedAt + SERVER_LIFETIME);
 
 export class Pool {
-  /** The one that came back last is last, and is lent first. */
+  /** LIFO: the most recently returned session is last, and is lent first. */
   state: readonly Pooled[] = [];
   readonly config: PoolConfig;
   readonly #database: Database;
@@ -59,7 +59,7 @@ export class Pool {
     if (own !== undefined) this.#put({ ...own, freeSince: this.#now.mono });
   }
 
-  /** One that is in the middle of something is of no use to another. */
+  /** A session with a running query or an open transaction cannot be reused. */
   clientLeft(pid: Pid): void {
     const { query, transaction } = this.#database.session(pid);
     if (query !== null || transaction !== null) this.#close(pid);

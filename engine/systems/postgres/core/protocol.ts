@@ -1,6 +1,6 @@
 /**
- * What clients and servers say to each other: PostgreSQL's simple query protocol, with all that answers one query in one
- * message. Values travel as text, as they do there.
+ * The client-server protocol: PostgreSQL's simple query protocol, with the whole response to a query in one message.
+ * Values are sent as text, as in PostgreSQL.
  */
 
 export const RELEASE = "18.6";
@@ -39,7 +39,7 @@ export interface Login {
 export type ClientMessage =
   | ({ readonly type: "pg-startup" } & Login)
   | { readonly type: "pg-query"; readonly n: number; readonly sql: string }
-  /** A real one takes a connection of its own. */
+  /** A real cancel request uses a separate connection. */
   | { readonly type: "pg-cancel" };
 
 export type ServerMessage =

@@ -1,4 +1,7 @@
-/** Streaming replication. A primary sends what is on its disk; a replica whose log went another way is rewound, as by pg_rewind. */
+/**
+ * Streaming replication. A primary sends the WAL that it has flushed. A replica whose WAL has diverged is rewound, as
+ * by pg_rewind.
+ */
 import type { ProcessId } from "../../../sim/command.ts";
 import type { ConnectionId, Out } from "../../../sim/process.ts";
 import type { Commit, Log } from "./log.ts";
@@ -9,11 +12,11 @@ export type StreamMessage =
   | { readonly type: "pg-flushed"; readonly lsn: number };
 
 export interface ReplicationState {
-  /** `sent` and `confirmed` are places in the log. */
+  /** `sent` and `confirmed` are LSNs. */
   replicas: { readonly connection: ConnectionId; sent: number }[];
   confirmed: number;
   upstream: ConnectionId | null;
-  /** Its log is known to be a beginning of the primary's. */
+  /** The replica's WAL is known to be a prefix of the primary's. */
   isInStep: boolean;
 }
 

@@ -1,4 +1,4 @@
-/** From a server's state to its events. */
+/** Derives a server's trace events from its state. */
 import { rowName, type ToldRow, type ToldSession } from "./events.ts";
 import { isVisible, type Table } from "./heap.ts";
 import { microsOf } from "./interval.ts";
@@ -42,7 +42,7 @@ export function sessionsOf(db: DatabaseState, clients: readonly Client[], pooled
   });
 }
 
-/** Of rows, those that it has to itself FOR UPDATE: a plain UPDATE's short hold is nobody's lock. */
+/** Row locks are reported only if taken FOR UPDATE, so that a plain UPDATE does not look like holding a lock. */
 function heldBy(db: DatabaseState, { pid, transaction, settings }: Session): ToldSession["holds"] {
   const advisory = db.locks.held.filter((lock) => lock.pid === pid && lock.kind === "advisory");
   const rows = db.heap.tables.flatMap(({ rowLocks }) =>
@@ -69,7 +69,7 @@ function rowCalled({ heap }: DatabaseState, row: number): string {
   return "";
 }
 
-/** Null when they say the same. */
+/** Null if nothing changed. */
 export function difference<Item, Key>(
   before: readonly Item[],
   after: readonly Item[],

@@ -1,4 +1,4 @@
-/** Reading, locking and writing rows while others do the same. Each exported function is journaled (`execution.ts`). */
+/** Reading, locking and writing rows under concurrency. Each exported function is journaled (`execution.ts`). */
 import { present } from "../../../base/assert.ts";
 import { isEngine8 } from "./engine8.ts";
 import { fail } from "./errors.ts";
@@ -10,7 +10,7 @@ import { conflicts, ROW_MODES, type RowMode } from "./modes.ts";
 import type { Patience } from "./sql/ast.ts";
 import type { Row } from "./values.ts";
 
-/** What never changes of a version. */
+/** The immutable part of a row version. */
 export type Seen = Pick<Version, "id" | "row" | "values">;
 
 export interface Claim {
@@ -56,7 +56,7 @@ export function nextValue(run: Execution, table: Table, column: string): bigint 
   });
 }
 
-/** @returns what it has locked: a newer version if the row was changed meanwhile; null if it is gone, or skipped */
+/** @returns the locked version, which is newer if the row was updated meanwhile; null if it was deleted or skipped */
 export function lockRow(run: Execution, table: Table, from: Seen, claim: Claim): Seen | null {
   return run.once(() => {
     const version = newest(run, table, from, claim);
@@ -79,8 +79,8 @@ function newest(run: Execution, table: Table, from: Seen, { mode, by }: Claim): 
 }
 
 /**
- * Only holders are asked, so a sharer passes those who wait. Waiters line up at the version, and the first of them waits
- * for the holder's transaction: when the row is changed, that line breaks up.
+ * Only holders are checked, so a shared lock can overtake waiters. Waiters queue on the tuple lock, and the first waits
+ * for the holder's transaction. The queue dissolves when the row is updated.
  */
 function take(
   run: Execution,
@@ -114,7 +114,7 @@ function take(
   return run.awaitEndOf(blocker.xid, row);
 }
 
-/** The row with the same key, whatever the snapshot. It waits for whoever is making or removing one. */
+/** The row with the same key, regardless of the snapshot. Waits for a transaction that is inserting or deleting one. */
 function rival(run: Execution, table: Table, values: Row, key: Key): Version | undefined {
   const { xid } = run.transaction;
   const found = table.versions.find(

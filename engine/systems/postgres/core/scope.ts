@@ -1,4 +1,4 @@
-/** What the names in an expression mean. A row under a scope is the rows of its tables, one after the other. */
+/** Name resolution for expressions. A row in a scope is the concatenation of its tables' rows. */
 import type { Typed } from "./casts.ts";
 import { isInCatalog } from "./catalog.ts";
 import { isEngine8 } from "./engine8.ts";

@@ -1,7 +1,7 @@
 /**
- * SELECT, in two stages: first names and types are settled and tables locked, then rows are drawn one by one. So LIMIT
- * locks no more rows than it returns. There is one plan: all rows, in the order in which they were written. Where another
- * plan would give another result, a notice says so.
+ * SELECT, in two stages: planning resolves names and types and locks the tables, and execution pulls rows one at a
+ * time, so LIMIT locks no more rows than it returns. The only plan is a sequential scan in write order. A notice warns
+ * when another plan could give a different result.
  */
 import { isAggregate } from "./aggregates.ts";
 import { argumentOf, cast, type Typed } from "./casts.ts";

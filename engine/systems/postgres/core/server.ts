@@ -1,4 +1,4 @@
-/** One machine as a process: the database, its log, its replication, and the pool before it. */
+/** The PostgreSQL server process: the database, its WAL, replication and the connection pool. */
 import type { ProcessId } from "../../../sim/command.ts";
 import { type ConnectionId, type Env, type Input, type Process, type Stamp, predates } from "../../../sim/process.ts";
 import { withEngine8 } from "./engine8.ts";
@@ -18,7 +18,7 @@ import { DEFAULTS, type Settings } from "./settings.ts";
 import { copyOf, newDatabase } from "./state.ts";
 
 export interface ServerConfig {
-  /** Else it waits to be told its role. */
+  /** A standalone primary. Otherwise the server waits for the failover manager to assign its role. */
   readonly isAlone: boolean;
   /** `synchronous_standby_names = 'ANY 1 (*)'`. */
   readonly synchronous: boolean;
@@ -153,7 +153,7 @@ export class PostgresServer implements Process {
 
   #streamed({ after, commits }: StreamMessage & { type: "pg-wal" }): void {
     const { length } = this.#log.state.commits;
-    // A message was swallowed on the way: it asks again.
+    // A message was lost, so the replica reconnects.
     if (after > length) return this.#replication.stop();
     if (after < length) {
       this.#log.rewind(after);
@@ -182,7 +182,7 @@ export class PostgresServer implements Process {
     );
   }
 
-  /** Sessions outlast a promotion. The other way there is only a restart. */
+  /** Sessions survive a promotion. A demotion needs a restart. */
   #obey(regime: Regime): void {
     const [was, is] = [!this.#database.state.isStandby, regime.primary === this.#env.id];
     this.#own.regime = regime;
@@ -193,7 +193,7 @@ export class PostgresServer implements Process {
     if (is && this.#log.state.commits.length === 0) this.#prepare();
   }
 
-  /** With nothing but its log. */
+  /** Restarts the database from its WAL. */
   #startAnew(): void {
     for (const { connection } of this.#listener.state) this.#listener.turnAway(connection, TERMINATED);
     if (this.#pool !== null) this.#pool.state = [];

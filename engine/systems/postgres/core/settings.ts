@@ -1,4 +1,4 @@
-/** The configuration parameters that bear on locks. Times are kept in their own unit, and 0 switches one off. */
+/** The configuration parameters that affect locks. Each time is in its parameter's own unit, and 0 disables it. */
 import { isInCatalog } from "./catalog.ts";
 import { isEngine8 } from "./engine8.ts";
 import { fail, unsupported } from "./errors.ts";

@@ -1,4 +1,4 @@
-/** All that a running database knows, as plain data that is changed in place. Instants are of its monotonic clock. */
+/** The state of a running database, as plain data that is mutated in place. Times are on its monotonic clock. */
 import type { Micros } from "../../../base/units.ts";
 import { type Heap, newHeap, type Xid } from "./heap.ts";
 import type { Locks, Pid } from "./locks.ts";
@@ -7,14 +7,14 @@ import type { Settings } from "./settings.ts";
 import type { Isolation, Statement } from "./sql/ast.ts";
 
 export interface Transaction {
-  /** `implicit`: it ends with its query. `failed`: it has given everything back, and waits to be told so. */
+  /** `implicit`: ends with its query. `failed`: aborted, with its locks released, and waiting for ROLLBACK. */
   block: "implicit" | "explicit" | "failed";
   isolation: Isolation;
   /** From its first write or row lock on. */
   xid: Xid | null;
   /** Of its last statement that read; under REPEATABLE READ, of its first. */
   snapshot: number | null;
-  /** What `now()` says, however long it has waited since. */
+  /** The value of `now()`, which is fixed for the whole transaction. */
   readonly beganAtWall: Micros;
   timedFrom: Micros;
   readonly ifRolledBack: Settings;
@@ -52,7 +52,7 @@ export interface Session {
   queriedAtWall?: Micros;
   changedAtWall: Micros;
   idleSince: Micros;
-  /** When its connection ended. While it runs a query it does not look. */
+  /** When the client disconnected. A session does not notice while it runs a query. */
   abandonedAt: Micros | null;
   signal: "cancel" | "terminate" | null;
 }

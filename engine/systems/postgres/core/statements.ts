@@ -1,4 +1,4 @@
-/** Carries out one statement. What becomes of its transaction is for `database.ts`. */
+/** Executes one statement. `database.ts` commits or aborts its transaction. */
 import { fail } from "./errors.ts";
 import type { Execution } from "./execution.ts";
 import { LOCK_MODES } from "./modes.ts";

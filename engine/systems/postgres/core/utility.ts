@@ -1,4 +1,4 @@
-/** Statements about the session itself. None of them waits. */
+/** Session statements: SET, SHOW, BEGIN and DISCARD ALL. None of them blocks. */
 import { fail } from "./errors.ts";
 import type { Execution } from "./execution.ts";
 import { release } from "./locks.ts";

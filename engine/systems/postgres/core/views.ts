@@ -1,4 +1,4 @@
-/** `pg_locks` and `pg_stat_activity`, with the columns by which one finds a holder. */
+/** The views `pg_locks` and `pg_stat_activity`, with the columns needed to find a lock holder. */
 import { isEngine8 } from "./engine8.ts";
 import { DATABASE, type LockRequest, waitOf } from "./locks.ts";
 import type { Named } from "./scope.ts";

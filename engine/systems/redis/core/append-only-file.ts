@@ -1,8 +1,8 @@
 /**
- * The append-only file: every write as a RESP command, and what a restart makes of it.
+ * The append-only file (AOF): writes as RESP commands, and recovery from them.
  *
- * One file, where Redis 7 has a base and increments beside a manifest. When fsync happens is `appendfsync`: `always`
- * before any answer leaves, `everysec`, or `no`, when the operating system writes back by itself after half a minute.
+ * It is a single file, where Redis 7 has a base, increments and a manifest. `appendfsync` decides when it is synced:
+ * `always` before any reply is sent, `everysec`, or `no`, which leaves it to the kernel's writeback after 30 s.
  */
 import { SECOND, type Micros } from "../../../base/units.ts";
 import type { DiskFile, Out } from "../../../sim/process.ts";
@@ -96,10 +96,10 @@ export class AppendOnlyFile {
   }
 
   /**
-   * Starts a new file with all that there is, as one transaction: torn, it is nothing, and the old one counts. The caller
-   * syncs, and tells `rewritten`.
+   * Starts a new file with the whole dataset as one transaction, so that a torn rewrite is ignored in favour of the old
+   * file. The caller syncs it and then calls `rewritten`.
    *
-   * @param keepOld whether there is an old one
+   * @param keepOld whether there is an old file
    */
   rewrite(
     entries: Iterable<SnapshotEntry>,

@@ -1,4 +1,7 @@
-/** The pops that wait: BLPOP, BRPOP, BLMOVE, BRPOPLPUSH, BZPOPMIN, BZPOPMAX. What they do when there is something, and for how long they wait. */
+/**
+ * Blocking pops: BLPOP, BRPOP, BLMOVE, BRPOPLPUSH, BZPOPMIN and BZPOPMAX. This file parses their timeouts and pops;
+ * `executor.ts` does the waiting.
+ */
 import { lower } from "./bytes.ts";
 import { endOf, moveOne, popOne } from "./commands/lists.ts";
 import type { Keyspace } from "./keyspace.ts";
@@ -19,7 +22,7 @@ export function blockingTimeout(args: readonly string[], rules: Rules): number {
 
 export interface Popped {
   readonly reply: Reply;
-  /** The command that does the same without waiting: what replicas are told. */
+  /** The equivalent non-blocking command, which is propagated to replicas. */
   readonly done: readonly string[];
 }
 

@@ -61,7 +61,7 @@ export function lower(word: string): string {
   return word.replaceAll(/[A-Z]/g, (letter) => String.fromCharCode(letter.charCodeAt(0) + 32));
 }
 
-/** What C takes for the whole text. */
+/** Truncates at the first NUL, as a C string does. */
 export function untilNul(text: string): string {
   const end = text.indexOf("\0");
   return end < 0 ? text : text.slice(0, end);

@@ -1,4 +1,4 @@
-/** What a command is, and what one sees while it is carried out. */
+/** The command table's entry type, and the context passed to command handlers. */
 import type { Rng } from "../../../base/rng.ts";
 import type { Keyspace } from "./keyspace.ts";
 import type { Reply } from "./reply.ts";
@@ -9,7 +9,7 @@ export interface Call {
   readonly keys: Keyspace;
   readonly args: readonly string[];
   readonly rng: Rng;
-  /** What replicas and the file are told in place of the command itself: times made absolute, chance made fact. */
+  /** Propagates these commands instead of the original, with relative times and random choices made deterministic. */
   rewrite(...commands: readonly (readonly string[])[]): void;
 }
 

@@ -1,4 +1,4 @@
-/** Publish and subscribe: who listens to which channels and patterns, and the news of keys that changed. */
+/** Pub/Sub: channel and pattern subscriptions, and keyspace notifications. */
 import { lower } from "./bytes.ts";
 import { globMatches } from "./glob.ts";
 import type { NotifyClass } from "./keyspace.ts";
@@ -14,7 +14,7 @@ interface Surroundings {
 export class Channels {
   readonly #sessions: ReadonlyMap<unknown, Session>;
   readonly #around: Surroundings;
-  /** What has to follow the answer of the command at hand. */
+  /** Messages to send after the current command's reply. */
   readonly #afterAnswer: (() => void)[] = [];
 
   constructor(sessions: ReadonlyMap<unknown, Session>, around: Surroundings) {
@@ -22,7 +22,7 @@ export class Channels {
     this.#around = around;
   }
 
-  /** SUBSCRIBE and its like. The first channel is the answer; of each further one a message tells. */
+  /** The (P)SUBSCRIBE and (P)UNSUBSCRIBE commands. The first channel is the reply, and each further one is a push. */
   subscription(session: Session, name: string, names: readonly string[]): Reply {
     const kind = name.startsWith("p") ? "patterns" : "channels";
     const isLeaving = name.includes("unsub");
@@ -42,7 +42,7 @@ export class Channels {
     for (const action of this.#afterAnswer.splice(0)) action();
   }
 
-  /** @returns how many heard it */
+  /** @returns the number of receivers */
   publish(channel: string, message: string): number {
     let receivers = 0;
     for (const session of this.#sessions.values())

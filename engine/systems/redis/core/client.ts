@@ -1,9 +1,9 @@
 /**
- * A connection to Redis for a program that lives in the world: plain state that a process embeds, no promises.
+ * A Redis client connection for simulated processes.
  *
- * The process hands it every input and asks it when to be woken. It connects, sends each call once, times calls out by
- * awake time, and connects again by itself after a break. A call that was sent and not answered has an unknown outcome:
- * it is reported as lost and never sent again, since it may have happened.
+ * The owner passes in every input and schedules its wake-ups. It sends each command once, times out by awake time, and
+ * reconnects automatically. A command that was sent but not answered has an unknown outcome: it is reported as lost and
+ * never resent.
  */
 import { type Micros, MS } from "../../../base/units.ts";
 import type { ProcessId } from "../../../sim/command.ts";
@@ -24,7 +24,7 @@ export interface RedisConnConfig {
   readonly reconnectAfter: Micros;
 }
 
-/** What came of it; texts, not bytes. */
+/** Connection events. Strings are text, not byte strings. */
 export type ConnEvent =
   | { readonly type: "connected"; readonly server: ProcessId }
   /** Refused, reset, closed, or not answered in time; it tries again by itself. */
@@ -201,7 +201,7 @@ export class RedisConn {
     return lost.map(({ ticket }) => ({ type: "lost", ticket, sent: true, why: "disconnected" }));
   }
 
-  /** A call without its answer takes the connection along: what comes later must not be taken for another's answer. */
+  /** A timeout closes the connection, so that a late reply cannot be matched to another command. */
   #timeOut(now: Micros): ConnEvent[] {
     const next = this.nextDue();
     if (next === null || now < next) return [];

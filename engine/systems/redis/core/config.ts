@@ -1,4 +1,4 @@
-/** How a server is set up: plain data, part of its process's spec. */
+/** The configuration of a Redis server process. */
 import type { ProcessId } from "../../../sim/command.ts";
 
 /** A server that others may name. `host` and `port` are what REPLICAOF is given. */

@@ -1,6 +1,6 @@
-/** How far the append-only file is known to be on the disk: what WAITAOF asks of a primary and of its replicas. */
+/** Tracks how much of the append-only file has been fsynced, for WAITAOF. */
 
-/** A place in the file: the writes before it, and the offset of the stream then. */
+/** A position in the AOF: the number of writes before it, and the replication offset at that point. */
 export interface Mark {
   readonly writes: number;
   readonly offset: number;

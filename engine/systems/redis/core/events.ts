@@ -1,6 +1,6 @@
 /**
- * What a Redis server puts on record. Texts are shown, so they are cut to `SHOWN_MAX` chars; every instant is wall time
- * in ms of the server's own clock.
+ * Trace events of Redis servers and Sentinel. Strings are truncated to `SHOWN_MAX` characters for display. Times are in
+ * milliseconds on the server's wall clock.
  */
 import type { ProcessId } from "../../../sim/command.ts";
 import type { ConnectionId } from "../../../sim/process.ts";
@@ -32,7 +32,7 @@ export type RedisEvent =
   | { readonly type: "redis-key-gone"; readonly db: number; readonly key: string; readonly why: "deleted" | "expired" }
   /** The stream of writes has grown to this offset, in bytes. */
   | { readonly type: "redis-offset"; readonly offset: number }
-  /** A replica has told how far it is. */
+  /** A replica acknowledged an offset. */
   | { readonly type: "redis-acked"; readonly replica: ProcessId; readonly offset: number }
   | {
       readonly type: "redis-role";

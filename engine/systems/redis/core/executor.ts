@@ -1,8 +1,8 @@
 /**
- * Carries out commands for connections: arity and refusals, MULTI and WATCH, blocking pops; and says what has to be
- * passed on. Scripts and channels have their own files; sockets, disk, replication and time are the server's.
+ * Executes client commands: arity and permission checks, MULTI and WATCH, blocking pops, and propagation. Sockets,
+ * disk, replication and timers are in `server.ts`.
  *
- * The order of the checks is that of Redis's processCommand: it shows in which error comes first.
+ * Checks run in the order of Redis's processCommand, which decides the error that a client sees.
  */
 import { present } from "../../../base/assert.ts";
 import type { Rng } from "../../../base/rng.ts";
@@ -43,16 +43,16 @@ import type { Mark } from "./durability.ts";
 import type { Push } from "./protocol.ts";
 import { endCaching, type Readers, Tracking } from "./tracking.ts";
 
-/** What the server around it does. */
+/** The services that the server provides to the executor. */
 export interface Surroundings {
   readonly release: string;
   rng(): Rng;
   readonly options: Options;
   readonly emit: ((event: RedisEvent) => void) | null;
-  /** Awake time of the input at hand. */
+  /** Awake time of the current input. */
   now(): Micros;
   isReplica(): boolean;
-  /** Whether it is a replica that is cut off and was told to answer nothing then (replica-serve-stale-data). */
+  /** Whether this is a disconnected replica that must not serve stale data (replica-serve-stale-data). */
   isStale(): boolean;
   /** Answers a command that is the server's; null: it answers later, by `answer`. */
   serverCommand(session: Session, name: string, args: readonly string[], n: number, mayBlock: boolean): Reply | null;
@@ -83,11 +83,11 @@ export class Executor {
   readonly #scripts: Scripts;
   readonly #channels: Channels;
   readonly #tracking: Tracking;
-  /** Of connections. A server has some of its own before anybody comes. */
+  /** The last client ID. The server uses some IDs itself before any client connects. */
   #numbers: number;
-  /** What the command at hand has to pass on. */
+  /** What the current command propagates to replicas and the AOF. */
   #passOn: { readonly db: number; readonly args: readonly string[]; readonly file: boolean }[] = [];
-  /** What it changed, to be put on record. */
+  /** The keys that the current command changed, for trace events. */
   readonly #changed = new Map<string, { readonly db: number; readonly key: string }>();
   readonly #expired = new Set<string>();
 
@@ -192,7 +192,7 @@ export class Executor {
     for (const { n, args } of pending) this.take(session, n, args);
   }
 
-  /** The answer of the command at hand has gone out. */
+  /** Called after the current command's reply has been sent. */
   answered(): void {
     this.#channels.answered();
   }
@@ -216,7 +216,7 @@ export class Executor {
         );
   }
 
-  // ── what comes from elsewhere ──
+  // ── expiry and replicated commands ──
 
   /** The background cycle. */
   expireAll(): void {
@@ -224,7 +224,7 @@ export class Executor {
     this.#settle(null);
   }
 
-  /** Commands of the primary's stream, or of the file: nothing is asked, and nothing passed on. */
+  /** Applies commands from the primary or the AOF, without checks or propagation. */
   apply(state: { db: number }, commands: readonly (readonly string[])[]): void {
     const { expiry } = this.keys;
     this.keys.expiry = "ignore";
@@ -268,7 +268,7 @@ export class Executor {
     return this.#run(session, n, args, true);
   }
 
-  /** Why a command is not even tried, or null. */
+  /** The error that rejects a command before execution, or null. */
   #refusal(session: Session, name: string, args: readonly string[]): string | null {
     const spec = this.commands.get(name);
     if (spec === undefined) return unknownCommand(args, this.keys.rules);
@@ -282,7 +282,7 @@ export class Executor {
     return this.#around.isStale() && !hasFlag(spec, args, "stale") ? PRIMARY_DOWN : null;
   }
 
-  /** Why no write is taken here, whichever; null: it is. */
+  /** The error that currently rejects every write, or null. */
   #whyNoWrite(): string | null {
     const around = this.#around;
     if (around.isReplica()) return around.options.flag("replica-read-only") ? READ_ONLY : null;
@@ -447,7 +447,7 @@ export class Executor {
       const found = session.watched.find((one) => one.db === db && one.key === key);
       if (found === undefined) continue;
       if (!found.wasOver || this.keys.exists(db, key)) session.broken = true;
-      // It has only gone away now; from here on it is a key that is not there.
+      // The key had already expired at WATCH, so its removal is not a change.
       else session.watched = session.watched.map((one) => (one === found ? { ...one, wasOver: false } : one));
     }
     if (this.#around.emit !== null) this.#changed.set(`${db} ${key}`, { db, key });
@@ -484,7 +484,7 @@ export class Executor {
       try {
         reply = this.#pop(session.blocked.args);
       } catch (failure) {
-        // A key of the wrong kind is waited out.
+        // A key of the wrong type leaves the client blocked.
         if (!(failure instanceof Refused)) throw failure;
         continue;
       }
@@ -494,9 +494,9 @@ export class Executor {
     }
   }
 
-  // ── passing on ──
+  // ── propagation ──
 
-  /** What a command did goes to the stream and the file; several commands go as one transaction. */
+  /** Propagates a command's effects to replicas and the AOF. Several effects are wrapped in a transaction. */
   #settle(session: Session | null): void {
     const all = this.#passOn;
     this.#passOn = [];
@@ -525,7 +525,7 @@ export class Executor {
     return this.#around.propagate(first?.db ?? 0, commands, file);
   }
 
-  /** Puts on record what became of the keys that were touched. */
+  /** Emits trace events for the changed keys. */
   #record(): void {
     const { emit } = this.#around;
     if (emit === null || this.#changed.size === 0) {
@@ -538,7 +538,7 @@ export class Executor {
       this.keys.selected = db;
       const value = this.keys.peek(key);
       const expired = this.#expired.has(id);
-      // One that was over, and was found so by the command that wrote it anew, was gone in between.
+      // A key that expired and was rewritten by the same command gets both events.
       if (value === null || expired)
         emit({ type: "redis-key-gone", db, key: shown(key), why: expired ? "expired" : "deleted" });
       if (value !== null)

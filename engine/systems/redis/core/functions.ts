@@ -1,4 +1,4 @@
-/** Libraries of functions, and the command FUNCTION. Unlike scripts they are data: replicas and the file have them too. */
+/** Function libraries and the FUNCTION command. Unlike scripts, libraries are replicated and persisted. */
 import { lower, untilNul } from "./bytes.ts";
 import { globMatches } from "./glob.ts";
 import { BAD_NAME, NAME, type Registered } from "./registration.ts";

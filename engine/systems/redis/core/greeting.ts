@@ -1,4 +1,4 @@
-/** HELLO and AUTH: RESP2 is spoken here, and there is one user, who needs no password. */
+/** HELLO and AUTH. Only RESP2 is supported, and the only user has no password. */
 import { lower } from "./bytes.ts";
 import { toInt64 } from "./numbers.ts";
 import { array, bulk, error, int, OK, type Reply, SYNTAX } from "./reply.ts";

@@ -1,10 +1,9 @@
 /**
- * The keys of one server: 16 numbered databases, expiry by wall time, and word of what changes.
+ * The keyspace: 16 databases, expiry by wall clock, and change notifications.
  *
- * A key whose time is over is hidden at once and removed by the first command that touches it, or by the background
- * cycle; only then is `expired` published (trace 06 to 08). On a replica nothing is removed before the primary says so,
- * and what the primary sends sees keys that are over. Who listens (WATCH, notifications, the replication stream) is the
- * caller's, through `KeyspaceHooks`.
+ * An expired key is hidden at once, and deleted by the first command that touches it or by the active expiry cycle.
+ * Only then is `expired` published (trace 06 to 08). A replica deletes nothing until the primary does, and the
+ * primary's commands still see expired keys. WATCH, notifications and replication attach through `KeyspaceHooks`.
  */
 import { NO_SUCH_KEY, Refused, WRONG_TYPE } from "./reply.ts";
 import { type Collection, copyOf, emptyValue, sizeOf, type Value, type ValueType } from "./values.ts";
@@ -16,12 +15,12 @@ export const DATABASES = 16;
 export type NotifyClass = "g" | "$" | "l" | "s" | "h" | "z" | "x" | "e" | "t" | "d" | "n" | "m" | "o" | "c";
 
 export interface KeyspaceHooks {
-  /** A key was changed, or only its time: watchers of it must know. */
+  /** A key's value or expiry changed, which WATCH must notice. */
   touched(db: number, key: string): void;
   /** What clients have cached of a key is out of date; null: of all keys. */
   invalidated(key: string | null, hasExpired: boolean): void;
   notify(kind: NotifyClass, event: string, key: string, db: number): void;
-  /** A key was removed because its time was over: replicas and the file are told to delete it. */
+  /** A key expired, and its deletion must be propagated. */
   expired(db: number, key: string): void;
 }
 
@@ -43,16 +42,13 @@ export class Keyspace {
   #databases = new Map<number, Map<string, Entry>>();
   #epoch = 0;
   #volatile = 0;
-  /** Wall time in ms as the command at hand sees it; it stands still during a script. */
+  /** The current command's wall time in ms. It is frozen during a script. */
   now = 0;
-  /** The database of the command at hand. */
+  /** The current command's database. */
   selected = 0;
-  /** How many changes were made: a command that raised it is passed on to replicas. */
+  /** Counts changes. A command that increases it is propagated. */
   dirty = 0;
-  /**
-   * What happens to a key whose time is over: a primary removes it, a replica hides it, and the primary's own stream
-   * sees it.
-   */
+  /** How expired keys are treated: a primary removes them, a replica hides them, and replicated commands see them. */
   expiry: "remove" | "hide" | "ignore" = "remove";
 
   constructor(rules: Rules, hooks: KeyspaceHooks) {
@@ -76,14 +72,14 @@ export class Keyspace {
 
   // ── reading ──
 
-  /** The value, or null when there is none or its time is over; counts as a look (`keymiss`). */
+  /** The value, or null if the key is missing or expired. A miss sends `keymiss`. */
   read(key: string): Value | null {
     const value = this.peek(key);
     if (value === null) this.notify("m", "keymiss", key);
     return value;
   }
 
-  /** The same without a word of a miss: for commands that are about to write. */
+  /** Like `read`, without `keymiss`. For commands that are about to write. */
   peek(key: string): Value | null {
     this.#expireIfOver(key);
     const entry = this.#keys().get(key);
@@ -103,7 +99,7 @@ export class Keyspace {
     return this.#keys().get(key)?.expireAt ?? null;
   }
 
-  /** With those whose time is over and that nobody has removed. */
+  /** Includes expired keys that have not been removed yet. */
   get size(): number {
     return this.#keys().size;
   }
@@ -113,12 +109,12 @@ export class Keyspace {
     return [...this.#keys()].filter(([, entry]) => !isOver(entry, this.now)).map(([key]) => key);
   }
 
-  /** All, with those whose time is over. */
+  /** Includes expired keys. */
   allKeys(): string[] {
     return [...this.#keys().keys()];
   }
 
-  /** Whether the time of a key is over though it may still be there. */
+  /** Whether the key has expired but has not been removed yet. */
   isOver(db: number, key: string): boolean {
     const entry = this.#databases.get(db)?.get(key);
     return entry !== undefined && isOver(entry, this.now);
@@ -130,7 +126,7 @@ export class Keyspace {
 
   // ── writing ──
 
-  /** A value that may be changed in place, made when there is none. The caller tells `changed`. */
+  /** Returns a mutable value, creating it if needed. The caller must then call `changed`. */
   edit<T extends Exclude<ValueType, "string">>(key: string, type: T): Extract<Value, { type: T }> {
     const old = this.peekAs(key, type);
     if (old === null) {
@@ -188,7 +184,7 @@ export class Keyspace {
     return this.peek(key) !== null && this.drop(key);
   }
 
-  /** Likewise, but without a look at whether its time is over: nothing expires by it. */
+  /** Like `delete`, without checking expiry. */
   drop(key: string): boolean {
     if (!this.#keys().has(key)) return false;
     this.#remove(key);
@@ -221,7 +217,7 @@ export class Keyspace {
       for (const db of [a, b]) this.#hooks.touched(db, key);
   }
 
-  /** A change: `dirty` counts it, watchers hear of it, and it is published. */
+  /** Records a change: increments `dirty`, signals WATCH and sends the notification. */
   changed(kind: NotifyClass, event: string, key: string): void {
     this.dirty += 1;
     this.touched(key);
@@ -246,14 +242,14 @@ export class Keyspace {
 
   // ── expiry ──
 
-  /** Whether any key has a time: then there is something for the background cycle to watch. */
+  /** Whether any key has an expiry, so that the active expiry cycle is needed. */
   get hasVolatile(): boolean {
     return this.#volatile > 0;
   }
 
   /**
-   * The background cycle: removes every key whose time is over, those first that were over first. (Redis looks at
-   * samples of 20 until few are over, so that with many keys some linger for a cycle or two; here none does.)
+   * The active expiry cycle: removes all expired keys, oldest first. Redis samples 20 keys at a time until few are
+   * expired, so with many keys some linger for a cycle or two there.
    */
   expireAll(): void {
     const over: { readonly db: number; readonly key: string; readonly at: number }[] = [];
@@ -306,7 +302,7 @@ export class Keyspace {
   }
 }
 
-/** Over is strictly after its time, as in Redis. */
+/** As in Redis, a key expires strictly after its expiry time. */
 function isOver({ expireAt }: Entry, now: number): boolean {
   return expireAt !== null && now > expireAt;
 }

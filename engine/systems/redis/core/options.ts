@@ -1,4 +1,4 @@
-/** A server's options: those of redis.conf that mean something here, as CONFIG GET and SET show them. */
+/** The supported redis.conf options, and CONFIG GET and SET. */
 import { globMatches } from "./glob.ts";
 import { lower } from "./bytes.ts";
 import { toInt64 } from "./numbers.ts";
@@ -174,7 +174,7 @@ function canonical(kind: Kind, text: string, rules: Rules): Checked {
   const number = toInt64(text);
   if (number === null) return { why: "argument couldn't be parsed into an integer" };
   const [least, most] = kind;
-  // `hz` is brought into its range without a word.
+  // `hz` is silently clamped to its range.
   if (least === 1 && most === 500) return { value: String(Math.min(most, Math.max(least, Number(number)))) };
   if (number < BigInt(least) || number > BigInt(most))
     return { why: `argument must be between ${least} and ${most} inclusive` };

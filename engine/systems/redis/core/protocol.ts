@@ -1,7 +1,7 @@
 /**
- * What travels on connections of Redis: RESP2 as plain data, and the replication stream.
+ * Messages on Redis connections: RESP2 as plain data, and the replication stream.
  *
- * The stream counts bytes, as Redis does: an offset grows by the length of each command in RESP.
+ * As in Redis, a replication offset grows by the RESP length of each command.
  */
 import type { ProcessId } from "../../../sim/command.ts";
 import type { Reply } from "./reply.ts";
@@ -56,5 +56,5 @@ export type PrimaryMessage =
     }
   | { readonly type: "continue"; readonly replid: string }
   | { readonly type: "stream"; readonly part: StreamPart }
-  /** The one asked is a replica without a link of its own: ask again later. */
+  /** The server is a replica whose own link is down. Retry later. */
   | { readonly type: "not-now" };

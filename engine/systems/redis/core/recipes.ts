@@ -1,8 +1,8 @@
 /**
- * The parts of Redis lock recipes that are not steps: the scripts, and Redlock's arithmetic.
+ * Scripts and helpers for Redis lock recipes, including Redlock's arithmetic.
  *
- * The scripts are those of Redis's own page on distributed locks, with the token as value; the timestamp lock's rule is
- * that of the old SETNX page. Times are milliseconds.
+ * The scripts come from Redis's page on distributed locks, with the token as the value. The timestamp lock follows the
+ * old SETNX page. Times are in milliseconds.
  */
 import { rulesOf } from "./releases.ts";
 
@@ -28,7 +28,10 @@ export const ACQUIRE_FENCED_SCRIPT =
 export const ACQUIRE_REENTRANT_SCRIPT =
   "if redis.call('exists',KEYS[1]) == 0 or redis.call('hexists',KEYS[1],ARGV[2]) == 1 then redis.call('hincrby',KEYS[1],ARGV[2],1) redis.call('pexpire',KEYS[1],ARGV[1]) return nil end return redis.call('pttl',KEYS[1])";
 
-/** KEYS[1] lock, KEYS[2] channel, ARGV[1] ms, ARGV[2] owner. nil: not the owner; 0: still held; 1: free, and told. */
+/**
+ * KEYS[1] lock, KEYS[2] channel, ARGV[1] ms, ARGV[2] owner. nil: not the owner; 0: still held; 1: released and
+ * published.
+ */
 export const RELEASE_REENTRANT_SCRIPT =
   "if redis.call('hexists',KEYS[1],ARGV[2]) == 0 then return nil end if redis.call('hincrby',KEYS[1],ARGV[2],-1) > 0 then redis.call('pexpire',KEYS[1],ARGV[1]) return 0 end redis.call('del',KEYS[1]) redis.call('publish',KEYS[2],'released') return 1";
 

@@ -1,11 +1,11 @@
-/** What a library's code sees while it is loaded: `redis.register_function`, and next to nothing else. */
+/** The restricted environment in which a function library is loaded, with `redis.register_function`. */
 import { lower } from "./bytes.ts";
 import { library } from "./lua/arguments.ts";
 import { isFunction, joinable, type Machine } from "./lua/machine.ts";
 import { LuaError, type LuaFunction, LuaTable, type LuaValue } from "./lua/value.ts";
 import { errorTable } from "./script-values.ts";
 
-/** What a script or a function may say of itself. */
+/** The flags that a script or function may declare. */
 export const FLAGS: readonly string[] = [
   "no-writes",
   "allow-oom",

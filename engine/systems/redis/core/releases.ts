@@ -28,7 +28,7 @@ const BROUGHT_BY = {
   aggregateCount: ["8.8.0"],
 
   // ── data ──
-  /** SET with a time that is past deletes the key; before, it wrote one that was over. */
+  /** SET with an expiry in the past deletes the key; before, it wrote an expired key. */
   pastSetDeletes: ["8.8.0"],
   /** Doubles have as few digits as tell them apart: 0.1, not 0.10000000000000001. */
   shortestDoubles: ["7.2.0"],
@@ -46,7 +46,7 @@ const BROUGHT_BY = {
   removalCountChecked: ["7.4.0"],
   /** BITCOUNT and BITPOS check their arguments before they look for the key. */
   bitRangeCheckedFirst: ["7.4.0"],
-  /** An unknown command without arguments is refused without a word of them. */
+  /** The error for an unknown command without arguments omits the argument list. */
   bareUnknownCommand: ["8.6.0"],
 
   // ── scripts ──

@@ -1,9 +1,9 @@
 /**
- * Replication, both ends: the stream with its offsets and its backlog, the replicas that follow, the link to a primary.
+ * Replication state: the stream with its offsets and backlog, a primary's replicas, and a replica's link.
  *
- * As in Redis: a replica asks for what comes after its offset (PSYNC); when the primary still has that it goes on, else
- * it gets everything anew. It tells each second how far it is. A replica that is promoted starts a stream with a new id
- * and remembers the old one, so that its siblings may go on from theirs. A full copy takes no time but the network's.
+ * As in Redis, a replica sends its offset with PSYNC and gets a partial resync if the backlog covers it, or else a full
+ * resync. It acknowledges its offset every second. A promoted replica starts a new replication ID and remembers the old
+ * one, so that other replicas can resync partially. A full resync takes only network time.
  */
 import { assert } from "../../../base/assert.ts";
 import type { Rng } from "../../../base/rng.ts";
@@ -16,9 +16,9 @@ import type { StreamPart } from "./protocol.ts";
 export interface Follower {
   readonly id: ProcessId;
   readonly acked: number;
-  /** How far its file is on its disk; -1: it has none, or has not said. */
+  /** The offset fsynced to the replica's AOF; -1 if it has none or has not reported it. */
   readonly synced: number;
-  /** Awake time of its last word. */
+  /** Awake time of its last message. */
   readonly heardAt: Micros;
 }
 
@@ -29,7 +29,7 @@ export interface Link {
   readonly primary: ProcessId;
   readonly state: LinkState;
   readonly connection: ConnectionId | null;
-  /** Awake time of the primary's last word, or of the last try. */
+  /** Awake time of the primary's last message, or of the last connection attempt. */
   readonly heardAt: Micros;
   /** Since when it has been down; null while connected. */
   readonly downSince: Micros | null;
@@ -57,7 +57,7 @@ export class Stream {
   /** The id under which the stream went before this server was promoted, and how far. */
   #former: StreamCheckpoint["former"] = null;
   #offset = 0;
-  /** The database that the followers are in; -1: they have to be told. */
+  /** The database selected in the stream; -1 forces a SELECT. */
   #db = -1;
   #parts: StreamPart[] = [];
   #isActive = false;
@@ -115,7 +115,7 @@ export class Stream {
     return part;
   }
 
-  /** Whether anybody has ever followed: before that no stream is kept. */
+  /** Whether a replica has ever connected. No backlog is kept before that. */
   get isActive(): boolean {
     return this.#isActive;
   }
@@ -194,7 +194,7 @@ export class Stream {
   countAt(offset: number, how: "acked" | "synced"): number {
     return [...this.#followers.values()].filter((follower) => follower[how] >= offset).length;
   }
-  /** How many were heard of within so many seconds. */
+  /** The number of replicas whose lag is at most `lagSeconds`. */
   countNear(now: Micros, lagSeconds: number): number {
     return [...this.#followers.values()].filter(({ heardAt }) => now - heardAt <= lagSeconds * SECOND).length;
   }

@@ -1,8 +1,8 @@
 /**
- * Runs a script or a function of Lua, with the `redis` table that it sees.
+ * Runs Lua scripts and functions, and provides the `redis` table.
  *
- * A script runs at one instant and alone. Replicas and the file are told what it did, not the script.
- * What Redis words for a script that fails is kept to the letter.
+ * A script is atomic and sees one instant. Its effects are propagated, not its source. Error messages match Redis's
+ * exactly.
  */
 import { sha1 } from "@noble/hashes/legacy.js";
 import { bytesToHex } from "@noble/hashes/utils.js";
@@ -58,8 +58,8 @@ export const SCRIPT_START: ScriptState = { random: RANDOM_START, json: jsonSetti
 const PROGRAMS_MAX = 500;
 
 /**
- * Lua with Redis's library, and the scripts that were read: each is read once. None of it is a server's state: whatever
- * is asked of it, a new one would answer the same: what lasts is handed in and out.
+ * A Lua interpreter with Redis's library and a cache of compiled scripts. It holds no server state: whatever lasts
+ * between scripts is passed in and out, so a new engine would give the same results.
  */
 export class ScriptEngine {
   readonly #machine = new Machine(CHUNK, new LuaTable(), new LuaTable());

@@ -1,4 +1,4 @@
-/** Replies as Lua's values, and Lua's values as replies. */
+/** Conversions between Redis replies and Lua values. */
 import { lower } from "./bytes.ts";
 import { toInt64 } from "./lua/strings.ts";
 import { LuaTable, type LuaValue } from "./lua/value.ts";

@@ -1,4 +1,4 @@
-/** The scripts that a server knows, the commands that run and manage them, and what a script may call. */
+/** The script cache, the EVAL, FCALL and SCRIPT commands, and the rules for commands called from scripts. */
 import { lower } from "./bytes.ts";
 import type { RedisEvent } from "./events.ts";
 import type { Keyspace } from "./keyspace.ts";
@@ -16,9 +16,9 @@ interface Surroundings {
   readonly commands: Commands;
   readonly keys: Keyspace;
   readonly emit: ((event: RedisEvent) => void) | null;
-  /** Why no write is taken here, whichever; null: it is. */
+  /** The error that currently rejects every write, or null. */
   whyNoWrite(): string | null;
-  /** Whether it is a replica that is cut off and was told to answer nothing then. */
+  /** Whether this is a disconnected replica that must not serve stale data. */
   isStale(): boolean;
   now(): Micros;
   run(session: Session, args: readonly string[]): Reply;
@@ -43,7 +43,7 @@ export class Scripts {
   readonly #shas = new Map<string, string>();
   readonly #lua: ScriptEngine;
   #state: ScriptState = SCRIPT_START;
-  /** By the script at hand. */
+  /** Commands called by the current script. */
   #calls = 0;
 
   constructor(around: Surroundings) {

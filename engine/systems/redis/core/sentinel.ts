@@ -1,10 +1,10 @@
 /**
- * What Redis Sentinel does, alone: it watches a primary and its replicas, and when the primary is silent for `downAfter`
- * it promotes the replica that has most of the stream and has all others follow it. The old primary, when it comes back,
- * is made to follow too, and throws away what nobody else has: that is how an acknowledged lock is lost.
+ * A single Redis Sentinel. When the primary is silent for `downAfter`, it promotes the replica with the highest offset
+ * and reconfigures the others. A returning primary becomes a replica and discards its unreplicated writes, which is how
+ * an acknowledged lock is lost.
  *
- * Real sentinels vote among themselves first; one alone decides here, as with a quorum of 1. Clients may ask it
- * `SENTINEL get-master-addr-by-name NAME` and subscribe to `+switch-master`.
+ * Real sentinels vote first; this one acts as if its quorum were 1. Clients can use `SENTINEL get-master-addr-by-name
+ * NAME` and subscribe to `+switch-master`.
  */
 import { present } from "../../../base/assert.ts";
 import { type Micros, SECOND } from "../../../base/units.ts";
@@ -181,7 +181,7 @@ export class Sentinel implements Process {
     this.#correct(server, seen);
   }
 
-  /** A server that follows nobody, or somebody else, is told whom to follow. */
+  /** Reconfigures a server that does not replicate from the current primary. */
   #correct(server: ProcessId, { role, follows }: Seen): void {
     const { primary, promoting } = this.#state;
     if (server === primary || promoting !== null || this.#seen(primary).down) return;

@@ -1,8 +1,8 @@
 /**
- * A Redis server as a process of the world: connections, the append-only file, replication, and the cycle of time.
+ * The Redis server process: connections, the append-only file, replication and timers.
  *
- * Wall time decides when keys are over, as in Redis: a clock that jumps ends locks. The cycle (`hz`) runs only while
- * there is something for it to do. What differs from Redis is said where it stands; there are no snapshot files (RDB).
+ * As in Redis, keys expire by the wall clock, so a clock jump can end a lock. The periodic cycle (`hz`) runs only while
+ * it has work. There are no RDB snapshots; other differences are noted where they occur.
  */
 import { present } from "../../../base/assert.ts";
 import { type Rng, rngFromState, type RngState } from "../../../base/rng.ts";
@@ -34,7 +34,7 @@ import {
 } from "./durability.ts";
 import { progress } from "./waits.ts";
 
-/** What waits for the disk: an answer must not be there before its write. */
+/** A reply held back until its write has been fsynced. */
 interface Held {
   readonly connection: ConnectionId;
   readonly data: unknown;
@@ -347,7 +347,7 @@ export class RedisServer implements Process, ServerView {
     this.#outbox.push({ connection, data, close: false });
   }
 
-  /** The end of a batch: what it wrote goes to the file, and what it says leaves when the file allows. */
+  /** Ends a batch: writes to the AOF, and sends the replies once the fsync policy allows. */
   #write(): void {
     const state = this.#state;
     const policy = this.options.text("appendfsync");
@@ -465,7 +465,7 @@ export class RedisServer implements Process, ServerView {
     stream.add(connection, { id: replica, acked: parts === null ? 0 : acked, synced: -1, heardAt: this.#now });
   }
 
-  /** Those whose writes enough replicas have, or whose time is over. */
+  /** Unblocks the WAIT and WAITAOF calls that are satisfied or have timed out. */
   #serveWaits(): void {
     for (const session of this.executor.sessions) {
       const { blocked } = session;
@@ -475,7 +475,7 @@ export class RedisServer implements Process, ServerView {
     }
   }
 
-  /** WAIT asks those that have not told yet. */
+  /** Asks the replicas for their offsets, for WAIT. */
   requestAcks(): void {
     if (this.#stream.isActive) this.#feed(-1, [["REPLCONF", "GETACK", "*"]]);
     else if (this.executor.keys.rules.waitAof) this.#stream.skip(1);

@@ -1,11 +1,11 @@
-/** What a server knows of one connection, as plain data. */
+/** The server's state for one client connection. */
 import type { ConnectionId } from "../../../sim/process.ts";
 import type { Micros } from "../../../base/units.ts";
 
 export interface Watched {
   readonly db: number;
   readonly key: string;
-  /** Its time was over already at WATCH: that it goes away is then no change. */
+  /** The key had already expired at WATCH, so its removal is not a change. */
   readonly wasOver: boolean;
 }
 
@@ -36,7 +36,7 @@ export type TrackingFlag = (typeof TRACKING_FLAGS)[number];
 
 export interface TrackingMode {
   readonly flags: readonly TrackingFlag[];
-  /** The number of the connection that is told; 0: none. */
+  /** The client ID that receives invalidations; 0 for none. */
   readonly redirect: number;
   readonly prefixes: readonly string[];
 }

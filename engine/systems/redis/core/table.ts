@@ -1,4 +1,6 @@
-/** All commands by name: those on data with their handlers, those on the connection or the server by their arity and flags. */
+/**
+ * The command table: data commands with their handlers, and connection and server commands with only arity and flags.
+ */
 import { command, type CommandSpec, since } from "./call.ts";
 import { bitCommands } from "./commands/bits.ts";
 import { hashCommands } from "./commands/hashes.ts";

@@ -1,4 +1,4 @@
-/** A world of Redis servers and one client, for tests: commands go in by name of the server, answers come back. */
+/** Test fixture: simulated Redis servers and one client that sends commands to them by name. */
 import { present } from "../../../base/assert.ts";
 import { type Micros, MS, SECOND } from "../../../base/units.ts";
 import type { Command, ProcessId } from "../../../sim/command.ts";

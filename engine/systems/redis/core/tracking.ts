@@ -1,6 +1,6 @@
 /**
- * Client-side caching: who has read which key, and the word that it has changed. In RESP2 that word is a message to
- * another, subscribed connection (REDIRECT); without one nothing is sent.
+ * Key tracking for client-side caching. In RESP2 an invalidation is a message to another, subscribed connection
+ * (REDIRECT); without one nothing is sent.
  */
 import { lower } from "./bytes.ts";
 import type { Push } from "./protocol.ts";
@@ -13,7 +13,9 @@ export class Tracking {
   readonly #sessions: ReadonlyMap<unknown, Session>;
   readonly #push: (session: Session, message: Push) => void;
   #readers = new Map<string, readonly number[]>();
-  /** Keys that the command at hand has changed, and whether its connection did so itself: not a script, nor time. */
+  /**
+   * Keys changed by the current command, and whether the client changed them itself, not through a script or expiry.
+   */
   readonly #changed = new Map<string, boolean>();
   #asker: Session | null = null;
 

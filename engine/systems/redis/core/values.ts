@@ -1,6 +1,6 @@
 /**
- * What a key holds. A string is replaced as a whole; the other kinds change in place and carry the epoch in which they
- * were made: one of an older epoch belongs to a checkpoint too, and is copied before it changes.
+ * Value types. Strings are immutable. Collections are copy-on-write: one from an older epoch is shared with a
+ * checkpoint and is copied before it changes.
  */
 
 export interface StringValue {

@@ -16,7 +16,7 @@ export interface WaitView {
   readonly stream: Stream;
   readonly durability: Durability;
   readonly link: Link | null;
-  /** Awake time of the command at hand. */
+  /** Awake time of the current command. */
   readonly now: Micros;
   requestAcks(): void;
 }

@@ -1,4 +1,4 @@
-/** What is said of commands: why one is refused, and how answers and values look in one line. */
+/** Error messages for rejected commands, and one-line summaries of replies and values. */
 import { lower, untilNul } from "./bytes.ts";
 import type { CommandFlag, CommandSpec } from "./call.ts";
 import { type Reply, wrongArity } from "./reply.ts";

@@ -1,6 +1,6 @@
 /**
- * Who may do what with a node: ACLs, and the ids that a connection has shown (ZooKeeper's PrepRequestProcessor and its
- * authentication providers world, auth, digest and ip).
+ * ACL checks and a connection's authenticated IDs (ZooKeeper's PrepRequestProcessor and the authentication providers
+ * world, auth, digest and ip).
  */
 import { sha1 } from "@noble/hashes/legacy.js";
 import { bytesToHex } from "@noble/hashes/utils.js";
@@ -22,7 +22,7 @@ export interface Acl extends Id {
 export const ANYONE: Id = { scheme: "world", id: "anyone" };
 export const OPEN_ACL: readonly Acl[] = [{ ...ANYONE, perms: PERMS.all }];
 export const READ_ONLY_ACL: readonly Acl[] = [{ ...ANYONE, perms: PERMS.read }];
-/** All clients of the page sit at the members' own machine. */
+/** Every simulated client has the loopback address. */
 export const OWN_ADDRESS: Id = { scheme: "ip", id: "127.0.0.1" };
 
 /** What `addAuth` makes of a name and password; null: there is no such scheme. */
@@ -50,7 +50,7 @@ function base64(hex: string): string {
   return out.slice(0, Math.ceil(bits / 6)).padEnd(out.length, "=");
 }
 
-/** The ids of a connection: its address, and what it has shown besides, as a set of Java's walks them. */
+/** A connection's IDs: its address and its authenticated IDs, in the iteration order of a Java set. */
 export function idsOf(shown: readonly Id[]): readonly Id[] {
   if (shown.length === 0) return [OWN_ADDRESS];
   const BUCKETS = 16;
@@ -64,7 +64,7 @@ export function idsOf(shown: readonly Id[]): readonly Id[] {
     .map(({ id }) => id);
 }
 
-/** An ACL as it is kept: each entry once, `auth` made the ids that the caller has shown; null: it is none. */
+/** Normalizes an ACL: removes duplicates and expands `auth` to the caller's IDs. Returns null if it is invalid. */
 export function fixed(acl: readonly Acl[], shown: readonly Id[]): readonly Acl[] | null {
   const result: Acl[] = [];
   const unique = acl.filter((one, i) => acl.findIndex((other) => sameEntry(one, other)) === i);
@@ -72,7 +72,7 @@ export function fixed(acl: readonly Acl[], shown: readonly Id[]): readonly Acl[]
   for (const entry of unique) {
     if (entry.scheme === "world" && entry.id === "anyone") result.push(entry);
     else if (entry.scheme === "auth") {
-      // an address proves nothing
+      // An IP address does not count as authentication.
       const proven = idsOf(shown).filter(({ scheme }) => scheme === "digest");
       if (proven.length === 0) return null;
       result.push(...proven.map((id) => ({ ...id, perms: entry.perms })));

@@ -1,15 +1,15 @@
 /**
- * What goes between a ZooKeeper client and a server, as data.
+ * The ZooKeeper client-server protocol, as plain data.
  *
- * Calls, results, errors and events have the names of ZooKeeper's Java API, which are also those of the traces in
- * `engine/harness/recordings/zookeeper`. Data is text here: labs write text, and its length is counted in UTF-8 bytes as the server
- * would. Quotas are not enforced, and all clients have one address.
+ * Calls, results, errors and events are named as in the Java API and in the traces in
+ * `engine/harness/recordings/zookeeper`. Node data is text, and its length is counted in UTF-8 bytes as the server
+ * would. Quotas are not enforced, and all clients share one address.
  */
 import type { Brand } from "../../../base/brand.ts";
 import type { Micros } from "../../../base/units.ts";
 import type { Acl, Id } from "./acl.ts";
 
-/** Each write takes one, a failed one too, and so do the start and the end of a session. */
+/** Every write consumes a zxid, even a failed one. So do session creation and closing. */
 export type Zxid = number;
 /** 64 bits in hexadecimal, as ZooKeeper prints it. */
 export type SessionId = Brand<string, "SessionId">;
@@ -87,7 +87,7 @@ export type WriteCall =
 export type WatcherType = "data" | "children" | "persistent" | "recursive" | "any";
 export type WatcherMode = "standard" | "persistent" | "recursive";
 
-/** What a client library says first on a new connection of an old session. */
+/** The watches that a client re-registers when it reconnects. */
 export interface WatchList {
   readonly data: readonly string[];
   readonly exist: readonly string[];
@@ -100,7 +100,7 @@ export type ReadCall =
   | { readonly call: "exists" | "getData" | "getChildren"; readonly path: string; readonly watch: boolean }
   | { readonly call: "getACL" | "getAllChildrenNumber"; readonly path: string }
   | { readonly call: "whoAmI" }
-  /** Shows who the client is, for as long as the connection lasts. */
+  /** Authenticates the client for the life of the connection. */
   | { readonly call: "addAuth"; readonly scheme: string; readonly auth: string }
   | { readonly call: "getEphemerals"; readonly prefix: string }
   | ({ readonly call: "setWatches"; readonly lastZxid: Zxid } & WatchList)

@@ -1,4 +1,4 @@
-/** What a client's library remembers of its own watches, to say them again on a new connection (ZooKeeper's ZKWatchManager). */
+/** The client's record of its watches, used to re-register them after a reconnect (ZooKeeper's ZKWatchManager). */
 import type { Answer, Call, WatchEvent, WatchList } from "./api.ts";
 
 const KINDS = ["data", "exist", "child", "persistent", "recursive"] as const;
@@ -13,7 +13,7 @@ export class ClientWatches {
     recursive: new Set(),
   };
 
-  /** A call was answered: what it leaves. `exists` of a missing node waits for its creation. */
+  /** Records the watch that a call leaves. `exists` on a missing node watches for its creation. */
   answered(call: Call, answer: Answer): void {
     const { data, exist, child, persistent, recursive } = this.#paths;
     if (call.call === "exists" && call.watch) {

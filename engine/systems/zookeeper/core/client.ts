@@ -1,15 +1,14 @@
 /**
- * A ZooKeeper client's library, for programs that are stepped: plain state, inputs in, notices out, nothing that waits.
+ * A ZooKeeper client library for simulated processes. The owner passes in its inputs, sends requests, reads notices and
+ * schedules the wake-ups.
  *
- * A process embeds it: it passes on its inputs, sends calls, reads notices, and asks the world for a wake at `wakeAt`.
- * As in the Java client: one connection at a time, servers in a drawn order, a ping after a third of the session's
- * timeout in silence, a server given up when nothing was heard for two thirds of it, a moment's wait before the next.
- * When a connection breaks, all that is unanswered ends in ConnectionLoss: it may have happened, or not. That the session
- * has expired the library hears from a server only, never from its own clock: so the Java client did before 3.9.3.
+ * It follows the Java client: one connection at a time, servers in random order, a ping after a third of the session
+ * timeout, a disconnect after two thirds without a packet, and a short delay before the next server. When a connection
+ * breaks, pending requests fail with ConnectionLoss and their outcome is unknown. Only a server can report that the
+ * session has expired, as in the Java client before 3.9.3.
  *
- * One thing is not the Java client's own but Curator's (`ConnectionState`), which makes another ZooKeeper handle when it had
- * no connection for as long as the session lasts: the session is given up by the client's clock, while at the servers it
- * may still live.
+ * One behaviour is Curator's (`ConnectionState`): after a whole session timeout without a connection, the client
+ * abandons the session by its own clock and starts another, although the old one may still be alive on the servers.
  */
 import { MS, SECOND, type Micros } from "../../../base/units.ts";
 import { type Rng, rngFromState, type RngState } from "../../../base/rng.ts";
@@ -26,7 +25,10 @@ export interface ZkConfig {
   readonly servers: readonly ProcessId[];
   /** What is asked for; the server decides. */
   readonly timeout: Micros;
-  /** Whether watches are said again on a new connection. Every real library does; a story needs one that does not. */
+  /**
+   * Whether watches are re-registered after a reconnect. Every real library does so; one story needs a client that does
+   * not.
+   */
   readonly watchesAgain: boolean;
   /** False in runs of engine 8, where a close that reached no server left the session alive. */
   readonly closesUnheard?: boolean;
@@ -37,7 +39,7 @@ export interface ZkConfig {
 /** `new`: not started. `expired` and `closed` are for good: a program that goes on makes a new one. */
 export type ZkState = "new" | "connecting" | "connected" | "disconnected" | "expired" | "closed";
 
-/** What the program is told, in order. `Lost`: the library has given the session up (Curator's LOST). */
+/** Notifications to the program, in order. `Lost`: the library has abandoned the session (Curator's LOST). */
 export type ZkNotice =
   | { readonly type: "state"; readonly state: "SyncConnected" | "Disconnected" | "Lost" | "Expired" | "Closed" }
   /** `zxid` null: the library's own answer (ConnectionLoss, SessionExpired). */
@@ -68,7 +70,7 @@ interface Saved {
   /** Monotonic time. `heardAt`: of the last packet, or of the start of the attempt. */
   heardAt: Micros;
   sentAt: Micros;
-  /** When what was answered last was sent: the server has begun the session's time anew no earlier. */
+  /** The send time of the last answered packet. The server renewed the session no earlier than this. */
   renewedAt: Micros;
   greetedAt: Micros;
   pingedAt: Micros;
@@ -193,7 +195,7 @@ export class ZkConn {
     }
   }
 
-  /** What has been learned since the last call. */
+  /** Returns the notices since the last call. */
   take(): readonly ZkNotice[] {
     const notices = this.#notices;
     this.#notices = [];
@@ -243,7 +245,7 @@ export class ZkConn {
     return mayGiveUp ? lostAt + timeout : Number.POSITIVE_INFINITY;
   }
 
-  /** As with a new handle: nothing of the old session is known any more, and the next greeting asks for another. */
+  /** Like creating a new handle: forgets the session, so that the next connect request asks for a new one. */
   #giveSessionUp(stamp: Stamp): void {
     const s = this.#s;
     if (s.connection !== null) this.#out.close(s.connection);
@@ -306,9 +308,9 @@ export class ZkConn {
     s.retryAt = mono + this.#rng.below(RETRY_MAX / MS) * MS;
     if (s.server !== null) this.#emit({ type: "zk-disconnected", member: s.server, session: this.session, why });
     const isClosing = [...s.unanswered, ...s.queue].some(({ call }) => call.call === "closeSession");
-    // Java's close() ends the client even if no server heard it, and the session then expires.
+    // Java's close() ends the client even if no server received it, and the session then expires.
     if (isClosing && this.#config.closesUnheard !== false) s.state = "closed";
-    // The program is told the state first, then what became of its calls.
+    // The program sees the state change before the failures of its calls.
     if (wasConnected) this.#notices.push({ type: "state", state: "Disconnected" });
     this.#endAll("ConnectionLoss");
   }

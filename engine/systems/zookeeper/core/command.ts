@@ -1,10 +1,10 @@
 /**
- * What stands in the log: a command, and the place that it has in its member's pipe.
+ * Log commands and their sequence numbers.
  *
- * ZooKeeper's members send the leader their clients' writes over TCP, which keeps them in order and loses none while it
- * stands. Raft's proposals may be lost, doubled or overtaken. So each member numbers what it proposes, and the machine
- * takes from each member the next number only; the member proposes again what has not come. A pipe ends with the
- * leader that it was opened to, as the TCP connection does.
+ * A real follower forwards writes to the leader over TCP, in order and without loss. Raft proposals can be lost,
+ * duplicated or reordered. So each member numbers its proposals, the state machine accepts only each member's next
+ * number, and the member re-proposes missing ones. Such a sequence is a "pipe". Like the TCP connection, it ends when
+ * the leader changes.
  */
 import { MalformedBytes, utf8Decode, utf8Encode } from "../../../base/bytes.ts";
 import type { Micros } from "../../../base/units.ts";
@@ -20,9 +20,9 @@ export interface Pipe {
 
 export type Body =
   | { readonly type: "open"; readonly timeout: Micros }
-  /** A client comes back: takes no zxid. */
+  /** A client reconnected. Consumes no zxid. */
   | { readonly type: "renew"; readonly session: SessionId; readonly password: string; readonly timeout: Micros }
-  /** `ids`: what the client has shown of itself, beside its address. */
+  /** `ids`: the client's authenticated IDs, apart from its address. */
   | { readonly type: "write"; readonly session: SessionId; readonly call: WriteCall; readonly ids?: readonly Id[] }
   /** The leader found a container or a node with a ttl whose time is over. */
   | { readonly type: "clean"; readonly path: string }
@@ -51,7 +51,7 @@ export function decodeCommand(bytes: Uint8Array): Command {
   }
 }
 
-/** A few characters for a picture of the log. */
+/** A short label for the log view. */
 export function labelOf({ body }: Command): string {
   switch (body.type) {
     case "open":

@@ -1,16 +1,16 @@
-/** What a ZooKeeper member puts on record, and what its clients' library does. */
+/** Trace events of ZooKeeper servers and clients. */
 import type { Micros } from "../../../base/units.ts";
 import type { ProcessId } from "../../../sim/command.ts";
 import type { Answer, SessionId, WatcherMode, WatchEventType, Zxid } from "./api.ts";
 
 /** Why a member does not serve a client, or a client's library gives a server up. */
 export type ZooKeeperReason =
-  /** A member without a leader serves nobody, not even reads: it would not know how old they are. */
+  /** A member without a leader serves no requests, not even reads, because it cannot tell how stale they are. */
   | { readonly rule: "no-leader" }
   | { readonly rule: "leader-changed"; readonly from: ProcessId | null; readonly to: ProcessId | null }
   /** The member was too far behind for the log: what its clients' watches missed is not known. */
   | { readonly rule: "snapshot-installed" }
-  /** It has seen more than this member has: it would go back in time. */
+  /** The client has seen a newer zxid than this member, so serving it would go back in time. */
   | { readonly rule: "client-is-ahead"; readonly theirs: Zxid; readonly ours: Zxid }
   | { readonly rule: "session-expired"; readonly session: SessionId }
   | { readonly rule: "session-moved"; readonly session: SessionId }
@@ -21,7 +21,7 @@ export type ZooKeeperReason =
   /** In bytes. */
   | { readonly rule: "packet-too-long"; readonly length: number; readonly most: number }
   | { readonly rule: "connect-timeout"; readonly timeout: Micros }
-  /** Nothing was heard for two thirds of the session's timeout. */
+  /** Nothing was received for two thirds of the session timeout. */
   | { readonly rule: "read-timeout"; readonly timeout: Micros };
 
 /** What each member does as it applies the log: the same on all of them, each at its own time. */
@@ -34,7 +34,7 @@ export type ZooKeeperApplied =
       readonly owner: SessionId | null;
     }
   | { readonly type: "znode-changed"; readonly path: string; readonly zxid: Zxid; readonly data: string }
-  /** `session`: whose end took it along; null: a delete. */
+  /** `session`: the session whose end deleted the ephemeral node; null for an explicit delete. */
   | {
       readonly type: "znode-deleted";
       readonly path: string;
@@ -63,10 +63,10 @@ export type ZooKeeperApplied =
 
 export type ZooKeeperServerEvent =
   | ZooKeeperApplied
-  /** The leader has not heard of it in time, and proposes its end. `heard` is at most a tick older than the timeout says. */
+  /** The session timed out on the leader, which proposes to close it. Expiry is at most one tick late. */
   | { readonly type: "session-ran-out"; readonly session: SessionId; readonly timeout: Micros }
   | { readonly type: "session-timers-restarted"; readonly sessions: number }
-  /** As the leader counts it: heard of again, and when it ends unless it is once more. */
+  /** The leader renewed the session, which now expires in `expiresIn`. */
   | {
       readonly type: "session-counted";
       readonly session: SessionId;

@@ -1,9 +1,9 @@
 /**
- * When sessions run out, as the leader counts it (ZooKeeper's ExpiryQueue).
+ * Session expiry on the leader (ZooKeeper's ExpiryQueue).
  *
- * Sessions lie in buckets one tick wide, whose ends are multiples of the tick on the leader's monotonic clock. One that
- * was heard at `t` ends with the bucket after that of `t + timeout`: later than its timeout by up to a tick. A new leader
- * has heard nobody, and gives each the whole of its timeout anew.
+ * Sessions are grouped in buckets one tick wide, aligned on the leader's monotonic clock. A session touched at `t`
+ * expires at the first tick boundary after `t + timeout`, so up to one tick late. A new leader gives every session its
+ * full timeout.
  */
 import type { Micros } from "../../../base/units.ts";
 import type { SessionId } from "./api.ts";
@@ -16,22 +16,22 @@ export class ExpiryQueue {
     this.#tick = tick;
   }
 
-  /** When it ends; null when it is not counted. */
+  /** The session's expiry time; null if it is not tracked. */
   endOf(session: SessionId): Micros | null {
     return this.#ends.get(session) ?? null;
   }
 
-  /** Begins to count a session, as heard at `now`. */
+  /** Starts tracking a session, as if touched at `now`. */
   track(session: SessionId, timeout: Micros, now: Micros): void {
     this.#ends.set(session, (Math.floor((now + timeout) / this.#tick) + 1) * this.#tick);
   }
 
-  /** Heard at `now`. Takes no notice of a session that is not counted: its end may be on its way. */
+  /** Renews a session. An untracked session is ignored, because its close may already be proposed. */
   touch(session: SessionId, timeout: Micros, now: Micros): void {
     if (this.#ends.has(session)) this.track(session, timeout, now);
   }
 
-  /** Heard at `at`, as another member says; it may be known by now that it was heard later. */
+  /** Applies a follower's report of a touch at `at`. It never moves the expiry earlier. */
   touchPast(session: SessionId, timeout: Micros, at: Micros): void {
     const end = this.#ends.get(session);
     if (end === undefined) return;

@@ -1,4 +1,4 @@
-/** Calls in a few words, for people. */
+/** Short labels for ZooKeeper calls, shown in the UI. */
 import type { Call } from "./api.ts";
 
 export function callLabel(call: Call): string {

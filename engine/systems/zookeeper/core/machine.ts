@@ -1,8 +1,8 @@
 /**
- * What all members have in common, made of the log alone: the tree, the sessions, how far each member's pipe has come.
+ * The replicated state machine: the data tree, the sessions, and the last sequence number applied from each member.
  *
- * Zxids are counted here, one for each command that ZooKeeper would give one to. They carry no epoch in their high
- * bits: the log is Raft's, and its terms are the epochs.
+ * It assigns a zxid to each command that ZooKeeper would. Zxids have no epoch in their high bits, because the log is
+ * Raft's and its terms serve as epochs.
  */
 import { utf8Decode, utf8Encode } from "../../../base/bytes.ts";
 import { mixString } from "../../../base/hash.ts";
@@ -23,7 +23,7 @@ export interface Session {
 
 /** What a command did. */
 export type Applied =
-  /** Not the next in its pipe: it was there before, or one before it is missing. */
+  /** Out of sequence: a duplicate, or an earlier command is missing. */
   | { readonly type: "passed-over" }
   | { readonly type: "opened"; readonly zxid: Zxid; readonly credentials: Credentials; readonly timeout: Micros }
   | {
@@ -122,7 +122,7 @@ export class ZooKeeperMachine {
     this.#zxid += 1;
     const zxid = this.#zxid;
     const session = `0x1${zxid.toString(16).padStart(15, "0")}` as SessionId;
-    // Nobody guesses here; it only has to be the same on all members and another for each session.
+    // Not a secret. It only has to be equal on all members and differ between sessions.
     const password = (mixString(zxid, session) >>> 0).toString(16).padStart(8, "0");
     this.#sessions.set(session, { password, timeout, member });
     return { type: "opened", zxid, credentials: { session, password }, timeout };

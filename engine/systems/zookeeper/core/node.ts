@@ -1,4 +1,4 @@
-/** One znode: what it holds, its children in order, its Stat, and how it is kept. */
+/** A znode: its data, children, Stat and serialized form. */
 import { type Acl, OPEN_ACL } from "./acl.ts";
 import { utf8Length } from "../../../base/bytes.ts";
 import type { SessionId, Stat, Zxid } from "./api.ts";
@@ -17,12 +17,12 @@ export interface Node {
   readonly owner: SessionId | null;
   acl: readonly Acl[];
   aversion: number;
-  /** Milliseconds; 0: of a container; null: it goes away by nobody but a client. */
+  /** Milliseconds. 0 for a container; null for a node that the server never cleans up. */
   readonly ttl: number | null;
-  /** In which it was made or last copied: one of an older epoch belongs to a checkpoint too. */
+  /** Copy-on-write epoch. A node from an older epoch is shared with a checkpoint. */
   readonly epoch: number;
   readonly children: Set<string>;
-  /** The children in order, once somebody has asked: fifty that wait read the same ones. A list that never changes. */
+  /** Cached sorted children. The list is immutable and shared by all readers. */
   inOrder: readonly string[] | null;
 }
 

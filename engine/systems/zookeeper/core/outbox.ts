@@ -1,4 +1,4 @@
-/** A member's end of its pipe into the log: what it has proposed and has not yet been given back. */
+/** A member's proposals that have not been applied yet, numbered and kept for re-proposal (see `command.ts`). */
 import type { Micros } from "../../../base/units.ts";
 import type { ProcessId } from "../../../sim/command.ts";
 import type { ConnectionId } from "../../../sim/process.ts";
@@ -31,14 +31,14 @@ export class Outbox {
     this.#incarnation = incarnation;
   }
 
-  /** What is on its way may still happen; nobody here waits for it any more. */
+  /** Starts a new sequence. Earlier proposals may still be applied, but are no longer tracked. */
   newPipe(): void {
     this.#era += 1;
     this.#number = 0;
     this.#sent = [];
   }
 
-  /** What the next command is called in pictures. */
+  /** The next command's key in trace events. */
   nextKey(member: ProcessId): string {
     return `${member}/${this.#incarnation}/${this.#era}/${this.#number + 1}`;
   }
@@ -52,7 +52,7 @@ export class Outbox {
     return bytes;
   }
 
-  /** A command of the log. If it is the next of this pipe: who waits for it. */
+  /** Handles an applied command. If it is this member's next one, returns the connection that waits for it. */
   arrived({ member, incarnation, era, number }: Command, self: ProcessId, now: Micros): ConnectionId | null {
     if (member !== self || incarnation !== this.#incarnation || era !== this.#era) return null;
     const first = this.#sent[0];
@@ -66,7 +66,7 @@ export class Outbox {
     return this.#sent.length === 0 ? Number.POSITIVE_INFINITY : this.#movedAt + after;
   }
 
-  /** All that is on its way, when nothing of it has come back for that long. */
+  /** The commands to propose again, if none has been applied for `after`. */
   again(now: Micros, after: Micros): readonly Uint8Array[] {
     if (now < this.againAt(after)) return [];
     this.#movedAt = now;

@@ -1,4 +1,4 @@
-/** How long requests are on the wire: a server takes none beyond its `jute.maxbuffer`. */
+/** The wire size of requests, which a server limits with `jute.maxbuffer`. */
 import { utf8Length } from "../../../base/bytes.ts";
 import { OPEN_ACL } from "./acl.ts";
 import type { Call, MultiOp } from "./api.ts";

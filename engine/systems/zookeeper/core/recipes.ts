@@ -1,9 +1,9 @@
 /**
- * The pure parts of ZooKeeper's lock recipe: names, order, whom to watch. The programs that use them are in `labs`.
+ * Helpers for ZooKeeper's lock recipe: node names, ordering and the node to watch. The programs are in `labs`.
  *
- * A lock's node is `<root>/<lock>_lock_<number>`, EPHEMERAL_SEQUENTIAL; a guid may stand before it, by which a client
- * finds a node again whose creation was never answered. The lowest number holds. It can be the fencing token only while
- * the root stays: a root that is made anew counts from 0 again.
+ * A lock node is `<root>/<lock>_lock_<number>`, EPHEMERAL_SEQUENTIAL. An optional GUID prefix lets a client find its
+ * node when the create's response was lost. The lowest number holds the lock. The number is a valid fencing token only
+ * while the root exists, because a recreated root counts from 0 again.
  */
 import { nameOf, parentOf } from "./path.ts";
 
@@ -37,9 +37,9 @@ export function parseLockNode(pathOrName: string): LockNode | null {
 }
 
 /**
- * Older first. `serial`: as numbers on a circle (RFC 1982), right as long as those that wait lie within half of it, also
- * across 2147483647. `text`: as many programs sort, by what stands behind the lock's name; after the overflow the newest
- * then goes first.
+ * Oldest first. `serial` uses serial number arithmetic (RFC 1982), which is correct across 2147483647 while the waiters
+ * span less than half the range. `text` compares the suffix as a string, as many programs do, and puts the newest node
+ * first after an overflow.
  */
 export function compareNodes(a: LockNode, b: LockNode, order: "serial" | "text" = "serial"): number {
   if (order === "serial") return (a.number - b.number) | 0;
@@ -57,7 +57,7 @@ interface Queue {
   readonly nodes: readonly LockNode[];
 }
 
-/** By list of children, which never changes: all that wait at one server are given the very same list. */
+/** Cached by the immutable children list, which all waiters on one server share. */
 const queues = new WeakMap<readonly string[], Queue>();
 
 /** The nodes of one lock among a root's children, oldest first. A guid before the lock's name does not matter. */
@@ -84,7 +84,7 @@ function nodesOf(children: readonly string[], lock: string, order: "serial" | "t
   return nodes.sort((a, b) => compareNodes(a, b, order));
 }
 
-/** Where a client stands: what it may believe, or which node it has to wait for. */
+/** A client's position in the lock queue. */
 export type Place =
   | { readonly type: "holder"; readonly token: number }
   | { readonly type: "waiter"; readonly predecessor: string; readonly ahead: number }

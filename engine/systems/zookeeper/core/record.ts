@@ -1,4 +1,4 @@
-/** What a member puts on record of a command that came to something. */
+/** Emits the trace events for an applied command. */
 import { unreachable } from "../../../base/assert.ts";
 import type { ProcessId } from "../../../sim/command.ts";
 import type { ZooKeeperServerEvent } from "./events.ts";

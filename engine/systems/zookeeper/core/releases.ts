@@ -15,7 +15,7 @@ const BROUGHT_BY = {
   watchesRemovedByMode: ["3.9.0"],
   /** A `create2` within a `multi` is answered with its stat, as containers and nodes with a ttl always were. */
   createInMultiTellsStat: ["3.8.2", "3.9.0"],
-  /** Watches that are set again after a reconnect tell nothing of nodes that the client may not read. */
+  /** Watches re-registered after a reconnect do not fire for nodes that the client may not read. */
   setWatchesGuarded: ["3.9.6"],
 } as const satisfies BroughtBy;
 

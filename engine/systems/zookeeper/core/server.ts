@@ -1,14 +1,13 @@
 /**
- * One ZooKeeper member, on a log that somebody else replicates.
+ * A ZooKeeper server on top of a replicated log.
  *
- * Raft stands in ZAB's place, as in ClickHouse Keeper: this file proposes commands and is given those that were agreed
- * on, each once and in the order of the log. It answers reads from its own tree, which may be behind; it keeps its own
- * clients' connections, requests and watches; while its member leads it watches over the sessions of all.
+ * Raft replaces ZAB, as in ClickHouse Keeper: this class proposes commands and applies the committed ones, once each
+ * and in order. It serves reads from its own tree, which may be stale, and owns its clients' connections, requests and
+ * watches. The leader also expires sessions.
  *
- * Kept from ZooKeeper: a client's requests are answered in order, a read waits for the writes before it; an event goes
- * out before any reply that shows its change; a member whose leader is gone drops its clients, who come back with their
- * session; a client that has seen more than this member is turned away. Stronger than ZooKeeper: `sync` goes through
- * the log.
+ * As in ZooKeeper, a client's requests are answered in order, a read waits for the client's earlier writes, and a watch
+ * event precedes any reply that shows its change. A member that loses its leader disconnects its clients, and a client
+ * that has seen a newer zxid is refused. `sync` goes through the log, which is stronger than in ZooKeeper.
  */
 import { running } from "../../../sim/timers.ts";
 import { type Acl, allows, authenticated, type Id, idsOf, PERMS } from "./acl.ts";
@@ -54,7 +53,7 @@ export const DEFAULT_ZOOKEEPER: ZooKeeperConfig = {
   tree: { overflow: "wraps", counters: {} },
 };
 
-/** A follower tells the leader which sessions it heard of; what is not acknowledged is told again. Datagrams. */
+/** Datagrams in which a follower reports touched sessions to the leader. Unacknowledged reports are resent. */
 export type PeerMessage =
   | {
       readonly type: "touched";
@@ -65,7 +64,7 @@ export type PeerMessage =
 
 /** What a member needs of the replica that it runs on. Calls take effect in the order in which they are made. */
 export interface ZooKeeperHost {
-  /** Hands a command to whoever leads. It may come to nothing, silently, and may come twice. */
+  /** Proposes a command. It may be lost silently, or applied twice. */
   propose(command: Uint8Array): void;
   transmit(connection: ConnectionId, packet: ToClient): void;
   close(connection: ConnectionId): void;
@@ -87,7 +86,7 @@ interface Client {
   readonly session: SessionId | null;
   readonly timeout: Micros;
   readonly waiting: readonly Waiting[];
-  /** What it has shown of itself, beside its address. */
+  /** The client's authenticated IDs, apart from its address. */
   readonly ids: readonly Id[];
 }
 
@@ -118,7 +117,7 @@ export class ZooKeeperServer {
   #leader: ProcessId | null = null;
   /** When the leader last looked for what is to be cleaned away, on its monotonic clock. */
   #cleanedAt: Micros = 0;
-  /** Of the input at hand. */
+  /** The time of the current input. */
   #stamp: Stamp = { mono: 0, wall: 0, awake: 0 };
 
   constructor(id: ProcessId, config: ZooKeeperConfig, host: ZooKeeperHost) {
@@ -142,7 +141,7 @@ export class ZooKeeperServer {
     this.#outbox.boot(incarnation);
   }
 
-  /** Its replica follows another leader, itself, or none. */
+  /** Called when the replica's leader changes. */
   follows(leader: ProcessId | null, stamp: Stamp): void {
     this.#stamp = stamp;
     if (leader === this.#leader) return;
@@ -249,7 +248,7 @@ export class ZooKeeperServer {
     return this.#machine.tree.hasTransient ? this.#cleanedAt + CLEAN_EVERY : Number.POSITIVE_INFINITY;
   }
 
-  // ── what others show ──
+  // ── inspection ──
 
   label(command: LogCommand): string {
     return labelOf(command.as(decodeCommand));
@@ -263,13 +262,13 @@ export class ZooKeeperServer {
     return this.#machine;
   }
 
-  // ── keeping ──
+  // ── snapshots and checkpoints ──
 
   snapshot(): Uint8Array {
     return this.#machine.snapshot();
   }
 
-  /** From a snapshot of the log. Its clients' watches cannot be told what they missed: they are dropped. */
+  /** Restores a snapshot. Clients are disconnected, because their watches may have missed changes. */
   restore(snapshot: Uint8Array): void {
     for (const connection of this.#clients.keys()) this.#drop(connection, { rule: "snapshot-installed" });
     this.#machine.restore(snapshot);
@@ -462,13 +461,13 @@ export class ZooKeeperServer {
 
   // ── the log ──
 
-  /** `connection`: who is told what comes of it. */
+  /** `connection` receives the result. */
   #propose(connection: ConnectionId | null, body: Body): void {
     const time = Math.floor(this.#stamp.wall / MS);
     this.#host.propose(this.#outbox.add({ member: this.#id, time, body }, connection, this.#stamp.awake));
   }
 
-  /** Tells the client what came of its command, and what waited for that. */
+  /** Sends a command's result, and answers the reads queued behind it. */
   #answer(connection: ConnectionId, applied: Applied): void {
     const client = this.#clients.get(connection);
     if (client === undefined) return;
@@ -508,7 +507,7 @@ export class ZooKeeperServer {
       }
   }
 
-  /** A watch tells nothing to whom the node may not be read by; it is used up all the same. */
+  /** A watch does not notify a client that may not read the node, but is still consumed. */
   #mayHear(connection: ConnectionId, acl: readonly Acl[] | null): boolean {
     const client = this.#clients.get(connection);
     return acl === null || client === undefined || allows(acl, PERMS.read, idsOf(client.ids));
@@ -524,7 +523,7 @@ export class ZooKeeperServer {
 
   // ── sessions ──
 
-  /** A member that begins to lead has heard nobody: each session has the whole of its timeout from now. */
+  /** A new leader gives every session its full timeout. */
   #countSessions(): void {
     const { sessions } = this.#machine;
     for (const [session, { timeout }] of sessions)
@@ -549,7 +548,7 @@ export class ZooKeeperServer {
     else this.#touches.add(session, timeout, this.#stamp.mono);
   }
 
-  /** Tells a new end of a session's time: what is heard within one tick makes no other. */
+  /** Emits an event if the session's expiry changed. Touches within one tick do not change it. */
   #recount(session: SessionId, timeout: Micros, count: () => void): void {
     const before = this.#expiry.endOf(session);
     count();

@@ -1,4 +1,4 @@
-/** A ZooKeeper member as what runs above a replica's log: joins `server.ts` to `replica/service.ts`. */
+/** Adapts `server.ts` to the replica's `Service` interface (`replica/service.ts`). */
 import { present } from "../../../base/assert.ts";
 import type { PeerStatus } from "../../../raft/peer.ts";
 import type { NodeId } from "../../../raft/types.ts";

@@ -1,4 +1,4 @@
-/** For tests: an ensemble in a world, and clients that are told what to ask. */
+/** Test fixture: a simulated ensemble with scripted clients. */
 import { MS, type Micros, SECOND } from "../../../base/units.ts";
 import type { NodeId } from "../../../raft/types.ts";
 import { Replica } from "../../../replica/replica.ts";
@@ -12,7 +12,7 @@ import { type ZkConfig, ZkConn, type ZkCheckpoint, type ZkNotice } from "./clien
 import { DEFAULT_ZOOKEEPER } from "./server.ts";
 import { ZooKeeperService } from "./service.ts";
 
-/** One client program: it asks what its script says at awake times, and notes what it is told. */
+/** A scripted client: it sends each call at its awake time and records the notices. */
 export interface Script {
   readonly name: string;
   readonly servers: readonly string[];

@@ -1,9 +1,9 @@
 /**
- * The sessions that a follower has heard of, on their way to the leader.
+ * A follower's reports to the leader of the sessions it has heard from.
  *
- * ZooKeeper's followers answer the leader's pings with them, each half tick, over TCP. Here it is datagrams, so what was
- * not acknowledged is told again: a session that lives must not run out because a message got lost. Unlike ZooKeeper's,
- * a report says how old its news is: a session ends at the first tick after its timeout, whichever member it is at.
+ * ZooKeeper's followers send these in reply to the leader's pings, every half tick, over TCP. Here they are datagrams,
+ * so unacknowledged reports are resent, or a lost message could expire a live session. Unlike ZooKeeper's, a report
+ * includes the age of each touch, so a session expires at the first tick after its timeout on any member.
  */
 import type { Micros } from "../../../base/units.ts";
 import type { SessionId } from "./api.ts";

@@ -1,9 +1,9 @@
 /**
- * The tree of znodes: a deterministic state machine over writes that were agreed on (ZooKeeper's DataTree, with the
- * checks that its PrepRequestProcessor makes before).
+ * The znode tree: a deterministic state machine over committed writes (ZooKeeper's DataTree, plus the checks of
+ * PrepRequestProcessor).
  *
- * It knows sessions only as owners of ephemeral nodes, and watches not at all: a write tells what it changed, in order,
- * and `watches.ts` makes events of that.
+ * Sessions appear only as owners of ephemeral nodes. A write returns its changes in order, and `watches.ts` turns them
+ * into watch events.
  */
 import { type Acl, allows, fixed, type Id, idsOf, masked, OPEN_ACL, PERMS, READ_ONLY_ACL } from "./acl.ts";
 import { assert, present } from "../../../base/assert.ts";
@@ -48,7 +48,7 @@ export interface TreeOptions {
   readonly counters: Readonly<Record<string, number>>;
 }
 
-/** What a write is carried out as. `time`: milliseconds of the wall clock of the member that took it. */
+/** The context of a write. `time` is the receiving member's wall clock, in milliseconds. */
 export interface Stamped {
   readonly session: SessionId;
   readonly zxid: Zxid;
@@ -60,7 +60,7 @@ export interface Stamped {
 export interface Change {
   readonly type: "NodeCreated" | "NodeDeleted" | "NodeDataChanged";
   readonly path: string;
-  /** Who may read the node, and its parent: nobody else hears of it. */
+  /** The ACLs of the node and its parent, which decide who is notified. */
   readonly acl: readonly Acl[];
   readonly parentAcl: readonly Acl[];
 }
@@ -84,7 +84,7 @@ export interface TreeState {
   readonly ephemerals: readonly (readonly [SessionId, JavaSetState])[];
 }
 
-/** One write at work: how to take back what it did so far, and what it changed. */
+/** A write in progress: its undo log and its changes. */
 interface Attempt extends Stamped {
   readonly undo: (() => void)[];
   readonly changes: Change[];
@@ -181,7 +181,7 @@ export class Tree {
     return { err: "OK", result: { acl, stat: statOf(node) } };
   }
 
-  /** What is on record of a change, whoever looks. */
+  /** Reads a node without an ACL check, for trace events. */
   dataOf(path: string): { readonly data: string; readonly stat: Stat } | null {
     const node = this.#nodes.get(nodeKey(path));
     return node === undefined ? null : { data: node.data, stat: statOf(node) };
@@ -441,7 +441,7 @@ export class Tree {
     return present(this.#nodes.get(nodeKey(parentOf(path) ?? "")), `the parent of ${path}`);
   }
 
-  // ── keeping ──
+  // ── checkpoints ──
 
   checkpoint(): TreeCheckpoint {
     this.#checkpoint ??= {

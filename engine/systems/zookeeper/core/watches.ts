@@ -11,7 +11,7 @@ import { nodeKey, parentOf, pathAndParents } from "./path.ts";
 import type { Change, Tree } from "./tree.ts";
 import type { Rules } from "./releases.ts";
 
-/** What one client hears of one change. */
+/** A watch event for one connection. */
 export interface Notice {
   readonly connection: ConnectionId;
   readonly event: WatchEvent;
@@ -65,7 +65,7 @@ export class Watches {
     return lost;
   }
 
-  /** What the clients hear of a change, in the order in which they hear it; standard watches are used up. */
+  /** Returns the notifications for a change, in delivery order, and consumes the standard watches. */
   trigger({ type, path }: Change): readonly Notice[] {
     if (type === "NodeDataChanged") return this.#fire(this.#data, path, type, NOBODY);
     const parent = nodeKey(parentOf(path) ?? "");
@@ -75,10 +75,7 @@ export class Watches {
     return [...own, ...also, ...this.#fire(this.#children, parent, "NodeChildrenChanged", NOBODY)];
   }
 
-  /**
-   * The watches of an old connection, said again on a new one: what has changed since the client last heard is told at
-   * once, the others are set.
-   */
+  /** Re-registers watches after a reconnect. Those whose node changed since `lastZxid` fire at once. */
   set(list: WatchList & { readonly lastZxid: Zxid }, connection: ConnectionId, tree: Tree): readonly WatchEvent[] {
     const { data, exist, child, persistent, recursive, lastZxid } = list;
     const events: WatchEvent[] = [];

@@ -1,6 +1,6 @@
 /**
- * What is wrong with a request by itself, whatever the store holds: checked by the member that is asked, before anything
- * is proposed, in etcd's order (server/etcdserver/api/v3rpc/key.go).
+ * Request validation that does not depend on the store. The receiving member runs it before proposing anything, in
+ * etcd's order (server/etcdserver/api/v3rpc/key.go).
  */
 import { type EtcdError, etcdError } from "./errors.ts";
 import type { DeleteRangeRequest, PutRequest, RangeRequest, RequestOp, TxnRequest } from "./messages.ts";
@@ -56,7 +56,7 @@ function checkOp(op: RequestOp, budget: number, rules: Rules): EtcdError | null 
   if (requestPut !== null) return checkPut(requestPut);
   if (requestDeleteRange !== null) return checkDeleteRange(requestDeleteRange);
   if (requestTxn !== null) return checkOps(requestTxn, budget, rules);
-  // An operation that is none (etcd's text for it).
+  // etcd returns this error for an empty operation.
   return etcdError("KeyNotFound");
 }
 
@@ -67,8 +67,8 @@ interface Touched {
 }
 
 /**
- * No key may be put twice in a branch, nor be put and deleted, in either order. Of a nested transaction only one branch
- * runs, so its two branches may touch the same. Null when the rule is broken.
+ * A branch may not put a key twice, or both put and delete it. Only one branch of a nested transaction runs, so its two
+ * branches may overlap. Returns null on a duplicate key.
  */
 function touchedBy(ops: readonly RequestOp[]): Touched | null {
   const puts = new Set<Bytes>();
@@ -112,7 +112,7 @@ export function isReadOnlyTxn({ success, failure }: TxnRequest): boolean {
   return [...success, ...failure].every(({ requestRange }) => requestRange !== null);
 }
 
-/** Whether every range in it is content with what the member has. */
+/** Whether every range is serializable, so that the member can answer from its local state. */
 export function isSerializableTxn({ success, failure }: TxnRequest): boolean {
   return [...success, ...failure].every(({ requestRange }) => requestRange?.serializable === true);
 }

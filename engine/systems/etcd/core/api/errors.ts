@@ -1,6 +1,6 @@
 /**
- * The errors that etcd's services answer: gRPC's code and etcd's text (api/v3rpc/rpctypes). Both are part of the
- * interface: clients decide by them whether to try again.
+ * The errors of etcd's services: a gRPC code and etcd's message (api/v3rpc/rpctypes). Clients use both to decide
+ * whether to retry.
  */
 
 /** gRPC's codes, those that etcd uses. */
@@ -22,7 +22,6 @@ export const CODES = {
 } as const;
 export type CodeName = keyof typeof CODES;
 
-/** An answer that is an error. */
 export interface EtcdError {
   readonly code: number;
   readonly message: string;

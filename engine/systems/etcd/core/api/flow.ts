@@ -1,15 +1,15 @@
 /**
- * The window of a stream, as HTTP/2 has it below gRPC: who sends may have so many bytes on their way that the receiver has
- * not yet taken up; the receiver gives the room back as its program takes messages. Only streams of watches are windowed:
- * they alone send more than they were asked for.
+ * HTTP/2 flow control for watch streams. The sender may have at most one window of unconsumed bytes in flight, and the
+ * receiver returns credit as it consumes messages. Only watch streams need this, because only they send unrequested
+ * data.
  *
- * Messages are plain data here, so a size is reckoned, alike at both ends.
+ * Messages are plain objects here, so both ends estimate their size with the same function.
  */
 import type { Event, KeyValue, WatchResponse } from "./messages.ts";
 
 /** HTTP/2's initial window. */
 export const WINDOW_BYTES = 65_535;
-/** Room is given back once a quarter of the window has been taken up, as gRPC does. */
+/** Like gRPC, the receiver sends a window update once it has consumed a quarter of the window. */
 export const GIVE_BACK_BYTES = Math.floor(WINDOW_BYTES / 4);
 
 const HEAD_BYTES = 40;

@@ -1,8 +1,8 @@
 /**
- * etcd's 64-bit names. They do not fit a number, so they travel as decimal strings, and are never calculated with.
+ * etcd's 64-bit IDs. They do not fit a JavaScript number, so they are kept as decimal strings.
  *
- * A lease's id is an int64 and may be negative; a member's and a cluster's are uint64. People meet all of them in
- * hexadecimal: in etcdctl's output, and in the keys that a lock makes of its lease.
+ * A lease ID is an int64 and may be negative; member and cluster IDs are uint64. etcdctl's output and lock keys show
+ * them in hexadecimal.
  */
 import { assert } from "../../../../base/assert.ts";
 import type { Brand } from "../../../../base/brand.ts";

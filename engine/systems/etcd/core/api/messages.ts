@@ -1,6 +1,6 @@
 /**
- * etcd's messages, as its API (rpc.proto, kv.proto, auth.proto) and its log (raft_internal.proto) have them: the
- * numbers, the names and the zero values are etcd's, so that the log, the hash of the store and the gateway's JSON are.
+ * etcd's protobuf messages, for its API (rpc.proto, kv.proto, auth.proto) and its log (raft_internal.proto). Field
+ * numbers, names and zero values match etcd's, so log entries, HashKV and the gateway's JSON match too.
  */
 import type { LeaseId, MemberId } from "./ids.ts";
 import {
@@ -24,7 +24,7 @@ import {
 const leaseId = (n: number) => int64<LeaseId>(n);
 const memberId = (n: number) => uint64<MemberId>(n);
 
-/** On every answer: who gave it, and the store's revision then. */
+/** Identifies the responding member and its store revision. */
 export const ResponseHeader = message("ResponseHeader", {
   clusterId: uint64(1),
   memberId: memberId(2),
@@ -104,7 +104,7 @@ export const DeleteRangeResponse = message("DeleteRangeResponse", {
 });
 export type DeleteRangeResponse = Of<typeof DeleteRangeResponse>;
 
-/** At most one is there. */
+/** A oneof: at most one field is set. */
 export interface RequestOp {
   readonly requestRange: RangeRequest | null;
   readonly requestPut: PutRequest | null;
@@ -131,7 +131,7 @@ export const ResponseOp: Descriptor<ResponseOp> = message("ResponseOp", {
   responseTxn: sub(4, () => TxnResponse),
 });
 
-/** One of version, createRevision, modRevision, value and lease is there, if any: what is compared with. */
+/** At most one of version, createRevision, modRevision, value and lease is set: the operand. */
 export const Compare = message("Compare", {
   result: oneOf(1, ["EQUAL", "GREATER", "LESS", "NOT_EQUAL", "UNRECOGNIZED"]),
   target: oneOf(2, ["VERSION", "CREATE", "MOD", "VALUE", "LEASE", "UNRECOGNIZED"]),
@@ -187,7 +187,7 @@ export const WatchCreateRequest = message("WatchCreateRequest", {
 export type WatchCreateRequest = Of<typeof WatchCreateRequest>;
 export const WatchCancelRequest = message("WatchCancelRequest", { watchId: int(1) });
 export const WatchProgressRequest = message("WatchProgressRequest", {});
-/** One of them is there. */
+/** A oneof: one field is set. */
 export const WatchRequest = message("WatchRequest", {
   createRequest: maybe(sub(1, () => WatchCreateRequest)),
   cancelRequest: maybe(sub(2, () => WatchCancelRequest)),

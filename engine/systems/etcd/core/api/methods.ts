@@ -1,6 +1,6 @@
 /**
- * The calls of etcd's services, each with its messages; and what goes over a connection between a client and a member:
- * gRPC's shape, with messages as plain data instead of HTTP/2 frames.
+ * The RPCs of etcd's services, and the frames that a client and a member exchange. The frames follow gRPC, but are
+ * plain objects instead of HTTP/2 frames.
  */
 import type { EtcdError } from "./errors.ts";
 import * as m from "./messages.ts";
@@ -62,7 +62,7 @@ export const UNARY = {
 } as const satisfies Readonly<Record<string, Method>>;
 export type UnaryMethod = keyof typeof UNARY;
 
-/** Responses keep coming; with `Watch/Watch` and `Lease/LeaseKeepAlive` requests too, with the others only the first. */
+/** Streaming RPCs. `Watch/Watch` and `Lease/LeaseKeepAlive` are bidirectional; the others take one request. */
 export const STREAMS = {
   "KV/RangeStream": unary(m.RangeRequest, m.RangeStreamResponse),
   "Watch/Watch": unary(m.WatchRequest, m.WatchResponse),
@@ -92,7 +92,7 @@ export type ResponseOf<M extends UnaryMethod | StreamMethod> = Of<(typeof UNARY 
  */
 export const PROBE_TOKEN = "internalprobekey.0";
 
-/** What gRPC sends in front of a call. */
+/** gRPC request metadata. */
 export interface Metadata {
   /** What Authenticate gave; null without one. */
   readonly token: string | null;
@@ -111,11 +111,11 @@ export type ClientFrame =
     }
   | { readonly type: "open"; readonly call: number; readonly method: StreamMethod; readonly metadata: Metadata }
   | { readonly type: "send"; readonly call: number; readonly body: object }
-  /** It sends no more; a keep-alive or watch stream ends thereby. */
+  /** The client has finished sending, which ends a keep-alive or watch stream. */
   | { readonly type: "half-close"; readonly call: number }
-  /** HTTP/2's WINDOW_UPDATE: so many bytes of a stream have been taken up (`flow.ts`). */
+  /** HTTP/2's WINDOW_UPDATE: the client has consumed `bytes` of the stream (`flow.ts`). */
   | { readonly type: "window"; readonly call: number; readonly bytes: number }
-  /** It gives the call up, of whichever kind. */
+  /** Cancels a unary call or a stream. */
   | { readonly type: "cancel"; readonly call: number }
   /** HTTP/2's PING: the other end answers at once with `pong`, whatever it is busy with. */
   | { readonly type: "ping" };
@@ -125,7 +125,7 @@ export type ServerFrame =
   | { readonly type: "error"; readonly call: number; readonly error: EtcdError }
   /** One response of a stream. */
   | { readonly type: "message"; readonly call: number; readonly body: object }
-  /** A stream ended in order. */
+  /** The stream ended without an error. */
   | { readonly type: "end"; readonly call: number }
   /** HTTP/2's first frame from a server. The kernel accepts connections earlier, also for a paused or starting member. */
   | { readonly type: "settings" }

@@ -1,12 +1,12 @@
 /**
- * Protocol buffers, as far as etcd's messages need them: a message is described once, as a table of its fields, and
- * from that table come its type, its binary form (what the log and HashKV hold), and its JSON (etcd's gateway).
+ * The subset of Protocol Buffers that etcd needs. A message is declared once as a table of fields, which yields its
+ * TypeScript type, its binary encoding (for the log and HashKV) and its JSON mapping (for the gateway).
  *
- * In memory every field is there: a scalar that is left out has its zero value, as in proto3. A field that can be absent
- * (a message, or a member of a oneof) is null then. Bytes are byte strings; an int64 that is calculated with is a safe
- * integer; ids are decimal strings. (protobuf.dev/programming-guides/encoding)
+ * In memory every field is present: an omitted scalar has its zero value, as in proto3, and an absent message or oneof
+ * member is null. Bytes are byte strings, an int64 used in arithmetic is a safe integer, and IDs are decimal strings.
+ * (protobuf.dev/programming-guides/encoding)
  *
- * A library for this would hold every 64-bit integer as a BigInt, need generated code, and weigh 20 kB in each member.
+ * A library would hold every 64-bit integer as a BigInt, need generated code, and add 20 kB to each member.
  */
 import { ByteReader, type ByteWriter, MalformedBytes } from "../../../../base/bytes.ts";
 import { NestedWriter } from "../../../../base/nested-writer.ts";
@@ -35,7 +35,7 @@ export interface Field<T = unknown> {
   readonly repeated: boolean;
   /** Null when absent, instead of zero. */
   readonly nullable: boolean;
-  /** Of the message's oneof: the last that is read takes the place of the others. */
+  /** Part of the message's oneof: the last member decoded clears the others. */
   readonly isChoice: boolean;
   /** As the .proto file has it, when that is not the name in snake_case. */
   readonly protoName: string | null;
@@ -50,12 +50,11 @@ export interface Descriptor<T = unknown> {
   readonly is?: T;
 }
 
-/** The value that a descriptor describes. */
 export type Of<D> = D extends Descriptor<infer T> ? T : never;
 
 type Valued<F> = { readonly [K in keyof F]: F[K] extends Field<infer T> ? T : never };
 
-/** A message that holds itself needs its type said: `const TxnRequest: Descriptor<TxnRequest> = message(…)`. */
+/** A recursive message needs an explicit type: `const TxnRequest: Descriptor<TxnRequest> = message(…)`. */
 export function message<F extends Readonly<Record<string, Field>>>(name: string, fields: F): Descriptor<Valued<F>> {
   return { name, fields };
 }
@@ -82,7 +81,7 @@ export const int64 = <T extends string>(n: number): Field<T> => field(n, "int64"
 export const uint64 = <T extends string>(n: number): Field<T> => field(n, "uint64");
 export const oneOf = <const N extends readonly string[]>(n: number, names: N): Field<N[number]> =>
   field(n, "enum", { names });
-/** Null when absent. The function breaks circles. */
+/** A nested message, null when absent. The thunk allows recursive definitions. */
 export const sub = <T>(n: number, of: () => Descriptor<T>): Field<T | null> =>
   field(n, "message", { message: of, nullable: true });
 export const many = <T>(of: Field<T>): Field<readonly Exclude<T, null>[]> =>
@@ -103,9 +102,9 @@ export function create<T>(of: Descriptor<T>, given: Partial<T> | null = null): T
 }
 
 /**
- * Makes new messages of one kind. Engines copy an object fast only if they made it as a plain record, which one that is
- * put together key by key is not once it has many: so it goes through JSON, where each zero but a list is the same. And
- * only where few kinds are copied: so there are several places that do it, for a few kinds each.
+ * Returns a factory of zero-valued messages. JavaScript engines copy an object quickly only if it has a fixed shape,
+ * which a large object built key by key loses, so the template goes through JSON. A spread is also fast only if it sees
+ * few shapes, so message types are distributed over the identical functions in `COPIES`.
  */
 function maker(of: Descriptor): () => Record<string, unknown> {
   const made = JSON.parse(
@@ -119,7 +118,7 @@ function maker(of: Descriptor): () => Record<string, unknown> {
 
 let makers = 0;
 
-/** The same at so many places of the program. */
+/** Identical on purpose: each function has its own inline cache. */
 const COPIES: readonly ((zero: Record<string, unknown>) => Record<string, unknown>)[] = [
   (zero) => ({ ...zero }),
   (zero) => ({ ...zero }),
@@ -184,10 +183,10 @@ interface Coded {
   readonly key: string;
   readonly field: Field;
   readonly kind: Field["kind"];
-  /** The number and how the value is laid out. */
+  /** The field number and wire type. */
   readonly tag: number;
   readonly zero: unknown;
-  /** Several in one, one behind the other: numbers are. */
+  /** Repeated numeric fields use packed encoding. */
   readonly packed: boolean;
   readonly message: Descriptor | null;
 }
@@ -238,7 +237,7 @@ function codedOf(key: string, given: Field): Coded {
   };
 }
 
-/** One for all: an encoding is over before another begins. */
+/** Shared, because encodings never overlap. */
 const OUT = new NestedWriter(1_024);
 
 /** The bytes of a message; zero fields are left out. */
@@ -249,8 +248,8 @@ export function encode<T>(of: Descriptor<T>, value: T): Uint8Array {
 }
 
 /**
- * The bytes of a message of which these fields are given, and no others: for one with many fields of which few are ever
- * there. They are to be read before anything else is encoded.
+ * Encodes only the given fields, which is faster for a message with many rarely set ones. The result is a view that is
+ * valid until the next encoding.
  */
 export function encodeGiven<T>(of: Descriptor<T>, given: Partial<T>): Uint8Array {
   const { byKey } = codingOf(of);
@@ -352,7 +351,7 @@ function writeBig(value: bigint, out: ByteWriter): void {
   out.varint(high);
 }
 
-/** Of any bytes: it throws nothing but `MalformedBytes`. Fields that are not in the table, or not laid out so, are skipped. */
+/** Accepts any input and throws only `MalformedBytes`. Unknown fields and unexpected wire types are skipped. */
 export function decode<T>(of: Descriptor<T>, data: Uint8Array): T {
   return read(of, new ByteReader(data), data.length) as T;
 }
@@ -405,7 +404,7 @@ function skip(tag: number, reader: ByteReader, depth: number): void {
   else for (let inner = reader.varint(); inner !== tag + 1; inner = reader.varint()) skip(inner, reader, depth + 1);
 }
 
-/** Revisions, limits and times beyond what a figure holds mean the same as the largest: more than there can be. */
+/** Clamps to the safe integer range. No real revision, limit or time is that large, so the meaning is unchanged. */
 export function safe(value: bigint): number {
   const most = BigInt(Number.MAX_SAFE_INTEGER);
   return Number(value > most ? most : value < -most ? -most : value);

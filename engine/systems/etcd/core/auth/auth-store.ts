@@ -1,9 +1,10 @@
 /**
- * Users, roles, permissions and tokens (etcd server/auth/store.go, simple_token.go). Replicated: changed by the log alone.
+ * Users, roles, permissions and tokens (etcd server/auth/store.go, simple_token.go). This state is replicated: only log
+ * entries change it.
  *
- * Its own revision counts its changes; a request carries the one that it was checked at, and is refused when users or
- * roles have changed since. Passwords are kept as salted digests of this engine's own hash, not as bcrypt's, which is
- * made to be slow: in a simulation there is nothing to protect.
+ * The store has its own revision. A request carries the revision at which it was authenticated, and is rejected if
+ * users or roles have changed since. Passwords use a fast salted hash instead of bcrypt, because a simulation has
+ * nothing to protect.
  */
 import { ByteReader, ByteWriter } from "../../../../base/bytes.ts";
 import { mixString } from "../../../../base/hash.ts";
@@ -25,7 +26,7 @@ const NO_PASSWORD_USER: EtcdError = {
   message: "auth: authentication failed, password was given for no password user",
 };
 
-/** Who asks, as the token told, and at which revision of the auth store that was looked up. */
+/** The authenticated user, and the auth store revision at which the token was resolved. */
 export interface AuthInfo {
   readonly username: string;
   readonly revision: number;
@@ -51,7 +52,7 @@ export interface AuthCheckpoint {
   readonly tokens: readonly (readonly [string, string])[];
 }
 
-/** Which keys hang on a lease: who ends it, or takes it over, deletes them. */
+/** The keys attached to a lease. Revoking or attaching to the lease needs permission for all of them. */
 export interface LeasedKeys {
   keysOf(lease: LeaseId): readonly Bytes[];
 }
@@ -63,7 +64,7 @@ export class AuthStore {
   #revision = 1;
   readonly #users = new Map<string, User>();
   readonly #roles = new Map<string, Role>();
-  /** By token its user. */
+  /** Maps each token to its user. */
   readonly #tokens = new Map<string, string>();
 
   constructor(rules: Rules, leases: LeasedKeys) {
@@ -78,9 +79,9 @@ export class AuthStore {
     return this.#revision;
   }
 
-  // ── who asks ──
+  // ── authentication ──
 
-  /** Null when authentication is off, or no token was given; an error for a token that is none. */
+  /** Null if auth is disabled or there is no token; an error if the token is invalid. */
   infoOf(token: string | null): AuthInfo | EtcdError | null {
     if (!this.#enabled || token === null) return null;
     const username = token === PROBE_TOKEN ? "root" : this.#tokens.get(token);
@@ -94,14 +95,14 @@ export class AuthStore {
     return user?.password === digest(name, password) ? null : etcdError("AuthFailed");
   }
 
-  /** A token, begun by the member that was asked, is complete with the entry's index; all members know it. */
+  /** Completes a token prefix, chosen by the receiving member, with the entry's index. Every member stores it. */
   addToken(username: string, begun: string, index: number): string {
     const token = `${begun}.${index}`;
     this.#tokens.set(token, username);
     return token;
   }
 
-  // ── may they? ──
+  // ── authorization ──
 
   checkRange(info: AuthInfo | null, span: Span): EtcdError | null {
     return this.#check(info, span, "READ");
@@ -121,7 +122,7 @@ export class AuthStore {
     );
   }
 
-  /** Whether all keys of a lease are theirs to read, or to change. */
+  /** Checks the permission for every key attached to the lease. */
   checkLease(info: AuthInfo | null, lease: LeaseId, type: "READ" | "WRITE"): EtcdError | null {
     if (!this.#enabled || this.checkAdmin(info) === null) return null;
     for (const key of this.#leases.keysOf(lease)) {
@@ -131,7 +132,7 @@ export class AuthStore {
     return null;
   }
 
-  /** Whether somebody asks at all. */
+  /** Requires an authenticated user. */
   checkNamed(info: AuthInfo | null): EtcdError | null {
     return this.#enabled && info === null ? etcdError("UserEmpty") : null;
   }

@@ -1,4 +1,4 @@
-/** Which keys a role opens: spans, and whether what is asked for lies within the union of them (etcd range_perm_cache.go). */
+/** Checks whether a key range lies within the union of a user's permissions (etcd range_perm_cache.go). */
 import { type Bytes, FROM_KEY } from "../api/bytes.ts";
 import type { Permission } from "../api/messages.ts";
 import type { Span } from "../mvcc/span.ts";
@@ -23,7 +23,7 @@ export function allows(permissions: readonly Permission[], type: "READ" | "WRITE
   const wanted = intervalOf(span);
   let covered = wanted.from;
   for (const { from, to } of granted) {
-    // what ends before it opens nothing, not even a range without a key in it
+    // A permission that ends before the requested range grants nothing, even if that range is empty.
     if (to !== null && to <= wanted.from) continue;
     if (from > covered) return false;
     if (to === null) return true;

@@ -1,13 +1,13 @@
 /**
- * Calls and streams of a client over connections to the members, as gRPC's channel and clientv3's interceptors have them
- * (client/v3/client.go, retry_interceptor.go). Which connections there are, and whose turn it is, is in `connections.ts`.
+ * A client's unary calls and streams, with retries, deadlines and auth tokens. It models gRPC's channel and clientv3's
+ * interceptors (client/v3/client.go, retry_interceptor.go). Load balancing is in `connections.ts`. A call's states:
  *
- *     waiting    for a connection that is ready, or for a token; it has surely not been sent
- *     back-off   an attempt failed and may be repeated: a pause, then waiting again
- *     sent       on a connection; its loss fails a write with an unknown outcome, sends a read elsewhere, and ends a
- *                stream, unless it is repeatable and has brought nothing yet
+ * |waiting    for a ready connection or a token; not sent yet
+ *     back-off   an attempt failed and will be retried after a delay
+ *     sent       if the connection is lost, a write fails with an unknown outcome, a read is retried elsewhere,
+ *                and a stream ends unless it is repeatable and has received nothing
  *
- * Calls wait for a connection as long as their deadline lets them (gRPC's WaitForReady, which clientv3 sets).
+ * Calls wait for a connection until their deadline (gRPC's WaitForReady, which clientv3 sets).
  */
 import { assert, present } from "../../../../base/assert.ts";
 import { type Rng, rngFromState, type RngState } from "../../../../base/rng.ts";
@@ -36,7 +36,7 @@ import { tooLarge } from "./sizes.ts";
 export type Ticket = number;
 
 export interface CallOptions {
-  /** From now until the call fails with DeadlineExceeded; null: never. Left out: the client's. */
+  /** Time until the call fails with DeadlineExceeded. Null: no deadline. Default: the client's `requestTimeout`. */
   readonly timeout?: Micros | null;
   /** Only to this member, whether it is among the endpoints or not. */
   readonly endpoint?: ProcessId;
@@ -51,7 +51,7 @@ export type ChannelOutcome =
       readonly body: object;
       readonly member: ProcessId;
     }
-  /** `unknown`: it may have been carried out, or may yet be. */
+  /** `unknown`: the request may have been applied, or may still be. */
   | {
       readonly type: "failed";
       readonly ticket: Ticket;
@@ -60,7 +60,7 @@ export type ChannelOutcome =
       readonly unknown: boolean;
     }
   | { readonly type: "message"; readonly ticket: Ticket; readonly body: object; readonly member: ProcessId }
-  /** A stream is over: in order when there is no error. */
+  /** The stream ended; `error` is null for a normal end. */
   | { readonly type: "ended"; readonly ticket: Ticket; readonly error: EtcdError | null }
   | { readonly type: "connection"; readonly member: ProcessId; readonly ready: boolean };
 
@@ -91,14 +91,14 @@ interface UnaryCall extends Common {
 interface StreamCall extends Common {
   readonly kind: "stream";
   readonly method: StreamMethod;
-  /** What waits for a connection; with a stream that may be opened again, all that was sent. */
+  /** Messages not sent yet. While the stream is repeatable, also those already sent. */
   queue: readonly object[];
-  /** Repeatable, and nothing has come of it yet: after an error it may be opened again. */
+  /** Repeatable and without a response so far, so it may be reopened after an error. */
   readonly isFresh: boolean;
-  /** Why it is opened again: what its owner is told if no token can be had for that. */
+  /** The error that caused the reopening. It is reported if no new token can be obtained. */
   readonly cause: EtcdError | null;
   readonly halfClosed: boolean;
-  /** Bytes that were taken up and not given back to the window yet. */
+  /** Bytes consumed since the last window update. */
   takenUp: number;
 }
 
@@ -115,7 +115,7 @@ interface State {
   tokenTurn: number;
 }
 
-/** Calls are changed in place where that happens at every message. */
+/** Copies each call, because the hot path mutates calls in place. */
 function copyOf(state: State): State {
   return { ...state, calls: new Map(Array.from(state.calls, ([ticket, call]) => [ticket, { ...call }])) };
 }
@@ -160,7 +160,7 @@ export class Channel {
     });
   }
 
-  /** Its monotonic time at the input at hand: deadlines go on while the process is paused, as they do under Go's timers. */
+  /** Monotonic time of the current input. As with Go's timers, deadlines keep running while the process is paused. */
   get now(): Micros {
     return this.#now;
   }
@@ -206,13 +206,13 @@ export class Channel {
     this.#state.calls.set(ticket, { ...call, halfClosed: true });
   }
 
-  /** Gives a call or stream up; its outcome comes as for any other end. */
+  /** Cancels a call or stream. It still produces an outcome. */
   cancel(ticket: Ticket): void {
     const call = this.#state.calls.get(ticket);
     if (call !== undefined) this.#giveUp(call, CANCELED);
   }
 
-  /** As `cancel`, but nobody wants to hear of it. */
+  /** Like `cancel`, but produces no outcome. */
   discard(ticket: Ticket): void {
     const call = this.#state.calls.get(ticket);
     if (call === undefined) return;
@@ -315,7 +315,7 @@ export class Channel {
     };
   }
 
-  /** Sends what waits, as far as there are connections, and asks for those that are missing. */
+  /** Sends the waiting calls that have a connection, and dials for the others. */
   #pump(): void {
     for (const call of this.#state.calls.values()) {
       if (call.state !== "waiting") continue;
@@ -335,7 +335,7 @@ export class Channel {
     return false;
   }
 
-  /** False when there is nobody left to ask. */
+  /** Returns false when no endpoint is left to try. */
   #askForToken(turn: number, timeout: Micros): boolean {
     const options = tokenCall(this.config, turn, timeout);
     if (options === null) return false;
@@ -391,19 +391,19 @@ export class Channel {
     if (token !== null) this.#emit?.({ type: "token-renewed", user: this.config.user?.name ?? "" });
   }
 
-  /** An attempt ended with an error: another one, or the end. */
+  /** Retries after a failed attempt, or fails the call. */
   #failed(call: UnaryCall, error: EtcdError): void {
     const { method, attempt, own, endpoint } = call;
     const unknown = call.unknown || (call.state === "sent" && mayHaveHappened(method, error));
     const renew = !own && this.#mayRenew(error);
-    // Who asks one endpoint after the other for a token has an attempt at each.
+    // When endpoints are asked for a token in turn, each gets one attempt.
     const endpoints = own && endpoint !== null ? 1 : this.config.endpoints.length;
     if ((renew || isSafeRetry(method, error, endpoints)) && attempt < ATTEMPTS_MAX)
       return this.#again({ ...call, unknown }, error, renew);
     this.#fail(call, error, unknown);
   }
 
-  /** A stream ended with an error: opened again with all that was sent, if it may be, or the end. */
+  /** Reopens a failed stream and resends its messages if that is safe; otherwise ends it. */
   #brokeOff(call: StreamCall, error: EtcdError): void {
     const renew = call.isFresh && this.#mayRenew(error);
     if (renew || (call.isFresh && isSafeRetry(call.method, error, this.config.endpoints.length)))
@@ -434,7 +434,10 @@ export class Channel {
     this.#outcomes.push({ type: "failed", ticket, method, error, unknown });
   }
 
-  /** Members that do not want tokens get none; else, with no endpoint left, nothing that waits for one can be sent. */
+  /**
+   * Authenticate failed. Continues without a token if auth is disabled, tries the next endpoint, or fails the waiting
+   * calls.
+   */
   #noToken({ deadline }: UnaryCall, error: EtcdError): void {
     const state = this.#state;
     if (errorName(error) === "AuthNotEnabled") return this.#tokenCame(null);
@@ -453,21 +456,21 @@ export class Channel {
     this.#outcomes.push({ type: "ended", ticket, error });
   }
 
-  /** From this side: by its deadline, or by its owner. */
+  /** Ends a call from the client side: by its deadline or by cancellation. */
   #giveUp(call: Call, error: EtcdError): void {
     if (call.state === "sent") this.#transmit(call, { type: "cancel", call: call.wire });
     if (call.kind === "stream") return this.#endStream(call, error);
     this.#fail(call, error, call.unknown || (call.state === "sent" && mayHaveHappened(call.method, error)));
   }
 
-  // ── what comes ──
+  // ── incoming frames ──
 
   #received(id: ConnectionId, frame: ServerFrame): void {
     if (frame.type === "settings") return this.#connections.ready(id);
     const member = this.#connections.heard(id);
     if (member === null || frame.type === "pong") return;
     const call = this.#byWire(frame.call);
-    if (call === null) return; // it was given up meanwhile
+    if (call === null) return; // The call was cancelled.
     const excess = "body" in frame ? tooLarge(this.config, "receive", call.method, frame.body) : null;
     if (excess !== null) return this.#giveUp(call, excess);
     if (call.kind === "unary") {
@@ -483,7 +486,7 @@ export class Channel {
     else if (frame.type === "end") this.#endStream(call, null);
   }
 
-  /** Room is given back to the member as messages are taken up. */
+  /** Sends a window update once enough bytes have been consumed. */
   #tookUp(call: StreamCall, response: WatchResponse): void {
     const bytes = call.takenUp + watchBytes(response);
     const isDue = bytes >= GIVE_BACK_BYTES;

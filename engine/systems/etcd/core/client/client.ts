@@ -1,13 +1,13 @@
 /**
- * A client of etcd, as a library for programs that are stepped: what it is asked returns a ticket at once, what comes of
- * it is an outcome of a later input. A process owns one: it passes on its inputs with `on`, acts on the outcomes, and
- * asks the world to be woken at `wakeAt()`.
+ * An etcd client library for simulated processes. A request returns a ticket at once, and its result arrives as an
+ * outcome of a later input. The owning process passes its inputs to `on`, handles the outcomes, and schedules a wake-up
+ * at `wakeAt()`.
  *
- *     channel.ts        calls and streams over connections: balancing, retries, deadlines, tokens
- *     watcher.ts        watches that outlive a stream
- *     lease-keeper.ts   leases kept alive
+ * |channel.ts        calls and streams: balancing, retries, deadlines, tokens
+ *     watcher.ts        watches that survive a broken stream
+ *     lease-keeper.ts   lease keep-alives
  *
- * Sessions, locks, elections and transactional memory over it are in `../concurrency/client.ts`.
+ * Sessions, locks, elections and STM are in `../concurrency/client.ts`.
  */
 import { rngFromState, type RngState } from "../../../../base/rng.ts";
 import type { Micros } from "../../../../base/units.ts";
@@ -36,17 +36,17 @@ export class EtcdClient {
   readonly #channel: Channel;
   readonly #watcher: Watcher;
   readonly #keeper: LeaseKeeper;
-  /** Awake less monotonic time: how long its process has been paused, below zero. */
+  /** Awake time minus monotonic time: the total pause duration, negated. */
   #paused: Micros = 0;
 
-  /** It draws from a generator of its own, begun from the state of `env.rng`, which it leaves alone. */
+  /** Derives its own RNG from the state of `env.rng`, without advancing that one. */
   constructor(config: EtcdClientConfig, env: Env) {
     this.#channel = new Channel(config, env, rngFromState(saltedState(env.rng.state())));
     this.#watcher = new Watcher(this.#channel, env.out.emit);
     this.#keeper = new LeaseKeeper(this.#channel, env.out.emit);
   }
 
-  /** Its monotonic time at the input at hand. */
+  /** Monotonic time of the current input. */
   get now(): Micros {
     return this.#channel.now;
   }
@@ -106,12 +106,12 @@ export class EtcdClient {
     this.#keeper.release(lease);
   }
 
-  /** By this client's clock, a lease that is kept alive has ended then. */
+  /** The time, on this client's clock, at which it will consider the lease expired. */
   leaseDeadline(lease: LeaseId): Micros | null {
     return this.#keeper.deadline(lease);
   }
 
-  /** Takes an input, its own or not, and what has come of what was asked. */
+  /** Processes any input of the owning process and returns the resulting outcomes. */
   on(input: Input, stamp: Stamp): readonly ClientOutcome[] {
     this.#paused = stamp.awake - stamp.mono;
     this.#channel.on(input, stamp);
@@ -120,7 +120,7 @@ export class EtcdClient {
     return this.take();
   }
 
-  /** What came of things without another input: what was cancelled, what failed at once. */
+  /** Outcomes that need no further input, such as cancellations and immediate failures. */
   take(): readonly ClientOutcome[] {
     const others = this.#channel.take().filter((one) => !this.#watcher.take(one) && !this.#keeper.take(one));
     const watched = this.#watcher.outcomes();

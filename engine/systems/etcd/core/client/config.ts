@@ -1,4 +1,4 @@
-/** How a client is set up, in the words of clientv3's Config. */
+/** Client configuration, modelled on clientv3's Config. */
 import { MS, type Micros, SECOND } from "../../../../base/units.ts";
 import type { ProcessId } from "../../../../sim/command.ts";
 import { NEWEST, type Release } from "../releases.ts";
@@ -12,7 +12,7 @@ export interface EtcdClientConfig {
   readonly balance: "round-robin" | "pick-first";
   /** How long opening one connection may take. */
   readonly dialTimeout: Micros;
-  /** How long a call may take, with all its attempts, unless it says otherwise. Null: as long as it likes. */
+  /** Default time limit of a call, including retries. Null: no limit. */
   readonly requestTimeout: Micros | null;
   /** Between attempts to connect to one endpoint; grows by 1.6 each time (gRPC's connection back-off). */
   readonly backOffMin: Micros;
@@ -24,12 +24,11 @@ export interface EtcdClientConfig {
   readonly user: { readonly name: string; readonly password: string } | null;
   /** A token that was got elsewhere, instead of a user. */
   readonly token?: string | null;
-  /** Of one message. Left out: messages are not measured. */
+  /** Size limits per message. Without them, messages are not measured. */
   readonly bytesMax?: { readonly send: number; readonly receive: number };
   /**
-   * Whose client it is. Up to 3.4 the endpoints are asked for a token in their order until one gives it, and one that
-   * cannot be reached takes all of the time (etcd issue 7012); since 3.5 the call goes where the balancer says, and its
-   * error is the end.
+   * The client library's release. Up to 3.4 it asks each endpoint for a token in order, and an unreachable endpoint
+   * uses up the whole timeout (etcd issue 7012). Since 3.5 it makes one call through the balancer.
    */
   readonly release: Release;
 }
@@ -56,6 +55,6 @@ export function etcdClientConfig(
 
 /** Attempts at one call, the first included (clientv3, defaultUnaryMaxRetries). */
 export const ATTEMPTS_MAX = 100;
-/** The pause after each round through a quorum of endpoints, and how much of it is drawn (a tenth). */
+/** The delay after each round through a quorum of endpoints. The jitter is 10%. */
 export const RETRY_WAIT: Micros = 25 * MS;
 export const RETRY_JITTER: Micros = Math.floor(RETRY_WAIT / 10);

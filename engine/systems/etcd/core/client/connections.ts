@@ -1,6 +1,6 @@
 /**
- * The connections of a client to its members, and which of them a call takes (gRPC's balancers). Each is opened when it is
- * wanted, used, lost, and tried again after a while.
+ * A client's connections to the members, and the balancer that picks one for each call (gRPC's round_robin and
+ * pick_first). Connections are opened on demand and reopened with back-off.
  */
 import type { Rng } from "../../../../base/rng.ts";
 import type { Micros } from "../../../../base/units.ts";
@@ -14,7 +14,7 @@ import { CONNECTION_LOST, PING_UNANSWERED } from "./policy.ts";
 
 interface Connection {
   readonly member: ProcessId;
-  /** Idle: nobody asked for it. `back-off`: it was lost, or refused, and waits. */
+  /** `idle`: not requested yet. `back-off`: waiting to reconnect after a failure. */
   readonly state: "idle" | "opening" | "ready" | "back-off";
   readonly id: ConnectionId | null;
   /** When opening is given up, or the back-off ends. */
@@ -38,14 +38,14 @@ interface State {
 
 export type ConnectionsCheckpoint = Readonly<State>;
 
-/** Whoever sends calls over them. */
+/** The channel that uses these connections. */
 interface Owner {
   now(): Micros;
   rng(): Rng;
   /** Whether calls are under way there. */
   isUsed(member: ProcessId): boolean;
   changed(member: ProcessId, ready: boolean): void;
-  /** What was sent there has no answer to come. */
+  /** Calls sent to this member will get no response. */
   lost(member: ProcessId, error: EtcdError): void;
 }
 
@@ -144,7 +144,7 @@ export class Connections {
     this.#emit?.({ type: "connection-opening", member });
   }
 
-  // ── what comes of them ──
+  // ── connection events ──
 
   /** The member's kernel has accepted. gRPC sends no call before the server's first frame, which `ready` reports. */
   connected(id: ConnectionId): void {
@@ -161,7 +161,7 @@ export class Connections {
     this.#owner.changed(member, true);
   }
 
-  /** Something came over it. @returns from which member; null: it was given up meanwhile */
+  /** Records activity on a connection. Returns its member, or null if the connection has been dropped. */
   heard(id: ConnectionId): ProcessId | null {
     const connection = this.#byId(id);
     if (connection === null) return null;
@@ -255,7 +255,7 @@ function backOff(failures: number, { backOffMin, backOffMax }: EtcdClientConfig,
   return rng.between(span - jitter, span + jitter);
 }
 
-/** Connections are changed in place where that happens at every message. */
+/** Copies each connection, because the hot path mutates connections in place. */
 function copyOf(state: Readonly<State>): State {
   return { ...state, members: new Map(Array.from(state.members, ([member, one]) => [member, { ...one }])) };
 }

@@ -1,6 +1,6 @@
 /**
- * What a client of etcd tells the trace: where it is connected, what became of each call and attempt, what its watches
- * and leases do, and where it stands in a lock's queue. `call` is the client's own number for a call or stream.
+ * Trace events of an etcd client: connections, calls and their attempts, watches, leases and lock queues. `call` is the
+ * client's own number for a call or stream.
  */
 import type { Micros } from "../../../../base/units.ts";
 import type { ProcessId } from "../../../../sim/command.ts";
@@ -38,7 +38,7 @@ export type ChannelEvent =
       /** Of the answer's header; 0 without one. */
       readonly revision: number;
     }
-  /** It will be sent again: nothing that it does would hurt twice, or it was surely not done. */
+  /** The call will be retried, because it is idempotent or was certainly not applied. */
   | {
       readonly type: "call-retried";
       readonly call: number;
@@ -47,7 +47,7 @@ export type ChannelEvent =
       readonly error: EtcdError;
       readonly retryIn: Micros;
     }
-  /** `unknown`: it may have been carried out, or may yet be; it is not sent again for just that reason. */
+  /** `unknown`: the request may have been applied, or may still be, so it is not retried. */
   | {
       readonly type: "call-failed";
       readonly call: number;

@@ -1,9 +1,9 @@
 /**
- * Keeps leases alive, all on one stream: the first request at once, then one each third of the lease's time
+ * Keeps leases alive over one shared stream: a first request at once, then one every third of the TTL
  * (client/v3/lease.go).
  *
- * It counts by its own clock: a lease for which no answer came within its time is lost, whatever the members think. And
- * it is lost when a member answers that there is none (TTL 0).
+ * A lease counts as lost when a member reports TTL 0, or when no response arrives within the TTL on the client's own
+ * clock, even if the lease still exists on the server.
  */
 import { MS, type Micros, SECOND } from "../../../../base/units.ts";
 import type { LeaseId } from "../api/ids.ts";
@@ -26,7 +26,7 @@ export type KeeperOutcome =
 
 interface Kept {
   readonly lease: LeaseId;
-  /** How many want it kept: each `keep` is ended by a `release`. */
+  /** Reference count: each `keep` is matched by a `release`. */
   readonly holders: number;
   readonly next: Micros;
   readonly deadline: Micros;
@@ -39,7 +39,7 @@ interface State {
   reopenAt: Micros | null;
 }
 
-/** Until the first answer has told the lease's time (clientv3, defaultTTL). */
+/** Used until the first response reports the TTL (clientv3, defaultTTL). */
 const FIRST_TIMEOUT: Micros = 5 * SECOND;
 /** Between a break and the next stream, and between requests that got no answer (clientv3, retryConnWait). */
 const RETRY_WAIT: Micros = 500 * MS;
@@ -65,7 +65,7 @@ export class LeaseKeeper {
     this.#sendDue();
   }
 
-  /** The lease goes on until its time is over; its end is not told. */
+  /** Stops renewing. The lease lives until its TTL runs out, and no outcome reports that. */
   release(lease: LeaseId): void {
     const { leases } = this.#state;
     const known = leases.get(lease);

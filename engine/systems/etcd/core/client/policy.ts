@@ -1,18 +1,15 @@
 /**
- * Which calls clientv3 sends again, and after which errors (client/v3/retry.go, retry_interceptor.go).
+ * clientv3's retry policy (client/v3/retry.go, retry_interceptor.go).
  *
- * A repeatable call changes nothing, or nothing that would hurt twice: it is sent again when a member was unavailable.
- * All others are sent again only if they have surely not been sent; a call that still waits for a connection is such,
- * so once a write is on its way it is never repeated.
+ * A repeatable (idempotent) call is retried when a member is unavailable. Any other call is retried only if it was
+ * certainly not sent, so a write in flight is never repeated.
  *
- * Of the streams only Snapshot is repeatable, and only until its first message: what comes after an error would begin at
- * the beginning. The others take messages from the client, which the interceptor cannot repeat; Watch and
- * LeaseKeepAlive are opened again by `watcher.ts` and `lease-keeper.ts`. Not sent again at all:
+ * Snapshot is the only repeatable stream, and only until its first message, since a retry starts from the beginning.
+ * The interceptor cannot replay client messages, so `watcher.ts` and `lease-keeper.ts` reopen Watch and LeaseKeepAlive
+ * themselves.
  *
- *     Auth/Authenticate   clientv3 has it among the calls that are not repeatable; see `tokenCall`
- *     Election/Observe,   clientv3 has no retrying wrapper around the Election and Lock services, and streams are not
- *     Campaign and so on  retried unless a wrapper says so: they end. `concurrency/election.ts` observes by Range and
- *                         Watch instead, of which the one is repeated and the other goes on after a break
+ * Never retried: Auth/Authenticate (see `tokenCall`), and the Election and Lock services, which have no retry wrapper
+ * in clientv3. `concurrency/election.ts` therefore observes with Range, which is retried, and Watch, which resumes.
  */
 import type { Micros } from "../../../../base/units.ts";
 import type { ProcessId } from "../../../../sim/command.ts";
@@ -42,7 +39,7 @@ const REPEATABLE: ReadonlySet<UnaryMethod> = new Set<UnaryMethod>([
 /** Streams from the member alone, with one message to it (client/v3/maintenance.go gives Snapshot attempts without end). */
 const REPEATABLE_STREAMS: ReadonlySet<StreamMethod> = new Set<StreamMethod>(["Maintenance/Snapshot"]);
 
-/** Change nothing: whatever became of them, nothing is left behind. */
+/** Read-only calls: their outcome is never uncertain. */
 const READS: ReadonlySet<UnaryMethod | StreamMethod> = new Set<UnaryMethod>([
   "KV/Range",
   "Lease/LeaseTimeToLive",
@@ -88,10 +85,10 @@ export function wantsNewToken(error: EtcdError): boolean {
 }
 
 /**
- * How a token is asked for the first time (`turn` 0), and again after a failure. Up to 3.4 endpoint after endpoint, over a
- * connection to each, while there is time (getToken in clientv3/client.go); since 3.5 once, wherever the balancer says.
+ * Options for attempt `turn` (from 0) to get a token. Up to 3.4 the client tries each endpoint while time remains
+ * (getToken in clientv3/client.go); since 3.5 it tries once, through the balancer.
  *
- * @returns null when there is nobody left to ask
+ * @returns null when no endpoint is left to try
  */
 export function tokenCall(
   { release, endpoints }: EtcdClientConfig,
@@ -103,7 +100,7 @@ export function tokenCall(
   return endpoint === undefined || (turn > 0 && timeout <= 0) ? null : { timeout, endpoint };
 }
 
-/** Unavailable, but said before anything was proposed. */
+/** Unavailable errors that are returned before anything is proposed. */
 const REFUSED: ReadonlySet<EtcdErrorName> = new Set<EtcdErrorName>([
   "NoLeader",
   "NotCapable",

@@ -1,6 +1,7 @@
 /**
- * Stands in the world for a real program: says to a member what that program said, and puts what it hears on record, where
- * the gateway reads it. Retries, timeouts and the choice of a member are the program's own.
+ * The simulated process that represents an external client. It forwards the client's frames to a member and emits the
+ * responses as trace events, which the gateway reads. Retries, timeouts and endpoint choice are left to the real
+ * client.
  */
 import { MalformedBytes } from "../../../../base/bytes.ts";
 import type { ProcessId } from "../../../../sim/command.ts";
@@ -146,7 +147,7 @@ export class Relay implements Process {
     this.#say(connection, { type: "cancel", call });
   }
 
-  /** etcd reads on only when it has answered a renewal, and a watch outlives its requests. */
+  /** etcd answers every renewal before it sees the end of a keep-alive stream. A watch outlives its requests. */
   #endIfDone({ connection, call, method, asked, heard, isHalfClosed }: Call): void {
     if (method === "Lease/LeaseKeepAlive" && isHalfClosed && heard === asked)
       this.#say(connection, { type: "half-close", call });

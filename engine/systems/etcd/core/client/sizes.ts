@@ -1,4 +1,4 @@
-/** gRPC's limits on the size of a message, which the client itself sees to. */
+/** gRPC's client-side limits on message size. */
 import { CODES, type EtcdError } from "../api/errors.ts";
 import { type StreamMethod, STREAMS, UNARY, type UnaryMethod } from "../api/methods.ts";
 import { type Descriptor, encodeGiven } from "../api/proto.ts";

@@ -1,4 +1,4 @@
-/** For tests: a client in a process that a test drives by hand, and what a member would answer. */
+/** Test fixture: an etcd client whose inputs and server responses are supplied by the test. */
 import { rngFor } from "../../../../base/rng.ts";
 import type { Micros } from "../../../../base/units.ts";
 import type { ProcessId } from "../../../../sim/command.ts";

@@ -1,9 +1,9 @@
 /**
- * Watches of a client, all on one stream, that outlive it: after a break they are opened again, on whichever member,
- * from the revision after the last one seen (client/v3/watch.go).
+ * A client's watches, multiplexed on one stream. When the stream breaks, they resume on any member from the revision
+ * after the last one seen (client/v3/watch.go).
  *
- * Members answer the creations of a stream in order, so one is under way at a time; what comes for a watch is handed on
- * in order, with fragments put together, so that a revision is never split.
+ * Members answer create requests in order, so only one is outstanding at a time. Events are delivered in order, and
+ * fragments are reassembled so that a revision is never split.
  */
 import { assert } from "../../../../base/assert.ts";
 import { MS, type Micros } from "../../../../base/units.ts";
@@ -24,12 +24,12 @@ import type { WatcherEvent } from "./events.ts";
 import { isHalt } from "./policy.ts";
 
 export type WatchOptions = Partial<Omit<WatchCreateRequest, "key" | "watchId">> & {
-  /** Tell when a member has taken it (WithCreatedNotify). */
+  /** Report when a member has created the watch (WithCreatedNotify). */
   readonly createdNotify?: boolean;
 };
 
 export type WatchOutcome =
-  /** Taken by a member; told once, if it was asked for. */
+  /** Reported once, and only with `createdNotify`. */
   | { readonly type: "watch-created"; readonly watch: number; readonly header: ResponseHeader | null }
   /** Whole revisions, in order; no events: a progress notification, everything up to the header's revision was seen. */
   | {
@@ -52,7 +52,7 @@ interface Watch {
   readonly watch: number;
   readonly request: WatchCreateRequest;
   readonly notify: boolean;
-  /** Where it goes on after a break; 0 until a member has said what now is. */
+  /** The revision to resume from; 0 until a member has reported its current revision. */
   nextRevision: number;
   /** The member's id for it on the present stream; null until it is created there. */
   readonly id: number | null;
@@ -73,7 +73,7 @@ interface State {
   backOff: Micros;
 }
 
-/** One changes in place at every message. */
+/** Copies each watch, because the hot path mutates watches in place. */
 function copyOf(watches: ReadonlyMap<number, Watch>): Map<number, Watch> {
   return new Map(Array.from(watches, ([watch, known]) => [watch, { ...known }]));
 }
@@ -131,7 +131,7 @@ export class Watcher {
     this.#outcomes.push({ type: "watch-closed", watch, error: null, compactRevision: 0, header: null });
   }
 
-  /** As `cancel`, but nobody wants to hear of it. */
+  /** Like `cancel`, but produces no outcome. */
   discard(watch: number): void {
     const state = this.#state;
     const known = state.watches.get(watch);
@@ -150,7 +150,7 @@ export class Watcher {
     this.#channel.send(stream, create(WatchRequest, { progressRequest: create(WatchProgressRequest) }));
   }
 
-  /** Whether the outcome was this part's. */
+  /** Returns whether the outcome belonged to the watch stream. */
   take(outcome: ChannelOutcome): boolean {
     const { stream } = this.#state;
     if (stream === null || outcome.type === "connection" || outcome.ticket !== stream) return false;
@@ -284,7 +284,7 @@ export class Watcher {
     this.#outcomes.push({ type: "watch-events", watch: known.watch, header, events });
   }
 
-  /** The stream is gone: all watches go on with another one, unless the error says that it would be no better. */
+  /** Resumes all watches on a new stream, unless the error is fatal. */
   #broken(error: EtcdError | null): void {
     const state = this.#state;
     state.stream = null;

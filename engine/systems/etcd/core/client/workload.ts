@@ -1,10 +1,7 @@
 /**
- * A client that keeps an etcd cluster busy: one call at a time, drawn from a mix, and watches beside it. All that it
- * does and gets to know goes into the trace as a history, for checks to judge (as the traffic of etcd's robustness
- * tests does).
- *
- *     think   a moment between two calls
- *     call    one is under way
+ * A load-generating client: it makes one random call at a time, with a think time between calls, and keeps some watches
+ * open. Every operation and result goes into the trace as a history for the checkers, like the traffic in etcd's
+ * robustness tests.
  */
 import { assert, unreachable } from "../../../../base/assert.ts";
 import { type Rng, rngFromState, type RngState } from "../../../../base/rng.ts";
@@ -35,7 +32,7 @@ import type { EtcdClientConfig } from "./config.ts";
 
 export interface WorkloadConfig {
   readonly client: EtcdClientConfig;
-  /** How many keys all clients share: few, so that they meet. */
+  /** Number of keys shared by all clients. Few keys cause contention. */
   readonly keys: number;
   /** The longest pause between two calls. */
   readonly thinkMax: Micros;
@@ -83,7 +80,7 @@ export type WorkloadMethod =
   | "Lease/LeaseGrant"
   | "Lease/LeaseRevoke";
 
-/** What it may do next, and how often. */
+/** Relative weight of each operation. */
 const MIX = {
   put: 28,
   "put-with-lease": 6,
@@ -114,7 +111,7 @@ interface State {
   /** Null while it thinks. */
   ticket: Ticket | null;
   thinkUntil: Micros | null;
-  /** The newest revision that it was told. */
+  /** The highest revision seen in a response. */
   revision: number;
   /** Where it last saw each key. */
   modRevisions: Map<Bytes, number>;

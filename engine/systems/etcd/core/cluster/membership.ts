@@ -1,8 +1,8 @@
 /**
- * Who is a member of the cluster, by etcd's names: ids, URLs, who only learns, and whose id may never come back
- * (etcd server/etcdserver/api/membership). Replicated: changed by the log alone.
+ * Cluster membership: IDs, URLs, learners, and removed IDs that may never rejoin (etcd
+ * server/etcdserver/api/membership). This state is replicated: only log entries change it.
  *
- * Raft counts nodes, which are processes of the world; a member has the node on which it runs.
+ * Raft identifies nodes, which are simulated processes, so each member also records its node.
  */
 import { ByteReader, ByteWriter } from "../../../../base/bytes.ts";
 import { mixString } from "../../../../base/hash.ts";
@@ -63,7 +63,7 @@ export function decodeChange(bytes: Uint8Array): MemberChange {
 
 export class Membership {
   #members = new Map<MemberId, ClusterMember>();
-  /** By node, made when it is asked for: every call of a client's asks. */
+  /** Built lazily and cached, because every client call needs it. */
   #byNode: ReadonlyMap<NodeId, ClusterMember> | null = null;
   readonly #removed = new Set<MemberId>();
   #clusterId = "";
@@ -100,7 +100,7 @@ export class Membership {
     return this.list().filter(({ isLearner }) => !isLearner);
   }
 
-  // ── is it allowed? (ValidateConfigurationChange) ──
+  // ── validation (ValidateConfigurationChange) ──
 
   checkAdd(id: MemberId, peerUrls: readonly string[], isLearner: boolean): EtcdError | null {
     if (this.#removed.has(id)) return etcdError("MemberNotFound");
@@ -161,13 +161,13 @@ export class Membership {
     }
   }
 
-  /** A member tells its name and where clients find it, once it has started. */
+  /** Records the name and client URLs that a member publishes when it starts. */
   setAttributes(id: MemberId, name: string, clientUrls: readonly string[]): void {
     const member = this.#members.get(id);
     if (member !== undefined) this.put({ ...member, name, clientUrls });
   }
 
-  /** Raft dropped a node by hand, past etcd's own calls. */
+  /** Removes a node that was removed directly in Raft, bypassing etcd's Cluster service. */
   dropNode(node: NodeId): void {
     const member = this.byNode(node);
     if (member !== null) this.#forget(member.id);

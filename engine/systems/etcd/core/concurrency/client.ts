@@ -1,8 +1,8 @@
 /**
- * Sessions, locks, elections and transactional memory for a program that has an `EtcdClient`: it runs the routines of
- * this folder over the client's calls and watches.
+ * clientv3's concurrency package: sessions, locks, elections and STM. It drives the state machines of this folder over
+ * an `EtcdClient`.
  *
- * Its owner hands it what the client's `on` and `take` gave, and gets back what was not for it, and its own outcomes.
+ * The owner passes in the client's outcomes, and gets back the unrelated ones plus the outcomes of sessions and tasks.
  */
 import { assert, present, unreachable } from "../../../../base/assert.ts";
 import { type Micros, SECOND } from "../../../../base/units.ts";
@@ -49,7 +49,9 @@ import { NEWEST, type Release, type Rules, rulesOf } from "../releases.ts";
 
 export const SESSION_TTL = 60;
 
-/** Transactions by name, so that one under way is plain data. They must do the same for the same reads and arguments. */
+/**
+ * STM functions are looked up by name, so that a running transaction can be checkpointed. They must be deterministic.
+ */
 export type StmFunctions = Readonly<Record<string, (stm: Stm, args: unknown) => void>>;
 
 export interface TaskOptions {
@@ -150,7 +152,7 @@ export class Concurrency {
     return this.#state.sessions.get(session)?.lease ?? null;
   }
 
-  /** Keeps its lease alive no more: it lives on for as long as it has. */
+  /** Stops the keep-alives without revoking the lease. */
   orphan(session: number): void {
     const known = this.#state.sessions.get(session);
     if (known?.state === "alive") this.#endSession(known, "orphaned");
@@ -184,7 +186,7 @@ export class Concurrency {
     return task;
   }
 
-  /** Holds in a txn while the lock is owned by the one who got it with that task. */
+  /** A txn comparison that succeeds while the given task still owns the lock. */
   ownerCompare(locked: number): Compare {
     const { key, ownRevision } = present(this.#state.held.get(locked), "a lock that was got");
     return isOwner(key ?? RELEASED_KEY, key === null ? -1 : ownRevision);
@@ -209,7 +211,7 @@ export class Concurrency {
     return this.#begin({ kind: "leader" }, call("KV/Range", leaderRequest(name)), options);
   }
 
-  /** Tells leaders until it is abandoned, or fails. */
+  /** Reports each leader until the task is abandoned or fails. */
   observe(name: Bytes, options: TaskOptions = {}): number {
     const { state, step } = beginObserve(name);
     return this.#begin({ kind: "observe", state }, step, options);
@@ -222,7 +224,7 @@ export class Concurrency {
     return this.#begin({ kind: "stm", state, name, args }, step, options);
   }
 
-  /** The caller's context is cancelled: what waits is given up, and its key taken back. */
+  /** Models a cancelled context: stops waiting and deletes the task's key. */
   abandon(task: number, error: EtcdError = CANCELED): void {
     const known = this.#state.tasks.get(task);
     if (known === undefined) return;
@@ -236,7 +238,7 @@ export class Concurrency {
     } else this.#go(this.#drop(known), { type: "failed", error });
   }
 
-  /** After the client's `on` or `take`: what of its outcomes was for somebody else, and what came of sessions and tasks. */
+  /** Consumes the client outcomes that belong to sessions and tasks. Returns the rest, followed by its own. */
   take(outcomes: readonly ClientOutcome[]): readonly (ClientOutcome | ConcurrencyOutcome)[] {
     const others = outcomes.filter((outcome) => !this.#mine(outcome));
     const { now } = this.#client;
@@ -283,7 +285,7 @@ export class Concurrency {
     return task;
   }
 
-  /** Nothing of what was under way matters any more. */
+  /** Discards the task's outstanding call and watch. */
   #drop(task: Task): Task {
     if (task.ticket !== null) this.#client.discard(task.ticket);
     if (task.watch !== null) this.#client.discardWatch(task.watch);

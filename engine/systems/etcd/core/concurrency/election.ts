@@ -25,7 +25,7 @@ import {
 } from "./routine.ts";
 import { beginWait, waitDeletes, type WaitState } from "./wait-deletes.ts";
 
-/** What tells a leadership apart from every other one. */
+/** Uniquely identifies one leadership. */
 export interface Leadership {
   readonly key: Bytes;
   /** The create revision of the key. */
@@ -42,7 +42,7 @@ export interface CampaignState {
   readonly value: Bytes;
   readonly lease: LeaseId;
   readonly at: "enter" | "proclaim" | "wait" | "resign";
-  /** Null until the txn has told. */
+  /** Null until the first txn returns. */
   readonly leadership: Leadership | null;
   /** Of the first txn: it may be older than what came after. */
   readonly header: ResponseHeader | null;
@@ -168,7 +168,7 @@ export interface ObserveState {
   readonly key: Bytes | null;
 }
 
-/** Observing goes on for ever: leaders are told with each turn. */
+/** Observe never finishes: each transition carries the leaders to report. */
 export interface ObserveTurn extends Turn<ObserveState, never> {
   readonly told: readonly Observed[];
 }

@@ -49,14 +49,13 @@ export function lockKey(prefix: Bytes, lease: LeaseId): Bytes {
   return prefix + leaseHex(lease);
 }
 
-/** Makes the own key unless it is there, and tells the oldest key under the prefix. */
+/** Creates the session's key if it is missing, and reads the oldest key under the prefix. */
 export function mutexTxn(prefix: Bytes, lease: LeaseId): TxnRequest {
   const key = lockKey(prefix, lease);
   const owner = { ...rangeOp({}), requestRange: byCreate(prefix, "first") };
   return txn([createdAt(key, 0)], [putOp({ key, lease }), owner], [rangeOp({ key }), owner]);
 }
 
-/** What `mutexTxn` found. */
 export interface Acquired {
   /** The create revision of the own key: its place in the queue, and the fencing token. */
   readonly ownRevision: number;
@@ -85,7 +84,7 @@ export interface LockState {
   /** Not to wait, but to give up when somebody else holds the lock. */
   readonly tryOnly: boolean;
   readonly at: "acquire" | "wait" | "recheck" | "give-up";
-  /** 0 until the txn has told. */
+  /** 0 until the first txn returns. */
   readonly ownRevision: number;
   /** While it waits. */
   readonly wait: WaitState | null;
@@ -166,7 +165,7 @@ function giveUp(state: LockState, error: EtcdError): LockTurn {
   return { state: { ...state, at: "give-up", wait: null, error }, step: unlockCall(state.key) };
 }
 
-/** TryLock tells of a delete that failed; Lock tells why it stopped waiting. */
+/** TryLock returns the error of a failed delete; Lock returns the reason it stopped waiting. */
 function giveUpError(state: LockState, reply: Reply): EtcdError {
   assert(state.error !== null, "there was a reason to give up");
   return state.tryOnly && reply.type === "error" ? reply.error : state.error;

@@ -1,10 +1,10 @@
 /**
- * Routines: what etcd's concurrency package does, as pure transitions. A routine says what it wants next, and is told
- * what came of it; who carries it out (a client over its connections, a server over its own store) is not its concern.
+ * Shared types for the recipes of etcd's client/v3/concurrency, written as pure state machines ("routines"). Each
+ * transition returns the next step, and the caller performs it and passes back the reply. So a client can run a routine
+ * over its connections, and a member over its own store.
  *
- * A routine's state is plain data. It has one step at hand: a call to be answered, or a watch whose responses it is
- * told until its next step is another one (`watch-on` keeps the watch). Names and texts are those of etcd's
- * client/v3/concurrency.
+ * A step is a call, or a watch whose responses are passed in until another step replaces it (`watch-on` keeps the
+ * watch). Names and error messages are etcd's.
  */
 import { type Descriptor, create } from "../api/proto.ts";
 import { CODES, type EtcdError } from "../api/errors.ts";
@@ -46,7 +46,7 @@ export type Step<Result> =
   | { readonly type: "done"; readonly result: Result }
   | { readonly type: "failed"; readonly error: EtcdError };
 
-/** What came of the step at hand. */
+/** The result of the current step. */
 export type Reply =
   | { readonly type: "answer"; readonly body: object }
   | { readonly type: "error"; readonly error: EtcdError }

@@ -1,13 +1,13 @@
 /**
- * Software transactional memory: a function that reads and writes keys, run as one transaction and run again until
- * nobody was in its way (etcd client/v3/concurrency/stm.go).
+ * Software transactional memory: runs a function that reads and writes keys as one transaction, and retries it on
+ * conflict (etcd client/v3/concurrency/stm.go).
  *
- * The function is plain and pure. It cannot wait for an answer, so it is called again from its start each time an answer
- * has come that it lacked: everything that it has read is in the read set, which makes the repeated part free. So the
- * state between two steps is the two sets, and nothing else.
+ * The function is synchronous and pure. When it reads a key that has not been fetched, it is aborted and later rerun
+ * from the start, with earlier reads served from the read set. The state between steps is therefore just the read set
+ * and the write set.
  *
- *     read     a key that the function asked for is fetched
- *     commit   one txn: if what was read is still so, then the writes
+ * |read     fetch the keys that the function asked for
+ *     commit   one txn: if the read set is unchanged, apply the writes
  */
 import { assert, unreachable } from "../../../../base/assert.ts";
 import type { Bytes } from "../api/bytes.ts";
@@ -61,7 +61,7 @@ export interface StmState {
   readonly at: "read" | "commit";
   /** What the function has read in this attempt, in the order in which it did. */
   readonly reads: Reads;
-  /** What a failed commit brought along: good for the first read of a key in the next attempt. */
+  /** Values returned by a failed commit, used for the first read of each key in the next attempt. */
   readonly prefetched: Reads;
   /** The revision that all later reads are of; 0 while it is open. */
   readonly pinned: number;

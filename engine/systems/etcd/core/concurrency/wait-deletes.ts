@@ -1,7 +1,7 @@
 /**
- * Waiting until no key under a prefix is as old as `maxCreateRevision`: how a lock's waiters and an election's
- * candidates queue. Each looks for the youngest of its elders and watches that one key only, so that a release wakes
- * one (etcd client/v3/concurrency/key.go).
+ * Waits until every key under a prefix with a create revision up to `maxCreateRevision` is deleted. Lock waiters and
+ * election candidates queue this way. Each watches only its immediate predecessor, so a release wakes one waiter (etcd
+ * client/v3/concurrency/key.go).
  */
 import { unreachable } from "../../../../base/assert.ts";
 import type { Bytes } from "../api/bytes.ts";

@@ -1,4 +1,4 @@
-/** What Tab would complete, which words may stand without the tool's name in front, and what another release would take. */
+/** Tab completion, recognition of subcommands typed without `etcdctl`, and hints for commands from another release. */
 import { NEWEST, type Release } from "../releases.ts";
 import { wordsOf } from "../shell/expand.ts";
 import { readCommand } from "../shell/grammar.ts";
@@ -12,8 +12,8 @@ const API_2 = ["set", "ls", "mk", "mkdir", "rm", "rmdir", "update", "cluster-hea
 const etcdctlOf = (release: Release) => treeOf("etcdctl", toolRulesOf(release));
 
 /**
- * `loosely`: a flag, a word that resembles a command, or a command of a later release is for the tool too: it says what is
- * wrong with it.
+ * The tool that a leading word belongs to. With `loosely`, flags, near misses and commands of later releases match too,
+ * so that the tool prints its own error.
  */
 export function whose(word: string, loosely: boolean, release: Release): string | null {
   if (etcdctlOf(release).commands.some((of) => nameOf(of) === word)) return "etcdctl";
@@ -24,7 +24,7 @@ export function whose(word: string, loosely: boolean, release: Release): string 
     : whose(word, false, NEWEST);
 }
 
-/** Of a line that was written for another release: what to do here. The tool itself only shows its usage. */
+/** A hint for a command written for another release, where the real tool would only print its usage. */
 export function instead(tool: string, args: readonly string[], release: Release): Said | null {
   const rules = toolRulesOf(release);
   if (tool === "etcdutl") return rules.etcdutl ? null : { rule: "no-etcdutl", figures: { release } };

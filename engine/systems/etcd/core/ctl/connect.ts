@@ -1,6 +1,5 @@
 /**
- * What the tool does between reading its line and its first call: variables of the environment, the output format,
- * certificates, endpoints, name and password.
+ * etcdctl's setup before its first call: environment variables, output format, certificates, endpoints and credentials.
  */
 import { unreachable } from "../../../../base/assert.ts";
 import type { EtcdClientConfig } from "../client/config.ts";

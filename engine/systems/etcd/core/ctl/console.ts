@@ -1,8 +1,8 @@
 /**
- * A console in the world: a client process at which a person types at a shell, whose tools are etcdctl and etcdutl.
+ * The console process: a simulated client machine that runs a shell with etcdctl and etcdutl.
  *
- * It has a small file area and variables of its own. An address that no machine has leads to its own process, where
- * nobody listens: such a connection is refused at once.
+ * It has its own in-memory files and variables. An unknown address resolves to the console itself, which refuses the
+ * connection at once.
  */
 import { assert } from "../../../../base/assert.ts";
 import { type Rng, rngFromState, type RngState } from "../../../../base/rng.ts";
@@ -45,8 +45,7 @@ export interface ConsoleConfig {
 }
 
 export type ConsoleEvent =
-  /** `text`: bytes, one character each. */
-  /** `said`: it is the shell's own sentence, and can be told in another language. */
+  /** `text` is a byte string. `said` is set for the console's own messages, so that the UI can translate them. */
   | {
       readonly type: "console-output";
       readonly stream: "stdout" | "stderr";
@@ -67,13 +66,13 @@ declare module "../../../../sim/events.ts" {
   }
 }
 
-/** An `Out` that knows which connections are open, so that a run that ends leaves none behind. */
+/** An `Out` that tracks open connections, so that they can be closed when a command exits. */
 class Lines implements Out {
   readonly #out: Out;
-  /** Stands for whoever does not listen. */
+  /** The process that unknown addresses resolve to. */
   readonly #nobody: ProcessId;
   connections: Set<ConnectionId>;
-  /** Tried, and refused, but not told yet. */
+  /** Refused connections that have not been reported to the command yet. */
   refused: ConnectionId[] = [];
 
   constructor(out: Out, nobody: ProcessId, open: Iterable<ConnectionId> = []) {
@@ -160,7 +159,7 @@ export class Console implements Process {
   /** Of the run. */
   #variables: Variables = {};
   #byShell = false;
-  /** Addresses that nobody has were told of. */
+  /** Whether the hint about an unknown address has been shown for this command. */
   #isTold = false;
   #waiting = { lines: 0, isOpen: false };
   #stamp: Stamp = { mono: 0, wall: 0, awake: 0 };
@@ -381,7 +380,7 @@ export class Console implements Process {
     return this.#run;
   }
 
-  /** What ends makes room for the next command, which may have been typed long ago. */
+  /** Advances the shell: when a command exits, starts the next one that was typed ahead. */
   #goOn(stamp: Stamp): void {
     if (this.#sleepsUntil !== null && this.#sleepsUntil <= stamp.awake) this.#ended(EXIT.success);
     for (;;) {

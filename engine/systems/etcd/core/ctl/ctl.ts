@@ -1,9 +1,8 @@
 /**
- * One run of etcdctl, as its commands see it: the line that was typed, what is on standard input, the client, and where
- * output goes.
+ * The context of an etcdctl command: arguments, standard input, client and output.
  *
- * A command is stepped: it keeps plain data, is told what came of what it asked for, and leaves by throwing an `Exit`,
- * as the tool may anywhere with os.Exit. What it wrote until then counts.
+ * A command is a state machine over plain data that receives the outcomes of its requests. It exits by throwing `Exit`,
+ * which models os.Exit.
  */
 import type { Micros } from "../../../../base/units.ts";
 import { type Bytes, fromText, toText } from "../api/bytes.ts";
@@ -25,7 +24,7 @@ import type { Tool } from "./tree/index.ts";
 import type { Said } from "../shell/sentences.ts";
 import { misleadingIn, plainSpaces } from "../shell/signs.ts";
 
-/** How the tool ends (etcdctl/ctlv3/command/error.go). */
+/** Exit codes (etcdctl/ctlv3/command/error.go). */
 export const EXIT = {
   success: 0,
   error: 1,
@@ -54,31 +53,31 @@ export type Outcome =
 
 /** A command's program over its own plain state `S`. */
 export interface Command<S = unknown> {
-  /** What is settled before there is a client. False: more input is needed. */
+  /** Validates the arguments before a client is created. Returns false if more input is needed. */
   readonly check?: (ctl: Ctl) => boolean | void;
   readonly needs: "client" | "none";
   readonly start: (ctl: Ctl) => S;
   /** @returns the state after the outcome */
   readonly on?: (ctl: Ctl, state: S, outcome: Outcome) => S;
-  /** False: `--debug` tells nothing of it. */
+  /** False if `--debug` prints nothing for this command. */
   readonly debugs?: (ctl: Ctl) => boolean;
-  /** It makes a client for each endpoint: of none it does not complain. */
+  /** The command creates one client per endpoint, so an empty endpoint list is not an error. */
   readonly isPerEndpoint?: (ctl: Ctl) => boolean;
-  /** The user was not let in, where the command has its own way with that. */
+  /** Overrides the handling of a failed authentication. */
   readonly refused?: (ctl: Ctl, error: EtcdError) => S;
   /** Whether lines that were meant for it are still to be read. Null: it has not started. */
   readonly isReading?: (state: S | null) => boolean;
-  /** Ctrl-C, where the command has its own way with it; null: it ends at once. */
+  /** Overrides the handling of Ctrl-C. Returning null exits at once. */
   readonly interrupt?: (ctl: Ctl, state: S) => S | null;
 }
 
-/** Commands of different states, as one kind: whoever runs one gives it back its own. */
+/** Erases the state type. The runner only ever passes a command its own state. */
 export const command = <S>(of: Command<S>): Command => of as Command;
 
 export interface Surroundings {
   readonly tool: Tool;
   readonly release: Release;
-  /** For hints to the person at the shell; null: no person typed this. */
+  /** Shows a hint to the user. Null if the command was not typed at the shell. */
   readonly say: ((said: Said) => void) | null;
   readonly sleep: (span: Micros) => void;
   readonly isAsleep: () => boolean;
@@ -93,7 +92,7 @@ export interface Surroundings {
   readonly resolve: (endpoint: string) => ProcessId;
 }
 
-/** How an error reads: what a member says in words for which the client library knows no error of its own, as gRPC puts it. */
+/** Formats an error as clientv3 does: errors that it does not recognize keep gRPC's "rpc error" form. */
 export function errorText(error: EtcdError): string {
   const { code, message } = error;
   const isForeign =
@@ -126,7 +125,7 @@ export class Ctl {
   readonly #around: Surroundings;
   format: Format = "simple";
   valueOnly = false;
-  /** Who was named, whether the members want to know or not. */
+  /** The credentials given, whether or not auth is enabled. */
   user: EtcdClientConfig["user"] = null;
   #client: EtcdClient | null = null;
   #concurrency: Concurrency | null = null;
@@ -163,7 +162,7 @@ export class Ctl {
     return this.#concurrency;
   }
 
-  /** What it does next waits so long; a program is then told to look at its input. */
+  /** Suspends the command, which then receives an `input` outcome. */
   sleep(span: Micros): void {
     this.#around.sleep(span);
   }
@@ -273,7 +272,7 @@ export class Ctl {
     throw new Exit(code);
   }
 
-  /** What a Go program says when it breaks down. */
+  /** Prints a Go panic and exits. */
   panic(why: string, kind: "panic" | "fatal error" = "panic"): never {
     this.complain(fromText(`${kind}: ${why}\n\ngoroutine 1 [running]:\nmain.main()\n`));
     throw new Exit(EXIT.badConnection);

@@ -1,4 +1,4 @@
-/** Lines that run no program: help, and mistakes. */
+/** Output for command lines that run nothing: help and usage errors. */
 import { lookUp, type Path, resolve } from "./cobra/command.ts";
 import { tabbedUsage } from "./cobra/tabbed-usage.ts";
 import { help, usage } from "./cobra/usage.ts";

@@ -1,6 +1,6 @@
 /**
- * What tells the releases of etcdctl apart, as `../releases.ts` has it for the servers: by rule, the release that brought it.
- * Patches that took a rule back to an older line are not listed.
+ * Behaviour that differs between etcdctl releases, each with the release that introduced it. Backports are not listed.
+ * `../releases.ts` does the same for the server.
  */
 import { type BroughtBy, rulesFrom } from "../../../../base/releases.ts";
 
@@ -62,7 +62,7 @@ const BROUGHT_BY = {
   socketPaths: ["3.6.0"],
 
   // ── output ──
-  /** Who is healthy is told on standard output. */
+  /** Healthy endpoints are printed on standard output. */
   healthyOnStdout: ["3.5.0"],
   /** `defrag` tells how long it took. */
   defragTimed: ["3.6.0"],

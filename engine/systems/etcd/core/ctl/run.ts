@@ -1,12 +1,11 @@
 /**
- * One run of etcdctl or etcdutl from its line to its exit code: which command it is, what is settled before it has a client, and
- * its program, stepped. All of it is plain data at every moment.
+ * One invocation of etcdctl or etcdutl, from its arguments to its exit code. It can be checkpointed in every phase:
  *
- *     check      words and flags; `put` and its like wait for standard input
- *     checked    it sleeps, so that it can be interrupted
- *     password   it is typed, since `--user` came without one
- *     token      the password is tried, as clientv3.New does
- *     program    the command's own steps
+ * |check      validate the arguments; `put` and similar commands wait for standard input
+ *     checked    sleep, to give the user time to interrupt
+ *     password   prompt, because `--user` had no password
+ *     token      authenticate, as clientv3.New does
+ *     program    run the command's own state machine
  */
 import { assert, present } from "../../../../base/assert.ts";
 import type { Micros } from "../../../../base/units.ts";
@@ -139,7 +138,7 @@ export class Run {
     return this.#code;
   }
 
-  /** It ended since its line, or what was typed into it, could not be read: nobody was asked for anything. */
+  /** Whether it exited because of invalid arguments or input, before sending any request. */
   get wasWrong(): boolean {
     if (this.#ctl === null) return this.#code === EXIT.error;
     const state = this.#phase.at === "program" ? this.#phase.state : null;
@@ -295,7 +294,7 @@ export class Run {
     this.#askForToken(user, 0, this.#clientThere().now + ctl.number("dial-timeout"));
   }
 
-  /** False when there is nobody left to ask. */
+  /** Returns false when no endpoint is left to try. */
   #askForToken({ name, password }: Authenticating, turn: number, deadline: Micros): boolean {
     const client = this.#clientThere();
     const { config } = present(this.#link, "the link of a run that has a client");
@@ -336,7 +335,7 @@ export class Run {
     this.#settle(stamp);
   }
 
-  /** What came of things without another input. */
+  /** Delivers the outcomes that need no further input. */
   #settle(stamp: Stamp): void {
     if (this.#client !== null) this.#deliver(this.#client.take(), stamp);
   }

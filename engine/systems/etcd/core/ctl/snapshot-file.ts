@@ -1,6 +1,6 @@
 /**
- * A file that `snapshot save` wrote: a member's store as it sends it to others, in whole pages though not a database of
- * bbolt's, and the SHA-256 of that behind it. Whether there is one the tool tells by the length.
+ * The file format of `snapshot save`: the member's serialized store (not a bbolt database), padded to whole pages,
+ * followed by its SHA-256. Like the real tool, it detects the hash from the file's length.
  */
 import { MalformedBytes } from "../../../../base/bytes.ts";
 import { sha256 } from "@noble/hashes/sha2.js";

@@ -1,4 +1,7 @@
-/** An interactive transaction as documents show it: what was typed stands between the tool's own headings. */
+/**
+ * Extracts the user's input from a pasted transcript of `etcdctl txn -i`, in which it alternates with the tool's
+ * prompts.
+ */
 const HEADINGS = [/^#?\s*compares:/, /^#?\s*success requests\b.*:/, /^#?\s*failure requests\b.*:/];
 
 /** @returns what was typed, and how many letters of `text` showed that; null when it is no such transcript */

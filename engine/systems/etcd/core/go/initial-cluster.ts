@@ -1,4 +1,4 @@
-/** What etcd's tools say when a new member and the cluster that it is told of do not fit together. */
+/** etcd's validation of `--initial-cluster` against a member's name and peer URLs, with its error messages. */
 import { quote } from "./quote.ts";
 
 const ADVERTISED = "--initial-advertise-peer-urls";

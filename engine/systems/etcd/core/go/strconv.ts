@@ -47,8 +47,8 @@ export function parseInt64(text: string, base: 0 | 10 | 16): Parsed<string> {
 }
 
 /**
- * A signed integer of 64 bits as a figure that goes on the wire: a revision, a version, a TTL. Those that a number cannot
- * hold exactly are taken for the nearest that it can: no store ever comes that far, so the answer is the same.
+ * Converts an int64 such as a revision, version or TTL to a number, clamped to the safe range. No store gets that far,
+ * so the response is the same.
  */
 export function toFigure(decimal: string): number {
   return Math.max(Number.MIN_SAFE_INTEGER, Math.min(Number.MAX_SAFE_INTEGER, Number(decimal)));

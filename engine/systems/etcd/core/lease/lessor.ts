@@ -1,10 +1,9 @@
 /**
- * Leases: the replicated part, which all members have alike (which there are, how long they were granted for, which keys
- * hang on them), and the count-down, which only the leader keeps, by its own clock (etcd server/lease/lessor.go).
+ * The lessor (etcd server/lease/lessor.go). Leases, their TTLs and their keys are replicated; expiry times exist only
+ * on the leader, on its own clock.
  *
- * A lease ends through the log: the leader finds that its time is over and proposes to revoke it. Gaining leadership
- * begins every count anew, with what is left by the last checkpoint or else in full, and one election timeout on top:
- * a leader change makes leases longer, never shorter.
+ * When a lease expires, the leader proposes its revocation through the log. A new leader restarts every lease with its
+ * full or last checkpointed TTL plus one election timeout, so a leader change can only extend a lease.
  */
 import { ByteReader, ByteWriter } from "../../../../base/bytes.ts";
 import { SECOND, type Micros } from "../../../../base/units.ts";
@@ -15,15 +14,15 @@ import type { LeaseBindings } from "../mvcc/mvcc.ts";
 
 /** Seconds: etcd's MaxLeaseTTL. */
 export const MAX_LEASE_TTL = 9_000_000_000;
-/** How often the leader looks for leases whose time is over. */
+/** How often the leader checks for expired leases. */
 export const EXPIRY_LOOK: Micros = SECOND / 2;
 /** Revocations that may be on their way at once. */
 const PENDING_REVOKES_MAX = 16;
-/** etcd revokes so many in a second at most; each look finds half of them. */
+/** etcd's maximum revocations per second. Each check takes half of them. */
 const REVOKES_A_SECOND = 1_000;
-/** Where as many leases as that would end within one second, those beyond three quarters of the rate are put off. */
+/** If more leases than this expire within one second, the excess is delayed. */
 const SPREAD_ABOVE = (3 * REVOKES_A_SECOND) / 4;
-/** A lease with more than this left is told to the others in a checkpoint after as long. */
+/** The lease checkpoint interval. Only leases with more time left are checkpointed. */
 const CHECKPOINT_EVERY: Micros = 300 * SECOND;
 /** In one entry of the log. */
 const CHECKPOINTS_AT_ONCE = 1_000;
@@ -47,15 +46,15 @@ export interface LessorCheckpoint {
   readonly counting: Counting | null;
 }
 
-/** The leader's count. */
+/** Expiry state, kept only by the leader. */
 interface Counting {
   /** When each lease's time is over. */
   readonly expiresAt: readonly (readonly [LeaseId, Micros])[];
-  /** Whose time is over, and whose revocation waits until fewer are on their way. */
+  /** Expired leases that wait for a free revocation slot. */
   readonly over: readonly LeaseId[];
-  /** Revocations that were proposed, and when one that came to nothing is proposed again. */
+  /** Proposed revocations, each with the time at which to retry it. */
   readonly revoking: readonly (readonly [LeaseId, Micros])[];
-  /** When what is left of a lease is to be told. */
+  /** When each lease's next checkpoint is due. */
   readonly checkpointAt: readonly (readonly [LeaseId, Micros])[];
 }
 
@@ -97,7 +96,7 @@ export class Lessor implements LeaseBindings {
     return { id, ttl: lease.ttl };
   }
 
-  /** Ends a lease; gives the keys that hung on it, in the order of their bytes: they are to be deleted. */
+  /** Removes a lease and returns its keys, sorted, for the caller to delete. */
   revoke(id: LeaseId): readonly Bytes[] | EtcdError {
     const lease = this.#leases.get(id);
     if (lease === undefined) return etcdError("LeaseNotFound");
@@ -128,7 +127,7 @@ export class Lessor implements LeaseBindings {
     this.#scheduleCheckpoint(lease, now);
   }
 
-  // ── asked ──
+  // ── queries ──
 
   /** Ids in order of their end as far as it is known, else as they were granted. */
   ids(): readonly LeaseId[] {
@@ -164,7 +163,7 @@ export class Lessor implements LeaseBindings {
 
   // ── the leader ──
 
-  /** Begins to count: it leads now. */
+  /** Starts tracking expiry when this member becomes leader. */
   promote(extend: Micros, now: Micros): void {
     this.demote();
     const ends = new Map<LeaseId, Micros>();
@@ -195,7 +194,7 @@ export class Lessor implements LeaseBindings {
     return lease.ttl;
   }
 
-  /** Looks whose time is over, and gives those whose revocation is to be proposed now; `takeMore` gives the others. */
+  /** Queues the expired leases and returns those to revoke now. `takeMore` returns the rest. */
   takeExpired(now: Micros, retryAfter: Micros): readonly LeaseId[] {
     const waiting = new Set(this.#over);
     const found: (readonly [LeaseId, Micros])[] = [];
@@ -224,7 +223,7 @@ export class Lessor implements LeaseBindings {
     return due;
   }
 
-  /** What is left of the leases of which it is time to tell the others; as many as one entry of the log takes. */
+  /** The remaining TTLs that are due for a checkpoint, up to one log entry's worth. */
   takeCheckpoints(now: Micros): readonly { readonly id: LeaseId; readonly remaining: number }[] {
     const due: { readonly id: LeaseId; readonly remaining: number }[] = [];
     for (const [id, at] of this.#checkpointAt) {
@@ -232,7 +231,7 @@ export class Lessor implements LeaseBindings {
       if (at > now) continue;
       this.#checkpointAt.delete(id);
       const remaining = Math.ceil(((this.#expiresAt?.get(id) ?? 0) - now) / SECOND);
-      // Just renewed, or over: there is nothing to tell.
+      // A lease that was just renewed or has expired needs no checkpoint.
       if (remaining > 0 && remaining < (this.#leases.get(id)?.ttl ?? 0)) due.push({ id, remaining });
     }
     return due;
@@ -255,7 +254,7 @@ export class Lessor implements LeaseBindings {
     }
   }
 
-  /** The keys are attached again as the store tells of them. */
+  /** The caller reattaches the keys from the restored store. */
   restore(reader: ByteReader): void {
     this.#leases.clear();
     for (let left = reader.varint(); left > 0; left -= 1) {

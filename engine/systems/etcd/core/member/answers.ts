@@ -1,4 +1,4 @@
-/** Headers and errors of answers, where etcd has more than one way. */
+/** Helpers that build response headers and errors, including etcd's special cases. */
 import { CODES, type EtcdError, etcdError } from "../api/errors.ts";
 import { NO_MEMBER } from "../api/ids.ts";
 import { ResponseHeader } from "../api/messages.ts";
@@ -13,7 +13,7 @@ export function withoutHeader(response: object): object {
   return isFailure(response) ? response : { ...response, header: NO_HEADER };
 }
 
-/** A header that a member's call made is whole; others are filled. */
+/** Fills in the response header, unless it is already complete. */
 export function headed(core: Core, response: object): { readonly header: ResponseHeader | null } {
   const { header } = response as { readonly header?: ResponseHeader | null };
   if (header === NO_HEADER) return { ...response, header: null };
@@ -21,7 +21,7 @@ export function headed(core: Core, response: object): { readonly header: Respons
   return { ...response, header: core.header(header ?? null) };
 }
 
-/** The maintenance service gives the errors of the auth store away as they are: of no kind that gRPC knows. */
+/** The Maintenance service returns auth store errors unconverted, so gRPC gives them the code Unknown. */
 export function unmapped({ message }: EtcdError): EtcdError {
   return { code: CODES.Unknown, message: message.replace("etcdserver:", "auth:") };
 }
@@ -38,7 +38,7 @@ export function invalid(message: string): EtcdError {
   return { code: CODES.InvalidArgument, message };
 }
 
-/** Why a call that is root's is not this caller's. */
+/** Returns an error unless the caller has the root role. */
 export function unlessAdmin({ state }: Core, { token }: Metadata): EtcdError | null {
   const info = state.auth.infoOf(token);
   return info !== null && isFailure(info) ? info : state.auth.checkAdmin(info);

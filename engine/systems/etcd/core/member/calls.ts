@@ -1,6 +1,6 @@
 /**
- * Which way a call goes. It is checked by itself; then it goes into the log (writes), through a round that proves who leads
- * (linearizable reads), or straight to what this member has.
+ * Routes unary calls. After validation, a write is proposed to Raft, a linearizable read waits for a ReadIndex round,
+ * and a serializable read is answered from local state.
  */
 import { predates, type Stamp } from "../../../../sim/process.ts";
 import * as check from "../api/check.ts";
@@ -103,7 +103,7 @@ export class Calls {
     }
   }
 
-  /** The round of a linearizable read is over. */
+  /** Called when the ReadIndex round of a linearizable read ends. */
   readDone(reader: Reader, problem: EtcdError | null, stamp: Stamp): void {
     if (problem !== null) return this.#core.answer(reader.caller, problem, stamp);
     const call = nameOf(reader.caller);
@@ -166,7 +166,7 @@ export class Calls {
   }
 }
 
-/** What is wrong with a call whatever the store holds. */
+/** Validation that does not depend on the store. */
 function checkCall(method: UnaryMethod, body: object, rules: Rules): EtcdError | null {
   switch (method) {
     case "KV/Range":

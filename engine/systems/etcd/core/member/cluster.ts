@@ -1,6 +1,6 @@
 /**
- * Who may join and leave: the checks that etcd makes before it proposes a change of membership (strict reconfig check),
- * so that no change leaves the cluster without a quorum that runs.
+ * etcd's strict reconfiguration checks. They run before a membership change is proposed, so that no change leaves the
+ * cluster without a running quorum.
  */
 import type { ConfChange } from "../../../../raft/conf-change.ts";
 import type { Stamp } from "../../../../sim/process.ts";
@@ -18,11 +18,11 @@ const NOT_ENOUGH_STARTED: EtcdError = { code: CODES.Unknown, message: etcdError(
 
 type MemberTest = (member: ClusterMember) => boolean;
 
-/** A member has started once it has told its name. */
+/** A member has started once it has published its name. */
 const started = ({ name }: ClusterMember): boolean => name !== "";
 const quorumOf = (members: number): number => Math.floor(members / 2) + 1;
 
-/** What raft is told of a change of membership. */
+/** The Raft ConfChange for a membership change. */
 export function confChangeOf(change: MemberChange): ConfChange {
   const { kind, member } = change;
   const operation = ({ add: "add-voter", promote: "add-voter", remove: "remove", update: "update" } as const)[kind];

@@ -1,4 +1,7 @@
-/** How an etcd member is set up: what the flags of a real one say, and how the names of the world are etcd's. */
+/**
+ * Configuration of an etcd member: the equivalents of its flags, and the mapping between simulated nodes and etcd's
+ * names and URLs.
+ */
 import type { Micros } from "../../../../base/units.ts";
 import { MS, SECOND } from "../../../../base/units.ts";
 import type { NodeId } from "../../../../raft/types.ts";
@@ -13,9 +16,9 @@ export interface EtcdMemberConfig {
   /** The least election timeout: many of etcd's times are counted from it. */
   readonly electionTimeout: Micros;
   readonly quotaBytes: number;
-  /** Whether what is left of long leases is told to the others now and then (off, as in etcd before 3.6). */
+  /** Whether remaining lease TTLs are checkpointed through the log. Off, as in etcd before 3.6. */
   readonly leaseCheckpoints: boolean;
-  /** How often quiet watches that asked for it are told of progress. */
+  /** The interval of watch progress notifications. */
   readonly progressEvery: Micros;
   /** How long a simple token holds without being used; etcd's --auth-token-ttl. */
   readonly authTokenTtl: Micros;
@@ -76,7 +79,7 @@ export function nodeAt(peerUrl: string, id: MemberId, { addresses }: EtcdMemberC
   return addresses[host] ?? (`m${id}` as NodeId);
 }
 
-/** etcd's check of a list of URLs; null when they will do. */
+/** Whether the list is empty or has a URL that etcd rejects. */
 export function badUrls(urls: readonly string[]): boolean {
   return urls.length === 0 || urls.some((url) => !/^https?:\/\/[^\s/:?#]+:\d{1,5}$/u.test(url.trim()));
 }

@@ -1,4 +1,4 @@
-/** What the parts of a member share. */
+/** The interface and types shared by the components of an etcd member. */
 import type { Micros } from "../../../../base/units.ts";
 import type { NodeId } from "../../../../raft/types.ts";
 import type { ServiceHost } from "../../../../replica/service.ts";
@@ -11,18 +11,18 @@ import type { CallId, EtcdEvent } from "../events.ts";
 import type { EtcdState } from "../state.ts";
 import type { EtcdMemberConfig } from "./config.ts";
 
-/** Who waits for an answer: a client's call, one of the member's own routines, or nobody. */
+/** The recipient of a response. */
 export type Caller =
   | { readonly type: "client"; readonly connection: ConnectionId; readonly call: number }
   | { readonly type: "routine"; readonly id: number }
-  /** Another member, which asks for a client of its own. */
+  /** Another member, forwarding for one of its clients. */
   | { readonly type: "peer"; readonly node: NodeId; readonly serial: number }
   | { readonly type: "nobody" };
 
 export const NOBODY: Caller = { type: "nobody" };
 export const NO_METADATA: Metadata = { token: null, hasLeader: false };
 
-/** The instants, in awake time, at which parts want to be called; one each. */
+/** One timer per component. Timers are in awake time. */
 export type TimerName =
   | "requests"
   | "reads"
@@ -51,7 +51,7 @@ export interface Core extends Pick<Env, "engine"> {
   readonly state: EtcdState;
   readonly host: ServiceHost;
   readonly timers: Timers;
-  /** Whom it knows to lead, and since when. */
+  /** The known leader; `leaderSince` is when it became known. */
   readonly leader: NodeId | null;
   readonly leaderSince: Micros | null;
   /** When this member itself was last elected. */
@@ -60,7 +60,7 @@ export interface Core extends Pick<Env, "engine"> {
   readonly leaderlessSince: Micros | null;
   readonly isLearner: boolean;
   readonly ownId: MemberId;
-  /** Unique in one life of the member, from 1 up: for requests, leases, questions to others. */
+  /** Unique within one incarnation, starting at 1. Used for requests, lease IDs and forwarded requests. */
   nextSerial(): number;
   /** Opens a connection to another member's peer port. */
   dial(to: NodeId): ConnectionId;
@@ -93,8 +93,8 @@ export function sooner(a: Micros | null, b: Micros | null): Micros | null {
   return a === null || (b !== null && b < a) ? b : a;
 }
 
-/** For what happens at no instant of its own. */
+/** A placeholder for operations that do not use the time. */
 export const NO_TIME: Stamp = { mono: 0, wall: 0, awake: 0 };
 
-/** Who waits no more: its client has gone, or gave the call up. */
+/** Selects the callers that have disconnected or cancelled. */
 export type IsGone = (caller: Caller) => boolean;

@@ -1,7 +1,7 @@
 /**
- * The Downgrade call (3.5 and newer; etcd server/etcdserver/v3_server.go): whether a cluster may go back one minor
- * version, that it shall, and that it shall not after all. What is enabled is in the log, and stays so until it is
- * cancelled: in the page no member is ever replaced by an older one, which would end it.
+ * The Downgrade RPC (3.5 and newer; etcd server/etcdserver/v3_server.go): validate, enable or cancel a downgrade by one
+ * minor version. An enabled downgrade stays in effect until it is cancelled, because simulated members are never
+ * replaced by older ones.
  */
 import { type Micros, SECOND } from "../../../../base/units.ts";
 import { CODES, type EtcdError } from "../api/errors.ts";
@@ -21,13 +21,13 @@ const MONITOR_EVERY: Micros = 4 * SECOND;
 
 type Asked = RequestOf<"Maintenance/Downgrade">;
 
-/** What is refused before anybody is asked who leads. */
+/** Validation before the linearizable read. */
 export function badTarget({ action, version }: Asked): EtcdError | null {
   const isBad = action !== "CANCEL" && !VERSION.test(version);
   return isBad ? invalid("etcdserver: wrong downgrade target version format") : null;
 }
 
-/** What a member answers that has applied all there was; or what it puts into the log. */
+/** After the linearizable read: either the response, or the request to propose. */
 export function downgradeOf(
   { action, version }: Asked,
   { clusterVersion, downgrade }: EtcdState,

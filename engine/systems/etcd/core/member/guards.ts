@@ -1,6 +1,6 @@
 /**
- * Who may make a call while users are kept, where no key of the store guards it (etcd server/etcdserver/api/v3rpc:
- * `requireAuthInfo`, `isPermitted`): anybody, whoever has a name, or root.
+ * Authorization for RPCs that no key permission covers (etcd server/etcdserver/api/v3rpc: `requireAuthInfo`,
+ * `isPermitted`). Each is open to everyone, to authenticated users, or to root.
  */
 import type { EtcdError } from "../api/errors.ts";
 import type { AlarmRequest } from "../api/messages.ts";
@@ -11,7 +11,7 @@ import { type Core, isFailure } from "./core.ts";
 
 type Who = "named" | "root";
 
-/** With the rule since which it is so; null: always. */
+/** The required user, and the release rule that introduced the check (null: all releases). */
 const GUARDS: Partial<Record<UnaryMethod | StreamMethod, readonly [Who, keyof Rules | null]>> = {
   "KV/Compact": ["root", "nobodyRefused"],
   "Lease/LeaseGrant": ["named", "nobodyRefused"],
@@ -30,7 +30,7 @@ const GUARDS: Partial<Record<UnaryMethod | StreamMethod, readonly [Who, keyof Ru
   "Maintenance/Snapshot": ["root", null],
 };
 
-/** Why a call is not this caller's. */
+/** Returns an error if the caller may not make this call. */
 export function guarded(
   { state: { auth, rules } }: Core,
   method: UnaryMethod | StreamMethod,
@@ -46,7 +46,7 @@ export function guarded(
   return refused === null ? null : told(refused, rules);
 }
 
-/** Only maintenance was guarded before it spoke as the others do. */
+/** Older releases guarded only the Maintenance service, and returned its errors unconverted. */
 function told(refused: EtcdError, rules: Rules): EtcdError {
   return rules.maintenanceGuarded ? refused : unmapped(refused);
 }

@@ -1,4 +1,7 @@
-/** The Lease service's calls that go past the log: they are answered by whoever counts the leases (`leases.ts`). */
+/**
+ * Lease RPCs that bypass the log: LeaseKeepAlive, LeaseTimeToLive and LeaseLeases. The leader answers the first two
+ * (`leases.ts`).
+ */
 import { mixString } from "../../../../base/hash.ts";
 import { predates, type Stamp } from "../../../../sim/process.ts";
 import type { EtcdError } from "../api/errors.ts";
@@ -135,7 +138,7 @@ export class LeaseCalls {
     return null;
   }
 
-  /** An error ends a stream of keep-alives; a lease that is none does not. */
+  /** An error ends a keep-alive stream; an unknown lease does not. */
   #reply(caller: Caller, reply: LeaseReply, stamp: Stamp): void {
     switch (reply.type) {
       case "renewed":

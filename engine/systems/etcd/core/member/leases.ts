@@ -1,9 +1,9 @@
 /**
- * Leases where they live: on the leader, which counts them by its own clock and ends them through the log. A member that
- * does not lead passes renewals and questions on to it, past the log (`forwarder.ts`).
+ * Lease expiry and renewal on a member. The leader tracks expiry on its own clock and revokes through the log. A
+ * follower forwards renewals and TTL queries to it (`forwarder.ts`).
  *
- * Time here is the monotonic clock: it goes on while the process is stopped, as Go's does, so a leader that was paused
- * finds leases over when it wakes. Since 3.5.13 it then makes sure first that it still leads.
+ * Expiry uses the monotonic clock, which, like Go's, keeps running during a pause. So a leader that resumes can find
+ * its leases expired. Since 3.5.13 it first confirms that it is still the leader.
  */
 import type { Micros } from "../../../../base/units.ts";
 import type { NodeId } from "../../../../raft/types.ts";
@@ -44,7 +44,7 @@ export class Leases {
   readonly #core: Core;
   readonly #forwarder: Forwarder;
   readonly #propose: (request: Partial<InternalRaftRequest>, stamp: Stamp) => void;
-  /** Asks for a round that proves who leads; `lookAgain` follows. */
+  /** Starts a ReadIndex round to confirm leadership; `verified` follows. */
   readonly #verify: (stamp: Stamp) => void;
   readonly #replied: (serial: number, reply: LeaseReply, stamp: Stamp) => void;
   #leads = false;
@@ -52,7 +52,7 @@ export class Leases {
   readonly #forwards = new Map<number, Forward>();
   #waiting: Waiting[] = [];
   #serials = 0;
-  /** How much longer it has run than it was awake, when it last knew that it leads. */
+  /** Total pause time when leadership was last confirmed. */
   #paused: Micros = 0;
 
   constructor(
@@ -75,8 +75,8 @@ export class Leases {
     this.#leads = leads;
     const { state, timers, config } = this.#core;
     if (!leads) {
-      // The one that looks for leases does not wait for the one that hears who leads: before 3.5.13 it finds them over
-      // when both wake, and what it then asks for goes on to the new leader, who has renewed them.
+      // etcd's expiry loop races with the leadership change. Before 3.5.13 a resumed leader finds the leases expired,
+      // and its revocations are forwarded to the new leader, which has renewed them.
       if (this.#wasPaused(stamp) && !state.rules.expiryVerified) this.#look(stamp);
       state.lessor.demote();
       timers.expiry = null;
@@ -100,7 +100,7 @@ export class Leases {
     this.#look(stamp);
   }
 
-  /** For three of etcd's ticks, since it last knew that it leads. */
+  /** Whether it was paused for more than three ticks since leadership was last confirmed. */
   #wasPaused({ mono, awake }: Stamp): boolean {
     return mono - awake - this.#paused > (3 * this.#core.config.electionTimeout) / 10;
   }
@@ -115,7 +115,7 @@ export class Leases {
     if (this.#leads) this.#counted(lease, "grant", stamp);
   }
 
-  /** One has been ended: renewals have waited for that, and others that are over for their turn. */
+  /** Answers the renewals that waited for this revocation, and revokes the next expired leases. */
   revoked(lease: LeaseId, stamp: Stamp): void {
     if (!this.#leads) return;
     const gone: LeaseReply = { type: "renewed", lease, ttl: 0 };
@@ -234,14 +234,14 @@ export class Leases {
     else this.#forwarder.reply(to, message, stamp);
   }
 
-  /** On the leader. Null: the lease is over, and whether it ends the log will tell. */
+  /** Runs on the leader. Returns null if the lease has expired and its revocation is not applied yet. */
   #answer(question: LeaseQuestion, stamp: Stamp): LeaseReply | null {
     const { lessor } = this.#core.state;
     if (question.type === "renew") {
       const ttl = lessor.renew(question.lease, stamp.mono);
       if (ttl === null && lessor.has(question.lease)) return null;
       if (ttl !== null) {
-        // Or who leads next would count from the checkpoint.
+        // Resets the checkpoint, or the next leader would use the old remaining TTL.
         if (lessor.isCheckpointed(question.lease)) this.#checkpoint([{ id: question.lease, remaining: 0 }], stamp);
         this.#counted(question.lease, "keep-alive", stamp);
       }

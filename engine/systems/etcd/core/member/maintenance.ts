@@ -22,7 +22,7 @@ const TRANSFER_TIMEOUT: EtcdError = {
   message: "etcdserver: request timed out, leader transfer took too long",
 };
 
-/** A hand-over that was asked for. */
+/** A pending leadership transfer. */
 interface Move {
   readonly caller: Caller;
   readonly to: NodeId;
@@ -115,7 +115,7 @@ export class Maintenance {
     return parts;
   }
 
-  /** Somebody else leads: who asked for just that is answered. */
+  /** Answers the MoveLeader calls whose target has become leader. */
   leaderChanged(stamp: Stamp): void {
     const { leader } = this.#core;
     const moved = this.#moves.filter(({ to }) => to === leader);

@@ -1,13 +1,12 @@
 /**
- * An etcd member: etcd's services over its replicated state (etcd server/etcdserver, api/v3rpc). This is its life: what
- * its replica tells it goes to the parts, and what each part holds is kept here as plain data.
+ * An etcd member: etcd's services on top of the replicated state (etcd server/etcdserver, api/v3rpc). This class passes
+ * the Raft replica's callbacks to its components and checkpoints their state.
  *
- *     streams       connections of clients, and the streams on them
- *     calls         which way a call goes ─► proposals  over the log
- *                                         ─► reads      through a round that proves who leads
+ * |streams       client connections and gRPC streams
+ *     calls         routes unary calls to proposals (the log) or reads (ReadIndex)
  *     watches, leases, lease-calls, members, maintenance, routines   the services
- *     forwarder, peer-check   connections to other members, beside Raft's messages
- *     record        what is told of the store
+ *     forwarder, peer-check   connections to other members, outside Raft
+ *     record        trace events about the store
  */
 import { present } from "../../../../base/assert.ts";
 import { ByteReader } from "../../../../base/bytes.ts";
@@ -67,10 +66,10 @@ export class EtcdMember implements Service, Core {
   #electedAt: Micros | null = null;
   #leaderlessSince: Micros | null = null;
   #serials = 0;
-  /** A round that proves who leads, for the leases. */
+  /** The ReadIndex round that confirms leadership before leases expire. */
   #verifying: Ticket | null = null;
   #figures: Figures | null = null;
-  /** A snapshot was taken over before there was anybody to tell. */
+  /** A snapshot was restored before `start`, so its trace event is still to be emitted. */
   #restored = false;
   readonly #streams: Streams;
   readonly #calls: Calls;
@@ -133,7 +132,7 @@ export class EtcdMember implements Service, Core {
     });
   }
 
-  // ── what its parts ask of it ──
+  // ── Core ──
 
   get host(): ServiceHost {
     return present(this.#host, "a service is started before it is asked");
@@ -313,7 +312,7 @@ export class EtcdMember implements Service, Core {
       this.#leaderlessSince ??= stamp.awake;
       this.timers.leaderless ??= stamp.awake + 3 * this.config.electionTimeout;
     } else if (status.leader !== before) {
-      // What it has applied so far was its own log again: those compactions were in an earlier life.
+      // So far it has only replayed its own log. etcd would have lost those compaction hashes in the restart.
       if (this.#leaderSince === null) this.state.mvcc.forgetHashes();
       this.#leaderSince = stamp.awake;
       if (status.leader === this.host.id) this.#electedAt = stamp.awake;
@@ -477,7 +476,7 @@ export class EtcdMember implements Service, Core {
     if (mvcc.pending >= BATCH_LIMIT) mvcc.commit();
   }
 
-  /** What waited too long is answered so. */
+  /** Fails the requests that have timed out. */
   #expire(stamp: Stamp): void {
     const parts = [this.#proposals, this.#maintenance, this.#members];
     for (const part of parts) part.expire(stamp);
@@ -498,7 +497,7 @@ export class EtcdMember implements Service, Core {
     return sooner(sooner(sooner(requests, reads), sooner(expiry, leaderless)), streams);
   }
 
-  /** After every input: asks for the next wake, and tells figures that are others now. */
+  /** Runs after every input: schedules the next wake-up and emits changed metrics. */
   #settle(): void {
     const next = this.#nextTimer();
     if (this.emit !== null) this.host.wakeAt(next, running(Object.values(this.timers)));

@@ -1,6 +1,6 @@
 /**
- * The Cluster service's changes: who joins, leaves, is promoted, and what a member that has joined tells of itself.
- * The checks are in `cluster.ts`; a change is checked once more by all when it is applied.
+ * The Cluster service: adding, removing, updating and promoting members, and publishing a member's attributes. The
+ * checks before proposing are in `cluster.ts`; every member validates a change again when applying it.
  */
 import { type Micros, SECOND } from "../../../../base/units.ts";
 import type { ConfChange } from "../../../../raft/conf-change.ts";
@@ -64,7 +64,7 @@ export class Members {
   readonly #promotions = new Map<number, Promotion>();
   /** When it first knew a leader in this life, and so the others. Monotonic. */
   #connectedAt: Micros | null = null;
-  /** When a member told that it had started, as new ones do, or was last found away. Monotonic. */
+  /** When a member published its attributes, or was last found unreachable. Monotonic. */
   readonly #startedAt = new Map<MemberId, Micros>();
 
   constructor(core: Core, proposals: Proposals, forwarder: Forwarder) {
@@ -106,10 +106,10 @@ export class Members {
         const { id, peerUrls } = body as RequestOf<typeof method>;
         const member = this.#subjectOf(id);
         if (member === null) return core.answer(caller, etcdError("MemberNotFound"), stamp);
-        // etcd takes any, and ends itself over one that is none: that is refused here.
+        // etcd accepts an invalid URL and then crashes. It is rejected here.
         if (badUrls(peerUrls) && core.state.membership.get(id) !== null)
           return core.answer(caller, etcdError("MemberBadURLs"), stamp);
-        // Before, etcd took it for a voter from then on, though raft knew better.
+        // Older releases marked an updated learner as a voter, although Raft still treated it as a learner.
         const isLearner = core.state.rules.updateKeepsLearner && member.isLearner;
         const updated = { ...member, peerUrls, isLearner };
         return this.#propose(caller, method, { kind: "update", member: updated }, stamp);
@@ -195,13 +195,13 @@ export class Members {
     }
   }
 
-  /** A member has told its name. */
+  /** Called when a member's published attributes are applied. */
   started(id: MemberId, isOwnProposal: boolean, { mono }: Stamp): void {
     this.#isPublished ||= isOwnProposal && id === this.#core.ownId;
     this.#startedAt.set(id, mono);
   }
 
-  /** A member that has joined or restarted tells its name and where clients find it. */
+  /** Proposes this member's name and client URLs after it joins or restarts. */
   publish(stamp: Stamp): void {
     const { host, state, config, leader, timers } = this.#core;
     const own = state.membership.byNode(host.id);
@@ -299,7 +299,7 @@ export class Members {
       : { ...create(m.Member, { id }), node: nodeAt("", id, core.config) };
   }
 
-  /** Whoever is found away has to be back for as long; that one was away in between is not noticed. */
+  /** A peer found unreachable must stay connected for `SETTLED_AFTER` again. Outages between checks go unnoticed. */
   #isSettled({ id }: ClusterMember, isConnected: boolean, { mono }: Stamp): boolean {
     if (!isConnected) this.#startedAt.set(id, mono);
     const since = Math.max(this.#connectedAt ?? mono, this.#startedAt.get(id) ?? 0);

@@ -1,10 +1,8 @@
 /**
- * What goes out on one stream of watches, and what waits there while its client takes nothing up (etcd's watchStream
- * channel over gRPC's flow control).
+ * The send buffer of one watch stream (etcd's watchStream channel on top of gRPC flow control).
  *
- * As long as the window is open responses go straight out. Then they wait, up to 128 of them (etcd's chanBufLen); beyond
- * that the stream takes no more, and whoever had something for it keeps it. So a client that is paused or cut off costs a
- * bounded amount of memory, however much changes.
+ * Responses go out at once while the window is open. After that up to 128 are buffered (etcd's chanBufLen), and further
+ * ones are refused and stay with their watcher. This bounds the memory that a paused or partitioned client can use.
  */
 import { WINDOW_BYTES, watchBytes } from "../api/flow.ts";
 import type { WatchResponse } from "../api/messages.ts";
@@ -21,7 +19,7 @@ export class Outlet {
   /** Bytes that were sent and not taken up. */
   #inFlight = 0;
   #waiting: WatchResponse[] = [];
-  /** Of responses that were promised room and have not come yet. */
+  /** Buffer space reserved for responses that have not been put yet. */
   #promised = 0;
   #promisedBytes = 0;
 
@@ -36,7 +34,7 @@ export class Outlet {
     return this.#waiting.length;
   }
 
-  /** Promises room for a response, which must then come; false when there is none. */
+  /** Reserves space for a response, which must then be put. Returns false if the buffer is full. */
   takes(response: WatchResponse): boolean {
     const isOpen = this.#waiting.length === 0 && this.#inFlight + this.#promisedBytes < WINDOW_BYTES;
     if (!isOpen && this.#waiting.length + this.#promised >= WAITING_MAX) return false;
@@ -53,7 +51,7 @@ export class Outlet {
     this.#flow();
   }
 
-  /** The client has taken up so much. */
+  /** Handles a window update. */
   gaveBack(bytes: number): void {
     this.#inFlight = Math.max(0, this.#inFlight - bytes);
     this.#flow();

@@ -1,6 +1,6 @@
 /**
- * Requests over the log (etcd's processInternalRaftRequestOnce): what is proposed, who waits for it, and what is answered
- * when it takes too long. A proposal that timed out may yet be carried out: only nobody hears of it.
+ * Proposes requests to Raft and tracks their callers and timeouts (etcd's processInternalRaftRequestOnce). A proposal
+ * that timed out may still be applied.
  */
 import type { Micros } from "../../../../base/units.ts";
 import type { ConfChange } from "../../../../raft/conf-change.ts";
@@ -25,16 +25,16 @@ const NO_SPACE = etcdError("NoSpace").message;
 const isFull = (response: object | EtcdError): response is EtcdError =>
   isFailure(response) && response.message === NO_SPACE;
 
-/** `publish`: what a member tells of itself; `checkpoint`: what is left of leases; `version`: the cluster's. */
+/** `publish`: the member's attributes; `checkpoint`: remaining lease TTLs; `version`: the cluster version. */
 type ProposedMethod = UnaryMethod | "publish" | "checkpoint" | "version";
 
-/** What is in the log for somebody. */
+/** A proposal that has not been applied yet. */
 interface Pending {
   readonly caller: Caller;
   readonly startedAt: Micros;
   /** Null: as long as its caller waits. */
   readonly deadline: Micros | null;
-  /** Told instead of the outcome: an alarm had to be raised first. */
+  /** Returned instead of the result, when this proposal raises an alarm for a rejected request. */
   readonly instead: EtcdError | null;
   readonly method: ProposedMethod;
 }
@@ -121,12 +121,12 @@ export class Proposals {
     core.answer(caller, response, stamp);
   }
 
-  /** What another member proposed: each member looks at its own disk, whoever asked. */
+  /** Every member raises NOSPACE for its own backend, whichever member proposed the entry. */
   appliedForOthers(response: object | EtcdError, stamp: Stamp): void {
     if (isFull(response)) this.#raiseNoSpace(NOBODY, response, stamp);
   }
 
-  /** Raft would not take it. A change of membership is not asked for again: etcd's client hears of it. */
+  /** Raft dropped the proposal. A membership change is not retried: the client gets the error. */
   refused(ticket: Ticket, why: Reason, stamp: Stamp): void {
     const pending = this.#pending.get(ticket);
     if (pending === undefined) return;
@@ -135,21 +135,21 @@ export class Proposals {
     this.#core.answer(pending.caller, why.rule === "no-leader" ? etcdError("NoLeader") : LOST_PROPOSAL, stamp);
   }
 
-  /** Somebody leads: what waited for that goes into the log. */
+  /** Proposes the requests that were waiting for a leader. */
   leaderKnown(): void {
     const held = this.#held;
     this.#held = [];
     for (const { proposal, pending } of held) this.#toLog(proposal, pending);
   }
 
-  /** What is in the log is carried out all the same. */
+  /** Forgets callers that are gone. Entries already proposed are still applied. */
   drop(isGone: IsGone): void {
     for (const [ticket, pending] of this.#pending)
       if (isGone(pending.caller)) this.#pending.set(ticket, { ...pending, caller: NOBODY });
     this.#held = this.#held.filter(({ pending }) => !isGone(pending.caller));
   }
 
-  /** What waited too long is answered so. */
+  /** Fails the proposals that have timed out. */
   expire(stamp: Stamp): void {
     const now = stamp.awake;
     const isLate = ({ deadline }: Pending): boolean => deadline !== null && deadline <= now;
@@ -202,7 +202,7 @@ export class Proposals {
       emit({ type: "etcd-proposed", call, key: host.keyOf(ticket), forwarded: leader !== host.id });
   }
 
-  /** The alarm goes through the log first; then the caller hears why. */
+  /** Commits the alarm before returning the error to the caller. */
   #raiseNoSpace(caller: Caller, error: EtcdError, stamp: Stamp): void {
     const { state, ownId } = this.#core;
     if (state.hasAlarm("NOSPACE")) return this.#core.answer(caller, error, stamp);
@@ -210,7 +210,7 @@ export class Proposals {
     this.propose(caller, "Maintenance/Alarm", { alarm }, this.#root(), stamp, error);
   }
 
-  /** What the member does of itself nobody has to permit. */
+  /** The member's own proposals run as root. */
   #root(): AuthInfo | null {
     const { auth } = this.#core.state;
     return auth.enabled ? { username: "root", revision: auth.revision } : null;
@@ -221,7 +221,7 @@ export class Proposals {
     return isRaw && !predates(9, this.#core) ? { ...error, code: CODES.Unknown } : error;
   }
 
-  /** The log took nothing from anybody all the while: the context's own words. */
+  /** There was no leader for the whole timeout, so the context's error is returned. */
   #neverProposed(): EtcdError {
     const code = this.#core.state.rules.deadlineCoded ? CODES.DeadlineExceeded : CODES.Unknown;
     return { code, message: "context deadline exceeded" };

@@ -1,6 +1,6 @@
 /**
- * Linearizable reads (etcd's linearizableReadLoop): one question to the leader at a time serves all reads that waited
- * for it. Those that come meanwhile wait for the next, since the answer under way may be older than they are.
+ * Linearizable reads (etcd's linearizableReadLoop). One ReadIndex round at a time serves all the reads that were
+ * waiting. Reads that arrive during a round wait for the next, because its index may predate them.
  */
 import type { Micros } from "../../../../base/units.ts";
 import type { Ticket } from "../../../../replica/service.ts";
@@ -75,7 +75,7 @@ export class Reads {
     this.#core.timers.reads = this.#retryAt(stamp, this.#core.config);
   }
 
-  /** Nobody waits for it any more. */
+  /** Forgets the reads whose callers are gone. */
   drop(isGone: (caller: Caller) => boolean): void {
     this.#next = this.#next.filter(({ caller }) => !isGone(caller));
     if (this.#round === null) return;

@@ -1,4 +1,4 @@
-/** What a member puts on record of its store: each entry that it applies, what a snapshot brought, figures that changed. */
+/** Emits a member's trace events about its store: applied entries, restored snapshots and changed metrics. */
 import { requestKey } from "../../../../replica/envelope.ts";
 import type { Applied } from "../../../../replica/service.ts";
 import type * as m from "../api/messages.ts";
@@ -45,7 +45,7 @@ export function tellRestored({ emit, state }: Core): void {
   });
 }
 
-/** @returns what was told last */
+/** @returns the metrics last emitted */
 export function tellFigures(core: Core, watchers: number, isServing: boolean, before: Figures | null): Figures | null {
   if (core.emit === null) return before;
   const { mvcc, alarms } = core.state;

@@ -1,4 +1,4 @@
-/** From a call to what it puts into the log, and a few words for each. */
+/** Builds the InternalRaftRequest for an RPC, and the short labels that the UI shows for requests. */
 import { mixString, mixWord } from "../../../../base/hash.ts";
 import type { ServiceHost } from "../../../../replica/service.ts";
 import { toText } from "../api/bytes.ts";
@@ -55,7 +55,7 @@ export function withHeader(
   return Object.assign({ header }, given);
 }
 
-/** Four digits that tell one life of a member from others. With ten for the serial a request's id is a safe integer. */
+/** Four digits that identify a member's incarnation. With ten for the serial, a request ID is a safe integer. */
 function lifeOf(id: string, incarnation: number): number {
   return 1_000 + ((mixWord(mixString(3, id), incarnation) >>> 0) % 9_000);
 }

@@ -167,7 +167,7 @@ export class Routines {
     this.#reply(id, running, { type: "events", header: response.header, events: response.events }, stamp);
   }
 
-  /** Its client has gone, or has given the call up: a waiter takes its key back. */
+  /** When a client disconnects or cancels, its waiter deletes its key. */
   abandon(isGone: (caller: Caller) => boolean, stamp: Stamp): void {
     for (const [id, running] of Array.from(this.#running)) {
       if (!isGone(running.caller)) continue;
@@ -183,7 +183,7 @@ export class Routines {
         this.#running.delete(id);
         continue;
       }
-      // Nobody hears how that ends.
+      // No caller waits for the result.
       const next = this.#set(id, { ...running, caller: NOBODY, watching: false, work: withState(work, turn.state) });
       this.#callFor(id, next, turn.step.method, turn.step.body, stamp);
     }

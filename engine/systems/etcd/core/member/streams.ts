@@ -130,7 +130,7 @@ export class Streams {
     }
   }
 
-  /** To a client's call, or the end of a stream by an error. */
+  /** Sends the response to a unary call, or ends a stream with an error. */
   answer(caller: Caller & { readonly type: "client" }, response: object | EtcdError): void {
     const { connection, call } = caller;
     const { emit } = this.#core;

@@ -1,6 +1,6 @@
 /**
- * How long simple tokens hold (etcd server/auth/simple_token.go): 300 s from their last use, each member by its own
- * clock and its own use. That they exist is replicated; that they are still good is not.
+ * Expiry of simple tokens (etcd server/auth/simple_token.go): 300 s after their last use on this member, by its own
+ * clock. Tokens are replicated, but their expiry is not.
  */
 import type { Micros } from "../../../../base/units.ts";
 import { predates } from "../../../../sim/process.ts";
@@ -23,12 +23,12 @@ export class Tokens {
     this.#core = core;
   }
 
-  /** A token was given out; all members hear of it. */
+  /** Called on every member when a token is issued. */
   made(token: string, now: Micros): void {
     this.#usedAt.set(token, now);
   }
 
-  /** A call came with it: it holds from now on again; or it has run out, and the call has one that is none. */
+  /** Refreshes the call's token, or replaces it with an invalid one if it has expired. */
   used(metadata: Metadata, now: Micros): Metadata {
     const { token } = metadata;
     if (token === null || !this.#core.state.auth.enabled) return metadata;

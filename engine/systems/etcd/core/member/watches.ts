@@ -63,7 +63,7 @@ export class Watches {
     if (owner.type === "client") this.#outlets.set(id, this.#outlet(id, owner));
   }
 
-  /** The client has taken up so many bytes of a stream: what waited goes out, and its victims are told. */
+  /** Handles a window update: flushes the buffer and retries the stream's victims. */
   gaveBack(id: StreamId, bytes: number, stamp: Stamp): void {
     const outlet = this.#outlets.get(id);
     if (outlet === undefined) return;

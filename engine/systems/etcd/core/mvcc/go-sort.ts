@@ -1,11 +1,11 @@
 /**
- * The order in which Go's `sort.Sort` leaves what compares as equal: it shows in etcd, whose ranges sorted by anything but
- * the key have ties.
+ * A reimplementation of Go's `sort.Sort`. It is unstable, and the order of ties is visible in etcd ranges that are
+ * sorted by anything but the key.
  *
- * Since Go 1.19 that is a pattern-defeating quicksort (https://arxiv.org/abs/2106.05123, and the paper's own names below):
- * up to twelve by insertion, which is stable; more by quicksort with a median for a pivot; runs that look sorted are tried
- * as such; a bad pivot is met by stirring a few elements with a generator that starts from the length; too many bad ones by
- * a heapsort. Nothing of it is left to chance, so it can be done again here, swap by swap.
+ * Since Go 1.19 it is pattern-defeating quicksort (https://arxiv.org/abs/2106.05123): stable insertion sort up to
+ * twelve elements, quicksort with a median pivot above that, a partial insertion sort for runs that look sorted, a
+ * shuffle seeded by the length after a bad pivot, and heapsort after too many. It is deterministic, so it can be
+ * reproduced swap for swap.
  */
 
 /** Whether the one must come before the other. */
@@ -19,7 +19,7 @@ export const SHIFTS_GO_1_21: GoShifts = [7n, 17n];
 const INSERTION_MAX = 12;
 /** From this length on the pivot is a median of medians. */
 const NINTHER_MIN = 50;
-/** From this length on a few places that are out of order are mended by hand. */
+/** The minimum length at which partial insertion sort shifts elements. */
 const MEND_MIN = 50;
 const MENDS_MAX = 5;
 /** All comparisons of a median of medians went the other way: the range runs downwards. */
@@ -176,7 +176,7 @@ class Sorter<T> {
     return [j, i];
   }
 
-  /** Mends a few places that are out of order; @returns whether all of it is sorted then. */
+  /** Fixes a few out-of-order elements. Returns whether the range is then sorted. */
   #mend(a: number, b: number): boolean {
     let i = a + 1;
     for (let mends = 0; mends < MENDS_MAX; mends += 1) {

@@ -1,6 +1,6 @@
 /**
- * HashKV: one figure for all that the store holds up to a revision, equal on members that hold the same (etcd
- * mvcc/hash.go). CRC-32C over `key`, then for each change its backend key and its protobuf.
+ * HashKV: a hash of the store up to a revision, equal on members with the same data (etcd mvcc/hash.go). It is the
+ * CRC-32C of the bucket name `key`, followed by each change's backend key and protobuf.
  */
 import type { ByteWriter } from "../../../../base/bytes.ts";
 import { NestedWriter } from "../../../../base/nested-writer.ts";

@@ -1,8 +1,8 @@
 /**
- * The multi-version store: what etcd's mvcc package is (server/storage/mvcc).
+ * The multi-version key-value store (etcd server/storage/mvcc).
  *
- * It is changed in transactions, each of which has one main revision if it changes anything. It knows of leases only
- * that keys hang on them; who may do what, and when, is decided above it (`state.ts`).
+ * Each write transaction that changes something gets one main revision. The store only attaches keys to leases;
+ * authorization, alarms and quotas are in `state.ts`.
  */
 import { type AppendOnly, copyOf } from "../../../../base/append-only.ts";
 import { assert } from "../../../../base/assert.ts";
@@ -21,14 +21,14 @@ import { KeyIndex } from "./key-index.ts";
 import { select } from "./select.ts";
 import type { Span } from "./span.ts";
 
-/** Which keys hang on which lease. Part of the replicated state: told by the store, in the order of changes. */
+/** The keys attached to each lease. This is replicated state, which the store updates with each change. */
 export interface LeaseBindings {
   has(lease: LeaseId): boolean;
   attach(lease: LeaseId, key: Bytes): void;
   detach(lease: LeaseId, key: Bytes): void;
 }
 
-/** What HashKV tells. */
+/** The result of HashKV. */
 export interface KeyValueHash {
   readonly hash: number;
   readonly compactRevision: number;
@@ -254,7 +254,7 @@ export class Mvcc {
     this.commit();
   }
 
-  /** The backend commits what is pending; from now on its size tells of it. When, is its owner's to say. */
+  /** Commits the pending changes, which updates the reported size. The owner decides when. */
   commit(): void {
     this.#committed = { total: this.#pages * PAGE, inUse: this.#usedPages() * PAGE };
     this.#committedLength = this.#history.length;

@@ -1,8 +1,8 @@
 /**
- * What a range request makes of the live keys of its span: filters, order, limit (etcd server/etcdserver/txn/range.go).
+ * Applies a range request's filters, sort order and limit to the live keys (etcd server/etcdserver/txn/range.go).
  *
- * Easy to get wrong: `count` is of the span, before filters and limit. Without an order and filters the limit is applied
- * while the keys are read, so a target other than the key sorts only the first limit + 1 of them.
+ * `count` is taken before filters and limit. Without a sort order or filters the limit applies while reading, so a sort
+ * target other than the key sorts only the first limit + 1 keys.
  */
 import { KeyValue, type RangeRequest, RangeResponse } from "../api/messages.ts";
 import { create } from "../api/proto.ts";

@@ -1,4 +1,4 @@
-/** The keys that a key and a range end name together, as every call of etcd's has them. */
+/** A key range, given as `key` and `rangeEnd` as in etcd's API. */
 import { type Bytes, FROM_KEY } from "../api/bytes.ts";
 
 export interface Span {
@@ -7,7 +7,6 @@ export interface Span {
   readonly rangeEnd: Bytes;
 }
 
-/** Whether a key lies in it. */
 export function contains({ key, rangeEnd }: Span, other: Bytes): boolean {
   if (rangeEnd === "") return other === key;
   return other >= key && (rangeEnd === FROM_KEY || other < rangeEnd);

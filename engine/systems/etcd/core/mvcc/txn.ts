@@ -24,7 +24,7 @@ import {
 import { create } from "../api/proto.ts";
 import type { LeaseBindings, Mvcc } from "./mvcc.ts";
 
-/** A response's header knows its revision; the member puts the names in. */
+/** A header with only the revision. The member fills in the IDs and the term. */
 export function revisionHeader(revision: number): ResponseHeader {
   return { clusterId: "0", memberId: NO_MEMBER, revision, raftTerm: 0 };
 }
@@ -71,7 +71,7 @@ function checkAlong({ success, failure }: TxnRequest, path: Path, check: OpCheck
   return null;
 }
 
-/** With two faults the order decides which one is told. */
+/** When a request has two errors, the order of the checks decides which is returned. */
 function checkPath(store: Mvcc, leases: LeaseBindings, request: TxnRequest, path: Path): EtcdError | null {
   const put: OpCheck = ({ requestPut }) =>
     requestPut === null ? null : checkPutAgainst(store, leases, requestPut, !store.rules.checkedInOrder);

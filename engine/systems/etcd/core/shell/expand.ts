@@ -1,4 +1,4 @@
-/** Variables in words, and what stands in front of a program's name. */
+/** Shell variable expansion, word splitting, and removal of wrappers such as `sudo` and `docker exec`. */
 import type { Simple, Word } from "./grammar.ts";
 
 export type Variables = Readonly<Record<string, string>>;
@@ -24,7 +24,7 @@ function valued(name: string, otherwise: string | null, valueOf: ValueOf): strin
   return value;
 }
 
-/** Of a variable outside quotes each word is one. */
+/** Expands variables, splitting unquoted ones at whitespace. */
 export function wordsOf({ words }: Simple, valueOf: ValueOf): readonly string[] {
   return words.flatMap((word) => {
     const split: string[] = [];

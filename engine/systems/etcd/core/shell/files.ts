@@ -1,6 +1,6 @@
 /**
- * The small file area of a console: where `snapshot save` leaves its files. Plain names and folders; a folder is there
- * when a file is in it, or when it was made: then its name is kept, with a slash behind it.
+ * The console's in-memory file system, used by `snapshot save` and redirections. A directory exists if it contains a
+ * file or was created explicitly, in which case its name is stored with a trailing slash.
  */
 import type { Bytes } from "../api/bytes.ts";
 

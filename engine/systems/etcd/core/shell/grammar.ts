@@ -1,7 +1,6 @@
 /**
- * What is typed, as a POSIX shell reads it: words and quotes, variables, lists and pipes, files and here-documents. What
- * this shell does not have (loops, substitution, the background) is refused by name: guessing would do something else
- * than was meant.
+ * A parser for a subset of the POSIX shell: words, quotes, variables, lists, pipes, redirections and here-documents.
+ * Loops, command substitution and background jobs are rejected with a specific message instead of being misinterpreted.
  */
 import { isSpace, isUnseen } from "./signs.ts";
 

@@ -1,4 +1,4 @@
-/** The lines that were entered, to be walked through. */
+/** The console's command history, for the up and down keys. */
 const HISTORY_MAX = 500;
 
 export interface History {

@@ -1,4 +1,4 @@
-/** The few programs that the page has: at the prompt, and for `lock … PROGRAM` and `watch … -- PROGRAM`. */
+/** The console's small built-in programs, available at the prompt and in `lock … PROGRAM` and `watch … -- PROGRAM`. */
 import { type Bytes, fromText } from "../api/bytes.ts";
 import { quote } from "../go/quote.ts";
 import type { Files } from "./files.ts";

@@ -1,4 +1,7 @@
-/** What the shell itself says: a rule, its figures, and the English of it. Other languages go by the rule. */
+/**
+ * The console's own messages, in English, with `{name}` parameters. Translations use the same keys. The English text
+ * goes into `console-output` events, so changing it changes the hash of recorded runs.
+ */
 import { SERVER_SENTENCES } from "./server-sentences.ts";
 
 export const SENTENCES = {

@@ -1,4 +1,4 @@
-/** What the console says of `etcd`, the server; part of the shell's sentences. */
+/** The console's messages about the `etcd` server command. */
 export const SERVER_SENTENCES = {
   "server-usage":
     "etcd --name n2 starts the member on machine n2. etcd --data-dir FOLDER starts one from a folder that snapshot restore made.",

@@ -1,9 +1,8 @@
 /**
- * The shell of a console: takes what was typed, line after line, and runs one program at a time. It knows words, pipes
- * and variables, and nothing of what its tools do: those are the console's.
+ * The console's shell: reads input line by line and runs one program at a time. It handles words, pipes and variables;
+ * the console supplies the tools.
  *
- * A line that is refused, by the shell or by the tool that was to read it, takes the rest of its paste with it: what
- * follows was written for a line that did not run.
+ * If the shell or a tool rejects a line, the rest of the same paste is dropped, because it assumed that line would run.
  */
 import { type Bytes, fromText } from "../api/bytes.ts";
 import { CARRIERS, textOf, Unset, unwrapped, type Variables, wordsOf } from "./expand.ts";
@@ -31,23 +30,23 @@ export const PASTED_LINES_MAX = 10_000;
 /** `sh -c` in `sh -c` …: a variable may hold the very line that it stands in. */
 const NESTED_MAX = 8;
 
-/** Programs that take their time, and what the shell must know to tell their lines from others. */
+/** The asynchronous programs that the console provides. */
 export interface Tools {
   readonly has: (name: string) => boolean;
-  /** Whose command a word is: the tool's name may be left out in front of it. `loosely`: also when it only resembles one. */
+  /** The tool that has `word` as a subcommand, since the tool's name may be omitted. `loosely` accepts near misses. */
   readonly whose: (word: string, loosely: boolean) => string | null;
   /** What to say of a line that was written for another release. */
   readonly instead: (name: string, args: readonly string[]) => Said | null;
-  /** Begins it; its end is told by `ended`. */
+  /** Starts a tool. The console calls `ended` when it exits. */
   readonly start: (tool: string, args: readonly string[], stdin: Stdin, env: Variables) => void;
-  /** Lets time pass; its end is told by `ended`, too. */
+  /** Starts a sleep. The console calls `ended` when it is over. */
   readonly sleep: (span: Micros) => void;
-  /** What was typed into a command, where a pasted text shows that among what it printed. */
+  /** Extracts a command's input from a pasted transcript. */
   readonly typedInto: (
     args: readonly string[],
     text: string,
   ) => { readonly typed: string; readonly length: number } | null;
-  /** Of variables that nobody set, but documents use. */
+  /** Default values of variables that documentation commonly uses. */
   readonly preset: (name: string) => string | null;
 }
 
@@ -144,7 +143,7 @@ export class Shell {
     this.#leases.state = saved.leases;
   }
 
-  // ── what a person does ──
+  // ── user input ──
 
   enter(text: string): void {
     const lines = text.split("\n").length - 1;
@@ -152,7 +151,7 @@ export class Shell {
     else this.#typed.add(text);
   }
 
-  /** Ctrl-D: the end for who reads then; to the shell itself it is nothing. */
+  /** Ctrl-D: end of input for the running program. The shell itself ignores it. */
   end(): void {
     this.#typed.add(END);
   }

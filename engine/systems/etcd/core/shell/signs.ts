@@ -1,6 +1,6 @@
 /**
- * Characters that text picks up on its way through web pages, editors and terminals: line ends and spaces of all kinds,
- * what cannot be seen, and signs that look like those of a shell and are letters to it.
+ * Cleans up pasted text: line endings, Unicode spaces, invisible characters, and lookalikes of shell syntax such as
+ * curly quotes.
  */
 
 const [ESCAPE, BELL] = ["\u001b", "\u0007"];
@@ -30,8 +30,8 @@ const FULL_WIDTH = /[！-～]/;
 const narrow = (letter: string): string => String.fromCharCode(letter.charCodeAt(0) - 0xfee0);
 
 /**
- * A sign of a word, as far as it stood outside quotes, that would mean something were it the plain one. Prose is left
- * alone: an apostrophe inside a word, a full-width comma in a value.
+ * Finds a lookalike of shell syntax in the unquoted part of a word. Prose is left alone, such as an apostrophe inside a
+ * word or a full-width comma in a value.
  */
 export function misleading(bare: string, isFirst: boolean): Misleading | null {
   const double = /^[“”„‟«»＂]|[“”„‟«»＂]$/.exec(bare)?.[0];

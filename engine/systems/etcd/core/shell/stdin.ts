@@ -7,7 +7,7 @@ export interface StdinState {
   readonly isTerminal: boolean;
 }
 
-/** Gives the next line that was typed, and whether it is the last. Who does not ask leaves it to the next one. */
+/** Returns the next typed line, and whether input has ended. Unread lines are left for the next reader. */
 export type Keyboard = () => { readonly text: string; readonly ended: boolean } | null;
 
 export class Stdin {
@@ -36,7 +36,7 @@ export class Stdin {
     return this.#keyboard !== null;
   }
 
-  /** Whether nothing comes any more. Who asks reads all that there is. */
+  /** Whether input has ended. Reads all available input first. */
   get ended(): boolean {
     while (this.#readOn());
     return this.#ended;

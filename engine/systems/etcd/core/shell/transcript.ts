@@ -1,6 +1,6 @@
 /**
- * Commands as they stand in documents: behind prompts and numbers, in fences, between what they printed. All of that is
- * recognised line by line; what is left is what the person who wrote it had typed.
+ * Extracts the commands from text pasted from documentation, by removing prompts, list numbers, code fences and program
+ * output line by line.
  */
 import { CARRIERS } from "./expand.ts";
 import type { Look } from "./typed.ts";

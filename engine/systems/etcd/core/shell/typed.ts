@@ -1,6 +1,6 @@
 /**
- * What was typed and nobody has read yet: whoever reads first takes it, the command that runs or the shell after it.
- * As in a terminal, Ctrl-D stands between the letters, and a line is given away when it is whole.
+ * The type-ahead buffer, shared by the running command and the shell. As in a terminal, Ctrl-D is stored in line, and
+ * only complete lines can be read.
  */
 import { plainLines } from "./signs.ts";
 
@@ -11,7 +11,7 @@ export interface Entry {
   readonly text: string;
   /** What it looks like, for the shell; null: not looked at yet. */
   readonly look: Look | null;
-  /** Lines of it were left out, and the person was told. */
+  /** The user has been notified that some of its lines were skipped. */
   readonly isTold?: true;
 }
 

@@ -1,10 +1,10 @@
 /**
- * The watches of one member: who is told of which changes (etcd server/storage/mvcc, watchable_store.go and watcher.go).
+ * Delivers store changes to a member's watchers (etcd server/storage/mvcc, watchable_store.go and watcher.go).
  *
- * A watch that has been told everything up to now is synced, and hears of each transaction as it is applied. One that
- * starts in the past is unsynced and catches up in batches. One whose stream takes no more is a victim: it keeps what it
- * was to be told until there is room, and is unsynced from then on. Each carries the next revision that it wants, so
- * nothing is told twice, out of order or not at all; the changes of one revision always come together.
+ * A synced watcher is up to date and receives each transaction as it is applied. An unsynced watcher starts in the past
+ * and catches up in batches. A victim is a watcher whose stream is full: it holds its events until there is room, and
+ * then catches up. Each watcher tracks the next revision that it needs, so no event is duplicated, reordered or lost,
+ * and a revision is never split.
  */
 import { assert } from "../../../../base/assert.ts";
 import { FROM_KEY } from "../api/bytes.ts";
@@ -19,7 +19,7 @@ import { WatcherGroup } from "./watcher-group.ts";
 /** Names a stream: its connection and call. */
 export type StreamId = string;
 
-/** How often those that lag are looked after, and how many of them and of the past are taken at once. */
+/** The interval of the sync loop. The two constants below limit one pass. */
 export const SYNC_EVERY_MS = 100;
 const WATCHERS_PER_SYNC = 512;
 const REVISIONS_PER_SYNC = 1_000;
@@ -27,7 +27,7 @@ const REVISIONS_PER_SYNC = 1_000;
 const NO_WATCH = -1;
 
 interface Watcher extends Span {
-  /** Watches are told in the order in which they were created. */
+  /** Watchers are notified in creation order. */
   readonly serial: number;
   readonly stream: StreamId;
   readonly id: number;
@@ -39,9 +39,9 @@ interface Watcher extends Span {
   readonly startRevision: number;
   /** The next revision that it wants. */
   minRevision: number;
-  /** `compacted`: it was told so and hears no more, but keeps its id until its client cancels it too. */
+  /** `compacted`: cancelled by the server, but its ID stays in use until the client cancels too. */
   state: "synced" | "unsynced" | "victim" | "compacted";
-  /** What a victim has not been told for lack of room. */
+  /** The events that a victim could not send. */
   held: readonly Change[] | null;
   /** Nothing was sent since the last progress notification was due. */
   quiet: boolean;
@@ -204,7 +204,7 @@ export class Watchable {
     return state === "synced" && (!this.#rules.noProgressAhead || startRevision <= this.#store.revision);
   }
 
-  /** A transaction has been applied: those that are synced are told. */
+  /** Notifies the synced watchers of an applied transaction. */
   notify(changes: readonly Change[]): readonly Told[] {
     if (this.#streams.size === 0) return NOTHING_TOLD;
     const wanted = new Map<Watcher, Change[]>();
@@ -225,7 +225,7 @@ export class Watchable {
     return told;
   }
 
-  /** A stream has room again: its victims are told what they kept, and catch up with what has happened since. */
+  /** Sends the held events of a stream's victims once the stream has room again. */
   relieve(stream: StreamId): readonly Told[] {
     const told: Told[] = [];
     const { revision } = this.#store;
@@ -241,7 +241,7 @@ export class Watchable {
     return told;
   }
 
-  /** Lets those that lag catch up: some of them, by some of the past. Whoever still lags then stands behind the others. */
+  /** One pass of the sync loop. Watchers that are still unsynced move to the back of the queue. */
   sync(): readonly Told[] {
     const { revision, compactRevision } = this.#store;
     const chosen = [...this.#unsynced].slice(0, WATCHERS_PER_SYNC);
@@ -311,7 +311,6 @@ export class Watchable {
     }
   }
 
-  /** For a picture: every watch. */
   *all(): Iterable<Readonly<Watcher>> {
     for (const { watchers } of this.#streams.values()) yield* watchers.values();
   }
@@ -403,7 +402,7 @@ export class Watchable {
   }
 }
 
-/** What a watch that lags is told next. */
+/** The next events for an unsynced watcher. */
 interface Batch {
   readonly changes: Change[];
   /** How many there are; their changes always come together. */

@@ -1,4 +1,4 @@
-/** The part of SQL that locks need, as plain data. */
+/** The syntax tree of the supported SQL subset. */
 import type { LockMode, RowMode } from "../modes.ts";
 import type { Type } from "../values.ts";
 

@@ -1,4 +1,4 @@
-/** Reads the statements of one query. A mistake anywhere in it means that none of them runs. */
+/** Parses the statements of one query. After a syntax error anywhere, none of them runs. */
 import { isEngine8 } from "../engine8.ts";
 import { fail, unsupported } from "../errors.ts";
 import { LOCK_MODES, type LockMode } from "../modes.ts";

@@ -1,4 +1,4 @@
-/** Reads expressions and SELECT, which hold each other. From the operator that binds least to the one that binds most. */
+/** Parses expressions and SELECT, which are mutually recursive. Operators go from lowest to highest precedence. */
 import { isEngine8 } from "../engine8.ts";
 import { fail, unsupported } from "../errors.ts";
 import { typeOfNumber } from "../values.ts";

@@ -1,4 +1,4 @@
-/** Strings as rows of bits, the highest bit of a byte first. */
+/** Bit commands on strings. The most significant bit of a byte comes first. */
 import { arg, type Call, command, type CommandSpec } from "../call.ts";
 import { lower } from "../bytes.ts";
 import { integer } from "../numbers.ts";

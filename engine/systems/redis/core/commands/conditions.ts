@@ -1,4 +1,4 @@
-/** Conditions on a string's value: with them a lock is renewed (SET) and given back (DELEX) without a script. */
+/** Conditional SET and DELEX, which renew and release a lock without a script. */
 import { lower } from "../bytes.ts";
 import { arg, type Call, command, type CommandSpec, since } from "../call.ts";
 import { bulk, int, NIL, Refused, type Reply, wrongArity } from "../reply.ts";

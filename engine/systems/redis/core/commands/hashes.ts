@@ -1,4 +1,4 @@
-/** Hashes: reentrant locks count their holder in one. */
+/** Hash commands. A reentrant lock keeps its hold count in a hash. */
 import { arg, type Call, command, type CommandSpec, since } from "../call.ts";
 import { addLongDouble, isLongDouble } from "../long-double.ts";
 import { INT64_MAX, INT64_MIN, int64, integer, toInt64 } from "../numbers.ts";

@@ -1,4 +1,4 @@
-/** Commands on keys of any kind: deleting, naming, finding, and their times. */
+/** Generic key commands: deletion, renaming, scanning and expiry. */
 import { mixString } from "../../../../base/hash.ts";
 import { arg, type Call, command, type CommandSpec } from "../call.ts";
 import { lower, untilNul } from "../bytes.ts";
@@ -35,7 +35,7 @@ function expire(unit: TimeUnit) {
     if (only.has("xx") && old === null) return int(0);
     if (only.has("gt") && (old === null || at <= old)) return int(0);
     if (only.has("lt") && old !== null && at >= old) return int(0);
-    // What comes from the primary, or from the file, is only noted: the deletion follows.
+    // A command from the primary or the AOF only sets the expiry. Its DEL follows separately.
     if (at <= keys.now && keys.expiry === "remove") {
       keys.delete(key);
       keys.dirty += 1;

@@ -1,4 +1,4 @@
-/** Lists: queues of waiters, and of tokens. Those that block are in `blocking.ts`. */
+/** List commands. The blocking ones are in `blocking.ts`. */
 import { arg, type Call, command, type CommandSpec } from "../call.ts";
 import { lower } from "../bytes.ts";
 import type { Keyspace } from "../keyspace.ts";
@@ -37,7 +37,7 @@ function push(end: End, onlyExisting: boolean) {
   };
 }
 
-/** Takes one from a list, tells what happened, and removes the list when it was the last. */
+/** Pops one element, sends the notification, and deletes the list if it is now empty. */
 export function popOne(keys: Keyspace, key: string, end: End): string | null {
   if (keys.peekAs(key, "list") === null) return null;
   const { items } = keys.edit(key, "list");

@@ -1,4 +1,4 @@
-/** Sorted sets: fair locks queue in one by time, semaphores count their holders in one. */
+/** Sorted set commands. Fair locks use sorted sets as queues, and semaphores to count their holders. */
 import { arg, type Call, command, type CommandSpec, since } from "../call.ts";
 import { compareBytes, lower } from "../bytes.ts";
 import { double, formatDouble, integer, toDouble } from "../numbers.ts";

@@ -1,8 +1,8 @@
-/** What commands that store a sorted set have in common. */
+/** The shared last step of the commands that store a sorted set. */
 import type { Call } from "../call.ts";
 import { int, type Reply } from "../reply.ts";
 
-/** Puts rows in place of whatever there was; none: what there was is gone. */
+/** Replaces the key with the given members, or deletes it if there are none. */
 export function store(
   { keys }: Call,
   key: string,

@@ -1,4 +1,4 @@
-/** Functions of the library: their arguments, and the errors for wrong ones as Lua words them. */
+/** Argument checking for Lua library functions, with Lua's error messages. */
 import { joinable, type Machine, toNumber } from "./machine.ts";
 import { type LuaFunction, LuaTable, type LuaValue, typeName } from "./value.ts";
 

@@ -1,4 +1,4 @@
-/** What each expression of Lua becomes: a function of the frame that it is evaluated in. */
+/** Compiles Lua expressions to closures over a frame. */
 import type { Machine, Naming } from "./machine.ts";
 import { LuaTable, type LuaValue, truthy } from "./value.ts";
 

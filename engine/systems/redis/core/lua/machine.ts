@@ -1,9 +1,9 @@
 /**
- * What running Lua code shares: the budget of steps, the line at hand, the depth of calls, globals; and the operators
- * with their errors, worded as Lua 5.1 words them.
+ * The state shared by running Lua code (step budget, current line, call stack, globals) and the operators, with Lua
+ * 5.1's error messages.
  *
- * The interpreter is our own, closures over the parsed program without `eval`: fengari is Lua 5.3 (which has integers, and
- * words errors otherwise) and cannot end a script after so many steps.
+ * The interpreter compiles the program to closures and does not use `eval`. fengari was not an option: it is Lua 5.3,
+ * with integers and different error messages, and it cannot limit a script's steps.
  */
 import { formatG, toDouble } from "../numbers.ts";
 import { type JsonSettings, jsonSettings } from "./json-settings.ts";
@@ -34,7 +34,7 @@ export class Machine {
   line = 1;
   /** Of each script function's caller, outermost first. */
   readonly calls: Place[] = [];
-  /** The library works without a script function in between. */
+  /** A library function is running with no Lua function above it, so errors have no source position. */
   isPlaceless = false;
   /** The function that is called next is called as a method: errors do not count the object. */
   isMethod = false;
@@ -68,7 +68,7 @@ export class Machine {
     throw new LuaError(this.isPlaceless ? message : `${this.chunk}:${this.line}: ${message}`, this.line);
   }
 
-  /** An operator that runs inside the library: its error tells no place. */
+  /** Runs an operation inside the library, where errors have no source position. */
   placeless<T>(body: () => T): T {
     this.isPlaceless = true;
     try {

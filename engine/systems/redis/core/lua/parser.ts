@@ -1,7 +1,6 @@
 /**
- * Reads Lua 5.1 and makes of it functions that run: here is the grammar, what its parts become is in `expressions.ts` and
- * `statements.ts`. All of the language is there; coroutines and `setfenv` are not, as the library has no need of them in
- * a lock script.
+ * The Lua 5.1 parser. It compiles directly to closures, using `expressions.ts` and `statements.ts`. The whole language
+ * is supported except coroutines and `setfenv`, which lock scripts do not need.
  */
 import {
   binary,

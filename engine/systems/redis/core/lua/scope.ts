@@ -1,6 +1,6 @@
 /**
- * Where the names of a function are while it is read. A local variable has a slot in its function's frame; what a nested
- * function uses of those around it is an upvalue, which it takes along when it is made.
+ * Resolves variable names during parsing. A local has a slot in its function's frame. A variable of an enclosing
+ * function is an upvalue, captured when the closure is created.
  */
 
 export interface Upvalue {

@@ -1,4 +1,4 @@
-/** What each statement of Lua becomes, and each function: something that is carried out in a frame. */
+/** Compiles Lua statements and function bodies to closures over a frame. */
 import { allOf, type Box, type Evaluate, type Expression, type Frame } from "./expressions.ts";
 import { type Machine, toNumber } from "./machine.ts";
 import type { Upvalue } from "./scope.ts";
@@ -165,7 +165,7 @@ export interface FunctionBody {
   readonly body: Execute;
 }
 
-/** Makes the function when it is come to: it takes along the variables around it that it uses. */
+/** Creates the closure at run time, capturing its upvalues. */
 export function functionMaker(
   machine: Machine,
   chunk: string,

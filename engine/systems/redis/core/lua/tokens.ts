@@ -1,10 +1,10 @@
-/** The tokens of a chunk as its parser takes them: one at hand, and one ahead when it is asked for. */
+/** The parser's token stream, with one token of lookahead. */
 import { Lexer, type Token } from "./lexer.ts";
 
 export class Tokens {
   readonly #lexer: Lexer;
   #ahead: Token | null = null;
-  /** The token at hand. */
+  /** The current token. */
   at: Token;
   /** The line of the token before it: Lua puts an operation down to the last token that it read for it. */
   lastLine = 1;

@@ -1,6 +1,6 @@
 /**
- * Exponentials, logarithms and angles from the four operations and square roots, which are the same on every machine; a
- * browser's own differ in their last digit.
+ * exp, log and trigonometry built from basic arithmetic and square roots, which give the same result everywhere.
+ * JavaScript's own differ between browsers in the last digit.
  */
 
 const LN2_HIGH = 6.931_471_803_691_238e-1;

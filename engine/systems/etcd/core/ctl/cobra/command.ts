@@ -1,6 +1,6 @@
 /**
- * A tree of commands as cobra, the library under etcdctl, walks it: which command a line means, and what is said when it
- * means none. The usage texts are in `usage.ts`. (pkg.go.dev/github.com/spf13/cobra)
+ * Command resolution as in cobra, etcdctl's CLI library: finds the command that the arguments name, or produces cobra's
+ * error. Usage text is in `usage.ts`. (pkg.go.dev/github.com/spf13/cobra)
  */
 import { type Flag, flag, type FlagValues, parseFlags } from "./flags.ts";
 import { quote } from "../../go/quote.ts";
@@ -14,11 +14,11 @@ export interface CommandSpec {
   readonly flags: readonly Flag[];
   /** Flags of this command that those below it take as well. */
   readonly persistent: readonly Flag[];
-  /** In the order in which guesses are made; shown by name. */
+  /** In the order used for suggestions. Usage sorts them by name. */
   readonly commands: readonly CommandSpec[];
-  /** A family only holds commands: it can only show its usage. */
+  /** False for a command that only groups subcommands. */
   readonly runnable: boolean;
-  /** How many words it takes, where cobra sees to that. */
+  /** The exact number of arguments, if cobra enforces one. */
   readonly wordCount: number | null;
   /** The words that it takes; empty: any. */
   readonly choices: readonly string[];

@@ -1,8 +1,8 @@
 /**
- * Flags as pflag, the library under etcdctl, has them: types, defaults, shorthands, and the error for each mistake.
+ * Flag parsing as in pflag, which etcdctl uses: types, defaults, shorthands and error messages.
  *
- * The words are the ones that people meet: outside evidence compares them. A well-kept parser for JavaScript does not
- * imitate pflag to the letter, so this is our own. (pkg.go.dev/github.com/spf13/pflag)
+ * Conformance tests compare the messages with the real tool's, which no JavaScript parser reproduces exactly.
+ * (pkg.go.dev/github.com/spf13/pflag)
  */
 import { unreachable } from "../../../../../base/assert.ts";
 import { quote } from "../../go/quote.ts";
@@ -30,7 +30,7 @@ export interface FlagValues {
   readonly values: Readonly<Record<string, FlagValue>>;
   /** Names of those that were given. */
   readonly changed: readonly string[];
-  /** The words that are no flags. */
+  /** Positional arguments. */
   readonly words: readonly string[];
 }
 
@@ -61,7 +61,7 @@ function zeroText(type: FlagType): string {
   }
 }
 
-/** What a flag is worth when nobody gives it. */
+/** The flag's default value. */
 export function presetOf(of: Flag): FlagValue {
   if (of.type === "stringSlice")
     return of.default

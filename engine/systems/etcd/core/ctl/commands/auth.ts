@@ -1,4 +1,4 @@
-/** `auth …`. */
+/** `etcdctl auth enable`, `disable` and `status`. */
 import type { Micros } from "../../../../../base/units.ts";
 import { errorName } from "../../api/errors.ts";
 import type { Ticket } from "../../client/channel.ts";

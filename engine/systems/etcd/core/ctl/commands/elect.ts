@@ -1,4 +1,4 @@
-/** `elect`: campaigns until it leads and leads until Ctrl-C; with `-l` it tells who leads. */
+/** `etcdctl elect`: campaigns and then leads until Ctrl-C. With `-l` it prints each leader instead. */
 import { RangeResponse } from "../../api/messages.ts";
 import { create } from "../../api/proto.ts";
 import type { Ticket } from "../../client/channel.ts";

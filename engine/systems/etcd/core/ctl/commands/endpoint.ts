@@ -26,7 +26,7 @@ interface Asking {
 
 type What = "status" | "hash" | "defrag";
 
-/** One after the other; what fails is told at once, the answers at the end. */
+/** Calls the endpoints in turn. Failures are printed at once, results at the end. */
 function oneByOne(what: What): Command {
   return command<Asking>({
     needs: "client",

@@ -1,4 +1,4 @@
-/** What commands share that turn to each endpoint: finding them with `--cluster`, and being let in at one. */
+/** Helpers for commands that call every endpoint: discovery with `--cluster`, and per-endpoint authentication. */
 import { type EtcdError, errorName } from "../../api/errors.ts";
 import type { ResponseOf } from "../../api/methods.ts";
 import type { Ticket } from "../../client/channel.ts";
@@ -20,7 +20,7 @@ export function noList(ctl: Ctl, error: EtcdError): never {
 export const clientUrls = (body: object): readonly string[] =>
   (body as ResponseOf<"Cluster/MemberList">).members.flatMap((member) => member.clientUrls);
 
-/** What a client of that endpoint alone does first; null: nobody was named. */
+/** Authenticates at one endpoint. Returns null if no user was given. */
 export function logIn(ctl: Ctl, endpoint: string): Ticket | null {
   if (ctl.user === null) return null;
   return ctl.call("Auth/Authenticate", ctl.user, { deadline: ctl.client.now + ctl.number("dial-timeout"), endpoint });

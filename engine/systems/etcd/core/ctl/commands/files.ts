@@ -1,4 +1,4 @@
-/** Commands that look at a database in a file, and ask no member. */
+/** Offline commands that read a database file: `snapshot status`, `hashkv` and `defrag --data-dir`. */
 import { crc32c } from "../../../../../base/bytes.ts";
 import { type Bytes, FROM_KEY, toArray } from "../../api/bytes.ts";
 import type { EtcdState } from "../../state.ts";

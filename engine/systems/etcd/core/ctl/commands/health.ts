@@ -1,6 +1,6 @@
 /**
- * `endpoint health`: all endpoints at once. Each lets the user in, reads through the quorum, and tells of alarms. To be
- * refused the read for want of a permission is healthy enough.
+ * `etcdctl endpoint health`: probes all endpoints in parallel by authenticating, making a linearizable read and listing
+ * alarms. A read that fails with PermissionDenied still counts as healthy.
  */
 import type { Micros } from "../../../../../base/units.ts";
 import { errorName } from "../../api/errors.ts";

@@ -1,4 +1,4 @@
-/** Which program runs for which command of the tree. */
+/** Maps each etcdctl and etcdutl command to its implementation. */
 import type { Command } from "../ctl.ts";
 import * as auth from "./auth.ts";
 import { elect } from "./elect.ts";

@@ -1,4 +1,4 @@
-/** `lease …`: grant, revoke, look, list, keep alive. */
+/** `etcdctl lease grant`, `revoke`, `timetolive`, `list` and `keep-alive`. */
 import type { LeaseId } from "../../api/ids.ts";
 import { fromText } from "../../api/bytes.ts";
 import { errorName, etcdError } from "../../api/errors.ts";

@@ -1,4 +1,4 @@
-/** `member …`. */
+/** `etcdctl member add`, `remove`, `update`, `promote` and `list`. */
 import { fromText } from "../../api/bytes.ts";
 import type { MemberId } from "../../api/ids.ts";
 import type { MemberAddResponse, MemberListResponse } from "../../api/messages.ts";

@@ -25,7 +25,7 @@ export const options = command<never>({
 
 const LOADS = ["s", "small", "m", "medium", "l", "large", "xl", "xLarge"];
 
-/** A load of its size takes a real cluster minutes; the page's is none to measure. */
+/** The real benchmark takes minutes, and measuring a simulated cluster would be meaningless. */
 export const checkLoad = command<never>({
   needs: "none",
   start: (ctl) => {
@@ -35,7 +35,7 @@ export const checkLoad = command<never>({
   },
 });
 
-/** A member of the page keeps no store of API 2: what is looked for is never there. */
+/** Simulated members have no v2 store, so this always fails. */
 export const migrate = command<never>({
   needs: "none",
   start: (ctl) => {
@@ -62,7 +62,7 @@ function notInPage(ctl: Ctl): never {
   return ctl.fail(EXIT.error, "this command is not available in the page; only its usage is (--help)");
 }
 
-/** It needs what a page has not: a second cluster, a disk, a shell. Says so instead of pretending. */
+/** For commands that need a second cluster, a disk or a real shell. */
 export const notHere = command<never>({
   needs: "none",
   start: notInPage,

@@ -1,4 +1,4 @@
-/** `role …`. */
+/** `etcdctl role` and its subcommands. */
 import { type Bytes, FROM_KEY, prefixEnd } from "../../api/bytes.ts";
 import { Permission } from "../../api/messages.ts";
 import { create } from "../../api/proto.ts";

@@ -1,6 +1,6 @@
 /**
- * What is typed into `txn`: compares and requests. Read as the tool reads it, by a regular expression and Go's Sscanf,
- * with what is odd about that.
+ * Parses the compares and requests typed into `etcdctl txn`. Like the real tool, it uses a regular expression and Go's
+ * Sscanf, quirks included.
  */
 import { type Bytes, fromText, toText } from "../../api/bytes.ts";
 import { Compare, RequestOp } from "../../api/messages.ts";
@@ -16,8 +16,8 @@ import { unknownTopic } from "../explain.ts";
 import { warnedDelRequest, getRequest, putRequest } from "./kv.ts";
 
 /**
- * The words of a line. Of one in single quotes an old tool keeps the bytes from the second on up to the number of words
- * less one: it counts the wrong thing.
+ * Splits a line into words. Older releases have a bug that cuts a single-quoted word at the word count minus one,
+ * instead of at its own length.
  */
 export function argify(ctl: Ctl, line: Bytes): readonly Bytes[] {
   const words = line.match(/"(?:[^"\\]|\\[^\n])*"|'[^']*'|[^'"\t\n\f\r ][^\t\n\f\r ]*[^'"\t\n\f\r ]?/g) ?? [];

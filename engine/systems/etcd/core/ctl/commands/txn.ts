@@ -14,7 +14,7 @@ interface State {
   readonly success: readonly RequestOp[];
   readonly failure: readonly RequestOp[];
   readonly ticket: Ticket | null;
-  /** A request that is none was typed, and the tool waits for it for ever. */
+  /** A line produced no request, and the real tool then blocks forever. */
   readonly stuck: boolean;
 }
 

@@ -1,4 +1,4 @@
-/** `user …`. */
+/** `etcdctl user` and its subcommands. */
 import { fromText, toText } from "../../api/bytes.ts";
 import {
   AuthUserAddRequest,

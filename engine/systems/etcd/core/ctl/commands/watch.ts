@@ -182,7 +182,7 @@ interface Closed {
 
 function canceled(ctl: Ctl, { error, compactRevision, header = null }: Closed): void {
   ctl.complain(fromText(`watch was canceled (${error?.message ?? "context canceled"})\n`));
-  // any other end is told in an answer of the client library's own
+  // For any end other than compaction, the client library synthesizes a response without a header.
   const own = compactRevision === 0;
   ctl.show({
     type: "watch",

@@ -1,4 +1,6 @@
-/** `-w json`: one line an answer. Answers that the client library makes anew are spelled out, zeros and all. */
+/**
+ * The `-w json` printer: one line per response. Responses that clientv3 wraps in its own structs include zero values.
+ */
 import { unreachable } from "../../../../../base/assert.ts";
 import { fromText } from "../../api/bytes.ts";
 import * as m from "../../api/messages.ts";

@@ -1,6 +1,6 @@
 /**
- * `-w protobuf`: the answer's bytes. Of the lease answers, which the client library makes anew, only the header's: that
- * is all that can encode itself there.
+ * The `-w protobuf` printer. For lease responses, which clientv3 wraps in its own structs, only the embedded header can
+ * be marshalled.
  */
 import { unreachable } from "../../../../../base/assert.ts";
 import { fromArray } from "../../api/bytes.ts";

@@ -1,4 +1,4 @@
-/** Answers that have rows and columns: a table shows them under their titles, simple output between commas. */
+/** Converts tabular responses to rows, for the table printer and for comma-separated simple output. */
 import type * as m from "../../api/messages.ts";
 import { type ToolRules, when } from "../rules.ts";
 import { hexId } from "./ids.ts";

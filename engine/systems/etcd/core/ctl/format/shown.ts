@@ -1,4 +1,4 @@
-/** What a command has to show: an answer, and what its line in simple output names besides. */
+/** The input of etcdctl's printers: a response, plus the arguments that simple output repeats. */
 import type { Bytes } from "../../api/bytes.ts";
 import type { LeaseId, MemberId } from "../../api/ids.ts";
 import type * as m from "../../api/messages.ts";
@@ -85,6 +85,6 @@ export type Text = { readonly type: "text"; readonly stdout: Bytes; readonly std
 export type Rendered = Text | { readonly type: "unsupported"; readonly why?: string } | { readonly type: "panic" };
 
 export const UNSUPPORTED: Rendered = { type: "unsupported" };
-/** The tool calls a method of nothing here. */
+/** The real tool dereferences nil here. */
 export const PANIC: Rendered = { type: "panic" };
 export const text = (stdout: Bytes, stderr: Bytes = ""): Rendered => ({ type: "text", stdout, stderr });

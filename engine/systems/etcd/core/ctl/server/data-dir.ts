@@ -1,4 +1,4 @@
-/** A folder that `snapshot restore` made in the console, and the disk that a member's machine gets from it. */
+/** The data directory that `snapshot restore` writes in the console, and the disk image that a member starts from. */
 import { ByteWriter, crc32c } from "../../../../../base/bytes.ts";
 import { type ByteSequence, flatten } from "../../../../../base/spliced-bytes.ts";
 import { NO_CONF } from "../../../../../raft/configuration.ts";
@@ -16,9 +16,9 @@ import type { EtcdState } from "../../state.ts";
 import { stateOf } from "../snapshot-file.ts";
 
 const DATABASE = "/member/snap/db";
-/** Says whose folder it is, as the head of etcd's log does. */
+/** Holds the member's name, in place of the WAL's metadata. */
 const LOG = "/member/wal/0000000000000000-0000000000000000.wal";
-/** Is there once a machine has the folder: from then on that machine's disk counts. */
+/** Exists once a machine has started from the directory. From then on that machine's disk is used. */
 const HANDED_OVER = "/member/wal/0.tmp";
 
 /** Revisions are safe integers, with room to go on counting. */

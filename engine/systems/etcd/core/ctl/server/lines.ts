@@ -1,4 +1,4 @@
-/** What an operator types in an emergency; the page's buttons type it for whoever presses them. */
+/** Command lines for backup, restore, rejoining and filling the quota. The UI's buttons type them into the console. */
 import type { Release } from "../../releases.ts";
 import { toolRulesOf } from "../rules.ts";
 

@@ -1,4 +1,7 @@
-/** `etcd …` at the console: which machine that starts, and from what. It returns at once, as a service manager would. */
+/**
+ * Handles `etcd …` at the console: decides which machine to start and from which data. Like a service manager, it
+ * returns at once.
+ */
 import type { ProcessId } from "../../../../../sim/command.ts";
 import type { Launch } from "../../../../../sim/launch.ts";
 import type { Release } from "../../releases.ts";
@@ -20,7 +23,7 @@ export type Start =
   | { readonly said: Said; readonly code: number }
   | { readonly printed: string };
 
-/** Those that say who and where a member is. A machine has its addresses, and a cluster knows its members. */
+/** Accepted flags. Most have no effect, because a machine's addresses and the cluster's members are already known. */
 const TAKEN = /^(?:name|data-dir|initial-cluster(?:-state|-token)?|[a-z-]+-(?:peer|client)-urls|log-[a-z]+|logger)$/u;
 
 export function isServer(word: string): boolean {

@@ -1,6 +1,6 @@
 /**
- * Starts members for a console, and tells what came of it. One that the page asks for is started beside whatever runs in
- * the foreground, as from a second terminal: so a watch can stay open across a restore.
+ * Starts members for the console and reports the result. A start requested by the UI runs beside the foreground
+ * command, as if from a second terminal, so a watch can stay open across a restore.
  */
 import type { ProcessId } from "../../../../../sim/command.ts";
 import type { Launched } from "../../../../../sim/launch.ts";
@@ -11,7 +11,7 @@ import { isBackup } from "../snapshot-file.ts";
 import { handOver, waitingFolders } from "./data-dir.ts";
 import { startOf, type Surroundings } from "./start.ts";
 
-/** What a cluster could be founded from; told when that changes. */
+/** The snapshots and restored directories available. Emitted when they change. */
 export interface BackupsEvent {
   readonly type: "console-backups";
   readonly backups: readonly string[];
